@@ -4,12 +4,12 @@ import { listenForAbort } from './abort-listener.js';
 
 it('reports an abort only while it is listening', () => {
   const stopping = new AbortController();
-  const [heard, unheard] = [vi.fn(), vi.fn()];
-  listenForAbort(stopping.signal, heard);
-  listenForAbort(stopping.signal, unheard)();
+  const [notified, removed] = [vi.fn(), vi.fn()];
+  listenForAbort(stopping.signal, notified);
+  listenForAbort(stopping.signal, removed)();
   expect(getEventListeners(stopping.signal, 'abort')).toHaveLength(1);
   stopping.abort();
-  expect([heard.mock.calls.length, unheard.mock.calls.length]).toEqual([1, 0]);
+  expect([notified.mock.calls.length, removed.mock.calls.length]).toEqual([1, 0]);
 });
 
 it('drops its callback when stopped, even if the listener itself is retained', () => {

@@ -113,13 +113,13 @@ export interface LogStoreClientOptions {
 const CLAIMED_JOB_WEIGHT = 512;
 
 /** A claim result may be delayed by a sixth of the lease. The worker extends after another third, which leaves half. */
-const LATE_PART = 6;
+const LATE_DIVISOR = 6;
 
 /** The application's side of a log store. Each method sends one or more of the calls in `STORE_CALLS` to the engine. */
 export class LogStoreClient implements LogStore {
   readonly capabilities = { ...LOG_CAPABILITIES };
   readonly #calls: PortClient<StoreCalls>;
-  readonly #keeper: EngineSupervisor<StoreCalls>;
+  readonly #supervisor: EngineSupervisor<StoreCalls>;
   readonly #enqueues: MergedCalls<StoreCalls, 'enqueue', NewJob, Enqueued>;
   readonly #repeatable: IdempotentEnqueues;
   readonly #acks: MergedCalls<StoreCalls, 'ack', AckItem, SettleResult>;
@@ -135,14 +135,14 @@ export class LogStoreClient implements LogStore {
   /** Resolves when the engine has replayed its log and is ready. */
   static async open(options: LogStoreClientOptions): Promise<LogStoreClient> {
     const client = new LogStoreClient(options);
-    await client.#keeper.open();
+    await client.#supervisor.open();
     return client;
   }
 
   private constructor(options: LogStoreClientOptions) {
     const storeTag = () => this.#storeTag;
     this.#clock = options.clock;
-    this.#calls = new PortClient(options.afterOverdueWork, (busy) => this.#keeper.setBusy(busy));
+    this.#calls = new PortClient(options.afterOverdueWork, (busy) => this.#supervisor.setBusy(busy));
     // Batches are sent in this order, so calls that extend or end a lease precede everything that may be slow.
     this.#extends = new MergedCalls(this.#calls, 'extend', new ExtendBatching(storeTag));
     // Notes must arrive before their leases end.
@@ -153,8 +153,8 @@ export class LogStoreClient implements LogStore {
     const backlog = new EnqueueBacklog();
     this.#enqueues = new MergedCalls(this.#calls, 'enqueue', new EnqueueBatching(storeTag), backlog);
     this.#repeatable = new IdempotentEnqueues(this.#calls, this.#enqueues, backlog, storeTag);
-    this.#searches = new Searches((name, args) => this.#ask(name, args), options.clock);
-    this.#keeper = new EngineSupervisor<StoreCalls>({
+    this.#searches = new Searches((name, args) => this.#request(name, args), options.clock);
+    this.#supervisor = new EngineSupervisor<StoreCalls>({
       ...options,
       startEngine: () => options.startEngine(this.#storeTag === '' ? undefined : this.#storeTag),
       calls: this.#calls,
@@ -162,8 +162,8 @@ export class LogStoreClient implements LogStore {
         this.#storeTag = (greeting as EngineGreeting).storeTag;
       },
       readNotice: (notice) => this.#readNotice(notice as EngineNotice),
-      askToClose: async () => {
-        await this.#ask('close', undefined, 'unknown');
+      requestClose: async () => {
+        await this.#request('close', undefined, 'unknown');
       },
     });
   }
@@ -193,12 +193,12 @@ export class LogStoreClient implements LogStore {
   }
 
   async claim(request: ClaimRequest): Promise<LeasedJob[]> {
-    this.#refuseIfGone();
+    this.#assertAvailable();
     const args = checkedClaim(request);
     const { signal } = request;
     if (signal?.aborted) return [];
     let stopListening: (() => void) | undefined;
-    const answer = new Promise<LeasedJob[]>((resolve, reject) => {
+    const result = new Promise<LeasedJob[]>((resolve, reject) => {
       const pending: PendingCall = {
         outcomeWhenLost: 'unknown',
         settled: (error, batch: ClaimedBatch | undefined) =>
@@ -210,7 +210,7 @@ export class LogStoreClient implements LogStore {
       });
     });
     try {
-      const jobs = await answer;
+      const jobs = await result;
       return signal?.aborted ? await this.#handBack(jobs) : jobs;
     } finally {
       stopListening?.();
@@ -219,18 +219,18 @@ export class LogStoreClient implements LogStore {
 
   async queues(names?: readonly string[]): Promise<QueueSummary[]> {
     const wanted = checkedQueueNames(names);
-    const ask: AskForQueues = (name, args) => this.#ask(name, args);
-    return wanted === undefined ? allQueues(ask) : namedQueues(ask, wanted);
+    const request: AskForQueues = (name, args) => this.#request(name, args);
+    return wanted === undefined ? allQueues(request) : namedQueues(request, wanted);
   }
 
   async job(id: string): Promise<JobDetail | undefined> {
     if (typeof id !== 'string') throw new InvalidArgumentError('id', id, 'a job id');
-    return this.#ask('job', { id });
+    return this.#request('job', { id });
   }
 
   async waitForEnd(queue: string, id: JobId, signal?: AbortSignal): Promise<JobEnd> {
     checkEndWait(queue, id, signal);
-    this.#refuseIfGone();
+    this.#assertAvailable();
     return waitForEnd(this.#calls, { queue, id }, signal);
   }
 
@@ -239,7 +239,7 @@ export class LogStoreClient implements LogStore {
   }
 
   async deadGroups(filter: DeadGroupFilter, page: PageRequest): Promise<DeadGroupPage> {
-    return this.#ask('deadGroups', { filter: checkedDeadGroupFilter(filter), page: checkedPage(page) });
+    return this.#request('deadGroups', { filter: checkedDeadGroupFilter(filter), page: checkedPage(page) });
   }
 
   async plan(jobs: PlanRequest, options: { readonly scanMax?: number } = {}): Promise<SelectionPlan> {
@@ -247,7 +247,7 @@ export class LogStoreClient implements LogStore {
   }
 
   async workers(): Promise<WorkerSummary[]> {
-    return this.#ask('workers', undefined);
+    return this.#request('workers', undefined);
   }
 
   async redrive(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
@@ -279,36 +279,36 @@ export class LogStoreClient implements LogStore {
   }
 
   async clone(id: JobId, by: ActionOrigin, changes?: { readonly payload?: Payload }): Promise<Enqueued | undefined> {
-    const cloned = await this.#ask('clone', checkedClone(id, by, changes?.payload), 'unknown');
+    const cloned = await this.#request('clone', checkedClone(id, by, changes?.payload), 'unknown');
     return cloned.id === undefined
       ? undefined
       : { id: formatId(this.#storeTag, cloned.id), state: 'ready', outcome: 'created' };
   }
 
   async pause(queue: string, by: ActionOrigin, options?: PauseOptions): Promise<QueuePause> {
-    return this.#ask('pause', checkedPause(queue, by, options), 'unknown');
+    return this.#request('pause', checkedPause(queue, by, options), 'unknown');
   }
 
   async resume(queue: string, by: ActionOrigin): Promise<boolean> {
-    return this.#ask('resume', checkedPause(queue, by), 'unknown');
+    return this.#request('resume', checkedPause(queue, by), 'unknown');
   }
 
   async leases(limit: number): Promise<LeaseRow[]> {
     checkInteger('limit', limit, 1, LIMITS.settleItemsMax);
-    return this.#ask('leases', { limit });
+    return this.#request('leases', { limit });
   }
 
   async leaseExpiries(): Promise<LeaseExpiry[]> {
-    return this.#ask('leaseExpiries', undefined);
+    return this.#request('leaseExpiries', undefined);
   }
 
   events(request: EventsRequest = {}): AsyncIterable<StoreEvent> {
     const checked = checkedEvents(request);
-    this.#refuseIfGone();
+    this.#assertAvailable();
     return new StoreEvents(checked, request.signal, (args, settled) => {
-      const refusal = this.#keeper.refusal();
-      if (refusal !== undefined) {
-        settled(refusal, undefined);
+      const rejection = this.#supervisor.rejection();
+      if (rejection !== undefined) {
+        settled(rejection, undefined);
         return () => {};
       }
       const pending = {
@@ -321,31 +321,31 @@ export class LogStoreClient implements LogStore {
   }
 
   async metrics(): Promise<StoreMetrics> {
-    return this.#ask('metrics', undefined);
+    return this.#request('metrics', undefined);
   }
 
   async histograms(request: HistogramsRequest): Promise<HistogramSeries> {
-    return this.#ask('histograms', checkedHistograms(request));
+    return this.#request('histograms', checkedHistograms(request));
   }
 
   async storage(): Promise<StorageReport> {
-    return this.#ask('storage', undefined);
+    return this.#request('storage', undefined);
   }
 
   async snapshot(directory: string | URL): Promise<SnapshotReport> {
-    return this.#ask('snapshot', { directory: directoryPath(directory) }, 'unknown');
+    return this.#request('snapshot', { directory: directoryPath(directory) }, 'unknown');
   }
 
   health(): StoreHealth {
-    return this.#keeper.health.now;
+    return this.#supervisor.health.now;
   }
 
   onHealthChange(listener: HealthListener): () => void {
-    return this.#keeper.health.onChange(listener);
+    return this.#supervisor.health.onChange(listener);
   }
 
   close(): Promise<void> {
-    return this.#keeper.close();
+    return this.#supervisor.close();
   }
 
   #readNotice(notice: EngineNotice): { readonly full: string | undefined } | undefined {
@@ -358,15 +358,15 @@ export class LogStoreClient implements LogStore {
     calls: MergedCalls<StoreCalls, Name, Item, Result>,
     items: readonly Item[],
   ): Promise<Result[]> {
-    const refusal = this.#keeper.refusal();
-    return refusal === undefined ? calls.add(items) : Promise.reject(refusal);
+    const rejection = this.#supervisor.rejection();
+    return rejection === undefined ? calls.add(items) : Promise.reject(rejection);
   }
 
   async #enqueueOnce(jobs: readonly NewJob[], options: EnqueueOptions): Promise<Enqueued[]> {
     const requestId = checkedRequestId(options);
     rejectTransaction('enqueue', options);
     if (requestId === undefined) return this.#merge(this.#enqueues, jobs);
-    this.#refuseIfGone();
+    this.#assertAvailable();
     return this.#repeatable.add(jobs, requestId);
   }
 
@@ -377,27 +377,27 @@ export class LogStoreClient implements LogStore {
 
   #act(act: JobAction, selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
     const args = { act, selection: checkedSelection(selection), by: checkedActor(by) };
-    return this.#ask('act', args, 'unknown');
+    return this.#request('act', args, 'unknown');
   }
 
   /** A question changes nothing, so one that was lost was certainly not applied. */
-  #ask<Name extends CallNames<StoreCalls>>(
+  #request<Name extends CallNames<StoreCalls>>(
     method: Name,
     args: StoreCalls[Name]['args'],
     outcomeWhenLost: CallOutcome = 'rejected',
-  ): Promise<StoreCalls[Name]['answer']> {
-    if (method !== 'close') this.#refuseIfGone();
+  ): Promise<StoreCalls[Name]['result']> {
+    if (method !== 'close') this.#assertAvailable();
     return new Promise((resolve, reject) => {
       this.#calls.send(method, args, {
         outcomeWhenLost,
-        settled: (error, answer: StoreCalls[Name]['answer']) => (error === undefined ? resolve(answer) : reject(error)),
+        settled: (error, result: StoreCalls[Name]['result']) => (error === undefined ? resolve(result) : reject(error)),
       });
     });
   }
 
-  #refuseIfGone(): void {
-    const refusal = this.#keeper.refusal();
-    if (refusal !== undefined) throw refusal;
+  #assertAvailable(): void {
+    const rejection = this.#supervisor.rejection();
+    if (rejection !== undefined) throw rejection;
   }
 
   /**
@@ -406,7 +406,7 @@ export class LogStoreClient implements LogStore {
    */
   #receive(batch: ClaimedBatch | undefined, leaseMs: number): LeasedJob[] {
     const jobs = readClaimed(batch, this.#storeTag, leaseMs);
-    const late = batch !== undefined && this.#clock.monotonicMs() - batch.answeredAtMs > leaseMs / LATE_PART;
+    const late = batch !== undefined && this.#clock.monotonicMs() - batch.respondedAtMs > leaseMs / LATE_DIVISOR;
     if (late) this.#extends.add(jobs.map(({ id, token }) => ({ id, token, leaseMs }))).catch(() => {});
     return jobs;
   }

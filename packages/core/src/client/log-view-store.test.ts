@@ -7,7 +7,7 @@ import { LogViewStore } from './log-view-store.js';
 import type { HealthListener } from './supervisor/health-report.js';
 
 /** A stub client with only the members that the view uses on its own. */
-function reading(
+function replay(
   detail: string,
   close: () => Promise<void> = async () => {},
   onHealthChange: (listener: HealthListener) => void = () => {},
@@ -27,11 +27,11 @@ it("ignores the loss of a replaced replay's thread while closing it", async () =
   const lost = async () => {
     throw new StoreFailedError('unknown', 'The thread is gone.');
   };
-  const readings = [reading('first', lost), reading('second')];
+  const replays = [replay('first', lost), replay('second')];
   const clock = new VirtualClock();
   const view = await LogViewStore.open({
-    read: async () => readings.shift()!,
-    fingerprint: () => String(readings.length),
+    read: async () => replays.shift()!,
+    fingerprint: () => String(replays.length),
     clock,
     everyMs: 100,
     because: 'Opened by a test.',
@@ -45,9 +45,9 @@ it("ignores the loss of a replaced replay's thread while closing it", async () =
 
 it('advances asOfMs when a lost replay thread rereads the log', async () => {
   const clock = new VirtualClock();
-  let tell: HealthListener = () => {};
-  const lossy = reading('lossy', undefined, (listener) => {
-    tell = listener;
+  let notify: HealthListener = () => {};
+  const lossy = replay('lossy', undefined, (listener) => {
+    notify = listener;
   });
   const startMs = clock.now();
   const view = await LogViewStore.open({
@@ -55,10 +55,10 @@ it('advances asOfMs when a lost replay thread rereads the log', async () => {
     because: 'Opened by a test.',
   });
   await clock.advance(1000);
-  tell({ status: 'failed', detail: 'Its thread ended.', reopened: 0 });
+  notify({ status: 'failed', detail: 'Its thread ended.', reopened: 0 });
   expect(view.health().asOfMs).toBe(startMs);
   await clock.advance(100);
-  tell({ status: 'open', reopened: 1 });
+  notify({ status: 'open', reopened: 1 });
   expect(view.health().asOfMs).toBe(startMs + 1000);
   await clock.advance(60_000);
   await nextTurn();

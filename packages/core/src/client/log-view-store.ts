@@ -34,7 +34,7 @@ export interface LogViewStoreOptions {
 }
 
 /** One replay of the log. It serves queries until a newer one replaces it. */
-interface Reading {
+interface Replay {
   readonly store: LogStoreClient;
   /** The wall-clock time that the data reflects. */
   asOfMs: number;
@@ -46,7 +46,7 @@ interface Reading {
 /**
  * After a slow replay, pause for this multiple of its duration, so that at most a tenth of the time goes to replays.
  */
-const PAUSE_PART = 9;
+const PAUSE_FACTOR = 9;
 
 /**
  * A read-only store over a log that another process owns. It replays the log whenever that has changed. Each call sees
@@ -55,12 +55,12 @@ const PAUSE_PART = 9;
 export class LogViewStore implements JobStore {
   readonly capabilities: StoreCapabilities;
   readonly #options: LogViewStoreOptions;
-  #shown: Reading;
+  #current: Replay;
   #fingerprint: string;
   /** Why the last replay failed, if it did. */
   #problem: string | undefined;
   #timer: TimerHandle | undefined;
-  #reading: Promise<void> | undefined;
+  #replay: Promise<void> | undefined;
   #closed = false;
 
   /**
@@ -78,88 +78,88 @@ export class LogViewStore implements JobStore {
 
   private constructor(options: LogViewStoreOptions, store: LogStoreClient, fingerprint: string, asOfMs: number) {
     this.#options = options;
-    this.#shown = readingOf(store, asOfMs, options.clock);
+    this.#current = replayOf(store, asOfMs, options.clock);
     this.#fingerprint = fingerprint;
     this.capabilities = { ...store.capabilities, readOnly: { because: options.because } };
   }
 
   queues(names?: readonly string[]): Promise<QueueSummary[]> {
-    return this.#ask((store) => store.queues(names));
+    return this.#request((store) => store.queues(names));
   }
 
   job(id: string): Promise<JobDetail | undefined> {
-    return this.#ask((store) => store.job(id));
+    return this.#request((store) => store.job(id));
   }
 
   browse(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {
-    return this.#ask((store) => store.browse(filter, page));
+    return this.#request((store) => store.browse(filter, page));
   }
 
   deadGroups(filter: DeadGroupFilter, page: PageRequest): Promise<DeadGroupPage> {
-    return this.#ask((store) => store.deadGroups(filter, page));
+    return this.#request((store) => store.deadGroups(filter, page));
   }
 
   plan(jobs: PlanRequest, options?: { readonly scanMax?: number }): Promise<SelectionPlan> {
-    return this.#ask((store) => store.plan(jobs, options));
+    return this.#request((store) => store.plan(jobs, options));
   }
 
   leases(limit: number): Promise<LeaseRow[]> {
-    return this.#ask((store) => store.leases(limit));
+    return this.#request((store) => store.leases(limit));
   }
 
   leaseExpiries(): Promise<LeaseExpiry[]> {
-    return this.#ask((store) => store.leaseExpiries());
+    return this.#request((store) => store.leaseExpiries());
   }
 
   metrics(): Promise<StoreMetrics> {
-    return this.#ask((store) => store.metrics());
+    return this.#request((store) => store.metrics());
   }
 
   storage(): Promise<StorageReport> {
-    return this.#ask((store) => store.storage());
+    return this.#request((store) => store.storage());
   }
 
   health(): StoreHealth {
-    const { store, asOfMs } = this.#shown;
-    const shown = store.health();
-    if (this.#problem === undefined || shown.status !== 'open') return { ...shown, asOfMs };
-    return { ...shown, status: 'failed', detail: this.#problem, asOfMs };
+    const { store, asOfMs } = this.#current;
+    const current = store.health();
+    if (this.#problem === undefined || current.status !== 'open') return { ...current, asOfMs };
+    return { ...current, status: 'failed', detail: this.#problem, asOfMs };
   }
 
-  readonly enqueue = () => this.#refuse();
-  readonly claim = () => this.#refuse();
-  readonly ack = () => this.#refuse();
-  readonly fail = () => this.#refuse();
-  readonly release = () => this.#refuse();
-  readonly extend = () => this.#refuse();
-  readonly redrive = () => this.#refuse();
-  readonly cancel = () => this.#refuse();
-  readonly remove = () => this.#refuse();
-  readonly runNow = () => this.#refuse();
-  readonly reprioritise = () => this.#refuse();
-  readonly clone = () => this.#refuse();
-  readonly pause = () => this.#refuse();
-  readonly resume = () => this.#refuse();
+  readonly enqueue = () => this.#reject();
+  readonly claim = () => this.#reject();
+  readonly ack = () => this.#reject();
+  readonly fail = () => this.#reject();
+  readonly release = () => this.#reject();
+  readonly extend = () => this.#reject();
+  readonly redrive = () => this.#reject();
+  readonly cancel = () => this.#reject();
+  readonly remove = () => this.#reject();
+  readonly runNow = () => this.#reject();
+  readonly reprioritise = () => this.#reject();
+  readonly clone = () => this.#reject();
+  readonly pause = () => this.#reject();
+  readonly resume = () => this.#reject();
 
   async close(): Promise<void> {
     this.#closed = true;
     if (this.#timer !== undefined) this.#options.clock.clearTimer(this.#timer);
-    await this.#reading;
-    await this.#shown.store.close();
+    await this.#replay;
+    await this.#current.store.close();
   }
 
-  #refuse(): Promise<never> {
+  #reject(): Promise<never> {
     return Promise.reject(new StoreReadOnlyError(this.#options.because));
   }
 
-  async #ask<Answer>(question: (store: LogStoreClient) => Promise<Answer>): Promise<Answer> {
-    const shown = this.#shown;
-    shown.calls++;
+  async #request<Result>(query: (store: LogStoreClient) => Promise<Result>): Promise<Result> {
+    const current = this.#current;
+    current.calls++;
     try {
-      return await question(shown.store);
+      return await query(current.store);
     } finally {
-      shown.calls--;
-      closeIfDone(shown);
+      current.calls--;
+      closeIfDone(current);
     }
   }
 
@@ -167,9 +167,9 @@ export class LogViewStore implements JobStore {
     if (this.#closed) return;
     const { clock, everyMs } = this.#options;
     this.#timer = clock.setTimer(
-      Math.max(everyMs, PAUSE_PART * tookMs),
+      Math.max(everyMs, PAUSE_FACTOR * tookMs),
       () => {
-        this.#reading = this.#read();
+        this.#replay = this.#read();
       },
       true,
     );
@@ -192,28 +192,28 @@ export class LogViewStore implements JobStore {
   async #readIfChanged(asOfMs: number): Promise<void> {
     const fingerprint = this.#options.fingerprint();
     if (fingerprint !== this.#fingerprint) {
-      const former = this.#shown;
-      this.#shown = readingOf(await this.#options.read(), asOfMs, this.#options.clock);
-      former.replaced = true;
-      closeIfDone(former);
+      const previous = this.#current;
+      this.#current = replayOf(await this.#options.read(), asOfMs, this.#options.clock);
+      previous.replaced = true;
+      closeIfDone(previous);
       this.#fingerprint = fingerprint;
     }
-    this.#shown.asOfMs = asOfMs;
+    this.#current.asOfMs = asOfMs;
   }
 }
 
 /** If the replay's thread is lost, the client restarts it on the then-current log, so `asOfMs` must advance. */
-function readingOf(store: LogStoreClient, asOfMs: number, clock: Clock): Reading {
-  const reading: Reading = { store, asOfMs, calls: 0, replaced: false };
+function replayOf(store: LogStoreClient, asOfMs: number, clock: Clock): Replay {
+  const replay: Replay = { store, asOfMs, calls: 0, replaced: false };
   let lostAtMs = asOfMs;
   store.onHealthChange(({ status }) => {
     if (status === 'failed') lostAtMs = clock.now();
-    else if (status === 'open') reading.asOfMs = lostAtMs;
+    else if (status === 'open') replay.asOfMs = lostAtMs;
   });
-  return reading;
+  return replay;
 }
 
 /** Closes a replaced replay in the background. Errors are ignored: they mean that its thread is already gone. */
-function closeIfDone(reading: Reading): void {
-  if (reading.replaced && reading.calls === 0) reading.store.close().catch(() => {});
+function closeIfDone(replay: Replay): void {
+  if (replay.replaced && replay.calls === 0) replay.store.close().catch(() => {});
 }

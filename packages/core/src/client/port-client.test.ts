@@ -2,15 +2,15 @@ import { expect, it } from 'vitest';
 import type { Port } from '../protocol/port.js';
 import { PortClient } from './port-client.js';
 
-const NOTHING = { opened: () => {}, refused: () => {}, notice: () => {}, ended: () => {}, fatal: () => {} };
+const NOTHING = { opened: () => {}, rejected: () => {}, notice: () => {}, ended: () => {}, fatal: () => {} };
 
 /** A port whose host replies instantly. Like Node, it delivers messages back to back for as long as there are any. */
 class PromptPort implements Port {
   posted: { readonly calls: readonly { readonly call: number }[] }[] = [];
-  #tell: (message: unknown) => void = () => {};
+  #notify: (message: unknown) => void = () => {};
 
   listen(onMessage: (message: unknown) => void): void {
-    this.#tell = onMessage;
+    this.#notify = onMessage;
   }
 
   post(message: unknown): void {
@@ -19,21 +19,21 @@ class PromptPort implements Port {
 
   receive(): undefined {}
 
-  makeWay(then: () => void): void {
+  yieldToEventLoop(then: () => void): void {
     setImmediate(then);
   }
 
   close(): void {}
 
   open(): void {
-    this.#tell({ kind: 'opened', greeting: undefined });
+    this.#notify({ kind: 'opened', greeting: undefined });
   }
 
   /** Replies to posted calls until none are left. Returns how many messages it delivered in a row. */
-  async handOut(): Promise<number> {
+  async deliver(): Promise<number> {
     let count = 0;
     for (let message = this.posted.shift(); message !== undefined; message = this.posted.shift()) {
-      this.#tell({ kind: 'answers', answers: message.calls.map(({ call }) => ({ call, answer: undefined })) });
+      this.#notify({ kind: 'results', results: message.calls.map(({ call }) => ({ call, result: undefined })) });
       count++;
       // Node runs the nextTick queue between two messages.
       await new Promise<void>((resolve) => process.nextTick(() => process.nextTick(resolve)));
@@ -55,48 +55,48 @@ function attached() {
 
 it('yields to the event loop when every result triggers another call', async () => {
   const { client, port } = attached();
-  let answers = 0;
-  const ask = (): void => {
+  let results = 0;
+  const request = (): void => {
     client.send('ask', undefined, {
       outcomeWhenLost: 'unknown',
       settled: () => {
-        answers++;
-        ask();
+        results++;
+        request();
       },
     });
   };
-  ask();
+  request();
   await new Promise((resolve) => process.nextTick(resolve));
-  const inRow = await port.handOut();
+  const inRow = await port.deliver();
   expect(inRow).toBeGreaterThan(8);
   expect(inRow).toBeLessThan(100);
-  expect([answers, port.posted.length]).toEqual([inRow - 1, 0]);
+  expect([results, port.posted.length]).toEqual([inRow - 1, 0]);
   await new Promise((resolve) => setImmediate(resolve));
   expect(port.posted).toHaveLength(1);
-  expect(await port.handOut()).toBeGreaterThan(8);
+  expect(await port.deliver()).toBeGreaterThan(8);
 });
 
 /** Every result triggers a call that is flushed immediately, like a full batch. */
-async function rowOfLargeCalls() {
+async function burstOfLargeCalls() {
   const { client, port } = attached();
   const errors: unknown[] = [];
   const settled = (error: unknown): void => {
-    if (errors.push(error) < 100) ask();
+    if (errors.push(error) < 100) request();
   };
-  const ask = (): void => {
+  const request = (): void => {
     client.send('ask', undefined, { outcomeWhenLost: 'unknown', settled }, 128 * 1024);
     client.flush();
   };
-  ask();
-  return { client, port, errors, inRow: await port.handOut() };
+  request();
+  return { client, port, errors, inRow: await port.deliver() };
 }
 
 it('yields after a few calls if they are large, even when they are flushed immediately', async () => {
-  expect((await rowOfLargeCalls()).inRow).toBe(2);
+  expect((await burstOfLargeCalls()).inRow).toBe(2);
 });
 
 it('processes a deferred result when it drains the port of a lost host', async () => {
-  const { client, port, errors } = await rowOfLargeCalls();
+  const { client, port, errors } = await burstOfLargeCalls();
   expect(errors).toEqual([undefined]);
   client.drain(port, NOTHING);
   expect(errors).toEqual([undefined, undefined]);
@@ -105,13 +105,13 @@ it('processes a deferred result when it drains the port of a lost host', async (
 it('does not yield when messages arrive one at a time', async () => {
   const { client, port } = attached();
   for (let lone = 0; lone < 200; lone++) {
-    const answered = new Promise<void>((resolve) => {
+    const replied = new Promise<void>((resolve) => {
       client.send('ask', undefined, { outcomeWhenLost: 'unknown', settled: () => resolve() });
     });
     await new Promise((resolve) => process.nextTick(resolve));
     expect(port.posted, `call ${lone}`).toHaveLength(1);
-    await port.handOut();
-    await answered;
+    await port.deliver();
+    await replied;
     await new Promise((resolve) => setImmediate(resolve));
   }
 });

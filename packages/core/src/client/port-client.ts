@@ -9,7 +9,7 @@ export interface PendingCall {
   /** The outcome to report if the host is lost after the call was sent. */
   readonly outcomeWhenLost: CallOutcome;
   /** The call succeeded if `error` is `undefined`. The result may be `undefined` too. */
-  settled(error: HoldfastError | undefined, answer: unknown): void;
+  settled(error: HoldfastError | undefined, result: unknown): void;
 }
 
 /** Collects the application's calls and turns them into merged calls. */
@@ -21,7 +21,7 @@ export interface CallSource {
 /** Messages from the host other than results. */
 export interface PortClientEvents {
   opened(greeting: unknown): void;
-  refused(error: HoldfastError): void;
+  rejected(error: HoldfastError): void;
   notice(notice: unknown): void;
   ended(): void;
   fatal(error: HoldfastError): void;
@@ -41,7 +41,7 @@ const MESSAGE_WEIGHT_MAX = 8 * 1024 * 1024;
 const SINGLE_CALL_WEIGHT = 1024;
 
 /** Weight that may be sent before yielding to the event loop: 1 to 2 ms of this thread's work. */
-const ROW_WEIGHT_MAX = 256 * 1024;
+const BURST_WEIGHT_MAX = 256 * 1024;
 /** The fixed cost of sending a message, as a weight. */
 const MESSAGE_WEIGHT = 8 * 1024;
 
@@ -69,9 +69,9 @@ export class PortClient<Calls extends CallTable> {
   #flushDue = false;
   #busy = false;
   /** Weight sent since the client last yielded to the event loop. */
-  #rowWeight = 0;
+  #burstWeight = 0;
   /** Handlers for received messages that were deferred, oldest first. */
-  readonly #putOff: (() => void)[] = [];
+  readonly #deferred: (() => void)[] = [];
 
   /** @param onBusyChange Called when the first call becomes pending and when the last one settles. */
   constructor(afterOverdueWork: AfterOverdueWork, onBusyChange: (busy: boolean) => void) {
@@ -102,7 +102,7 @@ export class PortClient<Calls extends CallTable> {
     this.#port = port;
     this.#ready = false;
     port.listen((message) => {
-      this.#takeFairly(port, () => {
+      this.#receiveFairly(port, () => {
         if (this.#port === port) this.#take(message as HostMessage, port, events);
       });
     });
@@ -110,7 +110,7 @@ export class PortClient<Calls extends CallTable> {
 
   /** Processes the messages that have arrived but were not delivered yet. Used after the host has exited. */
   drain(port: Port, events: PortClientEvents): void {
-    for (const take of this.#putOff.splice(0)) take();
+    for (const take of this.#deferred.splice(0)) take();
     for (let message = port.receive(); message !== undefined; message = port.receive()) {
       if (this.#port === port) this.#take(message as HostMessage, port, events);
     }
@@ -217,7 +217,7 @@ export class PortClient<Calls extends CallTable> {
 
   #sendWaiting(pong: number | undefined): void {
     if (!this.#ready || (this.#waiting.length === 0 && this.#cancels.length === 0 && pong === undefined)) return;
-    this.#rowWeight += MESSAGE_WEIGHT + this.#waitingWeight;
+    this.#burstWeight += MESSAGE_WEIGHT + this.#waitingWeight;
     const messages = splitByWeight(this.#takeWaiting());
     const last = messages.pop() ?? [];
     for (const calls of messages) this.#post(calls, {});
@@ -244,22 +244,22 @@ export class PortClient<Calls extends CallTable> {
    * Node delivers up to a thousand port messages in a row. If every result triggers another call, that starves the
    * application's timers and I/O. Deferring a message breaks the chain.
    */
-  #takeFairly(port: Port, take: () => void): void {
-    if (port.makeWay === undefined || (this.#rowWeight < ROW_WEIGHT_MAX && this.#putOff.length === 0)) {
+  #receiveFairly(port: Port, take: () => void): void {
+    if (port.yieldToEventLoop === undefined || (this.#burstWeight < BURST_WEIGHT_MAX && this.#deferred.length === 0)) {
       take();
       return;
     }
-    this.#putOff.push(take);
-    port.makeWay(() => {
-      this.#rowWeight = 0;
-      this.#putOff.shift()?.();
+    this.#deferred.push(take);
+    port.yieldToEventLoop(() => {
+      this.#burstWeight = 0;
+      this.#deferred.shift()?.();
     });
   }
 
   #take(message: HostMessage, port: Port, events: PortClientEvents): void {
     switch (message.kind) {
-      case 'answers':
-        this.#takeAnswers(message.answers);
+      case 'results':
+        this.#takeResults(message.results);
         break;
       case 'ping':
         // Let overdue timers run first: a late extension must reach the engine before the pong lets it expire leases.
@@ -272,8 +272,8 @@ export class PortClient<Calls extends CallTable> {
         events.opened(message.greeting);
         this.flush();
         break;
-      case 'refused':
-        events.refused(fromErrorData(message.error));
+      case 'rejected':
+        events.rejected(fromErrorData(message.error));
         break;
       case 'notice':
         events.notice(message.notice);
@@ -287,11 +287,11 @@ export class PortClient<Calls extends CallTable> {
     }
   }
 
-  #takeAnswers(answers: Extract<HostMessage, { kind: 'answers' }>['answers']): void {
-    for (const answer of answers) {
-      const pending = this.#sent.take(answer.call);
-      if (answer.error === undefined) pending?.settled(undefined, answer.answer);
-      else pending?.settled(fromErrorData(answer.error), undefined);
+  #takeResults(results: Extract<HostMessage, { kind: 'results' }>['results']): void {
+    for (const result of results) {
+      const pending = this.#sent.take(result.call);
+      if (result.error === undefined) pending?.settled(undefined, result.result);
+      else pending?.settled(fromErrorData(result.error), undefined);
     }
     this.#updateBusy();
   }

@@ -8,16 +8,16 @@ const EVENT = { kind: 'resumed', queue: 'mail', actor: 'olga', cursor: '000001.0
 const LOST = new StoreFailedError('rejected', 'The engine was lost.');
 
 /** Replies to each poll with the next of the given results, and records the requests. */
-function listenTo(answers: (HoldfastError | EventsPage)[]) {
-  const asked: EngineEvents[] = [];
+function listenTo(results: (HoldfastError | EventsPage)[]) {
+  const polled: EngineEvents[] = [];
   const events = new StoreEvents({}, undefined, (request, settled) => {
-    asked.push(request);
-    const answer = answers.shift() ?? new StoreClosedError();
-    if ('events' in answer) settled(undefined, answer);
-    else settled(answer, undefined);
+    polled.push(request);
+    const result = results.shift() ?? new StoreClosedError();
+    if ('events' in result) settled(undefined, result);
+    else settled(result, undefined);
     return () => {};
   });
-  return { asked, events };
+  return { asked: polled, events };
 }
 
 async function all(events: StoreEvents): Promise<string[]> {
@@ -28,12 +28,12 @@ async function all(events: StoreEvents): Promise<string[]> {
 
 describe('store events', () => {
   it('are polled from the end of the previous page until the store closes', async () => {
-    const { asked, events } = listenTo([
+    const { asked: polled, events } = listenTo([
       { events: [], cursor: '000001.00000000000' },
       { events: [EVENT], cursor: EVENT.cursor },
     ]);
     expect(await all(events)).toEqual(['resumed']);
-    expect(asked.map(({ after, waitMs }) => [after, waitMs])).toEqual([
+    expect(polled.map(({ after, waitMs }) => [after, waitMs])).toEqual([
       [undefined, 0],
       ['000001.00000000000', 30_000],
       [EVENT.cursor, 30_000],
@@ -41,37 +41,41 @@ describe('store events', () => {
   });
 
   it('continue after the engine was lost, reporting a gap even without a cursor', async () => {
-    const { asked, events } = listenTo([LOST, { events: [{ ...EVENT, kind: 'gap' }], cursor: EVENT.cursor }, LOST]);
+    const { asked: polled, events } = listenTo([
+      LOST,
+      { events: [{ ...EVENT, kind: 'gap' }], cursor: EVENT.cursor },
+      LOST,
+    ]);
     expect(await all(events)).toEqual(['gap']);
-    expect(asked.map(({ after }) => after)).toEqual([undefined, '000000.00000000000', EVENT.cursor, EVENT.cursor]);
+    expect(polled.map(({ after }) => after)).toEqual([undefined, '000000.00000000000', EVENT.cursor, EVENT.cursor]);
   });
 
   it('end with an error if the engine stays lost or rejects the poll', async () => {
     await expect(all(listenTo([LOST, LOST, LOST, LOST]).events)).rejects.toBe(LOST);
-    const refused = new CursorInvalidError();
-    await expect(all(listenTo([refused]).events)).rejects.toBe(refused);
+    const rejection = new CursorInvalidError();
+    await expect(all(listenTo([rejection]).events)).rejects.toBe(rejection);
   });
 
   it('are delivered once and in order to concurrent next() calls', async () => {
     const { pulls, events } = heldListener();
     pulls[0]?.settled(undefined, { events: [], cursor: eventAt(0).cursor });
-    const told = [events.next(), events.next(), events.next()];
+    const pending = [events.next(), events.next(), events.next()];
     await turn();
     expect(pulls).toHaveLength(2);
     pulls[1]?.settled(undefined, { events: [eventAt(1)], cursor: eventAt(1).cursor });
     await turn();
     expect(pulls.map(({ after }) => after)).toEqual([undefined, eventAt(0).cursor, eventAt(1).cursor]);
     pulls[2]?.settled(undefined, { events: [eventAt(2), eventAt(3)], cursor: eventAt(3).cursor });
-    expect((await Promise.all(told)).map(({ value }) => value)).toEqual([eventAt(1), eventAt(2), eventAt(3)]);
+    expect((await Promise.all(pending)).map(({ value }) => value)).toEqual([eventAt(1), eventAt(2), eventAt(3)]);
   });
 
   it('end all pending next() calls and cancel the poll on return()', async () => {
     const { pulls, events } = heldListener();
     pulls[0]?.settled(undefined, { events: [], cursor: eventAt(0).cursor });
-    const told = [events.next(), events.next()];
+    const pending = [events.next(), events.next()];
     await turn();
     expect(await events.return()).toEqual({ done: true, value: undefined });
-    expect(await Promise.all(told)).toEqual([
+    expect(await Promise.all(pending)).toEqual([
       { done: true, value: undefined },
       { done: true, value: undefined },
     ]);

@@ -35,7 +35,7 @@ export class StoreEvents implements AsyncIterable<StoreEvent>, AsyncIterator<Sto
   /** The error that ended the iteration. It is thrown once. */
   #failure: HoldfastError | undefined;
   #giveUp: (() => void) | undefined;
-  #asked: Promise<void>;
+  #polled: Promise<void>;
 
   /** Starts listening immediately. */
   constructor({ after, kinds }: CheckedEvents, signal: EventsRequest['signal'], pull: PullEvents) {
@@ -46,7 +46,7 @@ export class StoreEvents implements AsyncIterable<StoreEvent>, AsyncIterator<Sto
     signal?.addEventListener('abort', this.#abort, { once: true });
     if (signal?.aborted) this.#end();
     // The first poll does not wait. It establishes the cursor.
-    this.#asked = this.#ended ? Promise.resolve() : this.#ask(0);
+    this.#polled = this.#ended ? Promise.resolve() : this.#request(0);
   }
 
   [Symbol.asyncIterator](): AsyncIterator<StoreEvent> {
@@ -56,8 +56,8 @@ export class StoreEvents implements AsyncIterable<StoreEvent>, AsyncIterator<Sto
   /** May be called again before it resolves. Concurrent calls are served in order. */
   async next(): Promise<IteratorResult<StoreEvent>> {
     for (;;) {
-      const asked = this.#asked;
-      await asked;
+      const polled = this.#polled;
+      await polled;
       if (this.#ended) return this.#over();
       const event = this.#page[this.#taken];
       if (event !== undefined) {
@@ -65,7 +65,7 @@ export class StoreEvents implements AsyncIterable<StoreEvent>, AsyncIterator<Sto
         return { done: false, value: event };
       }
       // Only the first waiter polls. A second poll from the same cursor would deliver the same events twice.
-      if (this.#asked === asked) this.#asked = this.#ask(WAIT_MS);
+      if (this.#polled === polled) this.#polled = this.#request(WAIT_MS);
     }
   }
 
@@ -91,7 +91,7 @@ export class StoreEvents implements AsyncIterable<StoreEvent>, AsyncIterator<Sto
     this.#giveUp = undefined;
   }
 
-  #ask(waitMs: number): Promise<void> {
+  #request(waitMs: number): Promise<void> {
     const place = this.#after === undefined ? {} : { after: this.#after };
     const kinds = this.#kinds === undefined ? {} : { kinds: this.#kinds };
     return new Promise((resolve) => {

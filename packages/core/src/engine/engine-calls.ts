@@ -18,7 +18,7 @@ import type { EnqueueResult, PerJobResults } from '../state/records/enqueue-resu
  */
 
 /** Called once, after the call's records are written (for an enqueue: durable). Never called synchronously. */
-export type Done<Answer> = (error: HoldfastError | undefined, answer: Answer | undefined) => void;
+export type Done<Result> = (error: HoldfastError | undefined, result: Result | undefined) => void;
 
 /** Callers reuse one `JobShape` object for many jobs, and the engine keys caches on its identity. */
 export type { CheckedDedupe, EnqueueResult, JobExtras, JobShape, PerJobResults };

@@ -19,16 +19,16 @@ export function notApplied(failure: HoldfastError): StoreFailedError {
  * Runs a call that may throw before it is registered as pending. If it throws, `cutOff` completes it and the error is
  * rethrown. Only the first completion reaches `done`, because the call may have been registered already.
  */
-export function callOnce<Answer>(
-  done: Done<Answer>,
-  call: (reply: Done<Answer>) => void,
-  cutOff: (reply: Done<Answer>, unknown: StoreFailedError) => void,
+export function callOnce<Result>(
+  done: Done<Result>,
+  call: (reply: Done<Result>) => void,
+  cutOff: (reply: Done<Result>, unknown: StoreFailedError) => void,
 ): void {
-  let isAnswered = false;
-  const reply: Done<Answer> = (error, answer) => {
-    if (isAnswered) return;
-    isAnswered = true;
-    done(error, answer);
+  let isCompleted = false;
+  const reply: Done<Result> = (error, result) => {
+    if (isCompleted) return;
+    isCompleted = true;
+    done(error, result);
   };
   try {
     call(reply);

@@ -48,12 +48,12 @@ export function makeEngineParts(
   const ends = new EndWaits({ table, commits, storeTag: tag });
   const shapes = new ShapeCache(table.shapes);
   const workers = new WorkerRegistry(clock, table.leases);
-  const room = new DiskBudget(table, log);
-  const settling = new Settling({ table, commits, room, events, ends, metrics, workers, clock, random });
+  const diskBudget = new DiskBudget(table, log);
+  const settling = new Settling({ table, commits, diskBudget, events, ends, metrics, workers, clock, random });
   const reads = new JobReader({ table, log, payloads, clock, storeTag: tag });
   const search = new JobSearch({ table, log, reads, clock, storeTag: tag });
   const tokens = new Tokens(log.epoch);
-  const pauses = new Pauses({ table, commits, room, events, clock });
+  const pauses = new Pauses({ table, commits, diskBudget, events, clock });
   const expired = new ExpiredJobs({ table, commits, events, ends, clock });
   const leasing = { tokens, pauses, expired, workers };
   const onLeasesDue = () => options.onLeasesDue();
@@ -68,15 +68,15 @@ export function makeEngineParts(
     ends,
     pauses,
     notes: new Notes({ table, commits, settling, clock, log }),
-    enqueues: new Enqueues({ table, commits, payloads, events, shapes, metrics, clock, room }),
+    enqueues: new Enqueues({ table, commits, payloads, events, shapes, metrics, clock, diskBudget }),
     workers,
     search,
-    acts: new Actions({ table, commits, room, events, ends, search, clock, storeTag: tag, onLeasesCancelled }),
-    claims: new Claims({ table, commits, payloads, shapes, settling, metrics, clock, room, ...leasing }),
+    actions: new Actions({ table, commits, diskBudget, events, ends, search, clock, storeTag: tag, onLeasesCancelled }),
+    claims: new Claims({ table, commits, payloads, shapes, settling, metrics, clock, diskBudget, ...leasing }),
     expiries: new LeaseExpirer({ table, settling, events, metrics, clock, storeTag: tag, onLeasesDue }),
     retained: new RetainedJobs({ table, commits, clock }),
     reads,
     compaction: new Compaction({ table, log, commits, clock, stepJobs }),
-    snapshots: new Snapshots({ log, commits, room, clock }),
+    snapshots: new Snapshots({ log, commits, diskBudget, clock }),
   };
 }

@@ -117,10 +117,10 @@ export class LogEngine {
   #failure: HoldfastError | undefined;
   #phase: 'open' | 'closing' | 'closed' | 'failed' = 'open';
   /** Calls that will fail at the end of this turn. */
-  #refused: { readonly call: Call; readonly error: HoldfastError }[] = [];
+  #rejected: { readonly call: Call; readonly error: HoldfastError }[] = [];
   /** Number of `endTurn` calls to process. Above 1 if a callback called `endTurn` again. */
   #turns = 0;
-  #fatalToTell: HoldfastError | undefined;
+  #fatalToReport: HoldfastError | undefined;
   #closed: (() => void)[] = [];
 
   private constructor(options: EngineOptions, table: JobTable, log: SegmentedLog) {
@@ -180,8 +180,8 @@ export class LogEngine {
    * Applies an operator action, over several turns if the selection is large. Like `clone`, `pause` and `resume`, it
    * completes when the change is durable.
    */
-  act(act: JobAction, selection: Selection, by: ActionOrigin, done: Done<ActionOutcome>): void {
-    this.#run(done, (reply) => this.#parts.acts.start(act, selection, by, reply));
+  act(action: JobAction, selection: Selection, by: ActionOrigin, done: Done<ActionOutcome>): void {
+    this.#run(done, (reply) => this.#parts.actions.start(action, selection, by, reply));
   }
 
   clone(clone: EngineClone, done: Done<CloneResult>): void {
@@ -312,7 +312,7 @@ export class LogEngine {
     try {
       for (let ended = 0; ended < this.#turns; ended++) {
         this.#guard(() => this.#commitTurn());
-        this.#answer();
+        this.#result();
       }
     } finally {
       this.#turns = 0;
@@ -333,23 +333,23 @@ export class LogEngine {
     if (this.#phase !== 'open') return;
     this.#phase = 'closing';
     this.#guard(() => {
-      for (const call of this.#parts.claims.takeWaiting()) this.#parts.commits.answerWritten(call);
-      this.#parts.events.answerAll();
+      for (const call of this.#parts.claims.takeWaiting()) this.#parts.commits.completeWhenWritten(call);
+      this.#parts.events.completeAll();
       const { snapshots, ends } = this.#parts;
       for (const call of [...snapshots.takeAll(), ...ends.takeAll()])
-        this.#refused.push({ call, error: new StoreClosedError() });
+        this.#rejected.push({ call, error: new StoreClosedError() });
     });
   }
 
   /** Runs a call, or rejects it if the engine is not open. */
-  #run<Answer>(done: Done<Answer>, call: (reply: Done<Answer>) => void): void {
+  #run<Result>(done: Done<Result>, call: (reply: Done<Result>) => void): void {
     const failure = this.#failure;
-    if (this.#phase !== 'open') this.#refuse(done, failure ? notApplied(failure) : new StoreClosedError());
-    else this.#guard(() => callOnce(done, call, (reply, error) => this.#refuse(reply, error)));
+    if (this.#phase !== 'open') this.#reject(done, failure ? notApplied(failure) : new StoreClosedError());
+    else this.#guard(() => callOnce(done, call, (reply, error) => this.#reject(reply, error)));
   }
 
-  #refuse<Answer>(done: Done<Answer>, error: HoldfastError): void {
-    this.#refused.push({ call: { finish: (reason) => done(reason, undefined) }, error });
+  #reject<Result>(done: Done<Result>, error: HoldfastError): void {
+    this.#rejected.push({ call: { finish: (reason) => done(reason, undefined) }, error });
   }
 
   /**
@@ -367,15 +367,15 @@ export class LogEngine {
   #commitTurn(): void {
     const commits = this.#parts.commits;
     this.#options.fileSystem.tellSyncs();
-    this.#parts.acts.endTurn();
+    this.#parts.actions.endTurn();
     this.#parts.claims.serveWaiting();
     this.#parts.claims.endOverdueWaits();
     this.#parts.retained.forgetDue();
     commits.write();
     if (this.#parts.events.isOn) this.#parts.events.endTurn();
-    commits.syncWhereWanted();
+    commits.syncIfDue();
     const isBusy =
-      this.#parts.acts.isBusy || this.#parts.enqueues.hasWaiting || commits.hasUndurableCalls || this.#log.syncing;
+      this.#parts.actions.isBusy || this.#parts.enqueues.hasWaiting || commits.hasUndurableCalls || this.#log.syncing;
     if (this.#phase === 'closing' && !isBusy) {
       this.#log.close();
       this.#phase = 'closed';
@@ -383,16 +383,16 @@ export class LogEngine {
     this.#setTimer();
   }
 
-  #answer(): void {
+  #result(): void {
     for (let calls = this.#parts.commits.takeWritten(); calls.length > 0; calls = this.#parts.commits.takeWritten()) {
       for (const call of calls) call.finish(undefined);
     }
-    const refused = this.#refused;
-    this.#refused = [];
-    for (const { call, error } of refused) call.finish(error);
+    const rejected = this.#rejected;
+    this.#rejected = [];
+    for (const { call, error } of rejected) call.finish(error);
     if (this.#phase !== 'closed' && this.#phase !== 'failed') return;
-    const fatal = this.#fatalToTell;
-    this.#fatalToTell = undefined;
+    const fatal = this.#fatalToReport;
+    this.#fatalToReport = undefined;
     if (fatal !== undefined) this.#options.onFatal(fatal);
     const closed = this.#closed;
     this.#closed = [];
@@ -410,7 +410,7 @@ export class LogEngine {
 
   #timerFired(): void {
     this.#guard(() => {
-      this.#parts.expiries.askWhereDue();
+      this.#parts.expiries.pingIfDue();
       if (this.#phase !== 'open') return;
       this.#log.space.step();
       this.#parts.compaction.step();
@@ -424,11 +424,11 @@ export class LogEngine {
       this.#timer.stop();
       return;
     }
-    const { compaction, commits, expiries, claims, acts, snapshots, events } = this.#parts;
+    const { compaction, commits, expiries, claims, actions, snapshots, events } = this.#parts;
     const forDiskMs = Math.min(compaction.nextMs(), this.#log.space.nextMs());
     const upkeepMs = this.#phase === 'open' ? forDiskMs : Number.POSITIVE_INFINITY;
     const jobsMs = Math.min(commits.nextMs(), expiries.nextMs(), claims.nextMs());
-    const callsMs = Math.min(jobsMs, acts.nextMs(), snapshots.nextMs(), events.nextMs());
+    const callsMs = Math.min(jobsMs, actions.nextMs(), snapshots.nextMs(), events.nextMs());
     this.#timer.setFor(Math.min(callsMs, upkeepMs, nextWallMs(this.#table, this.#options.clock)));
   }
 
@@ -437,14 +437,14 @@ export class LogEngine {
     this.#failure = failure;
     this.#phase = 'failed';
     this.#timer.stop();
-    for (const call of [...this.#parts.commits.takeAll(), ...this.#parts.acts.takeAll()])
-      this.#refused.push({ call, error: unknown });
+    for (const call of [...this.#parts.commits.takeAll(), ...this.#parts.actions.takeAll()])
+      this.#rejected.push({ call, error: unknown });
     const { enqueues, claims, snapshots, events, ends } = this.#parts;
     const waits = [...claims.takeWaiting(), ...events.takeAll(), ...ends.takeAll()];
     const untouched = [...enqueues.takeWaiting(), ...waits, ...snapshots.takeAll()];
-    for (const call of untouched) this.#refused.push({ call, error: notApplied(failure) });
+    for (const call of untouched) this.#rejected.push({ call, error: notApplied(failure) });
     this.#log.abandon();
-    this.#fatalToTell = failure;
+    this.#fatalToReport = failure;
   }
 
   #assertReadable(): void {

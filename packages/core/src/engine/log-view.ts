@@ -72,7 +72,7 @@ export class LogView implements Pick<LogEngine, keyof LogEngine> {
   readonly #reads: JobReader;
   readonly #search: JobSearch;
   readonly #readAtMs: number;
-  #answers: (() => void)[] = [];
+  #results: (() => void)[] = [];
 
   private constructor(options: LogViewOptions, table: JobTable, log: FrozenLog) {
     const { clock } = options;
@@ -85,7 +85,7 @@ export class LogView implements Pick<LogEngine, keyof LogEngine> {
     const parts = { table, log, payloads, clock, storeTag: this.storeTag };
     this.#reads = new JobReader(parts);
     this.#search = new JobSearch({ ...parts, reads: this.#reads });
-    this.#endLeasesByTheirBeginning();
+    this.#estimateLeaseDeadlines();
   }
 
   queues(after = '', limit = Number.POSITIVE_INFINITY): QueueSummary[] {
@@ -152,62 +152,62 @@ export class LogView implements Pick<LogEngine, keyof LogEngine> {
   }
 
   enqueue(_jobs: unknown, done: Done<never>): void {
-    this.#refuse(done);
+    this.#reject(done);
   }
 
   claim(_request: unknown, done: Done<never>): Cancellable {
-    this.#refuse(done);
+    this.#reject(done);
     return NOTHING_WAITS;
   }
 
   ack(_items: unknown, done: Done<never>): void {
-    this.#refuse(done);
+    this.#reject(done);
   }
 
   fail(_items: unknown, done: Done<never>): void {
-    this.#refuse(done);
+    this.#reject(done);
   }
 
   release(_items: unknown, done: Done<never>): void {
-    this.#refuse(done);
+    this.#reject(done);
   }
 
   extend(_items: unknown, done: Done<never>): void {
-    this.#refuse(done);
+    this.#reject(done);
   }
 
   note(_items: unknown, done: Done<never>): void {
-    this.#refuse(done);
+    this.#reject(done);
   }
 
   act(_act: unknown, _selection: unknown, _by: unknown, done: Done<never>): void {
-    this.#refuse(done);
+    this.#reject(done);
   }
 
   clone(_clone: unknown, done: Done<never>): void {
-    this.#refuse(done);
+    this.#reject(done);
   }
 
   pause(_pause: unknown, done: Done<never>): void {
-    this.#refuse(done);
+    this.#reject(done);
   }
 
   resume(_resume: unknown, done: Done<never>): void {
-    this.#refuse(done);
+    this.#reject(done);
   }
 
   events(_request: unknown, done: Done<never>): Cancellable {
-    this.#refuse(done);
+    this.#reject(done);
     return NOTHING_WAITS;
   }
 
   waitForEnd(_wait: unknown, done: Done<never>): Cancellable {
-    this.#refuse(done);
+    this.#reject(done);
     return NOTHING_WAITS;
   }
 
   snapshot(_directory: string, done: Done<never>): void {
-    this.#refuse(done);
+    this.#reject(done);
   }
 
   /** Leases end by what the owner writes. */
@@ -217,15 +217,15 @@ export class LogView implements Pick<LogEngine, keyof LogEngine> {
   catchUp(): void {}
 
   endTurn(): void {
-    for (const answer of this.#answers.splice(0)) answer();
+    for (const result of this.#results.splice(0)) result();
   }
 
   close(done: () => void): void {
-    this.#answers.push(done);
+    this.#results.push(done);
   }
 
-  #refuse(done: Done<never>): void {
-    this.#answers.push(() => done(new StoreReadOnlyError(), undefined));
+  #reject(done: Done<never>): void {
+    this.#results.push(() => done(new StoreReadOnlyError(), undefined));
   }
 
   #letTimePass(): void {
@@ -233,7 +233,7 @@ export class LogView implements Pick<LogEngine, keyof LogEngine> {
   }
 
   /** Extensions are not logged, so each deadline is computed from the start of its lease. */
-  #endLeasesByTheirBeginning(): void {
+  #estimateLeaseDeadlines(): void {
     const { leases } = this.#table;
     const { clock } = this.#options;
     const fromWallMs = clock.monotonicMs() - clock.now();

@@ -8,7 +8,7 @@ import type { Done } from './engine-calls.js';
 export interface SnapshotParts {
   readonly log: SegmentedLog;
   readonly commits: Commits;
-  readonly room: DiskBudget;
+  readonly diskBudget: DiskBudget;
   readonly clock: Clock;
 }
 
@@ -45,12 +45,12 @@ export class Snapshots {
   }
 
   start(target: string, done: Done<SnapshotReport>): void {
-    const { log, commits, room } = this.#parts;
+    const { log, commits, diskBudget } = this.#parts;
     const call = new SnapshotCall(target, log.activeSegment, done);
     // Every snapshot starts a new segment, which takes at least one disk block.
-    if (room.bytesFor('upkeep') < 0) {
-      call.error = room.refusal();
-      commits.answerWritten(call);
+    if (diskBudget.bytesFor('upkeep') < 0) {
+      call.error = diskBudget.rejection();
+      commits.completeWhenWritten(call);
       return;
     }
     this.#pending.push(call);
@@ -74,7 +74,7 @@ export class Snapshots {
       call.error = failureOf(call.target, error);
     }
     this.#end();
-    this.#parts.commits.answerWritten(call);
+    this.#parts.commits.completeWhenWritten(call);
   }
 
   /** Aborts all snapshots and returns their calls, which the caller must complete. */

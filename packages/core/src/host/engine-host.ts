@@ -44,18 +44,18 @@ export class EngineHost {
     try {
       const engine = this.#options.openEngine({
         onFatal: (error) => this.#giveUp(error),
-        onLeasesDue: () => this.#ask(),
-        onFullChange: () => this.#tellFull(),
-        onLeasesCancelled: (leases) => this.#tellCancelled(leases),
+        onLeasesDue: () => this.#request(),
+        onFullChange: () => this.#notifyFull(),
+        onLeasesCancelled: (leases) => this.#notifyCancelled(leases),
       });
       this.#engine = engine;
       this.#server = this.#serve(engine);
       const greeting: EngineGreeting = { storeTag: engine.storeTag };
       this.#server.post({ kind: 'opened', greeting });
-      if (engine.full !== undefined) this.#tellFull();
+      if (engine.full !== undefined) this.#notifyFull();
       this.#server.listen();
     } catch (error) {
-      this.#options.port.post({ kind: 'refused', error: toErrorData(error) });
+      this.#options.port.post({ kind: 'rejected', error: toErrorData(error) });
       this.#end();
     }
   }
@@ -67,37 +67,37 @@ export class EngineHost {
       close: (reply) => this.#close(engine, reply),
     });
     return new PortServer<StoreCalls>(this.#options.port, handlers, {
-      turnEnds: () => {
+      turnEnded: () => {
         if (!this.#ended) engine.endTurn();
       },
       betweenTurns: () => {
         if (!this.#ended) engine.catchUp();
       },
-      pong: () => this.#answered(engine),
-      broke: (error) => this.#giveUp(error),
+      pong: () => this.#replied(engine),
+      handlerCrashed: (error) => this.#giveUp(error),
     });
   }
 
-  #tellFull(): void {
+  #notifyFull(): void {
     if (this.#engine === undefined || this.#ended) return;
     const notice: EngineNotice = { full: this.#engine.full };
     this.#server?.post({ kind: 'notice', notice });
   }
 
-  #tellCancelled(leases: readonly EngineLeaseRef[]): void {
+  #notifyCancelled(leases: readonly EngineLeaseRef[]): void {
     if (this.#ended) return;
     const notice: EngineNotice = { cancelled: writeLeases(leases) };
     this.#server?.post({ kind: 'notice', notice });
   }
 
   /** Pings the application. It responds after its overdue work, such as lease extensions, has been sent. */
-  #ask(): void {
+  #request(): void {
     if (this.#pingedAtMs !== undefined) return;
     this.#pingedAtMs = this.#options.clock.monotonicMs();
     this.#server?.post({ kind: 'ping', ping: ++this.#ping });
   }
 
-  #answered(engine: HostedEngine): void {
+  #replied(engine: HostedEngine): void {
     this.#stallMsMax = Math.max(this.#stallMsMax, this.#stallMs());
     this.#pingedAtMs = undefined;
     engine.expireLeases();
@@ -109,7 +109,7 @@ export class EngineHost {
   }
 
   #close(engine: HostedEngine, reply: Reply<undefined>): void {
-    handBackLeases(engine);
+    releaseAllLeases(engine);
     engine.close(() => {
       reply(undefined);
       this.#server?.post({ kind: 'ended' });
@@ -135,7 +135,7 @@ export class EngineHost {
  * Releases all leases on a graceful close, so that the jobs neither wait for an expiry nor lose an attempt. A handler
  * that is still running gets `stale` for its ack.
  */
-function handBackLeases(engine: HostedEngine): void {
+function releaseAllLeases(engine: HostedEngine): void {
   let firstBefore: string | undefined;
   for (;;) {
     const rows = engine.leases(LIMITS.settleItemsMax);

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
-import type { Answer, CallsMessage } from '../protocol/messages.js';
+import type { CallResult, CallsMessage } from '../protocol/messages.js';
 import { openPortPair } from '../protocol/port-pair.js';
 import { PortServer, type Reply } from './port-server.js';
 
-type EchoCalls = { readonly echo: { args: string; answer: string } };
+type EchoCalls = { readonly echo: { args: string; result: string } };
 
 const HEAVY = 16 * 1024;
 
 /** Sends one message and returns the sequence of handled calls and turn ends, followed by the result messages. */
-async function happenings(message: Omit<CallsMessage<EchoCalls>, 'kind'>): Promise<string[]> {
+async function eventsOf(message: Omit<CallsMessage<EchoCalls>, 'kind'>): Promise<string[]> {
   const [near, far] = openPortPair();
   const seen: string[] = [];
   let due: (() => void)[] = [];
@@ -22,26 +22,26 @@ async function happenings(message: Omit<CallsMessage<EchoCalls>, 'kind'>): Promi
       },
     },
     {
-      turnEnds: () => {
+      turnEnded: () => {
         seen.push('turn ends');
-        for (const answer of due) answer();
+        for (const result of due) result();
         due = [];
       },
       pong: () => seen.push('pong'),
-      broke: (error) => {
+      handlerCrashed: (error) => {
         throw error;
       },
     },
   );
-  const answered: string[] = [];
+  const replied: string[] = [];
   far.listen((arrived) => {
-    const { answers } = arrived as { readonly answers: readonly Answer[] };
-    answered.push(`answers ${answers.map((each) => (each.error === undefined ? each.answer : each.error)).join(', ')}`);
+    const { results } = arrived as { readonly results: readonly CallResult[] };
+    replied.push(`results ${results.map((each) => (each.error === undefined ? each.result : each.error)).join(', ')}`);
   });
   server.listen();
   far.post({ kind: 'calls', ...message });
   await new Promise((resolve) => setImmediate(resolve));
-  return [...seen, ...answered];
+  return [...seen, ...replied];
 }
 
 function call(number: number, weight: number, args = `call ${number}`) {
@@ -49,24 +49,24 @@ function call(number: number, weight: number, args = `call ${number}`) {
 }
 
 it('returns the results of small calls together at the end of one turn', async () => {
-  expect(await happenings({ calls: [call(1, 10), call(2, 10)] })).toEqual([
+  expect(await eventsOf({ calls: [call(1, 10), call(2, 10)] })).toEqual([
     ...['call 1', 'call 2', 'turn ends'],
-    'answers call 1, call 2',
+    'results call 1, call 2',
   ]);
 });
 
 it('ends a turn early once its calls are heavy enough', async () => {
   const calls = [call(1, HEAVY / 2), call(2, HEAVY / 2), call(3, 10), call(4, HEAVY), call(5, 10)];
-  expect(await happenings({ calls })).toEqual([
+  expect(await eventsOf({ calls })).toEqual([
     ...['call 1', 'call 2', 'turn ends', 'call 3', 'call 4', 'turn ends', 'call 5', 'turn ends'],
-    ...['answers call 1, call 2', 'answers call 3, call 4', 'answers call 5'],
+    ...['results call 1, call 2', 'results call 3, call 4', 'results call 5'],
   ]);
 });
 
 it('also ends a turn after a cancel or a pong', async () => {
-  expect(await happenings({ calls: [call(1, HEAVY)], pong: 7 })).toEqual([
+  expect(await eventsOf({ calls: [call(1, HEAVY)], pong: 7 })).toEqual([
     ...['call 1', 'turn ends', 'pong', 'turn ends'],
-    'answers call 1',
+    'results call 1',
   ]);
-  expect(await happenings({ calls: [], cancels: [7] })).toEqual(['turn ends']);
+  expect(await eventsOf({ calls: [], cancels: [7] })).toEqual(['turn ends']);
 });

@@ -1,11 +1,11 @@
 import { HoldfastError } from '@holdfast/contract';
 import { toErrorData } from '../protocol/error-data.js';
-import type { Answer, Call, CallNames, CallsMessage, CallTable, HostMessage } from '../protocol/messages.js';
+import type { Call, CallNames, CallResult, CallsMessage, CallTable, HostMessage } from '../protocol/messages.js';
 import { OpenCalls } from '../protocol/open-calls.js';
 import type { Port } from '../protocol/port.js';
 
 /** Completes a call, now or later. Only the first reply counts. The `transfer` buffers move with the result. */
-export type Reply<Value> = (error: unknown, answer?: Value, transfer?: readonly ArrayBuffer[]) => void;
+export type Reply<Value> = (error: unknown, result?: Value, transfer?: readonly ArrayBuffer[]) => void;
 
 /** Ends the wait of a call. The call still gets a reply. */
 export type CancelCall = () => void;
@@ -17,18 +17,18 @@ export type CallHandlers<Calls extends CallTable> = {
 
 type CallHandler<Calls extends CallTable, Name extends CallNames<Calls>> = (
   args: Calls[Name]['args'],
-  reply: Reply<Calls[Name]['answer']>,
+  reply: Reply<Calls[Name]['result']>,
 ) => CancelCall | undefined;
 
 export interface PortServerEvents {
   /** All calls of this turn have been passed to their handlers. */
-  turnEnds(): void;
+  turnEnded(): void;
   /** The turn's results have been sent. The next turn may start without a return to the event loop. */
   betweenTurns?(): void;
   /** The client has finished the work that was overdue when it was pinged. */
   pong(ping: number): void;
   /** A handler threw something other than a `HoldfastError`, so its state is unreliable. The call has been failed. */
-  broke(error: unknown): void;
+  handlerCrashed(error: unknown): void;
 }
 
 /**
@@ -44,7 +44,7 @@ export class PortServer<Calls extends CallTable> {
   readonly #handlers: CallHandlers<Calls>;
   readonly #events: PortServerEvents;
   readonly #cancels = new OpenCalls<CancelCall>();
-  #answers: Answer[] = [];
+  #results: CallResult[] = [];
   #transfer: ArrayBuffer[] = [];
   #sendDue = false;
   #turnWeight = 0;
@@ -63,7 +63,7 @@ export class PortServer<Calls extends CallTable> {
 
   /** Sends a control message, after all results produced so far. */
   post(message: HostMessage): void {
-    this.#sendAnswers();
+    this.#sendResults();
     this.#port.post(message);
   }
 
@@ -92,43 +92,43 @@ export class PortServer<Calls extends CallTable> {
   #endTurn(): void {
     this.#turnOpen = false;
     this.#turnWeight = 0;
-    this.#events.turnEnds();
-    this.#sendAnswers();
+    this.#events.turnEnded();
+    this.#sendResults();
     this.#events.betweenTurns?.();
   }
 
   #handle<Name extends CallNames<Calls>>({ call, method, args }: Call<Calls, Name>): void {
     const handler: CallHandler<Calls, Name> = this.#handlers[method];
-    let answered = false;
-    const reply: Reply<Calls[Name]['answer']> = (error, answer, transfer) => {
-      if (answered) return;
-      answered = true;
+    let replied = false;
+    const reply: Reply<Calls[Name]['result']> = (error, result, transfer) => {
+      if (replied) return;
+      replied = true;
       this.#cancels.take(call);
-      this.#addAnswer(error === undefined ? { call, answer } : { call, error: toErrorData(error) }, transfer);
+      this.#addResult(error === undefined ? { call, result } : { call, error: toErrorData(error) }, transfer);
     };
     try {
       const cancel = handler(args, reply);
-      if (cancel !== undefined && !answered) this.#cancels.add(call, cancel);
+      if (cancel !== undefined && !replied) this.#cancels.add(call, cancel);
     } catch (error) {
       reply(error);
-      if (!(error instanceof HoldfastError)) this.#events.broke(error);
+      if (!(error instanceof HoldfastError)) this.#events.handlerCrashed(error);
     }
   }
 
-  #addAnswer(answer: Answer, transfer: readonly ArrayBuffer[] = []): void {
-    this.#answers.push(answer);
+  #addResult(result: CallResult, transfer: readonly ArrayBuffer[] = []): void {
+    this.#results.push(result);
     this.#transfer.push(...transfer);
     if (this.#sendDue) return;
     this.#sendDue = true;
-    process.nextTick(() => this.#sendAnswers());
+    process.nextTick(() => this.#sendResults());
   }
 
-  #sendAnswers(): void {
+  #sendResults(): void {
     this.#sendDue = false;
-    if (this.#answers.length === 0) return;
-    const message: HostMessage = { kind: 'answers', answers: this.#answers };
+    if (this.#results.length === 0) return;
+    const message: HostMessage = { kind: 'results', results: this.#results };
     const transfer = this.#transfer;
-    this.#answers = [];
+    this.#results = [];
     this.#transfer = [];
     this.#port.post(message, transfer);
   }

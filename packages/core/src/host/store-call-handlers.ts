@@ -22,7 +22,7 @@ export type HostedEngine = Pick<LogEngine, keyof LogEngine>;
 
 type JobCallHandlers = CallHandlers<StoreCalls>;
 
-/** What the host adds to the engine's own answers. */
+/** What the host adds to the engine's own results. */
 export interface HostFacts {
   monotonicMs(): number;
   applicationStallMsMax(): number;
@@ -100,18 +100,18 @@ function lookAndMend(engine: HostedEngine, facts: HostFacts): Omit<JobCallHandle
       engine.resume(resume, reply);
       return undefined;
     },
-    queues: question(({ after, limit }) => packQueues(engine.queues(after, limit))),
-    namedQueues: question(({ names }) => packQueues(engine.namedQueues(names))),
-    job: question(({ id }) => withOwnBuffers(engine.job(id))),
-    browse: question(({ filter, page }) => engine.browse(filter, page)),
-    plan: question((plan) => engine.plan(plan)),
-    deadGroups: question(({ filter, page }) => engine.deadGroups(filter, page)),
-    workers: question(() => engine.workers()),
-    leases: question(({ limit }) => engine.leases(limit)),
-    leaseExpiries: question(() => engine.leaseExpiries()),
-    metrics: question(() => ({ ...engine.metrics(), applicationStallMsMax: facts.applicationStallMsMax() })),
-    histograms: question((request) => engine.histograms(request)),
-    storage: question(() => engine.storage()),
+    queues: query(({ after, limit }) => packQueues(engine.queues(after, limit))),
+    namedQueues: query(({ names }) => packQueues(engine.namedQueues(names))),
+    job: query(({ id }) => withOwnBuffers(engine.job(id))),
+    browse: query(({ filter, page }) => engine.browse(filter, page)),
+    plan: query((plan) => engine.plan(plan)),
+    deadGroups: query(({ filter, page }) => engine.deadGroups(filter, page)),
+    workers: query(() => engine.workers()),
+    leases: query(({ limit }) => engine.leases(limit)),
+    leaseExpiries: query(() => engine.leaseExpiries()),
+    metrics: query(() => ({ ...engine.metrics(), applicationStallMsMax: facts.applicationStallMsMax() })),
+    histograms: query((request) => engine.histograms(request)),
+    storage: query(() => engine.storage()),
     events(request, reply) {
       const pull = engine.events(request, reply);
       return () => pull.cancel();
@@ -131,18 +131,18 @@ function lookAndMend(engine: HostedEngine, facts: HostFacts): Omit<JobCallHandle
   };
 }
 
-function translated<From, To>(reply: Reply<To>, translate: (answer: From) => To): Done<From> {
-  return (error, answer) => {
-    if (answer === undefined) reply(error);
-    else reply(undefined, translate(answer));
+function translated<From, To>(reply: Reply<To>, translate: (result: From) => To): Done<From> {
+  return (error, result) => {
+    if (result === undefined) reply(error);
+    else reply(undefined, translate(result));
   };
 }
 
 /** A question changes nothing, so whatever goes wrong in it concerns only its asker. */
-function question<Args, Value>(ask: (args: Args) => Value): (args: Args, reply: Reply<Value>) => undefined {
+function query<Args, Value>(request: (args: Args) => Value): (args: Args, reply: Reply<Value>) => undefined {
   return (args, reply) => {
     try {
-      reply(undefined, ask(args));
+      reply(undefined, request(args));
     } catch (error) {
       reply(error);
     }

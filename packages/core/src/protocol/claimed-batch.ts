@@ -21,7 +21,7 @@ export class ClaimedBatchWriter {
   readonly #shapes = new ShapeColumnWriter();
   readonly #payloads = new PayloadColumnWriter();
 
-  write(jobs: readonly ClaimedJob[], answeredAtMs: number): ClaimedBatch | undefined {
+  write(jobs: readonly ClaimedJob[], respondedAtMs: number): ClaimedBatch | undefined {
     if (jobs.length === 0) return undefined;
     const numbers = new Float64Array(jobs.length * NUMBERS);
     let hasExtras = false;
@@ -36,7 +36,7 @@ export class ClaimedBatchWriter {
       this.#payloads.add(job.payload);
       hasExtras ||= job.extras !== undefined;
     }
-    const batch = { answeredAtMs, numbers, shapes: this.#shapes.take(), payloads: this.#payloads.take() };
+    const batch = { respondedAtMs, numbers, shapes: this.#shapes.take(), payloads: this.#payloads.take() };
     return hasExtras ? { ...batch, extras: jobs.map(({ extras }) => extras) } : batch;
   }
 }

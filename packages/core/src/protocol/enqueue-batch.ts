@@ -9,7 +9,7 @@ import type {
 } from '../engine/engine-calls.js';
 import { formatId } from '../identity.js';
 import { invariant } from '../invariant.js';
-import { RareColumn } from './number-columns.js';
+import { SparseColumn } from './number-columns.js';
 import { PayloadColumnWriter } from './payload-column.js';
 import { ShapeColumnWriter } from './shape-column.js';
 import type { EnqueueBatch, EnqueuedBatch } from './store-messages.js';
@@ -21,9 +21,9 @@ const JOB_WEIGHT = 128;
 export class EnqueueBatchWriter {
   readonly #shapes = new ShapeColumnWriter();
   readonly #payloads = new PayloadColumnWriter();
-  readonly #delaysMs = new RareColumn();
-  readonly #runAtsMs = new RareColumn();
-  readonly #expiresInMs = new RareColumn();
+  readonly #delaysMs = new SparseColumn();
+  readonly #runAtsMs = new SparseColumn();
+  readonly #expiresInMs = new SparseColumn();
   /** Sparse, indexed by job. */
   #extras: (JobExtras | undefined)[] = [];
   #dedupes: (CheckedDedupe | undefined)[] = [];
@@ -67,12 +67,12 @@ export class EnqueueBatchWriter {
    * Discards the jobs from `count` on.
    * @param weight The weight of the remaining jobs.
    */
-  cutTo(count: number, weight: number): void {
-    this.#shapes.cutTo(count);
-    this.#payloads.cutTo(count);
-    this.#delaysMs.cutTo(count);
-    this.#runAtsMs.cutTo(count);
-    this.#expiresInMs.cutTo(count);
+  truncate(count: number, weight: number): void {
+    this.#shapes.truncate(count);
+    this.#payloads.truncate(count);
+    this.#delaysMs.truncate(count);
+    this.#runAtsMs.truncate(count);
+    this.#expiresInMs.truncate(count);
     if (this.#extras.length > count) this.#extras.length = count;
     if (this.#dedupes.length > count) this.#dedupes.length = count;
     this.#weight = weight;
@@ -116,8 +116,8 @@ export function withKnownShapes(batch: EnqueueBatch, intern: (shape: JobShape) =
   return { shapes, payloads, delaysMs, runAtsMs, expiresInMs, extras, dedupes, cloneOrigins };
 }
 
-export function writeEnqueued(answer: EnqueueResult): EnqueuedBatch {
-  const { firstId, scheduled, each } = answer;
+export function writeEnqueued(result: EnqueueResult): EnqueuedBatch {
+  const { firstId, scheduled, each } = result;
   if (each !== undefined) return { firstId, each };
   return scheduled.includes(1) ? { firstId, scheduled: Uint8Array.from(scheduled) } : { firstId };
 }

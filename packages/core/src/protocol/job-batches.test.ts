@@ -16,7 +16,7 @@ import {
   readExtendBatch,
   readFailBatch,
   readReleaseBatch,
-  settleAnswerAt,
+  settleResultAt,
   writeSettled,
 } from './settle-batch.js';
 import { ShapeInterner } from './shape-column.js';
@@ -174,10 +174,10 @@ describe('settle batches', () => {
   });
 
   it('carry the result of each item', () => {
-    const answers = ['ok', 'missing', 'stale'] as const;
-    const batch = structuredClone(writeSettled(answers));
-    expect(answers.map((_, index) => settleAnswerAt(batch, index))).toEqual(answers);
+    const results = ['ok', 'missing', 'stale'] as const;
+    const batch = structuredClone(writeSettled(results));
+    expect(results.map((_, index) => settleResultAt(batch, index))).toEqual(results);
     expect(writeSettled(['ok', 'ok'])).toEqual({});
-    expect(settleAnswerAt({}, 1)).toBe('ok');
+    expect(settleResultAt({}, 1)).toBe('ok');
   });
 });

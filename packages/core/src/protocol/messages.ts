@@ -6,7 +6,7 @@ import type { ErrorData } from './error-data.js';
  */
 
 /** The argument and result types of a protocol's calls, by call name. */
-export type CallTable = Record<string, { args: unknown; answer: unknown }>;
+export type CallTable = Record<string, { args: unknown; result: unknown }>;
 
 export type CallNames<Calls extends CallTable> = keyof Calls & string;
 
@@ -19,8 +19,8 @@ export interface Call<Calls extends CallTable, Name extends CallNames<Calls> = C
   readonly weight: number;
 }
 
-export type Answer =
-  | { readonly call: number; readonly answer: unknown; readonly error?: never }
+export type CallResult =
+  | { readonly call: number; readonly result: unknown; readonly error?: never }
   | { readonly call: number; readonly error: ErrorData };
 
 /** From client to host. A pong follows all calls that the client had made when it saw the ping. */
@@ -34,13 +34,13 @@ export interface CallsMessage<Calls extends CallTable> {
 
 /** From host to client. */
 export type HostMessage =
-  | { readonly kind: 'answers'; readonly answers: readonly Answer[] }
+  | { readonly kind: 'results'; readonly results: readonly CallResult[] }
   /** The client returns the number as `pong` once its overdue work is done. */
   | { readonly kind: 'ping'; readonly ping: number }
   /** The first message, if the engine opened. */
   | { readonly kind: 'opened'; readonly greeting: unknown }
   /** The only message, if the engine could not be opened. */
-  | { readonly kind: 'refused'; readonly error: ErrorData }
+  | { readonly kind: 'rejected'; readonly error: ErrorData }
   /** An unsolicited notification (see `EngineNotice`). */
   | { readonly kind: 'notice'; readonly notice: unknown }
   /** The last message after a graceful close. */

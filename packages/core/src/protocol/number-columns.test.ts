@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { DoubleColumn, RareColumn, WordColumn } from './number-columns.js';
+import { Float64Column, SparseColumn, Uint32Column } from './number-columns.js';
 
 it('returns any number of values and then starts empty', () => {
-  for (const column of [new DoubleColumn(), new WordColumn()]) {
+  for (const column of [new Float64Column(), new Uint32Column()]) {
     for (const count of [1000, 3, 0, 70]) {
       for (let number = 0; number < count; number++) column.push(number * 7);
       expect(column.count).toBe(count);
@@ -12,7 +12,7 @@ it('returns any number of values and then starts empty', () => {
 });
 
 it('returns a copy that later batches do not change', () => {
-  const column = new WordColumn();
+  const column = new Uint32Column();
   column.push(1);
   const taken = column.take();
   column.push(2);
@@ -21,16 +21,16 @@ it('returns a copy that later batches do not change', () => {
 });
 
 it('discards values from the given count on, if there are any', () => {
-  const column = new DoubleColumn();
+  const column = new Float64Column();
   for (const number of [1, 2, 3]) column.push(number);
-  column.cutTo(5);
-  column.cutTo(1);
+  column.truncate(5);
+  column.truncate(1);
   column.push(9);
   expect([...column.take()]).toEqual([1, 9]);
 });
 
 it('marks missing values with NaN, and returns undefined if all are missing', () => {
-  const column = new RareColumn();
+  const column = new SparseColumn();
   column.put(0, undefined);
   expect(column.take(3)).toBeUndefined();
   column.put(0, undefined);
@@ -43,11 +43,11 @@ it('marks missing values with NaN, and returns undefined if all are missing', ()
 });
 
 it('discards sparse values from the given count on', () => {
-  const column = new RareColumn();
+  const column = new SparseColumn();
   column.put(2, 7);
-  column.cutTo(1);
+  column.truncate(1);
   expect([...column.take(1)!]).toEqual([Number.NaN]);
   column.put(0, 7);
-  column.cutTo(0);
+  column.truncate(0);
   expect(column.take(4)).toBeUndefined();
 });

@@ -1,4 +1,4 @@
-const FIRST_PLACES = 64;
+const INITIAL_LENGTH = 64;
 
 /**
  * Collects numbers in a typed array that is reused from batch to batch. Growing a new array for each batch would copy
@@ -30,7 +30,7 @@ abstract class NumberColumn<Values extends Float64Array<ArrayBuffer> | Uint32Arr
   }
 
   /** Discards the numbers from `count` on, if there are any. */
-  cutTo(count: number): void {
+  truncate(count: number): void {
     this.#count = Math.min(this.#count, count);
   }
 
@@ -44,9 +44,9 @@ abstract class NumberColumn<Values extends Float64Array<ArrayBuffer> | Uint32Arr
   protected abstract make(places: number): Values;
 }
 
-export class DoubleColumn extends NumberColumn<Float64Array<ArrayBuffer>> {
+export class Float64Column extends NumberColumn<Float64Array<ArrayBuffer>> {
   constructor() {
-    super(new Float64Array(FIRST_PLACES));
+    super(new Float64Array(INITIAL_LENGTH));
   }
 
   protected make(places: number): Float64Array<ArrayBuffer> {
@@ -55,9 +55,9 @@ export class DoubleColumn extends NumberColumn<Float64Array<ArrayBuffer>> {
 }
 
 /** Unsigned 32-bit integers. */
-export class WordColumn extends NumberColumn<Uint32Array<ArrayBuffer>> {
+export class Uint32Column extends NumberColumn<Uint32Array<ArrayBuffer>> {
   constructor() {
-    super(new Uint32Array(FIRST_PLACES));
+    super(new Uint32Array(INITIAL_LENGTH));
   }
 
   protected make(places: number): Uint32Array<ArrayBuffer> {
@@ -66,8 +66,8 @@ export class WordColumn extends NumberColumn<Uint32Array<ArrayBuffer>> {
 }
 
 /** A column for values that few items have. It stores nothing until one does. */
-export class RareColumn {
-  readonly #values = new DoubleColumn();
+export class SparseColumn {
+  readonly #values = new Float64Column();
 
   /** Sets the value of the item at `place`. Earlier items without a value get NaN. */
   put(place: number, value: number | undefined): void {
@@ -76,8 +76,8 @@ export class RareColumn {
     this.#values.push(value);
   }
 
-  cutTo(count: number): void {
-    this.#values.cutTo(count);
+  truncate(count: number): void {
+    this.#values.truncate(count);
   }
 
   /** Returns one number for each of `count` items, or `undefined` if none has a value. Resets the column. */

@@ -44,7 +44,7 @@ describe('payload column', () => {
   it('discards entries from the given count on, including binary ones', () => {
     const writer = new PayloadColumnWriter();
     for (const payload of ['kept', bytes(3), 'cut', bytes(5000)]) writer.add(payload);
-    writer.cutTo(2);
+    writer.truncate(2);
     writer.add(bytes(2));
     expect(readAll(crossed(writer.take()))).toEqual(['kept', bytes(3), bytes(2)]);
   });
@@ -58,7 +58,7 @@ describe('payload column', () => {
     const writer = new PayloadColumnWriter();
     writer.add(bytes(10));
     expect(() => writer.add(new Longer(5000))).toThrow(RangeError);
-    writer.cutTo(1);
+    writer.truncate(1);
     writer.add(bytes(4));
     expect(readAll(writer.take())).toEqual([bytes(10), bytes(4)]);
   });

@@ -1,7 +1,7 @@
 import type { Payload } from '@holdfast/contract';
 import type { PayloadColumn } from '../engine/engine-calls.js';
 import { invariant } from '../invariant.js';
-import { WordColumn } from './number-columns.js';
+import { Uint32Column } from './number-columns.js';
 
 /** Entry kinds. */
 const TEXT = 0;
@@ -9,7 +9,7 @@ const BYTES = 1;
 const NONE = 2;
 
 const NO_BYTES = new Uint8Array(0);
-const BYTES_AT_FIRST = 4096;
+const INITIAL_BYTES = 4096;
 /**
  * Smaller buffers are copied instead of transferred, or a message of many small calls would transfer as many buffers.
  */
@@ -18,8 +18,8 @@ const MOVED_BYTES_MIN = 4096;
 /** Collects payloads. Binary payloads are copied when added, so the caller may reuse its buffer immediately. */
 export class PayloadColumnWriter {
   #texts: string[] = [];
-  readonly #lengths = new WordColumn();
-  readonly #kinds = new WordColumn();
+  readonly #lengths = new Uint32Column();
+  readonly #kinds = new Uint32Column();
   #bytes = NO_BYTES;
   #bytesUsed = 0;
   #textOnly = true;
@@ -49,13 +49,13 @@ export class PayloadColumnWriter {
   }
 
   /** Discards the entries from `count` on. */
-  cutTo(count: number): void {
+  truncate(count: number): void {
     for (let entry = count; entry < this.#lengths.count; entry++) {
       if (this.#kinds.at(entry) === BYTES) this.#bytesUsed -= this.#lengths.at(entry);
     }
     this.#texts.length = count;
-    this.#lengths.cutTo(count);
-    this.#kinds.cutTo(count);
+    this.#lengths.truncate(count);
+    this.#kinds.truncate(count);
   }
 
   /** Returns the column and resets the writer. */
@@ -66,7 +66,7 @@ export class PayloadColumnWriter {
       ...(this.#textOnly ? {} : { kinds: new Uint8Array(this.#kinds.take()) }),
       ...(this.#bytesUsed === 0 ? {} : { bytes: this.#bytes.slice(0, this.#bytesUsed) }),
     };
-    this.#kinds.cutTo(0);
+    this.#kinds.truncate(0);
     this.#texts = [];
     this.#bytes = NO_BYTES;
     this.#bytesUsed = 0;
@@ -82,7 +82,7 @@ export class PayloadColumnWriter {
   #reserve(more: number): void {
     const needed = this.#bytesUsed + more;
     if (needed <= this.#bytes.length) return;
-    const grown = new Uint8Array(Math.max(BYTES_AT_FIRST, this.#bytes.length * 2, needed));
+    const grown = new Uint8Array(Math.max(INITIAL_BYTES, this.#bytes.length * 2, needed));
     grown.set(this.#bytes.subarray(0, this.#bytesUsed));
     this.#bytes = grown;
   }

@@ -11,5 +11,5 @@ export interface Port {
   /** Messages posted before the close are still delivered. */
   close(): void;
   /** Calls back after one event loop iteration. Absent on in-thread ports, which must not depend on the event loop. */
-  makeWay?(then: () => void): void;
+  yieldToEventLoop?(then: () => void): void;
 }

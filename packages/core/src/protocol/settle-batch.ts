@@ -2,7 +2,7 @@ import type { JobError, Payload, SettleResult } from '@holdfast/contract';
 import type { CheckedNote } from '@holdfast/contract/rules';
 import type { EngineAck, EngineExtend, EngineFail, EngineNote, EngineRelease } from '../engine/engine-calls.js';
 import { invariant } from '../invariant.js';
-import { DoubleColumn } from './number-columns.js';
+import { Float64Column } from './number-columns.js';
 import { PayloadColumnReader, PayloadColumnWriter } from './payload-column.js';
 import type {
   AckBatch,
@@ -19,8 +19,8 @@ const LEASE_WEIGHT = 64;
 
 /** Collects the lease references of many calls of one kind. */
 abstract class LeaseBatchWriter {
-  readonly #ids = new DoubleColumn();
-  readonly #tokens = new DoubleColumn();
+  readonly #ids = new Float64Column();
+  readonly #tokens = new Float64Column();
   #extraWeight = 0;
 
   get count(): number {
@@ -35,9 +35,9 @@ abstract class LeaseBatchWriter {
    * Discards the items from `count` on.
    * @param weight The weight of the remaining items.
    */
-  cutTo(count: number, weight: number): void {
-    this.#ids.cutTo(count);
-    this.#tokens.cutTo(count);
+  truncate(count: number, weight: number): void {
+    this.#ids.truncate(count);
+    this.#tokens.truncate(count);
     this.#extraWeight = weight - count * LEASE_WEIGHT;
   }
 
@@ -69,16 +69,16 @@ export class AckBatchWriter extends LeaseBatchWriter {
     this.add(id, token, undefined);
   }
 
-  override cutTo(count: number, weight: number): void {
-    super.cutTo(count, weight);
-    this.#results.cutTo(count);
+  override truncate(count: number, weight: number): void {
+    super.truncate(count, weight);
+    this.#results.truncate(count);
     this.#lost = this.#lost.filter((index) => index < count);
   }
 
   take(): AckBatch {
     const { ids, tokens } = this.takeLeases();
     const batch = this.#someResults ? { ids, tokens, results: this.#results.take() } : { ids, tokens };
-    this.#results.cutTo(0);
+    this.#results.truncate(0);
     this.#someResults = false;
     return this.#lost.length === 0 ? batch : { ...batch, lost: this.#lost.splice(0) };
   }
@@ -94,8 +94,8 @@ export class FailBatchWriter extends LeaseBatchWriter {
     this.#thens.push(next);
   }
 
-  override cutTo(count: number, weight: number): void {
-    super.cutTo(count, weight);
+  override truncate(count: number, weight: number): void {
+    super.truncate(count, weight);
     this.#errors.length = count;
     this.#thens.length = count;
   }
@@ -116,8 +116,8 @@ export class ReleaseBatchWriter extends LeaseBatchWriter {
     this.#delaysMs.push(delayMs);
   }
 
-  override cutTo(count: number, weight: number): void {
-    super.cutTo(count, weight);
+  override truncate(count: number, weight: number): void {
+    super.truncate(count, weight);
     this.#delaysMs.length = count;
   }
 
@@ -137,8 +137,8 @@ export class ExtendBatchWriter extends LeaseBatchWriter {
     this.#leasesMs.push(leaseMs);
   }
 
-  override cutTo(count: number, weight: number): void {
-    super.cutTo(count, weight);
+  override truncate(count: number, weight: number): void {
+    super.truncate(count, weight);
     this.#leasesMs.length = count;
   }
 
@@ -158,8 +158,8 @@ export class NoteBatchWriter extends LeaseBatchWriter {
     this.#notes.push(note);
   }
 
-  override cutTo(count: number, weight: number): void {
-    super.cutTo(count, weight);
+  override truncate(count: number, weight: number): void {
+    super.truncate(count, weight);
     this.#notes.length = count;
   }
 
@@ -208,13 +208,13 @@ function eachLease<Item>(batch: LeaseColumns, read: (id: number, token: number, 
 }
 
 /** Indexed by the codes in `SettledBatch`. */
-const SETTLE_ANSWERS: readonly SettleResult[] = ['ok', 'stale', 'missing', 'cancelled', 'okWithoutResult'];
+const SETTLE_RESULTS: readonly SettleResult[] = ['ok', 'stale', 'missing', 'cancelled', 'okWithoutResult'];
 
-export function writeSettled(answers: readonly SettleResult[]): SettledBatch {
-  if (answers.every((answer) => answer === 'ok')) return {};
-  return { codes: Uint8Array.from(answers, (answer) => SETTLE_ANSWERS.indexOf(answer)) };
+export function writeSettled(results: readonly SettleResult[]): SettledBatch {
+  if (results.every((result) => result === 'ok')) return {};
+  return { codes: Uint8Array.from(results, (result) => SETTLE_RESULTS.indexOf(result)) };
 }
 
-export function settleAnswerAt(batch: SettledBatch, index: number): SettleResult {
-  return SETTLE_ANSWERS[batch.codes?.[index] ?? 0] ?? 'missing';
+export function settleResultAt(batch: SettledBatch, index: number): SettleResult {
+  return SETTLE_RESULTS[batch.codes?.[index] ?? 0] ?? 'missing';
 }

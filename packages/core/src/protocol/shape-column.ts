@@ -1,12 +1,12 @@
 import type { Backoff } from '@holdfast/contract';
 import type { JobShape, ShapeColumn } from '../engine/engine-calls.js';
 import { invariant } from '../invariant.js';
-import { WordColumn } from './number-columns.js';
+import { Uint32Column } from './number-columns.js';
 
 /** Collects shapes. They are compared by identity, so callers intern them first (see `ShapeInterner`). */
 export class ShapeColumnWriter {
   #shapes: JobShape[] = [];
-  readonly #places = new WordColumn();
+  readonly #places = new Uint32Column();
   #placeOf = new Map<JobShape, number>();
   #last: JobShape | undefined;
   #lastPlace = 0;
@@ -16,15 +16,15 @@ export class ShapeColumnWriter {
     this.#places.push(this.#lastPlace);
   }
 
-  cutTo(count: number): void {
-    this.#places.cutTo(count);
+  truncate(count: number): void {
+    this.#places.truncate(count);
   }
 
   /** Returns the column and resets the writer. */
   take(): ShapeColumn {
     const shapes = this.#shapes;
     const column = shapes.length > 1 ? { shapes, places: this.#places.take() } : { shapes };
-    this.#places.cutTo(0);
+    this.#places.truncate(0);
     this.#shapes = [];
     this.#placeOf = new Map();
     this.#last = undefined;

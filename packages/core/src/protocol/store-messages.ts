@@ -45,44 +45,44 @@ import type { QueueColumns } from './queue-columns.js';
 
 /**
  * Everything that is asked of an engine of jobs through a port. Calls that come by the thousand are merged: one call
- * here stands for all calls of its kind that the application made in one turn, and its answer has an entry for each item, in order.
+ * here stands for all calls of its kind that the application made in one turn, and its result has an entry for each item, in order.
  * Ids and tokens are numbers, as in the engine; 0 stands for a text that is no id or token of this store.
  */
 export type StoreCalls = {
-  enqueue: { args: EnqueueBatch; answer: EnqueuedBatch };
-  claim: { args: EngineClaim; answer: ClaimedBatch | undefined };
-  ack: { args: AckBatch; answer: SettledBatch };
-  fail: { args: FailBatch; answer: SettledBatch };
-  release: { args: ReleaseBatch; answer: SettledBatch };
-  extend: { args: ExtendBatch; answer: SettledBatch };
-  note: { args: NoteBatch; answer: SettledBatch };
+  enqueue: { args: EnqueueBatch; result: EnqueuedBatch };
+  claim: { args: EngineClaim; result: ClaimedBatch | undefined };
+  ack: { args: AckBatch; result: SettledBatch };
+  fail: { args: FailBatch; result: SettledBatch };
+  release: { args: ReleaseBatch; result: SettledBatch };
+  extend: { args: ExtendBatch; result: SettledBatch };
+  note: { args: NoteBatch; result: SettledBatch };
   act: {
     args: { readonly act: JobAction; readonly selection: Selection; readonly by: ActionOrigin };
-    answer: ActionOutcome;
+    result: ActionOutcome;
   };
-  clone: { args: EngineClone; answer: CloneResult };
-  pause: { args: EnginePause; answer: QueuePause };
-  resume: { args: Omit<EnginePause, 'forMs'>; answer: boolean };
+  clone: { args: EngineClone; result: CloneResult };
+  pause: { args: EnginePause; result: QueuePause };
+  resume: { args: Omit<EnginePause, 'forMs'>; result: boolean };
   /** By name, those behind `after` (none is before ''), at most `limit`: a store may have more than one message should carry. */
-  queues: { args: { readonly after: string; readonly limit: number }; answer: QueueColumns };
+  queues: { args: { readonly after: string; readonly limit: number }; result: QueueColumns };
   /** Those of these names that there are, in the order of the names. */
-  namedQueues: { args: { readonly names: readonly string[] }; answer: QueueColumns };
-  job: { args: { readonly id: JobId }; answer: JobDetail | undefined };
-  browse: { args: { readonly filter: JobFilter; readonly page: PageRequest }; answer: Page<JobRow> };
-  plan: { args: EnginePlan; answer: PlanPart };
-  deadGroups: { args: { readonly filter: DeadGroupFilter; readonly page: PageRequest }; answer: DeadGroupPage };
-  workers: { args: undefined; answer: WorkerSummary[] };
-  leases: { args: { readonly limit: number }; answer: LeaseRow[] };
-  leaseExpiries: { args: undefined; answer: LeaseExpiry[] };
-  metrics: { args: undefined; answer: StoreMetrics };
-  histograms: { args: HistogramsRequest; answer: HistogramSeries };
-  storage: { args: undefined; answer: StorageReport };
-  events: { args: EngineEvents; answer: EventsPage };
+  namedQueues: { args: { readonly names: readonly string[] }; result: QueueColumns };
+  job: { args: { readonly id: JobId }; result: JobDetail | undefined };
+  browse: { args: { readonly filter: JobFilter; readonly page: PageRequest }; result: Page<JobRow> };
+  plan: { args: EnginePlan; result: PlanPart };
+  deadGroups: { args: { readonly filter: DeadGroupFilter; readonly page: PageRequest }; result: DeadGroupPage };
+  workers: { args: undefined; result: WorkerSummary[] };
+  leases: { args: { readonly limit: number }; result: LeaseRow[] };
+  leaseExpiries: { args: undefined; result: LeaseExpiry[] };
+  metrics: { args: undefined; result: StoreMetrics };
+  histograms: { args: HistogramsRequest; result: HistogramSeries };
+  storage: { args: undefined; result: StorageReport };
+  events: { args: EngineEvents; result: EventsPage };
   /** A call that is cancelled gets `undefined`. */
-  waitForEnd: { args: EngineEndWait; answer: JobEnd | undefined };
-  snapshot: { args: { readonly directory: string }; answer: SnapshotReport };
-  /** Waiting claims are answered empty, leases are handed back uncounted, all is made durable. The last answer. */
-  close: { args: undefined; answer: undefined };
+  waitForEnd: { args: EngineEndWait; result: JobEnd | undefined };
+  snapshot: { args: { readonly directory: string }; result: SnapshotReport };
+  /** Waiting claims are answered empty, leases are handed back uncounted, all is made durable. The last result. */
+  close: { args: undefined; result: undefined };
 };
 
 /** Notifications that the host sends without a request. */
@@ -113,7 +113,7 @@ export interface EnqueuedBatch {
 /** The jobs leased to one claim. A claim without jobs returns `undefined` instead. */
 export interface ClaimedBatch {
   /** When the engine replied, on the monotonic clock that all threads of a process share. */
-  readonly answeredAtMs: number;
+  readonly respondedAtMs: number;
   /** Four numbers per job (see claimed-batch.ts). */
   readonly numbers: Float64Array;
   /** Indexed by job. Absent if no job has extras. */

@@ -25,7 +25,7 @@ export class ThreadPort implements Port {
     return receiveMessageOnPort(this.#port)?.message;
   }
 
-  makeWay(then: () => void): void {
+  yieldToEventLoop(then: () => void): void {
     setImmediate(then);
   }
 

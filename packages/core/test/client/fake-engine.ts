@@ -35,15 +35,13 @@ import type {
 import type { HostedEngine } from '../../src/host/store-call-handlers.js';
 import { listedJobs } from './listed-jobs.js';
 
-export type Told = string;
-
 /**
  * An engine without jobs that logs its calls and returns canned results at the end of each turn. It shows what passes
  * between client and engine, which a real engine would hide. It implements only the calls that tests make.
  */
 export class FakeEngine implements HostedEngine {
   readonly storeTag: string;
-  readonly told: Told[] = [];
+  readonly calls: string[] = [];
   readonly enqueued: EngineJob[] = [];
   /** The callbacks of pending claims. */
   readonly claims: Done<readonly ClaimedJob[]>[] = [];
@@ -62,7 +60,7 @@ export class FakeEngine implements HostedEngine {
 
   enqueue(columns: EngineJobs, done: Done<EnqueueResult>, request?: EngineRequest): void {
     const jobs = listedJobs(columns);
-    this.told.push(`enqueue ${jobs.length}${request === undefined ? '' : ` as ${request.id}`}`);
+    this.calls.push(`enqueue ${jobs.length}${request === undefined ? '' : ` as ${request.id}`}`);
     this.enqueued.push(...jobs);
     this.onEnqueue();
     const firstId = this.#nextId;
@@ -72,11 +70,11 @@ export class FakeEngine implements HostedEngine {
   }
 
   claim(request: EngineClaim, done: Done<readonly ClaimedJob[]>): Cancellable {
-    this.told.push(`claim ${request.limit}`);
+    this.calls.push(`claim ${request.limit}`);
     this.claims.push(done);
     return {
       cancel: () => {
-        this.told.push('cancel');
+        this.calls.push('cancel');
         this.claims.splice(this.claims.indexOf(done), 1);
         this.#due.push(() => done(undefined, []));
       },
@@ -106,32 +104,32 @@ export class FakeEngine implements HostedEngine {
 
   act(act: JobAction, _selection: Selection, _by: ActionOrigin, done: Done<ActionOutcome>): void {
     const more = act.kind === 'reprioritise' ? [act.priority] : act.kind === 'transfer' ? [act.queue] : [];
-    this.told.push([act.kind, ...more].join(' '));
+    this.calls.push([act.kind, ...more].join(' '));
     this.#due.push(() => done(undefined, { matched: 0, done: 0, skipped: {} }));
   }
 
   clone({ id, payload }: EngineClone, done: Done<CloneResult>): void {
-    this.told.push(`clone ${id} ${String(payload)}`);
+    this.calls.push(`clone ${id} ${String(payload)}`);
     this.#due.push(() => done(undefined, { id: payload === 'unknown' ? undefined : 35 }));
   }
 
   pause({ queue, forMs }: EnginePause, done: Done<QueuePause>): void {
-    this.told.push(`pause ${queue} ${forMs}`);
+    this.calls.push(`pause ${queue} ${forMs}`);
     this.#due.push(() => done(undefined, { sinceMs: 1, actor: 'olga' }));
   }
 
   resume({ queue }: Omit<EnginePause, 'forMs'>, done: Done<boolean>): void {
-    this.told.push(`resume ${queue}`);
+    this.calls.push(`resume ${queue}`);
     this.#due.push(() => done(undefined, false));
   }
 
   queues(): never[] {
-    this.told.push('queues');
+    this.calls.push('queues');
     return [];
   }
 
   namedQueues(): never[] {
-    this.told.push('namedQueues');
+    this.calls.push('namedQueues');
     return [];
   }
 
@@ -140,12 +138,12 @@ export class FakeEngine implements HostedEngine {
   }
 
   browse(): Page<never> {
-    this.told.push('browse');
+    this.calls.push('browse');
     return { rows: [], total: { value: 0, relation: 'exact' } };
   }
 
   plan(): PlanPart {
-    this.told.push('plan');
+    this.calls.push('plan');
     return { asOf: '0.0.0', states: {}, queues: [], samples: [], scanned: 0 };
   }
 
@@ -200,7 +198,7 @@ export class FakeEngine implements HostedEngine {
   }
 
   expireLeases(): void {
-    this.told.push('expire');
+    this.calls.push('expire');
   }
 
   catchUp(): void {}
@@ -208,11 +206,11 @@ export class FakeEngine implements HostedEngine {
   endTurn(): void {
     const due = this.#due;
     this.#due = [];
-    for (const answer of due) answer();
+    for (const result of due) result();
   }
 
   close(done: () => void): void {
-    this.told.push('close');
+    this.calls.push('close');
     this.endTurn();
     for (const claim of this.claims.splice(0)) claim(undefined, []);
     done();
@@ -220,7 +218,7 @@ export class FakeEngine implements HostedEngine {
 
   /** An id from another store arrives as 0. */
   #settle(word: string, items: readonly { readonly id: number }[], done: SettleDone): void {
-    this.told.push(`${word} ${items.length}`);
+    this.calls.push(`${word} ${items.length}`);
     this.#due.push(() =>
       done(
         undefined,

@@ -54,68 +54,68 @@ class InThreadHarness {
 
 describe('the in-thread store', () => {
   it('serves other calls between the chunks of a very long queue list', async () => {
-    const rig = new InThreadHarness();
-    const store = await rig.open();
+    const harness = new InThreadHarness();
+    const store = await harness.open();
     const names = Array.from({ length: VERY_MANY }, (_, number) => `queue-${number}`);
-    await rig.until(store.enqueue(names.map((queue) => ({ queue, name: 'send', payload: 'x' }))));
-    const answers: string[] = [];
+    await harness.until(store.enqueue(names.map((queue) => ({ queue, name: 'send', payload: 'x' }))));
+    const results: string[] = [];
     const listed = store.queues().then((queues) => {
-      answers.push('queues');
+      results.push('queues');
       return queues;
     });
     for (const call of ['first', 'second']) {
       await store.claim({ ...CLAIM, queues: ['queue-0'] });
-      answers.push(call);
+      results.push(call);
     }
     expect((await listed).map(({ name }) => name)).toEqual(names.sort());
-    expect(answers).toEqual(['first', 'second', 'queues']);
+    expect(results).toEqual(['first', 'second', 'queues']);
     expect((await listed).every(({ counts, name }) => counts.ready === 1 || name === 'queue-0')).toBe(true);
     const named = await store.queues([...names, 'unknown', ...names]);
     expect(named.map(({ name }) => name)).toEqual(names.sort());
   });
 
   it('runs a job from enqueue to ack, waiting for the disk only on enqueue', async () => {
-    const rig = new InThreadHarness();
-    const store = await rig.open();
-    const [job] = await rig.until(store.enqueue([{ queue: 'mail', name: 'send', payload: 'x' }]));
+    const harness = new InThreadHarness();
+    const store = await harness.open();
+    const [job] = await harness.until(store.enqueue([{ queue: 'mail', name: 'send', payload: 'x' }]));
     const claimed = await store.claim(CLAIM);
     expect(claimed).toMatchObject([{ id: job!.id, payload: 'x', attempt: 1 }]);
     expect(await store.ack(claimed.map(({ id, token }) => ({ id, token, result: 'done' })))).toEqual(['ok']);
     expect(await store.job(job!.id)).toMatchObject({ state: 'completed', result: 'done' });
-    await rig.until(store.close());
+    await harness.until(store.close());
   });
 
   it('does not resolve an enqueue before its sync has finished', async () => {
-    const rig = new InThreadHarness();
-    const store = await rig.open();
+    const harness = new InThreadHarness();
+    const store = await harness.open();
     let answered = false;
     const enqueued = store.enqueue([{ queue: 'mail', name: 'send', payload: 'x' }]).then(() => {
       answered = true;
     });
     for (let step = 0; step < 20; step++) await store.queues();
     expect(answered).toBe(false);
-    await rig.until(enqueued);
+    await harness.until(enqueued);
   });
 
   it('runs overdue work even when calls keep its timers from firing', async () => {
-    const rig = new InThreadHarness();
-    const store = await rig.open();
-    await rig.until(store.enqueue([{ queue: 'mail', name: 'send', payload: 'x' }]));
+    const harness = new InThreadHarness();
+    const store = await harness.open();
+    await harness.until(store.enqueue([{ queue: 'mail', name: 'send', payload: 'x' }]));
     await store.claim(CLAIM);
-    rig.clock.stall(2 * CLAIM.leaseMs);
+    harness.clock.stall(2 * CLAIM.leaseMs);
     for (let call = 0; call < 5; call++) await store.queues();
     expect(await store.leaseExpiries()).toHaveLength(1);
   });
 
   it('expires a lease once the application has responded to a ping', async () => {
-    const rig = new InThreadHarness();
-    const store = await rig.open();
-    const [job] = await rig.until(store.enqueue([{ queue: 'mail', name: 'send', payload: 'x' }]));
+    const harness = new InThreadHarness();
+    const store = await harness.open();
+    const [job] = await harness.until(store.enqueue([{ queue: 'mail', name: 'send', payload: 'x' }]));
     const [leased] = await store.claim(CLAIM);
-    rig.clock.advanceNow(999);
+    harness.clock.advanceNow(999);
     await store.queues();
     expect(await store.leaseExpiries()).toEqual([]);
-    rig.clock.advanceNow(1);
+    harness.clock.advanceNow(1);
     await store.queues();
     await store.queues();
     expect(await store.leaseExpiries()).toMatchObject([{ id: job!.id, lateMs: 0 }]);
@@ -123,13 +123,13 @@ describe('the in-thread store', () => {
   });
 
   it('keeps all confirmed jobs after a kill, and counts the interrupted attempts', async () => {
-    const rig = new InThreadHarness();
-    const first = await rig.open();
-    const jobs = await rig.until(
+    const harness = new InThreadHarness();
+    const first = await harness.open();
+    const jobs = await harness.until(
       first.enqueue(['a', 'b'].map((payload) => ({ queue: 'mail', name: 'send', payload, maxAttempts: 1 }))),
     );
     await first.claim({ ...CLAIM, limit: 1 });
-    const store = await rig.reopen();
+    const store = await harness.reopen();
     expect((await store.storage()).recovery).toMatchObject({ kind: 'unclean', leasesEnded: { retried: 0, dead: 1 } });
     expect(await store.job(jobs[0]!.id)).toMatchObject({ state: 'dead', attempts: 1, payload: 'a' });
     expect(await store.job(jobs[1]!.id)).toMatchObject({ state: 'ready', attempts: 0, payload: 'b' });

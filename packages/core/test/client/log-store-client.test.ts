@@ -29,14 +29,14 @@ function claimedJob(number: number): ClaimedJob {
 describe('calls of one turn', () => {
   it('may outnumber the arguments that a function accepts', async () => {
     const store = await new ClientHarness().open();
-    const answers = await Promise.all(Array.from({ length: 150_000 }, () => store.job('abcde-1')));
-    expect(answers).toHaveLength(150_000);
+    const results = await Promise.all(Array.from({ length: 150_000 }, () => store.job('abcde-1')));
+    expect(results).toHaveLength(150_000);
   });
 
   it('are merged per kind, with lease calls first, and each get their own result', async () => {
-    const rig = new ClientHarness();
-    const store = await rig.open();
-    const answers = await Promise.all([
+    const harness = new ClientHarness();
+    const store = await harness.open();
+    const results = await Promise.all([
       store.queues(),
       store.enqueue([JOB, { ...JOB, delayMs: 5 }]),
       store.ack([leaseRef(1)]),
@@ -44,8 +44,8 @@ describe('calls of one turn', () => {
       store.extend([{ ...leaseRef(2), leaseMs: 500 }]),
       store.ack([{ id: 'other-1', token: 'x' }, leaseRef(3)]),
     ]);
-    expect(rig.engine.told).toEqual(['extend 1', 'ack 3', 'enqueue 3', 'queues']);
-    expect(answers).toEqual([
+    expect(harness.engine.calls).toEqual(['extend 1', 'ack 3', 'enqueue 3', 'queues']);
+    expect(results).toEqual([
       [],
       [
         { id: 'abcde-1', state: 'ready', outcome: 'created' },
@@ -59,21 +59,21 @@ describe('calls of one turn', () => {
   });
 
   it('keep an enqueue with a request id separate and in order', async () => {
-    const rig = new ClientHarness();
-    const store = await rig.open();
-    const answers = await Promise.all([
+    const harness = new ClientHarness();
+    const store = await harness.open();
+    const results = await Promise.all([
       store.enqueue([JOB]),
       store.enqueue([JOB, JOB], { requestId: 'one' }),
       store.enqueue([JOB], {}),
       store.enqueue([JOB]),
     ]);
-    expect(rig.engine.told).toEqual(['enqueue 1', 'enqueue 2 as one', 'enqueue 2']);
-    expect(answers.flat().map(({ id }) => id)).toEqual(['abcde-1', 'abcde-2', 'abcde-3', 'abcde-4', 'abcde-5']);
+    expect(harness.engine.calls).toEqual(['enqueue 1', 'enqueue 2 as one', 'enqueue 2']);
+    expect(results.flat().map(({ id }) => id)).toEqual(['abcde-1', 'abcde-2', 'abcde-3', 'abcde-4', 'abcde-5']);
   });
 
   it('return results for the original jobs even if the caller modifies its array', async () => {
-    const rig = new ClientHarness();
-    const store = await rig.open();
+    const harness = new ClientHarness();
+    const store = await harness.open();
     const lists = [
       [JOB, JOB],
       [JOB, JOB],
@@ -85,26 +85,26 @@ describe('calls of one turn', () => {
   });
 
   it('are merged across chained promise callbacks', async () => {
-    const rig = new ClientHarness();
-    const store = await rig.open();
+    const harness = new ClientHarness();
+    const store = await harness.open();
     const layered = async (layers: number): Promise<unknown> => {
       if (layers > 0) return layered(layers - 1);
       return store.enqueue([JOB]);
     };
     await Promise.all(Array.from({ length: 100 }, (_, index) => Promise.resolve().then(() => layered(index % 5))));
-    expect(rig.engine.told).toEqual(['enqueue 100']);
+    expect(harness.engine.calls).toEqual(['enqueue 100']);
   });
 
   it('do not reach the engine if they are empty', async () => {
-    const rig = new ClientHarness();
-    const store = await rig.open();
+    const harness = new ClientHarness();
+    const store = await harness.open();
     expect(await Promise.all([store.enqueue([]), store.ack([]), store.release([])])).toEqual([[], [], []]);
-    expect(rig.engine.told).toEqual([]);
+    expect(harness.engine.calls).toEqual([]);
   });
 
   it('are unaffected when one of them is rejected', async () => {
-    const rig = new ClientHarness();
-    const store = await rig.open();
+    const harness = new ClientHarness();
+    const store = await harness.open();
     const [good, bad, also] = await Promise.allSettled([
       store.enqueue([{ ...JOB, payload: 'a' }]),
       store.enqueue([
@@ -114,17 +114,17 @@ describe('calls of one turn', () => {
       store.enqueue([{ ...JOB, payload: 'c' }]),
     ]);
     expect([good?.status, bad?.status, also?.status]).toEqual(['fulfilled', 'rejected', 'fulfilled']);
-    expect(rig.engine.enqueued.map(({ payload }) => payload)).toEqual(['a', 'c']);
+    expect(harness.engine.enqueued.map(({ payload }) => payload)).toEqual(['a', 'c']);
   });
 });
 
 describe('claim', () => {
   it('returns the leased jobs', async () => {
-    const rig = new ClientHarness();
-    const store = await rig.open();
+    const harness = new ClientHarness();
+    const store = await harness.open();
     const claim = store.claim(CLAIM);
     await settled();
-    rig.engine.claims[0]!(undefined, [claimedJob(7)]);
+    harness.engine.claims[0]!(undefined, [claimedJob(7)]);
     const expected: LeasedJob = {
       ...leaseRef(7),
       queue: 'mail',
@@ -140,95 +140,95 @@ describe('claim', () => {
   });
 
   it('ends when its signal aborts', async () => {
-    const rig = new ClientHarness();
-    const store = await rig.open();
+    const harness = new ClientHarness();
+    const store = await harness.open();
     const abort = new AbortController();
     const claim = store.claim({ ...CLAIM, signal: abort.signal });
     await settled();
     abort.abort();
     expect(await claim).toEqual([]);
-    expect(rig.engine.told).toEqual(['claim 10', 'cancel']);
+    expect(harness.engine.calls).toEqual(['claim 10', 'cancel']);
   });
 
   it('is not sent if its signal is already aborted', async () => {
-    const rig = new ClientHarness();
-    const store = await rig.open();
+    const harness = new ClientHarness();
+    const store = await harness.open();
     expect(await store.claim({ ...CLAIM, signal: AbortSignal.abort() })).toEqual([]);
-    expect(rig.engine.told).toEqual([]);
+    expect(harness.engine.calls).toEqual([]);
   });
 
   it('releases jobs that were leased before the abort arrived', async () => {
-    const rig = new ClientHarness();
-    const store = await rig.open();
+    const harness = new ClientHarness();
+    const store = await harness.open();
     const abort = new AbortController();
     const claim = store.claim({ ...CLAIM, signal: abort.signal });
     await settled();
-    rig.engine.claims[0]!(undefined, [claimedJob(7), claimedJob(8)]);
+    harness.engine.claims[0]!(undefined, [claimedJob(7), claimedJob(8)]);
     abort.abort();
     expect(await claim).toEqual([]);
-    expect(rig.engine.told).toContain('release 2');
+    expect(harness.engine.calls).toContain('release 2');
   });
 });
 
 describe('the pong', () => {
   it('follows earlier calls, and only then do leases expire', async () => {
-    const rig = new ClientHarness();
-    const store = await rig.open();
-    rig.hooks.onLeasesDue();
-    rig.hooks.onLeasesDue();
+    const harness = new ClientHarness();
+    const store = await harness.open();
+    harness.hooks.onLeasesDue();
+    harness.hooks.onLeasesDue();
     await settled();
-    expect(rig.whenCaughtUp).toHaveLength(1);
-    expect(rig.engine.told).toEqual([]);
+    expect(harness.whenCaughtUp).toHaveLength(1);
+    expect(harness.engine.calls).toEqual([]);
     void store.extend([{ ...leaseRef(1), leaseMs: 500 }]);
-    rig.whenCaughtUp.pop()!();
+    harness.whenCaughtUp.pop()!();
     await settled();
-    expect(rig.engine.told).toEqual(['extend 1', 'expire']);
+    expect(harness.engine.calls).toEqual(['extend 1', 'expire']);
   });
 
   it('has its delay reported as applicationStallMsMax', async () => {
-    const rig = new ClientHarness();
-    const store = await rig.open();
-    rig.hooks.onLeasesDue();
-    await rig.clock.advance(3000);
+    const harness = new ClientHarness();
+    const store = await harness.open();
+    harness.hooks.onLeasesDue();
+    await harness.clock.advance(3000);
     expect((await store.metrics()).applicationStallMsMax).toBe(3000);
-    rig.whenCaughtUp.pop()!();
-    await rig.clock.advance(9000);
+    harness.whenCaughtUp.pop()!();
+    await harness.clock.advance(9000);
     expect((await store.metrics()).applicationStallMsMax).toBe(3000);
   });
 
   it('follows the extension of leases that this thread received late', async () => {
-    const rig = new ClientHarness();
-    const store = await rig.open();
+    const harness = new ClientHarness();
+    const store = await harness.open();
     const claim = store.claim(CLAIM);
     await settled();
-    rig.engine.claims[0]!(undefined, [claimedJob(7)]);
-    rig.hooks.onLeasesDue();
-    rig.clock.leap(1500);
+    harness.engine.claims[0]!(undefined, [claimedJob(7)]);
+    harness.hooks.onLeasesDue();
+    harness.clock.leap(1500);
     expect(await claim).toHaveLength(1);
-    rig.whenCaughtUp.pop()!();
+    harness.whenCaughtUp.pop()!();
     await settled();
-    expect(rig.engine.told.slice(-2)).toEqual(['extend 1', 'expire']);
+    expect(harness.engine.calls.slice(-2)).toEqual(['extend 1', 'expire']);
   });
 });
 
 describe('close', () => {
   it('lets earlier calls finish, releases leases, and runs only once', async () => {
-    const rig = new ClientHarness();
-    const store = await rig.open();
+    const harness = new ClientHarness();
+    const store = await harness.open();
     const claim = store.claim(CLAIM);
     await settled();
-    rig.engine.leaseRows = [{ ...leaseRef(5) } as (typeof rig.engine.leaseRows)[number]];
+    harness.engine.leaseRows = [{ ...leaseRef(5) } as (typeof harness.engine.leaseRows)[number]];
     const enqueued = store.enqueue([JOB]);
     await Promise.all([store.close(), store.close()]);
     expect(await enqueued).toHaveLength(1);
     expect(await claim).toEqual([]);
-    expect(rig.engine.told).toEqual(['claim 10', 'enqueue 1', 'release 1', 'close']);
+    expect(harness.engine.calls).toEqual(['claim 10', 'enqueue 1', 'release 1', 'close']);
     expect(store.health()).toMatchObject({ status: 'closed' });
   });
 
   it('rejects later calls', async () => {
-    const rig = new ClientHarness();
-    const store = await rig.open();
+    const harness = new ClientHarness();
+    const store = await harness.open();
     const closing = store.close();
     await expect(store.enqueue([JOB])).rejects.toBeInstanceOf(StoreClosedError);
     await expect(store.claim(CLAIM)).rejects.toBeInstanceOf(StoreClosedError);
@@ -239,21 +239,21 @@ describe('close', () => {
   });
 
   it('times out if the engine does not close', async () => {
-    const rig = new ClientHarness();
-    const store = await rig.open();
-    rig.engine.close = () => {};
+    const harness = new ClientHarness();
+    const store = await harness.open();
+    harness.engine.close = () => {};
     const closing = expect(store.close()).rejects.toMatchObject({ code: 'STORE_FAILED', outcome: 'unknown' });
-    await rig.clock.advance(30_000);
+    await harness.clock.advance(30_000);
     await closing;
     expect(store.health().status).toBe('closed');
-    expect(rig.clock.timers).toBe(0);
+    expect(harness.clock.timers).toBe(0);
   });
 });
 
 describe('operator actions', () => {
   it('are validated, sent to the engine, and return string ids', async () => {
-    const rig = new ClientHarness();
-    const store = await rig.open();
+    const harness = new ClientHarness();
+    const store = await harness.open();
     const by = { actor: 'olga' };
     const ids = { ids: ['abcde-1'] };
     await Promise.all([store.cancel(ids, by), store.remove(ids, by), store.runNow(ids, by)]);
@@ -267,7 +267,7 @@ describe('operator actions', () => {
     expect(await store.clone('abcde-1', by, { payload: 'unknown' })).toBeUndefined();
     expect(await store.pause('mail', by, { forMs: 4.5 })).toEqual({ sinceMs: 1, actor: 'olga' });
     expect(await store.resume('mail', by)).toBe(false);
-    expect(rig.engine.told).toEqual([
+    expect(harness.engine.calls).toEqual([
       'cancel',
       'remove',
       'runNow',

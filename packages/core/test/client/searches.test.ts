@@ -6,20 +6,20 @@ const SEARCH = { state: 'dead', errorText: 'refused' } as const;
 const PAGE = { limit: 10 };
 
 it('sends one search slice at a time across all searches, without delaying other calls', async () => {
-  const rig = new ClientHarness();
-  const store = await rig.open();
+  const harness = new ClientHarness();
+  const store = await harness.open();
   const searches = Array.from({ length: 20 }, () => [store.browse(SEARCH, PAGE), store.plan!({ all: SEARCH })]);
   await Promise.all([store.browse({ state: 'dead' }, PAGE), store.plan!({ ids: ['abcde-1'] }), store.enqueue([JOB])]);
-  expect(rig.engine.told.length).toBeLessThan(7);
+  expect(harness.engine.calls.length).toBeLessThan(7);
   await Promise.all(searches.flat());
-  expect(rig.engine.told).toHaveLength(43);
+  expect(harness.engine.calls).toHaveLength(43);
 });
 
 it('settles every queued search when the store closes', async () => {
-  const rig = new ClientHarness();
-  const store = await rig.open();
+  const harness = new ClientHarness();
+  const store = await harness.open();
   const searches = Promise.allSettled([1, 2, 3].map(() => store.browse(SEARCH, PAGE)));
   await store.close();
-  const refused = { reason: { code: 'STORE_CLOSED' } };
-  expect(await searches).toMatchObject([{ status: 'fulfilled' }, refused, refused]);
+  const rejection = { reason: { code: 'STORE_CLOSED' } };
+  expect(await searches).toMatchObject([{ status: 'fulfilled' }, rejection, rejection]);
 });

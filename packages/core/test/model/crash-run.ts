@@ -5,7 +5,7 @@ import { inColumns } from '../../src/engine/enqueue/engine-jobs.js';
 import { parseId } from '../../src/identity.js';
 import type { FaultPlan } from '../sim/sim-file-system.js';
 import {
-  type Answer,
+  type Capture,
   captureIn,
   EngineHarness,
   eachOf,
@@ -25,13 +25,13 @@ interface KnownJob {
   stored: boolean;
   key?: string | undefined;
   /** `final` means seen as completed after an open, so the job can never run again. */
-  ack: 'none' | 'answered' | 'final';
+  ack: 'none' | 'confirmed' | 'final';
   /** Attempts that were claimed, and that a later open must count. */
   attempts: number;
   /** A cancel or removal that was confirmed, or seen after an open. It is permanent. */
   gone: 'cancelled' | 'removed' | undefined;
   /** Number of unconfirmed cancels and removals. The next open decides their outcome. */
-  going: number;
+  unconfirmed: number;
 }
 
 /**
@@ -39,14 +39,14 @@ interface KnownJob {
  * results are recorded and compared after each open. Retention deletes nothing, so every stored job must be present.
  */
 export class CrashRun {
-  readonly rig: EngineHarness;
+  readonly harness: EngineHarness;
   opens = 0;
   faults = 0;
   lostAcks = 0;
-  acted = 0;
+  confirmedActions = 0;
   fills = 0;
-  refusedAsFull = 0;
-  refusedOpens = 0;
+  rejectedAsFull = 0;
+  rejectedOpens = 0;
   readonly #known = new Map<number, KnownJob>();
   /** `undefined` while a pause or resume is unconfirmed. */
   #paused: boolean | undefined = false;
@@ -56,7 +56,7 @@ export class CrashRun {
   readonly #payloads = new Set<string>();
   readonly #enqueues: {
     readonly payloads: readonly string[];
-    readonly answer: Answer<EnqueueResult>;
+    readonly result: Capture<EnqueueResult>;
     readonly isRequest: boolean;
   }[] = [];
   readonly #requests: { readonly id: string; readonly payloads: readonly string[] }[] = [];
@@ -68,19 +68,19 @@ export class CrashRun {
   movedJobs = 0;
 
   constructor(seed: number, sizes: HarnessOptions = { segmentBytes: 64 * 1024 }) {
-    this.rig = new EngineHarness({ seed, completedKept: 1e6, ...sizes });
+    this.harness = new EngineHarness({ seed, completedKept: 1e6, ...sizes });
   }
 
   /** Runs one process until it fails or its turns are over, then reopens the store and checks it. */
-  live(turns: number): void {
-    const { rig } = this;
-    const { random } = rig;
+  runProcess(turns: number): void {
+    const { harness } = this;
+    const { random } = harness;
     if (random.chance(0.8)) {
       const fault = random.pick(['end', 'end', 'EIO', 'ENOSPC'] as const);
-      rig.files.plan = { atStep: rig.files.steps + random.below(turns * 2), fault };
+      harness.files.plan = { atStep: harness.files.steps + random.below(turns * 2), fault };
     }
     this.#unlessEnded(() => {
-      for (let turn = 0; turn < turns && rig.fatal.length === 0; turn++) this.#turn();
+      for (let turn = 0; turn < turns && harness.fatal.length === 0; turn++) this.#turn();
     });
     this.#noteEnqueues();
     this.#enqueues.length = 0;
@@ -89,54 +89,54 @@ export class CrashRun {
 
   /** Runs every job to completion, without further faults. */
   drain(): void {
-    this.rig.disk.capacityBytes = Number.POSITIVE_INFINITY;
-    this.rig.advance(10_000);
-    this.rig.resume('mail');
+    this.harness.disk.capacityBytes = Number.POSITIVE_INFINITY;
+    this.harness.advance(10_000);
+    this.harness.resume('mail');
     for (let round = 0; round < 40; round++) {
-      const jobs = this.rig.claim({ queues: [SHAPE.queue, 'other'] });
+      const jobs = this.harness.claim({ queues: [SHAPE.queue, 'other'] });
       for (const job of jobs) this.#leased(job);
-      const answers = jobs.length === 0 ? [] : this.rig.ack(...jobs);
+      const results = jobs.length === 0 ? [] : this.harness.ack(...jobs);
       expectEqual(
-        answers,
+        results,
         jobs.map(() => 'ok'),
       );
-      this.rig.advance(1000);
+      this.harness.advance(1000);
     }
     for (const [id, { gone }] of this.#known) {
-      if (gone === undefined) expect(['completed', 'dead']).toContain(this.rig.state(id));
-      else expect(this.rig.state(id)).toBe(gone === 'removed' ? undefined : gone);
+      if (gone === undefined) expect(['completed', 'dead']).toContain(this.harness.state(id));
+      else expect(this.harness.state(id)).toBe(gone === 'removed' ? undefined : gone);
     }
   }
 
   #end(): void {
-    const { rig } = this;
-    const { random } = rig;
-    const broken = rig.fatal.length > 0;
-    if (!broken && !rig.files.ended) this.movedJobs += rig.engine.storage().compaction!.movedJobs;
-    if (broken || rig.files.ended) this.faults++;
+    const { harness } = this;
+    const { random } = harness;
+    const broken = harness.fatal.length > 0;
+    if (!broken && !harness.files.ended) this.movedJobs += harness.engine.storage().compaction!.movedJobs;
+    if (broken || harness.files.ended) this.faults++;
     const powerLost = random.chance(0.5);
-    rig.fatal.length = 0;
+    harness.fatal.length = 0;
     for (let opened = false; !opened; ) {
       const plan = random.chance(0.3) ? { atStep: random.below(20), fault: 'end' as const } : undefined;
       opened = this.#unlessEnded(() => this.#reopen(powerLost ? 'crashed' : 'killed', plan));
       this.opens++;
     }
-    rig.files.plan = undefined;
-    rig.settle();
-    this.#check(powerLost || (broken && !rig.files.ended));
+    harness.files.plan = undefined;
+    harness.settle();
+    this.#check(powerLost || (broken && !harness.files.ended));
   }
 
   /** Reopens the store. If the disk is too full for that, frees it and retries. */
   #reopen(how: 'crashed' | 'killed', plan: FaultPlan | undefined): void {
-    const { rig } = this;
+    const { harness } = this;
     try {
-      rig.reopen(how, plan);
+      harness.reopen(how, plan);
     } catch (error) {
-      const isRefusal = error instanceof StoreOpenError || error instanceof StoreFailedError;
-      if (!isRefusal || rig.files.ended || rig.disk.freeBytes === undefined) throw error;
-      rig.disk.capacityBytes = Number.POSITIVE_INFINITY;
-      this.refusedOpens++;
-      rig.reopen(how);
+      const isRejection = error instanceof StoreOpenError || error instanceof StoreFailedError;
+      if (!isRejection || harness.files.ended || harness.disk.freeBytes === undefined) throw error;
+      harness.disk.capacityBytes = Number.POSITIVE_INFINITY;
+      this.rejectedOpens++;
+      harness.reopen(how);
     }
   }
 
@@ -145,26 +145,26 @@ export class CrashRun {
     try {
       step();
     } catch (error) {
-      if (!this.rig.files.ended) throw error;
+      if (!this.harness.files.ended) throw error;
     }
-    return !this.rig.files.ended;
+    return !this.harness.files.ended;
   }
 
   #turn(): void {
-    const { rig } = this;
-    const { random } = rig;
-    if (rig.options.fullAtTimes) this.#fillOrFree();
-    const looks = Array.from({ length: 1 + random.below(4) }, () => this.#call());
-    rig.engine.endTurn();
-    for (const look of looks) look();
-    if (random.chance(0.7)) rig.files.finishSyncs();
-    if (random.chance(0.3)) rig.advance(random.below(1500));
+    const { harness } = this;
+    const { random } = harness;
+    if (harness.options.fullAtTimes) this.#fillOrFreeDisk();
+    const checks = Array.from({ length: 1 + random.below(4) }, () => this.#call());
+    harness.engine.endTurn();
+    for (const verify of checks) verify();
+    if (random.chance(0.7)) harness.files.finishSyncs();
+    if (random.chance(0.3)) harness.advance(random.below(1500));
     this.#noteEnqueues();
   }
 
   /** Simulates another process filling or freeing the disk. */
-  #fillOrFree(): void {
-    const { disk, random } = this.rig;
+  #fillOrFreeDisk(): void {
+    const { disk, random } = this.harness;
     if (random.chance(0.1)) {
       disk.capacityBytes = disk.usedBytes + random.below(6000);
       this.fills++;
@@ -174,38 +174,38 @@ export class CrashRun {
 
   /** Makes a random call. Returns a function that checks its result after the turn. */
   #call(): () => void {
-    const { rig } = this;
-    const { random } = rig;
+    const { harness } = this;
+    const { random } = harness;
     const which = random.below(7);
     if (which === 5) return this.#act();
     if (which === 6) return random.chance(0.3) ? this.#pauseOrResume() : () => {};
     if (which <= 1) return this.#enqueue();
     if (which === 2 || this.#held.length === 0) {
-      const { answer } = rig.startClaim({ limit: 1 + random.below(4), leaseMs: 1000 + random.below(3000) });
+      const { result } = harness.startClaim({ limit: 1 + random.below(4), leaseMs: 1000 + random.below(3000) });
       const isPaused = this.#paused === true;
       return () => {
-        if (isPaused) expectEqual(answer.value ?? [], []);
-        for (const job of answer.value ?? []) this.#leased(job);
+        if (isPaused) expectEqual(result.value ?? [], []);
+        for (const job of result.value ?? []) this.#leased(job);
       };
     }
     const job = random.pick(this.#held);
-    const answer = newCapture<readonly SettleResult[]>();
+    const result = newCapture<readonly SettleResult[]>();
     if (which === 3) {
-      rig.engine.ack([job], captureIn(answer));
+      harness.engine.ack([job], captureIn(result));
       return () => {
         const known = this.#known.get(job.id);
-        if (known?.ack === 'none' && answer.value?.[0] === 'ok') known.ack = 'answered';
+        if (known?.ack === 'none' && result.value?.[0] === 'ok') known.ack = 'confirmed';
       };
     }
     const error = { class: 'E', message: 'failed' };
     // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
-    rig.engine.fail([{ ...job, error, then: 'backoff' }], captureIn(answer));
+    harness.engine.fail([{ ...job, error, then: 'backoff' }], captureIn(result));
     return () => {};
   }
 
   /** Applies a random operator action. It is durable once confirmed. */
   #act(): () => void {
-    const { random } = this.rig;
+    const { random } = this.harness;
     const ids = [...this.#known].flatMap(([id, { stored, gone }]) => (stored && gone === undefined ? [id] : []));
     if (ids.length === 0) return () => {};
     const id = random.pick(ids);
@@ -216,21 +216,21 @@ export class CrashRun {
     const act = random.pick<JobAction>([plain, plain, plain, ranks, moves]);
     const { kind } = act;
     const isEnd = kind === 'cancel' || kind === 'remove';
-    if (isEnd) known.going++;
+    if (isEnd) known.unconfirmed++;
     // A transferred job releases its dedupe key.
     if (kind === 'transfer') known.key = undefined;
-    this.rig.engine.act(act, this.rig.ids(id), { actor: 'olga' }, (error, outcome) => {
+    this.harness.engine.act(act, this.harness.ids(id), { actor: 'olga' }, (error, outcome) => {
       if (error !== undefined || !isEnd) return;
-      known.going--;
+      known.unconfirmed--;
       if (outcome?.done !== 1) return;
       known.gone = kind === 'cancel' ? 'cancelled' : 'removed';
-      this.acted++;
+      this.confirmedActions++;
     });
     return () => {};
   }
 
   #pauseOrResume(): () => void {
-    const { engine, random } = this.rig;
+    const { engine, random } = this.harness;
     const paused = random.chance(0.4);
     this.#paused = undefined;
     const call = ++this.#pauseCalls;
@@ -245,7 +245,7 @@ export class CrashRun {
   }
 
   #enqueue(): () => void {
-    const { random } = this.rig;
+    const { random } = this.harness;
     if (random.chance(0.2)) return this.#enqueueKeyed();
     if (this.#requests.length > 0 && random.chance(0.2)) {
       const request = random.pick(this.#requests);
@@ -267,17 +267,17 @@ export class CrashRun {
   /** A repeated request must not store its payloads again, whether or not it was confirmed. `#observe` checks that. */
   #send(payloads: readonly string[], requestId?: string): () => void {
     const shape = { ...SHAPE, maxAttempts: MAX_ATTEMPTS };
-    const answer = newCapture<EnqueueResult>();
+    const result = newCapture<EnqueueResult>();
     const request = requestId === undefined ? undefined : { id: requestId, fingerprint: FINGERPRINT };
     const jobs = payloads.map((payload) => ({ shape, payload }));
-    this.rig.engine.enqueue(inColumns(jobs), captureIn(answer), request);
-    this.#enqueues.push({ payloads, answer, isRequest: requestId !== undefined });
+    this.harness.engine.enqueue(inColumns(jobs), captureIn(result), request);
+    this.#enqueues.push({ payloads, result, isRequest: requestId !== undefined });
     return () => {};
   }
 
   /** Each key has at most one live job, except with `runOnceMore`. A job reported by a duplicate is never lost. */
   #enqueueKeyed(): () => void {
-    const { random, engine } = this.rig;
+    const { random, engine } = this.harness;
     const key = `key ${random.below(4)}`;
     const onConflict = random.pick(['keep', 'keep', 'runOnceMore'] as const);
     const payload = `"keyed ${this.#payloads.size}"`;
@@ -288,7 +288,7 @@ export class CrashRun {
       if (error !== undefined || value === undefined) return;
       const { id, outcome } = eachOf(value)[0]!;
       if (outcome === 'duplicate') this.#noteDuplicate(id, payload);
-      else this.#noteKeyed(this.#meet(id, payload), id, key, onConflict);
+      else this.#noteKeyed(this.#observe(id, payload), id, key, onConflict);
     };
     engine.enqueue(inColumns([{ shape, payload, dedupe: { key, onConflict, forMs: 0 } }]), done);
     return () => {};
@@ -306,36 +306,36 @@ export class CrashRun {
   #noteKeyed(known: KnownJob, id: number, key: string, onConflict: 'keep' | 'runOnceMore'): void {
     known.stored = true;
     known.key = key;
-    const { fatal, files } = this.rig;
+    const { fatal, files } = this.harness;
     if (onConflict !== 'keep' || fatal.length > 0 || files.ended) return;
     for (const [other, { key: otherKey }] of this.#known) {
       if (otherKey !== key || other >= id) continue;
-      expect(['completed', 'dead', 'cancelled', undefined]).toContain(this.rig.state(other));
+      expect(['completed', 'dead', 'cancelled', undefined]).toContain(this.harness.state(other));
     }
   }
 
   #noteEnqueues(): void {
     for (const call of this.#enqueues.splice(0)) {
-      const { payloads, answer, isRequest } = call;
+      const { payloads, result, isRequest } = call;
       // A rejected enqueue must never appear, unless its request is repeated.
-      const isOver = answer.error?.outcome === 'rejected' && !isRequest;
+      const isOver = result.error?.outcome === 'rejected' && !isRequest;
       if (isOver) for (const payload of payloads) this.#unknown.delete(payload);
-      if (answer.error?.code === 'STORE_FULL') this.refusedAsFull++;
-      const firstId = answer.value?.firstId;
+      if (result.error?.code === 'STORE_FULL') this.rejectedAsFull++;
+      const firstId = result.value?.firstId;
       if (firstId === undefined) {
-        if (answer.called === 0) this.#enqueues.push(call);
+        if (result.called === 0) this.#enqueues.push(call);
         continue;
       }
-      for (const [index, payload] of payloads.entries()) this.#meet(firstId + index, payload).stored = true;
+      for (const [index, payload] of payloads.entries()) this.#observe(firstId + index, payload).stored = true;
     }
   }
 
   /** Records a sighting of a job, and checks that it was enqueued and that neither its id nor its payload is reused. */
-  #meet(id: number, payload: string): KnownJob {
+  #observe(id: number, payload: string): KnownJob {
     let known = this.#known.get(id);
     if (known === undefined) {
       expect(this.#unknown.delete(payload)).toBe(true);
-      known = { payload, stored: false, ack: 'none', attempts: 0, gone: undefined, going: 0 };
+      known = { payload, stored: false, ack: 'none', attempts: 0, gone: undefined, unconfirmed: 0 };
       this.#known.set(id, known);
     }
     expectEqual([id, payload], [id, known.payload]);
@@ -346,7 +346,7 @@ export class CrashRun {
     this.#noteEnqueues();
     expect(job.token).toBeGreaterThan(this.#lastToken);
     this.#lastToken = job.token;
-    const known = this.#meet(job.id, String(job.payload));
+    const known = this.#observe(job.id, String(job.payload));
     expectEqual([job.id, known.ack, known.gone], [job.id, 'none', undefined]);
     expect(job.attempt).toBeLessThanOrEqual(MAX_ATTEMPTS);
     expect(job.attempt).toBeGreaterThan(known.attempts);
@@ -359,16 +359,16 @@ export class CrashRun {
     const states = new Map<string, number>();
     for (const row of this.#allRows()) {
       states.set(row.state, (states.get(row.state) ?? 0) + 1);
-      const id = parseId(this.rig.engine.storeTag, row.id);
-      this.#checkJob(row, this.#meet(id ?? 0, String(row.payload)), mayLose);
+      const id = parseId(this.harness.engine.storeTag, row.id);
+      this.#checkJob(row, this.#observe(id ?? 0, String(row.payload)), mayLose);
     }
     for (const [id, known] of this.#known) {
-      this.#noteActs(known, this.rig.state(id));
-      if (known.stored && known.gone !== 'removed') expect([id, this.rig.state(id)]).not.toEqual([id, undefined]);
-      if (known.gone === 'cancelled') expectEqual([id, this.rig.state(id)], [id, 'cancelled']);
-      if (known.gone === 'removed') expectEqual([id, this.rig.state(id)], [id, undefined]);
+      this.#noteActions(known, this.harness.state(id));
+      if (known.stored && known.gone !== 'removed') expect([id, this.harness.state(id)]).not.toEqual([id, undefined]);
+      if (known.gone === 'cancelled') expectEqual([id, this.harness.state(id)], [id, 'cancelled']);
+      if (known.gone === 'removed') expectEqual([id, this.harness.state(id)], [id, undefined]);
     }
-    const queues = this.rig.engine.queues();
+    const queues = this.harness.engine.queues();
     const queue = queues.find(({ name }) => name === SHAPE.queue);
     if (this.#paused !== undefined) expect(queue?.paused !== undefined).toBe(this.#paused);
     this.#paused = queue?.paused !== undefined;
@@ -378,18 +378,18 @@ export class CrashRun {
   }
 
   /** The state after an open decides unconfirmed actions for good. */
-  #noteActs(known: KnownJob, state: string | undefined): void {
-    if (known.going > 0 && state === 'cancelled') known.gone = 'cancelled';
-    if (known.going > 0 && state === undefined) known.gone = 'removed';
-    known.going = 0;
+  #noteActions(known: KnownJob, state: string | undefined): void {
+    if (known.unconfirmed > 0 && state === 'cancelled') known.gone = 'cancelled';
+    if (known.unconfirmed > 0 && state === undefined) known.gone = 'removed';
+    known.unconfirmed = 0;
   }
 
   #checkJob(row: JobDetail, known: KnownJob, mayLose: boolean): void {
     expect(row.state).not.toBe('leased');
     const isCompleted = row.state === 'completed';
-    if (known.ack === 'final' || (known.ack === 'answered' && !mayLose))
+    if (known.ack === 'final' || (known.ack === 'confirmed' && !mayLose))
       expectEqual([row.id, row.state], [row.id, 'completed']);
-    if (known.ack === 'answered' && !isCompleted) this.lostAcks++;
+    if (known.ack === 'confirmed' && !isCompleted) this.lostAcks++;
     known.ack = isCompleted ? 'final' : 'none';
     if (!mayLose) expect(row.attempts).toBeGreaterThanOrEqual(known.attempts);
     known.attempts = row.attempts;
@@ -406,8 +406,8 @@ export class CrashRun {
     const rows: JobDetail[] = [];
     let cursor: string | undefined;
     do {
-      const page = this.rig.engine.browse({}, cursor === undefined ? { limit: 200 } : { limit: 200, cursor });
-      for (const { id } of page.rows) rows.push(this.rig.engine.job(id)!);
+      const page = this.harness.engine.browse({}, cursor === undefined ? { limit: 200 } : { limit: 200, cursor });
+      for (const { id } of page.rows) rows.push(this.harness.engine.job(id)!);
       cursor = page.next;
     } while (cursor !== undefined);
     return rows;

@@ -3,7 +3,7 @@ import { chooseSeed } from '../sim/seeded-random.js';
 import { CrashRun } from './crash-run.js';
 
 const seed = chooseSeed();
-const LIVES = Number(process.env.HOLDFAST_RUNS ?? 25);
+const RUNS = Number(process.env.HOLDFAST_RUNS ?? 25);
 const PROCESSES = 12;
 
 const SIZES = {
@@ -18,49 +18,49 @@ const SIZES = {
 };
 
 for (const [what, sizes] of Object.entries(SIZES)) {
-  it(`keeps confirmed writes through crashes and disk faults: ${what} (seed ${seed}, ${LIVES} stores)`, {
+  it(`keeps confirmed writes through crashes and disk faults: ${what} (seed ${seed}, ${RUNS} stores)`, {
     timeout: 300_000,
   }, () => {
     const sum = {
       opens: 0,
       faults: 0,
       lostAcks: 0,
-      acted: 0,
+      confirmedActions: 0,
       repeats: 0,
       duplicates: 0,
       movedJobs: 0,
       fills: 0,
-      refusedAsFull: 0,
-      refusedOpens: 0,
+      rejectedAsFull: 0,
+      rejectedOpens: 0,
     };
-    for (let life = 0; life < LIVES; life++) {
-      const crash = new CrashRun(seed + life, sizes);
+    for (let run = 0; run < RUNS; run++) {
+      const crash = new CrashRun(seed + run, sizes);
       try {
-        for (let process = 0; process < PROCESSES; process++) crash.live(15);
+        for (let process = 0; process < PROCESSES; process++) crash.runProcess(15);
         crash.drain();
       } catch (error) {
-        throw new Error(`Reproduce with HOLDFAST_SEED=${seed + life} HOLDFAST_RUNS=1`, { cause: error });
+        throw new Error(`Reproduce with HOLDFAST_SEED=${seed + run} HOLDFAST_RUNS=1`, { cause: error });
       }
       sum.opens += crash.opens;
       sum.faults += crash.faults;
       sum.lostAcks += crash.lostAcks;
-      sum.acted += crash.acted;
+      sum.confirmedActions += crash.confirmedActions;
       sum.repeats += crash.repeats;
       sum.duplicates += crash.duplicates;
       sum.movedJobs += crash.movedJobs;
       sum.fills += crash.fills;
-      sum.refusedAsFull += crash.refusedAsFull;
-      sum.refusedOpens += crash.refusedOpens;
+      sum.rejectedAsFull += crash.rejectedAsFull;
+      sum.rejectedOpens += crash.rejectedOpens;
     }
     // Check that the runs were harsh enough to mean something.
-    expect(sum.opens).toBeGreaterThan(LIVES * PROCESSES);
-    expect(sum.faults).toBeGreaterThan(LIVES);
-    expect(sum.acted).toBeGreaterThan(LIVES);
-    expect(sum.repeats).toBeGreaterThan(LIVES);
-    expect(sum.duplicates).toBeGreaterThan(LIVES);
-    if ('fullAtTimes' in sizes) expect(Math.min(sum.fills, sum.refusedAsFull)).toBeGreaterThan(LIVES);
+    expect(sum.opens).toBeGreaterThan(RUNS * PROCESSES);
+    expect(sum.faults).toBeGreaterThan(RUNS);
+    expect(sum.confirmedActions).toBeGreaterThan(RUNS);
+    expect(sum.repeats).toBeGreaterThan(RUNS);
+    expect(sum.duplicates).toBeGreaterThan(RUNS);
+    if ('fullAtTimes' in sizes) expect(Math.min(sum.fills, sum.rejectedAsFull)).toBeGreaterThan(RUNS);
     console.log(`${what}: ${JSON.stringify(sum)}`);
-    if (sizes.segmentBytes < 64 * 1024) expect(sum.movedJobs).toBeGreaterThan(LIVES);
+    if (sizes.segmentBytes < 64 * 1024) expect(sum.movedJobs).toBeGreaterThan(RUNS);
     // Every rotation syncs the earlier acks, so with tiny segments few can be lost.
     else expect(sum.lostAcks).toBeGreaterThan(0);
   });

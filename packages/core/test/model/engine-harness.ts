@@ -47,10 +47,10 @@ export const SHAPE: JobShape = {
 
 const TURNS_MAX = 10_000;
 
-type SimpleAct = Exclude<JobAction['kind'], 'reprioritise' | 'transfer'>;
+type SimpleAction = Exclude<JobAction['kind'], 'reprioritise' | 'transfer'>;
 
 /** Captures the arguments of a callback, and how often it was called. */
-export interface Answer<Value> {
+export interface Capture<Value> {
   called: number;
   error: HoldfastError | undefined;
   value: Value | undefined;
@@ -128,43 +128,43 @@ export class EngineHarness {
   }
 
   enqueue(...jobs: Partial<EngineJob>[]): number[] {
-    const answer = this.startEnqueue(...jobs);
+    const result = this.startEnqueue(...jobs);
     this.settle();
-    const { firstId, each } = resultOf(answer);
+    const { firstId, each } = resultOf(result);
     return jobs.map((_, index) => each?.ids[index] ?? firstId + index);
   }
 
   /** Like `enqueue`, but returns each job's full result. */
   tryEnqueue(...jobs: Partial<EngineJob>[]): { id: number; state: string; outcome: string }[] {
-    const answer = this.startEnqueue(...jobs);
+    const result = this.startEnqueue(...jobs);
     this.settle();
-    return eachOf(resultOf(answer));
+    return eachOf(resultOf(result));
   }
 
-  startEnqueue(...jobs: Partial<EngineJob>[]): Answer<EnqueueResult> {
-    const answer = newCapture<EnqueueResult>();
-    const whole = jobs.map((job) => ({ shape: SHAPE, payload: '{}', ...job }));
-    this.engine.enqueue(inColumns(whole), captureIn(answer));
-    return answer;
+  startEnqueue(...jobs: Partial<EngineJob>[]): Capture<EnqueueResult> {
+    const result = newCapture<EnqueueResult>();
+    const complete = jobs.map((job) => ({ shape: SHAPE, payload: '{}', ...job }));
+    this.engine.enqueue(inColumns(complete), captureIn(result));
+    return result;
   }
 
   claim(request: Partial<EngineClaim> = {}): readonly ClaimedJob[] {
-    const { answer } = this.startClaim(request);
+    const { result } = this.startClaim(request);
     this.settle();
-    return resultOf(answer);
+    return resultOf(result);
   }
 
   startClaim(request: Partial<EngineClaim> = {}): {
-    readonly answer: Answer<readonly ClaimedJob[]>;
+    readonly result: Capture<readonly ClaimedJob[]>;
     readonly pending: Cancellable;
   } {
-    const answer = newCapture<readonly ClaimedJob[]>();
-    const whole = { queues: ['mail'], limit: 100, leaseMs: 30_000, waitMs: 0, worker: 'worker-1', ...request };
-    return { answer, pending: this.engine.claim(whole, captureIn(answer)) };
+    const result = newCapture<readonly ClaimedJob[]>();
+    const complete = { queues: ['mail'], limit: 100, leaseMs: 30_000, waitMs: 0, worker: 'worker-1', ...request };
+    return { result, pending: this.engine.claim(complete, captureIn(result)) };
   }
 
   ack(...items: EngineAck[]): readonly SettleResult[] {
-    return this.#now((answer) => this.engine.ack(items, captureIn(answer)));
+    return this.#now((result) => this.engine.ack(items, captureIn(result)));
   }
 
   fail(
@@ -175,24 +175,24 @@ export class EngineHarness {
     const list = 'id' in refs ? [refs] : refs;
     // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
     const items = list.map(({ id, token }) => ({ id, token, error, then: ending }));
-    return this.#now((answer) => this.engine.fail(items, captureIn(answer)));
+    return this.#now((result) => this.engine.fail(items, captureIn(result)));
   }
 
   release(...items: EngineRelease[]): readonly SettleResult[] {
-    return this.#now((answer) => this.engine.release(items, captureIn(answer)));
+    return this.#now((result) => this.engine.release(items, captureIn(result)));
   }
 
   extend(...items: EngineExtend[]): readonly SettleResult[] {
-    return this.#now((answer) => this.engine.extend(items, captureIn(answer)));
+    return this.#now((result) => this.engine.extend(items, captureIn(result)));
   }
 
   note(...items: EngineNote[]): readonly SettleResult[] {
-    return this.#now((answer) => this.engine.note(items, captureIn(answer)));
+    return this.#now((result) => this.engine.note(items, captureIn(result)));
   }
 
-  act(act: JobAction | SimpleAct, selection: Selection, by: ActionOrigin = { actor: 'olga' }): ActionOutcome {
-    const whole: JobAction = typeof act === 'string' ? { kind: act } : act;
-    return this.#now((answer) => this.engine.act(whole, selection, by, captureIn(answer)));
+  act(act: JobAction | SimpleAction, selection: Selection, by: ActionOrigin = { actor: 'olga' }): ActionOutcome {
+    const complete: JobAction = typeof act === 'string' ? { kind: act } : act;
+    return this.#now((result) => this.engine.act(complete, selection, by, captureIn(result)));
   }
 
   ids(...ids: number[]): Selection {
@@ -200,16 +200,16 @@ export class EngineHarness {
   }
 
   clone(id: number, payload?: Payload, by: ActionOrigin = { actor: 'olga' }): number | undefined {
-    return this.#now<CloneResult>((answer) => this.engine.clone({ id: this.text(id), payload, by }, captureIn(answer)))
+    return this.#now<CloneResult>((result) => this.engine.clone({ id: this.text(id), payload, by }, captureIn(result)))
       .id;
   }
 
   pause(queue: string, forMs?: number, by: ActionOrigin = { actor: 'olga' }): QueuePause {
-    return this.#now((answer) => this.engine.pause({ queue, forMs, by }, captureIn(answer)));
+    return this.#now((result) => this.engine.pause({ queue, forMs, by }, captureIn(result)));
   }
 
   resume(queue: string, by: ActionOrigin = { actor: 'olga' }): boolean {
-    return this.#now((answer) => this.engine.resume({ queue, by }, captureIn(answer)));
+    return this.#now((result) => this.engine.resume({ queue, by }, captureIn(result)));
   }
 
   /** Flips one bit in the first file that contains the text. */
@@ -236,13 +236,13 @@ export class EngineHarness {
   }
 
   /** Makes a call and runs turns until it completes. */
-  #now<Value>(call: (answer: Answer<Value>) => void): Value {
-    const answer = newCapture<Value>();
-    call(answer);
+  #now<Value>(call: (result: Capture<Value>) => void): Value {
+    const result = newCapture<Value>();
+    call(result);
     this.settle();
     // An action on many jobs takes several turns.
-    for (let turn = 0; turn < TURNS_MAX && answer.called === 0; turn++) this.advance(0);
-    return resultOf(answer);
+    for (let turn = 0; turn < TURNS_MAX && result.called === 0; turn++) this.advance(0);
+    return resultOf(result);
   }
 
   #open(): LogEngine {
@@ -283,21 +283,21 @@ export function eachOf({ firstId, scheduled, each }: EnqueueResult): { id: numbe
   });
 }
 
-export function newCapture<Value>(): Answer<Value> {
+export function newCapture<Value>(): Capture<Value> {
   return { called: 0, error: undefined, value: undefined };
 }
 
-export function captureIn<Value>(answer: Answer<Value>) {
+export function captureIn<Value>(result: Capture<Value>) {
   return (error: HoldfastError | undefined, value: Value | undefined): void => {
-    answer.called++;
-    answer.error = error;
-    answer.value = value;
+    result.called++;
+    result.error = error;
+    result.value = value;
   };
 }
 
-export function resultOf<Value>(answer: Answer<Value>): Value {
-  if (answer.error !== undefined) throw answer.error;
-  if (answer.called !== 1 || answer.value === undefined)
-    throw new Error(`expected one result, but the callback ran ${answer.called} times`);
-  return answer.value;
+export function resultOf<Value>(result: Capture<Value>): Value {
+  if (result.error !== undefined) throw result.error;
+  if (result.called !== 1 || result.value === undefined)
+    throw new Error(`expected one result, but the callback ran ${result.called} times`);
+  return result.value;
 }

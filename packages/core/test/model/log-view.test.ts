@@ -15,7 +15,7 @@ const RUNS = Number(process.env.HOLDFAST_RUNS ?? 60);
  * Excludes clock changes: after the clock is set back, the engine remembers that a job was due, but the log does not.
  */
 const operations = fc.array(
-  operation.filter(({ act }) => act !== 'setWall'),
+  operation.filter(({ type }) => type !== 'setWall'),
   { minLength: 10, maxLength: 40, size: 'max' },
 );
 
@@ -69,11 +69,11 @@ it.each([64 * 1024, 1000])(
     let jobs = 0;
     fc.assert(
       fc.property(operations, (steps) => {
-        const life = new ModelRun(seed, { segmentBytes, compactionStepJobs: 1 });
+        const run = new ModelRun(seed, { segmentBytes, compactionStepJobs: 1 });
         for (const one of steps) {
-          life.step(one);
-          const shown = shownBy(viewOf(life.rig));
-          expect(shown).toEqual(shownBy(life.rig.engine));
+          run.step(one);
+          const shown = shownBy(viewOf(run.harness));
+          expect(shown).toEqual(shownBy(run.harness.engine));
           jobs += shown.rows.length;
         }
       }),
@@ -84,21 +84,21 @@ it.each([64 * 1024, 1000])(
 );
 
 it('makes jobs due and ends pauses as time passes, without rereading the log', () => {
-  const { rig } = new ModelRun(1);
-  rig.enqueue({ delayMs: 1000 });
-  rig.engine.pause({ queue: 'mail', forMs: 2000, by: { actor: 'grace' } }, () => {});
-  rig.settle();
-  const view = viewOf(rig);
+  const { harness } = new ModelRun(1);
+  harness.enqueue({ delayMs: 1000 });
+  harness.engine.pause({ queue: 'mail', forMs: 2000, by: { actor: 'grace' } }, () => {});
+  harness.settle();
+  const view = viewOf(harness);
   expect(view.queues()).toMatchObject([{ counts: { scheduled: 1, ready: 0 }, paused: { actor: 'grace' } }]);
-  rig.clock.stall(1000);
+  harness.clock.stall(1000);
   expect(view.queues()).toMatchObject([{ counts: { scheduled: 0, ready: 1 }, paused: { actor: 'grace' } }]);
-  rig.clock.stall(1000);
+  harness.clock.stall(1000);
   expect(view.queues()[0]?.paused).toBeUndefined();
 });
 
 it('rejects a different store in the same directory', () => {
-  const { rig } = new ModelRun(1);
-  const view = viewOf(rig);
-  expect(viewOf(rig, view.storeTag).storeTag).toBe(view.storeTag);
-  expect(() => viewOf(rig, 'zzzzz')).toThrow('a different store');
+  const { harness } = new ModelRun(1);
+  const view = viewOf(harness);
+  expect(viewOf(harness, view.storeTag).storeTag).toBe(view.storeTag);
+  expect(() => viewOf(harness, 'zzzzz')).toThrow('a different store');
 });

@@ -19,7 +19,7 @@ const NO_PAUSE = { sinceMs: undefined, untilMs: undefined };
 
 /** Applies the same operations to an engine and to its model, and throws if they differ. */
 export class ModelRun {
-  readonly rig: EngineHarness;
+  readonly harness: EngineHarness;
   readonly model = new NaiveEngine(checkedRetention(RETENTION));
   /** Every lease issued so far. */
   readonly #handles: { readonly id: number; readonly token: number }[] = [];
@@ -29,11 +29,11 @@ export class ModelRun {
   movedJobs = 0;
 
   constructor(seed: number, sizes: HarnessOptions = { segmentBytes: 64 * 1024 }) {
-    this.rig = new EngineHarness({ seed, retention: RETENTION, ...sizes });
+    this.harness = new EngineHarness({ seed, retention: RETENTION, ...sizes });
   }
 
   step(operation: Operation): void {
-    this.#act(operation);
+    this.#apply(operation);
     this.compare();
     this.#compareDetails();
   }
@@ -42,7 +42,7 @@ export class ModelRun {
   compare(): void {
     const rows = this.#rows();
     const modelled = this.model.jobs.map((job) => ({
-      id: this.rig.text(job.id),
+      id: this.harness.text(job.id),
       state: job.state,
       attempts: job.attempts,
       priority: job.priority,
@@ -51,9 +51,9 @@ export class ModelRun {
       token: job.state === 'leased' ? job.token : undefined,
     }));
     expectEqual(rows, modelled);
-    const queues = this.rig.engine.queues();
+    const queues = this.harness.engine.queues();
     expectEqual(
-      this.rig.engine.namedQueues(['b', 'none']),
+      this.harness.engine.namedQueues(['b', 'none']),
       queues.filter(({ name }) => name === 'b'),
     );
     for (const { name, counts, retrying, paused } of queues) {
@@ -70,11 +70,11 @@ export class ModelRun {
 
   /** Checks that each segment's live bytes match its jobs' records, and that the notes match the model. */
   #compareDetails(): void {
-    const { engine } = this.rig;
+    const { engine } = this.harness;
     const { segments, compaction } = engine.storage();
     const counted = new Map(segments.map(({ file }) => [file, 0]));
     for (const { id, notes } of this.model.jobs) {
-      const { record, attemptLog } = engine.job(this.rig.text(id))!;
+      const { record, attemptLog } = engine.job(this.harness.text(id))!;
       counted.set(record!.file, counted.get(record!.file)! + record!.bytes);
       expectEqual(attemptLog.map(shownNotes), notes.shown());
     }
@@ -86,7 +86,7 @@ export class ModelRun {
   }
 
   #rows() {
-    const { rows } = this.rig.engine.browse({}, { limit: 200 });
+    const { rows } = this.harness.engine.browse({}, { limit: 200 });
     return rows.toReversed().map(({ id, state, attempts, priority, runAtMs, expiresAtMs = 0, lease }) => ({
       id,
       state,
@@ -98,9 +98,9 @@ export class ModelRun {
     }));
   }
 
-  #act(operation: Operation): void {
-    const { rig, model } = this;
-    switch (operation.act) {
+  #apply(operation: Operation): void {
+    const { harness, model } = this;
+    switch (operation.type) {
       case 'enqueue':
         this.#enqueue(operation.specs);
         break;
@@ -109,7 +109,7 @@ export class ModelRun {
         break;
       case 'ack': {
         const handles = operation.picks.map((pick) => this.#handle(pick));
-        expect(rig.ack(...handles)).toEqual(model.ack(handles, this.#time));
+        expect(harness.ack(...handles)).toEqual(model.ack(handles, this.#time));
         break;
       }
       case 'fail':
@@ -118,7 +118,7 @@ export class ModelRun {
       case 'release': {
         const handle = this.#handle(operation.pick);
         const { delayMs } = operation;
-        expect(rig.release({ ...handle, delayMs })).toEqual([
+        expect(harness.release({ ...handle, delayMs })).toEqual([
           model.release(handle.id, handle.token, delayMs, this.#time),
         ]);
         break;
@@ -126,44 +126,44 @@ export class ModelRun {
       case 'extend': {
         const handle = this.#handle(operation.pick);
         const { leaseMs } = operation;
-        expect(rig.extend({ ...handle, leaseMs })).toEqual([
+        expect(harness.extend({ ...handle, leaseMs })).toEqual([
           model.extend(handle.id, handle.token, leaseMs, this.#time),
         ]);
         break;
       }
       case 'note': {
         const handle = this.#handle(operation.pick);
-        const { progress, lines, droppedLines } = operation.told;
+        const { progress, lines, droppedLines } = operation.note;
         const note = { progress, lines: lines.map((text) => ({ atMs: this.#time.wallMs, text })), droppedLines };
-        expect(rig.note({ ...handle, note })).toEqual([model.note(handle.id, handle.token, operation.told)]);
+        expect(harness.note({ ...handle, note })).toEqual([model.note(handle.id, handle.token, operation.note)]);
         break;
       }
       case 'redrive':
         this.#redrive(operation.picks);
         break;
-      case 'act':
+      case 'action':
         this.#operate(operation);
         break;
       case 'clone': {
         const job = model.jobs[operation.pick % Math.max(1, model.jobs.length)];
-        if (job !== undefined) expect(rig.clone(job.id)).toBe(model.clone(job, this.#time));
-        else expect(rig.clone(4711)).toBeUndefined();
+        if (job !== undefined) expect(harness.clone(job.id)).toBe(model.clone(job, this.#time));
+        else expect(harness.clone(4711)).toBeUndefined();
         break;
       }
       case 'pause': {
-        const { sinceMs, untilMs } = rig.pause(operation.queue, operation.forMs);
+        const { sinceMs, untilMs } = harness.pause(operation.queue, operation.forMs);
         expect({ sinceMs, untilMs, holds: true }).toEqual(model.pause(operation.queue, operation.forMs, this.#time));
         break;
       }
       case 'resume':
-        expect(rig.resume(operation.queue)).toBe(model.resume(operation.queue));
+        expect(harness.resume(operation.queue)).toBe(model.resume(operation.queue));
         break;
       case 'advance':
         this.#advance(operation.ms);
         break;
       case 'setWall':
-        rig.clock.setWall(operation.byMs);
-        rig.settle();
+        harness.clock.setWall(operation.byMs);
+        harness.settle();
         break;
       default:
         this.#reopen(operation.how);
@@ -172,23 +172,23 @@ export class ModelRun {
   }
 
   get #time(): NaiveTime {
-    return { wallMs: this.rig.clock.now(), monotonicMs: this.rig.clock.monotonicMs() };
+    return { wallMs: this.harness.clock.now(), monotonicMs: this.harness.clock.monotonicMs() };
   }
 
-  #enqueue(specs: Extract<Operation, { act: 'enqueue' }>['specs']): void {
+  #enqueue(specs: Extract<Operation, { type: 'enqueue' }>['specs']): void {
     const backoff = { kind: 'fixed' as const, baseMs: BACKOFF_MS, maxMs: BACKOFF_MS, jitter: 'none' as const };
     const named = specs.map((spec) => ({ ...spec, payload: `${spec.queue} ${++this.#payloads}` }));
-    const answers = this.rig.tryEnqueue(
+    const results = this.harness.tryEnqueue(
       ...named.map(({ delayMs, expiresInMs, dedupe, payload, ...spec }) => ({
         shape: { ...SHAPE, ...spec, backoff },
         ...{ delayMs, expiresInMs, dedupe, payload },
       })),
     );
-    expect(answers).toEqual(this.model.enqueue(named, this.#time));
+    expect(results).toEqual(this.model.enqueue(named, this.#time));
   }
 
-  #claim({ queues, names, limit, leaseMs }: Extract<Operation, { act: 'claim' }>): void {
-    const jobs = this.rig.claim({ queues, names, limit, leaseMs });
+  #claim({ queues, names, limit, leaseMs }: Extract<Operation, { type: 'claim' }>): void {
+    const jobs = this.harness.claim({ queues, names, limit, leaseMs });
     const wanted = this.model.claimable(queues, names, limit);
     const facts = ({ id, attempts, payload }: NaiveJob) => ({ id, attempt: attempts + 1, payload });
     expect(jobs.map(({ id, attempt, payload }) => ({ id, attempt, payload }))).toEqual(wanted.map(facts));
@@ -202,8 +202,8 @@ export class ModelRun {
 
   #fail(pick: number, ending: 'backoff' | 'dead' | 'cancel' | number): void {
     const handle = this.#handle(pick);
-    const answer = this.rig.fail(handle, typeof ending === 'number' ? { retryInMs: ending } : ending);
-    expect(answer).toEqual([this.model.fail(handle.id, handle.token, ending, this.#time)]);
+    const result = this.harness.fail(handle, typeof ending === 'number' ? { retryInMs: ending } : ending);
+    expect(result).toEqual([this.model.fail(handle.id, handle.token, ending, this.#time)]);
   }
 
   #redrive(picks: readonly number[] | 'all'): void {
@@ -212,11 +212,11 @@ export class ModelRun {
     const wanted = chosen.filter((job) => job !== undefined);
     const done = this.model.redrive(wanted, this.#time);
     const selection =
-      picks === 'all' ? { all: { state: 'dead' as const } } : { ids: wanted.map(({ id }) => this.rig.text(id)) };
-    expect(this.rig.act('redrive', selection).done).toBe(done);
+      picks === 'all' ? { all: { state: 'dead' as const } } : { ids: wanted.map(({ id }) => this.harness.text(id)) };
+    expect(this.harness.act('redrive', selection).done).toBe(done);
   }
 
-  #operate({ kind, priority, on }: Extract<Operation, { act: 'act' }>): void {
+  #operate({ kind, priority, on }: Extract<Operation, { type: 'action' }>): void {
     const { jobs } = this.model;
     const chosen =
       'state' in on
@@ -225,8 +225,8 @@ export class ModelRun {
               state === on.state && queue === (on.queue ?? queue) && name === (on.name ?? name),
           )
         : [...new Set(on.map((pick) => jobs[pick % Math.max(1, jobs.length)]!))].filter((job) => job !== undefined);
-    const selection = 'state' in on ? { all: on } : this.rig.ids(...chosen.map(({ id }) => id));
-    const outcome = this.rig.act(jobAct(kind, priority), selection);
+    const selection = 'state' in on ? { all: on } : this.harness.ids(...chosen.map(({ id }) => id));
+    const outcome = this.harness.act(jobAction(kind, priority), selection);
     expect(outcome).toEqual(this.model.act(kind, priority, chosen, this.#time));
   }
 
@@ -244,14 +244,14 @@ export class ModelRun {
       const leaseMs = model.nextExpiry(endMs)?.deadlineMs ?? Number.POSITIVE_INFINITY;
       nowMs = Math.max(nowMs + 1, Math.min(leaseMs, monotonicMs + model.nextWallMs() - wallMs));
     }
-    this.rig.advance(ms);
+    this.harness.advance(ms);
   }
 
   #reopen(how: 'closed' | 'killed' | 'crashed'): void {
     if (how === 'crashed') this.#becomeDurable();
-    this.rig.reopen(how);
+    this.harness.reopen(how);
     this.model.reopen(this.#time);
-    this.rig.settle();
+    this.harness.settle();
   }
 
   /** Waits out the lazy sync, and repeats if timers wrote more meanwhile. */
@@ -276,7 +276,7 @@ function shownNotes({ progress, lines = [], droppedLines = 0 }: Attempt) {
   return { progress, lines: lines.map(({ text }) => text), droppedLines };
 }
 
-function jobAct(kind: NaiveAction, priority: number): Parameters<EngineHarness['act']>[0] {
+function jobAction(kind: NaiveAction, priority: number): Parameters<EngineHarness['act']>[0] {
   if (kind === 'reprioritise') return { kind, priority };
   return kind === 'transfer' ? { kind, queue: targetOf(priority) } : kind;
 }

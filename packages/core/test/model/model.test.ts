@@ -14,9 +14,9 @@ it(`behaves like the naive model (seed ${seed}, ${RUNS} runs)`, { timeout: 300_0
   let steps = 0;
   fc.assert(
     fc.property(fc.array(operation, { minLength: 5, maxLength: 60, size: 'max' }), (operations) => {
-      const life = new ModelRun(seed);
+      const run = new ModelRun(seed);
       for (const one of operations) {
-        life.step(one);
+        run.step(one);
         steps++;
       }
     }),
@@ -34,10 +34,10 @@ it(`behaves like the naive model with tiny segments and constant compaction (see
       fc.array(operation, { minLength: 20, maxLength: 80, size: 'max' }),
       fc.constantFrom(300, 1000, 4000),
       (operations, segmentBytes) => {
-        const life = new ModelRun(seed, { segmentBytes, compactionStepJobs: 1 });
-        for (const one of operations) life.step(one);
-        sum.moved += life.movedJobs;
-        sum.freed += life.rig.engine.storage().compaction!.freedBytes;
+        const run = new ModelRun(seed, { segmentBytes, compactionStepJobs: 1 });
+        for (const one of operations) run.step(one);
+        sum.moved += run.movedJobs;
+        sum.freed += run.harness.engine.storage().compaction!.freedBytes;
       },
     ),
     { seed, numRuns: RUNS },

@@ -163,7 +163,7 @@ export class NaiveEngine {
 
   /** Results reflect the state before the call, so a repeated ack is `ok` both times. */
   ack(refs: readonly { readonly id: number; readonly token: number }[], { wallMs }: NaiveTime): SettleResult[] {
-    const answers = refs.map(({ id, token }): SettleResult => {
+    const results = refs.map(({ id, token }): SettleResult => {
       const job = this.#find(id);
       return job?.state === 'completed' && job.token === token ? 'ok' : this.#check(job, token);
     });
@@ -171,41 +171,41 @@ export class NaiveEngine {
       const job = this.#find(id);
       if (job !== undefined && this.#check(job, token) === 'ok') this.#end(job, 'completed', wallMs);
     }
-    return answers;
+    return results;
   }
 
   fail(id: number, token: number, ending: 'backoff' | 'dead' | 'cancel' | number, { wallMs }: NaiveTime): SettleResult {
     const job = this.#find(id);
-    const answer = this.#check(job, token);
-    if (answer !== 'ok' || job === undefined) return answer;
+    const result = this.#check(job, token);
+    if (result !== 'ok' || job === undefined) return result;
     if (ending === 'cancel') this.#end(job, 'cancelled', wallMs);
     else this.#endAttempt(job, ending, wallMs);
-    return answer;
+    return result;
   }
 
   release(id: number, token: number, delayMs: number, { wallMs }: NaiveTime): SettleResult {
     const job = this.#find(id);
-    const answer = this.#check(job, token);
-    if (answer !== 'ok' || job === undefined) return answer;
+    const result = this.#check(job, token);
+    if (result !== 'ok' || job === undefined) return result;
     job.attempts--;
     job.runAtMs = wallMs + delayMs;
     job.waits = delayMs > 0;
     job.state = delayMs > 0 ? 'scheduled' : 'ready';
-    return answer;
+    return result;
   }
 
   extend(id: number, token: number, leaseMs: number, { monotonicMs }: NaiveTime): SettleResult {
     const job = this.#find(id);
-    const answer = this.#check(job, token);
-    if (answer === 'ok' && job !== undefined) job.deadlineMs = monotonicMs + leaseMs;
-    return answer;
+    const result = this.#check(job, token);
+    if (result === 'ok' && job !== undefined) job.deadlineMs = monotonicMs + leaseMs;
+    return result;
   }
 
-  note(id: number, token: number, told: NaiveNote): SettleResult {
+  note(id: number, token: number, note: NaiveNote): SettleResult {
     const job = this.#find(id);
-    const answer = this.#check(job, token);
-    if (answer === 'ok') job?.notes.add(told);
-    return answer;
+    const result = this.#check(job, token);
+    if (result === 'ok') job?.notes.add(note);
+    return result;
   }
 
   redrive(jobs: readonly NaiveJob[], { wallMs }: NaiveTime): number {
@@ -254,8 +254,8 @@ export class NaiveEngine {
   }
 
   pause(queue: string, forMs: number | undefined, { wallMs }: NaiveTime): NaivePause {
-    const former = this.pauses.get(queue);
-    const sinceMs = former?.holds === true ? former.sinceMs : wallMs;
+    const previous = this.pauses.get(queue);
+    const sinceMs = previous?.holds === true ? previous.sinceMs : wallMs;
     const pause = { sinceMs, untilMs: forMs === undefined ? undefined : wallMs + forMs, holds: true };
     this.pauses.set(queue, pause);
     return pause;

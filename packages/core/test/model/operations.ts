@@ -5,32 +5,32 @@ import type { NaiveNote } from './naive-notes.js';
 
 /** One step of a randomized run. A `pick` selects among the jobs or leases that exist at that point. */
 export type Operation =
-  | { readonly act: 'enqueue'; readonly specs: readonly NaiveSpec[] }
+  | { readonly type: 'enqueue'; readonly specs: readonly NaiveSpec[] }
   | {
-      readonly act: 'claim';
+      readonly type: 'claim';
       readonly queues: readonly string[];
       readonly names: readonly string[] | undefined;
       readonly limit: number;
       readonly leaseMs: number;
     }
-  | { readonly act: 'ack'; readonly picks: readonly number[] }
-  | { readonly act: 'fail'; readonly pick: number; readonly ending: 'backoff' | 'dead' | 'cancel' | number }
-  | { readonly act: 'release'; readonly pick: number; readonly delayMs: number }
-  | { readonly act: 'extend'; readonly pick: number; readonly leaseMs: number }
-  | { readonly act: 'note'; readonly pick: number; readonly told: NaiveNote }
-  | { readonly act: 'redrive'; readonly picks: readonly number[] | 'all' }
+  | { readonly type: 'ack'; readonly picks: readonly number[] }
+  | { readonly type: 'fail'; readonly pick: number; readonly ending: 'backoff' | 'dead' | 'cancel' | number }
+  | { readonly type: 'release'; readonly pick: number; readonly delayMs: number }
+  | { readonly type: 'extend'; readonly pick: number; readonly leaseMs: number }
+  | { readonly type: 'note'; readonly pick: number; readonly note: NaiveNote }
+  | { readonly type: 'redrive'; readonly picks: readonly number[] | 'all' }
   | {
-      readonly act: 'act';
+      readonly type: 'action';
       readonly kind: 'cancel' | 'remove' | 'runNow' | 'reprioritise' | 'transfer';
       readonly priority: number;
       readonly on: readonly number[] | { readonly state: JobState; readonly queue?: string; readonly name?: string };
     }
-  | { readonly act: 'clone'; readonly pick: number }
-  | { readonly act: 'pause'; readonly queue: string; readonly forMs: number | undefined }
-  | { readonly act: 'resume'; readonly queue: string }
-  | { readonly act: 'advance'; readonly ms: number }
-  | { readonly act: 'setWall'; readonly byMs: number }
-  | { readonly act: 'reopen'; readonly how: 'closed' | 'killed' | 'crashed' };
+  | { readonly type: 'clone'; readonly pick: number }
+  | { readonly type: 'pause'; readonly queue: string; readonly forMs: number | undefined }
+  | { readonly type: 'resume'; readonly queue: string }
+  | { readonly type: 'advance'; readonly ms: number }
+  | { readonly type: 'setWall'; readonly byMs: number }
+  | { readonly type: 'reopen'; readonly how: 'closed' | 'killed' | 'crashed' };
 
 const queue = fc.constantFrom('a', 'b');
 const name = fc.constantFrom('x', 'y');
@@ -67,7 +67,7 @@ const inState = fc.record(
   { requiredKeys: ['state'], noNullPrototype: true },
 );
 
-const told = fc.record({
+const note = fc.record({
   progress: fc.constantFrom(undefined, undefined, '0.5', '"half"'),
   lines: fc.oneof(
     { weight: 2, arbitrary: fc.constant([]) },
@@ -82,14 +82,14 @@ export const operation: fc.Arbitrary<Operation> = fc.oneof(
   {
     weight: 6,
     arbitrary: fc.record({
-      act: fc.constant('enqueue' as const),
+      type: fc.constant('enqueue' as const),
       specs: fc.array(spec, { minLength: 1, maxLength: 4 }),
     }),
   },
   {
     weight: 8,
     arbitrary: fc.record({
-      act: fc.constant('claim' as const),
+      type: fc.constant('claim' as const),
       queues: fc.constantFrom(['a'], ['b'], ['a', 'b'], ['b', 'none', 'b']),
       names: fc.constantFrom(undefined, undefined, ['x'], ['y', 'x', 'y']),
       limit: fc.integer({ min: 1, max: 5 }),
@@ -98,12 +98,12 @@ export const operation: fc.Arbitrary<Operation> = fc.oneof(
   },
   {
     weight: 6,
-    arbitrary: fc.record({ act: fc.constant('ack' as const), picks: fc.array(pick, { minLength: 1, maxLength: 4 }) }),
+    arbitrary: fc.record({ type: fc.constant('ack' as const), picks: fc.array(pick, { minLength: 1, maxLength: 4 }) }),
   },
   {
     weight: 4,
     arbitrary: fc.record({
-      act: fc.constant('fail' as const),
+      type: fc.constant('fail' as const),
       pick,
       ending: fc.oneof(
         fc.constantFrom('backoff' as const, 'backoff' as const, 'dead' as const, 'cancel' as const),
@@ -113,46 +113,46 @@ export const operation: fc.Arbitrary<Operation> = fc.oneof(
   },
   {
     weight: 3,
-    arbitrary: fc.record({ act: fc.constant('release' as const), pick, delayMs: fc.constantFrom(0, 0, 400) }),
+    arbitrary: fc.record({ type: fc.constant('release' as const), pick, delayMs: fc.constantFrom(0, 0, 400) }),
   },
   {
     weight: 3,
-    arbitrary: fc.record({ act: fc.constant('extend' as const), pick, leaseMs: fc.integer({ min: 100, max: 4000 }) }),
+    arbitrary: fc.record({ type: fc.constant('extend' as const), pick, leaseMs: fc.integer({ min: 100, max: 4000 }) }),
   },
-  { weight: 3, arbitrary: fc.record({ act: fc.constant('note' as const), pick, told }) },
+  { weight: 3, arbitrary: fc.record({ type: fc.constant('note' as const), pick, note }) },
   {
     weight: 2,
     arbitrary: fc.record({
-      act: fc.constant('redrive' as const),
+      type: fc.constant('redrive' as const),
       picks: fc.oneof(fc.constant('all' as const), fc.array(pick, { maxLength: 3 })),
     }),
   },
   {
     weight: 5,
     arbitrary: fc.record({
-      act: fc.constant('act' as const),
+      type: fc.constant('action' as const),
       kind: fc.constantFrom('cancel', 'remove', 'runNow', 'reprioritise', 'transfer'),
       priority: fc.nat({ max: 3 }),
       on: fc.oneof(fc.array(pick, { maxLength: 3 }), inState),
     }),
   },
-  { weight: 1, arbitrary: fc.record({ act: fc.constant('clone' as const), pick }) },
+  { weight: 1, arbitrary: fc.record({ type: fc.constant('clone' as const), pick }) },
   {
     weight: 1,
     arbitrary: fc.record({
-      act: fc.constant('pause' as const),
+      type: fc.constant('pause' as const),
       queue,
       forMs: fc.oneof(fc.constant(undefined), fc.integer({ min: 1, max: 4000 })),
     }),
   },
-  { weight: 2, arbitrary: fc.record({ act: fc.constant('resume' as const), queue }) },
-  { weight: 6, arbitrary: fc.record({ act: fc.constant('advance' as const), ms: fc.integer({ min: 0, max: 3000 }) }) },
+  { weight: 2, arbitrary: fc.record({ type: fc.constant('resume' as const), queue }) },
+  { weight: 6, arbitrary: fc.record({ type: fc.constant('advance' as const), ms: fc.integer({ min: 0, max: 3000 }) }) },
   {
     weight: 1,
-    arbitrary: fc.record({ act: fc.constant('setWall' as const), byMs: fc.integer({ min: -5000, max: 5000 }) }),
+    arbitrary: fc.record({ type: fc.constant('setWall' as const), byMs: fc.integer({ min: -5000, max: 5000 }) }),
   },
   {
     weight: 1,
-    arbitrary: fc.record({ act: fc.constant('reopen' as const), how: fc.constantFrom('closed', 'killed', 'crashed') }),
+    arbitrary: fc.record({ type: fc.constant('reopen' as const), how: fc.constantFrom('closed', 'killed', 'crashed') }),
   },
 );

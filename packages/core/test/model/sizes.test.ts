@@ -24,11 +24,11 @@ class SizedRun {
   readonly #random = new SeededRandom(seed);
   readonly #sizes = new EdgeSizes(this.#random);
   readonly #given = new Map<string, Given>();
-  readonly #rig: LogStoreHarness;
+  readonly #harness: LogStoreHarness;
   #store: JobStore;
 
-  constructor(rig: LogStoreHarness, store: JobStore) {
-    this.#rig = rig;
+  constructor(harness: LogStoreHarness, store: JobStore) {
+    this.#harness = harness;
     this.#store = store;
   }
 
@@ -70,13 +70,13 @@ class SizedRun {
     const ids = [...this.#given.keys()].filter(() => this.#random.chance(0.75));
     await this.#store.remove({ ids }, BY);
     for (const id of ids) this.#given.delete(id);
-    for (let turn = 0; turn < 100; turn++) await this.#rig.clock.advance(5);
+    for (let turn = 0; turn < 100; turn++) await this.#harness.clock.advance(5);
     const report = await this.#store.storage();
     return report.compaction?.movedJobs ?? 0;
   }
 
   async reopen(): Promise<void> {
-    this.#store = await this.#rig.reopen(this.#random.pick(['closed', 'killed'] as const));
+    this.#store = await this.#harness.reopen(this.#random.pick(['closed', 'killed'] as const));
   }
 
   async compare(): Promise<void> {
@@ -104,8 +104,8 @@ class SizedRun {
   }
 
   async #enqueue(jobs: readonly NewJob[]): Promise<void> {
-    const answers = await this.#store.enqueue(jobs);
-    for (const [index, { id }] of answers.entries()) this.#given.set(id, { job: jobs[index]! });
+    const results = await this.#store.enqueue(jobs);
+    for (const [index, { id }] of results.entries()) this.#given.set(id, { job: jobs[index]! });
   }
 
   /** Logs as many lines as are retained, one per note. */
@@ -135,21 +135,21 @@ function expectSame(what: string, found: unknown, given: unknown): void {
 }
 
 it(`returns every byte at sizes around all limits and buffer boundaries (HOLDFAST_SEED=${seed})`, async () => {
-  const rig = new LogStoreHarness({ segmentBytes: 512 * 1024 });
-  const life = new SizedRun(rig, await rig.open());
+  const harness = new LogStoreHarness({ segmentBytes: 512 * 1024 });
+  const run = new SizedRun(harness, await harness.open());
   let moved = 0;
   for (let round = 0; round < ROUNDS; round++) {
-    await life.creep();
-    await life.enqueueMixed();
-    if (round === ROUNDS - 1) await life.enqueueLargestCall();
-    await life.work();
-    await life.compare();
-    await life.reopen();
-    await life.compare();
-    moved += await life.compact();
-    await life.reopen();
-    await life.compare();
+    await run.creep();
+    await run.enqueueMixed();
+    if (round === ROUNDS - 1) await run.enqueueLargestCall();
+    await run.work();
+    await run.compare();
+    await run.reopen();
+    await run.compare();
+    moved += await run.compact();
+    await run.reopen();
+    await run.compare();
   }
-  await rig.close();
+  await harness.close();
   expect(moved).toBeGreaterThan(0);
 }, 60_000);

@@ -131,7 +131,7 @@ it('keeps serving calls while segments are sealed, compacted and deleted', async
   const first = '0000000001.segment';
   let calls = 0;
   let over = false;
-  const look = async () => {
+  const inspect = async () => {
     while (!over) {
       expect((await shown.queues()).length).toBeGreaterThan(0);
       expect((await shown.job(kept[0]!.id))?.payload).toBe(JOB.payload);
@@ -139,14 +139,14 @@ it('keeps serving calls while segments are sealed, compacted and deleted', async
       calls++;
     }
   };
-  const looking = look();
+  const polling = inspect();
   await until(async () => {
     await owner.enqueue(Array.from({ length: 40 }, () => ({ ...JOB, payload })));
     await owner.ack(await lease(owner, 40));
     return !readdirSync(directory).includes(first);
   });
   over = true;
-  await looking;
+  await polling;
   expect(calls).toBeGreaterThan(0);
   expect(shown.health()).toMatchObject({ status: 'open', reopened: 0 });
   const counts = (await owner.queues()).map((queue) => queue.counts);
@@ -183,13 +183,13 @@ describe('every write', () => {
       () => shown.resume('mail', BY),
     ];
     for (const call of calls) {
-      const refused = await call().then(
+      const rejection = await call().then(
         () => undefined,
         (error: unknown) => error,
       );
-      expect(refused).toBeInstanceOf(StoreReadOnlyError);
-      expect(refused).toMatchObject({ code: 'STORE_READ_ONLY', outcome: 'rejected' });
-      expect(String(refused)).toContain(BECAUSE);
+      expect(rejection).toBeInstanceOf(StoreReadOnlyError);
+      expect(rejection).toMatchObject({ code: 'STORE_READ_ONLY', outcome: 'rejected' });
+      expect(String(rejection)).toContain(BECAUSE);
     }
     expect([shown.transfer, shown.note, shown.events]).toEqual([undefined, undefined, undefined]);
     expect((await shown.job(id))?.state).toBe('ready');

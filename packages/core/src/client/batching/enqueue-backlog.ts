@@ -8,21 +8,21 @@ import { LIMITS } from '../../limits.js';
 export class EnqueueBacklog {
   #jobs = 0;
   #weight = 0;
-  #refusal: StoreFailedError | undefined;
+  #rejection: StoreFailedError | undefined;
 
   /**
    * The error for new enqueues while the backlog is full. It is shared, because a stack trace is larger than a small
    * job.
    */
-  get refusal(): StoreFailedError | undefined {
-    return this.#refusal;
+  get rejection(): StoreFailedError | undefined {
+    return this.#rejection;
   }
 
   add(jobs: number, weight: number): void {
     this.#jobs += jobs;
     this.#weight += weight;
     if (!this.#isFull) return;
-    this.#refusal = new StoreFailedError(
+    this.#rejection = new StoreFailedError(
       'rejected',
       `Jobs are being enqueued faster than the disk can store them: ${this.#jobs} jobs (about ${this.#weight} bytes) ` +
         `are pending, and the limit is ${LIMITS.backlogJobsMax} jobs or ${LIMITS.backlogBytesMax} bytes. ` +
@@ -33,7 +33,7 @@ export class EnqueueBacklog {
   remove(jobs: number, weight: number): void {
     this.#jobs -= jobs;
     this.#weight -= weight;
-    if (!this.#isFull) this.#refusal = undefined;
+    if (!this.#isFull) this.#rejection = undefined;
   }
 
   get #isFull(): boolean {

@@ -24,7 +24,7 @@ it('does not count the weight of a rejected call', () => {
   batching.append(JOB, 0);
   const { count, weight } = batching;
   batching.append({ ...JOB, payload: JSON.stringify('a'.repeat(5000)) }, 0);
-  batching.cutTo(count, weight);
+  batching.truncate(count, weight);
   expect(batching.weight).toBe(weight);
   batching.append(JOB, 0);
   expect(batching.weight).toBe(2 * weight);
@@ -153,8 +153,8 @@ describe('a call', () => {
 
   it('returns the id and state of each job', () => {
     const batching = new EnqueueBatching(() => 'abcde');
-    const answer = { firstId: 35, scheduled: Uint8Array.of(0, 1) };
-    expect(batching.result(answer, 0)).toEqual({ id: 'abcde-z', state: 'ready', outcome: 'created' });
-    expect(batching.result(answer, 1)).toEqual({ id: 'abcde-10', state: 'scheduled', outcome: 'created' });
+    const result = { firstId: 35, scheduled: Uint8Array.of(0, 1) };
+    expect(batching.result(result, 0)).toEqual({ id: 'abcde-z', state: 'ready', outcome: 'created' });
+    expect(batching.result(result, 1)).toEqual({ id: 'abcde-10', state: 'scheduled', outcome: 'created' });
   });
 });

@@ -56,8 +56,8 @@ export class EnqueueBatching implements Batching<NewJob, EnqueueBatch, EnqueuedB
     );
   }
 
-  cutTo(count: number, weight: number): void {
-    this.#writer.cutTo(count, weight);
+  truncate(count: number, weight: number): void {
+    this.#writer.truncate(count, weight);
   }
 
   take(): { args: EnqueueBatch; transfer: readonly ArrayBuffer[] } {
@@ -65,12 +65,12 @@ export class EnqueueBatching implements Batching<NewJob, EnqueueBatch, EnqueuedB
     return { args, transfer: buffersOf(args.payloads) };
   }
 
-  result(answer: EnqueuedBatch, index: number): Enqueued {
-    const { each } = answer;
+  result(result: EnqueuedBatch, index: number): Enqueued {
+    const { each } = result;
     if (each !== undefined) return eachAt(each, index, this.#storeTag());
     return {
-      id: formatId(this.#storeTag(), answer.firstId + index),
-      state: answer.scheduled?.[index] === 1 ? 'scheduled' : 'ready',
+      id: formatId(this.#storeTag(), result.firstId + index),
+      state: result.scheduled?.[index] === 1 ? 'scheduled' : 'ready',
       outcome: 'created',
     };
   }

@@ -26,8 +26,8 @@ export class IdempotentEnqueues {
 
   /** @throws InvalidArgumentError, InvalidJobError, StoreFailedError */
   add(jobs: readonly NewJob[], requestId: string): Promise<Enqueued[]> | Enqueued[] {
-    const { refusal } = this.#backlog;
-    if (refusal !== undefined) throw refusal;
+    const { rejection } = this.#backlog;
+    if (rejection !== undefined) throw rejection;
     const batching = this.#batching;
     appendAll(batching, jobs);
     // Use the batch's count, because the caller may modify `jobs` before the result arrives.
@@ -38,11 +38,11 @@ export class IdempotentEnqueues {
     this.#before.handOver();
     this.#backlog.add(count, weight);
     return new Promise((resolve, reject) => {
-      const settled = (error: Error | undefined, answer: unknown) => {
+      const settled = (error: Error | undefined, result: unknown) => {
         this.#backlog.remove(count, weight);
         if (error !== undefined) return reject(error);
         const results = new Array<Enqueued>(count);
-        for (let index = 0; index < count; index++) results[index] = batching.result(answer as EnqueuedBatch, index);
+        for (let index = 0; index < count; index++) results[index] = batching.result(result as EnqueuedBatch, index);
         resolve(results);
       };
       this.#calls.addMerged('enqueue', { request, ...args }, weight, { outcomeWhenLost: 'unknown', settled }, transfer);

@@ -4,7 +4,7 @@ import type { CallSource, PendingCall, PortClient } from '../port-client.js';
 import type { EnqueueBacklog } from './enqueue-backlog.js';
 
 /** Collects the items of many calls into one batch, and extracts each item's result from the batch's result. */
-export interface Batching<Item, Args, Answer, Result> {
+export interface Batching<Item, Args, BatchResult, Result> {
   /** Items collected so far. */
   readonly count: number;
   readonly weight: number;
@@ -19,11 +19,11 @@ export interface Batching<Item, Args, Answer, Result> {
    * Discards the items from `count` on.
    * @param weight The weight of the remaining items.
    */
-  cutTo(count: number, weight: number): void;
+  truncate(count: number, weight: number): void;
   /** Returns the batch and starts an empty one. */
   take(): { readonly args: Args; readonly transfer: readonly ArrayBuffer[] };
   /** Returns the result of one item. */
-  result(answer: Answer, index: number): Result;
+  result(result: BatchResult, index: number): Result;
 }
 
 /** Appends all items of one call, or none if it throws. */
@@ -33,7 +33,7 @@ export function appendAll<Item>(batching: Batching<Item, unknown, never, unknown
     batching.begin(items);
     for (let index = 0; index < items.length; index++) batching.append(items[index]!, index);
   } catch (error) {
-    batching.cutTo(count, weight);
+    batching.truncate(count, weight);
     throw error;
   }
 }
@@ -46,14 +46,14 @@ const BATCH_WEIGHT_MAX = 1024 * 1024;
 export class MergedCalls<Calls extends CallTable, Name extends CallNames<Calls>, Item, Result> implements CallSource {
   readonly #client: PortClient<Calls>;
   readonly #method: Name;
-  readonly #batching: Batching<Item, Calls[Name]['args'], Calls[Name]['answer'], Result>;
+  readonly #batching: Batching<Item, Calls[Name]['args'], Calls[Name]['result'], Result>;
   readonly #backlog: EnqueueBacklog | undefined;
   #callers = new Callers<Result>();
 
   constructor(
     client: PortClient<Calls>,
     method: Name,
-    batching: Batching<Item, Calls[Name]['args'], Calls[Name]['answer'], Result>,
+    batching: Batching<Item, Calls[Name]['args'], Calls[Name]['result'], Result>,
     backlog?: EnqueueBacklog,
   ) {
     this.#client = client;
@@ -65,8 +65,8 @@ export class MergedCalls<Calls extends CallTable, Name extends CallNames<Calls>,
 
   /** Adds all items, or none if one is invalid. Resolves with one result per item, in order. */
   add(items: readonly Item[]): Promise<Result[]> {
-    const refusal = this.#backlog?.refusal;
-    if (refusal !== undefined) return Promise.reject(refusal);
+    const rejection = this.#backlog?.rejection;
+    if (rejection !== undefined) return Promise.reject(rejection);
     const batching = this.#batching;
     try {
       appendAll(batching, items);
@@ -89,10 +89,10 @@ export class MergedCalls<Calls extends CallTable, Name extends CallNames<Calls>,
     this.#backlog?.add(count, weight);
     const pending: PendingCall = {
       outcomeWhenLost: 'unknown',
-      settled: (error, answer: Calls[Name]['answer']) => {
+      settled: (error, result: Calls[Name]['result']) => {
         this.#backlog?.remove(count, weight);
         if (error !== undefined) callers.reject(error);
-        else callers.resolve((index) => this.#batching.result(answer, index));
+        else callers.resolve((index) => this.#batching.result(result, index));
       },
     };
     this.#client.addMerged(this.#method, args, weight, pending, transfer);

@@ -44,7 +44,7 @@ describe('settling', () => {
     batching.append({ ...LEASE, result: '1' }, 0);
     const { count, weight } = batching;
     batching.append({ ...LEASE, result: JSON.stringify('a'.repeat(5000)) }, 0);
-    batching.cutTo(count, weight);
+    batching.truncate(count, weight);
     expect(batching.weight).toBe(weight);
     batching.append({ ...LEASE, result: '2' }, 0);
     expect(batching.weight).toBe(2 * weight);

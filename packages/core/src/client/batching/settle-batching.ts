@@ -18,7 +18,7 @@ import {
   FailBatchWriter,
   NoteBatchWriter,
   ReleaseBatchWriter,
-  settleAnswerAt,
+  settleResultAt,
 } from '../../protocol/settle-batch.js';
 import type {
   AckBatch,
@@ -33,7 +33,7 @@ import type { Batching } from './merged-calls.js';
 interface LeaseWriter {
   readonly count: number;
   readonly weight: number;
-  cutTo(count: number, weight: number): void;
+  truncate(count: number, weight: number): void;
 }
 
 /**
@@ -70,14 +70,14 @@ abstract class SettleBatching<Item extends LeaseRef, Writer extends LeaseWriter,
     this.write(parseId(this.#storeTag(), item.id) ?? 0, parseToken(item.token), item, index);
   }
 
-  cutTo(count: number, weight: number): void {
-    this.writer.cutTo(count, weight);
+  truncate(count: number, weight: number): void {
+    this.writer.truncate(count, weight);
   }
 
   abstract take(): { args: Batch; transfer: readonly ArrayBuffer[] };
 
-  result(answer: SettledBatch, index: number): SettleResult {
-    return settleAnswerAt(answer, index);
+  result(result: SettledBatch, index: number): SettleResult {
+    return settleResultAt(result, index);
   }
 
   /** Validates the fields specific to this kind of call, and adds the item. */

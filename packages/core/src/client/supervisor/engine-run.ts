@@ -14,7 +14,7 @@ export interface EngineRunOptions<Calls extends CallTable> {
 }
 
 /** After its last message, an engine has this long to exit before it is killed. */
-const VANISH_MS_MAX = 5000;
+const EXIT_MS_MAX = 5000;
 
 /** The lifetime of one engine, from start to exit. */
 export class EngineRun<Calls extends CallTable> implements PortClientEvents {
@@ -39,7 +39,7 @@ export class EngineRun<Calls extends CallTable> implements PortClientEvents {
     this.lost = new Promise((resolve) => {
       this.#lose = resolve;
     });
-    this.gone = this.#process.gone.then((how) => this.#hearLastWords(how));
+    this.gone = this.#process.gone.then((how) => this.#drainMessages(how));
     this.ready = this.#handshake();
     options.calls.attach(this.#process.port, this);
   }
@@ -59,9 +59,9 @@ export class EngineRun<Calls extends CallTable> implements PortClientEvents {
     this.#greet(greeting);
   }
 
-  refused(error: HoldfastError): void {
+  rejected(error: HoldfastError): void {
     this.#lastError = error;
-    void this.#vanish();
+    void this.#awaitExit();
   }
 
   notice(notice: unknown): void {
@@ -69,14 +69,14 @@ export class EngineRun<Calls extends CallTable> implements PortClientEvents {
   }
 
   ended(): void {
-    void this.#vanish();
+    void this.#awaitExit();
   }
 
   fatal(error: HoldfastError): void {
     this.#lastError = error;
     this.#lose(errorDetail(error));
     this.#options.calls.detach(errorDetail(error));
-    void this.#vanish();
+    void this.#awaitExit();
   }
 
   async #handshake(): Promise<unknown> {
@@ -102,7 +102,7 @@ export class EngineRun<Calls extends CallTable> implements PortClientEvents {
   }
 
   /** A thread's exit may be reported before its last messages are delivered. */
-  #hearLastWords(how: string): string {
+  #drainMessages(how: string): string {
     this.#options.calls.drain(this.#process.port, this);
     const why = this.#lastError === undefined ? how : errorDetail(this.#lastError);
     this.#lose(why);
@@ -110,9 +110,9 @@ export class EngineRun<Calls extends CallTable> implements PortClientEvents {
   }
 
   /** Waits for the engine to exit after its last message, and kills it if it does not. */
-  async #vanish(): Promise<void> {
+  async #awaitExit(): Promise<void> {
     const { clock } = this.#options;
-    const timer = clock.setTimer(VANISH_MS_MAX, () => this.#process.kill());
+    const timer = clock.setTimer(EXIT_MS_MAX, () => this.#process.kill());
     await this.#process.gone;
     clock.clearTimer(timer);
   }

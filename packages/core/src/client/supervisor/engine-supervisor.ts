@@ -9,7 +9,7 @@ export interface EngineSupervisorOptions<Calls extends CallTable> extends Omit<E
   /** Handles a notice. Returns the new `full` state if the notice reports one, otherwise `undefined`. */
   readNotice(notice: unknown): { readonly full: string | undefined } | undefined;
   /** Sends the `close` call, which syncs the log and stops the engine. */
-  askToClose(): Promise<void>;
+  requestClose(): Promise<void>;
 }
 
 /**
@@ -27,7 +27,7 @@ const STEADY_MS = 10_000;
 const CLOSE_MS_MAX = 30_000;
 
 /** Errors that need an operator, so reopening is not retried. */
-const LASTING = new Set<HoldfastError['code']>(['LOG_CORRUPT', 'LOG_VERSION']);
+const PERMANENT_ERRORS = new Set<HoldfastError['code']>(['LOG_CORRUPT', 'LOG_VERSION']);
 
 /**
  * Opens the engine, reopens it with backoff when it is lost, and closes it. All state is in the log, so losing an
@@ -45,7 +45,7 @@ export class EngineSupervisor<Calls extends CallTable> {
   #waitTimer: TimerHandle | undefined;
   #holdTimer: TimerHandle | undefined;
   /** True while the engine is open, and for `WAIT_FOR_REOPEN_MS` after it was lost. */
-  #taking = false;
+  #accepting = false;
   #closing: Promise<void> | undefined;
 
   constructor(options: EngineSupervisorOptions<Calls>) {
@@ -63,10 +63,10 @@ export class EngineSupervisor<Calls extends CallTable> {
   }
 
   /** Returns the error for a new call if calls cannot be accepted now. */
-  refusal(): HoldfastError | undefined {
+  rejection(): HoldfastError | undefined {
     if (this.#closing !== undefined) return new StoreClosedError();
     const { calls } = this.#options;
-    if (this.#taking && (this.#isOpen || calls.waitingWeight < WAIT_FOR_REOPEN_WEIGHT_MAX)) return;
+    if (this.#accepting && (this.#isOpen || calls.waitingWeight < WAIT_FOR_REOPEN_WEIGHT_MAX)) return;
     return new StoreFailedError('rejected', this.health.now.detail ?? 'The engine is unavailable.');
   }
 
@@ -94,9 +94,9 @@ export class EngineSupervisor<Calls extends CallTable> {
     if (this.#closing !== undefined) return;
     this.#openedAtMs = this.#options.clock.monotonicMs();
     this.#clearTimers();
-    this.#taking = true;
+    this.#accepting = true;
     run.hold(this.#options.calls.busy);
-    this.#tellOpen(reopened);
+    this.#reportOpen(reopened);
     void run.lost.then((why) => this.#lost(run, why));
   }
 
@@ -105,10 +105,10 @@ export class EngineSupervisor<Calls extends CallTable> {
     const read = this.#options.readNotice(notice);
     if (read === undefined) return;
     this.#full = read.full;
-    if (this.#isOpen) this.#tellOpen(this.health.now.reopened);
+    if (this.#isOpen) this.#reportOpen(this.health.now.reopened);
   }
 
-  #tellOpen(reopened: number): void {
+  #reportOpen(reopened: number): void {
     const detail = this.#full;
     this.health.change(detail === undefined ? { status: 'open', reopened } : { status: 'full', detail, reopened });
   }
@@ -120,7 +120,7 @@ export class EngineSupervisor<Calls extends CallTable> {
     if (run !== this.#run || this.#closing !== undefined) return;
     const { clock } = this.#options;
     if (clock.monotonicMs() - this.#openedAtMs >= STEADY_MS) this.#reopenDelayMs = REOPEN_DELAY_MS_MIN;
-    this.#waitTimer = clock.setTimer(WAIT_FOR_REOPEN_MS, () => this.#stopTaking(), true);
+    this.#waitTimer = clock.setTimer(WAIT_FOR_REOPEN_MS, () => this.#stopAccepting(), true);
     this.#holdWhileWaiting(this.#options.calls.busy);
     this.#fail(`${why} The store is reopening from its log; calls wait up to ${WAIT_FOR_REOPEN_MS} ms.`);
     // The old engine may hold the directory lock until it is gone.
@@ -153,9 +153,9 @@ export class EngineSupervisor<Calls extends CallTable> {
     this.#options.calls.detach('The engine could not be reopened.');
     const known = error instanceof HoldfastError ? error : undefined;
     const why = known === undefined ? String(error) : errorDetail(known);
-    if (known !== undefined && LASTING.has(known.code)) {
+    if (known !== undefined && PERMANENT_ERRORS.has(known.code)) {
       this.#fail(why);
-      this.#stopTaking();
+      this.#stopAccepting();
     } else {
       this.#fail(`${why.replace(/\.$/, '')}. Retrying in ${this.#reopenDelayMs} ms.`);
       this.#reopenLater();
@@ -166,8 +166,8 @@ export class EngineSupervisor<Calls extends CallTable> {
     this.health.change({ status: 'failed', detail });
   }
 
-  #stopTaking(): void {
-    this.#taking = false;
+  #stopAccepting(): void {
+    this.#accepting = false;
     this.#options.calls.rejectWaiting(
       new StoreFailedError('rejected', this.health.now.detail ?? 'The engine is unavailable.'),
     );
@@ -192,7 +192,7 @@ export class EngineSupervisor<Calls extends CallTable> {
     const timer = this.#options.clock.setTimer(CLOSE_MS_MAX, () => void run.kill());
     try {
       // If the engine is lost meanwhile, `#lost` settles this call.
-      await this.#options.askToClose();
+      await this.#options.requestClose();
       await run.gone;
     } finally {
       this.#options.clock.clearTimer(timer);

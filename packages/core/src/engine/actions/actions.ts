@@ -26,7 +26,7 @@ import {
 import { RECORD } from '../../state/records/record-kinds.js';
 import { encodeRedrive, redriveBodyBytes } from '../../state/records/settle-records.js';
 import type { Call, Commits, DurableCall } from '../commit/commits.js';
-import { briefText, type DiskBudget } from '../disk-space/disk-budget.js';
+import { type DiskBudget, truncateForSpace } from '../disk-space/disk-budget.js';
 import type { Done, EngineLeaseRef, JobAction } from '../engine-calls.js';
 import type { EndWaits } from '../events/end-waits.js';
 import type { Events } from '../events/events.js';
@@ -36,7 +36,7 @@ import { JobSelection } from './job-selection.js';
 export interface ActionParts {
   readonly table: JobTable;
   readonly commits: Commits;
-  readonly room: DiskBudget;
+  readonly diskBudget: DiskBudget;
   readonly events: Events;
   readonly ends: EndWaits;
   readonly search: JobSearch;
@@ -47,47 +47,47 @@ export interface ActionParts {
 }
 
 /** Jobs that all actions together process per turn. This takes 1 to 2 ms, so other calls are not delayed. */
-export const ACT_SLICE_JOBS = 1000;
+export const ACTION_SLICE_JOBS = 1000;
 /** Table slots that all actions together scan per turn to select their jobs. This also takes 1 to 2 ms. */
-export const ACT_SLICE_LOOKS = 20_000;
+export const ACTION_SLICE_SLOTS = 20_000;
 /** Record overhead, for size estimates. */
 const RECORD_HEADER_BYTES = 12;
 
 /** The progress of one operator action through its selected jobs. */
-class ActCall implements DurableCall {
+class ActionCall implements DurableCall {
   seq = 0;
   readonly bytes = 0;
   readonly act: JobAction;
   readonly by: ActionBytes;
   /** Used instead of `by` when the disk has no space for the full reason. */
-  readonly briefBy: ActionBytes;
+  readonly truncatedBy: ActionBytes;
   /** The selected jobs in processing order; 0 stands for an unknown id. Empty until the selection is complete. */
   ids: readonly number[] | Float64Array;
   /** Set while the table is being scanned for the jobs. */
-  choice: JobSelection | undefined;
+  selector: JobSelection | undefined;
   /** The state that the jobs must still be in; `undefined` if they were selected by id. */
   readonly state: number | undefined;
   /** Jobs selected by id are skipped if they changed after this point. */
   asOf: AsOf | undefined;
   /** Cursor of the next batch of a planned action. */
-  nextPiece: string | undefined;
+  nextBatch: string | undefined;
   /** Set if the disk had no space for any part of the action. */
-  refusal: HoldfastError | undefined;
+  rejection: HoldfastError | undefined;
   next = 0;
   done = 0;
   readonly skipped: Partial<Record<JobState | 'missing', number>> = {};
   readonly #done: Done<ActionOutcome>;
 
   constructor(
-    act: JobAction,
+    action: JobAction,
     by: ActionOrigin,
     ids: readonly number[] | Float64Array,
     state: number | undefined,
     done: Done<ActionOutcome>,
   ) {
-    this.act = act;
+    this.act = action;
     this.by = actionBytes(by.actor, by.reason);
-    this.briefBy = actionBytes(by.actor, briefText(by.reason ?? ''));
+    this.truncatedBy = actionBytes(by.actor, truncateForSpace(by.reason ?? ''));
     this.ids = ids;
     this.state = state;
     this.#done = done;
@@ -100,9 +100,9 @@ class ActCall implements DurableCall {
   durable(): void {}
 
   finish(failure: HoldfastError | undefined): void {
-    const error = failure ?? this.refusal;
-    const { done, skipped, nextPiece } = this;
-    const next = nextPiece === undefined ? {} : { next: nextPiece };
+    const error = failure ?? this.rejection;
+    const { done, skipped, nextBatch } = this;
+    const next = nextBatch === undefined ? {} : { next: nextBatch };
     const matched = Object.values(skipped).reduce((sum, count) => sum + count, done);
     this.#done(error, error === undefined ? { matched, done, skipped, ...next } : undefined);
   }
@@ -111,11 +111,11 @@ class ActCall implements DurableCall {
 /** Applies operator actions in call order, one slice per turn. */
 export class Actions {
   readonly #parts: ActionParts;
-  readonly #pending: ActCall[] = [];
-  readonly #slots = new Uint32Array(ACT_SLICE_JOBS);
+  readonly #pending: ActionCall[] = [];
+  readonly #slots = new Uint32Array(ACTION_SLICE_JOBS);
   /** Remaining job budget of this turn. */
-  #left = ACT_SLICE_JOBS;
-  #looksLeft = ACT_SLICE_LOOKS;
+  #left = ACTION_SLICE_JOBS;
+  #slotsLeft = ACTION_SLICE_SLOTS;
 
   constructor(parts: ActionParts) {
     this.#parts = parts;
@@ -125,18 +125,18 @@ export class Actions {
     return this.#pending.length > 0;
   }
 
-  start(act: JobAction, selection: Selection, by: ActionOrigin, done: Done<ActionOutcome>): void {
-    if ('ids' in selection) this.#admit(() => this.#byId(act, selection, by, done), done);
-    else if ('asOf' in selection) this.#admit(() => this.#piece(act, selection, by, done), done);
-    else this.#pending.push(this.#all(act, selection.all, by, done));
+  start(action: JobAction, selection: Selection, by: ActionOrigin, done: Done<ActionOutcome>): void {
+    if ('ids' in selection) this.#admit(() => this.#byId(action, selection, by, done), done);
+    else if ('asOf' in selection) this.#admit(() => this.#batch(action, selection, by, done), done);
+    else this.#pending.push(this.#all(action, selection.all, by, done));
     this.#work();
   }
 
   /** Processes this turn's slice and resets the budgets. */
   endTurn(): void {
     this.#work();
-    this.#left = ACT_SLICE_JOBS;
-    this.#looksLeft = ACT_SLICE_LOOKS;
+    this.#left = ACTION_SLICE_JOBS;
+    this.#slotsLeft = ACTION_SLICE_SLOTS;
   }
 
   /** Monotonic time of the next slice: now, or Infinity if no action is pending. */
@@ -149,42 +149,42 @@ export class Actions {
     return this.#pending.splice(0);
   }
 
-  #byId(act: JobAction, { ids: texts, asOf }: NamedJobs, by: ActionOrigin, done: Done<ActionOutcome>): ActCall {
+  #byId(action: JobAction, { ids: texts, asOf }: NamedJobs, by: ActionOrigin, done: Done<ActionOutcome>): ActionCall {
     const ids = [...new Set(texts)].map((text) => parseId(this.#parts.storeTag, text) ?? 0);
-    const call = new ActCall(act, by, ids, undefined, done);
+    const call = new ActionCall(action, by, ids, undefined, done);
     if (asOf !== undefined) call.asOf = this.#parts.search.asOf(asOf);
     return call;
   }
 
-  #piece(act: JobAction, piece: PlannedBatch, by: ActionOrigin, done: Done<ActionOutcome>): ActCall {
-    const { ids, next } = this.#parts.search.piece(piece);
-    const call = new ActCall(act, by, ids, stateNumber(piece.all.state), done);
-    call.nextPiece = next;
+  #batch(action: JobAction, batch: PlannedBatch, by: ActionOrigin, done: Done<ActionOutcome>): ActionCall {
+    const { ids, next } = this.#parts.search.batch(batch);
+    const call = new ActionCall(action, by, ids, stateNumber(batch.all.state), done);
+    call.nextBatch = next;
     return call;
   }
 
   /** An invalid cursor or plan fails only this call, not the engine. */
-  #admit(makeCall: () => ActCall, done: Done<ActionOutcome>): void {
+  #admit(makeCall: () => ActionCall, done: Done<ActionOutcome>): void {
     try {
       this.#pending.push(makeCall());
     } catch (error) {
       if (!(error instanceof HoldfastError)) throw error;
-      this.#parts.commits.answerWritten({ finish: (failure) => done(failure ?? error, undefined) });
+      this.#parts.commits.completeWhenWritten({ finish: (failure) => done(failure ?? error, undefined) });
     }
   }
 
   #all(
-    act: JobAction,
+    action: JobAction,
     all: { state: JobState; queue?: string; name?: string },
     by: ActionOrigin,
     done: Done<ActionOutcome>,
-  ): ActCall {
+  ): ActionCall {
     const { table } = this.#parts;
     const state = stateNumber(all.state);
     const filter = { state, queue: all.queue, name: all.name };
-    const call = new ActCall(act, by, [], state, done);
-    if (!rejectsEvent(state, EVENT[act.kind])) {
-      call.choice = new JobSelection(table, filter);
+    const call = new ActionCall(action, by, [], state, done);
+    if (!rejectsEvent(state, EVENT[action.kind])) {
+      call.selector = new JobSelection(table, filter);
       return call;
     }
     const count = countJobs(table, filter);
@@ -194,27 +194,27 @@ export class Actions {
 
   #work(): void {
     // Complete all selections before changing anything, so that each action sees the jobs as of its own call.
-    if (this.#pending.some((call) => !this.#choose(call))) return;
+    if (this.#pending.some((call) => !this.#select(call))) return;
     for (let call = this.#pending[0]; call !== undefined; call = this.#pending[0]) {
       this.#slice(call);
       if (call.next < call.ids.length) return;
       this.#pending.shift();
-      this.#parts.commits.answerAllDurable(call);
+      this.#parts.commits.completeWhenAllDurable(call);
     }
   }
 
   /** Advances the selection. Returns true once it is complete. */
-  #choose(call: ActCall): boolean {
-    const { choice } = call;
-    if (choice === undefined) return true;
-    this.#looksLeft -= choice.look(this.#looksLeft);
-    if (!choice.isDone) return false;
-    call.ids = choice.take();
-    call.choice = undefined;
+  #select(call: ActionCall): boolean {
+    const { selector } = call;
+    if (selector === undefined) return true;
+    this.#slotsLeft -= selector.scan(this.#slotsLeft);
+    if (!selector.isDone) return false;
+    call.ids = selector.take();
+    call.selector = undefined;
     return true;
   }
 
-  #slice(call: ActCall): void {
+  #slice(call: ActionCall): void {
     const { table } = this.#parts;
     const event = EVENT[call.act.kind];
     const end = Math.min(call.ids.length, call.next + this.#left);
@@ -240,23 +240,23 @@ export class Actions {
   }
 
   /** Returns the actor and reason to record for this slice, shortened if necessary; `undefined` if nothing fits. */
-  #fittingBy({ act, by, briefBy, ids, next, done }: ActCall, count: number): ActionBytes | undefined {
-    const { room } = this.#parts;
-    if (act.kind !== 'cancel' && act.kind !== 'remove') {
+  #fittingBy({ act: action, by, truncatedBy, ids, next, done }: ActionCall, count: number): ActionBytes | undefined {
+    const { diskBudget } = this.#parts;
+    if (action.kind !== 'cancel' && action.kind !== 'remove') {
       // These actions free no space, so they start only if all of their records fit.
       const jobs = done === 0 ? count + ids.length - next : count;
-      return this.#bytesOf(act, by, count, jobs) <= room.bytesFor('change') ? by : undefined;
+      return this.#bytesOf(action, by, count, jobs) <= diskBudget.bytesFor('change') ? by : undefined;
     }
-    if (this.#bytesOf(act, by, count, count) <= room.bytesFor('text')) return by;
-    const roomBytes = room.bytesFor(act.kind === 'remove' ? 'removal' : 'upkeep');
-    return this.#bytesOf(act, briefBy, count, count) <= roomBytes ? briefBy : undefined;
+    if (this.#bytesOf(action, by, count, count) <= diskBudget.bytesFor('text')) return by;
+    const availableBytes = diskBudget.bytesFor(action.kind === 'remove' ? 'removal' : 'upkeep');
+    return this.#bytesOf(action, truncatedBy, count, count) <= availableBytes ? truncatedBy : undefined;
   }
 
   /** Estimates the bytes that the action writes for `jobs` jobs, extrapolating from the `count` jobs of this slice. */
-  #bytesOf(act: JobAction, by: ActionBytes, count: number, jobs: number): number {
-    if (act.kind === 'redrive') return jobs * (RECORD_HEADER_BYTES + redriveBodyBytes(by));
-    const parts = ACTION_PARTS[act.kind];
-    const records = Math.ceil(jobs / ACT_SLICE_JOBS) * (act.kind === 'transfer' ? this.#byQueue(count).size : 1);
+  #bytesOf(action: JobAction, by: ActionBytes, count: number, jobs: number): number {
+    if (action.kind === 'redrive') return jobs * (RECORD_HEADER_BYTES + redriveBodyBytes(by));
+    const parts = ACTION_PARTS[action.kind];
+    const records = Math.ceil(jobs / ACTION_SLICE_JOBS) * (action.kind === 'transfer' ? this.#byQueue(count).size : 1);
     return (
       records * RECORD_HEADER_BYTES + (records - 1) * actionBodyBytes(parts, by, 0) + actionBodyBytes(parts, by, jobs)
     );
@@ -266,13 +266,13 @@ export class Actions {
    * Handles a slice that does not fit on the disk. A rejection promises that nothing changed, so once the action has
    * changed a job, the slice is skipped instead.
    */
-  #leaveOut(call: ActCall, count: number): void {
-    const { table, room } = this.#parts;
+  #leaveOut(call: ActionCall, count: number): void {
+    const { table, diskBudget } = this.#parts;
     if (call.done > 0) {
       for (const slot of this.#slots.subarray(0, count)) call.skip(stateName(table.columns.state[slot]!), 1);
       return;
     }
-    call.refusal = room.refusal();
+    call.rejection = diskBudget.rejection();
     call.next = call.ids.length;
   }
 
@@ -280,9 +280,9 @@ export class Actions {
     return this.#parts.table.shapeOf(slot).queue === queue;
   }
 
-  #apply(act: JobAction, by: ActionBytes, count: number): void {
-    if (act.kind === 'transfer') this.#transfer(act.queue, by, count);
-    else if (act.kind !== 'redrive') this.#applyTogether(act, by, count);
+  #apply(action: JobAction, by: ActionBytes, count: number): void {
+    if (action.kind === 'transfer') this.#transfer(action.queue, by, count);
+    else if (action.kind !== 'redrive') this.#applyTogether(action, by, count);
     else for (let index = 0; index < count; index++) this.#redrive(this.#slots[index]!, by);
   }
 
@@ -290,7 +290,7 @@ export class Actions {
     const { table, commits, events, clock } = this.#parts;
     const atMs = clock.now();
     const bodyBytes = redriveBodyBytes(by);
-    commits.room(bodyBytes);
+    commits.ensureFits(bodyBytes);
     const record = commits.reserve(RECORD.redrive, bodyBytes);
     encodeRedrive(record, { atMs, id: table.columns.id[slot]!, previous: table.columns.history[slot]! }, by);
     if (events.isOn) events.job('redriven', slot);
@@ -305,7 +305,7 @@ export class Actions {
     for (const [from, group] of this.#byQueue(count)) {
       const queues = queueBytes(from, to);
       const bodyBytes = actionBodyBytes(transfer, by, group.length, queues);
-      commits.room(bodyBytes);
+      commits.ensureFits(bodyBytes);
       const record = commits.reserve(RECORD.transfer, bodyBytes);
       const { location } = record;
       const writer = encodeActionHead(record, transfer, { atMs, priority: 0, count: group.length }, by, queues);
@@ -327,9 +327,9 @@ export class Actions {
     return groups;
   }
 
-  #tellCancelled(leases: readonly EngineLeaseRef[]): void {
+  #notifyCancelled(leases: readonly EngineLeaseRef[]): void {
     const { commits, onLeasesCancelled } = this.#parts;
-    commits.answerWritten({
+    commits.completeWhenWritten({
       finish: (error) => {
         if (error === undefined) onLeasesCancelled(leases);
       },
@@ -337,33 +337,33 @@ export class Actions {
   }
 
   /** Writes one record for the whole slice. */
-  #applyTogether(act: Exclude<JobAction, { kind: 'redrive' | 'transfer' }>, by: ActionBytes, count: number): void {
+  #applyTogether(action: Exclude<JobAction, { kind: 'redrive' | 'transfer' }>, by: ActionBytes, count: number): void {
     const { table, commits, events, clock } = this.#parts;
     const { columns } = table;
-    const parts = ACTION_PARTS[act.kind];
+    const parts = ACTION_PARTS[action.kind];
     const atMs = clock.now();
     const bodyBytes = actionBodyBytes(parts, by, count);
-    commits.room(bodyBytes);
-    const record = commits.reserve(RECORD[act.kind], bodyBytes);
+    commits.ensureFits(bodyBytes);
+    const record = commits.reserve(RECORD[action.kind], bodyBytes);
     const { location } = record;
-    const priority = act.kind === 'reprioritise' ? act.priority : 0;
+    const priority = action.kind === 'reprioritise' ? action.priority : 0;
     const writer = encodeActionHead(record, parts, { atMs, priority, count }, by);
     const leases: EngineLeaseRef[] = [];
     for (let index = 0; index < count; index++) {
       const slot = this.#slots[index]!;
       const id = columns.id[slot]!;
       encodeActionItem(writer, parts, id, columns.history[slot]!);
-      if (act.kind === 'runNow') table.runNow(slot, atMs, location);
-      else if (act.kind === 'reprioritise') table.reprioritise(slot, priority, location);
+      if (action.kind === 'runNow') table.runNow(slot, atMs, location);
+      else if (action.kind === 'reprioritise') table.reprioritise(slot, priority, location);
       else {
-        if (events.isOn) events.job(act.kind === 'cancel' ? 'cancelled' : 'removed', slot);
-        if (act.kind === 'cancel') this.#parts.ends.failed(slot, 'cancelled');
+        if (events.isOn) events.job(action.kind === 'cancel' ? 'cancelled' : 'removed', slot);
+        if (action.kind === 'cancel') this.#parts.ends.failed(slot, 'cancelled');
         else this.#parts.ends.removed(slot);
         if (columns.state[slot] === STATE.leased) leases.push({ id, token: table.tokenOf(slot) });
-        if (act.kind === 'cancel') table.cancel(slot, atMs, location);
+        if (action.kind === 'cancel') table.cancel(slot, atMs, location);
         else table.remove(slot);
       }
     }
-    if (leases.length > 0) this.#tellCancelled(leases);
+    if (leases.length > 0) this.#notifyCancelled(leases);
   }
 }

@@ -25,19 +25,21 @@ export function cloneJob(parts: CloneParts, { id, payload, by }: EngineClone, do
   const number = parseId(storeTag, id);
   const slot = number === undefined ? NONE : table.ids.find(number);
   if (number === undefined || slot === NONE) {
-    commits.answerWritten({ finish: (error) => done(error, error === undefined ? { id: undefined } : undefined) });
+    commits.completeWhenWritten({
+      finish: (error) => done(error, error === undefined ? { id: undefined } : undefined),
+    });
     return;
   }
   let job: EngineJob;
   try {
     job = copyOf(parts, slot, number, payload, by);
   } catch (error) {
-    const refused = refusalOf(error, id);
-    commits.answerWritten({ finish: (failure) => done(failure ?? refused, undefined) });
+    const rejected = rejectionOf(error, id);
+    commits.completeWhenWritten({ finish: (failure) => done(failure ?? rejected, undefined) });
     return;
   }
-  enqueues.enqueue(inColumns([job]), undefined, (error, answer) =>
-    done(error, answer === undefined ? undefined : { id: answer.firstId }),
+  enqueues.enqueue(inColumns([job]), undefined, (error, result) =>
+    done(error, result === undefined ? undefined : { id: result.firstId }),
   );
 }
 
@@ -56,7 +58,7 @@ function copyOf(
 }
 
 /** A failed read has changed nothing, so the outcome is `rejected`. */
-function refusalOf(error: unknown, id: string): HoldfastError {
+function rejectionOf(error: unknown, id: string): HoldfastError {
   if (error instanceof InvariantError) throw error;
   if (error instanceof HoldfastError) return error;
   const detail = error instanceof Error ? error.message : String(error);

@@ -6,7 +6,7 @@ import { retainLast } from '../../../test/model/retain-last.js';
 import { NONE } from '../../state/jobs/job-columns.js';
 import { STATE } from '../../state/jobs/job-state.js';
 import { JobTable } from '../../state/jobs/job-table.js';
-import { ACT_SLICE_LOOKS } from './actions.js';
+import { ACTION_SLICE_SLOTS } from './actions.js';
 import { JobSelection } from './job-selection.js';
 
 const JOBS = 700;
@@ -46,57 +46,57 @@ function change(table: JobTable, id: number, isGoing: boolean): void {
 }
 
 const meanwhile = fc.record({
-  looks: fc.integer({ min: 0, max: 200 }),
+  slots: fc.integer({ min: 0, max: 200 }),
   changes: fc.array(fc.tuple(fc.integer({ min: 1, max: JOBS }), fc.boolean()), { maxLength: 40 }),
 });
 
 describe('a job selection', () => {
   it('reflects the moment of its creation, whatever changes during the scan', () => {
     fc.assert(
-      fc.property(fc.array(meanwhile, { maxLength: 20 }), (pieces) => {
+      fc.property(fc.array(meanwhile, { maxLength: 20 }), (steps) => {
         const table = tableOf(JOBS);
-        const choice = new JobSelection(table, READY_MAIL);
-        for (const { looks, changes } of pieces) {
-          if (!choice.isDone) choice.look(looks);
+        const selector = new JobSelection(table, READY_MAIL);
+        for (const { slots, changes } of steps) {
+          if (!selector.isDone) selector.scan(slots);
           for (const [id, isGoing] of changes) change(table, id, isGoing);
         }
-        while (!choice.isDone) expect(choice.look(100)).toBeLessThanOrEqual(100);
+        while (!selector.isDone) expect(selector.scan(100)).toBeLessThanOrEqual(100);
         const expected = Array.from({ length: JOBS }, (_, index) => index + 1).filter(
           (id) => id % 3 !== 2 && !isScheduled(id),
         );
-        expect([...choice.take()].sort((one, other) => one - other)).toEqual(expected);
+        expect([...selector.take()].sort((one, other) => one - other)).toEqual(expected);
       }),
       { numRuns: 100 },
     );
   });
 
   it('of very many jobs is built incrementally and reflects the moment of the call', () => {
-    const rig = new EngineHarness({ completedKept: 10 });
-    const count = 2 * ACT_SLICE_LOOKS + 200;
+    const harness = new EngineHarness({ completedKept: 10 });
+    const count = 2 * ACTION_SLICE_SLOTS + 200;
     const many = Array.from({ length: count / 4 }, () => ({}));
-    for (let batch = 0; batch < 4; batch++) rig.enqueue(...many);
-    const answer = newCapture<ActionOutcome>();
-    rig.engine.act({ kind: 'cancel' }, { all: { state: 'ready' } }, { actor: 'olga' }, captureIn(answer));
-    rig.engine.endTurn();
-    expect(rig.engine.queues()[0]!.counts).toMatchObject({ ready: count, cancelled: 0 });
-    const [claimed] = rig.claim({ limit: 1 });
-    const [late] = rig.enqueue({});
-    for (let turn = 0; turn < count && answer.called === 0; turn++) rig.advance(0);
-    expect(answer.value).toEqual({ matched: count, done: count - 1, skipped: { leased: 1 } });
-    expect(rig.ack(claimed!)).toEqual(['ok']);
-    expect(rig.state(late!)).toBe('ready');
+    for (let batch = 0; batch < 4; batch++) harness.enqueue(...many);
+    const result = newCapture<ActionOutcome>();
+    harness.engine.act({ kind: 'cancel' }, { all: { state: 'ready' } }, { actor: 'olga' }, captureIn(result));
+    harness.engine.endTurn();
+    expect(harness.engine.queues()[0]!.counts).toMatchObject({ ready: count, cancelled: 0 });
+    const [claimed] = harness.claim({ limit: 1 });
+    const [late] = harness.enqueue({});
+    for (let turn = 0; turn < count && result.called === 0; turn++) harness.advance(0);
+    expect(result.value).toEqual({ matched: count, done: count - 1, skipped: { leased: 1 } });
+    expect(harness.ack(claimed!)).toEqual(['ok']);
+    expect(harness.state(late!)).toBe('ready');
   });
 
   it('reflects the moment of each call when several actions are pending', () => {
-    const rig = new EngineHarness({ completedKept: 10 });
-    const count = ACT_SLICE_LOOKS + 2;
-    for (let batch = 0; batch < 2; batch++) rig.enqueue(...Array.from({ length: count / 2 }, () => ({})));
+    const harness = new EngineHarness({ completedKept: 10 });
+    const count = ACTION_SLICE_SLOTS + 2;
+    for (let batch = 0; batch < 2; batch++) harness.enqueue(...Array.from({ length: count / 2 }, () => ({})));
     const [removed, cancelled] = [newCapture<ActionOutcome>(), newCapture<ActionOutcome>()];
     const all = { all: { state: 'ready' as const } };
-    rig.engine.act({ kind: 'remove' }, all, { actor: 'olga' }, captureIn(removed));
-    rig.engine.act({ kind: 'cancel' }, all, { actor: 'olga' }, captureIn(cancelled));
-    rig.settle();
-    for (let turn = 0; turn < count && cancelled.called === 0; turn++) rig.advance(0);
+    harness.engine.act({ kind: 'remove' }, all, { actor: 'olga' }, captureIn(removed));
+    harness.engine.act({ kind: 'cancel' }, all, { actor: 'olga' }, captureIn(cancelled));
+    harness.settle();
+    for (let turn = 0; turn < count && cancelled.called === 0; turn++) harness.advance(0);
     expect(removed.value).toEqual({ matched: count, done: count, skipped: {} });
     expect(cancelled.value).toEqual({ matched: count, done: 0, skipped: { missing: count } });
   });

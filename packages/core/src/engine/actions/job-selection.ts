@@ -45,24 +45,24 @@ export class JobSelection {
   }
 
   /** Scans up to `placesMax` slots and returns how many it scanned. */
-  look(placesMax: number): number {
+  scan(placesMax: number): number {
     const { columns, ids } = this.#table;
-    let looked = 0;
+    let scanned = 0;
     let nextBelowId = 0;
     ids.walkDown(this.#belowId, this.#state, (slot) => {
       if (this.#left === this.#foundFrom) return false;
       const id = columns.id[slot]!;
-      if (looked === placesMax) {
+      if (scanned === placesMax) {
         nextBelowId = id + 1;
         return false;
       }
-      looked++;
-      if (columns.state[slot] === this.#state && this.#isChosen(id, slot)) this.#ids[--this.#foundFrom] = id;
+      scanned++;
+      if (columns.state[slot] === this.#state && this.#isSelected(id, slot)) this.#ids[--this.#foundFrom] = id;
       return true;
     });
     this.#belowId = nextBelowId;
     if (nextBelowId === 0) this.#end();
-    return looked;
+    return scanned;
   }
 
   #end(): void {
@@ -70,7 +70,7 @@ export class JobSelection {
     this.#stopWatching();
   }
 
-  #isChosen(id: number, slot: number): boolean {
+  #isSelected(id: number, slot: number): boolean {
     return !this.#changed.has(id) && this.#isWanted(this.#table.shapeOf(slot).lane);
   }
 
@@ -78,8 +78,8 @@ export class JobSelection {
   #leaves(id: number, slot: number, state: number): void {
     if (id >= this.#belowId || this.#changed.has(id)) return;
     this.#changed.add(id);
-    const wasChosen = state === this.#state && this.#isWanted(this.#table.shapeOf(slot).lane);
-    if (wasChosen && this.#left < this.#foundFrom) this.#ids[this.#left++] = id;
+    const wasSelected = state === this.#state && this.#isWanted(this.#table.shapeOf(slot).lane);
+    if (wasSelected && this.#left < this.#foundFrom) this.#ids[this.#left++] = id;
   }
 }
 

@@ -17,26 +17,26 @@ import type { Events } from '../events/events.js';
 export interface PauseParts {
   readonly table: JobTable;
   readonly commits: Commits;
-  readonly room: DiskBudget;
+  readonly diskBudget: DiskBudget;
   readonly events: Events;
   readonly clock: Clock;
 }
 
-class QueueCall<Answer> implements DurableCall {
+class QueueCall<Result> implements DurableCall {
   seq = 0;
   readonly bytes = 0;
-  readonly #answer: Answer;
-  readonly #done: Done<Answer>;
+  readonly #result: Result;
+  readonly #done: Done<Result>;
 
-  constructor(answer: Answer, done: Done<Answer>) {
-    this.#answer = answer;
+  constructor(result: Result, done: Done<Result>) {
+    this.#result = result;
     this.#done = done;
   }
 
   durable(): void {}
 
   finish(error: HoldfastError | undefined): void {
-    this.#done(error, error === undefined ? this.#answer : undefined);
+    this.#done(error, error === undefined ? this.#result : undefined);
   }
 }
 
@@ -55,34 +55,34 @@ export class Pauses {
     const sinceMs = table.shapes.queue(queue)?.pause?.sinceMs ?? atMs;
     const untilMs = forMs === undefined ? 0 : atMs + Math.ceil(forMs);
     const name = Buffer.from(queue, 'utf8');
-    const act = actionBytes(by.actor, by.reason);
-    const bodyBytes = pauseBodyBytes(name, act);
+    const action = actionBytes(by.actor, by.reason);
+    const bodyBytes = pauseBodyBytes(name, action);
     if (this.#rejectsEvent(bodyBytes, done)) return;
-    commits.room(bodyBytes);
+    commits.ensureFits(bodyBytes);
     const record = commits.reserve(RECORD.pause, bodyBytes);
     const { location, recordBytes } = record;
-    encodePause(record, { atMs, sinceMs, untilMs }, name, act);
+    encodePause(record, { atMs, sinceMs, untilMs }, name, action);
     const pause = { sinceMs, untilMs, actor: by.actor, reason: by.reason ?? '', location, recordBytes };
     table.pauses.pause(queue, pause);
     if (events.isOn) events.record({ kind: 'paused', queue, actor: by.actor });
-    commits.answerAllDurable(new QueueCall(shownPause(pause), done));
+    commits.completeWhenAllDurable(new QueueCall(toQueuePause(pause), done));
   }
 
   resume({ queue, by }: Omit<EnginePause, 'forMs'>, done: Done<boolean>): void {
     this.endDue();
     const { table, commits, events, clock } = this.#parts;
     const name = Buffer.from(queue, 'utf8');
-    const act = actionBytes(by.actor, by.reason);
-    const bodyBytes = resumeBodyBytes(name, act);
+    const action = actionBytes(by.actor, by.reason);
+    const bodyBytes = resumeBodyBytes(name, action);
     if (table.shapes.queue(queue)?.pause !== undefined && this.#rejectsEvent(bodyBytes, done)) return;
     const resumed = table.pauses.resume(queue);
     if (resumed !== undefined) {
-      commits.room(bodyBytes);
-      encodeResume(commits.reserve(RECORD.resume, bodyBytes), clock.now(), name, act);
+      commits.ensureFits(bodyBytes);
+      encodeResume(commits.reserve(RECORD.resume, bodyBytes), clock.now(), name, action);
       table.waiting.wake(resumed);
       if (events.isOn) events.record({ kind: 'resumed', queue, actor: by.actor });
     }
-    commits.answerAllDurable(new QueueCall(resumed !== undefined, done));
+    commits.completeWhenAllDurable(new QueueCall(resumed !== undefined, done));
   }
 
   /** Ends the timed pauses that are over, and wakes the claims waiting on those queues. */
@@ -93,16 +93,16 @@ export class Pauses {
   }
 
   /** Rejects the call and returns true if the disk has no space for its record. */
-  #rejectsEvent<Answer>(bodyBytes: number, done: Done<Answer>): boolean {
-    const { commits, room } = this.#parts;
-    if (bodyBytes <= room.bytesFor('upkeep')) return false;
-    const refusal = room.refusal();
-    commits.answerWritten({ finish: (failure) => done(failure ?? refusal, undefined) });
+  #rejectsEvent<Result>(bodyBytes: number, done: Done<Result>): boolean {
+    const { commits, diskBudget } = this.#parts;
+    if (bodyBytes <= diskBudget.bytesFor('upkeep')) return false;
+    const rejection = diskBudget.rejection();
+    commits.completeWhenWritten({ finish: (failure) => done(failure ?? rejection, undefined) });
     return true;
   }
 }
 
 /** Converts a pause to its public form. */
-export function shownPause({ sinceMs, untilMs, actor, reason }: Pause): QueuePause {
+export function toQueuePause({ sinceMs, untilMs, actor, reason }: Pause): QueuePause {
   return { sinceMs, ...(untilMs > 0 ? { untilMs } : {}), actor, ...(reason === '' ? {} : { reason }) };
 }

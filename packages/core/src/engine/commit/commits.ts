@@ -44,7 +44,7 @@ const FRAME_BYTES_WANTED = 8 * 1024 * 1024;
  * The most unsynced bytes that the engine thread syncs inline. A larger sync would take longer than the ones from which
  * the disk's latency was estimated.
  */
-const SYNC_HERE_BYTES_MAX = 256 * 1024;
+const INLINE_SYNC_BYTES_MAX = 256 * 1024;
 
 /** Allowance for the frame and record headers. */
 const FRAME_BYTES_SPARE = 4096;
@@ -62,7 +62,7 @@ export class Commits {
   readonly #log: SegmentedLog;
   readonly #clock: Clock;
   readonly #options: CommitOptions;
-  readonly #diskPace = new SyncLatency();
+  readonly #syncLatency = new SyncLatency();
   /** Calls to complete once everything appended so far is written. */
   #afterWrite: Call[] = [];
   /** Durable calls whose records are in the frame being built. */
@@ -85,7 +85,7 @@ export class Commits {
   }
 
   /** Ensures that the next `bytes` of records land in one frame, by writing the pending frame first if it is full. */
-  room(bytes: number): void {
+  ensureFits(bytes: number): void {
     if (this.#log.pendingRecords > 0 && this.#log.pendingBytes + bytes > FRAME_BYTES_WANTED) this.write();
   }
 
@@ -95,22 +95,22 @@ export class Commits {
   }
 
   /** Completes the call once everything appended so far is written. */
-  answerWritten(call: Call): void {
+  completeWhenWritten(call: Call): void {
     this.#afterWrite.push(call);
   }
 
-  answerDurable(call: DurableCall): void {
+  completeWhenDurable(call: DurableCall): void {
     this.#framed.push(call);
     this.#undurableBytes += call.bytes;
   }
 
   /** Completes the call once everything appended so far is durable, including frames that are already written. */
-  answerAllDurable(call: DurableCall): void {
+  completeWhenAllDurable(call: DurableCall): void {
     const log = this.#log;
     if (log.pendingRecords > 0) {
-      this.answerDurable(call);
+      this.completeWhenDurable(call);
     } else if (log.durableSeq === log.writtenSeq && !this.hasUndurableCalls) {
-      this.answerWritten(call);
+      this.completeWhenWritten(call);
     } else {
       // Also taken if a segment rotation has synced everything but earlier calls have not been completed yet.
       call.seq = log.writtenSeq;
@@ -120,7 +120,7 @@ export class Commits {
   }
 
   /** Whether so much data waits for a sync that new enqueues must wait. */
-  get crowded(): boolean {
+  get isBacklogged(): boolean {
     return this.#undurableBytes > UNDURABLE_BYTES_MAX;
   }
 
@@ -169,7 +169,7 @@ export class Commits {
    * Starts a sync if a call waits for one or the oldest unsynced write has reached `lazySyncMs`. On an idle log, writes
    * the IDLE frame that confirms the last commit.
    */
-  syncWhereWanted(): void {
+  syncIfDue(): void {
     if (this.#log.syncing) return;
     const nowMs = this.#clock.monotonicMs();
     if (this.#log.space.wantsSync) this.#syncWanted = true;
@@ -227,10 +227,10 @@ export class Commits {
     this.#unsyncedSinceMs = undefined;
     const ended = (error: Error | undefined, durableSeq: number, diskMs?: number): void => {
       const tookMs = this.#clock.monotonicMs() - startedMs;
-      this.#diskPace.took(diskMs ?? tookMs);
+      this.#syncLatency.took(diskMs ?? tookMs);
       this.#options.synced(error, durableSeq, tookMs);
     };
-    if (this.#maySyncHere()) ended(undefined, this.#log.syncNow());
+    if (this.#canSyncInline()) ended(undefined, this.#log.syncNow());
     else this.#log.sync(ended);
   }
 
@@ -239,10 +239,10 @@ export class Commits {
    * longer than the sync. With no job leased this delays nobody: no ack can arrive, and a claim waits no longer than it
    * would for the round trip.
    */
-  #maySyncHere(): boolean {
+  #canSyncInline(): boolean {
     const bytes = this.#undurableBytes;
-    if (bytes === 0 || bytes > SYNC_HERE_BYTES_MAX) return false;
-    return this.#diskPace.isFast && !this.#options.anyLeased();
+    if (bytes === 0 || bytes > INLINE_SYNC_BYTES_MAX) return false;
+    return this.#syncLatency.isFast && !this.#options.anyLeased();
   }
 
   #lazySyncMs(): number {

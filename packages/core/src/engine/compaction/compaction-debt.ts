@@ -1,7 +1,7 @@
 /** Debt expires after one to two periods. */
 const PERIOD_MS = 250;
 /** Moving as fast as the application writes holds the log at twice its live bytes. Twice as fast shrinks it back. */
-const HASTE_MAX = 2;
+const URGENCY_MAX = 2;
 
 /**
  * The live bytes by which compaction lags behind recent application writes. The debt expires, so that calls made after
@@ -18,13 +18,13 @@ export class CompactionDebt {
   }
 
   /** @param urgency Target compaction rate, as a multiple of the application's write rate. */
-  incur(writtenBytes: number, haste: number, nowMs: number): void {
+  incur(writtenBytes: number, urgency: number, nowMs: number): void {
     if (nowMs >= this.#periodFromMs + PERIOD_MS) {
       this.#periodFromMs = nowMs;
       this.#earlierBytes = this.#recentBytes;
       this.#recentBytes = 0;
     }
-    this.#recentBytes += writtenBytes * Math.min(haste, HASTE_MAX);
+    this.#recentBytes += writtenBytes * Math.min(urgency, URGENCY_MAX);
   }
 
   /** Pays the current period first, so that the debt of a burst is not carried from period to period. */

@@ -2,7 +2,7 @@ import type { Clock } from '@holdfast/contract';
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 
-interface OutlookParts {
+interface ForecastParts {
   readonly table: JobTable;
   readonly log: SegmentedLog;
   readonly clock: Clock;
@@ -13,32 +13,32 @@ interface OutlookParts {
  */
 const BOUND_SEGMENTS = 1.6;
 /** Lower bound for the headroom, in segments. Keeps the urgency finite when the log is at its size bound. */
-const ROOM_SEGMENTS_MIN = 0.125;
+const HEADROOM_SEGMENTS_MIN = 0.125;
 /** The forecast is recomputed after this fraction of a segment has been written. */
-const LOOK_SEGMENTS = 1 / 32;
+const REFRESH_SEGMENTS = 1 / 32;
 /** The rate that short steps sustain easily. */
-const EASY_BYTES_A_MS = 12 * 1024;
+const EASY_BYTES_PER_MS = 12 * 1024;
 /**
  * Range of the urgency at which compaction starts early. The slower the application writes, the higher the threshold.
  */
-const START_HASTE_MIN = 2;
-const START_HASTE_MAX = 64;
+const START_URGENCY_MIN = 2;
+const START_URGENCY_MAX = 64;
 
 /**
  * Estimates how much compaction must move before it frees a segment's worth of space, and how much the application can
  * write until then. The oldest segments may be full of long-lived jobs, with all the garbage in later ones.
  */
 export class CompactionForecast {
-  readonly #parts: OutlookParts;
+  readonly #parts: ForecastParts;
   readonly #emptied: () => number;
-  #haste = 0;
-  #lookedAtBytes = Number.NEGATIVE_INFINITY;
-  #lookedAtSegment = 0;
-  #lookedAtMs = 0;
-  #startHaste = START_HASTE_MIN;
+  #urgency = 0;
+  #computedAtBytes = Number.NEGATIVE_INFINITY;
+  #computedAtSegment = 0;
+  #computedAtMs = 0;
+  #startUrgency = START_URGENCY_MIN;
 
   /** @param emptied Returns how many of the oldest segments have nothing left to move. */
-  constructor(parts: OutlookParts, emptied: () => number) {
+  constructor(parts: ForecastParts, emptied: () => number) {
     this.#parts = parts;
     this.#emptied = emptied;
   }
@@ -47,24 +47,27 @@ export class CompactionForecast {
    * The compaction rate that keeps the log within its size bound, as a multiple of the application's write rate.
    * Cached, because it is called in every turn.
    */
-  haste(): number {
+  urgency(): number {
     const { log } = this.#parts;
     const { segmentBytes } = log.space;
     const oldest = log.sealed.needed(this.#emptied())?.segmentNumber ?? 0;
-    if (oldest === this.#lookedAtSegment && log.appendedBytes - this.#lookedAtBytes < segmentBytes * LOOK_SEGMENTS) {
-      return this.#haste;
+    if (
+      oldest === this.#computedAtSegment &&
+      log.appendedBytes - this.#computedAtBytes < segmentBytes * REFRESH_SEGMENTS
+    ) {
+      return this.#urgency;
     }
-    if (oldest === this.#lookedAtSegment) this.#judgeSpeed();
-    this.#lookedAtSegment = oldest;
-    this.#lookedAtBytes = log.appendedBytes;
-    this.#lookedAtMs = this.#parts.clock.monotonicMs();
-    this.#haste = this.#look();
-    return this.#haste;
+    if (oldest === this.#computedAtSegment) this.#updateStartUrgency();
+    this.#computedAtSegment = oldest;
+    this.#computedAtBytes = log.appendedBytes;
+    this.#computedAtMs = this.#parts.clock.monotonicMs();
+    this.#urgency = this.#compute();
+    return this.#urgency;
   }
 
   /** Whether compaction should start now to avoid long steps later. */
   get mustStart(): boolean {
-    return this.haste() > this.#startHaste;
+    return this.urgency() > this.#startUrgency;
   }
 
   /** How far the log exceeds twice its live bytes plus one segment, in segments. */
@@ -74,13 +77,13 @@ export class CompactionForecast {
   }
 
   /** A slow writer leaves more time, so compaction can start later. */
-  #judgeSpeed(): void {
-    const ms = this.#parts.clock.monotonicMs() - this.#lookedAtMs;
-    const bytes = this.#parts.log.appendedBytes - this.#lookedAtBytes;
-    this.#startHaste = Math.min(Math.max(START_HASTE_MIN, (EASY_BYTES_A_MS * ms) / bytes), START_HASTE_MAX);
+  #updateStartUrgency(): void {
+    const ms = this.#parts.clock.monotonicMs() - this.#computedAtMs;
+    const bytes = this.#parts.log.appendedBytes - this.#computedAtBytes;
+    this.#startUrgency = Math.min(Math.max(START_URGENCY_MIN, (EASY_BYTES_PER_MS * ms) / bytes), START_URGENCY_MAX);
   }
 
-  #look(): number {
+  #compute(): number {
     const { log, table } = this.#parts;
     const { segmentBytes } = log.space;
     const { kept } = table;
@@ -96,7 +99,7 @@ export class CompactionForecast {
       deadBytes += segment.bytes - keptBytes;
     }
     // Until the first segment is freed, its jobs are on disk twice.
-    const roomBytes = 2 * kept.total + BOUND_SEGMENTS * segmentBytes - log.bytes - firstBytes;
-    return moveBytes / Math.max(roomBytes, ROOM_SEGMENTS_MIN * segmentBytes);
+    const availableBytes = 2 * kept.total + BOUND_SEGMENTS * segmentBytes - log.bytes - firstBytes;
+    return moveBytes / Math.max(availableBytes, HEADROOM_SEGMENTS_MIN * segmentBytes);
   }
 }

@@ -2,7 +2,7 @@ import { VirtualClock } from '@holdfast/testing';
 import { expect, it } from 'vitest';
 import { CompactionPace } from './compaction-pace.js';
 
-const HASTE = 20;
+const URGENCY = 20;
 const ENQUEUE_BYTES = 300;
 const CLEARED_BYTES = 2000;
 
@@ -14,7 +14,7 @@ function lastBudget(writtenBeforeEach: readonly number[]): number {
   let slots = 0;
   for (const bytes of writtenBeforeEach) {
     appended += bytes;
-    const budget = pace.begin(clock.monotonicMs(), appended, HASTE, 0);
+    const budget = pace.begin(clock.monotonicMs(), appended, URGENCY, 0);
     slots = budget.slots;
     budget.moved(CLEARED_BYTES, CLEARED_BYTES);
     pace.end(appended, budget, true);

@@ -18,10 +18,10 @@ const QUIET_MS = 250;
 const QUIET_STEP_BYTES = 128 * 1024;
 /** Smallest time budget of a step. A step ends when its time is up, however little it has written. */
 const STEP_MS_MIN = 0.25;
-const BYTES_A_MS = 128 * 1024;
-const SLOTS_A_MS = 32 * 1024;
+const BYTES_PER_MS = 128 * 1024;
+const SLOTS_PER_MS = 32 * 1024;
 /** Slot budget charged for one chunk of metadata records. */
-const PIECE_SLOTS = 512;
+const METADATA_CHUNK_SLOTS = 512;
 /** Overhead of the step's own frame. */
 const OWN_FRAME_BYTES = 72;
 /** Shortest pause after a step: the timer resolution. */
@@ -41,12 +41,12 @@ export class StepBudget {
   #slots: number;
 
   constructor(clock: Clock, startMs: number, bytes: number, jobs: number) {
-    const ms = Math.max(STEP_MS_MIN, bytes / BYTES_A_MS);
+    const ms = Math.max(STEP_MS_MIN, bytes / BYTES_PER_MS);
     this.#clock = clock;
     this.#endMs = startMs + ms;
     this.#jobs = jobs;
     this.#bytes = bytes;
-    this.#slots = Math.floor(SLOTS_A_MS * ms);
+    this.#slots = Math.floor(SLOTS_PER_MS * ms);
   }
 
   /** How many more slots the step may scan. */
@@ -54,7 +54,7 @@ export class StepBudget {
     return this.#slots;
   }
 
-  lookedAt(slots: number): void {
+  scanned(slots: number): void {
     this.#slots -= slots;
   }
 
@@ -65,10 +65,10 @@ export class StepBudget {
   }
 
   /** Charges one chunk of metadata records. */
-  wroteFacts(bytes: number): void {
+  wroteMetadata(bytes: number): void {
     this.clearedBytes += bytes;
     this.#bytes -= bytes;
-    this.#slots -= PIECE_SLOTS;
+    this.#slots -= METADATA_CHUNK_SLOTS;
   }
 
   /** Whether any of the budgets is used up. */
@@ -101,14 +101,14 @@ export class CompactionPace {
    * @param urgency Target compaction rate, as a multiple of the application's write rate.
    * @param lateMs Time since the step was due.
    */
-  begin(startMs: number, appendedBytes: number, haste: number, lateMs: number): StepBudget {
+  begin(startMs: number, appendedBytes: number, urgency: number, lateMs: number): StepBudget {
     const others = appendedBytes - this.#appendedBytes - OWN_FRAME_BYTES;
     if (others > 0) this.#othersAtMs = startMs;
     const isQuiet = startMs - this.#othersAtMs >= QUIET_MS;
-    this.#debt?.incur(Math.max(0, others), haste, startMs);
+    this.#debt?.incur(Math.max(0, others), urgency, startMs);
     const owed = this.#debt?.bytes ?? 0;
-    const wanted = Math.max(others * Math.max(1, haste), owed);
-    const share = Math.min(owed, Math.min(lateMs, SHARE_MS_MAX) * BYTES_A_MS);
+    const wanted = Math.max(others * Math.max(1, urgency), owed);
+    const share = Math.min(owed, Math.min(lateMs, SHARE_MS_MAX) * BYTES_PER_MS);
     const most = Math.max(STEP_BYTES_MAX, share);
     const bytes = isQuiet ? QUIET_STEP_BYTES : Math.min(Math.max(STEP_BYTES_MIN, wanted), most);
     this.#startMs = startMs;
@@ -117,8 +117,8 @@ export class CompactionPace {
   }
 
   /** Returns the monotonic time of the next step. */
-  end(appendedBytes: number, { clearedBytes }: StepBudget, goesOn: boolean): number {
-    this.#debt = goesOn ? (this.#debt ?? new CompactionDebt()) : undefined;
+  end(appendedBytes: number, { clearedBytes }: StepBudget, hasMore: boolean): number {
+    this.#debt = hasMore ? (this.#debt ?? new CompactionDebt()) : undefined;
     this.#debt?.pay(clearedBytes);
     this.#appendedBytes = appendedBytes;
     const nowMs = this.#clock.monotonicMs();

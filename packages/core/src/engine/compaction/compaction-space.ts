@@ -3,7 +3,7 @@ import type { JobTable } from '../../state/jobs/job-table.js';
 import type { Commits } from '../commit/commits.js';
 import { bytesForLeases } from '../disk-space/store-full.js';
 
-interface RoomParts {
+interface SpaceParts {
   readonly table: JobTable;
   readonly log: SegmentedLog;
   readonly commits: Commits;
@@ -11,11 +11,11 @@ interface RoomParts {
 
 /** Limits how much, and how fast, compaction writes to a nearly full disk. */
 export class CompactionSpace {
-  readonly #parts: RoomParts;
+  readonly #parts: SpaceParts;
   /** Sequence number of the commit that holds the latest copy. */
   #copiedSeq = 0;
 
-  constructor(parts: RoomParts) {
+  constructor(parts: SpaceParts) {
     this.#parts = parts;
   }
 

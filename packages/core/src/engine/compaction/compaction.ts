@@ -33,12 +33,12 @@ const SMALL_SEGMENTS = 16;
 /** Well above the size of an empty segment. Every rotation leaves one, which must not trigger another rotation. */
 const FREED_BYTES_MIN = 4096;
 /** Retry delay when the disk has no space for the copies. */
-const LOOK_FOR_ROOM_MS = 5000;
+const SPACE_RETRY_MS = 5000;
 /** Retry delay after a read error. A checksum mismatch is not retried. */
-const READ_AGAIN_MS = 60_000;
+const READ_RETRY_MS = 60_000;
 const WORD = 2 ** 32;
 
-type Task = 'remove' | 'rotate' | 'letGo' | 'empty' | 'move';
+type Task = 'remove' | 'rotate' | 'release' | 'empty' | 'move';
 
 /** Why the oldest segment cannot be emptied. Applies until `untilMs`, or until the segment's `homeBytes` change. */
 interface Stop {
@@ -58,21 +58,21 @@ export class Compaction {
   readonly #parts: CompactionParts;
   readonly #mover: JobMover;
   readonly #pace: CompactionPace;
-  readonly #outlook: CompactionForecast;
-  readonly #room: CompactionSpace;
+  readonly #forecast: CompactionForecast;
+  readonly #space: CompactionSpace;
   readonly #drain: DrainDetector;
   #notBeforeMs = 0;
   /** The segment being emptied; `#cursor` is the next table slot to scan. */
   #moving = 0;
   #cursor = 0;
   /** The value of `log.appendedBytes` at which the free space from the last check is used up. */
-  #roomEndBytes = 0;
+  #spaceEndBytes = 0;
   /** The oldest segments that have been emptied. Each can be released once commit `seq` is durable. */
   readonly #emptied: { readonly segmentNumber: number; readonly seq: number }[] = [];
   /** When emptied segments began to wait for a rotation. */
   #waitingSinceMs = Number.POSITIVE_INFINITY;
   /** Set while the metadata records of the oldest segment are being rewritten. */
-  #facts: Generator<void, void> | undefined;
+  #metadata: Generator<void, void> | undefined;
   #stop: Stop | undefined;
   /** Number of retired files that could not be deleted. Deletion is retried when another file is retired. */
   #stuckFiles = 0;
@@ -85,8 +85,8 @@ export class Compaction {
     this.#parts = parts;
     this.#mover = new JobMover(parts.table, parts.log, parts.commits);
     this.#pace = new CompactionPace(parts.clock, parts.stepJobs);
-    this.#outlook = new CompactionForecast(parts, () => this.#emptied.length);
-    this.#room = new CompactionSpace(parts);
+    this.#forecast = new CompactionForecast(parts, () => this.#emptied.length);
+    this.#space = new CompactionSpace(parts);
     this.#drain = new DrainDetector(parts.table.homes, parts.log);
   }
 
@@ -106,13 +106,13 @@ export class Compaction {
     if (lateMs < 0) return;
     this.#notBeforeMs = 0;
     if (this.#stop !== undefined && startMs >= this.#stop.untilMs) this.#stop = undefined;
-    const budget = this.#pace.begin(startMs, log.appendedBytes, this.#outlook.haste(), lateMs);
+    const budget = this.#pace.begin(startMs, log.appendedBytes, this.#forecast.urgency(), lateMs);
     for (let task = this.#task(); task !== undefined && this.#do(task, budget); ) {
       task = budget.isOver ? undefined : this.#task();
     }
-    const goesOn = this.#task() !== undefined;
-    if (!goesOn) this.#mover.rest();
-    this.#notBeforeMs = Math.max(this.#notBeforeMs, this.#pace.end(log.appendedBytes, budget, goesOn));
+    const hasMore = this.#task() !== undefined;
+    if (!hasMore) this.#mover.clearCache();
+    this.#notBeforeMs = Math.max(this.#notBeforeMs, this.#pace.end(log.appendedBytes, budget, hasMore));
   }
 
   /** Returns whether the step may continue with another task. */
@@ -124,11 +124,11 @@ export class Compaction {
       case 'rotate':
         this.#rotate();
         return true;
-      case 'letGo':
-        this.#letGo();
+      case 'release':
+        this.#release();
         return true;
       case 'empty':
-        if (this.#room.awaitsSync(this.#parts.table.kept.facts.of(this.#oldestFull()!.segmentNumber))) return false;
+        if (this.#space.awaitsSync(this.#parts.table.kept.facts.of(this.#oldestFull()!.segmentNumber))) return false;
         this.#empty(budget);
         return true;
       case 'move':
@@ -156,21 +156,21 @@ export class Compaction {
     if (sealed.retired > this.#stuckFiles && !sealed.isHeld) return 'remove';
     if (sealed.waiting.count > 0 && !log.rotationWanted && this.#mustRotate()) return 'rotate';
     const first = this.#emptied[0];
-    if (first !== undefined && log.durableSeq >= first.seq) return 'letGo';
+    if (first !== undefined && log.durableSeq >= first.seq) return 'release';
     const oldest = this.#oldestFull();
     if (oldest === undefined || this.#activeStop() !== undefined) return undefined;
     const isFree = table.homes.of(oldest.segmentNumber) === 0;
-    if (!(isFree && this.#isMostlyOver(oldest)) && !this.#isBegun(oldest) && !this.#isWorthIt()) return undefined;
+    if (!(isFree && this.#isMostlyGarbage(oldest)) && !this.#isBegun(oldest) && !this.#isWorthIt()) return undefined;
     return isFree ? 'empty' : 'move';
   }
 
   /** Whether less than half of the segment is live metadata, so that emptying it always frees more than it writes. */
-  #isMostlyOver({ segmentNumber, bytes }: SealedSegment): boolean {
+  #isMostlyGarbage({ segmentNumber, bytes }: SealedSegment): boolean {
     return this.#parts.table.kept.facts.of(segmentNumber) < bytes / 2;
   }
 
   #isBegun({ segmentNumber }: SealedSegment): boolean {
-    return this.#moving === segmentNumber || this.#facts !== undefined;
+    return this.#moving === segmentNumber || this.#metadata !== undefined;
   }
 
   /** The oldest segment that has not been emptied. */
@@ -200,9 +200,9 @@ export class Compaction {
     }
     const deadBytes = bytes - alsoLiveBytes - (kept.total - kept.of(log.activeSegment));
     // Tolerate less garbage when disk space is short.
-    const bearable = log.space.isShort ? kept.total / 4 : kept.total;
-    if (deadBytes > bearable + segmentBytes / 2) return true;
-    if (deadBytes > Math.max(bearable, segmentBytes) / 2 && this.#outlook.mustStart) return true;
+    const toleratedBytes = log.space.isShort ? kept.total / 4 : kept.total;
+    if (deadBytes > toleratedBytes + segmentBytes / 2) return true;
+    if (deadBytes > Math.max(toleratedBytes, segmentBytes) / 2 && this.#forecast.mustStart) return true;
     return count > SMALL_SEGMENTS + 2 * Math.ceil(bytes / segmentBytes);
   }
 
@@ -220,7 +220,7 @@ export class Compaction {
     const { log } = this.#parts;
     const { segmentBytes } = log.space;
     const { bytes } = log.sealed.waiting;
-    const debt = this.#outlook.debtSegments;
+    const debt = this.#forecast.debtSegments;
     if (bytes < segmentBytes / 2 || debt <= 0 || log.rotationWanted) return Number.POSITIVE_INFINITY;
     return debt > HURRY_SEGMENTS ? this.#waitingSinceMs : this.#waitingSinceMs + ROTATE_AFTER_MS;
   }
@@ -253,18 +253,18 @@ export class Compaction {
   #empty(budget: StepBudget): void {
     const { log, commits } = this.#parts;
     const { segmentNumber } = this.#oldestFull()!;
-    if ((this.#facts === undefined || log.space.isFull) && !this.#hasRoom(segmentNumber)) return;
+    if ((this.#metadata === undefined || log.space.isFull) && !this.#hasSpace(segmentNumber)) return;
     const before = log.appendedBytes;
-    const isAll = this.#writeFacts(segmentNumber);
-    budget.wroteFacts(log.appendedBytes - before);
-    this.#room.copied();
+    const isAll = this.#writeMetadata(segmentNumber);
+    budget.wroteMetadata(log.appendedBytes - before);
+    this.#space.copied();
     if (!isAll) return;
     commits.write();
     this.#emptied.push({ segmentNumber, seq: log.writtenSeq });
     commits.syncSoon();
   }
 
-  #letGo(): void {
+  #release(): void {
     const { clock, log } = this.#parts;
     if (log.sealed.waiting.count === 0) this.#waitingSinceMs = clock.monotonicMs();
     this.#emptied.shift();
@@ -275,15 +275,15 @@ export class Compaction {
    * Rewrites one chunk of metadata. Returns false if more remains, or if a record is unreadable (the segment is then
    * kept).
    */
-  #writeFacts(segmentNumber: number): boolean {
-    this.#facts ??= rewriteMetadata(this.#parts, segmentNumber);
+  #writeMetadata(segmentNumber: number): boolean {
+    this.#metadata ??= rewriteMetadata(this.#parts, segmentNumber);
     try {
-      if (this.#facts.next().done !== true) return false;
-      this.#facts = undefined;
+      if (this.#metadata.next().done !== true) return false;
+      this.#metadata = undefined;
       return true;
     } catch (error) {
       if (this.#parts.log.failed) throw error;
-      this.#facts = undefined;
+      this.#metadata = undefined;
       this.#stopUnread(segmentNumber, error);
       return false;
     }
@@ -293,26 +293,26 @@ export class Compaction {
     const { log, table, clock } = this.#parts;
     const { columns } = table;
     const { segmentNumber } = this.#oldestFull()!;
-    if (!log.space.isFull && this.#drain.emptiesByItself(segmentNumber, clock.monotonicMs())) {
+    if (!log.space.isFull && this.#drain.isDraining(segmentNumber, clock.monotonicMs())) {
       this.#notBeforeMs = clock.monotonicMs() + WATCH_MS;
       return;
     }
     if (this.#moving !== segmentNumber && !this.#begin(segmentNumber)) return;
     // Another process may have filled the disk since the last check, and the reserve is for finishing jobs.
-    if (log.space.isFull && !this.#hasRoom(segmentNumber)) return;
+    if (log.space.isFull && !this.#hasSpace(segmentNumber)) return;
     if (!this.#historiesFit(segmentNumber)) return;
     while (this.#cursor < columns.slotsEnd && !budget.isOver) {
       const slot = this.#nextHome(segmentNumber, budget);
       if (slot === undefined) continue;
       const contents = this.#read(slot, segmentNumber);
       if (contents === undefined || !this.#fits(contents, segmentNumber)) return;
-      if (this.#room.awaitsSync(moveBodyBytes(contents))) {
+      if (this.#space.awaitsSync(moveBodyBytes(contents))) {
         this.#cursor = slot;
         return;
       }
       const homeBytes = columns.enqueueBytes.at(slot);
       const bytes = this.#mover.write(slot, contents);
-      this.#room.copied();
+      this.#space.copied();
       this.#drain.moved(homeBytes, bytes);
       budget.moved(homeBytes, bytes);
       this.#movedJobs++;
@@ -331,7 +331,7 @@ export class Compaction {
     const end = Math.min(columns.slotsEnd, from + budget.slots);
     let slot = from;
     while (slot < end && !this.#isHome(slot, segmentNumber)) slot++;
-    budget.lookedAt(slot - from);
+    budget.scanned(slot - from);
     this.#cursor = slot < end ? slot + 1 : slot;
     return slot < end ? slot : undefined;
   }
@@ -344,7 +344,7 @@ export class Compaction {
 
   /** Starts emptying a segment. Returns false if the disk has no space for its copies. */
   #begin(segmentNumber: number): boolean {
-    if (!this.#hasRoom(segmentNumber)) return false;
+    if (!this.#hasSpace(segmentNumber)) return false;
     this.#moving = segmentNumber;
     this.#cursor = 0;
     return true;
@@ -360,31 +360,31 @@ export class Compaction {
     const { historyBytes } = table.kept;
     if (historyBytes < segmentBytes) return true;
     const wanted = historyBytes + segmentBytes;
-    if (log.appendedBytes + wanted <= this.#roomEndBytes) return true;
-    return this.#isWorthIt(historyBytes) || this.#hasRoom(segmentNumber, wanted);
+    if (log.appendedBytes + wanted <= this.#spaceEndBytes) return true;
+    return this.#isWorthIt(historyBytes) || this.#hasSpace(segmentNumber, wanted);
   }
 
   /** A job moves with its history, which is not counted as live, so it may need far more space than estimated. */
   #fits(contents: MoveContents, segmentNumber: number): boolean {
     const { log, commits } = this.#parts;
     const bytes = moveBodyBytes(contents);
-    if (log.appendedBytes + bytes <= this.#roomEndBytes) return true;
+    if (log.appendedBytes + bytes <= this.#spaceEndBytes) return true;
     // Write first, because the free space reported by the disk does not reflect pending records.
     commits.write();
-    return this.#hasRoom(segmentNumber, bytes);
+    return this.#hasSpace(segmentNumber, bytes);
   }
 
   /**
    * Returns whether the disk has space for `bytes` (default: the segment's live records). If not, pauses compaction.
    */
-  #hasRoom(segmentNumber: number, bytes?: number): boolean {
+  #hasSpace(segmentNumber: number, bytes?: number): boolean {
     const { log, clock, table } = this.#parts;
     const wanted = bytes ?? table.kept.copyBytes(segmentNumber, table.columns.live);
-    const room = wanted === 0 ? 0 : this.#room.bytesFor(segmentNumber);
-    this.#roomEndBytes = log.appendedBytes + room;
-    if (room >= wanted) return true;
-    const problem = `its live records must be rewritten first, but the disk has space for only ${Math.max(0, room)} bytes`;
-    this.#stopAt(segmentNumber, problem, clock.monotonicMs() + LOOK_FOR_ROOM_MS);
+    const freeBytes = wanted === 0 ? 0 : this.#space.bytesFor(segmentNumber);
+    this.#spaceEndBytes = log.appendedBytes + freeBytes;
+    if (freeBytes >= wanted) return true;
+    const problem = `its live records must be rewritten first, but the disk has space for only ${Math.max(0, freeBytes)} bytes`;
+    this.#stopAt(segmentNumber, problem, clock.monotonicMs() + SPACE_RETRY_MS);
     return false;
   }
 
@@ -400,7 +400,7 @@ export class Compaction {
 
   #stopUnread(segmentNumber: number, error: unknown): void {
     const problem = error instanceof Error ? error.message : String(error);
-    const againMs = this.#parts.clock.monotonicMs() + READ_AGAIN_MS;
+    const againMs = this.#parts.clock.monotonicMs() + READ_RETRY_MS;
     this.#stopAt(segmentNumber, problem, error instanceof LogCorruptError ? Number.POSITIVE_INFINITY : againMs);
   }
 

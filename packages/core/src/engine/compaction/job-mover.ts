@@ -27,10 +27,14 @@ const NO_LEASE = { leasedAtMs: 0, leaseMs: 0, worker: '' };
 export class JobMover {
   readonly #table: JobTable;
   readonly #log: Pick<SegmentedLog, 'readRecord'>;
-  readonly #commits: Pick<Commits, 'room' | 'reserve'>;
+  readonly #commits: Pick<Commits, 'ensureFits' | 'reserve'>;
   readonly #recent: RecordCache;
 
-  constructor(table: JobTable, log: Pick<SegmentedLog, 'readRecord'>, commits: Pick<Commits, 'room' | 'reserve'>) {
+  constructor(
+    table: JobTable,
+    log: Pick<SegmentedLog, 'readRecord'>,
+    commits: Pick<Commits, 'ensureFits' | 'reserve'>,
+  ) {
     this.#table = table;
     this.#log = log;
     this.#commits = commits;
@@ -63,7 +67,7 @@ export class JobMover {
   /** Appends the MOVE record and returns its size. The job must not change between `read` and this call. */
   write(slot: number, contents: MoveContents): number {
     const bodyBytes = moveBodyBytes(contents);
-    this.#commits.room(bodyBytes);
+    this.#commits.ensureFits(bodyBytes);
     const record = this.#commits.reserve(RECORD.move, bodyBytes);
     encodeMove(record, contents);
     this.#table.relocate(slot, record.location, record.recordBytes, lastActionAtMs(record, decodeMove(record)));
@@ -71,7 +75,7 @@ export class JobMover {
   }
 
   /** Drops the records cached for upcoming moves. */
-  rest(): void {
+  clearCache(): void {
     this.#recent.clear();
   }
 

@@ -21,7 +21,7 @@ import {
 import type { QueueLanes } from '../../state/scheduling/lane.js';
 import type { Commits } from '../commit/commits.js';
 
-interface FactParts {
+interface MetadataParts {
   readonly table: JobTable;
   readonly log: SegmentedLog;
   readonly commits: Commits;
@@ -30,8 +30,8 @@ interface FactParts {
 
 const WORD = 2 ** 32;
 /** Entries scanned per chunk, to keep compaction steps short. */
-const LOOKED_AT_ONCE = 500;
-const QUEUES_AT_ONCE = 50;
+const SCAN_CHUNK = 500;
+const QUEUES_PER_CHUNK = 50;
 
 /**
  * Rewrites the live metadata of a segment that has no jobs left, so that it can be deleted: request ids, dedupe
@@ -41,15 +41,15 @@ const QUEUES_AT_ONCE = 50;
  * Yields between chunks. Other calls may run in between, because they write only to later segments.
  * @throws LogCorruptError if a record cannot be read
  */
-export function* rewriteMetadata(parts: FactParts, segmentNumber: number): Generator<void, void> {
+export function* rewriteMetadata(parts: MetadataParts, segmentNumber: number): Generator<void, void> {
   const { table, clock } = parts;
-  for (const requests of table.requests.in(segmentNumber, clock.now(), LOOKED_AT_ONCE)) {
+  for (const requests of table.requests.in(segmentNumber, clock.now(), SCAN_CHUNK)) {
     if (requests.length > 0) {
       writeRequests(parts, requests);
     }
     yield;
   }
-  for (const windows of table.keys.in(segmentNumber, clock.now(), LOOKED_AT_ONCE)) {
+  for (const windows of table.keys.in(segmentNumber, clock.now(), SCAN_CHUNK)) {
     if (windows.length > 0) {
       writeWindows(parts, windows);
     }
@@ -58,67 +58,67 @@ export function* rewriteMetadata(parts: FactParts, segmentNumber: number): Gener
   let queues = 0;
   for (const fact of table.pauses.facts()) {
     if (Math.floor(fact.location / WORD) !== segmentNumber) continue;
-    writeAgain(parts, fact);
-    if (++queues % QUEUES_AT_ONCE === 0) yield;
+    rewrite(parts, fact);
+    if (++queues % QUEUES_PER_CHUNK === 0) yield;
   }
   for (const queue of table.shapes.queues()) {
     writeForgotten(parts, queue, segmentNumber);
-    if (++queues % QUEUES_AT_ONCE === 0) yield;
+    if (++queues % QUEUES_PER_CHUNK === 0) yield;
   }
 }
 
-function writeAgain({ log, commits }: FactParts, fact: MetadataRecord): void {
+function rewrite({ log, commits }: MetadataParts, fact: MetadataRecord): void {
   const { buffer, offset, bodyBytes } = log.readRecord(fact.location, fact.recordBytes);
   const body = buffer.subarray(offset, offset + bodyBytes);
-  commits.room(bodyBytes);
+  commits.ensureFits(bodyBytes);
   const record = commits.reserve(fact.kind, bodyBytes);
   record.buffer.set(body, record.offset);
   fact.movedTo(record.location, record.recordBytes);
 }
 
-function writeForgotten(parts: FactParts, queue: QueueLanes, segmentNumber: number): void {
+function writeForgotten(parts: MetadataParts, queue: QueueLanes, segmentNumber: number): void {
   writeForgottenDead(parts, queue, segmentNumber);
   const { commits, table } = parts;
   const completedBelow = queue.completed.forgottenBelow;
   const cancelledBelow = queue.cancelled.forgottenBelow;
   if (completedBelow === 0 && cancelledBelow === 0) return;
-  const said = saidBehind(queue.forgottenRecord, segmentNumber);
-  if (said?.completedBelow === completedBelow && said.cancelledBelow === cancelledBelow) return;
+  const existing = inLaterSegment(queue.forgottenRecord, segmentNumber);
+  if (existing?.completedBelow === completedBelow && existing.cancelledBelow === cancelledBelow) return;
   const name = Buffer.from(queue.name, 'utf8');
   const bodyBytes = forgottenBodyBytes(name);
-  commits.room(bodyBytes);
+  commits.ensureFits(bodyBytes);
   const record = commits.reserve(RECORD.forgotten, bodyBytes);
   encodeForgotten(record, { completedBelow, cancelledBelow }, name);
   table.forgotten(queue.name, { completedBelow, cancelledBelow }, record);
 }
 
-function writeForgottenDead({ commits, table }: FactParts, queue: QueueLanes, segmentNumber: number): void {
+function writeForgottenDead({ commits, table }: MetadataParts, queue: QueueLanes, segmentNumber: number): void {
   const deadBelow = queue.dead.forgottenBelow;
-  if (deadBelow === 0 || saidBehind(queue.forgottenDeadRecord, segmentNumber)?.deadBelow === deadBelow) return;
+  if (deadBelow === 0 || inLaterSegment(queue.forgottenDeadRecord, segmentNumber)?.deadBelow === deadBelow) return;
   const name = Buffer.from(queue.name, 'utf8');
   const bodyBytes = forgottenDeadBodyBytes(name);
-  commits.room(bodyBytes);
+  commits.ensureFits(bodyBytes);
   const record = commits.reserve(RECORD.forgottenDead, bodyBytes);
   encodeForgottenDead(record, { deadBelow }, name);
   table.forgottenDead(queue.name, { deadBelow }, record);
 }
 
 /** Returns the record if it lies in a later segment. */
-function saidBehind<Fact extends RecordPlace>(said: Fact | undefined, segmentNumber: number): Fact | undefined {
-  return said !== undefined && Math.floor(said.location / WORD) > segmentNumber ? said : undefined;
+function inLaterSegment<Fact extends RecordPlace>(existing: Fact | undefined, segmentNumber: number): Fact | undefined {
+  return existing !== undefined && Math.floor(existing.location / WORD) > segmentNumber ? existing : undefined;
 }
 
-function writeRequests({ table, commits }: FactParts, requests: readonly Request[]): void {
+function writeRequests({ table, commits }: MetadataParts, requests: readonly Request[]): void {
   const bodyBytes = requestsBodyBytes(requests);
-  commits.room(bodyBytes);
+  commits.ensureFits(bodyBytes);
   const record = commits.reserve(RECORD.remembered, bodyBytes);
   encodeRequests(record, requests);
   table.requests.moved(requests, record.location);
 }
 
-function writeWindows({ table, commits }: FactParts, windows: readonly Window[]): void {
+function writeWindows({ table, commits }: MetadataParts, windows: readonly Window[]): void {
   const bodyBytes = windowsBodyBytes(windows);
-  commits.room(bodyBytes);
+  commits.ensureFits(bodyBytes);
   const record = commits.reserve(RECORD.remembered, bodyBytes);
   encodeWindows(record, windows);
   table.keys.moved(windows, record.location);

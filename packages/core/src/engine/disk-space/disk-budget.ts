@@ -12,7 +12,7 @@ import { bytesForLeases, JOB_END_BYTES, LEASE_END_BYTES, storeFullError } from '
 /**
  * The fraction of the reserve that each kind of write must leave. Writes that help to free space may use more of it.
  */
-const LEFT_PART = {
+const RESERVE_FRACTION_LEFT = {
   /** Actions that do not reduce the number of jobs. */
   change: 1,
   /** Jobs in Holdfast's internal queues, which run bulk removals. They leave enough space to be started. */
@@ -26,23 +26,23 @@ const LEFT_PART = {
   removal: 1 / 6,
 } as const;
 
-export type WritePurpose = keyof typeof LEFT_PART;
+export type WritePurpose = keyof typeof RESERVE_FRACTION_LEFT;
 
 /** An ack as it will be written. */
 export interface FittingAck extends EngineAck {
   /** The ack's result was dropped for lack of space. */
-  readonly hadNoRoom?: true;
+  readonly resultDropped?: true;
 }
 
-const BRIEF_TEXT_BYTES = 80;
-const CUT_MARK = ' [cut: disk full]';
+const TRUNCATED_TEXT_BYTES = 80;
+const TRUNCATION_MARK = ' [cut: disk full]';
 /** Errors and results up to this size are covered by `JOB_END_BYTES` and are never truncated. */
 const ALWAYS_KEPT_BYTES = 128;
 
 /** Truncates a text for which the disk has no space. */
-export function briefText(text: string): string {
-  const brief = cutText(text, BRIEF_TEXT_BYTES);
-  return brief.length + CUT_MARK.length < text.length ? `${brief}${CUT_MARK}` : text;
+export function truncateForSpace(text: string): string {
+  const shorten = cutText(text, TRUNCATED_TEXT_BYTES);
+  return shorten.length + TRUNCATION_MARK.length < text.length ? `${shorten}${TRUNCATION_MARK}` : text;
 }
 
 /**
@@ -66,7 +66,7 @@ export class DiskBudget {
     const forEnds = use === 'change' ? (this.#table.columns.live * JOB_END_BYTES) / 2 : 0;
     const { space, pendingBytes } = this.#log;
     space.check();
-    const bytes = space.beyond(LEFT_PART[use]);
+    const bytes = space.beyond(RESERVE_FRACTION_LEFT[use]);
     // Removal records are small, and they are how a full store recovers.
     if (use === 'removal') return bytes - pendingBytes;
     const forLeases = bytesForLeases(this.#table);
@@ -86,13 +86,13 @@ export class DiskBudget {
    * Whether a write of `bytes` should wait for the next sync, because it would leave too little space until then for
    * errors and actions, which cannot wait. Makes no system call.
    */
-  crowdsOut(bytes: number): boolean {
+  shouldAwaitSync(bytes: number): boolean {
     const { space, pendingBytes } = this.#log;
     return space.isTightAfter(pendingBytes + bytes + bytesForLeases(this.#table) / 2);
   }
 
   /** The error for a call that does not fit. */
-  refusal(): StoreFullError {
+  rejection(): StoreFullError {
     return storeFullError(this.#log);
   }
 
@@ -104,8 +104,8 @@ export class DiskBudget {
     const { space, pendingBytes } = this.#log;
     if (space.isExhausted) return 0;
     // The pending bytes may include the ends of earlier leases.
-    const roomBytes = space.beyond(LEFT_PART.upkeep) - pendingBytes;
-    return Math.max(1, Math.floor(roomBytes / LEASE_END_BYTES)) - this.#table.leases.size;
+    const availableBytes = space.beyond(RESERVE_FRACTION_LEFT.upkeep) - pendingBytes;
+    return Math.max(1, Math.floor(availableBytes / LEASE_END_BYTES)) - this.#table.leases.size;
   }
 
   /**
@@ -116,7 +116,7 @@ export class DiskBudget {
       'result',
       items,
       ({ result }) => resultBytes(result),
-      ({ id, token }) => ({ id, token, resultLost: true, hadNoRoom: true }),
+      ({ id, token }) => ({ id, token, resultLost: true, resultDropped: true }),
     );
   }
 
@@ -125,7 +125,10 @@ export class DiskBudget {
       'text',
       items,
       ({ error }) => textBytes(error),
-      (item) => ({ ...item, error: { class: briefText(item.error.class), message: briefText(item.error.message) } }),
+      (item) => ({
+        ...item,
+        error: { class: truncateForSpace(item.error.class), message: truncateForSpace(item.error.message) },
+      }),
     );
   }
 
@@ -133,16 +136,16 @@ export class DiskBudget {
     use: WritePurpose,
     items: readonly Item[],
     bytesOf: (item: Item) => number,
-    brief: (item: Item) => Item,
+    shorten: (item: Item) => Item,
   ): readonly Item[] {
     if (items.every((item) => bytesOf(item) <= ALWAYS_KEPT_BYTES)) return items;
-    let roomBytes = this.bytesFor(use);
+    let availableBytes = this.bytesFor(use);
     return items.map((item) => {
       // A stale item writes nothing, so it must not use up the space of later items.
       if (!this.#isLive(item)) return item;
       const bytes = bytesOf(item);
-      if (bytes > ALWAYS_KEPT_BYTES && bytes > roomBytes) return brief(item);
-      roomBytes -= bytes;
+      if (bytes > ALWAYS_KEPT_BYTES && bytes > availableBytes) return shorten(item);
+      availableBytes -= bytes;
       return item;
     });
   }

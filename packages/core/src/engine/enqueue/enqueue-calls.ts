@@ -13,7 +13,7 @@ export class EnqueueCall implements DurableCall {
   readonly bytes: number;
   readonly #owner: EnqueueOwner;
   readonly #startedMs: number;
-  readonly #answer: EnqueueResult;
+  readonly #result: EnqueueResult;
   readonly #created: number;
   readonly #replaced: readonly number[];
   readonly #done: Done<EnqueueResult>;
@@ -25,7 +25,7 @@ export class EnqueueCall implements DurableCall {
   constructor(
     owner: EnqueueOwner,
     startedMs: number,
-    answer: EnqueueResult,
+    result: EnqueueResult,
     created: number,
     replaced: readonly number[],
     bytes: number,
@@ -33,7 +33,7 @@ export class EnqueueCall implements DurableCall {
   ) {
     this.#owner = owner;
     this.#startedMs = startedMs;
-    this.#answer = answer;
+    this.#result = result;
     this.#created = created;
     this.#replaced = replaced;
     this.bytes = bytes;
@@ -45,41 +45,41 @@ export class EnqueueCall implements DurableCall {
   }
 
   finish(error: HoldfastError | undefined): void {
-    this.#done(error, error === undefined ? this.#answer : undefined);
+    this.#done(error, error === undefined ? this.#result : undefined);
   }
 }
 
 /** A repeated enqueue. It stores nothing and returns the original result once that is durable. */
-export class AnsweredCall implements DurableCall {
+export class RepeatedEnqueue implements DurableCall {
   seq = 0;
   readonly bytes = 0;
-  readonly #answer: EnqueueResult;
+  readonly #result: EnqueueResult;
   readonly #done: Done<EnqueueResult>;
 
-  constructor(answer: EnqueueResult, done: Done<EnqueueResult>) {
-    this.#answer = answer;
+  constructor(result: EnqueueResult, done: Done<EnqueueResult>) {
+    this.#result = result;
     this.#done = done;
   }
 
   durable(): void {}
 
   finish(error: HoldfastError | undefined): void {
-    this.#done(error, error === undefined ? this.#answer : undefined);
+    this.#done(error, error === undefined ? this.#result : undefined);
   }
 }
 
 /** An enqueue that was rejected for lack of disk space. Nothing was applied. */
-export class RefusedEnqueue implements Call {
-  readonly #refusal: HoldfastError;
+export class RejectedEnqueue implements Call {
+  readonly #rejection: HoldfastError;
   readonly #done: Done<EnqueueResult>;
 
-  constructor(refusal: HoldfastError, done: Done<EnqueueResult>) {
-    this.#refusal = refusal;
+  constructor(rejection: HoldfastError, done: Done<EnqueueResult>) {
+    this.#rejection = rejection;
     this.#done = done;
   }
 
   finish(): void {
-    this.#done(this.#refusal, undefined);
+    this.#done(this.#rejection, undefined);
   }
 }
 

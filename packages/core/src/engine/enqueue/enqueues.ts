@@ -23,7 +23,7 @@ import { EncodedPayloads } from '../payloads/encoded-payloads.js';
 import type { Payloads } from '../payloads/payloads.js';
 import { RECORD_HEAD_BYTES } from '../recovery/record-head.js';
 import { countOf, encodingOf, expiresAtMsOf, hasNoOptions, optionsOf, runAtMsOf, shapeOf } from './engine-jobs.js';
-import { AnsweredCall, EnqueueCall, RefusedEnqueue, WaitingEnqueue } from './enqueue-calls.js';
+import { EnqueueCall, RejectedEnqueue, RepeatedEnqueue, WaitingEnqueue } from './enqueue-calls.js';
 import type { ShapeCache } from './shape-cache.js';
 
 export interface EnqueueParts {
@@ -34,18 +34,18 @@ export interface EnqueueParts {
   readonly shapes: ShapeCache;
   readonly metrics: Metrics;
   readonly clock: Clock;
-  readonly room: DiskBudget;
+  readonly diskBudget: DiskBudget;
 }
 
-const NOT_SAID = new Uint8Array(0);
-const FIRST_SLOTS = 1024;
+const NO_FLAGS = new Uint8Array(0);
+const INITIAL_SLOTS = 1024;
 
 /** Appends new jobs to the current frame. They stay hidden, and become claimable after the frame is synced. */
 export class Enqueues {
   readonly #parts: EnqueueParts;
   #waiting: WaitingEnqueue[] = [];
   /** Ring buffer with the slots of the hidden jobs, oldest first. Its length is a power of two. */
-  #hidden = new Uint32Array(FIRST_SLOTS);
+  #hidden = new Uint32Array(INITIAL_SLOTS);
   #hiddenFrom = 0;
   #hiddenCount = 0;
   /** The payloads of the call being processed. */
@@ -67,7 +67,7 @@ export class Enqueues {
   }
 
   enqueue(jobs: EngineJobs, request: EngineRequest | undefined, done: Done<EnqueueResult>): void {
-    if (this.#waiting.length > 0 || this.#parts.commits.crowded || !this.#accept(jobs, request, done)) {
+    if (this.#waiting.length > 0 || this.#parts.commits.isBacklogged || !this.#accept(jobs, request, done)) {
       this.#waiting.push(new WaitingEnqueue(jobs, request, done));
     }
   }
@@ -79,7 +79,7 @@ export class Enqueues {
   /** Accepts held-back enqueues in order, as far as the limit on unsynced data allows. */
   admitWaiting(): void {
     let admitted = 0;
-    while (admitted < this.#waiting.length && !this.#parts.commits.crowded) {
+    while (admitted < this.#waiting.length && !this.#parts.commits.isBacklogged) {
       const { jobs, request, done } = this.#waiting[admitted]!;
       if (!this.#accept(jobs, request, done)) break;
       admitted++;
@@ -111,16 +111,16 @@ export class Enqueues {
 
   /** Returns false if the call must wait until earlier jobs are durable. */
   #accept(jobs: EngineJobs, request: EngineRequest | undefined, done: Done<EnqueueResult>): boolean {
-    const { commits, payloads, table, clock, room } = this.#parts;
+    const { commits, payloads, table, clock, diskBudget } = this.#parts;
     const nowMs = clock.now();
     if (request !== undefined && this.#isRepeated(request, nowMs, done)) return true;
     const bytes = this.#measure(jobs, nowMs) + (request === undefined ? 0 : requestBytesMax(countOf(jobs)));
-    if (commits.hasUndurableJobs && room.crowdsOut(bytes)) return false;
-    if (!room.admits(jobs, bytes)) {
-      commits.answerWritten(new RefusedEnqueue(room.refusal(), done));
+    if (commits.hasUndurableJobs && diskBudget.shouldAwaitSync(bytes)) return false;
+    if (!diskBudget.admits(jobs, bytes)) {
+      commits.completeWhenWritten(new RejectedEnqueue(diskBudget.rejection(), done));
       return true;
     }
-    commits.room(bytes);
+    commits.ensureFits(bytes);
     payloads.take(this.#encoded);
     if (jobs.dedupes !== undefined) {
       this.#acceptEach(jobs, request, nowMs, bytes, done);
@@ -132,9 +132,9 @@ export class Enqueues {
     for (let index = 0; index < count; index++) {
       if (this.#append(jobs, index, nowMs)) scheduled[index] = 1;
     }
-    const answer = { firstId, scheduled };
-    if (request !== undefined) this.#remember(request, nowMs, answer);
-    commits.answerDurable(new EnqueueCall(this, clock.monotonicMs(), answer, count, [], bytes, done));
+    const result = { firstId, scheduled };
+    if (request !== undefined) this.#remember(request, nowMs, result);
+    commits.completeWhenDurable(new EnqueueCall(this, clock.monotonicMs(), result, count, [], bytes, done));
     return true;
   }
 
@@ -151,17 +151,17 @@ export class Enqueues {
     const length = countOf(jobs);
     const each = { ids: new Float64Array(length), states: new Uint8Array(length), outcomes: new Uint8Array(length) };
     const replaced: number[] = [];
-    for (let index = 0; index < length; index++) this.#takeIn(jobs, index, nowMs, each, replaced);
+    for (let index = 0; index < length; index++) this.#acceptJob(jobs, index, nowMs, each, replaced);
     const created = table.nextId - firstId;
-    const answer: EnqueueResult =
+    const result: EnqueueResult =
       created === length
         ? { firstId, scheduled: each.states.map((state) => (state === STATE.scheduled ? 1 : 0)) }
-        : { firstId: 0, scheduled: NOT_SAID, each };
-    if (request !== undefined) this.#remember(request, nowMs, answer);
-    commits.answerAllDurable(new EnqueueCall(this, clock.monotonicMs(), answer, created, replaced, bytes, done));
+        : { firstId: 0, scheduled: NO_FLAGS, each };
+    if (request !== undefined) this.#remember(request, nowMs, result);
+    commits.completeWhenAllDurable(new EnqueueCall(this, clock.monotonicMs(), result, created, replaced, bytes, done));
   }
 
-  #takeIn(
+  #acceptJob(
     jobs: EngineJobs,
     index: number,
     nowMs: number,
@@ -201,21 +201,21 @@ export class Enqueues {
     const known = table.requests.find(id, nowMs);
     if (known === undefined) return false;
     if (known.fingerprint === fingerprint) {
-      commits.answerAllDurable(new AnsweredCall(known.answer, done));
+      commits.completeWhenAllDurable(new RepeatedEnqueue(known.answer, done));
     } else {
       const mismatch = new RequestMismatchError(id);
-      commits.answerWritten({ finish: (error) => done(error ?? mismatch, undefined) });
+      commits.completeWhenWritten({ finish: (error) => done(error ?? mismatch, undefined) });
     }
     return true;
   }
 
   /** Records the request id in the same frame as its jobs, so that a crash keeps both or neither. */
-  #remember({ id, fingerprint }: EngineRequest, atMs: number, answer: EnqueueResult): void {
+  #remember({ id, fingerprint }: EngineRequest, atMs: number, result: EnqueueResult): void {
     const { commits, table } = this.#parts;
-    const request: Request = { id, fingerprint, atMs, order: 0, answer };
+    const request: Request = { id, fingerprint, atMs, order: 0, answer: result };
     const record = commits.reserve(RECORD.remembered, requestsBodyBytes([request]));
     encodeRequests(record, [request]);
-    table.requests.remember({ id, fingerprint, atMs, order: record.location, answer }, record.location);
+    table.requests.remember({ id, fingerprint, atMs, order: record.location, answer: result }, record.location);
   }
 
   /** Encodes the payloads, collects the options and returns the total size of the records. */
@@ -276,11 +276,11 @@ export class Enqueues {
   }
 
   #hide(slot: number): void {
-    if (this.#hiddenCount === this.#hidden.length) this.#widen();
+    if (this.#hiddenCount === this.#hidden.length) this.#grow();
     this.#hidden[(this.#hiddenFrom + this.#hiddenCount++) & (this.#hidden.length - 1)] = slot;
   }
 
-  #widen(): void {
+  #grow(): void {
     const slots = new Uint32Array(this.#hidden.length * 2);
     slots.set(this.#hidden.subarray(this.#hiddenFrom));
     slots.set(this.#hidden.subarray(0, this.#hiddenFrom), this.#hidden.length - this.#hiddenFrom);

@@ -1,86 +1,86 @@
 import { RequestMismatchError } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
-import { type Answer, captureIn, EngineHarness, newCapture, SHAPE } from '../../../test/model/engine-harness.js';
+import { type Capture, captureIn, EngineHarness, newCapture, SHAPE } from '../../../test/model/engine-harness.js';
 import type { EnqueueResult } from '../engine-calls.js';
 import { inColumns } from './engine-jobs.js';
 
 const FINGERPRINT = 'ab'.repeat(16);
 
-function start(rig: EngineHarness, id: string, payload = '{}', fingerprint = FINGERPRINT): Answer<EnqueueResult> {
-  const answer = newCapture<EnqueueResult>();
-  rig.engine.enqueue(inColumns([{ shape: SHAPE, payload }]), captureIn(answer), { id, fingerprint });
-  return answer;
+function start(harness: EngineHarness, id: string, payload = '{}', fingerprint = FINGERPRINT): Capture<EnqueueResult> {
+  const result = newCapture<EnqueueResult>();
+  harness.engine.enqueue(inColumns([{ shape: SHAPE, payload }]), captureIn(result), { id, fingerprint });
+  return result;
 }
 
 describe('a repeated request', () => {
   it('completes only when the original is durable', () => {
-    const rig = new EngineHarness();
-    const first = start(rig, 'one');
-    rig.engine.endTurn();
-    const second = start(rig, 'one');
-    rig.engine.endTurn();
+    const harness = new EngineHarness();
+    const first = start(harness, 'one');
+    harness.engine.endTurn();
+    const second = start(harness, 'one');
+    harness.engine.endTurn();
     expect([first.called, second.called]).toEqual([0, 0]);
-    rig.files.finishSyncs();
+    harness.files.finishSyncs();
     expect([first.value?.firstId, second.value?.firstId]).toEqual([1, 1]);
-    const third = start(rig, 'one');
-    rig.settle();
+    const third = start(harness, 'one');
+    harness.settle();
     expect(third.value).toEqual(first.value);
-    expect(rig.claim()).toHaveLength(1);
+    expect(harness.claim()).toHaveLength(1);
   });
 
   it('is treated as new if a crash lost the original', () => {
-    const rig = new EngineHarness({ seed: 3 });
-    start(rig, 'one');
-    rig.engine.endTurn();
-    rig.reopen('crashed');
-    const again = start(rig, 'one');
-    rig.settle();
+    const harness = new EngineHarness({ seed: 3 });
+    start(harness, 'one');
+    harness.engine.endTurn();
+    harness.reopen('crashed');
+    const again = start(harness, 'one');
+    harness.settle();
     expect(again.called).toBe(1);
-    expect(rig.claim()).toHaveLength(1);
+    expect(harness.claim()).toHaveLength(1);
   });
 
   it('is rejected if its jobs differ, even while the original is pending', () => {
-    const rig = new EngineHarness();
-    start(rig, 'one');
-    const other = start(rig, 'one', '{}', 'cd'.repeat(16));
-    rig.settle();
+    const harness = new EngineHarness();
+    start(harness, 'one');
+    const other = start(harness, 'one', '{}', 'cd'.repeat(16));
+    harness.settle();
     expect(other.error).toBeInstanceOf(RequestMismatchError);
-    expect(rig.fatal).toEqual([]);
-    expect(rig.claim()).toHaveLength(1);
+    expect(harness.fatal).toEqual([]);
+    expect(harness.claim()).toHaveLength(1);
   });
 
   it('waits behind enqueues that are held back', () => {
-    const rig = new EngineHarness({ segmentBytes: 256 * 1024 * 1024 });
+    const harness = new EngineHarness({ segmentBytes: 256 * 1024 * 1024 });
     const payload = 'x'.repeat(1024 * 1024);
-    for (let call = 0; call < 3; call++) rig.startEnqueue(...Array.from({ length: 12 }, () => ({ payload })));
-    const first = start(rig, 'one');
-    const second = start(rig, 'one');
-    rig.engine.endTurn();
-    for (let sync = 0; sync < 4; sync++) rig.files.finishSyncs();
+    for (let call = 0; call < 3; call++) harness.startEnqueue(...Array.from({ length: 12 }, () => ({ payload })));
+    const first = start(harness, 'one');
+    const second = start(harness, 'one');
+    harness.engine.endTurn();
+    for (let sync = 0; sync < 4; sync++) harness.files.finishSyncs();
     expect(first.value).toMatchObject({ firstId: 37 });
     expect(second.value).toEqual(first.value);
   });
 
   it('is recognised after all of its original segments were retired', () => {
-    const rig = new EngineHarness({ segmentBytes: 64 * 1024, completedKept: 0 });
-    const firsts = Array.from({ length: 1200 }, (_, index) => start(rig, `request ${index}`));
-    rig.settle();
-    rig.ack(...rig.claim({ limit: 1000 }));
-    rig.ack(...rig.claim({ limit: 1000 }));
-    const before = rig.engine.storage().segments[0]!.file;
+    const harness = new EngineHarness({ segmentBytes: 64 * 1024, completedKept: 0 });
+    const firsts = Array.from({ length: 1200 }, (_, index) => start(harness, `request ${index}`));
+    harness.settle();
+    harness.ack(...harness.claim({ limit: 1000 }));
+    harness.ack(...harness.claim({ limit: 1000 }));
+    const before = harness.engine.storage().segments[0]!.file;
     for (let round = 0; round < 60; round++) {
-      rig.enqueue({ payload: 'x'.repeat(20_000) });
-      rig.ack(...rig.claim());
-      rig.advance(1000);
+      harness.enqueue({ payload: 'x'.repeat(20_000) });
+      harness.ack(...harness.claim());
+      harness.advance(1000);
     }
-    const { segments } = rig.engine.storage();
+    const { segments } = harness.engine.storage();
     expect(segments.map(({ file }) => file)).not.toContain(before);
     for (const how of ['killed', 'crashed'] as const) {
-      rig.reopen(how);
-      const again = firsts.map((_, index) => start(rig, `request ${index}`));
-      rig.settle();
+      harness.reopen(how);
+      const again = firsts.map((_, index) => start(harness, `request ${index}`));
+      harness.settle();
       expect(again.map(({ value }) => value)).toEqual(firsts.map(({ value }) => value));
-      expect(rig.claim()).toEqual([]);
+      expect(harness.claim()).toEqual([]);
     }
   });
 });

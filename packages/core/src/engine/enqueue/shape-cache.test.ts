@@ -30,18 +30,18 @@ describe('ShapeCache', () => {
   });
 
   it('handles more distinct shapes in one call than the cache holds', () => {
-    const rig = new EngineHarness({ completedKept: 0 });
+    const harness = new EngineHarness({ completedKept: 0 });
     const shapes = Array.from({ length: 3000 }, (_, number) => ({ ...SHAPE, name: `n${number}` }));
     for (let round = 0; round < 2; round++) {
-      rig.enqueue(...shapes.map((shape) => ({ shape })));
+      harness.enqueue(...shapes.map((shape) => ({ shape })));
       const names: string[] = [];
-      for (let jobs = rig.claim({ limit: 1000 }); jobs.length > 0; jobs = rig.claim({ limit: 1000 })) {
+      for (let jobs = harness.claim({ limit: 1000 }); jobs.length > 0; jobs = harness.claim({ limit: 1000 })) {
         names.push(...jobs.map(({ shape }) => shape.name));
-        rig.ack(...jobs);
+        harness.ack(...jobs);
       }
       expect(names).toEqual(shapes.map(({ name }) => name));
     }
-    rig.reopen();
-    expect(rig.engine.queues()[0]!.counts.ready).toBe(0);
+    harness.reopen();
+    expect(harness.engine.queues()[0]!.counts.ready).toBe(0);
   });
 });

@@ -5,24 +5,24 @@ import { ClockJumpDetector } from './clock-jump-detector.js';
 it('does not report stalls or small corrections as jumps', () => {
   const clock = new VirtualClock();
   const watch = new ClockJumpDetector(clock);
-  const looks = [watch.look()];
+  const jumps = [watch.check()];
   clock.stall(3_600_000);
-  looks.push(watch.look());
+  jumps.push(watch.check());
   for (let correction = 0; correction < 3; correction++) {
     clock.setWall(900);
-    looks.push(watch.look());
+    jumps.push(watch.check());
   }
-  expect(looks).toEqual([0, 0, 0, 0, 0]);
+  expect(jumps).toEqual([0, 0, 0, 0, 0]);
 });
 
 it('does not report a jump when the thread is suspended during a check', () => {
   const clock = new StoppedClock();
   const watch = new ClockJumpDetector(clock);
-  watch.look();
+  watch.check();
   clock.stopMs = 5000;
-  const during = watch.look();
+  const during = watch.check();
   clock.stopMs = 0;
-  expect([during, watch.look()]).toEqual([0, 0]);
+  expect([during, watch.check()]).toEqual([0, 0]);
 });
 
 class StoppedClock extends VirtualClock {

@@ -13,12 +13,12 @@ export class ClockJumpDetector {
   }
 
   /** Discards the baseline; the next check sets a new one. */
-  forget(): void {
+  reset(): void {
     this.#distanceMs = undefined;
   }
 
   /** Returns how far the clock jumped since the last check, in milliseconds: negative if backwards, 0 if it did not. */
-  look(): number {
+  check(): number {
     const clock = this.#clock;
     const beforeMs = clock.monotonicMs();
     const distanceMs = clock.now() - beforeMs;

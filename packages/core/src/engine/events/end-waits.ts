@@ -47,7 +47,7 @@ export class EndWaits {
     const call = new EndWaitCall(queue, done);
     call.end = endOfJob(queue, job);
     if (call.end !== undefined) {
-      commits.answerWritten(call);
+      commits.completeWhenWritten(call);
       return undefined;
     }
     call.lastError = job?.attemptLog.at(-1)?.error;
@@ -58,7 +58,7 @@ export class EndWaits {
       cancel: () => {
         if (this.#calls.get(number) !== calls || !calls.delete(call)) return;
         if (calls.size === 0) this.#calls.delete(number);
-        commits.answerWritten(call);
+        commits.completeWhenWritten(call);
       },
     };
   }
@@ -94,7 +94,7 @@ export class EndWaits {
     this.#calls.delete(id);
     for (const call of calls) {
       call.end = call.queue === table.shapeOf(slot).queue ? endOf(call) : MISSING;
-      commits.answerWritten(call);
+      commits.completeWhenWritten(call);
     }
   }
 }

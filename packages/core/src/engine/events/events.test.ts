@@ -3,27 +3,27 @@ import { describe, expect, it } from 'vitest';
 import { captureIn, EngineHarness, newCapture, resultOf } from '../../../test/model/engine-harness.js';
 import type { EngineEvents } from '../engine-calls.js';
 
-function pull(rig: EngineHarness, request: Partial<EngineEvents> = {}) {
-  const answer = newCapture<EventsPage>();
-  const pending = rig.engine.events({ waitMs: 10_000, ...request }, captureIn(answer));
-  rig.settle();
-  return { answer, pending };
+function pull(harness: EngineHarness, request: Partial<EngineEvents> = {}) {
+  const result = newCapture<EventsPage>();
+  const pending = harness.engine.events({ waitMs: 10_000, ...request }, captureIn(result));
+  harness.settle();
+  return { result, pending };
 }
 
 /** Returns the current cursor. */
-function cursor(rig: EngineHarness): string {
-  return resultOf(pull(rig, { waitMs: 0 }).answer).cursor;
+function cursor(harness: EngineHarness): string {
+  return resultOf(pull(harness, { waitMs: 0 }).result).cursor;
 }
 
 describe('engine events', () => {
   it('are delivered in batches', () => {
-    const rig = new EngineHarness();
-    const after = cursor(rig);
-    rig.enqueue({}, {}, {});
-    rig.ack(...rig.claim());
-    rig.advance(100);
-    const { answer } = pull(rig, { after });
-    expect(resultOf(answer).events.map(({ kind }) => kind)).toEqual([
+    const harness = new EngineHarness();
+    const after = cursor(harness);
+    harness.enqueue({}, {}, {});
+    harness.ack(...harness.claim());
+    harness.advance(100);
+    const { result } = pull(harness, { after });
+    expect(resultOf(result).events.map(({ kind }) => kind)).toEqual([
       'enqueued',
       'completed',
       'completed',
@@ -32,86 +32,86 @@ describe('engine events', () => {
   });
 
   it('are awaited until the first arrives or the poll times out', () => {
-    const rig = new EngineHarness();
-    const { answer } = pull(rig);
-    rig.advance(1000);
-    expect(answer.called).toBe(0);
-    rig.pause('mail');
-    rig.advance(20);
-    expect(resultOf(answer).events).toMatchObject([{ kind: 'paused', queue: 'mail', actor: 'olga' }]);
-    const later = pull(rig, { after: resultOf(answer).cursor, waitMs: 500 });
-    rig.advance(499);
-    expect(later.answer.called).toBe(0);
-    rig.advance(1);
-    expect(resultOf(later.answer).events).toEqual([]);
+    const harness = new EngineHarness();
+    const { result } = pull(harness);
+    harness.advance(1000);
+    expect(result.called).toBe(0);
+    harness.pause('mail');
+    harness.advance(20);
+    expect(resultOf(result).events).toMatchObject([{ kind: 'paused', queue: 'mail', actor: 'olga' }]);
+    const later = pull(harness, { after: resultOf(result).cursor, waitMs: 500 });
+    harness.advance(499);
+    expect(later.result.called).toBe(0);
+    harness.advance(1);
+    expect(resultOf(later.result).events).toEqual([]);
   });
 
   it.each([3_600_000, -3_600_000, 10 * 365 * 86_400_000])('report once that the wall clock jumped by %i ms', (byMs) => {
-    const rig = new EngineHarness();
-    const { answer } = pull(rig);
-    rig.clock.setWall(byMs);
-    rig.advance(10_000);
-    const { events, cursor: after } = resultOf(answer);
+    const harness = new EngineHarness();
+    const { result } = pull(harness);
+    harness.clock.setWall(byMs);
+    harness.advance(10_000);
+    const { events, cursor: after } = resultOf(result);
     expect(events).toMatchObject([{ kind: 'clockJumped', byMs }]);
-    const later = pull(rig, { after });
-    rig.advance(10_000);
-    expect(resultOf(later.answer).events).toEqual([]);
+    const later = pull(harness, { after });
+    harness.advance(10_000);
+    expect(resultOf(later.result).events).toEqual([]);
   });
 
   it.each(['worked', 'rested'])('do not report an earlier clock jump to a new listener, in a store that %s', (did) => {
-    const rig = new EngineHarness();
-    cursor(rig);
-    rig.advance(61_000);
-    if (did === 'worked') rig.pause('mail');
-    rig.clock.setWall(3_600_000);
-    const { answer } = pull(rig);
-    rig.advance(10_000);
-    expect(resultOf(answer).events).toEqual([]);
+    const harness = new EngineHarness();
+    cursor(harness);
+    harness.advance(61_000);
+    if (did === 'worked') harness.pause('mail');
+    harness.clock.setWall(3_600_000);
+    const { result } = pull(harness);
+    harness.advance(10_000);
+    expect(resultOf(result).events).toEqual([]);
   });
 
   it('report a clock jump to a returning listener', () => {
-    const rig = new EngineHarness();
-    const after = cursor(rig);
-    rig.advance(1000);
-    rig.clock.setWall(3_600_000);
-    expect(resultOf(pull(rig, { after }).answer).events).toMatchObject([{ kind: 'clockJumped', byMs: 3_600_000 }]);
+    const harness = new EngineHarness();
+    const after = cursor(harness);
+    harness.advance(1000);
+    harness.clock.setWall(3_600_000);
+    expect(resultOf(pull(harness, { after }).result).events).toMatchObject([{ kind: 'clockJumped', byMs: 3_600_000 }]);
   });
 
   it('are kept for a minute for a returning listener', () => {
-    const rig = new EngineHarness();
-    const after = cursor(rig);
-    rig.advance(59_000);
-    rig.pause('mail');
-    const soon = resultOf(pull(rig, { after }).answer);
+    const harness = new EngineHarness();
+    const after = cursor(harness);
+    harness.advance(59_000);
+    harness.pause('mail');
+    const soon = resultOf(pull(harness, { after }).result);
     expect(soon.events.map(({ kind }) => kind)).toEqual(['paused']);
-    rig.advance(61_000);
-    rig.resume('mail');
-    rig.pause('mail');
-    const late = resultOf(pull(rig, { after: soon.cursor }).answer);
+    harness.advance(61_000);
+    harness.resume('mail');
+    harness.pause('mail');
+    const late = resultOf(pull(harness, { after: soon.cursor }).result);
     expect(late.events.map(({ kind }) => kind)).toEqual(['gap']);
   });
 
   it('report a gap for a cursor from before a reopen', () => {
-    const rig = new EngineHarness();
-    const after = cursor(rig);
-    rig.reopen('killed');
-    const { answer } = pull(rig, { after });
-    expect(resultOf(answer).events.map(({ kind }) => kind)).toEqual(['gap']);
-    expect(resultOf(answer).cursor > after).toBe(true);
+    const harness = new EngineHarness();
+    const after = cursor(harness);
+    harness.reopen('killed');
+    const { result } = pull(harness, { after });
+    expect(resultOf(result).events.map(({ kind }) => kind)).toEqual(['gap']);
+    expect(resultOf(result).cursor > after).toBe(true);
   });
 
   it('do not keep a store from closing', () => {
-    const rig = new EngineHarness();
-    const { answer } = pull(rig);
-    rig.close();
-    expect(resultOf(answer).events).toEqual([]);
+    const harness = new EngineHarness();
+    const { result } = pull(harness);
+    harness.close();
+    expect(resultOf(result).events).toEqual([]);
   });
 
   it('are empty for a cancelled poll, which completes immediately', () => {
-    const rig = new EngineHarness();
-    const { answer, pending } = pull(rig);
+    const harness = new EngineHarness();
+    const { result, pending } = pull(harness);
     pending.cancel();
-    rig.engine.endTurn();
-    expect(resultOf(answer).events).toEqual([]);
+    harness.engine.endTurn();
+    expect(resultOf(result).events).toEqual([]);
   });
 });

@@ -17,7 +17,7 @@ export interface EventParts {
 
 const PAGE_EVENTS_MAX = 500;
 /** Minimum interval between responses to listeners, so that a busy engine delivers events in batches. */
-const ANSWER_EVERY_MS = 20;
+const RESPONSE_INTERVAL_MS = 20;
 /** Recording continues this long after the last listener left, in case it comes back. */
 const ON_MS = 60_000;
 
@@ -51,17 +51,17 @@ export class Events {
   isOn = false;
   readonly #parts: EventParts;
   readonly #buffer: EventBuffer;
-  readonly #clockWatch: ClockJumpDetector;
+  readonly #clockJumps: ClockJumpDetector;
   #waiting: EventsCall[] = [];
   #onUntilMs = 0;
-  #answeredAtMs = Number.NEGATIVE_INFINITY;
+  #respondedAtMs = Number.NEGATIVE_INFINITY;
   /** Number of jobs enqueued per queue since the last response. */
   readonly #enqueued = new Map<string, number>();
 
   constructor(parts: EventParts) {
     this.#parts = parts;
     this.#buffer = new EventBuffer(parts.epoch, LIMITS.eventsKept);
-    this.#clockWatch = new ClockJumpDetector(parts.clock);
+    this.#clockJumps = new ClockJumpDetector(parts.clock);
   }
 
   pull({ waitMs, ...request }: EngineEvents, done: Done<EventsPage>): Cancellable {
@@ -70,7 +70,7 @@ export class Events {
     this.isOn = true;
     // An idle store has not checked the clock for a while. Check now, so that a new listener is not told of an old
     // jump.
-    this.#lookAtClock();
+    this.#checkClock();
     // A new listener starts at the current position, so it also sees events that precede its first response.
     const { after = this.#buffer.cursor } = request;
     const call = new EventsCall(this, { ...request, after }, nowMs + waitMs, done);
@@ -84,11 +84,11 @@ export class Events {
     this.#waiting = this.#waiting.filter((other) => other !== call);
     this.#onUntilMs = this.#parts.clock.monotonicMs() + ON_MS;
     call.page = { events: [], cursor: call.request.after ?? this.#buffer.cursor };
-    this.#parts.commits.answerWritten(call);
+    this.#parts.commits.completeWhenWritten(call);
   }
 
-  record(happening: StoreEventData): void {
-    this.#buffer.record(happening, this.#parts.clock.now());
+  record(event: StoreEventData): void {
+    this.#buffer.record(event, this.#parts.clock.now());
   }
 
   /** Records an event for a job. Call this while the job is still in the table. */
@@ -113,13 +113,13 @@ export class Events {
 
   /** Completes the polls that have events or have timed out. */
   endTurn(): void {
-    this.#lookAtClock();
+    this.#checkClock();
     const nowMs = this.#parts.clock.monotonicMs();
     if (this.#waiting.length === 0) {
       this.#turnOffAt(nowMs);
       return;
     }
-    if (nowMs < this.#answeredAtMs + ANSWER_EVERY_MS) return;
+    if (nowMs < this.#respondedAtMs + RESPONSE_INTERVAL_MS) return;
     this.#flushEnqueued();
     const wallMs = this.#parts.clock.now();
     this.#waiting = this.#waiting.filter((call) => {
@@ -129,9 +129,9 @@ export class Events {
         return true;
       }
       call.page = page;
-      this.#answeredAtMs = nowMs;
+      this.#respondedAtMs = nowMs;
       this.#onUntilMs = nowMs + ON_MS;
-      this.#parts.commits.answerWritten(call);
+      this.#parts.commits.completeWhenWritten(call);
       return false;
     });
   }
@@ -141,16 +141,16 @@ export class Events {
     let nextMs = Number.POSITIVE_INFINITY;
     for (const { request, deadlineMs } of this.#waiting) {
       const isBehind = this.#enqueued.size > 0 || request.after !== this.#buffer.cursor;
-      nextMs = Math.min(nextMs, isBehind ? this.#answeredAtMs + ANSWER_EVERY_MS : deadlineMs);
+      nextMs = Math.min(nextMs, isBehind ? this.#respondedAtMs + RESPONSE_INTERVAL_MS : deadlineMs);
     }
     return nextMs;
   }
 
   /** Completes all polls with the events so far. Used when the store closes. */
-  answerAll(): void {
+  completeAll(): void {
     for (const call of this.#waiting.splice(0)) {
       call.page = this.#buffer.read(call.request, PAGE_EVENTS_MAX, this.#parts.clock.now());
-      this.#parts.commits.answerWritten(call);
+      this.#parts.commits.completeWhenWritten(call);
     }
   }
 
@@ -158,8 +158,8 @@ export class Events {
     return this.#waiting.splice(0);
   }
 
-  #lookAtClock(): void {
-    const byMs = this.#clockWatch.look();
+  #checkClock(): void {
+    const byMs = this.#clockJumps.check();
     if (byMs !== 0) this.record({ kind: 'clockJumped', byMs });
   }
 
@@ -181,7 +181,7 @@ export class Events {
       return;
     }
     this.isOn = false;
-    this.#clockWatch.forget();
+    this.#clockJumps.reset();
     this.#enqueued.clear();
     this.#buffer.interrupt();
   }

@@ -32,11 +32,11 @@ export interface ClaimParts {
   readonly workers: WorkerRegistry;
   readonly metrics: Metrics;
   readonly clock: Clock;
-  readonly room: DiskBudget;
+  readonly diskBudget: DiskBudget;
 }
 
 /** A source of ready jobs: one lane, or all lanes of a queue. */
-type LaneChoice = Pick<LaneHeap, 'first'>;
+type LaneSource = Pick<LaneHeap, 'first'>;
 
 /** Payload bytes per claim. The first job is returned even if it is larger. */
 const CLAIM_BYTES_MAX = LIMITS.enqueueBytesMax;
@@ -44,7 +44,7 @@ const CLAIM_BYTES_MAX = LIMITS.enqueueBytesMax;
 class ClaimCall implements Call, Cancellable {
   readonly request: EngineClaim;
   readonly deadlineMs: number;
-  state: 'waiting' | 'leased' | 'answered' = 'waiting';
+  state: 'waiting' | 'leased' | 'completed' = 'waiting';
   jobs: readonly ClaimedJob[] = [];
   readonly #owner: Claims;
   readonly #done: Done<readonly ClaimedJob[]>;
@@ -62,7 +62,7 @@ class ClaimCall implements Call, Cancellable {
 
   finish(error: HoldfastError | undefined): void {
     const { jobs } = this;
-    this.state = 'answered';
+    this.state = 'completed';
     // A Set that held this call may retain it (see OpenCalls), so drop the reference to the jobs.
     this.jobs = [];
     this.#done(error, error === undefined ? jobs : undefined);
@@ -78,7 +78,7 @@ export class Claims {
   /** Counts payload reads that failed with an I/O error, as opposed to corruption. */
   #readFailures = 0;
   /** A claim received no jobs because the disk space was exhausted. */
-  #waitsForRoom = false;
+  #waitsForSpace = false;
   /** Lower bound for the deadlines of all waiting claims. */
   #nextDeadlineMs = Number.POSITIVE_INFINITY;
   readonly #taken = new Uint32Array(LIMITS.claimJobsMax);
@@ -92,7 +92,7 @@ export class Claims {
     // Claims that are already waiting go first.
     this.serveWaiting();
     const call = new ClaimCall(this, request, this.#parts.clock.monotonicMs() + request.waitMs, done);
-    if (this.#lease(call) || request.waitMs <= 0) this.#parts.commits.answerWritten(call);
+    if (this.#lease(call) || request.waitMs <= 0) this.#parts.commits.completeWhenWritten(call);
     else this.#wait(call);
     return call;
   }
@@ -100,11 +100,11 @@ export class Claims {
   cancel(call: ClaimCall): void {
     if (call.state === 'waiting' && this.#waiting.has(call)) {
       this.#endWait(call);
-      this.#parts.commits.answerWritten(call);
+      this.#parts.commits.completeWhenWritten(call);
     } else if (call.state === 'leased') {
-      for (const { id, token } of call.jobs) this.#parts.settling.giveBack(id, token);
+      for (const { id, token } of call.jobs) this.#parts.settling.releaseUndelivered(id, token);
       call.jobs = [];
-      call.state = 'answered';
+      call.state = 'completed';
     }
   }
 
@@ -114,7 +114,7 @@ export class Claims {
     expired.cancelDue();
     pauses.endDue();
     if (table.waiting.scheduled.size > 0) table.due(clock.now(), DUE_BATCH);
-    if (this.#waitsForRoom && this.#parts.room.startableJobs > 0) this.#wakeAll();
+    if (this.#waitsForSpace && this.#parts.diskBudget.startableJobs > 0) this.#wakeAll();
     while (table.waiting.hasGained) {
       for (const queue of table.waiting.takeGained()) {
         const waiting = this.#waitingOn.get(queue.name);
@@ -123,7 +123,7 @@ export class Claims {
           if (queue.readyLanes.size === 0) break;
           if (!this.#lease(call)) continue;
           this.#endWait(call);
-          this.#parts.commits.answerWritten(call);
+          this.#parts.commits.completeWhenWritten(call);
         }
       }
     }
@@ -140,7 +140,7 @@ export class Claims {
         continue;
       }
       this.#endWait(call);
-      this.#parts.commits.answerWritten(call);
+      this.#parts.commits.completeWhenWritten(call);
     }
     this.#nextDeadlineMs = nextMs;
   }
@@ -160,7 +160,7 @@ export class Claims {
 
   #wakeAll(): void {
     const { table } = this.#parts;
-    this.#waitsForRoom = false;
+    this.#waitsForSpace = false;
     for (const name of this.#waitingOn.keys()) {
       const queue = table.shapes.queue(name);
       if (queue !== undefined) table.waiting.wake(queue);
@@ -190,17 +190,17 @@ export class Claims {
 
   /** Returns whether the claim received jobs. */
   #lease(call: ClaimCall): boolean {
-    const { startableJobs } = this.#parts.room;
+    const { startableJobs } = this.#parts.diskBudget;
     if (startableJobs <= 0) {
-      this.#waitsForRoom = true;
+      this.#waitsForSpace = true;
       return false;
     }
-    const choices = this.#choices(call.request);
-    while (choices.length > 0) {
-      const count = this.#take(choices, Math.min(call.request.limit, LIMITS.claimJobsMax, startableJobs));
+    const sources = this.#sources(call.request);
+    while (sources.length > 0) {
+      const count = this.#take(sources, Math.min(call.request.limit, LIMITS.claimJobsMax, startableJobs));
       if (count === 0) return false;
       const failures = this.#readFailures;
-      call.jobs = this.#handOut(call.request, count);
+      call.jobs = this.#deliver(call.request, count);
       if (call.jobs.length > 0) {
         call.state = 'leased';
         const { metrics, clock } = this.#parts;
@@ -213,26 +213,26 @@ export class Claims {
     return false;
   }
 
-  #choices(request: EngineClaim): LaneChoice[] {
-    const choices: LaneChoice[] = [];
+  #sources(request: EngineClaim): LaneSource[] {
+    const sources: LaneSource[] = [];
     for (const name of request.queues) {
       const queue = this.#parts.table.shapes.queue(name);
       if (queue === undefined || queue.pause !== undefined) continue;
       const wanted = request.names?.map((one) => queue.lane(one)) ?? [queue.readyLanes];
-      for (const choice of wanted) if (choice?.first !== undefined) choices.push(choice);
+      for (const source of wanted) if (source?.first !== undefined) sources.push(source);
     }
-    return choices;
+    return sources;
   }
 
   /** Takes up to `limit` jobs from the sources, merged in rank order. Returns how many. */
-  #take(choices: readonly LaneChoice[], limit: number): number {
+  #take(sources: readonly LaneSource[], limit: number): number {
     const { table, clock } = this.#parts;
     const nowMs = table.expiries.size > 0 ? clock.now() : 0;
     const passedOver: Lane[] = [];
     let count = 0;
     let bytes = 0;
     while (count < limit) {
-      const lane = firstLane(table, choices);
+      const lane = firstLane(table, sources);
       if (lane === undefined) break;
       if (table.expiries.isOver(lane.ready.top, nowMs)) {
         // More jobs expired than one turn can cancel. The jobs behind them become claimable in a later turn.
@@ -249,7 +249,7 @@ export class Claims {
   }
 
   /** Leases the taken jobs in one record. If a payload cannot be read, that job's attempt fails immediately. */
-  #handOut(request: EngineClaim, count: number): ClaimedJob[] {
+  #deliver(request: EngineClaim, count: number): ClaimedJob[] {
     const { table, commits, tokens, metrics, clock } = this.#parts;
     const { columns } = table;
     const worker = cutBytes(request.worker, LIMITS.workerNameBytesMax);
@@ -261,7 +261,7 @@ export class Claims {
       deadlineMs: clock.monotonicMs() + request.leaseMs,
     };
     const bodyBytes = attemptBodyBytes(worker, count);
-    commits.room(bodyBytes);
+    commits.ensureFits(bodyBytes);
     const record = commits.reserve(RECORD.attempt, bodyBytes);
     const { view, location } = record;
     let at = encodeAttemptHead(record, atMs, request.leaseMs, worker, count);
@@ -310,10 +310,10 @@ export class Claims {
   }
 }
 
-function firstLane(table: JobTable, choices: readonly LaneChoice[]): Lane | undefined {
-  let first = choices[0]!.first;
-  for (let index = 1; index < choices.length; index++) {
-    const lane = choices[index]!.first;
+function firstLane(table: JobTable, sources: readonly LaneSource[]): Lane | undefined {
+  let first = sources[0]!.first;
+  for (let index = 1; index < sources.length; index++) {
+    const lane = sources[index]!.first;
     if (lane === undefined || lane === first) continue;
     if (first === undefined || ranksBefore(table.columns, lane.ready.top, first.ready.top)) first = lane;
   }

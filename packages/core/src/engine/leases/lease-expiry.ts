@@ -19,7 +19,7 @@ export interface ExpiryParts {
 }
 
 /** Interval at which `onLeasesDue` is repeated while the application does not respond. */
-const ASK_AGAIN_MS = 1000;
+const PING_INTERVAL_MS = 1000;
 /** Leases expired per turn, which takes a few milliseconds. If more remain, the next turn follows immediately. */
 export const EXPIRE_SLICE_LEASES = 500;
 
@@ -27,11 +27,11 @@ export const EXPIRE_SLICE_LEASES = 500;
 export class LeaseExpirer {
   readonly #parts: ExpiryParts;
   readonly #last: LeaseExpiry[] = [];
-  #askedMs = Number.NEGATIVE_INFINITY;
+  #pingedMs = Number.NEGATIVE_INFINITY;
   /** When the unanswered ping was first requested. Repeats do not change it. */
-  #questionMs: number | undefined;
+  #firstPingMs: number | undefined;
   /** Set while an expiry batch is unfinished: leases with a deadline up to this time are being expired. */
-  #overAtMs: number | undefined;
+  #expiringUpToMs: number | undefined;
 
   constructor(parts: ExpiryParts) {
     this.#parts = parts;
@@ -39,19 +39,19 @@ export class LeaseExpirer {
 
   /** Monotonic time of the next ping; Infinity if there are no leases. */
   nextMs(): number {
-    return Math.max(this.#parts.table.leases.nextDeadlineMs, this.#askedMs + ASK_AGAIN_MS);
+    return Math.max(this.#parts.table.leases.nextDeadlineMs, this.#pingedMs + PING_INTERVAL_MS);
   }
 
   /** Continues an unfinished expiry batch; otherwise requests a ping if leases are overdue. */
-  askWhereDue(): void {
-    if (this.#overAtMs !== undefined) {
-      this.#endSome(this.#overAtMs);
+  pingIfDue(): void {
+    if (this.#expiringUpToMs !== undefined) {
+      this.#expireBatch(this.#expiringUpToMs);
       return;
     }
     const nowMs = this.#parts.clock.monotonicMs();
     if (nowMs < this.nextMs()) return;
-    this.#askedMs = nowMs;
-    this.#questionMs ??= nowMs;
+    this.#pingedMs = nowMs;
+    this.#firstPingMs ??= nowMs;
     this.#parts.onLeasesDue();
   }
 
@@ -60,18 +60,18 @@ export class LeaseExpirer {
    * if the engine was stalled, their extensions may be queued behind the pong. Large numbers take several turns.
    */
   expire(): void {
-    const askedMs = this.#questionMs;
-    if (askedMs === undefined) return;
-    this.#askedMs = Number.NEGATIVE_INFINITY;
-    this.#questionMs = undefined;
-    this.#endSome(askedMs);
+    const pingedMs = this.#firstPingMs;
+    if (pingedMs === undefined) return;
+    this.#pingedMs = Number.NEGATIVE_INFINITY;
+    this.#firstPingMs = undefined;
+    this.#expireBatch(pingedMs);
   }
 
-  #endSome(askedMs: number): void {
+  #expireBatch(pingedMs: number): void {
     const { table, settling, events, metrics, clock, storeTag } = this.#parts;
     const { leases, columns } = table;
     const nowMs = clock.monotonicMs();
-    for (let left = EXPIRE_SLICE_LEASES; left > 0 && leases.nextDeadlineMs <= askedMs; left--) {
+    for (let left = EXPIRE_SLICE_LEASES; left > 0 && leases.nextDeadlineMs <= pingedMs; left--) {
       const lease = leases.top;
       const slot = leases.job[lease]!;
       const worker = leases.worker[lease]!;
@@ -85,7 +85,7 @@ export class LeaseExpirer {
       const id = formatId(storeTag, columns.id[slot]!);
       this.#keep({ id, queue, name, worker, attempt, atMs: clock.now(), lateMs, then });
     }
-    this.#overAtMs = leases.nextDeadlineMs <= askedMs ? askedMs : undefined;
+    this.#expiringUpToMs = leases.nextDeadlineMs <= pingedMs ? pingedMs : undefined;
   }
 
   /** Returns the recent expiries, newest first. */

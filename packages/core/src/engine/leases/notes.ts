@@ -16,7 +16,7 @@ export interface NoteParts {
   readonly log: SegmentedLog;
 }
 
-const TOLD_MAX = 0xffff_ffff;
+const LINE_COUNT_MAX = 0xffff_ffff;
 
 /** Stores the progress and log lines that handlers report under their lease tokens. */
 export class Notes {
@@ -29,17 +29,19 @@ export class Notes {
   /** Notes never use the reserve, which is for finishing jobs. They are rejected if the disk is full. */
   note(items: readonly EngineNote[], done: SettleDone): void {
     const { commits, settling, log } = this.#parts;
-    const answers: SettleResult[] = [];
-    let refusal: HoldfastError | undefined;
+    const results: SettleResult[] = [];
+    let rejection: HoldfastError | undefined;
     for (const item of items) {
-      const answer = settling.check(item.id, item.token);
-      if (answer === 'ok' && !this.#note(item)) {
-        refusal = storeFullError(log);
+      const result = settling.check(item.id, item.token);
+      if (result === 'ok' && !this.#note(item)) {
+        rejection = storeFullError(log);
         break;
       }
-      answers.push(answer);
+      results.push(result);
     }
-    commits.answerWritten(new SettleCall(answers, refusal === undefined ? done : () => done(refusal, undefined)));
+    commits.completeWhenWritten(
+      new SettleCall(results, rejection === undefined ? done : () => done(rejection, undefined)),
+    );
   }
 
   /** Returns false if the disk has no space for the note. */
@@ -48,12 +50,12 @@ export class Notes {
     const slot = table.ids.find(id);
     const before = table.leases.notes(table.columns.position[slot]!);
     const { lines, progress = before?.progress ?? '' } = note;
-    const told = Math.min(TOLD_MAX, (before?.told ?? 0) + lines.length + note.droppedLines);
+    const told = Math.min(LINE_COUNT_MAX, (before?.told ?? 0) + lines.length + note.droppedLines);
     const previous = before?.previous ?? table.columns.history[slot]!;
     const fields = { atMs: clock.now(), id, token, previous, earlier: before?.linesAt ?? 0, told, progress, lines };
     const bodyBytes = noteBodyBytes(fields);
     if (!log.space.admits(bodyBytes, log.pendingBytes + bodyBytes)) return false;
-    commits.room(bodyBytes);
+    commits.ensureFits(bodyBytes);
     const record = commits.reserve(RECORD.note, bodyBytes);
     encodeNote(record, fields);
     table.note(slot, fields, record.location);

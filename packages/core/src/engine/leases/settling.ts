@@ -33,7 +33,7 @@ import type { WorkerRegistry } from './worker-registry.js';
 export interface SettlingParts {
   readonly table: JobTable;
   readonly commits: Commits;
-  readonly room: DiskBudget;
+  readonly diskBudget: DiskBudget;
   readonly events: Events;
   readonly ends: EndWaits;
   readonly metrics: Metrics;
@@ -44,16 +44,16 @@ export interface SettlingParts {
 
 /** An ack, fail, release, extend or note call. It completes when its records are written. */
 export class SettleCall implements Call {
-  readonly #answers: readonly SettleResult[];
+  readonly #results: readonly SettleResult[];
   readonly #done: SettleDone;
 
-  constructor(answers: readonly SettleResult[], done: SettleDone) {
-    this.#answers = answers;
+  constructor(results: readonly SettleResult[], done: SettleDone) {
+    this.#results = results;
     this.#done = done;
   }
 
   finish(error: HoldfastError | undefined): void {
-    this.#done(error, error === undefined ? this.#answers : undefined);
+    this.#done(error, error === undefined ? this.#results : undefined);
   }
 }
 
@@ -70,43 +70,43 @@ export class Settling {
   }
 
   ack(given: readonly EngineAck[], done: SettleDone): void {
-    const items = this.#parts.room.fittingAcks(given);
-    const answers: SettleResult[] = [];
-    for (let from = 0; from < items.length; from = answers.length) this.#ackSome(items, answers);
-    this.#parts.commits.answerWritten(new SettleCall(answers, done));
+    const items = this.#parts.diskBudget.fittingAcks(given);
+    const results: SettleResult[] = [];
+    for (let from = 0; from < items.length; from = results.length) this.#ackSome(items, results);
+    this.#parts.commits.completeWhenWritten(new SettleCall(results, done));
   }
 
   fail(items: readonly EngineFail[], done: SettleDone): void {
-    const { table, room } = this.#parts;
-    const answers = room.fittingFails(items).map(({ id, token, error, then }) => {
-      const answer = this.check(id, token);
-      if (answer !== 'ok') return answer;
+    const { table, diskBudget } = this.#parts;
+    const results = diskBudget.fittingFails(items).map(({ id, token, error, then }) => {
+      const result = this.check(id, token);
+      if (result !== 'ok') return result;
       const slot = table.ids.find(id);
       if (then === 'cancel') this.#withdraw(slot, token, error);
       else this.endAttempt(slot, token, CAUSE.failed, error, then);
-      return answer;
+      return result;
     });
-    this.#parts.commits.answerWritten(new SettleCall(answers, done));
+    this.#parts.commits.completeWhenWritten(new SettleCall(results, done));
   }
 
   release(items: readonly EngineRelease[], done: SettleDone): void {
-    const answers = items.map(({ id, token, delayMs }) => {
-      const answer = this.check(id, token);
-      if (answer === 'ok') this.#release(id, token, delayMs ?? 0);
-      return answer;
+    const results = items.map(({ id, token, delayMs }) => {
+      const result = this.check(id, token);
+      if (result === 'ok') this.#release(id, token, delayMs ?? 0);
+      return result;
     });
-    this.#parts.commits.answerWritten(new SettleCall(answers, done));
+    this.#parts.commits.completeWhenWritten(new SettleCall(results, done));
   }
 
   extend(items: readonly EngineExtend[], done: SettleDone): void {
     const { table, clock } = this.#parts;
     const nowMs = clock.monotonicMs();
-    const answers = items.map(({ id, token, leaseMs }) => {
-      const answer = this.check(id, token);
-      if (answer === 'ok') this.#extend(table.ids.find(id), leaseMs, nowMs + leaseMs);
-      return answer;
+    const results = items.map(({ id, token, leaseMs }) => {
+      const result = this.check(id, token);
+      if (result === 'ok') this.#extend(table.ids.find(id), leaseMs, nowMs + leaseMs);
+      return result;
     });
-    this.#parts.commits.answerWritten(new SettleCall(answers, done));
+    this.#parts.commits.completeWhenWritten(new SettleCall(results, done));
   }
 
   #extend(slot: number, leaseMs: number, deadlineMs: number): void {
@@ -116,7 +116,7 @@ export class Settling {
   }
 
   /** Releases a job whose claim was cancelled before it completed. */
-  giveBack(id: number, token: number): void {
+  releaseUndelivered(id: number, token: number): void {
     if (this.check(id, token) === 'ok') this.#release(id, token, 0);
   }
 
@@ -143,7 +143,7 @@ export class Settling {
     if (isDead) {
       ends.failed(slot, 'dead');
       const bodyBytes = deadBodyBytes(texts);
-      commits.room(bodyBytes);
+      commits.ensureFits(bodyBytes);
       const record = commits.reserve(RECORD.dead, bodyBytes);
       encodeDead(record, { atMs, id, token, previous, cause }, texts);
       table.kept.addError(slot, record.recordBytes, columns);
@@ -154,7 +154,7 @@ export class Settling {
     const delayMs = typeof then === 'object' ? Math.ceil(then.retryInMs) : backoffMs(backoff, attempt, random);
     const runAtMs = atMs + delayMs;
     const bodyBytes = retryBodyBytes(texts);
-    commits.room(bodyBytes);
+    commits.ensureFits(bodyBytes);
     const record = commits.reserve(RECORD.retry, bodyBytes);
     encodeRetry(record, { atMs, id, token, previous, runAtMs, cause }, texts);
     table.kept.addError(slot, record.recordBytes, columns);
@@ -173,7 +173,7 @@ export class Settling {
     const atMs = clock.now();
     const id = columns.id[slot]!;
     const bodyBytes = deadBodyBytes(texts);
-    commits.room(bodyBytes);
+    commits.ensureFits(bodyBytes);
     const record = commits.reserve(RECORD.withdraw, bodyBytes);
     encodeDead(record, { atMs, id, token, previous: columns.history[slot]!, cause: CAUSE.failed }, texts);
     table.withdraw(slot, token, atMs, record.location);
@@ -201,31 +201,31 @@ export class Settling {
     const slot = table.ids.find(id);
     const atMs = clock.now();
     const runAtMs = atMs + Math.ceil(delayMs);
-    commits.room(RELEASE_BODY_BYTES);
+    commits.ensureFits(RELEASE_BODY_BYTES);
     const record = commits.reserve(RECORD.release, RELEASE_BODY_BYTES);
     encodeRelease(record, { atMs, id, token, previous: table.columns.history[slot]!, runAtMs });
     table.release(slot, token, runAtMs, atMs, record.location);
   }
 
   /** Processes items from `results.length` on, as many as fit into one record. */
-  #ackSome(items: readonly FittingAck[], answers: SettleResult[]): void {
+  #ackSome(items: readonly FittingAck[], results: SettleResult[]): void {
     const { table } = this.#parts;
     let count = 0;
     let bodyBytes = ACK_HEAD_BYTES;
     const fits = () => bodyBytes < ACK_RECORD_BYTES && count < this.#acked.length;
-    for (let index = answers.length; index < items.length && fits(); index++) {
+    for (let index = results.length; index < items.length && fits(); index++) {
       const item = items[index]!;
       const { id, token } = item;
-      let answer = this.check(id, token);
+      let result = this.check(id, token);
       // If a call acks the same lease twice, the second ack finds it marked and writes nothing.
-      if (answer === 'ok' && table.leases.mark(table.columns.position[table.ids.find(id)]!)) {
+      if (result === 'ok' && table.leases.mark(table.columns.position[table.ids.find(id)]!)) {
         this.#acked[count++] = index;
         bodyBytes += ackItemBytes(ackedResult(item));
-        if (item.hadNoRoom) answer = 'okWithoutResult';
-      } else if (answer === 'stale' && this.#isRepeated(id, token)) {
-        answer = 'ok';
+        if (item.resultDropped) result = 'okWithoutResult';
+      } else if (result === 'stale' && this.#isRepeated(id, token)) {
+        result = 'ok';
       }
-      answers.push(answer);
+      results.push(result);
     }
     if (count > 0) this.#writeAcks(items, count, bodyBytes);
   }
@@ -233,7 +233,7 @@ export class Settling {
   #writeAcks(items: readonly FittingAck[], count: number, bodyBytes: number): void {
     const { table, commits, events, ends, metrics, clock } = this.#parts;
     const atMs = clock.now();
-    commits.room(bodyBytes);
+    commits.ensureFits(bodyBytes);
     const record = commits.reserve(RECORD.ack, bodyBytes);
     const { location } = record;
     let at = encodeAckHead(record, atMs, count);

@@ -10,10 +10,10 @@ describe('HistogramTiers', () => {
     const nowMs = start + 90_000;
     const [seconds, tens, minutes] = [1000, 10_000, 60_000].map((stepMs) => tiers.read(stepMs, nowMs));
     expect([seconds!.length, tens!.length, minutes!.length]).toEqual([90, 9, 2]);
-    const whole = mergedHistogram(seconds!);
-    expect(whole.count).toBe(Math.ceil(90_000 / 37));
-    expect(mergedHistogram(tens!)).toEqual(whole);
-    expect(mergedHistogram(minutes!)).toEqual(whole);
+    const complete = mergedHistogram(seconds!);
+    expect(complete.count).toBe(Math.ceil(90_000 / 37));
+    expect(mergedHistogram(tens!)).toEqual(complete);
+    expect(mergedHistogram(minutes!)).toEqual(complete);
     expect(mergedHistogram(seconds!.slice(0, 10))).toEqual(mergedHistogram([tens![0]!]));
   });
 

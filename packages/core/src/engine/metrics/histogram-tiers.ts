@@ -98,11 +98,11 @@ export class HistogramTiers {
   record(nowMs: number, value: number): void {
     if (nowMs >= this.#rollAtMs || nowMs < this.#openedAtMs) this.#roll(nowMs);
     const { open } = this.#tiers[0]!;
-    const whole = value > 0 ? Math.floor(value) : 0;
-    open.add(histogramBucket(whole), 1);
+    const integer = value > 0 ? Math.floor(value) : 0;
+    open.add(histogramBucket(integer), 1);
     open.count++;
-    open.sum += whole;
-    if (whole > open.max) open.max = whole;
+    open.sum += integer;
+    if (integer > open.max) open.max = integer;
   }
 
   /** Returns no points if `stepMs` is not one of the resolutions. */

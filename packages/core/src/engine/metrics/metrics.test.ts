@@ -53,36 +53,36 @@ describe('Metrics', () => {
 
 describe('engine metrics', () => {
   it('record the durations of waits, runs, claims and enqueues', () => {
-    const rig = new EngineHarness();
-    const read = (name: HistogramName) => rig.engine.histograms({ name, stepMs: 60_000 }).points;
-    const waiting = rig.startClaim({ queues: ['mail'], waitMs: 60_000 });
-    rig.settle();
-    rig.advance(250);
-    rig.enqueue({}, {});
-    rig.settle();
-    expect(resultOf(waiting.answer)).toHaveLength(2);
-    rig.enqueue({});
-    rig.advance(40);
-    const [late] = rig.claim();
-    rig.advance(3000);
-    rig.ack(late!);
+    const harness = new EngineHarness();
+    const read = (name: HistogramName) => harness.engine.histograms({ name, stepMs: 60_000 }).points;
+    const waiting = harness.startClaim({ queues: ['mail'], waitMs: 60_000 });
+    harness.settle();
+    harness.advance(250);
+    harness.enqueue({}, {});
+    harness.settle();
+    expect(resultOf(waiting.result)).toHaveLength(2);
+    harness.enqueue({});
+    harness.advance(40);
+    const [late] = harness.claim();
+    harness.advance(3000);
+    harness.ack(late!);
     expect(mergedHistogram(read('claim'))).toMatchObject({ count: 2, max: 250_000 });
     expect(mergedHistogram(read('queue'))).toMatchObject({ count: 3, sum: 40_000, max: 40_000 });
     expect(mergedHistogram(read('run'))).toMatchObject({ count: 1, max: 3_000_000 });
     expect(mergedHistogram(read('append')).count).toBe(2);
     expect(read('sync')).not.toEqual([]);
-    const { commits, bytesWritten } = rig.engine.metrics().totals;
+    const { commits, bytesWritten } = harness.engine.metrics().totals;
     expect(mergedHistogram(read('commitBytes'))).toMatchObject({ count: commits, sum: bytesWritten });
     expect(mergedHistogram(read('commitRecords')).count).toBe(commits);
   });
 
   it('count expired leases by queue and worker', () => {
-    const rig = new EngineHarness();
-    rig.enqueue({}, {}, {});
-    rig.claim({ limit: 2, leaseMs: 100, worker: 'one' });
-    rig.claim({ leaseMs: 100, worker: 'two' });
-    rig.advance(200);
-    expect(rig.engine.metrics().leaseExpiriesBy).toEqual([
+    const harness = new EngineHarness();
+    harness.enqueue({}, {}, {});
+    harness.claim({ limit: 2, leaseMs: 100, worker: 'one' });
+    harness.claim({ leaseMs: 100, worker: 'two' });
+    harness.advance(200);
+    expect(harness.engine.metrics().leaseExpiriesBy).toEqual([
       { queue: 'mail', worker: 'one', count: 2 },
       { queue: 'mail', worker: 'two', count: 1 },
     ]);

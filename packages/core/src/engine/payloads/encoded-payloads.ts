@@ -2,8 +2,8 @@ import { PAYLOAD_BYTES } from '../../state/records/enqueue-record.js';
 import type { RecordBody } from '../../state/records/record-body.js';
 import type { PayloadColumn } from '../engine-calls.js';
 
-const FIRST_BYTES = 64 * 1024;
-const FIRST_PLACES = 1024;
+const INITIAL_BYTES = 64 * 1024;
+const INITIAL_LENGTH = 1024;
 /** A buffer that grew beyond this for one large call is not reused. */
 const KEPT_BYTES_MAX = 4 * 1024 * 1024;
 
@@ -12,11 +12,11 @@ const KEPT_BYTES_MAX = 4 * 1024 * 1024;
  * because an encoder call per string costs more than copying its bytes. Valid until the next `encode`.
  */
 export class EncodedPayloads {
-  #bytes: Buffer = Buffer.allocUnsafeSlow(FIRST_BYTES);
+  #bytes: Buffer = Buffer.allocUnsafeSlow(INITIAL_BYTES);
   /** The memory behind `#bytes`. Creating a view from it is faster than `subarray`. */
   #memory = this.#bytes.buffer;
   /** Payload `i` spans `starts[i]` to `starts[i + 1]`. */
-  starts = new Uint32Array(FIRST_PLACES);
+  starts = new Uint32Array(INITIAL_LENGTH);
 
   /** Whether all string payloads are ASCII. */
   isAscii = true;
@@ -95,7 +95,7 @@ export class EncodedPayloads {
   #reserve(bytes: number): void {
     const has = this.#bytes.length;
     if (bytes <= has && has <= KEPT_BYTES_MAX) return;
-    this.#bytes = Buffer.allocUnsafeSlow(Math.max(FIRST_BYTES, bytes));
+    this.#bytes = Buffer.allocUnsafeSlow(Math.max(INITIAL_BYTES, bytes));
     this.#memory = this.#bytes.buffer;
   }
 }

@@ -3,15 +3,15 @@ import { invariant } from '../../invariant.js';
 import { PAYLOAD_BYTES, PAYLOAD_TEXT } from '../../state/records/enqueue-record.js';
 
 /** The buffer and the index start small, because most stores are, and reach their limits before anything is evicted. */
-const BYTES_AT_FIRST = 64 * 1024;
-const IDS_AT_FIRST = 1024;
+const INITIAL_BYTES = 64 * 1024;
+const INITIAL_IDS = 1024;
 /** Maximum number of jobs in the index. */
 const IDS_MAX = 2 ** 17;
 /** Replaces `PAYLOAD_TEXT` for pure ASCII, which decodes fastest. */
 const ASCII = 2;
 const KINDS = 4;
 /** A call that is larger than this fraction of the buffer is not cached, because it would evict too much. */
-const PIECE_PART = 1 / 4;
+const CALL_FRACTION_MAX = 1 / 4;
 
 /**
  * A ring buffer with the payloads of the newest jobs. Caching one costs a copy and creates no garbage. Positions keep
@@ -21,16 +21,16 @@ export class PayloadRing {
   readonly #bytesMax: number;
   #bytes: Buffer;
   /** Job ids, each at index `id % length`; 0 marks a free entry. */
-  #ids = new Float64Array(IDS_AT_FIRST);
+  #ids = new Float64Array(INITIAL_IDS);
   /** For each entry, `position * KINDS + kind`. */
-  #places = new Float64Array(IDS_AT_FIRST);
+  #places = new Float64Array(INITIAL_IDS);
   /** Allocated when the first job with extras arrives. */
   #extras: (JobExtras | undefined)[] | undefined;
   #end = 0;
 
   constructor(bytesMax: number) {
     this.#bytesMax = bytesMax;
-    this.#bytes = newBuffer(Math.min(BYTES_AT_FIRST, bytesMax));
+    this.#bytes = newBuffer(Math.min(INITIAL_BYTES, bytesMax));
   }
 
   /**
@@ -38,8 +38,8 @@ export class PayloadRing {
    */
   take(payloads: Uint8Array): number | undefined {
     const bytes = payloads.length;
-    if (bytes > this.#bytesMax * PIECE_PART) return undefined;
-    this.#widenFor(bytes);
+    if (bytes > this.#bytesMax * CALL_FRACTION_MAX) return undefined;
+    this.#growFor(bytes);
     const size = this.#bytes.length;
     const left = size - (this.#end % size);
     const place = bytes <= left ? this.#end : this.#end + left;
@@ -53,7 +53,7 @@ export class PayloadRing {
    * @param encoding The payload encoding of the job's record.
    */
   note(id: number, place: number, encoding: number, isAscii: boolean, extras: JobExtras | undefined): void {
-    while (this.#isTaken(id) && this.#ids.length < IDS_MAX) this.#widen();
+    while (this.#isTaken(id) && this.#ids.length < IDS_MAX) this.#grow();
     const at = this.#indexOf(id);
     this.#ids[at] = id;
     this.#places[at] = place * KINDS + (isAscii && encoding === PAYLOAD_TEXT ? ASCII : encoding);
@@ -96,7 +96,7 @@ export class PayloadRing {
     return there !== 0 && there !== id;
   }
 
-  #widen(): void {
+  #grow(): void {
     const old = { ids: this.#ids, places: this.#places, extras: this.#extras };
     const length = old.ids.length * 2;
     this.#ids = new Float64Array(length);
@@ -111,7 +111,7 @@ export class PayloadRing {
   }
 
   /** The buffer does not wrap before it reaches its maximum size, so positions stay valid when it grows. */
-  #widenFor(bytes: number): void {
+  #growFor(bytes: number): void {
     let size = this.#bytes.length;
     if (size === this.#bytesMax) return;
     while (size < this.#bytesMax && this.#end + bytes > size) size = Math.min(2 * size, this.#bytesMax);

@@ -95,38 +95,38 @@ const anyPayload = fc.oneof(
 
 describe('Payloads', () => {
   it('caches the newest payloads up to a byte limit and reads the others from the log', () => {
-    const rig = new PayloadHarness(10 * 6);
-    for (let id = 1; id <= 25; id++) rig.add(id, `"${1000 + id}"`);
-    expect(rig.get(15)).toEqual(['"1015"', 'disk']);
-    expect(rig.get(16)).toEqual(['"1016"', 'memory']);
-    expect(rig.get(25)).toEqual(['"1025"', 'memory']);
+    const harness = new PayloadHarness(10 * 6);
+    for (let id = 1; id <= 25; id++) harness.add(id, `"${1000 + id}"`);
+    expect(harness.get(15)).toEqual(['"1015"', 'disk']);
+    expect(harness.get(16)).toEqual(['"1016"', 'memory']);
+    expect(harness.get(25)).toEqual(['"1025"', 'memory']);
   });
 
   it('returns the right payload of any kind and length, however often the cache wraps', () => {
     fc.assert(
       fc.property(fc.array(fc.array(anyPayload, { minLength: 1, maxLength: 5 }), { minLength: 40 }), (calls) => {
-        const rig = new PayloadHarness(200);
+        const harness = new PayloadHarness(200);
         const ids = new Map<number, string | Uint8Array>();
-        for (const payloads of calls) for (const [id, payload] of rig.addAll(payloads)) ids.set(id, payload);
-        for (const [id, payload] of ids) expect(rig.get(id)[0]).toEqual(payload);
+        for (const payloads of calls) for (const [id, payload] of harness.addAll(payloads)) ids.set(id, payload);
+        for (const [id, payload] of ids) expect(harness.get(id)[0]).toEqual(payload);
       }),
     );
   });
 
   it('does not cache a payload that is large relative to the cache', () => {
-    const rig = new PayloadHarness(400);
-    rig.add(1, '"small"');
-    rig.add(2, 'x'.repeat(101));
-    rig.add(3, 'x'.repeat(100));
-    expect([1, 2, 3].map((id) => rig.get(id)[1])).toEqual(['memory', 'disk', 'memory']);
+    const harness = new PayloadHarness(400);
+    harness.add(1, '"small"');
+    harness.add(2, 'x'.repeat(101));
+    harness.add(3, 'x'.repeat(100));
+    expect([1, 2, 3].map((id) => harness.get(id)[1])).toEqual(['memory', 'disk', 'memory']);
   });
 
   it('caches a limited number of jobs regardless of their size', () => {
-    const rig = new PayloadHarness(1000);
-    rig.add(1, 'old');
-    rig.add(2, 'young');
-    rig.add(IDS + 1, 'new');
-    expect([1, 2, IDS + 1].map((id) => rig.get(id))).toEqual([
+    const harness = new PayloadHarness(1000);
+    harness.add(1, 'old');
+    harness.add(2, 'young');
+    harness.add(IDS + 1, 'new');
+    expect([1, 2, IDS + 1].map((id) => harness.get(id))).toEqual([
       ['old', 'disk'],
       ['young', 'memory'],
       ['new', 'memory'],
@@ -134,70 +134,70 @@ describe('Payloads', () => {
   });
 
   it('evicts the payload of a replaced job', () => {
-    const rig = new PayloadHarness(1000);
-    rig.add(1, 'old');
-    rig.payloads.forget(1);
-    rig.payloads.forget(IDS + 1);
-    expect(rig.get(1)).toEqual(['old', 'disk']);
+    const harness = new PayloadHarness(1000);
+    harness.add(1, 'old');
+    harness.payloads.forget(1);
+    harness.payloads.forget(IDS + 1);
+    expect(harness.get(1)).toEqual(['old', 'disk']);
   });
 
   it('grows before it evicts anything', () => {
-    const rig = new PayloadHarness(16 * 1024 * 1024);
+    const harness = new PayloadHarness(16 * 1024 * 1024);
     const payloads = Array.from({ length: 5000 }, (_, index) => `"${'x'.repeat(index % 50)}${index}"`);
-    const jobs = [...rig.addAll(payloads.slice(0, 2500)), ...rig.addAll(payloads.slice(2500))];
-    for (const [id, payload] of jobs) expect(rig.get(id)).toEqual([payload, 'memory']);
+    const jobs = [...harness.addAll(payloads.slice(0, 2500)), ...harness.addAll(payloads.slice(2500))];
+    for (const [id, payload] of jobs) expect(harness.get(id)).toEqual([payload, 'memory']);
   });
 
   it('caches extras with their payload', () => {
-    const rig = new PayloadHarness(1000);
-    rig.add(1, 'a');
-    rig.add(2, 'b', { timeoutMs: 7 });
-    rig.add(3, 'c');
-    expect(extrasIn(rig.payloads.of(rig.slots.get(2)!))).toEqual({ timeoutMs: 7 });
-    rig.add(IDS + 2, 'd');
-    const extras = (id: number) => extrasIn(rig.payloads.of(rig.slots.get(id)!));
+    const harness = new PayloadHarness(1000);
+    harness.add(1, 'a');
+    harness.add(2, 'b', { timeoutMs: 7 });
+    harness.add(3, 'c');
+    expect(extrasIn(harness.payloads.of(harness.slots.get(2)!))).toEqual({ timeoutMs: 7 });
+    harness.add(IDS + 2, 'd');
+    const extras = (id: number) => extrasIn(harness.payloads.of(harness.slots.get(id)!));
     expect([1, 3, IDS + 2].map(extras)).toEqual([undefined, undefined, undefined]);
   });
 
   it('returns a copy of binary payloads', () => {
-    const rig = new PayloadHarness(1000);
-    rig.add(1, new Uint8Array([1, 2]));
-    const [bytes] = rig.get(1);
+    const harness = new PayloadHarness(1000);
+    harness.add(1, new Uint8Array([1, 2]));
+    const [bytes] = harness.get(1);
     (bytes as Uint8Array)[0] = 9;
-    expect(rig.get(1)).toEqual([new Uint8Array([1, 2]), 'memory']);
+    expect(harness.get(1)).toEqual([new Uint8Array([1, 2]), 'memory']);
   });
 
   it('rejects a record that belongs to another job', () => {
-    const rig = new PayloadHarness(0);
-    rig.add(1, 'a');
-    rig.add(2, 'b');
-    rig.table.columns.enqueueLocation[rig.slots.get(1)!] = 2;
-    expect(() => rig.get(1)).toThrow(/belongs to another job/);
+    const harness = new PayloadHarness(0);
+    harness.add(1, 'a');
+    harness.add(2, 'b');
+    harness.table.columns.enqueueLocation[harness.slots.get(1)!] = 2;
+    expect(() => harness.get(1)).toThrow(/belongs to another job/);
   });
 });
 
 it('finds the options of a job transferred to a queue whose name is longer by exactly their size', () => {
-  const rig = new EngineHarness();
-  const [id] = rig.enqueue({ extras: { timeoutMs: 5 } });
-  rig.act({ kind: 'transfer', queue: 'mail-urgent' }, rig.ids(id!));
-  expect(rig.job(rig.clone(id!)!)?.timeoutMs).toBe(5);
+  const harness = new EngineHarness();
+  const [id] = harness.enqueue({ extras: { timeoutMs: 5 } });
+  harness.act({ kind: 'transfer', queue: 'mail-urgent' }, harness.ids(id!));
+  expect(harness.job(harness.clone(id!)!)?.timeoutMs).toBe(5);
 });
 
 it('clones a job without options from a corrupt record if given a new payload', () => {
-  const rig = new EngineHarness();
-  const [id] = rig.enqueue({ payload: 'to be damaged' });
-  rig.reopen('closed');
-  rig.damage('to be damaged');
-  expect(rig.claim()).toEqual([]);
-  expect(rig.job(rig.clone(id!, 'mended')!)?.payload).toBe('mended');
+  const harness = new EngineHarness();
+  const [id] = harness.enqueue({ payload: 'to be damaged' });
+  harness.reopen('closed');
+  harness.damage('to be damaged');
+  expect(harness.claim()).toEqual([]);
+  expect(harness.job(harness.clone(id!, 'mended')!)?.payload).toBe('mended');
 });
 
 it('does not cache jobs with large headers, which the byte limit does not count', () => {
-  const rig = new PayloadHarness(1024);
-  rig.add(1, '1', { headers: { trace: 'x'.repeat(100) } });
-  rig.add(2, '2', { headers: { trace: 'x'.repeat(8000) } });
-  rig.payloads.of(rig.slots.get(1)!);
-  expect(rig.reads).toBe(0);
-  rig.payloads.of(rig.slots.get(2)!);
-  expect(rig.reads).toBe(1);
+  const harness = new PayloadHarness(1024);
+  harness.add(1, '1', { headers: { trace: 'x'.repeat(100) } });
+  harness.add(2, '2', { headers: { trace: 'x'.repeat(8000) } });
+  harness.payloads.of(harness.slots.get(1)!);
+  expect(harness.reads).toBe(0);
+  harness.payloads.of(harness.slots.get(2)!);
+  expect(harness.reads).toBe(1);
 });

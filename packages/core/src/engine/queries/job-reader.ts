@@ -22,16 +22,16 @@ import type { CloneOrigin } from '../../state/records/enqueue-options.js';
 import { ranksBefore } from '../../state/scheduling/job-heaps.js';
 import type { QueueLanes } from '../../state/scheduling/lane.js';
 import { oldestReadyAtMs } from '../../state/scheduling/oldest-ready.js';
-import { shownPause } from '../actions/pauses.js';
+import { toQueuePause } from '../actions/pauses.js';
 import { readHistory, readLastError } from '../history/history.js';
 import { extrasIn, type Payloads, payloadIn } from '../payloads/payloads.js';
 
 /** The part of a log that queries need. Both a writable and a frozen log provide it. */
-type ShownLog = RecordSource & Pick<SegmentedLog, 'segments'>;
+type ReadableLog = RecordSource & Pick<SegmentedLog, 'segments'>;
 
 export interface ReadParts {
   readonly table: JobTable;
-  readonly log: ShownLog;
+  readonly log: ReadableLog;
   readonly payloads: Payloads;
   readonly clock: Clock;
   readonly storeTag: string;
@@ -70,7 +70,7 @@ export class JobReader {
       retrying: queue.retrying,
       ...(oldest === undefined ? {} : { oldestReadyAtMs: oldest }),
       throughput: queue.throughput.read(nowMs),
-      ...(queue.pause === undefined ? {} : { paused: shownPause(queue.pause) }),
+      ...(queue.pause === undefined ? {} : { paused: toQueuePause(queue.pause) }),
     };
   }
 
@@ -98,7 +98,7 @@ export class JobReader {
       ...(columns.state[slot] === STATE.ready ? { ahead: this.#ahead(slot) } : {}),
       ...(progress === undefined ? {} : { progress }),
       attemptLog: attempts,
-      acts: origin === undefined ? acts : [cloneAct(origin, columns.enqueuedAtMs[slot]!), ...acts],
+      acts: origin === undefined ? acts : [cloneAction(origin, columns.enqueuedAtMs[slot]!), ...acts],
       ...(origin === undefined ? {} : { clonedFrom: formatId(storeTag, origin.id) }),
       ...(isCancelled ? { cancelCause } : {}),
       record: { file: segmentFile(log, location), offset: location % WORD, bytes: columns.enqueueBytes.at(slot) },
@@ -219,7 +219,7 @@ export class JobReader {
   }
 }
 
-function segmentFile(log: ShownLog, location: number): string {
+function segmentFile(log: ReadableLog, location: number): string {
   const number = Math.floor(location / WORD);
   return log.segments().find((segment) => segment.number === number)?.file ?? String(number);
 }
@@ -228,6 +228,6 @@ function firstLineOf({ class: name, message }: JobError): NonNullable<JobRow['la
   return { class: name, message: message.split('\n', 1)[0]! };
 }
 
-function cloneAct({ actor, reason }: CloneOrigin, atMs: number): OperatorAction {
+function cloneAction({ actor, reason }: CloneOrigin, atMs: number): OperatorAction {
   return { act: 'clone', atMs, actor, ...(reason === '' ? {} : { reason }) };
 }

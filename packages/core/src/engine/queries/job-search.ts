@@ -44,7 +44,7 @@ const PLAN_SLICE_JOBS = 20_000;
 const PLAN_SAMPLES = 5;
 
 /** The jobs of one batch of a planned action, and the cursor of the next batch. */
-export interface FoundPiece {
+export interface FoundBatch {
   readonly ids: readonly number[];
   readonly next: string | undefined;
 }
@@ -115,7 +115,7 @@ export class JobSearch {
    * Returns the next batch of jobs that match and have not changed since the plan.
    * @throws InvalidArgumentError, CursorInvalidError
    */
-  piece({ all, asOf, limit, cursor }: PlannedBatch): FoundPiece {
+  batch({ all, asOf, limit, cursor }: PlannedBatch): FoundBatch {
     const { table, storeTag } = this.#parts;
     const wanted = this.#matcher.scanFilter(all, { asOf: this.asOf(asOf) });
     const { slots, nextBelowId } = scanJobs(

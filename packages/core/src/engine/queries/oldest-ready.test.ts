@@ -24,26 +24,26 @@ describe('oldestReadyAtMs', () => {
   it('is the earliest start time of the ready jobs after any sequence of operations', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 60, size: 'max' }), fc.boolean(), (steps, onePriority) => {
-        const rig = new EngineHarness();
+        const harness = new EngineHarness();
         const ids: number[] = [];
         for (const { act, amount, name, priority } of steps) {
           const id = ids[amount % Math.max(1, ids.length)];
           if (act === 'enqueue') {
             const shape = { ...SHAPE, name, priority: onePriority ? 0 : priority, maxAttempts: null };
-            ids.push(...rig.enqueue({ shape, delayMs: amount < 1000 ? amount : 0 }));
+            ids.push(...harness.enqueue({ shape, delayMs: amount < 1000 ? amount : 0 }));
           } else if (act === 'claim') {
-            const [first, second] = rig.claim({ limit: 2 });
-            if (first !== undefined) rig.fail(first, { retryInMs: amount });
-            if (second !== undefined) rig.release(second);
-          } else if (act === 'advance') rig.advance(amount);
-          else if (act === 'setBack') rig.clock.setWall(-amount);
-          else if (act === 'reopen') rig.reopen();
+            const [first, second] = harness.claim({ limit: 2 });
+            if (first !== undefined) harness.fail(first, { retryInMs: amount });
+            if (second !== undefined) harness.release(second);
+          } else if (act === 'advance') harness.advance(amount);
+          else if (act === 'setBack') harness.clock.setWall(-amount);
+          else if (act === 'reopen') harness.reopen();
           else if (id === undefined) continue;
           else if (act === 'transfer') {
-            rig.act({ kind: act, queue: priority === 0 ? SHAPE.queue : 'other' }, rig.ids(id));
-          } else rig.act(act === 'reprioritise' ? { kind: act, priority } : act, rig.ids(id));
-          for (const { name: queue, oldestReadyAtMs } of rig.engine.queues()) {
-            const ready = rig.engine
+            harness.act({ kind: act, queue: priority === 0 ? SHAPE.queue : 'other' }, harness.ids(id));
+          } else harness.act(act === 'reprioritise' ? { kind: act, priority } : act, harness.ids(id));
+          for (const { name: queue, oldestReadyAtMs } of harness.engine.queues()) {
+            const ready = harness.engine
               .browse({ state: 'ready', queue }, { limit: 200 })
               .rows.map(({ runAtMs }) => runAtMs);
             expect(oldestReadyAtMs).toBe(ready.length === 0 ? undefined : Math.min(...ready));

@@ -3,91 +3,91 @@ import { EngineHarness } from '../../../test/model/engine-harness.js';
 
 describe('a job that is not started in time', () => {
   it('is cancelled by a timer, with its cause and without an actor', () => {
-    const rig = new EngineHarness();
-    const [id] = rig.enqueue({ expiresInMs: 5000 });
-    expect(rig.job(id!)).toMatchObject({ expiresAtMs: rig.clock.now() + 5000 });
-    rig.advance(4999);
-    expect(rig.state(id!)).toBe('ready');
-    rig.advance(1);
+    const harness = new EngineHarness();
+    const [id] = harness.enqueue({ expiresInMs: 5000 });
+    expect(harness.job(id!)).toMatchObject({ expiresAtMs: harness.clock.now() + 5000 });
+    harness.advance(4999);
+    expect(harness.state(id!)).toBe('ready');
+    harness.advance(1);
     const check = () => {
-      const job = rig.job(id!)!;
+      const job = harness.job(id!)!;
       expect(job).toMatchObject({ state: 'cancelled', cancelCause: 'expired', acts: [], attemptLog: [] });
       expect(job).not.toHaveProperty('expiresAtMs');
-      expect(rig.claim()).toEqual([]);
+      expect(harness.claim()).toEqual([]);
     };
     check();
-    rig.advance(100);
-    rig.reopen('crashed');
+    harness.advance(100);
+    harness.reopen('crashed');
     check();
   });
 
   it('cannot be claimed even if the timer is late', () => {
-    const rig = new EngineHarness();
-    const [old, young] = rig.enqueue({ expiresInMs: 5000 }, {});
-    rig.clock.stall(5000);
-    expect(rig.claim().map(({ id }) => id)).toEqual([young]);
-    expect(rig.state(old!)).toBe('cancelled');
+    const harness = new EngineHarness();
+    const [old, young] = harness.enqueue({ expiresInMs: 5000 }, {});
+    harness.clock.stall(5000);
+    expect(harness.claim().map(({ id }) => id)).toEqual([young]);
+    expect(harness.state(old!)).toBe('cancelled');
   });
 
   it('cannot be claimed after a restart past its expiry', () => {
-    const rig = new EngineHarness();
-    const [id] = rig.enqueue({ expiresInMs: 5000 });
-    rig.clock.stall(5000);
-    rig.reopen('crashed');
-    expect(rig.claim()).toEqual([]);
-    expect(rig.job(id!)).toMatchObject({ state: 'cancelled', cancelCause: 'expired' });
+    const harness = new EngineHarness();
+    const [id] = harness.enqueue({ expiresInMs: 5000 });
+    harness.clock.stall(5000);
+    harness.reopen('crashed');
+    expect(harness.claim()).toEqual([]);
+    expect(harness.job(id!)).toMatchObject({ state: 'cancelled', cancelCause: 'expired' });
   });
 
   it('is cancelled while it is scheduled or its queue is paused', () => {
-    const rig = new EngineHarness();
-    const [scheduled] = rig.enqueue({ runAtMs: rig.clock.now() + 10_000, expiresInMs: 5000 });
-    const [paused] = rig.enqueue({ expiresInMs: 5000 });
-    rig.pause('mail');
-    rig.advance(5000);
-    expect([rig.state(scheduled!), rig.state(paused!)]).toEqual(['cancelled', 'cancelled']);
-    expect(rig.engine.queues()[0]!.counts).toMatchObject({ scheduled: 0, ready: 0, cancelled: 2 });
+    const harness = new EngineHarness();
+    const [scheduled] = harness.enqueue({ runAtMs: harness.clock.now() + 10_000, expiresInMs: 5000 });
+    const [paused] = harness.enqueue({ expiresInMs: 5000 });
+    harness.pause('mail');
+    harness.advance(5000);
+    expect([harness.state(scheduled!), harness.state(paused!)]).toEqual(['cancelled', 'cancelled']);
+    expect(harness.engine.queues()[0]!.counts).toMatchObject({ scheduled: 0, ready: 0, cancelled: 2 });
   });
 
   it('follows changes of the wall clock', () => {
-    const rig = new EngineHarness();
-    const [first, second] = rig.enqueue({ expiresInMs: 3_600_000 }, { expiresInMs: 7_200_000 });
-    rig.clock.setWall(3_600_000);
-    rig.advance(60_001);
-    expect([rig.state(first!), rig.state(second!)]).toEqual(['cancelled', 'ready']);
-    rig.clock.setWall(-3_600_000);
-    rig.advance(3_600_000);
-    expect(rig.state(second!)).toBe('ready');
+    const harness = new EngineHarness();
+    const [first, second] = harness.enqueue({ expiresInMs: 3_600_000 }, { expiresInMs: 7_200_000 });
+    harness.clock.setWall(3_600_000);
+    harness.advance(60_001);
+    expect([harness.state(first!), harness.state(second!)]).toEqual(['cancelled', 'ready']);
+    harness.clock.setWall(-3_600_000);
+    harness.advance(3_600_000);
+    expect(harness.state(second!)).toBe('ready');
   });
 });
 
 describe('a job that was started in time', () => {
   it('does not expire while it runs, retries, is released or is redriven', () => {
-    const rig = new EngineHarness();
-    const [id] = rig.enqueue({ expiresInMs: 1000 });
-    const [job] = rig.claim();
-    expect(rig.job(id!)).not.toHaveProperty('expiresAtMs');
-    rig.advance(2000);
-    expect(rig.fail(job!, { retryInMs: 10 })).toEqual(['ok']);
-    rig.reopen('crashed');
-    rig.advance(10);
-    rig.release(...rig.claim());
-    rig.advance(10);
-    rig.fail(rig.claim(), 'dead');
-    rig.act('redrive', rig.ids(id!));
-    rig.advance(2000);
-    expect(rig.ack(...rig.claim())).toEqual(['ok']);
+    const harness = new EngineHarness();
+    const [id] = harness.enqueue({ expiresInMs: 1000 });
+    const [job] = harness.claim();
+    expect(harness.job(id!)).not.toHaveProperty('expiresAtMs');
+    harness.advance(2000);
+    expect(harness.fail(job!, { retryInMs: 10 })).toEqual(['ok']);
+    harness.reopen('crashed');
+    harness.advance(10);
+    harness.release(...harness.claim());
+    harness.advance(10);
+    harness.fail(harness.claim(), 'dead');
+    harness.act('redrive', harness.ids(id!));
+    harness.advance(2000);
+    expect(harness.ack(...harness.claim())).toEqual(['ok']);
   });
 });
 
 it('lets a claim reach a job behind very many that expired at once', () => {
-  const rig = new EngineHarness({ completedKept: 10 });
+  const harness = new EngineHarness({ completedKept: 10 });
   const many = Array.from({ length: 10_000 }, () => ({ expiresInMs: 1000 }));
-  for (let batch = 0; batch < 3; batch++) rig.enqueue(...many);
-  const [young] = rig.enqueue({});
-  rig.clock.stall(1000);
-  const { answer } = rig.startClaim({ waitMs: 60_000 });
-  rig.settle();
-  for (let turn = 0; turn < 5 && answer.called === 0; turn++) rig.advance(0);
-  expect(answer.value).toMatchObject([{ id: young }]);
-  expect(rig.engine.queues()[0]!.counts).toMatchObject({ ready: 0, leased: 1, cancelled: 10 });
+  for (let batch = 0; batch < 3; batch++) harness.enqueue(...many);
+  const [young] = harness.enqueue({});
+  harness.clock.stall(1000);
+  const { result } = harness.startClaim({ waitMs: 60_000 });
+  harness.settle();
+  for (let turn = 0; turn < 5 && result.called === 0; turn++) harness.advance(0);
+  expect(result.value).toMatchObject([{ id: young }]);
+  expect(harness.engine.queues()[0]!.counts).toMatchObject({ ready: 0, leased: 1, cancelled: 10 });
 });

@@ -45,7 +45,7 @@ export class ExpiredJobs {
     const { columns } = table;
     const parts = ACTION_PARTS.expire;
     const bodyBytes = actionBodyBytes(parts, NO_ACTOR, slots.length);
-    commits.room(bodyBytes);
+    commits.ensureFits(bodyBytes);
     const record = commits.reserve(RECORD.expire, bodyBytes);
     const writer = encodeActionHead(record, parts, { atMs, priority: 0, count: slots.length }, NO_ACTOR);
     for (const slot of slots) {

@@ -7,146 +7,146 @@ const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 const WAYS = ['killed', 'crashed', 'closed'] as const;
 
-function rigWith(retention: RetentionOptions): EngineHarness {
+function harnessWith(retention: RetentionOptions): EngineHarness {
   return new EngineHarness({ retention });
 }
 
-function complete(rig: EngineHarness, count: number): number[] {
-  const ids = rig.enqueue(...Array.from({ length: count }, () => ({})));
-  for (let left = count; left > 0; left -= 1000) rig.ack(...rig.claim({ limit: 1000 }));
+function complete(harness: EngineHarness, count: number): number[] {
+  const ids = harness.enqueue(...Array.from({ length: count }, () => ({})));
+  for (let left = count; left > 0; left -= 1000) harness.ack(...harness.claim({ limit: 1000 }));
   return ids;
 }
 
-function kill(rig: EngineHarness, count: number): number[] {
-  const ids = rig.enqueue(...Array.from({ length: count }, () => ({})));
-  for (let left = count; left > 0; left -= 1000) rig.fail(rig.claim({ limit: 1000 }), 'dead');
+function kill(harness: EngineHarness, count: number): number[] {
+  const ids = harness.enqueue(...Array.from({ length: count }, () => ({})));
+  for (let left = count; left > 0; left -= 1000) harness.fail(harness.claim({ limit: 1000 }), 'dead');
   return ids;
 }
 
-function counts(rig: EngineHarness) {
-  return rig.engine.queues()[0]!.counts;
+function counts(harness: EngineHarness) {
+  return harness.engine.queues()[0]!.counts;
 }
 
-function known(rig: EngineHarness, ids: readonly number[]): number[] {
-  return ids.filter((id) => rig.state(id) !== undefined);
+function known(harness: EngineHarness, ids: readonly number[]): number[] {
+  return ids.filter((id) => harness.state(id) !== undefined);
 }
 
 describe('finished jobs', () => {
   it('are deleted at their age limit by an idle store, which then sleeps again', () => {
-    const rig = rigWith({ completed: { ageMs: 5000 }, dead: { ageMs: 2 * DAY_MS } });
-    complete(rig, 2);
-    kill(rig, 1);
-    rig.advance(1000);
-    const writtenBefore = rig.engine.metrics().totals.commits;
-    expect(rig.clock.nextTimerMs).toBeGreaterThan(3900);
-    rig.advance(4050);
-    expect(counts(rig)).toMatchObject({ completed: 0, dead: 1 });
-    rig.advance(200);
-    expect(rig.engine.metrics().totals.commits).toBe(writtenBefore + 1);
-    rig.advance(30_000);
-    expect(rig.clock.nextTimerMs).toBeGreaterThan(0.9 * HOUR_MS);
-    rig.advance(2 * DAY_MS + 60_000);
-    expect(counts(rig)).toMatchObject({ completed: 0, dead: 0 });
+    const harness = harnessWith({ completed: { ageMs: 5000 }, dead: { ageMs: 2 * DAY_MS } });
+    complete(harness, 2);
+    kill(harness, 1);
+    harness.advance(1000);
+    const writtenBefore = harness.engine.metrics().totals.commits;
+    expect(harness.clock.nextTimerMs).toBeGreaterThan(3900);
+    harness.advance(4050);
+    expect(counts(harness)).toMatchObject({ completed: 0, dead: 1 });
+    harness.advance(200);
+    expect(harness.engine.metrics().totals.commits).toBe(writtenBefore + 1);
+    harness.advance(30_000);
+    expect(harness.clock.nextTimerMs).toBeGreaterThan(0.9 * HOUR_MS);
+    harness.advance(2 * DAY_MS + 60_000);
+    expect(counts(harness)).toMatchObject({ completed: 0, dead: 0 });
   });
 
   it('are deleted one slice per turn', () => {
-    const rig = rigWith({ dead: { ageMs: 1000 } });
-    kill(rig, 3 * FORGET_SLICE_JOBS);
-    rig.clock.stall(2000);
+    const harness = harnessWith({ dead: { ageMs: 1000 } });
+    kill(harness, 3 * FORGET_SLICE_JOBS);
+    harness.clock.stall(2000);
     const sizes: number[] = [];
     for (let turn = 0; turn < 4; turn++) {
-      rig.engine.endTurn();
-      sizes.push(counts(rig).dead);
+      harness.engine.endTurn();
+      sizes.push(counts(harness).dead);
     }
     expect(sizes).toEqual([2000, 1000, 0, 0]);
   });
 
   it('are deleted in the order they ended, even if the clock was set back in between', () => {
-    const rig = rigWith({ dead: { ageMs: 1000 } });
-    rig.clock.setWall(10 * DAY_MS);
-    const future = kill(rig, 2);
-    rig.clock.setWall(-10 * DAY_MS);
-    const later = kill(rig, 1);
-    rig.advance(900);
-    expect(known(rig, [...future, ...later])).toHaveLength(3);
-    rig.advance(200);
-    expect(known(rig, [...future, ...later])).toEqual([]);
+    const harness = harnessWith({ dead: { ageMs: 1000 } });
+    harness.clock.setWall(10 * DAY_MS);
+    const future = kill(harness, 2);
+    harness.clock.setWall(-10 * DAY_MS);
+    const later = kill(harness, 1);
+    harness.advance(900);
+    expect(known(harness, [...future, ...later])).toHaveLength(3);
+    harness.advance(200);
+    expect(known(harness, [...future, ...later])).toEqual([]);
   });
 
   it.each(['was evicted', 'was removed'])('are deleted on time after a job with a later timestamp %s', (how) => {
-    const rig = rigWith({ completed: { ageMs: 1000, count: 3 } });
-    const [later] = complete(rig, 1);
-    rig.clock.setWall(-500);
-    const earlier = complete(rig, 2);
-    rig.clock.setWall(1450);
-    rig.settle();
-    expect(known(rig, [later!, ...earlier])).toHaveLength(3);
-    if (how === 'was evicted') complete(rig, 1);
-    else rig.act('remove', rig.ids(later!));
-    rig.settle();
-    expect(known(rig, [later!, ...earlier])).toEqual([]);
+    const harness = harnessWith({ completed: { ageMs: 1000, count: 3 } });
+    const [later] = complete(harness, 1);
+    harness.clock.setWall(-500);
+    const earlier = complete(harness, 2);
+    harness.clock.setWall(1450);
+    harness.settle();
+    expect(known(harness, [later!, ...earlier])).toHaveLength(3);
+    if (how === 'was evicted') complete(harness, 1);
+    else harness.act('remove', harness.ids(later!));
+    harness.settle();
+    expect(known(harness, [later!, ...earlier])).toEqual([]);
   });
 
   it.each(WAYS)('stay deleted when the store is reopened with longer retention (%s)', (how) => {
-    const rig = rigWith({ completed: { ageMs: 1000 }, cancelled: { ageMs: 1000 }, dead: { count: 1 } });
-    const gone = [...complete(rig, 2), ...kill(rig, 3).slice(0, 2)];
-    const [cancelled] = rig.enqueue({});
-    rig.act('cancel', rig.ids(cancelled!));
-    rig.advance(2000);
-    const kept = complete(rig, 1);
-    rig.advance(100);
-    rig.options = { retention: {} };
-    rig.reopen(how);
-    rig.settle();
-    expect(known(rig, [...gone, cancelled!])).toEqual([]);
-    expect(known(rig, kept)).toEqual(kept);
-    expect(counts(rig)).toMatchObject({ completed: 1, dead: 1, cancelled: 0 });
+    const harness = harnessWith({ completed: { ageMs: 1000 }, cancelled: { ageMs: 1000 }, dead: { count: 1 } });
+    const gone = [...complete(harness, 2), ...kill(harness, 3).slice(0, 2)];
+    const [cancelled] = harness.enqueue({});
+    harness.act('cancel', harness.ids(cancelled!));
+    harness.advance(2000);
+    const kept = complete(harness, 1);
+    harness.advance(100);
+    harness.options = { retention: {} };
+    harness.reopen(how);
+    harness.settle();
+    expect(known(harness, [...gone, cancelled!])).toEqual([]);
+    expect(known(harness, kept)).toEqual(kept);
+    expect(counts(harness)).toMatchObject({ completed: 1, dead: 1, cancelled: 0 });
   });
 
   it.each(WAYS)('are trimmed when the store is reopened with shorter retention (%s)', (how) => {
-    const rig = rigWith({});
-    const dead = kill(rig, 5);
-    const done = complete(rig, 5);
-    rig.act('redrive', rig.ids(dead[0]!));
-    rig.act('remove', rig.ids(done[0]!, dead[1]!));
-    rig.advance(100);
-    rig.options = { retention: { completed: { count: 2 }, dead: { count: 1 } } };
-    rig.reopen(how);
-    rig.settle();
-    expect(known(rig, done)).toEqual(done.slice(3));
-    expect(known(rig, dead)).toEqual([dead[0], dead[4]]);
-    expect(rig.state(dead[0]!)).toBe('ready');
+    const harness = harnessWith({});
+    const dead = kill(harness, 5);
+    const done = complete(harness, 5);
+    harness.act('redrive', harness.ids(dead[0]!));
+    harness.act('remove', harness.ids(done[0]!, dead[1]!));
+    harness.advance(100);
+    harness.options = { retention: { completed: { count: 2 }, dead: { count: 1 } } };
+    harness.reopen(how);
+    harness.settle();
+    expect(known(harness, done)).toEqual(done.slice(3));
+    expect(known(harness, dead)).toEqual([dead[0], dead[4]]);
+    expect(harness.state(dead[0]!)).toBe('ready');
   });
 
   it('keep their size for the byte limit after compaction moved them', () => {
     const retention = { completed: { bytes: 20 } };
-    const rig = new EngineHarness({ retention, segmentBytes: 600, compactionStepJobs: 10 });
-    const [first] = rig.enqueue({ payload: '1234' });
-    rig.ack({ ...rig.claim()[0]!, result: '123456789' });
+    const harness = new EngineHarness({ retention, segmentBytes: 600, compactionStepJobs: 10 });
+    const [first] = harness.enqueue({ payload: '1234' });
+    harness.ack({ ...harness.claim()[0]!, result: '123456789' });
     for (let round = 0; round < 40; round++) {
-      rig.enqueue({ shape: { ...SHAPE, queue: 'other' } });
-      rig.ack(...rig.claim({ queues: ['other'] }));
-      rig.advance(200);
+      harness.enqueue({ shape: { ...SHAPE, queue: 'other' } });
+      harness.ack(...harness.claim({ queues: ['other'] }));
+      harness.advance(200);
     }
-    expect(rig.engine.storage().compaction!.movedJobs).toBeGreaterThan(0);
-    rig.reopen('killed');
-    rig.settle();
-    const [second] = rig.enqueue({ payload: '1234567' });
-    rig.ack(...rig.claim());
-    expect(known(rig, [first!, second!])).toEqual([first, second]);
-    rig.enqueue({ payload: '1' });
-    rig.ack(...rig.claim());
-    rig.advance(100);
-    expect(rig.state(first!)).toBeUndefined();
-    expect(rig.state(second!)).toBe('completed');
+    expect(harness.engine.storage().compaction!.movedJobs).toBeGreaterThan(0);
+    harness.reopen('killed');
+    harness.settle();
+    const [second] = harness.enqueue({ payload: '1234567' });
+    harness.ack(...harness.claim());
+    expect(known(harness, [first!, second!])).toEqual([first, second]);
+    harness.enqueue({ payload: '1' });
+    harness.ack(...harness.claim());
+    harness.advance(100);
+    expect(harness.state(first!)).toBeUndefined();
+    expect(harness.state(second!)).toBe('completed');
   });
 
   it('report until when they are kept', () => {
-    const rig = rigWith({ completed: { ageMs: null }, dead: { ageMs: 5000 } });
-    const [done] = complete(rig, 1);
-    const [dead] = kill(rig, 1);
-    expect(rig.job(done!)).not.toHaveProperty('keptUntilMs');
-    const { keptUntilMs, updatedAtMs } = rig.job(dead!)!;
+    const harness = harnessWith({ completed: { ageMs: null }, dead: { ageMs: 5000 } });
+    const [done] = complete(harness, 1);
+    const [dead] = kill(harness, 1);
+    expect(harness.job(done!)).not.toHaveProperty('keptUntilMs');
+    const { keptUntilMs, updatedAtMs } = harness.job(dead!)!;
     expect(keptUntilMs! - updatedAtMs).toBeGreaterThanOrEqual(5000);
     expect(keptUntilMs! - updatedAtMs).toBeLessThan(5050);
   });
@@ -154,20 +154,20 @@ describe('finished jobs', () => {
 
 describe('a log written with longer retention', () => {
   it('opens with shorter retention after its jobs were cancelled, removed and moved', () => {
-    const rig = new EngineHarness({ retention: {}, segmentBytes: 2000, compactionStepJobs: 5 });
-    const ids = rig.enqueue(...Array.from({ length: 12 }, () => ({})));
-    rig.act('cancel', rig.ids(...ids));
+    const harness = new EngineHarness({ retention: {}, segmentBytes: 2000, compactionStepJobs: 5 });
+    const ids = harness.enqueue(...Array.from({ length: 12 }, () => ({})));
+    harness.act('cancel', harness.ids(...ids));
     for (let round = 0; round < 60; round++) {
-      complete(rig, 1);
-      rig.advance(50);
+      complete(harness, 1);
+      harness.advance(50);
     }
-    rig.act('remove', rig.ids(ids[0]!, ids[11]!));
-    rig.advance(100);
-    rig.options = { ...rig.options, retention: { cancelled: { count: 1 }, completed: { count: 1 } } };
-    rig.reopen('killed');
-    rig.settle();
+    harness.act('remove', harness.ids(ids[0]!, ids[11]!));
+    harness.advance(100);
+    harness.options = { ...harness.options, retention: { cancelled: { count: 1 }, completed: { count: 1 } } };
+    harness.reopen('killed');
+    harness.settle();
     // The one cancelled job that would be retained was removed, and it had already evicted the earlier ones.
-    expect(counts(rig)).toMatchObject({ cancelled: 0, completed: 1 });
-    expect(known(rig, ids)).toEqual([]);
+    expect(counts(harness)).toMatchObject({ cancelled: 0, completed: 1 });
+    expect(known(harness, ids)).toEqual([]);
   });
 });

@@ -52,7 +52,7 @@ export class RetainedJobs {
     const bytes = Buffer.from(name, 'utf8');
     if (state === STATE.dead) {
       const bodyBytes = forgottenDeadBodyBytes(bytes);
-      commits.room(bodyBytes);
+      commits.ensureFits(bodyBytes);
       const record = commits.reserve(RECORD.forgottenDead, bodyBytes);
       encodeForgottenDead(record, { deadBelow: below }, bytes);
       table.forgottenDead(name, { deadBelow: below }, record);
@@ -64,7 +64,7 @@ export class RetainedJobs {
       cancelledBelow: state === STATE.cancelled ? below : cancelled.forgottenBelow,
     };
     const bodyBytes = forgottenBodyBytes(bytes);
-    commits.room(bodyBytes);
+    commits.ensureFits(bodyBytes);
     const record = commits.reserve(RECORD.forgotten, bodyBytes);
     encodeForgotten(record, forgotten, bytes);
     table.forgotten(name, forgotten, record);

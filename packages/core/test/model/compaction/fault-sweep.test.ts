@@ -5,13 +5,13 @@ import { allJobs, compact, stage } from './staged-store.js';
 const seed = chooseSeed();
 
 it('frees disk space without any observable change, before or after a reopen', () => {
-  const rig = stage();
-  const before = allJobs(rig);
-  const { bytes, segments } = rig.engine.storage();
+  const harness = stage();
+  const before = allJobs(harness);
+  const { bytes, segments } = harness.engine.storage();
   const kept = segments.slice(0, -1).reduce((sum, { liveBytes }) => sum + liveBytes!, 0);
-  compact(rig);
-  expect(allJobs(rig)).toEqual(before);
-  const after = rig.engine.storage();
+  compact(harness);
+  expect(allJobs(harness)).toEqual(before);
+  const after = harness.engine.storage();
   expect(after.compaction).toMatchObject({ running: false });
   expect(after.compaction!.movedJobs).toBeGreaterThan(12);
   expect(after.compaction!.movedBytes).toBeGreaterThan(kept);
@@ -21,8 +21,8 @@ it('frees disk space without any observable change, before or after a reopen', (
   const control = stage();
   control.advance(802);
   control.reopen('closed');
-  rig.reopen('closed');
-  expect(allJobs(rig)).toEqual(allJobs(control));
+  harness.reopen('closed');
+  expect(allJobs(harness)).toEqual(allJobs(control));
 });
 
 it(`neither loses nor resurrects jobs when compaction or its recovery is interrupted at any step (seed ${seed})`, {
@@ -39,31 +39,31 @@ it(`neither loses nor resurrects jobs when compaction or its recovery is interru
   for (let step = 0; step < steps; step++) {
     for (const fault of ['end', 'EIO', 'ENOSPC'] as const) {
       for (const how of ['killed', 'crashed'] as const) {
-        const rig = stage({ seed });
+        const harness = stage({ seed });
         // Vary the random faults while keeping the store the same.
-        for (let burnt = 0; burnt < step; burnt++) rig.random.fraction();
-        rig.files.plan = { atStep: rig.files.steps + step, fault };
-        unlessEnded(rig.files, () => compact(rig));
-        const recoveryStep = rig.random.below(12);
+        for (let burnt = 0; burnt < step; burnt++) harness.random.fraction();
+        harness.files.plan = { atStep: harness.files.steps + step, fault };
+        unlessEnded(harness.files, () => compact(harness));
+        const recoveryStep = harness.random.below(12);
         if (
           !unlessEnded(
             {
               get ended() {
-                return rig.files.ended;
+                return harness.files.ended;
               },
             },
-            () => rig.reopen(how, { atStep: recoveryStep, fault: 'end' }),
+            () => harness.reopen(how, { atStep: recoveryStep, fault: 'end' }),
           )
         ) {
-          rig.reopen(rig.random.chance(0.5) ? 'crashed' : 'killed');
+          harness.reopen(harness.random.chance(0.5) ? 'crashed' : 'killed');
         }
-        rig.files.plan = undefined;
+        harness.files.plan = undefined;
         const what = `step ${step}, ${fault}, ${how}, recovery to ${recoveryStep}`;
-        expect(allJobs(rig), what).toEqual(expected);
-        rig.reopen('killed');
-        expect(allJobs(rig), `${what}, reopened`).toEqual(expected);
-        compact(rig);
-        expect(allJobs(rig), `${what}, compacted again`).toEqual(expected);
+        expect(allJobs(harness), what).toEqual(expected);
+        harness.reopen('killed');
+        expect(allJobs(harness), `${what}, reopened`).toEqual(expected);
+        compact(harness);
+        expect(allJobs(harness), `${what}, compacted again`).toEqual(expected);
       }
     }
   }

@@ -7,36 +7,36 @@ import { allJobs, compact, stage } from './staged-store.js';
 
 const seed = chooseSeed();
 const RESERVE_BYTES = 16_000;
-const ROOM_BYTES = 100;
+const FREE_BYTES = 100;
 
 /** The staged store with its reserve, before compaction. */
 function stagedDisk(): SimDisk {
-  const rig = stage({ seed, reserveBytes: RESERVE_BYTES, compactionStepJobs: 0 });
-  rig.advance(100);
-  expect(rig.engine.storage().diskReserve!.heldBytes).toBe(RESERVE_BYTES);
-  rig.disk.kill();
-  return rig.disk;
+  const harness = stage({ seed, reserveBytes: RESERVE_BYTES, compactionStepJobs: 0 });
+  harness.advance(100);
+  expect(harness.engine.storage().diskReserve!.heldBytes).toBe(RESERVE_BYTES);
+  harness.disk.kill();
+  return harness.disk;
 }
 
 /** Opens a store on a copy of the disk, then makes that disk full. */
 function onFullDisk(staged: SimDisk): EngineHarness {
   const disk = staged.copy();
   const options = { segmentBytes: 2000, compactionStepJobs: 2, completedKept: 3, reserveBytes: RESERVE_BYTES };
-  const rig = new EngineHarness({ ...options, seed, disk });
-  disk.capacityBytes = disk.usedBytes + ROOM_BYTES;
-  return rig;
+  const harness = new EngineHarness({ ...options, seed, disk });
+  disk.capacityBytes = disk.usedBytes + FREE_BYTES;
+  return harness;
 }
 
 /** Reopens the store, adding disk space if the open fails. Returns whether that was needed. */
-function reopenSomehow(rig: EngineHarness, how: 'killed' | 'crashed'): boolean {
-  rig.fatal.length = 0;
+function reopenSomehow(harness: EngineHarness, how: 'killed' | 'crashed'): boolean {
+  harness.fatal.length = 0;
   try {
-    rig.reopen(how);
+    harness.reopen(how);
     return false;
   } catch (error) {
     if (!(error instanceof StoreOpenError)) throw error;
-    rig.disk.capacityBytes += 100_000;
-    rig.reopen('killed');
+    harness.disk.capacityBytes += 100_000;
+    harness.reopen('killed');
     return true;
   }
 }
@@ -68,26 +68,26 @@ it(`neither loses nor resurrects jobs when interrupted at any step on a full dis
     for (const fault of ['end', 'EIO', 'ENOSPC'] as const) {
       for (const how of fault === 'end' ? (['killed', 'crashed'] as const) : (['killed'] as const)) {
         ends++;
-        const rig = onFullDisk(staged);
+        const harness = onFullDisk(staged);
         // Vary the random faults while keeping the store the same.
-        for (let burnt = 0; burnt < step; burnt++) rig.random.fraction();
-        rig.files.plan = { atStep: rig.files.steps + step, fault };
+        for (let burnt = 0; burnt < step; burnt++) harness.random.fraction();
+        harness.files.plan = { atStep: harness.files.steps + step, fault };
         try {
-          compact(rig);
+          compact(harness);
         } catch (error) {
-          if (!rig.files.ended) throw error;
+          if (!harness.files.ended) throw error;
         }
-        if (reopenSomehow(rig, how)) helped++;
+        if (reopenSomehow(harness, how)) helped++;
         const what = `step ${step}, ${fault}, ${how}`;
-        expect(allJobs(rig), what).toEqual(expected);
-        rig.disk.capacityBytes += 100_000;
-        rig.advance(5000);
-        compact(rig);
-        expect(rig.fatal, what).toEqual([]);
-        expect(rig.engine.full, what).toBeUndefined();
-        expect(rig.engine.storage().bytes, what).toBeLessThan(bytes * 0.7);
-        rig.reopen('crashed');
-        expect(allJobs(rig), `${what}, compacted again`).toEqual(expectedLater);
+        expect(allJobs(harness), what).toEqual(expected);
+        harness.disk.capacityBytes += 100_000;
+        harness.advance(5000);
+        compact(harness);
+        expect(harness.fatal, what).toEqual([]);
+        expect(harness.engine.full, what).toBeUndefined();
+        expect(harness.engine.storage().bytes, what).toBeLessThan(bytes * 0.7);
+        harness.reopen('crashed');
+        expect(allJobs(harness), `${what}, compacted again`).toEqual(expectedLater);
       }
     }
   }

@@ -13,21 +13,21 @@ function many(count: number, queue: string) {
 }
 
 /** Returns the live and total size of the log, in segments. */
-function sizes(rig: EngineHarness): { readonly live: number; readonly all: number } {
-  const { segments, bytes } = rig.engine.storage();
+function sizes(harness: EngineHarness): { readonly live: number; readonly all: number } {
+  const { segments, bytes } = harness.engine.storage();
   const live = segments.reduce((sum, { liveBytes }) => sum + liveBytes!, 0);
   return { live: live / SEGMENT_BYTES, all: bytes / SEGMENT_BYTES };
 }
 
 /** Starts with one job scheduled for next year and a thousand dead jobs with errors. */
 function startWithOldJobs(): EngineHarness {
-  const rig = new EngineHarness({ segmentBytes: SEGMENT_BYTES, completedKept: 100 });
-  rig.enqueue({ shape: { ...SHAPE, queue: 'rare' }, delayMs: YEAR_MS, payload: '"rare"' });
-  rig.enqueue(...many(DEAD_JOBS, 'dead'));
-  for (let jobs = rig.claim({ queues: ['dead'] }); jobs.length > 0; jobs = rig.claim({ queues: ['dead'] })) {
-    rig.fail(jobs, 'dead', ERROR);
+  const harness = new EngineHarness({ segmentBytes: SEGMENT_BYTES, completedKept: 100 });
+  harness.enqueue({ shape: { ...SHAPE, queue: 'rare' }, delayMs: YEAR_MS, payload: '"rare"' });
+  harness.enqueue(...many(DEAD_JOBS, 'dead'));
+  for (let jobs = harness.claim({ queues: ['dead'] }); jobs.length > 0; jobs = harness.claim({ queues: ['dead'] })) {
+    harness.fail(jobs, 'dead', ERROR);
   }
-  return rig;
+  return harness;
 }
 
 // A segment fills in 40 or 20 ms, which corresponds to 1.6 or 3.2 GB/s with 64 MiB segments.
@@ -41,21 +41,21 @@ it.each([
     timeout: 60_000,
   },
   (jobsPerMs, backlog) => {
-    const rig = startWithOldJobs();
-    rig.enqueue(...many(backlog, 'mail'));
-    const first = rig.engine.storage().segments.at(-1)!.number;
+    const harness = startWithOldJobs();
+    harness.enqueue(...many(backlog, 'mail'));
+    const first = harness.engine.storage().segments.at(-1)!.number;
     let most = 0;
     for (let ms = 0; ms < MILLISECONDS; ms++) {
-      rig.enqueue(...many(jobsPerMs, 'mail'));
-      rig.ack(...rig.claim({ limit: jobsPerMs }));
-      rig.advance(1);
-      const { live, all } = sizes(rig);
+      harness.enqueue(...many(jobsPerMs, 'mail'));
+      harness.ack(...harness.claim({ limit: jobsPerMs }));
+      harness.advance(1);
+      const { live, all } = sizes(harness);
       most = Math.max(most, all - 2 * live);
     }
-    const { compaction, segments } = rig.engine.storage();
+    const { compaction, segments } = harness.engine.storage();
     const written = segments.at(-1)!.number - first;
     const moved = compaction!.movedBytes / SEGMENT_BYTES;
-    const { live, all } = sizes(rig);
+    const { live, all } = sizes(harness);
     console.log(
       `${jobsPerMs} jobs a ms: ${written} segments in ${MILLISECONDS} ms, ${moved.toFixed(1)} of them written again; at the end live ` +
         `${live.toFixed(2)} segments, on disk ${all.toFixed(2)}; at most 2 × live + ${most.toFixed(2)}`,

@@ -12,8 +12,8 @@ const DAY_MS = 86_400_000;
 /** A kind of metadata: how to create it, and how to check that the store still has it. */
 interface Facts {
   readonly options?: HarnessOptions;
-  make(rig: EngineHarness, names: readonly string[]): void;
-  check(rig: EngineHarness, names: readonly string[]): void;
+  make(harness: EngineHarness, names: readonly string[]): void;
+  check(harness: EngineHarness, names: readonly string[]): void;
 }
 
 const NAMES = Array.from({ length: MANY }, (_, index) => `${'n'.repeat(30)} ${index}`);
@@ -23,91 +23,94 @@ function inGroups(names: readonly string[]): string[][] {
   return Array.from({ length: count }, (_, group) => names.slice(group * AT_ONCE, (group + 1) * AT_ONCE));
 }
 
-function finish(rig: EngineHarness, queues: readonly string[]): void {
-  for (let jobs = rig.claim({ queues }); jobs.length > 0; jobs = rig.claim({ queues })) rig.ack(...jobs);
+function finish(harness: EngineHarness, queues: readonly string[]): void {
+  for (let jobs = harness.claim({ queues }); jobs.length > 0; jobs = harness.claim({ queues })) harness.ack(...jobs);
 }
 
-function request(rig: EngineHarness, id: string): EnqueueResult {
-  const answer = newCapture<EnqueueResult>();
-  rig.engine.enqueue(inColumns([{ shape: SHAPE, payload: '{}' }]), captureIn(answer), { id, fingerprint: FINGERPRINT });
-  rig.settle();
-  return resultOf(answer);
+function request(harness: EngineHarness, id: string): EnqueueResult {
+  const result = newCapture<EnqueueResult>();
+  harness.engine.enqueue(inColumns([{ shape: SHAPE, payload: '{}' }]), captureIn(result), {
+    id,
+    fingerprint: FINGERPRINT,
+  });
+  harness.settle();
+  return resultOf(result);
 }
 
 const REQUESTS: Facts = {
-  make: (rig, names) => {
-    for (const name of names) request(rig, name);
-    finish(rig, ['mail']);
+  make: (harness, names) => {
+    for (const name of names) request(harness, name);
+    finish(harness, ['mail']);
   },
-  check: (rig, names) => {
-    for (const [index, name] of names.entries()) expect(request(rig, name).firstId).toBe(index + 1);
+  check: (harness, names) => {
+    for (const [index, name] of names.entries()) expect(request(harness, name).firstId).toBe(index + 1);
   },
 };
 
 const KEYS: Facts = {
-  make: (rig, names) => {
+  make: (harness, names) => {
     for (const group of inGroups(names)) {
-      rig.enqueue(...group.map((key) => ({ dedupe: { key, onConflict: 'keep', forMs: DAY_MS } as const })));
-      finish(rig, ['mail']);
+      harness.enqueue(...group.map((key) => ({ dedupe: { key, onConflict: 'keep', forMs: DAY_MS } as const })));
+      finish(harness, ['mail']);
     }
   },
-  check: (rig, names) => {
+  check: (harness, names) => {
     for (const key of names) {
-      const [answer] = rig.tryEnqueue({ dedupe: { key, onConflict: 'keep', forMs: 0 } });
-      expect(answer).toMatchObject({ state: 'completed', outcome: 'duplicate' });
+      const [result] = harness.tryEnqueue({ dedupe: { key, onConflict: 'keep', forMs: 0 } });
+      expect(result).toMatchObject({ state: 'completed', outcome: 'duplicate' });
     }
   },
 };
 
 const FORGOTTEN: Facts = {
   options: { retention: { completed: { ageMs: 1000 } } },
-  make: (rig, names) => {
+  make: (harness, names) => {
     for (const queues of inGroups(names)) {
-      rig.enqueue(...queues.map((queue) => ({ shape: { ...SHAPE, queue } })));
-      finish(rig, queues);
+      harness.enqueue(...queues.map((queue) => ({ shape: { ...SHAPE, queue } })));
+      finish(harness, queues);
     }
-    pass(rig, 5000);
+    pass(harness, 5000);
   },
-  check: (rig) => {
-    rig.options = { ...rig.options, retention: {} };
-    rig.reopen('closed');
-    const completed = rig.engine.queues().reduce((sum, { counts }) => sum + counts.completed, 0);
+  check: (harness) => {
+    harness.options = { ...harness.options, retention: {} };
+    harness.reopen('closed');
+    const completed = harness.engine.queues().reduce((sum, { counts }) => sum + counts.completed, 0);
     expect(completed).toBe(0);
   },
 };
 
 const PAUSES: Facts = {
-  make: (rig, names) => {
-    for (const name of names) rig.pause(name, undefined, { actor: 'olga', reason: 'until the move is over' });
+  make: (harness, names) => {
+    for (const name of names) harness.pause(name, undefined, { actor: 'olga', reason: 'until the move is over' });
   },
-  check: (rig, names) => {
-    expect(rig.engine.queues().filter(({ paused }) => paused !== undefined)).toHaveLength(names.length);
+  check: (harness, names) => {
+    expect(harness.engine.queues().filter(({ paused }) => paused !== undefined)).toHaveLength(names.length);
   },
 };
 
 /** Runs jobs until all current segments are deleted. */
-function churn(rig: EngineHarness): void {
-  const last = rig.engine.storage().segments.at(-1)!.number;
-  for (let round = 0; rig.engine.storage().segments[0]!.number <= last; round++) {
+function churn(harness: EngineHarness): void {
+  const last = harness.engine.storage().segments.at(-1)!.number;
+  for (let round = 0; harness.engine.storage().segments[0]!.number <= last; round++) {
     expect(round).toBeLessThan(400);
-    rig.enqueue({ shape: { ...SHAPE, queue: 'noise' }, payload: 'x'.repeat(20_000) });
-    finish(rig, ['noise']);
-    rig.advance(100);
+    harness.enqueue({ shape: { ...SHAPE, queue: 'noise' }, payload: 'x'.repeat(20_000) });
+    finish(harness, ['noise']);
+    harness.advance(100);
   }
 }
 
 /** Advances the clock in small steps, finishing syncs along the way. */
-function pass(rig: EngineHarness, ms: number): void {
-  for (let passed = 0; passed < ms; passed += 50) rig.advance(50);
+function pass(harness: EngineHarness, ms: number): void {
+  for (let passed = 0; passed < ms; passed += 50) harness.advance(50);
 }
 
 /** Returns the bytes that an otherwise idle store writes in `ms`. */
-function writtenIn(rig: EngineHarness, ms: number): number {
+function writtenIn(harness: EngineHarness, ms: number): number {
   let written = 0;
-  rig.files.wrote = (bytes) => {
+  harness.files.wrote = (bytes) => {
     written += bytes;
   };
-  pass(rig, ms);
+  pass(harness, ms);
   return written;
 }
 
@@ -118,56 +121,56 @@ describe('metadata records', () => {
     ['retention watermarks', FORGOTTEN],
     ['pauses', PAUSES],
   ])('are preserved, and compaction settles, when they exceed one segment: %s', { timeout: 60_000 }, (_, facts) => {
-    const rig = new EngineHarness({ segmentBytes: SEGMENT_BYTES, completedKept: 0, ...facts.options });
-    facts.make(rig, NAMES);
+    const harness = new EngineHarness({ segmentBytes: SEGMENT_BYTES, completedKept: 0, ...facts.options });
+    facts.make(harness, NAMES);
     for (let round = 0; round < 2; round++) {
-      pass(rig, 5000);
-      expect(writtenIn(rig, 1000)).toBe(0);
-      expect(rig.engine.storage().compaction!.running).toBe(false);
-      churn(rig);
+      pass(harness, 5000);
+      expect(writtenIn(harness, 1000)).toBe(0);
+      expect(harness.engine.storage().compaction!.running).toBe(false);
+      churn(harness);
     }
-    pass(rig, 5000);
-    const { segments, bytes } = rig.engine.storage();
+    pass(harness, 5000);
+    const { segments, bytes } = harness.engine.storage();
     const live = segments.reduce((sum, { liveBytes }) => sum + liveBytes!, 0);
     expect(live).toBeGreaterThan(SEGMENT_BYTES);
     expect(bytes).toBeLessThan(2 * live + 2 * SEGMENT_BYTES);
-    rig.reopen('crashed');
-    facts.check(rig, NAMES);
+    harness.reopen('crashed');
+    facts.check(harness, NAMES);
   });
 
   it.each(['open', 'reopened'])(
     'of dedupe windows are dropped by an idle store a minute after they expire: %s',
     (how) => {
-      const rig = new EngineHarness({ segmentBytes: SEGMENT_BYTES, completedKept: 0 });
-      const liveBytes = () => rig.engine.storage().segments.reduce((sum, segment) => sum + segment.liveBytes!, 0);
-      KEYS.make(rig, NAMES);
-      pass(rig, 5000);
-      if (how === 'reopened') rig.reopen('closed');
-      rig.advance(DAY_MS + 50_000);
+      const harness = new EngineHarness({ segmentBytes: SEGMENT_BYTES, completedKept: 0 });
+      const liveBytes = () => harness.engine.storage().segments.reduce((sum, segment) => sum + segment.liveBytes!, 0);
+      KEYS.make(harness, NAMES);
+      pass(harness, 5000);
+      if (how === 'reopened') harness.reopen('closed');
+      harness.advance(DAY_MS + 50_000);
       expect(liveBytes()).toBeGreaterThan(2 * SEGMENT_BYTES);
-      pass(rig, 20_000);
+      pass(harness, 20_000);
       expect(liveBytes()).toBeLessThan(100);
-      expect(rig.engine.storage().bytes).toBeLessThan(2 * SEGMENT_BYTES);
+      expect(harness.engine.storage().bytes).toBeLessThan(2 * SEGMENT_BYTES);
     },
   );
 
   it('are not rewritten while the disk has no space for them', () => {
-    const rig = new EngineHarness({ segmentBytes: SEGMENT_BYTES, completedKept: 0 });
+    const harness = new EngineHarness({ segmentBytes: SEGMENT_BYTES, completedKept: 0 });
     let freeBytes = 1000;
-    rig.files.freeBytes = () => freeBytes;
-    REQUESTS.make(rig, NAMES.slice(0, 100));
-    const first = rig.engine.storage().segments[0]!.number;
+    harness.files.freeBytes = () => freeBytes;
+    REQUESTS.make(harness, NAMES.slice(0, 100));
+    const first = harness.engine.storage().segments[0]!.number;
     for (let round = 0; round < 10; round++) {
-      rig.enqueue({ payload: 'x'.repeat(20_000) });
-      finish(rig, ['mail']);
-      rig.advance(100);
+      harness.enqueue({ payload: 'x'.repeat(20_000) });
+      finish(harness, ['mail']);
+      harness.advance(100);
     }
-    const { segments, compaction } = rig.engine.storage();
+    const { segments, compaction } = harness.engine.storage();
     expect(segments[0]!.number).toBe(first);
     expect(compaction).toMatchObject({ running: false, stoppedBy: { problem: expect.stringContaining('1000 bytes') } });
     freeBytes = 1e9;
-    pass(rig, 5000);
-    churn(rig);
-    expect(rig.engine.storage().segments[0]!.number).toBeGreaterThan(first);
+    pass(harness, 5000);
+    churn(harness);
+    expect(harness.engine.storage().segments[0]!.number).toBeGreaterThan(first);
   });
 });

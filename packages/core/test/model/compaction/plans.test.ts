@@ -8,13 +8,13 @@ const REPRIORITISE: JobAction = { kind: 'reprioritise', priority: 7 };
 const OTHER = { ...SHAPE, queue: 'other' };
 
 /** Compacts until all current segments are deleted. */
-function moveAll(rig: EngineHarness): void {
-  const last = rig.engine.storage().segments.at(-1)!.number;
+function moveAll(harness: EngineHarness): void {
+  const last = harness.engine.storage().segments.at(-1)!.number;
   for (let round = 0; round < 30; round++) {
-    rig.act('remove', rig.ids(...rig.enqueue({ shape: OTHER, payload: `"${'n'.repeat(1000)}"` })));
+    harness.act('remove', harness.ids(...harness.enqueue({ shape: OTHER, payload: `"${'n'.repeat(1000)}"` })));
   }
-  compact(rig);
-  expect(rig.engine.storage().segments[0]!.number).toBeGreaterThan(last);
+  compact(harness);
+  expect(harness.engine.storage().segments[0]!.number).toBeGreaterThan(last);
 }
 
 describe.each([
@@ -25,22 +25,22 @@ describe.each([
   it.each([
     ['moved', [moveAll]],
     ['moved twice', [moveAll, moveAll]],
-    ['replayed from their MOVE records', [moveAll, (rig: EngineHarness) => rig.reopen('closed')]],
+    ['replayed from their MOVE records', [moveAll, (harness: EngineHarness) => harness.reopen('closed')]],
   ])('includes jobs changed before it and excludes those changed after it, when they are %s', (_, steps) => {
-    const rig = new EngineHarness({ segmentBytes: 2000 });
+    const harness = new EngineHarness({ segmentBytes: 2000 });
     const elsewhere = { ...options, shape: OTHER };
-    const ids = rig.enqueue(options, elsewhere, options, elsewhere, options);
-    rig.act(TRANSFER, rig.ids(ids[1]!));
-    rig.act(REPRIORITISE, rig.ids(ids[2]!));
-    rig.clock.stall(1);
+    const ids = harness.enqueue(options, elsewhere, options, elsewhere, options);
+    harness.act(TRANSFER, harness.ids(ids[1]!));
+    harness.act(REPRIORITISE, harness.ids(ids[2]!));
+    harness.clock.stall(1);
     const all = { state, queue: SHAPE.queue };
-    const { asOf } = rig.engine.plan({ planned: { all }, jobsMax: 100 });
+    const { asOf } = harness.engine.plan({ planned: { all }, jobsMax: 100 });
     // These changes happen in the same millisecond as the plan.
-    rig.act(TRANSFER, rig.ids(ids[3]!));
-    rig.act(REPRIORITISE, rig.ids(ids[4]!));
-    for (const step of steps) step(rig);
+    harness.act(TRANSFER, harness.ids(ids[3]!));
+    harness.act(REPRIORITISE, harness.ids(ids[4]!));
+    for (const step of steps) step(harness);
 
-    rig.act('remove', { all, asOf, limit: 100 });
-    expect(ids.map((id) => rig.state(id))).toEqual([undefined, undefined, undefined, state, state]);
+    harness.act('remove', { all, asOf, limit: 100 });
+    expect(ids.map((id) => harness.state(id))).toEqual([undefined, undefined, undefined, state, state]);
   });
 });

@@ -10,72 +10,76 @@ const STEP_BYTES_MAX = 256 * KIB;
 const QUIET_STEP_BYTES = 128 * KIB;
 const READ_MS = 0.05;
 /** A step finishes its current job: the home record, its history records, and one extra read for an unknown length. */
-const READS_A_JOB_MAX = 5;
+const READS_PER_JOB_MAX = 5;
 const FAILED_JOBS = 1500;
 const ATTEMPTS = 5;
 const PAYLOAD = JSON.stringify('p'.repeat(200));
 
 /** Builds a log that is mostly garbage, then reopens it with compaction enabled. */
-function burdened(make: (rig: EngineHarness) => void): EngineHarness {
-  const rig = new EngineHarness({ segmentBytes: SEGMENT_BYTES, compactionStepJobs: 0, completedKept: 0 });
-  make(rig);
-  rig.advance(1000);
-  rig.options = { segmentBytes: SEGMENT_BYTES, completedKept: 0 };
-  rig.reopen('closed');
-  return rig;
+function withGarbage(make: (harness: EngineHarness) => void): EngineHarness {
+  const harness = new EngineHarness({ segmentBytes: SEGMENT_BYTES, compactionStepJobs: 0, completedKept: 0 });
+  make(harness);
+  harness.advance(1000);
+  harness.options = { segmentBytes: SEGMENT_BYTES, completedKept: 0 };
+  harness.reopen('closed');
+  return harness;
 }
 
 /** Runs compaction to the end and returns the bytes written by each step. `meanwhile` runs before each step. */
-function stepBytes(rig: EngineHarness, meanwhile: () => void = () => {}): number[] {
+function stepBytes(harness: EngineHarness, meanwhile: () => void = () => {}): number[] {
   const written: number[] = [];
   let isOver = 0;
   let bytes = 0;
-  rig.files.wrote = (count) => {
+  harness.files.wrote = (count) => {
     bytes += count;
   };
   meanwhile();
-  rig.advance(0);
+  harness.advance(0);
   while (isOver < 100) {
     meanwhile();
     bytes = 0;
-    rig.advance(1);
+    harness.advance(1);
     written.push(bytes);
-    isOver = rig.engine.storage().compaction!.running ? 0 : isOver + 1;
+    isOver = harness.engine.storage().compaction!.running ? 0 : isOver + 1;
   }
   return written;
 }
 
 /** One job in three stays live, spread evenly over all segments. */
-function twoThirdsEnd(rig: EngineHarness): void {
+function twoThirdsEnd(harness: EngineHarness): void {
   const shapes = ['kept', 'done', 'done'].map((queue) => ({ ...SHAPE, queue }));
   for (let call = 0; call < 150; call++) {
-    rig.enqueue(...Array.from({ length: 90 }, (_, index) => ({ shape: shapes[index % 3]!, payload: PAYLOAD })));
+    harness.enqueue(...Array.from({ length: 90 }, (_, index) => ({ shape: shapes[index % 3]!, payload: PAYLOAD })));
   }
-  for (let jobs = rig.claim({ queues: ['done'] }); jobs.length > 0; jobs = rig.claim({ queues: ['done'] })) {
-    rig.ack(...jobs);
+  for (let jobs = harness.claim({ queues: ['done'] }); jobs.length > 0; jobs = harness.claim({ queues: ['done'] })) {
+    harness.ack(...jobs);
   }
 }
 
 /** Creates jobs whose histories are much larger than their payloads. */
-function failedNight(rig: EngineHarness): void {
+function longHistories(harness: EngineHarness): void {
   const shape = { ...SHAPE, maxAttempts: ATTEMPTS };
   for (let call = 0; call < FAILED_JOBS / 100; call++) {
-    rig.enqueue(...Array.from({ length: 100 }, () => ({ shape, payload: PAYLOAD })));
+    harness.enqueue(...Array.from({ length: 100 }, () => ({ shape, payload: PAYLOAD })));
   }
   for (let call = 0; call < (ATTEMPTS * FAILED_JOBS) / 100; call++) {
-    rig.fail(rig.claim({ limit: 100 }), { retryInMs: 1 }, { class: 'Error', message: 'm', stack: 's'.repeat(300) });
-    rig.advance(1);
+    harness.fail(
+      harness.claim({ limit: 100 }),
+      { retryInMs: 1 },
+      { class: 'Error', message: 'm', stack: 's'.repeat(300) },
+    );
+    harness.advance(1);
   }
 }
 
 describe('a compaction step', () => {
   it('stays small under a light write load, however much there is to do', () => {
-    const rig = burdened(twoThirdsEnd);
-    const started = rig.engine.storage();
+    const harness = withGarbage(twoThirdsEnd);
+    const started = harness.engine.storage();
     const live = started.segments.reduce((sum, { liveBytes }) => sum + liveBytes!, 0);
     expect(started.bytes - 2 * live).toBeGreaterThan(4 * SEGMENT_BYTES);
-    const written = stepBytes(rig, () => rig.enqueue({ payload: '"one"' }));
-    const { movedBytes, movedJobs } = rig.engine.storage().compaction!;
+    const written = stepBytes(harness, () => harness.enqueue({ payload: '"one"' }));
+    const { movedBytes, movedJobs } = harness.engine.storage().compaction!;
     expect(movedJobs).toBeGreaterThan(1000);
     expect(Math.max(...written)).toBeLessThan(STEP_BYTES_MIN + 2 * KIB);
     expect(written.filter((bytes) => bytes > STEP_BYTES_MIN / 2).length).toBeGreaterThan(
@@ -84,87 +88,87 @@ describe('a compaction step', () => {
   });
 
   it('grows when the application has not written for a while', () => {
-    const rig = burdened(twoThirdsEnd);
-    const most = Math.max(...stepBytes(rig));
+    const harness = withGarbage(twoThirdsEnd);
+    const most = Math.max(...stepBytes(harness));
     expect(most).toBeGreaterThan(QUIET_STEP_BYTES / 2);
     expect(most).toBeLessThan(QUIET_STEP_BYTES + 2 * KIB);
   });
 
   it('keeps pace with heavy writes, up to a limit', () => {
-    const rig = burdened(twoThirdsEnd);
+    const harness = withGarbage(twoThirdsEnd);
     const large = JSON.stringify('p'.repeat(100 * KIB));
     const moved: number[] = [];
     for (let ms = 0; ms < 40; ms++) {
-      rig.enqueue({ payload: large, shape: { ...SHAPE, queue: 'kept' } });
+      harness.enqueue({ payload: large, shape: { ...SHAPE, queue: 'kept' } });
       // The first step is due immediately, and the others follow at intervals of 1 ms.
-      if (ms === 0) rig.advance(0);
-      const before = rig.engine.storage().compaction!.movedBytes;
-      rig.advance(1);
-      moved.push(rig.engine.storage().compaction!.movedBytes - before);
+      if (ms === 0) harness.advance(0);
+      const before = harness.engine.storage().compaction!.movedBytes;
+      harness.advance(1);
+      moved.push(harness.engine.storage().compaction!.movedBytes - before);
     }
     expect(Math.max(...moved)).toBeGreaterThan(4 * STEP_BYTES_MIN);
     expect(Math.max(...moved)).toBeLessThan(STEP_BYTES_MAX + 2 * KIB);
   });
 
   it('ends after a quarter of a millisecond even if reads are slow', () => {
-    const rig = burdened((made) => {
+    const harness = withGarbage((made) => {
       made.enqueue(...Array.from({ length: 300 }, () => ({ payload: PAYLOAD })));
       made.fail(made.claim({ limit: 300 }), 'dead', { class: 'Error', message: 'm', stack: 's'.repeat(10) });
       twoThirdsEnd(made);
     });
     let reads = 0;
     let most = 0;
-    rig.files.reading = () => {
+    harness.files.reading = () => {
       reads++;
-      rig.clock.stall(READ_MS);
+      harness.clock.stall(READ_MS);
     };
-    stepBytes(rig, () => {
-      rig.enqueue({ payload: '"one"' });
+    stepBytes(harness, () => {
+      harness.enqueue({ payload: '"one"' });
       most = Math.max(most, reads);
       reads = 0;
     });
-    expect(rig.engine.storage().compaction!.movedJobs).toBeGreaterThan(1000);
+    expect(harness.engine.storage().compaction!.movedJobs).toBeGreaterThan(1000);
     expect(most).toBeGreaterThanOrEqual(STEP_MS / READ_MS);
-    expect(most).toBeLessThanOrEqual(STEP_MS / READ_MS + READS_A_JOB_MAX);
+    expect(most).toBeLessThanOrEqual(STEP_MS / READ_MS + READS_PER_JOB_MAX);
   });
 
   it('reads a record shared by many jobs only once', () => {
-    const rig = burdened(failedNight);
+    const harness = withGarbage(longHistories);
     let reads = 0;
-    rig.files.reading = () => void reads++;
-    stepBytes(rig);
-    expect(rig.engine.storage().compaction!.movedJobs).toBeGreaterThanOrEqual(FAILED_JOBS);
+    harness.files.reading = () => void reads++;
+    stepBytes(harness);
+    expect(harness.engine.storage().compaction!.movedJobs).toBeGreaterThanOrEqual(FAILED_JOBS);
     expect(reads).toBeLessThan(FAILED_JOBS * (ATTEMPTS + 1));
   });
 
   it.each([
     ['come in bursts', twoThirdsEnd, 0, 2 * SEGMENT_BYTES, 3],
-    ['outrun the reading of histories', failedNight, READ_MS, SEGMENT_BYTES / 4, 20],
+    ['outrun the reading of histories', longHistories, READ_MS, SEGMENT_BYTES / 4, 20],
   ])('catches up on the work of earlier steps when writes %s', (_, make, readMs, burstBytes, burstsMax) => {
-    const rig = burdened(make);
-    rig.files.reading = () => rig.clock.stall(readMs);
-    const last = rig.engine.storage().segments.findLast(({ liveBytes }) => liveBytes! > 0)!.number;
+    const harness = withGarbage(make);
+    harness.files.reading = () => harness.clock.stall(readMs);
+    const last = harness.engine.storage().segments.findLast(({ liveBytes }) => liveBytes! > 0)!.number;
     let bursts = 0;
-    for (; rig.engine.storage().segments[0]!.number < last && bursts <= burstsMax; bursts++) {
-      rig.enqueue({ payload: 'p'.repeat(burstBytes), shape: { ...SHAPE, queue: 'done' } });
-      rig.ack(...rig.claim({ queues: ['done'] }));
-      for (let ms = 0; ms < 30; ms++) rig.advance(1);
+    for (; harness.engine.storage().segments[0]!.number < last && bursts <= burstsMax; bursts++) {
+      harness.enqueue({ payload: 'p'.repeat(burstBytes), shape: { ...SHAPE, queue: 'done' } });
+      harness.ack(...harness.claim({ queues: ['done'] }));
+      for (let ms = 0; ms < 30; ms++) harness.advance(1);
     }
     expect(bursts).toBeLessThanOrEqual(burstsMax);
   });
 
   it('runs for as long as it was delayed, once compaction is behind', () => {
     const LATE_MS = 5;
-    const rig = burdened(failedNight);
-    const { clock } = rig;
+    const harness = withGarbage(longHistories);
+    const { clock } = harness;
     const times: number[] = [];
-    rig.files.reading = () => clock.stall(READ_MS);
+    harness.files.reading = () => clock.stall(READ_MS);
     for (let turn = 0; turn < 4; turn++) {
-      rig.enqueue({ payload: 'p'.repeat(2 * SEGMENT_BYTES), shape: { ...SHAPE, queue: 'done' } });
-      rig.ack(...rig.claim({ queues: ['done'] }));
+      harness.enqueue({ payload: 'p'.repeat(2 * SEGMENT_BYTES), shape: { ...SHAPE, queue: 'done' } });
+      harness.ack(...harness.claim({ queues: ['done'] }));
       clock.stall(1 + LATE_MS);
       const startMs = clock.monotonicMs();
-      rig.engine.catchUp();
+      harness.engine.catchUp();
       times.push(clock.monotonicMs() - startMs);
     }
     expect(times.at(-1)).toBeGreaterThanOrEqual(LATE_MS);
@@ -173,7 +177,7 @@ describe('a compaction step', () => {
 
   it("rewrites a segment's metadata in chunks", () => {
     const QUEUES = 3000;
-    const rig = burdened((made) => {
+    const harness = withGarbage((made) => {
       for (let from = 0; from < QUEUES; from += 100) {
         const names = Array.from({ length: 100 }, (_, index) => `queue ${from + index}`);
         made.enqueue(...names.map((queue) => ({ shape: { ...SHAPE, queue }, payload: PAYLOAD })));
@@ -185,11 +189,11 @@ describe('a compaction step', () => {
         made.ack(...made.claim({ queues: names }));
       }
     });
-    const first = rig.engine.storage().segments[0]!.number;
-    const written = stepBytes(rig, () => rig.enqueue({ payload: '"one"' }));
-    expect(rig.engine.storage().segments[0]!.number).toBeGreaterThan(first + 1);
+    const first = harness.engine.storage().segments[0]!.number;
+    const written = stepBytes(harness, () => harness.enqueue({ payload: '"one"' }));
+    expect(harness.engine.storage().segments[0]!.number).toBeGreaterThan(first + 1);
     expect(Math.max(...written)).toBeLessThan(STEP_BYTES_MIN + 8 * KIB);
-    rig.reopen('crashed');
-    expect(rig.engine.queues().filter(({ paused }) => paused !== undefined)).toHaveLength(QUEUES / 2);
+    harness.reopen('crashed');
+    expect(harness.engine.queues().filter(({ paused }) => paused !== undefined)).toHaveLength(QUEUES / 2);
   });
 });

@@ -12,9 +12,9 @@ const WORKED = ['mail', 'other', 'holdfast.operations'];
 /** A queue that is left alone until the end, so each of its confirmed jobs must be present. */
 const UNTOUCHED = 'untouched';
 /** With less reserve per job, removing all jobs is not guaranteed to work without more space. */
-const RESERVE_BYTES_A_JOB = 200;
+const RESERVE_BYTES_PER_JOB = 200;
 const STATES: JobState[] = ['completed', 'dead', 'cancelled', 'ready', 'scheduled', 'leased'];
-const ACTS: JobAction[] = [
+const ACTIONS: JobAction[] = [
   { kind: 'cancel' },
   { kind: 'remove' },
   { kind: 'redrive' },
@@ -33,10 +33,10 @@ class DiskWithBackups extends SimDisk {
 
 /** Uses a store on a small disk at random, and checks the full-disk guarantees in docs/internals/recovery.md. */
 export class FullDiskRun {
-  refusedCalls = 0;
-  refusedOpens = 0;
+  rejectedCalls = 0;
+  rejectedOpens = 0;
   readonly #random: SeededRandom;
-  readonly #rig: EngineHarness;
+  readonly #harness: EngineHarness;
   readonly #reserveBytes: number;
   #capacityBytes: number;
   readonly #confirmed = new Map<number, number>();
@@ -53,15 +53,15 @@ export class FullDiskRun {
     const kept = { count: random.pick([0, 20, 10_000]), ageMs: random.pick([5000, 86_400_000]) };
     const segmentBytes = random.pick([64, 256, 65_536]) * KIB;
     const retention = { completed: kept, cancelled: kept };
-    this.#rig = new EngineHarness({
+    this.#harness = new EngineHarness({
       seed,
       disk: new DiskWithBackups(),
       segmentBytes,
       reserveBytes: this.#reserveBytes,
       retention,
     });
-    this.#rig.disk.capacityBytes = this.#capacityBytes;
-    this.#rig.advance(100);
+    this.#harness.disk.capacityBytes = this.#capacityBytes;
+    this.#harness.advance(100);
     const often = [this.#enqueue, this.#claim, this.#wait];
     const others = [this.#ack, this.#fail, this.#release, this.#note, this.#act, this.#pause, this.#snapshot];
     this.#steps = [...often, ...often, ...others, this.#othersWrite, this.#reopen, this.#probe].flatMap((step) =>
@@ -69,42 +69,42 @@ export class FullDiskRun {
     );
   }
 
-  live(steps: number): void {
-    const rig = this.#rig;
+  run(steps: number): void {
+    const harness = this.#harness;
     for (let step = 0; step < steps; step++) {
       this.#random.pick(this.#steps).call(this);
       // Sometimes the next call shares the turn, or arrives during a sync.
-      if (this.#random.chance(0.8)) rig.engine.endTurn();
-      if (this.#random.chance(0.5)) rig.settle();
-      expect(rig.fatal).toEqual([]);
+      if (this.#random.chance(0.8)) harness.engine.endTurn();
+      if (this.#random.chance(0.5)) harness.settle();
+      expect(harness.fatal).toEqual([]);
     }
   }
 
   /** Frees the space that other processes took, removes all jobs, and checks that the store recovers. */
   end(): void {
-    const rig = this.#rig;
+    const harness = this.#harness;
     this.#reopen();
-    rig.disk.capacityBytes = this.#capacityBytes;
+    harness.disk.capacityBytes = this.#capacityBytes;
     const jobs = this.#queues()
       .flatMap(({ counts }) => Object.values(counts))
       .reduce((sum, count) => sum + count, 0);
-    if (jobs * RESERVE_BYTES_A_JOB > this.#reserveBytes) this.#makeRoom();
+    if (jobs * RESERVE_BYTES_PER_JOB > this.#reserveBytes) this.#growDisk();
     for (let tries = 0; tries < 4; tries++) {
       for (const state of STATES) {
         for (const queue of [UNTOUCHED, ...WORKED]) {
-          rig.engine.act({ kind: 'remove' }, { all: { state, queue } }, { actor: 'olga' }, () => {});
+          harness.engine.act({ kind: 'remove' }, { all: { state, queue } }, { actor: 'olga' }, () => {});
         }
-        rig.settle();
+        harness.settle();
       }
-      for (let step = 0; step < 300; step++) rig.advance(40);
+      for (let step = 0; step < 300; step++) harness.advance(40);
     }
-    expect(rig.fatal).toEqual([]);
+    expect(harness.fatal).toEqual([]);
     expect(
       this.#queues().filter(({ paused }) => paused === undefined),
       'queues with jobs',
     ).toEqual([]);
-    expect(rig.engine.full).toBeUndefined();
-    rig.enqueue({});
+    expect(harness.engine.full).toBeUndefined();
+    harness.enqueue({});
   }
 
   /** A log-uniform random integer. */
@@ -132,13 +132,13 @@ export class FullDiskRun {
     }
     this.#pass(0);
     const before = this.#queues();
-    const answer = newCapture<Value>();
-    call(captureIn(answer));
+    const result = newCapture<Value>();
+    call(captureIn(result));
     this.#pass(0);
-    expect(answer.called).toBe(1);
-    if (answer.error === undefined) return;
-    this.refusedCalls++;
-    expect(answer.error).toMatchObject({ code: 'STORE_FULL', outcome: 'rejected' });
+    expect(result.called).toBe(1);
+    if (result.error === undefined) return;
+    this.rejectedCalls++;
+    expect(result.error).toMatchObject({ code: 'STORE_FULL', outcome: 'rejected' });
     expect(this.#queues()).toEqual(before);
   }
 
@@ -147,7 +147,7 @@ export class FullDiskRun {
    * because a waiting claim may lease one at any time.
    */
   #queues() {
-    const queues = this.#rig.engine.queues().map(({ name, counts: { ready, leased, ...others }, paused }) => {
+    const queues = this.#harness.engine.queues().map(({ name, counts: { ready, leased, ...others }, paused }) => {
       return { name, counts: { ...others, due: ready + leased }, paused };
     });
     return queues.filter(
@@ -156,8 +156,8 @@ export class FullDiskRun {
   }
 
   #pass(ms: number): void {
-    this.#rig.settle();
-    for (let step = 0; step < 10; step++) this.#rig.advance(ms / 10);
+    this.#harness.settle();
+    for (let step = 0; step < 10; step++) this.#harness.advance(ms / 10);
   }
 
   #enqueue(): void {
@@ -179,56 +179,58 @@ export class FullDiskRun {
       ? { id: `request ${this.#requests++}`, fingerprint: '5a'.repeat(16) }
       : undefined;
     this.#call<EnqueueResult>((done) => {
-      const noted: Done<EnqueueResult> = (error, answer) => {
-        if (answer !== undefined && queue === UNTOUCHED) this.#confirmed.set(eachOf(answer).at(-1)!.id, payload.length);
-        done(error, answer);
+      const noted: Done<EnqueueResult> = (error, result) => {
+        if (result !== undefined && queue === UNTOUCHED) this.#confirmed.set(eachOf(result).at(-1)!.id, payload.length);
+        done(error, result);
       };
-      this.#rig.engine.enqueue(jobs, noted, request);
+      this.#harness.engine.enqueue(jobs, noted, request);
     });
   }
 
   #claim(): void {
     const request = { queues: WORKED, limit: this.#upTo(1000), leaseMs: 4000, waitMs: this.#random.pick([0, 2000]) };
-    this.#rig.engine.claim({ ...request, worker: this.#text(100) }, (_, jobs) => this.#leased.push(...(jobs ?? [])));
+    this.#harness.engine.claim({ ...request, worker: this.#text(100) }, (_, jobs) =>
+      this.#leased.push(...(jobs ?? [])),
+    );
   }
 
   #ack(): void {
     const result = this.#text(30 * KIB);
     const items = this.#someLeased().map(({ id, token }) => ({ id, token, result }));
-    this.#rig.engine.ack(items, () => {});
+    this.#harness.engine.ack(items, () => {});
   }
 
   #fail(): void {
     const error = { class: this.#text(255), message: this.#text(8000), stack: this.#text(8000) };
     const then = this.#random.pick(['backoff', 'dead', 'cancel'] as const);
     const items = this.#someLeased().map(({ id, token }) => ({ id, token, error, then }));
-    this.#rig.engine.fail(items, () => {});
+    this.#harness.engine.fail(items, () => {});
   }
 
   #release(): void {
-    this.#rig.engine.release(this.#someLeased(), () => {});
+    this.#harness.engine.release(this.#someLeased(), () => {});
   }
 
   #note(): void {
     const note = { progress: `"${this.#text(1000)}"`, lines: [], droppedLines: 0 };
     const items = this.#leased.slice(0, this.#upTo(100)).map(({ id, token }) => ({ id, token, note }));
-    this.#rig.engine.note(items, () => {});
+    this.#harness.engine.note(items, () => {});
   }
 
   #act(): void {
     const all = { state: this.#random.pick(STATES), queue: this.#random.pick(WORKED) };
-    this.#call((done) => this.#rig.engine.act(this.#random.pick(ACTS), { all }, this.#by(), done));
+    this.#call((done) => this.#harness.engine.act(this.#random.pick(ACTIONS), { all }, this.#by(), done));
   }
 
   #pause(): void {
-    const { engine } = this.#rig;
+    const { engine } = this.#harness;
     const pause = { queue: this.#random.pick(WORKED), forMs: 3000, by: this.#by() };
     this.#call((done) => (this.#random.chance(0.5) ? engine.pause(pause, done) : engine.resume(pause, done)));
   }
 
   /** Deletes the backup immediately, as if it were moved to another disk. */
   #snapshot(): void {
-    const { disk, engine } = this.#rig;
+    const { disk, engine } = this.#harness;
     this.#pass(0);
     engine.snapshot('/backup', () => disk.directories.delete('/backup'));
     this.#pass(10);
@@ -243,7 +245,7 @@ export class FullDiskRun {
    * space to end the leases and copy the log's tail.
    */
   #othersWrite(): void {
-    const { disk, engine } = this.#rig;
+    const { disk, engine } = this.#harness;
     this.#pass(200);
     const { diskReserve, segments } = engine.storage();
     if (this.#random.chance(0.4)) disk.capacityBytes = this.#capacityBytes;
@@ -260,30 +262,30 @@ export class FullDiskRun {
   }
 
   #reopen(): void {
-    const rig = this.#rig;
+    const harness = this.#harness;
     try {
-      rig.reopen(this.#random.pick(['killed', 'killed', 'crashed', 'closed'] as const));
+      harness.reopen(this.#random.pick(['killed', 'killed', 'crashed', 'closed'] as const));
     } catch (error) {
       expect(String(error)).toContain('ENOSPC');
-      this.refusedOpens++;
-      this.#makeRoom();
-      rig.reopen('killed');
+      this.rejectedOpens++;
+      this.#growDisk();
+      harness.reopen('killed');
     }
     // Simulates an operator clearing the quarantined tails.
-    rig.disk.directories.delete('/store/quarantine');
-    for (const [id, bytes] of this.#confirmed) expect(rig.job(id)?.payload, `job ${id}`).toHaveLength(bytes);
+    harness.disk.directories.delete('/store/quarantine');
+    for (const [id, bytes] of this.#confirmed) expect(harness.job(id)?.payload, `job ${id}`).toHaveLength(bytes);
   }
 
-  #makeRoom(): void {
+  #growDisk(): void {
     this.#capacityBytes *= 2;
-    this.#rig.disk.capacityBytes = this.#capacityBytes;
+    this.#harness.disk.capacityBytes = this.#capacityBytes;
   }
 
   #probe(): void {
     this.#pass(0);
-    const answer = this.#rig.startEnqueue({});
-    const isFull = this.#rig.engine.full !== undefined;
+    const result = this.#harness.startEnqueue({});
+    const isFull = this.#harness.engine.full !== undefined;
     this.#pass(0);
-    if (answer.error !== undefined) expect(isFull, 'health when a small job is rejected').toBe(true);
+    if (result.error !== undefined) expect(isFull, 'health when a small job is rejected').toBe(true);
   }
 }

@@ -3,32 +3,32 @@ import { chooseSeed } from '../../sim/seeded-random.js';
 import { FullDiskRun } from './full-disk-run.js';
 
 const seed = chooseSeed();
-const LIVES = Number(process.env.HOLDFAST_RUNS ?? 30);
+const RUNS = Number(process.env.HOLDFAST_RUNS ?? 30);
 const STEPS = 200;
 
-it(`survives, reopens and reclaims its space under random use of a small disk (seed ${seed}, ${LIVES} stores)`, {
+it(`survives, reopens and reclaims its space under random use of a small disk (seed ${seed}, ${RUNS} stores)`, {
   timeout: 300_000,
 }, () => {
-  let refusedCalls = 0;
-  let refusedOpens = 0;
-  for (let index = 0; index < LIVES; index++) {
-    const life = new FullDiskRun(seed + index);
+  let rejectedCalls = 0;
+  let rejectedOpens = 0;
+  for (let index = 0; index < RUNS; index++) {
+    const run = new FullDiskRun(seed + index);
     try {
-      life.live(STEPS);
-      life.end();
+      run.run(STEPS);
+      run.end();
     } catch (error) {
       throw new Error(`Reproduce with HOLDFAST_SEED=${seed + index} HOLDFAST_RUNS=1`, { cause: error });
     }
-    refusedCalls += life.refusedCalls;
-    refusedOpens += life.refusedOpens;
+    rejectedCalls += run.rejectedCalls;
+    rejectedOpens += run.rejectedOpens;
   }
-  if (LIVES > 10) expect(refusedCalls).toBeGreaterThan(LIVES);
+  if (RUNS > 10) expect(rejectedCalls).toBeGreaterThan(RUNS);
   // In rare, documented cases an open has no space for its copy. With reserves this small, that is about 1 run in 100.
-  expect(refusedOpens).toBeLessThanOrEqual(3 + LIVES / 30);
+  expect(rejectedOpens).toBeLessThanOrEqual(3 + RUNS / 30);
 });
 
 it('does not start jobs in the space needed by leases that have just expired', () => {
-  const life = new FullDiskRun(10_285);
-  life.live(STEPS);
-  life.end();
+  const run = new FullDiskRun(10_285);
+  run.run(STEPS);
+  run.end();
 });
