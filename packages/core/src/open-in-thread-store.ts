@@ -2,8 +2,8 @@ import type { Clock, Random, RetentionOptions } from '@holdfast/contract';
 import { checkedRetention } from '@holdfast/contract/rules';
 import type { LogStore } from './client/log-store.js';
 import { LogStoreClient } from './client/log-store-client.js';
-import { afterOverdueWork } from './client/overdue-work.js';
-import type { AfterOverdueWork } from './client/port-client.js';
+
+import { type AfterOverdueWork, afterOverdueWork } from './client/port-client.js';
 import type { EngineProcess } from './client/supervisor/engine-process.js';
 import { LogEngine } from './engine/log-engine.js';
 import { EngineHost } from './host/engine-host.js';

@@ -4,7 +4,7 @@ import { directoryPath } from './client/directory-path.js';
 import { startEngineThread } from './client/engine-thread-process.js';
 import type { LogStore } from './client/log-store.js';
 import { LogStoreClient } from './client/log-store-client.js';
-import { afterOverdueWork } from './client/overdue-work.js';
+import { afterOverdueWork } from './client/port-client.js';
 import { LIMITS } from './limits.js';
 import { systemClock } from './system-clock.js';
 

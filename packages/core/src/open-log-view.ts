@@ -4,7 +4,7 @@ import { directoryPath } from './client/directory-path.js';
 import { startViewThread } from './client/engine-thread-process.js';
 import { LogStoreClient } from './client/log-store-client.js';
 import { LogViewStore } from './client/log-view-store.js';
-import { afterOverdueWork } from './client/overdue-work.js';
+import { afterOverdueWork } from './client/port-client.js';
 import { NodeFileSystem } from './log/node-file-system.js';
 import { LogSnapshot } from './log/reading/log-snapshot.js';
 import { systemClock } from './system-clock.js';

@@ -1,80 +1,64 @@
-import {
-  type AckItem,
-  type AckOptions,
-  type ActionOrigin,
-  type ActionOutcome,
-  type CallOutcome,
-  type ClaimRequest,
-  type Clock,
-  type DeadGroupFilter,
-  type DeadGroupPage,
-  type Enqueued,
-  type EnqueueOptions,
-  type EventsRequest,
-  type ExtendItem,
-  type FailItem,
-  type HistogramSeries,
-  type HistogramsRequest,
-  type HoldfastError,
-  InvalidArgumentError,
-  type JobDetail,
-  type JobEnd,
-  type JobFilter,
-  type JobId,
-  type JobRow,
-  type LeasedJob,
-  type LeaseExpiry,
-  type LeaseRef,
-  type LeaseRow,
-  type NewJob,
-  type NoteItem,
-  type Page,
-  type PageRequest,
-  type PauseOptions,
-  type Payload,
-  type PlanRequest,
-  type QueuePause,
-  type QueueSummary,
-  type ReleaseItem,
-  type Selection,
-  type SelectionPlan,
-  type SettleResult,
-  type SnapshotReport,
-  type StorageReport,
-  type StoreEvent,
-  type StoreHealth,
-  type StoreMetrics,
-  type WorkerSummary,
+import type {
+  AckItem,
+  AckOptions,
+  ActionOrigin,
+  ActionOutcome,
+  ClaimRequest,
+  Clock,
+  DeadGroupFilter,
+  DeadGroupPage,
+  Enqueued,
+  EnqueueOptions,
+  EventsRequest,
+  ExtendItem,
+  FailItem,
+  HistogramSeries,
+  HistogramsRequest,
+  JobDetail,
+  JobEnd,
+  JobFilter,
+  JobId,
+  JobRow,
+  LeasedJob,
+  LeaseExpiry,
+  LeaseRef,
+  LeaseRow,
+  NewJob,
+  NoteItem,
+  Page,
+  PageRequest,
+  PauseOptions,
+  Payload,
+  PlanRequest,
+  QueuePause,
+  QueueSummary,
+  ReleaseItem,
+  Selection,
+  SelectionPlan,
+  SettleResult,
+  SnapshotReport,
+  StorageReport,
+  StoreCapabilities,
+  StoreEvent,
+  StoreHealth,
+  StoreMetrics,
+  WorkerSummary,
 } from '@holdfast/contract';
 import {
   checkEndWait,
-  checkedActor,
-  checkedClaim,
-  checkedClone,
-  checkedDeadGroupFilter,
   checkedEvents,
   checkedFilter,
-  checkedHistograms,
   checkedPage,
-  checkedPause,
   checkedPlanned,
-  checkedPriority,
   checkedQueueNames,
   checkedRequestId,
-  checkedSelection,
-  checkedTarget,
-  checkInteger,
-  type EventsPage,
-  Listeners,
   rejectTransaction,
 } from '@holdfast/contract/rules';
-import type { JobAction } from '../engine/engine-calls.js';
 import { formatId } from '../identity.js';
 import { LIMITS } from '../limits.js';
 import { readClaimed } from '../protocol/claimed-batch.js';
-import { readLeases } from '../protocol/lease-columns.js';
-import type { CallNames } from '../protocol/messages.js';
-import type { ClaimedBatch, EngineGreeting, EngineNotice, StoreCalls } from '../protocol/store-messages.js';
+import { type CallName, STORE_CALLS } from '../protocol/store-calls.js';
+import type { ClaimedBatch } from '../protocol/store-messages.js';
 import { listenForAbort } from './abort-listener.js';
 import { EnqueueBacklog } from './batching/enqueue-backlog.js';
 import { EnqueueBatching } from './batching/enqueue-batching.js';
@@ -88,26 +72,16 @@ import {
   ReleaseBatching,
 } from './batching/settle-batching.js';
 import { directoryPath } from './directory-path.js';
-import { waitForEnd } from './end-wait.js';
-import { LOG_CAPABILITIES } from './log-capabilities.js';
+import { EngineConnection, type EngineConnectionOptions, pendingCall } from './engine-connection.js';
 import type { LogStore } from './log-store.js';
-import { type AfterOverdueWork, type PendingCall, PortClient } from './port-client.js';
-import { type AskForQueues, allQueues, namedQueues } from './queries/list-queues.js';
+import { allQueues, namedQueues } from './queries/list-queues.js';
 import { Searches } from './queries/searches.js';
 import { StoreEvents } from './store-events.js';
-import type { EngineProcess } from './supervisor/engine-process.js';
-import { EngineSupervisor } from './supervisor/engine-supervisor.js';
+
 import type { HealthListener } from './supervisor/health-report.js';
 
-export interface LogStoreClientOptions {
-  /** @param previousStoreTag Set when reopening. The engine must open the store with this tag, or fail. */
-  startEngine(previousStoreTag: string | undefined): EngineProcess;
-  readonly clock: Clock;
-  readonly afterOverdueWork: AfterOverdueWork;
-  /** The directory, for error messages. */
-  readonly location: string;
-  readonly openTimeoutMs: number;
-}
+/** Every call needs a public method of the same name, except these, which other methods send. */
+type PublicCalls = Record<Exclude<CallName, 'act' | 'namedQueues'>, unknown>;
 
 /** Estimated bytes of a small claimed job, including its lease. */
 const CLAIMED_JOB_WEIGHT = 512;
@@ -116,56 +90,51 @@ const CLAIMED_JOB_WEIGHT = 512;
 const LATE_DIVISOR = 6;
 
 /** The application's side of a log store. Each method sends one or more of the calls in `STORE_CALLS` to the engine. */
-export class LogStoreClient implements LogStore {
-  readonly capabilities = { ...LOG_CAPABILITIES };
-  readonly #calls: PortClient<StoreCalls>;
-  readonly #supervisor: EngineSupervisor<StoreCalls>;
-  readonly #enqueues: MergedCalls<StoreCalls, 'enqueue', NewJob, Enqueued>;
-  readonly #repeatable: IdempotentEnqueues;
-  readonly #acks: MergedCalls<StoreCalls, 'ack', AckItem, SettleResult>;
-  readonly #fails: MergedCalls<StoreCalls, 'fail', FailItem, SettleResult>;
-  readonly #releases: MergedCalls<StoreCalls, 'release', ReleaseItem, SettleResult>;
-  readonly #extends: MergedCalls<StoreCalls, 'extend', ExtendItem, SettleResult>;
-  readonly #notes: MergedCalls<StoreCalls, 'note', NoteItem, SettleResult>;
-  readonly #cancelled = new Listeners<readonly LeaseRef[]>();
+export class LogStoreClient implements LogStore, PublicCalls {
+  readonly capabilities: StoreCapabilities = {
+    kind: 'log',
+    payloadBytesMax: LIMITS.payloadBytesMax,
+    enqueueJobsMax: LIMITS.enqueueJobsMax,
+    claimJobsMax: LIMITS.claimJobsMax,
+    fillsPages: true,
+    searchesText: true,
+    listsPayloads: true,
+  };
+  readonly #engine: EngineConnection;
+  readonly #enqueues: MergedCalls<'enqueue', NewJob, Enqueued>;
+  readonly #idempotent: IdempotentEnqueues;
+  readonly #acks: MergedCalls<'ack', AckItem, SettleResult>;
+  readonly #fails: MergedCalls<'fail', FailItem, SettleResult>;
+  readonly #releases: MergedCalls<'release', ReleaseItem, SettleResult>;
+  readonly #extends: MergedCalls<'extend', ExtendItem, SettleResult>;
+  readonly #notes: MergedCalls<'note', NoteItem, SettleResult>;
   readonly #searches: Searches;
   readonly #clock: Clock;
-  #storeTag = '';
 
   /** Resolves when the engine has replayed its log and is ready. */
-  static async open(options: LogStoreClientOptions): Promise<LogStoreClient> {
+  static async open(options: EngineConnectionOptions): Promise<LogStoreClient> {
     const client = new LogStoreClient(options);
-    await client.#supervisor.open();
+    await client.#engine.supervisor.open();
     return client;
   }
 
-  private constructor(options: LogStoreClientOptions) {
-    const storeTag = () => this.#storeTag;
+  private constructor(options: EngineConnectionOptions) {
+    const engine = new EngineConnection(options);
+    const { calls } = engine;
+    const storeTag = () => engine.storeTag;
+    this.#engine = engine;
     this.#clock = options.clock;
-    this.#calls = new PortClient(options.afterOverdueWork, (busy) => this.#supervisor.setBusy(busy));
     // Batches are sent in this order, so calls that extend or end a lease precede everything that may be slow.
-    this.#extends = new MergedCalls(this.#calls, 'extend', new ExtendBatching(storeTag));
+    this.#extends = new MergedCalls(calls, 'extend', new ExtendBatching(storeTag));
     // Notes must arrive before their leases end.
-    this.#notes = new MergedCalls(this.#calls, 'note', new NoteBatching(storeTag));
-    this.#acks = new MergedCalls(this.#calls, 'ack', new AckBatching(storeTag));
-    this.#fails = new MergedCalls(this.#calls, 'fail', new FailBatching(storeTag));
-    this.#releases = new MergedCalls(this.#calls, 'release', new ReleaseBatching(storeTag));
+    this.#notes = new MergedCalls(calls, 'note', new NoteBatching(storeTag));
+    this.#acks = new MergedCalls(calls, 'ack', new AckBatching(storeTag));
+    this.#fails = new MergedCalls(calls, 'fail', new FailBatching(storeTag));
+    this.#releases = new MergedCalls(calls, 'release', new ReleaseBatching(storeTag));
     const backlog = new EnqueueBacklog();
-    this.#enqueues = new MergedCalls(this.#calls, 'enqueue', new EnqueueBatching(storeTag), backlog);
-    this.#repeatable = new IdempotentEnqueues(this.#calls, this.#enqueues, backlog, storeTag);
-    this.#searches = new Searches((name, args) => this.#request(name, args), options.clock);
-    this.#supervisor = new EngineSupervisor<StoreCalls>({
-      ...options,
-      startEngine: () => options.startEngine(this.#storeTag === '' ? undefined : this.#storeTag),
-      calls: this.#calls,
-      onOpened: (greeting) => {
-        this.#storeTag = (greeting as EngineGreeting).storeTag;
-      },
-      readNotice: (notice) => this.#readNotice(notice as EngineNotice),
-      requestClose: async () => {
-        await this.#request('close', undefined, 'unknown');
-      },
-    });
+    this.#enqueues = new MergedCalls(calls, 'enqueue', new EnqueueBatching(storeTag), backlog);
+    this.#idempotent = new IdempotentEnqueues(calls, this.#enqueues, backlog, storeTag);
+    this.#searches = new Searches(engine, options.clock);
   }
 
   enqueue(jobs: readonly NewJob[], options?: EnqueueOptions): Promise<Enqueued[]> {
@@ -193,25 +162,23 @@ export class LogStoreClient implements LogStore {
   }
 
   async claim(request: ClaimRequest): Promise<LeasedJob[]> {
-    this.#assertAvailable();
-    const args = checkedClaim(request);
+    this.#engine.assertAvailable();
+    const args = STORE_CALLS.claim.validate(request);
     const { signal } = request;
     if (signal?.aborted) return [];
     let stopListening: (() => void) | undefined;
     const result = new Promise<LeasedJob[]>((resolve, reject) => {
-      const pending: PendingCall = {
-        outcomeWhenLost: 'unknown',
-        settled: (error, batch: ClaimedBatch | undefined) =>
-          error === undefined ? resolve(this.#receive(batch, args.leaseMs)) : reject(error),
-      };
-      const call = this.#calls.send('claim', args, pending, args.limit * CLAIMED_JOB_WEIGHT);
+      const pending = pendingCall('claim', (error, batch) =>
+        error === undefined ? resolve(this.#receive(batch, args.leaseMs)) : reject(error),
+      );
+      const call = this.#engine.calls.send('claim', args, pending, args.limit * CLAIMED_JOB_WEIGHT);
       stopListening = listenForAbort(signal, () => {
-        if (this.#calls.cancel(call)) resolve([]);
+        if (this.#engine.calls.cancel(call)) resolve([]);
       });
     });
     try {
       const jobs = await result;
-      return signal?.aborted ? await this.#handBack(jobs) : jobs;
+      return signal?.aborted ? await this.#releaseAborted(jobs) : jobs;
     } finally {
       stopListening?.();
     }
@@ -219,19 +186,30 @@ export class LogStoreClient implements LogStore {
 
   async queues(names?: readonly string[]): Promise<QueueSummary[]> {
     const wanted = checkedQueueNames(names);
-    const request: AskForQueues = (name, args) => this.#request(name, args);
-    return wanted === undefined ? allQueues(request) : namedQueues(request, wanted);
+    return wanted === undefined ? allQueues(this.#engine) : namedQueues(this.#engine, wanted);
   }
 
   async job(id: string): Promise<JobDetail | undefined> {
-    if (typeof id !== 'string') throw new InvalidArgumentError('id', id, 'a job id');
-    return this.#request('job', { id });
+    return this.#engine.call('job', id);
   }
 
   async waitForEnd(queue: string, id: JobId, signal?: AbortSignal): Promise<JobEnd> {
     checkEndWait(queue, id, signal);
-    this.#assertAvailable();
-    return waitForEnd(this.#calls, { queue, id }, signal);
+    this.#engine.assertAvailable();
+    const { calls } = this.#engine;
+    return new Promise((resolve, reject) => {
+      const pending = pendingCall('waitForEnd', (error, end) => {
+        stopListening();
+        if (error === undefined) resolve(end);
+        else reject(error);
+      });
+      // Sent before the merged calls, because a quick handler acks in the same turn in which the wait begins.
+      const call = calls.sendFirst('waitForEnd', [{ queue, id }], pending);
+      const stopListening = listenForAbort(signal, () => {
+        calls.cancel(call);
+        reject(signal?.reason);
+      });
+    });
   }
 
   async browse(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {
@@ -239,7 +217,7 @@ export class LogStoreClient implements LogStore {
   }
 
   async deadGroups(filter: DeadGroupFilter, page: PageRequest): Promise<DeadGroupPage> {
-    return this.#request('deadGroups', { filter: checkedDeadGroupFilter(filter), page: checkedPage(page) });
+    return this.#engine.call('deadGroups', filter, page);
   }
 
   async plan(jobs: PlanRequest, options: { readonly scanMax?: number } = {}): Promise<SelectionPlan> {
@@ -247,118 +225,107 @@ export class LogStoreClient implements LogStore {
   }
 
   async workers(): Promise<WorkerSummary[]> {
-    return this.#request('workers', undefined);
+    return this.#engine.call('workers');
   }
 
   async redrive(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
-    return this.#act({ kind: 'redrive' }, selection, by);
+    return this.#engine.call('act', { kind: 'redrive' }, selection, by);
   }
 
   async cancel(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
-    return this.#act({ kind: 'cancel' }, selection, by);
+    return this.#engine.call('act', { kind: 'cancel' }, selection, by);
   }
 
   onLeasesCancelled(listener: (leases: readonly LeaseRef[]) => void): () => void {
-    return this.#cancelled.add(listener);
+    return this.#engine.cancelledLeases.add(listener);
   }
 
   async remove(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
-    return this.#act({ kind: 'remove' }, selection, by);
+    return this.#engine.call('act', { kind: 'remove' }, selection, by);
   }
 
   async runNow(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
-    return this.#act({ kind: 'runNow' }, selection, by);
+    return this.#engine.call('act', { kind: 'runNow' }, selection, by);
   }
 
   async reprioritise(selection: Selection, priority: number, by: ActionOrigin): Promise<ActionOutcome> {
-    return this.#act({ kind: 'reprioritise', priority: checkedPriority(priority) }, selection, by);
+    return this.#engine.call('act', { kind: 'reprioritise', priority }, selection, by);
   }
 
   async transfer(selection: Selection, queue: string, by: ActionOrigin): Promise<ActionOutcome> {
-    return this.#act({ kind: 'transfer', queue: checkedTarget(queue) }, selection, by);
+    return this.#engine.call('act', { kind: 'transfer', queue }, selection, by);
   }
 
   async clone(id: JobId, by: ActionOrigin, changes?: { readonly payload?: Payload }): Promise<Enqueued | undefined> {
-    const cloned = await this.#request('clone', checkedClone(id, by, changes?.payload), 'unknown');
+    const cloned = await this.#engine.call('clone', { id, by, payload: changes?.payload });
     return cloned.id === undefined
       ? undefined
-      : { id: formatId(this.#storeTag, cloned.id), state: 'ready', outcome: 'created' };
+      : { id: formatId(this.#engine.storeTag, cloned.id), state: 'ready', outcome: 'created' };
   }
 
-  async pause(queue: string, by: ActionOrigin, options?: PauseOptions): Promise<QueuePause> {
-    return this.#request('pause', checkedPause(queue, by, options), 'unknown');
+  async pause(queue: string, by: ActionOrigin, { forMs }: PauseOptions = {}): Promise<QueuePause> {
+    return this.#engine.call('pause', { queue, by, forMs });
   }
 
   async resume(queue: string, by: ActionOrigin): Promise<boolean> {
-    return this.#request('resume', checkedPause(queue, by), 'unknown');
+    return this.#engine.call('resume', { queue, by });
   }
 
   async leases(limit: number): Promise<LeaseRow[]> {
-    checkInteger('limit', limit, 1, LIMITS.settleItemsMax);
-    return this.#request('leases', { limit });
+    return this.#engine.call('leases', limit);
   }
 
   async leaseExpiries(): Promise<LeaseExpiry[]> {
-    return this.#request('leaseExpiries', undefined);
+    return this.#engine.call('leaseExpiries');
   }
 
   events(request: EventsRequest = {}): AsyncIterable<StoreEvent> {
     const checked = checkedEvents(request);
-    this.#assertAvailable();
+    this.#engine.assertAvailable();
     return new StoreEvents(checked, request.signal, (args, settled) => {
-      const rejection = this.#supervisor.rejection();
+      const rejection = this.#engine.supervisor.rejection();
       if (rejection !== undefined) {
         settled(rejection, undefined);
         return () => {};
       }
-      const pending = {
-        outcomeWhenLost: 'rejected' as const,
-        settled: (error?: HoldfastError, page?: unknown) => settled(error, page as EventsPage | undefined),
-      };
-      const call = this.#calls.send('events', args, pending);
-      return () => this.#calls.cancel(call);
+      const call = this.#engine.calls.send('events', [args], pendingCall('events', settled));
+      return () => this.#engine.calls.cancel(call);
     });
   }
 
   async metrics(): Promise<StoreMetrics> {
-    return this.#request('metrics', undefined);
+    return this.#engine.call('metrics');
   }
 
   async histograms(request: HistogramsRequest): Promise<HistogramSeries> {
-    return this.#request('histograms', checkedHistograms(request));
+    return this.#engine.call('histograms', request);
   }
 
   async storage(): Promise<StorageReport> {
-    return this.#request('storage', undefined);
+    return this.#engine.call('storage');
   }
 
   async snapshot(directory: string | URL): Promise<SnapshotReport> {
-    return this.#request('snapshot', { directory: directoryPath(directory) }, 'unknown');
+    return this.#engine.call('snapshot', directoryPath(directory));
   }
 
   health(): StoreHealth {
-    return this.#supervisor.health.now;
+    return this.#engine.supervisor.health.now;
   }
 
   onHealthChange(listener: HealthListener): () => void {
-    return this.#supervisor.health.onChange(listener);
+    return this.#engine.supervisor.health.onChange(listener);
   }
 
   close(): Promise<void> {
-    return this.#supervisor.close();
+    return this.#engine.supervisor.close();
   }
 
-  #readNotice(notice: EngineNotice): { readonly full: string | undefined } | undefined {
-    if ('full' in notice) return notice;
-    this.#cancelled.emit(readLeases(notice.cancelled, this.#storeTag));
-    return undefined;
-  }
-
-  #merge<Name extends CallNames<StoreCalls>, Item, Result>(
-    calls: MergedCalls<StoreCalls, Name, Item, Result>,
+  #merge<Name extends CallName<'custom'>, Item, Result>(
+    calls: MergedCalls<Name, Item, Result>,
     items: readonly Item[],
   ): Promise<Result[]> {
-    const rejection = this.#supervisor.rejection();
+    const rejection = this.#engine.supervisor.rejection();
     return rejection === undefined ? calls.add(items) : Promise.reject(rejection);
   }
 
@@ -366,8 +333,8 @@ export class LogStoreClient implements LogStore {
     const requestId = checkedRequestId(options);
     rejectTransaction('enqueue', options);
     if (requestId === undefined) return this.#merge(this.#enqueues, jobs);
-    this.#assertAvailable();
-    return this.#repeatable.add(jobs, requestId);
+    this.#engine.assertAvailable();
+    return this.#idempotent.add(jobs, requestId);
   }
 
   async #ackWith(items: readonly AckItem[], options: AckOptions): Promise<SettleResult[]> {
@@ -375,44 +342,19 @@ export class LogStoreClient implements LogStore {
     return this.#merge(this.#acks, items);
   }
 
-  #act(act: JobAction, selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
-    const args = { act, selection: checkedSelection(selection), by: checkedActor(by) };
-    return this.#request('act', args, 'unknown');
-  }
-
-  /** A question changes nothing, so one that was lost was certainly not applied. */
-  #request<Name extends CallNames<StoreCalls>>(
-    method: Name,
-    args: StoreCalls[Name]['args'],
-    outcomeWhenLost: CallOutcome = 'rejected',
-  ): Promise<StoreCalls[Name]['result']> {
-    if (method !== 'close') this.#assertAvailable();
-    return new Promise((resolve, reject) => {
-      this.#calls.send(method, args, {
-        outcomeWhenLost,
-        settled: (error, result: StoreCalls[Name]['result']) => (error === undefined ? resolve(result) : reject(error)),
-      });
-    });
-  }
-
-  #assertAvailable(): void {
-    const rejection = this.#supervisor.rejection();
-    if (rejection !== undefined) throw rejection;
-  }
-
   /**
    * Extends leases that aged while this thread was blocked, because the worker's first extension, a third of a lease
    * from now, could be too late. The extension is sent before the pong that lets the engine expire leases.
    */
   #receive(batch: ClaimedBatch | undefined, leaseMs: number): LeasedJob[] {
-    const jobs = readClaimed(batch, this.#storeTag, leaseMs);
+    const jobs = readClaimed(batch, this.#engine.storeTag, leaseMs);
     const late = batch !== undefined && this.#clock.monotonicMs() - batch.respondedAtMs > leaseMs / LATE_DIVISOR;
     if (late) this.#extends.add(jobs.map(({ id, token }) => ({ id, token, leaseMs }))).catch(() => {});
     return jobs;
   }
 
   /** Releases the jobs of a claim that was aborted too late. Errors are ignored: a lost engine has no leases. */
-  async #handBack(jobs: readonly LeasedJob[]): Promise<never[]> {
+  async #releaseAborted(jobs: readonly LeasedJob[]): Promise<never[]> {
     if (jobs.length > 0) await this.#releases.add(jobs.map(({ id, token }) => ({ id, token }))).catch(() => {});
     return [];
   }

@@ -60,6 +60,9 @@ export function makeEngineParts(
   const onLeasesCancelled = (leases: readonly EngineLeaseRef[]) => options.onLeasesCancelled?.(leases);
   const stepJobs = options.compactionStepJobs ?? STEP_JOBS;
   return {
+    table,
+    clock,
+    storeTag: tag,
     metrics,
     commits,
     payloads,

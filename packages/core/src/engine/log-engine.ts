@@ -1,30 +1,16 @@
 import {
   type ActionOrigin,
   type ActionOutcome,
-  type DeadGroupFilter,
-  type DeadGroupPage,
-  type HistogramSeries,
-  type HistogramsRequest,
   type HoldfastError,
-  type JobDetail,
   type JobEnd,
-  type JobFilter,
-  type JobRow,
-  type LeaseExpiry,
-  type LeaseRow,
-  type Page,
-  type PageRequest,
   type QueuePause,
-  type QueueSummary,
   type RecoveryReport,
   type Selection,
   type SnapshotReport,
   type StorageReport,
   StoreClosedError,
   StoreFailedError,
-  type StoreMetrics,
   StoreOpenError,
-  type WorkerSummary,
 } from '@holdfast/contract';
 import type { EventsPage } from '@holdfast/contract/rules';
 import { storeTag } from '../identity.js';
@@ -48,19 +34,17 @@ import type {
   EngineJobs,
   EngineNote,
   EnginePause,
-  EnginePlan,
   EngineRelease,
   EngineRequest,
   EnqueueResult,
   JobAction,
-  PlanPart,
   SettleDone,
 } from './engine-calls.js';
 import { callOnce, failureOf, notApplied } from './engine-failure.js';
 import type { EngineOptions } from './engine-options.js';
 import { type EngineParts, makeEngineParts } from './engine-parts.js';
 import { EngineTimer } from './engine-timer.js';
-import { deadGroupList } from './queries/dead-group-list.js';
+import { EngineQueries, type QuerySources } from './queries/engine-queries.js';
 import { finishReplay } from './recovery/finish-replay.js';
 import { failInterruptedLeases, recoveryReport, storageReport } from './recovery/recovery-report.js';
 import { Replay } from './recovery/replay.js';
@@ -74,7 +58,7 @@ const IGNORED: Cancellable = { cancel: () => {} };
  * The core of the log store: single-threaded and callback-based. A call is applied to memory and appended to the log
  * immediately, and completes after the write (for an enqueue: after the sync). Callbacks run only in `endTurn`.
  */
-export class LogEngine {
+export class LogEngine extends EngineQueries {
   /**
    * Replays the log, fails the leases of the previous run and syncs the result. Synchronous.
    * @throws StoreLockedError, LogCorruptError, LogVersionError, StoreOpenError
@@ -124,6 +108,7 @@ export class LogEngine {
   #closed: (() => void)[] = [];
 
   private constructor(options: EngineOptions, table: JobTable, log: SegmentedLog) {
+    super();
     const { clock } = options;
     this.#options = options;
     this.#table = table;
@@ -149,11 +134,7 @@ export class LogEngine {
 
   /** Leases ready jobs, or waits for some. Completes after the ATTEMPT record is written. */
   claim(request: EngineClaim, done: Done<readonly ClaimedJob[]>): Cancellable {
-    let pending: Cancellable | undefined;
-    this.#run(done, (reply) => {
-      pending = this.#parts.claims.claim(request, reply);
-    });
-    return pending ?? IGNORED;
+    return this.#runCancellable(done, (reply) => this.#parts.claims.claim(request, reply));
   }
 
   ack(items: readonly EngineAck[], done: SettleDone): void {
@@ -185,7 +166,7 @@ export class LogEngine {
   }
 
   clone(clone: EngineClone, done: Done<CloneResult>): void {
-    this.#run(done, (reply) => cloneJob({ ...this.#parts, table: this.#table, storeTag: this.storeTag }, clone, reply));
+    this.#run(done, (reply) => cloneJob(this.#parts, clone, reply));
   }
 
   pause(pause: EnginePause, done: Done<QueuePause>): void {
@@ -198,11 +179,7 @@ export class LogEngine {
 
   /** Returns the events after a cursor, or waits for some. The page is empty if the wait times out. */
   events(request: EngineEvents, done: Done<EventsPage>): Cancellable {
-    let pending: Cancellable | undefined;
-    this.#run(done, (reply) => {
-      pending = this.#parts.events.pull(request, reply);
-    });
-    return pending ?? IGNORED;
+    return this.#runCancellable(done, (reply) => this.#parts.events.pull(request, reply));
   }
 
   /**
@@ -212,77 +189,12 @@ export class LogEngine {
   waitForEnd(wait: EngineEndWait, done: Done<JobEnd>): Cancellable {
     this.#assertReadable();
     const job = this.#parts.reads.outcome(wait.id);
-    let pending: Cancellable | undefined;
-    this.#run(done, (reply) => {
-      pending = this.#parts.ends.wait(wait, job, reply);
-    });
-    return pending ?? IGNORED;
+    return this.#runCancellable(done, (reply) => this.#parts.ends.wait(wait, job, reply));
   }
 
   /** Copies the log to another directory in chunks. An I/O error at the target fails only this call. */
   snapshot(directory: string, done: Done<SnapshotReport>): void {
     this.#run(done, (reply) => this.#parts.snapshots.start(directory, reply));
-  }
-
-  /** All queues by name; or those behind `after`, at most `limit`. */
-  queues(after = '', limit = Number.POSITIVE_INFINITY): QueueSummary[] {
-    this.#assertReadable();
-    return this.#parts.reads.queues(after, limit);
-  }
-
-  /** Those of these names that there are, in the order of the names. */
-  namedQueues(names: readonly string[]): QueueSummary[] {
-    this.#assertReadable();
-    return this.#parts.reads.namedQueues(names);
-  }
-
-  /** @throws LogCorruptError if a record of the job is damaged on the disk */
-  job(id: string): JobDetail | undefined {
-    this.#assertReadable();
-    return this.#parts.reads.job(id);
-  }
-
-  /** @throws CursorInvalidError */
-  browse(filter: JobFilter, page: PageRequest): Page<JobRow> {
-    this.#assertReadable();
-    return this.#parts.search.browse(filter, page);
-  }
-
-  /** @throws InvalidArgumentError, CursorInvalidError */
-  plan(plan: EnginePlan): PlanPart {
-    this.#assertReadable();
-    return this.#parts.search.plan(plan);
-  }
-
-  /** @throws CursorInvalidError */
-  deadGroups(filter: DeadGroupFilter, page: PageRequest): DeadGroupPage {
-    this.#assertReadable();
-    return deadGroupList(this.#table, this.storeTag, filter, page);
-  }
-
-  workers(): WorkerSummary[] {
-    this.#assertReadable();
-    return this.#parts.workers.list();
-  }
-
-  leases(limit: number): LeaseRow[] {
-    this.#assertReadable();
-    return this.#parts.reads.leases(limit);
-  }
-
-  leaseExpiries(): LeaseExpiry[] {
-    this.#assertReadable();
-    return this.#parts.expiries.read();
-  }
-
-  metrics(): StoreMetrics {
-    this.#assertReadable();
-    return this.#parts.metrics.read(this.#options.clock.now());
-  }
-
-  histograms(request: HistogramsRequest): HistogramSeries {
-    this.#assertReadable();
-    return this.#parts.metrics.histograms(request, this.#options.clock.now());
   }
 
   storage(): StorageReport {
@@ -312,7 +224,7 @@ export class LogEngine {
     try {
       for (let ended = 0; ended < this.#turns; ended++) {
         this.#guard(() => this.#commitTurn());
-        this.#result();
+        this.#completeCalls();
       }
     } finally {
       this.#turns = 0;
@@ -339,6 +251,19 @@ export class LogEngine {
       for (const call of [...snapshots.takeAll(), ...ends.takeAll()])
         this.#rejected.push({ call, error: new StoreClosedError() });
     });
+  }
+
+  protected sources(): QuerySources {
+    this.#assertReadable();
+    return this.#parts;
+  }
+
+  #runCancellable<Result>(done: Done<Result>, call: (reply: Done<Result>) => Cancellable | undefined): Cancellable {
+    let pending: Cancellable | undefined;
+    this.#run(done, (reply) => {
+      pending = call(reply);
+    });
+    return pending ?? IGNORED;
   }
 
   /** Runs a call, or rejects it if the engine is not open. */
@@ -383,7 +308,7 @@ export class LogEngine {
     this.#setTimer();
   }
 
-  #result(): void {
+  #completeCalls(): void {
     for (let calls = this.#parts.commits.takeWritten(); calls.length > 0; calls = this.#parts.commits.takeWritten()) {
       for (const call of calls) call.finish(undefined);
     }

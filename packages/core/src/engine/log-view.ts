@@ -1,31 +1,12 @@
-import {
-  type Clock,
-  type DeadGroupFilter,
-  type DeadGroupPage,
-  type HistogramSeries,
-  type HistogramsRequest,
-  type JobDetail,
-  type JobFilter,
-  type JobRow,
-  type LeaseExpiry,
-  type LeaseRow,
-  type Page,
-  type PageRequest,
-  type QueueSummary,
-  type StorageReport,
-  type StoreMetrics,
-  StoreOpenError,
-  StoreReadOnlyError,
-  type WorkerSummary,
-} from '@holdfast/contract';
+import { type Clock, type StorageReport, StoreOpenError, StoreReadOnlyError } from '@holdfast/contract';
 import { storeTag } from '../identity.js';
 import { FrozenLog, type FrozenLogOptions } from '../log/frozen-log.js';
 import { JobTable } from '../state/jobs/job-table.js';
-import type { Cancellable, Done, EnginePlan, PlanPart } from './engine-calls.js';
-import type { LogEngine } from './log-engine.js';
+import type { Cancellable, Done } from './engine-calls.js';
+
 import { Metrics } from './metrics/metrics.js';
 import { Payloads } from './payloads/payloads.js';
-import { deadGroupList } from './queries/dead-group-list.js';
+import { EngineQueries, type QuerySources } from './queries/engine-queries.js';
 import { JobReader } from './queries/job-reader.js';
 import { JobSearch } from './queries/job-search.js';
 import { finishReplay } from './recovery/finish-replay.js';
@@ -42,13 +23,11 @@ export interface LogViewOptions extends Omit<FrozenLogOptions, 'monotonicMs'> {
   readonly previousStoreTag?: string | undefined;
 }
 
-const NOTHING_WAITS: Cancellable = { cancel: () => {} };
-
 /**
  * Serves the engine's queries from a replayed log, without writing and without timers. Changes that depend only on the
  * clock still happen: jobs become due and pauses end.
  */
-export class LogView implements Pick<LogEngine, keyof LogEngine> {
+export class LogView extends EngineQueries {
   /**
    * Replays the log. Synchronous.
    * @throws LogCorruptError, LogVersionError, StoreOpenError
@@ -64,17 +43,18 @@ export class LogView implements Pick<LogEngine, keyof LogEngine> {
     return new LogView(options, table, log);
   }
 
+  readonly readOnly = true;
   readonly storeTag: string;
   readonly full: string | undefined = undefined;
   readonly #options: LogViewOptions;
   readonly #table: JobTable;
   readonly #log: FrozenLog;
-  readonly #reads: JobReader;
-  readonly #search: JobSearch;
+  readonly #sources: QuerySources;
   readonly #readAtMs: number;
-  #results: (() => void)[] = [];
+  readonly #callbacks: (() => void)[] = [];
 
   private constructor(options: LogViewOptions, table: JobTable, log: FrozenLog) {
+    super();
     const { clock } = options;
     this.#options = options;
     this.#table = table;
@@ -83,59 +63,17 @@ export class LogView implements Pick<LogEngine, keyof LogEngine> {
     this.#readAtMs = clock.now();
     const payloads = new Payloads(table, log, 0);
     const parts = { table, log, payloads, clock, storeTag: this.storeTag };
-    this.#reads = new JobReader(parts);
-    this.#search = new JobSearch({ ...parts, reads: this.#reads });
+    const reads = new JobReader(parts);
+    this.#sources = {
+      ...parts,
+      reads,
+      search: new JobSearch({ ...parts, reads }),
+      // Workers, lease expiries and metrics exist only in the memory of the log's owner.
+      workers: { list: () => [] },
+      expiries: { read: () => [] },
+      metrics: new Metrics(),
+    };
     this.#estimateLeaseDeadlines();
-  }
-
-  queues(after = '', limit = Number.POSITIVE_INFINITY): QueueSummary[] {
-    this.#letTimePass();
-    return this.#reads.queues(after, limit);
-  }
-
-  namedQueues(names: readonly string[]): QueueSummary[] {
-    this.#letTimePass();
-    return this.#reads.namedQueues(names);
-  }
-
-  job(id: string): JobDetail | undefined {
-    this.#letTimePass();
-    return this.#reads.job(id);
-  }
-
-  browse(filter: JobFilter, page: PageRequest): Page<JobRow> {
-    this.#letTimePass();
-    return this.#search.browse(filter, page);
-  }
-
-  plan(plan: EnginePlan): PlanPart {
-    this.#letTimePass();
-    return this.#search.plan(plan);
-  }
-
-  deadGroups(filter: DeadGroupFilter, page: PageRequest): DeadGroupPage {
-    return deadGroupList(this.#table, this.storeTag, filter, page);
-  }
-
-  leases(limit: number): LeaseRow[] {
-    return this.#reads.leases(limit);
-  }
-
-  /** Who claims, and what the engine measures, only the memory of the owner knows. */
-  workers(): WorkerSummary[] {
-    return [];
-  }
-
-  leaseExpiries(): LeaseExpiry[] {
-    return [];
-  }
-
-  metrics(): StoreMetrics {
-    return new Metrics().read(this.#options.clock.now());
-  }
-
-  histograms(request: HistogramsRequest): HistogramSeries {
-    return new Metrics().histograms(request, this.#options.clock.now());
   }
 
   storage(): StorageReport {
@@ -151,85 +89,37 @@ export class LogView implements Pick<LogEngine, keyof LogEngine> {
     };
   }
 
-  enqueue(_jobs: unknown, done: Done<never>): void {
-    this.#reject(done);
-  }
-
-  claim(_request: unknown, done: Done<never>): Cancellable {
-    this.#reject(done);
-    return NOTHING_WAITS;
-  }
-
-  ack(_items: unknown, done: Done<never>): void {
-    this.#reject(done);
-  }
-
-  fail(_items: unknown, done: Done<never>): void {
-    this.#reject(done);
-  }
-
-  release(_items: unknown, done: Done<never>): void {
-    this.#reject(done);
-  }
-
-  extend(_items: unknown, done: Done<never>): void {
-    this.#reject(done);
-  }
-
-  note(_items: unknown, done: Done<never>): void {
-    this.#reject(done);
-  }
-
-  act(_act: unknown, _selection: unknown, _by: unknown, done: Done<never>): void {
-    this.#reject(done);
-  }
-
-  clone(_clone: unknown, done: Done<never>): void {
-    this.#reject(done);
-  }
-
-  pause(_pause: unknown, done: Done<never>): void {
-    this.#reject(done);
-  }
-
-  resume(_resume: unknown, done: Done<never>): void {
-    this.#reject(done);
-  }
-
   events(_request: unknown, done: Done<never>): Cancellable {
-    this.#reject(done);
-    return NOTHING_WAITS;
+    return this.#rejectWait(done);
   }
 
   waitForEnd(_wait: unknown, done: Done<never>): Cancellable {
-    this.#reject(done);
-    return NOTHING_WAITS;
+    return this.#rejectWait(done);
   }
 
-  snapshot(_directory: string, done: Done<never>): void {
-    this.#reject(done);
-  }
-
-  /** Leases end by what the owner writes. */
+  /** Only the log's owner expires leases. */
   expireLeases(): void {}
 
   /** A view has no timer. */
   catchUp(): void {}
 
   endTurn(): void {
-    for (const result of this.#results.splice(0)) result();
+    for (const callback of this.#callbacks.splice(0)) callback();
   }
 
   close(done: () => void): void {
-    this.#results.push(done);
+    this.#callbacks.push(done);
   }
 
-  #reject(done: Done<never>): void {
-    this.#results.push(() => done(new StoreReadOnlyError(), undefined));
-  }
-
-  #letTimePass(): void {
+  protected sources(): QuerySources {
     letTimePass(this.#table, this.#options.clock.now());
+    return this.#sources;
+  }
+
+  /** A replayed log never changes, so a wait could never end. */
+  #rejectWait(done: Done<never>): Cancellable {
+    this.#callbacks.push(() => done(new StoreReadOnlyError(), undefined));
+    return { cancel: () => {} };
   }
 
   /** Extensions are not logged, so each deadline is computed from the start of its lease. */

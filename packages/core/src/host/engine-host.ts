@@ -4,11 +4,12 @@ import type { EngineOptions } from '../engine/log-engine.js';
 import { parseId, parseToken } from '../identity.js';
 import { LIMITS } from '../limits.js';
 import { toErrorData } from '../protocol/error-data.js';
-import { writeLeases } from '../protocol/lease-columns.js';
 import type { Port } from '../protocol/port.js';
-import type { EngineGreeting, EngineNotice, StoreCalls } from '../protocol/store-messages.js';
+import { writeLeases } from '../protocol/settle-batch.js';
+import type { StoreCalls } from '../protocol/store-calls.js';
+import type { EngineGreeting, EngineNotice } from '../protocol/store-messages.js';
 import { PortServer, type Reply } from './port-server.js';
-import { type HostedEngine, storeCallHandlers } from './store-call-handlers.js';
+import { type HostedEngine, storeCallHandlers, type WritableEngine } from './store-call-handlers.js';
 
 /** The callbacks through which an engine notifies its host. */
 export type EngineHooks = Pick<EngineOptions, 'onFatal' | 'onLeasesDue' | 'onFullChange' | 'onLeasesCancelled'>;
@@ -43,8 +44,8 @@ export class EngineHost {
   start(): void {
     try {
       const engine = this.#options.openEngine({
-        onFatal: (error) => this.#giveUp(error),
-        onLeasesDue: () => this.#request(),
+        onFatal: (error) => this.#fail(error),
+        onLeasesDue: () => this.#sendPing(),
         onFullChange: () => this.#notifyFull(),
         onLeasesCancelled: (leases) => this.#notifyCancelled(leases),
       });
@@ -73,8 +74,8 @@ export class EngineHost {
       betweenTurns: () => {
         if (!this.#ended) engine.catchUp();
       },
-      pong: () => this.#replied(engine),
-      handlerCrashed: (error) => this.#giveUp(error),
+      pong: () => this.#onPong(engine),
+      handlerCrashed: (error) => this.#fail(error),
     });
   }
 
@@ -91,13 +92,13 @@ export class EngineHost {
   }
 
   /** Pings the application. It responds after its overdue work, such as lease extensions, has been sent. */
-  #request(): void {
+  #sendPing(): void {
     if (this.#pingedAtMs !== undefined) return;
     this.#pingedAtMs = this.#options.clock.monotonicMs();
     this.#server?.post({ kind: 'ping', ping: ++this.#ping });
   }
 
-  #replied(engine: HostedEngine): void {
+  #onPong(engine: HostedEngine): void {
     this.#stallMsMax = Math.max(this.#stallMsMax, this.#stallMs());
     this.#pingedAtMs = undefined;
     engine.expireLeases();
@@ -109,7 +110,7 @@ export class EngineHost {
   }
 
   #close(engine: HostedEngine, reply: Reply<undefined>): void {
-    releaseAllLeases(engine);
+    if (!engine.readOnly) releaseAllLeases(engine);
     engine.close(() => {
       reply(undefined);
       this.#server?.post({ kind: 'ended' });
@@ -117,7 +118,7 @@ export class EngineHost {
     });
   }
 
-  #giveUp(error: unknown): void {
+  #fail(error: unknown): void {
     if (this.#ended) return;
     this.#server?.post({ kind: 'fatal', error: toErrorData(error) });
     this.#end();
@@ -135,7 +136,7 @@ export class EngineHost {
  * Releases all leases on a graceful close, so that the jobs neither wait for an expiry nor lose an attempt. A handler
  * that is still running gets `stale` for its ack.
  */
-function releaseAllLeases(engine: HostedEngine): void {
+function releaseAllLeases(engine: WritableEngine): void {
   let firstBefore: string | undefined;
   for (;;) {
     const rows = engine.leases(LIMITS.settleItemsMax);

@@ -1,6 +1,14 @@
-import type { JobError, Payload, SettleResult } from '@holdfast/contract';
+import type { JobError, LeaseRef, Payload, SettleResult } from '@holdfast/contract';
 import type { CheckedNote } from '@holdfast/contract/rules';
-import type { EngineAck, EngineExtend, EngineFail, EngineNote, EngineRelease } from '../engine/engine-calls.js';
+import type {
+  EngineAck,
+  EngineExtend,
+  EngineFail,
+  EngineLeaseRef,
+  EngineNote,
+  EngineRelease,
+} from '../engine/engine-calls.js';
+import { formatId, formatToken } from '../identity.js';
 import { invariant } from '../invariant.js';
 import { Float64Column } from './number-columns.js';
 import { PayloadColumnReader, PayloadColumnWriter } from './payload-column.js';
@@ -217,4 +225,12 @@ export function writeSettled(results: readonly SettleResult[]): SettledBatch {
 
 export function settleResultAt(batch: SettledBatch, index: number): SettleResult {
   return SETTLE_RESULTS[batch.codes?.[index] ?? 0] ?? 'missing';
+}
+
+export function writeLeases(leases: readonly EngineLeaseRef[]): LeaseColumns {
+  return { ids: Float64Array.from(leases, ({ id }) => id), tokens: Float64Array.from(leases, ({ token }) => token) };
+}
+
+export function readLeases({ ids, tokens }: LeaseColumns, storeTag: string): LeaseRef[] {
+  return Array.from(ids, (id, index) => ({ id: formatId(storeTag, id), token: formatToken(tokens[index]!) }));
 }

@@ -1,89 +1,16 @@
+// The message formats of the hot calls in `STORE_CALLS`, and of the host's notices.
+
+import type { JobError } from '@holdfast/contract';
+import type { CheckedNote } from '@holdfast/contract/rules';
 import type {
-  ActionOrigin,
-  ActionOutcome,
-  DeadGroupFilter,
-  DeadGroupPage,
-  HistogramSeries,
-  HistogramsRequest,
-  JobDetail,
-  JobEnd,
-  JobError,
-  JobFilter,
-  JobId,
-  JobRow,
-  LeaseExpiry,
-  LeaseRow,
-  Page,
-  PageRequest,
-  QueuePause,
-  Selection,
-  SnapshotReport,
-  StorageReport,
-  StoreMetrics,
-  WorkerSummary,
-} from '@holdfast/contract';
-import type { CheckedNote, EventsPage } from '@holdfast/contract/rules';
-import type {
-  CloneResult,
-  EngineClaim,
-  EngineClone,
-  EngineEndWait,
-  EngineEvents,
   EngineFail,
   EngineJobs,
-  EnginePause,
-  EnginePlan,
   EngineRequest,
   EnqueueResult,
-  JobAction,
   JobExtras,
   PayloadColumn,
-  PlanPart,
   ShapeColumn,
 } from '../engine/engine-calls.js';
-import type { QueueColumns } from './queue-columns.js';
-
-/**
- * Everything that is asked of an engine of jobs through a port. Calls that come by the thousand are merged: one call
- * here stands for all calls of its kind that the application made in one turn, and its result has an entry for each item, in order.
- * Ids and tokens are numbers, as in the engine; 0 stands for a text that is no id or token of this store.
- */
-export type StoreCalls = {
-  enqueue: { args: EnqueueBatch; result: EnqueuedBatch };
-  claim: { args: EngineClaim; result: ClaimedBatch | undefined };
-  ack: { args: AckBatch; result: SettledBatch };
-  fail: { args: FailBatch; result: SettledBatch };
-  release: { args: ReleaseBatch; result: SettledBatch };
-  extend: { args: ExtendBatch; result: SettledBatch };
-  note: { args: NoteBatch; result: SettledBatch };
-  act: {
-    args: { readonly act: JobAction; readonly selection: Selection; readonly by: ActionOrigin };
-    result: ActionOutcome;
-  };
-  clone: { args: EngineClone; result: CloneResult };
-  pause: { args: EnginePause; result: QueuePause };
-  resume: { args: Omit<EnginePause, 'forMs'>; result: boolean };
-  /** By name, those behind `after` (none is before ''), at most `limit`: a store may have more than one message should carry. */
-  queues: { args: { readonly after: string; readonly limit: number }; result: QueueColumns };
-  /** Those of these names that there are, in the order of the names. */
-  namedQueues: { args: { readonly names: readonly string[] }; result: QueueColumns };
-  job: { args: { readonly id: JobId }; result: JobDetail | undefined };
-  browse: { args: { readonly filter: JobFilter; readonly page: PageRequest }; result: Page<JobRow> };
-  plan: { args: EnginePlan; result: PlanPart };
-  deadGroups: { args: { readonly filter: DeadGroupFilter; readonly page: PageRequest }; result: DeadGroupPage };
-  workers: { args: undefined; result: WorkerSummary[] };
-  leases: { args: { readonly limit: number }; result: LeaseRow[] };
-  leaseExpiries: { args: undefined; result: LeaseExpiry[] };
-  metrics: { args: undefined; result: StoreMetrics };
-  histograms: { args: HistogramsRequest; result: HistogramSeries };
-  storage: { args: undefined; result: StorageReport };
-  events: { args: EngineEvents; result: EventsPage };
-  /** A call that is cancelled gets `undefined`. */
-  waitForEnd: { args: EngineEndWait; result: JobEnd | undefined };
-  snapshot: { args: { readonly directory: string }; result: SnapshotReport };
-  /** Waiting claims are answered empty, leases are handed back uncounted, all is made durable. The last result. */
-  close: { args: undefined; result: undefined };
-};
 
 /** Notifications that the host sends without a request. */
 export type EngineNotice =

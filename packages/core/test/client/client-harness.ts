@@ -3,6 +3,7 @@ import type { LogStore } from '../../src/client/log-store.js';
 import { LogStoreClient } from '../../src/client/log-store-client.js';
 import type { EngineProcess } from '../../src/client/supervisor/engine-process.js';
 import type { EngineHooks } from '../../src/host/engine-host.js';
+import type { WritableEngine } from '../../src/host/store-call-handlers.js';
 import { startEngineInThread } from '../../src/open-in-thread-store.js';
 import { openPortPair } from '../../src/protocol/port-pair.js';
 import { FakeEngine } from './fake-engine.js';
@@ -62,13 +63,13 @@ export class ClientHarness {
     this.#kill?.();
   }
 
-  #openEngine(hooks: EngineHooks): FakeEngine {
+  #openEngine(hooks: EngineHooks): WritableEngine {
     if (this.openErrors.length > 0) throw this.openErrors.shift();
     this.#hooks = hooks;
     const engine = new FakeEngine();
     engine.full = this.fullWhenOpened;
     this.engines.push(engine);
-    return engine;
+    return engine as Partial<WritableEngine> as WritableEngine;
   }
 }
 

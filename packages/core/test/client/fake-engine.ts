@@ -1,8 +1,6 @@
 import type {
   ActionOrigin,
   ActionOutcome,
-  DeadGroupPage,
-  HistogramSeries,
   JobDetail,
   LeaseRow,
   Page,
@@ -32,14 +30,14 @@ import type {
   PlanPart,
   SettleDone,
 } from '../../src/engine/engine-calls.js';
-import type { HostedEngine } from '../../src/host/store-call-handlers.js';
+import type { WritableEngine } from '../../src/host/store-call-handlers.js';
 import { listedJobs } from './listed-jobs.js';
 
 /**
  * An engine without jobs that logs its calls and returns canned results at the end of each turn. It shows what passes
  * between client and engine, which a real engine would hide. It implements only the calls that tests make.
  */
-export class FakeEngine implements HostedEngine {
+export class FakeEngine implements Partial<WritableEngine> {
   readonly storeTag: string;
   readonly calls: string[] = [];
   readonly enqueued: EngineJob[] = [];
@@ -147,20 +145,8 @@ export class FakeEngine implements HostedEngine {
     return { asOf: '0.0.0', states: {}, queues: [], samples: [], scanned: 0 };
   }
 
-  deadGroups(): DeadGroupPage {
-    return { groups: [], total: { value: 0, relation: 'exact' } };
-  }
-
-  workers(): never[] {
-    return [];
-  }
-
   leases(): LeaseRow[] {
     return this.leaseRows;
-  }
-
-  leaseExpiries(): never[] {
-    return [];
   }
 
   metrics(): StoreMetrics {
@@ -175,22 +161,6 @@ export class FakeEngine implements HostedEngine {
       bytesWritten: 0,
     };
     return { stepMs: 1000, syncLatency: [], commits: [], totals, engineStallMsMax: 0 };
-  }
-
-  histograms(): HistogramSeries {
-    throw new Error('not asked here');
-  }
-
-  events(): Cancellable {
-    throw new Error('not asked here');
-  }
-
-  waitForEnd(): Cancellable {
-    throw new Error('not asked here');
-  }
-
-  snapshot(): void {
-    throw new Error('not asked here');
   }
 
   storage(): StorageReport {

@@ -1,6 +1,7 @@
 import type { Enqueued, NewJob } from '@holdfast/contract';
 import { requestFingerprint } from '@holdfast/contract/rules';
-import type { EnqueuedBatch, StoreCalls } from '../../protocol/store-messages.js';
+import type { StoreCalls } from '../../protocol/store-calls.js';
+import { pendingCall } from '../engine-connection.js';
 import type { CallSource, PortClient } from '../port-client.js';
 import type { EnqueueBacklog } from './enqueue-backlog.js';
 import { EnqueueBatching } from './enqueue-batching.js';
@@ -38,14 +39,14 @@ export class IdempotentEnqueues {
     this.#before.handOver();
     this.#backlog.add(count, weight);
     return new Promise((resolve, reject) => {
-      const settled = (error: Error | undefined, result: unknown) => {
+      const pending = pendingCall('enqueue', (error, result) => {
         this.#backlog.remove(count, weight);
         if (error !== undefined) return reject(error);
         const results = new Array<Enqueued>(count);
-        for (let index = 0; index < count; index++) results[index] = batching.result(result as EnqueuedBatch, index);
+        for (let index = 0; index < count; index++) results[index] = batching.result(result, index);
         resolve(results);
-      };
-      this.#calls.addMerged('enqueue', { request, ...args }, weight, { outcomeWhenLost: 'unknown', settled }, transfer);
+      });
+      this.#calls.addMerged('enqueue', { request, ...args }, weight, pending, transfer);
       if (this.#calls.waitingCalls >= MESSAGE_CALLS_MAX) this.#calls.flush();
       else this.#calls.flushSoon();
     });

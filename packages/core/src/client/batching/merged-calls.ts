@@ -1,6 +1,7 @@
 import type { HoldfastError } from '@holdfast/contract';
-import type { CallNames, CallTable } from '../../protocol/messages.js';
-import type { CallSource, PendingCall, PortClient } from '../port-client.js';
+import type { CallName, StoreCalls } from '../../protocol/store-calls.js';
+import { pendingCall } from '../engine-connection.js';
+import type { CallSource, PortClient } from '../port-client.js';
 import type { EnqueueBacklog } from './enqueue-backlog.js';
 
 /** Collects the items of many calls into one batch, and extracts each item's result from the batch's result. */
@@ -43,17 +44,17 @@ const BATCH_ITEMS_MAX = 512;
 const BATCH_WEIGHT_MAX = 1024 * 1024;
 
 /** Merges all calls of one kind in a turn into one protocol call, and gives each caller its part of the result. */
-export class MergedCalls<Calls extends CallTable, Name extends CallNames<Calls>, Item, Result> implements CallSource {
-  readonly #client: PortClient<Calls>;
+export class MergedCalls<Name extends CallName<'custom'>, Item, Result> implements CallSource {
+  readonly #client: PortClient<StoreCalls>;
   readonly #method: Name;
-  readonly #batching: Batching<Item, Calls[Name]['args'], Calls[Name]['result'], Result>;
+  readonly #batching: Batching<Item, StoreCalls[Name]['args'], StoreCalls[Name]['result'], Result>;
   readonly #backlog: EnqueueBacklog | undefined;
   #callers = new Callers<Result>();
 
   constructor(
-    client: PortClient<Calls>,
+    client: PortClient<StoreCalls>,
     method: Name,
-    batching: Batching<Item, Calls[Name]['args'], Calls[Name]['result'], Result>,
+    batching: Batching<Item, StoreCalls[Name]['args'], StoreCalls[Name]['result'], Result>,
     backlog?: EnqueueBacklog,
   ) {
     this.#client = client;
@@ -87,14 +88,11 @@ export class MergedCalls<Calls extends CallTable, Name extends CallNames<Calls>,
     const { count, weight } = this.#batching;
     const { args, transfer } = this.#batching.take();
     this.#backlog?.add(count, weight);
-    const pending: PendingCall = {
-      outcomeWhenLost: 'unknown',
-      settled: (error, result: Calls[Name]['result']) => {
-        this.#backlog?.remove(count, weight);
-        if (error !== undefined) callers.reject(error);
-        else callers.resolve((index) => this.#batching.result(result, index));
-      },
-    };
+    const pending = pendingCall(this.#method, (error, result) => {
+      this.#backlog?.remove(count, weight);
+      if (error !== undefined) callers.reject(error);
+      else callers.resolve((index) => this.#batching.result(result, index));
+    });
     this.#client.addMerged(this.#method, args, weight, pending, transfer);
   }
 }

@@ -1,40 +1,37 @@
 import type { Clock, JobFilter, JobRow, Page, PageRequest, SelectionPlan } from '@holdfast/contract';
 import { isSearch } from '@holdfast/contract/rules';
 import type { EnginePlan } from '../../engine/engine-calls.js';
-import type { StoreCalls } from '../../protocol/store-messages.js';
+import type { EngineConnection } from '../engine-connection.js';
 import { collectPlan, SAMPLES_MAX } from './collect-plan.js';
 import { listPage } from './list-page.js';
 import { searchPage } from './search-page.js';
-
-type RequestSlice = <Name extends 'browse' | 'plan'>(
-  name: Name,
-  args: StoreCalls[Name]['args'],
-) => Promise<StoreCalls[Name]['result']>;
 
 /**
  * Assembles pages and plans from slices. Searches send one slice at a time between them, so an enqueue waits for at
  * most one slice however many operators are searching.
  */
 export class Searches {
-  readonly #request: RequestSlice;
+  readonly #engine: EngineConnection;
   readonly #clock: Pick<Clock, 'monotonicMs'>;
   readonly #waiting: (() => void)[] = [];
   #isBusy = false;
 
-  constructor(request: RequestSlice, clock: Pick<Clock, 'monotonicMs'>) {
-    this.#request = request;
+  constructor(engine: EngineConnection, clock: Pick<Clock, 'monotonicMs'>) {
+    this.#engine = engine;
     this.#clock = clock;
   }
 
   page(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {
-    const request = this.#requesterFor(filter);
-    const slice = (part: PageRequest) => request('browse', { filter, page: part });
+    const slice = (part: PageRequest) => this.#slice(filter, () => this.#engine.call('browse', filter, part));
     return isSearch(filter) ? searchPage(slice, page, this.#clock) : listPage(slice, page);
   }
 
   async plan(planned: EnginePlan['planned'], scanMax: number | undefined): Promise<SelectionPlan> {
-    const request = 'all' in planned ? this.#requesterFor(planned.all) : this.#request;
-    const plan = await collectPlan((part) => request('plan', { planned, ...part }), scanMax);
+    const filter = 'all' in planned ? planned.all : undefined;
+    const plan = await collectPlan(
+      (part) => this.#slice(filter, () => this.#engine.call('plan', { planned, ...part })),
+      scanMax,
+    );
     const hasSamples = plan.samples.length >= Math.min(SAMPLES_MAX, plan.matched.value);
     if (hasSamples || 'ids' in planned) return plan;
     // The totals came from the counters in one slice, which did not reach enough jobs for the samples.
@@ -42,8 +39,8 @@ export class Searches {
     return { ...plan, samples: rows.map(({ id }) => id) };
   }
 
-  #requesterFor(filter: JobFilter): RequestSlice {
-    return isSearch(filter) ? (name, args) => this.#inTurn(() => this.#request(name, args)) : this.#request;
+  #slice<Result>(filter: JobFilter | undefined, request: () => Promise<Result>): Promise<Result> {
+    return filter !== undefined && isSearch(filter) ? this.#inTurn(request) : request();
   }
 
   async #inTurn<Result>(request: () => Promise<Result>): Promise<Result> {

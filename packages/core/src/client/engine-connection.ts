@@ -1,0 +1,83 @@
+import type { Clock, HoldfastError, LeaseRef } from '@holdfast/contract';
+import { Listeners } from '@holdfast/contract/rules';
+import { readLeases } from '../protocol/settle-batch.js';
+import { type CallName, checkedArgs, type MethodKind, STORE_CALLS, type StoreCalls } from '../protocol/store-calls.js';
+import type { EngineGreeting, EngineNotice } from '../protocol/store-messages.js';
+import { type AfterOverdueWork, type PendingCall, PortClient } from './port-client.js';
+import type { EngineProcess } from './supervisor/engine-process.js';
+import { EngineSupervisor } from './supervisor/engine-supervisor.js';
+
+export interface EngineConnectionOptions {
+  /** @param previousStoreTag Set when reopening. The engine must open the store with this tag, or fail. */
+  startEngine(previousStoreTag: string | undefined): EngineProcess;
+  readonly clock: Clock;
+  readonly afterOverdueWork: AfterOverdueWork;
+  /** The directory, for error messages. */
+  readonly location: string;
+  readonly openTimeoutMs: number;
+}
+
+/** Creates the client's side of a call, with the outcome that `STORE_CALLS` gives it if the engine is lost. */
+export function pendingCall<Name extends CallName>(
+  name: Name,
+  settled: (error: HoldfastError | undefined, result: StoreCalls[Name]['result']) => void,
+): PendingCall {
+  return { outcomeWhenLost: STORE_CALLS[name].outcomeWhenLost, settled };
+}
+
+/** A connection to a store's engine that survives reopens. It sends the calls in `STORE_CALLS` and receives notices. */
+export class EngineConnection {
+  readonly calls: PortClient<StoreCalls>;
+  readonly supervisor: EngineSupervisor<StoreCalls>;
+  /** Notified of leases that an operator's cancel has ended. */
+  readonly cancelledLeases = new Listeners<readonly LeaseRef[]>();
+  #storeTag = '';
+
+  constructor(options: EngineConnectionOptions) {
+    this.calls = new PortClient(options.afterOverdueWork, (busy) => this.supervisor.setBusy(busy));
+    this.supervisor = new EngineSupervisor<StoreCalls>({
+      ...options,
+      startEngine: () => options.startEngine(this.#storeTag === '' ? undefined : this.#storeTag),
+      calls: this.calls,
+      onOpened: (greeting) => {
+        this.#storeTag = (greeting as EngineGreeting).storeTag;
+      },
+      readNotice: (notice) => this.#readNotice(notice as EngineNotice),
+      requestClose: () => this.#send('close', undefined),
+    });
+  }
+
+  /** The prefix of the store's job ids. Empty until the engine has opened. */
+  get storeTag(): string {
+    return this.#storeTag;
+  }
+
+  /** @throws StoreClosedError, StoreFailedError if calls cannot be accepted now */
+  assertAvailable(): void {
+    const rejection = this.supervisor.rejection();
+    if (rejection !== undefined) throw rejection;
+  }
+
+  /** Validates the arguments and sends the call. Throws synchronously if it cannot be sent. */
+  call<Name extends CallName<MethodKind>>(
+    name: Name,
+    ...args: StoreCalls[Name]['args']
+  ): Promise<StoreCalls[Name]['result']> {
+    const checked = checkedArgs(name, args);
+    this.assertAvailable();
+    return this.#send(name, checked);
+  }
+
+  #send<Name extends CallName>(name: Name, args: StoreCalls[Name]['args']): Promise<StoreCalls[Name]['result']> {
+    return new Promise((resolve, reject) => {
+      const pending = pendingCall(name, (error, result) => (error === undefined ? resolve(result) : reject(error)));
+      this.calls.send(name, args, pending);
+    });
+  }
+
+  #readNotice(notice: EngineNotice): { readonly full: string | undefined } | undefined {
+    if ('full' in notice) return notice;
+    this.cancelledLeases.emit(readLeases(notice.cancelled, this.#storeTag));
+    return undefined;
+  }
+}
