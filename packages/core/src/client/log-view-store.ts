@@ -60,7 +60,7 @@ export class LogViewStore implements JobStore {
   /** Why the last replay failed, if it did. */
   #problem: string | undefined;
   #timer: TimerHandle | undefined;
-  #replay: Promise<void> | undefined;
+  #refresh: Promise<void> | undefined;
   #closed = false;
 
   /**
@@ -144,7 +144,7 @@ export class LogViewStore implements JobStore {
   async close(): Promise<void> {
     this.#closed = true;
     if (this.#timer !== undefined) this.#options.clock.clearTimer(this.#timer);
-    await this.#replay;
+    await this.#refresh;
     await this.#current.store.close();
   }
 
@@ -169,7 +169,7 @@ export class LogViewStore implements JobStore {
     this.#timer = clock.setTimer(
       Math.max(everyMs, PAUSE_FACTOR * tookMs),
       () => {
-        this.#replay = this.#read();
+        this.#refresh = this.#read();
       },
       true,
     );

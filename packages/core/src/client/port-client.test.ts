@@ -57,7 +57,7 @@ it('yields to the event loop when every result triggers another call', async () 
   const { client, port } = attached();
   let results = 0;
   const request = (): void => {
-    client.send('ask', undefined, {
+    client.send('echo', undefined, {
       outcomeWhenLost: 'unknown',
       settled: () => {
         results++;
@@ -84,7 +84,7 @@ async function burstOfLargeCalls() {
     if (errors.push(error) < 100) request();
   };
   const request = (): void => {
-    client.send('ask', undefined, { outcomeWhenLost: 'unknown', settled }, 128 * 1024);
+    client.send('echo', undefined, { outcomeWhenLost: 'unknown', settled }, 128 * 1024);
     client.flush();
   };
   request();
@@ -106,7 +106,7 @@ it('does not yield when messages arrive one at a time', async () => {
   const { client, port } = attached();
   for (let lone = 0; lone < 200; lone++) {
     const replied = new Promise<void>((resolve) => {
-      client.send('ask', undefined, { outcomeWhenLost: 'unknown', settled: () => resolve() });
+      client.send('echo', undefined, { outcomeWhenLost: 'unknown', settled: () => resolve() });
     });
     await new Promise((resolve) => process.nextTick(resolve));
     expect(port.posted, `call ${lone}`).toHaveLength(1);

@@ -30,7 +30,7 @@ export interface PortClientEvents {
 /** Runs a function once every timer and callback that is overdue in this thread has run. */
 export type AfterOverdueWork = (call: () => void) => void;
 
-/** The timer set here is the last of the overdue ones, and `setImmediate` runs after all timers and their microtasks. */
+/** The timer set here is the last one due, and `setImmediate` runs after all timers and their microtasks. */
 export function afterOverdueWork(call: () => void): void {
   setTimeout(() => setImmediate(call), 0);
 }

@@ -17,7 +17,7 @@ function listenTo(results: (HoldfastError | EventsPage)[]) {
     else settled(result, undefined);
     return () => {};
   });
-  return { asked: polled, events };
+  return { polled, events };
 }
 
 async function all(events: StoreEvents): Promise<string[]> {
@@ -28,7 +28,7 @@ async function all(events: StoreEvents): Promise<string[]> {
 
 describe('store events', () => {
   it('are polled from the end of the previous page until the store closes', async () => {
-    const { asked: polled, events } = listenTo([
+    const { polled, events } = listenTo([
       { events: [], cursor: '000001.00000000000' },
       { events: [EVENT], cursor: EVENT.cursor },
     ]);
@@ -41,11 +41,7 @@ describe('store events', () => {
   });
 
   it('continue after the engine was lost, reporting a gap even without a cursor', async () => {
-    const { asked: polled, events } = listenTo([
-      LOST,
-      { events: [{ ...EVENT, kind: 'gap' }], cursor: EVENT.cursor },
-      LOST,
-    ]);
+    const { polled, events } = listenTo([LOST, { events: [{ ...EVENT, kind: 'gap' }], cursor: EVENT.cursor }, LOST]);
     expect(await all(events)).toEqual(['gap']);
     expect(polled.map(({ after }) => after)).toEqual([undefined, '000000.00000000000', EVENT.cursor, EVENT.cursor]);
   });

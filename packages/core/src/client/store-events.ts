@@ -46,7 +46,7 @@ export class StoreEvents implements AsyncIterable<StoreEvent>, AsyncIterator<Sto
     signal?.addEventListener('abort', this.#abort, { once: true });
     if (signal?.aborted) this.#end();
     // The first poll does not wait. It establishes the cursor.
-    this.#polled = this.#ended ? Promise.resolve() : this.#request(0);
+    this.#polled = this.#ended ? Promise.resolve() : this.#poll(0);
   }
 
   [Symbol.asyncIterator](): AsyncIterator<StoreEvent> {
@@ -65,7 +65,7 @@ export class StoreEvents implements AsyncIterable<StoreEvent>, AsyncIterator<Sto
         return { done: false, value: event };
       }
       // Only the first waiter polls. A second poll from the same cursor would deliver the same events twice.
-      if (this.#polled === polled) this.#polled = this.#request(WAIT_MS);
+      if (this.#polled === polled) this.#polled = this.#poll(WAIT_MS);
     }
   }
 
@@ -91,7 +91,7 @@ export class StoreEvents implements AsyncIterable<StoreEvent>, AsyncIterator<Sto
     this.#giveUp = undefined;
   }
 
-  #request(waitMs: number): Promise<void> {
+  #poll(waitMs: number): Promise<void> {
     const place = this.#after === undefined ? {} : { after: this.#after };
     const kinds = this.#kinds === undefined ? {} : { kinds: this.#kinds };
     return new Promise((resolve) => {

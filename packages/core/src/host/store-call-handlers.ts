@@ -51,12 +51,15 @@ export function storeCallHandlers(engine: HostedEngine, host: HostServices): Sto
     if (engine.readOnly && spec.access === 'write') handlers[name] = rejectWrite;
     else if (spec.kind !== 'custom') handlers[name] = methodHandler(spec, (args) => invoke(engine, name, args));
   }
-  const metrics = () => ({ ...engine.metrics(), applicationStallMsMax: host.applicationStallMsMax() });
+  handlers.metrics = methodHandler(STORE_CALLS.metrics, () => ({
+    ...engine.metrics(),
+    applicationStallMsMax: host.applicationStallMsMax(),
+  }));
   return {
     // Together with the hot calls and `close` below, the loop has covered every row.
     ...(handlers as unknown as StoreCallHandlers),
     ...(engine.readOnly ? {} : hotHandlers(engine, host)),
-    metrics: methodHandler(STORE_CALLS.metrics, metrics),
+
     close: (_args, reply) => void host.close(reply),
   };
 }

@@ -107,10 +107,10 @@ describe('claimed batch', () => {
   });
 
   it('gives each binary payload its own buffer', () => {
-    const whole = { shape: SHAPES[0]!, attempt: 1, enqueuedAtMs: 1, extras: undefined };
+    const common = { shape: SHAPES[0]!, attempt: 1, enqueuedAtMs: 1, extras: undefined };
     const payloads = [new Uint8Array(3).fill(7), 'text', new Uint8Array(1000).fill(8), new Uint8Array(0)];
     const jobs = payloads.map((payload, index) => ({
-      ...whole,
+      ...common,
       id: index + 1,
       token: makeToken(1, index + 1),
       payload,

@@ -100,9 +100,9 @@ export class FakeEngine implements Partial<WritableEngine> {
     this.#settle('note', items, done);
   }
 
-  act(act: JobAction, _selection: Selection, _by: ActionOrigin, done: Done<ActionOutcome>): void {
-    const more = act.kind === 'reprioritise' ? [act.priority] : act.kind === 'transfer' ? [act.queue] : [];
-    this.calls.push([act.kind, ...more].join(' '));
+  act(action: JobAction, _selection: Selection, _by: ActionOrigin, done: Done<ActionOutcome>): void {
+    const more = action.kind === 'reprioritise' ? [action.priority] : action.kind === 'transfer' ? [action.queue] : [];
+    this.calls.push([action.kind, ...more].join(' '));
     this.#due.push(() => done(undefined, { matched: 0, done: 0, skipped: {} }));
   }
 

@@ -88,12 +88,12 @@ describe('the in-thread store', () => {
   it('does not resolve an enqueue before its sync has finished', async () => {
     const harness = new InThreadHarness();
     const store = await harness.open();
-    let answered = false;
+    let resolved = false;
     const enqueued = store.enqueue([{ queue: 'mail', name: 'send', payload: 'x' }]).then(() => {
-      answered = true;
+      resolved = true;
     });
     for (let step = 0; step < 20; step++) await store.queues();
-    expect(answered).toBe(false);
+    expect(resolved).toBe(false);
     await harness.until(enqueued);
   });
 

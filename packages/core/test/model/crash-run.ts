@@ -14,25 +14,10 @@ import {
   SHAPE,
 } from './engine-harness.js';
 import { expectEqual } from './expect-equal.js';
+import { type KnownJob, resolveUnconfirmed } from './known-job.js';
 
 const MAX_ATTEMPTS = 3;
 const FINGERPRINT = '5a'.repeat(16);
-
-/** What a client knows about a job. */
-interface KnownJob {
-  readonly payload: string;
-  /** The enqueue was confirmed, directly or by a duplicate, so the job must never be lost. */
-  stored: boolean;
-  key?: string | undefined;
-  /** `final` means seen as completed after an open, so the job can never run again. */
-  ack: 'none' | 'confirmed' | 'final';
-  /** Attempts that were claimed, and that a later open must count. */
-  attempts: number;
-  /** A cancel or removal that was confirmed, or seen after an open. It is permanent. */
-  gone: 'cancelled' | 'removed' | undefined;
-  /** Number of unconfirmed cancels and removals. The next open decides their outcome. */
-  unconfirmed: number;
-}
 
 /**
  * A randomized run in which the process, the machine or the disk fails repeatedly at arbitrary steps. All confirmed
@@ -177,7 +162,7 @@ export class CrashRun {
     const { harness } = this;
     const { random } = harness;
     const which = random.below(7);
-    if (which === 5) return this.#act();
+    if (which === 5) return this.#applyAction();
     if (which === 6) return random.chance(0.3) ? this.#pauseOrResume() : () => {};
     if (which <= 1) return this.#enqueue();
     if (which === 2 || this.#held.length === 0) {
@@ -204,7 +189,7 @@ export class CrashRun {
   }
 
   /** Applies a random operator action. It is durable once confirmed. */
-  #act(): () => void {
+  #applyAction(): () => void {
     const { random } = this.harness;
     const ids = [...this.#known].flatMap(([id, { stored, gone }]) => (stored && gone === undefined ? [id] : []));
     if (ids.length === 0) return () => {};
@@ -213,13 +198,13 @@ export class CrashRun {
     const plain = { kind: random.pick(['cancel', 'remove', 'runNow'] as const) };
     const ranks: JobAction = { kind: 'reprioritise', priority: random.below(4) };
     const moves: JobAction = { kind: 'transfer', queue: random.pick([SHAPE.queue, 'other']) };
-    const act = random.pick<JobAction>([plain, plain, plain, ranks, moves]);
-    const { kind } = act;
+    const action = random.pick<JobAction>([plain, plain, plain, ranks, moves]);
+    const { kind } = action;
     const isEnd = kind === 'cancel' || kind === 'remove';
     if (isEnd) known.unconfirmed++;
     // A transferred job releases its dedupe key.
     if (kind === 'transfer') known.key = undefined;
-    this.harness.engine.act(act, this.harness.ids(id), { actor: 'olga' }, (error, outcome) => {
+    this.harness.engine.act(action, this.harness.ids(id), { actor: 'olga' }, (error, outcome) => {
       if (error !== undefined || !isEnd) return;
       known.unconfirmed--;
       if (outcome?.done !== 1) return;
@@ -363,7 +348,7 @@ export class CrashRun {
       this.#checkJob(row, this.#observe(id ?? 0, String(row.payload)), mayLose);
     }
     for (const [id, known] of this.#known) {
-      this.#noteActions(known, this.harness.state(id));
+      resolveUnconfirmed(known, this.harness.state(id));
       if (known.stored && known.gone !== 'removed') expect([id, this.harness.state(id)]).not.toEqual([id, undefined]);
       if (known.gone === 'cancelled') expectEqual([id, this.harness.state(id)], [id, 'cancelled']);
       if (known.gone === 'removed') expectEqual([id, this.harness.state(id)], [id, undefined]);
@@ -375,13 +360,6 @@ export class CrashRun {
     const sumOf = (state: JobDetail['state']) => queues.reduce((sum, { counts }) => sum + counts[state], 0);
     const counted = JOB_STATES.map((state) => [state, sumOf(state)] as const).filter(([, count]) => count > 0);
     expectEqual(new Map(counted), states);
-  }
-
-  /** The state after an open decides unconfirmed actions for good. */
-  #noteActions(known: KnownJob, state: string | undefined): void {
-    if (known.unconfirmed > 0 && state === 'cancelled') known.gone = 'cancelled';
-    if (known.unconfirmed > 0 && state === undefined) known.gone = 'removed';
-    known.unconfirmed = 0;
   }
 
   #checkJob(row: JobDetail, known: KnownJob, mayLose: boolean): void {

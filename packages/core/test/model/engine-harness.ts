@@ -143,8 +143,8 @@ export class EngineHarness {
 
   startEnqueue(...jobs: Partial<EngineJob>[]): Capture<EnqueueResult> {
     const result = newCapture<EnqueueResult>();
-    const complete = jobs.map((job) => ({ shape: SHAPE, payload: '{}', ...job }));
-    this.engine.enqueue(inColumns(complete), captureIn(result));
+    const filled = jobs.map((job) => ({ shape: SHAPE, payload: '{}', ...job }));
+    this.engine.enqueue(inColumns(filled), captureIn(result));
     return result;
   }
 
@@ -159,8 +159,8 @@ export class EngineHarness {
     readonly pending: Cancellable;
   } {
     const result = newCapture<readonly ClaimedJob[]>();
-    const complete = { queues: ['mail'], limit: 100, leaseMs: 30_000, waitMs: 0, worker: 'worker-1', ...request };
-    return { result, pending: this.engine.claim(complete, captureIn(result)) };
+    const filled = { queues: ['mail'], limit: 100, leaseMs: 30_000, waitMs: 0, worker: 'worker-1', ...request };
+    return { result, pending: this.engine.claim(filled, captureIn(result)) };
   }
 
   ack(...items: EngineAck[]): readonly SettleResult[] {
@@ -190,9 +190,9 @@ export class EngineHarness {
     return this.#now((result) => this.engine.note(items, captureIn(result)));
   }
 
-  act(act: JobAction | SimpleAction, selection: Selection, by: ActionOrigin = { actor: 'olga' }): ActionOutcome {
-    const complete: JobAction = typeof act === 'string' ? { kind: act } : act;
-    return this.#now((result) => this.engine.act(complete, selection, by, captureIn(result)));
+  act(action: JobAction | SimpleAction, selection: Selection, by: ActionOrigin = { actor: 'olga' }): ActionOutcome {
+    const filled: JobAction = typeof action === 'string' ? { kind: action } : action;
+    return this.#now((result) => this.engine.act(filled, selection, by, captureIn(result)));
   }
 
   ids(...ids: number[]): Selection {

@@ -11,13 +11,13 @@ describe('redrive', () => {
     harness.fail(job!, 'dead');
     harness.advance(1);
     const ids = [a!, b!, 999].map((id) => harness.text(id)).concat('nonsense');
-    const outcome = harness.act('redrive', { ids }, { actor: 'olga', reason: 'mended' });
+    const outcome = harness.act('redrive', { ids }, { actor: 'olga', reason: 'fixed' });
     expect(outcome).toEqual({ matched: 4, done: 1, skipped: { ready: 1, missing: 2 } });
     expect(harness.job(a!)).toMatchObject({
       state: 'ready',
       attempts: 0,
       attemptLog: [{ attempt: 1, outcome: 'failed' }],
-      acts: [{ act: 'redrive', actor: 'olga', reason: 'mended' }],
+      acts: [{ act: 'redrive', actor: 'olga', reason: 'fixed' }],
     });
     harness.reopen();
     expect(harness.claim().map(({ id, attempt }) => [id, attempt])).toEqual([
@@ -193,15 +193,22 @@ describe('transfer', () => {
     const [a, b] = harness.enqueue({}, { delayMs: 10 });
     const [there] = harness.enqueue({ shape: other });
     const [c] = harness.enqueue({ shape: { ...SHAPE, queue: 'third' } });
-    const act = { kind: 'transfer', queue: 'other' } as const;
-    expect(harness.act(act, harness.ids(c!, a!, b!, there!))).toEqual({ matched: 4, done: 3, skipped: { ready: 1 } });
+    const action = { kind: 'transfer', queue: 'other' } as const;
+    expect(harness.act(action, harness.ids(c!, a!, b!, there!))).toEqual({
+      matched: 4,
+      done: 3,
+      skipped: { ready: 1 },
+    });
     harness.reopen('crashed');
     harness.advance(20);
     expect(harness.claim()).toEqual([]);
     const claimed = harness.claim({ queues: ['other'] });
     expect(claimed.map(({ id }) => id)).toEqual([a, there, c, b]);
     expect(harness.job(c!)).toMatchObject({ queue: 'other', acts: [{ fromQueue: 'third', toQueue: 'other' }] });
-    expect(harness.act({ ...act, queue: 'third' }, harness.ids(a!))).toMatchObject({ done: 0, skipped: { leased: 1 } });
+    expect(harness.act({ ...action, queue: 'third' }, harness.ids(a!))).toMatchObject({
+      done: 0,
+      skipped: { leased: 1 },
+    });
   });
 });
 

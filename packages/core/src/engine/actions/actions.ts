@@ -57,7 +57,7 @@ const RECORD_HEADER_BYTES = 12;
 class ActionCall implements DurableCall {
   seq = 0;
   readonly bytes = 0;
-  readonly act: JobAction;
+  readonly action: JobAction;
   readonly by: ActionBytes;
   /** Used instead of `by` when the disk has no space for the full reason. */
   readonly truncatedBy: ActionBytes;
@@ -85,7 +85,7 @@ class ActionCall implements DurableCall {
     state: number | undefined,
     done: Done<ActionOutcome>,
   ) {
-    this.act = action;
+    this.action = action;
     this.by = actionBytes(by.actor, by.reason);
     this.truncatedBy = actionBytes(by.actor, truncateForSpace(by.reason ?? ''));
     this.ids = ids;
@@ -216,7 +216,7 @@ export class Actions {
 
   #slice(call: ActionCall): void {
     const { table } = this.#parts;
-    const event = EVENT[call.act.kind];
+    const event = EVENT[call.action.kind];
     const end = Math.min(call.ids.length, call.next + this.#left);
     this.#left -= end - call.next;
     let count = 0;
@@ -226,7 +226,7 @@ export class Actions {
       if (state === undefined) call.skip('missing', 1);
       else if (rejectsEvent(state, event) || state !== (call.state ?? state)) call.skip(stateName(state), 1);
       else if (call.asOf !== undefined && !unchangedSince(table, slot, call.asOf)) call.skip(stateName(state), 1);
-      else if (call.act.kind === 'transfer' && this.#isIn(slot, call.act.queue)) call.skip(stateName(state), 1);
+      else if (call.action.kind === 'transfer' && this.#isIn(slot, call.action.queue)) call.skip(stateName(state), 1);
       else this.#slots[count++] = slot;
     }
     if (count === 0) return;
@@ -236,11 +236,11 @@ export class Actions {
       return;
     }
     call.done += count;
-    this.#apply(call.act, by, count);
+    this.#apply(call.action, by, count);
   }
 
   /** Returns the actor and reason to record for this slice, shortened if necessary; `undefined` if nothing fits. */
-  #fittingBy({ act: action, by, truncatedBy, ids, next, done }: ActionCall, count: number): ActionBytes | undefined {
+  #fittingBy({ action, by, truncatedBy, ids, next, done }: ActionCall, count: number): ActionBytes | undefined {
     const { diskBudget } = this.#parts;
     if (action.kind !== 'cancel' && action.kind !== 'remove') {
       // These actions free no space, so they start only if all of their records fit.

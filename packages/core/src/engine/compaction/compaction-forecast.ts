@@ -23,6 +23,8 @@ const EASY_BYTES_PER_MS = 12 * 1024;
  */
 const START_URGENCY_MIN = 2;
 const START_URGENCY_MAX = 64;
+/** This many small or emptied segments are tolerated before compaction acts on their number alone. */
+export const SMALL_SEGMENTS = 16;
 
 /**
  * Estimates how much compaction must move before it frees a segment's worth of space, and how much the application can
@@ -65,15 +67,37 @@ export class CompactionForecast {
     return this.#urgency;
   }
 
-  /** Whether compaction should start now to avoid long steps later. */
-  get mustStart(): boolean {
-    return this.urgency() > this.#startUrgency;
+  /**
+   * Compaction pays off if garbage exceeds the live bytes, or will before the live jobs have been moved, or if there
+   * are many small segments.
+   */
+  isWorthIt(alsoLiveBytes = 0): boolean {
+    const { log, table } = this.#parts;
+    const { segmentBytes } = log.space;
+    const { kept } = table;
+    const { sealed } = log;
+    let { bytes, count } = sealed.neededInAll;
+    for (let index = 0; index < this.#emptied(); index++) {
+      bytes -= sealed.needed(index)?.bytes ?? 0;
+      count--;
+    }
+    const deadBytes = bytes - alsoLiveBytes - (kept.total - kept.of(log.activeSegment));
+    // Tolerate less garbage when disk space is short.
+    const toleratedBytes = log.space.isShort ? kept.total / 4 : kept.total;
+    if (deadBytes > toleratedBytes + segmentBytes / 2) return true;
+    if (deadBytes > Math.max(toleratedBytes, segmentBytes) / 2 && this.#mustStart()) return true;
+    return count > SMALL_SEGMENTS + 2 * Math.ceil(bytes / segmentBytes);
   }
 
   /** How far the log exceeds twice its live bytes plus one segment, in segments. */
   get debtSegments(): number {
     const { log, table } = this.#parts;
     return (log.bytes - 2 * table.kept.total) / log.space.segmentBytes - 1;
+  }
+
+  /** Whether compaction should start now to avoid long steps later. */
+  #mustStart(): boolean {
+    return this.urgency() > this.#startUrgency;
   }
 
   /** A slow writer leaves more time, so compaction can start later. */

@@ -5,7 +5,7 @@ import { STATE } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import { type MoveContents, moveBodyBytes } from '../../state/records/move-record.js';
 import type { Commits } from '../commit/commits.js';
-import { CompactionForecast } from './compaction-forecast.js';
+import { CompactionForecast, SMALL_SEGMENTS } from './compaction-forecast.js';
 import { CompactionPace, type StepBudget } from './compaction-pace.js';
 import { CompactionSpace } from './compaction-space.js';
 import { DrainDetector, WATCH_MS } from './drain-detector.js';
@@ -28,8 +28,6 @@ const ROTATE_AFTER_MS = 250;
 const HURRY_SEGMENTS = 0.5;
 /** Retry delay when a segment still has hidden jobs. They become visible once its last commit is durable. */
 const HIDDEN_MS = 20;
-/** This many small or emptied segments are tolerated before compaction acts on their number alone. */
-const SMALL_SEGMENTS = 16;
 /** Well above the size of an empty segment. Every rotation leaves one, which must not trigger another rotation. */
 const FREED_BYTES_MIN = 4096;
 /** Retry delay when the disk has no space for the copies. */
@@ -160,7 +158,8 @@ export class Compaction {
     const oldest = this.#oldestFull();
     if (oldest === undefined || this.#activeStop() !== undefined) return undefined;
     const isFree = table.homes.of(oldest.segmentNumber) === 0;
-    if (!(isFree && this.#isMostlyGarbage(oldest)) && !this.#isBegun(oldest) && !this.#isWorthIt()) return undefined;
+    if (!(isFree && this.#isMostlyGarbage(oldest)) && !this.#isBegun(oldest) && !this.#forecast.isWorthIt())
+      return undefined;
     return isFree ? 'empty' : 'move';
   }
 
@@ -182,28 +181,6 @@ export class Compaction {
     const stop = this.#stop;
     if (stop === undefined || this.#oldestFull()?.segmentNumber !== stop.segmentNumber) return undefined;
     return this.#parts.table.homes.of(stop.segmentNumber) === stop.homeBytes ? stop : undefined;
-  }
-
-  /**
-   * Compaction pays off if garbage exceeds the live bytes, or will before the live jobs have been moved, or if there
-   * are many small segments.
-   */
-  #isWorthIt(alsoLiveBytes = 0): boolean {
-    const { log, table } = this.#parts;
-    const { segmentBytes } = log.space;
-    const { kept } = table;
-    const { sealed } = log;
-    let { bytes, count } = sealed.neededInAll;
-    for (let index = 0; index < this.#emptied.length; index++) {
-      bytes -= sealed.needed(index)?.bytes ?? 0;
-      count--;
-    }
-    const deadBytes = bytes - alsoLiveBytes - (kept.total - kept.of(log.activeSegment));
-    // Tolerate less garbage when disk space is short.
-    const toleratedBytes = log.space.isShort ? kept.total / 4 : kept.total;
-    if (deadBytes > toleratedBytes + segmentBytes / 2) return true;
-    if (deadBytes > Math.max(toleratedBytes, segmentBytes) / 2 && this.#forecast.mustStart) return true;
-    return count > SMALL_SEGMENTS + 2 * Math.ceil(bytes / segmentBytes);
   }
 
   #mustRotate(): boolean {
@@ -361,7 +338,7 @@ export class Compaction {
     if (historyBytes < segmentBytes) return true;
     const wanted = historyBytes + segmentBytes;
     if (log.appendedBytes + wanted <= this.#spaceEndBytes) return true;
-    return this.#isWorthIt(historyBytes) || this.#hasSpace(segmentNumber, wanted);
+    return this.#forecast.isWorthIt(historyBytes) || this.#hasSpace(segmentNumber, wanted);
   }
 
   /** A job moves with its history, which is not counted as live, so it may need far more space than estimated. */
@@ -383,7 +360,8 @@ export class Compaction {
     const freeBytes = wanted === 0 ? 0 : this.#space.bytesFor(segmentNumber);
     this.#spaceEndBytes = log.appendedBytes + freeBytes;
     if (freeBytes >= wanted) return true;
-    const problem = `its live records must be rewritten first, but the disk has space for only ${Math.max(0, freeBytes)} bytes`;
+    const space = `${Math.max(0, freeBytes)} bytes`;
+    const problem = `its live records must be rewritten first, but the disk has space for only ${space}`;
     this.#stopAt(segmentNumber, problem, clock.monotonicMs() + SPACE_RETRY_MS);
     return false;
   }

@@ -91,11 +91,11 @@ describe('a replaced job', () => {
     expect(harness.claim({ limit: 10 })).toMatchObject([{ id, payload: 'third' }]);
   });
 
-  it.each(['cancel', 'remove'] as const)('does not run after a %s that precedes the sync', (act) => {
+  it.each(['cancel', 'remove'] as const)('does not run after a %s that precedes the sync', (action) => {
     const harness = new EngineHarness();
     const [id] = harness.enqueue(keyed('a'));
     harness.startEnqueue(keyed('a', 'replace'));
-    harness.act(act, harness.ids(id!));
+    harness.act(action, harness.ids(id!));
     const [next] = harness.enqueue({});
     expect(harness.claim({ limit: 10 })).toMatchObject([{ id: next }]);
   });

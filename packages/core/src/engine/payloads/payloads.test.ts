@@ -189,7 +189,7 @@ it('clones a job without options from a corrupt record if given a new payload', 
   harness.reopen('closed');
   harness.damage('to be damaged');
   expect(harness.claim()).toEqual([]);
-  expect(harness.job(harness.clone(id!, 'mended')!)?.payload).toBe('mended');
+  expect(harness.job(harness.clone(id!, 'fixed')!)?.payload).toBe('fixed');
 });
 
 it('does not cache jobs with large headers, which the byte limit does not count', () => {

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { EngineHarness, SHAPE } from '../../../test/model/engine-harness.js';
 
 const step = fc.record({
-  act: fc.constantFrom(
+  type: fc.constantFrom(
     'enqueue',
     'enqueue',
     'claim',
@@ -26,22 +26,22 @@ describe('oldestReadyAtMs', () => {
       fc.property(fc.array(step, { maxLength: 60, size: 'max' }), fc.boolean(), (steps, onePriority) => {
         const harness = new EngineHarness();
         const ids: number[] = [];
-        for (const { act, amount, name, priority } of steps) {
+        for (const { type, amount, name, priority } of steps) {
           const id = ids[amount % Math.max(1, ids.length)];
-          if (act === 'enqueue') {
+          if (type === 'enqueue') {
             const shape = { ...SHAPE, name, priority: onePriority ? 0 : priority, maxAttempts: null };
             ids.push(...harness.enqueue({ shape, delayMs: amount < 1000 ? amount : 0 }));
-          } else if (act === 'claim') {
+          } else if (type === 'claim') {
             const [first, second] = harness.claim({ limit: 2 });
             if (first !== undefined) harness.fail(first, { retryInMs: amount });
             if (second !== undefined) harness.release(second);
-          } else if (act === 'advance') harness.advance(amount);
-          else if (act === 'setBack') harness.clock.setWall(-amount);
-          else if (act === 'reopen') harness.reopen();
+          } else if (type === 'advance') harness.advance(amount);
+          else if (type === 'setBack') harness.clock.setWall(-amount);
+          else if (type === 'reopen') harness.reopen();
           else if (id === undefined) continue;
-          else if (act === 'transfer') {
-            harness.act({ kind: act, queue: priority === 0 ? SHAPE.queue : 'other' }, harness.ids(id));
-          } else harness.act(act === 'reprioritise' ? { kind: act, priority } : act, harness.ids(id));
+          else if (type === 'transfer') {
+            harness.act({ kind: type, queue: priority === 0 ? SHAPE.queue : 'other' }, harness.ids(id));
+          } else harness.act(type === 'reprioritise' ? { kind: type, priority } : type, harness.ids(id));
           for (const { name: queue, oldestReadyAtMs } of harness.engine.queues()) {
             const ready = harness.engine
               .browse({ state: 'ready', queue }, { limit: 200 })

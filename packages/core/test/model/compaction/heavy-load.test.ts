@@ -57,7 +57,8 @@ it.each([
     const moved = compaction!.movedBytes / SEGMENT_BYTES;
     const { live, all } = sizes(harness);
     console.log(
-      `${jobsPerMs} jobs a ms: ${written} segments in ${MILLISECONDS} ms, ${moved.toFixed(1)} of them written again; at the end live ` +
+      `${jobsPerMs} jobs per ms: ${written} segments in ${MILLISECONDS} ms, ` +
+        `${moved.toFixed(1)} of them rewritten; at the end live ` +
         `${live.toFixed(2)} segments, on disk ${all.toFixed(2)}; at most 2 × live + ${most.toFixed(2)}`,
     );
     expect(written).toBeGreaterThan(10);

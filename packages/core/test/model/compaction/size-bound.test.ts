@@ -44,9 +44,10 @@ it('keeps the log under twice the live bytes plus two segments during an hour of
   expect(compaction!.movedJobs).toBeGreaterThan(DEAD_JOBS);
   expect(segments[0]!.number).toBeGreaterThan(10);
   console.log(
-    `an hour: ${(written / 2 ** 20).toFixed(1)} MiB of payloads; at the end live ${(live / 2 ** 20).toFixed(2)} MiB, on disk ` +
+    `an hour: ${(written / 2 ** 20).toFixed(1)} MiB of payloads; ` +
+      `at the end live ${(live / 2 ** 20).toFixed(2)} MiB, on disk ` +
       `${(bytes / 2 ** 20).toFixed(2)} MiB; at most 2 × live + ${most.toFixed(2)} segments; ` +
-      `${compaction!.movedJobs} jobs (${(compaction!.movedBytes / 2 ** 20).toFixed(1)} MiB) written again`,
+      `${compaction!.movedJobs} jobs (${(compaction!.movedBytes / 2 ** 20).toFixed(1)} MiB) rewritten`,
   );
 
   harness.reopen('closed');

@@ -63,7 +63,7 @@ export class FullDiskRun {
     this.#harness.disk.capacityBytes = this.#capacityBytes;
     this.#harness.advance(100);
     const often = [this.#enqueue, this.#claim, this.#wait];
-    const others = [this.#ack, this.#fail, this.#release, this.#note, this.#act, this.#pause, this.#snapshot];
+    const others = [this.#ack, this.#fail, this.#release, this.#note, this.#applyAction, this.#pause, this.#snapshot];
     this.#steps = [...often, ...often, ...others, this.#othersWrite, this.#reopen, this.#probe].flatMap((step) =>
       new Array<() => void>(often.includes(step) ? random.pick([1, 4]) : random.pick([0, 1, 4])).fill(step),
     );
@@ -217,7 +217,7 @@ export class FullDiskRun {
     this.#harness.engine.note(items, () => {});
   }
 
-  #act(): void {
+  #applyAction(): void {
     const all = { state: this.#random.pick(STATES), queue: this.#random.pick(WORKED) };
     this.#call((done) => this.#harness.engine.act(this.#random.pick(ACTIONS), { all }, this.#by(), done));
   }

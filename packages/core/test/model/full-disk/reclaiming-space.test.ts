@@ -79,10 +79,10 @@ describe.each([64 * KIB, 65_536 * KIB])('a full store with segments of %i bytes'
 
   it.each([{ kind: 'reprioritise', priority: 1 }, { kind: 'runNow' }, { kind: 'transfer', queue: 'other' }] as const)(
     'rejects $kind before it would use the reserve',
-    (act) => {
+    (action) => {
       const { harness, ids } = filled(segmentBytes, 86_400_000);
       expect(() => {
-        for (const id of ids) harness.act(act, harness.ids(id), LONG_REASON);
+        for (const id of ids) harness.act(action, harness.ids(id), LONG_REASON);
       }).toThrow(FULL);
       expect(harness.engine.storage().diskReserve).toMatchObject({ heldBytes: RESERVE });
       expectRecoverable(harness);
