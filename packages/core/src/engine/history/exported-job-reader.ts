@@ -4,7 +4,7 @@ import type { MoveContents } from '../../state/records/move-record.js';
 import { JobMover } from '../compaction/job-mover.js';
 
 const NOWHERE = {
-  room: () => {},
+  ensureFits: () => {},
   reserve: () => {
     throw new Error('Jobs that are only read are not written.');
   },
