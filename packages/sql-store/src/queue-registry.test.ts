@@ -8,7 +8,7 @@ class QueueTable implements Queries {
   readonly rows = new Map<string, number>();
 
   run(name: string, values: readonly unknown[]): Promise<never[]> {
-    return this.answer(name, values, this.rows);
+    return this.respond(name, values, this.rows);
   }
 
   /** A transaction that can create queues and is never committed. */
@@ -18,12 +18,12 @@ class QueueTable implements Queries {
     return {
       run: (name: string, values: readonly unknown[]) => {
         if (name === 'addQueues') this.#add(values, own);
-        return this.answer(name === 'addQueues' ? 'nothing' : name, values, seen());
+        return this.respond(name === 'addQueues' ? 'nothing' : name, values, seen());
       },
     };
   }
 
-  async answer(name: string, values: readonly unknown[], rows: Map<string, number>): Promise<never[]> {
+  async respond(name: string, values: readonly unknown[], rows: Map<string, number>): Promise<never[]> {
     if (name === 'addQueues') this.#add(values, rows);
     if (name !== 'queueIds') return [];
     const [names] = values as [string[]];

@@ -293,7 +293,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
   #action(action: () => Action, selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
     this.#requireOpen();
     const [checked, origin, what] = [checkedSelection(selection), checkedActor(by), action()];
-    return this.#call(() => this.#runtime.actions.act(what, checked, origin));
+    return this.#call(() => this.#runtime.actions.apply(what, checked, origin));
   }
 
   async #call<Result>(call: () => Promise<Result>): Promise<Result> {

@@ -132,17 +132,17 @@ export interface Statements {
   detail: StatementSignature<[number: number], JobDetailRow>;
   /** A page of the jobs numbered below `below`, newest first, optionally with text and binary payloads. */
   page: StatementSignature<
-    [place: JobScope, below: number | null, limit: number, withPayload: boolean, withBytes?: boolean],
+    [scope: JobScope, below: number | null, limit: number, withPayload: boolean, withBytes?: boolean],
     SearchRow
   >;
   /** Counts the jobs in scope, up to `limit`. */
-  count: StatementSignature<[place: JobScope, limit: number], { readonly count: number }>;
+  count: StatementSignature<[scope: JobScope, limit: number], { readonly count: number }>;
   countByQueue: StatementSignature<
-    [place: JobScope & { readonly state: JobState }],
+    [scope: JobScope & { readonly state: JobState }],
     { readonly queue: string; readonly count: number }
   >;
   /** All jobs in scope, oldest first. */
-  numbers: StatementSignature<[place: JobScope & { readonly state: JobState }], { readonly number: number }>;
+  numbers: StatementSignature<[scope: JobScope & { readonly state: JobState }], { readonly number: number }>;
   leases: StatementSignature<[limit: number], StoredLeaseRow>;
   leaseExpiries: StatementSignature<[after: number, limit: number], ExpiryRow>;
   /** Summaries of the named queues, or of all if `names` is null. */

@@ -60,11 +60,11 @@ export interface MysqlStoreSource {
  * thrown when the application starts.
  */
 export function mysqlStore(options: MysqlStoreOptions): MysqlStoreSource {
-  return { location: placeOf(options), open: () => openMysqlStore(options) };
+  return { location: describeLocation(options), open: () => openMysqlStore(options) };
 }
 
 /** Invalid options are reported later, by `open()`. */
-function placeOf(options: MysqlStoreOptions): string {
+function describeLocation(options: MysqlStoreOptions): string {
   try {
     return checkedOptions(options).location;
   } catch {

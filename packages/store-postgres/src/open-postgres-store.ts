@@ -47,11 +47,11 @@ export interface PostgresStoreSource {
  * thrown when the application starts.
  */
 export function postgresStore(options: PostgresStoreOptions): PostgresStoreSource {
-  return { location: placeOf(options), open: () => openPostgresStore(options) };
+  return { location: describeLocation(options), open: () => openPostgresStore(options) };
 }
 
 /** Invalid options are reported later, by `open()`. */
-function placeOf(options: PostgresStoreOptions): string {
+function describeLocation(options: PostgresStoreOptions): string {
   try {
     return checkedOptions(options).location;
   } catch {

@@ -52,7 +52,7 @@ export class ActionRunner {
   }
 
   /** Applies an action to the selected jobs whose state allows it, and counts the others as skipped. */
-  async act(action: Action, selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
+  async apply(action: Action, selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
     const { numbers, snapshot, next } = await this.#selected(selection);
     const known = numbers.filter((number) => number !== NO_MATCH);
     const skipped: Skipped = known.length < numbers.length ? { missing: numbers.length - known.length } : {};

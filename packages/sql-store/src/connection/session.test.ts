@@ -42,7 +42,7 @@ it('closes a connection that was lost while connecting', async () => {
 /** Broadcasts messages, and enforces PostgreSQL's limit on their size. */
 class BroadcastLink implements SessionLink {
   readonly silenceMs = 30_000;
-  readonly told: string[] = [];
+  readonly messages: string[] = [];
   readonly #listeners: SessionListener[] = [];
 
   async connect(_: number, listener: SessionListener): Promise<SessionConnection> {
@@ -51,7 +51,7 @@ class BroadcastLink implements SessionLink {
       ...QUIET,
       tell: async (message) => {
         if (Buffer.byteLength(message) >= MESSAGE_BYTES_END) throw new Error('payload string too long');
-        this.told.push(message);
+        this.messages.push(message);
         for (const { heard } of this.#listeners) heard(message);
       },
     };

@@ -12,7 +12,7 @@ const WATCHES_MAX = 32;
 export type CommitCheck = () => Promise<'open' | 'committed' | 'ended'>;
 
 interface Watch {
-  readonly look: CommitCheck;
+  readonly check: CommitCheck;
   readonly committed: () => void;
   readonly untilMs: number;
   timer?: NodeJS.Timeout;
@@ -23,10 +23,10 @@ export class CommitWatch {
   /** Oldest first. */
   readonly #watches = new Set<Watch>();
 
-  watch(look: CommitCheck, committed: () => void): void {
+  watch(check: CommitCheck, committed: () => void): void {
     const middle = this.#watches.size < WATCHES_MAX ? undefined : [...this.#watches][WATCHES_MAX / 2];
     if (middle !== undefined) this.#end(middle);
-    const watch = { look, committed, untilMs: performance.now() + WATCH_MS_MAX };
+    const watch = { check, committed, untilMs: performance.now() + WATCH_MS_MAX };
     this.#watches.add(watch);
     this.#checkIn(POLL_INTERVAL_MS_MIN, watch);
   }
@@ -37,7 +37,7 @@ export class CommitWatch {
 
   #checkIn(ms: number, watch: Watch): void {
     watch.timer = setTimeout(async () => {
-      const status = await watch.look().catch(() => undefined);
+      const status = await watch.check().catch(() => undefined);
       if (status === 'committed') watch.committed();
       const goesOn = status === 'open' && this.#watches.has(watch) && performance.now() < watch.untilMs;
       if (goesOn) this.#checkIn(Math.min(ms * 2, POLL_INTERVAL_MS_MAX), watch);

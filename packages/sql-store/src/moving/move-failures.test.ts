@@ -6,17 +6,17 @@ import { MoveFailures } from './move-failures.js';
 
 const DRIVER: DriverErrors = {
   isRepeatable: () => false,
-  isRefusal: (error) => error === REFUSED,
+  isRefusal: (error) => error === REJECTED,
   isDiskFull: (error) => error === FULL,
   detailOf: (error) => `It said: ${String(error)}.`,
 };
-const [REFUSED, FULL, LOST] = [new Error('no such table'), new Error('disk full'), new Error('ECONNREFUSED')];
+const [REJECTED, FULL, LOST] = [new Error('no such table'), new Error('disk full'), new Error('ECONNREFUSED')];
 
 function failures(): MoveFailures {
   return new MoveFailures('db:1/app (schema s)', 'db:1/app', DRIVER);
 }
 
-async function answered(): Promise<MoveFailures> {
+async function responded(): Promise<MoveFailures> {
   const some = failures();
   await some.told(async () => {});
   return some;
@@ -33,7 +33,7 @@ describe('MoveFailures', () => {
     ['wrapped in StoreOpenError', new StoreOpenError('db:1/app', 'no', { cause: LOST })],
   ])('reports a connection error %s as an interruption only if the server responded earlier', async (_, error) => {
     await expect(failures().told(failing(error))).rejects.not.toMatchObject({ code: 'MOVE_INTERRUPTED' });
-    await expect((await answered()).told(failing(error))).rejects.toMatchObject({
+    await expect((await responded()).told(failing(error))).rejects.toMatchObject({
       code: 'MOVE_INTERRUPTED',
       message: 'db:1/app (schema s) was lost while it was moved. It said: Error: ECONNREFUSED.',
       cause: LOST,
@@ -42,14 +42,14 @@ describe('MoveFailures', () => {
 
   it('passes Holdfast errors through, and classifies a rejected statement and a full disk', async () => {
     const rejection = new MoveRejectedError('a', 'b', 'c');
-    const some = await answered();
+    const some = await responded();
     await expect(some.told(failing(rejection))).rejects.toBe(rejection);
-    await expect(some.told(failing(REFUSED))).rejects.toMatchObject({ code: 'STORE_OPEN_FAILED', cause: REFUSED });
+    await expect(some.told(failing(REJECTED))).rejects.toMatchObject({ code: 'STORE_OPEN_FAILED', cause: REJECTED });
     await expect(some.told(failing(FULL))).rejects.toMatchObject({ code: 'STORE_FULL' });
   });
 
   it('passes errors of the other store through a transaction, and classifies errors of the transaction itself', async () => {
-    const some = await answered();
+    const some = await responded();
     const through = async (work: (held: string) => Promise<unknown>) => {
       try {
         return await work('held');

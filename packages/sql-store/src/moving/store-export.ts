@@ -79,8 +79,8 @@ export class StoreExport implements StoreContents {
       yield ids.flatMap((id) => {
         const row = rows.get(id);
         if (row === undefined) return [];
-        const { fingerprint, at_ms, answer: result } = row;
-        return [{ id, fingerprint, atMs: at_ms, answers: JSON.parse(result) as Enqueued[] }];
+        const { fingerprint, at_ms, answer } = row;
+        return [{ id, fingerprint, atMs: at_ms, answers: JSON.parse(answer) as Enqueued[] }];
       });
     }
   }

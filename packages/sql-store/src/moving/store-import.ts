@@ -111,10 +111,10 @@ class Tally {
   #addDeath(job: ExportedJob, queue_id: number): void {
     const kind = deadGroupOf(job);
     if (kind === undefined) return;
-    const place = JSON.stringify([kind.fingerprint, queue_id, job.name]);
-    const known = this.#deaths.get(place);
+    const key = JSON.stringify([kind.fingerprint, queue_id, job.name]);
+    const known = this.#deaths.get(key);
     const atMs = job.updatedAtMs;
-    this.#deaths.set(place, {
+    this.#deaths.set(key, {
       fingerprint: kind.fingerprint,
       queue_id,
       name: job.name,

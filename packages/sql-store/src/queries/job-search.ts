@@ -39,26 +39,26 @@ export async function searchJobs(
   const untilMs = performance.now() + longestMs;
   let count = 0;
   let scanned = 0;
-  let place = below;
+  let cursor = below;
   for (;;) {
     const wanted = Math.min(SLICE_ROWS, scanMax - scanned);
-    const scannedRows = await slice(wanted, place);
+    const scannedRows = await slice(wanted, cursor);
     for (const row of scannedRows) {
       const isFound = matches(row);
-      if (isFound && count === limit) return { scanned, ...nextOf(place) };
+      if (isFound && count === limit) return { scanned, ...nextOf(cursor) };
       scanned++;
-      place = row.number;
+      cursor = row.number;
       if (!isFound) continue;
       count++;
       found(row);
     }
     if (scannedRows.length < wanted) return { scanned };
-    if (scanned >= scanMax || performance.now() > untilMs) return { scanned, ...nextOf(place) };
+    if (scanned >= scanMax || performance.now() > untilMs) return { scanned, ...nextOf(cursor) };
   }
 }
 
-function nextOf(place: number | null) {
-  return place === null ? {} : { next: place };
+function nextOf(cursor: number | null) {
+  return cursor === null ? {} : { next: cursor };
 }
 
 /** A slice over the jobs in these ranges, which are given highest first. */

@@ -17,7 +17,8 @@ export const NO_MATCH = -1;
 
 /** The problem to report when the only row of the `meta` table is missing. */
 export const MISSING_STORE_ID =
-  "the schema has the store's tables, but the store id is missing from the meta table. Restore it from a backup, or drop the schema.";
+  "the schema has the store's tables, but the store id is missing from the meta table. " +
+  'Restore it from a backup, or drop the schema.';
 
 /** Converts between job numbers and public job ids. */
 export class JobIds {

@@ -17,9 +17,9 @@ export async function serverName(runSql: StepContext['rows']): Promise<string> {
 
 /** A table's next auto-increment value. It ignores the transaction's snapshot, and always exceeds the existing rows. */
 function nextOf(schema: Schema, table: string, column: string): SqlText {
-  const guarded = sql`(select auto_increment from information_schema.tables where table_schema = ${schema.database} and table_name = ${schema.prefix + table})`;
+  const reported = sql`(select auto_increment from information_schema.tables where table_schema = ${schema.database} and table_name = ${schema.prefix + table})`;
   const [rows, name] = [new SqlText(`(select max(${column}) + 1 from hf.${table})`), new SqlText(`next_${column}`)];
-  return sql`cast(greatest(coalesce(${guarded}, 1), coalesce(${rows}, 1)) as signed) as ${name}`;
+  return sql`cast(greatest(coalesce(${reported}, 1), coalesce(${rows}, 1)) as signed) as ${name}`;
 }
 
 export function moveChecks(

@@ -55,7 +55,7 @@ function insertion(db: StepContext, table: string, rows: readonly NewRow[], suff
   const values = rows.map((row, index) => {
     const all = columns.map((column) => row[column] ?? null);
     if (index > 0) return sql`(${all})`;
-    const guarded = all.map((value, place) => (place === 0 ? unlessRolledBack(db, value) : sql`${value}`));
+    const guarded = all.map((value, index) => (index === 0 ? unlessRolledBack(db, value) : sql`${value}`));
     return sql`(${joined(guarded, ', ')})`;
   });
   return sql`insert into ${new Text(`${table} (${columns.join(', ')}) values `)}${joined(values, ', ')}${new Text(suffix)}`;

@@ -84,8 +84,8 @@ async function cancelJobs(db: StepContext, gone: readonly Gone[], change: Change
     leases.map(({ token }) => token),
     BY_TOKEN,
   );
-  for (const place of ['ready', 'scheduled'] as const) {
-    await deleteRows(db, place, numbersOf(gone.filter(({ was }) => was === place)));
+  for (const table of ['ready', 'scheduled'] as const) {
+    await deleteRows(db, table, numbersOf(gone.filter(({ was }) => was === table)));
   }
   await freeKeys(db, gone);
   const ledger = new LedgerEntry();
@@ -108,12 +108,12 @@ export const cancel: Step<'cancel'> = {
     const ready = await lockJobs<WaitingRow>(db, 'ready', numbers, planned(snapshot));
     const scheduled = await lockJobs<WaitingRow>(db, 'scheduled', numbers, planned(snapshot));
     const leases = await lockJobs<LeaseRow>(db, 'lease', numbers, planned(snapshot));
-    const places = new Map(numbers.map((number, place) => [number, place]));
+    const positions = new Map(numbers.map((number, index) => [number, index]));
     const gone: Gone[] = [
       ...ready.map((row) => ({ ...row, was: 'ready' as const })),
       ...scheduled.map((row) => ({ ...row, was: 'scheduled' as const })),
       ...leases.map((row) => ({ ...row, was: 'leased' as const })),
-    ].sort((one, other) => (places.get(one.number) ?? 0) - (places.get(other.number) ?? 0));
+    ].sort((one, other) => (positions.get(one.number) ?? 0) - (positions.get(other.number) ?? 0));
     if (gone.length === 0) return [];
     const change = await changeOf(db);
     await cancelJobs(db, gone, change, 'operator');
@@ -254,10 +254,10 @@ export const transfer: Step<'transfer'> = {
     await recordActions(db, gone, change, { act: 'transfer', actor, reason, toQueueId: queueId });
     const ledger = new LedgerEntry();
     for (const { number, queue_id, attempts } of gone) {
-      const place = isReady.has(number) ? 'ready' : 'scheduled';
-      ledger.add(queue_id, place, -1);
-      ledger.add(queueId, place);
-      if (place === 'ready' || attempts === 0) continue;
+      const table = isReady.has(number) ? 'ready' : 'scheduled';
+      ledger.add(queue_id, table, -1);
+      ledger.add(queueId, table);
+      if (table === 'ready' || attempts === 0) continue;
       ledger.add(queue_id, 'retrying', -1);
       ledger.add(queueId, 'retrying');
     }

@@ -133,8 +133,8 @@ export const replace: Step<'replace'> = {
     await rewriteJob(db, row, change);
     await insertWaiting(db, [row], isReady);
     const ledger = new LedgerEntry();
-    ledger.add(job.queue_id, was.place, -1);
-    if (was.place === 'scheduled' && was.row.attempts > 0) ledger.add(job.queue_id, 'retrying', -1);
+    ledger.add(job.queue_id, was.table, -1);
+    if (was.table === 'scheduled' && was.row.attempts > 0) ledger.add(job.queue_id, 'retrying', -1);
     ledger.add(job.queue_id, isReady(row) ? 'ready' : 'scheduled');
     await ledger.write(db, change);
     return [{ number, queue_id: job.queue_id, waits_ms: row.waits_ms }];

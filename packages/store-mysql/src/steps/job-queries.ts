@@ -59,15 +59,15 @@ function joins({ state, queueId }: JobScope): SqlText {
 }
 
 function rowColumns({ now }: Environment, state: JobState | undefined): SqlText {
-  const places = state === undefined ? ALL : [STATE_TABLES[state].alias];
+  const aliases = state === undefined ? ALL : [STATE_TABLES[state].alias];
   const first = (columns: readonly string[]) => (columns.length === 0 ? 'null' : `coalesce(${columns.join(', ')})`);
-  const common = IN_ALL.map((column) => `${first(places.map((alias) => `${alias}.${column}`))} as ${column}`);
+  const common = IN_ALL.map((column) => `${first(aliases.map((alias) => `${alias}.${column}`))} as ${column}`);
   const others = (['updated_at_ms', 'expires_at_ms'] as const).map(
-    (column) => `${first(places.flatMap((alias) => COLUMNS_BY_TABLE[column][alias] ?? []))} as ${column}`,
+    (column) => `${first(aliases.flatMap((alias) => COLUMNS_BY_TABLE[column][alias] ?? []))} as ${column}`,
   );
-  const isLeased = places.includes('l');
+  const isLeased = aliases.includes('l');
   const lease = OF_LEASE.map((column) => (isLeased ? `l.${column}` : `null as ${column}`));
-  const error = (column: string) => errorText(column, places);
+  const error = (column: string) => errorText(column, aliases);
   const texts = [...common, ...others, ...lease, error('error_class'), error('error_message')];
   const remaining = isLeased ? sql`l.deadline_ms - ${now} as remaining_ms` : sql`null as remaining_ms`;
   return sql`j.number, q.name as queue, j.name, j.max_attempts, j.enqueued_at_ms, j.payload_size,
@@ -84,10 +84,10 @@ function stateText(state: JobState | undefined): SqlText {
  * A column of the last failed attempt, for dead and retrying jobs. It is a subquery because MariaDB has no lateral
  * join.
  */
-function errorText(column: string, places: readonly Alias[]): string {
+function errorText(column: string, aliases: readonly Alias[]): string {
   const reasons = [
-    ...(places.includes('e') ? ["e.state = 'dead'"] : []),
-    ...(places.includes('s') ? ['s.attempts > 0'] : []),
+    ...(aliases.includes('e') ? ["e.state = 'dead'"] : []),
+    ...(aliases.includes('s') ? ['s.attempts > 0'] : []),
   ];
   if (reasons.length === 0) return `null as ${column}`;
   return `(select a.${column} from hf.attempt a

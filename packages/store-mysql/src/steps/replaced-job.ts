@@ -8,7 +8,7 @@ import { deleteRows, lockJobs, type WaitingRow } from '../sql/job-tables.js';
 import { SqlText, sql } from '../sql/sql-text.js';
 import { notRolledBack, type StepContext } from '../sql/step-context.js';
 
-const STATE_TABLES = ['ready', 'scheduled'] as const;
+const WAITING_TABLES = ['ready', 'scheduled'] as const;
 /** The history tables, each with the column that completes its primary key. */
 const HISTORY = [
   ['attempt', 'token'],
@@ -17,7 +17,7 @@ const HISTORY = [
 ] as const;
 
 interface Waiting {
-  readonly place: (typeof STATE_TABLES)[number];
+  readonly table: (typeof WAITING_TABLES)[number];
   readonly row: WaitingRow;
 }
 
@@ -28,30 +28,30 @@ export async function lockWaiting(db: StepContext, number: number): Promise<Wait
     const waiting = await lockAsSeen(db, view, number);
     if (waiting !== undefined) return waiting;
   }
-  for (const place of STATE_TABLES) {
-    const [row] = await lockJobs<WaitingRow>(db, place, [number]);
-    if (row !== undefined) return { place, row };
+  for (const table of WAITING_TABLES) {
+    const [row] = await lockJobs<WaitingRow>(db, table, [number]);
+    if (row !== undefined) return { table, row };
   }
   return undefined;
 }
 
 async function lockAsSeen(db: StepContext, view: StepContext, number: number): Promise<Waiting | undefined> {
-  for (const place of STATE_TABLES) {
-    const [seen] = await view.rows<WaitingRow>(sql`select * from ${tableOf(place)} where number = ${number}`);
+  for (const table of WAITING_TABLES) {
+    const [seen] = await view.rows<WaitingRow>(sql`select * from ${tableOf(table)} where number = ${number}`);
     if (seen === undefined) continue;
-    const [row] = await db.rows<WaitingRow>(sql`select * ${byKey({ place, row: seen })} for update`);
-    if (row !== undefined) return { place, row };
+    const [row] = await db.rows<WaitingRow>(sql`select * ${byKey({ table, row: seen })} for update`);
+    if (row !== undefined) return { table, row };
   }
   return undefined;
 }
 
 export async function deleteWaiting(db: StepContext, waiting: Waiting): Promise<void> {
-  await db.rows(sql`delete ${tableOf(waiting.place)} ${byKey(waiting)} and ${notRolledBack(db)}`);
+  await db.rows(sql`delete ${tableOf(waiting.table)} ${byKey(waiting)} and ${notRolledBack(db)}`);
 }
 
-function byKey({ place, row: { number, queue_id, priority, rank_ms } }: Waiting): SqlText {
-  const from = sql`from ${tableOf(place)} force index (primary) where number = ${number}`;
-  if (place === 'scheduled') return from;
+function byKey({ table, row: { number, queue_id, priority, rank_ms } }: Waiting): SqlText {
+  const from = sql`from ${tableOf(table)} force index (primary) where number = ${number}`;
+  if (table === 'scheduled') return from;
   return sql`${from} and queue_id = ${queue_id} and priority = ${priority} and rank_ms = ${rank_ms}`;
 }
 

@@ -33,7 +33,7 @@ it('a transaction on an unresponsive server times out without sending a rollback
   const failed = expect(call).rejects.toMatchObject({ code: 'STORE_FAILED', outcome: 'rejected' });
   await vi.advanceTimersByTimeAsync(CALL_TIMEOUT_MS);
   await failed;
-  expect(server.asked).not.toContain('rollback');
+  expect(server.sent).not.toContain('rollback');
   expect(server.closed).toBe(1);
   expect(String(problems)).toContain('timed out after 500 ms');
 });
@@ -50,7 +50,7 @@ it('replaces a connection that died while idle', async () => {
   await vi.advanceTimersByTimeAsync(5000);
   await call;
   expect(server.closed).toBe(1);
-  expect(server.asked.filter((sql) => sql === 'select 1')).toHaveLength(1);
+  expect(server.sent.filter((sql) => sql === 'select 1')).toHaveLength(1);
 });
 
 it('an unresponsive session connection is reported lost, and all its queries are rejected', async () => {
@@ -71,7 +71,7 @@ it.each([0, null] as const)('a session connection fails if get_lock returns %s f
   const listener = { lost: vi.fn(), heard: () => {} };
   const link = new MysqlLink({ ...COMMON, pool: server });
   await expect(link.connect(1, listener)).rejects.toMatchObject({ code: 'STORE_FAILED', outcome: 'rejected' });
-  expect(server.asked.filter((sql) => sql.includes('process'))).toEqual([]);
+  expect(server.sent.filter((sql) => sql.includes('process'))).toEqual([]);
   expect([server.closed, link.work]).toEqual([1, undefined]);
 });
 

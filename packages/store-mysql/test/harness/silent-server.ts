@@ -9,7 +9,7 @@ export class SilentServer implements MysqlPool {
   readOnly: 0 | 1 = 0;
   /** The result of `get_lock`: 1 if granted, 0 if another connection holds it. */
   lock: 0 | 1 | null = 1;
-  readonly asked: string[] = [];
+  readonly sent: string[] = [];
   /** The number of closed connections. */
   closed = 0;
   #kept = {};
@@ -19,7 +19,7 @@ export class SilentServer implements MysqlPool {
     return {
       connection: this.#kept,
       query: ({ sql }) => {
-        this.asked.push(sql);
+        this.sent.push(sql);
         if (this.isSilent) return new Promise<never>(() => {});
         if (sql.includes('@@read_only')) return Promise.resolve([[{ is_read_only: this.readOnly }]]);
         return Promise.resolve([sql.includes('get_lock') ? [{ got: this.lock, leads: this.lock }] : []]);

@@ -46,11 +46,11 @@ databaseTest('the SQL of a dry run works when it is run manually', async (harnes
 
 databaseTest('repeats an interrupted migration', async (harness) => {
   const where = { connectionString: harness.url, schema: harness.schema };
-  const whole = await migrateMysqlStore(where);
+  const script = await migrateMysqlStore(where);
   const { storeId } = await (await harness.open()).storage();
   await harness.query(`delete from ${harness.schema}.migration`);
   for (const lost of ['act', 'process', 'name_lock']) await harness.query(`drop table ${harness.schema}.${lost}`);
-  expect(await migrateMysqlStore(where)).toBe(whole);
+  expect(await migrateMysqlStore(where)).toBe(script);
   const store = await harness.open({ migrate: false });
   expect((await store.storage()).storeId).toBe(storeId);
   expect(await harness.query(`select count(*) as slots from ${harness.schema}.name_lock`)).toEqual([{ slots: 4096 }]);

@@ -160,10 +160,10 @@ for (const [name, library] of Object.entries(libraries)) {
     const store = await harness.open();
     const { run, end } = await library(harness.url);
     const calls: Promise<unknown>[] = [];
-    for (const answered of [0, 1, 2, 4]) {
+    for (const queriesBefore of [0, 1, 2, 4]) {
       const undone = run(async (transaction) => {
         const order = async () => {
-          for (let count = 0; count < answered; count++) await transaction.run('select 1', []);
+          for (let count = 0; count < queriesBefore; count++) await transaction.run('select 1', []);
           throw new Error('Sold out');
         };
         const ordered = order();

@@ -27,11 +27,11 @@ function silentAfter(text: string) {
   };
   const pool = { connect: async () => client, on: () => {} };
   const database = new Database({ pool, location: 'db', prepare: false, callTimeoutMs: 30_000, reached: () => {} });
-  return { asked: sent, released, database };
+  return { sent, released, database };
 }
 
 it('sends no rollback on a connection that timed out', async () => {
-  const { asked: sent, released, database } = silentAfter(SILENT);
+  const { sent, released, database } = silentAfter(SILENT);
   const call = database.transaction((queries) => queries.run({ text: SILENT }));
   await expect(call).rejects.toMatchObject({ name: 'StoreFailedError', outcome: 'rejected' });
   await expect(call).rejects.toBeInstanceOf(StoreFailedError);
@@ -53,7 +53,7 @@ it.each([
 });
 
 it('rolls back and keeps the connection if the callback throws', async () => {
-  const { asked: sent, released, database } = silentAfter(SILENT);
+  const { sent, released, database } = silentAfter(SILENT);
   const rejected = database.transaction(async () => {
     throw new RequestMismatchError('one');
   });

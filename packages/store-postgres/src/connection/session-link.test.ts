@@ -6,11 +6,11 @@ import { PostgresLink } from './session-link.js';
 /** A client that counts concurrent queries. Its server is read-only, so pings fail. */
 function countingClient() {
   let open = 0;
-  const counted = { most: 0, asked: 0 };
+  const counted = { most: 0, sent: 0 };
   const client: PostgresPoolClient = {
     async query({ text }) {
       counted.most = Math.max(counted.most, ++open);
-      counted.asked++;
+      counted.sent++;
       await new Promise((resolve) => setImmediate(resolve));
       open--;
       return { rows: text.includes('transaction_read_only') ? [{ is_read_only: true }] : [] };
@@ -33,7 +33,7 @@ it('sends one query at a time on the session connection, even after a failure', 
     calls: new Calls('holdfast'),
   });
   const connection = await link.connect(1, { lost: () => {}, heard: () => {} });
-  const begun = counted.asked;
+  const begun = counted.sent;
   const results = await Promise.allSettled([
     connection.ping(),
     connection.tell?.('ready 1'),
@@ -41,5 +41,5 @@ it('sends one query at a time on the session connection, even after a failure', 
     connection.queries.run('time', []),
   ]);
   expect(results.map(({ status }) => status)).toEqual(['rejected', 'fulfilled', 'fulfilled', 'fulfilled']);
-  expect(counted).toEqual({ most: 1, asked: begun + 4 });
+  expect(counted).toEqual({ most: 1, sent: begun + 4 });
 });

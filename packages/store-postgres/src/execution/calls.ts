@@ -130,7 +130,7 @@ function beyondOf(rows: readonly { readonly numbers: string }[]): object[] {
 function liveOf<Lease>(leases: readonly Lease[], [result]: readonly { readonly places: string | null }[]): Lease[] {
   if (result === undefined) return [];
   if (result.places === null) return [...leases];
-  return numbersOf(result.places).map((scope) => leases[scope - 1]!);
+  return numbersOf(result.places).map((position) => leases[position - 1]!);
 }
 
 /** The points arrive as text, because the JSON type parser would visit every value to unescape strings. */

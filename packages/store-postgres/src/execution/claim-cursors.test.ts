@@ -14,7 +14,7 @@ function bloatedQueue(gone: number) {
       looks.push(isStart ? 'start' : 'on');
       const found = waiting.filter(({ priority, number }) => priority > from.priority || number >= from.number);
       found.sort((one, other) => one.number - other.number);
-      for (const place of found.slice(0, limit)) waiting.splice(waiting.indexOf(place), 1);
+      for (const position of found.slice(0, limit)) waiting.splice(waiting.indexOf(position), 1);
       return found.slice(0, limit);
     });
   const add = (...numbers: number[]) =>

@@ -15,7 +15,7 @@ const COUNT_AGAIN_MS = 5000;
 const SCAN_PAUSE_FACTOR = 20;
 
 interface Known {
-  readonly place: ClaimPosition;
+  readonly position: ClaimPosition;
   /** When the last scan from the start ended, and how long it took. */
   readonly atMs: number;
   readonly tookMs: number;
@@ -67,10 +67,10 @@ export class ClaimCursors {
     if (!this.#isBloated || known === undefined || nowMs >= known.atMs + SCAN_PAUSE_FACTOR * known.tookMs) {
       return this.#fromStart(key, take);
     }
-    const rows = await take(known.place);
+    const rows = await take(known.position);
     if (rows.length === 0) return this.#fromStart(key, take);
     if (rows.length < limit) this.#known.delete(key);
-    else this.#known.set(key, { ...known, place: placeOf(rows[0]!) });
+    else this.#known.set(key, { ...known, position: positionOf(rows[0]!) });
     return rows;
   }
 
@@ -84,7 +84,7 @@ export class ClaimCursors {
     this.#known.delete(key);
     const [first] = rows;
     if (this.#isBloated && first !== undefined) {
-      this.#known.set(key, { place: placeOf(first), atMs, tookMs: atMs - startedAtMs });
+      this.#known.set(key, { position: positionOf(first), atMs, tookMs: atMs - startedAtMs });
     }
     return rows;
   }
@@ -104,6 +104,6 @@ export class ClaimCursors {
   }
 }
 
-function placeOf({ priority, rank_ms, number }: ClaimPosition): ClaimPosition {
+function positionOf({ priority, rank_ms, number }: ClaimPosition): ClaimPosition {
   return { priority, rank_ms, number };
 }

@@ -82,40 +82,40 @@ async function enqueueOne(store: PostgresStore, job: Parameters<PostgresStore['e
 function duringTransfer<Outcome>(
   harness: PostgresHarness,
   queue: string,
-  act: () => Promise<Outcome>,
+  action: () => Promise<Outcome>,
 ): Promise<Outcome> {
-  const goes = ['ready', 'job'].map(
+  const updates = ['ready', 'job'].map(
     (table) =>
       `update ${harness.schema}.${table} set queue_id = (select id from ${harness.schema}.queue where name = '${queue}')`,
   );
-  return duringChange(harness, [`insert into ${harness.schema}.queue (name) values ('${queue}')`], goes, act);
+  return duringChange(harness, [`insert into ${harness.schema}.queue (name) values ('${queue}')`], updates, action);
 }
 
 /** Reprioritises the only job in a transaction that commits once the action blocks on it. */
-function duringReprioritise<Outcome>(harness: PostgresHarness, act: () => Promise<Outcome>): Promise<Outcome> {
-  const ranks = [
+function duringReprioritise<Outcome>(harness: PostgresHarness, action: () => Promise<Outcome>): Promise<Outcome> {
+  const updates = [
     `update ${harness.schema}.ready set priority = 1`,
     `insert into ${harness.schema}.act (number, act, at_ms, actor, priority)
       select number, 'reprioritise', 1, 'otto', 1 from ${harness.schema}.ready`,
   ];
-  return duringChange(harness, [], ranks, act);
+  return duringChange(harness, [], updates, action);
 }
 
 async function duringChange<Outcome>(
   harness: PostgresHarness,
   before: readonly string[],
   changes: readonly string[],
-  act: () => Promise<Outcome>,
+  action: () => Promise<Outcome>,
 ): Promise<Outcome> {
   const changer = new pg.Client({ connectionString: harness.url });
   await changer.connect();
   try {
     for (const text of [...before, 'begin', ...changes]) await changer.query(text);
-    const acting = act();
+    const pending = action();
     const waits = `select 1 from pg_stat_activity where wait_event_type = 'Lock' and query like '%${harness.schema}".%'`;
     await expect.poll(async () => (await harness.query(waits)).length).toBeGreaterThan(0);
     await changer.query('commit');
-    return await acting;
+    return await pending;
   } finally {
     await changer.end();
   }

@@ -41,15 +41,15 @@ function restrictedRoleTests(serverUrl: string): void {
     await admin.query(`drop role ${name}`);
   });
 
-  const test = it.extend<{ rig: PostgresHarness }>({
-    rig: async ({ task: _ }, use) => {
+  const test = it.extend<{ harness: PostgresHarness }>({
+    harness: async ({ task: _ }, use) => {
       const harness = new PostgresHarness(roleUrl.href);
       await use(harness);
       await harness.close();
     },
   });
 
-  test('creates the store, runs a job, and reports what it cannot measure as unknown', async ({ rig: harness }) => {
+  test('creates the store, runs a job, and reports what it cannot measure as unknown', async ({ harness }) => {
     const store = await harness.open();
     await store.enqueue([JOB]);
     const claimed = await store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one' });
@@ -62,14 +62,14 @@ function restrictedRoleTests(serverUrl: string): void {
     expect(measured.bytes).toBeGreaterThan(0);
   });
 
-  test('can run the SQL of a dry run', async ({ rig: harness }) => {
+  test('can run the SQL of a dry run', async ({ harness }) => {
     await harness.query(
       await migratePostgresStore({ connectionString: harness.url, schema: harness.schema, dryRun: true }),
     );
     expect((await (await harness.open({ migrate: false })).storage()).recovery.kind).toBe('new');
   });
 
-  test('shares plans with a privileged role, even after a vacuum', async ({ rig: harness }) => {
+  test('shares plans with a privileged role, even after a vacuum', async ({ harness }) => {
     const restricted = await harness.open();
     await restricted.enqueue([JOB, JOB]);
     const { asOf } = await restricted.plan({ all: READY });
@@ -79,7 +79,7 @@ function restrictedRoleTests(serverUrl: string): void {
     }
   });
 
-  test('notices that the store was restored from a dump', async ({ rig: harness }) => {
+  test('notices that the store was restored from a dump', async ({ harness }) => {
     const original = await harness.open();
     await original.enqueue([JOB, JOB]);
     const { asOf } = await original.plan({ all: READY });
@@ -92,7 +92,7 @@ function restrictedRoleTests(serverUrl: string): void {
     await expect(restored.cancel({ all: READY, asOf, limit: 1 }, BY)).rejects.toThrow(InvalidArgumentError);
   });
 
-  test('identifies the store for a move as other roles do', async ({ rig: harness }) => {
+  test('identifies the store for a move as other roles do', async ({ harness }) => {
     const sides = [harness.url, ownerUrl.href].map((url) =>
       movablePostgresStore({ connectionString: url, schema: harness.schema }),
     );

@@ -89,17 +89,17 @@ export class PrivateCluster {
 /** Finds the server programs, preferring those of the test run's own server. Debian installs them outside PATH. */
 async function binaries(): Promise<string | undefined> {
   const versions = await readdir(DEBIAN).catch(() => []);
-  const places = [
+  const directories = [
     ...(process.env.HOLDFAST_TEST_POSTGRES_PROGRAMS ?? '').split(delimiter),
     ...(process.env.PATH ?? '').split(delimiter),
     ...versions.sort().map((version) => join(DEBIAN, version, 'bin')),
   ];
-  for (const place of places.filter((name) => name !== '')) {
-    const isThere = await access(join(place, 'initdb')).then(
+  for (const directory of directories.filter((name) => name !== '')) {
+    const isThere = await access(join(directory, 'initdb')).then(
       () => true,
       () => false,
     );
-    if (isThere) return place;
+    if (isThere) return directory;
   }
   return undefined;
 }

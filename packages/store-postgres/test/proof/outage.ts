@@ -59,13 +59,13 @@ export async function endure(
   await until(() => app.health().status === 'open');
   await producer.produce(JOBS_AFTER);
   const completed = async () => (await account(harness)).completed;
-  while ((await completed()) < producer.answered) await pause(POLL_MS);
+  while ((await completed()) < producer.enqueued) await pause(POLL_MS);
   await worker.close();
   const lateAck = await thaw(app, frozen);
   const resumed = starts.find(({ atMs }) => atMs > overAtMs);
   return {
     ...(await account(harness)),
-    enqueued: producer.answered,
+    enqueued: producer.enqueued,
     sharedLeases: starts.length - new Set(starts.map(({ token }) => token)).size,
     health: watch.end(),
     resumedAfterMs: Math.round((resumed?.atMs ?? Number.NaN) - overAtMs),
@@ -93,7 +93,7 @@ function account(harness: PostgresHarness): Promise<StoreAccount> {
 
 /** Enqueues each batch exactly once, despite failures. */
 class Producer {
-  answered = 0;
+  enqueued = 0;
   readonly #store: JobStore;
   #requests = 0;
   #stopped = false;
@@ -121,7 +121,7 @@ class Producer {
     const requestId = `request-${this.#requests++}`;
     const jobs = Array.from({ length: ENQUEUE_JOBS }, () => JOB);
     await untilSucceeded(() => this.#store.enqueue(jobs, { requestId }));
-    this.answered += ENQUEUE_JOBS;
+    this.enqueued += ENQUEUE_JOBS;
   }
 }
 

@@ -118,18 +118,18 @@ it('a claim that starts at a cursor skips the dead tuples that vacuum cannot rem
     await client.query(
       `prepare claim(int4[], text[], int8, int8, text, int8, int8, int8) as ${inSchema(CLAIM, harness.schema)}`,
     );
-    const [place] = await harness.query<{ queue_id: number; priority: string; rank_ms: string; number: string }>(
+    const [position] = await harness.query<{ queue_id: number; priority: string; rank_ms: string; number: string }>(
       `select * from ${harness.schema}.ready order by priority, rank_ms, number limit 1`,
     );
     const blocks = async (...from: readonly unknown[]) => {
       await client.query('begin');
       const { rows } = await client.query<{ 'QUERY PLAN': { Plan: PlanNode }[] }>(
-        `explain (analyze, buffers, format json) execute claim('{${place?.queue_id}}', null, ${LIMIT}, 1000, 'worker', ${from})`,
+        `explain (analyze, buffers, format json) execute claim('{${position?.queue_id}}', null, ${LIMIT}, 1000, 'worker', ${from})`,
       );
       await client.query('rollback');
       return blocksOf(rows[0]?.['QUERY PLAN'][0]?.Plan, 'ready_order');
     };
-    const on = await blocks(place?.priority, place?.rank_ms, place?.number);
+    const on = await blocks(position?.priority, position?.rank_ms, position?.number);
     expect(on).toBeGreaterThan(0);
     expect(on * 5).toBeLessThan(await blocks(-1, 0, 0));
   } finally {

@@ -32,9 +32,9 @@ databaseTest('an extension does not mistake a slow sweep for an ack', async (har
   const query = vi.spyOn(pg.Client.prototype, 'query');
   onTestFinished(() => query.mockRestore());
   const checks = () => query.mock.calls.filter(([sent]) => JSON.stringify(sent).includes('for key share')).length;
-  const answered = vi.fn();
-  const extension = store.extend(leases.map(({ id, token }) => ({ id, token, leaseMs: 100 }))).finally(answered);
-  await vi.waitUntil(() => answered.mock.calls.length > 0 || checks() > 1, 10_000);
+  const settled = vi.fn();
+  const extension = store.extend(leases.map(({ id, token }) => ({ id, token, leaseMs: 100 }))).finally(settled);
+  await vi.waitUntil(() => settled.mock.calls.length > 0 || checks() > 1, 10_000);
   await rollback();
   await sweep;
   expect(await extension).toEqual(['stale']);
