@@ -97,7 +97,7 @@ export interface Statements {
   /** Protects jobs from retention for a process that waits for them, or renews that protection. */
   holdAwaited: StatementSignature<[numbers: readonly number[], processId: number, forMs: number], object>;
   releaseAwaited: StatementSignature<[numbers: readonly number[], processId: number], object>;
-  /** Those of these jobs that have ended, with their result or the error of their last attempt. */
+  /** The ended jobs among these, with their result or the error of their last attempt. */
   ends: StatementSignature<[numbers: readonly number[]], EndRow>;
 
   /** The current database snapshot, in the format that `encodeAsOf` takes. */

@@ -21,7 +21,7 @@ it('keeps an error fingerprint as long as a dead job has it', async (context) =>
     await store.enqueue([JOB, JOB, JOB]);
     const jobs = await store.claim(CLAIM);
     const errors = [FULL, { ...FULL, message: 'mailbox 12 is full' }, GONE];
-    // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
+    // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
     const items = jobs.map(({ id, token }, index) => ({ id, token, error: errors[index]!, then: 'backoff' as const }));
     expect(await store.fail(items)).toEqual(['ok', 'ok', 'ok']);
     expect((await store.deadGroups({}, { limit: 10 })).groups).toMatchObject([{ count: 2 }, { count: 1 }]);

@@ -12,11 +12,11 @@ const PAUSE_FACTOR = 5;
 const HOLD_MS = 300_000;
 const RENEW_MS = 60_000;
 const NUMBERS_MAX = 10_000;
-/** Fewer, because each row carries a result of up to 256 KiB. */
+/** Lower than `NUMBERS_MAX`, because each row carries a result of up to 256 KiB. */
 const ENDS_MAX = 500;
 
 /**
- * The calls of one process that wait for jobs to end. An awaited job has a row in the table `awaited` (a hold), and
+ * Waits for jobs to end, on behalf of one process. An awaited job has a row in the table `awaited` (a hold), and
  * retention skips it until its end has been read here. All waits share one loop, which uses one connection at a time.
  */
 export class EndWaits {

@@ -21,7 +21,7 @@ interface ReportedWorker {
   readonly name: WorkerName;
   readonly queues: readonly string[];
   readonly names?: readonly string[];
-  /** Its concurrency. The name is part of the stored format, which processes of other versions read. */
+  /** The worker's concurrency. The field name is part of the stored format, which other versions read. */
   readonly free: number;
   readonly waiting: boolean;
   readonly seenAgoMs: number;

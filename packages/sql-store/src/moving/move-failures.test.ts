@@ -35,7 +35,7 @@ describe('MoveFailures', () => {
     await expect(failures().told(failing(error))).rejects.not.toMatchObject({ code: 'MOVE_INTERRUPTED' });
     await expect((await responded()).told(failing(error))).rejects.toMatchObject({
       code: 'MOVE_INTERRUPTED',
-      message: 'db:1/app (schema s) was lost while it was moved. It said: Error: ECONNREFUSED.',
+      message: 'The connection to db:1/app (schema s) was lost during the move. It said: Error: ECONNREFUSED.',
       cause: LOST,
     });
   });

@@ -201,7 +201,7 @@ export class RowReader {
   expiry(row: ExpiryRow): LeaseExpiry {
     const { number, queue, name, worker, attempt, at_ms, late_ms, then_state } = row;
     const texts = { queue: queue, name: name, worker: worker };
-    // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
+    // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
     return { id: this.#jobIds.id(number), ...texts, attempt, atMs: at_ms, lateMs: late_ms, then: then_state };
   }
 }

@@ -40,7 +40,7 @@ export const ends: Step<'ends'> = {
       where e.number in (${numbers})`),
 };
 
-/** Those of these jobs that no process waits for. */
+/** Filters out the jobs that a process is waiting for. */
 export async function notAwaited(db: StepContext, numbers: readonly number[]): Promise<number[]> {
   const left = new Set(numbers);
   for (const slice of slices(numbers)) {

@@ -80,10 +80,7 @@ function stateText(state: JobState | undefined): SqlText {
     when l.number is not null then 'leased' else e.state end`;
 }
 
-/**
- * A column of the last failed attempt, for dead and retrying jobs. It is a subquery because MariaDB has no lateral
- * join.
- */
+/** A column of the last failed attempt, for dead and retrying jobs. MariaDB has no lateral join, hence a subquery. */
 function errorText(column: string, aliases: readonly Alias[]): string {
   const reasons = [
     ...(aliases.includes('e') ? ["e.state = 'dead'"] : []),

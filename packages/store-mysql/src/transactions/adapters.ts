@@ -157,10 +157,7 @@ export class MysqlTransactions implements CallerTransactions<MysqlTransaction> {
     return this.#link?.work ?? this.#database.latest;
   }
 
-  /**
-   * MySQL does not expose the status of a transaction, so this polls for a row that it inserted. A rollback cannot be
-   * detected.
-   */
+  /** MySQL hides the status of a transaction, so this polls for a row that it inserted. Rollbacks go undetected. */
   async look(queries: CallerQueries, { number }: { readonly number: number }): Promise<CommitCheck> {
     const mark = await queries.mark;
     // The mark is preferred, because a job that was only locked or replaced is already visible before the commit.

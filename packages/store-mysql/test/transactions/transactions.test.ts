@@ -231,7 +231,7 @@ databaseTest('an open transaction does not block calls on other jobs', async (ha
   expect(await store.ack(refs.slice(0, 1), { transaction })).toEqual(['ok']);
 
   expect(await store.ack(refs.slice(1, 2))).toEqual(['ok']);
-  // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
+  // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
   expect(await store.fail(refs.slice(2, 3).map((ref) => ({ ...ref, error: ERROR, then: 'dead' })))).toEqual(['ok']);
   expect(await store.remove({ ids: refs.slice(1, 3).map(({ id }) => id) }, BY)).toMatchObject({ done: 2 });
   expect(await store.enqueue([keyed('other')])).toMatchObject([{ outcome: 'created' }]);

@@ -8,7 +8,7 @@ import { isUnsupported, postgresErrors } from './database-errors.js';
  */
 export class Diagnostics {
   readonly #queries: Queries;
-  /** Not sent again: each attempt would add an error to the server's log. */
+  /** Rejected queries. They are not retried, because each attempt would add an error to the server's log. */
   readonly #unsupported = new Set<string>();
 
   constructor(queries: Queries) {

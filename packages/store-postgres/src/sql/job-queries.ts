@@ -184,8 +184,7 @@ function wanted(scope: JobScope) {
   if (errorFingerprint !== undefined)
     conditions.push(state === 'dead' ? `e.error_kind = ${add(errorFingerprint)}` : 'false');
   if (since !== undefined) conditions.push(unchangedSince(add(since), at === 'j' ? CHANGED_IN : `${at}.changed_in`));
-  // Internal queues are listed only by name. Their ids are looked up first: a join could make the planner sort all
-  // jobs.
+  // Internal queues are listed only by name. A join instead of the array could make the planner sort all jobs.
   if (queueId === undefined)
     conditions.push(`${at}.queue_id <> all(array(select id from hf.queue where name like 'holdfast.%'))`);
   else conditions.push(`${at}.queue_id = ${add(queueId)}::int4`);

@@ -164,7 +164,7 @@ it('rejects a pool, and a client without an open transaction', async (context) =
   const store = await harness.open();
   try {
     expect(() => pgTransaction(pool)).toThrow(
-      /^client of pgTransaction is "the pool", but must be a client of the pool/,
+      /^client of pgTransaction is "the pool", but must be a client from pool\.connect/,
     );
     const client = await pool.connect();
     const transaction = pgTransaction(client);

@@ -99,7 +99,7 @@ function jsonSetting(json: string): TlsSetting {
   try {
     parsed = JSON.parse(json);
   } catch {
-    // Not quoted: it may contain a passphrase.
+    // The error omits the JSON, which may contain a passphrase.
     throw new InvalidArgumentError('ssl', 'malformed JSON', 'an object such as {"rejectUnauthorized":true}');
   }
   const { rejectUnauthorized, ...others } = parsed;

@@ -34,7 +34,7 @@ interface NamedSetting extends TlsSetting {
   readonly isOption: boolean;
 }
 
-/** Also at a second `?`, which is what appending `?sslmode=…` to a URL with a query produces. */
+/** Splits a query string, also at the second `?` that appending `?sslmode=…` to a URL with a query produces. */
 const SEPARATOR = /&|\?(?=[\w-]*(?:ssl|tls)[\w-]*=)/i;
 
 /**
