@@ -119,6 +119,6 @@ describe.each(PLATFORMS)('cancelling a running job on %s', (platform) => {
       acts: [{ act: 'cancel', actor: 'olga@example.org', reason: 'sold out' }],
     });
     const again = await app.http.post(`${API}/jobs/${id}/acts/cancel`).set(SAME_ORIGIN).send({}).expect(409);
-    expect(again.body).toMatchObject({ code: 'JOB_STATE', detail: expect.stringContaining('on a cancelled job') });
+    expect(again.body).toMatchObject({ code: 'JOB_STATE', detail: expect.stringContaining('is cancelled') });
   });
 });
