@@ -2,7 +2,7 @@ import type { ProofHarness } from '@holdfast/store-tests';
 import type { MysqlHarness } from '../harness/test-database.js';
 
 /** The workers run the built package. Their connections are identified by their default database. */
-export function proofRig(harness: MysqlHarness): ProofHarness {
+export function proofHarness(harness: MysqlHarness): ProofHarness {
   const { schema } = harness;
   const url = new URL(harness.url);
   url.pathname = `/${schema}`;

@@ -2,7 +2,7 @@ import { type Fault, faultsOf, prove } from '@holdfast/store-tests';
 import { chooseSeed } from '@holdfast/testing';
 import { expect, it } from 'vitest';
 import { findTestDatabase, MysqlHarness, NO_DATABASE } from '../harness/test-database.js';
-import { proofRig } from './proof-harness.js';
+import { proofHarness } from './proof-harness.js';
 
 const database = await findTestDatabase();
 const seed = chooseSeed();
@@ -13,7 +13,7 @@ for (const fault of ['none', 'kill', 'terminate'] satisfies Fault[]) {
     const harness = new MysqlHarness(database.url, { retention: { completed: { count: 1000 } } });
     const plan = { jobs: 200, workers: 3, fault, seed };
     try {
-      const figures = await prove(proofRig(harness), plan);
+      const figures = await prove(proofHarness(harness), plan);
       expect(faultsOf(plan, figures), JSON.stringify(figures)).toEqual([]);
     } finally {
       await harness.close();

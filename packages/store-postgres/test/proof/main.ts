@@ -6,7 +6,7 @@ import { NO_CLUSTER } from '../harness/private-cluster.js';
 import { findTestDatabase, NO_DATABASE, PostgresHarness } from '../harness/test-database.js';
 import { faultsOfOutage, type OutageFigures } from './outage.js';
 import { allConnectionsKilled, cutOff, serverCrashed } from './outages.js';
-import { proofRig } from './proof-harness.js';
+import { proofHarness } from './proof-harness.js';
 
 const FAULTS: readonly Fault[] = ['none', 'kill', 'terminate'];
 const OUTAGES: Readonly<Record<string, (url: string) => Promise<OutageFigures | undefined>>> = {
@@ -40,7 +40,7 @@ export async function main(programArguments: readonly string[]): Promise<number>
     const harness = new PostgresHarness(database.url, { retention: { completed: { count: jobs } } });
     try {
       const plan = { jobs, workers, fault, seed };
-      const figures = await prove(proofRig(harness), plan);
+      const figures = await prove(proofHarness(harness), plan);
       const wrong = faultsOf(plan, figures);
       problems += wrong.length;
       console.log(`${fault}: ${wrong.length === 0 ? 'holds' : wrong.join('; ')} ${JSON.stringify(figures)}`);

@@ -3,7 +3,7 @@ import { HoldfastError, type JobStore, type LeaseRef, type StoreHealth } from '@
 import { startWorker } from '@holdfast/core';
 import { type StoreAccount, storeAccount } from '@holdfast/store-tests';
 import type { PostgresHarness } from '../harness/test-database.js';
-import { proofRig } from './proof-harness.js';
+import { proofHarness } from './proof-harness.js';
 
 export interface OutageFigures extends StoreAccount {
   /** The jobs whose enqueue succeeded. */
@@ -88,7 +88,7 @@ export function faultsOfOutage(figures: OutageFigures): string[] {
 }
 
 function account(harness: PostgresHarness): Promise<StoreAccount> {
-  return storeAccount(proofRig(harness), JOB.queue);
+  return storeAccount(proofHarness(harness), JOB.queue);
 }
 
 /** Enqueues each batch exactly once, despite failures. */

@@ -2,7 +2,7 @@ import type { ProofHarness } from '@holdfast/store-tests';
 import type { PostgresHarness } from '../harness/test-database.js';
 
 /** The workers run the built package. Their connections are identified by `application_name`. */
-export function proofRig(harness: PostgresHarness): ProofHarness {
+export function proofHarness(harness: PostgresHarness): ProofHarness {
   const { schema, url } = harness;
   const connection = { connectionString: url, application_name: schema };
   return {
