@@ -1,8 +1,7 @@
-import { expandHome } from './source/home-path.js';
-import { type StorePlace, storePlace } from './source/store-place.js';
+import { expandHome, type StorePlace, storePlace } from './source/store-place.js';
 
 /*
- * What the parsers of all commands share. Their errors are plain ones, which `parseCommandLine` turns into usage
+ * Option types shared by all command parsers. Parsers throw plain errors, which `parseCommandLine` turns into usage
  * errors.
  */
 
@@ -13,14 +12,14 @@ export const HELP = { help: { type: 'boolean', short: 'h' } } as const;
 export function knownPlace(word: string): StorePlace {
   const place = storePlace(word);
   if (typeof place === 'string') return place;
-  // The word is not shown: in a malformed URL the password cannot be found and hidden.
-  if (place.scheme === undefined) throw new Error('The address of a database begins with postgres:// or mysql://.');
-  throw new Error(`A store is in a directory, or at a postgres:// or mysql:// URL, and not at ${place.scheme}://.`);
+  // Do not echo the argument: a password in a malformed URL cannot be located and redacted.
+  if (place.scheme === undefined) throw new Error('A database URL must start with postgres:// or mysql://.');
+  throw new Error(`Unsupported URL scheme ${place.scheme}://. Use a directory, or a postgres:// or mysql:// URL.`);
 }
 
-/** A directory or the URL of a database. */
+/** Parses a store argument: a directory or a database URL. */
 export function storeArgument(word: string | undefined): string {
-  if (word === undefined || word === '') throw new Error('The directory or the address of the store is missing.');
+  if (word === undefined || word === '') throw new Error('The store is missing. Give a directory or a database URL.');
   knownPlace(word);
   return expandHome(word);
 }
@@ -28,5 +27,5 @@ export function storeArgument(word: string | undefined): string {
 export function parseInteger(option: string, text: string): number {
   const value = Number(text);
   if (/^\d+$/.test(text) && Number.isSafeInteger(value)) return value;
-  throw new Error(`${option} is "${text}", but must be a whole number.`);
+  throw new Error(`${option} must be a non-negative integer, but got "${text}".`);
 }

@@ -2,7 +2,7 @@ import type { Readable } from 'node:stream';
 import type { Output } from './terminal/output.js';
 import type { Progress } from './terminal/progress.js';
 
-/** What a command may use of the world. */
+/** The I/O and clock that a command may use. */
 export interface CommandContext {
   readonly out: Output;
   readonly err: Output;
@@ -12,6 +12,6 @@ export interface CommandContext {
   stdin(): Readable;
   /** Wall-clock epoch milliseconds. */
   now(): number;
-  /** Resolves when the process is asked to end. Until it is called, that ends it at once. */
+  /** Resolves on a termination signal. Until this is first called, such a signal ends the process immediately. */
   stopped(): Promise<void>;
 }

@@ -5,11 +5,11 @@ import { describe, expect, it } from 'vitest';
 import { toCommandError } from './command-error.js';
 
 const nextStepOf = (thrown: unknown) => toCommandError(thrown)?.nextStep;
-const driverError = (code: string) => ({ cause: Object.assign(new Error('of the driver'), { code }) });
+const driverError = (code: string) => ({ cause: Object.assign(new Error('driver error'), { code }) });
 
 describe('toCommandError', () => {
   it.each(['3D000', '28P01', '28000', 'ECONNREFUSED', 'ENOTFOUND', 'ER_BAD_DB_ERROR', 'ER_ACCESS_DENIED_ERROR'])(
-    'asks to look at the URL where the database answers no: %s',
+    'suggests checking the URL when the connection is rejected with %s',
     (code) => {
       const step = 'Check the URL, or create the database.';
       expect(nextStepOf(new StoreFailedError('rejected', 'no', driverError(code)))).toBe(step);
@@ -17,21 +17,21 @@ describe('toCommandError', () => {
     },
   );
 
-  it('lets other failures of a store be tried again', () => {
+  it('suggests a retry for other store failures', () => {
     expect(nextStepOf(new StoreFailedError('unknown', 'lost', driverError('08006')))).toMatch(/^Run the command again/);
     expect(nextStepOf(new StoreOpenError('db:5432/app', 'no'))).toBe('Nothing was changed.');
   });
 
-  it.each(['EADDRINUSE', 'EACCES'])('asks for another port where the system does not give the one: %s', (code) => {
+  it.each(['EADDRINUSE', 'EACCES'])('suggests another port when listening fails with %s', (code) => {
     const refused = Object.assign(new Error(`listen ${code}`), { code, syscall: 'listen' });
     expect(nextStepOf(refused)).toBe('Choose another port, or leave --port out.');
   });
 
-  it('tells of a disk that fails a log that is made in its own words, not in those for an application', () => {
+  it('reports the underlying disk error when writing a log fails', () => {
     const cause = Object.assign(new Error('ENOSPC: no space left on device, write'), { code: 'ENOSPC' });
-    const told = toCommandError(new StoreFailedError('unknown', 'The log could not write.', { cause }));
-    expect(told).toMatchObject({ exitCode: 3, message: cause.message });
-    expect(told?.nextStep).toMatch(/^Free some disk space/);
+    const reported = toCommandError(new StoreFailedError('unknown', 'The log could not write.', { cause }));
+    expect(reported).toMatchObject({ exitCode: 3, message: cause.message });
+    expect(reported?.nextStep).toMatch(/^Free some disk space/);
   });
 
   it('reports an exceeded disk quota, which Node has no code for, as a full disk', () => {
@@ -41,12 +41,12 @@ describe('toCommandError', () => {
     }
   });
 
-  it('does not report other system errors without a code as a bug of its own', () => {
+  it('does not report other system errors without a code as internal errors', () => {
     const thrown = Object.assign(new Error('unknown error, read'), { code: 'UNKNOWN', syscall: 'read' });
     expect(toCommandError(thrown)).toMatchObject({ exitCode: 3, message: thrown.message });
   });
 
-  it('does not ask to look at the URL of a database that had answered', () => {
+  it('does not suggest checking the URL when a connection is lost during a move', () => {
     const lost = toCommandError(new MoveInterruptedError('db:5432/app', 'It is gone.', driverError('ECONNREFUSED')));
     expect(lost).toMatchObject({ exitCode: 3, message: 'db:5432/app was lost while it was moved. It is gone.' });
     expect(lost?.nextStep).toMatch(/^Run the move again when the store is reachable/);

@@ -4,7 +4,7 @@ import { parseCommandLine } from './command-line.js';
 
 const parse = (line: string) => parseCommandLine(line.split(' ').filter((word) => word !== ''));
 
-it('reads each command with its options in any order', () => {
+it('parses each command with its options in any order', () => {
   expect(parse('verify --json data')).toEqual({ name: 'verify', directory: 'data', json: true });
   expect(parse('repair data --dry-run --to=new')).toEqual({
     name: 'repair',
@@ -34,7 +34,7 @@ it('reads each command with its options in any order', () => {
   expect(parse('verify -- --odd')).toMatchObject({ directory: '--odd' });
 });
 
-it('gives help for each command, also beside other words', () => {
+it('recognizes a request for help with each command', () => {
   for (const topic of ['verify', 'repair', 'snapshot', 'move', 'dump'] as const) {
     expect(parse(`${topic} --help`)).toEqual({ name: 'help', topic });
     expect(parse(`${topic} -h`)).toEqual({ name: 'help', topic });
@@ -44,39 +44,39 @@ it('gives help for each command, also beside other words', () => {
   expect(parse('--version')).toEqual({ name: 'version' });
 });
 
-describe('what makes no sense', () => {
+describe('invalid command lines', () => {
   it.each([
     ['', 'No command was given.', 'holdfast --help'],
     ['check data', 'Unknown command "check"', 'holdfast --help'],
     ['verify', 'The directory of the log is missing.', 'holdfast verify --help'],
-    ['verify a b', 'there is also "b"', 'holdfast verify --help'],
+    ['verify a b', 'got an extra argument "b"', 'holdfast verify --help'],
     ['verify data --jsn', "Unknown option '--jsn'", 'holdfast verify --help'],
     ['repair data', '--to <new-dir>', 'holdfast repair --help'],
-    ['dump data --segment two', '--segment is "two", but must be a whole number', 'holdfast dump --help'],
-    ['move data', '<to> says where it goes', 'holdfast move --help'],
-    ['move postgres://a/b postgres://a/b', 'Both are the same store', 'holdfast move --help'],
-    ['move data other', 'holdfast snapshot copies a log', 'holdfast move --help'],
-    ['move data redis://there', 'and not at redis://', 'holdfast move --help'],
-    ['move data postgres://a:b c@d/e', 'there are more words', 'holdfast move --help'],
-    ['dashboard redis://there', 'and not at redis://', 'holdfast dashboard --help'],
-    ['verify postgres://a/b', 'A directory is expected, and not a URL', 'holdfast verify --help'],
-    ['dump mysql://a/b more', 'A directory is expected, and not a URL', 'holdfast dump --help'],
-    ['repair data --to s3://bucket', 'A directory is expected, and not a URL', 'holdfast repair --help'],
-    ['snapshot data s3://bucket/today', 'A directory is expected, and not a URL', 'holdfast snapshot --help'],
-    ['snapshot postgres://a/b backup', 'A directory is expected, and not a URL', 'holdfast snapshot --help'],
-    ['move mariadb://a/b data --keep 3', '--keep is for logs', 'holdfast move --help'],
-    ['move postgres://a/b data --keep 3', '--keep is for logs', 'holdfast move --help'],
+    ['dump data --segment two', '--segment must be a non-negative integer, but got "two"', 'holdfast dump --help'],
+    ['move data', '<to> is missing', 'holdfast move --help'],
+    ['move postgres://a/b postgres://a/b', 'must be different stores', 'holdfast move --help'],
+    ['move data other', 'use holdfast snapshot', 'holdfast move --help'],
+    ['move data redis://there', 'Unsupported URL scheme redis://', 'holdfast move --help'],
+    ['move data postgres://a:b c@d/e', 'Too many arguments', 'holdfast move --help'],
+    ['dashboard redis://there', 'Unsupported URL scheme redis://', 'holdfast dashboard --help'],
+    ['verify postgres://a/b', 'Expected a directory, but got a URL', 'holdfast verify --help'],
+    ['dump mysql://a/b more', 'Expected a directory, but got a URL', 'holdfast dump --help'],
+    ['repair data --to s3://bucket', 'Expected a directory, but got a URL', 'holdfast repair --help'],
+    ['snapshot data s3://bucket/today', 'Expected a directory, but got a URL', 'holdfast snapshot --help'],
+    ['snapshot postgres://a/b backup', 'Expected a directory, but got a URL', 'holdfast snapshot --help'],
+    ['move mariadb://a/b data --keep 3', '--keep applies only', 'holdfast move --help'],
+    ['move postgres://a/b data --keep 3', '--keep applies only', 'holdfast move --help'],
     ['dump data --from -1', 'ambiguous. Did you forget', 'holdfast dump --help'],
-    ['dump data --from 1e99', '--from is "1e99"', 'holdfast dump --help'],
+    ['dump data --from 1e99', '--from must be a non-negative integer, but got "1e99"', 'holdfast dump --help'],
   ])('%s', (line, message, nextStep) => {
-    let told: unknown;
+    let reported: unknown;
     try {
       parse(line);
     } catch (error) {
-      told = error;
+      reported = error;
     }
-    expect(told).toBeInstanceOf(CommandError);
-    expect(told).toMatchObject({
+    expect(reported).toBeInstanceOf(CommandError);
+    expect(reported).toMatchObject({
       exitCode: 2,
       message: expect.stringContaining(message),
       nextStep: `See: ${nextStep}`,

@@ -4,8 +4,7 @@ import { CommandError } from './command-error.js';
 import { EXIT } from './exit-code.js';
 import { HELP as HELP_TEXTS, type HelpTopic } from './help.js';
 import { JOB_COMMANDS, type JobCommand } from './jobs/job-command-line.js';
-import { expandHome } from './source/home-path.js';
-import { storePlace } from './source/store-place.js';
+import { expandHome, storePlace } from './source/store-place.js';
 
 export interface VerifyCommand {
   readonly name: 'verify';
@@ -30,12 +29,12 @@ export interface SnapshotCommand {
 
 export interface MoveCommand {
   readonly name: 'move';
-  /** Each a directory, or the URL of a database. */
+  /** `from` and `to` are each a directory or a database URL. */
   readonly from: string;
   readonly to: string;
-  /** In a database. */
+  /** The database schema. */
   readonly schema: string | undefined;
-  /** Completed and cancelled jobs of each queue of a log; `undefined`: all of them. */
+  /** How many completed and cancelled jobs to copy per queue from a log. `undefined` means all. */
   readonly keep: number | undefined;
   readonly json: boolean;
 }
@@ -53,7 +52,7 @@ export type DashboardRole = 'viewer' | 'operator' | 'admin';
 
 export interface DashboardCommand {
   readonly name: 'dashboard';
-  /** A directory, or the URL of a database. */
+  /** A directory or a database URL. */
   readonly store: string;
   readonly port: number;
   readonly role: DashboardRole;
@@ -72,7 +71,7 @@ export type Command =
   | { readonly name: 'help'; readonly topic: HelpTopic }
   | { readonly name: 'version' };
 
-/** @throws CommandError with exit code 2 when the arguments make no sense */
+/** @throws CommandError with exit code 2 if the arguments are invalid */
 export function parseCommandLine(words: readonly string[]): Command {
   const [first, ...rest] = words;
   switch (first) {
@@ -116,7 +115,8 @@ function parseRepair(args: string[]): Command {
   const { values, positionals } = parseArgs({ args, allowPositionals: true, options });
   if (values.help) return { name: 'help', topic: 'repair' };
   const directory = onlyDirectory(positionals);
-  if (values.to === undefined || values.to === '') throw new Error('--to <new-dir> says where the repaired copy goes.');
+  if (values.to === undefined || values.to === '')
+    throw new Error('--to <new-dir> is required. Give a directory for the repaired copy.');
   requireDirectories(values.to);
   const dryRun = values['dry-run'] ?? false;
   return { name: 'repair', directory, target: expandHome(values.to), dryRun, json: values.json ?? false };
@@ -126,7 +126,7 @@ function parseSnapshot(args: string[]): Command {
   const { values, positionals } = parseArgs({ args, allowPositionals: true, options: { ...HELP, json: FLAG } });
   if (values.help) return { name: 'help', topic: 'snapshot' };
   const [directory, target, ...more] = positionals;
-  if (target === undefined || target === '') throw new Error('<target> says where the snapshot goes.');
+  if (target === undefined || target === '') throw new Error('<target> is missing. Give a directory for the snapshot.');
   requireDirectories(target);
   return {
     name: 'snapshot',
@@ -141,16 +141,16 @@ function parseMove(args: string[]): Command {
   const { values, positionals } = parseArgs({ args, allowPositionals: true, options });
   if (values.help) return { name: 'help', topic: 'move' };
   const [from, to, extra] = positionals;
-  if (from === undefined || from === '') throw new Error('<from> says which store is moved.');
-  if (to === undefined || to === '') throw new Error('<to> says where it goes.');
-  // Not shown: it may be the rest of a password with a space in it.
-  if (extra !== undefined) throw new Error('Two stores are expected, but there are more words.');
-  if (from === to) throw new Error('Both are the same store.');
+  if (from === undefined || from === '') throw new Error('<from> is missing. Give the store to copy.');
+  if (to === undefined || to === '') throw new Error('<to> is missing. Give the store to copy into.');
+  // Do not echo the argument: it may be the rest of a password that contains a space.
+  if (extra !== undefined)
+    throw new Error('Too many arguments: expected two stores. Put quotes around one that contains spaces.');
+  if (from === to) throw new Error('<from> and <to> must be different stores.');
   const isOfLog = [from, to].map((place) => knownPlace(place) === 'directory');
   if (isOfLog[0] && isOfLog[1])
-    throw new Error('Both are directories: holdfast snapshot copies a log into another one.');
-  if (values.keep !== undefined && !isOfLog[0])
-    throw new Error('--keep is for logs: a database holds no more than it shows.');
+    throw new Error('<from> and <to> are both directories. To copy a log, use holdfast snapshot.');
+  if (values.keep !== undefined && !isOfLog[0]) throw new Error('--keep applies only when <from> is a directory.');
   const keep = values.keep === undefined ? undefined : parseInteger('--keep', values.keep);
   return {
     name: 'move',
@@ -184,13 +184,14 @@ function parseDashboard(args: string[]): Command {
   const { values, positionals } = parseArgs({ args, allowPositionals: true, options });
   if (values.help) return { name: 'help', topic: 'dashboard' };
   const [word, extra] = positionals;
-  // Not shown: it may be the rest of a password with a space in it.
-  if (extra !== undefined) throw new Error('One store is expected, but there are more words.');
+  // Do not echo the argument: it may be the rest of a password that contains a space.
+  if (extra !== undefined)
+    throw new Error('Too many arguments: expected one store. Put quotes around it if it contains spaces.');
   const store = storeArgument(word);
   const port = values.port === undefined ? 0 : parseInteger('--port', values.port);
-  if (port > PORT_MAX) throw new Error(`--port is ${port}, but must be at most ${PORT_MAX}.`);
+  if (port > PORT_MAX) throw new Error(`--port must be at most ${PORT_MAX}, but got ${port}.`);
   const role = ROLES.find((one) => one === (values.role ?? 'admin'));
-  if (role === undefined) throw new Error(`--role is "${values.role}", but must be ${ROLES.join(', ')}.`);
+  if (role === undefined) throw new Error(`--role must be one of ${ROLES.join(', ')}, but got "${values.role}".`);
   return { name: 'dashboard', store, port, role, readOnly: values['read-only'] ?? false, schema: values.schema };
 }
 
@@ -198,14 +199,14 @@ function onlyDirectory(positionals: readonly string[]): string {
   const [directory, extra] = positionals;
   if (directory === undefined || directory === '') throw new Error('The directory of the log is missing.');
   requireDirectories(...positionals);
-  if (extra !== undefined) throw new Error(`One directory is expected, but there is also "${extra}".`);
+  if (extra !== undefined) throw new Error(`Expected one directory, but got an extra argument "${extra}".`);
   return expandHome(directory);
 }
 
-/** As the name of a directory a URL would be made as one, or shown with its password. */
+/** Rejects URLs, which would otherwise be created as directories or printed with their password. */
 function requireDirectories(...words: readonly string[]): void {
   if (words.every((word) => storePlace(word) === 'directory')) return;
-  throw new Error('A directory is expected, and not a URL: this command works only on a log.');
+  throw new Error('Expected a directory, but got a URL. This command works only on the log store.');
 }
 
 function parsing(topic: HelpTopic, parse: () => Command): Command {
@@ -213,7 +214,7 @@ function parsing(topic: HelpTopic, parse: () => Command): Command {
     return parse();
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
-    // Node says in three lines that an option has no value.
+    // Node's message for a missing option value spans three lines.
     throw usageError(topic, message.replaceAll('\n', ' '));
   }
 }

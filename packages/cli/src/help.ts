@@ -1,10 +1,9 @@
 import { JOB_HELP } from './jobs/job-help.js';
 
-const CODES = `Exit codes: 0 sound, nothing lost · 1 damaged, or something lost · 2 usage · 3 cannot be read or written ·
-  4 unknown format · 5 refused (in use, or the target is not empty) ·
-  70 a mistake of this program`;
+const CODES = `Exit codes: 0 success · 1 log damaged or data lost · 2 usage error · 3 read or write error ·
+  4 unknown log format · 5 rejected (store in use, or target not empty) · 70 internal error`;
 
-/** What each command says about itself. */
+/** The help text of each command. */
 export const HELP = {
   holdfast: `holdfast: manages the jobs and the log of a Holdfast store
 
@@ -20,14 +19,14 @@ Jobs (<store> is a directory or a database URL):
   holdfast import <store> <file>                        enqueues the jobs of a JSON Lines file
 
 Storage and dashboard:
-  holdfast verify <dir> [--json]                        reads everything and judges it
-  holdfast repair <dir> --to <new-dir> [--dry-run]      copies what is whole of a damaged log
-  holdfast snapshot <dir> <target>                      copies a sound log, as a backup
-  holdfast move <from> <to>                             copies all jobs into an empty store of another kind
+  holdfast verify <dir> [--json]                        checks a log for damage
+  holdfast repair <dir> --to <new-dir> [--dry-run]      copies the intact records of a damaged log
+  holdfast snapshot <dir> <target>                      makes a backup of a log
+  holdfast move <from> <to>                             copies all jobs into an empty store
   holdfast dump <dir> [--segment n] [--from seq] ...    prints segments, frames and records as JSON lines
   holdfast dashboard <dir | postgres://… | mysql://…>   serves the dashboard on this machine
 
-  holdfast <command> --help                             more about one of them
+  holdfast <command> --help                             shows the help for a command
   holdfast --version
 
 stats, jobs, export, verify, snapshot and dump only read, and work while an application has the directory open.
@@ -36,80 +35,90 @@ ${CODES}`,
 
   verify: `holdfast verify <dir> [--json]
 
-Reads every byte of a log: headers, frames, the checksum of each record, and the life of each job. Then says whether an open
-of the store would find it sound, would cut a torn end, or would refuse it as damaged, and where.
+Checks an entire log: headers, frames, record checksums and the history of every job. Reports whether the
+log is valid, ends with an incomplete write, or is damaged, and where.
 
-It writes nothing and takes no lock, so it may run while the store is open. The very end can look torn then.
+It writes nothing and takes no lock, so it can run while the store is open. A write in progress may then
+look incomplete.
 
-  --json    one JSON document instead of text
+  --json    prints JSON instead of text
 
 ${CODES}
-A torn end is sound: nothing in it was answered as stored, unless the disk damaged it afterwards.`,
+An incomplete write exits with 0: it was never acknowledged, unless the disk damaged it afterwards.`,
 
   repair: `holdfast repair <dir> --to <new-dir> [--dry-run] [--json]
 
-Makes a new log of all records in <dir> that are provably whole, and says what is lost. <dir> is never changed. The new log opens
-with the same job ids; tokens of leases are greater than all before. The report is also kept there, as repair-report.json.
+Copies every intact record in <dir> into a new log and reports what was lost. <dir> is never modified.
+Jobs keep their ids, and new lease tokens are higher than all earlier ones. The report is also saved in
+<new-dir> as repair-report.json.
 
   --to <new-dir>   an empty directory, or one that does not exist yet
-  --dry-run        says what would be lost, and writes nothing
-  --json           the report as one JSON document instead of text
+  --dry-run        reports what would be lost, and writes nothing
+  --json           prints JSON instead of text
 
-The store must be closed. Jobs that were completed in the lost part come back and run again: the report names them.
+The store must be closed. Jobs whose completion was lost will run again; the report lists them.
 
 ${CODES}`,
 
   snapshot: `holdfast snapshot <dir> <target> [--json]
 
-Makes a backup: a copy of the log in <target>, as it is at one moment, with everything that was answered before. The log is read whole
-first; a damaged one is refused. It takes no lock, so it may run while the store is open. The copy is a log that can be
-opened; it gives out no id or token that the store gives out in its next 1,000 opens.
+Makes a point-in-time backup of a log, including everything acknowledged before the command started.
+The log is verified first, and a damaged log is not copied. It takes no lock, so it can run while the
+store is open.
+
+The backup can be opened as a store. It will not reuse any id or token that the original store assigns
+in its next 1,000 opens.
 
   <target>   an empty directory, or one that does not exist yet
-  --json     the report as one JSON document instead of text
+  --json     prints JSON instead of text
 
 ${CODES}`,
 
   move: `holdfast move <from> <to> [--schema name] [--keep n] [--json]
 
-Copies all jobs with their whole state from one store into another one that is empty, as a whole or not at all: a log into a database,
-a database into a log, or one database into another. Databases are PostgreSQL, MySQL and MariaDB. Ids stay. Every job is read again and
-compared before the copy counts. The source is not changed; it must not be in use. A move that was stopped leaves nothing that opens,
-and is simply begun again: that removes what is left of it. Do not open <to> before the move has ended.
+Copies all jobs, with their ids and full state, into an empty store: from a log to a database, from a
+database to a log, or between databases (PostgreSQL, MySQL or MariaDB). The copy is atomic, and is
+committed only after every job has been read back and compared.
+
+The source must not be in use, and is not modified. Do not open <to> until the move has finished.
+If a move is interrupted, run it again: it removes the partial copy and starts over.
 
   <from>, <to>    a directory, or a URL such as postgres://app@db/app or mysql://app@db/app
-  --schema name   of the tables in a database, on both sides if both are databases; default: the store's own default
-  --keep n        of each queue of a log only the last n completed and cancelled jobs
-  --json          the report as one JSON document instead of text
+  --schema name   the database schema, for both sides if both are databases; default: the store's default
+  --keep n        copies only the last n completed and cancelled jobs of each queue; <from> must be a directory
+  --json          prints JSON instead of text
 
 ${CODES}`,
 
   dump: `holdfast dump <dir> [--segment n] [--from seq] [--job id] [--no-payload]
 
-Prints the log as JSON lines: one for each segment header, frame and record, in order. It writes nothing and takes no lock, so it
-may run while the store is open; a half-written end is noted on stderr. Damage is noted there too, and the dump goes on behind it.
+Prints the log as JSON lines: one per segment header, frame and record, in order. It writes nothing and
+takes no lock, so it can run while the store is open. Damage and incomplete writes are reported on
+stderr, and the dump continues after damage.
 
-  --segment n     only this segment
-  --from seq      only frames from this sequence number on
-  --job id        only the records of this job, as the dashboard shows its id, or as its number in the log
-  --no-payload    leaves out payloads, results and bodies that cannot be decoded
+  --segment n     prints only this segment
+  --from seq      prints only frames from this sequence number on
+  --job id        prints only this job's records; takes a job id or the job's number in the log
+  --no-payload    omits payloads, results and bodies that cannot be decoded
 
-Control and other invisible characters are escaped, so the lines are safe on a terminal.
+Control and other invisible characters are escaped, so the output is safe to show in a terminal.
 
 ${CODES}`,
 
-  dashboard: `holdfast dashboard <dir | postgres://… | mysql://…> [--port n] [--role viewer|operator|admin] [--read-only] [--schema name]
+  dashboard: `holdfast dashboard <dir | postgres://… | mysql://…> [--port n] [--role viewer|operator|admin]
+                   [--read-only] [--schema name]
 
-Serves the dashboard on 127.0.0.1 until Ctrl-C, and prints the address to open. The address holds a token: whoever has it may enter.
+Serves the dashboard on 127.0.0.1 until you press Ctrl-C, and prints its URL. The URL contains a token
+that gives access to anyone who has it.
 
-A directory that nobody has open is opened as by an application: this process then owns it, and an application that wants it is
-refused until this one ends. One that another process has open is only read: the jobs are shown as the log has them, read again
-every 5 seconds where it has grown, and every act is refused. Nothing is written there then.
+If no other process has the directory open, this command opens it, and no application can open it until
+the command ends. Otherwise the dashboard is read-only: it checks the log for changes every 5 seconds,
+rejects all actions and writes nothing.
 
-  --port n        the port; without it, one that is free
-  --role          what whoever opens the address may do; default: admin
-  --read-only     only reads a directory that is free, too
-  --schema name   where the tables of a database are; default: holdfast, or the holdfast_ tables of a MySQL URL's database
+  --port n        the port to listen on; default: any free port
+  --role          the role of anyone who opens the URL; default: admin
+  --read-only     opens a directory read-only even if no other process has it open
+  --schema name   the database schema; default: holdfast, or the holdfast_ tables in a MySQL URL's database
 
 ${CODES}`,
 

@@ -4,5 +4,5 @@ const { version } = JSON.parse(readFileSync(new URL('../package.json', import.me
   version: string;
 };
 
-/** Of holdfast, as installed. */
+/** The installed version of this package. */
 export const PACKAGE_VERSION = version;

@@ -14,7 +14,7 @@ import { Output } from './terminal/output.js';
 import { Progress } from './terminal/progress.js';
 import { verify } from './verify/verify.js';
 
-/** The process around a command. */
+/** The parts of the process that a command uses. Tests inject their own. */
 export interface ProcessEnvironment {
   /** Default: empty. */
   stdin?(): Readable;
@@ -23,32 +23,32 @@ export interface ProcessEnvironment {
   readonly env: Readonly<Record<string, string | undefined>>;
   now(): number;
   monotonicMs(): number;
-  /** Resolves when the process is asked to end. Until it is called, that ends it at once. */
+  /** Resolves on a termination signal. Until this is first called, such a signal ends the process immediately. */
   stopped(): Promise<void>;
 }
 
-/** Runs one command line. Never throws. @returns the exit code; every error has been told by then */
-export async function run(words: readonly string[], world: ProcessEnvironment): Promise<ExitCode> {
-  const out = new Output(world.stdout, isColoured(world, world.stdout));
-  const err = new Output(world.stderr);
+/** Runs one command line. Never throws: errors are printed to stderr. @returns the exit code */
+export async function run(words: readonly string[], environment: ProcessEnvironment): Promise<ExitCode> {
+  const out = new Output(environment.stdout, isColoured(environment, environment.stdout));
+  const err = new Output(environment.stderr);
   const progress = new Progress({
-    terminal: isTerminal(world, world.stderr) ? world.stderr : undefined,
-    monotonicMs: () => world.monotonicMs(),
+    terminal: isTerminal(environment, environment.stderr) ? environment.stderr : undefined,
+    monotonicMs: () => environment.monotonicMs(),
   });
   try {
     return await runCommand(parseCommandLine(words), {
       out,
       err,
       progress,
-      user: world.env.USER ?? world.env.USERNAME,
-      stdin: () => world.stdin?.() ?? Readable.from([]),
-      now: () => world.now(),
-      stopped: () => world.stopped(),
+      user: environment.env.USER ?? environment.env.USERNAME,
+      stdin: () => environment.stdin?.() ?? Readable.from([]),
+      now: () => environment.now(),
+      stopped: () => environment.stopped(),
     });
   } catch (thrown) {
     const error = toCommandError(thrown) ?? internalError(thrown);
     progress.clear();
-    // What there is; that it cannot be written may be the very error, and hides no other.
+    // Flush pending output, ignoring a failure so that it cannot mask the original error.
     await out.flush().catch(() => {});
     err.line(`holdfast: ${withoutPasswords(error.message)}`);
     for (const line of error.trace) err.line(withoutPasswords(line));
@@ -56,7 +56,7 @@ export async function run(words: readonly string[], world: ProcessEnvironment): 
     return error.exitCode;
   } finally {
     progress.clear();
-    // Where nobody can be told anything the exit code still says what became of the command.
+    // If stderr is unwritable, the exit code still reports the outcome.
     await err.flush().catch(() => {});
   }
 }
@@ -90,13 +90,13 @@ async function runCommand(command: Command, context: CommandContext): Promise<Ex
     }
   }
   await context.out.flush();
-  return EXIT.sound;
+  return EXIT.ok;
 }
 
 function isTerminal({ env }: ProcessEnvironment, stream: { readonly isTTY?: boolean }): boolean {
   return stream.isTTY === true && env.TERM !== 'dumb';
 }
 
-function isColoured(world: ProcessEnvironment, stream: { readonly isTTY?: boolean }): boolean {
-  return isTerminal(world, stream) && (world.env.NO_COLOR ?? '') === '';
+function isColoured(environment: ProcessEnvironment, stream: { readonly isTTY?: boolean }): boolean {
+  return isTerminal(environment, stream) && (environment.env.NO_COLOR ?? '') === '';
 }

@@ -1,9 +1,9 @@
 import process from 'node:process';
 
-/** Ctrl-C, a service manager, a terminal that is closed. */
+/** Sent by Ctrl-C, a service manager and a closed terminal. */
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
-/** Resolves when the process is asked to end. Asked a second time it ends at once, as it would without this. */
+/** Resolves on the first termination signal. A second signal ends the process immediately. */
 export function stopSignal(): Promise<void> {
   return new Promise((resolve) => {
     const stop = () => {

@@ -8,7 +8,7 @@ import { holdfast, jsonLines } from './harness/cli.js';
 let parent: string;
 let directory: string;
 
-/** A log of which the first segments are gone: a dead job, one that waits and two completed ones were in them. */
+/** A log whose first segments were compacted away. They held a dead job, a scheduled job and two completed jobs. */
 beforeAll(async () => {
   parent = mkdtempSync(join(tmpdir(), 'holdfast-compacted-'));
   directory = join(parent, 'log');
@@ -16,7 +16,7 @@ beforeAll(async () => {
   const claim = { limit: 100, leaseMs: 60_000, worker: 'w' };
   await store.enqueue([{ queue: 'rare', name: 'n', payload: '"rare"', delayMs: 3_600_000_000 }]);
   await store.enqueue([{ queue: 'dies', name: 'n', payload: '"dies"', maxAttempts: 1 }]);
-  const error = { class: 'Error', message: 'in vain' };
+  const error = { class: 'Error', message: 'failed' };
   for (const job of await store.claim({ ...claim, queues: ['dies'] })) {
     // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
     await store.fail([{ ...job, error, then: 'dead' }]);
@@ -37,13 +37,13 @@ beforeAll(async () => {
 
 afterAll(() => rmSync(parent, { recursive: true, force: true }));
 
-it('is sound for verify', async () => {
+it('verify accepts a compacted log', async () => {
   const { code, out, err } = await holdfast(['verify', directory]);
   expect([code, err]).toEqual([0, '']);
   expect(out).toMatch(/dead/);
 });
 
-it('is shown by dump, with the jobs that were moved', async () => {
+it('dump shows the jobs that compaction moved', async () => {
   const lines = jsonLines((await holdfast(['dump', directory])).out);
   expect(lines[0]).toMatchObject({ type: 'segment' });
   expect(Number(lines[0]!.segment)).toBeGreaterThan(1);
@@ -53,13 +53,13 @@ it('is shown by dump, with the jobs that were moved', async () => {
   expect(facts).toContainEqual({ queue: 'dies', state: 'dead', attempts: 1 });
 });
 
-it('still shows in a dump whose result was lost', async () => {
+it('dump still marks a lost result after compaction', async () => {
   const moves = jsonLines((await holdfast(['dump', directory])).out).filter(({ queue }) => queue === 'done');
   const marks = Object.fromEntries(moves.map(({ name, jobName, resultLost }) => [`${name} ${jobName}`, resultLost]));
   expect(marks).toStrictEqual({ 'MOVE lost': true, 'MOVE kept': undefined });
 });
 
-it('is repaired without a loss', async () => {
+it('repair copies a compacted log without loss', async () => {
   const target = join(parent, 'new');
   const { code, out, err } = await holdfast(['repair', directory, '--to', target, '--json']);
   expect([code, err]).toEqual([0, '']);

@@ -64,7 +64,7 @@ it('retries and cancels by id and by filter', async () => {
   expect((await store.job(ids[7]!))?.acts.at(-1)).toMatchObject({ actor: 'cli:ada', reason: 'sent twice' });
 });
 
-it('changes nothing after a mistake', async () => {
+it('changes nothing when the arguments are invalid', async () => {
   const { directory } = await sampleLog();
   const before = await json('stats', directory);
   const mistakes: [string[], string][] = [

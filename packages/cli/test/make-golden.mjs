@@ -1,19 +1,20 @@
-// Makes a log of jobs for the tests of `dump`: `node packages/cli/test/make-golden.mjs jobs-v1`. Run once for each version of the
-// format, with the code of that version built; the result is never made again. Time and chance are fixed.
+// Generates a golden log for the `dump` tests: `node packages/cli/test/make-golden.mjs jobs-v1`. Run it once per format
+// version, with that version built, and never regenerate the result. The clock and random source are fixed.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { openInThreadStore } from '@holdfast/core/in-thread';
 import { NodeFileSystem } from '@holdfast/core/log';
 
 const directory = join(import.meta.dirname, 'golden', process.argv[2] ?? '');
-if (process.argv[2] === undefined || existsSync(directory)) throw new Error('Name a new directory.');
+if (process.argv[2] === undefined || existsSync(directory))
+  throw new Error('Give the name of a directory that does not exist yet.');
 
 let state = 7;
 let elapsedMs = 0;
 const clock = {
   now: () => 1_790_000_000_000 + elapsedMs,
   monotonicMs: () => elapsedMs,
-  // No timer fires: leases do not end, and nothing is written that a call did not ask for.
+  // Timers never fire, so leases do not expire and only explicit calls write.
   setTimer: () => ({ brand: /** @type {const} */ ('timer') }),
   clearTimer: () => {},
 };
@@ -43,7 +44,7 @@ for (let round = 0; round < 8; round++) {
 elapsedMs += 1000;
 const leased = await first.claim({ queues: ['mail'], limit: 6, leaseMs: 30_000, worker: 'worker-1' });
 const [sent, silent, retried, dead, released] = leased.map(({ id, token }) => ({ id, token }));
-if (!sent || !silent || !retried || !dead || !released) throw new Error('Six jobs are ready.');
+if (!sent || !silent || !retried || !dead || !released) throw new Error('Expected at least five leased jobs.');
 await first.ack([{ ...sent, result: '{"sent":true}' }, silent]);
 const error = { class: 'TypeError', message: 'no address\u202e', stack: 'TypeError: no address\n    at send' };
 await first.fail([
@@ -59,5 +60,5 @@ await first.close();
 elapsedMs += 1000;
 const second = await open();
 await second.enqueue([{ queue: 'mail', name: 'send', payload: 'last' }]);
-// Ends without closing the store.
+// Exit without closing the store.
 process.exit(0);

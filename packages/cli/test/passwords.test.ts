@@ -14,7 +14,7 @@ it.for([
   ['move', 'mysql://app@127.0.0.1:1/', 'postgres//app:secret@db/app'],
   ['dashboard', 'redis://:secret@db'],
   ['dashboard', 'postgres:/app:secret@db/app'],
-])('are not shown, whatever is wrong with the words: %s', async (words) => {
+])('never prints the password in the invalid command line %s', async (words) => {
   const { code, out, err } = await holdfast(words);
   expect(out).toBe('');
   expect(err).not.toContain('secret');

@@ -11,17 +11,17 @@ const BY = { actor: 'olga' };
 const SOON = { timeout: 10_000 };
 const JOB = { queue: 'q', name: 'n', payload: '' };
 const LARGE_JOB = { queue: 'noise', name: 'n', payload: 'x'.repeat(70_000) };
-const WAY_OUT = /segment numbers are used up.*holdfast repair/;
+const ADVICE = /segment numbers are used up.*holdfast repair/;
 
 async function open(directory: string, count = 3): Promise<LogStore> {
   const retention = { completed: { count }, dead: { count } };
   const store = await openLogStore({ directory, segmentBytes: 64 * 1024, retention });
-  // One that has failed says so again.
+  // Closing a failed store rethrows its error.
   onTestFinished(() => store.close().catch(() => {}));
   return store;
 }
 
-/** An empty log whose next open writes into this segment. */
+/** An empty log that writes to this segment when it is next opened. */
 async function logAt(segmentNumber: number): Promise<string> {
   const directory = join(scratchDirectory(), 'log');
   await (await open(directory)).close();
@@ -49,11 +49,11 @@ async function end(store: LogStore, how: 'acked' | 'dead') {
   const [job] = await store.claim({ queues: ['q'], limit: 1, leaseMs: 60_000, worker: 'w' });
   if (how === 'acked') await store.ack([job!]);
   // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
-  else await store.fail([{ ...job!, error: { class: 'Error', message: 'in vain' }, then: 'dead' }]);
+  else await store.fail([{ ...job!, error: { class: 'Error', message: 'failed' }, then: 'dead' }]);
   return job!;
 }
 
-/** Until all that was written so far lies in segments that are gone. */
+/** Forces compaction of every segment written so far. */
 async function compact(store: LogStore): Promise<void> {
   const last = (await store.storage()).segments!.at(-1)!.number;
   for (let round = 0; round < 20; round++) await store.enqueue([LARGE_JOB]);
@@ -62,71 +62,74 @@ async function compact(store: LogStore): Promise<void> {
 }
 
 describe('a log whose segment numbers are used up', () => {
-  it('fails its store with the way out, which keeps every job that was confirmed', async () => {
+  it('fails the store with advice to repair, and the repair keeps every acknowledged job', async () => {
     const directory = await logAt(LAST - 2);
     const store = await open(directory);
     const confirmed: string[] = [];
     const fill = async () => {
       for (;;) confirmed.push((await store.enqueue([LARGE_JOB]))[0]!.id);
     };
-    await expect(fill()).rejects.toMatchObject({ code: 'STORE_FAILED', message: expect.stringMatching(WAY_OUT) });
-    await expect(store.close()).rejects.toThrow(WAY_OUT);
+    await expect(fill()).rejects.toMatchObject({ code: 'STORE_FAILED', message: expect.stringMatching(ADVICE) });
+    await expect(store.close()).rejects.toThrow(ADVICE);
     expect(confirmed).not.toEqual([]);
     expect([...(await jobsOf(await repaired(directory))).keys()]).toEqual(expect.arrayContaining(confirmed));
   });
 
-  it('is refused by an open and by a snapshot, with the way out', async () => {
+  it('cannot be opened or snapshotted, and the error advises a repair', async () => {
     const directory = await closedLogAt(LAST);
-    const refusal = { code: 'STORE_OPEN_FAILED', message: expect.stringMatching(WAY_OUT) };
-    await expect(open(directory)).rejects.toMatchObject(refusal);
+    const rejection = { code: 'STORE_OPEN_FAILED', message: expect.stringMatching(ADVICE) };
+    await expect(open(directory)).rejects.toMatchObject(rejection);
     const copied = await holdfast(['snapshot', directory, join(scratchDirectory(), 'copy')]);
-    expect(copied).toMatchObject({ code: 5, err: expect.stringMatching(WAY_OUT) });
+    expect(copied).toMatchObject({ code: 5, err: expect.stringMatching(ADVICE) });
   });
 });
 
 it.each([
-  [1_800_000, /closed in order\.\n$/],
+  [1_800_000, /closed cleanly\.\n$/],
   [1_900_000, /Only 197,151 segment numbers are left.*\n {2}holdfast repair /],
   [LAST, /segment numbers are used up.*\n {2}holdfast repair /],
-])('verify tells what is left behind segment %i', async (segmentNumber, text) => {
+])('verify reports the segment numbers left after segment %i', async (segmentNumber, text) => {
   const directory = await closedLogAt(segmentNumber);
   expect(await holdfast(['verify', directory])).toMatchObject({ code: 0, out: expect.stringMatching(text) });
   const { out } = await holdfast(['verify', directory, '--json']);
   expect(JSON.parse(out)).toMatchObject({ segmentNumbersLeft: LAST - segmentNumber });
 });
 
-describe('a repair that numbers the segments anew', () => {
-  it.each(['acked', 'dead'] as const)('keeps the order of %s jobs, and ids and tokens grow', async (how) => {
+describe('a repair that renumbers the segments', () => {
+  it.each(['acked', 'dead'] as const)(
+    'keeps the order of %s jobs, and keeps ids and tokens increasing',
+    async (how) => {
+      const directory = await logAt(LAST - 1000);
+      const store = await open(directory);
+      const jobs = [await end(store, how), await end(store, how), await end(store, how)];
+      await compact(store);
+      jobs.push(await end(store, how));
+      await expect.poll(() => store.job(jobs[0]!.id), SOON).toBeUndefined();
+      await store.close();
+
+      const target = await repaired(directory);
+      expect(segmentsOf(target).map((file) => basename(file))).toEqual(['0000000002.segment']);
+      const copy = await open(target);
+      const kept = async () => (await Promise.all(jobs.map(({ id }) => copy.job(id)))).flatMap((job) => job?.id ?? []);
+      for (let round = 0; round < 4; round++) {
+        await expect.poll(kept, SOON).toEqual(jobs.slice(-3).map(({ id }) => id));
+        const next = await end(copy, how);
+        expect(jobs.filter(({ id, token }) => id === next.id || token >= next.token)).toEqual([]);
+        jobs.push(next);
+      }
+    },
+  );
+
+  it('keeps request ids, ordered before all new ones', async () => {
     const directory = await logAt(LAST - 1000);
     const store = await open(directory);
-    const jobs = [await end(store, how), await end(store, how), await end(store, how)];
-    await compact(store);
-    jobs.push(await end(store, how));
-    await expect.poll(() => store.job(jobs[0]!.id), SOON).toBeUndefined();
-    await store.close();
-
-    const target = await repaired(directory);
-    expect(segmentsOf(target).map((file) => basename(file))).toEqual(['0000000002.segment']);
-    const copy = await open(target);
-    const kept = async () => (await Promise.all(jobs.map(({ id }) => copy.job(id)))).flatMap((job) => job?.id ?? []);
-    for (let round = 0; round < 4; round++) {
-      await expect.poll(kept, SOON).toEqual(jobs.slice(-3).map(({ id }) => id));
-      const next = await end(copy, how);
-      expect(jobs.filter(({ id, token }) => id === next.id || token >= next.token)).toEqual([]);
-      jobs.push(next);
-    }
-  });
-
-  it('keeps request ids, as older than all that come', async () => {
-    const directory = await logAt(LAST - 1000);
-    const store = await open(directory);
-    const answer = await store.enqueue([JOB], { requestId: 'once' });
+    const result = await store.enqueue([JOB], { requestId: 'once' });
     await compact(store);
     await store.close();
 
     const target = await repaired(directory);
     const { out } = await holdfast(['dump', target]);
     expect(out).toMatch(/"order":1\b/);
-    expect(await (await open(target)).enqueue([JOB], { requestId: 'once' })).toMatchObject([{ id: answer[0]!.id }]);
+    expect(await (await open(target)).enqueue([JOB], { requestId: 'once' })).toMatchObject([{ id: result[0]!.id }]);
   });
 });

@@ -15,29 +15,29 @@ it.each(['killed', 'closed'] as const)('copies a log that was %s, and changes no
   expect(JSON.parse(out)).toMatchObject({ directory: target, segments: segmentsOf(target).length - 1, linkedBytes: 0 });
   const verified = await holdfast(['verify', target]);
   expect(verified.code).toBe(0);
-  expect(verified.out).toContain(`In all: ${segmentsOf(target).length - 1} segments and an empty one, `);
+  expect(verified.out).toContain(`Total: ${segmentsOf(target).length - 1} segments and an empty one, `);
   const wanted = await jobsOf(directory);
   expect(await jobsOf(target)).toEqual(wanted);
 });
 
-it('copies a store that is open and written to, with all that was answered', async () => {
+it('copies every acknowledged job while the store is being written to', async () => {
   const directory = join(scratchDirectory(), 'log');
   const target = join(scratchDirectory(), 'backup');
   const store = await openLogStore({ directory, segmentBytes: 64 * 1024 });
   try {
     const job = { queue: 'mail', name: 'send', payload: 'x'.repeat(1000) };
-    const answered = await store.enqueue(Array.from({ length: 200 }, () => job));
+    const results = await store.enqueue(Array.from({ length: 200 }, () => job));
     const later = Promise.all(Array.from({ length: 50 }, () => store.enqueue([job])));
     expect((await holdfast(['snapshot', directory, target])).code).toBe(0);
     await later;
     const states = await jobsOf(target);
-    for (const { id } of answered) expect(states.get(id)).toBe('waiting');
+    for (const { id } of results) expect(states.get(id)).toBe('waiting');
   } finally {
     await store.close();
   }
 });
 
-it('shows on a terminal how far it has read, before it copies', async () => {
+it('shows reading progress on a terminal', async () => {
   const { directory } = await makeJobLog('closed');
   let now = 0;
   const monotonicMs = () => {
@@ -50,7 +50,7 @@ it('shows on a terminal how far it has read, before it copies', async () => {
   expect(err.endsWith('\r\u001b[K')).toBe(true);
 });
 
-it('refuses a target that is not empty, or lies in the log, and a log that is damaged', async () => {
+it('rejects a target that is not empty or is inside the log, and a damaged log', async () => {
   const { directory } = await makeJobLog('closed');
   const target = scratchDirectory();
   writeFileSync(join(target, 'mine'), '');

@@ -11,19 +11,19 @@ import { makeJobLog } from './harness/job-log.js';
 const SEGMENT_HEADER_BYTES = 256;
 const GOLDEN = fileURLToPath(new URL('golden/jobs-v1', import.meta.url));
 
-describe('a sound log', () => {
-  it('is clean when it was closed in order, with its jobs counted by state and queue', async () => {
+describe('a valid log', () => {
+  it('is clean after a clean close, with jobs counted by state and queue', async () => {
     const { directory } = await makeJobLog('closed');
     const before = stateOf(directory);
     const { code, out, err } = await holdfast(['verify', directory]);
     expect({ code, err }).toEqual({ code: 0, err: '' });
-    expect(out).toContain('Clean: all of it is valid, and it was closed in order.');
-    // The leases ended with the store: they were handed back.
+    expect(out).toContain('Clean: all data is valid, and the store was closed cleanly.');
+    // Closing the store released the leases.
     expect(out).toMatch(/Jobs: 387 ready, 10 completed, 5 dead\n {2}mail: 387 ready/);
     expect(stateOf(directory)).toEqual(before);
   });
 
-  it('is sound when its process was killed, and says how many jobs were leased then', async () => {
+  it('is valid after its process was killed, with the leased jobs counted', async () => {
     const { directory } = await makeJobLog('killed');
     const { code, out } = await holdfast(['verify', directory, '--json']);
     const report = JSON.parse(out) as Record<string, unknown>;
@@ -36,22 +36,22 @@ describe('a sound log', () => {
   });
 });
 
-describe('a torn end', () => {
-  it('is told with what an open would cut, and is sound', async () => {
+describe('an incomplete final write', () => {
+  it('is reported with its position, and exits with 0', async () => {
     const { directory } = await makeJobLog('killed');
     const last = segmentsOf(directory).at(-1) ?? '';
     cutEnd(last, 20);
     const { code, out } = await holdfast(['verify', directory]);
     expect(code).toBe(0);
-    expect(out).toContain(`Torn end: ${basename(last)} from byte `);
+    expect(out).toContain(`Incomplete write: ${basename(last)}, byte`);
     expect(out).toContain('a frame is cut off');
-    expect(out).toContain('never answered as stored, unless the disk damaged them afterwards.');
-    expect(out).toContain('An open cuts these bytes off and keeps them in quarantine/.');
+    expect(out).toContain('never acknowledged, unless the disk damaged them afterwards.');
+    expect(out).toContain('Opening the store will move these bytes to quarantine/.');
   });
 });
 
 describe('a damaged log', () => {
-  it('is named with segment and offset, and exit code 1', async () => {
+  it('is reported with segment and offset, and exits with 1', async () => {
     const { directory } = await makeJobLog('closed');
     const [first = ''] = segmentsOf(directory);
     flipByte(first, 20_000);
@@ -66,7 +66,7 @@ describe('a damaged log', () => {
     expect(stateOf(directory)).toEqual(before);
   });
 
-  it('is seen where a segment is missing', async () => {
+  it('is detected when a segment is missing', async () => {
     const { directory } = await makeJobLog('closed');
     const kept = scratchDirectory();
     for (const path of segmentsOf(directory).slice(1)) copyFileSync(path, join(kept, basename(path)));
@@ -75,7 +75,7 @@ describe('a damaged log', () => {
     expect(out).toContain('Damaged: 0000000001.segment, byte 0: this segment is missing.');
   });
 
-  it('is seen where a record does not match its own checksum, although its frame does', async () => {
+  it('is detected when a record fails its checksum although its frame passes', async () => {
     const directory = scratchDirectory();
     const path = join(directory, '0000000003.segment');
     const bytes = readFileSync(join(GOLDEN, '0000000003.segment'));
@@ -90,13 +90,13 @@ describe('a damaged log', () => {
   });
 });
 
-describe('something else than a log', () => {
+describe('a path that is not a log', () => {
   it.each([
-    ['an empty directory', (directory: string) => directory, 'holds no log'],
+    ['an empty directory', (directory: string) => directory, 'contains no log'],
     ['a missing directory', (directory: string) => join(directory, 'none'), 'does not exist'],
     ['a file', fileIn, 'is not a directory'],
-    ['a link that leads to itself', linkToItselfIn, 'ELOOP'],
-    ['a directory with other files', (directory: string) => join(fileIn(directory), '..'), 'holds no log'],
+    ['a link to itself', linkToItselfIn, 'ELOOP'],
+    ['a directory with other files', (directory: string) => join(fileIn(directory), '..'), 'contains no log'],
   ])('%s cannot be read', async (_, make, problem) => {
     const path = make(scratchDirectory());
     for (const command of ['verify', 'dump']) {
@@ -106,7 +106,7 @@ describe('something else than a log', () => {
     }
   });
 
-  it.each(['a folder', 'a link'])('%s under the name of a segment cannot be read', async (what) => {
+  it.each(['a folder', 'a link'])("%s with a segment's name cannot be read", async (what) => {
     const directory = scratchDirectory();
     const path = join(directory, '0000000001.segment');
     if (what === 'a folder') mkdirSync(path);
@@ -116,7 +116,7 @@ describe('something else than a log', () => {
     expect(err).toContain('a segment must be a regular file');
   });
 
-  it('a file of other contents under the name of a segment is damaged', async () => {
+  it("an unrelated file with a segment's name is reported as damaged", async () => {
     const directory = scratchDirectory();
     writeFileSync(join(directory, '0000000001.segment'), 'notes '.repeat(100));
     const { code, out } = await holdfast(['verify', directory]);
@@ -124,7 +124,7 @@ describe('something else than a log', () => {
     expect(out).toContain('its header does not match its checksum');
   });
 
-  it.each(['verify', 'dump', 'repair'])('a log of a future version is refused by %s', async (command) => {
+  it.each(['verify', 'dump', 'repair'])('a log of a future version is rejected by %s', async (command) => {
     const directory = scratchDirectory();
     const bytes = readFileSync(join(GOLDEN, '0000000001.segment'));
     bytes.writeUInt16LE(2, 8);
@@ -138,18 +138,18 @@ describe('something else than a log', () => {
 });
 
 describe('a log in use', () => {
-  it('is verified, and its owner named', async () => {
+  it('is verified, and its owner is reported', async () => {
     const directory = scratchDirectory();
     const store = await openLogStore({ directory });
     const { code, out } = await holdfast(['verify', directory]);
     expect(code).toBe(0);
-    expect(out).toContain(`Open: process ${process.pid} has it open.`);
-    // A look takes no lock: the store can be closed and opened again.
+    expect(out).toContain(`In use: process ${process.pid} has it open.`);
+    // Verifying takes no lock, so it does not count as an owner itself.
     await store.close();
     expect((await holdfast(['verify', directory])).out).not.toContain('has it open');
   });
 
-  it('is sound however often it is verified while its process writes and starts segments', async () => {
+  it('is always valid while another process writes and rotates segments', async () => {
     const directory = join(scratchDirectory(), 'log');
     const writer = start('keep-writing', [directory]);
     await linesOf(writer, 3);
@@ -179,7 +179,7 @@ function linkToItselfIn(directory: string): string {
   return path;
 }
 
-/** As if compaction had retired all before it. */
+/** Edits the header as if compaction had retired all earlier segments. */
 function asOnlySegment(bytes: Buffer): Buffer {
   bytes.writeBigUInt64LE(bytes.readBigUInt64LE(40), 88);
   return withHeaderSum(bytes);

@@ -1,9 +1,13 @@
-// Released names that have a plainer replacement.
+// Deprecated aliases of released names.
 
 export {
   /** @deprecated Use `exportedJobReader`. */
   exportedJobReader as wholeJobReader,
 } from './engine/history/exported-job-reader.js';
+export {
+  /** @deprecated Use `rejectsEvent`. */
+  rejectsEvent as refuses,
+} from './state/jobs/job-state.js';
 export {
   /** @deprecated Use `ACTION_PARTS`. */
   ACTION_PARTS as ACT_PARTS,

@@ -1,10 +1,11 @@
 /**
- * The records of the job queue in a log, and the jobs that follow from them, for tools that read a log without an engine. Unstable:
- * it changes with the inside of this package, also in a patch release.
+ * Record codecs and the in-memory job table, for tools that read a log without running an engine. Unstable: this entry
+ * point may change in any release, including a patch release.
  */
 
 export { exportedJobReader } from './engine/history/exported-job-reader.js';
 export { HistoryWalk } from './engine/history/history.js';
+export { requireSkippable } from './engine/recovery/corrupt-record.js';
 export { Replay } from './engine/recovery/replay.js';
 export { formatId, formatToken, parseId, storeTag } from './identity.js';
 export { LIMITS } from './limits.js';
@@ -40,7 +41,9 @@ export {
   namesEnd,
   PAYLOAD_TEXT,
   payloadLength,
+  readEnqueue,
   SHAPE_AT,
+  templateOf,
 } from './state/records/enqueue-record.js';
 export { type EnqueueResult, OUTCOMES } from './state/records/enqueue-result.js';
 export {
@@ -60,7 +63,12 @@ export {
   type AttemptItem,
   ackedResult,
   ackItemBytes,
+  ackItems,
+  ackTimeMs,
   attemptBodyBytes,
+  attemptItems,
+  attemptWorker,
+  decodeAck,
   decodeAckItem,
   decodeAttemptHead,
   decodeAttemptItem,
@@ -81,6 +89,7 @@ export {
   type MoveFields,
   moveBodyBytes,
   moveHistory,
+  setEndedOrder,
 } from './state/records/move-record.js';
 export { decodeNote, encodeNote, type NoteFields, noteBodyBytes } from './state/records/note-record.js';
 export {
@@ -91,7 +100,16 @@ export {
   pauseBodyBytes,
   resumeBodyBytes,
 } from './state/records/pause-records.js';
-export { BodyReader, type RecordBody, RecordError } from './state/records/record-body.js';
+export { BodyReader, bodyOf, bytesOf, newBody, type RecordBody, RecordError } from './state/records/record-body.js';
+export {
+  descriptorOf,
+  historyEntry,
+  RECORD_DESCRIPTORS,
+  type RecordFields,
+  recordName,
+  relink,
+} from './state/records/record-descriptors.js';
+export type { RecordName } from './state/records/record-kinds.js';
 export { CAUSE, RECORD } from './state/records/record-kinds.js';
 export {
   decodeRemembered,

@@ -5,17 +5,17 @@ import type { DashboardRole } from '../command-line.js';
 
 const SECRET_BYTES = 32;
 const TOKEN = 'token';
-/** What leads to this machine's own loopback. Any other name may be one that its owner pointed there. */
+/** The accepted Host names. Any other name that resolves to loopback could be a DNS rebinding attack. */
 const OWN_NAMES = new Set(['127.0.0.1', 'localhost', '[::1]']);
 
 /**
- * Who may enter: whoever has the address that the terminal shows. Its token is taken from the address into a cookie with the first request, so that
- * it neither stands in the address bar nor goes along with any other.
+ * Authenticates browsers with the token in the URL that the command prints. The first request exchanges the token for a
+ * cookie, so that it does not stay in the address bar or get sent with later requests.
  */
 export class BrowserAccess {
   readonly #token = randomBytes(SECRET_BYTES).toString('base64url');
   readonly #session = randomBytes(SECRET_BYTES).toString('base64url');
-  /** Cookies go to all ports of a host: each process has a name of its own. */
+  /** Cookies are sent to every port of a host, so each process uses its own cookie name. */
   readonly #cookie = `holdfast-${randomBytes(4).toString('hex')}`;
   readonly #identity: { readonly role: DashboardRole; readonly actor: string };
 
@@ -27,10 +27,10 @@ export class BrowserAccess {
     return `http://127.0.0.1:${port}/?${TOKEN}=${this.#token}`;
   }
 
-  /** Stands before everything else. */
+  /** Middleware that must run before all other handlers. */
   readonly admit = (request: IncomingMessage, response: ServerResponse, next: () => void): void => {
     if (!isLoopbackHost(request.headers.host)) {
-      refuse(response, 'This dashboard answers only to 127.0.0.1 and localhost.');
+      reject(response, 'This dashboard accepts requests only for 127.0.0.1 and localhost.');
       return;
     }
     const url = URL.canParse(request.url ?? '', 'http://localhost')
@@ -39,11 +39,11 @@ export class BrowserAccess {
     const given = url?.searchParams.get(TOKEN) ?? undefined;
     if (url === undefined || given === undefined) this.#pass(request, response, next);
     else if (!isSame(given, this.#token))
-      refuse(response, 'The token is not that of this dashboard: the terminal shows its address.');
+      reject(response, 'Invalid token. Open the URL that is shown in the terminal.');
     else this.#enter(url, response);
   };
 
-  /** Who sends a request with these cookies; `undefined` for nobody who has entered. */
+  /** The identity for a request's cookies, or `undefined` if it has no valid session. */
   identify(cookies: string | undefined): { readonly role: DashboardRole; readonly actor: string } | undefined {
     const own = cookies
       ?.split(';')
@@ -53,10 +53,10 @@ export class BrowserAccess {
     return given !== undefined && isSame(given, this.#session) ? this.#identity : undefined;
   }
 
-  /** To the API everybody comes: it refuses in its own words. */
+  /** API requests always pass, because the API returns its own error format. */
   #pass({ url, headers }: IncomingMessage, response: ServerResponse, next: () => void): void {
     if (url?.startsWith('/api/') === true || this.identify(headers.cookie) !== undefined) next();
-    else refuse(response, 'Open the address that the terminal shows, with its token.');
+    else reject(response, 'Open the URL that is shown in the terminal, including its token.');
   }
 
   #enter(url: URL, response: ServerResponse): void {
@@ -64,7 +64,7 @@ export class BrowserAccess {
     response.writeHead(303, {
       ...HEADERS,
       'Set-Cookie': `${this.#cookie}=${this.#session}; Path=/; HttpOnly; SameSite=Strict`,
-      // A path that begins with two slashes would lead elsewhere.
+      // A path that starts with two slashes would redirect to another host.
       Location: `${url.pathname.replace(/^\/{2,}/, '/')}${url.search}`,
     });
     response.end();
@@ -78,7 +78,7 @@ const HEADERS = {
   'X-Content-Type-Options': 'nosniff',
 } as const;
 
-function refuse(response: ServerResponse, why: string): void {
+function reject(response: ServerResponse, why: string): void {
   response.writeHead(403, { ...HEADERS, 'Content-Type': 'text/plain; charset=utf-8' });
   response.end(`${why}\n`);
 }
@@ -88,13 +88,13 @@ function isLoopbackHost(host: string | undefined): boolean {
   return URL.canParse(url) && OWN_NAMES.has(new URL(url).hostname);
 }
 
-/** In a time that tells nothing of where they differ. */
+/** Compares in constant time. */
 function isSame(given: string, secret: string): boolean {
   const [one, other] = [Buffer.from(given), Buffer.from(secret)];
   return one.length === other.length && timingSafeEqual(one, other);
 }
 
-/** Some systems know no name for a user. */
+/** `userInfo` throws if the user has no account entry. */
 function userName(): string {
   try {
     return userInfo().username;

@@ -10,24 +10,24 @@ import type { OpenedStore } from './opened-store.js';
 interface DashboardServerOptions {
   readonly opened: OpenedStore;
   readonly access: BrowserAccess;
-  /** 0: one that is free. */
+  /** 0 picks a free port. */
   readonly port: number;
-  /** Gets what the server has to complain of. */
+  /** Receives the server's warnings and errors. */
   readonly err: Output;
 }
 
-/** The only address that is listened on. */
+/** The server listens on this address only. */
 const LOOPBACK = '127.0.0.1';
-/** A payload of the largest size, as JSON in JSON. */
+/** Fits the largest payload when it is embedded in JSON as a string. */
 const BODY_BYTES_MAX = 4 * 1024 * 1024;
 const LABEL_CHARACTERS_MAX = 40;
 
-/** The admin module of @holdfast/nestjs in a Nest application that has nothing else in it. */
+/** A minimal Nest application that serves the admin module of @holdfast/nestjs. */
 export class DashboardServer {
   readonly port: number;
   readonly #app: NestExpressApplication;
 
-  /** Takes the store over: it is closed with the server, and where that cannot start. @throws CommandError */
+  /** Takes ownership of the store, closing it when the server closes or fails to start. @throws CommandError */
   static async start(options: DashboardServerOptions): Promise<DashboardServer> {
     const { store } = options.opened;
     let app: NestExpressApplication | undefined;
@@ -81,15 +81,15 @@ function rootModule({ store, location }: OpenedStore, access: BrowserAccess): Dy
   };
 }
 
-/** Enough to tell two dashboards apart. */
+/** A short label that distinguishes dashboards from each other. */
 function labelOf(location: string): string {
   return (basename(location) || location).slice(0, LABEL_CHARACTERS_MAX);
 }
 
 function warningLogger(err: Output): LoggerService {
-  const tell = (message: unknown) => {
+  const report = (message: unknown) => {
     err.line(String(message));
     void err.flush();
   };
-  return { log: () => {}, debug: () => {}, verbose: () => {}, warn: tell, error: tell, fatal: tell };
+  return { log: () => {}, debug: () => {}, verbose: () => {}, warn: report, error: report, fatal: report };
 }

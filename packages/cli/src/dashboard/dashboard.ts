@@ -5,9 +5,9 @@ import { BrowserAccess } from './browser-access.js';
 import { DashboardServer } from './dashboard-server.js';
 import { type OpenedStore, openStore } from './opened-store.js';
 
-/** Serves the dashboard until the process is asked to end. Standard output gets the address and nothing else. */
+/** Serves the dashboard until a termination signal arrives. Only the URL is written to standard output. */
 export async function dashboard(command: DashboardCommand, context: CommandContext): Promise<ExitCode> {
-  // From here on the store may be open: whoever asks the process to end lets it be closed first.
+  // Handle signals before opening the store, so that it is always closed cleanly.
   const stopped = context.stopped();
   const opened = await openStore(command);
   const access = new BrowserAccess(command.role);
@@ -18,11 +18,11 @@ export async function dashboard(command: DashboardCommand, context: CommandConte
   } finally {
     await server.close();
   }
-  return EXIT.sound;
+  return EXIT.ok;
 }
 
 async function announce(opened: OpenedStore, address: string, { out, err }: CommandContext): Promise<void> {
-  err.line(`The dashboard of ${opened.location}, for this machine alone, until Ctrl-C:`);
+  err.line(`Serving the dashboard for ${opened.location} on this machine only. Press Ctrl-C to stop.`);
   await err.flush();
   out.line(address);
   await out.flush();

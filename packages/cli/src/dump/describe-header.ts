@@ -1,7 +1,7 @@
 import { FRAME_TYPE, type FrameHeader, LOG_FORMAT_VERSION, type SegmentHeader } from '@holdfast/core/log';
 import type { SurveyedSegment } from '../salvage/log-survey.js';
 
-/** The field names of the lines are those of docs/internals/log-format.md. Numbers that need 64 bits, and checksums, are hexadecimal texts. */
+/** Field names follow docs/internals/log-format.md. Checksums and 64-bit values are hexadecimal strings. */
 export function describeSegment({ number, name, bytes, header, headerProblem }: SurveyedSegment) {
   const line = { type: 'segment', segment: number, file: name, bytes };
   return header === undefined ? { ...line, problem: headerProblem } : { ...line, ...headerFields(header) };

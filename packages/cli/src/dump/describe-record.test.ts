@@ -5,7 +5,7 @@ import { describeRecord } from './describe-record.js';
 
 const RESULT_AT = 41;
 
-/** The ACK of job 7, byte by byte as docs/internals/log-format.md has it: a store writes a lost result only on a full disk. */
+/** Builds an ACK for job 7 byte by byte, because a real store writes a lost result only when the disk is full. */
 function ack(resultEncoding: number, result: string): RecordCursor {
   const body = Buffer.concat([Buffer.alloc(RESULT_AT), Buffer.from(result)]);
   body.writeUInt32LE(1, 8);
@@ -23,11 +23,11 @@ function ack(resultEncoding: number, result: string): RecordCursor {
 
 describe.each([true, false])('an ACK, with payloads %s', (payload) => {
   it.each([
-    ['a result that had no room', ack(0, '\x01'), { resultLost: true }],
+    ['a lost result', ack(0, '\x01'), { resultLost: true }],
     ['no result', ack(0, ''), {}],
     ['a result of one byte', ack(1, '1'), { resultBytes: 1, result: payload ? '1' : undefined }],
     ['an empty result', ack(1, ''), { resultBytes: 0, result: payload ? '' : undefined }],
-  ])('tells of %s', (_, record, fields) => {
+  ])('describes %s', (_, record, fields) => {
     const { body } = describeRecord({ tag: 'abcde', payload }, 1, 1, record);
     expect(body.items).toEqual([{ id: 7, job: 'abcde-7', token: expect.any(String), previous: 0, ...fields }]);
   });

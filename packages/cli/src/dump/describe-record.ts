@@ -2,52 +2,39 @@ import { isUtf8 } from 'node:buffer';
 import type { Payload } from '@holdfast/contract';
 import { type LogRecord, locationOffset, SKIPPABLE } from '@holdfast/core/log';
 import {
-  ACK_HEAD_BYTES,
-  ACTION_PARTS,
-  type AckItem,
-  type ActionParts,
-  ATTEMPT_ITEM_BYTES,
-  type AttemptItem,
-  BodyReader,
+  bytesOf,
   type DecodedMove,
-  decodeAckItem,
-  decodeAction,
-  decodeAttemptHead,
-  decodeAttemptItem,
+  decodeAck,
   decodeCloneOrigin,
-  decodeDead,
   decodeDedupe,
-  decodeEnqueue,
   decodeExtras,
-  decodeForgotten,
-  decodeForgottenDead,
-  decodeMove,
-  decodeNote,
-  decodePause,
   decodePayload,
-  decodeRedrive,
-  decodeRelease,
-  decodeResume,
-  decodeRetry,
   decodeTemplate,
+  type EnqueueFields,
   formatId,
   formatToken,
   isResultLost,
   moveHistory,
-  namesEnd,
+  type NoteFields,
   RECORD,
+  RECORD_DESCRIPTORS,
+  type RecordBody,
   RecordError,
-  SHAPE_AT,
+  type RecordFields,
+  type RecordName,
+  readEnqueue,
+  recordName,
   STATE,
   stateName,
+  templateOf,
 } from '@holdfast/core/records';
 import { hex } from './describe-header.js';
 import { describeRemembered } from './describe-remembered.js';
 
 export interface RecordView {
-  /** Of the store, for the ids as they are shown elsewhere. */
+  /** The store's tag, which prefixes public job ids. */
   readonly tag: string;
-  /** With payloads, results and undecoded bodies. */
+  /** Whether to include payloads, results and undecoded bodies. */
   readonly payload: boolean;
 }
 
@@ -56,107 +43,81 @@ export interface ItemFields {
 }
 
 /**
- * A record as a line: what the page of the format says, with ids and tokens also as they are shown outside. What is undefined is left out
- * of the JSON. A log has millions of records, so the lines are made without copying objects into each other.
+ * One line of output: the fields from docs/internals/log-format.md, plus ids and tokens in their public form. Undefined
+ * values are omitted from the JSON. Head and body are separate to avoid copying, since a log has millions of records.
  */
 export interface RecordLine {
   readonly head: Record<string, unknown>;
   readonly body: Body;
 }
 
-/** What a record says about the one job it speaks of, or about many: `items`. */
+/** A decoded record body. It has `id` if it refers to one job, or `items` if it can refer to many. */
 export interface Body extends Readonly<Record<string, unknown>> {
   readonly id?: number;
   readonly items?: readonly ItemFields[];
 }
 
-/** Where a record's checksum is, from its body on. */
+/** Offset of a record's checksum, relative to its body. */
 const CRC_AT = -8;
 
-const KIND_NAMES = new Map<number, string>(Object.entries(RECORD).map(([name, kind]) => [kind, name.toUpperCase()]));
+type Describers = {
+  readonly [Name in RecordName]: (view: RecordView, fields: RecordFields[Name], record: LogRecord) => Body;
+};
+
+const DESCRIBERS: Describers = {
+  enqueue: describeEnqueue,
+  replace: describeEnqueue,
+  attempt: describeAttempt,
+  ack: describeAck,
+  retry: reference,
+  dead: reference,
+  withdraw: reference,
+  release: reference,
+  note: describeNote,
+  redrive: (view, { id, ...rest }) => ({ id, job: formatId(view.tag, id), ...rest }),
+  cancel: describeAction,
+  runNow: describeAction,
+  reprioritise: describeAction,
+  transfer: describeAction,
+  expire: describeAction,
+  remove: describeAction,
+  move: describeMove,
+  pause: (_, fields) => fields,
+  resume: (_, fields) => fields,
+  forgotten: (_, fields) => ({ ...fields }),
+  forgottenDead: (_, fields) => ({ ...fields }),
+  remembered: (view, fields, record) => describeRemembered(view.tag, fields, record.location),
+};
 
 export function describeRecord(view: RecordView, segment: number, seq: number, record: LogRecord): RecordLine {
   const { kind, flags, location, bodyBytes } = record;
+  const name = recordName(kind);
   const head = {
     type: 'record',
     segment,
     offset: locationOffset(location),
     seq,
     kind,
-    name: KIND_NAMES.get(kind),
+    name: name?.toUpperCase(),
     skippable: (flags & SKIPPABLE) === 0 ? undefined : true,
     bodyBytes,
     crc: hex(record.view.getUint32(record.offset + CRC_AT, true), 8),
   };
+  if (name === undefined) return { head, body: { bodyBase64: undecoded(view, record) } };
   try {
-    return { head, body: describeBody(view, record) };
+    return { head, body: describeBody(name, view, record) };
   } catch (error) {
     if (!(error instanceof RecordError)) throw error;
     return { head, body: { problem: `the record ${error.message}`, bodyBase64: undecoded(view, record) } };
   }
 }
 
-function describeBody(view: RecordView, record: LogRecord): Body {
-  switch (record.kind) {
-    case RECORD.enqueue:
-    case RECORD.replace:
-      return describeEnqueue(view, record);
-    case RECORD.attempt:
-      return describeAttempt(view, record);
-    case RECORD.ack:
-      return describeAck(view, record);
-    case RECORD.retry:
-      return reference(view, decodeRetry(record, true));
-    case RECORD.dead:
-    case RECORD.withdraw:
-      return reference(view, decodeDead(record, true));
-    case RECORD.release:
-      return reference(view, decodeRelease(record));
-    case RECORD.note:
-      return describeNote(view, record);
-    case RECORD.redrive: {
-      const { id, ...rest } = decodeRedrive(record);
-      return { id, job: formatId(view.tag, id), ...rest };
-    }
-    case RECORD.move:
-      return describeMove(view, record);
-    default:
-      return describeAct(view, record);
-  }
+function describeBody<Name extends RecordName>(name: Name, view: RecordView, record: LogRecord): Body {
+  return DESCRIBERS[name](view, RECORD_DESCRIPTORS[name].decode(record), record);
 }
 
-/** What was done to jobs or queues from outside. */
-function describeAct(view: RecordView, record: LogRecord): Body {
-  switch (record.kind) {
-    case RECORD.cancel:
-      return describeItems(view, record, ACTION_PARTS.cancel);
-    case RECORD.runNow:
-      return describeItems(view, record, ACTION_PARTS.runNow);
-    case RECORD.reprioritise:
-      return describeItems(view, record, ACTION_PARTS.reprioritise);
-    case RECORD.transfer:
-      return describeItems(view, record, ACTION_PARTS.transfer);
-    case RECORD.remove:
-      return describeItems(view, record, ACTION_PARTS.remove);
-    case RECORD.expire:
-      return describeItems(view, record, ACTION_PARTS.expire);
-    case RECORD.pause:
-      return decodePause(record);
-    case RECORD.forgotten:
-      return { ...decodeForgotten(record) };
-    case RECORD.remembered:
-      return describeRemembered(view.tag, record);
-    case RECORD.forgottenDead:
-      return { ...decodeForgottenDead(record) };
-    case RECORD.resume:
-      return decodeResume(record);
-    default:
-      return { bodyBase64: undecoded(view, record) };
-  }
-}
-
-function describeItems(view: RecordView, record: LogRecord, parts: ActionParts): Body {
-  const { atMs, priority, from, to, actor, reason, items } = decodeAction(record, parts);
+function describeAction(view: RecordView, fields: RecordFields['cancel']): Body {
+  const { atMs, priority, from, to, actor, reason, items, parts } = fields;
   return {
     atMs,
     priority: parts.priority ? priority : undefined,
@@ -172,11 +133,8 @@ function describeItems(view: RecordView, record: LogRecord, parts: ActionParts):
   };
 }
 
-function describeEnqueue(view: RecordView, record: LogRecord): Body {
-  const optionsAt = namesEnd(record);
-  const fields = { id: 0, enqueuedAtMs: 0, runAtMs: 0, priority: 0, payloadBytes: 0, expiresAtMs: 0 };
-  decodeEnqueue(record, optionsAt, fields);
-  const { queue, name: jobName, maxAttempts, backoff } = shapeOf(record, optionsAt);
+function describeEnqueue(view: RecordView, fields: EnqueueFields, record: RecordBody): Body {
+  const { queue, name: jobName, maxAttempts, backoff } = shapeOf(record);
   const { id, payloadBytes, expiresAtMs } = fields;
   const origin = decodeCloneOrigin(record);
   const payload = view.payload ? payloadOf(record, payloadBytes) : undefined;
@@ -203,25 +161,21 @@ function describeEnqueue(view: RecordView, record: LogRecord): Body {
 let lastTemplate: Uint8Array = new Uint8Array(0);
 let lastShape: ReturnType<typeof decodeTemplate> | undefined;
 
-/** Most jobs are of the shape of the one before, and reading it anew costs more than all the rest. */
-function shapeOf({ buffer, offset }: LogRecord, optionsAt: number): ReturnType<typeof decodeTemplate> {
-  const shapeAt = offset + SHAPE_AT;
-  let isSame = lastTemplate.length === optionsAt - shapeAt;
-  for (let index = 0; isSame && index < lastTemplate.length; index++) {
-    isSame = lastTemplate[index] === buffer[shapeAt + index];
-  }
+/** Caches the last shape. Most jobs repeat it, and decoding it costs more than the rest of the record. */
+function shapeOf(record: RecordBody): ReturnType<typeof decodeTemplate> {
+  const template = templateOf(record);
+  let isSame = lastTemplate.length === template.length;
+  for (let index = 0; isSame && index < template.length; index++) isSame = lastTemplate[index] === template[index];
   if (isSame && lastShape !== undefined) return lastShape;
-  const template = buffer.slice(shapeAt, optionsAt);
   lastShape = decodeTemplate(template);
-  lastTemplate = template;
+  lastTemplate = template.slice();
   return lastShape;
 }
 
-/** Of the history inside only the number of records, and whether a result was lost: their own lines were printed when they were in the log. */
-function describeMove(view: RecordView, record: LogRecord): Body {
-  const move = decodeMove(record);
+/** The embedded history is summarized as its entry count and whether the result was lost. */
+function describeMove(view: RecordView, move: DecodedMove, record: LogRecord): Body {
   const { enqueue, historyAt: _, token, state, ...fields } = move;
-  const job = describeEnqueue(view, { ...record, ...enqueue });
+  const job = describeEnqueue(view, readEnqueue(enqueue), enqueue);
   return {
     ...job,
     ...fields,
@@ -231,36 +185,21 @@ function describeMove(view: RecordView, record: LogRecord): Body {
   };
 }
 
-/** The newest entry of a completed job is its ACK, which speaks of no other job. */
+/** The newest history entry of a completed job is its ACK. */
 function hasLostResult(record: LogRecord, move: DecodedMove): boolean {
   const [newest] = moveHistory(record, move);
-  if (newest?.kind !== RECORD.ack) return false;
-  const reader = new BodyReader(newest);
-  const item: AckItem = { id: 0, token: 0, previous: 0, result: undefined, resultBytes: 0 };
-  reader.skip(ACK_HEAD_BYTES);
-  decodeAckItem(reader, item, true);
-  return isResultLost(item);
+  return newest?.kind === RECORD.ack && decodeAck(newest).items.some(isResultLost);
 }
 
-function describeAttempt(view: RecordView, record: LogRecord): Body {
-  const { atMs, leaseMs, worker, count, itemsAt } = decodeAttemptHead(record);
-  const item: AttemptItem = { id: 0, token: 0, attempt: 0, previous: 0 };
-  const items = Array.from({ length: count }, (_, index) => {
-    decodeAttemptItem(record.view, itemsAt + index * ATTEMPT_ITEM_BYTES, item);
-    const { id, token, attempt, previous } = item;
+function describeAttempt(view: RecordView, { atMs, leaseMs, worker, items }: RecordFields['attempt']): Body {
+  const shown = items.map(({ id, token, attempt, previous }) => {
     return { id, job: formatId(view.tag, id), token: formatToken(token), attempt, previous };
   });
-  return { atMs, leaseMs, worker, items };
+  return { atMs, leaseMs, worker, items: shown };
 }
 
-function describeAck(view: RecordView, record: LogRecord): Body {
-  const reader = new BodyReader(record);
-  const atMs = reader.u64();
-  const count = reader.u32();
-  const item: AckItem = { id: 0, token: 0, previous: 0, result: undefined, resultBytes: 0 };
-  const items = Array.from({ length: count }, () => {
-    // Also where results are not shown: one that was passed over looks like one that is lost.
-    decodeAckItem(reader, item, true);
+function describeAck(view: RecordView, ack: RecordFields['ack']): Body {
+  const items = ack.items.map((item) => {
     const { id, token, previous, result, resultBytes } = item;
     const shown = view.payload ? result : undefined;
     return {
@@ -274,13 +213,11 @@ function describeAck(view: RecordView, record: LogRecord): Body {
       resultBase64: base64Of(shown),
     };
   });
-  reader.end();
-  return { atMs, items };
+  return { atMs: ack.atMs, items };
 }
 
-/** Lines are as much of the application as its payloads are. */
-function describeNote(view: RecordView, record: LogRecord): Body {
-  const { progress, lines, ...fields } = decodeNote(record);
+/** Log lines are application data, so --no-payload omits them. */
+function describeNote(view: RecordView, { progress, lines, ...fields }: NoteFields): Body {
   return {
     ...reference(view, fields),
     progress: progress === '' ? undefined : progress,
@@ -294,16 +231,16 @@ function reference<Fields extends { readonly id: number; readonly token: number 
   return { id, job: formatId(view.tag, id), token: formatToken(token), ...rest };
 }
 
-/** A text that is none would be shown with other bytes than it has: then it is shown as bytes. */
-function payloadOf(record: LogRecord, payloadBytes: number): Payload {
+/** A text payload that is not valid UTF-8 is shown as bytes, because decoding would alter it. */
+function payloadOf(record: RecordBody, payloadBytes: number): Payload {
   const payload = decodePayload(record);
   const end = record.offset + record.bodyBytes;
   const bytes = record.buffer.subarray(end - payloadBytes, end);
   return typeof payload === 'string' && !isUtf8(bytes) ? bytes : payload;
 }
 
-function undecoded(view: RecordView, { buffer, offset, bodyBytes }: LogRecord): string | undefined {
-  return view.payload ? base64Of(buffer.subarray(offset, offset + bodyBytes)) : undefined;
+function undecoded(view: RecordView, record: RecordBody): string | undefined {
+  return view.payload ? base64Of(bytesOf(record)) : undefined;
 }
 
 function textOf(value: Payload | undefined): string | undefined {

@@ -1,21 +1,19 @@
-import type { LogRecord } from '@holdfast/core/log';
-import { decodeRemembered, type EnqueueResult, formatId, OUTCOMES, stateName } from '@holdfast/core/records';
+import { type EnqueueResult, formatId, OUTCOMES, type Remembered, stateName } from '@holdfast/core/records';
 
-/** What the store has to know beside its jobs. */
-export function describeRemembered(tag: string, record: LogRecord) {
-  const { requests, windows } = decodeRemembered(record, record.location);
+/** Describes the request ids and dedupe windows of a REMEMBERED record. */
+export function describeRemembered(tag: string, { requests, windows }: Remembered, location: number) {
   return {
     requests: absentIfEmpty(
-      requests.map(({ id, fingerprint, atMs, order, answer }) => ({
-        ...{ requestId: id, fingerprint, atMs, order },
-        jobs: answered(tag, answer),
+      requests.map(({ id, fingerprint, atMs, order, answer: result }) => ({
+        ...{ requestId: id, fingerprint, atMs, order: order || location },
+        jobs: results(tag, result),
       })),
     ),
     keys: absentIfEmpty(windows.map(({ id, ...window }) => ({ ...window, id, job: formatId(tag, id) }))),
   };
 }
 
-function answered(tag: string, { firstId, scheduled, each }: EnqueueResult) {
+function results(tag: string, { firstId, scheduled, each }: EnqueueResult) {
   if (each === undefined) {
     return Array.from(scheduled, (waits, index) => ({
       id: firstId + index,

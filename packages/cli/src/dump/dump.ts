@@ -13,7 +13,7 @@ import { rangeText } from '../terminal/format.js';
 import { describeFrame, describeSegment } from './describe-header.js';
 import { describeRecord, type RecordView } from './describe-record.js';
 
-/** Prints a log as JSON lines. Memory is bounded by the largest frame, and by how slowly the lines are read. */
+/** Prints a log as JSON lines. Output applies backpressure, so memory use is bounded by the largest frame. */
 export async function dump(command: DumpCommand, context: CommandContext): Promise<ExitCode> {
   const snapshot = openSource(command.directory);
   try {
@@ -29,9 +29,9 @@ function chooseSegments(survey: LogSurvey, { segment, fromSeq, directory }: Dump
     if (segments.length > 0) return { ...survey, segments };
     const known = survey.segments.map(({ number }) => number);
     const range = known.length === 0 ? 'none' : rangeText(known[0] ?? 0, known.at(-1) ?? 0);
-    throw new CommandError(EXIT.usage, `${directory} has no segment ${segment}.`, `Its segments: ${range}.`);
+    throw new CommandError(EXIT.usage, `${directory} has no segment ${segment}.`, `Available segments: ${range}.`);
   }
-  // Those that end before the wanted frames need not be read.
+  // Skip the segments that end before the requested frame.
   const first = survey.segments.findIndex(({ end }) => end === undefined || end.lastSeq >= fromSeq);
   return { ...survey, segments: survey.segments.slice(Math.max(0, first)) };
 }
@@ -41,7 +41,7 @@ class Dump {
   readonly #context: CommandContext;
   readonly #survey: LogSurvey;
   readonly #view: RecordView;
-  /** The number of the one job that is asked for. */
+  /** The job number from --job. */
   readonly #job: number | undefined;
   readonly #cursor = new RecordCursor();
   #damaged = false;
@@ -74,14 +74,12 @@ class Dump {
     await out.flush();
     if (this.#job !== undefined && this.#recordsShown === 0) {
       const job = formatId(this.#view.tag, this.#job);
-      this.#context.err.line(
-        `No record of job ${job} was found in what was read. Compaction removes those of forgotten jobs.`,
-      );
+      this.#context.err.line(`No record of job ${job} was found. Compaction removes the records of deleted jobs.`);
     }
-    return this.#damaged ? EXIT.damaged : EXIT.sound;
+    return this.#damaged ? EXIT.damaged : EXIT.ok;
   }
 
-  /** On one terminal with the progress the lines would begin behind it. */
+  /** Clears the progress line first if it shares the terminal with the output. */
   #settle(): Promise<void> {
     const { out, progress } = this.#context;
     return out.settle(out.isTerminal ? () => progress.clear() : undefined);
@@ -111,7 +109,7 @@ class Dump {
     }
   }
 
-  /** One record at a time: a frame of them can be large, and larger as text. */
+  /** Yields one record at a time, because a whole frame can be very large as text. */
   *#recordLines(segment: SurveyedSegment, header: FrameHeader, at: number): Generator<unknown> {
     const cursor = this.#cursor;
     const end = at + FRAME_HEADER_BYTES + header.recordsBytes;
@@ -142,19 +140,20 @@ class Dump {
       const { offset, end, problem, firstSeq, lastSeq } = event;
       const line = { type: 'damage', segment: segment.number, offset, bytes: end - offset, problem, firstSeq, lastSeq };
       if (this.#job === undefined) this.#context.out.json(line);
-      this.#note(`${place}. This had been durable: ${segment.name} is damaged up to byte ${end}.`);
+      this.#note(`${place}. ${segment.name} is damaged up to byte ${end}, in data that was already durable.`);
       return;
     }
     const owner = findLiveOwner(this.#command.directory);
-    const why = owner === undefined ? 'An open of the store cuts it off' : `${ownerText(owner)} and may be writing it`;
-    this.#context.err.line(`${place}. The last ${event.bytes} bytes are a torn end, and no frames yet. ${why}.`);
+    const why =
+      owner === undefined ? 'Opening the store will truncate them' : `${ownerText(owner)} and may be writing it`;
+    this.#context.err.line(`${place}. The last ${event.bytes} bytes are an incomplete write. ${why}.`);
   }
 
   #missing({ first, last }: MissingSegments): void {
-    // With --segment or --from the others are not missed.
+    // Ignore missing segments that --segment or --from excludes.
     if (this.#segmentsBegun === 0 && this.#command.fromSeq > 0) return;
     if (this.#command.segment !== undefined) return;
-    this.#note(`Segment ${last === undefined ? `${first} (and any behind it)` : rangeText(first, last)} is missing.`);
+    this.#note(`Segment ${last === undefined ? `${first} (and any after it)` : rangeText(first, last)} is missing.`);
   }
 
   #note(text: string): void {
@@ -168,7 +167,7 @@ function jobNumber(tag: string, text: string): number {
   if (id !== undefined && Number.isSafeInteger(id)) return id;
   throw new CommandError(
     EXIT.usage,
-    `--job is "${text}", which is no id of this store.`,
-    `Ids of its jobs begin with ${tag}-; the number in the log is taken, too.`,
+    `--job "${text}" is not a job id of this store.`,
+    `Its job ids start with ${tag}-. You can also give the job's number in the log.`,
   );
 }

@@ -31,7 +31,7 @@ export async function changeJobs(command: ChangeCommand, store: JobStore, contex
   const { method, past, states: stateNames } = ACTIONS[command.name];
   const target = await targetOf(command, store, context.now());
   const plan = await store.plan?.(target);
-  if (plan === undefined) throw new Error('Every store that the command opens can plan.');
+  if (plan === undefined) throw new Error('The store does not implement plan().');
   const states = JOB_STATES.filter((state) => LIFECYCLE[state][method] !== 'refused' && plan.states[state]);
   const eligible = states.reduce((count, state) => count + (plan.states[state] ?? 0), 0);
   const apply = (selection: Selection) => store[method](selection, actionOrigin(command, context));
@@ -49,7 +49,7 @@ export async function changeJobs(command: ChangeCommand, store: JobStore, contex
     if (skipped !== '') out.line(`Skipped ${skipped}: ${command.name} applies to ${stateNames} jobs.`);
     if (!command.dryRun && done < eligible) out.line(`${counted(eligible - done, 'job')} changed state meanwhile.`);
   }
-  return 'ids' in target && eligible === 0 ? EXIT.refused : EXIT.sound;
+  return 'ids' in target && eligible === 0 ? EXIT.rejected : EXIT.ok;
 }
 
 async function targetOf(command: ChangeCommand, store: JobStore, nowMs: number): Promise<PlanRequest> {
@@ -68,7 +68,7 @@ async function targetOf(command: ChangeCommand, store: JobStore, nowMs: number):
 }
 
 function noSuchJob(id: string | undefined): CommandError {
-  return new CommandError(EXIT.refused, `No job with the id "${id}" matches.`, 'Nothing was changed.');
+  return new CommandError(EXIT.rejected, `No job with the id "${id}" matches.`, 'Nothing was changed.');
 }
 
 /** Rejects filters that select more than was probably meant: there is no confirmation before jobs are changed. */

@@ -18,5 +18,5 @@ export async function enqueue(command: EnqueueCommand, store: JobStore, context:
   else context.out.line(result.id);
   if (isNew) context.err.line(`Created the queue "${queue}".`);
   if (result.outcome === 'duplicate') context.err.line('This job already holds the key. Nothing was enqueued.');
-  return EXIT.sound;
+  return EXIT.ok;
 }

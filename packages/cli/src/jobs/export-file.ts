@@ -16,17 +16,17 @@ export async function exportFile(command: ExportCommand, store: JobStore, contex
   const { format, output } = command;
   const { out } = context;
   if (output !== undefined && existsSync(output)) {
-    throw new CommandError(EXIT.refused, `${output} already exists.`, 'Choose another name, or delete it first.');
+    throw new CommandError(EXIT.rejected, `${output} already exists.`, 'Choose another name, or delete it first.');
   }
   const records = await exportJobs(store, await jobFilter(command, store, context.now()), { format });
   if (output === undefined) {
     await print(records, out);
-    return EXIT.sound;
+    return EXIT.ok;
   }
   const jobs = (await save(records, output)) - (format === 'csv' ? 1 : 0);
   if (command.json) out.jsonLines({ file: output, format, jobs });
   else out.line(`Exported ${counted(jobs, 'job')} to ${output}.`);
-  return EXIT.sound;
+  return EXIT.ok;
 }
 
 async function print(records: AsyncIterable<string>, out: Output): Promise<void> {

@@ -7,7 +7,7 @@ import { EXIT, type ExitCode } from '../exit-code.js';
 import { counted, countText } from '../terminal/format.js';
 import type { ImportCommand } from './job-command-line.js';
 
-/** Call it before the store is opened, so that a slow pipe does not keep the store locked. */
+/** Call this before opening the store, so that a slow pipe does not keep the store locked. */
 export async function importSource(file: string, context: CommandContext): Promise<ImportSource> {
   const stats = file === '-' ? undefined : statSync(file);
   if (stats?.isFile()) return () => createReadStream(file);
@@ -30,7 +30,7 @@ export async function importFile(
   if (command.json) out.jsonLines(report);
   else if (isValid) for (const line of summaryLines(report)) out.line(line);
   else for (const line of errorLines(report)) err.line(line);
-  return isValid ? EXIT.sound : EXIT.usage;
+  return isValid ? EXIT.ok : EXIT.usage;
 }
 
 function summaryLines({ status, created, duplicates, expired, finished, queues }: ImportReport): string[] {

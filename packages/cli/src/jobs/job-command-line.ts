@@ -3,13 +3,13 @@ import type { NewJob } from '@holdfast/contract';
 import { durationMs } from '@holdfast/contract/filter';
 import type { ExportFormat } from '@holdfast/core/job-files';
 import { FLAG, HELP, parseInteger, storeArgument, TEXT } from '../arguments.js';
-import { expandHome } from '../source/home-path.js';
+import { expandHome } from '../source/store-place.js';
 
 const JOBS_LIMIT_DEFAULT = 50;
 
 interface StoreCommand<Name extends string> {
   readonly name: Name;
-  /** A directory, or the URL of a database. */
+  /** A directory or a database URL. */
   readonly store: string;
   readonly schema: string | undefined;
   readonly json: boolean;
@@ -17,7 +17,7 @@ interface StoreCommand<Name extends string> {
 
 export interface FilterWords {
   readonly filter: readonly string[];
-  /** For dates in the filter. Default: that of this machine. */
+  /** The time zone for dates in the filter. Defaults to the system time zone. */
   readonly timeZone: string | undefined;
 }
 
@@ -141,7 +141,7 @@ function parseExport(args: string[]): ExportCommand {
   if (values.output === '') throw new Error('--output needs the name of a file.');
   const output = values.output === undefined || values.output === '-' ? undefined : expandHome(values.output);
   const format = values.format?.toLowerCase() ?? (/\.csv$/i.test(output ?? '') ? 'csv' : 'jsonl');
-  if (format !== 'jsonl' && format !== 'csv') throw new Error(`--format is "${format}", but must be jsonl or csv.`);
+  if (format !== 'jsonl' && format !== 'csv') throw new Error(`--format must be jsonl or csv, but got "${format}".`);
   if (common.json && format === 'csv' && output === undefined) throw new Error('--json with CSV needs --output.');
   return { name: 'export', ...common, ...filterWords(words, values.tz), format, output };
 }
@@ -163,7 +163,7 @@ function parseCommon<const Options extends NonNullable<ParseArgsConfig['options'
 function exactly<const Name extends string>(words: readonly string[], names: readonly Name[]): Record<Name, string> {
   const missing = names.find((_, index) => (words[index] ?? '') === '');
   if (missing !== undefined) throw new Error(`<${missing}> is missing.`);
-  // They are not shown: one may be the rest of a password with a space in it.
+  // Do not echo the arguments: one may be the rest of a password that contains a space.
   if (words.length > names.length) throw new Error('Too many arguments. Put quotes around one that contains spaces.');
   return Object.fromEntries(names.map((name, index) => [name, words[index]])) as Record<Name, string>;
 }
@@ -177,7 +177,7 @@ function filterWords(filter: readonly string[], timeZone: string | undefined): F
 function duration(option: string, text: string): number {
   const parsedMs = durationMs(text.trim());
   if (parsedMs !== undefined) return parsedMs;
-  throw new Error(`${option} is "${text}", but must be a duration such as 30s, 5m, 2h or 1d.`);
+  throw new Error(`${option} must be a duration such as 30s, 5m, 2h or 1d, but got "${text}".`);
 }
 
 /** The text is stored as it was typed, so large numbers keep their digits. */

@@ -2,7 +2,7 @@ const STORE = `  <store>         a directory, or a URL such as postgres://app@db
   --schema name   the schema of the tables in a database
   --json          prints JSON instead of text`;
 
-const FILTER = `The filter is that of the dashboard. All terms must match. Quote terms that contain < or >.
+const FILTER = `Filters use the dashboard syntax. All terms must match. Quote terms that contain < or >.
   dead webhooks   state:dead queue:webhooks   name:send-receipt   error:timeout   payload.orderId=o-1
   'age:<5m'   enqueued:2026-12-26   a job id   any other text, which is searched in payloads, errors and names
 Dates are in the time zone of this machine, or in the one given with --tz, such as --tz UTC.`;

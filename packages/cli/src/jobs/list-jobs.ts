@@ -35,7 +35,7 @@ export async function listJobs(command: JobsCommand, store: JobStore, context: C
   else if (jobs.length === 0) err.line('No job matches.');
   else for (const line of tableLines(COLUMNS, jobs)) out.line(line);
   if (hasMore && !command.json) err.line(`Showing the newest ${counted(jobs.length, 'job')}. Use --limit to see more.`);
-  return EXIT.sound;
+  return EXIT.ok;
 }
 
 function errorText({ lastError }: JobRow): string {

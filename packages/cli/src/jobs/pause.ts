@@ -13,7 +13,7 @@ export async function pause(command: PauseCommand, store: JobStore, context: Com
   const paused = await store.pause(queue, actionOrigin(command, context), forMs === undefined ? {} : { forMs });
   if (command.json) context.out.jsonLines({ queue, isNew, paused });
   else context.out.line(`${isNew ? 'The new queue' : 'Queue'} "${queue}" is ${pauseText(paused)}.`);
-  return EXIT.sound;
+  return EXIT.ok;
 }
 
 export async function resume(command: ResumeCommand, store: JobStore, context: CommandContext): Promise<ExitCode> {
@@ -24,5 +24,5 @@ export async function resume(command: ResumeCommand, store: JobStore, context: C
   const wasPaused = await store.resume(queue, actionOrigin(command, context));
   if (command.json) context.out.jsonLines({ queue, wasPaused });
   else context.out.line(wasPaused ? `Resumed queue "${queue}".` : `Queue "${queue}" was not paused.`);
-  return EXIT.sound;
+  return EXIT.ok;
 }

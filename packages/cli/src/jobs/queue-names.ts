@@ -5,7 +5,7 @@ import { CommandError } from '../command-error.js';
 import { EXIT } from '../exit-code.js';
 import type { QueueWord } from './job-command-line.js';
 
-/** The queues of a store, without those that Holdfast keeps for itself. */
+/** The store's queues, excluding internal ones. */
 export async function applicationQueues(store: JobStore): Promise<QueueSummary[]> {
   return (await store.queues()).filter(({ name }) => !isInternalQueue(name));
 }

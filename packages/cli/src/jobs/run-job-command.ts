@@ -16,7 +16,7 @@ import { listJobs } from './list-jobs.js';
 import { pause, resume } from './pause.js';
 import { stats } from './stats.js';
 
-/** The longest interval that a view accepts: a command works on one reading of the log. */
+/** The longest interval that a view accepts, so that a command sees a single snapshot of the log. */
 const REREAD_MS = 3_600_000;
 
 /** Opens the store, runs the command on it, and closes it. */
@@ -70,7 +70,7 @@ async function openStore(command: JobCommand): Promise<JobStore> {
     if (!(cause instanceof StoreLockedError)) throw cause;
     const message = `Cannot change ${directory}: ${ownerText({ certainty: 'sure', pid: cause.holderPid })}.`;
     const nextStep = "Nothing was changed. Use that application's dashboard or admin API, or stop it first.";
-    throw new CommandError(EXIT.refused, message, nextStep, { cause });
+    throw new CommandError(EXIT.rejected, message, nextStep, { cause });
   }
 }
 

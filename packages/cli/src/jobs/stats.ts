@@ -31,5 +31,5 @@ export async function stats(command: StatsCommand, store: JobStore, { out }: Com
   if (command.json) out.jsonLines({ queues, total });
   else if (queues.length === 0) out.line('The store has no queues.');
   else for (const line of tableLines<Row>(COLUMNS, [...queues, { name: 'Total', counts: total }])) out.line(line);
-  return EXIT.sound;
+  return EXIT.ok;
 }

@@ -5,10 +5,10 @@ import type { ExportedJob, JobCounts, MovedKey, MovedRequest, StoreContents } fr
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { formatId, storeTag } from '@holdfast/core/records';
 
-/** What is about to end may be gone from one of the stores already. */
+/** Keys and request ids that expire within this time may already be gone from one of the stores. */
 const SOON_MS = 3_600_000;
 
-/** In what a copy differs from the store that it was made of. */
+/** The copy does not match its source. */
 export class CopyDiffersError extends Error {
   override readonly name = 'CopyDiffersError';
 }
@@ -16,11 +16,11 @@ export class CopyDiffersError extends Error {
 export interface Comparison {
   readonly counts: JobCounts;
   readonly jobs: number;
-  /** Jobs of which the copy lacks the oldest history. */
+  /** The number of jobs whose oldest history is missing from the copy. */
   readonly cutHistories: number;
 }
 
-/** Compares all that two stores hold, job by job. @throws CopyDiffersError that names the first difference */
+/** Compares the entire contents of two stores. @throws CopyDiffersError for the first difference */
 export async function compareStores(
   source: StoreContents,
   copy: StoreContents,
@@ -28,7 +28,7 @@ export async function compareStores(
   compared: (jobs: number) => void,
 ): Promise<Comparison> {
   const counts = await source.counts();
-  requireSame('the numbers of jobs by queue and state', countsOf(counts), countsOf(await copy.counts()));
+  requireSame('the job counts by queue and state', countsOf(counts), countsOf(await copy.counts()));
   requireSame('the queues and their pauses', await queuesOf(source, nowMs), await queuesOf(copy, nowMs));
   const tag = storeTag(Buffer.from(source.identity.storeId, 'hex'));
   const others = eachJob(copy);
@@ -36,13 +36,14 @@ export async function compareStores(
   let cutHistories = 0;
   for await (const job of eachJob(source)) {
     const { value: other } = await others.next();
-    // A log shows more of a history than it keeps, and hands on only that.
+    // A log exports only the history that compaction would keep, which can be less than it displays.
     if (requireSameJob(job, other, formatId(tag, job.number)) || job.historyCut) cutHistories++;
     compared(++jobs);
   }
   const { value: extra } = await others.next();
-  if (extra !== undefined) throw new CopyDiffersError(`The copy has a job ${formatId(tag, extra.number)} too many.`);
-  if (total(counts) !== jobs) throw new CopyDiffersError(`The source counts ${total(counts)} jobs, but holds ${jobs}.`);
+  if (extra !== undefined) throw new CopyDiffersError(`The copy has an extra job, ${formatId(tag, extra.number)}.`);
+  if (total(counts) !== jobs)
+    throw new CopyDiffersError(`The source reports ${total(counts)} jobs, but contains ${jobs}.`);
   const [keys, otherKeys] = [keysAt(source, nowMs), keysAt(copy, nowMs)];
   await compareRest('a dedupe key', keys, otherKeys, ({ untilMs }) => untilMs > nowMs + SOON_MS);
   const since = nowMs - STORE_LIMITS.requestKeptMs + SOON_MS;
@@ -51,12 +52,15 @@ export async function compareStores(
   return { counts, jobs, cutHistories };
 }
 
-/** A window that is over is gone from a log when that is read, and from a database only with a sweep. */
+/** Omits expired windows. A log drops them when it is read, but a database keeps them until its next sweep. */
 async function* keysAt(store: StoreContents, nowMs: number): AsyncGenerator<MovedKey[]> {
   for await (const keys of store.keys()) yield keys.filter(({ untilMs }) => untilMs > nowMs);
 }
 
-/** Ids of the newest ones. A database holds more until its next sweep; a log forgets those as soon as it is read. */
+/**
+ * The ids of the newest requests within the store limits. A database keeps more until its next sweep, but a log does
+ * not.
+ */
 async function requestsWithinBounds(store: StoreContents): Promise<Set<string>> {
   const all: [id: string, jobs: number][] = [];
   for await (const requests of store.requests()) for (const { id, answers } of requests) all.push([id, answers.length]);
@@ -76,7 +80,7 @@ export function total(counts: JobCounts): number {
   return sum;
 }
 
-/** Queues without a job are not counted. */
+/** Omits empty queues. */
 function countsOf(counts: JobCounts): [string, Record<JobState, number>][] {
   const held = [...counts].filter(([, states]) => Object.values(states).some((count) => count > 0));
   return held.map(([queue, states]): [string, Record<JobState, number>] => [queue, { ...states }]).sort(byName);
@@ -99,13 +103,13 @@ async function* eachJob(store: StoreContents): AsyncGenerator<ExportedJob, undef
   return undefined;
 }
 
-/** @returns whether the copy keeps less of its history */
+/** @returns whether the copy has a shorter history */
 function requireSameJob(job: ExportedJob, other: ExportedJob | undefined, id: string): boolean {
-  if (other === undefined) throw new CopyDiffersError(`The copy lacks the job ${id}.`);
+  if (other === undefined) throw new CopyDiffersError(`The copy is missing job ${id}.`);
   if (isDeepStrictEqual(job, other)) return false;
-  const parts = ({ attemptLog, acts }: ExportedJob) => attemptLog.length + acts.length;
+  const parts = ({ attemptLog, acts: actions }: ExportedJob) => attemptLog.length + actions.length;
   const isCut = other.historyCut && parts(other) < parts(job);
-  // That something was left out before is not known everywhere.
+  // Not every store records that a history was truncated.
   const expected = { ...(isCut ? cutAs(job, other) : job), historyCut: other.historyCut };
   for (const field of new Set([...Object.keys(expected), ...Object.keys(other)]) as Set<keyof ExportedJob>) {
     requireSame(`the field ${field} of job ${id}`, expected[field], other[field]);
@@ -113,11 +117,11 @@ function requireSameJob(job: ExportedJob, other: ExportedJob | undefined, id: st
   return isCut;
 }
 
-/** The job with no more history than the other one. Who cloned it is no part of that. */
-function cutAs(job: ExportedJob, { attemptLog, acts }: ExportedJob): ExportedJob {
-  const clones = job.acts.filter(({ act }) => act === 'clone');
-  const others = job.acts.filter(({ act }) => act !== 'clone');
-  const kept = acts.length - clones.length;
+/** Truncates the job's history to the length of the copy's. The clone action is always kept. */
+function cutAs(job: ExportedJob, { attemptLog, acts: actions }: ExportedJob): ExportedJob {
+  const clones = job.acts.filter(({ act: action }) => action === 'clone');
+  const others = job.acts.filter(({ act: action }) => action !== 'clone');
+  const kept = actions.length - clones.length;
   return {
     ...job,
     attemptLog: job.attemptLog.slice(job.attemptLog.length - attemptLog.length),
@@ -129,7 +133,7 @@ function requireSame(what: string, one: unknown, other: unknown): void {
   if (!isDeepStrictEqual(one, other)) throw new CopyDiffersError(`The copy differs from the source in ${what}.`);
 }
 
-/** What lasts must be in both; the copy must not hold anything that the source does not. */
+/** The copy must contain every item for which `lasts` is true, and nothing that is not in the source. */
 async function compareRest<Item extends MovedKey | MovedRequest>(
   what: string,
   source: AsyncIterable<readonly Item[]>,
@@ -144,15 +148,15 @@ async function compareRest<Item extends MovedKey | MovedRequest>(
         throw new CopyDiffersError(`The copy has ${what} that the source does not have.`);
     }
   }
-  if ([...expected.values()].includes(true)) throw new CopyDiffersError(`The copy lacks ${what}.`);
+  if ([...expected.values()].includes(true)) throw new CopyDiffersError(`The copy is missing ${what}.`);
 }
 
 function digest(item: MovedKey | MovedRequest): string {
-  const fields = 'answers' in item ? [item.id, item.fingerprint, item.atMs, item.answers.map(answerOf)] : keyOf(item);
+  const fields = 'answers' in item ? [item.id, item.fingerprint, item.atMs, item.answers.map(resultOf)] : keyOf(item);
   return createHash('sha256').update(JSON.stringify(fields)).digest('base64');
 }
 
-function answerOf({ id, state, outcome }: MovedRequest['answers'][number]) {
+function resultOf({ id, state, outcome }: MovedRequest['answers'][number]) {
   return [id, state, outcome];
 }
 

@@ -1,38 +1,36 @@
 import type { ExportedAttempt, ExportedEnd, ExportedJob, ExportedKey } from '@holdfast/contract/moving';
 import {
-  type AttemptItem,
-  decodeAttemptHead,
-  decodeAttemptItem,
+  bodyOf,
   decodeCloneOrigin,
-  decodeEnqueue,
   decodeExtras,
   decodePayload,
   decodeTemplate,
+  descriptorOf,
   type EnqueueFields,
   HistoryWalk,
   type MoveContents,
   type MoveFields,
-  namesEnd,
-  RECORD,
-  type RecordBody,
-  SHAPE_AT,
+  readEnqueue,
   STATE,
   stateName,
+  templateOf,
 } from '@holdfast/core/records';
 
-/** What a MOVE of a job says, in the words that all stores share. @throws RecordError */
+/** Converts the contents of a MOVE to the store-independent job format. @throws RecordError */
 export function toExportedJob({ fields, enqueue, history }: MoveContents, takesKey: boolean): ExportedJob {
   const body = bodyOf(enqueue);
-  const enqueued = enqueuedOf(body);
+  const enqueued = readEnqueue(body);
   const origin = decodeCloneOrigin(body);
   const walk = new HistoryWalk(enqueued.id);
   const tokens: number[] = [];
   for (const { kind, body: bytes } of history) {
     const entry = { kind, ...bodyOf(bytes) };
-    if (kind === RECORD.attempt) tokens.unshift(tokenOf(entry));
+    for (const { effect, token } of descriptorOf(kind)?.jobs(entry) ?? []) {
+      if (effect === 'leases') tokens.unshift(token);
+    }
     walk.step(entry);
   }
-  const { attempts, acts, ...ending } = walk.history();
+  const { attempts, acts: actions, ...ending } = walk.history();
   const cloned = origin && {
     act: 'clone' as const,
     atMs: enqueued.enqueuedAtMs,
@@ -42,7 +40,7 @@ export function toExportedJob({ fields, enqueue, history }: MoveContents, takesK
   const { state } = fields;
   return {
     number: enqueued.id,
-    ...decodeTemplate(enqueue.slice(SHAPE_AT, namesEnd(body))),
+    ...decodeTemplate(templateOf(body)),
     state: stateName(state),
     priority: fields.priority,
     attempts: fields.attempts,
@@ -58,27 +56,9 @@ export function toExportedJob({ fields, enqueue, history }: MoveContents, takesK
     ...(state > STATE.leased ? { end: endOf(fields, ending) } : {}),
     ...(origin === undefined ? {} : { clonedFrom: origin.id }),
     attemptLog: attempts.map((attempt, index): ExportedAttempt => ({ ...attempt, token: tokens[index] ?? 0 })),
-    acts: cloned === undefined ? acts : [cloned, ...acts],
+    acts: cloned === undefined ? actions : [cloned, ...actions],
     historyCut: fields.historyCut,
   };
-}
-
-export function bodyOf(buffer: Uint8Array): RecordBody {
-  const view = new DataView(buffer.buffer, buffer.byteOffset, buffer.byteLength);
-  return { buffer, view, offset: 0, bodyBytes: buffer.length };
-}
-
-function enqueuedOf(body: RecordBody): EnqueueFields {
-  const fields: EnqueueFields = { id: 0, enqueuedAtMs: 0, runAtMs: 0, priority: 0, payloadBytes: 0, expiresAtMs: 0 };
-  decodeEnqueue(body, namesEnd(body), fields);
-  return fields;
-}
-
-/** Of the one attempt in the record. */
-function tokenOf(record: RecordBody): number {
-  const item: AttemptItem = { id: 0, token: 0, attempt: 0, previous: 0 };
-  decodeAttemptItem(record.view, decodeAttemptHead(record).itemsAt, item);
-  return item.token;
 }
 
 function keyOf({ dedupe, enqueuedAtMs }: EnqueueFields, takesKey: boolean): { dedupe?: ExportedKey } {

@@ -1,43 +1,17 @@
 import type { JobError, OperatorAction } from '@holdfast/contract';
 import type { ExportedAttempt, ExportedJob } from '@holdfast/contract/moving';
 import {
-  ACK_HEAD_BYTES,
-  ACTION_PARTS,
   ackedResult,
-  ackItemBytes,
-  actionBodyBytes,
-  actionBytes,
-  attemptBodyBytes,
   CAUSE,
-  deadBodyBytes,
-  encodeAckHead,
-  encodeAckItem,
-  encodeActionHead,
-  encodeActionItem,
-  encodeAttemptHead,
-  encodeAttemptItem,
-  encodeDead,
-  encodeNote,
-  encodeRedrive,
-  encodeRelease,
-  encodeRetry,
-  errorBytes,
   HISTORY_BYTES_MAX,
   HISTORY_ENTRIES_MAX,
   type HistoryEntry,
-  noteBodyBytes,
-  queueBytes,
-  RECORD,
-  RELEASE_BODY_BYTES,
-  type RecordBody,
-  redriveBodyBytes,
-  retryBodyBytes,
+  historyEntry,
 } from '@holdfast/core/records';
-import { bodyOf } from './exported-job.js';
 
 const NO_ERROR: JobError = { class: '', message: '' };
 
-/** The history of a job as a MOVE holds it, newest first, as much of it as a MOVE may hold. */
+/** Encodes a job's history for a MOVE, newest first, truncated to the limits of a MOVE. */
 export function jobHistory(job: ExportedJob): { readonly entries: readonly HistoryEntry[]; readonly cut: boolean } {
   const entries: HistoryEntry[] = [];
   let bytes = 0;
@@ -49,36 +23,27 @@ export function jobHistory(job: ExportedJob): { readonly entries: readonly Histo
   return { entries, cut: job.historyCut };
 }
 
-/** Oldest first. Attempts and acts keep their order among themselves, whatever the clock did; a cancel comes last, because nothing can follow it. */
+/**
+ * Oldest first. Attempts and actions each keep their own order regardless of timestamps. A cancel always comes last.
+ */
 function allEntries(job: ExportedJob): HistoryEntry[] {
   const entries: HistoryEntry[] = [];
-  const acts = job.acts.filter(({ act }) => act !== 'clone');
+  const actions = job.acts.filter(({ act: action }) => action !== 'clone');
   for (const [index, attempt] of job.attemptLog.entries()) {
-    while (acts[0] !== undefined && acts[0].act !== 'cancel' && acts[0].atMs <= attempt.startedAtMs) {
-      entries.push(...actEntry(job, acts.shift()!));
+    while (actions[0] !== undefined && actions[0].act !== 'cancel' && actions[0].atMs <= attempt.startedAtMs) {
+      entries.push(...actionEntries(job, actions.shift()!));
     }
     entries.push(...attemptEntries(job, attempt, index === job.attemptLog.length - 1));
   }
-  for (const act of acts) entries.push(...actEntry(job, act));
+  for (const action of actions) entries.push(...actionEntries(job, action));
   if (job.end?.cancelCause === 'expired')
-    entries.push(manyEntry(RECORD.expire, job, { atMs: job.updatedAtMs, actor: '' }));
+    entries.push(historyEntry('expire', actionFields(job, { atMs: job.updatedAtMs, actor: '' })));
   return entries;
 }
 
-function entry(kind: number, bodyBytes: number, write: (body: RecordBody) => void): HistoryEntry {
-  const body = new Uint8Array(bodyBytes);
-  write(bodyOf(body));
-  return { kind, body };
-}
-
 function attemptEntries(job: ExportedJob, attempt: ExportedAttempt, isLast: boolean): HistoryEntry[] {
-  const { number } = job;
-  const worker = Buffer.from(attempt.worker, 'utf8');
   const leaseMs = attempt.outcome === 'running' ? (job.lease?.leaseMs ?? 0) : 0;
-  const started = entry(RECORD.attempt, attemptBodyBytes(worker, 1), (body) => {
-    const at = encodeAttemptHead(body, attempt.startedAtMs, leaseMs, worker, 1);
-    encodeAttemptItem(body.view, at, number, attempt.token, attempt.attempt, 0);
-  });
+  const started = historyEntry('attempt', { ...attempt, id: job.number, atMs: attempt.startedAtMs, leaseMs });
   return [started, ...noteEntries(job, attempt), ...endEntries(job, attempt, isLast)];
 }
 
@@ -86,72 +51,27 @@ function noteEntries({ number }: ExportedJob, attempt: ExportedAttempt): History
   const { token, progress = '', lines = [], droppedLines = 0 } = attempt;
   if (progress === '' && lines.length === 0 && droppedLines === 0) return [];
   const atMs = attempt.endedAtMs ?? attempt.startedAtMs;
-  const told = lines.length + droppedLines;
-  const fields = { atMs, id: number, token, previous: 0, earlier: 0, told, progress, lines };
-  return [entry(RECORD.note, noteBodyBytes(fields), (body) => encodeNote(body, fields))];
+  return [historyEntry('note', { atMs, id: number, token, told: lines.length + droppedLines, progress, lines })];
 }
 
-/** That of an attempt which an operator's cancel ended is the record of the act. */
+/** An attempt that an operator cancelled has no end entry: the CANCEL entry ends it. */
 function endEntries(job: ExportedJob, attempt: ExportedAttempt, isLast: boolean): HistoryEntry[] {
   const { outcome, token, error } = attempt;
-  const ended = { atMs: attempt.endedAtMs ?? 0, id: job.number, token, previous: 0 };
-  const texts = errorBytes(error ?? NO_ERROR);
+  const ended = { atMs: attempt.endedAtMs ?? 0, id: job.number, token, error: error ?? NO_ERROR };
   if (outcome === 'running' || (outcome === 'cancelled' && error === undefined)) return [];
-  if (outcome === 'completed') return [ackEntry(job, ended)];
-  if (outcome === 'released') {
-    return [
-      entry(RECORD.release, RELEASE_BODY_BYTES, (body) => encodeRelease(body, { ...ended, runAtMs: ended.atMs })),
-    ];
-  }
-  if (outcome === 'cancelled') {
-    const cause = CAUSE.failed;
-    return [entry(RECORD.withdraw, deadBodyBytes(texts), (body) => encodeDead(body, { ...ended, cause }, texts))];
-  }
+  if (outcome === 'completed') return [historyEntry('ack', { ...ended, result: ackedResult(job.end ?? {}) })];
+  if (outcome === 'released') return [historyEntry('release', { ...ended, runAtMs: ended.atMs })];
+  if (outcome === 'cancelled') return [historyEntry('withdraw', { ...ended, cause: CAUSE.failed })];
   const cause = CAUSE[outcome];
-  if (isLast && job.state === 'dead') {
-    return [entry(RECORD.dead, deadBodyBytes(texts), (body) => encodeDead(body, { ...ended, cause }, texts))];
-  }
-  const retry = { ...ended, runAtMs: isLast ? job.runAtMs : ended.atMs, cause };
-  return [entry(RECORD.retry, retryBodyBytes(texts), (body) => encodeRetry(body, retry, texts))];
+  if (isLast && job.state === 'dead') return [historyEntry('dead', { ...ended, cause })];
+  return [historyEntry('retry', { ...ended, runAtMs: isLast ? job.runAtMs : ended.atMs, cause })];
 }
 
-function ackEntry({ end }: ExportedJob, ended: { atMs: number; id: number; token: number }): HistoryEntry {
-  const result = ackedResult(end ?? {});
-  return entry(RECORD.ack, ACK_HEAD_BYTES + ackItemBytes(result), (body) => {
-    encodeAckItem(body, encodeAckHead(body, ended.atMs, 1), ended.id, ended.token, 0, result);
-  });
+function actionEntries(job: ExportedJob, action: OperatorAction): HistoryEntry[] {
+  return action.act === 'clone' ? [] : [historyEntry(action.act, actionFields(job, action))];
 }
 
-const ACT_KINDS = {
-  cancel: RECORD.cancel,
-  runNow: RECORD.runNow,
-  reprioritise: RECORD.reprioritise,
-  transfer: RECORD.transfer,
-} as const;
-
-function actEntry(job: ExportedJob, act: OperatorAction): HistoryEntry[] {
-  if (act.act === 'clone') return [];
-  if (act.act !== 'redrive') return [manyEntry(ACT_KINDS[act.act], job, act)];
-  const texts = actionBytes(act.actor, act.reason);
-  const fields = { atMs: act.atMs, id: job.number, previous: 0 };
-  return [entry(RECORD.redrive, redriveBodyBytes(texts), (body) => encodeRedrive(body, fields, texts))];
-}
-
-const PARTS = {
-  [RECORD.cancel]: ACTION_PARTS.cancel,
-  [RECORD.runNow]: ACTION_PARTS.runNow,
-  [RECORD.reprioritise]: ACTION_PARTS.reprioritise,
-  [RECORD.transfer]: ACTION_PARTS.transfer,
-  [RECORD.expire]: ACTION_PARTS.expire,
-} as const;
-
-/** A record that could speak of many jobs, for this one. */
-function manyEntry(kind: keyof typeof PARTS, { number }: ExportedJob, act: Omit<OperatorAction, 'act'>): HistoryEntry {
-  const parts = PARTS[kind];
-  const texts = actionBytes(act.actor, act.reason);
-  const queues = queueBytes(act.fromQueue ?? '', act.toQueue ?? '');
-  return entry(kind, actionBodyBytes(parts, texts, 1, queues), (body) => {
-    const head = { atMs: act.atMs, priority: act.priority ?? 0, count: 1 };
-    encodeActionItem(encodeActionHead(body, parts, head, texts, queues), parts, number, 0);
-  });
+function actionFields({ number }: ExportedJob, action: Omit<OperatorAction, 'act'>) {
+  const { atMs, actor, reason = '', priority = 0, fromQueue = '', toQueue = '' } = action;
+  return { id: number, atMs, actor, reason, priority, from: fromQueue, to: toQueue };
 }

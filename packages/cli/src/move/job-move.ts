@@ -8,16 +8,16 @@ import {
   type JobTable,
   type MoveContents,
   type MoveFields,
+  newBody,
   payloadLength,
   type RecordOptions,
   stateNumber,
 } from '@holdfast/core/records';
-import { bodyOf } from './exported-job.js';
 import { jobHistory } from './job-history.js';
 
 const NO_LEASE = { token: 0, leasedAtMs: 0, leaseMs: 0, worker: '' };
 
-/** What a MOVE of the job holds. @param shapes keeps the beginnings that jobs of one kind share */
+/** Converts an exported job to the contents of a MOVE. @param shapes caches the encoded shapes */
 export function jobMove(job: ExportedJob, shapes: JobTable['shapes']): MoveContents {
   const { entries, cut } = jobHistory(job);
   const lease = job.lease ?? NO_LEASE;
@@ -50,9 +50,8 @@ function enqueueBody(job: ExportedJob, shapes: JobTable['shapes']): Uint8Array {
     expiresAtMs: job.expiresAtMs ?? 0,
   };
   const options = optionsOf(job);
-  const body = new Uint8Array(enqueueBodyBytes(template, fields.payloadBytes, options));
-  encodeEnqueue(bodyOf(body), fields, template, payload, options);
-  return body;
+  const bodyBytes = enqueueBodyBytes(template, fields.payloadBytes, options);
+  return newBody(bodyBytes, (body) => encodeEnqueue(body, fields, template, payload, options));
 }
 
 function optionsOf({
@@ -62,10 +61,10 @@ function optionsOf({
   enqueuedAtMs,
   expiresAtMs,
   clonedFrom,
-  acts,
+  acts: actions,
 }: ExportedJob): RecordOptions {
   const extras = { ...(timeoutMs === undefined ? {} : { timeoutMs }), ...(headers === undefined ? {} : { headers }) };
-  const clone = acts.find(({ act }) => act === 'clone');
+  const clone = actions.find(({ act: action }) => action === 'clone');
   const clonedBy = actionBytes(clone?.actor ?? '', clone?.reason);
   return {
     expiresAtMs,

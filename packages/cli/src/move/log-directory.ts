@@ -18,13 +18,13 @@ import { writeLog } from './write-log.js';
 
 const WORD = 2 ** 32;
 
-/** The log of a directory as one that is moved, or moved to. */
+/** A log store directory as the source or target of a move. */
 export class LogDirectory implements MovableStore {
   readonly location: string;
   readonly #context: CommandContext;
   readonly #keep: number;
 
-  /** @param keep so many completed and cancelled jobs of each queue are read */
+  /** @param keep how many completed and cancelled jobs to read per queue */
   constructor(directory: string, context: CommandContext, keep: number = STORE_LIMITS.retentionCountMax) {
     this.location = directory;
     this.#context = context;
@@ -44,7 +44,7 @@ export class LogDirectory implements MovableStore {
     });
   }
 
-  async readWhole<Answer>(read: (contents: StoreContents) => Promise<Answer>): Promise<Answer> {
+  async readWhole<Result>(read: (contents: StoreContents) => Promise<Result>): Promise<Result> {
     return this.#lockedOut((isLocked) => {
       const snapshot = openSource(this.location);
       const requireUnchanged = async () => {
@@ -54,38 +54,39 @@ export class LogDirectory implements MovableStore {
     });
   }
 
-  async take<Answer>(contents: StoreContents, check: (copy: StoreContents) => Promise<Answer>): Promise<Answer> {
+  async take<Result>(contents: StoreContents, check: (copy: StoreContents) => Promise<Result>): Promise<Result> {
     const { storeId, nextNumber, nextToken, nextEnd, rankFloorMs } = contents.identity;
     const origin = {
       storeId: Buffer.from(storeId, 'hex'),
-      // Not the first: jobs of which it holds no beginning are then no damage. All its places come after the ends that are known.
+      // Never segment 1, because only in a later segment may a job lack its ENQUEUE. All locations must also exceed the
+      // existing end orders.
       segmentNumber: Math.max(1, Math.floor((nextEnd - 1) / WORD)) + 1,
       epoch: Math.max(1, Math.floor((nextToken - 1) / WORD)),
       firstSeq: 1,
       idFloor: nextNumber,
       rankFloorMs,
     };
-    const made = LogTarget.begin(movePlace(this.location), origin, {
+    const written = LogTarget.begin(movePlace(this.location), origin, {
       now: this.#context.now,
       monotonicMs: () => performance.now(),
     });
     try {
-      await writeLog(contents, new LogSink(made.log, nextNumber));
-      made.log.close();
-      const copy = LogSnapshot.take(new NodeFileSystem(), made.unfinished);
-      const answer = await this.#reading(copy, STORE_LIMITS.retentionCountMax, check);
-      made.place(MOVE_REPORT, `${visibleJsonLines({ storeId, movedAtMs: this.#context.now() })}\n`);
-      return answer;
+      await writeLog(contents, new LogSink(written.log, nextNumber));
+      written.log.close();
+      const copy = LogSnapshot.take(new NodeFileSystem(), written.unfinished);
+      const result = await this.#reading(copy, STORE_LIMITS.retentionCountMax, check);
+      written.place(MOVE_REPORT, `${visibleJsonLines({ storeId, movedAtMs: this.#context.now() })}\n`);
+      return result;
     } catch (error) {
-      made.discard();
+      written.discard();
       throw error;
     }
   }
 
   async close(): Promise<void> {}
 
-  /** @throws StoreLockedError while it is open somewhere, or a log is made in it */
-  async #lockedOut<Answer>(work: (isLocked: boolean) => Promise<Answer>): Promise<Answer> {
+  /** Runs `work` while holding the directory's lock. @throws StoreLockedError if another process holds it */
+  async #lockedOut<Result>(work: (isLocked: boolean) => Promise<Result>): Promise<Result> {
     const lock = lockDirectoryShared(this.location);
     if (lock !== undefined && 'holderPid' in lock) throw new StoreLockedError(this.location, lock.holderPid);
     try {
@@ -95,25 +96,25 @@ export class LogDirectory implements MovableStore {
     }
   }
 
-  /** A log without a file for locks was never opened, and nothing keeps it from being opened. */
+  /** A log that was never opened has no lock file and cannot be locked, so check that it was not opened meanwhile. */
   #requireSame({ fingerprint }: LogSnapshot): void {
     const now = LogSnapshot.take(new NodeFileSystem(), this.location);
     now.close();
     if (!existsSync(join(this.location, LOCK_NAME)) && now.fingerprint === fingerprint) return;
     throw new MoveRejectedError(
       this.location,
-      'was opened while it was read, so nothing was moved',
-      'Stop the application first, in all its processes.',
+      'was opened while it was being read, so nothing was moved',
+      "Stop all of the application's processes, then try again.",
     );
   }
 
-  /** @param requireUnchanged what nobody else can change needs none */
-  async #reading<Answer>(
+  /** @param requireUnchanged can be omitted if no other process can change the log */
+  async #reading<Result>(
     snapshot: LogSnapshot,
     keep: number,
-    read: (contents: StoreContents) => Promise<Answer>,
+    read: (contents: StoreContents) => Promise<Result>,
     requireUnchanged = async () => {},
-  ): Promise<Answer> {
+  ): Promise<Result> {
     try {
       return await read(this.#read(snapshot, keep, requireUnchanged));
     } finally {
@@ -143,7 +144,7 @@ export class LogDirectory implements MovableStore {
       ({ header }) => header,
     );
     const newest = headers.at(-1);
-    if (newest === undefined) throw new Error('A log without a segment was read.');
+    if (newest === undefined) throw new Error('The log has no segments.');
     const reach = {
       storeId: newest.storeId,
       nextNumber: Math.max(table.nextId, newest.idFloor),

@@ -33,7 +33,7 @@ const BATCH_JOBS = 500;
 const BATCH_BYTES = 4 * 1024 * 1024;
 const SCAN_BATCH = 500;
 
-/** How far a log has counted: its floors, raised by its records. */
+/** The log's counters: the floors in its segment headers, advanced by its records. */
 interface LogReach {
   readonly storeId: Uint8Array;
   readonly nextToken: number;
@@ -49,7 +49,7 @@ interface ReplayedLog {
   readonly requireUnchanged: () => Promise<void>;
 }
 
-/** The jobs of a replayed log; each is read from the disk when it is asked for. */
+/** The contents of a replayed log. Jobs are read from disk on demand. */
 export class LogJobs implements StoreContents {
   readonly identity: StoreContents['identity'];
   readonly requireUnchanged: () => Promise<void>;
@@ -99,7 +99,7 @@ export class LogJobs implements StoreContents {
 
   async *keys(): AsyncGenerator<MovedKey[]> {
     for (const windows of this.#table.keys.in(Number.POSITIVE_INFINITY, this.#nowMs, SCAN_BATCH)) {
-      // The others tell of their keys themselves.
+      // Jobs that are still in the table carry their own keys.
       const forgotten = windows.filter(({ id }) => this.#table.ids.find(id) === NONE);
       if (forgotten.length > 0) yield forgotten.map(({ id, ...window }) => ({ ...window, number: id }));
     }
@@ -108,23 +108,23 @@ export class LogJobs implements StoreContents {
   async *requests(): AsyncGenerator<MovedRequest[]> {
     for (const requests of this.#table.requests.in(Number.POSITIVE_INFINITY, this.#nowMs, SCAN_BATCH)) {
       if (requests.length === 0) continue;
-      yield requests.map(({ id, fingerprint, atMs, answer }) => ({
+      yield requests.map(({ id, fingerprint, atMs, answer: result }) => ({
         id,
         fingerprint,
         atMs,
-        answers: this.#answers(answer),
+        answers: this.#answers(result),
       }));
     }
   }
 
-  /** As a log that is open reads one of its records. @throws LogCorruptError */
+  /** @throws LogCorruptError */
   readRecord(location: number, recordBytes?: number) {
     const path = join(this.#log.directory, segmentName(locationSegment(location)));
     const place = { path, offset: locationOffset(location), location };
     return readRecord(this.#log.open(path, 'read'), place, recordBytes, this.#ahead);
   }
 
-  /** In the order of the ids. */
+  /** The slots of all jobs, in id order. */
   #slots(): Uint32Array {
     const { columns } = this.#table;
     const slots: number[] = [];

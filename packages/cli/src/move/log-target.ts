@@ -13,13 +13,13 @@ import {
 import type { TargetPlace } from '../repair/target.js';
 
 export const MOVE_REPORT = 'move-report.json';
-/** Not the name that a repair uses: what that left is not for a move to remove. */
+/** Differs from the name that `repair` uses, so that a move never deletes what a repair left behind. */
 const UNFINISHED = 'unfinished-move';
 
-/** `leftover`: what a move that was cut off has left there. */
+/** `leftover` means that the directory contains only files from an interrupted move. */
 export type TargetState = 'empty' | 'leftover' | 'log' | 'other';
 
-/** What is in a directory that a log is to be moved to, beside its lock. Changes nothing. */
+/** Classifies the contents of a target directory, ignoring its lock file. Changes nothing. */
 export function targetState(directory: string): TargetState {
   if (!existsSync(directory)) return 'empty';
   if (!statSync(directory).isDirectory()) return 'other';
@@ -27,12 +27,12 @@ export function targetState(directory: string): TargetState {
   if (names.length === 0) return 'empty';
   const isWritten = names.some(isSegment);
   if (!names.includes(UNFINISHED)) return isWritten ? 'log' : 'other';
-  // The last thing that leaves it is the first segment: then the log is whole.
+  // The first segment is moved out of the folder last, so a folder without segments means that the log is complete.
   if (!readdirSync(join(directory, UNFINISHED)).some(isSegment) && isWritten) return 'log';
   return names.every(isOfMove) && areOfOneLog(directory) ? 'leftover' : 'other';
 }
 
-/** The place of a log that is moved to a directory: what a move that was cut off has left may be removed. */
+/** The target of a move into a directory. Files left by an interrupted move may be deleted. */
 export function movePlace(directory: string): TargetPlace {
   const requireFree = () => {
     const state = targetState(directory);
@@ -42,7 +42,7 @@ export function movePlace(directory: string): TargetPlace {
   return { directory, unfinished: UNFINISHED, requireFree };
 }
 
-/** A move may have been cut off when all was in place but this. */
+/** Removes the empty working folder of a move that was interrupted just before its last step. */
 export function removeEmptyLeftover(directory: string): void {
   const rest = join(directory, UNFINISHED);
   if (existsSync(rest) && readdirSync(rest).length === 0) rmdirSync(rest);
@@ -56,7 +56,7 @@ function isOfMove(name: string): boolean {
   return name === UNFINISHED || name === MOVE_REPORT || isSegment(name);
 }
 
-/** An application may have begun a store of its own beside the rest of a move. */
+/** An application may have created its own store next to the files of an interrupted move. */
 function areOfOneLog(directory: string): boolean {
   const above = storesIn(directory);
   return above.length === 0 || new Set([...above, ...storesIn(join(directory, UNFINISHED))]).size === 1;
@@ -68,7 +68,7 @@ function storesIn(directory: string): string[] {
     .map((name) => storeOf(join(directory, name)));
 }
 
-/** A segment without a whole header is of no log that a move was about to put in its place. */
+/** The segment's store id. For an invalid header, returns the path, which matches no other segment. */
 function storeOf(segment: string): string {
   const file = new NodeFileSystem().open(segment, 'read');
   try {

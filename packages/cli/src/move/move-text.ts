@@ -2,19 +2,32 @@ import { JOB_STATES, type JobState } from '@holdfast/contract';
 import { counted } from '../terminal/format.js';
 import type { Output } from '../terminal/output.js';
 import { countsText } from '../verify/job-stats.js';
-import type { Moved } from './move.js';
+import type { Comparison } from './compare.js';
+
+export interface Moved extends Comparison {
+  readonly from: string;
+  readonly to: string;
+  /** Whether an earlier run had already completed the move, so that nothing was written. */
+  readonly wasThere: boolean;
+}
 
 export function printMove({ from, to, wasThere, counts, jobs, cutHistories }: Moved, out: Output): void {
-  if (wasThere) out.line(`${to} held all of ${from} already: ${counted(jobs, 'job')}, each compared.`, 'good');
-  else out.line(`${to} now holds all of ${from}: ${counted(jobs, 'job')}, each read again and compared.`, 'good');
+  if (wasThere)
+    out.line(`${to} already contains everything in ${from}: ${counted(jobs, 'job')}, all verified.`, 'good');
+  else out.line(`Copied ${from} to ${to}: ${counted(jobs, 'job')}, all read back and verified.`, 'good');
   out.line();
   for (const [queue, states] of sorted(counts)) out.line(`  ${queue}: ${countsText(states)}`);
   if (cutHistories > 0) {
     out.line();
-    out.line(`Of ${counted(cutHistories, 'job')} the oldest attempts were left out: a log keeps no more.`, 'warning');
+    out.line(
+      `The oldest attempts of ${counted(cutHistories, 'job')} were omitted, because a log limits each job's history.`,
+      'warning',
+    );
   }
   out.line();
-  out.line('The source is unchanged. Open only one of the two from now on: both give out the same ids.');
+  out.line(
+    'The source is unchanged. Use only one of the two stores from now on, because both would assign the same ids.',
+  );
 }
 
 export function moveJson({ from, to, wasThere, counts, jobs, cutHistories }: Moved) {

@@ -3,19 +3,13 @@ import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
 import type { MoveCommand } from '../command-line.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
+import { storePlace } from '../source/store-place.js';
+import type { Progress } from '../terminal/progress.js';
 import { type Comparison, CopyDiffersError, compareStores, total } from './compare.js';
-import { moveJson, printMove } from './move-text.js';
-import { openMovable } from './open-movable.js';
-import { reported } from './reported.js';
+import { LogDirectory } from './log-directory.js';
+import { type Moved, moveJson, printMove } from './move-text.js';
 
-export interface Moved extends Comparison {
-  readonly from: string;
-  readonly to: string;
-  /** Nothing was written: an earlier run had done all of it. */
-  readonly wasThere: boolean;
-}
-
-/** Copies a store into another one, as a whole or not at all. */
+/** Copies a store into another, atomically. */
 export async function move(command: MoveCommand, context: CommandContext): Promise<ExitCode> {
   const moved = await withStore(command.from, command, context, (source) =>
     withStore(command.to, command, context, (target) => moveAll(source, target, context)),
@@ -24,15 +18,15 @@ export async function move(command: MoveCommand, context: CommandContext): Promi
   if (command.json) context.out.jsonLines(moveJson(moved));
   else printMove(moved, context.out);
   await context.out.flush();
-  return EXIT.sound;
+  return EXIT.ok;
 }
 
-async function withStore<Answer>(
+async function withStore<Result>(
   place: string,
   command: MoveCommand,
   context: CommandContext,
-  work: (store: MovableStore) => Promise<Answer>,
-): Promise<Answer> {
+  work: (store: MovableStore) => Promise<Result>,
+): Promise<Result> {
   const store = await openMovable(place, command, context);
   try {
     return await work(store);
@@ -44,14 +38,14 @@ async function withStore<Answer>(
 async function moveAll(source: MovableStore, target: MovableStore, context: CommandContext): Promise<Moved> {
   const places = { from: source.location, to: target.location };
   await requireTwo(source, target);
-  // Where it cannot be reached, nothing need be read.
+  // Fail before reading the source if the target is unreachable.
   const storeId = await target.storeId();
   return source.readWhole(async (contents): Promise<Moved> => {
     if (storeId === contents.identity.storeId) {
       const found = await target.readWhole((copy) => compareWith(contents, copy, context, 'there'));
       return { ...places, ...found, wasThere: true };
     }
-    const shown = reported(contents, total(await contents.counts()), context.progress);
+    const shown = withProgress(contents, total(await contents.counts()), context.progress);
     const compared = await target.take(shown, async (copy) => {
       const found = await compareWith(contents, copy, context, 'copy');
       await contents.requireUnchanged();
@@ -61,13 +55,13 @@ async function moveAll(source: MovableStore, target: MovableStore, context: Comm
   });
 }
 
-/** A store that is compared with itself would be found moved already. */
+/** Without this check, a store would match itself and be reported as already moved. */
 async function requireTwo(source: MovableStore, target: MovableStore): Promise<void> {
   if ((await target.place()) !== (await source.place())) return;
   throw new CommandError(
-    EXIT.refused,
+    EXIT.rejected,
     `${source.location} and ${target.location} are the same store.`,
-    'Choose another target. Into another schema of the same database it goes by way of a directory: --schema is for both sides.',
+    'Choose another target. --schema applies to both sides, so to change schemas within a database, move via a directory.',
   );
 }
 
@@ -80,18 +74,54 @@ async function compareWith(
   const all = total(await source.counts());
   try {
     if (what === 'there' && copy.identity.nextNumber < source.identity.nextNumber) {
-      throw new CopyDiffersError('The source has given out ids that the copy would give out again.');
+      throw new CopyDiffersError('The source has assigned ids that the copy would assign again.');
     }
     return await compareStores(source, copy, now(), (jobs) => progress.reportJobs('Comparing', jobs, all));
   } catch (error) {
     if (!(error instanceof CopyDiffersError)) throw error;
     const cause = { cause: error };
-    if (what === 'copy') throw new CommandError(EXIT.damaged, error.message, 'Nothing of it was kept.', cause);
+    if (what === 'copy') throw new CommandError(EXIT.damaged, error.message, 'The copy was discarded.', cause);
     throw new CommandError(
-      EXIT.refused,
-      `The target holds this store already, but not as it is in the source. ${error.message}`,
-      'If the application works with the target, the move was done before. Else choose another target. Nothing was changed.',
+      EXIT.rejected,
+      `The target already contains this store, but it differs from the source. ${error.message}`,
+      'Nothing was changed. If the application uses the target, the move is already done. Otherwise choose another target.',
       cause,
     );
   }
+}
+
+/** Wraps a store so that reading its jobs reports copy progress. */
+function withProgress(contents: StoreContents, all: number, progress: Progress): StoreContents {
+  return {
+    identity: contents.identity,
+    counts: () => contents.counts(),
+    queues: () => contents.queues(),
+    keys: () => contents.keys(),
+    requests: () => contents.requests(),
+    requireUnchanged: () => contents.requireUnchanged(),
+    async *jobs() {
+      let done = 0;
+      for await (const jobs of contents.jobs()) {
+        yield jobs;
+        for (const _ of jobs) progress.reportJobs('Copying', ++done, all);
+      }
+    },
+  };
+}
+
+/** Opens the store for a database URL or a directory. */
+async function openMovable(
+  place: string,
+  { schema, keep }: MoveCommand,
+  context: CommandContext,
+): Promise<MovableStore> {
+  const kind = storePlace(place);
+  if (kind !== 'postgres' && kind !== 'mysql') return new LogDirectory(place, context, keep);
+  const options = { connectionString: place, ...(schema === undefined ? {} : { schema }) };
+  if (kind === 'mysql') {
+    const { movableMysqlStore } = await import('@holdfast/store-mysql/moving');
+    return movableMysqlStore(options);
+  }
+  const { movablePostgresStore } = await import('@holdfast/store-postgres/moving');
+  return movablePostgresStore(options);
 }

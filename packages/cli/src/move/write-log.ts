@@ -25,10 +25,10 @@ import { jobMove } from './job-move.js';
 
 const KEYS_PER_RECORD = 500;
 
-/** Writes all that a store holds as the records that a compaction would leave of it. */
+/** Writes a store's contents as the records that a fully compacted log would contain. */
 export async function writeLog(contents: StoreContents, sink: RecordSink): Promise<void> {
   for (const queue of await contents.queues()) writeQueue(queue, sink);
-  // Holds no job: only what jobs of one kind share.
+  // This table holds no jobs. It is used only to encode shapes.
   const { shapes } = newJobTable(DEFAULT_RETENTION);
   const windows: MovedKey[] = [];
   for await (const jobs of contents.jobs()) {
@@ -44,7 +44,9 @@ export async function writeLog(contents: StoreContents, sink: RecordSink): Promi
   sink.endFrame();
 }
 
-/** Said once more when all jobs are there: a live job that takes the same key, and is younger, makes a reader forget it. */
+/**
+ * Windows are written again after all jobs, because replaying a newer unfinished job with the same key ends the window.
+ */
 function windowOf({ state, queue, number, dedupe }: ExportedJob): MovedKey[] {
   if (state !== 'completed' || dedupe?.takenUntilMs === undefined) return [];
   return [{ queue, key: dedupe.key, number, untilMs: dedupe.takenUntilMs }];
@@ -58,19 +60,19 @@ function writeKeys(keys: readonly MovedKey[], sink: RecordSink): void {
   }
 }
 
-/** That nothing of a queue is forgotten says that there is one. */
+/** A FORGOTTEN record with zero bounds deletes nothing, but makes the queue exist even if it is empty. */
 function writeQueue({ name, pause }: MovedQueue, sink: RecordSink): void {
   const queue = Buffer.from(name, 'utf8');
   const nothing = { completedBelow: 0, cancelledBelow: 0 };
   encodeForgotten(sink.reserve(RECORD.forgotten, forgottenBodyBytes(queue), 0), nothing, queue);
   if (pause === undefined) return;
-  const act = actionBytes(pause.actor, pause.reason);
+  const action = actionBytes(pause.actor, pause.reason);
   const { sinceMs, untilMs = 0 } = pause;
   encodePause(
-    sink.reserve(RECORD.pause, pauseBodyBytes(queue, act), 0),
+    sink.reserve(RECORD.pause, pauseBodyBytes(queue, action), 0),
     { atMs: sinceMs, sinceMs, untilMs },
     queue,
-    act,
+    action,
   );
 }
 
@@ -88,7 +90,7 @@ async function writeRemembered(contents: StoreContents, sink: RecordSink): Promi
 
 function requestOf({ id, fingerprint, atMs, answers }: MovedRequest, tag: string, order: number): Request {
   const each = {
-    ids: Float64Array.from(answers, (answer) => parseId(tag, answer.id) ?? 0),
+    ids: Float64Array.from(answers, (result) => parseId(tag, result.id) ?? 0),
     states: Uint8Array.from(answers, ({ state }) => stateNumber(state)),
     outcomes: Uint8Array.from(answers, ({ outcome }) => OUTCOMES.indexOf(outcome)),
   };

@@ -19,26 +19,20 @@ import {
 import { leftOut } from './damaged-record.js';
 import type { EndOrders } from './end-orders.js';
 import type { Loss } from './loss.js';
-import type { RecordSink } from './record-sink.js';
+import { copyRecord, type RecordSink } from './record-sink.js';
 
 type ActionName = keyof typeof ACTION_PARTS;
 
 interface AffectedJob {
   readonly id: number;
-  /** NONE for the end of a job whose ENQUEUE was retired. */
+  /** NONE if the record finishes a job whose ENQUEUE was retired. */
   readonly slot: number;
 }
 
-const KINDS = new Map<number, ActionName>([
-  [RECORD.cancel, 'cancel'],
-  [RECORD.runNow, 'runNow'],
-  [RECORD.reprioritise, 'reprioritise'],
-  [RECORD.transfer, 'transfer'],
-  [RECORD.remove, 'remove'],
-  [RECORD.expire, 'expire'],
-]);
-
-/** Writes anew what was done to jobs and queues from outside. What no longer fits a job, since a record of it is lost, is left out. */
+/**
+ * Rewrites action records for jobs and queues. Omits an action that no longer applies because an earlier record was
+ * lost.
+ */
 export class ActionWriter {
   readonly #table: JobTable;
   readonly #sink: RecordSink;
@@ -52,22 +46,14 @@ export class ActionWriter {
     this.#orders = orders;
   }
 
-  /** @returns when it was, or `undefined` for a record that is none of these. @throws RecordError */
-  record(record: LogRecord): number | undefined {
-    const kind = KINDS.get(record.kind);
-    if (kind !== undefined) return this.#act(record, kind);
-    if (record.kind === RECORD.pause) return this.#pause(record);
-    if (record.kind === RECORD.resume) return this.#resume(record);
-    return undefined;
-  }
-
   removeForgotten(slot: number, atMs: number): void {
     const id = this.#table.columns.id[slot]!;
-    const by = { actor: 'holdfast repair', reason: 'It had been forgotten.' };
+    const by = { actor: 'holdfast repair', reason: 'Retention had already deleted this job.' };
     this.#write('remove', { atMs, priority: 0, from: '', to: '', count: 1, ...by }, [{ id, slot }]);
   }
 
-  #act(record: LogRecord, kind: ActionName): number {
+  /** Rewrites an action on jobs. @returns the time of the record @throws RecordError */
+  action(record: LogRecord, kind: ActionName): number {
     const { items, ...head } = decodeAction(record, ACTION_PARTS[kind]);
     const isEnd = kind === 'cancel' || kind === 'expire';
     const jobs = items
@@ -94,11 +80,11 @@ export class ActionWriter {
       return NONE;
     }
     if (!rejectsEvent(columns.state[slot]!, EVENT[kind]) && (kind !== 'expire' || expiries.has(slot))) return slot;
-    this.#loss.leftOut.push(leftOut(record, `the record says ${kind} of job ${id}, which is not in a state for that`));
+    this.#loss.leftOut.push(leftOut(record, `the record applies ${kind} to job ${id}, whose state does not allow it`));
     return NONE;
   }
 
-  /** Each from where it is: a job whose earlier TRANSFER is lost is in another queue than the record says. */
+  /** Transfers each job from its actual queue, which differs from the record's if an earlier TRANSFER was lost. */
   #transfer(head: ActionHead, jobs: readonly AffectedJob[]): void {
     const queueOf = ({ slot }: AffectedJob) => this.#table.shapeOf(slot).queue;
     for (const from of new Set(jobs.map(queueOf))) {
@@ -111,11 +97,11 @@ export class ActionWriter {
   #write(kind: ActionName, head: ActionHead, jobs: readonly AffectedJob[]): number {
     const table = this.#table;
     const parts = ACTION_PARTS[kind];
-    const act = actionBytes(head.actor, head.reason);
+    const action = actionBytes(head.actor, head.reason);
     const queues = queueBytes(head.from, head.to);
-    const made = this.#sink.reserve(RECORD[kind], actionBodyBytes(parts, act, jobs.length, queues), 0);
-    const { location } = made;
-    const writer = encodeActionHead(made, parts, { ...head, count: jobs.length }, act, queues);
+    const written = this.#sink.reserve(RECORD[kind], actionBodyBytes(parts, action, jobs.length, queues), 0);
+    const { location } = written;
+    const writer = encodeActionHead(written, parts, { ...head, count: jobs.length }, action, queues);
     for (const { id, slot } of jobs)
       encodeActionItem(writer, parts, id, slot === NONE ? 0 : table.columns.history[slot]!);
     for (const { slot } of jobs) {
@@ -128,23 +114,19 @@ export class ActionWriter {
     return location;
   }
 
-  #pause(record: LogRecord): number {
+  /** @returns the time of the record */
+  pause(record: LogRecord): number {
     const { atMs, queue, ...pause } = decodePause(record);
-    const { location, recordBytes } = this.#copy(record);
+    const { location, recordBytes } = copyRecord(this.#sink, record);
     this.#table.pauses.pause(queue, { ...pause, location, recordBytes });
     return atMs;
   }
 
-  #resume(record: LogRecord): number {
+  /** @returns the time of the record */
+  resume(record: LogRecord): number {
     const { atMs, queue } = decodeResume(record);
-    this.#copy(record);
+    copyRecord(this.#sink, record);
     this.#table.pauses.resume(queue);
     return atMs;
-  }
-
-  #copy({ kind, flags, buffer, offset, bodyBytes }: LogRecord): LogRecord {
-    const made = this.#sink.reserve(kind, bodyBytes, flags);
-    made.buffer.set(buffer.subarray(offset, offset + bodyBytes), made.offset);
-    return made;
   }
 }

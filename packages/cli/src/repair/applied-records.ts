@@ -29,27 +29,25 @@ import {
   type Remembered,
   type Request,
   redriveBodyBytes,
+  relink,
   requestsBodyBytes,
   retryBodyBytes,
   type Shape,
   STATE,
+  setEndedOrder,
 } from '@holdfast/core/records';
 import type { EndOrders } from './end-orders.js';
-import type { RecordSink } from './record-sink.js';
+import { copyRecord, type RecordSink } from './record-sink.js';
 
-/** Where `previous` is in an item of ACK. */
-const ACK_PREVIOUS_AT = 16;
-/** Where `endedOrder` is in a MOVE. */
-const MOVE_ORDER_AT = 64;
-/** How a lease ended is unknown: this stands in the history instead of an error. */
+/** The placeholder error for an attempt whose outcome was lost. */
 const UNKNOWN_END = errorBytes({
   class: 'HistoryLost',
-  message: 'How this attempt ended was written in a part of the log that was damaged and could not be repaired.',
+  message: 'The outcome of this attempt was in a damaged part of the log and could not be recovered.',
 });
 const UNKNOWN_WORKER = new TextEncoder().encode('unknown (history lost)');
 const REPAIR_ACTION = actionBytes(
   'holdfast repair',
-  'The record of this redrive was lost with a damaged part of the log.',
+  'The original record of this redrive was in a damaged part of the log.',
 );
 
 export interface LeasedItem {
@@ -61,10 +59,10 @@ export interface LeasedItem {
 export interface AckedItem {
   /** NONE for a job whose ENQUEUE was retired. */
   readonly slot: number;
-  /** Its `endedOrder` in the source. */
+  /** The job's end order in the source log. */
   readonly order: number;
   readonly token: number;
-  /** The item as it was written. */
+  /** The item's stored bytes. */
   readonly bytes: Uint8Array;
 }
 
@@ -75,8 +73,9 @@ export interface AttemptFacts {
 }
 
 /**
- * Writes records and applies each to a table of jobs, as the engine will when it opens the log, so that the table always says what was
- * written. Whoever calls has made sure that the table takes the record. `previous` and `endedOrder` are set anew, because records move.
+ * Writes records to the new log and applies them to a job table, so that the table matches what a replay will produce.
+ * Callers must ensure that each record is valid for the table. History links and end orders are recomputed, because
+ * records change location.
  */
 export class AppliedRecords {
   readonly #sink: RecordSink;
@@ -91,18 +90,18 @@ export class AppliedRecords {
   }
 
   enqueue(record: LogRecord, fields: EnqueueFields, shape: Shape): void {
-    const made = this.#copy(record);
-    this.#table.publish(this.#table.enqueue(fields, shape, made.location, made.recordBytes));
+    const written = copyRecord(this.#sink, record);
+    this.#table.publish(this.#table.enqueue(fields, shape, written.location, written.recordBytes));
   }
 
-  /** Of a job that the table does not hold. */
+  /** The job must not be in the table. */
   move(record: LogRecord, fields: EnqueueFields, shape: Shape, moved: MoveFields): void {
-    const made = this.#copy(record);
+    const written = copyRecord(this.#sink, record);
     const endedOrder = this.#orders.translated(moved.endedOrder);
-    // A death without an order counts as having been where its MOVE lies.
-    if (moved.state === STATE.dead && moved.endedOrder === 0) this.#orders.written(record.location, made.location);
-    made.view.setBigUint64(made.offset + MOVE_ORDER_AT, BigInt(endedOrder), true);
-    this.#table.recreate(fields, shape, { ...moved, endedOrder }, made.location, made.recordBytes);
+    // A dead job without a stored end order is ordered by the location of its MOVE.
+    if (moved.state === STATE.dead && moved.endedOrder === 0) this.#orders.written(record.location, written.location);
+    setEndedOrder(written, endedOrder);
+    this.#table.recreate(fields, shape, { ...moved, endedOrder }, written.location, written.recordBytes);
   }
 
   forgotten(record: LogRecord, queue: string, read: Forgotten): void {
@@ -110,147 +109,147 @@ export class AppliedRecords {
       completedBelow: this.#orders.translated(read.completedBelow),
       cancelledBelow: this.#orders.translated(read.cancelledBelow),
     };
-    const made = this.#copy(record);
-    encodeForgotten(made, forgotten, Buffer.from(queue));
-    this.#table.forgotten(queue, forgotten, made);
+    const written = copyRecord(this.#sink, record);
+    encodeForgotten(written, forgotten, Buffer.from(queue));
+    this.#table.forgotten(queue, forgotten, written);
   }
 
   replace(record: LogRecord, slot: number, fields: EnqueueFields, shape: Shape): void {
-    const made = this.#copy(record);
-    this.#table.replace(slot, fields, shape, made.location, made.recordBytes);
+    const written = copyRecord(this.#sink, record);
+    this.#table.replace(slot, fields, shape, written.location, written.recordBytes);
   }
 
-  /** A REPLACE that is lost, from the copy of its body in a MOVE. */
+  /** Recreates a lost REPLACE from the copy of its body in a MOVE. */
   replaceAs({ buffer, offset, bodyBytes }: RecordBody, slot: number, fields: EnqueueFields, shape: Shape): void {
-    const made = this.#sink.reserve(RECORD.replace, bodyBytes, 0);
-    made.buffer.set(buffer.subarray(offset, offset + bodyBytes), made.offset);
-    this.#table.replace(slot, fields, shape, made.location, made.recordBytes);
+    const written = this.#sink.reserve(RECORD.replace, bodyBytes, 0);
+    written.buffer.set(buffer.subarray(offset, offset + bodyBytes), written.offset);
+    this.#table.replace(slot, fields, shape, written.location, written.recordBytes);
   }
 
-  /** Of a job that the table does not hold. */
+  /** The job must not be in the table. */
   recreateReplaced(record: LogRecord, fields: EnqueueFields, shape: Shape): void {
-    const made = this.#copy(record);
-    this.#table.recreateReplaced(fields, shape, made.location, made.recordBytes);
+    const written = copyRecord(this.#sink, record);
+    this.#table.recreateReplaced(fields, shape, written.location, written.recordBytes);
   }
 
-  /** A request that is said for the first time comes with the order 0, as it is written. */
+  /** A request that compaction has not rewritten must have order 0, as stored. */
   remembered(record: LogRecord, { requests: read, windows }: Remembered): void {
     const requests = read.map((request) => ({ ...request, order: this.#orders.beforeLog(request.order) }));
-    const { location } = requests.length === 0 ? this.#copy(record) : this.#writeRequests(requests);
+    const { location } = requests.length === 0 ? copyRecord(this.#sink, record) : this.#writeRequests(requests);
     for (const request of requests) {
       this.#table.requests.restore({ ...request, order: request.order || location }, location);
     }
     for (const window of windows) this.#table.keys.restore(window, location);
   }
 
-  /** @param below an order of the source */
+  /** @param below an end order in the source log */
   forgottenDead(queue: string, below: number): void {
     const forgotten = { deadBelow: this.#orders.translated(below) };
     const name = Buffer.from(queue);
-    const made = this.#sink.reserve(RECORD.forgottenDead, forgottenDeadBodyBytes(name), 0);
-    encodeForgottenDead(made, forgotten, name);
-    this.#table.forgottenDead(queue, forgotten, made);
+    const written = this.#sink.reserve(RECORD.forgottenDead, forgottenDeadBodyBytes(name), 0);
+    encodeForgottenDead(written, forgotten, name);
+    this.#table.forgottenDead(queue, forgotten, written);
   }
 
   attempts({ atMs, leaseMs, worker }: AttemptFacts, items: readonly LeasedItem[]): void {
     const { columns } = this.#table;
-    const made = this.#sink.reserve(RECORD.attempt, attemptBodyBytes(worker, items.length), 0);
-    let at = encodeAttemptHead(made, atMs, leaseMs, worker, items.length);
+    const written = this.#sink.reserve(RECORD.attempt, attemptBodyBytes(worker, items.length), 0);
+    let at = encodeAttemptHead(written, atMs, leaseMs, worker, items.length);
     for (const { slot, id, token } of items) {
       const attempt = columns.attemptsOf(slot) + 1;
-      at = encodeAttemptItem(made.view, at, id, token, attempt, columns.history[slot]!);
+      at = encodeAttemptItem(written.view, at, id, token, attempt, columns.history[slot]!);
     }
     const lease = { worker: this.#worker.decode(worker), atMs, leaseMs, deadlineMs: Number.POSITIVE_INFINITY };
     for (const { slot, token } of items) {
-      this.#table.attempt(slot, token, columns.attemptsOf(slot) + 1, made.location, lease);
+      this.#table.attempt(slot, token, columns.attemptsOf(slot) + 1, written.location, lease);
     }
   }
 
-  /** An attempt whose record is lost. */
+  /** Writes a placeholder for a lost ATTEMPT. */
   unknownAttempt(item: LeasedItem, atMs: number): void {
     this.attempts({ atMs, leaseMs: 0, worker: UNKNOWN_WORKER }, [item]);
   }
 
   acks(atMs: number, items: readonly AckedItem[]): void {
     const bytes = items.reduce((sum, item) => sum + item.bytes.length, ACK_HEAD_BYTES);
-    const made = this.#sink.reserve(RECORD.ack, bytes, 0);
-    let at = encodeAckHead(made, atMs, items.length);
+    const written = this.#sink.reserve(RECORD.ack, bytes, 0);
+    let at = encodeAckHead(written, atMs, items.length);
     for (const item of items) {
-      made.buffer.set(item.bytes, at);
-      made.view.setBigUint64(at + ACK_PREVIOUS_AT, this.#previous(item.slot), true);
+      written.buffer.set(item.bytes, at);
       at += item.bytes.length;
     }
+    relink(written, this.#lastLocationOf);
     for (const [place, { slot, token, order }] of items.entries()) {
-      this.#orders.written(order, made.location + place);
-      if (slot === NONE) this.#table.ends.next(made.location);
-      else this.#table.ack(slot, token, atMs, made.location);
+      this.#orders.written(order, written.location + place);
+      if (slot === NONE) this.#table.ends.next(written.location);
+      else this.#table.ack(slot, token, atMs, written.location);
     }
   }
 
   retry(record: LogRecord, slot: number, token: number, atMs: number, runAtMs: number): void {
-    this.#table.retry(slot, token, runAtMs, atMs, this.#copyAfter(record, slot, 24).location);
+    this.#table.retry(slot, token, runAtMs, atMs, this.#copyRelinked(record).location);
   }
 
   /** @param slot NONE for a job whose ENQUEUE was retired */
   dead(record: LogRecord, slot: number, token: number, atMs: number): void {
-    const { location } = this.#copyAfter(record, slot, 24);
+    const { location } = this.#copyRelinked(record);
     this.#orders.written(record.location, location);
     if (slot !== NONE) this.#table.dead(slot, token, atMs, location);
   }
 
   /** @param slot NONE for a job whose ENQUEUE was retired */
   withdraw(record: LogRecord, slot: number, token: number, atMs: number): void {
-    const { location } = this.#copyAfter(record, slot, 24);
+    const { location } = this.#copyRelinked(record);
     this.#orders.written(record.location, location);
     if (slot !== NONE) this.#table.withdraw(slot, token, atMs, location);
   }
 
   release(record: LogRecord, slot: number, token: number, atMs: number, runAtMs: number): void {
-    this.#table.release(slot, token, runAtMs, atMs, this.#copyAfter(record, slot, 24).location);
+    this.#table.release(slot, token, runAtMs, atMs, this.#copyRelinked(record).location);
   }
 
-  /** Lines before it that are lost are counted as not kept. */
+  /** Log lines in lost earlier notes count as dropped. */
   note(slot: number, read: NoteFields): void {
     const { columns, leases } = this.#table;
     const before = leases.notes(columns.position[slot]!);
     const fields = { ...read, previous: before?.previous ?? columns.history[slot]!, earlier: before?.linesAt ?? 0 };
-    const made = this.#sink.reserve(RECORD.note, noteBodyBytes(fields), 0);
-    encodeNote(made, fields);
-    this.#table.note(slot, fields, made.location);
+    const written = this.#sink.reserve(RECORD.note, noteBodyBytes(fields), 0);
+    encodeNote(written, fields);
+    this.#table.note(slot, fields, written.location);
   }
 
   redrive(record: LogRecord, slot: number, atMs: number): void {
-    this.#table.redrive(slot, atMs, this.#copyAfter(record, slot, 16).location);
+    this.#table.redrive(slot, atMs, this.#copyRelinked(record).location);
   }
 
-  /** The lease ended in a way that is not known, and the job went on. */
+  /** Writes a placeholder RETRY for a job that ran again after a lease whose outcome was lost. */
   unknownRetry(slot: number, atMs: number): void {
     const fields = { ...this.#lease(slot, atMs), runAtMs: atMs, cause: CAUSE.failed };
-    const made = this.#sink.reserve(RECORD.retry, retryBodyBytes(UNKNOWN_END), 0);
-    encodeRetry(made, fields, UNKNOWN_END);
-    this.#table.retry(slot, fields.token, atMs, atMs, made.location);
+    const written = this.#sink.reserve(RECORD.retry, retryBodyBytes(UNKNOWN_END), 0);
+    encodeRetry(written, fields, UNKNOWN_END);
+    this.#table.retry(slot, fields.token, atMs, atMs, written.location);
   }
 
-  /** The lease was the last before an operator redrove the job. */
+  /** Writes a placeholder DEAD for a leased job that was later redriven. */
   unknownDeath(slot: number, atMs: number): void {
     const fields = { ...this.#lease(slot, atMs), cause: CAUSE.failed };
-    const made = this.#sink.reserve(RECORD.dead, deadBodyBytes(UNKNOWN_END), 0);
-    encodeDead(made, fields, UNKNOWN_END);
-    this.#table.dead(slot, fields.token, atMs, made.location);
+    const written = this.#sink.reserve(RECORD.dead, deadBodyBytes(UNKNOWN_END), 0);
+    encodeDead(written, fields, UNKNOWN_END);
+    this.#table.dead(slot, fields.token, atMs, written.location);
   }
 
   unknownRedrive(slot: number, atMs: number): void {
     const { id, history } = this.#table.columns;
     const fields = { atMs, id: id[slot]!, previous: history[slot]! };
-    const made = this.#sink.reserve(RECORD.redrive, redriveBodyBytes(REPAIR_ACTION), 0);
-    encodeRedrive(made, fields, REPAIR_ACTION);
-    this.#table.redrive(slot, atMs, made.location);
+    const written = this.#sink.reserve(RECORD.redrive, redriveBodyBytes(REPAIR_ACTION), 0);
+    encodeRedrive(written, fields, REPAIR_ACTION);
+    this.#table.redrive(slot, atMs, written.location);
   }
 
   #writeRequests(requests: readonly Request[]): LogRecord {
-    const made = this.#sink.reserve(RECORD.remembered, requestsBodyBytes(requests), 0);
-    encodeRequests(made, requests);
-    return made;
+    const written = this.#sink.reserve(RECORD.remembered, requestsBodyBytes(requests), 0);
+    encodeRequests(written, requests);
+    return written;
   }
 
   #lease(slot: number, atMs: number) {
@@ -258,19 +257,15 @@ export class AppliedRecords {
     return { atMs, id: id[slot]!, token: this.#table.tokenOf(slot), previous: history[slot]! };
   }
 
-  #copyAfter(record: LogRecord, slot: number, previousAt: number): LogRecord {
-    const made = this.#copy(record);
-    made.view.setBigUint64(made.offset + previousAt, this.#previous(slot), true);
-    return made;
+  #copyRelinked(record: LogRecord): LogRecord {
+    const written = copyRecord(this.#sink, record);
+    relink(written, this.#lastLocationOf);
+    return written;
   }
 
-  #previous(slot: number): bigint {
-    return slot === NONE ? 0n : BigInt(this.#table.columns.history[slot]!);
-  }
-
-  #copy({ kind, flags, buffer, offset, bodyBytes }: LogRecord): LogRecord {
-    const made = this.#sink.reserve(kind, bodyBytes, flags);
-    made.buffer.set(buffer.subarray(offset, offset + bodyBytes), made.offset);
-    return made;
-  }
+  /** Location of the job's last history record in the new log. 0 for a job whose ENQUEUE was retired. */
+  readonly #lastLocationOf = (id: number): number => {
+    const slot = this.#table.ids.find(id);
+    return slot === NONE ? 0 : this.#table.columns.history[slot]!;
+  };
 }

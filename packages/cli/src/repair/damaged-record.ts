@@ -1,7 +1,7 @@
 import { type LogRecord, locationOffset, locationSegment, segmentName } from '@holdfast/core/log';
 import { RecordError } from '@holdfast/core/records';
 
-/** A record that is whole and still cannot be taken: where it is, and why. */
+/** An intact record that repair could not apply. */
 export interface LeftOutRecord {
   readonly file: string;
   readonly offset: number;
@@ -14,12 +14,12 @@ export function leftOut(record: LogRecord, problem: string): LeftOutRecord {
   return { file: segmentName(locationSegment(location)), offset: locationOffset(location), kind, problem };
 }
 
-/** Decodes; contents that make no sense are handed to `refused` instead. */
-export function decoding(decode: () => void, refused: (problem: string) => void): void {
+/** Runs `decode`, passing any RecordError to `onInvalid` as a message. */
+export function decoding(decode: () => void, onInvalid: (problem: string) => void): void {
   try {
     decode();
   } catch (error) {
     if (!(error instanceof RecordError)) throw error;
-    refused(`the record ${error.message}`);
+    onInvalid(`the record ${error.message}`);
   }
 }

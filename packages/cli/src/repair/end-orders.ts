@@ -1,15 +1,15 @@
 /**
- * Translates the `endedOrder` of completed, cancelled and dead jobs from the source to the new log. It is the location of the record that
- * ended a job plus its place there, and records move. So that each end has an order of its own, those of jobs whose ENQUEUE was retired
- * are written too: a reader passes over them, as it did in the source, and a later MOVE names their order.
+ * Translates end orders (see EndOrder in core) from the source log to the new log, where records have new locations.
+ * Repair also writes the end records of jobs whose ENQUEUE was retired, so that every end keeps a distinct order.
+ * Replay skips those records, but a later MOVE refers to their order.
  */
 export class EndOrders {
-  /** Both ascend, and belong together by index. */
+  /** Parallel arrays, both ascending. */
   readonly #inSource: number[] = [];
   readonly #inTarget: number[] = [];
   readonly #named: ArrayLike<number>;
 
-  /** @param named ascending: all that OrderSurvey has found */
+  /** @param named all orders that OrderSurvey found, ascending */
   constructor(named: ArrayLike<number>) {
     this.#named = named;
   }
@@ -19,7 +19,9 @@ export class EndOrders {
     this.#inTarget.push(inTarget);
   }
 
-  /** Of an end that was read, or of a bound between ends. Ends whose records are lost share the order that follows the one before them. */
+  /**
+   * Translates an end order or a retention bound. Ends whose records were lost share the order after the preceding end.
+   */
   translated(order: number): number {
     const upTo = countBelow(this.#inSource, order + 1);
     if (upTo === 0) return this.beforeLog(order);
@@ -27,8 +29,8 @@ export class EndOrders {
   }
 
   /**
-   * Of what came before all that is written: its place among the orders that the source names. That is below every location, also where
-   * the segments of the new log have lower numbers than those of the source. 0, which is no order, stays.
+   * Translates an order that precedes all written records to its rank among the surveyed orders. That rank is below
+   * every location, even if the new log has lower segment numbers than the source. 0 means no order and stays 0.
    */
   beforeLog(order: number): number {
     return order === 0 ? 0 : countBelow(this.#named, order) + 1;

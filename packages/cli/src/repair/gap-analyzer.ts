@@ -1,5 +1,5 @@
 import type { LogRecord } from '@holdfast/core/log';
-import { decodeAttemptHead, decodeAttemptItem, type JobTable, RECORD, STATE } from '@holdfast/core/records';
+import { attemptItems, type JobTable, RECORD, STATE } from '@holdfast/core/records';
 import type { SurveyedSegment } from '../salvage/log-survey.js';
 import { decoding } from './damaged-record.js';
 import type { HistoryWriter } from './history-writer.js';
@@ -8,26 +8,28 @@ import type { RecordSink } from './record-sink.js';
 import type { Gap } from './salvaged-log.js';
 
 const TOKENS_PER_EPOCH = 2 ** 32;
-/** No ENQUEUE record is shorter: 12 bytes of header, 46 of fields, two lengths of names. */
+/** The smallest possible ENQUEUE record: a 12-byte header, 46 bytes of fields and two name lengths. */
 export const ENQUEUE_BYTES_MIN = 60;
 
-/** What may have been in the gaps: follows from the ids and tokens around them, because both are given out without holes. */
+/**
+ * Infers what the damaged ranges contained from the ids and tokens around them, since both are assigned consecutively.
+ */
 export class GapAnalyzer {
   readonly #table: JobTable;
   readonly #writer: HistoryWriter;
   readonly #sink: RecordSink;
   readonly #loss: Loss;
-  /** Gaps since the last ENQUEUE, and whether the last of them has come to its end. */
+  /** Gaps since the last ENQUEUE. */
   #openForIds: AnalyzedGap[] = [];
   /** Gaps since the last ATTEMPT. */
   #openForTokens: AnalyzedGap[] = [];
-  /** Ids that were found to be lost in those gaps. */
+  /** The number of ids known to be lost in `#openForIds`. */
   #foundIds = 0;
   #inGap = false;
   #tokenBefore = 0;
   #attemptsBefore = 0;
   #epoch: number | undefined;
-  /** The id that comes next if none is lost. */
+  /** The next id, if none was lost. */
   #expectedId = 1;
 
   constructor(table: JobTable, writer: HistoryWriter, sink: RecordSink, loss: Loss) {
@@ -40,7 +42,7 @@ export class GapAnalyzer {
   segment({ header }: SurveyedSegment): void {
     this.#epoch = header?.epoch;
     if (header === undefined) return;
-    // Its maker knew all ids that were given out before, also those that are lost now.
+    // The header's id floor accounts for all earlier ids, including lost ones.
     this.#idsUpTo(header.idFloor);
     this.#openForIds = [];
   }
@@ -68,16 +70,19 @@ export class GapAnalyzer {
     if (last !== undefined) last.boundary = this.#sink.location;
   }
 
-  /** Before the record is written. */
+  /** Call before the record is written. */
   before(record: LogRecord): void {
     if (record.kind !== RECORD.attempt || this.#inGap || this.#openForTokens.length === 0) return;
     decoding(
-      () => this.#tokensUpTo(firstToken(record)),
+      () => {
+        const [first] = attemptItems(record);
+        if (first !== undefined) this.#tokensUpTo(first.token);
+      },
       () => {},
     );
   }
 
-  /** After the record was written. */
+  /** Call after the record is written. */
   after(record: LogRecord): void {
     if (record.kind !== RECORD.enqueue) return;
     this.#idsUpTo(this.#table.nextId - 1);
@@ -85,7 +90,7 @@ export class GapAnalyzer {
     if (!this.#inGap) this.#openForIds = [];
   }
 
-  /** Call it at the end. */
+  /** Call after the last record. */
   finish(): void {
     if (this.#openForIds.length === 0) return;
     const jobs = this.#openForIds.map(({ recordsLost, bytes }) => recordsLost ?? bytes / ENQUEUE_BYTES_MIN);
@@ -96,7 +101,7 @@ export class GapAnalyzer {
     else if (most > 0) this.#loss.unseen({ firstId, lastId: firstId + most - 1 });
   }
 
-  /** Asks the finished table which of its unfinished jobs may have been completed in a gap. */
+  /** Finds the unfinished jobs that may have completed in a gap. Call after the last record. */
   rerunCandidates(): RerunCandidates {
     const { columns, ids, nextId } = this.#table;
     const gaps = this.#loss.gaps.filter(({ recordsLost }) => recordsLost !== 0);
@@ -104,8 +109,8 @@ export class GapAnalyzer {
     const possible: number[] = [];
     ids.walkDown(nextId, undefined, (slot) => {
       const state = columns.state[slot];
-      const heardOf = columns.history[slot] || columns.enqueueLocation[slot]!;
-      const since = gaps.filter(({ boundary }) => boundary > heardOf);
+      const lastSeenAt = columns.history[slot] || columns.enqueueLocation[slot]!;
+      const since = gaps.filter(({ boundary }) => boundary > lastSeenAt);
       if (since.length > 0 && state === STATE.leased) likely.push(columns.id[slot]!);
       const waits = state === STATE.ready || state === STATE.scheduled;
       if (waits && couldRunIn(since)) possible.push(columns.id[slot]!);
@@ -143,17 +148,11 @@ export class GapAnalyzer {
 }
 
 /**
- * Whether a job that waited could have been leased and completed in these gaps. An ATTEMPT is written before a worker sees its job, so
- * that takes two frames.
+ * Whether a waiting job could have been leased and completed within these gaps. That takes two frames, because the
+ * ATTEMPT is written before a worker sees the job.
  */
 function couldRunIn(gaps: readonly AnalyzedGap[]): boolean {
   let frames = 0;
   for (const { firstSeq, lastSeq } of gaps) frames += lastSeq === undefined ? 2 : lastSeq - firstSeq + 1;
   return frames >= 2 && gaps.some(({ attemptsLost }) => attemptsLost !== 0);
-}
-
-function firstToken(record: LogRecord): number {
-  const item = { id: 0, token: 0, attempt: 0, previous: 0 };
-  decodeAttemptItem(record.view, decodeAttemptHead(record).itemsAt, item);
-  return item.token;
 }

@@ -1,15 +1,12 @@
-import { LogVersionError } from '@holdfast/contract';
-import { type LogRecord, locationSegment, SKIPPABLE, segmentName } from '@holdfast/core/log';
+import type { LogRecord } from '@holdfast/core/log';
 import {
-  type AckItem,
-  ATTEMPT_ITEM_BYTES,
   type AttemptItem,
-  BodyReader,
-  decodeAckItem,
+  ackItems,
+  ackTimeMs,
+  attemptItems,
+  attemptWorker,
   decodeAttemptHead,
-  decodeAttemptItem,
   decodeDead,
-  decodeEnqueue,
   decodeForgotten,
   decodeForgottenDead,
   decodeMove,
@@ -22,11 +19,12 @@ import {
   EVENT,
   type JobTable,
   NONE,
-  namesEnd,
-  RECORD,
   RecordError,
+  type RecordName,
+  readEnqueue,
+  recordName,
   rejectsEvent,
-  SHAPE_AT,
+  requireSkippable,
   STATE,
   stateName,
 } from '@holdfast/core/records';
@@ -38,9 +36,7 @@ import type { OrphanedLease } from './lease-survey.js';
 import type { LastKnown, Loss } from './loss.js';
 import type { RecordSink } from './record-sink.js';
 
-const WORKER_AT = 13;
-
-/** What the first reading has found. */
+/** What the first pass over the log found. */
 export interface FirstPassResult {
   readonly orphans: readonly OrphanedLease[];
   /** Ascending. */
@@ -48,27 +44,26 @@ export interface FirstPassResult {
 }
 
 /**
- * Second reading of what is left of a log: writes each record anew, so that together they are a history that the engine takes. Where a
- * record is lost that others rest on, the least that must have happened is written in its place, and noted:
- *  - an attempt that something ended, when the ATTEMPT is lost;
- *  - an end of unknown cause, when a job was leased again without one;
- *  - a death or a redrive, when the job went on as if it had been.
- * Records of a job whose ENQUEUE is lost cannot be kept, until a MOVE or a REPLACE holds it whole.
+ * The second pass of a repair: rewrites each surviving record so that the result is a log that the engine accepts. If
+ * later records depend on a lost one, it writes and reports a placeholder: an attempt whose end survived, a failure for
+ * a job that was leased again, or a death or redrive that later records imply.
+ *
+ * The records of a job whose ENQUEUE is lost are dropped, until a MOVE or REPLACE supplies the entire job.
  */
 export class HistoryWriter {
   readonly #table: JobTable;
   readonly #write: AppliedRecords;
-  readonly #acts: ActionWriter;
+  readonly #actions: ActionWriter;
   readonly #loss: Loss;
   readonly #orphans: readonly OrphanedLease[];
-  /** By id: the `endedOrder` that the last death of a job had in the source. */
+  /** By job id: the end order of the job's last death in the source log. */
   readonly #deathOrders = new Map<number, number>();
-  /** By queue: the source had forgotten the dead jobs of a lower `endedOrder`. */
+  /** By queue: the source log had deleted the dead jobs with a lower end order. */
   readonly #deadBelow = new Map<string, number>();
   #nextOrphan = 0;
-  /** All tokens written so far are at most this. */
+  /** The highest token written so far. */
   #lastToken = 0;
-  /** Of the attempts that were read, also of those that could not be kept. */
+  /** Statistics on all attempts read, including dropped ones. */
   readonly read = { attempts: 0, lastToken: 0 };
   #lastAtMs = 0;
 
@@ -76,27 +71,33 @@ export class HistoryWriter {
     this.#table = table;
     const orders = new EndOrders(namedOrders);
     this.#write = new AppliedRecords(sink, table, orders);
-    this.#acts = new ActionWriter(table, sink, loss, orders);
+    this.#actions = new ActionWriter(table, sink, loss, orders);
     this.#loss = loss;
     this.#orphans = orphans;
   }
 
-  /** Leases without a beginning whose token lies between these. */
+  /** Counts the orphaned leases with tokens strictly between the two bounds. */
   orphansBetween(after: number, before: number): number {
     return this.#orphans.filter(({ token }) => token > after && token < before).length;
   }
 
   record(record: LogRecord): void {
-    const write = this.#writers[record.kind] ?? ((other: LogRecord) => this.#actOrUnknown(other));
+    const name = recordName(record.kind);
+    if (name === undefined) {
+      requireSkippable(record);
+      this.#loss.skipped.records++;
+      return;
+    }
     decoding(
-      () => write(record),
+      () => this.#writers[name](record),
       (problem) => this.#loss.leftOut.push(leftOut(record, problem)),
     );
   }
 
   /**
-   * Forgets the dead jobs that the source had forgotten. Only at the end, because until then a record may show that the job went on after
-   * a redrive that is lost. Deaths whose records are lost share an order, which no bound can part: those are removed one by one.
+   * Deletes the dead jobs that the source log had deleted. This must come last, because a later record may show that a
+   * job ran again after a lost redrive. Deaths whose records were lost share one order that no bound can separate, so
+   * those jobs are removed individually.
    */
   finish(): void {
     const table = this.#table;
@@ -105,82 +106,86 @@ export class HistoryWriter {
       const slot = table.ids.find(id);
       if (slot === NONE || this.#stateOf(slot) !== STATE.dead) continue;
       if (order < (this.#deadBelow.get(table.shapeOf(slot).queue) ?? 0))
-        this.#acts.removeForgotten(slot, this.#lastAtMs);
+        this.#actions.removeForgotten(slot, this.#lastAtMs);
     }
   }
 
-  /** By kind. Those that are missing here are acts, or unknown to this version. */
-  readonly #writers: Readonly<Record<number, (record: LogRecord) => void>> = {
-    [RECORD.enqueue]: (record) => this.#enqueue(record),
-    [RECORD.attempt]: (record) => this.#attempt(record),
-    [RECORD.ack]: (record) => this.#ack(record),
-    [RECORD.retry]: (record) => {
+  readonly #writers: Readonly<Record<RecordName, (record: LogRecord) => void>> = {
+    enqueue: (record) => this.#enqueue(record),
+    attempt: (record) => this.#attempt(record),
+    ack: (record) => this.#ack(record),
+    retry: (record) => {
       const { id, token, atMs, runAtMs } = decodeRetry(record, false);
       const slot = this.#leased(record, { id, token }, atMs, 'waiting');
       if (slot !== NONE) this.#write.retry(record, slot, token, atMs, runAtMs);
     },
-    [RECORD.dead]: (record) => {
+    dead: (record) => {
       const { id, token, atMs } = decodeDead(record, false);
       const slot = this.#leased(record, { id, token }, atMs, 'dead');
       if (slot !== NONE || this.#isRetired(id)) this.#write.dead(record, slot, token, atMs);
       if (slot !== NONE) this.#deathOrders.set(id, record.location);
     },
-    [RECORD.withdraw]: (record) => {
+    withdraw: (record) => {
       const { id, token, atMs } = decodeDead(record, false);
       const slot = this.#leased(record, { id, token }, atMs, 'completed');
       if (slot !== NONE || this.#isRetired(id)) this.#write.withdraw(record, slot, token, atMs);
     },
-    [RECORD.release]: (record) => {
+    release: (record) => {
       const { id, token, atMs, runAtMs } = decodeRelease(record);
       const slot = this.#leased(record, { id, token }, atMs, 'waiting');
       if (slot !== NONE) this.#write.release(record, slot, token, atMs, runAtMs);
     },
-    [RECORD.note]: (record) => {
+    note: (record) => {
       const note = decodeNote(record);
       const slot = this.#leased(record, note, note.atMs, 'leased');
       if (slot !== NONE) this.#write.note(slot, note);
     },
-    [RECORD.redrive]: (record) => this.#redrive(record),
-    [RECORD.replace]: (record) => this.#replace(record),
-    [RECORD.move]: (record) => this.#move(record),
-    [RECORD.remembered]: (record) => this.#write.remembered(record, decodeRemembered(record, 0)),
-    [RECORD.forgotten]: (record) => {
+    redrive: (record) => this.#redrive(record),
+    cancel: (record) => this.#advanceTo(this.#actions.action(record, 'cancel')),
+    runNow: (record) => this.#advanceTo(this.#actions.action(record, 'runNow')),
+    reprioritise: (record) => this.#advanceTo(this.#actions.action(record, 'reprioritise')),
+    transfer: (record) => this.#advanceTo(this.#actions.action(record, 'transfer')),
+    expire: (record) => this.#advanceTo(this.#actions.action(record, 'expire')),
+    remove: (record) => this.#advanceTo(this.#actions.action(record, 'remove')),
+    pause: (record) => this.#advanceTo(this.#actions.pause(record)),
+    resume: (record) => this.#advanceTo(this.#actions.resume(record)),
+    replace: (record) => this.#replace(record),
+    move: (record) => this.#move(record),
+    remembered: (record) => this.#write.remembered(record, decodeRemembered(record, 0)),
+    forgotten: (record) => {
       const { queue, ...forgotten } = decodeForgotten(record);
       this.#write.forgotten(record, queue, forgotten);
     },
-    [RECORD.forgottenDead]: (record) => {
+    forgottenDead: (record) => {
       const { queue, deadBelow } = decodeForgottenDead(record);
       this.#deadBelow.set(queue, Math.max(deadBelow, this.#deadBelow.get(queue) ?? 0));
     },
   };
 
-  /** What is said of a job that is known was written already; of another one it is all that is needed. */
+  /** A MOVE of a known job is redundant. For an unknown job it supplies everything needed. */
   #move(record: LogRecord): void {
     const table = this.#table;
     const move = decodeMove(record);
-    const optionsAt = namesEnd(move.enqueue);
-    const shapeAt = move.enqueue.offset + SHAPE_AT;
-    const fields = { id: 0, enqueuedAtMs: 0, runAtMs: 0, priority: 0, payloadBytes: 0, expiresAtMs: 0 };
-    decodeEnqueue(move.enqueue, optionsAt, fields);
+    const fields = readEnqueue(move.enqueue);
     const slot = table.ids.find(fields.id);
     if (slot === NONE) {
       if (!move.mayExpire) fields.expiresAtMs = 0;
-      const shape = table.shapes.internBytes(record.view, shapeAt, optionsAt - shapeAt);
+      const shape = table.shapes.internRecord(move.enqueue);
       this.#write.move(record, fields, shape, move);
       this.#loss.foundJob(fields.id);
       if (move.state === STATE.dead) this.#deathOrders.set(fields.id, move.endedOrder || record.location);
       this.#lastToken = Math.max(this.#lastToken, move.token);
     } else if (!isSameState(this.#stateOf(slot), move.state)) {
-      const problem = `the record moves job ${fields.id} as ${stateName(move.state)}, but records before it are lost`;
+      const problem = `the record describes job ${fields.id} as ${stateName(move.state)}, but the records that led to that are lost`;
       this.#loss.leftOut.push(leftOut(record, problem));
     } else if (move.historyCount === 0 && this.#wasReplaced(slot, fields)) {
-      // Nothing has happened to the job since, so the REPLACE may as well stand here.
-      const shape = table.shapes.internBytes(record.view, shapeAt, optionsAt - shapeAt);
+      // The job has no history since the lost REPLACE, so the REPLACE can be written here.
+      const shape = table.shapes.internRecord(move.enqueue);
       this.#write.replaceAs(move.enqueue, slot, fields, shape);
     }
   }
 
-  /** Whether a job that waits is another one in these fields: nothing but a REPLACE changes them. */
+  /** Detects a lost REPLACE of a waiting job: no other record changes these fields. */
   #wasReplaced(slot: number, { enqueuedAtMs, payloadBytes }: EnqueueFields): boolean {
     const { columns } = this.#table;
     if (rejectsEvent(this.#stateOf(slot), EVENT.replace)) return false;
@@ -189,31 +194,27 @@ export class HistoryWriter {
 
   #enqueue(record: LogRecord): void {
     const table = this.#table;
-    const optionsAt = namesEnd(record);
-    const shapeAt = record.offset + SHAPE_AT;
-    const fields = { id: 0, enqueuedAtMs: 0, runAtMs: 0, priority: 0, payloadBytes: 0, expiresAtMs: 0 };
-    decodeEnqueue(record, optionsAt, fields);
-    const shape = table.shapes.internBytes(record.view, shapeAt, optionsAt - shapeAt);
-    if (fields.id < table.nextId) throw new RecordError(`enqueues the id ${fields.id} again`);
+    const fields = readEnqueue(record);
+    const shape = table.shapes.internRecord(record);
+    if (fields.id < table.nextId) throw new RecordError(`enqueues job ${fields.id}, but that id was already used`);
     this.#write.enqueue(record, fields, shape);
     this.#lastAtMs = fields.enqueuedAtMs;
   }
 
-  /** Says everything about its job, also where the records before it are lost. One that ended meanwhile, as far as is known, does not come back. */
+  /**
+   * A REPLACE holds the entire job, so it applies even if earlier records are lost. It never revives a finished job.
+   */
   #replace(record: LogRecord): void {
     const table = this.#table;
-    const optionsAt = namesEnd(record);
-    const shapeAt = record.offset + SHAPE_AT;
-    const fields = { id: 0, enqueuedAtMs: 0, runAtMs: 0, priority: 0, payloadBytes: 0, expiresAtMs: 0 };
-    decodeEnqueue(record, optionsAt, fields);
+    const fields = readEnqueue(record);
     this.#lastAtMs = fields.enqueuedAtMs;
-    const shape = table.shapes.internBytes(record.view, shapeAt, optionsAt - shapeAt);
+    const shape = table.shapes.internRecord(record);
     const slot = table.ids.find(fields.id);
     if (slot === NONE) {
       this.#write.recreateReplaced(record, fields, shape);
       this.#loss.foundJob(fields.id);
     } else if (rejectsEvent(table.columns.state[slot]!, EVENT.replace)) {
-      const problem = `the record replaces job ${fields.id}, which is ${stateName(table.columns.state[slot]!)}: records before it are lost`;
+      const problem = `the record replaces job ${fields.id}, which is ${stateName(table.columns.state[slot]!)} because earlier records are lost`;
       this.#loss.leftOut.push(leftOut(record, problem));
     } else {
       this.#write.replace(record, slot, fields, shape);
@@ -221,14 +222,11 @@ export class HistoryWriter {
   }
 
   #attempt(record: LogRecord): void {
-    const { atMs, leaseMs, count, itemsAt } = decodeAttemptHead(record);
+    const { atMs, leaseMs } = decodeAttemptHead(record);
     this.#lastAtMs = atMs;
-    const worker = record.buffer.slice(record.offset + WORKER_AT, itemsAt - 4);
-    const facts = { atMs, leaseMs, worker };
-    const item: AttemptItem = { id: 0, token: 0, attempt: 0, previous: 0 };
+    const facts = { atMs, leaseMs, worker: attemptWorker(record) };
     let leased: LeasedItem[] = [];
-    for (let index = 0; index < count; index++) {
-      decodeAttemptItem(record.view, itemsAt + index * ATTEMPT_ITEM_BYTES, item);
+    for (const item of attemptItems(record)) {
       this.read.attempts++;
       this.read.lastToken = item.token;
       if (this.#hasOrphanBefore(item.token)) leased = this.#writeAttempts(facts, leased);
@@ -254,19 +252,14 @@ export class HistoryWriter {
   }
 
   #ack(record: LogRecord): void {
-    const reader = new BodyReader(record);
-    const atMs = reader.u64();
-    const count = reader.u32();
-    const end = record.offset + record.bodyBytes;
-    const item: AckItem = { id: 0, token: 0, previous: 0, result: undefined, resultBytes: 0 };
+    const atMs = ackTimeMs(record);
     const acked = new Map<number, AckedItem>();
-    for (let index = 0; index < count; index++) {
-      const from = end - reader.left;
-      decodeAckItem(reader, item, false);
-      const slot = this.#leased(record, item, atMs, 'completed');
-      const bytes = record.buffer.subarray(from, end - reader.left);
-      if (acked.has(item.id) || (slot === NONE && !this.#isRetired(item.id))) continue;
-      acked.set(item.id, { slot, order: record.location + index, token: item.token, bytes });
+    let nextOrder = record.location;
+    for (const { id, token, bytes } of ackItems(record)) {
+      const order = nextOrder++;
+      const slot = this.#leased(record, { id, token }, atMs, 'completed');
+      if (acked.has(id) || (slot === NONE && !this.#isRetired(id))) continue;
+      acked.set(id, { slot, order, token, bytes });
     }
     if (acked.size > 0) this.#write.acks(atMs, [...acked.values()]);
   }
@@ -283,11 +276,11 @@ export class HistoryWriter {
     if (this.#stateOf(slot) === STATE.dead) this.#write.redrive(record, slot, atMs);
     else
       this.#loss.leftOut.push(
-        leftOut(record, `the record redrives job ${id}, whose death is lost; it is waiting already`),
+        leftOut(record, `the record redrives job ${id}, which is already waiting because its DEAD record is lost`),
       );
   }
 
-  /** The slot of a job that a record leases, ready for that; NONE if it cannot be. */
+  /** Writes any placeholders needed to make a job claimable. @returns its slot, or NONE if it cannot be leased */
   #claimable({ id, token }: OrphanedLease): number {
     const slot = this.#find(id, 'leased');
     if (slot === NONE) return NONE;
@@ -303,14 +296,14 @@ export class HistoryWriter {
     return slot;
   }
 
-  /** The slot of the job whose lease a record ends; NONE if there is no such lease. */
+  /** The slot of the job that holds this lease, or NONE. */
   #leased(record: LogRecord, { id, token }: OrphanedLease, atMs: number, then: LastKnown): number {
     this.#lastAtMs = atMs;
     this.#adoptOrphansBefore(token + 1);
     const slot = this.#find(id, then);
     if (slot === NONE) return NONE;
     if (this.#stateOf(slot) === STATE.leased && this.#table.tokenOf(slot) === token) return slot;
-    this.#loss.leftOut.push(leftOut(record, `the record ends a lease of job ${id} that is not its last one`));
+    this.#loss.leftOut.push(leftOut(record, `the record ends a lease that job ${id} no longer holds`));
     return NONE;
   }
 
@@ -322,7 +315,7 @@ export class HistoryWriter {
     while (this.#hasOrphanBefore(token)) {
       const orphan = this.#orphans[this.#nextOrphan++];
       const slot = orphan === undefined ? NONE : this.#table.ids.find(orphan.id);
-      // A job without its ENQUEUE is noted by the record that ends the lease.
+      // A job without an ENQUEUE is reported when the record that ends its lease is processed.
       if (orphan === undefined || slot === NONE || this.#claimable(orphan) === NONE) continue;
       this.#write.unknownAttempt({ slot, ...orphan }, this.#lastAtMs);
       this.#lastToken = orphan.token;
@@ -344,22 +337,12 @@ export class HistoryWriter {
     return this.#table.columns.state[slot]!;
   }
 
-  #actOrUnknown(record: LogRecord): void {
-    const atMs = this.#acts.record(record);
-    if (atMs === undefined) this.#unknownKind(record);
-    else this.#lastAtMs = atMs;
-  }
-
-  #unknownKind({ kind, flags, location }: LogRecord): void {
-    if ((flags & SKIPPABLE) === 0) {
-      const file = segmentName(locationSegment(location));
-      throw new LogVersionError(file, `it holds records of kind ${kind}, which this version does not know`);
-    }
-    this.#loss.skipped.records++;
+  #advanceTo(atMs: number): void {
+    this.#lastAtMs = atMs;
   }
 }
 
-/** That a job which waits has become due is not recorded. */
+/** Treats ready and scheduled as equal, because becoming due is not recorded. */
 function isSameState(one: number, other: number): boolean {
   const waits = (state: number) => state === STATE.ready || state === STATE.scheduled;
   return one === other || (waits(one) && waits(other));

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Loss } from './loss.js';
 
-it('leaves out of the ids that nothing names those that other records name', () => {
+it('excludes ids that other records mention from the ids never seen', () => {
   const loss = new Loss();
   loss.unseen({ firstId: 3, lastId: 7 });
   loss.unseen({ firstId: 9, lastId: 9 });
@@ -16,7 +16,7 @@ it('leaves out of the ids that nothing names those that other records name', () 
   expect(loss.neverSeenJobs).toBe(3);
 });
 
-it('does not know how many jobs an open end hides, but which it does not', () => {
+it('reports an unknown count for an open-ended range, and still excludes mentioned ids', () => {
   const loss = new Loss();
   loss.unseen({ firstId: 3, lastId: undefined });
   loss.unknownJob(3, 'completed');

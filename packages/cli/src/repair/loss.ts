@@ -2,13 +2,13 @@ import type { JobState } from '@holdfast/contract';
 import type { LeftOutRecord } from './damaged-record.js';
 import type { Gap } from './salvaged-log.js';
 
-/** Jobs that no whole record enqueued, by what the last record said about them. */
+/** The last known state of a job whose ENQUEUE was lost. */
 export type LastKnown = 'completed' | 'dead' | 'leased' | 'waiting';
 
-/** Ids that were given out while nothing whole names them. */
+/** Ids that were assigned but appear in no intact record. */
 export interface IdRange {
   readonly firstId: number;
-  /** `undefined`: nobody knows how many followed. */
+  /** `undefined` if the end of the range is unknown. */
   readonly lastId: number | undefined;
 }
 
@@ -23,65 +23,68 @@ export interface AttemptCount {
   readonly counted: number;
 }
 
-/** A gap, and what could have been in it. */
+/** A gap, with what it may have contained. */
 export interface AnalyzedGap extends Gap {
-  /** Attempts that began in it and that no record names; `undefined`: nobody knows. */
+  /** The number of attempts that started in the gap and appear in no record. `undefined` if unknown. */
   attemptsLost: number | undefined;
-  /** Jobs with a key that waited when it began: a REPLACE of one of them may have been in it. */
+  /**
+   * The number of jobs with a dedupe key that were waiting when the gap began. It may have held a REPLACE for any of
+   * them.
+   */
   readonly keyedJobsWaiting: number;
-  /** Where the records behind it begin in the new log. */
+  /** The location in the new log of the first record after the gap. */
   boundary: number;
 }
 
-/** Everything that is not as it was, gathered while the log is written anew. */
+/** Collects everything that a repair lost or changed. */
 export class Loss {
   readonly gaps: AnalyzedGap[] = [];
   readonly leftOut: LeftOutRecord[] = [];
   readonly skipped = { records: 0 };
   readonly historyGaps: HistoryGap[] = [];
-  /** The last count of each job whose attempts are not counted as they were. */
+  /** By job id: attempt counts that differ from the source log. */
   readonly attemptCounts = new Map<number, AttemptCount>();
-  /** Jobs below it may be unknown without a loss: the segments that enqueued them were retired, and they were done, or are moved. */
+  /** An unknown job with a lower id is not a loss: its segment was retired, so it had finished or was moved. */
   retiredBelowId = 0;
   readonly #unseen: IdRange[] = [];
   readonly #unknown = new Map<number, LastKnown>();
   readonly #found = new Set<number>();
 
-  /** A record speaks of a job that no whole record enqueued. */
+  /** Reports a record that refers to a job with no intact ENQUEUE. */
   unknownJob(id: number, lastKnown: LastKnown): void {
     if (id >= this.retiredBelowId) this.#unknown.set(id, lastKnown);
   }
 
-  /** A MOVE or a REPLACE holds all of a job that no whole record enqueued: it is not lost. */
+  /** Reports that a MOVE or REPLACE recovered a job with no intact ENQUEUE. */
   foundJob(id: number): void {
     this.#unknown.delete(id);
     if (id >= this.retiredBelowId) this.#found.add(id);
   }
 
-  /** Jobs that are lost although they were not completed, as far as anybody can tell. */
+  /** Lost jobs that are not known to have completed. */
   get lostJobs(): readonly { readonly id: number; readonly lastKnown: LastKnown }[] {
     return [...this.#unknown]
       .filter(([, lastKnown]) => lastKnown !== 'completed')
       .map(([id, lastKnown]) => ({ id, lastKnown }));
   }
 
-  /** Jobs of which only the end is left. Nothing had to be done for them any more. */
+  /** The number of lost jobs that had already completed. */
   get completedJobs(): number {
     return this.#unknown.size - this.lostJobs.length;
   }
 
-  /** No whole record enqueued these ids. Others may speak of them all the same, also later. */
+  /** Reports ids with no intact ENQUEUE. Other records, including later ones, may still refer to them. */
   unseen(range: IdRange): void {
     this.#unseen.push(range);
   }
 
-  /** Ids that no whole record names. */
+  /** Ids that appear in no intact record. */
   get neverSeen(): readonly IdRange[] {
     const named = [...this.#unknown.keys(), ...this.#found].sort((one, other) => one - other);
     return this.#unseen.flatMap((range) => without(named, range));
   }
 
-  /** At most so many jobs; `undefined`: nobody knows. */
+  /** An upper bound on the number of jobs in `neverSeen`. `undefined` if unknown. */
   get neverSeenJobs(): number | undefined {
     let jobs = 0;
     for (const { firstId, lastId } of this.neverSeen) {
@@ -92,7 +95,7 @@ export class Loss {
   }
 }
 
-/** The range, cut at the ids in it that are named. */
+/** Splits a range so that it excludes the ids in `named`, which must be sorted. */
 function without(named: readonly number[], { firstId, lastId }: IdRange): IdRange[] {
   const ranges: IdRange[] = [];
   let next = firstId;
@@ -106,11 +109,11 @@ function without(named: readonly number[], { firstId, lastId }: IdRange): IdRang
   return ranges;
 }
 
-/** Jobs that the repaired log holds as unfinished, and that may have been completed in a part that is lost. */
+/** Jobs that are unfinished in the repaired log but may have completed in a lost range. */
 export interface RerunCandidates {
-  /** Were leased when the lost part began, and nothing was heard of them since. */
+  /** Jobs that were leased when a gap began and appear in no later record. */
   readonly likely: readonly number[];
-  /** Were waiting then; attempts of jobs that nobody can name are lost. */
+  /** Jobs that were waiting when a gap began, if attempts of unknown jobs may have been lost in it. */
   readonly possible: readonly number[];
 }
 

@@ -1,8 +1,8 @@
 import type { LogRecord } from '@holdfast/core/log';
-import { decodeMove, decodeRemembered, RECORD } from '@holdfast/core/records';
+import { descriptorOf } from '@holdfast/core/records';
 import { decoding } from './damaged-record.js';
 
-/** First reading of what is left of a log: the orders of ends and of requests that compaction has written down. */
+/** Part of the first pass of a repair: collects the end orders and request orders that compaction stored. */
 export class OrderSurvey {
   readonly #orders: number[] = [];
 
@@ -19,12 +19,6 @@ export class OrderSurvey {
   }
 
   #read(record: LogRecord): void {
-    if (record.kind === RECORD.move) this.#note(decodeMove(record).endedOrder);
-    if (record.kind !== RECORD.remembered) return;
-    for (const { order } of decodeRemembered(record, 0).requests) this.#note(order);
-  }
-
-  #note(order: number): void {
-    if (order > 0) this.#orders.push(order);
+    for (const order of descriptorOf(record.kind)?.orders(record) ?? []) if (order > 0) this.#orders.push(order);
   }
 }

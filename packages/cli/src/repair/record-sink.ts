@@ -1,17 +1,18 @@
 import { type LogRecord, makeLocation, RECORD_HEADER_BYTES, RecordCursor, type SegmentedLog } from '@holdfast/core/log';
+import { bytesOf } from '@holdfast/core/records';
 
-/** A frame is written at the latest when it has come to this, however large the one was that it comes from. */
+/** A frame is ended at this size, even if the source frame was larger. */
 const FRAME_BYTES = 16 * 1024 * 1024;
-/** Bytes between two syncs. Only between them a next segment is started. */
+/** Bytes between syncs. The log can start a new segment only at a sync. */
 const SYNC_BYTES = 8 * 1024 * 1024;
 
-/** Where the records of a repaired log go. */
+/** The destination for the records of a new log. */
 export interface RecordSink {
-  /** Makes room for a record; whoever asks fills it before the next call. */
+  /** Reserves space for a record. The caller must fill it before the next call. */
   reserve(kind: number, bodyBytes: number, flags: number): LogRecord;
-  /** What was reserved since the last call stays together. */
+  /** Ends the current frame, which holds the records reserved since the last call. */
   endFrame(): void;
-  /** Every record reserved from now on has at least this location. */
+  /** A lower bound on the location of every future record. */
   readonly location: number;
 }
 
@@ -46,12 +47,12 @@ export class LogSink implements RecordSink {
   }
 }
 
-/** Takes records and keeps none: for finding out what would be lost. */
+/** Discards all records. Used for a dry run. */
 export class EmptySink implements RecordSink {
   readonly #cursor = new RecordCursor();
   #location: number;
 
-  /** @param segmentNumber as that of a real target: a FORGOTTEN forgets what ends before it */
+  /** @param segmentNumber must match a real target's, because FORGOTTEN records compare locations */
   constructor(segmentNumber: number) {
     this.#location = makeLocation(segmentNumber, 0);
   }
@@ -76,4 +77,11 @@ export class EmptySink implements RecordSink {
   }
 
   endFrame(): void {}
+}
+
+/** Appends a byte-for-byte copy of a record. @returns the copy, which is valid until the next reservation */
+export function copyRecord(sink: RecordSink, record: LogRecord): LogRecord {
+  const copy = sink.reserve(record.kind, record.bodyBytes, record.flags);
+  copy.buffer.set(bytesOf(record), copy.offset);
+  return copy;
 }

@@ -1,14 +1,29 @@
 import { formatId, storeTag } from '@holdfast/core/records';
-import type { IdRange } from './loss.js';
-import type { Repair } from './repair.js';
+import type { LogSurvey } from '../salvage/log-survey.js';
+import type { TornEnd } from '../salvage/segment-walk.js';
+import type { JobStats } from '../verify/job-stats.js';
+import type { IdRange, Loss, RerunCandidates } from './loss.js';
 
-/** Everything of the source that had been durable is in the copy, and stands there as it stood. */
+export interface Repair {
+  readonly source: string;
+  /** `undefined` in a dry run. */
+  readonly target: string | undefined;
+  readonly survey: LogSurvey;
+  readonly storeId: Uint8Array;
+  /** The incomplete write at the end of the log, if any. */
+  readonly torn: (TornEnd & { readonly file: string }) | undefined;
+  readonly loss: Loss;
+  readonly rerunCandidates: RerunCandidates;
+  readonly jobs: JobStats;
+}
+
+/** Whether all durable data in the source reached the copy unchanged. */
 export function isIntact({ loss, survey }: Repair): boolean {
   const noRecordLost = loss.gaps.every(({ recordsLost }) => recordsLost === 0);
   return noRecordLost && loss.leftOut.length === 0 && loss.skipped.records === 0 && survey.foreign.length === 0;
 }
 
-/** The whole report, with ids as they are shown elsewhere. */
+/** The complete report, with job ids in their public form. */
 export function repairJson(repair: Repair) {
   const { source, target, survey, storeId, torn, loss, rerunCandidates, jobs } = repair;
   const tag = storeTag(storeId);

@@ -8,7 +8,6 @@ import type { RepairCommand } from '../command-line.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
 import { newJobTable } from '../new-job-table.js';
 import { type LogSurvey, surveyLog } from '../salvage/log-survey.js';
-import type { TornEnd } from '../salvage/segment-walk.js';
 import { openSource } from '../source/open-source.js';
 import type { Progress } from '../terminal/progress.js';
 import { visibleJsonLines } from '../terminal/visible-text.js';
@@ -17,36 +16,25 @@ import { verifyLog } from '../verify/verify.js';
 import { ENQUEUE_BYTES_MIN, GapAnalyzer } from './gap-analyzer.js';
 import { type FirstPassResult, HistoryWriter } from './history-writer.js';
 import { LeaseSurvey } from './lease-survey.js';
-import { Loss, type RerunCandidates } from './loss.js';
+import { Loss } from './loss.js';
 import { OrderSurvey } from './order-survey.js';
 import { EmptySink, LogSink, type RecordSink } from './record-sink.js';
-import { isIntact, repairJson } from './repair-report.js';
+import { isIntact, type Repair, repairJson } from './repair-report.js';
 import { printRepair } from './repair-text.js';
 import { readSalvaged } from './salvaged-log.js';
 import { LogTarget, type Origin, requireEmptyTarget } from './target.js';
 
-/** Files behind the last one that is left may have held any number of jobs and opens. */
+/** Missing final segments may have used any number of ids and epochs, so the new log skips this many. */
 const MISSING_IDS = 2 ** 30;
 const MISSING_EPOCHS = 1024;
 
-/** The log does not say how many ended jobs its application keeps, and what was done to one that is forgotten here would not be copied. */
+/**
+ * The log does not record the application's retention settings. Keep everything, so that no later action is dropped.
+ */
 const KEEP = { count: STORE_LIMITS.retentionCountMax, ageMs: null, bytes: null };
 const KEEP_ALL = { completed: KEEP, cancelled: KEEP, dead: KEEP, queues: {} };
 
-export interface Repair {
-  readonly source: string;
-  /** `undefined`: nothing was written. */
-  readonly target: string | undefined;
-  readonly survey: LogSurvey;
-  readonly storeId: Uint8Array;
-  /** The end that was never answered as durable, if there is one. */
-  readonly torn: (TornEnd & { readonly file: string }) | undefined;
-  readonly loss: Loss;
-  readonly rerunCandidates: RerunCandidates;
-  readonly jobs: JobStats;
-}
-
-/** Copies all of a log that is provably whole into a new one. The source is kept from being opened meanwhile, and never changed. */
+/** Copies every provably intact record of a log into a new log. The source is locked meanwhile and never modified. */
 export async function repair(command: RepairCommand, context: CommandContext): Promise<ExitCode> {
   const { directory, target, dryRun } = command;
   const snapshot = openSource(directory);
@@ -59,7 +47,7 @@ export async function repair(command: RepairCommand, context: CommandContext): P
     if (command.json) context.out.jsonLines(repairJson(done));
     else printRepair(done, target, context.out);
     await context.out.flush();
-    return isIntact(done) ? EXIT.sound : EXIT.damaged;
+    return isIntact(done) ? EXIT.ok : EXIT.damaged;
   } finally {
     if (lock !== undefined && 'unlock' in lock) lock.unlock();
     snapshot.close();
@@ -75,21 +63,21 @@ function repairLog(snapshot: LogSnapshot, target: string | undefined, context: C
   }
   const requireFree = () => requireEmptyTarget(snapshot.directory, target);
   const place = { directory: target, unfinished: 'unfinished', requireFree };
-  const made = LogTarget.begin(place, origin, { now: context.now, monotonicMs: () => performance.now() });
+  const written = LogTarget.begin(place, origin, { now: context.now, monotonicMs: () => performance.now() });
   try {
-    const sink = new LogSink(made.log, origin.idFloor);
+    const sink = new LogSink(written.log, origin.idFloor);
     const done = { ...base, ...writeHistory(survey, sink, firstPass, context.progress) };
-    made.log.close();
-    requireSound(made.unfinished, done.jobs, context.progress);
-    made.place('repair-report.json', `${visibleJsonLines(repairJson(done))}\n`);
+    written.log.close();
+    requireValid(written.unfinished, done.jobs, context.progress);
+    written.place('repair-report.json', `${visibleJsonLines(repairJson(done))}\n`);
     return done;
   } catch (error) {
-    made.discard();
+    written.discard();
     throw error;
   }
 }
 
-/** Where the new log goes on from, and what the second reading has to know beforehand. */
+/** The first pass: finds the starting counters for the new log and what the second pass needs to know in advance. */
 function readFirst(survey: LogSurvey, progress: Progress) {
   const leases = new LeaseSurvey();
   const orders = new OrderSurvey();
@@ -123,7 +111,7 @@ interface Reached {
   readonly lastSeq: number;
   readonly lastId: number;
   readonly lostBytes: number;
-  /** It is not known how far the log went. */
+  /** Whether the end of the log is missing, so that its length is unknown. */
   readonly missingEnd: boolean;
 }
 
@@ -144,14 +132,14 @@ function originOf({ segments, newest }: LogSurvey, { lastSeq, lastId, lostBytes,
 }
 
 /**
- * Behind all that the source had, so that they would count as retired were it ever put beside them. Where numbers run out they begin
- * anew, but not with the first: only behind that one are jobs of which a log holds no beginning no damage.
+ * Numbers the new log after the source's segments, so that they would count as retired if the two were ever mixed. If
+ * numbers are running out, restarts at 2: only after segment 1 may a job lack its ENQUEUE.
  */
 function firstSegment(lastInSource: number, missingEnd: boolean): number {
   return areSegmentNumbersScarce(lastInSource) ? 2 : lastInSource + (missingEnd ? MISSING_EPOCHS : 0) + 1;
 }
 
-/** Every id that a retired segment gave out is below it; 0 where none was retired, or nobody knows. */
+/** A bound above every id that retired segments assigned. 0 if none were retired or the bound is unknown. */
 function retiredBelowId({ segments, newest }: LogSurvey): number {
   const first = newest?.minSegment ?? 1;
   return first === 1 ? 0 : (segments.find(({ number }) => number === first)?.header?.idFloor ?? 0);
@@ -162,33 +150,33 @@ function writeHistory(survey: LogSurvey, sink: RecordSink, firstPass: FirstPassR
   const loss = new Loss();
   loss.retiredBelowId = retiredBelowId(survey);
   const writer = new HistoryWriter(table, sink, loss, firstPass);
-  const judge = new GapAnalyzer(table, writer, sink, loss);
+  const analyzer = new GapAnalyzer(table, writer, sink, loss);
   readSalvaged(survey, progress, 'Copying', {
-    segment: (segment) => judge.segment(segment),
+    segment: (segment) => analyzer.segment(segment),
     record: (record) => {
-      judge.before(record);
+      analyzer.before(record);
       writer.record(record);
-      judge.after(record);
+      analyzer.after(record);
     },
     frameEnd: () => sink.endFrame(),
-    gapBegins: (gap) => judge.gapBegins(gap),
-    gapEnds: () => judge.gapEnds(),
+    gapBegins: (gap) => analyzer.gapBegins(gap),
+    gapEnds: () => analyzer.gapEnds(),
   });
   writer.finish();
   sink.endFrame();
-  judge.finish();
-  return { loss, rerunCandidates: judge.rerunCandidates(), jobs: countJobs(table) };
+  analyzer.finish();
+  return { loss, rerunCandidates: analyzer.rerunCandidates(), jobs: countJobs(table) };
 }
 
-/** Reads the new log again as an open will. Anything but the expected is a mistake of this program: nothing is put in its place. */
-function requireSound(directory: string, jobs: JobStats, progress: Progress): void {
+/** Verifies the new log before it is moved into place. Any mismatch is a bug in repair. */
+function requireValid(directory: string, jobs: JobStats, progress: Progress): void {
   const snapshot = LogSnapshot.take(new NodeFileSystem(), directory);
   try {
     const { verdict, jobs: found } = verifyLog(snapshot, progress, KEEP_ALL);
     const isSame = JSON.stringify(found) === JSON.stringify(jobs);
     if (verdict.kind === 'clean' && isSame) return;
-    const problem = verdict.kind === 'clean' ? 'it holds other jobs than were written' : JSON.stringify(verdict);
-    throw new Error(`The repaired log in ${directory} is not sound: ${problem}. The source is unchanged.`);
+    const problem = verdict.kind === 'clean' ? 'its job counts differ from what was written' : JSON.stringify(verdict);
+    throw new Error(`The repaired log in ${directory} failed verification: ${problem}. The source is unchanged.`);
   } finally {
     snapshot.close();
   }

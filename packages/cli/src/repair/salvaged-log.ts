@@ -13,9 +13,9 @@ import { type MissingSegments, type SegmentBegins, walkLog } from '../salvage/lo
 import type { Damage, SegmentEvent, TornEnd, ValidFrame } from '../salvage/segment-walk.js';
 import type { Progress } from '../terminal/progress.js';
 
-/** A place of the log whose records are not all there. */
+/** A damaged or missing range of the log. */
 export interface Gap {
-  /** The file; of missing ones the first. */
+  /** The segment file. For several missing files, the first. */
   readonly file: string;
   readonly offset: number;
   readonly bytes: number;
@@ -23,19 +23,19 @@ export interface Gap {
   readonly firstSeq: number;
   readonly lastSeq: number | undefined;
   readonly recordsSaved: number;
-  /** `undefined`: nobody knows. */
+  /** `undefined` if unknown. */
   readonly recordsLost: number | undefined;
 }
 
-/** Reads what is left of a log, in order. Records are valid during the call. */
+/** Receives the surviving contents of a log in order. A record is valid only during the call. */
 export interface SalvageVisitor {
   segment?(segment: SurveyedSegment): void;
   record(record: LogRecord): void;
-  /** A whole frame begins. */
+  /** Called at the start of each valid frame. */
   frame?(seq: number): void;
-  /** The records of one frame came to their end. */
+  /** Called after the last record of a frame. */
   frameEnd?(): void;
-  /** Comes before the records that were saved of the place. */
+  /** Called before any records that were salvaged from the gap. */
   gapBegins?(gap: Gap): void;
   gapEnds?(gap: Gap): void;
   torn?(segment: SurveyedSegment, end: TornEnd): void;
@@ -56,7 +56,7 @@ class Salvage {
   readonly #window: ReadWindow;
   readonly #report: (doneBytes: number) => void;
   readonly #cursor = new RecordCursor();
-  /** Bytes of the segments so far, this one included. */
+  /** The total size of the segments so far, including the current one. */
   #begun = 0;
 
   constructor(reader: SalvageVisitor, window: ReadWindow, report: (doneBytes: number) => void) {
@@ -111,7 +111,7 @@ class Salvage {
     this.#reader.gapEnds?.(gap);
   }
 
-  /** It may have got another buffer since. */
+  /** The window may have replaced its buffer. */
   #pointAtWindow(): void {
     this.#cursor.buffer = this.#window.buffer;
     this.#cursor.view = this.#window.view;
@@ -119,10 +119,10 @@ class Salvage {
 
   missing({ first, last, firstSeq, lastSeq }: MissingSegments): void {
     const file = `${String(first).padStart(10, '0')}.segment`;
-    const more = last === undefined ? ' (and any behind it)' : last > first ? ` (and ${last - first} more)` : '';
+    const more = last === undefined ? ' (and any after it)' : last > first ? ` (and ${last - first} more)` : '';
     const gap = { file, offset: 0, bytes: 0, problem: `the file${more} is missing`, firstSeq, lastSeq };
-    const whole = { ...gap, recordsSaved: 0, recordsLost: undefined };
-    this.#reader.gapBegins?.(whole);
-    this.#reader.gapEnds?.(whole);
+    const intact = { ...gap, recordsSaved: 0, recordsLost: undefined };
+    this.#reader.gapBegins?.(intact);
+    this.#reader.gapEnds?.(intact);
   }
 }

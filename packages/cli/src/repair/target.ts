@@ -17,46 +17,52 @@ import { LIMITS } from '@holdfast/core/records';
 import { CommandError } from '../command-error.js';
 import { EXIT } from '../exit-code.js';
 
-/** Where a log is made. */
+/** The destination of a new log. */
 export interface TargetPlace {
   readonly directory: string;
-  /** The folder in it in which the log is made; it is moved up when it is whole, so that nobody takes half of it for all. */
+  /**
+   * The subfolder in which the log is built. Files move up only when it is complete, so a partial log can never be
+   * opened.
+   */
   readonly unfinished: string;
-  /** Asked before the directory is locked, which makes a file in it, and again behind that. @throws where anything is in it that must stay */
+  /**
+   * Called before and after locking the directory, since locking creates a file in it.
+   * @throws if the directory contains anything that must not be deleted
+   */
   requireFree(): void;
 }
 
-/** Numbers that the new log goes on from, so that ids, tokens and sequence numbers never go back. */
+/** The starting counters of a new log, chosen so that ids, tokens and sequence numbers never decrease. */
 export interface Origin {
   readonly storeId: Uint8Array;
   readonly segmentNumber: number;
   readonly epoch: number;
   readonly firstSeq: number;
   readonly idFloor: number;
-  /** No job that comes without a delay ranks before it. */
+  /** No future job without a delay will rank before this time. */
   readonly rankFloorMs: number;
 }
 
-/** @throws CommandError when the directory is not empty, or lies inside of the source */
+/** @throws CommandError if the target is not empty or is inside the source */
 export function requireEmptyTarget(source: string, target: string, command: 'repair' | 'snapshot' = 'repair'): void {
   if (isWithin(new NodeFileSystem(), source, target)) {
-    const message = `${target} lies inside of ${source}, and a ${command} changes nothing there.`;
-    throw new CommandError(EXIT.refused, message, 'Choose a target outside of it.');
+    const message = `${target} is inside ${source}, which a ${command} must not modify.`;
+    throw new CommandError(EXIT.rejected, message, 'Choose a target outside that directory.');
   }
   if (!existsSync(target)) return;
   if (!statSync(target).isDirectory()) {
     throw new CommandError(
-      EXIT.refused,
+      EXIT.rejected,
       `${target} is not a directory.`,
       'Choose a directory that does not exist yet.',
     );
   }
-  // A repair locks its target first, and takes one that was cut off then.
+  // A repair locks its target first, so an interrupted one may have left just the lock file.
   const mayStay = command === 'repair' ? LOCK_NAME : undefined;
   if (readdirSync(target).every((name) => name === mayStay)) return;
   throw new CommandError(
-    EXIT.refused,
-    `${target} is not empty. A ${command} never writes over anything.`,
+    EXIT.rejected,
+    `${target} is not empty. A ${command} never overwrites files.`,
     `Choose a directory that does not exist yet, or remove what an earlier ${command} left there.`,
   );
 }
@@ -67,20 +73,23 @@ interface Clock {
 }
 
 /**
- * The directory in which a repaired or moved log is made. It is locked as a store locks it until the log is in its place, or discarded: nobody
- * opens it meanwhile, and no second run takes what the first one makes for a rest.
+ * Builds a repaired or moved log in a target directory. The directory stays locked until the log is in place or
+ * discarded, so that no store opens it and no second run mistakes the files for leftovers.
  */
 export class LogTarget {
   readonly log: SegmentedLog;
-  /** Where the log is until it is whole. */
+  /** The folder that holds the log until it is complete. */
   readonly unfinished: string;
   readonly #directory: string;
   readonly #fileSystem: FileSystem;
   readonly #lock: FileLock;
-  /** What is in its place. */
+  /** The files already moved into place. */
   readonly #placed: string[] = [];
 
-  /** Removes what an earlier run left. @throws StoreLockedError while another one is at work there, or a store is open; what `requireFree` throws */
+  /**
+   * Locks the directory, deletes the leftovers of an earlier run and creates an empty log.
+   * @throws StoreLockedError if another run or a store holds the lock; or whatever `requireFree` throws
+   */
   static begin(
     place: TargetPlace,
     origin: Origin,
@@ -128,13 +137,13 @@ export class LogTarget {
   }
 
   /**
-   * Moves the closed log to its place, the first segment last: until that is there, an open refuses what it finds. Everything is durable
-   * when this returns. Where it throws, `discard` takes back what is in its place already.
+   * Moves the closed log into place and makes it durable. The first segment goes last, because the log cannot be opened
+   * without it. If this throws, call `discard` to undo the partial move.
    */
   place(reportName: string, report: string): void {
     const system = this.#fileSystem;
     this.#writeReport(reportName, report);
-    // That of the log in the folder; the one of the directory stays.
+    // Removes the subfolder's lock file. The directory's own lock file stays.
     system.remove(join(this.unfinished, LOCK_NAME));
     const names = system.list(this.unfinished).map(({ name }) => name);
     for (const name of names.sort().toReversed()) {
@@ -147,7 +156,7 @@ export class LogTarget {
     this.#lock.unlock();
   }
 
-  /** Removes what was made so far, the first segment before all others: without that nothing opens. */
+  /** Deletes everything created so far, starting with the first segment so that the rest cannot be opened. */
   discard(): void {
     this.log.abandon();
     discardAll(this.#directory, [...this.#placed.toReversed(), this.unfinished], this.#lock);
@@ -165,7 +174,9 @@ export class LogTarget {
   }
 }
 
-/** Whoever discards removes the file of the lock at last: a lock of a file that is gone keeps nobody out. */
+/**
+ * `discard` deletes the lock file, and a lock on a deleted file excludes nobody, so check that the file still exists.
+ */
 function lockTarget(directory: string, fileSystem: FileSystem): FileLock {
   const lock = lockDirectory(fileSystem, directory);
   if (lock.isAt(join(directory, LOCK_NAME))) return lock;

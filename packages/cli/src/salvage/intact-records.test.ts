@@ -13,7 +13,7 @@ function record(body: Uint8Array, kind = 1): Buffer {
   return bytes;
 }
 
-/** A frame's bytes at OFFSET of a file, of which only the records matter. */
+/** Salvages `records` from a damaged frame at OFFSET. */
 function salvage(
   records: Buffer,
   options: { readonly count: number; readonly header: boolean; readonly frames?: number },
@@ -36,7 +36,11 @@ function salvage(
     offset: OFFSET,
     recordsCrc: 0,
   };
-  const { whole, lost, at } = findIntactRecords(window, {
+  const {
+    whole: intact,
+    lost,
+    at,
+  } = findIntactRecords(window, {
     type: 'damage',
     offset: OFFSET,
     end: bytes.length,
@@ -46,7 +50,7 @@ function salvage(
     header: options.header ? header : undefined,
     heldNoRecords: false,
   });
-  return { whole: whole.map((place) => place - at - FRAME_HEADER_BYTES), lost };
+  return { whole: intact.map((place) => place - at - FRAME_HEADER_BYTES), lost };
 }
 
 const row = [
@@ -63,17 +67,17 @@ function changed(at: number, value: number): Buffer {
   return bytes;
 }
 
-it('takes all but the one whose contents changed', () => {
+it('recovers all records except the corrupted one', () => {
   expect(salvage(changed(60, 9), { count: 4, header: true })).toEqual({ whole: [0, 104, 123], lost: 1 });
 });
 
-it('finds the row behind a record whose length changed', () => {
+it('recovers the records after one with a corrupted length', () => {
   for (const at of [42, 43, 44, 45]) {
     expect(salvage(changed(at, 77), { count: 4, header: true })).toEqual({ whole: [0, 104, 123], lost: 1 });
   }
 });
 
-it('takes the records of a frame without a header while they are whole, and knows when they fill it', () => {
+it('recovers the leading records of a frame without a header, and detects when they fill it', () => {
   expect(salvage(Buffer.concat(row), { count: 4, header: false })).toEqual({ whole: STARTS, lost: 0 });
   expect(salvage(Buffer.concat(row), { count: 4, header: false, frames: 2 })).toEqual({
     whole: STARTS,
@@ -82,23 +86,23 @@ it('takes the records of a frame without a header while they are whole, and know
   expect(salvage(changed(60, 9), { count: 4, header: false })).toEqual({ whole: [0], lost: undefined });
 });
 
-it('never takes a record that a payload holds for one of the log', () => {
+it('never mistakes a record embedded in a payload for a real one', () => {
   const forged = record(Buffer.from('forged'), 3);
   const host = record(Buffer.concat([Buffer.alloc(10, 5), forged]));
   const behind = record(Buffer.alloc(9, 6));
-  // The host's length is damaged so that it ends right in front of what its payload holds.
+  // The corrupted length makes the outer record end just before the embedded one.
   const bytes = Buffer.concat([host, behind]);
   bytes.writeUInt32LE(10, 0);
   expect(salvage(bytes, { count: 2, header: true })).toEqual({ whole: [host.length], lost: 1 });
-  // The host is the last one.
+  // The outer record is the last in its frame.
   const last = Buffer.concat([behind, host]);
   last.writeUInt32LE(10, behind.length);
   expect(salvage(last, { count: 2, header: true })).toEqual({ whole: [0], lost: 1 });
 });
 
-it('takes nothing where two rows would fit', () => {
+it('recovers nothing when two record sequences are possible', () => {
   const inner = record(Buffer.alloc(5, 7));
-  // Either the inner one or the outer one could be the last record of this frame.
+  // Either the inner or the outer record could be the last in this frame.
   const outer = record(Buffer.concat([Buffer.alloc(3, 8), inner]));
   const first = record(Buffer.alloc(12, 9));
   const bytes = Buffer.concat([first, outer]);
@@ -106,7 +110,7 @@ it('takes nothing where two rows would fit', () => {
   expect(salvage(bytes, { count: 2, header: true })).toEqual({ whole: [], lost: 2 });
 });
 
-it('takes nothing of zeros, and is not led astray by a length beyond the frame', () => {
+it('recovers nothing from zeros, and tolerates a length that exceeds the frame', () => {
   expect(salvage(Buffer.alloc(200), { count: 3, header: true })).toEqual({ whole: [], lost: 3 });
   expect(salvage(changed(3, 255), { count: 4, header: true })).toEqual({ whole: [42, 104, 123], lost: 1 });
 });

@@ -1,16 +1,16 @@
 import { FRAME_HEADER_BYTES, RECORD_HEADER_BYTES, type ReadWindow, recordMatches } from '@holdfast/core/log';
 import type { Damage } from './segment-walk.js';
 
-/** A damaged length must not make anything larger than the largest frame. */
+/** Limits the read size, so that a corrupted length cannot exceed the largest frame. */
 const FRAME_BYTES_MAX = 64 * 1024 * 1024;
 
-/** What is left of the records of a damaged place. The bytes are those of the window until it is moved. */
+/** The records salvaged from a damaged range. Offsets are valid until the read window moves. */
 export interface SalvagedRecords {
-  /** Where the bytes of `offset` are in the window. */
+  /** The window offset at which the damaged range starts. */
   readonly at: number;
-  /** Places of the headers of whole records in the window, in order. */
+  /** The window offsets of the headers of intact records, in order. */
   readonly whole: readonly number[];
-  /** Records that are not whole; `undefined` when nobody knows how many there were. */
+  /** The number of unrecoverable records. `undefined` if unknown. */
   readonly lost: number | undefined;
 }
 
@@ -22,9 +22,10 @@ interface Region {
 }
 
 /**
- * The records in a damaged place that are provably whole: each matches its own checksum, and begins where a record must begin. That is
- * at the start of a frame, behind a whole record, or in front of a row of whole records that has the right number and ends
- * exactly where the frame ends. Never where it just looks like a record: a payload may hold what looks like one.
+ * Finds the provably intact records in a damaged range. Each must match its checksum and start at a known record
+ * boundary: the start of a frame, the end of an intact record, or the start of a sequence of intact records that has
+ * the expected count and ends exactly at the frame's end. Looking like a record is not enough, because a payload can
+ * contain such bytes.
  */
 export function findIntactRecords(window: ReadWindow, damage: Damage): SalvagedRecords {
   const { offset, end, header, heldNoRecords } = damage;
@@ -43,35 +44,37 @@ function ofKnownFrame(region: Region, header: { readonly recordsBytes: number; r
   const isComplete = region.end - region.start === header.recordsBytes;
   const chain = isComplete ? chainFrom(region, region.start, header.recordCount) : undefined;
   if (chain !== undefined) {
-    const whole = chain.filter((at) => isIntact(region, at));
-    return { whole, lost: header.recordCount - whole.length };
+    const intact = chain.filter((at) => isIntact(region, at));
+    return { whole: intact, lost: header.recordCount - intact.length };
   }
-  const first = wholeFrom(region, region.start, header.recordCount);
+  const first = intactFrom(region, region.start, header.recordCount);
   const last = isComplete ? rowAtEnd(region, first.end, header.recordCount - first.whole.length - 1) : [];
-  const whole = [...first.whole, ...last];
-  return { whole, lost: header.recordCount - whole.length };
+  const intact = [...first.whole, ...last];
+  return { whole: intact, lost: header.recordCount - intact.length };
 }
 
-/** Only the place of the frame's first record is known. */
+/** Without a frame header, only the position of the first record is known. */
 function ofUnknownFrame(region: Region, { firstSeq, lastSeq }: Damage) {
-  const { whole, end } = wholeFrom(region, region.start, Number.POSITIVE_INFINITY);
+  const { whole: intact, end } = intactFrom(region, region.start, Number.POSITIVE_INFINITY);
   const padding = region.bytes.subarray(end, region.end);
   const fillsOneFrame = firstSeq === lastSeq && padding.length < 8 && padding.every((byte) => byte === 0);
-  return { whole, lost: fillsOneFrame && whole.length > 0 ? 0 : undefined };
+  return { whole: intact, lost: fillsOneFrame && intact.length > 0 ? 0 : undefined };
 }
 
-/** Whole records one behind the other, at most `limit`. */
-function wholeFrom(region: Region, from: number, limit: number): { readonly whole: number[]; readonly end: number } {
-  const whole: number[] = [];
+/** Collects up to `limit` consecutive intact records. */
+function intactFrom(region: Region, from: number, limit: number): { readonly whole: number[]; readonly end: number } {
+  const intact: number[] = [];
   let at = from;
-  while (whole.length < limit && isIntact(region, at)) {
-    whole.push(at);
+  while (intact.length < limit && isIntact(region, at)) {
+    intact.push(at);
     at = recordEnd(region, at);
   }
-  return { whole, end: at };
+  return { whole: intact, end: at };
 }
 
-/** The only row of `count` whole records, somewhere behind `after`, that ends with the frame. */
+/**
+ * Finds `count` consecutive intact records after `after` that end with the frame. Returns none if that is ambiguous.
+ */
 function rowAtEnd(region: Region, after: number, count: number): readonly number[] {
   if (count <= 0) return [];
   let found: readonly number[] | undefined;
@@ -84,7 +87,9 @@ function rowAtEnd(region: Region, after: number, count: number): readonly number
   return found ?? [];
 }
 
-/** `count` records by their lengths from `from` exactly to the end. */
+/**
+ * Follows the lengths of `count` records from `from`. Returns `undefined` unless they end exactly at the region's end.
+ */
 function chainFrom(region: Region, from: number, count: number): number[] | undefined {
   const chain: number[] = [];
   let at = from;

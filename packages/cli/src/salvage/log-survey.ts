@@ -13,25 +13,25 @@ import {
   type SegmentHeader,
 } from '@holdfast/core/log';
 
-/** A segment that is not retired, as far as its header tells. */
+/** A segment that is not retired, with what its header and its successor say about it. */
 export interface SurveyedSegment {
   readonly name: string;
   readonly number: number;
   readonly path: string;
   readonly file: LogFile;
   readonly bytes: number;
-  /** No frame begins here or behind: of the tail, where the zeros begin that reach to its end. */
+  /** No frame starts at or after this offset. In the tail segment, the start of the trailing zeros. */
   readonly dataEnd: number;
-  /** `undefined` when it is damaged. */
+  /** `undefined` if the header is damaged. */
   readonly header: SegmentHeader | undefined;
   readonly headerProblem: string | undefined;
-  /** What its frames carry. Without a header it follows from a frame that is proven in another way; else `undefined`. */
+  /** The salt of the segment's frames. Without a header it is taken from a trusted frame, or is `undefined`. */
   readonly salt: bigint | undefined;
-  /** Sequence number of its first frame, where header or frame tell it. */
+  /** The sequence number of the first frame, if the header or that frame is readable. */
   readonly firstSeq: number | undefined;
-  /** Frames are appended to it, or were until the end. An invalid end of it may be a torn one. */
+  /** Whether this segment was the last one being appended to. Invalid bytes at its end may be a torn write. */
   readonly isTail: boolean;
-  /** What its successor says about its end. `undefined`: nothing is known. */
+  /** The segment's end according to its successor's header. `undefined` if unknown. */
   readonly end: KnownEnd | undefined;
 }
 
@@ -41,13 +41,13 @@ export interface KnownEnd {
 }
 
 export interface LogSurvey {
-  /** In order. Numbers may be missing. */
+  /** In ascending order, possibly with gaps. */
   readonly segments: readonly SurveyedSegment[];
-  /** Names of segments that compaction left behind. */
+  /** Names of retired segments that compaction has not deleted yet. */
   readonly retired: readonly string[];
-  /** Names of segments of other stores. */
+  /** Names of segments that belong to other stores. */
   readonly foreign: readonly string[];
-  /** Of the last segment that tells; `undefined` when no header is whole. */
+  /** The last intact segment header, if any. */
   readonly newest: SegmentHeader | undefined;
 }
 
@@ -61,8 +61,8 @@ interface Found {
 }
 
 /**
- * What segments there are, whatever is damaged in them.
- * @throws LogVersionError when one is not of this format
+ * Lists the segments of a log, tolerating any damage.
+ * @throws LogVersionError if a segment has an unsupported format
  */
 export function surveyLog(snapshot: LogSnapshot): LogSurvey {
   const found = snapshot.segmentNames.map((name) => readHeader(snapshot, name));
@@ -87,7 +87,7 @@ function readHeader(snapshot: LogSnapshot, name: string): Found {
   try {
     const header = decodeSegmentHeader(readUpTo(file, 0, SEGMENT_HEADER_BYTES), path);
     if (header.segmentNumber === number) return { ...base, header, headerProblem: undefined };
-    const headerProblem = `its header says that it is segment ${header.segmentNumber}`;
+    const headerProblem = `its header has the segment number ${header.segmentNumber}`;
     return { ...base, header: undefined, headerProblem };
   } catch (error) {
     if (error instanceof LogVersionError || !(error instanceof LogCorruptError)) throw error;
@@ -100,7 +100,7 @@ function isOf(store: SegmentHeader | undefined, header: SegmentHeader | undefine
 }
 
 function describe(found: Found, next: Found | undefined, isNearEnd: boolean): SurveyedSegment {
-  // Until the last segment has a frame, the one before it is the tail: its end may not be written yet.
+  // Until the last segment has a frame, its predecessor is the tail and may have an incomplete end.
   const nextIsUsed = next !== undefined && next.file.size() > SEGMENT_HEADER_BYTES;
   const isTail = isNearEnd && !nextIsUsed;
   const bytes = found.file.size();
@@ -117,8 +117,8 @@ function knownEnd(found: Found, next: Found | undefined): KnownEnd | undefined {
 }
 
 /**
- * The salt of a segment without a header. The successor names place and number of the last frame, which holds the salt. Failing that,
- * the first frame stands at a place where nothing but a frame ever stood.
+ * Recovers the salt of a segment without a header. Prefers the last frame, whose offset and sequence number the
+ * successor records. Otherwise uses the first frame, whose offset can never have held payload bytes.
  */
 function provenSalt(file: LogFile, end: KnownEnd | undefined): bigint | undefined {
   if (end !== undefined) {

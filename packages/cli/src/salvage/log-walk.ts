@@ -6,11 +6,11 @@ export interface SegmentBegins {
   readonly type: 'segment';
 }
 
-/** Files that should be there and are not. */
+/** A range of missing segment files. */
 export interface MissingSegments {
   readonly type: 'missing';
   readonly first: number;
-  /** `undefined`: it is not known how many followed. */
+  /** `undefined` if the number of missing segments is unknown. */
   readonly last: number | undefined;
   readonly firstSeq: number;
   readonly lastSeq: number | undefined;
@@ -18,11 +18,11 @@ export interface MissingSegments {
 
 export interface LogWalk {
   readonly window: ReadWindow;
-  /** Each event with the segment that it happens in; for missing ones, the one behind them. */
+  /** Each event with its segment. A `missing` event comes with the segment after the gap. */
   readonly events: Generator<readonly [SurveyedSegment | undefined, SegmentBegins | MissingSegments | SegmentEvent]>;
 }
 
-/** All frames of a log in order, and every place where there should be one and is none. */
+/** Yields all frames of a log in order, and an event for each damaged or missing range. */
 export function walkLog(survey: LogSurvey): LogWalk {
   const window = new ReadWindow();
   return { window, events: events(survey, window) };
@@ -48,7 +48,7 @@ function* events(survey: LogSurvey, window: ReadWindow): LogWalk['events'] {
       sealed = event.type === 'frame' && event.frame.header.type === FRAME_TYPE.seal;
     }
   }
-  // A segment is sealed when its successor is durable.
+  // A segment is sealed only after its successor is durable, so that successor must be missing.
   if (sealed)
     yield [
       undefined,

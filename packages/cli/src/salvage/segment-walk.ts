@@ -12,29 +12,29 @@ import {
 } from '@holdfast/core/log';
 import type { SurveyedSegment } from './log-survey.js';
 
-/** A valid frame. Its bytes are in the window until the walk goes on. */
+/** A valid frame. Its bytes stay in the read window until the next event. */
 export interface ValidFrame {
   readonly type: 'frame';
   readonly frame: Frame;
 }
 
-/** Bytes that had been durable and are no valid frames any more. */
+/** Bytes that were durable but no longer form valid frames. */
 export interface Damage {
   readonly type: 'damage';
   readonly offset: number;
-  /** Where the next valid frame begins, or the file ends. */
+  /** The offset of the next valid frame, or the end of the file. */
   readonly end: number;
   readonly problem: string;
   readonly firstSeq: number;
-  /** Below firstSeq: no frame is lost. `undefined`: nobody knows how many are. */
+  /** Less than `firstSeq` if no frame was lost. `undefined` if unknown. */
   readonly lastSeq: number | undefined;
-  /** The frame's header, when that is whole and only its records are not. */
+  /** The frame's header, if only its records are damaged. */
   readonly header: FrameHeader | undefined;
-  /** All frames that were here were such as hold no records. */
+  /** Whether all lost frames were of types that carry no records. */
   readonly heldNoRecords: boolean;
 }
 
-/** An end that was never answered as durable. An open cuts it off. */
+/** An incomplete write that was never acknowledged as durable. Opening the store truncates it. */
 export interface TornEnd {
   readonly type: 'torn';
   readonly offset: number;
@@ -46,9 +46,9 @@ export interface TornEnd {
 export type SegmentEvent = ValidFrame | Damage | TornEnd;
 
 /**
- * Walks a segment from its first frame to its end, whatever is damaged in it. What counts as damage and what as a torn end is as in
- * docs/internals/log-format.md, "Opening"; only that the walk goes on behind the damage, at the next frame header of this file that is
- * valid and stands in its place.
+ * Walks a segment from its first frame to its end. It distinguishes damage from a torn write as recovery does (see
+ * docs/internals/recovery.md), but continues after damage, at the next valid frame header with this file's salt and the
+ * right offset.
  */
 export function walkSegment(segment: SurveyedSegment, firstSeq: number, window: ReadWindow): Generator<SegmentEvent> {
   return new SegmentWalk(segment, firstSeq, window).events();
@@ -78,7 +78,7 @@ class SegmentWalk {
         yield { type: 'frame', frame };
         continue;
       }
-      const event = this.#judge(reader);
+      const event = this.#analyzer(reader);
       yield event;
       if (event.type === 'torn' || event.lastSeq === undefined || event.end >= dataEnd) {
         if (event.type === 'damage' && event.lastSeq !== undefined) reader.nextSeq = event.lastSeq + 1;
@@ -90,15 +90,15 @@ class SegmentWalk {
     if (missing !== undefined) yield missing;
   }
 
-  /** Neither header nor frames tell the salt: nothing in the file is provably of it. */
+  /** Without a salt, no frame can be proven to belong to this file. */
   #allLost(): Damage {
     const { headerProblem, bytes, end } = this.#segment;
-    const problem = `${headerProblem}, and no frame proves which are its own`;
+    const problem = `${headerProblem}, and no frame can be proven to belong to it`;
     const place = { offset: 0, end: bytes, firstSeq: this.#firstSeq, lastSeq: end?.lastSeq };
     return { type: 'damage', ...place, problem, header: undefined, heldNoRecords: false };
   }
 
-  #judge(reader: FrameReader): Damage | TornEnd {
+  #analyzer(reader: FrameReader): Damage | TornEnd {
     const { position: offset, nextSeq, problem = 'there is no frame' } = reader;
     const { dataEnd, isTail } = this.#segment;
     const lastType = reader.last?.type;
@@ -124,12 +124,12 @@ class SegmentWalk {
     const next = this.#findOwnHeader(offset + 8, firstSeq + 1);
     const end = next?.offset ?? dataEnd;
     const lastSeq = next === undefined ? (isEnded ? firstSeq - 1 : known?.lastSeq) : next.seq - 1;
-    // Frames without records are all header.
+    // A frame without records consists only of its header.
     const headersOnly = lastSeq !== undefined && end - offset === (lastSeq - firstSeq + 1) * FRAME_HEADER_BYTES;
     return { type: 'damage', offset, end, problem, firstSeq, lastSeq, header: undefined, heldNoRecords: headersOnly };
   }
 
-  /** The file ends too early: a successor, or the order of the files, says so. */
+  /** Detects a file that is shorter than its successor's header says. */
   #missingEnd({ position, nextSeq }: FrameReader): Damage | undefined {
     const { end, bytes } = this.#segment;
     if (end === undefined || nextSeq > end.lastSeq) return undefined;

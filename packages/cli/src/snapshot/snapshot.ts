@@ -20,7 +20,7 @@ import { requireEmptyTarget } from '../repair/target.js';
 import { openSource } from '../source/open-source.js';
 import { counted } from '../terminal/format.js';
 
-/** Copies a log that is sound, also while its store is open: as it was at one moment. */
+/** Makes a point-in-time copy of an undamaged log. The store may be open meanwhile. */
 export async function snapshot(command: SnapshotCommand, context: CommandContext): Promise<ExitCode> {
   const { directory, target } = command;
   requireEmptyTarget(directory, target, 'snapshot');
@@ -31,18 +31,20 @@ export async function snapshot(command: SnapshotCommand, context: CommandContext
     if (command.json) context.out.jsonLines({ ...report, source: directory });
     else {
       context.out.line(
-        `${target} holds a snapshot of ${directory}: ${counted(report.segments, 'segment')}, ${counted(report.bytes, 'byte')}.`,
+        `Created a snapshot of ${directory} in ${target}: ${counted(report.segments, 'segment')}, ${counted(report.bytes, 'byte')}.`,
       );
-      context.out.line('It gives out no id or token that the store gives out in its next 1,000 opens.');
+      context.out.line(
+        'The snapshot will not reuse any id or token that the original store assigns in its next 1,000 opens.',
+      );
     }
     await context.out.flush();
-    return EXIT.sound;
+    return EXIT.ok;
   } finally {
     source.close();
   }
 }
 
-/** @throws LogCorruptError if the log is damaged: nothing is copied then */
+/** @throws LogCorruptError if the log is damaged, before anything is copied */
 function copyLog(source: LogSnapshot, target: string, { progress, now }: CommandContext): LogBackup {
   const replay = new Replay(newJobTable(DEFAULT_RETENTION));
   const { bytes: all } = source;
@@ -70,11 +72,11 @@ function copyLog(source: LogSnapshot, target: string, { progress, now }: Command
   return backup;
 }
 
-/** What was torn off was never answered, and is left behind. */
+/** A torn write at the end was never acknowledged, so it is not copied. */
 function planOf({ segments, unused }: LogExamination, nowMs: number): BackupPlan {
   const tail = segments.at(-1);
   const newest = unused?.header ?? tail?.header;
-  if (newest === undefined) throw new Error('A log without a segment was examined.');
+  if (newest === undefined) throw new Error('The log has no segments.');
   const next = tail === undefined ? newest : { ...newest, ...factsOf(tail) };
   requireSegmentNumber(next.segmentNumber);
   const minSegment = segments[0]?.header.segmentNumber ?? next.segmentNumber;

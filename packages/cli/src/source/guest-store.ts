@@ -10,7 +10,7 @@ export const KEEP_ALL: RetentionOptions = { completed: KEEP, cancelled: KEEP, de
 const GUEST_OPTIONS = { migrate: false, acceptDataLoss: true, retention: KEEP_ALL } as const;
 
 interface DatabaseSource {
-  /** Without a password. */
+  /** Never contains a password. */
   readonly location: string;
   open(): Promise<JobStore>;
 }

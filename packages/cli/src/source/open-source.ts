@@ -4,8 +4,8 @@ import { CommandError } from '../command-error.js';
 import { EXIT } from '../exit-code.js';
 
 /**
- * The log of a directory for reading. Takes no lock and writes nothing.
- * @throws CommandError that says what is there instead of a log
+ * Opens the log in a directory for reading. Takes no lock and writes nothing.
+ * @throws CommandError if the path does not contain a log
  */
 export function openSource(directory: string): LogSnapshot {
   requireDirectory(directory);
@@ -13,8 +13,8 @@ export function openSource(directory: string): LogSnapshot {
   if (snapshot.segmentNames.length > 0) return snapshot;
   throw new CommandError(
     EXIT.unreadable,
-    `${directory} holds no log: no file in it has a name such as 0000000001.segment.`,
-    'Name the directory that the store was opened with.',
+    `${directory} contains no log: it has no file with a name such as 0000000001.segment.`,
+    'Give the directory that the store was opened with.',
   );
 }
 
@@ -24,18 +24,18 @@ function requireDirectory(directory: string): void {
     throw new CommandError(
       EXIT.unreadable,
       `${directory} does not exist.`,
-      'Check the path: it is the directory that the store was opened with.',
+      'Check the path. It must be the directory that the store was opened with.',
     );
   }
   if (found.isDirectory()) return;
   throw new CommandError(
     EXIT.unreadable,
     `${directory} is not a directory.`,
-    'Name the directory that holds the segments, not one of them.',
+    'Give the directory that contains the segments, not a segment file.',
   );
 }
 
-/** @returns `undefined` where there is nothing. @throws where the system does not let anybody look */
+/** @returns `undefined` if the path does not exist @throws any other system error, such as EACCES */
 function statOf(path: string): Stats | undefined {
   try {
     return statSync(path);
@@ -46,7 +46,10 @@ function statOf(path: string): Stats | undefined {
   }
 }
 
-/** Who has the directory open at this moment. `likely`: this system does not tell, but the process that noted its id there is alive. */
+/**
+ * The process that has a directory open. `likely` means that the lock cannot be inspected on this system, but the
+ * process id recorded in it is alive.
+ */
 export interface LiveOwner {
   readonly certainty: 'sure' | 'likely';
   readonly pid: number | undefined;
@@ -69,7 +72,7 @@ function isAlive(pid: number): boolean {
     process.kill(pid, 0);
     return true;
   } catch (error) {
-    // It lives, and belongs to somebody else.
+    // EPERM means that the process exists but belongs to another user.
     return error instanceof Error && 'code' in error && error.code === 'EPERM';
   }
 }

@@ -11,11 +11,11 @@ it.for([
   ['postgres', 'directory'],
   ['mysql/queue', 'directory'],
   ['backups/2026-01-01T10:00:00', 'directory'],
-] as const)('takes %s for a %s', ([word, place]) => {
+] as const)('classifies %s as %s', ([word, place]) => {
   expect(storePlace(word)).toBe(place);
 });
 
-it('takes no other URL for a directory', () => {
+it('does not treat other URLs as directories', () => {
   expect(storePlace('redis://here')).toEqual({ scheme: 'redis' });
 });
 
@@ -27,7 +27,7 @@ it.for([
   '"postgres://db/app"',
   'postgres//app:secret@db/app',
   'host=db dbname=app',
-])('takes %s for a mistake, and makes no directory of that name', (word) => {
+])('treats %s as a mistyped URL, not a directory', (word) => {
   expect(storePlace(word)).toEqual({ scheme: undefined });
 });
 

@@ -1,4 +1,7 @@
-/** What a word of the command line names, where it names a store. */
+import { homedir } from 'node:os';
+import { join, sep } from 'node:path';
+
+/** The kind of store that a command-line argument refers to. */
 export type StorePlace = 'directory' | 'postgres' | 'mysql';
 
 const SCHEMES: Readonly<Record<string, StorePlace>> = {
@@ -8,21 +11,27 @@ const SCHEMES: Readonly<Record<string, StorePlace>> = {
   mariadb: 'mysql',
 };
 
-/** A URL with a slash or colon too few or with something before it, or the words that `psql` takes in its place. */
+/** Matches a URL with a missing slash or colon or with a prefix, and a `psql` connection string. */
 const MISTYPED_ADDRESS = /:\/\/|^(?:postgres(?:ql)?|mysql|mariadb)(?::|\/\/)|(?:^|\s)dbname=/i;
 
-/** @returns of an address that names no store its scheme, if it has one: that is no directory of that name either */
+/** @returns the kind of store, or for an unsupported or mistyped URL, an object with its scheme if it has one */
 export function storePlace(word: string): StorePlace | { readonly scheme: string | undefined } {
   const scheme = /^([a-z][a-z0-9+.-]+):\/\//i.exec(word)?.[1];
   if (scheme !== undefined) return SCHEMES[scheme.toLowerCase()] ?? { scheme };
   return MISTYPED_ADDRESS.test(word) ? { scheme } : 'directory';
 }
 
-/** From the colon behind the user to the last @: of a URL with a slash too few, or an unescaped @ or space in its password, too. */
+/** Matches from the colon after the user to the last @, even with a missing slash or an unescaped @ or space. */
 const PASSWORD = /(\b[a-z][a-z0-9+.-]+:\/+[^\s:@/]*):.*@/gis;
 const PASSWORD_PARAMETER = /([?&][\w-]*password=)[^&\s]+/gi;
 
-/** A text for people, without the passwords of the URLs in it. */
+/** Redacts the passwords of all URLs in a message. */
 export function withoutPasswords(text: string): string {
   return text.replace(PASSWORD_PARAMETER, '$1…').replace(PASSWORD, '$1:…@');
+}
+
+/** Expands a leading `~`, which shells leave alone inside quotes and after `--option=`. */
+export function expandHome(path: string): string {
+  const isHome = path === '~' || path.startsWith('~/') || path.startsWith(`~${sep}`);
+  return isHome ? join(homedir(), path.slice(1)) : path;
 }

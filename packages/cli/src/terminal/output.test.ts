@@ -2,7 +2,7 @@ import { Writable } from 'node:stream';
 import { expect, it } from 'vitest';
 import { Output } from './output.js';
 
-/** A stream whose reader takes what it gets when the test says so, or fails. */
+/** A stream that accepts each write only when the test calls `take`, or fails with the given code. */
 class SlowStream extends Writable {
   taken = '';
   #waiting: (() => void) | undefined;
@@ -13,8 +13,8 @@ class SlowStream extends Writable {
     this.#failure = code === undefined ? undefined : Object.assign(new Error(code), { code });
   }
 
-  override _write(piece: Buffer, _encoding: BufferEncoding, done: (error?: Error) => void): void {
-    this.taken += piece.toString();
+  override _write(chunk: Buffer, _encoding: BufferEncoding, done: (error?: Error) => void): void {
+    this.taken += chunk.toString();
     if (this.#failure !== undefined) done(this.#failure);
     else this.#waiting = done;
   }
@@ -24,7 +24,7 @@ class SlowStream extends Writable {
   }
 }
 
-it('waits for its reader once a piece is pending, and not before', async () => {
+it('waits for the reader only once a full chunk is pending', async () => {
   const stream = new SlowStream();
   const output = new Output(stream);
   output.line('small');
@@ -41,7 +41,7 @@ it('waits for its reader once a piece is pending, and not before', async () => {
   await settling;
 });
 
-it('drops what is written after its reader went away, without an error', async () => {
+it('silently drops output after the reader has closed the pipe', async () => {
   const output = new Output(new SlowStream('EPIPE'));
   output.line('one');
   await output.flush();
@@ -50,13 +50,13 @@ it('drops what is written after its reader went away, without an error', async (
   await output.flush();
 });
 
-it('tells any other failure', async () => {
+it('throws any other write error', async () => {
   const output = new Output(new SlowStream('ENOSPC'));
   output.line('one');
   await expect(output.flush()).rejects.toMatchObject({ code: 'ENOSPC' });
 });
 
-it('colours a line only where that was chosen, and around what is escaped', async () => {
+it('colours a line only when enabled, without escaping the colour codes', async () => {
   for (const [coloured, expected] of [
     [true, '\u001b[31ma\\u001bb\u001b[0m\n'],
     [false, 'a\\u001bb\n'],

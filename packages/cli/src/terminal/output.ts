@@ -2,15 +2,15 @@ import type { Writable } from 'node:stream';
 import { visibleJson, visibleJsonLines, visibleText } from './visible-text.js';
 
 const CHUNK_CHARACTERS = 64 * 1024;
-/** Of the terminal's own palette, so that it fits light and dark. */
+/** Uses the terminal's own palette, which suits both light and dark themes. */
 const COLOURS = { good: '\u001b[32m', warning: '\u001b[33m', bad: '\u001b[31m' } as const;
 const PLAIN = '\u001b[0m';
 
 export type Tone = keyof typeof COLOURS;
 
 /**
- * One of the two streams of a command. Everything passes through here, so nothing reaches a terminal unescaped. A reader that
- * went away (`| head`) is no error: `gone` says so, and what is written after that is dropped.
+ * Wraps stdout or stderr. All output passes through here, so nothing reaches a terminal unescaped. A closed pipe (`|
+ * head`) is not an error: it sets `gone`, and later output is dropped.
  */
 export class Output {
   readonly #stream: Writable & { readonly isTTY?: boolean };
@@ -28,7 +28,6 @@ export class Output {
     });
   }
 
-  /** Somebody reads it as it comes. */
   get isTerminal(): boolean {
     return this.#stream.isTTY === true;
   }
@@ -37,13 +36,13 @@ export class Output {
     return this.#failure?.code === 'EPIPE';
   }
 
-  /** @param tone what the line means; it shows as a colour, and only where `coloured` was chosen */
+  /** @param tone selects a colour, if colours are enabled */
   line(text = '', tone?: Tone): void {
     const visible = visibleText(text);
     this.#add(tone === undefined || !this.#coloured ? `${visible}\n` : `${COLOURS[tone]}${visible}${PLAIN}\n`);
   }
 
-  /** Writes text whose producer has already escaped what a terminal would act on. */
+  /** Writes text in which the caller has already escaped terminal control characters. */
   escaped(text: string): void {
     this.#add(text);
   }
@@ -56,21 +55,21 @@ export class Output {
     this.#add(`${visibleJsonLines(value)}\n`);
   }
 
-  /** Waits until the reader has taken enough to go on, if more than one piece is pending. Keeps memory bounded. @param before it is written */
+  /** Flushes once a full chunk is pending, which keeps memory bounded. @param before runs just before the write */
   async settle(before: () => void = () => {}): Promise<void> {
     if (this.#pending.length < CHUNK_CHARACTERS) return;
     before();
     await this.flush();
   }
 
-  /** @throws the error of the operating system when the output cannot be written; not when its reader went away */
+  /** @throws the system error if the write fails, except for a closed pipe */
   async flush(): Promise<void> {
-    const piece = this.#pending;
+    const chunk = this.#pending;
     this.#pending = '';
-    if (this.#failure === undefined && piece !== '') {
+    if (this.#failure === undefined && chunk !== '') {
       await new Promise<void>((resolve) => {
         this.#wake = resolve;
-        this.#stream.write(piece, () => resolve());
+        this.#stream.write(chunk, () => resolve());
       });
     }
     if (this.#failure !== undefined && !this.gone) throw this.#failure;

@@ -9,13 +9,13 @@ function reportFor(ms: number, terminal: Sink | undefined): void {
   progress.clear();
 }
 
-it('shows nothing for work that is soon done', () => {
+it('shows nothing for a short task', () => {
   const terminal = new Sink(true);
   reportFor(900, terminal);
   expect(terminal.text).toBe('');
 });
 
-it('shows one line that is written over, and clears it', () => {
+it('overwrites a single line, then clears it', () => {
   const terminal = new Sink(true);
   reportFor(2000, terminal);
   const shown = terminal.text.split('\r\u001b[K');
@@ -25,7 +25,7 @@ it('shows one line that is written over, and clears it', () => {
   expect(terminal.text).not.toContain('\n');
 });
 
-it('stays within one line of a narrow terminal, and asks none that does not know how wide it is', () => {
+it('truncates to the terminal width, if that is known', () => {
   const narrow = Object.assign(new Sink(true), { columns: 20 });
   reportFor(2000, narrow);
   expect(narrow.text.split('\r\u001b[K')[1]).toBe('Reading: 1000.0 KiB');
@@ -34,6 +34,6 @@ it('stays within one line of a narrow terminal, and asks none that does not know
   expect(unknown.text.split('\r\u001b[K')[1]).toBe('Reading: 1000.0 KiB of 2.0 MiB (50 %)');
 });
 
-it('shows nothing where there is no terminal', () => {
+it('shows nothing without a terminal', () => {
   expect(() => reportFor(2000, undefined)).not.toThrow();
 });

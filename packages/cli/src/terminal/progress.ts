@@ -2,20 +2,20 @@ import type { Writable } from 'node:stream';
 import { bytesText, counted } from './format.js';
 import { visibleText } from './visible-text.js';
 
-/** Work that is done sooner shows no progress. */
+/** Shorter tasks show no progress. */
 const SHOWN_AFTER_MS = 1000;
 const REFRESH_MS = 200;
-/** Looking at the clock costs more than counting. */
+/** Reading the clock is more expensive than counting calls. */
 const CALLS_PER_CLOCK_READ = 64;
 const CLEAR_LINE = '\r\u001b[K';
 
 export interface ProgressSettings {
-  /** Where to; `undefined` shows nothing. Some terminals do not know how wide they are. */
+  /** `undefined` disables the display. Some terminals do not report their width. */
   readonly terminal: (Writable & { readonly columns?: number | undefined }) | undefined;
   monotonicMs(): number;
 }
 
-/** One line on a terminal that says how far a long work has come, and vanishes at its end. */
+/** A single terminal line that shows the progress of a long task and is cleared afterwards. */
 export class Progress {
   readonly #settings: ProgressSettings;
   readonly #startedMs: number;
@@ -45,9 +45,9 @@ export class Progress {
     this.#nextMs = nowMs + REFRESH_MS;
     const percent = all === 0 ? 100 : Math.floor((100 * done) / all);
     const text = `${doing}: ${textOf(done)} of ${textOf(all)} (${percent} %)`;
-    // What a narrow terminal breaks over two lines can only be cleared in the second one. A cursor behind the last column may be in the next line.
-    const room = terminal.columns ? terminal.columns - 1 : undefined;
-    terminal.write(CLEAR_LINE + visibleText(text).slice(0, room));
+    // A wrapped line cannot be cleared fully, and writing to the last column may already wrap.
+    const width = terminal.columns ? terminal.columns - 1 : undefined;
+    terminal.write(CLEAR_LINE + visibleText(text).slice(0, width));
     this.#shown = true;
   }
 

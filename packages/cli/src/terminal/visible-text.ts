@@ -1,23 +1,23 @@
 /**
- * What a terminal could act on, or what could show a text as another one: control characters, bidirectional and other
- * format characters, line and paragraph separators, halves of surrogate pairs.
+ * Characters that can control a terminal or disguise text: control characters, bidirectional and other format
+ * characters, line and paragraph separators, and lone surrogates.
  */
 const UNSAFE = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
-/** Most texts are nothing else, and this is found ten times faster. */
+/** Most text is printable ASCII, and this test is ten times faster. */
 const PLAIN = /^[\x20-\x7e]*$/;
 const UNSAFE_BUT_LINE_ENDS = /[^\P{Cc}\n]|[\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
 
-/** The text with everything unsafe written as JSON would escape it: for names and messages that come from a disk or a caller. */
+/** Replaces unsafe characters with JSON escapes. Use it for untrusted names and messages. */
 export function visibleText(text: string): string {
   return PLAIN.test(text) ? text : text.replace(UNSAFE, escaped);
 }
 
-/** One line of JSON, safe on a terminal. Whoever parses it gets the same value. */
+/** One line of terminal-safe JSON that parses to the same value. */
 export function visibleJson(value: unknown): string {
   return visibleText(JSON.stringify(value));
 }
 
-/** The same over several lines, for people. */
+/** Like `visibleJson`, but indented. */
 export function visibleJsonLines(value: unknown): string {
   return JSON.stringify(value, null, 2).replace(UNSAFE_BUT_LINE_ENDS, escaped);
 }

@@ -6,7 +6,7 @@ export interface JobStats {
   readonly queues: readonly { readonly queue: string; readonly counts: Readonly<Record<JobState, number>> }[];
 }
 
-/** How many jobs a replay ended with, by state and by queue. */
+/** Counts the jobs in a table by state and by queue. */
 export function countJobs(table: JobTable): JobStats {
   const queues = [...table.shapes.queues()].map((queue) => ({ queue: queue.name, counts: queue.counts() }));
   const counts = { scheduled: 0, ready: 0, leased: 0, completed: 0, dead: 0, cancelled: 0 };
@@ -16,7 +16,7 @@ export function countJobs(table: JobTable): JobStats {
   return { counts, queues: queues.toSorted((a, b) => (a.queue < b.queue ? -1 : 1)) };
 }
 
-/** `12 ready, 3 dead`; states without a job are left out. */
+/** Formats counts as `12 ready, 3 dead`, omitting zeros. */
 export function countsText(counts: Readonly<Record<JobState, number>>): string {
   const parts = states(counts)
     .filter((state) => counts[state] > 0)

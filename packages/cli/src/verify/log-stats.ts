@@ -10,7 +10,6 @@ import {
   type SegmentHeader,
 } from '@holdfast/core/log';
 
-/** What was counted in one segment. */
 export interface SegmentStats {
   readonly file: string;
   readonly segment: number;
@@ -21,7 +20,7 @@ export interface SegmentStats {
   records: number;
 }
 
-/** Counts what an examination reads, and checks the checksum of each record besides that of its frame. */
+/** Counts segments, frames and records, and verifies each record's checksum in addition to its frame's. */
 export class LogStats implements LogVisitor {
   readonly segments: SegmentStats[] = [];
   storeId: Uint8Array | undefined;
@@ -74,7 +73,7 @@ export class LogStats implements LogVisitor {
 
   get #last(): SegmentStats {
     const last = this.segments.at(-1);
-    if (last === undefined) throw new Error('A frame is read before its segment.');
+    if (last === undefined) throw new Error('A frame was visited before its segment.');
     return last;
   }
 }

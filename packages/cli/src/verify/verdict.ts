@@ -4,9 +4,9 @@ import { FrameReader, type LogExamination, type LogSnapshot, ReadWindow } from '
 import { EXIT, type ExitCode } from '../exit-code.js';
 
 export type Verdict =
-  /** Closed in order. */
+  /** Valid and closed cleanly. */
   | { readonly kind: 'clean' }
-  /** Every byte is valid, but nobody closed it: it is open, or its process was cut off. */
+  /** Valid but not closed: the store is still open, or its process was killed. */
   | { readonly kind: 'unclosed' }
   | {
       readonly kind: 'torn';
@@ -20,14 +20,14 @@ export type Verdict =
   | { readonly kind: 'unknownFormat'; readonly file: string; readonly problem: string };
 
 export const VERDICT_CODES: Readonly<Record<Verdict['kind'], ExitCode>> = {
-  clean: EXIT.sound,
-  unclosed: EXIT.sound,
-  torn: EXIT.sound,
+  clean: EXIT.ok,
+  unclosed: EXIT.ok,
+  torn: EXIT.ok,
   damaged: EXIT.damaged,
   unknownFormat: EXIT.unknownFormat,
 };
 
-/** The verdict on a log whose examination came to its end. */
+/** The verdict for a log that was read to its end. */
 export function judge(snapshot: LogSnapshot, found: LogExamination): Verdict {
   const tail = found.segments.at(-1);
   if (tail !== undefined && tail.end < tail.dataEnd) {
@@ -42,7 +42,7 @@ export function judge(snapshot: LogSnapshot, found: LogExamination): Verdict {
   return found.clean ? { kind: 'clean' } : { kind: 'unclosed' };
 }
 
-/** The verdict that ended an examination; `undefined` for an error of another kind. */
+/** The verdict for an error that stopped the read. `undefined` if the error is not about the log's contents. */
 export function verdictOf(error: unknown): Verdict | undefined {
   if (error instanceof LogCorruptError) {
     return { kind: 'damaged', file: basename(error.file), offset: error.offset, problem: error.problem };

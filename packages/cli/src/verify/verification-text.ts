@@ -1,10 +1,26 @@
 import { areSegmentNumbersScarce, SEGMENT_NUMBER_MAX } from '@holdfast/core/log';
 import { storeTag } from '@holdfast/core/records';
-import { ownerText } from '../source/open-source.js';
+import { type LiveOwner, ownerText } from '../source/open-source.js';
 import { bytesText, counted, countText, rangeText } from '../terminal/format.js';
 import type { Output } from '../terminal/output.js';
-import { countsText } from './job-stats.js';
-import type { Verification } from './verify.js';
+import { countsText, type JobStats } from './job-stats.js';
+import type { LogStats } from './log-stats.js';
+import type { Verdict } from './verdict.js';
+
+/** The result of verifying a log. For a damaged log, the counts cover only the data before the damage. */
+export interface Verification {
+  readonly directory: string;
+  readonly owner: LiveOwner | undefined;
+  readonly bytes: number;
+  readonly stats: LogStats;
+  readonly jobs: JobStats;
+  readonly unusedSegment: string | undefined;
+  /** The number of the last used segment. `undefined` if the log could not be read to its end. */
+  readonly lastSegment: number | undefined;
+  readonly retired: readonly string[];
+  readonly temporary: readonly string[];
+  readonly verdict: Verdict;
+}
 
 const QUEUES_SHOWN_MAX = 20;
 const SEGMENTS_SHOWN_MAX = 20;
@@ -34,13 +50,12 @@ export function verificationJson(verification: Verification) {
 export function printVerification(verification: Verification, out: Output): void {
   const { directory, owner, stats, bytes, jobs, verdict } = verification;
   const isCut = verdict.kind === 'damaged' || verdict.kind === 'unknownFormat';
-  const tag = stats.storeId === undefined ? '' : `, ids begin with ${storeTag(stats.storeId)}-`;
+  const tag = stats.storeId === undefined ? '' : `, job ids start with ${storeTag(stats.storeId)}-`;
   out.line(`Log in ${directory}${tag}`);
-  if (owner !== undefined)
-    out.line(`Open: ${ownerText(owner)}. The very end may look torn while it writes.`, 'warning');
+  if (owner !== undefined) out.line(`In use: ${ownerText(owner)}. A write in progress may look incomplete.`, 'warning');
   out.line();
   printSegments(verification, out);
-  const read = isCut ? 'Before the damage' : 'In all';
+  const read = isCut ? 'Before the damage' : 'Total';
   const counts = [segmentsText(verification), counted(stats.frames, 'frame'), counted(stats.records, 'record')];
   out.line(`${read}: ${counts.join(', ')}; ${bytesText(bytes)} on disk`);
   out.line(`Jobs: ${countsText(jobs.counts)}`);
@@ -50,7 +65,7 @@ export function printVerification(verification: Verification, out: Output): void
   printNumbersLeft(verification, out);
 }
 
-/** The one without a frame is listed, but neither `--json` nor the report of a snapshot counts it among the segments. */
+/** A segment without frames is mentioned here, but is not counted in `--json` or in a snapshot report. */
 function segmentsText({ stats, unusedSegment }: Verification): string {
   const used = counted(stats.segments.length, 'segment');
   return unusedSegment === undefined ? used : `${used} and an empty one`;
@@ -65,8 +80,10 @@ function printSegments({ stats, unusedSegment, retired, temporary }: Verificatio
     out.line(`  ${file}  epoch ${epoch}, ${counted(frames, 'frame')}${range}, ${counted(records, 'record')}`);
   }
   if (unusedSegment !== undefined) out.line(`  ${unusedSegment}  no frame yet`);
-  if (retired.length > 0) out.line(`  ${counted(retired.length, 'retired segment')}: removed by the next open`);
-  if (temporary.length > 0) out.line(`  ${counted(temporary.length, 'unfinished file')}: removed by the next open`);
+  if (retired.length > 0)
+    out.line(`  ${counted(retired.length, 'retired segment')}: will be deleted when the store is next opened`);
+  if (temporary.length > 0)
+    out.line(`  ${counted(temporary.length, 'temporary file')}: will be deleted when the store is next opened`);
 }
 
 function printQueues({ jobs }: Verification, out: Output): void {
@@ -78,30 +95,30 @@ function printQueues({ jobs }: Verification, out: Output): void {
 function printVerdict({ verdict, owner, directory, lastSegment }: Verification, out: Output): void {
   switch (verdict.kind) {
     case 'clean':
-      out.line('Clean: all of it is valid, and it was closed in order.', 'good');
+      out.line('Clean: all data is valid, and the store was closed cleanly.', 'good');
       return;
     case 'unclosed': {
-      const then = lastSegment === SEGMENT_NUMBER_MAX ? '' : '; an open loses nothing';
-      const why = owner === undefined ? `It was not closed in order${then}.` : 'It is open.';
-      out.line(`Sound: all of it is valid. ${why}`, 'good');
+      const then = lastSegment === SEGMENT_NUMBER_MAX ? '' : '; opening it will lose nothing';
+      const why = owner === undefined ? `The store was not closed cleanly${then}.` : 'The store is open.';
+      out.line(`OK: all data is valid. ${why}`, 'good');
       return;
     }
     case 'torn': {
       const { file, offset, bytes, firstSeq, problem } = verdict;
-      out.line(`Torn end: ${file} from byte ${offset} on, ${counted(bytes, 'byte')}: ${problem}.`, 'warning');
-      const cut = `Frame ${countText(firstSeq)} and what follows were never answered as stored`;
-      out.line(`All before it is valid. ${cut}, unless the disk damaged them afterwards.`);
+      out.line(`Incomplete write: ${file}, byte ${offset}, ${counted(bytes, 'byte')}: ${problem}.`, 'warning');
+      const cut = `Frame ${countText(firstSeq)} and later frames were never acknowledged`;
+      out.line(`All earlier data is valid. ${cut}, unless the disk damaged them afterwards.`);
       out.line(
         owner === undefined
-          ? 'An open cuts these bytes off and keeps them in quarantine/.'
-          : 'It may just be being written.',
+          ? 'Opening the store will move these bytes to quarantine/.'
+          : 'The write may still be in progress.',
       );
       return;
     }
     case 'damaged':
       out.line(`Damaged: ${verdict.file}, byte ${verdict.offset}: ${verdict.problem}.`, 'bad');
       out.line(
-        'An open refuses this log. Keep a copy of the directory and restore a backup, or see what can be saved:',
+        'This log cannot be opened. Keep a copy of the directory. Then restore a backup, or see what can be recovered:',
       );
       out.line(`  holdfast repair ${quoted(directory)} --to <new-dir> --dry-run`);
       return;
@@ -114,9 +131,9 @@ function printVerdict({ verdict, owner, directory, lastSegment }: Verification, 
 function printNumbersLeft({ lastSegment, directory }: Verification, out: Output): void {
   if (lastSegment === undefined || !areSegmentNumbersScarce(lastSegment)) return;
   const left = SEGMENT_NUMBER_MAX - lastSegment;
-  const wayOut = 'Stop the application, and put a copy with new numbers in its place:';
-  if (left === 0) out.line(`Its segment numbers are used up: an open refuses this log. ${wayOut}`, 'bad');
-  else out.line(`Only ${counted(left, 'segment number is', 'segment numbers are')} left. ${wayOut}`, 'warning');
+  const advice = 'Stop the application and replace the log with a renumbered copy:';
+  if (left === 0) out.line(`The log's segment numbers are used up, so it cannot be opened. ${advice}`, 'bad');
+  else out.line(`Only ${counted(left, 'segment number is', 'segment numbers are')} left. ${advice}`, 'warning');
   out.line(`  holdfast repair ${quoted(directory)} --to <new-dir>`);
 }
 

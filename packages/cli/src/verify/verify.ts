@@ -5,27 +5,12 @@ import type { CommandContext } from '../command-context.js';
 import type { VerifyCommand } from '../command-line.js';
 import type { ExitCode } from '../exit-code.js';
 import { newJobTable } from '../new-job-table.js';
-import { findLiveOwner, type LiveOwner, openSource } from '../source/open-source.js';
+import { findLiveOwner, openSource } from '../source/open-source.js';
 import type { Progress } from '../terminal/progress.js';
-import { countJobs, type JobStats } from './job-stats.js';
+import { countJobs } from './job-stats.js';
 import { LogStats } from './log-stats.js';
-import { judge, VERDICT_CODES, type Verdict, verdictOf } from './verdict.js';
-import { printVerification, verificationJson } from './verification-text.js';
-
-/** What a log was found to be. Where it is damaged, the figures are those of what comes before. */
-export interface Verification {
-  readonly directory: string;
-  readonly owner: LiveOwner | undefined;
-  readonly bytes: number;
-  readonly stats: LogStats;
-  readonly jobs: JobStats;
-  readonly unusedSegment: string | undefined;
-  /** The next open makes the one behind it; `undefined` where the log could not be read to its end. */
-  readonly lastSegment: number | undefined;
-  readonly retired: readonly string[];
-  readonly temporary: readonly string[];
-  readonly verdict: Verdict;
-}
+import { judge, VERDICT_CODES, verdictOf } from './verdict.js';
+import { printVerification, type Verification, verificationJson } from './verification-text.js';
 
 export async function verify(command: VerifyCommand, context: CommandContext): Promise<ExitCode> {
   const snapshot = openSource(command.directory);
@@ -41,7 +26,7 @@ export async function verify(command: VerifyCommand, context: CommandContext): P
   }
 }
 
-/** Reads all of a log and replays it into a table of jobs, as an open does. */
+/** Reads an entire log and replays it into a job table, as opening the store would. */
 export function verifyLog(snapshot: LogSnapshot, progress: Progress, retention = DEFAULT_RETENTION): Verification {
   const table = newJobTable(retention);
   const replay = new Replay(table);
@@ -76,7 +61,7 @@ export function verifyLog(snapshot: LogSnapshot, progress: Progress, retention =
   }
 }
 
-/** An open takes the number of an unused one again. */
+/** Opening the store reuses the number of a segment without frames. */
 function lastSegmentOf({ segments, unused }: LogExamination): number | undefined {
   return unused === undefined ? segments.at(-1)?.header.segmentNumber : unused.header.segmentNumber - 1;
 }

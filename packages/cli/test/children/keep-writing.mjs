@@ -1,4 +1,4 @@
-// Enqueues, claims and acks without a pause over small segments, and says a line for each round, until it is killed.
+// Enqueues, claims and acks continuously with small segments, printing a line per round, until it is killed.
 import { openLogStore } from '@holdfast/core';
 
 const store = await openLogStore({ directory: process.argv[2] ?? '', segmentBytes: 64 * 1024 });

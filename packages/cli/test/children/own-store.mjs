@@ -1,4 +1,4 @@
-// Owns a store: enqueues, leases one job, says "ready"; then enqueues one more for each line it is given, until it is ended.
+// Opens a store, enqueues jobs, leases one and prints "ready". Then enqueues one job per input line.
 import { createInterface } from 'node:readline';
 import { openLogStore } from '@holdfast/core';
 

@@ -14,7 +14,7 @@ interface Database {
   readonly kind: string;
   readonly variable: string;
   readonly local: string;
-  ask(url: string, statement: string): Promise<void>;
+  query(url: string, statement: string): Promise<void>;
   open(connectionString: string, schema: string): Promise<JobStore>;
   drop(schema: string): string;
 }
@@ -24,7 +24,7 @@ const DATABASES: readonly Database[] = [
     kind: 'PostgreSQL',
     variable: 'HOLDFAST_TEST_POSTGRES_URL',
     local: 'postgres://postgres@127.0.0.1:5432/test',
-    async ask(connectionString, statement) {
+    async query(connectionString, statement) {
       const client = new pg.Client({ connectionString, connectionTimeoutMillis: CONNECT_TIMEOUT_MS });
       try {
         await client.connect();
@@ -40,7 +40,7 @@ const DATABASES: readonly Database[] = [
     kind: 'MySQL or MariaDB',
     variable: 'HOLDFAST_TEST_MYSQL_URL',
     local: 'mysql://root@127.0.0.1:3306/',
-    async ask(uri, statement) {
+    async query(uri, statement) {
       const connection = await mysql.createConnection({ uri, connectTimeout: CONNECT_TIMEOUT_MS });
       try {
         await connection.query(statement);
@@ -53,13 +53,13 @@ const DATABASES: readonly Database[] = [
   },
 ];
 
-describe.each(DATABASES)('over $kind', ({ kind, variable, local, ask, open, drop }) => {
+describe.each(DATABASES)('with $kind', ({ kind, variable, local, query, open, drop }) => {
   const url = process.env[variable] ?? local;
   const schema = `hf_cli_${process.pid}_${Date.now().toString(36)}`;
   let answers = false;
 
   beforeAll(async () => {
-    answers = await ask(url, 'select 1').then(
+    answers = await query(url, 'select 1').then(
       () => true,
       (error: unknown) => {
         if (process.env[variable] !== undefined) throw error;
@@ -68,25 +68,25 @@ describe.each(DATABASES)('over $kind', ({ kind, variable, local, ask, open, drop
     );
   });
   afterAll(async () => {
-    if (answers) await ask(url, drop(schema));
+    if (answers) await query(url, drop(schema));
   });
 
-  it('refuses a database without a store, and makes none in it', async (context) => {
-    context.skip(!answers, `no ${kind} answers at ${local}, and ${variable} names no other one`);
+  it('rejects a database without a store, and does not create one', async (context) => {
+    context.skip(!answers, `${kind} is not reachable at ${local}, and ${variable} is not set`);
     const ended = await holdfast(['dashboard', url, '--schema', schema]);
     expect([ended.code, ended.out]).toEqual([3, '']);
     expect(ended.err).toContain('migrate: false');
-    // A second time: the first has made nothing.
+    // The same error again shows that the first run created nothing.
     expect((await holdfast(['dashboard', url, '--schema', schema])).err).toBe(ended.err);
   });
 
   it('rejects a job command on a database without a store', async (context) => {
-    context.skip(!answers, `no ${kind} answers at ${local}, and ${variable} names no other one`);
+    context.skip(!answers, `${kind} is not reachable at ${local}, and ${variable} is not set`);
     expect((await holdfast(['enqueue', url, 'mail', 'send', '{}', '--schema', schema])).code).toBe(3);
   });
 
-  it('runs job commands beside the application', async (context) => {
-    context.skip(!answers, `no ${kind} answers at ${local}, and ${variable} names no other one`);
+  it('runs job commands while the application is connected', async (context) => {
+    context.skip(!answers, `${kind} is not reachable at ${local}, and ${variable} is not set`);
     const own = `${schema}_jobs`;
     const application = await open(url, own);
     const command = async (name: string, words: string[], input = '') =>
@@ -106,12 +106,12 @@ describe.each(DATABASES)('over $kind', ({ kind, variable, local, ask, open, drop
       expect(await command('import', ['-'], input)).toContain('Imported 0 jobs');
     } finally {
       await application.close();
-      await ask(url, drop(own));
+      await query(url, drop(own));
     }
   });
 
-  it('shows the store beside the application, and acts', async (context) => {
-    context.skip(!answers, `no ${kind} answers at ${local}, and ${variable} names no other one`);
+  it('serves the dashboard and applies actions while the application is connected', async (context) => {
+    context.skip(!answers, `${kind} is not reachable at ${local}, and ${variable} is not set`);
     const application = await open(url, schema);
     try {
       const [job] = await application.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }]);
@@ -120,7 +120,7 @@ describe.each(DATABASES)('over $kind', ({ kind, variable, local, ask, open, drop
       const { actor, readOnly } = await served.json<MetaResponse>('meta');
       expect(readOnly).toBeUndefined();
       expect((await served.json<OverviewResponse>('overview')).queues).toMatchObject([{ counts: { ready: 1 } }]);
-      expect((await served.act(`jobs/${job?.id}/acts/cancel`, {})).status).toBe(200);
+      expect((await served.post(`jobs/${job?.id}/acts/cancel`, {})).status).toBe(200);
       expect(await application.job(job?.id ?? '')).toMatchObject({
         state: 'cancelled',
         acts: [{ act: 'cancel', actor }],

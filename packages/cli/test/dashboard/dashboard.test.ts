@@ -18,7 +18,7 @@ import { ServedDashboard } from './served-dashboard.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{"to":"ada"}' };
 
-/** A directory with a closed store of one job in it. */
+/** A closed store with one job. */
 async function freeDirectory() {
   const directory = scratchDirectory();
   const store = await openLogStore({ directory });
@@ -27,7 +27,7 @@ async function freeDirectory() {
   return { directory, id: job?.id ?? '' };
 }
 
-/** A directory that a process of its own has open, and how to have it write. */
+/** A store that a child process has open, and a function that makes the child enqueue a job. */
 async function heldDirectory() {
   const directory = scratchDirectory();
   const owner = start('own-store', [directory]);
@@ -36,11 +36,11 @@ async function heldDirectory() {
   return { directory, owner, write };
 }
 
-/** So that nothing but the dashboard could write. */
+/** Suspends the owner, so that only the dashboard could write. */
 async function freeze(owner: ChildProcess): Promise<void> {
   owner.kill('SIGSTOP');
   const status = `/proc/${owner.pid}/status`;
-  // Where the system does not tell, the signal has all the time in which the dashboard starts.
+  // Without /proc, the dashboard's startup time is enough for the signal to take effect.
   if (existsSync(status)) await until(async () => /^State:\s+T/m.test(readFileSync(status, 'utf8')));
 }
 
@@ -48,8 +48,8 @@ function readyOf({ queues }: OverviewResponse): number {
   return queues.find(({ name }) => name === 'mail')?.counts.ready ?? 0;
 }
 
-describe('over a directory that nobody has open', () => {
-  it('opens the store, acts on it, and closes it in order', async () => {
+describe('with a directory that no process has open', () => {
+  it('opens the store, applies actions and closes it cleanly', async () => {
     const { directory, id } = await freeDirectory();
     const served = await ServedDashboard.start(directory);
     await served.enter();
@@ -57,7 +57,7 @@ describe('over a directory that nobody has open', () => {
     expect(meta).toMatchObject({ role: 'admin', actor: expect.stringContaining('(holdfast dashboard)') });
     expect(meta.readOnly).toBeUndefined();
     expect(readyOf(await served.json('overview'))).toBe(1);
-    expect((await served.act(`jobs/${id}/acts/cancel`, { reason: 'not needed' })).status).toBe(200);
+    expect((await served.post(`jobs/${id}/acts/cancel`, { reason: 'not needed' })).status).toBe(200);
     const { job } = await served.json<JobResponse>(`jobs/${id}`);
     expect(job).toMatchObject({
       state: 'cancelled',
@@ -71,14 +71,14 @@ describe('over a directory that nobody has open', () => {
     });
   });
 
-  it('keeps an application out meanwhile, which is told by whom', async () => {
+  it('locks out an application, whose error names the owner', async () => {
     const { directory } = await freeDirectory();
     await ServedDashboard.start(directory);
     const application = start('own-store', [directory]);
     expect(await textOf(application.stderr)).toMatch(/is in use by process \d+/);
   });
 
-  it('forgets no job that an application keeps', async () => {
+  it('does not delete jobs that the application retains', async () => {
     const directory = scratchDirectory();
     const retention = { completed: { count: 5000 } };
     const store = await openLogStore({ directory, retention });
@@ -96,7 +96,7 @@ describe('over a directory that nobody has open', () => {
     expect((await again.queues())[0]?.counts.completed).toBe(1200);
   });
 
-  it('only reads it with --read-only, and leaves every byte as it is', async () => {
+  it('changes nothing on disk with --read-only', async () => {
     const { directory, id } = await freeDirectory();
     const before = stateOf(directory);
     const served = await ServedDashboard.start(directory, '--read-only');
@@ -107,8 +107,8 @@ describe('over a directory that nobody has open', () => {
   });
 });
 
-describe('over a directory that another process has open', () => {
-  it('shows the jobs, refuses every act, and writes nothing', async () => {
+describe('with a directory that another process has open', () => {
+  it('shows the jobs, rejects every action and writes nothing', async () => {
     const { directory, owner } = await heldDirectory();
     await freeze(owner);
     const before = stateOf(directory);
@@ -123,18 +123,18 @@ describe('over a directory that another process has open', () => {
     expect(leases).toMatchObject([{ worker: 'owner', queue: 'mail' }]);
     const { rows } = await served.json<JobsResponse>('jobs?state=ready');
     expect((await served.json<JobResponse>(`jobs/${rows[0]?.id}`)).job.payload.text).toBe(JOB.payload);
-    const acts: [string, unknown][] = [
+    const actions: [string, unknown][] = [
       [`jobs/${rows[0]?.id}/acts/cancel`, {}],
       [`jobs/${rows[0]?.id}/acts/remove`, {}],
       ['redrives', { allDead: {} }],
       ['queues/pause', { queue: 'mail' }],
       ['bulk/operations', { planId: 'x', ratePerSecond: 1 }],
     ];
-    for (const [path, body] of acts) {
-      const { status, text } = await served.act(path, body);
+    for (const [path, body] of actions) {
+      const { status, text } = await served.post(path, body);
       expect([path, status, (JSON.parse(text) as Problem).code]).toEqual([path, 403, 'STORE_READ_ONLY']);
     }
-    expect((await served.act('bulk/plans', { act: { kind: 'cancel' }, selection: { filter: {} } })).status).toBe(200);
+    expect((await served.post('bulk/plans', { act: { kind: 'cancel' }, selection: { filter: {} } })).status).toBe(200);
     expect((await served.get('/jobs')).status).toBe(200);
     expect(served.err).toContain('Read-only');
     expect(await served.stop()).toBe(0);
@@ -154,7 +154,7 @@ describe('over a directory that another process has open', () => {
     expect(health.asOfMs).toBeGreaterThan(first.health.asOfMs ?? Number.POSITIVE_INFINITY);
   });
 
-  it('goes on showing what there was when the owner is killed, and leaves the log to the next one', async () => {
+  it('keeps working when the owner is killed, and does not take over the log', async () => {
     const { directory, owner } = await heldDirectory();
     const served = await ServedDashboard.start(directory);
     await served.enter();
@@ -164,12 +164,12 @@ describe('over a directory that another process has open', () => {
     onTestFinished(() => next.close());
     await next.enqueue([JOB]);
     await until(async () => readyOf(await served.json('overview')) >= 3);
-    expect((await served.act('queues/pause', { queue: 'mail' })).status).toBe(403);
+    expect((await served.post('queues/pause', { queue: 'mail' })).status).toBe(403);
   });
 });
 
-describe('who may enter', () => {
-  it('whoever has the address: it is taken into a cookie that scripts and other sites do not get', async () => {
+describe('access control', () => {
+  it('exchanges the URL token for an HttpOnly, SameSite cookie', async () => {
     const { directory } = await freeDirectory();
     const served = await ServedDashboard.start(directory, '--role', 'viewer');
     expect(served.address).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/\?token=[\w-]{43}$/);
@@ -184,11 +184,11 @@ describe('who may enter', () => {
     expect([page.status, page.text]).toEqual([200, expect.stringContaining('<base href="/">')]);
     expect(page.headers['content-security-policy']).toContain("script-src 'self'");
     expect((await served.json<MetaResponse>('meta')).role).toBe('viewer');
-    const { status, text } = await served.act('queues/pause', { queue: 'mail' });
+    const { status, text } = await served.post('queues/pause', { queue: 'mail' });
     expect([status, (JSON.parse(text) as Problem).code]).toEqual([403, 'ROLE_TOO_LOW']);
   });
 
-  it('nobody with another token or cookie', async () => {
+  it('rejects a wrong token or cookie', async () => {
     const { directory } = await freeDirectory();
     const served = await ServedDashboard.start(directory, '--read-only');
     const wrong = served.address.replace(/token=./, (start) => (start.endsWith('x') ? 'token=y' : 'token=x'));
@@ -198,11 +198,11 @@ describe('who may enter', () => {
     const entered = await served.enter();
     const [name] = entered.headers['set-cookie']?.[0]?.split('=') ?? [];
     expect((await served.get('/api/v1/meta', { Cookie: `${name}=${'x'.repeat(43)}` })).status).toBe(403);
-    // Who has entered is not let in by a token that is wrong either.
+    // A wrong token is rejected even with a valid session.
     expect((await served.get(`${pathname}${search}`)).status).toBe(403);
   });
 
-  it('nobody who came by another name for this machine', async () => {
+  it('rejects a Host header that is not a loopback name', async () => {
     const { directory } = await freeDirectory();
     const served = await ServedDashboard.start(directory, '--read-only');
     await served.enter();
@@ -216,20 +216,23 @@ describe('who may enter', () => {
     }
   });
 
-  it('no page of another site, though the browser has the cookie', async () => {
+  it("rejects an action that does not come from the dashboard's own page", async () => {
     const { directory, id } = await freeDirectory();
     const served = await ServedDashboard.start(directory);
     await served.enter();
     const { port } = new URL(served.address);
     const send = (headers: Record<string, string>) => served.get(`/api/v1/jobs/${id}`, headers);
     expect((await send({})).status).toBe(200);
-    const act = await fetch(`http://127.0.0.1:${port}/api/v1/jobs/${id}/acts/cancel`, { method: 'POST', body: '{}' });
-    expect(act.status).toBe(403);
+    const action = await fetch(`http://127.0.0.1:${port}/api/v1/jobs/${id}/acts/cancel`, {
+      method: 'POST',
+      body: '{}',
+    });
+    expect(action.status).toBe(403);
   });
 });
 
-describe('what cannot be served', () => {
-  it.each(['absent', 'empty', 'file'])('a directory that is %s: nothing is made there', async (kind) => {
+describe('startup errors', () => {
+  it.each(['absent', 'empty', 'file'])('fails and creates nothing when the directory is %s', async (kind) => {
     const parent = scratchDirectory();
     const directory = join(parent, 'queue');
     if (kind === 'empty') mkdirSync(directory);
@@ -240,16 +243,18 @@ describe('what cannot be served', () => {
     if (kind === 'empty') expect(readdirSync(directory)).toEqual([]);
   });
 
-  it('a directory that cannot be owned: it can be looked at', async () => {
+  it('suggests --read-only when the directory cannot be locked', async () => {
     const { directory } = await freeDirectory();
     rmSync(join(directory, 'lock'));
     mkdirSync(join(directory, 'lock'));
     const { code, err } = await holdfast(['dashboard', directory]);
     expect(code).toBe(3);
-    expect(err).toMatch(/could not be opened: .*\nWith --read-only the jobs are shown, and nothing is written\.\n$/);
+    expect(err).toMatch(
+      /could not be opened: .*\nUse --read-only to view the jobs without writing to the directory\.\n$/,
+    );
   });
 
-  it('a port that is taken: the store is given back', async () => {
+  it('closes the store when the port is in use', async () => {
     const { directory } = await freeDirectory();
     const other = createServer();
     await new Promise<void>((resolve) => other.listen(0, '127.0.0.1', resolve));
@@ -265,12 +270,12 @@ describe('what cannot be served', () => {
 
   it.each([
     [['dashboard'], 'missing'],
-    [['dashboard', 'a', 'b'], 'more words'],
+    [['dashboard', 'a', 'b'], 'Too many arguments'],
     [['dashboard', 'a', '--role', 'root'], 'viewer, operator, admin'],
     [['dashboard', 'a', '--port', '65536'], 'at most 65535'],
-    [['dashboard', 'a', '--port', 'http'], 'whole number'],
-  ])('%j', async (words, said) => {
+    [['dashboard', 'a', '--port', 'http'], 'non-negative integer'],
+  ])('%j', async (words, message) => {
     const { code, err } = await holdfast(words);
-    expect([code, err]).toEqual([2, expect.stringContaining(said)]);
+    expect([code, err]).toEqual([2, expect.stringContaining(message)]);
   });
 });

@@ -3,18 +3,18 @@ import { type IncomingHttpHeaders, request } from 'node:http';
 import { createInterface } from 'node:readline';
 import { codeOf, start } from '../harness/child.js';
 
-/** What a page of the dashboard sends with an act. */
+/** The headers that the dashboard sends with an action. */
 export const OWN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
 
-interface Answer {
+interface HttpResponse {
   readonly status: number;
   readonly headers: IncomingHttpHeaders;
   readonly text: string;
 }
 
-/** `holdfast dashboard` in a process of its own, and a browser of few words in front of it. */
+/** Runs `holdfast dashboard` in a child process, with a minimal HTTP client that keeps the session cookie. */
 export class ServedDashboard {
-  /** As it was printed. */
+  /** The URL that the command printed. */
   readonly address: string;
   readonly #child: ChildProcess;
   readonly #err: () => string;
@@ -26,62 +26,62 @@ export class ServedDashboard {
     this.#err = err;
   }
 
-  /** Resolves when it has printed its address. */
+  /** Resolves once the command has printed its URL. */
   static async start(...words: readonly string[]): Promise<ServedDashboard> {
     const child = start('holdfast', ['dashboard', ...words]);
     let err = '';
-    child.stderr?.setEncoding('utf8').on('data', (piece: string) => {
-      err += piece;
+    child.stderr?.setEncoding('utf8').on('data', (chunk: string) => {
+      err += chunk;
     });
     for await (const line of createInterface({ input: child.stdout })) {
       return new ServedDashboard(child, line, () => err);
     }
-    throw new Error(`It ended with ${await codeOf(child)}: ${err}`);
+    throw new Error(`The dashboard exited with code ${await codeOf(child)}: ${err}`);
   }
 
   get err(): string {
     return this.#err();
   }
 
-  /** Opens the address, and keeps the cookie. */
-  async enter(): Promise<Answer> {
+  /** Opens the URL and stores the cookie. */
+  async enter(): Promise<HttpResponse> {
     const { pathname, search } = new URL(this.address);
-    const answer = await this.get(`${pathname}${search}`);
-    this.#cookie = answer.headers['set-cookie']?.[0]?.split(';')[0] ?? '';
-    return answer;
+    const result = await this.get(`${pathname}${search}`);
+    this.#cookie = result.headers['set-cookie']?.[0]?.split(';')[0] ?? '';
+    return result;
   }
 
-  get(path: string, headers: Record<string, string> = {}): Promise<Answer> {
+  get(path: string, headers: Record<string, string> = {}): Promise<HttpResponse> {
     return this.#send('GET', path, headers);
   }
 
   async json<Body>(path: string): Promise<Body> {
     const { status, text } = await this.get(`/api/v1/${path}`);
-    if (status !== 200) throw new Error(`${path} was answered ${status}: ${text}`);
+    if (status !== 200) throw new Error(`${path} returned ${status}: ${text}`);
     return JSON.parse(text) as Body;
   }
 
-  act(path: string, body: unknown): Promise<Answer> {
+  post(path: string, body: unknown): Promise<HttpResponse> {
     return this.#send('POST', `/api/v1/${path}`, OWN, JSON.stringify(body));
   }
 
-  /** Asks it to end. @returns its exit code */
+  /** Sends a termination signal. @returns the exit code */
   async stop(signal: 'SIGINT' | 'SIGTERM' | 'SIGHUP' = 'SIGTERM'): Promise<number | null> {
     this.#child.kill(signal);
     return codeOf(this.#child);
   }
 
-  #send(method: string, path: string, headers: Record<string, string>, body?: string): Promise<Answer> {
+  #send(method: string, path: string, headers: Record<string, string>, body?: string): Promise<HttpResponse> {
     const { hostname, port } = new URL(this.address);
     const cookie = this.#cookie === '' ? {} : { Cookie: this.#cookie };
     return new Promise((resolve, reject) => {
       const sent = request({ hostname, port, path, method, headers: { ...cookie, ...headers }, agent: false });
-      sent.on('error', reject).on('response', (answer) => {
+      sent.on('error', reject).on('response', (result) => {
         let text = '';
-        answer.setEncoding('utf8').on('data', (piece: string) => {
-          text += piece;
+        result.setEncoding('utf8').on('data', (chunk: string) => {
+          text += chunk;
         });
-        answer.on('end', () => resolve({ status: answer.statusCode ?? 0, headers: answer.headers, text }));
+        result.on('end', () => resolve({ status: result.statusCode ?? 0, headers: result.headers, text }));
       });
       sent.end(body);
     });

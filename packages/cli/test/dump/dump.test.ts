@@ -16,45 +16,45 @@ async function dumpGolden(...options: string[]) {
   return jsonLines(out);
 }
 
-describe('a choice of lines', () => {
-  it('of one segment', async () => {
+describe('filtering', () => {
+  it('prints one segment', async () => {
     const lines = await dumpGolden('--segment', '2');
     expect(lines[0]).toMatchObject({ type: 'segment', file: '0000000002.segment' });
     expect(new Set(lines.map(({ segment }) => segment))).toEqual(new Set([2]));
     expect(lines).toHaveLength(1 + 10 + 9);
   });
 
-  it('of a segment that is not there is refused with those that are', async () => {
+  it('rejects an unknown segment and lists the available ones', async () => {
     const { code, err } = await holdfast(['dump', GOLDEN, '--segment', '9']);
     expect(code).toBe(2);
-    expect(err).toContain('has no segment 9.\nIts segments: 1 to 3.');
+    expect(err).toContain('has no segment 9.\nAvailable segments: 1 to 3.');
   });
 
-  it('from a sequence number on', async () => {
+  it('starts at a sequence number', async () => {
     const lines = await dumpGolden('--from', '17');
     expect(lines.filter(({ type }) => type === 'frame').map(({ seq }) => seq)).toEqual([17, 18, 19]);
     expect(lines.filter(({ type }) => type === 'segment').map(({ segment }) => segment)).toEqual([2, 3]);
   });
 
-  it.each(['1hevq-6', '6'])('of the job %s: its records, and of the others only its items', async (job) => {
+  it.each(['1hevq-6', '6'])('prints only the records and batch items of job %s', async (job) => {
     const lines = await dumpGolden('--job', job);
     expect(lines.map(({ name }) => name)).toEqual(['ENQUEUE', 'ATTEMPT', 'DEAD', 'REDRIVE']);
     expect(lines[1]?.items).toEqual([expect.objectContaining({ id: 6, job: '1hevq-6', attempt: 1 })]);
   });
 
-  it('of a job without records says so, beside an output that stays empty', async () => {
+  it('reports a job without records on stderr and prints nothing', async () => {
     const { code, out, err } = await holdfast(['dump', GOLDEN, '--job', '1hevq-zz']);
     expect({ code, out }).toEqual({ code: 0, out: '' });
     expect(err).toContain('No record of job 1hevq-zz was found');
   });
 
-  it('of a job of another store is refused', async () => {
+  it('rejects a job id from another store', async () => {
     const { code, err } = await holdfast(['dump', GOLDEN, '--job', 'other-6']);
     expect(code).toBe(2);
-    expect(err).toContain('Ids of its jobs begin with 1hevq-');
+    expect(err).toContain('Its job ids start with 1hevq-');
   });
 
-  it('without payloads and results keeps their sizes', async () => {
+  it('omits payloads and results but keeps their sizes', async () => {
     const lines = await dumpGolden('--no-payload');
     const text = JSON.stringify(lines);
     expect(text).not.toContain('"payload":');
@@ -65,7 +65,7 @@ describe('a choice of lines', () => {
   });
 });
 
-it('begins no line behind the progress that shows on the same terminal', async () => {
+it('clears the progress line before printing to the same terminal', async () => {
   const directory = join(scratchDirectory(), 'log');
   const store = await openLogStore({ directory });
   const job = { queue: 'mail', name: 'send', payload: 'x'.repeat(1000) };
@@ -77,16 +77,23 @@ it('begins no line behind the progress that shows on the same terminal', async (
     nowMs += 1000;
     return nowMs;
   };
-  const world = { stdout: terminal, stderr: terminal, env: {}, now: () => 0, monotonicMs, stopped: async () => {} };
-  expect(await run(['dump', directory], world)).toBe(0);
+  const environment = {
+    stdout: terminal,
+    stderr: terminal,
+    env: {},
+    now: () => 0,
+    monotonicMs,
+    stopped: async () => {},
+  };
+  expect(await run(['dump', directory], environment)).toBe(0);
   expect(terminal.text).toContain('\r\u001b[KReading 0000000001.segment: ');
   expect(terminal.text).not.toContain('%){');
 });
 
-describe('hostile texts', () => {
+describe('control characters', () => {
   const hostile = '\u0007\u001b]0;title\u0007\u009b31m\u2028\u2029\u202e\u2066\u200f\ufeff\u00ad\u{e0041}\r\n';
 
-  it('come out escaped and are the same when parsed', async () => {
+  it('are escaped in payloads and parse to the same value', async () => {
     const directory = scratchDirectory();
     const store = await openLogStore({ directory });
     await store.enqueue([{ queue: 'mail', name: 'send', payload: hostile }]);
@@ -96,7 +103,7 @@ describe('hostile texts', () => {
     expect(jsonLines(out).find(({ name }) => name === 'ENQUEUE')?.payload).toBe(hostile);
   });
 
-  it('come out escaped where they are part of a path or an option', async () => {
+  it('are escaped in paths and options', async () => {
     for (const words of [
       ['verify', hostile],
       ['dump', GOLDEN, '--job', hostile],
@@ -111,9 +118,9 @@ describe('hostile texts', () => {
 });
 
 describe('a damaged log', () => {
-  it('is dumped around the damage, which is told on both streams', async () => {
+  it('is dumped around the damage, which is reported on both streams', async () => {
     const { directory } = await makeJobLog('closed');
-    const whole = jsonLines((await holdfast(['dump', directory])).out);
+    const intact = jsonLines((await holdfast(['dump', directory])).out);
     const [first = ''] = segmentsOf(directory);
     flipByte(first, 20_000);
     const { code, out, err } = await holdfast(['dump', directory]);
@@ -125,11 +132,11 @@ describe('a damaged log', () => {
     expect(firstSeq).toBe(lastSeq);
     expect(err).toContain(`0000000001.segment, byte ${offset}: records do not match their checksum.`);
     expect(err).toContain(`damaged up to byte ${Number(offset) + Number(bytes)}`);
-    const rest = whole.filter(({ type, seq }) => type === 'segment' || seq !== firstSeq);
+    const rest = intact.filter(({ type, seq }) => type === 'segment' || seq !== firstSeq);
     expect(lines.filter(({ type }) => type !== 'damage')).toEqual(rest);
   });
 
-  it('is dumped as far as it goes where its end is torn', async () => {
+  it('is dumped up to an incomplete final write', async () => {
     const { directory } = await makeJobLog('killed');
     const last = segmentsOf(directory).at(-1) ?? '';
     cutEnd(last, 20);
@@ -138,14 +145,14 @@ describe('a damaged log', () => {
     expect(jsonLines(out).some(({ type }) => type === 'damage')).toBe(false);
     expect(err).toMatch(
       new RegExp(
-        `^${basename(last)}, byte \\d+: a frame (header )?is cut off\\. .* An open of the store cuts it off\\.\n$`,
+        `^${basename(last)}, byte \\d+: a frame (header )?is cut off\\. .* Opening the store will truncate them\\.\n$`,
       ),
     );
   });
 });
 
 describe('a log in use', () => {
-  it('is dumped in whole lines while its process writes', async () => {
+  it('is dumped in complete lines while another process writes', async () => {
     const directory = join(scratchDirectory(), 'log');
     const writer = start('keep-writing', [directory]);
     await linesOf(writer, 3);
@@ -154,7 +161,7 @@ describe('a log in use', () => {
       const { code, out } = await holdfast(['dump', directory, '--no-payload']);
       expect(code).toBe(0);
       const seqs = jsonLines(out).flatMap(({ type, seq }) => (type === 'frame' ? [Number(seq)] : []));
-      // A writer that had time enough may have freed its first segments.
+      // Compaction may already have deleted the first segments.
       expect(seqs).toEqual(seqs.map((_, index) => seqs[0]! + index));
       expect(seqs.at(-1)).toBeGreaterThanOrEqual(lastSeq);
       lastSeq = seqs.at(-1)!;
@@ -164,16 +171,16 @@ describe('a log in use', () => {
 });
 
 describe('the built command', () => {
-  it('ends quietly when its reader goes away', async () => {
+  it('exits quietly when its output pipe is closed', async () => {
     const { directory } = await makeJobLog('closed');
     const dump = start('holdfast', ['dump', directory]);
-    const told = textOf(dump.stderr);
+    const reported = textOf(dump.stderr);
     dump.stdout.once('data', () => dump.stdout.destroy());
     expect(await codeOf(dump)).toBe(0);
-    expect(await told).toBe('');
+    expect(await reported).toBe('');
   });
 
-  it('streams a log that is larger than the memory that it gets', async () => {
+  it('streams a log that is larger than its heap limit', async () => {
     const directory = scratchDirectory();
     const store = await openLogStore({ directory });
     const payload = 'x'.repeat(500_000);
@@ -182,12 +189,12 @@ describe('the built command', () => {
     await store.close();
     const dump = start('holdfast', ['dump', directory], { NODE_OPTIONS: '--max-old-space-size=48' });
     let bytes = 0;
-    for await (const piece of dump.stdout) bytes += (piece as Buffer).length;
+    for await (const chunk of dump.stdout) bytes += (chunk as Buffer).length;
     expect(await codeOf(dump)).toBe(0);
     expect(bytes).toBeGreaterThan(60_000_000);
   });
 
-  it('says its version and, without a command, how to get help', async () => {
+  it('prints its version, and points to --help when no command is given', async () => {
     const version = start('holdfast', ['--version']);
     const { version: expected } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')) as {
       version: string;

@@ -10,7 +10,7 @@ import { EmptySink } from '../../src/repair/record-sink.js';
 
 const UNKNOWN_KIND = 200;
 
-/** A record without a body, which no kind has. */
+/** A record with an empty body, which is invalid for every kind. */
 function emptyRecord(kind: number, flags = 0): RecordCursor {
   const record = new RecordCursor();
   record.buffer = new Uint8Array(12);
@@ -29,14 +29,13 @@ function rewrite(record: RecordCursor): Loss {
   return loss;
 }
 
-// A kind that the log learns must be learned here, too: these fail until it is.
 describe.each(Object.entries(RECORD))('records of kind %s', (_, kind) => {
-  it('are decoded by a dump', () => {
+  it('are decoded by dump', () => {
     const { body } = describeRecord({ tag: 'abcde', payload: true }, 1, 1, emptyRecord(kind));
     expect(body.problem).toBe('the record is shorter than its fields');
   });
 
-  it('are decoded by a repair', () => {
+  it('are decoded by repair', () => {
     const { leftOut } = rewrite(emptyRecord(kind));
     expect(leftOut).toEqual([
       { file: '0000000001.segment', offset: 320, kind, problem: 'the record is shorter than its fields' },
@@ -44,8 +43,8 @@ describe.each(Object.entries(RECORD))('records of kind %s', (_, kind) => {
   });
 });
 
-describe('a kind that nobody knows', () => {
-  it('is shown as it is by a dump', () => {
+describe('an unknown record kind', () => {
+  it('is printed undecoded by dump', () => {
     const { head, body } = describeRecord({ tag: 'abcde', payload: true }, 1, 1, emptyRecord(UNKNOWN_KIND));
     expect(JSON.parse(JSON.stringify({ ...head, ...body }))).toEqual({
       type: 'record',
@@ -59,7 +58,7 @@ describe('a kind that nobody knows', () => {
     });
   });
 
-  it('is refused by a repair, or left out and counted if it says that it may be', () => {
+  it('is rejected by repair, or skipped and counted if it is marked as skippable', () => {
     expect(() => rewrite(emptyRecord(UNKNOWN_KIND))).toThrow(LogVersionError);
     expect(rewrite(emptyRecord(UNKNOWN_KIND, SKIPPABLE)).skipped.records).toBe(1);
   });

@@ -2,11 +2,11 @@ import type { JobStore, LeasedJob, NewJob } from '@holdfast/contract';
 
 const HOUR_MS = 3_600_000;
 export const HOSTILE_QUEUE = 'Ünï \u0000\u0001 "\\\' 名前';
-/** Every byte there is. */
+/** Contains every byte value. */
 const BYTES = Uint8Array.from({ length: 512 }, (_, index) => index % 256);
 const NASTY = `\u0000\u0001\u202e'"\\x41 \\u0000 {"a":[1]} ${'\u{1f600}'} \u2028 $1 hf.job NULL\n\r\t`;
 
-/** Ids by what was done to the jobs. */
+/** The ids of the sample jobs that tests refer to. */
 export interface SampleJobs {
   readonly leased: readonly string[];
   readonly keyed: string;
@@ -23,7 +23,7 @@ export const REQUESTED: readonly NewJob[] = [
 export const REQUEST_ID = `r ${NASTY}`.slice(0, 40);
 const BY = { actor: 'Anna \u0000', reason: `because ${NASTY}` };
 
-/** Jobs in every state that there is, with every field, and all that stands beside them. The last ones are leased still. */
+/** Creates jobs in every state with every field, plus pauses, dedupe keys and a request id. Leaves two jobs leased. */
 export async function createSampleJobs(store: JobStore): Promise<SampleJobs> {
   await waiting(store);
   await ended(store);
@@ -115,13 +115,13 @@ async function ended(store: JobStore): Promise<void> {
   const cancelled = await one(store, 'ended');
   await store.cancel({ ids: [cancelled.id] }, { actor: 'c' });
   await store.enqueue([job('late', { expiresInMs: 1 })]);
-  // By itself, as soon as somebody looks.
+  // The store expires the job automatically, at the latest when it is queried.
   while ((await store.browse({ queue: 'late', state: 'cancelled' }, { limit: 1 })).rows.length === 0) {
     await new Promise((resolve) => setImmediate(resolve));
   }
 }
 
-/** A completed job in the window of its key, which a live one takes too. */
+/** Creates a completed job within its dedupe window, and an unfinished job with the same key. */
 async function twice(store: JobStore): Promise<void> {
   const again = job('twice', { dedupe: { key: 'k', forMs: HOUR_MS, onConflict: 'runOnceMore' } });
   await store.enqueue([again]);

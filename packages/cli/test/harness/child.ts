@@ -10,7 +10,7 @@ const PATHS = {
   holdfast: '../../dist/bin.js',
 };
 
-/** A real process of a program of these tests, or of the built command. Ends with the test. */
+/** Spawns a test program or the built CLI. The process is killed when the test ends. */
 export function start(program: keyof typeof PATHS, words: readonly string[], env: Record<string, string> = {}) {
   const path = fileURLToPath(new URL(PATHS[program], import.meta.url));
   const child = spawn(process.execPath, [path, ...words], { stdio: 'pipe', env: { ...process.env, ...env } });
@@ -18,18 +18,18 @@ export function start(program: keyof typeof PATHS, words: readonly string[], env
   return child;
 }
 
-/** Resolves when the process has said so many lines. */
+/** Resolves once the process has printed `count` lines. */
 export async function linesOf(child: ChildProcess, count: number): Promise<void> {
-  if (child.stdout === null) throw new Error('It has no output.');
+  if (child.stdout === null) throw new Error('The process has no stdout.');
   let lines = 0;
   for await (const _ of createInterface({ input: child.stdout })) if (++lines === count) return;
   throw new Error(`The process ended after ${lines} lines.`);
 }
 
-/** Everything it says until its end. */
+/** Reads a stream to its end. */
 export async function textOf(stream: NodeJS.ReadableStream): Promise<string> {
   let text = '';
-  for await (const piece of stream) text += String(piece);
+  for await (const chunk of stream) text += String(chunk);
   return text;
 }
 

@@ -7,14 +7,14 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
 import { run } from '../../src/run.js';
 
-/** A directory of its own for the test that runs now; removed when that has ended. */
+/** Creates a temporary directory that is removed when the current test ends. */
 export function scratchDirectory(): string {
   const directory = mkdtempSync(join(tmpdir(), 'holdfast-cli-'));
   onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
   return directory;
 }
 
-/** A stream that keeps what it gets. */
+/** A stream that collects its output. */
 export class Sink extends Writable {
   text = '';
   readonly isTTY: boolean;
@@ -24,13 +24,13 @@ export class Sink extends Writable {
     this.isTTY = isTTY;
   }
 
-  override _write(piece: Buffer, _encoding: BufferEncoding, done: () => void): void {
-    this.text += piece.toString('utf8');
+  override _write(chunk: Buffer, _encoding: BufferEncoding, done: () => void): void {
+    this.text += chunk.toString('utf8');
     done();
   }
 }
 
-/** Looks now and then: whoever looks all the time takes the processor from the one who is waited for. */
+/** Polls with a delay, because busy waiting would take CPU time from the awaited process. */
 export async function until(condition: () => boolean | Promise<boolean>): Promise<void> {
   while (!(await condition())) await delay(20);
 }
@@ -50,7 +50,7 @@ interface Surroundings {
   stopped?(): Promise<void>;
 }
 
-/** Runs a command line as `holdfast` would. */
+/** Runs a `holdfast` command line in this process. */
 export async function holdfast(words: readonly string[], surroundings: Surroundings = {}): Promise<Ended> {
   const { isTTY = false, env = {}, monotonicMs = () => 0, now = () => 1_790_000_000_000 } = surroundings;
   const { stopped = async () => {}, input = '' } = surroundings;
@@ -69,7 +69,7 @@ export function jsonLines(text: string): Record<string, unknown>[] {
     .map((line) => JSON.parse(line) as Record<string, unknown>);
 }
 
-/** Names, sums and times of the files of a directory: equal before and after what must not change it. */
+/** The names, sizes, times and hashes of a directory's files, for checking that nothing changed. */
 export function stateOf(directory: string): string[] {
   return readdirSync(directory)
     .sort()
@@ -94,7 +94,7 @@ export function flipByte(file: string, offset: number): void {
   });
 }
 
-/** Cuts off so many of the bytes that were written, and the zeros behind them that were written ahead. */
+/** Truncates the last `length` written bytes, along with the preallocated zeros after them. */
 export function cutEnd(file: string, length: number): void {
   changeFile(file, (bytes) => bytes.subarray(0, bytes.findLastIndex((byte) => byte !== 0) + 1 - length));
 }

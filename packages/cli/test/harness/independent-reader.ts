@@ -2,12 +2,12 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /*
- * A reader of a log written from docs/internals/log-format.md alone. It shares no code with Holdfast, does nothing clever, and says the same
- * as `holdfast dump`: the page draws every byte, or this would not be possible.
+ * A simple log reader written from docs/internals/log-format.md alone, sharing no code with Holdfast. Matching the
+ * output of `holdfast dump` shows that the page documents every byte.
  */
 type Line = Record<string, unknown>;
 
-/** @param readBody what to make of the body of a record; the records of a log need not be those of a job queue */
+/** @param readBody decodes a record body; the default decodes job records */
 export function readIndependently(
   directory: string,
   readBody: (kind: number, body: Buffer) => Line = readJobRecord,
@@ -77,7 +77,7 @@ function readFrame(segment: number, bytes: Buffer, at: number, add: Add, readBod
     const bodyBytes = records.readUInt32LE(from);
     const end = from + 12 + bodyBytes;
     if (records.readUInt32LE(from + 4) !== crc(records.subarray(from + 8, end)))
-      throw new Error('a record is not whole');
+      throw new Error('a record does not match its checksum');
     add({
       ...readHead({ segment, offset: at + 64 + from, seq }, records.subarray(from, end)),
       ...readBody(records.readUInt8(from + 8), records.subarray(from + 12, end)),
@@ -209,7 +209,7 @@ function hex64(bytes: Buffer, at: number): string {
   return bytes.readBigUInt64LE(at).toString(16).padStart(16, '0');
 }
 
-/** CRC-32C, a bit at a time. */
+/** Bitwise CRC-32C. */
 function crc(bytes: Uint8Array): number {
   let sum = 0xffffffff;
   for (const byte of bytes) {

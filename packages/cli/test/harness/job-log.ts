@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { type LogStore, openLogStore } from '@holdfast/core';
 import { scratchDirectory } from './cli.js';
 
-/** What was done to the jobs of a log, by id. */
+/** A log directory, with its job ids by state. */
 export interface JobLog {
   readonly directory: string;
   readonly ready: readonly string[];
@@ -16,8 +16,8 @@ const ENQUEUES = 20;
 const JOBS_EACH = 20;
 
 /**
- * A log of two segments with 402 jobs in all states: enqueued, twenty a frame; ten leased, acked and so on, each act in frames of its
- * own. Left as a killed process leaves it, or closed in order.
+ * Creates a two-segment log with 402 ready, leased, completed and dead jobs. Jobs are enqueued twenty per frame, and
+ * each later step has its own frames. The log is either closed cleanly or left as a killed process would leave it.
  */
 export async function makeJobLog(end: 'killed' | 'closed'): Promise<JobLog> {
   const parent = scratchDirectory();
@@ -49,7 +49,7 @@ async function workOn(store: LogStore) {
   await store.ack(refs.slice(0, 10).map((ref) => ({ ...ref, result: '"done"' })));
   // biome-ignore lint/suspicious/noThenProperty: the contract's word; never awaited
   await store.fail(refs.slice(10, 15).map((ref) => ({ ...ref, error, then: 'dead' })));
-  // The first is durable with all before it, and the second proves that.
+  // The first makes all earlier frames durable, and the second records that fact.
   for (const payload of ['first', 'second']) {
     ids.push(...(await store.enqueue([{ queue: 'mail', name: 'send', payload }])).map(({ id }) => id));
   }
@@ -63,8 +63,8 @@ async function workOn(store: LogStore) {
 }
 
 /**
- * Opens a log with the engine. @returns the states of its jobs by id; those that wait are all `waiting`, because time makes the
- * scheduled ones ready
+ * Opens a log with the engine. @returns job states by id, with both scheduled and ready as `waiting`, since time
+ * changes one to the other
  */
 export async function jobsOf(directory: string): Promise<Map<string, string>> {
   const store = await openLogStore({ directory });

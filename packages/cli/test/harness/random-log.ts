@@ -8,7 +8,7 @@ import { NodeFileSystem } from '@holdfast/core/log';
 const QUEUES = ['mail', 'files'];
 const STEP_MS = 700;
 
-/** Numbers from a seed: the same seed gives the same run. */
+/** A deterministic random number generator. */
 export class SeededRandom implements Random {
   #state: number;
 
@@ -24,7 +24,7 @@ export class SeededRandom implements Random {
     return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
   }
 
-  /** From 0 up to below `end`. */
+  /** An integer from 0 to `end` - 1. */
   below(end: number): number {
     return Math.floor(this.fraction() * end);
   }
@@ -34,7 +34,7 @@ export class SeededRandom implements Random {
   }
 }
 
-/** Only its wall time moves, by what the test adds. No timer fires or becomes late, so nothing is compacted. */
+/** A clock whose wall time the test advances. Timers never fire or become overdue, so compaction never runs. */
 class FrozenClock implements Clock {
   elapsedMs = 0;
 
@@ -58,23 +58,25 @@ export interface JobFacts {
   readonly payload: string;
 }
 
-/** A log after a random life over several opens, cut off without a close, and each job as its engine saw it last. */
+/**
+ * Creates a log from random operations over several opens, ending without a close. Also returns each job's final state.
+ */
 export async function makeRandomLog(
   parent: string,
-  dice: SeededRandom,
+  rng: SeededRandom,
 ): Promise<{ directory: string; jobs: Map<string, JobFacts> }> {
   const clock = new FrozenClock();
   const payloads = new Map<string, string>();
   let directory = join(parent, 'log-0');
-  for (let life = 1; ; life++) {
-    const store = await open(directory, clock, dice);
-    for (let steps = 5 + dice.below(15); steps > 0; steps--) await step(store, clock, dice, payloads);
-    // So that all of it is proven to have been durable.
-    for (let proof = 0; proof < 2; proof++) await enqueue(store, 1, dice, payloads);
-    const isLast = life === 3;
-    const isCut = isLast || dice.below(2) === 0;
+  for (let sample = 1; ; sample++) {
+    const store = await open(directory, clock, rng);
+    for (let steps = 5 + rng.below(15); steps > 0; steps--) await step(store, clock, rng, payloads);
+    // Two more frames record that everything before them was durable.
+    for (let proof = 0; proof < 2; proof++) await enqueue(store, 1, rng, payloads);
+    const isLast = sample === 3;
+    const isCut = isLast || rng.below(2) === 0;
     const states = isLast ? await statesOf(store) : undefined;
-    const next = join(parent, `log-${life}`);
+    const next = join(parent, `log-${sample}`);
     if (isCut) cpSync(directory, next, { recursive: true });
     await store.close();
     if (!isCut) cpSync(directory, next, { recursive: true });
@@ -106,39 +108,39 @@ export async function statesOf(store: LogStore): Promise<Map<string, JobState>> 
 async function step(
   store: LogStore,
   clock: FrozenClock,
-  dice: SeededRandom,
+  rng: SeededRandom,
   payloads: Map<string, string>,
 ): Promise<void> {
-  clock.elapsedMs += dice.below(STEP_MS);
-  if (dice.below(3) === 0) await enqueue(store, 1 + dice.below(6), dice, payloads);
-  const leased = await store.claim({ queues: QUEUES, limit: 1 + dice.below(5), leaseMs: 3_600_000, worker: 'w' });
+  clock.elapsedMs += rng.below(STEP_MS);
+  if (rng.below(3) === 0) await enqueue(store, 1 + rng.below(6), rng, payloads);
+  const leased = await store.claim({ queues: QUEUES, limit: 1 + rng.below(5), leaseMs: 3_600_000, worker: 'w' });
   for (const { id, token } of leased) {
-    const error = { class: 'Error', message: 'm'.repeat(dice.below(40)) };
-    const fate = dice.below(6);
-    if (fate < 2) await store.ack([{ id, token, result: 'r'.repeat(dice.below(20)) }]);
+    const error = { class: 'Error', message: 'm'.repeat(rng.below(40)) };
+    const fate = rng.below(6);
+    if (fate < 2) await store.ack([{ id, token, result: 'r'.repeat(rng.below(20)) }]);
     // biome-ignore lint/suspicious/noThenProperty: the contract's word; never awaited
     if (fate === 2) await store.fail([{ id, token, error, then: 'dead' }]);
     // biome-ignore lint/suspicious/noThenProperty: as above
     if (fate === 3) await store.fail([{ id, token, error, then: 'backoff' }]);
     if (fate === 4) await store.release([{ id, token }]);
   }
-  if (dice.below(4) === 0) await store.redrive({ all: { state: 'dead' } }, { actor: 'a' });
+  if (rng.below(4) === 0) await store.redrive({ all: { state: 'dead' } }, { actor: 'a' });
 }
 
 async function enqueue(
   store: LogStore,
   count: number,
-  dice: SeededRandom,
+  rng: SeededRandom,
   payloads: Map<string, string>,
 ): Promise<void> {
   const jobs = Array.from({ length: count }, () => ({
-    queue: QUEUES[dice.below(2)] ?? '',
+    queue: QUEUES[rng.below(2)] ?? '',
     name: 'n',
-    payload: JSON.stringify({ at: dice.fraction(), text: 'x'.repeat(dice.below(300)) }),
-    ...(dice.below(6) === 0 ? { dedupe: { key: `key ${dice.below(3)}`, forMs: 5000 } } : {}),
+    payload: JSON.stringify({ at: rng.fraction(), text: 'x'.repeat(rng.below(300)) }),
+    ...(rng.below(6) === 0 ? { dedupe: { key: `key ${rng.below(3)}`, forMs: 5000 } } : {}),
   }));
-  const requestId = `request ${dice.fraction()}`;
-  const answers = await store.enqueue(jobs, dice.below(3) === 0 ? { requestId } : undefined);
+  const requestId = `request ${rng.fraction()}`;
+  const answers = await store.enqueue(jobs, rng.below(3) === 0 ? { requestId } : undefined);
   for (const [index, { id, outcome }] of answers.entries()) {
     if (outcome === 'created') payloads.set(id, jobs[index]?.payload ?? '');
   }

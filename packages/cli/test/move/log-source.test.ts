@@ -21,7 +21,7 @@ function logIn(directory: string): LogDirectory {
   });
 }
 
-/** As a snapshot leaves it: no store was ever opened there, so there is no file whose lock could be held. */
+/** A fresh snapshot. It has never been opened, so it has no lock file. */
 async function neverOpened(): Promise<string> {
   const [live, copy] = [join(scratchDirectory(), 'live'), join(scratchDirectory(), 'copy')];
   const store = await openLogStore({ directory: live });
@@ -31,7 +31,7 @@ async function neverOpened(): Promise<string> {
   return copy;
 }
 
-it('notices that a log which nothing could lock is opened while it is read', async () => {
+it('detects that a log without a lock file was opened during the read', async () => {
   const directory = await neverOpened();
   await logIn(directory).readWhole(async (contents) => {
     await contents.requireUnchanged();
@@ -42,7 +42,7 @@ it('notices that a log which nothing could lock is opened while it is read', asy
   });
 });
 
-it('keeps owners out of a log that was opened before', async () => {
+it('locks a log that has a lock file during the read', async () => {
   const directory = await neverOpened();
   await (await openLogStore({ directory })).close();
   await logIn(directory).readWhole(async (contents) => {

@@ -17,7 +17,7 @@ const ORIGIN = {
 };
 const CLOCK = { now: () => 1_790_000_000_000, monotonicMs: () => 0 };
 
-/** Fails at the last of so many renames that would put something in its place. */
+/** Fails the nth rename into the target directory. */
 class FailingDisk extends NodeFileSystem {
   readonly #directory: string;
   #left: number;
@@ -38,27 +38,27 @@ function begin(place: TargetPlace, disk?: NodeFileSystem): LogTarget {
   return LogTarget.begin(place, ORIGIN, CLOCK, disk);
 }
 
-function place(made: LogTarget): void {
-  made.log.close();
-  made.place('move-report.json', '{}');
+function place(written: LogTarget): void {
+  written.log.close();
+  written.place('move-report.json', '{}');
 }
 
-describe('the place of a moved log', () => {
-  it("is nobody else's until the log is there, also when the log is closed already", async () => {
+describe('the target directory of a move', () => {
+  it('stays locked until the log is in place, even after the log is closed', async () => {
     const directory = join(scratchDirectory(), 'to');
-    const made = begin(movePlace(directory));
+    const written = begin(movePlace(directory));
     expect(() => begin(movePlace(directory))).toThrow('is in use by process');
-    made.log.close();
+    written.log.close();
     expect(() => begin(movePlace(directory))).toThrow('is in use by process');
     await expect(openLogStore({ directory })).rejects.toMatchObject({ code: 'STORE_LOCKED' });
-    expect(segmentsOf(made.unfinished)).toHaveLength(1);
-    made.place('move-report.json', '{}');
+    expect(segmentsOf(written.unfinished)).toHaveLength(1);
+    written.place('move-report.json', '{}');
     expect(readdirSync(directory).sort()).toEqual(['0000000002.segment', 'lock', 'move-report.json']);
     expect(() => begin(movePlace(directory))).toThrow('is not empty');
     await (await openLogStore({ directory })).close();
   });
 
-  it('is looked at again when the lock is taken', () => {
+  it('is checked again after the lock is taken', () => {
     const directory = join(scratchDirectory(), 'to');
     let asked = 0;
     const { requireFree, ...rest } = movePlace(directory);
@@ -66,7 +66,7 @@ describe('the place of a moved log', () => {
       ...rest,
       requireFree: () => {
         requireFree();
-        // Another run does all of its work between the two looks.
+        // Another run completes between the two checks.
         if (++asked === 1) place(begin(movePlace(directory)));
       },
     };
@@ -74,17 +74,17 @@ describe('the place of a moved log', () => {
     expect(targetState(directory)).toBe('log');
   });
 
-  it.for([1, 2] as const)('is as empty as before when the disk fails at rename %s', (renames) => {
+  it.for([1, 2] as const)('is left empty when rename %s fails', (renames) => {
     const directory = join(scratchDirectory(), 'to');
-    const made = begin(movePlace(directory), new FailingDisk(directory, renames));
-    expect(() => place(made)).toThrow('EIO');
-    made.discard();
+    const written = begin(movePlace(directory), new FailingDisk(directory, renames));
+    expect(() => place(written)).toThrow('EIO');
+    written.discard();
     expect(readdirSync(directory)).toEqual([]);
     place(begin(movePlace(directory)));
     expect(targetState(directory)).toBe('log');
   });
 
-  it('is taken over from a move that was cut off, and from nobody else', async () => {
+  it('counts as a leftover only if it contains nothing but files of an interrupted move', async () => {
     const directory = join(scratchDirectory(), 'to');
     const unfinished = join(directory, 'unfinished-move');
     const other = join(scratchDirectory(), 'other');
@@ -99,7 +99,7 @@ describe('the place of a moved log', () => {
     expect(targetState(directory)).toBe('other');
   });
 
-  it('is not taken from an application that has begun a store beside the rest of a move', async () => {
+  it('is rejected if an application created a store next to an interrupted move', async () => {
     const directory = join(scratchDirectory(), 'to');
     const unfinished = join(directory, 'unfinished-move');
     place(begin(movePlace(directory)));
@@ -111,7 +111,7 @@ describe('the place of a moved log', () => {
     expect(segmentsOf(directory)).toHaveLength(1);
   });
 
-  it('is not taken from a repair that was cut off', () => {
+  it('is rejected if it contains an interrupted repair', () => {
     const directory = join(scratchDirectory(), 'to');
     const repair = { directory, unfinished: 'unfinished', requireFree: () => {} };
     begin(repair).log.close();

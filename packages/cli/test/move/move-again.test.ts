@@ -7,25 +7,25 @@ import { DATABASES, move } from './move-harness.js';
 
 const HOUR_MS = 3_600_000;
 
-async function logAfter(life: (store: JobStore) => Promise<unknown>): Promise<string> {
+async function logAfter(sample: (store: JobStore) => Promise<unknown>): Promise<string> {
   const directory = join(scratchDirectory(), 'log');
   const store = await openLogStore({ directory });
-  await life(store);
+  await sample(store);
   await store.close();
   return directory;
 }
 
 const claim = (store: JobStore) => store.claim({ queues: ['q'], limit: 1, leaseMs: 60_000, worker: 'w' });
 
-describe.each(DATABASES)('a log into $kind', ({ schemaFor }) => {
-  it('is found done though it never held a job', async (context) => {
+describe.each(DATABASES)('repeating a move from a log to $kind', ({ schemaFor }) => {
+  it('reports an empty log as already moved', async (context) => {
     const schema = schemaFor(context);
     const words = [await logAfter(async () => {}), schema.url, '--schema', schema.name];
     expect(await move(words)).toMatchObject({ code: 0 });
     expect(await move(words)).toMatchObject({ code: 0, out: expect.stringContaining('already') });
   });
 
-  it('is found done hours later, when the window of a key is over', async (context) => {
+  it('reports the log as already moved after a dedupe window has expired', async (context) => {
     const schema = schemaFor(context);
     const directory = await logAfter(async (store) => {
       await store.enqueue([{ queue: 'q', name: 'n', payload: '', dedupe: { key: 'k', forMs: 60_000 } }]);
@@ -37,7 +37,7 @@ describe.each(DATABASES)('a log into $kind', ({ schemaFor }) => {
     expect(later).toMatchObject({ code: 0, err: '' });
   });
 
-  it('is not found done when the source has given out ids since, though their jobs are gone', async (context) => {
+  it('is rejected if the source has assigned more ids, even though their jobs are gone', async (context) => {
     const schema = schemaFor(context);
     const comeAndGo = async (store: JobStore) => {
       const [job] = await store.enqueue([{ queue: 'q', name: 'n', payload: '' }]);
@@ -49,10 +49,10 @@ describe.each(DATABASES)('a log into $kind', ({ schemaFor }) => {
     const store = await openLogStore({ directory });
     await comeAndGo(store);
     await store.close();
-    expect(await move(words)).toMatchObject({ code: 5, err: expect.stringContaining('give out again') });
+    expect(await move(words)).toMatchObject({ code: 5, err: expect.stringContaining('would assign again') });
   });
 
-  it('is not to be dropped when another run of the same move was faster', async (context) => {
+  it('does not suggest dropping the schema when a concurrent move finished first', async (context) => {
     const schema = schemaFor(context);
     const directory = await logAfter((store) => store.enqueue([{ queue: 'q', name: 'n', payload: '' }]));
     const words = [directory, schema.url, '--schema', schema.name];
@@ -61,13 +61,13 @@ describe.each(DATABASES)('a log into $kind', ({ schemaFor }) => {
     for (const { err } of both) expect(err).not.toContain('drop');
   });
 
-  it('says that it took less of a history than the log showed', async (context) => {
+  it("warns when it truncates a job's history", async (context) => {
     const schema = schemaFor(context);
     const directory = await logAfter(async (store) => {
       await store.enqueue([{ queue: 'q', name: 'n', payload: '' }]);
       for (let attempt = 0; attempt < 60; attempt++) await store.release(await claim(store));
     });
     const { out } = await move([directory, schema.url, '--schema', schema.name]);
-    expect(out).toContain('Of 1 job the oldest attempts were left out');
+    expect(out).toContain('The oldest attempts of 1 job were omitted');
   });
 });

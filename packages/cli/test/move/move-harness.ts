@@ -15,17 +15,17 @@ interface OpenOptions {
 }
 
 interface Connection {
-  ask<Row extends object>(text: string): Promise<Row[]>;
+  query<Row extends object>(text: string): Promise<Row[]>;
   end(): Promise<void>;
 }
 
 async function connectPostgres(connectionString: string): Promise<Connection> {
   const client = new pg.Client({ connectionString, connectionTimeoutMillis: CONNECT_TIMEOUT_MS });
-  // A server may end before its test does. Whoever asks then is told.
+  // A server may stop before its test ends. The next query then reports the error.
   client.on('error', () => {});
   await client.connect();
   return {
-    ask: async <Row extends object>(text: string) => (await client.query<Row & pg.QueryResultRow>(text)).rows,
+    query: async <Row extends object>(text: string) => (await client.query<Row & pg.QueryResultRow>(text)).rows,
     end: () => client.end().catch(() => {}),
   };
 }
@@ -34,7 +34,7 @@ async function connectMysql(uri: string): Promise<Connection> {
   const connection = await mysql.createConnection({ uri, connectTimeout: CONNECT_TIMEOUT_MS });
   connection.on('error', () => {});
   return {
-    ask: async <Row extends object>(text: string) => (await connection.query(text))[0] as Row[],
+    query: async <Row extends object>(text: string) => (await connection.query(text))[0] as Row[],
     end: () => connection.end().catch(() => {}),
   };
 }
@@ -47,14 +47,14 @@ function anyIn(column: string, texts: readonly string[]): string {
 
 let schemas = 0;
 
-/** A schema of its own for the test that runs now. */
+/** A database schema that is dropped when the current test ends. */
 export abstract class Schema {
   readonly name: string;
   readonly url: string;
-  /** One that stays: with a new one for each question nobody looks often enough to see what another process is at. */
+  /** Reused, because connecting for each query would poll too slowly to catch another process mid-statement. */
   #connection: Promise<Connection> | undefined;
 
-  /** @param name of a schema on another server, to move a store between the two */
+  /** @param name the name of a schema on another server, for moving a store between the two */
   constructor(url: string, name = `hf_move_${process.pid}_${Date.now().toString(36)}_${schemas++}`) {
     this.url = url;
     this.name = name;
@@ -69,19 +69,19 @@ export abstract class Schema {
   abstract open(options?: OpenOptions): Promise<JobStore>;
   protected abstract connect(): Promise<Connection>;
   abstract drop(): Promise<void>;
-  /** How many connections ask the server something with one of these texts in it, or have just asked it in a transaction that is open. */
-  abstract asking(...texts: readonly string[]): Promise<number>;
-  /** Resolves when no transaction holds anything of the schema. */
+  /** Counts the connections that are running a query with one of these texts, or ran it last in an open transaction. */
+  abstract countQueries(...texts: readonly string[]): Promise<number>;
+  /** Resolves when no transaction holds a lock in the schema. */
   abstract isFree(): Promise<void>;
-  /** Works with a store that is moved at this moment, as far as that can be done. @returns the exit code of that move */
+  /** Interferes with a move in progress from this schema. @returns the exit code that the move should end with */
   abstract disturb(): Promise<number>;
 
   async query<Row extends object>(text: string): Promise<Row[]> {
     this.#connection ??= this.connect();
-    return (await this.#connection).ask<Row>(text);
+    return (await this.#connection).query<Row>(text);
   }
 
-  /** As if the last process that told of its workers had ended long ago. */
+  /** Clears the worker registry, as if every process had stopped long ago. */
   async forgetWorkers(): Promise<void> {
     await this.query(`delete from ${this.name}.crew`);
   }
@@ -90,7 +90,7 @@ export abstract class Schema {
     await this.query(`update ${this.name}.lease set deadline_ms = 1`);
   }
 
-  /** Of all jobs and the places where they wait. */
+  /** The row counts of the job, ready, scheduled, queue and request tables. */
   async counts(): Promise<readonly number[]> {
     const counts = [];
     for (const table of ['job', 'ready', 'scheduled', 'queue', 'request']) {
@@ -120,18 +120,18 @@ class PostgresSchema extends Schema {
     await this.query(`drop schema if exists ${this.name} cascade`);
   }
 
-  /** Not the server itself, which clears tables away that a move has left. */
-  async asking(...texts: readonly string[]): Promise<number> {
+  /** Counts only client backends, since autovacuum may also work on these tables. */
+  async countQueries(...texts: readonly string[]): Promise<number> {
     const query = `select 1 from pg_stat_activity where pid <> pg_backend_pid() and backend_type = 'client backend'
       and (${anyIn('query', texts)}) and xact_start is not null`;
     return (await this.query(query)).length;
   }
 
   async isFree(): Promise<void> {
-    await until(async () => (await this.asking(this.name)) === 0);
+    await until(async () => (await this.countQueries(this.name)) === 0);
   }
 
-  /** No lock holds a sequence. */
+  /** Sequences cannot be locked, so this works during a move. */
   async disturb(): Promise<number> {
     await this.query(`select nextval('${this.name}.job_number')`);
     return 5;
@@ -155,8 +155,8 @@ class MysqlSchema extends Schema {
     await this.query(`drop database if exists ${this.name}`);
   }
 
-  /** Of an idle connection this server does not tell what it has asked last. */
-  async asking(...texts: readonly string[]): Promise<number> {
+  /** MySQL does not report the last query of an idle connection. */
+  async countQueries(...texts: readonly string[]): Promise<number> {
     const query = `select 1 from information_schema.processlist where id <> connection_id() and (${anyIn('info', texts)})`;
     return (await this.query(query)).length;
   }
@@ -165,7 +165,7 @@ class MysqlSchema extends Schema {
     await this.query(`update ${this.name}.meta set processes = processes`);
   }
 
-  /** Ends the connection that holds the tables: from then on others may work with the store. */
+  /** Kills the connection that locks the tables, which lets others use the store. */
   async disturb(): Promise<number> {
     const [holder] = await this.query<{ id: number }>(`select is_used_lock('hf:${this.name}:move') as id`);
     await this.query(`kill ${holder?.id}`);
@@ -173,10 +173,10 @@ class MysqlSchema extends Schema {
   }
 }
 
-/** A kind of database that stores are moved between, with the server that the environment names, or a local one that answers. */
+/** A database to test against: the server named in the environment, or else a local one. */
 export interface DatabaseKind {
   readonly kind: string;
-  /** @returns a schema; the test is skipped where no server answers */
+  /** @returns a new schema; skips the test if the server is not reachable */
   schemaFor(context: TestContext): Schema;
   /** The same schema on another server. */
   schemaAt(url: string, like: Schema): Schema;
@@ -184,7 +184,7 @@ export interface DatabaseKind {
 
 interface Server {
   readonly kind: string;
-  /** Of the environment. */
+  /** The environment variable that holds the server's URL. */
   readonly variable: string;
   readonly local: string;
   connect(url: string): Promise<Connection>;
@@ -203,7 +203,7 @@ async function findKind({ kind, variable, local, connect, Schema: Kind }: Server
   return {
     kind,
     schemaFor(context) {
-      context.skip(!answers, `no ${kind} answers at ${local}, and ${variable} names no other one`);
+      context.skip(!answers, `${kind} is not reachable at ${local}, and ${variable} is not set`);
       return new Kind(url);
     },
     schemaAt: (other, { name }) => new Kind(other, name),
@@ -228,12 +228,12 @@ export const MYSQL = await findKind({
 
 export const DATABASES: readonly DatabaseKind[] = [POSTGRES, MYSQL];
 
-/** Runs a move at the present time. */
+/** Runs `holdfast move` with the real clock. */
 export function move(words: readonly string[]): Promise<Ended> {
   return holdfast(['move', ...words], { now: () => Date.now() });
 }
 
-/** Everything that operators can see in a store, by the id of the job. */
+/** Everything that an operator can see in a store. */
 export interface StoreView {
   readonly jobs: ReadonlyMap<string, JobDetail>;
   readonly queues: readonly Pick<QueueSummary, 'name' | 'counts' | 'retrying' | 'paused'>[];
@@ -249,8 +249,8 @@ export async function viewOf(store: JobStore): Promise<StoreView> {
     const page = await store.browse({}, { limit: 200, ...(cursor === undefined ? {} : { cursor }) });
     for (const row of page.rows) {
       const detail = await store.job(row.id);
-      if (detail === undefined) throw new Error(`The job ${row.id} is listed, but not known.`);
-      // Where the record lies, and how many jobs are ahead, not every store tells.
+      if (detail === undefined) throw new Error(`Job ${row.id} is listed but cannot be read.`);
+      // Not every store reports the record location or the number of jobs ahead.
       const { record: _, ahead: __, ...shown } = detail;
       jobs.set(row.id, shown);
     }

@@ -29,7 +29,7 @@ async function makeLog(): Promise<string> {
 
 const MOMENTS = [
   ['while jobs are written', ['insert into %s.ready', 'insert into %s.job']],
-  ['while they are read again', ['payload_size from %s.job', 'from %s.job j', 'join %s.job j', 'from %s.act a']],
+  ['while jobs are verified', ['payload_size from %s.job', 'from %s.job j', 'join %s.job j', 'from %s.act a']],
 ] as const;
 const SIGNALS = ['SIGKILL', 'SIGINT'] as const;
 const WAYS = DATABASES.flatMap((database) =>
@@ -37,7 +37,7 @@ const WAYS = DATABASES.flatMap((database) =>
 );
 
 it.for(WAYS)(
-  'ended by $signal on the way into $kind $when, leaves nothing and can be begun again',
+  'a move to $kind that gets $signal $when leaves nothing behind and can be repeated',
   async ({ schemaFor, texts, signal }, context) => {
     const schema = schemaFor(context);
     const directory = await makeLog();
@@ -45,7 +45,7 @@ it.for(WAYS)(
     const words = [directory, schema.url, '--schema', schema.name];
     const child = start('holdfast', ['move', ...words]);
     const asked = texts.map((text) => text.replace('%s', schema.name));
-    while (child.exitCode === null && (await schema.asking(...asked)) === 0);
+    while (child.exitCode === null && (await schema.countQueries(...asked)) === 0);
     child.kill(signal);
     expect(await codeOf(child)).toBeNull();
     await schema.isFree();
@@ -58,7 +58,7 @@ it.for(WAYS)(
 );
 
 it.for(DATABASES)(
-  'disturbed or killed on the way from $kind into a log, leaves nothing that opens and can be begun again',
+  'a move from $kind that is disturbed or killed leaves no usable log and can be repeated',
   async ({ schemaFor }, context) => {
     const schema = schemaFor(context);
     const store = await schema.open();
@@ -86,7 +86,7 @@ it.for(DATABASES)(
   },
 );
 
-/** As a move leaves it that is cut off between its last steps. */
+/** Simulates a move that was interrupted between its final steps. */
 async function expectEachStepRepeats(directory: string, words: readonly string[]): Promise<void> {
   const unfinished = join(directory, 'unfinished-move');
   mkdirSync(unfinished);

@@ -29,10 +29,10 @@ it.for(DATABASES)(
   },
 );
 
-/** In whatever order leases are ended. */
+/** A constant random source, so that backoff does not depend on the order in which leases end. */
 const EVEN = { fraction: () => 0.5, bytes: (count: number) => new Uint8Array(count).fill(1) };
 
-/** As an open at one and the same moment shows it. */
+/** The store's contents when opened at a fixed time. */
 async function view(directory: string) {
   const store = await openFrozen(directory, EVEN);
   try {

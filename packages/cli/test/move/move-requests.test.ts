@@ -20,7 +20,7 @@ function requestsOf(count: number, jobs: number): MovedRequest[] {
   }));
 }
 
-/** A store that holds nothing else. */
+/** A store that contains only these requests. */
 function storeOf(requests: readonly MovedRequest[]): StoreContents {
   return {
     identity: { storeId: STORE_ID.toString('hex'), nextNumber: 2, nextToken: 1, nextEnd: 1, rankFloorMs: NOW_MS },
@@ -37,9 +37,9 @@ function storeOf(requests: readonly MovedRequest[]): StoreContents {
 
 it.each([
   ['requests', STORE_LIMITS.requestsKept + 1, 1],
-  ['jobs of requests', STORE_LIMITS.requestJobsKept / 10_000 + 1, 10_000],
+  ['request jobs', STORE_LIMITS.requestJobsKept / 10_000 + 1, 10_000],
 ])(
-  'takes a log for the copy of a database that has yet to forget its oldest %s',
+  'accepts a log as the copy of a database that is over its limit on %s',
   { timeout: 60_000 },
   async (_, count, jobs) => {
     const source = storeOf(requestsOf(count, jobs));
@@ -51,8 +51,8 @@ it.each([
   },
 );
 
-it('misses the oldest request that is within the bounds', async () => {
+it('detects a missing request that is within the limits', async () => {
   const requests = requestsOf(3, 1);
   const compared = compareStores(storeOf(requests), storeOf(requests.slice(1)), NOW_MS, () => {});
-  await expect(compared).rejects.toThrow('The copy lacks a request id.');
+  await expect(compared).rejects.toThrow('The copy is missing a request id.');
 });

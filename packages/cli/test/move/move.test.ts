@@ -14,38 +14,41 @@ import {
 import { flipByte, holdfast, scratchDirectory, segmentsOf, stateOf, until } from '../harness/cli.js';
 import { DATABASES, move, type Schema, type StoreView, viewOf } from './move-harness.js';
 
-/** A log with jobs in all states, as a process leaves it that is killed while two of them are leased. */
+/** A log with jobs in all states, as left by a process that was killed while two jobs were leased. */
 async function makeLog(): Promise<{ directory: string; life: SampleJobs; view: StoreView }> {
   const live = join(scratchDirectory(), 'live');
   const directory = join(scratchDirectory(), 'log');
   const store = await openLogStore({ directory: live, segmentBytes: 64 * 1024 });
-  const life = await createSampleJobs(store);
+  const sample = await createSampleJobs(store);
   const view = await viewOf(store);
   cpSync(live, directory, { recursive: true });
   await store.close();
-  return { directory, life, view };
+  return { directory, life: sample, view };
 }
 
 async function makeDatabase(schema: Schema): Promise<{ life: SampleJobs; view: StoreView }> {
   const store = await schema.open();
-  const life = await createSampleJobs(store);
+  const sample = await createSampleJobs(store);
   const view = await viewOf(store);
   await store.close();
   await schema.forgetWorkers();
-  return { life, view };
+  return { life: sample, view };
 }
 
-/** All that is seen of a moved store is as it was; but the leased jobs have been given back. */
-async function expectMoved(store: JobStore, { life, view }: { life: SampleJobs; view: StoreView }): Promise<void> {
+/** The moved store looks like the original, except that its leases have ended. */
+async function expectMoved(
+  store: JobStore,
+  { life: sample, view }: { life: SampleJobs; view: StoreView },
+): Promise<void> {
   await until(async () => (await store.leases(10)).length === 0);
   const found = await viewOf(store);
   expect([...found.jobs.keys()]).toEqual([...view.jobs.keys()]);
   for (const [id, job] of view.jobs) {
-    if (!life.leased.includes(id)) expect(found.jobs.get(id)).toEqual(job);
+    if (!sample.leased.includes(id)) expect(found.jobs.get(id)).toEqual(job);
   }
   const others = ({ queues }: StoreView) => queues.filter(({ name }) => name !== 'leased');
   expect(others(found)).toEqual(others(view));
-  await expectGivenBack(found, view, life);
+  await expectGivenBack(found, view, sample);
 }
 
 async function expectGivenBack(found: StoreView, view: StoreView, { leased }: SampleJobs): Promise<void> {
@@ -61,15 +64,18 @@ async function expectGivenBack(found: StoreView, view: StoreView, { leased }: Sa
   }
 }
 
-/** What callers rely on goes on where it was. */
-async function expectGoesOn(store: JobStore, { life, view }: { life: SampleJobs; view: StoreView }): Promise<void> {
+/** Request ids, dedupe keys, pauses, ids and tokens continue from the original store. */
+async function expectGoesOn(
+  store: JobStore,
+  { life: sample, view }: { life: SampleJobs; view: StoreView },
+): Promise<void> {
   expect(await store.enqueue(REQUESTED, { requestId: REQUEST_ID })).toMatchObject(
-    life.requested.map((id) => ({ id, outcome: 'created' })),
+    sample.requested.map((id) => ({ id, outcome: 'created' })),
   );
   await expect(store.enqueue([KEYED], { requestId: REQUEST_ID })).rejects.toMatchObject({ code: 'REQUEST_MISMATCH' });
   expect(await store.enqueue([KEYED, WINDOWED])).toMatchObject([
-    { id: life.keyed, outcome: 'duplicate' },
-    { id: life.windowed, outcome: 'duplicate', state: 'completed' },
+    { id: sample.keyed, outcome: 'duplicate' },
+    { id: sample.windowed, outcome: 'duplicate', state: 'completed' },
   ]);
   const [fresh] = await store.enqueue([{ queue: 'new', name: 'n', payload: '' }]);
   expect(view.jobs.has(fresh!.id)).toBe(false);
@@ -82,7 +88,7 @@ async function expectGoesOn(store: JobStore, { life, view }: { life: SampleJobs;
   expect(groups?.groups.reduce((sum, { count }) => sum + count, 0)).toBeGreaterThanOrEqual(2);
 }
 
-async function withLog<Answer>(directory: string, work: (store: LogStore) => Promise<Answer>): Promise<Answer> {
+async function withLog<Result>(directory: string, work: (store: LogStore) => Promise<Result>): Promise<Result> {
   const store = await openLogStore({ directory });
   try {
     return await work(store);
@@ -91,7 +97,7 @@ async function withLog<Answer>(directory: string, work: (store: LogStore) => Pro
   }
 }
 
-async function withDatabase<Answer>(schema: Schema, work: (store: JobStore) => Promise<Answer>): Promise<Answer> {
+async function withDatabase<Result>(schema: Schema, work: (store: JobStore) => Promise<Result>): Promise<Result> {
   const store = await schema.open();
   try {
     return await work(store);
@@ -101,23 +107,23 @@ async function withDatabase<Answer>(schema: Schema, work: (store: JobStore) => P
   }
 }
 
-describe.each(DATABASES)('a log into $kind', ({ schemaFor }) => {
-  it('takes everything along, and leaves the log as it was', async (context) => {
+describe.each(DATABASES)('moving a log to $kind', ({ schemaFor }) => {
+  it('copies everything and leaves the log unchanged', async (context) => {
     const schema = schemaFor(context);
-    const made = await makeLog();
-    const before = stateOf(made.directory);
-    const moved = await move([made.directory, schema.url, '--schema', schema.name]);
+    const written = await makeLog();
+    const before = stateOf(written.directory);
+    const moved = await move([written.directory, schema.url, '--schema', schema.name]);
     expect(moved).toMatchObject({ code: 0, err: '' });
-    expect(moved.out).toContain(`${made.view.jobs.size} jobs, each read again and compared`);
+    expect(moved.out).toContain(`${written.view.jobs.size} jobs, all read back and verified`);
     expect(moved.out).toContain('  leased: 2 leased\n');
-    expect(stateOf(made.directory)).toEqual(before);
+    expect(stateOf(written.directory)).toEqual(before);
     await withDatabase(schema, async (store) => {
-      await expectMoved(store, made);
-      await expectGoesOn(store, made);
+      await expectMoved(store, written);
+      await expectGoesOn(store, written);
     });
   });
 
-  it('is found done when it is begun again, until somebody works there', async (context) => {
+  it('reports a repeated move as already done, until the target is used', async (context) => {
     const schema = schemaFor(context);
     const { directory } = await makeLog();
     const words = [directory, schema.url, '--schema', schema.name, '--json'];
@@ -130,7 +136,7 @@ describe.each(DATABASES)('a log into $kind', ({ schemaFor }) => {
     expect(await move(words)).toMatchObject({ code: 5, out: '' });
   });
 
-  it('takes a log whose process was cut off, and none that is damaged', async (context) => {
+  it('accepts a log from a killed process, but rejects a damaged one', async (context) => {
     const schema = schemaFor(context);
     const parent = scratchDirectory();
     const live = await openLogStore({ directory: join(parent, 'live') });
@@ -146,7 +152,7 @@ describe.each(DATABASES)('a log into $kind', ({ schemaFor }) => {
     expect(JSON.parse(moved.out)).toMatchObject({ jobs: 51, counts: { ready: 51 } });
   });
 
-  it('leaves behind what is not to be kept, and lets the new store forget those first that ended first', async (context) => {
+  it('omits jobs beyond --keep, and preserves the order in which jobs finished', async (context) => {
     const [some, all] = [schemaFor(context), schemaFor(context)];
     const directory = join(scratchDirectory(), 'log');
     const ids = await withLog(directory, async (store) => {
@@ -166,7 +172,7 @@ describe.each(DATABASES)('a log into $kind', ({ schemaFor }) => {
     await store.close();
   });
 
-  it('takes along the keys of jobs that are left behind, there and back', async (context) => {
+  it('copies the dedupe keys of omitted jobs in both directions', async (context) => {
     const schema = schemaFor(context);
     const directory = join(scratchDirectory(), 'log');
     const keyed = { queue: 'q', name: 'n', payload: '', dedupe: { key: 'g', forMs: 3_600_000 } };
@@ -186,7 +192,7 @@ describe.each(DATABASES)('a log into $kind', ({ schemaFor }) => {
     await withLog(back, expectTaken);
   });
 
-  it('refuses a log that is open, and a schema that holds anything', async (context) => {
+  it('rejects a log that is open, and a schema that is not empty', async (context) => {
     const schema = schemaFor(context);
     const { directory } = await makeLog();
     const words = [directory, schema.url, '--schema', schema.name];
@@ -205,10 +211,10 @@ describe.each(DATABASES)('a log into $kind', ({ schemaFor }) => {
   });
 });
 
-describe.each(DATABASES)('$kind into a log', ({ schemaFor }) => {
-  it('takes everything along, and leaves the database as it was', async (context) => {
+describe.each(DATABASES)('moving $kind to a log', ({ schemaFor }) => {
+  it('copies everything and leaves the database unchanged', async (context) => {
     const schema = schemaFor(context);
-    const made = await makeDatabase(schema);
+    const written = await makeDatabase(schema);
     await schema.expireLeases();
     const directory = join(scratchDirectory(), 'moved');
     const moved = await move([schema.url, directory, '--schema', schema.name]);
@@ -217,14 +223,14 @@ describe.each(DATABASES)('$kind into a log', ({ schemaFor }) => {
     expect(readdirSync(directory).sort()).toEqual([expect.stringMatching(/segment$/), 'lock', 'move-report.json']);
     expect(await move([schema.url, directory, '--schema', schema.name])).toMatchObject({ code: 0 });
     await withLog(directory, async (store) => {
-      await expectMoved(store, made);
-      await expectGoesOn(store, made);
+      await expectMoved(store, written);
+      await expectGoesOn(store, written);
     });
     expect(await move([schema.url, directory, '--schema', schema.name])).toMatchObject({ code: 5 });
-    await withDatabase(schema, (store) => expectMoved(store, made));
+    await withDatabase(schema, (store) => expectMoved(store, written));
   });
 
-  it('refuses while somebody may work there', async (context) => {
+  it('rejects a database that may still be in use', async (context) => {
     const schema = schemaFor(context);
     const directory = join(scratchDirectory(), 'moved');
     const words = [schema.url, directory, '--schema', schema.name];
@@ -244,7 +250,7 @@ describe.each(DATABASES)('$kind into a log', ({ schemaFor }) => {
     expect(await move(words)).toMatchObject({ code: 0 });
   });
 
-  it('refuses a database that is the source under another name', async (context) => {
+  it('rejects a target that is the source under another URL', async (context) => {
     const schema = schemaFor(context);
     await withDatabase(schema, (store) => store.enqueue([{ queue: 'q', name: 'n', payload: '' }]));
     expect(await move([schema.url, schema.otherUrl, '--schema', schema.name])).toMatchObject({
@@ -254,17 +260,17 @@ describe.each(DATABASES)('$kind into a log', ({ schemaFor }) => {
     });
   });
 
-  it('notices a process without a session by its workers', async (context) => {
+  it('detects a process without a session through its workers', async (context) => {
     const schema = schemaFor(context);
     const store = await schema.open({ session: false });
     let worker = 0;
-    const tell = () => store.claim({ queues: ['q'], limit: 1, leaseMs: 1000, worker: `w${worker++}` });
-    await tell();
-    const told = () => schema.query(`select 1 from ${schema.name}.crew`);
-    await until(async () => (await told()).length > 0);
+    const report = () => store.claim({ queues: ['q'], limit: 1, leaseMs: 1000, worker: `w${worker++}` });
+    await report();
+    const reported = () => schema.query(`select 1 from ${schema.name}.crew`);
+    await until(async () => (await reported()).length > 0);
     let isOver = false;
-    const telling = (async () => {
-      while (!isOver) await tell();
+    const claiming = (async () => {
+      while (!isOver) await report();
     })();
     const directory = join(scratchDirectory(), 'moved');
     expect(await move([schema.url, directory, '--schema', schema.name])).toMatchObject({
@@ -272,11 +278,11 @@ describe.each(DATABASES)('$kind into a log', ({ schemaFor }) => {
       err: expect.stringContaining('has workers'),
     });
     isOver = true;
-    await telling;
+    await claiming;
     await store.close();
   });
 
-  it('refuses a directory that holds anything', async (context) => {
+  it('rejects a directory that is not empty', async (context) => {
     const schema = schemaFor(context);
     await withDatabase(schema, (store) => store.enqueue([{ queue: 'q', name: 'n', payload: '' }]));
     const { directory } = await makeLog();
@@ -285,7 +291,7 @@ describe.each(DATABASES)('$kind into a log', ({ schemaFor }) => {
     expect(stateOf(directory)).toEqual(before);
   });
 
-  it('keeps of a long history as much as a log keeps', async (context) => {
+  it("truncates a long history to the log's limit", async (context) => {
     const schema = schemaFor(context);
     const id = await withDatabase(schema, async (store) => {
       const [job] = await store.enqueue([{ queue: 'q', name: 'n', payload: '', maxAttempts: null }]);
@@ -301,7 +307,7 @@ describe.each(DATABASES)('$kind into a log', ({ schemaFor }) => {
     const moved = await move([schema.url, directory, '--schema', schema.name]);
     expect(moved).toMatchObject({
       code: 0,
-      out: expect.stringContaining('Of 1 job the oldest attempts were left out'),
+      out: expect.stringContaining('The oldest attempts of 1 job were omitted'),
     });
     const job = await withLog(directory, (store) => store.job(id));
     expect(job).toMatchObject({ attempts: 80 });
@@ -317,28 +323,25 @@ describe.each(DATABASES)('$kind into a log', ({ schemaFor }) => {
   });
 });
 
-it.for(DATABASES)(
-  'comes back from $kind as it went, and hands jobs out in the same order',
-  async ({ schemaFor }, context) => {
-    const schema = schemaFor(context);
-    const made = await makeLog();
-    const copy = join(scratchDirectory(), 'copy');
-    cpSync(made.directory, copy, { recursive: true });
-    const directory = join(scratchDirectory(), 'back');
-    expect(await move([made.directory, schema.url, '--schema', schema.name])).toMatchObject({ code: 0 });
-    expect(await move([schema.url, directory, '--schema', schema.name])).toMatchObject({ code: 0 });
-    await withLog(directory, (store) => expectMoved(store, made));
-    const queues = ['ready', 'acted', 'ended', 'elsewhere'];
-    const order = async (store: LogStore) => {
-      const jobs = await store.claim({ queues, limit: 100, leaseMs: 1000, worker: 'w' });
-      return jobs.map(({ id }) => id);
-    };
-    const claimed = await withLog(directory, order);
-    expect(claimed.length).toBeGreaterThan(8);
-    expect(claimed).toEqual(await withLog(copy, order));
-    expect(readFileSync(join(directory, 'move-report.json'), 'utf8')).toContain('storeId');
-  },
-);
+it.for(DATABASES)('round-trips a log through $kind, preserving the claim order', async ({ schemaFor }, context) => {
+  const schema = schemaFor(context);
+  const written = await makeLog();
+  const copy = join(scratchDirectory(), 'copy');
+  cpSync(written.directory, copy, { recursive: true });
+  const directory = join(scratchDirectory(), 'back');
+  expect(await move([written.directory, schema.url, '--schema', schema.name])).toMatchObject({ code: 0 });
+  expect(await move([schema.url, directory, '--schema', schema.name])).toMatchObject({ code: 0 });
+  await withLog(directory, (store) => expectMoved(store, written));
+  const queues = ['ready', 'acted', 'ended', 'elsewhere'];
+  const order = async (store: LogStore) => {
+    const jobs = await store.claim({ queues, limit: 100, leaseMs: 1000, worker: 'w' });
+    return jobs.map(({ id }) => id);
+  };
+  const claimed = await withLog(directory, order);
+  expect(claimed.length).toBeGreaterThan(8);
+  expect(claimed).toEqual(await withLog(copy, order));
+  expect(readFileSync(join(directory, 'move-report.json'), 'utf8')).toContain('storeId');
+});
 
 it.each([
   ['postgres://user:secret@127.0.0.1:99999/test', []],
@@ -348,7 +351,7 @@ it.each([
   ['mysql://user:secret@127.0.0.1:99999/test', []],
   ['mysql://user:secret@[::1/test', []],
   ['mariadb://user:secret@127.0.0.1/test', ['--schema', 'A`b']],
-])('says in a sentence that %s %j makes no sense', async (to, more) => {
+])('reports %s %j as a usage error, without a password or stack trace', async (to, more) => {
   const { code, err } = await holdfast(['move', scratchDirectory(), to, ...more]);
   expect([code, err]).toEqual([2, expect.not.stringMatching(/secret|\n +at /)]);
 });

@@ -12,17 +12,17 @@ import { onTestFinished } from 'vitest';
 const run = promisify(execFile);
 const BESIDE_THE_PATH = ['/usr/sbin', '/usr/local/sbin'];
 
-/** What is missing where there is no server of one's own: the reason of a skip. */
+/** The skip reason when no private server can be started. */
 export const NO_SERVER = 'no mariadb-install-db and mariadbd in PATH, /usr/sbin or /usr/local/sbin';
 
-/** A MariaDB server that belongs to the test that runs now. @returns its URL; `undefined` where none can be started on this machine */
+/** Starts a MariaDB server for the current test. @returns its URL, or `undefined` if MariaDB is not installed */
 export async function startPrivateMariadb(): Promise<string | undefined> {
   const [install, server] = [find('mariadb-install-db'), find('mariadbd')];
   if (install === undefined || server === undefined) return undefined;
   const directory = await mkdtemp('/tmp/hf-maria-');
   onTestFinished(() => rm(directory, { recursive: true, force: true }));
   const { username } = userInfo();
-  // A server that starts removes the temporary tables that it finds: those of another one that is at work, were the directory shared.
+  // Use a private tmpdir: on startup a server deletes the temporary tables it finds, including another server's.
   const where = [`--datadir=${join(directory, 'data')}`, `--tmpdir=${directory}`, `--user=${username}`];
   await chown(directory, process.getuid?.() ?? -1, process.getgid?.() ?? -1);
   await run(install, ['--no-defaults', ...where, '--auth-root-authentication-method=normal', '--skip-test-db']);

@@ -25,14 +25,14 @@ interface Damage {
 
 it(`repairs ${RUNS} random logs with random damage (HOLDFAST_SEED=${SEED})`, async () => {
   for (let round = 0; round < RUNS; round++) {
-    const dice = new SeededRandom(SEED + round);
+    const rng = new SeededRandom(SEED + round);
     const parent = mkdtempSync(join(tmpdir(), 'holdfast-random-'));
     try {
-      const { directory, jobs } = await makeRandomLog(parent, dice);
-      const whole = jsonLines((await holdfast(['dump', directory])).out);
-      const damages = hurt(directory, dice);
+      const { directory, jobs } = await makeRandomLog(parent, rng);
+      const intact = jsonLines((await holdfast(['dump', directory])).out);
+      const damages = corrupt(directory, rng);
       const context = `HOLDFAST_SEED=${SEED + round} HOLDFAST_RUNS=1: ${JSON.stringify(damages)}`;
-      await expectRepair(directory, join(parent, 'new'), { jobs, whole, damages, context });
+      await expectRepair(directory, join(parent, 'new'), { jobs, whole: intact, damages, context });
     } finally {
       rmSync(parent, { recursive: true, force: true });
     }
@@ -47,7 +47,7 @@ interface Expected {
 }
 
 async function expectRepair(directory: string, target: string, expected: Expected): Promise<void> {
-  const { jobs, whole, damages, context } = expected;
+  const { jobs, whole: intact, damages, context } = expected;
   const before = stateOf(directory);
   const { code, out, err } = await holdfast(['repair', directory, '--to', target, '--json']);
   expect(err, context).toBe('');
@@ -70,28 +70,28 @@ async function expectRepair(directory: string, target: string, expected: Expecte
   const [lease] = await store.claim({ queues: ['new'], limit: 1, leaseMs: 1000, worker: 'w' });
   await store.close();
   expect(numberOf(job?.id ?? ''), context).toBeGreaterThan(Math.max(...[...jobs.keys()].map(numberOf)));
-  const tokens = JSON.stringify(whole).matchAll(/"token":"([^"]+)"/g);
+  const tokens = JSON.stringify(intact).matchAll(/"token":"([^"]+)"/g);
   for (const [, token = ''] of tokens) expect((lease?.token ?? '') > token, context).toBe(true);
 
-  const hurtJobs = jobsIn(whole, damages);
+  const damagedJobs = jobsIn(intact, damages);
   const back = new Set([...report.mayComeBack.likely, ...report.mayComeBack.possible]);
   let completed = 0;
   for (const [id, { state }] of jobs) {
     const now = kept.get(id);
-    if (!hurtJobs.has(id))
-      expect(now, `${id} lies outside; ${context}`).toBe(
+    if (!damagedJobs.has(id))
+      expect(now, `${id} was not damaged; ${context}`).toBe(
         state === 'scheduled' ? 'ready' : state === 'ready' ? 'ready' : state,
       );
     if (now === undefined && !isNamedLost(report, id)) completed++;
     const cameBack = state === 'completed' && (now === 'ready' || now === 'leased');
-    if (cameBack) expect(back.has(id), `${id} came back unnamed; ${context}`).toBe(true);
+    if (cameBack) expect(back.has(id), `${id} will run again but was not reported; ${context}`).toBe(true);
   }
-  expect(completed, `completed jobs that are not kept; ${context}`).toBeLessThanOrEqual(
+  expect(completed, `completed jobs that were omitted; ${context}`).toBeLessThanOrEqual(
     report.completedJobsWithoutBeginning,
   );
 }
 
-/** The states that the records of a dump lead to; scheduled counts as ready. */
+/** Derives each job's final state from a dump, counting scheduled as ready. */
 function keptStates(out: string): Map<string, string> {
   const states = new Map<string, string>();
   const after: Record<string, string> = {
@@ -113,21 +113,21 @@ function jobsOfLine({ job, items }: Record<string, unknown>): string[] {
   return typeof job === 'string' ? [job, ...many] : many;
 }
 
-/** Jobs of which a record lies in a frame that was hurt, or in a file that is gone. */
-function jobsIn(whole: readonly Record<string, unknown>[], damages: readonly Damage[]): Set<string> {
-  const hurt = new Set<string>();
+/** The jobs that have a record in a damaged frame or a deleted file. */
+function jobsIn(intact: readonly Record<string, unknown>[], damages: readonly Damage[]): Set<string> {
+  const corrupt = new Set<string>();
   let frame = { from: 0, to: 0 };
   let file = '';
-  for (const line of whole) {
+  for (const line of intact) {
     if (line.type === 'segment') file = String(line.file);
     if (line.type === 'frame') {
       const from = Number(line.offset);
       frame = { from, to: from + 64 + Math.ceil(Number(line.recordsBytes) / 8) * 8 };
     }
-    const isHurt = damages.some(({ file: name, from, to }) => name === file && from < frame.to && to > frame.from);
-    if (line.type === 'record' && isHurt) for (const job of jobsOfLine(line)) hurt.add(job);
+    const isDamaged = damages.some(({ file: name, from, to }) => name === file && from < frame.to && to > frame.from);
+    if (line.type === 'record' && isDamaged) for (const job of jobsOfLine(line)) corrupt.add(job);
   }
-  return hurt;
+  return corrupt;
 }
 
 function isNamedLost({ jobsLost, jobsNeverSeen }: Report, id: string): boolean {
@@ -141,23 +141,23 @@ function numberOf(id: string): number {
   return Number.parseInt(id.split('-')[1] ?? '', 36);
 }
 
-/** One to three places: a flipped bit, a range of zeros or garbage, or a file that is gone. */
-function hurt(directory: string, dice: SeededRandom): Damage[] {
-  return Array.from({ length: 1 + dice.below(3) }, () => {
+/** Damages one to three places with a flipped bit, a range of zeros or garbage, or a deleted file. */
+function corrupt(directory: string, rng: SeededRandom): Damage[] {
+  return Array.from({ length: 1 + rng.below(3) }, () => {
     const files = segmentsOf(directory);
-    // The last two may end torn, which is no damage.
-    const path = files[dice.below(Math.max(1, files.length - 2))] ?? '';
+    // Skip the last two segments, where damage could pass for a torn write.
+    const path = files[rng.below(Math.max(1, files.length - 2))] ?? '';
     const bytes = readFileSync(path);
     const file = basename(path);
-    const how = dice.below(8);
-    const from = dice.below(bytes.length);
-    const to = how < 4 ? from + 1 : Math.min(bytes.length, from + 1 + dice.below(600));
+    const how = rng.below(8);
+    const from = rng.below(bytes.length);
+    const to = how < 4 ? from + 1 : Math.min(bytes.length, from + 1 + rng.below(600));
     if (how === 7 && files.length > 4) {
       rmSync(path);
       return { file, from: 0, to: Number.POSITIVE_INFINITY };
     }
     for (let at = from; at < to; at++)
-      bytes[at] = how < 4 ? bytes[at]! ^ (1 << dice.below(8)) : how === 4 ? 0 : dice.below(256);
+      bytes[at] = how < 4 ? bytes[at]! ^ (1 << rng.below(8)) : how === 4 ? 0 : rng.below(256);
     writeFileSync(path, bytes);
     return { file, from, to };
   });

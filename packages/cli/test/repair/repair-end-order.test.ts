@@ -17,7 +17,7 @@ async function enqueue(store: LogStore, count: number): Promise<string[]> {
   return jobs.map(({ id }) => id);
 }
 
-/** Ends all jobs of the queue, in this order. */
+/** Finishes the given jobs in order. */
 async function end(store: LogStore, how: string, ids: readonly string[]): Promise<void> {
   const jobs = await store.claim({ queues: ['q'], limit: ids.length, leaseMs: 60_000, worker: 'w' });
   const leases = ids.map((id) => jobs.find((job) => job.id === id)!);
@@ -35,7 +35,7 @@ async function repaired(directory: string): Promise<string> {
 }
 
 describe.each(['acked', 'cancelled', 'withdrawn', 'dead'])('jobs that were %s', (how) => {
-  it('stay forgotten, also where more are kept from now on', async () => {
+  it('stay deleted after a repair, even if retention is then raised', async () => {
     const directory = join(scratchDirectory(), 'log');
     const store = await open(directory, { ageMs: 1000 });
     const ids = await enqueue(store, 2);
@@ -45,7 +45,7 @@ describe.each(['acked', 'cancelled', 'withdrawn', 'dead'])('jobs that were %s', 
     expect(await jobsOf(await repaired(directory))).toEqual(new Map());
   });
 
-  it('keep the order of their ends where compaction has moved some, also in a second repair', async () => {
+  it('keep their end order through compaction and two repairs', async () => {
     const directory = join(scratchDirectory(), 'log');
     const store = await open(directory, { count: 102 });
     const moved = await enqueue(store, 100);
@@ -63,7 +63,7 @@ describe.each(['acked', 'cancelled', 'withdrawn', 'dead'])('jobs that were %s', 
     for (const count of [200, 101, 10, 1]) {
       const copy = await open(target, { count });
       const kept = async () => (await Promise.all(ids.map((id) => copy.job(id)))).flatMap((job) => job?.id ?? []);
-      // Dead jobs are forgotten a turn after the open.
+      // Excess dead jobs are deleted one turn after the store opens.
       await expect.poll(kept, SOON).toEqual(ids.slice(1).slice(-count));
       await copy.close();
     }

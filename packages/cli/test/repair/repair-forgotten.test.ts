@@ -19,7 +19,7 @@ async function letDie(store: LogStore, name: string): Promise<void> {
   await store.fail([{ ...job!, error: { class: 'Error', message: 'in vain' }, then: 'dead' }]);
 }
 
-/** Of two dead jobs, the one that is kept was enqueued many segments before the one that is forgotten. */
+/** Two dead jobs, of which the retained one was enqueued many segments before the deleted one. */
 async function storeWithForgottenJob() {
   const directory = join(scratchDirectory(), 'log');
   const store = await openLogStore({ directory, ...OPTIONS });
@@ -34,7 +34,7 @@ async function storeWithForgottenJob() {
   return { directory, store, kept, forgotten, target: join(scratchDirectory(), 'new') };
 }
 
-it('finds no loss in a dry run where a job was redriven after another was forgotten', async () => {
+it('reports no loss in a dry run when a job was redriven after another was deleted', async () => {
   const { directory, store, kept, target } = await storeWithForgottenJob();
   await store.redrive({ ids: [kept] }, BY);
   await store.close();
@@ -64,7 +64,7 @@ it('keeps a job whose redrive is lost and that ran again after retention had pas
   expect(Object.fromEntries(await jobsOf(target))).toEqual({ [redriven]: 'completed', [kept]: 'dead' });
 });
 
-it('brings back no forgotten dead job, which would push out one that compaction has moved', async () => {
+it('does not revive a deleted dead job, which would evict one that compaction moved', async () => {
   const { directory, store, kept, forgotten, target } = await storeWithForgottenJob();
   await store.remove({ all: { state: 'ready' } }, BY);
   const freedBytes = async () => (await store.storage()).compaction?.freedBytes;

@@ -9,7 +9,7 @@ const JOB = { queue: 'q', name: 'n', payload: '' };
 const KEYED = { ...JOB, dedupe: { key: 'k', onConflict: 'replace' } } as const;
 const BY = { actor: 'olga' };
 
-/** Repairs the log after one byte of the text in it was changed. */
+/** Corrupts the first occurrence of `text` in the log, then repairs the log. */
 async function repairWithout(directory: string, text: string) {
   const [file] = segmentsOf(directory);
   flipByte(file!, readFileSync(file!).indexOf(text));
@@ -21,8 +21,8 @@ async function repairWithout(directory: string, text: string) {
 
 it.each([
   ['nothing', false],
-  ['an act', true],
-])('does not call a job lost that a REPLACE holds whole, with %s between', async (_, isNamed) => {
+  ['an action', true],
+])('recovers a job from its REPLACE, with %s in between', async (_, isNamed) => {
   const directory = scratchDirectory();
   const store = await openLogStore({ directory });
   const [job] = await store.enqueue([{ ...KEYED, payload: 'first payload' }]);
@@ -52,12 +52,12 @@ async function justMoved(makeJob = reprioritised): Promise<{ directory: string; 
     await store.remove({ ids: [noise!.id] }, BY);
   }
   await store.close();
-  // A segment that was begun after the MOVE may have retired the first one.
+  // Retry if a segment started after the MOVE, because that may have retired the first one.
   const isLast = readFileSync(segmentsOf(directory).at(-1)!).includes('first payload');
   return isLast ? { directory, id } : justMoved(makeJob);
 }
 
-it('does not call a job lost that a MOVE holds whole', async () => {
+it('recovers a job from its MOVE', async () => {
   const { directory, id } = await justMoved();
   const { report, jobs } = await repairWithout(directory, 'first payload');
   expect(jobs.get(id)).toBe('waiting');
@@ -77,7 +77,7 @@ it('takes the payload of a lost REPLACE from the MOVE that followed it', async (
   expect(job).toMatchObject({ state: 'ready', payload: 'first payload' });
 });
 
-it('says that a lost REPLACE leaves the former payload, and how many jobs with a key were waiting', async () => {
+it('warns that a lost REPLACE leaves the previous payload, and counts the waiting jobs with a key', async () => {
   const directory = scratchDirectory();
   const store = await openLogStore({ directory });
   await store.enqueue([{ ...KEYED, dedupe: { key: 'leased', onConflict: 'replace' } }]);
@@ -88,7 +88,7 @@ it('says that a lost REPLACE leaves the former payload, and how many jobs with a
   await store.close();
 
   const { out, report } = await repairWithout(directory, 'second payload');
-  expect(out).toContain('1 job with a key was waiting');
-  expect(out).toContain('A job that was replaced in a lost part has its former payload and options.');
+  expect(out).toContain('1 job with a dedupe key was waiting');
+  expect(out).toContain('A job that was replaced in a damaged range has its previous payload and options.');
   expect(report).toMatchObject({ damage: [{ keyedJobsWaiting: 1 }] });
 });

@@ -27,7 +27,7 @@ async function repair(directory: string) {
   return { code, target, report: JSON.parse(out) as Report };
 }
 
-/** Where the frame is that holds the first record of this kind, or the last. */
+/** Locates the frame that holds the first or last record of a kind. */
 async function frameOf(
   directory: string,
   kind: string,
@@ -51,17 +51,17 @@ function zero(file: string, offset: number, bytes: number): void {
   writeFileSync(file, contents);
 }
 
-async function expectSound(target: string): Promise<void> {
+async function expectValid(target: string): Promise<void> {
   expect(await holdfast(['verify', target])).toMatchObject({ code: 0, err: '' });
 }
 
-describe('a sound log', () => {
-  it('is copied whole: same jobs, same ids, later tokens', async () => {
+describe('an undamaged log', () => {
+  it('is copied with the same jobs and ids, and later tokens', async () => {
     const log = await makeJobLog('closed');
     const { code, target, report } = await repair(log.directory);
     expect(code).toBe(0);
     expect(report).toMatchObject({ nothingLost: true, damage: [], jobsLost: [], historyGaps: [] });
-    await expectSound(target);
+    await expectValid(target);
     expect(await jobsOf(target)).toEqual(await jobsOf(log.directory));
     const next = async (directory: string) => {
       const store = await openLogStore({ directory });
@@ -76,7 +76,7 @@ describe('a sound log', () => {
     expect(after.token >= before.token).toBe(true);
   });
 
-  it('keeps what operators did', async () => {
+  it('keeps operator actions', async () => {
     const directory = scratchDirectory();
     const store = await openLogStore({ directory });
     const jobs = await store.enqueue(
@@ -114,22 +114,22 @@ describe('a sound log', () => {
     ]);
   });
 
-  it('is copied as an open would see it where its end is torn', async () => {
+  it('is copied without an incomplete final write', async () => {
     const log = await makeJobLog('killed');
     const last = segmentsOf(log.directory).at(-1) ?? '';
     cutEnd(last, 20);
     const { code, target, report } = await repair(log.directory);
     expect(code).toBe(0);
-    // The last frame is small where the engine had nothing else to write at that moment: then it is its header.
+    // If the last frame has no records, the cut falls in its header.
     expect(report.tornEnd).toMatchObject({ problem: expect.stringMatching(/^a frame (header )?is cut off$/) });
     expect(await jobsOf(target)).toEqual(await jobsOf(log.directory));
   });
 });
 
 describe('a damaged log', () => {
-  it('loses one job to one byte in its payload, and keeps all others', async () => {
+  it('loses only one job to a corrupted payload byte', async () => {
     const log = await makeJobLog('killed');
-    const whole = await jobsOfCopy(log);
+    const intact = await jobsOfCopy(log);
     const [first = ''] = segmentsOf(log.directory);
     flipByte(first, 40_000);
     expect((await holdfast(['verify', log.directory])).code).toBe(1);
@@ -142,11 +142,11 @@ describe('a damaged log', () => {
     expect(report.jobsNeverSeen).toEqual([{ firstJob: lost?.firstJob, lastJob: lost?.firstJob, jobsAtMost: 1 }]);
     const kept = await jobsOf(target);
     expect(kept.has(String(lost?.firstJob))).toBe(false);
-    expect(kept.size).toBe(whole.size - 1);
-    for (const [id, state] of kept) expect(whole.get(id)).toBe(state);
+    expect(kept.size).toBe(intact.size - 1);
+    for (const [id, state] of kept) expect(intact.get(id)).toBe(state);
   });
 
-  it('loses no job to a damaged header whose records fill the place between its neighbours', async () => {
+  it('loses no job to a damaged frame header if the records are intact', async () => {
     const log = await makeJobLog('killed');
     const { file, offset } = await frameOf(log.directory, 'ENQUEUE');
     flipByte(file, offset + 9);
@@ -156,7 +156,7 @@ describe('a damaged log', () => {
     expect((await jobsOf(target)).size).toBe(402);
   });
 
-  it('finds the records behind one whose length is damaged', async () => {
+  it('recovers the records after one with a damaged length', async () => {
     const log = await makeJobLog('killed');
     const { file, offset } = await frameOf(log.directory, 'ENQUEUE');
     const bytes = readFileSync(file);
@@ -164,19 +164,19 @@ describe('a damaged log', () => {
     flipByte(file, second);
     const { report } = await repair(log.directory);
     expect(report.damage).toEqual([expect.objectContaining({ recordsLost: 1, recordsSaved: 19 })]);
-    // It was completed, which other records tell.
+    // Later records show that the lost job had completed.
     expect(report).toMatchObject({ jobsNeverSeenAtMost: 0, completedJobsWithoutBeginning: 1, jobsLost: [] });
     expect(report.jobsNeverSeen).toEqual([]);
   });
 
-  it('names the completed jobs that come back when an ACK is lost', async () => {
+  it('lists the completed jobs that will run again when an ACK is lost', async () => {
     const log = await makeJobLog('killed');
     const { file, offset, bytes } = await frameOf(log.directory, 'ACK');
     zero(file, offset, bytes);
     const { code, target, report } = await repair(log.directory);
     expect(code).toBe(1);
     expect(report.mayComeBack.likely).toEqual(expect.arrayContaining([...log.completed]));
-    // Nothing else can come back: to be leased and completed takes two frames, and the dead ones were heard of later.
+    // No other job is affected: a lease and its completion take two frames, and the dead jobs have later records.
     expect([...report.mayComeBack.likely].sort()).toEqual([...log.completed, ...log.leased].sort());
     expect(report.mayComeBack.possible).toEqual([]);
     const kept = await jobsOf(target);
@@ -184,7 +184,7 @@ describe('a damaged log', () => {
     for (const id of log.dead) expect(kept.get(id)).toBe('dead');
   });
 
-  it('writes anew the attempts whose record is lost, so that their ends keep their meaning', async () => {
+  it('recreates lost attempts, so that the records that end them still apply', async () => {
     const log = await makeJobLog('killed');
     const { file, offset, bytes } = await frameOf(log.directory, 'ATTEMPT');
     zero(file, offset, bytes);
@@ -194,12 +194,12 @@ describe('a damaged log', () => {
     const kept = await jobsOf(target);
     for (const id of log.completed) expect(kept.get(id)).toBe('completed');
     for (const id of log.dead) expect(kept.get(id)).toBe('dead');
-    // The leases of the others are lost. Leased and completed they cannot be: that takes two frames.
+    // The other leases are lost. Those jobs cannot have completed in the gap, which would take two frames.
     for (const id of log.leased) expect(kept.get(id)).toBe('waiting');
     expect(report.mayComeBack).toEqual({ likely: [], possible: [] });
   });
 
-  it('names the jobs that may have run when several frames are lost', async () => {
+  it('lists the jobs that may have run when several frames are lost', async () => {
     const log = await makeJobLog('killed');
     const attempt = await frameOf(log.directory, 'ATTEMPT');
     const dead = await frameOf(log.directory, 'DEAD');
@@ -208,13 +208,13 @@ describe('a damaged log', () => {
     const kept = await jobsOf(target);
     const { likely, possible } = report.mayComeBack;
     expect(likely).toEqual([]);
-    // All that waited then; of those that came later nothing can be lost.
+    // Every job that was waiting then, but none of those enqueued later.
     expect(possible).toEqual(expect.arrayContaining([...log.completed, ...log.dead, ...log.leased]));
     expect(possible).toHaveLength(400);
     for (const id of log.completed) expect(kept.get(id)).toBe('waiting');
   });
 
-  it('names the jobs whose ENQUEUE is lost while later records speak of them', async () => {
+  it('lists the jobs whose ENQUEUE is lost but that later records refer to', async () => {
     const log = await makeJobLog('killed');
     const { file, offset, bytes } = await frameOf(log.directory, 'ENQUEUE');
     zero(file, offset, bytes);
@@ -226,7 +226,7 @@ describe('a damaged log', () => {
     expect(report).toMatchObject({ completedJobsWithoutBeginning: 10, jobsNeverSeenAtMost: 0 });
   });
 
-  it('gives out no id again, also when the last that was given out is lost', async () => {
+  it('never reuses an id, even if the last ENQUEUE is lost', async () => {
     const log = await makeJobLog('closed');
     const { file, offset, bytes } = await frameOf(log.directory, 'ENQUEUE', 'last');
     zero(file, offset, bytes);
@@ -238,14 +238,14 @@ describe('a damaged log', () => {
     expect(numberOf(job?.id)).toBeGreaterThan(numberOf(log.ready.at(-1)));
   });
 
-  it('is salvaged from what is left when a header or a whole segment is lost', async () => {
+  it('is salvaged when a segment header or an entire segment is lost', async () => {
     const log = await makeJobLog('killed');
     const [first = '', second = ''] = segmentsOf(log.directory);
     zero(first, 0, 256);
     const headless = await repair(log.directory);
     expect(headless.report).toMatchObject({ nothingLost: true, damage: [] });
     expect((await jobsOf(headless.target)).size).toBe(402);
-    // The last one has no successor that names its end: there its first frame proves whose it is.
+    // The last segment has no successor, so its salt comes from its first frame.
     zero(second, 0, 256);
     const bodies = await repair(log.directory);
     expect(bodies.report).toMatchObject({ nothingLost: true, storeIdKept: false });
@@ -255,12 +255,12 @@ describe('a damaged log', () => {
     expect(half.code).toBe(1);
     expect(half.report.jobsNeverSeenAtMost).toBeGreaterThan(200);
     expect(half.report.damage[0]).toMatchObject({ file: '0000000001.segment', problem: 'the file is missing' });
-    await expectSound(half.target);
+    await expectValid(half.target);
   });
 });
 
-describe('what it refuses', () => {
-  it('a target that is not empty, or lies in the source, or is a file', async () => {
+describe('repair rejects', () => {
+  it('a target that is not empty, is inside the source or is a file', async () => {
     const log = await makeJobLog('closed');
     const full = scratchDirectory();
     const file = join(full, 'notes');
@@ -289,12 +289,12 @@ describe('what it refuses', () => {
   it('a command line without a target', async () => {
     const { code, err } = await holdfast(['repair', scratchDirectory()]);
     expect(code).toBe(2);
-    expect(err).toContain('--to <new-dir> says where');
+    expect(err).toContain('--to <new-dir> is required');
   });
 });
 
-describe('what it writes', () => {
-  it('nothing with --dry-run, and the same report', async () => {
+describe('repair writes', () => {
+  it('nothing with --dry-run, but prints the same report', async () => {
     const log = await makeJobLog('killed');
     const [first = ''] = segmentsOf(log.directory);
     flipByte(first, 40_000);
@@ -309,24 +309,24 @@ describe('what it writes', () => {
     expect(text.out).toContain('1 record lost, 19 saved');
   });
 
-  it('segments and the report into an empty directory, and nothing else', async () => {
+  it('only segments, a lock file and the report', async () => {
     const log = await makeJobLog('closed');
     const target = scratchDirectory();
     mkdirSync(join(target, 'deeper'));
     const deeper = join(target, 'deeper');
     const { code, out } = await holdfast(['repair', log.directory, '--to', deeper]);
     expect(code).toBe(0);
-    expect(out).toContain('Nothing is lost.');
+    expect(out).toContain('Nothing was lost.');
     const names = readdirSync(deeper).sort();
     expect(names).toEqual([expect.stringMatching(/^\d{10}\.segment$/), 'lock', 'repair-report.json']);
     expect(JSON.parse(readFileSync(join(deeper, 'repair-report.json'), 'utf8'))).toMatchObject({ nothingLost: true });
   });
 });
 
-/** All that a store says of a job but for where its record lies. */
+/** A job's details without its record location. */
 async function jobWithoutPlace(store: LogStore, id: string) {
   const found = await store.job(id);
-  if (found === undefined) throw new Error(`The store does not know ${id}.`);
+  if (found === undefined) throw new Error(`The store has no job ${id}.`);
   const { record: _, ...job } = found;
   return job;
 }
@@ -335,14 +335,14 @@ function numberOf(id: string | undefined): number {
   return Number.parseInt(id?.split('-')[1] ?? '', 36);
 }
 
-/** The jobs that an open of the undamaged log finds. */
+/** The jobs in a copy of the log, so that the original is not opened. */
 async function jobsOfCopy({ directory }: JobLog): Promise<Map<string, string>> {
   const copy = join(scratchDirectory(), 'copy');
   cpSync(directory, copy, { recursive: true });
   return jobsOf(copy);
 }
 
-it('brings back no removed job of a store that keeps more than the default', async () => {
+it('does not revive a removed job in a store with more than the default retention', async () => {
   const directory = join(scratchDirectory(), 'log');
   const retention = { cancelled: { count: 2000 } };
   const store = await openLogStore({ directory, retention });

@@ -10,7 +10,7 @@ const ID = 7;
 const LOCATION = makeLocation(3, 512);
 const READS_MAX = 100;
 
-/** A log that answers every read with one note, and gives up where a walk would never end. */
+/** A log that returns the same note for every read, and throws instead of letting a walk loop forever. */
 function logOfNote(previous: number) {
   const note = { atMs: 1, id: ID, token: 1, previous, earlier: 0, told: 0, progress: '0.5', lines: [] };
   const buffer = new Uint8Array(noteBodyBytes(note));
@@ -28,7 +28,7 @@ it.each([
   ['itself', LOCATION],
   ['a later record', LOCATION + 64],
   ['no segment', 512],
-])('takes a record for damaged that names %s as the one before it', (_, previous) => {
+])('reports corruption for a history link that points to %s', (_, previous) => {
   for (const follow of [collectHistory, readHistory]) {
     const walk = () => follow(logOfNote(previous), ID, LOCATION);
     expect(walk).toThrow(LogCorruptError);

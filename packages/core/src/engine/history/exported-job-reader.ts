@@ -6,13 +6,13 @@ import { JobMover } from '../compaction/job-mover.js';
 const NOWHERE = {
   ensureFits: () => {},
   reserve: () => {
-    throw new Error('Jobs that are only read are not written.');
+    throw new Error('The exported job reader must not write to the log.');
   },
 };
 
 /**
- * Reads jobs of a replayed table as a MOVE would hold them, by their slots; writes nothing.
- * @returns what throws LogCorruptError if a record of the job is damaged; or what the disk says
+ * Creates a function that reads a replayed job, by slot, as the contents of a MOVE. It writes nothing, and throws
+ * LogCorruptError for a damaged record or the system error of a failed read.
  */
 export function exportedJobReader(
   table: JobTable,

@@ -14,6 +14,7 @@ import {
 import { decodeMove, HISTORY_ENTRIES_MAX, moveHistory } from '../../state/records/move-record.js';
 import { decodeNote } from '../../state/records/note-record.js';
 import { BodyReader, type RecordBody, RecordError, readU64 } from '../../state/records/record-body.js';
+import type { HistoryName } from '../../state/records/record-descriptors.js';
 import { CAUSE, type Cause, RECORD } from '../../state/records/record-kinds.js';
 import { decodeDead, decodeRedrive, decodeRelease, decodeRetry } from '../../state/records/settle-records.js';
 import { decodingAt } from '../recovery/corrupt-record.js';
@@ -24,29 +25,31 @@ export interface JobHistory {
   readonly acts: OperatorAction[];
   readonly result: Payload | undefined;
   readonly resultLost: boolean;
-  /** Why the job is cancelled, if it is. */
+  /** Meaningful only if the job is cancelled. */
   readonly cancelCause: 'operator' | 'expired' | 'handler';
 }
 
-/** A record of the log, or one inside a MOVE. */
+/** A record in the log, or a history entry inside a MOVE. */
 export type HistoryRecord = RecordBody & { readonly kind: number };
 
-/** Records read for one job: the latest ones of a job that was tried without end. */
+/** Only this many of a job's newest records are read, since a job can be retried indefinitely. */
 const RECORDS_READ_MAX = 1000;
 /** Segments are numbered from 1. */
 const FIRST_LOCATION = 2 ** 32;
 
-/** Acts whose records speak of many jobs. */
-type OneOfMany = 'cancel' | 'runNow' | 'reprioritise' | 'transfer';
+type BatchAction = 'cancel' | 'runNow' | 'reprioritise' | 'transfer';
 
-/** How an attempt ended; its beginning is the next record on the way back. */
+/** The kinds that a history link can point to. */
+type ChainKind = (typeof RECORD)[HistoryName | 'move'];
+
+/** How an attempt ended. The walk goes backwards, so it finds the end before the start. */
 interface End {
   readonly endedAtMs: number;
   readonly outcome: AttemptOutcome;
   readonly error?: JobError;
 }
 
-/** What was noted during an attempt. */
+/** The progress and log lines of one attempt. `told` counts all reported lines, including dropped ones. */
 interface Notes {
   readonly told: number;
   readonly progress: string;
@@ -54,8 +57,8 @@ interface Notes {
 }
 
 /**
- * Follows the chain of a job's records backwards from its last one.
- * @throws LogCorruptError if a record of the chain is damaged
+ * Reads a job's history by following its chain of records backwards.
+ * @throws LogCorruptError if a record in the chain is damaged
  */
 export function readHistory(log: RecordSource, id: number, lastLocation: number): JobHistory {
   const walk = new HistoryWalk(id);
@@ -64,7 +67,7 @@ export function readHistory(log: RecordSource, id: number, lastLocation: number)
   return walk.history();
 }
 
-/** The last error in a chain; `undefined` if it names none among the records that compaction would keep. */
+/** The job's most recent error. Searches only as many records as compaction would keep. */
 export function readLastError(log: RecordSource, lastLocation: number, id: number): JobError | undefined {
   const walk = new HistoryWalk(id, 'withoutLines');
   let location = lastLocation;
@@ -81,20 +84,22 @@ function stepAt(log: RecordSource, walk: HistoryWalk, location: number): number 
 }
 
 /**
- * A checksum does not show who wrote a record, and a chain that leads in a circle would hold up the engine for ever.
- * @returns `previous`, which the record at this location names as the one before it. @throws RecordError if it cannot be that
+ * Validates the link from the record at `location` to its predecessor. A valid checksum does not rule out a cycle,
+ * which would block the engine forever.
+ * @returns `previous`
+ * @throws RecordError unless the link is 0 or points to an earlier location
  */
 export function checkedLink(location: number, previous: number): number {
   if (previous === 0 || (previous >= FIRST_LOCATION && previous < location)) return previous;
-  throw new RecordError('names a place for the record before it where that cannot be');
+  throw new RecordError('has an invalid link to the previous record');
 }
 
-/** Takes in the history records of one job, newest first. */
+/** Builds a job's history from its records, which must be supplied newest first. */
 export class HistoryWalk {
   lastError: JobError | undefined;
   readonly #id: number;
   readonly #attempts: Attempt[] = [];
-  readonly #acts: OperatorAction[] = [];
+  readonly #actions: OperatorAction[] = [];
   #result: Payload | undefined;
   #resultLost = false;
   #cancelCause: JobHistory['cancelCause'] = 'operator';
@@ -103,7 +108,7 @@ export class HistoryWalk {
   readonly #allowance: LineAllowance | undefined;
   readonly #withTexts: boolean;
 
-  /** @param of `withoutTexts` leaves out errors and results, for those who only follow the chain */
+  /** @param of `withoutTexts` skips errors and results, for callers that only follow the chain */
   constructor(id: number, of: 'whole' | 'withoutLines' | 'withoutTexts' = 'whole') {
     this.#id = id;
     this.#allowance = of === 'withoutLines' ? undefined : new LineAllowance();
@@ -112,64 +117,58 @@ export class HistoryWalk {
 
   history(): JobHistory {
     const attempts = this.#attempts.reverse();
-    const acts = this.#acts.reverse();
-    return { attempts, acts, result: this.#result, resultLost: this.#resultLost, cancelCause: this.#cancelCause };
+    const actions = this.#actions.reverse();
+    return {
+      attempts,
+      acts: actions,
+      result: this.#result,
+      resultLost: this.#resultLost,
+      cancelCause: this.#cancelCause,
+    };
   }
 
-  /** Takes in one record. @returns the location of the one before it, or 0 */
+  /** Consumes one record. @returns the location of the job's previous record, or 0 */
   step(record: HistoryRecord): number {
-    switch (record.kind) {
-      case RECORD.attempt:
-        return this.#begun(record);
-      case RECORD.ack:
-        return this.#acked(record);
-      case RECORD.retry:
-        return this.#failed(decodeRetry(record, this.#withTexts));
-      case RECORD.dead:
-        return this.#failed(decodeDead(record, this.#withTexts));
-      case RECORD.withdraw:
-        return this.#withdrawn(record);
-      case RECORD.release:
-        return this.#released(record);
-      case RECORD.note:
-        return this.#noted(record);
-      case RECORD.redrive:
-        return this.#redriven(record);
-      case RECORD.move:
-        return this.#moved(record);
-      default:
-        return this.#acted(record);
-    }
+    const step = HistoryWalk.#STEPS[record.kind as ChainKind];
+    if (step === undefined) throw new RecordError(`has kind ${record.kind}, which is not valid in a job's history`);
+    return step(this, record);
   }
 
-  #acted(record: HistoryRecord): number {
-    switch (record.kind) {
-      case RECORD.cancel: {
-        const { atMs, previous } = this.#act('cancel', record);
-        // Of the attempt that comes next on the way back, unless that had ended before.
-        this.#end = { endedAtMs: atMs, outcome: 'cancelled' };
-        return previous;
-      }
-      case RECORD.runNow:
-        return this.#act('runNow', record).previous;
-      case RECORD.reprioritise:
-        return this.#act('reprioritise', record).previous;
-      case RECORD.transfer:
-        return this.#act('transfer', record).previous;
-      case RECORD.expire:
-        this.#cancelCause = 'expired';
-        return this.#item(record, ACTION_PARTS.expire).previous;
-      default:
-        throw new RecordError(`of kind ${record.kind} stands in the history of a job`);
-    }
+  static readonly #STEPS: Record<ChainKind, (walk: HistoryWalk, record: HistoryRecord) => number> = {
+    [RECORD.attempt]: (walk, record) => walk.#begun(record),
+    [RECORD.ack]: (walk, record) => walk.#acked(record),
+    [RECORD.retry]: (walk, record) => walk.#failed(decodeRetry(record, walk.#withTexts)),
+    [RECORD.dead]: (walk, record) => walk.#failed(decodeDead(record, walk.#withTexts)),
+    [RECORD.withdraw]: (walk, record) => walk.#withdrawn(record),
+    [RECORD.release]: (walk, record) => walk.#released(record),
+    [RECORD.note]: (walk, record) => walk.#noted(record),
+    [RECORD.redrive]: (walk, record) => walk.#redriven(record),
+    [RECORD.move]: (walk, record) => walk.#moved(record),
+    [RECORD.cancel]: (walk, record) => walk.#cancelled(record),
+    [RECORD.runNow]: (walk, record) => walk.#action('runNow', record).previous,
+    [RECORD.reprioritise]: (walk, record) => walk.#action('reprioritise', record).previous,
+    [RECORD.transfer]: (walk, record) => walk.#action('transfer', record).previous,
+    [RECORD.expire]: (walk, record) => walk.#expired(record),
+  };
+
+  #cancelled(record: HistoryRecord): number {
+    const { atMs, previous } = this.#action('cancel', record);
+    // Ends the attempt that the walk reaches next, unless that attempt has an end record of its own.
+    this.#end = { endedAtMs: atMs, outcome: 'cancelled' };
+    return previous;
   }
 
-  #act(act: OneOfMany, record: HistoryRecord): { atMs: number; previous: number } {
-    const { atMs, actor, reason, priority, from, to, previous } = this.#item(record, ACTION_PARTS[act]);
+  #expired(record: HistoryRecord): number {
+    this.#cancelCause = 'expired';
+    return this.#item(record, ACTION_PARTS.expire).previous;
+  }
+
+  #action(action: BatchAction, record: HistoryRecord): { atMs: number; previous: number } {
+    const { atMs, actor, reason, priority, from, to, previous } = this.#item(record, ACTION_PARTS[action]);
     const why = reason === '' ? {} : { reason };
-    const number = act === 'reprioritise' ? { priority } : {};
-    const queues = act === 'transfer' ? { fromQueue: from, toQueue: to } : {};
-    this.#acts.push({ act, atMs, actor, ...why, ...number, ...queues });
+    const number = action === 'reprioritise' ? { priority } : {};
+    const queues = action === 'transfer' ? { fromQueue: from, toQueue: to } : {};
+    this.#actions.push({ act: action, atMs, actor, ...why, ...number, ...queues });
     return { atMs, previous };
   }
 
@@ -177,12 +176,12 @@ export class HistoryWalk {
     return decodeActionOf(record, parts, this.#id);
   }
 
-  /** What was before a MOVE is in it. */
+  /** A MOVE contains all earlier history, so the chain ends here. */
   #moved(record: HistoryRecord): number {
     const move = decodeMove(record);
     this.#own(readU64(record.view, move.enqueue.offset));
     for (const entry of moveHistory(record, move)) {
-      if (entry.kind === RECORD.move) throw new RecordError('holds a MOVE as history');
+      if (entry.kind === RECORD.move) throw new RecordError('contains another MOVE in its history');
       this.step(entry);
     }
     return 0;
@@ -213,7 +212,7 @@ export class HistoryWalk {
       this.#end = { endedAtMs, outcome: 'completed' };
       return item.previous;
     }
-    throw new RecordError(`does not speak of job ${this.#id}`);
+    throw new RecordError(`does not refer to job ${this.#id}`);
   }
 
   #failed(fields: { id: number; atMs: number; previous: number; cause: Cause; error: JobError }): number {
@@ -238,7 +237,9 @@ export class HistoryWalk {
     return previous;
   }
 
-  /** On to the note with the lines before these, if any of them are still wanted: all notes of an attempt have the same `previous`. */
+  /**
+   * Follows `earlier` while more log lines are needed, and otherwise `previous`, which skips the attempt's other notes.
+   */
   #noted(record: HistoryRecord): number {
     const { id, previous, earlier, told, progress, lines } = decodeNote(record);
     this.#own(id);
@@ -252,12 +253,12 @@ export class HistoryWalk {
   #redriven(record: HistoryRecord): number {
     const { id, atMs, previous, actor, reason } = decodeRedrive(record);
     this.#own(id);
-    this.#acts.push({ act: 'redrive', atMs, actor, ...(reason === '' ? {} : { reason }) });
+    this.#actions.push({ act: 'redrive', atMs, actor, ...(reason === '' ? {} : { reason }) });
     return previous;
   }
 
   #own(id: number): void {
-    if (id !== this.#id) throw new RecordError(`speaks of job ${id}, not of job ${this.#id}`);
+    if (id !== this.#id) throw new RecordError(`refers to job ${id}, but job ${this.#id} was expected`);
   }
 }
 

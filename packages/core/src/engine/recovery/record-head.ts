@@ -1,2 +1,2 @@
-/** Of a record, before its body: docs/internals/log-format.md. */
+/** Size of the header that precedes each record body. See docs/internals/log-format.md. */
 export const RECORD_HEAD_BYTES = 12;

@@ -22,7 +22,7 @@ const TEMPLATES = [
 const EXTRAS = { extras: { timeoutMs: 9, headers: { trace: 'abc' } } };
 const ALL_OPTIONS = { ...EXTRAS, expiresAtMs: NOW_MS * 3, dedupe: { key: 'schlüssel', forMs: 60_000 } };
 
-/** So many jobs that are alike. */
+/** A group of identical jobs. */
 const anyGroup = fc.record({
   jobs: fc.constantFrom<number>(1, 1, 2, 3, 40, 300, 1100),
   idStep: fc.constantFrom(1, 1, 1, 100, 2 ** 31),
@@ -86,8 +86,8 @@ function framesOf(frames: readonly (readonly Group[])[]): Frame[] {
   });
 }
 
-/** Between two frames some jobs are tried and completed, so that rows are used again. */
-function replayed(frames: readonly Frame[], inRuns: boolean, table = new JobTable(retainLast(2))): string {
+/** Some jobs run and complete between frames, so that rows are reused. */
+function replayed(frames: readonly Frame[], inBatches: boolean, table = new JobTable(retainLast(2))): string {
   const replay = new Replay(table);
   const cursor = new RecordCursor();
   try {
@@ -97,7 +97,7 @@ function replayed(frames: readonly Frame[], inRuns: boolean, table = new JobTabl
       cursor.buffer = bytes;
       cursor.view = new DataView(bytes.buffer);
       cursor.enter({ start: 0, end: bytes.length, count, location });
-      if (inRuns) replay.frameRecords(cursor);
+      if (inBatches) replay.frameRecords(cursor);
       while (cursor.next()) replay.record(cursor);
     }
   } catch (error) {
@@ -124,7 +124,7 @@ function completeSome(table: JobTable, location: number): void {
 
 function contentsOf(table: JobTable) {
   const { columns, ranks } = table;
-  // Each public column, also one that is added later.
+  // Covers every public column, including any added later.
   const arrays = Object.values(columns).filter((value): value is Float64Array => ArrayBuffer.isView(value));
   return {
     rows: slotsOf(table).map((slot) => [
@@ -147,8 +147,8 @@ function contentsOf(table: JobTable) {
   };
 }
 
-describe('enqueues that are replayed in runs', () => {
-  it('leave the table as they do one by one', () => {
+describe('batched replay of ENQUEUE records', () => {
+  it('produces the same table as replaying them individually', () => {
     fc.assert(
       fc.property(fc.array(fc.array(anyGroup, { maxLength: 8 }), { minLength: 1, maxLength: 3 }), (groups) => {
         const frames = framesOf(groups);
@@ -159,7 +159,7 @@ describe('enqueues that are replayed in runs', () => {
     );
   });
 
-  it('are taken or refused as they are one by one, whichever bit of them is another', () => {
+  it('accepts or rejects the same records as individual replay when any bit is flipped', () => {
     const { bytes, count } = framesOf([
       [
         { ...PLAIN, jobs: 5 },
@@ -174,12 +174,12 @@ describe('enqueues that are replayed in runs', () => {
     }
   });
 
-  it.each([4, 6])('are refused where five stand in a frame that says %i', (count) => {
+  it.each([4, 6])('rejects a frame with five records whose header says %i', (count) => {
     const { bytes } = framesOf([[{ ...PLAIN, jobs: 5 }]])[0]!;
     expect(replayed([{ bytes, count }], true)).toContain('a frame holds');
   });
 
-  it('are all but the first of each shape, also with headers, keys, expiries, delays and priorities', () => {
+  it('batches all but the first job of each shape, even with headers, keys, expiries, delays and priorities', () => {
     const table = new JobTable(retainLast(2));
     const oneByOne = vi.spyOn(table, 'enqueue');
     const others = { ...PLAIN, jobs: 1500, shape: 2, options: ALL_OPTIONS, delayMs: 5, priority: 1 };

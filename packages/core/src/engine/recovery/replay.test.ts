@@ -23,7 +23,7 @@ function recordOf(kind: number, bodyBytes: number, location: number): LogRecord 
   return { kind, flags: 0, buffer, view, offset: 0, bodyBytes, location, recordBytes: bodyBytes + 12 };
 }
 
-/** A replay that knows a ready job, and what a MOVE of it with these fields is to that. */
+/** Replays a ready job, and prepares a MOVE for it with the given fields. */
 function moving(fields: Partial<MoveFields>) {
   const table = new JobTable(retainLast(10));
   const { template } = table.shapes.intern({ queue: 'q', name: 'n', maxAttempts: 5, backoff: BACKOFF });
@@ -42,15 +42,15 @@ function moving(fields: Partial<MoveFields>) {
   return () => replay.record(move);
 }
 
-it('takes a MOVE that repeats what is known of its job', () => {
+it('accepts a MOVE that matches the known job', () => {
   expect(moving({})).not.toThrow();
 });
 
 it.each<[string, Partial<MoveFields>]>([
-  ['has ended', { state: STATE.completed, token: 2 ** 32 + 1, endedOrder: 7 }],
-  ['was tried more often', { attempts: 2 }],
-  ['starts at another time', { runAtMs: 77 }],
+  ['has finished', { state: STATE.completed, token: 2 ** 32 + 1, endedOrder: 7 }],
+  ['has more attempts', { attempts: 2 }],
+  ['starts at a different time', { runAtMs: 77 }],
   ['waits', { state: STATE.scheduled }],
-])('refuses a MOVE that says of a ready job that it %s', (_, fields) => {
+])('rejects a MOVE claiming that a ready job %s', (_, fields) => {
   expect(moving(fields)).toThrow(LogCorruptError);
 });

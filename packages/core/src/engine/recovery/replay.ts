@@ -1,11 +1,4 @@
-import { LogVersionError } from '@holdfast/contract';
-import {
-  type FrameRecords,
-  type LogRecord,
-  type LogReplay,
-  type SegmentFloors,
-  SKIPPABLE,
-} from '../../log/log-record.js';
+import type { FrameRecords, LogRecord, LogReplay, SegmentFloors } from '../../log/log-record.js';
 import { EnqueueReplay } from '../../state/jobs/enqueue-replay.js';
 import { NONE } from '../../state/jobs/job-columns.js';
 import { STATE, STATES, stateName } from '../../state/jobs/job-state.js';
@@ -33,12 +26,19 @@ import { type DecodedMove, decodeMove, lastActionAtMs, moveHistory } from '../..
 import { decodeNote } from '../../state/records/note-record.js';
 import { decodePause, decodeResume } from '../../state/records/pause-records.js';
 import { BodyReader, RecordError } from '../../state/records/record-body.js';
-import { RECORD } from '../../state/records/record-kinds.js';
+import { RECORD, type RecordKind, type RecordName } from '../../state/records/record-kinds.js';
 import { decodeDead, decodeRedrive, decodeRelease, decodeRetry } from '../../state/records/settle-records.js';
-import { errorAt, fileAt } from './corrupt-record.js';
+import { errorAt, requireSkippable } from './corrupt-record.js';
 import { restoreRemembered } from './restore-remembered.js';
 
-/** Leads the records of a log through the same calls that the live path makes; only runs of ordinary ENQUEUEs take a shorter way. */
+/** The kinds that are dispatched through a table. The frequent ones are in a switch, which V8 can inline. */
+type InfrequentKind = (typeof RECORD)[Exclude<RecordName, FrequentName>];
+type FrequentName = 'enqueue' | 'attempt' | 'ack' | 'move' | 'replace' | 'remembered';
+
+/**
+ * Rebuilds the job table from a log, using the same JobTable methods as the running engine. Only consecutive ENQUEUE
+ * records take a faster path: see EnqueueReplay.
+ */
 export class Replay implements LogReplay {
   readonly #table: JobTable;
   readonly #run: EnqueueReplay;
@@ -54,10 +54,10 @@ export class Replay implements LogReplay {
   readonly #attempt: AttemptItem = { id: 0, token: 0, attempt: 0, previous: 0 };
   readonly #ack: AckItem = { id: 0, token: 0, previous: 0, result: undefined, resultBytes: 0 };
 
-  /** Ids below it may be unknown: the segments that enqueued them are gone. */
+  /** Jobs with lower ids may be unknown, because compaction deleted the segments that enqueued them. */
   #retiredBelowId = 0;
   #segments = 0;
-  /** Ids from here on were given out by no segment before. */
+  /** No earlier segment assigned this id or a higher one. */
   #idFloor = 1;
 
   constructor(table: JobTable) {
@@ -84,7 +84,7 @@ export class Replay implements LogReplay {
     return this.#table.nextId;
   }
 
-  /** @throws LogCorruptError for a record that makes no sense, LogVersionError for one of a kind to come. */
+  /** @throws LogCorruptError for an invalid record, LogVersionError for an unknown record kind */
   record(record: LogRecord): void {
     try {
       this.#apply(record);
@@ -93,7 +93,7 @@ export class Replay implements LogReplay {
     }
   }
 
-  /** As `record` for each of them, in less time. */
+  /** Equivalent to calling `record` for each record in the frame, but faster. */
   frameRecords(frame: FrameRecords): void {
     try {
       while (frame.next()) {
@@ -105,7 +105,7 @@ export class Replay implements LogReplay {
     }
   }
 
-  /** This ENQUEUE and those behind it: in runs, and by itself each that ends a run. */
+  /** Applies consecutive ENQUEUE records in batches. A record that ends a batch is applied individually. */
   #applyEnqueues(frame: FrameRecords): void {
     const { offsets } = this.#run;
     const count = frame.gather(offsets);
@@ -118,7 +118,8 @@ export class Replay implements LogReplay {
   }
 
   #apply(record: LogRecord): void {
-    switch (record.kind) {
+    const kind = record.kind as RecordKind;
+    switch (kind) {
       case RECORD.enqueue:
         this.#applyEnqueue(record);
         break;
@@ -138,136 +139,90 @@ export class Replay implements LogReplay {
         restoreRemembered(this.#table, record);
         break;
       default:
-        this.#applyOne(record);
+        (this.#appliers[kind] ?? requireSkippable)(record);
     }
   }
 
-  /** Records that speak of one job. */
-  #applyOne(record: LogRecord): void {
-    const table = this.#table;
-    switch (record.kind) {
-      case RECORD.retry: {
-        const { id, token, runAtMs, atMs } = decodeRetry(record, false);
-        const slot = this.#failedSlot(id, record);
-        if (slot === NONE) table.tokens.raise(token);
-        else table.retry(slot, token, runAtMs, atMs, record.location);
-        break;
+  readonly #appliers: Record<InfrequentKind, (record: LogRecord) => void> = {
+    [RECORD.retry]: (record) => {
+      const { id, token, runAtMs, atMs } = decodeRetry(record, false);
+      const slot = this.#failedSlot(id, record);
+      if (slot === NONE) this.#table.tokens.raise(token);
+      else this.#table.retry(slot, token, runAtMs, atMs, record.location);
+    },
+    [RECORD.dead]: (record) => {
+      const { id, token, atMs, error } = decodeDead(record, true);
+      const slot = this.#failedSlot(id, record);
+      if (slot === NONE) this.#table.tokens.raise(token);
+      else this.#table.dead(slot, token, atMs, record.location, error);
+    },
+    [RECORD.withdraw]: (record) => {
+      const { id, token, atMs } = decodeDead(record, false);
+      const slot = this.#slot(id);
+      if (slot !== NONE) this.#table.withdraw(slot, token, atMs, record.location);
+      else {
+        this.#table.tokens.raise(token);
+        this.#table.ends.next(record.location);
       }
-      case RECORD.dead: {
-        const { id, token, atMs, error } = decodeDead(record, true);
-        const slot = this.#failedSlot(id, record);
-        if (slot === NONE) table.tokens.raise(token);
-        else table.dead(slot, token, atMs, record.location, error);
-        break;
-      }
-      case RECORD.withdraw: {
-        const { id, token, atMs } = decodeDead(record, false);
-        const slot = this.#slot(id);
-        if (slot !== NONE) table.withdraw(slot, token, atMs, record.location);
-        else {
-          table.tokens.raise(token);
-          table.ends.next(record.location);
-        }
-        break;
-      }
-      case RECORD.release: {
-        const { id, token, runAtMs, atMs } = decodeRelease(record);
-        const slot = this.#slot(id);
-        if (slot === NONE) table.tokens.raise(token);
-        else table.release(slot, token, runAtMs, atMs, record.location);
-        break;
-      }
-      case RECORD.note: {
-        const note = decodeNote(record);
-        const slot = this.#slot(note.id);
-        if (slot !== NONE) table.note(slot, note, record.location);
-        break;
-      }
-      case RECORD.redrive: {
-        const { id, atMs } = decodeRedrive(record);
-        const slot = this.#slot(id);
-        if (slot === NONE) table.ranks.raise(atMs);
-        else table.redrive(slot, atMs, record.location);
-        break;
-      }
-      default:
-        this.#applyAct(record);
-    }
-  }
+    },
+    [RECORD.release]: (record) => {
+      const { id, token, runAtMs, atMs } = decodeRelease(record);
+      const slot = this.#slot(id);
+      if (slot === NONE) this.#table.tokens.raise(token);
+      else this.#table.release(slot, token, runAtMs, atMs, record.location);
+    },
+    [RECORD.note]: (record) => {
+      const note = decodeNote(record);
+      const slot = this.#slot(note.id);
+      if (slot !== NONE) this.#table.note(slot, note, record.location);
+    },
+    [RECORD.redrive]: (record) => {
+      const { id, atMs } = decodeRedrive(record);
+      const slot = this.#slot(id);
+      if (slot === NONE) this.#table.ranks.raise(atMs);
+      else this.#table.redrive(slot, atMs, record.location);
+    },
+    [RECORD.cancel]: (record) =>
+      this.#eachOf(record, ACTION_PARTS.cancel, (slot, { atMs }) => {
+        if (slot === NONE) this.#table.ends.next(record.location);
+        else this.#table.cancel(slot, atMs, record.location);
+      }),
+    [RECORD.expire]: (record) =>
+      this.#eachOf(record, ACTION_PARTS.expire, (slot, { atMs }) => {
+        if (slot === NONE) this.#table.ends.next(record.location);
+        else this.#table.expire(slot, atMs, record.location);
+      }),
+    [RECORD.runNow]: (record) =>
+      this.#eachOf(record, ACTION_PARTS.runNow, (slot, { atMs }) => {
+        if (slot === NONE) this.#table.ranks.raise(atMs);
+        else this.#table.runNow(slot, atMs, record.location);
+      }),
+    [RECORD.reprioritise]: (record) =>
+      this.#eachOf(record, ACTION_PARTS.reprioritise, (slot, { priority }) => {
+        if (slot !== NONE) this.#table.reprioritise(slot, priority, record.location);
+      }),
+    [RECORD.transfer]: (record) =>
+      this.#eachOf(record, ACTION_PARTS.transfer, (slot, { from, to }) => {
+        if (slot !== NONE) this.#table.transfer(slot, from, to, record.location);
+      }),
+    [RECORD.remove]: (record) => this.#removeEach(record),
+    [RECORD.pause]: (record) => {
+      const { queue, sinceMs, untilMs, actor, reason } = decodePause(record);
+      const { location, recordBytes } = record;
+      this.#table.pauses.pause(queue, { sinceMs, untilMs, actor, reason, location, recordBytes });
+    },
+    [RECORD.resume]: (record) => this.#table.pauses.resume(decodeResume(record).queue),
+    [RECORD.forgotten]: (record) => {
+      const { queue, ...below } = decodeForgotten(record);
+      this.#table.forgotten(queue, below, record);
+    },
+    [RECORD.forgottenDead]: (record) => {
+      const { queue, ...below } = decodeForgottenDead(record);
+      this.#table.forgottenDead(queue, below, record);
+    },
+  };
 
-  /** Records of what was done to jobs from outside. */
-  #applyAct(record: LogRecord): void {
-    const table = this.#table;
-    const { location } = record;
-    switch (record.kind) {
-      case RECORD.cancel:
-        this.#eachOf(record, ACTION_PARTS.cancel, (slot, { atMs }) => {
-          if (slot === NONE) table.ends.next(location);
-          else table.cancel(slot, atMs, location);
-        });
-        break;
-      case RECORD.expire:
-        this.#eachOf(record, ACTION_PARTS.expire, (slot, { atMs }) => {
-          if (slot === NONE) table.ends.next(location);
-          else table.expire(slot, atMs, location);
-        });
-        break;
-      case RECORD.runNow:
-        this.#eachOf(record, ACTION_PARTS.runNow, (slot, { atMs }) => {
-          if (slot === NONE) table.ranks.raise(atMs);
-          else table.runNow(slot, atMs, location);
-        });
-        break;
-      case RECORD.reprioritise:
-        this.#eachOf(record, ACTION_PARTS.reprioritise, (slot, { priority }) => {
-          if (slot !== NONE) table.reprioritise(slot, priority, location);
-        });
-        break;
-      case RECORD.transfer:
-        this.#eachOf(record, ACTION_PARTS.transfer, (slot, { from, to }) => {
-          if (slot !== NONE) table.transfer(slot, from, to, location);
-        });
-        break;
-      case RECORD.remove:
-        this.#removeEach(record);
-        break;
-      default:
-        this.#applyToQueue(record);
-    }
-  }
-
-  #applyToQueue(record: LogRecord): void {
-    const { pauses } = this.#table;
-    const { location, recordBytes } = record;
-    switch (record.kind) {
-      case RECORD.pause: {
-        const { queue, sinceMs, untilMs, actor, reason } = decodePause(record);
-        pauses.pause(queue, { sinceMs, untilMs, actor, reason, location, recordBytes });
-        break;
-      }
-      case RECORD.resume:
-        pauses.resume(decodeResume(record).queue);
-        break;
-      case RECORD.forgotten: {
-        const { queue, ...below } = decodeForgotten(record);
-        this.#table.forgotten(queue, below, record);
-        break;
-      }
-      case RECORD.forgottenDead: {
-        const { queue, ...below } = decodeForgottenDead(record);
-        this.#table.forgottenDead(queue, below, record);
-        break;
-      }
-      default:
-        if ((record.flags & SKIPPABLE) !== 0) break;
-        throw new LogVersionError(
-          fileAt(location),
-          `it holds records of kind ${record.kind}, which this version does not know`,
-        );
-    }
-  }
-
-  /** One that came to an end may have been forgotten already, where fewer are kept now than were then. Its window has not. */
+  /** A finished job may already be gone if retention was lowered since. Its dedupe window must still be ended. */
   #removeEach(record: LogRecord): void {
     const table = this.#table;
     const reader = new BodyReader(record);
@@ -286,7 +241,7 @@ export class Replay implements LogReplay {
     for (let index = 0; index < head.count; index++) apply(this.#slot(decodeActionItem(reader, parts).id), head);
   }
 
-  /** Reads an ENQUEUE or a REPLACE into `#enqueue`. */
+  /** Decodes an ENQUEUE or REPLACE into `#enqueue`. */
   #decodeJob(record: LogRecord): Shape {
     const optionsAt = namesEnd(record);
     const shapeAt = record.offset + SHAPE_AT;
@@ -336,7 +291,7 @@ export class Replay implements LogReplay {
   #applyMove(record: LogRecord): void {
     const table = this.#table;
     const move = decodeMove(record);
-    if (move.state >= STATES) throw new RecordError(`moves a job in an unknown state ${move.state}`);
+    if (move.state >= STATES) throw new RecordError(`has the unknown job state ${move.state}`);
     const optionsAt = namesEnd(move.enqueue);
     decodeEnqueue(move.enqueue, optionsAt, this.#enqueue);
     const { id } = this.#enqueue;
@@ -346,7 +301,7 @@ export class Replay implements LogReplay {
       table.relocate(slot, record.location, record.recordBytes, lastActionAtMs(record, move));
       return;
     }
-    // One that came to an end may have been forgotten already, where fewer are kept now than were then.
+    // A finished job may already be gone if retention was lowered since.
     const mayBeForgotten = move.state === STATE.completed || move.state === STATE.cancelled;
     if (!mayBeForgotten || id >= Math.max(table.nextId, this.#idFloor)) this.#slot(id);
     if (!move.mayExpire) this.#enqueue.expiresAtMs = 0;
@@ -355,7 +310,7 @@ export class Replay implements LogReplay {
     table.recreate(this.#enqueue, shape, move, record.location, record.recordBytes, this.#last(record, move));
   }
 
-  /** Of a job that is completed or dead, its ACK or DEAD is the newest in the history. */
+  /** Reads the newest history entry, which is the ACK of a completed job or the DEAD of a dead one. */
   #last(record: LogRecord, move: DecodedMove): MovedHistoryFacts {
     if (move.state !== STATE.completed && move.state !== STATE.dead) return { actedAtMs: lastActionAtMs(record, move) };
     const [last] = moveHistory(record, move);
@@ -369,11 +324,12 @@ export class Replay implements LogReplay {
 
   #passToken({ id, token }: AttemptItem): void {
     const { tokens } = this.#table;
-    if (!tokens.isNew(token)) throw new RecordError(`leases job ${id} under a token that is not new`);
+    if (!tokens.isNew(token))
+      throw new RecordError(`leases job ${id} with a token that is not higher than all earlier tokens`);
     tokens.raise(token);
   }
 
-  /** A MOVE repeats what is known; one that says something else would bring back what is over. */
+  /** A MOVE must match the job's known state. Otherwise it could revive a finished job or lease. */
   #requireAgreement(slot: number, id: number, move: DecodedMove): void {
     const { columns } = this.#table;
     if (columns.state[slot] === STATE.scheduled && move.state === STATE.ready) this.#table.proveDue(slot);
@@ -385,18 +341,18 @@ export class Replay implements LogReplay {
       this.#table.tokenOf(slot) === move.token;
     if (agrees) return;
     throw new RecordError(
-      `moves job ${id} as ${stateName(move.state)}, but it is ${stateName(state)} or differs otherwise`,
+      `describes job ${id} as ${stateName(move.state)}, which does not match the ${stateName(state)} job in earlier records`,
     );
   }
 
-  /** As `#slot`, of a job whose error this record holds. */
+  /** Like `#slot`, and also counts the record's error towards the size of the job's history. */
   #failedSlot(id: number, { recordBytes }: LogRecord): number {
     const slot = this.#slot(id);
     if (slot !== NONE) this.#table.kept.addError(slot, recordBytes, this.#table.columns);
     return slot;
   }
 
-  /** NONE where the job may be unknown, because the segments that knew it were retired. */
+  /** Returns NONE for a job whose segments were retired. Throws for any other unknown job. */
   #slot(id: number): number {
     const slot = this.#table.ids.find(id);
     if (slot === NONE && id >= this.#retiredBelowId) throw unknownJob(id);
@@ -404,7 +360,10 @@ export class Replay implements LogReplay {
   }
 }
 
-/** Apart: where two messages of one compiled function name the id, V8 makes its text before it knows that either is needed. */
+/**
+ * Not inlined: if two messages in one compiled function use `id`, V8 converts it to a string even when neither is
+ * thrown.
+ */
 function unknownJob(id: number): RecordError {
-  return new RecordError(`speaks of job ${id}, which no record before it enqueued`);
+  return new RecordError(`refers to job ${id}, which no earlier record enqueued`);
 }

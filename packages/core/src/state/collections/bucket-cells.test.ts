@@ -21,21 +21,21 @@ const step = fc.record({
 });
 
 describe('BucketCells', () => {
-  it('hold what a set for each bucket holds', () => {
+  it('behaves like one set per bucket', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 60, size: 'max' }), (steps) => {
         const cells = new KnownCells(BUCKETS);
         const bucketOf = new Map<number, number>();
         const inBucket = (bucket: number) => [...bucketOf.values()].filter((one) => one === bucket).length;
-        for (const { act, bucket, from, count } of steps) {
+        for (const { act: action, bucket, from, count } of steps) {
           for (let item = from; item < Math.min(from + count, ITEMS); item++) {
-            if (act === 'add' && !bucketOf.has(item)) {
+            if (action === 'add' && !bucketOf.has(item)) {
               cells.addTo(bucket, item);
               bucketOf.set(item, bucket);
-            } else if (act === 'remove' && bucketOf.has(item)) {
+            } else if (action === 'remove' && bucketOf.has(item)) {
               expect(cells.removeFrom(cells.cellOf[item]!)).toBe(bucketOf.get(item));
               bucketOf.delete(item);
-            } else if (act === 'take' && !cells.isEmpty(bucket)) {
+            } else if (action === 'take' && !cells.isEmpty(bucket)) {
               const taken = cells.takeFrom(bucket);
               expect(bucketOf.get(taken)).toBe(bucket);
               bucketOf.delete(taken);

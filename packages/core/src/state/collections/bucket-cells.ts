@@ -1,38 +1,36 @@
 import { invariant } from '../../invariant.js';
 import { grownCapacity, grownHalves, grownWords } from './column-growth.js';
 
-/** Cells of a chunk. Half of one is lost for each bucket that is in use. */
+/** Cells per chunk. Each bucket in use wastes half a chunk on average. */
 const CHUNK = 64;
 const CHUNK_SHIFT = 6;
 const FIRST_CHUNKS = 16;
-/** No chunk. */
 const NO_CHUNK = 0xffff_ffff;
 
 /**
- * Buckets of small whole numbers (slots of a table), in no order: chunks of cells that lie in one array, four bytes a number. Any of them is
- * taken out in O(1) by its cell, whatever bucket that belongs to; the last one of the bucket moves into the gap.
+ * Unordered buckets of small integers (table slots), stored as chunks of cells in one array at four bytes per item.
+ * Removal by cell is O(1): the bucket's last item moves into the gap.
  */
 export abstract class BucketCells {
   #cells: Uint32Array = new Uint32Array(0);
-  /** By chunk: its bucket, and the full chunk before it in the bucket, or in the list of free ones. */
+  /** Indexed by chunk: its bucket, and the previous chunk in that bucket or in the free list. */
   #bucketOf: Uint16Array = new Uint16Array(0);
   #before: Uint32Array = new Uint32Array(0);
   #firstFree = NO_CHUNK;
-  /** By bucket: the chunk that is being filled, and how many cells of it are in use. */
+  /** Indexed by bucket: the chunk being filled, and the number of cells used in it. */
   readonly #last: Uint32Array;
   readonly #filled: Uint8Array;
   #size = 0;
 
   constructor(buckets: number) {
-    invariant(buckets <= 0xffff, 'a bucket fits into 16 bits');
+    invariant(buckets <= 0xffff, 'bucket numbers fit in 16 bits');
     this.#last = new Uint32Array(buckets).fill(NO_CHUNK);
     this.#filled = new Uint8Array(buckets);
   }
 
-  /** Notes the cell in which a number lies now. */
+  /** Called whenever an item is stored in a cell or moves to another one. */
   protected abstract placeInCell(item: number, cell: number): void;
 
-  /** Numbers in all buckets. */
   get cellsInUse(): number {
     return this.#size;
   }
@@ -50,7 +48,7 @@ export abstract class BucketCells {
     this.placeInCell(item, cell);
   }
 
-  /** Takes the number out of its cell. @returns the bucket that it was in */
+  /** Removes the item in `cell`. @returns the bucket that held it */
   removeFrom(cell: number): number {
     const bucket = this.#bucketOf[cell >>> CHUNK_SHIFT]!;
     const lastCell = this.#lastCell(bucket);
@@ -63,7 +61,7 @@ export abstract class BucketCells {
     return bucket;
   }
 
-  /** Takes out any number of a bucket that is not empty. */
+  /** Removes and returns an arbitrary item. The bucket must not be empty. */
   takeFrom(bucket: number): number {
     const item = this.#cells[this.#lastCell(bucket)]!;
     this.#dropLast(bucket);

@@ -1,13 +1,18 @@
 const BYTES_MAX = 1024;
 
-/** Bytes that are looked for again and again, eight at a time: doubles are the widest that V8 compares at once. */
+/**
+ * A byte string that is compared repeatedly, eight bytes at a time. Doubles are the widest values V8 compares at once.
+ */
 export class BytePattern {
   readonly #doubles = new Float64Array(BYTES_MAX / 8);
-  /** The last eight bytes, which may overlap those before, stand behind so many others. */
+  /** Number of doubles before the last one, which holds the final eight bytes and may overlap its predecessor. */
   #count = 0;
   #lastAt = 0;
 
-  /** @returns false for bytes that cannot be looked for. Equal doubles have equal bits but for the two zeros, and NaN equals nothing. */
+  /**
+   * Sets the pattern. Equal doubles have equal bits, except that 0 equals -0 and NaN equals nothing.
+   * @returns false if the length is unsupported or the bytes contain one of these values
+   */
   take(view: DataView, from: number, length: number): boolean {
     if (length < 8 || length > BYTES_MAX) return false;
     this.#count = (length - 1) >>> 3;
@@ -20,7 +25,7 @@ export class BytePattern {
     return true;
   }
 
-  /** Only after a `take` that answered true. */
+  /** Valid only after `take` returned true. */
   isAt(view: DataView, from: number): boolean {
     const doubles = this.#doubles;
     const count = this.#count;

@@ -1,24 +1,24 @@
 type Column = Uint8Array | Uint16Array | Uint32Array | Float64Array;
 type ColumnClass<Kind extends Column> = new (buffer: ArrayBufferLike, byteOffset: number, length: number) => Kind;
 
-/** From this length on a column grows where it is. Shorter ones are many, and copied in no time. */
+/** Columns of at least this length grow in place. Shorter ones are numerous and cheap to copy. */
 const IN_PLACE_FROM = 65_536;
-/** Elements for which addresses (no memory) are kept free behind such a column: 2 GiB of them for the widest. */
+/** Address space (not memory) is reserved for this many elements per column: 2 GiB for the widest type. */
 const IN_PLACE_MAX = 2 ** 28;
-/** From here on columns grow by an eighth instead of by all. */
+/** From this capacity on, columns grow by an eighth instead of doubling. */
 const SMALL_STEPS_FROM = 2 ** 20;
 const PAGE_BYTES = 4096;
-/** Three lines of the cache. */
+/** Three cache lines. */
 const START_STEP_BYTES = 192;
 
-/** The next capacity of something that is full. */
+/** The capacity to grow to when `capacity` is exhausted. */
 export function grownCapacity(capacity: number): number {
   return capacity < SMALL_STEPS_FROM ? capacity * 2 : capacity + (capacity >>> 3);
 }
 
 /**
- * The column with so many elements: a longer view of the same memory where that could grow in its place, else a copy. So nobody may keep one
- * across a growth. What is new is zero, and takes up memory only when it is written.
+ * Grows a column to `length` elements, in place if possible and otherwise by copying. Do not keep a reference to the
+ * old array. New elements are zero and use no memory until they are written.
  */
 export function grownBytes(old: Uint8Array, length: number): Uint8Array {
   return grown<Uint8Array>(old, length, Uint8Array);
@@ -52,22 +52,24 @@ function grown<Kind extends Column>(old: Kind, length: number, kind: ColumnClass
 
 let lastStart = 0;
 
-/** If all long columns began where a page does, the fields of one row would compete for one set of the processor's cache. */
+/**
+ * Staggers the start of long columns. If all were page-aligned, the fields of a row would compete for one cache set.
+ */
 function nextStart(): number {
   lastStart = (lastStart + START_STEP_BYTES) % PAGE_BYTES;
   return lastStart;
 }
 
 /**
- * No other thread changes the buffer. It is a shared one because that cannot shrink, so V8 treats a view of a fixed length like any other typed array. Of a
- * view of a resizable ArrayBuffer it works out the length again at each access.
+ * The buffer is a SharedArrayBuffer only because that cannot shrink, so V8 treats its fixed-length views like ordinary
+ * typed arrays. For a resizable ArrayBuffer it recomputes the length on every access. No other thread changes it.
  */
 function newBuffer(bytes: number, bytesMax: number): ArrayBufferLike {
   if (bytes >= bytesMax) return new ArrayBuffer(bytes);
   try {
     return new SharedArrayBuffer(bytes, { maxByteLength: bytesMax });
   } catch (error) {
-    // Addresses are limited (ulimit -v): then columns are copied when they grow.
+    // Address space is limited (ulimit -v), so this column will be copied when it grows.
     if (error instanceof RangeError) return new ArrayBuffer(bytes);
     throw error;
   }

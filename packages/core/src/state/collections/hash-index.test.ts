@@ -2,12 +2,12 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { HashIndex, NO_NUMBER } from './hash-index.js';
 
-/** Two shards, and many homes at their ends, where a row of entries goes on at the front. */
+/** Hashes that collide near the end of two shards, where probing wraps around. */
 const crowdedHash = fc
   .tuple(fc.oneof(fc.integer({ min: -3, max: 3 }), fc.integer()), fc.nat(1))
   .map(([place, shard]) => (place << 8) | shard);
 
-it('finds each number that was added and not removed, however their hashes crowd', () => {
+it('finds every number that was added and not removed, despite collisions', () => {
   const anyStep = fc.tuple(crowdedHash, fc.option(fc.nat(), { freq: 2 }));
   fc.assert(
     fc.property(fc.array(anyStep, { maxLength: 150, size: 'max' }), (steps) => {
@@ -28,7 +28,7 @@ it('finds each number that was added and not removed, however their hashes crowd
   );
 });
 
-it('refuses to remove a number that is not there, and keeps the others', () => {
+it('throws when removing a missing number, and keeps the others', () => {
   const numbers = new HashIndex();
   numbers.add(7, 1);
   expect(() => numbers.remove(7, 2)).toThrow('a removed number was added');

@@ -24,22 +24,22 @@ const step = fc.record({
 });
 
 describe('IndexedHeap', () => {
-  it('is always headed by the first of a sorted list, and knows every place', () => {
+  it('has the same top as a sorted list, and tracks every position', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 300, size: 'max' }), (steps) => {
         const heap = new KeyHeap();
         const model = new Set<number>();
-        for (const { act, item, key } of steps) {
-          if (act === 'push' && !model.has(item)) {
+        for (const { act: action, item, key } of steps) {
+          if (action === 'push' && !model.has(item)) {
             heap.keys[item] = key;
             heap.push(item);
             model.add(item);
-          } else if (act === 'removeTop' && heap.size > 0) {
+          } else if (action === 'removeTop' && heap.size > 0) {
             model.delete(heap.top);
             heap.removeAt(0);
-          } else if (act === 'remove' && model.delete(item)) {
+          } else if (action === 'remove' && model.delete(item)) {
             heap.removeAt(heap.positions[item]!);
-          } else if (act === 'reorder' && model.has(item)) {
+          } else if (action === 'reorder' && model.has(item)) {
             heap.keys[item] = key;
             heap.reorder(heap.positions[item]!);
           }
@@ -54,7 +54,7 @@ describe('IndexedHeap', () => {
   });
 });
 
-describe('the heaps of jobs', () => {
+describe('job heaps', () => {
   const columns = new JobColumns();
   const slots = [
     [1, 5, 100, 900],

@@ -1,40 +1,40 @@
 import { grownCapacity, grownWords } from './column-growth.js';
 
-/** Children of a node: four keep the tree flat, and their keys are compared while they are in the cache. */
+/** Children per node. Four keep the tree shallow, and their keys are compared while they are in the cache. */
 const BRANCHES = 4;
 
 const FIRST_CAPACITY = 16;
-/** Of all heaps that never held anything: there are many. */
+/** Shared by the many heaps that have never held an item. */
 const NO_ITEMS: Uint32Array = new Uint32Array(0);
 
 /**
- * A heap of small whole numbers (slots of a table) that knows where each of them stands, so that any can be taken out in
- * O(log n). The order and the place of a slot's position belong to the table: the two methods below say them.
+ * A heap of small integers (table slots) that tracks each item's position, so any item can be removed in O(log n).
+ * Subclasses define the order and store the positions.
  */
 export abstract class IndexedHeap {
   #items = NO_ITEMS;
   #size = 0;
 
-  /** Whether `first` stands before `second`. Must be a strict order that does not change while both are in the heap. */
+  /** Whether `first` sorts before `second`. The order must be strict and must not change while both are in the heap. */
   protected abstract before(first: number, second: number): boolean;
-  /** Notes where a slot stands now. */
+  /** Called whenever an item gets a new position. */
   protected abstract place(item: number, position: number): void;
 
   get size(): number {
     return this.#size;
   }
 
-  /** The first slot. Only with `size > 0`. */
+  /** The first item. Requires `size > 0`. */
   get top(): number {
     return this.#items[0]!;
   }
 
-  /** The slot at a position below `size`; 0 is the first, the others are in heap order. */
+  /** The item at `position`, which must be below `size`. Position 0 is the top. */
   at(position: number): number {
     return this.#items[position]!;
   }
 
-  /** Visits slots from the first one on, going on below those for which `visit` answers true. */
+  /** Visits items from the top down, skipping the descendants of any item for which `visit` returns false. */
   visitDown(visit: (item: number) => boolean): void {
     const open = this.#size > 0 ? [0] : [];
     for (let position = open.pop(); position !== undefined; position = open.pop()) {
@@ -50,14 +50,13 @@ export abstract class IndexedHeap {
     this.#rise(item, this.#size++);
   }
 
-  /** Takes out the slot that stands at `position`. */
   removeAt(position: number): void {
     const last = this.#items[--this.#size]!;
     if (position === this.#size) return;
     this.#settle(last, position);
   }
 
-  /** Puts the slot at `position` where it belongs after its key changed. */
+  /** Restores the heap order after the key of the item at `position` changed. */
   reorder(position: number): void {
     this.#settle(this.#items[position]!, position);
   }

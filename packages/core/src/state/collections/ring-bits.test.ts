@@ -4,7 +4,7 @@ import { RingBits } from './ring-bits.js';
 
 const PLACES = 128;
 
-it('finds the next place of a ring that is taken', () => {
+it('finds the next set bit, wrapping around', () => {
   fc.assert(
     fc.property(fc.uniqueArray(fc.nat({ max: PLACES - 1 })), fc.nat({ max: PLACES - 1 }), (taken, from) => {
       const bits = new RingBits(PLACES);

@@ -2,7 +2,7 @@ import { invariant } from '../../invariant.js';
 
 const WORD_BITS = 32;
 
-/** Which places of a ring are taken. The number of places is a power of two. */
+/** A circular bit set. The number of positions must be a power of two. */
 export class RingBits {
   readonly #words: Uint32Array;
   readonly #places: number;
@@ -10,7 +10,7 @@ export class RingBits {
   constructor(places: number) {
     invariant(
       places >= WORD_BITS && Math.log2(places) % 1 === 0,
-      'the places of a ring are a power of two, 32 or more',
+      'the size of a circular bit set is a power of two and at least 32',
     );
     this.#places = places;
     this.#words = new Uint32Array(places / WORD_BITS);
@@ -24,7 +24,10 @@ export class RingBits {
     this.#words[place >>> 5]! &= ~(1 << (place & 31));
   }
 
-  /** Steps from a place to the next one that is taken, round the ring: 1 to `places` - 1. 0 where no other one is. */
+  /**
+   * The distance from `place` to the next set bit, wrapping around: 1 to `places` - 1. Returns 0 if no other bit is
+   * set.
+   */
   stepsToNext(place: number): number {
     const words = this.#words;
     const mask = this.#places - 1;

@@ -1,9 +1,9 @@
 import { grownHalves } from './column-growth.js';
 
-/** In the place of a size that is kept beside the column. */
+/** Marks a size that is stored in the overflow map. */
 const WIDE = 0xffff;
 
-/** A size in bytes for each row, in two bytes; those of 64 KiB and more, which are few beside what they measure, lie in a map. */
+/** A column of byte sizes at two bytes per row. The rare sizes of 64 KiB and more go into an overflow map. */
 export class SizeColumn {
   #sizes: Uint16Array;
   readonly #wide = new Map<number, number>();
@@ -12,7 +12,7 @@ export class SizeColumn {
     this.#sizes = new Uint16Array(capacity);
   }
 
-  /** Without the map. */
+  /** Excludes the overflow map. */
   get byteLength(): number {
     return this.#sizes.byteLength;
   }
@@ -36,7 +36,7 @@ export class SizeColumn {
     if (bytes >= WIDE) this.#wide.set(row, bytes);
   }
 
-  /** Of the first `count` rows, which have no size. They are not read: memory that is read before its first write faults twice. */
+  /** Sets the sizes of `count` new rows without reading them first, which would cause a second page fault. */
   setNew(rows: Uint32Array, bytes: Uint32Array, count: number): void {
     const sizes = this.#sizes;
     for (let index = 0; index < count; index++) {

@@ -10,25 +10,25 @@ const step = fc.record({
   from: fc.nat({ max: PUSHED_MAX }),
 });
 
-/** What few random lists of steps have: several holes behind the first slot, which then goes. */
+/** A case that random steps rarely produce: several holes after the head, which is then removed. */
 const SEVERAL_HOLES = [
   { act: 'push', count: 9, from: 0 },
   { act: 'takeMost', count: 0, from: 7 },
   { act: 'takeFirst', count: 1, from: 0 },
 ];
 
-/** A list of slots, each with its place. */
+/** A reference model: a list of slots with their positions. */
 class Line {
   readonly fifo: SlotFifo;
   slots: { readonly slot: number; readonly place: number }[] = [];
   #next = 0;
 
-  /** @param places so few that they soon begin anew from 0 */
+  /** @param places small, so that positions wrap around soon */
   constructor(places = 4 * BLOCK_SLOTS) {
     this.fifo = new SlotFifo(places);
   }
 
-  /** As many of them as there are places for. */
+  /** Pushes up to `count` slots, stopping when the FIFO is full. */
   push(count: number): void {
     for (let more = 0; more < count && !this.fifo.isFull; more++) {
       const slot = this.#next++;
@@ -36,19 +36,19 @@ class Line {
     }
   }
 
-  /** Takes out those that stand at these ranks. */
+  /** Removes the slots at the selected indexes. */
   take(isTaken: (rank: number) => boolean): void {
     const taken = this.slots.filter((_, rank) => isTaken(rank));
     this.slots = this.slots.filter((_, rank) => !isTaken(rank));
     for (const { place } of taken) this.fifo.removeAt(place);
   }
 
-  do({ act, count, from }: { readonly act: string; readonly count: number; readonly from: number }): void {
+  do({ act: action, count, from }: { readonly act: string; readonly count: number; readonly from: number }): void {
     const { length } = this.slots;
-    if (act === 'push') this.push(count);
-    else if (act === 'takeFirst') this.take((rank) => rank < count);
-    else if (act === 'takeLast') this.take((rank) => rank >= length - count);
-    else if (act === 'takeSome') this.take((rank) => rank >= from && rank % 3 === 0);
+    if (action === 'push') this.push(count);
+    else if (action === 'takeFirst') this.take((rank) => rank < count);
+    else if (action === 'takeLast') this.take((rank) => rank >= length - count);
+    else if (action === 'takeSome') this.take((rank) => rank >= from && rank % 3 === 0);
     else this.take((rank) => rank > 0 && rank !== from && rank < length - 1);
   }
 
@@ -60,7 +60,7 @@ class Line {
 }
 
 describe('SlotFifo', () => {
-  it('is a list from which any slot may be taken out', () => {
+  it('behaves like a list with removal at any position', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 12 }), (steps) => {
         const line = new Line();
@@ -77,7 +77,7 @@ describe('SlotFifo', () => {
     );
   });
 
-  it('stops a visit where it is told to', () => {
+  it('stops visiting when the callback returns false', () => {
     const line = new Line();
     line.push(5);
     const seen: number[] = [];
@@ -85,7 +85,7 @@ describe('SlotFifo', () => {
     expect(seen).toEqual([0, 1, 2]);
   });
 
-  it('holds no block in which nobody stands', () => {
+  it('frees empty blocks', () => {
     const line = new Line(10 * BLOCK_SLOTS);
     line.push(10 * BLOCK_SLOTS);
     line.take((rank) => rank > 0 && rank < 10 * BLOCK_SLOTS - 1);
@@ -94,7 +94,7 @@ describe('SlotFifo', () => {
     expect([line.fifo.blocks, line.fifo.size]).toEqual([1, 0]);
   });
 
-  it('is full while the next place would be that of the first slot', () => {
+  it('is full when the next position would wrap around to the head', () => {
     const line = new Line(2 * BLOCK_SLOTS);
     line.push(3 * BLOCK_SLOTS);
     line.take((rank) => rank > 0 && rank < 2 * BLOCK_SLOTS - 1);
@@ -108,7 +108,7 @@ describe('SlotFifo', () => {
     expect([line.fifo.isFull, line.fifo.size]).toEqual([false, 0]);
   });
 
-  it('goes on for ever in the same memory, while its head and its end move on', () => {
+  it('uses bounded memory while head and tail keep advancing', () => {
     const line = new Line();
     line.push(100);
     for (let round = 0; round < 200; round++) {

@@ -1,43 +1,42 @@
 import { invariant } from '../../invariant.js';
 
 const BLOCK_BITS = 13;
-/** Slots of one block, 32 KiB: what the runtime keeps beside the memory of a block is little for each of them. */
+/** Slots per block. At 32 KiB per block, the runtime's overhead for each typed array is negligible. */
 export const BLOCK_SLOTS = 1 << BLOCK_BITS;
 const IN_BLOCK = BLOCK_SLOTS - 1;
-/** The first block of a lane begins smaller: there are many lanes with few jobs. */
+/** A lane's first block starts small, because many lanes have few jobs. */
 const FIRST_SLOTS = 16;
-/** A hole. */
+/** Marks a removed slot. */
 const HOLE = 0x7fff_ffff;
-/** Places count on, modulo this. */
+/** Positions keep increasing and wrap around at this value. */
 const PLACES = 2 ** 29;
-/** So many blocks that are done with may stand in front of the others. */
+/** This many consumed blocks may accumulate at the front before the block array is compacted. */
 const PASSED_MAX = 64;
 
 interface Block {
   slots: Uint32Array;
-  /** Those that are no holes. */
+  /** The number of slots that are not holes. */
   live: number;
 }
 
 /**
- * Slots in the order in which they came. Any can be taken out where it stands: it leaves a hole of four bytes until all others of its block are
- * gone as well. There is no hole at either end, and no block of holes alone.
+ * A FIFO of slots that supports removal at any position. A removed slot leaves a four-byte hole until its whole block
+ * is empty. Neither end is ever a hole, and no block consists only of holes.
  */
 export class SlotFifo {
-  /** From the one with the first slot on. */
+  /** Starts with `#passed` consumed entries, followed by the block that holds the head. */
   #blocks: (Block | undefined)[] = [];
-  /** How many in front are done with. */
   #passed = 0;
   readonly #places: number;
-  /** The place at which the first block begins. */
+  /** The position at which the head's block starts. */
   #base = 0;
-  /** The first slot, and the end behind the last one, counted from the base. */
+  /** Offsets from `#base` of the first slot and of the end, which is just after the last slot. */
   #head = 0;
   #tail = 0;
   #size = 0;
   #last = HOLE;
 
-  /** @param places fewer for tests: a multiple of BLOCK_SLOTS */
+  /** @param places a multiple of BLOCK_SLOTS; tests pass a small value */
   constructor(places = PLACES) {
     this.#places = places;
   }
@@ -46,33 +45,33 @@ export class SlotFifo {
     return this.#size;
   }
 
-  /** From the first slot to the last every place is taken, most of them by holes: the next would be the one of the first slot. */
+  /** Whether all positions are in use, mostly by holes, so that the next push would wrap around to the head. */
   get isFull(): boolean {
     return this.#tail === this.#places;
   }
 
-  /** Blocks in memory. */
+  /** The number of allocated blocks. */
   get blocks(): number {
     return this.#blocks.reduce((sum, block) => (block === undefined ? sum : sum + 1), 0);
   }
 
-  /** Only with `size > 0`. */
+  /** Requires `size > 0`. */
   get first(): number {
     return this.#at(this.#head);
   }
 
-  /** Only with `size > 0`. */
+  /** Requires `size > 0`. */
   get last(): number {
     return this.#last;
   }
 
-  /** How many `pushAll` takes at present. */
+  /** The number of slots that `pushAll` can accept now. */
   get freeInBlock(): number {
     const at = this.#tail & IN_BLOCK;
     return at === 0 ? 0 : this.#blockForNext().slots.length - at;
   }
 
-  /** Puts a slot behind all others. Only while it is not full. @returns its place, below 2^29 */
+  /** Appends a slot. The FIFO must not be full. @returns its position, which is below 2^29 */
   push(slot: number): number {
     const block = this.#blockForNext();
     const at = this.#tail & IN_BLOCK;
@@ -81,7 +80,10 @@ export class SlotFifo {
     return this.#pushed(block, 1, slot);
   }
 
-  /** Pushes `slots` from `from` to `end`: one at least, `freeInBlock` at most. @returns the place of the first; the others count on from it */
+  /**
+   * Appends `slots[from..end)`: at least one and at most `freeInBlock`.
+   * @returns the position of the first slot; the others follow consecutively
+   */
   pushAll(slots: Uint32Array, from: number, end: number): number {
     const block = this.#blockForNext();
     const into = block.slots;
@@ -100,7 +102,7 @@ export class SlotFifo {
     return place < this.#places ? place : place - this.#places;
   }
 
-  /** Takes out the slot at a place that `push` has answered. */
+  /** Removes the slot at a position that `push` returned. */
   removeAt(place: number): void {
     const offset = (place - this.#base + this.#places) % this.#places;
     const index = this.#index(offset);
@@ -109,7 +111,7 @@ export class SlotFifo {
     block.live--;
     this.#size--;
     if (this.#size === 0) {
-      this.#beginAnew(block);
+      this.#reset(block);
       return;
     }
     if (block.live === 0) this.#blocks[index] = undefined;
@@ -117,7 +119,7 @@ export class SlotFifo {
     else if (offset === this.#tail - 1) this.#dropBack();
   }
 
-  /** In order, until `visit` answers false. */
+  /** Visits slots in order until `visit` returns false. */
   visit(visit: (slot: number) => boolean): void {
     for (let offset = this.#head; offset < this.#tail; offset = this.#next(offset)) {
       const slot = this.#at(offset);
@@ -144,7 +146,7 @@ export class SlotFifo {
     let block = this.#blocks[index];
     if (block === undefined) {
       block = { slots: new Uint32Array(this.#size === 0 ? FIRST_SLOTS : BLOCK_SLOTS), live: 0 };
-      // Room for one: the first that is put into an empty array makes room for seventeen, in every lane.
+      // A literal has capacity 1, whereas assigning into an empty array would allocate 17 elements for every lane.
       if (index === 0) this.#blocks = [block];
       else this.#blocks[index] = block;
     }
@@ -174,8 +176,8 @@ export class SlotFifo {
     this.#passed = 0;
   }
 
-  /** Nothing is left, so nobody knows a place. The block stays for those that come. */
-  #beginAnew(block: Block): void {
+  /** Resets the positions of an empty FIFO, keeping one block for reuse. */
+  #reset(block: Block): void {
     this.#blocks = [block];
     this.#passed = 0;
     this.#base = 0;

@@ -2,7 +2,7 @@ import { grownCapacity, grownDoubles, grownWords } from './column-growth.js';
 
 const FIRST_ROWS = 64;
 
-/** A number for each row, zero unless another was set. It grows by itself, and rows that were never anything but zero take next to no memory. */
+/** A numeric column that defaults to zero and grows automatically. Rows that were never set use almost no memory. */
 export class SparseColumn {
   #values: Uint32Array | Float64Array;
 

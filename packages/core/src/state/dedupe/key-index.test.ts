@@ -8,7 +8,7 @@ const anyText = fc.oneof(
 );
 
 describe('KeyIndex', () => {
-  it('knows each key of each queue under one number until its last use is released', () => {
+  it('gives each queue and key a stable number until the last reference is released', () => {
     const anyStep = fc.tuple(fc.constantFrom('mail', 'sms'), anyText, fc.option(fc.nat(), { freq: 2 }));
     fc.assert(
       fc.property(fc.integer(), fc.array(anyStep, { maxLength: 200, size: 'max' }), (seed, steps) => {
@@ -27,7 +27,7 @@ describe('KeyIndex', () => {
     );
   });
 
-  it('takes bytes as the key that their string is, also those that are no UTF-8', () => {
+  it('treats bytes and their decoded string as the same key, even for invalid UTF-8', () => {
     const anyBytes = fc.oneof(
       anyText.map((text) => Buffer.from(text)),
       fc.uint8Array(),
@@ -44,7 +44,7 @@ describe('KeyIndex', () => {
     );
   });
 
-  it('tells so many keys apart that some have one hash, and uses their room again', () => {
+  it('distinguishes keys with colliding hashes, and reuses their memory', () => {
     const many = 200_000;
     const index = new KeyIndex(1);
     const textOf = (number: number) => `order-${1_000_000 + number}`;

@@ -3,74 +3,72 @@ import { HashIndex, NO_NUMBER, type Sought } from '../collections/hash-index.js'
 import { SparseColumn } from '../collections/sparse-column.js';
 import { asBuffer } from '../records/record-body.js';
 
-/** The number of no key. */
 export const NO_KEY = NO_NUMBER;
 
-/** A text in words of four bytes: the number of its queue, how many bytes of UTF-8 it has, and those, filled up with zeros. */
+/** Layout of a key in 32-bit words: queue number, length in bytes, then the UTF-8 bytes padded with zeros. */
 const TEXT = { queue: 0, bytes: 1, head: 2 } as const;
 const FIRST_WORDS = 256;
 const ASCII_MAX = 0x7f;
 
 /**
- * Gives each key of a queue a small number for as long as somebody uses it. All of it lies in typed arrays: millions of keys are no work for the
- * garbage collector and do not count against the limit of the heap.
- * As with the rows of jobs, room is used again but not given back.
+ * Interns (queue, key) pairs as small, reference-counted numbers. Everything is stored in typed arrays, so millions of
+ * keys neither burden the garbage collector nor count against the heap limit. Memory is reused but never released.
  */
 export class KeyIndex implements Sought {
   readonly #seed: number;
   readonly #queueNumbers = new Map<string, number>();
   readonly #queueNames: string[] = [];
   readonly #byHash = new HashIndex();
-  /** By key: where its text is; of a free number the next free one. */
+  /** Indexed by key number: its offset in `#texts`. For a free number, the next free number. */
   readonly #textAt = new SparseColumn('words');
-  /** Beside the first one. */
+  /** The reference count minus one. */
   readonly #moreUses = new SparseColumn('words');
   #texts: Uint32Array = new Uint32Array(FIRST_WORDS);
   #textsEnd = 1;
-  /** By length in words: a free place in `#texts`, whose first word names the next one. */
+  /** Indexed by length in words: the head of a free list in `#texts`, linked through the first word of each entry. */
   readonly #freeTexts = new SparseColumn('words');
-  /** The text that is looked for, and the same memory from the end of its head on. */
-  #sought = new Uint32Array(0);
-  #soughtBytes = Buffer.alloc(0);
+  /** Scratch space for the key being looked up, and a byte view of it that starts after the header. */
+  #query = new Uint32Array(0);
+  #queryBytes = Buffer.alloc(0);
   #firstFree = NO_KEY;
   #end = 1;
 
-  /** @param seed keys may come from outside: whoever does not know it cannot prepare keys that all have one hash */
+  /** @param seed a secret hash seed, so that untrusted keys cannot be crafted to collide */
   constructor(seed: number) {
     this.#seed = seed;
   }
 
-  /** Every number in use is below it. */
+  /** Every key number in use is below this. */
   get end(): number {
     return this.#end;
   }
 
-  /** Of texts, and of the places that others have left for them. */
+  /** Bytes allocated for key texts, including freed entries. */
   get textBytes(): number {
     return this.#textsEnd * 4;
   }
 
-  /** @returns its number, or NO_KEY */
+  /** @returns the key's number, or NO_KEY */
   find(queue: string, key: string): number {
     const queueNumber = this.#queueNumbers.get(queue);
     return queueNumber === undefined ? NO_KEY : this.#byHash.find(this.#seek(queueNumber, key), this);
   }
 
-  /** @returns its number, which stays until each use was released */
+  /** Adds a reference to the key. @returns its number, which is stable until every reference is released */
   use(queue: string, key: string): number {
-    return this.#useSought(this.#seek(this.#numberOf(queue), key));
+    return this.#useQuery(this.#seek(this.#numberOf(queue), key));
   }
 
-  /** As `use`, of a key that lies between two offsets as UTF-8. To make a string of it would take longer than all the rest. */
+  /** Like `use`, for a key given as UTF-8 bytes. Creating a string would cost more than the whole lookup. */
   useBytes(queue: string, buffer: Uint8Array, from: number, to: number): number {
-    const text = this.#roomToSeek(to - from);
+    const text = this.#scratchFor(to - from);
     for (let at = from; at < to; at++) {
       const byte = buffer[at]!;
-      // Bytes that are no UTF-8 must be the same key as their string.
+      // Invalid UTF-8 must map to the same key as its decoded string.
       if (byte > ASCII_MAX) return this.use(queue, asBuffer(buffer).toString('utf8', from, to));
       text[at - from] = byte;
     }
-    return this.#useSought(this.#seekWritten(this.#numberOf(queue), to - from));
+    return this.#useQuery(this.#seekWritten(this.#numberOf(queue), to - from));
   }
 
   useAgain(key: number): void {
@@ -91,8 +89,8 @@ export class KeyIndex implements Sought {
     const texts = this.#texts;
     const at = this.#textAt.at(key);
     const bytes = texts[at + TEXT.bytes]!;
-    this.#sought.set(texts.subarray(at, at + wordsOf(bytes)));
-    return this.#soughtBytes.toString('utf8', 0, bytes);
+    this.#query.set(texts.subarray(at, at + wordsOf(bytes)));
+    return this.#queryBytes.toString('utf8', 0, bytes);
   }
 
   #numberOf(queue: string): number {
@@ -103,45 +101,45 @@ export class KeyIndex implements Sought {
     return number;
   }
 
-  /** Makes it the text that is looked for. @returns its hash */
+  /** Writes the key into the scratch space. @returns its hash */
   #seek(queueNumber: number, key: string): number {
-    return this.#seekWritten(queueNumber, writeUtf8(this.#roomToSeek(3 * key.length), key));
+    return this.#seekWritten(queueNumber, writeUtf8(this.#scratchFor(3 * key.length), key));
   }
 
-  #roomToSeek(bytes: number): Buffer {
-    if (wordsOf(bytes) > this.#sought.length) {
-      this.#sought = new Uint32Array(Math.max(FIRST_WORDS, wordsOf(bytes)));
-      this.#soughtBytes = Buffer.from(this.#sought.buffer, 4 * TEXT.head);
+  #scratchFor(bytes: number): Buffer {
+    if (wordsOf(bytes) > this.#query.length) {
+      this.#query = new Uint32Array(Math.max(FIRST_WORDS, wordsOf(bytes)));
+      this.#queryBytes = Buffer.from(this.#query.buffer, 4 * TEXT.head);
     }
-    return this.#soughtBytes;
+    return this.#queryBytes;
   }
 
-  /** As `#seek`, of so many bytes that were written into its room. */
+  /** Like `#seek`, when the key's bytes are already in the scratch space. */
   #seekWritten(queueNumber: number, bytes: number): number {
-    for (let at = bytes; (at & 3) !== 0; at++) this.#soughtBytes[at] = 0;
-    this.#sought[TEXT.queue] = queueNumber;
-    this.#sought[TEXT.bytes] = bytes;
-    return hashOf(this.#sought, 0, this.#seed);
+    for (let at = bytes; (at & 3) !== 0; at++) this.#queryBytes[at] = 0;
+    this.#query[TEXT.queue] = queueNumber;
+    this.#query[TEXT.bytes] = bytes;
+    return hashOf(this.#query, 0, this.#seed);
   }
 
-  #useSought(hash: number): number {
+  #useQuery(hash: number): number {
     const found = this.#byHash.find(hash, this);
-    if (found === NO_KEY) return this.#addSought(hash);
+    if (found === NO_KEY) return this.#addQuery(hash);
     this.useAgain(found);
     return found;
   }
 
   isMatch(key: number): boolean {
     const at = this.#textAt.at(key);
-    const words = wordsOf(this.#sought[TEXT.bytes]!);
-    for (let word = 0; word < words; word++) if (this.#texts[at + word] !== this.#sought[word]) return false;
+    const words = wordsOf(this.#query[TEXT.bytes]!);
+    for (let word = 0; word < words; word++) if (this.#texts[at + word] !== this.#query[word]) return false;
     return true;
   }
 
-  #addSought(hash: number): number {
-    const words = wordsOf(this.#sought[TEXT.bytes]!);
-    const at = this.#roomFor(words);
-    for (let word = 0; word < words; word++) this.#texts[at + word] = this.#sought[word]!;
+  #addQuery(hash: number): number {
+    const words = wordsOf(this.#query[TEXT.bytes]!);
+    const at = this.#allocateText(words);
+    for (let word = 0; word < words; word++) this.#texts[at + word] = this.#query[word]!;
     let key = this.#firstFree;
     if (key === NO_KEY) key = this.#end++;
     else this.#firstFree = this.#textAt.at(key);
@@ -150,7 +148,7 @@ export class KeyIndex implements Sought {
     return key;
   }
 
-  #roomFor(words: number): number {
+  #allocateText(words: number): number {
     const free = this.#freeTexts.at(words);
     if (free !== 0) {
       this.#freeTexts.set(words, this.#texts[free]!);
@@ -172,7 +170,9 @@ export class KeyIndex implements Sought {
   }
 }
 
-/** Most keys are short and ASCII, and for those a call into the runtime takes longer than this loop. @returns bytes */
+/**
+ * For short ASCII keys, the common case, this loop is faster than a native call. @returns the number of bytes written
+ */
 function writeUtf8(into: Buffer, text: string): number {
   for (let at = 0; at < text.length; at++) {
     const unit = text.charCodeAt(at);
@@ -186,7 +186,10 @@ function wordsOf(bytes: number): number {
   return TEXT.head + ((bytes + 3) >> 2);
 }
 
-/** Of the text that begins there. Each word is mixed twice, with the seed in between, so that what a change of it does depends on the seed. Not cryptographic. */
+/**
+ * Hashes the key at `from`. Each word is mixed twice with the seed added in between, so that the effect of changing a
+ * word depends on the seed. Not cryptographic.
+ */
 function hashOf(texts: Uint32Array, from: number, seed: number): number {
   const end = from + wordsOf(texts[from + TEXT.bytes]!);
   let hash = seed | 0;

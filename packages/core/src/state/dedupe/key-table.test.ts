@@ -18,12 +18,12 @@ interface Job {
   readonly key: string;
   readonly untilMs: number;
   state: number;
-  /** Its window ends last of those that have completed with this key, and nobody has taken the key since. */
+  /** Whether this job's window ends last among completed jobs with its key, and no job has taken the key since. */
   isLast: boolean;
   isForgotten: boolean;
 }
 
-/** Keys as docs/internals/job-lifecycle.md describes them, with a look at all jobs each time. */
+/** A reference model of the dedupe rules in docs/internals/job-lifecycle.md that scans all jobs for every query. */
 class NaiveKeys {
   readonly jobs: Job[] = [];
 
@@ -46,8 +46,8 @@ class NaiveKeys {
 
 type Step = readonly [what: number, pick: number, forMs: number];
 
-/** A table and what should be in it, through the same steps. */
-class Twin {
+/** Applies the same steps to a KeyTable and the reference model. */
+class Differential {
   readonly state = new Uint8Array(SLOTS).fill(STATE.free);
   readonly id = new Float64Array(SLOTS);
   readonly facts = new SegmentBytes();
@@ -99,7 +99,7 @@ class Twin {
     this.#to(job, STATE.completed);
   }
 
-  /** It is dead, cancelled or removed. */
+  /** The job died or was cancelled or removed. */
   #end(job: Job): void {
     this.table.free(job.slot);
     job.isLast = false;
@@ -114,38 +114,40 @@ class Twin {
 }
 
 describe('KeyTable', () => {
-  it('knows who takes each key, whoever else had it before, and counts what it has to remember', () => {
+  it('matches the reference model on key holders and live metadata bytes', () => {
     const step = fc.tuple(fc.nat({ max: 9 }), fc.nat({ max: 40 }), fc.constantFrom(0, 5, 50, 500));
     fc.assert(
       fc.property(fc.array(step, { maxLength: 80 }), (steps) => {
-        const twin = new Twin();
-        const { table, naive, facts } = twin;
+        const differential = new Differential();
+        const { table, naive, facts: metadataBytes } = differential;
         for (const one of steps) {
-          twin.step(one);
+          differential.step(one);
           for (const key of KEYS) {
-            expect(table.taken(QUEUE, key, twin.nowMs, () => false)).toEqual(naive.taken(key, twin.nowMs));
+            expect(table.taken(QUEUE, key, differential.nowMs, () => false)).toEqual(
+              naive.taken(key, differential.nowMs),
+            );
           }
           const known = naive.jobs.filter((job) => !job.isForgotten && job.state === STATE.completed);
           for (const { slot, isLast } of known) expect(table.takes(slot)).toBe(isLast);
           const remembered = naive.jobs.filter(({ isForgotten, isLast }) => isForgotten && isLast);
           const windows = remembered.map(({ key, id, untilMs }) => ({ queue: QUEUE, key, id, untilMs }));
-          expect(facts.total).toBe(windows.reduce((sum, window) => sum + windowBytes(window), 0));
-          expect(facts.of(1)).toBe(facts.total);
+          expect(metadataBytes.total).toBe(windows.reduce((sum, window) => sum + windowBytes(window), 0));
+          expect(metadataBytes.of(1)).toBe(metadataBytes.total);
         }
-        for (const windows of table.in(1, twin.nowMs, 1)) table.moved(windows, 2 * WORD);
-        expect([facts.of(1), facts.of(2)]).toEqual([0, facts.total]);
-        for (const windows of table.in(2, twin.nowMs + 2 * HOUR_MS, 1)) expect(windows).toEqual([]);
-        expect(facts.total).toBe(0);
+        for (const windows of table.in(1, differential.nowMs, 1)) table.moved(windows, 2 * WORD);
+        expect([metadataBytes.of(1), metadataBytes.of(2)]).toEqual([0, metadataBytes.total]);
+        for (const windows of table.in(2, differential.nowMs + 2 * HOUR_MS, 1)) expect(windows).toEqual([]);
+        expect(metadataBytes.total).toBe(0);
       }),
       { numRuns: 300 },
     );
   });
 
-  it('gives up the windows of forgotten jobs when they are over, a few at each completion', () => {
+  it('sweeps a few expired windows of deleted jobs on each completion', () => {
     const state = new Uint8Array(1).fill(STATE.leased);
-    const facts = new SegmentBytes();
+    const metadataBytes = new SegmentBytes();
     const ids = new Float64Array(1);
-    const table = new KeyTable({ state, id: ids }, facts);
+    const table = new KeyTable({ state, id: ids }, metadataBytes);
     const complete = (id: number, nowMs: number) => {
       ids[0] = id;
       table.take(0, { id, enqueuedAtMs: nowMs, dedupe: { key: `${1e6 + id}`, forMs: 1000 } }, QUEUE);
@@ -154,13 +156,13 @@ describe('KeyTable', () => {
     };
     const many = 5000;
     for (let id = 1; id <= many; id++) complete(id, 1);
-    const each = facts.total / many;
+    const each = metadataBytes.total / many;
     const later = 10 * HOUR_MS;
     for (let id = many + 1; id <= 2 * many; id++) {
-      const before = facts.total;
+      const before = metadataBytes.total;
       complete(id, later);
-      expect(before - facts.total).toBeLessThanOrEqual(8 * each);
+      expect(before - metadataBytes.total).toBeLessThanOrEqual(8 * each);
     }
-    expect(facts.total / each).toBe(many);
+    expect(metadataBytes.total / each).toBe(many);
   });
 });

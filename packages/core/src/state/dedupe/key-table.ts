@@ -1,24 +1,13 @@
 import { SparseColumn } from '../collections/sparse-column.js';
 import { type JobColumns, NONE } from '../jobs/job-columns.js';
 import { STATE } from '../jobs/job-state.js';
+import type { KeyFields, WrittenKey } from '../records/enqueue-options.js';
 import { RecordError } from '../records/record-body.js';
-import { windowBytes } from '../records/remembered-record.js';
+import { type Window, windowBytes } from '../records/remembered-record.js';
 import { SegmentBytes } from '../retention/segment-bytes.js';
 import { KeyIndex, NO_KEY } from './key-index.js';
 
-/** What a job says about its key. */
-export interface KeyFields {
-  readonly key: string;
-  /** For how long after it was accepted the key stays taken at least; 0: as long as the job is live. */
-  readonly forMs: number;
-}
-
-/** As KeyFields, with the key as UTF-8 between two offsets. */
-export interface WrittenKey extends Pick<KeyFields, 'forMs'> {
-  readonly buffer: Uint8Array;
-  readonly from: number;
-  readonly to: number;
-}
+export type { Window };
 
 interface KeyedFields {
   readonly id: number;
@@ -26,15 +15,7 @@ interface KeyedFields {
   readonly dedupe?: KeyFields | undefined;
 }
 
-/** A completed job that takes a key until its window is over. */
-export interface Window {
-  readonly queue: string;
-  readonly key: string;
-  readonly id: number;
-  readonly untilMs: number;
-}
-
-/** Who takes a key: a live job, or a completed one in its window, which the table may not know any more. */
+/** The holder of a key: an unfinished job, or a completed job within its window, which may have left the table. */
 export interface Taken {
   readonly id: number;
   readonly slot: number;
@@ -42,64 +23,70 @@ export interface Taken {
 }
 
 const WORD = 2 ** 32;
-/** Keys that are looked at for each job that completes, so that a replay, which has no turns, sweeps too. */
+/** Keys swept per completed job, so that replay, which has no engine turns, also sweeps. */
 const SWEEP_AT_ONCE = 8;
-/** Between two walks over all keys. */
-const SWEEP_REST_MS = 10_000;
-/** Removed jobs whose windows are looked for in one walk over all keys. */
+/** Pause between two full sweeps. */
+const SWEEP_PAUSE_MS = 10_000;
+/** The windows of up to this many removed jobs are found in a single pass over all keys. */
 const REMOVED_AT_ONCE = 2 ** 20;
-/** A window that is over by less holds again if the clock is set back. Each costs memory and disk for so much longer. */
+/**
+ * An expired window is kept this much longer, in memory and on disk, so that it applies again if the clock is set back.
+ */
 const CLOCK_SET_MS_MAX = 60_000;
 
 /**
- * Which jobs take the keys of their queues. Everything here follows from the records of the jobs that have a key; no other job is ever
- * looked up. A key is used by each of its holders (live jobs, and completed ones that are still in the table) and by its window.
+ * Tracks which jobs hold which dedupe keys. The state derives entirely from the records of jobs that have a key. A key
+ * has one reference for its window and one per holder (an unfinished job, or a completed job still in the table).
  */
 export class KeyTable {
   readonly #jobs: Pick<JobColumns, 'state' | 'id'>;
-  readonly #facts: SegmentBytes;
+  readonly #metadataBytes: SegmentBytes;
   readonly #index: KeyIndex;
-  /** By slot: the key of a holder, and when its window will end. */
+  /** Indexed by slot: the job's key, and the time at which its window will end. */
   readonly #keys = new SparseColumn('words');
   readonly #untilMs = new SparseColumn('doubles');
-  /** The live holders of a key are a chain by falling id. Each is named by its slot + 1. */
+  /** The unfinished holders of a key form a linked list in descending id order. Links are slot + 1. */
   readonly #youngest = new SparseColumn('words');
   readonly #older = new SparseColumn('words');
-  /** By key: its window. The id is 0 without one; the location is 0 as long as the table knows the job. */
+  /**
+   * Indexed by key: its window. The id is 0 if there is none. The location is 0 while the job is still in the table.
+   */
   readonly #windowId = new SparseColumn('doubles');
   readonly #windowUntilMs = new SparseColumn('doubles');
   readonly #windowLocation = new SparseColumn('doubles');
   #windows = 0;
-  /** In a replay: ids whose windows have ended, if they had any, but were not looked for yet. */
+  /** During replay: ids of removed jobs whose windows, if any, have not been ended yet. */
   readonly #removed = new Set<number>();
-  /** No window of a forgotten job ends before this, but for those that a sweep has yet to come to. */
+  /** No window of a deleted job ends before this, except those that the current sweep has not reached. */
   #firstUntilMs = Number.POSITIVE_INFINITY;
-  #restUntilMs = 0;
-  /** The last key that a sweep has looked at; NO_KEY between sweeps. */
+  #pausedUntilMs = 0;
+  /** The last key that the current sweep visited. NO_KEY between sweeps. */
   #swept = NO_KEY;
 
-  /** @param facts counts the windows of forgotten jobs where they are said @param seed see KeyIndex */
-  constructor(jobs: Pick<JobColumns, 'state' | 'id'>, facts = new SegmentBytes(), seed = 0) {
+  /**
+   * @param facts tracks the live bytes of the windows of deleted jobs
+   * @param seed see KeyIndex
+   */
+  constructor(jobs: Pick<JobColumns, 'state' | 'id'>, metadataBytes = new SegmentBytes(), seed = 0) {
     this.#jobs = jobs;
-    this.#facts = facts;
+    this.#metadataBytes = metadataBytes;
     this.#index = new KeyIndex(seed);
   }
 
-  /** Whether the job takes its key now: another one may have taken it since the window of a completed one was over, or beside it. */
+  /** Whether the job still holds its key. A completed job loses it when another job takes over the window. */
   takes(slot: number): boolean {
     const key = this.#keys.at(slot);
     return key !== NO_KEY && (this.#jobs.state[slot] !== STATE.completed || this.#hasWindow(slot, key));
   }
 
-  /** The key that a job takes. */
   keyOf(slot: number): string | undefined {
     const key = this.#keys.at(slot);
     return key === NO_KEY ? undefined : this.#index.textOf(key);
   }
 
   /**
-   * Who takes the key at this time: the youngest job that waits, else the youngest that is leased, else one that has completed.
-   * @param isOver whether the job of a slot is only there because nobody has cancelled it yet
+   * Finds the key's holder: the newest waiting job, else the newest leased job, else a completed job within its window.
+   * @param isOver whether a job has expired but has not been cancelled yet
    */
   taken(queue: string, text: string, nowMs: number, isOver: (slot: number) => boolean): Taken | undefined {
     const key = this.#index.find(queue, text);
@@ -117,19 +104,19 @@ export class KeyTable {
     return { id, slot: NONE, state: STATE.completed };
   }
 
-  /** A live job takes its key. A window of the key is over then. @throws RecordError if it has none */
+  /** Gives an unfinished job its key and ends the key's window. @throws RecordError if the job has no key */
   take(slot: number, fields: KeyedFields, queue: string): void {
     this.hold(slot, fields, queue);
     this.#endWindow(this.#keys.at(slot));
   }
 
-  /** As `take`, of a job that took its key before: the window of an older one, which was leased then, may stand since. */
+  /** Like `take`, for a job that held the key before. Keeps the window, which an older job may have started since. */
   hold(slot: number, fields: KeyedFields, queue: string): void {
     const window = windowOf(fields, queue);
     this.#hold(slot, window.id, this.#index.use(queue, window.key), window.untilMs);
   }
 
-  /** As `take`, of a key that still lies in its record. */
+  /** Like `take`, reading the key directly from the record's bytes. */
   takeWritten(slot: number, enqueuedAtMs: number, queue: string, { buffer, from, to, forMs }: WrittenKey): void {
     const key = this.#index.useBytes(queue, buffer, from, to);
     this.#hold(slot, this.#jobs.id[slot]!, key, windowEndMs(enqueuedAtMs, forMs));
@@ -147,7 +134,7 @@ export class KeyTable {
     else this.#older.set(younger, slot + 1);
   }
 
-  /** The job is dead, cancelled, removed or another one: it takes no key any more. */
+  /** Releases the key of a job that died or was cancelled, removed or replaced. */
   free(slot: number): void {
     const key = this.#keys.at(slot);
     if (key === NO_KEY) return;
@@ -155,7 +142,7 @@ export class KeyTable {
     this.#drop(slot, key);
   }
 
-  /** The job has completed: it takes its key until its window is over, unless another one does so for longer. */
+  /** Starts the window of a completed job, unless the key already has a window that ends later. */
   completed(slot: number, atMs: number): void {
     const key = this.#keys.at(slot);
     if (key === NO_KEY) return;
@@ -170,7 +157,7 @@ export class KeyTable {
     this.sweep(atMs, SWEEP_AT_ONCE);
   }
 
-  /** The table forgets the job, whose last record is at this location. */
+  /** Called when the table deletes a job. If it has a window, the record at `location` now stands for that window. */
   forgotten(slot: number, location: number): void {
     const key = this.#keys.at(slot);
     if (key === NO_KEY) return;
@@ -178,13 +165,15 @@ export class KeyTable {
     this.#drop(slot, key);
   }
 
-  /** A replay reads that a job was removed which the table does not know. Nothing leads from an id to its key: `settle` must follow. */
+  /**
+   * Queues a replayed REMOVE of a job that is not in the table. Keys are not indexed by id, so `settle` must follow.
+   */
   removed(id: number): void {
     if (this.#windows > 0) this.#removed.add(id);
     if (this.#removed.size >= REMOVED_AT_ONCE) this.settle();
   }
 
-  /** Ends the windows of the jobs that were `removed`. */
+  /** Ends the windows of the jobs passed to `removed`. */
   settle(): void {
     if (this.#removed.size === 0) return;
     for (let key = 1; key < this.#index.end; key++) {
@@ -193,9 +182,11 @@ export class KeyTable {
     this.#removed.clear();
   }
 
-  /** Applies what a record says of a completed job, which the table knows (slot) or does not (NONE). @throws RecordError */
+  /**
+   * Restores a completed job's window from a record. `slot` is NONE if the job is not in the table. @throws RecordError
+   */
   restore(window: Window, location: number, slot = NONE): void {
-    if (window.id === 0) throw new RecordError('says that a key is taken by job 0');
+    if (window.id === 0) throw new RecordError('assigns a dedupe key to the invalid job id 0');
     const key = this.#index.use(window.queue, window.key);
     this.#beginWindow(key, window.id, window.untilMs);
     this.#locateWindow(key, location);
@@ -203,23 +194,23 @@ export class KeyTable {
     else this.#keys.set(slot, key);
   }
 
-  /** As `restore`, from the record of the job. @throws RecordError if it has no key */
+  /** Like `restore`, from the job's own record. @throws RecordError if the job has no key */
   restoreFrom(fields: KeyedFields, queue: string, location: number, slot: number): void {
     this.restore(windowOf(fields, queue), location, slot);
   }
 
   /**
-   * Windows of forgotten jobs that are said only in this segment or before it, in pieces for each of which so many keys were looked at.
-   * Others may come and go meanwhile. Those that are over go.
+   * Yields the windows of deleted jobs whose records are in `segment` or earlier, one batch per `atOnce` keys scanned.
+   * Drops expired windows. The table may change between batches.
    */
   *in(segment: number, nowMs: number, atOnce: number): Generator<readonly Window[]> {
     if (this.#windows === 0) return;
     let found: Window[] = [];
     for (let key = 1; key < this.#index.end; key++) {
       const location = this.#windowLocation.at(key);
-      const isSaid = location !== 0 && Math.floor(location / WORD) <= segment;
-      if (isSaid && this.#isLongOver(key, nowMs)) this.#endWindow(key);
-      else if (isSaid) found.push(this.#window(key));
+      const isInSegment = location !== 0 && Math.floor(location / WORD) <= segment;
+      if (isInSegment && this.#isLongOver(key, nowMs)) this.#endWindow(key);
+      else if (isInSegment) found.push(this.#window(key));
       if (key % atOnce > 0) continue;
       yield found;
       found = [];
@@ -227,7 +218,7 @@ export class KeyTable {
     yield found;
   }
 
-  /** They are written again there. */
+  /** Records that compaction rewrote these windows at `location`. */
   moved(windows: readonly Window[], location: number): void {
     for (const window of windows) {
       const key = this.#index.find(window.queue, window.key);
@@ -235,16 +226,16 @@ export class KeyTable {
     }
   }
 
-  /** The time of the wall clock from which `sweep` has something to do; Infinity while no forgotten job has a window. */
+  /** The wall-clock time at which `sweep` next has work. Infinity if no deleted job has a window. */
   get nextSweepMs(): number {
-    return this.#swept === NO_KEY ? Math.max(this.#firstUntilMs + CLOCK_SET_MS_MAX, this.#restUntilMs) : 0;
+    return this.#swept === NO_KEY ? Math.max(this.#firstUntilMs + CLOCK_SET_MS_MAX, this.#pausedUntilMs) : 0;
   }
 
-  /** Windows end by themselves; those of forgotten jobs cost memory and disk until this has come to them. Looks at so many keys at most. */
+  /** Frees the memory and disk space of expired windows of deleted jobs. Visits at most `atOnce` keys. */
   sweep(nowMs: number, atOnce: number): void {
     // The clock may have been set back.
-    this.#restUntilMs = Math.min(this.#restUntilMs, nowMs + SWEEP_REST_MS);
-    for (let looked = 0; looked < atOnce && this.nextSweepMs <= nowMs; looked++) {
+    this.#pausedUntilMs = Math.min(this.#pausedUntilMs, nowMs + SWEEP_PAUSE_MS);
+    for (let visited = 0; visited < atOnce && this.nextSweepMs <= nowMs; visited++) {
       if (this.#swept === NO_KEY) this.#firstUntilMs = Number.POSITIVE_INFINITY;
       this.#sweepNext(nowMs);
     }
@@ -260,7 +251,7 @@ export class KeyTable {
     return this.#windowId.at(key) === this.#jobs.id[slot];
   }
 
-  /** Of two that end together it is that of the younger job, so that the order of their completions never matters. */
+  /** On a tie the newer job wins, so the result does not depend on the order of completion. */
   #hasLaterWindow(key: number, id: number, untilMs: number): boolean {
     const otherId = this.#windowId.at(key);
     if (otherId === 0 || this.#removed.has(otherId)) return false;
@@ -273,7 +264,7 @@ export class KeyTable {
     return { queue: index.queueOf(key), key: index.textOf(key), id: this.#windowId.at(key), untilMs };
   }
 
-  /** In the place of a former one. */
+  /** Replaces any existing window. */
   #beginWindow(key: number, id: number, untilMs: number): void {
     this.#index.useAgain(key);
     this.#endWindow(key);
@@ -286,14 +277,14 @@ export class KeyTable {
     const before = this.#windowLocation.at(key);
     if (before === location) return;
     const bytes = windowBytes(this.#window(key));
-    if (before > 0) this.#facts.remove(before, bytes);
+    if (before > 0) this.#metadataBytes.remove(before, bytes);
     this.#windowLocation.set(key, location);
     if (location === 0) return;
-    this.#facts.add(location, bytes);
+    this.#metadataBytes.add(location, bytes);
     this.#awaitEnd(key);
   }
 
-  /** Does nothing for a key without one. */
+  /** Does nothing if the key has no window. */
   #endWindow(key: number): void {
     if (this.#windowId.at(key) === 0) return;
     this.#locateWindow(key, 0);
@@ -314,7 +305,7 @@ export class KeyTable {
     const key = ++this.#swept;
     if (key >= this.#index.end) {
       this.#swept = NO_KEY;
-      this.#restUntilMs = nowMs + SWEEP_REST_MS;
+      this.#pausedUntilMs = nowMs + SWEEP_PAUSE_MS;
     } else if (this.#windowLocation.at(key) !== 0) {
       if (this.#isLongOver(key, nowMs)) this.#endWindow(key);
       else this.#awaitEnd(key);
@@ -323,7 +314,7 @@ export class KeyTable {
 }
 
 function windowOf({ id, enqueuedAtMs, dedupe }: KeyedFields, queue: string): Window {
-  if (dedupe === undefined) throw new RecordError(`says that job ${id} takes a key, which it does not have`);
+  if (dedupe === undefined) throw new RecordError(`assigns a dedupe key to job ${id}, which has none`);
   const { key, forMs } = dedupe;
   return { queue, key, id, untilMs: windowEndMs(enqueuedAtMs, forMs) };
 }
@@ -332,7 +323,7 @@ function windowEndMs(enqueuedAtMs: number, forMs: number): number {
   return forMs === 0 ? 0 : enqueuedAtMs + forMs;
 }
 
-/** Takes an item out of the chain that begins in a row of `first` and ends with zero, if it is there. */
+/** Removes `item`, if present, from the zero-terminated list whose head is `first.at(row)`. */
 function unlink(item: number, first: SparseColumn, row: number, next: SparseColumn): void {
   let before = first.at(row);
   if (before === item) {

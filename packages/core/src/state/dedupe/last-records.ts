@@ -1,10 +1,10 @@
 import { grownBytes, grownCapacity } from '../collections/column-growth.js';
 import type { RecordBody } from '../records/record-body.js';
 
-/** In front of each body: its location f64 · its length u32. */
+/** Each body is preceded by its location (f64) and length (u32). */
 const HEAD_BYTES = 12;
 
-/** Copies of bodies, one behind the other. */
+/** An append-only buffer of copied record bodies. */
 class Copies {
   count = 0;
   #buffer: Uint8Array = new Uint8Array(0);
@@ -18,7 +18,7 @@ class Copies {
     const into = this.#view;
     into.setFloat64(from - HEAD_BYTES, location, true);
     into.setUint32(from - 4, bodyBytes, true);
-    // They are short: a call into the runtime would take longer.
+    // Bodies are short, so a loop is faster than a native copy.
     let at = 0;
     for (; at + 4 <= bodyBytes; at += 4) into.setInt32(from + at, view.getInt32(offset + at, true), true);
     for (; at < bodyBytes; at++) into.setUint8(from + at, view.getUint8(offset + at));
@@ -35,7 +35,7 @@ class Copies {
     }
   }
 
-  /** Keeps its memory. */
+  /** Keeps the allocated memory. */
   clear(): void {
     this.count = 0;
     this.#end = 0;
@@ -48,7 +48,7 @@ class Copies {
   }
 }
 
-/** The last so many of very many short records, unread. It holds twice as many at most. */
+/** Keeps the last `kept` of a long stream of short records, without decoding them. Stores at most twice that many. */
 export class LastRecords {
   readonly #kept: number;
   #older = new Copies();
@@ -66,7 +66,7 @@ export class LastRecords {
     this.#younger.add(body, location);
   }
 
-  /** In the order in which they came. */
+  /** Visits the records oldest first. */
   visit(visit: (body: RecordBody, location: number) => void): void {
     this.#older.visit(this.#younger.count, visit);
     this.#younger.visit(0, visit);

@@ -18,7 +18,7 @@ function request(order: number, { id = `r${order}`, atMs = order, jobs = 1 } = {
 }
 
 describe('RequestTable', () => {
-  it('forgets the oldest beyond a number of requests and a number of jobs', () => {
+  it('evicts the oldest requests beyond the request and job limits', () => {
     const table = new RequestTable({ requests: 3, jobs: 10 });
     const known = () => [1, 2, 3, 4, 5, 6].filter((order) => table.find(`r${order}`, 10) !== undefined);
     for (const order of [1, 2, 3, 4]) table.remember(request(order), order);
@@ -29,7 +29,7 @@ describe('RequestTable', () => {
     expect(known()).toEqual([6]);
   });
 
-  it('lets an id go after a day, and takes it anew', () => {
+  it('expires an id after a day, and accepts it again', () => {
     const table = new RequestTable();
     table.remember(request(1, { id: 'a', atMs: 5 }), 1);
     expect(table.find('a', 5 + DAY_MS - 1)?.order).toBe(1);
@@ -39,7 +39,7 @@ describe('RequestTable', () => {
     expect(table.size).toBe(1);
   });
 
-  it('gives a request nothing of the one whose row it takes', () => {
+  it('leaks no data from the previous request into a reused row', () => {
     const table = new RequestTable({ requests: 1, jobs: 10 });
     const delayed = {
       ...request(1),
@@ -52,7 +52,7 @@ describe('RequestTable', () => {
     }
   });
 
-  it('keeps the later of two requests with one id, whichever a replay finds first', () => {
+  it('keeps the later of two requests with one id, in any replay order', () => {
     const table = new RequestTable({ requests: 1, jobs: 10 });
     for (const order of [1, 3, 2]) table.restore(request(order, { id: 'a' }), order);
     table.settle();
@@ -61,47 +61,47 @@ describe('RequestTable', () => {
     expect(table.find('a', 10)).toBeUndefined();
   });
 
-  it('gives those of a segment once, to be written again', () => {
+  it('yields the requests of a segment once for compaction', () => {
     const table = new RequestTable();
     for (const order of [1, 2, 3]) table.remember(request(order), order * SEGMENT);
-    const pieces: number[][] = [];
+    const batches: number[][] = [];
     for (const requests of table.in(2, 10, 2)) {
-      pieces.push(requests.map(({ order }) => order));
+      batches.push(requests.map(({ order }) => order));
       table.moved(requests, 3 * SEGMENT);
-      // Made meanwhile, so in a later segment.
-      if (pieces.length === 1) table.remember(request(4), 4 * SEGMENT);
+      // Added during the scan, and therefore in a later segment.
+      if (batches.length === 1) table.remember(request(4), 4 * SEGMENT);
     }
-    expect(pieces).toEqual([[1, 2], [], []]);
+    expect(batches).toEqual([[1, 2], [], []]);
     expect([...table.in(2, 10, 10)]).toEqual([[]]);
   });
 
-  it('gives up those that are over instead of having them written again, once no clock that is set brings them back', () => {
-    const facts = new SegmentBytes();
-    const table = new RequestTable(undefined, facts);
+  it('drops expired requests during compaction once a clock change cannot revive them', () => {
+    const metadataBytes = new SegmentBytes();
+    const table = new RequestTable(undefined, metadataBytes);
     for (const order of [1, 2, 3]) table.remember(request(order, { atMs: order * 60_000 }), order * SEGMENT);
     const HOUR_MS = 3_600_000;
-    const said = (nowMs: number) => [...table.in(2, nowMs, 10)].flat().map(({ order }) => order);
-    expect(said(60_000 + DAY_MS + HOUR_MS - 1)).toEqual([1, 2]);
-    expect(said(60_000 + DAY_MS + HOUR_MS)).toEqual([2]);
-    expect([facts.of(1), facts.of(2)]).toEqual([0, requestBytes(request(2))]);
-    // In a later segment: nothing is asked of it yet.
-    expect(said(3 * DAY_MS)).toEqual([]);
+    const supersede = (nowMs: number) => [...table.in(2, nowMs, 10)].flat().map(({ order }) => order);
+    expect(supersede(60_000 + DAY_MS + HOUR_MS - 1)).toEqual([1, 2]);
+    expect(supersede(60_000 + DAY_MS + HOUR_MS)).toEqual([2]);
+    expect([metadataBytes.of(1), metadataBytes.of(2)]).toEqual([0, requestBytes(request(2))]);
+    // This request is in a later segment, so it is not scanned yet.
+    expect(supersede(3 * DAY_MS)).toEqual([]);
     expect(table.size).toBe(1);
   });
 
-  it('counts what it knows where that is said last', () => {
-    const facts = new SegmentBytes();
-    const table = new RequestTable({ requests: 3, jobs: 100 }, facts);
+  it('counts each request in the segment of its latest record', () => {
+    const metadataBytes = new SegmentBytes();
+    const table = new RequestTable({ requests: 3, jobs: 100 }, metadataBytes);
     const bytes = requestBytes(request(1));
     for (const order of [1, 2, 3, 4]) table.remember(request(order), order * SEGMENT);
     table.remember(request(5, { id: 'r2' }), 5 * SEGMENT);
-    expect([1, 2, 3, 4, 5].map((segment) => facts.of(segment))).toEqual([0, 0, bytes, bytes, bytes]);
+    expect([1, 2, 3, 4, 5].map((segment) => metadataBytes.of(segment))).toEqual([0, 0, bytes, bytes, bytes]);
     for (const requests of table.in(4, 10, 10)) table.moved(requests, 6 * SEGMENT);
-    expect([3, 4, 5, 6].map((segment) => facts.of(segment))).toEqual([0, 0, bytes, 2 * bytes]);
-    expect(facts.total).toBe(3 * bytes);
+    expect([3, 4, 5, 6].map((segment) => metadataBytes.of(segment))).toEqual([0, 0, bytes, 2 * bytes]);
+    expect(metadataBytes.total).toBe(3 * bytes);
   });
 
-  it('knows the same after a replay, whichever records were written again and in whatever order they are found', () => {
+  it('restores the same requests after any compaction and in any replay order', () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 1, max: 4 })), fc.array(fc.nat({ max: 50 })), (made, again) => {
         const bounds = { requests: 4, jobs: 9 };
@@ -113,7 +113,7 @@ describe('RequestTable', () => {
         for (const pick of again) {
           const one = requests[pick % Math.max(1, requests.length)];
           const isKnown = one !== undefined && live.find(one.id, 100) !== undefined;
-          // Only what is still known is written again.
+          // Compaction rewrites only the requests that are still known.
           if (isKnown) replayed.restore(one, 1000 + pick);
         }
         replayed.settle();
@@ -122,7 +122,7 @@ describe('RequestTable', () => {
     );
   });
 
-  it('comes back with an answer of its own for each job', () => {
+  it('round-trips a request with per-job results', () => {
     const each = { ids: Float64Array.of(7, 2 ** 40), states: Uint8Array.of(1, 3), outcomes: Uint8Array.of(0, 1) };
     const one = { ...request(1), answer: { firstId: 0, scheduled: new Uint8Array(0), each } };
     const buffer = new Uint8Array(requestsBodyBytes([one]));
@@ -131,7 +131,7 @@ describe('RequestTable', () => {
     expect(decodeRemembered(body, 7).requests).toEqual([one]);
   });
 
-  it('comes back from its record', () => {
+  it('round-trips a request through its record', () => {
     fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.string({ maxLength: 60 }), fc.uint8Array({ max: 1, minLength: 1 }), fc.nat())),

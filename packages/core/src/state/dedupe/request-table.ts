@@ -7,10 +7,10 @@ import { SegmentBytes } from '../retention/segment-bytes.js';
 import { KeyIndex, NO_KEY } from './key-index.js';
 import { LastRecords } from './last-records.js';
 
-/** Request ids belong to the whole store. */
+/** Request ids are scoped to the store, not to a queue. */
 const NO_QUEUE = '';
 const WORD = 2 ** 32;
-/** A request that is over by this much stays so, however the clock is set. */
+/** Compaction keeps an expired request this much longer, in case the clock is set back. */
 const CLOCK_SET_MS_MAX = 3_600_000;
 
 export interface RequestBounds {
@@ -21,36 +21,43 @@ export interface RequestBounds {
 const BOUNDS: RequestBounds = { requests: LIMITS.requestsKept, jobs: LIMITS.requestJobsKept };
 
 /**
- * The last requests, by id, so that one that is repeated is answered as it was. Which ones are known follows from their order
- * alone: the latest ones that are within the bounds, so a replay knows the same.
+ * Recent enqueue requests by id, so that a repeated request returns its original result. The table keeps the latest
+ * requests within its bounds. That depends only on their order, so a replay keeps the same ones.
  *
- * Each is a row in columns, under the number that KeyIndex gives its id: as objects they would live just long enough to cost the garbage collector most.
+ * Requests are stored in columns, indexed by their KeyIndex number. As objects, they would live just long enough to be
+ * most expensive for the garbage collector.
  */
 export class RequestTable {
   readonly #bounds: RequestBounds;
-  readonly #facts: SegmentBytes;
+  readonly #metadataBytes: SegmentBytes;
   readonly #ids: KeyIndex;
   readonly #fingerprints: string[] = [''];
   readonly #atMs = new SparseColumn('doubles');
   readonly #order = new SparseColumn('doubles');
   readonly #firstId = new SparseColumn('doubles');
   readonly #jobs = new SparseColumn('words');
-  /** Those that say more than that so many jobs, from the first id on, are ready. */
-  readonly #answers = new Map<number, EnqueueResult>();
-  /** Where the record is that says it, and how many of its bytes do: none in a free row. */
+  /** Only results other than "all jobs ready with consecutive ids" are stored here. */
+  readonly #results = new Map<number, EnqueueResult>();
+  /** Location of the request's record, and the request's size in it. The size is 0 in a free row. */
   readonly #location = new SparseColumn('doubles');
   readonly #bytes = new SparseColumn('words');
-  /** A ring from NO_KEY over the oldest to the youngest; after a replay only once `settle` was called. */
+  /**
+   * A circular list from oldest to newest, with NO_KEY as its sentinel. After a replay, valid only once `settle` has
+   * run.
+   */
   readonly #younger = new SparseColumn('words');
   readonly #older = new SparseColumn('words');
   #unread: LastRecords | undefined;
   #size = 0;
   #allJobs = 0;
 
-  /** @param facts counts what the table remembers where it is said @param seed see KeyIndex */
-  constructor(bounds = BOUNDS, facts = new SegmentBytes(), seed = 0) {
+  /**
+   * @param facts tracks the live bytes of requests
+   * @param seed see KeyIndex
+   */
+  constructor(bounds = BOUNDS, metadataBytes = new SegmentBytes(), seed = 0) {
     this.#bounds = bounds;
-    this.#facts = facts;
+    this.#metadataBytes = metadataBytes;
     this.#ids = new KeyIndex(seed);
   }
 
@@ -58,34 +65,34 @@ export class RequestTable {
     return this.#size;
   }
 
-  /** What the id stands for at this time, if anything. */
+  /** The request with this id, unless it is unknown or has expired. */
   find(id: string, nowMs: number): Request | undefined {
     const row = this.#ids.find(NO_QUEUE, id);
     return row === NO_KEY || this.#isOver(row, nowMs) ? undefined : this.#requestAt(row);
   }
 
-  /** Applies a request that was just made. */
+  /** Adds a new request. */
   remember(request: Request, location: number): void {
     this.#put(request, location);
     this.#forgetOldest(request.atMs);
   }
 
-  /** Applies a request of a record that is read back: the same one may come again, in another place. */
+  /** Adds a request during replay. The same request may appear again at another location. */
   restore(request: Request, location: number): void {
     this.#put(request, location);
     if (this.#size >= 2 * this.#bounds.requests || this.#allJobs >= 2 * this.#bounds.jobs) this.settle();
   }
 
   /**
-   * As `restore`, of a record that `isPlainRequest`. Such requests come in their order, so of the millions that a long log may have only the
-   * last are read, by `settle`.
+   * Like `restore`, for a record that passes `isPlainRequest`. These records arrive in order, so `settle` decodes only
+   * the last ones of the millions that a long log may contain.
    */
   restoreLater(body: RecordBody, location: number): void {
     this.#unread ??= new LastRecords(this.#bounds.requests);
     this.#unread.add(body, location);
   }
 
-  /** A replay has ended. */
+  /** Call after a replay. Sorts the requests and enforces the bounds. */
   settle(): void {
     this.#unread?.visit((body, location) => this.#put(decodeRemembered(body, location).requests[0]!, location));
     this.#unread = undefined;
@@ -98,15 +105,15 @@ export class RequestTable {
   }
 
   /**
-   * Those that are said only in this segment or before it, in pieces for each of which so many were looked at. More may be made meanwhile. Those that
-   * are over go.
+   * Yields the requests whose records are in `segment` or earlier, one batch per `atOnce` rows scanned. Drops expired
+   * requests. Requests may be added between batches.
    */
   *in(segment: number, nowMs: number, atOnce: number): Generator<readonly Request[]> {
     let found: Request[] = [];
     for (let row = 1; row < this.#ids.end && this.#size > 0; row++) {
-      const isSaid = this.#bytes.at(row) > 0 && Math.floor(this.#location.at(row) / WORD) <= segment;
-      if (isSaid && this.#isOver(row, nowMs - CLOCK_SET_MS_MAX)) this.#forget(row);
-      else if (isSaid) found.push(this.#requestAt(row));
+      const isInSegment = this.#bytes.at(row) > 0 && Math.floor(this.#location.at(row) / WORD) <= segment;
+      if (isInSegment && this.#isOver(row, nowMs - CLOCK_SET_MS_MAX)) this.#forget(row);
+      else if (isInSegment) found.push(this.#requestAt(row));
       if (row % atOnce > 0) continue;
       yield found;
       found = [];
@@ -114,7 +121,7 @@ export class RequestTable {
     yield found;
   }
 
-  /** They are written again there. */
+  /** Records that compaction rewrote these requests at `location`. */
   moved(requests: readonly Request[], location: number): void {
     for (const { id } of requests) {
       const row = this.#ids.find(NO_QUEUE, id);
@@ -128,16 +135,16 @@ export class RequestTable {
       fingerprint: this.#fingerprints[row]!,
       atMs: this.#atMs.at(row),
       order: this.#order.at(row),
-      answer: this.#answers.get(row) ?? {
+      answer: this.#results.get(row) ?? {
         firstId: this.#firstId.at(row),
         scheduled: new Uint8Array(this.#jobs.at(row)),
       },
     };
   }
 
-  /** Of two requests with one id the later one stays, and of two records of one request. */
+  /** For a duplicate id the later request wins, and for two copies of one request the later record. */
   #put(request: Request, location: number): void {
-    const { answer } = request;
+    const { answer: result } = request;
     const row = this.#ids.use(NO_QUEUE, request.id);
     if (this.#bytes.at(row) > 0) {
       if ((this.#order.at(row) - request.order || this.#location.at(row) - location) > 0) {
@@ -149,13 +156,13 @@ export class RequestTable {
     this.#fingerprints[row] = request.fingerprint;
     this.#atMs.set(row, request.atMs);
     this.#order.set(row, request.order);
-    this.#firstId.set(row, answer.firstId);
-    this.#jobs.set(row, resultCount(answer));
-    if (!isAllReady(answer)) this.#answers.set(row, answer);
+    this.#firstId.set(row, result.firstId);
+    this.#jobs.set(row, resultCount(result));
+    if (!isAllReady(result)) this.#results.set(row, result);
     this.#locate(row, location, requestBytes(request));
     this.#append(row);
     this.#size++;
-    this.#allJobs += resultCount(answer);
+    this.#allJobs += resultCount(result);
   }
 
   #forgetOldest(nowMs: number): void {
@@ -172,14 +179,14 @@ export class RequestTable {
     this.#allJobs -= this.#jobs.at(row);
     this.#link(this.#older.at(row), this.#younger.at(row));
     this.#locate(row, 0, 0);
-    this.#answers.delete(row);
+    this.#results.delete(row);
     this.#fingerprints[row] = '';
     this.#ids.release(row);
   }
 
   #locate(row: number, location: number, bytes: number): void {
-    this.#facts.remove(this.#location.at(row), this.#bytes.at(row));
-    this.#facts.add(location, bytes);
+    this.#metadataBytes.remove(this.#location.at(row), this.#bytes.at(row));
+    this.#metadataBytes.add(location, bytes);
     this.#location.set(row, location);
     this.#bytes.set(row, bytes);
   }

@@ -1,12 +1,12 @@
 import { STATE } from './job-state.js';
 import type { JobTable } from './job-table.js';
 
-/** A moment in the life of a store, for plans. */
+/** The point in a store's history at which a bulk action was planned. */
 export interface AsOf {
   readonly atMs: number;
-  /** Every job that could be seen then has a lower id. */
+  /** Every job that was visible then has a lower id. */
   readonly belowId: number;
-  /** Every record that was there lies before it. */
+  /** Every record that existed then has a lower location. */
   readonly location: number;
 }
 
@@ -16,7 +16,7 @@ export function asOfText({ atMs, belowId, location }: AsOf): string {
   return [atMs, belowId, location].map((part) => part.toString(36)).join('.');
 }
 
-/** `undefined` for any other text. */
+/** Returns `undefined` if the text was not produced by `asOfText`. */
 export function parseAsOf(text: string): AsOf | undefined {
   const [atMs, belowId, location] =
     text
@@ -28,8 +28,8 @@ export function parseAsOf(text: string): AsOf | undefined {
 }
 
 /**
- * Whether a job has been in its state ever since. The records tell, but for three things that only the clock can: that a job became due,
- * that a lease is older than its notes, and that a job changed which compaction has written again since.
+ * Whether a job has stayed in its current state since `asOf`. Record locations decide this, except in three cases that
+ * need timestamps: the job became due, its lease is older than its notes, or compaction has rewritten it.
  */
 export function unchangedSince(table: JobTable, slot: number, asOf: AsOf): boolean {
   const { columns } = table;
@@ -42,7 +42,7 @@ export function unchangedSince(table: JobTable, slot: number, asOf: AsOf): boole
   const enqueued = columns.enqueueLocation[slot]!;
   const isMoved = history === enqueued;
   if (!isMoved && Math.max(history, enqueued) >= asOf.location) return false;
-  // A transfer in the very millisecond may have come after the plan, and brought a job that it did not count.
+  // A transfer in the same millisecond may have happened after the plan, bringing in a job that was not counted.
   if (isMoved && history >= asOf.location && columns.actedAtMs.at(slot) >= asOf.atMs) return false;
   const mayHaveBecomeDue = state === STATE.ready;
   return (!isMoved && !mayHaveBecomeDue) || columns.updatedAtMsOf(slot) <= asOf.atMs;

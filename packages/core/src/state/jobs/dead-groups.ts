@@ -1,7 +1,7 @@
 import type { JobError } from '@holdfast/contract';
 import { type ErrorKind, errorKind, OTHER_ERRORS, STORE_LIMITS } from '@holdfast/contract/rules';
 
-/** Dead jobs of one queue and name that died of one kind of error. */
+/** The dead jobs that share a queue, a name and an error fingerprint. */
 export interface DeadCell {
   readonly group: DeadErrors;
   readonly queue: string;
@@ -12,24 +12,24 @@ export interface DeadCell {
   lastAtMs: number;
 }
 
-/** Dead jobs of one kind of error. */
+/** The dead jobs that share an error fingerprint. */
 export interface DeadErrors {
   readonly kind: ErrorKind;
-  /** By queue and name. */
+  /** Keyed by queue and name. */
   readonly cells: Map<string, DeadCell>;
   count: number;
-  /** Ids of those that died last, the latest first; some may be gone. */
+  /** Ids of the most recent dead jobs, newest first. Some may no longer exist. */
   readonly latest: number[];
 }
 
 /**
- * Dead jobs by what killed them. A dead job carries the number of its cell in the place where a completed one has its token, so this costs
- * a job nothing. Kept by death, redrive and removal, live and on replay alike; it is no part of what is durable: first and last
- * times are of the deaths that were seen since the cell was last empty.
+ * Groups dead jobs by error. A dead job stores its cell number where a completed job stores its token, so grouping
+ * costs no memory per job. The groups are not persisted: both the engine and replay update them on death, redrive and
+ * removal. First and last times cover the deaths seen since the cell was last empty.
  */
 export class DeadGroups {
   readonly #groups = new Map<string, DeadErrors>();
-  /** 0 is no cell. */
+  /** Cell number 0 means no cell. */
   readonly #cells: (DeadCell | undefined)[] = [undefined];
   readonly #free: number[] = [];
 
@@ -49,7 +49,7 @@ export class DeadGroups {
     return this.#cells[number];
   }
 
-  /** A job has died. @returns the number of its cell */
+  /** Counts a job that has died. @returns its cell number */
   enter(queue: string, name: string, error: JobError, id: number, atMs: number): number {
     const group = this.#groupFor(errorKind(error));
     const cell = this.#cellFor(group, queue, name, atMs);
@@ -61,7 +61,7 @@ export class DeadGroups {
     return cell.number;
   }
 
-  /** A job of the cell is dead no longer, or is gone. */
+  /** Uncounts a job that was redriven or deleted. */
   leave(number: number): void {
     const cell = this.#cells[number];
     if (cell === undefined) return;

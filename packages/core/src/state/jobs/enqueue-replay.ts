@@ -8,52 +8,53 @@ import type { NewRows } from './job-columns.js';
 import { STATE } from './job-state.js';
 import type { JobTable } from './job-table.js';
 
-/** Few enough to stay in the processor's nearest caches. */
-const RUN_JOBS = 1024;
+/** Jobs per batch: small enough for the batch to stay in the CPU's fastest caches. */
+const BATCH_JOBS = 1024;
 const WORD = 2 ** 32;
-/** The high half of a number below 2^53 has no more. */
+/** The high word of a number below 2^53 has at most this many bits. */
 const HIGH_BITS = 21;
 
 /**
- * ENQUEUE records of one frame that follow each other, applied together: as `enqueue` and `publish` of the table would apply each, but one
- * structure after the other, and with one count for jobs that are alike. Most of a long log is such runs.
+ * Replays consecutive ENQUEUE records of one frame as a batch. Most of a long log consists of such records. The result
+ * equals calling JobTable's `enqueue` and `publish` for each, but the batch updates one data structure at a time and
+ * counts similar jobs together.
  *
- * A run refuses nothing. It ends before whatever is not ordinary, and leaves that to the table: a new shape, a clone, anything wrong.
- * Only for a replay, which leaves waiting jobs unordered.
+ * A batch never throws. It stops before anything unusual (a new shape, a clone, an invalid record) and leaves that
+ * record to the table. Use it only during replay, while waiting jobs are unordered.
  */
 export class EnqueueReplay implements NewRows {
-  /** For the caller to fill: where the bodies of the records begin, and where that of one more would. */
-  readonly offsets = new Int32Array(RUN_JOBS + 1);
+  /** Filled by the caller: the body offset of each record, followed by the offset that one more record would have. */
+  readonly offsets = new Int32Array(BATCH_JOBS + 1);
   count = 0;
-  readonly slot = new Uint32Array(RUN_JOBS);
-  readonly id = new Float64Array(RUN_JOBS);
-  readonly state = new Uint8Array(RUN_JOBS);
-  readonly shape = new Uint32Array(RUN_JOBS);
-  readonly priority = new Uint32Array(RUN_JOBS);
-  readonly enqueuedAtMs = new Float64Array(RUN_JOBS);
-  readonly runAtMs = new Float64Array(RUN_JOBS);
-  readonly rankAtMs = new Float64Array(RUN_JOBS);
-  readonly location = new Float64Array(RUN_JOBS);
-  readonly recordBytes = new Uint32Array(RUN_JOBS);
-  readonly payloadBytes = new Uint32Array(RUN_JOBS);
+  readonly slot = new Uint32Array(BATCH_JOBS);
+  readonly id = new Float64Array(BATCH_JOBS);
+  readonly state = new Uint8Array(BATCH_JOBS);
+  readonly shape = new Uint32Array(BATCH_JOBS);
+  readonly priority = new Uint32Array(BATCH_JOBS);
+  readonly enqueuedAtMs = new Float64Array(BATCH_JOBS);
+  readonly runAtMs = new Float64Array(BATCH_JOBS);
+  readonly rankAtMs = new Float64Array(BATCH_JOBS);
+  readonly location = new Float64Array(BATCH_JOBS);
+  readonly recordBytes = new Uint32Array(BATCH_JOBS);
+  readonly payloadBytes = new Uint32Array(BATCH_JOBS);
   readonly #table: JobTable;
   readonly #model = new BytePattern();
   readonly #found: KeptOptions = { dedupeAt: 0, expiryAt: 0 };
-  /** Of each job with a key or an expiry three numbers: its index, and where those are. */
-  readonly #kept = new Int32Array(3 * RUN_JOBS);
+  /** Three numbers per job with a dedupe key or an expiry: its index, and the offsets of the two options. */
+  readonly #kept = new Int32Array(3 * BATCH_JOBS);
   #keptEnd = 0;
-  /** By shape: jobs that are not counted yet. */
+  /** Indexed by shape: the number of jobs not yet added to the counters. */
   readonly #uncounted = new SparseColumn('words');
-  readonly #uncountedShapes = new Uint32Array(RUN_JOBS);
+  readonly #uncountedShapes = new Uint32Array(BATCH_JOBS);
 
   constructor(table: JobTable) {
     this.#table = table;
   }
 
   /**
-   * Applies the records whose offsets stand from `from` to `end`, as far as they are ordinary.
-   * @param record any of the frame
-   * @returns how many
+   * Applies the records at `offsets[from]` up to `offsets[end]`, stopping at the first unusual one.
+   * @param record any record of the frame
+   * @returns the number of records applied
    */
   apply(record: RecordBody & RecordPlace, from: number, end: number): number {
     const { offsets } = this;
@@ -72,7 +73,9 @@ export class EnqueueReplay implements NewRows {
     return count;
   }
 
-  /** Shapes and sizes. @returns how many records are whole, and have known shapes and options */
+  /**
+   * Reads shapes and sizes. @returns the number of leading records that are complete and have known shapes and options
+   */
   #readShapes(record: RecordBody & RecordPlace, from: number, most: number): number {
     const { buffer, view } = record;
     const { offsets, shape, recordBytes, payloadBytes } = this;
@@ -108,7 +111,7 @@ export class EnqueueReplay implements NewRows {
     return true;
   }
 
-  /** Keys and expiries, of jobs that have their rows. More may have been read than the run is long. */
+  /** Registers keys and expiries once the rows exist. `#kept` may also list jobs beyond the end of the batch. */
   #keepOptions(record: RecordBody): void {
     const { keys, expiries, shapes } = this.#table;
     const kept = this.#kept;
@@ -128,7 +131,10 @@ export class EnqueueReplay implements NewRows {
     }
   }
 
-  /** Shapes and sizes of the records behind a leader without options, as long as they repeat its bytes from priority to names. @returns the last */
+  /**
+   * Fast path for the records after `leader`, which has no options, while their shape bytes and priority equal its own.
+   * @returns the index of the last such record
+   */
   #readAlike(view: DataView, from: number, leader: number, most: number, namesEnd: number): number {
     const { offsets, shape, recordBytes, payloadBytes } = this;
     const model = this.#model;
@@ -146,7 +152,7 @@ export class EnqueueReplay implements NewRows {
     return index - 1;
   }
 
-  /** @returns how many records have exact numbers and rising ids */
+  /** @returns the number of leading records with increasing ids and no number beyond 2^53 */
   #readNumbers(record: RecordBody & RecordPlace, from: number, most: number): number {
     const { view } = record;
     const { offsets, id, enqueuedAtMs, runAtMs, priority, location } = this;
@@ -169,7 +175,10 @@ export class EnqueueReplay implements NewRows {
     return most;
   }
 
-  /** State, rank and counts of the job at `from`, and of those behind it that came at its time and in its state. @returns where they end */
+  /**
+   * Sets state, rank and counters for the jobs from `from` on that share an enqueue time and state.
+   * @returns the index after the last one
+   */
   #arriveTogether(from: number): number {
     const { count, enqueuedAtMs, runAtMs, rankAtMs, state } = this;
     const atMs = enqueuedAtMs[from]!;
@@ -185,7 +194,7 @@ export class EnqueueReplay implements NewRows {
     return end;
   }
 
-  /** @returns how many shapes these jobs have */
+  /** @returns the number of distinct shapes among these jobs */
   #tally(from: number, end: number): number {
     const { shape } = this;
     let shapes = 0;

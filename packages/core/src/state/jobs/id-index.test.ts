@@ -12,19 +12,19 @@ const step = fc.record({
 });
 
 describe('IdIndex', () => {
-  it('finds and walks as a sorted list does, and frees what is empty', () => {
+  it('finds and iterates like a sorted list, and frees empty chunks', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 400, size: 'max' }), fc.nat({ max: 3000 }), (steps, below) => {
         const index = new IdIndex();
         const model = new Map<number, { slot: number; state: number }>();
         let nextId = 1;
-        for (const { act, gap, pick, state } of steps) {
+        for (const { act: action, gap, pick, state } of steps) {
           const id = [...model.keys()][pick % Math.max(1, model.size)];
-          if (act === 'insert') {
+          if (action === 'insert') {
             nextId += gap;
             index.insert(nextId, pick, state);
             model.set(nextId, { slot: pick, state });
-          } else if (id !== undefined && act === 'remove') {
+          } else if (id !== undefined && action === 'remove') {
             index.remove(id, model.get(id)!.state);
             model.delete(id);
           } else if (id !== undefined) {
@@ -43,7 +43,7 @@ describe('IdIndex', () => {
     );
   });
 
-  it('passes over chunks without the state', () => {
+  it('skips chunks that have no job in the state', () => {
     const index = new IdIndex();
     for (let id = 1; id <= 100_000; id++) index.insert(id, id, id === 700 ? 4 : 1);
     let visited = 0;
@@ -54,7 +54,7 @@ describe('IdIndex', () => {
     expect(visited).toBe(256);
   });
 
-  it('takes ids out of order, and numbers beyond 32 bits', () => {
+  it('accepts ids out of order and beyond 32 bits', () => {
     const index = new IdIndex();
     const ids = [2 ** 45 + 3, 5, 2 ** 45 + 1000, 2 ** 45 - 1000];
     for (const [slot, id] of ids.entries()) index.insert(id, slot, 0);

@@ -5,16 +5,16 @@ import { STATE_STRIDE } from './job-state.js';
 
 const CHUNK_IDS = 256;
 const FIRST_CHUNKS = 16;
-/** A power of two. */
+/** Size of the chunk lookup cache. Must be a power of two. */
 const RECENT = 16;
 
-/** Told of a job that is about to leave a state: for another one, or because it goes. */
+/** Called just before a job changes state or is deleted. */
 export type LeavingListener = (id: number, slot: number, state: number) => void;
 
 /**
- * From an id to its slot, and from the newest id downwards. Ids are dense and rising, so they are kept in chunks of 256 with a
- * count for each state: a list of the few dead among a million others skips the chunks that hold none. A chunk is
- * freed with its last job. Some four bytes a job.
+ * Maps job ids to slots and iterates over them in id order. Ids are dense and increasing, so they are stored in chunks
+ * of 256 with a count per state. Listing a few dead jobs among a million others skips the chunks that have none. A
+ * chunk is freed with its last job. Uses about four bytes per job.
  */
 export class IdIndex {
   #slots: Uint32Array = new Uint32Array(FIRST_CHUNKS * CHUNK_IDS);
@@ -24,15 +24,15 @@ export class IdIndex {
   #free: number[] = [];
   #used = 0;
   readonly #chunkOf = new Map<number, number>();
-  /** Chunks by rising number. */
+  /** The chunks in use, sorted by chunk number. */
   #order: Uint32Array = new Uint32Array(FIRST_CHUNKS);
   #orderLength = 0;
-  /** What the map answered lately: enqueues, claims and retention each work in a chunk of their own. */
+  /** Caches `#chunkOf`. Enqueues, claims and retention each tend to work in a different chunk. */
   readonly #recentNumbers = new Float64Array(RECENT).fill(Number.NaN);
   readonly #recentChunks = new Uint32Array(RECENT);
   #listeners: readonly LeavingListener[] = [];
 
-  /** Chunks in use: what a walk over all of them costs. */
+  /** The number of chunks in use, which determines the cost of a full scan. */
   get chunks(): number {
     return this.#orderLength;
   }
@@ -52,12 +52,12 @@ export class IdIndex {
     this.#counts[chunk * STATE_STRIDE + state]!++;
   }
 
-  /** Their ids are above all that are here. */
+  /** The new ids must be higher than all existing ones. */
   insertRows(rows: NewRows): void {
     for (let from = 0; from < rows.count; ) from = this.#insertAlike(rows, from);
   }
 
-  /** The row at `from`, and those behind it with its chunk and state. @returns where they end */
+  /** Inserts the rows from `from` on that share a chunk and a state. @returns the index after the last one */
   #insertAlike({ count, id, slot, state }: NewRows, from: number): number {
     const number = Math.floor(id[from]! / CHUNK_IDS);
     const chunk = this.#chunkFor(number);
@@ -74,7 +74,7 @@ export class IdIndex {
     return end;
   }
 
-  /** All slots by rising id, some at a time, with NONE for the ids between them. Nothing may be inserted or removed meanwhile. */
+  /** Yields all slots in id order, one chunk at a time, with NONE for unused ids. Do not modify the index meanwhile. */
   *rising(): Iterable<Uint32Array> {
     for (let index = 0; index < this.#orderLength; index++) {
       const from = this.#order[index]! * CHUNK_IDS;
@@ -86,21 +86,21 @@ export class IdIndex {
     const number = Math.floor(id / CHUNK_IDS);
     const chunk = this.#chunk(number);
     invariant(chunk !== NONE, 'a removed id is known');
-    if (this.#listeners.length > 0) this.#tell(id, state);
+    if (this.#listeners.length > 0) this.#notify(id, state);
     this.#slots[placeOf(chunk, id)] = NONE;
     this.#counts[chunk * STATE_STRIDE + state]!--;
     if (--this.#live[chunk]! === 0) this.#freeChunk(number, chunk);
   }
 
-  /** Keeps the counts right when a job changes its state. */
+  /** Updates the counts when a job changes state. */
   move(id: number, from: number, to: number): void {
-    if (this.#listeners.length > 0) this.#tell(id, from);
+    if (this.#listeners.length > 0) this.#notify(id, from);
     const row = this.#chunk(Math.floor(id / CHUNK_IDS)) * STATE_STRIDE;
     this.#counts[row + from]!--;
     this.#counts[row + to]!++;
   }
 
-  /** @returns how to stop watching */
+  /** @returns a function that removes the listener */
   watch(listener: LeavingListener): () => void {
     this.#listeners = [...this.#listeners, listener];
     return () => {
@@ -109,8 +109,8 @@ export class IdIndex {
   }
 
   /**
-   * Visits slots by falling id, from the highest id below `belowId`, until `visit` answers false. With a state, chunks without
-   * it are passed over; inside the others every slot is visited, whatever its state.
+   * Visits slots in descending id order, starting below `belowId`, until `visit` returns false. With a `state`, chunks
+   * that have no job in that state are skipped. In the other chunks every job is visited, whatever its state.
    */
   walkDown(belowId: number, state: number | undefined, visit: (slot: number) => boolean): void {
     const fromNumber = Math.floor((belowId - 1) / CHUNK_IDS);
@@ -126,7 +126,7 @@ export class IdIndex {
     }
   }
 
-  #tell(id: number, state: number): void {
+  #notify(id: number, state: number): void {
     const slot = this.find(id);
     for (const listener of this.#listeners) listener(id, slot, state);
   }
@@ -163,7 +163,7 @@ export class IdIndex {
 
   #freeChunk(number: number, chunk: number): void {
     const index = this.#upperBound(number) - 1;
-    invariant(this.#order[index] === chunk, 'a freed chunk stands in the order');
+    invariant(this.#order[index] === chunk, 'a freed chunk is in the sorted list');
     this.#order.copyWithin(index, index + 1, this.#orderLength--);
     this.#chunkOf.delete(number);
     this.#free.push(chunk);
@@ -188,7 +188,7 @@ export class IdIndex {
     this.#live = live;
   }
 
-  /** How many chunks have a number of at most `number`: the new ones are at the end, so look there first. */
+  /** Counts the chunks numbered at most `number`. Checks the end first, where new chunks go. */
   #upperBound(number: number): number {
     let low = 0;
     let high = this.#orderLength;
@@ -202,7 +202,7 @@ export class IdIndex {
   }
 }
 
-/** A mask is right for ids beyond 32 bits too, and `%` of a double is a call into the C library. */
+/** The mask also works for ids beyond 32 bits, whereas `%` on a double calls into the C library. */
 function placeOf(chunk: number, id: number): number {
   return chunk * CHUNK_IDS + (id & (CHUNK_IDS - 1));
 }

@@ -6,13 +6,13 @@ import { STATE } from './job-state.js';
 const FIELDS = { enqueuedAtMs: 1000, runAtMs: 5000, priority: 3, expiresAtMs: 0 };
 const ROWS = 300_000;
 
-/** What a row costs, by the columns themselves. */
+/** The size of one row, summed over the columns. */
 function bytesPerRow(columns: JobColumns): number {
   return columns.reservedBytes / columns.capacity;
 }
 
 describe('JobColumns', () => {
-  it('holds 77 bytes a job, and hands back each value after it has grown past the size at which columns grow in place', () => {
+  it('uses 77 bytes per job, and preserves values when growing past the in-place threshold', () => {
     const columns = new JobColumns();
     for (let row = 0; row < ROWS; row++) {
       const slot = columns.allocate();
@@ -34,7 +34,7 @@ describe('JobColumns', () => {
     expect(columns.payloadBytes.wideSizes).toBe(0);
   });
 
-  it('grows a long column where it is, without a copy', () => {
+  it('grows a long column in place', () => {
     const columns = new JobColumns();
     for (let row = 0; row < 70_000; row++) columns.allocate();
     const { id } = columns;
@@ -45,7 +45,7 @@ describe('JobColumns', () => {
     expect(columns.id.length).toBe(columns.capacity);
   });
 
-  it('names the memory of each new row once at most, before it is used and not far ahead', () => {
+  it('offers each new row for prefaulting at most once, shortly before its use', () => {
     const columns = new JobColumns();
     const named = new Uint8Array(2 * ROWS);
     for (let row = 0; row < ROWS; row++) {
@@ -58,11 +58,11 @@ describe('JobColumns', () => {
       }
       columns.allocate();
     }
-    // All but those for which the columns had to grow.
+    // Every row except those that made the columns grow.
     expect(named.subarray(0, ROWS).filter((isNamed) => isNamed === 0).length).toBeLessThan(16);
   });
 
-  it('keeps an expiry where attempts and the last change would be, and these follow', () => {
+  it('stores an expiry in the attempts and update time columns, and still derives both', () => {
     const columns = new JobColumns();
     const expiries = new ExpiryHeap(columns);
     const slots = [9000, 7000, 8000].map((expiresAtMs, index) => {

@@ -6,17 +6,20 @@ import type { EnqueueFields } from '../records/enqueue-record.js';
 import type { MoveFields } from '../records/move-record.js';
 import { STATE } from './job-state.js';
 
-/** No slot, no position. The largest number that V8 passes around without making an object of it. */
+/** Means no slot or no position. It is the largest integer that V8 passes without boxing. */
 export const NONE = 0x7fff_ffff;
 
 const SLOTS_MAX = 2 ** 29;
 const FIRST_CAPACITY = 1024;
-/** From so many rows on, a copy of each column takes less time than their fields one by one. */
+/** From this many rows on, copying whole columns is faster than writing field by field. */
 const COPIED_ROWS_MIN = 32;
-/** Some milliseconds of a replay, and two megabytes. */
+/** About two megabytes, or a few milliseconds of replay. */
 const AHEAD_ROWS = 32_768;
 
-/** The first `count` of each array: jobs as they were enqueued, by rising id, without their expiries. */
+/**
+ * A batch of newly enqueued jobs in id order, without their expiries. The first `count` elements of each array are
+ * valid.
+ */
 export interface NewRows {
   readonly count: number;
   /** Written by `addRows`. */
@@ -34,11 +37,12 @@ export interface NewRows {
 }
 
 /**
- * One row a job, one typed array a field: 77 bytes a job, nothing for the garbage collector to walk. A row's number is its slot;
- * slots are reused, ids never. Arrays may be replaced when they grow, so nobody keeps one across a call.
+ * Column storage for jobs: one row per job and one typed array per field. A job takes 77 bytes and gives the garbage
+ * collector nothing to trace. A row number is called a slot. Slots are reused; ids are not. Growth may replace the
+ * arrays, so do not keep a reference to one across a call.
  *
- * A job that nobody has started may have an expiry. It has no attempts then, and has changed last when it was enqueued or became
- * ready, so two columns hold other things as long as the expiry stands.
+ * Only a job that has never started can have an expiry. Its attempt count is 0 and its update time can be derived, so
+ * those two columns store the expiry instead.
  */
 export class JobColumns {
   id: Float64Array = new Float64Array(FIRST_CAPACITY);
@@ -46,29 +50,32 @@ export class JobColumns {
   /** Index in ShapeTable: queue, name and policy. */
   shape: Uint32Array = new Uint32Array(FIRST_CAPACITY);
   priority: Uint32Array = new Uint32Array(FIRST_CAPACITY);
-  /** With an expiry: where the job stands in the heap of expiries. */
+  /** For a job with an expiry, holds its position in the expiry heap instead. */
   #attempts: Uint32Array = new Uint32Array(FIRST_CAPACITY);
   enqueuedAtMs: Float64Array = new Float64Array(FIRST_CAPACITY);
   runAtMs: Float64Array = new Float64Array(FIRST_CAPACITY);
-  /** The second part of a ready job's rank: never changed by a retry or a release. */
+  /** Orders ready jobs of equal priority. A retry or release never changes it. */
   rankAtMs: Float64Array = new Float64Array(FIRST_CAPACITY);
-  /** 0 until the first change. With an expiry: that time, below zero. `updatedAtMsOf` answers for all jobs, the column for those that were started or are over. */
+  /**
+   * 0 until the first change. For a job with an expiry, holds the negated expiry time instead. Read it directly only
+   * for jobs that have started or finished, and use `updatedAtMsOf` otherwise.
+   */
   updatedAtMs: Float64Array = new Float64Array(FIRST_CAPACITY);
-  /** Where the ENQUEUE record is, and how long. */
+  /** Location and size of the record that holds the job. */
   enqueueLocation: Float64Array = new Float64Array(FIRST_CAPACITY);
   readonly enqueueBytes = new SizeColumn(FIRST_CAPACITY);
   readonly payloadBytes = new SizeColumn(FIRST_CAPACITY);
-  /** Location of the last history record; 0 before the first. */
+  /** Location of the job's last history record, or 0 if it has none. */
   history: Float64Array = new Float64Array(FIRST_CAPACITY);
-  /** Of a job whose last record is a MOVE: see `lastActionAtMs`. Of others it means nothing. */
+  /** Valid only if the job's last record is a MOVE. See `lastActionAtMs`. */
   readonly actedAtMs = new SparseColumn('doubles');
   /**
-   * Where the job stands in the structure of its state: see ReadyJobs (ready), place in the wheel (scheduled), lease
-   * slot (leased), place in the queue's ring (completed), next free slot (free).
+   * The job's position in the structure for its state: ReadyJobs (ready), ScheduleWheel (scheduled), LeaseTable
+   * (leased) or RetentionRing (finished). In a free row, the next free slot.
    */
   position: Uint32Array = new Uint32Array(FIRST_CAPACITY);
 
-  /** 1 where the record of a job may name another queue than its shape does. Empty until the first transfer. */
+  /** 1 if the job's record may name a different queue than its shape. Empty until the first transfer. */
   #transferred: Uint8Array = new Uint8Array(0);
   #capacity = FIRST_CAPACITY;
   #used = 0;
@@ -81,17 +88,15 @@ export class JobColumns {
     return this.#live;
   }
 
-  /** Every slot in use is below this. */
   get slotsEnd(): number {
     return this.#used;
   }
 
-  /** Rows that fit without growth. */
   get capacity(): number {
     return this.#capacity;
   }
 
-  /** What the columns hold when all their rows are in use. */
+  /** The memory that the columns use at full capacity. */
   get reservedBytes(): number {
     const columns = [
       ...[this.id, this.state, this.shape, this.priority, this.#attempts, this.enqueuedAtMs, this.runAtMs],
@@ -101,7 +106,7 @@ export class JobColumns {
     return columns.reduce((sum, { byteLength }) => sum + byteLength, 0);
   }
 
-  /** What `addRows` will write of the next rows that were never used. Each is named once, and only some at a time. */
+  /** The memory that `addRows` will write next, so that the caller can prefault it. Returns each range only once. */
   rowsAhead(): ArrayBufferView[] | undefined {
     const from = Math.max(this.#aheadEnd, this.#used);
     if (from >= Math.min(this.#used + AHEAD_ROWS, this.#capacity)) return undefined;
@@ -118,7 +123,7 @@ export class JobColumns {
     return this.updatedAtMs[slot]! < 0 ? 0 : this.#attempts[slot]!;
   }
 
-  /** Of a job without an expiry. */
+  /** The job must not have an expiry. */
   setAttempts(slot: number, attempts: number): void {
     this.#attempts[slot] = attempts;
   }
@@ -129,12 +134,12 @@ export class JobColumns {
     return atMs < 0 && this.state[slot] === STATE.ready ? this.runAtMs[slot]! : this.enqueuedAtMs[slot]!;
   }
 
-  /** Of a job with an expiry it follows from its state. */
+  /** Ignored for a job with an expiry, whose update time is derived from its state. */
   setUpdatedAtMs(slot: number, atMs: number): void {
     if (this.updatedAtMs[slot]! >= 0) this.updatedAtMs[slot] = atMs;
   }
 
-  /** When a job that was not started is cancelled, wall-clock; 0: never. */
+  /** The wall-clock time at which the job is cancelled unless it has started. 0 means never. */
   expiresAtMs(slot: number): number {
     return Math.max(0, -this.updatedAtMs[slot]!);
   }
@@ -150,7 +155,7 @@ export class JobColumns {
     this.#attempts[slot] = 0;
   }
 
-  /** Of a job with an expiry. */
+  /** Valid only for a job with an expiry. */
   expiryPosition(slot: number): number {
     return this.#attempts[slot]!;
   }
@@ -179,7 +184,7 @@ export class JobColumns {
     return this.#used++;
   }
 
-  /** A new row, of a job that nobody may see yet. Its rank is missing. */
+  /** Initializes the row of a new, hidden job. The caller sets its rank. */
   fill(slot: number, fields: EnqueueFields, shape: number, location: number, recordBytes: number): void {
     this.id[slot] = fields.id;
     this.state[slot] = STATE.hidden;
@@ -195,7 +200,7 @@ export class JobColumns {
     this.history[slot] = 0;
   }
 
-  /** Allocates and fills rows of jobs that stand in no order yet. */
+  /** Allocates and fills rows, without adding the jobs to any ordering structure. */
   addRows(rows: NewRows): void {
     for (let index = 0; index < rows.count; index++) {
       if (this.#firstFree === NONE && rows.count - index >= COPIED_ROWS_MIN) {
@@ -225,7 +230,10 @@ export class JobColumns {
     this.history[slot] = 0;
   }
 
-  /** Into rows that were never used: their attempts, last change and history are zero, and take no memory until they are written. */
+  /**
+   * Appends to never-used rows. Their attempts, update time and history are already zero, and use no memory until
+   * written.
+   */
   #appendRows(rows: NewRows, from: number): void {
     const { count, slot } = rows;
     const first = this.#used;
@@ -244,7 +252,7 @@ export class JobColumns {
     this.position.fill(NONE, first, this.#used);
   }
 
-  /** What had changed since the job was enqueued, as its MOVE says. */
+  /** Applies the fields of a MOVE that can change after a job is enqueued. */
   restore(slot: number, moved: MoveFields, location: number, actedAtMs: number): void {
     this.state[slot] = moved.state;
     this.priority[slot] = moved.priority;
@@ -257,7 +265,7 @@ export class JobColumns {
     this.actedAtMs.set(slot, actedAtMs);
   }
 
-  /** From now on the job and its history are in this MOVE. */
+  /** Points the job and its history at a MOVE record. */
   relocate(slot: number, location: number, recordBytes: number, actedAtMs: number): void {
     this.enqueueLocation[slot] = location;
     this.enqueueBytes.set(slot, recordBytes);
@@ -279,7 +287,7 @@ export class JobColumns {
   #grow(): void {
     const before = this.#capacity;
     const capacity = grownCapacity(before);
-    invariant(capacity <= SLOTS_MAX, 'slots leave room for the marks in a position');
+    invariant(capacity <= SLOTS_MAX, 'slot numbers leave the flag bits of a position free');
     this.#capacity = capacity;
     this.state = grownBytes(this.state, capacity).fill(STATE.free, before);
     this.id = grownDoubles(this.id, capacity);

@@ -39,7 +39,7 @@ function pages(table: JobTable, filter: Parameters<typeof scanJobs>[1], limit: n
 }
 
 describe('scanJobs', () => {
-  it('gives pages, newest first, that together are the whole', () => {
+  it('returns all jobs across pages, newest first', () => {
     const table = tableOf(1000);
     for (const limit of [1, 7, 200]) {
       expect(pages(table, ALL, limit).flat()).toEqual(Array.from({ length: 1000 }, (_, index) => 1000 - index));
@@ -52,7 +52,7 @@ describe('scanJobs', () => {
     expect(countJobs(table, { ...ALL, state: STATE.dead })).toBe(0);
   });
 
-  it('looks at no more places for a page in the middle than for the first', () => {
+  it('visits no more slots for a middle page than for the first', () => {
     const table = tableOf(120_000);
     const walkDown = vi.spyOn(table.ids, 'walkDown');
     const placesOf = (filter: Parameters<typeof scanJobs>[1], belowId: number) => {
@@ -71,13 +71,13 @@ describe('scanJobs', () => {
     }
   });
 
-  it('stops after a bounded search and goes on with the next page', () => {
+  it('stops at its budget and resumes on the next page', () => {
     const table = tableOf(120_000);
     const found = pages(table, { ...ALL, test: (slot) => table.columns.id[slot] === 1 }, 10);
     expect(found).toEqual([[], [], [1]]);
   });
 
-  it('ends at once where the counters show no such job', () => {
+  it('returns immediately when the counters show no match', () => {
     expect(pages(tableOf(120_000), { ...ALL, state: STATE.ready, queue: 'nobody' }, 10)).toEqual([[]]);
   });
 
@@ -95,7 +95,7 @@ describe('scanJobs', () => {
 });
 
 describe('oldestReadyAtMs', () => {
-  it('sees a starved job behind those of smaller priority numbers', () => {
+  it('finds a starved job behind jobs with lower priority numbers', () => {
     const table = tableOf(300);
     expect(oldestReadyAtMs(table.columns, table.shapes.queue('q1')!, 0)).toBe(1001);
     expect(oldestReadyAtMs(table.columns, table.shapes.queue('q2')!, 0)).toBe(1002);

@@ -2,46 +2,46 @@ import type { IdRange } from '@holdfast/contract/rules';
 import type { Lane, QueueLanes } from '../scheduling/lane.js';
 import type { JobTable } from './job-table.js';
 
-/** Which jobs are meant: all that match everything. Without a queue, those of Holdfast's own queues are left out. */
+/** A job must match every field. Without a `queue`, internal queues are excluded. */
 export interface ScanFilter {
   readonly state: number | undefined;
   readonly queue: string | undefined;
   readonly name: string | undefined;
   /** Only these ids are visited. Highest range first. */
   readonly ids?: readonly IdRange[] | undefined;
-  /** What else the table itself can tell. */
+  /** An additional test that needs only the in-memory table. */
   readonly test?: ((slot: number) => boolean) | undefined;
-  /** What only the disk can tell: asked last. */
+  /** An additional test that reads from disk. It runs last. */
   readonly readingTest?: ((slot: number) => boolean) | undefined;
 }
 
-/** What one scan may cost: it stops with the first that is used up, and the next one goes on there. */
+/** Limits on one scan. The scan stops at the first limit it reaches, and the next scan resumes there. */
 export interface ScanBudget {
-  /** Places of the table that are looked at. */
+  /** Maximum number of slots to visit. */
   readonly slots: number;
-  /** Jobs of the right state, queue and name that are looked at. */
+  /** Maximum number of jobs with matching state, queue and name to test. */
   readonly jobs: number;
-  /** Whether no more is to be read from the disk. */
+  /** Returns true once the scan has read enough from disk. */
   readonly isReadEnough?: (() => boolean) | undefined;
 }
 
 export interface ScanPage {
   /** Newest first. */
   readonly slots: number[];
-  /** Where the next page begins (ids below it), or 0 if nothing is left. */
+  /** The `belowId` of the next page, or 0 on the last page. */
   readonly nextBelowId: number;
-  /** Jobs of the right state, queue and name that were looked at. */
+  /** The number of jobs with matching state, queue and name that were tested. */
   readonly scanned: number;
-  /** All jobs of the right state, queue and name, from the counters. */
+  /** The total number of jobs with matching state, queue and name, taken from the counters. */
   readonly candidates: number;
 }
 
-/** Slots that one scan visits: about a millisecond. The caller continues from `nextBelowId`. */
+/** Default number of slots per scan, which takes about a millisecond. */
 export const SCAN_SLOTS_MAX = 50_000;
 
 const ALL_IDS: readonly IdRange[] = [{ from: 0, below: Number.POSITIVE_INFINITY }];
 
-/** The jobs that match, newest first, with ids below `belowId`. */
+/** Finds matching jobs with ids below `belowId`, newest first. */
 export function scanJobs(
   table: JobTable,
   filter: ScanFilter,
@@ -53,15 +53,15 @@ export function scanJobs(
   const candidates = countJobs(table, filter);
   const slots: number[] = [];
   let nextBelowId = 0;
-  let looked = 0;
+  let visited = 0;
   let scanned = 0;
   walkRanges(table, filter, belowId, (slot) => {
     if (scanned === candidates) return false;
-    if (looked === budget.slots || scanned === budget.jobs || budget.isReadEnough?.()) {
+    if (visited === budget.slots || scanned === budget.jobs || budget.isReadEnough?.()) {
       nextBelowId = columns.id[slot]! + 1;
       return false;
     }
-    looked++;
+    visited++;
     if (!matchesFilter(table, filter, slot)) return true;
     const matches = (filter.test?.(slot) ?? true) && (filter.readingTest?.(slot) ?? true);
     if (matches && slots.length === limit) {
@@ -75,7 +75,7 @@ export function scanJobs(
   return { slots, nextBelowId, scanned, candidates };
 }
 
-/** Visits the slots in the filter's id ranges by falling id, until `visit` returns false. */
+/** Visits the slots in the filter's id ranges in descending id order, until `visit` returns false. */
 function walkRanges(table: JobTable, filter: ScanFilter, belowId: number, visit: (slot: number) => boolean): void {
   const { id } = table.columns;
   let continues = true;
@@ -90,7 +90,7 @@ function walkRanges(table: JobTable, filter: ScanFilter, belowId: number, visit:
   }
 }
 
-/** Whether state, queue and name of one job match. */
+/** Tests only state, queue and name. */
 function matchesFilter(table: JobTable, filter: ScanFilter, slot: number): boolean {
   return (
     (filter.state === undefined || table.columns.state[slot] === filter.state) &&
@@ -98,7 +98,7 @@ function matchesFilter(table: JobTable, filter: ScanFilter, slot: number): boole
   );
 }
 
-/** How many jobs match by state, queue and name: exact, from the counters. */
+/** The exact number of jobs with matching state, queue and name, taken from the counters. */
 export function countJobs(table: JobTable, filter: ScanFilter): number {
   const { queue: name } = filter;
   if (name !== undefined) return countIn(table.shapes.queue(name), filter);
@@ -107,7 +107,7 @@ export function countJobs(table: JobTable, filter: ScanFilter): number {
   return sum;
 }
 
-/** The same of one queue. */
+/** Like `countJobs`, for one queue. */
 export function countIn(queue: QueueLanes | undefined, { name, state }: ScanFilter): number {
   const counts = name === undefined ? queue?.stateCounts : queue?.lane(name)?.counts;
   if (counts === undefined) return 0;

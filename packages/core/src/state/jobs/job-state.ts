@@ -2,8 +2,8 @@ import { JOB_EVENTS, JOB_STATES, type JobEvent, type JobState, LIFECYCLE } from 
 import { invariant } from '../../invariant.js';
 
 /**
- * States and events as numbers, so that a column of bytes can hold them. A state's number is its place in JOB_STATES.
- * `hidden` and `free` are no states of a job: a hidden one is applied but not durable yet, so nobody may see it.
+ * Job states as numbers that fit in a byte column: each is its index in JOB_STATES. `hidden` and `free` are internal. A
+ * hidden job has been applied but is not durable yet, so it must not be visible. A free row holds no job.
  */
 export const STATE = {
   scheduled: 0,
@@ -35,22 +35,22 @@ export const EVENT = {
 
 export const STATES = JOB_STATES.length;
 
-/** Row length of tables by state: a power of two, with room for STATE.hidden and STATE.free. */
+/** Row length of tables indexed by state: a power of two that includes STATE.hidden and STATE.free. */
 export const STATE_STRIDE = 8;
 
 const EVENT_STRIDE = 16;
 
-const REFUSED = 255;
+const REJECTED = 255;
 
-/** LIFECYCLE as a table of numbers, by state × 16 + event. A forgotten job is `free`. */
+/** LIFECYCLE as a lookup table, indexed by state × 16 + event. A deleted job becomes `free`. */
 const NEXT_STATE = compile();
 
-/** Whether a job in this state refuses the event. */
+/** Whether LIFECYCLE forbids the event in this state. */
 export function rejectsEvent(state: number, event: number): boolean {
-  return nextState(state, event) === REFUSED;
+  return nextState(state, event) === REJECTED;
 }
 
-/** Only for an event that is not refused. */
+/** The event must be allowed in this state. */
 export function nextState(state: number, event: number): number {
   return NEXT_STATE[state * EVENT_STRIDE + event]!;
 }
@@ -72,7 +72,7 @@ export function eventName(event: number): JobEvent {
 }
 
 function compile(): Uint8Array {
-  const table = new Uint8Array(STATE_STRIDE * EVENT_STRIDE).fill(REFUSED);
+  const table = new Uint8Array(STATE_STRIDE * EVENT_STRIDE).fill(REJECTED);
   for (const state of JOB_STATES) {
     invariant(JOB_STATES[STATE[state]] === state, `state ${state} has its number`);
     for (const event of JOB_EVENTS) {

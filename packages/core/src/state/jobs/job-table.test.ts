@@ -35,7 +35,7 @@ class OneJob {
     return stateName(this.table.columns.state[this.slot]!);
   }
 
-  /** States that count a job. */
+  /** The states whose counters include a job. */
   get counted(): JobState[] {
     const counts = [...this.table.shapes.queues()].flatMap((queue) => Object.entries(queue.counts()));
     return counts.flatMap(([state, count]) => (count === 0 ? [] : [state as JobState]));
@@ -44,7 +44,7 @@ class OneJob {
   apply(event: JobEvent, delayMs = 0): void {
     const { table, slot, token } = this;
     const atMs = NOW_MS + 10;
-    const acts: Record<JobEvent, () => unknown> = {
+    const actions: Record<JobEvent, () => unknown> = {
       due: () => table.due(NOW_MS + 1e9, 10),
       claim: () => {
         const lease = { worker: 'w', atMs, leaseMs: 50, deadlineMs: 60 };
@@ -63,10 +63,10 @@ class OneJob {
       transfer: () => table.transfer(slot, table.shapeOf(slot).queue, 'elsewhere', 500),
       replace: () => table.replace(slot, this.#fields(atMs, delayMs), this.#shape, 600, 60),
     };
-    acts[event]();
+    actions[event]();
   }
 
-  /** All that is kept of the job. */
+  /** Everything that the table stores about the job. */
   snapshot() {
     const { columns, ids, leases } = this.table;
     const { scheduled } = this.table.waiting;
@@ -121,27 +121,27 @@ describe('every cell of LIFECYCLE', () => {
       expect(job.counted).toEqual(next === 'forgotten' ? [] : [next]);
       return;
     }
-    // Two that are not refusals of a record: a job that is not scheduled is never due, and an attempt of a scheduled job proves that it was.
+    // Two exceptions: only a scheduled job can become due, and an attempt of a scheduled job proves that it was due.
     if (event === 'due' || (state === 'scheduled' && event === 'claim')) job.apply(event);
     else expect(() => job.apply(event)).toThrow(RecordError);
     if (state === 'scheduled' && event === 'claim') expect(job.state).toBe('leased');
     else expect(job.snapshot()).toEqual(before);
   });
 
-  it('refuses to expire a job that may wait for ever, or that was started', () => {
+  it('rejects expiring a job that has no expiry or has started', () => {
     const job = new OneJob(0);
     for (const step of ['claim', 'release'] as const) job.apply(step);
     expect(job.state).toBe('ready');
-    expect(() => job.apply('expire')).toThrow(/may wait for ever/);
+    expect(() => job.apply('expire')).toThrow(/has no expiry/);
   });
 
-  it('leads a replacement with a delay to scheduled', () => {
+  it('schedules a job that is replaced with a delay', () => {
     const job = new OneJob(0);
     job.apply('replace', 50);
     expect([job.state, job.counted, job.table.waiting.scheduled.size]).toEqual(['scheduled', ['scheduled'], 1]);
   });
 
-  it('leads a release with a delay to scheduled', () => {
+  it('schedules a job that is released with a delay', () => {
     const job = new OneJob(0);
     job.apply('claim');
     job.apply('release', 100);
@@ -166,7 +166,7 @@ describe('JobTable', () => {
     expect(() => table.publish(slot)).toThrow(RecordError);
   });
 
-  it('refuses ids, tokens and attempt numbers that do not grow, and changes nothing then', () => {
+  it('rejects ids, tokens and attempt numbers that do not increase, and changes nothing', () => {
     const job = new OneJob(0);
     const { table, slot } = job;
     const lease = { worker: 'w', atMs: 1, leaseMs: 50, deadlineMs: 60 };
@@ -183,7 +183,7 @@ describe('JobTable', () => {
     expect(() => table.attempt(slot, 5, 1, 200, lease)).toThrow(RecordError);
   });
 
-  it('does not take back a completed job that is older than those it remembers', () => {
+  it('does not restore a completed job that is older than all retained ones', () => {
     const table = new JobTable(retainLast(2));
     const shape = table.shapes.intern({ queue: 'q', name: 'n', maxAttempts: 5, backoff: BACKOFF });
     const fields = { enqueuedAtMs: 5, runAtMs: 5, priority: 0, payloadBytes: 2, expiresAtMs: 0 };

@@ -20,22 +20,21 @@ import { EndOrder, RankOrder, TokenOrder } from './order-counters.js';
 import { PauseTable } from './pause-table.js';
 import { type Shape, ShapeTable } from './shape-table.js';
 
-/** Scheduled jobs that are brought nearer to their time at once: about a millisecond. */
+/** Maximum number of scheduled jobs that the timing wheel cascades ahead of time per call: about a millisecond. */
 const AHEAD_MOVES_MAX = 4000;
 
-/** What the newest entry of the history in a MOVE says, beside its fields. */
+/** Values taken from the newest history entry of a MOVE. */
 export interface MovedHistoryFacts {
   readonly actedAtMs?: number | undefined;
   readonly resultBytes?: number | undefined;
-  /** Of the last attempt of a dead job. */
+  /** The last error of a dead job. */
   readonly error?: JobError | undefined;
 }
 
 /**
- * All jobs in memory. The methods that are named like the records (and `due`) are the only code that changes a job; the live path
- * calls them with what it has just written, a replay with what it reads, so both end in the same state. Every change is
- * checked against LIFECYCLE: one that it refuses, or a token that is not the live lease's, is a RecordError and changes
- * nothing. Only runs of ordinary ENQUEUEs in a replay take another way: see EnqueueReplay.
+ * All jobs in memory. Only `due` and the methods named after record kinds change a job. The engine calls them with what
+ * it has just written and replay with what it reads, so both reach the same state (EnqueueReplay is the one shortcut).
+ * A change that LIFECYCLE forbids, or that has a stale token, throws RecordError and changes nothing.
  */
 export class JobTable {
   readonly columns = new JobColumns();
@@ -48,7 +47,7 @@ export class JobTable {
   readonly kept = new RetainedBytes();
   readonly homes = this.kept.homes;
   readonly ended = new EndedJobs(this.columns, this.kept.facts, (slot) => this.#forgetEnded(slot));
-  /** Every id in the table is below it. */
+  /** Every id in the table is below this. */
   nextId = 1;
   readonly requests: RequestTable;
   readonly keys: KeyTable;
@@ -56,7 +55,7 @@ export class JobTable {
   readonly tokens = new TokenOrder();
   readonly ends = new EndOrder();
   readonly deaths = new DeadGroups();
-  /** Every job that can be seen, or could be, has a lower id. */
+  /** Every job that is or has been visible has a lower id. */
   shownBelowId = 1;
 
   constructor(retention: Retention, keySeed = 0) {
@@ -66,7 +65,7 @@ export class JobTable {
     this.pauses = new PauseTable(this.shapes, this.kept.facts);
   }
 
-  /** A replay is over: what waits and what has ended is put in order. See WaitingJobs and RetentionRing. */
+  /** Sorts waiting and finished jobs after a replay. See WaitingJobs and RetentionRing. */
   order(): void {
     this.waiting.order(this.ids.rising(), (slot) => this.shapeOf(slot).lane);
     for (const queue of this.shapes.queues()) queue.sortEnded();
@@ -75,32 +74,32 @@ export class JobTable {
   /** Applies ENQUEUE. The job stays hidden until `publish`. */
   enqueue(fields: EnqueueFields, shape: Shape, location: number, recordBytes: number): number {
     const { id } = fields;
-    if (id < this.nextId) throw new RecordError(`enqueues the id ${id} again`);
+    if (id < this.nextId) throw new RecordError(`enqueues job ${id}, but that id was already used`);
     this.nextId = id + 1;
     const slot = this.#add(fields, shape, location, recordBytes);
     this.#arrive(slot, fields, shape);
     return slot;
   }
 
-  /** Applies REPLACE. A job that is hidden stays so until `publish`. */
+  /** Applies REPLACE. A hidden job stays hidden until `publish`. */
   replace(slot: number, fields: EnqueueFields, shape: Shape, location: number, recordBytes: number): void {
     const { columns } = this;
     const state = columns.state[slot]!;
-    const former = this.shapeOf(slot);
+    const previousShape = this.shapeOf(slot);
     const isHidden = state === STATE.hidden;
     if (isHidden) {
       this.expiries.takeBack(slot);
     } else {
-      this.#refuse(slot, EVENT.replace);
-      this.#leave(slot, state, former.lane);
-      former.lane.count(state, -1);
+      this.#requireAllowed(slot, EVENT.replace);
+      this.#leave(slot, state, previousShape.lane);
+      previousShape.lane.count(state, -1);
       this.ids.remove(fields.id, state);
       this.expiries.drop(slot);
     }
     this.keys.free(slot);
     this.kept.leaveHome(slot, columns);
     this.#fill(slot, fields, shape, location, recordBytes);
-    this.shapes.removeJob(former);
+    this.shapes.removeJob(previousShape);
     this.#arrive(slot, fields, shape);
     if (!isHidden) this.#show(slot, shape);
   }
@@ -113,7 +112,7 @@ export class JobTable {
     this.#show(slot, shape);
   }
 
-  /** Rank and key of a job that comes, or becomes another one. */
+  /** Sets the rank and takes the dedupe key of a new or replaced job. */
   #arrive(slot: number, fields: EnqueueFields, shape: Shape): void {
     const { enqueuedAtMs, runAtMs } = fields;
     this.columns.rankAtMs[slot] = runAtMs > enqueuedAtMs ? runAtMs : this.ranks.next(enqueuedAtMs);
@@ -133,7 +132,7 @@ export class JobTable {
     this.homes.add(location, recordBytes);
   }
 
-  /** Applies MOVE to a job that is known: from now on its record is the one at this location. */
+  /** Applies MOVE to a known job, whose record is now at `location`. */
   relocate(slot: number, location: number, recordBytes: number, actedAtMs: number): void {
     const { columns } = this;
     this.kept.leaveHome(slot, columns);
@@ -142,7 +141,7 @@ export class JobTable {
     if (columns.state[slot] === STATE.leased) this.leases.moved(columns.position[slot]!, location);
   }
 
-  /** Applies MOVE to a job whose earlier records are gone. One that came to an end may be too old to be kept. */
+  /** Applies MOVE to a job whose earlier records are gone. A finished job is skipped if retention has passed it. */
   recreate(
     enqueued: EnqueueFields,
     shape: Shape,
@@ -152,7 +151,7 @@ export class JobTable {
     { actedAtMs = 0, resultBytes = 0, error }: MovedHistoryFacts = {},
   ): void {
     const ring = shape.lane.queue.ringOf(moved.state);
-    // Where nobody wrote when it died, it counts as having died now.
+    // A dead job without a stored end order is ordered by the location of this record.
     const endedOrder = moved.endedOrder === 0 ? location : moved.endedOrder;
     this.tokens.raise(moved.token);
     if (ring?.isPast(endedOrder)) {
@@ -192,18 +191,18 @@ export class JobTable {
     this.ended.forgottenDead(this.shapes.queueFor(name), forgotten, place);
   }
 
-  /** A MOVE proves that a job which waited has become due. */
+  /** Makes a scheduled job ready, because a MOVE shows that it had become due. */
   proveDue(slot: number): void {
     this.#change(slot, EVENT.due, false);
   }
 
-  /** Place of a job that came to an end in the order of the ends of its queue; 0 for others. */
+  /** The job's position in the order in which jobs finished, or 0 if it is unfinished. */
   endedOrderOf(slot: number): number {
     const { state, position } = this.columns;
     return this.shapeOf(slot).lane.queue.ringOf(state[slot]!)?.orderAt(position[slot]!) ?? 0;
   }
 
-  /** The job's ENQUEUE is durable: from now on it can be seen and claimed. */
+  /** Makes a job visible and claimable once its ENQUEUE is durable. */
   publish(slot: number): void {
     const { columns } = this;
     if (columns.state[slot] !== STATE.hidden) throw new RecordError('publishes a job twice');
@@ -222,7 +221,7 @@ export class JobTable {
     this.waiting.enter(slot, state, lane);
   }
 
-  /** Makes jobs ready that are due, at most `limit`. @returns how many */
+  /** Makes up to `limit` due jobs ready. @returns how many */
   due(nowMs: number, limit: number): number {
     const { columns } = this;
     const { scheduled } = this.waiting;
@@ -237,7 +236,7 @@ export class JobTable {
     return moved;
   }
 
-  /** Takes the first ready job out of the order of its lane, so that the next one can be seen. `attempt` must follow at once. */
+  /** Removes the first ready job from its lane, exposing the next one. `attempt` must follow immediately. */
   take(lane: Lane): number {
     const slot = lane.ready.top;
     lane.removeReady(slot);
@@ -245,13 +244,15 @@ export class JobTable {
     return slot;
   }
 
-  /** Applies one item of ATTEMPT. On a job that is scheduled the record proves that it had become due. */
+  /** Applies one item of ATTEMPT. For a scheduled job, the record also proves that it had become due. */
   attempt(slot: number, token: number, attempt: number, location: number, lease: LeaseStart): void {
     const { columns } = this;
     if (!this.tokens.isNew(token))
-      throw new RecordError(`leases job ${columns.id[slot]} under a token that is not new`);
+      throw new RecordError(`leases job ${columns.id[slot]} with a token that is not higher than all earlier tokens`);
     if (attempt !== columns.attemptsOf(slot) + 1) {
-      throw new RecordError(`counts attempt ${attempt} of job ${columns.id[slot]} after ${columns.attemptsOf(slot)}`);
+      throw new RecordError(
+        `starts attempt ${attempt} of job ${columns.id[slot]} after attempt ${columns.attemptsOf(slot)}`,
+      );
     }
     if (columns.state[slot] === STATE.scheduled) this.#change(slot, EVENT.due, false);
     this.#change(slot, EVENT.claim, false);
@@ -262,7 +263,7 @@ export class JobTable {
     this.#note(slot, lease.atMs, location);
   }
 
-  /** Applies one item of ACK. @returns the id of the job that had to be forgotten for it, or 0 */
+  /** Applies one item of ACK. @returns the id of the job that retention evicted as a result, or 0 */
   ack(slot: number, token: number, atMs: number, location: number, resultBytes = 0): number {
     this.#leaseEnds(slot, token, EVENT.ack, false);
     this.#note(slot, atMs, location);
@@ -279,7 +280,7 @@ export class JobTable {
     this.#note(slot, atMs, location);
   }
 
-  /** Without an error the job is in no group of deaths. */
+  /** Applies DEAD. Without an `error`, the job is not added to DeadGroups. */
   dead(slot: number, token: number, atMs: number, location: number, error?: JobError): void {
     this.#leaseEnds(slot, token, EVENT.die, false);
     this.keys.free(slot);
@@ -289,7 +290,7 @@ export class JobTable {
     this.ended.keep(queue.dead, slot, this.#death(slot, error), this.ends.next(location), 0);
   }
 
-  /** Applies NOTE. The job is as it was, also for those who ask when it last changed. */
+  /** Applies NOTE. The job's state and update time do not change. */
   note(slot: number, note: NoteFields, location: number): void {
     this.#requireLease(slot, note.token);
     this.leases.note(this.columns.position[slot]!, note, location);
@@ -303,16 +304,16 @@ export class JobTable {
     this.cancel(slot, atMs, location);
   }
 
-  /** Applies RELEASE: with a `runAtMs` after `atMs` the job is scheduled, else ready at once. */
+  /** Applies RELEASE. The job is scheduled if `runAtMs` is after `atMs`, and otherwise ready. */
   release(slot: number, token: number, runAtMs: number, atMs: number, location: number): void {
     this.#leaseEnds(slot, token, EVENT.release, runAtMs > atMs, runAtMs);
     this.#note(slot, atMs, location);
   }
 
-  /** Applies REDRIVE. The job ranks anew, so that many redriven ones do not hold up those that came meanwhile. */
+  /** Applies REDRIVE. The job gets a new rank, so that a large redrive does not delay jobs that are already waiting. */
   redrive(slot: number, atMs: number, location: number): void {
     const { columns } = this;
-    this.#refuse(slot, EVENT.redrive);
+    this.#requireAllowed(slot, EVENT.redrive);
     columns.setAttempts(slot, 0);
     columns.runAtMs[slot] = atMs;
     columns.rankAtMs[slot] = this.ranks.next(atMs);
@@ -320,25 +321,24 @@ export class JobTable {
     this.#note(slot, atMs, location);
   }
 
-  /** Applies one item of CANCEL. A live lease ends with it. */
+  /** Applies one item of CANCEL, ending the job's lease if it has one. */
   cancel(slot: number, atMs: number, location: number): void {
-    this.#refuse(slot, EVENT.cancel);
+    this.#requireAllowed(slot, EVENT.cancel);
     if (this.columns.state[slot] === STATE.leased) this.leases.close(this.columns.position[slot]!);
     this.#cancelled(slot, EVENT.cancel, atMs, location);
   }
 
   /** Applies one item of EXPIRE. */
   expire(slot: number, atMs: number, location: number): void {
-    this.#refuse(slot, EVENT.expire);
-    if (!this.expiries.has(slot))
-      throw new RecordError(`expires job ${this.columns.id[slot]}, which may wait for ever`);
+    this.#requireAllowed(slot, EVENT.expire);
+    if (!this.expiries.has(slot)) throw new RecordError(`expires job ${this.columns.id[slot]}, which has no expiry`);
     this.#cancelled(slot, EVENT.expire, atMs, location);
   }
 
-  /** Applies one item of RUN_NOW. A job that would have ranked later by its time ranks as enqueued now. */
+  /** Applies one item of RUN_NOW. The job ranks as if enqueued now, unless its rank is already earlier. */
   runNow(slot: number, atMs: number, location: number): void {
     const { columns } = this;
-    this.#refuse(slot, EVENT.runNow);
+    this.#requireAllowed(slot, EVENT.runNow);
     const rankAtMs = Math.min(columns.rankAtMs[slot]!, this.ranks.next(atMs));
     this.#change(slot, EVENT.runNow, false, () => {
       columns.runAtMs[slot] = atMs;
@@ -349,27 +349,30 @@ export class JobTable {
 
   /** Applies one item of REPRIORITISE. */
   reprioritise(slot: number, priority: number, location: number): void {
-    this.#refuse(slot, EVENT.reprioritise);
+    this.#requireAllowed(slot, EVENT.reprioritise);
     this.columns.priority[slot] = priority;
     if (this.columns.state[slot] === STATE.ready) this.waiting.reorder(slot, this.shapeOf(slot).lane);
     this.columns.history[slot] = location;
   }
 
-  /** Applies one item of TRANSFER. The job keeps its rank, and gives up its key: that is one of the queue that it leaves. */
+  /**
+   * Applies one item of TRANSFER. The job keeps its rank but releases its dedupe key, which belongs to the old queue.
+   */
   transfer(slot: number, from: string, to: string, location: number): void {
     const { columns, shapes } = this;
-    this.#refuse(slot, EVENT.transfer);
-    const former = this.shapeOf(slot);
-    if (former.queue !== from) throw new RecordError(`takes job ${columns.id[slot]} from a queue that it is not in`);
+    this.#requireAllowed(slot, EVENT.transfer);
+    const previousShape = this.shapeOf(slot);
+    if (previousShape.queue !== from)
+      throw new RecordError(`transfers job ${columns.id[slot]} from a queue that it is not in`);
     const state = columns.state[slot]!;
     this.keys.free(slot);
-    this.#leave(slot, state, former.lane);
-    former.lane.count(state, -1);
-    const shape = shapes.intern({ ...former, queue: to });
+    this.#leave(slot, state, previousShape.lane);
+    previousShape.lane.count(state, -1);
+    const shape = shapes.intern({ ...previousShape, queue: to });
     columns.shape[slot] = shape.index;
     columns.markTransferred(slot);
     shapes.addJobs(shape, 1);
-    shapes.removeJob(former);
+    shapes.removeJob(previousShape);
     shape.lane.count(state, 1);
     this.waiting.enter(slot, state, shape.lane);
     columns.history[slot] = location;
@@ -377,19 +380,19 @@ export class JobTable {
 
   /** Applies one item of REMOVE. */
   remove(slot: number): void {
-    this.#refuse(slot, EVENT.remove);
+    this.#requireAllowed(slot, EVENT.remove);
     const { lane } = this.shapeOf(slot);
     this.keys.free(slot);
     this.#leave(slot, this.columns.state[slot]!, lane);
     this.#forget(slot);
   }
 
-  /** Makes a live lease last until `deadlineMs`. No record: leases do not outlive the process. */
+  /** Extends a lease. No record is written, because leases do not outlive the process. */
   extend(slot: number, leaseMs: number, deadlineMs: number): void {
     this.leases.extend(this.columns.position[slot]!, leaseMs, deadlineMs);
   }
 
-  /** The token of the live lease, or of the ack that completed the job; 0 if there is neither. */
+  /** The token of the job's lease, or of the ack that completed it. Otherwise 0. */
   tokenOf(slot: number): number {
     const { state, position } = this.columns;
     if (state[slot] === STATE.leased) return this.leases.token[position[slot]!]!;
@@ -413,24 +416,24 @@ export class JobTable {
 
   #requireLease(slot: number, token: number, event?: number): void {
     const { columns } = this;
-    if (event !== undefined) this.#refuse(slot, event);
+    if (event !== undefined) this.#requireAllowed(slot, event);
     if (columns.state[slot] === STATE.leased && this.leases.token[columns.position[slot]!] === token) return;
-    throw new RecordError(`speaks of a lease of job ${columns.id[slot]} under a token that is not its own`);
+    throw new RecordError(`uses a stale lease token for job ${columns.id[slot]}`);
   }
 
-  #refuse(slot: number, event: number): void {
+  #requireAllowed(slot: number, event: number): void {
     const state = this.columns.state[slot]!;
     if (!rejectsEvent(state, event)) return;
     const name = state < STATES ? stateName(state) : 'not stored';
-    throw new RecordError(`wants to ${eventName(event)} job ${this.columns.id[slot]}, which is ${name}`);
+    throw new RecordError(`tries to ${eventName(event)} job ${this.columns.id[slot]}, which is ${name}`);
   }
 
   /**
-   * Leaves the present state, and its structure, for the one that LIFECYCLE says. `between` is where keys may change: the job stands in
-   * no heap then.
+   * Moves a job to the state that LIFECYCLE prescribes. `between` runs while the job is in no heap and may change sort
+   * keys.
    */
   #change(slot: number, event: number, delayed: boolean, between?: () => void): void {
-    this.#refuse(slot, event);
+    this.#requireAllowed(slot, event);
     const { columns } = this;
     const { lane } = this.shapeOf(slot);
     const from = columns.state[slot]!;

@@ -2,15 +2,15 @@ import { grownWords } from '../collections/column-growth.js';
 import { IndexedHeap } from '../collections/indexed-heap.js';
 import { NONE } from './job-columns.js';
 
-/** What leases are ordered by. */
+/** The columns that leases are sorted by. */
 interface LeaseKeys {
   readonly deadlineMs: Float64Array;
   readonly token: Float64Array;
 }
 
 /**
- * Live leases by their deadlines, then by their tokens. Most begin, or are extended, in that order: they are linked in a line, which they enter and leave
- * without a comparison of others. One that ends before the last of the line stands in a heap.
+ * Orders leases by deadline, then token. Most leases start or are extended in that order, so they go into a linked list
+ * with O(1) insertion and removal. A lease that ends before the tail of the list goes into a heap.
  */
 export class LeaseOrder {
   readonly #keys: LeaseKeys;
@@ -35,13 +35,13 @@ export class LeaseOrder {
     return head !== NONE && endsBefore(this.#keys, head, top) ? head : top;
   }
 
-  /** In no order. */
+  /** In no particular order. */
   *all(): Iterable<number> {
     for (let lease = this.#head; lease !== NONE; lease = this.#next[lease]!) yield lease;
     for (let position = 0; position < this.#heap.size; position++) yield this.#heap.at(position);
   }
 
-  /** Its keys must not change until it is removed. */
+  /** The lease's deadline and token must not change until it is removed. */
   add(lease: number): void {
     const tail = this.#tail;
     if (tail !== NONE && endsBefore(this.#keys, lease, tail)) {
@@ -74,7 +74,7 @@ export class LeaseOrder {
 }
 
 class LeaseHeap extends IndexedHeap {
-  /** By lease; NONE for one in the line. */
+  /** Indexed by lease. NONE for a lease in the linked list. */
   positions: Uint32Array;
   readonly #keys: LeaseKeys;
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { LeaseTable } from './lease-table.js';
 
 describe('LeaseTable', () => {
-  it('knows which lease ends next while leases are opened, extended and closed', () => {
+  it('tracks the next lease to end as leases are opened, extended and closed', () => {
     const table = new LeaseTable();
     expect(table.nextDeadlineMs).toBe(Number.POSITIVE_INFINITY);
     const leases = [300, 100, 200].map((deadlineMs, job) => table.open(job, job + 1, `w${job}`, 5, 50, deadlineMs));
@@ -15,7 +15,7 @@ describe('LeaseTable', () => {
     expect([table.nextDeadlineMs, table.job[table.top], table.size]).toEqual([300, 0, 2]);
   });
 
-  it('uses the place of a closed lease again, as new', () => {
+  it('resets the row of a closed lease when reusing it', () => {
     const table = new LeaseTable();
     const first = table.open(1, 1, 'w', 0, 50, 100);
     table.extend(first, 50, 200);
@@ -26,7 +26,7 @@ describe('LeaseTable', () => {
     expect([table.extensions[second], table.worker[second], table.mark(second)]).toEqual([0, 'v', true]);
   });
 
-  it('orders its leases as a sorted list does, in whatever order their deadlines come', () => {
+  it('orders leases like a sorted list for any order of deadlines', () => {
     const step = fc.tuple(fc.constantFrom('open', 'open', 'extend', 'close'), fc.nat(), fc.nat(20));
     fc.assert(
       fc.property(fc.array(step, { size: 'medium' }), (steps) => {
@@ -46,7 +46,7 @@ describe('LeaseTable', () => {
     );
   });
 
-  it('grows', () => {
+  it('grows beyond its initial capacity', () => {
     const table = new LeaseTable();
     for (let job = 0; job < 5000; job++) table.open(job, job + 1, 'w', 0, 50, 10_000 - job);
     expect([table.size, table.nextDeadlineMs]).toEqual([5000, 5001]);

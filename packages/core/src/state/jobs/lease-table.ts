@@ -6,7 +6,7 @@ import { LeaseOrder } from './lease-order.js';
 
 const FIRST_CAPACITY = 256;
 
-/** A lease as it begins. `deadlineMs` is monotonic; a replay gives Infinity. */
+/** The initial values of a lease. `deadlineMs` is monotonic time, or Infinity during replay. */
 export interface LeaseStart {
   readonly worker: string;
   readonly atMs: number;
@@ -14,24 +14,24 @@ export interface LeaseStart {
   readonly deadlineMs: number;
 }
 
-/** What was noted under a lease. */
+/** A summary of the NOTE records written under a lease. */
 export interface LeaseNotes {
-  /** Location of the job's history record before all these notes. */
+  /** Location of the job's last history record before these notes. */
   readonly previous: number;
-  /** Location of the last note with lines; 0 if none has any. */
+  /** Location of the last note that has log lines, or 0. */
   readonly linesAt: number;
-  /** Lines so far, also those that are not kept. */
+  /** The number of log lines reported so far, including dropped ones. */
   readonly told: number;
-  /** JSON; empty if none was told. */
+  /** JSON, or empty if no progress was reported. */
   readonly progress: string;
 }
 
 /**
- * The live leases, those that end first at the head. `deadlineMs` is monotonic time; `leasedAtMs` is wall-clock time and only for
- * showing. A lease that a replay found has no deadline (Infinity): its process has ended.
+ * The active leases, ordered by deadline. `deadlineMs` is monotonic time. `leasedAtMs` is wall-clock time, for display
+ * only. A replayed lease has a deadline of Infinity, because its process has ended.
  */
 export class LeaseTable {
-  /** Slot of the job; in a free row, the next free one. */
+  /** The job's slot. In a free row, the next free row. */
   job: Uint32Array = new Uint32Array(FIRST_CAPACITY);
   /** 0 in a free row. */
   token: Float64Array = new Float64Array(FIRST_CAPACITY);
@@ -39,10 +39,10 @@ export class LeaseTable {
   leasedAtMs: Float64Array = new Float64Array(FIRST_CAPACITY);
   leaseMs: Uint32Array = new Uint32Array(FIRST_CAPACITY);
   extensions: Uint32Array = new Uint32Array(FIRST_CAPACITY);
-  /** 1 where an ack of the lease is being written: see `mark`. */
+  /** 1 while an ack for the lease is being written. See `mark`. */
   #marked: Uint8Array = new Uint8Array(FIRST_CAPACITY);
   readonly worker: string[] = [];
-  /** Of the few leases that have any. */
+  /** A map, because few leases have notes. */
   readonly #notes = new Map<number, LeaseNotes>();
   readonly #order = new LeaseOrder(this, FIRST_CAPACITY);
   #size = 0;
@@ -53,17 +53,17 @@ export class LeaseTable {
     return this.#size;
   }
 
-  /** The lease that ends first. Only with `size > 0`. */
+  /** The lease that ends first. Requires `size > 0`. */
   get top(): number {
     return this.#order.first;
   }
 
-  /** In no order; none may begin, change or end meanwhile. */
+  /** In no particular order. Do not modify the table while iterating. */
   all(): Iterable<number> {
     return this.#order.all();
   }
 
-  /** Monotonic time at which the next lease ends; Infinity without any. */
+  /** Monotonic time at which the next lease ends, or Infinity. */
   get nextDeadlineMs(): number {
     return this.size === 0 ? Number.POSITIVE_INFINITY : this.deadlineMs[this.top]!;
   }
@@ -89,7 +89,7 @@ export class LeaseTable {
     this.endAt(lease, deadlineMs);
   }
 
-  /** The lease, as it is, ends then. */
+  /** Changes the deadline without counting an extension. */
   endAt(lease: number, deadlineMs: number): void {
     this.#order.remove(lease);
     this.deadlineMs[lease] = deadlineMs;
@@ -104,13 +104,13 @@ export class LeaseTable {
     this.#notes.set(lease, { previous, linesAt: lines.length > 0 ? location : earlier, told, progress });
   }
 
-  /** The job was written anew, with all that was noted so far: what comes stands behind that. */
+  /** Call when compaction has moved the job. The MOVE includes all notes so far, so later notes link to it. */
   moved(lease: number, location: number): void {
     const notes = this.notes(lease);
     if (notes !== undefined) this.#notes.set(lease, { ...notes, previous: location, linesAt: 0 });
   }
 
-  /** Marks a lease that is about to be closed. @returns false if it was marked before */
+  /** Marks a lease that is about to be closed. @returns false if it was already marked */
   mark(lease: number): boolean {
     if (this.#marked[lease] === 1) return false;
     this.#marked[lease] = 1;
@@ -118,7 +118,7 @@ export class LeaseTable {
   }
 
   close(lease: number): void {
-    invariant(this.token[lease] !== 0, 'a closed lease is live');
+    invariant(this.token[lease] !== 0, 'only an active lease is closed');
     this.#order.remove(lease);
     this.#size--;
     this.token[lease] = 0;

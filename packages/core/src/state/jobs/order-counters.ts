@@ -1,12 +1,12 @@
 /**
- * The order in which jobs came to their ends, as numbers that are the same in every replay: the location of the record that ended a
- * job, and the job's place in it. An item of a record is longer than a byte, so this grows from record to record as well.
+ * Assigns each finished job an end order that is the same in every replay: the location of the record that finished it,
+ * plus its index in that record. Every item is longer than one byte, so orders also increase across records.
  */
 export class EndOrder {
   #location = 0;
   #items = 0;
 
-  /** Must be asked for each item of a record, in order, also for those of jobs that are not known. */
+  /** Must be called for every item of a record in order, including items for unknown jobs. */
   next(location: number): number {
     if (location !== this.#location) this.#items = 0;
     this.#location = location;
@@ -14,7 +14,7 @@ export class EndOrder {
   }
 }
 
-/** Jobs without a delay rank in the order in which they came, also if the wall clock was set back in between. */
+/** Assigns rank times, so that jobs without a delay rank in arrival order even if the wall clock is set back. */
 export class RankOrder {
   #floorMs = 0;
   #leadMs = 0;
@@ -25,7 +25,7 @@ export class RankOrder {
     return this.#floorMs;
   }
 
-  /** How much later a job ranks, at most, than it could start: as far as the clock was set back. */
+  /** The most by which any job's rank is later than its start time, that is, how far the clock was set back. */
   get leadMs(): number {
     return this.#leadMs;
   }
@@ -34,7 +34,7 @@ export class RankOrder {
     if (leadMs > this.#leadMs) this.#leadMs = leadMs;
   }
 
-  /** No job without a delay that comes from now on ranks before it. */
+  /** No future job without a delay will rank before this time. */
   get floorMs(): number {
     return this.#floorMs;
   }
@@ -44,7 +44,7 @@ export class RankOrder {
   }
 }
 
-/** Tokens grow, also those of jobs that are not known (any more). */
+/** Checks that lease tokens always increase, including those of jobs that are no longer known. */
 export class TokenOrder {
   #last = 0;
 

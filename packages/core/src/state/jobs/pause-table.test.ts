@@ -20,7 +20,7 @@ function endDue(table: PauseTable, nowMs: number): string[] {
 }
 
 describe('pauses', () => {
-  it('end one after the other, those without an end never', () => {
+  it('time out in order, and never without a time limit', () => {
     const table = tableWith({ late: 200, never: 0, soon: 100, same: 100 });
     expect(table.nextEndMs).toBe(100);
     expect(endDue(table, 99)).toEqual([]);
@@ -30,7 +30,7 @@ describe('pauses', () => {
     expect(table.nextEndMs).toBe(Number.POSITIVE_INFINITY);
   });
 
-  it('that were made longer or ended by somebody are looked at once at their former end, and end no queue', () => {
+  it('that were extended or resumed cause one check at their old end time, which resumes nothing', () => {
     const table = tableWith({ longer: 100, over: 150 });
     pause(table, 'longer', 300);
     table.resume('over');

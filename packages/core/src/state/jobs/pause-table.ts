@@ -5,8 +5,8 @@ import type { QueueLanes } from '../scheduling/lane.js';
 import type { ShapeTable } from './shape-table.js';
 
 /**
- * What holds beside the jobs and must outlive the segment of the record that says it. Before such a segment goes, its record is
- * written again as it is (same kind, same body) and `movedTo` is told where and how long it is now.
+ * A live record that is not part of any job and must outlive its segment. Before deleting the segment, compaction
+ * copies the record unchanged and calls `movedTo` with its new location and size.
  */
 export interface MetadataRecord {
   readonly kind: number;
@@ -15,27 +15,27 @@ export interface MetadataRecord {
   movedTo(location: number, recordBytes: number): void;
 }
 
-/** Which queues are paused. `pause` and `resume` are called with what was written, live and on replay. */
+/** Tracks paused queues. Both the engine and replay call `pause` and `resume` with the contents of the record. */
 export class PauseTable {
   readonly #shapes: ShapeTable;
-  readonly #facts: SegmentBytes;
+  readonly #metadataBytes: SegmentBytes;
   readonly #paused = new Set<QueueLanes>();
-  /** Ended by themselves, which no record says: a replay finds them again, and so they stand as long as their records do. */
+  /** Pauses that timed out. No record marks that, so a replay finds them again, and their records stay live. */
   readonly #lapsed = new Map<QueueLanes, Pause>();
-  /** Asked for several times in each turn, and very many queues may be paused. It may be too early, never too late: see `endDue`. */
+  /** Cached, because it is read several times per turn and many queues may be paused. May be early but never late. */
   #nextEndMs = Number.POSITIVE_INFINITY;
 
-  /** @param facts counts the records of pauses where they lie */
-  constructor(shapes: ShapeTable, facts: SegmentBytes) {
+  /** @param facts tracks the live bytes of PAUSE records */
+  constructor(shapes: ShapeTable, metadataBytes: SegmentBytes) {
     this.#shapes = shapes;
-    this.#facts = facts;
+    this.#metadataBytes = metadataBytes;
   }
 
   /** Applies PAUSE. */
   pause(name: string, pause: Pause): void {
     const queue = this.#shapes.queueFor(name);
     this.#dropFact(queue.pause ?? this.#lapsed.get(queue));
-    this.#facts.add(pause.location, pause.recordBytes);
+    this.#metadataBytes.add(pause.location, pause.recordBytes);
     queue.pause = pause;
     this.#paused.add(queue);
     this.#lapsed.delete(queue);
@@ -51,12 +51,12 @@ export class PauseTable {
     return queue;
   }
 
-  /** Wall-clock time at which `endDue` has to be asked; Infinity without a pause that ends by itself. */
+  /** The wall-clock time at which to call `endDue`. Infinity if no pause has a time limit. */
   get nextEndMs(): number {
     return this.#nextEndMs;
   }
 
-  /** Ends the pauses whose time has come. @returns their queues */
+  /** Ends the pauses that have timed out. @returns their queues */
   endDue(nowMs: number): readonly QueueLanes[] {
     if (nowMs < this.#nextEndMs) return NO_QUEUES;
     const ended: QueueLanes[] = [];
@@ -94,12 +94,12 @@ export class PauseTable {
 
   #moved(pause: Pause, location: number, recordBytes: number): Pause {
     this.#dropFact(pause);
-    this.#facts.add(location, recordBytes);
+    this.#metadataBytes.add(location, recordBytes);
     return { ...pause, location, recordBytes };
   }
 
   #dropFact(pause: Pause | undefined): void {
-    if (pause !== undefined) this.#facts.remove(pause.location, pause.recordBytes);
+    if (pause !== undefined) this.#metadataBytes.remove(pause.location, pause.recordBytes);
   }
 
   #end(queue: QueueLanes): void {
@@ -110,7 +110,7 @@ export class PauseTable {
 
 const NO_QUEUES: readonly QueueLanes[] = [];
 
-/** Wall-clock time at which it ends by itself. */
+/** The wall-clock time at which the pause times out, or Infinity. */
 function endOf(pause: Pause | undefined): number {
   return pause === undefined || pause.untilMs === 0 ? Number.POSITIVE_INFINITY : pause.untilMs;
 }

@@ -4,7 +4,7 @@ import { JobTable } from './job-table.js';
 import type { Shape } from './shape-table.js';
 
 const BACKOFF = { kind: 'fixed' as const, baseMs: 1, maxMs: 1, jitter: 'none' as const };
-/** More than the idle ones that are remembered. */
+/** More than the number of unused shapes that stay cached. */
 const MANY = 3000;
 
 class Table extends JobTable {
@@ -34,7 +34,7 @@ class Table extends JobTable {
 }
 
 describe('ShapeTable', () => {
-  it.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('tells names of %i letters apart that differ in any one of them', (length) => {
+  it.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('distinguishes names of %i letters that differ in any one letter', (length) => {
     const table = new Table(retainLast(0));
     const plain = 'a'.repeat(length);
     for (let at = 0; at < length; at++) {
@@ -45,7 +45,7 @@ describe('ShapeTable', () => {
   });
 
   it.each([{ kind: 'exponential' }, { jitter: 'full' }, { baseMs: 2 ** 24 + 1 }, { maxMs: 2 ** 24 + 1 }] as const)(
-    'tells policies apart that differ in %o alone',
+    'distinguishes policies that differ only in %o',
     (differing) => {
       const table = new Table(retainLast(0));
       const backoff = { ...BACKOFF, ...differing };
@@ -53,7 +53,7 @@ describe('ShapeTable', () => {
     },
   );
 
-  it('forgets shapes and lanes with their last jobs, and gives their numbers again', () => {
+  it('evicts unused shapes and lanes, and reuses their indexes', () => {
     const table = new Table(retainLast(0));
     const numbers = new Set<number>();
     for (let number = 0; number < MANY; number++) {
@@ -67,7 +67,7 @@ describe('ShapeTable', () => {
     expect([...table.shapes.queues()].map(({ name }) => name)).toEqual(['q']);
   });
 
-  it('keeps those of the jobs that are kept', () => {
+  it('keeps the shapes of retained jobs', () => {
     const table = new Table(retainLast(10));
     const slots = Array.from({ length: MANY }, (_, number) => table.ready(`n${number}`));
     expect(table.shapes.size).toBe(MANY);
@@ -77,7 +77,7 @@ describe('ShapeTable', () => {
     expect(table.queue.counts()).toMatchObject({ ready: 5, completed: 10, leased: 0 });
   });
 
-  it('finds a shape by its fields again, also after it was forgotten', () => {
+  it('finds a shape by its fields, even after it was evicted', () => {
     const table = new Table(retainLast(0));
     const first = table.shape('first');
     expect(table.shape('first')).toBe(first);
@@ -91,7 +91,7 @@ describe('ShapeTable', () => {
 });
 
 describe('LaneHeap', () => {
-  it('holds no lane but those with ready jobs, headed by the one whose first job ranks first', () => {
+  it('contains only lanes with ready jobs, ordered by their first job', () => {
     const table = new Table(retainLast(0));
     const { readyLanes } = table.shape('n0').lane.queue;
     const slots = Array.from({ length: MANY }, (_, number) => table.ready(`n${number % 500}`));

@@ -1,11 +1,18 @@
 import type { Backoff, Retention } from '@holdfast/contract';
 import { retentionOf } from '@holdfast/contract/rules';
-import { BACKOFF_KIND_AT, BACKOFF_NAMED, ENCODING_AT, NAMES_AT, SHAPE_AT } from '../records/enqueue-record.js';
-import { asBuffer, RecordError } from '../records/record-body.js';
+import {
+  BACKOFF_KIND_AT,
+  BACKOFF_NAMED,
+  ENCODING_AT,
+  NAMES_AT,
+  namesEnd,
+  SHAPE_AT,
+} from '../records/enqueue-record.js';
+import { asBuffer, type RecordBody, RecordError } from '../records/record-body.js';
 import { type Lane, QueueLanes } from '../scheduling/lane.js';
 import type { JobColumns } from './job-columns.js';
 
-/** Queue, name and policy: what all jobs of one kind share beside their priority. */
+/** A shape is what similar jobs share: queue, name and retry policy. It does not include the priority. */
 export interface ShapeFields {
   readonly queue: string;
   readonly name: string;
@@ -13,17 +20,19 @@ export interface ShapeFields {
   readonly backoff: Backoff;
 }
 
-/** One interned shape. */
+/** An interned shape. */
 export interface Shape extends ShapeFields {
-  /** Given to another shape when this one is forgotten. */
+  /** Reused for another shape after this one is evicted. */
   readonly index: number;
   readonly hash: number;
-  /** Jobs that have it. */
+  /** The number of jobs with this shape. */
   jobs: number;
   readonly lane: Lane;
-  /** Bytes of the ENQUEUE record from the priority to the end of the names; priority, encoding and optionsBytes are zero. */
+  /**
+   * The ENQUEUE bytes from the priority to the end of the names, with priority, encoding and optionsBytes set to zero.
+   */
   readonly template: Uint8Array;
-  /** What tells it from other shapes: see `wordOf`. */
+  /** The words that identify the shape. See `wordOf`. */
   readonly words: readonly number[];
 }
 
@@ -34,22 +43,24 @@ const NAMES = NAMES_AT - SHAPE_AT;
 const BACKOFF_KIND = BACKOFF_KIND_AT - SHAPE_AT;
 const JITTER = BACKOFF_KIND + 1;
 
-/** By their numbers in the record. */
+/** Indexed by the value stored in the record. */
 const BACKOFF_KINDS: readonly Backoff['kind'][] = ['fixed', 'exponential', 'named'];
 const JITTERS: readonly Backoff['jitter'][] = ['none', 'full', 'decorrelated'];
 const POLICY_WORDS = (OPTIONS_BYTES - POLICY_AT) / 4;
 /** 2^32 divided by the golden ratio. */
 const HASH_FACTOR = 0x9e3779b1;
-const GLANCE_BITS = 9;
+const QUICK_HASH_BITS = 9;
 
-/** Shapes without jobs that are remembered, since the next job of their kind may be about to come. */
+/** The number of unused shapes that stay cached, since another job with the same shape is likely to follow. */
 const IDLE_SHAPES_MAX = 1000;
 
 /**
- * The shapes of all jobs, and all queues. Few jobs have a shape of their own, so a job carries a number. Shapes are known by their bytes in
- * the record: the live path and a replay find the same one, and a replay decodes no text for a shape that it has met. A shape
- * goes with its last job, or somewhat later: see IDLE_SHAPES_MAX. So one that was found must get its job before another is looked
- * for.
+ * Interns job shapes and owns the queues. Most jobs share a shape, so each job stores only a shape index. Shapes are
+ * identified by their record bytes, so the engine and replay find the same shape, and replay decodes no text for a
+ * shape that it has seen.
+ *
+ * An unused shape can be evicted whenever a new one is interned (see IDLE_SHAPES_MAX). Add the job to a shape before
+ * interning another.
  */
 export class ShapeTable {
   readonly #columns: JobColumns;
@@ -57,13 +68,13 @@ export class ShapeTable {
   readonly #shapes: (Shape | undefined)[] = [];
   readonly #freeIndexes: number[] = [];
   readonly #byHash = new Map<number, readonly Shape[]>();
-  /** Those without jobs; the one that has been so for longest is the first. */
+  /** Unused shapes, longest unused first. */
   readonly #idle = new Set<Shape>();
   readonly #queues = new Map<string, QueueLanes>();
-  /** The queues that were there when somebody asked for them in order. */
+  /** A sorted list of the queues, updated lazily by `queuesAfter`. */
   readonly #queuesByName: QueueLanes[] = [];
-  /** By `glanceAt`: the shape that was found last. */
-  readonly #recent = new Array<Shape | undefined>(2 ** GLANCE_BITS).fill(undefined);
+  /** A direct-mapped lookup cache, indexed by `quickHash`. */
+  readonly #recent = new Array<Shape | undefined>(2 ** QUICK_HASH_BITS).fill(undefined);
 
   constructor(columns: JobColumns, retention: Retention) {
     this.#columns = columns;
@@ -74,25 +85,23 @@ export class ShapeTable {
     return this.#shapes[index]!;
   }
 
-  /** Whether the shape has not been forgotten. */
+  /** False once the shape has been evicted. */
   has(shape: Shape): boolean {
     return this.#shapes[shape.index] === shape;
   }
 
-  /** Shapes in memory, of jobs and idle ones. */
+  /** The number of shapes in memory, including unused ones. */
   get size(): number {
     return this.#shapes.length - this.#freeIndexes.length;
   }
 
-  /** Jobs have got the shape. */
   addJobs(shape: Shape, jobs: number): void {
     if (shape.jobs === 0) this.#idle.delete(shape);
     shape.jobs += jobs;
   }
 
-  /** A job of the shape is gone. */
   removeJob(shape: Shape): void {
-    if (--shape.jobs === 0) this.#rest(shape);
+    if (--shape.jobs === 0) this.#markIdle(shape);
   }
 
   queue(name: string): QueueLanes | undefined {
@@ -112,11 +121,11 @@ export class ShapeTable {
     return this.#queues.values();
   }
 
-  /** In the order of their names, those behind `after`, at most `limit`. */
+  /** Up to `limit` queues whose names sort after `after`, in name order. */
   queuesAfter(after: string, limit: number): readonly QueueLanes[] {
     const byName = this.#queuesByName;
     if (byName.length < this.#queues.size) {
-      // Queues never go, so those that are not in the list yet are the youngest.
+      // Queues are never deleted, so the ones missing from the list are the newest.
       for (const queue of [...this.#queues.values()].slice(byName.length)) byName.push(queue);
       byName.sort((one, other) => (one.name < other.name ? -1 : 1));
     }
@@ -129,30 +138,36 @@ export class ShapeTable {
     return this.internBytes(new DataView(template.buffer), 0, template.length);
   }
 
-  /** The shape whose template lies at `from` (its priority, encoding and optionsBytes may be anything). @throws RecordError */
+  /** Interns the shape of an ENQUEUE or REPLACE body. @throws RecordError */
+  internRecord(body: RecordBody): Shape {
+    const from = body.offset + SHAPE_AT;
+    return this.internBytes(body.view, from, namesEnd(body) - from);
+  }
+
+  /** Interns the template at `from`, ignoring its priority, encoding and optionsBytes. @throws RecordError */
   internBytes(view: DataView, from: number, length: number): Shape {
     const known = this.known(view, from, length);
     if (known !== undefined) return known;
     const hash = hashOf(view, from, length);
     const shape = this.#add(new Uint8Array(view.buffer, view.byteOffset + from, length).slice(), hash);
     this.#byHash.set(hash, [...(this.#byHash.get(hash) ?? []), shape]);
-    this.#rest(shape);
+    this.#markIdle(shape);
     return shape;
   }
 
-  /** As `internBytes`, but it makes no shape, and so none is forgotten. */
+  /** Like `internBytes`, but never creates a shape and therefore never evicts one. */
   known(view: DataView, from: number, length: number): Shape | undefined {
-    const recent = this.#recent[glanceAt(view, from, length)];
+    const recent = this.#recent[quickHash(view, from, length)];
     return recent !== undefined && sameShape(recent, view, from, length) ? recent : this.#find(view, from, length);
   }
 
   #find(view: DataView, from: number, length: number): Shape | undefined {
     const found = this.#byHash.get(hashOf(view, from, length))?.find((shape) => sameShape(shape, view, from, length));
-    this.#recent[glanceAt(view, from, length)] = found;
+    this.#recent[quickHash(view, from, length)] = found;
     return found;
   }
 
-  #rest(shape: Shape): void {
+  #markIdle(shape: Shape): void {
     this.#idle.add(shape);
     if (this.#idle.size <= IDLE_SHAPES_MAX) return;
     const [oldest] = this.#idle;
@@ -167,7 +182,7 @@ export class ShapeTable {
     if (others.length === 0) this.#byHash.delete(shape.hash);
     else this.#byHash.set(shape.hash, others);
     const { template } = shape;
-    this.#recent[glanceAt(new DataView(template.buffer), 0, template.length)] = undefined;
+    this.#recent[quickHash(new DataView(template.buffer), 0, template.length)] = undefined;
     const { lane } = shape;
     if (--lane.shapes === 0) lane.queue.dropLane(lane);
   }
@@ -183,7 +198,7 @@ export class ShapeTable {
     const { maxAttempts, backoff } = fields;
     const view = new DataView(template.buffer);
     const words = Array.from({ length: wordCount(template.length) }, (_, at) => wordOf(view, 0, template.length, at));
-    // The names are the lane's: one string for all shapes with it.
+    // Use the lane's strings, so that all its shapes share them.
     const shape = {
       queue: lane.queue.name,
       name: lane.name,
@@ -201,7 +216,7 @@ export class ShapeTable {
   }
 }
 
-/** Place of the first queue behind the name. */
+/** The index of the first queue whose name sorts after `name`. */
 function firstAfter(byName: readonly QueueLanes[], name: string): number {
   let from = 0;
   let end = byName.length;
@@ -213,7 +228,7 @@ function firstAfter(byName: readonly QueueLanes[], name: string): number {
   return from;
 }
 
-/** What `wordOf` says, written out: a replay does it for each job. */
+/** An unrolled comparison of the words from `wordOf`. Replay runs it for every job. */
 function sameShape({ template, words }: Shape, view: DataView, from: number, length: number): boolean {
   if (template.length !== length) return false;
   const last = words.length - 1;
@@ -230,10 +245,10 @@ function sameShape({ template, words }: Shape, view: DataView, from: number, len
   return differing === 0;
 }
 
-/** A hash of the two ends of the names, which tells most shapes of an application apart. */
-function glanceAt(view: DataView, from: number, length: number): number {
+/** A cheap hash of the first and last bytes of the names, which distinguishes most of an application's shapes. */
+function quickHash(view: DataView, from: number, length: number): number {
   const ends = (view.getUint16(from + NAMES, true) << 16) | view.getUint16(from + length - 2, true);
-  return Math.imul(ends ^ (length << 3), HASH_FACTOR) >>> (32 - GLANCE_BITS);
+  return Math.imul(ends ^ (length << 3), HASH_FACTOR) >>> (32 - QUICK_HASH_BITS);
 }
 
 function hashOf(view: DataView, from: number, length: number): number {
@@ -249,7 +264,7 @@ function wordCount(length: number): number {
   return POLICY_WORDS + ((length - NAMES + 3) >> 2);
 }
 
-/** Four bytes of what tells a template from others: of its policy, then of its names. */
+/** One 32-bit word of the bytes that identify a template: first the retry policy, then the names. */
 function wordOf(view: DataView, from: number, length: number, index: number): number {
   if (index < POLICY_WORDS) {
     const at = POLICY_AT + 4 * index;
@@ -259,7 +274,7 @@ function wordOf(view: DataView, from: number, length: number, index: number): nu
   return at + 4 < length ? view.getInt32(from + at, true) : lastWord(view, from, length);
 }
 
-/** The one to four bytes with which the names end. */
+/** The last one to four bytes of the names. */
 function lastWord(view: DataView, from: number, length: number): number {
   return view.getInt32(from + length - 4, true) >> (((NAMES - length) & 3) << 3);
 }
@@ -289,7 +304,7 @@ function encodeTemplate(fields: ShapeFields): Uint8Array {
   return bytes;
 }
 
-/** What a template says. @throws RecordError */
+/** @throws RecordError */
 export function decodeTemplate(bytes: Uint8Array): ShapeFields {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const text = asBuffer(bytes);

@@ -21,7 +21,7 @@ describe('ThroughputRings', () => {
     expect(rings.read(START_MS + 600_000).enqueued.slice(0, 2)).toEqual([0, 0]);
   });
 
-  it('takes late records into their step, and begins anew after a long pause or a clock that was set far back', () => {
+  it('counts late records in their own step, and resets after a long idle time or a large clock change', () => {
     const rings = new ThroughputRings();
     rings.countEnqueued(START_MS + 50_000);
     rings.countEnqueued(START_MS + 20_000);
@@ -33,13 +33,13 @@ describe('ThroughputRings', () => {
     expect(sum(rings.read(START_MS).enqueued)).toBe(1);
   });
 
-  it('shows a window that no earlier look has changed, also after the clock was set back', () => {
-    const [looked, fresh] = [new ThroughputRings(), new ThroughputRings()];
-    looked.countEnqueued(START_MS - 1);
-    looked.read(START_MS);
+  it('returns a window that earlier reads do not affect, even after the clock was set back', () => {
+    const [visited, fresh] = [new ThroughputRings(), new ThroughputRings()];
+    visited.countEnqueued(START_MS - 1);
+    visited.read(START_MS);
     fresh.countEnqueued(START_MS - 1);
-    expect(looked.read(START_MS - 1)).toEqual(fresh.read(START_MS - 1));
-    expect(looked.read(START_MS - 1).fromMs).toBe(START_MS - 600_000);
+    expect(visited.read(START_MS - 1)).toEqual(fresh.read(START_MS - 1));
+    expect(visited.read(START_MS - 1).fromMs).toBe(START_MS - 600_000);
   });
 });
 

@@ -7,18 +7,18 @@ const ENQUEUED = 0;
 const COMPLETED = 1;
 const FAILED = 2;
 
-/** Shared by all rings in which nothing was counted, so that very many idle queues cost neither time nor memory to show. */
+/** Shared by all empty series, so that reporting many idle queues costs neither time nor memory. */
 const NOTHING: readonly number[] = Object.freeze(new Array<number>(STEPS).fill(0));
 
 /**
- * What happened in a queue in the last ten minutes, in steps of ten seconds. Times are those of the records, so a replay fills the
- * rings as the live path did, but for the records that compaction has taken. A clock that was set back by more than the window starts them anew. What did not happen for so long
- * has no ring.
+ * A queue's throughput over the last ten minutes, in ten-second steps. It uses record timestamps, so replay restores
+ * the same counts, except for records that compaction deleted. Setting the clock back by more than ten minutes resets
+ * the counts. A series with no events in that time has no ring.
  */
 export class ThroughputRings {
-  /** Enqueued, completed, failed: each with a number for a step, at its number modulo STEPS. */
+  /** One ring each for enqueued, completed and failed jobs, indexed by step number modulo STEPS. */
   readonly #rings: (Uint32Array | undefined)[] = [undefined, undefined, undefined];
-  /** Number of the newest step in which something was counted: time / STEP_MS. */
+  /** The newest step (time / STEP_MS) in which anything was counted. */
   #head = 0;
 
   countEnqueued(atMs: number, jobs = 1): void {
@@ -34,8 +34,8 @@ export class ThroughputRings {
   }
 
   /**
-   * The window that ends with the step of `nowMs`, or a later one in which something was counted before the clock was set back; oldest
-   * first. What was counted is all that it depends on, so that it is the same after a replay.
+   * Returns the window that ends at `nowMs`, oldest step first. If the clock was set back, the window ends at the
+   * newest counted step instead. The result does not depend on earlier reads, so it is the same after a replay.
    */
   read(nowMs: number): QueueThroughput {
     const step = Math.floor(nowMs / STEP_MS);

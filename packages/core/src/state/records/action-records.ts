@@ -1,23 +1,33 @@
 import { cutBytes } from '@holdfast/contract/rules';
-import { BodyReader, BodyWriter, itemOf, type RecordBody, RecordError, readU64 } from './record-body.js';
+import {
+  BodyReader,
+  BodyWriter,
+  itemOf,
+  type JobEntry,
+  newBody,
+  type RecordBody,
+  RecordError,
+  readU64,
+} from './record-body.js';
 
 /*
  * CANCEL, RUN_NOW  atMs u64 · actor str8 · reason str16 · count u32 · count × (id u64 · previous u64)
  * REPRIORITISE     atMs u64 · priority u32 · actor str8 · reason str16 · count u32 · count × (id u64 · previous u64)
- * TRANSFER         atMs u64 · from str8 · to str8 · actor str8 · reason str16 · count u32 · count × (id u64 · previous u64)
+ * TRANSFER         atMs u64 · from str8 · to str8 · actor str8 · reason str16 ·
+ *                  count u32 · count × (id u64 · previous u64)
  * REMOVE           atMs u64 · actor str8 · reason str16 · count u32 · count × (id u64)
  * EXPIRE           atMs u64 · count u32 · count × (id u64 · previous u64)
  *
- * One layout with parts that a kind has or has not: see ActionParts.
+ * These kinds share one layout with optional fields. See ActionParts.
  */
 const ACTOR_BYTES_MAX = 255;
 const REASON_BYTES_MAX = 8 * 1024;
 const ID_BYTES = 8;
 
-/** Which of the optional fields a kind of record has. */
+/** The optional fields that a kind of action record has. */
 export interface ActionParts {
   readonly priority: boolean;
-  /** From which queue to which. */
+  /** Source and target queue. */
   readonly queues: boolean;
   /** Actor and reason. */
   readonly actor: boolean;
@@ -33,13 +43,13 @@ export const ACTION_PARTS = {
   expire: { priority: false, queues: false, actor: false, previous: true },
 } as const satisfies Record<string, ActionParts>;
 
-/** Who acted and why, as stored. */
+/** Actor and reason, encoded as stored. */
 export interface ActionBytes {
   readonly actor: Uint8Array;
   readonly reason: Uint8Array;
 }
 
-/** The queues of a TRANSFER, as stored. */
+/** The queue names of a TRANSFER, encoded as stored. */
 export interface QueueBytes {
   readonly from: Uint8Array;
   readonly to: Uint8Array;
@@ -56,24 +66,24 @@ export function queueBytes(from: string, to: string): QueueBytes {
   return { from: Buffer.from(from, 'utf8'), to: Buffer.from(to, 'utf8') };
 }
 
-export function actionBodyBytes(parts: ActionParts, act: ActionBytes, count: number, queues = NO_QUEUES): number {
+export function actionBodyBytes(parts: ActionParts, action: ActionBytes, count: number, queues = NO_QUEUES): number {
   const names = parts.queues ? 1 + queues.from.length + 1 + queues.to.length : 0;
-  const texts = parts.actor ? 1 + act.actor.length + 2 + act.reason.length : 0;
+  const texts = parts.actor ? 1 + action.actor.length + 2 + action.reason.length : 0;
   return 8 + (parts.priority ? 4 : 0) + names + texts + 4 + count * (parts.previous ? 2 * ID_BYTES : ID_BYTES);
 }
 
-/** Writes all but the items; one `actItem` for each must follow. */
+/** Writes everything but the items. Call `encodeActionItem` once per job afterwards. */
 export function encodeActionHead(
   body: RecordBody,
   parts: ActionParts,
   fields: { readonly atMs: number; readonly priority: number; readonly count: number },
-  act: ActionBytes,
+  action: ActionBytes,
   queues = NO_QUEUES,
 ): BodyWriter {
   const writer = new BodyWriter(body).u64(fields.atMs);
   if (parts.priority) writer.u32(fields.priority);
   if (parts.queues) writer.str8(queues.from).str8(queues.to);
-  if (parts.actor) writer.str8(act.actor).str16(act.reason);
+  if (parts.actor) writer.str8(action.actor).str16(action.reason);
   return writer.u32(fields.count);
 }
 
@@ -84,12 +94,12 @@ export function encodeActionItem(writer: BodyWriter, parts: ActionParts, id: num
 
 export interface ActionHead {
   readonly atMs: number;
-  /** 0 where the kind has none. */
+  /** 0 if the kind has no priority. */
   readonly priority: number;
-  /** Queues; empty where the kind has none. */
+  /** Source and target queue. Empty except in a TRANSFER. */
   readonly from: string;
   readonly to: string;
-  /** Empty where the kind has none. */
+  /** Empty if the kind has no actor. */
   readonly actor: string;
   readonly reason: string;
   readonly count: number;
@@ -97,11 +107,11 @@ export interface ActionHead {
 
 export interface ActionItem {
   readonly id: number;
-  /** 0 where the kind has none. */
+  /** 0 if the kind has no history link. */
   readonly previous: number;
 }
 
-/** Reads all but the items, which `decodeActionItem` then reads one by one. @throws RecordError */
+/** Reads everything but the items. Call `decodeActionItem` once per job afterwards. @throws RecordError */
 export function decodeActionHead(reader: BodyReader, parts: ActionParts): ActionHead {
   const head = {
     atMs: reader.u64(),
@@ -113,7 +123,7 @@ export function decodeActionHead(reader: BodyReader, parts: ActionParts): Action
     count: reader.u32(),
   };
   if (reader.left !== head.count * (parts.previous ? 2 * ID_BYTES : ID_BYTES)) {
-    throw new RecordError(`says that it speaks of ${head.count} jobs, but its length does not fit`);
+    throw new RecordError(`has a length that does not match its count of ${head.count} jobs`);
   }
   return head;
 }
@@ -122,7 +132,7 @@ export function decodeActionItem(reader: BodyReader, parts: ActionParts): Action
   return { id: reader.u64(), previous: parts.previous ? reader.u64() : 0 };
 }
 
-/** What a record says of one of its jobs, without an object for each of the others. @throws RecordError */
+/** Decodes the head and one job's item, without allocating the other items. @throws RecordError */
 export function decodeActionOf(body: RecordBody, parts: ActionParts, id: number): ActionHead & ActionItem {
   const reader = new BodyReader(body);
   const head = decodeActionHead(reader, parts);
@@ -131,7 +141,7 @@ export function decodeActionOf(body: RecordBody, parts: ActionParts, id: number)
   return { id, previous: parts.previous ? readU64(body.view, at + ID_BYTES) : 0, ...head };
 }
 
-/** A record as a whole. @throws RecordError */
+/** Decodes the head and all items. @throws RecordError */
 export function decodeAction(
   body: RecordBody,
   parts: ActionParts,
@@ -139,4 +149,24 @@ export function decodeAction(
   const reader = new BodyReader(body);
   const head = decodeActionHead(reader, parts);
   return { ...head, items: Array.from({ length: head.count }, () => decodeActionItem(reader, parts)) };
+}
+
+/** @throws RecordError */
+export function* actionJobs(body: RecordBody, parts: ActionParts): Generator<JobEntry> {
+  const reader = new BodyReader(body);
+  const end = body.offset + body.bodyBytes;
+  for (let left = decodeActionHead(reader, parts).count; left > 0; left--) {
+    const previousAt = parts.previous ? end - reader.left + ID_BYTES : undefined;
+    yield { id: decodeActionItem(reader, parts).id, effect: 'updates', token: 0, previousAt };
+  }
+}
+
+/** Encodes an action on one job, without a history link. */
+export function encodeSingleAction(parts: ActionParts, id: number, head: Omit<ActionHead, 'count'>): Uint8Array {
+  const { atMs, priority } = head;
+  const action = actionBytes(head.actor, head.reason);
+  const queues = queueBytes(head.from, head.to);
+  return newBody(actionBodyBytes(parts, action, 1, queues), (body) => {
+    encodeActionItem(encodeActionHead(body, parts, { atMs, priority, count: 1 }, action, queues), parts, id, 0);
+  });
 }

@@ -1,8 +1,21 @@
 import type { JobHeaders } from '@holdfast/contract';
 import type { JobExtras } from '@holdfast/contract/rules';
-import type { KeyFields, WrittenKey } from '../dedupe/key-table.js';
 import type { ActionBytes } from './action-records.js';
 import { asBuffer, BodyReader, BodyWriter, isExactU64, type RecordBody, RecordError, readU64 } from './record-body.js';
+
+/** The dedupe option of a job. */
+export interface KeyFields {
+  readonly key: string;
+  /** The key is held for at least this long after the enqueue. 0: only while the job is unfinished. */
+  readonly forMs: number;
+}
+
+/** Like KeyFields, with the key as UTF-8 bytes between two buffer offsets. */
+export interface WrittenKey extends Pick<KeyFields, 'forMs'> {
+  readonly buffer: Uint8Array;
+  readonly from: number;
+  readonly to: number;
+}
 
 /*
  * Options of an ENQUEUE record: tag u8 · length u16 · value
@@ -15,23 +28,23 @@ import { asBuffer, BodyReader, BodyWriter, isExactU64, type RecordBody, RecordEr
 const OPTION = { dedupe: 1, headers: 3, expiresAt: 4, timeout: 5, clonedFrom: 129 } as const;
 const KNOWN_ELSEWHERE: ReadonlySet<number> = new Set([OPTION.dedupe, OPTION.headers, OPTION.timeout]);
 const HEAD_BYTES = 3;
-/** Options with a tag below this must be known to the reader. */
+/** Readers may skip unknown options from this tag up, and must reject unknown options below it. */
 const SKIPPABLE_TAG = 128;
 
-/** From which job another one was cloned, by whom and why. */
+/** The job that a clone was made from, and who made it and why. */
 export interface CloneOrigin {
   readonly id: number;
   readonly actor: string;
   readonly reason: string;
 }
 
-/** What few jobs have between their names and their payload. */
+/** Optional fields, stored between the names and the payload of an ENQUEUE. */
 export interface RecordOptions {
-  /** 0 or absent: it may wait for ever. */
+  /** 0 or absent: the job never expires. */
   readonly expiresAtMs?: number | undefined;
   readonly extras?: JobExtras | undefined;
   readonly dedupe?: KeyFields | undefined;
-  /** Made by `encodeCloneOrigin`. */
+  /** The output of `encodeCloneOrigin`. */
   readonly cloneOrigin?: Uint8Array | undefined;
 }
 
@@ -56,35 +69,35 @@ export function writeOptions(
   if (cloneOrigin !== undefined) writer.bytes(cloneOrigin);
 }
 
-export function encodeCloneOrigin(id: number, act: ActionBytes): Uint8Array {
-  const valueBytes = 8 + 1 + act.actor.length + 2 + act.reason.length;
+export function encodeCloneOrigin(id: number, action: ActionBytes): Uint8Array {
+  const valueBytes = 8 + 1 + action.actor.length + 2 + action.reason.length;
   const buffer = new Uint8Array(HEAD_BYTES + valueBytes);
   const body = { buffer, view: new DataView(buffer.buffer), offset: 0, bodyBytes: buffer.length };
-  new BodyWriter(body).u8(OPTION.clonedFrom).u16(valueBytes).u64(id).str8(act.actor).str16(act.reason);
+  new BodyWriter(body).u8(OPTION.clonedFrom).u16(valueBytes).u64(id).str8(action.actor).str16(action.reason);
   return buffer;
 }
 
-/** Looks at all options between two offsets of the buffer. @returns the expiry, or 0 @throws RecordError */
+/** Validates the options between two buffer offsets. @returns the expiry time, or 0 @throws RecordError */
 export function readExpiry(body: RecordBody, from: number, to: number): number {
   let expiresAtMs = 0;
   walk(body.view, from, to, (tag, at, bytes) => {
     if (tag === OPTION.expiresAt) {
-      if (bytes !== 8 || expiresAtMs !== 0) throw new RecordError('has an expiry that makes no sense');
+      if (bytes !== 8 || expiresAtMs !== 0) throw new RecordError('has an invalid or duplicate expiry option');
       expiresAtMs = readU64(body.view, at);
     } else if (tag < SKIPPABLE_TAG && !KNOWN_ELSEWHERE.has(tag)) {
-      throw new RecordError(`has the option ${tag}, which this version does not know`);
+      throw new RecordError(`has the unknown option ${tag}`);
     }
   });
   return expiresAtMs;
 }
 
-/** Where the values begin of the options that the table of jobs keeps; 0 for one that is not there. */
+/** Buffer offsets of the option values that the job table keeps in memory. 0 means absent. */
 export interface KeptOptions {
   dedupeAt: number;
   expiryAt: number;
 }
 
-/** @returns false unless all options between two offsets are whole, well known, and can be read without an error */
+/** Fills `found`. @returns false if any option between the two offsets is truncated, unusual or invalid */
 export function findKeptOptions(view: DataView, from: number, to: number, found: KeptOptions): boolean {
   found.dedupeAt = 0;
   found.expiryAt = 0;
@@ -103,14 +116,14 @@ export function findKeptOptions(view: DataView, from: number, to: number, found:
   return at === to;
 }
 
-/** The key whose value begins there, in an option that is whole. @throws RecordError */
+/** The dedupe key whose option value starts at `at`. The option must not be truncated. @throws RecordError */
 export function writtenKeyAt({ buffer, view }: RecordBody, at: number): WrittenKey {
   const bytes = view.getUint16(at - 2, true);
   if (bytes < 8) throw new RecordError('is shorter than its fields');
   return { forMs: readU64(view, at), buffer, from: at + 8, to: at + bytes };
 }
 
-/** The key of the job, if it has one. @throws RecordError */
+/** @throws RecordError */
 export function readDedupe(body: RecordBody, from: number, to: number): KeyFields | undefined {
   let dedupe: KeyFields | undefined;
   walk(body.view, from, to, (tag, at) => {
@@ -121,7 +134,7 @@ export function readDedupe(body: RecordBody, from: number, to: number): KeyField
   return dedupe;
 }
 
-/** @returns `undefined` where there are none @throws RecordError */
+/** @returns `undefined` if the job has neither a timeout nor headers @throws RecordError */
 export function readExtras(body: RecordBody, from: number, to: number): JobExtras | undefined {
   let timeoutMs: number | undefined;
   let headers: JobHeaders | undefined;
@@ -176,9 +189,9 @@ function readHeaders(reader: BodyReader): JobHeaders {
 function walk(view: DataView, from: number, to: number, visit: (tag: number, at: number, bytes: number) => void): void {
   let at = from;
   while (at < to) {
-    if (at + HEAD_BYTES > to) throw new RecordError('has an option that is cut off');
+    if (at + HEAD_BYTES > to) throw new RecordError('has a truncated option');
     const bytes = view.getUint16(at + 1, true);
-    if (at + HEAD_BYTES + bytes > to) throw new RecordError('has an option that is cut off');
+    if (at + HEAD_BYTES + bytes > to) throw new RecordError('has a truncated option');
     visit(view.getUint8(at), at + HEAD_BYTES, bytes);
     at += HEAD_BYTES + bytes;
   }

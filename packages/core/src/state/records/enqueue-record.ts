@@ -1,6 +1,6 @@
 import type { Payload } from '@holdfast/contract';
 import type { JobExtras } from '@holdfast/contract/rules';
-import type { KeyFields } from '../dedupe/key-table.js';
+import type { KeyFields } from './enqueue-options.js';
 import {
   type CloneOrigin,
   optionsBytes,
@@ -17,15 +17,16 @@ import { asBuffer, BodyWriter, type RecordBody, RecordError, readU64, writeU64 }
  * ENQUEUE
  *   0 id u64 · 8 enqueuedAtMs u64 · 16 runAtMs u64
  *  24 priority u32 · 28 maxAttempts u32 · 32 backoffKind u8 · 33 jitter u8 · 34 payloadEncoding u8 · 35 reserved u8
- *  36 backoffBaseMs u32 · 40 backoffMaxMs u32 · 44 optionsBytes u16 · 46 queue str8 · name str8 · (backoffName str8) · options · payload
+ *  36 backoffBaseMs u32 · 40 backoffMaxMs u32 · 44 optionsBytes u16
+ *  46 queue str8 · name str8 · (backoffName str8) · options · payload
  *
- * What jobs of one shape share, 24 up to the options, is written once (ShapeTable) and copied; on replay the same bytes are compared
- * instead of decoded.
+ * The bytes from offset 24 up to the options are the job's shape. ShapeTable encodes them once as a template, which is
+ * copied into each record. Replay compares these bytes instead of decoding them.
  */
 export const PRIORITY_AT = 24;
 export const SHAPE_AT = 24;
 export const BACKOFF_KIND_AT = 32;
-/** Of this kind alone a record has a `backoffName`. */
+/** Only records with this backoff kind have a `backoffName`. */
 export const BACKOFF_NAMED = 2;
 export const ENCODING_AT = 34;
 export const OPTIONS_BYTES_AT = 44;
@@ -40,7 +41,7 @@ export interface EnqueueFields {
   runAtMs: number;
   priority: number;
   payloadBytes: number;
-  /** 0: it may wait for ever. */
+  /** 0: the job never expires. */
   expiresAtMs: number;
   dedupe?: KeyFields | undefined;
 }
@@ -53,7 +54,7 @@ export function payloadLength(payload: Payload): number {
   return typeof payload === 'string' ? Buffer.byteLength(payload, 'utf8') : payload.length;
 }
 
-/** All but the payload. What `fields` says of options is not looked at. @returns where the payload goes */
+/** Writes everything but the payload. Options come from `options`, not `fields`. @returns the offset for the payload */
 export function encodeEnqueueHead(
   body: RecordBody,
   fields: EnqueueFields,
@@ -89,7 +90,7 @@ export function encodeEnqueue(
   else body.buffer.set(payload, payloadAt);
 }
 
-/** Whether two bodies, or the templates of their shapes, name one queue: both begin at `SHAPE_AT` of a body. */
+/** Whether a record body and a shape template name the same queue. A template starts at `SHAPE_AT` of a body. */
 function isOfQueue(body: Uint8Array, template: Uint8Array): boolean {
   const at = NAMES_AT - SHAPE_AT;
   const end = at + 1 + template[at]!;
@@ -97,7 +98,7 @@ function isOfQueue(body: Uint8Array, template: Uint8Array): boolean {
   return true;
 }
 
-/** A body as it would be if the job had been enqueued with the shape of this template, which differs in the queue at most. @throws RecordError */
+/** Rewrites an ENQUEUE body to the shape of `template`, which may differ only in its queue. @throws RecordError */
 export function bodyWithShape(body: Uint8Array, template: Uint8Array): Uint8Array {
   if (isOfQueue(body, template)) return body;
   const view = new DataView(body.buffer, body.byteOffset, body.byteLength);
@@ -106,7 +107,7 @@ export function bodyWithShape(body: Uint8Array, template: Uint8Array): Uint8Arra
   const made = new Uint8Array(optionsWillBeAt + body.length - optionsAt);
   made.set(body.subarray(0, SHAPE_AT));
   made.set(template, SHAPE_AT);
-  // What a template leaves to each job.
+  // Restore the per-job fields, which are zero in a template.
   made.set(body.subarray(PRIORITY_AT, PRIORITY_AT + 4), PRIORITY_AT);
   made.set(body.subarray(ENCODING_AT, ENCODING_AT + 2), ENCODING_AT);
   made.set(body.subarray(OPTIONS_BYTES_AT, OPTIONS_BYTES_AT + 2), OPTIONS_BYTES_AT);
@@ -114,7 +115,7 @@ export function bodyWithShape(body: Uint8Array, template: Uint8Array): Uint8Arra
   return made;
 }
 
-/** Offset in the buffer where the options begin, right behind the names. @throws RecordError */
+/** The buffer offset just after the names, where the options start. @throws RecordError */
 export function namesEnd(body: RecordBody): number {
   const end = body.offset + body.bodyBytes;
   const optionsAt = behindNames(body.buffer, body.offset, end);
@@ -122,7 +123,7 @@ export function namesEnd(body: RecordBody): number {
   return optionsAt;
 }
 
-/** As `namesEnd`, of the body between two offsets. Beyond `end` if the names do not fit. */
+/** Like `namesEnd`, but does not throw: the result exceeds `end` if the names do not fit. */
 export function behindNames(buffer: Uint8Array, offset: number, end: number): number {
   let at = offset + NAMES_AT;
   at += at < end ? 1 + buffer[at]! : 1;
@@ -131,7 +132,7 @@ export function behindNames(buffer: Uint8Array, offset: number, end: number): nu
   return at;
 }
 
-/** Reads all but the shape into `fields`. @throws RecordError */
+/** Decodes everything but the shape into `fields`. @throws RecordError */
 export function decodeEnqueue(body: RecordBody, optionsAt: number, fields: EnqueueFields): void {
   const { view, offset } = body;
   fields.id = readU64(view, offset);
@@ -151,7 +152,7 @@ function decodeOptions(body: RecordBody, from: number, to: number, fields: Enque
   fields.dedupe = readDedupe(body, from, to);
 }
 
-/** The payload of an ENQUEUE record: a text, or a copy of the bytes. @throws RecordError */
+/** Returns the payload as a string, or as a copy of its bytes. @throws RecordError */
 export function decodePayload(body: RecordBody): Payload {
   const from = optionsEnd(body, namesEnd(body));
   const to = body.offset + body.bodyBytes;
@@ -161,20 +162,20 @@ export function decodePayload(body: RecordBody): Payload {
   throw new RecordError(`has an unknown payload encoding ${encoding}`);
 }
 
-/** What the job carries beside its payload, if anything. @throws RecordError */
+/** The job's timeout and headers, if it has any. @throws RecordError */
 export function decodeExtras(body: RecordBody): JobExtras | undefined {
   if (body.view.getUint16(body.offset + OPTIONS_BYTES_AT, true) === 0) return undefined;
   const optionsAt = namesEnd(body);
   return readExtras(body, optionsAt, optionsEnd(body, optionsAt));
 }
 
-/** The key that the job was enqueued with, if it has one. @throws RecordError */
+/** The job's dedupe key, if it has one. @throws RecordError */
 export function decodeDedupe(body: RecordBody): KeyFields | undefined {
   const optionsAt = namesEnd(body);
   return readDedupe(body, optionsAt, optionsEnd(body, optionsAt));
 }
 
-/** From which job this one was cloned, if it was. @throws RecordError */
+/** Returns `undefined` unless the job is a clone. @throws RecordError */
 export function decodeCloneOrigin(body: RecordBody): CloneOrigin | undefined {
   const optionsAt = namesEnd(body);
   return readCloneOrigin(body, optionsAt, optionsEnd(body, optionsAt));
@@ -183,7 +184,19 @@ export function decodeCloneOrigin(body: RecordBody): CloneOrigin | undefined {
 function optionsEnd(body: RecordBody, optionsAt: number): number {
   const end = optionsAt + body.view.getUint16(body.offset + OPTIONS_BYTES_AT, true);
   if (end > body.offset + body.bodyBytes) throw new RecordError('is shorter than its options');
-  // Looks at all of them: none may be unknown.
+  // Called only to reject unknown options.
   if (end > optionsAt) readExpiry(body, optionsAt, end);
   return end;
+}
+
+/** Like `decodeEnqueue`, but allocates the result. Not for hot paths. @throws RecordError */
+export function readEnqueue(body: RecordBody): EnqueueFields {
+  const fields = { id: 0, enqueuedAtMs: 0, runAtMs: 0, priority: 0, payloadBytes: 0, expiresAtMs: 0 };
+  decodeEnqueue(body, namesEnd(body), fields);
+  return fields;
+}
+
+/** The bytes that encode the job's shape, without copying them. @throws RecordError */
+export function templateOf(body: RecordBody): Uint8Array {
+  return body.buffer.subarray(body.offset + SHAPE_AT, namesEnd(body));
 }

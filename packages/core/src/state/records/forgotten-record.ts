@@ -5,18 +5,17 @@ import { BodyReader, BodyWriter, type RecordBody } from './record-body.js';
  * FORGOTTEN_DEAD  deadBelow u64 · queue str8
  */
 
-/** Jobs of a queue that ended before these places are forgotten. */
+/** A queue's completed and cancelled jobs with an end order below these bounds were deleted by retention. */
 export interface Forgotten {
   readonly completedBelow: number;
   readonly cancelledBelow: number;
 }
 
-/** Jobs of a queue that died before this place are forgotten. */
+/** A queue's dead jobs with an end order below this bound were deleted by retention. */
 export interface ForgottenDead {
   readonly deadBelow: number;
 }
 
-/** Where a record lies, and how long it is. */
 export interface RecordPlace {
   readonly location: number;
   readonly recordBytes: number;

@@ -1,4 +1,4 @@
-import { BodyReader, BodyWriter, type RecordBody, RecordError } from './record-body.js';
+import { BodyReader, BodyWriter, type RecordBody, RecordError, writeU64 } from './record-body.js';
 import { RECORD } from './record-kinds.js';
 
 /*
@@ -9,17 +9,18 @@ import { RECORD } from './record-kinds.js';
  *  headBytes: ENQUEUE body · historyCount × (kind u8 · bodyBytes u32 · body)
  */
 const FIXED_HEAD_BYTES = 73;
+const ENDED_ORDER_AT = 64;
 const ENTRY_HEAD_BYTES = 5;
 const HISTORY_CUT = 1;
 const MAY_EXPIRE = 2;
 const TAKES_KEY = 4;
 
-/** A MOVE takes along the newest entries of a history: so many, */
+/** The maximum number of history entries in a MOVE. The newest are kept. */
 export const HISTORY_ENTRIES_MAX = 100;
-/** and so many bytes beside the newest, which may hold a result. */
+/** The maximum size of the history in a MOVE, not counting the newest entry, which may hold a result. */
 export const HISTORY_BYTES_MAX = 256 * 1024;
 
-/** What may have changed since the job was enqueued. */
+/** The job fields that can change after the enqueue. */
 export interface MoveFields {
   readonly state: number;
   readonly attempts: number;
@@ -27,18 +28,18 @@ export interface MoveFields {
   readonly rankAtMs: number;
   readonly updatedAtMs: number;
   readonly priority: number;
-  /** Of the live lease, or of the ack that completed the job; else 0. */
+  /** The token of the job's lease, or of the ack that completed it. Otherwise 0. */
   readonly token: number;
   readonly leasedAtMs: number;
   readonly leaseMs: number;
   readonly worker: string;
-  /** Place of a completed, cancelled or dead job among the others of its queue; else 0. */
+  /** The end order of a completed, cancelled or dead job (see EndOrder). Otherwise 0. */
   readonly endedOrder: number;
-  /** Older history records were left out. */
+  /** Whether older history entries were dropped. */
   readonly historyCut: boolean;
-  /** The expiry of the ENQUEUE still stands. */
+  /** Whether the expiry in the ENQUEUE still applies. */
   readonly mayExpire: boolean;
-  /** It takes the key of the ENQUEUE. */
+  /** Whether the job still holds the dedupe key in the ENQUEUE. */
   readonly takesKey: boolean;
 }
 
@@ -50,7 +51,7 @@ export interface HistoryEntry {
 
 export interface MoveContents {
   readonly fields: MoveFields;
-  /** The worker's name as it is stored. */
+  /** The worker name, encoded as stored. */
   readonly worker: Uint8Array;
   /** The body of the job's ENQUEUE. */
   readonly enqueue: Uint8Array;
@@ -59,10 +60,10 @@ export interface MoveContents {
 }
 
 export interface DecodedMove extends MoveFields {
-  /** The body of the ENQUEUE where it lies in the record. */
+  /** The ENQUEUE body, as a view into the record. */
   readonly enqueue: RecordBody;
   readonly historyCount: number;
-  /** Where the entries begin in the buffer. */
+  /** Buffer offset of the first history entry. */
   readonly historyAt: number;
 }
 
@@ -94,7 +95,7 @@ export function encodeMove(body: RecordBody, { fields, worker, enqueue, history 
   for (const { kind, body: entry } of history) writer.u8(kind).u32(entry.length).bytes(entry);
 }
 
-/** Reads the head; the history is checked only when it is read. @throws RecordError */
+/** Decodes the head. The history is validated only by `moveHistory`. @throws RecordError */
 export function decodeMove(body: RecordBody): DecodedMove {
   const reader = new BodyReader(body);
   const headBytes = reader.u16();
@@ -115,7 +116,7 @@ export function decodeMove(body: RecordBody): DecodedMove {
   const leasedAtMs = reader.u64();
   const endedOrder = reader.u64();
   const worker = reader.str8();
-  // What a later version may have added to the head.
+  // Skip any head fields added by a later version.
   reader.skip(checkedLength(headBytes - (body.bodyBytes - reader.left)));
   reader.skip(enqueueBytes);
   const enqueueAt = body.offset + headBytes;
@@ -141,7 +142,7 @@ export function decodeMove(body: RecordBody): DecodedMove {
   };
 }
 
-/** The history inside a MOVE, newest first, each where it lies in the record. @throws RecordError */
+/** The history entries of a MOVE, newest first, as views into the record. @throws RecordError */
 export function moveHistory(body: RecordBody, move: DecodedMove): (RecordBody & { readonly kind: number })[] {
   const { buffer, view } = body;
   const reader = new BodyReader({ buffer, view, offset: move.historyAt, bodyBytes: endOf(body) - move.historyAt });
@@ -158,13 +159,19 @@ export function moveHistory(body: RecordBody, move: DecodedMove): (RecordBody & 
 }
 
 /**
- * When the job was transferred or reprioritised, if that is the last that happened to it; else 0. `updatedAtMs` does not tell of these two.
+ * The time of the job's newest history entry if that is a TRANSFER or REPRIORITISE, and otherwise 0. These two actions
+ * do not change `updatedAtMs`.
  * @throws RecordError
  */
 export function lastActionAtMs(body: RecordBody, move: DecodedMove): number {
   const kind = move.historyCount === 0 ? undefined : body.buffer[move.historyAt];
   if (kind !== RECORD.transfer && kind !== RECORD.reprioritise) return 0;
   return new BodyReader(moveHistory(body, move)[0]!).u64();
+}
+
+/** Overwrites `endedOrder` in place. */
+export function setEndedOrder({ view, offset }: RecordBody, endedOrder: number): void {
+  writeU64(view, offset + ENDED_ORDER_AT, endedOrder);
 }
 
 function endOf({ offset, bodyBytes }: RecordBody): number {

@@ -23,7 +23,7 @@ function bodyOf(bytes: number) {
 }
 
 describe('NOTE', () => {
-  it('comes back with every field, and is refused when it is cut off or longer', () => {
+  it('round-trips every field, and is rejected when truncated or too long', () => {
     fc.assert(
       fc.property(note, (fields) => {
         const body = bodyOf(noteBodyBytes(fields));
@@ -37,7 +37,7 @@ describe('NOTE', () => {
     );
   });
 
-  it('has the bytes that docs/internals/log-format.md draws', () => {
+  it('has the byte layout in docs/internals/log-format.md', () => {
     const head = { atMs: 1, id: 2, token: 3, previous: 4, earlier: 5, told: 6 };
     const fields = { ...head, progress: '0.5', lines: [{ atMs: 7, text: 'ab' }] };
     const body = bodyOf(noteBodyBytes(fields));

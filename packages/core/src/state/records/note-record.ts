@@ -1,25 +1,27 @@
 import type { LogLine } from '@holdfast/contract';
-import { BodyReader, BodyWriter, type RecordBody } from './record-body.js';
+import { BodyReader, BodyWriter, type JobEntry, type RecordBody } from './record-body.js';
 
 /*
- * NOTE     atMs u64 · id u64 · token u64 · previous u64 · earlier u64 · told u32 · progress str16 · count u16 · count × (atMs u64 · text str16)
+ * NOTE     atMs u64 · id u64 · token u64 · previous u64 · earlier u64 · told u32 · progress str16 ·
+ *          count u16 · count × (atMs u64 · text str16)
  *
- * `previous` passes over the other notes of the same attempt: `earlier` leads back through those of them that have lines.
+ * `previous` skips the other notes of the same attempt. `earlier` links back through those that have log lines.
  */
 const HEAD_BYTES = 5 * 8 + 4 + 2 + 2;
+const PREVIOUS_AT = 24;
 const LINE_HEAD_BYTES = 8 + 2;
 
 export interface NoteFields {
   readonly atMs: number;
   readonly id: number;
   readonly token: number;
-  /** Location of the job's history record before all notes of this attempt. */
+  /** Location of the job's last history record before this attempt's notes. */
   readonly previous: number;
-  /** Location of the note of this attempt that has the lines before these; 0 if none has. */
+  /** Location of this attempt's previous note with log lines, or 0. */
   readonly earlier: number;
-  /** Lines of this attempt so far, also those that are not kept. */
+  /** The number of log lines reported in this attempt so far, including dropped ones. */
   readonly told: number;
-  /** JSON; empty if none was told. */
+  /** JSON, or empty if no progress was reported. */
   readonly progress: string;
   readonly lines: readonly LogLine[];
 }
@@ -60,6 +62,12 @@ export function decodeNote(body: RecordBody): NoteFields {
   };
   reader.end();
   return note;
+}
+
+/** @throws RecordError */
+export function notedJob(body: RecordBody): JobEntry {
+  const { id, token } = decodeNote(body);
+  return { id, effect: 'updates', token, previousAt: body.offset + PREVIOUS_AT };
 }
 
 function readLines(reader: BodyReader): LogLine[] {

@@ -6,14 +6,14 @@ import { BodyReader, BodyWriter, type RecordBody } from './record-body.js';
  * RESUME  atMs u64 · queue str8 · actor str8 · reason str16
  */
 
-/** That a queue is paused, as PAUSE says it. Times are wall-clock. */
+/** A queue's pause, as stored in a PAUSE record. Times are wall-clock. */
 export interface Pause {
   readonly sinceMs: number;
-  /** 0: until a RESUME. */
+  /** 0: paused until a RESUME. */
   readonly untilMs: number;
   readonly actor: string;
   readonly reason: string;
-  /** Of the record, and how long that is. */
+  /** Location and size of the record. */
   readonly location: number;
   readonly recordBytes: number;
 }
@@ -24,21 +24,21 @@ export interface PauseFields {
   readonly untilMs: number;
 }
 
-export function pauseBodyBytes(queue: Uint8Array, act: ActionBytes): number {
-  return 8 + 8 + resumeBodyBytes(queue, act);
+export function pauseBodyBytes(queue: Uint8Array, action: ActionBytes): number {
+  return 8 + 8 + resumeBodyBytes(queue, action);
 }
 
-export function resumeBodyBytes(queue: Uint8Array, act: ActionBytes): number {
-  return 8 + 1 + queue.length + 1 + act.actor.length + 2 + act.reason.length;
+export function resumeBodyBytes(queue: Uint8Array, action: ActionBytes): number {
+  return 8 + 1 + queue.length + 1 + action.actor.length + 2 + action.reason.length;
 }
 
-export function encodePause(body: RecordBody, fields: PauseFields, queue: Uint8Array, act: ActionBytes): void {
+export function encodePause(body: RecordBody, fields: PauseFields, queue: Uint8Array, action: ActionBytes): void {
   const writer = new BodyWriter(body).u64(fields.atMs).u64(fields.sinceMs).u64(fields.untilMs);
-  writer.str8(queue).str8(act.actor).str16(act.reason);
+  writer.str8(queue).str8(action.actor).str16(action.reason);
 }
 
-export function encodeResume(body: RecordBody, atMs: number, queue: Uint8Array, act: ActionBytes): void {
-  new BodyWriter(body).u64(atMs).str8(queue).str8(act.actor).str16(act.reason);
+export function encodeResume(body: RecordBody, atMs: number, queue: Uint8Array, action: ActionBytes): void {
+  new BodyWriter(body).u64(atMs).str8(queue).str8(action.actor).str16(action.reason);
 }
 
 /** @throws RecordError */

@@ -1,6 +1,6 @@
 /**
- * The body of one record where it lies in a larger buffer (`buffer` and `view` are the same bytes). It is filled or read at
- * once and never kept: its owner reuses it for the next record.
+ * A record body within a larger buffer. `buffer` and `view` cover the same bytes. Read or fill it immediately and do
+ * not keep it: its owner reuses it for the next record.
  */
 export interface RecordBody {
   readonly buffer: Uint8Array;
@@ -9,7 +9,7 @@ export interface RecordBody {
   readonly bodyBytes: number;
 }
 
-/** A record whose checksum is right but whose contents make no sense. */
+/** A record has a valid checksum but invalid contents. The message continues the phrase "the record …". */
 export class RecordError extends Error {
   override readonly name = 'RecordError';
 }
@@ -17,7 +17,7 @@ export class RecordError extends Error {
 type TextEncoding = 'utf8' | 'hex';
 
 const WORD = 2 ** 32;
-/** The high half of 2^53: from here on a number is not exact. */
+/** The high word of 2^53, above which a JavaScript number is not exact. */
 const HIGH_END = 2 ** 21;
 
 export function writeU64(view: DataView, at: number, value: number): void {
@@ -26,7 +26,7 @@ export function writeU64(view: DataView, at: number, value: number): void {
   view.setUint32(at + 4, (value - low) / WORD, true);
 }
 
-/** Whether `readU64` takes it. */
+/** Whether `readU64` would accept the value. */
 export function isExactU64(view: DataView, at: number): boolean {
   return view.getUint32(at + 4, true) < HIGH_END;
 }
@@ -37,24 +37,24 @@ export function readU64(view: DataView, at: number): number {
   return high * WORD + view.getUint32(at, true);
 }
 
-/** Of items of one size between two offsets, each of which begins with an id: where this one's is. @throws RecordError */
+/** Finds a job's item among fixed-size items that each start with an id. @returns its offset @throws RecordError */
 export function itemOf(id: number, view: DataView, from: number, end: number, itemBytes: number): number {
   const lowHalf = id | 0;
   for (let at = from; at < end; at += itemBytes) {
     if (view.getInt32(at, true) === lowHalf && readU64(view, at) === id) return at;
   }
-  throw new RecordError(`does not speak of job ${id}`);
+  throw new RecordError(`does not refer to job ${id}`);
 }
 
-/** Apart, so that `readU64` stays small enough to be compiled into its callers. */
+/** A separate function, so that `readU64` stays small enough to be inlined. */
 function inexact(view: DataView, at: number): RecordError {
-  return new RecordError(`holds the number ${Number(view.getBigUint64(at, true))}, beyond 2^53`);
+  return new RecordError(`contains the number ${Number(view.getBigUint64(at, true))}, which is beyond 2^53`);
 }
 
 let lastBytes: Uint8Array = new Uint8Array(0);
 let lastBuffer: Buffer = Buffer.alloc(0);
 
-/** The same bytes with Buffer's fast text calls. The log writes into one buffer for long, so the last one is remembered. */
+/** A Buffer view of `bytes`, for its fast text methods. The last view is cached, since the log reuses one buffer. */
 export function asBuffer(bytes: Uint8Array): Buffer {
   if (bytes !== lastBytes) {
     lastBytes = bytes;
@@ -63,7 +63,7 @@ export function asBuffer(bytes: Uint8Array): Buffer {
   return lastBuffer;
 }
 
-/** Writes the fields of a body one after the other. */
+/** Writes the fields of a body sequentially. */
 export class BodyWriter {
   readonly #body: RecordBody;
   #at: number;
@@ -73,7 +73,7 @@ export class BodyWriter {
     this.#at = at;
   }
 
-  /** Where the next field goes in the buffer. */
+  /** Buffer offset of the next field. */
   get at(): number {
     return this.#at;
   }
@@ -112,7 +112,7 @@ export class BodyWriter {
     return this.bytes(text);
   }
 
-  /** Without its length. */
+  /** Writes text without a length prefix. */
   text(text: string, encoding: TextEncoding = 'utf8'): this {
     this.#at += asBuffer(this.#body.buffer).write(text, this.#at, encoding);
     return this;
@@ -125,7 +125,7 @@ export class BodyWriter {
   }
 }
 
-/** Reads the fields of a body one after the other; a field that passes the end is a RecordError. */
+/** Reads the fields of a body sequentially. Reading past the end throws RecordError. */
 export class BodyReader {
   readonly #body: RecordBody;
   readonly #end: number;
@@ -167,13 +167,13 @@ export class BodyReader {
     return asBuffer(this.#body.buffer).toString(encoding, at, at + bytes);
   }
 
-  /** A copy. */
+  /** Returns a copy. */
   bytes(bytes: number): Uint8Array {
     const at = this.#take(bytes);
     return this.#body.buffer.slice(at, at + bytes);
   }
 
-  /** @returns where they begin in the buffer */
+  /** @returns the buffer offset of the skipped bytes */
   skip(bytes: number): number {
     return this.#take(bytes);
   }
@@ -182,7 +182,7 @@ export class BodyReader {
     return this.#body.view;
   }
 
-  /** Bytes that were not read yet. */
+  /** The number of unread bytes. */
   get left(): number {
     return this.#end - this.#at;
   }
@@ -197,4 +197,33 @@ export class BodyReader {
     this.#at = at + bytes;
     return at;
   }
+}
+
+/** Wraps bytes that hold exactly one record body. */
+export function bodyOf(buffer: Uint8Array): RecordBody {
+  const view = new DataView(buffer.buffer, buffer.byteOffset, buffer.byteLength);
+  return { buffer, view, offset: 0, bodyBytes: buffer.length };
+}
+
+/** The bytes of a body, without copying them. */
+export function bytesOf({ buffer, offset, bodyBytes }: RecordBody): Uint8Array {
+  return buffer.subarray(offset, offset + bodyBytes);
+}
+
+/** Allocates a body of `bodyBytes` and lets `write` fill it. */
+export function newBody(bodyBytes: number, write: (body: RecordBody) => void): Uint8Array {
+  const bytes = new Uint8Array(bodyBytes);
+  write(bodyOf(bytes));
+  return bytes;
+}
+
+/** A job that a record refers to. */
+export interface JobEntry {
+  readonly id: number;
+  /** `creates`: the record holds the entire job. `leases` and `settles`: it starts or ends the lease `token`. */
+  readonly effect: 'creates' | 'leases' | 'settles' | 'updates';
+  /** 0 if the record refers to no lease. */
+  readonly token: number;
+  /** Buffer offset of the link to the job's previous history record. `undefined` if the record has no link. */
+  readonly previousAt: number | undefined;
 }

@@ -84,7 +84,7 @@ const error = fc.record({ class: name, message: fc.string({ unit: 'grapheme' }),
 const reference = fc.record({ atMs: u64, id: u64, token: u64, previous: u64 });
 const cause = fc.constantFrom(CAUSE.failed, CAUSE.leaseExpired, CAUSE.processEnded);
 
-/** A body in the midst of other bytes, as it lies in a frame. */
+/** A body surrounded by other bytes, as in a frame. */
 function bodyOf(bodyBytes: number): RecordBody {
   const buffer = new Uint8Array(bodyBytes + 40).fill(0xee);
   return { buffer, view: new DataView(buffer.buffer), offset: 20, bodyBytes };
@@ -96,7 +96,7 @@ function expectWithin(body: RecordBody): void {
 }
 
 describe('ENQUEUE', () => {
-  it('comes back with every field', () => {
+  it('round-trips every field', () => {
     fc.assert(
       fc.property(shape, u64, u64, u64, u32, payload, (fields, id, enqueuedAtMs, runAtMs, priority, given) => {
         const shapes = new ShapeTable(new JobColumns(), retainLast(10));
@@ -118,7 +118,7 @@ describe('ENQUEUE', () => {
     );
   });
 
-  it('has the bytes that docs/internals/log-format.md draws', () => {
+  it('has the byte layout in docs/internals/log-format.md', () => {
     const backoff = { kind: 'exponential' as const, baseMs: 1000, maxMs: 3600, jitter: 'full' as const };
     const fields = { queue: 'q', name: 'nm', maxAttempts: 5, backoff };
     const { template } = new ShapeTable(new JobColumns(), retainLast(10)).intern(fields);
@@ -137,7 +137,7 @@ describe('ENQUEUE', () => {
     );
   });
 
-  it('skips options from 128 on and refuses those below', () => {
+  it('skips unknown options from tag 128 up, and rejects lower ones', () => {
     const { template } = new ShapeTable(new JobColumns(), retainLast(10)).intern({
       queue: 'q',
       name: 'n',
@@ -160,7 +160,7 @@ describe('ENQUEUE', () => {
     expect(() => decodePayload(withOption(127))).toThrow(RecordError);
   });
 
-  it('is refused when it is cut off anywhere before its payload', () => {
+  it('is rejected when truncated anywhere before its payload', () => {
     const { template } = new ShapeTable(new JobColumns(), retainLast(10)).intern({
       queue: 'queue',
       name: 'name',
@@ -184,7 +184,7 @@ describe('ENQUEUE', () => {
 describe('ATTEMPT', () => {
   const item = fc.record({ id: u64, token: u64, attempt: u32, previous: u64 });
 
-  it('comes back with every field', () => {
+  it('round-trips every field', () => {
     fc.assert(
       fc.property(u64, u32, name, fc.array(item), (atMs, leaseMs, worker, items) => {
         const workerBytes = Buffer.from(worker);
@@ -210,7 +210,7 @@ describe('ATTEMPT', () => {
 describe('ACK', () => {
   const item = fc.record({ id: u64, token: u64, previous: u64, result: fc.oneof(fc.constant(undefined), payload) });
 
-  it('comes back with every field, with and without results', () => {
+  it('round-trips every field, with and without results', () => {
     fc.assert(
       fc.property(u64, fc.array(item), (atMs, items) => {
         const body = bodyOf(items.reduce((sum, { result }) => sum + ackItemBytes(result), ACK_HEAD_BYTES));
@@ -233,8 +233,8 @@ describe('ACK', () => {
   });
 });
 
-describe('the records of one job', () => {
-  it('RETRY and DEAD come back with every field, and with texts only where they are asked for', () => {
+describe('other record kinds', () => {
+  it('RETRY and DEAD round-trip every field, and decode error texts only on request', () => {
     fc.assert(
       fc.property(reference, u64, cause, error, (fields, runAtMs, why, texts) => {
         const bytes = errorBytes(texts);
@@ -253,7 +253,7 @@ describe('the records of one job', () => {
     );
   });
 
-  it('leaves out a stack that was not given, and refuses a cause that it does not know', () => {
+  it('omits an absent stack, and rejects an unknown cause', () => {
     const bytes = errorBytes({ class: 'A', message: 'm' });
     const body = bodyOf(deadBodyBytes(bytes));
     encodeDead(body, { atMs: 1, id: 2, token: 3, previous: 4, cause: CAUSE.failed }, bytes);
@@ -262,7 +262,7 @@ describe('the records of one job', () => {
     expect(() => decodeDead(body, true)).toThrow(RecordError);
   });
 
-  it('RELEASE and REDRIVE come back with every field', () => {
+  it('RELEASE and REDRIVE round-trip every field', () => {
     fc.assert(
       fc.property(reference, u64, name, name, (fields, runAtMs, actor, reason) => {
         const release = bodyOf(RELEASE_BODY_BYTES);
@@ -270,16 +270,16 @@ describe('the records of one job', () => {
         expectWithin(release);
         expect(decodeRelease(release)).toEqual({ ...fields, runAtMs });
         const { atMs, id, previous } = fields;
-        const act = actionBytes(actor, reason);
-        const redrive = bodyOf(redriveBodyBytes(act));
-        encodeRedrive(redrive, { atMs, id, previous }, act);
+        const action = actionBytes(actor, reason);
+        const redrive = bodyOf(redriveBodyBytes(action));
+        encodeRedrive(redrive, { atMs, id, previous }, action);
         expectWithin(redrive);
         expect(decodeRedrive(redrive)).toEqual({ atMs, id, previous, actor, reason });
       }),
     );
   });
 
-  it('acts on many jobs come back with every field', () => {
+  it('batch actions round-trip every field', () => {
     const kinds = fc.constantFrom(...Object.values(ACTION_PARTS));
     const items = fc.uniqueArray(fc.record({ id: u64, previous: u64 }), { selector: ({ id }) => id });
     fc.assert(
@@ -293,10 +293,10 @@ describe('the records of one job', () => {
         name,
         name,
         (parts, given, atMs, priority, actor, reason, from, to) => {
-          const act = parts.actor ? actionBytes(actor, reason) : NO_ACTOR;
+          const action = parts.actor ? actionBytes(actor, reason) : NO_ACTOR;
           const queues = queueBytes(from, to);
-          const body = bodyOf(actionBodyBytes(parts, act, given.length, queues));
-          const writer = encodeActionHead(body, parts, { atMs, priority, count: given.length }, act, queues);
+          const body = bodyOf(actionBodyBytes(parts, action, given.length, queues));
+          const writer = encodeActionHead(body, parts, { atMs, priority, count: given.length }, action, queues);
           for (const { id, previous } of given) encodeActionItem(writer, parts, id, previous);
           expectWithin(body);
           expect(decodeAction(body, parts)).toEqual({
@@ -314,32 +314,32 @@ describe('the records of one job', () => {
     );
   });
 
-  it('acts are refused when their length does not fit their count', () => {
+  it('batch actions are rejected when their length does not match their count', () => {
     const parts = ACTION_PARTS.cancel;
-    const act = actionBytes('olga', undefined);
-    const body = bodyOf(actionBodyBytes(parts, act, 2));
-    encodeActionItem(encodeActionHead(body, parts, { atMs: 1, priority: 0, count: 3 }, act), parts, 1, 2);
-    expect(() => decodeAction(body, parts)).toThrow(/speaks of 3 jobs/);
+    const action = actionBytes('olga', undefined);
+    const body = bodyOf(actionBodyBytes(parts, action, 2));
+    encodeActionItem(encodeActionHead(body, parts, { atMs: 1, priority: 0, count: 3 }, action), parts, 1, 2);
+    expect(() => decodeAction(body, parts)).toThrow(/count of 3 jobs/);
   });
 
-  it('PAUSE and RESUME come back with every field', () => {
+  it('PAUSE and RESUME round-trip every field', () => {
     fc.assert(
       fc.property(u64, u64, u64, name, name, name, (atMs, sinceMs, untilMs, queue, actor, reason) => {
         const queueBytes = Buffer.from(queue);
-        const act = actionBytes(actor, reason);
-        const pause = bodyOf(pauseBodyBytes(queueBytes, act));
-        encodePause(pause, { atMs, sinceMs, untilMs }, queueBytes, act);
+        const action = actionBytes(actor, reason);
+        const pause = bodyOf(pauseBodyBytes(queueBytes, action));
+        encodePause(pause, { atMs, sinceMs, untilMs }, queueBytes, action);
         expectWithin(pause);
         expect(decodePause(pause)).toEqual({ atMs, sinceMs, untilMs, queue, actor, reason });
-        const resume = bodyOf(resumeBodyBytes(queueBytes, act));
-        encodeResume(resume, atMs, queueBytes, act);
+        const resume = bodyOf(resumeBodyBytes(queueBytes, action));
+        encodeResume(resume, atMs, queueBytes, action);
         expectWithin(resume);
         expect(decodeResume(resume)).toEqual({ atMs, queue, actor, reason });
       }),
     );
   });
 
-  it('options of ENQUEUE come back, and the payload behind them', () => {
+  it('ENQUEUE options round-trip together with the payload', () => {
     fc.assert(
       fc.property(
         shape,
@@ -376,7 +376,7 @@ describe('the records of one job', () => {
     );
   });
 
-  it('are refused when a number is beyond 2^53', () => {
+  it('are rejected when a number is beyond 2^53', () => {
     const body = bodyOf(RELEASE_BODY_BYTES);
     encodeRelease(body, { atMs: 1, id: 2, token: 3, previous: 4, runAtMs: 5 });
     body.view.setUint8(body.offset + 7, 1);

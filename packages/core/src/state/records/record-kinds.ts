@@ -1,4 +1,4 @@
-/** Kinds of records, as docs/internals/log-format.md numbers them. */
+/** The number of each record kind. See docs/internals/log-format.md and RECORD_DESCRIPTORS. */
 export const RECORD = {
   enqueue: 1,
   attempt: 2,
@@ -23,6 +23,9 @@ export const RECORD = {
   withdraw: 21,
   transfer: 22,
 } as const;
+
+export type RecordName = keyof typeof RECORD;
+export type RecordKind = (typeof RECORD)[RecordName];
 
 /** Why an attempt ended without an ack. */
 export const CAUSE = { failed: 1, leaseExpired: 2, processEnded: 3 } as const;

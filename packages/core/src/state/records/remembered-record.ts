@@ -1,7 +1,14 @@
-import type { Window } from '../dedupe/key-table.js';
 import { STATES } from '../jobs/job-state.js';
 import { type EnqueueResult, isAllReady, OUTCOMES, type PerJobResults, resultCount } from './enqueue-result.js';
 import { BodyReader, BodyWriter, isExactU64, type RecordBody, RecordError } from './record-body.js';
+
+/** A dedupe window: a completed job holds its key until `untilMs`. */
+export interface Window {
+  readonly queue: string;
+  readonly key: string;
+  readonly id: number;
+  readonly untilMs: number;
+}
 
 /*
  * REMEMBERED  what u8 (1 requests, 2 keys) · count u32 · count × …
@@ -16,16 +23,16 @@ const FINGERPRINT_BYTES = 16;
 const REQUEST_BYTES = 8 + 8 + FINGERPRINT_BYTES + 1 + 1 + 4 + 8;
 const EACH_BYTES = 8 + 1 + 1;
 const KEY_BYTES = 8 + 8 + 1 + 1;
-/** A number that is written nowhere else must not make memory grow. */
+/** Bounds the allocation for a job count that cannot be checked against the record's length. */
 const JOBS_MAX = 1_000_000;
 
-/** An enqueue under a request id, and what it was answered. */
+/** An enqueue call with a request id, and its result. */
 export interface Request {
   readonly id: string;
-  /** Of its jobs, in hexadecimal digits. */
+  /** A hash of the call's jobs, in hexadecimal. */
   readonly fingerprint: string;
   readonly atMs: number;
-  /** Greater than those of all requests before. */
+  /** Higher than the order of every earlier request. */
   readonly order: number;
   readonly answer: EnqueueResult;
 }
@@ -35,7 +42,7 @@ export interface Remembered {
   readonly windows: readonly Window[];
 }
 
-/** What the record of one request has at most. */
+/** An upper bound on the body size of a record with one request. */
 export function requestBytesMax(jobs: number): number {
   return HEAD_BYTES + REQUEST_BYTES + 255 + jobs * EACH_BYTES;
 }
@@ -46,17 +53,17 @@ export function requestsBodyBytes(requests: readonly Request[]): number {
   return bytes;
 }
 
-/** What one of them takes in its record. */
-export function requestBytes({ id, answer }: Request): number {
-  return REQUEST_BYTES + Buffer.byteLength(id) + answerBytes(answer);
+/** The encoded size of one request. */
+export function requestBytes({ id, answer: result }: Request): number {
+  return REQUEST_BYTES + Buffer.byteLength(id) + resultBytes(result);
 }
 
 export function encodeRequests(body: RecordBody, requests: readonly Request[]): void {
   const writer = new BodyWriter(body).u8(WHAT.requests).u32(requests.length);
-  for (const { id, fingerprint, atMs, order, answer } of requests) {
+  for (const { id, fingerprint, atMs, order, answer: result } of requests) {
     writer.u64(order).u64(atMs).text(fingerprint, 'hex').u8(Buffer.byteLength(id)).text(id);
-    writer.u8(formOf(answer)).u32(resultCount(answer)).u64(answer.firstId);
-    writeAnswer(writer, answer);
+    writer.u8(formOf(result)).u32(resultCount(result)).u64(result.firstId);
+    writeResult(writer, result);
   }
 }
 
@@ -66,7 +73,7 @@ export function windowsBodyBytes(windows: readonly Window[]): number {
   return bytes;
 }
 
-/** What one of them takes in its record. */
+/** The encoded size of one window. */
 export function windowBytes({ queue, key }: Window): number {
   return KEY_BYTES + Buffer.byteLength(queue) + Buffer.byteLength(key);
 }
@@ -87,15 +94,15 @@ export function decodeRemembered(body: RecordBody, location: number): Remembered
   for (let left = reader.u32(); left > 0; left--) {
     if (what === WHAT.requests) requests.push(readRequest(reader, location));
     else if (what === WHAT.keys) windows.push(readWindow(reader));
-    else throw new RecordError(`remembers something (${what}) that this version does not know`);
+    else throw new RecordError(`has the unknown REMEMBERED type ${what}`);
   }
   reader.end();
   return { requests, windows };
 }
 
 /**
- * Whether it says one request where that was made, not written again, in a few bytes: all of its jobs are ready. `decodeRemembered` takes each
- * such body.
+ * Whether the record holds a single original (not compacted) request whose jobs are all ready. Such a body is short,
+ * and `decodeRemembered` is guaranteed to accept it.
  */
 export function isPlainRequest({ view, offset, bodyBytes }: RecordBody): boolean {
   const idBytes = bodyBytes - HEAD_BYTES - REQUEST_BYTES;
@@ -118,42 +125,42 @@ function readRequest(reader: BodyReader, location: number): Request {
   const atMs = reader.u64();
   const fingerprint = reader.text(FINGERPRINT_BYTES, 'hex');
   const id = reader.str8();
-  return { id, fingerprint, atMs, order, answer: readAnswer(reader) };
+  return { id, fingerprint, atMs, order, answer: readResult(reader) };
 }
 
 function readWindow(reader: BodyReader): Window {
   return { untilMs: reader.u64(), id: reader.u64(), queue: reader.str8(), key: reader.str8() };
 }
 
-function formOf(answer: EnqueueResult): number {
-  if (isAllReady(answer)) return FORM.allReady;
-  return answer.each === undefined ? FORM.someScheduled : FORM.each;
+function formOf(result: EnqueueResult): number {
+  if (isAllReady(result)) return FORM.allReady;
+  return result.each === undefined ? FORM.someScheduled : FORM.each;
 }
 
-function answerBytes(answer: EnqueueResult): number {
-  const form = formOf(answer);
+function resultBytes(result: EnqueueResult): number {
+  const form = formOf(result);
   if (form === FORM.allReady) return 0;
-  return resultCount(answer) * (form === FORM.each ? EACH_BYTES : 1);
+  return resultCount(result) * (form === FORM.each ? EACH_BYTES : 1);
 }
 
-function writeAnswer(writer: BodyWriter, answer: EnqueueResult): void {
-  const { each, scheduled } = answer;
-  if (formOf(answer) === FORM.someScheduled) writer.bytes(scheduled);
+function writeResult(writer: BodyWriter, result: EnqueueResult): void {
+  const { each, scheduled } = result;
+  if (formOf(result) === FORM.someScheduled) writer.bytes(scheduled);
   if (each === undefined) return;
   for (let index = 0; index < each.ids.length; index++) {
     writer.u64(each.ids[index]!).u8(each.states[index]!).u8(each.outcomes[index]!);
   }
 }
 
-function readAnswer(reader: BodyReader): EnqueueResult {
+function readResult(reader: BodyReader): EnqueueResult {
   const form = reader.u8();
   const jobs = reader.u32();
   const firstId = reader.u64();
-  if (jobs > JOBS_MAX) throw new RecordError(`speaks of ${jobs} jobs in one call`);
+  if (jobs > JOBS_MAX) throw new RecordError(`has a request with too many jobs (${jobs})`);
   if (form === FORM.allReady) return { firstId, scheduled: new Uint8Array(jobs) };
   if (form === FORM.someScheduled) return { firstId, scheduled: reader.bytes(jobs) };
   if (form === FORM.each) return { firstId, scheduled: new Uint8Array(0), each: readEach(reader, jobs) };
-  throw new RecordError(`has an answer of the unknown form ${form}`);
+  throw new RecordError(`has an enqueue result of the unknown form ${form}`);
 }
 
 function readEach(reader: BodyReader, jobs: number): PerJobResults {
@@ -163,7 +170,7 @@ function readEach(reader: BodyReader, jobs: number): PerJobResults {
     each.states[index] = reader.u8();
     each.outcomes[index] = reader.u8();
     if (each.states[index]! >= STATES || each.outcomes[index]! >= OUTCOMES.length) {
-      throw new RecordError('has an answer that makes no sense');
+      throw new RecordError('has an enqueue result with an invalid state or outcome');
     }
   }
   return each;

@@ -2,22 +2,25 @@ import type { JobError } from '@holdfast/contract';
 import { cutBytes } from '@holdfast/contract/rules';
 import { LIMITS } from '../../limits.js';
 import type { ActionBytes } from './action-records.js';
-import { BodyReader, BodyWriter, type RecordBody, RecordError } from './record-body.js';
+import { BodyReader, BodyWriter, type JobEntry, type RecordBody, RecordError } from './record-body.js';
 import { CAUSE, type Cause } from './record-kinds.js';
 
 /*
- * RETRY    atMs u64 · id u64 · token u64 · previous u64 · runAtMs u64 · cause u8 · errorClass str8 · errorMessage str16 · errorStack str16
- * DEAD     atMs u64 · id u64 · token u64 · previous u64 · cause u8 · errorClass str8 · errorMessage str16 · errorStack str16
- * WITHDRAW as DEAD: the handler cancels the job; the error says why
+ * RETRY    atMs u64 · id u64 · token u64 · previous u64 · runAtMs u64 · cause u8 · error
+ * DEAD     atMs u64 · id u64 · token u64 · previous u64 · cause u8 · error
+ * WITHDRAW like DEAD; the handler cancelled the job, and the error gives the reason
  * RELEASE  atMs u64 · id u64 · token u64 · previous u64 · runAtMs u64
  * REDRIVE  atMs u64 · id u64 · previous u64 · actor str8 · reason str16
+ * error    class str8 · message str16 · stack str16
  */
 const REFERENCE_BYTES = 32;
 export const RELEASE_BODY_BYTES = REFERENCE_BYTES + 8;
+const SETTLE_PREVIOUS_AT = 24;
+const REDRIVE_PREVIOUS_AT = 16;
 const ERROR_HEAD_BYTES = 1 + 2 + 2;
 const REDRIVE_HEAD_BYTES = 8 + 8 + 8 + 1 + 2;
 
-/** A job and the lease that a record ends. */
+/** The fields common to the records that end a lease. */
 export interface SettleFields {
   readonly atMs: number;
   readonly id: number;
@@ -44,7 +47,7 @@ export interface RedriveFields {
   readonly previous: number;
 }
 
-/** The texts of an error as they are stored: each within its limit. */
+/** An error as stored, with each text truncated to its limit. */
 export interface ErrorBytes {
   readonly class: Uint8Array;
   readonly message: Uint8Array;
@@ -79,15 +82,15 @@ export function encodeRelease(body: RecordBody, fields: ReleaseFields): void {
   writeReference(body, fields).u64(fields.runAtMs);
 }
 
-export function redriveBodyBytes(act: ActionBytes): number {
-  return REDRIVE_HEAD_BYTES + act.actor.length + act.reason.length;
+export function redriveBodyBytes(action: ActionBytes): number {
+  return REDRIVE_HEAD_BYTES + action.actor.length + action.reason.length;
 }
 
-export function encodeRedrive(body: RecordBody, fields: RedriveFields, act: ActionBytes): void {
-  new BodyWriter(body).u64(fields.atMs).u64(fields.id).u64(fields.previous).str8(act.actor).str16(act.reason);
+export function encodeRedrive(body: RecordBody, fields: RedriveFields, action: ActionBytes): void {
+  new BodyWriter(body).u64(fields.atMs).u64(fields.id).u64(fields.previous).str8(action.actor).str16(action.reason);
 }
 
-/** With `withTexts` false the error is checked for its length only: a replay needs none. @throws RecordError */
+/** If `withTexts` is false, only the length of the error is checked. @throws RecordError */
 export function decodeRetry(body: RecordBody, withTexts: boolean): RetryFields & { readonly error: JobError } {
   const reader = new BodyReader(body);
   const { atMs, id, token, previous } = readReference(reader);
@@ -127,6 +130,16 @@ export function decodeRedrive(body: RecordBody): RedriveFields & { readonly acto
   return fields;
 }
 
+/** The job of a RETRY, DEAD, WITHDRAW or RELEASE. */
+export function settledJob({ offset }: RecordBody, { id, token }: SettleFields): JobEntry {
+  return { id, effect: 'settles', token, previousAt: offset + SETTLE_PREVIOUS_AT };
+}
+
+/** @throws RecordError */
+export function redrivenJob(body: RecordBody): JobEntry {
+  return { id: decodeRedrive(body).id, effect: 'updates', token: 0, previousAt: body.offset + REDRIVE_PREVIOUS_AT };
+}
+
 function errorBodyBytes(error: ErrorBytes): number {
   return ERROR_HEAD_BYTES + error.class.length + error.message.length + error.stack.length;
 }
@@ -146,7 +159,7 @@ function readReference(reader: BodyReader): SettleFields {
 function readCause(reader: BodyReader): Cause {
   const cause = reader.u8();
   if (cause === CAUSE.failed || cause === CAUSE.leaseExpired || cause === CAUSE.processEnded) return cause;
-  throw new RecordError(`names an unknown cause ${cause}`);
+  throw new RecordError(`has the unknown failure cause ${cause}`);
 }
 
 const NO_ERROR: JobError = { class: '', message: '' };

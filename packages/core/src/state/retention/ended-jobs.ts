@@ -6,24 +6,30 @@ import { RetentionHeap } from './retention-heap.js';
 import type { RetentionRing } from './retention-ring.js';
 import type { SegmentBytes } from './segment-bytes.js';
 
-/** Jobs that came to an end, each in the ring of its queue and state, and when some of them have to be forgotten. */
+/**
+ * Retention of finished jobs: one RetentionRing per queue and state, and a heap of the times at which they need
+ * pruning.
+ */
 export class EndedJobs {
   readonly dues = new RetentionHeap();
   readonly #columns: JobColumns;
-  readonly #facts: SegmentBytes;
+  readonly #metadataBytes: SegmentBytes;
   readonly #forget: (slot: number) => number;
   readonly #place = (slot: number, position: number): void => {
     this.#columns.position[slot] = position;
   };
 
-  /** @param facts counts where is said what is forgotten @param forget takes the job out of the table, and answers its id */
-  constructor(columns: JobColumns, facts: SegmentBytes, forget: (slot: number) => number) {
+  /**
+   * @param facts tracks the live bytes of FORGOTTEN and FORGOTTEN_DEAD records
+   * @param forget deletes a job from the table and returns its id
+   */
+  constructor(columns: JobColumns, metadataBytes: SegmentBytes, forget: (slot: number) => number) {
     this.#columns = columns;
-    this.#facts = facts;
+    this.#metadataBytes = metadataBytes;
     this.#forget = forget;
   }
 
-  /** Remembers a job that came to its end. @returns the id of the one that had to be forgotten for it, or 0 */
+  /** Retains a finished job. @returns the id of the job that was evicted to make space, or 0 */
   keep(ring: RetentionRing, slot: number, token: number, order: number, resultBytes: number): number {
     const overflow = ring.keeps ? ring.takeOverflow() : slot;
     if (overflow !== slot) {
@@ -36,14 +42,17 @@ export class EndedJobs {
     return this.#forget(overflow);
   }
 
-  /** A job goes before its time, or comes back. The ring may be sorted then: `position` is not valid afterwards. */
+  /** Removes a job that was deleted or redriven. This may sort the ring, which invalidates `position`. */
   leave(ring: RetentionRing | undefined, position: number): void {
     if (ring === undefined) return;
     ring.removeAt(position);
     this.#watchOldest(ring);
   }
 
-  /** The job that held the others up is gone: where the clock was set back, the next one ended earlier, and goes earlier. */
+  /**
+   * Called after the oldest job left. If the clock was set back, the next job has an earlier end time and is due
+   * sooner.
+   */
   #watchOldest(ring: RetentionRing): void {
     const oldest = ring.oldest;
     const untilMs = oldest === NONE ? undefined : ring.keptUntilMs(this.#columns.updatedAtMs[oldest]!);
@@ -56,20 +65,20 @@ export class EndedJobs {
     { location, recordBytes }: RecordPlace,
   ): void {
     const fact = { completedBelow, cancelledBelow, location, recordBytes };
-    queue.forgottenRecord = this.#said(fact, queue.forgottenRecord);
+    queue.forgottenRecord = this.#supersede(fact, queue.forgottenRecord);
     this.#forgetBelow(queue.completed, completedBelow);
     this.#forgetBelow(queue.cancelled, cancelledBelow);
   }
 
   forgottenDead(queue: QueueLanes, { deadBelow }: ForgottenDead, { location, recordBytes }: RecordPlace): void {
-    queue.forgottenDeadRecord = this.#said({ deadBelow, location, recordBytes }, queue.forgottenDeadRecord);
+    queue.forgottenDeadRecord = this.#supersede({ deadBelow, location, recordBytes }, queue.forgottenDeadRecord);
     this.#forgetBelow(queue.dead, deadBelow);
   }
 
-  /** A record says a fact anew, so that the one before is not needed any more. */
-  #said<Fact extends RecordPlace>(fact: Fact, before: RecordPlace | undefined): Fact {
-    if (before !== undefined) this.#facts.remove(before.location, before.recordBytes);
-    this.#facts.add(fact.location, fact.recordBytes);
+  /** Counts a new metadata record as live in place of the one it supersedes. */
+  #supersede<Fact extends RecordPlace>(fact: Fact, before: RecordPlace | undefined): Fact {
+    if (before !== undefined) this.#metadataBytes.remove(before.location, before.recordBytes);
+    this.#metadataBytes.add(fact.location, fact.recordBytes);
     return fact;
   }
 

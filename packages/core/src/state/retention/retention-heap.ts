@@ -3,28 +3,28 @@ import { NONE } from '../jobs/job-columns.js';
 import type { RetentionRing } from './retention-ring.js';
 
 /**
- * Rings by the wall-clock time at which a job of them may have to go. The time of a ring may be too early, never too late: it is looked
- * at then, and told anew. So an end of a job costs no more than a comparison.
+ * Orders retention rings by the wall-clock time of their next check. That time may be early but never late, and each
+ * check sets it again, so finishing a job costs only a comparison.
  */
 export class RetentionHeap extends IndexedHeap {
   readonly #rings: RetentionRing[] = [];
 
-  /** The next time at which a ring has to be looked at; 0: at once; Infinity: none. */
+  /** The time of the next check. 0 means now, and Infinity means never. */
   get nextMs(): number {
     return this.size === 0 ? Number.POSITIVE_INFINITY : this.#rings[this.top]!.dueMs;
   }
 
-  /** The ring to be looked at first. Only with `size > 0`. */
+  /** The ring to check first. Requires `size > 0`. */
   get first(): RetentionRing {
     return this.#rings[this.top]!;
   }
 
-  /** The ring has to be looked at by then. */
+  /** Ensures that the ring is checked no later than `dueMs`. */
   watch(ring: RetentionRing, dueMs: number): void {
     if (dueMs < ring.dueMs) this.setFor(ring, dueMs);
   }
 
-  /** The ring was looked at, and need not be before then; Infinity: not at all. */
+  /** Sets the time of the ring's next check. Infinity removes the ring from the heap. */
   setFor(ring: RetentionRing, dueMs: number): void {
     ring.dueMs = dueMs;
     if (ring.number === NONE) ring.number = this.#rings.push(ring) - 1;

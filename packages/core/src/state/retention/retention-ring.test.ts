@@ -9,7 +9,7 @@ function ringOf(kept: number): RetentionRing {
 }
 
 describe('RetentionRing', () => {
-  it('keeps the last ones, finds the token of each, and gives back the oldest for a new one', () => {
+  it('keeps the latest jobs with their tokens, and evicts the oldest when full', () => {
     const ring = ringOf(40);
     const places = new Map<number, number>();
     const forgotten: number[] = [];
@@ -25,7 +25,7 @@ describe('RetentionRing', () => {
 });
 
 describe('a ring with holes', () => {
-  it('keeps as many as it may, whatever was taken out of its middle', () => {
+  it('keeps its full capacity after removals from the middle', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 40 }), fc.array(fc.nat({ max: 9 }), { maxLength: 300 }), (kept, steps) => {
         const ring = ringOf(kept);
@@ -48,10 +48,10 @@ describe('a ring with holes', () => {
   });
 });
 
-describe('a ring of jobs that are kept for a time', () => {
+describe('a ring with an age limit', () => {
   const AGE_MS = 1000;
   const NOW_MS = 10_000;
-  /** Each a moment later in the order of the ends. */
+  /** The jobs get consecutive end orders. */
   const ringWith = (endedAtMs: Float64Array) => {
     const ring = new RetentionRing(
       'mail',
@@ -63,7 +63,7 @@ describe('a ring of jobs that are kept for a time', () => {
     return ring;
   };
 
-  it('lets more jobs that seem to end in the future go than fit into a slice, with the one behind them', () => {
+  it('evicts more than one batch of jobs with future end times, together with the expired job after them', () => {
     const endedAtMs = Float64Array.of(90_000, 90_000, 90_000, NOW_MS - 2 * AGE_MS, NOW_MS - 10);
     const ring = ringWith(endedAtMs);
     expect(ring.belowDue(NOW_MS, 2, endedAtMs)).toEqual({ below: 2, nextMs: 0 });
@@ -71,7 +71,7 @@ describe('a ring of jobs that are kept for a time', () => {
     expect(ring.belowDue(NOW_MS, 2, endedAtMs)).toEqual({ below: 4, nextMs: NOW_MS - 10 + AGE_MS });
   });
 
-  it('has to go or be looked at later, whatever the clock said when they ended', () => {
+  it('either evicts or schedules a later check, for any end times', () => {
     const ends = fc.array(fc.oneof(fc.constant(90_000), fc.integer({ min: 0, max: NOW_MS + 20 })), { maxLength: 12 });
     fc.assert(
       fc.property(ends, fc.integer({ min: 1, max: 5 }), (ended, limit) => {
@@ -98,7 +98,7 @@ describe('a ring of jobs that are kept for a time', () => {
 });
 
 describe('a ring that is filled out of order', () => {
-  it('keeps the ones of the highest order, and says from where on', () => {
+  it('keeps the jobs with the highest orders, and reports the eviction bound', () => {
     const sorted = (orders: readonly number[]) => orders.toSorted((one, other) => one - other);
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 20 }), fc.uniqueArray(fc.nat({ max: 500 })), (kept, orders) => {
@@ -124,35 +124,32 @@ describe('a ring that is filled out of order', () => {
           expect(ring.tokenAt(places.get(order)!)).toBe(orders.indexOf(order));
           expect(ring.orderAt(places.get(order)!)).toBe(order);
         }
-        const rest = Array.from({ length: expected.length + 1 }, () => ring.takeBelow(1000));
-        expect(rest).toEqual([...sorted(expected), NONE]);
+        const markIdle = Array.from({ length: expected.length + 1 }, () => ring.takeBelow(1000));
+        expect(markIdle).toEqual([...sorted(expected), NONE]);
         expect(ring.isPast(999)).toBe(true);
       }),
     );
   });
 });
 
-it.each([3000, 700])(
-  'orders jobs that a replay meets in any order without moving all for each (%i at once)',
-  (atOnce) => {
-    const count = 3000;
-    const ring = ringOf(count);
-    const places = new Map<number, number>();
-    let moves = 0;
-    for (let index = 1; index <= count; index++) {
-      const slot = (index * 1237) % count;
-      ring.push(slot, slot + 0.5, slot, 0, (moved, position) => {
-        places.set(moved, position);
-        moves++;
-      });
-      if (slot % 3 === 0) ring.removeAt(places.get(slot)!);
-      if (index % atOnce === 0) expect(ring.oldest).not.toBe(NONE);
-    }
-    for (let slot = 0; slot < count; slot++) {
-      if (slot % 3 === 0) continue;
-      expect(ring.takeBelow(count)).toBe(slot);
-      expect(ring.tokenAt(places.get(slot)!)).toBe(slot + 0.5);
-    }
-    expect(moves).toBeLessThan(10 * count);
-  },
-);
+it.each([3000, 700])('sorts replayed jobs without shifting all entries for each one (%i at once)', (atOnce) => {
+  const count = 3000;
+  const ring = ringOf(count);
+  const places = new Map<number, number>();
+  let moves = 0;
+  for (let index = 1; index <= count; index++) {
+    const slot = (index * 1237) % count;
+    ring.push(slot, slot + 0.5, slot, 0, (moved, position) => {
+      places.set(moved, position);
+      moves++;
+    });
+    if (slot % 3 === 0) ring.removeAt(places.get(slot)!);
+    if (index % atOnce === 0) expect(ring.oldest).not.toBe(NONE);
+  }
+  for (let slot = 0; slot < count; slot++) {
+    if (slot % 3 === 0) continue;
+    expect(ring.takeBelow(count)).toBe(slot);
+    expect(ring.tokenAt(places.get(slot)!)).toBe(slot + 0.5);
+  }
+  expect(moves).toBeLessThan(10 * count);
+});

@@ -2,47 +2,46 @@ import type { RetentionBounds } from '@holdfast/contract';
 import { keptUntilMs } from '@holdfast/contract/rules';
 import { NONE } from '../jobs/job-columns.js';
 
-/** A power of two, as every later capacity is. */
+/** All capacities are powers of two. */
 const FIRST_CAPACITY = 16;
-/** Of all rings that never held anything: there are many. */
+/** Shared by the many rings that have never held a job. */
 const NO_SLOTS = new Uint32Array(0);
 const NO_NUMBERS = new Float64Array(0);
 
 /**
- * The last jobs of a queue that came to an end in one state, and of each the token of the ack that completed it or the cell of DeadGroups in
- * which a dead one is counted (0: none). `order` is the place
- * of a job's end in the order of the ends.
+ * The retained jobs of one queue in one final state, in end order (see EndOrder). Each entry also stores a token: that
+ * of the ack for a completed job, or the DeadGroups cell number for a dead job (0 means none).
  *
- * The number of completed and cancelled ones is kept to with each new one: which are forgotten follows from the records alone, so a
- * replay with the same bound keeps the same. All else (their age, their bytes, and any bound of dead jobs, which may come back) is
- * forgotten by a record of its own, `belowDue` says up to where.
+ * The count limit for completed and cancelled jobs is enforced on every push. Evictions then follow from the records
+ * alone, so a replay with the same limit keeps the same jobs. All other evictions (by age, by bytes, and any eviction
+ * of dead jobs, which can be redriven) need a record of their own. `belowDue` computes its bound.
  */
 export class RetentionRing {
   readonly queue: string;
   readonly state: number;
-  /** When `belowDue` has to be asked, as RetentionHeap knows it, and where the ring stands there. */
+  /** Owned by RetentionHeap: when to call `belowDue` next, and the ring's position and number in that heap. */
   dueMs = Number.POSITIVE_INFINITY;
   duePosition = NONE;
   number = NONE;
   readonly #bounds: RetentionBounds;
-  /** As many as can be pushed without another one being taken out. */
+  /** The number of jobs that fit before a push evicts one. */
   readonly #kept: number;
   #slots = NO_SLOTS;
   #tokens = NO_NUMBERS;
   #orders = NO_NUMBERS;
-  /** Payload and result of each; empty where bytes have no bound. */
+  /** Payload and result bytes per job. Empty if there is no byte limit. */
   #sizes: Float64Array<ArrayBuffer>;
   #bytes = 0;
-  /** Every job that had to make room has a lower order. */
+  /** Every evicted job has a lower order. */
   #forgottenBelow = 0;
-  /** The ring is in use from here on, for `#span` places; some of them are holes. */
+  /** The ring occupies `#span` positions from here on, some of which may be holes. */
   #oldest = 0;
   #span = 0;
   #size = 0;
-  /** From this rank on jobs stand as they came, until somebody asks for the oldest. */
+  /** Entries from this index on are in arrival order. They are sorted when the oldest job is needed. */
   #unsorted: { readonly from: number; readonly place: (slot: number, position: number) => void } | undefined;
 
-  /** @param kept how many are remembered, without a record that says it */
+  /** @param kept the count limit that is enforced without writing a record */
   constructor(queue: string, state: number, bounds: RetentionBounds, kept: number) {
     this.queue = queue;
     this.state = state;
@@ -55,14 +54,14 @@ export class RetentionRing {
     return this.#size;
   }
 
-  /** Of all that are remembered the one that ended first, or NONE. */
+  /** The retained job that finished first, or NONE. */
   get oldest(): number {
     if (this.#size === 0) return NONE;
     this.#dropHoles();
     return this.#slots[this.#oldest]!;
   }
 
-  /** Must be asked before `push`: the slot that has to be forgotten to make room, or NONE. It has left the ring then. */
+  /** Call before `push`. If the ring is full, removes the oldest job and returns its slot. Otherwise returns NONE. */
   takeOverflow(): number {
     if (this.#size < this.#kept || this.#size === 0) return NONE;
     this.#dropHoles();
@@ -74,7 +73,10 @@ export class RetentionRing {
     return this.#forgottenBelow;
   }
 
-  /** What a log says that it had forgotten. Takes out the next job that is older, or answers NONE: ask until it does. */
+  /**
+   * Applies the bound of a FORGOTTEN record: removes and returns the next job below `order`. Call until it returns
+   * NONE.
+   */
   takeBelow(order: number): number {
     this.#forgottenBelow = Math.max(this.#forgottenBelow, order);
     if (this.#size === 0) return NONE;
@@ -82,7 +84,7 @@ export class RetentionRing {
     return this.#orders[this.#oldest]! < order ? this.#takeOldest() : NONE;
   }
 
-  /** Whether a job of this order has been forgotten, or would be at once. */
+  /** Whether a job with this order has been evicted, or would be evicted immediately. */
   isPast(order: number): boolean {
     if (!this.keeps || order < this.#forgottenBelow) return true;
     if (this.#size < this.#kept) return false;
@@ -90,14 +92,14 @@ export class RetentionRing {
     return order < this.#orders[this.#oldest]!;
   }
 
-  /** Whether a job is remembered at all. */
+  /** Whether the ring retains any jobs. */
   get keeps(): boolean {
     return this.#kept > 0;
   }
 
   /**
-   * The latest end is the usual case; a replay meets earlier ones too, where the segment that holds the end is gone. `place` is told
-   * where the job stands, and, now or at `sort`, where those stand that had to move.
+   * Adds a job. It is usually the latest to finish, but replay also finds earlier ones in MOVE records. `place` is
+   * called with the position of this job, and of every job that moves now or during `sort`.
    */
   push(
     slot: number,
@@ -106,7 +108,7 @@ export class RetentionRing {
     bytes: number,
     place: (slot: number, position: number) => void,
   ): void {
-    if (this.#span === this.#slots.length) this.#makeRoom(place);
+    if (this.#span === this.#slots.length) this.#compactOrGrow(place);
     const rank = this.#span++;
     if (rank > 0 && this.#orders[this.#at(rank - 1)]! > order) this.#unsorted ??= { from: rank, place };
     this.#put(this.#at(rank), slot, token, order, bytes);
@@ -115,7 +117,9 @@ export class RetentionRing {
     place(slot, this.#at(rank));
   }
 
-  /** Merges those that came out of order into the others, all at once: one by one, each would move all that ended after it. */
+  /**
+   * Merges all out-of-order entries in one pass. Inserting them one at a time would shift all later entries each time.
+   */
   sort(): void {
     if (this.#unsorted === undefined) return;
     const { from, place } = this.#unsorted;
@@ -136,29 +140,30 @@ export class RetentionRing {
     return { slot: this.#slots[at]!, token: this.#tokens[at]!, order: this.#orders[at]!, bytes: this.#sizeAt(at) };
   }
 
-  /** Takes out one that is forgotten before its time. */
+  /** Removes a job ahead of retention, leaving a hole. */
   removeAt(position: number): void {
     this.#slots[position] = NONE;
     this.#size--;
     this.#bytes -= this.#sizeAt(position);
   }
 
-  /** The wall-clock time until which a job that ended then is kept for its age; `undefined` where that has no bound. */
+  /** The wall-clock time at which a job reaches the age limit, or `undefined` if there is no age limit. */
   keptUntilMs(endedAtMs: number): number | undefined {
     const { ageMs } = this.#bounds;
     return ageMs === null ? undefined : keptUntilMs(endedAtMs, ageMs);
   }
 
-  /** The first time at which a job that was pushed just now, having ended then, can lead to one that has to go. */
+  /** The earliest time at which the job just pushed, which finished at `endedAtMs`, can cause an eviction. */
   nextDueMs(endedAtMs: number): number {
     if (this.#exceeds(this.#size, this.#bytes)) return 0;
     return this.keptUntilMs(endedAtMs) ?? Number.POSITIVE_INFINITY;
   }
 
   /**
-   * Looks at the oldest jobs. @returns the order below which all have to be forgotten now, at most `limit` jobs (0: none), and the
-   * time at which to look again: later than now where none has to go. A job that seems to end in the future, because the clock was set
-   * back since, is as old as those after it, however many of its kind stand before them.
+   * Finds up to `limit` jobs to evict now. A job that appears to finish in the future, because the clock was set back,
+   * is treated as being as old as the jobs after it.
+   * @returns `below`, the order below which to evict (0 for none), and `nextMs`, the time of the next check, which is
+   *   in the future if there is nothing to evict
    */
   belowDue(nowMs: number, limit: number, endedAtMs: Float64Array): { readonly below: number; readonly nextMs: number } {
     this.sort();
@@ -173,7 +178,7 @@ export class RetentionRing {
       const untilMs = this.keptUntilMs(endedAtMs[slot]!) ?? Number.POSITIVE_INFINITY;
       const isOver = this.#exceeds(this.#size - seen, bytes);
       const inFuture = endedAtMs[slot]! > nowMs;
-      if (!isOver && !inFuture && untilMs > nowMs) return { below, nextMs: this.#lookAgainMs(nowMs, untilMs) };
+      if (!isOver && !inFuture && untilMs > nowMs) return { below, nextMs: this.#nextCheckMs(nowMs, untilMs) };
       const mustGo = isOver || !inFuture;
       if (seen >= limit && (below > 0 || mustGo)) return { below: below > 0 ? below : belowLimit, nextMs: 0 };
       if (seen++ < limit) belowLimit = this.#orders[position]! + 1;
@@ -182,12 +187,12 @@ export class RetentionRing {
     }
     return {
       below,
-      nextMs: seen === 0 ? Number.POSITIVE_INFINITY : this.#lookAgainMs(nowMs, Number.POSITIVE_INFINITY),
+      nextMs: seen === 0 ? Number.POSITIVE_INFINITY : this.#nextCheckMs(nowMs, Number.POSITIVE_INFINITY),
     };
   }
 
-  /** Jobs that seem to end in the future may be followed by others. */
-  #lookAgainMs(nowMs: number, untilMs: number): number {
+  /** Caps the wait at the age limit, because jobs that appear to finish in the future may be followed by older ones. */
+  #nextCheckMs(nowMs: number, untilMs: number): number {
     return Math.min(untilMs, this.keptUntilMs(nowMs) ?? untilMs);
   }
 
@@ -218,7 +223,7 @@ export class RetentionRing {
     if (this.#sizes.length > 0) this.#sizes[position] = bytes;
   }
 
-  /** There must be a job. */
+  /** The ring must not be empty. */
   #dropHoles(): void {
     this.sort();
     while (this.#slots[this.#oldest] === NONE) this.#shrink();
@@ -237,8 +242,8 @@ export class RetentionRing {
     this.#span--;
   }
 
-  /** Closes the holes; without enough of them the ring grows. */
-  #makeRoom(place: (slot: number, position: number) => void): void {
+  /** Closes the holes, and grows the ring if more than half of it is in use. */
+  #compactOrGrow(place: (slot: number, position: number) => void): void {
     this.sort();
     const before = this.#slots.length;
     const capacity = Math.max(FIRST_CAPACITY, this.#size > before / 2 ? before * 2 : before);

@@ -7,12 +7,12 @@ import { type NoteFields, noteBodyBytes } from '../records/note-record.js';
 
 const WORD = 2 ** 32;
 const FIRST_SEGMENTS = 64;
-/** About what a MOVE has beside the ENQUEUE and the history in it. */
+/** The approximate size of a MOVE without its ENQUEUE body and history. */
 const MOVE_HEAD_BYTES = 100;
-/** Each error of a history follows its attempt. */
+/** Each error in a history needs two entries: the attempt and its failure. */
 const JOB_ERRORS_MAX = HISTORY_ENTRIES_MAX / 2;
 
-/** Bytes by the segment in which they lie. */
+/** A byte count per segment. */
 export class SegmentBytes {
   #bytes: Float64Array = new Float64Array(FIRST_SEGMENTS);
   #total = 0;
@@ -38,27 +38,33 @@ export class SegmentBytes {
   }
 }
 
-/** What compaction has to write again before a segment can go. */
+/** Tracks the live bytes that compaction must rewrite before it can delete a segment. */
 export class RetainedBytes {
-  /** Records that hold the kept jobs: ENQUEUE, or the last MOVE or REPLACE. */
+  /** The home records of retained jobs. A job's home is its ENQUEUE, or its latest MOVE or REPLACE. */
   readonly homes = new SegmentBytes();
-  /** The last word on what stands beside the jobs: requests, keys of forgotten jobs, pauses, and which ended jobs are forgotten. */
+  /** Live metadata records: request ids, dedupe windows of deleted jobs, pauses and retention bounds. */
   readonly facts = new SegmentBytes();
-  /** By slot. */
+  /** Indexed by slot: the estimated history bytes added since the job's home record. */
   readonly #histories = new SparseColumn('words');
   #historyBytes = 0;
 
-  /** By about how much the homes of all jobs will grow for the errors, lines and results that they have had since. That is not in `total` until a MOVE takes them along. */
+  /**
+   * Estimates how much the home records will grow from the errors, log lines and results added since they were written.
+   * These bytes are not in `total` until a MOVE includes them.
+   */
   get historyBytes(): number {
     return this.#historyBytes;
   }
 
-  /** A history that is full does not grow: old errors make way. To count them all would keep compaction waiting for room that it does not need. */
+  /**
+   * Counts an error only until the history is full, since old errors are then dropped. Overcounting would make
+   * compaction wait for free space that it does not need.
+   */
   addError(slot: number, recordBytes: number, columns: JobColumns): void {
     this.#grow(slot, recordBytes, Math.min(HISTORY_BYTES_MAX, JOB_ERRORS_MAX * recordBytes), columns);
   }
 
-  /** As of errors, only the last lines are kept. Progress takes the place of what was told before. */
+  /** Counts log lines up to their limit. Progress is not counted, because it replaces earlier progress. */
   addLines(slot: number, note: NoteFields, columns: JobColumns): void {
     if (note.lines.length === 0) return;
     const bytes = noteBodyBytes({ ...note, progress: '' });
@@ -70,12 +76,16 @@ export class RetainedBytes {
     this.#setHistory(slot, this.#histories.at(slot) + resultBytes);
   }
 
-  /** Of what a segment holds, written again without histories: each job gets a head, which is no larger than the job. @param jobs so many at most */
+  /**
+   * Estimates the size of a segment's live data when rewritten without histories. Each job gains a MOVE head, counted
+   * as at most the job's own size.
+   * @param jobs an upper bound on the number of jobs
+   */
   copyBytes(segmentNumber: number, jobs: number): number {
     return this.of(segmentNumber) + Math.min(this.of(segmentNumber), jobs * MOVE_HEAD_BYTES);
   }
 
-  /** The job goes, or gets another home. */
+  /** Uncounts the home record of a job that is being deleted or rewritten. */
   leaveHome(slot: number, columns: JobColumns): void {
     this.homes.remove(columns.enqueueLocation[slot]!, columns.enqueueBytes.at(slot));
     if (this.#historyBytes > 0) this.#setHistory(slot, 0);
@@ -84,8 +94,8 @@ export class RetainedBytes {
   #grow(slot: number, bytes: number, historyBytesMax: number, columns: JobColumns): void {
     const counted = this.#histories.at(slot);
     const inHome = columns.enqueueBytes.at(slot) - columns.payloadBytes.at(slot);
-    const room = historyBytesMax - inHome;
-    if (counted < room) this.#setHistory(slot, Math.min(room, counted + bytes));
+    const freeBytes = historyBytesMax - inHome;
+    if (counted < freeBytes) this.#setHistory(slot, Math.min(freeBytes, counted + bytes));
   }
 
   #setHistory(slot: number, bytes: number): void {

@@ -1,7 +1,7 @@
 import { IndexedHeap } from '../collections/indexed-heap.js';
 import type { JobColumns } from '../jobs/job-columns.js';
 
-/** Ready jobs of one lane: by priority number, then by the time they could first have started, then by id. */
+/** The ready jobs of one lane, ordered by priority, then rank time, then id. */
 export class ReadyHeap extends IndexedHeap {
   readonly #columns: JobColumns;
 
@@ -19,7 +19,7 @@ export class ReadyHeap extends IndexedHeap {
   }
 }
 
-/** Scheduled jobs by the time they become due, then by id. */
+/** Scheduled jobs, ordered by due time, then id. */
 export class ScheduleHeap extends IndexedHeap {
   readonly #columns: JobColumns;
 
@@ -40,7 +40,7 @@ export class ScheduleHeap extends IndexedHeap {
   }
 }
 
-/** Jobs of all queues that are cancelled unless they are started in time: by that time, then by id. */
+/** The jobs of all queues that have an expiry, ordered by expiry time, then id. */
 export class ExpiryHeap extends IndexedHeap {
   readonly #columns: JobColumns;
 
@@ -49,12 +49,12 @@ export class ExpiryHeap extends IndexedHeap {
     this.#columns = columns;
   }
 
-  /** Notes the expiry of a job that nobody sees yet; it counts from `enter` on. */
+  /** Stores the expiry of a hidden job. It takes effect with `enter`. */
   note(slot: number, expiresAtMs: number): void {
     this.#columns.setExpiry(slot, expiresAtMs);
   }
 
-  /** Takes back what was noted of a job that nobody sees yet. */
+  /** Undoes `note` for a job that is still hidden. */
   takeBack(slot: number): void {
     this.#columns.clearExpiry(slot);
   }
@@ -80,7 +80,7 @@ export class ExpiryHeap extends IndexedHeap {
     return atMs > 0 && atMs <= nowMs;
   }
 
-  /** Jobs whose time is over, in order; some of them where there are more than `limit`. */
+  /** Up to `limit` expired jobs, in order. If more have expired, these are not necessarily the earliest. */
   firstDue(nowMs: number, limit: number): number[] {
     const due: number[] = [];
     this.visitDown((slot) => {
@@ -91,7 +91,7 @@ export class ExpiryHeap extends IndexedHeap {
     return due.sort((first, second) => (this.before(first, second) ? -1 : 1));
   }
 
-  /** Wall-clock time of the next expiry; Infinity without one. */
+  /** Wall-clock time of the next expiry, or Infinity. */
   get nextMs(): number {
     return this.size === 0 ? Number.POSITIVE_INFINITY : this.#columns.expiresAtMs(this.top);
   }

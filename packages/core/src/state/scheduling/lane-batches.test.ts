@@ -6,7 +6,7 @@ import { LaneBatches } from './lane-batches.js';
 
 const SLOTS = Array.from({ length: 20_000 }, (_, slot) => slot);
 
-/** The lanes take turns, and each has two shapes. */
+/** Jobs alternate between lanes, each of which has two shapes. */
 function batchesOf(lanes: number): number[][] {
   const queue = new JobTable(retainLast(0)).shapes.queueFor('q');
   const taken: number[][] = [];
@@ -20,16 +20,16 @@ function batchesOf(lanes: number): number[][] {
   return taken;
 }
 
-it.each([1, 12, 150])('hands over each job once, in the order of its lane, with %i lanes', (lanes) => {
+it.each([1, 12, 150])('delivers each job once and in lane order, with %i lanes', (lanes) => {
   const byLane = (one: number, other: number) => (one % lanes) - (other % lanes);
   expect(batchesOf(lanes).flat().sort(byLane)).toEqual(SLOTS.toSorted(byLane));
 });
 
-it('gives each of a few lanes batches of its own', () => {
+it('gives each lane its own batches when there are few lanes', () => {
   for (const slots of batchesOf(12)) expect(new Set(slots.map((slot) => slot % 12)).size).toBe(1);
 });
 
-it('lets jobs of one shape pass no earlier job of their lane', () => {
+it('does not let a single-shape batch overtake earlier jobs of its lane', () => {
   const queue = new JobTable(retainLast(0)).shapes.queueFor('q');
   const taken: number[][] = [];
   const shapes = Uint32Array.of(0, 1, 0, 0, 0);

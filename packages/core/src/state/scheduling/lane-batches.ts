@@ -4,7 +4,10 @@ import type { Lane } from './lane.js';
 const BATCHES = 64;
 const BATCH_SLOTS = 256;
 
-/** Sorts jobs that come in any mix into batches that are mostly of one lane. Those of a lane keep their order. Very many lanes share batches. */
+/**
+ * Groups a mixed stream of jobs into batches by lane, preserving the order within each lane. With more than 64 lanes,
+ * some share a batch.
+ */
 export class LaneBatches {
   readonly #shapeOf: Uint32Array;
   readonly #laneOf: (slot: number) => Lane;
@@ -14,14 +17,17 @@ export class LaneBatches {
   readonly #batchOfLane = new Map<Lane, number>();
   readonly #batchOfShape: (number | undefined)[] = [];
 
-  /** @param shapeOf by slot @param take its slots are valid only during the call */
+  /**
+   * @param shapeOf shape index by slot
+   * @param take receives each batch, which is valid only during the call
+   */
   constructor(shapeOf: Uint32Array, laneOf: (slot: number) => Lane, take: (slots: Uint32Array) => void) {
     this.#shapeOf = shapeOf;
     this.#laneOf = laneOf;
     this.#take = take;
   }
 
-  /** NONE may stand between them. */
+  /** `slots` may contain NONE. */
   add(slots: Uint32Array): void {
     if (!this.#areOfOneShape(slots)) {
       this.#sort(slots);
@@ -58,7 +64,7 @@ export class LaneBatches {
     }
   }
 
-  /** Hands over what is left. */
+  /** Flushes the remaining batches. */
   end(): void {
     for (let batch = 0; batch < BATCHES; batch++) if (this.#counts[batch]! > 0) this.#handOver(batch);
   }

@@ -1,29 +1,30 @@
 import type { JobState, QueueRetention } from '@holdfast/contract';
 import { isInternalQueue } from '@holdfast/contract/rules';
+import { IndexedHeap } from '../collections/indexed-heap.js';
 import type { JobColumns } from '../jobs/job-columns.js';
 import { STATE, STATE_STRIDE } from '../jobs/job-state.js';
 import { ThroughputRings } from '../jobs/throughput.js';
 import type { Forgotten, ForgottenDead, RecordPlace } from '../records/forgotten-record.js';
 import type { Pause } from '../records/pause-records.js';
 import { RetentionRing } from '../retention/retention-ring.js';
-import { LaneHeap } from './lane-heap.js';
+import { ranksBefore } from './job-heaps.js';
 import { ReadyJobs } from './ready-jobs.js';
 
 /**
- * The jobs of one name in one queue: those that are ready, in order, and how many there are in each state. It goes with the last
- * shape of its name.
+ * The jobs with one name in one queue: the ready jobs in claim order, and a count per state. A lane is deleted with the
+ * last shape that has its name.
  */
 export class Lane {
   readonly queue: QueueLanes;
   readonly name: string;
   readonly ready: ReadyJobs;
-  /** By state number. */
+  /** Indexed by STATE. */
   readonly counts: number[] = new Array(STATE_STRIDE).fill(0);
-  /** Of the scheduled ones: those with attempts. */
+  /** The number of scheduled jobs that have been attempted. */
   retrying = 0;
-  /** Shapes with this name. */
+  /** The number of shapes that use this lane. */
   shapes = 0;
-  /** Where the lane stands among those of its queue with ready jobs: for LaneHeap alone. */
+  /** Owned by LaneHeap: the lane's number and position in it. */
   number = -1;
   position = -1;
 
@@ -43,7 +44,7 @@ export class Lane {
     this.queue.retrying += by;
   }
 
-  /** The lane itself where claims may take from it: a choice of one. */
+  /** This lane if it has claimable jobs. Lets a claim treat a single lane like a LaneHeap. */
   get first(): Lane | undefined {
     return this.number < 0 ? undefined : this;
   }
@@ -59,7 +60,7 @@ export class Lane {
     if (wasFirst) this.queue.readyLanes.update(this);
   }
 
-  /** The rank of a ready job has changed. */
+  /** Call when the rank of a ready job has changed. */
   reorderReady(slot: number): void {
     this.ready.reorder(slot);
     this.queue.readyLanes.update(this);
@@ -67,28 +68,28 @@ export class Lane {
 }
 
 /**
- * A queue that has held a job or was paused. It stays, for it is listed; without jobs it is little more than its name. Its lanes
- * stay as long as there are jobs of their names.
+ * A queue that has ever held a job or been paused. It is never deleted, so that it stays listed, but it uses little
+ * memory when empty. Its lanes exist only while they have jobs.
  */
 export class QueueLanes {
   readonly name: string;
-  /** One of Holdfast's own. */
+  /** Whether Holdfast uses this queue for its own jobs. */
   readonly isInternal: boolean;
   readonly readyLanes: LaneHeap;
   readonly throughput = new ThroughputRings();
   readonly completed: RetentionRing;
   readonly cancelled: RetentionRing;
   readonly dead: RetentionRing;
-  /** How many jobs there are in each state, by its number. */
+  /** Indexed by STATE. */
   readonly stateCounts: number[] = new Array(STATE_STRIDE).fill(0);
-  /** Of the scheduled ones: those with attempts. */
+  /** The number of scheduled jobs that have been attempted. */
   retrying = 0;
-  /** While it is there, no job of the queue is claimed. */
+  /** While this is set, no job in the queue can be claimed. */
   pause: Pause | undefined;
-  /** What its last FORGOTTEN and FORGOTTEN_DEAD say, and where they are. */
+  /** Contents and location of the queue's latest FORGOTTEN and FORGOTTEN_DEAD records. */
   forgottenRecord: (Forgotten & RecordPlace) | undefined;
   forgottenDeadRecord: (ForgottenDead & RecordPlace) | undefined;
-  /** Got a ready job since waiting claims were last looked at. */
+  /** Whether a job became ready since waiting claims were last checked. */
   gained = false;
   readonly #columns: JobColumns;
   readonly #byName = new Map<string, Lane>();
@@ -100,23 +101,22 @@ export class QueueLanes {
     this.readyLanes = new LaneHeap(columns);
     this.completed = new RetentionRing(name, STATE.completed, completed, completed.count);
     this.cancelled = new RetentionRing(name, STATE.cancelled, cancelled, cancelled.count);
-    // A dead job may come back, so what is forgotten must not depend on the options that a replay is made with.
+    // Dead jobs can be redriven, so their eviction must not depend on the options in effect during a replay.
     this.dead = new RetentionRing(name, STATE.dead, dead, Number.POSITIVE_INFINITY);
   }
 
-  /** Where jobs in this state are remembered. */
+  /** The ring that retains jobs in this state. `undefined` for unfinished states. */
   ringOf(state: number): RetentionRing | undefined {
     if (state === STATE.completed) return this.completed;
     if (state === STATE.cancelled) return this.cancelled;
     return state === STATE.dead ? this.dead : undefined;
   }
 
-  /** A replay meets ended jobs in the order in which they were moved. */
+  /** Needed after a replay, which finds finished jobs in the order in which compaction moved them. */
   sortEnded(): void {
     for (const ring of [this.completed, this.cancelled, this.dead]) ring.sort();
   }
 
-  /** Its lanes at present. */
   lanesNow(): Iterable<Lane> {
     return this.#byName.values();
   }
@@ -138,7 +138,7 @@ export class QueueLanes {
     return lane;
   }
 
-  /** There is no job in the lane. */
+  /** The lane must be empty. */
   dropLane(lane: Lane): void {
     this.#byName.delete(lane.name);
   }
@@ -153,5 +153,59 @@ export class QueueLanes {
       dead: stateCounts[STATE.dead]!,
       cancelled: stateCounts[STATE.cancelled]!,
     };
+  }
+}
+
+/** The lanes of one queue that have ready jobs, ordered by their first job. A claim never visits an empty lane. */
+export class LaneHeap extends IndexedHeap {
+  readonly #columns: JobColumns;
+  /** Indexed by lane number, which is assigned each time a lane enters the heap. */
+  readonly #lanes: (Lane | undefined)[] = [];
+  readonly #freeNumbers: number[] = [];
+
+  constructor(columns: JobColumns) {
+    super();
+    this.#columns = columns;
+  }
+
+  /** The lane whose first job is next to be claimed. `undefined` if no job is ready. */
+  get first(): Lane | undefined {
+    return this.size === 0 ? undefined : this.#lanes[this.top];
+  }
+
+  /** In no particular order. */
+  *all(): Iterable<Lane> {
+    for (let position = 0; position < this.size; position++) yield this.#lanes[this.at(position)]!;
+  }
+
+  /** Call when the lane's first job has changed or the lane has become empty. */
+  update(lane: Lane): void {
+    const isIn = lane.number >= 0;
+    if (lane.ready.size === 0) {
+      if (isIn) this.remove(lane);
+    } else if (isIn) this.reorder(lane.position);
+    else this.#add(lane);
+  }
+
+  /** Hides the lane from claims until the next `update`. */
+  remove(lane: Lane): void {
+    this.removeAt(lane.position);
+    this.#lanes[lane.number] = undefined;
+    this.#freeNumbers.push(lane.number);
+    lane.number = -1;
+  }
+
+  #add(lane: Lane): void {
+    lane.number = this.#freeNumbers.pop() ?? this.#lanes.length;
+    this.#lanes[lane.number] = lane;
+    this.push(lane.number);
+  }
+
+  protected override before(first: number, second: number): boolean {
+    return ranksBefore(this.#columns, this.#lanes[first]!.ready.top, this.#lanes[second]!.ready.top);
+  }
+
+  protected override place(number: number, position: number): void {
+    this.#lanes[number]!.position = position;
   }
 }

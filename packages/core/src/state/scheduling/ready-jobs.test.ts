@@ -14,7 +14,7 @@ const step = fc.record({
   aheadMs: fc.constantFrom(0, 0, 0, 5, 50),
 });
 
-/** All jobs of a lane as a list that is sorted whenever somebody looks. */
+/** A reference model of a lane: a list that is sorted on every read. */
 class Lane {
   readonly columns = new JobColumns();
   readonly ready: ReadyJobs;
@@ -33,7 +33,7 @@ class Lane {
     this.#push(slot, priority);
   }
 
-  /** With its former rank, as after a retry. */
+  /** Adds a job back with its previous rank, as a retry does. */
   comeBack(which: number, priority: number): void {
     const slot = this.gone.splice(which % this.gone.length, 1)[0];
     if (slot !== undefined) this.#push(slot, priority);
@@ -71,7 +71,7 @@ class Lane {
   }
 }
 
-function act(
+function action(
   lane: Lane,
   index: number,
   { act: what, which, priority, aheadMs }: typeof step extends fc.Arbitrary<infer Step> ? Step : never,
@@ -86,12 +86,12 @@ function act(
 }
 
 describe('ReadyJobs', () => {
-  it('is headed by the first of a sorted list, whether jobs come in order or not', () => {
+  it('has the same first job as a sorted list, whether or not jobs arrive in order', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: JOBS, size: 'max' }), (steps) => {
         const lane = new Lane();
         for (const [index, each] of steps.entries()) {
-          act(lane, index, each);
+          action(lane, index, each);
           const sorted = lane.sorted();
           expect(lane.ready.size).toBe(sorted.length);
           if (sorted.length === 0) continue;
@@ -105,14 +105,14 @@ describe('ReadyJobs', () => {
     );
   });
 
-  it('gives all jobs in order, of those that came in order and those between them', () => {
+  it('returns in-order and out-of-order arrivals in one merged order', () => {
     const lane = new Lane();
     for (let job = 0; job < 5000; job++) lane.come(job % 50 === 49 ? 0 : 1, job % 7 === 0 ? 500 : job);
     const sorted = lane.sorted().slice();
     expect(sorted.map(() => take(lane))).toEqual(sorted);
   });
 
-  it('keeps its order where the first job stands so long that the places of the line are used up', () => {
+  it('keeps its order when the head waits until the FIFO runs out of positions', () => {
     const lane = new Lane(new SlotFifo(BLOCK_SLOTS));
     for (let job = 0; job < BLOCK_SLOTS; job++) lane.come(0, job);
     for (const slot of lane.sorted().slice(1, -1)) lane.leave(slot);

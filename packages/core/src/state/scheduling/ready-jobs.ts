@@ -2,13 +2,13 @@ import { SlotFifo } from '../collections/slot-fifo.js';
 import type { JobColumns } from '../jobs/job-columns.js';
 import { ReadyHeap, ranksBefore } from './job-heaps.js';
 
-/** In a job's `position`: it stands in the line, at the place that the other bits say. */
-const IN_LINE = 2 ** 30;
+/** Flag in a job's `position`: the job is in the FIFO, and the other bits are its position there. */
+const IN_FIFO = 2 ** 30;
 
 /**
- * The ready jobs of one lane, in the order in which they are claimed. Most come in that order: they stand in a line, where coming and going
- * costs the same however many there are. A job that ranks before the last one of the line stands in a heap, and so does one for which the
- * line has no place: the first job may wait for very long, while very many behind it are cancelled.
+ * The ready jobs of one lane, in claim order. Most jobs arrive in that order and go into a FIFO with O(1) insertion and
+ * removal. A job that ranks before the FIFO's tail goes into a heap. So does any job that arrives when the FIFO is out
+ * of positions, which happens if its head waits very long while many later jobs are cancelled.
  */
 export class ReadyJobs {
   readonly #columns: JobColumns;
@@ -27,12 +27,12 @@ export class ReadyJobs {
     return this.#line.size + this.#heap.size;
   }
 
-  /** The first job. Only with `size > 0`. */
+  /** The first job. Requires `size > 0`. */
   get top(): number {
     return this.#top;
   }
 
-  /** No job here has a greater priority number. There may have been one that had it. */
+  /** An upper bound on the priority numbers in this lane. */
   get lastPriority(): number {
     return this.#lastPriority;
   }
@@ -46,14 +46,14 @@ export class ReadyJobs {
   }
 
   /**
-   * Pushes `slots` from `from` to `end`, which have the priority of the leader and rank behind it, in order.
-   * @returns false, with nothing pushed, unless the leader is the last of the line and there is room behind it
+   * Appends `slots[from..end)`, which must have the priority of `leader` and follow it in rank order.
+   * @returns false, having pushed nothing, unless `leader` is the FIFO's tail and its block has enough space
    */
   pushBehind(leader: number, slots: Uint32Array, from: number, end: number): boolean {
     const line = this.#line;
     if (line.size === 0 || line.last !== leader || line.freeInBlock < end - from) return false;
     const { position } = this.#columns;
-    const first = IN_LINE + line.pushAll(slots, from, end);
+    const first = IN_FIFO + line.pushAll(slots, from, end);
     for (let index = from; index < end; index++) position[slots[index]!] = first + (index - from);
     return true;
   }
@@ -63,11 +63,11 @@ export class ReadyJobs {
     this.#findTop();
   }
 
-  /** Puts a job where it belongs after its rank changed. */
+  /** Repositions a job after its rank changed. */
   reorder(slot: number): void {
     this.#lastPriority = Math.max(this.#lastPriority, this.#columns.priority[slot]!);
     const position = this.#columns.position[slot]!;
-    if (position < IN_LINE) {
+    if (position < IN_FIFO) {
       this.#heap.reorder(position);
     } else {
       this.#takeOut(slot);
@@ -76,9 +76,7 @@ export class ReadyJobs {
     this.#findTop();
   }
 
-  /**
-   * Visits jobs from the first ones on: those that rank behind one for which `visit` answers false may be left out, and no others.
-   */
+  /** Visits jobs starting with the first. When `visit` returns false, jobs that rank after that job may be skipped. */
   visitDown(visit: (slot: number) => boolean): void {
     this.#line.visit(visit);
     this.#heap.visitDown(visit);
@@ -87,13 +85,13 @@ export class ReadyJobs {
   #place(slot: number): void {
     const line = this.#line;
     if (line.isFull || (line.size > 0 && !ranksBefore(this.#columns, line.last, slot))) this.#heap.push(slot);
-    else this.#columns.position[slot] = IN_LINE + line.push(slot);
+    else this.#columns.position[slot] = IN_FIFO + line.push(slot);
   }
 
   #takeOut(slot: number): void {
     const position = this.#columns.position[slot]!;
-    if (position < IN_LINE) this.#heap.removeAt(position);
-    else this.#line.removeAt(position - IN_LINE);
+    if (position < IN_FIFO) this.#heap.removeAt(position);
+    else this.#line.removeAt(position - IN_FIFO);
   }
 
   #findTop(): void {

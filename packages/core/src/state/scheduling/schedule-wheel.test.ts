@@ -23,7 +23,7 @@ function stage() {
       wheel.push(slot);
       return slot;
     },
-    /** Ids of what is due, in the order in which they come out. */
+    /** Removes the due jobs and returns their ids in order. */
     fire(nowMs: number, movesMax = 0): number[] {
       wheel.advance(nowMs, movesMax);
       const ids: number[] = [];
@@ -38,7 +38,7 @@ function stage() {
   };
 }
 
-/** From a moment to years, and the same times again and again. */
+/** Delays from milliseconds to years, with many duplicates. */
 const distanceMs = fc.oneof(
   fc.integer({ min: 1, max: 5 * SECOND_MS }),
   fc.integer({ min: 1, max: DAY_MS }),
@@ -58,30 +58,31 @@ const step = fc.oneof(
 );
 
 describe('ScheduleWheel', () => {
-  it('gives back what is due as a sorted list does, however time passes', () => {
+  it('returns due jobs like a sorted list, however time advances', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 60, size: 'max' }), (steps) => {
         const { columns, wheel, add, fire } = stage();
         const waiting = new Map<number, { id: number; runAtMs: number }>();
         let nowMs = NOW_MS;
-        for (const { act, ms, count } of steps) {
-          if (act === 'add') {
+        for (const { act: action, ms, count } of steps) {
+          if (action === 'add') {
             for (let index = 0; index < count; index++) {
               const runAtMs = Math.min(nowMs + ms * (index % 3), LAST_MS);
               const slot = add(runAtMs, nowMs);
               waiting.set(slot, { id: columns.id[slot]!, runAtMs });
             }
-          } else if (act === 'remove') {
+          } else if (action === 'remove') {
             for (const slot of [...waiting.keys()].slice(ms % 50, (ms % 50) + count)) {
               wheel.remove(slot);
               waiting.delete(slot);
               columns.state[slot] = 0;
               columns.free(slot);
             }
-          } else if (act === 'setBack') {
+          } else if (action === 'setBack') {
             nowMs = Math.max(0, nowMs - (ms % (400 * DAY_MS)));
           } else {
-            nowMs = act === 'pass' ? Math.min(nowMs + ms, LAST_MS) : Math.max(nowMs, Math.min(wheel.nextMs, LAST_MS));
+            nowMs =
+              action === 'pass' ? Math.min(nowMs + ms, LAST_MS) : Math.max(nowMs, Math.min(wheel.nextMs, LAST_MS));
           }
           const due = [...waiting].filter(([, { runAtMs }]) => runAtMs <= nowMs);
           due.sort(([, one], [, other]) => one.runAtMs - other.runAtMs || one.id - other.id);
@@ -96,7 +97,7 @@ describe('ScheduleWheel', () => {
     );
   });
 
-  it('names a time that comes nearer with every look, until the first job is due', () => {
+  it('reports wake-up times that approach the first due job', () => {
     const { wheel, add, fire } = stage();
     const runAtMs = NOW_MS + 300 * DAY_MS + 12_345;
     add(runAtMs, NOW_MS);
@@ -114,7 +115,7 @@ describe('ScheduleWheel', () => {
     expect(wheel.nextMs).toBe(Number.POSITIVE_INFINITY);
   });
 
-  it('takes a great bucket apart in steps before its time, so that nothing is left to do then', () => {
+  it('cascades a large bucket in steps, finishing before it is due', () => {
     const { wheel, add, fire } = stage();
     const runAtMs = NOW_MS + 30 * DAY_MS;
     for (let index = 0; index < 10_000; index++) add(runAtMs + (index % 100), NOW_MS);
@@ -130,7 +131,7 @@ describe('ScheduleWheel', () => {
     expect(fire(runAtMs + 100)).toHaveLength(10_000);
   });
 
-  it('keeps new jobs in order while the clock says less than it has said', () => {
+  it('keeps new jobs in order after the clock was set back', () => {
     const { add, fire } = stage();
     add(NOW_MS + 2 * DAY_MS, NOW_MS);
     expect(fire(NOW_MS + DAY_MS)).toEqual([]);

@@ -3,37 +3,40 @@ import { RingBits } from '../collections/ring-bits.js';
 import type { JobColumns } from '../jobs/job-columns.js';
 import { ScheduleHeap } from './job-heaps.js';
 
-/** Times are told apart by the heap alone within a tick. */
+/** The wheel's resolution. Only the heap orders jobs within a tick. */
 const TICK_MS = 1024;
-/** In the year 2109. Later times lie together in the last bucket. */
+/** Falls in the year 2109. All later times share the last bucket. */
 const TICK_MAX = 2 ** 32 - 1;
-/** Widths of the buckets of each level, as powers of two, in ticks: a second, four minutes, eighteen hours, half a year. */
+/** Bucket width per level, as log2 of ticks: about a second, four minutes, eighteen hours and half a year. */
 const SHIFTS = [0, 8, 16, 24] as const;
-/** Buckets of a level. Twice as many as fit into one bucket of the next level, which can therefore be taken apart before its time. */
+/** Buckets per level. A level spans two buckets of the next level, so those can be cascaded ahead of time. */
 const RING = 512;
-/** Added to the cell of a job in a bucket; others are positions in the heap. */
+/** Flag in a job's `position`: the other bits are a bucket cell rather than a heap position. */
 const IN_BUCKET = 2 ** 30;
 
 /**
- * Scheduled jobs of all queues, by the time they become due, then by id. Only those that are due soon stand in a heap. The others lie in
- * buckets, in no order, each level of which is coarser than the one before it; a bucket is taken apart into finer ones, and one of the finest into the
- * heap. So inserting and taking out cost the same however many jobs wait for a later time, and a job is moved four times at most.
+ * A hierarchical timing wheel for the scheduled jobs of all queues, ordered by due time, then id. Only jobs that are
+ * due soon are in a heap. The rest are in unordered buckets, each level coarser than the last. A bucket cascades into
+ * finer buckets, and the finest into the heap. Insertion and removal therefore do not depend on the number of later
+ * jobs, and a job moves at most four times.
  *
- * A bucket is taken apart from half its width before its time on, in steps, so that a great one holds nothing up. Where that was
- * not done in time (the process slept, the clock was set forward) `advance` does the rest at once: what is due is always in the heap.
+ * A bucket starts to cascade half its width ahead of time, in steps, so that a large bucket does not block the engine.
+ * If that falls behind (the process slept or the clock jumped), `advance` finishes it at once: due jobs are always in
+ * the heap.
  *
- * The wheel never turns back. While a clock that was set back says earlier times than it has reached, new jobs go into the heap. That costs time, not order.
+ * The wheel never turns back. While the clock is behind the wheel, new jobs go into the heap, which is slower but
+ * correct.
  */
 export class ScheduleWheel {
   readonly #columns: JobColumns;
   readonly #near: ScheduleHeap;
   readonly #far: FarCells;
   readonly #taken = SHIFTS.map(() => new RingBits(RING));
-  /** Jobs of this tick and all before it are in the heap. */
+  /** Jobs due in this tick or earlier are in the heap. */
   #reachedTick = 0;
-  /** No bucket begins before it; there may be none that begins then, if jobs were taken out. */
+  /** A lower bound on the start of the next non-empty bucket. It may be early if jobs were removed. */
   #nextTick = Number.POSITIVE_INFINITY;
-  /** The same for the time from which on a bucket can be taken apart; and the level of that bucket. */
+  /** A lower bound on the time at which the next bucket can start to cascade, and that bucket's level. */
   #nextStepMs = Number.POSITIVE_INFINITY;
   #nextStepLevel = 0;
 
@@ -47,19 +50,19 @@ export class ScheduleWheel {
     return this.#near.size + this.#far.cellsInUse;
   }
 
-  /** Jobs that are not in order yet. */
+  /** The number of jobs not yet in the heap. */
   get inBuckets(): number {
     return this.#far.cellsInUse;
   }
 
-  /** The job that became due first, if any is due. Only after `advance` to this time. */
+  /** The earliest due job, if any. Call `advance(nowMs)` first. */
   firstDue(nowMs: number): number | undefined {
     if (this.#near.size === 0) return undefined;
     const slot = this.#near.top;
     return this.#columns.runAtMs[slot]! <= nowMs ? slot : undefined;
   }
 
-  /** Wall-clock time at which `advance` has something to do or a job becomes due, whichever comes first; Infinity without jobs. */
+  /** The wall-clock time at which `advance` next has work or a job becomes due. Infinity if the wheel is empty. */
   get nextMs(): number {
     if (this.size === 0) return Number.POSITIVE_INFINITY;
     const dueMs = this.#near.size === 0 ? Number.POSITIVE_INFINITY : this.#columns.runAtMs[this.#near.top]!;
@@ -81,13 +84,13 @@ export class ScheduleWheel {
     if (this.#far.isEmpty(bucket)) this.#taken[levelOf(bucket)]!.clear(bucket % RING);
   }
 
-  /** Brings all that is due into the heap, and takes at most `movesMax` jobs further than they have to be. */
+  /** Moves all due jobs into the heap, and cascades at most `movesMax` other jobs ahead of time. */
   advance(nowMs: number, movesMax: number): void {
     const tick = tickOf(nowMs);
     while (this.#nextTick <= tick) this.#reach(this.#nextTick);
     this.#reachedTick = Math.max(this.#reachedTick, tick);
     let left = movesMax;
-    while (left > 0 && this.#nextStepMs <= nowMs) left -= this.#takeApart(nowMs, left);
+    while (left > 0 && this.#nextStepMs <= nowMs) left -= this.#cascade(nowMs, left);
   }
 
   #startAt(tick: number): void {
@@ -114,7 +117,7 @@ export class ScheduleWheel {
     this.#far.addTo(bucket, slot);
   }
 
-  /** There is a bucket of this level that the tick belongs to. */
+  /** Updates the next tick and step time for the bucket at `level` that contains `tick`. */
   #expect(level: number, tick: number): void {
     const startTick = ((tick >>> SHIFTS[level]!) << SHIFTS[level]!) >>> 0;
     this.#nextTick = Math.min(this.#nextTick, startTick);
@@ -124,7 +127,7 @@ export class ScheduleWheel {
     this.#nextStepLevel = level;
   }
 
-  /** Looks for the next buckets anew. */
+  /** Recomputes the next tick and step time. */
   #plan(): void {
     this.#nextTick = Number.POSITIVE_INFINITY;
     this.#nextStepMs = Number.POSITIVE_INFINITY;
@@ -134,14 +137,14 @@ export class ScheduleWheel {
     }
   }
 
-  /** Of the next bucket of a level that holds a job: its first tick in widths of the level. */
+  /** The start of the level's next non-empty bucket, in units of the level's bucket width. */
   #nextNumber(level: number): number | undefined {
     const reached = this.#reachedTick >>> SHIFTS[level]!;
     const steps = this.#taken[level]!.stepsToNext(reached % RING);
     return steps === 0 ? undefined : reached + steps;
   }
 
-  /** The wheel comes to a tick at which buckets may begin. */
+  /** Advances to `tick` and empties the buckets that start there. */
   #reach(tick: number): void {
     this.#reachedTick = Math.max(this.#reachedTick, tick);
     for (let level = SHIFTS.length - 1; level >= 0; level--) {
@@ -150,8 +153,8 @@ export class ScheduleWheel {
     this.#plan();
   }
 
-  /** Moves jobs out of a bucket whose time has not come. @returns how many */
-  #takeApart(nowMs: number, movesMax: number): number {
+  /** Cascades jobs from a bucket ahead of time. @returns how many */
+  #cascade(nowMs: number, movesMax: number): number {
     const level = this.#nextStepLevel;
     const number = this.#nextNumber(level);
     const isMeant = number !== undefined && this.#isStepDue(number, nowMs);
@@ -169,7 +172,7 @@ export class ScheduleWheel {
     let moved = 0;
     for (; moved < movesMax && !this.#far.isEmpty(bucket); moved++) {
       const slot = this.#far.takeFrom(bucket);
-      // One of the finest goes into the heap as a whole, though its tick has perhaps not been reached.
+      // Jobs in the finest level go straight to the heap, even if their tick has not been reached.
       if (level === 0) this.#near.push(slot);
       else this.#place(slot);
     }

@@ -7,7 +7,7 @@ import { JobTable } from '../jobs/job-table.js';
 const BACKOFF = { kind: 'fixed', baseMs: 1, maxMs: 1, jitter: 'none' } as const;
 const NOW_MS = 1_700_000_000_000;
 
-/** What happens to the jobs, by their numbers. */
+/** A step that applies an event to the job with a given number. */
 const anyStep = fc.record({
   kind: fc.constantFrom('enqueue', 'enqueue', 'enqueue', 'lease', 'ack', 'retry', 'runNow', 'reprioritise', 'cancel'),
   job: fc.nat({ max: 40 }),
@@ -17,8 +17,8 @@ const anyStep = fc.record({
 });
 type Step = typeof anyStep extends fc.Arbitrary<infer One> ? One : never;
 
-/** A table that is led through steps as a replay would; those that LIFECYCLE refuses are left out. */
-class Led {
+/** Applies steps to a table as a replay would, skipping those that LIFECYCLE forbids. */
+class ReplayedTable {
   readonly table = new JobTable(retainLast(10));
   #location = 100;
   #token = 0;
@@ -55,7 +55,7 @@ class Led {
     if (kind === 'cancel' && (waits || isLeased)) table.cancel(slot, NOW_MS, location);
   }
 
-  /** Ids in the order in which they would be claimed, and those that wait in the order in which they become due. */
+  /** The ids of ready jobs in claim order, and of scheduled jobs in due order. */
   orders() {
     const { table } = this;
     const queue = table.shapes.queueFor('q');
@@ -75,36 +75,39 @@ class Led {
   }
 }
 
-describe('jobs that a replay leaves unordered', () => {
-  it('stand where the live path would have put them, whatever happened to them', () => {
+describe('ordering waiting jobs after a replay', () => {
+  it('gives the same order as the running engine for any sequence of events', () => {
     fc.assert(
       fc.property(fc.array(anyStep, { maxLength: 120 }), (steps) => {
-        expect(new Led(steps, true).orders()).toEqual(new Led(steps, false).orders());
+        expect(new ReplayedTable(steps, true).orders()).toEqual(new ReplayedTable(steps, false).orders());
       }),
       { numRuns: 300 },
     );
   });
 
-  it('stand there too when thousands alike follow each other, and can be taken out where they stand', () => {
+  it('gives the same order for thousands of identical jobs, which can then be removed', () => {
     const anyRun = fc.tuple(anyStep, fc.constantFrom(1, 2, 17, 300, 4500));
     fc.assert(
       fc.property(fc.array(anyRun, { maxLength: 12 }), (runs) => {
         const steps = runs.flatMap(([step, times]) => new Array<Step>(step.kind === 'enqueue' ? times : 1).fill(step));
-        expect(new Led(steps, true).orders()).toEqual(new Led(steps, false).orders());
+        expect(new ReplayedTable(steps, true).orders()).toEqual(new ReplayedTable(steps, false).orders());
       }),
       { numRuns: 60 },
     );
   });
 
-  it('are claimed by their ranks where those fall while their ids rise', () => {
+  it('orders by rank when ranks decrease while ids increase', () => {
     const step = { kind: 'enqueue', job: 2, priority: 0, delayMs: 0, name: 'a' } as const;
-    const led = new Led([step, { ...step, delayMs: 5000 }, step, step, { ...step, kind: 'runNow' }], true);
-    expect(led.orders().ready).toEqual([1, 3, 2, 4]);
+    const replayed = new ReplayedTable(
+      [step, { ...step, delayMs: 5000 }, step, step, { ...step, kind: 'runNow' }],
+      true,
+    );
+    expect(replayed.orders().ready).toEqual([1, 3, 2, 4]);
   });
 
-  it('wake the claims that wait for their queue', () => {
+  it('wakes the claims that are waiting for those queues', () => {
     const step = { kind: 'enqueue', job: 0, priority: 0, delayMs: 0, name: 'a' } as const;
-    const { table } = new Led([step], true);
+    const { table } = new ReplayedTable([step], true);
     expect(table.waiting.takeGained().map(({ name }) => name)).toEqual(['q']);
   });
 });

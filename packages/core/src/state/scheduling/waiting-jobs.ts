@@ -4,15 +4,15 @@ import type { Lane, QueueLanes } from './lane.js';
 import { LaneBatches } from './lane-batches.js';
 import { ScheduleWheel } from './schedule-wheel.js';
 
-/** Where the jobs stand that wait: ready ones in their lanes, scheduled ones in the wheel. */
+/** Orders the waiting jobs: ready jobs in their lanes and scheduled jobs in the timing wheel. */
 export class WaitingJobs {
   readonly scheduled: ScheduleWheel;
   readonly #columns: JobColumns;
-  /** Queues that got a ready job since `takeGained`. */
+  /** Queues in which a job became ready since the last `takeGained`. */
   #gained: QueueLanes[] = [];
-  /** They stand nowhere, until `order`. */
+  /** While true, jobs are not added to the lanes or the wheel. See `order`. */
   #unordered = false;
-  /** By slot: how often. These stand nowhere either. */
+  /** `withhold` counts by slot. Withheld jobs are in neither the lanes nor the wheel. */
   readonly #withheld = new Map<number, number>();
 
   constructor(columns: JobColumns) {
@@ -21,16 +21,16 @@ export class WaitingJobs {
   }
 
   /**
-   * For a replay: most jobs of a log come to their end in it, so where they stood meanwhile is of no use. Nothing may ask for the first one
-   * before `order`.
+   * Suspends ordering during replay, where most jobs finish before their order matters. Call `order` before any claim.
    */
   leaveUnordered(): void {
     this.#unordered = true;
   }
 
   /**
-   * @param rising all slots by the ids of their jobs, which is the order in which most are claimed; NONE may stand between them
-   * @param laneOf of a job by its slot
+   * Orders all waiting jobs after a replay.
+   * @param rising all slots in id order, which is usually claim order; may contain NONE
+   * @param laneOf returns the lane of a slot
    */
   order(rising: Iterable<Uint32Array>, laneOf: (slot: number) => Lane): void {
     this.#unordered = false;
@@ -49,7 +49,7 @@ export class WaitingJobs {
     }
   }
 
-  /** Does nothing for a job that does not wait. */
+  /** Does nothing unless the state is ready or scheduled. */
   enter(slot: number, state: number, lane: Lane): void {
     if (state !== STATE.ready && state !== STATE.scheduled) return;
     if (state === STATE.scheduled && this.#columns.attemptsOf(slot) > 0) lane.countRetrying(1);
@@ -57,7 +57,7 @@ export class WaitingJobs {
     else this.#place(slot, state, lane);
   }
 
-  /** Does nothing for a job that does not wait. */
+  /** Does nothing unless the state is ready or scheduled. */
   leave(slot: number, state: number, lane: Lane): void {
     const position = this.#columns.position[slot]!;
     if (state === STATE.ready && position !== NONE) lane.removeReady(slot);
@@ -66,12 +66,15 @@ export class WaitingJobs {
     if (this.#columns.attemptsOf(slot) > 0) lane.countRetrying(-1);
   }
 
-  /** From its next `enter` on the job neither becomes due nor is claimed, until `admit` was called as often as this. All else may happen to it. */
+  /**
+   * From its next `enter`, the job cannot become due or be claimed until `admit` has been called once per `withhold`.
+   * All other transitions remain possible.
+   */
   withhold(slot: number): void {
     this.#withheld.set(slot, (this.#withheld.get(slot) ?? 0) + 1);
   }
 
-  /** @param laneOf asked only if the job still waits */
+  /** Undoes one `withhold`. `laneOf` is called only if the job is still waiting. */
   admit(slot: number, laneOf: (slot: number) => Lane): void {
     const left = this.#withheld.get(slot)! - 1;
     if (left > 0) {
@@ -82,13 +85,13 @@ export class WaitingJobs {
     this.#placeIfWaiting(slot, laneOf);
   }
 
-  /** The rank of a ready job has changed. */
+  /** Call when the rank of a ready job has changed. */
   reorder(slot: number, lane: Lane): void {
     const position = this.#columns.position[slot]!;
     if (position !== NONE) lane.reorderReady(slot);
   }
 
-  /** Waiting claims of the queue are looked at again. */
+  /** Marks the queue so that its waiting claims are checked again. */
   wake(queue: QueueLanes): void {
     if (queue.gained) return;
     queue.gained = true;
@@ -123,7 +126,10 @@ export class WaitingJobs {
   }
 }
 
-/** How far the jobs from `from` on, whose ids rise, are ready, have the shape and priority of the leader, and each rank behind the one before. */
+/**
+ * Finds the end of the run from `from` in which all jobs are ready, share the leader's shape and priority, and are in
+ * rank order. The ids in `slots` must be increasing.
+ */
 function endOfFollowers(columns: JobColumns, leader: number, slots: Uint32Array, from: number): number {
   const { state, shape, priority, rankAtMs } = columns;
   const { ready } = STATE;
