@@ -18,7 +18,7 @@ beforeAll(async () => {
   await store.enqueue([{ queue: 'dies', name: 'n', payload: '"dies"', maxAttempts: 1 }]);
   const error = { class: 'Error', message: 'failed' };
   for (const job of await store.claim({ ...claim, queues: ['dies'] })) {
-    // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
+    // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
     await store.fail([{ ...job, error, then: 'dead' }]);
   }
   await store.enqueue(['lost', 'kept'].map((name) => ({ queue: 'done', name, payload: '1' })));

@@ -12,7 +12,7 @@ async function sampleLog(): Promise<{ directory: string; ids: string[] }> {
   const stored = await store.enqueue([...hooks, { queue: 'mail', name: 'send\u001b[2J', payload: '"webhook down"' }]);
   const claimed = await store.claim({ queues: ['webhooks'], limit: 40, leaseMs: 60_000, worker: 'w' });
   const error = { class: 'HttpError', message: 'hook was removed\u0007' };
-  // biome-ignore lint/suspicious/noThenProperty: a field of the contract, never awaited
+  // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
   await store.fail(claimed.map(({ id, token }) => ({ id, token, error, then: 'dead' })));
   await store.close();
   return { directory, ids: stored.map(({ id }) => id) };
@@ -132,7 +132,7 @@ it('does not import a job again after it died and was retried', async () => {
   expect((await importLine()).out).toContain('Imported 1 job.');
   const store = await openLogStore({ directory });
   const [job] = await store.claim({ queues: ['sms'], limit: 1, leaseMs: 60_000, worker: 'w' });
-  // biome-ignore lint/suspicious/noThenProperty: a field of the contract, never awaited
+  // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
   await store.fail([{ ...job!, error: { class: 'Error', message: 'no' }, then: 'dead' }]);
   await store.close();
   await json('retry', directory, 'sms');

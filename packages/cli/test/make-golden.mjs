@@ -48,9 +48,9 @@ if (!sent || !silent || !retried || !dead || !released) throw new Error('Expecte
 await first.ack([{ ...sent, result: '{"sent":true}' }, silent]);
 const error = { class: 'TypeError', message: 'no address\u202e', stack: 'TypeError: no address\n    at send' };
 await first.fail([
-  // biome-ignore lint/suspicious/noThenProperty: the contract's word; nothing awaits these objects
+  // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
   { ...retried, error, then: 'backoff' },
-  // biome-ignore lint/suspicious/noThenProperty: as above
+  // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
   { ...dead, error, then: 'dead' },
 ]);
 await first.release([released]);

@@ -48,7 +48,7 @@ async function end(store: LogStore, how: 'acked' | 'dead') {
   await store.enqueue([JOB]);
   const [job] = await store.claim({ queues: ['q'], limit: 1, leaseMs: 60_000, worker: 'w' });
   if (how === 'acked') await store.ack([job!]);
-  // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
+  // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
   else await store.fail([{ ...job!, error: { class: 'Error', message: 'failed' }, then: 'dead' }]);
   return job!;
 }

@@ -61,7 +61,7 @@ async function requireTwo(source: MovableStore, target: MovableStore): Promise<v
   throw new CommandError(
     EXIT.rejected,
     `${source.location} and ${target.location} are the same store.`,
-    'Choose another target. --schema applies to both sides, so to change schemas within a database, move via a directory.',
+    'Choose another target. --schema applies to both sides, so move via a directory to change the schema.',
   );
 }
 
@@ -84,7 +84,7 @@ async function compareWith(
     throw new CommandError(
       EXIT.rejected,
       `The target already contains this store, but it differs from the source. ${error.message}`,
-      'Nothing was changed. If the application uses the target, the move is already done. Otherwise choose another target.',
+      'Nothing was changed. If the application uses the target, the move is done. Otherwise choose another target.',
       cause,
     );
   }

@@ -97,7 +97,7 @@ describe.each(DATABASES)('with $kind', ({ kind, variable, local, query, open, dr
       expect(await command('import', ['-'], input)).toContain('Imported 0 jobs');
       const [job] = await application.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'w' });
       expect(job?.payload).toBe('["4\\u0032"]');
-      // biome-ignore lint/suspicious/noThenProperty: a field of the contract, never awaited
+      // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
       await application.fail([{ ...job!, error: { class: 'Error', message: 'no' }, then: 'dead' }]);
       expect(jsonLines(await command('export', ['dead']))).toMatchObject([{ payloadText: job?.payload }]);
       expect(await command('retry', ['mail', 'dead'])).toBe('Retried 1 job.\n');

@@ -88,7 +88,7 @@ async function waiting(store: JobStore): Promise<void> {
     const ref = await one(store, 'retried');
     const lines = [{ atMs: attempt, text: `line ${attempt} ${NASTY}` }];
     await store.note?.([{ ...ref, progress: `{"at":${attempt}}`, lines, droppedLines: attempt }]);
-    // biome-ignore lint/suspicious/noThenProperty: the contract's word; never awaited
+    // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
     await store.fail([{ ...ref, error, then: { retryInMs: attempt === 2 ? HOUR_MS : 0 } }]);
   }
   await store.release([await one(store, 'released')]);
@@ -109,7 +109,7 @@ async function ended(store: JobStore): Promise<void> {
   for (const then of ['dead', 'dead', 'cancel'] as const)
     await store.fail([{ ...(await one(store, 'ended')), error, then }]);
   const revived = await one(store, 'ended');
-  // biome-ignore lint/suspicious/noThenProperty: as above
+  // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
   await store.fail([{ ...revived, error: { class: 'E', message: '' }, then: 'dead' }]);
   await store.redrive({ ids: [revived.id] }, BY);
   const cancelled = await one(store, 'ended');

@@ -47,7 +47,7 @@ async function workOn(store: LogStore) {
   const refs = leased.map(({ id, token }) => ({ id, token }));
   const error = { class: 'Error', message: 'no' };
   await store.ack(refs.slice(0, 10).map((ref) => ({ ...ref, result: '"done"' })));
-  // biome-ignore lint/suspicious/noThenProperty: the contract's word; never awaited
+  // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
   await store.fail(refs.slice(10, 15).map((ref) => ({ ...ref, error, then: 'dead' })));
   // The first makes all earlier frames durable, and the second records that fact.
   for (const payload of ['first', 'second']) {

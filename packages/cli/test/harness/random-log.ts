@@ -118,9 +118,9 @@ async function step(
     const error = { class: 'Error', message: 'm'.repeat(rng.below(40)) };
     const fate = rng.below(6);
     if (fate < 2) await store.ack([{ id, token, result: 'r'.repeat(rng.below(20)) }]);
-    // biome-ignore lint/suspicious/noThenProperty: the contract's word; never awaited
+    // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
     if (fate === 2) await store.fail([{ id, token, error, then: 'dead' }]);
-    // biome-ignore lint/suspicious/noThenProperty: as above
+    // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
     if (fate === 3) await store.fail([{ id, token, error, then: 'backoff' }]);
     if (fate === 4) await store.release([{ id, token }]);
   }

@@ -298,7 +298,7 @@ describe.each(DATABASES)('moving $kind to a log', ({ schemaFor }) => {
       for (let attempt = 0; attempt < 80; attempt++) {
         const [leased] = await store.claim({ queues: ['q'], limit: 1, leaseMs: 60_000, worker: 'w', waitMs: 5000 });
         const error = { class: 'E', message: `${attempt}` };
-        // biome-ignore lint/suspicious/noThenProperty: the contract's word; never awaited
+        // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
         await store.fail([{ id: leased!.id, token: leased!.token, error, then: { retryInMs: 0 } }]);
       }
       return job!.id;

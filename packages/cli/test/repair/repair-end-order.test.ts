@@ -24,7 +24,7 @@ async function end(store: LogStore, how: string, ids: readonly string[]): Promis
   const error = { class: 'Error', message: 'not needed' };
   if (how === 'acked') await store.ack(leases);
   else if (how === 'cancelled') await Promise.all(ids.map((id) => store.cancel({ ids: [id] }, BY)));
-  // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
+  // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
   else await store.fail(leases.map((lease) => ({ ...lease, error, then: how === 'dead' ? 'dead' : 'cancel' })));
 }
 

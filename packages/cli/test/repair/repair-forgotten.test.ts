@@ -15,7 +15,7 @@ async function enqueue(store: LogStore, name: string): Promise<string> {
 
 async function letDie(store: LogStore, name: string): Promise<void> {
   const [job] = await store.claim({ queues: ['q'], names: [name], limit: 1, leaseMs: 60_000, worker: 'w' });
-  // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
+  // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
   await store.fail([{ ...job!, error: { class: 'Error', message: 'in vain' }, then: 'dead' }]);
 }
 

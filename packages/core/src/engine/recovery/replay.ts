@@ -341,7 +341,7 @@ export class Replay implements LogReplay {
       this.#table.tokenOf(slot) === move.token;
     if (agrees) return;
     throw new RecordError(
-      `describes job ${id} as ${stateName(move.state)}, which does not match the ${stateName(state)} job in earlier records`,
+      `describes job ${id} as ${stateName(move.state)}, which does not match the known ${stateName(state)} job`,
     );
   }
 

@@ -181,12 +181,10 @@ export class JobTable {
     this.ended.keep(ring, slot, tag, endedOrder, resultBytes);
   }
 
-  /** Applies FORGOTTEN. */
   forgotten(name: string, forgotten: Forgotten, place: RecordPlace): void {
     this.ended.forgotten(this.shapes.queueFor(name), forgotten, place);
   }
 
-  /** Applies FORGOTTEN_DEAD. */
   forgottenDead(name: string, forgotten: ForgottenDead, place: RecordPlace): void {
     this.ended.forgottenDead(this.shapes.queueFor(name), forgotten, place);
   }
@@ -298,7 +296,6 @@ export class JobTable {
     this.columns.history[slot] = location;
   }
 
-  /** Applies WITHDRAW. */
   withdraw(slot: number, token: number, atMs: number, location: number): void {
     this.#requireLease(slot, token, EVENT.cancel);
     this.cancel(slot, atMs, location);
@@ -378,7 +375,6 @@ export class JobTable {
     columns.history[slot] = location;
   }
 
-  /** Applies one item of REMOVE. */
   remove(slot: number): void {
     this.#requireAllowed(slot, EVENT.remove);
     const { lane } = this.shapeOf(slot);

@@ -12,7 +12,8 @@ export interface Window {
 
 /*
  * REMEMBERED  what u8 (1 requests, 2 keys) · count u32 · count × …
- *   a request: order u64 (0: the location of this record) · atMs u64 · fingerprint 16 bytes · requestId str8 · form u8 · jobs u32 · firstId u64
+ *   a request: order u64 (0: the location of this record) · atMs u64 · fingerprint 16 bytes ·
+ *     requestId str8 · form u8 · jobs u32 · firstId u64
  *     form 0: all are ready · form 1: jobs × scheduled u8 · form 2: jobs × (id u64 · state u8 · outcome u8)
  *   a key: untilMs u64 · id u64 · queue str8 · key str8
  */
