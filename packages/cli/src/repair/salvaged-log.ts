@@ -101,13 +101,13 @@ class Salvage {
     const noFrame = lastSeq !== undefined && lastSeq < firstSeq;
     const recordsLost = noFrame ? 0 : left.lost;
     const place = { file: segment.name, offset, bytes: end - offset, problem, firstSeq, lastSeq };
-    const gap = { ...place, recordsSaved: left.whole.length, recordsLost };
+    const gap = { ...place, recordsSaved: left.intact.length, recordsLost };
     this.#reader.gapBegins?.(gap);
-    for (const at of left.whole) {
+    for (const at of left.intact) {
       this.#cursor.point(at, makeLocation(segment.number, offset + at - left.at));
       this.#reader.record(this.#cursor);
     }
-    if (left.whole.length > 0) this.#reader.frameEnd?.();
+    if (left.intact.length > 0) this.#reader.frameEnd?.();
     this.#reader.gapEnds?.(gap);
   }
 

@@ -37,7 +37,7 @@ function salvage(
     recordsCrc: 0,
   };
   const {
-    whole: intact,
+    intact,
     lost,
     at,
   } = findIntactRecords(window, {
@@ -50,7 +50,7 @@ function salvage(
     header: options.header ? header : undefined,
     heldNoRecords: false,
   });
-  return { whole: intact.map((place) => place - at - FRAME_HEADER_BYTES), lost };
+  return { intact.map((place) => place - at - FRAME_HEADER_BYTES), lost };
 }
 
 const row = [
@@ -68,22 +68,22 @@ function changed(at: number, value: number): Buffer {
 }
 
 it('recovers all records except the corrupted one', () => {
-  expect(salvage(changed(60, 9), { count: 4, header: true })).toEqual({ whole: [0, 104, 123], lost: 1 });
+  expect(salvage(changed(60, 9), { count: 4, header: true })).toEqual({ intact: [0, 104, 123], lost: 1 });
 });
 
 it('recovers the records after one with a corrupted length', () => {
   for (const at of [42, 43, 44, 45]) {
-    expect(salvage(changed(at, 77), { count: 4, header: true })).toEqual({ whole: [0, 104, 123], lost: 1 });
+    expect(salvage(changed(at, 77), { count: 4, header: true })).toEqual({ intact: [0, 104, 123], lost: 1 });
   }
 });
 
 it('recovers the leading records of a frame without a header, and detects when they fill it', () => {
-  expect(salvage(Buffer.concat(row), { count: 4, header: false })).toEqual({ whole: STARTS, lost: 0 });
+  expect(salvage(Buffer.concat(row), { count: 4, header: false })).toEqual({ intact: STARTS, lost: 0 });
   expect(salvage(Buffer.concat(row), { count: 4, header: false, frames: 2 })).toEqual({
-    whole: STARTS,
+    intact: STARTS,
     lost: undefined,
   });
-  expect(salvage(changed(60, 9), { count: 4, header: false })).toEqual({ whole: [0], lost: undefined });
+  expect(salvage(changed(60, 9), { count: 4, header: false })).toEqual({ intact: [0], lost: undefined });
 });
 
 it('never mistakes a record embedded in a payload for a real one', () => {
@@ -93,11 +93,11 @@ it('never mistakes a record embedded in a payload for a real one', () => {
   // The corrupted length makes the outer record end just before the embedded one.
   const bytes = Buffer.concat([host, behind]);
   bytes.writeUInt32LE(10, 0);
-  expect(salvage(bytes, { count: 2, header: true })).toEqual({ whole: [host.length], lost: 1 });
+  expect(salvage(bytes, { count: 2, header: true })).toEqual({ intact: [host.length], lost: 1 });
   // The outer record is the last in its frame.
   const last = Buffer.concat([behind, host]);
   last.writeUInt32LE(10, behind.length);
-  expect(salvage(last, { count: 2, header: true })).toEqual({ whole: [0], lost: 1 });
+  expect(salvage(last, { count: 2, header: true })).toEqual({ intact: [0], lost: 1 });
 });
 
 it('recovers nothing when two record sequences are possible', () => {
@@ -107,10 +107,10 @@ it('recovers nothing when two record sequences are possible', () => {
   const first = record(Buffer.alloc(12, 9));
   const bytes = Buffer.concat([first, outer]);
   bytes[2] = 1;
-  expect(salvage(bytes, { count: 2, header: true })).toEqual({ whole: [], lost: 2 });
+  expect(salvage(bytes, { count: 2, header: true })).toEqual({ intact: [], lost: 2 });
 });
 
 it('recovers nothing from zeros, and tolerates a length that exceeds the frame', () => {
-  expect(salvage(Buffer.alloc(200), { count: 3, header: true })).toEqual({ whole: [], lost: 3 });
-  expect(salvage(changed(3, 255), { count: 4, header: true })).toEqual({ whole: [42, 104, 123], lost: 1 });
+  expect(salvage(Buffer.alloc(200), { count: 3, header: true })).toEqual({ intact: [], lost: 3 });
+  expect(salvage(changed(3, 255), { count: 4, header: true })).toEqual({ intact: [42, 104, 123], lost: 1 });
 });

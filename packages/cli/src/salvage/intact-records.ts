@@ -9,7 +9,7 @@ export interface SalvagedRecords {
   /** The window offset at which the damaged range starts. */
   readonly at: number;
   /** The window offsets of the headers of intact records, in order. */
-  readonly whole: readonly number[];
+  readonly intact: readonly number[];
   /** The number of unrecoverable records. `undefined` if unknown. */
   readonly lost: number | undefined;
 }
@@ -29,7 +29,7 @@ interface Region {
  */
 export function findIntactRecords(window: ReadWindow, damage: Damage): SalvagedRecords {
   const { offset, end, header, heldNoRecords } = damage;
-  const none = { at: 0, whole: [], lost: heldNoRecords ? 0 : undefined };
+  const none = { at: 0, intact: [], lost: heldNoRecords ? 0 : undefined };
   const bytes = Math.min(end - offset, FRAME_BYTES_MAX);
   if (heldNoRecords || offset === 0 || bytes < FRAME_HEADER_BYTES + RECORD_HEADER_BYTES) return none;
   const at = window.load(offset, bytes);
@@ -45,31 +45,31 @@ function ofKnownFrame(region: Region, header: { readonly recordsBytes: number; r
   const chain = isComplete ? chainFrom(region, region.start, header.recordCount) : undefined;
   if (chain !== undefined) {
     const intact = chain.filter((at) => isIntact(region, at));
-    return { whole: intact, lost: header.recordCount - intact.length };
+    return { intact, lost: header.recordCount - intact.length };
   }
   const first = intactFrom(region, region.start, header.recordCount);
-  const last = isComplete ? rowAtEnd(region, first.end, header.recordCount - first.whole.length - 1) : [];
-  const intact = [...first.whole, ...last];
-  return { whole: intact, lost: header.recordCount - intact.length };
+  const last = isComplete ? rowAtEnd(region, first.end, header.recordCount - first.intact.length - 1) : [];
+  const intact = [...first.intact, ...last];
+  return { intact, lost: header.recordCount - intact.length };
 }
 
 /** Without a frame header, only the position of the first record is known. */
 function ofUnknownFrame(region: Region, { firstSeq, lastSeq }: Damage) {
-  const { whole: intact, end } = intactFrom(region, region.start, Number.POSITIVE_INFINITY);
+  const { intact, end } = intactFrom(region, region.start, Number.POSITIVE_INFINITY);
   const padding = region.bytes.subarray(end, region.end);
   const fillsOneFrame = firstSeq === lastSeq && padding.length < 8 && padding.every((byte) => byte === 0);
-  return { whole: intact, lost: fillsOneFrame && intact.length > 0 ? 0 : undefined };
+  return { intact, lost: fillsOneFrame && intact.length > 0 ? 0 : undefined };
 }
 
 /** Collects up to `limit` consecutive intact records. */
-function intactFrom(region: Region, from: number, limit: number): { readonly whole: number[]; readonly end: number } {
+function intactFrom(region: Region, from: number, limit: number): { readonly intact: number[]; readonly end: number } {
   const intact: number[] = [];
   let at = from;
   while (intact.length < limit && isIntact(region, at)) {
     intact.push(at);
     at = recordEnd(region, at);
   }
-  return { whole: intact, end: at };
+  return { intact, end: at };
 }
 
 /**

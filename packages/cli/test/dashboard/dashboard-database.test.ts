@@ -56,10 +56,10 @@ const DATABASES: readonly Database[] = [
 describe.each(DATABASES)('with $kind', ({ kind, variable, local, query, open, drop }) => {
   const url = process.env[variable] ?? local;
   const schema = `hf_cli_${process.pid}_${Date.now().toString(36)}`;
-  let answers = false;
+  let isReachable = false;
 
   beforeAll(async () => {
-    answers = await query(url, 'select 1').then(
+    isReachable = await query(url, 'select 1').then(
       () => true,
       (error: unknown) => {
         if (process.env[variable] !== undefined) throw error;
@@ -68,11 +68,11 @@ describe.each(DATABASES)('with $kind', ({ kind, variable, local, query, open, dr
     );
   });
   afterAll(async () => {
-    if (answers) await query(url, drop(schema));
+    if (isReachable) await query(url, drop(schema));
   });
 
   it('rejects a database without a store, and does not create one', async (context) => {
-    context.skip(!answers, `${kind} is not reachable at ${local}, and ${variable} is not set`);
+    context.skip(!isReachable, `${kind} is not reachable at ${local}, and ${variable} is not set`);
     const ended = await holdfast(['dashboard', url, '--schema', schema]);
     expect([ended.code, ended.out]).toEqual([3, '']);
     expect(ended.err).toContain('migrate: false');
@@ -81,12 +81,12 @@ describe.each(DATABASES)('with $kind', ({ kind, variable, local, query, open, dr
   });
 
   it('rejects a job command on a database without a store', async (context) => {
-    context.skip(!answers, `${kind} is not reachable at ${local}, and ${variable} is not set`);
+    context.skip(!isReachable, `${kind} is not reachable at ${local}, and ${variable} is not set`);
     expect((await holdfast(['enqueue', url, 'mail', 'send', '{}', '--schema', schema])).code).toBe(3);
   });
 
   it('runs job commands while the application is connected', async (context) => {
-    context.skip(!answers, `${kind} is not reachable at ${local}, and ${variable} is not set`);
+    context.skip(!isReachable, `${kind} is not reachable at ${local}, and ${variable} is not set`);
     const own = `${schema}_jobs`;
     const application = await open(url, own);
     const command = async (name: string, words: string[], input = '') =>
@@ -111,7 +111,7 @@ describe.each(DATABASES)('with $kind', ({ kind, variable, local, query, open, dr
   });
 
   it('serves the dashboard and applies actions while the application is connected', async (context) => {
-    context.skip(!answers, `${kind} is not reachable at ${local}, and ${variable} is not set`);
+    context.skip(!isReachable, `${kind} is not reachable at ${local}, and ${variable} is not set`);
     const application = await open(url, schema);
     try {
       const [job] = await application.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }]);

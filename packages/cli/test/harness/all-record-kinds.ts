@@ -27,7 +27,7 @@ const BY = { actor: 'Anna \u0000', reason: `because ${NASTY}` };
 export async function createSampleJobs(store: JobStore): Promise<SampleJobs> {
   await waiting(store);
   await ended(store);
-  await acted(store);
+  await applyActions(store);
   await twice(store);
   const [keyed] = await store.enqueue([KEYED]);
   await store.enqueue([WINDOWED]);
@@ -130,7 +130,7 @@ async function twice(store: JobStore): Promise<void> {
   await store.ack([first]);
 }
 
-async function acted(store: JobStore): Promise<void> {
+async function applyActions(store: JobStore): Promise<void> {
   const jobs = await store.enqueue([
     job('acted', { delayMs: HOUR_MS }),
     job('acted'),

@@ -5,20 +5,17 @@ import { until } from '../harness/cli.js';
 import { MYSQL, move, POSTGRES, type Schema, type StoreView, viewOf } from './move-harness.js';
 import { NO_SERVER, startPrivateMariadb } from './private-mariadb.js';
 
-async function written(source: Schema): Promise<{ readonly life: SampleJobs; readonly view: StoreView }> {
+async function populate(source: Schema): Promise<{ readonly sample: SampleJobs; readonly view: StoreView }> {
   const store = await source.open();
   const sample = await createSampleJobs(store);
   const view = await viewOf(store);
   await store.close();
   await source.forgetWorkers();
   await source.expireLeases();
-  return { life: sample, view };
+  return { sample, view };
 }
 
-async function expectSame(
-  store: JobStore,
-  { life: sample, view }: { life: SampleJobs; view: StoreView },
-): Promise<void> {
+async function expectSame(store: JobStore, { sample, view }: { sample: SampleJobs; view: StoreView }): Promise<void> {
   await until(async () => (await store.leases(10)).length === 0);
   const found = await viewOf(store);
   expect([...found.jobs.keys()]).toEqual([...view.jobs.keys()]);
@@ -32,7 +29,7 @@ async function expectSame(
 }
 
 async function expectMoves(source: Schema, target: Schema): Promise<void> {
-  const sample = await written(source);
+  const sample = await populate(source);
   const words = [source.url, target.url, '--schema', source.name, '--json'];
   const first = await move(words);
   expect(first.err).toBe('');

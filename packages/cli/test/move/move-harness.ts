@@ -193,7 +193,7 @@ interface Server {
 
 async function findKind({ kind, variable, local, connect, Schema: Kind }: Server): Promise<DatabaseKind> {
   const url = process.env[variable] ?? local;
-  const answers = await connect(url).then(
+  const isReachable = await connect(url).then(
     (connection) => connection.end().then(() => true),
     (error: unknown) => {
       if (process.env[variable] !== undefined) throw error;
@@ -203,7 +203,7 @@ async function findKind({ kind, variable, local, connect, Schema: Kind }: Server
   return {
     kind,
     schemaFor(context) {
-      context.skip(!answers, `${kind} is not reachable at ${local}, and ${variable} is not set`);
+      context.skip(!isReachable, `${kind} is not reachable at ${local}, and ${variable} is not set`);
       return new Kind(url);
     },
     schemaAt: (other, { name }) => new Kind(other, name),

@@ -15,7 +15,7 @@ import { flipByte, holdfast, scratchDirectory, segmentsOf, stateOf, until } from
 import { DATABASES, move, type Schema, type StoreView, viewOf } from './move-harness.js';
 
 /** A log with jobs in all states, as left by a process that was killed while two jobs were leased. */
-async function makeLog(): Promise<{ directory: string; life: SampleJobs; view: StoreView }> {
+async function makeLog(): Promise<{ directory: string; sample: SampleJobs; view: StoreView }> {
   const live = join(scratchDirectory(), 'live');
   const directory = join(scratchDirectory(), 'log');
   const store = await openLogStore({ directory: live, segmentBytes: 64 * 1024 });
@@ -23,23 +23,20 @@ async function makeLog(): Promise<{ directory: string; life: SampleJobs; view: S
   const view = await viewOf(store);
   cpSync(live, directory, { recursive: true });
   await store.close();
-  return { directory, life: sample, view };
+  return { directory, sample, view };
 }
 
-async function makeDatabase(schema: Schema): Promise<{ life: SampleJobs; view: StoreView }> {
+async function makeDatabase(schema: Schema): Promise<{ sample: SampleJobs; view: StoreView }> {
   const store = await schema.open();
   const sample = await createSampleJobs(store);
   const view = await viewOf(store);
   await store.close();
   await schema.forgetWorkers();
-  return { life: sample, view };
+  return { sample, view };
 }
 
 /** The moved store looks like the original, except that its leases have ended. */
-async function expectMoved(
-  store: JobStore,
-  { life: sample, view }: { life: SampleJobs; view: StoreView },
-): Promise<void> {
+async function expectMoved(store: JobStore, { sample, view }: { sample: SampleJobs; view: StoreView }): Promise<void> {
   await until(async () => (await store.leases(10)).length === 0);
   const found = await viewOf(store);
   expect([...found.jobs.keys()]).toEqual([...view.jobs.keys()]);
@@ -65,10 +62,7 @@ async function expectGivenBack(found: StoreView, view: StoreView, { leased }: Sa
 }
 
 /** Request ids, dedupe keys, pauses, ids and tokens continue from the original store. */
-async function expectGoesOn(
-  store: JobStore,
-  { life: sample, view }: { life: SampleJobs; view: StoreView },
-): Promise<void> {
+async function expectGoesOn(store: JobStore, { sample, view }: { sample: SampleJobs; view: StoreView }): Promise<void> {
   expect(await store.enqueue(REQUESTED, { requestId: REQUEST_ID })).toMatchObject(
     sample.requested.map((id) => ({ id, outcome: 'created' })),
   );

@@ -32,7 +32,7 @@ it(`repairs ${RUNS} random logs with random damage (HOLDFAST_SEED=${SEED})`, asy
       const intact = jsonLines((await holdfast(['dump', directory])).out);
       const damages = corrupt(directory, rng);
       const context = `HOLDFAST_SEED=${SEED + round} HOLDFAST_RUNS=1: ${JSON.stringify(damages)}`;
-      await expectRepair(directory, join(parent, 'new'), { jobs, whole: intact, damages, context });
+      await expectRepair(directory, join(parent, 'new'), { jobs, intact, damages, context });
     } finally {
       rmSync(parent, { recursive: true, force: true });
     }
@@ -41,13 +41,13 @@ it(`repairs ${RUNS} random logs with random damage (HOLDFAST_SEED=${SEED})`, asy
 
 interface Expected {
   readonly jobs: ReadonlyMap<string, JobFacts>;
-  readonly whole: readonly Record<string, unknown>[];
+  readonly intact: readonly Record<string, unknown>[];
   readonly damages: readonly Damage[];
   readonly context: string;
 }
 
 async function expectRepair(directory: string, target: string, expected: Expected): Promise<void> {
-  const { jobs, whole: intact, damages, context } = expected;
+  const { jobs, intact, damages, context } = expected;
   const before = stateOf(directory);
   const { code, out, err } = await holdfast(['repair', directory, '--to', target, '--json']);
   expect(err, context).toBe('');

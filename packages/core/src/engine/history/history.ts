@@ -109,7 +109,7 @@ export class HistoryWalk {
   readonly #withTexts: boolean;
 
   /** @param of `withoutTexts` skips errors and results, for callers that only follow the chain */
-  constructor(id: number, of: 'whole' | 'withoutLines' | 'withoutTexts' = 'whole') {
+  constructor(id: number, of: 'full' | 'withoutLines' | 'withoutTexts' = 'full') {
     this.#id = id;
     this.#allowance = of === 'withoutLines' ? undefined : new LineAllowance();
     this.#withTexts = of !== 'withoutTexts';

@@ -101,16 +101,16 @@ describe('ScheduleWheel', () => {
     const { wheel, add, fire } = stage();
     const runAtMs = NOW_MS + 300 * DAY_MS + 12_345;
     add(runAtMs, NOW_MS);
-    const looks: number[] = [];
+    const checks: number[] = [];
     for (let nowMs = NOW_MS; nowMs < runAtMs; ) {
       const nextMs = wheel.nextMs;
       expect(nextMs).toBeGreaterThan(nowMs);
-      looks.push(nextMs);
+      checks.push(nextMs);
       nowMs = nextMs;
       if (nowMs < runAtMs) expect(fire(nowMs, 1)).toEqual([]);
     }
-    expect(looks.at(-1)).toBe(runAtMs);
-    expect(looks.length).toBeLessThanOrEqual(4);
+    expect(checks.at(-1)).toBe(runAtMs);
+    expect(checks.length).toBeLessThanOrEqual(4);
     expect(fire(runAtMs)).toEqual([1]);
     expect(wheel.nextMs).toBe(Number.POSITIVE_INFINITY);
   });
@@ -119,15 +119,15 @@ describe('ScheduleWheel', () => {
     const { wheel, add, fire } = stage();
     const runAtMs = NOW_MS + 30 * DAY_MS;
     for (let index = 0; index < 10_000; index++) add(runAtMs + (index % 100), NOW_MS);
-    let looks = 0;
-    for (; wheel.inBuckets > 0; looks++) {
+    let checks = 0;
+    for (; wheel.inBuckets > 0; checks++) {
       const before = wheel.inBuckets;
       expect(wheel.nextMs).toBeLessThan(runAtMs);
       expect(fire(wheel.nextMs, 100)).toEqual([]);
       expect(before - wheel.inBuckets).toBeLessThanOrEqual(100);
     }
-    expect(looks).toBeGreaterThanOrEqual(100);
-    expect(looks).toBeLessThan(500);
+    expect(checks).toBeGreaterThanOrEqual(100);
+    expect(checks).toBeLessThan(500);
     expect(fire(runAtMs + 100)).toHaveLength(10_000);
   });
 
