@@ -76,7 +76,7 @@ export const COMPACTION_MUTANTS: readonly Mutant[] = [
     replacement: 'if (ring === null) {',
     caughtBy: {
       file: 'packages/core/src/state/jobs/job-table.test.ts',
-      title: 'does not take back a completed job that is older than those it remembers',
+      title: 'does not restore a completed job that is older than all retained ones',
     },
   },
   {
@@ -252,7 +252,7 @@ export const COMPACTION_MUTANTS: readonly Mutant[] = [
     replacement: 'below, nextMs: 0',
     caughtBy: {
       file: 'packages/core/src/state/retention/retention-ring.test.ts',
-      title: 'lets more jobs that seem to end in the future go than fit into a slice, with the one behind them',
+      title: 'evicts more than one batch of jobs with future end times, together with the expired job after them',
     },
   },
   {
@@ -352,7 +352,7 @@ export const COMPACTION_MUTANTS: readonly Mutant[] = [
     replacement: 'shard[at + 1] = NO_NUMBER;',
     caughtBy: {
       file: 'packages/core/src/state/collections/hash-index.test.ts',
-      title: 'finds each number that was added and not removed, however their hashes crowd',
+      title: 'finds every number that was added and not removed, despite collisions',
     },
   },
   {
@@ -363,7 +363,7 @@ export const COMPACTION_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/src/state/dedupe/key-index.test.ts',
-      title: 'tells so many keys apart that some have one hash, and uses their room again',
+      title: 'distinguishes keys with colliding hashes, and reuses their memory',
     },
   },
   {

@@ -21,7 +21,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/src/engine/recovery/replay-batches.test.ts',
-      title: 'are taken or refused as they are one by one, whichever bit of them is another',
+      title: 'accepts or rejects the same records as individual replay when any bit is flipped',
     },
   },
   {
@@ -138,7 +138,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'line.size < 0',
     caughtBy: {
       file: 'packages/core/src/state/scheduling/ready-jobs.test.ts',
-      title: 'is headed by the first of a sorted list, whether jobs come in order or not',
+      title: 'has the same first job as a sorted list, whether or not jobs arrive in order',
     },
   },
   {
@@ -149,7 +149,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/src/state/scheduling/ready-jobs.test.ts',
-      title: 'keeps its order where the first job stands so long that the places of the line are used up',
+      title: 'keeps its order when the head waits until the FIFO runs out of positions',
     },
   },
   {
@@ -160,7 +160,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'heap.size >= 0',
     caughtBy: {
       file: 'packages/core/src/state/scheduling/ready-jobs.test.ts',
-      title: 'is headed by the first of a sorted list, whether jobs come in order or not',
+      title: 'has the same first job as a sorted list, whether or not jobs arrive in order',
     },
   },
   {
@@ -171,7 +171,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'this.#head = this.#next(this.#head);',
     caughtBy: {
       file: 'packages/core/src/state/collections/slot-fifo.test.ts',
-      title: 'is a list from which any slot may be taken out',
+      title: 'behaves like a list with removal at any position',
     },
   },
   {
@@ -182,7 +182,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/src/state/collections/slot-fifo.test.ts',
-      title: 'holds no block in which nobody stands',
+      title: 'frees empty blocks',
     },
   },
   {
@@ -212,7 +212,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'while (this.#nextTick < tick) this.#reach(this.#nextTick);',
     caughtBy: {
       file: 'packages/core/src/state/scheduling/schedule-wheel.test.ts',
-      title: 'gives back what is due as a sorted list does, however time passes',
+      title: 'returns due jobs like a sorted list, however time advances',
     },
   },
   {
@@ -223,7 +223,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'this.#taken[levelOf(bucket)]!.clear(bucket % RING);',
     caughtBy: {
       file: 'packages/core/src/state/scheduling/schedule-wheel.test.ts',
-      title: 'gives back what is due as a sorted list does, however time passes',
+      title: 'returns due jobs like a sorted list, however time advances',
     },
   },
   {
@@ -301,7 +301,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'this.deadlineMs[lease] = deadlineMs;',
     caughtBy: {
       file: 'packages/core/src/state/jobs/lease-table.test.ts',
-      title: 'knows which lease ends next while leases are opened, extended and closed',
+      title: 'tracks the next lease to end as leases are opened, extended and closed',
     },
   },
   {
@@ -562,7 +562,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'if (state === STATE.ready) this.#place(',
     caughtBy: {
       file: 'packages/core/src/state/scheduling/waiting-jobs.test.ts',
-      title: 'stand where the live path would have put them, whatever happened to them',
+      title: 'gives the same order as the running engine for any sequence of events',
     },
   },
 ];

@@ -57,7 +57,7 @@ export class Pauses {
     const name = Buffer.from(queue, 'utf8');
     const action = actionBytes(by.actor, by.reason);
     const bodyBytes = pauseBodyBytes(name, action);
-    if (this.#rejectsEvent(bodyBytes, done)) return;
+    if (this.#rejects(bodyBytes, done)) return;
     commits.ensureFits(bodyBytes);
     const record = commits.reserve(RECORD.pause, bodyBytes);
     const { location, recordBytes } = record;
@@ -74,7 +74,7 @@ export class Pauses {
     const name = Buffer.from(queue, 'utf8');
     const action = actionBytes(by.actor, by.reason);
     const bodyBytes = resumeBodyBytes(name, action);
-    if (table.shapes.queue(queue)?.pause !== undefined && this.#rejectsEvent(bodyBytes, done)) return;
+    if (table.shapes.queue(queue)?.pause !== undefined && this.#rejects(bodyBytes, done)) return;
     const resumed = table.pauses.resume(queue);
     if (resumed !== undefined) {
       commits.ensureFits(bodyBytes);
@@ -93,7 +93,7 @@ export class Pauses {
   }
 
   /** Rejects the call and returns true if the disk has no space for its record. */
-  #rejectsEvent<Result>(bodyBytes: number, done: Done<Result>): boolean {
+  #rejects<Result>(bodyBytes: number, done: Done<Result>): boolean {
     const { commits, diskBudget } = this.#parts;
     if (bodyBytes <= diskBudget.bytesFor('upkeep')) return false;
     const rejection = diskBudget.rejection();
