@@ -1,17 +1,17 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 
-// Relative asset addresses: the Nest module serves these files under whatever path the app chooses.
+// Asset URLs are relative, because the application chooses the path at which the Nest module serves these files.
 export default defineConfig({
   base: './',
   plugins: [react()],
   build: {
     target: 'es2022',
-    // React and the rest are inside of the files, and ask that their licences go along.
+    // The licences of React and the other bundled libraries must be distributed with them.
     license: { fileName: 'licences.txt' },
-    // Every file is its own request: the content security policy allows no data in scripts, styles or fonts.
+    // Never inline assets: the Content Security Policy forbids data URLs for scripts, styles and fonts.
     assetsInlineLimit: 0,
   },
-  // The seeded application of e2e/dashboard/dev-server.ts. The Host header is kept, for the API's same-origin check.
+  // Proxies to the seeded application in e2e/dashboard/dev-server.ts. Keeps the Host header for the API's origin check.
   server: { proxy: { '/api': { target: 'http://127.0.0.1:4600/admin/queues' } } },
 });

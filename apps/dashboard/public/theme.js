@@ -1,7 +1,7 @@
-// Runs before the first paint, so that a remembered theme never flashes the other one.
+// Runs before the first paint, so that the page never flashes in the wrong theme.
 try {
   const theme = JSON.parse(localStorage.getItem('holdfast.theme'));
   if (theme === 'light' || theme === 'dark') document.documentElement.dataset.theme = theme;
 } catch {
-  // Without storage the theme of the operating system applies.
+  // localStorage is unavailable, so the system theme applies.
 }

@@ -31,7 +31,7 @@ const StoragePage = lazy(() => import('./routes/storage/storage-page.js').catch(
 
 export function App() {
   const [client] = useState(makeQueryClient);
-  // Another zone writes every time anew; so all is drawn again, and nothing that was opened, selected or scrolled is lost.
+  // Re-renders all times when the zone changes. Nothing remounts, so open panels, selections and scroll positions stay.
   useSetting(timeZoneSetting);
   return (
     <QueryClientProvider client={client}>

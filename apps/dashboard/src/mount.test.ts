@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { apiUrl, mountPath } from './mount.js';
 
-it('takes the mount from the base address of the page', () => {
+it('derives the mount path from the base URL', () => {
   expect(mountPath('https://shop.example/ops/queues/')).toBe('/ops/queues');
   expect(mountPath('https://shop.example/')).toBe('');
 });
 
-it('asks the API below the mount, with every segment and parameter escaped', () => {
+it('builds API URLs under the mount path and escapes segments and parameters', () => {
   const url = apiUrl(
     ['jobs', 'a/b?#'],
     { queue: 'x&y=z +', limit: 50, cursor: undefined, name: '' },

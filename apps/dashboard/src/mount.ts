@@ -1,6 +1,6 @@
 /**
- * Where the server put the dashboard. It writes `<base href>` into the page, so the same files work under any path and
- * behind any proxy. Without it (the development server) the page's own root counts.
+ * The path at which the dashboard is mounted. The server injects `<base href>`, so one build works under any path and
+ * behind any proxy. The development server does not, so there it is the root.
  */
 export function mountPath(baseUri: string = baseOfPage()): string {
   return new URL('.', baseUri).pathname.replace(/\/$/, '');
@@ -8,7 +8,7 @@ export function mountPath(baseUri: string = baseOfPage()): string {
 
 export type QueryParameters = Readonly<Record<string, string | number | undefined>>;
 
-/** Address of an API route: path segments are escaped here, parameters without a value are left out. */
+/** Builds the URL of an API route. Escapes the path segments and omits empty parameters. */
 export function apiUrl(segments: readonly string[], parameters: QueryParameters = {}, baseUri = baseOfPage()): URL {
   const url = new URL(`api/v1/${segments.map(encodeURIComponent).join('/')}`, baseUri);
   for (const [name, value] of Object.entries(parameters)) {

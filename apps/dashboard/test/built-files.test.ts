@@ -9,7 +9,7 @@ const index = readFileSync(join(DIST, 'index.html'), 'utf8');
 const assets = readdirSync(join(DIST, 'assets'));
 const isFirst = (name: string) => index.includes(name);
 
-/** As a browser has to load it, in kilobytes. */
+/** The total gzipped size in kilobytes. */
 function kilobytes(names: readonly string[]): number {
   return (
     names.reduce((sum, name) => sum + gzipSync(readFileSync(join(DIST, 'assets', name)), { level: 9 }).length, 0) /
@@ -17,29 +17,29 @@ function kilobytes(names: readonly string[]): number {
   );
 }
 
-describe('what a browser has to load, compressed', () => {
-  it('is at most 170 kB of JavaScript at first', () => {
+describe('the compressed bundle', () => {
+  it('has at most 170 kB of initial JavaScript', () => {
     const names = assets.filter((name) => name.endsWith('.js') && isFirst(name));
     expect(names).not.toEqual([]);
     expect(kilobytes(names)).toBeLessThanOrEqual(170);
   });
 
-  it('is at most 15 kB of CSS at first', () => {
+  it('has at most 15 kB of initial CSS', () => {
     expect(kilobytes(assets.filter((name) => name.endsWith('.css') && isFirst(name)))).toBeLessThanOrEqual(15);
   });
 
-  it.each(['storage-page', 'queue-page'])('is at most 40 kB more for the %s with its charts', (page) => {
+  it.each(['storage-page', 'queue-page'])('adds at most 40 kB for the %s and its charts', (page) => {
     const names = assets.filter((name) => [page, 'time-chart', 'chart-colours'].some((part) => name.startsWith(part)));
     expect(names.filter((name) => name.startsWith(page))).not.toEqual([]);
     expect(kilobytes(names)).toBeLessThanOrEqual(40);
   });
 });
 
-it('names no address but its own', () => {
+it('loads nothing from other origins', () => {
   const texts = assets
     .filter((name) => /\.(js|css)$/.test(name))
     .map((name) => readFileSync(join(DIST, 'assets', name), 'utf8'));
-  // Names of XML vocabularies and links in messages of libraries are not fetched.
+  // Match only URLs that are fetched, not XML namespaces or links in library messages.
   const loads = [index, ...texts].flatMap(
     (text) => text.match(/(?:src|href|url\(|import\(|@import)\s*[="'(]+https?:[^"')]+/g) ?? [],
   );

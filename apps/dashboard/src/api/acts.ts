@@ -11,10 +11,10 @@ import { notifyManager, type QueryClient, useMutation, useQueryClient } from '@t
 import { releaseRows } from '../live/row-release.js';
 import { postJson } from './http.js';
 
-/** A plan is what was counted when it was asked for; who looks does not change by an act. */
+/** Actions change neither the user's role (`meta`) nor a bulk plan, which is a snapshot. */
 const KEPT = ['meta', 'plan'];
 
-/** What one job can be made to do, by its word in the API. */
+/** The actions on a single job, as the API names them. */
 export type JobActKind = 'redrive' | 'runNow' | 'cancel' | 'remove' | 'reprioritise' | 'transfer';
 
 export interface JobAct {
@@ -22,11 +22,11 @@ export interface JobAct {
   readonly act: JobActKind;
   readonly reason?: string;
   readonly priority?: number;
-  /** Where it goes. */
+  /** The destination queue of a transfer. */
   readonly queue?: string;
 }
 
-/** Acts on one job, and then asks again for everything on the page that counts or lists jobs. */
+/** Applies an action to one job, then refetches the job lists and counts. */
 export function useJobAct() {
   const client = useQueryClient();
   return useMutation({
@@ -60,9 +60,12 @@ export function useResumeQueue() {
   });
 }
 
-/** Not waited for: the answer is told at once, and the lists follow, whoever points at them. */
+/**
+ * Refetches every query that an action may have changed, then re-sorts frozen lists. Does not wait for the refetch, so
+ * that the result of the action can be shown at once.
+ */
 export function askAgain(client: QueryClient): void {
   const lists = client.invalidateQueries({ predicate: ({ queryKey }) => !KEPT.includes(String(queryKey[0])) });
-  // Behind the news of the last answer: released before it, a list would take hold of its old rows again.
+  // Scheduled after observers have received the new data. Any earlier, a list would freeze its old rows again.
   void lists.then(() => notifyManager.schedule(releaseRows));
 }

@@ -25,7 +25,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-/** How often it is asked for in a minute. */
+/** Counts the requests for an operation during one minute. */
 async function askedInAMinute(answer: { readonly status?: number; readonly body: object }): Promise<number> {
   const asked = answerRequests({ 'GET bulk/operations/o1': () => answer });
   const stop = new QueryObserver(client, operationQuery('o1', refresh)).subscribe(() => {});
@@ -34,17 +34,17 @@ async function askedInAMinute(answer: { readonly status?: number; readonly body:
   return asked.length;
 }
 
-it('asks for an operation that is under way each second', async () => {
+it('polls a running operation every second', async () => {
   expect(await askedInAMinute({ body: { operation: { id: 'o1', status: 'running' } } })).toBeGreaterThan(50);
 });
 
-it('does not ask for one again that is over, or that the server does not know any more', async () => {
+it('stops polling an operation that has finished or no longer exists', async () => {
   expect(await askedInAMinute({ body: { operation: { id: 'o1', status: 'done' } } })).toBe(1);
   client.clear();
   expect(await askedInAMinute({ status: 404, body: { code: 'OPERATION_NOT_FOUND' } })).toBe(1);
 });
 
-it('asks a server that does not answer less often', async () => {
+it('polls less often while the server is unavailable', async () => {
   const asked = await askedInAMinute({ status: 503, body: {} });
   expect(asked).toBeGreaterThan(5);
   expect(asked).toBeLessThan(15);

@@ -11,7 +11,7 @@ import { askAgain } from './acts.js';
 import { getJson, postJson } from './http.js';
 import { isMissing } from './problem.js';
 
-/** Counts, and changes nothing. Asked once for each dialog, so that what is confirmed is what was shown. */
+/** Counts the jobs that a bulk action would affect. Fetched once per dialog, so the user confirms the plan they saw. */
 export function planQuery(target: BulkTarget, asked: number) {
   return queryOptions({
     queryKey: ['plan', target, asked],
@@ -28,7 +28,7 @@ export function useStartOperation() {
   const client = useQueryClient();
   return useMutation({
     mutationFn: (body: BulkOperationBody) => postJson<BulkOperationResponse>(['bulk', 'operations'], body),
-    // It can be shown, and undone, before anybody has asked for it. The stream may have told more of it by now.
+    // Seeds the cache so that Undo is available at once. The event stream may already have delivered newer data.
     onSuccess: (answer) =>
       client.setQueryData<BulkOperationResponse>(['operation', answer.operation.id], (known) => known ?? answer),
     onSettled: () => askAgain(client),
@@ -55,13 +55,13 @@ export function operationsQuery(refresh: RefreshOptions) {
   });
 }
 
-/** One operation, until it is over or forgotten. A server that does not answer is asked less often: its card can be dismissed meanwhile. */
+/** Polls an operation until it finishes or no longer exists. Polls less often after an error. */
 export function operationQuery(id: string, refresh: RefreshOptions) {
   return queryOptions({
     queryKey: ['operation', id],
     queryFn: ({ signal }) => getJson<BulkOperationResponse>(['bulk', 'operations', id], {}, signal),
     ...refresh,
-    // Over, it is not asked for any more, and does not count as stale for that.
+    // Polling stops when the operation finishes, which must not mark the page as stale.
     meta: { live: false, nudged: false },
     refetchInterval: ({ state: { data, error } }) => {
       const { refetchInterval } = refresh;

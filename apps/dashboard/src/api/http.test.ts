@@ -9,7 +9,7 @@ afterEach(() => {
 });
 const signal = new AbortController().signal;
 
-/** A server that takes requests and is never heard of again. Notes how often it was asked. */
+/** A fetch mock that never completes a response, and rejects when the request is aborted. */
 function silentServer(begin: (broken: Promise<never>) => Promise<Response>) {
   return vi.fn((_url: URL, { signal: ended }: RequestInit) => {
     const broken = new Promise<never>((_resolve, reject) => {
@@ -19,7 +19,7 @@ function silentServer(begin: (broken: Promise<never>) => Promise<Response>) {
   });
 }
 
-/** What a promise has come to. */
+/** Returns an object that receives the promise's error when it rejects. */
 function fateOf(promise: Promise<unknown>): { error?: unknown } {
   const fate: { error?: unknown } = {};
   promise.catch((error: unknown) => {
@@ -28,23 +28,23 @@ function fateOf(promise: Promise<unknown>): { error?: unknown } {
   return fate;
 }
 
-it('turns an error answer into its problem', async () => {
+it('converts an error response to an ApiProblem', async () => {
   const body = { title: 'Not Found', detail: 'No such job.', code: 'JOB_NOT_FOUND', requestId: 'r-1' };
   answerRequests({ 'GET jobs/a%2Fb': () => ({ status: 404, body }) });
   await expect(getJson(['jobs', 'a/b'], {}, signal)).rejects.toMatchObject({ ...body, status: 404, passing: false });
 });
 
-it('makes a problem of an answer that a proxy gave', async () => {
+it("converts a proxy's error page to an ApiProblem", async () => {
   vi.stubGlobal('fetch', async () => new Response('<html>Bad gateway</html>', { status: 502 }));
   await expect(getJson(['meta'], {}, signal)).rejects.toMatchObject({ status: 502, code: 'HTTP_502', passing: true });
 });
 
-it('makes a problem of no answer at all', async () => {
+it('converts a network failure to an ApiProblem', async () => {
   vi.stubGlobal('fetch', async () => Promise.reject(new TypeError('failed to fetch')));
   await expect(getJson(['meta'], {}, signal)).rejects.toMatchObject({ status: 0, code: 'NO_ANSWER', passing: true });
 });
 
-it('marks what it posts as its own', async () => {
+it('sends the CSRF header with POST requests', async () => {
   const asked = answerRequests({ 'POST redrives': () => ({ body: {} }) });
   await postJson(['redrives'], { ids: ['a'] });
   expect(asked[0]?.body).toEqual({ ids: ['a'] });
@@ -52,7 +52,7 @@ it('marks what it posts as its own', async () => {
   expect(asked[0]?.headers.get('Content-Type')).toBe('application/json');
 });
 
-it('says that one has to sign in again where the server leads to another page, and asks no more than once', async () => {
+it('treats a redirect as an expired session and does not follow it', async () => {
   const led = () => Object.defineProperty(new Response(null), 'type', { value: 'opaqueredirect' });
   const asked = vi.fn<(url: URL, init: RequestInit) => Promise<Response>>(async () => led());
   vi.stubGlobal('fetch', asked);
@@ -62,13 +62,13 @@ it('says that one has to sign in again where the server leads to another page, a
   expect(asked.mock.calls.map(([, { redirect }]) => redirect)).toEqual(['manual', 'manual']);
 });
 
-it('says the same where a page to sign in stands in the place of the answer', async () => {
+it('treats an HTML response as an expired session', async () => {
   const page = { headers: { 'Content-Type': 'text/html; charset=utf-8' } };
   vi.stubGlobal('fetch', async () => new Response('<html>Sign in</html>', page));
   await expect(getJson(['meta'], {}, signal)).rejects.toMatchObject({ status: 401, code: 'SIGN_IN_AGAIN' });
 });
 
-it('still takes an answer that broke off for none', async () => {
+it('treats a truncated response as a network failure', async () => {
   vi.stubGlobal(
     'fetch',
     async () => new Response('{"serverTimeMs":1,', { headers: { 'Content-Type': 'application/json' } }),
@@ -77,12 +77,9 @@ it('still takes an answer that broke off for none', async () => {
 });
 
 it.each([
-  ['nothing at all', (broken: Promise<never>) => broken],
-  [
-    'only the beginning of an answer',
-    async (broken: Promise<never>) => Object.assign(new Response('{'), { json: () => broken }),
-  ],
-])('gives up a look of which %s has come for half a minute, and an act later', async (_what, begin) => {
+  ['no response', (broken: Promise<never>) => broken],
+  ['a partial response', async (broken: Promise<never>) => Object.assign(new Response('{'), { json: () => broken })],
+])('times out a read after 30 seconds and an action later, given %s', async (_what, begin) => {
   vi.useFakeTimers();
   vi.stubGlobal('fetch', silentServer(begin));
   const look = fateOf(getJson(['meta'], {}, signal));
@@ -96,12 +93,12 @@ it.each([
   expect(act.error).toMatchObject({ status: 0, code: 'ANSWER_LATE' });
 });
 
-it('says so at once, instead of asking twice more behind it', async () => {
+it('does not retry a request that timed out', async () => {
   vi.useFakeTimers();
   const asked = silentServer((broken) => broken);
   vi.stubGlobal('fetch', asked);
   const look = { queryKey: ['meta'], queryFn: () => getJson(['meta'], {}, signal) };
-  // As pages do, unlike `fetchQuery`, which never tries again.
+  // Pages use the default retry policy, but `fetchQuery` does not retry unless it is given one.
   const { retry } = makeQueryClient().getDefaultOptions().queries ?? {};
   const fate = fateOf(makeQueryClient().fetchQuery({ ...look, ...(retry === undefined ? {} : { retry }) }));
   await vi.advanceTimersByTimeAsync(LOOK_MS_MAX);
@@ -109,7 +106,7 @@ it('says so at once, instead of asking twice more behind it', async () => {
   expect(asked).toHaveBeenCalledOnce();
 });
 
-it('ends what nobody waits for any more, and makes no problem of it', async () => {
+it('rejects with an AbortError when the caller aborts', async () => {
   vi.useFakeTimers();
   vi.stubGlobal(
     'fetch',

@@ -3,12 +3,12 @@ import { apiUrl, type QueryParameters } from '../mount.js';
 import { ApiProblem, late, problemOf, signedOut, unreachable } from './problem.js';
 import { serverClock } from './server-clock.js';
 
-/** A look that has taken so long is given up: whoever waits is told, and the next one may be answered. */
+/** Timeout for GET requests, so that a hung request is reported and does not block the next poll. */
 export const LOOK_MS_MAX = 30_000;
-/** An act over very many jobs may take its time. */
+/** Timeout for POST requests. An action on many jobs can be slow. */
 export const ACT_MS_MAX = 120_000;
 
-/** @throws ApiProblem for every failure but an abort. */
+/** @throws ApiProblem for every failure except an abort */
 export function getJson<Answer extends ServerTime>(
   segments: readonly string[],
   parameters: QueryParameters,
@@ -18,8 +18,8 @@ export function getJson<Answer extends ServerTime>(
 }
 
 /**
- * The header marks the request as the dashboard's own: no form on another site can send it.
- * @throws ApiProblem for every failure.
+ * The custom header protects against CSRF: a form on another site cannot send it.
+ * @throws ApiProblem for every failure
  */
 export function postJson<Answer extends ServerTime>(segments: readonly string[], body: unknown): Promise<Answer> {
   const headers = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1' };
@@ -62,7 +62,7 @@ async function request<Answer extends ServerTime>(
   }
 }
 
-/** Aborts after a while, or when the given signal does. Made by hand: not every browser that shows the rest has `AbortSignal.any`. */
+/** Aborts after `timeoutMs` or when `callerSignal` aborts. Some supported browsers lack `AbortSignal.any`. */
 function boundedWait(waitMs: number, given?: AbortSignal): { readonly signal: AbortSignal; end(): void } {
   const controller = new AbortController();
   const abort = () => controller.abort();
@@ -76,7 +76,7 @@ function boundedWait(waitMs: number, given?: AbortSignal): { readonly signal: Ab
   return { signal: controller.signal, end };
 }
 
-/** The API leads nowhere and answers with no page. Whoever stands before it does, when a session has ended. */
+/** The API never redirects or returns HTML, but an authenticating proxy does when the session has expired. */
 function isElsewhere(response: Response): boolean {
   if (response.type === 'opaqueredirect') return true;
   return response.ok && /^text\/html\b/i.test(response.headers.get('Content-Type') ?? '');

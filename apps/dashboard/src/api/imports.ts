@@ -3,7 +3,7 @@ import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { askAgain } from './acts.js';
 import { postJobFile } from './http.js';
 
-/** The server's limit. */
+/** The largest file that the server accepts. */
 export const IMPORT_BYTES_MAX = 32 * 1024 * 1024;
 
 /** Returns the bytes too, so that the import sends what was previewed even if the file has changed since. */

@@ -6,12 +6,14 @@ import { getJson } from './http.js';
 
 export const PAGE_ROWS = 50;
 const STOPPING_REFRESH_MS = 1_000;
-/** Stores also end a request after a fraction of a second, so progress stays visible. */
+/**
+ * The most jobs to scan per request. Stores also limit each scan to a fraction of a second, so progress stays visible.
+ */
 const SEARCH_SCAN_MAX = 100_000;
 
 export type JobsFilter = Omit<JobsQuery, 'limit' | 'cursor' | 'scanMax' | 'preview'>;
 
-/** Pages of one filter keep the rows of the former page until the next one is there; another filter never shows them. */
+/** While the next page loads, the previous page stays visible, unless the filter has changed. */
 export function jobsQuery(filter: JobsFilter, cursor: string | undefined, refresh: RefreshOptions) {
   const family = { ...filter };
   return queryOptions({
@@ -23,7 +25,7 @@ export function jobsQuery(filter: JobsFilter, cursor: string | undefined, refres
   });
 }
 
-/** The requests that together fill one page of a search. @param run changes to search again from the start */
+/** The requests that together fill one page of search results. Changing `run` restarts the search. */
 export function jobSearchQuery(filter: JobsFilter, cursor: string | undefined, run: number) {
   return infiniteQueryOptions({
     queryKey: ['jobSearch', filter, cursor, run],
@@ -59,7 +61,9 @@ export function jobQuery(id: string, refresh: RefreshOptions) {
   });
 }
 
-/** What a handler does after a cancel changes no counter, so the server does not tell it by itself. */
+/**
+ * Whether a cancelled job's handler is still running. This changes no count and emits no event, so it must be polled.
+ */
 function isStopping(answer: JobResponse | undefined): boolean {
   const run = answer?.cancelledRun;
   return run?.known === true && run.endedAtMs === undefined;

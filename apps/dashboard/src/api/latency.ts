@@ -3,7 +3,7 @@ import { keepPreviousData, queryOptions } from '@tanstack/react-query';
 import type { RefreshOptions } from '../live/refresh.js';
 import { getJson } from './http.js';
 
-/** The span is part of the name of the answer, the moment from which it counts is not: it moves with the clock. */
+/** `fromMs` moves with the clock, so it is computed per request and left out of the query key. */
 export function latencyQuery(
   measure: LatencyQuery['measure'],
   stepMs: LatencyQuery['stepMs'],

@@ -11,35 +11,35 @@ export const metaQuery = queryOptions({
   refetchInterval: META_REFRESH_MS,
 });
 
-/** Whether the server is being asked who looks, and has never said it yet. Asks nothing itself. */
+/** Whether the first `meta` request is in flight. Does not start a request. */
 export function useIsMetaAwaited(): boolean {
   const { isPending, isFetching } = useQuery({ ...metaQuery, enabled: false });
   return isPending && isFetching;
 }
 
-/** Undefined until the server has said who asks: then nothing may be done yet. */
+/** The current user's role, or `undefined` until it has loaded. */
 export function useRole(): AdminRole | undefined {
   return useQuery(metaQuery).data?.role;
 }
 
-/** Present where the store only shows jobs. Undefined, too, until the server has said so. */
+/** Set if the store is read-only. `undefined` if it is writable or `meta` has not loaded. */
 export function useReadOnly(): MetaResponse['readOnly'] {
   return useQuery(metaQuery).data?.readOnly;
 }
 
-/** Each role holds the ones before it. The server decides again. */
+/** Each role includes the lower ones. This only controls the UI: the server enforces permissions. */
 export function roleAllows(role: AdminRole | undefined, needed: AdminRole): boolean {
   return role !== undefined && ROLES.indexOf(role) >= ROLES.indexOf(needed);
 }
 
-/** Whether the server has the routes for acts on single jobs and queues: one that names its features has. */
+/** Whether the server has the routes for job and queue actions. Every server that reports `features` has them. */
 export function useActs(): boolean {
   return useQuery(metaQuery).data?.features !== undefined;
 }
 
 type Feature = keyof NonNullable<MetaResponse['features']>;
 
-/** Whether this server and its store can do something. Nothing, until it has said so. */
+/** Whether the server and its store support a feature. False until `meta` has loaded. */
 export function useFeature(feature: Feature): boolean {
   return useQuery(metaQuery).data?.features?.[feature] ?? false;
 }

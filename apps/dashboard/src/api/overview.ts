@@ -8,7 +8,7 @@ export function overviewQuery(refresh: RefreshOptions) {
     queryKey: ['overview'],
     queryFn: ({ signal }) => getJson<OverviewResponse>(['overview'], {}, signal),
     ...refresh,
-    // The event that nudges lists has this answer in it.
+    // The `counts` event contains the overview, so it needs no refetch.
     meta: { live: true, nudged: false },
   });
 }

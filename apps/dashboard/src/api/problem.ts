@@ -2,10 +2,10 @@ import type { Problem } from '@holdfast/contract';
 import { formatDuration } from '../format/time.js';
 
 const LATE = 'ANSWER_LATE';
-/** The store cannot do it, or has no room for it: nothing was done. */
+/** Not Implemented and Insufficient Storage: the 5xx statuses that guarantee that nothing was changed. */
 const CERTAIN: readonly number[] = [501, 507];
 
-/** An answer that is not the one hoped for: the server's problem details, or the lack of any answer (`status` 0). */
+/** A failed API request, with the server's problem details. `status` is 0 if there was no response. */
 export class ApiProblem extends Error implements Problem {
   readonly type: string;
   readonly title: string;
@@ -25,23 +25,23 @@ export class ApiProblem extends Error implements Problem {
     this.requestId = problem.requestId;
   }
 
-  /** Whether asking again at once may help. What was waited for long enough is told first. */
+  /** Whether an immediate retry may succeed. Timeouts are not retried, because the user has already waited long. */
   get passing(): boolean {
     return (this.status === 0 || this.status >= 500) && this.code !== LATE;
   }
 
-  /** Of an act: whether it may have been done all the same. No answer says nothing, and a server that failed may have failed behind it. */
+  /**
+   * Whether the action may have been applied anyway: the response was lost, or the server may have failed afterwards.
+   */
   get undecided(): boolean {
     return this.status === 0 || (this.status >= 500 && !CERTAIN.includes(this.status));
   }
 
-  /** Whether the server knows who asks and says no, or does not know. */
   get refused(): boolean {
     return this.status === 401 || this.status === 403;
   }
 }
 
-/** The server says that there is no such thing, or not any more. */
 export function isMissing(error: unknown): boolean {
   return error instanceof ApiProblem && error.status === 404;
 }
@@ -50,7 +50,7 @@ export function isRefusal(error: unknown): error is ApiProblem {
   return error instanceof ApiProblem && error.refused;
 }
 
-/** Reads what the server sent with an error status; a proxy in between may have sent anything. */
+/** Parses an error response. Every field has a fallback, because the response may come from a proxy. */
 export async function problemOf(response: Response): Promise<ApiProblem> {
   const body: unknown = await response.json().catch(() => undefined);
   const fields = typeof body === 'object' && body !== null ? (body as Partial<Record<keyof Problem, unknown>>) : {};
@@ -65,7 +65,7 @@ export async function problemOf(response: Response): Promise<ApiProblem> {
   });
 }
 
-/** The server could not be reached, or its answer broke off. */
+/** The server could not be reached, or the response was truncated. */
 export function unreachable(cause: unknown): ApiProblem {
   const problem = new ApiProblem({
     type: 'about:blank',
@@ -79,7 +79,6 @@ export function unreachable(cause: unknown): ApiProblem {
   return problem;
 }
 
-/** It was asked, and has not answered in all that time. */
 export function late(waitedMs: number): ApiProblem {
   return new ApiProblem({
     type: 'about:blank',
@@ -91,7 +90,7 @@ export function late(waitedMs: number): ApiProblem {
   });
 }
 
-/** Something else answered: most likely it wants to know anew who asks. */
+/** Something other than the API responded, most likely a login page. */
 export function signedOut(): ApiProblem {
   return new ApiProblem({
     type: 'about:blank',

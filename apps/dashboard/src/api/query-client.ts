@@ -9,7 +9,7 @@ declare module '@tanstack/react-query' {
   }
 }
 
-/** Looking is tried again when that may help; an act never is: the operator decides with the answer in view. */
+/** Queries are retried after transient errors. Mutations never are: the operator sees the error and decides. */
 export function makeQueryClient(): QueryClient {
   return new QueryClient({
     defaultOptions: {

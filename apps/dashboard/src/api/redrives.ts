@@ -3,7 +3,7 @@ import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { askAgain } from './acts.js';
 import { postJson } from './http.js';
 
-/** Redrives, and then asks again for everything on the page that counts or lists jobs. */
+/** Retries dead jobs, then refetches the job lists and counts. */
 export function useRedrive() {
   const client = useQueryClient();
   return useMutation({

@@ -5,28 +5,28 @@ function clockAt(localMs: number): ServerClock {
   return new ServerClock(() => localMs);
 }
 
-it('shows the time of the server, whatever the clock of the browser says', () => {
+it('follows the server time when the browser clock is wrong', () => {
   const clock = clockAt(1_000_000);
   clock.observe(400_050, 999_900, 1_000_000);
   expect(clock.now()).toBe(400_100);
   expect(clock.fromLocal(999_000)).toBe(399_100);
 });
 
-it('keeps the offset that is known best', () => {
+it('keeps the offset measured with the shortest round trip', () => {
   const clock = clockAt(0);
   clock.observe(10_005, 0, 10);
   clock.observe(10_900, 0, 2_000);
   expect(clock.now()).toBe(10_000);
 });
 
-it('gives it up when an answer contradicts it, because a clock was set', () => {
+it('replaces the offset when a response shows that a clock was changed', () => {
   const clock = clockAt(0);
   clock.observe(10_005, 0, 10);
   clock.observe(90_000, 0, 2_000);
   expect(clock.now()).toBe(89_000);
 });
 
-it('tells when it has changed, and ignores an answer without a time', () => {
+it('notifies listeners of a new offset and ignores responses without a time', () => {
   const clock = clockAt(0);
   const told = vi.fn();
   clock.onAdjust(told);

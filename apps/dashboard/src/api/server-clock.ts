@@ -1,7 +1,8 @@
 /**
- * The server's time, as well as answers let us know it. All ages and countdowns use it, so that a browser whose clock
- * is wrong by minutes still shows the truth. The offset of an answer is known to half its round trip; the best-known
- * one is kept until an answer contradicts it.
+ * Estimates the server's time, so that ages and countdowns are correct even if the browser's clock is wrong.
+ *
+ * Each response gives the offset to within half its round trip. The most precise offset is kept until a response
+ * contradicts it.
  */
 export class ServerClock {
   #offsetMs = 0;
@@ -21,18 +22,18 @@ export class ServerClock {
     return this.#localNow();
   }
 
-  /** Server time of a moment that the browser noted with its own clock. */
+  /** Converts a browser timestamp to server time. */
   fromLocal(localMs: number): number {
     return localMs + this.#offsetMs;
   }
 
-  /** Calls when the offset has changed: what was computed with the former one is wrong by that much. */
+  /** Calls `listener` whenever the offset changes. Returns a function that unsubscribes. */
   onAdjust(listener: () => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
-  /** Takes the time of an answer that was asked for and received at these local times. */
+  /** Updates the offset from a response. `sentAtMs` and `receivedAtMs` are browser timestamps. */
   observe(serverTimeMs: number, sentAtMs: number, receivedAtMs: number): void {
     if (!Number.isFinite(serverTimeMs)) return;
     const uncertaintyMs = Math.max(0, receivedAtMs - sentAtMs) / 2;

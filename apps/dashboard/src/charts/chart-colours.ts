@@ -1,4 +1,6 @@
-/** What a canvas needs to know of the theme. Read from elements, because a token may name a colour for each theme. */
+/**
+ * Theme values for drawing on a canvas. Read from computed styles, because a CSS variable may hold a colour per theme.
+ */
 export interface ChartColours {
   readonly accent: string;
   readonly caution: string;

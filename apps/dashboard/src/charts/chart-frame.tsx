@@ -15,18 +15,18 @@ const TimeChart = lazy(() => import('./time-chart.js').catch(missingFile));
 interface ChartFrameProps {
   readonly title: string;
   readonly note: string;
-  /** A sentence for those who do not see the lines. */
+  /** Describes the chart for screen readers. */
   readonly summary: string;
   readonly stepMs: number;
   readonly scale: 'linear' | 'log';
   readonly format: (value: number) => string;
   readonly data: TimeSeries;
-  /** The same facts as a table. */
+  /** `columns` and `rows` hold the same data for the table view. */
   readonly columns: readonly string[];
   readonly rows: readonly (readonly string[])[];
 }
 
-/** What the chart library lacks: a title, a legend that reads the point under the cursor, keys, and a table instead. */
+/** Wraps a time chart with a title, a legend that shows the values at the cursor, and an alternative table view. */
 export function ChartFrame(props: ChartFrameProps) {
   const [asTable, setAsTable] = useState(false);
   const [cursor, setCursor] = useState<number | null>(null);
@@ -70,7 +70,9 @@ export function ChartFrame(props: ChartFrameProps) {
 interface LegendProps {
   readonly data: TimeSeries;
   readonly at: number;
-  /** Only what the cursor reads is spoken; the latest values change all the time. */
+  /**
+   * Whether screen readers announce changes. True only while the cursor is active: the latest values change constantly.
+   */
   readonly spoken: boolean;
   readonly format: (value: number) => string;
 }
@@ -108,7 +110,7 @@ function ChartTable({ title, columns, rows }: ChartFrameProps) {
         </thead>
         <tbody>
           {rows.toReversed().map((row, index) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: rows are only ever shown as a whole.
+            // biome-ignore lint/suspicious/noArrayIndexKey: rows are stateless.
             <tr key={index}>
               {row.map((cell, column) => (
                 <td key={columns[column]} className={column === 0 ? undefined : table.number}>

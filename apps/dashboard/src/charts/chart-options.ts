@@ -3,7 +3,7 @@ import { formatMinute } from '../format/time.js';
 import type { ChartColours } from './chart-colours.js';
 import type { Series } from './series.js';
 
-/** 0.1, 0.2, 0.5, 1, 2, …: steps that a rate's label shows without rounding. */
+/** Axis steps (0.1, 0.2, 0.5, 1, 2, …) that a rate label can show without rounding. */
 const VALUE_STEPS = Array.from({ length: 10 }, (_, power) =>
   [1, 2, 5].map((digit) => (digit * 10 ** power) / 10),
 ).flat();
@@ -42,7 +42,7 @@ export function chartOptions(setup: ChartSetup): uPlot.Options {
   };
 }
 
-/** Places of values without a neighbour: no line reaches them, so they need a dot. */
+/** Indexes of values with a gap on both sides. No line reaches them, so they are drawn as dots. */
 function lonelyPoints(values: ArrayLike<number | null | undefined>): number[] {
   const isEmpty = (index: number) => (values[index] ?? null) === null;
   return Array.from(values, (_, index) => index).filter(
@@ -50,7 +50,7 @@ function lonelyPoints(values: ArrayLike<number | null | undefined>): number[] {
   );
 }
 
-/** Latencies differ by powers of ten, counts do not. A log scale cannot start at zero. */
+/** Latencies span orders of magnitude and use a log scale. Counts use a linear scale that starts at zero. */
 function valueScale(scale: 'linear' | 'log'): uPlot.Scale {
   if (scale === 'log') return { distr: 3, log: 10 };
   return { range: (_plot, _min, max) => [0, Math.max(1, max * 1.1)] };
@@ -78,7 +78,7 @@ function valueAxis(colours: ChartColours, { scale, format }: ChartSetup): uPlot.
   };
 }
 
-/** A log scale has a split at each digit; lines and labels at all of them would be a hatching. */
+/** By default a log scale has a tick at every digit (1, 2, … 9, 10, 20, …), which is too dense. */
 function onlyPowersOfTen({ grid, ticks }: uPlot.Axis): uPlot.Axis {
   const filter: uPlot.Axis.Filter = (_plot, splits) => splits.map((value) => (isPowerOfTen(value) ? value : null));
   return { filter, grid: { ...grid, filter }, ticks: { ...ticks, filter } };

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { withGaps } from './series.js';
 
-it('breaks a line where nothing happened, and only there', () => {
+it('inserts a gap only where intervals are missing', () => {
   const data = {
     timesMs: [0, 10, 40, 50],
     series: [{ label: 'p50', tone: 'accent' as const, values: [1, 2, 3, null] }],

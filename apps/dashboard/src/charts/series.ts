@@ -1,4 +1,4 @@
-/** One line of a chart: a value at each time, or nothing. */
+/** One line of a chart. A `null` value is a gap. */
 export interface Series {
   readonly label: string;
   readonly tone: 'accent' | 'caution' | 'danger' | 'muted';
@@ -11,8 +11,8 @@ export interface TimeSeries {
 }
 
 /**
- * Puts an empty place into each stretch that has no point, so that a chart breaks its line there: an interval without
- * points means that nothing happened, and a line across it would claim otherwise.
+ * Inserts a `null` point wherever intervals are missing, so that the chart breaks its line there. A missing interval
+ * had no activity, and a line across it would suggest otherwise.
  */
 export function withGaps(data: TimeSeries, stepMs: number): TimeSeries {
   const places = data.timesMs.flatMap((atMs, index) => {

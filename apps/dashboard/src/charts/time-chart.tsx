@@ -12,19 +12,19 @@ export interface TimeChartProps {
   readonly scale: 'linear' | 'log';
   readonly format: (value: number) => string;
   readonly label: string;
-  /** Index of the point that is read, or null for none. */
+  /** Index of the point under the cursor, or `null`. */
   readonly cursor: number | null;
   readonly onCursor: (index: number | null) => void;
 }
 
-/** Lines over time on a canvas. New data is drawn into the same plot; another theme makes a new one. */
+/** A uPlot line chart. New data updates the existing plot, and a theme change recreates it. */
 export default function TimeChart(props: TimeChartProps) {
   const holder = useRef<HTMLDivElement>(null);
   const plot = useRef<uPlot>(undefined);
   const latest = useRef(props);
   latest.current = props;
   const lines = props.data.series.map((line) => line.label).join();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another set of lines needs another plot.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: recreate the plot when its series change.
   useEffect(() => {
     const element = holder.current;
     return element === null ? undefined : keepPlot(element, plot, latest);
@@ -35,7 +35,7 @@ export default function TimeChart(props: TimeChartProps) {
     <div
       ref={holder}
       role="img"
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: see above.
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: the arrow keys move the chart's cursor.
       tabIndex={0}
       aria-label={props.label}
       className={styles.plot}
@@ -78,7 +78,7 @@ function keepPlot(
   };
 }
 
-/** The plot has moved its cursor by itself when the pointer did; keys move it from outside. */
+/** uPlot moves its own cursor on pointer events. This applies cursor changes made with the keyboard. */
 function showCursor(plot: uPlot, index: number | null): void {
   if ((plot.cursor.idx ?? null) === index) return;
   const seconds = index === null ? undefined : plot.data[0][index];

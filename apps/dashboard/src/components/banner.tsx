@@ -10,7 +10,7 @@ interface BannerProps {
   readonly action?: ReactNode;
 }
 
-/** A fact that needs a person, above the page and never over it. */
+/** An alert shown above the page content, without covering it. */
 export function Banner({ tone, title, children, action }: BannerProps) {
   return (
     <div role="alert" className={classNames(styles.banner, styles[tone])}>

@@ -5,7 +5,7 @@ import { classNames } from './class-names.js';
 export interface ButtonProps extends Omit<ButtonHTMLAttributes<HTMLButtonElement>, 'className' | 'style'> {
   readonly look?: 'plain' | 'primary' | 'quiet' | 'danger';
   readonly size?: 'small' | 'regular';
-  /** Square, for an icon alone: needs an `aria-label`. */
+  /** For icon-only buttons, which also need an `aria-label`. */
   readonly square?: boolean;
   readonly ref?: Ref<HTMLButtonElement>;
 }

@@ -1,4 +1,4 @@
-/** One class attribute from those that apply. */
+/** Joins class names, skipping falsy values. */
 export function classNames(...names: readonly (string | false | undefined)[]): string {
   return names.filter(Boolean).join(' ');
 }

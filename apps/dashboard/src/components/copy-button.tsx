@@ -7,7 +7,7 @@ interface CopyButtonProps {
   readonly text: string;
   readonly label: string;
   readonly copiedLabel: string;
-  /** Shown beside the icon; without it the icon stands alone. */
+  /** Text to show beside the icon. */
   readonly word?: string;
 }
 
@@ -38,7 +38,7 @@ export function CopyButton({ text, label, copiedLabel, word }: CopyButtonProps) 
   );
 }
 
-/** The clipboard interface exists on secure pages only; dashboards are often served over plain HTTP inside a network. */
+/** Falls back to `execCommand`: the Clipboard API needs HTTPS, and internal dashboards often use plain HTTP. */
 async function copyText(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text);

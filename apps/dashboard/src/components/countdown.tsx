@@ -9,7 +9,7 @@ interface CountdownProps {
   readonly overdue: (text: string) => string;
 }
 
-/** What is left of a span, as words and as a bar that empties. Steps with the page's one clock, once a second. */
+/** Shows the remaining time as text and as a shrinking bar. Updates once per second. */
 export function Countdown({ endsAtMs, lengthMs, overdue }: CountdownProps) {
   const remainingMs = endsAtMs - useServerNow();
   const left = countdown(remainingMs);

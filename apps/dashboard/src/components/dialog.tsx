@@ -15,8 +15,8 @@ interface DialogProps {
 }
 
 /**
- * A modal dialog: traps focus, closes on Escape, gives focus back. The backdrop is our own element because Radix's
- * overlay locks scrolling by injecting a style sheet, which the content security policy forbids.
+ * A modal dialog that traps focus, closes on Escape and restores focus. It has its own backdrop because Radix's overlay
+ * locks scrolling by injecting a style sheet, which the Content Security Policy forbids.
  */
 export function Dialog({ open, title, closeLabel, onClose, children, wide = false }: DialogProps) {
   const giveFocusBack = useOpener(open);
@@ -44,7 +44,10 @@ export function Dialog({ open, title, closeLabel, onClose, children, wide = fals
   );
 }
 
-/** Dialogs here are opened by keys as well as by buttons, so it is noted who had focus. If that is gone, the page gets it. */
+/**
+ * Returns an `onCloseAutoFocus` handler that refocuses the element that had focus when the dialog opened, or `<main>`
+ * if that element is gone. Dialogs also open from shortcuts, so there is not always a trigger button.
+ */
 export function useOpener(open: boolean): (event: Event) => void {
   const wasOpen = useRef(false);
   const opener = useRef<Element>(null);

@@ -6,7 +6,7 @@ function textsOf(text: string): string {
   return renderToStaticMarkup(<EndText text={text} />).replace(/<[^>]+>/g, '|');
 }
 
-it('keeps the end of a long name apart from what may be cut', () => {
+it('renders the end of a long name separately, so that it is never truncated', () => {
   expect(textsOf('ip-10-0-12-34.eu-central-1:4711/receipts')).toMatch(
     /\|ip-10-0-12-34\.eu-central\|+-1:4711\/receipts|:4711\/receipts\|/,
   );
@@ -15,11 +15,11 @@ it('keeps the end of a long name apart from what may be cut', () => {
   );
 });
 
-it('leaves a short name in one piece', () => {
+it('does not split a short name', () => {
   expect(textsOf('host:4711/receipts')).toBe('|host:4711/receipts|');
 });
 
-it('cuts no character in two, and shows those that deceive', () => {
+it('does not split surrogate pairs, and escapes deceptive characters', () => {
   const emoji = '😀'.repeat(30);
   expect(textsOf(emoji).replaceAll('|', '')).toBe(emoji);
   expect(textsOf(`${'a'.repeat(30)}\u202e`)).toContain('\\u202e');

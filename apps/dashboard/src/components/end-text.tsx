@@ -2,10 +2,12 @@ import styles from './end-text.module.css';
 import { VisibleText } from './visible-text.js';
 
 const END_CHARACTERS = 14;
-/** Shorter texts are not worth a cut. */
+/** Text up to this length is not split. */
 const WHOLE_CHARACTERS = 20;
 
-/** One line whose end tells it from others, as it is with workers of one machine: where there is no room, what stands before the end is cut. */
+/**
+ * One line of text that is truncated in the middle. For names that differ only at the end, such as workers on one host.
+ */
 export function EndText({ text }: { readonly text: string }) {
   const characters = [...text];
   if (characters.length <= WHOLE_CHARACTERS) return <VisibleText text={text} />;

@@ -10,7 +10,7 @@ interface FigureProps {
   readonly tone?: 'danger' | 'caution' | undefined;
 }
 
-/** One number that matters, with its name and perhaps its recent past. Lives in a `Figures` row. */
+/** A labelled number with an optional sparkline. Must be a child of `StatGroup`. */
 export function Figure({ label, value, note, chart, tone }: FigureProps) {
   return (
     <div className={styles.figure}>
@@ -26,7 +26,7 @@ export function Figure({ label, value, note, chart, tone }: FigureProps) {
 
 interface FiguresProps {
   readonly children: ReactNode;
-  /** In a wide window. Two in a narrow one. */
+  /** The number of columns in wide windows. Narrow windows always have two. */
   readonly columns: 'three' | 'four' | 'five';
   readonly dimmed: boolean;
 }

@@ -1,4 +1,4 @@
-/** 16-pixel line icons. They are decoration: the word beside them, or the label of the control, carries the meaning. */
+/** 16 px line icons. They are decorative: adjacent text or the control's label must convey the meaning. */
 const PATHS = {
   overview: 'M2.5 8.5 8 3l5.5 5.5M4 7.5V13h8V7.5',
   jobs: 'M2.5 4h11M2.5 8h11M2.5 12h7',

@@ -5,11 +5,11 @@ import { Icon } from './icon.js';
 import styles from './json-view.module.css';
 import { VisibleText } from './visible-text.js';
 
-/** So many children are shown at once; the rest comes in equal steps. */
+/** How many children of an object or array are shown at first, and how many each "Show more" adds. */
 const CHILDREN_STEP = 100;
-/** Containers below this depth start folded. */
+/** Objects and arrays nested deeper than this start collapsed. */
 const OPEN_DEPTH = 3;
-/** Children of all containers that start unfolded, together: more of them would hold the page up before anybody has read the first. */
+/** Limits the total number of children that start expanded, so that a large payload renders quickly. */
 const OPEN_CHILDREN_MAX = 500;
 
 export interface JsonViewText {
@@ -25,13 +25,13 @@ interface JsonViewProps {
   readonly text: JsonViewText;
 }
 
-/** JSON as a tree of text nodes. Literals are shown with the characters they were sent with. */
+/** Renders JSON as a collapsible tree. Literals appear exactly as in the source text. */
 export function JsonView({ node, text }: JsonViewProps) {
   const open = useMemo(() => openAtFirst(node), [node]);
   return <Node node={node} text={text} open={open} />;
 }
 
-/** What starts unfolded: the outer ones first, as far as they are few enough together. */
+/** Chooses the nodes that start expanded, breadth first, within the depth and size limits. */
 function openAtFirst(root: JsonNode): ReadonlySet<JsonNode> {
   const open = new Set<JsonNode>();
   let level: readonly JsonNode[] = [root];
@@ -114,7 +114,7 @@ function Container({ node, text, open: openFirst, label, comma }: ContainerProps
           <div className={styles.children}>
             {children.slice(0, shown).map((child, index) => (
               <Node
-                // biome-ignore lint/suspicious/noArrayIndexKey: keys may repeat; a place does not.
+                // biome-ignore lint/suspicious/noArrayIndexKey: JSON keys can be duplicated.
                 key={index}
                 node={child.value}
                 text={text}

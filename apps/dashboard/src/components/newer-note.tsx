@@ -5,7 +5,7 @@ interface NewerNoteProps {
   readonly onShow: () => void;
 }
 
-/** Over rows that hold still: that there are newer ones, and a way to see them. Takes no room, so that nothing moves when it comes. */
+/** A button that reveals the rows that arrived while a list was frozen. It floats, so it causes no layout shift. */
 export function NewerNote({ label, onShow }: NewerNoteProps) {
   return (
     <div className={styles.newer}>

@@ -7,7 +7,7 @@ interface PageHeaderProps {
   readonly children?: ReactNode;
 }
 
-/** The page's one first-level heading, what it is about in numbers, and what can be done with all of it. */
+/** The page's `<h1>`, an optional summary and the page-level controls. */
 export function PageHeader({ title, note, children }: PageHeaderProps) {
   return (
     <header className={styles.header}>

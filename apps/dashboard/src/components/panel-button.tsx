@@ -5,12 +5,12 @@ import styles from './panel-button.module.css';
 
 interface PanelButtonProps {
   readonly label: string;
-  /** What the panel is, to those who do not see it. */
+  /** The accessible name of the popover. */
   readonly title: string;
   readonly children: (close: () => void) => ReactNode;
 }
 
-/** A button with a small panel under it, which is closed by Escape, by a press elsewhere, and when focus goes elsewhere. */
+/** A button that opens a popover. Escape, a click outside or moving focus away closes it. */
 export function PanelButton({ label, title, children }: PanelButtonProps) {
   const [open, setOpen] = useState(false);
   const frame = useRef<HTMLDivElement>(null);
@@ -23,7 +23,7 @@ export function PanelButton({ label, title, children }: PanelButtonProps) {
   usePressElsewhere(frame.current, open, () => setOpen(false));
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Escape' || !open) return;
-    // Not for what else Escape closes.
+    // Keeps the Escape shortcut from also closing the job panel or clearing the selection.
     event.preventDefault();
     close();
   };
@@ -31,7 +31,7 @@ export function PanelButton({ label, title, children }: PanelButtonProps) {
     if (relatedTarget !== null && frame.current?.contains(relatedTarget) === false) setOpen(false);
   };
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: hears what its button and panel were told.
+    // biome-ignore lint/a11y/noStaticElementInteractions: handles events that bubble from its children.
     <div ref={frame} className={styles.frame} onKeyDown={onKeyDown} onBlur={onBlur}>
       <Button
         ref={button}
@@ -53,7 +53,7 @@ export function PanelButton({ label, title, children }: PanelButtonProps) {
   );
 }
 
-/** A press on what takes no focus moves none, so it is heard of here. */
+/** Clicking an element that cannot take focus gives `onBlur` no target, so outside clicks need their own listener. */
 function usePressElsewhere(frame: HTMLElement | null, open: boolean, onPress: () => void): void {
   useEffect(() => {
     if (!open) return undefined;

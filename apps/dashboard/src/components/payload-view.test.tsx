@@ -13,7 +13,7 @@ function show(payload: Partial<PayloadText>) {
   return screen.getByRole('region', { name: 'Payload' });
 }
 
-it('shows literals as they were sent, and the text itself on demand', async () => {
+it('shows literals unchanged, and the raw text on request', async () => {
   const text = '{"id":1970670598291982290,"huge":1e400,"zero":-0,"id":"twice"}';
   const region = show({ text });
   for (const literal of ['1970670598291982290', '1e400', '-0', '"twice"'])
@@ -22,13 +22,13 @@ it('shows literals as they were sent, and the text itself on demand', async () =
   expect(region.textContent).toBe(text);
 });
 
-it('keeps markup as text, and shows what would turn it around', () => {
+it('renders markup as text and escapes bidi controls', () => {
   const region = show({ text: JSON.stringify({ '<b>': '</pre><script>alert(1)</script>\u202e' }) });
   expect(region.querySelector('script, b')).toBeNull();
   expect(region.textContent).toContain('\\u202e');
 });
 
-it('shows what is no JSON, truncated or binary as it is, and says so', () => {
+it('labels non-JSON, truncated and binary payloads', () => {
   show({ text: 'hello', bytes: 5 });
   expect(screen.getByText('Not JSON, shown as plain text.')).toBeDefined();
   cleanup();
@@ -39,7 +39,7 @@ it('shows what is no JSON, truncated or binary as it is, and says so', () => {
   expect(screen.getByText('Binary data, shown as Base64.')).toBeDefined();
 });
 
-it('shows large arrays in steps', async () => {
+it('reveals large arrays in batches', async () => {
   const region = show({ text: JSON.stringify(Array.from({ length: 250 }, (_, index) => `item-${index}`)) });
   expect(region.textContent).not.toContain('item-100');
   await userEvent.click(screen.getByRole('button', { name: 'Show more (150 hidden)' }));
@@ -55,16 +55,16 @@ it.each([
   ['a list of lists', rows(100, rows(100, '1'))],
   ['a list of lists of lists', rows(40, rows(40, rows(15, '1')))],
   ['a list of objects', rows(1000, '{"sku":"a","price":1.10,"tags":["x","y"]}')],
-  ['as deep as a tree goes', `${'['.repeat(100)}${']'.repeat(100)}`],
-  ['deeper than a tree goes', `${'['.repeat(30_000)}${']'.repeat(30_000)}`],
+  ['the deepest nesting shown as a tree', `${'['.repeat(100)}${']'.repeat(100)}`],
+  ['nesting too deep to show as a tree', `${'['.repeat(30_000)}${']'.repeat(30_000)}`],
   ['an object of many keys', `{${Array.from({ length: 4_000 }, (_, index) => `"key-${index}":${index}`).join(',')}}`],
   ['characters that are shown as escapes', 'a\u0001'.repeat(30_000)],
-])('shows no more of a large payload at once than a page can take: %s', (_what, text) => {
+])('limits the number of elements rendered for a large payload: %s', (_what, text) => {
   const region = show({ text });
   expect(region.querySelectorAll('*').length).toBeLessThan(ELEMENTS_MAX);
 });
 
-it('shows everything of a large payload on demand: what starts folded, and what hides', async () => {
+it('expands collapsed nodes on request and never drops escaped characters', async () => {
   const region = show({ text: rows(100, rows(100, '1')) });
   const folded = screen.getAllByRole('button', { name: 'Expand' });
   expect(folded).toHaveLength(96);

@@ -25,11 +25,11 @@ interface PayloadViewProps {
   readonly size: string;
   readonly payload: PayloadText;
   readonly text: PayloadViewText;
-  /** Where the whole of it can be had as a file. */
+  /** The URL from which the complete payload can be downloaded. */
   readonly wholeAt?: string | undefined;
 }
 
-/** A payload or result: as a JSON tree when it is one, or exactly as it was sent. */
+/** Shows a payload or result as a JSON tree if possible, and otherwise as raw text. */
 export function PayloadView({ title, size, payload, text, wholeAt }: PayloadViewProps) {
   const [raw, setRaw] = useState(false);
   const tree = useMemo(

@@ -3,7 +3,7 @@ import styles from './progress-bar.module.css';
 interface ProgressBarProps {
   readonly value: number;
   readonly max: number;
-  /** The same in words. */
+  /** The accessible name, which should state the progress in words. */
   readonly label: string;
 }
 

@@ -1,6 +1,6 @@
 import styles from './skeleton.module.css';
 
-/** Holds the place of rows until the first answer, so that nothing jumps when it comes. */
+/** Placeholder rows that prevent a layout shift while data loads. */
 export function Skeleton({ rows, label }: { readonly rows: number; readonly label: string }) {
   return (
     <div className={styles.skeleton} role="status" aria-label={label}>

@@ -4,7 +4,7 @@ import { Sparkline } from './sparkline.js';
 
 afterEach(cleanup);
 
-/** What is drawn with at least two points: of one point alone browsers draw nothing. */
+/** Returns the polylines that are visible. Browsers draw nothing for a polyline with a single point. */
 function drawn(values: readonly number[], slots?: number): string[] {
   const { container } = render(
     <Sparkline
@@ -19,17 +19,17 @@ function drawn(values: readonly number[], slots?: number): string[] {
   return points.filter((text) => text.split(' ').length > 1 && !text.startsWith(' '));
 }
 
-it('shows a first value as a dot at the right, whether or not it has places', () => {
+it('draws a single value as a dot on the right, with or without slots', () => {
   expect(drawn([3])).toEqual(['99.0,1.5 99.0,1.5']);
   expect(drawn([3], 10)).toEqual(['99.0,1.5 99.0,1.5']);
 });
 
-it('shows several values as a line, and where it stands now where it has places', () => {
+it('draws several values as a line, and marks the latest if slots is set', () => {
   expect(drawn([0, 2])).toEqual(['1.0,18.5 99.0,1.5']);
   expect(drawn([0, 2], 3)).toEqual(['50.0,18.5 99.0,1.5', '99.0,1.5 99.0,1.5']);
 });
 
-it('shows nothing of no values', () => {
+it('draws nothing without values', () => {
   expect(drawn([])).toEqual([]);
   expect(drawn([], 10)).toEqual([]);
 });

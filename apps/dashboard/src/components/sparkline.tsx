@@ -10,13 +10,13 @@ interface SparklineProps {
   readonly series: readonly SparkSeries[];
   readonly width: number;
   readonly height: number;
-  /** Places for points: a shorter series stands at the right, as if its past were unknown, which it is. */
+  /** The number of points that fill the width. A shorter series is aligned to the right. */
   readonly slots?: number;
-  /** A sentence for those who do not see the line. */
+  /** Describes the chart for screen readers. */
   readonly label: string;
 }
 
-/** Small lines on one scale from zero. */
+/** A small line chart. All series share a scale that starts at zero. */
 export function Sparkline({ series, width, height, slots, label }: SparklineProps) {
   const top = Math.max(1, ...series.flatMap((line) => line.values));
   const places = Math.max(2, slots ?? 0, ...series.map((line) => line.values.length));
@@ -38,7 +38,7 @@ export function Sparkline({ series, width, height, slots, label }: SparklineProp
           points={points(line.values, places, top, width, height)}
         />
       ))}
-      {/* Where it stands now: a line that has only begun is a mere stroke without it, or nothing where it has one point. */}
+      {/* A dot on the latest value. Without it, a series of one or two points is barely visible. */}
       {series
         .filter(({ values }) => slots !== undefined || values.length === 1)
         .map((line) => {

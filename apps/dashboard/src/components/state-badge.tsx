@@ -4,14 +4,17 @@ import { classNames } from './class-names.js';
 import { Icon } from './icon.js';
 import styles from './state-badge.module.css';
 
-/** What the eye is to tell apart: a scheduled job that has failed before is `retrying`. */
+/** A job state, plus `retrying` for a scheduled job that has already been attempted. */
 export type ShownState = JobState | 'retrying';
 
 export function shownState(job: { readonly state: JobState; readonly attempts: number }): ShownState {
   return job.state === 'scheduled' && job.attempts > 0 ? 'retrying' : job.state;
 }
 
-/** Icon, word and colour say the same, so that none of them is needed alone. Every state has a fill, so that their words begin on one line. */
+/**
+ * Shows the state by icon, text and colour, so it does not depend on colour alone. All badges are filled, so they
+ * align.
+ */
 export function StateBadge({ state }: { readonly state: ShownState }) {
   return (
     <span className={classNames(styles.badge, styles[state])}>

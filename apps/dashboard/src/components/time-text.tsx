@@ -1,7 +1,7 @@
 import { formatAge, formatDateTime, isoTime } from '../format/time.js';
 import { useServerNow } from '../live/server-now.js';
 
-/** How long ago, by the server's clock, stepping once a second; the exact time on hover. */
+/** The time since `atMs` by the server's clock, updated every second. The tooltip shows the exact time. */
 export function Age({ atMs }: { readonly atMs: number }) {
   const nowMs = useServerNow();
   return (
@@ -11,7 +11,7 @@ export function Age({ atMs }: { readonly atMs: number }) {
   );
 }
 
-/** Time until a moment; `due` once it has come. */
+/** The time until `atMs`, or the `due` text once it has passed. */
 export function Until({ atMs, due }: { readonly atMs: number; readonly due: string }) {
   const nowMs = useServerNow();
   return (

@@ -9,7 +9,7 @@ export interface Toast {
   readonly tone: 'done' | 'failed';
   readonly text: string;
   readonly detail?: string;
-  /** One thing that can be done about it, such as taking it back. */
+  /** An optional button, such as Undo. */
   readonly act?: { readonly label: string; readonly run: () => void };
 }
 
@@ -19,7 +19,7 @@ let toasts: readonly Toast[] = [];
 let lastId = 0;
 const listeners = new Set<() => void>();
 
-/** Says what an act came to. Failures stay until they are dismissed. */
+/** Reports the result of an action. Success toasts expire, but failures stay until they are dismissed. */
 export function showToast(toast: Omit<Toast, 'id'>): void {
   lastId += 1;
   change([...toasts, { ...toast, id: lastId }].slice(-SHOWN_MAX));
@@ -42,11 +42,11 @@ function subscribe(listener: () => void): () => void {
 interface ToastsProps {
   readonly label: string;
   readonly dismissLabel: string;
-  /** Stands above the toasts and stays. */
+  /** Persistent content above the toasts. */
   readonly children?: ReactNode;
 }
 
-/** The region is always there, so that assistive technology hears what is put into it. */
+/** The live region is always mounted, because screen readers only announce changes to a region that already exists. */
 export function Toasts({ label, dismissLabel, children }: ToastsProps) {
   const shown = useSyncExternalStore(subscribe, () => toasts);
   return (

@@ -7,12 +7,12 @@ export function TooltipProvider({ children }: { readonly children: ReactElement 
 }
 
 interface TooltipProps {
-  /** Without it there is no note; the child stays the same element, so that focus stays too. */
+  /** `undefined` disables the tooltip without remounting the child, which keeps its focus. */
   readonly text: string | undefined;
   readonly children: ReactElement;
 }
 
-/** A note on hover and focus, beside its control in the document too. */
+/** Opens on hover and focus. Rendered next to its trigger in the DOM, not in a portal. */
 export function Tooltip({ text, children }: TooltipProps) {
   const [open, setOpen] = useState(false);
   return (

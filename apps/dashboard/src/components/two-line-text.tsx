@@ -2,7 +2,7 @@ import { visibleText } from '../format/hostile-text.js';
 import styles from './two-line-text.module.css';
 import { VisibleText } from './visible-text.js';
 
-/** A name in a list: on two lines where one has no room for it. What is longer still is in its note. */
+/** Text clamped to two lines, with the full text in a tooltip. */
 export function TwoLineText({ text }: { readonly text: string }) {
   return (
     <span className={styles.lines} title={visibleText(text)}>

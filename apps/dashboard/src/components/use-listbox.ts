@@ -1,10 +1,10 @@
 import { type KeyboardEvent, useEffect, useId, useState } from 'react';
 
-/** Keys and names for a text field with a list of choices under it, after the combobox pattern of ARIA. */
+/** Keyboard handling and attributes for a text input with a list of options, following the ARIA combobox pattern. */
 export interface Listbox {
   readonly active: number;
   readonly setActive: (index: number) => void;
-  /** For the field. */
+  /** Props to spread on the input. */
   readonly field: {
     readonly role: 'combobox';
     readonly 'aria-expanded': boolean;
@@ -14,15 +14,17 @@ export interface Listbox {
   };
   readonly listId: string;
   readonly optionId: (index: number) => string;
-  /** Answers whether the key was for the list. */
+  /** Returns whether the key was handled. */
   readonly onKey: (event: KeyboardEvent) => boolean;
 }
 
-/** `initial`: which choice is active when the choices change; -1 for none, so that Enter keeps its meaning. */
+/**
+ * The active option resets to `initial` whenever `choices` changes. Pass -1 for none, so that Enter is not captured.
+ */
 export function useListbox(count: number, choices: string, initial: number, choose: (index: number) => void): Listbox {
   const listId = useId();
   const [active, setActive] = useState(initial);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: other choices begin anew.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: reset when the options change.
   useEffect(() => setActive(initial), [choices, initial]);
   const optionId = (index: number) => `${listId}-${index}`;
   const shown = Math.min(active, count - 1);

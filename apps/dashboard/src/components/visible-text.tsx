@@ -1,17 +1,17 @@
 import { visibleParts } from '../format/hostile-text.js';
 import styles from './visible-text.module.css';
 
-/** Elements of one text; in what is behind them escapes look like the rest, so that a text of nothing else does not hold up the page. */
+/** Parts beyond this limit are rendered as one unstyled string, so that text full of escapes cannot freeze the page. */
 const PARTS_MAX = 1000;
 
-/** Text from outside: as text nodes, isolated from the direction of its surroundings, with deceiving characters shown. */
+/** Renders untrusted text with bidi isolation. Invisible and deceptive characters appear as escapes. */
 export function VisibleText({ text, lines = false }: { readonly text: string; readonly lines?: boolean }) {
   const parts = visibleParts(text, lines);
   return (
     <bdi>
       {parts.slice(0, PARTS_MAX).map((part, index) =>
         part.escaped ? (
-          // biome-ignore lint/suspicious/noArrayIndexKey: parts have no identity but their place.
+          // biome-ignore lint/suspicious/noArrayIndexKey: parts have no other identity.
           <span key={index} className={styles.escape}>
             {part.text}
           </span>

@@ -13,13 +13,13 @@ const histogramOf = (values: readonly number[]) =>
     values.map((value) => ({ count: 1, sum: value, max: value, buckets: [[histogramBucket(value), 1]] as const })),
   );
 
-it('has the buckets of the store', () => {
+it('uses the same buckets as the store', () => {
   for (let bucket = 0; bucket < HISTOGRAM_BUCKETS; bucket++) {
     expect(bucketRange(bucket)).toEqual(histogramBucketRange(bucket));
   }
 });
 
-it('merges and reads percentiles as the store does', () => {
+it('merges histograms and computes percentiles as the store does', () => {
   const one = histogramOf([3, 90, 900, 901, 12_000]);
   const other = histogramOf([7, 950, 4_000_000]);
   expect(merged([one, other])).toEqual(mergedHistogram([one, other]));
@@ -29,7 +29,7 @@ it('merges and reads percentiles as the store does', () => {
   expect(percentile(merged([]), 50)).toBeUndefined();
 });
 
-it('reads a percentile within five percent of the exact one', () => {
+it('estimates percentiles to within five percent', () => {
   const values = Array.from({ length: 4_000 }, (_, index) => 200 + ((index * 7_919) % 100_000));
   const sorted = values.toSorted((one, other) => one - other);
   for (const wanted of [50, 95, 99]) {

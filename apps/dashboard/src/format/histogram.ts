@@ -1,9 +1,12 @@
 import type { Histogram } from '@holdfast/contract';
 
-/** The buckets of docs/internals/writing-a-store.md, "Histograms": the rules package of the contract has the same, and a test holds them together. */
+/**
+ * Buckets per power of two. Must match `@holdfast/contract`, which a test checks. See
+ * docs/internals/writing-a-store.md.
+ */
 const PARTS = 16;
 
-/** The smallest value of a bucket, and that of the next one. */
+/** The bucket's lower bound (inclusive) and upper bound (exclusive). */
 export function bucketRange(bucket: number): readonly [from: number, below: number] {
   if (bucket < PARTS) return [bucket, bucket + 1];
   const width = 2 ** (Math.floor(bucket / PARTS) - 1);
@@ -11,7 +14,7 @@ export function bucketRange(bucket: number): readonly [from: number, below: numb
   return [from, from + width];
 }
 
-/** Exactly the histogram of all intervals together: the only way to a percentile of more than one. */
+/** Merges histograms without loss. Percentiles cannot be averaged, so a percentile of several intervals needs this. */
 export function merged(parts: readonly Histogram[]): Histogram {
   const counts = new Map<number, number>();
   for (const { buckets } of parts) {
@@ -25,7 +28,7 @@ export function merged(parts: readonly Histogram[]): Histogram {
   };
 }
 
-/** The middle of the bucket in which the percentile (0 to 100) lies; `undefined` without values. */
+/** Estimates a percentile (0 to 100) as the midpoint of its bucket. Returns `undefined` for an empty histogram. */
 export function percentile({ count, max, buckets }: Histogram, wanted: number): number | undefined {
   const rank = Math.max(1, Math.ceil((count * wanted) / 100));
   let seen = 0;

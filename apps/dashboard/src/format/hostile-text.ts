@@ -1,16 +1,16 @@
 /**
- * Names, errors and payloads come from anywhere. React makes them text nodes, so they cannot be markup; what remains is
- * text that lies: characters that are invisible, reorder their neighbours or break the line. Those are shown as escapes.
+ * Job names, errors and payloads are untrusted. React prevents markup injection, but invisible characters, bidi
+ * controls and line breaks can still mislead a reader. This module replaces them with visible escapes.
  */
 
-/** A stretch of text, plain or to be shown as an escape. */
+/** A run of ordinary text, or one escaped character. */
 export interface TextPart {
   readonly text: string;
   readonly escaped: boolean;
 }
 
-// Controls but tab and newline; soft hyphen; fillers and joiners; bidi marks, embeddings and isolates; line and paragraph
-// separators; byte order mark; interlinear annotation; tag characters; halves of surrogate pairs.
+// Control characters except tab and newline; soft hyphen; fillers and joiners; bidi marks, embeddings and isolates;
+// line and paragraph separators; byte order mark; interlinear annotation; tag characters; lone surrogates.
 const DECEIVING = [
   '\\u0000-\\u0008\\u000b-\\u001f\\u007f-\\u009f\\u00ad\\u034f\\u061c\\u115f\\u1160\\u17b4\\u17b5\\u180b-\\u180f',
   '\\u200b-\\u200f\\u2028-\\u202e\\u2060-\\u206f\\u3164\\ufeff\\uffa0\\ufff9-\\ufffb\\u{e0000}-\\u{e007f}\\p{Cs}',
@@ -19,7 +19,7 @@ const IN_LINES = new RegExp(`[${DECEIVING}]`, 'gu');
 const IN_ONE_LINE = new RegExp(`[${DECEIVING}\\t\\n]`, 'gu');
 const SHORT_ESCAPES: Readonly<Record<string, string>> = { '\t': '\\t', '\n': '\\n', '\r': '\\r', '\0': '\\0' };
 
-/** Splits text at the characters that must not be shown as they are. `lines` keeps tabs and newlines. */
+/** Splits text into ordinary and escaped parts. If `lines` is true, tabs and newlines are not escaped. */
 export function visibleParts(text: string, lines = false): readonly TextPart[] {
   const parts: TextPart[] = [];
   let from = 0;
@@ -32,7 +32,7 @@ export function visibleParts(text: string, lines = false): readonly TextPart[] {
   return parts;
 }
 
-/** The same as one string, for titles and labels that cannot hold markup. */
+/** Escapes deceptive characters in a plain string, for attributes such as `title` and `aria-label`. */
 export function visibleText(text: string): string {
   return visibleParts(text)
     .map((part) => part.text)

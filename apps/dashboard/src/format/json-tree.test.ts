@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { type JsonNode, readJson } from './json-tree.js';
 
-/** Writes a tree back without spaces, with every literal as it was read. */
+/** Serialises a tree without whitespace. */
 function write(node: JsonNode | undefined): string | undefined {
   if (node === undefined) return undefined;
   if (node.kind === 'object') return `{${node.entries.map(({ key, value }) => `${key}:${write(value)}`).join(',')}}`;
   return node.kind === 'array' ? `[${node.items.map(write).join(',')}]` : node.literal;
 }
 
-describe('readJson keeps what was written', () => {
+describe('readJson preserves the source text', () => {
   const texts = [
     ['integers beyond 2^53', '{"id":1970670598291982290}'],
     ['numbers beyond any double', '[1e400,-1e-400]'],
@@ -25,12 +25,12 @@ describe('readJson keeps what was written', () => {
     expect(write(readJson(text))).toBe(text);
   });
 
-  it('spaces between tokens aside', () => {
+  it('except for whitespace between tokens', () => {
     expect(write(readJson(' { "a" :\n[ 1 ,\t2 ] } \r\n'))).toBe('{"a":[1,2]}');
   });
 });
 
-describe('readJson refuses what JSON.parse refuses', () => {
+describe('readJson rejects what JSON.parse rejects', () => {
   const texts = [
     '',
     ' ',
@@ -61,12 +61,12 @@ describe('readJson refuses what JSON.parse refuses', () => {
   });
 });
 
-it('gives up on nesting that nobody would read, without running out of stack', () => {
+it('rejects very deep nesting without overflowing the stack', () => {
   expect(readJson('['.repeat(100_000))).toBeUndefined();
   expect(readJson(`${'['.repeat(90)}${']'.repeat(90)}`)).toBeDefined();
 });
 
-it('reads a string of megabytes', () => {
+it('parses a string of several megabytes', () => {
   const text = JSON.stringify('x\n'.repeat(2_000_000));
   expect(readJson(text)).toEqual({ kind: 'string', literal: text });
 });

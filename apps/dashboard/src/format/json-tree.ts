@@ -1,6 +1,6 @@
 /**
- * JSON read for showing, not for computing: every literal keeps the characters it was written with, so 64-bit ids, 1e400,
- * -0 and 1.10 look exactly as they were sent, and duplicate keys all appear. `JSON.parse` would change all of these.
+ * JSON parsed for display. Literals keep their source text, so 64-bit IDs, 1e400, -0 and 1.10 appear as they were sent,
+ * and duplicate keys are preserved. `JSON.parse` would change all of these.
  */
 export type JsonNode =
   | { readonly kind: 'object'; readonly entries: readonly JsonEntry[] }
@@ -8,12 +8,12 @@ export type JsonNode =
   | { readonly kind: 'string' | 'number' | 'word'; readonly literal: string };
 
 export interface JsonEntry {
-  /** With its quotes and escapes, as written. */
+  /** The source text of the key, including quotes and escapes. */
   readonly key: string;
   readonly value: JsonNode;
 }
 
-/** Deeper texts are shown raw: nobody reads them as a tree, and recursion must stay bounded. */
+/** Bounds the recursion. JSON that is nested deeper is shown as raw text. */
 const DEPTH_MAX = 100;
 const STRING = '"[^"\\\\\\u0000-\\u001f]*(?:\\\\(?:["\\\\/bfnrt]|u[0-9a-fA-F]{4})[^"\\\\\\u0000-\\u001f]*)*"';
 const NUMBER = '-?(?:0|[1-9]\\d*)(?:\\.\\d+)?(?:[eE][+-]?\\d+)?';
@@ -25,14 +25,16 @@ interface Token {
   readonly text: string;
 }
 
-/** The tree, or `undefined` when the text is not JSON (a truncated one is not) or is nested too deep. */
+/** Returns `undefined` if the text is not valid JSON (for example, if it was truncated) or is nested too deeply. */
 export function readJson(text: string): JsonNode | undefined {
   const reader = new JsonReader(text);
   const node = reader.value(0);
   return node !== undefined && reader.atEnd() ? node : undefined;
 }
 
-/** The default codec escapes the last character of a date, BigInt or Buffer to mark its type. Shows the character. */
+/**
+ * The default codec marks a Date, BigInt or Buffer by escaping its last character. This undoes that escape for display.
+ */
 function readable(sequence: string, hex: string | undefined): string {
   const character = hex === undefined ? '' : String.fromCharCode(Number.parseInt(hex, 16));
   return /[\w+/=:]/.test(character) ? character : sequence;

@@ -13,16 +13,16 @@ it.each([
   expect(formatBytes(bytes)).toBe(text);
 });
 
-it('never lets a small rate read as nothing', () => {
+it('never rounds a small rate to zero', () => {
   expect([0, 0.01, 0.05, 9.94, 9.96, 1_234.5].map(formatRate)).toEqual(['0', '<0.1', '0.1', '9.9', '10', '1,235']);
 });
 
-it('says when a number is only a lower bound', () => {
+it('marks a total that is only a lower bound', () => {
   expect(formatTotal({ value: 1_204, relation: 'exact' })).toBe('1,204');
   expect(formatTotal({ value: 30_000_000, relation: 'atLeast' })).toBe('at least 30,000,000');
 });
 
-it('counts nouns', () => {
+it('pluralises nouns', () => {
   expect([formatNoun(0, 'job'), formatNoun(1, 'job'), formatNoun(1_204, 'job')]).toEqual([
     '0 jobs',
     '1 job',

@@ -63,13 +63,13 @@ describe('countdown', () => {
   });
 });
 
-it('shows a number that is no time as it is, instead of failing', () => {
+it('shows an out-of-range timestamp as a number instead of throwing', () => {
   expect(formatDateTime(1e300)).toBe('1e+300');
   expect(isoTime(Number.NaN)).toBeUndefined();
   expect(isoTime(0)).toBe('1970-01-01T00:00:00.000Z');
 });
 
-it('shows every kind of time in the chosen zone', () => {
+it('applies the selected time zone to every format', () => {
   const atMs = Date.UTC(2026, 2, 29, 0, 59, 59);
   showTimesIn('utc');
   expect([formatClock(atMs), formatMinute(atMs), formatDateTime(atMs)]).toEqual([
@@ -89,7 +89,7 @@ it('follows the local clock when daylight saving time ends', () => {
   expect([formatClock(changeMs - 1000), formatClock(changeMs)]).toEqual(['02:59:59', '02:00:00']);
 });
 
-it('names the day of a moment that is not of today', () => {
+it('includes the date unless the time is today', () => {
   showTimesIn('utc');
   const nowMs = Date.UTC(2026, 10, 30, 10);
   expect(formatMoment(nowMs - 60_000, nowMs)).toBe('09:59:00');

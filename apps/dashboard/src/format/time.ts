@@ -1,11 +1,11 @@
-/** Durations and times as people read them. Everything takes milliseconds. */
+/** Formats durations and timestamps for display. All inputs are in milliseconds. */
 
 const SECOND = 1_000;
 const MINUTE = 60 * SECOND;
 const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
 
-/** A span in its largest fitting unit, whole: `4 s`, `12 min`, `3 h`, `2 d`. Never negative: clocks differ a little. */
+/** Formats an age in one unit, rounded down: `4 s`, `12 min`, `3 h`, `2 d`. Negative ages (clock skew) become `0 s`. */
 export function formatAge(ms: number): string {
   const age = Math.max(0, ms);
   if (age < MINUTE) return `${Math.floor(age / SECOND)} s`;
@@ -14,7 +14,7 @@ export function formatAge(ms: number): string {
   return `${Math.floor(age / DAY)} d`;
 }
 
-/** How long something took, with three significant digits: `840 µs`, `1.25 ms`, `12.3 s`, `4 min 12 s`. */
+/** Formats a duration to about three significant digits: `840 µs`, `1.25 ms`, `12.3 s`, `4 min 12 s`. */
 export function formatDuration(ms: number): string {
   const span = Math.max(0, ms);
   if (span === 0) return '0 ms';
@@ -41,7 +41,10 @@ function significant(value: number): string {
   return String(Number(value.toPrecision(3)));
 }
 
-/** Time left in whole seconds, rounded up so that it reaches 0 only at the end; `overdue` once it has passed. */
+/**
+ * Formats the remaining time, rounded up so that it reaches 0 only at the deadline. After that, counts the time
+ * overdue.
+ */
 export function countdown(remainingMs: number): { readonly overdue: boolean; readonly text: string } {
   if (remainingMs < 0) return { overdue: true, text: formatAge(-remainingMs) };
   const seconds = Math.ceil(remainingMs / SECOND);
@@ -62,38 +65,38 @@ function formatsOf(zone: Zone) {
 
 let formats = formatsOf('local');
 
-/** Of all times from now on, so that no label of a page is of another zone than the rest. */
+/** Sets the time zone for all formatters in this module. */
 export function showTimesIn(zone: Zone): void {
   formats = formatsOf(zone);
 }
 
-/** `10:41:07`, in the chosen zone. */
+/** Formats a time of day in the selected zone: `10:41:07`. */
 export function formatClock(atMs: number): string {
   return isTime(atMs) ? formats.clock.format(atMs) : String(atMs);
 }
 
-/** `10:41:07`, and on another day than now the day too: a pause may end tomorrow. */
+/** Formats a time of day, adding the date unless it is today. */
 export function formatMoment(atMs: number, nowMs: number): string {
   const isToday = isTime(atMs) && formats.day.format(atMs) === formats.day.format(nowMs);
   return isToday ? formatClock(atMs) : formatDateTime(atMs);
 }
 
-/** `10:41`, for axes. */
+/** Formats a time for chart axes: `10:41`. */
 export function formatMinute(atMs: number): string {
   return isTime(atMs) ? formats.minute.format(atMs) : String(atMs);
 }
 
-/** `29 Nov 2026, 10:41:07`, in the chosen zone. */
+/** Formats a date and time in the selected zone: `29 Nov 2026, 10:41:07`. */
 export function formatDateTime(atMs: number): string {
   return isTime(atMs) ? `${formats.day.format(atMs)}, ${formats.clock.format(atMs)}` : String(atMs);
 }
 
-/** For the `datetime` attribute; none for a number that is no time, such as a job due in the year 300,000. */
+/** The value for a `datetime` attribute, or `undefined` if the timestamp is out of range (such as the year 300,000). */
 export function isoTime(atMs: number): string | undefined {
   return isTime(atMs) ? new Date(atMs).toISOString() : undefined;
 }
 
-/** What a date can hold: everything else makes the formatters throw. */
+/** Whether a `Date` can represent the timestamp. The formatters throw otherwise. */
 function isTime(atMs: number): boolean {
   return Math.abs(atMs) <= 8.64e15;
 }

@@ -43,9 +43,9 @@ function show(): void {
   );
 }
 
-const last = (): Asked => asked.at(-1) ?? expect.fail('nothing was asked');
+const last = (): Asked => asked.at(-1) ?? expect.fail('no request was made');
 
-it('keeps the problem in view while it asks again, and shows the answer when it comes', async () => {
+it('keeps showing the error during a retry, then shows the data', async () => {
   show();
   expect(screen.getByText('loading')).toBeDefined();
   await act(async () => last().fail());

@@ -7,17 +7,19 @@ import { RefreshProblem, WholeProblem } from './problem-view.js';
 
 interface AnsweredProps<Answer extends ServerTime> {
   readonly query: UseQueryResult<Answer, Error>;
-  /** Until the first answer. */
+  /** Shown until the first response. */
   readonly loading: ReactNode;
-  /** Instead of the problem when the server says that there is no such thing. */
+  /** Shown instead of the error view after a 404. */
   readonly missing?: ReactNode;
   readonly children: (answer: Answer) => ReactNode;
 }
 
 /**
- * What is shown for a query in each of its states. Data once shown stays, under a banner when it could not be refreshed;
- * a problem without data stays until there is an answer, although the query forgets it each time it asks again.
- * Whoever is refused altogether is told so once, in place of every page: a page that hears it first does not tell it for itself.
+ * Renders the loading, error or success state of a query.
+ *
+ * - If a refetch fails, the old data stays visible under an error banner.
+ * - An error stays visible during a retry, although React Query clears it.
+ * - A 401 or 403 is not shown until `meta` has loaded. If that is denied too, the layout shows one error for all pages.
  */
 export function Answered<Answer extends ServerTime>({ query, loading, missing, children }: AnsweredProps<Answer>) {
   const lastError = useRef<Error>(null);

@@ -10,7 +10,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-it('loads the whole page where a part of it is gone, because asking for that part again never helps', async () => {
+it('reloads the page after a chunk fails to load, because a failed import cannot be retried', async () => {
   vi.spyOn(console, 'error').mockImplementation(() => {});
   const reload = vi.spyOn(window.location, 'reload').mockImplementation(() => {});
   const load = () => Promise.reject(new TypeError('Failed to fetch dynamically imported module')).catch(missingFile);

@@ -3,7 +3,7 @@ import { MissingFileError } from './missing-file.js';
 import { WholeProblem } from './problem-view.js';
 
 interface ErrorBoundaryProps {
-  /** Another one starts afresh: leaving the page that failed is a way out. */
+  /** The current path. Navigating to another page clears the error. */
   readonly page: string;
   readonly children: ReactNode;
 }
@@ -13,7 +13,7 @@ interface BoundaryState {
   readonly page: string | undefined;
 }
 
-/** A mistake in one page leaves the frame standing, with a way to try again and to go elsewhere. */
+/** Contains a rendering error to the page, so that navigation keeps working and the user can retry. */
 export class ErrorBoundary extends Component<ErrorBoundaryProps, BoundaryState> {
   override state: BoundaryState = { error: undefined, page: undefined };
 

@@ -48,7 +48,7 @@ export const frameText = {
   toOverview: 'Go to the overview',
 } as const;
 
-/** What `?` shows: keys and what they do. */
+/** The shortcuts listed in the help dialog. */
 export const shortcutGroups = [
   {
     title: 'Go to',

@@ -23,14 +23,14 @@ import { TopStrip } from './top-strip.js';
 
 interface FrameProps {
   readonly children: ReactNode;
-  /** What stands above the toasts. */
+  /** Persistent notices, shown above the toasts. */
   readonly notices: ReactNode;
-  /** Everything by its name, over every page. */
+  /** The command palette. */
   readonly palette: ReactNode;
   readonly onCommands: () => void;
 }
 
-/** What surrounds every page: where to go, how fresh the figures are, and what concerns all pages at once. */
+/** The shell around every page: sidebar, top bar, store-wide banners, toasts and global shortcuts. */
 export function Frame({ children, notices, palette, onCommands }: FrameProps) {
   const [helpOpen, setHelpOpen] = useState(false);
   const main = useRef<HTMLElement>(null);
@@ -68,7 +68,7 @@ export function Frame({ children, notices, palette, onCommands }: FrameProps) {
   );
 }
 
-/** Stays while the server is asked again, although the query forgets it then: else every page would come back for a moment, to be refused for itself. */
+/** Keeps a 401 or 403 during a retry, although React Query clears it. Otherwise the page would flash and fail again. */
 function useRefusal({ isPending, error }: UseQueryResult<MetaResponse, Error>): ApiProblem | undefined {
   const refusal = useRef<ApiProblem>(undefined);
   if (!isPending) refusal.current = isRefusal(error) ? error : undefined;
@@ -89,7 +89,7 @@ function usePageTitle(environment: string | undefined): void {
   }, [title, environment]);
 }
 
-/** Not a fragment link: under a `<base href>` that would lead to the first page. */
+/** A button, because `<base href>` would make a fragment link navigate to the overview. */
 function SkipLink({ onSkip }: { readonly onSkip: () => void }) {
   return (
     <button type="button" className={styles.skip} onClick={onSkip}>

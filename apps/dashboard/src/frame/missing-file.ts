@@ -1,12 +1,12 @@
-/** A part of the dashboard that is not there any more: the server has been updated since this page was opened. */
+/** A lazily loaded chunk could not be fetched, usually because the server was upgraded after the page was opened. */
 export class MissingFileError extends Error {
   constructor(cause: unknown) {
-    super('The server may have another version of the dashboard by now. Trying again loads the whole page.', { cause });
+    super('The server may have been upgraded since this page was opened. Try again to reload the page.', { cause });
     this.name = 'MissingFileError';
   }
 }
 
-/** For what is loaded only when it is needed, which may be days after the page. */
+/** The rejection handler for dynamic imports. */
 export function missingFile(cause: unknown): never {
   throw new MissingFileError(cause);
 }

@@ -8,7 +8,7 @@ export interface PageEntry {
   readonly title: string;
 }
 
-/** The pages in the order of the rail. `key` follows `g`. */
+/** The pages in sidebar order. Pressing `g` and then `key` opens a page. */
 export const PAGES: readonly PageEntry[] = [
   { path: '/', key: 'o', icon: 'overview', title: frameText.pages.overview },
   { path: '/jobs', key: 'j', icon: 'jobs', title: frameText.pages.jobs },
@@ -18,7 +18,7 @@ export const PAGES: readonly PageEntry[] = [
   { path: '/activity', key: 'a', icon: 'activity', title: frameText.pages.activity },
 ];
 
-/** The rail entry that a path belongs to. A queue's page is reached from the Overview. */
+/** The sidebar entry that a path belongs to. Queue pages belong to the Overview. */
 export function sectionOf(path: string): string {
   return path === '/queue' ? '/' : path;
 }

@@ -21,7 +21,7 @@ interface ProblemProps {
   readonly onRetry: () => void;
 }
 
-/** Over rows that are still shown: they are kept, and it says from when they are. */
+/** Shown above stale data when a refetch fails. */
 export function RefreshProblem({ error, onRetry, sinceMs }: ProblemProps & { readonly sinceMs: number }) {
   return (
     <Banner tone="danger" title={text.couldNotRefresh(sinceMs)} action={<RetryButton onRetry={onRetry} />}>
@@ -31,11 +31,11 @@ export function RefreshProblem({ error, onRetry, sinceMs }: ProblemProps & { rea
 }
 
 interface WholeProblemProps extends ProblemProps {
-  /** `h1` where no page has named itself. */
+  /** Use `h1` if the page has no heading of its own. */
   readonly heading?: 'h1' | 'h2';
 }
 
-/** Where there is nothing to show but the problem. */
+/** Shown in place of content that could not be loaded. */
 export function WholeProblem({ error, onRetry, heading: Heading = 'h2' }: WholeProblemProps) {
   const title = titleOf(error);
   return (
@@ -68,7 +68,7 @@ function RetryButton({ onRetry }: { readonly onRetry: () => void }) {
   );
 }
 
-/** What to quote to whoever reads the server's log. */
+/** The error code and request ID, for finding the request in the server's log. */
 function ProblemFacts({ error }: { readonly error: Error }) {
   if (!(error instanceof ApiProblem)) return null;
   return (

@@ -7,7 +7,7 @@ import { formatClock } from '../format/time.js';
 import { CALM_REFRESH_MS, useRefresh } from '../live/refresh.js';
 import { frameText } from './frame-text.js';
 
-/** Over a store that only shows jobs: why, and of which moment they are. */
+/** Explains why the store is read-only and when its data was read. */
 export function ReadOnlyBanner() {
   const readOnly = useReadOnly();
   const asOfMs = useQuery(overviewQuery(useRefresh(CALM_REFRESH_MS))).data?.health.asOfMs;

@@ -23,7 +23,7 @@ function Page() {
   );
 }
 
-/** Refuses everything; who looks, only when it is let go. Notes what was asked. */
+/** Mocks a server that returns 403 for everything. The `meta` response waits for `release`. */
 function refusingServer(client: QueryClient) {
   const asked: string[] = [];
   const held: (() => void)[] = [];
@@ -44,7 +44,7 @@ function refusingServer(client: QueryClient) {
   return { asked, letGo };
 }
 
-it('tells once that somebody is refused, in place of the page, and does not flicker when asked again', async () => {
+it('replaces the page with a single access error that does not flicker during a retry', async () => {
   const client = new QueryClient({ defaultOptions: { queries: { retry: false } } });
   const { asked, letGo } = refusingServer(client);
   render(

@@ -85,7 +85,6 @@ function LiveIndicator() {
   );
 }
 
-/** One zone for every time of the page. */
 function TimeZoneButton() {
   const zone = useSetting(timeZoneSetting);
   return (

@@ -2,8 +2,8 @@ import { type RefObject, useEffect, useRef } from 'react';
 import { focusedRow, rowsOf, targetOf } from './row-focus.js';
 
 /**
- * A row with focus can leave the list, by an act or by a refresh. Focus then goes to the row that took its place, so that
- * whoever works by keyboard goes on where they were instead of starting from the top of the page.
+ * When the focused row leaves the list after an action or refresh, moves focus to the row that took its place.
+ * Otherwise keyboard users would have to start again from the top of the page.
  */
 export function useKeptFocus(frame: RefObject<HTMLElement | null>) {
   const last = useRef<{ readonly row: HTMLElement; readonly place: number }>(undefined);
@@ -14,7 +14,7 @@ export function useKeptFocus(frame: RefObject<HTMLElement | null>) {
   useEffect(() => {
     if (last.current?.row.isConnected === false && document.activeElement === document.body) {
       const rows = rowsOf(frame);
-      // Nobody asked for this, and they may be reading far from that row by now.
+      // The user did not request this focus change and may have scrolled elsewhere.
       targetOf(rows[last.current.place] ?? rows.at(-1))?.focus({ preventScroll: true });
     }
     note();

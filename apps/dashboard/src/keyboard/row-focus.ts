@@ -3,11 +3,11 @@ import type { RefObject } from 'react';
 const ROW = 'tr[data-row]';
 const ROW_TARGET = '[data-row-target]';
 
-/** Moves focus between the rows of a table. A row takes focus through its link, so Enter needs no code. */
+/** Moves focus between table rows. Focus goes to the row's link, so Enter works without a handler. */
 export interface RowFocus {
-  /** `data-row` of the row with focus. */
+  /** Returns the `data-row` value of the focused row. */
   current(): string | undefined;
-  /** Focuses the row that many rows on, from the one with focus or else from `fromId`. Answers its `data-row`. */
+  /** Moves focus by `step` rows, starting at `fromId` if no row has focus. Returns the new row's `data-row` value. */
   move(step: number, fromId?: string): string | undefined;
 }
 
@@ -17,7 +17,7 @@ export function rowFocus(container: RefObject<HTMLElement | null>): RowFocus {
     move(step, fromId) {
       const all = rowsOf(container);
       const focused = focusedRow();
-      // By the element where there is one: a job whose leases expire has several rows.
+      // Prefer the focused element to the ID: on the Leases page, one job can appear in several rows.
       const from = all.findIndex((row) => (focused === undefined ? row.dataset.row === fromId : row === focused));
       if (from === -1) return focusRow(step > 0 ? all[0] : all.at(-1));
       return focusRow(all[Math.min(all.length - 1, Math.max(0, from + step))]);

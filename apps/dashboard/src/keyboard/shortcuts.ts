@@ -1,10 +1,10 @@
 import { useEffect, useRef } from 'react';
 import { isBoolean, StoredSetting } from '../settings/stored-setting.js';
 
-/** Keys by name as `KeyboardEvent.key` has them, or two in sequence: `g d`. */
+/** Handlers by `KeyboardEvent.key`, or by a two-key sequence such as `g d`. */
 export type Shortcuts = Readonly<Record<string, () => void>>;
 
-/** Single keys can clash with speech input and reading aids, so they can be switched off. */
+/** Single-key shortcuts can interfere with speech input and screen readers, so users can turn them off. */
 export const shortcutsEnabled = new StoredSetting('shortcuts', true, isBoolean);
 
 const PREFIX = 'g';
@@ -12,7 +12,7 @@ const PREFIX_MS = 3_000;
 const registered: { current: Shortcuts }[] = [];
 let prefixUntilMs = 0;
 
-/** Adds shortcuts while the component is shown. What was added last wins. */
+/** Registers shortcuts while the component is mounted. If several handle a key, the last one registered wins. */
 export function useShortcuts(shortcuts: Shortcuts): void {
   const entry = useRef(shortcuts);
   entry.current = shortcuts;
@@ -45,7 +45,7 @@ function handlerOf(name: string): (() => void) | undefined {
   return registered.findLast((entry) => entry.current[name] !== undefined)?.current[name];
 }
 
-/** Text fields keep their keys, and so does everything in a dialog. */
+/** Shortcuts are ignored in form fields (except checkboxes) and in dialogs. */
 function isElsewhere(target: EventTarget | null): boolean {
   if (!(target instanceof Element)) return false;
   if (target.closest('[role="dialog"]') !== null) return true;

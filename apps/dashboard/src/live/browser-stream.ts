@@ -4,13 +4,13 @@ import { EventStream, type SourceListener, type StreamWorld, type TabMessage } f
 
 const EVENTS: readonly ServerSentEvent['event'][] = ['hello', 'resync', 'counts', 'operation'];
 
-/** The stream of this browser, or nothing where it lacks the means. */
+/** Returns `undefined` if the browser lacks EventSource, BroadcastChannel or Web Locks. */
 export function browserStream(onEvent: (event: ServerSentEvent) => void): EventStream | undefined {
   const able = 'EventSource' in window && 'BroadcastChannel' in window && navigator.locks !== undefined;
   return able ? new EventStream(browserWorld(), onEvent) : undefined;
 }
 
-/** Two dashboards on one host do not mix: the mount is a part of every name. */
+/** The lock and channel names include the mount path, so two dashboards on one origin stay separate. */
 function browserWorld(): StreamWorld {
   const name = `holdfast.events ${mountPath()}`;
   const channel = new BroadcastChannel(name);
@@ -30,7 +30,7 @@ function browserWorld(): StreamWorld {
   };
 }
 
-/** The browser tries again by itself and says what it saw last, unless the server refused. */
+/** EventSource reconnects automatically and sends `Last-Event-ID`, unless the server rejected the request. */
 function openSource(listener: SourceListener): EventSource {
   const source = new EventSource(apiUrl(['events']));
   source.onopen = () => listener.onOpen();

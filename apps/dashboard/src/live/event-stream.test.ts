@@ -2,7 +2,7 @@ import type { ServerSentEvent } from '@holdfast/contract';
 import { expect, it } from 'vitest';
 import { EventStream, type SourceListener, type TabMessage } from './event-stream.js';
 
-/** A browser with tabs, one lock and one channel. */
+/** A fake browser whose tabs share one lock and one broadcast channel. */
 class Browser {
   nowMs = 0;
   sources: SourceListener[] = [];
@@ -54,7 +54,7 @@ class Browser {
     }
   }
 
-  /** The tab that reads is closed: its timers end with it. */
+  /** Closes the leader tab, which releases the lock and stops the timers. */
   closeLeader(): void {
     this.#held = false;
     this.#timers.splice(0);
@@ -72,7 +72,7 @@ class Browser {
 
 const hello: ServerSentEvent = { event: 'hello', data: { serverTimeMs: 1, resumed: false } };
 
-it('opens one stream for all tabs, and tells every tab what comes', () => {
+it('opens one stream and forwards its events to every tab', () => {
   const browser = new Browser();
   const tabs = Array.from({ length: 10 }, () => browser.open());
   expect(browser.sources).toHaveLength(1);
@@ -82,7 +82,7 @@ it('opens one stream for all tabs, and tells every tab what comes', () => {
   expect(tabs.every(({ stream }) => stream.live())).toBe(true);
 });
 
-it('is taken over by another tab when the one that reads is closed', () => {
+it('reopens the stream in another tab when the leader is closed', () => {
   const browser = new Browser();
   browser.open();
   const other = browser.open();
@@ -94,7 +94,7 @@ it('is taken over by another tab when the one that reads is closed', () => {
   expect(other.events).toEqual([hello]);
 });
 
-it('is not live while it is broken, nor when nothing is heard of it', () => {
+it('is not live while disconnected or after the leader stops sending its status', () => {
   const browser = new Browser();
   const { stream } = browser.open();
   browser.sources[0]?.onOpen();
@@ -108,7 +108,7 @@ it('is not live while it is broken, nor when nothing is heard of it', () => {
   expect(stream.live()).toBe(false);
 });
 
-it('asks again after a while when the server refused to stream', () => {
+it('reconnects a minute after the server rejects the stream', () => {
   const browser = new Browser();
   browser.open();
   browser.sources[0]?.onRefused();

@@ -1,38 +1,38 @@
 import type { ServerSentEvent } from '@holdfast/contract';
 
 /**
- * One stream a browser, not one a tab: browsers allow only six connections to a server over HTTP/1.1. The tab that holds the lock
- * reads the stream and tells the others; when it is closed the next one takes over. Without the means for that nothing is
- * streamed, and the pages ask by interval as they do anyway.
+ * All tabs share one event stream, because browsers allow only six HTTP/1.1 connections per server. The tab that holds
+ * the lock (the leader) reads the stream and broadcasts its events. When it closes, another tab takes over. Browsers
+ * without the required APIs rely on polling alone.
  */
 
-/** What tabs tell each other. */
+/** A message that the leader broadcasts to the other tabs. */
 export type TabMessage =
   | { readonly kind: 'event'; readonly event: ServerSentEvent }
-  /** Every few seconds from the tab that reads, and at each change. */
+  /** Sent every few seconds and whenever the connection state changes. */
   | { readonly kind: 'status'; readonly open: boolean };
 
-/** Where events come from; told once that it is over for good. */
+/** The part of `EventSource` that `EventStream` needs. */
 export interface EventSourcePort {
   close(): void;
 }
 
 export interface SourceListener {
   onOpen(): void;
-  /** Broken off; it tries again by itself. */
+  /** The connection was lost. The browser reconnects automatically. */
   onBroken(): void;
-  /** The server does not stream: not now, at least. */
+  /** The server rejected the request. The browser does not reconnect. */
   onRefused(): void;
   onEvent(event: ServerSentEvent): void;
 }
 
 export interface StreamWorld {
-  /** Calls when this tab is the one that reads; what it gets back ends when the tab does. */
+  /** Runs `call` once this tab holds the lock, and keeps the lock until the returned promise settles. */
   lead(call: () => Promise<void>): void;
   openSource(listener: SourceListener): EventSourcePort;
   post(message: TabMessage): void;
   onMessage(listen: (message: TabMessage) => void): void;
-  /** Calls again and again, and answers how to stop. */
+  /** Starts an interval timer and returns a function that stops it. */
   every(ms: number, call: () => void): () => void;
   after(ms: number, call: () => void): void;
   now(): number;
@@ -57,7 +57,7 @@ export class EventStream {
     world.lead(() => this.#read());
   }
 
-  /** Whether events arrive: those who know it need not ask. */
+  /** Whether the stream is connected and the leader is responsive. */
   live(): boolean {
     return this.#open && this.#world.now() - this.#heardAtMs < SILENT_MS;
   }
@@ -70,7 +70,7 @@ export class EventStream {
   #read(): Promise<void> {
     this.#openSource();
     this.#world.every(STATUS_MS, () => this.#tell({ kind: 'status', open: this.#open }));
-    // For as long as the tab lives.
+    // Never resolves, so the lock is held until the tab closes.
     return new Promise(() => undefined);
   }
 
@@ -88,7 +88,7 @@ export class EventStream {
     });
   }
 
-  /** To the other tabs, and to this one. */
+  /** Delivers a message to all tabs, including this one. */
   #tell(message: TabMessage): void {
     this.#world.post(message);
     this.#hear(message);

@@ -2,7 +2,7 @@ import { useRef } from 'react';
 
 const POINTS_MAX = 60;
 
-/** The last values of a figure as this page saw them, oldest first: one more with each answer. */
+/** Records one sample of each stat per response. Returns a lookup of a stat's recent samples, oldest first. */
 export function useFigureHistory(values: Readonly<Record<string, number>> | undefined, answeredAtMs: number) {
   const history = useRef({ answeredAtMs: 0, points: new Map<string, readonly number[]>() });
   const kept = history.current;

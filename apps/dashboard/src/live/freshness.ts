@@ -6,12 +6,12 @@ import { usePaused } from './pause.js';
 import { STALE_AFTER_MS } from './refresh.js';
 import { useServerNow } from './server-now.js';
 
-/** `waiting`: nothing has been answered yet. Times are the server's, in epoch milliseconds. */
+/** `waiting` means that no response has arrived yet. `sinceMs` is server time in epoch milliseconds. */
 export type Freshness =
   | { readonly kind: 'waiting' }
   | { readonly kind: 'live' | 'paused' | 'stale'; readonly sinceMs: number };
 
-/** How old the oldest of the data on the page is. */
+/** The freshness of the oldest data on the page. */
 export function useFreshness(): Freshness {
   const oldestLocalMs = useOldestAnswer();
   const paused = usePaused();
@@ -24,7 +24,7 @@ export function useFreshness(): Freshness {
 
 function useOldestAnswer(): number | undefined {
   const cache = useQueryClient().getQueryCache();
-  // Deferred: the cache also speaks while another component is being drawn.
+  // Notifications are deferred because the cache can emit them while another component is rendering.
   const subscribe = useCallback((listener: () => void) => cache.subscribe(notifyManager.batchCalls(listener)), [cache]);
   return useSyncExternalStore(subscribe, () => oldestAnswer(cache));
 }
@@ -33,7 +33,7 @@ function oldestAnswer(cache: QueryCache): number | undefined {
   const times = cache
     .getAll()
     .filter((query) => query.meta?.live === true && query.isActive() && query.state.dataUpdatedAt > 0)
-    // An open job that the store has forgotten gets no newer, however well the server answers.
+    // An open job that has been deleted never refreshes, which does not make the page stale.
     .filter((query) => !isMissing(query.state.error) || query.queryKey[0] !== 'job')
     .map((query) => query.state.dataUpdatedAt);
   return times.length === 0 ? undefined : Math.min(...times);

@@ -3,7 +3,7 @@ import { useSyncExternalStore } from 'react';
 let paused = false;
 const listeners = new Set<() => void>();
 
-/** Pausing stops every refresh that nobody asked for. It belongs to this page view and is not remembered. */
+/** Pauses or resumes all automatic refreshes. The state is not persisted. */
 export function togglePause(): void {
   paused = !paused;
   for (const listener of listeners) listener();

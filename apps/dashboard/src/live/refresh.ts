@@ -1,7 +1,7 @@
 import { usePaused } from './pause.js';
 import { useStreamed } from './stream-state.js';
 
-/** How a query stays fresh: by interval while the page is visible, and not at all while paused. */
+/** Query options that poll while the page is visible and refresh is not paused. */
 export interface RefreshOptions {
   readonly refetchInterval: number | false;
   readonly refetchIntervalInBackground: false;
@@ -10,17 +10,17 @@ export interface RefreshOptions {
   readonly meta: { readonly live: true; readonly nudged: Nudged };
 }
 
-/** Whether it is asked for again when the server tells that something changed: what one watches, sooner than lists. */
+/** How soon a query is refetched after the server reports a change, or `false` for not at all. */
 export type Nudged = 'fast' | 'calm' | false;
 
 export const OPERATION_REFRESH_MS = 1_000;
 export const FAST_REFRESH_MS = 2_000;
 export const CALM_REFRESH_MS = 5_000;
-/** Searches look at jobs one by one: they are repeated less often, but before they count as stale. */
+/** Searches scan jobs one by one, so they are polled rarely, but still within `STALE_AFTER_MS`. */
 export const SEARCH_REFRESH_MS = 9_000;
-/** While the server tells what changes: only to show that it is still there. */
+/** While the event stream is connected, polling only confirms that the server is still responding. */
 export const STREAMED_REFRESH_MS = 8_000;
-/** Data older than this is dimmed, and the strip says since when. */
+/** Data older than this is dimmed and marked as stale in the top bar. */
 export const STALE_AFTER_MS = 10_000;
 
 export function useRefresh(intervalMs: number): RefreshOptions {

@@ -18,7 +18,7 @@ function Figure() {
   return <p>answer {figure.data}</p>;
 }
 
-it('shows what has happened during a pause as soon as it is over', async () => {
+it('refetches as soon as refresh is resumed', async () => {
   const client = new QueryClient();
   render(
     <QueryClientProvider client={client}>

@@ -2,7 +2,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import { useEffect, useRef } from 'react';
 import { usePaused } from './pause.js';
 
-/** Asks for what is shown when refreshing goes on: it is as old as the pause was long, and the next round would come seconds later. */
+/** Refetches live queries as soon as refresh is resumed, instead of showing old data until the next poll. */
 export function ResumedAnswers(): null {
   const client = useQueryClient();
   const paused = usePaused();

@@ -3,7 +3,7 @@ import { useSyncExternalStore } from 'react';
 let releases = 0;
 const listeners = new Set<() => void>();
 
-/** After an act lists show their fresh order once, wherever the pointer is: who acted expects the rows to move. */
+/** Makes frozen lists show their current order once. Called after an action, when the user expects rows to move. */
 export function releaseRows(): void {
   releases += 1;
   for (const listener of listeners) listener();

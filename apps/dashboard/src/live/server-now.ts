@@ -1,10 +1,7 @@
 import { useSyncExternalStore } from 'react';
 import { serverClock } from '../api/server-clock.js';
 
-/**
- * One timer for the whole page: everything that shows an age or a countdown steps together, once a second, and stands
- * still while nobody looks.
- */
+/** One timer drives every age and countdown on the page. It ticks once per second, except while the tab is hidden. */
 let nowMs = serverClock.now();
 let stop: (() => void) | undefined;
 const listeners = new Set<() => void>();
@@ -36,7 +33,7 @@ function start(): () => void {
   };
 }
 
-/** The server's time in epoch milliseconds, stepping once a second. */
+/** The server's time in epoch milliseconds, updated once per second. */
 export function useServerNow(): number {
   return useSyncExternalStore(subscribe, () => nowMs);
 }

@@ -10,7 +10,7 @@ function renderRows() {
   });
 }
 
-it('keeps rows in their places while they are held, with fresh cells, and counts what is new', () => {
+it('keeps the row order while frozen, updates cells and counts new rows', () => {
   const { result, rerender } = renderRows();
   rerender({ family: 'a', rows: [row('4'), row('3'), row('2', 'leased')], held: true });
   expect(result.current.rows).toEqual([row('2', 'leased'), row('1')]);
@@ -18,7 +18,7 @@ it('keeps rows in their places while they are held, with fresh cells, and counts
   expect([...result.current.gone]).toEqual(['1']);
 });
 
-it('shows the fresh order when let go, when asked to, and for another list', () => {
+it('shows the current order when unfrozen, on request, and when the list changes', () => {
   const { result, rerender } = renderRows();
   const fresh = [row('3'), row('2')];
   rerender({ family: 'a', rows: fresh, held: true });

@@ -3,21 +3,20 @@ import { useReleases } from './row-release.js';
 
 export interface SteadyRows<Row> {
   readonly rows: readonly Row[];
-  /** Rows that have arrived since the order was held. */
+  /** The number of rows that arrived after the order was frozen and are not shown. */
   readonly newer: number;
-  /** Of the rows: those that the list does not have any more. They show their last facts. */
+  /** IDs of rows that have left the list but are still shown, with their last known data. */
   readonly gone: ReadonlySet<string>;
 }
 
 export interface HeldRows<Row> extends SteadyRows<Row> {
-  /** Shows the fresh order once, although it is still held. */
+  /** Shows the current order once, even while frozen. */
   release(): void;
 }
 
 /**
- * Keeps rows where they are while somebody points at them or has selected some: cells are brought up to date in place,
- * and what arrived meanwhile is only counted. `family` names the list; another list is shown at once,
- * and so is what an act came to.
+ * Keeps rows in place while `frozen` is true, for example during hover or selection. Cells still update, but new rows
+ * are only counted. The order resets when `listKey` changes and after every action.
  */
 export function useSteadyRows<Row extends { readonly id: string }>(
   family: string,
@@ -37,7 +36,7 @@ export function useSteadyRows<Row extends { readonly id: string }>(
   return { ...steady, release };
 }
 
-/** The order of `shown` with the facts of `fresh`. A row that is on no page any more keeps its last facts. */
+/** Updates the rows of `shown` from `fresh` without reordering them. Rows missing from `fresh` keep their last data. */
 export function mergeInPlace<Row extends { readonly id: string }>(
   shown: readonly Row[],
   fresh: readonly Row[],

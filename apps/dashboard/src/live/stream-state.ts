@@ -4,14 +4,14 @@ import type { EventStream } from './event-stream.js';
 let stream: EventStream | undefined;
 const listeners = new Set<() => void>();
 
-/** From now on its state is the answer of `useStreamed`. */
+/** Sets the stream whose state `useStreamConnected` reports. */
 export function showStream(shown: EventStream | undefined): void {
   stream = shown;
   stream?.subscribe(notify);
   notify();
 }
 
-/** Whether events arrive, so that nobody need ask often. */
+/** Whether the event stream is connected, in which case queries can poll less often. */
 export function useStreamed(): boolean {
   return useSyncExternalStore(subscribe, () => stream?.live() ?? false);
 }

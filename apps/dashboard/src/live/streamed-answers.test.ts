@@ -19,7 +19,7 @@ function told(event: 'counts' | 'operation', data: unknown): ServerSentEvent {
   return { event, data } as ServerSentEvent;
 }
 
-it('asks for the lists again at once, and once more behind changes that came too soon', async () => {
+it('refetches lists on the first change, and once more after a burst of changes', async () => {
   let asked = 0;
   const list = {
     queryKey: ['list'],
@@ -43,7 +43,7 @@ it('asks for the lists again at once, and once more behind changes that came too
   stop();
 });
 
-it('asks for lists half as often while changes do not stop, and for what one watches as often as before', async () => {
+it('halves the refetch rate of slow queries under continuous changes, but not of fast ones', async () => {
   const asked = { fast: 0, calm: 0 };
   const stops = (['fast', 'calm'] as const).map((nudged) => {
     const queryFn = async () => ++asked[nudged];
@@ -67,7 +67,7 @@ it('asks for lists half as often while changes do not stop, and for what one wat
   for (const stop of stops) stop();
 });
 
-it('does not let an answer that was on its way overwrite what the server told since', async () => {
+it('does not let an in-flight response overwrite a newer event', async () => {
   const queryKey = ['operation', 'o-1'];
   let answer: (value: unknown) => void = () => {};
   const queryFn = () => new Promise((resolve) => (answer = resolve));
@@ -81,7 +81,7 @@ it('does not let an answer that was on its way overwrite what the server told si
   stop();
 });
 
-it('lets answers arrive that are slower than the changes, and asks once more for the last change', async () => {
+it('does not cancel slow requests on each change, and refetches after the last change', async () => {
   let changes = 0;
   const queryFn = () => new Promise((resolve) => setTimeout(resolve, 5000, changes));
   const query = { queryKey: ['slow'], queryFn, meta: { nudged: 'fast' as const }, initialData: 0 };

@@ -7,16 +7,18 @@ import { isPaused } from './pause.js';
 import type { Nudged } from './refresh.js';
 import { showStream } from './stream-state.js';
 
-/** What is shown is asked for again at most so often, however fast things change. */
+/** The minimum interval between refetches triggered by events. */
 const NUDGE_MS = 2_000;
-/** Lists while changes do not stop: nobody reads rows that are others every two seconds, and each costs the application something. */
+/**
+ * The longer interval for lists under continuous change. Rows that turn over faster are unreadable and add server load.
+ */
 const STEADY_NUDGE_MS = 4_000;
-/** Changes do not stop once this many in a row had to wait. */
+/** Change counts as continuous after this many consecutive refetches were delayed by the throttle. */
 const STEADY_AFTER = 2;
 
 let begun = false;
 
-/** Brings what the server tells into the answers that are shown. Starts once the server has said that it tells. */
+/** Applies server-sent events to the query cache. Connects once the server reports the `events` feature. */
 export function StreamedAnswers(): null {
   const client = useQueryClient();
   const told = useFeature('events');
@@ -28,13 +30,13 @@ export function StreamedAnswers(): null {
   return null;
 }
 
-/** Exported for its test. */
+/** Exported for tests. */
 export function receiverOf(client: QueryClient): (event: ServerSentEvent) => void {
   const askAgain = (which: Nudged) => askInTurn(client, { predicate: ({ meta }) => meta?.nudged === which });
   const nudgeFast = atMostEvery(NUDGE_MS, NUDGE_MS, () => askAgain('fast'));
   const nudgeCalm = atMostEvery(NUDGE_MS, STEADY_NUDGE_MS, () => askAgain('calm'));
   return (event) => {
-    // Paused means that nothing moves, whoever moves it.
+    // Pausing refresh also pauses updates from events.
     if (isPaused()) return;
     if (event.event === 'counts') {
       void put<OverviewResponse>(client, ['overview'], event.data);
@@ -49,14 +51,16 @@ export function receiverOf(client: QueryClient): (event: ServerSentEvent) => voi
   };
 }
 
-/** Behind an answer that is on its way, not in its place: else none would ever arrive from a server that is slower than its changes. */
+/**
+ * Refetches after any request in flight. Cancelling it instead would starve queries that are slower than the events.
+ */
 function askInTurn(client: QueryClient, filters: QueryFilters): void {
   for (const { queryKey, state, promise } of client.getQueryCache().findAll(filters)) {
     const ask = () => {
       if (document.hidden || isPaused()) return;
       void client.invalidateQueries({ queryKey, exact: true }, { cancelRefetch: false });
     };
-    // By a timer, so that the query has taken the answer in. What has failed is asked for by its interval.
+    // The timer lets the query store its response first. A failed query is left to its next poll.
     if (state.fetchStatus === 'fetching')
       promise?.then(
         () => setTimeout(ask),
@@ -66,13 +70,16 @@ function askInTurn(client: QueryClient, filters: QueryFilters): void {
   }
 }
 
-/** What was asked for before the server told this would overwrite it with what was so before. */
+/** Cancels any request in flight first, because its older response would overwrite the event's data. */
 async function put<Answer>(client: QueryClient, queryKey: readonly string[], answer: Answer): Promise<void> {
   await client.cancelQueries({ queryKey, exact: true });
   client.setQueryData<Answer>(queryKey, answer);
 }
 
-/** At once, and once more behind what came too soon: the last change of all is not left out. Less often while it does not stop. */
+/**
+ * Throttles `call` on the leading and trailing edge, so the last change is never missed. The interval grows from `ms`
+ * to `sustainedMs` under continuous calls.
+ */
 function atMostEvery(ms: number, steadyMs: number, call: () => void): () => void {
   let calledAtMs = Number.NEGATIVE_INFINITY;
   let isDue = false;

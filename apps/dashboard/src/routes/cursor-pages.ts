@@ -2,12 +2,15 @@ import { useLocation, useSearch } from 'wouter';
 import { useHistoryState } from 'wouter/use-browser-location';
 import { paramOf, withParams } from './search-params.js';
 
-/** Where one is in a list that has only "next": the way back is kept in the history entry, so that it outlives a reload. */
+/**
+ * Cursor pagination. The API only returns a `next` cursor, so earlier cursors are kept in the history entry, where they
+ * survive a reload.
+ */
 export interface CursorPages {
   readonly cursor: string | undefined;
-  /** 1 for the first; unknown when the address was opened in the middle. */
+  /** Starts at 1. `undefined` if the URL of a later page was opened directly. */
   readonly number: number | undefined;
-  /** The rows of another page stand in until those of this one are there: what comes next is not known yet. */
+  /** Whether the previous page's rows are still shown while this page loads. The next cursor is not known yet. */
   readonly isWaiting: boolean;
   next(cursor: string): void;
   previous(): void;
@@ -15,7 +18,7 @@ export interface CursorPages {
 }
 
 interface Trail {
-  /** The cursor of each page before this one; the first page has none. */
+  /** The cursors of all earlier pages. The first page's cursor is `null`. */
   readonly cursors: readonly (string | null)[];
 }
 
@@ -36,7 +39,7 @@ export function useCursorPages(): CursorPages {
   };
 }
 
-/** Beside the rows of another page, whose `next` leads to where one is already, or past a page. */
+/** Disables `next` while placeholder rows are shown: their cursor would repeat or skip a page. */
 export function pagesBeside(pages: CursorPages, isWaiting: boolean): CursorPages {
   return isWaiting ? { ...pages, isWaiting, next: () => undefined } : pages;
 }

@@ -25,7 +25,7 @@ const lease = (id: string, place: number) => ({
   ...deadJob({ id }),
   ...{ token: id, worker: 'w', attempt: 1, leasedAtMs: 0, leaseMs: 9, remainingMs: place, extensions: 0 },
 });
-// biome-ignore lint/suspicious/noThenProperty: the word of the contract.
+// biome-ignore lint/suspicious/noThenProperty: the API defines this field name.
 const expiry = (id: string, atMs: number) => ({ ...lease(id, 0), atMs, lateMs: 0, then: 'dead' });
 
 const rows = () => [...document.querySelectorAll<HTMLElement>('tr[data-row]')];
@@ -33,7 +33,7 @@ const shownIds = () => rows().map((row) => row.dataset.row);
 const focusedRow = () => document.activeElement?.closest('tr');
 const point = () => fireEvent.mouseEnter(screen.getByRole('table'));
 
-/** A page whose list has the rows `a` and `b` at first. */
+/** Renders a page whose list starts with the rows `a` and `b`. */
 async function showList(page: ReactElement, address = '/', expired: readonly string[] = []) {
   let ids = ['a', 'b'];
   const total = () => ({ value: ids.length, relation: 'exact' });
@@ -57,7 +57,7 @@ async function showList(page: ReactElement, address = '/', expired: readonly str
   return { asked, refreshTo, actLeaves };
 }
 
-it('shows what an act came to under the pointer, and what comes after it has emptied the list', async () => {
+it('updates a hovered list after an action, and keeps updating once it has been emptied', async () => {
   const { actLeaves, refreshTo } = await showList(<JobsPage />);
   point();
   await actLeaves();
@@ -66,7 +66,7 @@ it('shows what an act came to under the pointer, and what comes after it has emp
   expect(shownIds()).toEqual(['d', 'c']);
 });
 
-it('shows jobs that come to an empty list although one that has left is still selected', async () => {
+it('shows new jobs in an empty list while a removed job is still selected', async () => {
   const { actLeaves, refreshTo } = await showList(<JobsPage />);
   await userEvent.keyboard('jx');
   await actLeaves();
@@ -74,7 +74,7 @@ it('shows jobs that come to an empty list although one that has left is still se
   expect(shownIds()).toEqual(['c']);
 });
 
-it('holds no errors still for an unfolded one that was redriven', async () => {
+it('unfreezes the error list after the expanded group is retried', async () => {
   const { actLeaves, refreshTo } = await showList(<DeadGroups queue={undefined} />);
   await userEvent.keyboard('j{Enter}');
   await actLeaves('b');
@@ -82,14 +82,14 @@ it('holds no errors still for an unfolded one that was redriven', async () => {
   expect(shownIds()).toEqual(['c', 'b']);
 });
 
-it('keeps the bar above rows that have all moved on under the pointer', async () => {
+it('keeps the bulk action bar when all rows are removed during hover', async () => {
   const { refreshTo } = await showList(<JobsPage />);
   point();
   await refreshTo();
   expect(screen.queryByRole('region', { name: 'Selection' })).not.toBeNull();
 });
 
-it('means the open job by a key, although its row has left and focus has gone to the next', async () => {
+it('applies a shortcut to the open job after its row is removed and focus has moved', async () => {
   const { asked, refreshTo } = await showList(<JobsPage />, '/jobs?job=a');
   await userEvent.keyboard('k');
   await refreshTo('b');
@@ -102,7 +102,7 @@ it.each([
   ['jobs', JobsPage],
   ['leases', LeasesPage],
   ['errors', () => <DeadGroups queue={undefined} />],
-])('hands focus on from where its row stood last, and scrolls nowhere: %s', async (_, Page) => {
+])('moves focus to the latest position of a removed row without scrolling: %s', async (_, Page) => {
   const { refreshTo } = await showList(<Page />);
   await userEvent.keyboard('j');
   const scroll = vi.spyOn(Element.prototype, 'scrollIntoView');
@@ -112,7 +112,7 @@ it.each([
   expect(scroll).not.toHaveBeenCalled();
 });
 
-it('holds leases still under the pointer, also where the note of newer ones comes up under it', async () => {
+it('keeps leases frozen when the new-rows notice appears under the pointer', async () => {
   const { refreshTo } = await showList(<LeasesPage />);
   point();
   await refreshTo('b', 'c');
@@ -123,7 +123,7 @@ it('holds leases still under the pointer, also where the note of newer ones come
   expect(shownIds()).toEqual(['b', 'c']);
 });
 
-it('walks past a job that is leased and among the expiries too', async () => {
+it('moves past a job that is listed under both leases and expiries', async () => {
   await showList(<LeasesPage />, '/leases', ['a', 'z']);
   await userEvent.keyboard('jjjj');
   expect(focusedRow()?.dataset.row).toBe('z');

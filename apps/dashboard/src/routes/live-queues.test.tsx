@@ -13,7 +13,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-/** Answers the counts of the one queue, to be changed. */
+/** Mocks an overview with one queue. Returns its counts, which the test can change. */
 function answerOverview() {
   const counts = { scheduled: 0, ready: 7, leased: 0, completed: 0, dead: 0, cancelled: 0 };
   const throughput = { fromMs: 0, stepMs: 1_000, enqueued: [], completed: [], failed: [] };
@@ -24,7 +24,7 @@ function answerOverview() {
   return counts;
 }
 
-it('keeps focus on a count that falls to nought', async () => {
+it('keeps focus on a count that drops to zero', async () => {
   const counts = answerOverview();
   const { client } = renderInPage(<OverviewPage />);
   const link = within(await screen.findByRole('table')).getByRole('link', { name: '7' });
@@ -35,7 +35,7 @@ it('keeps focus on a count that falls to nought', async () => {
   expect(document.activeElement).toBe(link);
 });
 
-it('moves no command while the palette is open', async () => {
+it('does not change the commands while the palette is open', async () => {
   const counts = answerOverview();
   const { client } = renderInPage(<CommandPalette />);
   const commands = () => screen.getAllByRole('option').map((option) => option.textContent);

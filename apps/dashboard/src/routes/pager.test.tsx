@@ -15,9 +15,9 @@ interface PagedList {
   readonly name: string;
   readonly page: ReactNode;
   readonly at: string;
-  /** Below the API. */
+  /** The route, relative to the API root. */
   readonly path: string;
-  /** Its only row, with the name. */
+  /** Builds a response whose only row has the given name. */
   readonly answer: (name: string) => object;
 }
 
@@ -37,11 +37,11 @@ const LISTS: readonly PagedList[] = [
   { name: 'jobs', page: <JobsPage />, at: '/jobs', path: 'jobs', answer: jobs },
   { name: 'dead jobs', page: <DeadPage />, at: '/dead?view=jobs', path: 'jobs', answer: jobs },
   { name: 'errors', page: <DeadGroups queue={undefined} />, at: '/dead', path: 'dead/groups', answer: groups },
-  { name: 'the audit', page: <Audit />, at: '/activity', path: 'activity', answer: entries },
+  { name: 'the audit trail', page: <Audit />, at: '/activity', path: 'activity', answer: entries },
 ];
 const PAGES = ['first', 'second', 'third', 'last'];
 
-/** Answers of pages behind the first one, until they are let go. */
+/** Resolvers for delayed responses. Every page but the first is delayed. */
 let held: (() => void)[] = [];
 
 beforeEach(() => {
@@ -53,7 +53,7 @@ afterEach(() => {
   window.history.replaceState(null, '', '/');
 });
 
-/** The cursor of a page is its number. Of one that is empty all have gone since its cursor was given. */
+/** Mocks a paginated route whose cursor is the page index. The page at index `empty` has no rows. */
 function servePages({ path, answer }: PagedList, empty?: number): void {
   vi.stubGlobal('fetch', async (url: URL) => {
     if (!url.pathname.endsWith(`api/v1/${path}`)) return new Response('{}', { status: 404 });
@@ -93,7 +93,7 @@ async function letGo(row: string): Promise<void> {
   await screen.findByText(row);
 }
 
-it.each(LISTS)('goes one page on, however often one presses before it is there: $name', async (list) => {
+it.each(LISTS)('advances one page even if Next is clicked repeatedly while loading: $name', async (list) => {
   show(list);
   await screen.findByText('first');
   await userEvent.click(button(NEXT));
@@ -109,7 +109,7 @@ it.each(LISTS)('goes one page on, however often one presses before it is there: 
   expect([cursor(), button(PREVIOUS).getAttribute('aria-disabled')]).toEqual([null, 'true']);
 });
 
-it('keeps focus where there is no page to go to', async () => {
+it('keeps focus on Next on the last page', async () => {
   show(LISTS[0] ?? expect.fail('no list'));
   await screen.findByText('first');
   button(NEXT).focus();
@@ -117,13 +117,13 @@ it('keeps focus where there is no page to go to', async () => {
     await userEvent.keyboard('{Enter}');
     await letGo(row);
   }
-  // A button that is disabled loses focus in browsers, though not here.
+  // Browsers blur a disabled button but happy-dom does not, so also check that it is not disabled.
   expect([document.activeElement, button(NEXT).matches(':disabled')]).toEqual([button(NEXT), false]);
   await userEvent.keyboard('{Enter}');
   expect(cursor()).toBe('3');
 });
 
-it('shows the rows of the next page, also while some of this one are selected', async () => {
+it('shows the next page while rows of the current page are selected', async () => {
   show(LISTS[0] ?? expect.fail('no list'));
   await screen.findByText('first');
   await userEvent.click(screen.getByRole('checkbox', { name: /^Select job/ }));
@@ -134,7 +134,7 @@ it('shows the rows of the next page, also while some of this one are selected', 
   expect(screen.getByText('1 job selected')).toBeDefined();
 });
 
-it('shows the errors of the next page, also while one of this page is unfolded', async () => {
+it('shows the next page of errors while a group on the current page is expanded', async () => {
   show(LISTS[2] ?? expect.fail('no list'));
   await userEvent.click(await screen.findByRole('button', { name: /^Error first/ }));
   await userEvent.click(button(NEXT));
@@ -142,17 +142,14 @@ it('shows the errors of the next page, also while one of this page is unfolded',
   expect(screen.queryByText('first')).toBeNull();
 });
 
-it.each(LISTS.slice(0, 3))(
-  'does not say that there are none where only the last page is empty: $name',
-  async (list) => {
-    show(list, PAGES.length - 1);
-    await screen.findByText('first');
-    for (const row of [...PAGES.slice(1, -1), 'Nothing is left on this page']) {
-      await userEvent.click(button(NEXT));
-      await letGo(row);
-    }
-    expect(screen.queryByText(/^No (dead )?jobs/)).toBeNull();
-    await userEvent.click(button(PREVIOUS));
-    await screen.findByText('third');
-  },
-);
+it.each(LISTS.slice(0, 3))('does not claim that the list is empty when only its last page is: $name', async (list) => {
+  show(list, PAGES.length - 1);
+  await screen.findByText('first');
+  for (const row of [...PAGES.slice(1, -1), 'Nothing is left on this page']) {
+    await userEvent.click(button(NEXT));
+    await letGo(row);
+  }
+  expect(screen.queryByText(/^No (dead )?jobs/)).toBeNull();
+  await userEvent.click(button(PREVIOUS));
+  await screen.findByText('third');
+});

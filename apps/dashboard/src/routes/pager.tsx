@@ -15,7 +15,7 @@ export const pagerText = {
   scanned: (rows: number, { scanned, exhausted }: PageScan) =>
     `${formatNoun(rows, 'job')} found, ${formatCount(scanned)} checked${exhausted ? '' : ' so far'}`,
   waiting: 'Loading the page…',
-  /** Not that there are none at all: pages before it may be full. */
+  /** Earlier pages may still have rows, so this must not say that the list is empty. */
   emptyPage: 'Nothing is left on this page',
 } as const;
 
@@ -55,7 +55,7 @@ interface PreviousButtonProps {
   readonly label?: string;
 }
 
-/** As the other one it keeps focus where there is nothing to go to: else whoever goes there by keyboard would start from the top of the page. */
+/** Both page buttons use `aria-disabled`, because `disabled` would drop keyboard focus on the first or last page. */
 export function PreviousButton({ pages, label = pagerText.previous }: PreviousButtonProps) {
   const isFirst = pages.number === 1;
   return (

@@ -4,20 +4,20 @@ import { useKeptFocus } from '../keyboard/kept-focus.js';
 
 interface RowFrameProps {
   readonly ref: RefObject<HTMLDivElement | null>;
-  /** The same function each time. */
+  /** Must be a stable function. */
   readonly onPointed: (pointed: boolean) => void;
-  /** Lies over the rows, and may come up under the pointer: which has not left them for that. */
+  /** Floats over the rows. It is inside the hover area, so appearing under the pointer does not end the hover. */
   readonly note: ReactNode;
   readonly children: ReactNode;
 }
 
-/** Around a table whose rows come and go: keeps focus among them, and tells whether somebody points at them. */
+/** Wraps a table whose rows change. Recovers focus when the focused row is removed, and reports hovering. */
 export function RowFrame({ ref, onPointed, note, children }: RowFrameProps) {
   const keptFocus = useKeptFocus(ref);
-  // A table that is taken from under the pointer never hears it leave.
+  // No `mouseleave` event fires if the table unmounts under the pointer.
   useEffect(() => () => onPointed(false), [onPointed]);
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: only notes whether somebody points at the rows.
+    // biome-ignore lint/a11y/noStaticElementInteractions: only tracks hovering.
     <div onMouseEnter={() => onPointed(true)} onMouseLeave={() => onPointed(false)}>
       {note}
       <div ref={ref} className={table.frame} {...keptFocus}>

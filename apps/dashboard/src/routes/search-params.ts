@@ -1,4 +1,4 @@
-/** Changes some parameters of an address and keeps the others. `undefined` takes a parameter out. */
+/** Returns a query string with some parameters changed. `undefined` or `''` removes a parameter. */
 export function withParams(search: string, changes: Readonly<Record<string, string | undefined>>): string {
   const params = new URLSearchParams(search);
   for (const [name, value] of Object.entries(changes)) {
@@ -9,7 +9,7 @@ export function withParams(search: string, changes: Readonly<Record<string, stri
   return text === '' ? '' : `?${text}`;
 }
 
-/** A parameter that is there and not empty. */
+/** Returns a query parameter, or `undefined` if it is missing or empty. */
 export function paramOf(search: string, name: string): string | undefined {
   return new URLSearchParams(search).get(name) || undefined;
 }

@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react';
 
-/** A choice of this browser that outlives the page. Without storage (private windows) it lives as long as the page. */
+/** A setting persisted in localStorage. If storage is unavailable, the value lasts until the page is closed. */
 export class StoredSetting<Value> {
   readonly #key: string;
   readonly #isValue: (value: unknown) => value is Value;
@@ -20,12 +20,12 @@ export class StoredSetting<Value> {
     try {
       window.localStorage.setItem(this.#key, JSON.stringify(value));
     } catch {
-      // The choice still holds for this page.
+      // Storage is unavailable or full. The value still applies to this page.
     }
     for (const listener of this.#listeners) listener();
   };
 
-  /** For lists that grow in several tabs: begins with what is stored by now, not with what this page has read. */
+  /** Applies `change` to the currently stored value, so that changes made in other tabs are not overwritten. */
   update = (change: (value: Value) => Value): void => this.set(change(this.#read() ?? this.#value));
 
   subscribe = (listener: () => void): (() => void) => {

@@ -8,14 +8,14 @@ export const themeSetting = new StoredSetting<Theme>(
   (value): value is Theme => value === 'light' || value === 'dark' || value === 'system',
 );
 
-/** public/theme.js does the same before the first paint. */
+/** Applies and stores a theme. On page load, public/theme.js applies the stored theme before the first paint. */
 export function chooseTheme(theme: Theme): void {
   if (theme === 'system') delete document.documentElement.dataset.theme;
   else document.documentElement.dataset.theme = theme;
   themeSetting.set(theme);
 }
 
-/** Calls when the colours in effect may have changed, by choice or by the operating system. */
+/** Subscribes to changes of the theme setting and of the system colour scheme. */
 export function onThemeChange(call: () => void): () => void {
   const dark = window.matchMedia('(prefers-color-scheme: dark)');
   dark.addEventListener('change', call);

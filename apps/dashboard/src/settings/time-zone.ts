@@ -13,7 +13,7 @@ showTimesIn(timeZoneSetting.get());
 
 export function toggleTimeZone(): void {
   const zone = timeZoneSetting.get() === 'utc' ? 'local' : 'utc';
-  // Before anybody is told: they format anew at once.
+  // Update the formatters first, because subscribers re-render immediately.
   showTimesIn(zone);
   timeZoneSetting.set(zone);
 }

@@ -9,7 +9,9 @@ export interface AskedRequest {
 
 type Answers = Readonly<Record<string, (request: AskedRequest) => { readonly status?: number; readonly body: object }>>;
 
-/** Stands in for the server: answers by `METHOD path` below the API, and notes what was asked. */
+/**
+ * Mocks `fetch` with handlers keyed by `METHOD path`, relative to the API root. Returns a live list of the requests.
+ */
 export function answerRequests(answers: Answers): readonly AskedRequest[] {
   const asked: AskedRequest[] = [];
   vi.stubGlobal('fetch', async (url: URL, init: RequestInit) => {

@@ -9,7 +9,7 @@ import { ActsProvider } from '../routes/acts/acts-provider.js';
 import { RedriveProvider } from '../routes/redrive/redrive-request.js';
 import { dismissToasts } from './dismiss-toasts.js';
 
-/** Renders what stands inside the frame, at an address that the test can read. */
+/** Renders an element inside the app's providers, with an in-memory router whose history the test can inspect. */
 export function renderInPage(
   element: ReactElement,
   address = '/',
@@ -28,7 +28,7 @@ export function renderInPage(
       </TooltipProvider>
     </QueryClientProvider>,
   );
-  // What an earlier test, or one of another file, has told: failures stay until somebody dismisses them.
+  // Toasts are module state, so failure toasts can be left over from an earlier test or test file.
   dismissToasts();
   return { history: location.history, client };
 }

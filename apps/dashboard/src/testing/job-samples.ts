@@ -1,6 +1,5 @@
 import type { JobRow } from '@holdfast/contract';
 
-/** A dead job that differs in what a test is about. */
 export function deadJob(change: Partial<JobRow> = {}): JobRow {
   return {
     id: 'abcde-1',

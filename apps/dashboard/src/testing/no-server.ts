@@ -1,2 +1,2 @@
-// Before each file of tests: what no test answers fails as it does without a server, and reaches nobody who listens on this machine.
+// Runs before each test file, so that unmocked requests fail instead of reaching a real server.
 globalThis.fetch = () => Promise.reject(new TypeError('failed to fetch'));

@@ -1,7 +1,7 @@
 import { notifyManager, type QueryClient } from '@tanstack/react-query';
 import { act } from '@testing-library/react';
 
-/** Asks for everything again, and waits until the answers are drawn. */
+/** Refetches all queries and waits for the re-render. */
 export async function refreshPage(client: QueryClient): Promise<void> {
   await act(async () => {
     await client.refetchQueries();

@@ -19,7 +19,7 @@ import { activityText } from './activity-text.js';
 
 const { auditColumns: columns } = activityText;
 
-/** Who did what, when and why. Entries cannot be changed through the API. */
+/** The audit trail: who did what, when and why. Entries cannot be changed through the API. */
 export function Audit() {
   const here = useCursorPages();
   const entries = useQuery(activityQuery(here.cursor, useRefresh(CALM_REFRESH_MS)));

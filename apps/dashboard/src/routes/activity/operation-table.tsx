@@ -83,7 +83,7 @@ function OperationRow({ operation }: { readonly operation: BulkOperation }) {
   );
 }
 
-/** What the operation was planned for. */
+/** Describes the jobs that an operation applies to. */
 export function Target({ operation }: { readonly operation: Pick<BulkOperation, 'selection' | 'errorLabel'> }) {
   const { selection, errorLabel } = operation;
   if ('ids' in selection) return <span className={styles.words}>{activityText.ids(selection.ids.length)}</span>;

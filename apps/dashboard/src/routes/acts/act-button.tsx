@@ -6,12 +6,12 @@ import { actText } from './act-text.js';
 
 interface ActButtonProps extends Omit<ButtonProps, 'onClick' | 'disabled'> {
   readonly needs: AdminRole;
-  /** Why it cannot be done now, whoever asks. */
+  /** If set, disables the button for every role and explains why. */
   readonly unavailable?: string | undefined;
   readonly onAct: () => void;
 }
 
-/** Without the right it is shown all the same, and says why it does nothing: it stays focusable for that. */
+/** A button that requires a role. When disabled it stays visible and focusable, with a tooltip that explains why. */
 export function ActButton({ needs, unavailable, onAct, ...rest }: ActButtonProps) {
   const reason = useRefusal(needs) ?? unavailable;
   return (
@@ -21,7 +21,7 @@ export function ActButton({ needs, unavailable, onAct, ...rest }: ActButtonProps
   );
 }
 
-/** For keys and buttons alike: says in words why the person may not. */
+/** Explains why the user may not take an action that needs this role, or returns `undefined` if they may. */
 export function useRefusal(needs: AdminRole): string | undefined {
   const role = useRole();
   const isReadOnly = useReadOnly() !== undefined;

@@ -15,17 +15,17 @@ interface ActFormProps {
   readonly confirm: string;
   /** Label of the button that closes the dialog without acting. */
   readonly dismiss?: string | undefined;
-  /** Why it cannot be confirmed; nothing is sent then. */
+  /** If set, disables the confirm button and explains why. */
   readonly unavailable?: string | undefined;
   readonly danger?: boolean;
-  /** Whether the server knows a second try for what it is, so that nothing is done twice. */
+  /** Whether the server deduplicates the request, so that resubmitting is safe. */
   readonly repeatable?: boolean;
   readonly onSubmit: () => void;
   readonly onClose: () => void;
   readonly children: ReactNode;
 }
 
-/** The lower half of every dialog that changes something: the problem, what is asked, and two buttons. `Ctrl`/`⌘` `Enter` confirms. */
+/** The form in every action dialog: an error banner, the fields and two buttons. Ctrl+Enter or ⌘+Enter submits it. */
 export function ActForm(props: ActFormProps) {
   const { error, busy, confirm, unavailable, danger = false, repeatable = false, onSubmit, onClose, children } = props;
   const { dismiss = actText.back } = props;
@@ -64,7 +64,7 @@ export function ActForm(props: ActFormProps) {
 interface ReasonFieldProps {
   readonly reason: string;
   readonly needed?: boolean;
-  /** Default: true. `false` where something else has to be told first. */
+  /** Default: true. Pass `false` if another field should get focus first. */
   readonly isFirst?: boolean;
   readonly onReason: (reason: string) => void;
 }
@@ -74,7 +74,7 @@ export function ReasonField({ reason, needed = false, isFirst = true, onReason }
     <label className={styles.field}>
       <span>{needed ? actText.reasonNeeded : actText.reason}</span>
       <input
-        // biome-ignore lint/a11y/noAutofocus: stands only in dialogs, where focus has to go somewhere useful.
+        // biome-ignore lint/a11y/noAutofocus: used only in dialogs, which need an initial focus.
         autoFocus={isFirst}
         required={needed}
         maxLength={REASON_MAX}

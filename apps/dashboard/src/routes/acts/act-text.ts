@@ -5,9 +5,9 @@ import { formatNoun } from '../../format/number.js';
 type Act = BulkAction['kind'];
 
 interface ActWords {
-  /** On buttons. */
+  /** The button label. */
   readonly verb: string;
-  /** While the action is in progress. */
+  /** The label while the action is in progress. */
   readonly doing: string;
   /** Completes "3 jobs …". */
   readonly done: string;

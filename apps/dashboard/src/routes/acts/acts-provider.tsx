@@ -8,7 +8,9 @@ export type ActRequest = JobActRequest | BulkRequest | PauseRequest | CloneReque
 
 const AskToAct = createContext<(request: ActRequest) => void>(() => undefined);
 
-/** The one door to changing something: whoever asks gets the dialog that fits, and there is only one at a time. */
+/**
+ * Renders the confirmation dialog for any action requested through `useActionDialog`. At most one is open at a time.
+ */
 export function ActsProvider({ children }: { readonly children: ReactNode }) {
   const [asked, setAsked] = useState<{ readonly request: ActRequest; readonly number: number }>();
   const ask = (request: ActRequest) => setAsked((former) => ({ request, number: (former?.number ?? 0) + 1 }));

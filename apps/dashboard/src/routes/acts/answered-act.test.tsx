@@ -16,7 +16,7 @@ const removal = {
   ...{ id: 'o1', act: { kind: 'remove' }, selection: { ids: ['abcde-1'] }, actor: 'ada', role: 'admin' },
   ...{ status: 'waiting', planned: 1, done: 0, skipped: {}, ratePerSecond: 50 },
   ...{ createdAtMs: Date.now(), updatedAtMs: Date.now(), startsAtMs: Date.now() + 60_000 },
-} as unknown as BulkOperation; // only what is shown of it
+} as unknown as BulkOperation; // only the fields that the UI reads
 const plan = {
   ...{ matched: { value: 1, relation: 'exact' }, states: { dead: 1 }, queues: [], samples: [], eligible: 1 },
   ...{ ineligible: {}, asOfMs: Date.now(), expiresAtMs: Date.now() + 60_000 },
@@ -34,7 +34,7 @@ function Ask({ request, label }: { readonly request: ActRequest; readonly label:
   return <Button onClick={() => ask(request)}>{label}</Button>;
 }
 
-/** What the server answers to POST, once it is let go. */
+/** Mocks the API and delays the response to `POST path` until the returned function is called. */
 function slowServer(path: string, answer: { status?: number; body: object }) {
   let letGo = () => {};
   const held = new Promise<void>((resolve) => {
@@ -62,7 +62,7 @@ async function confirmAndClose(confirm: string) {
   await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());
 }
 
-it('offers to undo a removal whose dialog was closed before the server had answered', async () => {
+it('offers to undo a deletion whose dialog was closed before the response arrived', async () => {
   const letGo = slowServer('bulk/operations', { status: 202, body: { operation: removal } });
   const target = { act: { kind: 'remove' as const }, selection: { ids: ['abcde-1'] } };
   renderInPage(
@@ -78,10 +78,10 @@ it('offers to undo a removal whose dialog was closed before the server had answe
   await screen.findByRole('button', { name: 'Undo' });
 });
 
-it('says that an act failed whose dialog was closed before, and leaves the next dialog open', async () => {
+it('reports a failure after its dialog was closed, and leaves the next dialog open', async () => {
   const letGo = slowServer('jobs/abcde-1/acts/redrive', {
     status: 409,
-    body: { code: 'JOB_STATE', detail: 'It is ready.' },
+    body: { code: 'JOB_STATE', detail: 'Job is already ready.' },
   });
   renderInPage(
     <>
@@ -93,14 +93,14 @@ it('says that an act failed whose dialog was closed before, and leaves the next 
   await confirmAndClose('Retry');
   await userEvent.click(screen.getByRole('button', { name: 'Pause' }));
   letGo();
-  await screen.findByText('It is ready.');
+  await screen.findByText('Job is already ready.');
   expect(screen.getByRole('dialog')).toBeDefined();
 });
 
 it.each([
-  ['no answer came', () => Promise.reject(new TypeError('failed to fetch')), 'NO_ANSWER'],
-  ['something between has given up', async () => new Response('<html>', { status: 504 }), 'HTTP_504'],
-])('does not say that an act was not done where %s: it says how to find out', async (_why, lost, code) => {
+  ['the response is lost', () => Promise.reject(new TypeError('failed to fetch')), 'NO_ANSWER'],
+  ['a proxy times out', async () => new Response('<html>', { status: 504 }), 'HTTP_504'],
+])('reports an unknown outcome and points to Activity when %s', async (_why, lost, code) => {
   answerRequests({ 'GET meta': () => ({ body: meta }) });
   const fetchNow = globalThis.fetch;
   vi.stubGlobal('fetch', (url: URL, init: RequestInit) => (init.method === 'POST' ? lost() : fetchNow(url, init)));
@@ -114,8 +114,8 @@ it.each([
   expect(told.textContent).not.toContain('The action failed');
 });
 
-it.each([409, 501, 507])('says that an act was not done where the server says so: %d', async (status) => {
-  const body = { code: 'REFUSED', detail: 'Not that.' };
+it.each([409, 501, 507])('reports a definite failure for status %d', async (status) => {
+  const body = { code: 'REFUSED', detail: 'Rejected.' };
   answerRequests({ 'GET meta': () => ({ body: meta }), 'POST jobs/abcde-1/acts/redrive': () => ({ status, body }) });
   renderInPage(<Ask label="Retry it" request={{ kind: 'job', act: 'redrive', job: deadJob() }} />);
   await userEvent.click(screen.getByRole('button', { name: 'Retry it' }));
@@ -123,11 +123,11 @@ it.each([409, 501, 507])('says that an act was not done where the server says so
   expect((await screen.findByRole('alert')).textContent).toMatch(/^The action failed/);
 });
 
-it('does once what is confirmed twice before the page was drawn again', async () => {
+it('sends one request when confirmed twice before a re-render', async () => {
   const path = 'jobs/abcde-1/acts/redrive';
   const asked = answerRequests({
     'GET meta': () => ({ body: meta }),
-    [`POST ${path}`]: () => ({ status: 409, body: { detail: 'It is ready.' } }),
+    [`POST ${path}`]: () => ({ status: 409, body: { detail: 'Job is already ready.' } }),
   });
   renderInPage(<Ask label="Retry it" request={{ kind: 'job', act: 'redrive', job: deadJob() }} />);
   await userEvent.click(screen.getByRole('button', { name: 'Retry it' }));
@@ -136,15 +136,15 @@ it('does once what is confirmed twice before the page was drawn again', async ()
     fireEvent.click(confirm);
     fireEvent.click(confirm);
   });
-  await screen.findByText('It is ready.');
+  await screen.findByText('Job is already ready.');
   const sent = () => asked.filter((request) => request.path === path).length;
   expect(sent()).toBe(1);
-  // Told that it was refused, somebody may try again.
+  // After a rejection, the user can submit again.
   fireEvent.click(screen.getByRole('button', { name: 'Retry' }));
   await waitFor(() => expect(sent()).toBe(2));
 });
 
-it('makes one copy of a job, however often its dialog tries, and another one in another dialog', async () => {
+it('reuses the request ID within a clone dialog and generates a new one per dialog', async () => {
   const cloning = { ...meta, features: { bulk: true, clone: true } };
   answerRequests({ 'GET meta': () => ({ body: cloning }) });
   const fetchNow = globalThis.fetch;
@@ -155,7 +155,7 @@ it('makes one copy of a job, however often its dialog tries, and another one in 
     return Promise.reject(new TypeError('failed to fetch'));
   });
   const payload = { text: '{}', encoding: 'text', bytes: 2, truncated: false } as const;
-  const job = { ...deadJob(), payload } as unknown as JobResponse['job']; // only what is shown of it
+  const job = { ...deadJob(), payload } as unknown as JobResponse['job']; // only the fields that the UI reads
   renderInPage(<Ask label="Clone it" request={{ kind: 'clone', job }} />);
   const open = () => userEvent.click(screen.getByRole('button', { name: 'Clone it' }));
   const confirm = async () => userEvent.click(await screen.findByRole('button', { name: 'Enqueue the copy' }));

@@ -5,13 +5,16 @@ import { failedAct } from './failed-act.js';
 
 interface AnsweredAct<Body, Answer> {
   readonly send: (body: Body) => Promise<Answer>;
-  /** Always called: an act is under way, whatever has been closed since. */
+  /** Called even if the dialog has been closed in the meantime. */
   readonly told: (answer: Answer) => void;
-  /** Only while the dialog is there that asked: another one may be open by now. */
+  /** Called after `onSuccess`, but only if the dialog is still mounted: another dialog may be open by now. */
   readonly closed: (answer: Answer) => void;
 }
 
-/** For dialogs, which show a failure themselves as long as they are there. Who closed one before the answer came is told all the same. */
+/**
+ * Returns the submit function for an action dialog. The dialog shows errors itself while it is open. If it was closed
+ * before the response arrived, errors appear as a toast.
+ */
 export function useAnsweredAct<Body, Answer>({ send, told, closed }: AnsweredAct<Body, Answer>): (body: Body) => void {
   const isThere = useRef(true);
   useEffect(() => {
@@ -20,7 +23,7 @@ export function useAnsweredAct<Body, Answer>({ send, told, closed }: AnsweredAct
       isThere.current = false;
     };
   }, []);
-  // The button that says so is drawn later than a second press of somebody in a hurry comes.
+  // A ref, because a double click can arrive before React re-renders the button as disabled.
   const isUnderWay = useRef(false);
   return (body) => {
     if (isUnderWay.current) return;

@@ -20,11 +20,14 @@ interface CloneDialogProps {
   readonly onClose: () => void;
 }
 
-/** Edit and retry: a new job that is linked to the old one, which is never changed. The payload is sent as it is typed. */
+/**
+ * Enqueues a copy of a job, optionally with an edited payload, which is sent exactly as typed. The original is
+ * unchanged.
+ */
 export function CloneDialog({ request: { job, onDone }, onClose }: CloneDialogProps) {
   const [text, setText] = useState(job.payload.text);
   const [reason, setReason] = useState('');
-  // One for all tries of this dialog: who tries again without having had an answer makes no second copy.
+  // Shared by all submissions of this dialog, so that resubmitting after a lost response creates no second copy.
   const [requestId] = useState(newRequestId);
   const clone = useClone();
   const changed = text !== job.payload.text;
@@ -80,7 +83,7 @@ export function CloneDialog({ request: { job, onDone }, onClose }: CloneDialogPr
   );
 }
 
-/** What the page does not hold as a whole, or not as it is, cannot be edited without destroying the rest. */
+/** Editing a binary, truncated or redacted payload would corrupt the parts that are not shown. */
 function isEditable({ payload }: JobResponse['job']): boolean {
   return payload.encoding === 'text' && !payload.truncated && payload.redacted !== true;
 }
@@ -89,7 +92,7 @@ function linesOf(text: string): number {
   return text.split('\n').length;
 }
 
-/** Where the text stops being JSON, as the browser says it. */
+/** Returns the browser's parse error, or `undefined` if the text is valid JSON. */
 function jsonProblem(text: string): string | undefined {
   try {
     JSON.parse(text);

@@ -3,11 +3,11 @@ import { actText } from './act-text.js';
 
 interface FailedAct {
   readonly title: string;
-  /** How to find out what has become of it; absent where nothing was done. */
+  /** What the user should do if the outcome is unknown. Absent if the action definitely failed. */
   readonly next?: string;
 }
 
-/** What can be said of an act that came to nothing, as far as anybody knows. `repeatable`: done again it is still done once. */
+/** Describes a failed action. `idempotent` means that resubmitting cannot apply it twice. */
 export function failedAct(error: unknown, repeatable = false): FailedAct {
   if (!(error instanceof ApiProblem) || !error.undecided) return { title: actText.notApplied };
   return { title: actText.undecided, next: repeatable ? actText.tryAgain : actText.lookFirst };

@@ -24,7 +24,7 @@ interface JobActDialogProps {
   readonly onClose: () => void;
 }
 
-/** One act on one job, with the reason that its history will give. */
+/** Confirms an action on one job and asks for a reason to record in the job's history. */
 export function JobActDialog({ request, onClose }: JobActDialogProps) {
   const { act, job, onDone } = request;
   const [reason, setReason] = useState('');
@@ -74,7 +74,7 @@ export function JobActDialog({ request, onClose }: JobActDialogProps) {
   );
 }
 
-/** What is still missing before it can be confirmed. */
+/** Explains why the form cannot be submitted yet, or returns `undefined` if it can. */
 function lackOf({ act, job }: JobActRequest, priority: string, queue: string): string | undefined {
   if (act === 'reprioritise') return isPriority(priority) ? undefined : actText.priority;
   if (act !== 'transfer') return undefined;

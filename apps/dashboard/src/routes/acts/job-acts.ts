@@ -2,7 +2,7 @@ import type { AdminRole, JobState } from '@holdfast/contract';
 import type { JobActKind } from '../../api/acts.js';
 import { useFeature } from '../../api/meta.js';
 
-/** The states in which the store allows an act: docs/internals/job-lifecycle.md. The server decides again. */
+/** The states in which each action is allowed. The server enforces this. See docs/internals/job-lifecycle.md. */
 export const ACT_STATES: Readonly<Record<JobActKind, readonly JobState[]>> = {
   redrive: ['dead'],
   runNow: ['scheduled'],
@@ -12,10 +12,10 @@ export const ACT_STATES: Readonly<Record<JobActKind, readonly JobState[]>> = {
   remove: ['scheduled', 'ready', 'completed', 'dead', 'cancelled'],
 };
 
-/** In the order in which they are offered: what mends first, what destroys last. */
+/** In display order, with destructive actions last. */
 const ACTS: readonly JobActKind[] = ['redrive', 'runNow', 'reprioritise', 'transfer', 'cancel', 'remove'];
 
-/** Those that a state allows, as far as this server knows them. Of jobs of all states, each. */
+/** The actions that the server supports and `state` allows. If `state` is undefined, all supported actions. */
 export function useActsFor(state: JobState | undefined): readonly JobActKind[] {
   const transfers = useFeature('transfer');
   return ACTS.filter((act) => state === undefined || ACT_STATES[act].includes(state)).filter(
@@ -23,7 +23,7 @@ export function useActsFor(state: JobState | undefined): readonly JobActKind[] {
   );
 }
 
-/** What cannot be brought back needs more than mending does. */
+/** Deleting and cloning jobs require the admin role. */
 export function roleFor(act: JobActKind | 'drain' | 'clone' | 'transfer'): AdminRole {
   return act === 'remove' || act === 'clone' ? 'admin' : 'operator';
 }

@@ -1,6 +1,6 @@
 const OWN_PREFIX = 'holdfast.';
 
-/** Whether Holdfast keeps something of its own there. Nobody acts on it: the server refuses. */
+/** Whether Holdfast uses the queue internally. The server rejects actions on such queues. */
 export function isOwnQueue(queue: string): boolean {
   return queue.startsWith(OWN_PREFIX);
 }

@@ -19,7 +19,7 @@ interface PauseDialogProps {
   readonly onClose: () => void;
 }
 
-/** Pausing asks for how long and why: everybody who wonders why nothing runs will read it. */
+/** Asks for a duration and a reason, which are shown to anyone who wonders why the queue's jobs are not running. */
 export function PauseDialog({ request: { queue }, onClose }: PauseDialogProps) {
   const [reason, setReason] = useState('');
   const [forMs, setForMs] = useState('');

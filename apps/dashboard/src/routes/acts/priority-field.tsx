@@ -13,7 +13,7 @@ export function PriorityField({ priority, onPriority }: PriorityFieldProps) {
     <label className={styles.field}>
       <span>{actText.priority}</span>
       <input
-        // biome-ignore lint/a11y/noAutofocus: stands only in dialogs, which are there to change it.
+        // biome-ignore lint/a11y/noAutofocus: used only as the main field of a dialog.
         autoFocus
         inputMode="numeric"
         autoComplete="off"

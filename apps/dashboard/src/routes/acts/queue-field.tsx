@@ -21,7 +21,7 @@ export function QueueField({ queue, onQueue }: QueueFieldProps) {
       <label className={styles.field}>
         <span>{actText.toQueue}</span>
         <input
-          // biome-ignore lint/a11y/noAutofocus: stands only in dialogs, which cannot be confirmed without it.
+          // biome-ignore lint/a11y/noAutofocus: used only as the main field of a dialog.
           autoFocus
           list={listId}
           autoComplete="off"

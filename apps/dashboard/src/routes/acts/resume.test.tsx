@@ -13,7 +13,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-/** As the palette, which is gone before what was chosen is run. */
+/** Mimics the command palette, which unmounts before the chosen command runs. */
 function ClosesAndResumes({ onChosen }: { readonly onChosen: () => void }) {
   const resume = useResumeNow();
   const choose = () => {
@@ -32,10 +32,10 @@ function Page() {
   return open ? <ClosesAndResumes onChosen={() => setOpen(false)} /> : null;
 }
 
-it('says what resuming came to where it was asked for by the palette', async () => {
-  answerRequests({ 'POST queues/resume': () => ({ status: 403, body: { detail: 'You only look.' } }) });
+it('reports a failed resume after the calling component has unmounted', async () => {
+  answerRequests({ 'POST queues/resume': () => ({ status: 403, body: { detail: 'Permission denied.' } }) });
   renderInPage(<Page />);
   await userEvent.click(screen.getByRole('button', { name: 'Resume mail' }));
-  await screen.findByText('You only look.');
+  await screen.findByText('Permission denied.');
   expect(screen.getByText('The action failed')).toBeDefined();
 });

@@ -5,8 +5,8 @@ import { actText } from './act-text.js';
 import { tellFailure } from './answered-act.js';
 
 /**
- * Resuming asks nothing: it is the safe direction, and pausing again undoes it. Told wherever it was asked for: the palette and the dialog
- * are closed by then.
+ * Resumes a queue without confirmation, since pausing again undoes it. Reports the result in a toast, because the
+ * calling palette or dialog may have closed by then.
  */
 export function useResumeNow(): (queue: string) => void {
   const resume = useResumeQueue();

@@ -36,7 +36,8 @@ async function openDialog(
   role = 'admin',
   lost: () => boolean = () => false,
 ) {
-  const operation = { id: 'o1', status: 'running', act } as unknown as BulkOperation; // only what the start needs
+  // only the fields needed to start it
+  const operation = { id: 'o1', status: 'running', act } as unknown as BulkOperation;
   const asked = answerRequests({
     'GET meta': () => ({ body: { role, actor: 'ada', version: '0', features: { bulk: true }, undoWindowMs: 8_000 } }),
     'POST bulk/plans': () => ({ body: { planId: 'p1', plan: planned } }),
@@ -52,7 +53,7 @@ async function openDialog(
 const bodiesOf = (asked: readonly AskedRequest[], path: string) =>
   asked.filter((request) => request.path === path).map((request) => request.body);
 
-it('plans exactly what was asked for, shows the split, and starts the plan and nothing else', async () => {
+it('plans the requested selection, shows the skipped jobs and starts that plan', async () => {
   const { asked, onDone, filter } = await openDialog({ kind: 'redrive' });
   const confirm = await screen.findByRole('button', { name: 'Retry 37 jobs' });
   expect(screen.getByText('3 will be skipped: 3 running')).toBeDefined();
@@ -66,7 +67,7 @@ it('plans exactly what was asked for, shows the split, and starts the plan and n
   ]);
 });
 
-it('removes nothing without a reason, and many only after their number was typed', async () => {
+it('requires a reason to delete jobs, and typing the count to delete many', async () => {
   const { asked, onDone } = await openDialog({ kind: 'remove' }, plan({ eligible: 1_204, ineligible: {} }));
   const confirm = await screen.findByRole('button', { name: 'Delete 1,204 jobs' });
   await userEvent.click(confirm);
@@ -81,7 +82,7 @@ it('removes nothing without a reason, and many only after their number was typed
   ]);
 });
 
-it('offers nothing where nothing can be changed', async () => {
+it('disables the confirm button if no job is eligible', async () => {
   const { asked } = await openDialog({ kind: 'redrive' }, plan({ eligible: 0, ineligible: { ready: 40 } }));
   const confirm = await screen.findByRole('button', { name: 'Retry 0 jobs' });
   expect(confirm.getAttribute('aria-disabled')).toBe('true');
@@ -89,7 +90,7 @@ it('offers nothing where nothing can be changed', async () => {
   expect(bodiesOf(asked, 'bulk/operations')).toEqual([]);
 });
 
-it('shows a viewer the plan, and why it cannot be confirmed', async () => {
+it('shows a viewer the plan and why they cannot confirm it', async () => {
   const { asked } = await openDialog({ kind: 'redrive' }, plan(), 'viewer');
   const confirm = await screen.findByRole('button', { name: 'Retry 37 jobs' });
   await screen.findByText('Requires the operator role. Your role is viewer.');
@@ -97,7 +98,7 @@ it('shows a viewer the plan, and why it cannot be confirmed', async () => {
   expect(bodiesOf(asked, 'bulk/operations')).toEqual([]);
 });
 
-it('asks for the queue before it counts how many go there', async () => {
+it('asks for the destination queue before planning a move', async () => {
   const { asked, filter } = await openDialog({ kind: 'transfer' }, plan({ states: { ready: 37 } }));
   const count = await screen.findByRole('button', { name: 'Continue' });
   expect(count.getAttribute('aria-disabled')).toBe('true');
@@ -111,7 +112,7 @@ it('asks for the queue before it counts how many go there', async () => {
   ]);
 });
 
-it('names itself alike at each try, so that the server begins nothing twice, and says that trying again is safe', async () => {
+it('reuses the request ID when resubmitted, and says that this is safe', async () => {
   let lost = true;
   const { asked, onDone } = await openDialog({ kind: 'redrive' }, plan(), 'admin', () => lost);
   const confirm = await screen.findByRole('button', { name: 'Retry 37 jobs' });

@@ -152,7 +152,7 @@ interface Given {
   readonly typed: string;
 }
 
-/** What is still missing before it can be confirmed. */
+/** Explains why the form cannot be submitted yet, or returns `undefined` if it can. */
 function lackOf({ eligible, rate, noReason, mustType, typed }: Given): string | undefined {
   if (eligible === 0) return bulkText.nothing;
   if (!isRate(rate)) return bulkText.rateRange;

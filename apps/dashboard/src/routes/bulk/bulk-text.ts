@@ -6,7 +6,7 @@ import { actWords } from '../acts/act-text.js';
 
 type Plan = BulkPlanResponse['plan'];
 
-/** Where the verb alone would not read well. */
+/** Dialog titles for the actions that do not fit the pattern "<verb> jobs". */
 const titles: Readonly<Record<string, string>> = {
   reprioritise: 'Change the priority of jobs',
   transfer: 'Move jobs to another queue',
@@ -102,7 +102,7 @@ function skippedNote(operation: BulkOperation): string {
   return total === 0 ? '' : `, ${formatCount(total)} skipped`;
 }
 
-/** A filter in one line. `errorLabel` takes the place of its fingerprint. */
+/** Describes a filter in one line. `errorLabel`, if given, replaces the error fingerprint. */
 export function filterSummary(filter: JobFilter, errorLabel: string | undefined): string {
   const { errorFingerprint: _fingerprint, ...others } = filter;
   const conditions = filterWords(errorLabel === undefined ? filter : others).map(([name, value]) => `${name} ${value}`);

@@ -12,7 +12,7 @@ interface ChoiceFormProps extends OpenAct {
   readonly onClose: () => void;
 }
 
-/** What has to be known before anything can be counted. */
+/** Asks for the destination queue or new priority, which the server needs before it can plan the action. */
 export function ChoiceForm({ kind, onChoose, onClose }: ChoiceFormProps) {
   const [queue, setQueue] = useState('');
   const [priority, setPriority] = useState('');

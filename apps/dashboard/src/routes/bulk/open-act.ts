@@ -1,14 +1,14 @@
 import type { BulkAction } from '@holdfast/contract';
 import type { JobActKind } from '../../api/acts.js';
 
-/** An act of which it is not said yet where jobs go, or what priority they get. */
+/** A bulk action that still lacks its destination queue or priority. */
 export interface OpenAct {
   readonly kind: 'transfer' | 'reprioritise';
 }
 
-/** An act on many jobs as it is first asked for, by its word alone. */
+/** Creates a bulk action without parameters. */
 export function actOf(kind: JobActKind): BulkAction | OpenAct {
-  // Alike, but each of another type.
+  // The branches look the same, but each narrows `kind` to a different member of the union.
   return kind === 'transfer' || kind === 'reprioritise' ? { kind } : { kind };
 }
 

@@ -13,7 +13,7 @@ const removal = {
   ...{ id: 'o1', act: { kind: 'remove' }, selection: { ids: ['abcde-1'] }, actor: 'ada', role: 'admin' },
   ...{ status: 'waiting', planned: 37, done: 0, skipped: {}, ratePerSecond: 50 },
   ...{ createdAtMs: Date.now(), updatedAtMs: Date.now(), startsAtMs: Date.now() + 60_000 },
-} as unknown as BulkOperation; // only what is shown of it
+} as unknown as BulkOperation; // only the fields that the UI reads
 
 afterEach(() => {
   dismissToasts();
@@ -22,20 +22,23 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-/** A server that ends while somebody takes a removal back. */
+/** A server that becomes unavailable while the user undoes a deletion. */
 const answers = {
   'GET meta': () => ({ body: { role: 'admin', actor: 'ada', version: '0', features: { bulk: true } } }),
   'GET bulk/operations/o1': () => ({ body: { operation: removal } }),
-  'POST bulk/operations/o1/abort': () => ({ status: 503, body: { title: 'Unavailable', detail: 'It restarts.' } }),
+  'POST bulk/operations/o1/abort': () => ({
+    status: 503,
+    body: { title: 'Unavailable', detail: 'Server is restarting.' },
+  }),
 };
 
-it('says that a removal may not have been taken back, and lets one try again', async () => {
+it('reports that an undo may have failed and allows another try', async () => {
   const asked = answerRequests(answers);
   watchOperation('o1');
   renderInPage(<OperationCards />);
   await userEvent.click(await screen.findByRole('button', { name: 'Undo' }));
   await screen.findByText('The outcome is unknown');
-  expect(screen.getByText(/^It restarts\. Check Activity before you try again/)).toBeDefined();
+  expect(screen.getByText(/^Server is restarting\. Check Activity before you try again/)).toBeDefined();
   await userEvent.click(screen.getByRole('button', { name: 'Dismiss' }));
   await userEvent.keyboard('u');
   await screen.findByText('The outcome is unknown');
@@ -43,45 +46,48 @@ it('says that a removal may not have been taken back, and lets one try again', a
   expect(asked.filter(({ method }) => method === 'POST')).toHaveLength(2);
 });
 
-it('says it beside the list of operations, too', async () => {
+it('reports a failed undo from the operations table too', async () => {
   answerRequests(answers);
   renderInPage(<OperationTable operations={[removal]} />);
   const undo = screen.getByRole('button', { name: 'Undo' });
   await waitFor(() => expect(undo.getAttribute('aria-disabled')).toBe('false'));
   await userEvent.click(undo);
-  await screen.findByText(/^It restarts\./);
+  await screen.findByText(/^Server is restarting\./);
 });
 
-it('says that nothing is heard of an operation any more, and can be dismissed', async () => {
+it('reports that progress cannot be loaded and can then be dismissed', async () => {
   let silent = false;
   answerRequests({
     ...answers,
     'GET bulk/operations/o1': () =>
-      silent ? { status: 503, body: { detail: 'It restarts.' } } : { body: { operation: removal } },
+      silent ? { status: 503, body: { detail: 'Server is restarting.' } } : { body: { operation: removal } },
   });
   watchOperation('o1');
   renderInPage(<OperationCards />);
   await screen.findByRole('button', { name: 'Undo' });
   silent = true;
   const told = await screen.findByText(/Could not load its progress/, {}, { timeout: 20_000 });
-  expect(told.textContent).toContain('It restarts.');
+  expect(told.textContent).toContain('Server is restarting.');
   expect(screen.getByRole('button', { name: 'Undo' })).toBeDefined();
   await userEvent.click(screen.getByRole('button', { name: 'Dismiss' }));
   expect(screen.queryByRole('button', { name: 'Undo' })).toBeNull();
 });
 
-it('tells of an operation that was never heard of since it was begun', async () => {
+it('shows a card for an operation whose progress never loaded', async () => {
   answerRequests({
-    'GET bulk/operations/o1': () => ({ status: 404, body: { code: 'OPERATION_NOT_FOUND', detail: 'Not any more.' } }),
+    'GET bulk/operations/o1': () => ({
+      status: 404,
+      body: { code: 'OPERATION_NOT_FOUND', detail: 'Operation not found.' },
+    }),
   });
   watchOperation('o1');
   renderInPage(<OperationCards />);
-  await screen.findByText(/Not any more\./);
+  await screen.findByText(/Operation not found\./);
   await userEvent.click(screen.getByRole('button', { name: 'Dismiss' }));
   expect(screen.queryByText('Operation started')).toBeNull();
 });
 
-it('reads out once that a removal can be undone, and not each second of its countdown', async () => {
+it('announces the undo window once, not on every tick of the countdown', async () => {
   answerRequests(answers);
   watchOperation('o1');
   renderInPage(<OperationCards />);

@@ -18,7 +18,7 @@ import { forgetOperation, useWatchedOperations } from './watched-operations.js';
 
 const OVER_MS = 12_000;
 
-/** What this page has started, in a corner: it goes on in the server when the page is closed, and is listed under Activity. */
+/** Progress cards for the operations started from this tab. Operations run on the server and outlive the tab. */
 export function OperationCards() {
   const watched = useWatchedOperations();
   return (
@@ -60,7 +60,7 @@ function OperationCard({ id }: { readonly id: string }) {
   );
 }
 
-/** Begun, but not seen since. */
+/** The card for an operation that was started but whose progress never loaded. */
 function UnknownCard({ id, error }: { readonly id: string; readonly error: Error }) {
   return (
     <div className={styles.card}>
@@ -76,7 +76,7 @@ function UnknownCard({ id, error }: { readonly id: string; readonly error: Error
   );
 }
 
-/** The server goes on with it, whatever this page hears. */
+/** Only the polling failed: the operation continues on the server. */
 function Unanswered({ error }: { readonly error: Error }) {
   return (
     <p className={styles.detail}>
@@ -85,7 +85,7 @@ function Unanswered({ error }: { readonly error: Error }) {
   );
 }
 
-/** What is read out changes with the status alone: nobody could hear anything else beside a countdown. */
+/** The live region changes only with the status. Announcing each countdown tick would drown out everything else. */
 function Headline({ operation }: { readonly operation: BulkOperation }) {
   const { status } = operation;
   const waits = status === 'waiting';
@@ -118,7 +118,7 @@ function Progress({ operation }: { readonly operation: BulkOperation }) {
   );
 }
 
-/** Before anything was done it is an undo; later it only stops. */
+/** Labelled "Undo" before the operation starts and "Abort" afterwards. */
 function Abort({ operation }: { readonly operation: BulkOperation }) {
   const step = useStepOf(operation.id);
   const abort = () => step.take('abort');

@@ -3,11 +3,14 @@ import { tellFailure } from '../acts/answered-act.js';
 
 interface StepOf {
   readonly busy: boolean;
-  /** Nothing while the former one is not answered: the second `u` of somebody in a hurry would be refused. */
+  /** Ignored while a request is pending, because the server would reject a repeated key press. */
   take(step: OperationStep): void;
 }
 
-/** Pauses, resumes or ends one operation. Where that fails, it goes on: so it is told, also to who has left the page, until it is read. */
+/**
+ * Pauses, resumes or aborts an operation. A failure leaves the operation as it was, so it is reported in a toast that
+ * stays even if the user leaves the page.
+ */
 export function useStepOf(id: string): StepOf {
   const { isPending, mutateAsync } = useOperationStep();
   return {

@@ -7,11 +7,11 @@ import styles from './plan-view.module.css';
 const QUEUES_SHOWN = 4;
 
 interface ScopeProps extends Pick<BulkTarget, 'selection'> {
-  /** What a fingerprint stands for is told already. */
+  /** Hides the error fingerprint, because the dialog already describes the error. */
   readonly named: boolean;
 }
 
-/** What was asked for, as it will be frozen. */
+/** Shows the selection or filter that the plan is based on. */
 export function Scope({ selection, named }: ScopeProps) {
   const words = 'filter' in selection ? filterWords(shownFilter(selection.filter, named)) : undefined;
   return (
@@ -35,7 +35,7 @@ function shownFilter({ errorFingerprint, ...filter }: JobFilter, named: boolean)
   return named || errorFingerprint === undefined ? filter : { ...filter, errorFingerprint };
 }
 
-/** The number, its split, where the jobs are, and a few of them. */
+/** Shows how many jobs are eligible or skipped, their queues and a few sample IDs. */
 export function PlanView({ plan, act }: { readonly plan: BulkPlanResponse['plan']; readonly act: BulkAction }) {
   const ineligible = bulkText.ineligible(plan);
   return (

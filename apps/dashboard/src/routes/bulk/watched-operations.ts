@@ -4,7 +4,7 @@ const WATCHED_MAX = 3;
 let watched: readonly string[] = [];
 const listeners = new Set<() => void>();
 
-/** Operations that this page started, the latest last: shown with their progress until they are dismissed. */
+/** Shows a progress card for an operation that this tab started. Only the latest few are kept. */
 export function watchOperation(id: string): void {
   change([...watched.filter((known) => known !== id), id].slice(-WATCHED_MAX));
 }

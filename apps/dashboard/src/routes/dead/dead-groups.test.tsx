@@ -18,7 +18,7 @@ const group = (message: string) => ({
   ...{ firstDeadAtMs: 0, lastDeadAtMs: 0 },
 });
 
-it('tells of errors that have come, and of one that is gone, while another one is unfolded', async () => {
+it('marks new and removed error groups while another group is expanded', async () => {
   let messages = ['timeout', 'refused'];
   answerRequests({
     'GET dead/groups': () => ({
@@ -38,7 +38,7 @@ it('tells of errors that have come, and of one that is gone, while another one i
   await userEvent.click(await screen.findByRole('button', { name: /^Error timeout/ }));
   messages = ['new', 'timeout'];
   await act(() => client.refetchQueries());
-  // What was asked for may be drawn a moment after it was answered.
+  // Rendering may lag slightly behind the response.
   await screen.findByText('moved on');
   expect(screen.queryByText('new')).toBeNull();
   await userEvent.click(await screen.findByRole('button', { name: '1 newer: show' }));
@@ -46,7 +46,7 @@ it('tells of errors that have come, and of one that is gone, while another one i
   expect(screen.queryByText('refused')).toBeNull();
 });
 
-it('leads to the messages of the jobs themselves where no error has the text', async () => {
+it('links to a search of full error messages when no group matches', async () => {
   answerRequests({
     'GET meta': () => ({ body: { role: 'viewer', features: { search: true } } }),
     'GET dead/groups': () => ({ body: { groups: [], total: { value: 0, relation: 'exact' } } }),

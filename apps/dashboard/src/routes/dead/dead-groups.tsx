@@ -28,7 +28,7 @@ import { NoneFound } from './none-found.js';
 const TYPING_MS = 350;
 const { columns } = deadText;
 
-/** Dead jobs by the error that they have in common: most outages are one error, not a thousand jobs. */
+/** Dead jobs grouped by error. An outage usually produces many dead jobs but only a few distinct errors. */
 export function DeadGroups({ queue }: { readonly queue: string | undefined }) {
   const text = paramOf(useSearch(), 'q');
   const here = useCursorPages();
@@ -104,7 +104,7 @@ function GroupTable({ answer, pages, queue, text }: GroupTableProps) {
   const fresh = answer.groups.map((group) => ({ id: group.fingerprint, group }));
   const family = JSON.stringify([queue, text !== undefined, pages.cursor, pages.isWaiting]);
   const { rows, newer, gone, release } = useSteadyRows(family, fresh, pointed || open.size > 0);
-  // An unfolded error that is shown no more could never be folded, and would hold the others for good.
+  // Forget expanded groups that are no longer shown. They could never be collapsed, so the list would stay frozen.
   const unfolded = rows.filter(({ id }) => open.has(id));
   if (unfolded.length < open.size) setOpen(new Set(unfolded.map(({ id }) => id)));
   useGroupKeys(
@@ -177,7 +177,7 @@ function GroupHead() {
   );
 }
 
-/** `j` `k` from error to error, `r` redrives all of the one with focus: five key presses from any page, with the confirmation. */
+/** `j` and `k` move between error groups. `r` retries all jobs of the focused group. */
 function useGroupKeys(
   frame: RefObject<HTMLDivElement | null>,
   groups: readonly DeadGroup[],

@@ -21,7 +21,7 @@ import { NoneDead } from './none-dead.js';
 
 const REDRIVE_ALL_KEY = 'R';
 
-/** Dead jobs by the error that they have in common, or one by one. */
+/** Lists dead jobs, either grouped by error or individually. */
 export function DeadPage() {
   const search = useSearch();
   const queue = paramOf(search, 'queue');

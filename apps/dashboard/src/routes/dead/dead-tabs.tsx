@@ -5,7 +5,7 @@ import tabs from '../jobs/state-tabs.module.css';
 import { withParams } from '../search-params.js';
 import { deadText } from './dead-text.js';
 
-/** Links, not tabs in the sense of ARIA: each is an address. */
+/** Links rather than ARIA tabs, because each has a URL. */
 export function DeadTabs({ grouped }: { readonly grouped: boolean }) {
   const [path] = useLocation();
   const search = useSearch();

@@ -14,7 +14,8 @@ const FORMATS = [
 ] as const;
 
 /**
- * Export of the current filter, which is `undefined` while it is invalid, and import where the application allows it.
+ * The Export and Import buttons. `filter` is `undefined` while it is invalid. Import appears only if enqueueing is
+ * allowed.
  */
 export function JobFileButtons({ filter }: { readonly filter: QueryParameters | undefined }) {
   const [isImporting, setImporting] = useState(false);

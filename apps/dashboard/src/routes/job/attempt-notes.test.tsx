@@ -9,19 +9,19 @@ function shown(notes: Partial<Attempt>): string {
   return renderToStaticMarkup(<AttemptNotes attempt={{ ...ATTEMPT, ...notes }} open />);
 }
 
-describe('what a handler told', () => {
-  it('is nothing where it told nothing', () => {
+describe('AttemptNotes', () => {
+  it('renders nothing if the handler reported nothing', () => {
     expect(shown({})).toBe('');
   });
 
-  it('is a bar and a percentage for a share, and the JSON itself for all else', () => {
+  it('shows a fraction as a progress bar and any other progress as JSON', () => {
     expect(shown({ progress: '0.425' })).toMatch(/role="progressbar".*42.?%/s);
     const other = shown({ progress: '{"row":12}' });
     expect(other).not.toContain('progressbar');
     expect(other).toContain('{&quot;row&quot;:12}');
   });
 
-  it('is its lines as text, with how many came before them', () => {
+  it('shows log lines as text, with the number of dropped lines', () => {
     const html = shown({ lines: [{ atMs: 1_700_000_000_000, text: '<b>half\u202e</b>' }], droppedLines: 7 });
     expect(html).toContain('7');
     expect(html).not.toContain('<b>');
@@ -29,7 +29,7 @@ describe('what a handler told', () => {
   });
 });
 
-describe('a share', () => {
+describe('parseFraction', () => {
   it.each([
     ['0', 0],
     ['1', 1],
@@ -40,7 +40,7 @@ describe('a share', () => {
     ['"0.5"', undefined],
     ['null', undefined],
     ['2', undefined],
-  ])('of %s is %s', (json, share) => {
+  ])('parses %s as %s', (json, share) => {
     expect(shareOf(json)).toBe(share);
   });
 });

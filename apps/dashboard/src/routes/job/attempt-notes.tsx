@@ -6,7 +6,7 @@ import { formatClock, isoTime } from '../../format/time.js';
 import styles from './attempt-notes.module.css';
 import { jobText } from './job-text.js';
 
-/** What the handler told of its work: how far it is, and its log lines. */
+/** The progress and log lines that the handler reported during an attempt. */
 export function AttemptNotes({ attempt, open }: { readonly attempt: Attempt; readonly open: boolean }) {
   const { progress, lines, droppedLines = 0 } = attempt;
   return (
@@ -19,7 +19,7 @@ export function AttemptNotes({ attempt, open }: { readonly attempt: Attempt; rea
           <ScrollRegion className={styles.scroll} label={jobText.logOf(attempt.attempt)}>
             <ol className={styles.lines}>
               {lines.map((line, index) => (
-                // biome-ignore lint/suspicious/noArrayIndexKey: a line keeps its distance from the first that was ever told.
+                // biome-ignore lint/suspicious/noArrayIndexKey: the index counts dropped lines, so it is stable.
                 <Line key={droppedLines + index} line={line} />
               ))}
             </ol>
@@ -30,7 +30,7 @@ export function AttemptNotes({ attempt, open }: { readonly attempt: Attempt; rea
   );
 }
 
-/** A share is drawn; whatever else a handler told is shown as it is. */
+/** Shows a number from 0 to 1 as a progress bar, and any other value as JSON. */
 function Progress({ json }: { readonly json: string }) {
   const share = shareOf(json);
   return (
@@ -50,7 +50,7 @@ function Progress({ json }: { readonly json: string }) {
   );
 }
 
-/** @returns what lies between 0 and 1; `undefined` for all other JSON */
+/** Returns the value if the JSON is a number from 0 to 1, and `undefined` otherwise. */
 export function shareOf(json: string): number | undefined {
   const share = /^[01](?:\.\d+)?(?:e-\d+)?$|^\d(?:\.\d+)?e-\d+$/i.test(json) ? Number(json) : Number.NaN;
   return share >= 0 && share <= 1 ? share : undefined;

@@ -3,7 +3,9 @@ import styles from './beside-job.module.css';
 import { JobPanel } from './job-panel.js';
 import { useOpenJob } from './open-job.js';
 
-/** A page with the open job beside it; in narrow windows the job covers the page. Closing gives focus back to its row. */
+/**
+ * Shows the open job's panel beside a page, or over it in narrow windows. Closing the panel refocuses the job's row.
+ */
 export function BesideJob({ children }: { readonly children: ReactNode }) {
   const { openId, close } = useOpenJob();
   const lastId = useRef(openId);

@@ -11,7 +11,7 @@ function said(run: CancelledRun): string[] {
   return cancelStepsOf(run, NOW).map(({ tone, text, after }) => [tone, text, after ?? ''].join(' | '));
 }
 
-it('says that the handler works on, and for how long', () => {
+it('shows how long the handler has kept running', () => {
   expect(said(HEARD)).toEqual([
     'done | Cancellation requested | ',
     'done | Handler signalled | 4 ms later',
@@ -19,7 +19,7 @@ it('says that the handler works on, and for how long', () => {
   ]);
 });
 
-it('says how the handler ended, and marks what was no stop', () => {
+it('shows how the handler ended and flags an ignored signal', () => {
   const ended = { ...HEARD, endedAtMs: ASKED + 1504 };
   expect(said({ ...ended, ended: 'stopped' }).at(-1)).toBe('done | Handler stopped | 1.5 s later');
   expect(said({ ...ended, ended: 'returned' }).at(-1)).toBe(
@@ -30,7 +30,7 @@ it('says how the handler ended, and marks what was no stop', () => {
   );
 });
 
-it('says what was not told, and what nobody here knows', () => {
+it('covers handlers that were not signalled or whose outcome is unknown', () => {
   expect(said(RUN)).toEqual([
     'done | Cancellation requested | ',
     'open | Handler not signalled yet: waiting for the next lease renewal | ',

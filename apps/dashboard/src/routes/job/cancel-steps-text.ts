@@ -2,11 +2,11 @@ import type { CancelledRun } from '@holdfast/contract';
 import { jobText } from './job-text.js';
 
 export interface CancelStep {
-  /** `open`: it has not come. `unheeded`: the handler did something else than to stop. */
+  /** `open`: the step has not happened. `ignored`: the handler returned or threw instead of stopping. */
   readonly tone: 'done' | 'open' | 'unheeded';
   readonly text: string;
   readonly atMs?: number;
-  /** How long after the step before, or for how long already. */
+  /** The time since the previous step, or how long the step has been pending. */
   readonly after?: string;
 }
 

@@ -7,7 +7,7 @@ import styles from './cancel-steps.module.css';
 import { type CancelStep, cancelStepsOf } from './cancel-steps-text.js';
 import { jobText } from './job-text.js';
 
-/** How far the cancel of a running job has come: asked for, told, and what the handler did then. */
+/** The progress of cancelling a running job: the request, the signal to the handler, and how the handler ended. */
 export function CancelSteps({ run }: { readonly run: CancelledRun }) {
   const nowMs = useServerNow();
   return (

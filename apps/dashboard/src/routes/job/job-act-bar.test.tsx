@@ -18,12 +18,12 @@ function showBar(queue: string): void {
   renderInPage(<JobActBar job={job} />);
 }
 
-it('offers what can be done to a job', async () => {
+it('offers the actions that apply to a job', async () => {
   showBar('receipts');
   expect(await screen.findByRole('button', { name: 'Delete' })).toBeDefined();
 });
 
-it('offers nothing where Holdfast keeps something of its own, and says why', async () => {
+it('offers no actions on an internal job and explains why', async () => {
   showBar('holdfast.activity');
   expect(await screen.findByText(/internal Holdfast job/)).toBeDefined();
   expect(screen.queryByRole('button')).toBeNull();

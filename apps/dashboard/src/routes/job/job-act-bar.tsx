@@ -13,7 +13,7 @@ import styles from './job-panel.module.css';
 import { jobText } from './job-text.js';
 import { useOpenJob } from './open-job.js';
 
-/** What can be done to this job in its state. A server that cannot plan knows only how to redrive. */
+/** Buttons for the actions that the job's state allows. A server without action routes only supports Retry. */
 export function JobActBar({ job }: { readonly job: JobResponse['job'] }) {
   const ask = useAskToAct();
   const acting = useActs();
@@ -53,7 +53,7 @@ function OnlyRedrive({ id }: { readonly id: string }) {
   );
 }
 
-/** On pages with a selection that has the key; elsewhere `r` means this job. */
+/** Binds `r` to the open job on the Leases page. On other pages, the bulk action bar handles that key. */
 function useRedriveKey({ id, queue, state }: JobResponse['job']): void {
   const [path] = useLocation();
   const { redrive } = useRedriveIfAllowed();

@@ -14,7 +14,7 @@ const { facts } = jobText;
 
 interface JobFactsProps {
   readonly job: JobResponse['job'];
-  /** Server time of the answer: `remainingMs` counts from it. */
+  /** Server time of the response, which `remainingMs` is relative to. */
   readonly nowMs: number;
 }
 
@@ -63,7 +63,7 @@ function LeaseFacts({ job, nowMs }: JobFactsProps) {
   );
 }
 
-/** What will end the job, has ended it, or will make the store forget it. */
+/** The job's timeout, expiry, cancellation cause and retention. */
 function EndFacts({ job }: { readonly job: JobResponse['job'] }) {
   return (
     <>
@@ -126,7 +126,7 @@ function Fact({ label, note, children }: FactProps) {
   );
 }
 
-/** The exact time, and how far it is from now in either direction. */
+/** An absolute time followed by the relative time. */
 export function Moment({ atMs }: { readonly atMs: number }) {
   const nowMs = useServerNow();
   const distance = atMs > nowMs ? `in ${formatAge(atMs - nowMs)}` : `${formatAge(nowMs - atMs)} ago`;

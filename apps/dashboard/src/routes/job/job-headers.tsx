@@ -3,7 +3,7 @@ import { VisibleText } from '../../components/visible-text.js';
 import styles from './job-panel.module.css';
 import { jobText } from './job-text.js';
 
-/** The texts that travel beside the payload, such as a trace context. */
+/** The job's headers, such as a trace context. */
 export function JobHeaders({ headers }: { readonly headers: Headers }) {
   return (
     <div className={styles.section}>

@@ -34,7 +34,7 @@ function Page() {
   );
 }
 
-it('leaves a stack unfolded when the next attempt comes', async () => {
+it('keeps a stack trace expanded when the next attempt arrives', async () => {
   const job = vi.fn().mockReturnValueOnce(jobAfter(1)).mockReturnValue(jobAfter(1, 2));
   answerRequests({ 'GET jobs/a': job });
   const { client } = renderInPage(<Page />);
@@ -43,7 +43,7 @@ it('leaves a stack unfolded when the next attempt comes', async () => {
   expect(screen.getAllByText(/^stack \d/).map((stack) => stack.closest('details')?.open)).toEqual([true, true]);
 });
 
-it('offers no act on a job that was forgotten while it is open, and does not tell the age of the page by it', async () => {
+it('hides the actions of an open job that was deleted, and does not mark the page stale', async () => {
   const job = vi.fn().mockReturnValueOnce(jobAfter(1)).mockReturnValue({ status: 404, body: {} });
   answerRequests({ 'GET jobs/a': job });
   const { client } = renderInPage(<Page />);
@@ -54,7 +54,7 @@ it('offers no act on a job that was forgotten while it is open, and does not tel
   expect(screen.queryByText('stack 1')).not.toBeNull();
 });
 
-it('says that a result was not kept', async () => {
+it('says that a result was not saved', async () => {
   const job = { ...jobAfter().body.job, state: 'completed', resultLost: true };
   answerRequests({ 'GET jobs/a': () => ({ body: { job } }) });
   renderInPage(<Page />);

@@ -29,7 +29,7 @@ interface JobPanelProps {
   readonly onClose: () => void;
 }
 
-/** Everything about one job, beside the list it was opened from. Takes focus once, when it opens. */
+/** The details of one job, shown beside its list. Takes focus when it opens. */
 export function JobPanel({ id, onClose }: JobPanelProps) {
   const job = useQuery(jobQuery(id, useRefresh(FAST_REFRESH_MS)));
   const heading = useRef<HTMLHeadingElement>(null);

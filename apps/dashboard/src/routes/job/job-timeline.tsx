@@ -11,7 +11,7 @@ import { Moment } from './job-facts.js';
 import { jobText } from './job-text.js';
 import styles from './job-timeline.module.css';
 
-/** A job can have been tried thousands of times; the latest are what matters first. */
+/** A job can have thousands of attempts, so only the latest entries are shown at first. */
 const SHOWN_FIRST = 20;
 
 type Entry = { readonly atMs: number } & ({ readonly attempt: Attempt } | { readonly act: OperatorAction });
@@ -21,7 +21,7 @@ interface JobTimelineProps {
   readonly cancelledRun: JobResponse['cancelledRun'];
 }
 
-/** What happened to the job, the latest on top: attempts, and what operators did between them. */
+/** The job's attempts and operator actions, newest first. */
 export function JobTimeline({ job, cancelledRun }: JobTimelineProps) {
   const [all, setAll] = useState(false);
   const entries = entriesOf(job);
@@ -32,7 +32,7 @@ export function JobTimeline({ job, cancelledRun }: JobTimelineProps) {
       {entries.length === 0 && <p className={styles.none}>{jobText.noAttempts}</p>}
       <ol className={styles.entries}>
         {shown.map((entry, index) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: entries are only ever added, so a place from the start is an identity.
+          // biome-ignore lint/suspicious/noArrayIndexKey: the timeline is append-only, so positions are stable.
           <li key={entries.length - index} className={styles.entry}>
             {'act' in entry ? (
               <ActEntry act={entry.act} />
@@ -85,12 +85,12 @@ function ActEntry({ act }: { readonly act: OperatorAction }) {
 interface AttemptEntryProps {
   readonly attempt: Attempt;
   readonly isLatest: boolean;
-  /** What is known of it beside. */
+  /** Extra details about the attempt. */
   readonly children: ReactNode;
 }
 
 function AttemptEntry({ attempt, isLatest, children }: AttemptEntryProps) {
-  // As it was at first: the next attempt must not fold the stack or the log that somebody reads.
+  // Keeps the initial value, so that a new attempt does not collapse the stack trace or log that the user is reading.
   const [open] = useState(isLatest);
   return (
     <>

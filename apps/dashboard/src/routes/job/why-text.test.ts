@@ -28,18 +28,18 @@ const reasons: readonly (readonly [WhyReason, RegExp])[] = [
       attempt: 1,
       heartbeatAgeMs: 4_321,
       remainingMs: 11_000,
-      // biome-ignore lint/suspicious/noThenProperty: the word of the contract.
+      // biome-ignore lint/suspicious/noThenProperty: the API defines this field name.
       then: 'dead',
     },
     /^Running on shop-a:1 for 1 min, last heartbeat 4 s ago\. .* the job becomes a dead letter\.$/,
   ],
 ];
 
-it.each(reasons)('tells %j in plain words', (reason, sentence) => {
+it.each(reasons)('explains %j', (reason, sentence) => {
   expect(whySentence(reason, NOW)).toMatch(sentence);
 });
 
-it('does not guess when a lease ends, where only the log is read', () => {
+it('omits lease details for a read-only store', () => {
   const leased = reasons.map(([reason]) => reason).find(({ kind }) => kind === 'leased');
   expect(whySentence(leased!, NOW, false)).toBe('Running on shop-a:1 for 1 min.');
 });

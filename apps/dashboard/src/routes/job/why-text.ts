@@ -64,7 +64,7 @@ function moment(atMs: number, nowMs: number): string {
   return atMs <= nowMs ? 'now' : `in ${formatAge(atMs - nowMs)} (${formatMoment(atMs, nowMs)})`;
 }
 
-/** A newer server may know more reasons. */
+/** A newer server may send reasons that this dashboard does not know. */
 function unknownReason(reason: never): string {
   return String((reason as { readonly kind: unknown }).kind);
 }

@@ -10,7 +10,7 @@ import { useResumeNow } from '../acts/resume.js';
 import styles from './why.module.css';
 import { whySentence, whyText } from './why-text.js';
 
-/** The question that everybody asks first, answered from the store's own facts: the reason that matters most on top. */
+/** Explains why a job is not running, or where it is running. The most important reason comes first. */
 export function Why({ job, why }: { readonly job: JobResponse['job']; readonly why: readonly WhyReason[] }) {
   const nowMs = useServerNow();
   const endsKnown = useReadOnly() === undefined;
@@ -32,7 +32,7 @@ export function Why({ job, why }: { readonly job: JobResponse['job']; readonly w
   );
 }
 
-/** Where it is told that the queue is paused: whoever decides to go on need not look for it elsewhere. */
+/** Lets the user resume a paused queue without leaving the job. */
 function ResumeHere({ queue }: { readonly queue: string }) {
   const acting = useActs();
   const resume = useResumeNow();

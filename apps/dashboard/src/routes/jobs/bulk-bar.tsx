@@ -17,7 +17,7 @@ import { ColumnsButton } from './columns-button.js';
 import { jobsText } from './jobs-text.js';
 import type { JobSelection } from './selection.js';
 
-/** As many ids as one request may name. */
+/** The most IDs that the API accepts in one request. */
 const IDS_MAX = 1_000;
 
 interface BulkBarProps {
@@ -26,11 +26,11 @@ interface BulkBarProps {
   readonly total: Total;
   /** The filter of the list, with absolute times. Without it, jobs can only be selected individually. */
   readonly matching: (() => JobFilter) | undefined;
-  /** Rows on the page: with more matching, all of them can be chosen. */
+  /** The number of rows on this page. If more jobs match, the bar offers to select all of them. */
   readonly shown: number;
 }
 
-/** Always there, so that the table does not jump when the first job is selected. */
+/** Always rendered, so that the table does not shift when the first job is selected. */
 export function BulkBar({ selection, state, total, matching, shown }: BulkBarProps) {
   const exactTotal = total.relation === 'exact' ? total.value : undefined;
   const chosen = () => (selection.all && matching ? { filter: matching() } : { ids: selection.ids });
@@ -76,7 +76,10 @@ interface ActsProps extends Pick<BulkBarProps, 'selection' | 'state'> {
   readonly chosen: () => BulkTarget['selection'];
 }
 
-/** Those that the state allows; over jobs of all states, each, none of them promised to all: the plan says for how many it fits. */
+/**
+ * Buttons for the actions that `state` allows. A list of mixed states offers all, and the plan shows how many jobs
+ * qualify.
+ */
 function Acts({ selection, state, count, chosen }: ActsProps) {
   const ask = useAskToAct();
   const planned = useFeature('bulk');
@@ -101,14 +104,14 @@ function Acts({ selection, state, count, chosen }: ActsProps) {
   ));
 }
 
-/** `r` and `#`: the selected jobs, or else the open one, or else the one with focus. Never more than one can see. */
+/** `r` retries and `#` deletes the selection, or else the open job, or else the focused job. */
 function useBarKeys(selection: JobSelection, state: JobState | undefined, chosen: ActsProps['chosen']): void {
   const { openId } = useOpenJob();
   const { redrive, refusal } = useRedriveIfAllowed();
   const ask = useAskToAct();
   const planned = useFeature('bulk');
   const meant = () => {
-    // Focus goes to another job by itself when the row of the open one leaves the list.
+    // Prefer the open job: when its row leaves the list, focus moves to another job automatically.
     const one = openId ?? focusedRow()?.dataset.row;
     return selection.size > 0 ? selection.ids : one === undefined ? [] : [one];
   };

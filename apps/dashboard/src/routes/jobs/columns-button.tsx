@@ -5,7 +5,7 @@ import styles from './columns-button.module.css';
 import { CHOICES, jobColumnsSetting, showFirstJobColumns, toggleJobColumn } from './job-columns.js';
 import { jobsText } from './jobs-text.js';
 
-/** Which columns lists of jobs have, all of them alike. */
+/** Chooses the visible columns for all job lists. */
 export function ColumnsButton() {
   const chosen = useSetting(jobColumnsSetting);
   return (

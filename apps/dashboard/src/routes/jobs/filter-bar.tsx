@@ -16,7 +16,7 @@ interface FilterBarProps {
   readonly queues: readonly string[];
   /** Why `text` was rejected. */
   readonly problem: string | undefined;
-  /** How `text` was read. */
+  /** Describes how the server interpreted `text`. */
   readonly summary: string;
   readonly onText: (text: string) => void;
   readonly ref: Ref<HTMLInputElement>;
@@ -75,7 +75,7 @@ export function FilterBar({ text, queues, problem, summary, onText, ref }: Filte
   );
 }
 
-/** Applies the text after a pause in typing, valid or not, so that the list never belongs to another filter. */
+/** Applies the text after a pause in typing, even if it is invalid, so that the list always matches the input. */
 function useTyped(text: string, onText: (text: string) => void) {
   const [typed, setTyped] = useState(text);
   const applied = useRef(text);
@@ -133,7 +133,7 @@ function Completions({ list, completions, onTake }: CompletionsProps) {
           tabIndex={-1}
           aria-selected={index === list.active}
           className={classNames(styles.option, index === list.active && styles.active)}
-          // Before the field loses its focus, which would close the list.
+          // `click` would be too late: the input loses focus first, which closes the list.
           onMouseDown={(event) => {
             event.preventDefault();
             onTake(completion);

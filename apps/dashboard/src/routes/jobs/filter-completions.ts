@@ -2,16 +2,16 @@ import { termsOf } from '@holdfast/contract/filter';
 import { FILTER_KEYS, token } from './filter-tokens.js';
 
 export interface Completion {
-  /** What is offered, as a token or the beginning of one. */
+  /** The suggested token or token prefix. */
   readonly insert: string;
   readonly meaning: string;
-  /** The whole text once it is taken. Ends in a space if the token is whole. */
+  /** The full filter text after accepting the suggestion. Ends in a space if the token is complete. */
   readonly whole: string;
 }
 
 const SHOWN_MAX = 10;
 
-/** What may follow in a text, by its last word: keys, or queues after `queue:`. */
+/** Suggests completions for the last word: filter keys, or queue names after `queue:`. */
 export function completionsOf(text: string, queues: readonly string[]): readonly Completion[] {
   const inWord = text !== '' && !/\s$/.test(text);
   const word = inWord ? (termsOf(text).at(-1)?.source ?? '') : '';

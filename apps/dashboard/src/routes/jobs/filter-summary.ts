@@ -21,7 +21,7 @@ const PHRASES: Phrases = {
   payload: ({ path, value }) => `payload.${path} is “${value}”`,
 };
 
-/** How the server read a filter, so that a bare word or a date that was meant otherwise is noticed. */
+/** Describes how the server interpreted a filter, so that users notice a misread word or date. */
 export function summaryOf(filter: JobFilter): string {
   const phrases = Object.entries(PHRASES).flatMap(([field, phrase]) => {
     const value = filter[field as keyof JobFilter];

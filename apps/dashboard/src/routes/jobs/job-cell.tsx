@@ -14,7 +14,7 @@ import styles from './job-table.module.css';
 import { JobWhen } from './job-when.js';
 import { jobsText } from './jobs-text.js';
 
-/** Columns of numbers and times, which stand at the right. */
+/** Right-aligned columns. */
 const NUMBERS: readonly JobColumn[] = ['attempt', 'priority', 'enqueued', 'when', 'size'];
 
 export function columnClass(column: JobColumn): string {
@@ -24,7 +24,7 @@ export function columnClass(column: JobColumn): string {
 interface JobCellProps {
   readonly column: ChosenColumn;
   readonly row: JobsResponse['rows'][number];
-  /** The list does not have it any more. */
+  /** The job has left the list, but its row is still shown. */
   readonly gone: boolean;
 }
 

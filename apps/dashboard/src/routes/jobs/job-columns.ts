@@ -1,6 +1,6 @@
 import { StoredSetting, useSetting } from '../../settings/stored-setting.js';
 
-/** In the order in which they stand. */
+/** In display order. */
 const ALL = [
   'state',
   'job',
@@ -16,13 +16,13 @@ const ALL = [
 ] as const;
 
 export type JobColumn = (typeof ALL)[number];
-/** The job itself stands in every list. */
+/** The `job` column cannot be hidden. */
 export type ChosenColumn = Exclude<JobColumn, 'job'>;
 
 export const CHOICES: readonly ChosenColumn[] = ALL.filter((column) => column !== 'job');
 const AT_FIRST: readonly ChosenColumn[] = ['state', 'queue', 'attempt', 'when', 'preview', 'error'];
 
-/** Which ones somebody wants to see, in this browser. */
+/** The visible columns, stored in this browser. */
 export const jobColumnsSetting = new StoredSetting<readonly ChosenColumn[]>(
   'jobColumns',
   AT_FIRST,
@@ -30,7 +30,7 @@ export const jobColumnsSetting = new StoredSetting<readonly ChosenColumn[]>(
     Array.isArray(value) && value.every((name) => CHOICES.some((known) => known === name)),
 );
 
-/** `showState`: lists of one state do not repeat it in every row. */
+/** `showState` is false for lists in which all jobs have the same state. */
 export function useJobColumns(showState: boolean): readonly JobColumn[] {
   const chosen = useSetting(jobColumnsSetting);
   return ALL.filter((column) => column === 'job' || (chosen.includes(column) && (showState || column !== 'state')));

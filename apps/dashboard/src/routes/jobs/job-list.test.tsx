@@ -37,7 +37,7 @@ function ShrinkingList({ control }: { readonly control: Control }) {
 
 const focusedRow = () => document.activeElement?.closest('tr')?.dataset.row;
 
-it('walks with j and k, opens with Enter, and stops at the ends', async () => {
+it('moves with j and k, opens with Enter and stops at the ends', async () => {
   const { history } = renderInPage(<List />, '/jobs?state=dead');
   await userEvent.keyboard('j');
   expect(focusedRow()).toBe('abcde-3');
@@ -49,7 +49,7 @@ it('walks with j and k, opens with Enter, and stops at the ends', async () => {
   expect(history.at(-1)).toBe('/jobs?state=dead&job=abcde-3');
 });
 
-it('selects with x and with a range by Shift', async () => {
+it('selects a row with x and a range with Shift', async () => {
   renderInPage(<List />, '/dead');
   await userEvent.keyboard('jx');
   expect(screen.getByLabelText('selected').textContent).toBe('abcde-3');
@@ -62,14 +62,14 @@ it('selects with x and with a range by Shift', async () => {
   expect(screen.getByLabelText('selected').textContent).toBe('');
 });
 
-it('leaves keys to text fields', async () => {
+it('ignores shortcuts typed in text fields', async () => {
   renderInPage(<List />, '/dead');
   await userEvent.type(screen.getByLabelText('a field'), 'jxk');
   expect(screen.getByLabelText('a field')).toHaveProperty('value', 'jxk');
   expect(screen.getByLabelText('selected').textContent).toBe('');
 });
 
-it('gives focus to the row that took the place of one that left', async () => {
+it('moves focus to the row that replaces a removed one', async () => {
   const control: Control = { drop: () => undefined };
   renderInPage(<ShrinkingList control={control} />, '/dead');
   await userEvent.keyboard('jj');
@@ -79,7 +79,7 @@ it('gives focus to the row that took the place of one that left', async () => {
   expect(focusedRow()).toBe('abcde-1');
 });
 
-it('has the columns that somebody chose, the job always among them', () => {
+it('shows the selected columns and always the job column', () => {
   const heads = () => screen.getAllByRole('columnheader').map((head) => head.textContent);
   renderInPage(<List />, '/jobs');
   expect(heads().slice(1)).toEqual(['State', 'Job', 'Queue', 'Attempt', 'When', 'Payload', 'Last error']);
@@ -91,7 +91,7 @@ it('has the columns that somebody chose, the job always among them', () => {
   expect(heads().slice(1)).toEqual(['State', 'Job', 'Queue', 'Attempt', 'When', 'Payload', 'Last error']);
 });
 
-it('shows hostile names as text', () => {
+it('renders markup in job names as text', () => {
   renderInPage(<List only={[deadJob({ id: 'abcde-9', name: '<img src=x onerror=alert(1)>\u202e' })]} />, '/jobs');
   const row = screen.getByRole('row', { name: /abcde-9/ });
   expect(within(row).getByText('<img src=x onerror=alert(1)>', { exact: false })).toBeDefined();

@@ -19,19 +19,21 @@ import { SelectionBox, SelectPageBox } from './selection-box.js';
 
 interface JobListProps {
   readonly answer: JobsResponse;
-  /** Names the rows: they keep their places only among those of one name. Rows that stand in for those of another page are not of that page. */
+  /**
+   * Identifies the list and page. A frozen row order resets when it changes. Placeholder rows need a key of their own.
+   */
   readonly family: string;
   readonly label: string;
   readonly pages: CursorPages;
   readonly empty: ReactNode;
   readonly selection?: JobSelection;
-  /** Above the rows for as long as any are shown, also those that have moved on: they would jump if it went. */
+  /** Shown above the table as long as it has rows, even removed ones, so that the rows do not shift. */
   readonly bar?: ReactNode;
-  /** Lists of one state do not repeat it in every row. */
+  /** Pass `false` if all jobs in the list have the same state. */
   readonly showState?: boolean;
 }
 
-/** The table with what makes it live: rows that hold still under the pointer, keys, pages. */
+/** The job table with pagination and keyboard navigation. Its row order freezes during hover and selection. */
 export function JobList({ answer, family, label, pages, empty, selection, bar, showState = true }: JobListProps) {
   const frame = useRef<HTMLDivElement>(null);
   const [pointed, setPointed] = useState(false);
@@ -100,7 +102,7 @@ function ListPager({ answer, pages }: Paged) {
   return <Pager pages={pages} rows={rows.length} pageRows={PAGE_ROWS} next={next} total={total} scan={scan} />;
 }
 
-/** `j` and `k` walk the rows; while a job is open they walk from job to job. */
+/** `j` and `k` move between rows. If the job panel is open, it follows the focus. `x` selects a row. */
 function useRowShortcuts(
   frame: RefObject<HTMLDivElement | null>,
   openId: string | undefined,

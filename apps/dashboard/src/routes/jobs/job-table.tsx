@@ -12,7 +12,7 @@ import { jobsText } from './jobs-text.js';
 
 interface JobTableProps {
   readonly rows: readonly JobRow[];
-  /** Ids of rows that the list does not have any more but that hold their place. */
+  /** IDs of jobs that have left the list but are still shown. */
   readonly gone: ReadonlySet<string>;
   readonly showState: boolean;
   readonly label: string;
@@ -20,7 +20,7 @@ interface JobTableProps {
   readonly hrefOf: (id: string) => string;
   readonly onOpen: (id: string) => void;
   readonly dimmed: boolean;
-  /** The first column, for lists that can be selected from. */
+  /** The checkbox column, for lists that support selection. */
   readonly selection?: {
     readonly head: ReactNode;
     readonly cell: (row: JobRow) => ReactNode;
@@ -28,7 +28,7 @@ interface JobTableProps {
   };
 }
 
-/** Jobs, one a row. A click anywhere opens the job; by keyboard the id's link does. */
+/** One row per job. Clicking a row opens the job. Keyboard users use the link in the job column. */
 export function JobTable(props: JobTableProps) {
   const { rows, label, openId, onOpen, dimmed, selection } = props;
   const columns = useJobColumns(props.showState);
@@ -81,7 +81,7 @@ function textLengthsOf(rows: readonly JobRow[]): CSSProperties & Record<`--${str
   };
 }
 
-/** Links and boxes in the row do their own thing, and so does a click that ends a text selection. */
+/** Clicks on a control in the row, and clicks that end a text selection, do not open the job. */
 function opensRow(event: MouseEvent<HTMLElement>): boolean {
   const onControl = event.target instanceof Element && event.target.closest('a, button, input, label') !== null;
   return !onControl && window.getSelection()?.isCollapsed !== false;

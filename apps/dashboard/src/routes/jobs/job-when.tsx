@@ -5,7 +5,7 @@ import { jobsText } from './jobs-text.js';
 
 const { when } = jobsText;
 
-/** The time that matters in the job's state: until it is due, how long it waits or is held, since when it has ended. */
+/** The most relevant time for the job's state: when it is due, how long it has waited or run, or when it finished. */
 export function JobWhen({ row }: { readonly row: JobRow }) {
   const nowMs = useServerNow();
   switch (row.state) {

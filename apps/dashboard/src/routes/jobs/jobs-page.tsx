@@ -81,7 +81,7 @@ function filterProblemOf(error: Error | null): string | undefined {
 
 interface JobsHeaderProps {
   readonly view: JobsSearch;
-  /** How the server read the view. Absent while it is loading or invalid. */
+  /** The filter as the server parsed it. Absent while it is loading or invalid. */
   readonly filter: JobFilter | undefined;
   readonly problem: string | undefined;
 }

@@ -11,7 +11,7 @@ import {
   withState,
 } from './jobs-search.js';
 
-describe('the address of a view', () => {
+describe('the URL of a view', () => {
   const views: readonly JobsSearch[] = [
     {},
     { state: 'dead' },
@@ -19,11 +19,11 @@ describe('the address of a view', () => {
     { state: 'scheduled', queue: ' ', name: '+' },
   ];
 
-  it.each(views)('brings back %j', (view) => {
+  it.each(views)('round-trips %j', (view) => {
     expect(parseJobsSearch(formatJobsSearch(view))).toEqual(view);
   });
 
-  it('is plain for the plain page, and leaves out what is empty', () => {
+  it('omits empty parameters', () => {
     expect(formatJobsSearch({ queue: '', name: '' })).toBe('');
   });
 
@@ -33,7 +33,7 @@ describe('the address of a view', () => {
   });
 });
 
-it('has a tab for each state of the contract', () => {
+it('has a tab for every job state', () => {
   const states: Record<JobState, true> = {
     scheduled: true,
     ready: true,
@@ -45,13 +45,13 @@ it('has a tab for each state of the contract', () => {
   expect([...TAB_STATES].sort()).toEqual(Object.keys(states).sort());
 });
 
-it('starts another filter at its first page, with the same job open', () => {
+it('resets the page but keeps the open job when the filter changes', () => {
   const view: JobsSearch = { state: 'dead', queue: 'a', cursor: 'c', job: 'abcde-1' };
   expect(withFilter(view, { queue: 'b' })).toEqual({ state: 'dead', queue: 'b', job: 'abcde-1' });
   expect(withFilter(view, { state: undefined })).toEqual({ queue: 'a', job: 'abcde-1' });
 });
 
-it('changes single parameters and keeps the others', () => {
+it('changes the given parameters and keeps the others', () => {
   expect(withParams('?queue=a&job=1', { job: undefined, cursor: 'x y' })).toBe('?queue=a&cursor=x+y');
   expect(withParams('?job=1', { job: undefined })).toBe('');
 });

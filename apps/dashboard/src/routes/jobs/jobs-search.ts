@@ -2,12 +2,12 @@ import type { JobFilter, JobState } from '@holdfast/contract';
 import { clausesOf, type FilterContext, parseFilter, stateOf } from '@holdfast/contract/filter';
 import { token } from './filter-tokens.js';
 
-/** The view of the jobs page as its address has it: everything that a reload or a shared link must bring back. */
+/** The state of the Jobs page that is stored in the URL, so that it survives a reload and can be shared. */
 export interface JobsSearch {
   readonly state?: JobState;
   readonly queue?: string;
   readonly name?: string;
-  /** What else is asked for, in the language of the filter bar. */
+  /** The rest of the filter, in the syntax of the filter bar. */
   readonly q?: string;
   readonly cursor?: string;
   /** The job whose panel is open. */
@@ -16,7 +16,7 @@ export interface JobsSearch {
 
 /** In the order of the tabs. */
 export const TAB_STATES: readonly JobState[] = ['scheduled', 'ready', 'leased', 'completed', 'dead', 'cancelled'];
-/** Enough to edit a filter. Only the server, which knows the queues and jobs, decides what it means. */
+/** A dummy context, sufficient for splitting a filter into clauses. Only the server evaluates filters. */
 const LOCAL: FilterContext = { nowMs: 0 };
 const TEXTS = ['queue', 'name', 'q', 'cursor', 'job'] as const;
 
@@ -35,7 +35,7 @@ export function parseJobsSearch(search: string): JobsSearch {
   return { ...view, q: `${token('state', word)} ${view.q ?? ''}`.trim() };
 }
 
-/** The address of a view, `''` for the plain page. */
+/** Returns the query string for a view, or `''` for the default view. */
 export function formatJobsSearch(view: JobsSearch): string {
   const params = new URLSearchParams();
   for (const name of ['state', ...TEXTS] as const) {
@@ -46,7 +46,7 @@ export function formatJobsSearch(view: JobsSearch): string {
   return text === '' ? '' : `?${text}`;
 }
 
-/** Another filter starts at its first page; the open job stays open. */
+/** Changes the filter and returns to the first page. The open job stays open. */
 export function withFilter(
   view: JobsSearch,
   change: { readonly [Name in 'state' | 'queue' | 'name' | 'q']?: JobsSearch[Name] | undefined },

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { jobsText } from './jobs-text.js';
 
-it('puts the number of jobs where the words of an act have room for it', () => {
+it('puts the job count in the right place in each action label', () => {
   expect(jobsText.actOn('redrive', 1)).toBe('Retry 1 job');
   expect(jobsText.actOn('runNow', 2)).toBe('Run 2 jobs now');
   expect(jobsText.actOn('reprioritise', 2_000)).toBe('Change priority of 2,000 jobs');

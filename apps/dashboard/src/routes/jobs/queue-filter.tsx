@@ -8,7 +8,7 @@ interface QueueFilterProps {
   readonly onQueue: (queue: string | undefined) => void;
 }
 
-/** A queue from the address is offered even if no such queue is known (any more). */
+/** The queue in the URL is always listed, even if it does not exist. */
 export function QueueFilter({ queues, queue, onQueue }: QueueFilterProps) {
   const names = queue === undefined || queues.includes(queue) ? queues : [queue, ...queues];
   return (

@@ -7,7 +7,7 @@ const theirs = { name: 'theirs', search: '?queue=mail' };
 
 beforeEach(() => savedViews.set([]));
 
-/** As another tab of this browser does, which tells this one nothing. */
+/** Simulates another tab, which writes to localStorage without notifying this one. */
 const savedElsewhere = (...views: readonly object[]) => window.localStorage.setItem(KEY, JSON.stringify(views));
 
 it('keeps what another tab has saved since this one was opened', () => {
@@ -16,7 +16,7 @@ it('keeps what another tab has saved since this one was opened', () => {
   expect(JSON.parse(window.localStorage.getItem(KEY) ?? '')).toEqual([{ name: 'mine', search: '?state=dead' }, theirs]);
 });
 
-it('forgets one view, and none of another tab', () => {
+it('deletes one view and keeps those saved by another tab', () => {
   saveView('mine', '?state=dead');
   savedElsewhere(...savedViews.get(), theirs);
   forgetView('mine');

@@ -2,7 +2,7 @@ import { mountPath } from '../../mount.js';
 import { StoredSetting } from '../../settings/stored-setting.js';
 import { formatJobsSearch, type JobsSearch } from './jobs-search.js';
 
-/** A filter by a name of somebody's own. What it is, is its address. */
+/** A named filter, stored as the query string of the Jobs page. */
 export interface SavedView {
   readonly name: string;
   readonly search: string;
@@ -11,15 +11,15 @@ export interface SavedView {
 const VIEWS_MAX = 50;
 export const VIEW_NAME_MAX = 60;
 
-/** Of this dashboard in this browser: queues of another one have other names. */
+/** Stored per mount path, because another dashboard on the same origin has different queues. */
 export const savedViews = new StoredSetting<readonly SavedView[]>(`jobViews ${mountPath()}`, [], isViews);
 
-/** What of a view is worth a name: neither its page nor the job that is open. */
+/** The query string to save for a view, without the page cursor and the open job. */
 export function searchToSave({ cursor: _cursor, job: _job, ...view }: JobsSearch): string {
   return formatJobsSearch(view);
 }
 
-/** Under a name that is there already, it takes its place. */
+/** Replaces any view with the same name. */
 export function saveView(name: string, search: string): void {
   savedViews.update((views) => {
     const others = views.filter((view) => view.name !== name);
@@ -42,7 +42,7 @@ function isViews(value: unknown): value is readonly SavedView[] {
         typeof view.name === 'string' &&
         'search' in view &&
         typeof view.search === 'string' &&
-        // An address on another page is none of a list of jobs.
+        // Accept only a query string, so that a stored value cannot link to another page.
         /^(\?|$)/.test(view.search),
     )
   );

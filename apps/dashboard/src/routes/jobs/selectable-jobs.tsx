@@ -7,10 +7,10 @@ import { useJobSelection } from './selection.js';
 
 interface SelectableJobsProps {
   readonly answer: JobsResponse;
-  /** Names the filter: a selection holds over its pages. */
+  /** Identifies the filter. The selection persists across pages until it changes. */
   readonly filterName: string;
   readonly state: JobState | undefined;
-  /** Changes when rows are appended, which may happen even while the list is held still. */
+  /** Changes when a search appends rows, so that they appear even while the row order is frozen. */
   readonly revision?: number | undefined;
   readonly matching: (() => JobFilter) | undefined;
   readonly label: string;
@@ -19,7 +19,7 @@ interface SelectableJobsProps {
   readonly showState?: boolean;
 }
 
-/** A list of jobs with everything that can be done to some or all of them. */
+/** A job list with checkboxes and bulk actions. */
 export function SelectableJobs(props: SelectableJobsProps) {
   const { answer, filterName, state, matching, label, pages, empty, showState = true } = props;
   const selection = useJobSelection(filterName);

@@ -5,7 +5,7 @@ import styles from './selection-box.module.css';
 
 interface SelectionBoxProps {
   readonly id: string;
-  /** The ids on the page in their order, for a range with Shift. */
+  /** The IDs on this page in display order, for Shift-click range selection. */
   readonly ids: readonly string[];
   readonly selection: JobSelection;
 }

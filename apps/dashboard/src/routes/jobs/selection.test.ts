@@ -4,7 +4,7 @@ import { useJobSelection } from './selection.js';
 
 const order = ['a', 'b', 'c', 'd', 'e'];
 
-it('selects a range in either direction, with the state that the last one gets', () => {
+it('selects or deselects a range in either direction', () => {
   const { result } = renderHook(() => useJobSelection('all'));
   act(() => result.current.toggle('d'));
   act(() => result.current.toggleRange('b', order));
@@ -13,14 +13,14 @@ it('selects a range in either direction, with the state that the last one gets',
   expect(result.current.size).toBe(0);
 });
 
-it('selects one job alone when the range began on another page', () => {
+it('selects only the clicked job if the range started on another page', () => {
   const { result } = renderHook(() => useJobSelection('all'));
   act(() => result.current.toggle('z'));
   act(() => result.current.toggleRange('c', order));
   expect(result.current.ids).toEqual(['z', 'c']);
 });
 
-it('lets go of everything under another filter', () => {
+it('clears the selection when the filter changes', () => {
   const { result, rerender } = renderHook(({ family }) => useJobSelection(family), { initialProps: { family: 'a' } });
   act(() => result.current.set(order, true));
   expect(result.current.size).toBe(5);
@@ -28,7 +28,7 @@ it('lets go of everything under another filter', () => {
   expect(result.current.size).toBe(0);
 });
 
-it('lets all that match go when one of them is taken out, as ids cannot say that', () => {
+it('clears an all-matching selection when one job is deselected', () => {
   const { result } = renderHook(() => useJobSelection('dead'));
   act(() => result.current.chooseAll());
   expect(result.current).toMatchObject({ all: true, size: 0 });

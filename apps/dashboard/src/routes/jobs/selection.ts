@@ -1,15 +1,15 @@
 import { useMemo, useState } from 'react';
 
-/** Jobs chosen from a list. Kept over its pages, so a number is always shown beside what it is for. */
+/** The selected jobs of a list. The selection persists across pages, so it can include jobs that are not visible. */
 export interface JobSelection {
   readonly size: number;
   readonly ids: readonly string[];
-  /** Everything that matches is meant, also what no page has shown. */
+  /** Whether all jobs that match the filter are selected, including those on pages that were never loaded. */
   readonly all: boolean;
   chooseAll(): void;
   has(id: string): boolean;
   toggle(id: string): void;
-  /** Everything between the last toggled job and this one takes the state that this one gets. */
+  /** Toggles `id`, and gives every job between it and the last toggled job the same state. */
   toggleRange(id: string, order: readonly string[]): void;
   set(ids: readonly string[], selected: boolean): void;
   clear(): void;
@@ -22,7 +22,7 @@ interface Chosen {
   readonly all: boolean;
 }
 
-/** `family` names the filter: what was selected under another one is let go. */
+/** The selection is cleared when `filterKey` changes. */
 export function useJobSelection(family: string): JobSelection {
   const [chosen, setChosen] = useState<Chosen>(nothing(family));
   const current = useMemo(() => (chosen.family === family ? chosen : nothing(family)), [chosen, family]);
@@ -37,7 +37,7 @@ export function useJobSelection(family: string): JobSelection {
       all: current.all,
       chooseAll: () => setChosen({ ...current, all: true }),
       has: (id) => current.all || current.ids.has(id),
-      // Taking one out of all that match is not said by ids: it lets all of them go.
+      // The API cannot express "all except one", so deselecting a job clears an all-matching selection.
       toggle: (id) => (current.all ? clear() : set([id], !current.ids.has(id), id)),
       toggleRange: (id, order) =>
         current.all ? clear() : set(between(current.last ?? id, id, order), !current.ids.has(id), id),
@@ -60,7 +60,7 @@ function withIds(ids: ReadonlySet<string>, changed: readonly string[], selected:
   return next;
 }
 
-/** The stretch of `order` from one id to the other, both with it; only `to` when `from` is on another page. */
+/** The IDs in `order` between `from` and `to`, inclusive. Returns only `to` if `from` is on another page. */
 export function between(from: string, to: string, order: readonly string[]): readonly string[] {
   const ends = [order.indexOf(from), order.indexOf(to)];
   return ends.includes(-1) ? [to] : order.slice(Math.min(...ends), Math.max(...ends) + 1);

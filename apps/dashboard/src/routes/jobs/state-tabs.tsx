@@ -9,7 +9,7 @@ import styles from './state-tabs.module.css';
 
 interface StateTabsProps {
   readonly view: JobsSearch;
-  /** How the server read the view. Absent while it is loading or invalid. */
+  /** The filter as the server parsed it. Absent while it is loading or invalid. */
   readonly filter: JobFilter | undefined;
   readonly queues: readonly QueueSummary[] | undefined;
 }

@@ -18,7 +18,7 @@ async function openViews(of: JobsSearch) {
   return page;
 }
 
-it('saves a filter by a name, without its page and its open job, and leads back to it', async () => {
+it('saves a filter without its cursor and open job, and links to it', async () => {
   await openViews(view);
   await userEvent.type(screen.getByRole('textbox', { name: 'Save this view as' }), 'VIP that failed{Enter}');
   expect(savedViews.get()).toEqual([{ name: 'VIP that failed', search: SEARCH }]);
@@ -30,7 +30,7 @@ it('saves a filter by a name, without its page and its open job, and leads back 
   expect(history.at(-1)).toBe(`/jobs${SEARCH}`);
 });
 
-it('takes the place of one with the same name, and forgets', async () => {
+it('overwrites a view with the same name, and deletes views', async () => {
   savedViews.set([{ name: 'mine', search: '?queue=mail' }]);
   await openViews(view);
   await userEvent.type(screen.getByRole('textbox'), 'mine{Enter}');
@@ -40,7 +40,7 @@ it('takes the place of one with the same name, and forgets', async () => {
   expect(savedViews.get()).toEqual([]);
 });
 
-it('is closed by Escape, which closes nothing else, and gives focus back', async () => {
+it('closes on Escape and restores focus', async () => {
   await openViews(view);
   await userEvent.keyboard('{Escape}');
   expect(screen.queryByRole('textbox')).toBeNull();

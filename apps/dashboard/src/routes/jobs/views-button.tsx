@@ -11,7 +11,7 @@ import { jobsText } from './jobs-text.js';
 import { forgetView, type SavedView, savedViews, saveView, searchToSave, VIEW_NAME_MAX } from './saved-views.js';
 import styles from './views-button.module.css';
 
-/** Filters by names of one's own. Each is a link, so that it can be opened, copied and sent like any other. */
+/** Lists and saves named filters. Each view is an ordinary link that can be copied and shared. */
 export function ViewsButton({ view }: { readonly view: JobsSearch }) {
   const views = useSetting(savedViews);
   const search = searchToSave(view);

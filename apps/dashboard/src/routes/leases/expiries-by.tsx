@@ -11,7 +11,7 @@ import { leasesText } from './leases-text.js';
 const SHOWN_MAX = 8;
 const columns = leasesText.byColumns;
 
-/** Which workers lose their leases, and of which queues: those with the most on top. */
+/** Lease expiries by worker and queue, highest count first. */
 export function ExpiriesBy({ expiries }: { readonly expiries: NonNullable<StoreMetrics['leaseExpiriesBy']> }) {
   const most = expiries.toSorted((a, b) => b.count - a.count).slice(0, SHOWN_MAX);
   return (

@@ -6,7 +6,7 @@ export interface ExpiryBar {
 const STEP_MS = 120_000;
 const BARS = 30;
 
-/** Expiries of the last hour in steps that begin at whole multiples of it, the oldest first, empty ones too. */
+/** Counts the last hour's expiries in clock-aligned intervals, oldest first. Empty intervals are included. */
 export function expiryBars(expiries: readonly { readonly atMs: number }[], nowMs: number): readonly ExpiryBar[] {
   const last = Math.floor(nowMs / STEP_MS);
   const counts = new Map<number, number>();

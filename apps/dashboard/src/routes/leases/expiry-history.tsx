@@ -5,7 +5,7 @@ import { type ExpiryBar, expiryBars } from './expiry-bars.js';
 import styles from './expiry-history.module.css';
 import { leasesText } from './leases-text.js';
 
-/** When leases expired, as bars over the last hour. The list below has the same facts one by one. */
+/** A bar chart of the lease expiries in the last hour. `ExpiryTable` lists them individually. */
 export function ExpiryHistory({ expiries }: { readonly expiries: readonly LeaseExpiry[] }) {
   const bars = expiryBars(expiries, useServerNow());
   const most = Math.max(0, ...bars.map((bar) => bar.count));

@@ -13,7 +13,7 @@ import { leasesText } from './leases-text.js';
 
 const columns = leasesText.expiryColumns;
 
-/** The latest first, as the store keeps them. */
+/** Lists lease expiries in the order in which the store returns them, newest first. */
 export function ExpiryTable({ expiries }: { readonly expiries: readonly LeaseExpiry[] }) {
   return (
     <table className={classNames(table.table, styles.leases)} aria-label={leasesText.expiries}>

@@ -9,7 +9,7 @@ interface LeaseEndProps {
   readonly overdue: (text: string) => string;
 }
 
-/** What is left of a lease. A log does not say: its owner extends leases in memory alone. */
+/** The time left on a lease. Unknown for a read-only store, because renewals are not written to the log. */
 export function LeaseEnd(props: LeaseEndProps) {
   return useReadOnly() === undefined ? (
     <Countdown {...props} />

@@ -20,12 +20,12 @@ const columns = leasesText.columns;
 
 interface LeaseTableProps {
   readonly leases: readonly LeaseRow[];
-  /** Server time of the answer: `remainingMs` counts from it. */
+  /** Server time of the response, which `remainingMs` is relative to. */
   readonly nowMs: number;
   readonly empty: ReactNode;
 }
 
-/** Those that end first on top, so an overdue one leads. Every extension changes that order, but not under the pointer. */
+/** Active leases, soonest deadline first. Every renewal changes the order, so it freezes during hover. */
 export function LeaseTable({ leases, nowMs, empty }: LeaseTableProps) {
   const frame = useRef<HTMLDivElement>(null);
   const [pointed, setPointed] = useState(false);
@@ -87,7 +87,7 @@ function LeaseLines({ steady, nowMs }: { readonly steady: SteadyRows<LeaseRow>; 
 interface LeaseLineProps {
   readonly lease: LeaseRow;
   readonly endsAtMs: number;
-  /** It has ended, and only holds its place. */
+  /** The lease has ended, but its row is still shown. */
   readonly gone: boolean;
 }
 

@@ -99,13 +99,13 @@ function NoWorkers() {
   );
 }
 
-/** Ready jobs that a worker could claim now: those of paused queues do not count. */
+/** The number of ready jobs in queues that are not paused. */
 function useReady(): number {
   const queues = useQuery(overviewQuery(useRefresh(CALM_REFRESH_MS))).data?.queues ?? [];
   return queues.reduce((total, { paused, counts }) => total + (paused === undefined ? counts.ready : 0), 0);
 }
 
-/** Who loses leases is known from the store's figures: asked for calmly, and missing in a store that does not count it. */
+/** The breakdown by worker comes from the store's metrics. It is omitted if the store does not track it. */
 function ExpiryOverview({ expiries }: { readonly expiries: LeasesResponse['expiries'] }) {
   const by = useQuery(storageQuery(useRefresh(CALM_REFRESH_MS))).data?.metrics.leaseExpiriesBy ?? [];
   return (
@@ -116,7 +116,7 @@ function ExpiryOverview({ expiries }: { readonly expiries: LeasesResponse['expir
   );
 }
 
-/** Nothing leased is calm while nothing is ready, and a fault otherwise. */
+/** Having no leases is normal if no job is ready. Otherwise it suggests that workers are missing. */
 function NoLeases() {
   const ready = useReady();
   if (ready === 0) return <EmptyState title={leasesText.emptyTitle}>{leasesText.emptyNote}</EmptyState>;

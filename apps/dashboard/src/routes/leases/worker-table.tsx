@@ -13,7 +13,7 @@ import { QUIET_MS, SILENT_MS } from './worker-silence.js';
 
 const columns = leasesText.workerColumns;
 
-/** Who works, on what, and since when nothing was heard of them. */
+/** Lists workers with their queues, their load and when they were last seen. */
 export function WorkerTable({ workers }: { readonly workers: readonly WorkerSummary[] }) {
   return (
     <table className={classNames(table.table, styles.leases)} aria-label={leasesText.workers}>
@@ -57,7 +57,7 @@ function claims({ queues, names }: WorkerSummary): string {
   return names === undefined ? queues.join(', ') : `${queues.join(', ')}: ${names.join(', ')}`;
 }
 
-/** Slots as a bar: those at work filled. */
+/** A bar that shows how many of the worker's slots are busy. */
 function Slots({ worker: { busy, free } }: { readonly worker: WorkerSummary }) {
   const share = busy + free === 0 ? 0 : busy / (busy + free);
   return (

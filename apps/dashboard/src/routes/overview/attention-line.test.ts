@@ -6,7 +6,7 @@ const NOW = Date.UTC(2026, 10, 30, 10);
 
 it.each<[AttentionItem, string, string]>([
   [
-    { tone: 'danger', kind: 'storeNotOpen', status: 'full', detail: 'The disk has no room left.' },
+    { tone: 'danger', kind: 'storeNotOpen', status: 'full', detail: 'The disk is full.' },
     'The disk is full: new jobs are rejected',
     '/storage',
   ],
@@ -52,6 +52,6 @@ it.each<[AttentionItem, string, string]>([
     'The store failed and was reopened 2 times since startup',
     '/storage',
   ],
-])('says what it is and leads there: %j', (item, text, href) => {
+])('describes and links to %j', (item, text, href) => {
   expect(attentionLine(item, NOW)).toEqual({ tone: item.tone, text, href });
 });

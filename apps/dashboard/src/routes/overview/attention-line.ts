@@ -4,7 +4,7 @@ import { token } from '../jobs/filter-tokens.js';
 import { queueHref } from '../queue/queue-href.js';
 import { overviewText } from './overview-text.js';
 
-/** What needs attention in words, and where to look at it. */
+/** The text of an alert and the page that it links to. */
 export interface AttentionLine {
   readonly tone: 'danger' | 'caution';
   readonly text: string;
@@ -15,7 +15,7 @@ export function attentionLine(item: AttentionItem, nowMs: number): AttentionLine
   return { tone: item.tone, ...wordsOf(item, nowMs) };
 }
 
-/** Tells an item from the others of its list. It stays while ages and counts change, so the link of the item keeps the focus. */
+/** The React key of an alert. It excludes ages and counts, so the link keeps focus when those change. */
 export function attentionKey(item: AttentionItem): string {
   switch (item.kind) {
     case 'newError':
@@ -35,7 +35,7 @@ export function attentionKey(item: AttentionItem): string {
 
 function wordsOf(item: AttentionItem, nowMs: number): Omit<AttentionLine, 'tone'> {
   switch (item.kind) {
-    // The banner above every page has the detail.
+    // The store health banner already shows the details.
     case 'storeNotOpen':
       return { text: frameText.storeHealth[item.status], href: '/storage' };
     case 'newError': {

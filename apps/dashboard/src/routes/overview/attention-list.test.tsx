@@ -14,19 +14,19 @@ const dead: AttentionResponse = {
   total: 1,
 };
 
-it('does not say that all is well because it once was', () => {
+it('does not claim that all is well after a refresh fails', () => {
   renderInPage(<AttentionList answer={quiet} failed />);
   expect(screen.getByText(UNKNOWN)).toBeDefined();
   expect(screen.queryByText('Nothing needs attention.')).toBeNull();
 });
 
-it('keeps what was known to be wrong, and says that it may be more by now', () => {
+it('keeps known alerts and adds a warning after a refresh fails', () => {
   renderInPage(<AttentionList answer={dead} failed />);
   expect(screen.getByText(UNKNOWN)).toBeDefined();
   expect(screen.getByRole('link')).toBeDefined();
 });
 
-it('says that nothing needs attention where the server says so', () => {
+it('says that nothing needs attention if the server reports no alerts', () => {
   renderInPage(<AttentionList answer={quiet} failed={false} />);
   expect(screen.getByText('Nothing needs attention.')).toBeDefined();
   expect(screen.queryByText(UNKNOWN)).toBeNull();

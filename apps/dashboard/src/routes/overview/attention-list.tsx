@@ -11,11 +11,11 @@ import { type AttentionLine, attentionKey, attentionLine } from './attention-lin
 import styles from './overview.module.css';
 import { overviewText } from './overview-text.js';
 
-/** More than a glance would push the queues out of sight. */
+/** More alerts than this would push the queue table off the screen. */
 const AT_FIRST = 6;
 
 interface AttentionListProps {
-  /** Absent until the server has answered. */
+  /** `undefined` until the first response. */
   readonly answer: AttentionResponse | undefined;
   readonly failed: boolean;
 }
@@ -27,7 +27,7 @@ export function AttentionList({ answer, failed }: AttentionListProps) {
       aria-label={overviewText.attention}
       aria-busy={answer === undefined && !failed}
     >
-      {/* Also over an answer: that nothing was wrong then says nothing of now. */}
+      {/* Shown even with cached data, which may no longer be accurate. */}
       {failed && <p className={styles.quiet}>{overviewText.attentionUnknown}</p>}
       {answer === undefined
         ? !failed && <p className={styles.quiet}>{overviewText.attentionLoading}</p>

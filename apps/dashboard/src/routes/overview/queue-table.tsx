@@ -70,7 +70,7 @@ function NumberHead({ text, hint, className }: NumberHeadProps) {
   );
 }
 
-/** Names the numbers, and by their colours the lines beside them. */
+/** The column header for the rates. Its colours also serve as the legend for the sparklines. */
 function RateHead() {
   const { enqueued, completed, failed, unit } = columns.rates;
   return (
@@ -84,7 +84,7 @@ function RateHead() {
 interface QueueRowProps {
   readonly queue: QueueSummary;
   readonly nowMs: number;
-  /** Whether the server knows acts on queues. */
+  /** Whether the server supports queue actions. */
   readonly acting: boolean;
 }
 
@@ -127,7 +127,7 @@ function QueueRow({ queue, nowMs, acting }: QueueRowProps) {
   );
 }
 
-/** Who, until when and why are in its note, and on the job that waits. */
+/** The tooltip says who paused the queue, until when and why. */
 function PausedBadge({ pause, nowMs }: { readonly pause: QueuePause; readonly nowMs: number }) {
   return (
     <span className={styles.paused} title={visibleText(overviewText.pausedBy(pause, nowMs))}>
@@ -138,7 +138,7 @@ function PausedBadge({ pause, nowMs }: { readonly pause: QueuePause; readonly no
 }
 
 function Count({ value, href, className }: { value: number; href: string; className?: string | undefined }) {
-  // Counts of a busy queue touch nought all the time: a link that went each time would take focus and clicks with it.
+  // Once a link, always a link: counts often drop to zero briefly, and removing the link would lose focus and clicks.
   const [isLink, setIsLink] = useState(value > 0);
   if (value > 0 && !isLink) setIsLink(true);
   return (

@@ -8,7 +8,7 @@ export interface Rates {
   readonly failed: number;
 }
 
-/** Leaves out an interval that has not ended: it would read as a sudden drop. */
+/** Drops the unfinished interval, which would look like a sudden fall in throughput. */
 export function wholeIntervals(throughput: QueueThroughput, nowMs: number): QueueThroughput {
   const { fromMs, stepMs } = throughput;
   const whole = Math.max(0, Math.floor((nowMs - fromMs) / stepMs));
@@ -21,7 +21,7 @@ export function wholeIntervals(throughput: QueueThroughput, nowMs: number): Queu
   };
 }
 
-/** Jobs a second over about the last minute of whole intervals; `undefined` without any. */
+/** Jobs per second over roughly the last minute, or `undefined` without data. Expects complete intervals. */
 export function recentRates(throughput: QueueThroughput): Rates | undefined {
   const points = Math.min(throughput.enqueued.length, Math.max(1, Math.round(RATE_OVER_MS / throughput.stepMs)));
   if (points === 0) return undefined;

@@ -24,7 +24,7 @@ import { type Command, commandsOf, matching, searchesFor } from './commands.js';
 import { closePalette, togglePalette, usePaletteOpen } from './palette-open.js';
 import { paletteText } from './palette-text.js';
 
-/** Everything by its name: `Ctrl`/`⌘` `K` from anywhere. */
+/** Searches pages, queues and actions. Opens with Ctrl+K or ⌘+K. */
 export function CommandPalette() {
   const open = usePaletteOpen();
   const giveFocusBack = useOpener(open);
@@ -32,7 +32,7 @@ export function CommandPalette() {
     const onKey = (event: KeyboardEvent) => {
       if (event.key.toLowerCase() !== 'k' || !(event.ctrlKey || event.metaKey) || event.altKey || event.shiftKey)
         return;
-      // Over another dialog it would hide what is being confirmed.
+      // Do not cover an open confirmation dialog.
       if (document.querySelector('[role="dialog"]') !== null && !paletteIsShown()) return;
       event.preventDefault();
       togglePalette();
@@ -70,7 +70,8 @@ function Finder() {
     const command = found[index];
     if (command === undefined) return;
     closePalette();
-    // After the palette has given focus back, so that a dialog that opens now can give it back in turn.
+    // Wait until the palette has restored focus, so that a dialog opened by the command restores it to the same
+    // element.
     setTimeout(command.run);
   };
   const list = useListbox(found.length, text, 0, run);
@@ -80,7 +81,7 @@ function Finder() {
         <Icon name="search" size={16} />
         <input
           {...list.field}
-          // biome-ignore lint/a11y/noAutofocus: the palette is a dialog that is opened to type in.
+          // biome-ignore lint/a11y/noAutofocus: the user opens the palette in order to type.
           autoFocus
           aria-label={paletteText.label}
           placeholder={paletteText.placeholder}
@@ -142,7 +143,7 @@ function useCommands(): readonly Command[] {
   });
 }
 
-/** As they were when the palette was opened: else another command could slip under the mark just before Enter. */
+/** The queues as of when the palette opened. Live updates could change the highlighted command just before Enter. */
 function useQueuesAtFirst() {
   const fresh = useQuery(overviewQuery(useRefresh(CALM_REFRESH_MS))).data?.queues;
   const [first, setFirst] = useState(fresh);

@@ -24,7 +24,7 @@ function doors(change: Partial<CommandDoors> = {}): CommandDoors {
 
 const run = (of: CommandDoors, text: string) => matching(commandsOf(of), text)[0]?.run();
 
-it('goes to pages and queues, whatever their names hold', () => {
+it('navigates to pages, saved views and queues, and escapes their names', () => {
   const of = doors();
   run(of, 'dead letters');
   expect(of.go).toHaveBeenLastCalledWith('/dead');
@@ -34,7 +34,7 @@ it('goes to pages and queues, whatever their names hold', () => {
   expect(of.go).toHaveBeenLastCalledWith('/jobs?state=dead&q=payload.vip%3Atrue');
 });
 
-it('pauses a queue that runs, and resumes one that is paused', () => {
+it('pauses an active queue and resumes a paused one', () => {
   const of = doors();
   run(of, 'pause receipts');
   expect(of.ask).toHaveBeenCalledWith({ kind: 'pause', queue: 'receipts' });
@@ -42,13 +42,13 @@ it('pauses a queue that runs, and resumes one that is paused', () => {
   expect(of.resume).toHaveBeenCalledWith('evil/queue ?#');
 });
 
-it('offers a viewer only what looks', () => {
+it('offers a viewer only read-only commands', () => {
   const labels = commandsOf(doors({ mayAct: false })).map(({ label }) => label);
   expect(labels.filter((label) => /pause receipts|drain|retry/i.test(label))).toEqual([]);
   expect(labels).toContain('Jobs in receipts');
 });
 
-it('takes what is typed for a job too', () => {
+it('offers to look up the typed text as a job ID, name or error', () => {
   const go = vi.fn();
   const [open, named, error] = searchesFor('a "b" c', go);
   open?.run();

@@ -11,16 +11,16 @@ import { paletteText } from './palette-text.js';
 export interface Command {
   readonly group: keyof typeof paletteText.groups;
   readonly label: string;
-  /** The key that does the same. */
+  /** The equivalent keyboard shortcut. */
   readonly key?: string;
   readonly run: () => void;
 }
 
-/** What commands do, so that the list itself can be tested without a page. */
+/** The data and callbacks that commands need, injected so that they can be tested without rendering. */
 export interface CommandDoors {
   readonly queues: readonly QueueSummary[];
   readonly views: readonly SavedView[];
-  /** Whether the person may act; without, only looking is offered. */
+  /** If false, only commands that change nothing on the server are offered. */
   readonly mayAct: boolean;
   readonly planned: boolean;
   go(address: string): void;
@@ -34,7 +34,6 @@ export interface CommandDoors {
 
 const THEMES: readonly Theme[] = ['light', 'dark', 'system'];
 
-/** Everything that can be called by its name. */
 export function commandsOf(doors: CommandDoors): readonly Command[] {
   const pages = PAGES.map((page) => ({
     group: 'go' as const,
@@ -97,7 +96,7 @@ function queueCommands({ name, paused, counts }: QueueSummary, doors: CommandDoo
   return [...looks, ...(doors.planned ? [pause, drain] : []), ...(counts.dead > 0 ? [redrive] : [])];
 }
 
-/** What a typed text may mean beside the commands. */
+/** Commands that treat the typed text as a job ID, job name or error text. */
 export function searchesFor(text: string, go: (address: string) => void): readonly Command[] {
   if (text === '') return [];
   const shown = visibleText(text);
@@ -109,7 +108,7 @@ export function searchesFor(text: string, go: (address: string) => void): readon
   ];
 }
 
-/** Those that have each typed word in their label, the ones that begin with it first. */
+/** The commands whose label contains every typed word. Labels that start with the first word come first. */
 export function matching(commands: readonly Command[], text: string): readonly Command[] {
   const words = text.toLowerCase().split(/\s+/).filter(Boolean);
   const found = commands.filter(({ label }) => words.every((word) => label.toLowerCase().includes(word)));

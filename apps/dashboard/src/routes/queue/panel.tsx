@@ -9,7 +9,7 @@ const ROWS_AT_FIRST = 6;
 
 interface PanelProps {
   readonly title: string;
-  /** What the panel's figures are based on, or why there are none. */
+  /** Describes the data behind the panel, or why there is none. */
   readonly note: string;
   readonly children?: ReactNode;
 }

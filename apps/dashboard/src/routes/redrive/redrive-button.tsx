@@ -7,11 +7,10 @@ interface RedriveButtonProps {
   readonly label: string;
   readonly look?: ButtonProps['look'];
   readonly size?: ButtonProps['size'];
-  /** Why it cannot be done now, whoever asks. */
+  /** If set, disables the button for every role and explains why. */
   readonly unavailable?: string | undefined;
 }
 
-/** Without the right it is shown all the same, and says why it does nothing: it stays focusable for that. */
 export function RedriveButton({ request, label, look = 'plain', size = 'regular', unavailable }: RedriveButtonProps) {
   const ask = useAskToRedrive();
   return (
@@ -21,7 +20,7 @@ export function RedriveButton({ request, label, look = 'plain', size = 'regular'
   );
 }
 
-/** For keys and buttons alike: `refusal` says in words why the person may not. */
+/** For keyboard shortcuts. If the user lacks permission, `redrive` does nothing and `deniedReason` explains why. */
 export function useRedriveIfAllowed(): {
   readonly refusal: string | undefined;
   redrive(request: RedriveRequest): void;

@@ -36,7 +36,7 @@ async function openDialog(
 
 const posted = (asked: readonly AskedRequest[]) => asked.find((request) => request.method === 'POST')?.body;
 
-it('names the exact number in its button, sends the reason, and says what was done and skipped', async () => {
+it('shows the job count, sends the reason and reports retried and skipped jobs', async () => {
   const onDone = vi.fn();
   const { asked, button } = await openDialog({ kind: 'ids', ids: ['a', 'b', 'c', 'd'], onDone });
   await userEvent.keyboard('SMTP restored{Control>}{Enter}{/Control}');
@@ -48,7 +48,7 @@ it('names the exact number in its button, sends the reason, and says what was do
   await waitFor(() => expect(document.activeElement).toBe(button));
 });
 
-it('counts all dead jobs of the queue, and asks for no more than that queue', async () => {
+it('counts and retries only the dead jobs of the given queue', async () => {
   const { asked } = await openDialog({ kind: 'allDead', queue: 'mail' });
   await userEvent.click(await screen.findByRole('button', { name: 'Retry 1,180 jobs' }));
   await waitFor(() => expect(posted(asked)).toEqual({ allDead: { queue: 'mail' } }));
@@ -60,7 +60,7 @@ it('counts all dead jobs of all queues', async () => {
   await waitFor(() => expect(posted(asked)).toEqual({ allDead: {} }));
 });
 
-it('stays open with the problem when the server refuses, and does nothing twice', async () => {
+it('stays open with the error after a failure and does not resend the request', async () => {
   const problem = { title: 'Service Unavailable', detail: 'A sync failed.', code: 'STORE_FAILED', requestId: 'r-9' };
   const { asked } = await openDialog({ kind: 'ids', ids: ['a'] }, 'operator', () => ({ status: 503, body: problem }));
   await userEvent.click(screen.getByRole('button', { name: 'Retry 1 job' }));
@@ -70,7 +70,7 @@ it('stays open with the problem when the server refuses, and does nothing twice'
   expect(asked.filter((request) => request.method === 'POST')).toHaveLength(1);
 });
 
-it('is out of reach for a viewer, who is told why', async () => {
+it('is disabled for a viewer, with an explanation', async () => {
   const { asked, button } = await openDialog({ kind: 'ids', ids: ['a'] }, 'viewer');
   expect(button.getAttribute('aria-disabled')).toBe('true');
   expect(screen.queryByRole('dialog')).toBeNull();

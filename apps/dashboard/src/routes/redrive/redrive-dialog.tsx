@@ -19,7 +19,7 @@ interface RedriveDialogProps {
   readonly onClose: () => void;
 }
 
-/** Says what will happen to how many jobs, and reports what did. The number is the store's own count, kept fresh. */
+/** Confirms retrying dead jobs on a server without bulk operations. The job count stays current while it is open. */
 export function RedriveDialog({ request, onClose }: RedriveDialogProps) {
   const [reason, setReason] = useState('');
   const redrive = useRedrive();

@@ -4,14 +4,14 @@ import { useAskToAct } from '../acts/acts-provider.js';
 import type { BulkRequest } from '../bulk/bulk-dialog.js';
 import { RedriveDialog } from './redrive-dialog.js';
 
-/** What is to be redriven: exactly these jobs, or all dead ones (of a queue) at the moment of the act. */
+/** The jobs to retry: the given IDs, or all jobs that are dead (optionally in one queue) when the request is sent. */
 export type RedriveRequest =
   | { readonly kind: 'ids'; readonly ids: readonly string[]; readonly onDone?: () => void }
   | { readonly kind: 'allDead'; readonly queue: string | undefined; readonly onDone?: () => void };
 
 const AskToRedrive = createContext<(request: RedriveRequest) => void>(() => undefined);
 
-/** The one door to redriving: the dialog of all bulk acts, or a simpler one where the server cannot plan. */
+/** Opens the bulk dialog for a retry request, or the simpler `RedriveDialog` if the server has no bulk operations. */
 export function RedriveProvider({ children }: { readonly children: ReactNode }) {
   const [request, setRequest] = useState<RedriveRequest>();
   const planned = useFeature('bulk');

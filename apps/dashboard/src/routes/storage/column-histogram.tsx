@@ -9,7 +9,10 @@ interface ColumnHistogramProps {
   readonly format: (value: number) => string;
 }
 
-/** The column that is read, as bars on the rows of the picture. Decoration: the table has the same numbers. */
+/**
+ * The selected column as bars aligned with the heatmap's rows. Hidden from screen readers, which can use the table
+ * view.
+ */
 export function ColumnHistogram({ map, at, format }: ColumnHistogramProps) {
   const counts = map.columns[at]?.counts ?? [];
   const most = Math.max(1, ...counts);

@@ -4,7 +4,7 @@ import { storageText } from './storage-text.js';
 const IDLE = { running: false, freedBytes: 0, movedJobs: 0, movedBytes: 0 };
 
 it('does not describe a stopped compaction as idle', () => {
-  const stoppedBy = { file: '0000000001.segment', problem: 'there is no room' };
+  const stoppedBy = { file: '0000000001.segment', problem: 'the disk is full' };
   expect(storageText.compactionSentence(IDLE)).toMatch(/^Idle/);
   expect(storageText.compactionSentence({ ...IDLE, stoppedBy })).toBe(
     'Stopped. No space has been freed since startup.',

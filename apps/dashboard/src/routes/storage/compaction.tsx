@@ -9,7 +9,7 @@ import { storageText } from './storage-text.js';
 
 const { compactionFacts: labels } = storageText;
 
-/** How the log frees its disk. Calm, but for the one case in which it cannot go on. */
+/** The compaction status. Shows an alert only if compaction has stopped. */
 export function Compaction({ report }: { readonly report: CompactionReport }) {
   return (
     <section className={styles.recovery}>

@@ -9,7 +9,7 @@ import { storageText } from './storage-text.js';
 
 const { figures } = storageText;
 
-/** A store without a log of its own has no segments, commits or compaction: only where it is, and how large. */
+/** Status, location and size of a store that has no log, and therefore no segments, commits or compaction. */
 export function DatabaseFigures({ answer: { health, report } }: { readonly answer: StorageResponse }) {
   const dimmed = useFreshness().kind === 'stale';
   return (

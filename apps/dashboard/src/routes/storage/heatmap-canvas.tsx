@@ -15,7 +15,7 @@ interface HeatmapCanvasProps {
   readonly onCursor: (column: number | null) => void;
 }
 
-/** The picture on its canvas. Pointer and arrow keys read it column by column. */
+/** Draws a heatmap. The pointer and the arrow keys select a column. */
 export function HeatmapCanvas({ map, format, label, cursor, onCursor }: HeatmapCanvasProps) {
   const holder = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
@@ -23,7 +23,7 @@ export function HeatmapCanvas({ map, format, label, cursor, onCursor }: HeatmapC
   const [themes, setThemes] = useState(0);
   useEffect(() => onThemeChange(() => setThemes((times) => times + 1)), []);
   const zone = useSetting(timeZoneSetting);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another theme has other colours, another zone other times.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: repaint when the theme or time zone changes.
   useEffect(() => {
     const context = canvas.current?.getContext('2d');
     if (!context || holder.current === null || size.width === 0) return;
@@ -37,7 +37,7 @@ export function HeatmapCanvas({ map, format, label, cursor, onCursor }: HeatmapC
     <div
       ref={holder}
       role="img"
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: the picture is read with arrow keys.
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: the arrow keys move the heatmap's cursor.
       tabIndex={0}
       aria-label={label}
       className={styles.plot}

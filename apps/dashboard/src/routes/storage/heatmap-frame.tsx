@@ -25,11 +25,11 @@ interface HeatmapFrameProps {
   readonly measure: HistogramName;
   readonly span: Span;
   readonly format: (value: number) => string;
-  /** A sentence for those who do not see the picture. */
+  /** Describes the heatmap for screen readers. */
   readonly summary: (map: Heatmap) => string;
 }
 
-/** How values are spread over time: what a percentile hides, two peaks or a long tail, stands out. */
+/** A distribution over time. It reveals what percentiles hide, such as two peaks or a long tail. */
 export function HeatmapFrame(props: HeatmapFrameProps) {
   const { title, note, measure, span } = props;
   const [asTable, setAsTable] = useState(false);

@@ -7,18 +7,20 @@ import type { Heatmap } from './heatmap.js';
 import styles from './heatmap.module.css';
 import { storageText } from './storage-text.js';
 
-/** Fewer values than this say little about a high percentile. */
+/** High percentiles are unreliable with fewer samples than this. */
 export const SAMPLES_FEW = 20;
 
 interface HeatmapLegendProps {
   readonly map: Heatmap;
   readonly at: number;
-  /** Only what the cursor reads is spoken; the latest values change all the time. */
+  /**
+   * Whether screen readers announce changes. True only while the cursor is active: the latest values change constantly.
+   */
   readonly spoken: boolean;
   readonly format: (value: number) => string;
 }
 
-/** The column that is read, in numbers. */
+/** Percentiles, maximum and sample count of the selected column. */
 export function HeatmapLegend({ map, at, spoken, format }: HeatmapLegendProps) {
   const column = map.columns[at];
   const histogram = column?.histogram;

@@ -18,7 +18,7 @@ export interface HeatmapPicture {
   readonly cursor: number | null;
 }
 
-/** Cells by count, hatching where nothing happened, and lines for p50 and p99. */
+/** Draws cells shaded by count, hatching for empty intervals, and lines for p50 and p99. */
 export function paintHeatmap(context: CanvasRenderingContext2D, picture: HeatmapPicture): void {
   const { width, height } = picture;
   context.clearRect(0, 0, width, height);
@@ -30,7 +30,7 @@ export function paintHeatmap(context: CanvasRenderingContext2D, picture: Heatmap
   paintCursor(context, picture);
 }
 
-/** Which column lies under a place of the picture. */
+/** The index of the column at canvas position `x`, or `null` outside the plot. */
 export function columnAt({ map, width }: Pick<HeatmapPicture, 'map' | 'width'>, x: number): number | null {
   const index = Math.floor(((x - LEFT) / (width - LEFT)) * map.columns.length);
   return index >= 0 && index < map.columns.length ? index : null;
@@ -85,7 +85,7 @@ function hatch(
   context.strokeStyle = colour;
   context.lineWidth = 1;
   context.beginPath();
-  // Lines run through whole stretches: their phase counts from the left edge of the picture, not of the column.
+  // Align the hatching to the canvas instead of the column, so that lines continue across adjacent columns.
   for (let from = x - height - ((x - height) % 7); from < x + width; from += 7) {
     context.moveTo(from, y + height);
     context.lineTo(from + height, y);

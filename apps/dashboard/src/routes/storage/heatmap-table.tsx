@@ -16,7 +16,7 @@ interface HeatmapTableProps {
   readonly format: (value: number) => string;
 }
 
-/** The same facts as a table, the latest on top. Stretches in which nothing happened are left out. */
+/** The heatmap's data as a table, newest first. Empty intervals are omitted. */
 export function HeatmapTable({ map, format }: HeatmapTableProps) {
   const read = map.columns.flatMap(({ atMs, histogram }) => (histogram === undefined ? [] : [{ atMs, histogram }]));
   const value = (part: number | undefined) => (part === undefined ? storageText.noData : format(part));

@@ -10,7 +10,7 @@ const point = (atMs: number, values: readonly number[]) => ({
   buckets: values.map((value) => [histogramBucket(value), 1] as const),
 });
 
-it('counts every value once, and leaves quiet stretches empty', () => {
+it('counts every value once and leaves idle intervals empty', () => {
   const points = [point(10_000, [900, 950, 20_000]), point(50_000, [1_000])];
   const { columns, edges, countMax } = heatmapOf(points, 10_000, 10_000, 59_999);
   expect(columns.map(({ histogram }) => histogram?.count)).toEqual([3, undefined, undefined, undefined, 1]);
@@ -20,7 +20,7 @@ it('counts every value once, and leaves quiet stretches empty', () => {
   expect(edges.at(-1)).toBeGreaterThan(20_000);
 });
 
-it('merges intervals that do not fit, and loses no value', () => {
+it('merges intervals to fit the column limit without losing values', () => {
   const points = Array.from({ length: 1_440 }, (_, index) => point(index * 60_000, [500 + index, 40_000]));
   const { columns, columnMs } = heatmapOf(points, 60_000, 0, 1_440 * 60_000 - 1);
   expect(columns.length).toBeLessThanOrEqual(150);

@@ -1,28 +1,28 @@
 import type { Histogram, HistogramPoint } from '@holdfast/contract';
 import { bucketRange, merged } from '../../format/histogram.js';
 
-/** One stretch of time; without a histogram nothing happened in it. */
+/** One time interval. `histogram` is `undefined` if it has no samples. */
 export interface HeatColumn {
   readonly atMs: number;
   readonly histogram: Histogram | undefined;
-  /** How many values lie in each row, by its place. */
+  /** The number of samples in each row. */
   readonly counts: readonly number[];
 }
 
 export interface Heatmap {
   readonly columnMs: number;
   readonly columns: readonly HeatColumn[];
-  /** Powers of the square root of two: where row `n` begins, with one more at the end. */
+  /** Row boundaries, as powers of √2. Row `n` covers `edges[n]` to `edges[n + 1]`. */
   readonly edges: readonly number[];
-  /** Of all cells. */
+  /** The highest count in any cell. */
   readonly countMax: number;
 }
 
 const COLUMNS_MAX = 150;
-/** Rows in each power of two. */
+/** Rows per doubling of the value. */
 const ROWS_IN_OCTAVE = 2;
 
-/** Time by size: intervals are merged until they fit, which loses nothing but their borders. */
+/** Builds a grid of time by value. Adjacent intervals are merged to stay within `COLUMNS_MAX`. */
 export function heatmapOf(points: readonly HistogramPoint[], stepMs: number, fromMs: number, toMs: number): Heatmap {
   const columnMs = stepMs * Math.max(1, Math.ceil((toMs - fromMs) / stepMs / COLUMNS_MAX));
   const first = Math.floor(fromMs / columnMs);
@@ -50,7 +50,7 @@ function edgesOf(points: readonly HistogramPoint[]): readonly number[] {
   return Array.from({ length: below - from + 1 }, (_, index) => 2 ** ((from + index) / ROWS_IN_OCTAVE));
 }
 
-/** Without spreading: a day has more buckets than a call has room for arguments. */
+/** Avoids `Math.min(...values)`: a day of buckets can exceed the argument limit. */
 function minMax(values: readonly number[]): readonly [number, number] {
   let [least = 0] = values;
   let most = least;

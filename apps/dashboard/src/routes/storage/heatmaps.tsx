@@ -14,7 +14,7 @@ const { heatmap: text } = storageText;
 const DURATIONS = ['sync', 'append', 'claim', 'queue', 'run'] as const satisfies readonly HistogramName[];
 type Duration = (typeof DURATIONS)[number];
 
-/** Durations, one measure at a time, and the size of commits, over the same span: both are part of the address. */
+/** Heatmaps of one latency metric and of commit size. The metric and the time range are stored in the URL. */
 export function Heatmaps({ uptimeMs }: { readonly uptimeMs: number }) {
   const search = useSearch();
   const span = spanOf(paramOf(search, 'span'), uptimeMs);

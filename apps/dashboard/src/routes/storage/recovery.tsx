@@ -6,7 +6,7 @@ import { formatDateTime, formatDuration } from '../../format/time.js';
 import styles from './recovery.module.css';
 import { storageText } from './storage-text.js';
 
-/** What the last open found, in one calm sentence: recovery is what the log is for, not an alarm. */
+/** Summarises the last startup. Crash recovery is routine for the log, so it is not styled as an alert. */
 export function Recovery({ answer }: { readonly answer: StorageResponse }) {
   const { recovery } = answer.report;
   return (
@@ -59,7 +59,7 @@ function factsOf({ report, metrics }: StorageResponse): readonly (readonly [stri
   ];
 }
 
-/** What the open did to the store; a store that is only read is left as it is. */
+/** What recovery changed in the store. A read-only open changes nothing. */
 function changedFacts({ kind, tornTail, leasesEnded }: RecoveryReport): readonly (readonly [string, string])[] {
   if (kind === 'read') return [];
   const labels = storageText.recoveryFacts;

@@ -9,7 +9,7 @@ import { storageText } from './storage-text.js';
 
 const columns = storageText.segmentColumns;
 
-/** The files of the log: as cells whose width is their share of the bytes, and as a table, the newest on top. */
+/** The log's segment files, as a bar divided by size and as a table with the newest first. */
 export function Segments({ report }: { readonly report: StorageReport }) {
   const { segments, durableSeq } = report;
   return (
@@ -61,7 +61,7 @@ export function Segments({ report }: { readonly report: StorageReport }) {
   );
 }
 
-/** Width: its share of the bytes. Filled: what of it is live. */
+/** Each cell's width is proportional to the segment's size. The filled part is its live data. */
 function SegmentCells({ segments }: Pick<StorageReport, 'segments'>) {
   return (
     <div className={styles.cells} aria-hidden="true">
@@ -79,12 +79,12 @@ function SegmentCells({ segments }: Pick<StorageReport, 'segments'>) {
   );
 }
 
-/** A store that does not count what is live shows its segments as wholly so. */
+/** Segments count as fully live if the store does not track live bytes. */
 function liveShare({ bytes, liveBytes }: SegmentReport): number {
   return liveBytes === undefined || bytes === 0 ? 1 : Math.min(1, liveBytes / bytes);
 }
 
-/** The directory is the same for all of them, and is named with the disk. */
+/** All segments share one directory, which the page already shows. */
 function fileName(path: string): string {
   return path.split(/[\\/]/).at(-1) ?? path;
 }

@@ -9,7 +9,7 @@ import { storageText } from './storage-text.js';
 
 const { figures } = storageText;
 
-/** Percentiles are of the latest interval alone: averaging them over several would invent a number. */
+/** Percentiles come from the latest interval only, because they cannot be averaged across intervals. */
 export function StorageFigures({ answer }: { readonly answer: StorageResponse }) {
   const { health, report, metrics } = answer;
   const dimmed = useFreshness().kind === 'stale';
@@ -95,7 +95,7 @@ function CommitFigures({ answer }: { readonly answer: StorageResponse }) {
   );
 }
 
-/** How much of the log is needed; unknown in a store that does not count it. */
+/** How much of the log is live, or `undefined` if the store does not track it. */
 function liveNote({ segments, bytes }: StorageReport): string | undefined {
   const known = segments.flatMap((segment) => segment.liveBytes ?? []);
   if (known.length !== segments.length) return undefined;
@@ -105,7 +105,7 @@ function liveNote({ segments, bytes }: StorageReport): string | undefined {
   );
 }
 
-/** How far back the points reach. */
+/** Describes the time range that the points cover. */
 function windowNote(points: readonly { readonly atMs: number }[], stepMs: number): string | undefined {
   const [first] = points;
   const last = points.at(-1);

@@ -34,7 +34,7 @@ function Storage({ answer }: { readonly answer: StorageResponse }) {
 
 function LogStorage({ answer }: { readonly answer: StorageResponse }) {
   const latency = useFeature('latency');
-  // What the engine measures and what it found as it started only its own process knows.
+  // Engine metrics and the recovery report exist only in the process that owns the store.
   if (useReadOnly() !== undefined) return <Segments report={answer.report} />;
   return (
     <>
