@@ -8,7 +8,7 @@ export default mergeConfig(
       name: 'dashboard',
       isolate: false,
       environment: 'happy-dom',
-      setupFiles: ['src/testing/no-server.ts'],
+      setupFiles: ['src/testing/block-fetch.ts'],
       include: ['src/**/*.test.{ts,tsx}', 'test/**/*.test.{ts,tsx}'],
       testTimeout: 60_000,
       hookTimeout: 60_000,

@@ -1,7 +1,7 @@
 import { QueryClient, QueryObserver } from '@tanstack/react-query';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { OPERATION_REFRESH_MS, type RefreshOptions } from '../live/refresh.js';
-import { answerRequests } from '../testing/answering.js';
+import { answerRequests } from '../testing/mock-api.js';
 import { operationQuery } from './bulk.js';
 
 const MINUTE_MS = 60_000;

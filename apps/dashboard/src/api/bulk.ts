@@ -7,7 +7,7 @@ import type {
 } from '@holdfast/contract';
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query';
 import { CALM_REFRESH_MS, type RefreshOptions } from '../live/refresh.js';
-import { askAgain } from './acts.js';
+import { askAgain } from './actions.js';
 import { getJson, postJson } from './http.js';
 import { isMissing } from './problem.js';
 

@@ -1,6 +1,6 @@
 import type { EnqueueBody, EnqueueQueuesResponse, EnqueueResponse } from '@holdfast/contract';
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query';
-import { askAgain } from './acts.js';
+import { askAgain } from './actions.js';
 import { getJson, postJson } from './http.js';
 
 export const enqueueQueuesQuery = queryOptions({

@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { answerRequests } from '../testing/answering.js';
+import { answerRequests } from '../testing/mock-api.js';
 import { ACT_MS_MAX, getJson, LOOK_MS_MAX, postJson } from './http.js';
 import { makeQueryClient } from './query-client.js';
 

@@ -1,6 +1,6 @@
 import type { ImportResponse } from '@holdfast/contract';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
-import { askAgain } from './acts.js';
+import { askAgain } from './actions.js';
 import { postJobFile } from './http.js';
 
 /** The largest file that the server accepts. */

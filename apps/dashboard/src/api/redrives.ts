@@ -1,6 +1,6 @@
 import type { RedrivesBody, RedrivesResponse } from '@holdfast/contract';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
-import { askAgain } from './acts.js';
+import { askAgain } from './actions.js';
 import { postJson } from './http.js';
 
 /** Retries dead jobs, then refetches the job lists and counts. */

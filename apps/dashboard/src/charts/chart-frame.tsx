@@ -1,11 +1,11 @@
 import { lazy, Suspense, useId, useState } from 'react';
-import { Button } from '../components/button.js';
 import { classNames } from '../components/class-names.js';
-import { EmptyState } from '../components/empty-state.js';
+import { Button } from '../components/controls/button.js';
+import table from '../components/data/table.module.css';
+import { EmptyState } from '../components/feedback/empty-state.js';
 import { ScrollRegion } from '../components/scroll-region.js';
-import table from '../components/table.module.css';
+import { missingFile } from '../errors/chunk-load-error.js';
 import { formatClock } from '../format/time.js';
-import { missingFile } from '../frame/missing-file.js';
 import styles from './chart-frame.module.css';
 import { chartText } from './chart-text.js';
 import { type TimeSeries, withGaps } from './series.js';

@@ -4,7 +4,7 @@ import userEvent from '@testing-library/user-event';
 import type { ReactNode } from 'react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Router } from 'wouter';
-import { TooltipProvider } from '../components/tooltip.js';
+import { TooltipProvider } from '../components/overlays/tooltip.js';
 import { deadJob } from '../testing/job-samples.js';
 import { Audit } from './activity/audit.js';
 import { DeadGroups } from './dead/dead-groups.js';

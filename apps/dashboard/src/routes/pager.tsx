@@ -1,9 +1,9 @@
 import type { PageScan, Total } from '@holdfast/contract';
-import { Button } from '../components/button.js';
+import { Button } from '../components/controls/button.js';
 import { Icon } from '../components/icon.js';
 import { formatCount, formatNoun, formatTotal } from '../format/number.js';
-import type { CursorPages } from './cursor-pages.js';
 import styles from './pager.module.css';
+import type { CursorPages } from './pagination.js';
 
 export const pagerText = {
   label: 'Pages of the list',

@@ -1,11 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
 import { operationsQuery } from '../../api/bulk.js';
 import { metaQuery, useFeature } from '../../api/meta.js';
-import { EmptyState } from '../../components/empty-state.js';
+import table from '../../components/data/table.module.css';
+import { EmptyState } from '../../components/feedback/empty-state.js';
+import { Skeleton } from '../../components/feedback/skeleton.js';
 import { PageHeader } from '../../components/page-header.js';
-import { Skeleton } from '../../components/skeleton.js';
-import table from '../../components/table.module.css';
-import { Answered } from '../../frame/answered.js';
+import { Answered } from '../../errors/query-boundary.js';
 import { FAST_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import styles from './activity.module.css';
 import { activityText } from './activity-text.js';

@@ -1,16 +1,16 @@
 import type { BulkOperation } from '@holdfast/contract';
 import { isOver } from '../../api/bulk.js';
 import { classNames } from '../../components/class-names.js';
+import table from '../../components/data/table.module.css';
+import { ProgressBar } from '../../components/feedback/progress-bar.js';
 import { Icon, type IconName } from '../../components/icon.js';
-import { ProgressBar } from '../../components/progress-bar.js';
-import table from '../../components/table.module.css';
-import { Age } from '../../components/time-text.js';
-import { VisibleText } from '../../components/visible-text.js';
-import { visibleText } from '../../format/hostile-text.js';
-import { ActButton } from '../acts/act-button.js';
-import { actWords } from '../acts/act-text.js';
+import { Age } from '../../components/text/relative-time.js';
+import { VisibleText } from '../../components/text/visible-text.js';
+import { visibleText } from '../../format/untrusted-text.js';
+import { ActButton } from '../actions/action-button.js';
+import { actWords } from '../actions/action-text.js';
 import { bulkText, filterSummary } from '../bulk/bulk-text.js';
-import { useStepOf } from '../bulk/operation-step.js';
+import { useStepOf } from '../bulk/operation-control.js';
 import styles from './activity.module.css';
 import { activityText } from './activity-text.js';
 

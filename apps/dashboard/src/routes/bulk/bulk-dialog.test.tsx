@@ -2,10 +2,10 @@ import type { BulkOperation, BulkPlanResponse } from '@holdfast/contract';
 import { cleanup, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
-import { Button } from '../../components/button.js';
-import { type AskedRequest, answerRequests } from '../../testing/answering.js';
-import { renderInPage } from '../../testing/in-page.js';
-import { useAskToAct } from '../acts/acts-provider.js';
+import { Button } from '../../components/controls/button.js';
+import { type AskedRequest, answerRequests } from '../../testing/mock-api.js';
+import { renderInPage } from '../../testing/render-in-page.js';
+import { useAskToAct } from '../actions/action-dialog-provider.js';
 import type { BulkRequest } from './bulk-dialog.js';
 
 afterEach(() => {

@@ -1,8 +1,8 @@
 import type { BulkOperation, BulkPlanResponse, JobFilter } from '@holdfast/contract';
-import { visibleText } from '../../format/hostile-text.js';
 import { formatCount, formatNoun, formatTotal } from '../../format/number.js';
 import { formatClock, formatDateTime, formatDuration } from '../../format/time.js';
-import { actWords } from '../acts/act-text.js';
+import { visibleText } from '../../format/untrusted-text.js';
+import { actWords } from '../actions/action-text.js';
 
 type Plan = BulkPlanResponse['plan'];
 

@@ -1,19 +1,19 @@
 import type { BulkOperation } from '@holdfast/contract';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect } from 'react';
-import { askAgain } from '../../api/acts.js';
+import { askAgain } from '../../api/actions.js';
 import { isOver, operationQuery } from '../../api/bulk.js';
-import { Button } from '../../components/button.js';
 import { classNames } from '../../components/class-names.js';
+import { Button } from '../../components/controls/button.js';
+import { ProgressBar } from '../../components/feedback/progress-bar.js';
 import { Icon, type IconName } from '../../components/icon.js';
-import { ProgressBar } from '../../components/progress-bar.js';
-import { VisibleText } from '../../components/visible-text.js';
+import { VisibleText } from '../../components/text/visible-text.js';
 import { useShortcuts } from '../../keyboard/shortcuts.js';
 import { OPERATION_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { useServerNow } from '../../live/server-now.js';
 import { bulkText } from './bulk-text.js';
 import styles from './operation-cards.module.css';
-import { useStepOf } from './operation-step.js';
+import { useStepOf } from './operation-control.js';
 import { forgetOperation, useWatchedOperations } from './watched-operations.js';
 
 const OVER_MS = 12_000;

@@ -1,5 +1,5 @@
 import type { BulkAction, BulkPlanResponse, BulkTarget, JobFilter } from '@holdfast/contract';
-import { VisibleText } from '../../components/visible-text.js';
+import { VisibleText } from '../../components/text/visible-text.js';
 import { formatCount } from '../../format/number.js';
 import { bulkText, filterWords } from './bulk-text.js';
 import styles from './plan-view.module.css';

@@ -1,10 +1,10 @@
 import type { DeadGroup } from '@holdfast/contract';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import { VisibleText } from '../../components/visible-text.js';
+import { VisibleText } from '../../components/text/visible-text.js';
 import { formatCount } from '../../format/number.js';
-import { Moment } from '../job/job-facts.js';
-import { useOpenJob } from '../job/open-job.js';
+import { Moment } from '../job-detail/job-properties.js';
+import { useOpenJob } from '../job-detail/open-job.js';
 import styles from './dead-groups.module.css';
 import { deadText } from './dead-text.js';
 

@@ -3,9 +3,9 @@ import { act, cleanup, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
 import { Router } from 'wouter';
-import { TooltipProvider } from '../../components/tooltip.js';
-import { answerRequests } from '../../testing/answering.js';
-import { renderInPage } from '../../testing/in-page.js';
+import { TooltipProvider } from '../../components/overlays/tooltip.js';
+import { answerRequests } from '../../testing/mock-api.js';
+import { renderInPage } from '../../testing/render-in-page.js';
 import { DeadGroups } from './dead-groups.js';
 
 afterEach(() => {

@@ -3,21 +3,21 @@ import { useLocation, useSearch } from 'wouter';
 import { jobsQuery } from '../../api/jobs.js';
 import { useFeature } from '../../api/meta.js';
 import { overviewQuery } from '../../api/overview.js';
+import { Skeleton } from '../../components/feedback/skeleton.js';
 import { PageHeader } from '../../components/page-header.js';
-import { Skeleton } from '../../components/skeleton.js';
-import { Answered } from '../../frame/answered.js';
+import { Answered } from '../../errors/query-boundary.js';
 import { useShortcuts } from '../../keyboard/shortcuts.js';
 import { CALM_REFRESH_MS, useRefresh } from '../../live/refresh.js';
-import { pagesBeside, useCursorPages } from '../cursor-pages.js';
-import { QueueFilter } from '../jobs/queue-filter.js';
+import { QueueFilter } from '../jobs/filter/queue-filter.js';
 import { SelectableJobs } from '../jobs/selectable-jobs.js';
+import { pagesBeside, useCursorPages } from '../pagination.js';
 import { RedriveButton, useRedriveIfAllowed } from '../redrive/redrive-button.js';
 import { redriveText } from '../redrive/redrive-text.js';
 import { paramOf, withParams } from '../search-params.js';
 import { DeadGroups } from './dead-groups.js';
 import { DeadTabs } from './dead-tabs.js';
 import { deadText } from './dead-text.js';
-import { NoneDead } from './none-dead.js';
+import { NoneDead } from './empty-states.js';
 
 const REDRIVE_ALL_KEY = 'R';
 

@@ -1,7 +1,7 @@
 import { Link, useLocation, useSearch } from 'wouter';
 import { useFeature } from '../../api/meta.js';
 import { classNames } from '../../components/class-names.js';
-import tabs from '../jobs/state-tabs.module.css';
+import tabs from '../jobs/filter/state-tabs.module.css';
 import { withParams } from '../search-params.js';
 import { deadText } from './dead-text.js';
 

@@ -1,7 +1,7 @@
 import { Link } from 'wouter';
 import { useFeature } from '../../api/meta.js';
-import { EmptyState } from '../../components/empty-state.js';
-import { token } from '../jobs/filter-tokens.js';
+import { EmptyState } from '../../components/feedback/empty-state.js';
+import { token } from '../jobs/filter/filter-tokens.js';
 import { withParams } from '../search-params.js';
 import { deadText } from './dead-text.js';
 

@@ -1,7 +1,7 @@
 import { lazy, Suspense, useState } from 'react';
 import { useFeature } from '../../api/meta.js';
-import { missingFile } from '../../frame/missing-file.js';
-import { ActButton } from '../acts/act-button.js';
+import { missingFile } from '../../errors/chunk-load-error.js';
+import { ActButton } from '../actions/action-button.js';
 
 const EnqueueDialog = lazy(() => import('./enqueue-dialog.js').catch(missingFile));
 

@@ -1,5 +1,5 @@
 import type { EnqueueBody } from '@holdfast/contract';
-import { isPriority } from '../acts/priority-field.js';
+import { isPriority } from '../actions/priority-field.js';
 import { enqueueText } from './enqueue-text.js';
 
 /** The form's fields, as typed. */

@@ -1,7 +1,7 @@
 import type { EnqueueTarget } from '@holdfast/contract';
 import { type ChangeEvent, useId } from 'react';
-import { visibleText } from '../../format/hostile-text.js';
-import form from '../acts/act-form.module.css';
+import { visibleText } from '../../format/untrusted-text.js';
+import form from '../actions/action-form.module.css';
 import styles from './enqueue.module.css';
 import { enqueueText } from './enqueue-text.js';
 import type { JobDraft } from './job-draft.js';

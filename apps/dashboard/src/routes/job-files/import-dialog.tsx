@@ -1,11 +1,11 @@
 import type { ImportReport } from '@holdfast/contract';
 import { type ChangeEvent, useState } from 'react';
 import { IMPORT_BYTES_MAX, useImport, useImportPreview } from '../../api/imports.js';
-import { Dialog } from '../../components/dialog.js';
-import { showToast } from '../../components/toasts.js';
-import { ActForm, ReasonField } from '../acts/act-form.js';
-import form from '../acts/act-form.module.css';
-import { useAnsweredAct } from '../acts/answered-act.js';
+import { showToast } from '../../components/feedback/toasts.js';
+import { Dialog } from '../../components/overlays/dialog.js';
+import { ActForm, ReasonField } from '../actions/action-form.js';
+import form from '../actions/action-form.module.css';
+import { useAnsweredAct } from '../actions/use-submit-action.js';
 import { ImportPreview } from './import-preview.js';
 import { importText } from './import-text.js';
 import styles from './job-files.module.css';

@@ -1,8 +1,8 @@
 import type { ImportReport } from '@holdfast/contract';
 import type { ReactNode } from 'react';
-import { Banner } from '../../components/banner.js';
-import { VisibleText } from '../../components/visible-text.js';
-import form from '../acts/act-form.module.css';
+import { Banner } from '../../components/feedback/banner.js';
+import { VisibleText } from '../../components/text/visible-text.js';
+import form from '../actions/action-form.module.css';
 import { importText } from './import-text.js';
 import styles from './job-files.module.css';
 

@@ -1,9 +1,9 @@
 import { lazy, Suspense, useState } from 'react';
 import { useFeature } from '../../api/meta.js';
-import { PanelButton } from '../../components/panel-button.js';
-import { missingFile } from '../../frame/missing-file.js';
+import { PanelButton } from '../../components/overlays/popover-button.js';
+import { missingFile } from '../../errors/chunk-load-error.js';
 import { apiUrl, type QueryParameters } from '../../mount.js';
-import { ActButton } from '../acts/act-button.js';
+import { ActButton } from '../actions/action-button.js';
 import styles from './job-files.module.css';
 
 const ImportDialog = lazy(() => import('./import-dialog.js').catch(missingFile));

@@ -1,6 +1,6 @@
-import type { JobActKind } from '../../api/acts.js';
+import type { JobActKind } from '../../api/actions.js';
 import { formatCount, formatNoun } from '../../format/number.js';
-import { actWords } from '../acts/act-text.js';
+import { actWords } from '../actions/action-text.js';
 
 const matchingJobs = (total?: number) => `${total === undefined ? '' : `${formatCount(total)} `}matching jobs`;
 

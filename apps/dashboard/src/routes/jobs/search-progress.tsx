@@ -1,6 +1,6 @@
-import { Button } from '../../components/button.js';
-import { ProgressBar } from '../../components/progress-bar.js';
-import { visibleText } from '../../format/hostile-text.js';
+import { Button } from '../../components/controls/button.js';
+import { ProgressBar } from '../../components/feedback/progress-bar.js';
+import { visibleText } from '../../format/untrusted-text.js';
 import type { LongSearch } from './job-search.js';
 import { jobsText } from './jobs-text.js';
 import styles from './search-progress.module.css';

@@ -1,9 +1,9 @@
 import type { JobFilter, JobState, JobsResponse } from '@holdfast/contract';
 import type { ReactNode } from 'react';
-import type { CursorPages } from '../cursor-pages.js';
-import { BulkBar } from './bulk-bar.js';
-import { JobList } from './job-list.js';
-import { useJobSelection } from './selection.js';
+import type { CursorPages } from '../pagination.js';
+import { BulkBar } from './selection/bulk-bar.js';
+import { useJobSelection } from './selection/selection.js';
+import { JobList } from './table/job-list.js';
 
 interface SelectableJobsProps {
   readonly answer: JobsResponse;

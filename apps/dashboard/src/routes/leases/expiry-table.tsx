@@ -1,12 +1,12 @@
 import type { LeaseExpiry } from '@holdfast/contract';
 import { classNames } from '../../components/class-names.js';
-import { EndText } from '../../components/end-text.js';
-import { StateBadge } from '../../components/state-badge.js';
-import table from '../../components/table.module.css';
-import { Age } from '../../components/time-text.js';
-import { TwoLineText } from '../../components/two-line-text.js';
-import { visibleText } from '../../format/hostile-text.js';
+import { StateBadge } from '../../components/data/state-badge.js';
+import table from '../../components/data/table.module.css';
+import { EndText } from '../../components/text/middle-ellipsis.js';
+import { Age } from '../../components/text/relative-time.js';
+import { TwoLineText } from '../../components/text/two-line-text.js';
 import { formatDuration } from '../../format/time.js';
+import { visibleText } from '../../format/untrusted-text.js';
 import { JobCell } from './job-cell.js';
 import styles from './leases.module.css';
 import { leasesText } from './leases-text.js';

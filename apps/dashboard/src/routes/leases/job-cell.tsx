@@ -1,7 +1,7 @@
 import type { MouseEvent } from 'react';
 import { Link } from 'wouter';
-import { VisibleText } from '../../components/visible-text.js';
-import { useOpenJob } from '../job/open-job.js';
+import { VisibleText } from '../../components/text/visible-text.js';
+import { useOpenJob } from '../job-detail/open-job.js';
 import styles from './leases.module.css';
 
 interface JobCellProps {

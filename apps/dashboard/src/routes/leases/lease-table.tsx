@@ -1,18 +1,18 @@
 import type { LeaseRow } from '@holdfast/contract';
 import { type ReactNode, useRef, useState } from 'react';
 import { classNames } from '../../components/class-names.js';
-import { EndText } from '../../components/end-text.js';
-import { NewerNote } from '../../components/newer-note.js';
-import table from '../../components/table.module.css';
-import { Age } from '../../components/time-text.js';
-import { TwoLineText } from '../../components/two-line-text.js';
-import { visibleText } from '../../format/hostile-text.js';
+import table from '../../components/data/table.module.css';
+import { NewerNote } from '../../components/feedback/new-rows-notice.js';
+import { EndText } from '../../components/text/middle-ellipsis.js';
+import { Age } from '../../components/text/relative-time.js';
+import { TwoLineText } from '../../components/text/two-line-text.js';
+import { visibleText } from '../../format/untrusted-text.js';
 import { useFreshness } from '../../live/freshness.js';
-import { type SteadyRows, useSteadyRows } from '../../live/steady-rows.js';
+import { type SteadyRows, useSteadyRows } from '../../live/stable-rows.js';
 import { jobsText } from '../jobs/jobs-text.js';
-import { RowFrame } from '../row-frame.js';
+import { RowFrame } from '../live-table-container.js';
 import { JobCell } from './job-cell.js';
-import { LeaseEnd } from './lease-end.js';
+import { LeaseEnd } from './lease-countdown.js';
 import styles from './leases.module.css';
 import { leasesText } from './leases-text.js';
 

@@ -1,11 +1,11 @@
 import type { WorkerSummary } from '@holdfast/contract';
 import { classNames } from '../../components/class-names.js';
-import { EndText } from '../../components/end-text.js';
-import table from '../../components/table.module.css';
-import { VisibleText } from '../../components/visible-text.js';
-import { visibleText } from '../../format/hostile-text.js';
+import table from '../../components/data/table.module.css';
+import { EndText } from '../../components/text/middle-ellipsis.js';
+import { VisibleText } from '../../components/text/visible-text.js';
 import { formatCount } from '../../format/number.js';
 import { formatAge } from '../../format/time.js';
+import { visibleText } from '../../format/untrusted-text.js';
 import { useServerNow } from '../../live/server-now.js';
 import styles from './leases.module.css';
 import { leasesText } from './leases-text.js';

@@ -1,6 +1,6 @@
 import type { AttentionItem } from '@holdfast/contract';
-import { frameText } from '../../frame/frame-text.js';
-import { token } from '../jobs/filter-tokens.js';
+import { frameText } from '../../layout/layout-text.js';
+import { token } from '../jobs/filter/filter-tokens.js';
 import { queueHref } from '../queue/queue-href.js';
 import { overviewText } from './overview-text.js';
 

@@ -1,7 +1,7 @@
 import type { AttentionResponse } from '@holdfast/contract';
 import { cleanup, screen } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
-import { renderInPage } from '../../testing/in-page.js';
+import { renderInPage } from '../../testing/render-in-page.js';
 import { AttentionList } from './attention-list.js';
 
 afterEach(cleanup);

@@ -1,11 +1,11 @@
 import type { AttentionResponse } from '@holdfast/contract';
 import { useState } from 'react';
 import { Link } from 'wouter';
-import { Button } from '../../components/button.js';
 import { classNames } from '../../components/class-names.js';
+import { Button } from '../../components/controls/button.js';
 import { Icon } from '../../components/icon.js';
-import { VisibleText } from '../../components/visible-text.js';
-import { visibleText } from '../../format/hostile-text.js';
+import { VisibleText } from '../../components/text/visible-text.js';
+import { visibleText } from '../../format/untrusted-text.js';
 import { useServerNow } from '../../live/server-now.js';
 import { type AttentionLine, attentionKey, attentionLine } from './attention-line.js';
 import styles from './overview.module.css';

@@ -1,11 +1,11 @@
 import type { QueueSummary } from '@holdfast/contract';
-import { visibleText } from '../../format/hostile-text.js';
-import { PAGES } from '../../frame/pages.js';
+import { visibleText } from '../../format/untrusted-text.js';
+import { PAGES } from '../../layout/pages.js';
 import type { Theme } from '../../settings/theme.js';
-import type { ActRequest } from '../acts/acts-provider.js';
-import { token } from '../jobs/filter-tokens.js';
-import type { SavedView } from '../jobs/saved-views.js';
-import type { RedriveRequest } from '../redrive/redrive-request.js';
+import type { ActRequest } from '../actions/action-dialog-provider.js';
+import { token } from '../jobs/filter/filter-tokens.js';
+import type { SavedView } from '../jobs/views/saved-views.js';
+import type { RedriveRequest } from '../redrive/redrive-provider.js';
 import { paletteText } from './palette-text.js';
 
 export interface Command {

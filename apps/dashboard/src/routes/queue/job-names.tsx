@@ -1,8 +1,8 @@
 import type { QueueStatisticsResponse } from '@holdfast/contract';
 import { Link } from 'wouter';
 import { classNames } from '../../components/class-names.js';
-import table from '../../components/table.module.css';
-import { TwoLineText } from '../../components/two-line-text.js';
+import table from '../../components/data/table.module.css';
+import { TwoLineText } from '../../components/text/two-line-text.js';
 import { withParams } from '../search-params.js';
 import { Panel, useFirstRows } from './panel.js';
 import styles from './queue.module.css';

@@ -1,7 +1,7 @@
 import { type ReactNode, useId, useState } from 'react';
-import { Button } from '../../components/button.js';
 import { classNames } from '../../components/class-names.js';
-import table from '../../components/table.module.css';
+import { Button } from '../../components/controls/button.js';
+import table from '../../components/data/table.module.css';
 import styles from './queue.module.css';
 import { queueText } from './queue-text.js';
 

@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
 import { useFeature, useIsMetaAwaited } from '../../api/meta.js';
 import { workersQuery } from '../../api/workers.js';
-import { Skeleton } from '../../components/skeleton.js';
-import { Answered } from '../../frame/answered.js';
+import { Skeleton } from '../../components/feedback/skeleton.js';
+import { Answered } from '../../errors/query-boundary.js';
 import { CALM_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { WorkerTable } from '../leases/worker-table.js';
 import { Panel } from './panel.js';

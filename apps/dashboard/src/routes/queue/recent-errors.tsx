@@ -1,8 +1,8 @@
 import type { QueueStatisticsResponse, QueueSummary } from '@holdfast/contract';
 import { Link } from 'wouter';
-import { Age } from '../../components/time-text.js';
-import { TwoLineText } from '../../components/two-line-text.js';
-import { VisibleText } from '../../components/visible-text.js';
+import { Age } from '../../components/text/relative-time.js';
+import { TwoLineText } from '../../components/text/two-line-text.js';
+import { VisibleText } from '../../components/text/visible-text.js';
 import { withParams } from '../search-params.js';
 import { Panel, useFirstRows } from './panel.js';
 import styles from './queue.module.css';

@@ -1,6 +1,6 @@
 import type { QueueStatisticsResponse } from '@holdfast/contract';
 import { classNames } from '../../components/class-names.js';
-import table from '../../components/table.module.css';
+import table from '../../components/data/table.module.css';
 import { formatDuration } from '../../format/time.js';
 import { Panel } from './panel.js';
 import styles from './queue.module.css';

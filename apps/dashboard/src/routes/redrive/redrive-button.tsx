@@ -1,6 +1,6 @@
-import type { ButtonProps } from '../../components/button.js';
-import { ActButton, useRefusal } from '../acts/act-button.js';
-import { type RedriveRequest, useAskToRedrive } from './redrive-request.js';
+import type { ButtonProps } from '../../components/controls/button.js';
+import { ActButton, useRefusal } from '../actions/action-button.js';
+import { type RedriveRequest, useAskToRedrive } from './redrive-provider.js';
 
 interface RedriveButtonProps {
   readonly request: RedriveRequest;

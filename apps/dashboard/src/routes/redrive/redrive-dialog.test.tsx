@@ -2,10 +2,10 @@ import type { QueueSummary, RedrivesResponse } from '@holdfast/contract';
 import { cleanup, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
-import { type AskedRequest, answerRequests } from '../../testing/answering.js';
-import { renderInPage } from '../../testing/in-page.js';
+import { type AskedRequest, answerRequests } from '../../testing/mock-api.js';
+import { renderInPage } from '../../testing/render-in-page.js';
 import { RedriveButton } from './redrive-button.js';
-import type { RedriveRequest } from './redrive-request.js';
+import type { RedriveRequest } from './redrive-provider.js';
 
 afterEach(() => {
   cleanup();

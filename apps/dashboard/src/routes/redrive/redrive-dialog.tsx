@@ -3,15 +3,15 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { overviewQuery } from '../../api/overview.js';
 import { useRedrive } from '../../api/redrives.js';
-import { Dialog } from '../../components/dialog.js';
-import { showToast } from '../../components/toasts.js';
-import { VisibleText } from '../../components/visible-text.js';
-import { visibleText } from '../../format/hostile-text.js';
+import { showToast } from '../../components/feedback/toasts.js';
+import { Dialog } from '../../components/overlays/dialog.js';
+import { VisibleText } from '../../components/text/visible-text.js';
+import { visibleText } from '../../format/untrusted-text.js';
 import { FAST_REFRESH_MS, useRefresh } from '../../live/refresh.js';
-import { ActForm, ReasonField } from '../acts/act-form.js';
-import { useAnsweredAct } from '../acts/answered-act.js';
+import { ActForm, ReasonField } from '../actions/action-form.js';
+import { useAnsweredAct } from '../actions/use-submit-action.js';
 import styles from './redrive-dialog.module.css';
-import type { RedriveRequest } from './redrive-request.js';
+import type { RedriveRequest } from './redrive-provider.js';
 import { redriveText } from './redrive-text.js';
 
 interface RedriveDialogProps {

@@ -1,7 +1,7 @@
 import type { ActionOutcome } from '@holdfast/contract';
 import { formatCount, formatNoun } from '../../format/number.js';
 import { stateLabel } from '../../format/state-label.js';
-import { actWords } from '../acts/act-text.js';
+import { actWords } from '../actions/action-text.js';
 
 export const redriveText = {
   titleOne: 'Retry this job',

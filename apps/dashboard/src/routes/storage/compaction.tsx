@@ -1,9 +1,9 @@
 import type { CompactionReport } from '@holdfast/contract';
 import type { ReactNode } from 'react';
-import { Banner } from '../../components/banner.js';
-import { VisibleText } from '../../components/visible-text.js';
+import { Banner } from '../../components/feedback/banner.js';
+import { VisibleText } from '../../components/text/visible-text.js';
 import { formatBytes, formatCount } from '../../format/number.js';
-import { Moment } from '../job/job-facts.js';
+import { Moment } from '../job-detail/job-properties.js';
 import styles from './recovery.module.css';
 import { storageText } from './storage-text.js';
 

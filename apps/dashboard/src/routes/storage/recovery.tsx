@@ -1,6 +1,6 @@
 import type { RecoveryReport, StorageResponse } from '@holdfast/contract';
-import { CopyButton } from '../../components/copy-button.js';
-import { VisibleText } from '../../components/visible-text.js';
+import { CopyButton } from '../../components/controls/copy-button.js';
+import { VisibleText } from '../../components/text/visible-text.js';
 import { formatBytes, formatCount } from '../../format/number.js';
 import { formatDateTime, formatDuration } from '../../format/time.js';
 import styles from './recovery.module.css';

@@ -1,9 +1,9 @@
 import type { SegmentReport, StorageReport } from '@holdfast/contract';
 import { classNames } from '../../components/class-names.js';
-import table from '../../components/table.module.css';
-import { VisibleText } from '../../components/visible-text.js';
-import { visibleText } from '../../format/hostile-text.js';
+import table from '../../components/data/table.module.css';
+import { VisibleText } from '../../components/text/visible-text.js';
 import { formatBytes } from '../../format/number.js';
+import { visibleText } from '../../format/untrusted-text.js';
 import styles from './segments.module.css';
 import { storageText } from './storage-text.js';
 

@@ -2,18 +2,18 @@ import type { StorageResponse } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
 import { useFeature, useReadOnly } from '../../api/meta.js';
 import { storageQuery } from '../../api/storage.js';
+import { Skeleton } from '../../components/feedback/skeleton.js';
 import { PageHeader } from '../../components/page-header.js';
-import { Skeleton } from '../../components/skeleton.js';
-import { Answered } from '../../frame/answered.js';
+import { Answered } from '../../errors/query-boundary.js';
 import { CALM_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { CommitChart, LatencyChart } from './charts.js';
 import { Compaction } from './compaction.js';
-import { DatabaseFigures } from './database-figures.js';
-import { Heatmaps } from './heatmaps.js';
+import { DatabaseFigures } from './database-stats.js';
+import { Heatmaps } from './heatmap/heatmaps.js';
 import { Recovery } from './recovery.js';
 import { Segments } from './segments.js';
 import styles from './storage.module.css';
-import { StorageFigures } from './storage-figures.js';
+import { StorageFigures } from './storage-stats.js';
 import { storageText } from './storage-text.js';
 
 export default function StoragePage() {

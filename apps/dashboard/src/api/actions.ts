@@ -1,0 +1,71 @@
+import type {
+  CloneBody,
+  CloneResponse,
+  JobActionResponse,
+  QueuePauseBody,
+  QueuePauseResponse,
+  QueueResumeBody,
+  QueueResumeResponse,
+} from '@holdfast/contract';
+import { notifyManager, type QueryClient, useMutation, useQueryClient } from '@tanstack/react-query';
+import { releaseRows } from '../live/row-order-reset.js';
+import { postJson } from './http.js';
+
+/** Actions change neither the user's role (`meta`) nor a bulk plan, which is a snapshot. */
+const KEPT = ['meta', 'plan'];
+
+/** The actions on a single job, as the API names them. */
+export type JobActKind = 'redrive' | 'runNow' | 'cancel' | 'remove' | 'reprioritise' | 'transfer';
+
+export interface JobAct {
+  readonly id: string;
+  readonly act: JobActKind;
+  readonly reason?: string;
+  readonly priority?: number;
+  /** The destination queue of a transfer. */
+  readonly queue?: string;
+}
+
+/** Applies an action to one job, then refetches the job lists and counts. */
+export function useJobAct() {
+  const client = useQueryClient();
+  return useMutation({
+    mutationFn: ({ id, act, ...body }: JobAct) => postJson<JobActionResponse>(['jobs', id, 'acts', act], body),
+    onSettled: () => askAgain(client),
+  });
+}
+
+export function useClone() {
+  const client = useQueryClient();
+  return useMutation({
+    mutationFn: ({ id, ...body }: CloneBody & { readonly id: string }) =>
+      postJson<CloneResponse>(['jobs', id, 'acts', 'clone'], body),
+    onSettled: () => askAgain(client),
+  });
+}
+
+export function usePauseQueue() {
+  const client = useQueryClient();
+  return useMutation({
+    mutationFn: (body: QueuePauseBody) => postJson<QueuePauseResponse>(['queues', 'pause'], body),
+    onSettled: () => askAgain(client),
+  });
+}
+
+export function useResumeQueue() {
+  const client = useQueryClient();
+  return useMutation({
+    mutationFn: (body: QueueResumeBody) => postJson<QueueResumeResponse>(['queues', 'resume'], body),
+    onSettled: () => askAgain(client),
+  });
+}
+
+/**
+ * Refetches every query that an action may have changed, then re-sorts frozen lists. Does not wait for the refetch, so
+ * that the result of the action can be shown at once.
+ */
+export function askAgain(client: QueryClient): void {
+  const lists = client.invalidateQueries({ predicate: ({ queryKey }) => !KEPT.includes(String(queryKey[0])) });
+  // Scheduled after observers have received the new data. Any earlier, a list would freeze its old rows again.
+  void lists.then(() => notifyManager.schedule(releaseRows));
+}

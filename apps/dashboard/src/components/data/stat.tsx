@@ -1,0 +1,36 @@
+import type { ReactNode } from 'react';
+import { classNames } from '../class-names.js';
+import styles from './stat.module.css';
+
+interface FigureProps {
+  readonly label: string;
+  readonly value: ReactNode;
+  readonly note?: ReactNode;
+  readonly chart?: ReactNode;
+  readonly tone?: 'danger' | 'caution' | undefined;
+}
+
+/** A labelled number with an optional sparkline. Must be a child of `StatGroup`. */
+export function Figure({ label, value, note, chart, tone }: FigureProps) {
+  return (
+    <div className={styles.figure}>
+      <dt className={styles.label}>{label}</dt>
+      <dd className={styles.body}>
+        <span className={classNames(styles.value, tone && styles[tone])}>{value}</span>
+        {note !== undefined && <span className={styles.note}>{note}</span>}
+        {chart !== undefined && <span className={styles.chart}>{chart}</span>}
+      </dd>
+    </div>
+  );
+}
+
+interface FiguresProps {
+  readonly children: ReactNode;
+  /** The number of columns in wide windows. Narrow windows always have two. */
+  readonly columns: 'three' | 'four' | 'five';
+  readonly dimmed: boolean;
+}
+
+export function Figures({ children, columns, dimmed }: FiguresProps) {
+  return <dl className={classNames(styles.figures, styles[columns], dimmed && styles.dimmed)}>{children}</dl>;
+}

@@ -1,0 +1,25 @@
+import type { JobState } from '@holdfast/contract';
+import { stateLabel } from '../../format/state-label.js';
+import { classNames } from '../class-names.js';
+import { Icon } from '../icon.js';
+import styles from './state-badge.module.css';
+
+/** A job state, plus `retrying` for a scheduled job that has already been attempted. */
+export type ShownState = JobState | 'retrying';
+
+export function shownState(job: { readonly state: JobState; readonly attempts: number }): ShownState {
+  return job.state === 'scheduled' && job.attempts > 0 ? 'retrying' : job.state;
+}
+
+/**
+ * Shows the state by icon, text and colour, so it does not depend on colour alone. All badges are filled, so they
+ * align.
+ */
+export function StateBadge({ state }: { readonly state: ShownState }) {
+  return (
+    <span className={classNames(styles.badge, styles[state])}>
+      <Icon name={state} size={13} />
+      {stateLabel(state)}
+    </span>
+  );
+}

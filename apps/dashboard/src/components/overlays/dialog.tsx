@@ -1,0 +1,61 @@
+import { Dialog as Radix } from 'radix-ui';
+import { type ReactNode, useRef } from 'react';
+import { classNames } from '../class-names.js';
+import { Button } from '../controls/button.js';
+import { Icon } from '../icon.js';
+import styles from './dialog.module.css';
+
+interface DialogProps {
+  readonly open: boolean;
+  readonly title: string;
+  readonly closeLabel: string;
+  readonly onClose: () => void;
+  readonly children: ReactNode;
+  readonly wide?: boolean;
+}
+
+/**
+ * A modal dialog that traps focus, closes on Escape and restores focus. It has its own backdrop because Radix's overlay
+ * locks scrolling by injecting a style sheet, which the Content Security Policy forbids.
+ */
+export function Dialog({ open, title, closeLabel, onClose, children, wide = false }: DialogProps) {
+  const giveFocusBack = useOpener(open);
+  return (
+    <Radix.Root open={open} onOpenChange={(next) => !next && onClose()}>
+      <Radix.Portal>
+        <div className={styles.backdrop} />
+        <Radix.Content
+          className={classNames(styles.content, wide && styles.wide)}
+          aria-describedby={undefined}
+          onCloseAutoFocus={giveFocusBack}
+        >
+          <header className={styles.header}>
+            <Radix.Title className={styles.title}>{title}</Radix.Title>
+            <Radix.Close asChild>
+              <Button look="quiet" size="small" square aria-label={closeLabel}>
+                <Icon name="close" />
+              </Button>
+            </Radix.Close>
+          </header>
+          {children}
+        </Radix.Content>
+      </Radix.Portal>
+    </Radix.Root>
+  );
+}
+
+/**
+ * Returns an `onCloseAutoFocus` handler that refocuses the element that had focus when the dialog opened, or `<main>`
+ * if that element is gone. Dialogs also open from shortcuts, so there is not always a trigger button.
+ */
+export function useOpener(open: boolean): (event: Event) => void {
+  const wasOpen = useRef(false);
+  const opener = useRef<Element>(null);
+  if (open && !wasOpen.current) opener.current = document.activeElement;
+  wasOpen.current = open;
+  return (event) => {
+    event.preventDefault();
+    const target = opener.current?.isConnected === true ? opener.current : document.querySelector('main');
+    if (target instanceof HTMLElement) target.focus();
+  };
+}

@@ -1,0 +1,66 @@
+import { type FocusEvent, type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react';
+import { Button } from '../controls/button.js';
+import { Icon } from '../icon.js';
+import styles from './popover-button.module.css';
+
+interface PanelButtonProps {
+  readonly label: string;
+  /** The accessible name of the popover. */
+  readonly title: string;
+  readonly children: (close: () => void) => ReactNode;
+}
+
+/** A button that opens a popover. Escape, a click outside or moving focus away closes it. */
+export function PanelButton({ label, title, children }: PanelButtonProps) {
+  const [open, setOpen] = useState(false);
+  const frame = useRef<HTMLDivElement>(null);
+  const button = useRef<HTMLButtonElement>(null);
+  const panelId = useId();
+  const close = () => {
+    setOpen(false);
+    button.current?.focus();
+  };
+  usePressElsewhere(frame.current, open, () => setOpen(false));
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key !== 'Escape' || !open) return;
+    // Keeps the Escape shortcut from also closing the job panel or clearing the selection.
+    event.preventDefault();
+    close();
+  };
+  const onBlur = ({ relatedTarget }: FocusEvent) => {
+    if (relatedTarget !== null && frame.current?.contains(relatedTarget) === false) setOpen(false);
+  };
+  return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: handles events that bubble from its children.
+    <div ref={frame} className={styles.frame} onKeyDown={onKeyDown} onBlur={onBlur}>
+      <Button
+        ref={button}
+        look="quiet"
+        size="small"
+        aria-expanded={open}
+        aria-controls={open ? panelId : undefined}
+        onClick={() => setOpen(!open)}
+      >
+        {label}
+        <Icon name="down" size={10} />
+      </Button>
+      {open && (
+        <section id={panelId} aria-label={title} className={styles.panel}>
+          {children(close)}
+        </section>
+      )}
+    </div>
+  );
+}
+
+/** Clicking an element that cannot take focus gives `onBlur` no target, so outside clicks need their own listener. */
+function usePressElsewhere(frame: HTMLElement | null, open: boolean, onPress: () => void): void {
+  useEffect(() => {
+    if (!open) return undefined;
+    const hear = ({ target }: PointerEvent) => {
+      if (target instanceof Node && frame?.contains(target) === false) onPress();
+    };
+    document.addEventListener('pointerdown', hear);
+    return () => document.removeEventListener('pointerdown', hear);
+  });
+}

@@ -1,0 +1,38 @@
+import { Component, type ReactNode } from 'react';
+import { MissingFileError } from './chunk-load-error.js';
+import { WholeProblem } from './error-view.js';
+
+interface ErrorBoundaryProps {
+  /** The current path. Navigating to another page clears the error. */
+  readonly page: string;
+  readonly children: ReactNode;
+}
+
+interface BoundaryState {
+  readonly error: Error | undefined;
+  readonly page: string | undefined;
+}
+
+/** Contains a rendering error to the page, so that navigation keeps working and the user can retry. */
+export class ErrorBoundary extends Component<ErrorBoundaryProps, BoundaryState> {
+  override state: BoundaryState = { error: undefined, page: undefined };
+
+  static getDerivedStateFromError(thrown: unknown) {
+    return { error: thrown instanceof Error ? thrown : new Error(String(thrown)) };
+  }
+
+  static getDerivedStateFromProps({ page }: ErrorBoundaryProps, state: BoundaryState) {
+    return page === state.page ? null : { page, error: undefined };
+  }
+
+  #retry(error: Error): void {
+    if (error instanceof MissingFileError) window.location.reload();
+    else this.setState({ error: undefined });
+  }
+
+  override render(): ReactNode {
+    const { error } = this.state;
+    if (error === undefined) return this.props.children;
+    return <WholeProblem heading="h1" error={error} onRetry={() => this.#retry(error)} />;
+  }
+}

@@ -1,0 +1,142 @@
+import type { AdminRole, BulkAction } from '@holdfast/contract';
+import type { JobActKind } from '../../api/actions.js';
+import { formatNoun } from '../../format/number.js';
+
+type Act = BulkAction['kind'];
+
+interface ActWords {
+  /** The button label. */
+  readonly verb: string;
+  /** The label while the action is in progress. */
+  readonly doing: string;
+  /** Completes "3 jobs …". */
+  readonly done: string;
+  /** Completes "3 can …". */
+  readonly can: string;
+  /** The effect, as explained in the confirmation dialog. */
+  readonly meaning: string;
+}
+
+export const actWords: Readonly<Record<Act, ActWords>> = {
+  redrive: {
+    verb: 'Retry',
+    doing: 'Retrying',
+    done: 'retried',
+    can: 'be retried',
+    meaning: 'Dead jobs become ready again and their attempt count restarts at 0. Their history is kept.',
+  },
+  runNow: {
+    verb: 'Run now',
+    doing: 'Promoting',
+    done: 'made ready',
+    can: 'run now',
+    meaning: 'Scheduled jobs become ready immediately, including those waiting for a retry.',
+  },
+  cancel: {
+    verb: 'Cancel',
+    doing: 'Cancelling',
+    done: 'cancelled',
+    can: 'be cancelled',
+    meaning:
+      'Cancelled jobs do not run again. Running handlers are signalled to stop, and their results are discarded.',
+  },
+  remove: {
+    verb: 'Delete',
+    doing: 'Deleting',
+    done: 'deleted',
+    can: 'be deleted',
+    meaning: 'The jobs are permanently deleted, with their payloads and history.',
+  },
+  drain: {
+    verb: 'Drain',
+    doing: 'Draining',
+    done: 'cancelled',
+    can: 'be cancelled',
+    meaning: 'All ready and scheduled jobs in the queue are cancelled. Running jobs continue.',
+  },
+  transfer: {
+    verb: 'Move',
+    doing: 'Moving',
+    done: 'moved to another queue',
+    can: 'be moved',
+    meaning: 'Scheduled and ready jobs move to another queue and keep their order. Their dedupe keys are released.',
+  },
+  reprioritise: {
+    verb: 'Change priority',
+    doing: 'Changing the priority of',
+    done: 'reprioritised',
+    can: 'be reprioritised',
+    meaning: 'Jobs with a lower number run first. 0 is the highest priority.',
+  },
+};
+
+export const actText = {
+  close: 'Close',
+  back: 'Go back',
+  keepJob: 'Keep job',
+  reason: 'Reason (optional)',
+  reasonNeeded: 'Reason',
+  reasonPlaceholder: 'Saved in the audit trail',
+  priority: 'Priority (0 is highest)',
+  toQueue: 'Destination queue',
+  queueFirst: 'Choose a destination queue.',
+  sameQueue: 'The job is already in that queue.',
+  newQueue: 'This queue does not exist yet and will be created.',
+  notApplied: 'The action failed',
+  undecided: 'The outcome is unknown',
+  lookFirst: 'Check Activity before you try again: it lists every action and its outcome.',
+  tryAgain: 'It is safe to try again in this dialog: the action is applied only once.',
+  roleUnknown: 'Your permissions have not loaded yet.',
+  readOnly: 'This dashboard is read-only. See the banner above.',
+  needsRole: (needed: AdminRole, role: AdminRole) => `Requires the ${needed} role. Your role is ${role}.`,
+  oneJob: {
+    redrive: 'Retry this job',
+    runNow: 'Run this job now',
+    cancel: 'Cancel this job',
+    remove: 'Delete this job',
+    reprioritise: 'Change the priority of this job',
+    transfer: 'Move this job to another queue',
+  } satisfies Record<JobActKind, string>,
+  /** A button labelled only "Cancel" would read as closing the dialog. */
+  oneVerb: (act: JobActKind) => (act === 'cancel' ? 'Cancel job' : actWords[act].verb),
+  oneMeaning: {
+    redrive: 'The job becomes ready again and its attempt count restarts at 0. Its history is kept.',
+    runNow: 'The job skips its remaining delay and becomes ready immediately.',
+    cancel:
+      'The job will not run again. If it is running, its handler is signalled to stop, and its result is discarded.',
+    remove: 'The job is permanently deleted, with its payload and history.',
+    reprioritise: 'Jobs with a lower number run first.',
+    transfer: 'The job keeps its priority and age in the new queue. Its dedupe key is released.',
+  } satisfies Record<JobActKind, string>,
+  doneOne: (act: JobActKind) => `1 job ${actWords[act].done}`,
+  busy: 'Working…',
+  editShort: 'Clone',
+  cloneTitle: 'Clone this job',
+  cloneMeaning:
+    'Enqueues a new job with the payload below, linked to this one. Attempts start at 0. The original is unchanged.',
+  payload: 'Payload',
+  notJson: (problem: string) => `Invalid JSON: ${problem}`,
+  changed: (from: number, to: number) => `${formatNoun(from, 'line')} before, ${formatNoun(to, 'line')} now`,
+  unchanged: 'No changes: the copy will have the same payload.',
+  truncated: 'Only part of this payload is shown, so it cannot be edited here.',
+  clone: 'Enqueue the copy',
+  cloned: (id: string) => `Enqueued as job ${id}`,
+  pauseTitle: (queue: string) => `Pause ${queue}`,
+  pauseMeaning: 'Workers stop claiming jobs from this queue. Running jobs continue.',
+  pauseFor: 'Duration',
+  pauseSpans: [
+    ['', 'Until resumed'],
+    ['900000', '15 minutes'],
+    ['3600000', '1 hour'],
+    ['14400000', '4 hours'],
+    ['86400000', '1 day'],
+  ] as const,
+  pause: 'Pause',
+  resume: 'Resume',
+  pauseQueue: (queue: string) => `Pause ${queue}`,
+  resumeQueue: (queue: string) => `Resume ${queue}`,
+  paused: (queue: string) => `${queue} paused`,
+  resumed: (queue: string) => `${queue} resumed`,
+  wasNotPaused: (queue: string) => `${queue} was not paused`,
+  undo: 'Undo',
+} as const;

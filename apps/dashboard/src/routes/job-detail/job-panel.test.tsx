@@ -1,0 +1,62 @@
+import { cleanup, screen } from '@testing-library/react';
+import { afterEach, expect, it, vi } from 'vitest';
+import { useFreshness } from '../../live/freshness.js';
+import { deadJob } from '../../testing/job-samples.js';
+import { answerRequests } from '../../testing/mock-api.js';
+import { refreshPage } from '../../testing/refresh-page.js';
+import { renderInPage } from '../../testing/render-in-page.js';
+import { JobPanel } from './job-panel.js';
+
+afterEach(() => {
+  cleanup();
+  vi.unstubAllGlobals();
+});
+
+function jobAfter(...attempts: number[]) {
+  const attemptLog = attempts.map((attempt) => ({
+    ...{ attempt, startedAtMs: attempt, worker: 'w', outcome: 'failed' },
+    error: { class: 'Error', message: 'no', stack: `stack ${attempt}` },
+  }));
+  const payload = { encoding: 'text', text: '{}', bytes: 2 };
+  return { body: { job: { ...deadJob({ id: 'a' }), payload, acts: [], attemptLog } } };
+}
+
+function Freshness() {
+  return <output aria-label="freshness">{useFreshness().kind}</output>;
+}
+
+function Page() {
+  return (
+    <>
+      <Freshness />
+      <JobPanel id="a" onClose={() => {}} />
+    </>
+  );
+}
+
+it('keeps a stack trace expanded when the next attempt arrives', async () => {
+  const job = vi.fn().mockReturnValueOnce(jobAfter(1)).mockReturnValue(jobAfter(1, 2));
+  answerRequests({ 'GET jobs/a': job });
+  const { client } = renderInPage(<Page />);
+  await screen.findByText('stack 1');
+  await refreshPage(client);
+  expect(screen.getAllByText(/^stack \d/).map((stack) => stack.closest('details')?.open)).toEqual([true, true]);
+});
+
+it('hides the actions of an open job that was deleted, and does not mark the page stale', async () => {
+  const job = vi.fn().mockReturnValueOnce(jobAfter(1)).mockReturnValue({ status: 404, body: {} });
+  answerRequests({ 'GET jobs/a': job });
+  const { client } = renderInPage(<Page />);
+  await screen.findByRole('button', { name: /^Retry/ });
+  await refreshPage(client);
+  expect(screen.queryByRole('button', { name: /^Retry/ })).toBeNull();
+  expect(screen.getByLabelText('freshness').textContent).toBe('waiting');
+  expect(screen.queryByText('stack 1')).not.toBeNull();
+});
+
+it('says that a result was not saved', async () => {
+  const job = { ...jobAfter().body.job, state: 'completed', resultLost: true };
+  answerRequests({ 'GET jobs/a': () => ({ body: { job } }) });
+  renderInPage(<Page />);
+  expect(await screen.findByText('Not saved: the result could not be stored, or the disk was full')).not.toBeNull();
+});

@@ -1,0 +1,127 @@
+import type { JobResponse } from '@holdfast/contract';
+import { useQuery } from '@tanstack/react-query';
+import { type RefObject, useEffect, useRef } from 'react';
+import { jobQuery } from '../../api/jobs.js';
+import { useActs } from '../../api/meta.js';
+import { isMissing } from '../../api/problem.js';
+import { Button } from '../../components/controls/button.js';
+import { CopyButton } from '../../components/controls/copy-button.js';
+import { PayloadView } from '../../components/data/payload-view.js';
+import { StateBadge, shownState } from '../../components/data/state-badge.js';
+import { EmptyState } from '../../components/feedback/empty-state.js';
+import { Skeleton } from '../../components/feedback/skeleton.js';
+import { Icon } from '../../components/icon.js';
+import { VisibleText } from '../../components/text/visible-text.js';
+import { Answered } from '../../errors/query-boundary.js';
+import { useShortcuts } from '../../keyboard/shortcuts.js';
+import { FAST_REFRESH_MS, useRefresh } from '../../live/refresh.js';
+import { apiUrl } from '../../mount.js';
+import { JobActBar } from './job-action-bar.js';
+import { JobHeaders } from './job-headers.js';
+import styles from './job-panel.module.css';
+import { JobFacts } from './job-properties.js';
+import { jobText } from './job-text.js';
+import { JobTimeline } from './job-timeline.js';
+import { Why } from './status-explanation.js';
+
+interface JobPanelProps {
+  readonly id: string;
+  readonly onClose: () => void;
+}
+
+/** The details of one job, shown beside its list. Takes focus when it opens. */
+export function JobPanel({ id, onClose }: JobPanelProps) {
+  const job = useQuery(jobQuery(id, useRefresh(FAST_REFRESH_MS)));
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => heading.current?.focus(), []);
+  useShortcuts({ Escape: onClose });
+  return (
+    <aside className={styles.panel} aria-label={jobText.panel}>
+      <PanelHeader id={id} job={isMissing(job.error) ? undefined : job.data?.job} heading={heading} onClose={onClose} />
+      <div className={styles.body}>
+        <Answered
+          key={id}
+          query={job}
+          loading={<Skeleton rows={6} label={jobText.loading} />}
+          missing={<EmptyState title={jobText.missingTitle}>{jobText.missingNote}</EmptyState>}
+        >
+          {(answer) => <JobDetails answer={answer} />}
+        </Answered>
+      </div>
+    </aside>
+  );
+}
+
+interface PanelHeaderProps extends JobPanelProps {
+  readonly job: JobResponse['job'] | undefined;
+  readonly heading: RefObject<HTMLHeadingElement | null>;
+}
+
+function PanelHeader({ id, job, heading, onClose }: PanelHeaderProps) {
+  return (
+    <header className={styles.header}>
+      <div className={styles.titleRow}>
+        <h2 ref={heading} tabIndex={-1} className={styles.name}>
+          <VisibleText text={job?.name ?? jobText.panel} />
+        </h2>
+        <Button look="quiet" size="small" square aria-label={jobText.close} onClick={onClose}>
+          <Icon name="close" />
+        </Button>
+      </div>
+      <div className={styles.idRow}>
+        {job !== undefined && <StateBadge state={shownState(job)} />}
+        <code className={styles.id}>
+          <VisibleText text={id} />
+        </code>
+        <CopyButton text={id} label={jobText.copyId} copiedLabel={jobText.copied} />
+      </div>
+      {job !== undefined && <JobActBar job={job} />}
+    </header>
+  );
+}
+
+function JobDetails({ answer }: { readonly answer: JobResponse }) {
+  const { job } = answer;
+  const acts = useActs();
+  const wholeAt = (part: 'payload' | 'result') =>
+    acts && job[part]?.truncated === true ? apiUrl(['jobs', job.id, part]).href : undefined;
+  return (
+    <>
+      {answer.why !== undefined && answer.why.length > 0 && <Why job={job} why={answer.why} />}
+      <JobFacts job={job} nowMs={answer.serverTimeMs} />
+      <JobTimeline job={job} cancelledRun={answer.cancelledRun} />
+      <div className={styles.section}>
+        <PayloadView
+          title={jobText.payload}
+          size={jobText.bytes(job.payload.bytes)}
+          payload={job.payload}
+          wholeAt={wholeAt('payload')}
+          text={jobText.payloadView}
+        />
+      </div>
+      {job.headers !== undefined && <JobHeaders headers={job.headers} />}
+      {job.result !== undefined && (
+        <div className={styles.section}>
+          <PayloadView
+            title={jobText.result}
+            size={jobText.bytes(job.result.bytes)}
+            payload={job.result}
+            wholeAt={wholeAt('result')}
+            text={jobText.payloadView}
+          />
+        </div>
+      )}
+      {job.record !== undefined && (
+        <div className={styles.section}>
+          <h3 className={styles.title}>{jobText.record}</h3>
+          <p className={styles.record}>
+            <code>
+              <VisibleText text={job.record.file} />
+            </code>{' '}
+            {jobText.recordAt(job.record.offset, job.record.bytes)}
+          </p>
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,45 @@
+import type { WhyReason } from '@holdfast/contract';
+import { expect, it } from 'vitest';
+import { whySentence } from './status-explanation-text.js';
+
+const NOW = Date.UTC(2026, 10, 30, 10);
+
+const reasons: readonly (readonly [WhyReason, RegExp])[] = [
+  [{ kind: 'storeDown', status: 'failed', detail: 'EIO' }, /^No jobs can be claimed \(store status: failed\)\. EIO$/],
+  [
+    { kind: 'queuePaused', actor: 'ada', reason: 'SMTP is down', sinceMs: NOW },
+    /paused by ada .* until it is resumed: SMTP is down$/,
+  ],
+  [{ kind: 'notDue', dueAtMs: NOW + 120_000 }, /^It is due in 2 min \(/],
+  [
+    { kind: 'retry', attempts: 2, maxAttempts: 5, dueAtMs: NOW - 1, error: { class: 'TimeoutError', message: 'slow' } },
+    /^Attempt 2 of 5 failed with TimeoutError: slow\. The next attempt is due now\.$/,
+  ],
+  [{ kind: 'noHandler', queueWorkers: 0 }, /^No worker is polling this queue/],
+  [{ kind: 'noHandler', queueWorkers: 2 }, /^This queue has 2 workers, but no handler for this job name\.$/],
+  [{ kind: 'workersBusy', workers: 1, busy: 10 }, /^The only worker that can run it is busy with 10 jobs\.$/],
+  [{ kind: 'behind', jobs: { value: 312, relation: 'atLeast' } }, /^It is waiting behind at least 312 ready jobs\.$/],
+  [{ kind: 'next' }, /^It is next in line/],
+  [
+    {
+      kind: 'leased',
+      worker: 'shop-a:1',
+      sinceMs: NOW - 61_000,
+      attempt: 1,
+      heartbeatAgeMs: 4_321,
+      remainingMs: 11_000,
+      // biome-ignore lint/suspicious/noThenProperty: the API defines this field name.
+      then: 'dead',
+    },
+    /^Running on shop-a:1 for 1 min, last heartbeat 4 s ago\. .* the job becomes a dead letter\.$/,
+  ],
+];
+
+it.each(reasons)('explains %j', (reason, sentence) => {
+  expect(whySentence(reason, NOW)).toMatch(sentence);
+});
+
+it('omits lease details for a read-only store', () => {
+  const leased = reasons.map(([reason]) => reason).find(({ kind }) => kind === 'leased');
+  expect(whySentence(leased!, NOW, false)).toBe('Running on shop-a:1 for 1 min.');
+});

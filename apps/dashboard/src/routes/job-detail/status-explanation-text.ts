@@ -1,0 +1,70 @@
+import type { WhyReason } from '@holdfast/contract';
+import { formatCount, formatNoun, formatTotal } from '../../format/number.js';
+import { formatAge, formatMoment } from '../../format/time.js';
+import { visibleText } from '../../format/untrusted-text.js';
+
+export const whyText = {
+  title: 'Why is it not running?',
+  running: 'Running',
+} as const;
+
+/** A reason as a sentence, timed by the server's clock. A read-only store does not know when leases end. */
+export function whySentence(reason: WhyReason, nowMs: number, endsKnown = true): string {
+  switch (reason.kind) {
+    case 'storeDown':
+      return `No jobs can be claimed (store status: ${reason.status}).${reason.detail === undefined ? '' : ` ${visibleText(reason.detail)}`}`;
+    case 'queuePaused':
+      return pausedSentence(reason, nowMs);
+    case 'notDue':
+      return `It is due ${moment(reason.dueAtMs, nowMs)}.`;
+    case 'retry':
+      return retrySentence(reason, nowMs);
+    case 'noHandler':
+      return reason.queueWorkers === 0
+        ? 'No worker is polling this queue. Check that one is running.'
+        : `This queue has ${formatNoun(reason.queueWorkers, 'worker')}, but no handler for this job name.`;
+    case 'workersBusy':
+      return `${reason.workers === 1 ? 'The only worker' : `All ${formatCount(reason.workers)} workers`} that can run it ${reason.workers === 1 ? 'is' : 'are'} busy with ${formatNoun(reason.busy, 'job')}.`;
+    case 'behind':
+      return `It is waiting behind ${formatTotal(reason.jobs)} ready ${reason.jobs.value === 1 ? 'job' : 'jobs'}.`;
+    case 'next':
+      return 'It is next in line.';
+    case 'leased':
+      return leasedSentence(reason, nowMs, endsKnown);
+    default:
+      return unknownReason(reason);
+  }
+}
+
+type Reason<Kind extends WhyReason['kind']> = Extract<WhyReason, { readonly kind: Kind }>;
+
+function pausedSentence({ actor, sinceMs, untilMs, reason }: Reason<'queuePaused'>, nowMs: number): string {
+  const until = untilMs === undefined ? 'until it is resumed' : `until ${formatMoment(untilMs, nowMs)}`;
+  const why = reason === undefined ? '' : `: ${visibleText(reason)}`;
+  return `Its queue was paused by ${visibleText(actor)} at ${formatMoment(sinceMs, nowMs)}, ${until}${why}`;
+}
+
+function retrySentence({ attempts, maxAttempts, dueAtMs, error }: Reason<'retry'>, nowMs: number): string {
+  const of = maxAttempts === null ? '' : ` of ${formatCount(maxAttempts)}`;
+  const why = error === undefined ? '' : ` with ${visibleText(error.class)}: ${visibleText(error.message)}`;
+  return `Attempt ${formatCount(attempts)}${of} failed${why}. The next attempt is due ${moment(dueAtMs, nowMs)}.`;
+}
+
+function leasedSentence(
+  { worker, sinceMs, heartbeatAgeMs, then }: Reason<'leased'>,
+  nowMs: number,
+  endsKnown: boolean,
+) {
+  if (!endsKnown) return `Running on ${visibleText(worker)} for ${formatAge(nowMs - sinceMs)}.`;
+  const end = then === 'dead' ? 'becomes a dead letter' : 'is retried';
+  return `Running on ${visibleText(worker)} for ${formatAge(nowMs - sinceMs)}, last heartbeat ${formatAge(heartbeatAgeMs)} ago. If the lease expires, the job ${end}.`;
+}
+
+function moment(atMs: number, nowMs: number): string {
+  return atMs <= nowMs ? 'now' : `in ${formatAge(atMs - nowMs)} (${formatMoment(atMs, nowMs)})`;
+}
+
+/** A newer server may send reasons that this dashboard does not know. */
+function unknownReason(reason: never): string {
+  return String((reason as { readonly kind: unknown }).kind);
+}

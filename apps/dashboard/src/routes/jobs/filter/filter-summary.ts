@@ -1,0 +1,31 @@
+import type { JobFilter } from '@holdfast/contract';
+import { formatDateTime } from '../../../format/time.js';
+import { jobsText } from '../jobs-text.js';
+
+type Phrases = { readonly [Field in keyof JobFilter]-?: (value: NonNullable<JobFilter[Field]>) => string };
+
+const PHRASES: Phrases = {
+  state: (state) => `state is ${jobsText.tab[state]}`,
+  queue: (queue) => `queue is “${queue}”`,
+  name: (name) => `name is “${name}”`,
+  id: (id) => `id matches ${id}`,
+  text: (text) => `payload, error or name contains “${text}”`,
+  errorText: (text) => `last error contains “${text}”`,
+  errorClass: (name) => `error class is ${name}`,
+  errorFingerprint: (group) => `error group is ${group}`,
+  attemptsMin: (count) => `attempts ≥ ${count}`,
+  enqueuedFromMs: (atMs) => `enqueued since ${formatDateTime(atMs)}`,
+  enqueuedBeforeMs: (atMs) => `enqueued before ${formatDateTime(atMs)}`,
+  updatedFromMs: (atMs) => `changed since ${formatDateTime(atMs)}`,
+  updatedBeforeMs: (atMs) => `changed before ${formatDateTime(atMs)}`,
+  payload: ({ path, value }) => `payload.${path} is “${value}”`,
+};
+
+/** Describes how the server interpreted a filter, so that users notice a misread word or date. */
+export function summaryOf(filter: JobFilter): string {
+  const phrases = Object.entries(PHRASES).flatMap(([field, phrase]) => {
+    const value = filter[field as keyof JobFilter];
+    return value === undefined ? [] : [phrase(value as never)];
+  });
+  return phrases.length === 0 ? '' : `Read as: ${phrases.join(' · ')}`;
+}

@@ -1,0 +1,59 @@
+import type { JobFilter, JobState, QueueSummary } from '@holdfast/contract';
+import { useLayoutEffect, useRef } from 'react';
+import { Link, useLocation } from 'wouter';
+import { classNames } from '../../../components/class-names.js';
+import { formatCount } from '../../../format/number.js';
+import { jobsText } from '../jobs-text.js';
+import { formatJobsSearch, isSearch, type JobsSearch, TAB_STATES, withState } from '../jobs-view.js';
+import styles from './state-tabs.module.css';
+
+interface StateTabsProps {
+  readonly view: JobsSearch;
+  /** The filter as the server parsed it. Absent while it is loading or invalid. */
+  readonly filter: JobFilter | undefined;
+  readonly queues: readonly QueueSummary[] | undefined;
+}
+
+/** Links rather than ARIA tabs, because each has a URL. Counts exist only for whole queues. */
+export function StateTabs({ view, filter, queues }: StateTabsProps) {
+  const [path] = useLocation();
+  const row = useRef<HTMLElement>(null);
+  const { state: active, queue: only } = filter ?? view;
+  const isCounted = view.name === undefined && (view.q === undefined || (filter && !filter.name && !isSearch(filter)));
+  const counted = isCounted ? queues?.filter(({ name }) => only === undefined || name === only) : undefined;
+  const hasCounts = counted !== undefined;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: both move the active tab.
+  useLayoutEffect(() => centreActiveTab(row.current), [active, hasCounts]);
+  const countOf = (state: JobState) => counted?.reduce((total, queue) => total + queue.counts[state], 0);
+  const all = counted === undefined ? undefined : TAB_STATES.reduce((total, state) => total + (countOf(state) ?? 0), 0);
+  const href = (state: JobState | undefined) => `${path}${formatJobsSearch(withState(view, state))}`;
+  return (
+    <nav ref={row} className={styles.tabs} aria-label={jobsText.tabs}>
+      <Tab href={href(undefined)} here={active === undefined} label={jobsText.tab.all} count={all} />
+      {TAB_STATES.map((state) => (
+        <Tab
+          key={state}
+          href={href(state)}
+          here={active === state}
+          label={jobsText.tab[state]}
+          count={countOf(state)}
+        />
+      ))}
+    </nav>
+  );
+}
+
+/** In a narrow window the tabs scroll. */
+function centreActiveTab(row: HTMLElement | null): void {
+  const tab = row?.querySelector<HTMLElement>('[aria-current]');
+  if (row && tab) row.scrollLeft = tab.offsetLeft + (tab.offsetWidth - row.clientWidth) / 2;
+}
+
+function Tab({ href, here, label, count }: { href: string; here: boolean; label: string; count: number | undefined }) {
+  return (
+    <Link href={href} aria-current={here ? 'true' : undefined} className={classNames(styles.tab, here && styles.here)}>
+      {label}
+      {count !== undefined && <span className={styles.count}>{formatCount(count)}</span>}
+    </Link>
+  );
+}

@@ -1,0 +1,87 @@
+import type { JobRow, JobsResponse } from '@holdfast/contract';
+import type { ReactNode } from 'react';
+import { classNames } from '../../../components/class-names.js';
+import { StateBadge, shownState } from '../../../components/data/state-badge.js';
+import table from '../../../components/data/table.module.css';
+import { EndText } from '../../../components/text/middle-ellipsis.js';
+import { Age } from '../../../components/text/relative-time.js';
+import { TwoLineText } from '../../../components/text/two-line-text.js';
+import { VisibleText } from '../../../components/text/visible-text.js';
+import { formatBytes, formatCount } from '../../../format/number.js';
+import { visibleText } from '../../../format/untrusted-text.js';
+import { jobsText } from '../jobs-text.js';
+import type { ChosenColumn, JobColumn } from './job-columns.js';
+import styles from './job-table.module.css';
+import { JobWhen } from './job-time.js';
+
+/** Right-aligned columns. */
+const NUMBERS: readonly JobColumn[] = ['attempt', 'priority', 'enqueued', 'when', 'size'];
+
+export function columnClass(column: JobColumn): string {
+  return classNames(styles[column], NUMBERS.includes(column) && table.number);
+}
+
+interface JobCellProps {
+  readonly column: ChosenColumn;
+  readonly row: JobsResponse['rows'][number];
+  /** The job has left the list, but its row is still shown. */
+  readonly gone: boolean;
+}
+
+export function JobCell({ column, row, gone }: JobCellProps) {
+  const quiet = column === 'queue' || column === 'worker' || column === 'preview';
+  return (
+    <td className={classNames(columnClass(column), quiet && table.muted)}>
+      {column === 'when' && gone ? <span className={table.muted}>{jobsText.gone}</span> : contentOf(column, row)}
+    </td>
+  );
+}
+
+function contentOf(column: ChosenColumn, row: JobsResponse['rows'][number]): ReactNode {
+  switch (column) {
+    case 'state':
+      return <StateBadge state={shownState(row)} />;
+    case 'queue':
+      return <TwoLineText text={row.queue} />;
+    case 'attempt':
+      return jobsText.attempts(row.attempts, row.maxAttempts);
+    case 'priority':
+      return formatCount(row.priority);
+    case 'enqueued':
+      return (
+        <>
+          <Age atMs={row.enqueuedAtMs} /> {jobsText.when.ago}
+        </>
+      );
+    case 'when':
+      return <JobWhen row={row} />;
+    case 'size':
+      return formatBytes(row.payloadBytes);
+    case 'worker':
+      return row.lease === undefined ? '–' : <EndText text={row.lease.worker} />;
+    case 'preview':
+      return <PayloadPreview text={row.payloadPreview} bytes={row.payloadBytes} />;
+    default:
+      return row.lastError === undefined ? null : <ErrorLine error={row.lastError} />;
+  }
+}
+
+function PayloadPreview({ text, bytes }: { readonly text: string | undefined; readonly bytes: number }) {
+  if (text === undefined) return formatBytes(bytes);
+  return (
+    <span className={styles.code} title={visibleText(text)}>
+      <VisibleText text={text} />
+    </span>
+  );
+}
+
+function ErrorLine({ error }: { readonly error: NonNullable<JobRow['lastError']> }) {
+  return (
+    <span title={visibleText(`${error.class}: ${error.message}`)}>
+      <span className={styles.class}>
+        <VisibleText text={error.class} />
+      </span>{' '}
+      <VisibleText text={error.message} />
+    </span>
+  );
+}

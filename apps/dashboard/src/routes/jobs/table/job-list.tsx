@@ -1,0 +1,122 @@
+import type { JobsResponse } from '@holdfast/contract';
+import { type ReactNode, type RefObject, useRef, useState } from 'react';
+import { PAGE_ROWS } from '../../../api/jobs.js';
+import table from '../../../components/data/table.module.css';
+import { EmptyState } from '../../../components/feedback/empty-state.js';
+import { NewerNote } from '../../../components/feedback/new-rows-notice.js';
+import { rowFocus } from '../../../keyboard/row-focus.js';
+import { useShortcuts } from '../../../keyboard/shortcuts.js';
+import { useFreshness } from '../../../live/freshness.js';
+import { useSteadyRows } from '../../../live/stable-rows.js';
+import { useOpenJob } from '../../job-detail/open-job.js';
+import { RowFrame } from '../../live-table-container.js';
+import { Pager, pagerText } from '../../pager.js';
+import type { CursorPages } from '../../pagination.js';
+import { jobsText } from '../jobs-text.js';
+import type { JobSelection } from '../selection/selection.js';
+import { SelectionBox, SelectPageBox } from '../selection/selection-box.js';
+import { JobTable } from './job-table.js';
+
+interface JobListProps {
+  readonly answer: JobsResponse;
+  /**
+   * Identifies the list and page. A frozen row order resets when it changes. Placeholder rows need a key of their own.
+   */
+  readonly family: string;
+  readonly label: string;
+  readonly pages: CursorPages;
+  readonly empty: ReactNode;
+  readonly selection?: JobSelection;
+  /** Shown above the table as long as it has rows, even removed ones, so that the rows do not shift. */
+  readonly bar?: ReactNode;
+  /** Pass `false` if all jobs in the list have the same state. */
+  readonly showState?: boolean;
+}
+
+/** The job table with pagination and keyboard navigation. Its row order freezes during hover and selection. */
+export function JobList({ answer, family, label, pages, empty, selection, bar, showState = true }: JobListProps) {
+  const frame = useRef<HTMLDivElement>(null);
+  const [pointed, setPointed] = useState(false);
+  const { openId, open, hrefOf } = useOpenJob();
+  const selected = (selection?.size ?? 0) > 0 || selection?.all === true;
+  const steady = useSteadyRows(family, answer.rows, pointed || selected);
+  const dimmed = useFreshness().kind === 'stale';
+  useRowShortcuts(frame, openId, open, selection);
+  const ids = steady.rows.map((row) => row.id);
+  if (ids.length === 0) {
+    return (
+      <>
+        {selected && bar}
+        <NoRows answer={answer} pages={pages} empty={empty} />
+      </>
+    );
+  }
+  return (
+    <>
+      {bar}
+      <RowFrame
+        ref={frame}
+        onPointed={setPointed}
+        note={steady.newer > 0 && <NewerNote label={jobsText.newer(steady.newer)} onShow={steady.release} />}
+      >
+        <JobTable
+          rows={steady.rows}
+          gone={steady.gone}
+          showState={showState}
+          label={label}
+          openId={openId}
+          hrefOf={hrefOf}
+          onOpen={open}
+          dimmed={dimmed}
+          {...(selection === undefined
+            ? {}
+            : {
+                selection: {
+                  head: <SelectPageBox ids={ids} selection={selection} />,
+                  cell: (row) => <SelectionBox id={row.id} ids={ids} selection={selection} />,
+                  has: selection.has,
+                },
+              })}
+        />
+      </RowFrame>
+      <ListPager answer={answer} pages={pages} />
+    </>
+  );
+}
+
+type Paged = Pick<JobListProps, 'answer' | 'pages'>;
+
+function NoRows({ answer, pages, empty }: Paged & Pick<JobListProps, 'empty'>) {
+  const isLater = pages.cursor !== undefined;
+  const isEnd = isLater && answer.next === undefined;
+  return (
+    <>
+      <div className={table.frame}>{isEnd ? <EmptyState title={pagerText.emptyPage} /> : empty}</div>
+      {(isLater || answer.next !== undefined) && <ListPager answer={answer} pages={pages} />}
+    </>
+  );
+}
+
+function ListPager({ answer, pages }: Paged) {
+  const { rows, next, total, scan } = answer;
+  return <Pager pages={pages} rows={rows.length} pageRows={PAGE_ROWS} next={next} total={total} scan={scan} />;
+}
+
+/** `j` and `k` move between rows. If the job panel is open, it follows the focus. `x` selects a row. */
+function useRowShortcuts(
+  frame: RefObject<HTMLDivElement | null>,
+  openId: string | undefined,
+  open: (id: string) => void,
+  selection: JobSelection | undefined,
+): void {
+  const rows = rowFocus(frame);
+  const move = (step: number) => {
+    const id = rows.move(step, openId);
+    if (openId !== undefined && id !== undefined) open(id);
+  };
+  const toggle = () => {
+    const id = rows.current() ?? openId;
+    if (id !== undefined) selection?.toggle(id);
+  };
+  useShortcuts({ j: () => move(1), k: () => move(-1), ...(selection === undefined ? {} : { x: toggle }) });
+}

@@ -1,0 +1,48 @@
+import { cleanup, screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { renderInPage } from '../../../testing/render-in-page.js';
+import type { JobsSearch } from '../jobs-view.js';
+import { savedViews } from './saved-views.js';
+import { ViewsButton } from './views-button.js';
+
+afterEach(cleanup);
+beforeEach(() => savedViews.set([]));
+
+const view: JobsSearch = { state: 'dead', q: 'payload.vip:true', cursor: 'page-3', job: 'abcde-1' };
+const SEARCH = '?state=dead&q=payload.vip%3Atrue';
+
+async function openViews(of: JobsSearch) {
+  const page = renderInPage(<ViewsButton view={of} />, '/jobs');
+  await userEvent.click(screen.getByRole('button', { expanded: false }));
+  return page;
+}
+
+it('saves a filter without its cursor and open job, and links to it', async () => {
+  await openViews(view);
+  await userEvent.type(screen.getByRole('textbox', { name: 'Save this view as' }), 'VIP that failed{Enter}');
+  expect(savedViews.get()).toEqual([{ name: 'VIP that failed', search: SEARCH }]);
+  expect(screen.getByRole('button', { name: 'VIP that failed' })).toBe(document.activeElement);
+  cleanup();
+
+  const { history } = await openViews({});
+  await userEvent.click(screen.getByRole('link', { name: 'VIP that failed' }));
+  expect(history.at(-1)).toBe(`/jobs${SEARCH}`);
+});
+
+it('overwrites a view with the same name, and deletes views', async () => {
+  savedViews.set([{ name: 'mine', search: '?queue=mail' }]);
+  await openViews(view);
+  await userEvent.type(screen.getByRole('textbox'), 'mine{Enter}');
+  expect(savedViews.get()).toEqual([{ name: 'mine', search: SEARCH }]);
+  await userEvent.click(screen.getByRole('button', { expanded: false }));
+  await userEvent.click(screen.getByRole('button', { name: 'Delete view mine' }));
+  expect(savedViews.get()).toEqual([]);
+});
+
+it('closes on Escape and restores focus', async () => {
+  await openViews(view);
+  await userEvent.keyboard('{Escape}');
+  expect(screen.queryByRole('textbox')).toBeNull();
+  expect(screen.getByRole('button', { name: 'Views' })).toBe(document.activeElement);
+});
