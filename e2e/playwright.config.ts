@@ -7,8 +7,8 @@ const chromium = installedChromium();
 const results = join(import.meta.dirname, '..', '.test-results');
 
 /**
- * Each over a store. Over PostgreSQL a run does what touches every page and every act; with `HOLDFAST_BROWSER_STORE=postgres` it does all there, and
- * what is about the log or about no store at all is skipped with that reason.
+ * One project per store. By default only the tests tagged @postgres also run on PostgreSQL. With
+ * `HOLDFAST_BROWSER_STORE=postgres` every test runs there, except those that need the log store.
  */
 const log = { name: 'log', use: { storeKind: 'log' } } as const;
 const postgres = { name: 'postgres', use: { storeKind: 'postgres' } } as const;
@@ -18,12 +18,12 @@ export default defineConfig<Fixtures>({
   projects: isAllOverPostgres ? [postgres] : [log, { ...postgres, grep: /@postgres/ }],
   testDir: 'browser',
   outputDir: join(results, 'browser'),
-  // As many as the machines have cores that this has to run on. Tests share no more than the servers of their worker.
+  // Sized for two-core machines. Tests share only the demo processes of their worker.
   workers: 2,
   fullyParallel: true,
-  // A page with axe takes seconds on a busy machine.
+  // An axe check takes seconds per page on a busy machine.
   timeout: 120_000,
-  // A page that hears of no change asks again only after 8 s, and the default is 5.
+  // Without events, a page polls only every 8 s, which exceeds the default of 5 s.
   expect: { timeout: 20_000 },
   forbidOnly: process.env.CI !== undefined,
   reporter: [
@@ -32,14 +32,14 @@ export default defineConfig<Fixtures>({
   ],
   use: {
     screenshot: 'only-on-failure',
-    // Recording one costs as much as the test. A failure shows the page's text and picture; `npm run test:browser -- orders --trace on` shows all.
+    // Tracing doubles the run time. To debug a failure, run `npm run test:browser -- orders --trace on`.
     trace: 'off',
     launchOptions: {
-      // Without a path Playwright takes the browser that it downloaded itself.
+      // Without a path, Playwright uses the browser that it downloaded.
       ...(chromium === undefined ? {} : { executablePath: chromium }),
-      // The sandbox refuses to work for root, which is what tests in a container run as.
+      // Chromium's sandbox does not work as root, which is the usual user in containers.
       chromiumSandbox: process.getuid?.() !== 0,
-      // Keeps the browser from calling home, which on a machine without network fills the log with errors.
+      // Disable background requests, which fill the log with errors on a machine without network access.
       args: [
         '--disable-background-networking',
         '--disable-component-update',

@@ -1,6 +1,6 @@
 import { defineConfig } from 'vitest/config';
 
-// Each of these tests starts, kills and restarts real processes: one file at a time, so that none starves another.
+// These tests start, kill and restart real processes. Files run one at a time, so that they do not compete for CPU.
 export default defineConfig({
   test: {
     name: 'crash',

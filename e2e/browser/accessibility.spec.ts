@@ -3,10 +3,10 @@ import { orderBy, placeOrderSurely, tell } from '../demo/shop-client.js';
 import { expectNoBarrier } from './barriers.js';
 import { DASHBOARD, expect, test } from './fixture.js';
 
-// One receipt at work, one webhook dead.
+// Keeps the receipt running while the test inspects the pages.
 test.use({ demoEnv: { DEMO_SLOW_MS: '60000' } });
 
-test('neither the shop nor its dashboard has a barrier', async ({ page, shop }) => {
+test('the shop and its dashboard have no accessibility violations', async ({ page, shop }) => {
   await tell(shop.url, '/receiver/break', { answer: 'gone' });
   await placeOrderSurely(shop.url, orderBy('ada@example.org'));
   const deadId = await eventually(

@@ -2,7 +2,7 @@ import type { Locator } from '@playwright/test';
 import { expectLoaded } from './loaded.js';
 import { expect, test } from './operated-fixture.js';
 
-/** What a page looks like whose names are long and whose queues are full: nothing that tells one from another may be cut. */
+/** Layout with long names and full queues: text that distinguishes one item from another must not be truncated. */
 
 const PAGES = ['', 'jobs', 'dead', 'leases', 'storage', 'activity'];
 const HOST = 'ip-10-0-12-34.eu-central-1.compute.internal:4711';
@@ -13,10 +13,7 @@ const LINE_PX = 20;
 test.use({ operatedOptions: { environmentLabel: 'staging eu-central-1 blue' } });
 
 for (const width of [390, 768]) {
-  test(`a long name of the environment moves nothing out of sight, ${width} pixels wide`, async ({
-    page,
-    operated,
-  }) => {
+  test(`a long environment label pushes nothing off screen at ${width} px`, async ({ page, operated }) => {
     await page.setViewportSize({ width, height: 844 });
     for (const path of PAGES) {
       await page.goto(operated.url + path);
@@ -29,7 +26,7 @@ for (const width of [390, 768]) {
   });
 }
 
-test('who looks is told where there is room for it', async ({ page, operated }) => {
+test('shows the user name when there is enough space', async ({ page, operated }) => {
   await page.setViewportSize({ width: 768, height: 844 });
   await page.goto(operated.url);
   const actor = page.getByTitle(/^grace@example\.org/);
@@ -37,7 +34,7 @@ test('who looks is told where there is room for it', async ({ page, operated }) 
 });
 
 for (const width of [390, 768, 1280]) {
-  test(`workers of one machine are told apart, on one line each, ${width} pixels wide`, async ({ page, operated }) => {
+  test(`workers on one host are distinguishable and take one line each at ${width} px`, async ({ page, operated }) => {
     await operated.enqueue('mail', [{}, {}]);
     for (const worker of [`${HOST}/receipts`, `${HOST}/webhooks`]) {
       await operated.store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker });
@@ -53,10 +50,7 @@ for (const width of [390, 768, 1280]) {
   });
 }
 
-test('the name of a queue is whole on two lines where one has no room for it, and makes no row higher', async ({
-  page,
-  operated,
-}) => {
+test('a long queue name wraps to two lines without making its row taller', async ({ page, operated }) => {
   for (const queue of [LONG_QUEUE, 'mail']) {
     await operated.enqueue(queue, [{}, {}]);
     await operated.lease(queue, 1);
@@ -73,7 +67,7 @@ test('the name of a queue is whole on two lines where one has no room for it, an
   }
 });
 
-test('the id of a job is whole, however long its name is', async ({ page, operated }) => {
+test('a long job name never truncates the job id', async ({ page, operated }) => {
   const [id = ''] = await operated.enqueue('mail', [{ name: LONG_NAME }]);
   for (const width of [390, 768, 1280, 1920]) {
     await page.setViewportSize({ width, height: 844 });
@@ -82,7 +76,7 @@ test('the id of a job is whole, however long its name is', async ({ page, operat
   }
 });
 
-test('a long error takes two lines of the overview, and its count is told first', async ({ page, operated }) => {
+test('a long error takes two lines in the overview, with its count first', async ({ page, operated }) => {
   await operated.bury('mail', [{ class: 'Error', message: 'x'.repeat(400), stack: '' }]);
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto(operated.url);
@@ -93,7 +87,7 @@ test('a long error takes two lines of the overview, and its count is told first'
 test.describe('an invalid filter', () => {
   test.use({ provoked: [/ 400 /] });
 
-  test('what is wrong with a filter hides nothing of the page', async ({ page, operated }) => {
+  test('shows an error that does not cover the state tabs', async ({ page, operated }) => {
     await page.goto(`${operated.url}jobs`);
     await page.getByRole('combobox', { name: 'Filter' }).fill('foo:bar');
     const problem = page.getByText(/^Unknown key "foo"/);
@@ -103,7 +97,7 @@ test.describe('an invalid filter', () => {
   });
 });
 
-test('a dialog begins with what it needs to be told', async ({ page, operated }) => {
+test('a dialog focuses its first input', async ({ page, operated }) => {
   const [id = ''] = await operated.enqueue('mail', [{}]);
   await page.goto(`${operated.url}jobs?job=${id}`);
   await page.getByRole('button', { name: 'Move', exact: true }).click();
@@ -113,7 +107,7 @@ test('a dialog begins with what it needs to be told', async ({ page, operated })
   await expect(page.getByLabel(/^Priority/)).toBeFocused();
 });
 
-test('a paused queue is resumed where a job tells that it waits for that', async ({ page, operated }) => {
+test('a paused queue can be resumed from the panel of a waiting job', async ({ page, operated }) => {
   const [id = ''] = await operated.enqueue('mail', [{}]);
   await operated.store.pause('mail', { actor: 'ada' });
   await page.goto(`${operated.url}jobs?job=${id}`);
@@ -124,7 +118,7 @@ test('a paused queue is resumed where a job tells that it waits for that', async
   expect((await operated.store.queues())[0]?.paused).toBeUndefined();
 });
 
-test('a viewer is told why a paused queue is not theirs to resume', async ({ page, operated }) => {
+test('the resume button is disabled for a viewer', async ({ page, operated }) => {
   operated.role = 'viewer';
   const [id = ''] = await operated.enqueue('mail', [{}]);
   await operated.store.pause('mail', { actor: 'ada' });
@@ -133,7 +127,7 @@ test('a viewer is told why a paused queue is not theirs to resume', async ({ pag
 });
 
 for (const theme of ['light', 'dark'] as const) {
-  test(`every state is a badge with a fill: ${theme}`, async ({ page, operated }) => {
+  test(`state badges have a background in the ${theme} theme`, async ({ page, operated }) => {
     await page.emulateMedia({ colorScheme: theme });
     const [first = '', second = ''] = await operated.enqueue('mail', [{}, {}]);
     const [lease] = await operated.store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'w' });
@@ -152,7 +146,7 @@ async function boxOf(shown: Locator): Promise<{ x: number; y: number; width: num
   return (await shown.boundingBox())!;
 }
 
-/** Whether the element, or one that it stands in, shows less than all of it. */
+/** Whether the element, or an ancestor within its table row, clips its content. */
 function isCut(shown: Locator): Promise<boolean> {
   return shown.evaluate((element) => {
     for (let at: Element | null = element; at !== null && at.tagName !== 'TR'; at = at.parentElement) {

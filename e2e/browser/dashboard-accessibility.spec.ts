@@ -4,7 +4,7 @@ import { expectNoBarrier } from './barriers.js';
 import { expectLoaded } from './loaded.js';
 import { expect, test } from './scenario-fixture.js';
 
-/** Of lists of jobs the few of one queue: axe looks at every cell, and the fiftieth row is like the first. */
+/** The job lists are filtered to a few rows, because axe checks every cell and the rows are all alike. */
 const EVERY_PAGE = [
   '',
   'jobs?queue=exports&state=leased',
@@ -15,31 +15,31 @@ const EVERY_PAGE = [
   'activity',
 ];
 
-/** Where a full or failed store says so is the same on every page. */
+/** The banner for a full or failed store is the same on every page, so two pages are enough. */
 const SITUATIONS: readonly (readonly [name: string, scenario: Scenario, role: AdminRole, pages: readonly string[]])[] =
   [
-    ['with everything to show', 'seeded', 'admin', EVERY_PAGE],
+    ['with seeded data', 'seeded', 'admin', EVERY_PAGE],
     // A filter that names an unknown queue is an error, not an empty list.
-    ['with nothing to show', 'empty', 'admin', EVERY_PAGE.map((path) => path.replace('queue=exports&', ''))],
-    ['with an API that fails', 'closed-store', 'admin', EVERY_PAGE],
-    ['over a full disk', 'full-disk', 'admin', ['', 'storage']],
-    ['over a store that has failed', 'failed-store', 'admin', ['', 'storage']],
-    ['for somebody who may only look', 'seeded', 'viewer', ['', 'dead', 'activity']],
+    ['with an empty store', 'empty', 'admin', EVERY_PAGE.map((path) => path.replace('queue=exports&', ''))],
+    ['with a failing API', 'closed-store', 'admin', EVERY_PAGE],
+    ['with a full disk', 'full-disk', 'admin', ['', 'storage']],
+    ['with a failed store', 'failed-store', 'admin', ['', 'storage']],
+    ['as a viewer', 'seeded', 'viewer', ['', 'dead', 'activity']],
   ];
 
-/** What lies over a page, and how one gets there by keys. */
+/** Panels and dialogs, with the keys that open them. */
 const OVERLAYS: readonly (readonly [
   name: string,
   path: string,
   keys: readonly string[],
   role: 'complementary' | 'dialog',
 ])[] = [
-  ['an open job', 'jobs?state=dead&q=class%3ATimeoutError', ['j', 'Enter'], 'complementary'],
-  ['an open job at work', 'jobs?state=leased&queue=exports', ['j', 'Enter'], 'complementary'],
-  ['the plan of a redrive', 'dead', ['j', 'r'], 'dialog'],
-  ['the plan of a removal', 'jobs?state=dead&queue=exports', ['j', 'x', '#'], 'dialog'],
-  ['the list of commands', '', ['Control+k', 'p', 'a'], 'dialog'],
-  ['the list of keys', '', ['?'], 'dialog'],
+  ['the panel of a dead job', 'jobs?state=dead&q=class%3ATimeoutError', ['j', 'Enter'], 'complementary'],
+  ['the panel of a running job', 'jobs?state=leased&queue=exports', ['j', 'Enter'], 'complementary'],
+  ['the bulk retry dialog', 'dead', ['j', 'r'], 'dialog'],
+  ['the bulk delete dialog', 'jobs?state=dead&queue=exports', ['j', 'x', '#'], 'dialog'],
+  ['the command palette', '', ['Control+k', 'p', 'a'], 'dialog'],
+  ['the shortcut list', '', ['?'], 'dialog'],
 ];
 
 test.beforeEach(async ({ page }) => {
@@ -51,7 +51,7 @@ for (const [name, scenario, role, pages] of SITUATIONS) {
     test.use({ scenario, provoked: scenario === 'closed-store' || scenario === 'failed-store' ? [/503/] : [] });
 
     for (const path of pages) {
-      test(`/${path} has no barrier, nor is wider than its window`, async ({ page, dashboard }) => {
+      test(`/${path} has no accessibility violations or overflow`, async ({ page, dashboard }) => {
         dashboard.role = role;
         await page.goto(`${dashboard.url}${path}`);
         await expectLoaded(page);
@@ -62,7 +62,7 @@ for (const [name, scenario, role, pages] of SITUATIONS) {
 }
 
 for (const [name, path, keys, role] of OVERLAYS) {
-  test(`${name} has no barrier`, async ({ page, dashboard }) => {
+  test(`${name} has no accessibility violations`, async ({ page, dashboard }) => {
     await page.goto(`${dashboard.url}${path}`);
     await expectLoaded(page);
     await expect(page.getByRole('row').nth(1)).toBeVisible();

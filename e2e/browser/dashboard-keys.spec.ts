@@ -1,6 +1,6 @@
 import { expect, test } from './scenario-fixture.js';
 
-test('all jobs of an error are retried with six presses from any page, and focus stays with the errors', async ({
+test('retries an error group by keyboard from another page, and keeps focus in the error table', async ({
   page,
   dashboard,
   stallRetries,
@@ -21,7 +21,7 @@ test('all jobs of an error are retried with six presses from any page, and focus
   await expect(errors.getByRole('button', { expanded: false }).first()).toBeFocused();
 });
 
-test('the commands find pages, queues and acts, and give focus back', async ({ page, dashboard }) => {
+test('the command palette runs actions and opens pages', async ({ page, dashboard }) => {
   await page.goto(dashboard.url);
   await expect(page.getByRole('row').filter({ hasText: 'receipts' })).toBeVisible();
   await page.keyboard.press('Control+k');
@@ -37,7 +37,7 @@ test('the commands find pages, queues and acts, and give focus back', async ({ p
   await expect(page.getByRole('heading', { level: 1, name: 'Storage' })).toBeVisible();
 });
 
-test('everything on a page can be reached by Tab alone, with its focus in sight', async ({ page, dashboard }) => {
+test('Tab reaches every control, with a visible focus indicator', async ({ page, dashboard }) => {
   await page.goto(`${dashboard.url}dead`);
   await expect(page.getByRole('table', { name: 'Errors' })).toBeVisible();
   const seen = new Set<string>();
@@ -50,7 +50,7 @@ test('everything on a page can be reached by Tab alone, with its focus in sight'
       return { name: element?.getAttribute('aria-label') ?? element?.textContent ?? '', shown, tag: element?.tagName };
     });
     if (focused.tag === 'BODY') break;
-    expect(focused.shown, `the focus on ${focused.name} is seen`).toBe(true);
+    expect(focused.shown, `the focus on ${focused.name} is visible`).toBe(true);
     seen.add(focused.name);
   }
   for (const name of ['Skip to content', 'Commands', 'By job']) expect([...seen]).toContain(name);
@@ -60,7 +60,7 @@ test('everything on a page can be reached by Tab alone, with its focus in sight'
 test.describe('the filter bar', () => {
   test.use({ provoked: [/ 400 /] });
 
-  test('filters by typing tokens, and says what cannot be used', async ({ page, dashboard }) => {
+  test('completes typed tokens and explains invalid ones', async ({ page, dashboard }) => {
     await page.goto(`${dashboard.url}jobs`);
     await expect(page.getByRole('row').nth(1)).toBeVisible();
     await page.keyboard.press('/');

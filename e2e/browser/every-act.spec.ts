@@ -5,21 +5,20 @@ import type { OperatedApp } from '../dashboard/operated-app.js';
 import { expectLoaded } from './loaded.js';
 import { expect, test } from './operated-fixture.js';
 
-/** What can be seen and done over any store: each page with something to show, and each act on one job. */
+/** The pages and single-job actions that must work on every store. */
 
 const QUEUE = 'mail';
 const GONE = { class: 'TypeError', message: 'no mailbox' };
-/** A worker of a store that cannot tell hears of a cancel a third of it later. */
+/**
+ * On a store without notifications, a worker learns of a cancellation at its next renewal, a third of a lease later.
+ */
 const LEASE_MS = 3000;
 
-test.describe('a job that is removed while it is open', () => {
-  // It is asked for once more.
+test.describe('actions on one job', () => {
+  // The panel fetches a deleted job once more.
   test.use({ provoked: [/ 404 /] });
 
-  test('every act on one job is done, and the page of the job says what came of it', { tag: '@postgres' }, async ({
-    page,
-    operated,
-  }) => {
+  test('each action succeeds and the job panel shows the result', { tag: '@postgres' }, async ({ page, operated }) => {
     const [dead = ''] = await operated.bury(QUEUE, [GONE]);
     const [ready = '', later = ''] = await operated.enqueue(QUEUE, [{}, { delayMs: 3_600_000 }]);
     const panel = page.getByRole('complementary', { name: 'Job' });
@@ -60,7 +59,7 @@ test.describe('a job that is removed while it is open', () => {
   });
 });
 
-test('the cancel of a running job is told step by step, until its handler has ended', { tag: '@postgres' }, async ({
+test('cancelling a running job shows each step until the handler returns', { tag: '@postgres' }, async ({
   page,
   operated,
 }) => {
@@ -87,7 +86,7 @@ test('the cancel of a running job is told step by step, until its handler has en
   await worker.close();
 });
 
-test('every page has something to show', { tag: '@postgres' }, async ({ page, operated }) => {
+test('every page renders its data', { tag: '@postgres' }, async ({ page, operated }) => {
   await operated.bury(QUEUE, [GONE]);
   await operated.enqueue(QUEUE, [{}, {}]);
   const [leased] = await operated.lease(QUEUE, 1, 'shop-a:4100');
@@ -111,7 +110,7 @@ async function open(page: Page, operated: OperatedApp, id: string): Promise<void
   await expect(page.getByRole('complementary', { name: 'Job' })).toContainText(id);
 }
 
-/** Presses the button of the open job, fills in what its dialog asks for, and confirms. */
+/** Clicks an action in the job panel, fills in its dialog and confirms. */
 async function act(
   page: Page,
   verb: string,

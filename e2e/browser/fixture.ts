@@ -5,12 +5,12 @@ import { type Shop, Shops } from '../demo/shops.js';
 export const DASHBOARD = '/admin/queues';
 
 export interface Fixtures {
-  /** What keeps the jobs; a project of playwright.config.ts sets it. */
+  /** Set by the project in playwright.config.ts. */
   readonly storeKind: StoreKind;
   /** Set it with `test.use({ demoEnv: … })`. */
   readonly demoEnv: Readonly<Record<string, string>>;
   readonly shop: Shop;
-  /** What the browser says because of what the test does on purpose. */
+  /** Browser errors that the test causes on purpose. */
   readonly provoked: readonly RegExp[];
   readonly complaints: string[];
 }
@@ -19,10 +19,10 @@ export interface SharedFixtures {
   readonly shops: Shops;
 }
 
-/** Fails a test when the browser has anything to complain of. Shops are shared: a test looks only at what it did itself. */
+/** Fails the test on any unexpected browser error. Tests share demo processes, so each may check only its own jobs. */
 export const test = base.extend<Fixtures, SharedFixtures>({
   shops: [
-    // biome-ignore lint/correctness/noEmptyPattern: Playwright reads what a fixture needs from this pattern.
+    // biome-ignore lint/correctness/noEmptyPattern: Playwright requires a destructuring pattern here.
     async ({}, use) => {
       const shops = new Shops();
       await use(shops);
@@ -36,12 +36,12 @@ export const test = base.extend<Fixtures, SharedFixtures>({
   demoEnv: [{}, { option: true }],
 
   shop: async ({ context, shops, demoEnv, storeKind }, use, testInfo) => {
-    testInfo.skip(storeKind !== 'log', 'the demo keeps its jobs in a log alone');
+    testInfo.skip(storeKind !== 'log', 'the demo supports only the log store');
     const { demo, shop } = await shops.of(demoEnv);
     await use(shop);
     await closePages(context);
     if (testInfo.status !== testInfo.expectedStatus) {
-      await testInfo.attach('output of the demo', { body: demo.output, contentType: 'text/plain' });
+      await testInfo.attach('demo output', { body: demo.output, contentType: 'text/plain' });
     }
   },
 
@@ -52,7 +52,7 @@ export const test = base.extend<Fixtures, SharedFixtures>({
       const complaints = await collectComplaints(context);
       await use(complaints);
       const unwanted = complaints.filter((complaint) => !provoked.some((pattern) => pattern.test(complaint)));
-      base.expect(unwanted, 'what the browser complained of').toEqual([]);
+      base.expect(unwanted, 'unexpected browser errors').toEqual([]);
     },
     { auto: true },
   ],
@@ -60,12 +60,12 @@ export const test = base.extend<Fixtures, SharedFixtures>({
 
 export { expect } from '@playwright/test';
 
-/** Before a server ends: a page that listens to it would rightly complain of the stream that was cut off. */
+/** Call this before stopping a server, or open pages log an error for their broken event stream. */
 export async function closePages(context: BrowserContext): Promise<void> {
   await Promise.all(context.pages().map((page) => page.close()));
 }
 
-/** Of all pages of the test: errors on the console, errors that nobody caught, and everything that a content security policy refused. */
+/** Collects console errors, uncaught exceptions and Content Security Policy violations from all pages. */
 async function collectComplaints(context: BrowserContext): Promise<string[]> {
   const complaints: string[] = [];
   context.on('console', (message) => {
@@ -78,7 +78,7 @@ async function collectComplaints(context: BrowserContext): Promise<string[]> {
   await context.addInitScript(() => {
     document.addEventListener('securitypolicyviolation', ({ violatedDirective, blockedURI, sourceFile }) => {
       const { noteViolation } = window as Window & { noteViolation?: (violation: string) => void };
-      noteViolation?.(`${violatedDirective} refused ${blockedURI} in ${sourceFile}`);
+      noteViolation?.(`${violatedDirective} blocked ${blockedURI} in ${sourceFile}`);
     });
   });
   return complaints;

@@ -3,7 +3,7 @@ import { expect, test } from './scenario-fixture.js';
 
 test.use({ scenario: 'full-disk' });
 
-test('the page of the storage warns of a full disk once, and gives since when and what is left', async ({
+test('the storage page shows one full-disk warning, with its start time and the remaining reserve', async ({
   page,
   dashboard,
 }) => {
@@ -13,7 +13,7 @@ test('the page of the storage warns of a full disk once, and gives since when an
   await expect(page.getByText(/^since .+ 9 MB of 16\.8 MB reserve left$/)).toBeVisible();
 });
 
-test('an open job leaves the warning of a full disk uncovered', async ({ page, dashboard }) => {
+test('the job panel does not cover the full-disk warning', async ({ page, dashboard }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.goto(`${dashboard.url}jobs?state=dead`);
   await expect(page.getByRole('row').nth(1)).toBeVisible();

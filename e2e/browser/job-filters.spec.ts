@@ -5,7 +5,7 @@ const REMOVED = { class: 'UnrecoverableError', message: 'The hook was removed', 
 
 test.use({ provoked: [/ 400 /], timezoneId: 'Asia/Tokyo' });
 
-test('a filter works as it is typed, and an invalid one shows no list', async ({ page, operated }) => {
+test('a filter applies as it is typed, and an invalid one shows no list', async ({ page, operated }) => {
   const payload = JSON.stringify({ orderId: 'o-1', token: 'hunter2' });
   await operated.bury('webhooks', [REMOVED, REMOVED], { name: 'deliver-subscription-renewal-notice', payload });
   await operated.enqueue('mail', [{}]);

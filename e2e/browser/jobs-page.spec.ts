@@ -1,10 +1,7 @@
 import { test as operatedTest } from './operated-fixture.js';
 import { expect, test } from './scenario-fixture.js';
 
-test('columns and views are those that somebody chose, also after a reload, and a view is an address', async ({
-  page,
-  dashboard,
-}) => {
+test('column choices and saved views survive a reload, and a view opens by URL', async ({ page, dashboard }) => {
   await page.goto(`${dashboard.url}jobs?state=dead&q=class%3ATimeoutError`);
   await expect(page.getByRole('row').nth(1)).toBeVisible();
   await page.getByRole('button', { name: 'Columns' }).click();
@@ -26,7 +23,7 @@ test('columns and views are those that somebody chose, also after a reload, and 
   await expect(page.getByRole('button', { name: 'Timeouts' })).toBeVisible();
 });
 
-operatedTest('over jobs of all states no act is promised to all that are selected', async ({ page, operated }) => {
+operatedTest('action buttons show a count only when the list is filtered by state', async ({ page, operated }) => {
   await operated.enqueue('mail', [{}, {}]);
   await operated.bury('mail', [{ class: 'Error', message: 'no', stack: '' }]);
   const selectAll = page.getByRole('checkbox', { name: 'Select all jobs of this page' });
@@ -39,7 +36,7 @@ operatedTest('over jobs of all states no act is promised to all that are selecte
 });
 
 operatedTest(
-  'selected jobs, and an open one, go to another queue, which is named before they are counted',
+  'moves selected jobs and a single job, asking for the destination before counting',
   { tag: '@postgres' },
   async ({ page, operated }) => {
     const [, , , last = ''] = await operated.enqueue('mail', [{}, {}, { delayMs: 3_600_000 }, {}]);

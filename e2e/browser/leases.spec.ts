@@ -3,7 +3,7 @@ import { DASHBOARD, expect, test } from './fixture.js';
 
 test.use({ demoEnv: { DEMO_SLOW_MS: '60000' } });
 
-test('the countdown of a lease runs, and starts again when the worker extends it', async ({ page, shop }) => {
+test('the lease countdown runs, and restarts when the worker extends the lease', async ({ page, shop }) => {
   const { jobId } = await placeOrderSurely(shop.url, orderBy('ada@example.org'));
   await page.goto(`${shop.url}${DASHBOARD}/leases`);
   const row = page.getByRole('row').filter({ hasText: jobId });
@@ -12,12 +12,12 @@ test('the countdown of a lease runs, and starts again when the worker extends it
   const seconds = async () => Number(/(\d+) s/.exec((await row.textContent()) ?? '')?.[1] ?? Number.NaN);
   let last = await seconds();
   expect(last).toBeLessThanOrEqual(15);
-  // From look to look and in any order: the first look may come just before an extension, when the countdown is at its lowest.
+  // Accept either order: the first sample may come just before an extension, when the countdown is lowest.
   const seen = { falls: false, startsAgain: false };
   const look = async () => {
     const now = await seconds();
     seen.falls ||= now < last;
-    // One second more may be no more than the page setting its clock by an answer.
+    // A rise of one second may only be the page syncing its clock with the server.
     seen.startsAgain ||= now > last + 1;
     last = now;
     return seen;

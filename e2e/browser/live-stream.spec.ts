@@ -16,7 +16,7 @@ const test = operatedTest.extend<{ readonly wire: Wire }>({
   },
 });
 
-test('seven tabs of a browser hold one stream, all of them hear, and another one reads when that tab is closed', async ({
+test('seven tabs share one event stream, and another tab takes over when its owner closes', async ({
   context,
   operated,
   wire,
@@ -35,7 +35,7 @@ test('seven tabs of a browser hold one stream, all of them hear, and another one
   await operated.enqueue(QUEUE, [{}, {}]);
   for (const tab of tabs) await expect(readyJobs(tab)).toHaveText('3');
 
-  // The first one holds the lock.
+  // The first tab holds the stream's lock.
   await tabs.shift()?.close();
   await expect.poll(() => wire.hellos.length).toBe(2);
   await operated.enqueue(QUEUE, [{}]);
@@ -43,16 +43,16 @@ test('seven tabs of a browser hold one stream, all of them hear, and another one
   expect(wire.streams).toBe(1);
 });
 
-test.describe('a wire that is cut', () => {
+test.describe('a lost connection', () => {
   test.use({ provoked: [/net::ERR_|Failed to load resource/] });
 
-  test('is told as stale data, and mended it brings what was missed', async ({ page, operated, wire }) => {
+  test('marks the data as stale, and catches up after reconnecting', async ({ page, operated, wire }) => {
     await operated.enqueue(QUEUE, [{}]);
     await page.clock.install();
     await page.goto(wire.url);
     await expect(readyJobs(page)).toHaveText('1');
     await expect.poll(() => wire.hellos.length).toBe(1);
-    // An event, so that there is one after which the stream can be resumed.
+    // Produce an event, so that the stream has an id to resume from.
     await operated.enqueue(QUEUE, [{}]);
     await expect(readyJobs(page)).toHaveText('2');
 
@@ -69,15 +69,15 @@ test.describe('a wire that is cut', () => {
     expect(wire.hellos.at(-1)).toContain('"resumed":true');
   });
 
-  test('is told in words where nothing was shown before', async ({ page, wire }) => {
+  test('shows an error on a page that has no data yet', async ({ page, wire }) => {
     await page.goto(wire.url);
     await expect(page.getByText('No queues yet')).toBeVisible();
     await expectLoaded(page);
-    // Else the page may try again by itself, and take the button away before it is pressed.
+    // Pause live updates, or an automatic retry could remove the button before the click.
     await page.keyboard.press('.');
     wire.cut();
     await page.getByRole('link', { name: 'Leases' }).click();
-    // Of the workers, and of the leases.
+    // One alert for the workers and one for the leases.
     await expect(page.getByRole('alert').filter({ hasText: 'The server did not respond' })).toHaveCount(2);
     wire.mend();
     await page.getByRole('button', { name: 'Try again' }).last().click();
@@ -85,7 +85,7 @@ test.describe('a wire that is cut', () => {
   });
 });
 
-test('paused means that nothing moves, whatever the server tells', async ({ page, operated, wire }) => {
+test('a page with live updates paused ignores server events', async ({ page, operated, wire }) => {
   await operated.enqueue(QUEUE, [{}]);
   await page.goto(wire.url);
   await expect(readyJobs(page)).toHaveText('1');
@@ -97,14 +97,14 @@ test('paused means that nothing moves, whatever the server tells', async ({ page
   await other.goto(wire.url);
   await expect(readyJobs(other)).toHaveText('2');
   await operated.enqueue(QUEUE, [{}]);
-  // It came by the stream, which the first page reads for both.
+  // This update comes through the stream, which the paused page reads for both tabs.
   await expect(readyJobs(other)).toHaveText('3');
   await expect(readyJobs(page)).toHaveText('1');
   await page.keyboard.press('.');
   await expect(readyJobs(page)).toHaveText('3');
 });
 
-/** In the row of the queue, the cell of those that are ready. */
+/** The Ready cell in the queue's row. */
 function readyJobs(page: Page) {
   return page.getByRole('row').filter({ hasText: QUEUE }).getByRole('cell').first();
 }

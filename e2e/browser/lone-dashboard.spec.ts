@@ -5,14 +5,14 @@ import { temporaryDirectory } from '../demo/temporary-directory.js';
 import { test as base, closePages, expect } from './fixture.js';
 
 interface LoneFixtures {
-  /** The application that has the log open: this very process. */
+  /** The store that holds the log's lock, opened in the test process. */
   readonly owner: JobStore;
   readonly lone: LoneDashboard;
   readonly directory: string;
 }
 
 const test = base.extend<LoneFixtures>({
-  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads what a fixture needs from this pattern.
+  // biome-ignore lint/correctness/noEmptyPattern: Playwright requires a destructuring pattern here.
   directory: async ({}, use) => {
     const directory = await temporaryDirectory();
     await use(directory.path);
@@ -24,7 +24,7 @@ const test = base.extend<LoneFixtures>({
     await owner.enqueue(Array.from({ length: 3 }, () => ({ queue: 'mail', name: 'send', payload: '{"to":"ada"}' })));
     const [dead] = await owner.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'shop-a:4100' });
     const error = { class: 'TypeError', message: 'no mailbox' };
-    // biome-ignore lint/suspicious/noThenProperty: the word of the contract.
+    // biome-ignore lint/suspicious/noThenProperty: `then` is a field of FailItem.
     await owner.fail([{ id: dead!.id, token: dead!.token, error, then: 'dead' }]);
     await owner.claim({ queues: ['mail'], limit: 1, leaseMs: 3_600_000, worker: 'shop-a:4100' });
     await use(owner);
@@ -40,7 +40,7 @@ const test = base.extend<LoneFixtures>({
   },
 });
 
-test('the printed address opens every page over a log that another process owns, read-only and without a complaint', async ({
+test('the printed URL opens every page read-only for a log that another process owns', async ({
   page,
   lone,
   owner,

@@ -2,9 +2,8 @@ import { OperatedApp, type OperatedOptions } from '../dashboard/operated-app.js'
 import { NO_POSTGRES, postgresAnswers } from '../dashboard/tested-store.js';
 import { test as base, closePages } from './fixture.js';
 
-/** Why a list of more jobs is tested over the log alone: the reason of a skip. */
-export const COUNTED_IN_PART =
-  'PostgreSQL counts the jobs of a list up to 10,000, and then says that there are at least so many';
+/** The skip reason for tests that need exact counts of large lists. */
+export const COUNTED_IN_PART = 'PostgreSQL counts at most 10,000 jobs per list, and reports a lower bound beyond that';
 
 export interface OperatedFixtures {
   /** Set it with `test.use({ operatedOptions: … })`. */
@@ -12,7 +11,7 @@ export interface OperatedFixtures {
   readonly operated: OperatedApp;
 }
 
-/** The dashboard over a real store in the test's own process, empty at the start of each test. */
+/** Provides the dashboard on a real, empty store in the test process. */
 export const test = base.extend<OperatedFixtures>({
   operatedOptions: [{}, { option: true }],
 

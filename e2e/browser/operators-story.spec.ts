@@ -9,7 +9,7 @@ class ConnectionError extends Error {
   override readonly name = 'ConnectionError';
 }
 
-/** A worker that cannot send a mail while the mail server is away, and nothing else that it dislikes at all. */
+/** A worker that fails while the mail server is down, and always fails jobs named "odd". */
 class Postman {
   mailServerIsThere = false;
   readonly #worker: Worker;
@@ -32,7 +32,7 @@ class Postman {
   }
 }
 
-test('an operator pauses a queue and reads why, resumes it, redrives all of one error by six keys, and finds it all in the audit', {
+test('an operator pauses and resumes a queue, retries an error group by keyboard, and finds it all in the audit trail', {
   tag: '@postgres',
 }, async ({ page, operated }) => {
   const postman = new Postman(operated);
@@ -41,7 +41,7 @@ test('an operator pauses a queue and reads why, resumes it, redrives all of one 
   await operated.enqueue(QUEUE, [...jobs(12, 'send'), ...jobs(3, 'odd')]);
   await expect.poll(() => deadJobs(operated)).toBe(15);
 
-  await test.step('pause with an end and a reason', async () => {
+  await test.step('pause with a duration and a reason', async () => {
     await page.goto(operated.url);
     await page.getByRole('button', { name: `Pause ${QUEUE}` }).click();
     const dialog = page.getByRole('dialog', { name: `Pause ${QUEUE}` });
@@ -52,7 +52,7 @@ test('an operator pauses a queue and reads why, resumes it, redrives all of one 
   });
 
   const [waiting = ''] = await operated.enqueue(QUEUE, jobs(1, 'send'));
-  await test.step('why a job does not run', async () => {
+  await test.step('see why a job is not running', async () => {
     await page.goto(`${operated.url}jobs?state=ready&job=${waiting}`);
     const panel = page.getByRole('complementary', { name: 'Job' });
     await expect(panel).toContainText('Why is it not running?');
@@ -69,7 +69,7 @@ test('an operator pauses a queue and reads why, resumes it, redrives all of one 
     await expect.poll(async () => (await operated.store.job(waiting))?.state).toBe('completed');
   });
 
-  await test.step('redrive all of an error, by keys, from another page', async () => {
+  await test.step('retry an error group by keyboard from another page', async () => {
     await page.goto(`${operated.url}storage`);
     await expect(page.getByRole('heading', { level: 1, name: 'Storage' })).toBeVisible();
     await pressFor(page, ['g', 'd'], page.getByRole('table', { name: 'Errors' }).getByText('ConnectionError'));
@@ -80,7 +80,7 @@ test('an operator pauses a queue and reads why, resumes it, redrives all of one 
     await expect(page.getByRole('table', { name: 'Errors' })).not.toContainText('ConnectionError');
   });
 
-  await test.step('what was done is on record', async () => {
+  await test.step('check the audit trail', async () => {
     await page.goto(`${operated.url}activity`);
     const operation = page.getByRole('table', { name: 'Operations' }).getByRole('row').nth(1);
     await expect(operation).toContainText('12 of 12');
@@ -99,7 +99,7 @@ async function deadJobs({ store }: OperatedApp): Promise<number> {
   return (await store.queues()).find(({ name }) => name === QUEUE)?.counts.dead ?? 0;
 }
 
-/** No pointer: only these keys, and then it is there. */
+/** Presses the keys, then waits for the element to appear. */
 async function pressFor(page: Page, keys: readonly string[], there: ReturnType<Page['getByText']>): Promise<void> {
   for (const key of keys) await page.keyboard.press(key);
   await expect(there).toBeVisible();

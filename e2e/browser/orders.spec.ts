@@ -18,32 +18,29 @@ test.describe('an order', () => {
     await page.goto(shop.url);
     await page.getByLabel('Name').fill('Grace <b>Hopper</b>');
     await page.getByRole('button', { name: 'Place order' }).click();
-    const answer = page.getByRole('status').filter({ hasText: 'is on disk' });
+    const answer = page.getByRole('status').filter({ hasText: 'was placed' });
     await expect(answer).toBeVisible();
     const [, orderId, jobId] =
-      /^Order (\S+) is on disk\. Its receipt is job (\S+)\.$/.exec((await answer.textContent()) ?? '') ?? [];
+      /^Order (\S+) was placed\. Job (\S+) will send the receipt\.$/.exec((await answer.textContent()) ?? '') ?? [];
 
-    const row = dashboard.getByRole('row').filter({ hasText: jobId ?? 'the answer names no job' });
+    const row = dashboard.getByRole('row').filter({ hasText: jobId ?? 'missing job id' });
     await expect(row).toContainText('running');
     const { demo } = await shops.of(HELD_RECEIPTS);
     process.kill(demo.pid, 'SIGUSR2');
     await expect(row).toContainText('completed');
     await dashboard.close();
 
-    const ordered = page.getByRole('row').filter({ hasText: orderId ?? 'the answer names no order' });
-    await ordered.getByRole('link', { name: 'in the mailbox' }).click();
+    const ordered = page.getByRole('row').filter({ hasText: orderId ?? 'missing order id' });
+    await ordered.getByRole('link', { name: 'Delivered' }).click();
     await expect(page.getByText(`Message-ID: <order-${orderId}@shop.holdfast.example>`)).toBeVisible();
   });
 });
 
-test('a row of the shop stays the same element, and keeps the focus, while later orders come', async ({
-  page,
-  shop,
-}) => {
+test('an order row keeps its element and its focus as more orders arrive', async ({ page, shop }) => {
   await page.goto(shop.url);
-  // The table of mails names the customer too.
+  // The customer's name also appears in the table of emails.
   const orders = page.getByRole('region', { name: 'Latest orders' }).getByRole('row');
-  const receiptOf = (name: string) => orders.filter({ hasText: name }).getByRole('link', { name: 'in the mailbox' });
+  const receiptOf = (name: string) => orders.filter({ hasText: name }).getByRole('link', { name: 'Delivered' });
   const place = async (name: string) => {
     await page.getByLabel('Name').fill(name);
     await page.getByRole('button', { name: 'Place order' }).click();
@@ -61,27 +58,27 @@ test('a row of the shop stays the same element, and keeps the focus, while later
   expect(await first?.evaluate((link) => link.matches(':focus'))).toBe(true);
 });
 
-test('an order that cannot be used is refused by its field, and becomes no job', async ({ page, shop, complaints }) => {
+test('an invalid order is rejected with the field name and creates no job', async ({ page, shop, complaints }) => {
   const receipts = async () => (await shop.admin.jobs('receipts')).rows.map(({ id }) => id).toSorted();
   const before = await receipts();
   await page.goto(shop.url);
   await page.getByLabel('Price in cents').fill('-1');
   await page.getByRole('button', { name: 'Place order' }).click();
-  await expect(page.getByRole('status')).toContainText('items[0].unitPriceCents must be a whole number');
+  await expect(page.getByRole('status')).toContainText('items[0].unitPriceCents must be an integer');
   expect(await receipts()).toEqual(before);
-  // The browser itself notes the answer 400 on the console, and nothing else.
+  // The only browser error is the console entry for the 400 response.
   expect(complaints.splice(0)).toEqual([expect.stringContaining('400 (Bad Request)')]);
 });
 
-test('the shop shows who is at work and lets one change it', async ({ page, shop }) => {
+test('the shop page shows and toggles the receiver and the simulated customer', async ({ page, shop }) => {
   await page.goto(shop.url);
-  await page.getByRole('button', { name: 'Mend it' }).click();
-  await expect(page.getByText('answers well')).toBeVisible();
-  await page.getByRole('button', { name: 'Break it' }).click();
-  await expect(page.getByText('fails at times')).toBeVisible();
-  await page.getByRole('button', { name: 'Call back' }).click();
-  await expect(page.getByText('buys about once a second')).toBeVisible();
-  await expect(page.getByText('on its way').or(page.getByText('in the mailbox')).first()).toBeVisible();
-  await page.getByRole('button', { name: 'Send away' }).click();
-  await expect(page.getByText('has left')).toBeVisible();
+  await page.getByRole('button', { name: 'Fix receiver' }).click();
+  await expect(page.getByText('Healthy')).toBeVisible();
+  await page.getByRole('button', { name: 'Break receiver' }).click();
+  await expect(page.getByText('Flaky')).toBeVisible();
+  await page.getByRole('button', { name: 'Start ordering' }).click();
+  await expect(page.getByText('Ordering about once a second')).toBeVisible();
+  await expect(page.getByText('Pending').or(page.getByText('Delivered')).first()).toBeVisible();
+  await page.getByRole('button', { name: 'Stop ordering' }).click();
+  await expect(page.getByText('Stopped')).toBeVisible();
 });

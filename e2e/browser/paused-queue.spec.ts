@@ -5,10 +5,7 @@ for (const [width, height] of [
   [1366, 768],
   [390, 844],
 ] as const) {
-  test(`a paused queue is called by its whole name beside its badge, ${width} pixels wide`, async ({
-    page,
-    dashboard,
-  }) => {
+  test(`the name of a paused queue is not truncated by its badge at ${width} px`, async ({ page, dashboard }) => {
     await page.setViewportSize({ width, height });
     await page.goto(dashboard.url);
     const name = page.getByRole('rowheader', { name: 'exports' }).getByRole('link');

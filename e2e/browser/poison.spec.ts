@@ -5,11 +5,11 @@ import { Supervisor } from '../demo/supervisor.js';
 import { temporaryDirectory } from '../demo/temporary-directory.js';
 import { DASHBOARD, expect, test } from './fixture.js';
 
-test('a job that killed its process again and again is dead, with its attempts to be seen', async ({ page }) => {
+test('a job that keeps killing its process ends up dead, and its attempts are shown', async ({ page }) => {
   const directory = await temporaryDirectory();
   const supervisor = new Supervisor({ dataDirectory: directory.path, env: { DEMO_POISON: 'on' } });
   try {
-    // The answer may die with the process.
+    // The process may die before it responds.
     await placeOrder(await supervisor.url(), orderBy('poison@example.org', 'poison'));
     const dead = await eventually('the poison order is dead', 90_000, async () => {
       const jobs = await new AdminClient(await supervisor.url()).deadJobs('receipts');

@@ -4,7 +4,7 @@ import { expect, test } from './scenario-fixture.js';
 
 const PAGES = ['', 'jobs?state=dead', 'dead', 'leases', 'storage', 'activity'];
 
-/** Of every element, also of what stands before and behind it: whether anything of it would take time to change. */
+/** Lists the elements and pseudo-elements that have a transition, an animation or smooth scrolling. */
 function moving(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const isLong = (durations: string) => durations.split(',').some((duration) => Number.parseFloat(duration) > 0);
@@ -28,18 +28,18 @@ for (const [preference, moves] of [
   ['no-preference', true],
   ['reduce', false],
 ] as const) {
-  test.describe(`who asks for motion: ${preference}`, () => {
+  test.describe(`prefers-reduced-motion: ${preference}`, () => {
     test.use({ contextOptions: { reducedMotion: preference } });
 
     test(
-      moves ? 'sees things change in time' : 'sees nothing move, on no page, in no dialog and in no note',
+      moves ? 'some elements are animated' : 'no page, dialog or toast is animated',
       async ({ page, dashboard, stallRetries }) => {
         const found: string[] = [];
         const look = async () => found.push(...(await moving(page)));
         for (const path of PAGES) {
           await page.goto(`${dashboard.url}${path}`);
           await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
-          // Also while it loads.
+          // Check the loading state too.
           await look();
           await expectLoaded(page);
           await look();
@@ -52,7 +52,7 @@ for (const [preference, moves] of [
         await expect(page.getByRole('dialog').getByRole('button', { name: /^Retry [\d,]+ jobs$/ })).toBeVisible();
         await look();
         await page.keyboard.press('Control+Enter');
-        // A card with a bar that grows, and a note.
+        // This shows a progress bar and a toast.
         await expect(page.getByRole('status').filter({ hasText: /^Retrying/ })).toBeVisible();
         await look();
         await page.keyboard.press('Control+k');

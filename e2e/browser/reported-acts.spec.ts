@@ -2,14 +2,12 @@ import type { JobError } from '@holdfast/contract';
 import type { OperatedApp } from '../dashboard/operated-app.js';
 import { COUNTED_IN_PART, expect, test } from './operated-fixture.js';
 
-/** What users of other dashboards reported about acts, each as a test of its whole kind. The others: reported-*.spec.ts. */
-
 const TIMEOUT: JobError = { class: 'TimeoutError', message: 'no answer within 2,000 ms' };
 const CONNECTION: JobError = { class: 'ConnectionError', message: 'connect ECONNREFUSED 10.0.4.17:587' };
-/** What a selection can be made to do. */
+/** The labels of the bulk action buttons. */
 const ACTS = /^(Retry|Run now|Change priority|Move|Cancel|Delete)/;
 
-test('1: a bulk act changes exactly the jobs that its plan counted: none of another filter, none that came later', {
+test('a bulk action changes exactly the planned jobs, not other or later ones', {
   tag: '@postgres',
 }, async ({ page, operated }) => {
   await operated.bury('mail', [TIMEOUT, TIMEOUT, TIMEOUT, ...Array.from({ length: 7 }, () => CONNECTION)]);
@@ -23,14 +21,14 @@ test('1: a bulk act changes exactly the jobs that its plan counted: none of anot
   await page.goto(`${operated.url}dead`);
   await page.getByRole('button', { name: /^Retry all: TimeoutError/ }).click();
   await expect(confirm).toBeVisible();
-  // The plan is made; two more die of the same.
+  // Two more jobs die of the same error after the plan was made.
   await operated.bury('mail', [TIMEOUT, TIMEOUT]);
   await confirm.click();
   await expect(page.getByText('3 jobs retried')).toBeVisible();
   expect(await states(operated, 'mail')).toMatchObject({ ready: 3, dead: 9 });
 });
 
-test('2: nothing is removed without a dialog that says how many and where, it can be undone, and who looks late is told so', async ({
+test('deleting needs a confirmation that shows the count and a reason, and can be undone', async ({
   page,
   operated,
 }) => {
@@ -49,10 +47,10 @@ test('2: nothing is removed without a dialog that says how many and where, it ca
   expect(await states(operated, 'mail')).toMatchObject({ dead: 4 });
 });
 
-test.describe('a job that changed since it was looked at', () => {
+test.describe('a job that changed after it was displayed', () => {
   test.use({ provoked: [/409/] });
 
-  test('2: is not acted on, and the dialog says what it has become', async ({ page, operated }) => {
+  test('is left unchanged, and the dialog shows its new state', async ({ page, operated }) => {
     const [id = ''] = await operated.enqueue('mail', [{}]);
     await page.goto(`${operated.url}jobs?job=${id}`);
     const panel = page.getByRole('complementary', { name: 'Job' });
@@ -69,11 +67,7 @@ test.describe('a job that changed since it was looked at', () => {
   });
 });
 
-test('3: of 20,001 jobs the number that is shown is the number that is done: no silent bound', async ({
-  page,
-  operated,
-  storeKind,
-}) => {
+test('a bulk action on 20,001 jobs processes all of them', async ({ page, operated, storeKind }) => {
   test.skip(storeKind === 'postgres', COUNTED_IN_PART);
   const count = 20_001;
   await operated.enqueue(
@@ -92,7 +86,7 @@ test('3: of 20,001 jobs the number that is shown is the number that is done: no 
   await expect(page.getByRole('table', { name: 'Operations' })).toContainText('20,001 of 20,001');
 });
 
-test('14: a list says how many there are, an act for how many it fits, and nothing can be done with nothing selected', async ({
+test('lists show their total, actions show how many jobs qualify, and an empty selection is rejected', async ({
   page,
   operated,
 }) => {

@@ -5,11 +5,11 @@ import { closePages } from './fixture.js';
 import { expectLoaded } from './loaded.js';
 import { expect, test as operatedTest } from './operated-fixture.js';
 
-/** What users of other dashboards reported about where they are mounted, by whom they may be seen, and what policies they bear. */
+/** Mount paths, reverse proxies, security policies and access control. */
 
 const PAGES = ['', 'jobs?state=dead', 'dead', 'leases', 'storage', 'activity'];
 
-/** What helmet 8 sends where nobody has told it more. */
+/** The default Content Security Policy of helmet 8. */
 const HELMET = [
   "default-src 'self'",
   "base-uri 'self'",
@@ -22,7 +22,7 @@ const HELMET = [
   "script-src-attr 'none'",
   "style-src 'self' https: 'unsafe-inline'",
 ].join(';');
-/** Beside it, what no text may pass on its way to become markup. */
+/** Forbids assigning plain strings to DOM sinks such as innerHTML. */
 const TRUSTED_TYPES = "require-trusted-types-for 'script'";
 
 const test = operatedTest.extend<{ readonly wireOptions: WireOptions; readonly wire: Wire }>({
@@ -37,10 +37,10 @@ const test = operatedTest.extend<{ readonly wireOptions: WireOptions; readonly w
 });
 
 const MOUNTS = [
-  { name: 'as it is', operatedOptions: {}, wireOptions: {} },
-  { name: 'under a prefix of the application', operatedOptions: { globalPrefix: 'ops/v2' }, wireOptions: {} },
+  { name: 'at the default path', operatedOptions: {}, wireOptions: {} },
+  { name: 'under a global prefix', operatedOptions: { globalPrefix: 'ops/v2' }, wireOptions: {} },
   {
-    name: 'behind a proxy that takes a prefix away',
+    name: 'behind a proxy that strips a prefix',
     operatedOptions: {},
     wireOptions: { path: '/company/ops/admin/queues/' },
   },
@@ -50,7 +50,7 @@ for (const { name, operatedOptions, wireOptions } of MOUNTS) {
   test.describe(name, () => {
     test.use({ operatedOptions, wireOptions });
 
-    test('7: every page, deep link, reload, file, act and event is found', async ({ page, operated, wire }) => {
+    test('pages, deep links, reloads, assets, actions and events all work', async ({ page, operated, wire }) => {
       const [id = ''] = await operated.bury('mail', [{ class: 'Error', message: 'gone' }]);
       await page.goto(`${wire.url}jobs?state=dead&job=${id}`);
       await page.reload();
@@ -69,27 +69,27 @@ for (const { name, operatedOptions, wireOptions } of MOUNTS) {
   });
 }
 
-test.describe('behind a proxy that takes a prefix away and does not say so', () => {
+test.describe('behind a proxy that strips a prefix without sending X-Forwarded-Prefix', () => {
   test.use({ provoked: [/ 404 /] });
 
-  test('7: the page whose files are not found says what the proxy has to send', async ({ page, operated }) => {
+  test('names the required header when the assets are not found', async ({ page, operated }) => {
     await page.route('**/assets/*', (route) => route.fulfill({ status: 404 }));
     await page.goto(operated.url);
     await expect(page.getByText('X-Forwarded-Prefix')).toBeVisible();
   });
 
-  test('7: one that only waits for its script does not', async ({ page, operated }) => {
+  test('shows no hint while the script is only slow to start', async ({ page, operated }) => {
     await page.route('**/assets/*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: '' }));
     await page.goto(operated.url);
     await expect(page.getByText('X-Forwarded-Prefix')).toBeHidden();
   });
 });
 
-test.describe("under helmet's policy and one of trusted types, beside its own", () => {
+test.describe("with helmet's policy and Trusted Types added to its own policy", () => {
   test.use({ wireOptions: { headers: { 'content-security-policy': `${HELMET};${TRUSTED_TYPES}` } } });
 
-  // What the browser refuses fails every test; here it may refuse more.
-  test('8: every page shows all that it has', async ({ page, operated, wire }) => {
+  // The base fixture fails the test on any policy violation.
+  test('every page and dialog renders', async ({ page, operated, wire }) => {
     await operated.bury('mail', [{ class: 'Error', message: 'gone' }]);
     for (const path of PAGES) {
       await page.goto(`${wire.url}${path}`);
@@ -107,7 +107,10 @@ test.describe("under helmet's policy and one of trusted types, beside its own", 
 test.describe('without authorize', () => {
   test.use({ operatedOptions: { closed: true }, provoked: [/ 403 /] });
 
-  test('9: page, files, API and events are closed, and the page says what to add', async ({ page, operated }) => {
+  test('pages, assets, API and events return 403, and the page names the missing option', async ({
+    page,
+    operated,
+  }) => {
     await page.goto(operated.url);
     await expect(page.getByText('authorize').first()).toBeVisible();
     for (const path of ['jobs', 'theme.js', 'favicon.svg', 'api/v1/meta', 'api/v1/jobs', 'api/v1/events']) {
@@ -120,19 +123,16 @@ test.describe('without authorize', () => {
 test.describe('a viewer', () => {
   test.use({ provoked: [/ 403 /] });
 
-  test('9: is told why acts do nothing, and can change nothing by a request of their own', async ({
-    page,
-    operated,
-  }) => {
+  test('sees why actions are disabled, and cannot call the API directly', async ({ page, operated }) => {
     const [id = ''] = await operated.bury('mail', [{ class: 'Error', message: 'gone' }]);
     operated.role = 'viewer';
     await page.goto(`${operated.url}dead`);
     const redrive = page.getByRole('button', { name: /^Retry all:/ }).first();
     await expect(redrive).toHaveAttribute('aria-disabled', 'true');
-    // Playwright waits for what is disabled; a person does not.
+    // Without `force`, Playwright waits for the button to be enabled.
     await redrive.click({ force: true });
     await expect(page.getByRole('dialog')).toHaveCount(0);
-    // The note goes with a press; it is back for whoever comes to the button again.
+    // A click hides the tooltip. Focusing the button again brings it back.
     await page.keyboard.press('Shift+Tab');
     await page.keyboard.press('Tab');
     await expect(redrive).toBeFocused();
@@ -158,10 +158,10 @@ test.describe('a viewer', () => {
   });
 });
 
-test.describe('a page of another origin', () => {
+test.describe('a page on another origin', () => {
   test.use({ provoked: [/ 403 | 415 |CORS|net::ERR_/] });
 
-  test('9: changes nothing, by a form or by a request', async ({ page, operated }) => {
+  test('cannot change anything with a form or with fetch', async ({ page, operated }) => {
     const [id = ''] = await operated.bury('mail', [{ class: 'Error', message: 'gone' }]);
     const body = JSON.stringify({ ids: [id] });
     const other = createServer((_, response) => {

@@ -5,12 +5,12 @@ import { expectLoaded } from './loaded.js';
 import { COUNTED_IN_PART, expect, test as operatedTest } from './operated-fixture.js';
 import { test as seededTest } from './scenario-fixture.js';
 
-/** What users of other dashboards reported about many jobs, refreshes that get in the way, and time. */
+/** Large lists, background refreshes and time zones. */
 
 const SLOW_MS = 2_000;
 
 operatedTest(
-  '6: of 20,001 jobs the first page and a deep one are small, exact, and found without a search',
+  'pages of a 20,001-job list are small, have an exact total and need no scan',
   async ({ page, operated, storeKind }) => {
     operatedTest.skip(storeKind === 'postgres', COUNTED_IN_PART);
     await operated.enqueue(
@@ -41,7 +41,7 @@ operatedTest(
 );
 
 operatedTest(
-  '12: on a slow wire a refresh moves no row, and loses neither filter, selection, focus, scroll nor open job',
+  'a slow refresh keeps the row order, filter, selection, focus, scroll position and open job',
   async ({ context, page, operated }) => {
     await operated.enqueue(
       'mail',
@@ -66,7 +66,7 @@ operatedTest(
     await expect(rows.nth(29).getByRole('link').first()).toBeFocused();
     expect(await scrollsOf(page)).toEqual(scrolled);
 
-    // Times of another zone are written into the same page.
+    // Switching the time zone must keep the same state.
     await page.getByRole('button', { name: 'Local time' }).click();
     await expect(page.getByRole('button', { name: 'UTC' })).toBeVisible();
     await expect(rows.nth(28).getByRole('checkbox')).toBeChecked();
@@ -97,7 +97,7 @@ const ZONE = 'Pacific/Auckland';
 seededTest.describe('in a browser whose clock is two months fast', () => {
   seededTest.use({ timezoneId: ZONE });
 
-  seededTest('13: ages and countdowns follow the server, and all times use one zone', async ({ page, dashboard }) => {
+  seededTest('ages and countdowns follow the server, and all times use one zone', async ({ page, dashboard }) => {
     await page.clock.setSystemTime(Date.now() + 60 * 24 * HOUR_MS);
     for (const path of ['', 'jobs?state=leased', 'jobs?state=scheduled', 'leases', 'activity']) {
       await page.goto(`${dashboard.url}${path}`);
@@ -141,7 +141,7 @@ function scrollsOf(page: Page): Promise<number[]> {
   return page.evaluate(() => [...document.querySelectorAll('main, html')].map((part) => part.scrollTop));
 }
 
-operatedTest('what needs attention keeps the focus while its words change', async ({ page, operated }) => {
+operatedTest('an alert in the overview keeps focus while its text changes', async ({ page, operated }) => {
   await operated.bury('mail', [{ class: 'Error', message: 'refused', stack: '' }]);
   await page.goto(operated.url);
   const line = page.getByRole('link', { name: /^New error/ });

@@ -3,9 +3,9 @@ import type { Page } from '@playwright/test';
 import { expectLoaded } from './loaded.js';
 import { expect, test } from './operated-fixture.js';
 
-/** What users of other dashboards reported about what is shown: numbers, large payloads, hostile texts, awkward names, groups of errors. */
+/** How job data is displayed: numbers, large payloads, untrusted text, unusual names and error groups. */
 
-/** Characters that turn, hide or ring. */
+/** Bidirectional controls, a zero-width space and the bell character. */
 const HIDING = ['\u202e', '\u2066', '\u200b', '\u0007'];
 const HOSTILE = [
   '<img src=x onerror=alert(1)>',
@@ -17,11 +17,7 @@ const HOSTILE = [
 const AWKWARD_QUEUE = 'évil/queue ?#%+..:\u202e 漢 <b>';
 const NUMBERS = '{"id":1970670598291982290,"id":"twice","huge":1e400,"nought":-0,"price":1.10}';
 
-test('4: numbers keep the characters that they were sent with: shown, copied and cloned', async ({
-  page,
-  context,
-  operated,
-}) => {
+test('numbers keep their exact digits when shown, copied and cloned', async ({ page, context, operated }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const [id = ''] = await operated.enqueue('mail', [{ payload: NUMBERS }]);
   await page.goto(`${operated.url}jobs?job=${id}`);
@@ -43,7 +39,7 @@ test('4: numbers keep the characters that they were sent with: shown, copied and
   expect(copy?.payload).toBe(NUMBERS.replace('1.10', '1.20'));
 });
 
-test('5: lists stay small however large payloads are, and the largest opens in part, with the whole as a file', async ({
+test('lists stay small with large payloads, and the largest opens truncated with a full download', async ({
   page,
   operated,
 }) => {
@@ -61,7 +57,7 @@ test('5: lists stay small however large payloads are, and the largest opens in p
   expect(((await panel.textContent()) ?? '').length).toBeLessThan(70_000);
   expect(await panel.locator('*').count()).toBeLessThan(400);
   test.info().annotations.push({ type: 'long tasks, ms', description: JSON.stringify(await longTasks(page)) });
-  // The page still answers: another job opens beside the list.
+  // The page must still respond to input.
   await page.keyboard.press('Escape');
   await expect(panel).toHaveCount(0);
 
@@ -74,23 +70,23 @@ test('5: lists stay small however large payloads are, and the largest opens in p
   expect(bytes).toBe(payload.length);
 });
 
-/** As large as a store takes. */
+/** Payloads close to the store's size limit. */
 const LARGEST: readonly { readonly shape: string; readonly payload: (bytesMax: number) => string }[] = [
   { shape: 'a long list', payload: (max) => payloadOf(`[${'{"n":1,"tags":["a","b"]},'.repeat(max / 25 - 10)}0]`) },
-  // No deeper than 200 levels: what is below them is not shown, lest a secret is.
+  // Stay within 200 levels. Deeper values are hidden, because they could contain unredacted secrets.
   {
     shape: 'deeply nested',
     payload: (max) => payloadOf(`[${`${'['.repeat(190)}1${']'.repeat(190)},`.repeat(max / 382 - 10)}0]`),
   },
   { shape: 'a long text', payload: (max) => payloadOf(`"${'x'.repeat(max - 100)}"`) },
 ];
-/** As large as is shown whole, and made of as many lines as fit. */
+/** Payloads that are just small enough to be shown in full, with as many lines as possible. */
 const SHOWN_WHOLE: readonly { readonly shape: string; readonly payload: string }[] = [
   { shape: 'lists in lists', payload: payloadOf(`[${`[${'[1,2],'.repeat(80)}3],`.repeat(120)}4]`) },
   { shape: 'a list of objects', payload: payloadOf(`[${'{"sku":"a","price":1.10},'.repeat(2500)}0]`) },
-  { shape: 'as deep as a tree goes', payload: payloadOf(`${'[1,'.repeat(98)}2${']'.repeat(98)}`) },
+  { shape: 'maximum tree depth', payload: payloadOf(`${'[1,'.repeat(98)}2${']'.repeat(98)}`) },
 ];
-/** Elements of an open job with its payload: what a browser lays out in a few milliseconds. */
+/** The most DOM elements that the job panel may have. A browser lays out this many in a few milliseconds. */
 const ELEMENTS_MAX = 5_000;
 
 function payloadOf(value: string): string {
@@ -98,7 +94,7 @@ function payloadOf(value: string): string {
 }
 
 for (const { shape, payload } of LARGEST) {
-  test(`5: the largest payload opens in part, is found by what is in it, and leaves the page usable: ${shape}`, async ({
+  test(`the largest payload is searchable, opens truncated and leaves the page usable: ${shape}`, async ({
     page,
     operated,
   }) => {
@@ -121,7 +117,7 @@ for (const { shape, payload } of LARGEST) {
 }
 
 for (const { shape, payload } of SHOWN_WHOLE) {
-  test(`5: a payload of many lines opens with some of them, and the rest on demand: ${shape}`, async ({
+  test(`a payload with many lines opens partly collapsed and expands on demand: ${shape}`, async ({
     page,
     operated,
   }) => {
@@ -142,7 +138,7 @@ for (const { shape, payload } of SHOWN_WHOLE) {
 test.describe('with markup as a filter, which is rejected', () => {
   test.use({ provoked: [/ 400 .*q=%3Cimg/] });
 
-  test('10: text from outside is never markup and never hides, wherever it is shown', async ({ page, operated }) => {
+  test('untrusted text is never rendered as markup or with invisible characters', async ({ page, operated }) => {
     const raised: string[] = [];
     page.on('dialog', (dialog) => {
       raised.push(dialog.message());
@@ -186,7 +182,7 @@ test.describe('with markup as a filter, which is rejected', () => {
   });
 });
 
-test('11: a queue whose name has every awkward character lists, filters, opens and acts', async ({
+test('a queue with special characters in its name can be listed, filtered, opened and paused', async ({
   page,
   operated,
 }) => {
@@ -214,10 +210,7 @@ test('11: a queue whose name has every awkward character lists, filters, opens a
   await expect(page.getByText('1–1 of 1', { exact: true })).toBeVisible();
 });
 
-test('15: errors of one cause are one group, unrelated ones are not, and one without a message has a place', async ({
-  page,
-  operated,
-}) => {
+test('groups errors by cause, including errors without a message', async ({ page, operated }) => {
   const stack = (place: string) => `Error\n    at ${place} (/srv/app/dist/mail/${place}.js:88:15)`;
   await operated.bury('mail', [
     { class: 'ConnectionError', message: 'connect ECONNREFUSED 10.0.4.17:587' },
@@ -253,7 +246,7 @@ async function expectHarmless(page: Page, where: string): Promise<void> {
     where,
   ).toEqual([]);
   const wider = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
-  expect(wider, `${where} is wider than its window`).toBeLessThanOrEqual(0);
+  expect(wider, `${where} overflows horizontally`).toBeLessThanOrEqual(0);
 }
 
 async function noteLongTasks(page: Page): Promise<void> {

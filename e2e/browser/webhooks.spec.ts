@@ -8,7 +8,7 @@ test('a webhook dies, is retried when the receiver recovers, and completes', asy
   const id = await deadWebhook(shop);
   await page.goto(`${shop.url}${DASHBOARD}/dead?view=jobs`);
   const row = page.getByRole('row').filter({ hasText: id });
-  await expect(row).toContainText('The receiver answered 410');
+  await expect(row).toContainText('The receiver returned 410');
 
   await tell(shop.url, '/receiver/mend');
   await page.getByRole('checkbox', { name: `Select job ${id}` }).check();
@@ -39,7 +39,7 @@ test('all dead webhooks are retried at once', async ({ page, shop }) => {
   await expect(page.getByText('No dead jobs', { exact: true })).toBeVisible();
 });
 
-test('keys alone lead to the dead letters and redrive what died of one error', async ({ page, shop }) => {
+test('retries an error group using only the keyboard', async ({ page, shop }) => {
   const id = await deadWebhook(shop);
   await tell(shop.url, '/receiver/mend');
   await page.goto(`${shop.url}${DASHBOARD}`);
@@ -49,7 +49,7 @@ test('keys alone lead to the dead letters and redrive what died of one error', a
   await page.keyboard.press('g');
   await page.keyboard.press('d');
   await expect(page.getByRole('heading', { level: 1, name: 'Dead letters' })).toBeVisible();
-  await expect(page.getByRole('row').filter({ hasText: 'The receiver answered' })).toBeVisible();
+  await expect(page.getByRole('row').filter({ hasText: 'The receiver returned' })).toBeVisible();
   await page.keyboard.press('j');
   await page.keyboard.press('r');
   await expect(page.getByRole('dialog').getByRole('button', { name: /^Retry \d+ jobs?$/ })).toBeVisible();
@@ -59,7 +59,7 @@ test('keys alone lead to the dead letters and redrive what died of one error', a
   await expectCompleted(shop, id);
 });
 
-/** A webhook that the receiver never wants to hear of: dead at its first attempt. */
+/** Creates a webhook job that gets a 410 and so dies on its first attempt. */
 async function deadWebhook(shop: Shop): Promise<string> {
   await tell(shop.url, '/receiver/break', { answer: 'gone' });
   const before = await deadIds(shop);

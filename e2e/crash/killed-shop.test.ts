@@ -10,9 +10,9 @@ import { temporaryDirectory } from '../demo/temporary-directory.js';
 const ROUNDS = Number(process.env.HOLDFAST_CRASH_ROUNDS ?? 5);
 const ORDERS = 300;
 const CONNECTIONS = 6;
-/** How late after the chosen order the kill may come: about as long as the work on an order takes. */
+/** The longest delay between the chosen order and the kill: about the time needed to process one order. */
 const KILL_DELAY_MS_MAX = 40;
-/** In so many of ten rounds the process is also killed while it starts. */
+/** How many rounds in ten also kill the process during startup. */
 const KILLED_STARTS_OF_TEN = 3;
 const DRAIN_MS_MAX = 60_000;
 
@@ -28,8 +28,8 @@ afterEach(async ({ task }) => {
   if (task.result?.state === 'pass') await directory.remove();
 });
 
-describe('a shop that is killed again and again', () => {
-  it(`sends one mail for each of ${ORDERS} confirmed orders, through ${ROUNDS} kills`, {
+describe('a shop that is killed repeatedly', () => {
+  it(`sends one mail for each of ${ORDERS} confirmed orders across ${ROUNDS} kills`, {
     timeout: 300_000,
   }, async () => {
     const dice = new Dice();
@@ -55,13 +55,11 @@ describe('a shop that is killed again and again', () => {
     expect(report.recovery.tornTail).toBeUndefined();
     await expectNothingLeft(demo);
     expect(await readMailbox(directory.path)).toHaveLength(mails.length);
-    console.log(
-      `${book.confirmed.size} orders confirmed, ${book.unanswered.size} without an answer, ${mails.length} mails`,
-    );
+    console.log(`${book.confirmed.size} orders confirmed, ${book.unanswered.size} unconfirmed, ${mails.length} mails`);
   });
 });
 
-/** What the customers know. Each order has an address of its own, so that also one without an answer can be looked for. */
+/** The orders as the customers saw them. Each has a unique address, so that unconfirmed orders can be traced too. */
 class OrderBook {
   /** Address → order id. */
   readonly confirmed = new Map<string, string>();
@@ -82,7 +80,7 @@ async function placeOrdersUntilKilled(dice: Dice, book: OrderBook, orders: numbe
   if (dice.between(1, 10) <= KILLED_STARTS_OF_TEN) await killWhileStarting(dice);
   demo = await startDemo();
   const url = await demo.url();
-  // The orders before which it is certain that there is more to come.
+  // Kill before the round's last order, so that more orders are still to come.
   const killAfter = book.confirmed.size + dice.between(1, orders - 1);
   const killDelayMs = dice.between(0, KILL_DELAY_MS_MAX);
   const killed = eventually('the order after which the shop is killed', DRAIN_MS_MAX, async () =>
@@ -97,13 +95,13 @@ async function killWhileStarting(dice: Dice): Promise<void> {
   await afterMs(dice.between(0, 1_500), () => starting.kill());
 }
 
-/** A random moment, not an order of events: nothing is expected to have happened by then. */
+/** Acts at an arbitrary moment. The test assumes nothing about what has happened by then. */
 async function afterMs(ms: number, act: () => Promise<unknown> | undefined): Promise<void> {
   await new Promise((resolve) => setTimeout(resolve, ms));
   await act();
 }
 
-/** Until so many orders were sent, or the shop is gone. */
+/** Stops early if the shop dies. */
 async function placeOrders(url: string, book: OrderBook, orders: number): Promise<void> {
   let left = orders;
   const customer = async () => {
@@ -134,15 +132,15 @@ async function drain(shop: DemoChild): Promise<void> {
 }
 
 /**
- * A receipt that was at work each time that the process was killed has used up its attempts, and is dead as promised: with many rounds,
- * some are. It is not lost, and gets its mail when an operator redrives it.
+ * A receipt that was running at every kill uses up its attempts and is dead, which happens with many rounds. It is not
+ * lost: a redrive sends its mail.
  */
 async function redriveTheStruckDown(admin: AdminClient): Promise<void> {
   const { rows } = await admin.deadJobs('receipts');
   if (rows.length === 0) return;
   expect(new Set(rows.map(({ lastError }) => lastError?.class))).toEqual(new Set(['ProcessEnded']));
   const { outcome } = await admin.redriveAllDead('receipts');
-  console.log(`${outcome.done} receipts had been struck down with the process at every attempt: redriven`);
+  console.log(`Redrove ${outcome.done} receipts that were interrupted on every attempt`);
 }
 
 function expectOneMailEach(book: OrderBook, mails: readonly Mail[]): void {

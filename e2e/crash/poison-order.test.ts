@@ -6,7 +6,7 @@ import { orderBy, type PlacedOrder, placeOrder } from '../demo/shop-client.js';
 import { Supervisor } from '../demo/supervisor.js';
 import { temporaryDirectory } from '../demo/temporary-directory.js';
 
-/** As in the demo: fewer than the other receipts have. */
+/** Must match the demo's constant. */
 const POISON_ATTEMPTS_MAX = 4;
 const DEATH_MS_MAX = 90_000;
 
@@ -23,7 +23,7 @@ afterEach(async ({ task }) => {
   if (task.result?.state === 'pass') await directory.remove();
 });
 
-it('T6: a job that kills its process is dead after its attempts, and the others go through', {
+it('a job that kills its process is dead after its attempts, and other jobs complete', {
   timeout: 180_000,
 }, async () => {
   const good = new Map<string, PlacedOrder>();
@@ -59,13 +59,13 @@ it('T6: a job that kills its process is dead after its attempts, and the others 
   console.log(`${starts} processes killed by the poison order; ${good.size} other orders confirmed and mailed`);
 });
 
-/** An order that the shop has no time to answer is not confirmed, and so not counted. */
+/** Records the order only if the shop confirms it before dying. */
 async function placeSomehow(good: Map<string, PlacedOrder>, address: string): Promise<void> {
   const placed = await placeOrder(await shop.url(), orderBy(address));
   if (placed !== undefined) good.set(address, placed);
 }
 
-/** The answer may be lost with the process that it kills: the job is there all the same, and found by its queue. */
+/** The crash may swallow the response. The job exists anyway, and is then looked up in its queue. */
 async function placePoison(): Promise<{ readonly jobId: string }> {
   const placed = await placeOrder(await shop.url(), orderBy('poison@example.org', 'poison'));
   if (placed !== undefined) return placed;

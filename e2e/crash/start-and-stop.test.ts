@@ -27,8 +27,8 @@ async function start(env: Record<string, string> = {}): Promise<DemoChild> {
   return demo;
 }
 
-describe('a second shop on the same data', () => {
-  it('ends with code 1, says who has it, and harms nobody', async () => {
+describe('a second shop on the same directory', () => {
+  it('exits with code 1, names the owner and leaves the first shop working', async () => {
     const first = await start();
     const second = new DemoChild({ dataDirectory: directory.path });
     demos.push(second);
@@ -45,23 +45,23 @@ describe('a second shop on the same data', () => {
 });
 
 describe('a shop that cannot start', () => {
-  it('names the variable that it cannot use, without a stack', async () => {
+  it('names the invalid variable without a stack trace', async () => {
     const demo = new DemoChild({ dataDirectory: directory.path, env: { PORT: 'http' } });
     demos.push(demo);
     expect(await demo.exited).toEqual({ code: 1, signal: null });
-    expect(demo.output).toContain('PORT must be a whole number from 0 to 65535');
+    expect(demo.output).toContain('PORT must be an integer from 0 to 65535');
     expect(demo.output).not.toMatch(/^ +at /m);
   });
 });
 
-describe('a port that is taken', () => {
-  it('is left alone: the shop takes the next one and says so', async () => {
+describe('a port that is in use', () => {
+  it('makes the shop use the next port and report it', async () => {
     const other = createServer().listen(0, '127.0.0.1');
     await once(other, 'listening');
     const { port } = other.address() as AddressInfo;
     try {
       const demo = await start({ PORT: String(port) });
-      expect(demo.output).toContain(`Port ${port} is taken, so the shop is on `);
+      expect(demo.output).toContain(`Port ${port} is in use; listening on `);
       expect((await fetch(`${await demo.url()}/health`)).status).toBe(200);
     } finally {
       other.close();
@@ -69,11 +69,11 @@ describe('a port that is taken', () => {
   });
 });
 
-describe('a shop that is told to stop', () => {
-  it('hands back what it is still at, uncounted, and is gone within seconds', async () => {
+describe('a shop that receives SIGTERM', () => {
+  it('releases running jobs without counting an attempt, and exits within seconds', async () => {
     const slow = await start({ DEMO_SLOW_MS: '600000' });
     const { jobId } = await placeOrderSurely(await slow.url(), orderBy('ada@example.org'));
-    await eventually('the receipt is at work', 15_000, async () => {
+    await eventually('the receipt is running', 15_000, async () => {
       const { leases } = await new AdminClient(await slow.url()).leases();
       return leases.some(({ id }) => id === jobId) ? true : undefined;
     });

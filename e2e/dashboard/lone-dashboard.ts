@@ -6,9 +6,9 @@ import { createInterface } from 'node:readline';
 
 const COMMAND = join(dirname(createRequire(import.meta.url).resolve('holdfast/package.json')), 'dist', 'bin.js');
 
-/** `holdfast dashboard` in a process of its own. */
+/** Runs `holdfast dashboard` as a child process. */
 export class LoneDashboard {
-  /** As it was printed: with its token. */
+  /** The printed URL, including its token. */
   readonly address: string;
   readonly #child: ChildProcess;
 
@@ -20,7 +20,7 @@ export class LoneDashboard {
   static async start(...words: readonly string[]): Promise<LoneDashboard> {
     const child = spawn(process.execPath, [COMMAND, 'dashboard', ...words], { stdio: ['ignore', 'pipe', 'inherit'] });
     for await (const line of createInterface({ input: child.stdout })) return new LoneDashboard(child, line);
-    throw new Error('The dashboard ended without an address.');
+    throw new Error('The dashboard exited before it printed a URL.');
   }
 
   async stop(): Promise<void> {

@@ -9,30 +9,29 @@ import { type StoreKind, testedStore } from './tested-store.js';
 const LEASE_MS = 60_000;
 
 export interface OperatedOptions {
-  /** In front of the path of the module, as a host application sets it. */
+  /** Passed to `app.setGlobalPrefix()`. */
   readonly globalPrefix?: string;
-  /** Without `authorize`, as an application that has not thought of it. */
+  /** Omits `authorize`, which denies all access. */
   readonly closed?: boolean;
-  /** Default: the log. */
+  /** Default: the log store. */
   readonly store?: StoreKind;
-  /** What the application calls the place that it runs in. */
   readonly environmentLabel?: string;
   /** Default: any free port. */
   readonly port?: number;
 }
 
-/** Who the dashboard takes its user for. */
+/** The actor that `authorize` returns. */
 export const OPERATOR = 'grace@example.org';
 
 /**
- * An application in the process of the test: a store of its own with the dashboard over it, and nobody who works on jobs
- * but who the test starts. What happens to a job happens when the test says so.
+ * A Nest application with its own store and the dashboard, run in the test process. It has no workers, so jobs change
+ * state only when the test changes them.
  */
 export class OperatedApp {
-  /** Of whoever looks; may be changed at any time. */
+  /** The role that `authorize` returns. Tests may change it at any time. */
   role: AdminRole = 'admin';
   readonly store: JobStore;
-  /** Where the dashboard is mounted, with a slash at the end. */
+  /** The dashboard's URL, with a trailing slash. */
   readonly url: string;
   readonly #app: INestApplication;
   readonly #forget: () => Promise<void>;
@@ -53,7 +52,7 @@ export class OperatedApp {
       ...(closed ? {} : { authorize: () => ({ role: access.role(), actor: OPERATOR }) }),
       environment: { label: environmentLabel, tone: 'caution' },
       allowClone: true,
-      // Longer than any test: an undo never comes too late.
+      // Longer than any test, so that an undo is never too late.
       undoWindowMs: 3_600_000,
     });
     const root = {
@@ -69,7 +68,7 @@ export class OperatedApp {
     return operated;
   }
 
-  /** Jobs of one queue, in order. */
+  /** Enqueues the jobs in order, in batches that fit the store's limit. */
   async enqueue(queue: string, jobs: readonly Partial<NewJob>[]): Promise<JobId[]> {
     const { enqueueJobsMax } = this.store.capabilities;
     const ids: JobId[] = [];
@@ -81,7 +80,7 @@ export class OperatedApp {
     return ids;
   }
 
-  /** A job for each error, in that order, that died of it at its first attempt. */
+  /** Creates one dead job per error, in order. Each dies on its first attempt. */
   async bury(queue: string, errors: readonly JobError[], job: Partial<NewJob> = {}): Promise<JobId[]> {
     const ids = await this.enqueue(
       queue,
@@ -93,7 +92,7 @@ export class OperatedApp {
       leased.map(({ id, token }) => ({
         id,
         token,
-        // biome-ignore lint/suspicious/noThenProperty: the word of the contract.
+        // biome-ignore lint/suspicious/noThenProperty: `then` is a field of FailItem.
         then: 'dead',
         error: errorOf.get(id) ?? { class: '', message: '' },
       })),

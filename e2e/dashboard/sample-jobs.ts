@@ -13,7 +13,7 @@ const JOB_NAMES: Readonly<Record<string, readonly string[]>> = {
 
 export const SAMPLE_QUEUES: readonly string[] = Object.keys(JOB_NAMES);
 
-/** How many dead letters each error leaves in which queue. */
+/** The dead letters to create for each queue and error. */
 export const SAMPLE_FAILURES: readonly (readonly [queue: string, count: number, error: JobError])[] = [
   ['receipts', 180, thrown('ConnectionError', 'connect ECONNREFUSED 10.0.4.17:587')],
   ['receipts', 6, thrown('ValidationError', '"grace@" is not a valid email')],

@@ -15,9 +15,7 @@ export const SCENARIOS = {
 
 export type Scenario = keyof typeof SCENARIOS;
 
-/**
- * Filling a disk needs a mount, and so root. This changes only the two reports in which a store says that it is full.
- */
+/** Really filling a disk needs a mount, and so root. This fakes the results of `health()` and `storage()` instead. */
 function reportFullDisk(store: JobStore): void {
   const storage = store.storage.bind(store);
   const diskReserve = { bytes: 16_777_216, heldBytes: 9_000_000, fullSinceMs: Date.now() };

@@ -44,7 +44,7 @@ async function fillQueue(app: OperatedApp, queue: string): Promise<void> {
   await app.store.note?.(running.map(({ id, token }) => ({ id, token, progress: '0.42', lines })));
 }
 
-/** Through the API, because that is what writes the audit trail. */
+/** Uses the API, because only the API writes the audit trail. */
 async function takeActions(app: OperatedApp): Promise<void> {
   const [id] = await app.enqueue('receipts', sampleJobs('receipts', 1));
   await post(app, `jobs/${id}/acts/cancel`, { reason: 'Ordered twice by mistake' });

@@ -4,12 +4,11 @@ import { postgresStore } from '@holdfast/store-postgres';
 import pg from 'pg';
 import { temporaryDirectory } from '../demo/temporary-directory.js';
 
-/** What keeps the jobs of an application under test. */
 export type StoreKind = 'log' | 'postgres';
 
 export interface TestedStore {
   readonly source: StoreSource;
-  /** Once nothing is open any more. */
+  /** Deletes the data. Close the store first. */
   remove(): Promise<void>;
 }
 
@@ -17,12 +16,12 @@ const URL_NAME = 'HOLDFAST_TEST_POSTGRES_URL';
 const LOCAL = 'postgres://postgres@127.0.0.1:5432/test';
 const CONNECT_TIMEOUT_MS = 2000;
 
-/** Why nothing can be tested over PostgreSQL: the reason of a skip. */
-export const NO_POSTGRES = `no PostgreSQL answers at ${LOCAL}, and ${URL_NAME} names no other one`;
+/** The skip reason when PostgreSQL is unavailable. */
+export const NO_POSTGRES = `PostgreSQL is not reachable at ${LOCAL}, and ${URL_NAME} is not set`;
 
 let stores = 0;
 
-/** A store of its own, empty. */
+/** Creates a new, empty store. */
 export async function testedStore(kind: StoreKind): Promise<TestedStore> {
   if (kind === 'postgres') return postgresSchema();
   const directory = await temporaryDirectory();
@@ -38,7 +37,7 @@ function postgresSchema(): TestedStore {
   };
 }
 
-/** @throws Error where the environment names a server that does not answer */
+/** @throws Error if HOLDFAST_TEST_POSTGRES_URL is set but that server is unreachable */
 export async function postgresAnswers(): Promise<boolean> {
   const connectionString = process.env[URL_NAME];
   try {
@@ -46,7 +45,7 @@ export async function postgresAnswers(): Promise<boolean> {
     return true;
   } catch (error) {
     if (connectionString === undefined) return false;
-    throw new Error(`${URL_NAME} names a server that does not answer.`, { cause: error });
+    throw new Error(`The server at ${URL_NAME} is not reachable.`, { cause: error });
   }
 }
 

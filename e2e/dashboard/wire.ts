@@ -11,23 +11,25 @@ import {
 import type { AddressInfo } from 'node:net';
 
 export interface WireOptions {
-  /** Where browsers find what the server has under `target`, and whether they are told so. Default: the same path. */
+  /**
+   * The public path of the dashboard. The extra prefix is stripped and sent as X-Forwarded-Prefix. Default: the
+   * target's path.
+   */
   readonly path?: string;
-  /** Put on every answer, beside what the server says; names in small letters. */
+  /** Added to every response. Names must be lowercase. */
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-/** What stands between browsers and servers: it counts who listens, cuts wires, hides a prefix, adds headers. */
+/** A reverse proxy that can count event streams, drop connections, delay responses, strip a prefix and add headers. */
 export class Wire {
-  /** Where the dashboard is found through it. */
+  /** The dashboard's URL through the proxy. */
   readonly url: string;
-  /** `Last-Event-ID` of every stream that was asked for, in order; undefined where there was none. */
+  /** The `Last-Event-ID` header of each stream request, in order. */
   readonly lastEventIds: (string | undefined)[] = [];
-  /** The first words of every stream. */
+  /** The first chunk of each event stream. */
   readonly hellos: string[] = [];
-  /** Paths that were asked for. */
   readonly asked: string[] = [];
-  /** How long an answer is held back. */
+  /** Delays every response. */
   delayMs = 0;
   #streams = 0;
   #cut = false;
@@ -52,12 +54,12 @@ export class Wire {
     return new Wire(server, new URL(target), options);
   }
 
-  /** Streams of events that are open now. */
+  /** The number of open event streams. */
   get streams(): number {
     return this.#streams;
   }
 
-  /** Ends every connection, and lets none through until `mend`. */
+  /** Closes all connections and drops new ones until `reconnect()`. */
   cut(): void {
     this.#cut = true;
     this.#server.closeAllConnections();
@@ -103,14 +105,14 @@ export class Wire {
     });
   }
 
-  /** What takes a prefix away says which: what is left is what the server calls its own path. */
+  /** Adds X-Forwarded-Prefix if a prefix was stripped. */
   #onward(headers: IncomingHttpHeaders): OutgoingHttpHeaders {
     if (this.#path === this.#target.pathname) return headers;
     const prefix = this.#path.slice(0, this.#path.length - this.#target.pathname.length);
     return { ...headers, 'x-forwarded-prefix': prefix };
   }
 
-  /** Two policies hold together, so one does not take the place of the other. */
+  /** Appends to existing headers instead of replacing them, so that the browser enforces both security policies. */
   #answerHeaders({ headers }: IncomingMessage): OutgoingHttpHeaders {
     const added = Object.entries(this.#headers).map(([name, value]) => {
       const said = headers[name];

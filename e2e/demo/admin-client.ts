@@ -8,7 +8,7 @@ import type {
   StorageResponse,
 } from '@holdfast/contract';
 
-/** Reads the admin API of a demo, as the dashboard does. */
+/** A client for the demo's admin API. */
 export class AdminClient {
   readonly #shopUrl: string;
   readonly #base: string;
@@ -41,11 +41,11 @@ export class AdminClient {
   async queue(name: string): Promise<QueueSummary> {
     const overview = await this.#get<OverviewResponse>('overview');
     const found = overview.queues.find((queue) => queue.name === name);
-    if (found === undefined) throw new Error(`There is no queue ${name}.`);
+    if (found === undefined) throw new Error(`Queue "${name}" does not exist.`);
     return found;
   }
 
-  /** Jobs of the queue that still have something before them. */
+  /** Counts the scheduled, ready and running jobs. */
   async unfinished(name: string): Promise<number> {
     const { counts } = await this.queue(name);
     return counts.scheduled + counts.ready + counts.leased;
@@ -54,7 +54,7 @@ export class AdminClient {
   redriveAllDead(queue: string): Promise<RedrivesResponse> {
     return this.#fetch('redrives', {
       method: 'POST',
-      // What a browser sends for the dashboard's own page, and for no other.
+      // The headers that the API's same-origin check requires.
       headers: { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', Origin: this.#shopUrl },
       body: JSON.stringify({ allDead: { queue } }),
     });
@@ -66,7 +66,7 @@ export class AdminClient {
 
   async #fetch<Answer>(path: string, request?: RequestInit): Promise<Answer> {
     const response = await fetch(`${this.#base}/${path}`, request);
-    if (!response.ok) throw new Error(`${path} was answered ${response.status}: ${await response.text()}`);
+    if (!response.ok) throw new Error(`${path} returned ${response.status}: ${await response.text()}`);
     return (await response.json()) as Answer;
   }
 }

@@ -13,17 +13,17 @@ export interface Exit {
 
 export interface DemoOptions {
   readonly dataDirectory: string;
-  /** On top of: any free port, no built-in customer. */
+  /** Overrides the defaults: any free port and no simulated customer. */
   readonly env?: Readonly<Record<string, string>>;
 }
 
 const running = new Set<ChildProcess>();
-// A test that is cut off leaves no process behind.
+// Do not leave processes behind if a test is aborted.
 process.once('exit', () => {
   for (const child of running) child.kill('SIGKILL');
 });
 
-/** The demo as a process of its own: started, asked, stopped and killed from outside, as its user would. */
+/** Runs the demo as a child process. */
 export class DemoChild {
   readonly #child: ChildProcess;
   readonly exited: Promise<Exit>;
@@ -44,11 +44,11 @@ export class DemoChild {
       });
     });
     this.#url = this.#announcedUrl();
-    // Whoever waits for it hears of a failure; a process that is killed while it starts has nobody who does.
+    // Avoid an unhandled rejection if the process is killed during startup and nobody awaits its URL.
     this.#url.catch(() => {});
   }
 
-  /** A demo that takes orders. */
+  /** Resolves once the demo accepts orders. */
   static async start(options: DemoOptions): Promise<DemoChild> {
     const demo = new DemoChild(options);
     await demo.url();
@@ -65,29 +65,33 @@ export class DemoChild {
     return running.has(this.#child);
   }
 
-  /** All that it printed so far. */
+  /** Stdout and stderr so far. */
   get output(): string {
     return this.#output;
   }
 
-  /** The address of the shop. @throws Error with its output when it ends, or says nothing for too long, before that. */
+  /** @throws Error with the demo's output if it exits or times out before printing its URL */
   url(): Promise<string> {
     return this.#url;
   }
 
-  /** Kills it with no chance to react. Resolves when it is gone. */
+  /** Sends SIGKILL and waits for the exit. */
   async kill(): Promise<Exit> {
     this.#child.kill('SIGKILL');
     return this.exited;
   }
 
-  /** Asks it to end. @throws Error when it does not within seconds; it is killed then. */
+  /**
+   * Sends SIGTERM and waits for the exit.
+   *
+   * @throws Error if it times out, after killing the process
+   */
   async stop(): Promise<Exit> {
     const overdue = setTimeout(() => this.#child.kill('SIGKILL'), STOP_MS_MAX);
     this.#child.kill('SIGTERM');
     const exit = await this.exited;
     clearTimeout(overdue);
-    if (exit.signal === 'SIGKILL') throw new Error(`The demo did not end within ${STOP_MS_MAX} ms:\n${this.#output}`);
+    if (exit.signal === 'SIGKILL') throw new Error(`The demo did not exit within ${STOP_MS_MAX} ms:\n${this.#output}`);
     return exit;
   }
 
@@ -95,7 +99,7 @@ export class DemoChild {
     return new Promise((resolve, reject) => {
       const fail = (what: string) => reject(new Error(`The demo ${what}. It printed:\n${this.#output}`));
       const overdue = setTimeout(() => fail(`was not ready within ${START_MS_MAX} ms`), START_MS_MAX);
-      this.#child.once('close', (code, signal) => fail(`ended while it started (${signal ?? code})`));
+      this.#child.once('close', (code, signal) => fail(`exited during startup (${signal ?? code})`));
       this.#child.once('close', () => clearTimeout(overdue));
       const hear = (text: string) => {
         this.#output += text;

@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto';
 
-/** Chance that can be had again: set HOLDFAST_SEED to the seed that a failed run printed. */
+/** A seeded generator (mulberry32). To repeat a failed run, set HOLDFAST_SEED to the seed that it printed. */
 export class Dice {
   readonly seed: number;
   #state: number;
@@ -10,7 +10,7 @@ export class Dice {
     this.#state = seed >>> 0;
   }
 
-  /** Evenly from [0, 1): mulberry32. */
+  /** Returns a uniformly distributed number in [0, 1). */
   fraction(): number {
     this.#state = (this.#state + 0x6d2b79f5) >>> 0;
     let mixed = this.#state;
@@ -19,7 +19,7 @@ export class Dice {
     return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
   }
 
-  /** A whole number from `least` to `most`, both included. */
+  /** Returns an integer from `least` to `most`, inclusive. */
   between(least: number, most: number): number {
     return least + Math.floor(this.fraction() * (most - least + 1));
   }

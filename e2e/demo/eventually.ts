@@ -1,8 +1,9 @@
 const PAUSE_MS = 50;
 
 /**
- * Asks again and again until there is an answer other than `undefined`, and gives that.
- * @throws Error naming `what` and the last failure, when there is none within `withinMs`.
+ * Polls until the callback returns something other than `undefined`, and returns that. Errors count as "not yet".
+ *
+ * @throws Error after `withinMs`, naming `what` and with the last error as its cause
  */
 export async function eventually<Answer>(
   what: string,
@@ -13,7 +14,8 @@ export async function eventually<Answer>(
   for (;;) {
     const { answer, failure } = await attempt(ask);
     if (answer !== undefined) return answer;
-    if (performance.now() > endMs) throw new Error(`Not within ${withinMs} ms: ${what}`, { cause: failure });
+    if (performance.now() > endMs)
+      throw new Error(`Timed out after ${withinMs} ms waiting for: ${what}`, { cause: failure });
     await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
   }
 }

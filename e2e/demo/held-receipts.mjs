@@ -1,4 +1,4 @@
-// Loaded into the demo before it starts: each receipt stays at work until the process gets SIGUSR2.
+// Preloaded into the demo with --import. Keeps each receipt running until the process receives SIGUSR2.
 import { once } from 'node:events';
 import { pathToFileURL } from 'node:url';
 import { isMainThread } from 'node:worker_threads';

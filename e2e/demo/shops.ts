@@ -2,7 +2,7 @@ import { AdminClient } from './admin-client.js';
 import { DemoChild } from './demo-child.js';
 import { temporaryDirectory } from './temporary-directory.js';
 
-/** A running demo, seen by its user and by its operator. */
+/** A running demo's URL and admin API. */
 export interface Shop {
   readonly url: string;
   readonly admin: AdminClient;
@@ -13,7 +13,7 @@ export interface OpenShop {
   readonly shop: Shop;
 }
 
-/** One demo for each environment that is asked for, from the first time on until the end: starting one takes seconds. */
+/** Starts one demo per set of environment variables and reuses it, because startup takes seconds. */
 export class Shops {
   readonly #open = new Map<string, Promise<OpenShop & { close(): Promise<void> }>>();
 

@@ -1,6 +1,6 @@
 import { DemoChild, type DemoOptions, type Exit } from './demo-child.js';
 
-/** Starts the demo again whenever it dies, as a process manager does in production. */
+/** Restarts the demo whenever it is killed, like a process manager. */
 export class Supervisor {
   readonly #options: DemoOptions;
   #current: DemoChild;
@@ -15,22 +15,26 @@ export class Supervisor {
     this.#watched = this.#watch();
   }
 
-  /** The address of the process that runs at the moment. @throws Error when that one ends while it starts. */
+  /**
+   * The URL of the current process.
+   *
+   * @throws Error if that process exits during startup
+   */
   url(): Promise<string> {
     return this.#current.url();
   }
 
-  /** All that all of them printed. */
+  /** The combined output of all processes. */
   get output(): string {
     return this.#outputOfTheDead + this.#current.output;
   }
 
-  /** How often it was killed so far. */
+  /** How many times the demo has been killed. */
   get deaths(): number {
     return this.#deaths;
   }
 
-  /** Ends the present process in order, and starts no other. */
+  /** Stops the current process gracefully, without a restart. */
   async stop(): Promise<Exit> {
     this.#ending = true;
     if (this.#current.isRunning) await this.#current.stop();
@@ -40,7 +44,7 @@ export class Supervisor {
   async #watch(): Promise<Exit> {
     for (;;) {
       const exit = await this.#current.exited;
-      // A demo that ends by itself with an error would only do so again.
+      // Restart only after SIGKILL. A demo that exited with an error would just fail again.
       if (this.#ending || exit.signal !== 'SIGKILL') return exit;
       this.#deaths += 1;
       this.#outputOfTheDead += this.#current.output;

@@ -29,47 +29,47 @@ function start(example: string, environment: Readonly<Record<string, string>> = 
 }
 
 describe('the example', () => {
-  it('quick-start stores a job, tries it twice and is done', async () => {
+  it('quick-start completes its job on the second attempt', async () => {
     const example = start('quick-start');
     expect(await example.ended, example.output).toBe(0);
     const lines = example.lines.map((line) => line.replace(/^stored .+/, 'stored'));
-    // That an attempt failed is told when the store has answered: on a busy machine the next one has begun by then.
-    const told = lines.indexOf('attempt 1 failed: the mail server is not there yet');
+    // The `failed` event fires after the store responds. On a busy machine the next attempt has started by then.
+    const told = lines.indexOf('attempt 1 failed: the mail server is unavailable');
     expect(told).toBeGreaterThan(1);
     expect(lines.toSpliced(told, 1)).toEqual([
       'stored',
-      'sending the receipt of o-1 to ada@example.org, attempt 1',
-      'sending the receipt of o-1 to ada@example.org, attempt 2',
+      'sending the receipt for o-1 to ada@example.org, attempt 1',
+      'sending the receipt for o-1 to ada@example.org, attempt 2',
       "done: { sentTo: 'ada@example.org' }",
     ]);
     expect(told).toBeLessThan(lines.length - 1);
   });
 
-  it('crash-demo loses nothing that was confirmed, and says so', async () => {
+  it('crash-demo loses no confirmed order', async () => {
     const example = start('crash-demo', { KILLS: '2' });
     expect(await example.ended, example.output).toBe(0);
     const confirmed = Number(await example.said(/^orders confirmed: +(\d+)$/));
-    // Two lives of at least so many orders each: had they not been killed amid more, there would be no proof.
+    // Each of the two runs must confirm at least 200 orders before its kill, or the result proves nothing.
     expect(confirmed).toBeGreaterThanOrEqual(400);
     expect(Number(await example.said(/^ {2}with a receipt: +(\d+)$/))).toBe(confirmed);
     await example.said(/^ {2}lost: +0$/);
-    await example.said(/^life 2: ended by SIGKILL/);
-    await example.said(/^life 3: log was not closed; \d+ jobs under way will run again$/);
+    await example.said(/^run 2: exited with SIGKILL/);
+    await example.said(/^run 3: unclean shutdown, \d+ interrupted jobs will run again$/);
   });
 
-  it('nest-mail has a receipt delivered that the server first refuses, and once for an order that is placed twice', async () => {
+  it('nest-mail retries a rejected mail, and sends it once for a duplicate order', async () => {
     const server = await MailServer.start();
     const example = start('nest-mail', { SMTP_URL: server.url, RETRY_MS: '300' });
     const url = `${await example.said(/^listening on (\S+)$/)}/orders`;
     const order = { orderId: 'o-1', email: 'ada@example.org' };
     const first = await post(url, order);
     expect(await post(url, order)).toMatchObject({ id: first.id, outcome: 'duplicate' });
-    await example.said(/Receipt of o-1 sent, attempt 2/);
+    await example.said(/Sent the receipt for o-1 on attempt 2/);
     expect(server.mails).toEqual([expect.stringContaining('Message-ID: <receipt-o-1@shop.example>')]);
     expect(await example.stop()).toBe('SIGTERM');
   });
 
-  it('nest-webhooks calls again under the same key, waits as it is told, and gives a receiver up that is gone', async () => {
+  it('nest-webhooks retries with the same key, honours Retry-After and gives up on 410', async () => {
     const receiver = await Receiver.start({ '/down': [503, 200], '/busy': [429, 204], '/gone': [410] });
     const example = start('nest-webhooks', { RETRY_MS: '200' });
     const url = `${await example.said(/^listening on (\S+)$/)}/orders`;
@@ -91,8 +91,10 @@ describe('the example', () => {
     expect(await example.stop()).toBe('SIGTERM');
   });
 
-  it('postgres-outbox has a job for what was committed, none for what was rolled back, and one for what was carried twice', async (context) => {
-    const database = await ownDatabase().catch((error: unknown) => `no PostgreSQL answers at ${POSTGRES}: ${error}`);
+  it('postgres-outbox runs a committed job, drops a rolled-back one and deduplicates one relayed twice', async (context) => {
+    const database = await ownDatabase().catch(
+      (error: unknown) => `PostgreSQL is not reachable at ${POSTGRES}: ${error}`,
+    );
     if (typeof database === 'string') return context.skip(database);
     onTestFinished(() => database.drop());
     const example = start('postgres-outbox', { DATABASE_URL: database.url });
@@ -105,7 +107,7 @@ describe('the example', () => {
   });
 });
 
-/** A mail server that says of each recipient's first mail that it is to come later. */
+/** A mail server that rejects each recipient's first mail with a temporary error. */
 class MailServer {
   readonly mails: string[] = [];
   readonly url: string;
@@ -145,7 +147,7 @@ class MailServer {
   }
 }
 
-/** Somebody else's server: gives each path its answers in turn. */
+/** A webhook receiver that returns the given status codes for each path, in order. */
 class Receiver {
   readonly calls: { readonly path: string; readonly key: string | undefined }[] = [];
   readonly url: string;
@@ -173,7 +175,7 @@ class Receiver {
   }
 }
 
-/** The example makes its tables in the database that it is given. */
+/** Creates a throwaway database, because the example creates tables in it. */
 async function ownDatabase(): Promise<{ readonly url: string; drop(): Promise<void> }> {
   const client = new pg.Client({ connectionString: POSTGRES, connectionTimeoutMillis: 3_000 });
   await client.connect();

@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 
-/** A program as its reader starts it: a process of its own, in a directory of its own, on any free port. */
+/** Runs a script as a child process in the given directory, with PORT=0. */
 export class NodeProcess {
   readonly lines: string[] = [];
   /** Resolves with the exit code, or the name of the signal that ended it. */
@@ -28,19 +28,23 @@ export class NodeProcess {
     });
   }
 
-  /** All that it printed so far. */
+  /** Stdout and stderr so far. */
   get output(): string {
     return this.lines.join('\n');
   }
 
-  /** What the first line that matches has in its first group. @throws Error when it ended without such a line */
+  /**
+   * Waits for a matching line and returns its first capture group, or the whole match.
+   *
+   * @throws Error if the process exits without printing one
+   */
   async said(pattern: RegExp): Promise<string> {
     for (;;) {
       for (const line of this.lines) {
         const found = pattern.exec(line);
         if (found !== null) return found[1] ?? found[0];
       }
-      if (this.#over) throw new Error(`The program ended without saying ${pattern}:\n${this.output}`);
+      if (this.#over) throw new Error(`The program exited without printing ${pattern}:\n${this.output}`);
       await new Promise<void>((look) => this.#looks.push(look));
     }
   }
@@ -65,13 +69,17 @@ export class NodeProcess {
   }
 }
 
-/** Sends JSON and reads JSON. @throws Error when nothing was created */
+/**
+ * Posts JSON and returns the parsed response.
+ *
+ * @throws Error if the status is not 201
+ */
 export async function post(url: string, body: object): Promise<Readonly<Record<string, unknown>>> {
   const response = await fetch(url, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify(body),
   });
-  if (response.status !== 201) throw new Error(`${url} answered ${response.status}: ${await response.text()}`);
+  if (response.status !== 201) throw new Error(`${url} returned ${response.status}: ${await response.text()}`);
   return (await response.json()) as Readonly<Record<string, unknown>>;
 }

@@ -11,12 +11,12 @@ interface RunOptions {
   readonly timeoutMs?: number;
 }
 
-/** Runs a Node script to its end. */
+/** Runs a Node script to completion. */
 export function run(script: string, args: readonly string[], options: RunOptions): Promise<Ended> {
   return runProgram(process.execPath, [script, ...args], options);
 }
 
-/** Runs a program to its end, and kills it if it times out. */
+/** Runs a program to completion, and kills it if it times out. */
 export function runProgram(
   file: string,
   args: readonly string[],
@@ -41,7 +41,7 @@ export function runProgram(
   });
 }
 
-/** Returns a reason to skip tests if a package manager failed because of the network. Throws for any other failure. */
+/** Returns a skip reason if a package manager failed because of the network. Throws for any other failure. */
 export function registryProblem({ code, output }: Ended): string | undefined {
   if (code === 0) return undefined;
   const unreachable = /ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ENETUNREACH|ETIMEDOUT|error sending request/i.exec(output);

@@ -1,9 +1,9 @@
-/** One kind of application that somebody may have. */
+/** One combination of Nest version, HTTP platform and module system. */
 export interface Kind {
   readonly name: string;
   readonly nest: 11 | 12;
   readonly platform: 'express' | 'fastify';
-  /** What its own package.json says. */
+  /** The module type in the application's package.json. */
   readonly modules: 'ESM' | 'CommonJS';
 }
 
@@ -15,7 +15,7 @@ export const KINDS: readonly Kind[] = [
   { name: 'nest11-express-commonjs', nest: 11, platform: 'express', modules: 'CommonJS' },
 ];
 
-/** Exact, so that a run of today and one of tomorrow try the same. */
+/** Pinned, so that runs are repeatable. */
 const NEST = { 11: '11.2.10', 12: '12.5.1' } as const;
 const FASTIFY = { 11: '11.2.8', 12: '12.5.0' } as const;
 

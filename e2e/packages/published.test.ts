@@ -11,7 +11,7 @@ import { compile, copyExample, install, writeApps } from './small-apps.js';
 import { tarballSize } from './tarball-size.js';
 import { PACKAGES, type Published, packAll } from './tarballs.js';
 
-/** docs/guides/nestjs.md has them as a table. */
+/** Keep in sync with docs/guides/nestjs.md. */
 const COMMONJS_SETTINGS: readonly { readonly options: string; readonly errors: readonly string[] }[] = [
   { options: '--module nodenext', errors: [] },
   { options: '--module node20', errors: [] },
@@ -42,8 +42,8 @@ function packed(name: string): Published {
   return published.find((one) => one.name === name)!;
 }
 
-describe('what is published', () => {
-  it.each(PACKAGES)('publint has nothing to say about $name', async ({ name }) => {
+describe('the published packages', () => {
+  it.each(PACKAGES)('publint reports no problems in $name', async ({ name }) => {
     const options = ['run', packed(name).tarball, '--strict'];
     const { code, output } = await run(binaryOf('publint', 'src/cli.js'), options, { cwd: directory.path });
     expect(code, output).toBe(0);
@@ -62,7 +62,7 @@ describe('what is published', () => {
 });
 
 describe('sizes', () => {
-  it.each(PACKAGES)('$name has room', ({ name }) => {
+  it.each(PACKAGES)('$name is within its size limits', ({ name }) => {
     const { packedBytes, unpackedBytes } = tarballSize(packed(name).tarball);
     const size = { packedKb: Math.ceil(packedBytes / 1000), unpackedKb: Math.ceil(unpackedBytes / 1000) };
     console.log(`${name}: ${size.packedKb} kB packed, ${size.unpackedKb} kB unpacked`);
@@ -70,12 +70,12 @@ describe('sizes', () => {
     if (limits === undefined) throw new Error(`${name} has no limits in size-limits.ts`);
     expect(size.packedKb).toBeLessThanOrEqual(limits.packedKb);
     expect(size.unpackedKb).toBeLessThanOrEqual(limits.unpackedKb);
-    // A limit that is far away guards nothing.
+    // A limit far above the real size would catch no regression.
     expect(limits.packedKb).toBeLessThan(2 * size.packedKb);
     expect(limits.unpackedKb).toBeLessThan(2 * size.unpackedKb);
   });
 
-  it('the dashboard loads little before it shows anything', () => {
+  it("the dashboard's initial load is within its size limits", () => {
     const { script, style } = firstLoadBytes();
     console.log(
       `first load, gzipped: ${Math.ceil(script / 1000)} kB of scripts, ${Math.ceil(style / 1000)} kB of styles`,
@@ -120,7 +120,7 @@ describe('an application that installs the packed packages', () => {
     },
   );
 
-  it.for(EXAMPLES)('is a copy of the example %s, which compiles', async (example, context) => {
+  it.for(EXAMPLES)('compiles as a copy of the example %s', async (example, context) => {
     context.skip(unreachable !== undefined, unreachable);
     const { code, output } = await compile(join(root, 'apps', `example-${example}`));
     expect(code, output).toBe(0);

@@ -1,4 +1,6 @@
-/** How large a published package may be, in thousands of bytes. Raise a limit when there is a reason, and say it in the commit. */
+/**
+ * Size limits of the published packages, in kB (1,000 bytes). If you raise one, give the reason in the commit message.
+ */
 export const SIZE_LIMITS: Readonly<Record<string, { readonly packedKb: number; readonly unpackedKb: number }>> = {
   '@holdfast/contract': { packedKb: 160, unpackedKb: 580 },
   '@holdfast/core': { packedKb: 740, unpackedKb: 2900 },
@@ -11,5 +13,5 @@ export const SIZE_LIMITS: Readonly<Record<string, { readonly packedKb: number; r
   holdfast: { packedKb: 105, unpackedKb: 390 },
 };
 
-/** What the dashboard loads before it shows anything, gzipped: docs/operations/dashboard.md. */
+/** Gzipped size limits of the dashboard's initial load. */
 export const FIRST_LOAD_LIMITS = { scriptKb: 170, styleKb: 15 };

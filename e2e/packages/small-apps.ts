@@ -17,11 +17,11 @@ const COMPILER_OPTIONS = {
   exactOptionalPropertyTypes: true,
   experimentalDecorators: true,
   emitDecoratorMetadata: true,
-  // The types of Nest 11 and of its adapters are not ours to check; those of Holdfast are checked by attw.
+  // Skip the declarations of Nest 11 and its adapters. Holdfast's own are checked by attw.
   skipLibCheck: true,
 };
 
-/** Makes an application of each kind that installs the packed packages, all of them in one workspace. */
+/** Writes a workspace with one application per kind, each depending on the packed packages. */
 export function writeApps(root: string, kinds: readonly Kind[], published: readonly Published[]): void {
   const overrides = published.map(({ name, tarball }) => `  '${name}': 'file:${tarball}'`);
   writeFileSync(
@@ -59,7 +59,7 @@ function writeApp(root: string, kind: Kind, published: readonly Published[]): vo
   cpSync(join(SOURCES, `${kind.platform}.ts`), join(root, 'src', 'adapter.ts'));
 }
 
-/** A copy of an example, as somebody takes it along: only the versions of what is not published yet come from the tarballs. */
+/** Copies an example into the workspace unchanged. The workspace's overrides point it at the tarballs. */
 export function copyExample(root: string, name: string): string {
   const copy = join(root, 'apps', `example-${name}`);
   for (const part of ['src', 'package.json', 'tsconfig.json']) {
@@ -72,13 +72,13 @@ function tarballsOf(published: readonly Published[]): Record<string, string> {
   return Object.fromEntries(published.map(({ name, tarball }) => [name, `file:${tarball}`]));
 }
 
-/** Says why the registry cannot be had, where that is the reason; throws for every other failure. */
+/** Returns a skip reason if the registry is unreachable. Throws for any other failure. */
 export async function install(root: string): Promise<string | undefined> {
   const options = ['--prefer-offline', '--ignore-scripts'];
   return registryProblem(await run(PNPM, ['--dir', root, 'install', ...options], { cwd: root }));
 }
 
-/** @param options on top of those of its tsconfig.json */
+/** @param options compiler flags that override tsconfig.json */
 export function compile(root: string, ...options: string[]): Promise<Ended> {
   const compiler = join(dirname(createRequire(import.meta.url).resolve('typescript/package.json')), 'bin', 'tsc');
   return run(compiler, ['-p', root, ...options], { cwd: root });

@@ -5,7 +5,6 @@ import { run } from './command.js';
 
 export const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 
-/** A package as it would be published. */
 export interface Published {
   readonly name: string;
   readonly tarball: string;
@@ -14,7 +13,7 @@ export interface Published {
 /** The script that runs pnpm in the version that this workspace pins. */
 export const PNPM = join(ROOT, 'scripts', 'pnpm.mjs');
 
-/** Every package of this workspace that is not private. `hasTypes`: it can be imported, and is no command or static file. */
+/** The workspace's public packages. `hasTypes` is false for those with only a command or static files. */
 export const PACKAGES = ['packages', 'apps']
   .flatMap((parent) => readdirSync(join(ROOT, parent)).map((name) => join(ROOT, parent, name)))
   .map((folder) => ({ folder, manifest: JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) }))
@@ -23,7 +22,7 @@ export const PACKAGES = ['packages', 'apps']
     return { name: String(manifest.name), folder, hasTypes: manifest.exports?.['.']?.types !== undefined };
   });
 
-/** Packs all of them into `directory`. */
+/** Packs every public package into `directory`. */
 export async function packAll(directory: string): Promise<Published[]> {
   const published: Published[] = [];
   for (const { name, folder } of PACKAGES) {

@@ -57,7 +57,7 @@ async function runUnderWine() {
     wine('winecfg', '-v', 'win10');
     return wine(join(root, 'package', 'bin', 'node.exe'), '--test-reporter=spec', 'smoke.mjs');
   } finally {
-    // Ends what is left in this Wine prefix only.
+    // Kills only the processes of this Wine prefix.
     spawnSync('wineserver', ['--kill'], { env });
     closeSync(output);
     process.stdout.write(readFileSync(outputFile));

@@ -1,4 +1,4 @@
-// The shop's page: sends the form, and shows what the shop says about itself every two seconds while somebody looks.
+// Submits the order form, and polls the shop's state every two seconds while the page is visible.
 
 /**
  * @typedef {import('../src/shop-page/shop-state.js').ShopState} ShopState
@@ -34,8 +34,8 @@ async function placeOrder() {
   }).catch(() => undefined);
   const answer = await response?.json().catch(() => undefined);
   if (response === undefined || answer === undefined)
-    say('The shop cannot be reached. Nothing is known about this order.', true);
-  else if (response.ok) say(`Order ${answer.orderId} is on disk. Its receipt is job ${answer.jobId}.`, false);
+    say('The shop did not respond. The order may or may not have been placed.', true);
+  else if (response.ok) say(`Order ${answer.orderId} was placed. Job ${answer.jobId} will send the receipt.`, false);
   else say(answer.detail, true);
   await refresh();
 }
@@ -57,31 +57,29 @@ async function refresh() {
 /** @param {ShopState} state */
 function show({ pid, customer, receiver, orders, mailbox }) {
   for (const place of document.querySelectorAll('.pid')) place.textContent = String(pid);
-  element('customer-state').textContent = customer.running ? 'buys about once a second' : 'has left';
-  offer(customerSwitch, customer.running ? ['Send away', '/customer/stop'] : ['Call back', '/customer/start']);
+  element('customer-state').textContent = customer.running ? 'Ordering about once a second' : 'Stopped';
+  offer(customerSwitch, customer.running ? ['Stop ordering', '/customer/stop'] : ['Start ordering', '/customer/start']);
   const well = receiver.mood === 'mended';
-  element('receiver-state').textContent = well ? 'answers well' : MOODS[receiver.mood];
-  offer(receiverSwitch, well ? ['Break it', '/receiver/break'] : ['Mend it', '/receiver/mend']);
+  element('receiver-state').textContent = well ? 'Healthy' : MOODS[receiver.mood];
+  offer(receiverSwitch, well ? ['Break receiver', '/receiver/break'] : ['Fix receiver', '/receiver/mend']);
   element('mail-state').textContent =
-    `${mailbox.total} kept, ${mailbox.duplicatesDropped} second copies dropped since the start`;
-  fill('orders', orders.map(orderCells), 'No orders since the start.');
-  fill('mails', mailbox.mails.map(mailCells), 'No mails yet.');
+    `${mailbox.total} received; duplicates dropped since startup: ${mailbox.duplicatesDropped}`;
+  fill('orders', orders.map(orderCells), 'No orders since startup.');
+  fill('mails', mailbox.mails.map(mailCells), 'No emails yet.');
 }
 
 /** @type {Record<Exclude<ShopState['receiver']['mood'], 'mended'>, string>} */
 const MOODS = {
-  moody: 'fails at times: 500, no answer at all, or 410',
-  error: 'answers 500 to everything',
-  hang: 'never answers',
-  gone: 'answers 410 to everything',
+  moody: 'Flaky: sometimes returns 500 or 410, or hangs',
+  error: 'Always returns 500',
+  hang: 'Always hangs',
+  gone: 'Always returns 410',
 };
 
 /** @param {ShopState['orders'][number]} order */
 function orderCells(order) {
   const receipt =
-    order.receiptFile === undefined
-      ? cell('on its way')
-      : cell('in the mailbox', { address: `/mails/${order.receiptFile}` });
+    order.receiptFile === undefined ? cell('Pending') : cell('Delivered', { address: `/mails/${order.receiptFile}` });
   const job = cell(order.orderId, { address: `/admin/queues/jobs?job=${encodeURIComponent(order.jobId)}` });
   return [job, cell(order.customer), cell((order.totalCents / 100).toFixed(2), { kind: 'number' }), receipt];
 }
@@ -96,10 +94,10 @@ function mailCells(mail) {
 }
 
 /**
- * Texts come from customers: they are set as text, never as markup.
+ * Uses textContent, never markup, because the text comes from customers.
  *
  * @param {string} text
- * @param {{ address?: string, kind?: 'number' | 'time' | 'empty' }} [look]
+ * @param {{ address?: string, kind?: 'number' | 'time' | 'empty' }} [options]
  */
 function cell(text, { address, kind } = {}) {
   const made = document.createElement('td');
@@ -115,7 +113,7 @@ function cell(text, { address, kind } = {}) {
 }
 
 /**
- * A row that has not changed stays the element that it is, so that it keeps a selection, the focus, and a click that has begun.
+ * Updates a table body. Unchanged rows are reused, so that text selection, focus and clicks survive a refresh.
  *
  * @param {string} id
  * @param {HTMLTableCellElement[][]} rows
@@ -132,7 +130,7 @@ function fill(id, rows, whenEmpty) {
     return shown.find((other) => other.isEqualNode(row)) ?? row;
   });
   const outdated = shown.filter((row) => !wanted.includes(row));
-  // The table waits for somebody whose focus would go with a row.
+  // Skip this refresh if it would remove the focused row.
   if (outdated.some((row) => row.contains(document.activeElement))) return;
   for (const row of outdated) row.remove();
   for (const [place, row] of wanted.entries()) {
@@ -154,12 +152,16 @@ function offer(button, [words, action]) {
  * @param {boolean} wrong
  */
 function say(words, wrong) {
-  const answer = element('order-answer');
+  const answer = element('order-status');
   answer.textContent = words;
-  answer.classList.toggle('wrong', wrong);
+  answer.classList.toggle('error', wrong);
 }
 
-/** What is no number goes to the shop as it was typed, so that the shop is who refuses it. @param {FormDataEntryValue | null} typed */
+/**
+ * Passes non-numeric input through unchanged, so that the server's validation reports it.
+ *
+ * @param {FormDataEntryValue | null} typed
+ */
 function toNumber(typed) {
   return typeof typed === 'string' && typed.trim() !== '' && Number.isFinite(Number(typed)) ? Number(typed) : typed;
 }

@@ -18,7 +18,7 @@ function announced(env: NodeJS.ProcessEnv, found: Partial<RecoveryReport> = {}):
   return announcement(readConfig(env, '/home/ada'), { port: 3000, pid: 4711, recovery: { ...recovery, ...found } });
 }
 
-it('gives addresses, directories and what to type', () => {
+it('lists the URLs, the data directories and commands to try', () => {
   const text = announced({});
   expect(text).toContain('Dashboard  http://127.0.0.1:3000/admin/queues');
   expect(text).toContain('/home/ada/demo-data/queue');
@@ -26,14 +26,14 @@ it('gives addresses, directories and what to type', () => {
   expect(text).toContain('curl -s -X POST http://127.0.0.1:3000/receiver/mend');
 });
 
-it('says which port was taken', () => {
-  expect(announced({ PORT: '2999' })).toContain('Port 2999 is taken, so the shop is on 3000.');
-  expect(announced({})).not.toContain('is taken');
+it('reports that the requested port is in use', () => {
+  expect(announced({ PORT: '2999' })).toContain('Port 2999 is in use; listening on 3000 instead.');
+  expect(announced({})).not.toContain('is in use');
 });
 
-it('says how the last shop ended', () => {
-  expect(announced({}, { kind: 'new' })).toContain('Recovery   the queue is new');
-  expect(announced({})).toContain('the last shop ended in order; 40 records read in 3 ms');
+it('reports how the previous run ended', () => {
+  expect(announced({}, { kind: 'new' })).toContain('Recovery   new queue');
+  expect(announced({})).toContain('clean shutdown; 40 records replayed in 3 ms');
   const cutOff = { kind: 'unclean', leasesEnded: { retried: 2, dead: 1 } } as const;
-  expect(announced({}, cutOff)).toContain('was cut off with 3 jobs under way');
+  expect(announced({}, cutOff)).toContain('unclean shutdown, 3 jobs interrupted');
 });

@@ -5,11 +5,13 @@ import { LOOPBACK } from './http/free-port.js';
 import { POISON_SKU } from './orders/poison.js';
 import { type RunningShop } from './start-shop.js';
 
-/** What a newcomer reads first. */
+/** The text printed at startup: URLs, the recovery result and things to try. */
 export function announcement(config: DemoConfig, { port, pid, recovery }: RunningShop): string {
   const shop = `http://${LOOPBACK}:${port}`;
   const taken =
-    config.port === 0 || config.port === port ? [] : [`Port ${config.port} is taken, so the shop is on ${port}.`, ''];
+    config.port === 0 || config.port === port
+      ? []
+      : [`Port ${config.port} is in use; listening on ${port} instead.`, ''];
   return [
     '',
     ...taken,
@@ -19,29 +21,29 @@ export function announcement(config: DemoConfig, { port, pid, recovery }: Runnin
     `  Recovery   ${whatWasFound(recovery)}`,
     `  Process    ${pid}, seed ${config.seed}`,
     '',
-    'What to try:',
+    'Things to try:',
     '',
-    '  Place an order',
+    '  Place an order:',
     `    curl -s ${shop}/orders -H 'Content-Type: application/json' -d '${JSON.stringify(example(config))}'`,
-    '  Kill the shop while it works, then start it again with npm run demo: each confirmed order has one mail',
+    '  Kill the shop, then restart it with "npm run demo". Every confirmed order still gets exactly one email:',
     `    kill -9 ${pid}`,
-    '  Mend the receiver of the webhooks, then redrive the dead ones in the dashboard',
+    '  Fix the flaky webhook receiver, then retry the dead letters in the dashboard:',
     `    curl -s -X POST ${shop}/receiver/mend`,
     config.customer
-      ? `  A built-in customer orders about once a second. Stop it: curl -s -X POST ${shop}/customer/stop`
-      : `  The built-in customer is off. Start it: curl -s -X POST ${shop}/customer/start`,
+      ? `  Stop the simulated customer, which orders about once a second:\n    curl -s -X POST ${shop}/customer/stop`
+      : `  Start the simulated customer, which orders about once a second:\n    curl -s -X POST ${shop}/customer/start`,
     '',
-    'Ctrl-C ends the shop in order.',
+    'Press Ctrl-C to shut down gracefully.',
     '',
   ].join('\n');
 }
 
-/** Shows who has killed the shop what became of the jobs that it was at. */
 function whatWasFound({ kind, recordsReplayed, tookMs, leasesEnded }: RecoveryReport): string {
-  if (kind === 'new') return 'the queue is new';
-  const read = `${recordsReplayed} records read in ${Math.round(tookMs)} ms`;
-  if (kind === 'clean') return `the last shop ended in order; ${read}`;
-  return `the last shop was cut off with ${leasesEnded.retried + leasesEnded.dead} jobs under way; ${read}`;
+  if (kind === 'new') return 'new queue';
+  const read = `${recordsReplayed} records replayed in ${Math.round(tookMs)} ms`;
+  if (kind === 'clean') return `clean shutdown; ${read}`;
+  const interrupted = leasesEnded.retried + leasesEnded.dead;
+  return `unclean shutdown, ${interrupted} ${interrupted === 1 ? 'job' : 'jobs'} interrupted; ${read}`;
 }
 
 function example(config: DemoConfig) {

@@ -11,7 +11,7 @@ import { ReceiptsModule } from './receipts/receipts.module.js';
 import { ShopPageModule } from './shop-page/shop-page.module.js';
 import { WebhooksModule } from './webhooks/webhooks.module.js';
 
-/** What handlers get to finish when the shop is stopped; then they are asked to give up, and their jobs are handed back. */
+/** How long running handlers may take to finish at shutdown. After that they are aborted and their jobs released. */
 const SHUTDOWN_GRACE_MS = 3_000;
 
 @Module({})
@@ -24,7 +24,7 @@ export class AppModule {
         HoldfastModule.forRoot({
           store: logStore({ directory: config.queueDirectory }),
           graceMs: SHUTDOWN_GRACE_MS,
-          // A second demo beside the first is a slip of the hand: say so at once.
+          // Fail immediately if another demo is using the same directory.
           lockWaitMs: 0,
         }),
         HoldfastAdminModule.forRoot({

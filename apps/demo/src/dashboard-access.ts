@@ -6,16 +6,16 @@ export const DASHBOARD_PATH = '/admin/queues';
 const LOOPBACK_PEERS: readonly (string | undefined)[] = [LOOPBACK, '::1', `::ffff:${LOOPBACK}`];
 const OWN_HOST = /^(?:localhost|127\.0\.0\.1|\[::1\])(?::\d+)?$/;
 
-/** The part of a request that says where it comes from. */
 interface DashboardRequest {
   readonly socket: { readonly remoteAddress?: string | undefined };
 }
 
 /**
- * Who may see and mend the queues. The demo trusts whoever sits at this machine, and nobody else: the host is looked at too, so
- * that no web page reaches it under a name of its own that points here.
+ * Grants the operator role to requests from this machine and denies all others. Checking the Host header as well
+ * prevents DNS rebinding.
  *
- * An app that others can reach asks its session instead: `request.user?.isStaff ? { role: 'operator', actor: request.user.email } : null`.
+ * A deployed application would check its session instead:
+ * `request.user?.isStaff ? { role: 'operator', actor: request.user.email } : null`
  */
 export function authorizeDashboard({ request, headers }: AdminContext<DashboardRequest>): AdminIdentity | null {
   const local = LOOPBACK_PEERS.includes(request.socket.remoteAddress) && OWN_HOST.test(headers.host ?? '');

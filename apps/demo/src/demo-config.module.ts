@@ -1,7 +1,7 @@
 import { type DynamicModule, Module } from '@nestjs/common';
 import { type DemoConfig } from './demo-config.js';
 
-/** Injects the DemoConfig, which is an interface and so cannot be its own token. */
+/** The injection token for DemoConfig. An interface cannot be a token. */
 export const DEMO_CONFIG = Symbol('DemoConfig');
 
 @Module({})

@@ -15,7 +15,7 @@ describe('readConfig', () => {
     expect(config.seed).toBeGreaterThanOrEqual(0);
   });
 
-  it('takes what the environment says', () => {
+  it('reads the environment variables', () => {
     const env = {
       PORT: '0',
       DEMO_DATA: '/data',
@@ -35,9 +35,9 @@ describe('readConfig', () => {
     });
   });
 
-  it('names every variable that it cannot use', () => {
+  it('names every invalid variable', () => {
     expect(() => readConfig({ PORT: '70000', DEMO_CUSTOMER: 'no', DEMO_SEED: '-1' }, '/')).toThrow(
-      /PORT must be a whole number from 0 to 65535; DEMO_CUSTOMER must be "on" or "off"; DEMO_SEED must be/,
+      /PORT must be an integer from 0 to 65535; DEMO_CUSTOMER must be "on" or "off"; DEMO_SEED must be/,
     );
   });
 });

@@ -2,26 +2,25 @@ import { randomInt } from 'node:crypto';
 import { join, resolve } from 'node:path';
 import { z } from 'zod';
 
-/** Everything that can be set from outside, read once at start. */
+/** Read from environment variables at startup. */
 export interface DemoConfig {
-  /** The shop listens here, or on the next free port; 0 takes any free one. */
+  /** The first port to try; 0 picks any free port. */
   readonly port: number;
   readonly queueDirectory: string;
   readonly mailDirectory: string;
-  /** The built-in customer starts shopping by itself. */
+  /** Whether the simulated customer starts automatically. */
   readonly customer: boolean;
-  /** An order of the article `poison` kills the process. */
+  /** Whether ordering the SKU `poison` kills the process. */
   readonly poison: boolean;
-  /** Each receipt takes this much longer, so that one can watch a lease. */
+  /** A delay added to each receipt, so that running jobs are visible in the dashboard. */
   readonly slowMs: number;
-  /** The customer and the receiver draw their chance from it. */
+  /** Seeds the simulated customer and the webhook receiver. */
   readonly seed: number;
 }
 
-/** Says which variable cannot be used and what it may be. */
 export class ConfigError extends Error {}
 
-/** @throws ConfigError naming each variable that cannot be used. */
+/** @throws ConfigError naming every invalid variable */
 export function readConfig(env: NodeJS.ProcessEnv, workingDirectory: string): DemoConfig {
   const parsed = environment.safeParse(env);
   if (!parsed.success) {
@@ -43,7 +42,7 @@ export function readConfig(env: NodeJS.ProcessEnv, workingDirectory: string): De
 
 const environment = z.object({
   PORT: wholeNumber(0, 65_535).default(3000),
-  DEMO_DATA: z.string().min(1, 'must name a directory').default('demo-data'),
+  DEMO_DATA: z.string().min(1, 'must not be empty').default('demo-data'),
   DEMO_CUSTOMER: onOrOff().default(true),
   DEMO_POISON: onOrOff().default(false),
   DEMO_SLOW_MS: wholeNumber(0, 600_000).default(0),
@@ -51,7 +50,7 @@ const environment = z.object({
 });
 
 function wholeNumber(least: number, most: number) {
-  const problem = `must be a whole number from ${least} to ${most}`;
+  const problem = `must be an integer from ${least} to ${most}`;
   return z
     .string()
     .regex(/^\d{1,10}$/, problem)

@@ -10,13 +10,13 @@ try {
   console.log(announcement(config, shop));
 } catch (error) {
   console.error(explain(error));
-  // The mail server or the receiver may be up already, and would keep a process alive that has nothing to do.
+  // Exit explicitly: the mail server or the webhook receiver may already be listening and keep the process alive.
   process.exit(1);
 }
 
-/** What somebody at a terminal can act on is said in its own words; only what nobody expected comes with a stack. */
+/** Errors that the user can fix are printed as a message. Unexpected ones include the stack trace. */
 function explain(error: unknown): string {
-  if (error instanceof StoreLockedError) return `${error.message} DEMO_DATA chooses the directory.`;
+  if (error instanceof StoreLockedError) return `${error.message} Set DEMO_DATA to use another directory.`;
   if (error instanceof HoldfastError || error instanceof ConfigError) return error.message;
   return error instanceof Error ? (error.stack ?? error.message) : String(error);
 }

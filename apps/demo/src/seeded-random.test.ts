@@ -3,7 +3,7 @@ import { plausibleOrder } from './customer/plausible-order.js';
 import { orderForm } from './orders/order.js';
 import { SeededRandom } from './seeded-random.js';
 
-it('gives the same numbers for the same seed, and others for another', () => {
+it('produces the same numbers only for the same seed', () => {
   const numbers = (seed: number) => {
     const random = new SeededRandom(seed);
     return Array.from({ length: 20 }, () => random.fraction());
@@ -19,7 +19,7 @@ it('stays within its bounds and reaches both ends', () => {
   expect(() => random.pick([])).toThrow(RangeError);
 });
 
-it('makes orders that the shop takes', () => {
+it('generates valid orders', () => {
   const random = new SeededRandom(1);
   for (let number = 0; number < 200; number++) {
     const order = plausibleOrder(random);

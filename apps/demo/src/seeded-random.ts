@@ -1,4 +1,4 @@
-/** The demo's chance: the same seed gives the same run of numbers. Not for secrets. */
+/** A repeatable pseudorandom number generator (mulberry32). Not suitable for secrets. */
 export class SeededRandom {
   #state: number;
 
@@ -6,7 +6,7 @@ export class SeededRandom {
     this.#state = seed >>> 0;
   }
 
-  /** Evenly from [0, 1). The generator is mulberry32: 32 bits of state, good enough to look like a shop. */
+  /** Returns a uniformly distributed number in [0, 1). */
   fraction(): number {
     this.#state = (this.#state + 0x6d2b79f5) >>> 0;
     let mixed = this.#state;
@@ -15,15 +15,15 @@ export class SeededRandom {
     return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
   }
 
-  /** A whole number from `least` to `most`, both included. */
+  /** Returns an integer from `least` to `most`, inclusive. */
   between(least: number, most: number): number {
     return least + Math.floor(this.fraction() * (most - least + 1));
   }
 
-  /** @throws RangeError when there is nothing to pick. */
+  /** @throws RangeError if `items` is empty */
   pick<Item>(items: readonly Item[]): Item {
     const item = items[Math.floor(this.fraction() * items.length)];
-    if (item === undefined) throw new RangeError('There is nothing to pick from.');
+    if (item === undefined) throw new RangeError('Cannot pick from an empty array.');
     return item;
   }
 }

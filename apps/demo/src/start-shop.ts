@@ -10,21 +10,21 @@ import { readJsonBodies } from './http/json-body.js';
 export interface RunningShop {
   readonly port: number;
   readonly pid: number;
-  /** What the last end of the shop left in the log. */
+  /** What the store found in the log at startup. */
   readonly recovery: RecoveryReport;
 }
 
-/** Resolves when the shop takes orders. SIGTERM and Ctrl-C end it in order: handlers finish, the log is closed. */
+/** Resolves once the shop accepts orders. SIGTERM and Ctrl-C let handlers finish and then close the log. */
 export async function startShop(config: DemoConfig): Promise<RunningShop> {
   const app = await NestFactory.create<NestExpressApplication>(AppModule.with(config), {
-    // A boot that fails is told by whoever called, in one voice: Nest would print the stack first and then exit by itself.
+    // Let the caller report startup errors. By default Nest prints a stack trace and exits.
     abortOnError: false,
     bufferLogs: true,
     autoFlushLogs: false,
-    // Not the warnings: the webhooks fail by design, and each failure that is tried again would push the addresses off the screen.
+    // No warnings: webhooks fail on purpose, and logging each retry would scroll the URLs off the screen.
     logger: ['error', 'fatal'],
     bodyParser: false,
-    // Browsers keep connections open; the end of the shop does not wait for them.
+    // Do not wait for browsers' keep-alive connections at shutdown.
     forceCloseConnections: true,
   });
   readJsonBodies(app);

@@ -1,4 +1,4 @@
-// An application of somebody else, as small as it can be: one job, from enqueue to result, and one page of the dashboard.
+// A minimal application that uses the packed packages: it runs one job and loads one dashboard page.
 import 'reflect-metadata';
 import { rmSync } from 'node:fs';
 import { type AddressInfo } from 'node:net';
@@ -77,7 +77,7 @@ async function main() {
   console.log(JSON.stringify({ result, page: page.status, script: scriptAnswer.status }));
 }
 
-// Without top-level await, which an application of CommonJS modules does not have.
+// CommonJS has no top-level await.
 main().catch((error: unknown) => {
   console.error(error);
   process.exitCode = 1;

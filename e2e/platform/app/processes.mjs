@@ -14,7 +14,7 @@ export const HOLDFAST = join(
 );
 
 /**
- * Runs Node to its end.
+ * Runs Node to completion.
  *
  * @param {string[]} args
  */

@@ -1,5 +1,5 @@
-// What depends on the operating system: addons, locks, syncs, and renaming or removing open files.
-// It needs only Node and the installed packages, so it also runs under Wine.
+// Tests what depends on the operating system: addons, locks, syncs, and renaming or removing open files. Needs only
+// Node and the installed packages, so it also runs under Wine.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { appendFileSync, closeSync, mkdtempSync, openSync, readdirSync, readFileSync, rmSync } from 'node:fs';
@@ -61,7 +61,7 @@ test('a killed application restarts while a read-only dashboard shows its log', 
   assert.equal(verify(directory).jobs.ready, 1);
 });
 
-test('a lock on the whole file, as the first release takes it, keeps the store out', LIMIT, async (t) => {
+test('the whole-file lock used by the first release blocks the store from opening', LIMIT, async (t) => {
   const directory = await filledLog(1);
   const core = createRequire(import.meta.url).resolve('@holdfast/core');
   const binary = `fs-native-extensions/prebuilds/${process.platform}-${process.arch}/fs-native-extensions.node`;
@@ -100,7 +100,7 @@ test('repair writes a log that opens', LIMIT, async () => {
   await assertOpensWith(200, repaired);
 });
 
-test('move takes a log to PostgreSQL and back', LIMIT, async (t) => {
+test('move copies a log to PostgreSQL and back', LIMIT, async (t) => {
   const url = process.env.HOLDFAST_TEST_POSTGRES_URL;
   if (url === undefined) return t.skip('HOLDFAST_TEST_POSTGRES_URL is not set');
   const schema = `holdfast_smoke_${randomBytes(6).toString('hex')}`;
@@ -113,7 +113,7 @@ test('move takes a log to PostgreSQL and back', LIMIT, async (t) => {
 });
 
 for (const isolation of ['thread', 'process']) {
-  test(`a handler runs in a ${isolation} of its own`, LIMIT, async () => {
+  test(`a handler runs in a separate ${isolation}`, LIMIT, async () => {
     const file = join(import.meta.dirname, 'isolated-handlers.mjs');
     await withStore({ directory: newPath() }, async (store) => {
       assert.equal(await drain(store, { isolation, file }), 'sent');

@@ -1,4 +1,4 @@
-// The program that is killed. `take`: takes orders for as long as it lives. `finish`: works off what is there, and ends.
+// The process that main.ts kills. `take` accepts orders until it is killed; `finish` drains the queue and exits.
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -15,7 +15,7 @@ const receiptsFile = join(directory, 'receipts.txt');
 const store = await openLogStore({ directory: join(directory, 'queue') });
 const receipts = new Queue<ReceiptJobs>('receipts', {
   store,
-  // Whoever is struck down with the process at each attempt would be dead after the fifth: here it is to go on for ever.
+  // Unlimited attempts: each kill costs the running jobs one, and by default a job is dead after five.
   defaults: { maxAttempts: null, backoff: { kind: 'fixed', baseMs: 50 } },
 });
 const { recovery } = await store.storage();
@@ -29,7 +29,7 @@ const worker = startWorker<ReceiptJobs>({
     async write({ payload: { order } }) {
       await pause(2);
       appendFileSync(receiptsFile, `${order}\n`);
-      await pause(2); // killed here, the receipt is written and the job not acked: it will be written again
+      await pause(2); // A kill here leaves the job unacked, so the receipt is written again.
     },
   },
 });
@@ -39,7 +39,7 @@ while (await somethingIsLeft()) await pause(50);
 await worker.close();
 await store.close();
 
-/** A customer places an order, waits for the answer, and places the next one. */
+/** Simulates a customer who places one order after another. */
 async function placeOrders(customer: number): Promise<never> {
   for (let number = 1; ; number++) {
     const order = `${life}-${customer}-${number}`;

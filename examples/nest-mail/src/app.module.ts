@@ -26,14 +26,14 @@ interface ReceiptJobs {
 class OrdersController {
   constructor(@InjectQueue('receipts') private readonly receipts: Queue<ReceiptJobs>) {}
 
-  /** Answers when the job is on stable storage. An order that is posted twice has one receipt while the first is under way. */
+  /** Responds once the job is durable. Posting the same order again adds no job while the first is unfinished. */
   @Post()
   place(@Body() order: Order) {
     return this.receipts.enqueue('send', order, { dedupe: { key: `order-${order.orderId}` } });
   }
 }
 
-/** Hands mails to the server that SMTP_URL names. */
+/** Sends mail through the server at SMTP_URL. */
 @Injectable()
 class Postman implements OnApplicationShutdown {
   readonly #transport = createTransport({
@@ -44,7 +44,7 @@ class Postman implements OnApplicationShutdown {
 
   async send({ orderId, email }: Order): Promise<string> {
     const { response } = await this.#transport.sendMail({
-      // The same in every attempt: a server that has the mail already can tell.
+      // Every attempt uses the same id, so that the server can detect duplicates.
       messageId: `<receipt-${orderId}@shop.example>`,
       from: 'receipts@shop.example',
       to: email,
@@ -68,7 +68,7 @@ class ReceiptsProcessor {
   @Process('send')
   async send({ payload, attempt }: Job<Order>) {
     const answer = await this.postman.send(payload);
-    this.#logger.log(`Receipt of ${payload.orderId} sent, attempt ${attempt}`);
+    this.#logger.log(`Sent the receipt for ${payload.orderId} on attempt ${attempt}`);
     return { answer };
   }
 
@@ -85,7 +85,7 @@ class ReceiptsProcessor {
       name: 'receipts',
       defaults: { maxAttempts: 8, backoff: { kind: 'exponential', baseMs: Number(process.env.RETRY_MS ?? 5_000) } },
     }),
-    // Elsewhere than on your own machine it needs `authorize`: see docs/guides/nestjs.md.
+    // Outside local development, set `authorize` instead: see docs/operations/dashboard.md.
     HoldfastAdminModule.forRoot({ path: '/admin/queues', allowLoopbackInDevelopment: true }),
   ],
   controllers: [OrdersController],

@@ -14,7 +14,7 @@ import {
 import { Body, Controller, Get, Module, NotFoundException, Param, Post } from '@nestjs/common';
 
 interface Webhook {
-  /** From your own list of receivers: never call an address that a stranger chose without checking where it leads. */
+  /** In production, use your own list of receivers. Calling a user-supplied URL unchecked allows request forgery. */
   url: string;
   orderId: string;
 }
@@ -40,25 +40,25 @@ class OrdersController {
   }
 }
 
-/** A receiver that does not answer within `timeoutMs` holds no slot for longer: the signal is aborted, and the attempt has failed. */
+/** After `timeoutMs` the signal aborts and the attempt fails, so a hanging receiver cannot hold a worker slot. */
 @Processor('webhooks', { concurrency: 20, timeoutMs: 5_000 })
 class WebhooksProcessor {
   @Process('order-placed')
   async call({ payload: { url, orderId } }: Job<Webhook>, { signal }: JobContext) {
     const response = await fetch(url, {
       method: 'POST',
-      // Who is called twice can tell.
+      // The idempotency key lets the receiver detect a repeated call.
       headers: { 'content-type': 'application/json', 'idempotency-key': orderId },
       body: JSON.stringify({ event: 'order.placed', orderId }),
       redirect: 'error',
       signal,
     });
-    await response.text(); // or the connection cannot be used again
+    await response.text(); // Read the body, so that the connection can be reused.
     const { status, headers, ok } = response;
-    if (status === 410) throw new UnrecoverableError('The receiver wants no more of these.');
+    if (status === 410) throw new UnrecoverableError('The receiver returned 410 Gone.');
     const waitSeconds = Number(headers.get('retry-after') ?? Number.NaN);
     if (status === 429 && waitSeconds >= 0) throw new RetryAfter(waitSeconds * 1_000);
-    if (!ok) throw new Error(`The receiver answered ${status}.`);
+    if (!ok) throw new Error(`The receiver returned ${status}.`);
     return { status };
   }
 }
@@ -70,7 +70,7 @@ class WebhooksProcessor {
       name: 'webhooks',
       defaults: { maxAttempts: 8, backoff: { kind: 'exponential', baseMs: Number(process.env.RETRY_MS ?? 10_000) } },
     }),
-    // Elsewhere than on your own machine it needs `authorize`: see docs/guides/nestjs.md.
+    // Outside local development, set `authorize` instead: see docs/operations/dashboard.md.
     HoldfastAdminModule.forRoot({ path: '/admin/queues', allowLoopbackInDevelopment: true }),
   ],
   controllers: [OrdersController],

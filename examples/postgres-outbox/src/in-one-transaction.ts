@@ -1,4 +1,4 @@
-// Jobs in the database of the orders: the job is stored in the transaction of the order.
+// When jobs and orders share a database, enqueue the job in the order's transaction.
 import { Queue, startWorker } from '@holdfast/core';
 import { openPostgresStore, type PostgresTransaction, pgTransaction } from '@holdfast/store-postgres';
 import pg from 'pg';
@@ -31,7 +31,7 @@ export async function inOneTransaction(connectionString: string) {
   await pool.end();
   return outcome;
 
-  /** There is never an order without its job, and never a job without its order. */
+  /** The order and its job are committed together or not at all. */
   async function place(paid: boolean): Promise<{ orderId: string; jobId: string }> {
     const client = await pool.connect();
     try {
@@ -42,7 +42,7 @@ export async function inOneTransaction(connectionString: string) {
       await client.query(paid ? 'COMMIT' : 'ROLLBACK');
       return { orderId, jobId: id };
     } catch (error) {
-      // If this fails too, the first error is the one that tells why.
+      // Ignore a failed rollback, so that it does not hide the original error.
       await client.query('ROLLBACK').catch(() => {});
       throw error;
     } finally {

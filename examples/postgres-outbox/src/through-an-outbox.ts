@@ -1,4 +1,5 @@
-// Jobs in a log, orders in a database: the database keeps the job first, in a table, and a relay carries it over.
+// When jobs are in the log store and orders in a database, write the job to an outbox table in the order's transaction.
+// A relay then moves it to the queue.
 import { setTimeout } from 'node:timers/promises';
 import {
   type Outbox,
@@ -17,7 +18,7 @@ interface ReceiptJobs {
 
 export async function throughAnOutbox(connectionString: string, directory: string) {
   const pool = new pg.Pool({ connectionString });
-  // Without a listener, an idle connection that is lost ends the process.
+  // Without this listener, losing an idle connection crashes the process.
   pool.on('error', (error) => console.error(error.message));
   await pool.query(
     `CREATE TABLE IF NOT EXISTS example_orders (id text PRIMARY KEY); ${pgOutboxTable('example_outbox')}`,
@@ -46,7 +47,7 @@ export async function throughAnOutbox(connectionString: string, directory: strin
   while ((await pool.query('SELECT FROM example_outbox')).rows.length > 0) await setTimeout(20);
   while ((await waiting()) > 0) await setTimeout(20);
 
-  // What is under way is finished first, and the pool is ended last.
+  // Close the pool last, because the relay uses it to finish its current batch.
   await relay.close();
   await worker.close();
   await store.close();
@@ -66,7 +67,7 @@ export async function throughAnOutbox(connectionString: string, directory: strin
       await outbox.add(client, 'send', { orderId });
       await client.query('COMMIT');
     } catch (error) {
-      // If this fails too, the first error is the one that tells why.
+      // Ignore a failed rollback, so that it does not hide the original error.
       await client.query('ROLLBACK').catch(() => {});
       throw error;
     } finally {
@@ -76,8 +77,8 @@ export async function throughAnOutbox(connectionString: string, directory: strin
 }
 
 /**
- * As if the connection had been lost, or the process killed, when the first jobs were in the log and their rows still in the table: they are carried again.
- * Each is one job all the same, because its request id is known: for 24 hours, and among the last 100,000 calls.
+ * Simulates one lost connection after the jobs are enqueued but before their rows are deleted. The relay sends the rows
+ * again without creating duplicates, because the store remembers the last 100,000 request ids for 24 hours.
  */
 function lostOnce(outbox: Outbox): Outbox {
   let lost = false;

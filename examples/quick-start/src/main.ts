@@ -1,6 +1,6 @@
 import { openLogStore, Queue, startWorker } from '@holdfast/core';
 
-/** Job names, and the payload of each. */
+/** Payload types by job name. */
 interface ReceiptJobs {
   send: { orderId: string; email: string };
 }
@@ -13,17 +13,17 @@ const worker = startWorker<ReceiptJobs>({
   queue: 'receipts',
   concurrency: 10,
   handlers: {
-    // May run twice for one job: the process can end between the work and its ack. `job.id` is the same each time.
+    // May run twice for one job if the process dies before the ack. `job.id` is the same each time.
     async send(job) {
-      console.log(`sending the receipt of ${job.payload.orderId} to ${job.payload.email}, attempt ${job.attempt}`);
-      if (job.attempt === 1) throw new Error('the mail server is not there yet');
+      console.log(`sending the receipt for ${job.payload.orderId} to ${job.payload.email}, attempt ${job.attempt}`);
+      if (job.attempt === 1) throw new Error('the mail server is unavailable');
       return { sentTo: job.payload.email };
     },
   },
 });
 worker.on('failed', ({ job, error }) => console.log(`attempt ${job.attempt} failed: ${(error as Error).message}`));
 
-// When this resolves the job is on stable storage: no crash and no power cut takes it.
+// Once this resolves, the job survives a crash or a power failure.
 const { id } = await receipts.enqueue(
   'send',
   { orderId: 'o-1', email: 'ada@example.org' },
@@ -32,5 +32,5 @@ const { id } = await receipts.enqueue(
 console.log(`stored ${id}`);
 console.log('done:', await receipts.waitFor(id));
 
-await worker.close(); // lets jobs finish
+await worker.close(); // Waits for running jobs.
 await store.close();

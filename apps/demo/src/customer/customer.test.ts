@@ -34,7 +34,7 @@ describe('Customer', () => {
     expect(customer.running).toBe(false);
   });
 
-  it('stays away when it is switched off, until it is called', async () => {
+  it('places no orders when disabled, until it is started', async () => {
     const place = vi.fn(async () => placed);
     const customer = customerWith(place, { DEMO_CUSTOMER: 'off' });
     customer.onApplicationBootstrap();
@@ -47,7 +47,7 @@ describe('Customer', () => {
     expect(vi.getTimerCount()).toBe(1);
   });
 
-  it('comes back after an order that was not taken', async () => {
+  it('keeps ordering after an order fails', async () => {
     const place = vi
       .fn<() => Promise<typeof placed>>()
       .mockRejectedValueOnce(new Error('closed'))

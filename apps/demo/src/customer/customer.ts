@@ -8,7 +8,7 @@ import { plausibleOrder } from './plausible-order.js';
 const PAUSE_MS_LEAST = 500;
 const PAUSE_MS_MOST = 1_500;
 
-/** Somebody who keeps buying, about an order a second, so that there is something to see. */
+/** A simulated customer that orders about once a second, so that the dashboard has something to show. */
 @Injectable()
 export class Customer implements OnApplicationBootstrap, OnModuleDestroy {
   readonly #logger = new Logger('Customer');
@@ -20,7 +20,7 @@ export class Customer implements OnApplicationBootstrap, OnModuleDestroy {
     @Inject(DEMO_CONFIG) private readonly config: DemoConfig,
     @Inject(OrdersService) private readonly orders: Pick<OrdersService, 'place'>,
   ) {
-    // Not the receiver's seed: its moods would follow the customer's taste.
+    // Offset the seed, or the receiver's failures would correlate with the orders.
     this.#random = new SeededRandom(config.seed + 1);
   }
 
@@ -36,14 +36,14 @@ export class Customer implements OnApplicationBootstrap, OnModuleDestroy {
     this.stop();
   }
 
-  /** Does nothing when the customer shops already. */
+  /** Does nothing if already running. */
   start(): void {
     if (this.#running) return;
     this.#running = true;
     this.#plan();
   }
 
-  /** An order that is under way is still placed. */
+  /** An order in progress still completes. */
   stop(): void {
     this.#running = false;
     clearTimeout(this.#timer);
@@ -60,7 +60,7 @@ export class Customer implements OnApplicationBootstrap, OnModuleDestroy {
       await this.orders.place(plausibleOrder(this.#random));
     } catch (error) {
       if (this.#running)
-        this.#logger.error(`An order was not taken: ${error instanceof Error ? error.message : error}`);
+        this.#logger.error(`Could not place an order: ${error instanceof Error ? error.message : error}`);
     }
     if (this.#running) this.#plan();
   }

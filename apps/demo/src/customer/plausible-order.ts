@@ -25,7 +25,7 @@ const ARTICLES = [
   { sku: 'shackle-8mm', unitPriceCents: 620 },
 ] as const;
 
-/** What somebody might buy. All addresses are under a domain that exists for examples only. */
+/** Email addresses use example.org, which is reserved for examples. */
 export function plausibleOrder(random: SeededRandom): OrderForm {
   const [first, last] = [random.pick(FIRST_NAMES), random.pick(LAST_NAMES)];
   return {

@@ -9,20 +9,20 @@ afterEach(() => {
   for (const server of servers.splice(0)) server.close();
 });
 
-it('takes the next port when one is taken', async () => {
+it('returns a later port if the requested one is in use', async () => {
   const taken = await listen(0);
   const port = await firstFreePort(taken);
   expect(port).toBeGreaterThan(taken);
   expect(await listen(port)).toBe(port);
 });
 
-it('takes the port that was wanted when it is free', async () => {
+it('returns the requested port if it is free', async () => {
   const port = await listen(0);
   servers.pop()?.close();
   await expect.poll(() => firstFreePort(port)).toBe(port);
 });
 
-it('leaves 0 to the system', async () => {
+it('passes port 0 through', async () => {
   expect(await firstFreePort(0)).toBe(0);
 });
 

@@ -6,17 +6,17 @@ export const LOOPBACK = '127.0.0.1';
 const PORTS_TRIED_MAX = 20;
 
 /**
- * The first port from `wanted` on that nobody listens on; 0 stays 0, which means any. Another program may still take
- * the port before the caller does: then the caller's own `listen` says so.
+ * Returns the first free port from `wanted` upwards, or 0 (any port) for 0. Another program may still take the port
+ * first, in which case the caller's `listen` fails.
  *
- * @throws Error when the ports tried are all taken.
+ * @throws Error if every port tried is in use
  */
 export async function firstFreePort(wanted: number): Promise<number> {
   if (wanted === 0) return 0;
   for (let port = wanted; port < wanted + PORTS_TRIED_MAX && port <= 65_535; port++) {
     if (await isFree(port)) return port;
   }
-  throw new Error(`Ports ${wanted} and the ${PORTS_TRIED_MAX - 1} after it are all taken. Choose another with PORT.`);
+  throw new Error(`Port ${wanted} and the next ${PORTS_TRIED_MAX - 1} are in use. Set PORT to choose another.`);
 }
 
 async function isFree(port: number): Promise<boolean> {
@@ -26,7 +26,7 @@ async function isFree(port: number): Promise<boolean> {
     await once(server, 'listening');
     return true;
   } catch (error) {
-    // A port below 1024 that one may not use is as little use as one that is taken.
+    // A privileged port (EACCES) is skipped too.
     if (isTaken(error)) return false;
     throw error;
   } finally {
@@ -38,9 +38,8 @@ function isTaken(error: unknown): boolean {
   return error instanceof Error && 'code' in error && (error.code === 'EADDRINUSE' || error.code === 'EACCES');
 }
 
-/** The port that a listening server got. */
 export function portOf(server: { address(): AddressInfo | string | null }): number {
   const address = server.address();
-  if (address === null || typeof address === 'string') throw new Error('The server does not listen on a port.');
+  if (address === null || typeof address === 'string') throw new Error('The server is not listening on a TCP port.');
   return address.port;
 }

@@ -3,20 +3,17 @@ import { PayloadTooLargeException } from '@nestjs/common';
 import { type NestExpressApplication } from '@nestjs/platform-express';
 import { RefusedInputError } from './refused-input.error.js';
 
-/**
- * Far more than an order needs, so that a field which is much too long is still refused by its name. What is larger
- * than this is refused unread.
- */
+/** Far more than an order needs, so that validation can still name an oversized field. Larger bodies get a 413. */
 const BODY_BYTES_MAX = 4 * 1024 * 1024;
 
-/** Bodies are JSON or are refused in words that name the body. Call it before the app is initialised. */
+/** Parses JSON bodies and reports parse errors as validation errors. Call it before `app.init()`. */
 export function readJsonBodies(app: NestExpressApplication): void {
-  // Not strict: `null` and `"rope"` are JSON, and what is wrong with them is for the form to say.
+  // Non-strict mode lets `null` and `"rope"` reach the schema, which gives a better error message.
   app.useBodyParser('json', { limit: BODY_BYTES_MAX, strict: false });
   app.use(refuseUnreadableBody);
 }
 
-/** Express knows by the four parameters that this handles errors. */
+/** Express recognizes an error handler by its four parameters. */
 function refuseUnreadableBody(
   error: unknown,
   _request: IncomingMessage,
@@ -26,7 +23,7 @@ function refuseUnreadableBody(
   next(isParserError(error) ? refusalFor(error) : error);
 }
 
-/** Without a type it comes from below the parser: a body that is not compressed as it says. */
+/** `type` is missing if the error came from a lower layer, such as decompression. */
 interface ParserError extends Error {
   readonly type?: string;
   readonly status: number;
@@ -39,11 +36,9 @@ function isParserError(error: unknown): error is ParserError {
 function refusalFor(error: ParserError): Error {
   if (error.status === 413) {
     const limit = `${BODY_BYTES_MAX / 1024 / 1024} MB`;
-    return new PayloadTooLargeException(
-      `The body is larger than the ${limit} that the shop reads. Nothing was stored.`,
-    );
+    return new PayloadTooLargeException(`The request body exceeds the limit of ${limit}. Nothing was stored.`);
   }
   const problem =
-    error.type === 'entity.parse.failed' ? `must be JSON: ${error.message}` : `is unreadable: ${error.message}`;
+    error.type === 'entity.parse.failed' ? `must be valid JSON: ${error.message}` : `is unreadable: ${error.message}`;
   return new RefusedInputError([{ field: 'body', problem }]);
 }

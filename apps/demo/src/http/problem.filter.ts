@@ -3,7 +3,7 @@ import { type ServerResponse, STATUS_CODES } from 'node:http';
 import { type ArgumentsHost, Catch, type ExceptionFilter, HttpException, Logger } from '@nestjs/common';
 import { type FieldProblem, RefusedInputError } from './refused-input.error.js';
 
-/** An error answer: RFC 9457 problem details, and the fields that were refused. */
+/** An error response: RFC 9457 problem details, plus any invalid fields. */
 interface Problem {
   readonly type: string;
   readonly title: string;
@@ -14,7 +14,9 @@ interface Problem {
   readonly fields?: readonly FieldProblem[];
 }
 
-/** Answers every error of the shop as a problem. What the shop did not expect is logged, and shown without details. */
+/**
+ * Turns every error into a problem response. Unexpected errors are logged, and their details hidden from the client.
+ */
 @Catch()
 export class ProblemFilter implements ExceptionFilter {
   readonly #logger = new Logger('Shop');
@@ -23,7 +25,7 @@ export class ProblemFilter implements ExceptionFilter {
     const response = host.switchToHttp().getResponse<ServerResponse>();
     const problem: Problem = { ...describe(error), requestId: randomUUID() };
     if (problem.status >= 500) this.#logger.error(`${problem.requestId}: ${textForLog(error)}`);
-    // The answer has begun: cut it off, so that the client does not take half of it for the whole.
+    // Abort a response that has already started, so that the client does not mistake it for a complete one.
     if (response.headersSent) response.destroy();
     else send(response, problem);
   }
@@ -43,7 +45,7 @@ function describe(error: unknown): Omit<Problem, 'requestId'> {
   if (error instanceof HttpException && error.getStatus() < 500) {
     return { ...titled(error.getStatus()), detail: error.message, code: 'REFUSED' };
   }
-  const detail = 'The shop failed to do that. Its log says why, under the requestId of this answer.';
+  const detail = 'The request failed. Search the server log for the requestId to see why.';
   return { ...titled(error instanceof HttpException ? error.getStatus() : 500), detail, code: 'FAILED' };
 }
 

@@ -1,15 +1,14 @@
 import { HttpException, HttpStatus } from '@nestjs/common';
 
 export interface FieldProblem {
-  /** As in the JSON that was sent: `items[0].sku`, or `body` for the whole. */
+  /** A path into the request body, such as `items[0].sku`, or `body` for the body itself. */
   readonly field: string;
   readonly problem: string;
 }
 
-/** More would help nobody who reads the answer. */
 const FIELD_PROBLEMS_MAX = 20;
 
-/** What was sent cannot be used. Nothing was stored. */
+/** The request body failed validation. Nothing was stored. */
 export class RefusedInputError extends HttpException {
   readonly fields: readonly FieldProblem[];
 

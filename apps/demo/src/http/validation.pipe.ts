@@ -2,7 +2,7 @@ import { type PipeTransform } from '@nestjs/common';
 import { type z } from 'zod';
 import { type FieldProblem, RefusedInputError } from './refused-input.error.js';
 
-/** Lets a body through that fits the schema; refuses any other with the fields that do not fit, by name. */
+/** Validates a request body against a Zod schema, and names the invalid fields if it fails. */
 export class ValidationPipe<Schema extends z.ZodType> implements PipeTransform<unknown, z.infer<Schema>> {
   readonly #schema: Schema;
 
@@ -17,7 +17,7 @@ export class ValidationPipe<Schema extends z.ZodType> implements PipeTransform<u
   }
 }
 
-/** Several rules can refuse one field with the same words: no whole number, and too large. */
+/** Several rules can produce the same message for one field, such as "not an integer" and "too large". */
 function eachOnce(problems: readonly FieldProblem[]): FieldProblem[] {
   return [...new Map(problems.map((found) => [`${found.field} ${found.problem}`, found])).values()];
 }
@@ -26,7 +26,7 @@ function toFieldProblem(issue: z.core.$ZodIssue): FieldProblem {
   return { field: fieldName(issue.path), problem: issue.message };
 }
 
-/** ['items', 0, 'sku'] → "items[0].sku"; no path at all is the body itself. */
+/** ['items', 0, 'sku'] → "items[0].sku"; [] → "body". */
 function fieldName(path: readonly PropertyKey[]): string {
   if (path.length === 0) return 'body';
   return path

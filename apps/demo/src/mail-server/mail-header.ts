@@ -1,14 +1,14 @@
-/** What the demo shows of a mail without opening it. */
+/** The header fields that the shop page lists. */
 export interface MailHeader {
   readonly messageId: string;
   readonly to: string;
   readonly subject: string;
 }
 
-/** More header than this is no mail of ours; the rest is not looked at. */
+/** Anything beyond this size is ignored. */
 const HEADER_BYTES_MAX = 64 * 1024;
 
-/** `undefined` when the message has no Message-ID. */
+/** Returns `undefined` if the message has no Message-ID. */
 export function readMailHeader(message: Uint8Array): MailHeader | undefined {
   const fields = headerFields(message);
   const messageId = fields.get('message-id');
@@ -20,7 +20,7 @@ export function readMailHeader(message: Uint8Array): MailHeader | undefined {
   };
 }
 
-/** Field name in lower case → its first value, unfolded. */
+/** Maps each lowercased field name to its first value, with folded lines joined. */
 function headerFields(message: Uint8Array): Map<string, string> {
   const text = Buffer.from(message.subarray(0, HEADER_BYTES_MAX)).toString('utf8');
   const [header = ''] = text.split(/\r?\n\r?\n/, 1);
@@ -34,7 +34,7 @@ function headerFields(message: Uint8Array): Map<string, string> {
   return fields;
 }
 
-/** Undoes RFC 2047, in which a header says what is not ASCII. The space between two such words belongs to neither. */
+/** Decodes RFC 2047 encoded words (non-ASCII header text). Whitespace between two encoded words is dropped. */
 function decodeWords(text: string): string {
   return text
     .replace(/(\?=)\s+(=\?)/g, '$1$2')

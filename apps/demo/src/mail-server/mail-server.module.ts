@@ -13,7 +13,7 @@ import { MailsController } from './mails.controller.js';
       inject: [DEMO_CONFIG],
       useFactory: (config: DemoConfig) => MailStore.open(config.mailDirectory),
     },
-    // A factory, so that the server listens before anything that sends is so much as constructed.
+    // An async factory, so that the server is listening before any sender is constructed.
     { provide: MailServer, inject: [MailStore], useFactory: (store: MailStore) => MailServer.start(store) },
   ],
   exports: [MailServer, MailStore],
@@ -21,7 +21,9 @@ import { MailsController } from './mails.controller.js';
 export class MailServerModule implements OnApplicationBootstrap {
   constructor(private readonly store: MailStore) {}
 
-  /** Not earlier: a second process on the same directory has failed at the lock of the queue by now. */
+  /**
+   * Cleanup waits until bootstrap: by then this process holds the queue's lock, so no other demo uses the directory.
+   */
   async onApplicationBootstrap(): Promise<void> {
     await this.store.removeLeftovers();
   }

@@ -34,8 +34,8 @@ afterEach(async () => {
   await rm(directory, { recursive: true, force: true });
 });
 
-describe('the way of a receipt', () => {
-  it('ends in one file, however often and on however many connections it is sent', async () => {
+describe('sending a receipt', () => {
+  it('stores one file when the receipt is sent many times over several connections', async () => {
     const answers = await Promise.all(Array.from({ length: 15 }, () => postman.sendReceipt(order)));
     expect(answers.filter(({ answer }) => answer.endsWith('Kept'))).toHaveLength(1);
     expect(await readdir(directory)).toEqual([`order-${order.orderId}.eml`]);
@@ -47,19 +47,19 @@ describe('the way of a receipt', () => {
     });
   });
 
-  it('carries names outside of ASCII', async () => {
+  it('preserves non-ASCII names', async () => {
     await postman.sendReceipt({ ...order, customer: { name: 'Ærøskøbing, "Ž" 学生', email: 'z@example.org' } });
     expect(store.list().mails[0]?.to).toContain('Ærøskøbing, "Ž" 学生');
   });
 
-  it('is not taken when the mail cannot be kept', async () => {
+  it('fails if the mail cannot be stored', async () => {
     await rm(directory, { recursive: true });
     await expect(postman.sendReceipt(order)).rejects.toThrow(/ENOENT/);
   });
 });
 
 describe('MailServer', () => {
-  it('refuses a mail that is too large, and keeps nothing of it', async () => {
+  it('rejects an oversized mail and stores nothing', async () => {
     const transport = createTransport({ host: '127.0.0.1', port: server.port, ignoreTLS: true });
     const text = 'x'.repeat(1_100_000);
     await expect(transport.sendMail({ from: 'a@b.example', to: 'c@d.example', text })).rejects.toThrow(/size|larger/i);

@@ -7,7 +7,7 @@ import { type MailStore } from './mail-store.js';
 
 const MESSAGE_BYTES_MAX = 1024 * 1024;
 
-/** The SMTP server that the receipts go to. It stands for the mail provider of a real shop, and listens to this machine only. */
+/** A local SMTP server that stands in for a real shop's mail provider. */
 export class MailServer implements OnApplicationShutdown {
   readonly port: number;
   readonly #server: SMTPServer;
@@ -17,7 +17,7 @@ export class MailServer implements OnApplicationShutdown {
     this.port = portOf(server.server);
   }
 
-  /** Resolves when it listens, on a port of its own. */
+  /** Resolves once the server is listening on a free loopback port. */
   static async start(store: MailStore): Promise<MailServer> {
     const server = new SMTPServer({
       banner: 'Holdfast demo mail server',
@@ -41,20 +41,19 @@ export class MailServer implements OnApplicationShutdown {
 }
 
 /**
- * What it resolves to is said with the code 250, which hands the responsibility for the mail over to us: so only when the
- * mail is on stable storage. An error becomes a 4xx or 5xx answer, and the sender knows that it still has the mail.
+ * Returns the text of the 250 reply. That reply makes this server responsible for the mail, so it is sent only once the
+ * mail is durable. An error becomes a 4xx or 5xx reply, which leaves the sender responsible.
  */
 async function receive(stream: SMTPServerDataStream, store: MailStore): Promise<string> {
   const message = await readAll(stream);
   if (stream.sizeExceeded) throw smtpError(552, `The mail is larger than ${MESSAGE_BYTES_MAX} bytes.`);
   const header = readMailHeader(message);
-  if (header === undefined)
-    throw smtpError(550, 'The mail has no Message-ID, so it cannot be told from a second copy.');
+  if (header === undefined) throw smtpError(550, 'The mail has no Message-ID, which is required to detect duplicates.');
   const keeping = await store.keep(message, header);
-  return keeping === 'kept' ? 'Kept' : 'Dropped: there already';
+  return keeping === 'kept' ? 'Kept' : 'Dropped as a duplicate';
 }
 
-/** Reads to the end also when it is too much, as the protocol asks, but keeps no more than the limit. */
+/** Reads the stream to its end, as SMTP requires, but buffers no more than the size limit. */
 async function readAll(stream: SMTPServerDataStream): Promise<Buffer> {
   const parts: Buffer[] = [];
   let bytes = 0;

@@ -15,7 +15,7 @@ beforeEach(async () => {
 afterEach(() => rm(directory, { recursive: true }));
 
 describe('MailStore', () => {
-  it('keeps one file per Message-ID, whoever delivers first of many at once', async () => {
+  it('stores one file per Message-ID under concurrent deliveries', async () => {
     const stores = await Promise.all([MailStore.open(directory), MailStore.open(directory)]);
     const orders = Array.from({ length: 5 }, (_, order) => orderId(order));
     const deliveries = orders.flatMap((order) =>
@@ -29,7 +29,7 @@ describe('MailStore', () => {
     expect(stores[0]!.list().duplicatesDropped + stores[1]!.list().duplicatesDropped).toBe(55);
   });
 
-  it('keeps the first copy as it came and never touches it again', async () => {
+  it('never overwrites the first copy', async () => {
     const store = await MailStore.open(directory);
     const id = receiptMessageId(orderId(1));
     expect(await store.keep(...mail(id, 'first'))).toBe('kept');
@@ -37,7 +37,7 @@ describe('MailStore', () => {
     expect((await store.read(mailFileName(id)))?.toString()).toContain('first');
   });
 
-  it('knows after a restart what it kept before, the latest first', async () => {
+  it('remembers stored mails after a restart', async () => {
     const before = await MailStore.open(directory);
     await before.keep(...mail('<one@example.org>', 'text'));
     await before.keep(...mail('<two@example.org>', 'text'));
@@ -54,7 +54,7 @@ describe('MailStore', () => {
     expect(await after.keep(...mail('<one@example.org>', 'text'))).toBe('duplicate');
   });
 
-  it('lets no Message-ID choose a path', async () => {
+  it('never uses a Message-ID as a path', async () => {
     const store = await MailStore.open(directory);
     const hostile = [
       '<../../escape@x>',
@@ -67,7 +67,7 @@ describe('MailStore', () => {
     for (const name of await readdir(directory)) expect(name).toMatch(/^id-[0-9a-f]{64}\.eml$/);
   });
 
-  it('reads nothing but mails', async () => {
+  it('reads only mail files', async () => {
     const store = await MailStore.open(directory);
     await writeFile(join(directory, 'secret.txt'), 'secret');
     for (const name of ['secret.txt', '../secret', '.', `order-${orderId(9)}.eml`]) {
@@ -75,7 +75,7 @@ describe('MailStore', () => {
     }
   });
 
-  it('removes what an earlier run left half written, and nothing else', async () => {
+  it('removes only the partial files of earlier runs', async () => {
     const store = await MailStore.open(directory);
     await store.keep(...mail('<one@example.org>', 'text'));
     await writeFile(join(directory, 'old-run.part'), 'half a ma');
@@ -83,7 +83,7 @@ describe('MailStore', () => {
     expect(await readdir(directory)).toEqual([mailFileName('<one@example.org>')]);
   });
 
-  it('fails when the disk refuses, and leaves no name behind', async () => {
+  it('leaves no file behind when a write fails', async () => {
     const store = await MailStore.open(directory);
     await rm(directory, { recursive: true });
     await expect(store.keep(...mail('<one@example.org>', 'text'))).rejects.toThrow(/ENOENT/);
@@ -101,14 +101,14 @@ describe('MailStore', () => {
 });
 
 describe('readMailHeader', () => {
-  it('unfolds lines and decodes words', () => {
+  it('joins folded lines and decodes encoded words', () => {
     const message = Buffer.from(
       'Subject: =?UTF-8?Q?Receipt_f=C3=BCr?=\r\n =?UTF-8?B?IGRpY2g=?=\r\nMESSAGE-ID:\r\n <a@b>\r\nTo: x@y.z\r\n\r\nMessage-ID: <body@b>\r\n',
     );
     expect(readMailHeader(message)).toEqual({ messageId: '<a@b>', to: 'x@y.z', subject: 'Receipt für dich' });
   });
 
-  it('is undefined without a Message-ID in the header', () => {
+  it('returns undefined if the header has no Message-ID', () => {
     expect(readMailHeader(Buffer.from('Subject: x\r\n\r\nMessage-ID: <body@b>\r\n'))).toBeUndefined();
   });
 });

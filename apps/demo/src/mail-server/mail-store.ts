@@ -10,25 +10,24 @@ export interface KeptMail extends MailHeader {
   readonly keptAtMs: number;
 }
 
-/** `kept`: this delivery made the file. `duplicate`: a delivery before it had. Durable either way. */
+/** Whether this delivery created the file or an earlier one did. The mail is durable in both cases. */
 export type Keeping = 'kept' | 'duplicate';
 
-/** So many are listed; all are kept. */
+/** Limits only the listing. Every mail stays on disk. */
 const LISTED_MAX = 100;
 
 /**
- * A mailbox that holds each message once, however often it is delivered.
+ * A mailbox that stores each message once, however often it is delivered.
  *
- * Which order of steps makes a mail arrive exactly once? Suppose that the sender kept a note of what it sent. A note
- * written before the sending loses the mail when the process dies between the two: after the restart the note says
- * "sent". A note written after it doubles the mail when the process dies between the two: after the restart nothing says
- * that it went out. No order of two separate steps is right, so they must become one step, and only the receiving side
- * can do that: here, linking a finished file to the one name of its Message-ID. The link either makes the name or finds
- * it taken, also when deliveries race and when the process is killed anywhere in between.
+ * A sender cannot guarantee this by recording what it has sent. If it records first and crashes before sending, the
+ * mail is lost. If it sends first and crashes before recording, the mail is sent twice. Delivering and recording must
+ * be one atomic step, which only the receiver can provide. Here that step is hard-linking a complete file to a name
+ * derived from the Message-ID: the link either creates the name or finds it taken, even if deliveries race or the
+ * process is killed.
  */
 export class MailStore {
   readonly #directory: string;
-  /** Unfinished files of this run carry it, so that cleaning up after an earlier run spares them. */
+  /** Prefixes this run's temporary files, so that cleanup does not remove them. */
   readonly #run = randomUUID();
   readonly #latest: KeptMail[];
   #total: number;
@@ -47,8 +46,9 @@ export class MailStore {
   }
 
   /**
-   * Resolves when the message is on stable storage under its name, whoever put it there.
-   * @throws when the disk refuses. Nothing is under the name then, or the whole message is; delivering again is safe.
+   * Resolves once the message is durable, whether this delivery or an earlier one stored it.
+   *
+   * @throws on a disk error. The message is then either complete or absent, so delivering it again is safe.
    */
   async keep(message: Uint8Array, header: MailHeader): Promise<Keeping> {
     const file = mailFileName(header.messageId);
@@ -56,7 +56,7 @@ export class MailStore {
     try {
       await writeDurably(unfinished, message);
       const keeping = await linkOnce(unfinished, join(this.#directory, file));
-      // Also for a duplicate: the first delivery may have linked the name and died before it was durable.
+      // Sync for duplicates too: the first delivery may have crashed between its link and its sync.
       await syncDirectory(this.#directory);
       this.#count(keeping, { ...header, file, keptAtMs: Date.now() });
       return keeping;
@@ -65,22 +65,22 @@ export class MailStore {
     }
   }
 
-  /** Removes what earlier runs left unfinished. Only the one process that owns the data directory may call it. */
+  /** Removes the temporary files of earlier runs. Only the process that owns the data directory may call this. */
   async removeLeftovers(): Promise<number> {
     const names = await readdir(this.#directory);
     const leftovers = names.filter((name) => name.endsWith('.part') && !name.startsWith(this.#run));
     for (const name of leftovers) await rm(join(this.#directory, name), { force: true });
     if (leftovers.length > 0)
-      new Logger('Mail').log(`Unfinished files of an earlier run removed: ${leftovers.length}.`);
+      new Logger('Mail').log(`Removed temporary files from an earlier run: ${leftovers.length}.`);
     return leftovers.length;
   }
 
-  /** The latest first. */
+  /** Lists the newest mails first. */
   list(): { readonly total: number; readonly duplicatesDropped: number; readonly mails: readonly KeptMail[] } {
     return { total: this.#total, duplicatesDropped: this.#duplicates, mails: this.#latest };
   }
 
-  /** `undefined` when there is no such mail, or when the name cannot be one. */
+  /** Returns `undefined` if the mail does not exist or the file name is invalid. */
   async read(file: string): Promise<Buffer | undefined> {
     if (!isMailFileName(file)) return undefined;
     try {
@@ -122,7 +122,7 @@ async function linkOnce(from: string, to: string): Promise<Keeping> {
   }
 }
 
-/** A new name survives a power cut only once its directory is synced. */
+/** A new directory entry survives a power failure only after the directory is synced. */
 async function syncDirectory(path: string): Promise<void> {
   const directory = await open(path, 'r');
   try {

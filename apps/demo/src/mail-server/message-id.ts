@@ -3,16 +3,16 @@ import { createHash } from 'node:crypto';
 const SHOP_DOMAIN = 'shop.holdfast.example';
 
 /**
- * The Message-ID of an order's receipt. It is made from the order alone, so that every attempt to send the receipt sends
- * the same message, and the receiving side can tell a second copy from a second order.
+ * Derives a receipt's Message-ID from the order id alone. Every attempt therefore sends the same id, which lets the
+ * mail server detect duplicates.
  */
 export function receiptMessageId(orderId: string): string {
   return `<order-${orderId}@${SHOP_DOMAIN}>`;
 }
 
 /**
- * The name of the one file that keeps the message of this id. Two ids never share a name, and nothing of an id that
- * somebody else chose reaches the file system: it is hashed.
+ * Maps a Message-ID to a unique file name. Ids other than the shop's own are hashed, so that untrusted text never
+ * becomes a path.
  */
 export function mailFileName(messageId: string): string {
   const orderId = receiptPattern.exec(messageId)?.[1];
@@ -20,7 +20,7 @@ export function mailFileName(messageId: string): string {
   return `id-${createHash('sha256').update(messageId).digest('hex')}.eml`;
 }
 
-/** Whether this can be the name of a kept mail: no path, no temporary file, nothing else of the directory. */
+/** Accepts only names that `mailFileName` can produce, which excludes paths and temporary files. */
 export function isMailFileName(name: string): boolean {
   return /^(?:order-[0-9a-f-]{36}|id-[0-9a-f]{64})\.eml$/.test(name);
 }

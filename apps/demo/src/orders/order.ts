@@ -4,16 +4,16 @@ const NAME_CHARACTERS_MAX = 200;
 const ITEMS_MAX = 50;
 const EMAIL_CHARACTERS_MAX = 254;
 
-/** What a customer sends to place an order. Money is whole cents: no float ever holds a price. */
+/** The body of `POST /orders`. Prices are integer cents, to avoid floating-point errors. */
 export const orderForm = z.object(
   {
     customer: z.object(
       {
         name: line('name', NAME_CHARACTERS_MAX),
         email: z
-          .string('must be text')
+          .string('must be a string')
           .max(EMAIL_CHARACTERS_MAX, `must have at most ${EMAIL_CHARACTERS_MAX} characters`)
-          .pipe(z.email('must be an e-mail address')),
+          .pipe(z.email('must be an email address')),
       },
       'must be an object with name and email',
     ),
@@ -27,17 +27,17 @@ export const orderForm = z.object(
           },
           'must be an object with sku, quantity and unitPriceCents',
         ),
-        'must be a list',
+        'must be an array',
       )
-      .min(1, 'must hold at least one item')
-      .max(ITEMS_MAX, `must hold at most ${ITEMS_MAX} items`),
+      .min(1, 'must contain at least one item')
+      .max(ITEMS_MAX, `must contain at most ${ITEMS_MAX} items`),
   },
   'must be a JSON object with customer and items, sent as Content-Type: application/json',
 );
 
 export type OrderForm = z.infer<typeof orderForm>;
 
-/** An order that was accepted: the payload of both its jobs. */
+/** An accepted order. It is the payload of both the receipt job and the webhook job. */
 export interface Order extends OrderForm {
   readonly orderId: string;
   readonly placedAtMs: number;
@@ -52,16 +52,16 @@ export function formatCents(cents: number): string {
   return (cents / 100).toLocaleString('en-US', { minimumFractionDigits: 2, maximumFractionDigits: 2 });
 }
 
-/** One line of text. Line breaks and other control characters have no place in a name, a mail header or a table. */
+/** A single line of text. Control characters are rejected because the text ends up in mail headers and tables. */
 function line(what: string, charactersMax: number) {
   return z
-    .string('must be text')
+    .string('must be a string')
     .refine((text) => text.trim() !== '', 'must not be empty')
     .max(charactersMax, `must have at most ${charactersMax} characters`)
-    .refine((text) => !/\p{Cc}/u.test(text), `must be one line of text: a ${what} holds no control characters`);
+    .refine((text) => !/\p{Cc}/u.test(text), `must be a single line: a ${what} cannot contain control characters`);
 }
 
 function wholeNumber(least: number, most: number) {
-  const problem = `must be a whole number from ${least} to ${most}`;
+  const problem = `must be an integer from ${least} to ${most}`;
   return z.number(problem).int(problem).min(least, problem).max(most, problem);
 }

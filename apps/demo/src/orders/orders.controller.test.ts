@@ -14,7 +14,7 @@ const good: OrderForm = {
   items: [{ sku: 'rope-20m', quantity: 2, unitPriceCents: 1_999 }],
 };
 
-/** Takes the place of the queues: what reaches it would have become jobs. */
+/** A fake OrdersService that records the orders instead of enqueueing jobs. */
 class OrderedForms {
   readonly forms: OrderForm[] = [];
   failure: Error | undefined;
@@ -48,14 +48,14 @@ function post(body: string, contentType = 'application/json') {
 }
 
 describe('POST /orders', () => {
-  it('takes a good order and answers its ids', async () => {
+  it('accepts a valid order and returns its ids', async () => {
     const response = await post(JSON.stringify(good));
     expect(response.status).toBe(201);
     expect(response.body).toEqual({ orderId: 'order-1', jobId: 'job-1' });
     expect(ordered.forms).toEqual([good]);
   });
 
-  it('takes an order at every limit', async () => {
+  it('accepts an order with every field at its limit', async () => {
     const item = { sku: 'x'.repeat(64), quantity: 100, unitPriceCents: 10_000_000 };
     const full = { customer: { ...good.customer, name: 'n'.repeat(200) }, items: Array(50).fill(item) };
     expect((await post(JSON.stringify(full))).status).toBe(201);
@@ -65,24 +65,24 @@ describe('POST /orders', () => {
   const [item] = items;
   it.each([
     ['no items', { customer, items: [] }, 'items'],
-    ['items left out', { customer }, 'items'],
-    ['items that are no list', { customer, items: 'rope' }, 'items'],
+    ['missing items', { customer }, 'items'],
+    ['items that are not an array', { customer, items: 'rope' }, 'items'],
     ['51 items', { customer, items: Array(51).fill(item) }, 'items'],
     ['an item that is null', { customer, items: [null] }, 'items[0]'],
     ['a negative price', { customer, items: [item, { ...item, unitPriceCents: -1 }] }, 'items[1].unitPriceCents'],
-    ['a price with a fraction', { customer, items: [{ ...item, unitPriceCents: 0.5 }] }, 'items[0].unitPriceCents'],
+    ['a fractional price', { customer, items: [{ ...item, unitPriceCents: 0.5 }] }, 'items[0].unitPriceCents'],
     [
       'a price beyond the limit',
       { customer, items: [{ ...item, unitPriceCents: 1e7 + 1 }] },
       'items[0].unitPriceCents',
     ],
-    ['a price that is text', { customer, items: [{ ...item, unitPriceCents: '5' }] }, 'items[0].unitPriceCents'],
-    ['no quantity', { customer, items: [{ ...item, quantity: 0 }] }, 'items[0].quantity'],
-    ['101 of one article', { customer, items: [{ ...item, quantity: 101 }] }, 'items[0].quantity'],
+    ['a price that is a string', { customer, items: [{ ...item, unitPriceCents: '5' }] }, 'items[0].unitPriceCents'],
+    ['a quantity of 0', { customer, items: [{ ...item, quantity: 0 }] }, 'items[0].quantity'],
+    ['a quantity of 101', { customer, items: [{ ...item, quantity: 101 }] }, 'items[0].quantity'],
     ['an empty sku', { customer, items: [{ ...item, sku: '' }] }, 'items[0].sku'],
     ['a sku of 65 characters', { customer, items: [{ ...item, sku: 'x'.repeat(65) }] }, 'items[0].sku'],
     ['a name of 1 MB', { customer: { ...customer, name: 'n'.repeat(1024 * 1024) }, items }, 'customer.name'],
-    ['a name of blanks', { customer: { ...customer, name: ' \u00a0 ' }, items }, 'customer.name'],
+    ['a blank name', { customer: { ...customer, name: ' \u00a0 ' }, items }, 'customer.name'],
     ['an empty name', { customer: { ...customer, name: '' }, items }, 'customer.name'],
     ['a line break in the name', { customer: { ...customer, name: 'Ada\r\nBcc: x@y.z' }, items }, 'customer.name'],
     ['a name that is a number', { customer: { ...customer, name: 5 }, items }, 'customer.name'],
@@ -96,7 +96,7 @@ describe('POST /orders', () => {
     ['no customer', { items }, 'customer'],
     ['an empty object', {}, 'customer'],
     ['a list', [], 'body'],
-  ])('refuses %s and names the field', async (_, body, field) => {
+  ])('rejects %s and names the field', async (_, body, field) => {
     const response = await post(JSON.stringify(body));
     expect(response.status).toBe(400);
     expect(response.type).toBe('application/problem+json');
@@ -107,52 +107,50 @@ describe('POST /orders', () => {
   });
 
   it.each([
-    ['half a JSON text', '{"customer":', 'application/json'],
-    ['no JSON at all', 'rope, please', 'application/json'],
-    ['a text that stands for itself', '"rope"', 'application/json'],
+    ['truncated JSON', '{"customer":', 'application/json'],
+    ['not JSON', 'rope, please', 'application/json'],
+    ['a JSON string', '"rope"', 'application/json'],
     ['null', 'null', 'application/json'],
     ['a form', 'customer=Ada', 'application/x-www-form-urlencoded'],
-    ['an encoding that nobody knows', JSON.stringify(good), 'application/json; charset=klingon'],
-  ])('refuses a body that is %s', async (_, body, contentType) => {
+    ['in an unknown charset', JSON.stringify(good), 'application/json; charset=klingon'],
+  ])('rejects a body that is %s', async (_, body, contentType) => {
     const response = await post(body, contentType);
     expect(response.status).toBe(400);
     expect(response.body.fields[0].field).toBe('body');
     expect(ordered.forms).toEqual([]);
   });
 
-  it('refuses a body that is not compressed as it says', async () => {
+  it('rejects a body that does not match its Content-Encoding', async () => {
     const response = await post(JSON.stringify(good)).set('Content-Encoding', 'gzip');
     expect(response.status).toBe(400);
     expect(response.body.fields[0]).toMatchObject({ field: 'body', problem: expect.stringContaining('unreadable') });
   });
 
-  it('says of a body without its type how it has to be sent', async () => {
+  it('names the required Content-Type if the body has another', async () => {
     const response = await post(JSON.stringify(good), 'application/x-www-form-urlencoded');
     expect(response.body.detail).toContain('Content-Type: application/json');
   });
 
-  it('says a problem once, also when several rules find it', async () => {
+  it('reports a problem once even if several rules find it', async () => {
     const response = await post(JSON.stringify({ customer, items: [{ ...item, quantity: 1e300 }] }));
-    expect(response.body.fields).toEqual([
-      { field: 'items[0].quantity', problem: 'must be a whole number from 1 to 100' },
-    ]);
+    expect(response.body.fields).toEqual([{ field: 'items[0].quantity', problem: 'must be an integer from 1 to 100' }]);
   });
 
-  it('names every field that is wrong, but not without end', async () => {
+  it('lists at most 20 invalid fields', async () => {
     const wrong = Array(50).fill({ sku: '', quantity: 0, unitPriceCents: -1 });
     const response = await post(JSON.stringify({ customer, items: wrong }));
     expect(response.status).toBe(400);
     expect(response.body.fields).toHaveLength(20);
   });
 
-  it('says so when a body is larger than it reads', async () => {
+  it('returns 413 for an oversized body', async () => {
     const response = await post(JSON.stringify({ ...good, note: 'x'.repeat(5 * 1024 * 1024) }));
     expect(response.status).toBe(413);
-    expect(response.body.detail).toContain('larger than the 4 MB');
+    expect(response.body.detail).toContain('exceeds the limit of 4 MB');
     expect(ordered.forms).toEqual([]);
   });
 
-  it('does not show what went wrong inside', async () => {
+  it('hides the details of internal errors', async () => {
     ordered.failure = new Error('disk /secret/place is full');
     const response = await post(JSON.stringify(good));
     expect(response.status).toBe(500);

@@ -7,7 +7,7 @@ import { OrdersService, type PlacedOrder } from './orders.service.js';
 export class OrdersController {
   constructor(private readonly orders: OrdersService) {}
 
-  /** 201 means that the order is durable. A body that does not fit is 400 and names the fields; nothing is stored then. */
+  /** Returns 201 once the order's jobs are durable. An invalid body gets a 400 that names the fields. */
   @Post()
   place(@Body(new ValidationPipe(orderForm)) form: OrderForm): Promise<PlacedOrder> {
     return this.orders.place(form);

@@ -16,7 +16,7 @@ import { RECEIPTS, WEBHOOKS } from './queues.js';
     }),
     HoldfastModule.registerQueue({
       name: WEBHOOKS.queue,
-      // Few and soon, so that one sees a webhook fail, wait, fail again and die within a minute. A real shop is more patient.
+      // Few attempts and short delays, so that a webhook visibly dies within a minute. Use larger values in production.
       defaults: {
         maxAttempts: 4,
         backoff: { kind: 'exponential', baseMs: 1_000, maxMs: 8_000, jitter: 'full' },

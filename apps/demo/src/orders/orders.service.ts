@@ -13,7 +13,7 @@ export interface PlacedOrder {
   readonly jobId: string;
 }
 
-/** An order of this run, as the shop's page lists it. */
+/** An order placed since startup, as listed on the shop page. */
 export interface RecentOrder extends PlacedOrder {
   readonly customer: string;
   readonly totalCents: number;
@@ -33,12 +33,12 @@ export class OrdersService {
   ) {}
 
   /**
-   * Resolves when both jobs of the order are on stable storage: from then on the customer gets a receipt, also if this
-   * process is killed on the next line. If it throws, the customer was promised nothing; a receipt may still come.
+   * Resolves once both jobs are durable. From then on the customer gets a receipt even if the process is killed. If
+   * this throws, the order is unconfirmed, but a receipt may still be sent.
    */
   async place(form: OrderForm): Promise<PlacedOrder> {
     const order: Order = { orderId: randomUUID(), placedAtMs: Date.now(), ...form };
-    // Asked for together, the two share one write and one sync of the disk.
+    // Concurrent enqueues share one disk write and one sync.
     const [receipt] = await Promise.all([
       this.receipts.enqueue(RECEIPTS.job, order, this.#receiptOptions(order)),
       this.webhooks.enqueue(WEBHOOKS.job, order),
@@ -53,7 +53,7 @@ export class OrdersService {
     return placed;
   }
 
-  /** The latest first. */
+  /** Lists the newest orders first. */
   recent(): readonly RecentOrder[] {
     return this.#recent;
   }

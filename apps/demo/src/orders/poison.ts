@@ -1,13 +1,13 @@
 import { type OrderForm } from './order.js';
 
-/** An order of this article kills the process that works on its receipt, if the demo was started with DEMO_POISON=on. */
+/** With DEMO_POISON=on, ordering this SKU kills the process that handles the receipt. */
 export const POISON_SKU = 'poison';
 
 export const RECEIPT_ATTEMPTS_MAX = 8;
 
 /**
- * Each time that a poison order kills the process, the receipts that are under way beside it lose an attempt too. It has fewer
- * attempts than they have, so that it is dead before any of them can be.
+ * Every crash also costs the other running receipts an attempt. The poison job gets fewer attempts than they do, so
+ * that it is dead before they run out.
  */
 export const POISON_ATTEMPTS_MAX = 4;
 

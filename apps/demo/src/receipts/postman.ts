@@ -6,7 +6,7 @@ import { receiptMessageId } from '../mail-server/message-id.js';
 import { type Order } from '../orders/order.js';
 import { renderReceipt } from './render-receipt.js';
 
-/** Hands receipts to the mail server, over a few connections that stay open. */
+/** Sends receipts over a small pool of SMTP connections. */
 @Injectable()
 export class Postman implements OnApplicationShutdown {
   readonly #transport;
@@ -19,7 +19,7 @@ export class Postman implements OnApplicationShutdown {
       secure: false,
       ignoreTLS: true,
       maxConnections: 5,
-      // When a mail is tried again is the queue's decision, which counts the attempt and shows it.
+      // Leave retries to the queue, which counts and displays each attempt.
       maxRequeues: 0,
       connectionTimeout: 2_000,
       greetingTimeout: 2_000,
@@ -27,7 +27,7 @@ export class Postman implements OnApplicationShutdown {
     });
   }
 
-  /** Resolves when the mail server has taken the responsibility for the mail. Sending an order's receipt twice is safe. */
+  /** Resolves once the mail server has accepted the mail. Sending the same receipt twice is safe. */
   async sendReceipt(order: Order): Promise<{ readonly messageId: string; readonly answer: string }> {
     const receipt = renderReceipt(order);
     const messageId = receiptMessageId(order.orderId);

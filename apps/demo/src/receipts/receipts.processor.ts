@@ -17,9 +17,8 @@ export class ReceiptsProcessor {
   ) {}
 
   /**
-   * May run more than once for an order: the process can be killed after the mail is sent and before the job is acked.
-   * It keeps no note of what it sent, because no such note can be right: see MailStore, which makes it right by keeping
-   * one mail per Message-ID, and docs/recipes/one-mail-per-order.md.
+   * May run more than once per order, because the process can die between sending the mail and acking the job. The mail
+   * server drops duplicates by Message-ID: see MailStore and docs/recipes/one-mail-per-order.md.
    */
   @Process(RECEIPTS.job)
   async send(job: Job<Order>, context: JobContext) {
@@ -29,9 +28,9 @@ export class ReceiptsProcessor {
   }
 }
 
-/** As a handler that runs out of memory or crashes a native module would: no code of this process gets to react. */
+/** Simulates running out of memory or a crash in a native module: no cleanup code runs. */
 function killThisProcess(job: Job<Order>): void {
-  // Written before the call returns: what console.log buffers would die with the process.
+  // Write synchronously, because output buffered by console.log would be lost.
   writeSync(2, `Poison order ${job.payload.orderId}: attempt ${job.attempt} kills process ${process.pid}.\n`);
   process.kill(process.pid, 'SIGKILL');
 }

@@ -21,14 +21,14 @@ describe('renderReceipt', () => {
     expect(text).toContain('Placed 2026-11-29 10:41 UTC');
   });
 
-  it('never lets what a customer typed become markup', () => {
+  it('escapes customer input in the HTML part', () => {
     const { html } = renderReceipt(order);
     expect(html).toContain('Dear Ada &lt;b&gt;Lovelace&lt;/b&gt;,');
     expect(html).toContain('anchor &amp; chain');
     expect(html).not.toContain('<b>');
   });
 
-  it('says the same each time', () => {
+  it('is deterministic', () => {
     expect(renderReceipt(order)).toEqual(renderReceipt({ ...order }));
   });
 

@@ -6,7 +6,7 @@ export interface Receipt {
   readonly html: string;
 }
 
-/** The same order always gives the same receipt: a retry sends the very same words. */
+/** Deterministic, so that a retry sends exactly the same message. */
 export function renderReceipt(order: Order): Receipt {
   return {
     subject: `Your receipt for order ${order.orderId}`,
@@ -23,7 +23,7 @@ function renderText(order: Order): string {
   return [
     `Dear ${order.customer.name},`,
     '',
-    'thank you for your order. This is your receipt.',
+    'Thank you for your order. Here is your receipt.',
     '',
     `Order  ${order.orderId}`,
     `Placed ${placedAt(order)}`,
@@ -72,7 +72,6 @@ const ENTITIES: Readonly<Record<string, string>> = {
   "'": '&#39;',
 };
 
-/** Customers choose their names: none becomes markup in a mail. */
 function escapeHtml(text: string): string {
   return text.replace(/[&<>"']/g, (character) => ENTITIES[character] ?? character);
 }

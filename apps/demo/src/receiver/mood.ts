@@ -1,14 +1,14 @@
 import { type SeededRandom } from '../seeded-random.js';
 
-/** How the receiver answers one call. */
+/** How the receiver responds to one request. */
 export type Answer = 'ok' | 'error' | 'hang' | 'gone';
 
 export const ANSWERS: readonly Answer[] = ['ok', 'error', 'hang', 'gone'];
 
-/** `mended`: always well. `moody`: as chance has it. Any other word: always so. */
+/** `mended` always succeeds and `moody` fails at random. Any other mode always fails in the named way. */
 export type Mood = 'mended' | 'moody' | Exclude<Answer, 'ok'>;
 
-/** In a moody hour: so many of a hundred calls fail in this way. */
+/** Failure rates in the `moody` mode. */
 const ERRORS_PERCENT = 25;
 const HANGS_PERCENT = 8;
 const GONE_PERCENT = 4;

@@ -7,7 +7,7 @@ const breakForm = z
   .object({ answer: z.enum(['error', 'hang', 'gone'], 'must be "error", "hang" or "gone"').optional() })
   .optional();
 
-/** Stands for the telephone call to those who run the receiver. */
+/** Lets the user fix or break the webhook receiver. */
 @Controller('receiver')
 export class ReceiverController {
   constructor(private readonly receiver: Receiver) {}
@@ -17,7 +17,7 @@ export class ReceiverController {
     return this.receiver.report();
   }
 
-  /** From now on it answers well. */
+  /** Makes every request succeed. */
   @Post('mend')
   @HttpCode(200)
   mend(): ReceiverReport {
@@ -25,7 +25,7 @@ export class ReceiverController {
     return this.receiver.report();
   }
 
-  /** From now on it fails at times, or always in the way that `answer` names. */
+  /** Makes requests fail at random, or always in the way that `answer` names. */
   @Post('break')
   @HttpCode(200)
   break(@Body(new ValidationPipe(breakForm)) form: z.infer<typeof breakForm>): ReceiverReport {

@@ -7,13 +7,13 @@ import { type Answer, type Mood, nextAnswer } from './mood.js';
 
 export interface ReceiverReport {
   readonly mood: Mood;
-  /** Calls by how they were answered, since the start. */
+  /** Requests since startup, by response. */
   readonly answered: Readonly<Record<Answer, number>>;
 }
 
 /**
- * The other end of the webhooks: somebody else's server, on a port of its own, with somebody else's troubles. It answers
- * well, or 500, or not at all, or 410, which says that it never wants to hear of this again.
+ * A stand-in for a third party's unreliable webhook endpoint, on its own port. It returns 200, 500 or 410 (Gone: do not
+ * retry), or hangs.
  */
 export class Receiver implements OnApplicationShutdown {
   readonly url: string;
@@ -29,7 +29,7 @@ export class Receiver implements OnApplicationShutdown {
     server.on('request', (request: IncomingMessage, response: ServerResponse) => this.#answer(request, response));
   }
 
-  /** Resolves when it listens. */
+  /** Resolves once the server is listening. */
   static async start(random: SeededRandom): Promise<Receiver> {
     const server = createServer();
     server.listen(0, LOOPBACK);
@@ -47,7 +47,7 @@ export class Receiver implements OnApplicationShutdown {
 
   async onApplicationShutdown(): Promise<void> {
     const closed = new Promise<void>((resolve) => this.#server.close(() => resolve()));
-    // Calls that it let hang would keep it open for as long as their callers are patient.
+    // Hanging requests would otherwise keep the server open until their clients time out.
     this.#server.closeAllConnections();
     await closed;
   }
@@ -66,6 +66,6 @@ export class Receiver implements OnApplicationShutdown {
 const STATUS: Readonly<Record<Exclude<Answer, 'hang'>, number>> = { ok: 200, error: 500, gone: 410 };
 const WORDS: Readonly<Record<Exclude<Answer, 'hang'>, string>> = {
   ok: 'Thank you.\n',
-  error: 'Our database is away.\n',
-  gone: 'This hook was removed. Do not call again.\n',
+  error: 'Database unavailable.\n',
+  gone: 'This endpoint was removed.\n',
 };

@@ -6,7 +6,7 @@ import { Controller, Get, ServiceUnavailableException } from '@nestjs/common';
 export class HealthController {
   constructor(@InjectStore() private readonly store: JobStore) {}
 
-  /** 200 while orders can be taken, else 503 with the reason. */
+  /** Returns 200 while the store is open, and otherwise 503 with the reason. */
   @Get()
   health() {
     const { status, detail, reopened } = this.store.health();

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Beside both `src` and `dist`. */
+/** This path works from both `src` and `dist`. */
 const DIRECTORY = join(import.meta.dirname, '..', '..', 'public');
 
 export interface ShopFile {
@@ -9,7 +9,7 @@ export interface ShopFile {
   readonly bytes: Buffer;
 }
 
-/** Read once; what is served is looked up here by its exact name, and never on the disk. */
+/** Loaded once at startup, so that request paths never reach the file system. */
 export const SHOP_FILES: ReadonlyMap<string, ShopFile> = new Map(
   (
     [

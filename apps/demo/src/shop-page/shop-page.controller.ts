@@ -8,7 +8,7 @@ import { Receiver } from '../receiver/receiver.js';
 import { SHOP_FILES } from './shop-files.js';
 import { type ShopState } from './shop-state.js';
 
-/** The page needs its own files and its own answers, and nothing from anywhere else. */
+/** The page may load and fetch from its own origin only. */
 const CONTENT_SECURITY_POLICY =
   "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; " +
   "base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
@@ -29,7 +29,7 @@ export class ShopPageController {
     sendFile(response, 'index.html');
   }
 
-  /** Browsers ask for it beside pages that name no icon, such as a mail. */
+  /** Browsers request this for pages that declare no icon, such as a raw mail. */
   @Get('favicon.ico')
   icon(@Res() response: ServerResponse): void {
     sendFile(response, 'icon.svg');
@@ -59,7 +59,7 @@ export class ShopPageController {
 
 function sendFile(response: ServerResponse, name: string): void {
   const file = SHOP_FILES.get(name);
-  if (file === undefined) throw new NotFoundException('The shop has no such file.');
+  if (file === undefined) throw new NotFoundException('File not found.');
   response.writeHead(200, {
     'Content-Type': file.contentType,
     'Content-Security-Policy': CONTENT_SECURITY_POLICY,

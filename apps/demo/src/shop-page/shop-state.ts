@@ -2,7 +2,7 @@ import { type KeptMail } from '../mail-server/mail-store.js';
 import { type RecentOrder } from '../orders/orders.service.js';
 import { type ReceiverReport } from '../receiver/receiver.js';
 
-/** What the shop's page shows. */
+/** The response of `GET /shop/state`. */
 export interface ShopState {
   readonly pid: number;
   readonly customer: { readonly running: boolean };

@@ -1,9 +1,8 @@
 /**
- * Runs `work` with a signal that is aborted when `signal` is, and after `patienceMs` with a TimeoutError.
+ * Runs `work` with a signal that aborts when `signal` does, or with a TimeoutError after `timeoutMs`.
  *
- * AbortSignal.any([signal, AbortSignal.timeout(…)]) says the same, but not dependably: in Node 20 nothing holds on to the
- * timeout inside of it, so a garbage collection at the wrong moment removes it and the call waits for ever
- * (https://github.com/nodejs/node/pull/57867).
+ * `AbortSignal.any([signal, AbortSignal.timeout(…)])` is unreliable in Node 20: the timeout signal can be garbage
+ * collected, and the call then hangs forever (https://github.com/nodejs/node/pull/57867).
  */
 export async function withPatience<Result>(
   patienceMs: number,
@@ -24,5 +23,5 @@ export async function withPatience<Result>(
 }
 
 function timeoutError(patienceMs: number): DOMException {
-  return new DOMException(`The other side did not answer within ${patienceMs} ms`, 'TimeoutError');
+  return new DOMException(`No response within ${patienceMs} ms`, 'TimeoutError');
 }

@@ -25,38 +25,38 @@ afterEach(() => receiver.onApplicationShutdown());
 const never = new AbortController().signal;
 
 describe('callWebhook', () => {
-  it('succeeds when the receiver is well', async () => {
+  it('succeeds when the receiver is healthy', async () => {
     receiver.setMood('mended');
     expect(await callWebhook(receiver.url, order, never)).toEqual({ status: 200 });
     expect(receiver.report().answered.ok).toBe(1);
   });
 
-  it('fails with what the receiver said', async () => {
+  it('includes the response in the error', async () => {
     receiver.setMood('error');
     await expect(callWebhook(receiver.url, order, never)).rejects.toThrow(
-      'The receiver answered 500: Our database is away.',
+      'The receiver returned 500: Database unavailable.',
     );
   });
 
-  it('is unrecoverable when the receiver is gone for good', async () => {
+  it('throws UnrecoverableError on 410', async () => {
     receiver.setMood('gone');
     await expect(callWebhook(receiver.url, order, never)).rejects.toThrow(UnrecoverableError);
   });
 
-  it('gives up on a receiver that hangs', async () => {
+  it('times out when the receiver hangs', async () => {
     receiver.setMood('hang');
-    await expect(callWebhook(receiver.url, order, never)).rejects.toThrow('did not answer within 2000 ms');
+    await expect(callWebhook(receiver.url, order, never)).rejects.toThrow('No response within 2000 ms');
   });
 
-  it('gives up also when memory is cleaned up meanwhile', async () => {
+  it('times out even after a garbage collection', async () => {
     receiver.setMood('hang');
     const call = callWebhook(receiver.url, order, new AbortController().signal);
     await expect.poll(() => receiver.report().answered.hang).toBe(1);
     collectGarbage();
-    await expect(call).rejects.toThrow('did not answer within 2000 ms');
+    await expect(call).rejects.toThrow('No response within 2000 ms');
   });
 
-  it('does not call at all when the job is aborted already', async () => {
+  it('sends nothing if the signal is already aborted', async () => {
     receiver.setMood('mended');
     await expect(callWebhook(receiver.url, order, AbortSignal.abort(new Error('too late')))).rejects.toThrow(
       'too late',
@@ -64,7 +64,7 @@ describe('callWebhook', () => {
     expect(receiver.report().answered.ok).toBe(0);
   });
 
-  it('ends at once when the job is aborted', async () => {
+  it('stops immediately when the signal aborts', async () => {
     receiver.setMood('hang');
     const abort = new AbortController();
     const call = callWebhook(receiver.url, order, abort.signal);
@@ -72,7 +72,7 @@ describe('callWebhook', () => {
     await expect(call).rejects.toThrow('shutting down');
   });
 
-  it('fails, and may be tried again, when nobody listens', async () => {
+  it('throws a retryable error if the connection fails', async () => {
     const { url } = receiver;
     await receiver.onApplicationShutdown();
     const failure = await callWebhook(url, order, never).catch((error: unknown) => error);
@@ -81,8 +81,8 @@ describe('callWebhook', () => {
   });
 });
 
-describe('a moody receiver', () => {
-  it('answers in every way within a few hundred calls, the same for the same seed', async () => {
+describe('the flaky receiver', () => {
+  it('produces every kind of response, repeatably for a given seed', async () => {
     const { nextAnswer, ANSWERS } = await import('../receiver/mood.js');
     const answers = (seed: number) => {
       const random = new SeededRandom(seed);
@@ -93,7 +93,7 @@ describe('a moody receiver', () => {
     expect(answers(8)).not.toEqual(answers(7));
   });
 
-  it('closes although callers hang', async () => {
+  it('shuts down while requests are hanging', async () => {
     receiver.setMood('hang');
     const call = callWebhook(receiver.url, order, never).catch((error: unknown) => error);
     await expect.poll(() => receiver.report().answered.hang).toBe(1);
@@ -105,6 +105,6 @@ describe('a moody receiver', () => {
 function collectGarbage(): void {
   setFlagsFromString('--expose-gc');
   const collect: unknown = runInNewContext('gc');
-  if (typeof collect !== 'function') throw new Error('This Node hands out no garbage collector.');
+  if (typeof collect !== 'function') throw new Error('Could not expose gc() in this Node version.');
   collect();
 }

@@ -2,14 +2,14 @@ import { UnrecoverableError } from '@holdfast/nestjs';
 import { type Order, totalCents } from '../orders/order.js';
 import { withPatience } from './patience.js';
 
-/** No answer for so long counts as a failure. Well below the lease, so that the attempt ends by our own decision. */
+/** Well below the lease duration, so that a hanging request fails the attempt before the lease can expire. */
 export const PATIENCE_MS = 2_000;
 
 /**
- * Tells the receiver of an order. The receiver may hear of one order twice and is given the order id to notice.
+ * Notifies the receiver of an order. It may be notified twice, so the order id is sent as an idempotency key.
  *
- * @throws UnrecoverableError when the receiver says that it never wants to hear of it again (410).
- * @throws Error in all other cases in which trying again can help.
+ * @throws UnrecoverableError on 410 Gone, which skips the remaining attempts
+ * @throws Error on any other failure, which the queue retries
  */
 export async function callWebhook(
   url: string,
@@ -17,8 +17,8 @@ export async function callWebhook(
   signal: AbortSignal,
 ): Promise<{ readonly status: number }> {
   const { status, words } = await withPatience(PATIENCE_MS, signal, (patience) => post(url, order, patience));
-  if (status === 410) throw new UnrecoverableError(`The receiver answered 410: ${words}`);
-  if (status < 200 || status > 299) throw new Error(`The receiver answered ${status}: ${words}`);
+  if (status === 410) throw new UnrecoverableError(`The receiver returned 410: ${words}`);
+  if (status < 200 || status > 299) throw new Error(`The receiver returned ${status}: ${words}`);
   return { status };
 }
 
@@ -30,7 +30,7 @@ async function post(url: string, order: Order, signal: AbortSignal) {
     redirect: 'error',
     signal,
   });
-  // Read to the end, or the connection cannot be used again.
+  // Read the whole body, so that the connection can be reused.
   const words = (await response.text()).trim().slice(0, 200);
   return { status: response.status, words };
 }
