@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { defineConfig } from '@playwright/test';
 import { installedChromium } from '../scripts/find-chromium.mjs';
-import type { Fixtures } from './browser/fixture.js';
+import type { Fixtures } from './browser/fixtures/base.js';
 
 const chromium = installedChromium();
 const results = join(import.meta.dirname, '..', '.test-results');

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { AdminClient } from '../demo/admin-client.js';
-import { DemoChild } from '../demo/demo-child.js';
-import { Dice } from '../demo/dice.js';
+import { DemoChild } from '../demo/demo-process.js';
 import { eventually } from '../demo/eventually.js';
 import { type Mail, mailsByAddress, readMailbox } from '../demo/mailbox.js';
+import { Dice } from '../demo/seeded-random.js';
 import { orderBy, placeOrder, tell } from '../demo/shop-client.js';
 import { temporaryDirectory } from '../demo/temporary-directory.js';
 

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { AdminClient } from '../demo/admin-client.js';
-import { DemoChild } from '../demo/demo-child.js';
+import { DemoChild } from '../demo/demo-process.js';
 import { eventually } from '../demo/eventually.js';
 import { mailsByAddress, readMailbox } from '../demo/mailbox.js';
 import { orderBy, placeOrderSurely } from '../demo/shop-client.js';

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import type { AdminRole } from '@holdfast/contract';
 import { startWorker } from '@holdfast/core';
-import { OperatedApp } from './operated-app.js';
+import { OperatedApp } from './dashboard-app.js';
 import { sampleJobs } from './sample-jobs.js';
 import { SCENARIOS, type Scenario } from './scenarios.js';
 

@@ -1,7 +1,7 @@
 import { rm, writeFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { JobStore } from '@holdfast/contract';
-import type { OperatedApp } from './operated-app.js';
+import type { OperatedApp } from './dashboard-app.js';
 import { seed } from './seed.js';
 
 /** Each puts an application with an empty log store into a state that the dashboard has to show. */

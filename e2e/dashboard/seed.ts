@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { FailItem, JobError } from '@holdfast/contract';
-import type { OperatedApp } from './operated-app.js';
+import type { OperatedApp } from './dashboard-app.js';
 import { SAMPLE_FAILURES, SAMPLE_QUEUES, sampleJobs } from './sample-jobs.js';
 
 const HOUR_MS = 3_600_000;

@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { isMainThread } from 'node:worker_threads';
 
 if (isMainThread) {
-  const { Postman } = await import(new URL('receipts/postman.js', pathToFileURL(process.argv[1] ?? '')).href);
+  const { Postman } = await import(new URL('receipts/mailer.js', pathToFileURL(process.argv[1] ?? '')).href);
   const { sendReceipt } = Postman.prototype;
 
   /** @param {unknown} order */

@@ -1,4 +1,4 @@
-import { DemoChild, type DemoOptions, type Exit } from './demo-child.js';
+import { DemoChild, type DemoOptions, type Exit } from './demo-process.js';
 
 /** Restarts the demo whenever it is killed, like a process manager. */
 export class Supervisor {

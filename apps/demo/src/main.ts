@@ -1,8 +1,8 @@
 import 'reflect-metadata';
 import { HoldfastError, StoreLockedError } from '@holdfast/contract';
-import { announcement } from './announcement.js';
 import { ConfigError, readConfig } from './demo-config.js';
 import { startShop } from './start-shop.js';
+import { announcement } from './startup-banner.js';
 
 try {
   const config = readConfig(process.env, process.cwd());

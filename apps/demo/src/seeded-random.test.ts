@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { plausibleOrder } from './customer/plausible-order.js';
+import { plausibleOrder } from './customer/random-order.js';
 import { orderForm } from './orders/order.js';
 import { SeededRandom } from './seeded-random.js';
 

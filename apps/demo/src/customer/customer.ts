@@ -3,7 +3,7 @@ import { type DemoConfig } from '../demo-config.js';
 import { DEMO_CONFIG } from '../demo-config.module.js';
 import { OrdersService } from '../orders/orders.service.js';
 import { SeededRandom } from '../seeded-random.js';
-import { plausibleOrder } from './plausible-order.js';
+import { plausibleOrder } from './random-order.js';
 
 const PAUSE_MS_LEAST = 500;
 const PAUSE_MS_MOST = 1_500;

@@ -1,7 +1,7 @@
 import { type IncomingMessage, type ServerResponse } from 'node:http';
 import { PayloadTooLargeException } from '@nestjs/common';
 import { type NestExpressApplication } from '@nestjs/platform-express';
-import { RefusedInputError } from './refused-input.error.js';
+import { RefusedInputError } from './invalid-input.error.js';
 
 /** Far more than an order needs, so that validation can still name an oversized field. Larger bodies get a 413. */
 const BODY_BYTES_MAX = 4 * 1024 * 1024;

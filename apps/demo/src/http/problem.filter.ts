@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { type ServerResponse, STATUS_CODES } from 'node:http';
 import { type ArgumentsHost, Catch, type ExceptionFilter, HttpException, Logger } from '@nestjs/common';
-import { type FieldProblem, RefusedInputError } from './refused-input.error.js';
+import { type FieldProblem, RefusedInputError } from './invalid-input.error.js';
 
 /** An error response: RFC 9457 problem details, plus any invalid fields. */
 interface Problem {

@@ -1,6 +1,6 @@
 import { type PipeTransform } from '@nestjs/common';
 import { type z } from 'zod';
-import { type FieldProblem, RefusedInputError } from './refused-input.error.js';
+import { type FieldProblem, RefusedInputError } from './invalid-input.error.js';
 
 /** Validates a request body against a Zod schema, and names the invalid fields if it fails. */
 export class ValidationPipe<Schema extends z.ZodType> implements PipeTransform<unknown, z.infer<Schema>> {

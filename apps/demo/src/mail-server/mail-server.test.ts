@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { createTransport } from 'nodemailer';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type Order } from '../orders/order.js';
-import { Postman } from '../receipts/postman.js';
+import { Postman } from '../receipts/mailer.js';
 import { MailServer } from './mail-server.js';
 import { MailStore } from './mail-store.js';
 import { receiptMessageId } from './message-id.js';

@@ -7,7 +7,7 @@ import { DEMO_CONFIG } from '../demo-config.module.js';
 import { type Order } from '../orders/order.js';
 import { isPoison } from '../orders/poison.js';
 import { RECEIPTS } from '../orders/queues.js';
-import { Postman } from './postman.js';
+import { Postman } from './mailer.js';
 
 @Processor(RECEIPTS.queue, { concurrency: 10, leaseMs: 15_000 })
 export class ReceiptsProcessor {

@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import { type OnApplicationShutdown } from '@nestjs/common';
 import { LOOPBACK, portOf } from '../http/free-port.js';
 import { type SeededRandom } from '../seeded-random.js';
-import { type Answer, type Mood, nextAnswer } from './mood.js';
+import { type Answer, type Mood, nextAnswer } from './receiver-mode.js';
 
 export interface ReceiverReport {
   readonly mood: Mood;

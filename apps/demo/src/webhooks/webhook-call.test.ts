@@ -83,7 +83,7 @@ describe('callWebhook', () => {
 
 describe('the flaky receiver', () => {
   it('produces every kind of response, repeatably for a given seed', async () => {
-    const { nextAnswer, ANSWERS } = await import('../receiver/mood.js');
+    const { nextAnswer, ANSWERS } = await import('../receiver/receiver-mode.js');
     const answers = (seed: number) => {
       const random = new SeededRandom(seed);
       return Array.from({ length: 300 }, () => nextAnswer('moody', random));

@@ -1,6 +1,6 @@
 import { UnrecoverableError } from '@holdfast/nestjs';
 import { type Order, totalCents } from '../orders/order.js';
-import { withPatience } from './patience.js';
+import { withPatience } from './with-timeout.js';
 
 /** Well below the lease duration, so that a hanging request fails the attempt before the lease can expire. */
 export const PATIENCE_MS = 2_000;

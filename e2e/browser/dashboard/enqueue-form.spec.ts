@@ -1,0 +1,67 @@
+import 'reflect-metadata';
+import { getQueueToken, HoldfastAdminModule, HoldfastModule, type Queue } from '@holdfast/nestjs';
+import { NestFactory } from '@nestjs/core';
+import { ExpressAdapter } from '@nestjs/platform-express';
+import { testedStore } from '../../dashboard/temporary-store.js';
+import { expectNoBarrier } from '../fixtures/accessibility.js';
+import { test as base, closePages, expect } from '../fixtures/base.js';
+
+const ADA = { username: 'ada', password: 'correct horse' };
+const NEEDS_RECIPIENT = {
+  '~standard': {
+    version: 1,
+    vendor: 'test',
+    validate: (value: unknown) =>
+      'to' in Object(value) ? { value } : { issues: [{ message: 'is required', path: ['to'] }] },
+  },
+} as const;
+
+/** An application with the built-in login and two registered queues. */
+const test = base.extend<{ readonly app: { readonly url: string; readonly mail: Queue } }>({
+  app: async ({ context }, use) => {
+    const { source, remove } = await testedStore('log');
+    const imports = [
+      HoldfastModule.forRoot({ store: source }),
+      HoldfastModule.registerQueue({ name: 'mail', schemas: { send: NEEDS_RECIPIENT } }, { name: 'reports' }),
+      HoldfastAdminModule.forRoot({
+        path: '/admin/queues',
+        users: [{ name: ADA.username, password: ADA.password, role: 'admin' }],
+        allowEnqueue: true,
+      }),
+    ];
+    const options = { logger: false, forceCloseConnections: true } as const;
+    const app = await NestFactory.create({ module: class FormModule {}, imports }, new ExpressAdapter(), options);
+    await app.listen(0, '127.0.0.1');
+    await use({ url: `${await app.getUrl()}/admin/queues/`, mail: app.get(getQueueToken('mail')) });
+    await closePages(context);
+    await app.close();
+    await remove();
+  },
+});
+
+test.use({ httpCredentials: ADA, provoked: [/status of 400/] });
+
+test('an admin logs in, corrects a payload that the schema rejects, and enqueues one job', async ({ page, app }) => {
+  await page.goto(`${app.url}jobs`);
+  await page.getByRole('button', { name: 'Enqueue job' }).click();
+  const dialog = page.getByRole('dialog', { name: 'Enqueue a job' });
+  const confirm = dialog.getByRole('button', { name: 'Enqueue', exact: true });
+  await dialog.getByRole('combobox', { name: 'Queue' }).selectOption('mail');
+  await dialog.getByLabel('Job name').fill('send');
+  await dialog.getByLabel('Payload').fill('{');
+  await expect(confirm).toHaveAccessibleDescription(/not valid JSON/);
+
+  await dialog.getByLabel('Payload').fill('{}');
+  await confirm.click();
+  await expect(dialog).toContainText('payload.to: is required');
+  await expectNoBarrier(page, 'the enqueue form');
+
+  await dialog.getByLabel('Payload').fill('{ "to": "grace@example.org" }');
+  await dialog.getByLabel('Delay').fill('600');
+  await confirm.click();
+  await page.getByRole('button', { name: 'Show job' }).click();
+  await expect(page).toHaveURL(/job=/);
+  const job = await app.mail.job(String(new URL(page.url()).searchParams.get('job')));
+  expect(job).toMatchObject({ name: 'send', state: 'scheduled', payload: { to: 'grace@example.org' } });
+  expect(await app.mail.counts()).toMatchObject({ scheduled: 1, ready: 0 });
+});

@@ -1,0 +1,52 @@
+import 'reflect-metadata';
+import { readFile } from 'node:fs/promises';
+import type { JobStore } from '@holdfast/contract';
+import { HOLDFAST_STORE, HoldfastAdminModule, HoldfastModule } from '@holdfast/nestjs';
+import { NestFactory } from '@nestjs/core';
+import { testedStore } from '../../dashboard/temporary-store.js';
+import { expectNoBarrier } from '../fixtures/accessibility.js';
+import { test as base, closePages, expect } from '../fixtures/base.js';
+
+const test = base.extend<{ readonly app: { readonly url: string; readonly store: JobStore } }>({
+  app: async ({ context }, use) => {
+    const { source, remove } = await testedStore('log');
+    const authorize = () => ({ role: 'admin' as const, actor: 'ada' });
+    const admin = HoldfastAdminModule.forRoot({ path: '/admin', authorize, allowEnqueue: true });
+    const root = { module: class FilesModule {}, imports: [HoldfastModule.forRoot({ store: source }), admin] };
+    const app = await NestFactory.create(root, { logger: false, forceCloseConnections: true });
+    await app.listen(0, '127.0.0.1');
+    await use({ url: `${await app.getUrl()}/admin/`, store: app.get(HOLDFAST_STORE) });
+    await closePages(context);
+    await app.close();
+    await remove();
+  },
+});
+
+test('an admin exports a filter, edits the file and imports it', async ({ page, app }) => {
+  await app.store.enqueue(['mail', 'reports'].map((queue) => ({ queue, name: 'send', payload: '{"to":"ada"}' })));
+  await page.goto(`${app.url}jobs?queue=mail`);
+  await page.getByRole('button', { name: 'Export' }).click();
+  await expectNoBarrier(page, 'the export panel');
+  const downloading = page.waitForEvent('download');
+  await page.getByRole('link', { name: /^JSON Lines/ }).click();
+  const exported = await readFile(await (await downloading).path(), 'utf8');
+  expect(JSON.parse(exported)).toMatchObject({ queue: 'mail', payload: { to: 'ada' } });
+
+  await page.getByRole('button', { name: 'Import' }).click();
+  const dialog = page.getByRole('dialog', { name: 'Import jobs' });
+  const confirm = dialog.getByRole('button', { name: 'Import', exact: true });
+  const choose = (text: string) =>
+    dialog
+      .getByLabel('JSON Lines file')
+      .setInputFiles({ name: 'jobs.jsonl', mimeType: 'text/plain', buffer: Buffer.from(`\ufeff${text}`, 'utf16le') });
+  await choose(`${exported}${exported.replace('"mail"', '"Mail"')}`);
+  await expect(dialog.getByRole('region', { name: 'Invalid lines' })).toContainText(/Line 2.*Did you mean "mail"/);
+  await expect(confirm).toBeDisabled();
+  await expectNoBarrier(page, 'the import dialog');
+
+  await choose(`${exported}${exported.replace('ada', 'grace')}`);
+  await expect(dialog).toContainText('1 job will be enqueued');
+  await confirm.click();
+  await expect(page.getByText('Imported 1 job')).toBeVisible();
+  expect(await app.store.queues(['mail'])).toMatchObject([{ counts: { ready: 2 } }]);
+});

@@ -1,0 +1,151 @@
+import type { Page } from '@playwright/test';
+import { Wire } from '../../dashboard/reverse-proxy.js';
+import { COUNTED_IN_PART, expect, test as operatedTest } from '../fixtures/app.js';
+import { closePages } from '../fixtures/base.js';
+import { expectLoaded } from '../fixtures/page-load.js';
+import { test as seededTest } from '../fixtures/scenario.js';
+
+/** Large lists, background refreshes and time zones. */
+
+const SLOW_MS = 2_000;
+
+operatedTest(
+  'pages of a 20,001-job list are small, have an exact total and need no scan',
+  async ({ page, operated, storeKind }) => {
+    operatedTest.skip(storeKind === 'postgres', COUNTED_IN_PART);
+    await operated.enqueue(
+      'mail',
+      Array.from({ length: 20_001 }, () => ({ payload: JSON.stringify({ text: 'x'.repeat(500) }) })),
+    );
+    const bodies: { rows: { id: string }[]; scan?: unknown; total: unknown; next?: string }[] = [];
+    await page.goto(`${operated.url}jobs?queue=mail`);
+    await expect(page.getByText('1–50 of 20,001', { exact: true })).toBeVisible();
+    let next: string | undefined;
+    for (let number = 0; number < 100; number++) {
+      const cursor = next === undefined ? '' : `&cursor=${encodeURIComponent(next)}`;
+      const response = await page.request.get(`${operated.url}api/v1/jobs?queue=mail&limit=200${cursor}`);
+      const body = await response.body();
+      expect(body.length).toBeLessThan(100_000);
+      bodies.push(JSON.parse(String(body)));
+      next = bodies.at(-1)?.next;
+    }
+    expect(new Set(bodies.flatMap(({ rows }) => rows.map(({ id }) => id))).size).toBe(20_000);
+    for (const { scan, total } of bodies) {
+      expect({ scan, total }).toEqual({ scan: undefined, total: { value: 20_001, relation: 'exact' } });
+    }
+    await page.goto(`${operated.url}jobs?queue=mail&cursor=${encodeURIComponent(next ?? '')}`);
+    await expect(
+      page.getByText('50 of 20,001', { exact: true }).or(page.getByText('1 of 20,001', { exact: true })),
+    ).toBeVisible();
+  },
+);
+
+operatedTest(
+  'a slow refresh keeps the row order, filter, selection, focus, scroll position and open job',
+  async ({ context, page, operated }) => {
+    await operated.enqueue(
+      'mail',
+      Array.from({ length: 60 }, () => ({})),
+    );
+    const wire = await Wire.start(operated.url);
+    await page.goto(`${wire.url}jobs?queue=mail`);
+    const rows = page.getByRole('row').filter({ has: page.getByRole('link') });
+    await expect(rows).toHaveCount(50);
+    await rows.nth(30).scrollIntoViewIfNeeded();
+    await rows.nth(30).hover();
+    await rows.nth(28).getByRole('checkbox').check();
+    await rows.nth(29).getByRole('link').first().focus();
+    const before = await order(page);
+    const scrolled = await scrollsOf(page);
+
+    wire.delayMs = SLOW_MS;
+    await operated.enqueue('mail', [{}, {}, {}]);
+    await expect(page.getByText('3 newer: show')).toBeAttached();
+    expect(await order(page)).toEqual(before);
+    await expect(rows.nth(28).getByRole('checkbox')).toBeChecked();
+    await expect(rows.nth(29).getByRole('link').first()).toBeFocused();
+    expect(await scrollsOf(page)).toEqual(scrolled);
+
+    // Switching the time zone must keep the same state.
+    await page.getByRole('button', { name: 'Local time' }).click();
+    await expect(page.getByRole('button', { name: 'UTC' })).toBeVisible();
+    await expect(rows.nth(28).getByRole('checkbox')).toBeChecked();
+    expect(await order(page)).toEqual(before);
+    expect(await scrollsOf(page)).toEqual(scrolled);
+    await rows.nth(29).getByRole('link').first().focus();
+
+    await page.keyboard.press('Enter');
+    await expect(page).toHaveURL(/queue=mail&job=/);
+    await expect(page.getByRole('complementary', { name: 'Job' })).toContainText('Payload');
+    await page.goBack();
+    await expect(page).toHaveURL(/queue=mail$/);
+    await expect(rows.nth(28).getByRole('checkbox')).toBeChecked();
+    wire.delayMs = 0;
+    await page.getByRole('button', { name: 'Cancel', exact: true }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Cancel 1 job' }).click();
+    await expect(page.getByText('1 job cancelled')).toBeVisible();
+    await expect(page).toHaveURL(/queue=mail$/);
+    await closePages(context);
+    await wire.stop();
+  },
+);
+
+const HOUR_MS = 3_600_000;
+/** Twelve or thirteen hours from UTC, so that no time on a page is valid in both zones. */
+const ZONE = 'Pacific/Auckland';
+
+seededTest.describe('in a browser whose clock is two months fast', () => {
+  seededTest.use({ timezoneId: ZONE });
+
+  seededTest('ages and countdowns follow the server, and all times use one zone', async ({ page, dashboard }) => {
+    await page.clock.setSystemTime(Date.now() + 60 * 24 * HOUR_MS);
+    for (const path of ['', 'jobs?state=leased', 'jobs?state=scheduled', 'leases', 'activity']) {
+      await page.goto(`${dashboard.url}${path}`);
+      await expect(page.getByRole('row').nth(1)).toBeVisible();
+      await expect(page.locator('main')).not.toContainText(/-\d+ ?(s|min|h|d)\b/);
+      await expect(page.locator('main')).not.toContainText(/\b\d{2,} d (ago|overdue)\b/);
+    }
+    await page.goto(`${dashboard.url}jobs?state=leased`);
+    await expect(page.getByRole('row').nth(1)).toContainText(/running (\d+ s|[12] min)/);
+
+    await page.goto(`${dashboard.url}storage?span=5m`);
+    await expectLoaded(page);
+    await page.getByRole('button', { name: 'Table' }).first().click();
+    const first = page.getByRole('table').first().getByRole('row').nth(1).getByRole('cell').first();
+    await expect(first).toHaveText(nearbyTime(ZONE));
+    await page.getByRole('button', { name: 'Local time' }).click();
+    // Still a table: switching zones does not reset the page.
+    await expect(first).toHaveText(nearbyTime('UTC'));
+    for (const path of ['storage?span=5m', 'leases', '']) {
+      await page.goto(`${dashboard.url}${path}`);
+      await expectLoaded(page);
+      const labels = await page.getByText(/\b\d\d:\d\d\b/).allTextContents();
+      const clocks = labels.flatMap((label) => label.match(/\b\d\d:\d\d/g) ?? []);
+      expect(clocks.filter((clock) => !nearbyTime('UTC').test(clock))).toEqual([]);
+    }
+  });
+});
+
+/** Matches a time of day within about two hours of now. */
+function nearbyTime(timeZone: string): RegExp {
+  const format = new Intl.DateTimeFormat('en-GB', { timeZone, hour: '2-digit', hourCycle: 'h23' });
+  const hours = [-2, -1, 0, 1, 2].map((offset) => format.format(Date.now() + offset * HOUR_MS));
+  return new RegExp(`^(${hours.join('|')}):`);
+}
+
+function order(page: Page): Promise<(string | null)[]> {
+  return page.getByRole('row').evaluateAll((rows) => rows.map((row) => row.getAttribute('data-row')));
+}
+
+function scrollsOf(page: Page): Promise<number[]> {
+  return page.evaluate(() => [...document.querySelectorAll('main, html')].map((part) => part.scrollTop));
+}
+
+operatedTest('an alert in the overview keeps focus while its text changes', async ({ page, operated }) => {
+  await operated.bury('mail', [{ class: 'Error', message: 'refused', stack: '' }]);
+  await page.goto(operated.url);
+  const line = page.getByRole('link', { name: /^New error/ });
+  await line.focus();
+  await expect(line).not.toHaveText(await line.allTextContents());
+  await expect(line).toBeFocused();
+});
