@@ -58,7 +58,7 @@ it.each(['thread', 'process'] as const)(
     await mail.enqueue('exit', 3);
     await mail.enqueue('double', 1);
     await expect.poll(() => log.entries, { timeout: 30_000 }).toHaveLength(3);
-    expect(log.entries[1]).toMatch(/^dead exit: IsolateEndedError: .*exit code 3/);
+    expect(log.entries[1]).toMatch(/^dead exit: IsolateEndedError: .*exited with code 3/);
     expect(log.entries[2]).toBe('completed double');
     expect(app.get(HoldfastWorkers).list()).toMatchObject([{ names: 'all', runaways: [] }]);
   },
