@@ -5,7 +5,7 @@ export type StartOutboxRelayOptions = Omit<OutboxRelayOptions, 'clock'> & Partia
 
 /**
  * Starts moving jobs from an outbox table into a queue. The relay polls immediately, on `wake`, and every
- * `lookEveryMs`, until it is closed.
+ * `pollIntervalMs`, until it is closed.
  * @throws InvalidArgumentError if an option is invalid
  */
 export function startOutboxRelay(options: StartOutboxRelayOptions): OutboxRelay {

@@ -121,8 +121,8 @@ describe('OutboxRelay', () => {
     await relay.close();
   });
 
-  it('polls periodically, and once for a burst of wake calls', async () => {
-    const relay = start({ lookEveryMs: 1000 });
+  it.each(['pollIntervalMs', 'lookEveryMs'])('polls every %s, and once for a burst of wake calls', async (option) => {
+    const relay = start({ [option]: 1000 });
     await clock.advance(999);
     expect(outbox.carries).toHaveLength(1);
     await clock.advance(1);
@@ -157,7 +157,7 @@ describe('OutboxRelay', () => {
     };
     outbox.onStep = broken;
     outbox.put('a');
-    const relay = start({ lookEveryMs: 60_000 });
+    const relay = start({ pollIntervalMs: 60_000 });
     await clock.advance(0);
     for (let call = 0; call < 10; call++) {
       relay.wake();
@@ -330,10 +330,12 @@ describe('OutboxRelay', () => {
   });
 
   it.each([
-    ['lookEveryMs', 0],
-    ['lookEveryMs', Number.NaN],
+    ['pollIntervalMs', 0],
+    ['pollIntervalMs', Number.NaN],
     ['rowsMax', 0],
     ['rowsMax', 1001],
+    ['retryRejectedEveryMs', -1],
+    ['lookEveryMs', 0],
     ['retryRefusedEveryMs', -1],
     ['onError', undefined],
   ])('rejects %s: %s', (option, value) => {

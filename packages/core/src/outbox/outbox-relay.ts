@@ -19,13 +19,17 @@ export interface OutboxRelayOptions {
    * Polling interval in milliseconds. Polling finds rows that were left by a crash or written by other processes.
    * Default: 5,000.
    */
-  readonly lookEveryMs?: number;
+  readonly pollIntervalMs?: number;
   /** Maximum number of rows in one transaction, from 1 to 1,000. Default: 100. */
   readonly rowsMax?: number;
   /**
    * Interval in milliseconds at which rejected rows are retried. They are also retried at startup. Default: 3,600,000
    * (one hour).
    */
+  readonly retryRejectedEveryMs?: number;
+  /** @deprecated Use `pollIntervalMs`. */
+  readonly lookEveryMs?: number;
+  /** @deprecated Use `retryRejectedEveryMs`. */
   readonly retryRefusedEveryMs?: number;
   /** Called for each rejected row, and once for each outage of the database or the store. */
   readonly onError: (error: OutboxFailedError | OutboxRowRejectedError) => void;
@@ -35,7 +39,7 @@ export interface OutboxRelayOptions {
 const POLL_INTERVAL_MS = 5000;
 const ROWS = 100;
 const ROWS_MAX = 1000;
-const RETRY_REFUSED_EVERY_MS = 3_600_000;
+const RETRY_REJECTED_EVERY_MS = 3_600_000;
 const EVERY_MS_MAX = 86_400_000;
 /**
  * Limits the payloads that are enqueued concurrently. The log store rejects enqueues while its backlog is too large,
@@ -50,12 +54,12 @@ const CHUNK_CHARACTERS = 8 * 1024 * 1024;
 export class OutboxRelay {
   readonly #queue: OutboxQueue;
   readonly #outbox: Outbox;
-  readonly #lookEveryMs: number;
+  readonly #pollIntervalMs: number;
   readonly #rowsMax: number;
-  readonly #retryRefusedEveryMs: number;
+  readonly #retryRejectedEveryMs: number;
   readonly #onError: OutboxRelayOptions['onError'];
   readonly #clock: Clock;
-  #retryRefusedAtMs = 0;
+  #retryRejectedAtMs = 0;
   /** Consecutive failures. */
   #failures = 0;
   #woken = false;
@@ -71,19 +75,20 @@ export class OutboxRelay {
   }
 
   private constructor(options: OutboxRelayOptions) {
-    const { lookEveryMs = POLL_INTERVAL_MS, rowsMax = ROWS, retryRefusedEveryMs = RETRY_REFUSED_EVERY_MS } = options;
+    const { rowsMax = ROWS } = options;
     if (typeof options.onError !== 'function') {
       throw new InvalidArgumentError('onError', options.onError, 'a function, or failures would go unreported');
     }
     checkInteger('rowsMax', rowsMax, 1, ROWS_MAX);
-    this.#lookEveryMs = checkedMs('lookEveryMs', lookEveryMs, 1, EVERY_MS_MAX);
-    this.#retryRefusedEveryMs = checkedMs('retryRefusedEveryMs', retryRefusedEveryMs, 1, EVERY_MS_MAX);
+    this.#pollIntervalMs = intervalOf(options, 'pollIntervalMs', 'lookEveryMs') ?? POLL_INTERVAL_MS;
+    this.#retryRejectedEveryMs =
+      intervalOf(options, 'retryRejectedEveryMs', 'retryRefusedEveryMs') ?? RETRY_REJECTED_EVERY_MS;
     this.#rowsMax = rowsMax;
     this.#queue = options.queue;
     this.#outbox = options.outbox;
     this.#onError = options.onError;
     this.#clock = options.clock;
-    this.#retryRefusedAtMs = this.#clock.monotonicMs();
+    this.#retryRejectedAtMs = this.#clock.monotonicMs();
   }
 
   /**
@@ -117,9 +122,9 @@ export class OutboxRelay {
   }
 
   async #carryAll(): Promise<void> {
-    if (this.#clock.monotonicMs() >= this.#retryRefusedAtMs) {
+    if (this.#clock.monotonicMs() >= this.#retryRejectedAtMs) {
       await this.#outbox.retryRefused();
-      this.#retryRefusedAtMs = this.#clock.monotonicMs() + this.#retryRefusedEveryMs;
+      this.#retryRejectedAtMs = this.#clock.monotonicMs() + this.#retryRejectedEveryMs;
     }
     while (!this.#closed && (await this.#carry()) === this.#rowsMax);
   }
@@ -166,7 +171,7 @@ export class OutboxRelay {
   async #sleep(): Promise<void> {
     if (this.#closed || (this.#woken && this.#failures === 0)) return;
     this.#sleeping = new AbortController();
-    const ms = this.#failures === 0 ? this.#lookEveryMs : retryPauseMs(this.#failures);
+    const ms = this.#failures === 0 ? this.#pollIntervalMs : retryPauseMs(this.#failures);
     await pause(this.#clock, ms, this.#sleeping.signal);
   }
 
@@ -209,4 +214,13 @@ function readOptions(text: string | undefined): object {
 /** Distinguishes errors that would affect every row from those caused by one job's name, size, options or payload. */
 function isFailureOfStore(error: unknown): boolean {
   return error instanceof HoldfastError && (error.outcome === 'unknown' || /^(STORE|LOG)_/.test(error.code));
+}
+
+/** Validates the first of the options that is set, so that an error uses the name that the caller wrote. */
+function intervalOf(
+  options: OutboxRelayOptions,
+  ...names: Extract<keyof OutboxRelayOptions, `${string}Ms`>[]
+): number | undefined {
+  const name = names.find((candidate) => options[candidate] !== undefined);
+  return name === undefined ? undefined : checkedMs(name, options[name]!, 1, EVERY_MS_MAX);
 }
