@@ -81,8 +81,8 @@ export interface PageScan {
   /** Whether all candidate jobs have been scanned. */
   readonly exhausted: boolean;
   /**
-   * An estimate of how many jobs the whole search examines, over all its pages. Progress is the sum of `scanned` divided
-   * by this number. Absent once the search is exhausted, and in a store that cannot estimate it.
+   * An estimate of how many jobs the search scans across all its pages. Progress is the sum of `scanned` divided by
+   * this number. Absent once the search is exhausted, and if the store cannot estimate it.
    */
   readonly candidates?: number;
 }

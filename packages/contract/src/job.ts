@@ -88,7 +88,7 @@ export interface Dedupe {
   /**
    * What to do if another job holds the key.
    * - `keep` (default): store nothing.
-   * - `replace`: overwrite the waiting job, which keeps its id but is otherwise enqueued anew. If it is leased, store
+   * - `replace`: overwrite the waiting job, which keeps its id but is otherwise a new job. If it is leased, store
    *   nothing.
    * - `runOnceMore`: if that job is leased, store this one too. If a job with the key is already waiting, store
    *   nothing.

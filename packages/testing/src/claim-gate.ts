@@ -5,7 +5,7 @@ import { EndlessWorkError } from './endless-work-error.js';
 /** Passes claims to their stores only while `during` is running, and holds them back otherwise. */
 export class ClaimGate {
   #openers = 0;
-  #shut = new AbortController();
+  #closed = new AbortController();
   readonly #waiting = new Set<() => void>();
   /** Counted because handlers that do no I/O can follow each other forever without letting a timer fire. */
   #attempts = 0;
@@ -23,7 +23,7 @@ export class ClaimGate {
       if (this.#endless !== undefined) throw this.#endless;
     } finally {
       // Abort claims that are waiting inside a store. Otherwise they would receive jobs enqueued later.
-      if (--this.#openers === 0) this.#shut.abort();
+      if (--this.#openers === 0) this.#closed.abort();
     }
   }
 
@@ -42,7 +42,7 @@ export class ClaimGate {
     while (!request.signal?.aborted) {
       if (this.#openers === 0 || this.#endless !== undefined) await this.#opened(request.signal);
       else {
-        const jobs = await this.#claimUntilShut(store, request);
+        const jobs = await this.#claimUntilClosed(store, request);
         if (jobs.length > 0) return this.#counted(jobs);
       }
     }
@@ -53,7 +53,7 @@ export class ClaimGate {
     this.#attempts += jobs.length;
     if (this.#attempts > this.#attemptsMax) {
       this.#endless ??= new EndlessWorkError(jobs.at(-1)!, this.#attemptsMax);
-      this.#shut.abort();
+      this.#closed.abort();
     }
     return jobs;
   }
@@ -62,9 +62,9 @@ export class ClaimGate {
     this.#attempts = 0;
     this.#attemptsMax = attemptsMax;
     this.#endless = undefined;
-    this.#shut = new AbortController();
+    this.#closed = new AbortController();
     // Every worker adds a listener, and Node warns of a leak above ten.
-    setMaxListeners(0, this.#shut.signal);
+    setMaxListeners(0, this.#closed.signal);
     for (const go of this.#waiting) go();
   }
 
@@ -81,10 +81,10 @@ export class ClaimGate {
     });
   }
 
-  async #claimUntilShut(store: JobStore, request: ClaimRequest): Promise<LeasedJob[]> {
+  async #claimUntilClosed(store: JobStore, request: ClaimRequest): Promise<LeasedJob[]> {
     const either = new AbortController();
     const abort = () => either.abort();
-    const signals = [request.signal, this.#shut.signal];
+    const signals = [request.signal, this.#closed.signal];
     for (const signal of signals) signal?.addEventListener('abort', abort);
     try {
       return await store.claim({ ...request, signal: either.signal });

@@ -48,7 +48,7 @@ export class HeldWorkers {
   readonly #gate = new ClaimGate();
   readonly #stores = new Set<JobStore>();
   readonly #hooks = new Set<Work>();
-  #hooksBegun = 0;
+  #hooksStarted = 0;
   /** The keys of handlers and hooks that exceeded their wait and are no longer waited for. */
   readonly #slow = new Set<string>();
 
@@ -74,7 +74,7 @@ export class HeldWorkers {
    * settles like `running`.
    */
   watchHook<Result>(name: string, running: Promise<Result>): Promise<Result> {
-    const work = { key: `hook ${this.#hooksBegun++}`, hook: name };
+    const work = { key: `hook ${this.#hooksStarted++}`, hook: name };
     this.#hooks.add(work);
     return running.finally(() => this.#hooks.delete(work));
   }
@@ -103,10 +103,10 @@ export class HeldWorkers {
   advance(ms: number, { patienceMs = PATIENCE_MS, attemptsMax = ATTEMPTS_MAX }: AdvanceOptions = {}): Promise<void> {
     return this.#gate.during(attemptsMax, async () => {
       const endMs = this.#clock.monotonicMs() + ms;
-      await this.#letWork(patienceMs);
+      await this.#waitForHandlers(patienceMs);
       for (;;) {
         // Jobs that became due have already been claimed, so skip the slow wait if nothing is running.
-        if ((await this.#busy(this.#slow)).length > 0) await this.#letWork(patienceMs);
+        if ((await this.#busy(this.#slow)).length > 0) await this.#waitForHandlers(patienceMs);
         const restMs = endMs - this.#clock.monotonicMs();
         if (restMs <= 0) return;
         const stepMs = Math.min(restMs, Math.max(0, this.#clock.nextTimerMs));
@@ -129,13 +129,13 @@ export class HeldWorkers {
     ending.then(end, end);
     await settled();
     while (!ended) {
-      await this.#letWork(PATIENCE_MS);
+      await this.#waitForHandlers(PATIENCE_MS);
       if (!ended && this.#clock.timers > 0) await this.#clock.advance(Math.max(0, this.#clock.nextTimerMs));
     }
     return ending;
   }
 
-  async #letWork(patienceMs: number): Promise<void> {
+  async #waitForHandlers(patienceMs: number): Promise<void> {
     for (const { key } of await this.#untilQuiet(patienceMs, this.#slow)) this.#slow.add(key);
   }
 

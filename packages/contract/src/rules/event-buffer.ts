@@ -63,9 +63,9 @@ export class EventBuffer {
     return this.#cursorOf(this.#number);
   }
 
-  record(happening: StoreEventData, atMs: number): void {
+  record(event: StoreEventData, atMs: number): void {
     const number = ++this.#number;
-    this.#events[number % this.#kept] = { ...happening, cursor: this.#cursorOf(number), atMs };
+    this.#events[number % this.#kept] = { ...event, cursor: this.#cursorOf(number), atMs };
     this.#gone = Math.max(this.#gone, number - this.#kept);
   }
 

@@ -36,10 +36,10 @@ export function checkedHistograms({ name, stepMs, fromMs }: HistogramsRequest): 
 
 /** Returns the bucket index of a value. Fractions are rounded down, and values out of range are clamped. */
 export function histogramBucket(value: number): number {
-  const whole = value < VALUE_MAX ? Math.max(0, Math.floor(value)) : VALUE_MAX;
-  if (whole < PARTS) return whole;
-  const shift = 31 - Math.clz32(whole) - PARTS_BITS;
-  return (shift + 1) * PARTS + ((whole >>> shift) & (PARTS - 1));
+  const integer = value < VALUE_MAX ? Math.max(0, Math.floor(value)) : VALUE_MAX;
+  if (integer < PARTS) return integer;
+  const shift = 31 - Math.clz32(integer) - PARTS_BITS;
+  return (shift + 1) * PARTS + ((integer >>> shift) & (PARTS - 1));
 }
 
 /** Returns the inclusive lower bound and exclusive upper bound of a bucket. */

@@ -2,17 +2,17 @@
 const KEPT = 32;
 
 /** Memoizes a pure function of a string for its most recent distinct arguments. */
-export function memoizeRecent<Result>(answerTo: (text: string) => Result): (text: string) => Result {
+export function memoizeRecent<Result>(compute: (text: string) => Result): (text: string) => Result {
   const texts: string[] = [];
-  const answers: Result[] = [];
+  const results: Result[] = [];
   let oldest = 0;
   return (text) => {
     const known = texts.indexOf(text);
-    if (known >= 0) return answers[known]!;
-    const answer = answerTo(text);
+    if (known >= 0) return results[known]!;
+    const result = compute(text);
     texts[oldest] = text;
-    answers[oldest] = answer;
+    results[oldest] = result;
     oldest = (oldest + 1) % KEPT;
-    return answer;
+    return result;
   };
 }

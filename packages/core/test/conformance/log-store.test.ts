@@ -4,14 +4,14 @@ import { LogStoreHarness } from './log-store-harness.js';
 exerciseJobStore({
   name: 'the log store in one thread',
   async open({ retention }) {
-    const rig = new LogStoreHarness({ retention });
-    const store = await rig.open();
+    const harness = new LogStoreHarness({ retention });
+    const store = await harness.open();
     return {
       store,
-      clock: rig.clock,
+      clock: harness.clock,
       heedsRetention: true,
-      close: () => rig.close(),
-      reopen: (how) => rig.reopen(how),
+      close: () => harness.close(),
+      reopen: (how) => harness.reopen(how),
     };
   },
 });

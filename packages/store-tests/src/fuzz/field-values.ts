@@ -94,7 +94,7 @@ export class FieldValues {
       { target: { ...plan.target, selection: { ids: [text] } } },
       { target: { ...plan.target, selection: { filter: { [random.pick(['queue', 'name', 'errorText'])]: text } } } },
     ];
-    const whole = Buffer.from(JSON.stringify({ ...plan, ...random.pick(forgeries) })).toString('base64url');
-    return random.chance(0.1) ? forged(whole, random) : whole;
+    const encoded = Buffer.from(JSON.stringify({ ...plan, ...random.pick(forgeries) })).toString('base64url');
+    return random.chance(0.1) ? forged(encoded, random) : encoded;
   }
 }

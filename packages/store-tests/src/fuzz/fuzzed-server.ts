@@ -29,7 +29,7 @@ export async function startFuzzedServer({ store, adapter }: FuzzSubject) {
       HoldfastAdminModule.forRoot({ path: '/queues', authorize, allowClone: true, undoWindowMs: 0 }),
     ],
   })
-    .setLogger({ log() {}, warn() {}, error: (...told: unknown[]) => void errors.push(told.join(' ')) })
+    .setLogger({ log() {}, warn() {}, error: (...reported: unknown[]) => void errors.push(reported.join(' ')) })
     .compile();
   const app = adapter === undefined ? testing.createNestApplication() : testing.createNestApplication(adapter);
   await app.listen(0, '127.0.0.1');
@@ -46,9 +46,9 @@ export async function startFuzzedServer({ store, adapter }: FuzzSubject) {
     async sendValid<Result>(path: string, body?: object): Promise<Result> {
       const headers = { ...OWN_HEADERS, [ROLE_HEADER]: 'admin', [ACTOR_HEADER]: `ada ${actors++}` };
       const method = body === undefined ? 'GET' : 'POST';
-      const answer = await ask({ method, path, headers, body: Buffer.from(JSON.stringify(body) ?? '') });
-      if (answer === undefined || answer.status >= 300) throw new Error(`${path}: ${answer?.text}`);
-      return JSON.parse(answer.text) as Result;
+      const result = await ask({ method, path, headers, body: Buffer.from(JSON.stringify(body) ?? '') });
+      if (result === undefined || result.status >= 300) throw new Error(`${path}: ${result?.text}`);
+      return JSON.parse(result.text) as Result;
     },
     close: () => app.close(),
   };

@@ -42,35 +42,35 @@ const withHeader = (request: HostileRequest, name: string, value: string): Hosti
   ...request,
   headers: { ...request.headers, [name]: value },
 });
-const refused = (request: HostileRequest): HostileRequest => ({ ...request, mustBeRejected: true });
+const rejected = (request: HostileRequest): HostileRequest => ({ ...request, mustBeRejected: true });
 
 const OF_ANY: readonly Corruption[] = [
-  (request) => refused(withHeader(request, ROLE_HEADER, '')),
+  (request) => rejected(withHeader(request, ROLE_HEADER, '')),
   (request, route) =>
-    refused(withHeader(request, ROLE_HEADER, ROLES[ROLES.indexOf(route['x-holdfast-role']) - 1] ?? '')),
+    rejected(withHeader(request, ROLE_HEADER, ROLES[ROLES.indexOf(route['x-holdfast-role']) - 1] ?? '')),
   (request, _, random) => {
     // Remove Sec-Fetch-Site, because the server trusts `same-origin` without checking Origin.
     const { 'sec-fetch-site': _site, ...headers } = request.headers;
-    return refused(withHeader({ ...request, headers }, 'origin', random.pick(['http://evil.example', 'null', '://'])));
+    return rejected(withHeader({ ...request, headers }, 'origin', random.pick(['http://evil.example', 'null', '://'])));
   },
-  (request, _, random) => refused({ ...request, method: random.pick(['PUT', 'DELETE', 'PATCH']) }),
+  (request, _, random) => rejected({ ...request, method: random.pick(['PUT', 'DELETE', 'PATCH']) }),
   (request, _, random) => withHeader(request, 'last-event-id', random.pick(['-', 'a-1e999', 'x'.repeat(4000)])),
 ];
 
 const OF_POSTS: readonly Corruption[] = [
-  (request) => refused(withHeader(request, 'x-holdfast-request', '0')),
-  (request) => refused(withHeader(request, 'sec-fetch-site', 'cross-site')),
+  (request) => rejected(withHeader(request, 'x-holdfast-request', '0')),
+  (request) => rejected(withHeader(request, 'sec-fetch-site', 'cross-site')),
   (request, _, random) => {
     const types = ['text/plain', 'application/x-www-form-urlencoded', 'multipart/form-data', ';', 'json'];
-    return refused(withHeader(request, 'content-type', random.pick(types)));
+    return rejected(withHeader(request, 'content-type', random.pick(types)));
   },
   (request, _, random) => {
     const charset = random.pick(['utf-16', 'utf-7', 'latin1', '"', '']);
     return withHeader(request, 'content-type', `application/json; charset=${charset}`);
   },
   (request, _, random) => withHeader(request, 'content-encoding', random.pick(['gzip', 'br', 'deflate', 'rot13'])),
-  (request) => refused({ ...withHeader(request, 'content-encoding', 'gzip'), body: gzipSync(giant(request.body)) }),
-  (request) => refused({ ...request, body: giant(request.body) }),
+  (request) => rejected({ ...withHeader(request, 'content-encoding', 'gzip'), body: gzipSync(giant(request.body)) }),
+  (request) => rejected({ ...request, body: giant(request.body) }),
   (request, _, random) => ({ ...request, body: request.body.subarray(0, random.below(request.body.length)) }),
   (request, _, random) => ({ ...request, body: Buffer.from(random.bytes(1 + random.below(40))) }),
   (request) => ({ ...request, hangsUp: true }),

@@ -49,9 +49,9 @@ const FRAGMENTS = [
 
 /** Slightly alters an id, cursor or `asOf` that the server issued, so that it still looks valid. */
 export function forged(given: string, random: SeededRandom): string {
-  const piece = random.chance(0.7) ? random.pick(FRAGMENTS) : random.pick(HOSTILE_NUMBERS);
+  const fragment = random.chance(0.7) ? random.pick(FRAGMENTS) : random.pick(HOSTILE_NUMBERS);
   const parts = given.split(/([.-])/);
-  if (random.chance(0.7)) return parts.with(2 * random.below(Math.ceil(parts.length / 2)), piece).join('');
+  if (random.chance(0.7)) return parts.with(2 * random.below(Math.ceil(parts.length / 2)), fragment).join('');
   const place = random.below(given.length + 1);
-  return `${given.slice(0, place)}${piece}${given.slice(place + 1)}`;
+  return `${given.slice(0, place)}${fragment}${given.slice(place + 1)}`;
 }

@@ -17,7 +17,7 @@ export interface WireResponse {
   readonly text: string;
 }
 
-/** @returns `undefined` where the connection ended without an answer */
+/** @returns `undefined` if the connection closed without a response */
 export function send(port: number, base: string, request: WireRequest): Promise<WireResponse | undefined> {
   const { method, body, hangsUp = false } = request;
   const headers = { ...request.headers, 'content-length': body.length + Number(hangsUp) };

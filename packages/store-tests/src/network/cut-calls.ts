@@ -26,7 +26,7 @@ export interface CutCall {
   readonly jobs: number;
   /** Empties the pool first, so that the cut can also hit the handshake and statement preparation. */
   readonly connects?: boolean;
-  prepare(scene: CallContext, jobs: number): Promise<PreparedCall>;
+  prepare(context: CallContext, jobs: number): Promise<PreparedCall>;
 }
 
 const HOUR_MS = 3_600_000;
@@ -63,37 +63,37 @@ function idsOf(jobs: readonly Pick<Enqueued, 'id'>[]): string[] {
  * A plain enqueue is not idempotent, so any stored jobs are removed before the retry. The retry prepares the statement
  * again; otherwise the next call would do so and send different bytes.
  */
-async function plainEnqueue(scene: CallContext, count: number): Promise<PreparedCall> {
-  const make = () => scene.store.enqueue(newJobs(scene, count));
+async function plainEnqueue(context: CallContext, count: number): Promise<PreparedCall> {
+  const make = () => context.store.enqueue(newJobs(context, count));
   const followUp = async (wasDone: boolean) => {
-    if (wasDone) await scene.witness.remove({ ids: await stored(scene) }, { actor: 'olga' });
+    if (wasDone) await context.witness.remove({ ids: await stored(context) }, { actor: 'olga' });
     await make();
   };
-  return { make, done: async () => (await stored(scene)).length, followUp };
+  return { make, done: async () => (await stored(context)).length, followUp };
 }
 
-async function keyedEnqueue(scene: CallContext, count: number): Promise<PreparedCall> {
-  const jobs = newJobs(scene, count).map((job) => ({ ...job, dedupe: { key: scene.name } }));
-  return repeatable(scene, () => scene.store.enqueue(jobs));
+async function keyedEnqueue(context: CallContext, count: number): Promise<PreparedCall> {
+  const jobs = newJobs(context, count).map((job) => ({ ...job, dedupe: { key: context.name } }));
+  return repeatable(context, () => context.store.enqueue(jobs));
 }
 
-async function requestedEnqueue(scene: CallContext, count: number): Promise<PreparedCall> {
-  const requestId = `${scene.queue} ${scene.name}`;
-  return repeatable(scene, () => scene.store.enqueue(newJobs(scene, count), { requestId }));
+async function requestedEnqueue(context: CallContext, count: number): Promise<PreparedCall> {
+  const requestId = `${context.queue} ${context.name}`;
+  return repeatable(context, () => context.store.enqueue(newJobs(context, count), { requestId }));
 }
 
-function repeatable(scene: CallContext, make: () => Promise<Enqueued[]>): PreparedCall {
+function repeatable(context: CallContext, make: () => Promise<Enqueued[]>): PreparedCall {
   return {
     make,
-    done: async () => (await stored(scene)).length,
-    followUp: async () => expect(idsOf(await make())).toEqual(await stored(scene)),
+    done: async () => (await stored(context)).length,
+    followUp: async () => expect(idsOf(await make())).toEqual(await stored(context)),
   };
 }
 
 /** If the response is lost, the leases expire and count as an attempt. */
-async function claim(scene: CallContext, limit: number): Promise<PreparedCall> {
-  const { store, witness, queue } = scene;
-  const enqueued = await witness.enqueue(newJobs(scene, limit));
+async function claim(context: CallContext, limit: number): Promise<PreparedCall> {
+  const { store, witness, queue } = context;
+  const enqueued = await witness.enqueue(newJobs(context, limit));
   const take = (leaseMs: number) => store.claim({ queues: [queue], limit, leaseMs, worker: 'one' });
   const followUp = async (wasDone: boolean) => {
     const leased: LeasedJob[] = [];
@@ -105,17 +105,17 @@ async function claim(scene: CallContext, limit: number): Promise<PreparedCall> {
     expect(idsOf(leased)).toEqual(idsOf(enqueued));
     expect(leased.map(({ attempt }) => attempt)).toEqual(enqueued.map(() => (wasDone ? 2 : 1)));
   };
-  return { make: () => take(BRIEF_LEASE_MS), done: async () => (await stored(scene, 'leased')).length, followUp };
+  return { make: () => take(BRIEF_LEASE_MS), done: async () => (await stored(context, 'leased')).length, followUp };
 }
 
-async function ack(scene: CallContext, limit: number): Promise<PreparedCall> {
-  const { store, witness, queue } = scene;
-  await witness.enqueue(newJobs(scene, limit));
+async function ack(context: CallContext, limit: number): Promise<PreparedCall> {
+  const { store, witness, queue } = context;
+  await witness.enqueue(newJobs(context, limit));
   const leased = await witness.claim({ queues: [queue], limit, leaseMs: HOUR_MS, worker: 'one' });
   const make = () => store.ack(leased.map(({ id, token }) => ({ id, token, result: '"sent"' })));
   return {
     make,
-    done: async () => (await stored(scene, 'completed')).length,
+    done: async () => (await stored(context, 'completed')).length,
     followUp: async () => expect(await make()).toEqual(leased.map(() => 'ok')),
   };
 }

@@ -57,22 +57,22 @@ const JOB = {
  * Processes `plan.jobs` jobs in several worker processes while injecting faults. Returns counts that must account for
  * every attempt.
  */
-export async function prove(rig: ProofHarness, plan: ProofPlan): Promise<ProofFigures> {
-  const store = await rig.open();
+export async function prove(harness: ProofHarness, plan: ProofPlan): Promise<ProofFigures> {
+  const store = await harness.open();
   for (let left = plan.jobs; left > 0; left -= ENQUEUE_JOBS) {
     await store.enqueue(Array.from({ length: Math.min(left, ENQUEUE_JOBS) }, () => JOB));
   }
-  const crew = new WorkerPool(rig, plan);
+  const pool = new WorkerPool(harness, plan);
   const startedAtMs = performance.now();
-  crew.begin();
+  pool.begin();
   const done = async () => ((await store.queues())[0]?.counts.completed ?? 0) >= plan.jobs;
-  const faults = crew.injectFaults();
+  const faults = pool.injectFaults();
   while (!(await done())) await pause(POLL_MS);
   const seconds = (performance.now() - startedAtMs) / 1000;
-  await crew.end();
-  const { starts, sharedLeases, completedTwice } = crew.account();
+  await pool.end();
+  const { starts, sharedLeases, completedTwice } = pool.account();
   return {
-    ...(await storeAccount(rig, JOB.queue)),
+    ...(await storeAccount(harness, JOB.queue)),
     starts,
     sharedLeases,
     completedTwice,
@@ -83,7 +83,7 @@ export async function prove(rig: ProofHarness, plan: ProofPlan): Promise<ProofFi
 
 /** Manages the worker processes and tallies their output. */
 class WorkerPool {
-  readonly #rig: ProofHarness;
+  readonly #harness: ProofHarness;
   readonly #plan: ProofPlan;
   readonly #random: SeededRandom;
   readonly #tokens = new Set<string>();
@@ -95,8 +95,8 @@ class WorkerPool {
   #sharedLeases = 0;
   #ended = false;
 
-  constructor(rig: ProofHarness, plan: ProofPlan) {
-    this.#rig = rig;
+  constructor(harness: ProofHarness, plan: ProofPlan) {
+    this.#harness = harness;
     this.#plan = plan;
     this.#random = new SeededRandom(plan.seed);
   }
@@ -114,7 +114,7 @@ class WorkerPool {
     for (let faults = 0; ; faults++) {
       await pause(FAULT_MS_MIN + this.#random.below(FAULT_MS_RANGE));
       if (fault === 'none' || this.#ended) return faults;
-      if (fault === 'terminate') await this.#rig.terminate();
+      if (fault === 'terminate') await this.#harness.terminate();
       else await this.#replaceOne();
     }
   }
@@ -132,17 +132,17 @@ class WorkerPool {
 
   #hire(): WorkerProcess {
     const name = `worker-${this.#hired++}`;
-    const { module, open, options } = this.#rig.worker;
+    const { module, open, options } = this.#harness.worker;
     return new WorkerProcess([module, open, JSON.stringify(options), name], (line) => this.#hear(line.split(' ')));
   }
 
-  #hear([what, id = '', token = '', answer]: string[]): void {
+  #hear([what, id = '', token = '', result]: string[]): void {
     if (what === 'start') {
       this.#starts++;
       if (this.#tokens.has(token)) this.#sharedLeases++;
       this.#tokens.add(token);
     }
-    if (what === 'acked' && answer === 'ok')
+    if (what === 'acked' && result === 'ok')
       this.#completions.set(id, (this.#completions.get(id) ?? new Set()).add(token));
   }
 

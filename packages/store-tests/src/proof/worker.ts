@@ -23,8 +23,8 @@ while (!stopping) {
     const jobs = await store.claim({ queues: ['proof'], limit: BATCH, leaseMs: 1000, waitMs: 200, worker });
     for (const { id, token, attempt } of jobs) console.log(`start ${id} ${token} ${attempt}`);
     await pause(HANDLER_MS);
-    const answers = await store.ack(jobs.map(({ id, token }) => ({ id, token })));
-    for (const [index, { id, token }] of jobs.entries()) console.log(`acked ${id} ${token} ${answers[index]}`);
+    const results = await store.ack(jobs.map(({ id, token }) => ({ id, token })));
+    for (const [index, { id, token }] of jobs.entries()) console.log(`acked ${id} ${token} ${results[index]}`);
   } catch (error) {
     console.log(error instanceof HoldfastError ? `failed ${error.code} ${error.outcome}` : `failed ${String(error)}`);
     await pause(HANDLER_MS);

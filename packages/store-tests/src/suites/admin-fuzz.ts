@@ -70,22 +70,22 @@ class Round {
   }
 
   async #try(request: HostileRequest): Promise<void> {
-    const answer = await this.#ask(request);
+    const result = await this.#ask(request);
     if (request.method === 'GET') return;
-    const isTaken = answer !== undefined && answer.status < 300 && request.path !== '/bulk/plans';
-    if ((await this.#hasChanged()) && !isTaken) this.#note(request, answer, 'changed something');
+    const isTaken = result !== undefined && result.status < 300 && request.path !== '/bulk/plans';
+    if ((await this.#hasChanged()) && !isTaken) this.#note(request, result, 'changed something');
     if (!isTaken || makesAnother(request)) return;
     const [again] = await Promise.all([this.#ask(request), this.#ask(request)]);
     if (await this.#hasChanged()) this.#note(request, again, 'changed more when it was repeated');
   }
 
   async #ask(request: HostileRequest): Promise<WireResponse | undefined> {
-    const answer = await this.#server.ask(request);
-    const status = answer?.status ?? 'none';
+    const result = await this.#server.ask(request);
+    const status = result?.status ?? 'none';
     this.#statuses[status] = (this.#statuses[status] ?? 0) + 1;
-    const fault = faultOf(request, answer, this.#server.isFastify);
-    if (fault !== undefined) this.#note(request, answer, fault);
-    return answer;
+    const fault = faultOf(request, result, this.#server.isFastify);
+    if (fault !== undefined) this.#note(request, result, fault);
+    return result;
   }
 
   async #hasChanged(): Promise<boolean> {
@@ -94,9 +94,9 @@ class Round {
     return !isDeepStrictEqual(before, this.#stock);
   }
 
-  #note({ method, path, headers, body }: HostileRequest, answer: WireResponse | undefined, fault: string): void {
+  #note({ method, path, headers, body }: HostileRequest, result: WireResponse | undefined, fault: string): void {
     const sent = `${method} ${path.slice(0, 300)} ${JSON.stringify(headers)} ${body.subarray(0, 600)}`;
-    this.#faults.push(`${fault}: ${sent} -> ${answer?.status} ${answer?.text.slice(0, 300)}`);
+    this.#faults.push(`${fault}: ${sent} -> ${result?.status} ${result?.text.slice(0, 300)}`);
   }
 }
 
@@ -105,15 +105,15 @@ function makesAnother({ path, body }: HostileRequest): boolean {
   return /(\/clone|\/bulk\/operations)(\?|$)/.test(path) && !body.includes('"requestId"');
 }
 
-function faultOf(request: HostileRequest, answer: WireResponse | undefined, isFastify: boolean): string | undefined {
+function faultOf(request: HostileRequest, result: WireResponse | undefined, isFastify: boolean): string | undefined {
   // A server that rejects a request before reading all of it may close the connection before its response arrives.
   const isUnread = request.body.length > BODY_BYTES_TAKEN || request.path.length > URL_BYTES_TAKEN;
-  if (answer === undefined) return request.hangsUp || isUnread ? undefined : 'got no response';
-  if (answer.status < 300) return request.mustBeRejected ? 'was not rejected' : undefined;
-  if (answer.status >= 500 && !answer.text.includes('"NOT_SUPPORTED"')) return 'caused a server error';
+  if (result === undefined) return request.hangsUp || isUnread ? undefined : 'got no response';
+  if (result.status < 300) return request.mustBeRejected ? 'was not rejected' : undefined;
+  if (result.status >= 500 && !result.text.includes('"NOT_SUPPORTED"')) return 'caused a server error';
   // Node rejects oversized headers, and Fastify undecodable paths, before the application sees the request.
-  if (answer.status === 431 || (isFastify && answer.text.includes('FST_ERR_BAD_URL'))) return undefined;
-  return isProblem(answer) ? undefined : 'got no problem document';
+  if (result.status === 431 || (isFastify && result.text.includes('FST_ERR_BAD_URL'))) return undefined;
+  return isProblem(result) ? undefined : 'got no problem document';
 }
 
 function isProblem({ status, type, text }: WireResponse): boolean {

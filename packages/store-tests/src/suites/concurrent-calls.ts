@@ -10,11 +10,11 @@ export type ReadableHarness<Transaction> = SqlStoreHarness<Transaction> & Readab
 export interface ConcurrentCallsSuite<Transaction> {
   readonly databaseTest: (
     name: string,
-    test: (rig: ReadableHarness<Transaction>) => Promise<void>,
+    test: (harness: ReadableHarness<Transaction>) => Promise<void>,
     timeoutMs?: number,
   ) => void;
   /** Makes the server terminate some of this store's connections. */
-  readonly endConnections: (rig: ReadableHarness<Transaction>) => Promise<void>;
+  readonly endConnections: (harness: ReadableHarness<Transaction>) => Promise<void>;
 }
 
 const QUEUES = ['mail', 'print', 'scan'] as const;
@@ -39,23 +39,23 @@ export function exerciseConcurrentCalls<Transaction>({
   const seed = chooseSeed();
   databaseTest(
     `concurrent calls leave the tables consistent and the counts correct (HOLDFAST_SEED=${seed})`,
-    async (rig) => {
-      const crowd = new ConcurrentCallers(rig, seed);
-      await crowd.run(SECONDS * 1000);
-      expect(crowd.violations).toEqual([]);
-      expect(await findInconsistencies(rig)).toEqual([]);
-      expect(await crowd.miscounts()).toEqual([]);
+    async (harness) => {
+      const callers = new ConcurrentCallers(harness, seed);
+      await callers.run(SECONDS * 1000);
+      expect(callers.violations).toEqual([]);
+      expect(await findInconsistencies(harness)).toEqual([]);
+      expect(await callers.miscounts()).toEqual([]);
     },
     TEST_MS,
   );
 
   databaseTest(
     `concurrent calls leave the tables consistent when connections are terminated (HOLDFAST_SEED=${seed})`,
-    async (rig) => {
-      const crowd = new ConcurrentCallers(rig, seed);
-      await crowd.run(SECONDS * 1000, () => endConnections(rig));
-      expect(crowd.violations).toEqual([]);
-      expect(await findInconsistencies(rig)).toEqual([]);
+    async (harness) => {
+      const callers = new ConcurrentCallers(harness, seed);
+      await callers.run(SECONDS * 1000, () => endConnections(harness));
+      expect(callers.violations).toEqual([]);
+      expect(await findInconsistencies(harness)).toEqual([]);
     },
     TEST_MS,
   );
@@ -64,7 +64,7 @@ export function exerciseConcurrentCalls<Transaction>({
 /** Concurrent callers that share job ids but do not know the jobs' current states. */
 class ConcurrentCallers {
   readonly violations: string[] = [];
-  readonly #rig: ReadableHarness<unknown>;
+  readonly #harness: ReadableHarness<unknown>;
   readonly #seed: number;
   readonly #tokens = new Set<string>();
   readonly #completed = new Set<string>();
@@ -74,8 +74,8 @@ class ConcurrentCallers {
   #untilMs = 0;
   #isTroubled = false;
 
-  constructor(rig: ReadableHarness<unknown>, seed: number) {
-    this.#rig = rig;
+  constructor(harness: ReadableHarness<unknown>, seed: number) {
+    this.#harness = harness;
     this.#seed = seed;
   }
 
@@ -84,7 +84,7 @@ class ConcurrentCallers {
     this.#isTroubled = injectFaults !== undefined;
     const stores: JobStore<unknown>[] = [];
     for (let opened = 0; opened < PROCESSES; opened++)
-      stores.push(await this.#rig.open({ sweepMs: 100, retention: RETENTION }));
+      stores.push(await this.#harness.open({ sweepMs: 100, retention: RETENTION }));
     this.#untilMs = performance.now() + forMs;
     const loops = stores.flatMap((store, place) =>
       Array.from({ length: LOOPS_EACH }, (_, loop) =>
@@ -107,10 +107,10 @@ class ConcurrentCallers {
 
   /** Compares the store's totals with what the callers observed. Valid only if no call failed. */
   async miscounts(): Promise<string[]> {
-    const { schema } = this.#rig;
+    const { schema } = this.#harness;
     const found: string[] = [];
     for (const [name, count] of Object.entries(this.#counted)) {
-      const [row] = await this.#rig.query<{ said: number | string }>(
+      const [row] = await this.#harness.query<{ said: number | string }>(
         `select coalesce(sum(total_${name}), 0) as said from (select total_${name} from ${schema}.queue_count
           union all select total_${name} from ${schema}.ledger) c`,
       );
@@ -146,12 +146,12 @@ class ConcurrentCallers {
   }
 
   async #enqueueIn(store: JobStore<unknown>, random: SeededRandom): Promise<void> {
-    const { transaction, commit, rollback } = await this.#rig.begin();
+    const { transaction, commit, rollback } = await this.#harness.begin();
     try {
-      const answers = await store.enqueue([random.chance(0.5) ? keyedJobOf(random) : jobOf(random)], { transaction });
+      const results = await store.enqueue([random.chance(0.5) ? keyedJobOf(random) : jobOf(random)], { transaction });
       if (random.chance(0.5)) return await rollback();
       await commit();
-      this.#note(answers);
+      this.#note(results);
     } catch (error) {
       await rollback().catch(() => {});
       // The driver's own errors are expected: a deadlock or a lost connection.
@@ -162,8 +162,8 @@ class ConcurrentCallers {
 
   async #clone(store: JobStore<unknown>, random: SeededRandom): Promise<void> {
     if (this.#ids.length === 0 || this.#ids.length > LIVE_MAX) return;
-    const answer = await store.clone(random.pick(this.#ids), BY);
-    if (answer !== undefined) this.#note([answer]);
+    const result = await store.clone(random.pick(this.#ids), BY);
+    if (result !== undefined) this.#note([result]);
   }
 
   async #claim(store: JobStore<unknown>, random: SeededRandom): Promise<void> {
@@ -203,9 +203,9 @@ class ConcurrentCallers {
   }
 
   async #ack(store: JobStore<unknown>, leases: readonly { readonly id: string; readonly token: string }[]) {
-    const answers = await store.ack(leases);
+    const results = await store.ack(leases);
     for (const [index, { id }] of leases.entries()) {
-      if (answers[index] !== 'ok') continue;
+      if (results[index] !== 'ok') continue;
       this.#counted.completed++;
       if (this.#completed.has(id)) this.violations.push(`${id} completed twice`);
       this.#completed.add(id);
@@ -227,8 +227,8 @@ class ConcurrentCallers {
     await actOn(store, random, { all, asOf, limit: 20 });
   }
 
-  #note(answers: readonly { readonly id: string; readonly outcome: string }[]): void {
-    const created = answers.filter(({ outcome }) => outcome === 'created').map(({ id }) => id);
+  #note(results: readonly { readonly id: string; readonly outcome: string }[]): void {
+    const created = results.filter(({ outcome }) => outcome === 'created').map(({ id }) => id);
     // Count distinct ids, because a job may replace another in the same call.
     this.#counted.enqueued += new Set(created).size;
     this.#ids.push(...created);

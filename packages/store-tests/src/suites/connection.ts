@@ -16,9 +16,9 @@ export interface ConnectionSuite<Harness> {
   /** Whether the database supports notifications between processes. */
   readonly notifies: boolean;
   /** Makes the server terminate the store's session connection. */
-  endSession(rig: Harness): Promise<unknown>;
+  endSession(harness: Harness): Promise<unknown>;
   /** Takes a lock that blocks an enqueue with a request id. */
-  hold(rig: Harness): Promise<Hold>;
+  hold(harness: Harness): Promise<Hold>;
 }
 
 interface Hold {
@@ -28,14 +28,14 @@ interface Hold {
 }
 
 export function exerciseConnection<Transaction, Harness extends ReadableHarness<Transaction>>(
-  databaseTest: (name: string, test: (rig: Harness) => Promise<void>) => void,
+  databaseTest: (name: string, test: (harness: Harness) => Promise<void>) => void,
   { port, notifies, endSession, hold }: ConnectionSuite<Harness>,
 ): void {
-  const overProxy = (name: string, test: (rig: Harness, url: string, proxy: TcpProxy) => Promise<void>) =>
-    databaseTest(name, async (rig) => {
-      const { proxy, url } = await TcpProxy.before(rig.url, port);
+  const overProxy = (name: string, test: (harness: Harness, url: string, proxy: TcpProxy) => Promise<void>) =>
+    databaseTest(name, async (harness) => {
+      const { proxy, url } = await TcpProxy.before(harness.url, port);
       try {
-        await test(rig, url, proxy);
+        await test(harness, url, proxy);
       } finally {
         await proxy.close();
       }
@@ -43,53 +43,56 @@ export function exerciseConnection<Transaction, Harness extends ReadableHarness<
 
   overProxy('reconnects after a lost connection while a claim keeps waiting', expectReconnected);
 
-  databaseTest('reconnects without losing leases after the server terminates its session', async (rig) => {
-    const store = await rig.open();
+  databaseTest('reconnects without losing leases after the server terminates its session', async (harness) => {
+    const store = await harness.open();
     await store.enqueue([JOB]);
     const [job] = await store.claim(CLAIM);
-    await endSession(rig);
+    await endSession(harness);
     await vi.waitFor(() => expect(store.health().reopened).toBeGreaterThan(0), WITHIN);
     expect(await store.ack([{ id: job?.id ?? '', token: job?.token ?? '' }])).toEqual(['ok']);
     await store.enqueue([JOB]);
     expect(await store.claim(CLAIM)).toHaveLength(1);
   });
 
-  databaseTest('recreates a queue that was lost in a failover', (rig) =>
-    expectQueueMadeAgain(rig, () => endSession(rig)),
+  databaseTest('recreates a queue that was lost in a failover', (harness) =>
+    expectQueueMadeAgain(harness, () => endSession(harness)),
   );
 
-  overProxy('times out a transaction whose packets are dropped, and can still close', (rig, url, proxy) =>
-    expectNotHeldUp(rig, url, proxy, () => hold(rig)),
+  overProxy('times out a transaction whose packets are dropped, and can still close', (harness, url, proxy) =>
+    expectNotHeldUp(harness, url, proxy, () => hold(harness)),
   );
 
-  overProxy('gives up a silent connection on both sides, hands over leadership and recovers', (rig, url, proxy) =>
-    expectSilenceEnded(rig, url, proxy, notifies),
+  overProxy('gives up a silent connection on both sides, hands over leadership and recovers', (harness, url, proxy) =>
+    expectSilenceEnded(harness, url, proxy, notifies),
   );
 
   overProxy(
     'leaves nothing behind when a call is interrupted before its commit, so it can be retried',
-    (rig, url, proxy) => expectNothingLeft(rig, url, proxy, () => hold(rig)),
+    (harness, url, proxy) => expectNothingLeft(harness, url, proxy, () => hold(harness)),
   );
 }
 
 /** A standby that takes over may lack the last commits. */
-async function expectQueueMadeAgain(rig: ReadableHarness<unknown>, endSession: () => Promise<unknown>): Promise<void> {
-  const store = await rig.open();
+async function expectQueueMadeAgain(
+  harness: ReadableHarness<unknown>,
+  endSession: () => Promise<unknown>,
+): Promise<void> {
+  const store = await harness.open();
   await store.pause('mail', { actor: 'ann' });
-  await rig.query(`delete from ${rig.schema}.queue`);
+  await harness.query(`delete from ${harness.schema}.queue`);
   await endSession();
   await vi.waitFor(() => expect(store.health().reopened).toBeGreaterThan(0), WITHIN);
   await store.enqueue([JOB]);
-  expect(await (await rig.open()).claim(CLAIM)).toHaveLength(1);
+  expect(await (await harness.open()).claim(CLAIM)).toHaveLength(1);
 }
 
 async function expectNothingLeft(
-  rig: SqlStoreHarness<unknown>,
+  harness: SqlStoreHarness<unknown>,
   url: string,
   proxy: TcpProxy,
   hold: () => Promise<Hold>,
 ): Promise<void> {
-  const store = await rig.open({ connectionString: url });
+  const store = await harness.open({ connectionString: url });
   await store.enqueue([JOB]);
   const { waiting, release } = await hold();
   try {
@@ -109,18 +112,18 @@ async function expectNothingLeft(
   await store.close();
 }
 
-async function expectReconnected(rig: SqlStoreHarness<unknown>, url: string, proxy: TcpProxy): Promise<void> {
-  const store = await rig.open({ connectionString: url, pollMs: 500 });
+async function expectReconnected(harness: SqlStoreHarness<unknown>, url: string, proxy: TcpProxy): Promise<void> {
+  const store = await harness.open({ connectionString: url, pollMs: 500 });
   await store.enqueue([{ ...JOB, queue: 'other' }]);
   const waiting = store.claim({ ...CLAIM, waitMs: 30_000 });
   // After two round trips, the claim has queried once and is waiting.
-  for (let answer = 0; answer < 2; answer++) await store.queues();
+  for (let result = 0; result < 2; result++) await store.queues();
   proxy.down();
   await vi.waitFor(() => expect(store.health().status).toBe('failed'), WITHIN);
   expect(store.health().detail).toContain('reconnects automatically');
-  const refused = store.enqueue([JOB]);
-  await expect(refused).rejects.toThrow(StoreFailedError);
-  await expect(refused).rejects.toMatchObject({ outcome: 'rejected' });
+  const rejected = store.enqueue([JOB]);
+  await expect(rejected).rejects.toThrow(StoreFailedError);
+  await expect(rejected).rejects.toMatchObject({ outcome: 'rejected' });
   proxy.up();
   await vi.waitFor(() => expect(store.health().status).toBe('open'), WITHIN);
   expect(store.health().reopened).toBeGreaterThan(0);
@@ -134,15 +137,15 @@ const SILENCE_MS = 3000;
 
 /** Neither side learns that the other is gone, as when a machine loses power or a firewall drops the connection. */
 async function expectSilenceEnded(
-  rig: SqlStoreHarness<unknown>,
+  harness: SqlStoreHarness<unknown>,
   url: string,
   proxy: TcpProxy,
   notifies: boolean,
 ): Promise<void> {
   const options = { callTimeoutMs: SILENCE_MS, sweepMs: 100, ...(notifies ? { pollMs: 60_000 } : {}) };
-  const silent = await rig.open({ ...options, connectionString: url });
-  await vi.waitFor(async () => expect(await rig.leaders()).toBe(1), WITHIN);
-  const other = await rig.open(options);
+  const silent = await harness.open({ ...options, connectionString: url });
+  await vi.waitFor(async () => expect(await harness.leaders()).toBe(1), WITHIN);
+  const other = await harness.open(options);
   await other.enqueue([JOB]);
   await other.claim({ ...CLAIM, leaseMs: 100 });
   proxy.swallow();
@@ -161,12 +164,12 @@ async function expectSilenceEnded(
 }
 
 async function expectNotHeldUp(
-  rig: SqlStoreHarness<unknown>,
+  harness: SqlStoreHarness<unknown>,
   url: string,
   proxy: TcpProxy,
   hold: () => Promise<Hold>,
 ): Promise<void> {
-  const store = await rig.open({ connectionString: url, callTimeoutMs: 2000 });
+  const store = await harness.open({ connectionString: url, callTimeoutMs: 2000 });
   await store.enqueue([JOB]);
   const { waiting, release } = await hold();
   try {

@@ -22,7 +22,7 @@ const SWEEP_EVERY = 100;
 /** Retains all jobs, so that they can be counted. */
 const KEPT = { count: 1_000_000, ageMs: null };
 
-type Ending = 'answered' | 'rejected' | 'unknown, done' | 'unknown, not done';
+type Ending = 'resolved' | 'rejected' | 'unknown, done' | 'unknown, not done';
 
 /** @param port The default port, for URLs without one. */
 export function exerciseCuts<Transaction>(
@@ -30,11 +30,11 @@ export function exerciseCuts<Transaction>(
   port: number,
 ): void {
   const seed = chooseSeed();
-  const trial = async (rig: ReadableHarness<Transaction>) => {
+  const test = async (harness: ReadableHarness<Transaction>) => {
     const socketsBefore = openSockets();
-    const { proxy, url } = await TcpProxy.before(rig.url, port);
+    const { proxy, url } = await TcpProxy.before(harness.url, port);
     try {
-      await cutAll(rig, url, proxy, new SeededRandom(seed));
+      await cutAll(harness, url, proxy, new SeededRandom(seed));
       await vi.waitFor(() => expect(proxy.sockets).toBe(0), WITHIN);
       await vi.waitFor(() => expect(openSockets()).toBeLessThanOrEqual(socketsBefore), WITHIN);
     } finally {
@@ -43,7 +43,7 @@ export function exerciseCuts<Transaction>(
   };
   databaseTest(
     `a call whose connection is cut at any byte reports its outcome correctly (HOLDFAST_SEED=${seed})`,
-    trial,
+    test,
     TEST_MS,
   );
 }
@@ -53,15 +53,15 @@ function openSockets(): number {
 }
 
 async function cutAll(
-  rig: ReadableHarness<unknown>,
+  harness: ReadableHarness<unknown>,
   url: string,
   proxy: TcpProxy,
   random: SeededRandom,
 ): Promise<void> {
   // With a single connection, a leaked pool slot would block the next call.
   const options = { session: false, connectionsMax: 1, retention: { completed: KEPT } };
-  const witness = await rig.open(options);
-  const store = await rig.open({ ...options, connectionString: url });
+  const witness = await harness.open(options);
+  const store = await harness.open({ ...options, connectionString: url });
   // `sweepNow` turns off automatic sweeps, so only the calls cause traffic and leases expire only on request.
   for (const each of [witness, store]) await each.sweepNow();
   for (const [queue, call] of Object.entries(CUT_CALLS)) {
@@ -141,8 +141,8 @@ class CutSeries {
     const { settled, wasCut, carried } = await proxy.during(prepared.make, cut);
     const done = await prepared.done();
     const ending = endingOf(settled, done > 0, what);
-    expect(ending === 'answered' || wasCut, `${what} fails only by a cut`).toBe(true);
-    const allowed = { answered: [call.jobs], rejected: [0] }[ending as string] ?? [0, call.jobs];
+    expect(ending === 'resolved' || wasCut, `${what} fails only by a cut`).toBe(true);
+    const allowed = { resolved: [call.jobs], rejected: [0] }[ending as string] ?? [0, call.jobs];
     expect(allowed, `${what} is ${ending}`).toContain(done);
     await prepared.followUp(done > 0);
     expect(await prepared.done(), `${what} is applied exactly once`).toBe(call.jobs);
@@ -160,7 +160,7 @@ class CutSeries {
 }
 
 function endingOf(settled: PromiseSettledResult<unknown>, isDone: boolean, what: string): Ending {
-  if (settled.status === 'fulfilled') return 'answered';
+  if (settled.status === 'fulfilled') return 'resolved';
   expect(settled.reason, what).toMatchObject({ code: 'STORE_FAILED' });
   if (settled.reason.outcome === 'rejected') return 'rejected';
   return isDone ? 'unknown, done' : 'unknown, not done';

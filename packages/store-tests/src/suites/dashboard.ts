@@ -27,11 +27,11 @@ const JOB = { name: 'send', payload: '{"to":"x"}' };
 const WITHIN = { timeout: 20_000, interval: 50 };
 
 /** Starts an application that serves only the admin API. */
-async function startServer<Transaction>(rig: SqlStoreHarness<Transaction>) {
+async function startServer<Transaction>(harness: SqlStoreHarness<Transaction>) {
   const authorize = () => ({ role: 'admin', actor: 'ada' }) as const;
   const testing = await Test.createTestingModule({
     imports: [
-      HoldfastModule.forRoot({ store: rig.source() }),
+      HoldfastModule.forRoot({ store: harness.source() }),
       HoldfastAdminModule.forRoot({ path: '/queues', authorize, undoWindowMs: 0 }),
     ],
   }).compile();
@@ -39,17 +39,17 @@ async function startServer<Transaction>(rig: SqlStoreHarness<Transaction>) {
   await app.listen(0, '127.0.0.1');
   const { port } = app.getHttpServer().address() as AddressInfo;
   const url = (path: string) => `http://127.0.0.1:${port}${API}/${path}`;
-  const answered = async <Result>(path: string, status: number, request: RequestInit = {}): Promise<Result> => {
+  const requestJson = async <Result>(path: string, status: number, request: RequestInit = {}): Promise<Result> => {
     const response = await fetch(url(path), request);
-    const answer = await response.json();
-    expect([path, response.status, answer]).toEqual([path, status, answer]);
-    return answer as Result;
+    const result = await response.json();
+    expect([path, response.status, result]).toEqual([path, status, result]);
+    return result as Result;
   };
   return {
     url,
-    get: <Result>(path: string) => answered<Result>(path, 200),
+    get: <Result>(path: string) => requestJson<Result>(path, 200),
     post: <Result>(path: string, body: object = {}, status = 200) =>
-      answered<Result>(path, status, { method: 'POST', headers: OWN, body: JSON.stringify(body) }),
+      requestJson<Result>(path, status, { method: 'POST', headers: OWN, body: JSON.stringify(body) }),
     close: () => app.close(),
   };
 }
@@ -79,7 +79,7 @@ function ended(server: Server, id: string): Promise<BulkOperation> {
 }
 
 interface TestContext {
-  readonly rig: SqlStoreHarness<unknown>;
+  readonly harness: SqlStoreHarness<unknown>;
   /** The store kind that the storage report should show. */
   readonly kind: string;
 }
@@ -147,7 +147,7 @@ const TESTS: Readonly<
     await waiting;
   },
 
-  async 'a bulk operation completes its plan even if its server stops partway'(first, store, { rig }) {
+  async 'a bulk operation completes its plan even if its server stops partway'(first, store, { harness }) {
     const ids = await die(store, 30, 'full');
     const target = { act: { kind: 'redrive' }, selection: { filter: { state: 'dead', errorText: 'FULL' } } };
     const { planId, plan } = await first.post<BulkPlanResponse>('bulk/plans', target);
@@ -162,7 +162,7 @@ const TESTS: Readonly<
     await vi.waitFor(async () => expect(await ready()).toBeGreaterThan(2), WITHIN);
     await store.remove({ ids: ids.slice(0, 2) }, { actor: 'somebody else' });
     await first.close();
-    const second = await startServer(rig);
+    const second = await startServer(harness);
     try {
       const { done, skipped, planned, status } = await ended(second, operation.id);
       expect({ status, planned, all: done + (skipped.changed ?? 0) }).toEqual({
@@ -215,12 +215,12 @@ const TESTS: Readonly<
 
 /** Tests the admin API on servers that run no workers. */
 export function exerciseDashboard<Transaction>(databaseTest: DatabaseTest<Transaction>, kind: string): void {
-  for (const [name, trial] of Object.entries(TESTS)) {
-    databaseTest(name, async (rig) => {
-      const store = await rig.open();
-      const server = await startServer(rig);
+  for (const [name, test] of Object.entries(TESTS)) {
+    databaseTest(name, async (harness) => {
+      const store = await harness.open();
+      const server = await startServer(harness);
       try {
-        await trial(server, store, { rig, kind });
+        await test(server, store, { harness, kind });
       } finally {
         await server.close();
       }

@@ -36,5 +36,5 @@ export interface SqlStoreHarness<Transaction> {
 /** Registers a test that receives an empty harness. The test is skipped if no server is available. */
 export type DatabaseTest<Transaction> = (
   name: string,
-  test: (rig: SqlStoreHarness<Transaction>) => Promise<void>,
+  test: (harness: SqlStoreHarness<Transaction>) => Promise<void>,
 ) => void;

@@ -7,12 +7,12 @@ const BY = { actor: 'olga' };
 const WITHIN = { timeout: 15_000, interval: 20 };
 
 /** The tests, by title. `notifies`: whether the database supports notifications between processes. */
-const TESTS: Readonly<Record<string, (rig: SqlStoreHarness<unknown>, notifies: boolean) => Promise<void>>> = {
-  async 'a waiting claim receives a job that another process makes ready'(rig, notifies) {
+const TESTS: Readonly<Record<string, (harness: SqlStoreHarness<unknown>, notifies: boolean) => Promise<void>>> = {
+  async 'a waiting claim receives a job that another process makes ready'(harness, notifies) {
     // With notifications, polling is too slow to explain a wake-up. Without them, it is fast enough to keep the test
     // short.
     const pollMs = notifies ? 60_000 : 200;
-    const [one, other] = [await rig.open({ pollMs }), await rig.open({ pollMs })];
+    const [one, other] = [await harness.open({ pollMs }), await harness.open({ pollMs })];
     for (const make of [
       () => other.enqueue([JOB]),
       () => other.enqueue([{ ...JOB, delayMs: 300 }]),
@@ -30,15 +30,15 @@ const TESTS: Readonly<Record<string, (rig: SqlStoreHarness<unknown>, notifies: b
     }
   },
 
-  async 'a worker learns that another process has cancelled or settled its job'(rig, notifies) {
-    const [worker, operator] = [await rig.open(), await rig.open()];
+  async 'a worker learns that another process has cancelled or settled its job'(harness, notifies) {
+    const [worker, operator] = [await harness.open(), await harness.open()];
     await worker.enqueue([JOB, JOB]);
     const [cancelled, frozen] = (await worker.claim(CLAIM)).map(({ id, token }) => ({ id, token }));
     if (cancelled === undefined || frozen === undefined) throw new Error('Expected two jobs.');
-    const told: unknown[] = [];
-    const stop = worker.onLeasesCancelled((leases) => told.push(...leases));
+    const reported: unknown[] = [];
+    const stop = worker.onLeasesCancelled((leases) => reported.push(...leases));
     await operator.cancel({ ids: [cancelled.id] }, BY);
-    if (notifies) await vi.waitFor(() => expect(told).toEqual([cancelled]), WITHIN);
+    if (notifies) await vi.waitFor(() => expect(reported).toEqual([cancelled]), WITHIN);
     stop();
     expect(await worker.extend([{ ...cancelled, leaseMs: 1000 }])).toEqual(['cancelled']);
     // A frozen worker's lease expires, another worker completes the job, and the first one resumes.
@@ -55,8 +55,8 @@ const TESTS: Readonly<Record<string, (rig: SqlStoreHarness<unknown>, notifies: b
     expect(await worker.job(frozen.id)).toMatchObject({ state: 'completed', attempts: 2 });
   },
 
-  async 'each process receives the events of the others'(rig) {
-    const [one, other] = [await rig.open(), await rig.open()];
+  async 'each process receives the events of the others'(harness) {
+    const [one, other] = [await harness.open(), await harness.open()];
     const stop = new AbortController();
     const seen: string[] = [];
     const listening = (async () => {
@@ -74,18 +74,18 @@ const TESTS: Readonly<Record<string, (rig: SqlStoreHarness<unknown>, notifies: b
     await listening;
   },
 
-  async 'another process takes over the sweeps when the leader is gone'(rig) {
-    const leader = await rig.open({ sweepMs: 100 });
-    await vi.waitFor(async () => expect(await rig.leaders()).toBe(1), WITHIN);
-    const next = await rig.open({ sweepMs: 100 });
+  async 'another process takes over the sweeps when the leader is gone'(harness) {
+    const leader = await harness.open({ sweepMs: 100 });
+    await vi.waitFor(async () => expect(await harness.leaders()).toBe(1), WITHIN);
+    const next = await harness.open({ sweepMs: 100 });
     await leader.enqueue([JOB]);
     await next.claim({ ...CLAIM, leaseMs: 100 });
     await leader.abandon();
     await vi.waitFor(async () => expect(await next.leases(1)).toEqual([]), WITHIN);
   },
 
-  async 'lists the workers of all processes, including one that crashed'(rig) {
-    const [one, other] = [await rig.open(), await rig.open()];
+  async 'lists the workers of all processes, including one that crashed'(harness) {
+    const [one, other] = [await harness.open(), await harness.open()];
     await one.enqueue([JOB, { ...JOB, queue: 'print' }]);
     await other.claim({ ...CLAIM, queues: ['print'], worker: 'gone' });
     await other.abandon();
@@ -94,14 +94,14 @@ const TESTS: Readonly<Record<string, (rig: SqlStoreHarness<unknown>, notifies: b
       { name: 'gone', queues: ['print'], busy: 1, free: 0, waiting: false },
       { name: 'here', queues: ['mail'], names: ['send'], busy: 1, waiting: false },
     ]);
-    const next = await rig.open();
+    const next = await harness.open();
     await vi.waitFor(async () => {
       expect(await next.workers()).toMatchObject([{ name: 'gone' }, { name: 'here', names: ['send'], busy: 1 }]);
     }, WITHIN);
   },
 
-  async 'sixteen claim loops in four processes never share a job, despite concurrent cancels'(rig) {
-    const stores = await Promise.all([rig.open(), rig.open(), rig.open(), rig.open()]);
+  async 'sixteen claim loops in four processes never share a job, despite concurrent cancels'(harness) {
+    const stores = await Promise.all([harness.open(), harness.open(), harness.open(), harness.open()]);
     const [first] = stores;
     if (first === undefined) throw new Error('Expected four stores.');
     const jobs = await first.enqueue(Array.from({ length: 400 }, (_, index) => ({ ...JOB, priority: index % 3 })));
@@ -113,8 +113,8 @@ const TESTS: Readonly<Record<string, (rig: SqlStoreHarness<unknown>, notifies: b
           expect(tokens).not.toContain(token);
           tokens.add(token);
         }
-        const answers = await store.ack(claimed.map(({ id, token }) => ({ id, token })));
-        acked.push(...claimed.filter((_, index) => answers[index] === 'ok').map(({ id }) => id));
+        const results = await store.ack(claimed.map(({ id, token }) => ({ id, token })));
+        acked.push(...claimed.filter((_, index) => results[index] === 'ok').map(({ id }) => id));
       }
     };
     const cancels = jobs.filter((_, index) => index % 5 === 0).map(({ id }) => id);
@@ -136,10 +136,10 @@ const TESTS: Readonly<Record<string, (rig: SqlStoreHarness<unknown>, notifies: b
     expect(acked.length + cancelled).toBe(jobs.length);
   },
 
-  async 'works by polling alone when it has no session'(rig) {
+  async 'works by polling alone when it has no session'(harness) {
     const [one, other] = [
-      await rig.open({ session: false, pollMs: 100, sweepMs: 100 }),
-      await rig.open({ session: false }),
+      await harness.open({ session: false, pollMs: 100, sweepMs: 100 }),
+      await harness.open({ session: false }),
     ];
     const waiting = one.claim({ ...CLAIM, leaseMs: 100, waitMs: 30_000 });
     const [enqueued] = await other.enqueue([{ ...JOB, delayMs: 200 }]);
@@ -153,5 +153,5 @@ export function exerciseManyProcesses<Transaction>(
   databaseTest: DatabaseTest<Transaction>,
   { notifies }: { readonly notifies: boolean },
 ): void {
-  for (const [name, trial] of Object.entries(TESTS)) databaseTest(name, (rig) => trial(rig, notifies));
+  for (const [name, test] of Object.entries(TESTS)) databaseTest(name, (harness) => test(harness, notifies));
 }

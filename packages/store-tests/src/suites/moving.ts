@@ -15,11 +15,11 @@ export interface MovingSuite<Harness> {
   /** The default port, for URLs without one. */
   readonly port: number;
   /** @param url An alternative URL of the server, such as a proxy. */
-  movable(rig: Harness, url?: string): MovableStore;
+  movable(harness: Harness, url?: string): MovableStore;
   /** Updates the row of a ready job. Throws after a short wait if it is locked. */
-  change(rig: Harness): Promise<unknown>;
+  change(harness: Harness): Promise<unknown>;
   /** Interferes with a store while it is being read, in whatever way the database allows. */
-  disturb(rig: Harness): Promise<unknown>;
+  disturb(harness: Harness): Promise<unknown>;
   /** The error code that `disturb` causes. */
   readonly disturbed: 'MOVE_REFUSED' | 'MOVE_INTERRUPTED';
 }
@@ -30,8 +30,8 @@ async function jobsOf(contents: StoreContents): Promise<ExportedJob[]> {
   return jobs;
 }
 
-async function fill(rig: SqlStoreHarness<unknown>): Promise<void> {
-  const store = await rig.open();
+async function fill(harness: SqlStoreHarness<unknown>): Promise<void> {
+  const store = await harness.open();
   await store.enqueue(Array.from({ length: JOBS }, (_, index) => ({ queue: 'q', name: 'n', payload: `${index}` })));
   await store.close();
 }
@@ -46,10 +46,10 @@ class Mover<Harness extends MovingHarness<unknown>> {
 
   /** Opens each store, through `url` if given, runs `work` and closes them. */
   async moving<Result>(
-    rigs: readonly { readonly rig: Harness; readonly url?: string }[],
+    harnesses: readonly { readonly harness: Harness; readonly url?: string }[],
     work: (...stores: MovableStore[]) => Promise<Result>,
   ): Promise<Result> {
-    const stores = rigs.map(({ rig, url }) => this.suite.movable(rig, url));
+    const stores = harnesses.map(({ harness, url }) => this.suite.movable(harness, url));
     try {
       return await work(...stores);
     } finally {
@@ -62,7 +62,7 @@ class Mover<Harness extends MovingHarness<unknown>> {
     target: Harness,
     work: (from: MovableStore, to: MovableStore) => Promise<Result>,
   ): Promise<Result> {
-    return this.moving([{ rig: source }, { rig: target }], (from, to) => work(from!, to!));
+    return this.moving([{ harness: source }, { harness: target }], (from, to) => work(from!, to!));
   }
 }
 
@@ -96,17 +96,17 @@ const readsSnapshot: Test = async (mover, source, target) => {
 const discardsRejectedCopy: Test = async (mover, source, target) => {
   await fill(source);
   const reason = new Error('verification failed');
-  const refuse = async (copy: StoreContents) => {
+  const reject = async (copy: StoreContents) => {
     expect(await jobsOf(copy)).toHaveLength(JOBS);
     throw reason;
   };
   await mover.between(source, target, async (from, to) => {
-    await expect(from.readWhole((contents) => to.take(contents, refuse))).rejects.toBe(reason);
+    await expect(from.readWhole((contents) => to.take(contents, reject))).rejects.toBe(reason);
     expect(await to.storeId()).toBeUndefined();
     const counted = await from.readWhole((contents) => to.take(contents, (copy) => copy.counts()));
     expect(counted.get('q')).toMatchObject({ ready: JOBS });
     expect(await to.storeId()).toBe(await from.storeId());
-    await expect(from.readWhole((contents) => to.take(contents, refuse))).rejects.toMatchObject({
+    await expect(from.readWhole((contents) => to.take(contents, reject))).rejects.toMatchObject({
       code: 'MOVE_REFUSED',
       problem: 'is not empty',
     });
@@ -115,7 +115,7 @@ const discardsRejectedCopy: Test = async (mover, source, target) => {
 
 const rejectsConcurrentMove: Test = async (mover, source, target) => {
   await fill(source);
-  await mover.moving([{ rig: source }, { rig: target }, { rig: target }], (from, to, other) =>
+  await mover.moving([{ harness: source }, { harness: target }, { harness: target }], (from, to, other) =>
     from!.readWhole((contents) =>
       to!.take(contents, async () => {
         await expect(other!.take(contents, async () => {})).rejects.toMatchObject({ code: 'MOVE_REFUSED' });
@@ -140,17 +140,17 @@ const rejectsOpenTarget: Test = async (mover, source, target) => {
   });
 };
 
-const reportsMissingIdentity: Test = async (mover, rig, target) => {
-  await (await rig.open()).close();
-  await rig.query(`update ${rig.schema}.meta set store_id = 'abc'`);
-  await expect(rig.open()).rejects.toMatchObject({
+const reportsMissingIdentity: Test = async (mover, harness, target) => {
+  await (await harness.open()).close();
+  await harness.query(`update ${harness.schema}.meta set store_id = 'abc'`);
+  await expect(harness.open()).rejects.toMatchObject({
     code: 'STORE_OPEN_FAILED',
     message: expect.stringContaining('Drop the schema'),
   });
-  await rig.query(`delete from ${rig.schema}.meta`);
+  await harness.query(`delete from ${harness.schema}.meta`);
   const gone = { code: 'STORE_OPEN_FAILED', message: expect.stringContaining('drop the schema') };
-  await expect(rig.open()).rejects.toMatchObject(gone);
-  await mover.between(rig, target, (from) => expect(from.readWhole(async () => {})).rejects.toMatchObject(gone));
+  await expect(harness.open()).rejects.toMatchObject(gone);
+  await mover.between(harness, target, (from) => expect(from.readWhole(async () => {})).rejects.toMatchObject(gone));
 };
 
 const continuesCounters: Test = async (mover, source, target) => {
@@ -183,9 +183,9 @@ const reportsLostConnection: Test = async (mover, source, target) => {
   await fill(source);
   const { proxy, url } = await TcpProxy.before(source.url, mover.suite.port);
   const lost = { code: 'MOVE_INTERRUPTED', message: expect.stringContaining('was lost during the move') };
-  const direct = [{ rig: source }, { rig: target }];
+  const direct = [{ harness: source }, { harness: target }];
   try {
-    await mover.moving([{ rig: source, url }, { rig: target }], async (from, to) => {
+    await mover.moving([{ harness: source, url }, { harness: target }], async (from, to) => {
       const loseSource = async () => {
         proxy.down();
       };
@@ -199,11 +199,11 @@ const reportsLostConnection: Test = async (mover, source, target) => {
       await expect(from!.place()).rejects.toMatchObject(lost);
       expect(await to!.storeId()).toBeUndefined();
     });
-    await mover.moving([{ rig: source, url }], (from) =>
+    await mover.moving([{ harness: source, url }], (from) =>
       expect(from!.place()).rejects.toMatchObject({ code: 'STORE_FAILED' }),
     );
     proxy.up();
-    await mover.moving([{ rig: source }, { rig: target, url }], async (from, to) => {
+    await mover.moving([{ harness: source }, { harness: target, url }], async (from, to) => {
       const failed = from!.readWhole((contents) =>
         to!.take(contents, async (copy) => {
           proxy.down();

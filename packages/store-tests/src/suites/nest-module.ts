@@ -23,9 +23,9 @@ class Sums {
 const OUTAGE_MS = 1500;
 
 /** Starts a Nest application on the store. */
-async function startApp<Transaction>(rig: SqlStoreHarness<Transaction>, url: string) {
+async function startApp<Transaction>(harness: SqlStoreHarness<Transaction>, url: string) {
   const app = await Test.createTestingModule({
-    imports: [HoldfastModule.forRoot({ store: rig.source(url) }), HoldfastModule.registerQueue({ name: 'sums' })],
+    imports: [HoldfastModule.forRoot({ store: harness.source(url) }), HoldfastModule.registerQueue({ name: 'sums' })],
     providers: [Sums],
   }).compile();
   await app.init();
@@ -34,14 +34,14 @@ async function startApp<Transaction>(rig: SqlStoreHarness<Transaction>, url: str
 
 /** @param port The default port, for URLs without one. */
 export function exerciseNestModule<Transaction>(databaseTest: DatabaseTest<Transaction>, port: number): void {
-  databaseTest('the Nest module enqueues, processes, joins a transaction and survives an outage', async (rig) => {
-    const { proxy, url } = await TcpProxy.before(rig.url, port);
-    const { app, queue } = await startApp(rig, url);
+  databaseTest('the Nest module enqueues, processes, joins a transaction and survives an outage', async (harness) => {
+    const { proxy, url } = await TcpProxy.before(harness.url, port);
+    const { app, queue } = await startApp(harness, url);
     try {
       const first = await queue.enqueue('add', { a: 1, b: 2 });
       expect(await queue.waitFor(first.id)).toBe(3);
 
-      const { transaction, commit } = await rig.begin();
+      const { transaction, commit } = await harness.begin();
       const second = await queue.enqueue('add', { a: 3, b: 4 }, { transaction });
       expect(await queue.job(second.id)).toBeUndefined();
       await commit();
@@ -51,7 +51,7 @@ export function exerciseNestModule<Transaction>(databaseTest: DatabaseTest<Trans
       proxy.down();
       await pause(OUTAGE_MS);
       proxy.up();
-      const other = await rig.open();
+      const other = await harness.open();
       const [third] = await other.enqueue([{ queue: 'sums', name: 'add', payload: '{"a":5,"b":6}' }]);
       const stateOf = async () => (await other.job(third?.id ?? ''))?.state;
       await vi.waitFor(async () => expect(await stateOf()).toBe('completed'), { timeout: 20_000, interval: 50 });

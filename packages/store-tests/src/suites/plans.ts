@@ -7,12 +7,12 @@ const ALL = { state: 'ready' } as const;
 
 /** Tests of plans that involve transactions, which the conformance suite does not cover. */
 export function exercisePlans<Transaction>(databaseTest: DatabaseTest<Transaction>): void {
-  databaseTest('a plan excludes jobs committed after it, even by an older transaction', async (rig) => {
-    const store = await rig.open();
+  databaseTest('a plan excludes jobs committed after it, even by an older transaction', async (harness) => {
+    const store = await harness.open();
     const [before] = await store.enqueue([JOB]);
     // Both jobs are numbered before the plan. The later one commits first, so the plan includes it but not the earlier
     // one.
-    const [early, late] = [await rig.begin(), await rig.begin()];
+    const [early, late] = [await harness.begin(), await harness.begin()];
     for (const { transaction } of [early, late]) await store.enqueue([JOB], { transaction });
     await late.commit();
     const plan = await store.plan({ all: ALL });
@@ -28,10 +28,10 @@ export function exercisePlans<Transaction>(databaseTest: DatabaseTest<Transactio
     expect((await store.job(after?.id ?? ''))?.state).toBe('ready');
   });
 
-  databaseTest('a plan is unaffected by rolled-back transactions', async (rig) => {
-    const store = await rig.open();
+  databaseTest('a plan is unaffected by rolled-back transactions', async (harness) => {
+    const store = await harness.open();
     for (let index = 0; index < 3; index++) {
-      const { transaction, rollback } = await rig.begin();
+      const { transaction, rollback } = await harness.begin();
       await store.enqueue([JOB], { transaction });
       await rollback();
       await store.enqueue([JOB]);
@@ -41,8 +41,8 @@ export function exercisePlans<Transaction>(databaseTest: DatabaseTest<Transactio
     expect(await store.cancel({ all: ALL, asOf, limit: 100 }, BY)).toEqual({ matched: 3, done: 3, skipped: {} });
   });
 
-  databaseTest('rejects an asOf in the future', async (rig) => {
-    const store = await rig.open();
+  databaseTest('rejects an asOf in the future', async (harness) => {
+    const store = await harness.open();
     const { asOf } = await store.plan({ all: ALL });
     const [place, base] = asOf.split('.');
     const toCome = [place, base, 'zzzzzz', ''].join('.');
@@ -51,8 +51,8 @@ export function exercisePlans<Transaction>(databaseTest: DatabaseTest<Transactio
     );
   });
 
-  databaseTest('rejects a malformed asOf as an invalid argument, not a database failure', async (rig) => {
-    const store = await rig.open();
+  databaseTest('rejects a malformed asOf as an invalid argument, not a database failure', async (harness) => {
+    const store = await harness.open();
     await store.enqueue([JOB]);
     const [place, base] = (await store.plan({ all: ALL })).asOf.split('.');
     for (const moment of ['0.0.', '0.1.', `${base}.0.0`, '1.1.0-1', '1.2.1-0', '1.2.0-0']) {

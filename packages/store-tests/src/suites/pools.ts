@@ -13,12 +13,12 @@ const KEYED = { ...JOB, dedupe: { key: 'k' } };
 export function exercisePools<Transaction>(databaseTest: DatabaseTest<Transaction>, port: number): void {
   const overProxy = (
     name: string,
-    test: (rig: SqlStoreHarness<Transaction>, url: string, proxy: TcpProxy) => Promise<void>,
+    test: (harness: SqlStoreHarness<Transaction>, url: string, proxy: TcpProxy) => Promise<void>,
   ) =>
-    databaseTest(name, async (rig) => {
-      await (await rig.open()).close();
-      const { proxy, url } = await TcpProxy.before(rig.url, port);
-      await test(rig, url, proxy).finally(() => proxy.close());
+    databaseTest(name, async (harness) => {
+      await (await harness.open()).close();
+      const { proxy, url } = await TcpProxy.before(harness.url, port);
+      await test(harness, url, proxy).finally(() => proxy.close());
     });
 
   databaseTest('a call waits for a busy pool beyond connectTimeoutMs', expectPatience);
@@ -26,10 +26,10 @@ export function exercisePools<Transaction>(databaseTest: DatabaseTest<Transactio
   overProxy('closing a store with an unresponsive server leaves no socket open', expectNoSockets);
 }
 
-async function expectPatience<Transaction>(rig: SqlStoreHarness<Transaction>): Promise<void> {
-  const store = await rig.open({ connectionsMax: 1, connectTimeoutMs: 1000 });
+async function expectPatience<Transaction>(harness: SqlStoreHarness<Transaction>): Promise<void> {
+  const store = await harness.open({ connectionsMax: 1, connectTimeoutMs: 1000 });
   await store.enqueue([JOB]);
-  const { transaction, commit } = await rig.begin();
+  const { transaction, commit } = await harness.begin();
   await store.enqueue([KEYED], { transaction });
   const calls = Promise.allSettled([store.enqueue([KEYED]), store.enqueue([KEYED])]);
   await new Promise((resolve) => setTimeout(resolve, 1200));
@@ -38,21 +38,30 @@ async function expectPatience<Transaction>(rig: SqlStoreHarness<Transaction>): P
 }
 
 /** If the calls timed out one at a time, the test would exceed its own timeout. */
-async function expectNoLine(rig: SqlStoreHarness<unknown>, connectionString: string, proxy: TcpProxy): Promise<void> {
-  const store = await rig.open({ connectionString, connectionsMax: 1, connectTimeoutMs: 1000, callTimeoutMs: 1000 });
+async function expectNoLine(
+  harness: SqlStoreHarness<unknown>,
+  connectionString: string,
+  proxy: TcpProxy,
+): Promise<void> {
+  const store = await harness.open({
+    connectionString,
+    connectionsMax: 1,
+    connectTimeoutMs: 1000,
+    callTimeoutMs: 1000,
+  });
   proxy.swallow();
   const calls = await Promise.allSettled(Array.from({ length: 200 }, () => store.enqueue([JOB])));
   expect(calls.at(-1)).toMatchObject({ reason: { code: 'STORE_FAILED', outcome: 'rejected' } });
 }
 
 async function expectNoSockets(
-  rig: SqlStoreHarness<unknown>,
+  harness: SqlStoreHarness<unknown>,
   connectionString: string,
   proxy: TcpProxy,
 ): Promise<void> {
   const connect = vi.spyOn(net.Socket.prototype, 'connect');
   try {
-    const store = await rig.open({ connectionString, callTimeoutMs: 1000 });
+    const store = await harness.open({ connectionString, callTimeoutMs: 1000 });
     await store.sweepNow();
     await Promise.all([store.queues(), store.queues()]);
     const port = Number(new URL(connectionString).port);

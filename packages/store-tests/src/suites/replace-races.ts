@@ -24,29 +24,29 @@ export function exerciseReplacing<Value, Result>(
     },
   });
 
-  databaseTest('does not replace a job that lost its key by being transferred away and back', async (rig) => {
-    const store = await rig.open();
+  databaseTest('does not replace a job that lost its key by being transferred away and back', async (harness) => {
+    const store = await harness.open();
     const keyed = { ...JOB, dedupe: { key: 'report', onConflict: 'replace' } } as const;
     const id = (await store.enqueue([keyed]))[0]?.id ?? '';
-    const { transaction, commit } = await rig.begin();
+    const { transaction, commit } = await harness.begin();
     const detour = ['other', 'mail'];
     const late = overtaken(transaction, async () => {
       for (const queue of detour.splice(0)) await store.transfer({ ids: [id] }, queue, BY);
     });
-    const [answer] = await store.enqueue([{ ...keyed, payload: '{"new":true}' }], { transaction: late });
+    const [result] = await store.enqueue([{ ...keyed, payload: '{"new":true}' }], { transaction: late });
     await commit();
-    expect(await store.enqueue([keyed])).toMatchObject([{ id: answer?.id, outcome: 'replaced' }]);
+    expect(await store.enqueue([keyed])).toMatchObject([{ id: result?.id, outcome: 'replaced' }]);
     expect(await store.job(id)).toMatchObject({ queue: 'mail', state: 'ready', payload: '{}' });
   });
 
-  databaseTest('finishes replacing many jobs even if a worker always claims the next one first', async (rig) => {
-    const store = await rig.open();
+  databaseTest('finishes replacing many jobs even if a worker always claims the next one first', async (harness) => {
+    const store = await harness.open();
     const jobs = Array.from({ length: 51 }, (_, key) => ({
       ...JOB,
       dedupe: { key: `${key}`, onConflict: 'replace' as const },
     }));
     await store.enqueue(jobs);
-    const late = overtaken((await rig.begin()).transaction, async () => void (await store.claim(CLAIM)));
+    const late = overtaken((await harness.begin()).transaction, async () => void (await store.claim(CLAIM)));
     expect(await store.enqueue(jobs, { transaction: late })).toMatchObject(
       jobs.map(() => ({ outcome: 'duplicate', state: 'leased' })),
     );

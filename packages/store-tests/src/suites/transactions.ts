@@ -41,10 +41,10 @@ export function exerciseTransactions<Transaction>(
   { libraries, adapter, notified }: TransactionSuite<Transaction>,
 ): void {
   for (const [name, library] of Object.entries(libraries)) {
-    databaseTest(`${name}: a rollback leaves nothing behind, and a commit wakes waiting claims`, async (rig) => {
-      const { run, end } = await library(rig.url);
+    databaseTest(`${name}: a rollback leaves nothing behind, and a commit wakes waiting claims`, async (harness) => {
+      const { run, end } = await library(harness.url);
       try {
-        const [producer, worker] = [await rig.open(), await rig.open()];
+        const [producer, worker] = [await harness.open(), await harness.open()];
         const processes = { producer, worker, waiter: notified === 'everybody' ? worker : producer };
         await producer.pause('mail', { actor: 'test' });
         await producer.resume('mail', { actor: 'test' });
@@ -60,9 +60,9 @@ export function exerciseTransactions<Transaction>(
     });
   }
 
-  databaseTest('does not serialize different transactions that share a source object', async (rig) => {
-    const store = await rig.open();
-    const [one, other] = [await rig.begin(), await rig.begin()];
+  databaseTest('does not serialize different transactions that share a source object', async (harness) => {
+    const store = await harness.open();
+    const [one, other] = [await harness.begin(), await harness.begin()];
     // Like a proxy object that resolves to the transaction of the current request.
     const source = {};
     await store.enqueue([KEYED], { transaction: { ...one.transaction, source } });
@@ -75,8 +75,8 @@ export function exerciseTransactions<Transaction>(
     await other.commit();
   });
 
-  databaseTest('rejects an invalid transaction', async (rig) => {
-    const store = await rig.open();
+  databaseTest('rejects an invalid transaction', async (harness) => {
+    const store = await harness.open();
     const enqueued = store.enqueue([JOB], { transaction: {} as Transaction });
     await expect(enqueued).rejects.toThrow(new RegExp(`enqueue\\.transaction.*${adapter}`));
   });
@@ -87,8 +87,8 @@ async function expectRollback<Transaction>(
   run: InTransaction<Transaction>,
 ): Promise<void> {
   const undone = run(async (transaction) => {
-    const answers = await producer.enqueue([JOB, KEYED], { transaction, requestId: 'undone' });
-    expect(answers.map(({ outcome }) => outcome)).toEqual(['created', 'created']);
+    const results = await producer.enqueue([JOB, KEYED], { transaction, requestId: 'undone' });
+    expect(results.map(({ outcome }) => outcome)).toEqual(['created', 'created']);
     throw new Undone();
   });
   await expect(undone).rejects.toThrow(Undone);
@@ -106,10 +106,10 @@ async function expectCommit<Transaction>(
   });
   const ids: string[] = [];
   await run(async (transaction) => {
-    const answers = await producer.enqueue([JOB, KEYED, KEYED, { ...JOB, delayMs: 60_000 }], { transaction });
-    expect(answers.map(({ outcome }) => outcome)).toEqual(['created', 'created', 'duplicate', 'created']);
-    expect(answers.map(({ state }) => state)).toEqual(['ready', 'ready', 'ready', 'scheduled']);
-    ids.push(...answers.map(({ id }) => id));
+    const results = await producer.enqueue([JOB, KEYED, KEYED, { ...JOB, delayMs: 60_000 }], { transaction });
+    expect(results.map(({ outcome }) => outcome)).toEqual(['created', 'created', 'duplicate', 'created']);
+    expect(results.map(({ state }) => state)).toEqual(['ready', 'ready', 'ready', 'scheduled']);
+    ids.push(...results.map(({ id }) => id));
     // The jobs are invisible until the commit.
     expect(await worker.claim(CLAIM)).toEqual([]);
     expect(taken).toBeUndefined();
@@ -123,13 +123,13 @@ async function expectRequest<Transaction>(
   run: InTransaction<Transaction>,
 ): Promise<void> {
   const requestId = 'order-1';
-  const answers: unknown[] = [];
+  const results: unknown[] = [];
   for (let call = 0; call < 2; call++) {
     await run(async (transaction) => {
-      answers.push(await producer.enqueue([JOB], { transaction, requestId }));
+      results.push(await producer.enqueue([JOB], { transaction, requestId }));
     });
   }
-  expect(answers[1]).toEqual(answers[0]);
+  expect(results[1]).toEqual(results[0]);
   const other = run(async (transaction) => {
     await producer.enqueue([JOB, JOB], { transaction, requestId });
   });
@@ -184,8 +184,8 @@ async function expectRunAfterCommit<Transaction>(
   const claim = { ...CLAIM, queues: ['index'] };
   await producer.enqueue(jobs);
   await run(async (transaction) => {
-    const answers = await producer.enqueue(jobs, { transaction });
-    expect(answers.map(({ outcome }) => outcome)).toEqual(['duplicate', 'duplicate']);
+    const results = await producer.enqueue(jobs, { transaction });
+    expect(results.map(({ outcome }) => outcome)).toEqual(['duplicate', 'duplicate']);
     expect(await worker.claim(claim)).toEqual([]);
   });
   expect(await worker.claim(claim)).toHaveLength(1);

@@ -45,7 +45,7 @@ export function exerciseJobStore(exercise: JobStoreExercise): void {
 async function onStore(
   exercise: JobStoreExercise,
   skip: (reason: string) => never,
-  run: (bench: Fixture) => Promise<void>,
+  run: (fixture: Fixture) => Promise<void>,
 ): Promise<void> {
   const opened = await exercise.open({ retention: FIXTURE_RETENTION });
   try {

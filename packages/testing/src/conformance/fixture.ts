@@ -201,3 +201,6 @@ export function present<Value>(value: Value | undefined): Value {
 export function untyped<Value>(value: unknown): Value {
   return value as Value;
 }
+
+/** The tests of one group, by title. */
+export type TestGroup = Readonly<Record<string, (fixture: Fixture) => Promise<void>>>;

@@ -5,23 +5,23 @@ import type { MemoryJob } from './jobs/memory-job.js';
 
 /** The pending `waitForEnd` calls. */
 export class EndWaits {
-  readonly #book: JobTable;
+  readonly #table: JobTable;
   readonly #waiters = new EndWaiters<JobId>();
   /** Awaited jobs that changed in this step. The reference outlives their deletion by retention. */
   readonly #changed = new Map<JobId, MemoryJob | undefined>();
 
-  constructor(book: JobTable) {
-    this.#book = book;
+  constructor(table: JobTable) {
+    this.#table = table;
   }
 
   wait(queue: string, id: JobId, signal: AbortSignal | undefined): JobEnd | Promise<JobEnd> {
-    return endOf(queue, this.#book.find(id)) ?? this.#waiters.add(id, queue, signal);
+    return endOf(queue, this.#table.find(id)) ?? this.#waiters.add(id, queue, signal);
   }
 
   /** Call before the job is changed. */
   notice(event: StoreEventData): void {
     if (!('id' in event) || !this.#waiters.has(event.id)) return;
-    this.#changed.set(event.id, event.kind === 'removed' ? undefined : this.#book.find(event.id));
+    this.#changed.set(event.id, event.kind === 'removed' ? undefined : this.#table.find(event.id));
   }
 
   /** Call after the changes of a step. */

@@ -16,8 +16,8 @@ export class EventFeed {
     this.#now = now;
   }
 
-  readonly record = (happening: StoreEventData): void => {
-    this.#buffer.record(happening, this.#now());
+  readonly record = (event: StoreEventData): void => {
+    this.#buffer.record(event, this.#now());
     this.#wake();
   };
 

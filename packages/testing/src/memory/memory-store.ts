@@ -114,7 +114,7 @@ export class MemoryStore implements JobStore {
   readonly #clock: Clock;
   readonly #ignoresTransactions: boolean;
   readonly #tag: string;
-  readonly #book: JobTable;
+  readonly #table: JobTable;
   #requests = new RequestTable();
   readonly #cancelled = new Listeners<readonly LeaseRef[]>();
   #run: StoreRun;
@@ -124,8 +124,8 @@ export class MemoryStore implements JobStore {
     this.#clock = clock;
     this.#ignoresTransactions = ignoresTransactions;
     this.#tag = `m${Buffer.from(random.bytes(TAG_BYTES)).toString('hex')}`;
-    this.#book = new JobTable(this.#tag, random, checkedRetention(retention));
-    this.#run = new StoreRun(this.#book, clock, 'new');
+    this.#table = new JobTable(this.#tag, random, checkedRetention(retention));
+    this.#run = new StoreRun(this.#table, clock, 'new');
   }
 
   async enqueue(jobs: readonly NewJob[], options?: EnqueueOptions): Promise<Enqueued[]> {
@@ -133,11 +133,11 @@ export class MemoryStore implements JobStore {
     const requestId = checkedRequestId(options);
     if (!this.#ignoresTransactions) rejectTransaction('enqueue', options);
     checkNewJobs(jobs);
-    return this.#run.change((moment) => {
-      const enqueue = () => this.#book.enqueue(jobs, moment);
+    return this.#run.change((instant) => {
+      const enqueue = () => this.#table.enqueue(jobs, instant);
       return requestId === undefined || jobs.length === 0
         ? enqueue()
-        : this.#requests.once(requestId, requestFingerprint(jobs), moment.wallMs, enqueue);
+        : this.#requests.once(requestId, requestFingerprint(jobs), instant.wallMs, enqueue);
     });
   }
 
@@ -148,7 +148,7 @@ export class MemoryStore implements JobStore {
     if (signal?.aborted) return [];
     const jobs = await this.#run.claim(checked, signal);
     if (!signal?.aborted) return jobs;
-    if (!this.#closed) this.#run.change((moment) => jobs.map((job) => this.#book.release(job, 0, moment)));
+    if (!this.#closed) this.#run.change((instant) => jobs.map((job) => this.#table.release(job, 0, instant)));
     return [];
   }
 
@@ -160,13 +160,13 @@ export class MemoryStore implements JobStore {
       checkLease('ack', index, item);
       checkResult(index, item);
     }
-    return this.#run.change((moment) => this.#book.ack(items, moment));
+    return this.#run.change((instant) => this.#table.ack(items, instant));
   }
 
   async fail(items: readonly FailItem[]): Promise<SettleResult[]> {
     const checked = this.#checked('fail', items, (item, index) => checkedThen(item.then, index));
-    return this.#run.change((moment) =>
-      checked.map(([item, then]) => this.#book.fail(item, shortened(item.error), then, moment)),
+    return this.#run.change((instant) =>
+      checked.map(([item, then]) => this.#table.fail(item, shortened(item.error), then, instant)),
     );
   }
 
@@ -174,27 +174,27 @@ export class MemoryStore implements JobStore {
     const checked = this.#checked('release', items, ({ delayMs = 0 }, index) =>
       checkedMs(`release[${index}].delayMs`, delayMs, 0, STORE_LIMITS.delayMsMax),
     );
-    return this.#run.change((moment) => checked.map(([item, delayMs]) => this.#book.release(item, delayMs, moment)));
+    return this.#run.change((instant) => checked.map(([item, delayMs]) => this.#table.release(item, delayMs, instant)));
   }
 
   async extend(items: readonly ExtendItem[]): Promise<SettleResult[]> {
     const checked = this.#checked('extend', items, ({ leaseMs }, index) =>
       checkedMs(`extend[${index}].leaseMs`, leaseMs, STORE_LIMITS.leaseMsMin, STORE_LIMITS.leaseMsMax),
     );
-    return this.#run.change((moment) => checked.map(([item, leaseMs]) => this.#run.extend(item, leaseMs, moment)));
+    return this.#run.change((instant) => checked.map(([item, leaseMs]) => this.#run.extend(item, leaseMs, instant)));
   }
 
   async note(items: readonly NoteItem[]): Promise<SettleResult[]> {
     const checked = this.#checked('note', items, (item, index) => checkedNote(index, item));
-    return this.#run.change(() => checked.map(([item, note]) => this.#book.note(item, note)));
+    return this.#run.change(() => checked.map(([item, note]) => this.#table.note(item, note)));
   }
 
   async redrive(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
-    return this.#act({ kind: 'redrive' }, selection, by);
+    return this.#action({ kind: 'redrive' }, selection, by);
   }
 
   async cancel(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
-    return this.#act({ kind: 'cancel' }, selection, by);
+    return this.#action({ kind: 'cancel' }, selection, by);
   }
 
   onLeasesCancelled(listener: (leases: readonly LeaseRef[]) => void): () => void {
@@ -202,27 +202,27 @@ export class MemoryStore implements JobStore {
   }
 
   async remove(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
-    return this.#act({ kind: 'remove' }, selection, by);
+    return this.#action({ kind: 'remove' }, selection, by);
   }
 
   async runNow(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
-    return this.#act({ kind: 'runNow' }, selection, by);
+    return this.#action({ kind: 'runNow' }, selection, by);
   }
 
   async reprioritise(selection: Selection, priority: number, by: ActionOrigin): Promise<ActionOutcome> {
-    return this.#act({ kind: 'reprioritise', priority: checkedPriority(priority) }, selection, by);
+    return this.#action({ kind: 'reprioritise', priority: checkedPriority(priority) }, selection, by);
   }
 
   async transfer(selection: Selection, queue: string, by: ActionOrigin): Promise<ActionOutcome> {
-    return this.#act({ kind: 'transfer', queue: checkedTarget(queue) }, selection, by);
+    return this.#action({ kind: 'transfer', queue: checkedTarget(queue) }, selection, by);
   }
 
   async clone(id: JobId, by: ActionOrigin, changes?: { readonly payload?: Payload }): Promise<Enqueued | undefined> {
     this.#refuseIfClosed();
     const checked = checkedClone(id, by, changes?.payload);
-    return this.#run.change((moment) => {
-      const origin = this.#book.find(checked.id);
-      return origin === undefined ? undefined : this.#book.clone(origin, checked.payload, checked.by, moment);
+    return this.#run.change((instant) => {
+      const origin = this.#table.find(checked.id);
+      return origin === undefined ? undefined : this.#table.clone(origin, checked.payload, checked.by, instant);
     });
   }
 
@@ -230,8 +230,8 @@ export class MemoryStore implements JobStore {
     this.#refuseIfClosed();
     const checked = checkedPause(queue, by, options);
     return this.#run.change(({ wallMs }) => {
-      const paused = this.#book.pauses.pause(checked.queue, checked.forMs, checked.by, wallMs);
-      this.#book.emit({ kind: 'paused', queue, actor: checked.by.actor });
+      const paused = this.#table.pauses.pause(checked.queue, checked.forMs, checked.by, wallMs);
+      this.#table.emit({ kind: 'paused', queue, actor: checked.by.actor });
       return paused;
     });
   }
@@ -240,8 +240,8 @@ export class MemoryStore implements JobStore {
     this.#refuseIfClosed();
     const checked = checkedPause(queue, by);
     return this.#run.change(() => {
-      const resumed = this.#book.pauses.resume(checked.queue);
-      if (resumed) this.#book.emit({ kind: 'resumed', queue, actor: checked.by.actor });
+      const resumed = this.#table.pauses.resume(checked.queue);
+      if (resumed) this.#table.emit({ kind: 'resumed', queue, actor: checked.by.actor });
       return resumed;
     });
   }
@@ -250,7 +250,7 @@ export class MemoryStore implements JobStore {
     this.#refuseIfClosed();
     const wanted = checkedQueueNames(names);
     return this.#run.read(({ wallMs }) =>
-      queueSummaries(this.#book, wallMs).filter(({ name }) => wanted === undefined || wanted.includes(name)),
+      queueSummaries(this.#table, wallMs).filter(({ name }) => wanted === undefined || wanted.includes(name)),
     );
   }
 
@@ -258,8 +258,8 @@ export class MemoryStore implements JobStore {
     this.#refuseIfClosed();
     if (typeof id !== 'string') throw new InvalidArgumentError('id', id, 'a job id');
     return this.#run.read(({ monotonicMs }) => {
-      const job = this.#book.find(id);
-      return job && toDetail(job, monotonicMs, this.#book.retention, jobsAhead(this.#book.jobs, job));
+      const job = this.#table.find(id);
+      return job && toDetail(job, monotonicMs, this.#table.retention, jobsAhead(this.#table.jobs, job));
     });
   }
 
@@ -274,7 +274,7 @@ export class MemoryStore implements JobStore {
     const wanted = checkedFilter(filter);
     const request = checkedPage(page);
     return this.#run.read(({ monotonicMs }) =>
-      browsePage(this.#book.jobs, wanted, request, { tag: this.#tag, monotonicMs, retention: this.#book.retention }),
+      browsePage(this.#table.jobs, wanted, request, { tag: this.#tag, monotonicMs, retention: this.#table.retention }),
     );
   }
 
@@ -282,13 +282,13 @@ export class MemoryStore implements JobStore {
     this.#refuseIfClosed();
     const wanted = checkedDeadGroupFilter(filter);
     const request = checkedPage(page);
-    return this.#run.read(() => deadGroupList(this.#book.jobs, wanted, request));
+    return this.#run.read(() => deadGroupList(this.#table.jobs, wanted, request));
   }
 
   async plan(jobs: PlanRequest, options: { readonly scanMax?: number } = {}): Promise<SelectionPlan> {
     this.#refuseIfClosed();
     const planned = checkedPlanned(jobs);
-    return this.#run.read(() => planOf(this.#book, planned, options.scanMax));
+    return this.#run.read(() => planOf(this.#table, planned, options.scanMax));
   }
 
   async workers(): Promise<WorkerSummary[]> {
@@ -300,7 +300,7 @@ export class MemoryStore implements JobStore {
     this.#refuseIfClosed();
     checkInteger('limit', limit, 1, STORE_LIMITS.settleItemsMax);
     return this.#run.read(({ monotonicMs }) =>
-      this.#book
+      this.#table
         .leased()
         .slice(0, limit)
         .map((job) => toLeaseRow(job, monotonicMs)),
@@ -320,7 +320,7 @@ export class MemoryStore implements JobStore {
 
   async metrics(): Promise<StoreMetrics> {
     this.#refuseIfClosed();
-    return this.#run.read(() => metricsOf(this.#book.totals));
+    return this.#run.read(() => metricsOf(this.#table.totals));
   }
 
   async storage(): Promise<StorageReport> {
@@ -347,29 +347,29 @@ export class MemoryStore implements JobStore {
    * retention options.
    */
   restart(how: 'closed' | 'killed', retention?: RetentionOptions): void {
-    if (retention !== undefined) this.#book.retention = checkedRetention(retention);
+    if (retention !== undefined) this.#table.retention = checkedRetention(retention);
     if (!this.#closed && how === 'closed') this.#run.close();
     this.#run.abandon();
     this.#run.events.end();
-    this.#run = new StoreRun(this.#book, this.#clock, how);
+    this.#run = new StoreRun(this.#table, this.#clock, how);
     this.#closed = false;
   }
 
   /** Clears request ids and dedupe windows, which outlive their jobs. Use it between tests that share a store. */
   forgetRequestsAndWindows(): void {
-    this.#book.keys.forgetWindows();
+    this.#table.keys.forgetWindows();
     this.#requests = new RequestTable();
   }
 
-  #act(act: JobAction, selection: Selection, by: ActionOrigin): ActionOutcome {
+  #action(action: JobAction, selection: Selection, by: ActionOrigin): ActionOutcome {
     this.#refuseIfClosed();
     const checked = checkedSelection(selection);
-    const actedBy = checkedActor(by);
+    const origin = checkedActor(by);
     const cancelled: LeaseRef[] = [];
-    const outcome = this.#run.change((moment) =>
-      applyToSelected(selectedJobs(this.#book, checked, this.#tag), act, (job) => {
-        if (act.kind === 'cancel' && job.lease !== undefined) cancelled.push({ id: job.id, token: job.lease.token });
-        this.#book.act(job, act, actedBy, moment);
+    const outcome = this.#run.change((instant) =>
+      applyToSelected(selectedJobs(this.#table, checked, this.#tag), action, (job) => {
+        if (action.kind === 'cancel' && job.lease !== undefined) cancelled.push({ id: job.id, token: job.lease.token });
+        this.#table.act(job, action, origin, instant);
       }),
     );
     if (cancelled.length > 0) this.#cancelled.emit(cancelled);

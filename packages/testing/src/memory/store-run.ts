@@ -27,7 +27,7 @@ export class StoreRun {
   readonly recovery: RecoveryReport;
   readonly events: EventFeed;
   readonly ends: EndWaits;
-  readonly #book: JobTable;
+  readonly #table: JobTable;
   readonly #clock: Clock;
   readonly #waiting = new WaitingClaims();
   readonly #workers = new WorkerRegistry();
@@ -35,54 +35,54 @@ export class StoreRun {
   /** The wall-clock time of the next retention check. */
   #forgetAtMs = Number.POSITIVE_INFINITY;
 
-  /** @param former How the previous run ended. */
-  constructor(book: JobTable, clock: Clock, former: 'new' | 'closed' | 'killed') {
-    this.#book = book;
+  /** @param previous How the previous run ended. */
+  constructor(table: JobTable, clock: Clock, previous: 'new' | 'closed' | 'killed') {
+    this.#table = table;
     this.#clock = clock;
-    const moment = this.#moment();
-    if (former !== 'new') book.beginRun(moment);
-    this.events = new EventFeed(book.epoch, () => clock.now());
-    this.ends = new EndWaits(book);
-    book.emit = (event) => {
+    const instant = this.#instant();
+    if (previous !== 'new') table.beginRun(instant);
+    this.events = new EventFeed(table.epoch, () => clock.now());
+    this.ends = new EndWaits(table);
+    table.emit = (event) => {
       this.events.record(event);
       this.ends.notice(event);
     };
     this.recovery = {
-      kind: former === 'new' ? 'new' : former === 'closed' ? 'clean' : 'unclean',
-      atMs: moment.wallMs,
+      kind: previous === 'new' ? 'new' : previous === 'closed' ? 'clean' : 'unclean',
+      atMs: instant.wallMs,
       tookMs: 0,
       segments: 0,
       bytesRead: 0,
       recordsReplayed: 0,
-      leasesEnded: this.#failInterruptedLeases(moment),
-      epoch: book.epoch,
+      leasesEnded: this.#failInterruptedLeases(instant),
+      epoch: table.epoch,
     };
     this.#catchUp();
   }
 
   /** Applies a change, processing everything that is due before and after it. */
-  change<Result>(change: (moment: Instant) => Result): Result {
+  change<Result>(change: (instant: Instant) => Result): Result {
     this.#catchUp();
-    const answer = change(this.#moment());
+    const result = change(this.#instant());
     this.#catchUp();
-    return answer;
+    return result;
   }
 
-  read<Result>(read: (moment: Instant) => Result): Result {
+  read<Result>(read: (instant: Instant) => Result): Result {
     this.#catchUp();
-    return read(this.#moment());
+    return read(this.#instant());
   }
 
   /** Returns synchronously if jobs are ready or the claim does not wait. */
   claim(request: CheckedClaim, signal: AbortSignal | undefined): LeasedJob[] | Promise<LeasedJob[]> {
     this.#workers.claimed(request, this.#clock.now());
-    const jobs = this.change((moment) => this.#book.claim(request, moment));
+    const jobs = this.change((instant) => this.#table.claim(request, instant));
     if (jobs.length > 0 || request.waitMs === 0) return jobs;
     return new Promise((resolve) => {
       const claim: WaitingClaim = {
         request,
         deadlineMs: this.#clock.monotonicMs() + request.waitMs,
-        answer: (found) => {
+        resolve: (found) => {
           signal?.removeEventListener('abort', cancel);
           resolve(found);
         },
@@ -98,22 +98,22 @@ export class StoreRun {
   }
 
   workers(): WorkerSummary[] {
-    return this.read(({ wallMs }) => this.#workers.list(this.#book.jobs, this.#waiting.workers, wallMs));
+    return this.read(({ wallMs }) => this.#workers.list(this.#table.jobs, this.#waiting.workers, wallMs));
   }
 
-  extend(item: ExtendItem, leaseMs: number, moment: Instant): SettleResult {
-    const answer = this.#book.extend(item, leaseMs, moment);
-    const worker = this.#book.find(item.id)?.lease?.worker;
-    if (answer === 'ok' && worker !== undefined) this.#workers.extended(worker, moment.wallMs);
-    return answer;
+  extend(item: ExtendItem, leaseMs: number, instant: Instant): SettleResult {
+    const result = this.#table.extend(item, leaseMs, instant);
+    const worker = this.#table.find(item.id)?.lease?.worker;
+    if (result === 'ok' && worker !== undefined) this.#workers.extended(worker, instant.wallMs);
+    return result;
   }
 
   /** Clean shutdown: ends waiting claims and releases leased jobs without counting their attempts. */
   close(): void {
     this.#catchUp();
     this.#waiting.endAll();
-    const moment = this.#moment();
-    for (const { id, lease } of this.#book.leased()) this.#book.release({ id, token: lease.token }, 0, moment);
+    const instant = this.#instant();
+    for (const { id, lease } of this.#table.leased()) this.#table.release({ id, token: lease.token }, 0, instant);
     this.abandon();
     this.events.end();
     this.ends.close();
@@ -131,41 +131,41 @@ export class StoreRun {
     this.#waiting.endOverdue(this.#clock.monotonicMs());
     if (this.#expire() > 0) this.#serve();
     this.ends.resolve();
-    this.#forgetAtMs = this.#book.forget(this.#moment());
+    this.#forgetAtMs = this.#table.forget(this.#instant());
     this.#setTimer();
   }
 
   #serve(): void {
-    const moment = this.#moment();
-    this.#book.expire(moment);
-    this.#book.pauses.endDue(moment.wallMs);
-    this.#book.becomeDue(moment);
-    this.#waiting.serve((request) => this.#book.claim(request, moment));
+    const instant = this.#instant();
+    this.#table.expire(instant);
+    this.#table.pauses.endDue(instant.wallMs);
+    this.#table.becomeDue(instant);
+    this.#waiting.serve((request) => this.#table.claim(request, instant));
   }
 
   /** @returns the number of leases that expired */
   #expire(): number {
-    const moment = this.#moment();
-    const overdue = this.#book.leased().filter(({ lease }) => lease.deadlineMs <= moment.monotonicMs);
+    const instant = this.#instant();
+    const overdue = this.#table.leased().filter(({ lease }) => lease.deadlineMs <= instant.monotonicMs);
     for (const job of overdue) {
       const { worker, leaseMs, deadlineMs } = job.lease;
       const { id, attempts } = job;
       const { queue, name } = job.shape;
-      const lateMs = moment.monotonicMs - deadlineMs;
-      this.#book.emit({ kind: 'leaseExpired', ...eventFields(job), attempt: attempts, worker });
-      this.#book.endAttempt(job, 'leaseExpired', leaseExpiredError(worker, leaseMs, lateMs), 'backoff', moment);
-      this.#book.totals.leaseExpiries++;
+      const lateMs = instant.monotonicMs - deadlineMs;
+      this.#table.emit({ kind: 'leaseExpired', ...eventFields(job), attempt: attempts, worker });
+      this.#table.endAttempt(job, 'leaseExpired', leaseExpiredError(worker, leaseMs, lateMs), 'backoff', instant);
+      this.#table.totals.leaseExpiries++;
       const then = job.state === 'dead' ? 'dead' : 'scheduled';
-      this.expiries.push({ id, queue, name, worker, attempt: attempts, atMs: moment.wallMs, lateMs, then });
+      this.expiries.push({ id, queue, name, worker, attempt: attempts, atMs: instant.wallMs, lateMs, then });
     }
     this.expiries = this.expiries.slice(-STORE_LIMITS.leaseExpiriesKept);
     return overdue.length;
   }
 
-  #failInterruptedLeases(moment: Instant): RecoveryReport['leasesEnded'] {
+  #failInterruptedLeases(instant: Instant): RecoveryReport['leasesEnded'] {
     const ended = { retried: 0, dead: 0 };
-    for (const job of this.#book.leasedInOrder()) {
-      this.#book.endAttempt(job, 'processEnded', processEndedError(job.lease.worker), 'backoff', moment);
+    for (const job of this.#table.leasedInOrder()) {
+      this.#table.endAttempt(job, 'processEnded', processEndedError(job.lease.worker), 'backoff', instant);
       if (job.state === 'dead') ended.dead++;
       else ended.retried++;
     }
@@ -185,7 +185,7 @@ export class StoreRun {
    * check.
    */
   #nextDueMs(): number {
-    const { jobs, pauses } = this.#book;
+    const { jobs, pauses } = this.#table;
     const times = [
       ...jobs.filter(({ state }) => state === 'scheduled').map(({ runAtMs }) => runAtMs),
       ...jobs.map(({ expiresAtMs }) => expiresAtMs),
@@ -199,10 +199,10 @@ export class StoreRun {
   }
 
   #nextExpiryMs(): number {
-    return Math.min(Number.POSITIVE_INFINITY, ...this.#book.leased().map(({ lease }) => lease.deadlineMs));
+    return Math.min(Number.POSITIVE_INFINITY, ...this.#table.leased().map(({ lease }) => lease.deadlineMs));
   }
 
-  #moment(): Instant {
+  #instant(): Instant {
     return { wallMs: this.#clock.now(), monotonicMs: this.#clock.monotonicMs() };
   }
 }

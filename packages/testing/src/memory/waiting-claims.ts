@@ -6,7 +6,7 @@ export interface WaitingClaim {
   readonly request: CheckedClaim;
   /** Monotonic time. */
   readonly deadlineMs: number;
-  answer(jobs: LeasedJob[]): void;
+  resolve(jobs: LeasedJob[]): void;
 }
 
 /** Waiting claims, served in arrival order. */
@@ -55,6 +55,6 @@ export class WaitingClaims {
   #end(claim: WaitingClaim, jobs: LeasedJob[]): void {
     if (!this.#claims.includes(claim)) return;
     this.#claims = this.#claims.filter((other) => other !== claim);
-    claim.answer(jobs);
+    claim.resolve(jobs);
   }
 }

@@ -14,17 +14,17 @@ describe('checkedShape', () => {
   });
 
   it('reports the job index, the field and the problem', () => {
-    const refused = () => checkedShape({ ...SHAPE, maxAttempts: 0 }, 3);
-    expect(refused).toThrow(InvalidJobError);
-    expect(refused).toThrow(
+    const check = () => checkedShape({ ...SHAPE, maxAttempts: 0 }, 3);
+    expect(check).toThrow(InvalidJobError);
+    expect(check).toThrow(
       expect.objectContaining({ index: 3, field: 'maxAttempts', problem: expect.stringMatching(/^is 0/) }),
     );
   });
 
   it('lists the valid backoff options when given an unknown one', () => {
-    const refused = () => checkedShape({ ...SHAPE, backoff: { ...DEFAULT_BACKOFF, delay: 1000 } as Backoff }, 3);
+    const check = () => checkedShape({ ...SHAPE, backoff: { ...DEFAULT_BACKOFF, delay: 1000 } as Backoff }, 3);
     const problem = 'is unknown (expected one of kind, baseMs, maxMs, jitter, name)';
-    expect(refused).toThrow(expect.objectContaining({ index: 3, field: 'backoff.delay', problem }));
+    expect(check).toThrow(expect.objectContaining({ index: 3, field: 'backoff.delay', problem }));
   });
 
   const UNREADABLE = new Proxy({}, { get: () => expect.fail('was read') });
@@ -37,9 +37,9 @@ describe('checkedShape', () => {
     ...[Symbol(LONG), 10n ** 5000n, OF_LONG_CLASS, { constructor: { name: {} } }],
   ])('describes any invalid value briefly (%#)', (given) => {
     for (const field of ['priority', 'maxAttempts'] as const) {
-      const refused = () => checkedShape({ ...SHAPE, [field]: given }, 0);
+      const check = () => checkedShape({ ...SHAPE, [field]: given }, 0);
       const problem = expect.stringMatching(/^is .{6,90}, but must be an integer from/);
-      expect(refused).toThrow(expect.objectContaining({ name: 'InvalidJobError', field, problem }));
+      expect(check).toThrow(expect.objectContaining({ name: 'InvalidJobError', field, problem }));
     }
   });
 });

@@ -6,14 +6,14 @@ const JOB: NewJob = { queue: 'mail', name: 'send', payload: '{}' };
 
 describe('requestFingerprint', () => {
   it('matches the fingerprints of released versions', () => {
-    const whole: NewJob = {
+    const integer: NewJob = {
       ...{ ...JOB, priority: 3, maxAttempts: null, backoff: { kind: 'fixed', baseMs: 5 } },
       ...{ delayMs: 7, expiresInMs: 9000, timeoutMs: 11, headers: { b: '2', a: '1' } },
     };
     expect(requestFingerprint([JOB, { ...JOB, payload: Uint8Array.of(1, 2) }])).toMatchInlineSnapshot(
       `"9c8adc8971e865b953a681f7034a9fa2"`,
     );
-    expect(requestFingerprint([whole])).toMatchInlineSnapshot(`"4a1a055cfe4dcc75954f24bc01188cf3"`);
+    expect(requestFingerprint([integer])).toMatchInlineSnapshot(`"4a1a055cfe4dcc75954f24bc01188cf3"`);
   });
 
   it('ignores explicit defaults and header order', () => {

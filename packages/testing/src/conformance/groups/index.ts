@@ -1,4 +1,4 @@
-import type { TestGroup } from '../rules.js';
+import type { TestGroup } from '../fixture.js';
 import { operatorActionRules } from './actions/operator-actions.js';
 import { pausingRules } from './actions/pause.js';
 import { planningRules } from './actions/plans.js';

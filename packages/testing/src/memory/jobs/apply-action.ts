@@ -7,7 +7,7 @@ import type { MemoryJob } from './memory-job.js';
 export function applyToSelected(
   { jobs, next, changeMax }: SelectedJobs,
   wanted: JobAction,
-  act: (job: MemoryJob) => void,
+  action: (job: MemoryJob) => void,
 ): ActionOutcome {
   const skipped: Partial<Record<JobState | 'missing', number>> = {};
   const skip = (why: JobState | 'missing') => {
@@ -19,13 +19,13 @@ export function applyToSelected(
     else if (changeMax !== undefined && job.changeNumber > changeMax) skip(job.state);
     else if (LIFECYCLE[job.state][wanted.kind] === 'refused' || isAlreadyInQueue(job, wanted)) skip(job.state);
     else {
-      act(job);
+      action(job);
       done++;
     }
   }
   return { matched: jobs.length, done, skipped, ...(next === undefined ? {} : { next }) };
 }
 
-function isAlreadyInQueue({ shape }: MemoryJob, act: JobAction): boolean {
-  return act.kind === 'transfer' && shape.queue === act.queue;
+function isAlreadyInQueue({ shape }: MemoryJob, action: JobAction): boolean {
+  return action.kind === 'transfer' && shape.queue === action.queue;
 }

@@ -8,17 +8,17 @@ export function withNote(attempts: readonly Attempt[], { progress, lines, droppe
   return attempts
     .map((attempt, index) => {
       if (index !== last) return attempt;
-      const told = [...(attempt.lines ?? []), ...lines];
+      const allLines = [...(attempt.lines ?? []), ...lines];
       const dropped = (attempt.droppedLines ?? 0) + droppedLines;
       const shown = progress === undefined ? {} : { progress };
-      return { ...attempt, ...shown, lines: told, droppedLines: dropped };
+      return { ...attempt, ...shown, lines: allLines, droppedLines: dropped };
     })
     .toReversed()
-    .map((attempt) => keeping(attempt, allowance))
+    .map((attempt) => trimLines(attempt, allowance))
     .toReversed();
 }
 
-function keeping({ lines = [], droppedLines = 0, ...attempt }: Attempt, allowance: LineAllowance): Attempt {
+function trimLines({ lines = [], droppedLines = 0, ...attempt }: Attempt, allowance: LineAllowance): Attempt {
   const kept = allowance.take(lines);
   const dropped = droppedLines + lines.length - kept.length;
   return {

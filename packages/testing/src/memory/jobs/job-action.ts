@@ -16,8 +16,8 @@ export type Retried = Exclude<FailItem['then'], 'cancel'>;
 /** The action-specific fields to record in the job's history. */
 export function changesBy(
   { shape }: MemoryJob,
-  act: JobAction,
+  action: JobAction,
 ): Pick<OperatorAction, 'priority' | 'fromQueue' | 'toQueue'> {
-  if (act.kind === 'reprioritise') return { priority: act.priority };
-  return act.kind === 'transfer' ? { fromQueue: shape.queue, toQueue: act.queue } : {};
+  if (action.kind === 'reprioritise') return { priority: action.priority };
+  return action.kind === 'transfer' ? { fromQueue: shape.queue, toQueue: action.queue } : {};
 }

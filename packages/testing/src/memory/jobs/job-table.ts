@@ -52,7 +52,7 @@ export class JobTable {
   readonly #random: Random;
   retention: Retention;
   /** Receives every store event. */
-  emit: (happening: StoreEventData) => void = () => {};
+  emit: (event: StoreEventData) => void = () => {};
   changes = 0;
   #ends = 0;
   #lastNumber = 0;
@@ -87,27 +87,28 @@ export class JobTable {
     }
   }
 
-  claim(request: CheckedClaim, moment: Instant): LeasedJob[] {
+  claim(request: CheckedClaim, instant: Instant): LeasedJob[] {
     return this.jobs
       .filter(({ state, shape }) => state === 'ready' && request.queues.includes(shape.queue))
       .filter(({ shape }) => this.pauses.of(shape.queue) === undefined)
       .filter(({ shape }) => request.names === undefined || request.names.includes(shape.name))
       .sort(inOrder)
       .slice(0, request.limit)
-      .map((job) => this.#lease(job, request, moment));
+      .map((job) => this.#lease(job, request, instant));
   }
 
   /** Results reflect the state before the call, so an item that appears twice is `ok` both times. */
   ack(items: readonly AckItem[], { wallMs }: Instant): SettleResult[] {
-    const answers = items.map((item) => (this.#isRepeated(item) ? 'ok' : this.#settle(item, () => {})));
+    const isRepeat = ({ id, token }: LeaseRef) => this.find(id)?.completedBy === token;
+    const results = items.map((item) => (isRepeat(item) ? 'ok' : this.#settle(item, () => {})));
     for (const item of items) this.#settle(item, (job) => this.#complete(job, item, wallMs));
-    return answers;
+    return results;
   }
 
-  fail(ref: LeaseRef, error: JobError, then: FailItem['then'], moment: Instant): SettleResult {
+  fail(ref: LeaseRef, error: JobError, then: FailItem['then'], instant: Instant): SettleResult {
     return this.#settle(ref, (job) => {
-      if (then === 'cancel') this.#cancel(job, 'handler', moment.wallMs, error);
-      else this.endAttempt(job, 'failed', error, then, moment);
+      if (then === 'cancel') this.#cancel(job, 'handler', instant.wallMs, error);
+      else this.endAttempt(job, 'failed', error, then, instant);
     });
   }
 
@@ -159,21 +160,21 @@ export class JobTable {
   }
 
   /** Applies an operator action. The caller has checked that the job's state allows it. */
-  act(job: MemoryJob, act: JobAction, { actor, reason }: ActionOrigin, { wallMs }: Instant): void {
-    const { kind } = act;
+  act(job: MemoryJob, action: JobAction, { actor, reason }: ActionOrigin, { wallMs }: Instant): void {
+    const { kind } = action;
     if (kind === 'remove') {
       this.keys.free(job);
       this.emit({ kind: 'removed', ...eventFields(job) });
       this.jobs = this.jobs.filter((other) => other !== job);
       return;
     }
-    const changes = changesBy(job, act);
+    const changes = changesBy(job, action);
     job.acts.push({ act: kind, atMs: wallMs, actor, ...(reason === undefined ? {} : { reason }), ...changes });
     if (kind === 'redrive') this.emit({ kind: 'redriven', ...eventFields(job) });
     if (kind === 'redrive') this.#redrive(job, wallMs);
     else if (kind === 'runNow') this.#runNow(job, wallMs);
-    else if (kind === 'reprioritise') job.shape = { ...job.shape, priority: act.priority };
-    else if (kind === 'transfer') this.#transfer(job, act.queue);
+    else if (kind === 'reprioritise') job.shape = { ...job.shape, priority: action.priority };
+    else if (kind === 'transfer') this.#transfer(job, action.queue);
     else this.#cancel(job, 'operator', wallMs);
   }
 
@@ -186,8 +187,8 @@ export class JobTable {
   }
 
   /** Enqueues a copy of `origin`. */
-  clone(origin: MemoryJob, payload: Payload | undefined, { actor, reason }: ActionOrigin, moment: Instant): Enqueued {
-    const { wallMs } = moment;
+  clone(origin: MemoryJob, payload: Payload | undefined, { actor, reason }: ActionOrigin, instant: Instant): Enqueued {
+    const { wallMs } = instant;
     const job: MemoryJob = {
       ...this.#newJob({ ...origin.shape, ...origin.extras, payload: payload ?? origin.payload }, wallMs),
       clonedFrom: origin.id,
@@ -339,11 +340,6 @@ export class JobTable {
     this.totals.claimed++;
     const given = { id, token, queue, name, payload: copyOf(payload), priority, attempt };
     return { ...given, maxAttempts, enqueuedAtMs, leaseMs, ...named, ...structuredClone(extras) };
-  }
-
-  /** Whether this token already completed the job. */
-  #isRepeated({ id, token }: LeaseRef): boolean {
-    return this.find(id)?.completedBy === token;
   }
 
   #complete(job: LiveJob, { result, resultLost }: AckItem, atMs: number): void {

@@ -4,7 +4,7 @@ import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 interface Remembered {
   readonly fingerprint: string;
   readonly atMs: number;
-  readonly answer: readonly Enqueued[];
+  readonly result: readonly Enqueued[];
 }
 
 /** The results of enqueues with a request id, oldest first. */
@@ -19,18 +19,18 @@ export class RequestTable {
   once(id: string, fingerprint: string, wallMs: number, call: () => Enqueued[]): Enqueued[] {
     const known = this.#requests.get(id);
     if (known === undefined || wallMs >= known.atMs + LIMITS.requestKeptMs) {
-      const answer = call();
-      this.#remember(id, { fingerprint, atMs: wallMs, answer });
-      return answer;
+      const result = call();
+      this.#remember(id, { fingerprint, atMs: wallMs, result });
+      return result;
     }
     if (known.fingerprint !== fingerprint) throw new RequestMismatchError(id);
-    return [...known.answer];
+    return [...known.result];
   }
 
   #remember(id: string, request: Remembered): void {
     this.#forget(id);
     this.#requests.set(id, request);
-    this.#jobs += request.answer.length;
+    this.#jobs += request.result.length;
     for (const [oldest] of this.#requests) {
       if (this.#requests.size <= LIMITS.requestsKept && this.#jobs <= LIMITS.requestJobsKept) return;
       this.#forget(oldest);
@@ -38,7 +38,7 @@ export class RequestTable {
   }
 
   #forget(id: string): void {
-    this.#jobs -= this.#requests.get(id)?.answer.length ?? 0;
+    this.#jobs -= this.#requests.get(id)?.result.length ?? 0;
     this.#requests.delete(id);
   }
 }

@@ -24,9 +24,9 @@ export class ThroughputLog {
   read(nowMs: number): QueueThroughput {
     const step = Math.floor(nowMs / STEP_MS);
     const first = this.#endOf(step) - STEPS + 1;
-    const isAnew = step <= this.#last - STEPS;
+    const isReset = step <= this.#last - STEPS;
     const series = (what: Counter) =>
-      Array.from({ length: STEPS }, (_, index) => (isAnew ? 0 : (this.#counts.get(keyOf(what, first + index)) ?? 0)));
+      Array.from({ length: STEPS }, (_, index) => (isReset ? 0 : (this.#counts.get(keyOf(what, first + index)) ?? 0)));
     return {
       fromMs: first * STEP_MS,
       stepMs: STEP_MS,

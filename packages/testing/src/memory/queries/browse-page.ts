@@ -32,7 +32,7 @@ export function browsePage(
   const { id = '' } = filter;
   const named = jobs.find((job) => job.id === id);
   const found = findJobs(named ? [named] : jobs.filter((job) => job.id.startsWith(id)), filter, page, from.tag);
-  const isWhole = found.next === undefined && page.cursor === undefined;
+  const isComplete = found.next === undefined && page.cursor === undefined;
   const rows = found.jobs.map((job) => ({
     ...toRow(job, from.monotonicMs, from.retention),
     ...(page.withPayload ? { payload: copyOf(job.payload) } : {}),
@@ -40,7 +40,7 @@ export function browsePage(
   const candidates = jobs.filter((job) => matchesScope(job, filter)).length;
   const next = found.next === undefined ? {} : { next: found.next };
   if (isSearch(filter)) {
-    const total = { value: rows.length, relation: isWhole ? ('exact' as const) : ('atLeast' as const) };
+    const total = { value: rows.length, relation: isComplete ? ('exact' as const) : ('atLeast' as const) };
     const exhausted = found.next === undefined;
     return { rows, ...next, total, scan: { scanned: found.scanned, exhausted, ...(exhausted ? {} : { candidates }) } };
   }

@@ -3,20 +3,20 @@ import type { JobTable } from '../jobs/job-table.js';
 import type { MemoryJob } from '../jobs/memory-job.js';
 
 /** Summarizes every queue that has held a job or was paused, sorted by name. */
-export function queueSummaries(book: JobTable, wallMs: number): QueueSummary[] {
-  const names = [...new Set([...book.throughput.keys(), ...book.pauses.names])].sort((one, other) =>
+export function queueSummaries(table: JobTable, wallMs: number): QueueSummary[] {
+  const names = [...new Set([...table.throughput.keys(), ...table.pauses.names])].sort((one, other) =>
     one < other ? -1 : 1,
   );
   return names.map((name) => {
-    const jobs = book.jobs.filter(({ shape }) => shape.queue === name);
+    const jobs = table.jobs.filter(({ shape }) => shape.queue === name);
     const ready = jobs.filter(({ state }) => state === 'ready').map(({ runAtMs }) => runAtMs);
-    const paused = book.pauses.of(name);
+    const paused = table.pauses.of(name);
     return {
       name,
       counts: countsOf(jobs),
       retrying: jobs.filter(({ state, attempts }) => state === 'scheduled' && attempts > 0).length,
       ...(ready.length === 0 ? {} : { oldestReadyAtMs: Math.min(...ready) }),
-      throughput: book.throughputOf(name).read(wallMs),
+      throughput: table.throughputOf(name).read(wallMs),
       ...(paused === undefined ? {} : { paused }),
     };
   });

@@ -30,27 +30,27 @@ export interface SelectedJobs {
  * Resolves a selection. Ids keep their given order, a state selection is oldest first, and a planned batch is newest
  * first.
  */
-export function selectedJobs(book: JobTable, selection: Selection, tag: string): SelectedJobs {
+export function selectedJobs(table: JobTable, selection: Selection, tag: string): SelectedJobs {
   if ('ids' in selection) {
-    const jobs = [...new Set(selection.ids)].map((id) => book.find(id));
-    return selection.asOf === undefined ? { jobs } : { jobs, changeMax: changeAt(book, selection.asOf) };
+    const jobs = [...new Set(selection.ids)].map((id) => table.find(id));
+    return selection.asOf === undefined ? { jobs } : { jobs, changeMax: changeAt(table, selection.asOf) };
   }
-  if ('asOf' in selection) return plannedBatch(book, selection, tag);
-  return { jobs: book.jobs.filter((job) => jobMatches(job, selection.all)) };
+  if ('asOf' in selection) return plannedBatch(table, selection, tag);
+  return { jobs: table.jobs.filter((job) => jobMatches(job, selection.all)) };
 }
 
 /** Counts the jobs that an action would affect. `asOf` encodes the latest change number. */
-export function planOf(book: JobTable, planned: PlanRequest, scanMax = Number.POSITIVE_INFINITY): SelectionPlan {
-  const newest = 'ids' in planned ? [] : jobsWithId(book, planned.all).toReversed();
-  const looked = 'ids' in planned ? [...new Set(planned.ids)].map((id) => book.find(id)) : newest.slice(0, scanMax);
-  const jobs = 'ids' in planned ? looked : looked.filter((job) => job !== undefined && jobMatches(job, planned.all));
+export function planOf(table: JobTable, planned: PlanRequest, scanMax = Number.POSITIVE_INFINITY): SelectionPlan {
+  const newest = 'ids' in planned ? [] : jobsWithId(table, planned.all).toReversed();
+  const scanned = 'ids' in planned ? [...new Set(planned.ids)].map((id) => table.find(id)) : newest.slice(0, scanMax);
+  const jobs = 'ids' in planned ? scanned : scanned.filter((job) => job !== undefined && jobMatches(job, planned.all));
   const states = tally(jobs.map((job) => job?.state ?? ('missing' as const)));
   const known = jobs.filter((job) => job !== undefined);
   const queues = [...tally(known.map(({ shape }) => shape.queue))].map(([queue, count]) => ({ queue, count }));
-  const isWhole = 'ids' in planned || looked.length === newest.length;
+  const isComplete = 'ids' in planned || scanned.length === newest.length;
   return {
-    asOf: `change-${book.changes}`,
-    matched: { value: jobs.length, relation: isWhole ? 'exact' : 'atLeast' },
+    asOf: `change-${table.changes}`,
+    matched: { value: jobs.length, relation: isComplete ? 'exact' : 'atLeast' },
     states: Object.fromEntries(states) as Partial<Record<JobState | 'missing', number>>,
     queues: queues
       .sort((one, other) => other.count - one.count || (one.queue < other.queue ? -1 : 1))
@@ -59,9 +59,9 @@ export function planOf(book: JobTable, planned: PlanRequest, scanMax = Number.PO
   };
 }
 
-function plannedBatch(book: JobTable, { all, asOf, limit, cursor }: PlannedBatch, tag: string): SelectedJobs {
-  const change = changeAt(book, asOf);
-  const unchanged = jobsWithId(book, all).filter(({ changeNumber }) => changeNumber <= change);
+function plannedBatch(table: JobTable, { all, asOf, limit, cursor }: PlannedBatch, tag: string): SelectedJobs {
+  const change = changeAt(table, asOf);
+  const unchanged = jobsWithId(table, all).filter(({ changeNumber }) => changeNumber <= change);
   const page = { limit, scanMax: Number.POSITIVE_INFINITY, ...(cursor === undefined ? {} : { cursor }) };
   const { jobs, next } = findJobs(unchanged, all, page, tag);
   return { jobs, ...(next === undefined ? {} : { next }) };
@@ -72,9 +72,9 @@ function jobsWithId({ jobs }: JobTable, { id }: JobFilter): readonly MemoryJob[]
   return id !== undefined && COMPLETE_ID.test(id) ? jobs.filter((job) => job.id === id) : jobs;
 }
 
-function changeAt(book: JobTable, asOf: string): number {
+function changeAt(table: JobTable, asOf: string): number {
   const change = Number(asOf.match(AS_OF)?.[1] ?? Number.NaN);
-  if (!(change <= book.changes)) throw new InvalidArgumentError('selection.asOf', asOf, 'a value returned by plan()');
+  if (!(change <= table.changes)) throw new InvalidArgumentError('selection.asOf', asOf, 'a value returned by plan()');
   return change;
 }
 

@@ -1,17 +1,17 @@
 import { expect } from 'vitest';
+import type { TestGroup } from '../../fixture.js';
 import { JOB, present } from '../../fixture.js';
-import type { TestGroup } from '../../rules.js';
 
 export const enqueueRules: TestGroup = {
   async 'returns an id and state for each job, in input order'({ store }) {
-    const answers = await store.enqueue([
+    const results = await store.enqueue([
       { ...JOB, payload: 'a' },
       { ...JOB, payload: 'b', delayMs: 60_000 },
       { ...JOB, payload: 'c' },
     ]);
-    expect(answers.map(({ state }) => state)).toEqual(['ready', 'scheduled', 'ready']);
-    expect(new Set(answers.map(({ id }) => id)).size).toBe(3);
-    const payloads = await Promise.all(answers.map(async ({ id }) => (await store.job(id))?.payload));
+    expect(results.map(({ state }) => state)).toEqual(['ready', 'scheduled', 'ready']);
+    expect(new Set(results.map(({ id }) => id)).size).toBe(3);
+    const payloads = await Promise.all(results.map(async ({ id }) => (await store.job(id))?.payload));
     expect(payloads).toEqual(['a', 'b', 'c']);
   },
 
@@ -20,9 +20,9 @@ export const enqueueRules: TestGroup = {
     expect(await store.queues()).toEqual([]);
   },
 
-  async 'applies defaults'(bench) {
-    const [answer] = await bench.store.enqueue([{ queue: 'mail', name: 'send', payload: 'hello' }]);
-    const job = await bench.job(present(answer).id);
+  async 'applies defaults'(fixture) {
+    const [result] = await fixture.store.enqueue([{ queue: 'mail', name: 'send', payload: 'hello' }]);
+    const job = await fixture.job(present(result).id);
     expect(job).toMatchObject({
       queue: 'mail',
       name: 'send',
@@ -39,40 +39,40 @@ export const enqueueRules: TestGroup = {
     expect(job).not.toHaveProperty('lastError');
   },
 
-  async 'stores the given options'(bench) {
-    const job = await bench.job(await bench.add({ priority: 7, maxAttempts: 3 }));
+  async 'stores the given options'(fixture) {
+    const job = await fixture.job(await fixture.add({ priority: 7, maxAttempts: 3 }));
     expect(job).toMatchObject({ priority: 7, maxAttempts: 3 });
-    expect(await bench.job(await bench.add({ maxAttempts: null }))).toMatchObject({ maxAttempts: null });
+    expect(await fixture.job(await fixture.add({ maxAttempts: null }))).toMatchObject({ maxAttempts: null });
   },
 
-  async 'schedules by delayMs, rounded up, or by runAtMs'(bench) {
-    const first = await bench.job(await bench.add({ delayMs: 60_000.2 }));
+  async 'schedules by delayMs, rounded up, or by runAtMs'(fixture) {
+    const first = await fixture.job(await fixture.add({ delayMs: 60_000.2 }));
     expect(first.state).toBe('scheduled');
     expect(first.runAtMs).toBe(first.enqueuedAtMs + 60_001);
     const runAtMs = first.enqueuedAtMs + 90_000;
-    const [second] = await bench.enqueue({ runAtMs });
+    const [second] = await fixture.enqueue({ runAtMs });
     expect(present(second).state).toBe('scheduled');
-    expect((await bench.job(present(second).id)).runAtMs).toBe(runAtMs);
+    expect((await fixture.job(present(second).id)).runAtMs).toBe(runAtMs);
   },
 
-  async 'treats a time in the past as now'(bench) {
-    const [answer] = await bench.enqueue({ runAtMs: 0 });
-    expect(present(answer).state).toBe('ready');
-    const job = await bench.job(present(answer).id);
+  async 'treats a time in the past as now'(fixture) {
+    const [result] = await fixture.enqueue({ runAtMs: 0 });
+    expect(present(result).state).toBe('ready');
+    const job = await fixture.job(present(result).id);
     expect(job.runAtMs).toBe(job.enqueuedAtMs);
-    expect((await bench.enqueue({ delayMs: 0 }))[0]?.state).toBe('ready');
+    expect((await fixture.enqueue({ delayMs: 0 }))[0]?.state).toBe('ready');
   },
 
-  async 'accepts up to enqueueJobsMax jobs in one call'(bench) {
-    const { enqueueJobsMax } = bench.store.capabilities;
-    const answers = await bench.enqueue(...Array.from({ length: enqueueJobsMax }, () => ({})));
-    expect(new Set(answers.map(({ id }) => id)).size).toBe(enqueueJobsMax);
-    const [queue] = await bench.store.queues();
+  async 'accepts up to enqueueJobsMax jobs in one call'(fixture) {
+    const { enqueueJobsMax } = fixture.store.capabilities;
+    const results = await fixture.enqueue(...Array.from({ length: enqueueJobsMax }, () => ({})));
+    expect(new Set(results.map(({ id }) => id)).size).toBe(enqueueJobsMax);
+    const [queue] = await fixture.store.queues();
     expect(queue?.counts.ready).toBe(enqueueJobsMax);
   },
 
-  async 'issues unique ids to concurrent calls'(bench) {
-    const answers = await Promise.all(Array.from({ length: 100 }, () => bench.enqueue({}, {})));
-    expect(new Set(answers.flat().map(({ id }) => id)).size).toBe(200);
+  async 'issues unique ids to concurrent calls'(fixture) {
+    const results = await Promise.all(Array.from({ length: 100 }, () => fixture.enqueue({}, {})));
+    expect(new Set(results.flat().map(({ id }) => id)).size).toBe(200);
   },
 };

@@ -1,44 +1,44 @@
 import { expect } from 'vitest';
-import type { TestGroup } from '../../rules.js';
+import type { TestGroup } from '../../fixture.js';
 
 export const jobExpiryRules: TestGroup = {
-  async 'automatically cancels a job that has not started in time'(bench) {
-    const id = await bench.add({ expiresInMs: 500.5 });
-    const before = await bench.job(id);
+  async 'automatically cancels a job that has not started in time'(fixture) {
+    const id = await fixture.add({ expiresInMs: 500.5 });
+    const before = await fixture.job(id);
     expect(before.expiresAtMs).toBe(before.enqueuedAtMs + 501);
-    await bench.time.advance(501);
-    await bench.eventually(async () => expect(await bench.state(id)).toBe('cancelled'));
-    const job = await bench.job(id);
+    await fixture.time.advance(501);
+    await fixture.eventually(async () => expect(await fixture.state(id)).toBe('cancelled'));
+    const job = await fixture.job(id);
     expect(job).toMatchObject({ cancelCause: 'expired', attempts: 0, acts: [] });
     expect(job).not.toHaveProperty('expiresAtMs');
-    expect(await bench.claim()).toEqual([]);
+    expect(await fixture.claim()).toEqual([]);
   },
 
-  async 'lets a job be claimed until its deadline'(bench) {
-    const id = await bench.add({ expiresInMs: 1000 });
-    await bench.time.advance(1000 - bench.time.graceMs);
-    expect((await bench.claimOne()).id).toBe(id);
+  async 'lets a job be claimed until its deadline'(fixture) {
+    const id = await fixture.add({ expiresInMs: 1000 });
+    await fixture.time.advance(1000 - fixture.time.graceMs);
+    expect((await fixture.claimOne()).id).toBe(id);
   },
 
-  async 'applies only to the first attempt'(bench) {
-    const job = await bench.leased({ expiresInMs: 500 });
-    expect(await bench.job(job.id)).not.toHaveProperty('expiresAtMs');
-    await bench.release(job, 600);
-    await bench.time.advance(1000);
-    await bench.eventually(async () => expect(await bench.state(job.id)).toBe('ready'));
-    expect((await bench.claimOne()).id).toBe(job.id);
+  async 'applies only to the first attempt'(fixture) {
+    const job = await fixture.leased({ expiresInMs: 500 });
+    expect(await fixture.job(job.id)).not.toHaveProperty('expiresAtMs');
+    await fixture.release(job, 600);
+    await fixture.time.advance(1000);
+    await fixture.eventually(async () => expect(await fixture.state(job.id)).toBe('ready'));
+    expect((await fixture.claimOne()).id).toBe(job.id);
   },
 
-  async 'can cancel a scheduled job before it is due'(bench) {
-    const { enqueuedAtMs } = await bench.job(await bench.add());
-    const id = await bench.add({ runAtMs: enqueuedAtMs + 60_000, expiresInMs: 500 });
-    await bench.time.advance(500);
-    await bench.eventually(async () => expect(await bench.state(id)).toBe('cancelled'));
+  async 'can cancel a scheduled job before it is due'(fixture) {
+    const { enqueuedAtMs } = await fixture.job(await fixture.add());
+    const id = await fixture.add({ runAtMs: enqueuedAtMs + 60_000, expiresInMs: 500 });
+    await fixture.time.advance(500);
+    await fixture.eventually(async () => expect(await fixture.state(id)).toBe('cancelled'));
   },
 
-  async 'is not copied to a clone'(bench) {
-    const id = await bench.add({ expiresInMs: 60_000 });
-    const cloned = await bench.store.clone(id, { actor: 'olga' });
-    expect(await bench.job(cloned?.id ?? '')).not.toHaveProperty('expiresAtMs');
+  async 'is not copied to a clone'(fixture) {
+    const id = await fixture.add({ expiresInMs: 60_000 });
+    const cloned = await fixture.store.clone(id, { actor: 'olga' });
+    expect(await fixture.job(cloned?.id ?? '')).not.toHaveProperty('expiresAtMs');
   },
 };

@@ -1,8 +1,8 @@
 import { InvalidArgumentError, RequestMismatchError } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { expect } from 'vitest';
+import type { TestGroup } from '../../fixture.js';
 import { JOB, untyped } from '../../fixture.js';
-import type { TestGroup } from '../../rules.js';
 
 const JOBS = [
   { ...JOB, payload: 'a' },
@@ -17,30 +17,30 @@ export const requestRules: TestGroup = {
     expect((await store.browse({}, { limit: 10 })).rows).toHaveLength(2);
   },
 
-  async 'concurrent repeats return the same result'(bench) {
-    const { store } = bench;
+  async 'concurrent repeats return the same result'(fixture) {
+    const { store } = fixture;
     const again = () => store.enqueue(JOBS, { requestId: 'one' });
-    const [plain, first, ...others] = await Promise.all([bench.enqueue({}), again(), again(), again()]);
+    const [plain, first, ...others] = await Promise.all([fixture.enqueue({}), again(), again(), again()]);
     for (const other of others) expect(other).toEqual(first);
     expect(first).not.toContainEqual(plain[0]);
     expect((await store.browse({}, { limit: 10 })).rows).toHaveLength(3);
   },
 
-  async 'a repeat returns the original result even after the jobs are completed or removed'(bench) {
-    const first = await bench.store.enqueue([JOB], { requestId: 'one' });
-    await bench.ack(await bench.claimOne());
-    expect(await bench.store.enqueue([JOB], { requestId: 'one' })).toEqual(first);
-    await bench.store.remove({ ids: first.map(({ id }) => id) }, { actor: 'olga' });
-    expect(await bench.store.enqueue([JOB], { requestId: 'one' })).toEqual(first);
-    expect((await bench.store.browse({}, { limit: 10 })).rows).toEqual([]);
+  async 'a repeat returns the original result even after the jobs are completed or removed'(fixture) {
+    const first = await fixture.store.enqueue([JOB], { requestId: 'one' });
+    await fixture.ack(await fixture.claimOne());
+    expect(await fixture.store.enqueue([JOB], { requestId: 'one' })).toEqual(first);
+    await fixture.store.remove({ ids: first.map(({ id }) => id) }, { actor: 'olga' });
+    expect(await fixture.store.enqueue([JOB], { requestId: 'one' })).toEqual(first);
+    expect((await fixture.store.browse({}, { limit: 10 })).rows).toEqual([]);
   },
 
   async 'reusing an id for different jobs is rejected and stores nothing'({ store }) {
     const first = await store.enqueue(JOBS, { requestId: 'one' });
     for (const others of [[JOBS[0]], [...JOBS, JOB], [{ ...JOBS[0], payload: 'c' }, JOBS[1]], JOBS.toReversed()]) {
-      const refused = store.enqueue(untyped(others), { requestId: 'one' });
-      await expect(refused).rejects.toThrow(RequestMismatchError);
-      await expect(refused).rejects.toMatchObject({
+      const rejected = store.enqueue(untyped(others), { requestId: 'one' });
+      await expect(rejected).rejects.toThrow(RequestMismatchError);
+      await expect(rejected).rejects.toMatchObject({
         code: 'REQUEST_MISMATCH',
         outcome: 'rejected',
         requestId: 'one',
@@ -68,9 +68,9 @@ export const requestRules: TestGroup = {
     const long = 'i'.repeat(STORE_LIMITS.requestIdBytesMax);
     expect(await store.enqueue([JOB], { requestId: long })).toHaveLength(1);
     for (const requestId of ['', `${long}i`, '\ud800', 7, null]) {
-      const refused = store.enqueue([JOB], { requestId: untyped(requestId) });
-      await expect(refused).rejects.toThrow(InvalidArgumentError);
-      await expect(refused).rejects.toMatchObject({ argument: 'enqueue.requestId' });
+      const rejected = store.enqueue([JOB], { requestId: untyped(requestId) });
+      await expect(rejected).rejects.toThrow(InvalidArgumentError);
+      await expect(rejected).rejects.toMatchObject({ argument: 'enqueue.requestId' });
     }
     expect((await store.browse({}, { limit: 10 })).rows).toHaveLength(1);
   },
@@ -80,24 +80,24 @@ export const requestRules: TestGroup = {
     expect(await store.enqueue([JOB], { requestId: 'one' })).toHaveLength(1);
   },
 
-  async 'an id can be reused after a day'(bench) {
-    const { clock } = bench;
-    const [first] = await bench.store.enqueue([JOB], { requestId: 'one' });
+  async 'an id can be reused after a day'(fixture) {
+    const { clock } = fixture;
+    const [first] = await fixture.store.enqueue([JOB], { requestId: 'one' });
     clock.setWall(STORE_LIMITS.requestKeptMs - 1);
-    expect(await bench.store.enqueue([JOB], { requestId: 'one' })).toEqual([first]);
+    expect(await fixture.store.enqueue([JOB], { requestId: 'one' })).toEqual([first]);
     clock.setWall(1);
-    const [second] = await bench.store.enqueue([{ ...JOB, payload: 'new' }], { requestId: 'one' });
+    const [second] = await fixture.store.enqueue([{ ...JOB, payload: 'new' }], { requestId: 'one' });
     expect(second).not.toEqual(first);
-    expect(await bench.store.enqueue([{ ...JOB, payload: 'new' }], { requestId: 'one' })).toEqual([second]);
+    expect(await fixture.store.enqueue([{ ...JOB, payload: 'new' }], { requestId: 'one' })).toEqual([second]);
   },
 
-  async 'a repeat is recognized after a crash or a clean restart'(bench) {
-    const first = await bench.store.enqueue(JOBS, { requestId: 'one' });
-    await bench.reopen('killed');
-    expect(await bench.store.enqueue(JOBS, { requestId: 'one' })).toEqual(first);
-    await bench.reopen('closed');
-    expect(await bench.store.enqueue(JOBS, { requestId: 'one' })).toEqual(first);
-    await expect(bench.store.enqueue([JOB], { requestId: 'one' })).rejects.toThrow(RequestMismatchError);
-    expect((await bench.store.browse({}, { limit: 10 })).rows).toHaveLength(2);
+  async 'a repeat is recognized after a crash or a clean restart'(fixture) {
+    const first = await fixture.store.enqueue(JOBS, { requestId: 'one' });
+    await fixture.reopen('killed');
+    expect(await fixture.store.enqueue(JOBS, { requestId: 'one' })).toEqual(first);
+    await fixture.reopen('closed');
+    expect(await fixture.store.enqueue(JOBS, { requestId: 'one' })).toEqual(first);
+    await expect(fixture.store.enqueue([JOB], { requestId: 'one' })).rejects.toThrow(RequestMismatchError);
+    expect((await fixture.store.browse({}, { limit: 10 })).rows).toHaveLength(2);
   },
 };

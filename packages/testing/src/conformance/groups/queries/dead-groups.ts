@@ -1,8 +1,8 @@
 import { CursorInvalidError, type DeadGroupFilter, type JobError } from '@holdfast/contract';
 import { errorKind } from '@holdfast/contract/rules';
 import { expect } from 'vitest';
+import type { TestGroup } from '../../fixture.js';
 import { type Fixture, present } from '../../fixture.js';
-import type { TestGroup } from '../../rules.js';
 
 const FULL: JobError = {
   class: 'TypeError',
@@ -13,24 +13,24 @@ const FULL_TOO: JobError = { ...FULL, message: 'mailbox 12 is full' };
 const GONE: JobError = { class: 'RangeError', message: '' };
 const BY = { actor: 'olga' };
 
-async function dead(bench: Fixture, error: JobError, queue = 'mail', name = 'send'): Promise<string> {
-  const leased = await bench.leased({ queue, name });
-  await bench.fail(leased, 'dead', error);
+async function dead(fixture: Fixture, error: JobError, queue = 'mail', name = 'send'): Promise<string> {
+  const leased = await fixture.leased({ queue, name });
+  await fixture.fail(leased, 'dead', error);
   return leased.id;
 }
 
-async function groups(bench: Fixture, filter: DeadGroupFilter = {}, limit = 50, cursor?: string) {
-  const list = bench.store.deadGroups?.bind(bench.store) ?? bench.skip('does not support deadGroups');
+async function groups(fixture: Fixture, filter: DeadGroupFilter = {}, limit = 50, cursor?: string) {
+  const list = fixture.store.deadGroups?.bind(fixture.store) ?? fixture.skip('does not support deadGroups');
   return list(filter, { limit, ...(cursor === undefined ? {} : { cursor }) });
 }
 
 export const deadGroupRules: TestGroup = {
-  async 'groups dead jobs by cause'(bench) {
-    expect(await groups(bench)).toEqual({ groups: [], total: { value: 0, relation: 'exact' } });
-    const first = await dead(bench, FULL);
-    const gone = await dead(bench, GONE);
-    const second = await dead(bench, FULL_TOO, 'print', 'bounce');
-    const page = await groups(bench);
+  async 'groups dead jobs by cause'(fixture) {
+    expect(await groups(fixture)).toEqual({ groups: [], total: { value: 0, relation: 'exact' } });
+    const first = await dead(fixture, FULL);
+    const gone = await dead(fixture, GONE);
+    const second = await dead(fixture, FULL_TOO, 'print', 'bounce');
+    const page = await groups(fixture);
     expect(page.total).toEqual({ value: 2, relation: 'exact' });
     expect(page.groups).toMatchObject([
       {
@@ -39,8 +39,8 @@ export const deadGroupRules: TestGroup = {
         frame: 'send src/mail.js',
         count: 2,
         samples: [second, first],
-        firstDeadAtMs: (await bench.job(first)).updatedAtMs,
-        lastDeadAtMs: (await bench.job(second)).updatedAtMs,
+        firstDeadAtMs: (await fixture.job(first)).updatedAtMs,
+        lastDeadAtMs: (await fixture.job(second)).updatedAtMs,
       },
       { ...errorKind(GONE), count: 1, samples: [gone] },
     ]);
@@ -58,26 +58,26 @@ export const deadGroupRules: TestGroup = {
     );
   },
 
-  async 'separates errors by status code'(bench) {
-    const unavailable = await dead(bench, { class: 'Error', message: 'HTTP 503 for order 1' });
+  async 'separates errors by status code'(fixture) {
+    const unavailable = await dead(fixture, { class: 'Error', message: 'HTTP 503 for order 1' });
     const notFound = { class: 'Error', message: 'HTTP 404 for order 2' };
-    await dead(bench, notFound);
-    await dead(bench, notFound);
-    const found = (await groups(bench)).groups;
+    await dead(fixture, notFound);
+    await dead(fixture, notFound);
+    const found = (await groups(fixture)).groups;
     expect(found).toMatchObject([
       { message: 'HTTP 404 for order <number>', count: 2 },
       { message: 'HTTP 503 for order <number>', count: 1 },
     ]);
-    const { rows } = await bench.store.browse({ errorFingerprint: present(found[1]).fingerprint }, { limit: 50 });
+    const { rows } = await fixture.store.browse({ errorFingerprint: present(found[1]).fingerprint }, { limit: 50 });
     expect(rows.map(({ id }) => id)).toEqual([unavailable]);
   },
 
-  async 'filters groups by queue, name, class and text'(bench) {
-    await dead(bench, FULL);
-    await dead(bench, FULL, 'print', 'bounce');
-    await dead(bench, GONE);
+  async 'filters groups by queue, name, class and text'(fixture) {
+    await dead(fixture, FULL);
+    await dead(fixture, FULL, 'print', 'bounce');
+    await dead(fixture, GONE);
     const counts = async (filter: DeadGroupFilter) =>
-      (await groups(bench, filter)).groups.map(({ errorClass, count }) => [errorClass, count]).sort();
+      (await groups(fixture, filter)).groups.map(({ errorClass, count }) => [errorClass, count]).sort();
     expect(await counts({ queue: 'print' })).toEqual([['TypeError', 1]]);
     expect(await counts({ name: 'send' })).toEqual([
       ['RangeError', 1],
@@ -88,14 +88,14 @@ export const deadGroupRules: TestGroup = {
     expect(await counts({ text: 'nothing' })).toEqual([]);
   },
 
-  async 'finds new groups regardless of their size'(bench) {
-    await dead(bench, FULL);
-    await dead(bench, FULL, 'print');
-    await bench.time.advance(1000);
-    const gone = await bench.job(await dead(bench, GONE));
-    await dead(bench, FULL_TOO, 'print');
+  async 'finds new groups regardless of their size'(fixture) {
+    await dead(fixture, FULL);
+    await dead(fixture, FULL, 'print');
+    await fixture.time.advance(1000);
+    const gone = await fixture.job(await dead(fixture, GONE));
+    await dead(fixture, FULL_TOO, 'print');
     const since = async (firstDeadFromMs: number, more: DeadGroupFilter = {}) => {
-      const page = await groups(bench, { firstDeadFromMs, ...more }, 1);
+      const page = await groups(fixture, { firstDeadFromMs, ...more }, 1);
       return [page.groups.map(({ errorClass }) => errorClass), page.total.value];
     };
     expect(await since(0)).toEqual([['TypeError'], 2]);
@@ -104,35 +104,35 @@ export const deadGroupRules: TestGroup = {
     expect(await since(gone.updatedAtMs + 60_000)).toEqual([[], 0]);
   },
 
-  async 'lists and counts the jobs of a group'(bench) {
-    const ids = [await dead(bench, FULL), await dead(bench, FULL_TOO)];
-    await dead(bench, GONE);
-    await groups(bench);
+  async 'lists and counts the jobs of a group'(fixture) {
+    const ids = [await dead(fixture, FULL), await dead(fixture, FULL_TOO)];
+    await dead(fixture, GONE);
+    await groups(fixture);
     const { fingerprint } = errorKind(FULL);
-    const page = await bench.store.browse({ errorFingerprint: fingerprint }, { limit: 50 });
+    const page = await fixture.store.browse({ errorFingerprint: fingerprint }, { limit: 50 });
     expect(page.rows.map(({ id }) => id)).toEqual(ids.toReversed());
     expect(page.total).toEqual({ value: 2, relation: 'exact' });
-    expect((await bench.store.browse({ errorFingerprint: '1-0' }, { limit: 5 })).rows).toEqual([]);
+    expect((await fixture.store.browse({ errorFingerprint: '1-0' }, { limit: 5 })).rows).toEqual([]);
   },
 
-  async 'drops redriven and removed jobs, and counts jobs that die again'(bench) {
-    const [one, two] = [await dead(bench, FULL), await dead(bench, FULL)];
-    await groups(bench);
-    await bench.store.redrive({ ids: [one] }, BY);
-    expect((await groups(bench)).groups).toMatchObject([{ count: 1, samples: [two] }]);
-    await bench.store.remove({ ids: [two] }, BY);
-    expect((await groups(bench)).groups).toEqual([]);
-    await bench.fail(await bench.claimOne(), 'dead', GONE);
-    expect((await groups(bench)).groups).toMatchObject([{ errorClass: 'RangeError', count: 1, samples: [one] }]);
+  async 'drops redriven and removed jobs, and counts jobs that die again'(fixture) {
+    const [one, two] = [await dead(fixture, FULL), await dead(fixture, FULL)];
+    await groups(fixture);
+    await fixture.store.redrive({ ids: [one] }, BY);
+    expect((await groups(fixture)).groups).toMatchObject([{ count: 1, samples: [two] }]);
+    await fixture.store.remove({ ids: [two] }, BY);
+    expect((await groups(fixture)).groups).toEqual([]);
+    await fixture.fail(await fixture.claimOne(), 'dead', GONE);
+    expect((await groups(fixture)).groups).toMatchObject([{ errorClass: 'RangeError', count: 1, samples: [one] }]);
   },
 
-  async 'returns each group on exactly one page'(bench) {
+  async 'returns each group on exactly one page'(fixture) {
     for (let n = 0; n < 5; n++)
-      for (let times = 0; times <= n % 2; times++) await dead(bench, { ...GONE, class: `E${n}` });
+      for (let times = 0; times <= n % 2; times++) await dead(fixture, { ...GONE, class: `E${n}` });
     const seen: string[] = [];
     let cursor: string | undefined;
     do {
-      const page = await groups(bench, {}, 2, cursor);
+      const page = await groups(fixture, {}, 2, cursor);
       seen.push(...page.groups.map(({ errorClass, count }) => `${errorClass} ${count}`));
       cursor = page.next;
     } while (cursor !== undefined);
@@ -140,31 +140,32 @@ export const deadGroupRules: TestGroup = {
     expect(seen.slice(0, 2).toSorted()).toEqual(['E1 2', 'E3 2']);
   },
 
-  async 'continues from a cursor whose group no longer exists'(bench) {
-    for (let n = 0; n < 3; n++) for (let times = 0; times <= n; times++) await dead(bench, { ...GONE, class: `E${n}` });
-    const first = await groups(bench, {}, 2);
+  async 'continues from a cursor whose group no longer exists'(fixture) {
+    for (let n = 0; n < 3; n++)
+      for (let times = 0; times <= n; times++) await dead(fixture, { ...GONE, class: `E${n}` });
+    const first = await groups(fixture, {}, 2);
     expect(first.groups.map(({ errorClass }) => errorClass)).toEqual(['E2', 'E1']);
-    await bench.store.remove({ ids: present(first.groups[1]).samples }, BY);
-    const second = await groups(bench, {}, 2, present(first.next));
+    await fixture.store.remove({ ids: present(first.groups[1]).samples }, BY);
+    const second = await groups(fixture, {}, 2, present(first.next));
     expect(second.groups.map(({ errorClass }) => errorClass)).toEqual(['E0']);
     expect(second.next).toBeUndefined();
   },
 
-  async 'rejects an invalid cursor'(bench) {
+  async 'rejects an invalid cursor'(fixture) {
     for (const cursor of ['', 'x', '-1', '1', '1.', '.1', '%', "' or 1=1 --", '\u0000', 'x'.repeat(10_000)]) {
-      await expect(groups(bench, {}, 1, cursor), cursor.slice(0, 9)).rejects.toThrow(CursorInvalidError);
+      await expect(groups(fixture, {}, 1, cursor), cursor.slice(0, 9)).rejects.toThrow(CursorInvalidError);
     }
   },
 
-  async 'keeps the groups across a restart'(bench) {
-    const one = await dead(bench, FULL);
-    await dead(bench, FULL_TOO);
-    await dead(bench, GONE, 'keeps two');
-    await groups(bench);
-    await bench.store.redrive({ ids: [one] }, BY);
+  async 'keeps the groups across a restart'(fixture) {
+    const one = await dead(fixture, FULL);
+    await dead(fixture, FULL_TOO);
+    await dead(fixture, GONE, 'keeps two');
+    await groups(fixture);
+    await fixture.store.redrive({ ids: [one] }, BY);
     for (const how of ['closed', 'killed'] as const) {
-      await bench.reopen(how);
-      expect((await groups(bench)).groups.map(({ errorClass, count }) => [errorClass, count]).sort()).toEqual([
+      await fixture.reopen(how);
+      expect((await groups(fixture)).groups.map(({ errorClass, count }) => [errorClass, count]).sort()).toEqual([
         ['RangeError', 1],
         ['TypeError', 1],
       ]);

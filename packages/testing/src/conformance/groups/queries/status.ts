@@ -1,17 +1,17 @@
 import { JOB_STATES } from '@holdfast/contract';
 import { expect } from 'vitest';
+import type { TestGroup } from '../../fixture.js';
 import { type Fixture, present } from '../../fixture.js';
-import type { TestGroup } from '../../rules.js';
 
 /** Fills two queues with jobs in a variety of states. */
-async function variousJobs(bench: Fixture): Promise<void> {
+async function variousJobs(fixture: Fixture): Promise<void> {
   for (const queue of ['print', 'mail']) {
-    await bench.dead({ queue });
-    await bench.ack(await bench.leased({ queue }));
-    await bench.fail(await bench.leased({ queue }), 60_000);
-    await bench.leased({ queue }, { leaseMs: 60_000 });
-    await bench.release(await bench.leased({ queue }), 60_000);
-    await bench.enqueue({ queue }, { queue }, { queue, delayMs: 60_000 });
+    await fixture.dead({ queue });
+    await fixture.ack(await fixture.leased({ queue }));
+    await fixture.fail(await fixture.leased({ queue }), 60_000);
+    await fixture.leased({ queue }, { leaseMs: 60_000 });
+    await fixture.release(await fixture.leased({ queue }), 60_000);
+    await fixture.enqueue({ queue }, { queue }, { queue, delayMs: 60_000 });
   }
 }
 
@@ -26,17 +26,17 @@ export const statusRules: TestGroup = {
     }
   },
 
-  async 'queues are sorted by name'(bench) {
-    await bench.enqueue({ queue: 'b' }, { queue: 'B' }, { queue: 'a' }, { queue: 'ä' }, { queue: 'b' });
-    expect((await bench.store.queues()).map(({ name }) => name)).toEqual(['B', 'a', 'b', 'ä']);
+  async 'queues are sorted by name'(fixture) {
+    await fixture.enqueue({ queue: 'b' }, { queue: 'B' }, { queue: 'a' }, { queue: 'ä' }, { queue: 'b' });
+    expect((await fixture.store.queues()).map(({ name }) => name)).toEqual(['B', 'a', 'b', 'ä']);
   },
 
-  async 'queues returns the requested queues once each, as in the full list'(bench) {
-    await variousJobs(bench);
-    await bench.store.pause('quiet', { actor: 'olga' });
+  async 'queues returns the requested queues once each, as in the full list'(fixture) {
+    await variousJobs(fixture);
+    await fixture.store.pause('quiet', { actor: 'olga' });
     // Sum the throughput, because a new interval may start between two reads.
     const shown = async (names?: readonly string[]) =>
-      (await bench.store.queues(names)).map(({ throughput, ...queue }) => ({
+      (await fixture.store.queues(names)).map(({ throughput, ...queue }) => ({
         ...queue,
         enqueued: sum(throughput.enqueued),
       }));
@@ -48,10 +48,10 @@ export const statusRules: TestGroup = {
     expect(await shown([])).toEqual([]);
   },
 
-  async 'queue counts agree with the listed jobs'(bench) {
-    await variousJobs(bench);
-    const { rows } = await bench.store.browse({}, { limit: 200 });
-    const queues = await bench.store.queues();
+  async 'queue counts agree with the listed jobs'(fixture) {
+    await variousJobs(fixture);
+    const { rows } = await fixture.store.browse({}, { limit: 200 });
+    const queues = await fixture.store.queues();
     expect(queues.map(({ name }) => name)).toEqual(['mail', 'print']);
     for (const { name, counts, retrying } of queues) {
       const jobs = rows.filter(({ queue }) => queue === name);
@@ -62,23 +62,23 @@ export const statusRules: TestGroup = {
     }
   },
 
-  async 'a queue stays listed when all its jobs are finished'(bench) {
-    await bench.ack(await bench.leased());
-    expect(await bench.store.queues()).toMatchObject([{ name: 'mail', counts: { ready: 0, completed: 1 } }]);
+  async 'a queue stays listed when all its jobs are finished'(fixture) {
+    await fixture.ack(await fixture.leased());
+    expect(await fixture.store.queues()).toMatchObject([{ name: 'mail', counts: { ready: 0, completed: 1 } }]);
   },
 
-  async 'oldestReadyAtMs is the due time of the longest-waiting ready job'(bench) {
-    const first = await bench.job(await bench.add({ priority: 9 }));
-    await bench.time.advance(100);
-    await bench.enqueue({}, { delayMs: 60_000 });
-    expect((await bench.store.queues())[0]?.oldestReadyAtMs).toBe(first.runAtMs);
-    for (const job of await bench.claim()) await bench.ack(job);
-    expect((await bench.store.queues())[0]).not.toHaveProperty('oldestReadyAtMs');
+  async 'oldestReadyAtMs is the due time of the longest-waiting ready job'(fixture) {
+    const first = await fixture.job(await fixture.add({ priority: 9 }));
+    await fixture.time.advance(100);
+    await fixture.enqueue({}, { delayMs: 60_000 });
+    expect((await fixture.store.queues())[0]?.oldestReadyAtMs).toBe(first.runAtMs);
+    for (const job of await fixture.claim()) await fixture.ack(job);
+    expect((await fixture.store.queues())[0]).not.toHaveProperty('oldestReadyAtMs');
   },
 
-  async 'throughput counts enqueued, completed and failed jobs'(bench) {
-    await variousJobs(bench);
-    for (const { throughput } of await bench.store.queues()) {
+  async 'throughput counts enqueued, completed and failed jobs'(fixture) {
+    await variousJobs(fixture);
+    for (const { throughput } of await fixture.store.queues()) {
       const { fromMs, stepMs, enqueued, completed, failed } = throughput;
       expect(stepMs).toBeGreaterThan(0);
       expect(Number.isInteger(fromMs / stepMs)).toBe(true);
@@ -88,9 +88,9 @@ export const statusRules: TestGroup = {
     }
   },
 
-  async 'metrics report totals since the store was opened'(bench) {
-    await variousJobs(bench);
-    const { totals, ...metrics } = await bench.store.metrics();
+  async 'metrics report totals since the store was opened'(fixture) {
+    await variousJobs(fixture);
+    const { totals, ...metrics } = await fixture.store.metrics();
     expect(totals).toMatchObject({ enqueued: 16, claimed: 10, completed: 2, failed: 4, dead: 2, leaseExpiries: 0 });
     expect(metrics.stepMs).toBeGreaterThan(0);
     expect(metrics.engineStallMsMax).toBeGreaterThanOrEqual(0);
@@ -112,16 +112,16 @@ export const statusRules: TestGroup = {
     expect(store.health()).toEqual({ status: 'open', reopened: 0 });
   },
 
-  async 'modifying a result does not change the store'(bench) {
-    const [answer] = await bench.enqueue({ payload: Uint8Array.of(1, 2, 3) });
-    const { id } = present(answer);
-    const detail = await bench.job(id);
+  async 'modifying a result does not change the store'(fixture) {
+    const [result] = await fixture.enqueue({ payload: Uint8Array.of(1, 2, 3) });
+    const { id } = present(result);
+    const detail = await fixture.job(id);
     (detail.payload as Uint8Array).fill(9);
     Object.assign(detail, { state: 'dead' });
-    const [job] = await bench.claim();
+    const [job] = await fixture.claim();
     expect([...(present(job).payload as Uint8Array)]).toEqual([1, 2, 3]);
     (present(job).payload as Uint8Array).fill(9);
-    expect([...((await bench.job(id)).payload as Uint8Array)]).toEqual([1, 2, 3]);
-    expect(await bench.state(id)).toBe('leased');
+    expect([...((await fixture.job(id)).payload as Uint8Array)]).toEqual([1, 2, 3]);
+    expect(await fixture.state(id)).toBe('leased');
   },
 };

@@ -1,7 +1,7 @@
 import { type JobStore, StoreClosedError } from '@holdfast/contract';
 import { expect } from 'vitest';
+import type { TestGroup } from '../../fixture.js';
 import { CLAIM, FAILURE, JOB } from '../../fixture.js';
-import type { TestGroup } from '../../rules.js';
 
 const REF = { id: 'x', token: 'x' };
 
@@ -58,21 +58,21 @@ export const closingRules: TestGroup = {
     expect(detail).toBeTruthy();
   },
 
-  async 'completes pending calls'(bench) {
-    const leased = await bench.leased();
-    const answers = Promise.all([bench.enqueue({}), bench.ack(leased), bench.store.queues()]);
-    await bench.store.close();
-    const [enqueued, acked, queues] = await answers;
+  async 'completes pending calls'(fixture) {
+    const leased = await fixture.leased();
+    const results = Promise.all([fixture.enqueue({}), fixture.ack(leased), fixture.store.queues()]);
+    await fixture.store.close();
+    const [enqueued, acked, queues] = await results;
     expect(enqueued).toHaveLength(1);
     expect(acked).toBe('ok');
     expect(queues).toHaveLength(1);
   },
 
-  async 'finishes despite leased jobs and waiting claims'(bench) {
-    await bench.leased();
-    const waiting = bench.claim({ waitMs: 60_000 });
-    await bench.time.settle();
-    await bench.store.close();
+  async 'finishes despite leased jobs and waiting claims'(fixture) {
+    await fixture.leased();
+    const waiting = fixture.claim({ waitMs: 60_000 });
+    await fixture.time.settle();
+    await fixture.store.close();
     expect(await waiting).toEqual([]);
   },
 };

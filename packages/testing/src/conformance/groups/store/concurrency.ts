@@ -1,35 +1,35 @@
 import { expect } from 'vitest';
+import type { TestGroup } from '../../fixture.js';
 import { type Fixture, refOf } from '../../fixture.js';
-import type { TestGroup } from '../../rules.js';
 
 /** Claims and acks jobs until none is left. */
-async function drainQueue(bench: Fixture, worker: string, taken: string[]): Promise<void> {
+async function drainQueue(fixture: Fixture, worker: string, taken: string[]): Promise<void> {
   for (;;) {
-    const jobs = await bench.claim({ worker, limit: 7, leaseMs: 60_000 });
+    const jobs = await fixture.claim({ worker, limit: 7, leaseMs: 60_000 });
     if (jobs.length === 0) return;
     taken.push(...jobs.map(({ id }) => id));
-    const answers = await bench.store.ack(jobs.map(refOf));
-    expect(answers).toEqual(jobs.map(() => 'ok'));
+    const results = await fixture.store.ack(jobs.map(refOf));
+    expect(results).toEqual(jobs.map(() => 'ok'));
   }
 }
 
 export const concurrencyRules: TestGroup = {
-  async 'gives each job to exactly one of sixteen workers'(bench) {
-    const ids = (await bench.enqueue(...Array.from({ length: 500 }, () => ({})))).map(({ id }) => id);
+  async 'gives each job to exactly one of sixteen workers'(fixture) {
+    const ids = (await fixture.enqueue(...Array.from({ length: 500 }, () => ({})))).map(({ id }) => id);
     const taken: string[] = [];
-    await Promise.all(Array.from({ length: 16 }, (_, worker) => drainQueue(bench, `worker-${worker}`, taken)));
+    await Promise.all(Array.from({ length: 16 }, (_, worker) => drainQueue(fixture, `worker-${worker}`, taken)));
     expect(taken.toSorted()).toEqual(ids.toSorted());
-    expect((await bench.store.metrics()).totals).toMatchObject({ claimed: 500, completed: 500, failed: 0 });
+    expect((await fixture.store.metrics()).totals).toMatchObject({ claimed: 500, completed: 500, failed: 0 });
   },
 
-  async 'gives each job to exactly one waiting claim during concurrent enqueues'(bench) {
+  async 'gives each job to exactly one waiting claim during concurrent enqueues'(fixture) {
     const claims = Array.from({ length: 8 }, (_, worker) =>
-      bench.claim({ limit: 5, waitMs: 2000, leaseMs: 60_000, worker: `worker-${worker}` }),
+      fixture.claim({ limit: 5, waitMs: 2000, leaseMs: 60_000, worker: `worker-${worker}` }),
     );
-    const enqueued = await Promise.all(Array.from({ length: 20 }, () => bench.enqueue({}, {})));
-    const rest = await bench.claim({ limit: 100, leaseMs: 60_000 });
-    await bench.time.advance(2000);
-    const taken = [...(await Promise.all(claims)).flat(), ...rest, ...(await bench.claim({ limit: 100 }))];
+    const enqueued = await Promise.all(Array.from({ length: 20 }, () => fixture.enqueue({}, {})));
+    const rest = await fixture.claim({ limit: 100, leaseMs: 60_000 });
+    await fixture.time.advance(2000);
+    const taken = [...(await Promise.all(claims)).flat(), ...rest, ...(await fixture.claim({ limit: 100 }))];
     const ids = taken.map(({ id }) => id).toSorted();
     expect(ids).toEqual(
       enqueued
@@ -39,49 +39,57 @@ export const concurrencyRules: TestGroup = {
     );
   },
 
-  async 'lets exactly one concurrent call settle a lease'(bench) {
+  async 'lets exactly one concurrent call settle a lease'(fixture) {
     for (let round = 0; round < 10; round++) {
-      const job = await bench.leased();
-      const answers = await Promise.all([bench.fail(job, 'dead'), bench.release(job, 60_000), bench.fail(job, 'dead')]);
-      expect(answers.filter((answer) => answer === 'ok')).toHaveLength(1);
-      expect(answers.filter((answer) => answer === 'stale')).toHaveLength(2);
-      const { state, attemptLog } = await bench.job(job.id);
-      expect(state).toBe(answers[1] === 'ok' ? 'scheduled' : 'dead');
+      const job = await fixture.leased();
+      const results = await Promise.all([
+        fixture.fail(job, 'dead'),
+        fixture.release(job, 60_000),
+        fixture.fail(job, 'dead'),
+      ]);
+      expect(results.filter((result) => result === 'ok')).toHaveLength(1);
+      expect(results.filter((result) => result === 'stale')).toHaveLength(2);
+      const { state, attemptLog } = await fixture.job(job.id);
+      expect(state).toBe(results[1] === 'ok' ? 'scheduled' : 'dead');
       expect(attemptLog).toHaveLength(1);
     }
   },
 
-  async 'applies either an ack or a concurrent fail, never both'(bench) {
-    const job = await bench.leased();
-    const [acked, failed, ackedAgain] = await Promise.all([bench.ack(job, 'a'), bench.fail(job), bench.ack(job, 'b')]);
+  async 'applies either an ack or a concurrent fail, never both'(fixture) {
+    const job = await fixture.leased();
+    const [acked, failed, ackedAgain] = await Promise.all([
+      fixture.ack(job, 'a'),
+      fixture.fail(job),
+      fixture.ack(job, 'b'),
+    ]);
     expect(acked).toBe(ackedAgain);
     expect([acked, failed].toSorted()).toEqual(['ok', 'stale']);
-    const { attemptLog } = await bench.job(job.id);
+    const { attemptLog } = await fixture.job(job.id);
     expect(attemptLog).toMatchObject([{ outcome: acked === 'ok' ? 'completed' : 'failed' }]);
   },
 
-  async 'redrives a job once despite concurrent requests'(bench) {
+  async 'redrives a job once despite concurrent requests'(fixture) {
     const ids: string[] = [];
-    for (let count = 0; count < 5; count++) ids.push(await bench.dead());
+    for (let count = 0; count < 5; count++) ids.push(await fixture.dead());
     const outcomes = await Promise.all([
-      bench.store.redrive({ ids }, { actor: 'olga' }),
-      bench.store.redrive({ all: { state: 'dead' } }, { actor: 'piet' }),
-      bench.store.redrive({ ids }, { actor: 'quentin' }),
+      fixture.store.redrive({ ids }, { actor: 'olga' }),
+      fixture.store.redrive({ all: { state: 'dead' } }, { actor: 'piet' }),
+      fixture.store.redrive({ ids }, { actor: 'quentin' }),
     ]);
     expect(outcomes.reduce((sum, { done }) => sum + done, 0)).toBe(5);
-    for (const id of ids) expect((await bench.job(id)).acts).toHaveLength(1);
+    for (const id of ids) expect((await fixture.job(id)).acts).toHaveLength(1);
   },
 
-  async 'keeps the queue counts correct'(bench) {
+  async 'keeps the queue counts correct'(fixture) {
     await Promise.all(
       Array.from({ length: 20 }, async (_, index) => {
-        await bench.enqueue({}, { maxAttempts: 1 });
-        const jobs = await bench.claim({ limit: 2, leaseMs: 60_000 });
-        await Promise.all(jobs.map((job) => (index % 2 === 0 ? bench.ack(job) : bench.fail(job, 60_000))));
+        await fixture.enqueue({}, { maxAttempts: 1 });
+        const jobs = await fixture.claim({ limit: 2, leaseMs: 60_000 });
+        await Promise.all(jobs.map((job) => (index % 2 === 0 ? fixture.ack(job) : fixture.fail(job, 60_000))));
       }),
     );
-    const { rows } = await bench.store.browse({}, { limit: 200 });
-    const [queue] = await bench.store.queues();
+    const { rows } = await fixture.store.browse({}, { limit: 200 });
+    const [queue] = await fixture.store.queues();
     expect(rows).toHaveLength(40);
     for (const [state, count] of Object.entries(queue?.counts ?? {})) {
       expect([state, count]).toEqual([state, rows.filter((row) => row.state === state).length]);

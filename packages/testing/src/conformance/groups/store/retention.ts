@@ -1,115 +1,116 @@
 import type { NewJob } from '@holdfast/contract';
 import { expect } from 'vitest';
-import type { Fixture } from '../../fixture.js';
-import type { TestGroup } from '../../rules.js';
+import type { Fixture, TestGroup } from '../../fixture.js';
 
 const BY = { actor: 'olga' };
 
 /** Creates a finished job and returns its id. */
-type End = (bench: Fixture, job: Partial<NewJob>) => Promise<string>;
+type End = (fixture: Fixture, job: Partial<NewJob>) => Promise<string>;
 
 const ENDS: Readonly<Record<'completed' | 'cancelled' | 'dead', End>> = {
-  async completed(bench, job) {
-    const leased = await bench.leased(job);
-    await bench.ack(leased);
+  async completed(fixture, job) {
+    const leased = await fixture.leased(job);
+    await fixture.ack(leased);
     return leased.id;
   },
-  async cancelled(bench, job) {
-    const id = await bench.add(job);
-    await bench.store.cancel({ ids: [id] }, BY);
+  async cancelled(fixture, job) {
+    const id = await fixture.add(job);
+    await fixture.store.cancel({ ids: [id] }, BY);
     return id;
   },
-  dead: (bench, job) => bench.dead(job),
+  dead: (fixture, job) => fixture.dead(job),
 };
 
 const ALL = Object.entries(ENDS) as [keyof typeof ENDS, End][];
 
-async function knownOf(bench: Fixture, ids: readonly string[]): Promise<boolean[]> {
-  const jobs = await Promise.all(ids.map((id) => bench.store.job(id)));
+async function knownOf(fixture: Fixture, ids: readonly string[]): Promise<boolean[]> {
+  const jobs = await Promise.all(ids.map((id) => fixture.store.job(id)));
   return jobs.map((job) => job !== undefined);
 }
 
 export const retentionRules: TestGroup = {
-  async 'retains the newest jobs up to the count limit of each queue and state'(bench) {
-    bench.needsRetention();
+  async 'retains the newest jobs up to the count limit of each queue and state'(fixture) {
+    fixture.needsRetention();
     for (const [state, end] of ALL) {
       const ids: string[] = [];
-      for (let count = 0; count < 4; count++) ids.push(await end(bench, { queue: 'keeps two' }));
-      await bench.eventually(async () => expect(await knownOf(bench, ids), state).toEqual([false, false, true, true]));
+      for (let count = 0; count < 4; count++) ids.push(await end(fixture, { queue: 'keeps two' }));
+      await fixture.eventually(async () =>
+        expect(await knownOf(fixture, ids), state).toEqual([false, false, true, true]),
+      );
     }
-    const { counts } = (await bench.store.queues())[0] ?? {};
+    const { counts } = (await fixture.store.queues())[0] ?? {};
     expect(counts).toMatchObject({ completed: 2, cancelled: 2, dead: 2 });
-    const other = await bench.dead();
-    expect(await bench.state(other)).toBe('dead');
+    const other = await fixture.dead();
+    expect(await fixture.state(other)).toBe('dead');
   },
 
-  async 'reports keptUntilMs and deletes the job then'(bench) {
-    bench.needsRetention();
+  async 'reports keptUntilMs and deletes the job then'(fixture) {
+    fixture.needsRetention();
     const ids: string[] = [];
     for (const [state, end] of ALL) {
-      const id = await end(bench, { queue: 'keeps a second' });
-      const { keptUntilMs = 0, updatedAtMs } = await bench.job(id);
+      const id = await end(fixture, { queue: 'keeps a second' });
+      const { keptUntilMs = 0, updatedAtMs } = await fixture.job(id);
       expect(keptUntilMs - updatedAtMs, state).toBeGreaterThanOrEqual(1000);
       expect(keptUntilMs - updatedAtMs, state).toBeLessThanOrEqual(1010);
       ids.push(id);
     }
-    await bench.time.advance(1000 - bench.time.graceMs * 2);
-    expect(await knownOf(bench, ids)).toEqual([true, true, true]);
-    await bench.eventually(async () => expect(await knownOf(bench, ids)).toEqual([false, false, false]));
+    await fixture.time.advance(1000 - fixture.time.graceMs * 2);
+    expect(await knownOf(fixture, ids)).toEqual([true, true, true]);
+    await fixture.eventually(async () => expect(await knownOf(fixture, ids)).toEqual([false, false, false]));
   },
 
-  async 'does not apply to unfinished jobs'(bench) {
-    bench.needsRetention();
-    const id = await bench.add({ queue: 'keeps a second' });
-    expect(await bench.job(id)).not.toHaveProperty('keptUntilMs');
-    await bench.time.advance(1500);
-    expect(await bench.state(id)).toBe('ready');
-    await bench.claim({ queues: ['keeps a second'] });
-    expect(await bench.job(id)).not.toHaveProperty('keptUntilMs');
+  async 'does not apply to unfinished jobs'(fixture) {
+    fixture.needsRetention();
+    const id = await fixture.add({ queue: 'keeps a second' });
+    expect(await fixture.job(id)).not.toHaveProperty('keptUntilMs');
+    await fixture.time.advance(1500);
+    expect(await fixture.state(id)).toBe('ready');
+    await fixture.claim({ queues: ['keeps a second'] });
+    expect(await fixture.job(id)).not.toHaveProperty('keptUntilMs');
   },
 
-  async 'enforces the byte limit on payloads and results'(bench) {
-    bench.needsRetention();
+  async 'enforces the byte limit on payloads and results'(fixture) {
+    fixture.needsRetention();
     for (const [state, end] of ALL) {
       const ids: string[] = [];
       for (const payload of ['12345678', '123', '1234567']) {
-        ids.push(await end(bench, { queue: 'keeps ten bytes', payload }));
+        ids.push(await end(fixture, { queue: 'keeps ten bytes', payload }));
       }
-      await bench.eventually(async () => expect(await knownOf(bench, ids), state).toEqual([false, true, true]));
+      await fixture.eventually(async () => expect(await knownOf(fixture, ids), state).toEqual([false, true, true]));
     }
-    const job = await bench.leased({ queue: 'keeps ten bytes', payload: '' });
-    await bench.ack(job, '12345678901');
-    await bench.eventually(async () => expect(await bench.state(job.id)).toBeUndefined());
+    const job = await fixture.leased({ queue: 'keeps ten bytes', payload: '' });
+    await fixture.ack(job, '12345678901');
+    await fixture.eventually(async () => expect(await fixture.state(job.id)).toBeUndefined());
   },
 
-  async 'retains a redriven job, and restarts its age if it dies again'(bench) {
-    bench.needsRetention();
+  async 'retains a redriven job, and restarts its age if it dies again'(fixture) {
+    fixture.needsRetention();
     const queue = 'keeps a second';
-    const id = await bench.dead({ queue });
-    await bench.time.advance(500);
-    await bench.store.redrive({ ids: [id] }, BY);
-    await bench.time.advance(1500);
-    expect(await bench.job(id)).not.toHaveProperty('keptUntilMs');
-    await bench.fail(await bench.claimOne({ queues: [queue] }), 'dead');
-    await bench.time.advance(1000 - bench.time.graceMs * 2);
-    expect(await bench.state(id)).toBe('dead');
-    await bench.eventually(async () => expect(await bench.state(id)).toBeUndefined());
+    const id = await fixture.dead({ queue });
+    await fixture.time.advance(500);
+    await fixture.store.redrive({ ids: [id] }, BY);
+    await fixture.time.advance(1500);
+    expect(await fixture.job(id)).not.toHaveProperty('keptUntilMs');
+    await fixture.fail(await fixture.claimOne({ queues: [queue] }), 'dead');
+    await fixture.time.advance(1000 - fixture.time.graceMs * 2);
+    expect(await fixture.state(id)).toBe('dead');
+    await fixture.eventually(async () => expect(await fixture.state(id)).toBeUndefined());
   },
 
-  async 'keeps jobs deleted across a restart, and deletes those that aged out in between'(bench) {
-    bench.needsRetention();
+  async 'keeps jobs deleted across a restart, and deletes those that aged out in between'(fixture) {
+    fixture.needsRetention();
     for (const how of ['closed', 'killed'] as const) {
-      const gone = await bench.dead({ queue: 'keeps a second' });
-      await bench.eventually(async () => expect(await bench.state(gone)).toBeUndefined());
+      const gone = await fixture.dead({ queue: 'keeps a second' });
+      await fixture.eventually(async () => expect(await fixture.state(gone)).toBeUndefined());
       const ids: string[] = [];
-      for (const [, end] of ALL) ids.push(await end(bench, { queue: 'keeps a second' }));
-      for (let count = 0; count < 3; count++) ids.push(await bench.dead({ queue: 'keeps two' }));
-      if (how === 'closed') await bench.store.close();
-      await bench.time.advance(1500);
-      await bench.reopen(how);
-      expect(await bench.state(gone), how).toBeUndefined();
-      await bench.eventually(async () =>
-        expect(await knownOf(bench, ids), how).toEqual([false, false, false, false, true, true]),
+      for (const [, end] of ALL) ids.push(await end(fixture, { queue: 'keeps a second' }));
+      for (let count = 0; count < 3; count++) ids.push(await fixture.dead({ queue: 'keeps two' }));
+      if (how === 'closed') await fixture.store.close();
+      await fixture.time.advance(1500);
+      await fixture.reopen(how);
+      expect(await fixture.state(gone), how).toBeUndefined();
+      await fixture.eventually(async () =>
+        expect(await knownOf(fixture, ids), how).toEqual([false, false, false, false, true, true]),
       );
     }
   },

@@ -7,8 +7,8 @@ import {
 } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { expect } from 'vitest';
+import type { TestGroup } from '../../fixture.js';
 import { CLAIM, JOB, refOf, untyped } from '../../fixture.js';
-import type { TestGroup } from '../../rules.js';
 
 const BACKOFF = { kind: 'fixed', baseMs: 1, maxMs: 1, jitter: 'none' } as const;
 
@@ -123,10 +123,10 @@ const badReads: readonly (readonly [string, (store: JobStore) => Promise<unknown
   ['by.reason', (store) => store.redrive({ ids: [] }, { actor: 'olga', reason: untyped(7) })],
 ];
 
-async function refused(call: () => Promise<unknown>): Promise<unknown> {
+async function rejected(call: () => Promise<unknown>): Promise<unknown> {
   // Deliberately not in a try block: a store must reject the promise, not throw synchronously.
-  const answer = call();
-  return answer.then(
+  const result = call();
+  return result.then(
     () => undefined,
     (error: unknown) => error,
   );
@@ -136,7 +136,7 @@ export const validationRules: TestGroup = {
   async 'rejects an invalid job, names its index and field, and stores nothing'({ store }) {
     for (const [field, change] of badJobs) {
       const bad = typeof change === 'object' && change !== null ? { ...JOB, ...change } : change;
-      const error = await refused(() => store.enqueue([JOB, untyped<NewJob>(bad), JOB]));
+      const error = await rejected(() => store.enqueue([JOB, untyped<NewJob>(bad), JOB]));
       expect(error, field).toBeInstanceOf(InvalidJobError);
       expect(error, field).toMatchObject({ code: 'INVALID_JOB', outcome: 'rejected', index: 1, field });
     }
@@ -147,32 +147,32 @@ export const validationRules: TestGroup = {
   async 'accepts a payload at the size limit and rejects a larger one'({ store }) {
     const { payloadBytesMax } = store.capabilities;
     for (const payload of ['x'.repeat(payloadBytesMax + 1), new Uint8Array(payloadBytesMax + 1)]) {
-      const error = await refused(() => store.enqueue([{ ...JOB, payload }]));
+      const error = await rejected(() => store.enqueue([{ ...JOB, payload }]));
       expect(error).toMatchObject({ code: 'INVALID_JOB', index: 0, field: 'payload' });
     }
-    const [answer] = await store.enqueue([{ ...JOB, payload: 'x'.repeat(payloadBytesMax) }]);
-    expect((await store.job(answer?.id ?? ''))?.payloadBytes).toBe(payloadBytesMax);
+    const [result] = await store.enqueue([{ ...JOB, payload: 'x'.repeat(payloadBytesMax) }]);
+    expect((await store.job(result?.id ?? ''))?.payloadBytes).toBe(payloadBytesMax);
   },
 
   async 'rejects too many jobs, and an argument that is not an array'({ store }) {
     const jobs = Array.from({ length: store.capabilities.enqueueJobsMax + 1 }, () => JOB);
-    const tooMany = await refused(() => store.enqueue(jobs));
+    const tooMany = await rejected(() => store.enqueue(jobs));
     expect(tooMany).toMatchObject({ code: 'INVALID_ARGUMENT', argument: 'enqueue.jobs.length' });
-    const noList = await refused(() => store.enqueue(untyped(JOB)));
+    const noList = await rejected(() => store.enqueue(untyped(JOB)));
     expect(noList).toMatchObject({ code: 'INVALID_ARGUMENT', argument: 'enqueue.jobs' });
   },
 
   async 'rejects an invalid claim'({ store }) {
     for (const [argument, change] of badClaims) {
-      const error = await refused(() => store.claim(untyped<ClaimRequest>({ ...CLAIM, ...untyped<object>(change) })));
+      const error = await rejected(() => store.claim(untyped<ClaimRequest>({ ...CLAIM, ...untyped<object>(change) })));
       expect(error, argument).toBeInstanceOf(InvalidArgumentError);
       expect(error, argument).toMatchObject({ outcome: 'rejected', argument });
     }
   },
 
-  async 'rejects a whole settle call if one item is invalid'(bench) {
-    const { store } = bench;
-    const ref = refOf(await bench.leased());
+  async 'rejects a whole settle call if one item is invalid'(fixture) {
+    const { store } = fixture;
+    const ref = refOf(await fixture.leased());
     const bad: readonly (readonly [string, () => Promise<unknown>])[] = [
       ['ack', () => store.ack(untyped(ref))],
       ['ack[1].id', () => store.ack([ref, untyped({ token: 'x' })])],
@@ -194,26 +194,26 @@ export const validationRules: TestGroup = {
       ],
     ];
     for (const [argument, call] of bad) {
-      expect(await refused(call), argument).toMatchObject({ code: 'INVALID_ARGUMENT', outcome: 'rejected', argument });
+      expect(await rejected(call), argument).toMatchObject({ code: 'INVALID_ARGUMENT', outcome: 'rejected', argument });
     }
-    expect(await bench.ack(ref)).toBe('ok');
+    expect(await fixture.ack(ref)).toBe('ok');
   },
 
-  async 'rejects an invalid or unsupported transaction'(bench) {
+  async 'rejects an invalid or unsupported transaction'(fixture) {
     const transaction = untyped<never>({});
-    const refused = { code: 'INVALID_ARGUMENT', outcome: 'rejected' };
-    const enqueued = bench.store.enqueue([JOB], { transaction });
-    await expect(enqueued).rejects.toMatchObject({ ...refused, argument: 'enqueue.transaction' });
-    const ref = refOf(await bench.leased());
-    const acked = bench.store.ack([ref], { transaction });
-    await expect(acked).rejects.toMatchObject({ ...refused, argument: 'ack.transaction' });
-    expect(await bench.state(ref.id)).toBe('leased');
-    expect((await bench.store.browse({}, { limit: 10 })).rows).toHaveLength(1);
+    const rejected = { code: 'INVALID_ARGUMENT', outcome: 'rejected' };
+    const enqueued = fixture.store.enqueue([JOB], { transaction });
+    await expect(enqueued).rejects.toMatchObject({ ...rejected, argument: 'enqueue.transaction' });
+    const ref = refOf(await fixture.leased());
+    const acked = fixture.store.ack([ref], { transaction });
+    await expect(acked).rejects.toMatchObject({ ...rejected, argument: 'ack.transaction' });
+    expect(await fixture.state(ref.id)).toBe('leased');
+    expect((await fixture.store.browse({}, { limit: 10 })).rows).toHaveLength(1);
   },
 
   async 'rejects invalid queries and actions'({ store }) {
     for (const [argument, call] of badReads) {
-      const error = await refused(() => call(store));
+      const error = await rejected(() => call(store));
       expect(error, argument).toMatchObject({ code: 'INVALID_ARGUMENT', outcome: 'rejected', argument });
     }
   },
