@@ -30,8 +30,8 @@ export interface JobFilter {
   readonly updatedBeforeMs?: number;
   readonly payload?: PayloadField;
   /**
-   * A substring of the job name, the payload text or the last error. Ignores case, Unicode composition and JSON escapes.
-   * Pass it only to a store that declares `capabilities.searchesText`: another one may ignore it and match more jobs.
+   * A substring of the job name, the payload text or the last error. Ignores case, Unicode composition and JSON
+   * escapes. Pass it only to a store that declares `capabilities.searchesText`: others may ignore it and match more.
    */
   readonly text?: string;
 }
