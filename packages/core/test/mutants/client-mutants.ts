@@ -17,7 +17,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
     name: 'rejected-call-half-sent',
     mistake: 'When a call is rejected for its second job, its first job is still enqueued.',
     file: 'packages/core/src/client/batching/merged-calls.ts',
-    text: 'batching.cutTo(count, weight);',
+    text: 'batching.truncate(count, weight);',
     replacement: 'void [count, weight];',
     caughtBy: {
       file: 'packages/core/test/client/log-store-client.test.ts',
@@ -38,9 +38,9 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
   {
     name: 'lost-call-reported-rejected',
     mistake: 'A call in flight when the engine is lost is reported as rejected.',
-    file: 'packages/core/src/client/batching/merged-calls.ts',
-    text: "outcomeWhenLost: 'unknown',",
-    replacement: "outcomeWhenLost: 'rejected',",
+    file: 'packages/core/src/protocol/store-calls.ts',
+    text: "access: 'write', outcomeWhenLost: 'unknown' } as const",
+    replacement: "access: 'write', outcomeWhenLost: 'rejected' } as const",
     caughtBy: {
       file: 'packages/core/test/client/engine-loss.test.ts',
       title: 'fails writes in flight as unknown, and is reopened',
@@ -71,7 +71,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
   {
     name: 'reopens-anything',
     mistake: 'A restarted engine is not given the id of the store that was open before.',
-    file: 'packages/core/src/client/log-store-client.ts',
+    file: 'packages/core/src/client/engine-connection.ts',
     text: "options.startEngine(this.#storeTag === '' ? undefined : this.#storeTag)",
     replacement: 'options.startEngine(undefined)',
     caughtBy: {
@@ -83,8 +83,8 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
     name: 'corrupt-log-reopened',
     mistake: 'A corrupt log is reopened forever.',
     file: 'packages/core/src/client/supervisor/engine-supervisor.ts',
-    text: 'if (known !== undefined && LASTING.has(known.code)) {',
-    replacement: 'if (known !== undefined && LASTING.size === 0) {',
+    text: 'if (known !== undefined && PERMANENT_ERRORS.has(known.code)) {',
+    replacement: 'if (known !== undefined && PERMANENT_ERRORS.size === 0) {',
     caughtBy: { file: 'packages/core/test/client/engine-loss.test.ts', title: 'stays failed when its log is corrupt' },
   },
   {
@@ -102,7 +102,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
     name: 'aborted-claim-keeps-jobs',
     mistake: 'Jobs leased to an aborted claim stay leased.',
     file: 'packages/core/src/client/log-store-client.ts',
-    text: 'return signal?.aborted ? await this.#handBack(jobs) : jobs;',
+    text: 'return signal?.aborted ? await this.#releaseAborted(jobs) : jobs;',
     replacement: 'return signal?.aborted ? [] : jobs;',
     caughtBy: {
       file: 'packages/core/test/client/log-store-client.test.ts',
@@ -135,8 +135,8 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
     name: 'close-keeps-leases',
     mistake: 'Closing the store does not release its leases.',
     file: 'packages/core/src/host/engine-host.ts',
-    text: 'handBackLeases(engine);',
-    replacement: 'void handBackLeases;',
+    text: 'releaseAllLeases(engine);',
+    replacement: 'void releaseAllLeases;',
     caughtBy: {
       file: 'packages/core/test/client/log-store-client.test.ts',
       title: 'lets earlier calls finish, releases leases, and runs only once',
@@ -146,7 +146,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
     name: 'broken-engine-goes-on',
     mistake: 'The engine keeps running after an internal error.',
     file: 'packages/core/src/host/port-server.ts',
-    text: 'if (!(error instanceof HoldfastError)) this.#events.broke(error);',
+    text: 'if (!(error instanceof HoldfastError)) this.#events.handlerCrashed(error);',
     replacement: 'void HoldfastError;',
     caughtBy: {
       file: 'packages/core/test/client/engine-loss.test.ts',

@@ -98,7 +98,7 @@ export const COMPACTION_MUTANTS: readonly Mutant[] = [
     replacement: 'if (first !== undefined)',
     caughtBy: {
       file: 'packages/core/test/model/compaction/fault-sweep.test.ts',
-      title: 'loses nothing and brings nothing back when it ends at any step',
+      title: 'neither loses nor resurrects jobs when compaction or its recovery is interrupted at any step',
     },
   },
   {
@@ -127,7 +127,7 @@ export const COMPACTION_MUTANTS: readonly Mutant[] = [
     name: 'compaction-fills-the-disk',
     mistake: 'Compaction starts without checking free space.',
     file: 'packages/core/src/engine/compaction/compaction.ts',
-    text: 'if (room >= wanted) return true;',
+    text: 'if (freeBytes >= wanted) return true;',
     replacement: 'if (wanted >= 0) return true;',
     caughtBy: {
       file: 'packages/core/test/model/compaction/preserved-state.test.ts',
@@ -138,7 +138,7 @@ export const COMPACTION_MUTANTS: readonly Mutant[] = [
     name: 'compaction-takes-reserve',
     mistake: 'Compaction continues after other writers have filled the disk.',
     file: 'packages/core/src/engine/compaction/compaction.ts',
-    text: 'if (log.space.isFull && !this.#hasRoom(segmentNumber)) return;',
+    text: 'if (log.space.isFull && !this.#hasSpace(segmentNumber)) return;',
     replacement: '',
     caughtBy: {
       file: 'packages/core/test/model/compaction/preserved-state.test.ts',
@@ -149,11 +149,11 @@ export const COMPACTION_MUTANTS: readonly Mutant[] = [
     name: 'metadata-compacted-forever',
     mistake: 'Compaction never stops when the metadata records exceed one segment.',
     file: 'packages/core/src/engine/compaction/compaction.ts',
-    text: 'isFree && this.#isMostlyOver(oldest)',
+    text: 'isFree && this.#isMostlyGarbage(oldest)',
     replacement: 'isFree',
     caughtBy: {
       file: 'packages/core/test/model/compaction/metadata-records.test.ts',
-      title: 'comes to rest, and keeps them, where they are more than a segment holds',
+      title: 'are preserved, and compaction settles, when they exceed one segment',
     },
   },
   {
@@ -192,12 +192,12 @@ export const COMPACTION_MUTANTS: readonly Mutant[] = [
   {
     name: 'compaction-late',
     mistake: 'Compaction does not start early when the oldest segments are live and the write load is heavy.',
-    file: 'packages/core/src/engine/compaction/compaction.ts',
-    text: 'this.#outlook.mustStart) return true;',
-    replacement: 'this.#outlook.mustStart) return false;',
+    file: 'packages/core/src/engine/compaction/compaction-forecast.ts',
+    text: 'this.#mustStart()) return true;',
+    replacement: 'this.#mustStart()) return false;',
     caughtBy: {
       file: 'packages/core/test/model/compaction/heavy-load.test.ts',
-      title: 'keeps the disk under twice the live bytes and two segments at',
+      title: 'keeps the log under twice the live bytes plus two segments at',
     },
   },
   {
@@ -230,7 +230,7 @@ export const COMPACTION_MUTANTS: readonly Mutant[] = [
     replacement: 'if (agrees || move.state < STATES) return;',
     caughtBy: {
       file: 'packages/core/src/engine/recovery/replay.test.ts',
-      title: 'refuses a MOVE that says of a ready job that it',
+      title: 'rejects a MOVE claiming that a ready job',
     },
   },
   {
@@ -263,7 +263,7 @@ export const COMPACTION_MUTANTS: readonly Mutant[] = [
     replacement: 'encodeForgottenDead(record, { deadBelow: 0 * below }, bytes);',
     caughtBy: {
       file: 'packages/core/src/engine/retention/retained-jobs.test.ts',
-      title: 'stay forgotten when the store is opened with wider bounds (killed)',
+      title: 'stay deleted when the store is reopened with longer retention (killed)',
     },
   },
   {
@@ -281,8 +281,8 @@ export const COMPACTION_MUTANTS: readonly Mutant[] = [
     name: 'repeat-resolved-early',
     mistake: 'A repeated enqueue resolves before the original is durable.',
     file: 'packages/core/src/engine/enqueue/enqueues.ts',
-    text: 'commits.answerAllDurable(new AnsweredCall(known.answer, done));',
-    replacement: 'commits.answerWritten(new AnsweredCall(known.answer, done));',
+    text: 'commits.completeWhenAllDurable(new RepeatedEnqueue(known.answer, done));',
+    replacement: 'commits.completeWhenWritten(new RepeatedEnqueue(known.answer, done));',
     caughtBy: {
       file: 'packages/core/src/engine/enqueue/request-ids.test.ts',
       title: 'completes only when the original is durable',
@@ -314,9 +314,9 @@ export const COMPACTION_MUTANTS: readonly Mutant[] = [
     name: 'duplicate-resolved-early',
     mistake: 'A duplicate resolves before the original job is durable.',
     file: 'packages/core/src/engine/enqueue/enqueues.ts',
-    text: 'commits.answerAllDurable(new EnqueueCall(this, clock.monotonicMs(), answer, created, replaced, bytes, done));',
+    text: 'commits.completeWhenAllDurable(new EnqueueCall(this, clock.monotonicMs(), result, created, replaced, bytes, done));',
     replacement:
-      'const call = new EnqueueCall(this, clock.monotonicMs(), answer, created, replaced, bytes, done); if (created > 0) commits.answerAllDurable(call); else commits.answerWritten(call);',
+      'const call = new EnqueueCall(this, clock.monotonicMs(), result, created, replaced, bytes, done); if (created > 0) commits.completeWhenAllDurable(call); else commits.completeWhenWritten(call);',
     caughtBy: {
       file: 'packages/core/src/engine/enqueue/dedupe.test.ts',
       title: 'completes only when the existing job is durable',
@@ -359,7 +359,7 @@ export const COMPACTION_MUTANTS: readonly Mutant[] = [
     name: 'hash-taken-for-key',
     mistake: 'Two keys with the same hash are treated as equal.',
     file: 'packages/core/src/state/collections/hash-index.ts',
-    text: ' && sought.isMatch(number)',
+    text: ' && query.isMatch(number)',
     replacement: '',
     caughtBy: {
       file: 'packages/core/src/state/dedupe/key-index.test.ts',

@@ -120,14 +120,14 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     replacement: "return new StoreFailedError('unknown', detail, { cause });",
     caughtBy: {
       file: 'packages/core/src/log/segmented-log.test.ts',
-      title: 'is poisoned by a write that fails with EIO, and whole after the next open',
+      title: 'is poisoned by a write that fails with EIO, and recovers on reopening',
     },
   },
   {
     name: 'torn-tail-not-kept',
     mistake: 'A torn tail is truncated without saving its bytes.',
     file: 'packages/core/src/log/recovery/quarantine.ts',
-    text: 'writeFully(target, piece.subarray(0, count), done);',
+    text: 'writeFully(target, chunk.subarray(0, count), done);',
     replacement: '',
     caughtBy: {
       file: 'packages/core/src/log/segmented-log.test.ts',
@@ -138,9 +138,9 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     name: 'tail-repaired-in-place',
     mistake: 'A torn segment is repaired in place instead of being replaced by a durable copy.',
     file: 'packages/core/src/log/recovery/segment-rewrite.ts',
-    text: 'makeWhole(target.fileSystem, target.directory, segment.file, fill).close();',
+    text: 'createFileAtomically(target.fileSystem, target.directory, segment.file, fill).close();',
     replacement:
-      "const file = target.fileSystem.open(segment.file, 'write'); fill(file); file.syncData(); void makeWhole;",
+      "const file = target.fileSystem.open(segment.file, 'write'); fill(file); file.syncData(); void createFileAtomically;",
     caughtBy: {
       file: 'packages/core/test/sim/crash.test.ts',
       title: 'recovers from a crash at any step of recovery',
@@ -269,7 +269,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     name: 'removal-unnoticed',
     mistake: 'The store keeps running after its active segment is deleted or replaced.',
     file: 'packages/core/src/log/writing/file-identity-check.ts',
-    text: 'if (!active.file.isAt(path)) throw goneError(path);',
+    text: 'if (!active.file.isAt(path)) throw replacedError(path);',
     replacement: 'void path;',
     caughtBy: {
       file: 'packages/core/test/log/file-identity.test.ts',
@@ -280,8 +280,8 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     name: 'other-store-taken',
     mistake: 'A reopened store accepts a different or empty directory.',
     file: 'packages/core/src/log/recovery/open-log.ts',
-    text: 'requireFormer(headers[0]?.storeId, options);',
-    replacement: 'void requireFormer;',
+    text: 'requireSameStore(headers[0]?.storeId, options);',
+    replacement: 'void requireSameStore;',
     caughtBy: {
       file: 'packages/core/src/log/segmented-log.test.ts',
       title: 'reopens only the store that was open before',

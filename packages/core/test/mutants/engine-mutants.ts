@@ -6,8 +6,9 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     name: 'resolved-before-durable',
     mistake: 'An enqueue resolves when it is written, before it is durable.',
     file: 'packages/core/src/engine/commit/commits.ts',
-    text: 'answerDurable(call: DurableCall): void {\n    this.#framed.push(call);',
-    replacement: 'answerDurable(call: DurableCall): void {\n    call.durable();\n    this.#afterWrite.push(call);',
+    text: 'completeWhenDurable(call: DurableCall): void {\n    this.#framed.push(call);',
+    replacement:
+      'completeWhenDurable(call: DurableCall): void {\n    call.durable();\n    this.#afterWrite.push(call);',
     caughtBy: {
       file: 'packages/core/src/engine/enqueue/enqueues.test.ts',
       title: 'completes only when the records are durable',
@@ -39,8 +40,8 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     name: 'action-resolved-early',
     mistake: 'An operator action resolves before it is durable.',
     file: 'packages/core/src/engine/commit/commits.ts',
-    text: 'if (log.pendingRecords > 0) {\n      this.answerDurable(call);',
-    replacement: 'if (log.pendingRecords > 0) {\n      this.answerWritten(call);',
+    text: 'if (log.pendingRecords > 0) {\n      this.completeWhenDurable(call);',
+    replacement: 'if (log.pendingRecords > 0) {\n      this.completeWhenWritten(call);',
     caughtBy: { file: 'packages/core/src/engine/actions/actions.test.ts', title: 'completes only when it is durable' },
   },
   {
@@ -58,7 +59,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     name: 'bound-ignored',
     mistake: 'Enqueues are buffered without limit while the disk is slow.',
     file: 'packages/core/src/engine/enqueue/enqueues.ts',
-    text: 'this.#waiting.length > 0 || this.#parts.commits.crowded ||',
+    text: 'this.#waiting.length > 0 || this.#parts.commits.isBacklogged ||',
     replacement: 'this.#waiting.length > 0 ||',
     caughtBy: {
       file: 'packages/core/src/engine/enqueue/enqueues.test.ts',
@@ -83,7 +84,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     file: 'packages/core/src/engine/recovery/recovery-report.ts',
     text: "settling.endAttempt(leases.job[lease]!, leases.token[lease]!, CAUSE.processEnded, error, 'backoff');",
     replacement:
-      "(settling.giveBack(table.columns.id[leases.job[lease]!]!, leases.token[lease]!), CAUSE && error && 'scheduled');",
+      "(settling.releaseUndelivered(table.columns.id[leases.job[lease]!]!, leases.token[lease]!), CAUSE && error && 'scheduled');",
     caughtBy: {
       file: 'packages/core/src/engine/leases/lease-expiry.test.ts',
       title: 'count as failed attempts after a kill, until the job is dead',
@@ -104,7 +105,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     name: 'cancelled-claim-keeps-jobs',
     mistake: 'A claim that is cancelled after being served keeps its jobs.',
     file: 'packages/core/src/engine/leases/claims.ts',
-    text: 'for (const { id, token } of call.jobs) this.#parts.settling.giveBack(id, token);',
+    text: 'for (const { id, token } of call.jobs) this.#parts.settling.releaseUndelivered(id, token);',
     replacement: '',
     caughtBy: {
       file: 'packages/core/src/engine/leases/claims.test.ts',
@@ -286,7 +287,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     mistake:
       'A ping reply also expires leases that lapsed after the ping, although their extensions may still be in flight.',
     file: 'packages/core/src/engine/leases/lease-expiry.ts',
-    text: 'left > 0 && leases.nextDeadlineMs <= askedMs; left--',
+    text: 'left > 0 && leases.nextDeadlineMs <= pingedMs; left--',
     replacement: 'left > 0 && leases.nextDeadlineMs <= nowMs; left--',
     caughtBy: {
       file: 'packages/core/src/engine/leases/lease-expiry.test.ts',
@@ -334,7 +335,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'this.leases.token[columns.position[slot]!] !== 0 * token) return;',
     caughtBy: {
       file: 'packages/core/src/state/jobs/job-table.test.ts',
-      title: 'refuses ids, tokens and attempt numbers that do not grow',
+      title: 'rejects ids, tokens and attempt numbers that do not increase',
     },
   },
   {
@@ -363,8 +364,8 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     name: 'ack-resolved-early',
     mistake: 'An ack resolves before its record is written.',
     file: 'packages/core/src/engine/leases/settling.ts',
-    text: 'this.#ackSome(items, answers);\n    this.#parts.commits.answerWritten(new SettleCall(answers, done));',
-    replacement: 'this.#ackSome(items, answers);\n    done(undefined, answers);',
+    text: 'this.#ackSome(items, results);\n    this.#parts.commits.completeWhenWritten(new SettleCall(results, done));',
+    replacement: 'this.#ackSome(items, results);\n    done(undefined, results);',
     caughtBy: {
       file: 'packages/core/src/engine/leases/settling.test.ts',
       title: 'completes an ack when it is written, with an unknown outcome if the write fails',
@@ -385,8 +386,8 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     name: 'ack-counted-twice',
     mistake: 'A job acked twice in one call is completed twice.',
     file: 'packages/core/src/engine/leases/settling.ts',
-    text: "if (answer === 'ok' && table.leases.mark(table.columns.position[table.ids.find(id)]!)) {",
-    replacement: "if (answer === 'ok') {",
+    text: "if (result === 'ok' && table.leases.mark(table.columns.position[table.ids.find(id)]!)) {",
+    replacement: "if (result === 'ok') {",
     caughtBy: {
       file: 'packages/core/src/engine/leases/settling.test.ts',
       title: 'accepts a repeated ack and rejects every other token',
@@ -547,8 +548,8 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     name: 'sync-holds-up-acks',
     mistake: 'The engine syncs on its own thread while a job is leased, which delays the ack.',
     file: 'packages/core/src/engine/commit/commits.ts',
-    text: 'return this.#diskPace.isFast && !this.#options.anyLeased();',
-    replacement: 'return this.#diskPace.isFast;',
+    text: 'return this.#syncLatency.isFast && !this.#options.anyLeased();',
+    replacement: 'return this.#syncLatency.isFast;',
     caughtBy: {
       file: 'packages/core/src/engine/commit/inline-sync.test.ts',
       title: 'is synced asynchronously while a job is leased, so that the ack is not delayed',

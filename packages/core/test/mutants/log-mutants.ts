@@ -44,7 +44,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     caughtBy: {
       file: 'packages/core/test/log/damage.test.ts',
       title: 'rejects a flipped bit, or truncates the commit if nothing proves it durable',
-      within: 'a log that was closed in order',
+      within: 'closed cleanly',
     },
   },
   {
@@ -56,7 +56,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     caughtBy: {
       file: 'packages/core/test/log/damage.test.ts',
       title: 'rejects a flipped bit, or truncates the commit if nothing proves it durable',
-      within: 'a log that was closed in order',
+      within: 'closed cleanly',
     },
   },
   {
@@ -67,7 +67,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     replacement: 'if (bytes.length === 0) {',
     caughtBy: {
       file: 'packages/core/src/log/format/segment-header.test.ts',
-      title: 'refuses a header whose segmentNumber (byte 40) changed',
+      title: 'rejects a header whose segmentNumber (byte 40) is corrupted',
     },
   },
   {
@@ -96,7 +96,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     name: 'record-length-trusted',
     mistake: 'A record may be longer than its frame.',
     file: 'packages/core/src/log/format/record-codec.ts',
-    text: ' || this.recordBytes > room',
+    text: ' || this.recordBytes > remaining',
     replacement: '',
     caughtBy: {
       file: 'packages/core/src/log/format/record-codec.test.ts',
@@ -112,7 +112,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     caughtBy: {
       file: 'packages/core/test/log/damage.test.ts',
       title: 'rejects a flipped bit, or truncates the commit if nothing proves it durable',
-      within: 'a log that was closed in order',
+      within: 'closed cleanly',
     },
   },
   {
@@ -124,7 +124,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     caughtBy: {
       file: 'packages/core/test/log/damage.test.ts',
       title: 'rejects a flipped bit, or truncates the commit if nothing proves it durable',
-      within: 'a log that was closed in order',
+      within: 'closed cleanly',
     },
   },
   {
@@ -208,7 +208,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     name: 'preallocation-after-seal',
     mistake: "Preallocated space is left after a segment's last frame.",
     file: 'packages/core/src/log/writing/segment-writer.ts',
-    text: 'if (this.#roomEnd > this.end) this.#cutRoom();',
+    text: 'if (this.#preallocatedEnd > this.end) this.#truncatePreallocation();',
     replacement: '',
     caughtBy: {
       file: 'packages/core/src/log/segmented-log.test.ts',
@@ -219,8 +219,8 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     name: 'failed-preallocation-ignored',
     mistake: 'A failed preallocation is assumed to have written nothing.',
     file: 'packages/core/src/log/writing/segment-writer.ts',
-    text: 'this.#roomEnd = this.end + wanted;',
-    replacement: 'this.#roomEnd = this.end;',
+    text: 'this.#preallocatedEnd = this.end + wanted;',
+    replacement: 'this.#preallocatedEnd = this.end;',
     caughtBy: {
       file: 'packages/core/src/log/writing/segment-writer.test.ts',
       title: 'stops preallocating on a full disk, and truncates any partial preallocation',

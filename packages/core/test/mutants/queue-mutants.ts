@@ -20,8 +20,8 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     text: 'if (!ours) return parts.onEnded(run);',
     replacement: 'void ours;',
     caughtBy: {
-      file: 'packages/core/src/queue/worker/worker.test.ts',
-      title: 'that are lost abort the handler with the reason, and its end is kept to itself',
+      file: 'packages/core/src/queue/worker/worker-leases.test.ts',
+      title: 'that are lost abort the handler, and its result is not acked',
     },
   },
   {
@@ -53,8 +53,8 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     text: 'if (!this.#timerSet && !this.#stopped) this.#setTimer();',
     replacement: '',
     caughtBy: {
-      file: 'packages/core/src/queue/worker/worker.test.ts',
-      title: 'are extended in one call every third, however long the handler takes',
+      file: 'packages/core/src/queue/worker/worker-leases.test.ts',
+      title: 'are renewed in one call every third of leaseMs, however long the handler runs',
     },
   },
   {
@@ -64,8 +64,8 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     text: 'if (holders.length === 0) return;\n    this.#setTimer();',
     replacement: 'if (holders.length === 0) return;',
     caughtBy: {
-      file: 'packages/core/src/queue/worker/worker.test.ts',
-      title: 'are extended in one call every third, however long the handler takes',
+      file: 'packages/core/src/queue/worker/worker-leases.test.ts',
+      title: 'are renewed in one call every third of leaseMs, however long the handler runs',
     },
   },
   {
@@ -75,8 +75,8 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     text: 'if (missed) this.#extendAll();',
     replacement: 'void missed;',
     caughtBy: {
-      file: 'packages/core/src/queue/worker/worker.test.ts',
-      title: 'are extended again at once where the time for it came during an extension',
+      file: 'packages/core/src/queue/worker/worker-leases.test.ts',
+      title: 'are renewed again immediately if a renewal came due during the previous one',
     },
   },
   {
@@ -86,15 +86,15 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     text: 'Math.max(this.#options.leaseMs, keptUntilMs - nowMs)',
     replacement: 'Math.max(this.#options.leaseMs, Math.min(keptUntilMs - nowMs, 0))',
     caughtBy: {
-      file: 'packages/core/src/queue/worker/worker.test.ts',
-      title: 'may be made longer by the handler, and the worker does not shorten them',
+      file: 'packages/core/src/queue/worker/worker-leases.test.ts',
+      title: 'can be extended by the handler, and renewals do not shorten them',
     },
   },
   {
     name: 'no-release-on-close',
     mistake: 'A closing worker does not release the job of a handler that ignores its signal.',
     file: 'packages/core/src/queue/worker/worker.ts',
-    text: 'await endsWithin(clock, LAST_CALLS_MS, Promise.all([this.#handBackRuns(left), this.#slots.settled()]));',
+    text: 'await endsWithin(clock, LAST_CALLS_MS, Promise.all([this.#releaseRuns(left), this.#slots.settled()]));',
     replacement: 'void left; void LAST_CALLS_MS;',
     caughtBy: {
       file: 'packages/core/src/queue/worker/worker-close.test.ts',
@@ -105,8 +105,8 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     name: 'claimed-after-close',
     mistake: 'Jobs claimed during close are run.',
     file: 'packages/core/src/queue/worker/claim-loop.ts',
-    text: 'if (stopped.aborted) await handBack(jobs);\n    else for',
-    replacement: 'void handBack;\n    for',
+    text: 'if (stopped.aborted) await release(jobs);\n    else for',
+    replacement: 'void release;\n    for',
     caughtBy: {
       file: 'packages/core/src/queue/worker/worker-close.test.ts',
       title: 'releases jobs that a claim returns after close',
@@ -131,7 +131,7 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     replacement: "next: isUnrecoverable(thrown) ? 'backoff' : 'backoff'",
     caughtBy: {
       file: 'packages/core/src/queue/worker/worker.test.ts',
-      title: 'is dead at once when it says that no attempt can help',
+      title: 'is dead without retries when it throws UnrecoverableError',
     },
   },
   {
