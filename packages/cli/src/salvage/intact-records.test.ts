@@ -36,11 +36,7 @@ function salvage(
     offset: OFFSET,
     recordsCrc: 0,
   };
-  const {
-    intact,
-    lost,
-    at,
-  } = findIntactRecords(window, {
+  const { intact, lost, at } = findIntactRecords(window, {
     type: 'damage',
     offset: OFFSET,
     end: bytes.length,
@@ -50,7 +46,7 @@ function salvage(
     header: options.header ? header : undefined,
     heldNoRecords: false,
   });
-  return { intact.map((place) => place - at - FRAME_HEADER_BYTES), lost };
+  return { intact: intact.map((place) => place - at - FRAME_HEADER_BYTES), lost };
 }
 
 const row = [

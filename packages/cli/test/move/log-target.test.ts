@@ -38,21 +38,21 @@ function begin(place: TargetPlace, disk?: NodeFileSystem): LogTarget {
   return LogTarget.begin(place, ORIGIN, CLOCK, disk);
 }
 
-function place(written: LogTarget): void {
-  written.log.close();
-  written.place('move-report.json', '{}');
+function place(target: LogTarget): void {
+  target.log.close();
+  target.place('move-report.json', '{}');
 }
 
 describe('the target directory of a move', () => {
   it('stays locked until the log is in place, even after the log is closed', async () => {
     const directory = join(scratchDirectory(), 'to');
-    const written = begin(movePlace(directory));
+    const target = begin(movePlace(directory));
     expect(() => begin(movePlace(directory))).toThrow('is in use by process');
-    written.log.close();
+    target.log.close();
     expect(() => begin(movePlace(directory))).toThrow('is in use by process');
     await expect(openLogStore({ directory })).rejects.toMatchObject({ code: 'STORE_LOCKED' });
-    expect(segmentsOf(written.unfinished)).toHaveLength(1);
-    written.place('move-report.json', '{}');
+    expect(segmentsOf(target.unfinished)).toHaveLength(1);
+    target.place('move-report.json', '{}');
     expect(readdirSync(directory).sort()).toEqual(['0000000002.segment', 'lock', 'move-report.json']);
     expect(() => begin(movePlace(directory))).toThrow('is not empty');
     await (await openLogStore({ directory })).close();
@@ -76,9 +76,9 @@ describe('the target directory of a move', () => {
 
   it.for([1, 2] as const)('is left empty when rename %s fails', (renames) => {
     const directory = join(scratchDirectory(), 'to');
-    const written = begin(movePlace(directory), new FailingDisk(directory, renames));
-    expect(() => place(written)).toThrow('EIO');
-    written.discard();
+    const target = begin(movePlace(directory), new FailingDisk(directory, renames));
+    expect(() => place(target)).toThrow('EIO');
+    target.discard();
     expect(readdirSync(directory)).toEqual([]);
     place(begin(movePlace(directory)));
     expect(targetState(directory)).toBe('log');
