@@ -134,7 +134,7 @@ describe(`a bulk operation whose server is killed ${KILLS} times`, () => {
     // The newest jobs are processed first, so the oldest are still untouched.
     const gone = ids.slice(0, 5);
     const operation = await runWithKills(directory, target, ids.toReversed(), async (server) => {
-      for (const id of gone) await server.post(`jobs/${id}/acts/reprioritise`, { priority: 9 });
+      for (const id of gone) await server.post(`jobs/${id}/actions/reprioritise`, { priority: 9 });
     });
     const jobs = await everyJob(directory, ids);
     const touched = jobs.filter(({ acts }) => acts.some(({ reason }) => reason === 'a test'));

@@ -180,19 +180,19 @@ export interface RedrivesResponse extends ServerTime {
   readonly outcome: ActionOutcome;
 }
 
-/** POST jobs/:id/acts/redrive, runNow, cancel (operator), remove (admin) */
+/** POST jobs/:id/actions/redrive, runNow, cancel (operator), remove (admin) */
 export interface JobActionBody {
   readonly reason?: string;
 }
 
-/** POST jobs/:id/acts/transfer (operator): moves the job to another queue. */
+/** POST jobs/:id/actions/transfer (operator): moves the job to another queue. */
 export interface TransferBody extends JobActionBody {
   readonly queue: string;
   /** Allows a new queue whose name looks like a misspelling of an existing one. */
   readonly allowNewQueue?: boolean;
 }
 
-/** POST jobs/:id/acts/reprioritise (operator) */
+/** POST jobs/:id/actions/reprioritise (operator) */
 export interface ReprioritiseBody extends JobActionBody {
   readonly priority: number;
 }
@@ -205,7 +205,7 @@ export interface JobActionResponse extends ServerTime {
   readonly job?: JobRow;
 }
 
-/** POST jobs/:id/acts/clone (admin, and only if the application allows it) */
+/** POST jobs/:id/actions/clone (admin, and only if the application allows it) */
 export interface CloneBody extends JobActionBody {
   /** The new payload as text. Default: the original job's payload. */
   readonly payload?: string;

@@ -393,7 +393,7 @@ export const COMPACTION_MUTANTS: readonly Mutant[] = [
     mistake: 'Compacting a completed job takes its dedupe key back from a newer job.',
     file: 'packages/core/src/engine/compaction/job-mover.ts',
     text: 'takesKey: table.keys.takes(slot),',
-    replacement: 'takesKey: table.keys.holds(slot),',
+    replacement: 'takesKey: table.keys.keyOf(slot) !== undefined,',
     caughtBy: {
       file: 'packages/core/src/engine/enqueue/dedupe.test.ts',
       title: 'a dedupe window is not ended by an older one that compaction rewrites after it',

@@ -183,7 +183,7 @@ const TESTS: Readonly<
 
   async 'transfers one job or all matching jobs to another queue'(server, store) {
     const [first, second] = await store.enqueue(Array.from({ length: 3 }, () => ({ ...JOB, queue: 'mail' })));
-    const { job } = await server.post<JobActionResponse>(`jobs/${first?.id}/acts/transfer`, { queue: 'slow' });
+    const { job } = await server.post<JobActionResponse>(`jobs/${first?.id}/actions/transfer`, { queue: 'slow' });
     expect(job).toMatchObject({ id: first?.id, queue: 'slow', state: 'ready' });
     const act = { kind: 'transfer', queue: 'slow' };
     const target = { act, selection: { filter: { state: 'ready', queue: 'mail' } } };

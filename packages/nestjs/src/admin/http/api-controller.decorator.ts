@@ -5,9 +5,9 @@ import { SameOriginGuard } from '../auth/same-origin.js';
 import { ProblemFilter } from './problem.filter.js';
 
 /** Declares an admin API controller. It is guarded, reports errors as problem details and ignores route versioning. */
-export function ApiController(noun: string): ClassDecorator {
+export function ApiController(...paths: string[]): ClassDecorator {
   return applyDecorators(
-    Controller({ path: `api/v1/${noun}`, version: VERSION_NEUTRAL }),
+    Controller({ path: paths.map((path) => `api/v1/${path}`), version: VERSION_NEUTRAL }),
     UseGuards(AdminAccessGuard, SameOriginGuard, RateLimitGuard),
     UseFilters(ProblemFilter),
   );

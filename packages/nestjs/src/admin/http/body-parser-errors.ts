@@ -46,7 +46,7 @@ interface ExpressLike {
 }
 
 /** A route that is unique to the admin API, used to find its full path prefix. */
-const OWN_ROUTE = '/api/v1/jobs/:id/acts/runNow';
+const OWN_ROUTE = '/api/v1/jobs/:id/actions/runNow';
 
 /**
  * Reports body parser errors as problem details. The framework raises them before any guard, handler or exception

@@ -29,8 +29,11 @@ import { JobCloner } from './job-cloner.js';
 
 type Action = Extract<JobEvent, 'redrive' | 'runNow' | 'cancel' | 'remove' | 'reprioritise' | 'transfer'>;
 
-/** Operator actions on a single job. If the job's state does not allow the action, the response is 409. */
-@ApiController('jobs/:id/acts')
+/**
+ * Operator actions on a single job. If the job's state does not allow the action, the response is 409. The `acts` path
+ * is a deprecated alias.
+ */
+@ApiController('jobs/:id/actions', 'jobs/:id/acts')
 export class JobActionsController {
   readonly #store: JobStore;
   readonly #access: AdminAccess;

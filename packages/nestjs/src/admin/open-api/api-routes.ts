@@ -34,22 +34,23 @@ export interface ApiRoute {
   /** For a response without such a type: the schema of each media type. */
   readonly content?: Readonly<Record<string, { readonly schema: object }>>;
   readonly status?: number;
+  readonly deprecated?: true;
 }
 
-const action = (
+/** Describes a job action and its deprecated alias. */
+function action(
   name: string,
   summary: string,
   role: AdminRole,
   body: z.ZodType = JOB_ACTION_BODY,
   responseType = 'JobActionResponse',
-): ApiRoute => ({
-  method: 'post',
-  path: `jobs/:id/acts/${name}`,
-  role,
-  summary,
-  body,
-  responseType,
-});
+): ApiRoute[] {
+  const route = { method: 'post', role, summary, body, responseType } as const;
+  return [
+    { ...route, path: `jobs/:id/actions/${name}` },
+    { ...route, path: `jobs/:id/acts/${name}`, deprecated: true },
+  ];
+}
 
 const control = (name: string, summary: string): ApiRoute => ({
   method: 'post',
@@ -111,13 +112,13 @@ export const API_ROUTES: readonly ApiRoute[] = [
     body: REDRIVES_BODY,
     responseType: 'RedrivesResponse',
   },
-  action('redrive', 'Retry a dead job', 'operator'),
-  action('runNow', 'Run a scheduled job now', 'operator'),
-  action('cancel', 'Cancel a job', 'operator'),
-  action('remove', 'Delete a job', 'admin'),
-  action('reprioritise', "Change a job's priority", 'operator', REPRIORITISE_BODY),
-  action('transfer', 'Move a job to another queue', 'operator', TRANSFER_BODY),
-  action('clone', 'Enqueue a copy of a job', 'admin', CLONE_BODY, 'CloneResponse'),
+  ...action('redrive', 'Retry a dead job', 'operator'),
+  ...action('runNow', 'Run a scheduled job now', 'operator'),
+  ...action('cancel', 'Cancel a job', 'operator'),
+  ...action('remove', 'Delete a job', 'admin'),
+  ...action('reprioritise', "Change a job's priority", 'operator', REPRIORITISE_BODY),
+  ...action('transfer', 'Move a job to another queue', 'operator', TRANSFER_BODY),
+  ...action('clone', 'Enqueue a copy of a job', 'admin', CLONE_BODY, 'CloneResponse'),
   get('enqueue/queues', 'List the queues and job names that can be enqueued', 'EnqueueQueuesResponse'),
   {
     method: 'post',

@@ -98,7 +98,7 @@ describe.each(PLATFORMS)('bulk operations on %s', (platform) => {
       queue: 'holdfast.activity',
     });
     for (const act of ['remove', 'runNow', 'cancel']) {
-      const rejected = await post(`jobs/${entry?.id}/acts/${act}`).expect(403);
+      const rejected = await post(`jobs/${entry?.id}/actions/${act}`).expect(403);
       expect(rejected.body).toMatchObject({ code: 'OWN_QUEUE', field: 'id' });
     }
     await posted('queues/pause', { queue: 'holdfast.operation-runs' }, 403);

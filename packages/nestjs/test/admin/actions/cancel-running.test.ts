@@ -54,7 +54,7 @@ describe.each(PLATFORMS)('cancelling a running job on %s', (platform) => {
     const id = await began.promise;
     const run = async () => (await app.http.get(`${API}/jobs/${id}`).expect(200)).body.cancelledRun;
     expect(await run()).toBeUndefined();
-    await app.http.post(`${API}/jobs/${id}/acts/cancel`).set(SAME_ORIGIN).send({}).expect(200);
+    await app.http.post(`${API}/jobs/${id}/actions/cancel`).set(SAME_ORIGIN).send({}).expect(200);
     await aborted.promise;
     const running = await run();
     expect(running).toEqual({
@@ -74,7 +74,7 @@ describe.each(PLATFORMS)('cancelling a running job on %s', (platform) => {
   it('reports only the request when the worker is in another process', async () => {
     const [job] = await store.enqueue([{ queue: 'mail', name: 'far', payload: 'null' }]);
     await store.claim({ queues: ['mail'], limit: 1, leaseMs: LEASE_MS, waitMs: 5000, worker: 'elsewhere' });
-    await app.http.post(`${API}/jobs/${job?.id}/acts/cancel`).set(SAME_ORIGIN).send({}).expect(200);
+    await app.http.post(`${API}/jobs/${job?.id}/actions/cancel`).set(SAME_ORIGIN).send({}).expect(200);
     expect((await app.http.get(`${API}/jobs/${job?.id}`).expect(200)).body.cancelledRun).toEqual({
       ...{ attempt: 1, worker: 'elsewhere', requestedAtMs: expect.any(Number), known: false },
     });
@@ -83,7 +83,7 @@ describe.each(PLATFORMS)('cancelling a running job on %s', (platform) => {
   it('expects no report from a new worker that reuses the name', async () => {
     const [job] = await store.enqueue([{ queue: 'mail', name: 'old', payload: 'null' }]);
     await store.claim({ queues: ['mail'], limit: 1, leaseMs: LEASE_MS, waitMs: 5000, worker: 'shop' });
-    await app.http.post(`${API}/jobs/${job?.id}/acts/cancel`).set(SAME_ORIGIN).send({}).expect(200);
+    await app.http.post(`${API}/jobs/${job?.id}/actions/cancel`).set(SAME_ORIGIN).send({}).expect(200);
     const worker = startWorker({ store, queue: 'mail', name: 'shop', handlers: { old: () => null } });
     const { body } = await app.http.get(`${API}/jobs/${job?.id}`).expect(200);
     expect(body.cancelledRun).toMatchObject({ worker: 'shop', known: false });
@@ -107,7 +107,7 @@ describe.each(PLATFORMS)('cancelling a running job on %s', (platform) => {
     const [job] = await store.enqueue([{ queue: 'mail', name: 'endless', payload: 'null' }]);
     const id = await began.promise;
     expect(id).toBe(job?.id);
-    await app.http.post(`${API}/jobs/${id}/acts/cancel`).set(SAME_ORIGIN).send({ reason: 'sold out' }).expect(200);
+    await app.http.post(`${API}/jobs/${id}/actions/cancel`).set(SAME_ORIGIN).send({ reason: 'sold out' }).expect(200);
     expect(await aborted.promise).toMatchObject({ reason: 'cancelled' });
     await worker.close();
     const { body } = await app.http.get(`${API}/jobs/${id}`).expect(200);
@@ -118,7 +118,7 @@ describe.each(PLATFORMS)('cancelling a running job on %s', (platform) => {
       attemptLog: [{ outcome: 'cancelled' }],
       acts: [{ act: 'cancel', actor: 'olga@example.org', reason: 'sold out' }],
     });
-    const again = await app.http.post(`${API}/jobs/${id}/acts/cancel`).set(SAME_ORIGIN).send({}).expect(409);
+    const again = await app.http.post(`${API}/jobs/${id}/actions/cancel`).set(SAME_ORIGIN).send({}).expect(409);
     expect(again.body).toMatchObject({ code: 'JOB_STATE', detail: expect.stringContaining('is cancelled') });
   });
 });

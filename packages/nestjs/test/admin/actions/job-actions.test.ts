@@ -64,7 +64,7 @@ describe.each(PLATFORMS)('job actions on %s', (platform) => {
   it('creates one clone for each request id, even for repeated or concurrent requests', async () => {
     await start({ ...admin, allowClone: true });
     const [id] = await dead(1);
-    const clone = async (body: object) => (await posted<CloneResponse>(`jobs/${id}/acts/clone`, body)).id;
+    const clone = async (body: object) => (await posted<CloneResponse>(`jobs/${id}/actions/clone`, body)).id;
     const body = { payload: '{"to":"y"}', reason: 'typed', requestId: 'r-1' };
     const [first, ...others] = await Promise.all([clone(body), clone(body), clone(body)]);
     expect([...others, await clone(body)]).toEqual([first, first, first]);
@@ -77,7 +77,7 @@ describe.each(PLATFORMS)('job actions on %s', (platform) => {
     await clone({ ...body, requestId: 'r-2' });
     await clone({ reason: 'typed' });
     expect(await count('ready')).toBe(5);
-    const tooLong = await post(`jobs/${id}/acts/clone`, { requestId: 'r'.repeat(201) });
+    const tooLong = await post(`jobs/${id}/actions/clone`, { requestId: 'r'.repeat(201) });
     expect([tooLong.status, tooLong.body.field]).toEqual([400, 'requestId']);
   });
 
@@ -87,13 +87,13 @@ describe.each(PLATFORMS)('job actions on %s', (platform) => {
     const clone = vi.spyOn(store, 'clone');
     const body = { requestId: 'r-1' };
     clone.mockRejectedValueOnce(new StoreFullError('data/queue', 0));
-    await posted(`jobs/${id}/acts/clone`, body, 507);
-    const { id: copy } = await posted<CloneResponse>(`jobs/${id}/acts/clone`, body);
-    expect((await posted<CloneResponse>(`jobs/${id}/acts/clone`, body)).id).toBe(copy);
+    await posted(`jobs/${id}/actions/clone`, body, 507);
+    const { id: copy } = await posted<CloneResponse>(`jobs/${id}/actions/clone`, body);
+    expect((await posted<CloneResponse>(`jobs/${id}/actions/clone`, body)).id).toBe(copy);
     clone.mockRejectedValueOnce(new StoreFailedError('unknown', 'The connection was lost.'));
     const unknown = { requestId: 'r-2' };
-    await posted(`jobs/${id}/acts/clone`, unknown, 503);
-    expect(await posted(`jobs/${id}/acts/clone`, unknown, 409)).toMatchObject({ code: 'REQUEST_UNFINISHED' });
+    await posted(`jobs/${id}/actions/clone`, unknown, 503);
+    expect(await posted(`jobs/${id}/actions/clone`, unknown, 409)).toMatchObject({ code: 'REQUEST_UNFINISHED' });
     expect(await count('ready')).toBe(1);
   });
 
@@ -103,7 +103,7 @@ describe.each(PLATFORMS)('job actions on %s', (platform) => {
     for (let kept = 0; kept < 10_050; kept += 1005) await store.enqueue(Array.from({ length: 1005 }, () => old));
     await start(admin);
     const [id] = await dead(1);
-    await posted(`jobs/${id}/acts/redrive`, {});
+    await posted(`jobs/${id}/actions/redrive`, {});
     const [queue] = await store.queues(['holdfast.activity']);
     expect(queue?.counts.scheduled).toBe(10_000);
     expect((await get<ActivityResponse>('activity?limit=1')).entries).toMatchObject([{ target: { ids: [id] } }]);
@@ -113,20 +113,20 @@ describe.each(PLATFORMS)('job actions on %s', (platform) => {
     await start(admin);
     const [id] = await dead(1);
     vi.spyOn(store, 'queues').mockRejectedValueOnce(new StoreFailedError('unknown', 'The connection was lost.'));
-    await posted(`jobs/${id}/acts/redrive`, {});
+    await posted(`jobs/${id}/actions/redrive`, {});
   });
 
   it('performs single actions, rejects them in the wrong state, and records actor and reason', async () => {
     await start(admin);
     const [id] = await dead(1);
-    await posted(`jobs/${id}/acts/runNow`, {}, 409);
-    expect(await posted(`jobs/${id}/acts/redrive`, { reason: ' fixed ' })).toMatchObject({
+    await posted(`jobs/${id}/actions/runNow`, {}, 409);
+    expect(await posted(`jobs/${id}/actions/redrive`, { reason: ' fixed ' })).toMatchObject({
       job: { id, state: 'ready' },
     });
-    expect(await posted(`jobs/${id}/acts/reprioritise`, { priority: 7 })).toMatchObject({ job: { priority: 7 } });
-    await posted(`jobs/${id}/acts/clone`, {}, 403);
-    expect(await posted(`jobs/${id}/acts/remove`, {})).not.toHaveProperty('job');
-    await posted(`jobs/${id}/acts/remove`, {}, 404);
+    expect(await posted(`jobs/${id}/actions/reprioritise`, { priority: 7 })).toMatchObject({ job: { priority: 7 } });
+    await posted(`jobs/${id}/actions/clone`, {}, 403);
+    expect(await posted(`jobs/${id}/actions/remove`, {})).not.toHaveProperty('job');
+    await posted(`jobs/${id}/actions/remove`, {}, 404);
     expect(await posted('queues/pause', { queue: 'mail/ö', reason: 'r' })).toMatchObject({
       paused: { actor: 'ada@example.org' },
     });
@@ -155,13 +155,13 @@ describe.each(PLATFORMS)('job actions on %s', (platform) => {
       [0, 1, 2, 3].map((number) => ({ queue: 'mail', name: 'send', payload: '{}', delayMs: number * 60_000 })),
     );
     const [first, second] = jobs.map(({ id }) => id);
-    const moved = await posted(`jobs/${first}/acts/transfer`, { queue: 'slow', reason: 'too many' });
+    const moved = await posted(`jobs/${first}/actions/transfer`, { queue: 'slow', reason: 'too many' });
     expect(moved).toMatchObject({ job: { id: first, queue: 'slow', state: 'ready' } });
-    const again = await post(`jobs/${first}/acts/transfer`, { queue: 'slow' }).expect(409);
+    const again = await post(`jobs/${first}/actions/transfer`, { queue: 'slow' }).expect(409);
     expect(again.body).toMatchObject({ code: 'JOB_STATE', detail: expect.stringContaining('already in that queue') });
-    await posted(`jobs/${(await dead(1))[0]}/acts/transfer`, { queue: 'slow' }, 409);
-    await posted(`jobs/${first}/acts/transfer`, { queue: 'holdfast.activity' }, 403);
-    await posted(`jobs/${first}/acts/transfer`, {}, 400);
+    await posted(`jobs/${(await dead(1))[0]}/actions/transfer`, { queue: 'slow' }, 409);
+    await posted(`jobs/${first}/actions/transfer`, { queue: 'holdfast.activity' }, 403);
+    await posted(`jobs/${first}/actions/transfer`, {}, 400);
 
     const act = { kind: 'transfer', queue: 'slow' } as const;
     const target: BulkTarget = { act, selection: { filter: { queue: 'mail' } } };
@@ -188,7 +188,7 @@ describe.each(PLATFORMS)('job actions on %s', (platform) => {
   it('forbids removal for an operator, and everything but plans for a viewer', async () => {
     await start(operator);
     const [id] = await dead(1);
-    await posted(`jobs/${id}/acts/remove`, {}, 403);
+    await posted(`jobs/${id}/actions/remove`, {}, 403);
     const target: BulkTarget = { act: { kind: 'remove' }, selection: { filter: { state: 'dead' } } };
     const { planId } = await posted<BulkPlanResponse>('bulk/plans', target);
     await posted('bulk/operations', { planId, reason: 'r' }, 403);

@@ -163,7 +163,7 @@ describe.each(PLATFORMS)('POST redrives on %s', (platform) => {
       controllers: [Orders],
       configure: (nest) => nest.setGlobalPrefix('shop'),
     });
-    for (const route of [ROUTE, '/admin/queues/api/v1/jobs/a/acts/redrive/', '/admin/queues/api/nothing']) {
+    for (const route of [ROUTE, '/admin/queues/api/v1/jobs/a/actions/redrive/', '/admin/queues/api/nothing']) {
       const response = await app.http.post(`/shop${route}`).set(SAME_ORIGIN).send(body);
       expect([route, response.status]).toEqual([route, status]);
       expect(response.headers['content-type']).toMatch(/^application\/problem\+json/);

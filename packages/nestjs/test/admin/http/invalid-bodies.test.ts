@@ -62,7 +62,7 @@ describe.each(PLATFORMS)('a body that %s cannot parse', (platform) => {
   afterEach(() => app.close());
 
   describe.each(ROUTINGS)('with $what', ({ prefix, appPrefix = prefix, configure }) => {
-    it.each(['/api/v1/redrives', '/api/v1/jobs/a/acts/redrive', '/api/v1/bulk/plan', '/api/nothing'])(
+    it.each(['/api/v1/redrives', '/api/v1/jobs/a/actions/redrive', '/api/v1/bulk/plan', '/api/nothing'])(
       "gets a problem response at the dashboard's %s",
       async (route) => {
         app = await startAdminApp(platform, { settings: operator, controllers: [Branches], configure });

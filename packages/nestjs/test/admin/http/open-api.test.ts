@@ -75,13 +75,13 @@ async function samplesFor({ store, post }: App): Promise<Record<string, Sample[]
     'get export': [{}, { query: 'format=csv' }],
     'post import': [{ body: '{"queue":"mail","name":"send","payload":{}}' }, { query: 'preview=true', body: '{' }],
     'post redrives': [{ body: { ids: [jobs.completed] } }],
-    'post jobs/:id/acts/redrive': [{ id: jobs.retried }],
-    'post jobs/:id/acts/runNow': [{ id: jobs.started }],
-    'post jobs/:id/acts/cancel': [{ id: jobs.running }],
-    'post jobs/:id/acts/remove': [{ id: jobs.removed }],
-    'post jobs/:id/acts/reprioritise': [{ id: jobs.scheduled, body: { priority: 3 } }],
-    'post jobs/:id/acts/transfer': [{ id: jobs.scheduled, body: { queue: 'reports' } }],
-    'post jobs/:id/acts/clone': [{ id: jobs.dead }],
+    'post jobs/:id/actions/redrive': [{ id: jobs.retried }],
+    'post jobs/:id/actions/runNow': [{ id: jobs.started }],
+    'post jobs/:id/actions/cancel': [{ id: jobs.running }],
+    'post jobs/:id/actions/remove': [{ id: jobs.removed }],
+    'post jobs/:id/actions/reprioritise': [{ id: jobs.scheduled, body: { priority: 3 } }],
+    'post jobs/:id/actions/transfer': [{ id: jobs.scheduled, body: { queue: 'reports' } }],
+    'post jobs/:id/actions/clone': [{ id: jobs.dead }],
     'post enqueue': [{ body: { queue: 'mail', name: 'send', payload: '{}' } }],
     'post queues/pause': [{ body: { queue: 'mail' } }],
     'post queues/resume': [{ body: { queue: 'mail' } }],
@@ -106,8 +106,8 @@ function mismatches({ components }: Document, schema: object, value: unknown): u
 it('documents the real response of every route', async () => {
   const { app, document } = await start();
   const samples = await samplesFor(app);
-  // The event stream does not end, so it has its own test.
-  for (const { method, path } of API_ROUTES.filter((route) => route.path !== 'events')) {
+  // The event stream and the deprecated aliases have their own tests.
+  for (const { method, path } of API_ROUTES.filter((route) => route.path !== 'events' && !route.deprecated)) {
     const route = `${method} ${path}`;
     const { responses } = document.paths[`/${path.replace(':id', '{id}')}`]![method]!;
     for (const { id = '', query = '', body } of samples[route] ?? [{}]) {
@@ -119,6 +119,18 @@ it('documents the real response of every route', async () => {
       const value = response.type === 'application/json' ? response.body : String(response.text ?? response.body);
       expect.soft(mismatches(document, schema!, value), route).toEqual([]);
     }
+  }
+}, 60_000);
+
+it('serves each job action under its deprecated path too', async () => {
+  const { app, document } = await start();
+  const samples = await samplesFor(app);
+  const aliases = API_ROUTES.filter(({ deprecated }) => deprecated);
+  expect(aliases).toHaveLength(7);
+  for (const { path } of aliases) {
+    const [{ id, body }] = samples[`post ${path.replace('/acts/', '/actions/')}`] as [Sample];
+    expect((await app.post(path.replace(':id', id!), body)).status, path).toBeLessThan(300);
+    expect(document.paths[`/${path.replace(':id', '{id}')}`]!.post).toMatchObject({ deprecated: true });
   }
 }, 60_000);
 

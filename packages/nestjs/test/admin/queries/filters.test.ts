@@ -126,7 +126,7 @@ describe('a misspelled queue', () => {
     for (const [path, body] of [
       ['queues/pause', { queue }],
       ['queues/resume', { queue }],
-      [`jobs/${ids[0]}/acts/transfer`, { queue }],
+      [`jobs/${ids[0]}/actions/transfer`, { queue }],
       ['bulk/plans', { act: { kind: 'transfer', queue }, selection: { ids } }],
     ] as const) {
       const detail = expect.stringContaining('Did you mean "webhooks"?');
