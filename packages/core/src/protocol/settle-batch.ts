@@ -190,7 +190,7 @@ export function readFailBatch(batch: FailBatch): EngineFail[] {
     const error = batch.errors[index];
     const next = batch.thens[index];
     invariant(error !== undefined && next !== undefined, 'every failed attempt has an error and a next step');
-    // biome-ignore lint/suspicious/noThenProperty: the contract's word; never awaited
+    // biome-ignore lint/suspicious/noThenProperty: a field of FailItem, never awaited
     return { id, token, error, then: next };
   });
 }

@@ -84,7 +84,7 @@ interface CallSpec<Args, Result> {
   /** A read-only host rejects writes. */
   readonly access: 'read' | 'write';
   /**
-   * What the caller is told if the engine is lost after the call was sent. `rejected` means that the call changed
+   * The outcome to report if the engine is lost after the call was sent. `rejected` means that the call changed
    * nothing, so it is safe to resend. `unknown` means that it may have been applied.
    */
   readonly outcomeWhenLost: CallOutcome;

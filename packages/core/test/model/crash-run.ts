@@ -183,7 +183,7 @@ export class CrashRun {
       };
     }
     const error = { class: 'E', message: 'failed' };
-    // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
+    // biome-ignore lint/suspicious/noThenProperty: a field of FailItem, never awaited
     harness.engine.fail([{ ...job, error, then: 'backoff' }], captureIn(result));
     return () => {};
   }

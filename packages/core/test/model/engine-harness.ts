@@ -173,7 +173,7 @@ export class EngineHarness {
     error: JobError = { class: 'TypeError', message: 'no such thing' },
   ): readonly SettleResult[] {
     const list = 'id' in refs ? [refs] : refs;
-    // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
+    // biome-ignore lint/suspicious/noThenProperty: a field of FailItem, never awaited
     const items = list.map(({ id, token }) => ({ id, token, error, then: ending }));
     return this.#now((result) => this.engine.fail(items, captureIn(result)));
   }

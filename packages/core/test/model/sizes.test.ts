@@ -124,7 +124,7 @@ class SizedRun {
       return;
     }
     given.error = this.#sizes.error();
-    // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
+    // biome-ignore lint/suspicious/noThenProperty: a field of FailItem, never awaited
     await this.#store.fail([{ id, token, error: given.error, then: 'dead' }]);
   }
 }

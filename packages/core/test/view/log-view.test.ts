@@ -71,9 +71,9 @@ async function fill(store: JobStore): Promise<void> {
   await store.ack([{ ...done!, result: '"sent"' }]);
   const error = { class: 'TypeError', message: 'no mailbox', stack: 'TypeError: no mailbox' };
   await store.fail([
-    // biome-ignore lint/suspicious/noThenProperty: the word of the contract.
+    // biome-ignore lint/suspicious/noThenProperty: a field of FailItem, never awaited
     { ...dead!, error, then: 'backoff' },
-    // biome-ignore lint/suspicious/noThenProperty: the word of the contract.
+    // biome-ignore lint/suspicious/noThenProperty: a field of FailItem, never awaited
     { ...retried!, error, then: { retryInMs: 3_600_000 } },
   ]);
   await store.pause('slow', BY);

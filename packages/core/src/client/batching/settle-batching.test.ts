@@ -15,7 +15,7 @@ function untyped<Value>(value: unknown): Value {
 }
 
 function failItem(error: FailItem['error'], next: unknown): FailItem {
-  // biome-ignore lint/suspicious/noThenProperty: the contract's word; never awaited
+  // biome-ignore lint/suspicious/noThenProperty: a field of FailItem, never awaited
   return { ...LEASE, error, then: untyped<FailItem['then']>(next) };
 }
 

@@ -1,7 +1,7 @@
 import type { JobRow, Page, PageRequest } from '@holdfast/contract';
 
 /**
- * A full page for a filter that is not a search, from as many slices as it takes. The engine serves other calls between
+ * Fills a page of a plain (non-search) filter from as many slices as it takes. The engine serves other calls between
  * two slices. One extra row is requested, so that `next` never leads to an empty page.
  */
 export async function listPage(

@@ -4,7 +4,7 @@ import { STORE_LIMITS } from '@holdfast/contract/rules';
 /** Time limit for one page, regardless of `scanMax`. When it is reached, the rows found so far are returned. */
 const SEARCH_MS_MAX = 250;
 
-/** A page of a search, from the slices in which the engine scans. The engine serves other calls between two slices. */
+/** Assembles a page of search results from slices. The engine serves other calls between two slices. */
 export async function searchPage(
   slice: (page: PageRequest) => Promise<Page<JobRow>>,
   { limit, cursor, scanMax = STORE_LIMITS.pageScanDefault, ...options }: PageRequest,

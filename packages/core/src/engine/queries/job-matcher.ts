@@ -143,7 +143,7 @@ export class JobMatcher {
     return tests;
   }
 
-  /** The class of most dead jobs is known without reading a record. */
+  /** The error class of most dead jobs is known without reading a record. */
   #errorClassOf(slot: number): string | undefined {
     const kind = this.#kindOf(slot);
     return kind === undefined || kind === OTHER_ERRORS ? this.#lastError(slot)?.class : kind.errorClass;

@@ -39,7 +39,7 @@ export interface SearchParts {
   readonly storeTag: string;
 }
 
-/** Matches that one slice of a plan tallies. */
+/** Maximum number of matches counted per slice of a plan. */
 const PLAN_SLICE_JOBS = 20_000;
 const PLAN_SAMPLES = 5;
 

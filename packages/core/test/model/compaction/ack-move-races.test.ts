@@ -63,7 +63,7 @@ class Race {
       this.#wanted.set(job.id, 'completed');
     } else if (which === 2) {
       const error = { class: 'E', message: 'failed' };
-      // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
+      // biome-ignore lint/suspicious/noThenProperty: a field of FailItem, never awaited
       harness.engine.fail([{ ...job, error, then: 'dead' }], captureIn(result));
       this.#wanted.set(job.id, 'dead');
     } else {
