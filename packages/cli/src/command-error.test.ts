@@ -48,7 +48,10 @@ describe('toCommandError', () => {
 
   it('does not suggest checking the URL when a connection is lost during a move', () => {
     const lost = toCommandError(new MoveInterruptedError('db:5432/app', 'It is gone.', driverError('ECONNREFUSED')));
-    expect(lost).toMatchObject({ exitCode: 3, message: 'db:5432/app was lost while it was moved. It is gone.' });
+    expect(lost).toMatchObject({
+      exitCode: 3,
+      message: 'The connection to db:5432/app was lost during the move. It is gone.',
+    });
     expect(lost?.nextStep).toMatch(/^Run the move again when the store is reachable/);
   });
 });
