@@ -12,10 +12,10 @@ const results = join(import.meta.dirname, '..', '.test-results');
  */
 const log = { name: 'log', use: { storeKind: 'log' } } as const;
 const postgres = { name: 'postgres', use: { storeKind: 'postgres' } } as const;
-const isAllOverPostgres = process.env.HOLDFAST_BROWSER_STORE === 'postgres';
+const postgresOnly = process.env.HOLDFAST_BROWSER_STORE === 'postgres';
 
 export default defineConfig<Fixtures>({
-  projects: isAllOverPostgres ? [postgres] : [log, { ...postgres, grep: /@postgres/ }],
+  projects: postgresOnly ? [postgres] : [log, { ...postgres, grep: /@postgres/ }],
   testDir: 'browser',
   outputDir: join(results, 'browser'),
   // Sized for two-core machines. Tests share only the demo processes of their worker.

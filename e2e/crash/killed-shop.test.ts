@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { AdminClient } from '../demo/admin-client.js';
-import { DemoChild } from '../demo/demo-process.js';
+import { DemoProcess } from '../demo/demo-process.js';
 import { eventually } from '../demo/eventually.js';
 import { type Mail, mailsByAddress, readMailbox } from '../demo/mailbox.js';
-import { Dice } from '../demo/seeded-random.js';
-import { orderBy, placeOrder, tell } from '../demo/shop-client.js';
+import { SeededRandom } from '../demo/seeded-random.js';
+import { orderBy, postControl, tryPlaceOrder } from '../demo/shop-client.js';
 import { temporaryDirectory } from '../demo/temporary-directory.js';
 
 const ROUNDS = Number(process.env.HOLDFAST_CRASH_ROUNDS ?? 5);
@@ -17,7 +17,7 @@ const KILLED_STARTS_OF_TEN = 3;
 const DRAIN_MS_MAX = 60_000;
 
 let directory: Awaited<ReturnType<typeof temporaryDirectory>>;
-let demo: DemoChild | undefined;
+let demo: DemoProcess | undefined;
 
 beforeEach(async () => {
   directory = await temporaryDirectory();
@@ -32,20 +32,21 @@ describe('a shop that is killed repeatedly', () => {
   it(`sends one mail for each of ${ORDERS} confirmed orders across ${ROUNDS} kills`, {
     timeout: 300_000,
   }, async () => {
-    const dice = new Dice();
-    console.log(`HOLDFAST_SEED=${dice.seed} (data in ${directory.path})`);
-    const book = new OrderBook();
+    const random = new SeededRandom();
+    console.log(`HOLDFAST_SEED=${random.seed} (data in ${directory.path})`);
+    const orderLog = new OrderLog();
 
-    for (let round = 0; round < ROUNDS; round++) await placeOrdersUntilKilled(dice, book, Math.ceil(ORDERS / ROUNDS));
+    for (let round = 0; round < ROUNDS; round++)
+      await placeOrdersUntilKilled(random, orderLog, Math.ceil(ORDERS / ROUNDS));
 
     demo = await startDemo();
     expect((await new AdminClient(await demo.url()).storage()).report.recovery.kind).toBe('unclean');
-    await placeOrders(await demo.url(), book, ORDERS - book.confirmed.size);
+    await placeOrders(await demo.url(), orderLog, ORDERS - orderLog.confirmed.size);
     await drain(demo);
 
-    expect(book.confirmed.size).toBeGreaterThanOrEqual(ORDERS);
+    expect(orderLog.confirmed.size).toBeGreaterThanOrEqual(ORDERS);
     const mails = await readMailbox(directory.path);
-    expectOneMailEach(book, mails);
+    expectOneMailEach(orderLog, mails);
     await expectNothingLeft(demo);
 
     expect(await demo.stop()).toEqual({ code: 0, signal: null });
@@ -55,15 +56,17 @@ describe('a shop that is killed repeatedly', () => {
     expect(report.recovery.tornTail).toBeUndefined();
     await expectNothingLeft(demo);
     expect(await readMailbox(directory.path)).toHaveLength(mails.length);
-    console.log(`${book.confirmed.size} orders confirmed, ${book.unanswered.size} unconfirmed, ${mails.length} mails`);
+    console.log(
+      `${orderLog.confirmed.size} orders confirmed, ${orderLog.unconfirmed.size} unconfirmed, ${mails.length} mails`,
+    );
   });
 });
 
 /** The orders as the customers saw them. Each has a unique address, so that unconfirmed orders can be traced too. */
-class OrderBook {
+class OrderLog {
   /** Address → order id. */
   readonly confirmed = new Map<string, string>();
-  readonly unanswered = new Set<string>();
+  readonly unconfirmed = new Set<string>();
   #addresses = 0;
 
   nextAddress(): string {
@@ -72,59 +75,59 @@ class OrderBook {
   }
 }
 
-function startDemo(): Promise<DemoChild> {
-  return DemoChild.start({ dataDirectory: directory.path });
+function startDemo(): Promise<DemoProcess> {
+  return DemoProcess.start({ dataDirectory: directory.path });
 }
 
-async function placeOrdersUntilKilled(dice: Dice, book: OrderBook, orders: number): Promise<void> {
-  if (dice.between(1, 10) <= KILLED_STARTS_OF_TEN) await killWhileStarting(dice);
+async function placeOrdersUntilKilled(random: SeededRandom, orderLog: OrderLog, orders: number): Promise<void> {
+  if (random.between(1, 10) <= KILLED_STARTS_OF_TEN) await killWhileStarting(random);
   demo = await startDemo();
   const url = await demo.url();
   // Kill before the round's last order, so that more orders are still to come.
-  const killAfter = book.confirmed.size + dice.between(1, orders - 1);
-  const killDelayMs = dice.between(0, KILL_DELAY_MS_MAX);
+  const killAfter = orderLog.confirmed.size + random.between(1, orders - 1);
+  const killDelayMs = random.between(0, KILL_DELAY_MS_MAX);
   const killed = eventually('the order after which the shop is killed', DRAIN_MS_MAX, async () =>
-    book.confirmed.size >= killAfter ? true : undefined,
+    orderLog.confirmed.size >= killAfter ? true : undefined,
   ).then(() => afterMs(killDelayMs, () => demo?.kill()));
-  await Promise.all([placeOrders(url, book, orders), killed]);
+  await Promise.all([placeOrders(url, orderLog, orders), killed]);
 }
 
-async function killWhileStarting(dice: Dice): Promise<void> {
-  const starting = new DemoChild({ dataDirectory: directory.path });
+async function killWhileStarting(random: SeededRandom): Promise<void> {
+  const starting = new DemoProcess({ dataDirectory: directory.path });
   demo = starting;
-  await afterMs(dice.between(0, 1_500), () => starting.kill());
+  await afterMs(random.between(0, 1_500), () => starting.kill());
 }
 
 /** Acts at an arbitrary moment. The test assumes nothing about what has happened by then. */
-async function afterMs(ms: number, act: () => Promise<unknown> | undefined): Promise<void> {
+async function afterMs(ms: number, action: () => Promise<unknown> | undefined): Promise<void> {
   await new Promise((resolve) => setTimeout(resolve, ms));
-  await act();
+  await action();
 }
 
 /** Stops early if the shop dies. */
-async function placeOrders(url: string, book: OrderBook, orders: number): Promise<void> {
+async function placeOrders(url: string, orderLog: OrderLog, orders: number): Promise<void> {
   let left = orders;
   const customer = async () => {
     while (left > 0) {
       left -= 1;
-      const address = book.nextAddress();
-      const placed = await placeOrder(url, orderBy(address));
+      const address = orderLog.nextAddress();
+      const placed = await tryPlaceOrder(url, orderBy(address));
       if (placed === undefined) {
-        book.unanswered.add(address);
+        orderLog.unconfirmed.add(address);
         return;
       }
-      book.confirmed.set(address, placed.orderId);
+      orderLog.confirmed.set(address, placed.orderId);
     }
   };
   await Promise.all(Array.from({ length: CONNECTIONS }, customer));
 }
 
-async function drain(shop: DemoChild): Promise<void> {
+async function drain(shop: DemoProcess): Promise<void> {
   const url = await shop.url();
   const admin = new AdminClient(url);
-  await tell(url, '/receiver/mend');
+  await postControl(url, '/receiver/mend');
   await eventually('all jobs done', DRAIN_MS_MAX, async () => {
-    await redriveTheStruckDown(admin);
+    await redriveInterrupted(admin);
     const left = { receipts: await admin.unfinished('receipts'), webhooks: await admin.unfinished('webhooks') };
     if (left.receipts + left.webhooks > 0) throw new Error(`Unfinished: ${JSON.stringify(left)}`);
     return true;
@@ -135,7 +138,7 @@ async function drain(shop: DemoChild): Promise<void> {
  * A receipt that was running at every kill uses up its attempts and is dead, which happens with many rounds. It is not
  * lost: a redrive sends its mail.
  */
-async function redriveTheStruckDown(admin: AdminClient): Promise<void> {
+async function redriveInterrupted(admin: AdminClient): Promise<void> {
   const { rows } = await admin.deadJobs('receipts');
   if (rows.length === 0) return;
   expect(new Set(rows.map(({ lastError }) => lastError?.class))).toEqual(new Set(['ProcessEnded']));
@@ -143,19 +146,19 @@ async function redriveTheStruckDown(admin: AdminClient): Promise<void> {
   console.log(`Redrove ${outcome.done} receipts that were interrupted on every attempt`);
 }
 
-function expectOneMailEach(book: OrderBook, mails: readonly Mail[]): void {
+function expectOneMailEach(orderLog: OrderLog, mails: readonly Mail[]): void {
   const counts = mailsByAddress(mails);
   const files = new Set(mails.map(({ file }) => file));
-  const lost = [...book.confirmed.keys()].filter((address) => counts.get(address) === undefined);
+  const lost = [...orderLog.confirmed.keys()].filter((address) => counts.get(address) === undefined);
   const doubled = [...counts].filter(([, count]) => count > 1);
   expect({ lost, doubled }).toEqual({ lost: [], doubled: [] });
-  const misnamed = [...book.confirmed.values()].filter((orderId) => !files.has(`order-${orderId}.eml`));
+  const misnamed = [...orderLog.confirmed.values()].filter((orderId) => !files.has(`order-${orderId}.eml`));
   expect(misnamed).toEqual([]);
-  const known = new Set([...book.confirmed.keys(), ...book.unanswered]);
+  const known = new Set([...orderLog.confirmed.keys(), ...orderLog.unconfirmed]);
   expect([...counts.keys()].filter((address) => !known.has(address))).toEqual([]);
 }
 
-async function expectNothingLeft(shop: DemoChild): Promise<void> {
+async function expectNothingLeft(shop: DemoProcess): Promise<void> {
   const admin = new AdminClient(await shop.url());
   expect((await admin.leases()).leases).toEqual([]);
   const { counts } = await admin.queue('receipts');

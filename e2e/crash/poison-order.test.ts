@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { AdminClient } from '../demo/admin-client.js';
 import { eventually } from '../demo/eventually.js';
 import { mailsByAddress, readMailbox } from '../demo/mailbox.js';
-import { orderBy, type PlacedOrder, placeOrder } from '../demo/shop-client.js';
+import { orderBy, type PlacedOrder, tryPlaceOrder } from '../demo/shop-client.js';
 import { Supervisor } from '../demo/supervisor.js';
 import { temporaryDirectory } from '../demo/temporary-directory.js';
 
@@ -27,17 +27,17 @@ it('a job that kills its process is dead after its attempts, and other jobs comp
   timeout: 180_000,
 }, async () => {
   const good = new Map<string, PlacedOrder>();
-  await placeSomehow(good, 'before@example.org');
+  await placeAndRecord(good, 'before@example.org');
   const poison = await placePoison();
 
   let number = 0;
   await eventually('the poison order is dead', DEATH_MS_MAX, async () => {
     number += 1;
-    await placeSomehow(good, `meanwhile-${number}@example.org`);
+    await placeAndRecord(good, `meanwhile-${number}@example.org`);
     const { job } = await new AdminClient(await shop.url()).job(poison.jobId);
     return job.state === 'dead' ? true : undefined;
   });
-  await placeSomehow(good, 'after@example.org');
+  await placeAndRecord(good, 'after@example.org');
 
   const admin = new AdminClient(await shop.url());
   const { job } = await admin.job(poison.jobId);
@@ -60,14 +60,14 @@ it('a job that kills its process is dead after its attempts, and other jobs comp
 });
 
 /** Records the order only if the shop confirms it before dying. */
-async function placeSomehow(good: Map<string, PlacedOrder>, address: string): Promise<void> {
-  const placed = await placeOrder(await shop.url(), orderBy(address));
+async function placeAndRecord(good: Map<string, PlacedOrder>, address: string): Promise<void> {
+  const placed = await tryPlaceOrder(await shop.url(), orderBy(address));
   if (placed !== undefined) good.set(address, placed);
 }
 
 /** The crash may swallow the response. The job exists anyway, and is then looked up in its queue. */
 async function placePoison(): Promise<{ readonly jobId: string }> {
-  const placed = await placeOrder(await shop.url(), orderBy('poison@example.org', 'poison'));
+  const placed = await tryPlaceOrder(await shop.url(), orderBy('poison@example.org', 'poison'));
   if (placed !== undefined) return placed;
   return eventually('the poison order is found', DEATH_MS_MAX, async () => {
     const jobs = await new AdminClient(await shop.url()).jobs('receipts');

@@ -2,14 +2,14 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { AdminClient } from '../demo/admin-client.js';
-import { DemoChild } from '../demo/demo-process.js';
+import { DemoProcess } from '../demo/demo-process.js';
 import { eventually } from '../demo/eventually.js';
 import { mailsByAddress, readMailbox } from '../demo/mailbox.js';
-import { orderBy, placeOrderSurely } from '../demo/shop-client.js';
+import { orderBy, placeOrder } from '../demo/shop-client.js';
 import { temporaryDirectory } from '../demo/temporary-directory.js';
 
 let directory: Awaited<ReturnType<typeof temporaryDirectory>>;
-const demos: DemoChild[] = [];
+const demos: DemoProcess[] = [];
 
 beforeEach(async () => {
   directory = await temporaryDirectory();
@@ -20,8 +20,8 @@ afterEach(async () => {
   await directory.remove();
 });
 
-async function start(env: Record<string, string> = {}): Promise<DemoChild> {
-  const demo = new DemoChild({ dataDirectory: directory.path, env });
+async function start(env: Record<string, string> = {}): Promise<DemoProcess> {
+  const demo = new DemoProcess({ dataDirectory: directory.path, env });
   demos.push(demo);
   await demo.url();
   return demo;
@@ -30,14 +30,14 @@ async function start(env: Record<string, string> = {}): Promise<DemoChild> {
 describe('a second shop on the same directory', () => {
   it('exits with code 1, names the owner and leaves the first shop working', async () => {
     const first = await start();
-    const second = new DemoChild({ dataDirectory: directory.path });
+    const second = new DemoProcess({ dataDirectory: directory.path });
     demos.push(second);
 
     expect(await second.exited).toEqual({ code: 1, signal: null });
     expect(second.output).toContain(`in use by process ${first.pid}`);
     expect(second.output).not.toMatch(/^ +at /m);
 
-    await placeOrderSurely(await first.url(), orderBy('ada@example.org'));
+    await placeOrder(await first.url(), orderBy('ada@example.org'));
     await eventually('the mail of the order', 15_000, async () =>
       mailsByAddress(await readMailbox(directory.path)).has('ada@example.org') ? true : undefined,
     );
@@ -46,7 +46,7 @@ describe('a second shop on the same directory', () => {
 
 describe('a shop that cannot start', () => {
   it('names the invalid variable without a stack trace', async () => {
-    const demo = new DemoChild({ dataDirectory: directory.path, env: { PORT: 'http' } });
+    const demo = new DemoProcess({ dataDirectory: directory.path, env: { PORT: 'http' } });
     demos.push(demo);
     expect(await demo.exited).toEqual({ code: 1, signal: null });
     expect(demo.output).toContain('PORT must be an integer from 0 to 65535');
@@ -72,7 +72,7 @@ describe('a port that is in use', () => {
 describe('a shop that receives SIGTERM', () => {
   it('releases running jobs without counting an attempt, and exits within seconds', async () => {
     const slow = await start({ DEMO_SLOW_MS: '600000' });
-    const { jobId } = await placeOrderSurely(await slow.url(), orderBy('ada@example.org'));
+    const { jobId } = await placeOrder(await slow.url(), orderBy('ada@example.org'));
     await eventually('the receipt is running', 15_000, async () => {
       const { leases } = await new AdminClient(await slow.url()).leases();
       return leases.some(({ id }) => id === jobId) ? true : undefined;
@@ -86,8 +86,8 @@ describe('a shop that receives SIGTERM', () => {
     const admin = new AdminClient(await next.url());
     expect((await admin.storage()).report.recovery.kind).toBe('clean');
     const job = await eventually('the receipt is done', 15_000, async () => {
-      const answer = await admin.job(jobId);
-      return answer.job.state === 'completed' ? answer.job : undefined;
+      const response = await admin.job(jobId);
+      return response.job.state === 'completed' ? response.job : undefined;
     });
     expect(job.attempts).toBe(1);
     expect(job.attemptLog.map(({ outcome }) => outcome)).toEqual(['released', 'completed']);

@@ -4,11 +4,11 @@ import { HOLDFAST_STORE, HoldfastAdminModule, HoldfastModule } from '@holdfast/n
 import type { INestApplication } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { ExpressAdapter } from '@nestjs/platform-express';
-import { type StoreKind, testedStore } from './temporary-store.js';
+import { type StoreKind, temporaryStore } from './temporary-store.js';
 
 const LEASE_MS = 60_000;
 
-export interface OperatedOptions {
+export interface DashboardAppOptions {
   /** Passed to `app.setGlobalPrefix()`. */
   readonly globalPrefix?: string;
   /** Omits `authorize`, which denies all access. */
@@ -27,25 +27,25 @@ export const OPERATOR = 'grace@example.org';
  * A Nest application with its own store and the dashboard, run in the test process. It has no workers, so jobs change
  * state only when the test changes them.
  */
-export class OperatedApp {
+export class DashboardApp {
   /** The role that `authorize` returns. Tests may change it at any time. */
   role: AdminRole = 'admin';
   readonly store: JobStore;
   /** The dashboard's URL, with a trailing slash. */
   readonly url: string;
   readonly #app: INestApplication;
-  readonly #forget: () => Promise<void>;
+  readonly #removeStore: () => Promise<void>;
 
-  private constructor(app: INestApplication, url: string, forget: () => Promise<void>) {
+  private constructor(app: INestApplication, url: string, removeStore: () => Promise<void>) {
     this.#app = app;
     this.url = url;
-    this.#forget = forget;
+    this.#removeStore = removeStore;
     this.store = app.get<JobStore>(HOLDFAST_STORE);
   }
 
-  static async start(options: OperatedOptions = {}): Promise<OperatedApp> {
+  static async start(options: DashboardAppOptions = {}): Promise<DashboardApp> {
     const { globalPrefix, closed = false, store = 'log', environmentLabel = 'staging' } = options;
-    const { source, remove } = await testedStore(store);
+    const { source, remove } = await temporaryStore(store);
     const access: { role: () => AdminRole } = { role: () => 'viewer' };
     const admin = HoldfastAdminModule.forRoot({
       path: '/admin/queues',
@@ -56,16 +56,16 @@ export class OperatedApp {
       undoWindowMs: 3_600_000,
     });
     const root = {
-      module: class OperatedModule {},
+      module: class DashboardAppModule {},
       imports: [HoldfastModule.forRoot({ store: source }), admin],
     };
     const app = await NestFactory.create(root, new ExpressAdapter(), { logger: false, forceCloseConnections: true });
     if (globalPrefix !== undefined) app.setGlobalPrefix(globalPrefix);
     await app.listen(options.port ?? 0, '127.0.0.1');
     const prefix = globalPrefix === undefined ? '' : `${globalPrefix}/`;
-    const operated = new OperatedApp(app, `${await app.getUrl()}/${prefix}admin/queues/`, remove);
-    access.role = () => operated.role;
-    return operated;
+    const started = new DashboardApp(app, `${await app.getUrl()}/${prefix}admin/queues/`, remove);
+    access.role = () => started.role;
+    return started;
   }
 
   /** Enqueues the jobs in order, in batches that fit the store's limit. */
@@ -81,7 +81,7 @@ export class OperatedApp {
   }
 
   /** Creates one dead job per error, in order. Each dies on its first attempt. */
-  async bury(queue: string, errors: readonly JobError[], job: Partial<NewJob> = {}): Promise<JobId[]> {
+  async createDeadJobs(queue: string, errors: readonly JobError[], job: Partial<NewJob> = {}): Promise<JobId[]> {
     const ids = await this.enqueue(
       queue,
       errors.map(() => job),
@@ -106,6 +106,6 @@ export class OperatedApp {
 
   async stop(): Promise<void> {
     await this.#app.close();
-    await this.#forget();
+    await this.#removeStore();
   }
 }

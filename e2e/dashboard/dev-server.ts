@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import type { AdminRole } from '@holdfast/contract';
 import { startWorker } from '@holdfast/core';
-import { OperatedApp } from './dashboard-app.js';
+import { DashboardApp } from './dashboard-app.js';
 import { sampleJobs } from './sample-jobs.js';
 import { SCENARIOS, type Scenario } from './scenarios.js';
 
@@ -21,7 +21,7 @@ const { values } = parseArgs({
 const scenario = oneOf('scenario', values.scenario, Object.keys(SCENARIOS) as Scenario[]);
 const role = oneOf('role', values.role, ROLES);
 
-const app = await OperatedApp.start({ port: Number(values.port) });
+const app = await DashboardApp.start({ port: Number(values.port) });
 await SCENARIOS[scenario](app);
 app.role = role;
 const stopTraffic = scenario === 'seeded' ? startTraffic(app) : undefined;
@@ -40,7 +40,7 @@ function oneOf<Value extends string>(option: string, given: string, allowed: rea
 }
 
 /** Keeps one queue busy, so that charts and live updates have data. */
-function startTraffic(app: OperatedApp): () => Promise<void> {
+function startTraffic(app: DashboardApp): () => Promise<void> {
   const handler = () => sleep(Math.random() * 1000);
   const worker = startWorker({ store: app.store, queue: BUSY_QUEUE, concurrency: 4, handler });
   const timer = setInterval(() => void app.enqueue(BUSY_QUEUE, sampleJobs(BUSY_QUEUE, 2)), 500);

@@ -10,7 +10,7 @@ import {
 } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
-export interface WireOptions {
+export interface ProxyOptions {
   /**
    * The public path of the dashboard. The extra prefix is stripped and sent as X-Forwarded-Prefix. Default: the
    * target's path.
@@ -21,37 +21,37 @@ export interface WireOptions {
 }
 
 /** A reverse proxy that can count event streams, drop connections, delay responses, strip a prefix and add headers. */
-export class Wire {
+export class ReverseProxy {
   /** The dashboard's URL through the proxy. */
   readonly url: string;
   /** The `Last-Event-ID` header of each stream request, in order. */
   readonly lastEventIds: (string | undefined)[] = [];
   /** The first chunk of each event stream. */
-  readonly hellos: string[] = [];
-  readonly asked: string[] = [];
+  readonly firstChunks: string[] = [];
+  readonly requestedPaths: string[] = [];
   /** Delays every response. */
   delayMs = 0;
   #streams = 0;
-  #cut = false;
+  #disconnected = false;
   readonly #server: Server;
   readonly #target: URL;
   readonly #path: string;
   readonly #headers: Readonly<Record<string, string>>;
 
-  private constructor(server: Server, target: URL, { path, headers = {} }: WireOptions) {
+  private constructor(server: Server, target: URL, { path, headers = {} }: ProxyOptions) {
     this.#server = server;
     this.#target = target;
     this.#path = path ?? target.pathname;
     this.#headers = headers;
     this.url = `http://127.0.0.1:${(server.address() as AddressInfo).port}${this.#path}`;
-    server.on('request', (request: IncomingMessage, response: ServerResponse) => this.#pass(request, response));
+    server.on('request', (request: IncomingMessage, response: ServerResponse) => this.#forward(request, response));
   }
 
-  static async start(target: string, options: WireOptions = {}): Promise<Wire> {
+  static async start(target: string, options: ProxyOptions = {}): Promise<ReverseProxy> {
     const server = createServer();
     server.listen(0, '127.0.0.1');
     await once(server, 'listening');
-    return new Wire(server, new URL(target), options);
+    return new ReverseProxy(server, new URL(target), options);
   }
 
   /** The number of open event streams. */
@@ -60,13 +60,13 @@ export class Wire {
   }
 
   /** Closes all connections and drops new ones until `reconnect()`. */
-  cut(): void {
-    this.#cut = true;
+  disconnect(): void {
+    this.#disconnected = true;
     this.#server.closeAllConnections();
   }
 
-  mend(): void {
-    this.#cut = false;
+  reconnect(): void {
+    this.#disconnected = false;
   }
 
   async stop(): Promise<void> {
@@ -76,27 +76,30 @@ export class Wire {
     await closed;
   }
 
-  #pass(request: IncomingMessage, response: ServerResponse): void {
+  #forward(request: IncomingMessage, response: ServerResponse): void {
     const { url = '/', method, headers } = request;
-    this.asked.push(url);
-    if (this.#cut || !url.startsWith(this.#path)) return void request.socket.destroy();
+    this.requestedPaths.push(url);
+    if (this.#disconnected || !url.startsWith(this.#path)) return void request.socket.destroy();
     const isStream = url.endsWith('/events');
-    if (isStream) this.#listen(headers, response);
+    if (isStream) this.#trackStream(headers, response);
     const path = this.#target.pathname + url.slice(this.#path.length);
     const { hostname, port } = this.#target;
-    const onward = send({ hostname, port, path, method, headers: this.#onward(headers) }, (answer) => {
-      if (isStream) answer.once('data', (words: Buffer) => this.hellos.push(String(words)));
-      setTimeout(() => {
-        response.writeHead(answer.statusCode ?? 502, this.#answerHeaders(answer));
-        answer.pipe(response);
-      }, this.delayMs);
-    });
-    onward.on('error', () => response.destroy());
-    response.on('close', () => onward.destroy());
-    request.pipe(onward);
+    const upstreamRequest = send(
+      { hostname, port, path, method, headers: this.#requestHeaders(headers) },
+      (upstream) => {
+        if (isStream) upstream.once('data', (chunk: Buffer) => this.firstChunks.push(String(chunk)));
+        setTimeout(() => {
+          response.writeHead(upstream.statusCode ?? 502, this.#responseHeaders(upstream));
+          upstream.pipe(response);
+        }, this.delayMs);
+      },
+    );
+    upstreamRequest.on('error', () => response.destroy());
+    response.on('close', () => upstreamRequest.destroy());
+    request.pipe(upstreamRequest);
   }
 
-  #listen(headers: IncomingHttpHeaders, response: ServerResponse): void {
+  #trackStream(headers: IncomingHttpHeaders, response: ServerResponse): void {
     this.#streams += 1;
     const last = headers['last-event-id'];
     this.lastEventIds.push(Array.isArray(last) ? last[0] : last);
@@ -106,17 +109,17 @@ export class Wire {
   }
 
   /** Adds X-Forwarded-Prefix if a prefix was stripped. */
-  #onward(headers: IncomingHttpHeaders): OutgoingHttpHeaders {
+  #requestHeaders(headers: IncomingHttpHeaders): OutgoingHttpHeaders {
     if (this.#path === this.#target.pathname) return headers;
     const prefix = this.#path.slice(0, this.#path.length - this.#target.pathname.length);
     return { ...headers, 'x-forwarded-prefix': prefix };
   }
 
   /** Appends to existing headers instead of replacing them, so that the browser enforces both security policies. */
-  #answerHeaders({ headers }: IncomingMessage): OutgoingHttpHeaders {
+  #responseHeaders({ headers }: IncomingMessage): OutgoingHttpHeaders {
     const added = Object.entries(this.#headers).map(([name, value]) => {
-      const said = headers[name];
-      return [name, typeof said === 'string' ? [said, value] : value] as const;
+      const existing = headers[name];
+      return [name, typeof existing === 'string' ? [existing, value] : value] as const;
     });
     return { ...headers, ...Object.fromEntries(added) };
   }

@@ -1,7 +1,7 @@
 import { rm, writeFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { JobStore } from '@holdfast/contract';
-import type { OperatedApp } from './dashboard-app.js';
+import type { DashboardApp } from './dashboard-app.js';
 import { seed } from './seed.js';
 
 /** Each puts an application with an empty log store into a state that the dashboard has to show. */
@@ -11,7 +11,7 @@ export const SCENARIOS = {
   'full-disk': (app) => seed(app).then(() => reportFullDisk(app.store)),
   'failed-store': corruptLog,
   'closed-store': (app) => app.store.close(),
-} satisfies Record<string, (app: OperatedApp) => Promise<void>>;
+} satisfies Record<string, (app: DashboardApp) => Promise<void>>;
 
 export type Scenario = keyof typeof SCENARIOS;
 
@@ -24,7 +24,7 @@ function reportFullDisk(store: JobStore): void {
 }
 
 /** The store notices the replaced file on its next write, and cannot reopen. */
-async function corruptLog(app: OperatedApp): Promise<void> {
+async function corruptLog(app: DashboardApp): Promise<void> {
   const { segments } = await app.store.storage();
   for (const { file } of segments) {
     await rm(file);

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { FailItem, JobError } from '@holdfast/contract';
-import type { OperatedApp } from './dashboard-app.js';
+import type { DashboardApp } from './dashboard-app.js';
 import { SAMPLE_FAILURES, SAMPLE_QUEUES, sampleJobs } from './sample-jobs.js';
 
 const HOUR_MS = 3_600_000;
@@ -11,7 +11,7 @@ const EXPIRING_LEASE_MS = 100;
 /**
  * Gives every page something to show: jobs in each state, workers, expired leases, a paused queue and an audit trail.
  */
-export async function seed(app: OperatedApp): Promise<void> {
+export async function seed(app: DashboardApp): Promise<void> {
   await abandonJobs(app, 'thumbnails', 3);
   for (const [queue, count, error] of SAMPLE_FAILURES) {
     await app.enqueue(queue, sampleJobs(queue, count + 1));
@@ -24,18 +24,18 @@ export async function seed(app: OperatedApp): Promise<void> {
   while ((await app.store.leaseExpiries()).length === 0) await sleep(20);
 }
 
-async function abandonJobs(app: OperatedApp, queue: string, count: number): Promise<void> {
+async function abandonJobs(app: DashboardApp, queue: string, count: number): Promise<void> {
   await app.enqueue(queue, sampleJobs(queue, count, { maxAttempts: 1 }));
   await app.lease(queue, count, 'shop-c:4100', EXPIRING_LEASE_MS);
 }
 
-async function failAttempts(app: OperatedApp, queue: string, count: number, error: JobError, then: FailItem['then']) {
+async function failAttempts(app: DashboardApp, queue: string, count: number, error: JobError, then: FailItem['then']) {
   const leased = await app.lease(queue, count);
   await app.store.fail(leased.map(({ id, token }) => ({ id, token, error, then })));
 }
 
 /** Leaves completed, running, ready and scheduled jobs. */
-async function fillQueue(app: OperatedApp, queue: string): Promise<void> {
+async function fillQueue(app: DashboardApp, queue: string): Promise<void> {
   await app.enqueue(queue, [...sampleJobs(queue, 60), ...sampleJobs(queue, 12, { delayMs: HOUR_MS })]);
   const finished = await app.lease(queue, 40);
   await app.store.ack(finished.map(({ id, token }) => ({ id, token, result: '{"delivered":true}' })));
@@ -45,7 +45,7 @@ async function fillQueue(app: OperatedApp, queue: string): Promise<void> {
 }
 
 /** Uses the API, because only the API writes the audit trail. */
-async function takeActions(app: OperatedApp): Promise<void> {
+async function takeActions(app: DashboardApp): Promise<void> {
   const [id] = await app.enqueue('receipts', sampleJobs('receipts', 1));
   await post(app, `jobs/${id}/acts/cancel`, { reason: 'Ordered twice by mistake' });
   await post(app, 'queues/pause', { queue: 'exports', forMs: HOUR_MS, reason: 'The print shop is closed until noon' });
@@ -54,7 +54,7 @@ async function takeActions(app: OperatedApp): Promise<void> {
   await post(app, 'bulk/operations', { planId, reason: 'The image server is back' });
 }
 
-async function post({ url }: OperatedApp, path: string, body: object): Promise<Record<string, unknown>> {
+async function post({ url }: DashboardApp, path: string, body: object): Promise<Record<string, unknown>> {
   const response = await fetch(`${url}api/v1/${path}`, {
     method: 'POST',
     headers: { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' },

@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline';
 const COMMAND = join(dirname(createRequire(import.meta.url).resolve('holdfast/package.json')), 'dist', 'bin.js');
 
 /** Runs `holdfast dashboard` as a child process. */
-export class LoneDashboard {
+export class StandaloneDashboard {
   /** The printed URL, including its token. */
   readonly address: string;
   readonly #child: ChildProcess;
@@ -17,9 +17,9 @@ export class LoneDashboard {
     this.address = address;
   }
 
-  static async start(...words: readonly string[]): Promise<LoneDashboard> {
-    const child = spawn(process.execPath, [COMMAND, 'dashboard', ...words], { stdio: ['ignore', 'pipe', 'inherit'] });
-    for await (const line of createInterface({ input: child.stdout })) return new LoneDashboard(child, line);
+  static async start(...args: readonly string[]): Promise<StandaloneDashboard> {
+    const child = spawn(process.execPath, [COMMAND, 'dashboard', ...args], { stdio: ['ignore', 'pipe', 'inherit'] });
+    for await (const line of createInterface({ input: child.stdout })) return new StandaloneDashboard(child, line);
     throw new Error('The dashboard exited before it printed a URL.');
   }
 

@@ -6,7 +6,7 @@ import { temporaryDirectory } from '../demo/temporary-directory.js';
 
 export type StoreKind = 'log' | 'postgres';
 
-export interface TestedStore {
+export interface TemporaryStore {
   readonly source: StoreSource;
   /** Deletes the data. Close the store first. */
   remove(): Promise<void>;
@@ -22,13 +22,13 @@ export const NO_POSTGRES = `PostgreSQL is not reachable at ${LOCAL}, and ${URL_N
 let stores = 0;
 
 /** Creates a new, empty store. */
-export async function testedStore(kind: StoreKind): Promise<TestedStore> {
+export async function temporaryStore(kind: StoreKind): Promise<TemporaryStore> {
   if (kind === 'postgres') return postgresSchema();
   const directory = await temporaryDirectory();
   return { source: logStore({ directory: directory.path }), remove: () => directory.remove() };
 }
 
-function postgresSchema(): TestedStore {
+function postgresSchema(): TemporaryStore {
   const connectionString = process.env[URL_NAME] ?? LOCAL;
   const schema = `hf_browser_${process.pid}_${Date.now().toString(36)}_${stores++}`;
   return {
@@ -38,7 +38,7 @@ function postgresSchema(): TestedStore {
 }
 
 /** @throws Error if HOLDFAST_TEST_POSTGRES_URL is set but that server is unreachable */
-export async function postgresAnswers(): Promise<boolean> {
+export async function isPostgresAvailable(): Promise<boolean> {
   const connectionString = process.env[URL_NAME];
   try {
     await withClient(connectionString ?? LOCAL, (client) => client.query('select 1'));

@@ -60,13 +60,13 @@ export class AdminClient {
     });
   }
 
-  #get<Answer>(path: string): Promise<Answer> {
+  #get<Result>(path: string): Promise<Result> {
     return this.#fetch(path);
   }
 
-  async #fetch<Answer>(path: string, request?: RequestInit): Promise<Answer> {
+  async #fetch<Result>(path: string, request?: RequestInit): Promise<Result> {
     const response = await fetch(`${this.#base}/${path}`, request);
     if (!response.ok) throw new Error(`${path} returned ${response.status}: ${await response.text()}`);
-    return (await response.json()) as Answer;
+    return (await response.json()) as Result;
   }
 }

@@ -24,7 +24,7 @@ process.once('exit', () => {
 });
 
 /** Runs the demo as a child process. */
-export class DemoChild {
+export class DemoProcess {
   readonly #child: ChildProcess;
   readonly exited: Promise<Exit>;
   #output = '';
@@ -49,8 +49,8 @@ export class DemoChild {
   }
 
   /** Resolves once the demo accepts orders. */
-  static async start(options: DemoOptions): Promise<DemoChild> {
-    const demo = new DemoChild(options);
+  static async start(options: DemoOptions): Promise<DemoProcess> {
+    const demo = new DemoProcess(options);
     await demo.url();
     return demo;
   }
@@ -101,15 +101,15 @@ export class DemoChild {
       const overdue = setTimeout(() => fail(`was not ready within ${START_MS_MAX} ms`), START_MS_MAX);
       this.#child.once('close', (code, signal) => fail(`exited during startup (${signal ?? code})`));
       this.#child.once('close', () => clearTimeout(overdue));
-      const hear = (text: string) => {
+      const onOutput = (text: string) => {
         this.#output += text;
         const url = /^ *Shop +(http:\S+)/m.exec(this.#output)?.[1];
         if (url === undefined) return;
         clearTimeout(overdue);
         resolve(url);
       };
-      this.#child.stdout?.setEncoding('utf8').on('data', hear);
-      this.#child.stderr?.setEncoding('utf8').on('data', hear);
+      this.#child.stdout?.setEncoding('utf8').on('data', onOutput);
+      this.#child.stderr?.setEncoding('utf8').on('data', onOutput);
     });
   }
 }

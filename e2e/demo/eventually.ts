@@ -5,27 +5,27 @@ const PAUSE_MS = 50;
  *
  * @throws Error after `withinMs`, naming `what` and with the last error as its cause
  */
-export async function eventually<Answer>(
+export async function eventually<Result>(
   what: string,
   withinMs: number,
-  ask: () => Promise<Answer | undefined>,
-): Promise<Answer> {
+  poll: () => Promise<Result | undefined>,
+): Promise<Result> {
   const endMs = performance.now() + withinMs;
   for (;;) {
-    const { answer, failure } = await attempt(ask);
-    if (answer !== undefined) return answer;
+    const { result, failure } = await attempt(poll);
+    if (result !== undefined) return result;
     if (performance.now() > endMs)
       throw new Error(`Timed out after ${withinMs} ms waiting for: ${what}`, { cause: failure });
     await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
   }
 }
 
-async function attempt<Answer>(
-  ask: () => Promise<Answer | undefined>,
-): Promise<{ answer?: Answer; failure?: unknown }> {
+async function attempt<Result>(
+  poll: () => Promise<Result | undefined>,
+): Promise<{ result?: Result; failure?: unknown }> {
   try {
-    const answer = await ask();
-    return answer === undefined ? {} : { answer };
+    const result = await poll();
+    return result === undefined ? {} : { result };
   } catch (failure) {
     return { failure };
   }

@@ -4,11 +4,11 @@ import { pathToFileURL } from 'node:url';
 import { isMainThread } from 'node:worker_threads';
 
 if (isMainThread) {
-  const { Postman } = await import(new URL('receipts/mailer.js', pathToFileURL(process.argv[1] ?? '')).href);
-  const { sendReceipt } = Postman.prototype;
+  const { Mailer } = await import(new URL('receipts/mailer.js', pathToFileURL(process.argv[1] ?? '')).href);
+  const { sendReceipt } = Mailer.prototype;
 
   /** @param {unknown} order */
-  Postman.prototype.sendReceipt = async function (order) {
+  Mailer.prototype.sendReceipt = async function (order) {
     await once(process, 'SIGUSR2');
     return sendReceipt.call(this, order);
   };

@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 
 /** A seeded generator (mulberry32). To repeat a failed run, set HOLDFAST_SEED to the seed that it printed. */
-export class Dice {
+export class SeededRandom {
   readonly seed: number;
   #state: number;
 
@@ -19,8 +19,8 @@ export class Dice {
     return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
   }
 
-  /** Returns an integer from `least` to `most`, inclusive. */
-  between(least: number, most: number): number {
-    return least + Math.floor(this.fraction() * (most - least + 1));
+  /** Returns an integer from `min` to `max`, inclusive. */
+  between(min: number, max: number): number {
+    return min + Math.floor(this.fraction() * (max - min + 1));
   }
 }

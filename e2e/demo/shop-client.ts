@@ -18,16 +18,17 @@ export function orderBy(email: string, sku = 'rope-20m'): OrderForm {
  *
  * @throws Error if the status is not 201
  */
-export async function placeOrder(url: string, order: OrderForm): Promise<PlacedOrder | undefined> {
-  const answer = await post(`${url}/orders`, order);
-  if (answer === undefined) return undefined;
-  if (answer.status !== 201) throw new Error(`The shop returned ${answer.status}: ${JSON.stringify(answer.body)}`);
-  return answer.body as PlacedOrder;
+export async function tryPlaceOrder(url: string, order: OrderForm): Promise<PlacedOrder | undefined> {
+  const response = await post(`${url}/orders`, order);
+  if (response === undefined) return undefined;
+  if (response.status !== 201)
+    throw new Error(`The shop returned ${response.status}: ${JSON.stringify(response.body)}`);
+  return response.body as PlacedOrder;
 }
 
 /** Like `tryPlaceOrder`, but throws if there is no response. */
-export async function placeOrderSurely(url: string, order: OrderForm): Promise<PlacedOrder> {
-  const placed = await placeOrder(url, order);
+export async function placeOrder(url: string, order: OrderForm): Promise<PlacedOrder> {
+  const placed = await tryPlaceOrder(url, order);
   if (placed === undefined) throw new Error('The shop closed the connection without a response.');
   return placed;
 }
@@ -37,9 +38,9 @@ export async function placeOrderSurely(url: string, order: OrderForm): Promise<P
  *
  * @throws Error if the status is not 200
  */
-export async function tell(url: string, path: string, body: unknown = {}): Promise<void> {
-  const answer = await post(`${url}${path}`, body);
-  if (answer?.status !== 200) throw new Error(`${path} returned ${answer?.status ?? 'no response'}.`);
+export async function postControl(url: string, path: string, body: unknown = {}): Promise<void> {
+  const response = await post(`${url}${path}`, body);
+  if (response?.status !== 200) throw new Error(`${path} returned ${response?.status ?? 'no response'}.`);
 }
 
 async function post(url: string, body: unknown): Promise<{ status: number; body: unknown } | undefined> {

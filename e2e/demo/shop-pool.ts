@@ -1,5 +1,5 @@
 import { AdminClient } from './admin-client.js';
-import { DemoChild } from './demo-process.js';
+import { DemoProcess } from './demo-process.js';
 import { temporaryDirectory } from './temporary-directory.js';
 
 /** A running demo's URL and admin API. */
@@ -9,12 +9,12 @@ export interface Shop {
 }
 
 export interface OpenShop {
-  readonly demo: DemoChild;
+  readonly demo: DemoProcess;
   readonly shop: Shop;
 }
 
 /** Starts one demo per set of environment variables and reuses it, because startup takes seconds. */
-export class Shops {
+export class ShopPool {
   readonly #open = new Map<string, Promise<OpenShop & { close(): Promise<void> }>>();
 
   of(env: Readonly<Record<string, string>>): Promise<OpenShop> {
@@ -30,7 +30,7 @@ export class Shops {
 
   async #start(env: Readonly<Record<string, string>>) {
     const directory = await temporaryDirectory();
-    const demo = await DemoChild.start({ dataDirectory: directory.path, env });
+    const demo = await DemoProcess.start({ dataDirectory: directory.path, env });
     const url = await demo.url();
     return {
       demo,

@@ -1,17 +1,17 @@
-import { DemoChild, type DemoOptions, type Exit } from './demo-process.js';
+import { type DemoOptions, DemoProcess, type Exit } from './demo-process.js';
 
 /** Restarts the demo whenever it is killed, like a process manager. */
 export class Supervisor {
   readonly #options: DemoOptions;
-  #current: DemoChild;
+  #current: DemoProcess;
   #ending = false;
   readonly #watched: Promise<Exit>;
-  #outputOfTheDead = '';
+  #earlierOutput = '';
   #deaths = 0;
 
   constructor(options: DemoOptions) {
     this.#options = options;
-    this.#current = new DemoChild(options);
+    this.#current = new DemoProcess(options);
     this.#watched = this.#watch();
   }
 
@@ -26,7 +26,7 @@ export class Supervisor {
 
   /** The combined output of all processes. */
   get output(): string {
-    return this.#outputOfTheDead + this.#current.output;
+    return this.#earlierOutput + this.#current.output;
   }
 
   /** How many times the demo has been killed. */
@@ -47,8 +47,8 @@ export class Supervisor {
       // Restart only after SIGKILL. A demo that exited with an error would just fail again.
       if (this.#ending || exit.signal !== 'SIGKILL') return exit;
       this.#deaths += 1;
-      this.#outputOfTheDead += this.#current.output;
-      this.#current = new DemoChild(this.#options);
+      this.#earlierOutput += this.#current.output;
+      this.#current = new DemoProcess(this.#options);
     }
   }
 }

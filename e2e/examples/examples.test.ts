@@ -12,7 +12,7 @@ import { NodeProcess, post } from './node-process.js';
 
 const EXAMPLES = join(import.meta.dirname, '..', '..', 'examples');
 const POSTGRES = process.env.HOLDFAST_TEST_POSTGRES_URL ?? 'postgres://postgres@127.0.0.1:5432/test';
-const PATIENCE_MS = 30_000;
+const TIMEOUT_MS = 30_000;
 
 let directory: Awaited<ReturnType<typeof temporaryDirectory>>;
 
@@ -34,37 +34,37 @@ describe('the example', () => {
     expect(await example.ended, example.output).toBe(0);
     const lines = example.lines.map((line) => line.replace(/^stored .+/, 'stored'));
     // The `failed` event fires after the store responds. On a busy machine the next attempt has started by then.
-    const told = lines.indexOf('attempt 1 failed: the mail server is unavailable');
-    expect(told).toBeGreaterThan(1);
-    expect(lines.toSpliced(told, 1)).toEqual([
+    const failedAt = lines.indexOf('attempt 1 failed: the mail server is unavailable');
+    expect(failedAt).toBeGreaterThan(1);
+    expect(lines.toSpliced(failedAt, 1)).toEqual([
       'stored',
       'sending the receipt for o-1 to ada@example.org, attempt 1',
       'sending the receipt for o-1 to ada@example.org, attempt 2',
       "done: { sentTo: 'ada@example.org' }",
     ]);
-    expect(told).toBeLessThan(lines.length - 1);
+    expect(failedAt).toBeLessThan(lines.length - 1);
   });
 
   it('crash-demo loses no confirmed order', async () => {
     const example = start('crash-demo', { KILLS: '2' });
     expect(await example.ended, example.output).toBe(0);
-    const confirmed = Number(await example.said(/^orders confirmed: +(\d+)$/));
+    const confirmed = Number(await example.waitForLine(/^orders confirmed: +(\d+)$/));
     // Each of the two runs must confirm at least 200 orders before its kill, or the result proves nothing.
     expect(confirmed).toBeGreaterThanOrEqual(400);
-    expect(Number(await example.said(/^ {2}with a receipt: +(\d+)$/))).toBe(confirmed);
-    await example.said(/^ {2}lost: +0$/);
-    await example.said(/^run 2: exited with SIGKILL/);
-    await example.said(/^run 3: unclean shutdown, \d+ interrupted jobs will run again$/);
+    expect(Number(await example.waitForLine(/^ {2}with a receipt: +(\d+)$/))).toBe(confirmed);
+    await example.waitForLine(/^ {2}lost: +0$/);
+    await example.waitForLine(/^run 2: exited with SIGKILL/);
+    await example.waitForLine(/^run 3: unclean shutdown, \d+ interrupted jobs will run again$/);
   });
 
   it('nest-mail retries a rejected mail, and sends it once for a duplicate order', async () => {
     const server = await MailServer.start();
     const example = start('nest-mail', { SMTP_URL: server.url, RETRY_MS: '300' });
-    const url = `${await example.said(/^listening on (\S+)$/)}/orders`;
+    const url = `${await example.waitForLine(/^listening on (\S+)$/)}/orders`;
     const order = { orderId: 'o-1', email: 'ada@example.org' };
     const first = await post(url, order);
     expect(await post(url, order)).toMatchObject({ id: first.id, outcome: 'duplicate' });
-    await example.said(/Sent the receipt for o-1 on attempt 2/);
+    await example.waitForLine(/Sent the receipt for o-1 on attempt 2/);
     expect(server.mails).toEqual([expect.stringContaining('Message-ID: <receipt-o-1@shop.example>')]);
     expect(await example.stop()).toBe('SIGTERM');
   });
@@ -72,7 +72,7 @@ describe('the example', () => {
   it('nest-webhooks retries with the same key, honours Retry-After and gives up on 410', async () => {
     const receiver = await Receiver.start({ '/down': [503, 200], '/busy': [429, 204], '/gone': [410] });
     const example = start('nest-webhooks', { RETRY_MS: '200' });
-    const url = `${await example.said(/^listening on (\S+)$/)}/orders`;
+    const url = `${await example.waitForLine(/^listening on (\S+)$/)}/orders`;
     const ends = Object.entries({
       '/down': { state: 'completed', attempts: 2 },
       '/busy': { state: 'completed', attempts: 2 },
@@ -80,7 +80,7 @@ describe('the example', () => {
     });
     for (const [path, end] of ends) {
       const { id } = await post(url, { orderId: path, url: receiver.url + path });
-      await eventually(`the webhook ${path} is ${end.state}`, PATIENCE_MS, async () => {
+      await eventually(`the webhook ${path} is ${end.state}`, TIMEOUT_MS, async () => {
         const webhook = await (await fetch(`${url}/webhooks/${id}`)).json();
         expect(webhook).toEqual(end);
         return true;
@@ -99,11 +99,13 @@ describe('the example', () => {
     onTestFinished(() => database.drop());
     const example = start('postgres-outbox', { DATABASE_URL: database.url });
     expect(await example.ended, example.output).toBe(0);
-    const kept = await example.said(/kept: '(order-\d+-paid)'/);
-    const placed = await example.said(/placed: '(order-\d+)'/);
+    const committed = await example.waitForLine(/committed: '(order-\d+-paid)'/);
+    const placed = await example.waitForLine(/placed: '(order-\d+)'/);
     const output = example.output.replaceAll(/\s+/g, ' ');
-    expect(output).toContain(`one transaction: { kept: '${kept}', sent: [ '${kept}' ], jobOfTheRollback: undefined }`);
-    expect(output).toContain(`outbox: { placed: '${placed}', told: [ 'OUTBOX_FAILED' ], sent: [ '${placed}' ] }`);
+    expect(output).toContain(
+      `one transaction: { committed: '${committed}', sent: [ '${committed}' ], rolledBackJob: undefined }`,
+    );
+    expect(output).toContain(`outbox: { placed: '${placed}', errors: [ 'OUTBOX_FAILED' ], sent: [ '${placed}' ] }`);
   });
 });
 
@@ -123,19 +125,19 @@ class MailServer {
       disabledCommands: ['AUTH', 'STARTTLS'],
       disableReverseLookup: true,
       closeTimeout: 100,
-      onRcptTo: ({ address }, _session, answer) => {
-        const refusal = Object.assign(new Error('Try again later'), { responseCode: 451 });
-        answer(known.has(address) ? null : refusal);
+      onRcptTo: ({ address }, _session, callback) => {
+        const rejection = Object.assign(new Error('Try again later'), { responseCode: 451 });
+        callback(known.has(address) ? null : rejection);
         known.add(address);
       },
-      onData: (stream, _session, answer) => {
+      onData: (stream, _session, callback) => {
         let mail = '';
         stream.setEncoding('utf8').on('data', (text: string) => {
           mail += text;
         });
         stream.once('end', () => {
           mailServer?.mails.push(mail);
-          answer(null, 'Kept');
+          callback(null, 'Kept');
         });
       },
     });
@@ -156,13 +158,13 @@ class Receiver {
     this.url = `http://127.0.0.1:${port}`;
   }
 
-  static async start(answers: Record<string, number[]>): Promise<Receiver> {
+  static async start(statuses: Record<string, number[]>): Promise<Receiver> {
     let receiver: Receiver | undefined;
     const server = createServer((request, response) => {
       const path = request.url ?? '';
       receiver?.calls.push({ path, key: request.headers['idempotency-key']?.toString() });
       request.resume();
-      response.writeHead(answers[path]?.shift() ?? 404, { 'retry-after': '0' }).end();
+      response.writeHead(statuses[path]?.shift() ?? 404, { 'retry-after': '0' }).end();
     });
     server.listen(0, '127.0.0.1');
     await once(server, 'listening');

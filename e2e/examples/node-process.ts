@@ -8,7 +8,7 @@ export class NodeProcess {
   readonly ended: Promise<number | string>;
   readonly #child: ChildProcess;
   #over = false;
-  #looks: (() => void)[] = [];
+  #waiters: (() => void)[] = [];
 
   constructor(script: string, directory: string, environment: Readonly<Record<string, string>> = {}) {
     this.#child = spawn(process.execPath, [script], {
@@ -17,12 +17,12 @@ export class NodeProcess {
       stdio: ['ignore', 'pipe', 'pipe'],
     });
     for (const input of [this.#child.stdout!, this.#child.stderr!]) {
-      createInterface({ input }).on('line', (line) => this.#hear(line));
+      createInterface({ input }).on('line', (line) => this.#onLine(line));
     }
     this.ended = new Promise((resolve) => {
       this.#child.once('close', (code, signal) => {
         this.#over = true;
-        this.#lookAgain();
+        this.#wakeWaiters();
         resolve(code ?? signal ?? 'nothing');
       });
     });
@@ -38,14 +38,14 @@ export class NodeProcess {
    *
    * @throws Error if the process exits without printing one
    */
-  async said(pattern: RegExp): Promise<string> {
+  async waitForLine(pattern: RegExp): Promise<string> {
     for (;;) {
       for (const line of this.lines) {
         const found = pattern.exec(line);
         if (found !== null) return found[1] ?? found[0];
       }
       if (this.#over) throw new Error(`The program exited without printing ${pattern}:\n${this.output}`);
-      await new Promise<void>((look) => this.#looks.push(look));
+      await new Promise<void>((wake) => this.#waiters.push(wake));
     }
   }
 
@@ -59,13 +59,13 @@ export class NodeProcess {
     await this.ended;
   }
 
-  #hear(line: string): void {
+  #onLine(line: string): void {
     this.lines.push(line);
-    this.#lookAgain();
+    this.#wakeWaiters();
   }
 
-  #lookAgain(): void {
-    for (const look of this.#looks.splice(0)) look();
+  #wakeWaiters(): void {
+    for (const wake of this.#waiters.splice(0)) wake();
   }
 }
 

@@ -1,5 +1,5 @@
 /** One combination of Nest version, HTTP platform and module system. */
-export interface Kind {
+export interface AppKind {
   readonly name: string;
   readonly nest: 11 | 12;
   readonly platform: 'express' | 'fastify';
@@ -7,7 +7,7 @@ export interface Kind {
   readonly modules: 'ESM' | 'CommonJS';
 }
 
-export const KINDS: readonly Kind[] = [
+export const APP_KINDS: readonly AppKind[] = [
   { name: 'nest12-express', nest: 12, platform: 'express', modules: 'ESM' },
   { name: 'nest12-fastify', nest: 12, platform: 'fastify', modules: 'ESM' },
   { name: 'nest11-express', nest: 11, platform: 'express', modules: 'ESM' },
@@ -19,7 +19,7 @@ export const KINDS: readonly Kind[] = [
 const NEST = { 11: '11.2.10', 12: '12.5.1' } as const;
 const FASTIFY = { 11: '11.2.8', 12: '12.5.0' } as const;
 
-export function dependenciesOf({ nest, platform }: Kind): Record<string, string> {
+export function dependenciesOf({ nest, platform }: AppKind): Record<string, string> {
   const adapter = platform === 'express' ? NEST[nest] : FASTIFY[nest];
   return {
     '@nestjs/common': NEST[nest],

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { firstLoadBytes } from '../../bench/src/suites/dashboard/first-load.js';
 import { temporaryDirectory } from '../demo/temporary-directory.js';
 import { run } from './command.js';
-import { dependenciesOf, KINDS } from './matrix.js';
+import { APP_KINDS, dependenciesOf } from './matrix.js';
 import { FIRST_LOAD_LIMITS, SIZE_LIMITS } from './size-limits.js';
 import { compile, copyExample, install, writeApps } from './small-apps.js';
 import { tarballSize } from './tarball-size.js';
@@ -92,12 +92,12 @@ describe('an application that installs the packed packages', () => {
 
   beforeAll(async () => {
     root = directory.path;
-    writeApps(root, KINDS, published);
+    writeApps(root, APP_KINDS, published);
     for (const example of EXAMPLES) copyExample(root, example);
     unreachable = await install(root);
   }, 120_000);
 
-  it.for(KINDS)('runs a job and shows the dashboard: Nest $nest, $platform, $modules', async (kind, context) => {
+  it.for(APP_KINDS)('runs a job and shows the dashboard: Nest $nest, $platform, $modules', async (kind, context) => {
     context.skip(unreachable !== undefined, unreachable);
     const app = join(root, 'apps', kind.name);
     const compiled = await compile(app);

@@ -36,13 +36,15 @@ describe.each(SETUPS)('the quick start in a new Nest $nest application, installe
   it('runs a job, serves the dashboard, and lets a handler finish on SIGTERM before its pool closes', async () => {
     const server = new NodeProcess(join(app.folder, 'dist', 'main.js'), app.folder);
     onTestFinished(() => server.kill());
-    const host = `127.0.0.1:${await server.said(/^listening on .*:(\d+)$/)}`;
+    const host = `127.0.0.1:${await server.waitForLine(/^listening on .*:(\d+)$/)}`;
     expect(await app.shell(readmeCommand('curl').replace('localhost:3000', host))).toContain('{"jobId":');
-    expect(await server.said(/^Receipt for .*/)).toContain('ada@example.org, ordered on 2026-01-15T09:30:00.000Z');
+    expect(await server.waitForLine(/^Receipt for .*/)).toContain(
+      'ada@example.org, ordered on 2026-01-15T09:30:00.000Z',
+    );
     expect((await fetch(`http://${host}/admin/queues`)).status).toBe(200);
 
     await post(`http://${host}/invoices`, {});
-    await server.said(/^pool: acquired/);
+    await server.waitForLine(/^pool: acquired/);
     expect(await server.stop(), server.output).toBe('SIGTERM');
     expect(server.output.match(/(?<=^pool: ).*/gm)).toEqual(['acquired', 'released', 'closed']);
     expect(server.output).not.toContain('ERROR');

@@ -3,7 +3,7 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Ended, registryProblem, run } from './command.js';
-import { dependenciesOf, type Kind } from './matrix.js';
+import { type AppKind, dependenciesOf } from './matrix.js';
 import { PNPM, type Published } from './tarballs.js';
 
 const SOURCES = fileURLToPath(new URL('app', import.meta.url));
@@ -22,7 +22,7 @@ const COMPILER_OPTIONS = {
 };
 
 /** Writes a workspace with one application per kind, each depending on the packed packages. */
-export function writeApps(root: string, kinds: readonly Kind[], published: readonly Published[]): void {
+export function writeApps(root: string, kinds: readonly AppKind[], published: readonly Published[]): void {
   const overrides = published.map(({ name, tarball }) => `  '${name}': 'file:${tarball}'`);
   writeFileSync(
     join(root, 'pnpm-workspace.yaml'),
@@ -40,7 +40,7 @@ export function writeApps(root: string, kinds: readonly Kind[], published: reado
   for (const kind of kinds) writeApp(join(root, 'apps', kind.name), kind, published);
 }
 
-function writeApp(root: string, kind: Kind, published: readonly Published[]): void {
+function writeApp(root: string, kind: AppKind, published: readonly Published[]): void {
   const dependencies = tarballsOf(published.filter(({ name }) => name === '@holdfast/nestjs'));
   mkdirSync(join(root, 'src'), { recursive: true });
   writeFileSync(

@@ -14,8 +14,8 @@ form.addEventListener('submit', (event) => {
   event.preventDefault();
   void placeOrder();
 });
-customerSwitch.addEventListener('click', () => void act(customerSwitch));
-receiverSwitch.addEventListener('click', () => void act(receiverSwitch));
+customerSwitch.addEventListener('click', () => void postAction(customerSwitch));
+receiverSwitch.addEventListener('click', () => void postAction(receiverSwitch));
 document.addEventListener('visibilitychange', () => void refresh());
 setInterval(() => void refresh(), REFRESH_MS);
 void refresh();
@@ -32,16 +32,16 @@ async function placeOrder() {
     headers: { 'Content-Type': 'application/json' },
     body: JSON.stringify({ customer: { name: fields.get('name'), email: fields.get('email') }, items: [item] }),
   }).catch(() => undefined);
-  const answer = await response?.json().catch(() => undefined);
-  if (response === undefined || answer === undefined)
-    say('The shop did not respond. The order may or may not have been placed.', true);
-  else if (response.ok) say(`Order ${answer.orderId} was placed. Job ${answer.jobId} will send the receipt.`, false);
-  else say(answer.detail, true);
+  const body = await response?.json().catch(() => undefined);
+  if (response === undefined || body === undefined)
+    showStatus('The shop did not respond. The order may or may not have been placed.', true);
+  else if (response.ok) showStatus(`Order ${body.orderId} was placed. Job ${body.jobId} will send the receipt.`, false);
+  else showStatus(body.detail, true);
   await refresh();
 }
 
 /** @param {HTMLButtonElement} button */
-async function act(button) {
+async function postAction(button) {
   const { action } = button.dataset;
   if (action === undefined) return;
   await fetch(action, { method: 'POST' }).catch(() => undefined);
@@ -56,20 +56,23 @@ async function refresh() {
 
 /** @param {ShopState} state */
 function show({ pid, customer, receiver, orders, mailbox }) {
-  for (const place of document.querySelectorAll('.pid')) place.textContent = String(pid);
+  for (const target of document.querySelectorAll('.pid')) target.textContent = String(pid);
   element('customer-state').textContent = customer.running ? 'Ordering about once a second' : 'Stopped';
-  offer(customerSwitch, customer.running ? ['Stop ordering', '/customer/stop'] : ['Start ordering', '/customer/start']);
-  const well = receiver.mood === 'mended';
-  element('receiver-state').textContent = well ? 'Healthy' : MOODS[receiver.mood];
-  offer(receiverSwitch, well ? ['Break receiver', '/receiver/break'] : ['Fix receiver', '/receiver/mend']);
+  setButton(
+    customerSwitch,
+    customer.running ? ['Stop ordering', '/customer/stop'] : ['Start ordering', '/customer/start'],
+  );
+  const healthy = receiver.mood === 'mended';
+  element('receiver-state').textContent = healthy ? 'Healthy' : MODE_LABELS[receiver.mood];
+  setButton(receiverSwitch, healthy ? ['Break receiver', '/receiver/break'] : ['Fix receiver', '/receiver/mend']);
   element('mail-state').textContent =
     `${mailbox.total} received; duplicates dropped since startup: ${mailbox.duplicatesDropped}`;
-  fill('orders', orders.map(orderCells), 'No orders since startup.');
-  fill('mails', mailbox.mails.map(mailCells), 'No emails yet.');
+  fillTable('orders', orders.map(orderCells), 'No orders since startup.');
+  fillTable('mails', mailbox.mails.map(mailCells), 'No emails yet.');
 }
 
 /** @type {Record<Exclude<ShopState['receiver']['mood'], 'mended'>, string>} */
-const MOODS = {
+const MODE_LABELS = {
   moody: 'Flaky: sometimes returns 500 or 410, or hangs',
   error: 'Always returns 500',
   hang: 'Always hangs',
@@ -100,16 +103,16 @@ function mailCells(mail) {
  * @param {{ address?: string, kind?: 'number' | 'time' | 'empty' }} [options]
  */
 function cell(text, { address, kind } = {}) {
-  const made = document.createElement('td');
-  if (kind !== undefined) made.className = kind;
-  if (address === undefined) made.textContent = text;
+  const td = document.createElement('td');
+  if (kind !== undefined) td.className = kind;
+  if (address === undefined) td.textContent = text;
   else {
     const link = document.createElement('a');
     link.href = address;
     link.textContent = text;
-    made.append(link);
+    td.append(link);
   }
-  return made;
+  return td;
 }
 
 /**
@@ -119,7 +122,7 @@ function cell(text, { address, kind } = {}) {
  * @param {HTMLTableCellElement[][]} rows
  * @param {string} whenEmpty
  */
-function fill(id, rows, whenEmpty) {
+function fillTable(id, rows, whenEmpty) {
   const body = element(id);
   const empty = cell(whenEmpty, { kind: 'empty' });
   empty.colSpan = 4;
@@ -133,28 +136,28 @@ function fill(id, rows, whenEmpty) {
   // Skip this refresh if it would remove the focused row.
   if (outdated.some((row) => row.contains(document.activeElement))) return;
   for (const row of outdated) row.remove();
-  for (const [place, row] of wanted.entries()) {
-    if (body.children[place] !== row) body.insertBefore(row, body.children[place] ?? null);
+  for (const [index, row] of wanted.entries()) {
+    if (body.children[index] !== row) body.insertBefore(row, body.children[index] ?? null);
   }
 }
 
 /**
  * @param {HTMLButtonElement} button
- * @param {[words: string, action: string]} offered
+ * @param {[text: string, action: string]} state
  */
-function offer(button, [words, action]) {
-  button.textContent = words;
+function setButton(button, [text, action]) {
+  button.textContent = text;
   button.dataset.action = action;
 }
 
 /**
- * @param {string} words
- * @param {boolean} wrong
+ * @param {string} text
+ * @param {boolean} isError
  */
-function say(words, wrong) {
-  const answer = element('order-status');
-  answer.textContent = words;
-  answer.classList.toggle('error', wrong);
+function showStatus(text, isError) {
+  const status = element('order-status');
+  status.textContent = text;
+  status.classList.toggle('error', isError);
 }
 
 /**

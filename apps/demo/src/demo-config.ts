@@ -41,21 +41,21 @@ export function readConfig(env: NodeJS.ProcessEnv, workingDirectory: string): De
 }
 
 const environment = z.object({
-  PORT: wholeNumber(0, 65_535).default(3000),
+  PORT: integer(0, 65_535).default(3000),
   DEMO_DATA: z.string().min(1, 'must not be empty').default('demo-data'),
   DEMO_CUSTOMER: onOrOff().default(true),
   DEMO_POISON: onOrOff().default(false),
-  DEMO_SLOW_MS: wholeNumber(0, 600_000).default(0),
-  DEMO_SEED: wholeNumber(0, 2 ** 32 - 1).optional(),
+  DEMO_SLOW_MS: integer(0, 600_000).default(0),
+  DEMO_SEED: integer(0, 2 ** 32 - 1).optional(),
 });
 
-function wholeNumber(least: number, most: number) {
-  const problem = `must be an integer from ${least} to ${most}`;
+function integer(min: number, max: number) {
+  const problem = `must be an integer from ${min} to ${max}`;
   return z
     .string()
     .regex(/^\d{1,10}$/, problem)
     .transform(Number)
-    .refine((value) => value >= least && value <= most, problem);
+    .refine((value) => value >= min && value <= max, problem);
 }
 
 function onOrOff() {

@@ -2,12 +2,12 @@ import 'reflect-metadata';
 import { HoldfastError, StoreLockedError } from '@holdfast/contract';
 import { ConfigError, readConfig } from './demo-config.js';
 import { startShop } from './start-shop.js';
-import { announcement } from './startup-banner.js';
+import { startupBanner } from './startup-banner.js';
 
 try {
   const config = readConfig(process.env, process.cwd());
   const shop = await startShop(config);
-  console.log(announcement(config, shop));
+  console.log(startupBanner(config, shop));
 } catch (error) {
   console.error(explain(error));
   // Exit explicitly: the mail server or the webhook receiver may already be listening and keep the process alive.

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { plausibleOrder } from './customer/random-order.js';
+import { randomOrder } from './customer/random-order.js';
 import { orderForm } from './orders/order.js';
 import { SeededRandom } from './seeded-random.js';
 
@@ -22,7 +22,7 @@ it('stays within its bounds and reaches both ends', () => {
 it('generates valid orders', () => {
   const random = new SeededRandom(1);
   for (let number = 0; number < 200; number++) {
-    const order = plausibleOrder(random);
+    const order = randomOrder(random);
     expect(orderForm.parse(order)).toEqual(order);
   }
 });

@@ -1,7 +1,7 @@
 import { type RecoveryReport } from '@holdfast/contract';
 import { expect, it } from 'vitest';
 import { readConfig } from './demo-config.js';
-import { announcement } from './startup-banner.js';
+import { startupBanner } from './startup-banner.js';
 
 const recovery: RecoveryReport = {
   kind: 'clean',
@@ -14,12 +14,12 @@ const recovery: RecoveryReport = {
   epoch: 2,
 };
 
-function announced(env: NodeJS.ProcessEnv, found: Partial<RecoveryReport> = {}): string {
-  return announcement(readConfig(env, '/home/ada'), { port: 3000, pid: 4711, recovery: { ...recovery, ...found } });
+function bannerFor(env: NodeJS.ProcessEnv, found: Partial<RecoveryReport> = {}): string {
+  return startupBanner(readConfig(env, '/home/ada'), { port: 3000, pid: 4711, recovery: { ...recovery, ...found } });
 }
 
 it('lists the URLs, the data directories and commands to try', () => {
-  const text = announced({});
+  const text = bannerFor({});
   expect(text).toContain('Dashboard  http://127.0.0.1:3000/admin/queues');
   expect(text).toContain('/home/ada/demo-data/queue');
   expect(text).toContain('kill -9 4711');
@@ -27,13 +27,13 @@ it('lists the URLs, the data directories and commands to try', () => {
 });
 
 it('reports that the requested port is in use', () => {
-  expect(announced({ PORT: '2999' })).toContain('Port 2999 is in use; listening on 3000 instead.');
-  expect(announced({})).not.toContain('is in use');
+  expect(bannerFor({ PORT: '2999' })).toContain('Port 2999 is in use; listening on 3000 instead.');
+  expect(bannerFor({})).not.toContain('is in use');
 });
 
 it('reports how the previous run ended', () => {
-  expect(announced({}, { kind: 'new' })).toContain('Recovery   new queue');
-  expect(announced({})).toContain('clean shutdown; 40 records replayed in 3 ms');
-  const cutOff = { kind: 'unclean', leasesEnded: { retried: 2, dead: 1 } } as const;
-  expect(announced({}, cutOff)).toContain('unclean shutdown, 3 jobs interrupted');
+  expect(bannerFor({}, { kind: 'new' })).toContain('Recovery   new queue');
+  expect(bannerFor({})).toContain('clean shutdown; 40 records replayed in 3 ms');
+  const unclean = { kind: 'unclean', leasesEnded: { retried: 2, dead: 1 } } as const;
+  expect(bannerFor({}, unclean)).toContain('unclean shutdown, 3 jobs interrupted');
 });

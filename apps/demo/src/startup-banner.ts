@@ -6,7 +6,7 @@ import { POISON_SKU } from './orders/poison.js';
 import { type RunningShop } from './start-shop.js';
 
 /** The text printed at startup: URLs, the recovery result and things to try. */
-export function announcement(config: DemoConfig, { port, pid, recovery }: RunningShop): string {
+export function startupBanner(config: DemoConfig, { port, pid, recovery }: RunningShop): string {
   const shop = `http://${LOOPBACK}:${port}`;
   const taken =
     config.port === 0 || config.port === port
@@ -18,13 +18,13 @@ export function announcement(config: DemoConfig, { port, pid, recovery }: Runnin
     `  Shop       ${shop}`,
     `  Dashboard  ${shop}${DASHBOARD_PATH}`,
     `  Data       ${config.queueDirectory}, ${config.mailDirectory}`,
-    `  Recovery   ${whatWasFound(recovery)}`,
+    `  Recovery   ${describeRecovery(recovery)}`,
     `  Process    ${pid}, seed ${config.seed}`,
     '',
     'Things to try:',
     '',
     '  Place an order:',
-    `    curl -s ${shop}/orders -H 'Content-Type: application/json' -d '${JSON.stringify(example(config))}'`,
+    `    curl -s ${shop}/orders -H 'Content-Type: application/json' -d '${JSON.stringify(exampleOrder(config))}'`,
     '  Kill the shop, then restart it with "npm run demo". Every confirmed order still gets exactly one email:',
     `    kill -9 ${pid}`,
     '  Fix the flaky webhook receiver, then retry the dead letters in the dashboard:',
@@ -38,7 +38,7 @@ export function announcement(config: DemoConfig, { port, pid, recovery }: Runnin
   ].join('\n');
 }
 
-function whatWasFound({ kind, recordsReplayed, tookMs, leasesEnded }: RecoveryReport): string {
+function describeRecovery({ kind, recordsReplayed, tookMs, leasesEnded }: RecoveryReport): string {
   if (kind === 'new') return 'new queue';
   const read = `${recordsReplayed} records replayed in ${Math.round(tookMs)} ms`;
   if (kind === 'clean') return `clean shutdown; ${read}`;
@@ -46,7 +46,7 @@ function whatWasFound({ kind, recordsReplayed, tookMs, leasesEnded }: RecoveryRe
   return `unclean shutdown, ${interrupted} ${interrupted === 1 ? 'job' : 'jobs'} interrupted; ${read}`;
 }
 
-function example(config: DemoConfig) {
+function exampleOrder(config: DemoConfig) {
   return {
     customer: { name: 'Ada', email: 'ada@example.org' },
     items: [{ sku: config.poison ? POISON_SKU : 'rope-20m', quantity: 2, unitPriceCents: 1999 }],

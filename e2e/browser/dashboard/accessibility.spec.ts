@@ -1,6 +1,6 @@
 import type { AdminRole } from '@holdfast/contract';
 import type { Scenario } from '../../dashboard/scenarios.js';
-import { expectNoBarrier } from '../fixtures/accessibility.js';
+import { expectAccessible } from '../fixtures/accessibility.js';
 import { expectLoaded } from '../fixtures/page-load.js';
 import { expect, test } from '../fixtures/scenario.js';
 
@@ -48,14 +48,14 @@ test.beforeEach(async ({ page }) => {
 
 for (const [name, scenario, role, pages] of SITUATIONS) {
   test.describe(name, () => {
-    test.use({ scenario, provoked: scenario === 'closed-store' || scenario === 'failed-store' ? [/503/] : [] });
+    test.use({ scenario, expectedErrors: scenario === 'closed-store' || scenario === 'failed-store' ? [/503/] : [] });
 
     for (const path of pages) {
       test(`/${path} has no accessibility violations or overflow`, async ({ page, dashboard }) => {
         dashboard.role = role;
         await page.goto(`${dashboard.url}${path}`);
         await expectLoaded(page);
-        await expectNoBarrier(page, path);
+        await expectAccessible(page, path);
       });
     }
   });
@@ -68,6 +68,6 @@ for (const [name, path, keys, role] of OVERLAYS) {
     await expect(page.getByRole('row').nth(1)).toBeVisible();
     for (const key of keys) await page.keyboard.press(key);
     await expect(page.getByRole(role)).toBeVisible();
-    await expectNoBarrier(page, name);
+    await expectAccessible(page, name);
   });
 }

@@ -1,39 +1,36 @@
 import type { JobError } from '@holdfast/contract';
-import type { OperatedApp } from '../../dashboard/dashboard-app.js';
-import { COUNTED_IN_PART, expect, test } from '../fixtures/app.js';
+import type { DashboardApp } from '../../dashboard/dashboard-app.js';
+import { expect, NO_EXACT_COUNT, test } from '../fixtures/app.js';
 
 const TIMEOUT: JobError = { class: 'TimeoutError', message: 'no answer within 2,000 ms' };
 const CONNECTION: JobError = { class: 'ConnectionError', message: 'connect ECONNREFUSED 10.0.4.17:587' };
 /** The labels of the bulk action buttons. */
-const ACTS = /^(Retry|Run now|Change priority|Move|Cancel|Delete)/;
+const ACTIONS = /^(Retry|Run now|Change priority|Move|Cancel|Delete)/;
 
 test('a bulk action changes exactly the planned jobs, not other or later ones', {
-  tag: '@postgres',
-}, async ({ page, operated }) => {
-  await operated.bury('mail', [TIMEOUT, TIMEOUT, TIMEOUT, ...Array.from({ length: 7 }, () => CONNECTION)]);
-  await page.goto(`${operated.url}jobs?state=dead&q=class%3ATimeoutError`);
+  tag: ['@quick', '@postgres'],
+}, async ({ page, app }) => {
+  await app.createDeadJobs('mail', [TIMEOUT, TIMEOUT, TIMEOUT, ...Array.from({ length: 7 }, () => CONNECTION)]);
+  await page.goto(`${app.url}jobs?state=dead&q=class%3ATimeoutError`);
   await page.getByRole('checkbox', { name: 'Select all jobs of this page' }).check();
   await page.getByRole('button', { name: 'Retry 3 jobs' }).click();
   const confirm = page.getByRole('dialog').getByRole('button', { name: 'Retry 3 jobs' });
   await expect(confirm).toBeVisible();
   await page.keyboard.press('Escape');
 
-  await page.goto(`${operated.url}dead`);
+  await page.goto(`${app.url}dead`);
   await page.getByRole('button', { name: /^Retry all: TimeoutError/ }).click();
   await expect(confirm).toBeVisible();
   // Two more jobs die of the same error after the plan was made.
-  await operated.bury('mail', [TIMEOUT, TIMEOUT]);
+  await app.createDeadJobs('mail', [TIMEOUT, TIMEOUT]);
   await confirm.click();
   await expect(page.getByText('3 jobs retried')).toBeVisible();
-  expect(await states(operated, 'mail')).toMatchObject({ ready: 3, dead: 9 });
+  expect(await states(app, 'mail')).toMatchObject({ ready: 3, dead: 9 });
 });
 
-test('deleting needs a confirmation that shows the count and a reason, and can be undone', async ({
-  page,
-  operated,
-}) => {
-  await operated.bury('mail', [TIMEOUT, TIMEOUT, TIMEOUT, TIMEOUT]);
-  await page.goto(`${operated.url}jobs?state=dead`);
+test('deleting shows the job count, requires a reason and can be undone', async ({ page, app }) => {
+  await app.createDeadJobs('mail', [TIMEOUT, TIMEOUT, TIMEOUT, TIMEOUT]);
+  await page.goto(`${app.url}jobs?state=dead`);
   await expect(page.getByText('staging', { exact: true })).toBeVisible();
   await page.getByRole('checkbox', { name: 'Select all jobs of this page' }).check();
   await page.getByRole('button', { name: /^Delete/ }).click();
@@ -44,21 +41,21 @@ test('deleting needs a confirmation that shows the count and a reason, and can b
   await confirm.click();
   await page.getByRole('button', { name: 'Undo' }).click();
   await expect(page.getByText('Undone: nothing was changed')).toBeVisible();
-  expect(await states(operated, 'mail')).toMatchObject({ dead: 4 });
+  expect(await states(app, 'mail')).toMatchObject({ dead: 4 });
 });
 
 test.describe('a job that changed after it was displayed', () => {
-  test.use({ provoked: [/409/] });
+  test.use({ expectedErrors: [/409/] });
 
-  test('is left unchanged, and the dialog shows its new state', async ({ page, operated }) => {
-    const [id = ''] = await operated.enqueue('mail', [{}]);
-    await page.goto(`${operated.url}jobs?job=${id}`);
+  test('is left unchanged, and the dialog shows its new state', async ({ page, app }) => {
+    const [id = ''] = await app.enqueue('mail', [{}]);
+    await page.goto(`${app.url}jobs?job=${id}`);
     const panel = page.getByRole('complementary', { name: 'Job' });
     await panel.getByRole('button', { name: 'Change priority' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByRole('textbox', { name: /^Priority/ }).fill('7');
-    const [leased] = await operated.lease('mail', 1);
-    await operated.store.ack([{ id, token: leased?.token ?? '' }]);
+    const [leased] = await app.lease('mail', 1);
+    await app.store.ack([{ id, token: leased?.token ?? '' }]);
     await dialog.getByRole('button', { name: 'Change priority' }).click();
     await expect(dialog).toContainText('JOB_STATE');
     await expect(dialog).toContainText('completed');
@@ -67,56 +64,56 @@ test.describe('a job that changed after it was displayed', () => {
   });
 });
 
-test('a bulk action on 20,001 jobs processes all of them', async ({ page, operated, storeKind }) => {
-  test.skip(storeKind === 'postgres', COUNTED_IN_PART);
+test('a bulk action on 20,001 jobs processes all of them', async ({ page, app, storeKind }) => {
+  test.skip(storeKind === 'postgres', NO_EXACT_COUNT);
   const count = 20_001;
-  await operated.enqueue(
+  await app.enqueue(
     'mail',
     Array.from({ length: count }, () => ({ delayMs: 3_600_000 })),
   );
-  await page.goto(`${operated.url}jobs?state=scheduled`);
+  await page.goto(`${app.url}jobs?state=scheduled`);
   await page.getByRole('button', { name: 'Select all 20,001 matching jobs' }).click();
   await page.getByRole('button', { name: 'Run 20,001 jobs now' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('textbox', { name: /^Jobs per second/ }).fill('10000');
   await dialog.getByRole('button', { name: 'Run 20,001 jobs now' }).click();
   await expect(page.getByText('20,001 jobs made ready')).toBeVisible();
-  expect(await states(operated, 'mail')).toMatchObject({ ready: count, scheduled: 0 });
-  await page.goto(`${operated.url}activity`);
+  expect(await states(app, 'mail')).toMatchObject({ ready: count, scheduled: 0 });
+  await page.goto(`${app.url}activity`);
   await expect(page.getByRole('table', { name: 'Operations' })).toContainText('20,001 of 20,001');
 });
 
 test('lists show their total, actions show how many jobs qualify, and an empty selection is rejected', async ({
   page,
-  operated,
+  app,
 }) => {
-  await operated.enqueue(
+  await app.enqueue(
     'mail',
     Array.from({ length: 57 }, (_, number) => ({ payload: JSON.stringify({ vip: number < 2 }) })),
   );
-  await operated.lease('mail', 3);
-  await page.goto(`${operated.url}jobs?queue=mail`);
+  await app.lease('mail', 3);
+  await page.goto(`${app.url}jobs?queue=mail`);
   await expect(page.getByText('1–50 of 57', { exact: true })).toBeVisible();
-  const acts = page.getByRole('region', { name: 'Selection' }).getByRole('button', { name: ACTS });
-  await expect(acts).toHaveCount(0);
+  const actions = page.getByRole('region', { name: 'Selection' }).getByRole('button', { name: ACTIONS });
+  await expect(actions).toHaveCount(0);
   await page.keyboard.press('#');
   await expect(page.getByText('Select jobs first.')).toBeVisible();
 
   await page.getByRole('button', { name: 'Select all 57 matching jobs' }).click();
-  await acts.last().click();
+  await actions.last().click();
   await expect(page.getByRole('dialog')).toContainText('54 can be deleted');
   await expect(page.getByRole('dialog')).toContainText('3 will be skipped: 3 running');
   await page.keyboard.press('Escape');
 
-  await page.goto(`${operated.url}jobs?q=payload.vip%3Atrue`);
+  await page.goto(`${app.url}jobs?q=payload.vip%3Atrue`);
   await expect(page.getByText('2 jobs found, 57 checked')).toBeVisible();
-  const refused = await page.request.post(`${operated.url}api/v1/bulk/plans`, {
-    headers: { 'X-Holdfast-Request': '1', Origin: new URL(operated.url).origin },
+  const rejected = await page.request.post(`${app.url}api/v1/bulk/plans`, {
+    headers: { 'X-Holdfast-Request': '1', Origin: new URL(app.url).origin },
     data: { act: { kind: 'remove' }, selection: { ids: [] } },
   });
-  expect(refused.status()).toBe(400);
+  expect(rejected.status()).toBe(400);
 });
 
-async function states({ store }: OperatedApp, queue: string) {
+async function states({ store }: DashboardApp, queue: string) {
   return (await store.queues()).find(({ name }) => name === queue)?.counts;
 }

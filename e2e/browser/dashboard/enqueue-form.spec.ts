@@ -2,8 +2,8 @@ import 'reflect-metadata';
 import { getQueueToken, HoldfastAdminModule, HoldfastModule, type Queue } from '@holdfast/nestjs';
 import { NestFactory } from '@nestjs/core';
 import { ExpressAdapter } from '@nestjs/platform-express';
-import { testedStore } from '../../dashboard/temporary-store.js';
-import { expectNoBarrier } from '../fixtures/accessibility.js';
+import { temporaryStore } from '../../dashboard/temporary-store.js';
+import { expectAccessible } from '../fixtures/accessibility.js';
 import { test as base, closePages, expect } from '../fixtures/base.js';
 
 const ADA = { username: 'ada', password: 'correct horse' };
@@ -19,7 +19,7 @@ const NEEDS_RECIPIENT = {
 /** An application with the built-in login and two registered queues. */
 const test = base.extend<{ readonly app: { readonly url: string; readonly mail: Queue } }>({
   app: async ({ context }, use) => {
-    const { source, remove } = await testedStore('log');
+    const { source, remove } = await temporaryStore('log');
     const imports = [
       HoldfastModule.forRoot({ store: source }),
       HoldfastModule.registerQueue({ name: 'mail', schemas: { send: NEEDS_RECIPIENT } }, { name: 'reports' }),
@@ -39,7 +39,7 @@ const test = base.extend<{ readonly app: { readonly url: string; readonly mail: 
   },
 });
 
-test.use({ httpCredentials: ADA, provoked: [/status of 400/] });
+test.use({ httpCredentials: ADA, expectedErrors: [/status of 400/] });
 
 test('an admin logs in, corrects a payload that the schema rejects, and enqueues one job', async ({ page, app }) => {
   await page.goto(`${app.url}jobs`);
@@ -54,7 +54,7 @@ test('an admin logs in, corrects a payload that the schema rejects, and enqueues
   await dialog.getByLabel('Payload').fill('{}');
   await confirm.click();
   await expect(dialog).toContainText('payload.to: is required');
-  await expectNoBarrier(page, 'the enqueue form');
+  await expectAccessible(page, 'the enqueue form');
 
   await dialog.getByLabel('Payload').fill('{ "to": "grace@example.org" }');
   await dialog.getByLabel('Delay').fill('600');

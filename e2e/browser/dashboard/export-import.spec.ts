@@ -3,13 +3,13 @@ import { readFile } from 'node:fs/promises';
 import type { JobStore } from '@holdfast/contract';
 import { HOLDFAST_STORE, HoldfastAdminModule, HoldfastModule } from '@holdfast/nestjs';
 import { NestFactory } from '@nestjs/core';
-import { testedStore } from '../../dashboard/temporary-store.js';
-import { expectNoBarrier } from '../fixtures/accessibility.js';
+import { temporaryStore } from '../../dashboard/temporary-store.js';
+import { expectAccessible } from '../fixtures/accessibility.js';
 import { test as base, closePages, expect } from '../fixtures/base.js';
 
 const test = base.extend<{ readonly app: { readonly url: string; readonly store: JobStore } }>({
   app: async ({ context }, use) => {
-    const { source, remove } = await testedStore('log');
+    const { source, remove } = await temporaryStore('log');
     const authorize = () => ({ role: 'admin' as const, actor: 'ada' });
     const admin = HoldfastAdminModule.forRoot({ path: '/admin', authorize, allowEnqueue: true });
     const root = { module: class FilesModule {}, imports: [HoldfastModule.forRoot({ store: source }), admin] };
@@ -26,7 +26,7 @@ test('an admin exports a filter, edits the file and imports it', async ({ page, 
   await app.store.enqueue(['mail', 'reports'].map((queue) => ({ queue, name: 'send', payload: '{"to":"ada"}' })));
   await page.goto(`${app.url}jobs?queue=mail`);
   await page.getByRole('button', { name: 'Export' }).click();
-  await expectNoBarrier(page, 'the export panel');
+  await expectAccessible(page, 'the export panel');
   const downloading = page.waitForEvent('download');
   await page.getByRole('link', { name: /^JSON Lines/ }).click();
   const exported = await readFile(await (await downloading).path(), 'utf8');
@@ -42,7 +42,7 @@ test('an admin exports a filter, edits the file and imports it', async ({ page, 
   await choose(`${exported}${exported.replace('"mail"', '"Mail"')}`);
   await expect(dialog.getByRole('region', { name: 'Invalid lines' })).toContainText(/Line 2.*Did you mean "mail"/);
   await expect(confirm).toBeDisabled();
-  await expectNoBarrier(page, 'the import dialog');
+  await expectAccessible(page, 'the import dialog');
 
   await choose(`${exported}${exported.replace('ada', 'grace')}`);
   await expect(dialog).toContainText('1 job will be enqueued');

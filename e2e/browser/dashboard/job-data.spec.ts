@@ -6,7 +6,7 @@ import { expectLoaded } from '../fixtures/page-load.js';
 /** How job data is displayed: numbers, large payloads, untrusted text, unusual names and error groups. */
 
 /** Bidirectional controls, a zero-width space and the bell character. */
-const HIDING = ['\u202e', '\u2066', '\u200b', '\u0007'];
+const INVISIBLE = ['\u202e', '\u2066', '\u200b', '\u0007'];
 const HOSTILE = [
   '<img src=x onerror=alert(1)>',
   '</script><script>alert(1)</script>',
@@ -17,10 +17,10 @@ const HOSTILE = [
 const AWKWARD_QUEUE = 'évil/queue ?#%+..:\u202e 漢 <b>';
 const NUMBERS = '{"id":1970670598291982290,"id":"twice","huge":1e400,"nought":-0,"price":1.10}';
 
-test('numbers keep their exact digits when shown, copied and cloned', async ({ page, context, operated }) => {
+test('numbers keep their exact digits when shown, copied and cloned', async ({ page, context, app }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  const [id = ''] = await operated.enqueue('mail', [{ payload: NUMBERS }]);
-  await page.goto(`${operated.url}jobs?job=${id}`);
+  const [id = ''] = await app.enqueue('mail', [{ payload: NUMBERS }]);
+  await page.goto(`${app.url}jobs?job=${id}`);
   const panel = page.getByRole('complementary', { name: 'Job' });
   for (const literal of ['1970670598291982290', '1e400', '-0', '1.10']) {
     await expect(panel.getByText(literal, { exact: true })).toBeVisible();
@@ -34,23 +34,23 @@ test('numbers keep their exact digits when shown, copied and cloned', async ({ p
   await payload.fill(NUMBERS.replace('1.10', '1.20'));
   await page.getByRole('dialog').getByRole('button', { name: 'Enqueue the copy' }).click();
   await expect(page.getByText(/^Enqueued as job/)).toBeVisible();
-  const { rows } = await operated.store.browse({ queue: 'mail' }, { limit: 2 });
-  const copy = await operated.store.job(rows.find((row) => row.id !== id)?.id ?? '');
+  const { rows } = await app.store.browse({ queue: 'mail' }, { limit: 2 });
+  const copy = await app.store.job(rows.find((row) => row.id !== id)?.id ?? '');
   expect(copy?.payload).toBe(NUMBERS.replace('1.10', '1.20'));
 });
 
 test('lists stay small with large payloads, and the largest opens truncated with a full download', async ({
   page,
-  operated,
+  app,
 }) => {
-  const { payloadBytesMax } = operated.store.capabilities;
+  const { payloadBytesMax } = app.store.capabilities;
   const payload = JSON.stringify({ text: 'x'.repeat(payloadBytesMax - 20) });
-  const [id = ''] = await operated.enqueue('mail', [{ payload }, { payload }, { payload }, { payload }]);
+  const [id = ''] = await app.enqueue('mail', [{ payload }, { payload }, { payload }, { payload }]);
   const listed = page.waitForResponse((response) => /api\/v1\/jobs\?/.test(response.url()));
-  await page.goto(`${operated.url}jobs`);
+  await page.goto(`${app.url}jobs`);
   expect((await (await listed).body()).length).toBeLessThan(4_000);
 
-  await noteLongTasks(page);
+  await recordLongTasks(page);
   await page.getByRole('link', { name: id }).click();
   const panel = page.getByRole('complementary', { name: 'Job' });
   await expect(panel).toContainText('Showing the first 65.5 kB of 1.05 MB.');
@@ -64,9 +64,9 @@ test('lists stay small with large payloads, and the largest opens truncated with
   await page.getByRole('link', { name: id }).click();
   const download = page.waitForEvent('download');
   await panel.getByRole('link', { name: 'Download' }).click();
-  const whole = await (await download).createReadStream();
+  const full = await (await download).createReadStream();
   let bytes = 0;
-  for await (const chunk of whole) bytes += (chunk as Buffer).length;
+  for await (const chunk of full) bytes += (chunk as Buffer).length;
   expect(bytes).toBe(payload.length);
 });
 
@@ -81,7 +81,7 @@ const LARGEST: readonly { readonly shape: string; readonly payload: (bytesMax: n
   { shape: 'a long text', payload: (max) => payloadOf(`"${'x'.repeat(max - 100)}"`) },
 ];
 /** Payloads that are just small enough to be shown in full, with as many lines as possible. */
-const SHOWN_WHOLE: readonly { readonly shape: string; readonly payload: string }[] = [
+const SHOWN_IN_FULL: readonly { readonly shape: string; readonly payload: string }[] = [
   { shape: 'lists in lists', payload: payloadOf(`[${`[${'[1,2],'.repeat(80)}3],`.repeat(120)}4]`) },
   { shape: 'a list of objects', payload: payloadOf(`[${'{"sku":"a","price":1.10},'.repeat(2500)}0]`) },
   { shape: 'maximum tree depth', payload: payloadOf(`${'[1,'.repeat(98)}2${']'.repeat(98)}`) },
@@ -96,33 +96,30 @@ function payloadOf(value: string): string {
 for (const { shape, payload } of LARGEST) {
   test(`the largest payload is searchable, opens truncated and leaves the page usable: ${shape}`, async ({
     page,
-    operated,
+    app,
   }) => {
-    const whole = payload(operated.store.capabilities.payloadBytesMax);
-    const [id = '', other = ''] = await operated.enqueue('mail', [{ payload: whole }, { payload: '{"order":1}' }]);
-    await page.goto(`${operated.url}jobs?q=payload.order%3A4711`);
+    const full = payload(app.store.capabilities.payloadBytesMax);
+    const [id = '', other = ''] = await app.enqueue('mail', [{ payload: full }, { payload: '{"order":1}' }]);
+    await page.goto(`${app.url}jobs?q=payload.order%3A4711`);
     await expect(page.getByRole('link', { name: id })).toBeVisible();
     await expect(page.getByRole('link', { name: other })).toHaveCount(0);
-    const answered = page.waitForResponse((response) => response.url().endsWith(`/jobs/${id}`));
+    const jobResponse = page.waitForResponse((response) => response.url().endsWith(`/jobs/${id}`));
     await page.getByRole('link', { name: id }).click();
-    expect((await (await answered).body()).length).toBeLessThan(140_000);
+    expect((await (await jobResponse).body()).length).toBeLessThan(140_000);
     const panel = page.getByRole('complementary', { name: 'Job' });
     await expect(panel).toContainText('Showing the first 65.5 kB of');
     expect(await panel.locator('*').count()).toBeLessThan(ELEMENTS_MAX);
     await page.keyboard.press('Escape');
     await expect(panel).toHaveCount(0);
-    const response = await page.request.get(`${operated.url}api/v1/jobs/${id}/payload`);
-    expect(await response.text()).toBe(whole);
+    const response = await page.request.get(`${app.url}api/v1/jobs/${id}/payload`);
+    expect(await response.text()).toBe(full);
   });
 }
 
-for (const { shape, payload } of SHOWN_WHOLE) {
-  test(`a payload with many lines opens partly collapsed and expands on demand: ${shape}`, async ({
-    page,
-    operated,
-  }) => {
-    const [id = ''] = await operated.enqueue('mail', [{ payload }]);
-    await page.goto(`${operated.url}jobs?job=${id}`);
+for (const { shape, payload } of SHOWN_IN_FULL) {
+  test(`a payload with many lines opens partly collapsed and expands on demand: ${shape}`, async ({ page, app }) => {
+    const [id = ''] = await app.enqueue('mail', [{ payload }]);
+    await page.goto(`${app.url}jobs?job=${id}`);
     const panel = page.getByRole('complementary', { name: 'Job' });
     await expect(panel.getByText('4711', { exact: true })).toBeVisible();
     const shown = await panel.locator('*').count();
@@ -136,9 +133,9 @@ for (const { shape, payload } of SHOWN_WHOLE) {
 }
 
 test.describe('with markup as a filter, which is rejected', () => {
-  test.use({ provoked: [/ 400 .*q=%3Cimg/] });
+  test.use({ expectedErrors: [/ 400 .*q=%3Cimg/] });
 
-  test('untrusted text is never rendered as markup or with invisible characters', async ({ page, operated }) => {
+  test('untrusted text is never rendered as markup or with invisible characters', async ({ page, app }) => {
     const raised: string[] = [];
     page.on('dialog', (dialog) => {
       raised.push(dialog.message());
@@ -152,11 +149,11 @@ test.describe('with markup as a filter, which is rejected', () => {
         stack: `${text}\n    at ${text} (/srv/app/dist/${text}.js:1:1)`,
       };
       const job = { name: text, payload: JSON.stringify({ [text]: text }), headers: { [text]: text } };
-      ids.push(...(await operated.bury(text, [error], job)));
-      await operated.enqueue(text, [job]);
-      await operated.lease(text, 1, text);
-      await operated.enqueue(text, [{ ...job, dedupe: { key: text } }]);
-      await operated.store.pause(text, { actor: text, reason: text });
+      ids.push(...(await app.createDeadJobs(text, [error], job)));
+      await app.enqueue(text, [job]);
+      await app.lease(text, 1, text);
+      await app.enqueue(text, [{ ...job, dedupe: { key: text } }]);
+      await app.store.pause(text, { actor: text, reason: text });
     }
     const pages = [
       '',
@@ -168,7 +165,7 @@ test.describe('with markup as a filter, which is rejected', () => {
       `jobs?q=${encodeURIComponent(HOSTILE[0] ?? '')}`,
     ];
     for (const path of [...pages, ...ids.map((id) => `jobs?job=${id}`)]) {
-      await page.goto(`${operated.url}${path}`);
+      await page.goto(`${app.url}${path}`);
       await expectLoaded(page);
       await expectHarmless(page, path);
     }
@@ -184,16 +181,16 @@ test.describe('with markup as a filter, which is rejected', () => {
 
 test('a queue with special characters in its name can be listed, filtered, opened and paused', async ({
   page,
-  operated,
+  app,
 }) => {
-  await operated.enqueue(AWKWARD_QUEUE, [{ name: AWKWARD_QUEUE }, { name: 'send' }]);
-  await operated.enqueue('mail', [{}]);
-  await page.goto(operated.url);
+  await app.enqueue(AWKWARD_QUEUE, [{ name: AWKWARD_QUEUE }, { name: 'send' }]);
+  await app.enqueue('mail', [{}]);
+  await page.goto(app.url);
   const row = page.getByRole('row').filter({ hasText: 'évil/queue' });
   await row.getByRole('button', { name: /^Pause/ }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Pause' }).click();
   await expect(row).toContainText('paused');
-  expect((await operated.store.queues()).find(({ name }) => name === AWKWARD_QUEUE)?.paused).toBeDefined();
+  expect((await app.store.queues()).find(({ name }) => name === AWKWARD_QUEUE)?.paused).toBeDefined();
   await row.getByRole('button', { name: /^Resume/ }).click();
   await expect(row).not.toContainText('paused');
 
@@ -210,9 +207,9 @@ test('a queue with special characters in its name can be listed, filtered, opene
   await expect(page.getByText('1–1 of 1', { exact: true })).toBeVisible();
 });
 
-test('groups errors by cause, including errors without a message', async ({ page, operated }) => {
+test('groups errors by cause, including errors without a message', async ({ page, app }) => {
   const stack = (place: string) => `Error\n    at ${place} (/srv/app/dist/mail/${place}.js:88:15)`;
-  await operated.bury('mail', [
+  await app.createDeadJobs('mail', [
     { class: 'ConnectionError', message: 'connect ECONNREFUSED 10.0.4.17:587' },
     { class: 'ConnectionError', message: 'connect ECONNREFUSED 10.0.9.1:25' },
     { class: 'ConnectionError', message: 'the certificate has expired' },
@@ -223,7 +220,7 @@ test('groups errors by cause, including errors without a message', async ({ page
     { class: 'Error', message: '', stack: stack('close') },
     { class: 'string', message: 'thrown as it is' },
   ]);
-  await page.goto(`${operated.url}dead`);
+  await page.goto(`${app.url}dead`);
   const rows = page
     .getByRole('table', { name: 'Errors' })
     .getByRole('row')
@@ -242,14 +239,14 @@ async function expectHarmless(page: Page, where: string): Promise<void> {
   expect(await page.locator('#root img, #root script, #root iframe, body > img').count(), where).toBe(0);
   const shown = (await page.locator('#root').textContent()) ?? '';
   expect(
-    HIDING.filter((character) => shown.includes(character)),
+    INVISIBLE.filter((character) => shown.includes(character)),
     where,
   ).toEqual([]);
   const wider = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
   expect(wider, `${where} overflows horizontally`).toBeLessThanOrEqual(0);
 }
 
-async function noteLongTasks(page: Page): Promise<void> {
+async function recordLongTasks(page: Page): Promise<void> {
   await page.evaluate(() => {
     const noted: number[] = [];
     Object.assign(window, { longTasks: noted });

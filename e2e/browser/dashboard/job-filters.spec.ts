@@ -1,17 +1,17 @@
-import { expectNoBarrier } from '../fixtures/accessibility.js';
+import { expectAccessible } from '../fixtures/accessibility.js';
 import { expect, test } from '../fixtures/app.js';
 
 const REMOVED = { class: 'UnrecoverableError', message: 'The hook was removed', stack: '' };
 
-test.use({ provoked: [/ 400 /], timezoneId: 'Asia/Tokyo' });
+test.use({ expectedErrors: [/ 400 /], timezoneId: 'Asia/Tokyo' });
 
-test('a filter applies as it is typed, and an invalid one shows no list', async ({ page, operated }) => {
+test('a filter applies as it is typed, and an invalid one shows no list', async ({ page, app }) => {
   const payload = JSON.stringify({ orderId: 'o-1', token: 'hunter2' });
-  await operated.bury('webhooks', [REMOVED, REMOVED], { name: 'deliver-subscription-renewal-notice', payload });
-  await operated.enqueue('mail', [{}]);
+  await app.createDeadJobs('webhooks', [REMOVED, REMOVED], { name: 'deliver-subscription-renewal-notice', payload });
+  await app.enqueue('mail', [{}]);
   const filter = page.getByRole('combobox', { name: 'Filter' });
   const rows = page.locator('tr[data-row]');
-  await page.goto(`${operated.url}jobs?state=failed`);
+  await page.goto(`${app.url}jobs?state=failed`);
   await expect(rows).toHaveCount(2);
   await expect(rows.first()).toContainText('{"orderId":"o-1","token":"[redacted]"}');
   const name = rows.first().getByText('deliver-subscription-renewal-notice');
@@ -29,14 +29,14 @@ test('a filter applies as it is typed, and an invalid one shows no list', async 
   await filter.fill('enqueued:05.12.2020');
   await expect(page.getByText('enqueued since 5 Dec 2020, 00:00:00')).toBeVisible();
 
-  await page.goto(`${operated.url}jobs?state=zombie`);
+  await page.goto(`${app.url}jobs?state=zombie`);
   await expect(page.getByText('Unknown state "zombie"')).toBeVisible();
   await expect(rows).toHaveCount(0);
 });
 
-test('a search continues until it is stopped or complete', async ({ page, operated }) => {
+test('a search continues until it is stopped or complete', async ({ page, app }) => {
   const orders = Array.from({ length: 1000 }, (_, number) => ({ payload: `{"orderId":"o-${number}"}` }));
-  const [oldest = ''] = await operated.enqueue('orders', orders);
+  const [oldest = ''] = await app.enqueue('orders', orders);
   // Small batches stand in for a large store, and the gate holds the search after its first one.
   let openGate = () => {};
   const gate = new Promise<void>((resolve) => {
@@ -48,11 +48,11 @@ test('a search continues until it is stopped or complete', async ({ page, operat
     if (url.searchParams.has('cursor')) await gate;
     await route.continue({ url: url.href });
   });
-  await page.goto(`${operated.url}jobs?q=payload.orderId:o-0`);
+  await page.goto(`${app.url}jobs?q=payload.orderId:o-0`);
   const progress = page.getByRole('region', { name: 'Search progress' });
   await expect(progress).toContainText('0 jobs found, 200');
   await expect(page.getByText('No job matches')).toHaveCount(0);
-  await expectNoBarrier(page, 'a running search');
+  await expectAccessible(page, 'a running search');
   await progress.getByRole('button', { name: 'Stop' }).click();
   openGate();
   await expect(progress).toContainText('Search stopped.');
@@ -66,10 +66,10 @@ test('a search continues until it is stopped or complete', async ({ page, operat
   await expect(progress).toContainText('0 jobs found, 1,000 checked');
 });
 
-test('the active tab is visible on a phone', async ({ page, operated }) => {
-  await operated.enqueue('mail', [{}]);
+test('the active tab is visible on a phone', async ({ page, app }) => {
+  await app.enqueue('mail', [{}]);
   await page.setViewportSize({ width: 390, height: 800 });
-  await page.goto(`${operated.url}jobs?state=dead`);
+  await page.goto(`${app.url}jobs?state=dead`);
   await expect(
     page.getByRole('navigation', { name: 'States' }).getByRole('link', { name: /^Dead\s*0/ }),
   ).toBeInViewport({ ratio: 0.99 });

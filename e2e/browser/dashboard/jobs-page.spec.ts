@@ -1,4 +1,4 @@
-import { test as operatedTest } from '../fixtures/app.js';
+import { test as appTest } from '../fixtures/app.js';
 import { expect, test } from '../fixtures/scenario.js';
 
 test('column choices and saved views survive a reload, and a view opens by URL', async ({ page, dashboard }) => {
@@ -23,25 +23,25 @@ test('column choices and saved views survive a reload, and a view opens by URL',
   await expect(page.getByRole('button', { name: 'Timeouts' })).toBeVisible();
 });
 
-operatedTest('action buttons show a count only when the list is filtered by state', async ({ page, operated }) => {
-  await operated.enqueue('mail', [{}, {}]);
-  await operated.bury('mail', [{ class: 'Error', message: 'no', stack: '' }]);
+appTest('action buttons show a count only when the list is filtered by state', async ({ page, app }) => {
+  await app.enqueue('mail', [{}, {}]);
+  await app.createDeadJobs('mail', [{ class: 'Error', message: 'no', stack: '' }]);
   const selectAll = page.getByRole('checkbox', { name: 'Select all jobs of this page' });
-  await page.goto(`${operated.url}jobs`);
+  await page.goto(`${app.url}jobs`);
   await selectAll.check();
   await expect(page.getByRole('button', { name: 'Retry', exact: true })).toBeVisible();
-  await page.goto(`${operated.url}jobs?state=dead`);
+  await page.goto(`${app.url}jobs?state=dead`);
   await selectAll.check();
   await expect(page.getByRole('button', { name: 'Retry 1 job' })).toBeVisible();
 });
 
-operatedTest(
+appTest(
   'moves selected jobs and a single job, asking for the destination before counting',
   { tag: '@postgres' },
-  async ({ page, operated }) => {
-    const [, , , last = ''] = await operated.enqueue('mail', [{}, {}, { delayMs: 3_600_000 }, {}]);
-    await operated.lease('mail', 1);
-    await page.goto(`${operated.url}jobs?queue=mail`);
+  async ({ page, app }) => {
+    const [, , , last = ''] = await app.enqueue('mail', [{}, {}, { delayMs: 3_600_000 }, {}]);
+    await app.lease('mail', 1);
+    await page.goto(`${app.url}jobs?queue=mail`);
     await page.getByRole('checkbox', { name: 'Select all jobs of this page' }).check();
     await page.getByRole('button', { name: 'Move', exact: true }).click();
     const dialog = page.getByRole('dialog');
@@ -52,16 +52,16 @@ operatedTest(
     await dialog.getByRole('button', { name: 'Move 3 jobs to mail-slow' }).click();
     await expect(page.getByText('3 jobs moved to another queue')).toBeVisible();
 
-    await page.goto(`${operated.url}jobs?job=${last}`);
+    await page.goto(`${app.url}jobs?job=${last}`);
     await page.getByRole('complementary', { name: 'Job' }).getByRole('button', { name: 'Move', exact: true }).click();
     await dialog.getByRole('combobox', { name: 'Destination queue' }).fill('mail');
     await dialog.getByRole('button', { name: 'Move', exact: true }).click();
     await expect(page.getByText('1 job moved to another queue')).toBeVisible();
-    const queues = new Map((await operated.store.queues()).map(({ name, counts }) => [name, counts]));
+    const queues = new Map((await app.store.queues()).map(({ name, counts }) => [name, counts]));
     expect(queues.get('mail')).toMatchObject({ ready: 1, leased: 1 });
     expect(queues.get('mail-slow')).toMatchObject({ ready: 1, scheduled: 1 });
 
-    await page.goto(`${operated.url}activity`);
+    await page.goto(`${app.url}activity`);
     const audit = page.getByRole('table', { name: 'Audit trail' });
     await expect(audit).toContainText('to mail-slow');
     await expect(audit).toContainText(last);

@@ -58,7 +58,7 @@ test('Tab reaches every control, with a visible focus indicator', async ({ page,
 });
 
 test.describe('the filter bar', () => {
-  test.use({ provoked: [/ 400 /] });
+  test.use({ expectedErrors: [/ 400 /] });
 
   test('completes typed tokens and explains invalid ones', async ({ page, dashboard }) => {
     await page.goto(`${dashboard.url}jobs`);

@@ -10,13 +10,13 @@ const LONG_NAME = 'com.example.billing.subscription.renewal.payment-method-expir
 const LONG_QUEUE = 'billing.subscription-renewal.europe-1';
 const LINE_PX = 20;
 
-test.use({ operatedOptions: { environmentLabel: 'staging eu-central-1 blue' } });
+test.use({ appOptions: { environmentLabel: 'staging eu-central-1 blue' } });
 
 for (const width of [390, 768]) {
-  test(`a long environment label pushes nothing off screen at ${width} px`, async ({ page, operated }) => {
+  test(`a long environment label pushes nothing off screen at ${width} px`, async ({ page, app }) => {
     await page.setViewportSize({ width, height: 844 });
     for (const path of PAGES) {
-      await page.goto(operated.url + path);
+      await page.goto(app.url + path);
       await expectLoaded(page);
       const overflow = () => page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
       expect(await overflow(), path).toBeLessThanOrEqual(0);
@@ -26,40 +26,40 @@ for (const width of [390, 768]) {
   });
 }
 
-test('shows the user name when there is enough space', async ({ page, operated }) => {
+test('shows the user name when there is enough space', async ({ page, app }) => {
   await page.setViewportSize({ width: 768, height: 844 });
-  await page.goto(operated.url);
+  await page.goto(app.url);
   const actor = page.getByTitle(/^grace@example\.org/);
   expect((await boxOf(actor)).width).toBeGreaterThan(100);
 });
 
 for (const width of [390, 768, 1280]) {
-  test(`workers on one host are distinguishable and take one line each at ${width} px`, async ({ page, operated }) => {
-    await operated.enqueue('mail', [{}, {}]);
+  test(`workers on one host are distinguishable and take one line each at ${width} px`, async ({ page, app }) => {
+    await app.enqueue('mail', [{}, {}]);
     for (const worker of [`${HOST}/receipts`, `${HOST}/webhooks`]) {
-      await operated.store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker });
+      await app.store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker });
     }
     await page.setViewportSize({ width, height: 844 });
-    await page.goto(`${operated.url}leases`);
+    await page.goto(`${app.url}leases`);
     const workers = page.getByRole('table', { name: 'Workers' }).getByRole('row');
     for (const end of ['4711/receipts', '4711/webhooks']) {
       const row = workers.filter({ hasText: end });
       expect((await boxOf(row)).height).toBeLessThan(2 * LINE_PX);
-      expect(await isCut(row.getByText(end.slice(-8)).last())).toBe(false);
+      expect(await isTruncated(row.getByText(end.slice(-8)).last())).toBe(false);
     }
   });
 }
 
-test('a long queue name wraps to two lines without making its row taller', async ({ page, operated }) => {
+test('a long queue name wraps to two lines without making its row taller', async ({ page, app }) => {
   for (const queue of [LONG_QUEUE, 'mail']) {
-    await operated.enqueue(queue, [{}, {}]);
-    await operated.lease(queue, 1);
+    await app.enqueue(queue, [{}, {}]);
+    await app.lease(queue, 1);
   }
   await page.setViewportSize({ width: 1280, height: 844 });
   for (const path of ['', 'jobs', 'leases']) {
-    await page.goto(operated.url + path);
+    await page.goto(app.url + path);
     const rowOf = (queue: string) => page.getByRole('row').filter({ has: page.getByTitle(queue, { exact: true }) });
-    expect(await isCut(rowOf(LONG_QUEUE).first().getByText(LONG_QUEUE)), path).toBe(false);
+    expect(await isTruncated(rowOf(LONG_QUEUE).first().getByText(LONG_QUEUE)), path).toBe(false);
     const heights = [await boxOf(rowOf(LONG_QUEUE).first()), await boxOf(rowOf('mail').first())].map(
       ({ height }) => height,
     );
@@ -67,28 +67,28 @@ test('a long queue name wraps to two lines without making its row taller', async
   }
 });
 
-test('a long job name never truncates the job id', async ({ page, operated }) => {
-  const [id = ''] = await operated.enqueue('mail', [{ name: LONG_NAME }]);
+test('a long job name never truncates the job id', async ({ page, app }) => {
+  const [id = ''] = await app.enqueue('mail', [{ name: LONG_NAME }]);
   for (const width of [390, 768, 1280, 1920]) {
     await page.setViewportSize({ width, height: 844 });
-    await page.goto(`${operated.url}jobs`);
-    expect(await isCut(page.getByRole('link').getByText(id)), String(width)).toBe(false);
+    await page.goto(`${app.url}jobs`);
+    expect(await isTruncated(page.getByRole('link').getByText(id)), String(width)).toBe(false);
   }
 });
 
-test('a long error takes two lines in the overview, with its count first', async ({ page, operated }) => {
-  await operated.bury('mail', [{ class: 'Error', message: 'x'.repeat(400), stack: '' }]);
+test('a long error takes two lines in the overview, with its count first', async ({ page, app }) => {
+  await app.createDeadJobs('mail', [{ class: 'Error', message: 'x'.repeat(400), stack: '' }]);
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto(operated.url);
+  await page.goto(app.url);
   const line = page.getByRole('link', { name: /^New error \d+ s ago \(1 dead job\): Error: x/ });
   expect((await boxOf(line)).height).toBeLessThan(3 * LINE_PX);
 });
 
 test.describe('an invalid filter', () => {
-  test.use({ provoked: [/ 400 /] });
+  test.use({ expectedErrors: [/ 400 /] });
 
-  test('shows an error that does not cover the state tabs', async ({ page, operated }) => {
-    await page.goto(`${operated.url}jobs`);
+  test('shows an error that does not cover the state tabs', async ({ page, app }) => {
+    await page.goto(`${app.url}jobs`);
     await page.getByRole('combobox', { name: 'Filter' }).fill('foo:bar');
     const problem = page.getByText(/^Unknown key "foo"/);
     const { y, height } = await boxOf(problem);
@@ -97,9 +97,9 @@ test.describe('an invalid filter', () => {
   });
 });
 
-test('a dialog focuses its first input', async ({ page, operated }) => {
-  const [id = ''] = await operated.enqueue('mail', [{}]);
-  await page.goto(`${operated.url}jobs?job=${id}`);
+test('a dialog focuses its first input', async ({ page, app }) => {
+  const [id = ''] = await app.enqueue('mail', [{}]);
+  await page.goto(`${app.url}jobs?job=${id}`);
   await page.getByRole('button', { name: 'Move', exact: true }).click();
   await expect(page.getByLabel('Destination queue')).toBeFocused();
   await page.keyboard.press('Escape');
@@ -107,33 +107,33 @@ test('a dialog focuses its first input', async ({ page, operated }) => {
   await expect(page.getByLabel(/^Priority/)).toBeFocused();
 });
 
-test('a paused queue can be resumed from the panel of a waiting job', async ({ page, operated }) => {
-  const [id = ''] = await operated.enqueue('mail', [{}]);
-  await operated.store.pause('mail', { actor: 'ada' });
-  await page.goto(`${operated.url}jobs?job=${id}`);
+test('a paused queue can be resumed from the panel of a waiting job', async ({ page, app }) => {
+  const [id = ''] = await app.enqueue('mail', [{}]);
+  await app.store.pause('mail', { actor: 'ada' });
+  await page.goto(`${app.url}jobs?job=${id}`);
   const why = page.getByRole('region', { name: 'Why is it not running?' });
   await expect(why).toContainText('Its queue was paused by ada');
   await why.getByRole('button', { name: 'Resume mail' }).click();
   await expect(why).not.toContainText('paused');
-  expect((await operated.store.queues())[0]?.paused).toBeUndefined();
+  expect((await app.store.queues())[0]?.paused).toBeUndefined();
 });
 
-test('the resume button is disabled for a viewer', async ({ page, operated }) => {
-  operated.role = 'viewer';
-  const [id = ''] = await operated.enqueue('mail', [{}]);
-  await operated.store.pause('mail', { actor: 'ada' });
-  await page.goto(`${operated.url}jobs?job=${id}`);
+test('the resume button is disabled for a viewer', async ({ page, app }) => {
+  app.role = 'viewer';
+  const [id = ''] = await app.enqueue('mail', [{}]);
+  await app.store.pause('mail', { actor: 'ada' });
+  await page.goto(`${app.url}jobs?job=${id}`);
   await expect(page.getByRole('button', { name: 'Resume mail' })).toHaveAttribute('aria-disabled', 'true');
 });
 
 for (const theme of ['light', 'dark'] as const) {
-  test(`state badges have a background in the ${theme} theme`, async ({ page, operated }) => {
+  test(`state badges have a background in the ${theme} theme`, async ({ page, app }) => {
     await page.emulateMedia({ colorScheme: theme });
-    const [first = '', second = ''] = await operated.enqueue('mail', [{}, {}]);
-    const [lease] = await operated.store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'w' });
-    await operated.store.ack([lease!]);
-    await operated.store.cancel({ ids: [first, second] }, { actor: 'ada' });
-    await page.goto(`${operated.url}jobs`);
+    const [first = '', second = ''] = await app.enqueue('mail', [{}, {}]);
+    const [lease] = await app.store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'w' });
+    await app.store.ack([lease!]);
+    await app.store.cancel({ ids: [first, second] }, { actor: 'ada' });
+    await page.goto(`${app.url}jobs`);
     for (const state of ['completed', 'cancelled']) {
       const badge = page.getByRole('cell', { name: state }).locator('span').first();
       expect(await badge.evaluate((shown) => getComputedStyle(shown).backgroundColor)).not.toBe('rgba(0, 0, 0, 0)');
@@ -147,7 +147,7 @@ async function boxOf(shown: Locator): Promise<{ x: number; y: number; width: num
 }
 
 /** Whether the element, or an ancestor within its table row, clips its content. */
-function isCut(shown: Locator): Promise<boolean> {
+function isTruncated(shown: Locator): Promise<boolean> {
   return shown.evaluate((element) => {
     for (let at: Element | null = element; at !== null && at.tagName !== 'TR'; at = at.parentElement) {
       const { display, webkitLineClamp } = getComputedStyle(at);

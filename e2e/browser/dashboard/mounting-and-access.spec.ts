@@ -1,7 +1,7 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { Wire, type WireOptions } from '../../dashboard/reverse-proxy.js';
-import { expect, test as operatedTest } from '../fixtures/app.js';
+import { type ProxyOptions, ReverseProxy } from '../../dashboard/reverse-proxy.js';
+import { test as appTest, expect } from '../fixtures/app.js';
 import { closePages } from '../fixtures/base.js';
 import { expectLoaded } from '../fixtures/page-load.js';
 
@@ -25,77 +25,77 @@ const HELMET = [
 /** Forbids assigning plain strings to DOM sinks such as innerHTML. */
 const TRUSTED_TYPES = "require-trusted-types-for 'script'";
 
-const test = operatedTest.extend<{ readonly wireOptions: WireOptions; readonly wire: Wire }>({
-  wireOptions: [{}, { option: true }],
+const test = appTest.extend<{ readonly proxyOptions: ProxyOptions; readonly proxy: ReverseProxy }>({
+  proxyOptions: [{}, { option: true }],
 
-  wire: async ({ context, operated, wireOptions }, use) => {
-    const wire = await Wire.start(operated.url, wireOptions);
-    await use(wire);
+  proxy: async ({ context, app, proxyOptions }, use) => {
+    const proxy = await ReverseProxy.start(app.url, proxyOptions);
+    await use(proxy);
     await closePages(context);
-    await wire.stop();
+    await proxy.stop();
   },
 });
 
 const MOUNTS = [
-  { name: 'at the default path', operatedOptions: {}, wireOptions: {} },
-  { name: 'under a global prefix', operatedOptions: { globalPrefix: 'ops/v2' }, wireOptions: {} },
+  { name: 'at the default path', appOptions: {}, proxyOptions: {} },
+  { name: 'under a global prefix', appOptions: { globalPrefix: 'ops/v2' }, proxyOptions: {} },
   {
     name: 'behind a proxy that strips a prefix',
-    operatedOptions: {},
-    wireOptions: { path: '/company/ops/admin/queues/' },
+    appOptions: {},
+    proxyOptions: { path: '/company/ops/admin/queues/' },
   },
 ];
 
-for (const { name, operatedOptions, wireOptions } of MOUNTS) {
+for (const { name, appOptions, proxyOptions } of MOUNTS) {
   test.describe(name, () => {
-    test.use({ operatedOptions, wireOptions });
+    test.use({ appOptions, proxyOptions });
 
-    test('pages, deep links, reloads, assets, actions and events all work', async ({ page, operated, wire }) => {
-      const [id = ''] = await operated.bury('mail', [{ class: 'Error', message: 'gone' }]);
-      await page.goto(`${wire.url}jobs?state=dead&job=${id}`);
+    test('pages, deep links, reloads, assets, actions and events all work', async ({ page, app, proxy }) => {
+      const [id = ''] = await app.createDeadJobs('mail', [{ class: 'Error', message: 'gone' }]);
+      await page.goto(`${proxy.url}jobs?state=dead&job=${id}`);
       await page.reload();
       await expect(page.getByRole('complementary', { name: 'Job' })).toContainText('gone');
       for (const link of ['Overview', 'Jobs', 'Leases', 'Storage', 'Activity', /^Dead letters/]) {
         await page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name: link }).click();
         await expect(page.getByRole('heading', { level: 1, name: link })).toBeVisible();
-        expect(page.url().startsWith(wire.url)).toBe(true);
+        expect(page.url().startsWith(proxy.url)).toBe(true);
       }
-      await expect.poll(() => wire.streams).toBe(1);
+      await expect.poll(() => proxy.streams).toBe(1);
       await page.getByRole('button', { name: /^Retry all:/ }).click();
       await page.getByRole('dialog').getByRole('button', { name: 'Retry 1 job' }).click();
       await expect(page.getByText('1 job retried')).toBeVisible();
-      expect(wire.asked.filter((path) => !path.startsWith(new URL(wire.url).pathname))).toEqual([]);
+      expect(proxy.requestedPaths.filter((path) => !path.startsWith(new URL(proxy.url).pathname))).toEqual([]);
     });
   });
 }
 
 test.describe('behind a proxy that strips a prefix without sending X-Forwarded-Prefix', () => {
-  test.use({ provoked: [/ 404 /] });
+  test.use({ expectedErrors: [/ 404 /] });
 
-  test('names the required header when the assets are not found', async ({ page, operated }) => {
+  test('names the required header when the assets are not found', async ({ page, app }) => {
     await page.route('**/assets/*', (route) => route.fulfill({ status: 404 }));
-    await page.goto(operated.url);
+    await page.goto(app.url);
     await expect(page.getByText('X-Forwarded-Prefix')).toBeVisible();
   });
 
-  test('shows no hint while the script is only slow to start', async ({ page, operated }) => {
+  test('shows no hint while the script is only slow to start', async ({ page, app }) => {
     await page.route('**/assets/*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: '' }));
-    await page.goto(operated.url);
+    await page.goto(app.url);
     await expect(page.getByText('X-Forwarded-Prefix')).toBeHidden();
   });
 });
 
 test.describe("with helmet's policy and Trusted Types added to its own policy", () => {
-  test.use({ wireOptions: { headers: { 'content-security-policy': `${HELMET};${TRUSTED_TYPES}` } } });
+  test.use({ proxyOptions: { headers: { 'content-security-policy': `${HELMET};${TRUSTED_TYPES}` } } });
 
   // The base fixture fails the test on any policy violation.
-  test('every page and dialog renders', async ({ page, operated, wire }) => {
-    await operated.bury('mail', [{ class: 'Error', message: 'gone' }]);
+  test('every page and dialog renders', async ({ page, app, proxy }) => {
+    await app.createDeadJobs('mail', [{ class: 'Error', message: 'gone' }]);
     for (const path of PAGES) {
-      await page.goto(`${wire.url}${path}`);
+      await page.goto(`${proxy.url}${path}`);
       await expectLoaded(page);
     }
-    await page.goto(`${wire.url}dead`);
+    await page.goto(`${proxy.url}dead`);
     await page.getByRole('button', { name: /^Retry all:/ }).click();
     await expect(page.getByRole('dialog')).toBeVisible();
     await page.keyboard.press('Escape');
@@ -105,28 +105,25 @@ test.describe("with helmet's policy and Trusted Types added to its own policy", 
 });
 
 test.describe('without authorize', () => {
-  test.use({ operatedOptions: { closed: true }, provoked: [/ 403 /] });
+  test.use({ appOptions: { closed: true }, expectedErrors: [/ 403 /] });
 
-  test('pages, assets, API and events return 403, and the page names the missing option', async ({
-    page,
-    operated,
-  }) => {
-    await page.goto(operated.url);
+  test('pages, assets, API and events return 403, and the page names the missing option', async ({ page, app }) => {
+    await page.goto(app.url);
     await expect(page.getByText('authorize').first()).toBeVisible();
     for (const path of ['jobs', 'theme.js', 'favicon.svg', 'api/v1/meta', 'api/v1/jobs', 'api/v1/events']) {
-      const { status } = await fetch(`${operated.url}${path}`);
+      const { status } = await fetch(`${app.url}${path}`);
       expect(status, path).toBe(403);
     }
   });
 });
 
 test.describe('a viewer', () => {
-  test.use({ provoked: [/ 403 /] });
+  test.use({ expectedErrors: [/ 403 /] });
 
-  test('sees why actions are disabled, and cannot call the API directly', async ({ page, operated }) => {
-    const [id = ''] = await operated.bury('mail', [{ class: 'Error', message: 'gone' }]);
-    operated.role = 'viewer';
-    await page.goto(`${operated.url}dead`);
+  test('sees why actions are disabled, and cannot call the API directly', async ({ page, app }) => {
+    const [id = ''] = await app.createDeadJobs('mail', [{ class: 'Error', message: 'gone' }]);
+    app.role = 'viewer';
+    await page.goto(`${app.url}dead`);
     const redrive = page.getByRole('button', { name: /^Retry all:/ }).first();
     await expect(redrive).toHaveAttribute('aria-disabled', 'true');
     // Without `force`, Playwright waits for the button to be enabled.
@@ -151,23 +148,23 @@ test.describe('a viewer', () => {
           await post('queues/pause', { queue: 'mail' }),
         ];
       },
-      [`${operated.url}api/v1/`, id] as const,
+      [`${app.url}api/v1/`, id] as const,
     );
     expect(statuses).toEqual([403, 403, 403, 403]);
-    expect((await operated.store.job(id))?.state).toBe('dead');
+    expect((await app.store.job(id))?.state).toBe('dead');
   });
 });
 
 test.describe('a page on another origin', () => {
-  test.use({ provoked: [/ 403 | 415 |CORS|net::ERR_/] });
+  test.use({ expectedErrors: [/ 403 | 415 |CORS|net::ERR_/] });
 
-  test('cannot change anything with a form or with fetch', async ({ page, operated }) => {
-    const [id = ''] = await operated.bury('mail', [{ class: 'Error', message: 'gone' }]);
+  test('cannot change anything with a form or with fetch', async ({ page, app }) => {
+    const [id = ''] = await app.createDeadJobs('mail', [{ class: 'Error', message: 'gone' }]);
     const body = JSON.stringify({ ids: [id] });
     const other = createServer((_, response) => {
       response.setHeader('Content-Type', 'text/html');
       response.end(
-        `<form method="post" enctype="text/plain" action="${operated.url}api/v1/redrives"><input name="a"></form>`,
+        `<form method="post" enctype="text/plain" action="${app.url}api/v1/redrives"><input name="a"></form>`,
       );
     });
     await new Promise<void>((resolve) => other.listen(0, '127.0.0.1', resolve));
@@ -178,11 +175,11 @@ test.describe('a page on another origin', () => {
         await fetch(url, { method: 'POST', mode: 'no-cors', body: text }).catch(() => undefined);
         await fetch(url, { method: 'POST', headers: json, body: text }).catch(() => undefined);
       },
-      [`${operated.url}api/v1/redrives`, body] as const,
+      [`${app.url}api/v1/redrives`, body] as const,
     );
     await page.evaluate(() => document.forms[0]?.submit());
     await expect(page.getByText('NOT_JSON').or(page.getByText('CROSS_SITE_REQUEST')).first()).toBeVisible();
-    expect((await operated.store.job(id))?.state).toBe('dead');
+    expect((await app.store.job(id))?.state).toBe('dead');
     other.closeAllConnections();
     other.close();
   });

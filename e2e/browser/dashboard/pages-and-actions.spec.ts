@@ -1,7 +1,7 @@
 import type { JobState } from '@holdfast/contract';
 import { createWorker } from '@holdfast/core';
 import type { Page } from '@playwright/test';
-import type { OperatedApp } from '../../dashboard/dashboard-app.js';
+import type { DashboardApp } from '../../dashboard/dashboard-app.js';
 import { expect, test } from '../fixtures/app.js';
 import { expectLoaded } from '../fixtures/page-load.js';
 
@@ -16,102 +16,105 @@ const LEASE_MS = 3000;
 
 test.describe('actions on one job', () => {
   // The panel fetches a deleted job once more.
-  test.use({ provoked: [/ 404 /] });
+  test.use({ expectedErrors: [/ 404 /] });
 
-  test('each action succeeds and the job panel shows the result', { tag: '@postgres' }, async ({ page, operated }) => {
-    const [dead = ''] = await operated.bury(QUEUE, [GONE]);
-    const [ready = '', later = ''] = await operated.enqueue(QUEUE, [{}, { delayMs: 3_600_000 }]);
+  test('each action succeeds and the job panel shows the result', { tag: ['@quick', '@postgres'] }, async ({
+    page,
+    app,
+  }) => {
+    const [dead = ''] = await app.createDeadJobs(QUEUE, [GONE]);
+    const [ready = '', later = ''] = await app.enqueue(QUEUE, [{}, { delayMs: 3_600_000 }]);
     const panel = page.getByRole('complementary', { name: 'Job' });
 
-    await open(page, operated, ready);
-    await act(page, 'Change priority', 'Change the priority', async (dialog) => {
+    await open(page, app, ready);
+    await runAction(page, 'Change priority', 'Change the priority', async (dialog) => {
       await dialog.getByRole('textbox', { name: /^Priority/ }).fill('7');
     });
     await expect(panel.getByText('Priority set to 7')).toBeVisible();
-    await act(page, 'Move', 'Move this job', async (dialog) => {
+    await runAction(page, 'Move', 'Move this job', async (dialog) => {
       await dialog.getByRole('combobox', { name: 'Destination queue' }).fill('mail-slow');
     });
     await expect(panel).toContainText('mail-slow');
-    await act(page, 'Cancel job', 'Cancel this job');
-    await becomes(operated, ready, 'cancelled');
+    await runAction(page, 'Cancel job', 'Cancel this job');
+    await expectState(app, ready, 'cancelled');
     await expect(panel).toContainText('by an operator');
-    await act(page, 'Delete', 'Delete this job');
-    await expect.poll(() => operated.store.job(ready)).toBeUndefined();
+    await runAction(page, 'Delete', 'Delete this job');
+    await expect.poll(() => app.store.job(ready)).toBeUndefined();
 
-    await open(page, operated, later);
-    await act(page, 'Run now', 'Run this job now');
-    await becomes(operated, later, 'ready');
+    await open(page, app, later);
+    await runAction(page, 'Run now', 'Run this job now');
+    await expectState(app, later, 'ready');
     await panel.getByRole('button', { name: 'Clone' }).click();
     await page.getByRole('dialog').getByRole('textbox', { name: 'Payload' }).fill('{"again":true}');
     await page.getByRole('dialog').getByRole('button', { name: 'Enqueue the copy' }).click();
     await expect(page.getByText(/^Enqueued as job/)).toBeVisible();
 
-    await open(page, operated, dead);
+    await open(page, app, dead);
     await expect(panel).toContainText('no mailbox');
-    await act(page, 'Retry', 'Retry this job');
-    await becomes(operated, dead, 'ready');
+    await runAction(page, 'Retry', 'Retry this job');
+    await expectState(app, dead, 'ready');
 
-    await page.goto(operated.url);
+    await page.goto(app.url);
     await page.getByRole('button', { name: `Drain ${QUEUE}:` }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Drain 3 jobs' }).click();
     await expect(page.getByText('3 jobs cancelled')).toBeVisible();
-    await becomes(operated, dead, 'cancelled');
+    await expectState(app, dead, 'cancelled');
   });
 });
 
 test('cancelling a running job shows each step until the handler returns', { tag: '@postgres' }, async ({
   page,
-  operated,
+  app,
 }) => {
-  let goOn = () => {};
-  const deaf = new Promise<void>((resolve) => {
-    goOn = resolve;
+  let finish = () => {};
+  const finished = new Promise<void>((resolve) => {
+    finish = resolve;
   });
   const worker = createWorker({
-    ...{ store: operated.store, queue: QUEUE, name: 'shop-a:4100', leaseMs: LEASE_MS },
-    handler: () => deaf,
+    ...{ store: app.store, queue: QUEUE, name: 'shop-a:4100', leaseMs: LEASE_MS },
+    handler: () => finished,
   });
   worker.start();
-  const [id = ''] = await operated.enqueue(QUEUE, [{}]);
-  await becomes(operated, id, 'leased');
-  await open(page, operated, id);
-  await act(page, 'Cancel job', 'Cancel this job');
+  const [id = ''] = await app.enqueue(QUEUE, [{}]);
+  await expectState(app, id, 'leased');
+  await open(page, app, id);
+  await runAction(page, 'Cancel job', 'Cancel this job');
   const steps = page.getByRole('list', { name: 'Cancellation progress' });
   await expect(steps).toContainText('Cancellation requested');
   await expect(steps).toContainText('Handler signalled');
   await expect(steps).toContainText('Handler still running');
-  goOn();
+  finish();
   await expect(steps).toContainText('Handler returned; its result was discarded');
-  expect((await operated.store.job(id))?.state).toBe('cancelled');
+  expect((await app.store.job(id))?.state).toBe('cancelled');
   await worker.close();
 });
 
-test('every page renders its data', { tag: '@postgres' }, async ({ page, operated }) => {
-  await operated.bury(QUEUE, [GONE]);
-  await operated.enqueue(QUEUE, [{}, {}]);
-  const [leased] = await operated.lease(QUEUE, 1, 'shop-a:4100');
-  await operated.store.pause('quiet', { actor: 'ada', reason: 'too loud' });
-  const shows = async (path: string, ...texts: readonly string[]) => {
-    await page.goto(`${operated.url}${path}`);
+test('every page renders its data', { tag: ['@quick', '@postgres'] }, async ({ page, app }) => {
+  await app.createDeadJobs(QUEUE, [GONE]);
+  await app.enqueue(QUEUE, [{}, {}]);
+  const [leased] = await app.lease(QUEUE, 1, 'shop-a:4100');
+  await app.store.pause('quiet', { actor: 'ada', reason: 'too loud' });
+  const expectPage = async (path: string, ...texts: readonly string[]) => {
+    await page.goto(`${app.url}${path}`);
     for (const text of texts) await expect(page.locator('main')).toContainText(text);
     await expectLoaded(page);
     await expect(page.getByRole('alert')).toHaveCount(0);
   };
-  await shows('', 'New error', 'TypeError: no mailbox', '1 dead job in mail', 'quiet was paused by ada: too loud');
-  await shows('jobs', leased?.id ?? '', '1–3 of 3');
-  await shows('dead', 'TypeError', 'no mailbox');
-  await shows('leases', 'shop-a:4100', leased?.id ?? '');
-  await shows('storage', operated.store.capabilities.kind === 'log' ? 'Segments' : 'PostgreSQL');
-  await shows('activity', 'No');
+  await expectPage('', 'New error', 'TypeError: no mailbox', '1 dead job in mail', 'quiet was paused by ada: too loud');
+  await expectPage('jobs', leased?.id ?? '', '1–3 of 3');
+  await expectPage('dead', 'TypeError', 'no mailbox');
+  await expectPage('leases', 'shop-a:4100', leased?.id ?? '');
+  await expectPage('storage', app.store.capabilities.kind === 'log' ? 'Segments' : 'PostgreSQL');
+  await expectPage('activity', 'No');
 });
 
-async function open(page: Page, operated: OperatedApp, id: string): Promise<void> {
-  await page.goto(`${operated.url}jobs?job=${id}`);
+async function open(page: Page, app: DashboardApp, id: string): Promise<void> {
+  await page.goto(`${app.url}jobs?job=${id}`);
   await expect(page.getByRole('complementary', { name: 'Job' })).toContainText(id);
 }
 
 /** Clicks an action in the job panel, fills in its dialog and confirms. */
-async function act(
+async function runAction(
   page: Page,
   verb: string,
   title: string,
@@ -125,6 +128,6 @@ async function act(
   await expect(dialog).toHaveCount(0);
 }
 
-async function becomes({ store }: OperatedApp, id: string, state: JobState): Promise<void> {
+async function expectState({ store }: DashboardApp, id: string, state: JobState): Promise<void> {
   await expect.poll(async () => (await store.job(id))?.state).toBe(state);
 }

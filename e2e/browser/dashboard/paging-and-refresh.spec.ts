@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { Wire } from '../../dashboard/reverse-proxy.js';
-import { COUNTED_IN_PART, expect, test as operatedTest } from '../fixtures/app.js';
+import { ReverseProxy } from '../../dashboard/reverse-proxy.js';
+import { test as appTest, expect, NO_EXACT_COUNT } from '../fixtures/app.js';
 import { closePages } from '../fixtures/base.js';
 import { expectLoaded } from '../fixtures/page-load.js';
 import { test as seededTest } from '../fixtures/scenario.js';
@@ -9,21 +9,21 @@ import { test as seededTest } from '../fixtures/scenario.js';
 
 const SLOW_MS = 2_000;
 
-operatedTest(
+appTest(
   'pages of a 20,001-job list are small, have an exact total and need no scan',
-  async ({ page, operated, storeKind }) => {
-    operatedTest.skip(storeKind === 'postgres', COUNTED_IN_PART);
-    await operated.enqueue(
+  async ({ page, app, storeKind }) => {
+    appTest.skip(storeKind === 'postgres', NO_EXACT_COUNT);
+    await app.enqueue(
       'mail',
       Array.from({ length: 20_001 }, () => ({ payload: JSON.stringify({ text: 'x'.repeat(500) }) })),
     );
     const bodies: { rows: { id: string }[]; scan?: unknown; total: unknown; next?: string }[] = [];
-    await page.goto(`${operated.url}jobs?queue=mail`);
+    await page.goto(`${app.url}jobs?queue=mail`);
     await expect(page.getByText('1–50 of 20,001', { exact: true })).toBeVisible();
     let next: string | undefined;
     for (let number = 0; number < 100; number++) {
       const cursor = next === undefined ? '' : `&cursor=${encodeURIComponent(next)}`;
-      const response = await page.request.get(`${operated.url}api/v1/jobs?queue=mail&limit=200${cursor}`);
+      const response = await page.request.get(`${app.url}api/v1/jobs?queue=mail&limit=200${cursor}`);
       const body = await response.body();
       expect(body.length).toBeLessThan(100_000);
       bodies.push(JSON.parse(String(body)));
@@ -33,22 +33,22 @@ operatedTest(
     for (const { scan, total } of bodies) {
       expect({ scan, total }).toEqual({ scan: undefined, total: { value: 20_001, relation: 'exact' } });
     }
-    await page.goto(`${operated.url}jobs?queue=mail&cursor=${encodeURIComponent(next ?? '')}`);
+    await page.goto(`${app.url}jobs?queue=mail&cursor=${encodeURIComponent(next ?? '')}`);
     await expect(
       page.getByText('50 of 20,001', { exact: true }).or(page.getByText('1 of 20,001', { exact: true })),
     ).toBeVisible();
   },
 );
 
-operatedTest(
+appTest(
   'a slow refresh keeps the row order, filter, selection, focus, scroll position and open job',
-  async ({ context, page, operated }) => {
-    await operated.enqueue(
+  async ({ context, page, app }) => {
+    await app.enqueue(
       'mail',
       Array.from({ length: 60 }, () => ({})),
     );
-    const wire = await Wire.start(operated.url);
-    await page.goto(`${wire.url}jobs?queue=mail`);
+    const proxy = await ReverseProxy.start(app.url);
+    await page.goto(`${proxy.url}jobs?queue=mail`);
     const rows = page.getByRole('row').filter({ has: page.getByRole('link') });
     await expect(rows).toHaveCount(50);
     await rows.nth(30).scrollIntoViewIfNeeded();
@@ -56,22 +56,22 @@ operatedTest(
     await rows.nth(28).getByRole('checkbox').check();
     await rows.nth(29).getByRole('link').first().focus();
     const before = await order(page);
-    const scrolled = await scrollsOf(page);
+    const scrolled = await scrollPositions(page);
 
-    wire.delayMs = SLOW_MS;
-    await operated.enqueue('mail', [{}, {}, {}]);
+    proxy.delayMs = SLOW_MS;
+    await app.enqueue('mail', [{}, {}, {}]);
     await expect(page.getByText('3 newer: show')).toBeAttached();
     expect(await order(page)).toEqual(before);
     await expect(rows.nth(28).getByRole('checkbox')).toBeChecked();
     await expect(rows.nth(29).getByRole('link').first()).toBeFocused();
-    expect(await scrollsOf(page)).toEqual(scrolled);
+    expect(await scrollPositions(page)).toEqual(scrolled);
 
     // Switching the time zone must keep the same state.
     await page.getByRole('button', { name: 'Local time' }).click();
     await expect(page.getByRole('button', { name: 'UTC' })).toBeVisible();
     await expect(rows.nth(28).getByRole('checkbox')).toBeChecked();
     expect(await order(page)).toEqual(before);
-    expect(await scrollsOf(page)).toEqual(scrolled);
+    expect(await scrollPositions(page)).toEqual(scrolled);
     await rows.nth(29).getByRole('link').first().focus();
 
     await page.keyboard.press('Enter');
@@ -80,13 +80,13 @@ operatedTest(
     await page.goBack();
     await expect(page).toHaveURL(/queue=mail$/);
     await expect(rows.nth(28).getByRole('checkbox')).toBeChecked();
-    wire.delayMs = 0;
+    proxy.delayMs = 0;
     await page.getByRole('button', { name: 'Cancel', exact: true }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Cancel 1 job' }).click();
     await expect(page.getByText('1 job cancelled')).toBeVisible();
     await expect(page).toHaveURL(/queue=mail$/);
     await closePages(context);
-    await wire.stop();
+    await proxy.stop();
   },
 );
 
@@ -137,13 +137,13 @@ function order(page: Page): Promise<(string | null)[]> {
   return page.getByRole('row').evaluateAll((rows) => rows.map((row) => row.getAttribute('data-row')));
 }
 
-function scrollsOf(page: Page): Promise<number[]> {
+function scrollPositions(page: Page): Promise<number[]> {
   return page.evaluate(() => [...document.querySelectorAll('main, html')].map((part) => part.scrollTop));
 }
 
-operatedTest('an alert in the overview keeps focus while its text changes', async ({ page, operated }) => {
-  await operated.bury('mail', [{ class: 'Error', message: 'refused', stack: '' }]);
-  await page.goto(operated.url);
+appTest('an alert in the overview keeps focus while its text changes', async ({ page, app }) => {
+  await app.createDeadJobs('mail', [{ class: 'Error', message: 'refused', stack: '' }]);
+  await page.goto(app.url);
   const line = page.getByRole('link', { name: /^New error/ });
   await line.focus();
   await expect(line).not.toHaveText(await line.allTextContents());

@@ -13,9 +13,9 @@ for (const [width, height] of [
     const cut = await name.evaluate((link) => link.scrollWidth - link.clientWidth);
     expect(cut).toBe(0);
     const heads = page.getByRole('columnheader');
-    const cutHeads = await heads.evaluateAll((all) =>
+    const truncatedHeaders = await heads.evaluateAll((all) =>
       all.filter((head) => head.clientWidth > 0 && head.scrollWidth > head.clientWidth).map((head) => head.textContent),
     );
-    expect(cutHeads).toEqual([]);
+    expect(truncatedHeaders).toEqual([]);
   });
 }

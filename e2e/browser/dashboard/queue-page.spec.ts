@@ -1,19 +1,19 @@
-import { expectNoBarrier } from '../fixtures/accessibility.js';
+import { expectAccessible } from '../fixtures/accessibility.js';
 import { expect, test } from '../fixtures/app.js';
 
 /** Decoding it twice, or treating it as a path, gives another name. */
 const QUEUE = '../eu/mail.v2 %41+&#';
 
-test('a queue has a page with its statistics and actions', { tag: '@postgres' }, async ({ page, operated }) => {
-  await operated.enqueue(QUEUE, [{ name: 'receipt' }, { name: 'receipt' }]);
-  await operated.store.ack(await operated.lease(QUEUE, 2, 'mailer:1'));
-  await operated.bury(QUEUE, [{ class: 'SmtpError', message: 'mailbox is full' }]);
-  await operated.enqueue(QUEUE, [{ name: 'digest' }]);
-  await operated.enqueue('print', [{ name: 'poster' }]);
-  await operated.lease('print', 1, 'printer:1');
+test('a queue has a page with its statistics and actions', { tag: ['@quick', '@postgres'] }, async ({ page, app }) => {
+  await app.enqueue(QUEUE, [{ name: 'receipt' }, { name: 'receipt' }]);
+  await app.store.ack(await app.lease(QUEUE, 2, 'mailer:1'));
+  await app.createDeadJobs(QUEUE, [{ class: 'SmtpError', message: 'mailbox is full' }]);
+  await app.enqueue(QUEUE, [{ name: 'digest' }]);
+  await app.enqueue('print', [{ name: 'poster' }]);
+  await app.lease('print', 1, 'printer:1');
   const region = (name: string) => page.getByRole('region', { name, exact: true });
 
-  await page.goto(operated.url);
+  await page.goto(app.url);
   await expect(region('Throughput').getByRole('img', { name: /^All queues, last/ })).toBeVisible();
   await page.getByRole('rowheader', { name: QUEUE }).getByRole('link').click();
   await page.reload();
@@ -23,7 +23,7 @@ test('a queue has a page with its statistics and actions', { tag: '@postgres' },
   await expect(region('Job names').getByRole('row')).toHaveText([/^Name/, /^receipt2 of 4/, /^digest1 of 4/, /^send/]);
   await expect(region('Workers')).toContainText('mailer:1');
   await expect(region('Workers')).not.toContainText('printer:1');
-  await expectNoBarrier(page, 'the page of a queue');
+  await expectAccessible(page, 'the page of a queue');
 
   await page.getByRole('button', { name: `Pause ${QUEUE}` }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Pause' }).click();
@@ -39,9 +39,9 @@ test('a queue has a page with its statistics and actions', { tag: '@postgres' },
   await expect(page.getByText('1–4 of 4', { exact: true })).toBeVisible();
 });
 
-test('a link to an unknown queue offers no actions', async ({ page, operated }) => {
-  await operated.enqueue('mail', [{}]);
-  await page.goto(`${operated.url}queue?name=Mail`);
+test('a link to an unknown queue offers no actions', async ({ page, app }) => {
+  await app.enqueue('mail', [{}]);
+  await page.goto(`${app.url}queue?name=Mail`);
   await expect(page.getByText('There is no queue named "Mail".')).toBeVisible();
   await expect(page.getByRole('button', { name: 'Pause Mail' })).toHaveCount(0);
 });

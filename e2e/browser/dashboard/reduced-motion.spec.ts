@@ -5,7 +5,7 @@ import { expect, test } from '../fixtures/scenario.js';
 const PAGES = ['', 'jobs?state=dead', 'dead', 'leases', 'storage', 'activity'];
 
 /** Lists the elements and pseudo-elements that have a transition, an animation or smooth scrolling. */
-function moving(page: Page): Promise<string[]> {
+function animatedElements(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const isLong = (durations: string) => durations.split(',').some((duration) => Number.parseFloat(duration) > 0);
     return [...document.querySelectorAll('*')].flatMap((element) =>
@@ -35,14 +35,14 @@ for (const [preference, moves] of [
       moves ? 'some elements are animated' : 'no page, dialog or toast is animated',
       async ({ page, dashboard, stallRetries }) => {
         const found: string[] = [];
-        const look = async () => found.push(...(await moving(page)));
+        const collect = async () => found.push(...(await animatedElements(page)));
         for (const path of PAGES) {
           await page.goto(`${dashboard.url}${path}`);
           await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
           // Check the loading state too.
-          await look();
+          await collect();
           await expectLoaded(page);
-          await look();
+          await collect();
         }
         await page.goto(`${dashboard.url}dead`);
         await expect(page.getByRole('table', { name: 'Errors' })).toBeVisible();
@@ -50,14 +50,14 @@ for (const [preference, moves] of [
         stallRetries();
         await page.keyboard.press('r');
         await expect(page.getByRole('dialog').getByRole('button', { name: /^Retry [\d,]+ jobs$/ })).toBeVisible();
-        await look();
+        await collect();
         await page.keyboard.press('Control+Enter');
         // This shows a progress bar and a toast.
         await expect(page.getByRole('status').filter({ hasText: /^Retrying/ })).toBeVisible();
-        await look();
+        await collect();
         await page.keyboard.press('Control+k');
         await expect(page.getByRole('dialog')).toBeVisible();
-        await look();
+        await collect();
         if (moves) expect(found.length).toBeGreaterThan(0);
         else expect([...new Set(found)]).toEqual([]);
         expect(await page.evaluate(() => matchMedia('(prefers-reduced-motion: reduce)').matches)).toBe(!moves);

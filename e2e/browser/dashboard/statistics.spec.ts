@@ -7,12 +7,9 @@ const httpError = (status: number, order: number) => ({
   message: `HTTP ${status} from https://partner.example/hooks for order ${order}`,
 });
 
-test('dead letters are grouped by status code, and the audit trail names the retried error', async ({
-  page,
-  operated,
-}) => {
-  await operated.bury('webhooks', [httpError(404, 1), httpError(503, 2), httpError(503, 3)]);
-  await page.goto(`${operated.url}dead`);
+test('dead letters are grouped by status code, and the audit trail names the retried error', async ({ page, app }) => {
+  await app.createDeadJobs('webhooks', [httpError(404, 1), httpError(503, 2), httpError(503, 3)]);
+  await page.goto(`${app.url}dead`);
   const groups = page.getByRole('table', { name: 'Errors' }).locator('tbody tr');
   await expect(groups).toContainText([/HTTP 503 from https:\S+ for order \d/, /HTTP 404 from https:\S+ for order 1/]);
 
@@ -20,29 +17,29 @@ test('dead letters are grouped by status code, and the audit trail names the ret
   await page.getByRole('dialog').getByRole('button', { name: 'Retry 2 jobs' }).click();
   await expect(page.getByText('2 jobs retried')).toBeVisible();
 
-  await page.goto(`${operated.url}activity`);
+  await page.goto(`${app.url}activity`);
   const label = 'WebhookError: HTTP 503 from <url> for order <number>';
   await expect(page.getByRole('table', { name: 'Operations' })).toContainText(label);
   await expect(page.getByRole('table', { name: 'Audit trail' })).toContainText(label);
 });
 
-test('jobs of paused queues are not counted as able to start', async ({ page, operated }) => {
-  await operated.enqueue('mail', [{}, {}]);
-  await operated.enqueue('paused', [{}, {}, {}]);
-  await operated.store.pause('paused', { actor: 'ada' });
-  await page.goto(`${operated.url}leases`);
+test('jobs of paused queues are not counted as able to start', async ({ page, app }) => {
+  await app.enqueue('mail', [{}, {}]);
+  await app.enqueue('paused', [{}, {}, {}]);
+  await app.store.pause('paused', { actor: 'ada' });
+  await page.goto(`${app.url}leases`);
   await expect(page.getByText(/^2 jobs could start/).first()).toBeVisible();
 });
 
-test('a fully busy worker shows its concurrency', async ({ page, operated }) => {
-  await operated.enqueue('mail', [{}, {}, {}, {}]);
+test('a fully busy worker shows its concurrency', async ({ page, app }) => {
+  await app.enqueue('mail', [{}, {}, {}, {}]);
   const worker = startWorker({
-    store: operated.store,
+    store: app.store,
     queue: 'mail',
     concurrency: 3,
     handler: async (_job, { signal }) => void (await once(signal, 'abort')),
   });
-  await page.goto(`${operated.url}leases`);
+  await page.goto(`${app.url}leases`);
   await expect(page.getByText('3 of 3')).toBeVisible();
   await worker.close({ graceMs: 0 });
 });

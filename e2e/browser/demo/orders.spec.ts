@@ -6,7 +6,7 @@ const HELD_RECEIPTS = { NODE_OPTIONS: `--import=${new URL('../../demo/held-recei
 test.describe('an order', () => {
   test.use({ demoEnv: HELD_RECEIPTS });
 
-  test('appears in the dashboard, completes, and its mail is in the mailbox', async ({
+  test('appears in the dashboard, completes, and its mail is in the mailbox', { tag: '@quick' }, async ({
     page,
     context,
     shop,
@@ -18,10 +18,10 @@ test.describe('an order', () => {
     await page.goto(shop.url);
     await page.getByLabel('Name').fill('Grace <b>Hopper</b>');
     await page.getByRole('button', { name: 'Place order' }).click();
-    const answer = page.getByRole('status').filter({ hasText: 'was placed' });
-    await expect(answer).toBeVisible();
+    const status = page.getByRole('status').filter({ hasText: 'was placed' });
+    await expect(status).toBeVisible();
     const [, orderId, jobId] =
-      /^Order (\S+) was placed\. Job (\S+) will send the receipt\.$/.exec((await answer.textContent()) ?? '') ?? [];
+      /^Order (\S+) was placed\. Job (\S+) will send the receipt\.$/.exec((await status.textContent()) ?? '') ?? [];
 
     const row = dashboard.getByRole('row').filter({ hasText: jobId ?? 'missing job id' });
     await expect(row).toContainText('running');
@@ -58,7 +58,7 @@ test('an order row keeps its element and its focus as more orders arrive', async
   expect(await first?.evaluate((link) => link.matches(':focus'))).toBe(true);
 });
 
-test('an invalid order is rejected with the field name and creates no job', async ({ page, shop, complaints }) => {
+test('an invalid order is rejected with the field name and creates no job', async ({ page, shop, browserErrors }) => {
   const receipts = async () => (await shop.admin.jobs('receipts')).rows.map(({ id }) => id).toSorted();
   const before = await receipts();
   await page.goto(shop.url);
@@ -67,7 +67,7 @@ test('an invalid order is rejected with the field name and creates no job', asyn
   await expect(page.getByRole('status')).toContainText('items[0].unitPriceCents must be an integer');
   expect(await receipts()).toEqual(before);
   // The only browser error is the console entry for the 400 response.
-  expect(complaints.splice(0)).toEqual([expect.stringContaining('400 (Bad Request)')]);
+  expect(browserErrors.splice(0)).toEqual([expect.stringContaining('400 (Bad Request)')]);
 });
 
 test('the shop page shows and toggles the receiver and the simulated customer', async ({ page, shop }) => {

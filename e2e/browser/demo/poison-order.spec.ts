@@ -1,6 +1,6 @@
 import { AdminClient } from '../../demo/admin-client.js';
 import { eventually } from '../../demo/eventually.js';
-import { orderBy, placeOrder } from '../../demo/shop-client.js';
+import { orderBy, tryPlaceOrder } from '../../demo/shop-client.js';
 import { Supervisor } from '../../demo/supervisor.js';
 import { temporaryDirectory } from '../../demo/temporary-directory.js';
 import { DASHBOARD, expect, test } from '../fixtures/base.js';
@@ -10,7 +10,7 @@ test('a job that keeps killing its process ends up dead, and its attempts are sh
   const supervisor = new Supervisor({ dataDirectory: directory.path, env: { DEMO_POISON: 'on' } });
   try {
     // The process may die before it responds.
-    await placeOrder(await supervisor.url(), orderBy('poison@example.org', 'poison'));
+    await tryPlaceOrder(await supervisor.url(), orderBy('poison@example.org', 'poison'));
     const dead = await eventually('the poison order is dead', 90_000, async () => {
       const jobs = await new AdminClient(await supervisor.url()).deadJobs('receipts');
       return jobs.rows[0];

@@ -1,16 +1,19 @@
 import { eventually } from '../../demo/eventually.js';
-import { orderBy, placeOrderSurely, tell } from '../../demo/shop-client.js';
+import { orderBy, placeOrder, postControl } from '../../demo/shop-client.js';
 import type { Shop } from '../../demo/shop-pool.js';
 import { DASHBOARD, expect, test } from '../fixtures/base.js';
 import { expectLoaded } from '../fixtures/page-load.js';
 
-test('a webhook dies, is retried when the receiver recovers, and completes', async ({ page, shop }) => {
+test('a webhook dies, is retried when the receiver recovers, and completes', { tag: '@quick' }, async ({
+  page,
+  shop,
+}) => {
   const id = await deadWebhook(shop);
   await page.goto(`${shop.url}${DASHBOARD}/dead?view=jobs`);
   const row = page.getByRole('row').filter({ hasText: id });
   await expect(row).toContainText('The receiver returned 410');
 
-  await tell(shop.url, '/receiver/mend');
+  await postControl(shop.url, '/receiver/mend');
   await page.getByRole('checkbox', { name: `Select job ${id}` }).check();
   await page.getByRole('button', { name: 'Retry 1 job' }).click();
   await page
@@ -26,9 +29,9 @@ test('a webhook dies, is retried when the receiver recovers, and completes', asy
   await expect(detail).toContainText('local visitor');
 });
 
-test('all dead webhooks are retried at once', async ({ page, shop }) => {
+test('all dead webhooks are retried at once', { tag: '@quick' }, async ({ page, shop }) => {
   const ids = [await deadWebhook(shop), await deadWebhook(shop), await deadWebhook(shop)];
-  await tell(shop.url, '/receiver/mend');
+  await postControl(shop.url, '/receiver/mend');
   await page.goto(`${shop.url}${DASHBOARD}/dead`);
   await page.getByRole('button', { name: /^Retry all \d/ }).click();
   await page
@@ -41,7 +44,7 @@ test('all dead webhooks are retried at once', async ({ page, shop }) => {
 
 test('retries an error group using only the keyboard', async ({ page, shop }) => {
   const id = await deadWebhook(shop);
-  await tell(shop.url, '/receiver/mend');
+  await postControl(shop.url, '/receiver/mend');
   await page.goto(`${shop.url}${DASHBOARD}`);
   await expect(page.getByRole('heading', { level: 1, name: 'Overview' })).toBeVisible();
   await expectLoaded(page);
@@ -61,9 +64,9 @@ test('retries an error group using only the keyboard', async ({ page, shop }) =>
 
 /** Creates a webhook job that gets a 410 and so dies on its first attempt. */
 async function deadWebhook(shop: Shop): Promise<string> {
-  await tell(shop.url, '/receiver/break', { answer: 'gone' });
+  await postControl(shop.url, '/receiver/break', { answer: 'gone' });
   const before = await deadIds(shop);
-  await placeOrderSurely(shop.url, orderBy('ada@example.org'));
+  await placeOrder(shop.url, orderBy('ada@example.org'));
   return eventually('a dead webhook', 15_000, async () => (await deadIds(shop)).find((id) => !before.includes(id)));
 }
 

@@ -71,10 +71,10 @@ async function main() {
   const result = await app.get(getQueueToken<Jobs>('sums')).waitFor(id);
   const page = await fetch(`${origin}/admin/queues`);
   const script = /src="([^"]+\.js)"/.exec(await page.text())?.[1] ?? 'no script in the page';
-  const scriptAnswer = await fetch(new URL(script, `${page.url}/`));
-  await scriptAnswer.text();
+  const scriptResponse = await fetch(new URL(script, `${page.url}/`));
+  await scriptResponse.text();
   await app.close();
-  console.log(JSON.stringify({ result, page: page.status, script: scriptAnswer.status }));
+  console.log(JSON.stringify({ result, page: page.status, script: scriptResponse.status }));
 }
 
 // CommonJS has no top-level await.

@@ -7,38 +7,40 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 
 const KILLS = Number(process.env.KILLS ?? 5);
-const ORDERS_A_LIFE = 200;
+const ORDERS_PER_RUN = 200;
 const SHOP = fileURLToPath(new URL('shop.js', import.meta.url));
 const directory = mkdtempSync(join(tmpdir(), 'holdfast-crash-demo-'));
 /** Orders whose enqueue has resolved. */
 const confirmed = new Set<string>();
 
-for (let life = 1; life <= KILLS; life++) await runShop('take', life);
+for (let run = 1; run <= KILLS; run++) await runShop('take', run);
 await runShop('finish', KILLS + 1);
-prove();
+checkReceipts();
 
 /** Resolves when the shop exits. A `take` run is killed while it takes orders; a `finish` run drains the queue. */
-async function runShop(task: 'take' | 'finish', life: number): Promise<void> {
-  const shop = spawn(process.execPath, [SHOP, directory, task, String(life)], { stdio: ['ignore', 'pipe', 'inherit'] });
+async function runShop(task: 'take' | 'finish', run: number): Promise<void> {
+  const shop = spawn(process.execPath, [SHOP, directory, task, String(run)], { stdio: ['ignore', 'pipe', 'inherit'] });
   const ended = new Promise<string | number | null>((resolve) => {
     shop.once('close', (code, signal) => resolve(signal ?? code));
   });
-  const killAfter = confirmed.size + ORDERS_A_LIFE + Math.floor(Math.random() * ORDERS_A_LIFE);
+  const killAfter = confirmed.size + ORDERS_PER_RUN + Math.floor(Math.random() * ORDERS_PER_RUN);
   for await (const line of createInterface({ input: shop.stdout })) {
     const [word, rest = ''] = line.split(/ (.*)/);
-    if (word === 'opened') console.log(`run ${life}: ${opened(rest)}`);
+    if (word === 'opened') console.log(`run ${run}: ${describeRecovery(rest)}`);
     if (word === 'confirmed') confirmed.add(rest);
     if (task === 'take' && confirmed.size >= killAfter) shop.kill('SIGKILL');
   }
-  console.log(`run ${life}: exited with ${await ended}, ${confirmed.size} orders confirmed so far`);
+  console.log(`run ${run}: exited with ${await ended}, ${confirmed.size} orders confirmed so far`);
 }
 
-function opened(report: string): string {
-  const { kind, cutOff } = JSON.parse(report) as { kind: string; cutOff: number };
-  return kind === 'unclean' ? `unclean shutdown, ${cutOff} interrupted jobs will run again` : `opened a ${kind} log`;
+function describeRecovery(report: string): string {
+  const { kind, interrupted } = JSON.parse(report) as { kind: string; interrupted: number };
+  return kind === 'unclean'
+    ? `unclean shutdown, ${interrupted} interrupted jobs will run again`
+    : `opened a ${kind} log`;
 }
 
-function prove(): void {
+function checkReceipts(): void {
   const written = readFileSync(join(directory, 'receipts.txt'), 'utf8').trim().split('\n');
   const receipts = new Set(written);
   const lost = [...confirmed].filter((order) => !receipts.has(order));

@@ -1,7 +1,7 @@
 // The process that main.ts kills. `take` accepts orders until it is killed; `finish` drains the queue and exits.
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { openLogStore, Queue, startWorker } from '@holdfast/core';
 
 interface ReceiptJobs {
@@ -9,7 +9,7 @@ interface ReceiptJobs {
 }
 
 const CUSTOMERS = 20;
-const [directory = 'data', task = 'finish', life = '0'] = process.argv.slice(2);
+const [directory = 'data', task = 'finish', run = '0'] = process.argv.slice(2);
 const receiptsFile = join(directory, 'receipts.txt');
 
 const store = await openLogStore({ directory: join(directory, 'queue') });
@@ -19,7 +19,7 @@ const receipts = new Queue<ReceiptJobs>('receipts', {
   defaults: { maxAttempts: null, backoff: { kind: 'fixed', baseMs: 50 } },
 });
 const { recovery } = await store.storage();
-console.log(`opened ${JSON.stringify({ kind: recovery.kind, cutOff: recovery.leasesEnded.retried })}`);
+console.log(`opened ${JSON.stringify({ kind: recovery.kind, interrupted: recovery.leasesEnded.retried })}`);
 
 const worker = startWorker<ReceiptJobs>({
   store,
@@ -27,28 +27,28 @@ const worker = startWorker<ReceiptJobs>({
   concurrency: CUSTOMERS,
   handlers: {
     async write({ payload: { order } }) {
-      await pause(2);
+      await sleep(2);
       appendFileSync(receiptsFile, `${order}\n`);
-      await pause(2); // A kill here leaves the job unacked, so the receipt is written again.
+      await sleep(2); // A kill here leaves the job unacked, so the receipt is written again.
     },
   },
 });
 
 if (task === 'take') await Promise.all(Array.from({ length: CUSTOMERS }, (_, customer) => placeOrders(customer)));
-while (await somethingIsLeft()) await pause(50);
+while (await hasUnfinishedJobs()) await sleep(50);
 await worker.close();
 await store.close();
 
 /** Simulates a customer who places one order after another. */
 async function placeOrders(customer: number): Promise<never> {
   for (let number = 1; ; number++) {
-    const order = `${life}-${customer}-${number}`;
+    const order = `${run}-${customer}-${number}`;
     await receipts.enqueue('write', { order });
     console.log(`confirmed ${order}`);
   }
 }
 
-async function somethingIsLeft(): Promise<boolean> {
+async function hasUnfinishedJobs(): Promise<boolean> {
   const { scheduled, ready, leased, dead } = await receipts.counts();
   if (dead > 0) throw new Error(`${dead} jobs are dead`);
   return scheduled + ready + leased > 0;

@@ -35,7 +35,7 @@ class OrdersController {
 
 /** Sends mail through the server at SMTP_URL. */
 @Injectable()
-class Postman implements OnApplicationShutdown {
+class Mailer implements OnApplicationShutdown {
   readonly #transport = createTransport({
     url: process.env.SMTP_URL ?? 'smtp://127.0.0.1:1025',
     connectionTimeout: 5_000,
@@ -63,17 +63,17 @@ class Postman implements OnApplicationShutdown {
 class ReceiptsProcessor {
   readonly #logger = new Logger(ReceiptsProcessor.name);
 
-  constructor(private readonly postman: Postman) {}
+  constructor(private readonly mailer: Mailer) {}
 
   @Process('send')
   async send({ payload, attempt }: Job<Order>) {
-    const answer = await this.postman.send(payload);
+    const response = await this.mailer.send(payload);
     this.#logger.log(`Sent the receipt for ${payload.orderId} on attempt ${attempt}`);
-    return { answer };
+    return { response };
   }
 
   @OnJobEvent('failed')
-  tellOfFailure({ job, error }: WorkerEvents['failed']) {
+  logFailure({ job, error }: WorkerEvents['failed']) {
     this.#logger.warn(`${job.id}, attempt ${job.attempt}: ${error instanceof Error ? error.message : error}`);
   }
 }
@@ -89,6 +89,6 @@ class ReceiptsProcessor {
     HoldfastAdminModule.forRoot({ path: '/admin/queues', allowLoopbackInDevelopment: true }),
   ],
   controllers: [OrdersController],
-  providers: [Postman, ReceiptsProcessor],
+  providers: [Mailer, ReceiptsProcessor],
 })
 export class AppModule {}

@@ -21,10 +21,10 @@ export async function inOneTransaction(connectionString: string) {
     },
   });
 
-  const kept = await place(true);
+  const committed = await place(true);
   const rolledBack = await place(false);
-  await receipts.waitFor(kept.jobId);
-  const outcome = { kept: kept.orderId, sent, jobOfTheRollback: await receipts.job(rolledBack.jobId) };
+  await receipts.waitFor(committed.jobId);
+  const outcome = { committed: committed.orderId, sent, rolledBackJob: await receipts.job(rolledBack.jobId) };
 
   await worker.close();
   await store.close();

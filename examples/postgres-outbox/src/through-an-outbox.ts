@@ -34,11 +34,11 @@ export async function throughAnOutbox(connectionString: string, directory: strin
       send: ({ payload }) => void sent.push(payload.orderId),
     },
   });
-  const told: string[] = [];
+  const errors: string[] = [];
   const relay = startOutboxRelay({
     queue: receipts,
-    outbox: lostOnce(outbox),
-    onError: ({ code }) => void told.push(code),
+    outbox: failOnce(outbox),
+    onError: ({ code }) => void errors.push(code),
   });
 
   const orderId = `order-${Date.now()}`;
@@ -52,7 +52,7 @@ export async function throughAnOutbox(connectionString: string, directory: strin
   await worker.close();
   await store.close();
   await pool.end();
-  return { placed: orderId, told, sent };
+  return { placed: orderId, errors, sent };
 
   async function waiting(): Promise<number> {
     const { ready, leased } = await receipts.counts();
@@ -80,15 +80,15 @@ export async function throughAnOutbox(connectionString: string, directory: strin
  * Simulates one lost connection after the jobs are enqueued but before their rows are deleted. The relay sends the rows
  * again without creating duplicates, because the store remembers the last 100,000 request ids for 24 hours.
  */
-function lostOnce(outbox: Outbox): Outbox {
+function failOnce(outbox: Outbox): Outbox {
   let lost = false;
   return {
     codec: outbox.codec,
     retryRefused: () => outbox.retryRefused(),
     carry: (rowsMax, store) =>
       outbox.carry(rowsMax, async (rows) => {
-        const refusals = await store(rows);
-        if (lost) return refusals;
+        const rejections = await store(rows);
+        if (lost) return rejections;
         lost = true;
         throw new Error('The connection was lost.');
       }),

@@ -3,10 +3,10 @@ import { type DemoConfig } from '../demo-config.js';
 import { DEMO_CONFIG } from '../demo-config.module.js';
 import { OrdersService } from '../orders/orders.service.js';
 import { SeededRandom } from '../seeded-random.js';
-import { plausibleOrder } from './random-order.js';
+import { randomOrder } from './random-order.js';
 
-const PAUSE_MS_LEAST = 500;
-const PAUSE_MS_MOST = 1_500;
+const PAUSE_MS_MIN = 500;
+const PAUSE_MS_MAX = 1_500;
 
 /** A simulated customer that orders about once a second, so that the dashboard has something to show. */
 @Injectable()
@@ -40,7 +40,7 @@ export class Customer implements OnApplicationBootstrap, OnModuleDestroy {
   start(): void {
     if (this.#running) return;
     this.#running = true;
-    this.#plan();
+    this.#scheduleNext();
   }
 
   /** An order in progress still completes. */
@@ -49,19 +49,19 @@ export class Customer implements OnApplicationBootstrap, OnModuleDestroy {
     clearTimeout(this.#timer);
   }
 
-  #plan(): void {
+  #scheduleNext(): void {
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.#shop(), this.#random.between(PAUSE_MS_LEAST, PAUSE_MS_MOST));
+    this.#timer = setTimeout(() => this.#placeOrder(), this.#random.between(PAUSE_MS_MIN, PAUSE_MS_MAX));
     this.#timer.unref();
   }
 
-  async #shop(): Promise<void> {
+  async #placeOrder(): Promise<void> {
     try {
-      await this.orders.place(plausibleOrder(this.#random));
+      await this.orders.place(randomOrder(this.#random));
     } catch (error) {
       if (this.#running)
         this.#logger.error(`Could not place an order: ${error instanceof Error ? error.message : error}`);
     }
-    if (this.#running) this.#plan();
+    if (this.#running) this.#scheduleNext();
   }
 }

@@ -15,7 +15,7 @@ const LAST_NAMES = [
   'Wirth',
 ];
 
-const ARTICLES = [
+const PRODUCTS = [
   { sku: 'anchor-5kg', unitPriceCents: 4_990 },
   { sku: 'carabiner', unitPriceCents: 890 },
   { sku: 'cleat-brass', unitPriceCents: 1_450 },
@@ -26,12 +26,12 @@ const ARTICLES = [
 ] as const;
 
 /** Email addresses use example.org, which is reserved for examples. */
-export function plausibleOrder(random: SeededRandom): OrderForm {
+export function randomOrder(random: SeededRandom): OrderForm {
   const [first, last] = [random.pick(FIRST_NAMES), random.pick(LAST_NAMES)];
   return {
     customer: { name: `${first} ${last}`, email: `${first}.${last}@example.org`.toLowerCase() },
     items: Array.from({ length: random.between(1, 4) }, () => ({
-      ...random.pick(ARTICLES),
+      ...random.pick(PRODUCTS),
       quantity: random.between(1, 3),
     })),
   };

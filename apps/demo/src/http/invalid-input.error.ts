@@ -9,7 +9,7 @@ export interface FieldProblem {
 const FIELD_PROBLEMS_MAX = 20;
 
 /** The request body failed validation. Nothing was stored. */
-export class RefusedInputError extends HttpException {
+export class InvalidInputError extends HttpException {
   readonly fields: readonly FieldProblem[];
 
   constructor(fields: readonly FieldProblem[]) {

@@ -1,7 +1,7 @@
 import { type IncomingMessage, type ServerResponse } from 'node:http';
 import { PayloadTooLargeException } from '@nestjs/common';
 import { type NestExpressApplication } from '@nestjs/platform-express';
-import { RefusedInputError } from './invalid-input.error.js';
+import { InvalidInputError } from './invalid-input.error.js';
 
 /** Far more than an order needs, so that validation can still name an oversized field. Larger bodies get a 413. */
 const BODY_BYTES_MAX = 4 * 1024 * 1024;
@@ -10,17 +10,17 @@ const BODY_BYTES_MAX = 4 * 1024 * 1024;
 export function readJsonBodies(app: NestExpressApplication): void {
   // Non-strict mode lets `null` and `"rope"` reach the schema, which gives a better error message.
   app.useBodyParser('json', { limit: BODY_BYTES_MAX, strict: false });
-  app.use(refuseUnreadableBody);
+  app.use(handleParserError);
 }
 
 /** Express recognizes an error handler by its four parameters. */
-function refuseUnreadableBody(
+function handleParserError(
   error: unknown,
   _request: IncomingMessage,
   _response: ServerResponse,
   next: (error: unknown) => void,
 ): void {
-  next(isParserError(error) ? refusalFor(error) : error);
+  next(isParserError(error) ? toHttpError(error) : error);
 }
 
 /** `type` is missing if the error came from a lower layer, such as decompression. */
@@ -33,12 +33,12 @@ function isParserError(error: unknown): error is ParserError {
   return error instanceof Error && 'status' in error && typeof error.status === 'number';
 }
 
-function refusalFor(error: ParserError): Error {
+function toHttpError(error: ParserError): Error {
   if (error.status === 413) {
     const limit = `${BODY_BYTES_MAX / 1024 / 1024} MB`;
     return new PayloadTooLargeException(`The request body exceeds the limit of ${limit}. Nothing was stored.`);
   }
   const problem =
     error.type === 'entity.parse.failed' ? `must be valid JSON: ${error.message}` : `is unreadable: ${error.message}`;
-  return new RefusedInputError([{ field: 'body', problem }]);
+  return new InvalidInputError([{ field: 'body', problem }]);
 }

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { type ServerResponse, STATUS_CODES } from 'node:http';
 import { type ArgumentsHost, Catch, type ExceptionFilter, HttpException, Logger } from '@nestjs/common';
-import { type FieldProblem, RefusedInputError } from './invalid-input.error.js';
+import { type FieldProblem, InvalidInputError } from './invalid-input.error.js';
 
 /** An error response: RFC 9457 problem details, plus any invalid fields. */
 interface Problem {
@@ -38,18 +38,18 @@ function send(response: ServerResponse, problem: Problem): void {
 }
 
 function describe(error: unknown): Omit<Problem, 'requestId'> {
-  if (error instanceof RefusedInputError) {
+  if (error instanceof InvalidInputError) {
     const detail = `${error.message}. Nothing was stored.`;
-    return { ...titled(400), detail, code: 'INPUT_REFUSED', fields: error.fields };
+    return { ...problemBase(400), detail, code: 'INPUT_REFUSED', fields: error.fields };
   }
   if (error instanceof HttpException && error.getStatus() < 500) {
-    return { ...titled(error.getStatus()), detail: error.message, code: 'REFUSED' };
+    return { ...problemBase(error.getStatus()), detail: error.message, code: 'REFUSED' };
   }
   const detail = 'The request failed. Search the server log for the requestId to see why.';
-  return { ...titled(error instanceof HttpException ? error.getStatus() : 500), detail, code: 'FAILED' };
+  return { ...problemBase(error instanceof HttpException ? error.getStatus() : 500), detail, code: 'FAILED' };
 }
 
-function titled(status: number) {
+function problemBase(status: number) {
   return { type: 'about:blank', title: STATUS_CODES[status] ?? 'Error', status };
 }
 

@@ -1,6 +1,6 @@
 import { type PipeTransform } from '@nestjs/common';
 import { type z } from 'zod';
-import { type FieldProblem, RefusedInputError } from './invalid-input.error.js';
+import { type FieldProblem, InvalidInputError } from './invalid-input.error.js';
 
 /** Validates a request body against a Zod schema, and names the invalid fields if it fails. */
 export class ValidationPipe<Schema extends z.ZodType> implements PipeTransform<unknown, z.infer<Schema>> {
@@ -13,12 +13,12 @@ export class ValidationPipe<Schema extends z.ZodType> implements PipeTransform<u
   transform(value: unknown): z.infer<Schema> {
     const parsed = this.#schema.safeParse(value);
     if (parsed.success) return parsed.data;
-    throw new RefusedInputError(eachOnce(parsed.error.issues.map(toFieldProblem)));
+    throw new InvalidInputError(deduplicate(parsed.error.issues.map(toFieldProblem)));
   }
 }
 
 /** Several rules can produce the same message for one field, such as "not an integer" and "too large". */
-function eachOnce(problems: readonly FieldProblem[]): FieldProblem[] {
+function deduplicate(problems: readonly FieldProblem[]): FieldProblem[] {
   return [...new Map(problems.map((found) => [`${found.field} ${found.problem}`, found])).values()];
 }
 

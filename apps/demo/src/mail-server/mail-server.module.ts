@@ -25,6 +25,6 @@ export class MailServerModule implements OnApplicationBootstrap {
    * Cleanup waits until bootstrap: by then this process holds the queue's lock, so no other demo uses the directory.
    */
   async onApplicationBootstrap(): Promise<void> {
-    await this.store.removeLeftovers();
+    await this.store.removeTemporaryFiles();
   }
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { createTransport } from 'nodemailer';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type Order } from '../orders/order.js';
-import { Postman } from '../receipts/mailer.js';
+import { Mailer } from '../receipts/mailer.js';
 import { MailServer } from './mail-server.js';
 import { MailStore } from './mail-store.js';
 import { receiptMessageId } from './message-id.js';
@@ -19,25 +19,25 @@ const order: Order = {
 let directory: string;
 let store: MailStore;
 let server: MailServer;
-let postman: Postman;
+let mailer: Mailer;
 
 beforeEach(async () => {
   directory = await mkdtemp(join(tmpdir(), 'holdfast-mails-'));
   store = await MailStore.open(directory);
   server = await MailServer.start(store);
-  postman = new Postman(server);
+  mailer = new Mailer(server);
 });
 
 afterEach(async () => {
-  postman.onApplicationShutdown();
+  mailer.onApplicationShutdown();
   await server.onApplicationShutdown();
   await rm(directory, { recursive: true, force: true });
 });
 
 describe('sending a receipt', () => {
   it('stores one file when the receipt is sent many times over several connections', async () => {
-    const answers = await Promise.all(Array.from({ length: 15 }, () => postman.sendReceipt(order)));
-    expect(answers.filter(({ answer }) => answer.endsWith('Kept'))).toHaveLength(1);
+    const results = await Promise.all(Array.from({ length: 15 }, () => mailer.sendReceipt(order)));
+    expect(results.filter(({ answer }) => answer.endsWith('Kept'))).toHaveLength(1);
     expect(await readdir(directory)).toEqual([`order-${order.orderId}.eml`]);
     expect(store.list()).toMatchObject({ total: 1, duplicatesDropped: 14 });
     expect(store.list().mails[0]).toMatchObject({
@@ -48,13 +48,13 @@ describe('sending a receipt', () => {
   });
 
   it('preserves non-ASCII names', async () => {
-    await postman.sendReceipt({ ...order, customer: { name: 'Ærøskøbing, "Ž" 学生', email: 'z@example.org' } });
+    await mailer.sendReceipt({ ...order, customer: { name: 'Ærøskøbing, "Ž" 学生', email: 'z@example.org' } });
     expect(store.list().mails[0]?.to).toContain('Ærøskøbing, "Ž" 学生');
   });
 
   it('fails if the mail cannot be stored', async () => {
     await rm(directory, { recursive: true });
-    await expect(postman.sendReceipt(order)).rejects.toThrow(/ENOENT/);
+    await expect(mailer.sendReceipt(order)).rejects.toThrow(/ENOENT/);
   });
 });
 

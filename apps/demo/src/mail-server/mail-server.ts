@@ -25,8 +25,8 @@ export class MailServer implements OnApplicationShutdown {
       disableReverseLookup: true,
       size: MESSAGE_BYTES_MAX,
       closeTimeout: 500,
-      onData: (stream, _session, answer) => {
-        receive(stream, store).then((words) => answer(null, words), answer);
+      onData: (stream, _session, callback) => {
+        receive(stream, store).then((reply) => callback(null, reply), callback);
       },
     });
     server.on('error', (error) => new Logger('Mail').error(error.message));
@@ -49,8 +49,8 @@ async function receive(stream: SMTPServerDataStream, store: MailStore): Promise<
   if (stream.sizeExceeded) throw smtpError(552, `The mail is larger than ${MESSAGE_BYTES_MAX} bytes.`);
   const header = readMailHeader(message);
   if (header === undefined) throw smtpError(550, 'The mail has no Message-ID, which is required to detect duplicates.');
-  const keeping = await store.keep(message, header);
-  return keeping === 'kept' ? 'Kept' : 'Dropped as a duplicate';
+  const outcome = await store.save(message, header);
+  return outcome === 'kept' ? 'Kept' : 'Dropped as a duplicate';
 }
 
 /** Reads the stream to its end, as SMTP requires, but buffers no more than the size limit. */

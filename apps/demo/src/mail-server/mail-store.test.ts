@@ -19,12 +19,12 @@ describe('MailStore', () => {
     const stores = await Promise.all([MailStore.open(directory), MailStore.open(directory)]);
     const orders = Array.from({ length: 5 }, (_, order) => orderId(order));
     const deliveries = orders.flatMap((order) =>
-      Array.from({ length: 12 }, (_, copy) => stores[copy % 2]!.keep(...mail(receiptMessageId(order), `copy ${copy}`))),
+      Array.from({ length: 12 }, (_, copy) => stores[copy % 2]!.save(...mail(receiptMessageId(order), `copy ${copy}`))),
     );
 
-    const keepings = await Promise.all(deliveries);
+    const outcomes = await Promise.all(deliveries);
 
-    expect(keepings.filter((keeping) => keeping === 'kept')).toHaveLength(orders.length);
+    expect(outcomes.filter((outcome) => outcome === 'kept')).toHaveLength(orders.length);
     expect((await readdir(directory)).sort()).toEqual(orders.map((order) => `order-${order}.eml`).sort());
     expect(stores[0]!.list().duplicatesDropped + stores[1]!.list().duplicatesDropped).toBe(55);
   });
@@ -32,15 +32,15 @@ describe('MailStore', () => {
   it('never overwrites the first copy', async () => {
     const store = await MailStore.open(directory);
     const id = receiptMessageId(orderId(1));
-    expect(await store.keep(...mail(id, 'first'))).toBe('kept');
-    expect(await store.keep(...mail(id, 'second'))).toBe('duplicate');
+    expect(await store.save(...mail(id, 'first'))).toBe('kept');
+    expect(await store.save(...mail(id, 'second'))).toBe('duplicate');
     expect((await store.read(mailFileName(id)))?.toString()).toContain('first');
   });
 
   it('remembers stored mails after a restart', async () => {
     const before = await MailStore.open(directory);
-    await before.keep(...mail('<one@example.org>', 'text'));
-    await before.keep(...mail('<two@example.org>', 'text'));
+    await before.save(...mail('<one@example.org>', 'text'));
+    await before.save(...mail('<two@example.org>', 'text'));
 
     const after = await MailStore.open(directory);
 
@@ -51,7 +51,7 @@ describe('MailStore', () => {
         .mails.map(({ messageId }) => messageId)
         .sort(),
     ).toEqual(['<one@example.org>', '<two@example.org>']);
-    expect(await after.keep(...mail('<one@example.org>', 'text'))).toBe('duplicate');
+    expect(await after.save(...mail('<one@example.org>', 'text'))).toBe('duplicate');
   });
 
   it('never uses a Message-ID as a path', async () => {
@@ -62,7 +62,7 @@ describe('MailStore', () => {
       '<order-../x@shop.holdfast.example>',
       `<${'a'.repeat(5000)}@x>`,
     ];
-    for (const id of hostile) expect(await store.keep(...mail(id, 'text'))).toBe('kept');
+    for (const id of hostile) expect(await store.save(...mail(id, 'text'))).toBe('kept');
     expect(await readdir(directory)).toHaveLength(hostile.length);
     for (const name of await readdir(directory)) expect(name).toMatch(/^id-[0-9a-f]{64}\.eml$/);
   });
@@ -77,16 +77,16 @@ describe('MailStore', () => {
 
   it('removes only the partial files of earlier runs', async () => {
     const store = await MailStore.open(directory);
-    await store.keep(...mail('<one@example.org>', 'text'));
+    await store.save(...mail('<one@example.org>', 'text'));
     await writeFile(join(directory, 'old-run.part'), 'half a ma');
-    expect(await store.removeLeftovers()).toBe(1);
+    expect(await store.removeTemporaryFiles()).toBe(1);
     expect(await readdir(directory)).toEqual([mailFileName('<one@example.org>')]);
   });
 
   it('leaves no file behind when a write fails', async () => {
     const store = await MailStore.open(directory);
     await rm(directory, { recursive: true });
-    await expect(store.keep(...mail('<one@example.org>', 'text'))).rejects.toThrow(/ENOENT/);
+    await expect(store.save(...mail('<one@example.org>', 'text'))).rejects.toThrow(/ENOENT/);
     expect(store.list().total).toBe(0);
     await MailStore.open(directory);
     expect(await readdir(directory)).toEqual([]);
@@ -95,7 +95,7 @@ describe('MailStore', () => {
   it('writes the whole message', async () => {
     const store = await MailStore.open(directory);
     const [message, header] = mail('<big@example.org>', 'x'.repeat(300_000));
-    await store.keep(message, header);
+    await store.save(message, header);
     expect(await readFile(join(directory, mailFileName('<big@example.org>')))).toEqual(Buffer.from(message));
   });
 });

@@ -5,13 +5,13 @@ import { Logger } from '@nestjs/common';
 import { type MailHeader, readMailHeader } from './mail-header.js';
 import { isMailFileName, mailFileName } from './message-id.js';
 
-export interface KeptMail extends MailHeader {
+export interface StoredMail extends MailHeader {
   readonly file: string;
   readonly keptAtMs: number;
 }
 
 /** Whether this delivery created the file or an earlier one did. The mail is durable in both cases. */
-export type Keeping = 'kept' | 'duplicate';
+export type DeliveryOutcome = 'kept' | 'duplicate';
 
 /** Limits only the listing. Every mail stays on disk. */
 const LISTED_MAX = 100;
@@ -29,11 +29,11 @@ export class MailStore {
   readonly #directory: string;
   /** Prefixes this run's temporary files, so that cleanup does not remove them. */
   readonly #run = randomUUID();
-  readonly #latest: KeptMail[];
+  readonly #latest: StoredMail[];
   #total: number;
   #duplicates = 0;
 
-  private constructor(directory: string, latest: KeptMail[], total: number) {
+  private constructor(directory: string, latest: StoredMail[], total: number) {
     this.#directory = directory;
     this.#latest = latest;
     this.#total = total;
@@ -42,7 +42,7 @@ export class MailStore {
   static async open(directory: string): Promise<MailStore> {
     await mkdir(directory, { recursive: true });
     const files = (await readdir(directory)).filter(isMailFileName);
-    return new MailStore(directory, await latestOf(directory, files), files.length);
+    return new MailStore(directory, await loadLatest(directory, files), files.length);
   }
 
   /**
@@ -50,23 +50,23 @@ export class MailStore {
    *
    * @throws on a disk error. The message is then either complete or absent, so delivering it again is safe.
    */
-  async keep(message: Uint8Array, header: MailHeader): Promise<Keeping> {
+  async save(message: Uint8Array, header: MailHeader): Promise<DeliveryOutcome> {
     const file = mailFileName(header.messageId);
     const unfinished = join(this.#directory, `${this.#run}-${randomUUID()}.part`);
     try {
       await writeDurably(unfinished, message);
-      const keeping = await linkOnce(unfinished, join(this.#directory, file));
+      const outcome = await linkOnce(unfinished, join(this.#directory, file));
       // Sync for duplicates too: the first delivery may have crashed between its link and its sync.
       await syncDirectory(this.#directory);
-      this.#count(keeping, { ...header, file, keptAtMs: Date.now() });
-      return keeping;
+      this.#count(outcome, { ...header, file, keptAtMs: Date.now() });
+      return outcome;
     } finally {
       await rm(unfinished, { force: true });
     }
   }
 
   /** Removes the temporary files of earlier runs. Only the process that owns the data directory may call this. */
-  async removeLeftovers(): Promise<number> {
+  async removeTemporaryFiles(): Promise<number> {
     const names = await readdir(this.#directory);
     const leftovers = names.filter((name) => name.endsWith('.part') && !name.startsWith(this.#run));
     for (const name of leftovers) await rm(join(this.#directory, name), { force: true });
@@ -76,7 +76,7 @@ export class MailStore {
   }
 
   /** Lists the newest mails first. */
-  list(): { readonly total: number; readonly duplicatesDropped: number; readonly mails: readonly KeptMail[] } {
+  list(): { readonly total: number; readonly duplicatesDropped: number; readonly mails: readonly StoredMail[] } {
     return { total: this.#total, duplicatesDropped: this.#duplicates, mails: this.#latest };
   }
 
@@ -91,8 +91,8 @@ export class MailStore {
     }
   }
 
-  #count(keeping: Keeping, mail: KeptMail): void {
-    if (keeping === 'duplicate') {
+  #count(outcome: DeliveryOutcome, mail: StoredMail): void {
+    if (outcome === 'duplicate') {
       this.#duplicates += 1;
       return;
     }
@@ -112,7 +112,7 @@ async function writeDurably(path: string, bytes: Uint8Array): Promise<void> {
   }
 }
 
-async function linkOnce(from: string, to: string): Promise<Keeping> {
+async function linkOnce(from: string, to: string): Promise<DeliveryOutcome> {
   try {
     await link(from, to);
     return 'kept';
@@ -132,7 +132,7 @@ async function syncDirectory(path: string): Promise<void> {
   }
 }
 
-async function latestOf(directory: string, files: readonly string[]): Promise<KeptMail[]> {
+async function loadLatest(directory: string, files: readonly string[]): Promise<StoredMail[]> {
   const dated = await Promise.all(
     files.map(async (file) => ({ file, keptAtMs: Math.round((await stat(join(directory, file))).mtimeMs) })),
   );

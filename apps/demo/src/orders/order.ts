@@ -22,8 +22,8 @@ export const orderForm = z.object(
         z.object(
           {
             sku: line('sku', 64),
-            quantity: wholeNumber(1, 100),
-            unitPriceCents: wholeNumber(0, 10_000_000),
+            quantity: integer(1, 100),
+            unitPriceCents: integer(0, 10_000_000),
           },
           'must be an object with sku, quantity and unitPriceCents',
         ),
@@ -61,7 +61,7 @@ function line(what: string, charactersMax: number) {
     .refine((text) => !/\p{Cc}/u.test(text), `must be a single line: a ${what} cannot contain control characters`);
 }
 
-function wholeNumber(least: number, most: number) {
-  const problem = `must be an integer from ${least} to ${most}`;
-  return z.number(problem).int(problem).min(least, problem).max(most, problem);
+function integer(min: number, max: number) {
+  const problem = `must be an integer from ${min} to ${max}`;
+  return z.number(problem).int(problem).min(min, problem).max(max, problem);
 }

@@ -15,7 +15,7 @@ const good: OrderForm = {
 };
 
 /** A fake OrdersService that records the orders instead of enqueueing jobs. */
-class OrderedForms {
+class FakeOrdersService {
   readonly forms: OrderForm[] = [];
   failure: Error | undefined;
 
@@ -27,13 +27,13 @@ class OrderedForms {
 }
 
 let app: NestExpressApplication;
-let ordered: OrderedForms;
+let orders: FakeOrdersService;
 
 beforeEach(async () => {
-  ordered = new OrderedForms();
+  orders = new FakeOrdersService();
   const module = await Test.createTestingModule({
     controllers: [OrdersController],
-    providers: [{ provide: OrdersService, useValue: ordered }],
+    providers: [{ provide: OrdersService, useValue: orders }],
   }).compile();
   app = module.createNestApplication<NestExpressApplication>({ bodyParser: false, logger: false });
   readJsonBodies(app);
@@ -52,7 +52,7 @@ describe('POST /orders', () => {
     const response = await post(JSON.stringify(good));
     expect(response.status).toBe(201);
     expect(response.body).toEqual({ orderId: 'order-1', jobId: 'job-1' });
-    expect(ordered.forms).toEqual([good]);
+    expect(orders.forms).toEqual([good]);
   });
 
   it('accepts an order with every field at its limit', async () => {
@@ -103,7 +103,7 @@ describe('POST /orders', () => {
     expect(response.body).toMatchObject({ status: 400, code: 'INPUT_REFUSED' });
     expect(response.body.fields[0].field).toBe(field);
     expect(response.body.detail).toContain(field);
-    expect(ordered.forms).toEqual([]);
+    expect(orders.forms).toEqual([]);
   });
 
   it.each([
@@ -117,7 +117,7 @@ describe('POST /orders', () => {
     const response = await post(body, contentType);
     expect(response.status).toBe(400);
     expect(response.body.fields[0].field).toBe('body');
-    expect(ordered.forms).toEqual([]);
+    expect(orders.forms).toEqual([]);
   });
 
   it('rejects a body that does not match its Content-Encoding', async () => {
@@ -147,11 +147,11 @@ describe('POST /orders', () => {
     const response = await post(JSON.stringify({ ...good, note: 'x'.repeat(5 * 1024 * 1024) }));
     expect(response.status).toBe(413);
     expect(response.body.detail).toContain('exceeds the limit of 4 MB');
-    expect(ordered.forms).toEqual([]);
+    expect(orders.forms).toEqual([]);
   });
 
   it('hides the details of internal errors', async () => {
-    ordered.failure = new Error('disk /secret/place is full');
+    orders.failure = new Error('disk /secret/place is full');
     const response = await post(JSON.stringify(good));
     expect(response.status).toBe(500);
     expect(response.body).toMatchObject({ code: 'FAILED' });

@@ -8,7 +8,7 @@ import { renderReceipt } from './render-receipt.js';
 
 /** Sends receipts over a small pool of SMTP connections. */
 @Injectable()
-export class Postman implements OnApplicationShutdown {
+export class Mailer implements OnApplicationShutdown {
   readonly #transport;
 
   constructor(mailServer: MailServer) {

@@ -1,5 +1,5 @@
 import { writeSync } from 'node:fs';
-import { setTimeout as pass } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type Job, type JobContext, Process, Processor } from '@holdfast/nestjs';
 import { Inject } from '@nestjs/common';
 import { type DemoConfig } from '../demo-config.js';
@@ -7,13 +7,13 @@ import { DEMO_CONFIG } from '../demo-config.module.js';
 import { type Order } from '../orders/order.js';
 import { isPoison } from '../orders/poison.js';
 import { RECEIPTS } from '../orders/queues.js';
-import { Postman } from './mailer.js';
+import { Mailer } from './mailer.js';
 
 @Processor(RECEIPTS.queue, { concurrency: 10, leaseMs: 15_000 })
 export class ReceiptsProcessor {
   constructor(
     @Inject(DEMO_CONFIG) private readonly config: DemoConfig,
-    private readonly postman: Postman,
+    private readonly mailer: Mailer,
   ) {}
 
   /**
@@ -23,8 +23,8 @@ export class ReceiptsProcessor {
   @Process(RECEIPTS.job)
   async send(job: Job<Order>, context: JobContext) {
     if (this.config.poison && isPoison(job.payload)) killThisProcess(job);
-    if (this.config.slowMs > 0) await pass(this.config.slowMs, undefined, { signal: context.signal });
-    return this.postman.sendReceipt(job.payload);
+    if (this.config.slowMs > 0) await sleep(this.config.slowMs, undefined, { signal: context.signal });
+    return this.mailer.sendReceipt(job.payload);
   }
 }
 

@@ -21,7 +21,7 @@ export class ReceiverController {
   @Post('mend')
   @HttpCode(200)
   mend(): ReceiverReport {
-    this.receiver.setMood('mended');
+    this.receiver.setMode('mended');
     return this.receiver.report();
   }
 
@@ -29,7 +29,7 @@ export class ReceiverController {
   @Post('break')
   @HttpCode(200)
   break(@Body(new ValidationPipe(breakForm)) form: z.infer<typeof breakForm>): ReceiverReport {
-    this.receiver.setMood(form?.answer ?? 'moody');
+    this.receiver.setMode(form?.answer ?? 'moody');
     return this.receiver.report();
   }
 }

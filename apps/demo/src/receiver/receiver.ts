@@ -3,12 +3,12 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import { type OnApplicationShutdown } from '@nestjs/common';
 import { LOOPBACK, portOf } from '../http/free-port.js';
 import { type SeededRandom } from '../seeded-random.js';
-import { type Answer, type Mood, nextAnswer } from './receiver-mode.js';
+import { nextResponse, type ReceiverMode, type ResponseKind } from './receiver-mode.js';
 
 export interface ReceiverReport {
-  readonly mood: Mood;
+  readonly mood: ReceiverMode;
   /** Requests since startup, by response. */
-  readonly answered: Readonly<Record<Answer, number>>;
+  readonly answered: Readonly<Record<ResponseKind, number>>;
 }
 
 /**
@@ -19,14 +19,14 @@ export class Receiver implements OnApplicationShutdown {
   readonly url: string;
   readonly #server: Server;
   readonly #random: SeededRandom;
-  readonly #answered: Record<Answer, number> = { ok: 0, error: 0, hang: 0, gone: 0 };
-  #mood: Mood = 'moody';
+  readonly #counts: Record<ResponseKind, number> = { ok: 0, error: 0, hang: 0, gone: 0 };
+  #mode: ReceiverMode = 'moody';
 
   private constructor(server: Server, random: SeededRandom) {
     this.#server = server;
     this.#random = random;
     this.url = `http://${LOOPBACK}:${portOf(server)}/hooks/orders`;
-    server.on('request', (request: IncomingMessage, response: ServerResponse) => this.#answer(request, response));
+    server.on('request', (request: IncomingMessage, response: ServerResponse) => this.#respond(request, response));
   }
 
   /** Resolves once the server is listening. */
@@ -37,12 +37,12 @@ export class Receiver implements OnApplicationShutdown {
     return new Receiver(server, random);
   }
 
-  setMood(mood: Mood): void {
-    this.#mood = mood;
+  setMode(mode: ReceiverMode): void {
+    this.#mode = mode;
   }
 
   report(): ReceiverReport {
-    return { mood: this.#mood, answered: { ...this.#answered } };
+    return { mood: this.#mode, answered: { ...this.#counts } };
   }
 
   async onApplicationShutdown(): Promise<void> {
@@ -52,19 +52,19 @@ export class Receiver implements OnApplicationShutdown {
     await closed;
   }
 
-  #answer(request: IncomingMessage, response: ServerResponse): void {
+  #respond(request: IncomingMessage, response: ServerResponse): void {
     request.resume();
-    const answer = nextAnswer(this.#mood, this.#random);
-    this.#answered[answer] += 1;
-    if (answer === 'hang') return;
-    response.statusCode = STATUS[answer];
+    const kind = nextResponse(this.#mode, this.#random);
+    this.#counts[kind] += 1;
+    if (kind === 'hang') return;
+    response.statusCode = STATUS[kind];
     response.setHeader('Content-Type', 'text/plain; charset=utf-8');
-    response.end(WORDS[answer]);
+    response.end(BODIES[kind]);
   }
 }
 
-const STATUS: Readonly<Record<Exclude<Answer, 'hang'>, number>> = { ok: 200, error: 500, gone: 410 };
-const WORDS: Readonly<Record<Exclude<Answer, 'hang'>, string>> = {
+const STATUS: Readonly<Record<Exclude<ResponseKind, 'hang'>, number>> = { ok: 200, error: 500, gone: 410 };
+const BODIES: Readonly<Record<Exclude<ResponseKind, 'hang'>, string>> = {
   ok: 'Thank you.\n',
   error: 'Database unavailable.\n',
   gone: 'This endpoint was removed.\n',

@@ -1,4 +1,4 @@
-import { type KeptMail } from '../mail-server/mail-store.js';
+import { type StoredMail } from '../mail-server/mail-store.js';
 import { type RecentOrder } from '../orders/orders.service.js';
 import { type ReceiverReport } from '../receiver/receiver.js';
 
@@ -11,5 +11,9 @@ export interface ShopState {
     /** Absent until the receipt is in the mailbox. */
     readonly receiptFile?: string;
   })[];
-  readonly mailbox: { readonly total: number; readonly duplicatesDropped: number; readonly mails: readonly KeptMail[] };
+  readonly mailbox: {
+    readonly total: number;
+    readonly duplicatesDropped: number;
+    readonly mails: readonly StoredMail[];
+  };
 }

@@ -26,30 +26,30 @@ const never = new AbortController().signal;
 
 describe('callWebhook', () => {
   it('succeeds when the receiver is healthy', async () => {
-    receiver.setMood('mended');
+    receiver.setMode('mended');
     expect(await callWebhook(receiver.url, order, never)).toEqual({ status: 200 });
     expect(receiver.report().answered.ok).toBe(1);
   });
 
   it('includes the response in the error', async () => {
-    receiver.setMood('error');
+    receiver.setMode('error');
     await expect(callWebhook(receiver.url, order, never)).rejects.toThrow(
       'The receiver returned 500: Database unavailable.',
     );
   });
 
   it('throws UnrecoverableError on 410', async () => {
-    receiver.setMood('gone');
+    receiver.setMode('gone');
     await expect(callWebhook(receiver.url, order, never)).rejects.toThrow(UnrecoverableError);
   });
 
   it('times out when the receiver hangs', async () => {
-    receiver.setMood('hang');
+    receiver.setMode('hang');
     await expect(callWebhook(receiver.url, order, never)).rejects.toThrow('No response within 2000 ms');
   });
 
   it('times out even after a garbage collection', async () => {
-    receiver.setMood('hang');
+    receiver.setMode('hang');
     const call = callWebhook(receiver.url, order, new AbortController().signal);
     await expect.poll(() => receiver.report().answered.hang).toBe(1);
     collectGarbage();
@@ -57,7 +57,7 @@ describe('callWebhook', () => {
   });
 
   it('sends nothing if the signal is already aborted', async () => {
-    receiver.setMood('mended');
+    receiver.setMode('mended');
     await expect(callWebhook(receiver.url, order, AbortSignal.abort(new Error('too late')))).rejects.toThrow(
       'too late',
     );
@@ -65,7 +65,7 @@ describe('callWebhook', () => {
   });
 
   it('stops immediately when the signal aborts', async () => {
-    receiver.setMood('hang');
+    receiver.setMode('hang');
     const abort = new AbortController();
     const call = callWebhook(receiver.url, order, abort.signal);
     abort.abort(new Error('shutting down'));
@@ -83,18 +83,18 @@ describe('callWebhook', () => {
 
 describe('the flaky receiver', () => {
   it('produces every kind of response, repeatably for a given seed', async () => {
-    const { nextAnswer, ANSWERS } = await import('../receiver/receiver-mode.js');
-    const answers = (seed: number) => {
+    const { nextResponse, RESPONSE_KINDS } = await import('../receiver/receiver-mode.js');
+    const responses = (seed: number) => {
       const random = new SeededRandom(seed);
-      return Array.from({ length: 300 }, () => nextAnswer('moody', random));
+      return Array.from({ length: 300 }, () => nextResponse('moody', random));
     };
-    expect(new Set(answers(7))).toEqual(new Set(ANSWERS));
-    expect(answers(7)).toEqual(answers(7));
-    expect(answers(8)).not.toEqual(answers(7));
+    expect(new Set(responses(7))).toEqual(new Set(RESPONSE_KINDS));
+    expect(responses(7)).toEqual(responses(7));
+    expect(responses(8)).not.toEqual(responses(7));
   });
 
   it('shuts down while requests are hanging', async () => {
-    receiver.setMood('hang');
+    receiver.setMode('hang');
     const call = callWebhook(receiver.url, order, never).catch((error: unknown) => error);
     await expect.poll(() => receiver.report().answered.hang).toBe(1);
     await receiver.onApplicationShutdown();

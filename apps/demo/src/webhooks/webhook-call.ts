@@ -1,9 +1,9 @@
 import { UnrecoverableError } from '@holdfast/nestjs';
 import { type Order, totalCents } from '../orders/order.js';
-import { withPatience } from './with-timeout.js';
+import { withTimeout } from './with-timeout.js';
 
 /** Well below the lease duration, so that a hanging request fails the attempt before the lease can expire. */
-export const PATIENCE_MS = 2_000;
+export const TIMEOUT_MS = 2_000;
 
 /**
  * Notifies the receiver of an order. It may be notified twice, so the order id is sent as an idempotency key.
@@ -16,9 +16,9 @@ export async function callWebhook(
   order: Order,
   signal: AbortSignal,
 ): Promise<{ readonly status: number }> {
-  const { status, words } = await withPatience(PATIENCE_MS, signal, (patience) => post(url, order, patience));
-  if (status === 410) throw new UnrecoverableError(`The receiver returned 410: ${words}`);
-  if (status < 200 || status > 299) throw new Error(`The receiver returned ${status}: ${words}`);
+  const { status, body } = await withTimeout(TIMEOUT_MS, signal, (requestSignal) => post(url, order, requestSignal));
+  if (status === 410) throw new UnrecoverableError(`The receiver returned 410: ${body}`);
+  if (status < 200 || status > 299) throw new Error(`The receiver returned ${status}: ${body}`);
   return { status };
 }
 
@@ -31,6 +31,6 @@ async function post(url: string, order: Order, signal: AbortSignal) {
     signal,
   });
   // Read the whole body, so that the connection can be reused.
-  const words = (await response.text()).trim().slice(0, 200);
-  return { status: response.status, words };
+  const body = (await response.text()).trim().slice(0, 200);
+  return { status: response.status, body };
 }
