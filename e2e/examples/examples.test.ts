@@ -91,7 +91,7 @@ describe('the example', () => {
     expect(await example.stop()).toBe('SIGTERM');
   });
 
-  it('postgres-outbox runs a committed job, drops a rolled-back one and deduplicates one relayed twice', async (context) => {
+  it('postgres-outbox runs only committed jobs, once each even if relayed twice', async (context) => {
     const database = await ownDatabase().catch(
       (error: unknown) => `PostgreSQL is not reachable at ${POSTGRES}: ${error}`,
     );

@@ -2,7 +2,7 @@ import type { JobError } from '@holdfast/contract';
 import type { DashboardApp } from '../../dashboard/dashboard-app.js';
 import { expect, NO_EXACT_COUNT, test } from '../fixtures/app.js';
 
-const TIMEOUT: JobError = { class: 'TimeoutError', message: 'no answer within 2,000 ms' };
+const TIMEOUT: JobError = { class: 'TimeoutError', message: 'no response within 2,000 ms' };
 const CONNECTION: JobError = { class: 'ConnectionError', message: 'connect ECONNREFUSED 10.0.4.17:587' };
 /** The labels of the bulk action buttons. */
 const ACTIONS = /^(Retry|Run now|Change priority|Move|Cancel|Delete)/;

@@ -25,14 +25,14 @@ const HELMET = [
 /** Forbids assigning plain strings to DOM sinks such as innerHTML. */
 const TRUSTED_TYPES = "require-trusted-types-for 'script'";
 
-const test = appTest.extend<{ readonly proxyOptions: ProxyOptions; readonly proxy: ReverseProxy }>({
+const test = appTest.extend<{ readonly proxyOptions: ProxyOptions; readonly reverseProxy: ReverseProxy }>({
   proxyOptions: [{}, { option: true }],
 
-  proxy: async ({ context, app, proxyOptions }, use) => {
-    const proxy = await ReverseProxy.start(app.url, proxyOptions);
-    await use(proxy);
+  reverseProxy: async ({ context, app, proxyOptions }, use) => {
+    const reverseProxy = await ReverseProxy.start(app.url, proxyOptions);
+    await use(reverseProxy);
     await closePages(context);
-    await proxy.stop();
+    await reverseProxy.stop();
   },
 });
 
@@ -50,21 +50,23 @@ for (const { name, appOptions, proxyOptions } of MOUNTS) {
   test.describe(name, () => {
     test.use({ appOptions, proxyOptions });
 
-    test('pages, deep links, reloads, assets, actions and events all work', async ({ page, app, proxy }) => {
+    test('pages, deep links, reloads, assets, actions and events all work', async ({ page, app, reverseProxy }) => {
       const [id = ''] = await app.createDeadJobs('mail', [{ class: 'Error', message: 'gone' }]);
-      await page.goto(`${proxy.url}jobs?state=dead&job=${id}`);
+      await page.goto(`${reverseProxy.url}jobs?state=dead&job=${id}`);
       await page.reload();
       await expect(page.getByRole('complementary', { name: 'Job' })).toContainText('gone');
       for (const link of ['Overview', 'Jobs', 'Leases', 'Storage', 'Activity', /^Dead letters/]) {
         await page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name: link }).click();
         await expect(page.getByRole('heading', { level: 1, name: link })).toBeVisible();
-        expect(page.url().startsWith(proxy.url)).toBe(true);
+        expect(page.url().startsWith(reverseProxy.url)).toBe(true);
       }
-      await expect.poll(() => proxy.streams).toBe(1);
+      await expect.poll(() => reverseProxy.streams).toBe(1);
       await page.getByRole('button', { name: /^Retry all:/ }).click();
       await page.getByRole('dialog').getByRole('button', { name: 'Retry 1 job' }).click();
       await expect(page.getByText('1 job retried')).toBeVisible();
-      expect(proxy.requestedPaths.filter((path) => !path.startsWith(new URL(proxy.url).pathname))).toEqual([]);
+      expect(
+        reverseProxy.requestedPaths.filter((path) => !path.startsWith(new URL(reverseProxy.url).pathname)),
+      ).toEqual([]);
     });
   });
 }
@@ -89,13 +91,13 @@ test.describe("with helmet's policy and Trusted Types added to its own policy", 
   test.use({ proxyOptions: { headers: { 'content-security-policy': `${HELMET};${TRUSTED_TYPES}` } } });
 
   // The base fixture fails the test on any policy violation.
-  test('every page and dialog renders', async ({ page, app, proxy }) => {
+  test('every page and dialog renders', async ({ page, app, reverseProxy }) => {
     await app.createDeadJobs('mail', [{ class: 'Error', message: 'gone' }]);
     for (const path of PAGES) {
-      await page.goto(`${proxy.url}${path}`);
+      await page.goto(`${reverseProxy.url}${path}`);
       await expectLoaded(page);
     }
-    await page.goto(`${proxy.url}dead`);
+    await page.goto(`${reverseProxy.url}dead`);
     await page.getByRole('button', { name: /^Retry all:/ }).click();
     await expect(page.getByRole('dialog')).toBeVisible();
     await page.keyboard.press('Escape');

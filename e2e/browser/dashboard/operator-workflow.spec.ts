@@ -32,7 +32,7 @@ class MailWorker {
   }
 }
 
-test('an operator pauses and resumes a queue, retries an error group by keyboard, and finds it all in the audit trail', {
+test('an operator pauses a queue, resumes it, retries dead letters and checks the audit trail', {
   tag: '@postgres',
 }, async ({ page, app }) => {
   const mailWorker = new MailWorker(app);

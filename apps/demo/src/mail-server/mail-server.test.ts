@@ -37,7 +37,7 @@ afterEach(async () => {
 describe('sending a receipt', () => {
   it('stores one file when the receipt is sent many times over several connections', async () => {
     const results = await Promise.all(Array.from({ length: 15 }, () => mailer.sendReceipt(order)));
-    expect(results.filter(({ answer }) => answer.endsWith('Kept'))).toHaveLength(1);
+    expect(results.filter(({ response }) => response.endsWith('Stored'))).toHaveLength(1);
     expect(await readdir(directory)).toEqual([`order-${order.orderId}.eml`]);
     expect(store.list()).toMatchObject({ total: 1, duplicatesDropped: 14 });
     expect(store.list().mails[0]).toMatchObject({

@@ -50,7 +50,7 @@ async function receive(stream: SMTPServerDataStream, store: MailStore): Promise<
   const header = readMailHeader(message);
   if (header === undefined) throw smtpError(550, 'The mail has no Message-ID, which is required to detect duplicates.');
   const outcome = await store.save(message, header);
-  return outcome === 'kept' ? 'Kept' : 'Dropped as a duplicate';
+  return outcome === 'stored' ? 'Stored' : 'Dropped as a duplicate';
 }
 
 /** Reads the stream to its end, as SMTP requires, but buffers no more than the size limit. */

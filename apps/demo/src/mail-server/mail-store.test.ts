@@ -24,7 +24,7 @@ describe('MailStore', () => {
 
     const outcomes = await Promise.all(deliveries);
 
-    expect(outcomes.filter((outcome) => outcome === 'kept')).toHaveLength(orders.length);
+    expect(outcomes.filter((outcome) => outcome === 'stored')).toHaveLength(orders.length);
     expect((await readdir(directory)).sort()).toEqual(orders.map((order) => `order-${order}.eml`).sort());
     expect(stores[0]!.list().duplicatesDropped + stores[1]!.list().duplicatesDropped).toBe(55);
   });
@@ -32,7 +32,7 @@ describe('MailStore', () => {
   it('never overwrites the first copy', async () => {
     const store = await MailStore.open(directory);
     const id = receiptMessageId(orderId(1));
-    expect(await store.save(...mail(id, 'first'))).toBe('kept');
+    expect(await store.save(...mail(id, 'first'))).toBe('stored');
     expect(await store.save(...mail(id, 'second'))).toBe('duplicate');
     expect((await store.read(mailFileName(id)))?.toString()).toContain('first');
   });
@@ -62,7 +62,7 @@ describe('MailStore', () => {
       '<order-../x@shop.holdfast.example>',
       `<${'a'.repeat(5000)}@x>`,
     ];
-    for (const id of hostile) expect(await store.save(...mail(id, 'text'))).toBe('kept');
+    for (const id of hostile) expect(await store.save(...mail(id, 'text'))).toBe('stored');
     expect(await readdir(directory)).toHaveLength(hostile.length);
     for (const name of await readdir(directory)) expect(name).toMatch(/^id-[0-9a-f]{64}\.eml$/);
   });

@@ -11,7 +11,7 @@ export interface StoredMail extends MailHeader {
 }
 
 /** Whether this delivery created the file or an earlier one did. The mail is durable in both cases. */
-export type DeliveryOutcome = 'kept' | 'duplicate';
+export type DeliveryOutcome = 'stored' | 'duplicate';
 
 /** Limits only the listing. Every mail stays on disk. */
 const LISTED_MAX = 100;
@@ -115,7 +115,7 @@ async function writeDurably(path: string, bytes: Uint8Array): Promise<void> {
 async function linkOnce(from: string, to: string): Promise<DeliveryOutcome> {
   try {
     await link(from, to);
-    return 'kept';
+    return 'stored';
   } catch (error) {
     if (hasCode(error, 'EEXIST')) return 'duplicate';
     throw error;

@@ -28,7 +28,7 @@ export class Mailer implements OnApplicationShutdown {
   }
 
   /** Resolves once the mail server has accepted the mail. Sending the same receipt twice is safe. */
-  async sendReceipt(order: Order): Promise<{ readonly messageId: string; readonly answer: string }> {
+  async sendReceipt(order: Order): Promise<{ readonly messageId: string; readonly response: string }> {
     const receipt = renderReceipt(order);
     const messageId = receiptMessageId(order.orderId);
     const sent = await this.#transport.sendMail({
@@ -38,7 +38,7 @@ export class Mailer implements OnApplicationShutdown {
       date: new Date(order.placedAtMs),
       ...receipt,
     });
-    return { messageId, answer: sent.response };
+    return { messageId, response: sent.response };
   }
 
   onApplicationShutdown(): void {
