@@ -58,10 +58,12 @@ export type Operation =
   | { readonly type: 'setWall'; readonly byMs: number }
   | { readonly type: 'restart'; readonly how: RestartKind };
 
-/** Enables the operations that not every store supports. */
+/** Selects the operations that apply to a store. */
 export interface OperationMix {
   /** The store's own timers run on the virtual clock. Enables waiting claims and jumps of the wall clock. */
   readonly virtualTimers?: boolean;
+  /** Operations to leave out. */
+  readonly excluded?: readonly Operation['type'][];
   /** The weight of each kind of restart. The weights of all other operations add up to about 60. */
   readonly restarts?: Readonly<Partial<Record<RestartKind, number>>>;
 }
@@ -112,14 +114,14 @@ const WITH_VIRTUAL_TIMERS: readonly Weighted[] = [
 export function randomOperations(
   random: SeededRandom,
   [min, max]: readonly [min: number, max: number],
-  { virtualTimers = false, restarts = {} }: OperationMix,
+  { virtualTimers = false, restarts = {}, excluded = [] }: OperationMix,
 ): Operation[] {
   const choices = [...COMMON, ...(virtualTimers ? WITH_VIRTUAL_TIMERS : [])];
   for (const how of ['closed', 'killed', 'restored'] as const) {
     choices.push([restarts[how] ?? 0, () => ({ type: 'restart', how })]);
   }
   const total = choices.reduce((sum, [weight]) => sum + weight, 0);
-  return Array.from({ length: between(random, min, max) }, () => {
+  const operations = Array.from({ length: between(random, min, max) }, () => {
     let rest = random.fraction() * total;
     for (const [weight, generate] of choices) {
       if (rest < weight) return generate(random);
@@ -128,6 +130,7 @@ export function randomOperations(
     // Reached only through rounding errors.
     return enqueue(random);
   });
+  return operations.filter(({ type }) => !excluded.includes(type));
 }
 
 function enqueue(random: SeededRandom): Operation {
