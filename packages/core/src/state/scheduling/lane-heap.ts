@@ -1,1 +1,0 @@
-export type { LaneHeap } from './lane.js';
