@@ -1,0 +1,140 @@
+import type * as contract from '@holdfast/contract';
+import {
+  DEFAULT_BACKOFF,
+  DEFAULT_MAX_ATTEMPTS,
+  DEFAULT_PRIORITY,
+  DEFAULT_RETENTION,
+  STORE_LIMITS as LIMITS,
+} from '@holdfast/contract/rules';
+import type * as core from '@holdfast/core';
+import { checkedRun } from '@holdfast/core';
+import type * as testing from '@holdfast/testing';
+import { describe, expect, it } from 'vitest';
+import { undoWindowMs } from '../../src/admin/admin-options.js';
+import { GRACE_MS } from '../../src/connection/open-store.js';
+import type * as nestjs from '../../src/index.js';
+import type { HoldfastTestingOptions } from '../../src/testing/holdfast-testing-options.js';
+import { numbersIn, rowsOf } from './reference-page.js';
+
+// The options of the SQL stores are checked in packages/cli and packages/sql-store, which can import them.
+
+type KeysOf<Options> = Options extends unknown ? keyof Options : never;
+type Words<Text> = Text extends `${infer First} ${infer Rest}` ? First | Words<Rest> : Text;
+type Difference<A, B> = Exclude<A, B> | Exclude<B, A>;
+
+/** Splits a list of names. It compiles only if they are exactly `Keys`; otherwise the error shows the difference. */
+function exactly<Keys>() {
+  return <Text extends string>(
+    names: Text & ([Difference<Keys, Words<Text>>] extends [never] ? unknown : Difference<Keys, Words<Text>>),
+  ) => names.split(' ');
+}
+
+type AsyncKeys = KeysOf<nestjs.HoldfastAsyncOptions | nestjs.RegisterQueueAsyncOptions>;
+/** The deprecated aliases are listed in the glossary. */
+type RelayKeys = Exclude<keyof core.StartOutboxRelayOptions, 'lookEveryMs' | 'retryRefusedEveryMs'>;
+type TestingKeys = KeysOf<
+  | HoldfastTestingOptions
+  | testing.DrainOptions
+  | testing.AdvanceOptions
+  | testing.MemoryStoreOptions
+  | testing.VirtualClockOptions
+  | testing.FaultOptions
+>;
+
+/** The options under each heading. A section leaves out those for which it refers to another section. */
+const SECTIONS = {
+  forRoot: exactly<KeysOf<nestjs.HoldfastOptions | nestjs.OnConnection>>()(
+    'store connection workers graceMs openTimeoutMs lockWaitMs globalEnhancers around tracing',
+  ),
+  registerQueue: exactly<Exclude<keyof nestjs.RegisterQueueOptions, keyof core.QueueOptions>>()(
+    'name queueName connection isGlobal',
+  ),
+  'Async registration': exactly<Exclude<AsyncKeys, keyof nestjs.NamedQueue>>()(
+    'useFactory inject useClass useExisting imports extraProviders',
+  ),
+  'Log store': exactly<keyof core.LogStoreOptions>()(
+    'directory segmentBytes diskReserveBytes strictTail openTimeoutMs retention',
+  ),
+  Queue: exactly<keyof core.QueueOptions>()('store defaults codec schemas'),
+  Job: exactly<KeysOf<core.JobOptions | contract.EnqueueOptions>>()(
+    'priority delayMs runAt runAtMs expiresInMs maxAttempts timeoutMs headers backoff dedupe requestId transaction',
+  ),
+  Backoff: exactly<keyof contract.Backoff>()('kind baseMs maxMs jitter name'),
+  Dedupe: exactly<keyof contract.Dedupe>()('key onConflict forMs'),
+  Actions: exactly<KeysOf<contract.ActionOrigin | contract.PauseOptions>>()('actor reason forMs'),
+  Processor: exactly<keyof nestjs.ProcessorSettings>()(
+    'queue connection autoStart concurrency leaseMs timeoutMs backoffs isolation file names',
+  ),
+  Worker: exactly<Exclude<keyof core.StartWorkerOptions, keyof nestjs.ProcessorOptions>>()(
+    'store queue handlers handler graceMs name codec schemas wrapIsolated clock',
+  ),
+  Retention: exactly<KeysOf<contract.RetentionOptions | contract.RetentionBounds>>()(
+    'completed cancelled dead queues count ageMs bytes',
+  ),
+  'Admin module': exactly<keyof nestjs.HoldfastAdminOptions>()(
+    'path users authorize allowLoopbackInDevelopment environment allowClone allowEnqueue undoWindowMs redactByDefault redactPaths redact',
+  ),
+  Outbox: exactly<keyof core.TableOutboxOptions | RelayKeys>()(
+    'table codec queue outbox onError pollIntervalMs rowsMax retryRejectedEveryMs clock',
+  ),
+  'Health and metrics': exactly<KeysOf<nestjs.HealthLimits | nestjs.MetricsOptions>>()(
+    'oldestReadyMsMax includeDeprecated',
+  ),
+  classSchema: exactly<keyof nestjs.ClassSchemaOptions>()('whitelist forbidNonWhitelisted groups'),
+  Testing: exactly<TestingKeys>()(
+    'inline now attemptsMax timeoutMs patienceMs clock random retention ignoresTransactions wallMs times when',
+  ),
+};
+
+const { completed, cancelled, dead } = DEFAULT_RETENTION;
+
+/** The numbers in an option's Default and Limits cells, in order. */
+const NUMBERS: readonly (readonly [heading: keyof typeof SECTIONS, option: string, ...numbers: (number | null)[]])[] = [
+  ['forRoot', 'graceMs', GRACE_MS, 0, LIMITS.leaseMsMax],
+  ['registerQueue', 'queueName', LIMITS.queueNameBytesMax],
+  ['Job', 'priority', DEFAULT_PRIORITY, 0, LIMITS.priorityMax],
+  ['Job', 'delayMs', LIMITS.delayMsMax],
+  ['Job', 'expiresInMs', 1, LIMITS.delayMsMax],
+  ['Job', 'maxAttempts', DEFAULT_MAX_ATTEMPTS, 1, LIMITS.maxAttemptsMax],
+  ['Job', 'timeoutMs', 1, LIMITS.timeoutMsMax],
+  ['Job', 'headers', LIMITS.headersBytesMax],
+  ['Job', 'requestId', LIMITS.requestIdBytesMax],
+  ['Backoff', 'baseMs', DEFAULT_BACKOFF.baseMs, 0, LIMITS.backoffMsMax],
+  ['Backoff', 'maxMs', DEFAULT_BACKOFF.maxMs, 0, LIMITS.backoffMsMax],
+  ['Backoff', 'name', LIMITS.backoffNameBytesMax],
+  ['Dedupe', 'key', LIMITS.dedupeKeyBytesMax],
+  ['Dedupe', 'forMs', 1, LIMITS.delayMsMax],
+  ['Actions', 'actor', LIMITS.actorBytesMax],
+  ['Actions', 'reason', LIMITS.reasonBytesMax],
+  ['Actions', 'forMs', 1, LIMITS.delayMsMax],
+  ['Processor', 'concurrency', checkedRun({}).concurrency, 1, LIMITS.claimJobsMax],
+  ['Processor', 'leaseMs', checkedRun({}).leaseMs, LIMITS.leaseMsMin, LIMITS.leaseMsMax],
+  ['Processor', 'timeoutMs', 1, LIMITS.timeoutMsMax],
+  ['Worker', 'graceMs', GRACE_MS, 0, LIMITS.leaseMsMax],
+  ['Worker', 'name', LIMITS.workerNameBytesMax],
+  ['Retention', 'completed', completed.count, completed.ageMs],
+  ['Retention', 'cancelled', cancelled.count, cancelled.ageMs],
+  ['Retention', 'dead', dead.count, dead.ageMs],
+  ['Retention', 'count', 0, LIMITS.retentionCountMax],
+  ['Retention', 'ageMs', 1, LIMITS.retentionAgeMsMax],
+  ['Admin module', 'undoWindowMs', undoWindowMs({}), 0, undoWindowMs({ undoWindowMs: Number.MAX_VALUE })],
+];
+
+describe('docs/reference/options.md', () => {
+  it.each(Object.entries(SECTIONS))('lists exactly the options under "%s"', (heading, options) => {
+    expect(new Set(rowsOf('options', heading).keys())).toEqual(new Set(options));
+  });
+
+  it('gives the defaults and limits that the code exports', () => {
+    for (const [heading, option, ...numbers] of NUMBERS) {
+      const [defaults, limits] = rowsOf('options', heading).get(option) ?? [];
+      expect([...numbersIn(defaults), ...numbersIn(limits)], `${heading}: ${option}`).toEqual(numbers);
+    }
+  });
+
+  it('gives the values of the fixed limits', () => {
+    const documented = [...rowsOf('options', 'Fixed limits')].map(([name, [limit]]) => [name, ...numbersIn(limit)]);
+    expect(documented).toHaveLength(18);
+    expect(LIMITS).toMatchObject(Object.fromEntries(documented));
+  });
+});
