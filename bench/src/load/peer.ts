@@ -18,15 +18,3 @@ export interface PeerWorker {
   /** Resolves when every handled job has been settled in the store. */
   close(): Promise<void>;
 }
-
-/** Opens a peer on an empty directory. */
-export async function openPeer(name: PeerName, directory: string): Promise<Peer> {
-  switch (name) {
-    case 'holdfast':
-      return (await import('./peers/holdfast.js')).openHoldfast(directory);
-    case 'bare':
-      return (await import('./peers/bare.js')).openBare(directory);
-    case 'sqlite':
-      return (await import('./peers/sqlite.js')).openSqlite(directory);
-  }
-}

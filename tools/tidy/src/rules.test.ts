@@ -71,29 +71,30 @@ describe('imports inside core', () => {
     coreLayerFindings(parseSourceFile(`packages/core/src/${path}`, text)).map(({ line }) => line);
 
   it.each([
-    ['log/recovery/recovery.ts', `import { JobTable } from '../state/job-table.js';`],
-    ['state/jobs/job-table.ts', `import { scan } from '../log/segmented-log.js';`],
-    ['state/jobs/job-table.ts', `import type { Stats } from 'node:fs';`],
-    ['engine/leases/claims.ts', `import { SegmentWriter } from '../log/segment-writer.js';`],
-    ['engine/leases/claims.ts', `import { Queue } from '../queue/queue.js';`],
+    ['log/recovery.ts', `import { JobTable } from '../state/job-table.js';`],
+    ['state/job-table.ts', `import { scan } from '../log/segmented-log.js';`],
+    ['state/job-table.ts', `import type { Stats } from 'node:fs';`],
+    ['engine/claims.ts', `import { SegmentWriter } from '../log/segment-writer.js';`],
+    ['engine/claims.ts', `import { Queue } from '../queue/queue.js';`],
     ['protocol/messages.ts', `import { LogEngine } from '../engine/log-engine.js';`],
     ['host/port-server.ts', `import { LogStoreClient } from '../client/log-store-client.js';`],
     ['client/port-client.ts', `import { LogEngine } from '../engine/log-engine.js';`],
-    ['queue/worker/worker.ts', `const log = await import('../log/segmented-log.js');`],
-    ['queue/worker/worker.ts', `import { systemClock } from '../system-clock.js';`],
+    ['queue/worker.ts', `const log = await import('../log/segmented-log.js');`],
+    ['queue/worker.ts', `import { systemClock } from '../system-clock.js';`],
     ['log/segmented-log.ts', `import { NodeFileSystem } from './node-file-system.js';`],
+    ['state/jobs/job-table.ts', `import { scan } from '../../log/segmented-log.js';`],
     ['limits.ts', `import { JobState } from '@holdfast/contract';`],
   ])('rejects in %s: %s', (path, line) => {
     expect(findings(path, `\n\n${line}\n`)).toEqual([3]);
   });
 
   it.each([
-    ['engine/leases/claims.ts', `import type { FileSystem } from '../log/file-system.js';`],
-    ['engine/leases/claims.ts', `import { JobTable } from '../state/job-table.js';`],
+    ['engine/claims.ts', `import type { FileSystem } from '../log/file-system.js';`],
+    ['engine/claims.ts', `import { JobTable } from '../state/job-table.js';`],
     ['open-log-store.ts', `import { systemClock } from './system-clock.js';`],
     ['host/engine-thread.ts', `import { NodeFileSystem } from '../log/node-file-system.js';`],
     ['log/index.ts', `export { NodeFileSystem } from './node-file-system.js';`],
-    ['queue/worker/worker.test.ts', `import { openLogStore } from '../open-log-store.js';`],
+    ['queue/worker.test.ts', `import { openLogStore } from '../open-log-store.js';`],
   ])('allows in %s: %s', (path, line) => {
     expect(findings(path, line)).toEqual([]);
   });
@@ -188,7 +189,7 @@ describe('names', () => {
 });
 
 describe('links', () => {
-  const paths = new Set(['', 'docs', 'docs/internals/log-format.md', 'README.md']);
+  const paths = new Set(['', 'docs', 'docs/log-format.md', 'README.md']);
 
   it('finds a broken link', () => {
     const text = 'See [the format](docs/log-format.md#frames).\nSee [this](docs/lost.md) and ![that](lost.png).\n';
@@ -197,13 +198,13 @@ describe('links', () => {
 
   it('resolves links relative to the page, and ignores URLs, anchors and code', () => {
     const text = '[up](../README.md) [web](https://example.com) [here](#a) `[x](y)`\n```\n[x](y)\n```\n[docs](./)\n';
-    expect(markdownLinkFindings({ path: 'docs/internals/log-format.md', text }, paths)).toEqual([]);
+    expect(markdownLinkFindings({ path: 'docs/log-format.md', text }, paths)).toEqual([]);
   });
 });
 
 describe('links to headings', () => {
   const page = {
-    path: 'docs/guides/workers.md',
+    path: 'docs/workers.md',
     text: '# Workers\n\n## `close()`: how, and when\n\n## Twice\n\n## Twice\n\n```\n# code\n```\n',
   };
   const lines = (text: string) => markdownAnchorFindings([page, { path: 'README.md', text }]).map(({ line }) => line);
@@ -215,8 +216,8 @@ describe('links to headings', () => {
   it("uses GitHub's anchor names, and ignores links to unknown pages", () => {
     const links = [
       '#top',
-      'docs/guides/workers.md#close-how-and-when',
-      'docs/guides/workers.md#twice-1',
+      'docs/workers.md#close-how-and-when',
+      'docs/workers.md#twice-1',
       'lost.md#a',
       'https://a.b/#c',
     ];

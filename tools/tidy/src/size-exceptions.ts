@@ -13,14 +13,4 @@ export const sizeExceptions: readonly SizeException[] = [
     linesMax: 500,
     reason: 'all state transitions of a job are in one class, shared by live calls and replay',
   },
-  {
-    path: 'packages/core/src/engine/log-engine.ts',
-    linesMax: 445,
-    reason: 'one method for each call of a store, each with the guard that all need',
-  },
-  {
-    path: 'packages/core/src/client/log-store-client.ts',
-    linesMax: 420,
-    reason: 'one method for each call of a store, in the words of the contract',
-  },
 ];

@@ -1,6 +1,6 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { openPeer, PEERS } from '../../load/peer.js';
+import { PEERS, type Peer, type PeerName } from '../../load/peer.js';
 import { CASES } from './cases.js';
 
 /** Runs one case once for one peer in an empty directory, and prints the metrics as one line of JSON. */
@@ -16,4 +16,16 @@ try {
   process.stdout.write(`${JSON.stringify(metrics)}\n`);
 } finally {
   rmSync(directory, { recursive: true, force: true });
+}
+
+/** Loads only the peer that is measured. */
+async function openPeer(name: PeerName, directory: string): Promise<Peer> {
+  switch (name) {
+    case 'holdfast':
+      return (await import('../../load/peers/holdfast.js')).openHoldfast(directory);
+    case 'bare':
+      return (await import('../../load/peers/bare.js')).openBare(directory);
+    case 'sqlite':
+      return (await import('../../load/peers/sqlite.js')).openSqlite(directory);
+  }
 }

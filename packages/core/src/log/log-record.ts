@@ -1,3 +1,6 @@
+/** The size of the header that precedes every record's body. */
+export const RECORD_HEADER_BYTES = 12;
+
 /**
  * A record inside a larger buffer. Its body is the `bodyBytes` bytes at `offset` in `buffer`; `view` covers the same
  * memory. The log reuses one object to avoid allocations, so a record is valid only until the next call to the log or,

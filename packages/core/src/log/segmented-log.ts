@@ -173,8 +173,7 @@ export class SegmentedLog {
   }
 
   /**
-   * Syncs on the calling thread and returns `durableSeq`. A single commit is faster this way (median 0.20 vs. 0.25 ms
-   * with test/log/measure-log.mjs on ext4, virtio, 2 cores, Node 20), but the thread is blocked meanwhile.
+   * Syncs on the calling thread and returns `durableSeq`. That avoids two thread switches, but blocks the thread.
    */
   syncNow(): number {
     this.#requireUsable();

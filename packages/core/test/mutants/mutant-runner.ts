@@ -2,20 +2,7 @@ import { join } from 'node:path';
 import { createVitest, escapeTestName, type TestCase, type TestModule, type Vitest } from 'vitest/node';
 import type { CatchingTest, Mutant } from './mutant.js';
 import { mutantPlugin } from './mutant-plugin.js';
-import { NOT_LOADED } from './verdict.js';
-
-/** The outcome of the tests that match one title. */
-export interface RunResult {
-  readonly passed: number;
-  readonly problems: readonly Problem[];
-}
-
-export interface Problem {
-  /** The error's class name. */
-  readonly kind: string;
-  /** The first line of the error's message. */
-  readonly message: string;
-}
+import { NOT_LOADED, type Problem, type RunResult } from './verdict.js';
 
 /** Stops a mutant that loops forever from exhausting the machine's memory. */
 const HEAP_MIB_MAX = 1024;

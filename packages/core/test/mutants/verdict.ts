@@ -1,4 +1,15 @@
-import type { RunResult } from './mutant-runner.js';
+/** The outcome of the tests that match one title. */
+export interface RunResult {
+  readonly passed: number;
+  readonly problems: readonly Problem[];
+}
+
+export interface Problem {
+  /** The error's class name. */
+  readonly kind: string;
+  /** The first line of the error's message. */
+  readonly message: string;
+}
 
 /** The problem kind for a test file that fails to load. */
 export const NOT_LOADED = 'NotLoaded';

@@ -1,7 +1,9 @@
 import type { Clock, JobStore } from '@holdfast/contract';
 
-// biome-ignore lint/suspicious/noExplicitAny: only `any` matches every parameter list.
-type AnyFunction = (...args: any[]) => unknown;
+/** Matches every function type. */
+type AnyFunction = (...args: never[]) => unknown;
+/** A store method as the injector calls it, with the arguments that it recorded. */
+type UntypedMethod = (...args: unknown[]) => unknown;
 
 /** The name of a method of the store. */
 export type StoreMethod<Store> = {
@@ -52,7 +54,7 @@ export interface Hold extends Fault {
 
 interface Interceptor {
   readonly methods: readonly string[];
-  readonly run: (proceed: AnyFunction, call: StoreCall) => unknown;
+  readonly run: (proceed: UntypedMethod, call: StoreCall) => unknown;
   remaining: number;
 }
 
@@ -135,7 +137,7 @@ export class FaultInjector<Store extends JobStore = JobStore> {
     replacement: (proceed: MethodOf<Store, Name>, ...args: ArgumentsOf<Store, Name>) => ResultOf<Store, Name>,
     options?: Pick<FaultOptions, 'times'>,
   ): Fault {
-    return this.#add([method], (proceed, { args }) => (replacement as AnyFunction)(proceed, ...args), options);
+    return this.#add([method], (proceed, { args }) => (replacement as UntypedMethod)(proceed, ...args), options);
   }
 
   /** Removes all faults. Recorded calls are kept, and held calls stay held. */
@@ -171,7 +173,7 @@ export class FaultInjector<Store extends JobStore = JobStore> {
 }
 
 /** Runs a call through the interceptors. Only those that the call reaches count it against their `times`. */
-function invoke([first, ...rest]: readonly Interceptor[], original: AnyFunction, call: StoreCall): unknown {
+function invoke([first, ...rest]: readonly Interceptor[], original: UntypedMethod, call: StoreCall): unknown {
   if (first === undefined) return original(...call.args);
   if (first.remaining <= 0) return invoke(rest, original, call);
   first.remaining--;

@@ -9,6 +9,7 @@ import {
   type Selection,
 } from '@holdfast/contract';
 import { parseId } from '../../identity.js';
+import { RECORD_HEADER_BYTES } from '../../log/log-record.js';
 import { type AsOf, unchangedSince } from '../../state/jobs/as-of.js';
 import { NONE } from '../../state/jobs/job-columns.js';
 import { countJobs } from '../../state/jobs/job-scan.js';
@@ -50,8 +51,6 @@ export interface ActionParts {
 export const ACTION_SLICE_JOBS = 1000;
 /** Table slots that all actions together scan per turn to select their jobs. This also takes 1 to 2 ms. */
 export const ACTION_SLICE_SLOTS = 20_000;
-/** Record overhead, for size estimates. */
-const RECORD_HEADER_BYTES = 12;
 
 /** The progress of one operator action through its selected jobs. */
 class ActionCall implements DurableCall {

@@ -1,5 +1,6 @@
 import { type Clock, RequestMismatchError } from '@holdfast/contract';
 import type { LogRecord } from '../../log/log-record.js';
+import { RECORD_HEADER_BYTES } from '../../log/log-record.js';
 import type { Taken } from '../../state/dedupe/key-table.js';
 import { STATE } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
@@ -21,7 +22,6 @@ import type { Events } from '../events/events.js';
 import type { Metrics } from '../metrics/metrics.js';
 import { EncodedPayloads } from '../payloads/encoded-payloads.js';
 import type { Payloads } from '../payloads/payloads.js';
-import { RECORD_HEAD_BYTES } from '../recovery/record-head.js';
 import { countOf, encodingOf, expiresAtMsOf, hasNoOptions, optionsOf, runAtMsOf, shapeOf } from './engine-jobs.js';
 import { EnqueueCall, RejectedEnqueue, RepeatedEnqueue, WaitingEnqueue } from './enqueue-calls.js';
 import type { ShapeCache } from './shape-cache.js';
@@ -226,7 +226,7 @@ export class Enqueues {
     this.#options = hasNoOptions(jobs)
       ? undefined
       : Array.from({ length: count }, (_, at) => optionsOf(jobs, at, nowMs));
-    let sum = count * RECORD_HEAD_BYTES + this.#encoded.starts[count]!;
+    let sum = count * RECORD_HEADER_BYTES + this.#encoded.starts[count]!;
     for (let index = 0; index < count; index++) {
       sum += enqueueBodyBytes(shapes.intern(shapeOf(jobs, index)).template, 0, this.#options?.[index]);
     }

@@ -1,6 +1,7 @@
 import type { Payload } from '@holdfast/contract';
 import type { JobExtras } from '@holdfast/contract/rules';
 import type { RecordSource } from '../../log/log-record.js';
+import { RECORD_HEADER_BYTES } from '../../log/log-record.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import type { CloneOrigin } from '../../state/records/enqueue-options.js';
 import {
@@ -14,7 +15,6 @@ import { decodeMove } from '../../state/records/move-record.js';
 import { type RecordBody, RecordError, readU64 } from '../../state/records/record-body.js';
 import { RECORD } from '../../state/records/record-kinds.js';
 import { decodingAt } from '../recovery/corrupt-record.js';
-import { RECORD_HEAD_BYTES } from '../recovery/record-head.js';
 import type { EncodedPayloads } from './encoded-payloads.js';
 import { PayloadRing } from './payload-ring.js';
 
@@ -108,7 +108,7 @@ export class Payloads {
     const { columns } = this.#table;
     if (columns.wasTransferred(slot)) return false;
     const { template } = this.#table.shapeOf(slot);
-    const plainBytes = RECORD_HEAD_BYTES + enqueueBodyBytes(template, columns.payloadBytes.at(slot));
+    const plainBytes = RECORD_HEADER_BYTES + enqueueBodyBytes(template, columns.payloadBytes.at(slot));
     return columns.enqueueBytes.at(slot) === plainBytes;
   }
 

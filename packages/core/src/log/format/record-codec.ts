@@ -1,11 +1,12 @@
-import type { FrameRecords, LogRecord } from '../log-record.js';
+import { type FrameRecords, type LogRecord, RECORD_HEADER_BYTES } from '../log-record.js';
 import { crc32c } from './crc32c.js';
+
+export { RECORD_HEADER_BYTES };
 
 /*
  *  0           4     8      9       10         12
  *  | bodyBytes | crc | kind | flags | reserved | body …
  */
-export const RECORD_HEADER_BYTES = 12;
 const CRC_AT = 4;
 /** The checksum covers the record from this offset on. */
 const CHECKSUM_FROM = 8;

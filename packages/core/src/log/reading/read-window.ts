@@ -32,6 +32,11 @@ export class ReadWindow {
     return this.#usesPrefetchedChunk;
   }
 
+  /** @deprecated Use `isVerified`. */
+  get isSummed(): boolean {
+    return this.isVerified;
+  }
+
   /** Switches to the start of another file. */
   use(file: LogFile, size: number): void {
     this.#file = file;
