@@ -6,6 +6,8 @@ import type {
   QueuePauseResponse,
   QueueResumeBody,
   QueueResumeResponse,
+  RedrivesBody,
+  RedrivesResponse,
 } from '@holdfast/contract';
 import { notifyManager, type QueryClient, useMutation, useQueryClient } from '@tanstack/react-query';
 import { releaseRows } from '../live/row-order-reset.js';
@@ -68,4 +70,13 @@ export function askAgain(client: QueryClient): void {
   const lists = client.invalidateQueries({ predicate: ({ queryKey }) => !KEPT.includes(String(queryKey[0])) });
   // Scheduled after observers have received the new data. Any earlier, a list would freeze its old rows again.
   void lists.then(() => notifyManager.schedule(releaseRows));
+}
+
+/** Retries dead jobs, then refetches the job lists and counts. */
+export function useRedrive() {
+  const client = useQueryClient();
+  return useMutation({
+    mutationFn: (body: RedrivesBody) => postJson<RedrivesResponse>(['redrives'], body),
+    onSettled: () => askAgain(client),
+  });
 }

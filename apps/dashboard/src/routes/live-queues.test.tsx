@@ -1,8 +1,7 @@
 import { act, cleanup, screen, within } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
 import { answerRequests } from '../testing/mock-api.js';
-import { refreshPage } from '../testing/refresh-page.js';
-import { renderInPage } from '../testing/render-in-page.js';
+import { refreshPage, renderInPage } from '../testing/render-in-page.js';
 import { OverviewPage } from './overview/overview-page.js';
 import { CommandPalette } from './palette/command-palette.js';
 import { closePalette, togglePalette } from './palette/palette-open.js';

@@ -1,5 +1,5 @@
-import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
-import { render } from '@testing-library/react';
+import { notifyManager, QueryClient, QueryClientProvider, type QueryClient } from '@tanstack/react-query';
+import { act, fireEvent, render, screen } from '@testing-library/react';
 import type { ReactElement } from 'react';
 import { Router } from 'wouter';
 import { memoryLocation } from 'wouter/memory-location';
@@ -7,7 +7,6 @@ import { Toasts } from '../components/feedback/toasts.js';
 import { TooltipProvider } from '../components/overlays/tooltip.js';
 import { ActsProvider } from '../routes/actions/action-dialog-provider.js';
 import { RedriveProvider } from '../routes/redrive/redrive-provider.js';
-import { dismissToasts } from './dismiss-toasts.js';
 
 /** Renders an element inside the app's providers, with an in-memory router whose history the test can inspect. */
 export function renderInPage(
@@ -31,4 +30,16 @@ export function renderInPage(
   // Toasts are module state, so failure toasts can be left over from an earlier test or test file.
   dismissToasts();
   return { history: location.history, client };
+}
+
+export function dismissToasts(): void {
+  for (const button of screen.queryAllByRole('button', { name: 'Dismiss' })) fireEvent.click(button);
+}
+
+/** Refetches all queries and waits for the re-render. */
+export async function refreshPage(client: QueryClient): Promise<void> {
+  await act(async () => {
+    await client.refetchQueries();
+    await new Promise<void>((resolve) => notifyManager.schedule(resolve));
+  });
 }

@@ -27,3 +27,10 @@ export function useActsFor(state: JobState | undefined): readonly JobActKind[] {
 export function roleFor(act: JobActKind | 'drain' | 'clone' | 'transfer'): AdminRole {
   return act === 'remove' || act === 'clone' ? 'admin' : 'operator';
 }
+
+const OWN_PREFIX = 'holdfast.';
+
+/** Whether Holdfast uses the queue internally. The server rejects actions on such queues. */
+export function isOwnQueue(queue: string): boolean {
+  return queue.startsWith(OWN_PREFIX);
+}

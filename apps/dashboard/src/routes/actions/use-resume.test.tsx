@@ -2,9 +2,8 @@ import { cleanup, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { useState } from 'react';
 import { afterEach, expect, it, vi } from 'vitest';
-import { dismissToasts } from '../../testing/dismiss-toasts.js';
 import { answerRequests } from '../../testing/mock-api.js';
-import { renderInPage } from '../../testing/render-in-page.js';
+import { dismissToasts, renderInPage } from '../../testing/render-in-page.js';
 import { useResumeNow } from './use-resume.js';
 
 afterEach(() => {

@@ -3,10 +3,9 @@ import { act, cleanup, fireEvent, screen, waitFor } from '@testing-library/react
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
 import { Button } from '../../components/controls/button.js';
-import { dismissToasts } from '../../testing/dismiss-toasts.js';
 import { deadJob } from '../../testing/job-samples.js';
 import { answerRequests } from '../../testing/mock-api.js';
-import { renderInPage } from '../../testing/render-in-page.js';
+import { dismissToasts, renderInPage } from '../../testing/render-in-page.js';
 import { OperationCards } from '../bulk/operation-cards.js';
 import { forgetOperation } from '../bulk/watched-operations.js';
 import { type ActRequest, useAskToAct } from './action-dialog-provider.js';

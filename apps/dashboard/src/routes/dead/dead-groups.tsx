@@ -22,8 +22,7 @@ import { paramOf, withParams } from '../search-params.js';
 import { DeadGroupRow, useRedriveGroup } from './dead-group-row.js';
 import styles from './dead-groups.module.css';
 import { deadText } from './dead-text.js';
-import { NoneDead } from './empty-states.js';
-import { NoneFound } from './none-found.js';
+import { NoneDead, NoneFound } from './empty-states.js';
 
 const TYPING_MS = 350;
 const { columns } = deadText;

@@ -3,8 +3,7 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { useFreshness } from '../../live/freshness.js';
 import { deadJob } from '../../testing/job-samples.js';
 import { answerRequests } from '../../testing/mock-api.js';
-import { refreshPage } from '../../testing/refresh-page.js';
-import { renderInPage } from '../../testing/render-in-page.js';
+import { refreshPage, renderInPage } from '../../testing/render-in-page.js';
 import { JobPanel } from './job-panel.js';
 
 afterEach(() => {

@@ -9,7 +9,11 @@ import { visibleText } from '../../format/untrusted-text.js';
 import { useServerNow } from '../../live/server-now.js';
 import styles from './leases.module.css';
 import { leasesText } from './leases-text.js';
-import { QUIET_MS, SILENT_MS } from './worker-silence.js';
+
+/** A worker with a free slot polls at least this often. */
+const QUIET_MS = 30_000;
+/** A worker that has not been seen for this long is not renewing its leases either. */
+const SILENT_MS = 90_000;
 
 const columns = leasesText.workerColumns;
 

@@ -5,7 +5,7 @@ import type { Theme } from '../../settings/theme.js';
 import type { ActRequest } from '../actions/action-dialog-provider.js';
 import { token } from '../jobs/filter/filter-tokens.js';
 import type { SavedView } from '../jobs/views/saved-views.js';
-import type { RedriveRequest } from '../redrive/redrive-provider.js';
+import type { RedriveRequest } from '../redrive/redrive-dialog.js';
 import { paletteText } from './palette-text.js';
 
 export interface Command {

@@ -1,6 +1,7 @@
 import type { ButtonProps } from '../../components/controls/button.js';
 import { ActButton, useRefusal } from '../actions/action-button.js';
-import { type RedriveRequest, useAskToRedrive } from './redrive-provider.js';
+import type { RedriveRequest } from './redrive-dialog.js';
+import { useAskToRedrive } from './redrive-provider.js';
 
 interface RedriveButtonProps {
   readonly request: RedriveRequest;

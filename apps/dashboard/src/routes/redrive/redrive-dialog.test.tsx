@@ -5,7 +5,7 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { type AskedRequest, answerRequests } from '../../testing/mock-api.js';
 import { renderInPage } from '../../testing/render-in-page.js';
 import { RedriveButton } from './redrive-button.js';
-import type { RedriveRequest } from './redrive-provider.js';
+import type { RedriveRequest } from './redrive-dialog.js';
 
 afterEach(() => {
   cleanup();

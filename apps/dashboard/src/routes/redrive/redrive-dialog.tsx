@@ -1,8 +1,8 @@
 import type { RedrivesBody, RedrivesResponse } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
+import { useRedrive } from '../../api/actions.js';
 import { overviewQuery } from '../../api/overview.js';
-import { useRedrive } from '../../api/redrives.js';
 import { showToast } from '../../components/feedback/toasts.js';
 import { Dialog } from '../../components/overlays/dialog.js';
 import { VisibleText } from '../../components/text/visible-text.js';
@@ -11,8 +11,12 @@ import { FAST_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { ActForm, ReasonField } from '../actions/action-form.js';
 import { useAnsweredAct } from '../actions/use-submit-action.js';
 import styles from './redrive-dialog.module.css';
-import type { RedriveRequest } from './redrive-provider.js';
 import { redriveText } from './redrive-text.js';
+
+/** The jobs to retry: the given IDs, or all jobs that are dead (optionally in one queue) when the request is sent. */
+export type RedriveRequest =
+  | { readonly kind: 'ids'; readonly ids: readonly string[]; readonly onDone?: () => void }
+  | { readonly kind: 'allDead'; readonly queue: string | undefined; readonly onDone?: () => void };
 
 interface RedriveDialogProps {
   readonly request: RedriveRequest;

@@ -2,12 +2,7 @@ import { createContext, type ReactNode, useContext, useMemo, useState } from 're
 import { useFeature } from '../../api/meta.js';
 import { useAskToAct } from '../actions/action-dialog-provider.js';
 import type { BulkRequest } from '../bulk/bulk-dialog.js';
-import { RedriveDialog } from './redrive-dialog.js';
-
-/** The jobs to retry: the given IDs, or all jobs that are dead (optionally in one queue) when the request is sent. */
-export type RedriveRequest =
-  | { readonly kind: 'ids'; readonly ids: readonly string[]; readonly onDone?: () => void }
-  | { readonly kind: 'allDead'; readonly queue: string | undefined; readonly onDone?: () => void };
+import { RedriveDialog, type RedriveRequest } from './redrive-dialog.js';
 
 const AskToRedrive = createContext<(request: RedriveRequest) => void>(() => undefined);
 
