@@ -6,17 +6,17 @@ import { makeQueryClient } from './api/query-client.js';
 import { Skeleton } from './components/feedback/skeleton.js';
 import { TooltipProvider } from './components/overlays/tooltip.js';
 import { PageHeader } from './components/page-header.js';
-import { missingFile } from './errors/chunk-load-error.js';
-import { Frame } from './layout/app-layout.js';
-import { frameText } from './layout/layout-text.js';
-import { StreamedAnswers } from './live/event-sync.js';
-import { ResumedAnswers } from './live/refetch-on-resume.js';
+import { chunkLoadFailed } from './errors/chunk-load-error.js';
+import { AppLayout } from './layout/app-layout.js';
+import { layoutText } from './layout/layout-text.js';
+import { EventSync } from './live/event-sync.js';
+import { RefetchOnResume } from './live/refetch-on-resume.js';
 import { mountPath } from './mount.js';
-import { ActsProvider } from './routes/actions/action-dialog-provider.js';
+import { ActionDialogProvider } from './routes/actions/action-dialog-provider.js';
 import { ActivityPage } from './routes/activity/activity-page.js';
 import { OperationCards } from './routes/bulk/operation-cards.js';
 import { DeadPage } from './routes/dead/dead-page.js';
-import { BesideJob } from './routes/job-detail/job-split-view.js';
+import { JobSplitView } from './routes/job-detail/job-split-view.js';
 import { JobsPage } from './routes/jobs/jobs-page.js';
 import { LeasesPage } from './routes/leases/leases-page.js';
 import { OverviewPage } from './routes/overview/overview-page.js';
@@ -26,8 +26,8 @@ import { RedriveProvider } from './routes/redrive/redrive-provider.js';
 import { useSetting } from './settings/stored-setting.js';
 import { timeZoneSetting } from './settings/time-zone.js';
 
-const QueuePage = lazy(() => import('./routes/queue/queue-page.js').catch(missingFile));
-const StoragePage = lazy(() => import('./routes/storage/storage-page.js').catch(missingFile));
+const QueuePage = lazy(() => import('./routes/queue/queue-page.js').catch(chunkLoadFailed));
+const StoragePage = lazy(() => import('./routes/storage/storage-page.js').catch(chunkLoadFailed));
 
 export function App() {
   const [client] = useState(makeQueryClient);
@@ -35,17 +35,17 @@ export function App() {
   useSetting(timeZoneSetting);
   return (
     <QueryClientProvider client={client}>
-      <StreamedAnswers />
-      <ResumedAnswers />
+      <EventSync />
+      <RefetchOnResume />
       <TooltipProvider>
         <Router base={mountPath()} searchHook={useEscapedSearch}>
-          <ActsProvider>
+          <ActionDialogProvider>
             <RedriveProvider>
-              <Frame notices={<OperationCards />} palette={<CommandPalette />} onCommands={togglePalette}>
+              <AppLayout notices={<OperationCards />} palette={<CommandPalette />} onCommands={togglePalette}>
                 <Pages />
-              </Frame>
+              </AppLayout>
             </RedriveProvider>
-          </ActsProvider>
+          </ActionDialogProvider>
         </Router>
       </TooltipProvider>
     </QueryClientProvider>
@@ -67,38 +67,38 @@ function Pages() {
         <OverviewPage />
       </Route>
       <Route path="/queue">
-        <Suspense fallback={<Skeleton rows={10} label={frameText.waiting} />}>
+        <Suspense fallback={<Skeleton rows={10} label={layoutText.waiting} />}>
           <QueuePage />
         </Suspense>
       </Route>
       <Route path="/jobs">
-        <BesideJob>
+        <JobSplitView>
           <JobsPage />
-        </BesideJob>
+        </JobSplitView>
       </Route>
       <Route path="/dead">
-        <BesideJob>
+        <JobSplitView>
           <DeadPage />
-        </BesideJob>
+        </JobSplitView>
       </Route>
       <Route path="/leases">
-        <BesideJob>
+        <JobSplitView>
           <LeasesPage />
-        </BesideJob>
+        </JobSplitView>
       </Route>
       <Route path="/activity">
         <ActivityPage />
       </Route>
       <Route path="/storage">
-        <Suspense fallback={<Skeleton rows={10} label={frameText.waiting} />}>
+        <Suspense fallback={<Skeleton rows={10} label={layoutText.waiting} />}>
           <StoragePage />
         </Suspense>
       </Route>
       <Route>
-        <PageHeader title={frameText.notFound} />
-        <p>{frameText.notFoundNote}</p>
+        <PageHeader title={layoutText.notFound} />
+        <p>{layoutText.notFoundNote}</p>
         <p>
-          <Link href="/">{frameText.toOverview}</Link>
+          <Link href="/">{layoutText.toOverview}</Link>
         </p>
       </Route>
     </Switch>

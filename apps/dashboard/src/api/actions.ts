@@ -10,18 +10,18 @@ import type {
   RedrivesResponse,
 } from '@holdfast/contract';
 import { notifyManager, type QueryClient, useMutation, useQueryClient } from '@tanstack/react-query';
-import { releaseRows } from '../live/row-order-reset.js';
+import { resetRowOrder } from '../live/row-order-reset.js';
 import { postJson } from './http.js';
 
 /** Actions change neither the user's role (`meta`) nor a bulk plan, which is a snapshot. */
-const KEPT = ['meta', 'plan'];
+const UNAFFECTED_QUERIES = ['meta', 'plan'];
 
 /** The actions on a single job, as the API names them. */
-export type JobActKind = 'redrive' | 'runNow' | 'cancel' | 'remove' | 'reprioritise' | 'transfer';
+export type JobActionKind = 'redrive' | 'runNow' | 'cancel' | 'remove' | 'reprioritise' | 'transfer';
 
-export interface JobAct {
+export interface JobActionVariables {
   readonly id: string;
-  readonly act: JobActKind;
+  readonly action: JobActionKind;
   readonly reason?: string;
   readonly priority?: number;
   /** The destination queue of a transfer. */
@@ -29,11 +29,12 @@ export interface JobAct {
 }
 
 /** Applies an action to one job, then refetches the job lists and counts. */
-export function useJobAct() {
+export function useJobAction() {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: ({ id, act, ...body }: JobAct) => postJson<JobActionResponse>(['jobs', id, 'acts', act], body),
-    onSettled: () => askAgain(client),
+    mutationFn: ({ id, action, ...body }: JobActionVariables) =>
+      postJson<JobActionResponse>(['jobs', id, 'acts', action], body),
+    onSettled: () => invalidateAfterAction(client),
   });
 }
 
@@ -42,7 +43,7 @@ export function useClone() {
   return useMutation({
     mutationFn: ({ id, ...body }: CloneBody & { readonly id: string }) =>
       postJson<CloneResponse>(['jobs', id, 'acts', 'clone'], body),
-    onSettled: () => askAgain(client),
+    onSettled: () => invalidateAfterAction(client),
   });
 }
 
@@ -50,7 +51,7 @@ export function usePauseQueue() {
   const client = useQueryClient();
   return useMutation({
     mutationFn: (body: QueuePauseBody) => postJson<QueuePauseResponse>(['queues', 'pause'], body),
-    onSettled: () => askAgain(client),
+    onSettled: () => invalidateAfterAction(client),
   });
 }
 
@@ -58,7 +59,7 @@ export function useResumeQueue() {
   const client = useQueryClient();
   return useMutation({
     mutationFn: (body: QueueResumeBody) => postJson<QueueResumeResponse>(['queues', 'resume'], body),
-    onSettled: () => askAgain(client),
+    onSettled: () => invalidateAfterAction(client),
   });
 }
 
@@ -66,10 +67,12 @@ export function useResumeQueue() {
  * Refetches every query that an action may have changed, then re-sorts frozen lists. Does not wait for the refetch, so
  * that the result of the action can be shown at once.
  */
-export function askAgain(client: QueryClient): void {
-  const lists = client.invalidateQueries({ predicate: ({ queryKey }) => !KEPT.includes(String(queryKey[0])) });
+export function invalidateAfterAction(client: QueryClient): void {
+  const lists = client.invalidateQueries({
+    predicate: ({ queryKey }) => !UNAFFECTED_QUERIES.includes(String(queryKey[0])),
+  });
   // Scheduled after observers have received the new data. Any earlier, a list would freeze its old rows again.
-  void lists.then(() => notifyManager.schedule(releaseRows));
+  void lists.then(() => notifyManager.schedule(resetRowOrder));
 }
 
 /** Retries dead jobs, then refetches the job lists and counts. */
@@ -77,6 +80,6 @@ export function useRedrive() {
   const client = useQueryClient();
   return useMutation({
     mutationFn: (body: RedrivesBody) => postJson<RedrivesResponse>(['redrives'], body),
-    onSettled: () => askAgain(client),
+    onSettled: () => invalidateAfterAction(client),
   });
 }

@@ -1,7 +1,7 @@
 import { QueryClient, QueryObserver } from '@tanstack/react-query';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { OPERATION_REFRESH_MS, type RefreshOptions } from '../live/refresh.js';
-import { answerRequests } from '../testing/mock-api.js';
+import { mockApi } from '../testing/mock-api.js';
 import { operationQuery } from './bulk.js';
 
 const MINUTE_MS = 60_000;
@@ -10,7 +10,7 @@ const refresh: RefreshOptions = {
   refetchIntervalInBackground: false,
   refetchOnWindowFocus: false,
   refetchOnReconnect: false,
-  meta: { live: true, nudged: false },
+  meta: { live: true, eventRefetch: false },
 };
 let client: QueryClient;
 
@@ -26,26 +26,26 @@ afterEach(() => {
 });
 
 /** Counts the requests for an operation during one minute. */
-async function askedInAMinute(answer: { readonly status?: number; readonly body: object }): Promise<number> {
-  const asked = answerRequests({ 'GET bulk/operations/o1': () => answer });
+async function requestsPerMinute(response: { readonly status?: number; readonly body: object }): Promise<number> {
+  const requests = mockApi({ 'GET bulk/operations/o1': () => response });
   const stop = new QueryObserver(client, operationQuery('o1', refresh)).subscribe(() => {});
   await vi.advanceTimersByTimeAsync(MINUTE_MS);
   stop();
-  return asked.length;
+  return requests.length;
 }
 
 it('polls a running operation every second', async () => {
-  expect(await askedInAMinute({ body: { operation: { id: 'o1', status: 'running' } } })).toBeGreaterThan(50);
+  expect(await requestsPerMinute({ body: { operation: { id: 'o1', status: 'running' } } })).toBeGreaterThan(50);
 });
 
 it('stops polling an operation that has finished or no longer exists', async () => {
-  expect(await askedInAMinute({ body: { operation: { id: 'o1', status: 'done' } } })).toBe(1);
+  expect(await requestsPerMinute({ body: { operation: { id: 'o1', status: 'done' } } })).toBe(1);
   client.clear();
-  expect(await askedInAMinute({ status: 404, body: { code: 'OPERATION_NOT_FOUND' } })).toBe(1);
+  expect(await requestsPerMinute({ status: 404, body: { code: 'OPERATION_NOT_FOUND' } })).toBe(1);
 });
 
 it('polls less often while the server is unavailable', async () => {
-  const asked = await askedInAMinute({ status: 503, body: {} });
-  expect(asked).toBeGreaterThan(5);
-  expect(asked).toBeLessThan(15);
+  const requests = await requestsPerMinute({ status: 503, body: {} });
+  expect(requests).toBeGreaterThan(5);
+  expect(requests).toBeLessThan(15);
 });

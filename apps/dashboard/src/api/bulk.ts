@@ -6,15 +6,15 @@ import type {
   BulkTarget,
 } from '@holdfast/contract';
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query';
-import { CALM_REFRESH_MS, type RefreshOptions } from '../live/refresh.js';
-import { askAgain } from './actions.js';
+import { type RefreshOptions, SLOW_REFRESH_MS } from '../live/refresh.js';
+import { invalidateAfterAction } from './actions.js';
 import { getJson, postJson } from './http.js';
-import { isMissing } from './problem.js';
+import { isNotFound } from './problem.js';
 
 /** Counts the jobs that a bulk action would affect. Fetched once per dialog, so the user confirms the plan they saw. */
-export function planQuery(target: BulkTarget, asked: number) {
+export function planQuery(target: BulkTarget, dialogId: number) {
   return queryOptions({
-    queryKey: ['plan', target, asked],
+    queryKey: ['plan', target, dialogId],
     queryFn: () => postJson<BulkPlanResponse>(['bulk', 'plans'], target),
     staleTime: Number.POSITIVE_INFINITY,
     gcTime: 0,
@@ -29,9 +29,9 @@ export function useStartOperation() {
   return useMutation({
     mutationFn: (body: BulkOperationBody) => postJson<BulkOperationResponse>(['bulk', 'operations'], body),
     // Seeds the cache so that Undo is available at once. The event stream may already have delivered newer data.
-    onSuccess: (answer) =>
-      client.setQueryData<BulkOperationResponse>(['operation', answer.operation.id], (known) => known ?? answer),
-    onSettled: () => askAgain(client),
+    onSuccess: (response) =>
+      client.setQueryData<BulkOperationResponse>(['operation', response.operation.id], (cached) => cached ?? response),
+    onSettled: () => invalidateAfterAction(client),
   });
 }
 
@@ -42,8 +42,8 @@ export function useOperationStep() {
   return useMutation({
     mutationFn: ({ id, step }: { readonly id: string; readonly step: OperationStep }) =>
       postJson<BulkOperationResponse>(['bulk', 'operations', id, step], {}),
-    onSuccess: (answer) => client.setQueryData(['operation', answer.operation.id], answer),
-    onSettled: () => askAgain(client),
+    onSuccess: (response) => client.setQueryData(['operation', response.operation.id], response),
+    onSettled: () => invalidateAfterAction(client),
   });
 }
 
@@ -62,15 +62,16 @@ export function operationQuery(id: string, refresh: RefreshOptions) {
     queryFn: ({ signal }) => getJson<BulkOperationResponse>(['bulk', 'operations', id], {}, signal),
     ...refresh,
     // Polling stops when the operation finishes, which must not mark the page as stale.
-    meta: { live: false, nudged: false },
+    meta: { live: false, eventRefetch: false },
     refetchInterval: ({ state: { data, error } }) => {
       const { refetchInterval } = refresh;
-      if (refetchInterval === false || (data !== undefined && isOver(data.operation)) || isMissing(error)) return false;
-      return error === null ? refetchInterval : Math.max(refetchInterval, CALM_REFRESH_MS);
+      if (refetchInterval === false || (data !== undefined && isFinished(data.operation)) || isNotFound(error))
+        return false;
+      return error === null ? refetchInterval : Math.max(refetchInterval, SLOW_REFRESH_MS);
     },
   });
 }
 
-export function isOver({ status }: BulkOperationResponse['operation']): boolean {
+export function isFinished({ status }: BulkOperationResponse['operation']): boolean {
   return status === 'done' || status === 'aborted' || status === 'failed';
 }

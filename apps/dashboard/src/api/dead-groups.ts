@@ -7,13 +7,13 @@ import { PAGE_ROWS } from './jobs.js';
 export type DeadGroupsFilter = Omit<DeadGroupsQuery, 'limit' | 'cursor'>;
 
 export function deadGroupsQuery(filter: DeadGroupsFilter, cursor: string | undefined, refresh: RefreshOptions) {
-  const family = { ...filter };
+  const filterKey = { ...filter };
   return queryOptions({
-    queryKey: ['deadGroups', family, cursor],
+    queryKey: ['deadGroups', filterKey, cursor],
     queryFn: ({ signal }) =>
-      getJson<DeadGroupsResponse>(['dead', 'groups'], { ...family, limit: PAGE_ROWS, cursor }, signal),
+      getJson<DeadGroupsResponse>(['dead', 'groups'], { ...filterKey, limit: PAGE_ROWS, cursor }, signal),
     placeholderData: (previous, previousQuery) =>
-      JSON.stringify(previousQuery?.queryKey[1]) === JSON.stringify(family) ? keepPreviousData(previous) : undefined,
+      JSON.stringify(previousQuery?.queryKey[1]) === JSON.stringify(filterKey) ? keepPreviousData(previous) : undefined,
     ...refresh,
   });
 }

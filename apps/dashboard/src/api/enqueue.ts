@@ -1,6 +1,6 @@
 import type { EnqueueBody, EnqueueQueuesResponse, EnqueueResponse } from '@holdfast/contract';
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query';
-import { askAgain } from './actions.js';
+import { invalidateAfterAction } from './actions.js';
 import { getJson, postJson } from './http.js';
 
 export const enqueueQueuesQuery = queryOptions({
@@ -12,6 +12,6 @@ export function useEnqueue() {
   const client = useQueryClient();
   return useMutation({
     mutationFn: (body: EnqueueBody) => postJson<EnqueueResponse>(['enqueue'], body),
-    onSettled: () => askAgain(client),
+    onSettled: () => invalidateAfterAction(client),
   });
 }

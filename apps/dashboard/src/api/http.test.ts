@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { answerRequests } from '../testing/mock-api.js';
-import { ACT_MS_MAX, getJson, LOOK_MS_MAX, postJson } from './http.js';
+import { mockApi } from '../testing/mock-api.js';
+import { ACTION_TIMEOUT_MS, getJson, postJson, READ_TIMEOUT_MS } from './http.js';
 import { makeQueryClient } from './query-client.js';
 
 afterEach(() => {
@@ -10,56 +10,56 @@ afterEach(() => {
 const signal = new AbortController().signal;
 
 /** A fetch mock that never completes a response, and rejects when the request is aborted. */
-function silentServer(begin: (broken: Promise<never>) => Promise<Response>) {
-  return vi.fn((_url: URL, { signal: ended }: RequestInit) => {
-    const broken = new Promise<never>((_resolve, reject) => {
-      ended?.addEventListener('abort', () => reject(new DOMException('Aborted', 'AbortError')));
+function hangingFetch(respond: (aborted: Promise<never>) => Promise<Response>) {
+  return vi.fn((_url: URL, { signal: requestSignal }: RequestInit) => {
+    const aborted = new Promise<never>((_resolve, reject) => {
+      requestSignal?.addEventListener('abort', () => reject(new DOMException('Aborted', 'AbortError')));
     });
-    return begin(broken);
+    return respond(aborted);
   });
 }
 
 /** Returns an object that receives the promise's error when it rejects. */
-function fateOf(promise: Promise<unknown>): { error?: unknown } {
-  const fate: { error?: unknown } = {};
+function track(promise: Promise<unknown>): { error?: unknown } {
+  const outcome: { error?: unknown } = {};
   promise.catch((error: unknown) => {
-    fate.error = error;
+    outcome.error = error;
   });
-  return fate;
+  return outcome;
 }
 
 it('converts an error response to an ApiProblem', async () => {
   const body = { title: 'Not Found', detail: 'No such job.', code: 'JOB_NOT_FOUND', requestId: 'r-1' };
-  answerRequests({ 'GET jobs/a%2Fb': () => ({ status: 404, body }) });
-  await expect(getJson(['jobs', 'a/b'], {}, signal)).rejects.toMatchObject({ ...body, status: 404, passing: false });
+  mockApi({ 'GET jobs/a%2Fb': () => ({ status: 404, body }) });
+  await expect(getJson(['jobs', 'a/b'], {}, signal)).rejects.toMatchObject({ ...body, status: 404, retryable: false });
 });
 
 it("converts a proxy's error page to an ApiProblem", async () => {
   vi.stubGlobal('fetch', async () => new Response('<html>Bad gateway</html>', { status: 502 }));
-  await expect(getJson(['meta'], {}, signal)).rejects.toMatchObject({ status: 502, code: 'HTTP_502', passing: true });
+  await expect(getJson(['meta'], {}, signal)).rejects.toMatchObject({ status: 502, code: 'HTTP_502', retryable: true });
 });
 
 it('converts a network failure to an ApiProblem', async () => {
   vi.stubGlobal('fetch', async () => Promise.reject(new TypeError('failed to fetch')));
-  await expect(getJson(['meta'], {}, signal)).rejects.toMatchObject({ status: 0, code: 'NO_ANSWER', passing: true });
+  await expect(getJson(['meta'], {}, signal)).rejects.toMatchObject({ status: 0, code: 'NO_ANSWER', retryable: true });
 });
 
 it('sends the CSRF header with POST requests', async () => {
-  const asked = answerRequests({ 'POST redrives': () => ({ body: {} }) });
+  const fetchMock = mockApi({ 'POST redrives': () => ({ body: {} }) });
   await postJson(['redrives'], { ids: ['a'] });
-  expect(asked[0]?.body).toEqual({ ids: ['a'] });
-  expect(asked[0]?.headers.get('X-Holdfast-Request')).toBe('1');
-  expect(asked[0]?.headers.get('Content-Type')).toBe('application/json');
+  expect(fetchMock[0]?.body).toEqual({ ids: ['a'] });
+  expect(fetchMock[0]?.headers.get('X-Holdfast-Request')).toBe('1');
+  expect(fetchMock[0]?.headers.get('Content-Type')).toBe('application/json');
 });
 
 it('treats a redirect as an expired session and does not follow it', async () => {
-  const led = () => Object.defineProperty(new Response(null), 'type', { value: 'opaqueredirect' });
-  const asked = vi.fn<(url: URL, init: RequestInit) => Promise<Response>>(async () => led());
-  vi.stubGlobal('fetch', asked);
-  const wanted = { status: 401, code: 'SIGN_IN_AGAIN', refused: true, passing: false };
-  await expect(getJson(['meta'], {}, signal)).rejects.toMatchObject(wanted);
-  await expect(postJson(['redrives'], { ids: ['a'] })).rejects.toMatchObject(wanted);
-  expect(asked.mock.calls.map(([, { redirect }]) => redirect)).toEqual(['manual', 'manual']);
+  const redirect = () => Object.defineProperty(new Response(null), 'type', { value: 'opaqueredirect' });
+  const fetchMock = vi.fn<(url: URL, init: RequestInit) => Promise<Response>>(async () => redirect());
+  vi.stubGlobal('fetch', fetchMock);
+  const expected = { status: 401, code: 'SIGN_IN_AGAIN', accessDenied: true, retryable: false };
+  await expect(getJson(['meta'], {}, signal)).rejects.toMatchObject(expected);
+  await expect(postJson(['redrives'], { ids: ['a'] })).rejects.toMatchObject(expected);
+  expect(fetchMock.mock.calls.map(([, { redirect }]) => redirect)).toEqual(['manual', 'manual']);
 });
 
 it('treats an HTML response as an expired session', async () => {
@@ -77,44 +77,44 @@ it('treats a truncated response as a network failure', async () => {
 });
 
 it.each([
-  ['no response', (broken: Promise<never>) => broken],
-  ['a partial response', async (broken: Promise<never>) => Object.assign(new Response('{'), { json: () => broken })],
-])('times out a read after 30 seconds and an action later, given %s', async (_what, begin) => {
+  ['no response', (aborted: Promise<never>) => aborted],
+  ['a partial response', async (aborted: Promise<never>) => Object.assign(new Response('{'), { json: () => aborted })],
+])('times out a read after 30 seconds and an action later, given %s', async (_what, respond) => {
   vi.useFakeTimers();
-  vi.stubGlobal('fetch', silentServer(begin));
-  const look = fateOf(getJson(['meta'], {}, signal));
-  const act = fateOf(postJson(['redrives'], {}));
-  await vi.advanceTimersByTimeAsync(LOOK_MS_MAX - 1);
-  expect([look, act]).toEqual([{}, {}]);
+  vi.stubGlobal('fetch', hangingFetch(respond));
+  const read = track(getJson(['meta'], {}, signal));
+  const action = track(postJson(['redrives'], {}));
+  await vi.advanceTimersByTimeAsync(READ_TIMEOUT_MS - 1);
+  expect([read, action]).toEqual([{}, {}]);
   await vi.advanceTimersByTimeAsync(1);
-  expect(look.error).toMatchObject({ status: 0, code: 'ANSWER_LATE' });
-  expect(act).toEqual({});
-  await vi.advanceTimersByTimeAsync(ACT_MS_MAX);
-  expect(act.error).toMatchObject({ status: 0, code: 'ANSWER_LATE' });
+  expect(read.error).toMatchObject({ status: 0, code: 'ANSWER_LATE' });
+  expect(action).toEqual({});
+  await vi.advanceTimersByTimeAsync(ACTION_TIMEOUT_MS);
+  expect(action.error).toMatchObject({ status: 0, code: 'ANSWER_LATE' });
 });
 
 it('does not retry a request that timed out', async () => {
   vi.useFakeTimers();
-  const asked = silentServer((broken) => broken);
-  vi.stubGlobal('fetch', asked);
-  const look = { queryKey: ['meta'], queryFn: () => getJson(['meta'], {}, signal) };
+  const fetchMock = hangingFetch((aborted) => aborted);
+  vi.stubGlobal('fetch', fetchMock);
+  const read = { queryKey: ['meta'], queryFn: () => getJson(['meta'], {}, signal) };
   // Pages use the default retry policy, but `fetchQuery` does not retry unless it is given one.
   const { retry } = makeQueryClient().getDefaultOptions().queries ?? {};
-  const fate = fateOf(makeQueryClient().fetchQuery({ ...look, ...(retry === undefined ? {} : { retry }) }));
-  await vi.advanceTimersByTimeAsync(LOOK_MS_MAX);
-  expect(fate.error).toMatchObject({ code: 'ANSWER_LATE' });
-  expect(asked).toHaveBeenCalledOnce();
+  const outcome = track(makeQueryClient().fetchQuery({ ...read, ...(retry === undefined ? {} : { retry }) }));
+  await vi.advanceTimersByTimeAsync(READ_TIMEOUT_MS);
+  expect(outcome.error).toMatchObject({ code: 'ANSWER_LATE' });
+  expect(fetchMock).toHaveBeenCalledOnce();
 });
 
 it('rejects with an AbortError when the caller aborts', async () => {
   vi.useFakeTimers();
   vi.stubGlobal(
     'fetch',
-    silentServer((broken) => broken),
+    hangingFetch((aborted) => aborted),
   );
   const controller = new AbortController();
-  const fate = fateOf(getJson(['meta'], {}, controller.signal));
+  const outcome = track(getJson(['meta'], {}, controller.signal));
   controller.abort();
   await vi.advanceTimersByTimeAsync(1);
-  expect(fate.error).toMatchObject({ name: 'AbortError' });
+  expect(outcome.error).toMatchObject({ name: 'AbortError' });
 });

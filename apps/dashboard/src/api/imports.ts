@@ -1,6 +1,6 @@
 import type { ImportResponse } from '@holdfast/contract';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
-import { askAgain } from './actions.js';
+import { invalidateAfterAction } from './actions.js';
 import { postJobFile } from './http.js';
 
 /** The largest file that the server accepts. */
@@ -21,6 +21,6 @@ export function useImport() {
   return useMutation({
     mutationFn: ({ bytes, reason }: { readonly bytes: ArrayBuffer; readonly reason: string }) =>
       postJobFile<ImportResponse>(['import'], { reason }, bytes),
-    onSettled: () => askAgain(client),
+    onSettled: () => invalidateAfterAction(client),
   });
 }

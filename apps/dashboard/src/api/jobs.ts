@@ -15,12 +15,12 @@ export type JobsFilter = Omit<JobsQuery, 'limit' | 'cursor' | 'scanMax' | 'previ
 
 /** While the next page loads, the previous page stays visible, unless the filter has changed. */
 export function jobsQuery(filter: JobsFilter, cursor: string | undefined, refresh: RefreshOptions) {
-  const family = { ...filter };
+  const filterKey = { ...filter };
   return queryOptions({
-    queryKey: ['jobs', family, cursor],
-    queryFn: ({ signal }) => getJobs({ ...family, limit: PAGE_ROWS, cursor }, signal),
+    queryKey: ['jobs', filterKey, cursor],
+    queryFn: ({ signal }) => getJobs({ ...filterKey, limit: PAGE_ROWS, cursor }, signal),
     placeholderData: (previous, previousQuery) =>
-      JSON.stringify(previousQuery?.queryKey[1]) === JSON.stringify(family) ? keepPreviousData(previous) : undefined,
+      JSON.stringify(previousQuery?.queryKey[1]) === JSON.stringify(filterKey) ? keepPreviousData(previous) : undefined,
     ...refresh,
   });
 }
@@ -40,9 +40,9 @@ export function jobSearchQuery(filter: JobsFilter, cursor: string | undefined, r
 }
 
 /** Whether the server stopped before it had filled the page or checked every job. */
-export function isUnfinished(answer: JobsResponse | undefined): boolean {
-  if (answer?.next === undefined) return false;
-  return answer.rows.length < (answer.scan === undefined ? 1 : PAGE_ROWS);
+export function isUnfinished(response: JobsResponse | undefined): boolean {
+  if (response?.next === undefined) return false;
+  return response.rows.length < (response.scan === undefined ? 1 : PAGE_ROWS);
 }
 
 function getJobs(parameters: QueryParameters, signal: AbortSignal): Promise<JobsResponse> {
@@ -64,7 +64,7 @@ export function jobQuery(id: string, refresh: RefreshOptions) {
 /**
  * Whether a cancelled job's handler is still running. This changes no count and emits no event, so it must be polled.
  */
-function isStopping(answer: JobResponse | undefined): boolean {
-  const run = answer?.cancelledRun;
+function isStopping(response: JobResponse | undefined): boolean {
+  const run = response?.cancelledRun;
   return run?.known === true && run.endedAtMs === undefined;
 }

@@ -12,7 +12,7 @@ export const metaQuery = queryOptions({
 });
 
 /** Whether the first `meta` request is in flight. Does not start a request. */
-export function useIsMetaAwaited(): boolean {
+export function useIsMetaLoading(): boolean {
   const { isPending, isFetching } = useQuery({ ...metaQuery, enabled: false });
   return isPending && isFetching;
 }
@@ -33,7 +33,7 @@ export function roleAllows(role: AdminRole | undefined, needed: AdminRole): bool
 }
 
 /** Whether the server has the routes for job and queue actions. Every server that reports `features` has them. */
-export function useActs(): boolean {
+export function useSupportsActions(): boolean {
   return useQuery(metaQuery).data?.features !== undefined;
 }
 

@@ -9,6 +9,6 @@ export function overviewQuery(refresh: RefreshOptions) {
     queryFn: ({ signal }) => getJson<OverviewResponse>(['overview'], {}, signal),
     ...refresh,
     // The `counts` event contains the overview, so it needs no refetch.
-    meta: { live: true, nudged: false },
+    meta: { live: true, eventRefetch: false },
   });
 }

@@ -1,9 +1,9 @@
 import type { Problem } from '@holdfast/contract';
 import { formatDuration } from '../format/time.js';
 
-const LATE = 'ANSWER_LATE';
+const TIMEOUT_CODE = 'ANSWER_LATE';
 /** Not Implemented and Insufficient Storage: the 5xx statuses that guarantee that nothing was changed. */
-const CERTAIN: readonly number[] = [501, 507];
+const NOT_APPLIED_STATUSES: readonly number[] = [501, 507];
 
 /** A failed API request, with the server's problem details. `status` is 0 if there was no response. */
 export class ApiProblem extends Error implements Problem {
@@ -26,32 +26,32 @@ export class ApiProblem extends Error implements Problem {
   }
 
   /** Whether an immediate retry may succeed. Timeouts are not retried, because the user has already waited long. */
-  get passing(): boolean {
-    return (this.status === 0 || this.status >= 500) && this.code !== LATE;
+  get retryable(): boolean {
+    return (this.status === 0 || this.status >= 500) && this.code !== TIMEOUT_CODE;
   }
 
   /**
    * Whether the action may have been applied anyway: the response was lost, or the server may have failed afterwards.
    */
-  get undecided(): boolean {
-    return this.status === 0 || (this.status >= 500 && !CERTAIN.includes(this.status));
+  get outcomeUnknown(): boolean {
+    return this.status === 0 || (this.status >= 500 && !NOT_APPLIED_STATUSES.includes(this.status));
   }
 
-  get refused(): boolean {
+  get accessDenied(): boolean {
     return this.status === 401 || this.status === 403;
   }
 }
 
-export function isMissing(error: unknown): boolean {
+export function isNotFound(error: unknown): boolean {
   return error instanceof ApiProblem && error.status === 404;
 }
 
-export function isRefusal(error: unknown): error is ApiProblem {
-  return error instanceof ApiProblem && error.refused;
+export function isAccessDenied(error: unknown): error is ApiProblem {
+  return error instanceof ApiProblem && error.accessDenied;
 }
 
 /** Parses an error response. Every field has a fallback, because the response may come from a proxy. */
-export async function problemOf(response: Response): Promise<ApiProblem> {
+export async function parseProblem(response: Response): Promise<ApiProblem> {
   const body: unknown = await response.json().catch(() => undefined);
   const fields = typeof body === 'object' && body !== null ? (body as Partial<Record<keyof Problem, unknown>>) : {};
   const text = (value: unknown, fallback: string) => (typeof value === 'string' && value !== '' ? value : fallback);
@@ -79,19 +79,19 @@ export function unreachable(cause: unknown): ApiProblem {
   return problem;
 }
 
-export function late(waitedMs: number): ApiProblem {
+export function timedOut(waitedMs: number): ApiProblem {
   return new ApiProblem({
     type: 'about:blank',
     title: 'Request timed out',
     status: 0,
     detail: `The server did not respond within ${formatDuration(waitedMs)}. It may be overloaded, or a proxy may be buffering responses.`,
-    code: LATE,
+    code: TIMEOUT_CODE,
     requestId: '',
   });
 }
 
 /** Something other than the API responded, most likely a login page. */
-export function signedOut(): ApiProblem {
+export function sessionExpired(): ApiProblem {
   return new ApiProblem({
     type: 'about:blank',
     title: 'Sign in again',

@@ -1,11 +1,11 @@
 import { QueryClient } from '@tanstack/react-query';
-import type { Nudged } from '../live/refresh.js';
+import type { EventRefetchRate } from '../live/refresh.js';
 import { ApiProblem } from './problem.js';
 
 declare module '@tanstack/react-query' {
   interface Register {
     defaultError: Error;
-    queryMeta: { readonly live?: boolean; readonly nudged?: Nudged };
+    queryMeta: { readonly live?: boolean; readonly eventRefetch?: EventRefetchRate };
   }
 }
 
@@ -14,7 +14,7 @@ export function makeQueryClient(): QueryClient {
   return new QueryClient({
     defaultOptions: {
       queries: {
-        retry: (failures, error) => failures < 2 && error instanceof ApiProblem && error.passing,
+        retry: (failures, error) => failures < 2 && error instanceof ApiProblem && error.retryable,
         retryDelay: (failures) => 400 * 2 ** failures,
         staleTime: 1_000,
         gcTime: 5 * 60_000,

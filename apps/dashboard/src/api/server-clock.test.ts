@@ -28,10 +28,10 @@ it('replaces the offset when a response shows that a clock was changed', () => {
 
 it('notifies listeners of a new offset and ignores responses without a time', () => {
   const clock = clockAt(0);
-  const told = vi.fn();
-  clock.onAdjust(told);
+  const listener = vi.fn();
+  clock.onAdjust(listener);
   clock.observe(Number.NaN, 0, 10);
-  expect(told).not.toHaveBeenCalled();
+  expect(listener).not.toHaveBeenCalled();
   clock.observe(5, 0, 10);
-  expect(told).toHaveBeenCalledOnce();
+  expect(listener).toHaveBeenCalledOnce();
 });

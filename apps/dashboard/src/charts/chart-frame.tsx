@@ -4,13 +4,13 @@ import { Button } from '../components/controls/button.js';
 import table from '../components/data/table.module.css';
 import { EmptyState } from '../components/feedback/empty-state.js';
 import { ScrollRegion } from '../components/scroll-region.js';
-import { missingFile } from '../errors/chunk-load-error.js';
+import { chunkLoadFailed } from '../errors/chunk-load-error.js';
 import { formatClock } from '../format/time.js';
 import styles from './chart-frame.module.css';
 import { chartText } from './chart-text.js';
 import { type TimeSeries, withGaps } from './series.js';
 
-const TimeChart = lazy(() => import('./time-chart.js').catch(missingFile));
+const TimeChart = lazy(() => import('./time-chart.js').catch(chunkLoadFailed));
 
 interface ChartFrameProps {
   readonly title: string;
@@ -38,7 +38,7 @@ export function ChartFrame(props: ChartFrameProps) {
       <header className={styles.header}>
         <h2 id={titleId}>{props.title}</h2>
         {!empty && (
-          <Button look="quiet" size="small" onClick={() => setAsTable(!asTable)}>
+          <Button variant="quiet" size="small" onClick={() => setAsTable(!asTable)}>
             {asTable ? chartText.chart : chartText.table}
           </Button>
         )}
@@ -50,7 +50,7 @@ export function ChartFrame(props: ChartFrameProps) {
         <ChartTable {...props} />
       ) : (
         <>
-          <Legend data={data} at={cursor ?? data.timesMs.length - 1} spoken={cursor !== null} format={props.format} />
+          <Legend data={data} at={cursor ?? data.timesMs.length - 1} announce={cursor !== null} format={props.format} />
           <Suspense fallback={<div className={styles.plot} />}>
             <TimeChart
               data={data}
@@ -73,14 +73,14 @@ interface LegendProps {
   /**
    * Whether screen readers announce changes. True only while the cursor is active: the latest values change constantly.
    */
-  readonly spoken: boolean;
+  readonly announce: boolean;
   readonly format: (value: number) => string;
 }
 
-function Legend({ data, at, spoken, format }: LegendProps) {
+function Legend({ data, at, announce, format }: LegendProps) {
   const atMs = data.timesMs[at];
   return (
-    <p className={styles.legend} aria-live={spoken ? 'polite' : 'off'}>
+    <p className={styles.legend} aria-live={announce ? 'polite' : 'off'}>
       <span className={styles.time}>{atMs === undefined ? chartText.noData : formatClock(atMs)}</span>
       {data.series.toReversed().map((line) => {
         const value = line.values[at];

@@ -36,14 +36,14 @@ export function chartOptions(setup: ChartSetup): uPlot.Options {
         label: line.label,
         stroke: colours[line.tone],
         width: line.tone === 'muted' ? 1 : 1.5,
-        points: { show: true, size: 3, filter: (plot: uPlot, index: number) => lonelyPoints(plot.data[index] ?? []) },
+        points: { show: true, size: 3, filter: (plot: uPlot, index: number) => isolatedPoints(plot.data[index] ?? []) },
       })),
     ],
   };
 }
 
 /** Indexes of values with a gap on both sides. No line reaches them, so they are drawn as dots. */
-function lonelyPoints(values: ArrayLike<number | null | undefined>): number[] {
+function isolatedPoints(values: ArrayLike<number | null | undefined>): number[] {
   const isEmpty = (index: number) => (values[index] ?? null) === null;
   return Array.from(values, (_, index) => index).filter(
     (index) => !isEmpty(index) && isEmpty(index - 1) && isEmpty(index + 1),
@@ -58,7 +58,7 @@ function valueScale(scale: 'linear' | 'log'): uPlot.Scale {
 
 function timeAxis(colours: ChartColours): uPlot.Axis {
   return {
-    ...axisLook(colours),
+    ...axisStyle(colours),
     size: 30,
     grid: { show: false },
     space: 56,
@@ -68,12 +68,12 @@ function timeAxis(colours: ChartColours): uPlot.Axis {
 }
 
 function valueAxis(colours: ChartColours, { scale, format }: ChartSetup): uPlot.Axis {
-  const look = axisLook(colours);
+  const style = axisStyle(colours);
   return {
-    ...look,
+    ...style,
     size: 62,
     space: 36,
-    ...(scale === 'log' ? onlyPowersOfTen(look) : { incrs: VALUE_STEPS }),
+    ...(scale === 'log' ? onlyPowersOfTen(style) : { incrs: VALUE_STEPS }),
     values: (_plot, splits) => splits.map((value) => (value === null ? '' : format(value))),
   };
 }
@@ -84,7 +84,7 @@ function onlyPowersOfTen({ grid, ticks }: uPlot.Axis): uPlot.Axis {
   return { filter, grid: { ...grid, filter }, ticks: { ...ticks, filter } };
 }
 
-function axisLook(colours: ChartColours): uPlot.Axis {
+function axisStyle(colours: ChartColours): uPlot.Axis {
   const line = { stroke: colours.grid, width: 1 };
   return { stroke: colours.text, font: colours.font, grid: line, ticks: { ...line, size: 4 }, gap: 6 };
 }

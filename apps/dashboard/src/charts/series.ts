@@ -15,7 +15,7 @@ export interface TimeSeries {
  * had no activity, and a line across it would suggest otherwise.
  */
 export function withGaps(data: TimeSeries, stepMs: number): TimeSeries {
-  const places = data.timesMs.flatMap((atMs, index) => {
+  const points = data.timesMs.flatMap((atMs, index) => {
     const before = data.timesMs[index - 1];
     const gap = before !== undefined && atMs - before > stepMs * 1.5;
     return gap
@@ -26,7 +26,7 @@ export function withGaps(data: TimeSeries, stepMs: number): TimeSeries {
       : [{ atMs, index }];
   });
   return {
-    timesMs: places.map((place) => place.atMs),
-    series: data.series.map((line) => ({ ...line, values: places.map((place) => line.values[place.index] ?? null) })),
+    timesMs: points.map((point) => point.atMs),
+    series: data.series.map((line) => ({ ...line, values: points.map((point) => line.values[point.index] ?? null) })),
   };
 }

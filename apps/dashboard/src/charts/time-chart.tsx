@@ -19,21 +19,21 @@ export interface TimeChartProps {
 
 /** A uPlot line chart. New data updates the existing plot, and a theme change recreates it. */
 export default function TimeChart(props: TimeChartProps) {
-  const holder = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const plot = useRef<uPlot>(undefined);
   const latest = useRef(props);
   latest.current = props;
   const lines = props.data.series.map((line) => line.label).join();
   // biome-ignore lint/correctness/useExhaustiveDependencies: recreate the plot when its series change.
   useEffect(() => {
-    const element = holder.current;
-    return element === null ? undefined : keepPlot(element, plot, latest);
+    const element = container.current;
+    return element === null ? undefined : mountPlot(element, plot, latest);
   }, [lines]);
   useEffect(() => plot.current?.setData(plotData(props.data)), [props.data]);
   useEffect(() => plot.current && showCursor(plot.current, props.cursor), [props.cursor]);
   return (
     <div
-      ref={holder}
+      ref={container}
       role="img"
       // biome-ignore lint/a11y/noNoninteractiveTabindex: the arrow keys move the chart's cursor.
       tabIndex={0}
@@ -45,7 +45,7 @@ export default function TimeChart(props: TimeChartProps) {
   );
 }
 
-function keepPlot(
+function mountPlot(
   element: HTMLDivElement,
   plot: { current: uPlot | undefined },
   latest: { readonly current: TimeChartProps },

@@ -1,5 +1,5 @@
 /** A lazily loaded chunk could not be fetched, usually because the server was upgraded after the page was opened. */
-export class MissingFileError extends Error {
+export class ChunkLoadError extends Error {
   constructor(cause: unknown) {
     super('The server may have been upgraded since this page was opened. Try again to reload the page.', { cause });
     this.name = 'MissingFileError';
@@ -7,6 +7,6 @@ export class MissingFileError extends Error {
 }
 
 /** The rejection handler for dynamic imports. */
-export function missingFile(cause: unknown): never {
-  throw new MissingFileError(cause);
+export function chunkLoadFailed(cause: unknown): never {
+  throw new ChunkLoadError(cause);
 }

@@ -1,6 +1,6 @@
 import { Component, type ReactNode } from 'react';
-import { MissingFileError } from './chunk-load-error.js';
-import { WholeProblem } from './error-view.js';
+import { ChunkLoadError } from './chunk-load-error.js';
+import { ErrorView } from './error-view.js';
 
 interface ErrorBoundaryProps {
   /** The current path. Navigating to another page clears the error. */
@@ -26,13 +26,13 @@ export class ErrorBoundary extends Component<ErrorBoundaryProps, BoundaryState> 
   }
 
   #retry(error: Error): void {
-    if (error instanceof MissingFileError) window.location.reload();
+    if (error instanceof ChunkLoadError) window.location.reload();
     else this.setState({ error: undefined });
   }
 
   override render(): ReactNode {
     const { error } = this.state;
     if (error === undefined) return this.props.children;
-    return <WholeProblem heading="h1" error={error} onRetry={() => this.#retry(error)} />;
+    return <ErrorView heading="h1" error={error} onRetry={() => this.#retry(error)} />;
   }
 }

@@ -4,42 +4,42 @@ import { Banner } from '../components/feedback/banner.js';
 import { Icon } from '../components/icon.js';
 import { VisibleText } from '../components/text/visible-text.js';
 import { formatClock } from '../format/time.js';
-import { MissingFileError } from './chunk-load-error.js';
+import { ChunkLoadError } from './chunk-load-error.js';
 import styles from './error-view.module.css';
 
 const text = {
   couldNotRefresh: (sinceMs: number) => `Could not refresh: showing data from ${formatClock(sinceMs)}`,
   retry: 'Try again',
   unexpected: 'Unexpected dashboard error',
-  missingFile: 'Part of the dashboard could not be loaded',
+  chunkLoadFailed: 'Part of the dashboard could not be loaded',
   code: 'Code',
   request: 'Request ID',
 } as const;
 
-interface ProblemProps {
+interface ErrorProps {
   readonly error: Error;
   readonly onRetry: () => void;
 }
 
 /** Shown above stale data when a refetch fails. */
-export function RefreshProblem({ error, onRetry, sinceMs }: ProblemProps & { readonly sinceMs: number }) {
+export function RefreshErrorBanner({ error, onRetry, sinceMs }: ErrorProps & { readonly sinceMs: number }) {
   return (
     <Banner tone="danger" title={text.couldNotRefresh(sinceMs)} action={<RetryButton onRetry={onRetry} />}>
-      <VisibleText text={error.message} lines /> <ProblemFacts error={error} />
+      <VisibleText text={error.message} lines /> <ErrorDetails error={error} />
     </Banner>
   );
 }
 
-interface WholeProblemProps extends ProblemProps {
+interface ErrorViewProps extends ErrorProps {
   /** Use `h1` if the page has no heading of its own. */
   readonly heading?: 'h1' | 'h2';
 }
 
 /** Shown in place of content that could not be loaded. */
-export function WholeProblem({ error, onRetry, heading: Heading = 'h2' }: WholeProblemProps) {
+export function ErrorView({ error, onRetry, heading: Heading = 'h2' }: ErrorViewProps) {
   const title = titleOf(error);
   return (
-    <div role="alert" className={styles.whole}>
+    <div role="alert" className={styles.errorView}>
       <Heading className={styles.title}>
         <Icon name="warning" />
         <VisibleText text={title} />
@@ -48,7 +48,7 @@ export function WholeProblem({ error, onRetry, heading: Heading = 'h2' }: WholeP
         <VisibleText text={error.message} lines />
       </p>
       <p className={styles.facts}>
-        <ProblemFacts error={error} />
+        <ErrorDetails error={error} />
       </p>
       <RetryButton onRetry={onRetry} />
     </div>
@@ -57,7 +57,7 @@ export function WholeProblem({ error, onRetry, heading: Heading = 'h2' }: WholeP
 
 function titleOf(error: Error): string {
   if (error instanceof ApiProblem) return error.title;
-  return error instanceof MissingFileError ? text.missingFile : text.unexpected;
+  return error instanceof ChunkLoadError ? text.chunkLoadFailed : text.unexpected;
 }
 
 function RetryButton({ onRetry }: { readonly onRetry: () => void }) {
@@ -69,7 +69,7 @@ function RetryButton({ onRetry }: { readonly onRetry: () => void }) {
 }
 
 /** The error code and request ID, for finding the request in the server's log. */
-function ProblemFacts({ error }: { readonly error: Error }) {
+function ErrorDetails({ error }: { readonly error: Error }) {
   if (!(error instanceof ApiProblem)) return null;
   return (
     <span className={styles.facts}>

@@ -1,17 +1,17 @@
 import type { ServerTime } from '@holdfast/contract';
 import type { UseQueryResult } from '@tanstack/react-query';
 import { type ReactNode, useRef } from 'react';
-import { useIsMetaAwaited } from '../api/meta.js';
-import { isMissing, isRefusal } from '../api/problem.js';
-import { RefreshProblem, WholeProblem } from './error-view.js';
+import { useIsMetaLoading } from '../api/meta.js';
+import { isAccessDenied, isNotFound } from '../api/problem.js';
+import { ErrorView, RefreshErrorBanner } from './error-view.js';
 
-interface AnsweredProps<Answer extends ServerTime> {
-  readonly query: UseQueryResult<Answer, Error>;
+interface QueryBoundaryProps<Data extends ServerTime> {
+  readonly query: UseQueryResult<Data, Error>;
   /** Shown until the first response. */
   readonly loading: ReactNode;
   /** Shown instead of the error view after a 404. */
-  readonly missing?: ReactNode;
-  readonly children: (answer: Answer) => ReactNode;
+  readonly notFound?: ReactNode;
+  readonly children: (response: Data) => ReactNode;
 }
 
 /**
@@ -21,21 +21,26 @@ interface AnsweredProps<Answer extends ServerTime> {
  * - An error stays visible during a retry, although React Query clears it.
  * - A 401 or 403 is not shown until `meta` has loaded. If that is denied too, the layout shows one error for all pages.
  */
-export function Answered<Answer extends ServerTime>({ query, loading, missing, children }: AnsweredProps<Answer>) {
+export function QueryBoundary<Data extends ServerTime>({
+  query,
+  loading,
+  notFound,
+  children,
+}: QueryBoundaryProps<Data>) {
   const lastError = useRef<Error>(null);
-  const awaitsMeta = useIsMetaAwaited();
+  const isMetaLoading = useIsMetaLoading();
   if (query.error !== null || query.data !== undefined) lastError.current = query.error;
   const error = lastError.current;
   const retry = () => void query.refetch();
   if (query.data !== undefined) {
     return (
       <>
-        {error !== null && <RefreshProblem error={error} sinceMs={query.data.serverTimeMs} onRetry={retry} />}
+        {error !== null && <RefreshErrorBanner error={error} sinceMs={query.data.serverTimeMs} onRetry={retry} />}
         {children(query.data)}
       </>
     );
   }
-  if (error === null || (isRefusal(error) && awaitsMeta)) return loading;
-  if (missing !== undefined && isMissing(error)) return missing;
-  return <WholeProblem error={error} onRetry={retry} />;
+  if (error === null || (isAccessDenied(error) && isMetaLoading)) return loading;
+  if (notFound !== undefined && isNotFound(error)) return notFound;
+  return <ErrorView error={error} onRetry={retry} />;
 }

@@ -6,7 +6,7 @@ import {
   mergedHistogram,
 } from '@holdfast/contract/rules';
 import { expect, it } from 'vitest';
-import { bucketRange, merged, percentile } from './histogram.js';
+import { bucketRange, mergeHistograms, percentile } from './histogram.js';
 
 const histogramOf = (values: readonly number[]) =>
   mergedHistogram(
@@ -22,19 +22,21 @@ it('uses the same buckets as the store', () => {
 it('merges histograms and computes percentiles as the store does', () => {
   const one = histogramOf([3, 90, 900, 901, 12_000]);
   const other = histogramOf([7, 950, 4_000_000]);
-  expect(merged([one, other])).toEqual(mergedHistogram([one, other]));
-  for (const wanted of [0, 50, 90, 99, 100]) {
-    expect(percentile(merged([one, other]), wanted)).toBe(histogramPercentile(mergedHistogram([one, other]), wanted));
+  expect(mergeHistograms([one, other])).toEqual(mergedHistogram([one, other]));
+  for (const percent of [0, 50, 90, 99, 100]) {
+    expect(percentile(mergeHistograms([one, other]), percent)).toBe(
+      histogramPercentile(mergedHistogram([one, other]), percent),
+    );
   }
-  expect(percentile(merged([]), 50)).toBeUndefined();
+  expect(percentile(mergeHistograms([]), 50)).toBeUndefined();
 });
 
 it('estimates percentiles to within five percent', () => {
   const values = Array.from({ length: 4_000 }, (_, index) => 200 + ((index * 7_919) % 100_000));
   const sorted = values.toSorted((one, other) => one - other);
-  for (const wanted of [50, 95, 99]) {
-    const exact = sorted[Math.ceil((values.length * wanted) / 100) - 1] ?? 0;
-    const read = percentile(histogramOf(values), wanted) ?? 0;
+  for (const percent of [50, 95, 99]) {
+    const exact = sorted[Math.ceil((values.length * percent) / 100) - 1] ?? 0;
+    const read = percentile(histogramOf(values), percent) ?? 0;
     expect(Math.abs(read - exact) / exact).toBeLessThan(0.05);
   }
 });

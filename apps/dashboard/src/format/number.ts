@@ -1,9 +1,9 @@
-const wholeFormat = new Intl.NumberFormat('en-US', { maximumFractionDigits: 0 });
+const integerFormat = new Intl.NumberFormat('en-US', { maximumFractionDigits: 0 });
 const BYTE_UNITS = ['B', 'kB', 'MB', 'GB', 'TB', 'PB'];
 
 /** Formats an integer with thousands separators: `1,204`. */
 export function formatCount(value: number): string {
-  return wholeFormat.format(value);
+  return integerFormat.format(value);
 }
 
 /** Formats a total as `1,204`, or as `at least 1,204` if the server stopped counting early. */

@@ -11,12 +11,12 @@ export interface TextPart {
 
 // Control characters except tab and newline; soft hyphen; fillers and joiners; bidi marks, embeddings and isolates;
 // line and paragraph separators; byte order mark; interlinear annotation; tag characters; lone surrogates.
-const DECEIVING = [
+const DECEPTIVE = [
   '\\u0000-\\u0008\\u000b-\\u001f\\u007f-\\u009f\\u00ad\\u034f\\u061c\\u115f\\u1160\\u17b4\\u17b5\\u180b-\\u180f',
   '\\u200b-\\u200f\\u2028-\\u202e\\u2060-\\u206f\\u3164\\ufeff\\uffa0\\ufff9-\\ufffb\\u{e0000}-\\u{e007f}\\p{Cs}',
 ].join('');
-const IN_LINES = new RegExp(`[${DECEIVING}]`, 'gu');
-const IN_ONE_LINE = new RegExp(`[${DECEIVING}\\t\\n]`, 'gu');
+const IN_LINES = new RegExp(`[${DECEPTIVE}]`, 'gu');
+const IN_ONE_LINE = new RegExp(`[${DECEPTIVE}\\t\\n]`, 'gu');
 const SHORT_ESCAPES: Readonly<Record<string, string>> = { '\t': '\\t', '\n': '\\n', '\r': '\\r', '\0': '\\0' };
 
 /** Splits text into ordinary and escaped parts. If `lines` is true, tabs and newlines are not escaped. */

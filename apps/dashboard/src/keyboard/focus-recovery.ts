@@ -5,19 +5,19 @@ import { focusedRow, rowsOf, targetOf } from './row-focus.js';
  * When the focused row leaves the list after an action or refresh, moves focus to the row that took its place.
  * Otherwise keyboard users would have to start again from the top of the page.
  */
-export function useKeptFocus(frame: RefObject<HTMLElement | null>) {
-  const last = useRef<{ readonly row: HTMLElement; readonly place: number }>(undefined);
-  const note = () => {
+export function useFocusRecovery(container: RefObject<HTMLElement | null>) {
+  const last = useRef<{ readonly row: HTMLElement; readonly index: number }>(undefined);
+  const rememberFocus = () => {
     const row = focusedRow();
-    last.current = row && frame.current?.contains(row) ? { row, place: rowsOf(frame).indexOf(row) } : undefined;
+    last.current = row && container.current?.contains(row) ? { row, index: rowsOf(container).indexOf(row) } : undefined;
   };
   useEffect(() => {
     if (last.current?.row.isConnected === false && document.activeElement === document.body) {
-      const rows = rowsOf(frame);
+      const rows = rowsOf(container);
       // The user did not request this focus change and may have scrolled elsewhere.
-      targetOf(rows[last.current.place] ?? rows.at(-1))?.focus({ preventScroll: true });
+      targetOf(rows[last.current.index] ?? rows.at(-1))?.focus({ preventScroll: true });
     }
-    note();
+    rememberFocus();
   });
-  return { onFocus: note };
+  return { onFocus: rememberFocus };
 }

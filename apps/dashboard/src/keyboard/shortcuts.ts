@@ -27,7 +27,8 @@ export function useShortcuts(shortcuts: Shortcuts): void {
 }
 
 function dispatch(event: KeyboardEvent): void {
-  if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || isElsewhere(event.target)) return;
+  if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || ignoresShortcuts(event.target))
+    return;
   if (event.key !== 'Escape' && !shortcutsEnabled.get()) return;
   const inSequence = event.timeStamp < prefixUntilMs;
   prefixUntilMs = 0;
@@ -46,7 +47,7 @@ function handlerOf(name: string): (() => void) | undefined {
 }
 
 /** Shortcuts are ignored in form fields (except checkboxes) and in dialogs. */
-function isElsewhere(target: EventTarget | null): boolean {
+function ignoresShortcuts(target: EventTarget | null): boolean {
   if (!(target instanceof Element)) return false;
   if (target.closest('[role="dialog"]') !== null) return true;
   const field = target.closest('input, textarea, select, [contenteditable="true"]');

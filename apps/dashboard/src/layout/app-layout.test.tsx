@@ -6,8 +6,8 @@ import { Router } from 'wouter';
 import { memoryLocation } from 'wouter/memory-location';
 import { getJson } from '../api/http.js';
 import { TooltipProvider } from '../components/overlays/tooltip.js';
-import { Answered } from '../errors/query-boundary.js';
-import { Frame } from './app-layout.js';
+import { QueryBoundary } from '../errors/query-boundary.js';
+import { AppLayout } from './app-layout.js';
 
 afterEach(() => {
   cleanup();
@@ -17,43 +17,43 @@ afterEach(() => {
 function Page() {
   const leases = useQuery({ queryKey: ['leases'], queryFn: ({ signal }) => getJson(['leases'], {}, signal) });
   return (
-    <Answered query={leases} loading={<p>Loading leases</p>}>
+    <QueryBoundary query={leases} loading={<p>Loading leases</p>}>
       {() => <p>Leases</p>}
-    </Answered>
+    </QueryBoundary>
   );
 }
 
 /** Mocks a server that returns 403 for everything. The `meta` response waits for `release`. */
-function refusingServer(client: QueryClient) {
-  const asked: string[] = [];
-  const held: (() => void)[] = [];
+function mockForbidden(client: QueryClient) {
+  const requests: string[] = [];
+  const pending: (() => void)[] = [];
   vi.stubGlobal('fetch', async ({ pathname }: URL) => {
     const path = pathname.slice(pathname.lastIndexOf('/') + 1);
-    asked.push(path);
-    if (path === 'meta') await new Promise<void>((resolve) => held.push(resolve));
+    requests.push(path);
+    if (path === 'meta') await new Promise<void>((resolve) => pending.push(resolve));
     const problem = { title: 'Forbidden', detail: 'Ask Ada for access.', code: 'ACCESS_DENIED', requestId: path };
     return new Response(JSON.stringify(problem), { status: 403 });
   });
-  const letGo = async () => {
-    await waitFor(() => expect(held).not.toEqual([]));
+  const release = async () => {
+    await waitFor(() => expect(pending).not.toEqual([]));
     await act(async () => {
-      for (const answer of held.splice(0)) answer();
+      for (const resolve of pending.splice(0)) resolve();
     });
     await waitFor(() => expect(client.isFetching()).toBe(0));
   };
-  return { asked, letGo };
+  return { asked: requests, letGo: release };
 }
 
 it('replaces the page with a single access error that does not flicker during a retry', async () => {
   const client = new QueryClient({ defaultOptions: { queries: { retry: false } } });
-  const { asked, letGo } = refusingServer(client);
+  const { asked: requests, letGo: release } = mockForbidden(client);
   render(
     <QueryClientProvider client={client}>
       <TooltipProvider>
         <Router hook={memoryLocation({ path: '/leases' }).hook}>
-          <Frame notices={null} palette={null} onCommands={() => {}}>
+          <AppLayout notices={null} palette={null} onCommands={() => {}}>
             <Page />
-          </Frame>
+          </AppLayout>
         </Router>
       </TooltipProvider>
     </QueryClientProvider>,
@@ -61,15 +61,15 @@ it('replaces the page with a single access error that does not flicker during a 
   await waitFor(() => expect(client.getQueryState(['leases'])?.status).toBe('error'));
   expect(screen.getByText('Loading leases')).toBeDefined();
   expect(screen.queryByRole('alert')).toBeNull();
-  await letGo();
+  await release();
   expect(screen.getAllByRole('alert')).toHaveLength(1);
   expect(screen.getByRole('heading', { level: 1 }).textContent).toBe('Forbidden');
 
-  const askedFirst = asked.filter((path) => path === 'leases').length;
+  const initialRequests = requests.filter((path) => path === 'leases').length;
   await userEvent.click(screen.getByRole('button', { name: 'Try again' }));
-  await waitFor(() => expect(asked.filter((path) => path === 'meta')).toHaveLength(2));
+  await waitFor(() => expect(requests.filter((path) => path === 'meta')).toHaveLength(2));
   expect(screen.getByRole('heading', { level: 1 }).textContent).toBe('Forbidden');
-  await letGo();
+  await release();
   expect(screen.getAllByRole('alert')).toHaveLength(1);
-  expect(asked.filter((path) => path === 'leases')).toHaveLength(askedFirst);
+  expect(requests.filter((path) => path === 'leases')).toHaveLength(initialRequests);
 });

@@ -2,12 +2,12 @@ import { Dialog } from '../components/overlays/dialog.js';
 import { shortcutsEnabled } from '../keyboard/shortcuts.js';
 import { useSetting } from '../settings/stored-setting.js';
 import styles from './keyboard-help.module.css';
-import { frameText, shortcutGroups } from './layout-text.js';
+import { layoutText, shortcutGroups } from './layout-text.js';
 
 export function KeyboardHelp({ open, onClose }: { readonly open: boolean; readonly onClose: () => void }) {
   const enabled = useSetting(shortcutsEnabled);
   return (
-    <Dialog open={open} title={frameText.help} closeLabel={frameText.close} onClose={onClose}>
+    <Dialog open={open} title={layoutText.help} closeLabel={layoutText.close} onClose={onClose}>
       {shortcutGroups.map((group) => (
         <section key={group.title} className={styles.group}>
           <h3 className={styles.title}>{group.title}</h3>
@@ -28,8 +28,8 @@ export function KeyboardHelp({ open, onClose }: { readonly open: boolean; readon
       <label className={styles.switch}>
         <input type="checkbox" checked={enabled} onChange={(event) => shortcutsEnabled.set(event.target.checked)} />
         <span>
-          {frameText.shortcutsOn}
-          <span className={styles.note}>{frameText.shortcutsOnNote}</span>
+          {layoutText.shortcutsOn}
+          <span className={styles.note}>{layoutText.shortcutsOnNote}</span>
         </span>
       </label>
     </Dialog>

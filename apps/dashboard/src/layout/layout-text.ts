@@ -1,6 +1,6 @@
 import { formatAge, formatClock } from '../format/time.js';
 
-export const frameText = {
+export const layoutText = {
   product: 'Holdfast',
   navigation: 'Pages',
   skip: 'Skip to content',

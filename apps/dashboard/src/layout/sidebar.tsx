@@ -4,20 +4,20 @@ import { overviewQuery } from '../api/overview.js';
 import { classNames } from '../components/class-names.js';
 import { Icon } from '../components/icon.js';
 import { formatCount } from '../format/number.js';
-import { CALM_REFRESH_MS, useRefresh } from '../live/refresh.js';
-import { frameText } from './layout-text.js';
+import { SLOW_REFRESH_MS, useRefresh } from '../live/refresh.js';
+import { layoutText } from './layout-text.js';
 import { PAGES, sectionOf } from './pages.js';
 import styles from './sidebar.module.css';
 
-export function Rail() {
+export function Sidebar() {
   const [location] = useLocation();
-  const overview = useQuery(overviewQuery(useRefresh(CALM_REFRESH_MS)));
+  const overview = useQuery(overviewQuery(useRefresh(SLOW_REFRESH_MS)));
   const dead = overview.data?.queues.reduce((sum, queue) => sum + queue.counts.dead, 0) ?? 0;
   return (
-    <nav className={styles.rail} aria-label={frameText.navigation}>
+    <nav className={styles.sidebar} aria-label={layoutText.navigation}>
       <div className={styles.product}>
         <Mark />
-        <span className={styles.word}>{frameText.product}</span>
+        <span className={styles.word}>{layoutText.product}</span>
       </div>
       <ul className={styles.pages}>
         {PAGES.map((page) => (
@@ -26,7 +26,7 @@ export function Rail() {
               href={page.path}
               title={page.title}
               aria-current={location === page.path ? 'page' : undefined}
-              className={classNames(styles.link, sectionOf(location) === page.path && styles.here)}
+              className={classNames(styles.link, sectionOf(location) === page.path && styles.current)}
             >
               <Icon name={page.icon} />
               <span className={styles.word}>{page.title}</span>
@@ -41,7 +41,7 @@ export function Rail() {
 
 function DeadCount({ count }: { readonly count: number }) {
   return (
-    <span className={styles.count} title={frameText.deadCount(formatCount(count))}>
+    <span className={styles.count} title={layoutText.deadCount(formatCount(count))}>
       {formatCount(count)}
     </span>
   );

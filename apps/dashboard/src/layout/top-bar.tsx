@@ -11,19 +11,19 @@ import { togglePause } from '../live/pause.js';
 import { useServerNow } from '../live/server-now.js';
 import { useSetting } from '../settings/stored-setting.js';
 import { timeZoneSetting, toggleTimeZone } from '../settings/time-zone.js';
-import { frameText } from './layout-text.js';
+import { layoutText } from './layout-text.js';
 import { ThemeSwitch } from './theme-switch.js';
 import styles from './top-bar.module.css';
 
-interface TopStripProps {
+interface TopBarProps {
   readonly onHelp: () => void;
   readonly onCommands: () => void;
 }
 
-export function TopStrip({ onHelp, onCommands }: TopStripProps) {
+export function TopBar({ onHelp, onCommands }: TopBarProps) {
   const meta = useQuery(metaQuery).data;
   return (
-    <header className={styles.strip}>
+    <header className={styles.topBar}>
       {meta?.environment !== undefined && (
         <span
           className={classNames(styles.environment, styles[meta.environment.tone])}
@@ -34,21 +34,21 @@ export function TopStrip({ onHelp, onCommands }: TopStripProps) {
       )}
       <LiveIndicator />
       <span className={styles.space} />
-      <button type="button" className={styles.commands} onClick={onCommands} aria-label={frameText.palette}>
+      <button type="button" className={styles.commands} onClick={onCommands} aria-label={layoutText.palette}>
         <Icon name="search" size={14} />
-        <span className={styles.commandsWord}>{frameText.palette}</span>
-        <kbd>{frameText.paletteKey}</kbd>
+        <span className={styles.commandsWord}>{layoutText.palette}</span>
+        <kbd>{layoutText.paletteKey}</kbd>
       </button>
       {meta !== undefined && (
-        <span className={styles.actor} title={visibleText(frameText.role(meta.role, meta.actor))}>
-          <VisibleText text={frameText.role(meta.role, meta.actor)} />
+        <span className={styles.actor} title={visibleText(layoutText.role(meta.role, meta.actor))}>
+          <VisibleText text={layoutText.role(meta.role, meta.actor)} />
         </span>
       )}
       <TimeZoneButton />
       <ThemeSwitch />
       <span className={styles.help}>
-        <Tooltip text={frameText.help}>
-          <Button look="quiet" square aria-label={frameText.help} onClick={onHelp}>
+        <Tooltip text={layoutText.help}>
+          <Button variant="quiet" square aria-label={layoutText.help} onClick={onHelp}>
             <Icon name="help" />
           </Button>
         </Tooltip>
@@ -63,18 +63,18 @@ function LiveIndicator() {
   const paused = freshness.kind === 'paused';
   const words =
     freshness.kind === 'waiting'
-      ? frameText.waiting
+      ? layoutText.waiting
       : freshness.kind === 'live'
-        ? frameText.live(nowMs - freshness.sinceMs)
-        : frameText[freshness.kind](freshness.sinceMs);
+        ? layoutText.live(nowMs - freshness.sinceMs)
+        : layoutText[freshness.kind](freshness.sinceMs);
   return (
     <span className={classNames(styles.live, styles[freshness.kind])}>
       <Button
-        look="quiet"
+        variant="quiet"
         size="small"
         square
-        aria-label={paused ? frameText.resume : frameText.pause}
-        title={`${paused ? frameText.resume : frameText.pause} (.)`}
+        aria-label={paused ? layoutText.resume : layoutText.pause}
+        title={`${paused ? layoutText.resume : layoutText.pause} (.)`}
         onClick={togglePause}
       >
         <Icon name={paused ? 'play' : 'pause'} size={14} />
@@ -88,8 +88,8 @@ function LiveIndicator() {
 function TimeZoneButton() {
   const zone = useSetting(timeZoneSetting);
   return (
-    <button type="button" className={styles.zone} title={frameText.zoneNote} onClick={toggleTimeZone}>
-      {frameText.zones[zone]}
+    <button type="button" className={styles.zone} title={layoutText.zoneNote} onClick={toggleTimeZone}>
+      {layoutText.zones[zone]}
     </button>
   );
 }

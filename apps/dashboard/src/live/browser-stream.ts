@@ -1,21 +1,21 @@
 import type { ServerSentEvent } from '@holdfast/contract';
 import { apiUrl, mountPath } from '../mount.js';
-import { EventStream, type SourceListener, type StreamWorld, type TabMessage } from './event-stream.js';
+import { EventStream, type SourceListener, type StreamEnvironment, type TabMessage } from './event-stream.js';
 
 const EVENTS: readonly ServerSentEvent['event'][] = ['hello', 'resync', 'counts', 'operation'];
 
 /** Returns `undefined` if the browser lacks EventSource, BroadcastChannel or Web Locks. */
 export function browserStream(onEvent: (event: ServerSentEvent) => void): EventStream | undefined {
-  const able = 'EventSource' in window && 'BroadcastChannel' in window && navigator.locks !== undefined;
-  return able ? new EventStream(browserWorld(), onEvent) : undefined;
+  const supported = 'EventSource' in window && 'BroadcastChannel' in window && navigator.locks !== undefined;
+  return supported ? new EventStream(browserEnvironment(), onEvent) : undefined;
 }
 
 /** The lock and channel names include the mount path, so two dashboards on one origin stay separate. */
-function browserWorld(): StreamWorld {
+function browserEnvironment(): StreamEnvironment {
   const name = `holdfast.events ${mountPath()}`;
   const channel = new BroadcastChannel(name);
   return {
-    lead: (call) => void navigator.locks.request(name, call),
+    whenLeader: (call) => void navigator.locks.request(name, call),
     openSource,
     post: (message) => channel.postMessage(message),
     onMessage: (listen) => {
@@ -34,7 +34,7 @@ function browserWorld(): StreamWorld {
 function openSource(listener: SourceListener): EventSource {
   const source = new EventSource(apiUrl(['events']));
   source.onopen = () => listener.onOpen();
-  source.onerror = () => (source.readyState === EventSource.CLOSED ? listener.onRefused() : listener.onBroken());
+  source.onerror = () => (source.readyState === EventSource.CLOSED ? listener.onRejected() : listener.onDisconnect());
   for (const event of EVENTS) {
     source.addEventListener(event, ({ data }: MessageEvent<string>) =>
       listener.onEvent({ event, data: JSON.parse(data) } as ServerSentEvent),

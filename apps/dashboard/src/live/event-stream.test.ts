@@ -16,7 +16,7 @@ class Browser {
     let own: (message: TabMessage) => void = () => undefined;
     const stream = new EventStream(
       {
-        lead: (call) => {
+        whenLeader: (call) => {
           this.#leaders.push(() => void call());
           this.#elect();
         },
@@ -25,7 +25,7 @@ class Browser {
           return { close: () => undefined };
         },
         post: (message) => {
-          for (const hear of this.#channel) if (hear !== own) hear(message);
+          for (const listener of this.#channel) if (listener !== own) listener(message);
         },
         onMessage: (listen) => {
           own = listen;
@@ -43,7 +43,7 @@ class Browser {
     return { stream, events };
   }
 
-  pass(ms: number): void {
+  advance(ms: number): void {
     for (let left = ms; left > 0; left -= 1_000) {
       this.nowMs += 1_000;
       for (const timer of [...this.#timers]) {
@@ -98,9 +98,9 @@ it('is not live while disconnected or after the leader stops sending its status'
   const browser = new Browser();
   const { stream } = browser.open();
   browser.sources[0]?.onOpen();
-  browser.pass(60_000);
+  browser.advance(60_000);
   expect(stream.live()).toBe(true);
-  browser.sources[0]?.onBroken();
+  browser.sources[0]?.onDisconnect();
   expect(stream.live()).toBe(false);
   browser.sources[0]?.onOpen();
   expect(stream.live()).toBe(true);
@@ -111,9 +111,9 @@ it('is not live while disconnected or after the leader stops sending its status'
 it('reconnects a minute after the server rejects the stream', () => {
   const browser = new Browser();
   browser.open();
-  browser.sources[0]?.onRefused();
-  browser.pass(59_000);
+  browser.sources[0]?.onRejected();
+  browser.advance(59_000);
   expect(browser.sources).toHaveLength(1);
-  browser.pass(2_000);
+  browser.advance(2_000);
   expect(browser.sources).toHaveLength(2);
 });

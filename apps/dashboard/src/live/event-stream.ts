@@ -20,15 +20,15 @@ export interface EventSourcePort {
 export interface SourceListener {
   onOpen(): void;
   /** The connection was lost. The browser reconnects automatically. */
-  onBroken(): void;
+  onDisconnect(): void;
   /** The server rejected the request. The browser does not reconnect. */
-  onRefused(): void;
+  onRejected(): void;
   onEvent(event: ServerSentEvent): void;
 }
 
-export interface StreamWorld {
+export interface StreamEnvironment {
   /** Runs `call` once this tab holds the lock, and keeps the lock until the returned promise settles. */
-  lead(call: () => Promise<void>): void;
+  whenLeader(call: () => Promise<void>): void;
   openSource(listener: SourceListener): EventSourcePort;
   post(message: TabMessage): void;
   onMessage(listen: (message: TabMessage) => void): void;
@@ -38,28 +38,28 @@ export interface StreamWorld {
   now(): number;
 }
 
-const STATUS_MS = 4_000;
-const SILENT_MS = 10_000;
-const REFUSED_AGAIN_MS = 60_000;
+const STATUS_INTERVAL_MS = 4_000;
+const LEADER_TIMEOUT_MS = 10_000;
+const REJECTED_RETRY_MS = 60_000;
 
 export class EventStream {
-  readonly #world: StreamWorld;
+  readonly #environment: StreamEnvironment;
   readonly #onEvent: (event: ServerSentEvent) => void;
   readonly #listeners = new Set<() => void>();
   #open = false;
-  #heardAtMs = Number.NEGATIVE_INFINITY;
+  #lastMessageAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(world: StreamWorld, onEvent: (event: ServerSentEvent) => void) {
-    this.#world = world;
+  constructor(environment: StreamEnvironment, onEvent: (event: ServerSentEvent) => void) {
+    this.#environment = environment;
     this.#onEvent = onEvent;
-    world.onMessage((message) => this.#hear(message));
-    world.every(STATUS_MS, () => this.#notify());
-    world.lead(() => this.#read());
+    environment.onMessage((message) => this.#receive(message));
+    environment.every(STATUS_INTERVAL_MS, () => this.#notify());
+    environment.whenLeader(() => this.#read());
   }
 
   /** Whether the stream is connected and the leader is responsive. */
   live(): boolean {
-    return this.#open && this.#world.now() - this.#heardAtMs < SILENT_MS;
+    return this.#open && this.#environment.now() - this.#lastMessageAtMs < LEADER_TIMEOUT_MS;
   }
 
   subscribe(listener: () => void): () => void {
@@ -69,33 +69,33 @@ export class EventStream {
 
   #read(): Promise<void> {
     this.#openSource();
-    this.#world.every(STATUS_MS, () => this.#tell({ kind: 'status', open: this.#open }));
+    this.#environment.every(STATUS_INTERVAL_MS, () => this.#broadcast({ kind: 'status', open: this.#open }));
     // Never resolves, so the lock is held until the tab closes.
     return new Promise(() => undefined);
   }
 
   #openSource(): void {
-    const status = (open: boolean) => this.#tell({ kind: 'status', open });
-    const source = this.#world.openSource({
+    const status = (open: boolean) => this.#broadcast({ kind: 'status', open });
+    const source = this.#environment.openSource({
       onOpen: () => status(true),
-      onBroken: () => status(false),
-      onRefused: () => {
+      onDisconnect: () => status(false),
+      onRejected: () => {
         source.close();
         status(false);
-        this.#world.after(REFUSED_AGAIN_MS, () => this.#openSource());
+        this.#environment.after(REJECTED_RETRY_MS, () => this.#openSource());
       },
-      onEvent: (event) => this.#tell({ kind: 'event', event }),
+      onEvent: (event) => this.#broadcast({ kind: 'event', event }),
     });
   }
 
   /** Delivers a message to all tabs, including this one. */
-  #tell(message: TabMessage): void {
-    this.#world.post(message);
-    this.#hear(message);
+  #broadcast(message: TabMessage): void {
+    this.#environment.post(message);
+    this.#receive(message);
   }
 
-  #hear(message: TabMessage): void {
-    this.#heardAtMs = this.#world.now();
+  #receive(message: TabMessage): void {
+    this.#lastMessageAtMs = this.#environment.now();
     if (message.kind === 'event') this.#onEvent(message.event);
     this.#open = message.kind === 'event' ? true : message.open;
     this.#notify();

@@ -4,47 +4,48 @@ import { useEffect } from 'react';
 import { useFeature } from '../api/meta.js';
 import { browserStream } from './browser-stream.js';
 import { isPaused } from './pause.js';
-import type { Nudged } from './refresh.js';
-import { showStream } from './stream-state.js';
+import type { EventRefetchRate } from './refresh.js';
+import { setStream } from './stream-state.js';
 
 /** The minimum interval between refetches triggered by events. */
-const NUDGE_MS = 2_000;
+const THROTTLE_MS = 2_000;
 /**
  * The longer interval for lists under continuous change. Rows that turn over faster are unreadable and add server load.
  */
-const STEADY_NUDGE_MS = 4_000;
+const SUSTAINED_THROTTLE_MS = 4_000;
 /** Change counts as continuous after this many consecutive refetches were delayed by the throttle. */
-const STEADY_AFTER = 2;
+const SUSTAINED_AFTER = 2;
 
-let begun = false;
+let started = false;
 
 /** Applies server-sent events to the query cache. Connects once the server reports the `events` feature. */
-export function StreamedAnswers(): null {
+export function EventSync(): null {
   const client = useQueryClient();
-  const told = useFeature('events');
+  const supportsEvents = useFeature('events');
   useEffect(() => {
-    if (!told || begun) return;
-    begun = true;
-    showStream(browserStream(receiverOf(client)));
-  }, [told, client]);
+    if (!supportsEvents || started) return;
+    started = true;
+    setStream(browserStream(createEventHandler(client)));
+  }, [supportsEvents, client]);
   return null;
 }
 
 /** Exported for tests. */
-export function receiverOf(client: QueryClient): (event: ServerSentEvent) => void {
-  const askAgain = (which: Nudged) => askInTurn(client, { predicate: ({ meta }) => meta?.nudged === which });
-  const nudgeFast = atMostEvery(NUDGE_MS, NUDGE_MS, () => askAgain('fast'));
-  const nudgeCalm = atMostEvery(NUDGE_MS, STEADY_NUDGE_MS, () => askAgain('calm'));
+export function createEventHandler(client: QueryClient): (event: ServerSentEvent) => void {
+  const refetchAll = (rate: EventRefetchRate) =>
+    refetchWhenIdle(client, { predicate: ({ meta }) => meta?.eventRefetch === rate });
+  const refetchFast = throttle(THROTTLE_MS, THROTTLE_MS, () => refetchAll('fast'));
+  const refetchSlow = throttle(THROTTLE_MS, SUSTAINED_THROTTLE_MS, () => refetchAll('slow'));
   return (event) => {
     // Pausing refresh also pauses updates from events.
     if (isPaused()) return;
     if (event.event === 'counts') {
-      void put<OverviewResponse>(client, ['overview'], event.data);
-      nudgeFast();
-      nudgeCalm();
+      void replaceData<OverviewResponse>(client, ['overview'], event.data);
+      refetchFast();
+      refetchSlow();
     } else if (event.event === 'operation') {
-      void put<BulkOperationResponse>(client, ['operation', event.data.operation.id], event.data);
-      askInTurn(client, { queryKey: ['operations'] });
+      void replaceData<BulkOperationResponse>(client, ['operation', event.data.operation.id], event.data);
+      refetchWhenIdle(client, { queryKey: ['operations'] });
     } else if (event.event === 'resync' || !event.data.resumed) {
       void client.invalidateQueries({ predicate: ({ meta }) => meta?.live === true });
     }
@@ -54,51 +55,51 @@ export function receiverOf(client: QueryClient): (event: ServerSentEvent) => voi
 /**
  * Refetches after any request in flight. Cancelling it instead would starve queries that are slower than the events.
  */
-function askInTurn(client: QueryClient, filters: QueryFilters): void {
+function refetchWhenIdle(client: QueryClient, filters: QueryFilters): void {
   for (const { queryKey, state, promise } of client.getQueryCache().findAll(filters)) {
-    const ask = () => {
+    const refetch = () => {
       if (document.hidden || isPaused()) return;
       void client.invalidateQueries({ queryKey, exact: true }, { cancelRefetch: false });
     };
     // The timer lets the query store its response first. A failed query is left to its next poll.
     if (state.fetchStatus === 'fetching')
       promise?.then(
-        () => setTimeout(ask),
+        () => setTimeout(refetch),
         () => undefined,
       );
-    else ask();
+    else refetch();
   }
 }
 
 /** Cancels any request in flight first, because its older response would overwrite the event's data. */
-async function put<Answer>(client: QueryClient, queryKey: readonly string[], answer: Answer): Promise<void> {
+async function replaceData<Data>(client: QueryClient, queryKey: readonly string[], data: Data): Promise<void> {
   await client.cancelQueries({ queryKey, exact: true });
-  client.setQueryData<Answer>(queryKey, answer);
+  client.setQueryData<Data>(queryKey, data);
 }
 
 /**
  * Throttles `call` on the leading and trailing edge, so the last change is never missed. The interval grows from `ms`
  * to `sustainedMs` under continuous calls.
  */
-function atMostEvery(ms: number, steadyMs: number, call: () => void): () => void {
+function throttle(ms: number, sustainedMs: number, call: () => void): () => void {
   let calledAtMs = Number.NEGATIVE_INFINITY;
-  let isDue = false;
-  let waited = 0;
+  let isScheduled = false;
+  let delayedCalls = 0;
   const callNow = () => {
-    isDue = false;
+    isScheduled = false;
     calledAtMs = performance.now();
     call();
   };
   return () => {
-    if (isDue) return;
-    const waitMs = calledAtMs + (waited < STEADY_AFTER ? ms : steadyMs) - performance.now();
+    if (isScheduled) return;
+    const waitMs = calledAtMs + (delayedCalls < SUSTAINED_AFTER ? ms : sustainedMs) - performance.now();
     if (waitMs <= 0) {
-      waited = 0;
+      delayedCalls = 0;
       callNow();
       return;
     }
-    isDue = true;
-    waited++;
+    isScheduled = true;
+    delayedCalls++;
     setTimeout(callNow, waitMs);
   };
 }

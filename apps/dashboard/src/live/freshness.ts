@@ -1,6 +1,6 @@
 import { notifyManager, type QueryCache, useQueryClient } from '@tanstack/react-query';
 import { useCallback, useSyncExternalStore } from 'react';
-import { isMissing } from '../api/problem.js';
+import { isNotFound } from '../api/problem.js';
 import { serverClock } from '../api/server-clock.js';
 import { usePaused } from './pause.js';
 import { STALE_AFTER_MS } from './refresh.js';
@@ -13,7 +13,7 @@ export type Freshness =
 
 /** The freshness of the oldest data on the page. */
 export function useFreshness(): Freshness {
-  const oldestLocalMs = useOldestAnswer();
+  const oldestLocalMs = useOldestUpdate();
   const paused = usePaused();
   const nowMs = useServerNow();
   if (oldestLocalMs === undefined) return { kind: 'waiting' };
@@ -22,19 +22,19 @@ export function useFreshness(): Freshness {
   return { kind: nowMs - sinceMs > STALE_AFTER_MS ? 'stale' : 'live', sinceMs };
 }
 
-function useOldestAnswer(): number | undefined {
+function useOldestUpdate(): number | undefined {
   const cache = useQueryClient().getQueryCache();
   // Notifications are deferred because the cache can emit them while another component is rendering.
   const subscribe = useCallback((listener: () => void) => cache.subscribe(notifyManager.batchCalls(listener)), [cache]);
-  return useSyncExternalStore(subscribe, () => oldestAnswer(cache));
+  return useSyncExternalStore(subscribe, () => oldestUpdate(cache));
 }
 
-function oldestAnswer(cache: QueryCache): number | undefined {
+function oldestUpdate(cache: QueryCache): number | undefined {
   const times = cache
     .getAll()
     .filter((query) => query.meta?.live === true && query.isActive() && query.state.dataUpdatedAt > 0)
     // An open job that has been deleted never refreshes, which does not make the page stale.
-    .filter((query) => !isMissing(query.state.error) || query.queryKey[0] !== 'job')
+    .filter((query) => !isNotFound(query.state.error) || query.queryKey[0] !== 'job')
     .map((query) => query.state.dataUpdatedAt);
   return times.length === 0 ? undefined : Math.min(...times);
 }

@@ -2,8 +2,8 @@ import { QueryClient, QueryClientProvider, useQuery } from '@tanstack/react-quer
 import { act, cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { togglePause } from './pause.js';
-import { ResumedAnswers } from './refetch-on-resume.js';
-import { CALM_REFRESH_MS, useRefresh } from './refresh.js';
+import { RefetchOnResume } from './refetch-on-resume.js';
+import { SLOW_REFRESH_MS, useRefresh } from './refresh.js';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => {
@@ -11,28 +11,28 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-let answers = 0;
+let fetches = 0;
 
-function Figure() {
-  const figure = useQuery({ queryKey: ['figure'], queryFn: async () => ++answers, ...useRefresh(CALM_REFRESH_MS) });
-  return <p>answer {figure.data}</p>;
+function Value() {
+  const query = useQuery({ queryKey: ['figure'], queryFn: async () => ++fetches, ...useRefresh(SLOW_REFRESH_MS) });
+  return <p>fetch {query.data}</p>;
 }
 
 it('refetches as soon as refresh is resumed', async () => {
   const client = new QueryClient();
   render(
     <QueryClientProvider client={client}>
-      <ResumedAnswers />
-      <Figure />
+      <RefetchOnResume />
+      <Value />
     </QueryClientProvider>,
   );
-  const pass = (ms: number) => act(() => vi.advanceTimersByTimeAsync(ms));
-  await pass(10);
+  const advance = (ms: number) => act(() => vi.advanceTimersByTimeAsync(ms));
+  await advance(10);
   act(togglePause);
-  await pass(20 * CALM_REFRESH_MS);
-  expect(screen.getByText('answer 1')).toBeDefined();
+  await advance(20 * SLOW_REFRESH_MS);
+  expect(screen.getByText('fetch 1')).toBeDefined();
   act(togglePause);
-  await pass(10);
-  expect(screen.getByText('answer 2')).toBeDefined();
+  await advance(10);
+  expect(screen.getByText('fetch 2')).toBeDefined();
   client.clear();
 });

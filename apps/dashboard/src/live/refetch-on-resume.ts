@@ -3,7 +3,7 @@ import { useEffect, useRef } from 'react';
 import { usePaused } from './pause.js';
 
 /** Refetches live queries as soon as refresh is resumed, instead of showing old data until the next poll. */
-export function ResumedAnswers(): null {
+export function RefetchOnResume(): null {
   const client = useQueryClient();
   const paused = usePaused();
   const wasPaused = useRef(paused);

@@ -1,16 +1,16 @@
 import { useSyncExternalStore } from 'react';
 
-let releases = 0;
+let resets = 0;
 const listeners = new Set<() => void>();
 
 /** Makes frozen lists show their current order once. Called after an action, when the user expects rows to move. */
-export function releaseRows(): void {
-  releases += 1;
+export function resetRowOrder(): void {
+  resets += 1;
   for (const listener of listeners) listener();
 }
 
-export function useReleases(): number {
-  return useSyncExternalStore(subscribe, () => releases);
+export function useRowOrderResets(): number {
+  return useSyncExternalStore(subscribe, () => resets);
 }
 
 function subscribe(listener: () => void): () => void {

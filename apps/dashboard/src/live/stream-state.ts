@@ -5,14 +5,14 @@ let stream: EventStream | undefined;
 const listeners = new Set<() => void>();
 
 /** Sets the stream whose state `useStreamConnected` reports. */
-export function showStream(shown: EventStream | undefined): void {
-  stream = shown;
+export function setStream(next: EventStream | undefined): void {
+  stream = next;
   stream?.subscribe(notify);
   notify();
 }
 
 /** Whether the event stream is connected, in which case queries can poll less often. */
-export function useStreamed(): boolean {
+export function useStreamConnected(): boolean {
   return useSyncExternalStore(subscribe, () => stream?.live() ?? false);
 }
 

@@ -2,9 +2,9 @@ import { cleanup, fireEvent, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import type { ReactElement } from 'react';
 import { afterEach, expect, it, vi } from 'vitest';
-import { askAgain } from '../api/actions.js';
+import { invalidateAfterAction } from '../api/actions.js';
 import { deadJob } from '../testing/job-samples.js';
-import { answerRequests } from '../testing/mock-api.js';
+import { mockApi } from '../testing/mock-api.js';
 import { refreshPage, renderInPage } from '../testing/render-in-page.js';
 import { DeadGroups } from './dead/dead-groups.js';
 import { JobsPage } from './jobs/jobs-page.js';
@@ -20,9 +20,9 @@ const group = (id: string) => ({
   ...{ fingerprint: id, errorClass: 'Error', message: id, count: 1, queues: [], names: [], samples: [] },
   ...{ firstDeadAtMs: 0, lastDeadAtMs: 0 },
 });
-const lease = (id: string, place: number) => ({
+const lease = (id: string, index: number) => ({
   ...deadJob({ id }),
-  ...{ token: id, worker: 'w', attempt: 1, leasedAtMs: 0, leaseMs: 9, remainingMs: place, extensions: 0 },
+  ...{ token: id, worker: 'w', attempt: 1, leasedAtMs: 0, leaseMs: 9, remainingMs: index, extensions: 0 },
 });
 // biome-ignore lint/suspicious/noThenProperty: the API defines this field name.
 const expiry = (id: string, atMs: number) => ({ ...lease(id, 0), atMs, lateMs: 0, then: 'dead' });
@@ -30,13 +30,13 @@ const expiry = (id: string, atMs: number) => ({ ...lease(id, 0), atMs, lateMs: 0
 const rows = () => [...document.querySelectorAll<HTMLElement>('tr[data-row]')];
 const shownIds = () => rows().map((row) => row.dataset.row);
 const focusedRow = () => document.activeElement?.closest('tr');
-const point = () => fireEvent.mouseEnter(screen.getByRole('table'));
+const hover = () => fireEvent.mouseEnter(screen.getByRole('table'));
 
 /** Renders a page whose list starts with the rows `a` and `b`. */
 async function showList(page: ReactElement, address = '/', expired: readonly string[] = []) {
   let ids = ['a', 'b'];
   const total = () => ({ value: ids.length, relation: 'exact' });
-  const asked = answerRequests({
+  const requests = mockApi({
     'GET meta': () => ({ body: { role: 'admin', features: { bulk: true } } }),
     'GET jobs': () => ({ body: { rows: ids.map((id) => deadJob({ id })), total: total() } }),
     'GET dead/groups': () => ({ body: { groups: ids.map(group), total: total() } }),
@@ -48,52 +48,52 @@ async function showList(page: ReactElement, address = '/', expired: readonly str
     ids = next;
     return refreshPage(client);
   };
-  const actLeaves = (...next: string[]) => {
+  const actionLeaves = (...next: string[]) => {
     ids = next;
-    askAgain(client);
+    invalidateAfterAction(client);
     return waitFor(() => expect(shownIds()).toEqual(next));
   };
-  return { asked, refreshTo, actLeaves };
+  return { asked: requests, refreshTo, actLeaves: actionLeaves };
 }
 
 it('updates a hovered list after an action, and keeps updating once it has been emptied', async () => {
-  const { actLeaves, refreshTo } = await showList(<JobsPage />);
-  point();
-  await actLeaves();
+  const { actLeaves: actionLeaves, refreshTo } = await showList(<JobsPage />);
+  hover();
+  await actionLeaves();
   await refreshTo('c');
   await refreshTo('d', 'c');
   expect(shownIds()).toEqual(['d', 'c']);
 });
 
 it('shows new jobs in an empty list while a removed job is still selected', async () => {
-  const { actLeaves, refreshTo } = await showList(<JobsPage />);
+  const { actLeaves: actionLeaves, refreshTo } = await showList(<JobsPage />);
   await userEvent.keyboard('jx');
-  await actLeaves();
+  await actionLeaves();
   await refreshTo('c');
   expect(shownIds()).toEqual(['c']);
 });
 
 it('unfreezes the error list after the expanded group is retried', async () => {
-  const { actLeaves, refreshTo } = await showList(<DeadGroups queue={undefined} />);
+  const { actLeaves: actionLeaves, refreshTo } = await showList(<DeadGroups queue={undefined} />);
   await userEvent.keyboard('j{Enter}');
-  await actLeaves('b');
+  await actionLeaves('b');
   await refreshTo('c', 'b');
   expect(shownIds()).toEqual(['c', 'b']);
 });
 
 it('keeps the bulk action bar when all rows are removed during hover', async () => {
   const { refreshTo } = await showList(<JobsPage />);
-  point();
+  hover();
   await refreshTo();
   expect(screen.queryByRole('region', { name: 'Selection' })).not.toBeNull();
 });
 
 it('applies a shortcut to the open job after its row is removed and focus has moved', async () => {
-  const { asked, refreshTo } = await showList(<JobsPage />, '/jobs?job=a');
+  const { asked: requests, refreshTo } = await showList(<JobsPage />, '/jobs?job=a');
   await userEvent.keyboard('k');
   await refreshTo('b');
   await userEvent.keyboard('#');
-  const plan = () => asked.find(({ path }) => path === 'bulk/plans')?.body;
+  const plan = () => requests.find(({ path }) => path === 'bulk/plans')?.body;
   await waitFor(() => expect(plan()).toMatchObject({ selection: { ids: ['a'] } }));
 });
 
@@ -113,7 +113,7 @@ it.each([
 
 it('keeps leases frozen when the new-rows notice appears under the pointer', async () => {
   const { refreshTo } = await showList(<LeasesPage />);
-  point();
+  hover();
   await refreshTo('b', 'c');
   fireEvent.mouseOut(screen.getByRole('table'), { relatedTarget: screen.getByText('1 newer: show') });
   expect(shownIds()).toEqual(['a', 'b']);

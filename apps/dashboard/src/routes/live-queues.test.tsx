@@ -1,6 +1,6 @@
 import { act, cleanup, screen, within } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
-import { answerRequests } from '../testing/mock-api.js';
+import { mockApi } from '../testing/mock-api.js';
 import { refreshPage, renderInPage } from '../testing/render-in-page.js';
 import { OverviewPage } from './overview/overview-page.js';
 import { CommandPalette } from './palette/command-palette.js';
@@ -13,10 +13,10 @@ afterEach(() => {
 });
 
 /** Mocks an overview with one queue. Returns its counts, which the test can change. */
-function answerOverview() {
+function mockOverview() {
   const counts = { scheduled: 0, ready: 7, leased: 0, completed: 0, dead: 0, cancelled: 0 };
   const throughput = { fromMs: 0, stepMs: 1_000, enqueued: [], completed: [], failed: [] };
-  answerRequests({
+  mockApi({
     'GET meta': () => ({ body: { role: 'admin', features: { bulk: true } } }),
     'GET overview': () => ({ body: { queues: [{ name: 'mail', counts, retrying: 0, throughput }] } }),
   });
@@ -24,7 +24,7 @@ function answerOverview() {
 }
 
 it('keeps focus on a count that drops to zero', async () => {
-  const counts = answerOverview();
+  const counts = mockOverview();
   const { client } = renderInPage(<OverviewPage />);
   const link = within(await screen.findByRole('table')).getByRole('link', { name: '7' });
   link.focus();
@@ -35,7 +35,7 @@ it('keeps focus on a count that drops to zero', async () => {
 });
 
 it('does not change the commands while the palette is open', async () => {
-  const counts = answerOverview();
+  const counts = mockOverview();
   const { client } = renderInPage(<CommandPalette />);
   const commands = () => screen.getAllByRole('option').map((option) => option.textContent);
   act(togglePalette);

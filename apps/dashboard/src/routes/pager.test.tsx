@@ -18,7 +18,7 @@ interface PagedList {
   /** The route, relative to the API root. */
   readonly path: string;
   /** Builds a response whose only row has the given name. */
-  readonly answer: (name: string) => object;
+  readonly response: (name: string) => object;
 }
 
 const total = { value: 4, relation: 'exact' };
@@ -34,18 +34,18 @@ const entries = (actor: string) => ({
   entries: [{ id: actor, atMs: 0, actor, role: 'admin', act: 'pause', target: { queue: 'q' }, status: 'done' }],
 });
 const LISTS: readonly PagedList[] = [
-  { name: 'jobs', page: <JobsPage />, at: '/jobs', path: 'jobs', answer: jobs },
-  { name: 'dead jobs', page: <DeadPage />, at: '/dead?view=jobs', path: 'jobs', answer: jobs },
-  { name: 'errors', page: <DeadGroups queue={undefined} />, at: '/dead', path: 'dead/groups', answer: groups },
-  { name: 'the audit trail', page: <Audit />, at: '/activity', path: 'activity', answer: entries },
+  { name: 'jobs', page: <JobsPage />, at: '/jobs', path: 'jobs', response: jobs },
+  { name: 'dead jobs', page: <DeadPage />, at: '/dead?view=jobs', path: 'jobs', response: jobs },
+  { name: 'errors', page: <DeadGroups queue={undefined} />, at: '/dead', path: 'dead/groups', response: groups },
+  { name: 'the audit trail', page: <Audit />, at: '/activity', path: 'activity', response: entries },
 ];
 const PAGES = ['first', 'second', 'third', 'last'];
 
 /** Resolvers for delayed responses. Every page but the first is delayed. */
-let held: (() => void)[] = [];
+let pending: (() => void)[] = [];
 
 beforeEach(() => {
-  held = [];
+  pending = [];
 });
 afterEach(() => {
   cleanup();
@@ -54,14 +54,14 @@ afterEach(() => {
 });
 
 /** Mocks a paginated route whose cursor is the page index. The page at index `empty` has no rows. */
-function servePages({ path, answer }: PagedList, empty?: number): void {
+function servePages({ path, response: respond }: PagedList, empty?: number): void {
   vi.stubGlobal('fetch', async (url: URL) => {
     if (!url.pathname.endsWith(`api/v1/${path}`)) return new Response('{}', { status: 404 });
     const number = Number(url.searchParams.get('cursor') ?? '0');
-    if (number > 0) await new Promise<void>((resolve) => held.push(resolve));
+    if (number > 0) await new Promise<void>((resolve) => pending.push(resolve));
     const next = number < PAGES.length - 1 ? { next: String(number + 1) } : {};
     const rows = number === empty ? { rows: [], groups: [] } : {};
-    return new Response(JSON.stringify({ serverTimeMs: 0, ...answer(PAGES[number] ?? ''), ...next, ...rows }));
+    return new Response(JSON.stringify({ serverTimeMs: 0, ...respond(PAGES[number] ?? ''), ...next, ...rows }));
   });
 }
 
@@ -85,10 +85,10 @@ const button = (name: RegExp) => screen.getByRole('button', { name });
 const NEXT = /^(Next|Older)$/;
 const PREVIOUS = /^(Previous|Newer)$/;
 
-async function letGo(row: string): Promise<void> {
-  await waitFor(() => expect(held).not.toEqual([]));
+async function release(row: string): Promise<void> {
+  await waitFor(() => expect(pending).not.toEqual([]));
   await act(async () => {
-    for (const answer of held.splice(0)) answer();
+    for (const respond of pending.splice(0)) respond();
   });
   await screen.findByText(row);
 }
@@ -98,10 +98,10 @@ it.each(LISTS)('advances one page even if Next is clicked repeatedly while loadi
   await screen.findByText('first');
   await userEvent.click(button(NEXT));
   await userEvent.click(button(NEXT));
-  await letGo('second');
+  await release('second');
   expect(cursor()).toBe('1');
   await userEvent.click(button(NEXT));
-  await letGo('third');
+  await release('third');
   await userEvent.click(button(PREVIOUS));
   await screen.findByText('second');
   await userEvent.click(button(PREVIOUS));
@@ -115,7 +115,7 @@ it('keeps focus on Next on the last page', async () => {
   button(NEXT).focus();
   for (const row of PAGES.slice(1)) {
     await userEvent.keyboard('{Enter}');
-    await letGo(row);
+    await release(row);
   }
   // Browsers blur a disabled button but happy-dom does not, so also check that it is not disabled.
   expect([document.activeElement, button(NEXT).matches(':disabled')]).toEqual([button(NEXT), false]);
@@ -128,7 +128,7 @@ it('shows the next page while rows of the current page are selected', async () =
   await screen.findByText('first');
   await userEvent.click(screen.getByRole('checkbox', { name: /^Select job/ }));
   await userEvent.click(button(NEXT));
-  await letGo('second');
+  await release('second');
   expect(screen.queryByText('first')).toBeNull();
   expect(screen.queryByText('moved on')).toBeNull();
   expect(screen.getByText('1 job selected')).toBeDefined();
@@ -138,7 +138,7 @@ it('shows the next page of errors while a group on the current page is expanded'
   show(LISTS[2] ?? expect.fail('no list'));
   await userEvent.click(await screen.findByRole('button', { name: /^Error first/ }));
   await userEvent.click(button(NEXT));
-  await letGo('second');
+  await release('second');
   expect(screen.queryByText('first')).toBeNull();
 });
 
@@ -147,7 +147,7 @@ it.each(LISTS.slice(0, 3))('does not claim that the list is empty when only its 
   await screen.findByText('first');
   for (const row of [...PAGES.slice(1, -1), 'Nothing is left on this page']) {
     await userEvent.click(button(NEXT));
-    await letGo(row);
+    await release(row);
   }
   expect(screen.queryByText(/^No (dead )?jobs/)).toBeNull();
   await userEvent.click(button(PREVIOUS));

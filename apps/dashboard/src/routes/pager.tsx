@@ -3,7 +3,7 @@ import { Button } from '../components/controls/button.js';
 import { Icon } from '../components/icon.js';
 import { formatCount, formatNoun, formatTotal } from '../format/number.js';
 import styles from './pager.module.css';
-import type { CursorPages } from './pagination.js';
+import type { Pagination } from './pagination.js';
 
 export const pagerText = {
   label: 'Pages of the list',
@@ -20,7 +20,7 @@ export const pagerText = {
 } as const;
 
 interface PagerProps {
-  readonly pages: CursorPages;
+  readonly pages: Pagination;
   readonly rows: number;
   readonly pageRows: number;
   readonly next: string | undefined;
@@ -37,7 +37,7 @@ export function Pager({ pages, rows, pageRows, next, total, scan }: PagerProps) 
   const shown = scan === undefined ? position : pagerText.scanned(rows, scan);
   return (
     <nav className={styles.pager} aria-label={pagerText.label}>
-      <span className={styles.position}>{pages.isWaiting ? pagerText.waiting : shown}</span>
+      <span className={styles.position}>{pages.isLoading ? pagerText.waiting : shown}</span>
       {pages.number === undefined ? (
         <Button size="small" onClick={pages.first}>
           {pagerText.first}
@@ -51,7 +51,7 @@ export function Pager({ pages, rows, pageRows, next, total, scan }: PagerProps) 
 }
 
 interface PreviousButtonProps {
-  readonly pages: CursorPages;
+  readonly pages: Pagination;
   readonly label?: string;
 }
 
@@ -67,7 +67,7 @@ export function PreviousButton({ pages, label = pagerText.previous }: PreviousBu
 }
 
 interface NextButtonProps {
-  readonly pages: CursorPages;
+  readonly pages: Pagination;
   readonly next: string | undefined;
   readonly label?: string;
 }
@@ -76,7 +76,7 @@ export function NextButton({ pages, next, label = pagerText.next }: NextButtonPr
   return (
     <Button
       size="small"
-      aria-disabled={next === undefined || pages.isWaiting}
+      aria-disabled={next === undefined || pages.isLoading}
       onClick={() => next !== undefined && pages.next(next)}
     >
       {label}

@@ -1,11 +1,11 @@
-import { notifyManager, QueryClient, QueryClientProvider, type QueryClient } from '@tanstack/react-query';
+import { notifyManager, QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { act, fireEvent, render, screen } from '@testing-library/react';
 import type { ReactElement } from 'react';
 import { Router } from 'wouter';
 import { memoryLocation } from 'wouter/memory-location';
 import { Toasts } from '../components/feedback/toasts.js';
 import { TooltipProvider } from '../components/overlays/tooltip.js';
-import { ActsProvider } from '../routes/actions/action-dialog-provider.js';
+import { ActionDialogProvider } from '../routes/actions/action-dialog-provider.js';
 import { RedriveProvider } from '../routes/redrive/redrive-provider.js';
 
 /** Renders an element inside the app's providers, with an in-memory router whose history the test can inspect. */
@@ -19,9 +19,9 @@ export function renderInPage(
     <QueryClientProvider client={client}>
       <TooltipProvider>
         <Router hook={location.hook} searchHook={location.searchHook}>
-          <ActsProvider>
+          <ActionDialogProvider>
             <RedriveProvider>{element}</RedriveProvider>
-          </ActsProvider>
+          </ActionDialogProvider>
           <Toasts label="Results" dismissLabel="Dismiss" />
         </Router>
       </TooltipProvider>

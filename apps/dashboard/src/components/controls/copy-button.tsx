@@ -8,10 +8,10 @@ interface CopyButtonProps {
   readonly label: string;
   readonly copiedLabel: string;
   /** Text to show beside the icon. */
-  readonly word?: string;
+  readonly caption?: string;
 }
 
-export function CopyButton({ text, label, copiedLabel, word }: CopyButtonProps) {
+export function CopyButton({ text, label, copiedLabel, caption }: CopyButtonProps) {
   const [copied, setCopied] = useState(false);
   useEffect(() => {
     if (!copied) return undefined;
@@ -21,17 +21,17 @@ export function CopyButton({ text, label, copiedLabel, word }: CopyButtonProps) 
   return (
     <>
       <Button
-        look="quiet"
+        variant="quiet"
         size="small"
-        square={word === undefined}
+        square={caption === undefined}
         aria-label={label}
         title={label}
         onClick={async () => setCopied(await copyText(text))}
       >
         <Icon name={copied ? 'completed' : 'copy'} size={14} />
-        {word}
+        {caption}
       </Button>
-      <span role="status" className={styles.spoken}>
+      <span role="status" className={styles.visuallyHidden}>
         {copied ? copiedLabel : ''}
       </span>
     </>

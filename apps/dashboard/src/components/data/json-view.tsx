@@ -13,8 +13,8 @@ const OPEN_DEPTH = 3;
 const OPEN_CHILDREN_MAX = 500;
 
 export interface JsonViewText {
-  readonly fold: string;
-  readonly unfold: string;
+  readonly collapse: string;
+  readonly expand: string;
   readonly more: (hidden: number) => string;
   readonly items: (count: number) => string;
   readonly keys: (count: number) => string;
@@ -27,12 +27,12 @@ interface JsonViewProps {
 
 /** Renders JSON as a collapsible tree. Literals appear exactly as in the source text. */
 export function JsonView({ node, text }: JsonViewProps) {
-  const open = useMemo(() => openAtFirst(node), [node]);
+  const open = useMemo(() => initiallyOpen(node), [node]);
   return <Node node={node} text={text} open={open} />;
 }
 
 /** Chooses the nodes that start expanded, breadth first, within the depth and size limits. */
-function openAtFirst(root: JsonNode): ReadonlySet<JsonNode> {
+function initiallyOpen(root: JsonNode): ReadonlySet<JsonNode> {
   const open = new Set<JsonNode>();
   let level: readonly JsonNode[] = [root];
   let children = 0;
@@ -93,18 +93,18 @@ interface ContainerProps {
   readonly comma: string;
 }
 
-function Container({ node, text, open: openFirst, label, comma }: ContainerProps) {
-  const [open, setOpen] = useState(openFirst.has(node));
+function Container({ node, text, open: initialOpen, label, comma }: ContainerProps) {
+  const [open, setOpen] = useState(initialOpen.has(node));
   const [shown, setShown] = useState(CHILDREN_STEP);
   const children = childrenOf(node);
   const [start, end] = node.kind === 'object' ? ['{', '}'] : ['[', ']'];
-  if (children.length === 0) return <Empty label={label} marks={`${start}${end}${comma}`} />;
+  if (children.length === 0) return <Empty label={label} brackets={`${start}${end}${comma}`} />;
   const hidden = children.length - shown;
   const size = node.kind === 'object' ? text.keys(children.length) : text.items(children.length);
   return (
     <div>
       <div className={styles.line}>
-        <FoldButton open={open} label={open ? text.fold : text.unfold} onToggle={() => setOpen(!open)} />
+        <ToggleButton open={open} label={open ? text.collapse : text.expand} onToggle={() => setOpen(!open)} />
         {label}
         {open ? start : `${start}…${end}${comma}`}
         {!open && <span className={styles.size}> {size}</span>}
@@ -118,7 +118,7 @@ function Container({ node, text, open: openFirst, label, comma }: ContainerProps
                 key={index}
                 node={child.value}
                 text={text}
-                open={openFirst}
+                open={initialOpen}
                 {...(child.key === undefined ? {} : { name: child.key })}
                 last={index === children.length - 1}
               />
@@ -136,11 +136,11 @@ function Container({ node, text, open: openFirst, label, comma }: ContainerProps
   );
 }
 
-function Empty({ label, marks }: { readonly label: ReactNode; readonly marks: string }) {
+function Empty({ label, brackets }: { readonly label: ReactNode; readonly brackets: string }) {
   return (
     <div className={styles.line}>
       {label}
-      {marks}
+      {brackets}
     </div>
   );
 }
@@ -155,13 +155,13 @@ function childrenOf(node: JsonContainer): readonly { readonly key?: string; read
     : node.items.map((value) => ({ value }));
 }
 
-function FoldButton({ open, label, onToggle }: { open: boolean; label: string; onToggle: () => void }) {
+function ToggleButton({ open, label, onToggle }: { open: boolean; label: string; onToggle: () => void }) {
   return (
     <button
       type="button"
       aria-expanded={open}
       aria-label={label}
-      className={classNames(styles.fold, !open && styles.folded)}
+      className={classNames(styles.chevron, !open && styles.collapsed)}
       onClick={onToggle}
     >
       <Icon name="down" size={10} />

@@ -8,8 +8,8 @@ import { PayloadView } from './payload-view.js';
 afterEach(cleanup);
 
 function show(payload: Partial<PayloadText>) {
-  const whole: PayloadText = { encoding: 'text', text: '', bytes: 0, truncated: false, ...payload };
-  render(<PayloadView title="Payload" size="" payload={whole} text={jobText.payloadView} />);
+  const complete: PayloadText = { encoding: 'text', text: '', bytes: 0, truncated: false, ...payload };
+  render(<PayloadView title="Payload" size="" payload={complete} text={jobText.payloadView} />);
   return screen.getByRole('region', { name: 'Payload' });
 }
 

@@ -26,11 +26,11 @@ interface PayloadViewProps {
   readonly payload: PayloadText;
   readonly text: PayloadViewText;
   /** The URL from which the complete payload can be downloaded. */
-  readonly wholeAt?: string | undefined;
+  readonly downloadUrl?: string | undefined;
 }
 
 /** Shows a payload or result as a JSON tree if possible, and otherwise as raw text. */
-export function PayloadView({ title, size, payload, text, wholeAt }: PayloadViewProps) {
+export function PayloadView({ title, size, payload, text, downloadUrl }: PayloadViewProps) {
   const [raw, setRaw] = useState(false);
   const tree = useMemo(
     () => (payload.encoding === 'text' && !payload.truncated ? readJson(payload.text) : undefined),
@@ -44,12 +44,12 @@ export function PayloadView({ title, size, payload, text, wholeAt }: PayloadView
         </h3>
         <div className={styles.tools}>
           {tree !== undefined && (
-            <Button look="quiet" size="small" onClick={() => setRaw(!raw)}>
+            <Button variant="quiet" size="small" onClick={() => setRaw(!raw)}>
               {raw ? text.asTree : text.asSent}
             </Button>
           )}
-          {wholeAt !== undefined && (
-            <a className={styles.download} href={wholeAt} download>
+          {downloadUrl !== undefined && (
+            <a className={styles.download} href={downloadUrl} download>
               {text.download}
             </a>
           )}

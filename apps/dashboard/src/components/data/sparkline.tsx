@@ -19,7 +19,7 @@ interface SparklineProps {
 /** A small line chart. All series share a scale that starts at zero. */
 export function Sparkline({ series, width, height, slots, label }: SparklineProps) {
   const top = Math.max(1, ...series.flatMap((line) => line.values));
-  const places = Math.max(2, slots ?? 0, ...series.map((line) => line.values.length));
+  const slotCount = Math.max(2, slots ?? 0, ...series.map((line) => line.values.length));
   return (
     <svg
       role="img"
@@ -35,14 +35,14 @@ export function Sparkline({ series, width, height, slots, label }: SparklineProp
         <polyline
           key={line.tone}
           className={classNames(styles.line, styles[line.tone])}
-          points={points(line.values, places, top, width, height)}
+          points={points(line.values, slotCount, top, width, height)}
         />
       ))}
       {/* A dot on the latest value. Without it, a series of one or two points is barely visible. */}
       {series
         .filter(({ values }) => slots !== undefined || values.length === 1)
         .map((line) => {
-          const now = points(line.values.slice(-1), places, top, width, height);
+          const now = points(line.values.slice(-1), slotCount, top, width, height);
           return (
             <polyline key={line.tone} className={classNames(styles.end, styles[line.tone])} points={`${now} ${now}`} />
           );
@@ -51,11 +51,11 @@ export function Sparkline({ series, width, height, slots, label }: SparklineProp
   );
 }
 
-function points(values: readonly number[], places: number, top: number, width: number, height: number): string {
-  const from = places - values.length;
+function points(values: readonly number[], slotCount: number, top: number, width: number, height: number): string {
+  const from = slotCount - values.length;
   return values
     .map((value, index) => {
-      const x = ((from + index) / (places - 1)) * (width - 2) + 1;
+      const x = ((from + index) / (slotCount - 1)) * (width - 2) + 1;
       const y = height - 1.5 - (value / top) * (height - 3);
       return `${x.toFixed(1)},${y.toFixed(1)}`;
     })

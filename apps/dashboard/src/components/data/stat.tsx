@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { classNames } from '../class-names.js';
 import styles from './stat.module.css';
 
-interface FigureProps {
+interface StatProps {
   readonly label: string;
   readonly value: ReactNode;
   readonly note?: ReactNode;
@@ -11,9 +11,9 @@ interface FigureProps {
 }
 
 /** A labelled number with an optional sparkline. Must be a child of `StatGroup`. */
-export function Figure({ label, value, note, chart, tone }: FigureProps) {
+export function Stat({ label, value, note, chart, tone }: StatProps) {
   return (
-    <div className={styles.figure}>
+    <div className={styles.stat}>
       <dt className={styles.label}>{label}</dt>
       <dd className={styles.body}>
         <span className={classNames(styles.value, tone && styles[tone])}>{value}</span>
@@ -24,13 +24,13 @@ export function Figure({ label, value, note, chart, tone }: FigureProps) {
   );
 }
 
-interface FiguresProps {
+interface StatGroupProps {
   readonly children: ReactNode;
   /** The number of columns in wide windows. Narrow windows always have two. */
   readonly columns: 'three' | 'four' | 'five';
   readonly dimmed: boolean;
 }
 
-export function Figures({ children, columns, dimmed }: FiguresProps) {
-  return <dl className={classNames(styles.figures, styles[columns], dimmed && styles.dimmed)}>{children}</dl>;
+export function StatGroup({ children, columns, dimmed }: StatGroupProps) {
+  return <dl className={classNames(styles.stats, styles[columns], dimmed && styles.dimmed)}>{children}</dl>;
 }

@@ -5,9 +5,9 @@ import { Icon } from '../icon.js';
 import styles from './state-badge.module.css';
 
 /** A job state, plus `retrying` for a scheduled job that has already been attempted. */
-export type ShownState = JobState | 'retrying';
+export type DisplayState = JobState | 'retrying';
 
-export function shownState(job: { readonly state: JobState; readonly attempts: number }): ShownState {
+export function displayState(job: { readonly state: JobState; readonly attempts: number }): DisplayState {
   return job.state === 'scheduled' && job.attempts > 0 ? 'retrying' : job.state;
 }
 
@@ -15,7 +15,7 @@ export function shownState(job: { readonly state: JobState; readonly attempts: n
  * Shows the state by icon, text and colour, so it does not depend on colour alone. All badges are filled, so they
  * align.
  */
-export function StateBadge({ state }: { readonly state: ShownState }) {
+export function StateBadge({ state }: { readonly state: DisplayState }) {
   return (
     <span className={classNames(styles.badge, styles[state])}>
       <Icon name={state} size={13} />

@@ -10,7 +10,7 @@ export interface Toast {
   readonly text: string;
   readonly detail?: string;
   /** An optional button, such as Undo. */
-  readonly act?: { readonly label: string; readonly run: () => void };
+  readonly action?: { readonly label: string; readonly run: () => void };
 }
 
 const SHOWN_MAX = 3;
@@ -76,22 +76,22 @@ function ToastCard({ toast, dismissLabel }: { readonly toast: Toast; readonly di
         <p>{toast.text}</p>
         {toast.detail !== undefined && <p className={styles.detail}>{toast.detail}</p>}
       </div>
-      {toast.act !== undefined && <ToastAct id={toast.id} act={toast.act} />}
-      <Button look="quiet" size="small" square aria-label={dismissLabel} onClick={() => dismiss(toast.id)}>
+      {toast.action !== undefined && <ToastAction id={toast.id} action={toast.action} />}
+      <Button variant="quiet" size="small" square aria-label={dismissLabel} onClick={() => dismiss(toast.id)}>
         <Icon name="close" />
       </Button>
     </div>
   );
 }
 
-function ToastAct({ id, act }: { readonly id: number; readonly act: NonNullable<Toast['act']> }) {
+function ToastAction({ id, action }: { readonly id: number; readonly action: NonNullable<Toast['action']> }) {
   const run = () => {
     dismiss(id);
-    act.run();
+    action.run();
   };
   return (
     <Button size="small" onClick={run}>
-      {act.label}
+      {action.label}
     </Button>
   );
 }

@@ -19,7 +19,7 @@ interface DialogProps {
  * locks scrolling by injecting a style sheet, which the Content Security Policy forbids.
  */
 export function Dialog({ open, title, closeLabel, onClose, children, wide = false }: DialogProps) {
-  const giveFocusBack = useOpener(open);
+  const restoreFocus = useRestoreFocus(open);
   return (
     <Radix.Root open={open} onOpenChange={(next) => !next && onClose()}>
       <Radix.Portal>
@@ -27,12 +27,12 @@ export function Dialog({ open, title, closeLabel, onClose, children, wide = fals
         <Radix.Content
           className={classNames(styles.content, wide && styles.wide)}
           aria-describedby={undefined}
-          onCloseAutoFocus={giveFocusBack}
+          onCloseAutoFocus={restoreFocus}
         >
           <header className={styles.header}>
             <Radix.Title className={styles.title}>{title}</Radix.Title>
             <Radix.Close asChild>
-              <Button look="quiet" size="small" square aria-label={closeLabel}>
+              <Button variant="quiet" size="small" square aria-label={closeLabel}>
                 <Icon name="close" />
               </Button>
             </Radix.Close>
@@ -48,7 +48,7 @@ export function Dialog({ open, title, closeLabel, onClose, children, wide = fals
  * Returns an `onCloseAutoFocus` handler that refocuses the element that had focus when the dialog opened, or `<main>`
  * if that element is gone. Dialogs also open from shortcuts, so there is not always a trigger button.
  */
-export function useOpener(open: boolean): (event: Event) => void {
+export function useRestoreFocus(open: boolean): (event: Event) => void {
   const wasOpen = useRef(false);
   const opener = useRef<Element>(null);
   if (open && !wasOpen.current) opener.current = document.activeElement;

@@ -3,7 +3,7 @@ import { Button } from '../controls/button.js';
 import { Icon } from '../icon.js';
 import styles from './popover-button.module.css';
 
-interface PanelButtonProps {
+interface PopoverButtonProps {
   readonly label: string;
   /** The accessible name of the popover. */
   readonly title: string;
@@ -11,16 +11,16 @@ interface PanelButtonProps {
 }
 
 /** A button that opens a popover. Escape, a click outside or moving focus away closes it. */
-export function PanelButton({ label, title, children }: PanelButtonProps) {
+export function PopoverButton({ label, title, children }: PopoverButtonProps) {
   const [open, setOpen] = useState(false);
-  const frame = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const button = useRef<HTMLButtonElement>(null);
   const panelId = useId();
   const close = () => {
     setOpen(false);
     button.current?.focus();
   };
-  usePressElsewhere(frame.current, open, () => setOpen(false));
+  useOutsideClick(container.current, open, () => setOpen(false));
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Escape' || !open) return;
     // Keeps the Escape shortcut from also closing the job panel or clearing the selection.
@@ -28,14 +28,14 @@ export function PanelButton({ label, title, children }: PanelButtonProps) {
     close();
   };
   const onBlur = ({ relatedTarget }: FocusEvent) => {
-    if (relatedTarget !== null && frame.current?.contains(relatedTarget) === false) setOpen(false);
+    if (relatedTarget !== null && container.current?.contains(relatedTarget) === false) setOpen(false);
   };
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: handles events that bubble from its children.
-    <div ref={frame} className={styles.frame} onKeyDown={onKeyDown} onBlur={onBlur}>
+    <div ref={container} className={styles.frame} onKeyDown={onKeyDown} onBlur={onBlur}>
       <Button
         ref={button}
-        look="quiet"
+        variant="quiet"
         size="small"
         aria-expanded={open}
         aria-controls={open ? panelId : undefined}
@@ -54,13 +54,13 @@ export function PanelButton({ label, title, children }: PanelButtonProps) {
 }
 
 /** Clicking an element that cannot take focus gives `onBlur` no target, so outside clicks need their own listener. */
-function usePressElsewhere(frame: HTMLElement | null, open: boolean, onPress: () => void): void {
+function useOutsideClick(container: HTMLElement | null, open: boolean, onPress: () => void): void {
   useEffect(() => {
     if (!open) return undefined;
-    const hear = ({ target }: PointerEvent) => {
-      if (target instanceof Node && frame?.contains(target) === false) onPress();
+    const onPointerDown = ({ target }: PointerEvent) => {
+      if (target instanceof Node && container?.contains(target) === false) onPress();
     };
-    document.addEventListener('pointerdown', hear);
-    return () => document.removeEventListener('pointerdown', hear);
+    document.addEventListener('pointerdown', onPointerDown);
+    return () => document.removeEventListener('pointerdown', onPointerDown);
   });
 }

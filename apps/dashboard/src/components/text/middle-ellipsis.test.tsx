@@ -1,9 +1,9 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
-import { EndText } from './middle-ellipsis.js';
+import { MiddleEllipsis } from './middle-ellipsis.js';
 
 function textsOf(text: string): string {
-  return renderToStaticMarkup(<EndText text={text} />).replace(/<[^>]+>/g, '|');
+  return renderToStaticMarkup(<MiddleEllipsis text={text} />).replace(/<[^>]+>/g, '|');
 }
 
 it('renders the end of a long name separately, so that it is never truncated', () => {

@@ -1,14 +1,14 @@
 import { ApiProblem } from '../../api/problem.js';
-import { actText } from './action-text.js';
+import { actionText } from './action-text.js';
 
-interface FailedAct {
+interface ActionFailure {
   readonly title: string;
   /** What the user should do if the outcome is unknown. Absent if the action definitely failed. */
-  readonly next?: string;
+  readonly advice?: string;
 }
 
 /** Describes a failed action. `idempotent` means that resubmitting cannot apply it twice. */
-export function failedAct(error: unknown, repeatable = false): FailedAct {
-  if (!(error instanceof ApiProblem) || !error.undecided) return { title: actText.notApplied };
-  return { title: actText.undecided, next: repeatable ? actText.tryAgain : actText.lookFirst };
+export function describeFailure(error: unknown, idempotent = false): ActionFailure {
+  if (!(error instanceof ApiProblem) || !error.outcomeUnknown) return { title: actionText.notApplied };
+  return { title: actionText.outcomeUnknown, advice: idempotent ? actionText.tryAgain : actionText.checkActivity };
 }

@@ -3,34 +3,44 @@ import { ApiProblem } from '../../api/problem.js';
 import { Button } from '../../components/controls/button.js';
 import { Banner } from '../../components/feedback/banner.js';
 import { VisibleText } from '../../components/text/visible-text.js';
-import { failedAct } from './action-failure.js';
+import { describeFailure } from './action-failure.js';
 import styles from './action-form.module.css';
-import { actText } from './action-text.js';
+import { actionText } from './action-text.js';
 
 export const REASON_MAX = 500;
 
-interface ActFormProps {
+interface ActionFormProps {
   readonly error: Error | null;
   readonly busy: boolean;
   readonly confirm: string;
   /** Label of the button that closes the dialog without acting. */
   readonly dismiss?: string | undefined;
   /** If set, disables the confirm button and explains why. */
-  readonly unavailable?: string | undefined;
+  readonly disabledReason?: string | undefined;
   readonly danger?: boolean;
   /** Whether the server deduplicates the request, so that resubmitting is safe. */
-  readonly repeatable?: boolean;
+  readonly idempotent?: boolean;
   readonly onSubmit: () => void;
   readonly onClose: () => void;
   readonly children: ReactNode;
 }
 
 /** The form in every action dialog: an error banner, the fields and two buttons. Ctrl+Enter or ⌘+Enter submits it. */
-export function ActForm(props: ActFormProps) {
-  const { error, busy, confirm, unavailable, danger = false, repeatable = false, onSubmit, onClose, children } = props;
-  const { dismiss = actText.back } = props;
+export function ActionForm(props: ActionFormProps) {
+  const {
+    error,
+    busy,
+    confirm,
+    disabledReason,
+    danger = false,
+    idempotent = false,
+    onSubmit,
+    onClose,
+    children,
+  } = props;
+  const { dismiss = actionText.back } = props;
   const noteId = useId();
-  const submit = () => !busy && unavailable === undefined && onSubmit();
+  const submit = () => !busy && disabledReason === undefined && onSubmit();
   return (
     <form
       onSubmit={(event: FormEvent) => {
@@ -39,22 +49,22 @@ export function ActForm(props: ActFormProps) {
       }}
       onKeyDown={(event) => isSubmitChord(event) && submit()}
     >
-      {error !== null && <NotApplied error={error} repeatable={repeatable} />}
+      {error !== null && <FailureBanner error={error} idempotent={idempotent} />}
       {children}
-      <footer className={styles.acts}>
-        {unavailable !== undefined && (
+      <footer className={styles.actions}>
+        {disabledReason !== undefined && (
           <span id={noteId} className={styles.unavailable}>
-            {unavailable}
+            {disabledReason}
           </span>
         )}
         <Button onClick={onClose}>{dismiss}</Button>
         <Button
           type="submit"
-          look={danger ? 'danger' : 'primary'}
-          aria-disabled={busy || unavailable !== undefined}
-          aria-describedby={unavailable === undefined ? undefined : noteId}
+          variant={danger ? 'danger' : 'primary'}
+          aria-disabled={busy || disabledReason !== undefined}
+          aria-describedby={disabledReason === undefined ? undefined : noteId}
         >
-          {busy ? actText.busy : confirm}
+          {busy ? actionText.busy : confirm}
         </Button>
       </footer>
     </form>
@@ -63,32 +73,32 @@ export function ActForm(props: ActFormProps) {
 
 interface ReasonFieldProps {
   readonly reason: string;
-  readonly needed?: boolean;
+  readonly required?: boolean;
   /** Default: true. Pass `false` if another field should get focus first. */
-  readonly isFirst?: boolean;
+  readonly autoFocus?: boolean;
   readonly onReason: (reason: string) => void;
 }
 
-export function ReasonField({ reason, needed = false, isFirst = true, onReason }: ReasonFieldProps) {
+export function ReasonField({ reason, required = false, autoFocus = true, onReason }: ReasonFieldProps) {
   return (
     <label className={styles.field}>
-      <span>{needed ? actText.reasonNeeded : actText.reason}</span>
+      <span>{required ? actionText.reasonRequired : actionText.reason}</span>
       <input
         // biome-ignore lint/a11y/noAutofocus: used only in dialogs, which need an initial focus.
-        autoFocus={isFirst}
-        required={needed}
+        autoFocus={autoFocus}
+        required={required}
         maxLength={REASON_MAX}
         value={reason}
         autoComplete="off"
-        placeholder={actText.reasonPlaceholder}
+        placeholder={actionText.reasonPlaceholder}
         onChange={(event) => onReason(event.target.value)}
       />
     </label>
   );
 }
 
-function NotApplied({ error, repeatable }: { readonly error: Error; readonly repeatable: boolean }) {
-  const { title, next } = failedAct(error, repeatable);
+function FailureBanner({ error, idempotent }: { readonly error: Error; readonly idempotent: boolean }) {
+  const { title, advice: next } = describeFailure(error, idempotent);
   return (
     <Banner tone="danger" title={title}>
       <VisibleText text={error.message} lines /> {next}

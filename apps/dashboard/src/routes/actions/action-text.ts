@@ -1,10 +1,10 @@
 import type { AdminRole, BulkAction } from '@holdfast/contract';
-import type { JobActKind } from '../../api/actions.js';
+import type { JobActionKind } from '../../api/actions.js';
 import { formatNoun } from '../../format/number.js';
 
-type Act = BulkAction['kind'];
+type ActionKind = BulkAction['kind'];
 
-interface ActWords {
+interface ActionLabels {
   /** The button label. */
   readonly verb: string;
   /** The label while the action is in progress. */
@@ -14,30 +14,30 @@ interface ActWords {
   /** Completes "3 can …". */
   readonly can: string;
   /** The effect, as explained in the confirmation dialog. */
-  readonly meaning: string;
+  readonly description: string;
 }
 
-export const actWords: Readonly<Record<Act, ActWords>> = {
+export const actionLabels: Readonly<Record<ActionKind, ActionLabels>> = {
   redrive: {
     verb: 'Retry',
     doing: 'Retrying',
     done: 'retried',
     can: 'be retried',
-    meaning: 'Dead jobs become ready again and their attempt count restarts at 0. Their history is kept.',
+    description: 'Dead jobs become ready again and their attempt count restarts at 0. Their history is kept.',
   },
   runNow: {
     verb: 'Run now',
     doing: 'Promoting',
     done: 'made ready',
     can: 'run now',
-    meaning: 'Scheduled jobs become ready immediately, including those waiting for a retry.',
+    description: 'Scheduled jobs become ready immediately, including those waiting for a retry.',
   },
   cancel: {
     verb: 'Cancel',
     doing: 'Cancelling',
     done: 'cancelled',
     can: 'be cancelled',
-    meaning:
+    description:
       'Cancelled jobs do not run again. Running handlers are signalled to stop, and their results are discarded.',
   },
   remove: {
@@ -45,61 +45,61 @@ export const actWords: Readonly<Record<Act, ActWords>> = {
     doing: 'Deleting',
     done: 'deleted',
     can: 'be deleted',
-    meaning: 'The jobs are permanently deleted, with their payloads and history.',
+    description: 'The jobs are permanently deleted, with their payloads and history.',
   },
   drain: {
     verb: 'Drain',
     doing: 'Draining',
     done: 'cancelled',
     can: 'be cancelled',
-    meaning: 'All ready and scheduled jobs in the queue are cancelled. Running jobs continue.',
+    description: 'All ready and scheduled jobs in the queue are cancelled. Running jobs continue.',
   },
   transfer: {
     verb: 'Move',
     doing: 'Moving',
     done: 'moved to another queue',
     can: 'be moved',
-    meaning: 'Scheduled and ready jobs move to another queue and keep their order. Their dedupe keys are released.',
+    description: 'Scheduled and ready jobs move to another queue and keep their order. Their dedupe keys are released.',
   },
   reprioritise: {
     verb: 'Change priority',
     doing: 'Changing the priority of',
     done: 'reprioritised',
     can: 'be reprioritised',
-    meaning: 'Jobs with a lower number run first. 0 is the highest priority.',
+    description: 'Jobs with a lower number run first. 0 is the highest priority.',
   },
 };
 
-export const actText = {
+export const actionText = {
   close: 'Close',
   back: 'Go back',
   keepJob: 'Keep job',
   reason: 'Reason (optional)',
-  reasonNeeded: 'Reason',
+  reasonRequired: 'Reason',
   reasonPlaceholder: 'Saved in the audit trail',
   priority: 'Priority (0 is highest)',
   toQueue: 'Destination queue',
-  queueFirst: 'Choose a destination queue.',
+  queueRequired: 'Choose a destination queue.',
   sameQueue: 'The job is already in that queue.',
   newQueue: 'This queue does not exist yet and will be created.',
   notApplied: 'The action failed',
-  undecided: 'The outcome is unknown',
-  lookFirst: 'Check Activity before you try again: it lists every action and its outcome.',
+  outcomeUnknown: 'The outcome is unknown',
+  checkActivity: 'Check Activity before you try again: it lists every action and its outcome.',
   tryAgain: 'It is safe to try again in this dialog: the action is applied only once.',
   roleUnknown: 'Your permissions have not loaded yet.',
   readOnly: 'This dashboard is read-only. See the banner above.',
   needsRole: (needed: AdminRole, role: AdminRole) => `Requires the ${needed} role. Your role is ${role}.`,
-  oneJob: {
+  jobTitle: {
     redrive: 'Retry this job',
     runNow: 'Run this job now',
     cancel: 'Cancel this job',
     remove: 'Delete this job',
     reprioritise: 'Change the priority of this job',
     transfer: 'Move this job to another queue',
-  } satisfies Record<JobActKind, string>,
+  } satisfies Record<JobActionKind, string>,
   /** A button labelled only "Cancel" would read as closing the dialog. */
-  oneVerb: (act: JobActKind) => (act === 'cancel' ? 'Cancel job' : actWords[act].verb),
-  oneMeaning: {
+  jobVerb: (action: JobActionKind) => (action === 'cancel' ? 'Cancel job' : actionLabels[action].verb),
+  jobDescription: {
     redrive: 'The job becomes ready again and its attempt count restarts at 0. Its history is kept.',
     runNow: 'The job skips its remaining delay and becomes ready immediately.',
     cancel:
@@ -107,12 +107,12 @@ export const actText = {
     remove: 'The job is permanently deleted, with its payload and history.',
     reprioritise: 'Jobs with a lower number run first.',
     transfer: 'The job keeps its priority and age in the new queue. Its dedupe key is released.',
-  } satisfies Record<JobActKind, string>,
-  doneOne: (act: JobActKind) => `1 job ${actWords[act].done}`,
+  } satisfies Record<JobActionKind, string>,
+  jobDone: (action: JobActionKind) => `1 job ${actionLabels[action].done}`,
   busy: 'Working…',
-  editShort: 'Clone',
+  cloneButton: 'Clone',
   cloneTitle: 'Clone this job',
-  cloneMeaning:
+  cloneDescription:
     'Enqueues a new job with the payload below, linked to this one. Attempts start at 0. The original is unchanged.',
   payload: 'Payload',
   notJson: (problem: string) => `Invalid JSON: ${problem}`,
@@ -122,9 +122,9 @@ export const actText = {
   clone: 'Enqueue the copy',
   cloned: (id: string) => `Enqueued as job ${id}`,
   pauseTitle: (queue: string) => `Pause ${queue}`,
-  pauseMeaning: 'Workers stop claiming jobs from this queue. Running jobs continue.',
+  pauseDescription: 'Workers stop claiming jobs from this queue. Running jobs continue.',
   pauseFor: 'Duration',
-  pauseSpans: [
+  pauseDurations: [
     ['', 'Until resumed'],
     ['900000', '15 minutes'],
     ['3600000', '1 hour'],

@@ -4,10 +4,10 @@ import { useClone } from '../../api/actions.js';
 import { newRequestId } from '../../api/request-id.js';
 import { showToast } from '../../components/feedback/toasts.js';
 import { Dialog } from '../../components/overlays/dialog.js';
-import { ActForm, ReasonField } from './action-form.js';
+import { ActionForm, ReasonField } from './action-form.js';
 import styles from './action-form.module.css';
-import { actText } from './action-text.js';
-import { useAnsweredAct } from './use-submit-action.js';
+import { actionText } from './action-text.js';
+import { useSubmitAction } from './use-submit-action.js';
 
 export interface CloneRequest {
   readonly kind: 'clone';
@@ -32,10 +32,10 @@ export function CloneDialog({ request: { job, onDone }, onClose }: CloneDialogPr
   const clone = useClone();
   const changed = text !== job.payload.text;
   const problem = changed ? jsonProblem(text) : undefined;
-  const send = useAnsweredAct({
+  const send = useSubmitAction({
     send: clone.mutateAsync,
-    told: ({ id }) => showToast({ tone: 'done', text: actText.cloned(id) }),
-    closed: ({ id }) => {
+    onSuccess: ({ id }) => showToast({ tone: 'done', text: actionText.cloned(id) }),
+    onSuccessIfMounted: ({ id }) => {
       onDone?.(id);
       onClose();
     },
@@ -48,21 +48,21 @@ export function CloneDialog({ request: { job, onDone }, onClose }: CloneDialogPr
       ...(reason.trim() === '' ? {} : { reason: reason.trim() }),
     });
   return (
-    <Dialog open wide title={actText.cloneTitle} closeLabel={actText.close} onClose={onClose}>
-      <ActForm
+    <Dialog open wide title={actionText.cloneTitle} closeLabel={actionText.close} onClose={onClose}>
+      <ActionForm
         error={clone.error}
         busy={clone.isPending}
-        confirm={actText.clone}
-        repeatable
-        unavailable={problem === undefined ? undefined : actText.notJson(problem)}
+        confirm={actionText.clone}
+        idempotent
+        disabledReason={problem === undefined ? undefined : actionText.notJson(problem)}
         onSubmit={submit}
         onClose={onClose}
       >
-        <p className={styles.what}>{actText.cloneMeaning}</p>
+        <p className={styles.description}>{actionText.cloneDescription}</p>
         {isEditable(job) ? (
           <>
             <label className={styles.field}>
-              <span>{actText.payload}</span>
+              <span>{actionText.payload}</span>
               <textarea
                 spellCheck={false}
                 value={text}
@@ -71,14 +71,14 @@ export function CloneDialog({ request: { job, onDone }, onClose }: CloneDialogPr
               />
             </label>
             <p className={styles.hint} role="status">
-              {changed ? actText.changed(linesOf(job.payload.text), linesOf(text)) : actText.unchanged}
+              {changed ? actionText.changed(linesOf(job.payload.text), linesOf(text)) : actionText.unchanged}
             </p>
           </>
         ) : (
-          <p className={styles.what}>{actText.truncated}</p>
+          <p className={styles.description}>{actionText.truncated}</p>
         )}
         <ReasonField reason={reason} onReason={setReason} />
-      </ActForm>
+      </ActionForm>
     </Dialog>
   );
 }

@@ -1,40 +1,40 @@
 import type { JobRow } from '@holdfast/contract';
 import { useState } from 'react';
-import { type JobActKind, useJobAct } from '../../api/actions.js';
-import { StateBadge, shownState } from '../../components/data/state-badge.js';
+import { type JobActionKind, useJobAction } from '../../api/actions.js';
+import { displayState, StateBadge } from '../../components/data/state-badge.js';
 import { showToast } from '../../components/feedback/toasts.js';
 import { Dialog } from '../../components/overlays/dialog.js';
 import { VisibleText } from '../../components/text/visible-text.js';
-import { ActForm, ReasonField } from './action-form.js';
+import { ActionForm, ReasonField } from './action-form.js';
 import styles from './action-form.module.css';
-import { actText } from './action-text.js';
+import { actionText } from './action-text.js';
 import { isPriority, PriorityField } from './priority-field.js';
 import { QueueField } from './queue-field.js';
-import { useAnsweredAct } from './use-submit-action.js';
+import { useSubmitAction } from './use-submit-action.js';
 
-export interface JobActRequest {
+export interface JobActionRequest {
   readonly kind: 'job';
-  readonly act: JobActKind;
+  readonly action: JobActionKind;
   readonly job: Pick<JobRow, 'id' | 'name' | 'queue' | 'state' | 'attempts' | 'priority'>;
   readonly onDone?: () => void;
 }
 
-interface JobActDialogProps {
-  readonly request: JobActRequest;
+interface JobActionDialogProps {
+  readonly request: JobActionRequest;
   readonly onClose: () => void;
 }
 
 /** Confirms an action on one job and asks for a reason to record in the job's history. */
-export function JobActDialog({ request, onClose }: JobActDialogProps) {
-  const { act, job, onDone } = request;
+export function JobActionDialog({ request, onClose }: JobActionDialogProps) {
+  const { action, job, onDone } = request;
   const [reason, setReason] = useState('');
   const [priority, setPriority] = useState(String(job.priority));
   const [queue, setQueue] = useState('');
-  const apply = useJobAct();
-  const send = useAnsweredAct({
+  const apply = useJobAction();
+  const send = useSubmitAction({
     send: apply.mutateAsync,
-    told: () => showToast({ tone: 'done', text: actText.doneOne(act) }),
-    closed: () => {
+    onSuccess: () => showToast({ tone: 'done', text: actionText.jobDone(action) }),
+    onSuccessIfMounted: () => {
       onDone?.();
       onClose();
     },
@@ -42,41 +42,45 @@ export function JobActDialog({ request, onClose }: JobActDialogProps) {
   const submit = () =>
     send({
       id: job.id,
-      act,
+      action,
       ...(reason.trim() === '' ? {} : { reason: reason.trim() }),
-      ...(act === 'reprioritise' ? { priority: Number(priority) } : {}),
-      ...(act === 'transfer' ? { queue } : {}),
+      ...(action === 'reprioritise' ? { priority: Number(priority) } : {}),
+      ...(action === 'transfer' ? { queue } : {}),
     });
   return (
-    <Dialog open title={actText.oneJob[act]} closeLabel={actText.close} onClose={onClose}>
-      <ActForm
+    <Dialog open title={actionText.jobTitle[action]} closeLabel={actionText.close} onClose={onClose}>
+      <ActionForm
         error={apply.error}
         busy={apply.isPending}
-        confirm={actText.oneVerb(act)}
-        dismiss={act === 'cancel' ? actText.keepJob : undefined}
-        danger={act === 'remove' || act === 'cancel'}
-        unavailable={lackOf(request, priority, queue)}
+        confirm={actionText.jobVerb(action)}
+        dismiss={action === 'cancel' ? actionText.keepJob : undefined}
+        danger={action === 'remove' || action === 'cancel'}
+        disabledReason={validationError(request, priority, queue)}
         onSubmit={submit}
         onClose={onClose}
       >
-        <p className={styles.what}>{actText.oneMeaning[act]}</p>
+        <p className={styles.description}>{actionText.jobDescription[action]}</p>
         <p className={styles.scope}>
-          <StateBadge state={shownState(job)} /> <strong>{<VisibleText text={job.name} />}</strong>{' '}
+          <StateBadge state={displayState(job)} /> <strong>{<VisibleText text={job.name} />}</strong>{' '}
           <code>
             <VisibleText text={job.id} />
           </code>
         </p>
-        {act === 'reprioritise' && <PriorityField priority={priority} onPriority={setPriority} />}
-        {act === 'transfer' && <QueueField queue={queue} onQueue={setQueue} />}
-        <ReasonField reason={reason} isFirst={act !== 'reprioritise' && act !== 'transfer'} onReason={setReason} />
-      </ActForm>
+        {action === 'reprioritise' && <PriorityField priority={priority} onPriority={setPriority} />}
+        {action === 'transfer' && <QueueField queue={queue} onQueue={setQueue} />}
+        <ReasonField
+          reason={reason}
+          autoFocus={action !== 'reprioritise' && action !== 'transfer'}
+          onReason={setReason}
+        />
+      </ActionForm>
     </Dialog>
   );
 }
 
 /** Explains why the form cannot be submitted yet, or returns `undefined` if it can. */
-function lackOf({ act, job }: JobActRequest, priority: string, queue: string): string | undefined {
-  if (act === 'reprioritise') return isPriority(priority) ? undefined : actText.priority;
-  if (act !== 'transfer') return undefined;
-  return queue === '' ? actText.queueFirst : queue === job.queue ? actText.sameQueue : undefined;
+function validationError({ action, job }: JobActionRequest, priority: string, queue: string): string | undefined {
+  if (action === 'reprioritise') return isPriority(priority) ? undefined : actionText.priority;
+  if (action !== 'transfer') return undefined;
+  return queue === '' ? actionText.queueRequired : queue === job.queue ? actionText.sameQueue : undefined;
 }

@@ -3,11 +3,11 @@ import { usePauseQueue } from '../../api/actions.js';
 import { showToast } from '../../components/feedback/toasts.js';
 import { Dialog } from '../../components/overlays/dialog.js';
 import { visibleText } from '../../format/untrusted-text.js';
-import { ActForm, ReasonField } from './action-form.js';
+import { ActionForm, ReasonField } from './action-form.js';
 import styles from './action-form.module.css';
-import { actText } from './action-text.js';
-import { useResumeNow } from './use-resume.js';
-import { useAnsweredAct } from './use-submit-action.js';
+import { actionText } from './action-text.js';
+import { useResume } from './use-resume.js';
+import { useSubmitAction } from './use-submit-action.js';
 
 export interface PauseRequest {
   readonly kind: 'pause';
@@ -24,15 +24,15 @@ export function PauseDialog({ request: { queue }, onClose }: PauseDialogProps) {
   const [reason, setReason] = useState('');
   const [forMs, setForMs] = useState('');
   const pause = usePauseQueue();
-  const resume = useResumeNow();
+  const resume = useResume();
   const name = visibleText(queue);
-  const send = useAnsweredAct({
+  const send = useSubmitAction({
     send: pause.mutateAsync,
-    told: () => {
-      const undo = { label: actText.undo, run: () => resume(queue) };
-      showToast({ tone: 'done', text: actText.paused(name), act: undo });
+    onSuccess: () => {
+      const undo = { label: actionText.undo, run: () => resume(queue) };
+      showToast({ tone: 'done', text: actionText.paused(name), action: undo });
     },
-    closed: onClose,
+    onSuccessIfMounted: onClose,
   });
   const submit = () =>
     send({
@@ -41,13 +41,19 @@ export function PauseDialog({ request: { queue }, onClose }: PauseDialogProps) {
       ...(reason.trim() === '' ? {} : { reason: reason.trim() }),
     });
   return (
-    <Dialog open title={actText.pauseTitle(name)} closeLabel={actText.close} onClose={onClose}>
-      <ActForm error={pause.error} busy={pause.isPending} confirm={actText.pause} onSubmit={submit} onClose={onClose}>
-        <p className={styles.what}>{actText.pauseMeaning}</p>
+    <Dialog open title={actionText.pauseTitle(name)} closeLabel={actionText.close} onClose={onClose}>
+      <ActionForm
+        error={pause.error}
+        busy={pause.isPending}
+        confirm={actionText.pause}
+        onSubmit={submit}
+        onClose={onClose}
+      >
+        <p className={styles.description}>{actionText.pauseDescription}</p>
         <label className={styles.field}>
-          <span>{actText.pauseFor}</span>
+          <span>{actionText.pauseFor}</span>
           <select value={forMs} onChange={(event) => setForMs(event.target.value)}>
-            {actText.pauseSpans.map(([value, label]) => (
+            {actionText.pauseDurations.map(([value, label]) => (
               <option key={value} value={value}>
                 {label}
               </option>
@@ -55,7 +61,7 @@ export function PauseDialog({ request: { queue }, onClose }: PauseDialogProps) {
           </select>
         </label>
         <ReasonField reason={reason} onReason={setReason} />
-      </ActForm>
+      </ActionForm>
     </Dialog>
   );
 }

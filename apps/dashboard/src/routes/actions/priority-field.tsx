@@ -1,5 +1,5 @@
 import styles from './action-form.module.css';
-import { actText } from './action-text.js';
+import { actionText } from './action-text.js';
 
 const PRIORITY_MAX = 4_294_967_295;
 
@@ -11,7 +11,7 @@ interface PriorityFieldProps {
 export function PriorityField({ priority, onPriority }: PriorityFieldProps) {
   return (
     <label className={styles.field}>
-      <span>{actText.priority}</span>
+      <span>{actionText.priority}</span>
       <input
         // biome-ignore lint/a11y/noAutofocus: used only as the main field of a dialog.
         autoFocus

@@ -2,9 +2,9 @@ import { useQuery } from '@tanstack/react-query';
 import { useId } from 'react';
 import { overviewQuery } from '../../api/overview.js';
 import { visibleText } from '../../format/untrusted-text.js';
-import { CALM_REFRESH_MS, useRefresh } from '../../live/refresh.js';
+import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import styles from './action-form.module.css';
-import { actText } from './action-text.js';
+import { actionText } from './action-text.js';
 
 interface QueueFieldProps {
   readonly queue: string;
@@ -13,13 +13,13 @@ interface QueueFieldProps {
 
 /** Offers the queues that there are, and takes any other: a queue begins with its first job. */
 export function QueueField({ queue, onQueue }: QueueFieldProps) {
-  const queues = useQuery(overviewQuery(useRefresh(CALM_REFRESH_MS))).data?.queues ?? [];
+  const queues = useQuery(overviewQuery(useRefresh(SLOW_REFRESH_MS))).data?.queues ?? [];
   const listId = useId();
   const isNew = queue !== '' && !queues.some(({ name }) => name === queue);
   return (
     <>
       <label className={styles.field}>
-        <span>{actText.toQueue}</span>
+        <span>{actionText.toQueue}</span>
         <input
           // biome-ignore lint/a11y/noAutofocus: used only as the main field of a dialog.
           autoFocus
@@ -38,7 +38,7 @@ export function QueueField({ queue, onQueue }: QueueFieldProps) {
         ))}
       </datalist>
       <p role="status" className={styles.hint}>
-        {isNew && actText.newQueue}
+        {isNew && actionText.newQueue}
       </p>
     </>
   );

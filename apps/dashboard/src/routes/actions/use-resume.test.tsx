@@ -2,9 +2,9 @@ import { cleanup, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { useState } from 'react';
 import { afterEach, expect, it, vi } from 'vitest';
-import { answerRequests } from '../../testing/mock-api.js';
+import { mockApi } from '../../testing/mock-api.js';
 import { dismissToasts, renderInPage } from '../../testing/render-in-page.js';
-import { useResumeNow } from './use-resume.js';
+import { useResume } from './use-resume.js';
 
 afterEach(() => {
   dismissToasts();
@@ -14,7 +14,7 @@ afterEach(() => {
 
 /** Mimics the command palette, which unmounts before the chosen command runs. */
 function ClosesAndResumes({ onChosen }: { readonly onChosen: () => void }) {
-  const resume = useResumeNow();
+  const resume = useResume();
   const choose = () => {
     onChosen();
     setTimeout(() => resume('mail'));
@@ -32,7 +32,7 @@ function Page() {
 }
 
 it('reports a failed resume after the calling component has unmounted', async () => {
-  answerRequests({ 'POST queues/resume': () => ({ status: 403, body: { detail: 'Permission denied.' } }) });
+  mockApi({ 'POST queues/resume': () => ({ status: 403, body: { detail: 'Permission denied.' } }) });
   renderInPage(<Page />);
   await userEvent.click(screen.getByRole('button', { name: 'Resume mail' }));
   await screen.findByText('Permission denied.');

@@ -5,7 +5,7 @@ import table from '../../components/data/table.module.css';
 import { EmptyState } from '../../components/feedback/empty-state.js';
 import { Skeleton } from '../../components/feedback/skeleton.js';
 import { PageHeader } from '../../components/page-header.js';
-import { Answered } from '../../errors/query-boundary.js';
+import { QueryBoundary } from '../../errors/query-boundary.js';
 import { FAST_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import styles from './activity.module.css';
 import { activityText } from './activity-text.js';
@@ -14,14 +14,14 @@ import { OperationTable } from './operation-table.js';
 
 /** Bulk operations and the audit trail. */
 export function ActivityPage() {
-  const known = useQuery(metaQuery).data !== undefined;
+  const metaLoaded = useQuery(metaQuery).data !== undefined;
   const bulk = useFeature('bulk');
   const activity = useFeature('activity');
   return (
     <>
       <PageHeader title={activityText.title} />
-      {!known && <Skeleton rows={8} label={activityText.loading} />}
-      {known && !bulk && !activity && (
+      {!metaLoaded && <Skeleton rows={8} label={activityText.loading} />}
+      {metaLoaded && !bulk && !activity && (
         <div className={table.frame}>
           <EmptyState title={activityText.unsupported} />
         </div>
@@ -38,17 +38,17 @@ function Operations() {
     <section className={styles.section}>
       <h2>{activityText.operations}</h2>
       <p className={styles.note}>{activityText.operationsNote}</p>
-      <Answered query={operations} loading={<Skeleton rows={3} label={activityText.loading} />}>
-        {(answer) => (
+      <QueryBoundary query={operations} loading={<Skeleton rows={3} label={activityText.loading} />}>
+        {(response) => (
           <div className={table.frame}>
-            {answer.operations.length === 0 ? (
+            {response.operations.length === 0 ? (
               <EmptyState title={activityText.noOperations}>{activityText.noOperationsNote}</EmptyState>
             ) : (
-              <OperationTable operations={answer.operations} />
+              <OperationTable operations={response.operations} />
             )}
           </div>
         )}
-      </Answered>
+      </QueryBoundary>
     </section>
   );
 }

@@ -2,7 +2,7 @@ import type { ActivityEntry, BulkOperation } from '@holdfast/contract';
 import { formatCount, formatNoun, formatRate } from '../../format/number.js';
 import { formatAge } from '../../format/time.js';
 
-const acts: Readonly<Record<string, string>> = {
+const actionLabels: Readonly<Record<string, string>> = {
   redrive: 'Retry',
   runNow: 'Run now',
   cancel: 'Cancel',
@@ -28,7 +28,7 @@ export const activityText = {
   noOperationsNote: 'When you retry, cancel or delete several jobs at once, the progress appears here.',
   columns: {
     status: 'Status',
-    act: 'Action',
+    action: 'Action',
     target: 'Jobs',
     progress: 'Progress',
     by: 'By',
@@ -36,14 +36,14 @@ export const activityText = {
     controls: 'Controls',
   },
   audit: 'Audit trail',
-  auditColumns: { when: 'When', by: 'By', act: 'Action', target: 'Target', outcome: 'Outcome', reason: 'Reason' },
-  auditKept: ({ ageMs, count }: { readonly ageMs: number; readonly count: number }) =>
+  auditColumns: { when: 'When', by: 'By', action: 'Action', target: 'Target', outcome: 'Outcome', reason: 'Reason' },
+  auditRetention: ({ ageMs, count }: { readonly ageMs: number; readonly count: number }) =>
     `Actions taken through this dashboard and its API. The latest ${formatCount(count)} are kept for ${formatAge(ageMs)}.`,
   noAudit: 'No actions recorded yet',
   noAuditNote:
     'Actions such as pause, retry and cancel appear here with the user and the reason. Changes made by application code are not listed.',
   unsupported: 'This server does not record actions.',
-  act: actText,
+  action: actionLabel,
   ids: (count: number) => formatNoun(count, 'job'),
   queue: (queue: string) => `queue ${queue}`,
   toQueue: (queue: string) => `to ${queue}`,
@@ -68,9 +68,9 @@ export const activityText = {
 } as const;
 
 /** Operations are recorded as `bulk redrive`, and their controls as `bulk pause`. Unknown actions are shown as is. */
-function actText(act: string): string {
-  const [, kind] = /^bulk (.+)$/.exec(act) ?? [];
-  if (kind === undefined) return acts[act] ?? act;
-  const word = acts[kind] ?? kind;
+function actionLabel(action: string): string {
+  const [, kind] = /^bulk (.+)$/.exec(action) ?? [];
+  if (kind === undefined) return actionLabels[action] ?? action;
+  const word = actionLabels[kind] ?? kind;
   return ['pause', 'resume', 'abort'].includes(kind) ? `${word} operation` : `Bulk ${word.toLowerCase()}`;
 }

@@ -8,12 +8,12 @@ import { EmptyState } from '../../components/feedback/empty-state.js';
 import { Skeleton } from '../../components/feedback/skeleton.js';
 import { Age } from '../../components/text/relative-time.js';
 import { VisibleText } from '../../components/text/visible-text.js';
-import { Answered } from '../../errors/query-boundary.js';
+import { QueryBoundary } from '../../errors/query-boundary.js';
 import { visibleText } from '../../format/untrusted-text.js';
-import { CALM_REFRESH_MS, useRefresh } from '../../live/refresh.js';
+import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { filterSummary } from '../bulk/bulk-text.js';
 import { NextButton, PreviousButton } from '../pager.js';
-import { pagesBeside, useCursorPages } from '../pagination.js';
+import { usePagination, withLoadingState } from '../pagination.js';
 import styles from './activity.module.css';
 import { activityText } from './activity-text.js';
 
@@ -21,32 +21,32 @@ const { auditColumns: columns } = activityText;
 
 /** The audit trail: who did what, when and why. Entries cannot be changed through the API. */
 export function Audit() {
-  const here = useCursorPages();
-  const entries = useQuery(activityQuery(here.cursor, useRefresh(CALM_REFRESH_MS)));
-  const pages = pagesBeside(here, entries.isPlaceholderData);
+  const pagination = usePagination();
+  const entries = useQuery(activityQuery(pagination.cursor, useRefresh(SLOW_REFRESH_MS)));
+  const pages = withLoadingState(pagination, entries.isPlaceholderData);
   return (
     <section className={styles.section}>
       <h2>{activityText.audit}</h2>
-      <Answered query={entries} loading={<Skeleton rows={6} label={activityText.loading} />}>
-        {(answer) => (
+      <QueryBoundary query={entries} loading={<Skeleton rows={6} label={activityText.loading} />}>
+        {(response) => (
           <>
-            <p className={styles.note}>{activityText.auditKept(answer.kept)}</p>
+            <p className={styles.note}>{activityText.auditRetention(response.kept)}</p>
             <div className={table.frame}>
-              {answer.entries.length === 0 ? (
+              {response.entries.length === 0 ? (
                 <EmptyState title={activityText.noAudit}>{activityText.noAuditNote}</EmptyState>
               ) : (
-                <AuditTable entries={answer.entries} />
+                <AuditTable entries={response.entries} />
               )}
             </div>
-            {(pages.number !== 1 || answer.next !== undefined) && (
+            {(pages.number !== 1 || response.next !== undefined) && (
               <div className={styles.pager}>
                 <PreviousButton pages={pages} label={activityText.previous} />
-                <NextButton pages={pages} next={answer.next} label={activityText.next} />
+                <NextButton pages={pages} next={response.next} label={activityText.next} />
               </div>
             )}
           </>
         )}
-      </Answered>
+      </QueryBoundary>
     </section>
   );
 }
@@ -62,8 +62,8 @@ function AuditTable({ entries }: { readonly entries: readonly ActivityEntry[] })
           <th scope="col" className={styles.by}>
             {columns.by}
           </th>
-          <th scope="col" className={styles.act}>
-            {columns.act}
+          <th scope="col" className={styles.action}>
+            {columns.action}
           </th>
           <th scope="col">{columns.target}</th>
           <th scope="col" className={styles.outcome}>
@@ -83,7 +83,7 @@ function AuditTable({ entries }: { readonly entries: readonly ActivityEntry[] })
             <td className={styles.by} title={visibleText(activityText.by(entry.actor, entry.role))}>
               <VisibleText text={entry.actor} />
             </td>
-            <td className={styles.act}>{activityText.act(entry.act)}</td>
+            <td className={styles.action}>{activityText.action(entry.act)}</td>
             <td className={styles.target}>
               <EntryTarget target={entry.target} />
             </td>

@@ -1,5 +1,5 @@
 import type { BulkOperation } from '@holdfast/contract';
-import { isOver } from '../../api/bulk.js';
+import { isFinished } from '../../api/bulk.js';
 import { classNames } from '../../components/class-names.js';
 import table from '../../components/data/table.module.css';
 import { ProgressBar } from '../../components/feedback/progress-bar.js';
@@ -7,10 +7,10 @@ import { Icon, type IconName } from '../../components/icon.js';
 import { Age } from '../../components/text/relative-time.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { visibleText } from '../../format/untrusted-text.js';
-import { ActButton } from '../actions/action-button.js';
-import { actWords } from '../actions/action-text.js';
+import { ActionButton } from '../actions/action-button.js';
+import { actionLabels } from '../actions/action-text.js';
 import { bulkText, filterSummary } from '../bulk/bulk-text.js';
-import { useStepOf } from '../bulk/operation-control.js';
+import { useOperationControl } from '../bulk/operation-control.js';
 import styles from './activity.module.css';
 import { activityText } from './activity-text.js';
 
@@ -24,7 +24,7 @@ export function OperationTable({ operations }: { readonly operations: readonly B
           <th scope="col" className={styles.status}>
             {columns.status}
           </th>
-          <th scope="col">{columns.act}</th>
+          <th scope="col">{columns.action}</th>
           <th scope="col" className={styles.progress}>
             {columns.progress}
           </th>
@@ -59,7 +59,7 @@ function OperationRow({ operation }: { readonly operation: BulkOperation }) {
         </span>
       </td>
       <td className={styles.target}>
-        <strong>{actWords[operation.act.kind].verb}</strong> <Target operation={operation} />
+        <strong>{actionLabels[operation.act.kind].verb}</strong> <Target operation={operation} />
         {operation.reason !== undefined && (
           <span className={styles.reason}>
             <VisibleText text={operation.reason} />
@@ -78,7 +78,7 @@ function OperationRow({ operation }: { readonly operation: BulkOperation }) {
       <td className={classNames(styles.when, table.number)}>
         <Age atMs={operation.createdAtMs} /> {activityText.ago}
       </td>
-      <td className={styles.controls}>{!isOver(operation) && <Controls operation={operation} />}</td>
+      <td className={styles.controls}>{!isFinished(operation) && <Controls operation={operation} />}</td>
     </tr>
   );
 }
@@ -91,22 +91,22 @@ export function Target({ operation }: { readonly operation: Pick<BulkOperation, 
 }
 
 function Controls({ operation }: { readonly operation: BulkOperation }) {
-  const { take } = useStepOf(operation.id);
+  const { send: take } = useOperationControl(operation.id);
   const waits = operation.status === 'waiting';
   return (
     <span className={styles.buttons}>
       {!waits && (
-        <ActButton
-          needs={operation.status === 'paused' && operation.act.kind === 'remove' ? 'admin' : 'operator'}
+        <ActionButton
+          requiredRole={operation.status === 'paused' && operation.act.kind === 'remove' ? 'admin' : 'operator'}
           size="small"
-          onAct={() => take(operation.status === 'paused' ? 'resume' : 'pause')}
+          onAction={() => take(operation.status === 'paused' ? 'resume' : 'pause')}
         >
           {operation.status === 'paused' ? bulkText.resume : bulkText.pause}
-        </ActButton>
+        </ActionButton>
       )}
-      <ActButton needs="operator" size="small" onAct={() => take('abort')}>
+      <ActionButton requiredRole="operator" size="small" onAction={() => take('abort')}>
         {waits ? bulkText.undo : bulkText.abort}
-      </ActButton>
+      </ActionButton>
     </span>
   );
 }

@@ -5,16 +5,16 @@ import { planQuery, useStartOperation } from '../../api/bulk.js';
 import { metaQuery } from '../../api/meta.js';
 import { newRequestId } from '../../api/request-id.js';
 import { Dialog } from '../../components/overlays/dialog.js';
-import { WholeProblem } from '../../errors/error-view.js';
-import { useRefusal } from '../actions/action-button.js';
-import { ActForm, ReasonField } from '../actions/action-form.js';
+import { ErrorView } from '../../errors/error-view.js';
+import { useDeniedReason } from '../actions/action-button.js';
+import { ActionForm, ReasonField } from '../actions/action-form.js';
 import form from '../actions/action-form.module.css';
-import { actText, actWords } from '../actions/action-text.js';
+import { actionLabels, actionText } from '../actions/action-text.js';
 import { roleFor } from '../actions/job-actions.js';
-import { useAnsweredAct } from '../actions/use-submit-action.js';
+import { useSubmitAction } from '../actions/use-submit-action.js';
 import { bulkText } from './bulk-text.js';
-import { isWhole, type OpenAct } from './incomplete-action.js';
-import { ChoiceForm } from './parameter-form.js';
+import { type IncompleteAction, isComplete } from './incomplete-action.js';
+import { ParameterForm } from './parameter-form.js';
 import { PlanView, Scope } from './plan-view.js';
 import { watchOperation } from './watched-operations.js';
 
@@ -23,13 +23,13 @@ const RATE_MAX = 10_000;
 /** Deleting more jobs than this requires typing their number. */
 const REMOVE_UNTYPED_MAX = 1_000;
 /** Up to this many jobs are processed at the maximum rate, without asking for one. */
-const AT_ONCE_MAX = 200;
+const UNTHROTTLED_JOBS_MAX = 200;
 
 export interface BulkRequest {
   readonly kind: 'bulk';
-  readonly target: Pick<BulkTarget, 'selection'> & { readonly act: BulkAction | OpenAct };
+  readonly target: Pick<BulkTarget, 'selection'> & { readonly action: BulkAction | IncompleteAction };
   /** Describes the selection in words, in place of a fingerprint. */
-  readonly about?: string;
+  readonly description?: string;
   readonly onDone?: () => void;
 }
 
@@ -38,22 +38,22 @@ interface BulkDialogProps {
   readonly onClose: () => void;
 }
 
-let askedTimes = 0;
+let lastDialogId = 0;
 
 /** Confirms a bulk action: counts the jobs, shows which will be skipped, and starts the operation on the server. */
 export function BulkDialog({ request, onClose }: BulkDialogProps) {
-  const { act: asked, selection } = request.target;
-  const [act, setAct] = useState(isWhole(asked) ? asked : undefined);
+  const { action: requested, selection } = request.target;
+  const [action, setAct] = useState(isComplete(requested) ? requested : undefined);
   return (
-    <Dialog open title={bulkText.title(asked)} closeLabel={actText.close} onClose={onClose}>
-      <p className={form.what}>{actWords[asked.kind].meaning}</p>
-      {request.about !== undefined && <p className={form.about}>{request.about}</p>}
-      <Scope selection={selection} named={request.about !== undefined} />
-      {act !== undefined ? (
-        <Planned request={request} target={{ act, selection }} onClose={onClose} />
+    <Dialog open title={bulkText.title(requested)} closeLabel={actionText.close} onClose={onClose}>
+      <p className={form.description}>{actionLabels[requested.kind].description}</p>
+      {request.description !== undefined && <p className={form.about}>{request.description}</p>}
+      <Scope selection={selection} hideFingerprint={request.description !== undefined} />
+      {action !== undefined ? (
+        <PlanLoader request={request} target={{ act: action, selection }} onClose={onClose} />
       ) : (
-        <ChoiceForm
-          kind={asked.kind === 'transfer' ? 'transfer' : 'reprioritise'}
+        <ParameterForm
+          kind={requested.kind === 'transfer' ? 'transfer' : 'reprioritise'}
           onChoose={setAct}
           onClose={onClose}
         />
@@ -62,47 +62,48 @@ export function BulkDialog({ request, onClose }: BulkDialogProps) {
   );
 }
 
-interface PlannedProps extends BulkDialogProps {
+interface PlanLoaderProps extends BulkDialogProps {
   readonly target: BulkTarget;
 }
 
-function Planned({ request, target, onClose }: PlannedProps) {
-  const [asked] = useState(() => ++askedTimes);
-  const plan = useQuery(planQuery(target, asked));
+function PlanLoader({ request, target, onClose }: PlanLoaderProps) {
+  const [requested] = useState(() => ++lastDialogId);
+  const plan = useQuery(planQuery(target, requested));
   if (plan.data !== undefined) {
-    return <PlannedForm request={request} target={target} answer={plan.data} onClose={onClose} />;
+    return <PlannedForm request={request} target={target} response={plan.data} onClose={onClose} />;
   }
-  if (plan.error !== null) return <WholeProblem error={plan.error} onRetry={() => void plan.refetch()} />;
+  if (plan.error !== null) return <ErrorView error={plan.error} onRetry={() => void plan.refetch()} />;
   return (
-    <p role="status" className={form.what}>
+    <p role="status" className={form.description}>
       {bulkText.counting}
     </p>
   );
 }
 
-interface PlannedFormProps extends PlannedProps {
-  readonly answer: BulkPlanResponse;
+interface PlannedFormProps extends PlanLoaderProps {
+  readonly response: BulkPlanResponse;
 }
 
-function PlannedForm({ request, target, answer, onClose }: PlannedFormProps) {
-  const { act } = target;
-  const { plan, planId } = answer;
+function PlannedForm({ request, target, response, onClose }: PlannedFormProps) {
+  const { act: action } = target;
+  const { plan, planId } = response;
   const [reason, setReason] = useState('');
-  const [rate, setRate] = useState(String(plan.eligible <= AT_ONCE_MAX ? RATE_MAX : RATE_DEFAULT));
+  const [rate, setRate] = useState(String(plan.eligible <= UNTHROTTLED_JOBS_MAX ? RATE_MAX : RATE_DEFAULT));
   const [typed, setTyped] = useState('');
   // Shared by all submissions of this dialog, so that resubmitting after a lost response starts no second operation.
   const [requestId] = useState(newRequestId);
   const start = useStartOperation();
   const undoWindowMs = useQuery(metaQuery).data?.undoWindowMs;
-  const removes = act.kind === 'remove';
+  const removes = action.kind === 'remove';
   const mustType = removes && plan.eligible > REMOVE_UNTYPED_MAX;
-  const refusal = useRefusal(roleFor(act.kind));
-  const unavailable =
-    refusal ?? lackOf({ eligible: plan.eligible, rate, noReason: removes && reason.trim() === '', mustType, typed });
-  const send = useAnsweredAct({
+  const deniedReason = useDeniedReason(roleFor(action.kind));
+  const disabledReason =
+    deniedReason ??
+    validationError({ eligible: plan.eligible, rate, noReason: removes && reason.trim() === '', mustType, typed });
+  const send = useSubmitAction({
     send: start.mutateAsync,
-    told: ({ operation }) => watchOperation(operation.id),
-    closed: () => {
+    onSuccess: ({ operation }) => watchOperation(operation.id),
+    onSuccessIfMounted: () => {
       request.onDone?.();
       onClose();
     },
@@ -115,19 +116,19 @@ function PlannedForm({ request, target, answer, onClose }: PlannedFormProps) {
       ...(reason.trim() === '' ? {} : { reason: reason.trim() }),
     });
   return (
-    <ActForm
+    <ActionForm
       error={start.error}
       busy={start.isPending}
-      confirm={bulkText.confirm(act, plan.eligible)}
-      danger={removes || act.kind === 'cancel' || act.kind === 'drain'}
-      repeatable
-      unavailable={unavailable}
+      confirm={bulkText.confirm(action, plan.eligible)}
+      danger={removes || action.kind === 'cancel' || action.kind === 'drain'}
+      idempotent
+      disabledReason={disabledReason}
       onSubmit={submit}
       onClose={onClose}
     >
-      <PlanView plan={plan} act={act} />
-      {plan.eligible > AT_ONCE_MAX && <RateField rate={rate} eligible={plan.eligible} onRate={setRate} />}
-      <ReasonField reason={reason} needed={removes} onReason={setReason} />
+      <PlanView plan={plan} action={action} />
+      {plan.eligible > UNTHROTTLED_JOBS_MAX && <RateField rate={rate} eligible={plan.eligible} onRate={setRate} />}
+      <ReasonField reason={reason} required={removes} onReason={setReason} />
       {mustType && (
         <label className={form.field}>
           <span>{bulkText.typeNumber(plan.eligible)}</span>
@@ -140,11 +141,11 @@ function PlannedForm({ request, target, answer, onClose }: PlannedFormProps) {
         </label>
       )}
       {removes && undoWindowMs !== undefined && <p className={form.hint}>{bulkText.undoNote(undoWindowMs)}</p>}
-    </ActForm>
+    </ActionForm>
   );
 }
 
-interface Given {
+interface FormValues {
   readonly eligible: number;
   readonly rate: string;
   readonly noReason: boolean;
@@ -153,11 +154,11 @@ interface Given {
 }
 
 /** Explains why the form cannot be submitted yet, or returns `undefined` if it can. */
-function lackOf({ eligible, rate, noReason, mustType, typed }: Given): string | undefined {
+function validationError({ eligible, rate, noReason, mustType, typed }: FormValues): string | undefined {
   if (eligible === 0) return bulkText.nothing;
   if (!isRate(rate)) return bulkText.rateRange;
-  if (noReason) return bulkText.reasonFirst;
-  return mustType && typed !== String(eligible) ? bulkText.typeFirst : undefined;
+  if (noReason) return bulkText.reasonRequired;
+  return mustType && typed !== String(eligible) ? bulkText.numberRequired : undefined;
 }
 
 interface RateFieldProps {

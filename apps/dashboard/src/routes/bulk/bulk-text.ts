@@ -2,7 +2,7 @@ import type { BulkOperation, BulkPlanResponse, JobFilter } from '@holdfast/contr
 import { formatCount, formatNoun, formatTotal } from '../../format/number.js';
 import { formatClock, formatDateTime, formatDuration } from '../../format/time.js';
 import { visibleText } from '../../format/untrusted-text.js';
-import { actWords } from '../actions/action-text.js';
+import { actionLabels } from '../actions/action-text.js';
 
 type Plan = BulkPlanResponse['plan'];
 
@@ -13,14 +13,15 @@ const titles: Readonly<Record<string, string>> = {
 };
 
 export const bulkText = {
-  title: ({ kind }: Pick<BulkOperation['act'], 'kind'>) => titles[kind] ?? `${actWords[kind].verb} jobs`,
+  title: ({ kind }: Pick<BulkOperation['act'], 'kind'>) => titles[kind] ?? `${actionLabels[kind].verb} jobs`,
   counting: 'Counting the affected jobs…',
   filter: 'Jobs',
   allJobs: 'all jobs',
   byIds: (count: number) => `${formatNoun(count, 'selected job')}`,
   asOf: (atMs: number) => `As of ${formatClock(atMs)}. Jobs added or changed after that are not affected.`,
   matched: (plan: Plan) => `${formatTotal(plan.matched)} ${plan.matched.value === 1 ? 'job matches' : 'jobs match'}`,
-  eligible: (plan: Plan, act: BulkOperation['act']) => `${formatCount(plan.eligible)} can ${actWords[act.kind].can}`,
+  eligible: (plan: Plan, action: BulkOperation['act']) =>
+    `${formatCount(plan.eligible)} can ${actionLabels[action.kind].can}`,
   ineligible: (plan: Plan) => {
     const parts = Object.entries(plan.ineligible).filter(([, count]) => count > 0);
     const total = parts.reduce((sum, [, count]) => sum + count, 0);
@@ -34,31 +35,31 @@ export const bulkText = {
     rate > 0 ? `about ${formatDuration(Math.ceil(eligible / rate) * 1_000)}` : '',
   rateRange: 'Enter a rate from 1 to 10,000 jobs per second.',
   typeNumber: (count: number) => `Type ${count} to confirm`,
-  typeFirst: 'Type the number to confirm.',
-  reasonFirst: 'Enter a reason for the audit trail.',
+  numberRequired: 'Type the number to confirm.',
+  reasonRequired: 'Enter a reason for the audit trail.',
   nothing: 'This action applies to none of these jobs.',
   count: 'Continue',
-  confirm: (act: BulkOperation['act'], count: number) => {
+  confirm: (action: BulkOperation['act'], count: number) => {
     const jobs = formatNoun(count, 'job');
-    if (act.kind === 'runNow') return `Run ${jobs} now`;
-    if (act.kind === 'transfer') return `Move ${jobs} to ${visibleText(act.queue)}`;
-    if (act.kind === 'reprioritise') return `Set the priority of ${jobs} to ${formatCount(act.priority)}`;
-    return `${actWords[act.kind].verb} ${jobs}`;
+    if (action.kind === 'runNow') return `Run ${jobs} now`;
+    if (action.kind === 'transfer') return `Move ${jobs} to ${visibleText(action.queue)}`;
+    if (action.kind === 'reprioritise') return `Set the priority of ${jobs} to ${formatCount(action.priority)}`;
+    return `${actionLabels[action.kind].verb} ${jobs}`;
   },
   undoNote: (ms: number) => `Deletion starts ${formatDuration(ms)} after you confirm. You can undo it until then.`,
   atLeast: 'Counting stopped early. The action applies to all matching jobs, which may be more.',
   operations: 'Operations in progress',
   running: (operation: BulkOperation) =>
-    `${actWords[operation.act.kind].doing} ${formatNoun(operation.planned, 'job')}`,
+    `${actionLabels[operation.act.kind].doing} ${formatNoun(operation.planned, 'job')}`,
   soon: (operation: BulkOperation) =>
-    `${actWords[operation.act.kind].doing} ${formatNoun(operation.planned, 'job')} shortly. You can still undo this.`,
+    `${actionLabels[operation.act.kind].doing} ${formatNoun(operation.planned, 'job')} shortly. You can still undo this.`,
   waiting: (operation: BulkOperation, inMs: number) =>
-    `${actWords[operation.act.kind].doing} ${formatNoun(operation.planned, 'job')} in ${Math.max(0, Math.ceil(inMs / 1_000))} s`,
+    `${actionLabels[operation.act.kind].doing} ${formatNoun(operation.planned, 'job')} in ${Math.max(0, Math.ceil(inMs / 1_000))} s`,
   paused: (operation: BulkOperation) =>
     `Paused: ${formatCount(operation.done)} of ${formatCount(operation.planned)} done`,
   progress: (operation: BulkOperation) =>
     `${formatCount(operation.done)} of ${formatCount(operation.planned)}${skippedNote(operation)}`,
-  done: (operation: BulkOperation) => `${formatNoun(operation.done, 'job')} ${actWords[operation.act.kind].done}`,
+  done: (operation: BulkOperation) => `${formatNoun(operation.done, 'job')} ${actionLabels[operation.act.kind].done}`,
   aborted: (operation: BulkOperation) =>
     operation.done === 0 ? 'Undone: nothing was changed' : `Aborted after ${formatNoun(operation.done, 'job')}`,
   failed: (operation: BulkOperation) => `Failed after ${formatNoun(operation.done, 'job')}`,
@@ -76,18 +77,18 @@ export const bulkText = {
   abort: 'Abort',
   undo: 'Undo',
   dismiss: 'Dismiss',
-  begun: 'Operation started',
-  unanswered: 'Could not load its progress. Check the Activity page.',
+  started: 'Operation started',
+  progressUnavailable: 'Could not load its progress. Check the Activity page.',
 } as const;
 
-const skippedWords: Readonly<Record<string, string>> = {
+const skipReasonLabels: Readonly<Record<string, string>> = {
   missing: 'not found',
   changed: 'changed since the count',
   leased: 'running',
 };
 
 function byReason(parts: readonly (readonly [reason: string, count: number])[]): string {
-  return parts.map(([reason, count]) => `${formatCount(count)} ${skippedWords[reason] ?? reason}`).join(', ');
+  return parts.map(([reason, count]) => `${formatCount(count)} ${skipReasonLabels[reason] ?? reason}`).join(', ');
 }
 
 function skippedText({ skipped }: Pick<BulkOperation, 'skipped'>): string | undefined {
@@ -105,13 +106,15 @@ function skippedNote(operation: BulkOperation): string {
 /** Describes a filter in one line. `errorLabel`, if given, replaces the error fingerprint. */
 export function filterSummary(filter: JobFilter, errorLabel: string | undefined): string {
   const { errorFingerprint: _fingerprint, ...others } = filter;
-  const conditions = filterWords(errorLabel === undefined ? filter : others).map(([name, value]) => `${name} ${value}`);
+  const conditions = filterConditions(errorLabel === undefined ? filter : others).map(
+    ([name, value]) => `${name} ${value}`,
+  );
   const parts = errorLabel === undefined ? conditions : [visibleText(errorLabel), ...conditions];
   return parts.length === 0 ? bulkText.allJobs : parts.join(' · ');
 }
 
 /** The conditions of a filter, as labels and values. */
-export function filterWords(filter: JobFilter): readonly (readonly [name: string, value: string])[] {
+export function filterConditions(filter: JobFilter): readonly (readonly [name: string, value: string])[] {
   const { payload, enqueuedFromMs, enqueuedBeforeMs, updatedFromMs, updatedBeforeMs, attemptsMin, ...rest } = filter;
   const texts = rest.state === 'leased' ? { ...rest, state: 'running' } : rest;
   const names: Readonly<Record<string, string>> = {

@@ -1,18 +1,18 @@
 import type { BulkAction } from '@holdfast/contract';
-import type { JobActKind } from '../../api/actions.js';
+import type { JobActionKind } from '../../api/actions.js';
 
 /** A bulk action that still lacks its destination queue or priority. */
-export interface OpenAct {
+export interface IncompleteAction {
   readonly kind: 'transfer' | 'reprioritise';
 }
 
 /** Creates a bulk action without parameters. */
-export function actOf(kind: JobActKind): BulkAction | OpenAct {
+export function actionOf(kind: JobActionKind): BulkAction | IncompleteAction {
   // The branches look the same, but each narrows `kind` to a different member of the union.
   return kind === 'transfer' || kind === 'reprioritise' ? { kind } : { kind };
 }
 
-export function isWhole(act: BulkAction | OpenAct): act is BulkAction {
-  if (act.kind === 'transfer') return 'queue' in act;
-  return act.kind !== 'reprioritise' || 'priority' in act;
+export function isComplete(action: BulkAction | IncompleteAction): action is BulkAction {
+  if (action.kind === 'transfer') return 'queue' in action;
+  return action.kind !== 'reprioritise' || 'priority' in action;
 }

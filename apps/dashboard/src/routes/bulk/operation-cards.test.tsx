@@ -2,11 +2,11 @@ import type { BulkOperation } from '@holdfast/contract';
 import { act, cleanup, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
-import { answerRequests } from '../../testing/mock-api.js';
+import { mockApi } from '../../testing/mock-api.js';
 import { dismissToasts, renderInPage } from '../../testing/render-in-page.js';
 import { OperationTable } from '../activity/operation-table.js';
 import { OperationCards } from './operation-cards.js';
-import { forgetOperation, watchOperation } from './watched-operations.js';
+import { unwatchOperation, watchOperation } from './watched-operations.js';
 
 const removal = {
   ...{ id: 'o1', act: { kind: 'remove' }, selection: { ids: ['abcde-1'] }, actor: 'ada', role: 'admin' },
@@ -16,13 +16,13 @@ const removal = {
 
 afterEach(() => {
   dismissToasts();
-  act(() => forgetOperation('o1'));
+  act(() => unwatchOperation('o1'));
   cleanup();
   vi.unstubAllGlobals();
 });
 
 /** A server that becomes unavailable while the user undoes a deletion. */
-const answers = {
+const handlers = {
   'GET meta': () => ({ body: { role: 'admin', actor: 'ada', version: '0', features: { bulk: true } } }),
   'GET bulk/operations/o1': () => ({ body: { operation: removal } }),
   'POST bulk/operations/o1/abort': () => ({
@@ -32,7 +32,7 @@ const answers = {
 };
 
 it('reports that an undo may have failed and allows another try', async () => {
-  const asked = answerRequests(answers);
+  const requests = mockApi(handlers);
   watchOperation('o1');
   renderInPage(<OperationCards />);
   await userEvent.click(await screen.findByRole('button', { name: 'Undo' }));
@@ -42,11 +42,11 @@ it('reports that an undo may have failed and allows another try', async () => {
   await userEvent.keyboard('u');
   await screen.findByText('The outcome is unknown');
   await userEvent.click(screen.getByRole('button', { name: 'Dismiss' }));
-  expect(asked.filter(({ method }) => method === 'POST')).toHaveLength(2);
+  expect(requests.filter(({ method }) => method === 'POST')).toHaveLength(2);
 });
 
 it('reports a failed undo from the operations table too', async () => {
-  answerRequests(answers);
+  mockApi(handlers);
   renderInPage(<OperationTable operations={[removal]} />);
   const undo = screen.getByRole('button', { name: 'Undo' });
   await waitFor(() => expect(undo.getAttribute('aria-disabled')).toBe('false'));
@@ -56,8 +56,8 @@ it('reports a failed undo from the operations table too', async () => {
 
 it('reports that progress cannot be loaded and can then be dismissed', async () => {
   let silent = false;
-  answerRequests({
-    ...answers,
+  mockApi({
+    ...handlers,
     'GET bulk/operations/o1': () =>
       silent ? { status: 503, body: { detail: 'Server is restarting.' } } : { body: { operation: removal } },
   });
@@ -65,15 +65,15 @@ it('reports that progress cannot be loaded and can then be dismissed', async () 
   renderInPage(<OperationCards />);
   await screen.findByRole('button', { name: 'Undo' });
   silent = true;
-  const told = await screen.findByText(/Could not load its progress/, {}, { timeout: 20_000 });
-  expect(told.textContent).toContain('Server is restarting.');
+  const message = await screen.findByText(/Could not load its progress/, {}, { timeout: 20_000 });
+  expect(message.textContent).toContain('Server is restarting.');
   expect(screen.getByRole('button', { name: 'Undo' })).toBeDefined();
   await userEvent.click(screen.getByRole('button', { name: 'Dismiss' }));
   expect(screen.queryByRole('button', { name: 'Undo' })).toBeNull();
 });
 
 it('shows a card for an operation whose progress never loaded', async () => {
-  answerRequests({
+  mockApi({
     'GET bulk/operations/o1': () => ({
       status: 404,
       body: { code: 'OPERATION_NOT_FOUND', detail: 'Operation not found.' },
@@ -87,7 +87,7 @@ it('shows a card for an operation whose progress never loaded', async () => {
 });
 
 it('announces the undo window once, not on every tick of the countdown', async () => {
-  answerRequests(answers);
+  mockApi(handlers);
   watchOperation('o1');
   renderInPage(<OperationCards />);
   const countdown = await screen.findByText(/^Deleting 37 jobs in \d+ s$/);

@@ -1,8 +1,8 @@
 import type { BulkOperation } from '@holdfast/contract';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect } from 'react';
-import { askAgain } from '../../api/actions.js';
-import { isOver, operationQuery } from '../../api/bulk.js';
+import { invalidateAfterAction } from '../../api/actions.js';
+import { isFinished, operationQuery } from '../../api/bulk.js';
 import { classNames } from '../../components/class-names.js';
 import { Button } from '../../components/controls/button.js';
 import { ProgressBar } from '../../components/feedback/progress-bar.js';
@@ -13,10 +13,10 @@ import { OPERATION_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { useServerNow } from '../../live/server-now.js';
 import { bulkText } from './bulk-text.js';
 import styles from './operation-cards.module.css';
-import { useStepOf } from './operation-control.js';
-import { forgetOperation, useWatchedOperations } from './watched-operations.js';
+import { useOperationControl } from './operation-control.js';
+import { unwatchOperation, useWatchedOperations } from './watched-operations.js';
 
-const OVER_MS = 12_000;
+const DISMISS_AFTER_MS = 12_000;
 
 /** Progress cards for the operations started from this tab. Operations run on the server and outlive the tab. */
 export function OperationCards() {
@@ -35,14 +35,14 @@ export function OperationCards() {
 function OperationCard({ id }: { readonly id: string }) {
   const { data, error } = useQuery(operationQuery(id, useRefresh(OPERATION_REFRESH_MS)));
   const operation = data?.operation;
-  const over = operation !== undefined && isOver(operation);
+  const finished = operation !== undefined && isFinished(operation);
   const client = useQueryClient();
   useEffect(() => {
-    if (!over) return undefined;
-    askAgain(client);
-    const timer = setTimeout(() => forgetOperation(id), OVER_MS);
+    if (!finished) return undefined;
+    invalidateAfterAction(client);
+    const timer = setTimeout(() => unwatchOperation(id), DISMISS_AFTER_MS);
     return () => clearTimeout(timer);
-  }, [over, id, client]);
+  }, [finished, id, client]);
   if (operation === undefined) return error === null ? null : <UnknownCard id={id} error={error} />;
   return (
     <div className={classNames(styles.card, styles[operation.status])}>
@@ -51,11 +51,11 @@ function OperationCard({ id }: { readonly id: string }) {
       </span>
       <div className={styles.text}>
         <Headline operation={operation} />
-        {over ? <Ended operation={operation} /> : <Progress operation={operation} />}
-        {!over && error !== null && <Unanswered error={error} />}
+        {finished ? <Outcome operation={operation} /> : <Progress operation={operation} />}
+        {!finished && error !== null && <PollError error={error} />}
       </div>
-      {!over && <Abort operation={operation} />}
-      {(over || error !== null) && <Dismiss id={id} />}
+      {!finished && <Abort operation={operation} />}
+      {(finished || error !== null) && <Dismiss id={id} />}
     </div>
   );
 }
@@ -68,8 +68,8 @@ function UnknownCard({ id, error }: { readonly id: string; readonly error: Error
         <Icon name="warning" />
       </span>
       <div className={styles.text}>
-        <p role="status">{bulkText.begun}</p>
-        <Unanswered error={error} />
+        <p role="status">{bulkText.started}</p>
+        <PollError error={error} />
       </div>
       <Dismiss id={id} />
     </div>
@@ -77,10 +77,10 @@ function UnknownCard({ id, error }: { readonly id: string; readonly error: Error
 }
 
 /** Only the polling failed: the operation continues on the server. */
-function Unanswered({ error }: { readonly error: Error }) {
+function PollError({ error }: { readonly error: Error }) {
   return (
     <p className={styles.detail}>
-      {bulkText.unanswered} <VisibleText text={error.message} />
+      {bulkText.progressUnavailable} <VisibleText text={error.message} />
     </p>
   );
 }
@@ -91,7 +91,7 @@ function Headline({ operation }: { readonly operation: BulkOperation }) {
   const waits = status === 'waiting';
   return (
     <>
-      <p role="status" className={waits ? styles.spoken : undefined}>
+      <p role="status" className={waits ? styles.visuallyHidden : undefined}>
         {waits ? bulkText.soon(operation) : bulkText[status](operation)}
       </p>
       {waits && <Countdown operation={operation} />}
@@ -104,7 +104,7 @@ function Countdown({ operation }: { readonly operation: BulkOperation }) {
   return <p>{bulkText.waiting(operation, operation.startsAtMs - nowMs)}</p>;
 }
 
-function Ended({ operation }: { readonly operation: BulkOperation }) {
+function Outcome({ operation }: { readonly operation: BulkOperation }) {
   const detail = operation.problem ?? bulkText.skipped(operation);
   return detail === undefined ? null : <p className={styles.detail}>{detail}</p>;
 }
@@ -120,8 +120,8 @@ function Progress({ operation }: { readonly operation: BulkOperation }) {
 
 /** Labelled "Undo" before the operation starts and "Abort" afterwards. */
 function Abort({ operation }: { readonly operation: BulkOperation }) {
-  const step = useStepOf(operation.id);
-  const abort = () => step.take('abort');
+  const step = useOperationControl(operation.id);
+  const abort = () => step.send('abort');
   useShortcuts(operation.status === 'waiting' ? { u: abort } : {});
   return (
     <Button size="small" disabled={step.busy} onClick={abort}>
@@ -132,7 +132,7 @@ function Abort({ operation }: { readonly operation: BulkOperation }) {
 
 function Dismiss({ id }: { readonly id: string }) {
   return (
-    <Button look="quiet" size="small" square aria-label={bulkText.dismiss} onClick={() => forgetOperation(id)}>
+    <Button variant="quiet" size="small" square aria-label={bulkText.dismiss} onClick={() => unwatchOperation(id)}>
       <Icon name="close" />
     </Button>
   );

@@ -1,29 +1,29 @@
 import type { BulkAction } from '@holdfast/contract';
 import { useState } from 'react';
-import { ActForm } from '../actions/action-form.js';
-import { actText } from '../actions/action-text.js';
+import { ActionForm } from '../actions/action-form.js';
+import { actionText } from '../actions/action-text.js';
 import { isPriority, PriorityField } from '../actions/priority-field.js';
 import { QueueField } from '../actions/queue-field.js';
 import { bulkText } from './bulk-text.js';
-import type { OpenAct } from './incomplete-action.js';
+import type { IncompleteAction } from './incomplete-action.js';
 
-interface ChoiceFormProps extends OpenAct {
-  readonly onChoose: (act: BulkAction) => void;
+interface ParameterFormProps extends IncompleteAction {
+  readonly onChoose: (action: BulkAction) => void;
   readonly onClose: () => void;
 }
 
 /** Asks for the destination queue or new priority, which the server needs before it can plan the action. */
-export function ChoiceForm({ kind, onChoose, onClose }: ChoiceFormProps) {
+export function ParameterForm({ kind, onChoose, onClose }: ParameterFormProps) {
   const [queue, setQueue] = useState('');
   const [priority, setPriority] = useState('');
   const isTransfer = kind === 'transfer';
-  const missing = isTransfer ? queue === '' && actText.queueFirst : !isPriority(priority) && actText.priority;
+  const missing = isTransfer ? queue === '' && actionText.queueRequired : !isPriority(priority) && actionText.priority;
   return (
-    <ActForm
+    <ActionForm
       error={null}
       busy={false}
       confirm={bulkText.count}
-      unavailable={missing === false ? undefined : missing}
+      disabledReason={missing === false ? undefined : missing}
       onSubmit={() => onChoose(isTransfer ? { kind, queue } : { kind, priority: Number(priority) })}
       onClose={onClose}
     >
@@ -32,6 +32,6 @@ export function ChoiceForm({ kind, onChoose, onClose }: ChoiceFormProps) {
       ) : (
         <PriorityField priority={priority} onPriority={setPriority} />
       )}
-    </ActForm>
+    </ActionForm>
   );
 }

@@ -1,19 +1,19 @@
 import type { BulkAction, BulkPlanResponse, BulkTarget, JobFilter } from '@holdfast/contract';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { formatCount } from '../../format/number.js';
-import { bulkText, filterWords } from './bulk-text.js';
+import { bulkText, filterConditions } from './bulk-text.js';
 import styles from './plan-view.module.css';
 
 const QUEUES_SHOWN = 4;
 
 interface ScopeProps extends Pick<BulkTarget, 'selection'> {
   /** Hides the error fingerprint, because the dialog already describes the error. */
-  readonly named: boolean;
+  readonly hideFingerprint: boolean;
 }
 
 /** Shows the selection or filter that the plan is based on. */
-export function Scope({ selection, named }: ScopeProps) {
-  const words = 'filter' in selection ? filterWords(shownFilter(selection.filter, named)) : undefined;
+export function Scope({ selection, hideFingerprint }: ScopeProps) {
+  const words = 'filter' in selection ? filterConditions(shownFilter(selection.filter, hideFingerprint)) : undefined;
   return (
     <ul className={styles.scope} aria-label={bulkText.filter}>
       {words === undefined ? (
@@ -31,17 +31,17 @@ export function Scope({ selection, named }: ScopeProps) {
   );
 }
 
-function shownFilter({ errorFingerprint, ...filter }: JobFilter, named: boolean): JobFilter {
-  return named || errorFingerprint === undefined ? filter : { ...filter, errorFingerprint };
+function shownFilter({ errorFingerprint, ...filter }: JobFilter, hideFingerprint: boolean): JobFilter {
+  return hideFingerprint || errorFingerprint === undefined ? filter : { ...filter, errorFingerprint };
 }
 
 /** Shows how many jobs are eligible or skipped, their queues and a few sample IDs. */
-export function PlanView({ plan, act }: { readonly plan: BulkPlanResponse['plan']; readonly act: BulkAction }) {
+export function PlanView({ plan, action }: { readonly plan: BulkPlanResponse['plan']; readonly action: BulkAction }) {
   const ineligible = bulkText.ineligible(plan);
   return (
     <div className={styles.plan}>
       <p className={styles.count}>
-        <strong>{bulkText.eligible(plan, act)}</strong>
+        <strong>{bulkText.eligible(plan, action)}</strong>
         {ineligible !== undefined && <span>{ineligible}</span>}
       </p>
       {plan.matched.relation === 'atLeast' && <p className={styles.note}>{bulkText.atLeast}</p>}

@@ -9,7 +9,7 @@ export function watchOperation(id: string): void {
   change([...watched.filter((known) => known !== id), id].slice(-WATCHED_MAX));
 }
 
-export function forgetOperation(id: string): void {
+export function unwatchOperation(id: string): void {
   change(watched.filter((known) => known !== id));
 }
 

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { formatCount } from '../../format/number.js';
-import { Moment } from '../job-detail/job-properties.js';
+import { Timestamp } from '../job-detail/job-properties.js';
 import { useOpenJob } from '../job-detail/open-job.js';
 import styles from './dead-groups.module.css';
 import { deadText } from './dead-text.js';
@@ -18,10 +18,10 @@ export function DeadGroupDetails({ group }: { readonly group: DeadGroup }) {
         </Fact>
       )}
       <Fact label={deadText.since}>
-        <Moment atMs={group.firstDeadAtMs} />
+        <Timestamp atMs={group.firstDeadAtMs} />
       </Fact>
       <Fact label={deadText.until}>
-        <Moment atMs={group.lastDeadAtMs} />
+        <Timestamp atMs={group.lastDeadAtMs} />
       </Fact>
       <Fact label={deadText.names}>
         {group.names.map(({ name, count }, index) => (

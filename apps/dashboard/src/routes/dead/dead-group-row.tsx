@@ -9,8 +9,8 @@ import { TwoLineText } from '../../components/text/two-line-text.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { formatCount } from '../../format/number.js';
 import { visibleText } from '../../format/untrusted-text.js';
-import { ActButton } from '../actions/action-button.js';
-import { useAskToAct } from '../actions/action-dialog-provider.js';
+import { ActionButton } from '../actions/action-button.js';
+import { useActionDialog } from '../actions/action-dialog-provider.js';
 import { token } from '../jobs/filter/filter-tokens.js';
 import { jobsText } from '../jobs/jobs-text.js';
 import { DeadGroupDetails } from './dead-group-details.js';
@@ -21,12 +21,12 @@ interface DeadGroupRowProps {
   readonly group: ShownDeadGroup;
   readonly queue: string | undefined;
   /** The group is missing from the latest response. */
-  readonly gone: boolean;
+  readonly removed: boolean;
   readonly open: boolean;
   readonly onToggle: () => void;
 }
 
-export function DeadGroupRow({ group, queue, gone, open, onToggle }: DeadGroupRowProps) {
+export function DeadGroupRow({ group, queue, removed, open, onToggle }: DeadGroupRowProps) {
   const redrive = useRedriveGroup(queue);
   return (
     <>
@@ -34,7 +34,7 @@ export function DeadGroupRow({ group, queue, gone, open, onToggle }: DeadGroupRo
         <td className={classNames(styles.count, table.number)}>{formatCount(group.count)}</td>
         <td className={styles.error}>
           <button type="button" data-row-target="" aria-expanded={open} className={styles.toggle} onClick={onToggle}>
-            <span className={classNames(styles.fold, open && styles.unfolded)}>
+            <span className={classNames(styles.chevron, open && styles.expanded)}>
               <Icon name="next" size={12} />
             </span>
             <ErrorText group={group} />
@@ -44,24 +44,24 @@ export function DeadGroupRow({ group, queue, gone, open, onToggle }: DeadGroupRo
           <TwoLineText text={deadText.queuesOf(group.queues)} />
         </td>
         <td className={styles.last}>
-          {gone ? <span className={table.muted}>{jobsText.gone}</span> : <LastDead group={group} />}
+          {removed ? <span className={table.muted}>{jobsText.removed}</span> : <LastDead group={group} />}
         </td>
-        <td className={styles.acts}>
-          <ActButton
-            needs="operator"
+        <td className={styles.actions}>
+          <ActionButton
+            requiredRole="operator"
             size="small"
             aria-label={deadText.redriveGroup(titleOf(group))}
-            onAct={() => redrive(group)}
+            onAction={() => redrive(group)}
           >
             {deadText.redriveAll}
-          </ActButton>
+          </ActionButton>
         </td>
       </tr>
       {open && (
         <tr className={styles.details}>
           <td colSpan={5}>
             <DeadGroupDetails group={group} />
-            <GroupActs group={group} queue={queue} />
+            <GroupActions group={group} queue={queue} />
           </td>
         </tr>
       )}
@@ -98,29 +98,29 @@ function LastDead({ group }: Pick<DeadGroupRowProps, 'group'>) {
   );
 }
 
-function GroupActs({ group, queue }: { readonly group: DeadGroup; readonly queue: string | undefined }) {
-  const ask = useAskToAct();
-  const planned = useFeature('bulk');
+function GroupActions({ group, queue }: { readonly group: DeadGroup; readonly queue: string | undefined }) {
+  const openDialog = useActionDialog();
+  const supportsBulk = useFeature('bulk');
   const q = token('group', group.fingerprint);
   const inQueue = queue === undefined ? '' : `&queue=${encodeURIComponent(queue)}`;
   return (
-    <div className={styles.groupActs}>
+    <div className={styles.groupActions}>
       <Link href={`/jobs?state=dead${inQueue}&q=${encodeURIComponent(q)}`}>{deadText.open(group.count)}</Link>
-      {planned && (
-        <ActButton
-          needs="admin"
+      {supportsBulk && (
+        <ActionButton
+          requiredRole="admin"
           size="small"
-          look="quiet"
-          onAct={() =>
-            ask({
+          variant="quiet"
+          onAction={() =>
+            openDialog({
               kind: 'bulk',
-              about: titleOf(group),
-              target: { act: { kind: 'remove' }, selection: { filter: filterOf(group, queue) } },
+              description: titleOf(group),
+              target: { action: { kind: 'remove' }, selection: { filter: filterOf(group, queue) } },
             })
           }
         >
           {deadText.removeAll}
-        </ActButton>
+        </ActionButton>
       )}
     </div>
   );
@@ -128,12 +128,12 @@ function GroupActs({ group, queue }: { readonly group: DeadGroup; readonly queue
 
 /** Opens the bulk dialog to retry all jobs of a group. */
 export function useRedriveGroup(queue: string | undefined): (group: DeadGroup) => void {
-  const ask = useAskToAct();
+  const openDialog = useActionDialog();
   return (group) =>
-    ask({
+    openDialog({
       kind: 'bulk',
-      about: titleOf(group),
-      target: { act: { kind: 'redrive' }, selection: { filter: filterOf(group, queue) } },
+      description: titleOf(group),
+      target: { action: { kind: 'redrive' }, selection: { filter: filterOf(group, queue) } },
     });
 }
 

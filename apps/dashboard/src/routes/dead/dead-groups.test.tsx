@@ -4,7 +4,7 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
 import { Router } from 'wouter';
 import { TooltipProvider } from '../../components/overlays/tooltip.js';
-import { answerRequests } from '../../testing/mock-api.js';
+import { mockApi } from '../../testing/mock-api.js';
 import { renderInPage } from '../../testing/render-in-page.js';
 import { DeadGroups } from './dead-groups.js';
 
@@ -20,7 +20,7 @@ const group = (message: string) => ({
 
 it('marks new and removed error groups while another group is expanded', async () => {
   let messages = ['timeout', 'refused'];
-  answerRequests({
+  mockApi({
     'GET dead/groups': () => ({
       body: { groups: messages.map(group), total: { value: messages.length, relation: 'exact' } },
     }),
@@ -47,7 +47,7 @@ it('marks new and removed error groups while another group is expanded', async (
 });
 
 it('links to a search of full error messages when no group matches', async () => {
-  answerRequests({
+  mockApi({
     'GET meta': () => ({ body: { role: 'viewer', features: { search: true } } }),
     'GET dead/groups': () => ({ body: { groups: [], total: { value: 0, relation: 'exact' } } }),
   });

@@ -7,22 +7,22 @@ import { PAGE_ROWS } from '../../api/jobs.js';
 import { TextField } from '../../components/controls/field.js';
 import table from '../../components/data/table.module.css';
 import { EmptyState } from '../../components/feedback/empty-state.js';
-import { NewerNote } from '../../components/feedback/new-rows-notice.js';
+import { NewRowsNotice } from '../../components/feedback/new-rows-notice.js';
 import { Skeleton } from '../../components/feedback/skeleton.js';
-import { Answered } from '../../errors/query-boundary.js';
+import { QueryBoundary } from '../../errors/query-boundary.js';
 import { rowFocus } from '../../keyboard/row-focus.js';
 import { useShortcuts } from '../../keyboard/shortcuts.js';
-import { CALM_REFRESH_MS, useRefresh } from '../../live/refresh.js';
-import { useSteadyRows } from '../../live/stable-rows.js';
+import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
+import { useStableRows } from '../../live/stable-rows.js';
 import { useOpenJob } from '../job-detail/open-job.js';
-import { RowFrame } from '../live-table-container.js';
+import { LiveTableContainer } from '../live-table-container.js';
 import { Pager, pagerText } from '../pager.js';
-import { type CursorPages, pagesBeside, useCursorPages } from '../pagination.js';
+import { type Pagination, usePagination, withLoadingState } from '../pagination.js';
 import { paramOf, withParams } from '../search-params.js';
 import { DeadGroupRow, useRedriveGroup } from './dead-group-row.js';
 import styles from './dead-groups.module.css';
 import { deadText } from './dead-text.js';
-import { NoneDead, NoneFound } from './empty-states.js';
+import { NoDeadJobs, NoMatchingErrors } from './empty-states.js';
 
 const TYPING_MS = 350;
 const { columns } = deadText;
@@ -30,33 +30,33 @@ const { columns } = deadText;
 /** Dead jobs grouped by error. An outage usually produces many dead jobs but only a few distinct errors. */
 export function DeadGroups({ queue }: { readonly queue: string | undefined }) {
   const text = paramOf(useSearch(), 'q');
-  const here = useCursorPages();
+  const pagination = usePagination();
   const filter = { ...(queue === undefined ? {} : { queue }), ...(text === undefined ? {} : { text }) };
-  const groups = useQuery(deadGroupsQuery(filter, here.cursor, useRefresh(CALM_REFRESH_MS)));
-  const pages = pagesBeside(here, groups.isPlaceholderData);
+  const groups = useQuery(deadGroupsQuery(filter, pagination.cursor, useRefresh(SLOW_REFRESH_MS)));
+  const pages = withLoadingState(pagination, groups.isPlaceholderData);
   return (
     <>
       <GroupSearch text={text} />
-      <Answered
+      <QueryBoundary
         key={JSON.stringify(filter)}
         query={groups}
         loading={<Skeleton rows={8} label={deadText.groupsLoading} />}
       >
-        {(answer) => (
+        {(response) => (
           <>
-            <GroupTable answer={answer} pages={pages} queue={queue} text={text} />
-            {(answer.next !== undefined || pages.cursor !== undefined) && (
+            <GroupTable response={response} pages={pages} queue={queue} text={text} />
+            {(response.next !== undefined || pages.cursor !== undefined) && (
               <Pager
                 pages={pages}
-                rows={answer.groups.length}
+                rows={response.groups.length}
                 pageRows={PAGE_ROWS}
-                next={answer.next}
-                total={answer.total}
+                next={response.next}
+                total={response.total}
               />
             )}
           </>
         )}
-      </Answered>
+      </QueryBoundary>
     </>
   );
 }
@@ -90,24 +90,24 @@ function GroupSearch({ text = '' }: { readonly text: string | undefined }) {
 }
 
 interface GroupTableProps {
-  readonly answer: DeadGroupsResponse;
-  readonly pages: CursorPages;
+  readonly response: DeadGroupsResponse;
+  readonly pages: Pagination;
   readonly queue: string | undefined;
   readonly text: string | undefined;
 }
 
-function GroupTable({ answer, pages, queue, text }: GroupTableProps) {
-  const frame = useRef<HTMLDivElement>(null);
-  const [pointed, setPointed] = useState(false);
+function GroupTable({ response, pages, queue, text }: GroupTableProps) {
+  const container = useRef<HTMLDivElement>(null);
+  const [hovered, setHovered] = useState(false);
   const [open, setOpen] = useState<ReadonlySet<string>>(new Set());
-  const fresh = answer.groups.map((group) => ({ id: group.fingerprint, group }));
-  const family = JSON.stringify([queue, text !== undefined, pages.cursor, pages.isWaiting]);
-  const { rows, newer, gone, release } = useSteadyRows(family, fresh, pointed || open.size > 0);
+  const fresh = response.groups.map((group) => ({ id: group.fingerprint, group }));
+  const listKey = JSON.stringify([queue, text !== undefined, pages.cursor, pages.isLoading]);
+  const { rows, newer, removed, resetOrder: release } = useStableRows(listKey, fresh, hovered || open.size > 0);
   // Forget expanded groups that are no longer shown. They could never be collapsed, so the list would stay frozen.
-  const unfolded = rows.filter(({ id }) => open.has(id));
-  if (unfolded.length < open.size) setOpen(new Set(unfolded.map(({ id }) => id)));
+  const expanded = rows.filter(({ id }) => open.has(id));
+  if (expanded.length < open.size) setOpen(new Set(expanded.map(({ id }) => id)));
   useGroupKeys(
-    frame,
+    container,
     rows.map((row) => row.group),
     queue,
   );
@@ -117,9 +117,9 @@ function GroupTable({ answer, pages, queue, text }: GroupTableProps) {
         {pages.cursor !== undefined ? (
           <EmptyState title={pagerText.emptyPage} />
         ) : text !== undefined ? (
-          <NoneFound queue={queue} text={text} />
+          <NoMatchingErrors queue={queue} text={text} />
         ) : (
-          <NoneDead queue={queue} />
+          <NoDeadJobs queue={queue} />
         )}
       </div>
     );
@@ -130,10 +130,10 @@ function GroupTable({ answer, pages, queue, text }: GroupTableProps) {
     setOpen(next);
   };
   return (
-    <RowFrame
-      ref={frame}
-      onPointed={setPointed}
-      note={newer > 0 && <NewerNote label={deadText.newer(newer)} onShow={release} />}
+    <LiveTableContainer
+      ref={container}
+      onHover={setHovered}
+      note={newer > 0 && <NewRowsNotice label={deadText.newer(newer)} onShow={release} />}
     >
       <table className={`${table.table} ${styles.groups}`} aria-label={deadText.groups}>
         <GroupHead />
@@ -143,14 +143,14 @@ function GroupTable({ answer, pages, queue, text }: GroupTableProps) {
               key={id}
               group={group}
               queue={queue}
-              gone={gone.has(id)}
+              removed={removed.has(id)}
               open={open.has(id)}
               onToggle={() => toggle(id)}
             />
           ))}
         </tbody>
       </table>
-    </RowFrame>
+    </LiveTableContainer>
   );
 }
 
@@ -168,8 +168,8 @@ function GroupHead() {
         <th scope="col" className={styles.last}>
           {columns.last}
         </th>
-        <th scope="col" className={styles.acts}>
-          <span className={styles.hidden}>{columns.acts}</span>
+        <th scope="col" className={styles.actions}>
+          <span className={styles.hidden}>{columns.actions}</span>
         </th>
       </tr>
     </thead>
@@ -178,11 +178,11 @@ function GroupHead() {
 
 /** `j` and `k` move between error groups. `r` retries all jobs of the focused group. */
 function useGroupKeys(
-  frame: RefObject<HTMLDivElement | null>,
+  container: RefObject<HTMLDivElement | null>,
   groups: readonly DeadGroup[],
   queue: string | undefined,
 ): void {
-  const rows = rowFocus(frame);
+  const rows = rowFocus(container);
   const { openId } = useOpenJob();
   const redriveGroup = useRedriveGroup(queue);
   const redriveCurrent = () => {

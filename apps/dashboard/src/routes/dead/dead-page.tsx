@@ -5,19 +5,19 @@ import { useFeature } from '../../api/meta.js';
 import { overviewQuery } from '../../api/overview.js';
 import { Skeleton } from '../../components/feedback/skeleton.js';
 import { PageHeader } from '../../components/page-header.js';
-import { Answered } from '../../errors/query-boundary.js';
+import { QueryBoundary } from '../../errors/query-boundary.js';
 import { useShortcuts } from '../../keyboard/shortcuts.js';
-import { CALM_REFRESH_MS, useRefresh } from '../../live/refresh.js';
+import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { QueueFilter } from '../jobs/filter/queue-filter.js';
 import { SelectableJobs } from '../jobs/selectable-jobs.js';
-import { pagesBeside, useCursorPages } from '../pagination.js';
+import { usePagination, withLoadingState } from '../pagination.js';
 import { RedriveButton, useRedriveIfAllowed } from '../redrive/redrive-button.js';
 import { redriveText } from '../redrive/redrive-text.js';
 import { paramOf, withParams } from '../search-params.js';
 import { DeadGroups } from './dead-groups.js';
 import { DeadTabs } from './dead-tabs.js';
 import { deadText } from './dead-text.js';
-import { NoneDead } from './empty-states.js';
+import { NoDeadJobs } from './empty-states.js';
 
 const REDRIVE_ALL_KEY = 'R';
 
@@ -38,7 +38,7 @@ export function DeadPage() {
 function DeadHeader({ queue }: { readonly queue: string | undefined }) {
   const [path, navigate] = useLocation();
   const search = useSearch();
-  const queues = useQuery(overviewQuery(useRefresh(CALM_REFRESH_MS))).data?.queues;
+  const queues = useQuery(overviewQuery(useRefresh(SLOW_REFRESH_MS))).data?.queues;
   const total = queues
     ?.filter((known) => queue === undefined || known.name === queue)
     .reduce((sum, known) => sum + known.counts.dead, 0);
@@ -56,7 +56,7 @@ function DeadHeader({ queue }: { readonly queue: string | undefined }) {
         <RedriveButton
           request={request}
           label={redriveText.all(total)}
-          unavailable={total === 0 ? redriveText.none : undefined}
+          disabledReason={total === 0 ? redriveText.none : undefined}
         />
       )}
     </PageHeader>
@@ -64,24 +64,24 @@ function DeadHeader({ queue }: { readonly queue: string | undefined }) {
 }
 
 function DeadJobs({ queue }: { readonly queue: string | undefined }) {
-  const here = useCursorPages();
+  const pagination = usePagination();
   const filter = { state: 'dead' as const, ...(queue === undefined ? {} : { queue }) };
-  const dead = useQuery(jobsQuery(filter, here.cursor, useRefresh(CALM_REFRESH_MS)));
-  const pages = pagesBeside(here, dead.isPlaceholderData);
+  const dead = useQuery(jobsQuery(filter, pagination.cursor, useRefresh(SLOW_REFRESH_MS)));
+  const pages = withLoadingState(pagination, dead.isPlaceholderData);
   return (
-    <Answered key={queue ?? ''} query={dead} loading={<Skeleton rows={12} label={deadText.loading} />}>
-      {(answer) => (
+    <QueryBoundary key={queue ?? ''} query={dead} loading={<Skeleton rows={12} label={deadText.loading} />}>
+      {(response) => (
         <SelectableJobs
-          answer={answer}
-          filterName={queue ?? ''}
+          response={response}
+          filterKey={queue ?? ''}
           state="dead"
           matching={() => filter}
           label={deadText.title}
           pages={pages}
-          empty={<NoneDead queue={queue} />}
+          empty={<NoDeadJobs queue={queue} />}
           showState={false}
         />
       )}
-    </Answered>
+    </QueryBoundary>
   );
 }

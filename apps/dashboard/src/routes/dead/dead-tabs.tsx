@@ -19,9 +19,21 @@ export function DeadTabs({ grouped }: { readonly grouped: boolean }) {
   );
 }
 
-function Tab({ href, here, label }: { readonly href: string; readonly here: boolean; readonly label: string }) {
+function Tab({
+  href,
+  here: current,
+  label,
+}: {
+  readonly href: string;
+  readonly here: boolean;
+  readonly label: string;
+}) {
   return (
-    <Link href={href} aria-current={here ? 'true' : undefined} className={classNames(tabs.tab, here && tabs.here)}>
+    <Link
+      href={href}
+      aria-current={current ? 'true' : undefined}
+      className={classNames(tabs.tab, current && tabs.current)}
+    >
       {label}
     </Link>
   );

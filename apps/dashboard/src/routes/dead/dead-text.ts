@@ -12,7 +12,7 @@ export const deadText = {
   allQueues: 'Show all queues',
   groups: 'Errors',
   groupsLoading: 'Loading errors',
-  columns: { count: 'Jobs', error: 'Error', queues: 'Queues', last: 'Last failure', acts: 'Actions' },
+  columns: { count: 'Jobs', error: 'Error', queues: 'Queues', last: 'Last failure', actions: 'Actions' },
   noMessage: '(no message)',
   searchLabel: 'Search errors',
   searchPlaceholder: 'Error class, code, message or file',

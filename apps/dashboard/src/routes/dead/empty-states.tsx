@@ -6,7 +6,7 @@ import { token } from '../jobs/filter/filter-tokens.js';
 import { withParams } from '../search-params.js';
 import { deadText } from './dead-text.js';
 
-export function NoneDead({ queue }: { readonly queue: string | undefined }) {
+export function NoDeadJobs({ queue }: { readonly queue: string | undefined }) {
   if (queue === undefined) return <EmptyState title={deadText.emptyTitle}>{deadText.emptyNote}</EmptyState>;
   return (
     <EmptyState title={deadText.emptyInQueue(visibleText(queue))}>
@@ -16,7 +16,7 @@ export function NoneDead({ queue }: { readonly queue: string | undefined }) {
 }
 
 /** Groups are searched by their message patterns, so a message pasted from a log may match none of them. */
-export function NoneFound({ queue, text }: { readonly queue: string | undefined; readonly text: string }) {
+export function NoMatchingErrors({ queue, text }: { readonly queue: string | undefined; readonly text: string }) {
   const searchable = useFeature('search');
   const search = withParams('', { state: 'dead', queue, q: token('error', text) });
   return (

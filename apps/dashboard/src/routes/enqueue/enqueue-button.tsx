@@ -1,9 +1,9 @@
 import { lazy, Suspense, useState } from 'react';
 import { useFeature } from '../../api/meta.js';
-import { missingFile } from '../../errors/chunk-load-error.js';
-import { ActButton } from '../actions/action-button.js';
+import { chunkLoadFailed } from '../../errors/chunk-load-error.js';
+import { ActionButton } from '../actions/action-button.js';
 
-const EnqueueDialog = lazy(() => import('./enqueue-dialog.js').catch(missingFile));
+const EnqueueDialog = lazy(() => import('./enqueue-dialog.js').catch(chunkLoadFailed));
 
 /** Opens the enqueue form with `queue` selected. Absent unless the application allows enqueueing. */
 export function EnqueueButton({ queue }: { readonly queue?: string | undefined }) {
@@ -11,9 +11,9 @@ export function EnqueueButton({ queue }: { readonly queue?: string | undefined }
   if (!useFeature('enqueue')) return null;
   return (
     <>
-      <ActButton needs="admin" onAct={() => setOpen(true)}>
+      <ActionButton requiredRole="admin" onAction={() => setOpen(true)}>
         Enqueue job
-      </ActButton>
+      </ActionButton>
       <Suspense>{isOpen && <EnqueueDialog queue={queue} onClose={() => setOpen(false)} />}</Suspense>
     </>
   );

@@ -8,9 +8,9 @@ import { EmptyState } from '../../components/feedback/empty-state.js';
 import { Skeleton } from '../../components/feedback/skeleton.js';
 import { showToast } from '../../components/feedback/toasts.js';
 import { Dialog } from '../../components/overlays/dialog.js';
-import { Answered } from '../../errors/query-boundary.js';
-import { ActForm, ReasonField } from '../actions/action-form.js';
-import { useAnsweredAct } from '../actions/use-submit-action.js';
+import { QueryBoundary } from '../../errors/query-boundary.js';
+import { ActionForm, ReasonField } from '../actions/action-form.js';
+import { useSubmitAction } from '../actions/use-submit-action.js';
 import { enqueueText } from './enqueue-text.js';
 import { draftBody, draftProblem, type JobDraft } from './job-draft.js';
 import { JobFields } from './job-fields.js';
@@ -25,7 +25,7 @@ export default function EnqueueDialog(props: EnqueueDialogProps) {
   const targets = useQuery(enqueueQueuesQuery);
   return (
     <Dialog open wide title={enqueueText.title} closeLabel={enqueueText.close} onClose={props.onClose}>
-      <Answered query={targets} loading={<Skeleton rows={6} label={enqueueText.loading} />}>
+      <QueryBoundary query={targets} loading={<Skeleton rows={6} label={enqueueText.loading} />}>
         {({ queues }) =>
           queues.length === 0 ? (
             <EmptyState title={enqueueText.noQueues}>{enqueueText.noQueuesHint}</EmptyState>
@@ -33,7 +33,7 @@ export default function EnqueueDialog(props: EnqueueDialogProps) {
             <EnqueueForm {...props} targets={queues} />
           )
         }
-      </Answered>
+      </QueryBoundary>
     </Dialog>
   );
 }
@@ -44,27 +44,27 @@ function EnqueueForm({ targets, queue, onClose }: EnqueueDialogProps & { readonl
   // Every attempt from this form has the same id, so trying again after a lost response creates no second job.
   const [requestId] = useState(newRequestId);
   const enqueue = useEnqueue();
-  const send = useAnsweredAct({
+  const send = useSubmitAction({
     send: enqueue.mutateAsync,
-    told: ({ id }) => {
+    onSuccess: ({ id }) => {
       const show = { label: enqueueText.show, run: () => navigate(`/jobs?job=${encodeURIComponent(id)}`) };
-      showToast({ tone: 'done', text: enqueueText.enqueued(id), act: show });
+      showToast({ tone: 'done', text: enqueueText.enqueued(id), action: show });
     },
-    closed: onClose,
+    onSuccessIfMounted: onClose,
   });
   return (
-    <ActForm
+    <ActionForm
       error={enqueue.error}
       busy={enqueue.isPending}
       confirm={enqueueText.confirm}
-      repeatable
-      unavailable={draftProblem(draft)}
+      idempotent
+      disabledReason={draftProblem(draft)}
       onSubmit={() => send({ ...draftBody(draft), requestId })}
       onClose={onClose}
     >
       <JobFields targets={targets} draft={draft} onChange={setDraft} />
-      <ReasonField reason={draft.reason} isFirst={false} onReason={(reason) => setDraft({ ...draft, reason })} />
-    </ActForm>
+      <ReasonField reason={draft.reason} autoFocus={false} onReason={(reason) => setDraft({ ...draft, reason })} />
+    </ActionForm>
   );
 }
 

@@ -1,7 +1,7 @@
 import type { Attempt } from '@holdfast/contract';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
-import { AttemptNotes, shareOf } from './attempt-notes.js';
+import { AttemptNotes, parseFraction } from './attempt-notes.js';
 
 const ATTEMPT: Attempt = { attempt: 1, worker: 'host:1/imports', startedAtMs: 1_700_000_000_000, outcome: 'running' };
 
@@ -40,7 +40,7 @@ describe('parseFraction', () => {
     ['"0.5"', undefined],
     ['null', undefined],
     ['2', undefined],
-  ])('parses %s as %s', (json, share) => {
-    expect(shareOf(json)).toBe(share);
+  ])('parses %s as %s', (json, fraction) => {
+    expect(parseFraction(json)).toBe(fraction);
   });
 });

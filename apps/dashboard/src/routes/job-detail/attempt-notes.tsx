@@ -32,18 +32,18 @@ export function AttemptNotes({ attempt, open }: { readonly attempt: Attempt; rea
 
 /** Shows a number from 0 to 1 as a progress bar, and any other value as JSON. */
 function Progress({ json }: { readonly json: string }) {
-  const share = shareOf(json);
+  const fraction = parseFraction(json);
   return (
     <div className={styles.progress}>
       <span>{jobText.progress}</span>
-      {share === undefined ? (
+      {fraction === undefined ? (
         <code className={styles.value}>
           <VisibleText text={json} />
         </code>
       ) : (
         <>
-          <ProgressBar value={share} max={1} label={jobText.progress} />
-          <span>{jobText.share(share)}</span>
+          <ProgressBar value={fraction} max={1} label={jobText.progress} />
+          <span>{jobText.share(fraction)}</span>
         </>
       )}
     </div>
@@ -51,9 +51,9 @@ function Progress({ json }: { readonly json: string }) {
 }
 
 /** Returns the value if the JSON is a number from 0 to 1, and `undefined` otherwise. */
-export function shareOf(json: string): number | undefined {
-  const share = /^[01](?:\.\d+)?(?:e-\d+)?$|^\d(?:\.\d+)?e-\d+$/i.test(json) ? Number(json) : Number.NaN;
-  return share >= 0 && share <= 1 ? share : undefined;
+export function parseFraction(json: string): number | undefined {
+  const fraction = /^[01](?:\.\d+)?(?:e-\d+)?$|^\d(?:\.\d+)?e-\d+$/i.test(json) ? Number(json) : Number.NaN;
+  return fraction >= 0 && fraction <= 1 ? fraction : undefined;
 }
 
 function Line({ line }: { readonly line: LogLine }) {

@@ -2,9 +2,9 @@ import type { JobResponse } from '@holdfast/contract';
 import { cleanup, screen } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
 import { deadJob } from '../../testing/job-samples.js';
-import { answerRequests } from '../../testing/mock-api.js';
+import { mockApi } from '../../testing/mock-api.js';
 import { renderInPage } from '../../testing/render-in-page.js';
-import { JobActBar } from './job-action-bar.js';
+import { JobActionBar } from './job-action-bar.js';
 
 afterEach(() => {
   cleanup();
@@ -12,10 +12,10 @@ afterEach(() => {
 });
 
 function showBar(queue: string): void {
-  answerRequests({ 'GET meta': () => ({ body: { role: 'admin', actor: 'ada', version: '0', features: {} } }) });
+  mockApi({ 'GET meta': () => ({ body: { role: 'admin', actor: 'ada', version: '0', features: {} } }) });
   const payload = { encoding: 'text', text: '{}', bytes: 2, truncated: false } as const;
   const job: JobResponse['job'] = { ...deadJob({ queue }), payload, attemptLog: [], acts: [] };
-  renderInPage(<JobActBar job={job} />);
+  renderInPage(<JobActionBar job={job} />);
 }
 
 it('offers the actions that apply to a job', async () => {

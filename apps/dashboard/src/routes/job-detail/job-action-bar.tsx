@@ -1,11 +1,11 @@
 import type { JobResponse } from '@holdfast/contract';
 import { useLocation } from 'wouter';
-import { useActs, useFeature } from '../../api/meta.js';
+import { useFeature, useSupportsActions } from '../../api/meta.js';
 import { useShortcuts } from '../../keyboard/shortcuts.js';
-import { ActButton } from '../actions/action-button.js';
-import { useAskToAct } from '../actions/action-dialog-provider.js';
-import { actText } from '../actions/action-text.js';
-import { isOwnQueue, roleFor, useActsFor } from '../actions/job-actions.js';
+import { ActionButton } from '../actions/action-button.js';
+import { useActionDialog } from '../actions/action-dialog-provider.js';
+import { actionText } from '../actions/action-text.js';
+import { isInternalQueue, roleFor, useJobActions } from '../actions/job-actions.js';
 import { RedriveButton, useRedriveIfAllowed } from '../redrive/redrive-button.js';
 import { redriveText } from '../redrive/redrive-text.js';
 import styles from './job-panel.module.css';
@@ -13,41 +13,45 @@ import { jobText } from './job-text.js';
 import { useOpenJob } from './open-job.js';
 
 /** Buttons for the actions that the job's state allows. A server without action routes only supports Retry. */
-export function JobActBar({ job }: { readonly job: JobResponse['job'] }) {
-  const ask = useAskToAct();
-  const acting = useActs();
+export function JobActionBar({ job }: { readonly job: JobResponse['job'] }) {
+  const openDialog = useActionDialog();
+  const supportsActions = useSupportsActions();
   const cloning = useFeature('clone');
-  const acts = useActsFor(job.state);
+  const actions = useJobActions(job.state);
   const { open } = useOpenJob();
   useRedriveKey(job);
-  if (isOwnQueue(job.queue)) return <p className={styles.own}>{jobText.own}</p>;
-  if (!acting) return job.state === 'dead' ? <OnlyRedrive id={job.id} /> : null;
+  if (isInternalQueue(job.queue)) return <p className={styles.internal}>{jobText.internal}</p>;
+  if (!supportsActions) return job.state === 'dead' ? <RedriveOnlyBar id={job.id} /> : null;
   return (
-    <div className={styles.acts}>
-      {acts.map((act) => (
-        <ActButton
-          key={act}
-          needs={roleFor(act)}
+    <div className={styles.actions}>
+      {actions.map((action) => (
+        <ActionButton
+          key={action}
+          requiredRole={roleFor(action)}
           size="small"
-          look={act === 'redrive' || act === 'runNow' ? 'primary' : 'plain'}
-          onAct={() => ask({ kind: 'job', act, job })}
+          variant={action === 'redrive' || action === 'runNow' ? 'primary' : 'plain'}
+          onAction={() => openDialog({ kind: 'job', action, job })}
         >
-          {actText.oneVerb(act)}
-        </ActButton>
+          {actionText.jobVerb(action)}
+        </ActionButton>
       ))}
       {cloning && (
-        <ActButton needs={roleFor('clone')} size="small" onAct={() => ask({ kind: 'clone', job, onDone: open })}>
-          {actText.editShort}
-        </ActButton>
+        <ActionButton
+          requiredRole={roleFor('clone')}
+          size="small"
+          onAction={() => openDialog({ kind: 'clone', job, onDone: open })}
+        >
+          {actionText.cloneButton}
+        </ActionButton>
       )}
     </div>
   );
 }
 
-function OnlyRedrive({ id }: { readonly id: string }) {
+function RedriveOnlyBar({ id }: { readonly id: string }) {
   return (
-    <div className={styles.acts}>
-      <RedriveButton request={{ kind: 'ids', ids: [id] }} size="small" look="primary" label={redriveText.one} />
+    <div className={styles.actions}>
+      <RedriveButton request={{ kind: 'ids', ids: [id] }} size="small" variant="primary" label={redriveText.one} />
     </div>
   );
 }
@@ -56,6 +60,6 @@ function OnlyRedrive({ id }: { readonly id: string }) {
 function useRedriveKey({ id, queue, state }: JobResponse['job']): void {
   const [path] = useLocation();
   const { redrive } = useRedriveIfAllowed();
-  const redrivable = state === 'dead' && !isOwnQueue(queue);
+  const redrivable = state === 'dead' && !isInternalQueue(queue);
   useShortcuts(path === '/leases' && redrivable ? { r: () => redrive({ kind: 'ids', ids: [id] }) } : {});
 }

@@ -2,7 +2,7 @@ import { cleanup, screen } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
 import { useFreshness } from '../../live/freshness.js';
 import { deadJob } from '../../testing/job-samples.js';
-import { answerRequests } from '../../testing/mock-api.js';
+import { mockApi } from '../../testing/mock-api.js';
 import { refreshPage, renderInPage } from '../../testing/render-in-page.js';
 import { JobPanel } from './job-panel.js';
 
@@ -35,7 +35,7 @@ function Page() {
 
 it('keeps a stack trace expanded when the next attempt arrives', async () => {
   const job = vi.fn().mockReturnValueOnce(jobAfter(1)).mockReturnValue(jobAfter(1, 2));
-  answerRequests({ 'GET jobs/a': job });
+  mockApi({ 'GET jobs/a': job });
   const { client } = renderInPage(<Page />);
   await screen.findByText('stack 1');
   await refreshPage(client);
@@ -44,7 +44,7 @@ it('keeps a stack trace expanded when the next attempt arrives', async () => {
 
 it('hides the actions of an open job that was deleted, and does not mark the page stale', async () => {
   const job = vi.fn().mockReturnValueOnce(jobAfter(1)).mockReturnValue({ status: 404, body: {} });
-  answerRequests({ 'GET jobs/a': job });
+  mockApi({ 'GET jobs/a': job });
   const { client } = renderInPage(<Page />);
   await screen.findByRole('button', { name: /^Retry/ });
   await refreshPage(client);
@@ -55,7 +55,7 @@ it('hides the actions of an open job that was deleted, and does not mark the pag
 
 it('says that a result was not saved', async () => {
   const job = { ...jobAfter().body.job, state: 'completed', resultLost: true };
-  answerRequests({ 'GET jobs/a': () => ({ body: { job } }) });
+  mockApi({ 'GET jobs/a': () => ({ body: { job } }) });
   renderInPage(<Page />);
   expect(await screen.findByText('Not saved: the result could not be stored, or the disk was full')).not.toBeNull();
 });

@@ -2,27 +2,27 @@ import type { JobResponse } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
 import { type RefObject, useEffect, useRef } from 'react';
 import { jobQuery } from '../../api/jobs.js';
-import { useActs } from '../../api/meta.js';
-import { isMissing } from '../../api/problem.js';
+import { useSupportsActions } from '../../api/meta.js';
+import { isNotFound } from '../../api/problem.js';
 import { Button } from '../../components/controls/button.js';
 import { CopyButton } from '../../components/controls/copy-button.js';
 import { PayloadView } from '../../components/data/payload-view.js';
-import { StateBadge, shownState } from '../../components/data/state-badge.js';
+import { displayState, StateBadge } from '../../components/data/state-badge.js';
 import { EmptyState } from '../../components/feedback/empty-state.js';
 import { Skeleton } from '../../components/feedback/skeleton.js';
 import { Icon } from '../../components/icon.js';
 import { VisibleText } from '../../components/text/visible-text.js';
-import { Answered } from '../../errors/query-boundary.js';
+import { QueryBoundary } from '../../errors/query-boundary.js';
 import { useShortcuts } from '../../keyboard/shortcuts.js';
 import { FAST_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { apiUrl } from '../../mount.js';
-import { JobActBar } from './job-action-bar.js';
+import { JobActionBar } from './job-action-bar.js';
 import { JobHeaders } from './job-headers.js';
 import styles from './job-panel.module.css';
-import { JobFacts } from './job-properties.js';
+import { JobProperties } from './job-properties.js';
 import { jobText } from './job-text.js';
 import { JobTimeline } from './job-timeline.js';
-import { Why } from './status-explanation.js';
+import { StatusExplanation } from './status-explanation.js';
 
 interface JobPanelProps {
   readonly id: string;
@@ -37,16 +37,21 @@ export function JobPanel({ id, onClose }: JobPanelProps) {
   useShortcuts({ Escape: onClose });
   return (
     <aside className={styles.panel} aria-label={jobText.panel}>
-      <PanelHeader id={id} job={isMissing(job.error) ? undefined : job.data?.job} heading={heading} onClose={onClose} />
+      <PanelHeader
+        id={id}
+        job={isNotFound(job.error) ? undefined : job.data?.job}
+        heading={heading}
+        onClose={onClose}
+      />
       <div className={styles.body}>
-        <Answered
+        <QueryBoundary
           key={id}
           query={job}
           loading={<Skeleton rows={6} label={jobText.loading} />}
-          missing={<EmptyState title={jobText.missingTitle}>{jobText.missingNote}</EmptyState>}
+          notFound={<EmptyState title={jobText.missingTitle}>{jobText.missingNote}</EmptyState>}
         >
-          {(answer) => <JobDetails answer={answer} />}
-        </Answered>
+          {(response) => <JobDetails response={response} />}
+        </QueryBoundary>
       </div>
     </aside>
   );
@@ -64,38 +69,38 @@ function PanelHeader({ id, job, heading, onClose }: PanelHeaderProps) {
         <h2 ref={heading} tabIndex={-1} className={styles.name}>
           <VisibleText text={job?.name ?? jobText.panel} />
         </h2>
-        <Button look="quiet" size="small" square aria-label={jobText.close} onClick={onClose}>
+        <Button variant="quiet" size="small" square aria-label={jobText.close} onClick={onClose}>
           <Icon name="close" />
         </Button>
       </div>
       <div className={styles.idRow}>
-        {job !== undefined && <StateBadge state={shownState(job)} />}
+        {job !== undefined && <StateBadge state={displayState(job)} />}
         <code className={styles.id}>
           <VisibleText text={id} />
         </code>
         <CopyButton text={id} label={jobText.copyId} copiedLabel={jobText.copied} />
       </div>
-      {job !== undefined && <JobActBar job={job} />}
+      {job !== undefined && <JobActionBar job={job} />}
     </header>
   );
 }
 
-function JobDetails({ answer }: { readonly answer: JobResponse }) {
-  const { job } = answer;
-  const acts = useActs();
-  const wholeAt = (part: 'payload' | 'result') =>
-    acts && job[part]?.truncated === true ? apiUrl(['jobs', job.id, part]).href : undefined;
+function JobDetails({ response }: { readonly response: JobResponse }) {
+  const { job } = response;
+  const supportsActions = useSupportsActions();
+  const downloadUrl = (part: 'payload' | 'result') =>
+    supportsActions && job[part]?.truncated === true ? apiUrl(['jobs', job.id, part]).href : undefined;
   return (
     <>
-      {answer.why !== undefined && answer.why.length > 0 && <Why job={job} why={answer.why} />}
-      <JobFacts job={job} nowMs={answer.serverTimeMs} />
-      <JobTimeline job={job} cancelledRun={answer.cancelledRun} />
+      {response.why !== undefined && response.why.length > 0 && <StatusExplanation job={job} why={response.why} />}
+      <JobProperties job={job} nowMs={response.serverTimeMs} />
+      <JobTimeline job={job} cancelledRun={response.cancelledRun} />
       <div className={styles.section}>
         <PayloadView
           title={jobText.payload}
           size={jobText.bytes(job.payload.bytes)}
           payload={job.payload}
-          wholeAt={wholeAt('payload')}
+          downloadUrl={downloadUrl('payload')}
           text={jobText.payloadView}
         />
       </div>
@@ -106,7 +111,7 @@ function JobDetails({ answer }: { readonly answer: JobResponse }) {
             title={jobText.result}
             size={jobText.bytes(job.result.bytes)}
             payload={job.result}
-            wholeAt={wholeAt('result')}
+            downloadUrl={downloadUrl('result')}
             text={jobText.payloadView}
           />
         </div>

@@ -5,116 +5,122 @@ import { VisibleText } from '../../components/text/visible-text.js';
 import { formatCount } from '../../format/number.js';
 import { formatAge, formatDateTime, isoTime } from '../../format/time.js';
 import { useServerNow } from '../../live/server-now.js';
-import { LeaseEnd } from '../leases/lease-countdown.js';
+import { LeaseCountdown } from '../leases/lease-countdown.js';
 import styles from './job-panel.module.css';
 import { jobText } from './job-text.js';
 import { useOpenJob } from './open-job.js';
 
-const { facts } = jobText;
+const { properties } = jobText;
 
-interface JobFactsProps {
+interface JobPropertiesProps {
   readonly job: JobResponse['job'];
   /** Server time of the response, which `remainingMs` is relative to. */
   readonly nowMs: number;
 }
 
-export function JobFacts({ job, nowMs }: JobFactsProps) {
+export function JobProperties({ job, nowMs }: JobPropertiesProps) {
   return (
     <dl className={styles.facts}>
-      <Fact label={facts.queue}>
+      <Property label={properties.queue}>
         <Link href={`/jobs?queue=${encodeURIComponent(job.queue)}`}>
           <VisibleText text={job.queue} />
         </Link>
-      </Fact>
-      <Fact label={facts.attempts}>{jobText.attempts(job.attempts, job.maxAttempts)}</Fact>
-      <Fact label={facts.priority}>{formatCount(job.priority)}</Fact>
-      <Fact label={facts.enqueued}>
-        <Moment atMs={job.enqueuedAtMs} />
-      </Fact>
-      <Fact label={job.state === 'scheduled' ? facts.due : facts.couldStart}>
-        <Moment atMs={job.runAtMs} />
-      </Fact>
-      <Fact label={facts.changed}>
-        <Moment atMs={job.updatedAtMs} />
-      </Fact>
-      <LeaseFacts job={job} nowMs={nowMs} />
-      <EndFacts job={job} />
-      <OriginFacts job={job} />
+      </Property>
+      <Property label={properties.attempts}>{jobText.attempts(job.attempts, job.maxAttempts)}</Property>
+      <Property label={properties.priority}>{formatCount(job.priority)}</Property>
+      <Property label={properties.enqueued}>
+        <Timestamp atMs={job.enqueuedAtMs} />
+      </Property>
+      <Property label={job.state === 'scheduled' ? properties.due : properties.readyAt}>
+        <Timestamp atMs={job.runAtMs} />
+      </Property>
+      <Property label={properties.changed}>
+        <Timestamp atMs={job.updatedAtMs} />
+      </Property>
+      <LeaseProperties job={job} nowMs={nowMs} />
+      <LifetimeProperties job={job} />
+      <OriginProperties job={job} />
     </dl>
   );
 }
 
-function LeaseFacts({ job, nowMs }: JobFactsProps) {
+function LeaseProperties({ job, nowMs }: JobPropertiesProps) {
   if (job.lease === undefined) return null;
   return (
     <>
-      <Fact label={facts.heldSince}>
-        <Moment atMs={job.lease.leasedAtMs} />
-      </Fact>
-      <Fact label={facts.worker}>
+      <Property label={properties.started}>
+        <Timestamp atMs={job.lease.leasedAtMs} />
+      </Property>
+      <Property label={properties.worker}>
         <code>
           <VisibleText text={job.lease.worker} />
         </code>
-      </Fact>
-      <Fact label={facts.lease} note={jobText.leaseNote}>
-        <LeaseEnd endsAtMs={nowMs + job.lease.remainingMs} lengthMs={job.lease.leaseMs} overdue={jobText.overdue} />
-      </Fact>
+      </Property>
+      <Property label={properties.lease} note={jobText.leaseNote}>
+        <LeaseCountdown
+          endsAtMs={nowMs + job.lease.remainingMs}
+          lengthMs={job.lease.leaseMs}
+          overdue={jobText.overdue}
+        />
+      </Property>
     </>
   );
 }
 
 /** The job's timeout, expiry, cancellation cause and retention. */
-function EndFacts({ job }: { readonly job: JobResponse['job'] }) {
+function LifetimeProperties({ job }: { readonly job: JobResponse['job'] }) {
   return (
     <>
-      {job.timeoutMs !== undefined && <Fact label={facts.timeout}>{jobText.timeout(job.timeoutMs)}</Fact>}
+      {job.timeoutMs !== undefined && <Property label={properties.timeout}>{jobText.timeout(job.timeoutMs)}</Property>}
       {job.expiresAtMs !== undefined && (
-        <Fact label={facts.expires} note={jobText.expiresNote}>
-          <Moment atMs={job.expiresAtMs} />
-        </Fact>
+        <Property label={properties.expires} note={jobText.expiresNote}>
+          <Timestamp atMs={job.expiresAtMs} />
+        </Property>
       )}
-      {job.cancelCause !== undefined && <Fact label={facts.cancelled}>{jobText.cancelCauses[job.cancelCause]}</Fact>}
-      {job.resultLost && <Fact label={jobText.result}>{jobText.resultLost}</Fact>}
+      {job.cancelCause !== undefined && (
+        <Property label={properties.cancelled}>{jobText.cancelCauses[job.cancelCause]}</Property>
+      )}
+      {job.resultLost && <Property label={jobText.result}>{jobText.resultLost}</Property>}
       {job.keptUntilMs !== undefined && (
-        <Fact label={facts.kept} note={jobText.keptNote}>
-          <Moment atMs={job.keptUntilMs} />
-        </Fact>
+        <Property label={properties.kept} note={jobText.keptNote}>
+          <Timestamp atMs={job.keptUntilMs} />
+        </Property>
       )}
     </>
   );
 }
 
-function OriginFacts({ job }: { readonly job: JobResponse['job'] }) {
+function OriginProperties({ job }: { readonly job: JobResponse['job'] }) {
   const { hrefOf } = useOpenJob();
   return (
     <>
       {job.dedupeKey !== undefined && (
-        <Fact label={facts.dedupeKey}>
+        <Property label={properties.dedupeKey}>
           <code>
             <VisibleText text={job.dedupeKey} />
           </code>
-        </Fact>
+        </Property>
       )}
       {job.clonedFrom !== undefined && (
-        <Fact label={facts.clonedFrom}>
+        <Property label={properties.clonedFrom}>
           <Link href={hrefOf(job.clonedFrom)}>
             <code>
               <VisibleText text={job.clonedFrom} />
             </code>
           </Link>
-        </Fact>
+        </Property>
       )}
     </>
   );
 }
 
-interface FactProps {
+interface PropertyProps {
   readonly label: string;
   readonly note?: string;
   readonly children: ReactNode;
 }
 
-function Fact({ label, note, children }: FactProps) {
+function Property({ label, note, children }: PropertyProps) {
   return (
     <div className={styles.fact}>
       <dt>{label}</dt>
@@ -127,7 +133,7 @@ function Fact({ label, note, children }: FactProps) {
 }
 
 /** An absolute time followed by the relative time. */
-export function Moment({ atMs }: { readonly atMs: number }) {
+export function Timestamp({ atMs }: { readonly atMs: number }) {
   const nowMs = useServerNow();
   const distance = atMs > nowMs ? `in ${formatAge(atMs - nowMs)}` : `${formatAge(nowMs - atMs)} ago`;
   return (

@@ -6,7 +6,7 @@ import { useOpenJob } from './open-job.js';
 /**
  * Shows the open job's panel beside a page, or over it in narrow windows. Closing the panel refocuses the job's row.
  */
-export function BesideJob({ children }: { readonly children: ReactNode }) {
+export function JobSplitView({ children }: { readonly children: ReactNode }) {
   const { openId, close } = useOpenJob();
   const lastId = useRef(openId);
   useEffect(() => {

@@ -12,7 +12,7 @@ const outcomes: Readonly<Record<AttemptOutcome, string>> = {
   cancelled: 'cancelled',
 };
 
-const acts: Readonly<Record<OperatorAction['act'], string>> = {
+const actionLabels: Readonly<Record<OperatorAction['act'], string>> = {
   redrive: 'Retried',
   cancel: 'Cancelled',
   runNow: 'Promoted to run now',
@@ -27,18 +27,18 @@ export const jobText = {
   close: 'Close',
   copyId: 'Copy job ID',
   copied: 'Copied',
-  own: 'This is an internal Holdfast job and cannot be changed.',
-  facts: {
+  internal: 'This is an internal Holdfast job and cannot be changed.',
+  properties: {
     queue: 'Queue',
     attempts: 'Attempts',
     priority: 'Priority',
     enqueued: 'Enqueued',
     due: 'Due',
-    couldStart: 'Ready at',
+    readyAt: 'Ready at',
     changed: 'Updated',
     lease: 'Lease ends in',
     worker: 'Worker',
-    heldSince: 'Started',
+    started: 'Started',
     expires: 'Expires',
     kept: 'Kept until',
     cancelled: 'Cancelled',
@@ -61,12 +61,12 @@ export const jobText = {
   leaseNote: 'If the lease expires, the job is retried, or becomes a dead letter after its last attempt.',
   cancelSteps: {
     title: 'Cancellation progress',
-    asked: 'Cancellation requested',
-    heard: 'Handler signalled',
-    notHeard: 'Handler not signalled yet: waiting for the next lease renewal',
-    neverHeard: 'Handler finished before it could be signalled',
+    requested: 'Cancellation requested',
+    signalled: 'Handler signalled',
+    notSignalled: 'Handler not signalled yet: waiting for the next lease renewal',
+    neverSignalled: 'Handler finished before it could be signalled',
     unknown: 'Handler outcome unknown: it ran in another process, or its record has expired',
-    goesOn: 'Handler still running',
+    stillRunning: 'Handler still running',
     stopped: 'Handler stopped',
     returned: 'Handler returned; its result was discarded',
     failed: (errorClass: string, message: string) =>
@@ -86,8 +86,10 @@ export const jobText = {
   logOf: (attempt: number) => `Log of attempt ${attempt}`,
   log: (lines: number) => `Log, ${formatNoun(lines, 'line')}`,
   droppedLines: (lines: number) => `${formatNoun(lines, 'earlier line')} discarded.`,
-  act: ({ act, actor, priority }: OperatorAction) =>
-    priority === undefined ? `${acts[act]} by ${actor}` : `Priority set to ${formatCount(priority)} by ${actor}`,
+  action: ({ act: action, actor, priority }: OperatorAction) =>
+    priority === undefined
+      ? `${actionLabels[action]} by ${actor}`
+      : `Priority set to ${formatCount(priority)} by ${actor}`,
   earlier: (count: number) => `Show ${formatCount(count)} earlier`,
   payload: 'Payload',
   result: 'Result',
@@ -98,8 +100,8 @@ export const jobText = {
   missingTitle: 'Job not found',
   missingNote: 'It may have been deleted or passed its retention period, or the ID may be wrong.',
   payloadView: {
-    fold: 'Collapse',
-    unfold: 'Expand',
+    collapse: 'Collapse',
+    expand: 'Expand',
     more: (hidden: number) => `Show more (${formatCount(hidden)} hidden)`,
     items: (count: number) => formatNoun(count, 'item'),
     keys: (count: number) => formatNoun(count, 'key'),

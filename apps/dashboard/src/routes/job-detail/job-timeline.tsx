@@ -7,14 +7,14 @@ import { ScrollRegion } from '../../components/scroll-region.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { AttemptNotes } from './attempt-notes.js';
 import { CancelSteps } from './cancel-steps.js';
-import { Moment } from './job-properties.js';
+import { Timestamp } from './job-properties.js';
 import { jobText } from './job-text.js';
 import styles from './job-timeline.module.css';
 
 /** A job can have thousands of attempts, so only the latest entries are shown at first. */
 const SHOWN_FIRST = 20;
 
-type Entry = { readonly atMs: number } & ({ readonly attempt: Attempt } | { readonly act: OperatorAction });
+type Entry = { readonly atMs: number } & ({ readonly attempt: Attempt } | { readonly action: OperatorAction });
 
 interface JobTimelineProps {
   readonly job: JobResponse['job'];
@@ -34,8 +34,8 @@ export function JobTimeline({ job, cancelledRun }: JobTimelineProps) {
         {shown.map((entry, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the timeline is append-only, so positions are stable.
           <li key={entries.length - index} className={styles.entry}>
-            {'act' in entry ? (
-              <ActEntry act={entry.act} />
+            {'action' in entry ? (
+              <ActionEntry action={entry.action} />
             ) : (
               <AttemptEntry attempt={entry.attempt} isLatest={index === 0}>
                 {entry.attempt.attempt === cancelledRun?.attempt && entry.attempt === job.attemptLog.at(-1) && (
@@ -47,7 +47,7 @@ export function JobTimeline({ job, cancelledRun }: JobTimelineProps) {
         ))}
       </ol>
       {shown.length < entries.length && (
-        <Button look="quiet" size="small" onClick={() => setAll(true)}>
+        <Button variant="quiet" size="small" onClick={() => setAll(true)}>
           {jobText.earlier(entries.length - shown.length)}
         </Button>
       )}
@@ -57,25 +57,25 @@ export function JobTimeline({ job, cancelledRun }: JobTimelineProps) {
 
 function entriesOf(job: JobResponse['job']): readonly Entry[] {
   const attempts = job.attemptLog.map((attempt) => ({ atMs: attempt.startedAtMs, attempt }));
-  const acts = job.acts.map((act) => ({ atMs: act.atMs, act }));
-  return [...attempts, ...acts].toSorted((a, b) => a.atMs - b.atMs).toReversed();
+  const actions = job.acts.map((action) => ({ atMs: action.atMs, action }));
+  return [...attempts, ...actions].toSorted((a, b) => a.atMs - b.atMs).toReversed();
 }
 
-function ActEntry({ act }: { readonly act: OperatorAction }) {
+function ActionEntry({ action }: { readonly action: OperatorAction }) {
   return (
     <>
-      <span className={classNames(styles.dot, styles.act)} aria-hidden="true" />
+      <span className={classNames(styles.dot, styles.action)} aria-hidden="true" />
       <p className={styles.head}>
         <strong>
-          <VisibleText text={jobText.act(act)} />
+          <VisibleText text={jobText.action(action)} />
         </strong>
       </p>
       <p className={styles.when}>
-        <Moment atMs={act.atMs} />
+        <Timestamp atMs={action.atMs} />
       </p>
-      {act.reason !== undefined && (
+      {action.reason !== undefined && (
         <p className={styles.reason}>
-          <VisibleText text={act.reason} />
+          <VisibleText text={action.reason} />
         </p>
       )}
     </>
@@ -103,7 +103,7 @@ function AttemptEntry({ attempt, isLatest, children }: AttemptEntryProps) {
         )}
       </p>
       <p className={styles.when}>
-        <Moment atMs={attempt.startedAtMs} />
+        <Timestamp atMs={attempt.startedAtMs} />
         {' · '}
         <code className={styles.worker}>
           <VisibleText text={attempt.worker} />

@@ -1,6 +1,6 @@
 import type { WhyReason } from '@holdfast/contract';
 import { expect, it } from 'vitest';
-import { whySentence } from './status-explanation-text.js';
+import { explainReason } from './status-explanation-text.js';
 
 const NOW = Date.UTC(2026, 10, 30, 10);
 
@@ -36,10 +36,10 @@ const reasons: readonly (readonly [WhyReason, RegExp])[] = [
 ];
 
 it.each(reasons)('explains %j', (reason, sentence) => {
-  expect(whySentence(reason, NOW)).toMatch(sentence);
+  expect(explainReason(reason, NOW)).toMatch(sentence);
 });
 
 it('omits lease details for a read-only store', () => {
   const leased = reasons.map(([reason]) => reason).find(({ kind }) => kind === 'leased');
-  expect(whySentence(leased!, NOW, false)).toBe('Running on shop-a:1 for 1 min.');
+  expect(explainReason(leased!, NOW, false)).toBe('Running on shop-a:1 for 1 min.');
 });

@@ -3,13 +3,13 @@ import { formatCount, formatNoun, formatTotal } from '../../format/number.js';
 import { formatAge, formatMoment } from '../../format/time.js';
 import { visibleText } from '../../format/untrusted-text.js';
 
-export const whyText = {
+export const statusText = {
   title: 'Why is it not running?',
   running: 'Running',
 } as const;
 
 /** A reason as a sentence, timed by the server's clock. A read-only store does not know when leases end. */
-export function whySentence(reason: WhyReason, nowMs: number, endsKnown = true): string {
+export function explainReason(reason: WhyReason, nowMs: number, endsKnown = true): string {
   switch (reason.kind) {
     case 'storeDown':
       return `No jobs can be claimed (store status: ${reason.status}).${reason.detail === undefined ? '' : ` ${visibleText(reason.detail)}`}`;

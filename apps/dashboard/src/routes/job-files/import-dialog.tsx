@@ -3,9 +3,9 @@ import { type ChangeEvent, useState } from 'react';
 import { IMPORT_BYTES_MAX, useImport, useImportPreview } from '../../api/imports.js';
 import { showToast } from '../../components/feedback/toasts.js';
 import { Dialog } from '../../components/overlays/dialog.js';
-import { ActForm, ReasonField } from '../actions/action-form.js';
+import { ActionForm, ReasonField } from '../actions/action-form.js';
 import form from '../actions/action-form.module.css';
-import { useAnsweredAct } from '../actions/use-submit-action.js';
+import { useSubmitAction } from '../actions/use-submit-action.js';
 import { ImportPreview } from './import-preview.js';
 import { importText } from './import-text.js';
 import styles from './job-files.module.css';
@@ -15,7 +15,7 @@ export default function ImportDialog({ onClose }: { readonly onClose: () => void
   const [reason, setReason] = useState('');
   const preview = useImportPreview();
   const upload = useImport();
-  const send = useAnsweredAct({ send: upload.mutateAsync, told: announce, closed: onClose });
+  const send = useSubmitAction({ send: upload.mutateAsync, onSuccess: announce, onSuccessIfMounted: onClose });
   const choose = (chosen: File | undefined) => {
     setFile(chosen);
     upload.reset();
@@ -24,12 +24,12 @@ export default function ImportDialog({ onClose }: { readonly onClose: () => void
   };
   return (
     <Dialog open wide title={importText.title} closeLabel={importText.close} onClose={onClose}>
-      <ActForm
+      <ActionForm
         error={upload.error ?? preview.error}
         busy={upload.isPending}
         confirm={importText.confirm}
-        repeatable
-        unavailable={preview.isPending ? importText.checking : obstacle(file, preview.data?.report)}
+        idempotent
+        disabledReason={preview.isPending ? importText.checking : validationError(file, preview.data?.report)}
         onSubmit={() => preview.data && send({ bytes: preview.data.bytes, reason })}
         onClose={onClose}
       >
@@ -47,13 +47,13 @@ export default function ImportDialog({ onClose }: { readonly onClose: () => void
         </label>
         <p className={form.hint}>{importText.hint}</p>
         <div role="status">{preview.data && <ImportPreview report={preview.data.report} />}</div>
-        <ReasonField reason={reason} isFirst={false} onReason={setReason} />
-      </ActForm>
+        <ReasonField reason={reason} autoFocus={false} onReason={setReason} />
+      </ActionForm>
     </Dialog>
   );
 }
 
-function obstacle(file: File | undefined, report: ImportReport | undefined): string | undefined {
+function validationError(file: File | undefined, report: ImportReport | undefined): string | undefined {
   if (file !== undefined && file.size > IMPORT_BYTES_MAX) return importText.tooLarge;
   if (report === undefined) return importText.chooseFile;
   if (report.status === 'invalid') return importText.fixFile;

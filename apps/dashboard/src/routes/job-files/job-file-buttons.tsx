@@ -1,12 +1,12 @@
 import { lazy, Suspense, useState } from 'react';
 import { useFeature } from '../../api/meta.js';
-import { PanelButton } from '../../components/overlays/popover-button.js';
-import { missingFile } from '../../errors/chunk-load-error.js';
+import { PopoverButton } from '../../components/overlays/popover-button.js';
+import { chunkLoadFailed } from '../../errors/chunk-load-error.js';
 import { apiUrl, type QueryParameters } from '../../mount.js';
-import { ActButton } from '../actions/action-button.js';
+import { ActionButton } from '../actions/action-button.js';
 import styles from './job-files.module.css';
 
-const ImportDialog = lazy(() => import('./import-dialog.js').catch(missingFile));
+const ImportDialog = lazy(() => import('./import-dialog.js').catch(chunkLoadFailed));
 
 const FORMATS = [
   { format: 'jsonl', label: 'JSON Lines', hint: 'For scripts and import' },
@@ -22,11 +22,11 @@ export function JobFileButtons({ filter }: { readonly filter: QueryParameters | 
   return (
     <>
       {useFeature('enqueue') && (
-        <ActButton needs="admin" look="quiet" size="small" onAct={() => setImporting(true)}>
+        <ActionButton requiredRole="admin" variant="quiet" size="small" onAction={() => setImporting(true)}>
           Import
-        </ActButton>
+        </ActionButton>
       )}
-      <PanelButton label="Export" title="Export jobs">
+      <PopoverButton label="Export" title="Export jobs">
         {(close) =>
           filter === undefined ? (
             <p className={styles.note}>Correct the filter to export jobs.</p>
@@ -34,7 +34,7 @@ export function JobFileButtons({ filter }: { readonly filter: QueryParameters | 
             <ExportLinks filter={filter} onChosen={close} />
           )
         }
-      </PanelButton>
+      </PopoverButton>
       <Suspense>{isImporting && <ImportDialog onClose={() => setImporting(false)} />}</Suspense>
     </>
   );

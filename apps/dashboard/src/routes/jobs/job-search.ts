@@ -8,7 +8,7 @@ import type { RefreshOptions } from '../../live/refresh.js';
 export interface LongSearch {
   readonly status: 'running' | 'stopped' | 'done';
   /** Everything found so far, as one page. */
-  readonly answer: JobsResponse;
+  readonly response: JobsResponse;
   readonly error: Error | null;
   stop(): void;
   resume(): void;
@@ -37,7 +37,7 @@ export function useJobSearch(filter: JobsFilter, cursor: string | undefined, ref
   const isDone = data !== undefined && !hasNextPage;
   const search: LongSearch = {
     status: isDone ? 'done' : isStopped ? 'stopped' : 'running',
-    answer: joined(data?.pages ?? [start], cursor === undefined),
+    response: joined(data?.pages ?? [start], cursor === undefined),
     error,
     stop: () => setStoppedName(name),
     resume() {

@@ -8,52 +8,52 @@ import { ApiProblem } from '../../api/problem.js';
 import { EmptyState } from '../../components/feedback/empty-state.js';
 import { Skeleton } from '../../components/feedback/skeleton.js';
 import { PageHeader } from '../../components/page-header.js';
-import { Answered } from '../../errors/query-boundary.js';
+import { QueryBoundary } from '../../errors/query-boundary.js';
 import { useShortcuts } from '../../keyboard/shortcuts.js';
-import { CALM_REFRESH_MS, SEARCH_REFRESH_MS, useRefresh } from '../../live/refresh.js';
+import { SEARCH_REFRESH_MS, SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { useSetting } from '../../settings/stored-setting.js';
 import { timeZoneSetting } from '../../settings/time-zone.js';
 import { EnqueueButton } from '../enqueue/enqueue-button.js';
 import { JobFileButtons } from '../job-files/job-file-buttons.js';
-import { pagesBeside, useCursorPages } from '../pagination.js';
+import { usePagination, withLoadingState } from '../pagination.js';
 import { FilterBar } from './filter/filter-bar.js';
 import { summaryOf } from './filter/filter-summary.js';
 import { StateTabs } from './filter/state-tabs.js';
 import { type LongSearch, useJobSearch } from './job-search.js';
 import { jobsText } from './jobs-text.js';
-import { filterText, formatJobsSearch, type JobsSearch, parseJobsSearch, withFilterText } from './jobs-view.js';
+import { filterText, formatJobsView, type JobsView, parseJobsView, withFilterText } from './jobs-view.js';
 import { SearchProgress } from './search-progress.js';
 import { SelectableJobs } from './selectable-jobs.js';
 import { ViewsButton } from './views/views-button.js';
 
 export function JobsPage() {
-  const view = parseJobsSearch(useSearch());
-  const here = useCursorPages();
+  const view = parseJobsView(useSearch());
+  const pagination = usePagination();
   const query = useJobsFilter(view);
-  const refresh = useRefresh(view.q === undefined ? CALM_REFRESH_MS : SEARCH_REFRESH_MS);
+  const refresh = useRefresh(view.q === undefined ? SLOW_REFRESH_MS : SEARCH_REFRESH_MS);
   const { first, search } = useJobSearch(query, view.cursor, refresh);
   const problem = filterProblemOf(first.error);
-  const filterName = JSON.stringify(query);
-  const filter = problem === undefined ? (search?.answer ?? first.data)?.filter : undefined;
+  const filterKey = JSON.stringify(query);
+  const filter = problem === undefined ? (search?.response ?? first.data)?.filter : undefined;
   return (
     <>
       <JobsHeader view={view} filter={filter} problem={problem} />
       {search !== undefined && <SearchProgress search={search} />}
       {problem === undefined ? (
-        <Answered key={filterName} query={first} loading={<Skeleton rows={12} label={jobsText.loading} />}>
-          {(answer) => (
+        <QueryBoundary key={filterKey} query={first} loading={<Skeleton rows={12} label={jobsText.loading} />}>
+          {(response) => (
             <SelectableJobs
-              answer={search?.answer ?? answer}
-              filterName={filterName}
-              revision={search?.answer.rows.length}
+              response={search?.response ?? response}
+              filterKey={filterKey}
+              revision={search?.response.rows.length}
               state={filter?.state ?? view.state}
               matching={filter && (() => filter)}
               label={jobsText.title}
-              pages={pagesBeside(here, first.isPlaceholderData)}
+              pages={withLoadingState(pagination, first.isPlaceholderData)}
               empty={<NoJobs view={view} search={search} />}
             />
           )}
-        </Answered>
+        </QueryBoundary>
       ) : (
         <EmptyState title={jobsText.invalidFilter}>
           <ClearFilterLink view={view} />
@@ -64,7 +64,7 @@ export function JobsPage() {
 }
 
 /** The server parses the text, reading dates in the displayed time zone. */
-function useJobsFilter(view: JobsSearch): JobsFilter {
+function useJobsFilter(view: JobsView): JobsFilter {
   const isUtc = useSetting(timeZoneSetting) === 'utc';
   const q = filterText(view);
   return {
@@ -80,7 +80,7 @@ function filterProblemOf(error: Error | null): string | undefined {
 }
 
 interface JobsHeaderProps {
-  readonly view: JobsSearch;
+  readonly view: JobsView;
   /** The filter as the server parsed it. Absent while it is loading or invalid. */
   readonly filter: JobFilter | undefined;
   readonly problem: string | undefined;
@@ -89,7 +89,7 @@ interface JobsHeaderProps {
 function JobsHeader({ view, filter, problem }: JobsHeaderProps) {
   const [path, navigate] = useLocation();
   const field = useRef<HTMLInputElement>(null);
-  const queues = useQuery(overviewQuery(useRefresh(CALM_REFRESH_MS))).data?.queues;
+  const queues = useQuery(overviewQuery(useRefresh(SLOW_REFRESH_MS))).data?.queues;
   useShortcuts({ '/': () => field.current?.focus() });
   const text = filterText(view);
   const query = useJobsFilter(view);
@@ -106,14 +106,14 @@ function JobsHeader({ view, filter, problem }: JobsHeaderProps) {
         queues={queues?.map((queue) => queue.name) ?? []}
         problem={problem}
         summary={view.q === undefined ? '' : summaryOf(filter ?? {})}
-        onText={(next) => navigate(`${path}${formatJobsSearch(withFilterText(view, next))}`)}
+        onText={(next) => navigate(`${path}${formatJobsView(withFilterText(view, next))}`)}
       />
       <StateTabs view={view} filter={filter} queues={queues} />
     </>
   );
 }
 
-function NoJobs({ view, search }: { readonly view: JobsSearch; readonly search: LongSearch | undefined }) {
+function NoJobs({ view, search }: { readonly view: JobsView; readonly search: LongSearch | undefined }) {
   if (search !== undefined && search.status !== 'done') return <EmptyState title={jobsText.search.noneYet} />;
   if (filterText(view) === '') {
     const title = view.state === undefined ? jobsText.emptyAll : jobsText.emptyState(jobsText.tab[view.state]);
@@ -126,7 +126,7 @@ function NoJobs({ view, search }: { readonly view: JobsSearch; readonly search: 
   );
 }
 
-function ClearFilterLink({ view }: { readonly view: JobsSearch }) {
+function ClearFilterLink({ view }: { readonly view: JobsView }) {
   const [path] = useLocation();
-  return <Link href={`${path}${formatJobsSearch(withFilterText(view, ''))}`}>{jobsText.clearFilter}</Link>;
+  return <Link href={`${path}${formatJobsView(withFilterText(view, ''))}`}>{jobsText.clearFilter}</Link>;
 }

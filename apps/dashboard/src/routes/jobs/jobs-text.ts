@@ -1,6 +1,6 @@
-import type { JobActKind } from '../../api/actions.js';
+import type { JobActionKind } from '../../api/actions.js';
 import { formatCount, formatNoun } from '../../format/number.js';
-import { actWords } from '../actions/action-text.js';
+import { actionLabels } from '../actions/action-text.js';
 
 const matchingJobs = (total?: number) => `${total === undefined ? '' : `${formatCount(total)} `}matching jobs`;
 
@@ -30,12 +30,12 @@ export const jobsText = {
   selectHint: 'Select jobs to see actions.',
   selectFirst: 'Select jobs first.',
   tooMany: 'Select at most 1,000 individual jobs, or select all matching jobs.',
-  notPlanned: 'This store does not support bulk operations.',
-  actOn: (act: JobActKind, count: number) => {
+  bulkUnsupported: 'This store does not support bulk operations.',
+  actionLabel: (action: JobActionKind, count: number) => {
     const jobs = formatNoun(count, 'job');
-    if (act === 'runNow') return `Run ${jobs} now`;
-    const { verb } = actWords[act];
-    return act === 'reprioritise' ? `${verb} of ${jobs}` : `${verb} ${jobs}`;
+    if (action === 'runNow') return `Run ${jobs} now`;
+    const { verb } = actionLabels[action];
+    return action === 'reprioritise' ? `${verb} of ${jobs}` : `${verb} ${jobs}`;
   },
   clear: 'Clear',
   columns: {
@@ -53,23 +53,23 @@ export const jobsText = {
   },
   columnsButton: 'Columns',
   columnsTitle: 'Visible columns',
-  columnsAtFirst: 'Reset to default',
+  resetColumns: 'Reset to default',
   views: 'Views',
   viewsTitle: 'Saved views',
   noViews: 'No saved views. Views are stored in this browser.',
   saveView: 'Save this view as',
   save: 'Save',
   openView: 'Open view',
-  forgetView: (name: string) => `Delete view ${name}`,
+  deleteView: (name: string) => `Delete view ${name}`,
   attempts: (attempts: number, max: number | null) => `${attempts}/${max ?? '∞'}`,
   when: {
     dueIn: 'in',
     dueNow: 'now',
     waiting: 'waiting',
-    heldFor: 'running',
+    running: 'running',
     ago: 'ago',
   },
-  gone: 'moved on',
+  removed: 'moved on',
   newer: (count: number) => `${formatCount(count)} newer: show`,
   select: (id: string) => `Select job ${id}`,
   selectPage: 'Select all jobs of this page',

@@ -2,9 +2,9 @@ import type { JobState } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
 import { withParams } from '../search-params.js';
 import {
-  formatJobsSearch,
-  type JobsSearch,
-  parseJobsSearch,
+  formatJobsView,
+  type JobsView,
+  parseJobsView,
   TAB_STATES,
   withFilter,
   withFilterText,
@@ -12,7 +12,7 @@ import {
 } from './jobs-view.js';
 
 describe('the URL of a view', () => {
-  const views: readonly JobsSearch[] = [
+  const views: readonly JobsView[] = [
     {},
     { state: 'dead' },
     { queue: 'évil/queue ?#%+&= \u202e<b>', name: 'send/../%2F', cursor: 'a+b/c==', job: 'abcde-1' },
@@ -20,16 +20,16 @@ describe('the URL of a view', () => {
   ];
 
   it.each(views)('round-trips %j', (view) => {
-    expect(parseJobsSearch(formatJobsSearch(view))).toEqual(view);
+    expect(parseJobsView(formatJobsView(view))).toEqual(view);
   });
 
   it('omits empty parameters', () => {
-    expect(formatJobsSearch({ queue: '', name: '' })).toBe('');
+    expect(formatJobsView({ queue: '', name: '' })).toBe('');
   });
 
   it('accepts other names for a state, and keeps an unknown one for the server to reject', () => {
-    expect(parseJobsSearch('?state=failed&queue=&other=1')).toEqual({ state: 'dead' });
-    expect(parseJobsSearch('?state=zombie&q=age:5m')).toEqual({ q: 'state:zombie age:5m' });
+    expect(parseJobsView('?state=failed&queue=&other=1')).toEqual({ state: 'dead' });
+    expect(parseJobsView('?state=zombie&q=age:5m')).toEqual({ q: 'state:zombie age:5m' });
   });
 });
 
@@ -46,7 +46,7 @@ it('has a tab for every job state', () => {
 });
 
 it('resets the page but keeps the open job when the filter changes', () => {
-  const view: JobsSearch = { state: 'dead', queue: 'a', cursor: 'c', job: 'abcde-1' };
+  const view: JobsView = { state: 'dead', queue: 'a', cursor: 'c', job: 'abcde-1' };
   expect(withFilter(view, { queue: 'b' })).toEqual({ state: 'dead', queue: 'b', job: 'abcde-1' });
   expect(withFilter(view, { state: undefined })).toEqual({ queue: 'a', job: 'abcde-1' });
 });

@@ -3,7 +3,7 @@ import { clausesOf, type FilterContext, parseFilter, stateOf } from '@holdfast/c
 import { token } from './filter/filter-tokens.js';
 
 /** The state of the Jobs page that is stored in the URL, so that it survives a reload and can be shared. */
-export interface JobsSearch {
+export interface JobsView {
   readonly state?: JobState;
   readonly queue?: string;
   readonly name?: string;
@@ -21,13 +21,13 @@ const LOCAL: FilterContext = { nowMs: 0 };
 const TEXTS = ['queue', 'name', 'q', 'cursor', 'job'] as const;
 
 /** An unknown state becomes part of the filter text, where it is reported instead of being ignored. */
-export function parseJobsSearch(search: string): JobsSearch {
+export function parseJobsView(search: string): JobsView {
   const params = new URLSearchParams(search);
   const texts = TEXTS.flatMap((name) => {
     const value = params.get(name);
     return value === null || value === '' ? [] : [[name, value] as const];
   });
-  const view: JobsSearch = Object.fromEntries(texts);
+  const view: JobsView = Object.fromEntries(texts);
   const word = params.get('state') ?? '';
   const state = stateOf(word);
   if (state !== undefined) return { state, ...view };
@@ -36,7 +36,7 @@ export function parseJobsSearch(search: string): JobsSearch {
 }
 
 /** Returns the query string for a view, or `''` for the default view. */
-export function formatJobsSearch(view: JobsSearch): string {
+export function formatJobsView(view: JobsView): string {
   const params = new URLSearchParams();
   for (const name of ['state', ...TEXTS] as const) {
     const value = view[name];
@@ -48,16 +48,16 @@ export function formatJobsSearch(view: JobsSearch): string {
 
 /** Changes the filter and returns to the first page. The open job stays open. */
 export function withFilter(
-  view: JobsSearch,
-  change: { readonly [Name in 'state' | 'queue' | 'name' | 'q']?: JobsSearch[Name] | undefined },
-): JobsSearch {
+  view: JobsView,
+  change: { readonly [Name in 'state' | 'queue' | 'name' | 'q']?: JobsView[Name] | undefined },
+): JobsView {
   const { cursor: _, ...rest } = view;
   const merged = { ...rest, ...change };
   return Object.fromEntries(Object.entries(merged).filter(([, value]) => value !== undefined && value !== ''));
 }
 
 /** What the filter bar shows for a view. */
-export function filterText({ queue, name, q }: JobsSearch): string {
+export function filterText({ queue, name, q }: JobsView): string {
   return [
     ...(queue === undefined ? [] : [token('queue', queue)]),
     ...(name === undefined ? [] : [token('name', name)]),
@@ -69,7 +69,7 @@ export function filterText({ queue, name, q }: JobsSearch): string {
  * The view for a text in the filter bar. A leading queue and name get parameters of their own, so that URLs stay
  * readable. A state in the text replaces that of the tab.
  */
-export function withFilterText(view: JobsSearch, text: string): JobsSearch {
+export function withFilterText(view: JobsView, text: string): JobsView {
   const clauses = [...clausesOf(text, LOCAL)];
   const lift = (field: 'queue' | 'name') => {
     const meaning = clauses[0]?.meaning;
@@ -83,7 +83,7 @@ export function withFilterText(view: JobsSearch, text: string): JobsSearch {
 }
 
 /** The view of a state's tab, which replaces any state in the filter text. */
-export function withState(view: JobsSearch, state: JobState | undefined): JobsSearch {
+export function withState(view: JobsView, state: JobState | undefined): JobsView {
   const others = clausesOf(view.q ?? '', LOCAL).filter(({ meaning }) => typeof meaning === 'string' || !meaning.state);
   return withFilter(view, { state, q: others.map(({ source }) => source).join(' ') });
 }

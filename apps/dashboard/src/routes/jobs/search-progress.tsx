@@ -8,8 +8,8 @@ import styles from './search-progress.module.css';
 const text = jobsText.search;
 
 export function SearchProgress({ search }: { readonly search: LongSearch }) {
-  const { status, answer, error } = search;
-  const { scanned = 0, candidates } = answer.scan ?? {};
+  const { status, response, error } = search;
+  const { scanned = 0, candidates } = response.scan ?? {};
   const isDone = status === 'done';
   // One button throughout, so that it keeps focus.
   const onClick = { running: search.stop, stopped: search.resume, done: search.restart }[status];
@@ -19,7 +19,7 @@ export function SearchProgress({ search }: { readonly search: LongSearch }) {
         <span role="status" className={styles.status}>
           {error === null ? text.status[status] : text.failed(visibleText(error.message))}
         </span>{' '}
-        {text.count(answer.rows.length, scanned, isDone ? undefined : candidates)}
+        {text.count(response.rows.length, scanned, isDone ? undefined : candidates)}
         {!isDone && candidates !== undefined && <ProgressBar value={scanned} max={candidates} label={text.label} />}
       </div>
       <Button size="small" onClick={onClick}>

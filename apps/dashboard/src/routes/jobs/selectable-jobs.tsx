@@ -1,32 +1,32 @@
 import type { JobFilter, JobState, JobsResponse } from '@holdfast/contract';
 import type { ReactNode } from 'react';
-import type { CursorPages } from '../pagination.js';
+import type { Pagination } from '../pagination.js';
 import { BulkBar } from './selection/bulk-bar.js';
 import { useJobSelection } from './selection/selection.js';
 import { JobList } from './table/job-list.js';
 
 interface SelectableJobsProps {
-  readonly answer: JobsResponse;
+  readonly response: JobsResponse;
   /** Identifies the filter. The selection persists across pages until it changes. */
-  readonly filterName: string;
+  readonly filterKey: string;
   readonly state: JobState | undefined;
   /** Changes when a search appends rows, so that they appear even while the row order is frozen. */
   readonly revision?: number | undefined;
   readonly matching: (() => JobFilter) | undefined;
   readonly label: string;
-  readonly pages: CursorPages;
+  readonly pages: Pagination;
   readonly empty: ReactNode;
   readonly showState?: boolean;
 }
 
 /** A job list with checkboxes and bulk actions. */
 export function SelectableJobs(props: SelectableJobsProps) {
-  const { answer, filterName, state, matching, label, pages, empty, showState = true } = props;
-  const selection = useJobSelection(filterName);
+  const { response, filterKey, state, matching, label, pages, empty, showState = true } = props;
+  const selection = useJobSelection(filterKey);
   return (
     <JobList
-      answer={answer}
-      family={JSON.stringify([filterName, pages.cursor, pages.isWaiting, props.revision])}
+      response={response}
+      listKey={JSON.stringify([filterKey, pages.cursor, pages.isLoading, props.revision])}
       label={label}
       pages={pages}
       empty={empty}
@@ -36,9 +36,9 @@ export function SelectableJobs(props: SelectableJobsProps) {
         <BulkBar
           selection={selection}
           state={state}
-          total={answer.total}
+          total={response.total}
           matching={matching}
-          shown={answer.rows.length}
+          shown={response.rows.length}
         />
       }
     />

@@ -1,7 +1,7 @@
 import type { StoreMetrics } from '@holdfast/contract';
 import { classNames } from '../../components/class-names.js';
 import table from '../../components/data/table.module.css';
-import { EndText } from '../../components/text/middle-ellipsis.js';
+import { MiddleEllipsis } from '../../components/text/middle-ellipsis.js';
 import { TwoLineText } from '../../components/text/two-line-text.js';
 import { formatCount } from '../../format/number.js';
 import { visibleText } from '../../format/untrusted-text.js';
@@ -12,7 +12,7 @@ const SHOWN_MAX = 8;
 const columns = leasesText.byColumns;
 
 /** Lease expiries by worker and queue, highest count first. */
-export function ExpiriesBy({ expiries }: { readonly expiries: NonNullable<StoreMetrics['leaseExpiriesBy']> }) {
+export function ExpiriesByWorker({ expiries }: { readonly expiries: NonNullable<StoreMetrics['leaseExpiriesBy']> }) {
   const most = expiries.toSorted((a, b) => b.count - a.count).slice(0, SHOWN_MAX);
   return (
     <div className={table.frame}>
@@ -30,7 +30,7 @@ export function ExpiriesBy({ expiries }: { readonly expiries: NonNullable<StoreM
           {most.map(({ worker, queue, count }) => (
             <tr key={JSON.stringify([worker, queue])}>
               <td className={table.mono} title={visibleText(worker)}>
-                <EndText text={worker} />
+                <MiddleEllipsis text={worker} />
               </td>
               <td className={table.muted}>
                 <TwoLineText text={queue} />

@@ -2,7 +2,7 @@ import type { LeaseExpiry } from '@holdfast/contract';
 import { classNames } from '../../components/class-names.js';
 import { StateBadge } from '../../components/data/state-badge.js';
 import table from '../../components/data/table.module.css';
-import { EndText } from '../../components/text/middle-ellipsis.js';
+import { MiddleEllipsis } from '../../components/text/middle-ellipsis.js';
 import { Age } from '../../components/text/relative-time.js';
 import { TwoLineText } from '../../components/text/two-line-text.js';
 import { formatDuration } from '../../format/time.js';
@@ -29,10 +29,10 @@ export function ExpiryTable({ expiries }: { readonly expiries: readonly LeaseExp
           <th scope="col" className={styles.worker}>
             {columns.worker}
           </th>
-          <th scope="col" className={classNames(styles.small, styles.held, table.number)}>
+          <th scope="col" className={classNames(styles.small, styles.optional, table.number)}>
             {columns.attempt}
           </th>
-          <th scope="col" className={classNames(styles.late, styles.held, table.number)}>
+          <th scope="col" className={classNames(styles.late, styles.optional, table.number)}>
             {columns.late}
           </th>
           <th scope="col" className={styles.then}>
@@ -42,14 +42,14 @@ export function ExpiryTable({ expiries }: { readonly expiries: readonly LeaseExp
       </thead>
       <tbody>
         {expiries.map((expiry) => (
-          <ExpiryLine key={`${expiry.id} ${expiry.attempt} ${expiry.atMs}`} expiry={expiry} />
+          <ExpiryRow key={`${expiry.id} ${expiry.attempt} ${expiry.atMs}`} expiry={expiry} />
         ))}
       </tbody>
     </table>
   );
 }
 
-function ExpiryLine({ expiry }: { readonly expiry: LeaseExpiry }) {
+function ExpiryRow({ expiry }: { readonly expiry: LeaseExpiry }) {
   return (
     <tr data-row={expiry.id}>
       <td className={styles.when}>
@@ -62,10 +62,10 @@ function ExpiryLine({ expiry }: { readonly expiry: LeaseExpiry }) {
         <TwoLineText text={expiry.queue} />
       </td>
       <td className={classNames(styles.worker, table.mono)} title={visibleText(expiry.worker)}>
-        <EndText text={expiry.worker} />
+        <MiddleEllipsis text={expiry.worker} />
       </td>
-      <td className={classNames(styles.held, table.number)}>{expiry.attempt}</td>
-      <td className={classNames(styles.held, table.number)}>{leasesText.late(formatDuration(expiry.lateMs))}</td>
+      <td className={classNames(styles.optional, table.number)}>{expiry.attempt}</td>
+      <td className={classNames(styles.optional, table.number)}>{leasesText.late(formatDuration(expiry.lateMs))}</td>
       <td className={styles.then}>
         <StateBadge state={leasesText.next[expiry.then]} />
       </td>

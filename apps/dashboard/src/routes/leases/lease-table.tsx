@@ -2,17 +2,17 @@ import type { LeaseRow } from '@holdfast/contract';
 import { type ReactNode, useRef, useState } from 'react';
 import { classNames } from '../../components/class-names.js';
 import table from '../../components/data/table.module.css';
-import { NewerNote } from '../../components/feedback/new-rows-notice.js';
-import { EndText } from '../../components/text/middle-ellipsis.js';
+import { NewRowsNotice } from '../../components/feedback/new-rows-notice.js';
+import { MiddleEllipsis } from '../../components/text/middle-ellipsis.js';
 import { Age } from '../../components/text/relative-time.js';
 import { TwoLineText } from '../../components/text/two-line-text.js';
 import { visibleText } from '../../format/untrusted-text.js';
 import { useFreshness } from '../../live/freshness.js';
-import { type SteadyRows, useSteadyRows } from '../../live/stable-rows.js';
+import { type StableRows, useStableRows } from '../../live/stable-rows.js';
 import { jobsText } from '../jobs/jobs-text.js';
-import { RowFrame } from '../live-table-container.js';
+import { LiveTableContainer } from '../live-table-container.js';
 import { JobCell } from './job-cell.js';
-import { LeaseEnd } from './lease-countdown.js';
+import { LeaseCountdown } from './lease-countdown.js';
 import styles from './leases.module.css';
 import { leasesText } from './leases-text.js';
 
@@ -27,23 +27,23 @@ interface LeaseTableProps {
 
 /** Active leases, soonest deadline first. Every renewal changes the order, so it freezes during hover. */
 export function LeaseTable({ leases, nowMs, empty }: LeaseTableProps) {
-  const frame = useRef<HTMLDivElement>(null);
-  const [pointed, setPointed] = useState(false);
+  const container = useRef<HTMLDivElement>(null);
+  const [hovered, setHovered] = useState(false);
   const ordered = leases.toSorted((a, b) => a.remainingMs - b.remainingMs);
-  const steady = useSteadyRows('leases', ordered, pointed);
-  if (steady.rows.length === 0) return <div className={table.frame}>{empty}</div>;
+  const stable = useStableRows('leases', ordered, hovered);
+  if (stable.rows.length === 0) return <div className={table.frame}>{empty}</div>;
   return (
-    <RowFrame
-      ref={frame}
-      onPointed={setPointed}
-      note={steady.newer > 0 && <NewerNote label={jobsText.newer(steady.newer)} onShow={steady.release} />}
+    <LiveTableContainer
+      ref={container}
+      onHover={setHovered}
+      note={stable.newer > 0 && <NewRowsNotice label={jobsText.newer(stable.newer)} onShow={stable.resetOrder} />}
     >
-      <LeaseLines steady={steady} nowMs={nowMs} />
-    </RowFrame>
+      <LeaseRows stable={stable} nowMs={nowMs} />
+    </LiveTableContainer>
   );
 }
 
-function LeaseLines({ steady, nowMs }: { readonly steady: SteadyRows<LeaseRow>; readonly nowMs: number }) {
+function LeaseRows({ stable, nowMs }: { readonly stable: StableRows<LeaseRow>; readonly nowMs: number }) {
   const dimmed = useFreshness().kind === 'stale';
   return (
     <table className={classNames(table.table, styles.leases, dimmed && styles.dimmed)} aria-label={leasesText.title}>
@@ -62,19 +62,19 @@ function LeaseLines({ steady, nowMs }: { readonly steady: SteadyRows<LeaseRow>; 
           <th scope="col" className={classNames(styles.small, table.number)}>
             {columns.attempt}
           </th>
-          <th scope="col" className={classNames(styles.small, styles.held, table.number)}>
-            {columns.held}
+          <th scope="col" className={classNames(styles.small, styles.optional, table.number)}>
+            {columns.elapsed}
           </th>
-          <th scope="col" className={classNames(styles.extended, styles.held, table.number)}>
+          <th scope="col" className={classNames(styles.extended, styles.optional, table.number)}>
             {columns.extensions}
           </th>
         </tr>
       </thead>
       <tbody>
-        {steady.rows.map((lease) => (
-          <LeaseLine
+        {stable.rows.map((lease) => (
+          <LeaseTableRow
             key={lease.id}
-            gone={steady.gone.has(lease.id)}
+            removed={stable.removed.has(lease.id)}
             lease={lease}
             endsAtMs={nowMs + lease.remainingMs}
           />
@@ -84,21 +84,21 @@ function LeaseLines({ steady, nowMs }: { readonly steady: SteadyRows<LeaseRow>; 
   );
 }
 
-interface LeaseLineProps {
+interface LeaseTableRowProps {
   readonly lease: LeaseRow;
   readonly endsAtMs: number;
   /** The lease has ended, but its row is still shown. */
-  readonly gone: boolean;
+  readonly removed: boolean;
 }
 
-function LeaseLine({ lease, endsAtMs, gone }: LeaseLineProps) {
+function LeaseTableRow({ lease, endsAtMs, removed }: LeaseTableRowProps) {
   return (
     <tr data-row={lease.id}>
       <td className={styles.ends}>
-        {gone ? (
-          <span className={table.muted}>{jobsText.gone}</span>
+        {removed ? (
+          <span className={table.muted}>{jobsText.removed}</span>
         ) : (
-          <LeaseEnd endsAtMs={endsAtMs} lengthMs={lease.leaseMs} overdue={leasesText.overdue} />
+          <LeaseCountdown endsAtMs={endsAtMs} lengthMs={lease.leaseMs} overdue={leasesText.overdue} />
         )}
       </td>
       <td>
@@ -108,13 +108,13 @@ function LeaseLine({ lease, endsAtMs, gone }: LeaseLineProps) {
         <TwoLineText text={lease.queue} />
       </td>
       <td className={classNames(styles.worker, table.mono)} title={visibleText(lease.worker)}>
-        <EndText text={lease.worker} />
+        <MiddleEllipsis text={lease.worker} />
       </td>
       <td className={table.number}>{jobsText.attempts(lease.attempt, lease.maxAttempts)}</td>
-      <td className={classNames(styles.held, table.number)}>
+      <td className={classNames(styles.optional, table.number)}>
         <Age atMs={lease.leasedAtMs} />
       </td>
-      <td className={classNames(styles.held, table.number)}>{leasesText.extended(lease.extensions)}</td>
+      <td className={classNames(styles.optional, table.number)}>{leasesText.extended(lease.extensions)}</td>
     </tr>
   );
 }

@@ -10,12 +10,12 @@ import table from '../../components/data/table.module.css';
 import { EmptyState } from '../../components/feedback/empty-state.js';
 import { Skeleton } from '../../components/feedback/skeleton.js';
 import { PageHeader } from '../../components/page-header.js';
-import { Answered } from '../../errors/query-boundary.js';
+import { QueryBoundary } from '../../errors/query-boundary.js';
 import { rowFocus } from '../../keyboard/row-focus.js';
 import { useShortcuts } from '../../keyboard/shortcuts.js';
-import { CALM_REFRESH_MS, FAST_REFRESH_MS, useRefresh } from '../../live/refresh.js';
+import { FAST_REFRESH_MS, SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { useOpenJob } from '../job-detail/open-job.js';
-import { ExpiriesBy } from './expiries-by-worker.js';
+import { ExpiriesByWorker } from './expiries-by-worker.js';
 import { ExpiryHistory } from './expiry-history.js';
 import { ExpiryTable } from './expiry-table.js';
 import { LeaseTable } from './lease-table.js';
@@ -32,14 +32,14 @@ export function LeasesPage() {
         note={leases.data === undefined ? undefined : leasesText.note(leases.data.leases.length)}
       />
       <Workers />
-      <Answered query={leases} loading={<Skeleton rows={8} label={leasesText.loading} />}>
-        {(answer) => <Leases answer={answer} />}
-      </Answered>
+      <QueryBoundary query={leases} loading={<Skeleton rows={8} label={leasesText.loading} />}>
+        {(response) => <Leases response={response} />}
+      </QueryBoundary>
     </>
   );
 }
 
-function Leases({ answer }: { readonly answer: LeasesResponse }) {
+function Leases({ response }: { readonly response: LeasesResponse }) {
   const readOnly = useReadOnly();
   const page = useRef<HTMLDivElement>(null);
   const rows = rowFocus(page);
@@ -52,8 +52,8 @@ function Leases({ answer }: { readonly answer: LeasesResponse }) {
   return (
     <div ref={page}>
       <h2 className={styles.heading}>{leasesText.live}</h2>
-      <LeaseTable leases={answer.leases} nowMs={answer.serverTimeMs} empty={<NoLeases />} />
-      {readOnly === undefined && <Expiries expiries={answer.expiries} />}
+      <LeaseTable leases={response.leases} nowMs={response.serverTimeMs} empty={<NoLeases />} />
+      {readOnly === undefined && <Expiries expiries={response.expiries} />}
     </div>
   );
 }
@@ -72,57 +72,57 @@ function Expiries({ expiries }: Pick<LeasesResponse, 'expiries'>) {
 }
 
 function Workers() {
-  const known = useFeature('workers');
-  const workers = useQuery({ ...workersQuery(useRefresh(CALM_REFRESH_MS)), enabled: known });
-  if (!known) return null;
+  const supported = useFeature('workers');
+  const workers = useQuery({ ...workersQuery(useRefresh(SLOW_REFRESH_MS)), enabled: supported });
+  if (!supported) return null;
   return (
     <section className={styles.workers}>
       <h2>{leasesText.workers}</h2>
       <p className={styles.note}>{leasesText.workersNote}</p>
-      <Answered query={workers} loading={<Skeleton rows={2} label={leasesText.workersLoading} />}>
-        {(answer) => (
+      <QueryBoundary query={workers} loading={<Skeleton rows={2} label={leasesText.workersLoading} />}>
+        {(response) => (
           <div className={table.frame}>
-            {answer.workers.length === 0 ? <NoWorkers /> : <WorkerTable workers={answer.workers} />}
+            {response.workers.length === 0 ? <NoWorkers /> : <WorkerTable workers={response.workers} />}
           </div>
         )}
-      </Answered>
+      </QueryBoundary>
     </section>
   );
 }
 
 function NoWorkers() {
-  const ready = useReady();
+  const ready = useReadyCount();
   return (
-    <div className={ready > 0 ? styles.nobody : undefined}>
+    <div className={ready > 0 ? styles.stalled : undefined}>
       <EmptyState title={leasesText.noWorkers}>{leasesText.noWorkersNote(ready)}</EmptyState>
     </div>
   );
 }
 
 /** The number of ready jobs in queues that are not paused. */
-function useReady(): number {
-  const queues = useQuery(overviewQuery(useRefresh(CALM_REFRESH_MS))).data?.queues ?? [];
+function useReadyCount(): number {
+  const queues = useQuery(overviewQuery(useRefresh(SLOW_REFRESH_MS))).data?.queues ?? [];
   return queues.reduce((total, { paused, counts }) => total + (paused === undefined ? counts.ready : 0), 0);
 }
 
 /** The breakdown by worker comes from the store's metrics. It is omitted if the store does not track it. */
 function ExpiryOverview({ expiries }: { readonly expiries: LeasesResponse['expiries'] }) {
-  const by = useQuery(storageQuery(useRefresh(CALM_REFRESH_MS))).data?.metrics.leaseExpiriesBy ?? [];
+  const by = useQuery(storageQuery(useRefresh(SLOW_REFRESH_MS))).data?.metrics.leaseExpiriesBy ?? [];
   return (
     <div className={styles.overview}>
       <ExpiryHistory expiries={expiries} />
-      {by.length > 0 && <ExpiriesBy expiries={by} />}
+      {by.length > 0 && <ExpiriesByWorker expiries={by} />}
     </div>
   );
 }
 
 /** Having no leases is normal if no job is ready. Otherwise it suggests that workers are missing. */
 function NoLeases() {
-  const ready = useReady();
+  const ready = useReadyCount();
   if (ready === 0) return <EmptyState title={leasesText.emptyTitle}>{leasesText.emptyNote}</EmptyState>;
   return (
-    <div className={styles.nobody}>
-      <EmptyState title={leasesText.nobodyTitle}>{leasesText.nobodyNote(ready)}</EmptyState>
+    <div className={styles.stalled}>
+      <EmptyState title={leasesText.stalledTitle}>{leasesText.stalledNote(ready)}</EmptyState>
     </div>
   );
 }

@@ -11,7 +11,7 @@ export const leasesText = {
     queue: 'Queue',
     worker: 'Worker',
     attempt: 'Attempt',
-    held: 'Elapsed',
+    elapsed: 'Elapsed',
     extensions: 'Renewals',
   },
   endUnknown: 'unknown',
@@ -19,8 +19,8 @@ export const leasesText = {
   extended: (times: number) => (times === 0 ? '–' : formatCount(times)),
   emptyTitle: 'No jobs are running',
   emptyNote: 'A lease appears here while a worker runs a job.',
-  nobodyTitle: 'Jobs are ready, but none are running',
-  nobodyNote: (ready: number) =>
+  stalledTitle: 'Jobs are ready, but none are running',
+  stalledNote: (ready: number) =>
     `${formatNoun(ready, 'job')} could start. Check that a worker is running for each queue.`,
   expiries: 'Recent lease expiries',
   expiriesNote:

@@ -1,7 +1,7 @@
 import type { WorkerSummary } from '@holdfast/contract';
 import { classNames } from '../../components/class-names.js';
 import table from '../../components/data/table.module.css';
-import { EndText } from '../../components/text/middle-ellipsis.js';
+import { MiddleEllipsis } from '../../components/text/middle-ellipsis.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { formatCount } from '../../format/number.js';
 import { formatAge } from '../../format/time.js';
@@ -13,7 +13,7 @@ import { leasesText } from './leases-text.js';
 /** A worker with a free slot polls at least this often. */
 const QUIET_MS = 30_000;
 /** A worker that has not been seen for this long is not renewing its leases either. */
-const SILENT_MS = 90_000;
+const UNRESPONSIVE_MS = 90_000;
 
 const columns = leasesText.workerColumns;
 
@@ -39,16 +39,16 @@ export function WorkerTable({ workers }: { readonly workers: readonly WorkerSumm
         {workers.map((worker) => (
           <tr key={worker.name}>
             <td className={table.mono} title={visibleText(worker.name)}>
-              <EndText text={worker.name} />
+              <MiddleEllipsis text={worker.name} />
             </td>
-            <td className={classNames(styles.queues, table.muted)} title={visibleText(claims(worker))}>
-              <VisibleText text={claims(worker)} />
+            <td className={classNames(styles.queues, table.muted)} title={visibleText(describeQueues(worker))}>
+              <VisibleText text={describeQueues(worker)} />
             </td>
             <td className={styles.busy}>
               <Slots worker={worker} />
             </td>
             <td className={classNames(styles.seen, table.number)}>
-              <Seen worker={worker} />
+              <LastSeen worker={worker} />
             </td>
           </tr>
         ))}
@@ -57,7 +57,7 @@ export function WorkerTable({ workers }: { readonly workers: readonly WorkerSumm
   );
 }
 
-function claims({ queues, names }: WorkerSummary): string {
+function describeQueues({ queues, names }: WorkerSummary): string {
   return names === undefined ? queues.join(', ') : `${queues.join(', ')}: ${names.join(', ')}`;
 }
 
@@ -74,11 +74,11 @@ function Slots({ worker: { busy, free } }: { readonly worker: WorkerSummary }) {
   );
 }
 
-function Seen({ worker }: { readonly worker: WorkerSummary }) {
+function LastSeen({ worker }: { readonly worker: WorkerSummary }) {
   const ageMs = useServerNow() - worker.lastSeenAtMs;
   if (worker.waiting) return <span className={styles.waiting}>{leasesText.waiting}</span>;
-  const tone = ageMs > SILENT_MS ? styles.silent : ageMs > QUIET_MS && styles.quiet;
-  const word = ageMs > SILENT_MS ? leasesText.silent : ageMs > QUIET_MS ? leasesText.quiet : undefined;
+  const tone = ageMs > UNRESPONSIVE_MS ? styles.unresponsive : ageMs > QUIET_MS && styles.quiet;
+  const word = ageMs > UNRESPONSIVE_MS ? leasesText.silent : ageMs > QUIET_MS ? leasesText.quiet : undefined;
   return (
     <span className={classNames(tone)}>
       {formatAge(ageMs)} {leasesText.ago}

@@ -1,5 +1,5 @@
 import type { AttentionItem } from '@holdfast/contract';
-import { frameText } from '../../layout/layout-text.js';
+import { layoutText } from '../../layout/layout-text.js';
 import { token } from '../jobs/filter/filter-tokens.js';
 import { queueHref } from '../queue/queue-href.js';
 import { overviewText } from './overview-text.js';
@@ -37,7 +37,7 @@ function wordsOf(item: AttentionItem, nowMs: number): Omit<AttentionLine, 'tone'
   switch (item.kind) {
     // The store health banner already shows the details.
     case 'storeNotOpen':
-      return { text: frameText.storeHealth[item.status], href: '/storage' };
+      return { text: layoutText.storeHealth[item.status], href: '/storage' };
     case 'newError': {
       const { errorClass, message, count, firstDeadAtMs, fingerprint } = item.error;
       return {
@@ -54,7 +54,7 @@ function wordsOf(item: AttentionItem, nowMs: number): Omit<AttentionLine, 'tone'
     case 'silentWorker':
       return { text: overviewText.silentWorker(item.worker, item.busy, nowMs - item.lastSeenAtMs), href: '/leases' };
     case 'nobodyWorks':
-      return { text: overviewText.nobodyWorks(item.queue, item.ready), href: queueHref(item.queue) };
+      return { text: overviewText.stalledQueue(item.queue, item.ready), href: queueHref(item.queue) };
     case 'pausedQueue':
       return { text: overviewText.pausedQueue(item.queue, item.paused, nowMs), href: queueHref(item.queue) };
     case 'leaseExpiries':

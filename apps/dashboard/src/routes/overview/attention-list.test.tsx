@@ -15,19 +15,19 @@ const dead: AttentionResponse = {
 };
 
 it('does not claim that all is well after a refresh fails', () => {
-  renderInPage(<AttentionList answer={quiet} failed />);
+  renderInPage(<AttentionList response={quiet} failed />);
   expect(screen.getByText(UNKNOWN)).toBeDefined();
   expect(screen.queryByText('Nothing needs attention.')).toBeNull();
 });
 
 it('keeps known alerts and adds a warning after a refresh fails', () => {
-  renderInPage(<AttentionList answer={dead} failed />);
+  renderInPage(<AttentionList response={dead} failed />);
   expect(screen.getByText(UNKNOWN)).toBeDefined();
   expect(screen.getByRole('link')).toBeDefined();
 });
 
 it('says that nothing needs attention if the server reports no alerts', () => {
-  renderInPage(<AttentionList answer={quiet} failed={false} />);
+  renderInPage(<AttentionList response={quiet} failed={false} />);
   expect(screen.getByText('Nothing needs attention.')).toBeDefined();
   expect(screen.queryByText(UNKNOWN)).toBeNull();
 });

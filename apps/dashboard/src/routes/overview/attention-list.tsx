@@ -12,27 +12,27 @@ import styles from './overview.module.css';
 import { overviewText } from './overview-text.js';
 
 /** More alerts than this would push the queue table off the screen. */
-const AT_FIRST = 6;
+const INITIAL_ITEMS = 6;
 
 interface AttentionListProps {
   /** `undefined` until the first response. */
-  readonly answer: AttentionResponse | undefined;
+  readonly response: AttentionResponse | undefined;
   readonly failed: boolean;
 }
 
-export function AttentionList({ answer, failed }: AttentionListProps) {
+export function AttentionList({ response, failed }: AttentionListProps) {
   return (
     <section
       className={styles.attention}
       aria-label={overviewText.attention}
-      aria-busy={answer === undefined && !failed}
+      aria-busy={response === undefined && !failed}
     >
       {/* Shown even with cached data, which may no longer be accurate. */}
       {failed && <p className={styles.quiet}>{overviewText.attentionUnknown}</p>}
-      {answer === undefined
+      {response === undefined
         ? !failed && <p className={styles.quiet}>{overviewText.attentionLoading}</p>
-        : answer.items.length > 0 && <AttentionLines answer={answer} />}
-      {answer?.items.length === 0 && !failed && (
+        : response.items.length > 0 && <AttentionLines response={response} />}
+      {response?.items.length === 0 && !failed && (
         <p className={styles.quiet}>
           <Icon name="completed" size={14} />
           {overviewText.quiet}
@@ -42,10 +42,10 @@ export function AttentionList({ answer, failed }: AttentionListProps) {
   );
 }
 
-function AttentionLines({ answer: { items, total } }: { readonly answer: AttentionResponse }) {
+function AttentionLines({ response: { items, total } }: { readonly response: AttentionResponse }) {
   const [all, setAll] = useState(false);
   const nowMs = useServerNow();
-  const shown = all ? items : items.slice(0, AT_FIRST);
+  const shown = all ? items : items.slice(0, INITIAL_ITEMS);
   return (
     <>
       <ul>
@@ -56,7 +56,7 @@ function AttentionLines({ answer: { items, total } }: { readonly answer: Attenti
         ))}
       </ul>
       {shown.length < items.length ? (
-        <Button look="quiet" size="small" onClick={() => setAll(true)}>
+        <Button variant="quiet" size="small" onClick={() => setAll(true)}>
           {overviewText.moreAttention(items.length - shown.length)}
         </Button>
       ) : (

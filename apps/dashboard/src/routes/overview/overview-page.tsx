@@ -5,11 +5,11 @@ import { overviewQuery } from '../../api/overview.js';
 import { EmptyState } from '../../components/feedback/empty-state.js';
 import { Skeleton } from '../../components/feedback/skeleton.js';
 import { PageHeader } from '../../components/page-header.js';
-import { Answered } from '../../errors/query-boundary.js';
-import { CALM_REFRESH_MS, FAST_REFRESH_MS, useRefresh } from '../../live/refresh.js';
+import { QueryBoundary } from '../../errors/query-boundary.js';
+import { FAST_REFRESH_MS, SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { AttentionList } from './attention-list.js';
 import styles from './overview.module.css';
-import { OverviewFigures } from './overview-stats.js';
+import { OverviewStats } from './overview-stats.js';
 import { firstJobCode, overviewText } from './overview-text.js';
 import { QueueTable } from './queue-table.js';
 import { totalThroughput } from './throughput.js';
@@ -20,31 +20,31 @@ export function OverviewPage() {
   return (
     <>
       <PageHeader title={overviewText.title} />
-      <Answered query={overview} loading={<Skeleton rows={6} label={overviewText.loading} />}>
-        {(answer) => <Overview answer={answer} answeredAtMs={overview.dataUpdatedAt} />}
-      </Answered>
+      <QueryBoundary query={overview} loading={<Skeleton rows={6} label={overviewText.loading} />}>
+        {(response) => <Overview response={response} updatedAtMs={overview.dataUpdatedAt} />}
+      </QueryBoundary>
     </>
   );
 }
 
-function Overview({ answer, answeredAtMs }: { readonly answer: OverviewResponse; readonly answeredAtMs: number }) {
-  const attention = useQuery(attentionQuery(useRefresh(CALM_REFRESH_MS)));
+function Overview({ response, updatedAtMs }: { readonly response: OverviewResponse; readonly updatedAtMs: number }) {
+  const attention = useQuery(attentionQuery(useRefresh(SLOW_REFRESH_MS)));
   return (
     <>
-      <OverviewFigures answer={answer} answeredAtMs={answeredAtMs} />
-      {answer.queues.length === 0 ? (
+      <OverviewStats response={response} updatedAtMs={updatedAtMs} />
+      {response.queues.length === 0 ? (
         <FirstJob />
       ) : (
         <>
-          <AttentionList answer={attention.data} failed={attention.isError} />
+          <AttentionList response={attention.data} failed={attention.isError} />
           <div className={styles.chart}>
             <ThroughputChart
               subject={overviewText.allQueues}
-              throughput={totalThroughput(answer.queues.map((queue) => queue.throughput))}
-              nowMs={answer.serverTimeMs}
+              throughput={totalThroughput(response.queues.map((queue) => queue.throughput))}
+              nowMs={response.serverTimeMs}
             />
           </div>
-          <QueueTable queues={answer.queues} nowMs={answer.serverTimeMs} />
+          <QueueTable queues={response.queues} nowMs={response.serverTimeMs} />
         </>
       )}
     </>

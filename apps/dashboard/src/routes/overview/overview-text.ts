@@ -5,7 +5,7 @@ import { formatAge, formatDuration, formatMoment } from '../../format/time.js';
 export const overviewText = {
   title: 'Overview',
   loading: 'Loading queues',
-  figures: {
+  stats: {
     ready: 'Ready',
     leased: 'Running',
     retrying: 'Retrying',
@@ -13,7 +13,7 @@ export const overviewText = {
     oldest: 'Oldest waiting',
   },
   nothingWaits: 'None',
-  history: (figure: string, points: number) => `${figure} over the last ${formatNoun(points, 'update')}`,
+  history: (stat: string, points: number) => `${stat} over the last ${formatNoun(points, 'update')}`,
   queues: 'Queues',
   columns: {
     queue: 'Queue',
@@ -28,7 +28,7 @@ export const overviewText = {
     rates: { enqueued: 'In', completed: 'out', failed: 'failed', unit: '/s' },
     ratesHint: 'Jobs enqueued, jobs completed and failed attempts per second, over the last minute',
     throughput: 'Throughput',
-    acts: 'Actions',
+    actions: 'Actions',
   },
   allQueues: 'All queues',
   chart: {
@@ -70,7 +70,7 @@ export const overviewText = {
       ...(pause.untilMs === undefined ? [] : [` until ${formatMoment(pause.untilMs, nowMs)}`]),
       ...(pause.reason === undefined ? [] : [`: ${pause.reason}`]),
     ].join(''),
-  nobodyWorks: (queue: string, ready: number) =>
+  stalledQueue: (queue: string, ready: number) =>
     `${formatNoun(ready, 'ready job')} in ${queue}, but none running. Check its workers.`,
   reopened: (times: number) =>
     `The store failed and was reopened ${times === 1 ? 'once' : `${times} times`} since startup`,

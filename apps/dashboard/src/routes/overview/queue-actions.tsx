@@ -2,10 +2,10 @@ import type { QueueSummary } from '@holdfast/contract';
 import { useFeature } from '../../api/meta.js';
 import { Icon } from '../../components/icon.js';
 import { visibleText } from '../../format/untrusted-text.js';
-import { ActButton } from '../actions/action-button.js';
-import { useAskToAct } from '../actions/action-dialog-provider.js';
-import { actText } from '../actions/action-text.js';
-import { useResumeNow } from '../actions/use-resume.js';
+import { ActionButton } from '../actions/action-button.js';
+import { useActionDialog } from '../actions/action-dialog-provider.js';
+import { actionText } from '../actions/action-text.js';
+import { useResume } from '../actions/use-resume.js';
 import { jobsText } from '../jobs/jobs-text.js';
 import { overviewText } from './overview-text.js';
 
@@ -15,46 +15,49 @@ interface QueueButtonProps {
   readonly label?: string;
 }
 
-const ICON_ONLY = { look: 'quiet', size: 'small', square: true } as const;
+const ICON_ONLY = { variant: 'quiet', size: 'small', square: true } as const;
 
 export function DrainButton({ queue, label }: QueueButtonProps) {
-  const ask = useAskToAct();
+  const openDialog = useActionDialog();
   const canPlan = useFeature('bulk');
   const whenEmpty = queue.counts.ready + queue.counts.scheduled === 0 ? overviewText.nothingToDrain : undefined;
   const description = overviewText.drain(visibleText(queue.name));
   return (
-    <ActButton
+    <ActionButton
       {...(label === undefined && ICON_ONLY)}
-      needs="operator"
+      requiredRole="operator"
       aria-label={description}
       title={description}
-      unavailable={canPlan ? whenEmpty : jobsText.notPlanned}
-      onAct={() =>
-        ask({ kind: 'bulk', target: { act: { kind: 'drain' }, selection: { filter: { queue: queue.name } } } })
+      disabledReason={canPlan ? whenEmpty : jobsText.bulkUnsupported}
+      onAction={() =>
+        openDialog({
+          kind: 'bulk',
+          target: { action: { kind: 'drain' }, selection: { filter: { queue: queue.name } } },
+        })
       }
     >
       <Icon name="drain" size={14} />
       {label}
-    </ActButton>
+    </ActionButton>
   );
 }
 
 /** Pauses the queue, or resumes it if it is paused. */
 export function PauseButton({ queue, label }: QueueButtonProps) {
-  const ask = useAskToAct();
-  const resume = useResumeNow();
+  const openDialog = useActionDialog();
+  const resume = useResume();
   const isPaused = queue.paused !== undefined;
-  const description = (isPaused ? actText.resumeQueue : actText.pauseQueue)(visibleText(queue.name));
+  const description = (isPaused ? actionText.resumeQueue : actionText.pauseQueue)(visibleText(queue.name));
   return (
-    <ActButton
+    <ActionButton
       {...(label === undefined && ICON_ONLY)}
-      needs="operator"
+      requiredRole="operator"
       aria-label={description}
       title={description}
-      onAct={() => (isPaused ? resume(queue.name) : ask({ kind: 'pause', queue: queue.name }))}
+      onAction={() => (isPaused ? resume(queue.name) : openDialog({ kind: 'pause', queue: queue.name }))}
     >
       <Icon name={isPaused ? 'play' : 'pause'} size={14} />
       {label}
-    </ActButton>
+    </ActionButton>
   );
 }

@@ -1,7 +1,7 @@
 import type { JobState, QueuePause, QueueSummary } from '@holdfast/contract';
 import { useState } from 'react';
 import { Link } from 'wouter';
-import { useActs } from '../../api/meta.js';
+import { useSupportsActions } from '../../api/meta.js';
 import { classNames } from '../../components/class-names.js';
 import { Sparkline } from '../../components/data/sparkline.js';
 import table from '../../components/data/table.module.css';
@@ -14,12 +14,12 @@ import { queueHref } from '../queue/queue-href.js';
 import styles from './overview.module.css';
 import { overviewText } from './overview-text.js';
 import { DrainButton, PauseButton } from './queue-actions.js';
-import { recentRates, sumsOf, wholeIntervals } from './throughput.js';
+import { completeIntervals, recentRates, sumsOf } from './throughput.js';
 
 const columns = overviewText.columns;
 
 export function QueueTable({ queues, nowMs }: { readonly queues: readonly QueueSummary[]; readonly nowMs: number }) {
-  const acting = useActs();
+  const supportsActions = useSupportsActions();
   return (
     <div className={table.frame}>
       <table className={classNames(table.table, styles.queues)}>
@@ -39,16 +39,16 @@ export function QueueTable({ queues, nowMs }: { readonly queues: readonly QueueS
             <th scope="col" className={styles.spark}>
               {columns.throughput}
             </th>
-            {acting && (
-              <th scope="col" className={styles.acts}>
-                <span className={styles.hidden}>{columns.acts}</span>
+            {supportsActions && (
+              <th scope="col" className={styles.actions}>
+                <span className={styles.hidden}>{columns.actions}</span>
               </th>
             )}
           </tr>
         </thead>
         <tbody>
           {queues.map((queue) => (
-            <QueueRow key={queue.name} queue={queue} nowMs={nowMs} acting={acting} />
+            <QueueRow key={queue.name} queue={queue} nowMs={nowMs} supportsActions={supportsActions} />
           ))}
         </tbody>
       </table>
@@ -85,10 +85,10 @@ interface QueueRowProps {
   readonly queue: QueueSummary;
   readonly nowMs: number;
   /** Whether the server supports queue actions. */
-  readonly acting: boolean;
+  readonly supportsActions: boolean;
 }
 
-function QueueRow({ queue, nowMs, acting }: QueueRowProps) {
+function QueueRow({ queue, nowMs, supportsActions }: QueueRowProps) {
   const address = encodeURIComponent(queue.name);
   const jobs = (state: JobState) => `/jobs?state=${state}&queue=${address}`;
   return (
@@ -115,8 +115,8 @@ function QueueRow({ queue, nowMs, acting }: QueueRowProps) {
         {queue.oldestReadyAtMs === undefined ? '–' : <Age atMs={queue.oldestReadyAtMs} />}
       </td>
       <Throughput queue={queue} nowMs={nowMs} />
-      {acting && (
-        <td className={styles.acts}>
+      {supportsActions && (
+        <td className={styles.actions}>
           <span className={styles.wide}>
             <DrainButton queue={queue} />
           </span>
@@ -149,10 +149,10 @@ function Count({ value, href, className }: { value: number; href: string; classN
 }
 
 function Throughput({ queue, nowMs }: { readonly queue: QueueSummary; readonly nowMs: number }) {
-  const whole = wholeIntervals(queue.throughput, nowMs);
-  const rates = recentRates(whole);
-  const sums = sumsOf(whole);
-  const label = overviewText.throughputOf(visibleText(queue.name), whole.enqueued.length * whole.stepMs, sums);
+  const complete = completeIntervals(queue.throughput, nowMs);
+  const rates = recentRates(complete);
+  const sums = sumsOf(complete);
+  const label = overviewText.throughputOf(visibleText(queue.name), complete.enqueued.length * complete.stepMs, sums);
   return (
     <>
       <td className={classNames(table.number, styles.rate)}>
@@ -164,9 +164,9 @@ function Throughput({ queue, nowMs }: { readonly queue: QueueSummary; readonly n
           height={24}
           label={label}
           series={[
-            { tone: 'muted', values: whole.enqueued },
-            { tone: 'accent', values: whole.completed },
-            ...(sums.failed > 0 ? [{ tone: 'danger' as const, values: whole.failed }] : []),
+            { tone: 'muted', values: complete.enqueued },
+            { tone: 'accent', values: complete.completed },
+            ...(sums.failed > 0 ? [{ tone: 'danger' as const, values: complete.failed }] : []),
           ]}
         />
       </td>

@@ -3,7 +3,7 @@ import { ChartFrame } from '../../charts/chart-frame.js';
 import { formatRate } from '../../format/number.js';
 import { formatClock } from '../../format/time.js';
 import { overviewText } from './overview-text.js';
-import { sumsOf, wholeIntervals } from './throughput.js';
+import { completeIntervals, sumsOf } from './throughput.js';
 
 const text = overviewText.chart;
 const LINES = [
@@ -21,19 +21,19 @@ interface ThroughputChartProps {
 
 /** Jobs enqueued, jobs completed and failed attempts per second, as far back as the store counts them. */
 export function ThroughputChart({ subject, throughput, nowMs }: ThroughputChartProps) {
-  const whole = wholeIntervals(throughput, nowMs);
-  const { fromMs, stepMs } = whole;
-  const timesMs = whole.enqueued.map((_, index) => fromMs + index * stepMs);
+  const complete = completeIntervals(throughput, nowMs);
+  const { fromMs, stepMs } = complete;
+  const timesMs = complete.enqueued.map((_, index) => fromMs + index * stepMs);
   const series = LINES.map(({ key, tone }) => ({
     label: text.series[key],
     tone,
-    values: whole[key].map((count) => (count * 1_000) / stepMs),
+    values: complete[key].map((count) => (count * 1_000) / stepMs),
   }));
   return (
     <ChartFrame
       title={text.title}
       note={text.note(stepMs)}
-      summary={`${overviewText.throughputOf(subject, timesMs.length * stepMs, sumsOf(whole))}.`}
+      summary={`${overviewText.throughputOf(subject, timesMs.length * stepMs, sumsOf(complete))}.`}
       stepMs={stepMs}
       scale="linear"
       format={perSecond}

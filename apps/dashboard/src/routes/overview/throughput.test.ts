@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { recentRates, totalThroughput, wholeIntervals } from './throughput.js';
+import { completeIntervals, recentRates, totalThroughput } from './throughput.js';
 
 const throughput = { fromMs: 0, stepMs: 10_000, enqueued: [10, 20, 30], completed: [1, 2, 3], failed: [0, 0, 5] };
 
 it('omits the unfinished interval', () => {
-  expect(wholeIntervals(throughput, 29_999).enqueued).toEqual([10, 20]);
-  expect(wholeIntervals(throughput, 30_000).enqueued).toEqual([10, 20, 30]);
-  expect(wholeIntervals(throughput, -5).enqueued).toEqual([]);
+  expect(completeIntervals(throughput, 29_999).enqueued).toEqual([10, 20]);
+  expect(completeIntervals(throughput, 30_000).enqueued).toEqual([10, 20, 30]);
+  expect(completeIntervals(throughput, -5).enqueued).toEqual([]);
 });
 
 it('adds up queues that were read an interval apart', () => {

@@ -9,15 +9,15 @@ export interface Rates {
 }
 
 /** Drops the unfinished interval, which would look like a sudden fall in throughput. */
-export function wholeIntervals(throughput: QueueThroughput, nowMs: number): QueueThroughput {
+export function completeIntervals(throughput: QueueThroughput, nowMs: number): QueueThroughput {
   const { fromMs, stepMs } = throughput;
-  const whole = Math.max(0, Math.floor((nowMs - fromMs) / stepMs));
+  const complete = Math.max(0, Math.floor((nowMs - fromMs) / stepMs));
   return {
     fromMs,
     stepMs,
-    enqueued: throughput.enqueued.slice(0, whole),
-    completed: throughput.completed.slice(0, whole),
-    failed: throughput.failed.slice(0, whole),
+    enqueued: throughput.enqueued.slice(0, complete),
+    completed: throughput.completed.slice(0, complete),
+    failed: throughput.failed.slice(0, complete),
   };
 }
 

@@ -7,18 +7,18 @@ import { overviewQuery } from '../../api/overview.js';
 import { classNames } from '../../components/class-names.js';
 import { useListbox } from '../../components/controls/use-listbox.js';
 import { Icon } from '../../components/icon.js';
-import { useOpener } from '../../components/overlays/dialog.js';
+import { useRestoreFocus } from '../../components/overlays/dialog.js';
 import dialog from '../../components/overlays/dialog.module.css';
 import { togglePause } from '../../live/pause.js';
-import { CALM_REFRESH_MS, useRefresh } from '../../live/refresh.js';
+import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { useSetting } from '../../settings/stored-setting.js';
 import { chooseTheme } from '../../settings/theme.js';
 import { toggleTimeZone } from '../../settings/time-zone.js';
-import { useRefusal } from '../actions/action-button.js';
-import { useAskToAct } from '../actions/action-dialog-provider.js';
-import { useResumeNow } from '../actions/use-resume.js';
+import { useDeniedReason } from '../actions/action-button.js';
+import { useActionDialog } from '../actions/action-dialog-provider.js';
+import { useResume } from '../actions/use-resume.js';
 import { savedViews } from '../jobs/views/saved-views.js';
-import { useAskToRedrive } from '../redrive/redrive-provider.js';
+import { useRedriveDialog } from '../redrive/redrive-provider.js';
 import styles from './command-palette.module.css';
 import { type Command, commandsOf, matching, searchesFor } from './commands.js';
 import { closePalette, togglePalette, usePaletteOpen } from './palette-open.js';
@@ -27,7 +27,7 @@ import { paletteText } from './palette-text.js';
 /** Searches pages, queues and actions. Opens with Ctrl+K or ⌘+K. */
 export function CommandPalette() {
   const open = usePaletteOpen();
-  const giveFocusBack = useOpener(open);
+  const restoreFocus = useRestoreFocus(open);
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       if (event.key.toLowerCase() !== 'k' || !(event.ctrlKey || event.metaKey) || event.altKey || event.shiftKey)
@@ -47,10 +47,10 @@ export function CommandPalette() {
         <Radix.Content
           className={classNames(dialog.content, styles.palette)}
           aria-describedby={undefined}
-          onCloseAutoFocus={giveFocusBack}
+          onCloseAutoFocus={restoreFocus}
         >
           <Radix.Title className={styles.hidden}>{paletteText.title}</Radix.Title>
-          {open && <Finder />}
+          {open && <CommandSearch />}
         </Radix.Content>
       </Radix.Portal>
     </Radix.Root>
@@ -61,7 +61,7 @@ function paletteIsShown(): boolean {
   return document.querySelector(`.${CSS.escape(styles.palette ?? '')}`) !== null;
 }
 
-function Finder() {
+function CommandSearch() {
   const [text, setText] = useState('');
   const all = useCommands();
   const [, navigate] = useLocation();
@@ -121,20 +121,20 @@ function Finder() {
 
 function useCommands(): readonly Command[] {
   const [, navigate] = useLocation();
-  const ask = useAskToAct();
-  const redrive = useAskToRedrive();
-  const resume = useResumeNow();
-  const mayAct = useRefusal('operator') === undefined;
-  const planned = useFeature('bulk');
-  const queues = useQueuesAtFirst();
+  const openDialog = useActionDialog();
+  const redrive = useRedriveDialog();
+  const resume = useResume();
+  const canOperate = useDeniedReason('operator') === undefined;
+  const supportsBulk = useFeature('bulk');
+  const queues = useInitialQueues();
   const views = useSetting(savedViews);
   return commandsOf({
     queues,
     views,
-    mayAct,
-    planned,
+    canOperate,
+    planned: supportsBulk,
     go: navigate,
-    ask,
+    openDialog,
     redrive,
     resume,
     togglePause,
@@ -144,8 +144,8 @@ function useCommands(): readonly Command[] {
 }
 
 /** The queues as of when the palette opened. Live updates could change the highlighted command just before Enter. */
-function useQueuesAtFirst() {
-  const fresh = useQuery(overviewQuery(useRefresh(CALM_REFRESH_MS))).data?.queues;
+function useInitialQueues() {
+  const fresh = useQuery(overviewQuery(useRefresh(SLOW_REFRESH_MS))).data?.queues;
   const [first, setFirst] = useState(fresh);
   if (first === undefined && fresh !== undefined) setFirst(fresh);
   return first ?? [];

@@ -1,18 +1,18 @@
 import type { QueueSummary } from '@holdfast/contract';
 import { expect, it, vi } from 'vitest';
-import { type CommandDoors, commandsOf, matching, searchesFor } from './commands.js';
+import { type CommandContext, commandsOf, matching, searchesFor } from './commands.js';
 
 const queue = (name: string, more: Partial<QueueSummary> = {}) =>
   ({ name, counts: { dead: 0 }, ...more }) as QueueSummary;
 
-function doors(change: Partial<CommandDoors> = {}): CommandDoors {
+function context(change: Partial<CommandContext> = {}): CommandContext {
   return {
     queues: [queue('receipts'), queue('evil/queue ?#', { paused: { sinceMs: 0, actor: 'ada' } })],
     views: [{ name: 'VIP that failed', search: '?state=dead&q=payload.vip%3Atrue' }],
-    mayAct: true,
+    canOperate: true,
     planned: true,
     go: vi.fn(),
-    ask: vi.fn(),
+    openDialog: vi.fn(),
     redrive: vi.fn(),
     resume: vi.fn(),
     togglePause: vi.fn(),
@@ -22,28 +22,28 @@ function doors(change: Partial<CommandDoors> = {}): CommandDoors {
   };
 }
 
-const run = (of: CommandDoors, text: string) => matching(commandsOf(of), text)[0]?.run();
+const run = (commandContext: CommandContext, text: string) => matching(commandsOf(commandContext), text)[0]?.run();
 
 it('navigates to pages, saved views and queues, and escapes their names', () => {
-  const of = doors();
-  run(of, 'dead letters');
-  expect(of.go).toHaveBeenLastCalledWith('/dead');
-  run(of, 'jobs in evil');
-  expect(of.go).toHaveBeenLastCalledWith('/jobs?queue=evil%2Fqueue%20%3F%23');
-  run(of, 'vip that');
-  expect(of.go).toHaveBeenLastCalledWith('/jobs?state=dead&q=payload.vip%3Atrue');
+  const commandContext = context();
+  run(commandContext, 'dead letters');
+  expect(commandContext.go).toHaveBeenLastCalledWith('/dead');
+  run(commandContext, 'jobs in evil');
+  expect(commandContext.go).toHaveBeenLastCalledWith('/jobs?queue=evil%2Fqueue%20%3F%23');
+  run(commandContext, 'vip that');
+  expect(commandContext.go).toHaveBeenLastCalledWith('/jobs?state=dead&q=payload.vip%3Atrue');
 });
 
 it('pauses an active queue and resumes a paused one', () => {
-  const of = doors();
-  run(of, 'pause receipts');
-  expect(of.ask).toHaveBeenCalledWith({ kind: 'pause', queue: 'receipts' });
-  run(of, 'resume evil');
-  expect(of.resume).toHaveBeenCalledWith('evil/queue ?#');
+  const commandContext = context();
+  run(commandContext, 'pause receipts');
+  expect(commandContext.openDialog).toHaveBeenCalledWith({ kind: 'pause', queue: 'receipts' });
+  run(commandContext, 'resume evil');
+  expect(commandContext.resume).toHaveBeenCalledWith('evil/queue ?#');
 });
 
 it('offers a viewer only read-only commands', () => {
-  const labels = commandsOf(doors({ mayAct: false })).map(({ label }) => label);
+  const labels = commandsOf(context({ canOperate: false })).map(({ label }) => label);
   expect(labels.filter((label) => /pause receipts|drain|retry/i.test(label))).toEqual([]);
   expect(labels).toContain('Jobs in receipts');
 });

@@ -2,7 +2,7 @@ import type { QueueSummary } from '@holdfast/contract';
 import { visibleText } from '../../format/untrusted-text.js';
 import { PAGES } from '../../layout/pages.js';
 import type { Theme } from '../../settings/theme.js';
-import type { ActRequest } from '../actions/action-dialog-provider.js';
+import type { ActionRequest } from '../actions/action-dialog-provider.js';
 import { token } from '../jobs/filter/filter-tokens.js';
 import type { SavedView } from '../jobs/views/saved-views.js';
 import type { RedriveRequest } from '../redrive/redrive-dialog.js';
@@ -17,14 +17,14 @@ export interface Command {
 }
 
 /** The data and callbacks that commands need, injected so that they can be tested without rendering. */
-export interface CommandDoors {
+export interface CommandContext {
   readonly queues: readonly QueueSummary[];
   readonly views: readonly SavedView[];
   /** If false, only commands that change nothing on the server are offered. */
-  readonly mayAct: boolean;
+  readonly canOperate: boolean;
   readonly planned: boolean;
-  go(address: string): void;
-  ask(request: ActRequest): void;
+  go(path: string): void;
+  openDialog(request: ActionRequest): void;
   redrive(request: RedriveRequest): void;
   resume(queue: string): void;
   togglePause(): void;
@@ -34,70 +34,74 @@ export interface CommandDoors {
 
 const THEMES: readonly Theme[] = ['light', 'dark', 'system'];
 
-export function commandsOf(doors: CommandDoors): readonly Command[] {
+export function commandsOf(context: CommandContext): readonly Command[] {
   const pages = PAGES.map((page) => ({
     group: 'go' as const,
     label: page.title,
     key: `g ${page.key}`,
-    run: () => doors.go(page.path),
+    run: () => context.go(page.path),
   }));
   const themes = THEMES.map((theme) => ({
-    group: 'act' as const,
+    group: 'action' as const,
     label: paletteText.theme[theme],
-    run: () => doors.theme(theme),
+    run: () => context.theme(theme),
   }));
-  const views = doors.views.map(({ name, search }) => ({
+  const views = context.views.map(({ name, search }) => ({
     group: 'go' as const,
     label: paletteText.view(visibleText(name)),
-    run: () => doors.go(`/jobs${search}`),
+    run: () => context.go(`/jobs${search}`),
   }));
   return [
     ...pages,
     ...views,
-    ...doors.queues.flatMap((queue) => queueCommands(queue, doors)),
-    ...(doors.mayAct
+    ...context.queues.flatMap((queue) => queueCommands(queue, context)),
+    ...(context.canOperate
       ? [
           {
-            group: 'act' as const,
+            group: 'action' as const,
             label: paletteText.redriveAll,
-            run: () => doors.redrive({ kind: 'allDead', queue: undefined }),
+            run: () => context.redrive({ kind: 'allDead', queue: undefined }),
           },
         ]
       : []),
-    { group: 'act', label: paletteText.pauseRefresh, key: '.', run: doors.togglePause },
-    { group: 'act', label: paletteText.timeZone, run: doors.toggleTimeZone },
+    { group: 'action', label: paletteText.pauseRefresh, key: '.', run: context.togglePause },
+    { group: 'action', label: paletteText.timeZone, run: context.toggleTimeZone },
     ...themes,
   ];
 }
 
-function queueCommands({ name, paused, counts }: QueueSummary, doors: CommandDoors): readonly Command[] {
-  const address = encodeURIComponent(name);
+function queueCommands({ name, paused, counts }: QueueSummary, context: CommandContext): readonly Command[] {
+  const path = encodeURIComponent(name);
   const shown = visibleText(name);
   const group = 'queue' as const;
-  const looks = [
-    { group, label: paletteText.jobsOf(shown), run: () => doors.go(`/jobs?queue=${address}`) },
-    { group, label: paletteText.deadOf(shown), run: () => doors.go(`/dead?queue=${address}`) },
+  const views = [
+    { group, label: paletteText.jobsOf(shown), run: () => context.go(`/jobs?queue=${path}`) },
+    { group, label: paletteText.deadOf(shown), run: () => context.go(`/dead?queue=${path}`) },
   ];
-  if (!doors.mayAct) return looks;
+  if (!context.canOperate) return views;
   const pause =
     paused === undefined
-      ? { group, label: paletteText.pause(shown), run: () => doors.ask({ kind: 'pause', queue: name }) }
-      : { group, label: paletteText.resume(shown), run: () => doors.resume(name) };
+      ? { group, label: paletteText.pause(shown), run: () => context.openDialog({ kind: 'pause', queue: name }) }
+      : { group, label: paletteText.resume(shown), run: () => context.resume(name) };
   const drain = {
     group,
     label: paletteText.drain(shown),
-    run: () => doors.ask({ kind: 'bulk', target: { act: { kind: 'drain' }, selection: { filter: { queue: name } } } }),
+    run: () =>
+      context.openDialog({
+        kind: 'bulk',
+        target: { action: { kind: 'drain' }, selection: { filter: { queue: name } } },
+      }),
   };
   const redrive = {
     group,
     label: paletteText.redriveAllOf(shown),
-    run: () => doors.redrive({ kind: 'allDead', queue: name }),
+    run: () => context.redrive({ kind: 'allDead', queue: name }),
   };
-  return [...looks, ...(doors.planned ? [pause, drain] : []), ...(counts.dead > 0 ? [redrive] : [])];
+  return [...views, ...(context.planned ? [pause, drain] : []), ...(counts.dead > 0 ? [redrive] : [])];
 }
 
 /** Commands that treat the typed text as a job ID, job name or error text. */
-export function searchesFor(text: string, go: (address: string) => void): readonly Command[] {
+export function searchesFor(text: string, go: (path: string) => void): readonly Command[] {
   if (text === '') return [];
   const shown = visibleText(text);
   const search = (q: string) => () => go(`/jobs?q=${encodeURIComponent(q)}`);

@@ -4,7 +4,7 @@ export const paletteText = {
   label: 'Find a command',
   placeholder: 'Search pages, queues and actions, or paste a job ID',
   none: 'No matching commands.',
-  groups: { go: 'Go to', queue: 'Queues', act: 'Actions', job: 'Jobs' },
+  groups: { go: 'Go to', queue: 'Queues', action: 'Actions', job: 'Jobs' },
   view: (name: string) => `Jobs: ${name}`,
   jobsOf: (queue: string) => `Jobs in ${queue}`,
   deadOf: (queue: string) => `Dead letters in ${queue}`,

@@ -5,7 +5,7 @@ import table from '../../components/data/table.module.css';
 import styles from './queue.module.css';
 import { queueText } from './queue-text.js';
 
-const ROWS_AT_FIRST = 6;
+const INITIAL_ROWS = 6;
 
 interface PanelProps {
   readonly title: string;
@@ -30,10 +30,10 @@ export function Panel({ title, note, children }: PanelProps) {
 /** The first rows of a long list, and a button that reveals the rest. */
 export function useFirstRows<Row>(all: readonly Row[]): { readonly rows: readonly Row[]; readonly more: ReactNode } {
   const [expanded, setExpanded] = useState(false);
-  const rows = expanded ? all : all.slice(0, ROWS_AT_FIRST);
+  const rows = expanded ? all : all.slice(0, INITIAL_ROWS);
   const more = rows.length < all.length && (
     <div className={styles.more}>
-      <Button look="quiet" size="small" onClick={() => setExpanded(true)}>
+      <Button variant="quiet" size="small" onClick={() => setExpanded(true)}>
         {queueText.showMore(all.length - rows.length)}
       </Button>
     </div>

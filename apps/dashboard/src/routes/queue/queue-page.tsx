@@ -7,7 +7,7 @@ import { Banner } from '../../components/feedback/banner.js';
 import { Skeleton } from '../../components/feedback/skeleton.js';
 import { PageHeader } from '../../components/page-header.js';
 import { VisibleText } from '../../components/text/visible-text.js';
-import { Answered } from '../../errors/query-boundary.js';
+import { QueryBoundary } from '../../errors/query-boundary.js';
 import { visibleText } from '../../format/untrusted-text.js';
 import { FAST_REFRESH_MS, SEARCH_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { overviewText } from '../overview/overview-text.js';
@@ -16,7 +16,7 @@ import { ThroughputChart } from '../overview/throughput-chart.js';
 import { paramOf } from '../search-params.js';
 import { JobNames } from './job-names.js';
 import styles from './queue.module.css';
-import { QueueFigures } from './queue-stats.js';
+import { QueueStats } from './queue-stats.js';
 import { queueText } from './queue-text.js';
 import { QueueWorkers } from './queue-workers.js';
 import { RecentErrors } from './recent-errors.js';
@@ -29,7 +29,7 @@ export default function QueuePage() {
   return (
     <div className={styles.page}>
       {overview.data === undefined && <PageHeader title={queueText.title} />}
-      <Answered query={overview} loading={<Skeleton rows={10} label={queueText.loading} />}>
+      <QueryBoundary query={overview} loading={<Skeleton rows={10} label={queueText.loading} />}>
         {({ queues, serverTimeMs }) => {
           const queue = queues.find((known) => known.name === name);
           return queue === undefined ? (
@@ -38,7 +38,7 @@ export default function QueuePage() {
             <Queue key={name} queue={queue} nowMs={serverTimeMs} />
           );
         }}
-      </Answered>
+      </QueryBoundary>
     </div>
   );
 }
@@ -60,20 +60,20 @@ function Queue({ queue, nowMs }: { readonly queue: QueueSummary; readonly nowMs:
           <VisibleText text={overviewText.pausedBy(queue.paused, nowMs)} />
         </Banner>
       )}
-      <QueueFigures queue={queue} />
+      <QueueStats queue={queue} />
       <div className={styles.sections}>
         <ThroughputChart subject={name} throughput={queue.throughput} nowMs={nowMs} />
-        <Answered query={statistics} loading={<Skeleton rows={6} label={queueText.loadingStatistics} />}>
-          {(answer) => (
+        <QueryBoundary query={statistics} loading={<Skeleton rows={6} label={queueText.loadingStatistics} />}>
+          {(response) => (
             <>
               <div className={styles.pair}>
-                <Timings statistics={answer} />
-                <JobNames statistics={answer} />
+                <Timings statistics={response} />
+                <JobNames statistics={response} />
               </div>
-              <RecentErrors statistics={answer} queue={queue} />
+              <RecentErrors statistics={response} queue={queue} />
             </>
           )}
-        </Answered>
+        </QueryBoundary>
         <QueueWorkers queue={queue.name} />
       </div>
     </>

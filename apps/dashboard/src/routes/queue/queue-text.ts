@@ -15,7 +15,7 @@ export const queueText = {
   resume: 'Resume',
   drain: 'Drain',
   paused: 'This queue is paused. No jobs will start.',
-  figures: {
+  stats: {
     ready: 'Ready',
     running: 'Running',
     scheduled: 'Scheduled',
@@ -62,7 +62,7 @@ export const queueText = {
     basis: 'Workers that recently asked this queue for jobs. Their load includes any other queues they serve.',
     loading: 'Loading workers',
     empty: 'No worker has asked this queue for jobs recently.',
-    unavailable: 'This store does not report its workers.',
+    disabledReason: 'This store does not report its workers.',
   },
 } as const;
 

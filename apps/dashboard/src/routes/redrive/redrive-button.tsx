@@ -1,32 +1,44 @@
 import type { ButtonProps } from '../../components/controls/button.js';
-import { ActButton, useRefusal } from '../actions/action-button.js';
+import { ActionButton, useDeniedReason } from '../actions/action-button.js';
 import type { RedriveRequest } from './redrive-dialog.js';
-import { useAskToRedrive } from './redrive-provider.js';
+import { useRedriveDialog } from './redrive-provider.js';
 
 interface RedriveButtonProps {
   readonly request: RedriveRequest;
   readonly label: string;
-  readonly look?: ButtonProps['look'];
+  readonly variant?: ButtonProps['variant'];
   readonly size?: ButtonProps['size'];
   /** If set, disables the button for every role and explains why. */
-  readonly unavailable?: string | undefined;
+  readonly disabledReason?: string | undefined;
 }
 
-export function RedriveButton({ request, label, look = 'plain', size = 'regular', unavailable }: RedriveButtonProps) {
-  const ask = useAskToRedrive();
+export function RedriveButton({
+  request,
+  label,
+  variant = 'plain',
+  size = 'regular',
+  disabledReason,
+}: RedriveButtonProps) {
+  const openDialog = useRedriveDialog();
   return (
-    <ActButton needs="operator" look={look} size={size} unavailable={unavailable} onAct={() => ask(request)}>
+    <ActionButton
+      requiredRole="operator"
+      variant={variant}
+      size={size}
+      disabledReason={disabledReason}
+      onAction={() => openDialog(request)}
+    >
       {label}
-    </ActButton>
+    </ActionButton>
   );
 }
 
 /** For keyboard shortcuts. If the user lacks permission, `redrive` does nothing and `deniedReason` explains why. */
 export function useRedriveIfAllowed(): {
-  readonly refusal: string | undefined;
+  readonly deniedReason: string | undefined;
   redrive(request: RedriveRequest): void;
 } {
-  const ask = useAskToRedrive();
-  const refusal = useRefusal('operator');
-  return { refusal, redrive: (request) => refusal === undefined && ask(request) };
+  const openDialog = useRedriveDialog();
+  const deniedReason = useDeniedReason('operator');
+  return { deniedReason, redrive: (request) => deniedReason === undefined && openDialog(request) };
 }

@@ -8,8 +8,8 @@ import { Dialog } from '../../components/overlays/dialog.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { visibleText } from '../../format/untrusted-text.js';
 import { FAST_REFRESH_MS, useRefresh } from '../../live/refresh.js';
-import { ActForm, ReasonField } from '../actions/action-form.js';
-import { useAnsweredAct } from '../actions/use-submit-action.js';
+import { ActionForm, ReasonField } from '../actions/action-form.js';
+import { useSubmitAction } from '../actions/use-submit-action.js';
 import styles from './redrive-dialog.module.css';
 import { redriveText } from './redrive-text.js';
 
@@ -28,10 +28,10 @@ export function RedriveDialog({ request, onClose }: RedriveDialogProps) {
   const [reason, setReason] = useState('');
   const redrive = useRedrive();
   const count = useCount(request);
-  const send = useAnsweredAct({
+  const send = useSubmitAction({
     send: redrive.mutateAsync,
-    told: report,
-    closed: () => {
+    onSuccess: report,
+    onSuccessIfMounted: () => {
       request.onDone?.();
       onClose();
     },
@@ -39,20 +39,20 @@ export function RedriveDialog({ request, onClose }: RedriveDialogProps) {
   const submit = () => send(bodyOf(request, reason.trim()));
   return (
     <Dialog open title={titleOf(request)} closeLabel={redriveText.close} onClose={onClose}>
-      <ActForm
+      <ActionForm
         error={redrive.error}
         busy={redrive.isPending}
         confirm={redriveText.confirm(count)}
-        unavailable={count === 0 ? redriveText.none : undefined}
+        disabledReason={count === 0 ? redriveText.none : undefined}
         onSubmit={submit}
         onClose={onClose}
       >
-        <p className={styles.what}>
+        <p className={styles.description}>
           {redriveText.what} {request.kind === 'allDead' && redriveText.whatAll}
         </p>
         <Scope request={request} />
         <ReasonField reason={reason} onReason={setReason} />
-      </ActForm>
+      </ActionForm>
     </Dialog>
   );
 }

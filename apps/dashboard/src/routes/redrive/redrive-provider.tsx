@@ -1,26 +1,26 @@
 import { createContext, type ReactNode, useContext, useMemo, useState } from 'react';
 import { useFeature } from '../../api/meta.js';
-import { useAskToAct } from '../actions/action-dialog-provider.js';
+import { useActionDialog } from '../actions/action-dialog-provider.js';
 import type { BulkRequest } from '../bulk/bulk-dialog.js';
 import { RedriveDialog, type RedriveRequest } from './redrive-dialog.js';
 
-const AskToRedrive = createContext<(request: RedriveRequest) => void>(() => undefined);
+const RedriveContext = createContext<(request: RedriveRequest) => void>(() => undefined);
 
 /** Opens the bulk dialog for a retry request, or the simpler `RedriveDialog` if the server has no bulk operations. */
 export function RedriveProvider({ children }: { readonly children: ReactNode }) {
   const [request, setRequest] = useState<RedriveRequest>();
-  const planned = useFeature('bulk');
-  const askToAct = useAskToAct();
-  const ask = (wanted: RedriveRequest) => (planned ? askToAct(bulkRequest(wanted)) : setRequest(wanted));
+  const supportsBulk = useFeature('bulk');
+  const openActionDialog = useActionDialog();
+  const openDialog = (next: RedriveRequest) => (supportsBulk ? openActionDialog(bulkRequest(next)) : setRequest(next));
   const dialog = useMemo(
     () => request !== undefined && <RedriveDialog request={request} onClose={() => setRequest(undefined)} />,
     [request],
   );
   return (
-    <AskToRedrive value={ask}>
+    <RedriveContext value={openDialog}>
       {children}
       {dialog}
-    </AskToRedrive>
+    </RedriveContext>
   );
 }
 
@@ -30,9 +30,13 @@ function bulkRequest(request: RedriveRequest): BulkRequest {
     request.kind === 'ids'
       ? { ids: request.ids }
       : { filter: { state: 'dead' as const, ...(request.queue === undefined ? {} : { queue: request.queue }) } };
-  return { kind: 'bulk', target: { act: { kind: 'redrive' }, selection }, ...(onDone === undefined ? {} : { onDone }) };
+  return {
+    kind: 'bulk',
+    target: { action: { kind: 'redrive' }, selection },
+    ...(onDone === undefined ? {} : { onDone }),
+  };
 }
 
-export function useAskToRedrive(): (request: RedriveRequest) => void {
-  return useContext(AskToRedrive);
+export function useRedriveDialog(): (request: RedriveRequest) => void {
+  return useContext(RedriveContext);
 }

@@ -1,14 +1,14 @@
 import type { ActionOutcome } from '@holdfast/contract';
 import { formatCount, formatNoun } from '../../format/number.js';
 import { stateLabel } from '../../format/state-label.js';
-import { actWords } from '../actions/action-text.js';
+import { actionLabels } from '../actions/action-text.js';
 
 export const redriveText = {
   titleOne: 'Retry this job',
   titleMany: (count: number) => `Retry ${formatNoun(count, 'job')}`,
   titleAll: 'Retry all dead jobs',
   titleAllOf: (queue: string) => `Retry all dead jobs in ${queue}`,
-  what: actWords.redrive.meaning,
+  what: actionLabels.redrive.description,
   whatAll: 'Jobs that become dead letters before you confirm are included.',
   scope: 'Scope',
   allQueues: 'all queues',

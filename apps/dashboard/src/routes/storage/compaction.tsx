@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { Banner } from '../../components/feedback/banner.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { formatBytes, formatCount } from '../../format/number.js';
-import { Moment } from '../job-detail/job-properties.js';
+import { Timestamp } from '../job-detail/job-properties.js';
 import styles from './recovery.module.css';
 import { storageText } from './storage-text.js';
 
@@ -33,7 +33,7 @@ export function Compaction({ report }: { readonly report: CompactionReport }) {
           <Fact label={labels.freed} value={formatBytes(report.freedBytes)} />
           <Fact
             label={labels.last}
-            value={report.lastAtMs === undefined ? storageText.never : <Moment atMs={report.lastAtMs} />}
+            value={report.lastAtMs === undefined ? storageText.never : <Timestamp atMs={report.lastAtMs} />}
           />
         </dl>
       </details>

@@ -2,13 +2,13 @@ import type { StorageReport, StorageResponse } from '@holdfast/contract';
 import { cleanup, screen } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
 import { renderInPage } from '../../testing/render-in-page.js';
-import { DatabaseFigures } from './database-stats.js';
+import { DatabaseStats } from './database-stats.js';
 
 afterEach(cleanup);
 
 function show(report: Partial<StorageReport>): void {
-  const answer = { health: { status: 'open', reopened: 0 }, report: { kind: 'postgres', location: 'db', ...report } };
-  renderInPage(<DatabaseFigures answer={answer as StorageResponse} />);
+  const response = { health: { status: 'open', reopened: 0 }, report: { kind: 'postgres', location: 'db', ...report } };
+  renderInPage(<DatabaseStats response={response as StorageResponse} />);
 }
 
 it('does not show an undisclosed size as zero', () => {

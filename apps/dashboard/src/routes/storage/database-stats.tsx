@@ -1,32 +1,32 @@
 import type { StorageResponse } from '@holdfast/contract';
-import { Figure, Figures } from '../../components/data/stat.js';
+import { Stat, StatGroup } from '../../components/data/stat.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { formatBytes } from '../../format/number.js';
 import { useFreshness } from '../../live/freshness.js';
 import styles from './storage.module.css';
-import { HealthFigure } from './storage-stats.js';
+import { HealthStat } from './storage-stats.js';
 import { storageText } from './storage-text.js';
 
-const { figures } = storageText;
+const { stats } = storageText;
 
 /** Status, location and size of a store that has no log, and therefore no segments, commits or compaction. */
-export function DatabaseFigures({ answer: { health, report } }: { readonly answer: StorageResponse }) {
+export function DatabaseStats({ response: { health, report } }: { readonly response: StorageResponse }) {
   const dimmed = useFreshness().kind === 'stale';
   return (
     <>
-      <Figures columns="three" dimmed={dimmed}>
-        <HealthFigure health={health} />
-        <Figure
-          label={figures.kind}
+      <StatGroup columns="three" dimmed={dimmed}>
+        <HealthStat health={health} />
+        <Stat
+          label={stats.kind}
           value={storageText.kinds[report.kind] ?? <VisibleText text={report.kind} />}
           note={<VisibleText text={report.location} />}
         />
         {report.unknown?.includes('bytes') ? (
-          <Figure label={figures.size} value={storageText.unknown} note={storageText.sizeUnknown} />
+          <Stat label={stats.size} value={storageText.unknown} note={storageText.sizeUnknown} />
         ) : (
-          <Figure label={figures.size} value={formatBytes(report.bytes)} />
+          <Stat label={stats.size} value={formatBytes(report.bytes)} />
         )}
-      </Figures>
+      </StatGroup>
       <p className={styles.note}>{report.kind === 'memory' ? storageText.memoryNote : storageText.databaseNote}</p>
     </>
   );

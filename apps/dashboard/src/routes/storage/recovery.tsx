@@ -7,8 +7,8 @@ import styles from './recovery.module.css';
 import { storageText } from './storage-text.js';
 
 /** Summarises the last startup. Crash recovery is routine for the log, so it is not styled as an alert. */
-export function Recovery({ answer }: { readonly answer: StorageResponse }) {
-  const { recovery } = answer.report;
+export function Recovery({ response }: { readonly response: StorageResponse }) {
+  const { recovery } = response.report;
   return (
     <section className={styles.recovery}>
       <header className={styles.header}>
@@ -23,7 +23,7 @@ export function Recovery({ answer }: { readonly answer: StorageResponse }) {
       <details className={styles.details}>
         <summary>{storageText.recoveryDetails}</summary>
         <dl className={styles.facts}>
-          {factsOf(answer).map(([label, value]) => (
+          {factsOf(response).map(([label, value]) => (
             <div key={label} className={styles.fact}>
               <dt>{label}</dt>
               <dd>

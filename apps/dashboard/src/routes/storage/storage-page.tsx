@@ -4,52 +4,56 @@ import { useFeature, useReadOnly } from '../../api/meta.js';
 import { storageQuery } from '../../api/storage.js';
 import { Skeleton } from '../../components/feedback/skeleton.js';
 import { PageHeader } from '../../components/page-header.js';
-import { Answered } from '../../errors/query-boundary.js';
-import { CALM_REFRESH_MS, useRefresh } from '../../live/refresh.js';
+import { QueryBoundary } from '../../errors/query-boundary.js';
+import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { CommitChart, LatencyChart } from './charts.js';
 import { Compaction } from './compaction.js';
-import { DatabaseFigures } from './database-stats.js';
+import { DatabaseStats } from './database-stats.js';
 import { Heatmaps } from './heatmap/heatmaps.js';
 import { Recovery } from './recovery.js';
 import { Segments } from './segments.js';
 import styles from './storage.module.css';
-import { StorageFigures } from './storage-stats.js';
+import { StorageStats } from './storage-stats.js';
 import { storageText } from './storage-text.js';
 
 export default function StoragePage() {
-  const storage = useQuery(storageQuery(useRefresh(CALM_REFRESH_MS)));
+  const storage = useQuery(storageQuery(useRefresh(SLOW_REFRESH_MS)));
   return (
     <>
       <PageHeader title={storageText.title} />
-      <Answered query={storage} loading={<Skeleton rows={10} label={storageText.loading} />}>
-        {(answer) => <Storage answer={answer} />}
-      </Answered>
+      <QueryBoundary query={storage} loading={<Skeleton rows={10} label={storageText.loading} />}>
+        {(response) => <Storage response={response} />}
+      </QueryBoundary>
     </>
   );
 }
 
-function Storage({ answer }: { readonly answer: StorageResponse }) {
-  return answer.report.segments.length === 0 ? <DatabaseFigures answer={answer} /> : <LogStorage answer={answer} />;
+function Storage({ response }: { readonly response: StorageResponse }) {
+  return response.report.segments.length === 0 ? (
+    <DatabaseStats response={response} />
+  ) : (
+    <LogStorage response={response} />
+  );
 }
 
-function LogStorage({ answer }: { readonly answer: StorageResponse }) {
+function LogStorage({ response }: { readonly response: StorageResponse }) {
   const latency = useFeature('latency');
   // Engine metrics and the recovery report exist only in the process that owns the store.
-  if (useReadOnly() !== undefined) return <Segments report={answer.report} />;
+  if (useReadOnly() !== undefined) return <Segments report={response.report} />;
   return (
     <>
-      <StorageFigures answer={answer} />
+      <StorageStats response={response} />
       {latency ? (
-        <Heatmaps uptimeMs={answer.serverTimeMs - answer.report.recovery.atMs} />
+        <Heatmaps uptimeMs={response.serverTimeMs - response.report.recovery.atMs} />
       ) : (
         <div className={styles.charts}>
-          <LatencyChart metrics={answer.metrics} />
-          <CommitChart metrics={answer.metrics} />
+          <LatencyChart metrics={response.metrics} />
+          <CommitChart metrics={response.metrics} />
         </div>
       )}
-      <Segments report={answer.report} />
-      {answer.report.compaction !== undefined && <Compaction report={answer.report.compaction} />}
-      <Recovery answer={answer} />
+      <Segments report={response.report} />
+      {response.report.compaction !== undefined && <Compaction report={response.report.compaction} />}
+      <Recovery response={response} />
     </>
   );
 }

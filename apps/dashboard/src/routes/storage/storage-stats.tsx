@@ -1,56 +1,56 @@
 import type { DiskReserveReport, StorageReport, StorageResponse, StoreHealth } from '@holdfast/contract';
 import type { ReactNode } from 'react';
-import { Figure, Figures } from '../../components/data/stat.js';
+import { Stat, StatGroup } from '../../components/data/stat.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { formatBytes, formatCount, formatRate } from '../../format/number.js';
 import { formatDuration } from '../../format/time.js';
 import { useFreshness } from '../../live/freshness.js';
 import { storageText } from './storage-text.js';
 
-const { figures } = storageText;
+const { stats } = storageText;
 
 /** Percentiles come from the latest interval only, because they cannot be averaged across intervals. */
-export function StorageFigures({ answer }: { readonly answer: StorageResponse }) {
-  const { health, report, metrics } = answer;
+export function StorageStats({ response }: { readonly response: StorageResponse }) {
+  const { health, report, metrics } = response;
   const dimmed = useFreshness().kind === 'stale';
   const latest = metrics.syncLatency.at(-1);
   const last = latest === undefined ? undefined : storageText.lastInterval(metrics.stepMs);
   return (
-    <Figures columns="four" dimmed={dimmed}>
-      <HealthFigure health={health} reserve={report.diskReserve} />
-      <Figure label={figures.p50} value={duration(latest?.p50Ms)} note={last} />
-      <Figure label={figures.p99} value={duration(latest?.p99Ms)} note={last} />
-      <Figure
-        label={figures.max}
+    <StatGroup columns="four" dimmed={dimmed}>
+      <HealthStat health={health} reserve={report.diskReserve} />
+      <Stat label={stats.p50} value={duration(latest?.p50Ms)} note={last} />
+      <Stat label={stats.p99} value={duration(latest?.p99Ms)} note={last} />
+      <Stat
+        label={stats.max}
         value={duration(largest(metrics.syncLatency))}
         note={windowNote(metrics.syncLatency, metrics.stepMs)}
       />
-      <CommitFigures answer={answer} />
-      <Figure
-        label={figures.bytes}
+      <CommitStats response={response} />
+      <Stat
+        label={stats.bytes}
         value={formatBytes(report.bytes)}
         note={liveNote(report) ?? storageText.segmentCount(report.segments.length)}
       />
-      <Figure
-        label={figures.free}
+      <Stat
+        label={stats.free}
         value={report.diskFreeBytes === undefined ? storageText.unknown : formatBytes(report.diskFreeBytes)}
         note={<VisibleText text={report.location} />}
         tone={report.diskReserve?.fullSinceMs === undefined ? undefined : 'danger'}
       />
-    </Figures>
+    </StatGroup>
   );
 }
 
-interface HealthFigureProps {
+interface HealthStatProps {
   readonly health: StoreHealth;
   readonly reserve?: DiskReserveReport | undefined;
 }
 
-export function HealthFigure({ health: { status, reopened }, reserve }: HealthFigureProps) {
+export function HealthStat({ health: { status, reopened }, reserve }: HealthStatProps) {
   const isWrong = status === 'failed' || status === 'full';
   return (
-    <Figure
-      label={figures.health}
+    <Stat
+      label={stats.health}
       value={storageText.health[status]}
       note={(status === 'full' ? fullNote(reserve) : undefined) ?? storageText.reopened(reopened)}
       tone={isWrong ? 'danger' : status === 'open' ? undefined : 'caution'}
@@ -68,20 +68,20 @@ function fullNote(reserve: DiskReserveReport | undefined): ReactNode {
   );
 }
 
-function CommitFigures({ answer }: { readonly answer: StorageResponse }) {
-  const { commits, stepMs } = answer.metrics;
+function CommitStats({ response }: { readonly response: StorageResponse }) {
+  const { commits, stepMs } = response.metrics;
   const total = commits.reduce((sum, point) => sum + point.commits, 0);
   const records = commits.reduce((sum, point) => sum + point.records, 0);
   const latest = commits.at(-1);
   return (
     <>
-      <Figure
-        label={figures.records}
+      <Stat
+        label={stats.records}
         value={total === 0 ? storageText.noData : formatRate(records / total)}
         note={windowNote(commits, stepMs)}
       />
-      <Figure
-        label={figures.commits}
+      <Stat
+        label={stats.commits}
         value={
           latest === undefined
             ? storageText.noData

@@ -6,7 +6,7 @@ export const storageText = {
   title: 'Storage',
   loading: 'Loading storage details',
   loadingChart: 'Loading the chart',
-  figures: {
+  stats: {
     kind: 'Store type',
     health: 'Status',
     p50: 'fsync p50',

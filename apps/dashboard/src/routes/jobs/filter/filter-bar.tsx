@@ -23,17 +23,17 @@ interface FilterBarProps {
 }
 
 export function FilterBar({ text, queues, problem, summary, onText, ref }: FilterBarProps) {
-  const { typed, setTyped, apply } = useTyped(text, onText);
+  const { typed, setTyped, apply } = useDebouncedText(text, onText);
   const [open, setOpen] = useState(false);
   const completions = open ? completionsOf(typed, queues) : [];
-  const take = ({ whole }: Completion) => {
-    setTyped(whole);
-    if (whole.endsWith(' ')) apply(whole);
+  const accept = ({ fullText }: Completion) => {
+    setTyped(fullText);
+    if (fullText.endsWith(' ')) apply(fullText);
   };
   const choices = completions.map(({ insert }) => insert).join(' ');
   const list = useListbox(completions.length, choices, -1, (index) => {
     const chosen = completions[index];
-    if (chosen !== undefined) take(chosen);
+    if (chosen !== undefined) accept(chosen);
   });
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
     if (list.onKey(event)) return;
@@ -66,7 +66,7 @@ export function FilterBar({ text, queues, problem, summary, onText, ref }: Filte
         onKeyDown={onKeyDown}
       />
       {typed !== '' && <ClearButton onClear={() => apply('')} />}
-      <Completions list={list} completions={completions} onTake={take} />
+      <Completions list={list} completions={completions} onAccept={accept} />
       <p role="status" className={styles.problem}>
         {visibleText(problem ?? '')}
       </p>
@@ -76,7 +76,7 @@ export function FilterBar({ text, queues, problem, summary, onText, ref }: Filte
 }
 
 /** Applies the text after a pause in typing, even if it is invalid, so that the list always matches the input. */
-function useTyped(text: string, onText: (text: string) => void) {
+function useDebouncedText(text: string, onText: (text: string) => void) {
   const [typed, setTyped] = useState(text);
   const applied = useRef(text);
   useEffect(() => {
@@ -104,7 +104,7 @@ function normalised(text: string): string {
 
 function ClearButton({ onClear }: { readonly onClear: () => void }) {
   return (
-    <Button look="quiet" size="small" square aria-label={jobsText.clearFilter} onClick={onClear}>
+    <Button variant="quiet" size="small" square aria-label={jobsText.clearFilter} onClick={onClear}>
       <Icon name="close" size={14} />
     </Button>
   );
@@ -113,10 +113,10 @@ function ClearButton({ onClear }: { readonly onClear: () => void }) {
 interface CompletionsProps {
   readonly list: Listbox;
   readonly completions: readonly Completion[];
-  readonly onTake: (completion: Completion) => void;
+  readonly onAccept: (completion: Completion) => void;
 }
 
-function Completions({ list, completions, onTake }: CompletionsProps) {
+function Completions({ list, completions, onAccept }: CompletionsProps) {
   return (
     <div
       id={list.listId}
@@ -136,7 +136,7 @@ function Completions({ list, completions, onTake }: CompletionsProps) {
           // `click` would be too late: the input loses focus first, which closes the list.
           onMouseDown={(event) => {
             event.preventDefault();
-            onTake(completion);
+            onAccept(completion);
           }}
         >
           <code>{visibleText(completion.insert)}</code>

@@ -6,7 +6,7 @@ export interface Completion {
   readonly insert: string;
   readonly meaning: string;
   /** The full filter text after accepting the suggestion. Ends in a space if the token is complete. */
-  readonly whole: string;
+  readonly fullText: string;
 }
 
 const SHOWN_MAX = 10;
@@ -17,14 +17,14 @@ export function completionsOf(text: string, queues: readonly string[]): readonly
   const word = inWord ? (termsOf(text).at(-1)?.source ?? '') : '';
   const before = text.slice(0, text.length - word.length);
   if (word.toLowerCase().startsWith('queue:')) {
-    const begun = word.slice('queue:'.length).replaceAll('"', '').toLowerCase();
+    const prefix = word.slice('queue:'.length).replaceAll('"', '').toLowerCase();
     return queues
-      .filter((queue) => queue.toLowerCase().includes(begun) && token('queue', queue) !== word)
+      .filter((queue) => queue.toLowerCase().includes(prefix) && token('queue', queue) !== word)
       .slice(0, SHOWN_MAX)
-      .map((queue) => ({ insert: token('queue', queue), meaning: '', whole: `${before}${token('queue', queue)} ` }));
+      .map((queue) => ({ insert: token('queue', queue), meaning: '', fullText: `${before}${token('queue', queue)} ` }));
   }
   if (word.includes(':')) return [];
   return FILTER_KEYS.filter(([key]) => key.startsWith(word.toLowerCase()) && key !== word).map(
-    ([key, example, meaning]) => ({ insert: key, meaning: `${meaning} · ${example}`, whole: `${before}${key}` }),
+    ([key, example, meaning]) => ({ insert: key, meaning: `${meaning} · ${example}`, fullText: `${before}${key}` }),
   );
 }

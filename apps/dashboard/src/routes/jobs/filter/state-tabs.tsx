@@ -4,11 +4,11 @@ import { Link, useLocation } from 'wouter';
 import { classNames } from '../../../components/class-names.js';
 import { formatCount } from '../../../format/number.js';
 import { jobsText } from '../jobs-text.js';
-import { formatJobsSearch, isSearch, type JobsSearch, TAB_STATES, withState } from '../jobs-view.js';
+import { formatJobsView, isSearch, type JobsView, TAB_STATES, withState } from '../jobs-view.js';
 import styles from './state-tabs.module.css';
 
 interface StateTabsProps {
-  readonly view: JobsSearch;
+  readonly view: JobsView;
   /** The filter as the server parsed it. Absent while it is loading or invalid. */
   readonly filter: JobFilter | undefined;
   readonly queues: readonly QueueSummary[] | undefined;
@@ -26,7 +26,7 @@ export function StateTabs({ view, filter, queues }: StateTabsProps) {
   useLayoutEffect(() => centreActiveTab(row.current), [active, hasCounts]);
   const countOf = (state: JobState) => counted?.reduce((total, queue) => total + queue.counts[state], 0);
   const all = counted === undefined ? undefined : TAB_STATES.reduce((total, state) => total + (countOf(state) ?? 0), 0);
-  const href = (state: JobState | undefined) => `${path}${formatJobsSearch(withState(view, state))}`;
+  const href = (state: JobState | undefined) => `${path}${formatJobsView(withState(view, state))}`;
   return (
     <nav ref={row} className={styles.tabs} aria-label={jobsText.tabs}>
       <Tab href={href(undefined)} here={active === undefined} label={jobsText.tab.all} count={all} />
@@ -49,9 +49,23 @@ function centreActiveTab(row: HTMLElement | null): void {
   if (row && tab) row.scrollLeft = tab.offsetLeft + (tab.offsetWidth - row.clientWidth) / 2;
 }
 
-function Tab({ href, here, label, count }: { href: string; here: boolean; label: string; count: number | undefined }) {
+function Tab({
+  href,
+  here: current,
+  label,
+  count,
+}: {
+  href: string;
+  here: boolean;
+  label: string;
+  count: number | undefined;
+}) {
   return (
-    <Link href={href} aria-current={here ? 'true' : undefined} className={classNames(styles.tab, here && styles.here)}>
+    <Link
+      href={href}
+      aria-current={current ? 'true' : undefined}
+      className={classNames(styles.tab, current && styles.current)}
+    >
       {label}
       {count !== undefined && <span className={styles.count}>{formatCount(count)}</span>}
     </Link>

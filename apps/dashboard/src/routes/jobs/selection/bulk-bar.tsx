@@ -1,15 +1,15 @@
 import type { BulkTarget, JobFilter, JobState, Total } from '@holdfast/contract';
-import type { JobActKind } from '../../../api/actions.js';
+import type { JobActionKind } from '../../../api/actions.js';
 import { useFeature } from '../../../api/meta.js';
 import { Button } from '../../../components/controls/button.js';
 import { showToast } from '../../../components/feedback/toasts.js';
 import { focusedRow } from '../../../keyboard/row-focus.js';
 import { useShortcuts } from '../../../keyboard/shortcuts.js';
-import { ActButton } from '../../actions/action-button.js';
-import { useAskToAct } from '../../actions/action-dialog-provider.js';
-import { actWords } from '../../actions/action-text.js';
-import { roleFor, useActsFor } from '../../actions/job-actions.js';
-import { actOf } from '../../bulk/incomplete-action.js';
+import { ActionButton } from '../../actions/action-button.js';
+import { useActionDialog } from '../../actions/action-dialog-provider.js';
+import { actionLabels } from '../../actions/action-text.js';
+import { roleFor, useJobActions } from '../../actions/job-actions.js';
+import { actionOf } from '../../bulk/incomplete-action.js';
 import { useOpenJob } from '../../job-detail/open-job.js';
 import { useRedriveIfAllowed } from '../../redrive/redrive-button.js';
 import { jobsText } from '../jobs-text.js';
@@ -33,9 +33,9 @@ interface BulkBarProps {
 /** Always rendered, so that the table does not shift when the first job is selected. */
 export function BulkBar({ selection, state, total, matching, shown }: BulkBarProps) {
   const exactTotal = total.relation === 'exact' ? total.value : undefined;
-  const chosen = () => (selection.all && matching ? { filter: matching() } : { ids: selection.ids });
+  const currentSelection = () => (selection.all && matching ? { filter: matching() } : { ids: selection.ids });
   const any = selection.all || selection.size > 0;
-  useBarKeys(selection, state, chosen);
+  useBarKeys(selection, state, currentSelection);
   return (
     <section className={styles.bar} aria-label={jobsText.selection}>
       <span role="status" className={any ? styles.count : styles.hint}>
@@ -46,11 +46,16 @@ export function BulkBar({ selection, state, total, matching, shown }: BulkBarPro
             : jobsText.selectHint}
       </span>
       {any && (
-        <Acts selection={selection} state={state} count={selection.all ? exactTotal : selection.size} chosen={chosen} />
+        <BulkActions
+          selection={selection}
+          state={state}
+          count={selection.all ? exactTotal : selection.size}
+          currentSelection={currentSelection}
+        />
       )}
       {!selection.all && matching && exactTotal !== shown && <SelectAll selection={selection} total={exactTotal} />}
       {any && (
-        <Button look="quiet" size="small" onClick={selection.clear}>
+        <Button variant="quiet" size="small" onClick={selection.clear}>
           {jobsText.clear}
         </Button>
       )}
@@ -64,77 +69,88 @@ export function BulkBar({ selection, state, total, matching, shown }: BulkBarPro
 function SelectAll({ selection, total }: { readonly selection: JobSelection; readonly total: number | undefined }) {
   if (!useFeature('bulk')) return null;
   return (
-    <Button look="quiet" size="small" onClick={selection.chooseAll}>
+    <Button variant="quiet" size="small" onClick={selection.selectAll}>
       {jobsText.selectAll(total)}
     </Button>
   );
 }
 
-interface ActsProps extends Pick<BulkBarProps, 'selection' | 'state'> {
+interface BulkActionsProps extends Pick<BulkBarProps, 'selection' | 'state'> {
   /** Unknown for all matches of an unfinished search. */
   readonly count: number | undefined;
-  readonly chosen: () => BulkTarget['selection'];
+  readonly currentSelection: () => BulkTarget['selection'];
 }
 
 /**
  * Buttons for the actions that `state` allows. A list of mixed states offers all, and the plan shows how many jobs
  * qualify.
  */
-function Acts({ selection, state, count, chosen }: ActsProps) {
-  const ask = useAskToAct();
-  const planned = useFeature('bulk');
+function BulkActions({ selection, state, count, currentSelection }: BulkActionsProps) {
+  const openDialog = useActionDialog();
+  const supportsBulk = useFeature('bulk');
   const { redrive } = useRedriveIfAllowed();
-  const acts = useActsFor(state);
-  const run = (act: JobActKind) => {
-    if (act === 'redrive' && !planned) redrive({ kind: 'ids', ids: selection.ids, onDone: selection.clear });
-    else ask({ kind: 'bulk', target: { act: actOf(act), selection: chosen() }, onDone: selection.clear });
+  const actions = useJobActions(state);
+  const run = (action: JobActionKind) => {
+    if (action === 'redrive' && !supportsBulk) redrive({ kind: 'ids', ids: selection.ids, onDone: selection.clear });
+    else
+      openDialog({
+        kind: 'bulk',
+        target: { action: actionOf(action), selection: currentSelection() },
+        onDone: selection.clear,
+      });
   };
-  const unavailable = !selection.all && selection.size > IDS_MAX ? jobsText.tooMany : undefined;
-  return acts.map((act, index) => (
-    <ActButton
-      key={act}
-      needs={roleFor(act)}
-      look={act === 'redrive' && state === 'dead' ? 'primary' : 'plain'}
+  const disabledReason = !selection.all && selection.size > IDS_MAX ? jobsText.tooMany : undefined;
+  return actions.map((action, index) => (
+    <ActionButton
+      key={action}
+      requiredRole={roleFor(action)}
+      variant={action === 'redrive' && state === 'dead' ? 'primary' : 'plain'}
       size="small"
-      unavailable={unavailable ?? (act === 'redrive' || planned ? undefined : jobsText.notPlanned)}
-      onAct={() => run(act)}
+      disabledReason={disabledReason ?? (action === 'redrive' || supportsBulk ? undefined : jobsText.bulkUnsupported)}
+      onAction={() => run(action)}
     >
-      {index === 0 && state !== undefined && count !== undefined ? jobsText.actOn(act, count) : actWords[act].verb}
-    </ActButton>
+      {index === 0 && state !== undefined && count !== undefined
+        ? jobsText.actionLabel(action, count)
+        : actionLabels[action].verb}
+    </ActionButton>
   ));
 }
 
 /** `r` retries and `#` deletes the selection, or else the open job, or else the focused job. */
-function useBarKeys(selection: JobSelection, state: JobState | undefined, chosen: ActsProps['chosen']): void {
+function useBarKeys(
+  selection: JobSelection,
+  state: JobState | undefined,
+  currentSelection: BulkActionsProps['currentSelection'],
+): void {
   const { openId } = useOpenJob();
-  const { redrive, refusal } = useRedriveIfAllowed();
-  const ask = useAskToAct();
-  const planned = useFeature('bulk');
-  const meant = () => {
+  const { redrive, deniedReason } = useRedriveIfAllowed();
+  const openDialog = useActionDialog();
+  const supportsBulk = useFeature('bulk');
+  const targetIds = () => {
     // Prefer the open job: when its row leaves the list, focus moves to another job automatically.
     const one = openId ?? focusedRow()?.dataset.row;
     return selection.size > 0 ? selection.ids : one === undefined ? [] : [one];
   };
-  const redriveMeant = () => {
-    const ids = meant();
+  const redriveTargets = () => {
+    const ids = targetIds();
     const onDone = selection.clear;
-    if (refusal !== undefined) showToast({ tone: 'done', text: refusal });
-    else if (selection.all && planned)
-      ask({ kind: 'bulk', target: { act: { kind: 'redrive' }, selection: chosen() }, onDone });
+    if (deniedReason !== undefined) showToast({ tone: 'done', text: deniedReason });
+    else if (selection.all && supportsBulk)
+      openDialog({ kind: 'bulk', target: { action: { kind: 'redrive' }, selection: currentSelection() }, onDone });
     else if (ids.length === 0) showToast({ tone: 'done', text: jobsText.selectFirst });
     else redrive({ kind: 'ids', ids, onDone });
   };
-  const removeMeant = () => {
-    const ids = meant();
-    if (!planned || (ids.length === 0 && !selection.all)) showToast({ tone: 'done', text: jobsText.selectFirst });
+  const removeTargets = () => {
+    const ids = targetIds();
+    if (!supportsBulk || (ids.length === 0 && !selection.all)) showToast({ tone: 'done', text: jobsText.selectFirst });
     else {
-      const jobs = selection.all ? chosen() : { ids };
-      ask({ kind: 'bulk', target: { act: { kind: 'remove' }, selection: jobs }, onDone: selection.clear });
+      const jobs = selection.all ? currentSelection() : { ids };
+      openDialog({ kind: 'bulk', target: { action: { kind: 'remove' }, selection: jobs }, onDone: selection.clear });
     }
   };
   useShortcuts({
-    ...(state === undefined || state === 'dead' ? { r: redriveMeant } : {}),
-    '#': removeMeant,
+    ...(state === undefined || state === 'dead' ? { r: redriveTargets } : {}),
+    '#': removeTargets,
     ...((selection.size > 0 || selection.all) && openId === undefined ? { Escape: selection.clear } : {}),
   });
 }

@@ -21,16 +21,18 @@ it('selects only the clicked job if the range started on another page', () => {
 });
 
 it('clears the selection when the filter changes', () => {
-  const { result, rerender } = renderHook(({ family }) => useJobSelection(family), { initialProps: { family: 'a' } });
+  const { result, rerender } = renderHook(({ filterKey }) => useJobSelection(filterKey), {
+    initialProps: { filterKey: 'a' },
+  });
   act(() => result.current.set(order, true));
   expect(result.current.size).toBe(5);
-  rerender({ family: 'b' });
+  rerender({ filterKey: 'b' });
   expect(result.current.size).toBe(0);
 });
 
 it('clears an all-matching selection when one job is deselected', () => {
   const { result } = renderHook(() => useJobSelection('dead'));
-  act(() => result.current.chooseAll());
+  act(() => result.current.selectAll());
   expect(result.current).toMatchObject({ all: true, size: 0 });
   expect(result.current.has('any')).toBe(true);
   act(() => result.current.toggle('any'));

@@ -6,7 +6,7 @@ export interface JobSelection {
   readonly ids: readonly string[];
   /** Whether all jobs that match the filter are selected, including those on pages that were never loaded. */
   readonly all: boolean;
-  chooseAll(): void;
+  selectAll(): void;
   has(id: string): boolean;
   toggle(id: string): void;
   /** Toggles `id`, and gives every job between it and the last toggled job the same state. */
@@ -15,19 +15,23 @@ export interface JobSelection {
   clear(): void;
 }
 
-interface Chosen {
-  readonly family: string;
+interface SelectionState {
+  readonly filterKey: string;
   readonly ids: ReadonlySet<string>;
   readonly last: string | undefined;
   readonly all: boolean;
 }
 
 /** The selection is cleared when `filterKey` changes. */
-export function useJobSelection(family: string): JobSelection {
-  const [chosen, setChosen] = useState<Chosen>(nothing(family));
-  const current = useMemo(() => (chosen.family === family ? chosen : nothing(family)), [chosen, family]);
+export function useJobSelection(filterKey: string): JobSelection {
+  const [state, setState] = useState<SelectionState>(emptySelection(filterKey));
+  const current = useMemo(
+    () => (state.filterKey === filterKey ? state : emptySelection(filterKey)),
+    [state, filterKey],
+  );
   return useMemo(() => {
-    const change = (ids: ReadonlySet<string>, last: string | undefined) => setChosen({ family, ids, last, all: false });
+    const change = (ids: ReadonlySet<string>, last: string | undefined) =>
+      setState({ filterKey, ids, last, all: false });
     const set = (ids: readonly string[], selected: boolean, last?: string) =>
       change(withIds(current.ids, ids, selected), last);
     const clear = () => change(new Set(), undefined);
@@ -35,7 +39,7 @@ export function useJobSelection(family: string): JobSelection {
       size: current.ids.size,
       ids: [...current.ids],
       all: current.all,
-      chooseAll: () => setChosen({ ...current, all: true }),
+      selectAll: () => setState({ ...current, all: true }),
       has: (id) => current.all || current.ids.has(id),
       // The API cannot express "all except one", so deselecting a job clears an all-matching selection.
       toggle: (id) => (current.all ? clear() : set([id], !current.ids.has(id), id)),
@@ -44,11 +48,11 @@ export function useJobSelection(family: string): JobSelection {
       set: (ids, selected) => (current.all ? clear() : set(ids, selected)),
       clear,
     };
-  }, [current, family]);
+  }, [current, filterKey]);
 }
 
-function nothing(family: string): Chosen {
-  return { family, ids: new Set(), last: undefined, all: false };
+function emptySelection(filterKey: string): SelectionState {
+  return { filterKey, ids: new Set(), last: undefined, all: false };
 }
 
 function withIds(ids: ReadonlySet<string>, changed: readonly string[], selected: boolean): ReadonlySet<string> {

@@ -1,19 +1,19 @@
 import { Button } from '../../../components/controls/button.js';
-import { PanelButton } from '../../../components/overlays/popover-button.js';
+import { PopoverButton } from '../../../components/overlays/popover-button.js';
 import { useSetting } from '../../../settings/stored-setting.js';
 import { jobsText } from '../jobs-text.js';
 import styles from './columns-button.module.css';
-import { CHOICES, jobColumnsSetting, showFirstJobColumns, toggleJobColumn } from './job-columns.js';
+import { jobColumnsSetting, OPTIONAL_COLUMNS, resetJobColumns, toggleJobColumn } from './job-columns.js';
 
 /** Chooses the visible columns for all job lists. */
 export function ColumnsButton() {
   const chosen = useSetting(jobColumnsSetting);
   return (
-    <PanelButton label={jobsText.columnsButton} title={jobsText.columnsTitle}>
+    <PopoverButton label={jobsText.columnsButton} title={jobsText.columnsTitle}>
       {() => (
         <>
           <ul className={styles.list}>
-            {CHOICES.map((column) => (
+            {OPTIONAL_COLUMNS.map((column) => (
               <li key={column}>
                 <label className={styles.choice}>
                   <input type="checkbox" checked={chosen.includes(column)} onChange={() => toggleJobColumn(column)} />
@@ -22,11 +22,11 @@ export function ColumnsButton() {
               </li>
             ))}
           </ul>
-          <Button look="quiet" size="small" onClick={showFirstJobColumns}>
-            {jobsText.columnsAtFirst}
+          <Button variant="quiet" size="small" onClick={resetJobColumns}>
+            {jobsText.resetColumns}
           </Button>
         </>
       )}
-    </PanelButton>
+    </PopoverButton>
   );
 }

@@ -1,18 +1,18 @@
 import type { JobRow, JobsResponse } from '@holdfast/contract';
 import type { ReactNode } from 'react';
 import { classNames } from '../../../components/class-names.js';
-import { StateBadge, shownState } from '../../../components/data/state-badge.js';
+import { displayState, StateBadge } from '../../../components/data/state-badge.js';
 import table from '../../../components/data/table.module.css';
-import { EndText } from '../../../components/text/middle-ellipsis.js';
+import { MiddleEllipsis } from '../../../components/text/middle-ellipsis.js';
 import { Age } from '../../../components/text/relative-time.js';
 import { TwoLineText } from '../../../components/text/two-line-text.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
 import { formatBytes, formatCount } from '../../../format/number.js';
 import { visibleText } from '../../../format/untrusted-text.js';
 import { jobsText } from '../jobs-text.js';
-import type { ChosenColumn, JobColumn } from './job-columns.js';
+import type { JobColumn, OptionalColumn } from './job-columns.js';
 import styles from './job-table.module.css';
-import { JobWhen } from './job-time.js';
+import { JobTime } from './job-time.js';
 
 /** Right-aligned columns. */
 const NUMBERS: readonly JobColumn[] = ['attempt', 'priority', 'enqueued', 'when', 'size'];
@@ -22,25 +22,25 @@ export function columnClass(column: JobColumn): string {
 }
 
 interface JobCellProps {
-  readonly column: ChosenColumn;
+  readonly column: OptionalColumn;
   readonly row: JobsResponse['rows'][number];
   /** The job has left the list, but its row is still shown. */
-  readonly gone: boolean;
+  readonly removed: boolean;
 }
 
-export function JobCell({ column, row, gone }: JobCellProps) {
+export function JobCell({ column, row, removed }: JobCellProps) {
   const quiet = column === 'queue' || column === 'worker' || column === 'preview';
   return (
     <td className={classNames(columnClass(column), quiet && table.muted)}>
-      {column === 'when' && gone ? <span className={table.muted}>{jobsText.gone}</span> : contentOf(column, row)}
+      {column === 'when' && removed ? <span className={table.muted}>{jobsText.removed}</span> : contentOf(column, row)}
     </td>
   );
 }
 
-function contentOf(column: ChosenColumn, row: JobsResponse['rows'][number]): ReactNode {
+function contentOf(column: OptionalColumn, row: JobsResponse['rows'][number]): ReactNode {
   switch (column) {
     case 'state':
-      return <StateBadge state={shownState(row)} />;
+      return <StateBadge state={displayState(row)} />;
     case 'queue':
       return <TwoLineText text={row.queue} />;
     case 'attempt':
@@ -54,11 +54,11 @@ function contentOf(column: ChosenColumn, row: JobsResponse['rows'][number]): Rea
         </>
       );
     case 'when':
-      return <JobWhen row={row} />;
+      return <JobTime row={row} />;
     case 'size':
       return formatBytes(row.payloadBytes);
     case 'worker':
-      return row.lease === undefined ? '–' : <EndText text={row.lease.worker} />;
+      return row.lease === undefined ? '–' : <MiddleEllipsis text={row.lease.worker} />;
     case 'preview':
       return <PayloadPreview text={row.payloadPreview} bytes={row.payloadBytes} />;
     default:

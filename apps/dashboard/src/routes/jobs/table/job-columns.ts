@@ -17,17 +17,17 @@ const ALL = [
 
 export type JobColumn = (typeof ALL)[number];
 /** The `job` column cannot be hidden. */
-export type ChosenColumn = Exclude<JobColumn, 'job'>;
+export type OptionalColumn = Exclude<JobColumn, 'job'>;
 
-export const CHOICES: readonly ChosenColumn[] = ALL.filter((column) => column !== 'job');
-const AT_FIRST: readonly ChosenColumn[] = ['state', 'queue', 'attempt', 'when', 'preview', 'error'];
+export const OPTIONAL_COLUMNS: readonly OptionalColumn[] = ALL.filter((column) => column !== 'job');
+const DEFAULT_COLUMNS: readonly OptionalColumn[] = ['state', 'queue', 'attempt', 'when', 'preview', 'error'];
 
 /** The visible columns, stored in this browser. */
-export const jobColumnsSetting = new StoredSetting<readonly ChosenColumn[]>(
+export const jobColumnsSetting = new StoredSetting<readonly OptionalColumn[]>(
   'jobColumns',
-  AT_FIRST,
-  (value): value is readonly ChosenColumn[] =>
-    Array.isArray(value) && value.every((name) => CHOICES.some((known) => known === name)),
+  DEFAULT_COLUMNS,
+  (value): value is readonly OptionalColumn[] =>
+    Array.isArray(value) && value.every((name) => OPTIONAL_COLUMNS.some((known) => known === name)),
 );
 
 /** `showState` is false for lists in which all jobs have the same state. */
@@ -36,11 +36,11 @@ export function useJobColumns(showState: boolean): readonly JobColumn[] {
   return ALL.filter((column) => column === 'job' || (chosen.includes(column) && (showState || column !== 'state')));
 }
 
-export function toggleJobColumn(column: ChosenColumn): void {
+export function toggleJobColumn(column: OptionalColumn): void {
   const chosen = jobColumnsSetting.get();
   jobColumnsSetting.set(chosen.includes(column) ? chosen.filter((one) => one !== column) : [...chosen, column]);
 }
 
-export function showFirstJobColumns(): void {
-  jobColumnsSetting.set(AT_FIRST);
+export function resetJobColumns(): void {
+  jobColumnsSetting.set(DEFAULT_COLUMNS);
 }

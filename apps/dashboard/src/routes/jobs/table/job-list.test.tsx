@@ -5,21 +5,21 @@ import { afterEach, expect, it } from 'vitest';
 import { deadJob } from '../../../testing/job-samples.js';
 import { renderInPage } from '../../../testing/render-in-page.js';
 import { useJobSelection } from '../selection/selection.js';
-import { showFirstJobColumns, toggleJobColumn } from './job-columns.js';
+import { resetJobColumns, toggleJobColumn } from './job-columns.js';
 import { JobList } from './job-list.js';
 
 afterEach(cleanup);
 
 const rows = ['abcde-3', 'abcde-2', 'abcde-1'].map((id) => deadJob({ id }));
-const pages = { cursor: undefined, number: 1, isWaiting: false, next() {}, previous() {}, first() {} };
+const pages = { cursor: undefined, number: 1, isLoading: false, next() {}, previous() {}, first() {} };
 
 function List({ only = rows }: { only?: typeof rows }) {
   const selection = useJobSelection('all');
-  const answer = { rows: only, total: { value: only.length, relation: 'exact' as const }, serverTimeMs: 0 };
+  const response = { rows: only, total: { value: only.length, relation: 'exact' as const }, serverTimeMs: 0 };
   return (
     <>
       <output aria-label="selected">{selection.ids.join()}</output>
-      <JobList answer={answer} family="all" label="Jobs" pages={pages} empty={<p>None</p>} selection={selection} />
+      <JobList response={response} listKey="all" label="Jobs" pages={pages} empty={<p>None</p>} selection={selection} />
       <input aria-label="a field" />
     </>
   );
@@ -87,7 +87,7 @@ it('shows the selected columns and always the job column', () => {
     for (const column of ['queue', 'error', 'priority', 'size', 'worker'] as const) toggleJobColumn(column);
   });
   expect(heads().slice(1)).toEqual(['State', 'Job', 'Attempt', 'Priority', 'When', 'Size', 'Worker', 'Payload']);
-  act(showFirstJobColumns);
+  act(resetJobColumns);
   expect(heads().slice(1)).toEqual(['State', 'Job', 'Queue', 'Attempt', 'When', 'Payload', 'Last error']);
 });
 

@@ -3,28 +3,28 @@ import { type ReactNode, type RefObject, useRef, useState } from 'react';
 import { PAGE_ROWS } from '../../../api/jobs.js';
 import table from '../../../components/data/table.module.css';
 import { EmptyState } from '../../../components/feedback/empty-state.js';
-import { NewerNote } from '../../../components/feedback/new-rows-notice.js';
+import { NewRowsNotice } from '../../../components/feedback/new-rows-notice.js';
 import { rowFocus } from '../../../keyboard/row-focus.js';
 import { useShortcuts } from '../../../keyboard/shortcuts.js';
 import { useFreshness } from '../../../live/freshness.js';
-import { useSteadyRows } from '../../../live/stable-rows.js';
+import { useStableRows } from '../../../live/stable-rows.js';
 import { useOpenJob } from '../../job-detail/open-job.js';
-import { RowFrame } from '../../live-table-container.js';
+import { LiveTableContainer } from '../../live-table-container.js';
 import { Pager, pagerText } from '../../pager.js';
-import type { CursorPages } from '../../pagination.js';
+import type { Pagination } from '../../pagination.js';
 import { jobsText } from '../jobs-text.js';
 import type { JobSelection } from '../selection/selection.js';
 import { SelectionBox, SelectPageBox } from '../selection/selection-box.js';
 import { JobTable } from './job-table.js';
 
 interface JobListProps {
-  readonly answer: JobsResponse;
+  readonly response: JobsResponse;
   /**
    * Identifies the list and page. A frozen row order resets when it changes. Placeholder rows need a key of their own.
    */
-  readonly family: string;
+  readonly listKey: string;
   readonly label: string;
-  readonly pages: CursorPages;
+  readonly pages: Pagination;
   readonly empty: ReactNode;
   readonly selection?: JobSelection;
   /** Shown above the table as long as it has rows, even removed ones, so that the rows do not shift. */
@@ -34,34 +34,34 @@ interface JobListProps {
 }
 
 /** The job table with pagination and keyboard navigation. Its row order freezes during hover and selection. */
-export function JobList({ answer, family, label, pages, empty, selection, bar, showState = true }: JobListProps) {
-  const frame = useRef<HTMLDivElement>(null);
-  const [pointed, setPointed] = useState(false);
+export function JobList({ response, listKey, label, pages, empty, selection, bar, showState = true }: JobListProps) {
+  const container = useRef<HTMLDivElement>(null);
+  const [hovered, setHovered] = useState(false);
   const { openId, open, hrefOf } = useOpenJob();
   const selected = (selection?.size ?? 0) > 0 || selection?.all === true;
-  const steady = useSteadyRows(family, answer.rows, pointed || selected);
+  const stable = useStableRows(listKey, response.rows, hovered || selected);
   const dimmed = useFreshness().kind === 'stale';
-  useRowShortcuts(frame, openId, open, selection);
-  const ids = steady.rows.map((row) => row.id);
+  useRowShortcuts(container, openId, open, selection);
+  const ids = stable.rows.map((row) => row.id);
   if (ids.length === 0) {
     return (
       <>
         {selected && bar}
-        <NoRows answer={answer} pages={pages} empty={empty} />
+        <NoRows response={response} pages={pages} empty={empty} />
       </>
     );
   }
   return (
     <>
       {bar}
-      <RowFrame
-        ref={frame}
-        onPointed={setPointed}
-        note={steady.newer > 0 && <NewerNote label={jobsText.newer(steady.newer)} onShow={steady.release} />}
+      <LiveTableContainer
+        ref={container}
+        onHover={setHovered}
+        note={stable.newer > 0 && <NewRowsNotice label={jobsText.newer(stable.newer)} onShow={stable.resetOrder} />}
       >
         <JobTable
-          rows={steady.rows}
-          gone={steady.gone}
+          rows={stable.rows}
+          removed={stable.removed}
           showState={showState}
           label={label}
           openId={openId}
@@ -78,38 +78,38 @@ export function JobList({ answer, family, label, pages, empty, selection, bar, s
                 },
               })}
         />
-      </RowFrame>
-      <ListPager answer={answer} pages={pages} />
+      </LiveTableContainer>
+      <ListPager response={response} pages={pages} />
     </>
   );
 }
 
-type Paged = Pick<JobListProps, 'answer' | 'pages'>;
+type Paged = Pick<JobListProps, 'response' | 'pages'>;
 
-function NoRows({ answer, pages, empty }: Paged & Pick<JobListProps, 'empty'>) {
+function NoRows({ response, pages, empty }: Paged & Pick<JobListProps, 'empty'>) {
   const isLater = pages.cursor !== undefined;
-  const isEnd = isLater && answer.next === undefined;
+  const isEnd = isLater && response.next === undefined;
   return (
     <>
       <div className={table.frame}>{isEnd ? <EmptyState title={pagerText.emptyPage} /> : empty}</div>
-      {(isLater || answer.next !== undefined) && <ListPager answer={answer} pages={pages} />}
+      {(isLater || response.next !== undefined) && <ListPager response={response} pages={pages} />}
     </>
   );
 }
 
-function ListPager({ answer, pages }: Paged) {
-  const { rows, next, total, scan } = answer;
+function ListPager({ response, pages }: Paged) {
+  const { rows, next, total, scan } = response;
   return <Pager pages={pages} rows={rows.length} pageRows={PAGE_ROWS} next={next} total={total} scan={scan} />;
 }
 
 /** `j` and `k` move between rows. If the job panel is open, it follows the focus. `x` selects a row. */
 function useRowShortcuts(
-  frame: RefObject<HTMLDivElement | null>,
+  container: RefObject<HTMLDivElement | null>,
   openId: string | undefined,
   open: (id: string) => void,
   selection: JobSelection | undefined,
 ): void {
-  const rows = rowFocus(frame);
+  const rows = rowFocus(container);
   const move = (step: number) => {
     const id = rows.move(step, openId);
     if (openId !== undefined && id !== undefined) open(id);

@@ -13,7 +13,7 @@ import styles from './job-table.module.css';
 interface JobTableProps {
   readonly rows: readonly JobRow[];
   /** IDs of jobs that have left the list but are still shown. */
-  readonly gone: ReadonlySet<string>;
+  readonly removed: ReadonlySet<string>;
   readonly showState: boolean;
   readonly label: string;
   readonly openId: string | undefined;
@@ -63,7 +63,7 @@ export function JobTable(props: JobTableProps) {
                   <JobLink row={row} href={props.hrefOf(row.id)} open={row.id === openId} onOpen={onOpen} />
                 </td>
               ) : (
-                <JobCell key={column} column={column} row={row} gone={props.gone.has(row.id)} />
+                <JobCell key={column} column={column} row={row} removed={props.removed.has(row.id)} />
               ),
             )}
           </tr>

@@ -6,7 +6,7 @@ import { jobsText } from '../jobs-text.js';
 const { when } = jobsText;
 
 /** The most relevant time for the job's state: when it is due, how long it has waited or run, or when it finished. */
-export function JobWhen({ row }: { readonly row: JobRow }) {
+export function JobTime({ row }: { readonly row: JobRow }) {
   const nowMs = useServerNow();
   switch (row.state) {
     case 'scheduled':
@@ -25,7 +25,7 @@ export function JobWhen({ row }: { readonly row: JobRow }) {
     case 'leased':
       return (
         <>
-          {when.heldFor} <Age atMs={row.lease?.leasedAtMs ?? row.updatedAtMs} />
+          {when.running} <Age atMs={row.lease?.leasedAtMs ?? row.updatedAtMs} />
         </>
       );
     default:

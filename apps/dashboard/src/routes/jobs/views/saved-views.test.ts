@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest';
 import { mountPath } from '../../../mount.js';
-import { forgetView, savedViews, saveView } from './saved-views.js';
+import { deleteView, savedViews, saveView } from './saved-views.js';
 
 const KEY = `holdfast.jobViews ${mountPath()}`;
 const theirs = { name: 'theirs', search: '?queue=mail' };
@@ -19,6 +19,6 @@ it('keeps what another tab has saved since this one was opened', () => {
 it('deletes one view and keeps those saved by another tab', () => {
   saveView('mine', '?state=dead');
   savedElsewhere(...savedViews.get(), theirs);
-  forgetView('mine');
+  deleteView('mine');
   expect(savedViews.get()).toEqual([theirs]);
 });

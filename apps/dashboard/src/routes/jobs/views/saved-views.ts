@@ -1,6 +1,6 @@
 import { mountPath } from '../../../mount.js';
 import { StoredSetting } from '../../../settings/stored-setting.js';
-import { formatJobsSearch, type JobsSearch } from '../jobs-view.js';
+import { formatJobsView, type JobsView } from '../jobs-view.js';
 
 /** A named filter, stored as the query string of the Jobs page. */
 export interface SavedView {
@@ -15,8 +15,8 @@ export const VIEW_NAME_MAX = 60;
 export const savedViews = new StoredSetting<readonly SavedView[]>(`jobViews ${mountPath()}`, [], isViews);
 
 /** The query string to save for a view, without the page cursor and the open job. */
-export function searchToSave({ cursor: _cursor, job: _job, ...view }: JobsSearch): string {
-  return formatJobsSearch(view);
+export function searchToSave({ cursor: _cursor, job: _job, ...view }: JobsView): string {
+  return formatJobsView(view);
 }
 
 /** Replaces any view with the same name. */
@@ -27,7 +27,7 @@ export function saveView(name: string, search: string): void {
   });
 }
 
-export function forgetView(name: string): void {
+export function deleteView(name: string): void {
   savedViews.update((views) => views.filter((view) => view.name !== name));
 }
 

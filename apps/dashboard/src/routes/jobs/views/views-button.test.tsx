@@ -2,17 +2,17 @@ import { cleanup, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { renderInPage } from '../../../testing/render-in-page.js';
-import type { JobsSearch } from '../jobs-view.js';
+import type { JobsView } from '../jobs-view.js';
 import { savedViews } from './saved-views.js';
 import { ViewsButton } from './views-button.js';
 
 afterEach(cleanup);
 beforeEach(() => savedViews.set([]));
 
-const view: JobsSearch = { state: 'dead', q: 'payload.vip:true', cursor: 'page-3', job: 'abcde-1' };
+const view: JobsView = { state: 'dead', q: 'payload.vip:true', cursor: 'page-3', job: 'abcde-1' };
 const SEARCH = '?state=dead&q=payload.vip%3Atrue';
 
-async function openViews(of: JobsSearch) {
+async function openViews(of: JobsView) {
   const page = renderInPage(<ViewsButton view={of} />, '/jobs');
   await userEvent.click(screen.getByRole('button', { expanded: false }));
   return page;

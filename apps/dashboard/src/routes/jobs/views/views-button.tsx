@@ -2,22 +2,25 @@ import { type FormEvent, useState } from 'react';
 import { Link } from 'wouter';
 import { Button } from '../../../components/controls/button.js';
 import { Icon } from '../../../components/icon.js';
-import { PanelButton } from '../../../components/overlays/popover-button.js';
+import { PopoverButton } from '../../../components/overlays/popover-button.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
 import { visibleText } from '../../../format/untrusted-text.js';
 import { useSetting } from '../../../settings/stored-setting.js';
 import { jobsText } from '../jobs-text.js';
-import type { JobsSearch } from '../jobs-view.js';
-import { forgetView, type SavedView, savedViews, saveView, searchToSave, VIEW_NAME_MAX } from './saved-views.js';
+import type { JobsView } from '../jobs-view.js';
+import { deleteView, type SavedView, savedViews, saveView, searchToSave, VIEW_NAME_MAX } from './saved-views.js';
 import styles from './views-button.module.css';
 
 /** Lists and saves named filters. Each view is an ordinary link that can be copied and shared. */
-export function ViewsButton({ view }: { readonly view: JobsSearch }) {
+export function ViewsButton({ view }: { readonly view: JobsView }) {
   const views = useSetting(savedViews);
   const search = searchToSave(view);
-  const here = views.find((saved) => saved.search === search);
+  const current = views.find((saved) => saved.search === search);
   return (
-    <PanelButton label={here === undefined ? jobsText.views : visibleText(here.name)} title={jobsText.viewsTitle}>
+    <PopoverButton
+      label={current === undefined ? jobsText.views : visibleText(current.name)}
+      title={jobsText.viewsTitle}
+    >
       {(close) => (
         <>
           {views.length === 0 ? (
@@ -25,14 +28,14 @@ export function ViewsButton({ view }: { readonly view: JobsSearch }) {
           ) : (
             <ul className={styles.list}>
               {views.map((saved) => (
-                <ViewLine key={saved.name} saved={saved} here={saved === here} onOpen={close} />
+                <ViewLine key={saved.name} saved={saved} here={saved === current} onOpen={close} />
               ))}
             </ul>
           )}
-          {here === undefined && search !== '' && <SaveForm search={search} onSaved={close} />}
+          {current === undefined && search !== '' && <SaveForm search={search} onSaved={close} />}
         </>
       )}
-    </PanelButton>
+    </PopoverButton>
   );
 }
 
@@ -42,18 +45,18 @@ interface ViewLineProps {
   readonly onOpen: () => void;
 }
 
-function ViewLine({ saved, here, onOpen }: ViewLineProps) {
+function ViewLine({ saved, here: current, onOpen }: ViewLineProps) {
   return (
     <li className={styles.line}>
-      <Link href={`/jobs${saved.search}`} aria-current={here ? 'true' : undefined} onClick={onOpen}>
+      <Link href={`/jobs${saved.search}`} aria-current={current ? 'true' : undefined} onClick={onOpen}>
         <VisibleText text={saved.name} />
       </Link>
       <Button
-        look="quiet"
+        variant="quiet"
         size="small"
         square
-        aria-label={jobsText.forgetView(visibleText(saved.name))}
-        onClick={() => forgetView(saved.name)}
+        aria-label={jobsText.deleteView(visibleText(saved.name))}
+        onClick={() => deleteView(saved.name)}
       >
         <Icon name="close" size={12} />
       </Button>

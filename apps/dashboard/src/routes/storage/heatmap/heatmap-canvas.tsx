@@ -17,25 +17,25 @@ interface HeatmapCanvasProps {
 
 /** Draws a heatmap. The pointer and the arrow keys select a column. */
 export function HeatmapCanvas({ map, format, label, cursor, onCursor }: HeatmapCanvasProps) {
-  const holder = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
-  const size = useSize(holder);
+  const size = useSize(container);
   const [themes, setThemes] = useState(0);
   useEffect(() => onThemeChange(() => setThemes((times) => times + 1)), []);
   const zone = useSetting(timeZoneSetting);
   // biome-ignore lint/correctness/useExhaustiveDependencies: repaint when the theme or time zone changes.
   useEffect(() => {
     const context = canvas.current?.getContext('2d');
-    if (!context || holder.current === null || size.width === 0) return;
+    if (!context || container.current === null || size.width === 0) return;
     const scale = window.devicePixelRatio || 1;
     context.canvas.width = Math.round(size.width * scale);
     context.canvas.height = Math.round(size.height * scale);
     context.setTransform(scale, 0, 0, scale, 0, 0);
-    paintHeatmap(context, { map, format, cursor, colours: chartColours(holder.current), ...size });
+    paintHeatmap(context, { map, format, cursor, colours: chartColours(container.current), ...size });
   }, [map, format, cursor, size, themes, zone]);
   return (
     <div
-      ref={holder}
+      ref={container}
       role="img"
       // biome-ignore lint/a11y/noNoninteractiveTabindex: the arrow keys move the heatmap's cursor.
       tabIndex={0}
@@ -54,15 +54,15 @@ export function HeatmapCanvas({ map, format, label, cursor, onCursor }: HeatmapC
   );
 }
 
-function useSize(holder: { readonly current: HTMLElement | null }) {
+function useSize(container: { readonly current: HTMLElement | null }) {
   const [size, setSize] = useState({ width: 0, height: 0 });
   useEffect(() => {
-    const element = holder.current;
+    const element = container.current;
     if (element === null) return undefined;
     const observer = new ResizeObserver(() => setSize({ width: element.clientWidth, height: element.clientHeight }));
     observer.observe(element);
     return () => observer.disconnect();
-  }, [holder]);
+  }, [container]);
   return size;
 }
 

@@ -16,21 +16,21 @@ interface HeatmapLegendProps {
   /**
    * Whether screen readers announce changes. True only while the cursor is active: the latest values change constantly.
    */
-  readonly spoken: boolean;
+  readonly announce: boolean;
   readonly format: (value: number) => string;
 }
 
 /** Percentiles, maximum and sample count of the selected column. */
-export function HeatmapLegend({ map, at, spoken, format }: HeatmapLegendProps) {
+export function HeatmapLegend({ map, at, announce, format }: HeatmapLegendProps) {
   const column = map.columns[at];
   const histogram = column?.histogram;
   const few = histogram !== undefined && histogram.count < SAMPLES_FEW;
-  const value = (wanted: number) => {
-    const read = histogram === undefined ? undefined : percentile(histogram, wanted);
+  const value = (percent: number) => {
+    const read = histogram === undefined ? undefined : percentile(histogram, percent);
     return read === undefined ? storageText.noData : format(read);
   };
   return (
-    <p className={classNames(chart.legend, few && styles.few)} aria-live={spoken ? 'polite' : 'off'}>
+    <p className={classNames(chart.legend, few && styles.few)} aria-live={announce ? 'polite' : 'off'}>
       <span className={chart.time}>{column === undefined ? storageText.noData : formatClock(column.atMs)}</span>
       <span className={chart.item}>
         <span className={classNames(chart.swatch, styles.median)} aria-hidden="true" />

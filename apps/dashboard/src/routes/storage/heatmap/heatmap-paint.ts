@@ -9,7 +9,7 @@ const TOP = 6;
 const TICKS = 6;
 const TICK_WIDTH_MIN = 64;
 
-export interface HeatmapPicture {
+export interface HeatmapScene {
   readonly map: Heatmap;
   readonly colours: ChartColours;
   readonly width: number;
@@ -19,43 +19,43 @@ export interface HeatmapPicture {
 }
 
 /** Draws cells shaded by count, hatching for empty intervals, and lines for p50 and p99. */
-export function paintHeatmap(context: CanvasRenderingContext2D, picture: HeatmapPicture): void {
-  const { width, height } = picture;
+export function paintHeatmap(context: CanvasRenderingContext2D, scene: HeatmapScene): void {
+  const { width, height } = scene;
   context.clearRect(0, 0, width, height);
-  context.font = picture.colours.font;
-  paintAxes(context, picture);
-  paintCells(context, picture);
-  paintLine(context, picture, 50, picture.colours.text, 1.5);
-  paintLine(context, picture, 99, picture.colours.caution, 1.5);
-  paintCursor(context, picture);
+  context.font = scene.colours.font;
+  paintAxes(context, scene);
+  paintCells(context, scene);
+  paintLine(context, scene, 50, scene.colours.text, 1.5);
+  paintLine(context, scene, 99, scene.colours.caution, 1.5);
+  paintCursor(context, scene);
 }
 
 /** The index of the column at canvas position `x`, or `null` outside the plot. */
-export function columnAt({ map, width }: Pick<HeatmapPicture, 'map' | 'width'>, x: number): number | null {
+export function columnAt({ map, width }: Pick<HeatmapScene, 'map' | 'width'>, x: number): number | null {
   const index = Math.floor(((x - LEFT) / (width - LEFT)) * map.columns.length);
   return index >= 0 && index < map.columns.length ? index : null;
 }
 
-function columnWidth({ map, width }: HeatmapPicture): number {
+function columnWidth({ map, width }: HeatmapScene): number {
   return (width - LEFT) / Math.max(1, map.columns.length);
 }
 
-function rowHeight({ map, height }: HeatmapPicture): number {
+function rowHeight({ map, height }: HeatmapScene): number {
   return (height - TOP - BOTTOM) / Math.max(1, map.edges.length - 1);
 }
 
-function yOf(picture: HeatmapPicture, value: number): number {
-  const { map, height } = picture;
+function yOf(scene: HeatmapScene, value: number): number {
+  const { map, height } = scene;
   const first = Math.log2(map.edges[0] ?? 1);
   const last = Math.log2(map.edges.at(-1) ?? 2);
   const share = (Math.log2(Math.max(1, value)) - first) / (last - first);
   return height - BOTTOM - Math.min(1, Math.max(0, share)) * (height - TOP - BOTTOM);
 }
 
-function paintCells(context: CanvasRenderingContext2D, picture: HeatmapPicture): void {
-  const { map, colours, height } = picture;
-  const cellWidth = columnWidth(picture);
-  const cellHeight = rowHeight(picture);
+function paintCells(context: CanvasRenderingContext2D, scene: HeatmapScene): void {
+  const { map, colours, height } = scene;
+  const cellWidth = columnWidth(scene);
+  const cellHeight = rowHeight(scene);
   for (const [index, { counts, histogram }] of map.columns.entries()) {
     const x = LEFT + index * cellWidth;
     if (histogram === undefined) hatch(context, colours.grid, x, TOP, cellWidth, height - TOP - BOTTOM);
@@ -96,25 +96,25 @@ function hatch(
 
 function paintLine(
   context: CanvasRenderingContext2D,
-  picture: HeatmapPicture,
-  wanted: number,
+  scene: HeatmapScene,
+  percent: number,
   colour: string,
   width: number,
 ): void {
-  const cellWidth = columnWidth(picture);
+  const cellWidth = columnWidth(scene);
   context.strokeStyle = colour;
   context.lineWidth = width;
   context.lineJoin = 'round';
   context.beginPath();
   let drawing = false;
-  for (const [index, { histogram }] of picture.map.columns.entries()) {
-    const value = histogram === undefined ? undefined : percentile(histogram, wanted);
+  for (const [index, { histogram }] of scene.map.columns.entries()) {
+    const value = histogram === undefined ? undefined : percentile(histogram, percent);
     if (value === undefined) {
       drawing = false;
       continue;
     }
     const x = LEFT + (index + 0.5) * cellWidth;
-    const y = yOf(picture, value);
+    const y = yOf(scene, value);
     if (drawing) context.lineTo(x, y);
     else context.moveTo(x, y);
     drawing = true;
@@ -122,15 +122,15 @@ function paintLine(
   context.stroke();
 }
 
-function paintAxes(context: CanvasRenderingContext2D, picture: HeatmapPicture): void {
-  const { map, colours, width, height, format } = picture;
+function paintAxes(context: CanvasRenderingContext2D, scene: HeatmapScene): void {
+  const { map, colours, width, height, format } = scene;
   context.fillStyle = colours.text;
   context.strokeStyle = colours.grid;
   context.lineWidth = 1;
   context.textAlign = 'right';
   context.textBaseline = 'middle';
   for (const value of powersOfTen(map.edges)) {
-    const y = Math.round(yOf(picture, value)) + 0.5;
+    const y = Math.round(yOf(scene, value)) + 0.5;
     context.fillText(format(value), LEFT - 8, y);
     context.beginPath();
     context.moveTo(LEFT, y);
@@ -142,7 +142,7 @@ function paintAxes(context: CanvasRenderingContext2D, picture: HeatmapPicture): 
   const every = Math.max(1, Math.ceil(map.columns.length / Math.min(TICKS, (width - LEFT) / TICK_WIDTH_MIN)));
   const formatTime = every * map.columnMs < 60_000 ? formatClock : formatMinute;
   for (let index = Math.floor(every / 2); index < map.columns.length; index += every) {
-    const x = LEFT + (index + 0.5) * columnWidth(picture);
+    const x = LEFT + (index + 0.5) * columnWidth(scene);
     const label = formatTime(map.columns[index]?.atMs ?? 0);
     if (x + context.measureText(label).width / 2 <= width) context.fillText(label, x, height - BOTTOM + 6);
   }
@@ -158,10 +158,10 @@ function powersOfTen(edges: readonly number[]): readonly number[] {
   );
 }
 
-function paintCursor(context: CanvasRenderingContext2D, picture: HeatmapPicture): void {
-  const { cursor, colours, height } = picture;
+function paintCursor(context: CanvasRenderingContext2D, scene: HeatmapScene): void {
+  const { cursor, colours, height } = scene;
   if (cursor === null) return;
-  const cellWidth = columnWidth(picture);
+  const cellWidth = columnWidth(scene);
   context.strokeStyle = colours.muted;
   context.lineWidth = 1;
   context.strokeRect(LEFT + cursor * cellWidth - 0.5, TOP - 0.5, Math.max(2, cellWidth), height - TOP - BOTTOM + 1);

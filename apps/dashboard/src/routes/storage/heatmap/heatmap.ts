@@ -1,5 +1,5 @@
 import type { Histogram, HistogramPoint } from '@holdfast/contract';
-import { bucketRange, merged } from '../../../format/histogram.js';
+import { bucketRange, mergeHistograms } from '../../../format/histogram.js';
 
 /** One time interval. `histogram` is `undefined` if it has no samples. */
 export interface HeatColumn {
@@ -20,7 +20,7 @@ export interface Heatmap {
 
 const COLUMNS_MAX = 150;
 /** Rows per doubling of the value. */
-const ROWS_IN_OCTAVE = 2;
+const ROWS_PER_DOUBLING = 2;
 
 /** Builds a grid of time by value. Adjacent intervals are merged to stay within `COLUMNS_MAX`. */
 export function heatmapOf(points: readonly HistogramPoint[], stepMs: number, fromMs: number, toMs: number): Heatmap {
@@ -35,7 +35,7 @@ export function heatmapOf(points: readonly HistogramPoint[], stepMs: number, fro
   const edges = edgesOf(points);
   const columns = Array.from({ length: Math.max(0, last - first + 1) }, (_, index) => {
     const found = parts.get(first + index);
-    const histogram = found === undefined ? undefined : merged(found);
+    const histogram = found === undefined ? undefined : mergeHistograms(found);
     return { atMs: (first + index) * columnMs, histogram, counts: countsOf(histogram, edges) };
   });
   const countMax = Math.max(0, ...columns.flatMap(({ counts }) => counts));
@@ -47,7 +47,7 @@ function edgesOf(points: readonly HistogramPoint[]): readonly number[] {
   if (buckets.length === 0) return [];
   const from = rowOf(Math.max(1, bucketRange(minMax(buckets)[0])[0]));
   const below = rowOf(minMax(points.map(({ max }) => Math.max(1, max)))[1]) + 1;
-  return Array.from({ length: below - from + 1 }, (_, index) => 2 ** ((from + index) / ROWS_IN_OCTAVE));
+  return Array.from({ length: below - from + 1 }, (_, index) => 2 ** ((from + index) / ROWS_PER_DOUBLING));
 }
 
 /** Avoids `Math.min(...values)`: a day of buckets can exceed the argument limit. */
@@ -62,7 +62,7 @@ function minMax(values: readonly number[]): readonly [number, number] {
 }
 
 function rowOf(value: number): number {
-  return Math.floor(Math.log2(value) * ROWS_IN_OCTAVE);
+  return Math.floor(Math.log2(value) * ROWS_PER_DOUBLING);
 }
 
 function countsOf(histogram: Histogram | undefined, edges: readonly number[]): readonly number[] {
@@ -72,8 +72,8 @@ function countsOf(histogram: Histogram | undefined, edges: readonly number[]): r
   for (const [bucket, count] of histogram.buckets) {
     const [from, below] = bucketRange(bucket);
     const row = rowOf(Math.max(1, (from + below - 1) / 2)) - rowOf(first);
-    const place = Math.min(counts.length - 1, Math.max(0, row));
-    counts[place] = (counts[place] ?? 0) + count;
+    const index = Math.min(counts.length - 1, Math.max(0, row));
+    counts[index] = (counts[index] ?? 0) + count;
   }
   return counts;
 }

@@ -8,7 +8,7 @@ import { storageText } from '../storage-text.js';
 import type { Heatmap } from './heatmap.js';
 import styles from './heatmap.module.css';
 import { HeatmapFrame } from './heatmap-frame.js';
-import { FIT, SPANS, spanOf } from './time-ranges.js';
+import { FIT, TIME_RANGES, timeRangeOf } from './time-ranges.js';
 
 const { heatmap: text } = storageText;
 const DURATIONS = ['sync', 'append', 'claim', 'queue', 'run'] as const satisfies readonly HistogramName[];
@@ -17,11 +17,11 @@ type Duration = (typeof DURATIONS)[number];
 /** Heatmaps of one latency metric and of commit size. The metric and the time range are stored in the URL. */
 export function Heatmaps({ uptimeMs }: { readonly uptimeMs: number }) {
   const search = useSearch();
-  const span = spanOf(paramOf(search, 'span'), uptimeMs);
+  const span = timeRangeOf(paramOf(search, 'span'), uptimeMs);
   const measure = DURATIONS.find((known) => known === paramOf(search, 'measure')) ?? 'sync';
   return (
     <>
-      <Switches measure={measure} span={span.key} />
+      <HeatmapControls measure={measure} span={span.key} />
       <div className={styles.maps}>
         <HeatmapFrame
           key={`${measure} ${span.key}`}
@@ -46,7 +46,7 @@ export function Heatmaps({ uptimeMs }: { readonly uptimeMs: number }) {
   );
 }
 
-function Switches({ measure, span }: { readonly measure: Duration; readonly span: string }) {
+function HeatmapControls({ measure, span }: { readonly measure: Duration; readonly span: string }) {
   const [path, navigate] = useLocation();
   const search = useSearch();
   const change = (name: string, value: string) => navigate(`${path}${withParams(search, { [name]: value })}`);
@@ -64,8 +64,8 @@ function Switches({ measure, span }: { readonly measure: Duration; readonly span
       </label>
       <fieldset className={styles.spans}>
         <legend>{text.span}</legend>
-        {[{ key: FIT, label: text.fit }, ...SPANS].map((known) => (
-          <label key={known.key} className={classNames(styles.span, known.key === span && styles.here)}>
+        {[{ key: FIT, label: text.fit }, ...TIME_RANGES].map((known) => (
+          <label key={known.key} className={classNames(styles.span, known.key === span && styles.current)}>
             <input type="radio" name="span" checked={known.key === span} onChange={() => change('span', known.key)} />
             {known.label}
           </label>

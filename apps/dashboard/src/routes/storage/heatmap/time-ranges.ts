@@ -1,5 +1,5 @@
 /** The time ranges on offer, each with the resolution at which the store keeps it. */
-export const SPANS = [
+export const TIME_RANGES = [
   { key: '5m', lengthMs: 300_000, stepMs: 1_000, label: '5 min' },
   { key: '1h', lengthMs: 3_600_000, stepMs: 10_000, label: '1 h' },
   { key: '24h', lengthMs: 86_400_000, stepMs: 60_000, label: '24 h' },
@@ -8,20 +8,22 @@ export const SPANS = [
 /** The default range: at most the last hour, trimmed to the first and last interval that has data. */
 export const FIT = 'fit';
 
-type FixedSpan = (typeof SPANS)[number];
+type FixedTimeRange = (typeof TIME_RANGES)[number];
 
-export type Span = Omit<FixedSpan, 'key'> & { readonly key: FixedSpan['key'] | typeof FIT };
+export type TimeRange = Omit<FixedTimeRange, 'key'> & { readonly key: FixedTimeRange['key'] | typeof FIT };
 
-const [MINUTES, HOUR] = SPANS;
+const [MINUTES, HOUR] = TIME_RANGES;
 
 /** @param uptimeMs A store has measurements only since it was opened, so a young one is shown at finer resolution. */
-export function spanOf(key: string | undefined, uptimeMs: number): Span {
-  return SPANS.find((span) => span.key === key) ?? { ...(uptimeMs < MINUTES.lengthMs ? MINUTES : HOUR), key: FIT };
+export function timeRangeOf(key: string | undefined, uptimeMs: number): TimeRange {
+  return (
+    TIME_RANGES.find((span) => span.key === key) ?? { ...(uptimeMs < MINUTES.lengthMs ? MINUTES : HOUR), key: FIT }
+  );
 }
 
 /** The first and last moment to draw. `points` are oldest first. */
-export function rangeOf(
-  span: Span,
+export function boundsOf(
+  span: TimeRange,
   points: readonly { readonly atMs: number }[],
   nowMs: number,
 ): readonly [fromMs: number, toMs: number] {
