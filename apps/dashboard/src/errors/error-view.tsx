@@ -47,7 +47,7 @@ export function ErrorView({ error, onRetry, heading: Heading = 'h2' }: ErrorView
       <p className={styles.detail}>
         <VisibleText text={error.message} lines />
       </p>
-      <p className={styles.facts}>
+      <p className={styles.properties}>
         <ErrorDetails error={error} />
       </p>
       <RetryButton onRetry={onRetry} />
@@ -72,7 +72,7 @@ function RetryButton({ onRetry }: { readonly onRetry: () => void }) {
 function ErrorDetails({ error }: { readonly error: Error }) {
   if (!(error instanceof ApiProblem)) return null;
   return (
-    <span className={styles.facts}>
+    <span className={styles.properties}>
       {text.code} <code>{error.code}</code>
       {error.requestId !== '' && (
         <>

@@ -26,10 +26,10 @@ function fetchValue(): Promise<{ serverTimeMs: number; value: number }> {
 }
 
 function Value() {
-  const query = useQuery({ queryKey: ['figure'], queryFn: fetchValue, retry: false });
+  const query = useQuery({ queryKey: ['value'], queryFn: fetchValue, retry: false });
   return (
     <QueryBoundary query={query} loading={<p>loading</p>}>
-      {(respond) => <p>figure {respond.value}</p>}
+      {(data) => <p>value {data.value}</p>}
     </QueryBoundary>
   );
 }
@@ -54,6 +54,6 @@ it('keeps showing the error during a retry, then shows the data', async () => {
   expect(screen.queryByText('loading')).toBeNull();
   expect(screen.getByText('NO_ANSWER')).toBeDefined();
   await act(async () => last().respond(7));
-  expect(await screen.findByText('figure 7')).toBeDefined();
+  expect(await screen.findByText('value 7')).toBeDefined();
   expect(screen.queryByRole('alert')).toBeNull();
 });

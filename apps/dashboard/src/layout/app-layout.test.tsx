@@ -41,12 +41,12 @@ function mockForbidden(client: QueryClient) {
     });
     await waitFor(() => expect(client.isFetching()).toBe(0));
   };
-  return { asked: requests, letGo: release };
+  return { requests, release };
 }
 
 it('replaces the page with a single access error that does not flicker during a retry', async () => {
   const client = new QueryClient({ defaultOptions: { queries: { retry: false } } });
-  const { asked: requests, letGo: release } = mockForbidden(client);
+  const { requests, release } = mockForbidden(client);
   render(
     <QueryClientProvider client={client}>
       <TooltipProvider>

@@ -14,7 +14,7 @@ afterEach(() => {
 let fetches = 0;
 
 function Value() {
-  const query = useQuery({ queryKey: ['figure'], queryFn: async () => ++fetches, ...useRefresh(SLOW_REFRESH_MS) });
+  const query = useQuery({ queryKey: ['value'], queryFn: async () => ++fetches, ...useRefresh(SLOW_REFRESH_MS) });
   return <p>fetch {query.data}</p>;
 }
 

@@ -48,35 +48,35 @@ async function showList(page: ReactElement, address = '/', expired: readonly str
     ids = next;
     return refreshPage(client);
   };
-  const actionLeaves = (...next: string[]) => {
+  const applyAction = (...next: string[]) => {
     ids = next;
     invalidateAfterAction(client);
     return waitFor(() => expect(shownIds()).toEqual(next));
   };
-  return { asked: requests, refreshTo, actLeaves: actionLeaves };
+  return { requests, refreshTo, applyAction };
 }
 
 it('updates a hovered list after an action, and keeps updating once it has been emptied', async () => {
-  const { actLeaves: actionLeaves, refreshTo } = await showList(<JobsPage />);
+  const { applyAction, refreshTo } = await showList(<JobsPage />);
   hover();
-  await actionLeaves();
+  await applyAction();
   await refreshTo('c');
   await refreshTo('d', 'c');
   expect(shownIds()).toEqual(['d', 'c']);
 });
 
 it('shows new jobs in an empty list while a removed job is still selected', async () => {
-  const { actLeaves: actionLeaves, refreshTo } = await showList(<JobsPage />);
+  const { applyAction, refreshTo } = await showList(<JobsPage />);
   await userEvent.keyboard('jx');
-  await actionLeaves();
+  await applyAction();
   await refreshTo('c');
   expect(shownIds()).toEqual(['c']);
 });
 
 it('unfreezes the error list after the expanded group is retried', async () => {
-  const { actLeaves: actionLeaves, refreshTo } = await showList(<DeadGroups queue={undefined} />);
+  const { applyAction, refreshTo } = await showList(<DeadGroups queue={undefined} />);
   await userEvent.keyboard('j{Enter}');
-  await actionLeaves('b');
+  await applyAction('b');
   await refreshTo('c', 'b');
   expect(shownIds()).toEqual(['c', 'b']);
 });
@@ -89,7 +89,7 @@ it('keeps the bulk action bar when all rows are removed during hover', async () 
 });
 
 it('applies a shortcut to the open job after its row is removed and focus has moved', async () => {
-  const { asked: requests, refreshTo } = await showList(<JobsPage />, '/jobs?job=a');
+  const { requests, refreshTo } = await showList(<JobsPage />, '/jobs?job=a');
   await userEvent.keyboard('k');
   await refreshTo('b');
   await userEvent.keyboard('#');

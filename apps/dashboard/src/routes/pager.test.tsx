@@ -18,7 +18,7 @@ interface PagedList {
   /** The route, relative to the API root. */
   readonly path: string;
   /** Builds a response whose only row has the given name. */
-  readonly response: (name: string) => object;
+  readonly respond: (name: string) => object;
 }
 
 const total = { value: 4, relation: 'exact' };
@@ -34,10 +34,10 @@ const entries = (actor: string) => ({
   entries: [{ id: actor, atMs: 0, actor, role: 'admin', act: 'pause', target: { queue: 'q' }, status: 'done' }],
 });
 const LISTS: readonly PagedList[] = [
-  { name: 'jobs', page: <JobsPage />, at: '/jobs', path: 'jobs', response: jobs },
-  { name: 'dead jobs', page: <DeadPage />, at: '/dead?view=jobs', path: 'jobs', response: jobs },
-  { name: 'errors', page: <DeadGroups queue={undefined} />, at: '/dead', path: 'dead/groups', response: groups },
-  { name: 'the audit trail', page: <Audit />, at: '/activity', path: 'activity', response: entries },
+  { name: 'jobs', page: <JobsPage />, at: '/jobs', path: 'jobs', respond: jobs },
+  { name: 'dead jobs', page: <DeadPage />, at: '/dead?view=jobs', path: 'jobs', respond: jobs },
+  { name: 'errors', page: <DeadGroups queue={undefined} />, at: '/dead', path: 'dead/groups', respond: groups },
+  { name: 'the audit trail', page: <Audit />, at: '/activity', path: 'activity', respond: entries },
 ];
 const PAGES = ['first', 'second', 'third', 'last'];
 
@@ -54,7 +54,7 @@ afterEach(() => {
 });
 
 /** Mocks a paginated route whose cursor is the page index. The page at index `empty` has no rows. */
-function servePages({ path, response: respond }: PagedList, empty?: number): void {
+function servePages({ path, respond }: PagedList, empty?: number): void {
   vi.stubGlobal('fetch', async (url: URL) => {
     if (!url.pathname.endsWith(`api/v1/${path}`)) return new Response('{}', { status: 404 });
     const number = Number(url.searchParams.get('cursor') ?? '0');

@@ -66,9 +66,9 @@ it.each([
 
 it('expands collapsed nodes on request and never drops escaped characters', async () => {
   const region = show({ text: rows(100, rows(100, '1')) });
-  const folded = screen.getAllByRole('button', { name: 'Expand' });
-  expect(folded).toHaveLength(96);
-  await userEvent.click(folded[95]!);
+  const collapsed = screen.getAllByRole('button', { name: 'Expand' });
+  expect(collapsed).toHaveLength(96);
+  await userEvent.click(collapsed[95]!);
   expect(screen.getAllByRole('button', { name: 'Expand' })).toHaveLength(95);
   cleanup();
   expect(show({ text: 'a\u0001'.repeat(30_000) }).textContent).toBe('a\\u0001'.repeat(30_000));

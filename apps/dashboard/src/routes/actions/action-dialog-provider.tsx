@@ -12,9 +12,9 @@ const ActionDialogContext = createContext<(request: ActionRequest) => void>(() =
  * Renders the confirmation dialog for any action requested through `useActionDialog`. At most one is open at a time.
  */
 export function ActionDialogProvider({ children }: { readonly children: ReactNode }) {
-  const [current, setAsked] = useState<{ readonly request: ActionRequest; readonly number: number }>();
-  const open = (request: ActionRequest) => setAsked((previous) => ({ request, number: (previous?.number ?? 0) + 1 }));
-  const close = () => setAsked(undefined);
+  const [current, setCurrent] = useState<{ readonly request: ActionRequest; readonly number: number }>();
+  const open = (request: ActionRequest) => setCurrent((previous) => ({ request, number: (previous?.number ?? 0) + 1 }));
+  const close = () => setCurrent(undefined);
   return (
     <ActionDialogContext value={open}>
       {children}

@@ -98,10 +98,10 @@ export function ReasonField({ reason, required = false, autoFocus = true, onReas
 }
 
 function FailureBanner({ error, idempotent }: { readonly error: Error; readonly idempotent: boolean }) {
-  const { title, advice: next } = describeFailure(error, idempotent);
+  const { title, advice } = describeFailure(error, idempotent);
   return (
     <Banner tone="danger" title={title}>
-      <VisibleText text={error.message} lines /> {next}
+      <VisibleText text={error.message} lines /> {advice}
       {error instanceof ApiProblem && (
         <p className={styles.code}>
           <code>{error.code}</code> <code>{error.requestId}</code>

@@ -11,7 +11,7 @@ interface QueueFieldProps {
   readonly onQueue: (queue: string) => void;
 }
 
-/** Offers the queues that there are, and takes any other: a queue begins with its first job. */
+/** Suggests existing queues but accepts any name, because a queue is created by its first job. */
 export function QueueField({ queue, onQueue }: QueueFieldProps) {
   const queues = useQuery(overviewQuery(useRefresh(SLOW_REFRESH_MS))).data?.queues ?? [];
   const listId = useId();

@@ -66,11 +66,11 @@ it('offers to undo a deletion whose dialog was closed before the response arrive
   const target = { action: { kind: 'remove' as const }, selection: { ids: ['abcde-1'] } };
   renderInPage(
     <>
-      <OpenButton label="Ask" request={{ kind: 'bulk', target }} />
+      <OpenButton label="Open" request={{ kind: 'bulk', target }} />
       <OperationCards />
     </>,
   );
-  await userEvent.click(screen.getByRole('button', { name: 'Ask' }));
+  await userEvent.click(screen.getByRole('button', { name: 'Open' }));
   await userEvent.type(await screen.findByRole('textbox', { name: 'Reason' }), 'old');
   await confirmAndClose('Delete 1 job');
   release();

@@ -49,7 +49,7 @@ export function useSubmitAction<Body, Data>({
 }
 
 export function showFailureToast(error: unknown): void {
-  const { title, advice: next } = describeFailure(error);
+  const { title, advice } = describeFailure(error);
   const message = visibleText(error instanceof Error ? error.message : String(error));
-  showToast({ tone: 'failed', text: title, detail: next === undefined ? message : `${message} ${next}` });
+  showToast({ tone: 'failed', text: title, detail: advice === undefined ? message : `${message} ${advice}` });
 }

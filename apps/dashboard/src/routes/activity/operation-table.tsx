@@ -91,21 +91,21 @@ export function Target({ operation }: { readonly operation: Pick<BulkOperation, 
 }
 
 function Controls({ operation }: { readonly operation: BulkOperation }) {
-  const { send: take } = useOperationControl(operation.id);
-  const waits = operation.status === 'waiting';
+  const { send } = useOperationControl(operation.id);
+  const isWaiting = operation.status === 'waiting';
   return (
     <span className={styles.buttons}>
-      {!waits && (
+      {!isWaiting && (
         <ActionButton
           requiredRole={operation.status === 'paused' && operation.act.kind === 'remove' ? 'admin' : 'operator'}
           size="small"
-          onAction={() => take(operation.status === 'paused' ? 'resume' : 'pause')}
+          onAction={() => send(operation.status === 'paused' ? 'resume' : 'pause')}
         >
           {operation.status === 'paused' ? bulkText.resume : bulkText.pause}
         </ActionButton>
       )}
-      <ActionButton requiredRole="operator" size="small" onAction={() => take('abort')}>
-        {waits ? bulkText.undo : bulkText.abort}
+      <ActionButton requiredRole="operator" size="small" onAction={() => send('abort')}>
+        {isWaiting ? bulkText.undo : bulkText.abort}
       </ActionButton>
     </span>
   );

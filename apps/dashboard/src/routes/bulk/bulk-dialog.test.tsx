@@ -27,7 +27,7 @@ const plan = (change: Partial<BulkPlanResponse['plan']> = {}): BulkPlanResponse[
 
 function OpenButton({ request }: { readonly request: BulkRequest }) {
   const open = useActionDialog();
-  return <Button onClick={() => open(request)}>Ask</Button>;
+  return <Button onClick={() => open(request)}>Open</Button>;
 }
 
 async function openDialog(
@@ -46,15 +46,15 @@ async function openDialog(
   const onDone = vi.fn();
   const filter = { state: 'dead' as const, queue: 'mail', errorClass: 'TimeoutError' };
   renderInPage(<OpenButton request={{ kind: 'bulk', target: { action, selection: { filter } }, onDone }} />);
-  await userEvent.click(screen.getByRole('button', { name: 'Ask' }));
-  return { asked: requests, onDone, filter };
+  await userEvent.click(screen.getByRole('button', { name: 'Open' }));
+  return { requests, onDone, filter };
 }
 
 const bodiesOf = (requests: readonly RecordedRequest[], path: string) =>
   requests.filter((request) => request.path === path).map((request) => request.body);
 
 it('plans the requested selection, shows the skipped jobs and starts that plan', async () => {
-  const { asked: requests, onDone, filter } = await openDialog({ kind: 'redrive' });
+  const { requests, onDone, filter } = await openDialog({ kind: 'redrive' });
   const confirm = await screen.findByRole('button', { name: 'Retry 37 jobs' });
   expect(screen.getByText('3 will be skipped: 3 running')).toBeDefined();
   expect(screen.getByText('abcde-1')).toBeDefined();
@@ -68,7 +68,7 @@ it('plans the requested selection, shows the skipped jobs and starts that plan',
 });
 
 it('requires a reason to delete jobs, and typing the count to delete many', async () => {
-  const { asked: requests, onDone } = await openDialog({ kind: 'remove' }, plan({ eligible: 1_204, ineligible: {} }));
+  const { requests, onDone } = await openDialog({ kind: 'remove' }, plan({ eligible: 1_204, ineligible: {} }));
   const confirm = await screen.findByRole('button', { name: 'Delete 1,204 jobs' });
   await userEvent.click(confirm);
   await userEvent.type(screen.getByRole('textbox', { name: 'Reason' }), 'Test run');
@@ -83,7 +83,7 @@ it('requires a reason to delete jobs, and typing the count to delete many', asyn
 });
 
 it('disables the confirm button if no job is eligible', async () => {
-  const { asked: requests } = await openDialog({ kind: 'redrive' }, plan({ eligible: 0, ineligible: { ready: 40 } }));
+  const { requests } = await openDialog({ kind: 'redrive' }, plan({ eligible: 0, ineligible: { ready: 40 } }));
   const confirm = await screen.findByRole('button', { name: 'Retry 0 jobs' });
   expect(confirm.getAttribute('aria-disabled')).toBe('true');
   await userEvent.click(confirm);
@@ -91,7 +91,7 @@ it('disables the confirm button if no job is eligible', async () => {
 });
 
 it('shows a viewer the plan and why they cannot confirm it', async () => {
-  const { asked: requests } = await openDialog({ kind: 'redrive' }, plan(), 'viewer');
+  const { requests } = await openDialog({ kind: 'redrive' }, plan(), 'viewer');
   const confirm = await screen.findByRole('button', { name: 'Retry 37 jobs' });
   await screen.findByText('Requires the operator role. Your role is viewer.');
   await userEvent.click(confirm);
@@ -99,7 +99,7 @@ it('shows a viewer the plan and why they cannot confirm it', async () => {
 });
 
 it('asks for the destination queue before planning a move', async () => {
-  const { asked: requests, filter } = await openDialog({ kind: 'transfer' }, plan({ states: { ready: 37 } }));
+  const { requests, filter } = await openDialog({ kind: 'transfer' }, plan({ states: { ready: 37 } }));
   const count = await screen.findByRole('button', { name: 'Continue' });
   expect(count.getAttribute('aria-disabled')).toBe('true');
   await userEvent.type(screen.getByLabelText('Destination queue'), 'mail-slow');
@@ -114,7 +114,7 @@ it('asks for the destination queue before planning a move', async () => {
 
 it('reuses the request ID when resubmitted, and says that this is safe', async () => {
   let lost = true;
-  const { asked: requests, onDone } = await openDialog({ kind: 'redrive' }, plan(), 'admin', () => lost);
+  const { requests, onDone } = await openDialog({ kind: 'redrive' }, plan(), 'admin', () => lost);
   const confirm = await screen.findByRole('button', { name: 'Retry 37 jobs' });
   await waitFor(() => expect(confirm.getAttribute('aria-disabled')).toBe('false'));
   await userEvent.click(confirm);

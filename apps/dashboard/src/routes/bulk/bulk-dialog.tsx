@@ -43,7 +43,7 @@ let lastDialogId = 0;
 /** Confirms a bulk action: counts the jobs, shows which will be skipped, and starts the operation on the server. */
 export function BulkDialog({ request, onClose }: BulkDialogProps) {
   const { action: requested, selection } = request.target;
-  const [action, setAct] = useState(isComplete(requested) ? requested : undefined);
+  const [action, setAction] = useState(isComplete(requested) ? requested : undefined);
   return (
     <Dialog open title={bulkText.title(requested)} closeLabel={actionText.close} onClose={onClose}>
       <p className={form.description}>{actionLabels[requested.kind].description}</p>
@@ -54,7 +54,7 @@ export function BulkDialog({ request, onClose }: BulkDialogProps) {
       ) : (
         <ParameterForm
           kind={requested.kind === 'transfer' ? 'transfer' : 'reprioritise'}
-          onChoose={setAct}
+          onChoose={setAction}
           onClose={onClose}
         />
       )}
@@ -67,8 +67,8 @@ interface PlanLoaderProps extends BulkDialogProps {
 }
 
 function PlanLoader({ request, target, onClose }: PlanLoaderProps) {
-  const [requested] = useState(() => ++lastDialogId);
-  const plan = useQuery(planQuery(target, requested));
+  const [dialogId] = useState(() => ++lastDialogId);
+  const plan = useQuery(planQuery(target, dialogId));
   if (plan.data !== undefined) {
     return <PlannedForm request={request} target={target} response={plan.data} onClose={onClose} />;
   }

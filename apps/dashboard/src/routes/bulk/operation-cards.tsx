@@ -88,13 +88,13 @@ function PollError({ error }: { readonly error: Error }) {
 /** The live region changes only with the status. Announcing each countdown tick would drown out everything else. */
 function Headline({ operation }: { readonly operation: BulkOperation }) {
   const { status } = operation;
-  const waits = status === 'waiting';
+  const isWaiting = status === 'waiting';
   return (
     <>
-      <p role="status" className={waits ? styles.visuallyHidden : undefined}>
-        {waits ? bulkText.soon(operation) : bulkText[status](operation)}
+      <p role="status" className={isWaiting ? styles.visuallyHidden : undefined}>
+        {isWaiting ? bulkText.soon(operation) : bulkText[status](operation)}
       </p>
-      {waits && <Countdown operation={operation} />}
+      {isWaiting && <Countdown operation={operation} />}
     </>
   );
 }

@@ -45,7 +45,7 @@ export function PlanView({ plan, action }: { readonly plan: BulkPlanResponse['pl
         {ineligible !== undefined && <span>{ineligible}</span>}
       </p>
       {plan.matched.relation === 'atLeast' && <p className={styles.note}>{bulkText.atLeast}</p>}
-      <dl className={styles.facts}>
+      <dl className={styles.properties}>
         {plan.queues.length > 0 && (
           <div>
             <dt>{bulkText.queues}</dt>

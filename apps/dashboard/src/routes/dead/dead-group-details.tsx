@@ -11,28 +11,28 @@ import { deadText } from './dead-text.js';
 export function DeadGroupDetails({ group }: { readonly group: DeadGroup }) {
   const { hrefOf } = useOpenJob();
   return (
-    <dl className={styles.facts}>
+    <dl className={styles.properties}>
       {group.message !== '' && (
-        <Fact label={deadText.pattern}>
+        <Property label={deadText.pattern}>
           <VisibleText text={group.message} />
-        </Fact>
+        </Property>
       )}
-      <Fact label={deadText.since}>
+      <Property label={deadText.since}>
         <Timestamp atMs={group.firstDeadAtMs} />
-      </Fact>
-      <Fact label={deadText.until}>
+      </Property>
+      <Property label={deadText.until}>
         <Timestamp atMs={group.lastDeadAtMs} />
-      </Fact>
-      <Fact label={deadText.names}>
+      </Property>
+      <Property label={deadText.names}>
         {group.names.map(({ name, count }, index) => (
           <span key={name}>
             {index > 0 && ', '}
             <VisibleText text={name} /> {formatCount(count)}
           </span>
         ))}
-      </Fact>
+      </Property>
       {group.samples.length > 0 && (
-        <Fact label={deadText.samples}>
+        <Property label={deadText.samples}>
           {group.samples.map((id) => (
             <Link key={id} href={hrefOf(id)} className={styles.sample}>
               <code>
@@ -40,15 +40,15 @@ export function DeadGroupDetails({ group }: { readonly group: DeadGroup }) {
               </code>
             </Link>
           ))}
-        </Fact>
+        </Property>
       )}
     </dl>
   );
 }
 
-function Fact({ label, children }: { readonly label: string; readonly children: ReactNode }) {
+function Property({ label, children }: { readonly label: string; readonly children: ReactNode }) {
   return (
-    <div className={styles.fact}>
+    <div className={styles.property}>
       <dt>{label}</dt>
       <dd>{children}</dd>
     </div>

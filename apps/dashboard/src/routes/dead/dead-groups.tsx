@@ -102,7 +102,7 @@ function GroupTable({ response, pages, queue, text }: GroupTableProps) {
   const [open, setOpen] = useState<ReadonlySet<string>>(new Set());
   const fresh = response.groups.map((group) => ({ id: group.fingerprint, group }));
   const listKey = JSON.stringify([queue, text !== undefined, pages.cursor, pages.isLoading]);
-  const { rows, newer, removed, resetOrder: release } = useStableRows(listKey, fresh, hovered || open.size > 0);
+  const { rows, newer, removed, resetOrder } = useStableRows(listKey, fresh, hovered || open.size > 0);
   // Forget expanded groups that are no longer shown. They could never be collapsed, so the list would stay frozen.
   const expanded = rows.filter(({ id }) => open.has(id));
   if (expanded.length < open.size) setOpen(new Set(expanded.map(({ id }) => id)));
@@ -133,7 +133,7 @@ function GroupTable({ response, pages, queue, text }: GroupTableProps) {
     <LiveTableContainer
       ref={container}
       onHover={setHovered}
-      note={newer > 0 && <NewRowsNotice label={deadText.newer(newer)} onShow={release} />}
+      note={newer > 0 && <NewRowsNotice label={deadText.newer(newer)} onShow={resetOrder} />}
     >
       <table className={`${table.table} ${styles.groups}`} aria-label={deadText.groups}>
         <GroupHead />

@@ -13,21 +13,13 @@ export function DeadTabs({ grouped }: { readonly grouped: boolean }) {
   const href = (view: string | undefined) => `${path}${withParams(search, { view, cursor: undefined })}`;
   return (
     <nav className={tabs.tabs} aria-label={deadText.views}>
-      <Tab href={href(undefined)} here={grouped} label={deadText.byError} />
-      <Tab href={href('jobs')} here={!grouped} label={deadText.byJob} />
+      <Tab href={href(undefined)} current={grouped} label={deadText.byError} />
+      <Tab href={href('jobs')} current={!grouped} label={deadText.byJob} />
     </nav>
   );
 }
 
-function Tab({
-  href,
-  here: current,
-  label,
-}: {
-  readonly href: string;
-  readonly here: boolean;
-  readonly label: string;
-}) {
+function Tab({ href, current, label }: { readonly href: string; readonly current: boolean; readonly label: string }) {
   return (
     <Link
       href={href}

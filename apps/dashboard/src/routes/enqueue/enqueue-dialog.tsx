@@ -16,7 +16,7 @@ import { draftBody, draftProblem, type JobDraft } from './job-draft.js';
 import { JobFields } from './job-fields.js';
 
 interface EnqueueDialogProps {
-  /** Selected at first, if the application registers it. */
+  /** The queue to preselect, if the application registers it. */
   readonly queue: string | undefined;
   readonly onClose: () => void;
 }

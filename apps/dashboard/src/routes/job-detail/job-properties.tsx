@@ -20,7 +20,7 @@ interface JobPropertiesProps {
 
 export function JobProperties({ job, nowMs }: JobPropertiesProps) {
   return (
-    <dl className={styles.facts}>
+    <dl className={styles.properties}>
       <Property label={properties.queue}>
         <Link href={`/jobs?queue=${encodeURIComponent(job.queue)}`}>
           <VisibleText text={job.queue} />
@@ -122,7 +122,7 @@ interface PropertyProps {
 
 function Property({ label, note, children }: PropertyProps) {
   return (
-    <div className={styles.fact}>
+    <div className={styles.property}>
       <dt>{label}</dt>
       <dd>
         {children}

@@ -8,7 +8,7 @@ export const statusText = {
   running: 'Running',
 } as const;
 
-/** A reason as a sentence, timed by the server's clock. A read-only store does not know when leases end. */
+/** `nowMs` is server time. `endsKnown` is false for a read-only store, which does not know when leases end. */
 export function explainReason(reason: WhyReason, nowMs: number, endsKnown = true): string {
   switch (reason.kind) {
     case 'storeDown':

@@ -14,7 +14,7 @@ export interface JobsView {
   readonly job?: string;
 }
 
-/** In the order of the tabs. */
+/** The job states in tab order. */
 export const TAB_STATES: readonly JobState[] = ['scheduled', 'ready', 'leased', 'completed', 'dead', 'cancelled'];
 /** A dummy context, sufficient for splitting a filter into clauses. Only the server evaluates filters. */
 const LOCAL: FilterContext = { nowMs: 0 };

@@ -11,7 +11,7 @@ export function SearchProgress({ search }: { readonly search: LongSearch }) {
   const { status, response, error } = search;
   const { scanned = 0, candidates } = response.scan ?? {};
   const isDone = status === 'done';
-  // One button throughout, so that it keeps focus.
+  // The same button serves every status, so that it keeps focus.
   const onClick = { running: search.stop, stopped: search.resume, done: search.restart }[status];
   return (
     <section className={styles.search} aria-label={text.label}>

@@ -132,7 +132,7 @@ function useCommands(): readonly Command[] {
     queues,
     views,
     canOperate,
-    planned: supportsBulk,
+    supportsBulk,
     go: navigate,
     openDialog,
     redrive,

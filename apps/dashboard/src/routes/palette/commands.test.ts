@@ -10,7 +10,7 @@ function context(change: Partial<CommandContext> = {}): CommandContext {
     queues: [queue('receipts'), queue('evil/queue ?#', { paused: { sinceMs: 0, actor: 'ada' } })],
     views: [{ name: 'VIP that failed', search: '?state=dead&q=payload.vip%3Atrue' }],
     canOperate: true,
-    planned: true,
+    supportsBulk: true,
     go: vi.fn(),
     openDialog: vi.fn(),
     redrive: vi.fn(),

@@ -22,7 +22,7 @@ export interface CommandContext {
   readonly views: readonly SavedView[];
   /** If false, only commands that change nothing on the server are offered. */
   readonly canOperate: boolean;
-  readonly planned: boolean;
+  readonly supportsBulk: boolean;
   go(path: string): void;
   openDialog(request: ActionRequest): void;
   redrive(request: RedriveRequest): void;
@@ -97,7 +97,7 @@ function queueCommands({ name, paused, counts }: QueueSummary, context: CommandC
     label: paletteText.redriveAllOf(shown),
     run: () => context.redrive({ kind: 'allDead', queue: name }),
   };
-  return [...views, ...(context.planned ? [pause, drain] : []), ...(counts.dead > 0 ? [redrive] : [])];
+  return [...views, ...(context.supportsBulk ? [pause, drain] : []), ...(counts.dead > 0 ? [redrive] : [])];
 }
 
 /** Commands that treat the typed text as a job ID, job name or error text. */

@@ -31,14 +31,14 @@ async function openDialog(
   const button = await screen.findByRole('button', { name: 'Retry' });
   if (role === 'operator') await waitFor(() => expect(button.getAttribute('aria-disabled')).toBe('false'));
   await userEvent.click(button);
-  return { asked: requests, button };
+  return { requests, button };
 }
 
 const posted = (requests: readonly RecordedRequest[]) => requests.find((request) => request.method === 'POST')?.body;
 
 it('shows the job count, sends the reason and reports retried and skipped jobs', async () => {
   const onDone = vi.fn();
-  const { asked: requests, button } = await openDialog({ kind: 'ids', ids: ['a', 'b', 'c', 'd'], onDone });
+  const { requests, button } = await openDialog({ kind: 'ids', ids: ['a', 'b', 'c', 'd'], onDone });
   await userEvent.keyboard('SMTP restored{Control>}{Enter}{/Control}');
   await screen.findByText('2 jobs retried');
   expect(screen.getByText('2 skipped: 1 already ready, 1 deleted')).toBeDefined();
@@ -49,20 +49,20 @@ it('shows the job count, sends the reason and reports retried and skipped jobs',
 });
 
 it('counts and retries only the dead jobs of the given queue', async () => {
-  const { asked: requests } = await openDialog({ kind: 'allDead', queue: 'mail' });
+  const { requests } = await openDialog({ kind: 'allDead', queue: 'mail' });
   await userEvent.click(await screen.findByRole('button', { name: 'Retry 1,180 jobs' }));
   await waitFor(() => expect(posted(requests)).toEqual({ allDead: { queue: 'mail' } }));
 });
 
 it('counts all dead jobs of all queues', async () => {
-  const { asked: requests } = await openDialog({ kind: 'allDead', queue: undefined });
+  const { requests } = await openDialog({ kind: 'allDead', queue: undefined });
   await userEvent.click(await screen.findByRole('button', { name: 'Retry 1,204 jobs' }));
   await waitFor(() => expect(posted(requests)).toEqual({ allDead: {} }));
 });
 
 it('stays open with the error after a failure and does not resend the request', async () => {
   const problem = { title: 'Service Unavailable', detail: 'A sync failed.', code: 'STORE_FAILED', requestId: 'r-9' };
-  const { asked: requests } = await openDialog({ kind: 'ids', ids: ['a'] }, 'operator', () => ({
+  const { requests } = await openDialog({ kind: 'ids', ids: ['a'] }, 'operator', () => ({
     status: 503,
     body: problem,
   }));
@@ -74,7 +74,7 @@ it('stays open with the error after a failure and does not resend the request', 
 });
 
 it('is disabled for a viewer, with an explanation', async () => {
-  const { asked: requests, button } = await openDialog({ kind: 'ids', ids: ['a'] }, 'viewer');
+  const { requests, button } = await openDialog({ kind: 'ids', ids: ['a'] }, 'viewer');
   expect(button.getAttribute('aria-disabled')).toBe('true');
   expect(screen.queryByRole('dialog')).toBeNull();
   button.blur();

@@ -7,7 +7,7 @@ import { Timestamp } from '../job-detail/job-properties.js';
 import styles from './recovery.module.css';
 import { storageText } from './storage-text.js';
 
-const { compactionFacts: labels } = storageText;
+const { compactionProperties: labels } = storageText;
 
 /** The compaction status. Shows an alert only if compaction has stopped. */
 export function Compaction({ report }: { readonly report: CompactionReport }) {
@@ -27,11 +27,11 @@ export function Compaction({ report }: { readonly report: CompactionReport }) {
       )}
       <details className={styles.details}>
         <summary>{storageText.recoveryDetails}</summary>
-        <dl className={styles.facts}>
-          <Fact label={labels.jobs} value={formatCount(report.movedJobs)} />
-          <Fact label={labels.bytes} value={formatBytes(report.movedBytes)} />
-          <Fact label={labels.freed} value={formatBytes(report.freedBytes)} />
-          <Fact
+        <dl className={styles.properties}>
+          <Property label={labels.jobs} value={formatCount(report.movedJobs)} />
+          <Property label={labels.bytes} value={formatBytes(report.movedBytes)} />
+          <Property label={labels.freed} value={formatBytes(report.freedBytes)} />
+          <Property
             label={labels.last}
             value={report.lastAtMs === undefined ? storageText.never : <Timestamp atMs={report.lastAtMs} />}
           />
@@ -41,9 +41,9 @@ export function Compaction({ report }: { readonly report: CompactionReport }) {
   );
 }
 
-function Fact({ label, value }: { readonly label: string; readonly value: ReactNode }) {
+function Property({ label, value }: { readonly label: string; readonly value: ReactNode }) {
   return (
-    <div className={styles.fact}>
+    <div className={styles.property}>
       <dt>{label}</dt>
       <dd>{value}</dd>
     </div>

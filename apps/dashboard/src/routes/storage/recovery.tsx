@@ -22,9 +22,9 @@ export function Recovery({ response }: { readonly response: StorageResponse }) {
       <p className={styles.sentence}>{storageText.recoverySentence(recovery)}</p>
       <details className={styles.details}>
         <summary>{storageText.recoveryDetails}</summary>
-        <dl className={styles.facts}>
-          {factsOf(response).map(([label, value]) => (
-            <div key={label} className={styles.fact}>
+        <dl className={styles.properties}>
+          {propertiesOf(response).map(([label, value]) => (
+            <div key={label} className={styles.property}>
               <dt>{label}</dt>
               <dd>
                 <VisibleText text={value} />
@@ -37,16 +37,16 @@ export function Recovery({ response }: { readonly response: StorageResponse }) {
   );
 }
 
-function factsOf({ report, metrics }: StorageResponse): readonly (readonly [string, string])[] {
+function propertiesOf({ report, metrics }: StorageResponse): readonly (readonly [string, string])[] {
   const { recovery } = report;
-  const labels = storageText.recoveryFacts;
+  const labels = storageText.recoveryProperties;
   return [
     [labels.at, formatDateTime(recovery.atMs)],
     [labels.took, formatDuration(recovery.tookMs)],
     [labels.segments, formatCount(recovery.segments)],
     [labels.bytes, formatBytes(recovery.bytesRead)],
     [labels.records, formatCount(recovery.recordsReplayed)],
-    ...changedFacts(recovery),
+    ...changeProperties(recovery),
     [labels.epoch, String(recovery.epoch)],
     [labels.store, report.storeId],
     [labels.location, report.location],
@@ -60,9 +60,9 @@ function factsOf({ report, metrics }: StorageResponse): readonly (readonly [stri
 }
 
 /** What recovery changed in the store. A read-only open changes nothing. */
-function changedFacts({ kind, tornTail, leasesEnded }: RecoveryReport): readonly (readonly [string, string])[] {
+function changeProperties({ kind, tornTail, leasesEnded }: RecoveryReport): readonly (readonly [string, string])[] {
   if (kind === 'read') return [];
-  const labels = storageText.recoveryFacts;
+  const labels = storageText.recoveryProperties;
   return [
     [labels.torn, tornTail === undefined ? storageText.none : storageText.tornTail(tornTail)],
     [labels.leases, storageText.leases(leasesEnded)],

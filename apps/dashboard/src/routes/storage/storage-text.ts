@@ -93,7 +93,12 @@ export const storageText = {
   compaction: 'Compaction',
   compactionSentence,
   compactionStopped: 'Compaction has stopped. The log will keep growing until this is fixed.',
-  compactionFacts: { jobs: 'Jobs rewritten', bytes: 'Bytes rewritten', freed: 'Space freed', last: 'Last activity' },
+  compactionProperties: {
+    jobs: 'Jobs rewritten',
+    bytes: 'Bytes rewritten',
+    freed: 'Space freed',
+    last: 'Last activity',
+  },
   never: 'None since startup',
   fullSince: (sinceMs: number) => `since ${formatDateTime(sinceMs)}`,
   reserveLeft: ({ heldBytes, bytes }: DiskReserveReport) =>
@@ -102,7 +107,7 @@ export const storageText = {
   reading: 'Read-only view',
   recoverySentence,
   recoveryDetails: 'Details',
-  recoveryFacts: {
+  recoveryProperties: {
     at: 'Time',
     took: 'Duration',
     segments: 'Segments read',

@@ -29,12 +29,12 @@ export function StateTabs({ view, filter, queues }: StateTabsProps) {
   const href = (state: JobState | undefined) => `${path}${formatJobsView(withState(view, state))}`;
   return (
     <nav ref={row} className={styles.tabs} aria-label={jobsText.tabs}>
-      <Tab href={href(undefined)} here={active === undefined} label={jobsText.tab.all} count={all} />
+      <Tab href={href(undefined)} current={active === undefined} label={jobsText.tab.all} count={all} />
       {TAB_STATES.map((state) => (
         <Tab
           key={state}
           href={href(state)}
-          here={active === state}
+          current={active === state}
           label={jobsText.tab[state]}
           count={countOf(state)}
         />
@@ -43,7 +43,7 @@ export function StateTabs({ view, filter, queues }: StateTabsProps) {
   );
 }
 
-/** In a narrow window the tabs scroll. */
+/** Keeps the active tab visible in narrow windows, where the tabs scroll. */
 function centreActiveTab(row: HTMLElement | null): void {
   const tab = row?.querySelector<HTMLElement>('[aria-current]');
   if (row && tab) row.scrollLeft = tab.offsetLeft + (tab.offsetWidth - row.clientWidth) / 2;
@@ -51,12 +51,12 @@ function centreActiveTab(row: HTMLElement | null): void {
 
 function Tab({
   href,
-  here: current,
+  current,
   label,
   count,
 }: {
   href: string;
-  here: boolean;
+  current: boolean;
   label: string;
   count: number | undefined;
 }) {

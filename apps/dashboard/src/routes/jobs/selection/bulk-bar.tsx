@@ -76,7 +76,7 @@ function SelectAll({ selection, total }: { readonly selection: JobSelection; rea
 }
 
 interface BulkActionsProps extends Pick<BulkBarProps, 'selection' | 'state'> {
-  /** Unknown for all matches of an unfinished search. */
+  /** The number of selected jobs. Unknown if all matches of an unfinished search are selected. */
   readonly count: number | undefined;
   readonly currentSelection: () => BulkTarget['selection'];
 }

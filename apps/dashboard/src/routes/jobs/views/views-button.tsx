@@ -28,7 +28,7 @@ export function ViewsButton({ view }: { readonly view: JobsView }) {
           ) : (
             <ul className={styles.list}>
               {views.map((saved) => (
-                <ViewLine key={saved.name} saved={saved} here={saved === current} onOpen={close} />
+                <ViewLine key={saved.name} saved={saved} current={saved === current} onOpen={close} />
               ))}
             </ul>
           )}
@@ -41,11 +41,11 @@ export function ViewsButton({ view }: { readonly view: JobsView }) {
 
 interface ViewLineProps {
   readonly saved: SavedView;
-  readonly here: boolean;
+  readonly current: boolean;
   readonly onOpen: () => void;
 }
 
-function ViewLine({ saved, here: current, onOpen }: ViewLineProps) {
+function ViewLine({ saved, current, onOpen }: ViewLineProps) {
   return (
     <li className={styles.line}>
       <Link href={`/jobs${saved.search}`} aria-current={current ? 'true' : undefined} onClick={onOpen}>
