@@ -1,3 +1,5 @@
+import { currentName } from './renamed-tests.js';
+
 /** Tests that do not apply to a store, and the reason. */
 export interface Skip {
   readonly reason: string;
@@ -13,7 +15,7 @@ export function skippedTests(skips: readonly Skip[], existing: readonly string[]
   const reasons = new Map<string, string>();
   for (const { reason, tests } of skips) {
     if (reason.trim() === '') throw new Error(`A skip needs a reason: ${tests.join(', ')}.`);
-    for (const test of tests) {
+    for (const test of tests.map(currentName)) {
       if (!existing.includes(test))
         throw new Error(
           `Cannot skip the unknown test "${test}". Use the name from the test report, as "<group>: <test>".`,
