@@ -25,7 +25,8 @@ type Difference<A, B> = Exclude<A, B> | Exclude<B, A>;
 /** Splits a list of names. It compiles only if they are exactly `Keys`; otherwise the error shows the difference. */
 function exactly<Keys>() {
   return <Text extends string>(
-    names: Text & ([Difference<Keys, Words<Text>>] extends [never] ? unknown : Difference<Keys, Words<Text>>),
+    names: Text &
+      ([Difference<Keys, Words<Text>>] extends [never] ? unknown : { differs: Difference<Keys, Words<Text>> }),
   ) => names.split(' ');
 }
 
