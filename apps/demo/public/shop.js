@@ -73,7 +73,7 @@ function show({ pid, customer, receiver, orders, mailbox }) {
 
 /** @type {Record<Exclude<ShopState['receiver']['mood'], 'mended'>, string>} */
 const MODE_LABELS = {
-  moody: 'Flaky: sometimes returns 500 or 410, or hangs',
+  moody: 'Flaky: fails at random',
   error: 'Always returns 500',
   hang: 'Always hangs',
   gone: 'Always returns 410',
