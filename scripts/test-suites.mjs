@@ -26,6 +26,7 @@ export const QUICK_INTEGRATION_TESTS = [
   'packages/nestjs/test/admin/access/access.test.ts',
   'packages/nestjs/test/admin/queries/jobs.test.ts',
   'packages/nestjs/test/admin/queries/log-store.test.ts',
+  'packages/nestjs/test/reference/',
   'packages/store-mysql/test/conformance.test.ts',
   'packages/store-postgres/test/conformance.test.ts',
   'packages/testing/test/',

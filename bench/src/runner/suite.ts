@@ -6,7 +6,9 @@ export interface SuiteContext {
   readonly facts: RunFacts;
   /** Creates an empty directory under `--directory`, which is removed when the process exits. */
   temporaryDirectory(): string;
-  /** Writes the results so far to the `--json` file. Call it after each round, so that an interrupted run keeps them. */
+  /**
+   * Writes the results so far to the `--json` file. Call it after each round, so that an interrupted run keeps them.
+   */
   save(results: object, defaultName?: string): void;
 }
 

@@ -278,8 +278,8 @@ describe('published manifests', () => {
   it('finds exports without types, and dependencies that are not published', () => {
     const exports = { ...complete.exports, './log': { default: './dist/log.js' } };
     expect(messages({ ...complete, exports })).toEqual([expect.stringContaining('must export ./log with')]);
-    expect(messages({ ...complete, dependencies: { '@holdfast/trials': 'workspace:^' } })).toEqual([
-      'depends on @holdfast/trials, which is not published',
+    expect(messages({ ...complete, dependencies: { '@holdfast/private': 'workspace:^' } })).toEqual([
+      'depends on @holdfast/private, which is not published',
     ]);
     expect(messages({ ...complete, peerDependenciesMeta: { pg: { optional: true } } })).toHaveLength(1);
   });

@@ -33,7 +33,7 @@ export function useJobAction() {
   const client = useQueryClient();
   return useMutation({
     mutationFn: ({ id, action, ...body }: JobActionVariables) =>
-      postJson<JobActionResponse>(['jobs', id, 'acts', action], body),
+      postJson<JobActionResponse>(['jobs', id, 'actions', action], body),
     onSettled: () => invalidateAfterAction(client),
   });
 }
@@ -42,7 +42,7 @@ export function useClone() {
   const client = useQueryClient();
   return useMutation({
     mutationFn: ({ id, ...body }: CloneBody & { readonly id: string }) =>
-      postJson<CloneResponse>(['jobs', id, 'acts', 'clone'], body),
+      postJson<CloneResponse>(['jobs', id, 'actions', 'clone'], body),
     onSettled: () => invalidateAfterAction(client),
   });
 }

@@ -35,7 +35,7 @@ export async function warmUp(app: App, dashboards: Dashboards): Promise<void> {
 /** Even blocks run in the order ABBA, odd blocks in the order BAAB. */
 export async function costBlock(app: App, dashboards: Dashboards, number: number): Promise<CostBlock> {
   const alone: Window[] = [];
-  const beside: Window[] = [];
+  const loaded: Window[] = [];
   const order = number % 2 === 0 ? [false, true, true, false] : [true, false, false, true];
   let clientsMs = 0;
   let besideMs = 0;
@@ -43,14 +43,14 @@ export async function costBlock(app: App, dashboards: Dashboards, number: number
     const before = await dashboards.request(isBeside ? 'open' : 'close');
     await delay(SETTLE_MS);
     const startMs = performance.now();
-    (isBeside ? beside : alone).push(await window(app));
+    (isBeside ? loaded : alone).push(await window(app));
     const after = await dashboards.request(isBeside ? 'open' : 'close');
     if (!isBeside) continue;
     clientsMs += after.processorMs - before.processorMs;
     besideMs += performance.now() - startMs;
   }
   await dashboards.request('close');
-  return { alone, beside, clientsMsPerSecond: (clientsMs * 1000) / besideMs };
+  return { alone, beside: loaded, clientsMsPerSecond: (clientsMs * 1000) / besideMs };
 }
 
 async function window(app: App): Promise<Window> {
@@ -72,15 +72,15 @@ function of<Key extends string>(reply: Reply, key: Key): Extract<Reply, Record<K
  * Returns the application's extra CPU use with ten dashboards, in percent of one core.
  * @param time `processorUs` for the whole process, `threadUs` for the main thread
  */
-export function takenPercent({ alone, beside }: CostBlock, time: 'processorUs' | 'threadUs'): number {
+export function takenPercent({ alone, beside: loaded }: CostBlock, time: 'processorUs' | 'threadUs'): number {
   const percent = ({ offered }: Window) => (offered[time] ?? Number.NaN) / offered.tookMs / 10;
-  return mean(beside.map(percent)) - mean(alone.map(percent));
+  return mean(loaded.map(percent)) - mean(alone.map(percent));
 }
 
 /** Returns the drop in enqueue throughput, in percent. */
-export function lostPercent({ alone, beside }: CostBlock): number {
+export function lostPercent({ alone, beside: loaded }: CostBlock): number {
   const jobs = (windows: readonly Window[]) => mean(windows.map(({ jobsPerSecond }) => jobsPerSecond));
-  return 100 * (1 - jobs(beside) / jobs(alone));
+  return 100 * (1 - jobs(loaded) / jobs(alone));
 }
 
 export function meanOf(windows: readonly Window[], of: (window: Window) => number): number {

@@ -206,8 +206,8 @@ async function cost(
   const blocks = await inRounds(blockCount, (number) => costBlock(app, dashboards, number));
   const both = (title: string, unit: string, of: (offered: OfferedFigures) => number) => [
     figure(`${title}, alone`, unit, undefined, blocks, ({ alone }) => meanOf(alone, ({ offered }) => of(offered))),
-    figure(`${title}, with ten dashboards`, unit, undefined, blocks, ({ beside }) =>
-      meanOf(beside, ({ offered }) => of(offered)),
+    figure(`${title}, with ten dashboards`, unit, undefined, blocks, ({ beside: loaded }) =>
+      meanOf(loaded, ({ offered }) => of(offered)),
     ),
   ];
   const load = `${OFFERED_PER_SECOND.toLocaleString('en-US')} enqueues per second`;

@@ -73,7 +73,9 @@ async function compareClaims(
   return [latency('only the claimed jobs', emptyMs), latency(deepTitle, deepMs)];
 }
 
-/** An open transaction blocks vacuum, so each claim has to skip the index entries of all jobs claimed since it began. */
+/**
+ * An open transaction blocks vacuum, so each claim has to skip the index entries of all jobs claimed since it began.
+ */
 async function duringLongTransaction(store: PostgresStore, url: string, churn: number): Promise<Latency[]> {
   const client = new pg.Client({ connectionString: url });
   await client.connect();

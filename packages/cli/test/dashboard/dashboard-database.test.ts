@@ -120,7 +120,7 @@ describe.each(DATABASES)('with $kind', ({ kind, variable, local, query, open, dr
       const { actor, readOnly } = await served.json<MetaResponse>('meta');
       expect(readOnly).toBeUndefined();
       expect((await served.json<OverviewResponse>('overview')).queues).toMatchObject([{ counts: { ready: 1 } }]);
-      expect((await served.post(`jobs/${job?.id}/acts/cancel`, {})).status).toBe(200);
+      expect((await served.post(`jobs/${job?.id}/actions/cancel`, {})).status).toBe(200);
       expect(await application.job(job?.id ?? '')).toMatchObject({
         state: 'cancelled',
         acts: [{ act: 'cancel', actor }],

@@ -57,7 +57,7 @@ describe('with a directory that no process has open', () => {
     expect(meta).toMatchObject({ role: 'admin', actor: expect.stringContaining('(holdfast dashboard)') });
     expect(meta.readOnly).toBeUndefined();
     expect(readyOf(await served.json('overview'))).toBe(1);
-    expect((await served.post(`jobs/${id}/acts/cancel`, { reason: 'not needed' })).status).toBe(200);
+    expect((await served.post(`jobs/${id}/actions/cancel`, { reason: 'not needed' })).status).toBe(200);
     const { job } = await served.json<JobResponse>(`jobs/${id}`);
     expect(job).toMatchObject({
       state: 'cancelled',
@@ -124,8 +124,8 @@ describe('with a directory that another process has open', () => {
     const { rows } = await served.json<JobsResponse>('jobs?state=ready');
     expect((await served.json<JobResponse>(`jobs/${rows[0]?.id}`)).job.payload.text).toBe(JOB.payload);
     const actions: [string, unknown][] = [
-      [`jobs/${rows[0]?.id}/acts/cancel`, {}],
-      [`jobs/${rows[0]?.id}/acts/remove`, {}],
+      [`jobs/${rows[0]?.id}/actions/cancel`, {}],
+      [`jobs/${rows[0]?.id}/actions/remove`, {}],
       ['redrives', { allDead: {} }],
       ['queues/pause', { queue: 'mail' }],
       ['bulk/operations', { planId: 'x', ratePerSecond: 1 }],
@@ -223,7 +223,7 @@ describe('access control', () => {
     const { port } = new URL(served.address);
     const send = (headers: Record<string, string>) => served.get(`/api/v1/jobs/${id}`, headers);
     expect((await send({})).status).toBe(200);
-    const action = await fetch(`http://127.0.0.1:${port}/api/v1/jobs/${id}/acts/cancel`, {
+    const action = await fetch(`http://127.0.0.1:${port}/api/v1/jobs/${id}/actions/cancel`, {
       method: 'POST',
       body: '{}',
     });

@@ -22,28 +22,28 @@ const UNREAD_STEPS = 20;
 
 /** Returns the files of a compacted store after its process ended in the given way. */
 function sampleOf(end: 'killed' | 'closed' | 'removing'): LogSample {
-  const rig = stage();
-  if (end === 'removing') endAtRemoval(rig);
-  else compact(rig);
+  const harness = stage();
+  if (end === 'removing') endAtRemoval(harness);
+  else compact(harness);
   if (end !== 'removing') {
-    rig.enqueue({ payload: '"after all"' });
-    rig.ack(...rig.claim({ limit: 2 }));
+    harness.enqueue({ payload: '"after all"' });
+    harness.ack(...harness.claim({ limit: 2 }));
   }
-  if (end === 'closed') rig.close();
-  return describeLog(rig.files, DIRECTORY);
+  if (end === 'closed') harness.close();
+  return describeLog(harness.files, DIRECTORY);
 }
 
 /** Kills the process after the emptied segments are retired but before any of their files is removed. */
-function endAtRemoval(rig: EngineHarness): void {
-  rig.files.watch = (kind) => {
-    if (kind === 'remove') rig.files.plan = { atStep: rig.files.steps, fault: 'end' };
+function endAtRemoval(harness: EngineHarness): void {
+  harness.files.watch = (kind) => {
+    if (kind === 'remove') harness.files.plan = { atStep: harness.files.steps, fault: 'end' };
   };
   try {
-    compact(rig);
+    compact(harness);
   } catch (error) {
-    if (!rig.files.ended) throw error;
+    if (!harness.files.ended) throw error;
   }
-  expect(rig.files.ended).toBe(true);
+  expect(harness.files.ended).toBe(true);
 }
 
 describe.each([
@@ -126,9 +126,9 @@ function jobsOf(sample: LogSample, changed: Record<string, Uint8Array> = {}): st
   const disk = diskOf(sample, changed);
   const before = disk.contents();
   try {
-    const rig = new EngineHarness({ disk, segmentBytes: 2000, completedKept: 3, compactionStepJobs: 0 });
+    const harness = new EngineHarness({ disk, segmentBytes: 2000, completedKept: 3, compactionStepJobs: 0 });
     return createHash('sha1')
-      .update(JSON.stringify(allJobs(rig)))
+      .update(JSON.stringify(allJobs(harness)))
       .digest('hex');
   } catch (error) {
     if (!(error instanceof LogCorruptError)) throw error;

@@ -65,29 +65,29 @@ it.each([
 });
 
 it('shows the original jobs, including after a reopen, a power failure and compaction', () => {
-  const rig = openFiles(files(), VIEW.wallMs);
-  const shown = () => JSON.parse(JSON.stringify(allJobs(rig))) as unknown;
+  const harness = openFiles(files(), VIEW.wallMs);
+  const shown = () => JSON.parse(JSON.stringify(allJobs(harness))) as unknown;
   expect(shown()).toMatchObject(VIEW.jobs);
-  rig.reopen('closed');
-  rig.reopen('crashed');
-  const first = rig.engine.storage().segments[0]!.number;
-  for (let tick = 0; tick < 400; tick++) rig.advance(2);
-  expect(rig.engine.storage().segments[0]!.number).toBeGreaterThan(first);
+  harness.reopen('closed');
+  harness.reopen('crashed');
+  const first = harness.engine.storage().segments[0]!.number;
+  for (let tick = 0; tick < 400; tick++) harness.advance(2);
+  expect(harness.engine.storage().segments[0]!.number).toBeGreaterThan(first);
   expect(shown()).toMatchObject(VIEW.jobs);
 });
 
 it('still knows the original request IDs and dedupe keys', () => {
-  const rig = openFiles(files(), VIEW.wallMs);
+  const harness = openFiles(files(), VIEW.wallMs);
   const again = newCapture<Parameters<typeof eachOf>[0]>();
-  const before = rig.engine.queues().length;
-  rig.engine.enqueue(inColumns([{ shape: SHAPE, payload: '"asked for once"' }]), captureIn(again), GOLDEN_REQUEST);
-  rig.settle();
+  const before = harness.engine.queues().length;
+  harness.engine.enqueue(inColumns([{ shape: SHAPE, payload: '"asked for once"' }]), captureIn(again), GOLDEN_REQUEST);
+  harness.settle();
   expect(again.error).toBeUndefined();
   const [job] = eachOf(again.value!);
-  expect(rig.job(job!.id)).toMatchObject({ payload: '"asked for once"', state: 'scheduled' });
+  expect(harness.job(job!.id)).toMatchObject({ payload: '"asked for once"', state: 'scheduled' });
   const dedupe = { onConflict: 'keep', forMs: 1 } as const;
   const work = (queue: string, key: string) => ({ shape: { ...SHAPE, queue }, dedupe: { ...dedupe, key } });
-  const outcomes = rig.tryEnqueue(work('windows', 'report-1'), work('keys', 'cart-7'), work('keys', 'free'));
+  const outcomes = harness.tryEnqueue(work('windows', 'report-1'), work('keys', 'cart-7'), work('keys', 'free'));
   expect(outcomes.map(({ outcome }) => outcome)).toEqual(['duplicate', 'duplicate', 'created']);
-  expect(rig.engine.queues()).toHaveLength(before);
+  expect(harness.engine.queues()).toHaveLength(before);
 });

@@ -6,7 +6,7 @@ import { filesOf, runGoldenScenario, viewAfterOpen } from './golden-scenario.js'
 export function makeGolden(directory: string): void {
   if (existsSync(directory)) throw new Error(`${directory} already exists. Golden data must never be regenerated.`);
   mkdirSync(directory);
-  const rig = runGoldenScenario();
-  for (const [name, bytes] of filesOf(rig)) writeFileSync(join(directory, name), bytes);
-  writeFileSync(`${directory}.json`, `${JSON.stringify(viewAfterOpen(rig), null, 1)}\n`);
+  const harness = runGoldenScenario();
+  for (const [name, bytes] of filesOf(harness)) writeFileSync(join(directory, name), bytes);
+  writeFileSync(`${directory}.json`, `${JSON.stringify(viewAfterOpen(harness), null, 1)}\n`);
 }

@@ -23,22 +23,22 @@ export const GOLDEN_REQUEST = { id: 'order-4711', fingerprint: '0123456789abcdef
 
 /** Writes every record kind in each of its variants, and stops while a job is still leased. */
 export function runGoldenScenario(): EngineHarness {
-  const rig = stage({ retention: GOLDEN_RETENTION });
-  remember(rig, GOLDEN_REQUEST);
-  keepWindow(rig);
+  const harness = stage({ retention: GOLDEN_RETENTION });
+  remember(harness, GOLDEN_REQUEST);
+  keepWindow(harness);
   for (let round = 0; round < 8; round++) {
-    rig.enqueue({ shape: { ...SHAPE, queue: 'late' }, payload: `"${'late'.repeat(80)}"` });
-    rig.ack(...rig.claim({ queues: ['late'] }));
+    harness.enqueue({ shape: { ...SHAPE, queue: 'late' }, payload: `"${'late'.repeat(80)}"` });
+    harness.ack(...harness.claim({ queues: ['late'] }));
   }
-  compact(rig);
+  compact(harness);
   // No timer runs from here on, so compaction cannot remove the following records.
-  endAttempts(rig);
-  passAges(rig);
-  act(rig);
-  dedupe(rig);
-  remember(rig, { ...GOLDEN_REQUEST, id: 'order-4712' });
-  rig.claim({ limit: 1, worker: 'ends with the process' });
-  return rig;
+  endAttempts(harness);
+  passAges(harness);
+  act(harness);
+  dedupe(harness);
+  remember(harness, { ...GOLDEN_REQUEST, id: 'order-4712' });
+  harness.claim({ limit: 1, worker: 'ends with the process' });
+  return harness;
 }
 
 /** The jobs that a store shows after opening, and the time at which it was opened. */
@@ -47,102 +47,102 @@ export interface GoldenView {
   readonly jobs: readonly object[];
 }
 
-export function viewAfterOpen(rig: EngineHarness): GoldenView {
-  const wallMs = rig.clock.now();
-  rig.reopen('killed');
-  return { wallMs, jobs: JSON.parse(JSON.stringify(allJobs(rig))) as object[] };
+export function viewAfterOpen(harness: EngineHarness): GoldenView {
+  const wallMs = harness.clock.now();
+  harness.reopen('killed');
+  return { wallMs, jobs: JSON.parse(JSON.stringify(allJobs(harness))) as object[] };
 }
 
 /** Returns the contents of each segment, by file name. */
-export function filesOf(rig: EngineHarness): Map<string, Uint8Array> {
-  const files = [...rig.disk.directory('/store').current].filter(([name]) => name.endsWith('.segment'));
+export function filesOf(harness: EngineHarness): Map<string, Uint8Array> {
+  const files = [...harness.disk.directory('/store').current].filter(([name]) => name.endsWith('.segment'));
   return new Map(files.map(([name, { current }]) => [name, Uint8Array.from(current)]));
 }
 
 /** Leaves a dedupe window whose job has completed and is no longer retained. */
-function keepWindow(rig: EngineHarness): void {
+function keepWindow(harness: EngineHarness): void {
   const windows = { ...SHAPE, queue: 'windows' };
-  rig.enqueue({ shape: windows, dedupe: { key: 'report-1', onConflict: 'keep', forMs: YEAR_MS } });
-  rig.ack(...rig.claim({ queues: ['windows'] }));
-  rig.enqueue(...[1, 2, 3, 4].map(() => ({ shape: windows })));
-  rig.ack(...rig.claim({ queues: ['windows'] }));
+  harness.enqueue({ shape: windows, dedupe: { key: 'report-1', onConflict: 'keep', forMs: YEAR_MS } });
+  harness.ack(...harness.claim({ queues: ['windows'] }));
+  harness.enqueue(...[1, 2, 3, 4].map(() => ({ shape: windows })));
+  harness.ack(...harness.claim({ queues: ['windows'] }));
 }
 
-function endAttempts(rig: EngineHarness): void {
-  rig.enqueue(
+function endAttempts(harness: EngineHarness): void {
+  harness.enqueue(
     { payload: '"retried"', extras: { headers: { traceparent: '00-1-2-01', language: 'de' }, timeoutMs: 5000 } },
     { payload: new Uint8Array([0, 255, 128]) },
     { payload: '"dies"' },
     { payload: '"withdrawn"' },
     { payload: '"released"' },
   );
-  const [retried, bytes, dies, withdrawn, released] = rig.claim({ worker: 'worker-2' }).slice(-5);
+  const [retried, bytes, dies, withdrawn, released] = harness.claim({ worker: 'worker-2' }).slice(-5);
   const lines = [{ atMs: 1, text: 'half of it is there' }];
-  rig.note({ ...retried!, note: { progress: '{"done":1}', lines, droppedLines: 0 } });
-  rig.note({ ...retried!, note: { progress: '0.5', lines: [], droppedLines: 3 } });
-  rig.fail(retried!, { retryInMs: YEAR_MS }, ERROR);
-  rig.ack({ ...bytes!, result: new Uint8Array([1, 2, 3]) });
-  rig.fail(dies!, 'dead', ERROR);
-  rig.fail(withdrawn!, 'cancel', { class: 'CancelJob', message: 'the order was withdrawn' });
-  rig.release({ ...released!, delayMs: YEAR_MS });
+  harness.note({ ...retried!, note: { progress: '{"done":1}', lines, droppedLines: 0 } });
+  harness.note({ ...retried!, note: { progress: '0.5', lines: [], droppedLines: 3 } });
+  harness.fail(retried!, { retryInMs: YEAR_MS }, ERROR);
+  harness.ack({ ...bytes!, result: new Uint8Array([1, 2, 3]) });
+  harness.fail(dies!, 'dead', ERROR);
+  harness.fail(withdrawn!, 'cancel', { class: 'CancelJob', message: 'the order was withdrawn' });
+  harness.release({ ...released!, delayMs: YEAR_MS });
 }
 
 /** Advances the clock so that jobs expire and finished jobs age out of retention. */
-function passAges(rig: EngineHarness): void {
+function passAges(harness: EngineHarness): void {
   const brief = { ...SHAPE, queue: 'brief' };
-  rig.enqueue({ shape: brief }, { shape: brief }, { shape: { ...SHAPE, queue: 'late' }, expiresInMs: HOUR_MS });
-  const [dies, done] = rig.claim({ queues: ['brief'] });
-  rig.fail(dies!, 'dead', ERROR);
-  rig.ack(done!);
-  rig.clock.stall(HOUR_MS + 60_000);
-  rig.settle();
+  harness.enqueue({ shape: brief }, { shape: brief }, { shape: { ...SHAPE, queue: 'late' }, expiresInMs: HOUR_MS });
+  const [dies, done] = harness.claim({ queues: ['brief'] });
+  harness.fail(dies!, 'dead', ERROR);
+  harness.ack(done!);
+  harness.clock.stall(HOUR_MS + 60_000);
+  harness.settle();
 }
 
-function act(rig: EngineHarness): void {
+function act(harness: EngineHarness): void {
   const by = { actor: 'olga', reason: 'as the customer asked' };
-  const [dead, waits, ready, gone, shown, leaves] = rig.enqueue(
+  const [dead, waits, ready, gone, shown, leaves] = harness.enqueue(
     { shape: { ...SHAPE, queue: 'acts' } },
     ...[1, 2, 3, 4, 5].map(() => ({ shape: { ...SHAPE, queue: 'acts', priority: 4 }, delayMs: YEAR_MS })),
   );
-  rig.fail(rig.claim({ queues: ['acts'] })[0]!, 'dead', ERROR);
-  rig.act('redrive', rig.ids(dead!), by);
-  rig.act('runNow', rig.ids(ready!), by);
-  rig.act({ kind: 'reprioritise', priority: 9 }, rig.ids(waits!, ready!), by);
-  rig.act('cancel', rig.ids(waits!), by);
-  rig.act('remove', rig.ids(gone!), by);
-  rig.act({ kind: 'transfer', queue: 'elsewhere' }, rig.ids(leaves!), by);
-  rig.clone(shown!, '"changed"', by);
-  rig.pause('acts', undefined, by);
-  rig.resume('acts', by);
-  rig.pause('acts', 2 * YEAR_MS, by);
+  harness.fail(harness.claim({ queues: ['acts'] })[0]!, 'dead', ERROR);
+  harness.act('redrive', harness.ids(dead!), by);
+  harness.act('runNow', harness.ids(ready!), by);
+  harness.act({ kind: 'reprioritise', priority: 9 }, harness.ids(waits!, ready!), by);
+  harness.act('cancel', harness.ids(waits!), by);
+  harness.act('remove', harness.ids(gone!), by);
+  harness.act({ kind: 'transfer', queue: 'elsewhere' }, harness.ids(leaves!), by);
+  harness.clone(shown!, '"changed"', by);
+  harness.pause('acts', undefined, by);
+  harness.resume('acts', by);
+  harness.pause('acts', 2 * YEAR_MS, by);
 }
 
-function dedupe(rig: EngineHarness): void {
+function dedupe(harness: EngineHarness): void {
   const work = (onConflict: 'keep' | 'replace' | 'runOnceMore', payload: string) => ({
     shape: { ...SHAPE, queue: 'keys' },
     payload,
     dedupe: { key: 'cart-7', onConflict, forMs: YEAR_MS },
   });
-  rig.tryEnqueue(work('keep', '"first"'));
-  rig.tryEnqueue({ ...work('replace', '"replaces"'), delayMs: HOUR_MS });
-  rig.tryEnqueue(work('replace', '"replaces again"'));
-  rig.claim({ queues: ['keys'] });
-  rig.tryEnqueue(work('runOnceMore', '"once more"'));
+  harness.tryEnqueue(work('keep', '"first"'));
+  harness.tryEnqueue({ ...work('replace', '"replaces"'), delayMs: HOUR_MS });
+  harness.tryEnqueue(work('replace', '"replaces again"'));
+  harness.claim({ queues: ['keys'] });
+  harness.tryEnqueue(work('runOnceMore', '"once more"'));
 }
 
-function remember(rig: EngineHarness, request: { readonly id: string; readonly fingerprint: string }): void {
+function remember(harness: EngineHarness, request: { readonly id: string; readonly fingerprint: string }): void {
   const result = newCapture();
   const jobs = [{ shape: SHAPE, payload: '"asked for once"', delayMs: YEAR_MS }];
-  rig.engine.enqueue(inColumns(jobs), captureIn(result), request);
-  rig.settle();
+  harness.engine.enqueue(inColumns(jobs), captureIn(result), request);
+  harness.settle();
   resultOf(result);
 }
 
 /** Opens the given segment files with the current engine. */
 export function openFiles(files: ReadonlyMap<string, Uint8Array>, wallMs: number): EngineHarness {
-  const rig = new EngineHarness({ retention: GOLDEN_RETENTION, segmentBytes: 2000 });
-  const directory = rig.disk.directory('/store');
-  for (const name of filesOf(rig).keys()) directory.change({ kind: 'remove', name });
+  const harness = new EngineHarness({ retention: GOLDEN_RETENTION, segmentBytes: 2000 });
+  const directory = harness.disk.directory('/store');
+  for (const name of filesOf(harness).keys()) directory.change({ kind: 'remove', name });
   for (const [name, bytes] of files) {
     const inode = new SimInode();
     inode.write(0, bytes);
@@ -150,7 +150,7 @@ export function openFiles(files: ReadonlyMap<string, Uint8Array>, wallMs: number
     directory.change({ kind: 'create', name, inode });
   }
   directory.sync();
-  rig.clock.setWall(wallMs - rig.clock.now());
-  rig.reopen('killed');
-  return rig;
+  harness.clock.setWall(wallMs - harness.clock.now());
+  harness.reopen('killed');
+  return harness;
 }

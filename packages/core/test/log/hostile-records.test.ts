@@ -26,14 +26,14 @@ it(`rejects or safely serves a log with altered records and valid checksums (see
   timeout: 120_000,
 }, () => {
   const random = new SeededRandom(seed);
-  const rig = runGoldenScenario();
-  const files = filesOf(rig);
+  const harness = runGoldenScenario();
+  const files = filesOf(harness);
   const results = { rejected: 0, served: 0 };
-  for (const places of placesByKind(rig).values()) {
+  for (const places of placesByKind(harness).values()) {
     for (let tries = 0; tries < TRIES_PER_KIND; tries++) {
       const place = oneOf(random, places);
       const changed = new Map(files).set(place.name, forged(files.get(place.name)!, place, random));
-      const opened = unlessDamaged(() => openFiles(changed, rig.clock.now()));
+      const opened = unlessDamaged(() => openFiles(changed, harness.clock.now()));
       if (opened !== undefined) readAndCompact(opened);
       results[opened === undefined ? 'rejected' : 'served']++;
     }
@@ -41,10 +41,10 @@ it(`rejects or safely serves a log with altered records and valid checksums (see
   expect(Math.min(results.rejected, results.served)).toBeGreaterThan(0);
 });
 
-function placesByKind(rig: EngineHarness): Map<number, Place[]> {
+function placesByKind(harness: EngineHarness): Map<number, Place[]> {
   const places = new Map<number, Place[]>();
   const frames: FrameHeader[] = [];
-  examineLog(rig.files, '/store', {
+  examineLog(harness.files, '/store', {
     frame: (_, header) => frames.push(header),
     record: ({ kind, location, recordBytes }) => {
       const name = segmentName(locationSegment(location));
@@ -70,11 +70,11 @@ function forged(file: Uint8Array, { frame, offset, recordBytes }: Place, random:
   return bytes;
 }
 
-function readAndCompact(rig: EngineHarness): void {
-  const page = unlessDamaged(() => rig.engine.browse({}, { limit: 200 }));
-  for (const { id } of page?.rows ?? []) unlessDamaged(() => rig.engine.job(id));
-  for (let turn = 0; turn < 30; turn++) rig.advance(3);
-  expect(rig.fatal).toEqual([]);
+function readAndCompact(harness: EngineHarness): void {
+  const page = unlessDamaged(() => harness.engine.browse({}, { limit: 200 }));
+  for (const { id } of page?.rows ?? []) unlessDamaged(() => harness.engine.job(id));
+  for (let turn = 0; turn < 30; turn++) harness.advance(3);
+  expect(harness.fatal).toEqual([]);
 }
 
 function unlessDamaged<Value>(read: () => Value): Value | undefined {

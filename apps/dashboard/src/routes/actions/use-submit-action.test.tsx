@@ -78,7 +78,7 @@ it('offers to undo a deletion whose dialog was closed before the response arrive
 });
 
 it('reports a failure after its dialog was closed, and leaves the next dialog open', async () => {
-  const release = slowServer('jobs/abcde-1/acts/redrive', {
+  const release = slowServer('jobs/abcde-1/actions/redrive', {
     status: 409,
     body: { code: 'JOB_STATE', detail: 'Job is already ready.' },
   });
@@ -115,7 +115,7 @@ it.each([
 
 it.each([409, 501, 507])('reports a definite failure for status %d', async (status) => {
   const body = { code: 'REFUSED', detail: 'Rejected.' };
-  mockApi({ 'GET meta': () => ({ body: meta }), 'POST jobs/abcde-1/acts/redrive': () => ({ status, body }) });
+  mockApi({ 'GET meta': () => ({ body: meta }), 'POST jobs/abcde-1/actions/redrive': () => ({ status, body }) });
   renderInPage(<OpenButton label="Retry it" request={{ kind: 'job', action: 'redrive', job: deadJob() }} />);
   await userEvent.click(screen.getByRole('button', { name: 'Retry it' }));
   await userEvent.click(await screen.findByRole('button', { name: 'Retry' }));
@@ -123,7 +123,7 @@ it.each([409, 501, 507])('reports a definite failure for status %d', async (stat
 });
 
 it('sends one request when confirmed twice before a re-render', async () => {
-  const path = 'jobs/abcde-1/acts/redrive';
+  const path = 'jobs/abcde-1/actions/redrive';
   const requests = mockApi({
     'GET meta': () => ({ body: meta }),
     [`POST ${path}`]: () => ({ status: 409, body: { detail: 'Job is already ready.' } }),

@@ -26,9 +26,9 @@ export const busyPool: BenchCase = {
     };
     for (let number = 0; number < HASHES; number++) hash();
     await enqueueSequentially(peer, jobs / 10);
-    const beside = latencyPercentiles(await enqueueSequentially(peer, jobs));
+    const loaded = latencyPercentiles(await enqueueSequentially(peer, jobs));
     stopped = true;
     await peer.close();
-    return { ...beside, otherP50Ms: without.p50Ms, otherP99Ms: without.p99Ms };
+    return { ...loaded, otherP50Ms: without.p50Ms, otherP99Ms: without.p99Ms };
   },
 };
