@@ -47,7 +47,7 @@ async function fillQueue(app: DashboardApp, queue: string): Promise<void> {
 /** Uses the API, because only the API writes the audit trail. */
 async function takeActions(app: DashboardApp): Promise<void> {
   const [id] = await app.enqueue('receipts', sampleJobs('receipts', 1));
-  await post(app, `jobs/${id}/acts/cancel`, { reason: 'Ordered twice by mistake' });
+  await post(app, `jobs/${id}/actions/cancel`, { reason: 'Ordered twice by mistake' });
   await post(app, 'queues/pause', { queue: 'exports', forMs: HOUR_MS, reason: 'The print shop is closed until noon' });
   const selection = { filter: { queue: 'thumbnails', state: 'scheduled' } };
   const { planId } = await post(app, 'bulk/plans', { act: { kind: 'runNow' }, selection });
