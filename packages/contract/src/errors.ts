@@ -167,7 +167,7 @@ export class StoreFullError extends HoldfastError {
   }
 }
 
-/** Another store already has the log directory open. */
+/** Another store has the log directory open, and at least one of the two does not share it. */
 export class StoreLockedError extends HoldfastError {
   readonly directory: string;
   readonly holderPid: number | undefined;
@@ -177,7 +177,8 @@ export class StoreLockedError extends HoldfastError {
     super(
       'STORE_LOCKED',
       'rejected',
-      `${directory} is in use by ${holder}. Only one process can open a log directory: stop that one, or choose another directory.`,
+      `${directory} is in use by ${holder}, and is not shared. Stop that process, choose another directory, or open ` +
+        'the directory with shared: true in every process (the default of logStore, unless lockWaitMs is set).',
     );
     this.directory = directory;
     this.holderPid = holderPid;

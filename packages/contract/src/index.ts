@@ -161,6 +161,7 @@ export type {
   RetentionBounds,
   RetentionOptions,
 } from './retention.js';
+export type { ProcessIdentity, SharingProcess, SharingReport, Takeover } from './sharing-report.js';
 export type { EventsRequest, StoreEvent, StoreEventData, StoreEventKind } from './store-event.js';
 export type {
   CommitPoint,

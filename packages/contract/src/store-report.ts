@@ -1,3 +1,4 @@
+import type { SharingReport } from './sharing-report.js';
 /** Latency statistics for one interval, in fractional milliseconds. */
 export interface LatencyPoint {
   readonly atMs: number;
@@ -145,6 +146,8 @@ export interface StorageReport {
   readonly recovery: RecoveryReport;
   /** Absent if the store does not use log compaction. */
   readonly compaction?: CompactionReport;
+  /** Present if the store is a log directory that was opened for sharing. */
+  readonly sharing?: SharingReport;
 }
 
 export interface StoreHealth {
