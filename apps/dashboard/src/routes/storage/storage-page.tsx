@@ -12,6 +12,7 @@ import { DatabaseStats } from './database-stats.js';
 import { Heatmaps } from './heatmap/heatmaps.js';
 import { Recovery } from './recovery.js';
 import { Segments } from './segments.js';
+import { Sharing, UnresponsiveBanner } from './sharing.js';
 import styles from './storage.module.css';
 import { StorageStats } from './storage-stats.js';
 import { storageText } from './storage-text.js';
@@ -40,8 +41,10 @@ function LogStorage({ response }: { readonly response: StorageResponse }) {
   const latency = useFeature('latency');
   // Engine metrics and the recovery report exist only in the process that owns the store.
   if (useReadOnly() !== undefined) return <Segments report={response.report} />;
+  const { sharing } = response.report;
   return (
     <>
+      {sharing !== undefined && <UnresponsiveBanner report={sharing} />}
       <StorageStats response={response} />
       {latency ? (
         <Heatmaps uptimeMs={response.serverTimeMs - response.report.recovery.atMs} />
@@ -51,6 +54,7 @@ function LogStorage({ response }: { readonly response: StorageResponse }) {
           <CommitChart metrics={response.metrics} />
         </div>
       )}
+      {sharing !== undefined && <Sharing report={sharing} />}
       <Segments report={response.report} />
       {response.report.compaction !== undefined && <Compaction report={response.report.compaction} />}
       <Recovery response={response} />

@@ -146,7 +146,7 @@ function recoverySentence(report: RecoveryReport): string {
   const { retried, dead } = report.leasesEnded;
   const leases =
     retried + dead === 0
-      ? 'No jobs were running.'
+      ? 'No jobs were interrupted.'
       : `It interrupted ${formatNoun(retried + dead, 'running job')}, which counts as a failed attempt.`;
   const tail =
     report.tornTail === undefined
