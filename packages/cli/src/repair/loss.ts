@@ -113,7 +113,7 @@ function without(named: readonly number[], { firstId, lastId }: IdRange): IdRang
 export interface RerunCandidates {
   /** Jobs that were leased when a gap began and appear in no later record. */
   readonly likely: readonly number[];
-  /** Jobs that were waiting when a gap began, if attempts of unknown jobs may have been lost in it. */
+  /** Jobs that were ready or scheduled before a damaged range, and may have been claimed and completed within it. */
   readonly possible: readonly number[];
 }
 

@@ -32,7 +32,7 @@ export interface MetaResponse extends ServerTime {
     readonly workers: boolean;
     readonly latency: boolean;
     readonly events: boolean;
-    /** Edit and retry. Off unless the application allows it. */
+    /** Whether a job can be cloned ("Edit and retry" in the dashboard). Requires `allowClone`. */
     readonly clone: boolean;
     /** The enqueue form. Off unless the application allows it. */
     readonly enqueue?: boolean;

@@ -18,7 +18,7 @@ export interface JobLineFields {
   readonly timeoutMs?: number;
   readonly headers?: JobHeaders;
   readonly lastError?: JobRow['lastError'];
-  /** Used only if `JSON.stringify` reproduces the stored text from it. */
+  /** The payload as a JSON value. Set only if `JSON.stringify` of it equals the stored text. */
   readonly payload?: unknown;
   /** Any other text, such as JSON with the escapes that mark a Date or a BigInt. */
   readonly payloadText?: string;

@@ -254,7 +254,7 @@ export class ModelRun {
     this.harness.settle();
   }
 
-  /** Waits out the lazy sync, and repeats if timers wrote more meanwhile. */
+  /** Advances time until all writes are synced. Repeats if a timer fired and wrote more records in that time. */
   #becomeDurable(): void {
     const windowMs = LIMITS.lazySyncMs + 1;
     let writes = true;

@@ -33,7 +33,10 @@ export class WorkerInstances {
     return this.#main.name;
   }
 
-  /** All workers that may have running handlers. Includes the main one even when closed, as it may have runaways. */
+  /**
+   * All workers that may have running handlers. Includes the main worker even when closed, because a timed-out handler
+   * may still be running.
+   */
   get all(): Worker[] {
     return [...new Set([this.#main, ...this.#open])];
   }

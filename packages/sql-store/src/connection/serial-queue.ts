@@ -13,9 +13,9 @@ export class SerialQueue {
 const lastCalls = new WeakMap<object, Map<string, Promise<unknown>>>();
 
 /**
- * Runs calls in the same transaction one at a time, across all stores in the process and all adapters of one source.
- * @param connection the server's id for the connection or transaction. One source can be a proxy for many transactions,
- *   and one that waits for another's lock must not block that other's calls.
+ * Runs the calls of one transaction one at a time, even if they use different stores or adapters.
+ * @param connection the server's id for the connection or transaction. Calls are queued per id, because one `source`
+ *   can be a proxy for several transactions, which could otherwise deadlock.
  */
 export async function serializeInTransaction<Result>(
   transaction: { readonly source?: object },

@@ -114,7 +114,8 @@ export class Enqueuer {
     for (let plans = 0; plans < PLANS_MAX; plans++) {
       const plan = await this.#plan(queries, jobs, queueIds);
       const replaces = [...plan.replaces].filter(([number, job]) => replaced.get(number) !== job);
-      // These must not start before the application commits, or they would miss the data they are meant to see.
+      // Lock the waiting jobs that satisfy a `runOnceMore` request, so that they cannot start before the caller's
+      // transaction commits and miss its data.
       const standIns = owner === 'caller' ? [...plan.standIns] : [];
       const wanted = taken.length + replaces.length + standIns.length;
       if (standIns.length > 0) taken.push(...(await queries.run('holdWaiting', [standIns])));

@@ -3,7 +3,7 @@ import { text } from 'node:stream/consumers';
 
 export interface WireRequest {
   readonly method: string;
-  /** Below the API, and sent as it is: `fetch` would tidy it up. */
+  /** The path relative to the API base. It is sent unchanged, whereas `fetch` would normalize it. */
   readonly path: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: Buffer;

@@ -33,7 +33,7 @@ export interface ProofPlan {
 export interface ProofFigures extends StoreAccount {
   /** Job starts, as reported by the workers. */
   readonly starts: number;
-  /** Starts with a token that was already used, meaning that two workers shared a lease. */
+  /** The number of job starts that reused a token, meaning that two workers shared a lease. */
   readonly sharedLeases: number;
   /** Jobs that were acknowledged with `ok` under more than one token. */
   readonly completedTwice: number;

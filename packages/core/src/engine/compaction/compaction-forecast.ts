@@ -16,7 +16,7 @@ const BOUND_SEGMENTS = 1.6;
 const HEADROOM_SEGMENTS_MIN = 0.125;
 /** The forecast is recomputed after this fraction of a segment has been written. */
 const REFRESH_SEGMENTS = 1 / 32;
-/** The rate that short steps sustain easily. */
+/** The write rate that compaction can keep up with while using only short steps. */
 const EASY_BYTES_PER_MS = 12 * 1024;
 /**
  * Range of the urgency at which compaction starts early. The slower the application writes, the higher the threshold.

@@ -68,7 +68,7 @@ export class Events {
     const nowMs = this.#parts.clock.monotonicMs();
     if (!this.isOn) this.#buffer.interrupt();
     this.isOn = true;
-    // An idle store has not checked the clock lately. Check now, so that a new listener sees no old jump.
+    // A clock jump during an idle period must be detected now, so that it is not reported to the new listener.
     this.#checkClock();
     // A new listener starts at the current position, so it also sees events that precede its first response.
     const { after = this.#buffer.cursor } = request;

@@ -34,7 +34,7 @@ export type HistoryRecord = RecordBody & { readonly kind: number };
 
 /** Only this many of a job's newest records are read, since a job can be retried indefinitely. */
 const RECORDS_READ_MAX = 1000;
-/** Segments are numbered from 1. */
+/** The lowest valid record location: offset 0 of segment 1. */
 const FIRST_LOCATION = 2 ** 32;
 
 type BatchAction = 'cancel' | 'runNow' | 'reprioritise' | 'transfer';

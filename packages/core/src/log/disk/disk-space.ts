@@ -76,8 +76,9 @@ export class DiskSpace {
   #admittedBytes = 0;
   /** Bytes written since the last refresh. */
   #writtenSinceRefresh = 0;
-  /** The active segment's size at the last opportunity to rotate it, and the bytes written since. */
+  /** The size of the active segment when it could last have been rotated. */
   #tailBytes = 0;
+  /** Bytes written since the active segment could last have been rotated. */
   #burstBytes = 0;
   #rejectedBytes = Number.NEGATIVE_INFINITY;
   #refreshAfterBytes = 0;

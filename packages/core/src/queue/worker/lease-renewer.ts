@@ -100,9 +100,8 @@ export class LeaseRenewer {
     }
     if (holders.length === 0) return;
     this.#setTimer();
-    // Never overlap renewals. If the previous one is late only because this process was blocked, its response is about
-    // to arrive, and the leases must then be renewed at once, before the engine learns that the process is responsive
-    // again.
+    // Only one renewal runs at a time. If one is pending, renew again as soon as it returns: after this process was
+    // blocked, the leases must be renewed before the engine resumes expiring them.
     if (this.#renewal !== undefined) this.#missed = true;
     else this.#extendAll();
   }

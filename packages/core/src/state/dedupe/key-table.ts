@@ -231,7 +231,7 @@ export class KeyTable {
     return this.#swept === NO_KEY ? Math.max(this.#firstUntilMs + CLOCK_SET_MS_MAX, this.#pausedUntilMs) : 0;
   }
 
-  /** Frees the memory and disk space of expired windows of deleted jobs. Visits at most `atOnce` keys. */
+  /** Removes expired dedupe windows whose jobs have been deleted. Visits at most `atOnce` keys. */
   sweep(nowMs: number, atOnce: number): void {
     // The clock may have been set back.
     this.#pausedUntilMs = Math.min(this.#pausedUntilMs, nowMs + SWEEP_PAUSE_MS);

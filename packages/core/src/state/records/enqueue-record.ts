@@ -98,7 +98,10 @@ function isOfQueue(body: Uint8Array, template: Uint8Array): boolean {
   return true;
 }
 
-/** Rewrites an ENQUEUE body to the shape of `template`, which may differ only in its queue. @throws RecordError */
+/**
+ * Returns the ENQUEUE body with its queue replaced by that of `template`. The rest of their shapes must be equal.
+ * @throws RecordError
+ */
 export function bodyWithShape(body: Uint8Array, template: Uint8Array): Uint8Array {
   if (isOfQueue(body, template)) return body;
   const view = new DataView(body.buffer, body.byteOffset, body.byteLength);

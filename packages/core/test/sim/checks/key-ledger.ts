@@ -20,7 +20,7 @@ export interface FoundKeyed {
 
 interface Holder {
   readonly id: number;
-  /** The latest spec that was confirmed or found after an open. */
+  /** The job's latest known contents: from a confirmed enqueue, or as found after reopening the store. */
   spec: KeyedSpec;
   /** Whether runOnceMore may have created it alongside a leased job. */
   readonly isSecond: boolean;

@@ -58,7 +58,7 @@ export interface OperationRecord extends Omit<BulkOperation, 'id'> {
   readonly recovered?: readonly JobId[];
   /** In an upgraded record: the error groups to process instead of the filter's `errorFingerprint`. */
   readonly fingerprints?: readonly string[];
-  /** Only in records without a `format`. */
+  /** A legacy field of records without a `format`. It is ignored. */
   readonly resumed?: boolean;
 }
 

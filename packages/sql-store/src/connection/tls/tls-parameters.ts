@@ -8,7 +8,7 @@ export type Verification = 'none' | 'ca' | 'full';
 export interface TlsSetting {
   readonly encryption?: 'off' | 'preferred' | 'required';
   readonly verification?: Verification;
-  /** For a setting that leaves verification open: whether the client that defines it verifies the certificate. */
+  /** Whether this setting implies certificate verification when no other setting specifies it. */
   readonly verifiesByDefault?: boolean;
   readonly files?: { readonly ca?: string; readonly cert?: string; readonly key?: string };
   /** An `ssl` object of the driver. */
