@@ -36,6 +36,14 @@ describe('errors', () => {
     expect(new StoreFailedError('unknown', 'fdatasync failed.', { cause }).cause).toBe(cause);
   });
 
+  it('keep a complete message for an argument unchanged', () => {
+    expect(new InvalidArgumentError('client', 'client is a pool.')).toMatchObject({
+      code: 'INVALID_ARGUMENT',
+      argument: 'client',
+      message: 'client is a pool.',
+    });
+  });
+
   it('include the invalid value, truncated if it is long', () => {
     const error = new InvalidArgumentError('queue', 'x'.repeat(1_000_000), 'at most 100 bytes');
     expect(error.message.length).toBeLessThan(300);
@@ -45,7 +53,7 @@ describe('errors', () => {
   });
 
   it('name the location and the next step', () => {
-    expect(new StoreLockedError('/data/queue', 4711).message).toMatch(/\/data\/queue.*4711.*stop that one/s);
+    expect(new StoreLockedError('/data/queue', 4711).message).toMatch(/\/data\/queue.*4711.*Stop that process/s);
     expect(new StoreLockedError('/data/queue', undefined).message).toContain('another process');
     expect(new LogCorruptError('a.segment', 4096, 'a header').message).toMatch(
       /a\.segment.*4096.*Nothing was changed/s,

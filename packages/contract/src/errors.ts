@@ -61,13 +61,21 @@ export class HoldfastError extends Error {
   }
 }
 
-/** An option or argument is invalid. The message gives its name, its value and the allowed values. */
+/** An option or argument is invalid. The message says what is wrong with it and what is allowed. */
 export class InvalidArgumentError extends HoldfastError {
   readonly argument: string;
 
-  /** @param hint An extra sentence that says how to fix the mistake. */
-  constructor(argument: string, given: unknown, allowed: string, hint?: string) {
-    const problem = `${argument} is ${describedValue(given)}, but must be ${allowed}.`;
+  /**
+   * Builds the message "`argument` is `given`, but must be `allowed`."
+   * @param given The value itself, not a description of it: a string is shown in quotes.
+   * @param hint An extra sentence that says how to fix the mistake.
+   */
+  constructor(argument: string, given: unknown, allowed: string, hint?: string);
+  /** Takes the whole message, for a mistake that has no value to show. */
+  constructor(argument: string, message: string);
+  constructor(argument: string, given: unknown, allowed?: string, hint?: string) {
+    const problem =
+      allowed === undefined ? String(given) : `${argument} is ${describedValue(given)}, but must be ${allowed}.`;
     super('INVALID_ARGUMENT', 'rejected', hint === undefined ? problem : `${problem} ${hint}`);
     this.argument = argument;
   }

@@ -33,8 +33,7 @@ export function createWorker<Jobs extends object = JobMap>(options: StartWorkerO
   if (names === undefined && resolved.handler !== undefined) {
     throw new InvalidArgumentError(
       'handler',
-      'set together with file',
-      'omitted, unless names lists the jobs that the file handles',
+      'handler and file are both set. Remove handler, or set names to the jobs that the file handles.',
     );
   }
   const fileHandlers = Object.fromEntries((names ?? []).map((name) => [name, handler]));

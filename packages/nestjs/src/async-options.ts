@@ -50,8 +50,7 @@ function checkOneSource(place: string, options: object): void {
   if (given.length === 1) return;
   throw new InvalidArgumentError(
     `The options source of ${place}`,
-    given.length === 0 ? 'absent' : given.join(' and '),
-    `exactly one of ${SOURCES.join(', ')}`,
-    'If a class is undefined here, check for a circular import.',
+    `${place} needs exactly one of ${SOURCES.join(', ')}, but got ${given.join(' and ') || 'none'}. ` +
+      'If a class is undefined here, check for a circular import.',
   );
 }

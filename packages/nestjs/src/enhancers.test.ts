@@ -312,7 +312,7 @@ describe('handler parameters', () => {
 
   it('with an HTTP decorator fail with an error that names the alternatives', async () => {
     const { job } = await run('mistaken', null, [Decorated]);
-    expect(job?.attemptLog[0]?.error?.message).toMatch(/decorated with @Payload/);
+    expect(job?.attemptLog[0]?.error?.message).toMatch(/Use @Payload/);
   });
 });
 
@@ -457,7 +457,7 @@ describe('guards of a processor', () => {
     const providers = [{ provide: Guarded, useFactory: () => new Guarded() }];
     const boot = startApp({ imports: [registerMail()], providers });
     await expect(boot).rejects.toThrow(
-      /provider of Guarded .*Nest does not instantiate DenyingGuard here, so Guarded\.handle would run without/,
+      /Guarded has a custom provider, so Nest does not instantiate DenyingGuard, and Guarded\.handle would run without/,
     );
   });
 

@@ -142,7 +142,11 @@ describe('an invalid call throws immediately', () => {
   const useFactory = () => ({}) as never;
 
   it.each([
-    ['no options source', () => forRootAsync({} as never), /forRootAsync is "absent".*exactly one of useFactory/],
+    [
+      'no options source',
+      () => forRootAsync({} as never),
+      /forRootAsync needs exactly one of useFactory.*but got none/,
+    ],
     [
       'a class that is undefined because of a circular import',
       () => forRootAsync({ useClass: undefined } as never),
@@ -151,7 +155,7 @@ describe('an invalid call throws immediately', () => {
     [
       'two options sources',
       () => forRootAsync({ useFactory, useClass: class {} as never }),
-      /"useFactory and useClass"/,
+      /but got useFactory and useClass/,
     ],
     [
       'a factory that is not a function',
@@ -168,7 +172,11 @@ describe('an invalid call throws immediately', () => {
       () => registerQueueAsync({ name: 'mail', useFactory, defaults: {} } as never),
       /"defaults"/,
     ],
-    ['no settings source', () => registerQueueAsync({ name: 'mail' } as never), /registerQueueAsync is "absent"/],
+    [
+      'no settings source',
+      () => registerQueueAsync({ name: 'mail' } as never),
+      /registerQueueAsync needs exactly one of/,
+    ],
     ['nothing', () => Processor(null as never), /options of @Processor is null/],
   ])('%s: %s', (_, call: () => unknown, message) => {
     expect(call).toThrow(expect.objectContaining({ code: 'INVALID_ARGUMENT' }));

@@ -27,8 +27,8 @@ it('rejects system schemas', () => {
 });
 
 it('requires exactly one of connectionString, connection and pool', () => {
-  expect(String(errorOf({}))).toContain('0 of connectionString, connection and pool');
-  expect(String(errorOf({ connectionString: 'db://app', pool: {} }))).toContain('2 of');
+  expect(String(errorOf({}))).toContain('connection and pool; 0 are set');
+  expect(String(errorOf({ connectionString: 'db://app', pool: {} }))).toContain('2 are set');
   expect(errorOf({ connectionString: undefined, pool: {} })).toBeUndefined();
   expect(errorOf({ connectionString: 'db://app' })).toBeUndefined();
 });

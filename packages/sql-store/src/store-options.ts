@@ -105,9 +105,11 @@ function checkOne<Pool>(options: SqlConnectionOptions<Pool>): void {
     throw new InvalidArgumentError('connectionString', connectionString, 'a database URL', hint);
   }
   if (pool !== undefined && options.ssl) {
-    throw new InvalidArgumentError('ssl', options.ssl, 'omitted with pool', 'Configure TLS where the pool is created.');
+    throw new InvalidArgumentError('ssl', 'ssl cannot be combined with pool. Configure TLS where the pool is created.');
   }
   if (given === 1) return;
-  const what = `${given} of connectionString, connection and pool`;
-  throw new InvalidArgumentError('The connection', what, 'exactly one of them');
+  throw new InvalidArgumentError(
+    'The connection',
+    `Set exactly one of connectionString, connection and pool; ${given} are set.`,
+  );
 }

@@ -124,6 +124,9 @@ function clientOf(config: pg.PoolConfig): pg.Client {
     if (!(error instanceof TypeError && 'code' in error && error.code === 'ERR_INVALID_URL')) throw error;
   }
   // Omits the URL and the driver's error, because both may contain the password.
-  const given = isText ? 'an invalid URL' : typeof connectionString;
-  throw new InvalidArgumentError('connectionString', given, 'a URL such as postgres://user@host/database', URL_HINT);
+  const problem = isText ? 'is not a valid URL' : `has the type ${typeof connectionString}, but must be a URL`;
+  throw new InvalidArgumentError(
+    'connectionString',
+    `connectionString ${problem}. Use one such as postgres://user@host/database. ${URL_HINT}`,
+  );
 }

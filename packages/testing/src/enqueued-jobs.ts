@@ -42,9 +42,10 @@ export class EnqueuedJobs {
   expect(expected: ExpectedJob, times?: number): EnqueuedJob[] {
     const found = this.all(expected);
     if (times === undefined ? found.length > 0 : found.length === times) return found;
-    const wanted = times === undefined ? 'A job' : times === 0 ? 'No job' : `${times} jobs`;
+    const wanted = times === undefined ? 'A job' : times === 0 ? 'No job' : times === 1 ? '1 job' : `${times} jobs`;
+    const actual = found.length === 1 ? '1 was' : `${found.length} were`;
     throw new AssertionError({
-      message: `${wanted} like ${show(expected)} should have been enqueued, but ${found.length} were. ${this.#list()}`,
+      message: `${wanted} like ${show(expected)} should have been enqueued, but ${actual}. ${this.#list()}`,
       actual: this.#jobs,
       expected,
       operator: 'expectEnqueued',

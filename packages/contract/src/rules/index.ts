@@ -51,6 +51,7 @@ export {
   checkedDedupe,
   checkedExtras,
   checkedShape,
+  checkJobObject,
   checkPayload,
   checkStart,
   DEFAULT_BACKOFF,

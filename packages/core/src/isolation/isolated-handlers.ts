@@ -45,7 +45,7 @@ export function isolatedHandlers(
     if (file !== undefined)
       throw new InvalidArgumentError('isolation', isolation, '"thread" or "process" when file is set');
     if (names !== undefined)
-      throw new InvalidArgumentError('names', names, 'omitted unless isolation and file are set');
+      throw new InvalidArgumentError('names', 'names requires isolation and file. Set both, or remove names.');
     return undefined;
   }
   if (isolation !== 'thread' && isolation !== 'process') {

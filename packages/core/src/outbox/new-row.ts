@@ -26,7 +26,10 @@ export function newRow(codec: PayloadCodec, name: string, payload: unknown, opti
   checkJobOptions(options, 0, NO_EXTRA_KEYS);
   const text = codec.encode(payload, 'payload');
   if (typeof text !== 'string')
-    throw new InvalidArgumentError('codec', 'a binary codec', 'a codec that returns strings');
+    throw new InvalidArgumentError(
+      'codec',
+      'The codec returned bytes, but an outbox stores text. Use a codec that returns strings.',
+    );
   checkPayload(text, 0);
   // The queue is unknown here and validates its own name. `jobWith` also picks up inherited options.
   const { queue, name: _name, payload: _payload, ...rest } = jobWith({ queue: 'any', name, payload: text }, options);

@@ -85,7 +85,7 @@ export class TableOutbox<Client, Jobs extends object = JobMap> implements Outbox
     options?: JobOptions,
   ): Promise<void> {
     if (this.#database.isPool(client)) {
-      throw new InvalidArgumentError('client', 'the pool', 'the client that runs your transaction');
+      throw new InvalidArgumentError('client', 'client is a pool. Pass the client that runs your transaction.');
     }
     await this.#database.run(client, this.insert(name, payload, options));
   }

@@ -105,7 +105,10 @@ export function checkedAdminOptions(options: HoldfastAdminOptions): HoldfastAdmi
   if (options.users === undefined) return options;
   checkUsers(options.users);
   if (options.authorize !== undefined) {
-    throw new InvalidArgumentError('authorize of HoldfastAdminModule', options.authorize, 'absent when users is set');
+    throw new InvalidArgumentError(
+      'authorize of HoldfastAdminModule',
+      'authorize of HoldfastAdminModule cannot be combined with users. Remove one of them.',
+    );
   }
   return options;
 }

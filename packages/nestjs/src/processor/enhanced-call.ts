@@ -59,8 +59,8 @@ const payloads = {
     if (type !== BODY) {
       throw new InvalidArgumentError(
         'A parameter of a job handler',
-        'decorated as part of an HTTP request',
-        'decorated with @Payload, @CurrentJob, @JobContext or a custom parameter decorator',
+        'A parameter of a job handler has an HTTP request decorator. ' +
+          'Use @Payload, @CurrentJob, @JobContext or a custom parameter decorator.',
       );
     }
     return typeof property === 'string' ? propertyOf(job.payload, property) : job.payload;

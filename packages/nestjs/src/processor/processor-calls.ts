@@ -117,9 +117,9 @@ export class ProcessorCalls {
     if (absent === undefined) return;
     throw new InvalidArgumentError(
       `The provider of ${processor}`,
-      'a custom provider',
-      `the class itself: Nest does not instantiate ${absent.name} here, so ${processor}.${name} would run without it`,
-      `List ${processor} directly in providers, or pass an instance to the decorator: new ${absent.name}(…).`,
+      `${processor} has a custom provider, so Nest does not instantiate ${absent.name}, ` +
+        `and ${processor}.${name} would run without it. ` +
+        `List ${processor} directly in providers, or pass an instance to the decorator: new ${absent.name}(…).`,
     );
   }
 }

@@ -132,9 +132,8 @@ function checkNoPipes({ type, name }: ProcessorClass, queue: string): void {
 function amongControllers(processor: string): InvalidArgumentError {
   return new InvalidArgumentError(
     `The module property that lists the processor ${processor}`,
-    'controllers',
-    'providers, because controllers do not receive jobs',
-    'List it under providers in its module.',
+    `The processor ${processor} is listed under controllers, which do not receive jobs. ` +
+      'List it under providers in its module.',
   );
 }
 

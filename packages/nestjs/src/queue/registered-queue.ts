@@ -95,10 +95,11 @@ export class RegisteredQueue {
 
   #timeoutError(): InvalidArgumentError {
     const places = [...this.#pending].map(this.#placeOf).join(' and ');
+    const call = `registerQueueAsync({ name: '${this.#name}' }) in ${places}`;
     return new InvalidArgumentError(
-      `registerQueueAsync({ name: '${this.#name}' }) in ${places}`,
-      `still pending after ${FACTORY_TIMEOUT_MS} ms`,
-      'resolved by a factory that does not depend on this queue, directly or through the providers that it injects',
+      call,
+      `${call} is still pending after ${FACTORY_TIMEOUT_MS} ms. ` +
+        'Its factory must not depend on this queue, directly or through the providers that it injects.',
     );
   }
 }

@@ -282,7 +282,7 @@ describe('expectEnqueued', () => {
         "  { queue: 'mail', name: 'send', payload: { to: 'ada' } }",
     );
     expect(() => jobs.expectEnqueued({ name: 'send' }, { times: 2 })).toThrow('2 jobs like');
-    expect(() => jobs.expectNotEnqueued()).toThrow('No job like {} should have been enqueued, but 1 were.');
+    expect(() => jobs.expectNotEnqueued()).toThrow('No job like {} should have been enqueued, but 1 was.');
   });
 
   it("respects a queue's name, codec and deduplication", async () => {

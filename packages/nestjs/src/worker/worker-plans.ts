@@ -135,9 +135,10 @@ function oneValueOf(option: keyof ProcessorOptions, processors: readonly FoundPr
   const other = given.find(({ options }) => !Object.is(options[option], first?.options[option]));
   if (first === undefined) return {};
   if (other === undefined) return { [option]: first.options[option] };
+  const argument = `${option} of the queue "${first.queue}"`;
   throw new InvalidArgumentError(
-    `${option} of the queue "${first.queue}"`,
-    `${first.options[option]} in ${first.place} but ${other.options[option]} in ${other.place}`,
-    'the same in all of its processors, because they share one worker',
+    argument,
+    `${argument} is ${first.options[option]} in ${first.place} but ${other.options[option]} in ${other.place}. ` +
+      'It must be the same in all processors of a queue, because they share one worker.',
   );
 }

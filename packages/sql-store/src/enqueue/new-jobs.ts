@@ -1,4 +1,4 @@
-import { InvalidJobError, type NewJob } from '@holdfast/contract';
+import type { NewJob } from '@holdfast/contract';
 import {
   type CheckedDedupe,
   checkEnqueue,
@@ -6,6 +6,7 @@ import {
   checkedDedupe,
   checkedExtras,
   checkedShape,
+  checkJobObject,
   checkPayload,
   checkStart,
   DEFAULT_BACKOFF,
@@ -31,7 +32,7 @@ export function checkedJobs(jobs: readonly NewJob[]): CheckedJob[] {
 }
 
 function checkedJob(job: NewJob, index: number): CheckedJob {
-  if (typeof job !== 'object' || job === null) throw new InvalidJobError(index, 'job', 'must be an object');
+  checkJobObject(job, index);
   const { delayMs, runAtMs, expiresInMs, payload } = job;
   const shape = checkedShape(
     {

@@ -21,7 +21,10 @@ const LOOPBACK = ['127.0.0.1', '::1'];
 export function poolConfig(given: SqlConnectionOptions<unknown>): PoolConfig {
   const { uri = given.connectionString, ...connection }: mysql.PoolOptions = given.connection ?? {};
   if (uri !== undefined && !URL.canParse(uri)) {
-    throw new InvalidArgumentError('connectionString', 'a text', 'a URL such as mysql://user@host/database', URL_HINT);
+    throw new InvalidArgumentError(
+      'connectionString',
+      `connectionString is not a valid URL. Use one such as mysql://user@host/database. ${URL_HINT}`,
+    );
   }
   const tls = new TlsRequest({ url: uri, connection, ssl: given.ssl }, { profile });
   const plain: mysql.PoolOptions = { ...tls.connection, ...(tls.url === undefined ? {} : { uri: tls.url }) };

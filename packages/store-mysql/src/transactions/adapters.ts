@@ -21,7 +21,10 @@ export interface Mysql2Connection {
 export function mysqlTransaction(connection: Mysql2Connection): MysqlTransaction {
   // A pool would run each statement on any connection, so the jobs would survive a rollback.
   if ('getConnection' in connection) {
-    throw new InvalidArgumentError('connection of mysqlTransaction', 'the pool', CONNECTION);
+    throw new InvalidArgumentError(
+      'connection of mysqlTransaction',
+      `mysqlTransaction() received a pool. Pass ${CONNECTION}.`,
+    );
   }
   return { source: connection, run: async (text, values) => (await connection.query(text, [...values]))[0] };
 }
@@ -127,8 +130,10 @@ export class MysqlTransactions implements CallerTransactions<MysqlTransaction> {
   ): Promise<Result> {
     const [connection] = (await transaction.run(ABOUT_CONNECTION, [])) as { id: unknown; garbles: unknown }[];
     if (Number(connection?.garbles) === 1) {
-      const allowed = 'on a connection with the charset utf8mb4, because others corrupt payloads';
-      throw new InvalidArgumentError('transaction', 'in another character set', allowed);
+      throw new InvalidArgumentError(
+        'transaction',
+        'The connection of the transaction has a character set that corrupts payloads. Set its charset to utf8mb4.',
+      );
     }
     return serializeInTransaction(transaction, String(connection?.id), call);
   }

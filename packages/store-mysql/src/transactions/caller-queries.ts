@@ -75,7 +75,10 @@ export class CallerQueries implements Queries {
     const mark = numberOf(result);
     if (mark === undefined) unnumbered.add(source);
     else if (await isCommitted(mark, result?.serverStatus, session)) {
-      throw new InvalidArgumentError('transaction', 'not open', 'a transaction that has begun and not yet ended');
+      throw new InvalidArgumentError(
+        'transaction',
+        'The transaction is not open. Pass one that has begun and has not been committed or rolled back.',
+      );
     }
     return mark;
   }

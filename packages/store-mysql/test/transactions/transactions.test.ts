@@ -286,9 +286,7 @@ it('does not deadlock when transactions exhaust the pool', async (context) => {
 
 it('rejects a pool in place of a connection', async () => {
   const pool = mysql.createPool({ uri: 'mysql://nobody@127.0.0.1:1/none' });
-  expect(() => mysqlTransaction(pool)).toThrow(
-    /^connection of mysqlTransaction is "the pool", but must be a connection/,
-  );
+  expect(() => mysqlTransaction(pool)).toThrow(/^mysqlTransaction\(\) received a pool\. Pass a connection/);
   await pool.end();
 });
 
@@ -345,7 +343,7 @@ databaseTests()('rejects a connection without an open transaction', async (harne
   const lease = { id: other?.id ?? '', token: other?.token ?? '' };
   const connection = await mysql.createConnection({ uri: harness.url });
   const transaction = mysqlTransaction(connection);
-  const rejection = /^transaction is "not open", but must be/;
+  const rejection = /^The transaction is not open\. Pass one/;
   const ready = async () => (await store.queues(['mail'])).map(({ counts }) => counts.ready);
   try {
     for (const jobs of [[JOB], [KEYED], [JOB, KEYED]]) {

@@ -17,8 +17,10 @@ export async function checkConnections(options: CheckedOptions): Promise<void> {
   try {
     const first = await taken(pool, clients);
     if ('native' in first) {
-      const allowed = 'a regular pool (new pg.Pool()), which supports binary parameters';
-      throw new InvalidArgumentError('pool', 'a pg.native pool', allowed);
+      throw new InvalidArgumentError(
+        'pool',
+        'pool is a pg.native pool, which does not support binary parameters. Use new pg.Pool().',
+      );
     }
     if (!options.session) return;
     checkPoolSize(pool);

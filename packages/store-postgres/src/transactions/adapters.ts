@@ -22,7 +22,8 @@ export interface PgClient {
  */
 export function pgTransaction(client: PgClient): PostgresTransaction {
   // A pool would run each statement on any connection, so the jobs would survive a rollback.
-  if ('totalCount' in client) throw new InvalidArgumentError('client of pgTransaction', 'the pool', CLIENT);
+  if ('totalCount' in client)
+    throw new InvalidArgumentError('client of pgTransaction', `pgTransaction() received a pool. Pass ${CLIENT}.`);
   const run = async (text: string, values: readonly unknown[]) => {
     const { rows } = await (text === TRANSACTION ? queryTransactionId(client) : client.query(text, [...values]));
     return rows as object[];
@@ -35,7 +36,10 @@ const idQueries = new WeakMap<object, ReturnType<PgClient['query']>>();
 /** A call's first query cannot be queued, and `pg` warns about concurrent queries, so simultaneous calls share it. */
 function queryTransactionId(client: PgClient): ReturnType<PgClient['query']> {
   if (client.getTransactionStatus?.() === 'I') {
-    throw new InvalidArgumentError('client of pgTransaction', 'in no transaction', CLIENT);
+    throw new InvalidArgumentError(
+      'client of pgTransaction',
+      `The client of pgTransaction() has no open transaction. Pass ${CLIENT}.`,
+    );
   }
   const { connection = {} } = client;
   const query = idQueries.get(connection) ?? client.query(TRANSACTION, []).finally(() => idQueries.delete(connection));

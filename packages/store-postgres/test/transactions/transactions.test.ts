@@ -163,13 +163,11 @@ it('rejects a pool, and a client without an open transaction', async (context) =
   const pool = new pg.Pool({ connectionString: harness.url, max: 1 });
   const store = await harness.open();
   try {
-    expect(() => pgTransaction(pool)).toThrow(
-      /^client of pgTransaction is "the pool", but must be a client from pool\.connect/,
-    );
+    expect(() => pgTransaction(pool)).toThrow(/^pgTransaction\(\) received a pool\. Pass a client from pool\.connect/);
     const client = await pool.connect();
     const transaction = pgTransaction(client);
     const enqueued = store.enqueue([JOB], { transaction });
-    await expect(enqueued).rejects.toThrow(/^client of pgTransaction is "in no transaction", but must be a client/);
+    await expect(enqueued).rejects.toThrow(/^The client of pgTransaction\(\) has no open transaction\. Pass a client/);
     await client.query('begin');
     await store.enqueue([JOB], { transaction });
     await client.query('commit');

@@ -61,9 +61,9 @@ describe('validation of operator requests', () => {
     expect(() => checkedPage(untyped({ limit: 1, cursor: 7 }))).toThrow(/^page\.cursor is 7/);
     expect(() => checkedFilter({ state: untyped('lost') })).toThrow(/^filter\.state is "lost"/);
     // Ignoring an unknown field would list or change more jobs than intended.
-    expect(() => checkedFilter(untyped({ state: 'dead', names: 'a' }))).toThrow(/^filter\.names is "a"/);
+    expect(() => checkedFilter(untyped({ state: 'dead', names: 'a' }))).toThrow(/^filter\.names is not a filter field/);
     expect(() => checkedSelection(untyped({ all: { state: 'dead', names: 'a' } }))).toThrow(
-      /^selection\.all\.names is "a"/,
+      /^selection\.all\.names is not a filter field/,
     );
     for (const none of [{}, 'job-1', null, undefined]) {
       expect(() => checkedSelection(untyped(none))).toThrow(/^selection is /);

@@ -143,7 +143,7 @@ export function checkedExtras(job: Pick<NewJob, 'timeoutMs' | 'headers'>, index:
  * @throws InvalidJobError
  */
 export function checkedDedupe(dedupe: Dedupe, index: number): CheckedDedupe {
-  if (typeof dedupe !== 'object' || dedupe === null) throw new InvalidJobError(index, 'dedupe', 'must be an object');
+  checkJobObject(dedupe, index, 'dedupe');
   checkKnown(index, 'dedupe', dedupe, DEDUPE_NAMES);
   const { key, onConflict = 'keep', forMs = 0 } = dedupe;
   checkName(index, 'dedupe.key', key, LIMITS.dedupeKeyBytesMax);
@@ -164,9 +164,19 @@ function checkedTimeout(timeoutMs: number, index: number): number {
   throw new InvalidJobError(index, 'timeoutMs', problem);
 }
 
+/** Requires the job, or one of its fields, to be an object. @throws InvalidJobError */
+export function checkJobObject(value: unknown, index: number, field = 'job'): void {
+  if (typeof value === 'object' && value !== null) return;
+  throw new InvalidJobError(index, field, `is ${describedValue(value)}, but must be an object`);
+}
+
 function checkedHeaders(headers: JobHeaders, index: number): JobHeaders | undefined {
   if (typeof headers !== 'object' || headers === null || Array.isArray(headers)) {
-    throw new InvalidJobError(index, 'headers', 'must be an object with string values');
+    throw new InvalidJobError(
+      index,
+      'headers',
+      `is ${describedValue(headers)}, but must be an object with string values`,
+    );
   }
   const entries = Object.entries(headers);
   let bytes = 0;
@@ -190,7 +200,7 @@ function isWithin(value: number, min: number, max: number): boolean {
 }
 
 function checkedBackoff(index: number, backoff: BackoffOptions): Backoff {
-  if (typeof backoff !== 'object' || backoff === null) throw new InvalidJobError(index, 'backoff', 'must be an object');
+  checkJobObject(backoff, index, 'backoff');
   checkKnown(index, 'backoff', backoff, BACKOFF_NAMES);
   const given: Partial<Backoff> = backoff;
   const { kind, jitter = DEFAULT_BACKOFF.jitter, name } = given;
@@ -209,7 +219,7 @@ function checkedBackoff(index: number, backoff: BackoffOptions): Backoff {
     );
   }
   if (kind === 'fixed' && jitter === 'decorrelated') {
-    throw new InvalidJobError(index, 'backoff.jitter', 'cannot be decorrelated for a fixed backoff');
+    throw new InvalidJobError(index, 'backoff.jitter', 'is "decorrelated", which cannot be used with a fixed backoff');
   }
   const baseMs = kind === 'named' ? (given.baseMs ?? DEFAULT_BACKOFF.baseMs) : (given.baseMs as number);
   const maxMs = given.maxMs ?? (kind === 'fixed' ? baseMs : DEFAULT_BACKOFF.maxMs);

@@ -20,9 +20,8 @@ export function rejectTransaction(call: 'enqueue' | 'ack', options: AckOptions<u
   if (options?.transaction === undefined) return;
   throw new InvalidArgumentError(
     `${call}.transaction`,
-    options.transaction,
-    'omitted, because this store does not support transactions',
-    'Use postgresStore or mysqlStore on the same database, or write the job to an outbox table.',
+    `${call}.transaction is set, but this store does not support transactions. ` +
+      'Use postgresStore or mysqlStore on the same database, or write the job to an outbox table.',
   );
 }
 

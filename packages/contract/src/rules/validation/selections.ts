@@ -64,7 +64,7 @@ function checkField(argument: string, field: string, value: unknown): void {
   else if (field === 'attemptsMin') checkInteger(argument, value as number, 0, LIMITS.maxAttemptsMax);
   else if (field === 'payload') checkPayloadField(argument, value as PayloadField);
   // Ignoring an unknown field would list or change more jobs than intended.
-  else throw new InvalidArgumentError(argument, value, 'omitted, because there is no such filter field');
+  else throw new InvalidArgumentError(argument, `${argument} is not a filter field. Check its spelling, or remove it.`);
 }
 
 function checkState(argument: string, value: unknown): void {
@@ -90,11 +90,10 @@ export function checkedSelection(selection: Selection): Selection {
   }
   if ('asOf' in selection) return checkedBatch(selection);
   const { state, queue, name, ...more } = checkedFilter(all, 'selection.all');
-  for (const [field, value] of Object.entries(more)) {
+  for (const field of Object.keys(more)) {
     throw new InvalidArgumentError(
       `selection.all.${field}`,
-      value,
-      'omitted, unless the selection has the asOf of a plan',
+      `selection.all.${field} requires the asOf of a plan. Call plan() first, or remove the field.`,
     );
   }
   return {

@@ -29,10 +29,10 @@ function tornFrameType(tail: ReadSegment, fileSystem: FileSystem): number {
 }
 
 export function ambiguousTailError(tail: ReadSegment): LogCorruptError {
-  const what = `its last ${tail.dataEnd - tail.end} bytes are a commit that was either interrupted by a crash or damaged later`;
   return new LogCorruptError(
     tail.file,
     tail.end,
-    `${what}. strictTail forbids truncating them; to discard them, open the store once without strictTail`,
+    `its last ${tail.dataEnd - tail.end} bytes are an incomplete or damaged commit. ` +
+      'To discard them, open the store once without strictTail',
   );
 }

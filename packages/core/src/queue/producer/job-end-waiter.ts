@@ -26,8 +26,7 @@ export class JobEndWaiter {
     if (store.events !== undefined) return this.#waitByEvents(id, signal);
     throw new InvalidArgumentError(
       'store',
-      'a store without events',
-      'a store that implements `waitForEnd` or `events`',
+      'Cannot wait for the job: the store implements neither waitForEnd nor events. Use a store that implements one.',
     );
   }
 

@@ -251,7 +251,7 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
   ): Promise<ActionOutcome> {
     const { store } = this;
     if (store.transfer === undefined)
-      throw new InvalidArgumentError('store', 'a store without `transfer`', 'a store that supports transfers');
+      throw new InvalidArgumentError('store', 'Cannot transfer jobs: the store does not implement transfer.');
     return store.transfer(this.#waiting(jobs), queue, withDefaultActor(by));
   }
 

@@ -1,3 +1,4 @@
+import { inspect } from 'node:util';
 import { type FailItem, InvalidArgumentError } from '@holdfast/contract';
 import { LIMITS } from '../../limits.js';
 import type { JobFacts } from './worker-events.js';
@@ -26,5 +27,9 @@ export function namedDelay(job: JobFacts, error: unknown, backoffs: Backoffs): F
   }
   const retryInMs = wait(job.attempt, error, job);
   if (Number.isFinite(retryInMs) && retryInMs <= LIMITS.delayMsMax) return { retryInMs: Math.max(0, retryInMs) };
-  throw new InvalidArgumentError(`backoffs.${name}`, retryInMs, `a delay from 0 to ${LIMITS.delayMsMax} milliseconds`);
+  throw new InvalidArgumentError(
+    `backoffs.${name}`,
+    `backoffs.${name} returned ${inspect(retryInMs, { depth: -1 })}, ` +
+      `but must return a delay from 0 to ${LIMITS.delayMsMax} milliseconds.`,
+  );
 }

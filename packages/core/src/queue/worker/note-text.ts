@@ -14,7 +14,10 @@ export function progressJson(value: unknown): string | undefined {
   const json = writeJson(value, 'progress', { allowsNonFinite: true });
   const bytes = Buffer.byteLength(json);
   if (bytes <= LIMITS.progressBytesMax) return json;
-  throw new InvalidArgumentError('progress', `${bytes} bytes of JSON`, `at most ${LIMITS.progressBytesMax} bytes`);
+  throw new InvalidArgumentError(
+    'progress',
+    `progress is ${bytes} bytes of JSON, but the limit is ${LIMITS.progressBytesMax} bytes.`,
+  );
 }
 
 /**

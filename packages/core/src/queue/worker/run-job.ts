@@ -128,8 +128,7 @@ function checkSize(bytes: number): void {
   if (bytes <= LIMITS.resultBytesMax) return;
   throw new InvalidArgumentError(
     'result',
-    `${bytes} bytes`,
-    `at most ${LIMITS.resultBytesMax} bytes; store it elsewhere and return a reference`,
+    `result is ${bytes} bytes, but the limit is ${LIMITS.resultBytesMax} bytes. Store it elsewhere and return a reference.`,
   );
 }
 

@@ -158,7 +158,7 @@ function checkedBackoffs(backoffs: Backoffs): Backoffs {
 /** Fails early, because the store would otherwise reject an invalid name on every claim. */
 function checkedQueues(given: string | readonly string[]): string[] {
   const queues = [given].flat();
-  if (queues.length === 0) throw new InvalidArgumentError('queue', 'an empty list', 'at least one queue');
+  if (queues.length === 0) throw new InvalidArgumentError('queue', 'queue is an empty list. Name at least one queue.');
   for (const queue of queues) checkText('queue', queue, LIMITS.queueNameBytesMax);
   return queues;
 }
@@ -172,11 +172,7 @@ function planHandlers<Jobs extends object>(options: WorkerOptions<Jobs>): Pick<W
   const fallback = options.handler as Handler | undefined;
   if (fallback !== undefined) checkHandler('handler', fallback);
   if (byName.size === 0 && fallback === undefined) {
-    throw new InvalidArgumentError(
-      'handlers',
-      'empty',
-      'an object with at least one handler, unless the handler option is set',
-    );
+    throw new InvalidArgumentError('handlers', 'handlers is empty. Add a handler, or set the handler option.');
   }
   return {
     names: fallback === undefined ? [...byName.keys()] : undefined,

@@ -311,7 +311,9 @@ export function decodeTemplate(bytes: Uint8Array): ShapeFields {
   const kind = BACKOFF_KINDS[view.getUint8(BACKOFF_KIND)];
   const jitter = JITTERS[view.getUint8(JITTER)];
   if (kind === undefined || jitter === undefined) {
-    throw new RecordError(`has an unknown backoff (${bytes[BACKOFF_KIND]}, ${bytes[JITTER]})`);
+    throw new RecordError(
+      `has an unknown backoff kind or jitter (kind ${bytes[BACKOFF_KIND]}, jitter ${bytes[JITTER]})`,
+    );
   }
   const queueEnd = NAMES + 1 + bytes[NAMES]!;
   const nameEnd = queueEnd + 1 + bytes[queueEnd]!;

@@ -32,5 +32,5 @@ it.each<[unknown, string]>([
 });
 
 it('rejects users together with authorize', () => {
-  expect(bootError({ users: [ADA], authorize: () => null })).toContain('must be absent when users is set');
+  expect(bootError({ users: [ADA], authorize: () => null })).toContain('cannot be combined with users');
 });

@@ -100,7 +100,10 @@ function jsonSetting(json: string): TlsSetting {
     parsed = JSON.parse(json);
   } catch {
     // The error omits the JSON, which may contain a passphrase.
-    throw new InvalidArgumentError('ssl', 'malformed JSON', 'an object such as {"rejectUnauthorized":true}');
+    throw new InvalidArgumentError(
+      'ssl',
+      'The ssl parameter is not valid JSON. Use an object such as {"rejectUnauthorized":true}.',
+    );
   }
   const { rejectUnauthorized, ...others } = parsed;
   return rejectUnauthorized === false ? { ...NO_VERIFY, ssl: others } : { encryption: 'required', ssl: parsed };

@@ -66,7 +66,7 @@ it.for([
   ['sslidentity=client.p12', /"sslidentity".*ssl option/],
   ['enabledTLSProtocols=TLSv1.3', /"enabledTLSProtocols"/],
   ['a=1&amp;sslmode=require', /"amp;sslmode"/],
-  ['ssl={passphrase:secret}', /malformed JSON/],
+  ['ssl={passphrase:secret}', /not valid JSON/],
   ['sslmode=disable&ssl=true', /turned off by sslmode in the URL and requested by ssl in the URL/],
   ['sslrootcert=missing.pem', /sslrootcert in the URL is "missing.pem".*ENOENT/],
 ] as const)('rejects ?%s', ([query, message]) => {
@@ -78,5 +78,5 @@ it.for([
 
 it('rejects an ssl option that the URL turns off, or that a provided pool would ignore', () => {
   expect(() => request('sslmode=disable', { ca: 'pem' })).toThrow(/requested by the option ssl/);
-  expect(() => checkedSqlConnection({ pool: {}, ssl: true })).toThrow(/omitted with pool/);
+  expect(() => checkedSqlConnection({ pool: {}, ssl: true })).toThrow(/cannot be combined with pool/);
 });

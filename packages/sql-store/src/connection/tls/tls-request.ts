@@ -118,8 +118,8 @@ export class TlsRequest {
     // `ssl: false` is what configuration code passes when it has nothing to add, so a URL overrides it.
     const off = asking('off').find(({ isOption }) => !isOption);
     if (off !== undefined && required !== undefined) {
-      const hint = `TLS is turned off by ${off.name} and requested by ${required.name}. Remove one of them.`;
-      throw new InvalidArgumentError('TLS', 'off and on', 'one or the other', hint);
+      const message = `TLS is turned off by ${off.name} and requested by ${required.name}. Remove one of them.`;
+      throw new InvalidArgumentError('TLS', message);
     }
     if (off !== undefined) return 'off';
     if (required !== undefined || this.#settings.some(({ files }) => files !== undefined)) return 'required';

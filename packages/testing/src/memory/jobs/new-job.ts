@@ -1,10 +1,11 @@
-import { InvalidJobError, type NewJob } from '@holdfast/contract';
+import type { NewJob } from '@holdfast/contract';
 import {
   checkEnqueue,
   checkExpiry,
   checkedDedupe,
   checkedExtras,
   checkedShape,
+  checkJobObject,
   checkPayload,
   checkStart,
   DEFAULT_BACKOFF,
@@ -20,7 +21,7 @@ import {
 export function checkNewJobs(jobs: readonly NewJob[]): void {
   checkEnqueue(jobs);
   for (const [index, job] of jobs.entries()) {
-    if (typeof job !== 'object' || job === null) throw new InvalidJobError(index, 'job', 'must be an object');
+    checkJobObject(job, index);
     checkedShape(withDefaults(job), index);
     checkPayload(job.payload, index);
     checkStart(job.delayMs, job.runAtMs, index);
