@@ -38,7 +38,7 @@ export class SegmentedLog {
   readonly storeId: Uint8Array;
   readonly epoch: number;
   readonly recovery: LogRecovery;
-  /** The highest `idFloor` of all segment headers. No new job ID is lower. */
+  /** The highest `idFloor` of all segment headers. No new ID is lower. */
   readonly idFloor: number;
   /** Admission control. Consult it before any write that adds retained data. */
   readonly space: DiskSpace;

@@ -297,7 +297,7 @@ describe('options', () => {
     [{ isolation: 'thread' }, 'file is'],
     [{ isolation: 'fiber', file: ALL }, 'isolation is'],
     [{ file: ALL }, 'isolation is'],
-    [{ isolation: 'thread', file: ALL, handler: () => {} }, 'handler is'],
+    [{ isolation: 'thread', file: ALL, handler: () => {} }, 'handler and file are both set'],
   ])('%o are rejected', async (options, message) => {
     const store = { capabilities: {} } as unknown as LogStore; // never called
     const given = { store, queue: 'work', ...options } as unknown as StartWorkerOptions; // deliberately invalid
