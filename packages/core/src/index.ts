@@ -1,6 +1,7 @@
 export type { JobState } from '@holdfast/contract';
 export type { LogStore } from './client/log-store.js';
 export type { HealthListener } from './client/supervisor/health-report.js';
+export { connectToLogStore } from './connect-to-log-store.js';
 export * from './deprecated.js';
 export { IsolateEndedError } from './isolation/isolate-ended-error.js';
 export type { IsolationOptions } from './isolation/isolated-handlers.js';

@@ -6,7 +6,7 @@ import { LogStoreClient } from './client/log-store-client.js';
 import { type AfterOverdueWork, afterOverdueWork } from './client/port-client.js';
 import type { EngineProcess } from './client/supervisor/engine-process.js';
 import { LogEngine } from './engine/log-engine.js';
-import { EngineHost } from './host/engine-host.js';
+import { EngineHost, type EngineHostOptions } from './host/engine-host.js';
 import { LIMITS } from './limits.js';
 import type { FileSystem } from './log/disk/file-system.js';
 import { openPortPair } from './protocol/port-pair.js';
@@ -54,7 +54,7 @@ export function openInThreadStore(options: InThreadStoreOptions): Promise<LogSto
   });
 }
 
-type OpenEngine = ConstructorParameters<typeof EngineHost>[0]['openEngine'];
+type OpenEngine = EngineHostOptions['openEngine'];
 
 /** Starts an engine on the current thread. `kill` cannot stop it there, and only makes the client treat it as gone. */
 export function startEngineInThread(clock: Clock, openEngine: OpenEngine): EngineProcess {
@@ -64,6 +64,6 @@ export function startEngineInThread(clock: Clock, openEngine: OpenEngine): Engin
     end = resolve;
   });
   const host = new EngineHost({ port: hostPort, clock, openEngine, onEnd: () => end('The engine stopped.') });
-  queueMicrotask(() => host.start());
+  queueMicrotask(() => void host.start());
   return { port, gone, kill: () => end('The engine was killed.'), hold: () => {} };
 }

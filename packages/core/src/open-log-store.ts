@@ -6,11 +6,18 @@ import type { LogStore } from './client/log-store.js';
 import { LogStoreClient } from './client/log-store-client.js';
 import { afterOverdueWork } from './client/port-client.js';
 import { LIMITS } from './limits.js';
+import { startSharedEngine } from './start-shared-engine.js';
 import { systemClock } from './system-clock.js';
 
 export interface LogStoreOptions {
-  /** The log directory, as a path or `file:` URL. It is created if missing, and only one process can have it open. */
+  /** The log directory, as a path or `file:` URL. It is created if missing. */
   readonly directory: string | URL;
+  /**
+   * Lets several processes on this machine open the directory, if all of them set this option. The first one owns the
+   * log and the others connect to it. When the owner ends, another process takes over, and their calls and leases
+   * continue. The options that apply to the log are those of its current owner. Default: false.
+   */
+  readonly shared?: boolean;
   /**
    * Size at which the log starts a new segment file: 64 KiB to 1 GiB, default 64 MiB. A log has 2,097,151 segment
    * numbers, and every open uses one. That limits the total ever written to 128 TiB by default (128 GiB with 64 KiB
@@ -34,13 +41,14 @@ export interface LogStoreOptions {
    * failed write. Default: false.
    */
   readonly strictTail?: boolean;
-  /** Time limit for opening, which reads the whole log. Default: 300,000 ms (5 minutes). */
+  /** Time limit for opening or taking over the log, which reads all of it. Default: 300,000 ms (5 minutes). */
   readonly openTimeoutMs?: number;
 }
 
 /** The known option names, so that a misspelt one is rejected. The type keeps the list complete. */
 const OPTIONS: Record<keyof LogStoreOptions, true> = {
   directory: true,
+  shared: true,
   segmentBytes: true,
   diskReserveBytes: true,
   retention: true,
@@ -74,7 +82,7 @@ const OPEN_TIMEOUT_MS_MAX = 24 * 3_600_000;
  * process running, and a script that only enqueues exits normally. Exiting without `close` loses nothing, but leased
  * jobs use up an attempt and the next open runs crash recovery.
  *
- * @throws StoreLockedError if this or another process has the directory open. It includes the holder's pid.
+ * @throws StoreLockedError if the directory is already open, unless both stores share it. It includes the holder's pid.
  * @throws LogCorruptError if the log has damage that a crash cannot explain, or `strictTail` rejects it. Nothing is
  *   modified.
  * @throws LogVersionError if the log was written by a newer Holdfast, or is not a Holdfast log.
@@ -86,19 +94,28 @@ export async function openLogStore(options: LogStoreOptions): Promise<LogStore> 
   const { segmentBytes = LIMITS.segmentBytesDefault, diskReserveBytes: reserveBytes = LIMITS.diskReserveBytesDefault } =
     options;
   const retention = checkedRetention(options.retention);
-  const { strictTail = false, openTimeoutMs = OPEN_TIMEOUT_MS } = options;
+  const { shared = false, strictTail = false } = options;
+  if (typeof shared !== 'boolean') throw new InvalidArgumentError('shared', shared, 'true or false');
   if (typeof strictTail !== 'boolean') throw new InvalidArgumentError('strictTail', strictTail, 'true or false');
   checkInteger('segmentBytes', segmentBytes, LIMITS.segmentBytesMin, LIMITS.segmentBytesMax);
   if (reserveBytes !== 0) {
     checkInteger('diskReserveBytes', reserveBytes, LIMITS.diskReserveBytesMin, LIMITS.diskReserveBytesMax);
   }
-  checkInteger('openTimeoutMs', openTimeoutMs, 1, OPEN_TIMEOUT_MS_MAX);
+  const openTimeoutMs = checkedOpenTimeout(options.openTimeoutMs);
+  const engine = { segmentBytes, reserveBytes, strictTail, retention };
   return LogStoreClient.open({
     startEngine: (previousStoreTag) =>
-      startEngineThread({ directory, segmentBytes, reserveBytes, strictTail, retention, previousStoreTag }),
+      shared
+        ? startSharedEngine({ directory, previousStoreTag, openTimeoutMs, engine })
+        : startEngineThread({ ...engine, directory, previousStoreTag }),
     clock: systemClock,
     afterOverdueWork,
     location: directory,
     openTimeoutMs,
   });
+}
+
+export function checkedOpenTimeout(openTimeoutMs = OPEN_TIMEOUT_MS): number {
+  checkInteger('openTimeoutMs', openTimeoutMs, 1, OPEN_TIMEOUT_MS_MAX);
+  return openTimeoutMs;
 }

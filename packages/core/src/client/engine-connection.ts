@@ -5,7 +5,7 @@ import { type CallName, checkedArgs, type MethodKind, STORE_CALLS, type StoreCal
 import type { EngineGreeting, EngineNotice } from '../protocol/store-messages.js';
 import { type AfterOverdueWork, type PendingCall, PortClient } from './port-client.js';
 import type { EngineProcess } from './supervisor/engine-process.js';
-import { EngineSupervisor } from './supervisor/engine-supervisor.js';
+import { type EngineCondition, EngineSupervisor } from './supervisor/engine-supervisor.js';
 
 export interface EngineConnectionOptions {
   /** @param previousStoreTag Set when reopening. The engine must open the store with this tag, or fail. */
@@ -75,9 +75,10 @@ export class EngineConnection {
     });
   }
 
-  #readNotice(notice: EngineNotice): { readonly full: string | undefined } | undefined {
-    if ('full' in notice) return notice;
-    this.cancelledLeases.emit(readLeases(notice.cancelled, this.#storeTag));
+  /** The owner of a shared log may run a later release, so unknown notices are ignored. */
+  #readNotice(notice: EngineNotice): Partial<EngineCondition> | undefined {
+    if ('full' in notice || 'unresponsive' in notice) return notice;
+    if ('cancelled' in notice) this.cancelledLeases.emit(readLeases(notice.cancelled, this.#storeTag));
     return undefined;
   }
 }

@@ -46,6 +46,7 @@ import type {
 } from '@holdfast/contract';
 import {
   checkEndWait,
+  checkedClaim,
   checkedEvents,
   checkedFilter,
   checkedPage,
@@ -57,7 +58,7 @@ import {
 import { formatId } from '../identity.js';
 import { LIMITS } from '../limits.js';
 import { readClaimed } from '../protocol/claimed-batch.js';
-import { type CallName, STORE_CALLS } from '../protocol/store-calls.js';
+import type { CallName } from '../protocol/store-calls.js';
 import type { ClaimedBatch } from '../protocol/store-messages.js';
 import { listenForAbort } from './abort-listener.js';
 import { EnqueueBacklog } from './batching/enqueue-backlog.js';
@@ -163,7 +164,7 @@ export class LogStoreClient implements LogStore, PublicCalls {
 
   async claim(request: ClaimRequest): Promise<LeasedJob[]> {
     this.#engine.assertAvailable();
-    const args = STORE_CALLS.claim.validate(request);
+    const args = checkedClaim(request);
     const { signal } = request;
     if (signal?.aborted) return [];
     let stopListening: (() => void) | undefined;

@@ -20,6 +20,12 @@ import type { EnqueueResult, PerJobResults } from '../state/records/enqueue-resu
 /** Called once, after the call's records are written (for an enqueue: durable). Never called synchronously. */
 export type Done<Result> = (error: HoldfastError | undefined, result: Result | undefined) => void;
 
+/**
+ * Called synchronously when a call has appended its last record, so that the caller can add a receipt to the same frame.
+ * Not called if the call is rejected, for a claim without jobs, or for a repeated request id.
+ */
+export type Applied<Result> = (result: Result) => void;
+
 /** Callers reuse one `JobShape` object for many jobs, and the engine keys caches on its identity. */
 export type { CheckedDedupe, EnqueueResult, JobExtras, JobShape, PerJobResults };
 
@@ -139,6 +145,7 @@ export interface EngineNote extends EngineLeaseRef {
 }
 
 export type SettleDone = Done<readonly SettleResult[]>;
+export type SettleApplied = Applied<readonly SettleResult[]>;
 
 /** An operator action on a selection of jobs. The kinds are named after the events in `LIFECYCLE`. */
 export type JobAction =

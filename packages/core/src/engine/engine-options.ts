@@ -22,6 +22,8 @@ export interface EngineOptions {
    * Set when reopening: the open fails unless the directory holds the store with this tag, and creates no new store.
    */
   readonly previousStoreTag?: string | undefined;
+  /** The sessions of the processes that share the directory and are still running. Their leases survive the open. */
+  readonly liveSessions?: readonly string[] | undefined;
   /** Maximum number of jobs moved per compaction step, for tests. 0 disables compaction, for benchmarks. */
   readonly compactionStepJobs?: number;
   /** Called when the engine's `full` changes, possibly in the middle of a call. */

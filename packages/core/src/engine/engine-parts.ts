@@ -2,6 +2,7 @@ import { storeTag } from '../identity.js';
 import { LIMITS } from '../limits.js';
 import type { SegmentedLog } from '../log/segmented-log.js';
 import type { JobTable } from '../state/jobs/job-table.js';
+import type { SessionTable } from '../state/sessions/session-table.js';
 import { Actions } from './actions/actions.js';
 import { Pauses } from './actions/pauses.js';
 import { type CommitOptions, Commits } from './commit/commits.js';
@@ -25,6 +26,7 @@ import { JobReader } from './queries/job-reader.js';
 import { JobSearch } from './queries/job-search.js';
 import { ExpiredJobs } from './retention/expired-jobs.js';
 import { RetainedJobs } from './retention/retained-jobs.js';
+import { Receipts } from './sessions/receipts.js';
 import { Snapshots } from './snapshots.js';
 
 export type EngineParts = ReturnType<typeof makeEngineParts>;
@@ -33,6 +35,7 @@ export type EngineParts = ReturnType<typeof makeEngineParts>;
 export function makeEngineParts(
   options: EngineOptions,
   table: JobTable,
+  sessions: SessionTable,
   log: SegmentedLog,
   synced: CommitOptions['synced'],
 ) {
@@ -55,6 +58,7 @@ export function makeEngineParts(
   const tokens = new Tokens(log.epoch);
   const pauses = new Pauses({ table, commits, diskBudget, events, clock });
   const expired = new ExpiredJobs({ table, commits, events, ends, clock });
+  const receipts = new Receipts({ table, sessions, commits });
   const leasing = { tokens, pauses, expired, workers };
   const onLeasesDue = () => options.onLeasesDue();
   const onLeasesCancelled = (leases: readonly EngineLeaseRef[]) => options.onLeasesCancelled?.(leases);
@@ -70,6 +74,8 @@ export function makeEngineParts(
     events,
     ends,
     pauses,
+    sessions,
+    receipts,
     notes: new Notes({ table, commits, settling, clock, log }),
     enqueues: new Enqueues({ table, commits, payloads, events, shapes, metrics, clock, diskBudget }),
     workers,
@@ -79,7 +85,7 @@ export function makeEngineParts(
     expiries: new LeaseExpirer({ table, settling, events, metrics, clock, storeTag: tag, onLeasesDue }),
     retained: new RetainedJobs({ table, commits, clock }),
     reads,
-    compaction: new Compaction({ table, log, commits, clock, stepJobs }),
+    compaction: new Compaction({ table, log, commits, receipts, clock, stepJobs }),
     snapshots: new Snapshots({ log, commits, diskBudget, clock }),
   };
 }

@@ -14,12 +14,15 @@ import {
 } from '@holdfast/contract';
 import type { EventsPage } from '@holdfast/contract/rules';
 import { storeTag } from '../identity.js';
-import { SegmentedLog } from '../log/segmented-log.js';
-import { JobTable } from '../state/jobs/job-table.js';
+import type { SegmentedLog } from '../log/segmented-log.js';
+import type { JobTable } from '../state/jobs/job-table.js';
+import { OWNER } from '../state/jobs/lease-table.js';
+import type { SessionTable } from '../state/sessions/session-table.js';
 import { cloneJob } from './actions/clones.js';
 import type { Call } from './commit/commits.js';
-import { bytesToDrain, fullDetail } from './disk-space/store-full.js';
+import { fullDetail } from './disk-space/store-full.js';
 import type {
+  Applied,
   Cancellable,
   ClaimedJob,
   CloneResult,
@@ -38,6 +41,7 @@ import type {
   EngineRequest,
   EnqueueResult,
   JobAction,
+  SettleApplied,
   SettleDone,
 } from './engine-calls.js';
 import { callOnce, failureOf, notApplied } from './engine-failure.js';
@@ -47,7 +51,8 @@ import { EngineTimer } from './engine-timer.js';
 import { EngineQueries, type QuerySources } from './queries/engine-queries.js';
 import { finishReplay } from './recovery/finish-replay.js';
 import { failInterruptedLeases, recoveryReport, storageReport } from './recovery/recovery-report.js';
-import { Replay } from './recovery/replay.js';
+import { replayLog } from './recovery/replay-log.js';
+import { Sessions } from './sessions/sessions.js';
 import { nextWallMs } from './wall-clock-deadlines.js';
 
 export type { EngineOptions };
@@ -60,28 +65,13 @@ const IGNORED: Cancellable = { cancel: () => {} };
  */
 export class LogEngine extends EngineQueries {
   /**
-   * Replays the log, fails the leases of the previous run and syncs the result. Synchronous.
+   * Replays the log, fails the leases of processes that have ended and syncs the result. Synchronous.
    * @throws StoreLockedError, LogCorruptError, LogVersionError, StoreOpenError
    */
   static open(options: EngineOptions): LogEngine {
-    const { clock, fileSystem, random } = options;
-    const table = new JobTable(options.retention, options.keySeed);
-    const log = SegmentedLog.open(
-      {
-        ...options.log,
-        neededBytes: () => bytesToDrain(table, options.log.segmentBytes),
-        onFullChange: () => options.onFullChange?.(),
-        fileSystem,
-        random,
-        now: () => clock.now(),
-        monotonicMs: () => clock.monotonicMs(),
-        isFormer:
-          options.previousStoreTag === undefined ? undefined : (id) => storeTag(id) === options.previousStoreTag,
-      },
-      new Replay(table),
-    );
+    const { table, sessions, log } = replayLog(options);
     try {
-      return new LogEngine(options, table, log);
+      return new LogEngine(options, table, sessions, log);
     } catch (error) {
       log.abandon();
       // The first commit belongs to the open, so report its failure as an open error.
@@ -92,6 +82,7 @@ export class LogEngine extends EngineQueries {
 
   /** The prefix of this store's job ids (see identity.ts). */
   readonly storeTag: string;
+  readonly sessions: Sessions;
   readonly #options: EngineOptions;
   readonly #table: JobTable;
   readonly #log: SegmentedLog;
@@ -107,7 +98,7 @@ export class LogEngine extends EngineQueries {
   #fatalToReport: HoldfastError | undefined;
   #closed: (() => void)[] = [];
 
-  private constructor(options: EngineOptions, table: JobTable, log: SegmentedLog) {
+  private constructor(options: EngineOptions, table: JobTable, sessions: SessionTable, log: SegmentedLog) {
     super();
     const { clock } = options;
     this.#options = options;
@@ -115,12 +106,13 @@ export class LogEngine extends EngineQueries {
     this.#log = log;
     this.storeTag = storeTag(log.storeId);
     finishReplay(table, log.idFloor, clock.now());
-    this.#parts = makeEngineParts(options, table, log, (error, durableSeq, tookMs) =>
+    this.#parts = makeEngineParts(options, table, sessions, log, (error, durableSeq, tookMs) =>
       this.#synced(error, durableSeq, tookMs),
     );
     const { settling, commits, metrics } = this.#parts;
     this.#timer = new EngineTimer(clock, metrics, () => this.#timerFired());
-    this.#recovery = recoveryReport(log, clock.now(), failInterruptedLeases(table, settling, commits));
+    this.#recovery = recoveryReport(log, clock.now(), failInterruptedLeases(settling, commits));
+    this.sessions = new Sessions(this.#parts, (step) => this.#guard(step));
     this.#setTimer();
   }
 
@@ -128,53 +120,68 @@ export class LogEngine extends EngineQueries {
    * Stores all jobs or none, and completes when they are durable. The jobs get consecutive ids in input order. A
    * repeated `request` stores nothing and returns the original result.
    */
-  enqueue(jobs: EngineJobs, done: Done<EnqueueResult>, request?: EngineRequest): void {
-    this.#run(done, (reply) => this.#parts.enqueues.enqueue(jobs, request, reply));
+  enqueue(
+    jobs: EngineJobs,
+    done: Done<EnqueueResult>,
+    request?: EngineRequest,
+    applied?: Applied<EnqueueResult>,
+  ): void {
+    this.#run(done, (reply) => this.#parts.enqueues.enqueue(jobs, request, reply, applied));
   }
 
   /** Leases ready jobs, or waits for some. Completes after the ATTEMPT record is written. */
-  claim(request: EngineClaim, done: Done<readonly ClaimedJob[]>): Cancellable {
-    return this.#runCancellable(done, (reply) => this.#parts.claims.claim(request, reply));
+  claim(
+    request: EngineClaim,
+    done: Done<readonly ClaimedJob[]>,
+    applied?: Applied<readonly ClaimedJob[]>,
+  ): Cancellable {
+    return this.#runCancellable(done, (reply) => this.#parts.claims.claim(request, reply, applied));
   }
 
-  ack(items: readonly EngineAck[], done: SettleDone): void {
-    this.#run(done, (reply) => this.#parts.settling.ack(items, reply));
+  ack(items: readonly EngineAck[], done: SettleDone, applied?: SettleApplied): void {
+    this.#run(done, (reply) => this.#parts.settling.ack(items, reply, applied));
   }
 
-  fail(items: readonly EngineFail[], done: SettleDone): void {
-    this.#run(done, (reply) => this.#parts.settling.fail(items, reply));
+  fail(items: readonly EngineFail[], done: SettleDone, applied?: SettleApplied): void {
+    this.#run(done, (reply) => this.#parts.settling.fail(items, reply, applied));
   }
 
-  release(items: readonly EngineRelease[], done: SettleDone): void {
-    this.#run(done, (reply) => this.#parts.settling.release(items, reply));
+  release(items: readonly EngineRelease[], done: SettleDone, applied?: SettleApplied): void {
+    this.#run(done, (reply) => this.#parts.settling.release(items, reply, applied));
   }
 
   extend(items: readonly EngineExtend[], done: SettleDone): void {
     this.#run(done, (reply) => this.#parts.settling.extend(items, reply));
   }
 
-  note(items: readonly EngineNote[], done: SettleDone): void {
-    this.#run(done, (reply) => this.#parts.notes.note(items, reply));
+  note(items: readonly EngineNote[], done: SettleDone, applied?: SettleApplied): void {
+    this.#run(done, (reply) => this.#parts.notes.note(items, reply, applied));
   }
 
   /**
    * Applies an operator action, over several turns if the selection is large. Like `clone`, `pause` and `resume`, it
    * completes when the change is durable.
    */
-  act(action: JobAction, selection: Selection, by: ActionOrigin, done: Done<ActionOutcome>): void {
-    this.#run(done, (reply) => this.#parts.actions.start(action, selection, by, reply));
+  act(
+    action: JobAction,
+    selection: Selection,
+    by: ActionOrigin,
+    done: Done<ActionOutcome>,
+    applied?: Applied<ActionOutcome>,
+  ): void {
+    this.#run(done, (reply) => this.#parts.actions.start(action, selection, by, reply, applied));
   }
 
-  clone(clone: EngineClone, done: Done<CloneResult>): void {
-    this.#run(done, (reply) => cloneJob(this.#parts, clone, reply));
+  clone(clone: EngineClone, done: Done<CloneResult>, applied?: Applied<CloneResult>): void {
+    this.#run(done, (reply) => cloneJob(this.#parts, clone, reply, applied));
   }
 
-  pause(pause: EnginePause, done: Done<QueuePause>): void {
-    this.#run(done, (reply) => this.#parts.pauses.pause(pause, reply));
+  pause(pause: EnginePause, done: Done<QueuePause>, applied?: Applied<QueuePause>): void {
+    this.#run(done, (reply) => this.#parts.pauses.pause(pause, reply, applied));
   }
 
-  resume(resume: Omit<EnginePause, 'forMs'>, done: Done<boolean>): void {
-    this.#run(done, (reply) => this.#parts.pauses.resume(resume, reply));
+  resume(resume: Omit<EnginePause, 'forMs'>, done: Done<boolean>, applied?: Applied<boolean>): void {
+    this.#run(done, (reply) => this.#parts.pauses.resume(resume, reply, applied));
   }
 
   /** Returns the events after a cursor, or waits for some. The page is empty if the wait times out. */
@@ -209,9 +216,14 @@ export class LogEngine extends EngineQueries {
     return fullDetail(this.#log);
   }
 
-  /** Fails the attempts whose leases are still overdue. `endTurn` must follow. */
-  expireLeases(): void {
-    this.#guard(() => this.#parts.expiries.expire());
+  /** Fails the attempts whose leases are still overdue (see `LeaseExpirer.expire`). `endTurn` must follow. */
+  expireLeases(sparesOwner = false): void {
+    this.#guard(() => this.#parts.expiries.expire(sparesOwner));
+  }
+
+  /** Releases the leases of the owner's own process, without counting attempts. `endTurn` must follow. */
+  releaseOwnLeases(): void {
+    this.#guard(() => this.#parts.settling.releaseAll(OWNER));
   }
 
   /**

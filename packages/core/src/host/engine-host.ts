@@ -1,148 +1,118 @@
-import type { Clock } from '@holdfast/contract';
-import type { EngineLeaseRef } from '../engine/engine-calls.js';
+import type { Clock, SharingReport } from '@holdfast/contract';
 import type { EngineOptions } from '../engine/log-engine.js';
-import { parseId, parseToken } from '../identity.js';
-import { LIMITS } from '../limits.js';
 import { toErrorData } from '../protocol/error-data.js';
 import type { Port } from '../protocol/port.js';
 import { writeLeases } from '../protocol/settle-batch.js';
-import type { StoreCalls } from '../protocol/store-calls.js';
-import type { EngineGreeting, EngineNotice } from '../protocol/store-messages.js';
-import { PortServer, type Reply } from './port-server.js';
-import { type HostedEngine, storeCallHandlers, type WritableEngine } from './store-call-handlers.js';
+import type { Welcome } from '../protocol/socket/socket-messages.js';
+import type { EngineNotice } from '../protocol/store-messages.js';
+import { ClientConnection, type ConnectionHost } from './client-connection.js';
+import { ExpiryGate } from './expiry-gate.js';
+import type { Reply } from './port-server.js';
+import type { HostedEngine } from './store-call-handlers.js';
 
 /** The callbacks through which an engine notifies its host. */
 export type EngineHooks = Pick<EngineOptions, 'onFatal' | 'onLeasesDue' | 'onFullChange' | 'onLeasesCancelled'>;
 
-export interface EngineHostOptions {
+/** Serves the other processes that share the log. */
+export interface Sharing {
+  /** Starts to accept connections. Resolves with the welcome for the engine's own process. */
+  start(): Promise<Welcome>;
+  connections(): readonly ClientConnection[];
+  /** Whether a running process has not reconnected since the takeover. */
+  readonly awaitsReconnects: boolean;
+  report(): SharingReport;
+  /** Stops taking calls and leaves all sessions to the next owner. Calls that were applied still get their results. */
+  handOver(): void;
+}
+
+export interface EngineHostOptions<Engine extends HostedEngine = HostedEngine> {
   readonly port: Port;
   readonly clock: Clock;
   /** If this throws, the error is sent to the client. */
-  openEngine(hooks: EngineHooks): HostedEngine;
+  openEngine(hooks: EngineHooks): Engine;
+  /** Set if the log is shared with other processes. */
+  readonly share?: ((engine: Engine, host: ConnectionHost) => Sharing) | undefined;
   /** Called when the host stops serving calls: the store was closed, failed, or could not be opened. */
   onEnd(): void;
 }
 
-/**
- * Runs one engine for the application at the other end of a port. Overdue leases expire only after the application has
- * responded to a ping, because an application with a blocked event loop cannot extend them.
- */
-export class EngineHost {
-  readonly #options: EngineHostOptions;
-  #server: PortServer<StoreCalls> | undefined;
-  #engine: HostedEngine | undefined;
+/** Runs one engine for the application at the other end of a port. The engine stops when that application closes it. */
+export class EngineHost<Engine extends HostedEngine = HostedEngine> {
+  readonly #options: EngineHostOptions<Engine>;
+  #engine: Engine | undefined;
+  #application: ClientConnection | undefined;
+  #sharing: Sharing | undefined;
+  #gate: ExpiryGate | undefined;
   #ended = false;
-  #ping = 0;
-  #pingedAtMs: number | undefined;
-  #stallMsMax = 0;
 
-  constructor(options: EngineHostOptions) {
+  constructor(options: EngineHostOptions<Engine>) {
     this.#options = options;
   }
 
   /** Opens the engine, which blocks while the log is replayed. Then sends the greeting and serves calls. */
-  start(): void {
+  async start(): Promise<void> {
     try {
       const engine = this.#options.openEngine({
         onFatal: (error) => this.#fail(error),
-        onLeasesDue: () => this.#sendPing(),
-        onFullChange: () => this.#notifyFull(),
-        onLeasesCancelled: (leases) => this.#notifyCancelled(leases),
+        onLeasesDue: () => this.#gate?.check(this.#sharing?.connections(), this.#sharing?.awaitsReconnects),
+        onFullChange: () => this.#notify({ full: this.#engine?.full }),
+        onLeasesCancelled: (leases) => this.#notify({ cancelled: writeLeases(leases) }),
       });
-      this.#engine = engine;
-      this.#server = this.#serve(engine);
-      const greeting: EngineGreeting = { storeTag: engine.storeTag };
-      this.#server.post({ kind: 'opened', greeting });
-      if (engine.full !== undefined) this.#notifyFull();
-      this.#server.listen();
+      await this.#serve(engine);
     } catch (error) {
       this.#options.port.post({ kind: 'rejected', error: toErrorData(error) });
       this.#end();
     }
   }
 
-  #serve(engine: HostedEngine): PortServer<StoreCalls> {
-    const handlers = storeCallHandlers(engine, {
-      monotonicMs: () => this.#options.clock.monotonicMs(),
-      applicationStallMsMax: () => Math.max(this.#stallMsMax, this.#stallMs()),
-      close: (reply) => this.#close(engine, reply),
-    });
-    return new PortServer<StoreCalls>(this.#options.port, handlers, {
-      turnEnded: () => {
-        if (!this.#ended) engine.endTurn();
-      },
-      betweenTurns: () => {
-        if (!this.#ended) engine.catchUp();
-      },
-      pong: () => this.#onPong(engine),
-      handlerCrashed: (error) => this.#fail(error),
-    });
+  async #serve(engine: Engine): Promise<void> {
+    const { port, clock, share } = this.#options;
+    const host: ConnectionHost = {
+      engine,
+      clock,
+      sharingReport: () => this.#sharing?.report(),
+      isRunning: () => !this.#ended,
+      onPong: (connection, ping) => this.#gate?.onPong(connection, ping),
+      fail: (error) => this.#fail(error),
+    };
+    const application = new ClientConnection(port, host, { close: (reply) => this.#close(engine, reply) });
+    this.#engine = engine;
+    this.#sharing = share?.(engine, host);
+    const welcome = this.#sharing === undefined ? undefined : await this.#sharing.start();
+    this.#application = application;
+    this.#gate = new ExpiryGate(engine, clock, application);
+    application.greet(welcome);
   }
 
-  #notifyFull(): void {
-    if (this.#engine === undefined || this.#ended) return;
-    const notice: EngineNotice = { full: this.#engine.full };
-    this.#server?.post({ kind: 'notice', notice });
-  }
-
-  #notifyCancelled(leases: readonly EngineLeaseRef[]): void {
+  #notify(notice: EngineNotice): void {
     if (this.#ended) return;
-    const notice: EngineNotice = { cancelled: writeLeases(leases) };
-    this.#server?.post({ kind: 'notice', notice });
+    this.#application?.notify(notice);
+    for (const connection of this.#sharing?.connections() ?? []) connection.notify(notice);
   }
 
-  /** Pings the application. It responds after its overdue work, such as lease extensions, has been sent. */
-  #sendPing(): void {
-    if (this.#pingedAtMs !== undefined) return;
-    this.#pingedAtMs = this.#options.clock.monotonicMs();
-    this.#server?.post({ kind: 'ping', ping: ++this.#ping });
-  }
-
-  #onPong(engine: HostedEngine): void {
-    this.#stallMsMax = Math.max(this.#stallMsMax, this.#stallMs());
-    this.#pingedAtMs = undefined;
-    engine.expireLeases();
-  }
-
-  /** How long the current ping has gone without a response. */
-  #stallMs(): number {
-    return this.#pingedAtMs === undefined ? 0 : this.#options.clock.monotonicMs() - this.#pingedAtMs;
-  }
-
+  /** A handler that is still running gets `stale` for its ack. */
   #close(engine: HostedEngine, reply: Reply<undefined>): void {
-    if (!engine.readOnly) releaseAllLeases(engine);
+    this.#sharing?.handOver();
+    if (!engine.readOnly) engine.releaseOwnLeases();
     engine.close(() => {
       reply(undefined);
-      this.#server?.post({ kind: 'ended' });
+      this.#application?.post({ kind: 'ended' });
       this.#end();
     });
   }
 
   #fail(error: unknown): void {
     if (this.#ended) return;
-    this.#server?.post({ kind: 'fatal', error: toErrorData(error) });
+    this.#application?.post({ kind: 'fatal', error: toErrorData(error) });
     this.#end();
   }
 
   #end(): void {
     if (this.#ended) return;
     this.#ended = true;
+    this.#sharing?.handOver();
+    for (const connection of this.#sharing?.connections() ?? []) connection.flush();
     this.#options.port.close();
     this.#options.onEnd();
-  }
-}
-
-/**
- * Releases all leases on a graceful close, so that the jobs neither wait for an expiry nor lose an attempt. A handler
- * that is still running gets `stale` for its ack.
- */
-function releaseAllLeases(engine: WritableEngine): void {
-  let firstBefore: string | undefined;
-  for (;;) {
-    const rows = engine.leases(LIMITS.settleItemsMax);
-    if (rows.length === 0 || rows[0]?.token === firstBefore) return;
-    firstBefore = rows[0]?.token;
-    const items = rows.map((row) => ({ id: parseId(engine.storeTag, row.id) ?? 0, token: parseToken(row.token) }));
-    engine.release(items, () => {});
   }
 }

@@ -3,10 +3,16 @@ import type { Retention } from '@holdfast/contract';
 import { LogEngine } from '../engine/log-engine.js';
 import { NodeFileSystem } from '../log/node-file-system.js';
 import { startPrefetchThread } from '../log/start-prefetch-thread.js';
+import { listenLocally } from '../processes/local-socket.js';
+import { ProcessDirectory } from '../processes/process-directory.js';
+import type { Hello } from '../protocol/socket/socket-messages.js';
 import { ThreadPort } from '../protocol/thread-port.js';
 import { systemClock } from '../system-clock.js';
 import { newKeySeed, systemRandom } from '../system-random.js';
+import type { ConnectionHost } from './client-connection.js';
 import { EngineHost } from './engine-host.js';
+import { PeerServer } from './sharing/peer-server.js';
+import { YieldingPort } from './sharing/yielding-port.js';
 
 /** The `workerData` of the engine thread. */
 export interface EngineThreadData {
@@ -17,14 +23,34 @@ export interface EngineThreadData {
   readonly strictTail: boolean;
   readonly retention: Retention;
   readonly previousStoreTag: string | undefined;
+  /** Set if the directory is shared. The process then holds its ownership lock. */
+  readonly hello?: Hello;
 }
 
 /** Thread entry point: injects the real file system, clock and random source into the engine. */
 const data: EngineThreadData = workerData;
 
-new EngineHost({
-  port: new ThreadPort(data.port, true),
+const { hello } = data;
+const processes = new ProcessDirectory(data.directory);
+const liveSessions = hello === undefined ? [] : processes.sweep();
+const port = new ThreadPort(data.port, true);
+let peers: PeerServer | undefined;
+
+function share(engine: LogEngine, host: ConnectionHost, ownHello: Hello): PeerServer {
+  peers = new PeerServer(engine, host, {
+    hello: ownHello,
+    liveSessions,
+    isAlive: (session) => processes.isAlive(session),
+    expel: (session) => processes.remove(session),
+    listen: (onConnection) => listenLocally(processes.path, onConnection),
+  });
+  return peers;
+}
+
+void new EngineHost<LogEngine>({
+  port: hello === undefined ? port : new YieldingPort(port, () => peers?.hasPeers === true),
   clock: systemClock,
+  share: hello && ((engine, host) => share(engine, host, hello)),
   openEngine: (hooks) =>
     LogEngine.open({
       log: {
@@ -40,6 +66,7 @@ new EngineHost({
       keySeed: newKeySeed(),
       retention: data.retention,
       previousStoreTag: data.previousStoreTag,
+      liveSessions,
       ...hooks,
     }),
   onEnd: () => process.exit(),

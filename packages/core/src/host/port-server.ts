@@ -18,6 +18,7 @@ export type CallHandlers<Calls extends CallTable> = {
 type CallHandler<Calls extends CallTable, Name extends CallNames<Calls>> = (
   args: Calls[Name]['args'],
   reply: Reply<Calls[Name]['result']>,
+  call: number,
 ) => CancelCall | undefined;
 
 export interface PortServerEvents {
@@ -63,8 +64,13 @@ export class PortServer<Calls extends CallTable> {
 
   /** Sends a control message, after all results produced so far. */
   post(message: HostMessage): void {
-    this.#sendResults();
+    this.flush();
     this.#port.post(message);
+  }
+
+  /** Ends the waits of all calls. */
+  cancelAll(): void {
+    for (const cancel of this.#cancels.takeAll()) cancel();
   }
 
   #takeTurn(first: unknown): void {
@@ -93,7 +99,7 @@ export class PortServer<Calls extends CallTable> {
     this.#turnOpen = false;
     this.#turnWeight = 0;
     this.#events.turnEnded();
-    this.#sendResults();
+    this.flush();
     this.#events.betweenTurns?.();
   }
 
@@ -107,7 +113,7 @@ export class PortServer<Calls extends CallTable> {
       this.#addResult(error === undefined ? { call, result } : { call, error: toErrorData(error) }, transfer);
     };
     try {
-      const cancel = handler(args, reply);
+      const cancel = handler(args, reply, call);
       if (cancel !== undefined && !replied) this.#cancels.add(call, cancel);
     } catch (error) {
       reply(error);
@@ -120,10 +126,11 @@ export class PortServer<Calls extends CallTable> {
     this.#transfer.push(...transfer);
     if (this.#sendDue) return;
     this.#sendDue = true;
-    process.nextTick(() => this.#sendResults());
+    process.nextTick(() => this.flush());
   }
 
-  #sendResults(): void {
+  /** Sends the results produced so far. */
+  flush(): void {
     this.#sendDue = false;
     if (this.#results.length === 0) return;
     const message: HostMessage = { kind: 'results', results: this.#results };

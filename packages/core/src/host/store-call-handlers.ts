@@ -1,5 +1,5 @@
-import { StoreReadOnlyError } from '@holdfast/contract';
-import type { Cancellable, Done, JobShape } from '../engine/engine-calls.js';
+import { type SharingReport, StoreReadOnlyError } from '@holdfast/contract';
+import type { Applied, Cancellable, ClaimedJob, Done, EngineLeaseRef, JobShape } from '../engine/engine-calls.js';
 import type { LogEngine } from '../engine/log-engine.js';
 import { ClaimedBatchWriter } from '../protocol/claimed-batch.js';
 import { withKnownShapes, writeEnqueued } from '../protocol/enqueue-batch.js';
@@ -21,6 +21,7 @@ import {
   STORE_CALLS,
   type StoreCalls,
 } from '../protocol/store-calls.js';
+import type { SettledBatch } from '../protocol/store-messages.js';
 import type { CallHandlers, CancelCall, Reply } from './port-server.js';
 
 type HotCall = Exclude<CallName<'custom'>, 'close'>;
@@ -29,7 +30,7 @@ type EngineLifecycle = Pick<LogEngine, 'storeTag' | 'full' | 'endTurn' | 'catchU
 type ReadOnlyEngine = EngineLifecycle & EngineMethods<'query' | 'wait'> & { readonly readOnly: true };
 export type WritableEngine = EngineLifecycle &
   EngineMethods<MethodKind> &
-  Pick<LogEngine, HotCall> & { readonly readOnly?: false };
+  Pick<LogEngine, HotCall | 'releaseOwnLeases'> & { readonly readOnly?: false };
 
 /** What a host needs from an engine. Most of it is derived from `STORE_CALLS`. */
 export type HostedEngine = ReadOnlyEngine | WritableEngine;
@@ -38,23 +39,30 @@ export type HostedEngine = ReadOnlyEngine | WritableEngine;
 export interface HostServices {
   monotonicMs(): number;
   applicationStallMsMax(): number;
+  sharingReport(): SharingReport | undefined;
   close(reply: Reply<undefined>): void;
+  /** Set for a client in another process. Records the result of a write, in case the engine ends before it replies. */
+  readonly writeReceipt?: (call: number, result: unknown, leases?: readonly EngineLeaseRef[]) => void;
 }
 
 type StoreCallHandlers = CallHandlers<StoreCalls>;
-type Handler = (args: unknown[], reply: Reply<unknown>) => CancelCall | undefined;
+type Handler = (args: unknown[], reply: Reply<unknown>, call: number) => CancelCall | undefined;
 
 /** Creates a handler for every row of `STORE_CALLS`. */
 export function storeCallHandlers(engine: HostedEngine, host: HostServices): StoreCallHandlers {
   const handlers: Record<string, Handler> = {};
   for (const [name, spec] of Object.entries(STORE_CALLS)) {
     if (engine.readOnly && spec.access === 'write') handlers[name] = rejectWrite;
-    else if (spec.kind !== 'custom') handlers[name] = methodHandler(spec, (args) => invoke(engine, name, args));
+    else if (spec.kind !== 'custom') handlers[name] = methodHandler(spec, host, (args) => invoke(engine, name, args));
   }
-  handlers.metrics = methodHandler(STORE_CALLS.metrics, () => ({
+  handlers.metrics = methodHandler(STORE_CALLS.metrics, host, () => ({
     ...engine.metrics(),
     applicationStallMsMax: host.applicationStallMsMax(),
   }));
+  handlers.storage = methodHandler(STORE_CALLS.storage, host, () => {
+    const sharing = host.sharingReport();
+    return sharing === undefined ? engine.storage() : { ...engine.storage(), sharing };
+  });
   return {
     // Together with the hot calls and `close` below, the loop has covered every row.
     ...(handlers as unknown as StoreCallHandlers),
@@ -71,16 +79,21 @@ function invoke(engine: HostedEngine, name: string, args: unknown[]): unknown {
   return Reflect.apply(Reflect.get(engine, name), engine, args);
 }
 
-function methodHandler(spec: MethodSpec<MethodKind, unknown[], unknown>, call: (args: unknown[]) => unknown): Handler {
+function methodHandler(
+  spec: MethodSpec<MethodKind, unknown[], unknown>,
+  host: HostServices,
+  method: (args: unknown[]) => unknown,
+): Handler {
   const { kind, encode = (value) => value } = spec;
-  return (args, reply) => {
-    if (kind !== 'query') {
-      const pending = call([...args, encoding(reply, encode)]);
-      return kind === 'wait' ? () => (pending as Cancellable).cancel() : undefined;
+  return (args, reply, call) => {
+    if (kind === 'command') return void method([...args, encoding(reply, encode), receipt(host, call, encode)]);
+    if (kind === 'wait') {
+      const pending = method([...args, encoding(reply, encode)]) as Cancellable;
+      return () => pending.cancel();
     }
     // A query changes nothing, so even an unexpected error fails only this call and not the engine.
     try {
-      reply(undefined, encode(call(args)));
+      reply(undefined, encode(method(args)));
     } catch (error) {
       reply(error);
     }
@@ -93,23 +106,48 @@ function hotHandlers(engine: WritableEngine, host: HostServices): Pick<StoreCall
   const claimed = new ClaimedBatchWriter();
   const intern = (shape: JobShape) =>
     shapes.intern(shape.queue, shape.name, shape.priority, shape.maxAttempts, shape.backoff, () => shape);
+  const settled = (reply: Reply<SettledBatch>, call: number) =>
+    [encoding(reply, writeSettled), receipt(host, call, writeSettled)] as const;
+  const { writeReceipt } = host;
   return {
-    enqueue: (batch, reply) =>
-      void engine.enqueue(withKnownShapes(batch, intern), encoding(reply, writeEnqueued), batch.request),
-    claim(request, reply) {
-      const claim = engine.claim(request, (error, jobs) => {
+    enqueue(batch, reply, call) {
+      const jobs = withKnownShapes(batch, intern);
+      engine.enqueue(jobs, encoding(reply, writeEnqueued), batch.request, receipt(host, call, writeEnqueued));
+      return undefined;
+    },
+    claim(request, reply, call) {
+      const done: Done<readonly ClaimedJob[]> = (error, jobs) => {
         if (jobs === undefined) return reply(error);
         const batch = claimed.write(jobs, host.monotonicMs());
         reply(undefined, batch, buffersOf(batch?.payloads));
-      });
+      };
+      // The receipt lists only the leases, because a claim whose response was lost is undone and repeated.
+      const claim = engine.claim(
+        request,
+        done,
+        writeReceipt && ((jobs) => writeReceipt(call, undefined, jobs.map(leaseOf))),
+      );
       return () => claim.cancel();
     },
-    ack: (batch, reply) => void engine.ack(readAckBatch(batch), encoding(reply, writeSettled)),
-    fail: (batch, reply) => void engine.fail(readFailBatch(batch), encoding(reply, writeSettled)),
-    release: (batch, reply) => void engine.release(readReleaseBatch(batch), encoding(reply, writeSettled)),
+    ack: (batch, reply, call) => void engine.ack(readAckBatch(batch), ...settled(reply, call)),
+    fail: (batch, reply, call) => void engine.fail(readFailBatch(batch), ...settled(reply, call)),
+    release: (batch, reply, call) => void engine.release(readReleaseBatch(batch), ...settled(reply, call)),
+    note: (batch, reply, call) => void engine.note(readNoteBatch(batch), ...settled(reply, call)),
+    // An extension is not logged and can be repeated, so it needs no receipt.
     extend: (batch, reply) => void engine.extend(readExtendBatch(batch), encoding(reply, writeSettled)),
-    note: (batch, reply) => void engine.note(readNoteBatch(batch), encoding(reply, writeSettled)),
   };
+}
+
+function receipt<Value>(
+  { writeReceipt }: HostServices,
+  call: number,
+  encode: (value: Value) => unknown,
+): Applied<Value> | undefined {
+  return writeReceipt && ((value) => writeReceipt(call, encode(value)));
+}
+
+function leaseOf({ id, token }: ClaimedJob): EngineLeaseRef {
+  return { id, token };
 }
 
 /** Adapts a reply to an engine callback that encodes the result. */

@@ -19,7 +19,7 @@ export interface ViewThreadData {
 /** Thread entry point: replays a log as it is at this moment and serves queries on it. */
 const { port, ...options }: ViewThreadData = workerData;
 
-new EngineHost({
+void new EngineHost({
   port: new ThreadPort(port, true),
   clock: systemClock,
   openEngine: () => {

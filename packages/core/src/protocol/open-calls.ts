@@ -30,6 +30,11 @@ export class OpenCalls<Value> {
     return value;
   }
 
+  /** Returns all values, oldest first. */
+  all(): Value[] {
+    return [...this.#cells.values()].flatMap(({ value }) => value ?? []);
+  }
+
   /** Removes and returns all values, oldest first. */
   takeAll(): Value[] {
     return [...this.#cells.keys()].flatMap((call) => this.take(call) ?? []);

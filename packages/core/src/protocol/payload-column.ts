@@ -136,3 +136,19 @@ export class PayloadColumnReader {
 export function buffersOf(column: PayloadColumn | undefined): readonly ArrayBuffer[] {
   return column?.bytes === undefined || column.bytes.length < MOVED_BYTES_MIN ? [] : [column.bytes.buffer];
 }
+
+/** Whether a column from another process has `count` entries, whose lengths add up to its text and its bytes. */
+export function isConsistent({ text, lengths, kinds, bytes = NO_BYTES }: PayloadColumn, count: number): boolean {
+  const hasKinds = kinds === undefined || (kinds instanceof Uint8Array && kinds.length === count);
+  const hasLengths = lengths instanceof Uint32Array && lengths.length === count;
+  if (typeof text !== 'string' || !(bytes instanceof Uint8Array) || !hasKinds || !hasLengths) return false;
+  let textLeft = text.length;
+  let bytesLeft = bytes.length;
+  for (let entry = 0; entry < count; entry++) {
+    const kind = kinds?.[entry] ?? TEXT;
+    if (kind === TEXT) textLeft -= lengths[entry]!;
+    else if (kind === BYTES) bytesLeft -= lengths[entry]!;
+    else if (kind !== NONE) return false;
+  }
+  return textLeft === 0 && bytesLeft === 0;
+}

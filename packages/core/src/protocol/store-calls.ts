@@ -7,6 +7,7 @@ import {
   type ActionOrigin,
   type ActionOutcome,
   type CallOutcome,
+  type ClaimRequest,
   type DeadGroupFilter,
   type DeadGroupPage,
   type HistogramSeries,
@@ -64,6 +65,14 @@ import type {
   PlanPart,
 } from '../engine/engine-calls.js';
 import { LIMITS } from '../limits.js';
+import {
+  checkedAckBatch,
+  checkedEnqueueBatch,
+  checkedExtendBatch,
+  checkedFailBatch,
+  checkedNoteBatch,
+  checkedReleaseBatch,
+} from './check-batches.js';
 import { packQueues, type QueueColumns } from './queue-columns.js';
 import type {
   AckBatch,
@@ -104,7 +113,7 @@ export interface MethodSpec<Kind extends MethodKind, Args extends unknown[], Val
   readonly kind: Kind;
   /**
    * Throws if an argument is invalid, otherwise returns normalised copies. It accepts its own output, so it can run on
-   * both ends of a connection. The client runs it; the host trusts a client in the same process.
+   * both ends of a connection. The client runs it, and so does the host for a client in another process.
    */
   validate(...args: Args): Args;
   /** Converts the engine's result for transport. */
@@ -114,6 +123,8 @@ export interface MethodSpec<Kind extends MethodKind, Args extends unknown[], Val
 /** A call with its own message format and its own handler in the host. */
 interface CustomSpec<Args, Result> extends CallSpec<Args, Result> {
   readonly kind: 'custom';
+  /** Like `MethodSpec.validate`. A client validates the items of a batch as it adds them, instead of calling this. */
+  validate(args: Args): Args;
 }
 
 const READ = { access: 'read', outcomeWhenLost: 'rejected' } as const;
@@ -129,20 +140,24 @@ function method<Kind extends MethodKind>(kind: Kind, effect: typeof READ | typeo
 const query = method('query', READ);
 const wait = method('wait', READ);
 const command = method('command', WRITE);
-const customWrite = <Args, Result>(): CustomSpec<Args, Result> => ({ kind: 'custom', ...WRITE });
+const customWrite = <Args, Result>(validate: (args: Args) => Args): CustomSpec<Args, Result> => ({
+  kind: 'custom',
+  ...WRITE,
+  validate,
+});
 
 export const STORE_CALLS = {
   // The hot calls use columnar messages. Except for `claim`, one call carries all items of its kind from one turn, and
   // client/batching/ validates each item as it adds it. Id 0 and token 0 stand for ones that this store did not issue.
-  enqueue: customWrite<EnqueueBatch, EnqueuedBatch>(),
-  claim: { ...customWrite<EngineClaim, ClaimedBatch | undefined>(), validate: checkedClaim },
-  ack: customWrite<AckBatch, SettledBatch>(),
-  fail: customWrite<FailBatch, SettledBatch>(),
-  release: customWrite<ReleaseBatch, SettledBatch>(),
-  extend: customWrite<ExtendBatch, SettledBatch>(),
-  note: customWrite<NoteBatch, SettledBatch>(),
-  /** Ends waiting claims, releases all leases without counting an attempt, and syncs. Its reply is the last one. */
-  close: customWrite<undefined, undefined>(),
+  enqueue: customWrite<EnqueueBatch, EnqueuedBatch>(checkedEnqueueBatch),
+  claim: customWrite<EngineClaim, ClaimedBatch | undefined>((claim) => checkedClaim(claim as ClaimRequest)),
+  ack: customWrite<AckBatch, SettledBatch>(checkedAckBatch),
+  fail: customWrite<FailBatch, SettledBatch>(checkedFailBatch),
+  release: customWrite<ReleaseBatch, SettledBatch>(checkedReleaseBatch),
+  extend: customWrite<ExtendBatch, SettledBatch>(checkedExtendBatch),
+  note: customWrite<NoteBatch, SettledBatch>(checkedNoteBatch),
+  /** Ends the client's waiting claims, releases its leases without counting an attempt, and syncs. Replies last. */
+  close: customWrite<undefined, undefined>(() => undefined),
 
   act: command<[JobAction, Selection, ActionOrigin], ActionOutcome>((action, selection, by) => [
     checkedAction(action),
@@ -214,6 +229,21 @@ export function checkedArgs<Name extends CallName<MethodKind>>(
 ): StoreCalls[Name]['args'] {
   const spec: MethodSpec<MethodKind, unknown[], unknown> = STORE_CALLS[name];
   return spec.validate(...args) as typeof args;
+}
+
+export function isCallName(name: string): name is CallName {
+  return Object.hasOwn(STORE_CALLS, name);
+}
+
+/**
+ * Validates the arguments of any call from another process.
+ * @throws HoldfastError, or a TypeError if they do not have the expected structure
+ */
+export function checkedRemoteArgs(name: CallName, args: unknown): StoreCalls[CallName]['args'] {
+  const spec = STORE_CALLS[name];
+  const list = spec.kind === 'custom' ? [args] : args;
+  if (!Array.isArray(list)) throw new TypeError('its arguments must be a list');
+  return Reflect.apply(spec.validate, spec, list);
 }
 
 function checkedString(argument: string, value: string, allowed = 'a string'): string {

@@ -11,17 +11,22 @@ import type {
   PayloadColumn,
   ShapeColumn,
 } from '../engine/engine-calls.js';
+import type { Welcome } from './socket/socket-messages.js';
 
 /** Notifications that the host sends without a request. */
 export type EngineNotice =
   /** Why new jobs are now rejected; `undefined` when they are accepted again. */
   | { readonly full: string | undefined }
+  /** Why calls are waiting for the owner of a shared log; `undefined` when it responds again. Made by the client. */
+  | { readonly unresponsive: string | undefined }
   /** Leases that were ended by an operator's cancel. */
   | { readonly cancelled: LeaseColumns };
 
 /** Sent to the client when the engine is ready. */
 export interface EngineGreeting {
   readonly storeTag: string;
+  /** Present if the log is shared. */
+  readonly sharing?: Welcome;
 }
 
 export interface EnqueueBatch extends EngineJobs {
@@ -39,7 +44,7 @@ export interface EnqueuedBatch {
 
 /** The jobs leased to one claim. A claim without jobs returns `undefined` instead. */
 export interface ClaimedBatch {
-  /** When the engine replied, on the monotonic clock that all threads of a process share. */
+  /** When the engine replied, on the monotonic clock that all threads and processes of a machine share. */
   readonly respondedAtMs: number;
   /** Four numbers per job (see claimed-batch.ts). */
   readonly numbers: Float64Array;

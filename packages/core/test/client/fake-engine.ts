@@ -47,7 +47,7 @@ export class FakeEngine implements Partial<WritableEngine> {
   holding = false;
   /** Called on every enqueue. */
   onEnqueue: () => void = () => {};
-  leaseRows: LeaseRow[] = [];
+
   full: string | undefined;
   #due: (() => void)[] = [];
   #nextId = 1;
@@ -89,7 +89,10 @@ export class FakeEngine implements Partial<WritableEngine> {
 
   release(items: readonly EngineRelease[], done: SettleDone): void {
     this.#settle('release', items, done);
-    this.leaseRows = [];
+  }
+
+  releaseOwnLeases(): void {
+    this.calls.push('release leases');
   }
 
   extend(items: readonly EngineExtend[], done: SettleDone): void {
@@ -146,7 +149,7 @@ export class FakeEngine implements Partial<WritableEngine> {
   }
 
   leases(): LeaseRow[] {
-    return this.leaseRows;
+    return [];
   }
 
   metrics(): StoreMetrics {

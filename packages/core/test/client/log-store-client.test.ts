@@ -217,12 +217,12 @@ describe('close', () => {
     const store = await harness.open();
     const claim = store.claim(CLAIM);
     await settled();
-    harness.engine.leaseRows = [{ ...leaseRef(5) } as (typeof harness.engine.leaseRows)[number]];
+
     const enqueued = store.enqueue([JOB]);
     await Promise.all([store.close(), store.close()]);
     expect(await enqueued).toHaveLength(1);
     expect(await claim).toEqual([]);
-    expect(harness.engine.calls).toEqual(['claim 10', 'enqueue 1', 'release 1', 'close']);
+    expect(harness.engine.calls).toEqual(['claim 10', 'enqueue 1', 'release leases', 'close']);
     expect(store.health()).toMatchObject({ status: 'closed' });
   });
 

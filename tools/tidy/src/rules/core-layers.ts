@@ -63,6 +63,11 @@ const layers: Readonly<Record<string, { readonly may: LayerRule; readonly reason
       (typeOnly && (target === engineCalls || threadEntries.has(target))),
     reason: 'client/ reaches the engine only through the protocol',
   },
+  processes: {
+    may: (target) =>
+      target.startsWith('node:') || ['log/disk/system-error.js', 'log/locking/file-lock.js'].includes(target),
+    reason: 'processes/ handles only the lock files and the socket of a shared directory',
+  },
   isolation: {
     may: (target) =>
       contract(target) ||
@@ -93,6 +98,8 @@ const adapters = new Set(['system-clock.js', 'system-random.js', 'log/node-file-
 /** These files wire the layers together, so the layer rules do not apply to them. */
 const compositionRoots = new Set([
   'open-log-store.ts',
+  'connect-to-log-store.ts',
+  'start-shared-engine.ts',
   'open-in-thread-store.ts',
   'open-log-view.ts',
   'start-worker.ts',

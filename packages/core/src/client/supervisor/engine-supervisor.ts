@@ -3,11 +3,21 @@ import type { CallTable } from '../../protocol/messages.js';
 import { EngineRun, type EngineRunOptions, errorDetail } from './engine-run.js';
 import { HealthReport } from './health-report.js';
 
+/** What keeps a running engine from serving calls normally. Each field is the detail for the store's health. */
+export interface EngineCondition {
+  /** New jobs are rejected. */
+  readonly full: string | undefined;
+  /** Calls wait for the owner of a shared log. */
+  readonly unresponsive: string | undefined;
+}
+
+const HEALTHY: EngineCondition = { full: undefined, unresponsive: undefined };
+
 export interface EngineSupervisorOptions<Calls extends CallTable> extends Omit<EngineRunOptions<Calls>, 'onNotice'> {
   /** Called with the greeting each time an engine has opened. */
   onOpened(greeting: unknown): void;
-  /** Handles a notice. Returns the new `full` state if the notice reports one, otherwise `undefined`. */
-  readNotice(notice: unknown): { readonly full: string | undefined } | undefined;
+  /** Handles a notice. Returns the change in the engine's condition, if the notice reports one. */
+  readNotice(notice: unknown): Partial<EngineCondition> | undefined;
   /** Sends the `close` call, which syncs the log and stops the engine. */
   requestClose(): Promise<void>;
 }
@@ -38,8 +48,9 @@ export class EngineSupervisor<Calls extends CallTable> {
   readonly #options: EngineSupervisorOptions<Calls>;
   #run: EngineRun<Calls> | undefined;
   #openedAtMs = 0;
-  /** Why the engine rejects new jobs, if it does. */
-  #full: string | undefined;
+  /** Whether an engine takes calls, whatever its condition. */
+  #isOpen = false;
+  #condition = HEALTHY;
   #reopenDelayMs = REOPEN_DELAY_MS_MIN;
   #reopenTimer: TimerHandle | undefined;
   #waitTimer: TimerHandle | undefined;
@@ -76,11 +87,6 @@ export class EngineSupervisor<Calls extends CallTable> {
     else this.#holdWhileWaiting(busy);
   }
 
-  /** A full store counts as open: the engine itself rejects new jobs. */
-  get #isOpen(): boolean {
-    return this.health.now.status === 'open' || this.health.now.status === 'full';
-  }
-
   close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;
@@ -89,12 +95,13 @@ export class EngineSupervisor<Calls extends CallTable> {
   async #start(reopened: number): Promise<void> {
     const run = new EngineRun({ ...this.#options, onNotice: (notice) => this.#noticed(notice) });
     this.#run = run;
-    this.#full = undefined;
+    this.#condition = HEALTHY;
     this.#options.onOpened(await run.ready);
     if (this.#closing !== undefined) return;
     this.#openedAtMs = this.#options.clock.monotonicMs();
     this.#clearTimers();
     this.#accepting = true;
+    this.#isOpen = true;
     run.hold(this.#options.calls.busy);
     this.#reportOpen(reopened);
     void run.lost.then((why) => this.#lost(run, why));
@@ -104,13 +111,15 @@ export class EngineSupervisor<Calls extends CallTable> {
   #noticed(notice: unknown): void {
     const read = this.#options.readNotice(notice);
     if (read === undefined) return;
-    this.#full = read.full;
+    this.#condition = { ...this.#condition, ...read };
     if (this.#isOpen) this.#reportOpen(this.health.now.reopened);
   }
 
   #reportOpen(reopened: number): void {
-    const detail = this.#full;
-    this.health.change(detail === undefined ? { status: 'open', reopened } : { status: 'full', detail, reopened });
+    const { full, unresponsive } = this.#condition;
+    if (unresponsive !== undefined) this.health.change({ status: 'failed', detail: unresponsive, reopened });
+    else if (full !== undefined) this.health.change({ status: 'full', detail: full, reopened });
+    else this.health.change({ status: 'open', reopened });
   }
 
   #lost(run: EngineRun<Calls>, why: string): void {
@@ -163,6 +172,7 @@ export class EngineSupervisor<Calls extends CallTable> {
   }
 
   #fail(detail: string): void {
+    this.#isOpen = false;
     this.health.change({ status: 'failed', detail });
   }
 
@@ -183,6 +193,7 @@ export class EngineSupervisor<Calls extends CallTable> {
       this.#options.calls.rejectWaiting(new StoreClosedError());
       await this.#run?.kill();
       this.#options.calls.detach('The store was closed.');
+      this.#isOpen = false;
       this.health.change({ status: 'closed', detail: 'The store was closed. Open a new one to continue.' });
     }
   }

@@ -28,7 +28,7 @@ import { RECORD } from '../../state/records/record-kinds.js';
 import { encodeRedrive, redriveBodyBytes } from '../../state/records/settle-records.js';
 import type { Call, Commits, DurableCall } from '../commit/commits.js';
 import { type DiskBudget, truncateForSpace } from '../disk-space/disk-budget.js';
-import type { Done, EngineLeaseRef, JobAction } from '../engine-calls.js';
+import type { Applied, Done, EngineLeaseRef, JobAction } from '../engine-calls.js';
 import type { EndWaits } from '../events/end-waits.js';
 import type { Events } from '../events/events.js';
 import type { JobSearch } from '../queries/job-search.js';
@@ -72,6 +72,7 @@ class ActionCall implements DurableCall {
   nextBatch: string | undefined;
   /** Set if the disk had no space for any part of the action. */
   rejection: HoldfastError | undefined;
+  applied: Applied<ActionOutcome> | undefined;
   next = 0;
   done = 0;
   readonly skipped: Partial<Record<JobState | 'missing', number>> = {};
@@ -98,12 +99,15 @@ class ActionCall implements DurableCall {
 
   durable(): void {}
 
+  get outcome(): ActionOutcome {
+    const { done, skipped, nextBatch } = this;
+    const matched = Object.values(skipped).reduce((sum, count) => sum + count, done);
+    return { matched, done, skipped, ...(nextBatch === undefined ? {} : { next: nextBatch }) };
+  }
+
   finish(failure: HoldfastError | undefined): void {
     const error = failure ?? this.rejection;
-    const { done, skipped, nextBatch } = this;
-    const next = nextBatch === undefined ? {} : { next: nextBatch };
-    const matched = Object.values(skipped).reduce((sum, count) => sum + count, done);
-    this.#done(error, error === undefined ? { matched, done, skipped, ...next } : undefined);
+    this.#done(error, error === undefined ? this.outcome : undefined);
   }
 }
 
@@ -124,10 +128,22 @@ export class Actions {
     return this.#pending.length > 0;
   }
 
-  start(action: JobAction, selection: Selection, by: ActionOrigin, done: Done<ActionOutcome>): void {
-    if ('ids' in selection) this.#admit(() => this.#byId(action, selection, by, done), done);
-    else if ('asOf' in selection) this.#admit(() => this.#batch(action, selection, by, done), done);
-    else this.#pending.push(this.#all(action, selection.all, by, done));
+  start(
+    action: JobAction,
+    selection: Selection,
+    by: ActionOrigin,
+    done: Done<ActionOutcome>,
+    applied?: Applied<ActionOutcome>,
+  ): void {
+    const call = this.#admit(() => {
+      if ('ids' in selection) return this.#byId(action, selection, by, done);
+      if ('asOf' in selection) return this.#batch(action, selection, by, done);
+      return this.#all(action, selection.all, by, done);
+    }, done);
+    if (call !== undefined) {
+      call.applied = applied;
+      this.#pending.push(call);
+    }
     this.#work();
   }
 
@@ -163,12 +179,13 @@ export class Actions {
   }
 
   /** An invalid cursor or plan fails only this call, not the engine. */
-  #admit(makeCall: () => ActionCall, done: Done<ActionOutcome>): void {
+  #admit(makeCall: () => ActionCall, done: Done<ActionOutcome>): ActionCall | undefined {
     try {
-      this.#pending.push(makeCall());
+      return makeCall();
     } catch (error) {
       if (!(error instanceof HoldfastError)) throw error;
       this.#parts.commits.completeWhenWritten({ finish: (failure) => done(failure ?? error, undefined) });
+      return undefined;
     }
   }
 
@@ -198,6 +215,7 @@ export class Actions {
       this.#slice(call);
       if (call.next < call.ids.length) return;
       this.#pending.shift();
+      if (call.rejection === undefined) call.applied?.(call.outcome);
       this.#parts.commits.completeWhenAllDurable(call);
     }
   }

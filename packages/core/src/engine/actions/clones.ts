@@ -6,7 +6,7 @@ import type { JobTable } from '../../state/jobs/job-table.js';
 import { actionBytes } from '../../state/records/action-records.js';
 import { encodeCloneOrigin } from '../../state/records/enqueue-options.js';
 import type { Commits } from '../commit/commits.js';
-import type { CloneResult, Done, EngineClone, EngineJob } from '../engine-calls.js';
+import type { Applied, CloneResult, Done, EngineClone, EngineJob } from '../engine-calls.js';
 import { inColumns } from '../enqueue/engine-jobs.js';
 import type { Enqueues } from '../enqueue/enqueues.js';
 import { type Payloads, payloadIn } from '../payloads/payloads.js';
@@ -20,7 +20,12 @@ export interface CloneParts {
 }
 
 /** Enqueues a copy of a stored job and completes when it is durable. An unreadable payload fails only this call. */
-export function cloneJob(parts: CloneParts, { id, payload, by }: EngineClone, done: Done<CloneResult>): void {
+export function cloneJob(
+  parts: CloneParts,
+  { id, payload, by }: EngineClone,
+  done: Done<CloneResult>,
+  applied?: Applied<CloneResult>,
+): void {
   const { table, commits, enqueues, storeTag } = parts;
   const number = parseId(storeTag, id);
   const slot = number === undefined ? NONE : table.ids.find(number);
@@ -38,8 +43,11 @@ export function cloneJob(parts: CloneParts, { id, payload, by }: EngineClone, do
     commits.completeWhenWritten({ finish: (failure) => done(failure ?? rejected, undefined) });
     return;
   }
-  enqueues.enqueue(inColumns([job]), undefined, (error, result) =>
-    done(error, result === undefined ? undefined : { id: result.firstId }),
+  enqueues.enqueue(
+    inColumns([job]),
+    undefined,
+    (error, result) => done(error, result === undefined ? undefined : { id: result.firstId }),
+    ({ firstId }) => applied?.({ id: firstId }),
   );
 }
 

@@ -11,7 +11,7 @@ import {
 import { RECORD } from '../../state/records/record-kinds.js';
 import type { Commits, DurableCall } from '../commit/commits.js';
 import type { DiskBudget } from '../disk-space/disk-budget.js';
-import type { Done, EnginePause } from '../engine-calls.js';
+import type { Applied, Done, EnginePause } from '../engine-calls.js';
 import type { Events } from '../events/events.js';
 
 export interface PauseParts {
@@ -48,7 +48,7 @@ export class Pauses {
     this.#parts = parts;
   }
 
-  pause({ queue, forMs, by }: EnginePause, done: Done<QueuePause>): void {
+  pause({ queue, forMs, by }: EnginePause, done: Done<QueuePause>, applied?: Applied<QueuePause>): void {
     this.endDue();
     const { table, commits, events, clock } = this.#parts;
     const atMs = clock.now();
@@ -65,10 +65,11 @@ export class Pauses {
     const pause = { sinceMs, untilMs, actor: by.actor, reason: by.reason ?? '', location, recordBytes };
     table.pauses.pause(queue, pause);
     if (events.isOn) events.record({ kind: 'paused', queue, actor: by.actor });
+    applied?.(toQueuePause(pause));
     commits.completeWhenAllDurable(new QueueCall(toQueuePause(pause), done));
   }
 
-  resume({ queue, by }: Omit<EnginePause, 'forMs'>, done: Done<boolean>): void {
+  resume({ queue, by }: Omit<EnginePause, 'forMs'>, done: Done<boolean>, applied?: Applied<boolean>): void {
     this.endDue();
     const { table, commits, events, clock } = this.#parts;
     const name = Buffer.from(queue, 'utf8');
@@ -82,6 +83,7 @@ export class Pauses {
       table.waiting.wake(resumed);
       if (events.isOn) events.record({ kind: 'resumed', queue, actor: by.actor });
     }
+    applied?.(resumed !== undefined);
     commits.completeWhenAllDurable(new QueueCall(resumed !== undefined, done));
   }
 

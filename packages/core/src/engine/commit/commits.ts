@@ -90,8 +90,8 @@ export class Commits {
   }
 
   /** Appends a record to the frame being built. The caller must fill it immediately. */
-  reserve(kind: number, bodyBytes: number): LogRecord {
-    return this.#log.reserve(kind, bodyBytes);
+  reserve(kind: number, bodyBytes: number, flags = 0): LogRecord {
+    return this.#log.reserve(kind, bodyBytes, flags);
   }
 
   /** Completes the call once everything appended so far is written. */

@@ -20,11 +20,13 @@ import {
 } from '../../state/records/remembered-record.js';
 import type { QueueLanes } from '../../state/scheduling/lane.js';
 import type { Commits } from '../commit/commits.js';
+import type { Receipts } from '../sessions/receipts.js';
 
 interface MetadataParts {
   readonly table: JobTable;
   readonly log: SegmentedLog;
   readonly commits: Commits;
+  readonly receipts: Receipts;
   readonly clock: Clock;
 }
 
@@ -35,7 +37,7 @@ const QUEUES_PER_CHUNK = 50;
 
 /**
  * Rewrites the live metadata of a segment that has no jobs left, so that it can be deleted: request ids, dedupe
- * windows, pauses, and each queue's retention watermarks unless a later segment already has them. Without the
+ * windows, receipts, pauses, and each queue's retention watermarks unless a later segment already has them. Without the
  * watermarks, a replay would bring back deleted jobs.
  *
  * Yields between chunks. Other calls may run in between, because they write only to later segments.
@@ -55,6 +57,7 @@ export function* rewriteMetadata(parts: MetadataParts, segmentNumber: number): G
     }
     yield;
   }
+  yield* parts.receipts.rewrite(segmentNumber);
   let queues = 0;
   for (const fact of table.pauses.facts()) {
     if (Math.floor(fact.location / WORD) !== segmentNumber) continue;

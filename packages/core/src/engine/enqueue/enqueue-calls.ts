@@ -1,6 +1,6 @@
 import type { HoldfastError } from '@holdfast/contract';
 import type { Call, DurableCall } from '../commit/commits.js';
-import type { Done, EngineJobs, EngineRequest, EnqueueResult } from '../engine-calls.js';
+import type { Applied, Done, EngineJobs, EngineRequest, EnqueueResult } from '../engine-calls.js';
 
 /** Notified when the jobs of an enqueue are durable. */
 export interface EnqueueOwner {
@@ -83,16 +83,23 @@ export class RejectedEnqueue implements Call {
   }
 }
 
-/** An enqueue that is held back until less data waits for a sync. Nothing has been applied yet. */
-export class WaitingEnqueue implements Call {
+/** An enqueue of which nothing has been applied yet. It is held back while too much data waits for a sync. */
+export class NewEnqueue implements Call {
   readonly jobs: EngineJobs;
   readonly request: EngineRequest | undefined;
   readonly done: Done<EnqueueResult>;
+  readonly applied: Applied<EnqueueResult> | undefined;
 
-  constructor(jobs: EngineJobs, request: EngineRequest | undefined, done: Done<EnqueueResult>) {
+  constructor(
+    jobs: EngineJobs,
+    request: EngineRequest | undefined,
+    done: Done<EnqueueResult>,
+    applied: Applied<EnqueueResult> | undefined,
+  ) {
     this.jobs = jobs;
     this.request = request;
     this.done = done;
+    this.applied = applied;
   }
 
   finish(error: HoldfastError | undefined): void {

@@ -17,13 +17,13 @@ import {
 } from '../../state/records/remembered-record.js';
 import type { Call, Commits } from '../commit/commits.js';
 import type { DiskBudget } from '../disk-space/disk-budget.js';
-import type { CheckedDedupe, Done, EngineJobs, EngineRequest, EnqueueResult } from '../engine-calls.js';
+import type { Applied, CheckedDedupe, Done, EngineJobs, EngineRequest, EnqueueResult } from '../engine-calls.js';
 import type { Events } from '../events/events.js';
 import type { Metrics } from '../metrics/metrics.js';
 import { EncodedPayloads } from '../payloads/encoded-payloads.js';
 import type { Payloads } from '../payloads/payloads.js';
 import { countOf, encodingOf, expiresAtMsOf, hasNoOptions, optionsOf, runAtMsOf, shapeOf } from './engine-jobs.js';
-import { EnqueueCall, RejectedEnqueue, RepeatedEnqueue, WaitingEnqueue } from './enqueue-calls.js';
+import { EnqueueCall, NewEnqueue, RejectedEnqueue, RepeatedEnqueue } from './enqueue-calls.js';
 import type { ShapeCache } from './shape-cache.js';
 
 export interface EnqueueParts {
@@ -43,7 +43,7 @@ const INITIAL_SLOTS = 1024;
 /** Appends new jobs to the current frame. They stay hidden, and become claimable after the frame is synced. */
 export class Enqueues {
   readonly #parts: EnqueueParts;
-  #waiting: WaitingEnqueue[] = [];
+  #waiting: NewEnqueue[] = [];
   /** Ring buffer with the slots of the hidden jobs, oldest first. Its length is a power of two. */
   #hidden = new Uint32Array(INITIAL_SLOTS);
   #hiddenFrom = 0;
@@ -66,10 +66,14 @@ export class Enqueues {
     this.#parts = parts;
   }
 
-  enqueue(jobs: EngineJobs, request: EngineRequest | undefined, done: Done<EnqueueResult>): void {
-    if (this.#waiting.length > 0 || this.#parts.commits.isBacklogged || !this.#accept(jobs, request, done)) {
-      this.#waiting.push(new WaitingEnqueue(jobs, request, done));
-    }
+  enqueue(
+    jobs: EngineJobs,
+    request: EngineRequest | undefined,
+    done: Done<EnqueueResult>,
+    applied?: Applied<EnqueueResult>,
+  ): void {
+    const call = new NewEnqueue(jobs, request, done, applied);
+    if (this.#waiting.length > 0 || this.#parts.commits.isBacklogged || !this.#accept(call)) this.#waiting.push(call);
   }
 
   get hasWaiting(): boolean {
@@ -80,8 +84,7 @@ export class Enqueues {
   admitWaiting(): void {
     let admitted = 0;
     while (admitted < this.#waiting.length && !this.#parts.commits.isBacklogged) {
-      const { jobs, request, done } = this.#waiting[admitted]!;
-      if (!this.#accept(jobs, request, done)) break;
+      if (!this.#accept(this.#waiting[admitted]!)) break;
       admitted++;
     }
     if (admitted > 0) this.#waiting = this.#waiting.slice(admitted);
@@ -110,7 +113,8 @@ export class Enqueues {
   }
 
   /** Returns false if the call must wait until earlier jobs are durable. */
-  #accept(jobs: EngineJobs, request: EngineRequest | undefined, done: Done<EnqueueResult>): boolean {
+  #accept(call: NewEnqueue): boolean {
+    const { jobs, request, done, applied } = call;
     const { commits, payloads, table, clock, diskBudget } = this.#parts;
     const nowMs = clock.now();
     if (request !== undefined && this.#isRepeated(request, nowMs, done)) return true;
@@ -123,7 +127,7 @@ export class Enqueues {
     commits.ensureFits(bytes);
     payloads.take(this.#encoded);
     if (jobs.dedupes !== undefined) {
-      this.#acceptEach(jobs, request, nowMs, bytes, done);
+      this.#acceptEach(call, nowMs, bytes);
       return true;
     }
     const firstId = table.nextId;
@@ -134,18 +138,13 @@ export class Enqueues {
     }
     const result = { firstId, scheduled };
     if (request !== undefined) this.#remember(request, nowMs, result);
+    applied?.(result);
     commits.completeWhenDurable(new EnqueueCall(this, clock.monotonicMs(), result, count, [], bytes, done));
     return true;
   }
 
   /** The remainder of `#accept` for calls with dedupe keys. */
-  #acceptEach(
-    jobs: EngineJobs,
-    request: EngineRequest | undefined,
-    nowMs: number,
-    bytes: number,
-    done: Done<EnqueueResult>,
-  ): void {
+  #acceptEach({ jobs, request, done, applied }: NewEnqueue, nowMs: number, bytes: number): void {
     const { commits, table, clock } = this.#parts;
     const firstId = table.nextId;
     const length = countOf(jobs);
@@ -158,6 +157,7 @@ export class Enqueues {
         ? { firstId, scheduled: each.states.map((state) => (state === STATE.scheduled ? 1 : 0)) }
         : { firstId: 0, scheduled: NO_FLAGS, each };
     if (request !== undefined) this.#remember(request, nowMs, result);
+    applied?.(result);
     commits.completeWhenAllDurable(new EnqueueCall(this, clock.monotonicMs(), result, created, replaced, bytes, done));
   }
 

@@ -9,7 +9,7 @@ import type { Lane, LaneHeap } from '../../state/scheduling/lane.js';
 import type { Pauses } from '../actions/pauses.js';
 import type { Call, Commits } from '../commit/commits.js';
 import type { DiskBudget } from '../disk-space/disk-budget.js';
-import type { Cancellable, ClaimedJob, Done, EngineClaim } from '../engine-calls.js';
+import type { Applied, Cancellable, ClaimedJob, Done, EngineClaim } from '../engine-calls.js';
 import type { ShapeCache } from '../enqueue/shape-cache.js';
 import type { Metrics } from '../metrics/metrics.js';
 import { extrasIn, type Payloads, type PayloadWithExtras, payloadIn } from '../payloads/payloads.js';
@@ -45,6 +45,7 @@ class ClaimCall implements Call, Cancellable {
   readonly deadlineMs: number;
   state: 'waiting' | 'leased' | 'completed' = 'waiting';
   jobs: readonly ClaimedJob[] = [];
+  applied: Applied<readonly ClaimedJob[]> | undefined;
   readonly #owner: Claims;
   readonly #done: Done<readonly ClaimedJob[]>;
 
@@ -86,11 +87,16 @@ export class Claims {
     this.#parts = parts;
   }
 
-  claim(request: EngineClaim, done: Done<readonly ClaimedJob[]>): Cancellable {
+  claim(
+    request: EngineClaim,
+    done: Done<readonly ClaimedJob[]>,
+    applied?: Applied<readonly ClaimedJob[]>,
+  ): Cancellable {
     this.#parts.workers.claimed(request);
     // Claims that are already waiting go first.
     this.serveWaiting();
     const call = new ClaimCall(this, request, this.#parts.clock.monotonicMs() + request.waitMs, done);
+    call.applied = applied;
     if (this.#lease(call) || request.waitMs <= 0) this.#parts.commits.completeWhenWritten(call);
     else this.#wait(call);
     return call;
@@ -202,6 +208,7 @@ export class Claims {
       call.jobs = this.#deliver(call.request, count);
       if (call.jobs.length > 0) {
         call.state = 'leased';
+        call.applied?.(call.jobs);
         const { metrics, clock } = this.#parts;
         metrics.took('claim', clock.now(), clock.monotonicMs() - (call.deadlineMs - call.request.waitMs));
         return true;

@@ -3,6 +3,7 @@ import { leaseExpiredError } from '@holdfast/contract/rules';
 import { formatId } from '../../identity.js';
 import { LIMITS } from '../../limits.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
+import { OWNER } from '../../state/jobs/lease-table.js';
 import { CAUSE } from '../../state/records/record-kinds.js';
 import type { Events } from '../events/events.js';
 import type { Metrics } from '../metrics/metrics.js';
@@ -32,6 +33,7 @@ export class LeaseExpirer {
   #firstPingMs: number | undefined;
   /** Set while an expiry batch is unfinished: leases with a deadline up to this time are being expired. */
   #expiringUpToMs: number | undefined;
+  #sparesOwner = false;
 
   constructor(parts: ExpiryParts) {
     this.#parts = parts;
@@ -58,12 +60,14 @@ export class LeaseExpirer {
   /**
    * Expires the leases that were overdue when the ping was requested. Leases that became overdue later need a new ping:
    * if the engine was stalled, their extensions may be queued behind the pong. Large numbers take several turns.
+   * @param sparesOwner Postpones the owner's leases instead, because its application has not responded yet.
    */
-  expire(): void {
+  expire(sparesOwner = false): void {
     const pingedMs = this.#firstPingMs;
     if (pingedMs === undefined) return;
     this.#pingedMs = Number.NEGATIVE_INFINITY;
     this.#firstPingMs = undefined;
+    this.#sparesOwner = sparesOwner;
     this.#expireBatch(pingedMs);
   }
 
@@ -73,6 +77,10 @@ export class LeaseExpirer {
     const nowMs = clock.monotonicMs();
     for (let left = EXPIRE_SLICE_LEASES; left > 0 && leases.nextDeadlineMs <= pingedMs; left--) {
       const lease = leases.top;
+      if (this.#sparesOwner && leases.holder[lease] === OWNER) {
+        leases.endAt(lease, nowMs + PING_INTERVAL_MS);
+        continue;
+      }
       const slot = leases.job[lease]!;
       const worker = leases.worker[lease]!;
       const lateMs = nowMs - leases.deadlineMs[lease]!;

@@ -5,7 +5,7 @@ import { encodeNote, noteBodyBytes } from '../../state/records/note-record.js';
 import { RECORD } from '../../state/records/record-kinds.js';
 import type { Commits } from '../commit/commits.js';
 import { storeFullError } from '../disk-space/store-full.js';
-import type { EngineNote, SettleDone } from '../engine-calls.js';
+import type { EngineNote, SettleApplied, SettleDone } from '../engine-calls.js';
 import { SettleCall, type Settling } from './settling.js';
 
 export interface NoteParts {
@@ -27,7 +27,7 @@ export class Notes {
   }
 
   /** Notes never use the reserve, which is for finishing jobs. They are rejected if the disk is full. */
-  note(items: readonly EngineNote[], done: SettleDone): void {
+  note(items: readonly EngineNote[], done: SettleDone, applied?: SettleApplied): void {
     const { commits, settling, log } = this.#parts;
     const results: SettleResult[] = [];
     let rejection: HoldfastError | undefined;
@@ -39,6 +39,7 @@ export class Notes {
       }
       results.push(result);
     }
+    if (rejection === undefined) applied?.(results);
     commits.completeWhenWritten(
       new SettleCall(results, rejection === undefined ? done : () => done(rejection, undefined)),
     );

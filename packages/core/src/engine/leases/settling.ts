@@ -1,5 +1,5 @@
-import type { Clock, HoldfastError, JobError, Random, SettleResult } from '@holdfast/contract';
-import { backoffMs } from '@holdfast/contract/rules';
+import type { Clock, HoldfastError, JobError, Random, RecoveryReport, SettleResult } from '@holdfast/contract';
+import { backoffMs, processEndedError } from '@holdfast/contract/rules';
 import { LIMITS } from '../../limits.js';
 import { NONE } from '../../state/jobs/job-columns.js';
 import { STATE } from '../../state/jobs/job-state.js';
@@ -24,7 +24,7 @@ import {
 } from '../../state/records/settle-records.js';
 import type { Call, Commits } from '../commit/commits.js';
 import type { DiskBudget, FittingAck } from '../disk-space/disk-budget.js';
-import type { EngineAck, EngineExtend, EngineFail, EngineRelease, SettleDone } from '../engine-calls.js';
+import type { EngineAck, EngineExtend, EngineFail, EngineRelease, SettleApplied, SettleDone } from '../engine-calls.js';
 import type { EndWaits } from '../events/end-waits.js';
 import type { Events } from '../events/events.js';
 import type { Metrics } from '../metrics/metrics.js';
@@ -69,14 +69,15 @@ export class Settling {
     this.#parts = parts;
   }
 
-  ack(given: readonly EngineAck[], done: SettleDone): void {
+  ack(given: readonly EngineAck[], done: SettleDone, applied?: SettleApplied): void {
     const items = this.#parts.diskBudget.fittingAcks(given);
     const results: SettleResult[] = [];
     for (let from = 0; from < items.length; from = results.length) this.#ackSome(items, results);
+    applied?.(results);
     this.#parts.commits.completeWhenWritten(new SettleCall(results, done));
   }
 
-  fail(items: readonly EngineFail[], done: SettleDone): void {
+  fail(items: readonly EngineFail[], done: SettleDone, applied?: SettleApplied): void {
     const { table, diskBudget } = this.#parts;
     const results = diskBudget.fittingFails(items).map(({ id, token, error, then }) => {
       const result = this.check(id, token);
@@ -86,15 +87,17 @@ export class Settling {
       else this.endAttempt(slot, token, CAUSE.failed, error, then);
       return result;
     });
+    applied?.(results);
     this.#parts.commits.completeWhenWritten(new SettleCall(results, done));
   }
 
-  release(items: readonly EngineRelease[], done: SettleDone): void {
+  release(items: readonly EngineRelease[], done: SettleDone, applied?: SettleApplied): void {
     const results = items.map(({ id, token, delayMs }) => {
       const result = this.check(id, token);
       if (result === 'ok') this.#release(id, token, delayMs ?? 0);
       return result;
     });
+    applied?.(results);
     this.#parts.commits.completeWhenWritten(new SettleCall(results, done));
   }
 
@@ -118,6 +121,25 @@ export class Settling {
   /** Releases a job whose claim was cancelled before it completed. */
   releaseUndelivered(id: number, token: number): void {
     if (this.check(id, token) === 'ok') this.#release(id, token, 0);
+  }
+
+  /** Releases all leases of a process that closes its store, so that the jobs do not lose an attempt. */
+  releaseAll(holder: string): void {
+    const { leases, columns } = this.#parts.table;
+    for (const lease of leases.heldBy(holder)) this.#release(columns.id[leases.job[lease]!]!, leases.token[lease]!, 0);
+  }
+
+  /** Fails all leases of a process that has ended without closing its store. */
+  interruptAll(holder: string): RecoveryReport['leasesEnded'] {
+    const { leases } = this.#parts.table;
+    const ended = { retried: 0, dead: 0 };
+    for (const lease of leases.heldBy(holder)) {
+      const error = processEndedError(leases.worker[lease]!);
+      const then = this.endAttempt(leases.job[lease]!, leases.token[lease]!, CAUSE.processEnded, error, 'backoff');
+      if (then === 'dead') ended.dead++;
+      else ended.retried++;
+    }
+    return ended;
   }
 
   /** Ends the current lease as a failed attempt. The job is scheduled for a retry or becomes dead. */

@@ -1,30 +1,16 @@
 import type { CompactionReport, RecoveryReport, SegmentReport, StorageReport } from '@holdfast/contract';
-import { processEndedError } from '@holdfast/contract/rules';
 import type { SegmentedLog } from '../../log/segmented-log.js';
-import type { JobTable } from '../../state/jobs/job-table.js';
-import { CAUSE } from '../../state/records/record-kinds.js';
+import { OWNER } from '../../state/jobs/lease-table.js';
 import type { RetainedBytes } from '../../state/retention/segment-bytes.js';
 import type { Commits } from '../commit/commits.js';
 import type { Settling } from '../leases/settling.js';
 
 /**
- * Fails every lease that is still open after a replay, because its process is gone. The attempt counts and is durable
- * on return, so a job that keeps crashing the process eventually runs out of attempts.
+ * Fails the leases that are still open after a replay and whose process is gone. The attempt counts and is durable on
+ * return, so a job that keeps crashing its process eventually runs out of attempts.
  */
-export function failInterruptedLeases(
-  table: JobTable,
-  settling: Settling,
-  commits: Commits,
-): RecoveryReport['leasesEnded'] {
-  const { leases } = table;
-  const ended = { retried: 0, dead: 0 };
-  while (leases.size > 0) {
-    const lease = leases.top;
-    const error = processEndedError(leases.worker[lease]!);
-    const then = settling.endAttempt(leases.job[lease]!, leases.token[lease]!, CAUSE.processEnded, error, 'backoff');
-    if (then === 'dead') ended.dead++;
-    else ended.retried++;
-  }
+export function failInterruptedLeases(settling: Settling, commits: Commits): RecoveryReport['leasesEnded'] {
+  const ended = settling.interruptAll(OWNER);
   if (ended.retried + ended.dead > 0) commits.commitNow();
   return ended;
 }

@@ -28,7 +28,9 @@ import { decodePause, decodeResume } from '../../state/records/pause-records.js'
 import { BodyReader, RecordError } from '../../state/records/record-body.js';
 import { RECORD, type RecordKind, type RecordName } from '../../state/records/record-kinds.js';
 import { decodeDead, decodeRedrive, decodeRelease, decodeRetry } from '../../state/records/settle-records.js';
+import type { SessionTable } from '../../state/sessions/session-table.js';
 import { errorAt, requireSkippable } from './corrupt-record.js';
+import { restoreReceipt } from './restore-receipt.js';
 import { restoreRemembered } from './restore-remembered.js';
 
 /** The kinds that are dispatched through a table. The frequent ones are in a switch, which V8 can inline. */
@@ -41,6 +43,7 @@ type FrequentName = 'enqueue' | 'attempt' | 'ack' | 'move' | 'replace' | 'rememb
  */
 export class Replay implements LogReplay {
   readonly #table: JobTable;
+  readonly #sessions: SessionTable | undefined;
   readonly #run: EnqueueReplay;
   readonly #enqueue: EnqueueFields = {
     id: 0,
@@ -60,8 +63,9 @@ export class Replay implements LogReplay {
   /** No earlier segment assigned this id or a higher one. */
   #idFloor = 1;
 
-  constructor(table: JobTable) {
+  constructor(table: JobTable, sessions?: SessionTable) {
     this.#table = table;
+    this.#sessions = sessions;
     this.#run = new EnqueueReplay(table);
     table.waiting.leaveUnordered();
   }
@@ -211,6 +215,7 @@ export class Replay implements LogReplay {
       const { location, recordBytes } = record;
       this.#table.pauses.pause(queue, { sinceMs, untilMs, actor, reason, location, recordBytes });
     },
+    [RECORD.receipt]: (record) => restoreReceipt(this.#sessions, record),
     [RECORD.resume]: (record) => this.#table.pauses.resume(decodeResume(record).queue),
     [RECORD.forgotten]: (record) => {
       const { queue, ...below } = decodeForgotten(record);

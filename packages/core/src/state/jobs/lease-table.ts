@@ -6,6 +6,9 @@ import { LeaseOrder } from './lease-order.js';
 
 const FIRST_CAPACITY = 256;
 
+/** The `holder` of a lease of the process that owns the log. After a replay, also of a process that has ended. */
+export const OWNER = '';
+
 /** The initial values of a lease. `deadlineMs` is monotonic time, or Infinity during replay. */
 export interface LeaseStart {
   readonly worker: string;
@@ -28,7 +31,7 @@ export interface LeaseNotes {
 
 /**
  * The active leases, ordered by deadline. `deadlineMs` is monotonic time. `leasedAtMs` is wall-clock time, for display
- * only. A replayed lease has a deadline of Infinity, because its process has ended.
+ * only. A replayed lease has a deadline of Infinity until the engine ends or renews it.
  */
 export class LeaseTable {
   /** The job's slot. In a free row, the next free row. */
@@ -42,6 +45,8 @@ export class LeaseTable {
   /** 1 while an ack for the lease is being written. See `mark`. */
   #marked: Uint8Array = new Uint8Array(FIRST_CAPACITY);
   readonly worker: string[] = [];
+  /** The session of the process that holds the lease, or `OWNER`. */
+  readonly holder: string[] = [];
   /** A map, because few leases have notes. */
   readonly #notes = new Map<number, LeaseNotes>();
   readonly #order = new LeaseOrder(this, FIRST_CAPACITY);
@@ -63,6 +68,13 @@ export class LeaseTable {
     return this.#order.all();
   }
 
+  /** The leases of one holder, in the order in which they were granted. */
+  heldBy(holder: string): number[] {
+    const held: number[] = [];
+    for (const lease of this.all()) if (this.holder[lease] === holder) held.push(lease);
+    return held.sort((one, other) => this.token[one]! - this.token[other]!);
+  }
+
   /** Monotonic time at which the next lease ends, or Infinity. */
   get nextDeadlineMs(): number {
     return this.size === 0 ? Number.POSITIVE_INFINITY : this.deadlineMs[this.top]!;
@@ -73,6 +85,7 @@ export class LeaseTable {
     this.job[lease] = job;
     this.token[lease] = token;
     this.worker[lease] = worker;
+    this.holder[lease] = OWNER;
     this.leasedAtMs[lease] = leasedAtMs;
     this.leaseMs[lease] = leaseMs;
     this.deadlineMs[lease] = deadlineMs;

@@ -33,6 +33,7 @@ import {
 import { decodeMove, type HistoryEntry } from './move-record.js';
 import { decodeNote, encodeNote, type NoteFields, noteBodyBytes, notedJob } from './note-record.js';
 import { decodePause, decodeResume } from './pause-records.js';
+import { decodeReceipt } from './receipt-record.js';
 import { BodyReader, bytesOf, type JobEntry, newBody, type RecordBody, writeU64 } from './record-body.js';
 import { RECORD, type RecordName } from './record-kinds.js';
 import { decodeRemembered } from './remembered-record.js';
@@ -125,6 +126,7 @@ const TABLE = {
   resume: metadataRecord(decodeResume),
   forgotten: metadataRecord(decodeForgotten),
   forgottenDead: metadataRecord(decodeForgottenDead),
+  receipt: metadataRecord(decodeReceipt),
   remembered: {
     // A request that compaction has not rewritten decodes with order 0, which stands for the record's location.
     ...metadataRecord((body) => decodeRemembered(body, 0)),

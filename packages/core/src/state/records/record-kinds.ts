@@ -22,6 +22,7 @@ export const RECORD = {
   note: 20,
   withdraw: 21,
   transfer: 22,
+  receipt: 23,
 } as const;
 
 export type RecordName = keyof typeof RECORD;

@@ -1,0 +1,184 @@
+// Validates the columnar calls of another process. The engine trusts its input, and stops if that is inconsistent.
+// Each function throws a `HoldfastError` or a `TypeError`, or returns a batch with only the validated columns.
+
+import type { Payload } from '@holdfast/contract';
+import {
+  type CheckedDedupe,
+  checkExpiry,
+  checkedDedupe,
+  checkedExtras,
+  checkedMs,
+  checkedNote,
+  checkedShape,
+  checkedThen,
+  checkPayload,
+  checkResult,
+  checkStart,
+  checkText,
+  type JobExtras,
+  shortened,
+} from '@holdfast/contract/rules';
+import type { EngineRequest, PayloadColumn, ShapeColumn } from '../engine/engine-calls.js';
+import { LIMITS } from '../limits.js';
+import { isConsistent, PayloadColumnReader } from './payload-column.js';
+import type {
+  AckBatch,
+  EnqueueBatch,
+  ExtendBatch,
+  FailBatch,
+  LeaseColumns,
+  NoteBatch,
+  ReleaseBatch,
+} from './store-messages.js';
+
+/** A client adds calls to a batch until it is full, so a batch can exceed the limits of one call. */
+const ITEMS_MAX = 2 * Math.max(LIMITS.enqueueJobsMax, LIMITS.settleItemsMax);
+const BYTES_MAX = 2 * LIMITS.enqueueBytesMax;
+const FINGERPRINT = /^[0-9a-f]{32}$/;
+
+export function checkedEnqueueBatch(batch: EnqueueBatch): EnqueueBatch {
+  const { payloads, delaysMs, runAtsMs, expiresInMs, request } = batch;
+  const count = payloads.lengths.length;
+  must(count >= 1 && count <= ITEMS_MAX, 'enqueue.payloads', `1 to ${ITEMS_MAX} payloads`);
+  let bytes = checkPayloadColumn(payloads, count, (payload, index) => checkPayload(payload as Payload, index));
+  checkTimes(batch, count);
+  const extras = sparse(batch.extras, count, checkedExtras);
+  const dedupes = sparse(batch.dedupes, count, recheckedDedupe);
+  for (const each of extras ?? []) bytes += headerBytes(each);
+  must(bytes <= BYTES_MAX, 'enqueue.payloads', `at most ${BYTES_MAX} bytes in total`);
+  const columns = { shapes: checkedShapes(batch.shapes, count), payloads, delaysMs, runAtsMs, expiresInMs };
+  return { ...columns, extras, dedupes, ...(request === undefined ? {} : { request: checkedRequest(request) }) };
+}
+
+export function checkedAckBatch(batch: AckBatch): AckBatch {
+  const leases = checkedLeases(batch);
+  const { results, lost } = batch;
+  const isLost = new Set(lost);
+  const isIndex = (index: number) => Number.isInteger(index) && index >= 0 && index < leases.ids.length;
+  must([...isLost].every(isIndex), 'ack.lost', 'a list of indexes');
+  if (results === undefined) return { ...leases, lost: [...isLost] };
+  checkPayloadColumn(results, leases.ids.length, (result, index) => {
+    if (result !== undefined) checkResult(index, isLost.has(index) ? { result, resultLost: true } : { result });
+  });
+  return { ...leases, results, lost: [...isLost] };
+}
+
+export function checkedFailBatch(batch: FailBatch): FailBatch {
+  const leases = checkedLeases(batch);
+  const errors = listOf(batch.errors, leases, 'fail.errors').map(shortened);
+  return { ...leases, errors, thens: listOf(batch.thens, leases, 'fail.thens').map(checkedThen) };
+}
+
+export function checkedReleaseBatch(batch: ReleaseBatch): ReleaseBatch {
+  const leases = checkedLeases(batch);
+  if (batch.delaysMs === undefined) return leases;
+  checkNumbers(batch.delaysMs, leases.ids.length, 'release.delaysMs');
+  return { ...leases, delaysMs: batch.delaysMs.map((ms) => checkedMs('release.delayMs', ms, 0, LIMITS.delayMsMax)) };
+}
+
+export function checkedExtendBatch(batch: ExtendBatch): ExtendBatch {
+  const leases = checkedLeases(batch);
+  checkNumbers(batch.leasesMs, leases.ids.length, 'extend.leasesMs');
+  const leasesMs = batch.leasesMs.map((ms) => checkedMs('extend.leaseMs', ms, LIMITS.leaseMsMin, LIMITS.leaseMsMax));
+  return { ...leases, leasesMs };
+}
+
+export function checkedNoteBatch(batch: NoteBatch): NoteBatch {
+  const leases = checkedLeases(batch);
+  const notes = listOf(batch.notes, leases, 'note.notes').map(({ progress, lines, droppedLines }, index) =>
+    checkedNote(index, { id: '', token: '', lines, droppedLines, ...(progress === undefined ? {} : { progress }) }),
+  );
+  return { ...leases, notes };
+}
+
+function checkedLeases({ ids, tokens }: LeaseColumns): LeaseColumns {
+  must(ids.length <= ITEMS_MAX, 'ids', `at most ${ITEMS_MAX} ids`);
+  for (const column of [ids, tokens]) {
+    checkNumbers(column, ids.length, 'ids and tokens');
+    const areIntegers = column.every((value) => Number.isSafeInteger(value) && value >= 0);
+    must(areIntegers, 'ids and tokens', 'non-negative integers');
+  }
+  return { ids, tokens };
+}
+
+/** Returns the size of the payloads in bytes. */
+function checkPayloadColumn(
+  column: PayloadColumn,
+  count: number,
+  check: (payload: Payload | undefined, index: number) => void,
+): number {
+  must(isConsistent(column, count), 'payloads', `a column of ${count} payloads`);
+  const reader = new PayloadColumnReader(column);
+  for (let index = 0; index < count; index++) check(reader.next(), index);
+  return Buffer.byteLength(column.text) + (column.bytes?.length ?? 0);
+}
+
+function checkedShapes({ shapes, places }: ShapeColumn, count: number): ShapeColumn {
+  must(Array.isArray(shapes) && shapes.length >= 1, 'enqueue.shapes', 'a list of job options');
+  const arePlacesValid =
+    places === undefined ||
+    (places instanceof Uint32Array && places.length === count && places.every((place) => place < shapes.length));
+  must(arePlacesValid, 'enqueue.shapes', `a column of ${count} indexes`);
+  const checked = shapes.map(({ queue, name, priority, maxAttempts, backoff }, index) =>
+    checkedShape({ queue, name, priority, maxAttempts, backoff }, index),
+  );
+  return { shapes: checked, places };
+}
+
+function checkTimes({ delaysMs, runAtsMs, expiresInMs }: EnqueueBatch, count: number): void {
+  const given = [delaysMs, runAtsMs, expiresInMs].filter((column) => column !== undefined);
+  for (const column of given) checkNumbers(column, count, 'enqueue times');
+  if (given.length === 0) return;
+  for (let index = 0; index < count; index++) {
+    checkStart(numberAt(delaysMs, index), numberAt(runAtsMs, index), index);
+    const expiry = numberAt(expiresInMs, index);
+    // Not compared with the delay: the client did that before it rounded both up.
+    if (expiry !== undefined) checkExpiry(expiry, undefined, index);
+  }
+}
+
+/** `forMs` is 0 in a validated dedupe without a window, but must be omitted in the input. */
+function recheckedDedupe({ key, onConflict, forMs }: CheckedDedupe, index: number): CheckedDedupe {
+  return checkedDedupe(forMs === 0 ? { key, onConflict } : { key, onConflict, forMs }, index);
+}
+
+function checkedRequest({ id, fingerprint }: EngineRequest): EngineRequest {
+  checkText('enqueue.requestId', id, LIMITS.requestIdBytesMax);
+  must(typeof fingerprint === 'string' && FINGERPRINT.test(fingerprint), 'enqueue.fingerprint', '32 hex digits');
+  return { id, fingerprint };
+}
+
+function headerBytes(extras: JobExtras | undefined): number {
+  let bytes = 0;
+  // Each header also has three bytes of lengths.
+  for (const [name, value] of Object.entries(extras?.headers ?? {})) bytes += 3 + Buffer.byteLength(name + value);
+  return bytes;
+}
+
+function sparse<Value>(
+  column: readonly (Value | undefined)[] | undefined,
+  count: number,
+  check: (value: Value, index: number) => Value | undefined,
+): (Value | undefined)[] | undefined {
+  if (column === undefined) return undefined;
+  must(Array.isArray(column) && column.length <= count, 'enqueue options', `a list for at most ${count} jobs`);
+  return column.map((value, index) => (value === undefined ? undefined : check(value, index)));
+}
+
+function listOf<Item>(list: readonly Item[], { ids }: LeaseColumns, argument: string): readonly Item[] {
+  must(Array.isArray(list) && list.length === ids.length, argument, `a list of ${ids.length} items`);
+  return list;
+}
+
+function checkNumbers(column: Float64Array, count: number, argument: string): void {
+  must(column instanceof Float64Array && column.length === count, argument, `a column of ${count} numbers`);
+}
+
+function numberAt(column: Float64Array | undefined, index: number): number | undefined {
+  const value = column?.[index];
+  return Number.isNaN(value) ? undefined : value;
+}
+
+function must(isValid: boolean, argument: string, allowed: string): void {
+  if (!isValid) throw new TypeError(`${argument} must be ${allowed}`);
+}
