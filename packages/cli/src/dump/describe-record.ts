@@ -87,6 +87,7 @@ const DESCRIBERS: Describers = {
   forgotten: (_, fields) => ({ ...fields }),
   forgottenDead: (_, fields) => ({ ...fields }),
   remembered: (view, fields, record) => describeRemembered(view.tag, fields, record.location),
+  receipt: describeReceipt,
 };
 
 export function describeRecord(view: RecordView, segment: number, seq: number, record: LogRecord): RecordLine {
@@ -214,6 +215,11 @@ function describeAck(view: RecordView, ack: RecordFields['ack']): Body {
     };
   });
   return { atMs: ack.atMs, items };
+}
+
+/** The result is meaningful only to the process that made the call, so only its size is shown. */
+function describeReceipt(view: RecordView, { leases, result, ...fields }: RecordFields['receipt']): Body {
+  return { ...fields, leases: leases.map((lease) => reference(view, lease)), resultBytes: result.length };
 }
 
 /** Log lines are application data, so --no-payload omits them. */

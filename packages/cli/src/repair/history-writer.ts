@@ -19,6 +19,7 @@ import {
   EVENT,
   type JobTable,
   NONE,
+  RECORD_DESCRIPTORS,
   RecordError,
   type RecordName,
   readEnqueue,
@@ -160,6 +161,8 @@ export class HistoryWriter {
       const { queue, deadBelow } = decodeForgottenDead(record);
       this.#deadBelow.set(queue, Math.max(deadBelow, this.#deadBelow.get(queue) ?? 0));
     },
+    // A receipt matters only to running processes, so it is dropped. Decoding it still reports a damaged one.
+    receipt: (record) => void RECORD_DESCRIPTORS.receipt.decode(record),
   };
 
   /** A MOVE of a known job is redundant. For an unknown job it supplies everything needed. */
