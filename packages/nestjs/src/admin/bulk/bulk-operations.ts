@@ -47,6 +47,11 @@ export interface OperationRecord extends Omit<BulkOperation, 'id'> {
   readonly missing?: readonly JobId[];
   readonly wishKey: string;
   readonly wishId: JobId;
+  /**
+   * The job that records an abort. Nothing else writes to it, so a resume in another process cannot undo the abort.
+   * Absent in the records of earlier releases.
+   */
+  readonly abortId?: JobId;
   /** Where the next batch begins: an index into the ids, or into the states together with a cursor of `browse`. */
   readonly at: { readonly step: number; readonly cursor?: string };
   readonly activity: PendingEntry;
@@ -117,7 +122,10 @@ export class BulkOperations {
     const { target } = plan;
     const nowMs = this.#clock.now();
     const key = requestKey(by.actor, requestId);
-    const requested = await this.#write(REQUESTED_STATES_QUEUE, key, { wish: 'run' }, 'keep');
+    const [requested, abort] = await Promise.all([
+      this.#write(REQUESTED_STATES_QUEUE, key, { wish: 'run' }, 'keep'),
+      this.#write(REQUESTED_STATES_QUEUE, abortKey(key), { wish: 'run' }, 'keep'),
+    ]);
     const label = await this.#labelOf(plan);
     const activity = await this.#activity.begin(
       by,
@@ -130,13 +138,14 @@ export class BulkOperations {
       ...target,
       ...by,
       ...label,
-      ...{ format: RECORD_FORMAT, key, wishKey: key, wishId: requested.id, activity, ratePerSecond, missing },
+      ...{ format: RECORD_FORMAT, key, wishKey: key, wishId: requested.id, abortId: abort.id },
+      ...{ activity, ratePerSecond, missing },
       ...{ asOf: plan.asOf, planned: plan.planned, done: 0, skipped, at: { step: 0 } },
       ...{ status: 'waiting', createdAtMs: nowMs, updatedAtMs: nowMs, startsAtMs: nowMs + waitMs },
     };
     const { id, outcome } = await this.#write(RECORDS_QUEUE, key, record, 'keep', UNFINISHED);
     if (outcome === 'duplicate') return this.#repeated(id, record);
-    await this.#enqueueRun(id, waitMs);
+    await this.enqueueRun(id, waitMs);
     return toResponse({ id, record, requested: 'run' });
   }
 
@@ -153,7 +162,7 @@ export class BulkOperations {
     if (known === undefined) throw noSuchOperation();
     if (!isSameStart(known.record, requested)) throw requestMismatch();
     const { status, startsAtMs } = known.record;
-    if (status === 'waiting') await this.#enqueueRun(id, Math.max(0, startsAtMs - this.#clock.now()));
+    if (status === 'waiting') await this.enqueueRun(id, Math.max(0, startsAtMs - this.#clock.now()));
     return toResponse(known);
   }
 
@@ -182,16 +191,17 @@ export class BulkOperations {
     const job = await this.#store.job(id);
     if (job === undefined || job.queue !== RECORDS_QUEUE) return undefined;
     const record = contents<OperationRecord>(job);
-    const requested = await this.#store.job(record.wishId);
-    return {
-      id,
-      record,
-      requested: requested === undefined ? 'run' : contents<{ wish: RequestedState }>(requested).wish,
-    };
+    const [requested, abort] = await Promise.all([this.#stateIn(record.wishId), this.#stateIn(record.abortId)]);
+    return { id, record, requested: abort === 'abort' ? abort : requested };
+  }
+
+  async #stateIn(id: JobId | undefined): Promise<RequestedState> {
+    const job = id === undefined ? undefined : await this.#store.job(id);
+    return job === undefined ? 'run' : contents<{ wish: RequestedState }>(job).wish;
   }
 
   /**
-   * Sets the requested state. Calls are serialized, or a resume could overwrite a concurrent abort.
+   * Sets the requested state. Calls are serialized, so that a resume that follows an abort is rejected.
    * @throws ApiError if the operation is unknown or has ended
    */
   requestState(id: JobId, requested: RequestedState, by: ActingPerson): Promise<BulkOperation> {
@@ -219,13 +229,14 @@ export class BulkOperations {
   }
 
   async #storeState(before: StoredOperation, requested: RequestedState): Promise<BulkOperation> {
-    const { id } = before;
-    await this.#write(REQUESTED_STATES_QUEUE, before.record.wishKey, { wish: requested }, 'replace');
+    const { id, record } = before;
+    const keys = requested === 'abort' ? [record.wishKey, abortKey(record.wishKey)] : [record.wishKey];
+    await Promise.all(keys.map((key) => this.#write(REQUESTED_STATES_QUEUE, key, { wish: requested }, 'replace')));
     // The runner saves its status and then reads the requested state. This method does the reverse, so at least one of
     // them sees the other's write.
     const after = (await this.find(id)) ?? before;
     if (after.record.status !== 'running')
-      await this.#enqueueRun(id, Math.max(0, after.record.startsAtMs - this.#clock.now()));
+      await this.enqueueRun(id, Math.max(0, after.record.startsAtMs - this.#clock.now()));
     return toResponse(after);
   }
 
@@ -274,7 +285,7 @@ export class BulkOperations {
    * Enqueues the run job. If it is already running it runs once more, because it may have read the previous requested
    * state.
    */
-  async #enqueueRun(id: JobId, delayMs: number): Promise<void> {
+  async enqueueRun(id: JobId, delayMs: number): Promise<void> {
     const job = { queue: RUNS_QUEUE, name: 'run', payload: JSON.stringify({ id }), maxAttempts: null };
     const backoff = { kind: 'fixed', baseMs: 1000, jitter: 'none' } as const;
     const dedupe = { key: id, onConflict: 'runOnceMore' } as const;
@@ -299,6 +310,10 @@ export class BulkOperations {
     if (written === undefined) throw new Error('The store accepted a job but returned no id.');
     return written;
   }
+}
+
+function abortKey(key: string): string {
+  return `${key}:abort`;
 }
 
 function activityTarget({ target }: Plan): ActivityEntry['target'] {
@@ -334,6 +349,7 @@ export function toResponse({ id, record, requested }: StoredOperation): BulkOper
     missing: _missing,
     wishKey: _wishKey,
     wishId: _wishId,
+    abortId: _abortId,
     at: _at,
     activity: _activity,
     runner: _runner,

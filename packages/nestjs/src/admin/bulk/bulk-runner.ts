@@ -3,6 +3,7 @@ import {
   type ActionOrigin,
   type ActionOutcome,
   HoldfastError,
+  JobAbortedError,
   type JobId,
   type JobStore,
   type Selection,
@@ -31,6 +32,10 @@ const BATCH_JOBS_MAX = 1000;
 const CONCURRENCY = 4;
 /** How often an idle process checks for operations abandoned by another process. Equals the default lease. */
 const POLL_MS = 30_000;
+/** A log directory releases the jobs of a process as soon as it ends, and the check is only a read from memory. */
+const LOG_POLL_MS = 1000;
+/** Errors that say nothing about the operation, which continues when the store is back or in another process. */
+const TRANSIENT_CODES: readonly string[] = ['STORE_CLOSED', 'STORE_FAILED'];
 const NOTHING: ActionOutcome = { matched: 0, done: 0, skipped: {} };
 
 /**
@@ -46,6 +51,8 @@ export class BulkRunner implements OnApplicationBootstrap, OnModuleDestroy {
   readonly #logger = new Logger('HoldfastAdmin');
   #worker: Worker | undefined;
   #timer: NodeJS.Timeout | undefined;
+  #isPolling = false;
+  #hasPollFailed = false;
   #closed = false;
 
   /** @param lifecycle absent if the application provides a store without `HoldfastModule` */
@@ -83,7 +90,8 @@ export class BulkRunner implements OnApplicationBootstrap, OnModuleDestroy {
   /** An unavailable store does not fail the boot: the next poll tries again. */
   async #start(): Promise<void> {
     if (this.#closed || this.#store.capabilities.readOnly !== undefined) return;
-    this.#timer ??= setInterval(() => void this.#poll(), POLL_MS).unref();
+    const pollMs = this.#store.capabilities.kind === 'log' ? LOG_POLL_MS : POLL_MS;
+    this.#timer ??= setInterval(() => void this.#poll(), pollMs).unref();
     await this.#poll();
   }
 
@@ -93,10 +101,19 @@ export class BulkRunner implements OnApplicationBootstrap, OnModuleDestroy {
     await this.#worker?.close({ graceMs: 0 });
   }
 
+  /** Polls do not pile up behind a store that is not responding, and an outage is logged once. */
   async #poll(): Promise<void> {
-    await this.wakeIfNeeded().catch((error: unknown) =>
-      this.#logger.warn(`Could not check for unfinished bulk operations: ${String(error)}`),
-    );
+    if (this.#isPolling) return;
+    this.#isPolling = true;
+    try {
+      await this.wakeIfNeeded();
+      this.#hasPollFailed = false;
+    } catch (error) {
+      if (!this.#hasPollFailed) this.#logger.warn(`Could not check for unfinished bulk operations: ${String(error)}`);
+      this.#hasPollFailed = true;
+    } finally {
+      this.#isPolling = false;
+    }
   }
 
   #startWorker(): Worker {
@@ -120,7 +137,7 @@ export class BulkRunner implements OnApplicationBootstrap, OnModuleDestroy {
     } catch (error) {
       // Rethrowing retries the run job: the store may recover, or another server may take over.
       if (context.signal.aborted || !(error instanceof HoldfastError) || error instanceof Snooze) throw error;
-      if (error.outcome === 'unknown' || error.code === 'STORE_CLOSED') throw error;
+      if (error.outcome === 'unknown' || TRANSIENT_CODES.includes(error.code)) throw error;
       const record = (await this.#operations.find(id))?.record ?? known.record;
       await this.#operations.end(id, record, 'failed', `${error.code}: ${error.message}`);
     }
@@ -132,9 +149,11 @@ export class BulkRunner implements OnApplicationBootstrap, OnModuleDestroy {
     const limit = Math.min(BATCH_JOBS_MAX, Math.max(1, Math.floor((record.ratePerSecond * BATCH_MS) / 1000)));
     let dueAtMs = performance.now();
     for (;;) {
-      if (signal.aborted) throw await this.#release(id, record);
+      if (signal.aborted) throw await this.#release(id, record, signal.reason);
       const known = await this.#operations.find(id);
-      if (known === undefined || known.record.runner !== token) return;
+      if (known === undefined) return;
+      // Either this runner was replaced, or the one that it replaced saved late. Only the lease holder's snooze counts.
+      if (known.record.runner !== token) throw new Snooze(0);
       if (known.requested === 'abort') return this.#operations.end(id, record, 'aborted');
       if (known.requested === 'pause') {
         await this.#operations.save(id, { ...record, status: 'paused' });
@@ -156,9 +175,13 @@ export class BulkRunner implements OnApplicationBootstrap, OnModuleDestroy {
     }
   }
 
-  /** At shutdown: saves the progress and releases the run job for another process. */
-  async #release(id: JobId, record: OperationRecord): Promise<Snooze> {
-    await this.#operations.save(id, record);
+  /**
+   * At shutdown: saves the progress and releases the run job for another process. After a lost lease the record belongs
+   * to the next runner. A late save may have overwritten that runner's final status, so the operation runs once more.
+   */
+  async #release(id: JobId, record: OperationRecord, cause: unknown): Promise<Snooze> {
+    if (cause instanceof JobAbortedError && cause.reason === 'leaseLost') await this.#operations.enqueueRun(id, 0);
+    else await this.#operations.save(id, record);
     return new Snooze(0);
   }
 
