@@ -18,6 +18,9 @@ export interface HoldfastOptions {
    * How long the boot waits for another process or application to release the log directory, in milliseconds. Use 0 to
    * fail immediately. An application in the same process that never started is closed without waiting. Default:
    * `graceMs` + 5,000, which is enough for the previous instance to shut down.
+   *
+   * Applications that share the directory do not wait for each other. Setting this option makes `logStore` exclusive,
+   * unless it has `shared: true`.
    */
   readonly lockWaitMs?: number;
   /**

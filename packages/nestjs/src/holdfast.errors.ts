@@ -120,8 +120,8 @@ export class QueueConflictError extends HoldfastError {
 }
 
 /**
- * Another application in this process opened this application's log directory before it had started. Nest does not
- * report failed boots, so Holdfast assumed that this one had failed and closed its stores.
+ * Another application in this process needed this application's log directory before it had started, and they do not
+ * both share it. Nest does not report failed boots, so Holdfast assumed that this one had failed and closed its stores.
  */
 export class StoreTakenOverError extends HoldfastError {
   readonly directory: string;
@@ -131,7 +131,7 @@ export class StoreTakenOverError extends HoldfastError {
       'STORE_TAKEN_OVER',
       'rejected',
       `Another application in this process took over ${directory} before this one had started. ` +
-        'Only one application at a time can use a log directory. Await app.close() before you start the next one.',
+        'Await app.close() before you start the next one, or share the directory: remove shared: false and lockWaitMs.',
     );
     this.directory = directory;
   }

@@ -39,7 +39,7 @@ function compile({ imports = [], providers = [] }: ModuleMetadata) {
   return Test.createTestingModule({ imports, providers }).compile();
 }
 
-/** Boots an application on the directory and checks that it runs a job. */
+/** Boots an application that needs the directory for itself, and checks that it runs a job. */
 async function expectToWork(directory: string): Promise<void> {
   const { app, log } = await startApp({ imports: [registerMail()], providers: [Mailer] }, { directory, lockWaitMs: 0 });
   await app.get(getQueueToken('mail')).enqueue('send', null);
@@ -131,7 +131,7 @@ describe('an application can start in a process where', () => {
   });
 });
 
-it('a running application keeps its directory', async () => {
+it('a running application keeps its directory from one that does not share', async () => {
   const directory = temporaryDirectory();
   const { app } = await startApp({ imports: [registerMail()] }, { directory });
   const boot = startApp({}, { directory, lockWaitMs: 150 });
@@ -148,6 +148,30 @@ it('an application that opens one directory for two connections does not wait fo
     { directory },
   );
   await expect(boot).rejects.toThrow(expect.objectContaining({ code: 'STORE_LOCKED' }));
+  await expectToWork(directory);
+});
+
+it('two connections of one application cannot share a directory', async () => {
+  const directory = temporaryDirectory();
+  const boot = startApp({ imports: [rootIn(directory, { connection: 'reports' })] }, { directory });
+  await expect(boot).rejects.toThrow(/must be a directory that no other connection of this application uses/);
+  await expectToWork(directory);
+});
+
+it('applications that share a directory can boot at the same time', async () => {
+  const directory = temporaryDirectory();
+  const modules = await Promise.all([1, 2].map(() => compile({ imports: [rootIn(directory), registerMail()] })));
+  for (const module of modules) onTestFinished(() => module.close());
+  const [first, second] = await Promise.all(modules.map((module) => module.init()));
+  const { id } = await first!.get(getQueueToken('mail')).enqueue('send', 'shared');
+  expect(await second!.get(getQueueToken('mail')).job(id)).toMatchObject({ payload: 'shared' });
+});
+
+it('an exclusive application closes all that shared the directory and never started', async () => {
+  const directory = temporaryDirectory();
+  await compile({ imports: [rootIn(directory)] });
+  await compile({ imports: [rootIn(directory)] });
+  await (await startApp({}, { directory })).app.close();
   await expectToWork(directory);
 });
 

@@ -1,5 +1,6 @@
 // Tests the outbox of @holdfast/core on real databases. It is here because this package has the drivers.
 import {
+  type LogStoreOptions,
   type OutboxFailedError,
   type OutboxQueue,
   type OutboxRowRejectedError,
@@ -39,15 +40,15 @@ class WatchedQueue implements OutboxQueue {
   }
 }
 
-async function openQueue() {
-  const store = await openLogStore({ directory: temporaryDirectory() });
+async function openQueue(options: LogStoreOptions = { directory: temporaryDirectory() }) {
+  const store = await openLogStore(options);
   onTestFinished(() => store.close());
   const queue = new Queue('receipts', { store });
   const jobs = async () => {
     const { rows } = await store.browse({ queue: 'receipts' }, { limit: 200 });
     return Promise.all(rows.map(async ({ id }) => (await queue.job(id))!));
   };
-  return { queue, jobs, watched: () => new WatchedQueue(queue) };
+  return { store, queue, jobs, watched: () => new WatchedQueue(queue) };
 }
 
 function relayOf(database: OutboxDatabase, queue: OutboxQueue, more: Partial<StartOutboxRelayOptions> = {}) {
@@ -124,6 +125,31 @@ describe.each([
     await emptied(database);
     expect(reported).toMatchObject([{ code: 'OUTBOX_FAILED' }]);
     expect([queue.requests.length, new Set(queue.requests).size, (await jobs()).length]).toEqual([6, 3, 3]);
+  });
+
+  it('stores each row once if the owner of a shared directory ends between enqueue and delete', async (context) => {
+    const database = await opened(context);
+    const shared = { directory: temporaryDirectory(), shared: true };
+    const [owner, second, third] = [await openQueue(shared), await openQueue(shared), await openQueue(shared)];
+    await database.place(send(60), 'COMMIT');
+    const interrupted = owner.watched();
+    const gate = new Gate();
+    let stored = 0;
+    interrupted.hold = async () => {
+      stored++;
+      await gate.opened;
+    };
+    const { relay } = relayOf(database, interrupted, { rowsMax: 20 });
+    onTestFinished(() => gate.open());
+    await vi.waitUntil(() => stored === 20, PATIENCE_MS);
+    void relay.close();
+    await database.terminateTransactions();
+    const others = [second, third].map(({ queue }) => relayOf(database, queue, { rowsMax: 5, pollIntervalMs: 50 }));
+    await owner.store.close();
+    await emptied(database);
+    const numbers = (await third.jobs()).map(({ payload }) => (payload as { number: number }).number);
+    expect(numbers.sort((a, b) => a - b)).toEqual([...Array(60).keys()]);
+    expect(others.flatMap(({ reported }) => reported)).toEqual([]);
   });
 
   it('keeps a rejected row with the reason, and forwards it once it is fixed', async (context) => {

@@ -53,7 +53,7 @@ it('the boot fails if a running process holds the directory, naming the director
   const { program, script } = await startStubbornApp(directory);
   const second = new ChildProgram(script, { QUEUE_DIRECTORY: directory });
   expect(await second.ended).not.toBe(0);
-  await second.waitForOutput(new RegExp(`${directory} is in use by process ${program.pid}\\. .*stop that one`));
+  await second.waitForOutput(new RegExp(`${directory} is in use by process ${program.pid}, and is not shared`));
 }, 60_000);
 
 it('a new application waits for the old one to shut down, then continues its job', async () => {

@@ -6,6 +6,7 @@ import { QueueRegistry } from '../queue/queue-registry.js';
 import { type DescribeRegistration } from '../queue/registered-queue.js';
 import { type BootStores } from './boot-stores.js';
 import { GRACE_MS } from './open-store.js';
+import { isSharedNow } from './shared-store.js';
 
 /** Wraps the store's `enqueue` for the application's queues. It may change the jobs, and it sees the results. */
 export type EnqueueInterceptor = (
@@ -36,9 +37,6 @@ export interface RuntimeOverrides {
   awaitWorkerClose(closing: Promise<void>): Promise<void>;
 }
 
-/** Kinds of store whose jobs no other process can run. */
-const UNSHARED_KINDS = ['log', 'memory'];
-
 /** A logger whose context includes the connection name. */
 export function connectionLogger(name: string | undefined): Logger {
   return new Logger(name === undefined || name === DEFAULT_CONNECTION ? 'Holdfast' : `Holdfast ${name}`);
@@ -57,6 +55,7 @@ export class Connection {
   readonly #interceptors: EnqueueInterceptor[] = [];
   readonly #arounds: Around[] = [];
   #booted = false;
+  #isShared = false;
   #releasedJobs = 0;
   #waitsTimer: NodeJS.Timeout | undefined;
 
@@ -77,9 +76,14 @@ export class Connection {
     this.queues = new QueueRegistry(withEnqueue(store, this.#enqueue), placeOf);
   }
 
-  /** Whether other processes may run the jobs of this store. */
+  /** Whether other processes may run the jobs of this store, as of the last `updateSharing`. */
   get isShared(): boolean {
-    return !UNSHARED_KINDS.includes(this.store.capabilities.kind);
+    return this.#isShared;
+  }
+
+  /** Never rejects. While the store is unavailable, `isShared` keeps its value. */
+  async updateSharing(): Promise<void> {
+    this.#isShared = (await isSharedNow(this.store)) ?? this.#isShared;
   }
 
   /** Intercepts all later enqueues by the application's queues. The interceptor added last is closest to the store. */

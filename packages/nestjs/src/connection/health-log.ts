@@ -1,9 +1,9 @@
-import { type JobStore, type StoreHealth } from '@holdfast/contract';
-import { type LogStore } from '@holdfast/core';
+import { type StoreHealth } from '@holdfast/contract';
 import { type Logger } from '@nestjs/common';
+import { type ObservableStore } from './unless-failed.js';
 
 /** Logs when a log store stops accepting jobs and when it recovers. Database failures are logged by the workers. */
-export function logHealth(store: JobStore & Partial<Pick<LogStore, 'onHealthChange'>>, logger: Logger): void {
+export function logHealth(store: ObservableStore, logger: Logger): void {
   if (store.onHealthChange === undefined) return;
   let lastLogged: string | undefined;
   const log = ({ status, detail }: StoreHealth) => {

@@ -2,12 +2,18 @@ import { type LogStoreOptions, openLogStore } from '@holdfast/core';
 import { type StoreSource } from './store-source.js';
 
 /**
- * Stores jobs in an append-only log in a local directory. Only one process at a time can open the directory. The boot
- * fails if it is locked, corrupt or not writable.
+ * Stores jobs in an append-only log in a local directory. Any number of processes on one machine can share it: the
+ * first owns the log, the others connect to it, and one of them takes over when the owner ends.
+ *
+ * Unlike in `openLogStore`, `shared` defaults to true, unless the module has `lockWaitMs`. The boot fails if the
+ * directory stays locked by a process that does not share it, is corrupt or is not writable.
  */
 export function logStore(options: LogStoreOptions): StoreSource {
   return {
     location: String(options.directory),
-    open: ({ timeoutMs }) => openLogStore({ openTimeoutMs: timeoutMs, ...options }),
+    open: ({ timeoutMs, expectsLock = false }) => {
+      const { shared = !expectsLock } = options;
+      return openLogStore({ openTimeoutMs: timeoutMs, ...options, shared });
+    },
   };
 }

@@ -4,7 +4,7 @@ import { type HoldfastOptions } from '../holdfast-options.js';
 import { CHECKED_ELSEWHERE, checkOptions, FLAG, FUNCTION, type OptionRule } from '../option-rules.js';
 import { openWhenFree } from './open-when-free.js';
 import { type StoreLocation } from './store-location.js';
-import { type StoreSource } from './store-source.js';
+import { type OpenOptions, type StoreSource } from './store-source.js';
 
 const OPTIONS: Record<keyof HoldfastOptions, OptionRule> = {
   store: CHECKED_ELSEWHERE,
@@ -49,7 +49,16 @@ export async function openStore(
   const { lockWaitMs = Math.min(shutdownMs, MS_MAX) } = options ?? {};
   checkedMs('lockWaitMs', lockWaitMs, 0);
   checkOptions('the options of HoldfastModule', options ?? {}, OPTIONS);
-  return openWhenFree(() => openWithin(source, timeoutMs), location, lockWaitMs, logger);
+  const expectsLock = options?.lockWaitMs !== undefined;
+  const store = await openWhenFree(() => openWithin(source, { timeoutMs, expectsLock }), location, lockWaitMs, logger);
+  if (!location.isOpenInApplication || store.capabilities.kind !== 'log') return store;
+  await store.close();
+  throw new InvalidArgumentError(
+    'directory of logStore',
+    source.location,
+    'a directory that no other connection of this application uses',
+    'Otherwise queues of the same name on both connections would be one queue.',
+  );
 }
 
 function checkedMs(option: string, given: number, min: number): number {
@@ -68,8 +77,9 @@ function checkedStore(opened: JobStore): JobStore {
   );
 }
 
-async function openWithin(source: StoreSource, timeoutMs: number): Promise<JobStore> {
-  const opening = source.open({ timeoutMs });
+async function openWithin(source: StoreSource, options: OpenOptions): Promise<JobStore> {
+  const { timeoutMs } = options;
+  const opening = source.open(options);
   let timer: NodeJS.Timeout | undefined;
   const timeout = new Promise<'timeout'>((resolve) => {
     timer = setTimeout(resolve, timeoutMs, 'timeout');

@@ -2,6 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { type JobStore, StoreLockedError } from '@holdfast/contract';
 import { type Logger } from '@nestjs/common';
 import { StoreTakenOverError } from '../holdfast.errors.js';
+import { type BootStores } from './boot-stores.js';
 import { type StoreLocation } from './store-location.js';
 
 const POLL_INTERVAL_MS = 100;
@@ -11,7 +12,8 @@ const PROCESS_WARNING_AFTER_MS = 1000;
 /**
  * Opens a store, waiting up to `lockWaitMs` while another process or application has it locked. File watchers,
  * deployments and hot reload often start the new application while the old one is still finishing its jobs, and would
- * not restart it if it failed. An application in this process that never started is closed without waiting.
+ * not restart it if it failed. An application in this process that never started is closed without waiting. None of
+ * this happens between applications that share the directory, because neither locks the other out.
  * @throws StoreLockedError if the wait times out or this application holds the lock itself; any error of `open`
  */
 export async function openWhenFree(
@@ -24,18 +26,19 @@ export async function openWhenFree(
   const report = waitReporter(logger);
   for (;;) {
     // Read before opening, because the holder may release the location before the error is handled.
-    const before = location.holder;
+    const before = location.holders;
     location.take(false);
     try {
       const store = await open();
       location.take(true);
       return store;
     } catch (error) {
+      const ours = before.length > 0 ? before : location.holders;
+      location.release();
       if (!(error instanceof StoreLockedError)) throw error;
       const isOurs = error.holderPid === process.pid;
-      const holder = isOurs ? (before ?? location.holder) : undefined;
-      if (isOurs && holder === undefined) throw error;
-      if (await holder?.releaseIfNotStarted(new StoreTakenOverError(error.directory))) {
+      if (isOurs && ours.length === 0) throw error;
+      if (isOurs && (await releaseNotStarted(ours, error.directory))) {
         logger.warn(
           `Closed ${error.directory}, which was left open by an application in this process that never started.`,
         );
@@ -46,6 +49,12 @@ export async function openWhenFree(
       await pause(POLL_INTERVAL_MS);
     }
   }
+}
+
+/** @returns whether any of the applications had not started, and closed its stores */
+async function releaseNotStarted(applications: readonly BootStores[], directory: string): Promise<boolean> {
+  const error = new StoreTakenOverError(directory);
+  return (await Promise.all(applications.map((stores) => stores.releaseIfNotStarted(error)))).includes(true);
 }
 
 /**

@@ -1,4 +1,5 @@
-import { type RecoveryReport, type StorageReport } from '@holdfast/contract';
+import { hostname } from 'node:os';
+import { type RecoveryReport, type SharingProcess, type StorageReport } from '@holdfast/contract';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { Logger } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
@@ -54,6 +55,22 @@ it('reports interrupted jobs and a torn commit after a crash', () => {
   expect(describeOpening(reportOf({ ...cutOff, tornTail, ambiguousTail: true }))).toContain(
     'That commit was never acknowledged, unless the disk corrupted it later.',
   );
+});
+
+it('reports the recovery only in the owner of a shared directory, and otherwise names the owner', () => {
+  const own = { pid: process.pid, host: hostname() };
+  const lineAmong = (...identities: (typeof own & Partial<SharingProcess>)[]) => {
+    const processes = identities.map((identity, index): SharingProcess => {
+      return { id: String(index), role: index === 0 ? 'owner' : 'connected', sinceMs: 0, leases: 0, ...identity };
+    });
+    return describeOpening({ ...reportOf({ ...clean, kind: 'new' }), sharing: { processes, takeovers: [] } });
+  };
+  const other = { ...own, pid: own.pid + 1 };
+  const connected = (owner: string) => `Connected to the job store in /data/queue, which ${owner} owns.`;
+  expect(lineAmong(own, other, { ...own, role: 'tool' })).toBe('Created a new job store in /data/queue.');
+  expect(lineAmong(other, own)).toBe(connected(`process ${other.pid}`));
+  expect(lineAmong({ ...own, host: 'web-2' }, own)).toBe(connected(`process ${own.pid} on web-2`));
+  expect(lineAmong(own, own)).toBe(connected('another application in this process'));
 });
 
 it('logs a warning and boots when the storage report cannot be read', async () => {

@@ -1,4 +1,5 @@
-import { type StorageReport } from '@holdfast/contract';
+import { hostname } from 'node:os';
+import { type ProcessIdentity, type SharingReport, type StorageReport } from '@holdfast/contract';
 import { type OnApplicationBootstrap } from '@nestjs/common';
 import { type Connection } from './connection.js';
 import { logHealth } from './health-log.js';
@@ -27,8 +28,10 @@ export class StoreAnnouncer implements OnApplicationBootstrap {
   }
 }
 
-/** Describes the store's location and recovery result in one line. */
-export function describeOpening({ location, recovery }: StorageReport): string {
+/** Describes the store in one line: its location, and either the recovery result or the process that owns the log. */
+export function describeOpening({ location, recovery, sharing }: StorageReport): string {
+  const owner = sharing === undefined ? undefined : otherOwner(sharing);
+  if (owner !== undefined) return `Connected to the job store in ${location}, which ${describeOwner(owner)} owns.`;
   const { kind, recordsReplayed, tookMs } = recovery;
   if (kind === 'new') return `Created a new job store in ${location}.`;
   // A database replays nothing when it is opened.
@@ -40,6 +43,22 @@ export function describeOpening({ location, recovery }: StorageReport): string {
     `Recovered the job store in ${location} after an unclean shutdown: ${read}.`,
     ...describeRecovery(recovery),
   ].join(' ');
+}
+
+/** The owner, unless it is the store that has just opened, which is the last one that this process has in the list. */
+function otherOwner({ processes }: SharingReport): ProcessIdentity | undefined {
+  const owner = processes.find(({ role }) => role === 'owner');
+  const own = processes.findLast((other) => other.role !== 'tool' && isThisProcess(other));
+  return own === owner ? undefined : owner;
+}
+
+function describeOwner(owner: ProcessIdentity): string {
+  if (isThisProcess(owner)) return 'another application in this process';
+  return owner.host === hostname() ? `process ${owner.pid}` : `process ${owner.pid} on ${owner.host}`;
+}
+
+function isThisProcess({ pid, host }: ProcessIdentity): boolean {
+  return pid === process.pid && host === hostname();
 }
 
 function describeRecovery({ leasesEnded, tornTail, ambiguousTail }: StorageReport['recovery']): string[] {

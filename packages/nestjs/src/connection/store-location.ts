@@ -2,32 +2,48 @@ import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type BootStores } from './boot-stores.js';
 
-/** By path: the application in this process that has the store open or is opening it. */
-const HOLDERS = new Map<string, BootStores>();
+/** By path: the connections in this process that have the store open or are opening it, oldest first. */
+const USERS = new Map<string, Set<StoreLocation>>();
 
-/** Tracks which application in this process holds a store's location, if the store source names one. */
+/** Tracks which applications in this process use a store's location, if the store source names one. */
 export class StoreLocation {
   readonly #path: string | undefined;
   readonly #application: BootStores;
+  #isOpen = false;
 
   constructor(location: unknown, application: BootStores) {
     this.#path = typeof location === 'string' ? pathOf(location) : undefined;
     this.#application = application;
   }
 
-  /** Another application in this process that holds this location. */
-  get holder(): BootStores | undefined {
-    const holder = this.#path === undefined ? undefined : HOLDERS.get(this.#path);
-    return holder === this.#application ? undefined : holder;
+  /** The other applications in this process that have this location open or, if none has, are first to open it. */
+  get holders(): BootStores[] {
+    const users = this.#users;
+    const open = users.filter((user) => user.#isOpen);
+    const holders = (open.length > 0 ? open : users.slice(0, 1)).map((user) => user.#application);
+    return holders.filter((application) => application !== this.#application);
   }
 
-  /** Call it before opening, which takes the location only if it is free, and again after, which always takes it. */
+  /** Whether another connection of the same application has this location open. */
+  get isOpenInApplication(): boolean {
+    return this.#users.some((user) => user !== this && user.#isOpen && user.#application === this.#application);
+  }
+
+  /** Call it before opening, and again once the store is open. */
   take(isOpen: boolean): void {
-    if (this.#path !== undefined && (isOpen || !HOLDERS.has(this.#path))) HOLDERS.set(this.#path, this.#application);
+    this.#isOpen = isOpen;
+    if (this.#path !== undefined) USERS.set(this.#path, new Set(this.#users).add(this));
   }
 
   release(): void {
-    if (this.#path !== undefined && HOLDERS.get(this.#path) === this.#application) HOLDERS.delete(this.#path);
+    if (this.#path === undefined) return;
+    const users = USERS.get(this.#path);
+    users?.delete(this);
+    if (users?.size === 0) USERS.delete(this.#path);
+  }
+
+  get #users(): StoreLocation[] {
+    return this.#path === undefined ? [] : [...(USERS.get(this.#path) ?? [])];
   }
 }
 

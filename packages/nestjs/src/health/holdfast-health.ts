@@ -2,6 +2,7 @@ import { type QueueSummary, type StoreHealth } from '@holdfast/contract';
 import { isInternalQueue } from '@holdfast/contract/rules';
 import { Injectable } from '@nestjs/common';
 import { type Connection } from '../connection/connection.js';
+import { unlessFailed } from '../connection/unless-failed.js';
 import { type QueueWorker } from '../worker/queue-worker.js';
 import { WorkerRegistry } from '../worker/worker-registry.js';
 
@@ -44,8 +45,8 @@ export class HoldfastHealth {
 
   async check({ oldestReadyMsMax = Number.POSITIVE_INFINITY }: HealthLimits = {}): Promise<HealthReport> {
     const { connections, workers } = this.#registry;
-    const stores = connections.map((connection) => [connection.name, connection.store.health()] as const);
     const waits = await Promise.all(connections.map((connection) => problemsOf(connection, oldestReadyMsMax)));
+    const stores = connections.map((connection) => [connection.name, connection.store.health()] as const);
     const claims = workers.map(({ problem }) => problem).filter((problem) => problem !== undefined);
     const problems = [...waits.flat(), ...claims];
     return {
@@ -67,7 +68,7 @@ async function problemsOf({ name, store, overrides }: Connection, oldestReadyMsM
   if (oldestReadyMsMax === Number.POSITIVE_INFINITY) return [];
   try {
     const nowMs = overrides?.clock.now() ?? Date.now();
-    const queues = (await store.queues()).filter(({ name }) => !isInternalQueue(name));
+    const queues = (await unlessFailed(store, () => store.queues())).filter(({ name }) => !isInternalQueue(name));
     return queues.flatMap((queue) => tooOld(queue, nowMs, oldestReadyMsMax));
   } catch (error) {
     return [`could not list the queues of the store "${name}": ${String(error)}`];

@@ -144,6 +144,7 @@ export class WorkerLifecycle {
     await Promise.all([
       ...this.#registry.workers.map((worker) => worker.close()),
       ...this.#services.map((service) => service.stop()),
+      ...this.#registry.connections.map((connection) => connection.updateSharing()),
     ]);
     await this.#calls.runningHooks.ended(LAST_HOOKS_MS);
     for (const connection of this.#registry.connections) connection.endWaits(performance.now() - beganMs);

@@ -13,7 +13,6 @@ import { Process } from '../decorators/process.decorator.js';
 import { Processor } from '../decorators/processor.decorator.js';
 import { HoldfastModule } from '../holdfast.module.js';
 import { getQueueToken, HOLDFAST_STORE } from '../holdfast.tokens.js';
-import { type HoldfastOptions } from '../holdfast-options.js';
 import { HoldfastMetrics } from './holdfast-metrics.js';
 import { METRICS, METRICS_WITH_DEPRECATED } from './metrics.js';
 
@@ -49,9 +48,9 @@ const registerMail = () =>
 
 const CONVENTIONAL = { includeDeprecated: false };
 
-async function startMail(options: Partial<HoldfastOptions> = {}) {
-  const { app, log } = await startApp({ imports: [registerMail()], providers: [Mailer] }, options);
-  return { app, log, mail: app.get(getQueueToken('mail')), metrics: app.get(HoldfastMetrics) };
+async function startMail(options: Parameters<typeof startApp>[1] = {}) {
+  const { app, log, directory } = await startApp({ imports: [registerMail()], providers: [Mailer] }, options);
+  return { app, log, directory, mail: app.get(getQueueToken('mail')), metrics: app.get(HoldfastMetrics) };
 }
 
 async function startMailAndSend() {
@@ -157,6 +156,28 @@ it('adds up the separate log stores of cluster workers, and reports a store as d
   expect(samples.get(`holdfast_job_attempts_total{${queue},job_name="send",outcome="completed"}`)).toBe(2);
   expect(samples.get(`holdfast_job_start_seconds_bucket{${queue},job_name="send",le="+Inf"}`)).toBe(2);
   expect(samples.get('holdfast_store_up{connection="default"}')).toBe(0);
+});
+
+it('reports a shared log directory once for the cluster, and keeps measuring after a takeover', async () => {
+  const owner = await startMailAndSend();
+  const connected = await startMail({ directory: owner.directory });
+  const store = '{connection="default"}';
+  const completed = 'holdfast_jobs{connection="default",queue="mail",state="completed"}';
+  const syncs = `holdfast_store_sync_duration_seconds_count${store}`;
+  const samples = await scrapeCluster([owner.metrics, connected.metrics]);
+  const before = samplesIn(await connected.metrics.text());
+  expect([samples.get(completed), samples.get(`holdfast_store_enqueued_total${store}`)]).toEqual([1, 1]);
+  expect(samples.get(syncs)).toBeLessThanOrEqual(before.get(syncs)!);
+
+  await owner.app.close();
+  await connected.mail.enqueue('send', null);
+  await connected.log.seen('completed');
+  const after = samplesIn(await connected.metrics.text());
+  expect(after.get(completed)).toBe(2);
+  // The store's counters start again with the new owner, which Prometheus treats as a restart.
+  expect(after.get(`holdfast_store_enqueued_total${store}`)).toBe(1);
+  expect(after.get(syncs)).toBeGreaterThanOrEqual(before.get(syncs)!);
+  expect([after.get(`holdfast_store_up${store}`), after.get(`holdfast_store_reopened_total${store}`)]).toEqual([1, 0]);
 });
 
 it.each([

@@ -1,6 +1,7 @@
 import { JOB_STATES, type QueueSummary, type StoreHealth, type StoreMetrics } from '@holdfast/contract';
 import { isInternalQueue } from '@holdfast/contract/rules';
 import { type Connection } from '../connection/connection.js';
+import { unlessFailed } from '../connection/unless-failed.js';
 import { type QueueWorkerReport } from '../worker/queue-worker.js';
 import { type WorkerRegistry } from '../worker/worker-registry.js';
 import { EventLoopDelay, type Percentiles } from './event-loop-delay.js';
@@ -8,13 +9,10 @@ import { JobMeter } from './job-meter.js';
 import { type Labels, type Sample } from './metric.js';
 import { SyncDurations } from './sync-durations.js';
 
-/** Kinds of store that belong to a single process. */
-const PRIVATE_STORE_KINDS = ['log', 'memory'];
-
 /** The state of one store. `queues` is empty and `metrics` is absent while the store is unavailable. */
 interface StoreMeasurement {
   readonly connection: string;
-  /** Whether other processes can open the same store, and so report the same jobs. */
+  /** Whether other processes use the same store, and so report the same jobs. */
   readonly isShared: boolean;
   readonly health: StoreHealth;
   readonly queues: readonly QueueSummary[];
@@ -66,10 +64,15 @@ export class Instruments {
     const { name, store } = connection;
     const syncs = this.#syncs.get(connection) ?? new SyncDurations();
     this.#syncs.set(connection, syncs);
-    const [queues, metrics] = await Promise.allSettled([store.queues(), store.metrics(), syncs.update(store)]);
+    const [queues, metrics] = await Promise.allSettled([
+      unlessFailed(store, () => store.queues()),
+      unlessFailed(store, () => store.metrics()),
+      unlessFailed(store, () => syncs.update(store)),
+      connection.updateSharing(),
+    ]);
     return {
       connection: name,
-      isShared: !PRIVATE_STORE_KINDS.includes(store.capabilities.kind),
+      isShared: connection.isShared,
       health: store.health(),
       // Holdfast's internal queues are not part of the application's backlog.
       queues: queues.status === 'fulfilled' ? queues.value.filter(({ name }) => !isInternalQueue(name)) : [],

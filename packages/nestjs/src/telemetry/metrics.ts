@@ -153,7 +153,7 @@ export const METRICS: readonly Metric[] = [
     help: 'Time that a log store took to sync to disk.',
     type: 'histogram',
     labels: STORE,
-    aggregation: 'sum',
+    aggregation: 'oncePerStore',
     read: ({ stores }) => stores.flatMap(({ connection, syncs }) => syncs.samples({ connection })),
   },
   {

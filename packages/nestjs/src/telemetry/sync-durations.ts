@@ -16,7 +16,6 @@ export class SyncDurations {
   /** The newest minute as it was last read. It may have grown since. */
   #newest: HistogramPoint | undefined;
 
-  /** Calls must not overlap. */
   async update(store: Pick<JobStore, 'histograms'>): Promise<void> {
     const series = await store.histograms?.({ name: 'sync', stepMs: 60_000, fromMs: this.#newest?.atMs ?? 0 });
     for (const point of series?.points ?? []) this.#add(point);
@@ -28,10 +27,12 @@ export class SyncDurations {
   }
 
   #add(point: HistogramPoint): void {
+    // Already counted by an update that overlapped this one.
+    if (point.atMs < (this.#newest?.atMs ?? 0)) return;
     const counted = new Map(point.atMs === this.#newest?.atMs ? this.#newest.buckets : []);
     for (const [bucket, count] of point.buckets) {
       const [fromUs, belowUs] = histogramBucketRange(bucket);
-      // A store that reopens starts the minute again, and a counter must never decrease.
+      // A store that reopens or changes its owner starts the minute again, and a counter must never decrease.
       const added = Math.max(0, count - (counted.get(bucket) ?? 0));
       this.#histogram.observe((fromUs + belowUs) / 2 / US_PER_SECOND, added);
     }

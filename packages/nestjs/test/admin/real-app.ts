@@ -18,11 +18,16 @@ import type { Platform } from './admin-app.js';
 const SAME_ORIGIN = { 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
 
 /** The admin module in a complete application over a log store. It is closed when the test ends. */
-export async function startRealApp(platform: Platform, settings: HoldfastAdminSettings, imports: DynamicModule[] = []) {
+export async function startRealApp(
+  platform: Platform,
+  settings: HoldfastAdminSettings,
+  imports: DynamicModule[] = [],
+  directory = temporaryDirectory(),
+) {
   const root = {
     module: class RealAppModule {},
     imports: [
-      HoldfastModule.forRoot({ store: logStore({ directory: temporaryDirectory() }) }),
+      HoldfastModule.forRoot({ store: logStore({ directory }) }),
       HoldfastAdminModule.forRoot({ path: '/admin', ...settings }),
       ...imports,
     ],
@@ -35,6 +40,7 @@ export async function startRealApp(platform: Platform, settings: HoldfastAdminSe
   const http = supertest(api);
   return {
     api,
+    close: () => app.close(),
     store: app.get<JobStore>(HOLDFAST_STORE),
     get: (path: string) => http.get(`/${path}`),
     /** Sends an object as JSON, and a string as an uploaded file. */

@@ -54,7 +54,7 @@ const SECTIONS = {
     'useFactory inject useClass useExisting imports extraProviders',
   ),
   'Log store': exactly<keyof core.LogStoreOptions>()(
-    'directory segmentBytes diskReserveBytes strictTail openTimeoutMs retention',
+    'directory shared segmentBytes diskReserveBytes strictTail openTimeoutMs retention',
   ),
   Queue: exactly<keyof core.QueueOptions>()('store defaults codec schemas'),
   Job: exactly<KeysOf<core.JobOptions | contract.EnqueueOptions>>()(

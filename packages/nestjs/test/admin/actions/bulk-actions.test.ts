@@ -149,7 +149,7 @@ describe.each(PLATFORMS)('bulk operations on %s', (platform) => {
     await start(operator);
     const [job] = await store.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }]);
     // Ids are sequential, so future ones can be guessed.
-    const ids = [1, 2, 3].map((number) => job?.id.replace(/-1$/, `-${number}`));
+    const ids = [1, 2, 4].map((number) => job?.id.replace(/-1$/, `-${number}`));
     const { planId } = await posted<BulkPlanResponse>('bulk/plans', { act: { kind: 'cancel' }, selection: { ids } });
     const { operation } = await posted<BulkOperationResponse>('bulk/operations', { planId }, 202);
     const { done, skipped } = await ended(operation.id);
