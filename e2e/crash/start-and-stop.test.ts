@@ -1,5 +1,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
+import { join } from 'node:path';
+import { openLogStore } from '@holdfast/core';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { AdminClient } from '../demo/admin-client.js';
 import { DemoProcess } from '../demo/demo-process.js';
@@ -27,20 +29,55 @@ async function start(env: Record<string, string> = {}): Promise<DemoProcess> {
   return demo;
 }
 
+function mailFor(email: string): Promise<true> {
+  return eventually(`the mail for ${email}`, 15_000, async () =>
+    mailsByAddress(await readMailbox(directory.path)).has(email) ? true : undefined,
+  );
+}
+
 describe('a second shop on the same directory', () => {
-  it('exits with code 1, names the owner and leaves the first shop working', async () => {
+  it('shares the queue, and keeps working when the first is killed', async () => {
     const first = await start();
-    const second = new DemoProcess({ dataDirectory: directory.path });
-    demos.push(second);
+    const second = await start();
+    expect(second.output).toContain(`${first.pid} owns the log`);
+    await first.kill();
+    await placeOrder(await second.url(), orderBy('ada@example.org'));
+    await mailFor('ada@example.org');
+  });
+});
 
-    expect(await second.exited).toEqual({ code: 1, signal: null });
-    expect(second.output).toContain(`in use by process ${first.pid}`);
-    expect(second.output).not.toMatch(/^ +at /m);
+describe('a shop on a directory that is not shared', () => {
+  it.each(['1', '2'])('exits with code 1 and names the owner, with DEMO_PROCESSES=%s', async (DEMO_PROCESSES) => {
+    const holder = await openLogStore({ directory: join(directory.path, 'queue') });
+    const demo = new DemoProcess({ dataDirectory: directory.path, env: { DEMO_PROCESSES } });
+    demos.push(demo);
+    expect(await demo.exited.finally(() => holder.close())).toEqual({ code: 1, signal: null });
+    expect(demo.output).toContain(`in use by process ${process.pid}`);
+    expect(demo.output).not.toMatch(/^ +at /m);
+  });
+});
 
-    await placeOrder(await first.url(), orderBy('ada@example.org'));
-    await eventually('the mail of the order', 15_000, async () =>
-      mailsByAddress(await readMailbox(directory.path)).has('ada@example.org') ? true : undefined,
-    );
+describe('a shop of several processes', () => {
+  it('takes orders while the owner of the log is killed, replaces it, and stops all processes', async () => {
+    const demo = await start({ DEMO_PROCESSES: '3' });
+    const url = await demo.url();
+    const sharing = async () => (await new AdminClient(url).storage()).report.sharing!;
+    const owner = (await sharing()).processes[0]!.pid;
+    expect(owner).not.toBe(demo.pid);
+    expect(demo.output).toContain(`kill -9 ${owner}`);
+
+    process.kill(owner, 'SIGKILL');
+    await placeOrder(url, orderBy('ada@example.org'));
+    await mailFor('ada@example.org');
+    const { takeovers } = await eventually('the worker is replaced', 30_000, async () => {
+      const report = await sharing();
+      return report.processes.length === 3 ? report : undefined;
+    });
+    expect(takeovers).toMatchObject([{ from: { pid: owner }, cause: 'crashed' }]);
+
+    expect(await demo.stop()).toEqual({ code: 0, signal: null });
+    const store = await openLogStore({ directory: join(directory.path, 'queue') });
+    expect((await store.storage().finally(() => store.close())).recovery.kind).toBe('clean');
   });
 });
 

@@ -1,4 +1,4 @@
-import { HoldfastAdminModule, HoldfastModule, logStore } from '@holdfast/nestjs';
+import { HoldfastAdminModule, HoldfastModule } from '@holdfast/nestjs';
 import { type DynamicModule, Module } from '@nestjs/common';
 import { APP_FILTER } from '@nestjs/core';
 import { CustomerModule } from './customer/customer.module.js';
@@ -7,12 +7,12 @@ import { type DemoConfig } from './demo-config.js';
 import { DemoConfigModule } from './demo-config.module.js';
 import { ProblemFilter } from './http/problem.filter.js';
 import { OrdersModule } from './orders/orders.module.js';
+import { queueOptions } from './queue-options.js';
 import { ReceiptsModule } from './receipts/receipts.module.js';
 import { ShopPageModule } from './shop-page/shop-page.module.js';
 import { WebhooksModule } from './webhooks/webhooks.module.js';
-
-/** How long running handlers may take to finish at shutdown. After that they are aborted and their jobs released. */
-const SHUTDOWN_GRACE_MS = 3_000;
+import { WorkerProcesses } from './worker-processes/worker-processes.js';
+import { WorkerProcessesModule } from './worker-processes/worker-processes.module.js';
 
 @Module({})
 export class AppModule {
@@ -21,11 +21,11 @@ export class AppModule {
       module: AppModule,
       imports: [
         DemoConfigModule.with(config),
-        HoldfastModule.forRoot({
-          store: logStore({ directory: config.queueDirectory }),
-          graceMs: SHUTDOWN_GRACE_MS,
-          // Fail immediately if another demo is using the same directory.
-          lockWaitMs: 0,
+        HoldfastModule.forRootAsync({
+          // Opens the queue after the worker processes, if there are any, so that one of them owns the log.
+          imports: [WorkerProcessesModule],
+          inject: [WorkerProcesses],
+          useFactory: () => ({ ...queueOptions(config), workers: config.processes === 1 }),
         }),
         HoldfastAdminModule.forRoot({
           path: DASHBOARD_PATH,

@@ -8,6 +8,7 @@ describe('readConfig', () => {
       port: 3000,
       queueDirectory: '/srv/shop/demo-data/queue',
       mailDirectory: '/srv/shop/demo-data/mails',
+      processes: 1,
       customer: true,
       poison: false,
       slowMs: 0,
@@ -19,6 +20,7 @@ describe('readConfig', () => {
     const env = {
       PORT: '0',
       DEMO_DATA: '/data',
+      DEMO_PROCESSES: '3',
       DEMO_CUSTOMER: 'off',
       DEMO_POISON: 'on',
       DEMO_SLOW_MS: '9',
@@ -28,6 +30,7 @@ describe('readConfig', () => {
       port: 0,
       queueDirectory: '/data/queue',
       mailDirectory: '/data/mails',
+      processes: 3,
       customer: false,
       poison: true,
       slowMs: 9,

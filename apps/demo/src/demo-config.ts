@@ -8,6 +8,8 @@ export interface DemoConfig {
   readonly port: number;
   readonly queueDirectory: string;
   readonly mailDirectory: string;
+  /** With more than one, the shop only takes orders and the other processes run the jobs. */
+  readonly processes: number;
   /** Whether the simulated customer starts automatically. */
   readonly customer: boolean;
   /** Whether ordering the SKU `poison` kills the process. */
@@ -27,12 +29,13 @@ export function readConfig(env: NodeJS.ProcessEnv, workingDirectory: string): De
     const problems = parsed.error.issues.map((issue) => `${issue.path.join('.')} ${issue.message}`);
     throw new ConfigError(`The demo cannot start: ${problems.join('; ')}.`);
   }
-  const { PORT, DEMO_DATA, DEMO_CUSTOMER, DEMO_POISON, DEMO_SLOW_MS, DEMO_SEED } = parsed.data;
+  const { PORT, DEMO_DATA, DEMO_PROCESSES, DEMO_CUSTOMER, DEMO_POISON, DEMO_SLOW_MS, DEMO_SEED } = parsed.data;
   const data = resolve(workingDirectory, DEMO_DATA);
   return {
     port: PORT,
     queueDirectory: join(data, 'queue'),
     mailDirectory: join(data, 'mails'),
+    processes: DEMO_PROCESSES,
     customer: DEMO_CUSTOMER,
     poison: DEMO_POISON,
     slowMs: DEMO_SLOW_MS,
@@ -43,6 +46,7 @@ export function readConfig(env: NodeJS.ProcessEnv, workingDirectory: string): De
 const environment = z.object({
   PORT: integer(0, 65_535).default(3000),
   DEMO_DATA: z.string().min(1, 'must not be empty').default('demo-data'),
+  DEMO_PROCESSES: integer(1, 16).default(1),
   DEMO_CUSTOMER: onOrOff().default(true),
   DEMO_POISON: onOrOff().default(false),
   DEMO_SLOW_MS: integer(0, 600_000).default(0),

@@ -1,6 +1,6 @@
 import 'reflect-metadata';
-import { HoldfastError, StoreLockedError } from '@holdfast/contract';
-import { ConfigError, readConfig } from './demo-config.js';
+import { readConfig } from './demo-config.js';
+import { explain } from './explain-error.js';
 import { startShop } from './start-shop.js';
 import { startupBanner } from './startup-banner.js';
 
@@ -12,11 +12,4 @@ try {
   console.error(explain(error));
   // Exit explicitly: the mail server or the webhook receiver may already be listening and keep the process alive.
   process.exit(1);
-}
-
-/** Errors that the user can fix are printed as a message. Unexpected ones include the stack trace. */
-function explain(error: unknown): string {
-  if (error instanceof StoreLockedError) return `${error.message} Set DEMO_DATA to use another directory.`;
-  if (error instanceof HoldfastError || error instanceof ConfigError) return error.message;
-  return error instanceof Error ? (error.stack ?? error.message) : String(error);
 }

@@ -1,4 +1,4 @@
-import { type JobStore, type RecoveryReport } from '@holdfast/contract';
+import { type JobStore, type RecoveryReport, type SharingProcess } from '@holdfast/contract';
 import { HOLDFAST_STORE } from '@holdfast/nestjs';
 import { NestFactory } from '@nestjs/core';
 import { type NestExpressApplication } from '@nestjs/platform-express';
@@ -10,8 +10,10 @@ import { readJsonBodies } from './http/json-body.js';
 export interface RunningShop {
   readonly port: number;
   readonly pid: number;
-  /** What the store found in the log at startup. */
+  /** What the owner of the log found when it opened it. */
   readonly recovery: RecoveryReport;
+  /** The processes that share the queue, the owner first. */
+  readonly processes: readonly Pick<SharingProcess, 'pid'>[];
 }
 
 /** Resolves once the shop accepts orders. SIGTERM and Ctrl-C let handlers finish and then close the log. */
@@ -32,6 +34,6 @@ export async function startShop(config: DemoConfig): Promise<RunningShop> {
   await app.init();
   app.flushLogs();
   const server = await app.listen(await firstFreePort(config.port), LOOPBACK);
-  const { recovery } = await app.get<JobStore>(HOLDFAST_STORE).storage();
-  return { port: portOf(server), pid: process.pid, recovery };
+  const { recovery, sharing } = await app.get<JobStore>(HOLDFAST_STORE).storage();
+  return { port: portOf(server), pid: process.pid, recovery, processes: sharing?.processes ?? [] };
 }

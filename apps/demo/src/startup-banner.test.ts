@@ -14,8 +14,9 @@ const recovery: RecoveryReport = {
   epoch: 2,
 };
 
-function bannerFor(env: NodeJS.ProcessEnv, found: Partial<RecoveryReport> = {}): string {
-  return startupBanner(readConfig(env, '/home/ada'), { port: 3000, pid: 4711, recovery: { ...recovery, ...found } });
+function bannerFor(env: NodeJS.ProcessEnv, found: Partial<RecoveryReport> = {}, pids = [4711]): string {
+  const shop = { port: 3000, pid: 4711, recovery: { ...recovery, ...found }, processes: pids.map((pid) => ({ pid })) };
+  return startupBanner(readConfig(env, '/home/ada'), shop);
 }
 
 it('lists the URLs, the data directories and commands to try', () => {
@@ -24,6 +25,13 @@ it('lists the URLs, the data directories and commands to try', () => {
   expect(text).toContain('/home/ada/demo-data/queue');
   expect(text).toContain('kill -9 4711');
   expect(text).toContain('curl -s -X POST http://127.0.0.1:3000/receiver/mend');
+});
+
+it('lists the processes that share the queue, and suggests killing the owner', () => {
+  const text = bannerFor({}, {}, [4712, 4713, 4711]);
+  expect(text).toContain('Sharing    4712, 4713, 4711; 4712 owns the log');
+  expect(text).toContain('kill -9 4712');
+  expect(bannerFor({})).not.toContain('Sharing');
 });
 
 it('reports that the requested port is in use', () => {

@@ -6,12 +6,14 @@ import { POISON_SKU } from './orders/poison.js';
 import { type RunningShop } from './start-shop.js';
 
 /** The text printed at startup: URLs, the recovery result and things to try. */
-export function startupBanner(config: DemoConfig, { port, pid, recovery }: RunningShop): string {
+export function startupBanner(config: DemoConfig, { port, pid, recovery, processes }: RunningShop): string {
   const shop = `http://${LOOPBACK}:${port}`;
   const taken =
     config.port === 0 || config.port === port
       ? []
       : [`Port ${config.port} is in use; listening on ${port} instead.`, ''];
+  const owner = processes[0]?.pid ?? pid;
+  const sharing = `  Sharing    ${processes.map((other) => other.pid).join(', ')}; ${owner} owns the log`;
   return [
     '',
     ...taken,
@@ -20,13 +22,16 @@ export function startupBanner(config: DemoConfig, { port, pid, recovery }: Runni
     `  Data       ${config.queueDirectory}, ${config.mailDirectory}`,
     `  Recovery   ${describeRecovery(recovery)}`,
     `  Process    ${pid}, seed ${config.seed}`,
+    ...(processes.length > 1 ? [sharing] : []),
     '',
     'Things to try:',
     '',
     '  Place an order:',
     `    curl -s ${shop}/orders -H 'Content-Type: application/json' -d '${JSON.stringify(exampleOrder(config))}'`,
-    '  Kill the shop, then restart it with "npm run demo". Every confirmed order still gets exactly one email:',
-    `    kill -9 ${pid}`,
+    owner === pid
+      ? '  Kill the shop, then restart it with "npm run demo". Every confirmed order still gets exactly one email:'
+      : '  Kill the owner of the log. Another process takes over, and the shop keeps taking orders:',
+    `    kill -9 ${owner}`,
     '  Fix the flaky webhook receiver, then retry the dead letters in the dashboard:',
     `    curl -s -X POST ${shop}/receiver/mend`,
     config.customer

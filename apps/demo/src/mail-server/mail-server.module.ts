@@ -21,9 +21,7 @@ import { MailsController } from './mails.controller.js';
 export class MailServerModule implements OnApplicationBootstrap {
   constructor(private readonly store: MailStore) {}
 
-  /**
-   * Cleanup waits until bootstrap: by then this process holds the queue's lock, so no other demo uses the directory.
-   */
+  /** Cleanup waits until bootstrap, so that a demo that cannot open the queue removes nothing. */
   async onApplicationBootstrap(): Promise<void> {
     await this.store.removeTemporaryFiles();
   }

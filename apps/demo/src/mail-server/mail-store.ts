@@ -65,7 +65,7 @@ export class MailStore {
     }
   }
 
-  /** Removes the temporary files of earlier runs. Only the process that owns the data directory may call this. */
+  /** Removes the temporary files of other runs. A delivery that another demo has in progress fails and is retried. */
   async removeTemporaryFiles(): Promise<number> {
     const names = await readdir(this.#directory);
     const leftovers = names.filter((name) => name.endsWith('.part') && !name.startsWith(this.#run));

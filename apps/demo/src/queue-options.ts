@@ -1,0 +1,15 @@
+import { type HoldfastOptions, logStore } from '@holdfast/nestjs';
+import { type DemoConfig } from './demo-config.js';
+
+/** How long running handlers may take to finish at shutdown. After that they are aborted and their jobs released. */
+const SHUTDOWN_GRACE_MS = 3_000;
+
+/** The same in the shop and in its worker processes, because any of them may come to own the log. */
+export function queueOptions(config: DemoConfig): HoldfastOptions {
+  return {
+    store: logStore({ directory: config.queueDirectory, shared: true }),
+    graceMs: SHUTDOWN_GRACE_MS,
+    // Fail immediately if a program that does not share the directory is using it.
+    lockWaitMs: 0,
+  };
+}
