@@ -28,6 +28,10 @@ export class NodeProcess {
     });
   }
 
+  get pid(): number {
+    return this.#child.pid!;
+  }
+
   /** Stdout and stderr so far. */
   get output(): string {
     return this.lines.join('\n');

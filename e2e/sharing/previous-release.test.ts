@@ -1,0 +1,99 @@
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { JobStore } from '@holdfast/contract';
+import { openLogStore } from '@holdfast/core';
+import { examineLog, NodeFileSystem } from '@holdfast/core/log';
+import { beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { buildRelease, whyNotBuildable } from '../compatibility/build-release.js';
+import { RELEASES } from '../compatibility/release.js';
+import { temporaryDirectory } from '../demo/temporary-directory.js';
+import { OrderLoad, send } from './order-load.js';
+import { SHOP, ShopSite, sharingAmong, urlOf } from './shop-site.js';
+
+/** The last release in which only one process could open a log directory. */
+const release = RELEASES.find(({ name }) => name === '6f373f23')!;
+const unbuildable = whyNotBuildable(release);
+/** The record that confirms a write of a connected process. The release does not know it. */
+const RECEIPT_KIND = 23;
+
+let releasedServer: string;
+let openReleasedStore: typeof openLogStore;
+
+beforeAll(async () => {
+  if (unbuildable !== undefined) return undefined;
+  const { path, remove } = await temporaryDirectory();
+  buildRelease(release, path);
+  cpSync(SHOP, join(path, 'shop'), { recursive: true });
+  releasedServer = join(path, 'shop', 'server.mjs');
+  openReleasedStore = (await import(pathToFileURL(join(path, 'packages/core/dist/index.js')).href)).openLogStore;
+  return remove;
+});
+
+beforeEach((context) => {
+  if (unbuildable !== undefined) context.skip(unbuildable);
+});
+
+describe(`with release ${release.name}`, () => {
+  it('new applications wait for a released owner, and share the directory once it has stopped', async () => {
+    const site = await ShopSite.create();
+    const directory = site.environment.QUEUE_DIRECTORY;
+    const old = site.start(releasedServer);
+    const oldLoad = new OrderLoad(await urlOf(old));
+    await expect(openLogStore({ directory, shared: true })).rejects.toMatchObject({
+      code: 'STORE_LOCKED',
+      holderPid: old.pid,
+    });
+
+    const servers = [1, 2].map(() => site.start(join(SHOP, 'server.mjs'), { GRACE_MS: '60000' }));
+    await Promise.all(servers.map((server) => server.waitForLine(new RegExp(`process ${old.pid}\\. Waiting up to`))));
+    await oldLoad.servedBy([old]);
+    await oldLoad.stop();
+    await old.stop();
+    const urls = await Promise.all(servers.map(urlOf));
+    await sharingAmong(urls[0]!, 2);
+    await Promise.all(urls.map((url, index) => send('POST', `${url}/orders/new-${index}`)));
+
+    expect(oldLoad.failures).toEqual([]);
+    await site.expectEachRanOnce(urls[0]!, [...oldLoad.confirmed, 'new-0', 'new-1']);
+  });
+
+  it('the release is locked out of a shared directory, and later opens it with nothing lost', async () => {
+    const directory = (await ShopSite.create()).environment.QUEUE_DIRECTORY;
+    const owner = await openLogStore({ directory, shared: true });
+    const connected = await openLogStore({ directory, shared: true });
+    for (const store of [owner, connected]) onTestFinished(() => store.close());
+    await expect(openReleasedStore({ directory })).rejects.toMatchObject({ code: 'STORE_LOCKED' });
+    const ids = await writeJobsInSeveralStates(connected);
+    await owner.close();
+    ids.push(...(await writeJobsInSeveralStates(connected)));
+    const jobs = await Promise.all(ids.map((id) => connected.job(id)));
+    await connected.close();
+    expect(countReceipts(directory)).toBeGreaterThan(0);
+
+    const released = await openReleasedStore({ directory });
+    onTestFinished(() => released.close());
+    expect((await released.storage()).recovery.kind).toBe('clean');
+    expect(jobs).toMatchObject(await Promise.all(ids.map((id) => released.job(id))));
+    expect(jobs.slice(0, 4).map((job) => job?.state)).toEqual(['completed', 'dead', 'cancelled', 'scheduled']);
+  });
+});
+
+function countReceipts(directory: string): number {
+  const kinds: number[] = [];
+  examineLog(new NodeFileSystem(), directory, { record: ({ kind }) => void kinds.push(kind) });
+  return kinds.filter((kind) => kind === RECEIPT_KIND).length;
+}
+
+async function writeJobsInSeveralStates(store: JobStore): Promise<string[]> {
+  const job = { queue: 'mail', name: 'send', payload: '"ada"' };
+  const later = { ...job, delayMs: 3_600_000 };
+  const ids = (await store.enqueue([job, job, later, later])).map(({ id }) => id);
+  const [first, second] = await store.claim({ queues: ['mail'], limit: 2, leaseMs: 60_000, waitMs: 5000, worker: 'w' });
+  await store.ack([{ id: first!.id, token: first!.token }]);
+  const error = { class: 'Error', message: 'no such mailbox' };
+  // biome-ignore lint/suspicious/noThenProperty: a field of the contract, never awaited
+  await store.fail([{ id: second!.id, token: second!.token, error, then: 'dead' }]);
+  await store.cancel({ ids: ids.slice(2, 3) }, { actor: 'ada' });
+  return ids;
+}
