@@ -7,6 +7,7 @@ import type { Suite } from './runner/suite.js';
 const SUITES: Readonly<Record<string, () => Promise<{ readonly suite: Suite }>>> = {
   log: () => import('./suites/log/suite.js'),
   peers: () => import('./suites/peers/suite.js'),
+  sharing: () => import('./suites/sharing/suite.js'),
   scale: () => import('./suites/scale/suite.js'),
   sql: () => import('./suites/sql/suite.js'),
   queries: () => import('./suites/queries/suite.js'),

@@ -34,8 +34,9 @@ export class Child<Message extends object | string, Reply> {
     }
   }
 
-  end(): void {
-    this.#process.kill('SIGKILL');
+  /** Sends SIGKILL at once, and resolves when the process has exited. */
+  async end(): Promise<void> {
+    if (this.#process.kill('SIGKILL')) await once(this.#process, 'exit');
   }
 }
 

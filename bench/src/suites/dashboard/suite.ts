@@ -95,7 +95,7 @@ async function measure(directory: string, bigJobId: string, plan: Plan): Promise
     // Bootstrapping the intervals blocks for seconds, which would time out the idle connections, so it comes last.
     return [...listed.flatMap((list) => listRows(list.list, list.rounds)), ...figures];
   } finally {
-    app.end();
+    await app.end();
   }
 }
 

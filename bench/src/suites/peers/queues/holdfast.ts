@@ -63,7 +63,7 @@ export const holdfastPostgres: Entrant = {
 };
 
 /** Adapts a store through `Queue` and `Worker`, as an application would use it. */
-function overStore(store: Store): Omit<ComparedQueue, 'version' | 'diskBytes' | 'close'> {
+export function overStore(store: Store): Omit<ComparedQueue, 'version' | 'diskBytes' | 'close'> {
   const defaults = { maxAttempts: ATTEMPTS_MAX, backoff: { kind: 'fixed', baseMs: 0, jitter: 'none' } } as const;
   const queue = new Queue<Record<string, Order>>(QUEUE, { store, defaults });
   return {
