@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { sharing } from '../sharing/chaos/scenario.js';
 import { cleanUp } from './machine/cleanup.js';
 import { describeMachine, probe } from './machine/prerequisites.js';
 import { CannotRunError, type Scenario, type ScenarioOutcome, type ScenarioSettings } from './scenario.js';
@@ -17,7 +18,18 @@ import { stall } from './scenarios/stall.js';
 import { syscalls } from './scenarios/syscalls.js';
 import { chooseSeed } from './seeded.mjs';
 
-const SCENARIOS: readonly Scenario[] = [kill, syscalls, power, sectors, noSpace, badSync, stall, openers, limits];
+const SCENARIOS: readonly Scenario[] = [
+  kill,
+  syscalls,
+  power,
+  sectors,
+  noSpace,
+  badSync,
+  stall,
+  openers,
+  limits,
+  sharing,
+];
 
 const EXIT = { passed: 0, failed: 1, usage: 2, cannotRun: 3 } as const;
 const PROBLEMS_SHOWN = 20;

@@ -9,7 +9,10 @@ export function monotonicMs() {
   return seconds * 1000 + nanoseconds / 1e6;
 }
 
-/** Records events outside the store's directory. Each line is a single `write`, so it survives a kill. */
+/**
+ * Records events outside the store's directory. Each line is a single `write`, so it survives a kill.
+ * @template [Event=HistoryEvent]
+ */
 export class Journal {
   #file;
   #lines = 0;
@@ -22,7 +25,7 @@ export class Journal {
     this.#file = openSync(path, 'a');
   }
 
-  /** @param {HistoryEvent} event */
+  /** @param {Event} event */
   note(event) {
     writeSync(this.#file, `${JSON.stringify(event)}\n`);
     this.#lines++;

@@ -17,7 +17,7 @@ export interface ChildEnd {
   readonly errors: string;
 }
 
-/** Runs a program from `children/` in a Node process and collects its output lines. */
+/** Runs a program, given by its URL or its name in `children/`, in a Node process and collects its output lines. */
 export class Child {
   readonly lines: string[] = [];
   readonly ended: Promise<ChildEnd>;
@@ -26,8 +26,8 @@ export class Child {
   #onLine: () => void = () => {};
   #end: ChildEnd | undefined;
 
-  constructor(program: string, programArguments: readonly string[], options: ChildOptions = {}) {
-    const path = fileURLToPath(new URL(`../children/${program}`, import.meta.url));
+  constructor(program: string | URL, programArguments: readonly string[], options: ChildOptions = {}) {
+    const path = fileURLToPath(new URL(program, new URL('../children/', import.meta.url)));
     const [file = '', ...rest] = [...(options.under ?? []), process.execPath, path, ...programArguments];
     const child = spawn(file, rest, { stdio: ['pipe', 'pipe', 'pipe'], env: { ...process.env, ...options.env } });
     this.#process = child;
