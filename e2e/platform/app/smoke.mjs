@@ -15,6 +15,7 @@ import { HOLDFAST, node, send, serve } from './processes.mjs';
 /** @typedef {import('@holdfast/core').LogStore} LogStore */
 
 const SHOP = join(import.meta.dirname, 'shop.mjs');
+const OWNER = join(import.meta.dirname, 'owner.mjs');
 const SMALL_SEGMENTS = { segmentBytes: 64 * 1024, retention: { completed: { count: 1 } } };
 const LIMIT = { timeout: 120_000 };
 
@@ -59,6 +60,27 @@ test('a killed application restarts while a read-only dashboard shows its log', 
   await first.kill();
   await serve(t, SHOP, directory);
   assert.equal(verify(directory).jobs.ready, 1);
+});
+
+test('processes share a directory, and take over from a killed and from a closed owner', LIMIT, async (t) => {
+  const options = { directory: newPath(), shared: true };
+  const owner = await serve(t, OWNER, options.directory);
+  const second = await openLogStore(options);
+  t.after(() => second.close());
+  assert.deepEqual(await sharingPids(second), [owner.pid, process.pid]);
+  await fill(second, 2);
+  const running = await second.claim({ queues: ['receipts'], limit: 1, leaseMs: 600_000, worker: 'smoke' });
+
+  await Promise.all([fill(second, 100), owner.kill()]);
+  assert.deepEqual(await sharingPids(second), [process.pid]);
+  assert.deepEqual(await second.ack(running), ['ok']);
+
+  await withStore(options, async (third) => {
+    await Promise.all([fill(third, 100), second.close()]);
+    const takeovers = (await third.storage()).sharing?.takeovers.map(({ cause }) => cause);
+    assert.deepEqual(takeovers, ['closed', 'crashed']);
+  });
+  assert.equal(verify(options.directory).jobs.ready, 201);
 });
 
 test('the whole-file lock used by the first release blocks the store from opening', LIMIT, async (t) => {
@@ -130,6 +152,11 @@ function segmentsIn(directory) {
   return readdirSync(directory)
     .filter((name) => name.endsWith('.segment'))
     .sort();
+}
+
+/** @param {LogStore} store */
+async function sharingPids(store) {
+  return (await store.storage()).sharing?.processes.map(({ pid }) => pid);
 }
 
 /** @param {string[]} args */
