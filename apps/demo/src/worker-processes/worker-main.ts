@@ -6,6 +6,7 @@ import { NestFactory } from '@nestjs/core';
 import { DemoConfigModule } from '../demo-config.module.js';
 import { explain } from '../explain-error.js';
 import { MailServer } from '../mail-server/mail-server.js';
+import { RECEIPTS, WEBHOOKS } from '../orders/queues.js';
 import { queueOptions } from '../queue-options.js';
 import { Mailer } from '../receipts/mailer.js';
 import { ReceiptsProcessor } from '../receipts/receipts.processor.js';
@@ -16,7 +17,11 @@ import { type WorkerSetup } from './worker-processes.js';
 function workerModule({ config, mailPort, receiverUrl }: WorkerSetup): DynamicModule {
   return {
     module: class WorkerModule {},
-    imports: [DemoConfigModule.with(config), HoldfastModule.forRoot(queueOptions(config))],
+    imports: [
+      DemoConfigModule.with(config),
+      HoldfastModule.forRoot(queueOptions(config)),
+      HoldfastModule.registerQueue({ name: RECEIPTS.queue }, { name: WEBHOOKS.queue }),
+    ],
     providers: [
       { provide: MailServer, useValue: { port: mailPort } },
       { provide: Receiver, useValue: { url: receiverUrl } },
