@@ -127,8 +127,7 @@ export class Connection {
 
   async close(): Promise<void> {
     clearTimeout(this.#waitsTimer);
-    await this.store.close();
-    this.#bootStores.closed(this.store);
+    await this.store.close().finally(() => this.#bootStores.closed(this.store));
   }
 
   /** Counts a job that was released unfinished at shutdown. */
