@@ -1,9 +1,10 @@
-import { type Enqueued, InvalidJobError, type NewJob } from '@holdfast/contract';
+import type { Enqueued, NewJob } from '@holdfast/contract';
 import {
   checkEnqueue,
   checkExpiry,
   checkedDedupe,
   checkedExtras,
+  checkJobObject,
   checkPayload,
   checkStart,
 } from '@holdfast/contract/rules';
@@ -37,7 +38,7 @@ export class EnqueueBatching implements Batching<NewJob, EnqueueBatch, EnqueuedB
   }
 
   append(job: NewJob, index: number): void {
-    if (typeof job !== 'object' || job === null) throw new InvalidJobError(index, 'job', 'must be an object');
+    checkJobObject(job, index);
     const shape = this.#shapes.of(job, index);
     // Read the payload once, so that a getter cannot return a different value after validation.
     const { payload } = job;

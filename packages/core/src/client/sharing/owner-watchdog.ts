@@ -20,9 +20,13 @@ export class OwnerWatchdog {
     this.#onChange = onChange;
   }
 
+  get isSilent(): boolean {
+    return this.#missed > MISSED_HEARTBEATS_MAX;
+  }
+
   /** Call for every message from the owner. The first call starts the watchdog. */
   heard(): void {
-    const wasSilent = this.#missed > MISSED_HEARTBEATS_MAX;
+    const wasSilent = this.isSilent;
     this.#missed = 0;
     if (this.#timer === undefined) this.#setTimer();
     if (wasSilent) this.#onChange(false);

@@ -1,4 +1,4 @@
-import { type Clock, type HoldfastError, StoreClosedError, StoreOpenError } from '@holdfast/contract';
+import { type Clock, type HoldfastError, StoreClosedError, StoreFailedError, StoreOpenError } from '@holdfast/contract';
 import { toErrorData } from '../../protocol/error-data.js';
 import type { CallResult, CallsMessage, HostMessage } from '../../protocol/messages.js';
 import type { Port } from '../../protocol/port.js';
@@ -60,6 +60,7 @@ export class SharedEngine implements EngineProcess, Port {
     const calls = message as CallsMessage<StoreCalls>;
     this.#journal.add(calls);
     this.#sendToOwner(calls.pong);
+    if (this.#watchdog.isSilent && calls.calls.at(-1)?.method === 'close') this.#abandonSilentOwner();
   }
 
   listen(onMessage: (message: unknown) => void): void {
@@ -202,5 +203,13 @@ export class SharedEngine implements EngineProcess, Port {
           `${SILENCE_MS_MAX} ms. Calls wait until it does. If it is stuck, kill it, and another process takes over.`;
     const notice: EngineNotice = { unresponsive: isSilent ? detail : undefined };
     this.#deliver({ kind: 'notice', notice });
+    if (isSilent && this.#journal.closeCall() !== undefined) this.#abandonSilentOwner();
+  }
+
+  /** A process must be able to shut down while the owner is stuck. A slow takeover is worth waiting for. */
+  #abandonSilentOwner(): void {
+    if (this.#link === undefined) return;
+    const detail = `The store was closed while its owner, process ${this.#greeted?.welcome.owner.pid}, did not respond.`;
+    this.#election.abort(new StoreFailedError('unknown', detail));
   }
 }
