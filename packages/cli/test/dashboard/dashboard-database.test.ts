@@ -75,7 +75,7 @@ describe.each(DATABASES)('with $kind', ({ kind, variable, local, query, open, dr
     context.skip(!isReachable, `${kind} is not reachable at ${local}, and ${variable} is not set`);
     const ended = await holdfast(['dashboard', url, '--schema', schema]);
     expect([ended.code, ended.out]).toEqual([3, '']);
-    expect(ended.err).toContain('migrate: false');
+    expect(ended.err).toContain('the migrate option is false');
     // The same error again shows that the first run created nothing.
     expect((await holdfast(['dashboard', url, '--schema', schema])).err).toBe(ended.err);
   });

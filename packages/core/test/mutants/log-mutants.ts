@@ -198,7 +198,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     mistake: 'A missing frame header is treated as the end of the log, whatever follows it.',
     file: 'packages/core/src/log/recovery/log-examination.ts',
     text: 'if (position >= dataEnd) return;',
-    replacement: "if (position >= dataEnd || reader.problem === 'there is no frame header') return;",
+    replacement: "if (position >= dataEnd || reader.problem === 'the frame header is missing or invalid') return;",
     caughtBy: {
       file: 'packages/core/src/log/segmented-log.test.ts',
       title: 'rejects a zeroed commit that a later frame proves was durable',
