@@ -289,7 +289,8 @@ export class LogStoreClient implements LogStore, PublicCalls {
         settled(rejection, undefined);
         return () => {};
       }
-      const call = this.#engine.calls.send('events', [args], pendingCall('events', settled));
+      // Sent before the merged calls, because the subscription includes the events that they cause.
+      const call = this.#engine.calls.sendFirst('events', [args], pendingCall('events', settled));
       return () => this.#engine.calls.cancel(call);
     });
   }

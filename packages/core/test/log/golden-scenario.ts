@@ -139,8 +139,12 @@ function remember(harness: EngineHarness, request: { readonly id: string; readon
 }
 
 /** Opens the given segment files with the current engine. */
-export function openFiles(files: ReadonlyMap<string, Uint8Array>, wallMs: number): EngineHarness {
-  const harness = new EngineHarness({ retention: GOLDEN_RETENTION, segmentBytes: 2000 });
+export function openFiles(
+  files: ReadonlyMap<string, Uint8Array>,
+  wallMs: number,
+  liveSessions: readonly string[] = [],
+): EngineHarness {
+  const harness = new EngineHarness({ retention: GOLDEN_RETENTION, segmentBytes: 2000, liveSessions });
   const directory = harness.disk.directory('/store');
   for (const name of filesOf(harness).keys()) directory.change({ kind: 'remove', name });
   for (const [name, bytes] of files) {

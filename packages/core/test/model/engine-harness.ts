@@ -70,6 +70,7 @@ export interface HarnessOptions {
   readonly fullAtTimes?: boolean;
   /** Whether to call `expireLeases` as soon as leases are overdue. Default: true. */
   readonly alive?: boolean;
+  readonly liveSessions?: readonly string[];
 }
 
 /** An engine on a simulated disk and a virtual clock, with synchronous shortcuts for its calls. */
@@ -260,6 +261,7 @@ export class EngineHarness {
           ? retainLast(this.options.completedKept ?? 1000)
           : checkedRetention(this.options.retention),
       ...(this.options.compactionStepJobs === undefined ? {} : { compactionStepJobs: this.options.compactionStepJobs }),
+      liveSessions: this.options.liveSessions,
       onFatal: (error) => this.fatal.push(error),
       onFullChange: () => this.fullChanges++,
       onLeasesDue: () => {

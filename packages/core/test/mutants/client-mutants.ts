@@ -135,8 +135,8 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
     name: 'close-keeps-leases',
     mistake: 'Closing the store does not release its leases.',
     file: 'packages/core/src/host/engine-host.ts',
-    text: 'releaseAllLeases(engine);',
-    replacement: 'void releaseAllLeases;',
+    text: 'if (!engine.readOnly) engine.releaseOwnLeases();',
+    replacement: '',
     caughtBy: {
       file: 'packages/core/test/client/log-store-client.test.ts',
       title: 'lets earlier calls finish, releases leases, and runs only once',

@@ -82,9 +82,8 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     name: 'end-of-process-uncounted',
     mistake: 'An attempt interrupted by a crash is not counted.',
     file: 'packages/core/src/engine/recovery/recovery-report.ts',
-    text: "settling.endAttempt(leases.job[lease]!, leases.token[lease]!, CAUSE.processEnded, error, 'backoff');",
-    replacement:
-      "(settling.releaseUndelivered(table.columns.id[leases.job[lease]!]!, leases.token[lease]!), CAUSE && error && 'scheduled');",
+    text: 'settling.interruptAll(OWNER);',
+    replacement: '(settling.releaseAll(OWNER), { retried: 1, dead: 0 });',
     caughtBy: {
       file: 'packages/core/src/engine/leases/lease-expiry.test.ts',
       title: 'count as failed attempts after a kill, until the job is dead',
@@ -364,11 +363,22 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     name: 'ack-resolved-early',
     mistake: 'An ack resolves before its record is written.',
     file: 'packages/core/src/engine/leases/settling.ts',
-    text: 'this.#ackSome(items, results);\n    this.#parts.commits.completeWhenWritten(new SettleCall(results, done));',
+    text: 'this.#ackSome(items, results);',
     replacement: 'this.#ackSome(items, results);\n    done(undefined, results);',
     caughtBy: {
       file: 'packages/core/src/engine/leases/settling.test.ts',
       title: 'completes an ack when it is written, with an unknown outcome if the write fails',
+    },
+  },
+  {
+    name: 'receipts-not-carried',
+    mistake: 'A segment is retired without rewriting the receipts and lease holders of other processes.',
+    file: 'packages/core/src/engine/compaction/metadata-records.ts',
+    text: 'yield* parts.receipts.rewrite(segmentNumber);',
+    replacement: '',
+    caughtBy: {
+      file: 'packages/core/src/engine/sessions/sessions.test.ts',
+      title: 'survive the compaction of their segment, and so do the holders of leases',
     },
   },
   {

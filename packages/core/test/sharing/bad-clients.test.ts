@@ -97,7 +97,10 @@ describe('a connected process', () => {
     const error = { class: 'Error', message: 'm'.repeat(8000), stack: 's'.repeat(8000) };
     // biome-ignore lint/suspicious/noThenProperty: a field of FailItem, never awaited
     const tooLarge = other.fail(Array(5000).fill({ id: jobs[0]!.id, token: jobs[0]!.token, error, then: 'dead' }));
-    await expect(tooLarge).rejects.toMatchObject({ outcome: 'rejected', message: /Split it into smaller calls/ });
+    await expect(tooLarge).rejects.toMatchObject({
+      outcome: 'rejected',
+      message: expect.stringMatching(/Split it into smaller calls/),
+    });
     await expectUnharmed(owner, other);
   });
 });
@@ -121,7 +124,10 @@ describe('a client that breaks the protocol', () => {
   it.each(['launchRockets', 'constructor', '__proto__', 'endTurn'])('gets an error for the call %s', async (method) => {
     const { directory, owner, other } = await sharedPair();
     const client = await RawClient.greeted(directory);
-    expect((await client.call(method, [])).error).toMatchObject({ code: 'INVALID_ARGUMENT', message: /Upgrade/ });
+    expect((await client.call(method, [])).error).toMatchObject({
+      code: 'INVALID_ARGUMENT',
+      message: expect.stringMatching(/Upgrade/),
+    });
     expect((await client.call('workers', [])).error).toBeUndefined();
     await expectUnharmed(owner, other);
   });
@@ -132,7 +138,9 @@ describe('a client that breaks the protocol', () => {
     newer.hello({ versions: [1, 2], ...{ fieldOfALaterRelease: true } });
     newest.hello({ versions: [2, 3] });
     await newest.closed;
-    expect(newest.messages).toMatchObject([{ kind: 'rejected', error: { message: /version 1 .* version 2 or 3/ } }]);
+    expect(newest.messages).toMatchObject([
+      { kind: 'rejected', error: { message: expect.stringMatching(/version 1 .* version 2 or 3/) } },
+    ]);
     await vi.waitFor(
       () => expect(newer.messages[0]).toMatchObject({ greeting: { sharing: { version: 1 } } }),
       EVENTUALLY,
@@ -156,7 +164,10 @@ describe('a client that breaks the protocol', () => {
     const queues = Array.from({ length: 100 }, (_, index) => `${index}`.padEnd(100, 'q'));
     client.flood('claim', { ...CLAIM, queues, waitMs: 3_600_000 }, 13_000);
     await expectUnharmed(owner, other);
-    expect(await client.firstError()).toMatchObject({ outcome: 'rejected', message: /too many calls in flight/ });
+    expect(await client.firstError()).toMatchObject({
+      outcome: 'rejected',
+      message: expect.stringMatching(/too many calls in flight/),
+    });
     await expectUnharmed(owner, other);
   });
 

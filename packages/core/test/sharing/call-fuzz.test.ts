@@ -113,6 +113,7 @@ it('answers corrupted calls without stopping the engine or damaging the log', { 
   const reopened = await openLogStore({ directory });
   const jobs = await reopened.claim({ ...CLAIM, limit: 1000 });
   for (const job of jobs) expect(await reopened.job(job.id)).toMatchObject({ state: 'leased' });
-  expect(await reopened.deadGroups({}, { limit: 10 })).not.toMatchObject({ rows: [{ class: 'PayloadUnreadable' }] });
+  expect(jobs.length).toBeGreaterThan(10);
+  expect((await reopened.metrics()).totals.failed).toBe(0);
   await reopened.close();
 });

@@ -192,7 +192,10 @@ describe('a takeover', () => {
     const { store, loseResponses } = await joinThroughRelay(directory);
     loseResponses();
     const snapshot = store.snapshot(joinPath(scratchDirectory(), 'backup'));
-    const rejected = expect(snapshot).rejects.toMatchObject({ outcome: 'unknown', message: /during the snapshot/ });
+    const rejected = expect(snapshot).rejects.toMatchObject({
+      outcome: 'unknown',
+      message: expect.stringMatching(/during the snapshot/),
+    });
     await owner.store.metrics();
     await owner.kill();
     await rejected;
