@@ -95,6 +95,7 @@ export default defineConfig({
           items: [
             { text: 'Deployment', link: '/docs/operations/deployment' },
             { text: 'The log store', link: '/docs/operations/log-store' },
+            { text: 'Several processes', link: '/docs/operations/several-processes' },
             { text: 'PostgreSQL', link: '/docs/operations/postgres' },
             { text: 'MySQL and MariaDB', link: '/docs/operations/mysql' },
             { text: 'The dashboard', link: '/docs/operations/dashboard' },
@@ -122,6 +123,7 @@ export default defineConfig({
             { text: 'Job lifecycle', link: '/docs/internals/job-lifecycle' },
             { text: 'Log format', link: '/docs/internals/log-format' },
             { text: 'Durability and recovery', link: '/docs/internals/recovery' },
+            { text: 'Sharing', link: '/docs/internals/sharing' },
             { text: 'SQL stores', link: '/docs/internals/sql-stores' },
             { text: 'Writing a store', link: '/docs/internals/writing-a-store' },
             { text: 'Test strategy', link: '/docs/internals/testing' },
