@@ -4,8 +4,8 @@ import { formatAge } from '../../format/time.js';
 
 export const sharingText = {
   processes: 'Processes',
-  processesNote: 'The owner writes the log. When it ends, a connected process takes over. A tool never does.',
-  processColumns: { process: 'Process', role: 'Role', leases: 'Running jobs', since: 'Uptime' },
+  processesNote: 'The owner writes the log. When it ends, a connected process takes over.',
+  processColumns: { process: 'Process', role: 'Role', leases: 'Running', since: 'Uptime' },
   roles: { owner: 'Owner', connected: 'Connected', tool: 'Tool' } satisfies Record<SharingProcess['role'], string>,
   unresponsive: (ms: number) => `No response for ${formatAge(ms)}`,
   unresponsiveTitle: (processes: readonly ProcessIdentity[]) =>
