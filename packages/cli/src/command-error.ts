@@ -60,12 +60,11 @@ export function toCommandError(thrown: unknown): CommandError | undefined {
     return new CommandError(EXIT.unknownFormat, message, 'Use the version of holdfast that wrote the log.', cause);
   }
   if (thrown instanceof StoreLockedError) {
-    return new CommandError(
-      EXIT.rejected,
-      thrown.message,
-      'Stop the process that has the store open, then try again.',
-      cause,
-    );
+    // The error's own message is meant for applications, and suggests sharing the directory.
+    const holder = thrown.holderPid === undefined ? 'another process' : `process ${thrown.holderPid}`;
+    const message = `${thrown.directory} is in use by ${holder}, and this command needs exclusive access.`;
+    const nextStep = 'Stop every process that uses the directory, then try again.';
+    return new CommandError(EXIT.rejected, message, nextStep, cause);
   }
   if (thrown instanceof SegmentNumbersError) {
     return new CommandError(

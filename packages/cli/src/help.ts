@@ -30,6 +30,8 @@ Storage and dashboard:
   holdfast --version
 
 stats, jobs, export, verify, snapshot and dump only read, and work while an application has the directory open.
+The other job commands and the dashboard connect to a running application that shares the directory, as Nest's
+logStore does by default. repair and move need the directory to themselves.
 
 ${CODES}`,
 
@@ -56,7 +58,7 @@ Jobs keep their ids, and new lease tokens are higher than all earlier ones. The 
   --dry-run        reports what would be lost, and writes nothing
   --json           prints JSON instead of text
 
-The store must be closed. Jobs whose completion was lost will run again; the report lists them.
+Stop every process that uses <dir> first. Jobs whose completion was lost will run again; the report lists them.
 
 ${CODES}`,
 
@@ -111,13 +113,16 @@ ${CODES}`,
 Serves the dashboard on 127.0.0.1 until you press Ctrl-C, and prints its URL. The URL contains a token
 that gives access to anyone who has it.
 
-If no other process has the directory open, this command opens it, and no application can open it until
-the command ends. Otherwise the dashboard is read-only: it checks the log for changes every 5 seconds,
-rejects all actions and writes nothing.
+If an application shares the directory, the dashboard connects to it and never takes the log over. While the
+application is stopped, or if it has exclusive access, the dashboard is read-only: it checks the log for changes
+every 5 seconds, rejects all actions and writes nothing.
+
+If the directory is not in use, this command opens it, and hands it over when an application that shares it
+starts. An application that needs exclusive access cannot open it meanwhile.
 
   --port n        the port to listen on; default: any free port
   --role          the role of anyone who opens the URL; default: admin
-  --read-only     opens a directory read-only even if no other process has it open
+  --read-only     only reads the files of a directory, even if changes are possible
   --schema name   the database schema; default: holdfast, or the holdfast_ tables in a MySQL URL's database
 
 ${CODES}`,

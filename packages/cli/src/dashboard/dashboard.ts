@@ -9,7 +9,11 @@ import { type OpenedStore, openStore } from './opened-store.js';
 export async function dashboard(command: DashboardCommand, context: CommandContext): Promise<ExitCode> {
   // Handle signals before opening the store, so that it is always closed cleanly.
   const stopped = context.stopped();
-  const opened = await openStore(command);
+  const opened = await openStore(command, (notice) => {
+    context.err.line(notice);
+    // An unwritable terminal must not stop the server.
+    context.err.flush().catch(() => {});
+  });
   const access = new BrowserAccess(command.role);
   const server = await DashboardServer.start({ opened, access, port: command.port, err: context.err });
   try {

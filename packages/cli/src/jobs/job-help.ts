@@ -7,8 +7,9 @@ const FILTER = `Filters use the dashboard syntax. All terms must match. Quote te
   'age:<5m'   enqueued:2026-12-26   a job id   any other text, which is searched in payloads, errors and names
 Dates are in the time zone of this machine, or in the one given with --tz, such as --tz UTC.`;
 
-const READS = 'It takes no lock, so it works while an application has the directory open.';
-const WRITES = 'A directory must not be open in an application. A database may be in use.';
+const READS = 'It only reads, and works while an application has the directory open.';
+const WRITES =
+  'It works while an application is running, unless that application has exclusive access to the directory.';
 const NEW_QUEUE = '  --new-queue     accepts a new queue whose name is close to that of an existing one';
 const REASON = '  --reason text   is recorded with the action';
 

@@ -1,5 +1,4 @@
-import type { ChildProcess } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import type {
@@ -14,6 +13,7 @@ import { openLogStore } from '@holdfast/core';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { codeOf, linesOf, start, textOf } from '../harness/child.js';
 import { holdfast, scratchDirectory, stateOf, until } from '../harness/cli.js';
+import { freeze } from '../harness/sharing-process.js';
 import { ServedDashboard } from './served-dashboard.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{"to":"ada"}' };
@@ -34,14 +34,6 @@ async function heldDirectory() {
   await linesOf(owner, 1);
   const write = () => owner.stdin?.write('\n');
   return { directory, owner, write };
-}
-
-/** Suspends the owner, so that only the dashboard could write. */
-async function freeze(owner: ChildProcess): Promise<void> {
-  owner.kill('SIGSTOP');
-  const status = `/proc/${owner.pid}/status`;
-  // Without /proc, the dashboard's startup time is enough for the signal to take effect.
-  if (existsSync(status)) await until(async () => /^State:\s+T/m.test(readFileSync(status, 'utf8')));
 }
 
 function readyOf({ queues }: OverviewResponse): number {
@@ -71,7 +63,7 @@ describe('with a directory that no process has open', () => {
     });
   });
 
-  it('locks out an application, whose error names the owner', async () => {
+  it('locks out an application that needs exclusive access, whose error names the owner', async () => {
     const { directory } = await freeDirectory();
     await ServedDashboard.start(directory);
     const application = start('own-store', [directory]);

@@ -12,6 +12,7 @@ import {
   WINDOWED,
 } from '../harness/all-record-kinds.js';
 import { flipByte, holdfast, scratchDirectory, segmentsOf, stateOf, until } from '../harness/cli.js';
+import { kill, startSharing } from '../harness/sharing-process.js';
 import { DATABASES, move, type Schema, type StoreView, viewOf } from './move-harness.js';
 
 /** A log with jobs in all states, as left by a process that was killed while two jobs were leased. */
@@ -184,6 +185,18 @@ describe.each(DATABASES)('moving a log to $kind', ({ schemaFor }) => {
     };
     await withDatabase(schema, expectTaken);
     await withLog(back, expectTaken);
+  });
+
+  it('rejects a shared log until all of its processes have ended', async (context) => {
+    const schema = schemaFor(context);
+    const directory = scratchDirectory();
+    const [owner, other] = [await startSharing(directory), await startSharing(directory)];
+    const words = [directory, schema.url, '--schema', schema.name];
+    expect(await move(words)).toMatchObject({ code: 5, err: expect.stringContaining('needs exclusive access') });
+    await kill(other);
+    await kill(owner);
+    expect(await move(words)).toMatchObject({ code: 0, err: '' });
+    await withDatabase(schema, async (store) => expect((await viewOf(store)).jobs.size).toBe(6));
   });
 
   it('rejects a log that is open, and a schema that is not empty', async (context) => {

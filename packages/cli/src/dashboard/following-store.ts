@@ -1,0 +1,115 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import { type ClaimRequest, type JobStore, type LeasedJob, StoreClosedError } from '@holdfast/contract';
+
+/** The ways to use a log directory. At least one is open at any time. */
+export interface DirectoryStores {
+  /** A shared store that the dashboard opened because the directory was not in use. */
+  owned?: JobStore | undefined;
+  /** A connection to the application. It follows takeovers and restarts, and never owns the log. */
+  connected?: JobStore | undefined;
+  /** A read-only view, which is open only while neither of the others is usable. */
+  view?: JobStore | undefined;
+}
+
+export interface FollowOptions {
+  readonly initial: DirectoryStores;
+  /** Resolves to `undefined` if no process shares the directory. */
+  connect(): Promise<JobStore | undefined>;
+  /** @param failure why the connection is unusable */
+  openView(failure: string | undefined): Promise<JobStore>;
+  onConnected(): void;
+  /** Receives a failure to switch stores. The switch is tried again at the next check. */
+  onError(error: unknown): void;
+}
+
+const CHECK_MS = 500;
+
+/**
+ * A store that follows the application as it starts and stops. It gives up the log as soon as an application joins,
+ * and never opens it again, so it cannot block a restart. Its capabilities and optional methods change accordingly.
+ */
+export function followApplication(options: FollowOptions): JobStore {
+  const follower = new Follower(options);
+  const overrides = {
+    claim: (request: ClaimRequest) => follower.claim(request),
+    close: () => follower.close(),
+    // A listener would stay attached to one of the stores only.
+    onHealthChange: undefined,
+  };
+  return new Proxy({} as JobStore, {
+    get(_, name) {
+      if (Object.hasOwn(overrides, name)) return Reflect.get(overrides, name);
+      const { current } = follower;
+      const member: unknown = Reflect.get(current, name);
+      return typeof member === 'function' ? member.bind(current) : member;
+    },
+  });
+}
+
+class Follower {
+  readonly #options: FollowOptions;
+  readonly #stores: DirectoryStores;
+  readonly #closing = new AbortController();
+  readonly #following: Promise<void>;
+
+  constructor(options: FollowOptions) {
+    this.#options = options;
+    this.#stores = { ...options.initial };
+    this.#following = this.#follow();
+  }
+
+  get current(): JobStore {
+    const { owned, view, connected } = this.#stores;
+    return (owned ?? view ?? connected)!;
+  }
+
+  /** Keeps the worker of bulk operations idle while the store is read-only, and running when the store is replaced. */
+  async claim(request: ClaimRequest): Promise<LeasedJob[]> {
+    const store = this.current;
+    if (store === this.#stores.view) return delay(Math.min(CHECK_MS, request.waitMs ?? 0), []);
+    try {
+      return await store.claim(request);
+    } catch (error) {
+      if (error instanceof StoreClosedError && store !== this.current) return [];
+      throw error;
+    }
+  }
+
+  async close(): Promise<void> {
+    this.#closing.abort();
+    await this.#following;
+    await Promise.all(Object.values(this.#stores).map((store) => store?.close()));
+  }
+
+  async #follow(): Promise<void> {
+    const { signal } = this.#closing;
+    while (await delay(CHECK_MS, true, { signal }).catch(() => false)) {
+      await this.#check().catch(this.#options.onError);
+    }
+  }
+
+  async #check(): Promise<void> {
+    const stores = this.#stores;
+    if (stores.owned !== undefined && !(await hasApplication(stores.owned))) return;
+    stores.connected ??= await this.#options.connect();
+    if (stores.connected === undefined) return;
+    const { status, detail } = stores.connected.health();
+    if (status === 'failed') stores.view ??= await this.#options.openView(detail);
+    else if (status !== 'opening') await this.#useConnection();
+  }
+
+  async #useConnection(): Promise<void> {
+    const { owned, view } = this.#stores;
+    if (owned === undefined && view === undefined) return;
+    this.#stores.owned = undefined;
+    this.#stores.view = undefined;
+    await Promise.all([owned?.close(), view?.close()]);
+    this.#options.onConnected();
+  }
+}
+
+/** Whether a process other than the dashboard could own the log. */
+async function hasApplication(owned: JobStore): Promise<boolean> {
+  const { sharing } = await owned.storage();
+  return (sharing?.processes ?? []).filter(({ role }) => role !== 'tool').length > 1;
+}

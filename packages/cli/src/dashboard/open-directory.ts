@@ -1,0 +1,93 @@
+import { type JobStore, StoreLockedError, StoreOpenError } from '@holdfast/contract';
+import { openLogStore } from '@holdfast/core';
+import { openLogView } from '@holdfast/core/view';
+import { CommandError } from '../command-error.js';
+import type { DashboardCommand } from '../command-line.js';
+import { EXIT } from '../exit-code.js';
+import { connectToApplication } from '../source/application-store.js';
+import { KEEP_ALL } from '../source/guest-store.js';
+import { findLiveOwner, openSource } from '../source/open-source.js';
+import { type DirectoryStores, followApplication } from './following-store.js';
+
+const OWNED =
+  'This process owns the log until an application that shares it starts. An application that needs exclusive access ' +
+  'cannot open it until you stop the dashboard. No jobs are run.';
+const CONNECTED = 'Connected to the running application. Actions take effect immediately. This process runs no jobs.';
+const FORCED = 'The dashboard was started with --read-only. To make changes, restart it without that option.';
+
+/** Opens a directory for the dashboard. `notify` receives a line whenever the way of using it changes later. */
+export async function openDirectory(
+  { store: directory, readOnly }: DashboardCommand,
+  notify: (notice: string) => void,
+): Promise<{ readonly store: JobStore; readonly notice: string }> {
+  // Check first, because opening would create a store in a mistyped directory.
+  openSource(directory).close();
+  if (readOnly) {
+    const store = await openView(directory, FORCED);
+    return { store, notice: readOnlyNotice(store) };
+  }
+  const initial = await openInitial(directory);
+  let lastError: string | undefined;
+  const store = followApplication({
+    initial,
+    connect: () => connectToApplication(directory),
+    async openView(failure) {
+      const view = await openView(directory, unavailable(failure));
+      notify(readOnlyNotice(view));
+      return view;
+    },
+    onConnected: () => notify(CONNECTED),
+    onError(error) {
+      if (messageOf(error) !== lastError) notify(messageOf(error));
+      lastError = messageOf(error);
+    },
+  });
+  if (initial.view !== undefined) return { store, notice: readOnlyNotice(initial.view) };
+  return { store, notice: initial.owned === undefined ? CONNECTED : OWNED };
+}
+
+async function openInitial(directory: string): Promise<DirectoryStores> {
+  try {
+    const connected = await connectToApplication(directory);
+    if (connected !== undefined) return { connected };
+  } catch (error) {
+    return { view: await openView(directory, unavailable(messageOf(error))) };
+  }
+  const owner = findLiveOwner(directory);
+  if (owner?.certainty === 'sure') return { view: await openView(directory, heldBy(owner.pid)) };
+  try {
+    return { owned: await openLogStore({ directory, shared: true, retention: KEEP_ALL }) };
+  } catch (error) {
+    if (error instanceof StoreLockedError) return { view: await openView(directory, heldBy(error.holderPid)) };
+    throw error instanceof StoreOpenError ? cannotOwn(error) : error;
+  }
+}
+
+/** The disk may be full or read-only, or the directory may belong to another user. The jobs can still be viewed. */
+function cannotOwn(cause: StoreOpenError): CommandError {
+  const nextStep = 'Use --read-only to view the jobs without writing to the directory.';
+  return new CommandError(EXIT.unreadable, cause.message, nextStep, { cause });
+}
+
+function heldBy(pid: number | undefined): string {
+  return (
+    `${pid === undefined ? 'Another process' : `Process ${pid}`} had the log open when the dashboard started, and ` +
+    "did not share it. To make changes, use that application's dashboard, or stop it and restart this command."
+  );
+}
+
+function unavailable(failure = ''): string {
+  return `The application is unavailable. Actions work again when it is back. ${failure}`.trimEnd();
+}
+
+function openView(directory: string, why: string): Promise<JobStore> {
+  return openLogView({ directory, because: `${why} The log is checked for changes every 5 seconds.` });
+}
+
+function readOnlyNotice(view: JobStore): string {
+  return `Read-only: all actions are rejected, and nothing is written. ${view.capabilities.readOnly?.because}`;
+}
+
+function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}
