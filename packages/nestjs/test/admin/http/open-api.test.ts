@@ -1,5 +1,6 @@
 import type { JobStore } from '@holdfast/contract';
-import { expect, it } from 'vitest';
+import { openLogStore } from '@holdfast/core';
+import { expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
 import { API_ROUTES } from '../../../src/admin/open-api/api-routes.js';
 import { HoldfastModule } from '../../../src/holdfast.module.js';
@@ -132,6 +133,15 @@ it('serves each job action under its deprecated path too', async () => {
     expect((await app.post(path.replace(':id', id!), body)).status, path).toBeLessThan(300);
     expect(document.paths[`/${path.replace(':id', '{id}')}`]!.post).toMatchObject({ deprecated: true });
   }
+}, 60_000);
+
+it('documents the processes that share a log directory', async () => {
+  const { app, document } = await start();
+  const other = await openLogStore({ directory: (await app.store.storage()).location, shared: true });
+  onTestFinished(() => other.close());
+  const { body } = await app.get('storage').expect(200);
+  expect(body.report.sharing.processes).toMatchObject([{ role: 'owner' }, { role: 'connected' }]);
+  expect(mismatches(document, document.components.schemas.StorageResponse!, body)).toEqual([]);
 }, 60_000);
 
 it('documents real errors and events', async () => {
