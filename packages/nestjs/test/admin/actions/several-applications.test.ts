@@ -103,13 +103,19 @@ it('finishes an operation whose previous runner saves its progress after it lost
   const { owner, second, third, ids } = await startApps(20);
   const enqueue = second.store.enqueue.bind(second.store);
   let hasStalled = false;
+  let finish = () => {};
+  const finished = new Promise<void>((resolve) => {
+    finish = resolve;
+  });
   vi.spyOn(second.store, 'enqueue').mockImplementation(async (jobs, options) => {
-    if (!hasStalled && String(jobs[0]?.payload).includes('"inFlight"')) {
-      hasStalled = true;
-      const { runner: token } = JSON.parse(String(jobs[0]?.payload));
-      await replaceRunner(token);
-    }
-    return enqueue(jobs, options);
+    const payload = String(jobs[0]?.payload);
+    if (hasStalled || !payload.includes('"inFlight"')) return enqueue(jobs, options);
+    hasStalled = true;
+    await replaceRunner(JSON.parse(payload).runner);
+    const saved = await enqueue(jobs, options);
+    // Stalls again, so that only the runner that holds the lease can finish the operation.
+    await finished;
+    return saved;
   });
   /** Takes the run job from the stalled runner, and waits until the next one has changed a job. */
   async function replaceRunner(token: string) {
@@ -117,7 +123,7 @@ it('finishes an operation whose previous runner saves its progress after it lost
     await second.store.release([{ id: run!.id, token }]);
     await vi.waitFor(async () => expect(await actionCounts(third.store, ids)).toContain(1), WAIT);
   }
-  await reached(third, await begin(second, REPRIORITISE, ids, 20), 'done');
+  await reached(third, await begin(second, REPRIORITISE, ids, 20), 'done').finally(finish);
   expect(await actionCounts(third.store, ids)).toEqual(ids.map(() => 1));
 }, 30_000);
 
