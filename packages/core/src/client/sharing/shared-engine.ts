@@ -40,7 +40,6 @@ export class SharedEngine implements EngineProcess, Port {
   #link: Link | undefined;
   /** The latest greeting. */
   #greeted: { readonly storeTag: string; readonly welcome: Welcome } | undefined;
-
   #isFull = false;
   #isEnded = false;
 

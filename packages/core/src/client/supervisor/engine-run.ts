@@ -90,10 +90,11 @@ export class EngineRun<Calls extends CallTable> implements PortClientEvents {
       return await new Promise<unknown>((resolve, reject) => {
         this.#greet = resolve;
         void this.gone.then((why) => {
-          const problem = late
-            ? `opening took more than ${openTimeoutMs} ms. Raise openTimeoutMs to allow more time.`
-            : why;
-          reject(this.#lastError ?? new StoreOpenError(location, problem));
+          const timedOut = `opening took more than ${openTimeoutMs} ms. Raise openTimeoutMs to allow more time.`;
+          // After a timeout, the engine's own error only says that it was killed.
+          reject(
+            late ? new StoreOpenError(location, timedOut) : (this.#lastError ?? new StoreOpenError(location, why)),
+          );
         });
       });
     } finally {
