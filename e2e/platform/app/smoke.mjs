@@ -52,7 +52,7 @@ test('a Nest application serves its dashboard, excludes a second owner and survi
   assert.equal(verify(directory).jobs.ready, 2);
 });
 
-test('a killed application restarts while a read-only dashboard shows its log', LIMIT, async (t) => {
+test('a killed application restarts while the dashboard command shows its log', LIMIT, async (t) => {
   const directory = newPath();
   const first = await serve(t, SHOP, directory);
   await send('POST', `${first.address}/orders`);
