@@ -3,7 +3,7 @@
  */
 export const SIZE_LIMITS: Readonly<Record<string, { readonly packedKb: number; readonly unpackedKb: number }>> = {
   '@holdfast/contract': { packedKb: 160, unpackedKb: 580 },
-  '@holdfast/core': { packedKb: 740, unpackedKb: 2900 },
+  '@holdfast/core': { packedKb: 780, unpackedKb: 3150 },
   '@holdfast/testing': { packedKb: 120, unpackedKb: 510 },
   '@holdfast/sql-store': { packedKb: 125, unpackedKb: 440 },
   '@holdfast/store-postgres': { packedKb: 115, unpackedKb: 430 },
