@@ -23,8 +23,8 @@ export interface SharedStart {
 }
 
 /**
- * Joins the processes that share a directory. If its file system cannot hold their files, the log is opened exclusively,
- * so that a single process still runs there.
+ * Joins the processes that share a directory. If its file system cannot hold their files, the log is opened
+ * exclusively, so that a single process still runs there.
  * @throws StoreOpenError
  */
 export function startSharedEngine(start: SharedStart): EngineProcess {

@@ -21,8 +21,8 @@ import type { EnqueueResult, PerJobResults } from '../state/records/enqueue-resu
 export type Done<Result> = (error: HoldfastError | undefined, result: Result | undefined) => void;
 
 /**
- * Called synchronously when a call has appended its last record, so that the caller can add a receipt to the same frame.
- * Not called if the call is rejected, for a claim without jobs, or for a repeated request id.
+ * Called synchronously when a call has appended its last record, so that the caller can add a receipt to the same
+ * frame. Not called if the call is rejected, for a claim without jobs, or for a repeated request id.
  */
 export type Applied<Result> = (result: Result) => void;
 

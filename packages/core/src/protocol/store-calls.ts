@@ -147,8 +147,8 @@ const customWrite = <Args, Result>(validate: (args: Args) => Args): CustomSpec<A
 });
 
 export const STORE_CALLS = {
-  // Frequent calls are sent as batches with one array per field. Except for `claim`, a batch holds all calls of one kind
-  // from one event loop turn. An id or token that this store did not issue is sent as 0.
+  // Frequent calls are sent as batches with one array per field. Except for `claim`, a batch holds all calls of one
+  // kind from one event loop turn. An id or token that this store did not issue is sent as 0.
   enqueue: customWrite<EnqueueBatch, EnqueuedBatch>(checkedEnqueueBatch),
   claim: customWrite<EngineClaim, ClaimedBatch | undefined>((claim) => checkedClaim(claim as ClaimRequest)),
   ack: customWrite<AckBatch, SettledBatch>(checkedAckBatch),

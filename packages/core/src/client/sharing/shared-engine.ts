@@ -24,9 +24,9 @@ export interface SharedEngineOptions {
 }
 
 /**
- * Presents the successive owners of a shared log as one engine. When an owner in another process ends, the calls that it
- * had not answered go to the next, so the layers above never see a takeover. Once this process is the owner, messages
- * pass straight through, and losing the engine is reported as it is for an exclusive store.
+ * Presents the successive owners of a shared log as one engine. When an owner in another process ends, the calls that
+ * it had not answered go to the next, so the layers above never see a takeover. Once this process is the owner,
+ * messages pass straight through, and losing the engine is reported as it is for an exclusive store.
  */
 export class SharedEngine implements EngineProcess, Port {
   readonly port: Port = this;

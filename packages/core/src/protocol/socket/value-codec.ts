@@ -1,8 +1,8 @@
 // Encodes the values in socket messages. JSON has no typed arrays or `undefined`, and the format of `v8.serialize` may
 // differ between the Node versions of a rolling deployment.
 //
-// A value is a tag byte and its contents. Lengths and counts are u32. Both ends are on one machine, so typed arrays keep
-// its byte order.
+// A value is a tag byte and its contents. Lengths and counts are u32. Both ends are on one machine, so typed arrays
+// keep its byte order.
 
 import { ProtocolError } from './protocol-error.js';
 
