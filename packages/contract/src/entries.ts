@@ -1,6 +1,6 @@
 /**
  * Entries are versioned key-value pairs that a store keeps beside its jobs. Features such as schedules and the audit
- * trail are built on them once, for all stores. The store attaches no meaning to their contents.
+ * trail are built on them once, for all stores. The store interprets only those in `LIMITS_NAMESPACE`.
  */
 import type { JobId, JobState, NewJob } from './job.js';
 import type { ActionOrigin } from './job-selection.js';

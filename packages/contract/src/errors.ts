@@ -24,6 +24,7 @@ export type HoldfastErrorCode =
   | 'UNRECOVERABLE'
   | 'RETRY_AFTER'
   | 'SNOOZE'
+  | 'RATE_LIMITED'
   | 'CANCEL_JOB'
   | 'JOB_TIMEOUT'
   | 'JOB_NOT_COMPLETED'

@@ -1,5 +1,6 @@
 import { HoldfastError, InvalidArgumentError } from './errors.js';
 import { STORE_LIMITS as LIMITS } from './rules/limits.js';
+import { checkKeys, checkText } from './rules/validation/calls.js';
 
 /** Throw this from a handler to mark the job dead immediately, without further attempts. */
 export class UnrecoverableError extends HoldfastError {
@@ -36,6 +37,34 @@ export class Snooze extends HoldfastError {
   }
 }
 
+export interface RateLimitedOptions {
+  /** Holds this limiter, if the job counts against it, instead of the job's group or queue. */
+  readonly limiter?: string;
+  readonly cause?: unknown;
+}
+
+/**
+ * Throw this from a handler when a provider asks it to slow down. The attempt is not counted, and for `retryAfterMs` no
+ * process starts a job of the same group, or of the same queue if the job has no group.
+ */
+export class RateLimited extends HoldfastError {
+  readonly retryAfterMs: number;
+  readonly limiter: string | undefined;
+
+  /**
+   * A negative duration is treated as 0.
+   * @throws InvalidArgumentError unless `retryAfterMs` is a finite number of at most ten years
+   */
+  constructor(retryAfterMs: number, options: RateLimitedOptions = {}) {
+    const checkedMs = checkedDelay(retryAfterMs, 'retryAfterMs');
+    checkKeys('the options of RateLimited', options, ['limiter', 'cause']);
+    if (options.limiter !== undefined) checkText('limiter', options.limiter, LIMITS.limiterNameBytesMax);
+    super('RATE_LIMITED', 'rejected', `Rate limited for ${checkedMs} ms.`, options);
+    this.retryAfterMs = checkedMs;
+    this.limiter = options.limiter;
+  }
+}
+
 /**
  * Throw this from a handler to cancel the job. This does not count as a failure. The message is stored with the job.
  */
@@ -45,9 +74,9 @@ export class CancelJob extends HoldfastError {
   }
 }
 
-function checkedDelay(delayMs: number): number {
+function checkedDelay(delayMs: number, argument = 'delayMs'): number {
   // Reject numeric strings, such as a Retry-After header, here. The store would reject them later, leaving the attempt
   // unsettled.
   if (Number.isFinite(delayMs) && delayMs <= LIMITS.delayMsMax) return Math.max(0, delayMs);
-  throw new InvalidArgumentError('delayMs', delayMs, `a number of milliseconds, at most ${LIMITS.delayMsMax}`);
+  throw new InvalidArgumentError(argument, delayMs, `a number of milliseconds, at most ${LIMITS.delayMsMax}`);
 }

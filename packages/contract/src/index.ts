@@ -39,7 +39,14 @@ export {
   StoreReadOnlyError,
   WorkerClosedError,
 } from './errors.js';
-export { CancelJob, RetryAfter, Snooze, UnrecoverableError } from './handler-errors.js';
+export {
+  CancelJob,
+  RateLimited,
+  type RateLimitedOptions,
+  RetryAfter,
+  Snooze,
+  UnrecoverableError,
+} from './handler-errors.js';
 export type {
   Histogram,
   HistogramName,
@@ -93,6 +100,7 @@ export type {
   EnqueueOptions,
   ExtendItem,
   FailItem,
+  Hold,
   JobStore,
   LeaseRef,
   NoteItem,
@@ -102,6 +110,35 @@ export type {
   StoreCapabilities,
   StoreReadOnly,
 } from './job-store.js';
+export type {
+  GroupHead,
+  GroupPage,
+  GroupRow,
+  GroupsRequest,
+  LimitScope,
+  LimitStore,
+  ScopeUsage,
+  Starts,
+  UsageReport,
+} from './limit-store.js';
+export type {
+  GroupDefaults,
+  GroupLimits,
+  GroupStatus,
+  LimitBounds,
+  LimiterLimits,
+  LimiterStatus,
+  LimitOverride,
+  LimitReason,
+  LimitSettings,
+  LimitsByKind,
+  LimitsInForce,
+  LimitTarget,
+  LimitUse,
+  QueueLimitStatus,
+  QueueLimits,
+  Rate,
+} from './limits.js';
 export {
   InvalidPayloadError,
   type PayloadIssue,
@@ -121,6 +158,16 @@ export type { BulkAction, BulkOperation, BulkTarget } from './rest/bulk.js';
 export type { CancelledRun, HandlerAfterCancel } from './rest/cancelled-run.js';
 export type { EnqueueBody, EnqueueQueuesResponse, EnqueueResponse, EnqueueTarget } from './rest/enqueue.js';
 export type { ImportReport, ImportResponse } from './rest/import.js';
+export type {
+  ClearHoldBody,
+  GroupPauseBody,
+  GroupResumeBody,
+  GroupsQuery,
+  GroupsResponse,
+  LimitActionResponse,
+  LimitsResponse,
+  SetLimitsBody,
+} from './rest/limits.js';
 export type {
   DurationPercentiles,
   JobNameStatistics,

@@ -8,6 +8,8 @@ export interface JobFilter {
   readonly state?: JobState;
   readonly queue?: string;
   readonly name?: string;
+  /** Pass it only to a `LimitStore`: others may ignore it and match more. */
+  readonly group?: string;
   /**
    * A job id or id prefix. With `capabilities.fillsPages`, the id of an existing job matches only that job. In plans
    * and selections, any well-formed id is matched exactly, so deleting a job never widens a selection.

@@ -25,6 +25,7 @@ import type {
   Selection,
   SelectionPlan,
 } from './job-selection.js';
+import type { LimitStore } from './limit-store.js';
 import type { LeaseExpiry, LeaseRow, QueuePause, QueueSummary, WorkerSummary } from './queue-status.js';
 import type { EventsRequest, StoreEvent } from './store-event.js';
 import type { StorageReport, StoreHealth, StoreMetrics } from './store-report.js';
@@ -41,11 +42,11 @@ import type { StorageReport, StoreHealth, StoreMetrics } from './store-report.js
  * `unknown` (possibly applied: check, or rely on an idempotent handler). A problem with one item of a batch is not
  * thrown but returned as that item's result, in input order.
  *
- * The methods of `EntryStore` are optional. Schedules need them.
+ * The methods of `EntryStore` and `LimitStore` are optional. Schedules need the former, and limits need both.
  *
  * @typeParam Transaction The type of the application's database transactions. See `EnqueueOptions.transaction`.
  */
-export interface JobStore<Transaction = never> extends Partial<EntryStore> {
+export interface JobStore<Transaction = never> extends Partial<EntryStore>, Partial<LimitStore> {
   readonly capabilities: StoreCapabilities;
 
   /**
@@ -63,6 +64,8 @@ export interface JobStore<Transaction = never> extends Partial<EntryStore> {
    * Leases up to `limit` ready jobs, ordered by priority (lowest number first), then due time, then enqueue order. If
    * none is ready, waits up to `waitMs` for one, and returns `[]` on timeout or abort. Every claim of a job counts as
    * an attempt, even if the process then crashes.
+   *
+   * A `LimitStore` leases only what the limits allow, and lets the groups of a queue take turns within a priority.
    */
   claim(request: ClaimRequest): Promise<LeasedJob[]>;
 
@@ -150,7 +153,7 @@ export interface JobStore<Transaction = never> extends Partial<EntryStore> {
   /** Permanently deletes jobs in any state except `leased`. Cancel leased jobs first. */
   remove(selection: Selection, by: ActionOrigin): Promise<ActionOutcome>;
 
-  /** Makes scheduled jobs ready immediately, including those waiting for a retry. */
+  /** Makes scheduled jobs ready immediately, including those waiting for a retry. Skips suspended jobs. */
   runNow(selection: Selection, by: ActionOrigin): Promise<ActionOutcome>;
 
   /** Changes the priority of scheduled and ready jobs, and reorders them accordingly. */
@@ -308,6 +311,16 @@ export interface FailItem extends LeaseRef {
 
 export interface ReleaseItem extends LeaseRef {
   readonly delayMs?: number;
+  /** Applied together with the release, and only if its result is `ok`. Pass it only to a `LimitStore`. */
+  readonly hold?: Hold;
+}
+
+/** Keeps all jobs of the released job's group from starting, or those of its queue if it has no group. */
+export interface Hold {
+  /** The duration in wall-clock time. It never shortens an earlier hold. */
+  readonly forMs: number;
+  /** Holds this limiter instead, if the job counts against it. */
+  readonly limiter?: string;
 }
 
 export interface ExtendItem extends LeaseRef {

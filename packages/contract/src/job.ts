@@ -76,6 +76,13 @@ export interface NewJob {
   readonly dedupe?: Dedupe;
   /** Metadata stored with the payload, such as a trace context. At most 8 KiB of names and values in total. */
   readonly headers?: JobHeaders;
+  /**
+   * A key of 1 to 255 bytes, such as a tenant's id. The groups of a queue take turns, and each can have limits of its
+   * own. Default: no group.
+   */
+  readonly group?: string;
+  /** How many starts the job counts as in rate limits. A positive integer. Default 1. */
+  readonly cost?: number;
 }
 
 /** Deduplication options: the key that identifies duplicates, and how to handle one. */
@@ -92,11 +99,18 @@ export interface Dedupe {
    *   nothing.
    * - `runOnceMore`: if that job is leased, store this one too. If a job with the key is already waiting, store
    *   nothing.
+   * - `debounce`: like `replace`, but if that job is leased, store this one as its *follower*, which is suspended until
+   *   that job has ended.
    */
-  readonly onConflict?: 'keep' | 'replace' | 'runOnceMore';
+  readonly onConflict?: 'keep' | 'replace' | 'runOnceMore' | 'debounce';
+  /**
+   * With `debounce`: the job is due no later than this long after the first of the calls that it stands for. Default:
+   * calls can put it off indefinitely.
+   */
+  readonly delayMsMax?: number;
   /**
    * Holds the key for at least this much wall-clock time after the job is accepted, even if the job completes and is
-   * deleted sooner. Default: only until the job ends.
+   * deleted sooner. Not allowed with `debounce`. Default: only until the job ends.
    */
   readonly forMs?: number;
 }
@@ -137,6 +151,7 @@ export interface LeasedJob {
   readonly headers?: JobHeaders;
   /** The name of the worker's backoff function, if the job has a `named` backoff. */
   readonly backoffName?: string;
+  readonly group?: string;
 }
 
 /** Why an attempt failed. Stored with the job and shown to operators. */
@@ -204,6 +219,9 @@ export interface JobRow {
   readonly queue: string;
   readonly name: string;
   readonly state: JobState;
+  /** Set on a scheduled job that waits for another job. It does not become ready at `runAtMs` until that wait ends. */
+  readonly suspended?: true;
+  readonly group?: string;
   readonly priority: number;
   /** Attempts started since the job was enqueued or last redriven. */
   readonly attempts: number;
@@ -247,10 +265,14 @@ export interface JobDetail extends JobRow {
   readonly headers?: JobHeaders;
   /** The dedupe key that the job was enqueued with, even if it no longer holds the key. */
   readonly dedupeKey?: string;
+  /** For a suspended follower: the earlier job with the same dedupe key, whose end it waits for. */
+  readonly follows?: JobId;
+  /** Absent if it is 1. */
+  readonly cost?: number;
   readonly result?: Payload;
   /** Set if the job completed but its result was not stored, because it was unstorable or the disk was full. */
   readonly resultLost?: true;
-  /** The number of ready jobs ahead of this one in its queue. Present on ready jobs, if the store supports it. */
+  /** How many ready jobs of its queue precede this ready job by priority and time. Absent if unsupported. */
   readonly ahead?: Total;
   /** The progress of the latest attempt, as JSON, if it reported any. */
   readonly progress?: string;

@@ -5,6 +5,7 @@
 import type { Entry } from './entries.js';
 import { HoldfastError } from './errors.js';
 import type { Attempt, Backoff, Enqueued, JobHeaders, JobState, OperatorAction, Payload } from './job.js';
+import type { LimitScope, Starts } from './limit-store.js';
 import type { QueuePause } from './queue-status.js';
 
 /** A store's id and counters. */
@@ -33,6 +34,12 @@ export interface ExportedJob {
   readonly payload: Payload;
   readonly timeoutMs?: number;
   readonly headers?: JobHeaders;
+  readonly group?: string;
+  /** The job's position in its group, if that is not `number`. It is drawn from the job numbers. */
+  readonly groupPosition?: number;
+  /** Absent if it is 1. */
+  readonly cost?: number;
+  readonly suspended?: true;
   readonly enqueuedAtMs: number;
   readonly runAtMs: number;
   readonly updatedAtMs: number;
@@ -63,6 +70,8 @@ export interface ExportedKey {
   readonly key: string;
   /** Present if the job holds the key: the end of its deduplication window, or 0 if it has no window. */
   readonly takenUntilMs?: number;
+  /** The time of the first debounced call that the job stands for. Present until it starts or releases the key. */
+  readonly debouncedSinceMs?: number;
 }
 
 export interface ExportedEnd {
@@ -105,6 +114,13 @@ export interface MovedEntry extends Omit<Entry, 'version'> {
   readonly namespace: string;
 }
 
+/** The recent starts and the hold of a scope that has either. Expired ones may be included. */
+export interface MovedUsage {
+  readonly scope: LimitScope;
+  readonly starts: Starts;
+  readonly heldUntilMs?: number;
+}
+
 /** Job counts by queue and state. */
 export type JobCounts = ReadonlyMap<string, Readonly<Record<JobState, number>>>;
 
@@ -121,6 +137,8 @@ export interface StoreContents {
   requests(): AsyncIterable<readonly MovedRequest[]>;
   /** Ordered by the UTF-8 bytes of namespace and key. Absent if the store keeps no entries. */
   entries?(): AsyncIterable<readonly MovedEntry[]>;
+  /** In no particular order. Absent if the store has no limits. The limits themselves are entries. */
+  limitUsage?(): AsyncIterable<readonly MovedUsage[]>;
   /**
    * Called after copying and before the copy is committed.
    * @throws MoveRejectedError if the store was used in the meantime

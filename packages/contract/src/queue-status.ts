@@ -7,6 +7,8 @@ export interface QueueSummary {
   readonly counts: Readonly<Record<JobState, number>>;
   /** How many of the scheduled jobs are waiting for a retry. */
   readonly retrying: number;
+  /** How many of the scheduled jobs are suspended. Absent if none is. */
+  readonly suspended?: number;
   /** When the longest-waiting ready job became ready. Absent if none is ready. */
   readonly oldestReadyAtMs?: number;
   /**

@@ -1,5 +1,5 @@
 import type { DeadGroup } from '../dead-group.js';
-import type { Total } from '../job.js';
+import type { JobId, Total } from '../job.js';
 import type { QueuePause } from '../queue-status.js';
 import type { DroppedRequestIds, StoreHealth } from '../store-report.js';
 
@@ -35,6 +35,13 @@ export type AttentionFact =
   /** Request ids were dropped before they expired, so recently that they would still be remembered. */
   | { readonly kind: 'droppedRequestIds'; readonly dropped: DroppedRequestIds }
   | SchedulesAttention
+  /** Ordered groups that cannot continue until a dead job is retried or removed. `first` has the largest backlog. */
+  | {
+      readonly kind: 'groupsHeldByDeadJobs';
+      readonly queue: string;
+      readonly groups: Total;
+      readonly first: { readonly group: string; readonly jobId: JobId; readonly waiting: number };
+    }
   /** A reminder that a queue is paused. */
   | { readonly kind: 'pausedQueue'; readonly queue: string; readonly paused: QueuePause }
   /** Leases that expired in the last hour, among those that the store still lists. */

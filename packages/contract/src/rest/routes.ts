@@ -8,6 +8,7 @@ import type { HistogramName, HistogramPoint } from '../histograms.js';
 import type { JobDetail, JobId, JobRow, JobState, Total } from '../job.js';
 import type { ActionOutcome, JobFilter, PageScan, SelectionPlan } from '../job-selection.js';
 import type { StoreReadOnly } from '../job-store.js';
+import type { GroupLimits } from '../limits.js';
 import type { LeaseExpiry, LeaseRow, QueuePause, QueueSummary, WorkerSummary } from '../queue-status.js';
 import type { JobSchedule } from '../schedule.js';
 import type { StorageReport, StoreHealth, StoreMetrics } from '../store-report.js';
@@ -41,6 +42,8 @@ export interface MetaResponse extends ServerTime {
     readonly transfer?: boolean;
     /** The routes under `schedules`. */
     readonly schedules?: boolean;
+    /** The routes under `limits` and `groups`, and `group` in filters. */
+    readonly limits?: boolean;
   };
   /** Present if the store is read-only, in which case all actions are rejected. */
   readonly readOnly?: StoreReadOnly;
@@ -309,6 +312,9 @@ export interface ActivityEntry {
     readonly queue?: string;
     /** The key of a schedule of `queue`. */
     readonly schedule?: string;
+    /** A group of `queue` or `limiter`. */
+    readonly group?: string;
+    readonly limiter?: string;
     readonly operation?: string;
     /** The destination queue of a transfer. */
     readonly toQueue?: string;
@@ -317,6 +323,8 @@ export interface ActivityEntry {
   /** `begun`: the action is in progress, or the server stopped before recording its outcome. */
   readonly status: 'begun' | 'done' | 'failed';
   readonly outcome?: ActionOutcome;
+  /** The override that was set, or `null` if it was cleared. */
+  readonly limits?: GroupLimits | null;
   /** The id of the job that a clone created. */
   readonly cloned?: JobId;
   /** The error code, if the action failed. */

@@ -1,4 +1,5 @@
-import type { JobState, Total } from '../job.js';
+import type { JobId, JobState, Total } from '../job.js';
+import type { LimitReason } from '../limits.js';
 
 /** A reason why a job is not running or, for `leased`, the details of its current attempt. */
 export type WhyReason =
@@ -12,6 +13,9 @@ export type WhyReason =
       /** Absent for an indefinite pause. */
       readonly untilMs?: number;
     }
+  | LimitReason
+  /** A debounced job waits for the end of the job that was running when it was enqueued. */
+  | { readonly kind: 'followsJob'; readonly jobId: JobId }
   /** The job is scheduled for a later time. */
   | { readonly kind: 'notDue'; readonly dueAtMs: number }
   /** An attempt failed, and the retry is due at `dueAtMs`. */

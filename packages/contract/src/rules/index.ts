@@ -22,6 +22,20 @@ export {
 export { type IdMatch, type IdRange, idRanges } from './id-ranges.js';
 export { formatId, formatToken, makeToken, parseId, parseToken, storeTag } from './identity.js';
 export { leaseExpiredError, processEndedError } from './lease-errors.js';
+export { LIMITS_NAMESPACE, limitKey, parseLimitKey } from './limiting/limit-keys.js';
+export { isFirstInLine, joinLine, LINE_PATIENCE_MS, type LinePlace, leaveLine } from './limiting/limiter-line.js';
+export {
+  DEFAULT_COST,
+  DEFAULT_WEIGHT,
+  deadJobsHold,
+  holdScope,
+  limiterScope,
+  limitsInForce,
+  limitsOfGroup,
+  pauseEndMs,
+  supportsLimits,
+} from './limiting/limits-in-force.js';
+export { addStart, nextStartMs, pruneStarts, startedCost, startsEndMs } from './limiting/rate-window.js';
 export { STORE_LIMITS } from './limits.js';
 export { Listeners } from './listeners.js';
 export {
@@ -62,6 +76,7 @@ export {
   checkedDedupe,
   checkedExtras,
   checkedShape,
+  checkGroupAndCost,
   checkJobObject,
   checkPayload,
   checkStart,
@@ -71,6 +86,16 @@ export {
   type JobExtras,
   type JobShape,
 } from './validation/jobs.js';
+export {
+  checkedGroupsRequest,
+  checkedHold,
+  checkedLimitScope,
+  checkedLimitScopes,
+  checkedLimits,
+  checkedLimitTarget,
+  checkedOverride,
+  parseLimitEntry,
+} from './validation/limits.js';
 export { checkNewJobs, shapeOfJob } from './validation/new-jobs.js';
 export { type CheckedNote, checkedNote, LineAllowance } from './validation/notes.js';
 export { checkedRequestId, rejectTransaction, requestFingerprint } from './validation/requests.js';

@@ -81,6 +81,15 @@ export const STORE_LIMITS = {
   scheduleKeyBytesMax: 200,
   /** Less than a job's limit, because every tick rewrites the schedule. */
   schedulePayloadBytesMax: 64 * 1024,
+  groupBytesMax: 255,
+  groupWeightMax: 100,
+  limiterNameBytesMax: 100,
+  /** Limiters that one queue can list. */
+  queueLimitersMax: 10,
+  /** The upper limit of `concurrency`, `rate.max` and `cost`. */
+  limitAmountMax: 4_294_967_295,
+  /** Scopes in one call of `limitUsage`. */
+  usageScopesMax: 1000,
   retentionCountMax: 10_000_000,
   retentionAgeMsMax: 100 * 366 * 86_400_000,
 } as const;

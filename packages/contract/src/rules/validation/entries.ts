@@ -1,8 +1,10 @@
 import type { Commit, EntryQuery, EntryWrite } from '../../entries.js';
 import { InvalidArgumentError, InvalidJobError } from '../../errors.js';
 import type { JobId, NewJob } from '../../job.js';
+import { LIMITS_NAMESPACE } from '../limiting/limit-keys.js';
 import { STORE_LIMITS as LIMITS } from '../limits.js';
 import { checkedActor, checkInteger, checkKeys, checkText } from './calls.js';
+import { parseLimitEntry } from './limits.js';
 import { checkNewJobs } from './new-jobs.js';
 import { bytesBeyond, storableText, textProblem } from './text.js';
 
@@ -87,6 +89,7 @@ function checkedWrite(argument: string, write: EntryWrite): EntryWrite {
   else if (dueAtMs !== undefined || jobs !== undefined) {
     throw new InvalidArgumentError(argument, `${argument} deletes its entry, so it cannot have dueAtMs or jobs.`);
   }
+  if (value !== null && write.namespace === LIMITS_NAMESPACE) parseLimitEntry(write.key, value);
   if (dueAtMs !== undefined) checkInteger(`${argument}.dueAtMs`, dueAtMs, 0, LIMITS.runAtMsMax);
   if (ifVersion !== undefined && ifVersion !== null) checkText(`${argument}.ifVersion`, ifVersion, VERSION_BYTES_MAX);
   if (jobs === undefined) return { ...write };

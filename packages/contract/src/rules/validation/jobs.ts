@@ -21,15 +21,16 @@ export interface JobShape {
 /** Deduplication options with defaults applied. `forMs` is 0 if there is no time window. */
 export interface CheckedDedupe {
   readonly key: string;
-  readonly onConflict: 'keep' | 'replace' | 'runOnceMore';
+  readonly onConflict: NonNullable<Dedupe['onConflict']>;
   readonly forMs: number;
+  readonly delayMsMax?: number;
 }
 
 const BACKOFF_KINDS: readonly Backoff['kind'][] = ['fixed', 'exponential', 'named'];
 const JITTERS: readonly Backoff['jitter'][] = ['none', 'full', 'decorrelated'];
 const BACKOFF_NAMES: readonly string[] = ['kind', 'baseMs', 'maxMs', 'jitter', 'name'] satisfies (keyof Backoff)[];
-const DEDUPE_NAMES: readonly string[] = ['key', 'onConflict', 'forMs'] satisfies (keyof Dedupe)[];
-const CONFLICTS: readonly CheckedDedupe['onConflict'][] = ['keep', 'replace', 'runOnceMore'];
+const DEDUPE_NAMES: readonly string[] = ['key', 'onConflict', 'forMs', 'delayMsMax'] satisfies (keyof Dedupe)[];
+const CONFLICTS: readonly CheckedDedupe['onConflict'][] = ['keep', 'replace', 'runOnceMore', 'debounce'];
 
 /** Optional job fields that are passed on to the worker with the payload. */
 export type JobExtras = Pick<NewJob, 'timeoutMs' | 'headers'>;
@@ -116,10 +117,7 @@ export function checkStart(delayMs: number | undefined, runAtMs: number | undefi
  * @throws InvalidJobError
  */
 export function checkExpiry(expiresInMs: number, delayMs: number | undefined, index: number): void {
-  if (!isWithin(expiresInMs, 1, LIMITS.delayMsMax)) {
-    const problem = `is ${describedValue(expiresInMs)}, but must be 1 to ${LIMITS.delayMsMax} milliseconds`;
-    throw new InvalidJobError(index, 'expiresInMs', problem);
-  }
+  checkedDuration(index, 'expiresInMs', expiresInMs);
   if (delayMs !== undefined && delayMs >= expiresInMs) {
     const problem = `is ${expiresInMs}, but must be greater than delayMs (${delayMs})`;
     throw new InvalidJobError(index, 'expiresInMs', problem);
@@ -145,17 +143,31 @@ export function checkedExtras(job: Pick<NewJob, 'timeoutMs' | 'headers'>, index:
 export function checkedDedupe(dedupe: Dedupe, index: number): CheckedDedupe {
   checkJobObject(dedupe, index, 'dedupe');
   checkKnown(index, 'dedupe', dedupe, DEDUPE_NAMES);
-  const { key, onConflict = 'keep', forMs = 0 } = dedupe;
+  const { key, onConflict = 'keep', forMs, delayMsMax } = dedupe;
   checkName(index, 'dedupe.key', key, LIMITS.dedupeKeyBytesMax);
   if (!CONFLICTS.includes(onConflict)) {
     const problem = `is ${describedValue(onConflict)}, but must be one of ${CONFLICTS.join(', ')}`;
     throw new InvalidJobError(index, 'dedupe.onConflict', problem);
   }
-  if (dedupe.forMs !== undefined && !isWithin(forMs, 1, LIMITS.delayMsMax)) {
-    const problem = `is ${describedValue(forMs)}, but must be 1 to ${LIMITS.delayMsMax} milliseconds`;
-    throw new InvalidJobError(index, 'dedupe.forMs', problem);
+  const unused = onConflict === 'debounce' ? 'forMs' : 'delayMsMax';
+  if (dedupe[unused] !== undefined) {
+    throw new InvalidJobError(index, `dedupe.${unused}`, `cannot be combined with onConflict "${onConflict}"`);
   }
-  return { key, onConflict, forMs: Math.ceil(forMs) };
+  const checked = { key, onConflict, forMs: forMs === undefined ? 0 : checkedDuration(index, 'dedupe.forMs', forMs) };
+  if (delayMsMax === undefined) return checked;
+  return { ...checked, delayMsMax: checkedDuration(index, 'dedupe.delayMsMax', delayMsMax) };
+}
+
+/** Validates `group` and `cost`. A store keeps a cost of 1 like an absent one. @throws InvalidJobError */
+export function checkGroupAndCost({ group, cost }: Pick<NewJob, 'group' | 'cost'>, index: number): void {
+  if (group !== undefined) checkName(index, 'group', group, LIMITS.groupBytesMax);
+  if (cost !== undefined) checkInteger(index, 'cost', cost, 1, LIMITS.limitAmountMax);
+}
+
+function checkedDuration(index: number, field: string, ms: number): number {
+  if (isWithin(ms, 1, LIMITS.delayMsMax)) return Math.ceil(ms);
+  const problem = `is ${describedValue(ms)}, but must be 1 to ${LIMITS.delayMsMax} milliseconds`;
+  throw new InvalidJobError(index, field, problem);
 }
 
 function checkedTimeout(timeoutMs: number, index: number): number {

@@ -5,6 +5,7 @@ import {
   checkedDedupe,
   checkedExtras,
   checkedShape,
+  checkGroupAndCost,
   checkJobObject,
   checkPayload,
   checkStart,
@@ -27,6 +28,7 @@ export function checkNewJobs(jobs: readonly NewJob[]): void {
     checkStart(job.delayMs, job.runAtMs, index);
     if (job.expiresInMs !== undefined) checkExpiry(job.expiresInMs, job.delayMs, index);
     checkedExtras(job, index);
+    checkGroupAndCost(job, index);
     if (job.dedupe !== undefined) checkedDedupe(job.dedupe, index);
   }
 }

@@ -2,6 +2,7 @@ import { createHash, hash } from 'node:crypto';
 import { InvalidArgumentError } from '../../errors.js';
 import type { Backoff, NewJob } from '../../job.js';
 import type { AckOptions, EnqueueOptions } from '../../job-store.js';
+import { DEFAULT_COST } from '../limiting/limits-in-force.js';
 import { STORE_LIMITS as LIMITS } from '../limits.js';
 import { checkText } from './calls.js';
 import { checkedDedupe, checkedShape, DEFAULT_BACKOFF, DEFAULT_MAX_ATTEMPTS, DEFAULT_PRIORITY } from './jobs.js';
@@ -118,8 +119,9 @@ function isSameShape(one: GivenShape, other: GivenShape): boolean {
 
 /** The rest of the terms, up to the closing brace. `JSON.stringify` omits undefined values. */
 function ownTermsOf(job: NewJob, index: number): string {
-  const { delayMs, runAtMs, expiresInMs, timeoutMs, headers } = job;
-  if ((delayMs ?? runAtMs ?? expiresInMs ?? timeoutMs ?? headers ?? job.dedupe) === undefined) return NO_TERMS;
+  const { delayMs, runAtMs, expiresInMs, timeoutMs, headers, group, cost } = job;
+  const anyTerm = delayMs ?? runAtMs ?? expiresInMs ?? timeoutMs ?? headers ?? job.dedupe ?? group ?? cost;
+  if (anyTerm === undefined) return NO_TERMS;
   const dedupe = job.dedupe === undefined ? undefined : checkedDedupe(job.dedupe, index);
   const asked = Object.entries(headers ?? {}).filter(([header]) => !TRACE_HEADER.test(header));
   const pairs = asked.sort(([one], [other]) => (one < other ? -1 : 1));
@@ -130,6 +132,9 @@ function ownTermsOf(job: NewJob, index: number): string {
     timeoutMs,
     headers: pairs.length === 0 ? undefined : pairs,
     dedupe: dedupe === undefined ? undefined : [dedupe.key, dedupe.onConflict, dedupe.forMs],
+    delayMsMax: dedupe?.delayMsMax,
+    group,
+    cost: cost === DEFAULT_COST ? undefined : cost,
   });
   return terms === '{}' ? NO_TERMS : `,${terms.slice(1)}`;
 }

@@ -20,6 +20,7 @@ import { checkInteger, checkItems, checkText } from './calls.js';
 const TEXTS = {
   queue: LIMITS.queueNameBytesMax,
   name: LIMITS.jobNameBytesMax,
+  group: LIMITS.groupBytesMax,
   id: LIMITS.searchTextBytesMax,
   errorClass: LIMITS.errorClassBytesMax,
   errorText: LIMITS.searchTextBytesMax,

@@ -43,6 +43,8 @@ const OPTIONS: Record<keyof JobOptions, true> = {
   timeoutMs: true,
   headers: true,
   dedupe: true,
+  group: true,
+  cost: true,
 };
 
 const PRESETS = ['priority', 'maxAttempts', 'backoff', 'timeoutMs'] as const;
@@ -62,13 +64,15 @@ export function jobWith(job: JobHead, options: JobOptions = NOTHING, defaults: J
   if (backoff !== undefined) made.backoff = backoff;
   if (timeoutMs !== undefined) made.timeoutMs = timeoutMs;
   if (options === NOTHING) return made;
-  const { delayMs, runAt, runAtMs, expiresInMs, headers, dedupe } = options;
+  const { delayMs, runAt, runAtMs, expiresInMs, headers, dedupe, group, cost } = options;
   if (delayMs !== undefined) made.delayMs = notNegative(delayMs);
   if (runAt !== undefined) made.runAtMs = notNegative(Number(runAt));
   if (runAtMs !== undefined) made.runAtMs = runAtMs;
   if (expiresInMs !== undefined) made.expiresInMs = expiresInMs;
   if (headers !== undefined) made.headers = headers;
   if (dedupe !== undefined) made.dedupe = dedupe;
+  if (group !== undefined) made.group = group;
+  if (cost !== undefined) made.cost = cost;
   return made;
 }
 

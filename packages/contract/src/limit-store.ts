@@ -1,0 +1,76 @@
+import type { JobId, JobState, Total } from './job.js';
+
+/**
+ * The methods of a store that supports groups, limits and debouncing. A store implements all of them or none, and also
+ * needs `EntryStore`: its claims enforce the settings in the namespace `LIMITS_NAMESPACE`.
+ */
+export interface LimitStore {
+  /** Reads the usage of up to 1,000 scopes, in input order. An unknown scope has none. */
+  limitUsage(scopes: readonly LimitScope[]): Promise<UsageReport>;
+
+  /** Lists the groups of a queue that have a `head`, by descending `waiting` and then by the UTF-8 bytes of the key. */
+  groups(request: GroupsRequest): Promise<GroupPage>;
+
+  /** Ends the hold that `ReleaseItem.hold` put on a scope. Durable. Returns whether the scope was held. */
+  clearHold(scope: LimitScope): Promise<boolean>;
+}
+
+/** A set of jobs that is counted against one limit. A limiter's scope has a `group` if the limiter is `perGroup`. */
+export type LimitScope =
+  | { readonly kind: 'queue'; readonly queue: string }
+  | { readonly kind: 'group'; readonly queue: string; readonly group: string }
+  | { readonly kind: 'limiter'; readonly limiter: string; readonly group?: string };
+
+/** Recent starts, oldest first, as alternating times and total costs: `[atMs, cost, atMs, cost, …]`. */
+export type Starts = readonly number[];
+
+export interface ScopeUsage {
+  /** For a limiter, the leases in all queues that list it. */
+  readonly leased: number;
+  /** The job with the oldest of these leases. */
+  readonly oldestLease?: JobId;
+  /** The starts that count against the scope's rate. Empty if it has none. */
+  readonly starts: Starts;
+  /** Present while the scope is held. */
+  readonly heldUntilMs?: number;
+  /** Only for a scope of kind `group`. */
+  readonly head?: GroupHead;
+}
+
+export interface UsageReport {
+  readonly usage: readonly ScopeUsage[];
+  /** The store's wall-clock time when it read the usage. */
+  readonly nowMs: number;
+}
+
+/** The first unfinished job of a group in enqueue order. Dead jobs count as unfinished if they hold their group. */
+export interface GroupHead {
+  readonly id: JobId;
+  readonly state: Exclude<JobState, 'completed' | 'cancelled'>;
+  readonly enqueuedAtMs: number;
+}
+
+export interface GroupsRequest {
+  readonly queue: string;
+  /** From 1 to 200. */
+  readonly limit: number;
+  /** Only groups whose keys start with this text. */
+  readonly prefix?: string;
+  /** Only groups whose head is dead. */
+  readonly heldByDeadJob?: boolean;
+}
+
+export interface GroupRow {
+  readonly group: string;
+  /** The number of scheduled and ready jobs. */
+  readonly waiting: number;
+  readonly leased: number;
+  /** Absent if the group has no unfinished job. */
+  readonly head?: GroupHead;
+}
+
+export interface GroupPage<Row = GroupRow> {
+  readonly groups: readonly Row[];
+  /** The number of groups that match, regardless of `limit`. */
+  readonly total: Total;
+}

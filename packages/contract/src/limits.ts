@@ -1,0 +1,130 @@
+/**
+ * Limits on how many jobs run at once and how often they start (docs/guides/limits.md). They are stored as entries and
+ * enforced by the claim, so they hold across all processes.
+ */
+import type { JobId } from './job.js';
+import type { ActionOrigin } from './job-selection.js';
+import type { GroupRow, LimitScope } from './limit-store.js';
+import type { QueuePause } from './queue-status.js';
+
+/** At most `max` starts in any span of `perMs` milliseconds. A job counts as many starts as its `cost`. */
+export interface Rate {
+  readonly max: number;
+  readonly perMs: number;
+  /** Also keeps starts `perMs / max` apart, instead of allowing all of them at once. */
+  readonly spread?: boolean;
+}
+
+/** The limits that every scope can have. `null` removes a limit that would otherwise apply. */
+export interface LimitBounds {
+  /** The maximum number of running jobs, across all processes. */
+  readonly concurrency?: number | null;
+  readonly rate?: Rate | null;
+}
+
+export interface QueueLimits extends LimitBounds {
+  /** The names of the limiters that this queue's jobs also count against. */
+  readonly limiters?: readonly string[];
+}
+
+export interface GroupLimits extends LimitBounds {
+  /** The number of jobs that the group starts in each of its turns, from 1 to 100. Default 1. */
+  readonly weight?: number;
+}
+
+/** The settings for each group of a queue. They do not apply to jobs without a group. */
+export interface GroupDefaults extends GroupLimits {
+  /** Runs the jobs of each group one at a time, in the order in which they were enqueued. */
+  readonly ordered?: boolean;
+  /** Whether a dead job stops its ordered group until it is retried or removed. Default `hold`. */
+  readonly onDead?: 'hold' | 'continue';
+}
+
+/** A limit that several queues share. */
+export interface LimiterLimits extends LimitBounds {
+  /** Counts each group separately, across the queues. Jobs without a group are then exempt. */
+  readonly perGroup?: boolean;
+}
+
+/** The settings of each kind of `LimitTarget`. */
+export interface LimitsByKind {
+  readonly queue: QueueLimits;
+  readonly groups: GroupDefaults;
+  readonly group: GroupLimits;
+  readonly limiter: LimiterLimits;
+}
+
+/** What limits can be set for. `groups` stands for the defaults of all groups of a queue. */
+export type LimitTarget =
+  | { readonly kind: 'queue' | 'groups'; readonly queue: string }
+  | { readonly kind: 'group'; readonly queue: string; readonly group: string }
+  | { readonly kind: 'limiter'; readonly limiter: string };
+
+/** Limits that were set at run time. Each field takes precedence over the declared one until it is cleared. */
+export interface LimitOverride extends ActionOrigin {
+  readonly limits: GroupLimits;
+  readonly atMs: number;
+}
+
+/** What is stored for one target. */
+export interface LimitSettings<Limits = LimitsByKind[keyof LimitsByKind]> {
+  /** The limits that the application declares when it starts. */
+  readonly declared?: Limits;
+  readonly override?: LimitOverride;
+  /** Only for a group. It may have ended. */
+  readonly paused?: QueuePause;
+}
+
+/** The settings of a target, with the limits that result from them. */
+export interface LimitsInForce<Limits> extends LimitSettings<Limits> {
+  readonly limits: Limits;
+}
+
+/** How much of its limits a scope uses. */
+export interface LimitUse {
+  readonly leased: number;
+  /** The total cost of the starts that count against the rate. */
+  readonly started: number;
+  /** When the rate allows the next job of cost 1 to start. Absent if it does now. */
+  readonly nextStartAtMs?: number;
+  /** Present while a `RateLimited` error holds the scope. */
+  readonly heldUntilMs?: number;
+}
+
+export interface LimiterStatus extends LimitsInForce<LimiterLimits> {
+  readonly name: string;
+  /** Absent with `perGroup`. */
+  readonly use?: LimitUse;
+}
+
+export interface QueueLimitStatus {
+  readonly queue: LimitsInForce<QueueLimits> & { readonly use: LimitUse };
+  readonly groups: LimitsInForce<GroupDefaults>;
+  readonly limiters: readonly LimiterStatus[];
+}
+
+/** A group with its backlog. `limits` includes the queue's defaults, and `paused` is present only during a pause. */
+export interface GroupStatus extends GroupRow, Omit<LimitsInForce<GroupLimits>, 'declared'> {
+  readonly use: LimitUse;
+}
+
+/** A limit that keeps a job from starting. */
+export type LimitReason =
+  /** A slot is freed when any of the running jobs ends. `jobId` is the one that has run longest. */
+  | {
+      readonly kind: 'concurrencyFull';
+      readonly scope: LimitScope;
+      readonly concurrency: number;
+      readonly leased: number;
+      readonly jobId?: JobId;
+    }
+  /** `rate` is absent if the cause is a `RateLimited` error. */
+  | { readonly kind: 'rateLimited'; readonly scope: LimitScope; readonly untilMs: number; readonly rate?: Rate }
+  | ({ readonly kind: 'groupPaused'; readonly scope: LimitScope } & QueuePause)
+  /** `jobId` is the first job of the ordered group. */
+  | {
+      readonly kind: 'behindInGroup';
+      readonly scope: LimitScope;
+      readonly jobId: JobId;
+      readonly jobState: NonNullable<GroupRow['head']>['state'];
+    };

@@ -1,0 +1,45 @@
+/** Names and keys are in the query or body, because they may contain characters that proxies rewrite in a path. */
+import type { GroupPage, GroupsRequest, LimitScope } from '../limit-store.js';
+import type { GroupLimits, GroupStatus, LimitTarget, QueueLimitStatus } from '../limits.js';
+import type { QueuePauseBody, QueueResumeBody } from './routes.js';
+import type { ServerTime } from './shared.js';
+
+/** GET limits?queue */
+export interface LimitsResponse extends ServerTime, QueueLimitStatus {}
+
+/** POST limits/set (operator): replaces the target's override. */
+export interface SetLimitsBody {
+  readonly target: LimitTarget;
+  /** `null` clears the override. `weight` is allowed only for groups. */
+  readonly limits: GroupLimits | null;
+  /** Allows a new queue whose name looks like a misspelling of an existing one. */
+  readonly allowNewQueue?: boolean;
+  readonly reason?: string;
+}
+
+/** POST limits/clearHold (operator): ends the hold that a `RateLimited` error caused. */
+export interface ClearHoldBody {
+  readonly scope: LimitScope;
+  readonly reason?: string;
+}
+
+export interface LimitActionResponse extends ServerTime {
+  /** False if the target already was in the requested state. */
+  readonly changed: boolean;
+}
+
+/** GET groups. `limit` defaults to 50. */
+export type GroupsQuery = Omit<GroupsRequest, 'limit'> & { readonly limit?: number };
+
+/** The groups with the largest backlogs, followed by groups that have only a pause or limits of their own. */
+export interface GroupsResponse extends ServerTime, GroupPage<GroupStatus> {}
+
+/** POST groups/pause (operator). Returns a `QueuePauseResponse`. */
+export interface GroupPauseBody extends QueuePauseBody {
+  readonly group: string;
+}
+
+/** POST groups/resume (operator). Returns a `QueueResumeResponse`. */
+export interface GroupResumeBody extends QueueResumeBody {
+  readonly group: string;
+}
