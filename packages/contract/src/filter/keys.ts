@@ -3,7 +3,7 @@ import type { JobFilter } from '../job-selection.js';
 import { isInternalQueue } from '../rules/filter-matching.js';
 import { nearMiss } from './near-miss.js';
 import { type Period, periodOf } from './times.js';
-import { comparisonOf, durationMs, jobIdOf, knownName, stateOf } from './values.js';
+import { comparisonOf, durationMs, FINGERPRINT_SHAPE, jobIdOf, knownName, stateOf } from './values.js';
 
 /** The context needed to interpret a filter. `filterContextOf` reads the first three fields from a store. */
 export interface FilterContext {
@@ -24,18 +24,19 @@ export type Meaning = JobFilter | string;
 export interface Key {
   /** Which following words belong to an unquoted value: all of them, or those that continue a number or a time. */
   readonly spans?: 'phrase' | 'quantity';
-  read(value: string, context: FilterContext): Meaning;
+  read(value: string, context: FilterContext, isQuoted?: boolean): Meaning;
 }
 
 const KEYS: Readonly<Record<string, Key>> = {
   state: { read: readState },
   queue: { read: readQueue },
   name: { read: (name, { names = [] }) => ({ name: knownName(name, names) ?? name }) },
+  group: { read: readGroup },
   id: { read: (id) => (jobIdOf(id) === '' ? 'Add a job id after "#".' : { id: jobIdOf(id) }) },
   text: { spans: 'phrase', read: (text) => ({ text: text.normalize() }) },
   error: { spans: 'phrase', read: (text) => ({ errorText: text.normalize() }) },
   class: { read: (errorClass) => ({ errorClass }) },
-  group: { read: (errorFingerprint) => ({ errorFingerprint }) },
+  cause: { read: (errorFingerprint) => ({ errorFingerprint }) },
   attempts: { spans: 'quantity', read: readAttempts },
   age: { spans: 'quantity', read: readAge },
   enqueued: timeKey('enqueuedFromMs', 'enqueuedBeforeMs'),
@@ -74,6 +75,11 @@ function readQueue(value: string, { queues }: FilterContext): Meaning {
   if (queue !== undefined) return { queue };
   const similar = nearMiss(value, queues);
   return `Unknown queue "${value}".${similar === undefined ? '' : ` Did you mean "${similar}"?`}`;
+}
+
+/** Saved views and links of the first release use `group:` for what is now `cause:`. They never quote the value. */
+function readGroup(value: string, _context: FilterContext, isQuoted = false): Meaning {
+  return !isQuoted && FINGERPRINT_SHAPE.test(value) ? { errorFingerprint: value } : { group: value };
 }
 
 function readAttempts(value: string): Meaning {

@@ -48,7 +48,12 @@ describe('parseFilter', () => {
     ['error:"timed out" dead', { errorText: 'timed out', state: 'dead' }],
     ['error:timeout AND dead', { errorText: 'timeout', state: 'dead' }],
     ['error:timeout k7vqm-12', { errorText: 'timeout', id: 'k7vqm-12' }],
-    ['class:TimeoutError group:ab12', { errorClass: 'TimeoutError', errorFingerprint: 'ab12' }],
+    ['class:TimeoutError cause:ab12', { errorClass: 'TimeoutError', errorFingerprint: 'ab12' }],
+    ['group:Acme dead', { group: 'Acme', state: 'dead' }],
+    ['group:tenant:42', { group: 'tenant:42' }],
+    ['group:1-0123456789abcdef-01234567', { errorFingerprint: '1-0123456789abcdef-01234567' }],
+    ['group:1-other', { errorFingerprint: '1-other' }],
+    [filterToken('group', '1-other'), { group: '1-other' }],
     ['attempts:>3', { attemptsMin: 4 }],
     ['attempts>=3', { attemptsMin: 3 }],
     ['age:5m', { enqueuedFromMs: nowMs - 300_000 }],
@@ -102,11 +107,11 @@ describe('parseFilter', () => {
 
   it('reads back any value that filterToken wrote', () => {
     const unit = fc.constantFrom(...'a é:="\'\\/“”‘#\n');
-    const values = fc.string({ unit, minLength: 1 }).filter((value) => value.trim() !== '');
+    const values = fc.string({ unit, minLength: 1 });
     fc.assert(
-      fc.property(values, (queue) => {
-        const parsed = parseFilter(`${filterToken('queue', queue)} name:x`, { nowMs });
-        expect(parsed).toEqual({ filter: { queue, name: 'x' }, problems: [] });
+      fc.property(values, values, (queue, group) => {
+        const parsed = parseFilter(`${filterToken('queue', queue)} ${filterToken('group', group)} name:x`, { nowMs });
+        expect(parsed).toEqual({ filter: { queue, group, name: 'x' }, problems: [] });
       }),
     );
   });

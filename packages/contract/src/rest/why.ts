@@ -35,6 +35,8 @@ export type WhyReason =
   | { readonly kind: 'workersBusy'; readonly workers: number; readonly busy: number }
   /** Other ready jobs in the queue are ahead of this one. */
   | { readonly kind: 'behind'; readonly jobs: Total }
+  /** Stands for `behind` and `next` in a queue with groups, where the order depends on whose turn it is. */
+  | { readonly kind: 'awaitsTurn' }
   /** The next claim will take this job. */
   | { readonly kind: 'next' }
   | {

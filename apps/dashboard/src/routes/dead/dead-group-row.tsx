@@ -101,7 +101,7 @@ function LastDead({ group }: Pick<DeadGroupRowProps, 'group'>) {
 function GroupActions({ group, queue }: { readonly group: DeadGroup; readonly queue: string | undefined }) {
   const openDialog = useActionDialog();
   const supportsBulk = useFeature('bulk');
-  const q = token('group', group.fingerprint);
+  const q = token('cause', group.fingerprint);
   const inQueue = queue === undefined ? '' : `&queue=${encodeURIComponent(queue)}`;
   return (
     <div className={styles.groupActions}>

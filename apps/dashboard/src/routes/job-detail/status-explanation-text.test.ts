@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { explainReason } from './status-explanation-text.js';
 
 const NOW = Date.UTC(2026, 10, 30, 10);
+const scope = { kind: 'group', queue: 'sync', group: 'acme' } as const;
 
 const reasons: readonly (readonly [WhyReason, RegExp])[] = [
   [{ kind: 'storeDown', status: 'failed', detail: 'EIO' }, /^No jobs can be claimed \(store status: failed\)\. EIO$/],
@@ -10,6 +11,28 @@ const reasons: readonly (readonly [WhyReason, RegExp])[] = [
     { kind: 'queuePaused', actor: 'ada', reason: 'SMTP is down', sinceMs: NOW },
     /paused by ada .* until it is resumed: SMTP is down$/,
   ],
+  [{ kind: 'groupPaused', scope, actor: 'ada', sinceMs: NOW }, /^Its group was paused by ada .* until it is resumed$/],
+  [
+    { kind: 'concurrencyFull', scope, concurrency: 2, leased: 2 },
+    /^The concurrency limit of the group acme is 2, with 2 jobs running\. A slot is freed when one ends\.$/,
+  ],
+  [
+    { kind: 'concurrencyFull', scope: { kind: 'queue', queue: 'sync' }, concurrency: 2, leased: 5 },
+    /of the queue sync is 2, with 5 jobs running\. A slot is freed when 4 of them have ended\.$/,
+  ],
+  [
+    {
+      kind: 'rateLimited',
+      scope: { kind: 'limiter', limiter: 'crm', group: 'a\u202eb' },
+      rate: { max: 100, perMs: 10_000 },
+      untilMs: NOW + 3000,
+    },
+    /^The rate limit of the limiter crm for the group a\\u202eb is 100 per 10 s\. It allows another start in 3 s /,
+  ],
+  [{ kind: 'rateLimited', scope, untilMs: NOW + 30_000 }, /RateLimited, which holds the group acme\. .* ends in 30 s /],
+  [{ kind: 'behindInGroup', scope, jobId: 'k7vqm-1', jobState: 'dead' }, /the first one is dead\. Retry or delete/],
+  [{ kind: 'followsJob', jobId: 'k7vqm-1' }, /waits for that job to end\.$/],
+  [{ kind: 'awaitsTurn' }, /^It is waiting for its turn\./],
   [{ kind: 'notDue', dueAtMs: NOW + 120_000 }, /^It is due in 2 min \(/],
   [
     { kind: 'retry', attempts: 2, maxAttempts: 5, dueAtMs: NOW - 1, error: { class: 'TimeoutError', message: 'slow' } },

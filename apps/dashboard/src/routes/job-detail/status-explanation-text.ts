@@ -1,4 +1,5 @@
-import type { WhyReason } from '@holdfast/contract';
+import type { QueuePause, WhyReason } from '@holdfast/contract';
+import { formatRateLimit, formatScope } from '../../format/limits.js';
 import { formatCount, formatNoun, formatTotal } from '../../format/number.js';
 import { formatAge, formatMoment } from '../../format/time.js';
 import { visibleText } from '../../format/untrusted-text.js';
@@ -6,6 +7,12 @@ import { visibleText } from '../../format/untrusted-text.js';
 export const statusText = {
   title: 'Why is it not running?',
   running: 'Running',
+  viewLimits: 'View limits',
+  jobLink: {
+    concurrencyFull: 'Longest running job',
+    behindInGroup: 'First job of the group',
+    followsJob: 'Earlier job',
+  },
 } as const;
 
 /** `nowMs` is server time. `endsKnown` is false for a read-only store, which does not know when leases end. */
@@ -14,7 +21,19 @@ export function explainReason(reason: WhyReason, nowMs: number, endsKnown = true
     case 'storeDown':
       return `No jobs can be claimed (store status: ${reason.status}).${reason.detail === undefined ? '' : ` ${visibleText(reason.detail)}`}`;
     case 'queuePaused':
-      return pausedSentence(reason, nowMs);
+      return pausedSentence('Its queue', reason, nowMs);
+    case 'groupPaused':
+      return pausedSentence('Its group', reason, nowMs);
+    case 'concurrencyFull':
+      return concurrencySentence(reason);
+    case 'rateLimited':
+      return rateSentence(reason, nowMs);
+    case 'behindInGroup':
+      return `The jobs of ${formatScope(reason.scope)} run in order, and ${FIRST_JOB[reason.jobState]}`;
+    case 'followsJob':
+      return 'It was debounced while an earlier job with the same dedupe key was running, and waits for that job to end.';
+    case 'awaitsTurn':
+      return 'It is waiting for its turn. The groups of this queue take turns, and jobs without a group count as one group.';
     case 'notDue':
       return `It is due ${moment(reason.dueAtMs, nowMs)}.`;
     case 'retry':
@@ -38,10 +57,29 @@ export function explainReason(reason: WhyReason, nowMs: number, endsKnown = true
 
 type Reason<Kind extends WhyReason['kind']> = Extract<WhyReason, { readonly kind: Kind }>;
 
-function pausedSentence({ actor, sinceMs, untilMs, reason }: Reason<'queuePaused'>, nowMs: number): string {
+const FIRST_JOB: Readonly<Record<Reason<'behindInGroup'>['jobState'], string>> = {
+  scheduled: 'the first one is not due yet.',
+  ready: 'the first one has not started yet.',
+  leased: 'the first one is still running.',
+  dead: 'the first one is dead. Retry or delete that job to let the group continue.',
+};
+
+function concurrencySentence({ scope, concurrency, leased }: Reason<'concurrencyFull'>): string {
+  // More than the limit can be running after it was lowered.
+  const ends = leased > concurrency ? `${formatCount(leased - concurrency + 1)} of them have ended` : 'one ends';
+  return `The concurrency limit of ${formatScope(scope)} is ${formatCount(concurrency)}, with ${formatNoun(leased, 'job')} running. A slot is freed when ${ends}.`;
+}
+
+function rateSentence({ scope, rate, untilMs }: Reason<'rateLimited'>, nowMs: number): string {
+  return rate === undefined
+    ? `A handler threw RateLimited, which holds ${formatScope(scope)}. The hold ends ${moment(untilMs, nowMs)}.`
+    : `The rate limit of ${formatScope(scope)} is ${formatRateLimit(rate)}. It allows another start ${moment(untilMs, nowMs)}.`;
+}
+
+function pausedSentence(subject: string, { actor, sinceMs, untilMs, reason }: QueuePause, nowMs: number): string {
   const until = untilMs === undefined ? 'until it is resumed' : `until ${formatMoment(untilMs, nowMs)}`;
   const why = reason === undefined ? '' : `: ${visibleText(reason)}`;
-  return `Its queue was paused by ${visibleText(actor)} at ${formatMoment(sinceMs, nowMs)}, ${until}${why}`;
+  return `${subject} was paused by ${visibleText(actor)} at ${formatMoment(sinceMs, nowMs)}, ${until}${why}`;
 }
 
 function retrySentence({ attempts, maxAttempts, dueAtMs, error }: Reason<'retry'>, nowMs: number): string {

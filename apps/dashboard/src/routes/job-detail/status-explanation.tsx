@@ -1,4 +1,5 @@
 import type { JobResponse, WhyReason } from '@holdfast/contract';
+import { Link } from 'wouter';
 import { useReadOnly, useSupportsActions } from '../../api/meta.js';
 import { classNames } from '../../components/class-names.js';
 import { Icon, type IconName } from '../../components/icon.js';
@@ -7,6 +8,8 @@ import { useServerNow } from '../../live/server-now.js';
 import { ActionButton } from '../actions/action-button.js';
 import { actionText } from '../actions/action-text.js';
 import { useResume } from '../actions/use-resume.js';
+import { queueHref } from '../queue/queue-href.js';
+import { useOpenJob } from './open-job.js';
 import styles from './status-explanation.module.css';
 import { explainReason, statusText } from './status-explanation-text.js';
 
@@ -25,16 +28,38 @@ export function StatusExplanation({
       <h3 className={styles.title}>{job.state === 'leased' ? statusText.running : statusText.title}</h3>
       <ul>
         {why.map((reason, index) => (
-          <li key={reason.kind} className={classNames(styles.reason, index === 0 && styles.first)}>
+          <li key={keyOf(reason)} className={classNames(styles.reason, index === 0 && styles.first)}>
             <Icon name={ICONS[reason.kind] ?? 'help'} size={14} />
             <span>
               {explainReason(reason, nowMs, endsKnown)}
+              <ReasonLinks job={job} reason={reason} />
               {reason.kind === 'queuePaused' && <ResumeButton queue={job.queue} />}
             </span>
           </li>
         ))}
       </ul>
     </section>
+  );
+}
+
+/** Several limits of one kind can hold a job. */
+function keyOf(reason: WhyReason): string {
+  return JSON.stringify([reason.kind, 'scope' in reason && reason.scope, 'rate' in reason]);
+}
+
+/** Links to the job that this one waits for, and to the page where its limits can be changed. */
+function ReasonLinks({ job, reason }: { readonly job: JobResponse['job']; readonly reason: WhyReason }) {
+  const { hrefOf } = useOpenJob();
+  if (!('scope' in reason) && reason.kind !== 'followsJob') return null;
+  return (
+    <span className={styles.links}>
+      {'jobId' in reason && <Link href={hrefOf(reason.jobId)}>{statusText.jobLink[reason.kind]}</Link>}
+      {'scope' in reason && (
+        <Link href={queueHref(job.queue, reason.scope.kind === 'group' ? job.group : undefined)}>
+          {statusText.viewLimits}
+        </Link>
+      )}
+    </span>
   );
 }
 
@@ -61,6 +86,12 @@ function ResumeButton({ queue }: { readonly queue: string }) {
 const ICONS: Readonly<Record<WhyReason['kind'], IconName>> = {
   storeDown: 'storage',
   queuePaused: 'pause',
+  groupPaused: 'pause',
+  concurrencyFull: 'limit',
+  rateLimited: 'limit',
+  behindInGroup: 'jobs',
+  followsJob: 'jobs',
+  awaitsTurn: 'jobs',
   notDue: 'scheduled',
   retry: 'retrying',
   noHandler: 'warning',

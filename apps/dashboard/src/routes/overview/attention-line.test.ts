@@ -4,6 +4,8 @@ import { attentionLine } from './attention-line.js';
 
 const NOW = Date.UTC(2026, 10, 30, 10);
 const SCHEDULE = { queue: 'reports', key: 'a&b' };
+const HELD = { tone: 'danger', kind: 'groupsHeldByDeadJobs', queue: 'sync' } as const;
+const GROUP = { group: 'acme', jobId: 'k7vqm-1', waiting: 12 };
 
 it.each<[AttentionItem, string, string]>([
   [
@@ -24,10 +26,20 @@ it.each<[AttentionItem, string, string]>([
       },
     },
     'New error 2 min ago (12 dead jobs): ConnectionError: connect ECONNREFUSED <ip>',
-    '/jobs?state=dead&q=group%3A1-abc',
+    '/jobs?state=dead&q=cause%3A1-abc',
   ],
   [{ tone: 'danger', kind: 'deadJobs', jobs: 3, queues: 2 }, '3 dead jobs in 2 queues', '/dead'],
   [{ tone: 'danger', kind: 'deadJobs', jobs: 1, queues: 1, queue: 'a/b' }, '1 dead job in a/b', '/dead?queue=a%2Fb'],
+  [
+    { ...HELD, groups: { value: 1, relation: 'exact' }, first: GROUP },
+    'A dead job holds the group acme in sync, with 12 jobs waiting. Retry or delete it.',
+    '/jobs?job=k7vqm-1',
+  ],
+  [
+    { ...HELD, groups: { value: 3, relation: 'exact' }, first: GROUP },
+    'Dead jobs hold 3 groups in sync. Retry or delete them.',
+    '/queue?name=sync&groups=held',
+  ],
   [
     { tone: 'danger', kind: 'silentWorker', worker: 'shop-a:4100', busy: 2, lastSeenAtMs: NOW - 120_000 },
     'Worker shop-a:4100 holds 2 jobs but has not been seen for 2 min',

@@ -1,7 +1,7 @@
 import type { AttentionItem } from '@holdfast/contract';
 import { layoutText } from '../../layout/layout-text.js';
 import { token } from '../jobs/filter/filter-tokens.js';
-import { queueHref } from '../queue/queue-href.js';
+import { heldGroupsHref, queueHref } from '../queue/queue-href.js';
 import { SCHEDULE_WARNINGS_HREF, scheduleHref } from '../schedules/schedule-href.js';
 import { overviewText } from './overview-text.js';
 
@@ -24,6 +24,7 @@ export function attentionKey(item: AttentionItem): string {
     case 'silentWorker':
       return `${item.kind} ${item.worker}`;
     case 'nobodyWorks':
+    case 'groupsHeldByDeadJobs':
     case 'pausedQueue':
       return `${item.kind} ${item.queue}`;
     case 'storeNotOpen':
@@ -47,7 +48,7 @@ function wordsOf(item: AttentionItem, nowMs: number): Omit<AttentionLine, 'tone'
       const { errorClass, message, count, firstDeadAtMs, fingerprint } = item.error;
       return {
         text: overviewText.newError(errorClass, message, count, nowMs - firstDeadAtMs),
-        href: `/jobs?state=dead&q=${encodeURIComponent(token('group', fingerprint))}`,
+        href: `/jobs?state=dead&q=${encodeURIComponent(token('cause', fingerprint))}`,
       };
     }
     case 'deadJobs': {
@@ -56,6 +57,12 @@ function wordsOf(item: AttentionItem, nowMs: number): Omit<AttentionLine, 'tone'
       if (queue === undefined) return { text, href: '/dead' };
       return { text: `${text} ${overviewText.deadIn(queue)}`, href: `/dead?queue=${encodeURIComponent(queue)}` };
     }
+    case 'groupsHeldByDeadJobs':
+      return {
+        text: overviewText.heldGroups(item),
+        href:
+          item.groups.value === 1 ? `/jobs?job=${encodeURIComponent(item.first.jobId)}` : heldGroupsHref(item.queue),
+      };
     case 'silentWorker':
       return { text: overviewText.silentWorker(item.worker, item.busy, nowMs - item.lastSeenAtMs), href: '/leases' };
     case 'nobodyWorks':

@@ -1,5 +1,5 @@
-import type { DroppedRequestIds, QueuePause, SchedulesAttention } from '@holdfast/contract';
-import { formatCount, formatNoun } from '../../format/number.js';
+import type { AttentionFact, DroppedRequestIds, QueuePause, SchedulesAttention } from '@holdfast/contract';
+import { formatCount, formatNoun, formatTotal } from '../../format/number.js';
 import { formatAge, formatDuration, formatMoment } from '../../format/time.js';
 
 const SCHEDULE_PROBLEMS: Readonly<Record<SchedulesAttention['kind'], string>> = {
@@ -54,6 +54,10 @@ export const overviewText = {
   dead: (count: number, queues: number) =>
     `${formatNoun(count, 'dead job')}${queues > 1 ? ` in ${queues} queues` : ''}`,
   deadIn: (queue: string) => `in ${queue}`,
+  heldGroups: ({ queue, groups, first }: Extract<AttentionFact, { kind: 'groupsHeldByDeadJobs' }>) =>
+    groups.value === 1
+      ? `A dead job holds the group ${first.group} in ${queue}, with ${formatNoun(first.waiting, 'job')} waiting. Retry or delete it.`
+      : `Dead jobs hold ${formatTotal(groups)} groups in ${queue}. Retry or delete them.`,
   expiries: (count: number, agoMs: number) =>
     `${formatNoun(count, 'lease')} expired in the last hour, the latest ${formatAge(agoMs)} ago`,
   newError: (errorClass: string, message: string, count: number, agoMs: number) =>

@@ -8,6 +8,7 @@ const PHRASES: Phrases = {
   state: (state) => `state is ${jobsText.tab[state]}`,
   queue: (queue) => `queue is “${queue}”`,
   name: (name) => `name is “${name}”`,
+  group: (group) => `group is “${group}”`,
   id: (id) => `id matches ${id}`,
   text: (text) => `payload, error or name contains “${text}”`,
   errorText: (text) => `last error contains “${text}”`,

@@ -5,6 +5,7 @@ export const FILTER_KEYS: readonly (readonly [key: string, example: string, mean
   ['queue:', 'queue:receipts', 'In this queue'],
   ['state:', 'state:dead', 'In this state'],
   ['name:', 'name:send', 'With this job name'],
+  ['group:', 'group:tenant-42', 'In this group'],
   ['id:', 'id:k7vqm-12', 'With this id'],
   ['text:', 'text:order-1042', 'Payload, error or name contains'],
   ['error:', 'error:ECONNREFUSED', 'Last error contains'],
