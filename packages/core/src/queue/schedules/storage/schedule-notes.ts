@@ -1,8 +1,8 @@
 import type { EntryStore, EntryWrite } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { readKeys, readPrefix } from '../../read-entries.js';
 import { DAY_MS } from '../calendar/zone.js';
 import type { Origin } from '../changes.js';
-import { readKeys, readPrefix } from './read-entries.js';
 
 /** The hashes of the definitions that running processes declare, by schedule id. */
 export type LiveDeclarations = ReadonlyMap<string, ReadonlySet<string>>;

@@ -1,8 +1,8 @@
 import type { Entry, EntryPage, EntryStore, EntryWrite, JobId } from '@holdfast/contract';
+import { readKeys, readPrefix } from '../../read-entries.js';
 import { created, type Definition, hasDefinition, type Origin, redefined } from '../changes.js';
 import { mayNeedAttention } from '../schedule-view.js';
 import { previousJobOf, type ScheduleChange } from '../ticks.js';
-import { readKeys, readPrefix } from './read-entries.js';
 import { HOUR_MS, hourNote, removalNote, ScheduleNotes, watchNote } from './schedule-notes.js';
 import { decodeRecord, dueAtMsOf, encodeRecord, type ScheduleRecord, scheduleId } from './schedule-record.js';
 
