@@ -273,6 +273,7 @@ export interface ClaimRow {
   readonly timeout_ms: number | null;
   readonly enqueued_at_ms: number;
   readonly backoff_name: string | null;
+  readonly group_key?: string | null;
 }
 
 export interface LocatedRow {

@@ -6,10 +6,12 @@ import {
   checkedDedupe,
   checkedExtras,
   checkedShape,
+  checkGroupAndCost,
   checkJobObject,
   checkPayload,
   checkStart,
   DEFAULT_BACKOFF,
+  DEFAULT_COST,
   DEFAULT_MAX_ATTEMPTS,
   DEFAULT_PRIORITY,
   payloadBytes,
@@ -48,6 +50,7 @@ function checkedJob(job: NewJob, index: number): CheckedJob {
   checkStart(delayMs, runAtMs, index);
   if (expiresInMs !== undefined) checkExpiry(expiresInMs, delayMs, index);
   const extras = checkedExtras(job, index);
+  checkGroupAndCost(job, index);
   const dedupe = job.dedupe === undefined ? undefined : checkedDedupe(job.dedupe, index);
   const [payload_text, payload_bytes] = payloadColumns(payload);
   const row = {
@@ -66,6 +69,8 @@ function checkedJob(job: NewJob, index: number): CheckedJob {
     timeout_ms: extras?.timeoutMs ?? null,
     dedupe_key: dedupe === undefined ? null : dedupe.key,
     key_for_ms: dedupe === undefined || dedupe.forMs === 0 ? null : dedupe.forMs,
+    group_key: job.group ?? null,
+    cost: job.cost === DEFAULT_COST ? null : (job.cost ?? null),
   };
   return { queue: shape.queue, row, ...(dedupe === undefined ? {} : { dedupe }) };
 }

@@ -19,5 +19,6 @@ export function leasedJobOf(row: ClaimRow, queue: string, leaseMs: number, jobId
     ...(row.timeout_ms === null ? {} : { timeoutMs: row.timeout_ms }),
     ...(row.headers === null ? {} : { headers: headersOf(row.headers) }),
     ...(row.backoff_name === null ? {} : { backoffName: row.backoff_name }),
+    ...(typeof row.group_key === 'string' ? { group: row.group_key } : {}),
   };
 }

@@ -105,6 +105,7 @@ function plainMatches(row: JobRow, filter: JobFilter): boolean {
     row.enqueuedAtMs < enqueuedBeforeMs &&
     row.updatedAtMs >= updatedFromMs &&
     row.updatedAtMs < updatedBeforeMs &&
+    (filter.group === undefined || row.group === filter.group) &&
     (filter.errorClass === undefined || row.lastError?.class === filter.errorClass)
   );
 }

@@ -21,6 +21,9 @@ export interface NewJobRow {
   readonly timeout_ms: number | null;
   readonly dedupe_key: string | null;
   readonly key_for_ms: number | null;
+  readonly group_key: string | null;
+  /** Null for a cost of 1. */
+  readonly cost: number | null;
 }
 
 export interface EnqueuedRow {

@@ -20,6 +20,7 @@ export interface StoredJobRow {
   readonly queue: string;
   readonly name: string;
   readonly state: JobState;
+  readonly group_key?: string | null;
   readonly priority: number;
   readonly attempts: number;
   readonly max_attempts: number | null;
@@ -66,6 +67,7 @@ export interface JobDetailRow extends StoredJobRow {
   readonly headers: string | null;
   readonly timeout_ms: number | null;
   readonly dedupe_key: string | null;
+  readonly cost?: number | null;
   readonly cloned_from: number | null;
   readonly result_text: string | null;
   readonly result_bytes: Uint8Array | null;
@@ -140,6 +142,7 @@ export class RowReader {
       queue,
       name: row.name,
       state: row.state,
+      ...given('group', row.group_key ?? null, same),
       priority: row.priority,
       attempts: row.attempts,
       maxAttempts: row.max_attempts,
@@ -175,6 +178,7 @@ export class RowReader {
       ...given('timeoutMs', row.timeout_ms, same),
       ...given('headers', row.headers, headersOf),
       ...given('dedupeKey', row.dedupe_key, same),
+      ...given('cost', row.cost ?? null, same),
       ...resultIn(row),
       ...progress,
       attemptLog,

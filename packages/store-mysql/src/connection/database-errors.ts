@@ -13,6 +13,8 @@ const DENIED: readonly unknown[] = [1044, 1142, 1227];
 const ENDING: readonly unknown[] = [1053, 1152, 1158, 1159, 1160, 1161, 1317, 1927, 4031];
 /** The server, the transaction or InnoDB is read-only. */
 const READ_ONLY: readonly unknown[] = [1036, 1290, 1792, 1836, 1874];
+/** A column or an index with this name exists. */
+const DUPLICATE_NAME: readonly unknown[] = [1060, 1061];
 const UNKNOWN_DATABASE = 1049;
 
 interface ServerError {
@@ -32,6 +34,10 @@ export function isDenied(error: unknown): boolean {
 
 export function isReadOnly(error: unknown): boolean {
   return isServerError(error) && READ_ONLY.includes(error.errno);
+}
+
+export function isDuplicateName(error: unknown): boolean {
+  return isServerError(error) && DUPLICATE_NAME.includes(error.errno);
 }
 
 export function isUnknownDatabase(error: unknown): boolean {

@@ -1,11 +1,15 @@
 import { JOBS } from './0001-jobs.js';
 import { AWAITED } from './0002-awaited.js';
 import { ENTRIES } from './0003-entries.js';
+import { GROUPS } from './0004-groups.js';
 
 export interface Migration {
   readonly version: number;
   readonly what: string;
-  /** Each statement must be idempotent, because DDL is not transactional. */
+  /**
+   * Each statement must be idempotent, because DDL is not transactional. MySQL cannot add a column or an index
+   * conditionally, so a statement that fails because it already exists counts as done.
+   */
   readonly statements: readonly string[];
 }
 
@@ -14,6 +18,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 1, what: 'jobs and their places', statements: JOBS },
   { version: 2, what: 'awaited jobs', statements: AWAITED },
   { version: 3, what: 'entries', statements: ENTRIES },
+  { version: 4, what: 'groups and suspended jobs', statements: GROUPS },
 ];
 
 /** The tables that the store creates, for detecting name conflicts. */

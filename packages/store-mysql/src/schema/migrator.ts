@@ -1,6 +1,7 @@
 import { StoreOpenError } from '@holdfast/contract';
 import { foreignTablesError } from '@holdfast/sql-store';
 import { type Database, SERVER_NOW } from '../connection/database.js';
+import { isDuplicateName } from '../connection/database-errors.js';
 import type { Server } from '../connection/server-checks.js';
 import { MIGRATIONS, type Migration, OBJECT_NAMES } from '../migrations/index.js';
 import { SqlText, sql } from '../sql/sql-text.js';
@@ -37,10 +38,14 @@ export function migrate(plan: MigrationPlan): Promise<readonly Migration[]> {
   return database.connected((runSql) =>
     withNamedLock(runSql, schema.lock('migrate'), database.location, async () => {
       const migrations = await missing(runSql, plan);
-      for (const text of textsOf(migrations, plan)) await runSql(new SqlText(text));
+      for (const text of textsOf(migrations, plan)) await runSql(new SqlText(text)).catch(throwUnlessApplied);
       return migrations;
     }),
   );
+}
+
+function throwUnlessApplied(error: unknown): void {
+  if (!isDuplicateName(error)) throw error;
 }
 
 /** Creates the table by which other processes recognize a store. @throws StoreOpenError as a migration would */

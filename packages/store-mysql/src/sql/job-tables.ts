@@ -2,8 +2,17 @@ import { insertRows, type NewRow } from './inserts.js';
 import { joined, SqlText, sql } from './sql-text.js';
 import { type Change, notRolledBack, type StepContext } from './step-context.js';
 
+/** The columns that all state tables share for groups. */
+interface GroupColumns {
+  readonly group_key: string | null;
+  /** Null if it is the job number. */
+  readonly group_position: number | null;
+  /** Null for a cost of 1. */
+  readonly cost: number | null;
+}
+
 /** The columns that `ready`, `scheduled` and `lease` share. */
-export interface LiveRow {
+export interface LiveRow extends GroupColumns {
   readonly number: number;
   readonly queue_id: number;
   readonly priority: number;
@@ -31,7 +40,7 @@ export interface LeaseRow extends LiveRow {
 }
 
 /** The columns of `ended` that actions need. */
-export interface EndedRow {
+export interface EndedRow extends GroupColumns {
   readonly end_number: number;
   readonly number: number;
   readonly queue_id: number;
@@ -110,14 +119,20 @@ function byNumber(table: string): { readonly column: string; readonly index: str
   return { column: 'number', index: table in BY_NUMBER ? BY_NUMBER[table as Table] : 'primary' };
 }
 
+function groupColumns({ group_key, group_position, cost }: GroupColumns) {
+  return { group_key, group_position, cost };
+}
+
 export function liveColumns(row: LiveRow) {
   const { number, queue_id, priority, rank_ms, name, attempts, run_at_ms, keyed, changed_in } = row;
-  return { number, queue_id, priority, rank_ms, name, attempts, run_at_ms, keyed, changed_in };
+  return { number, queue_id, priority, rank_ms, name, attempts, run_at_ms, keyed, changed_in, ...groupColumns(row) };
 }
 
 /** The columns of a job's `ended` row that do not depend on its outcome. */
-export function endOf({ number, queue_id, name, priority, attempts, run_at_ms }: LiveRow, { atMs, changedIn }: Change) {
-  return { number, queue_id, name, priority, attempts, run_at_ms, ended_at_ms: atMs, changed_in: changedIn };
+export function endOf(row: LiveRow, { atMs, changedIn }: Change) {
+  const { number, queue_id, name, priority, attempts, run_at_ms } = row;
+  const end = { ended_at_ms: atMs, changed_in: changedIn };
+  return { number, queue_id, name, priority, attempts, run_at_ms, ...groupColumns(row), ...end };
 }
 
 /** The columns that are set when a job enters `ready` or `scheduled`. */

@@ -32,7 +32,9 @@ export function castNumbers(field: MysqlField, next: () => unknown): unknown {
 const NUMBERS: ReadonlySet<string> = new Set([
   'attempts',
   'changed_in',
+  'cost',
   'extensions',
+  'group_position',
   'keyed',
   'number',
   'priority',

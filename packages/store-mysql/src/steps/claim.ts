@@ -113,13 +113,14 @@ async function lease(
   }
   await ledger.write(db, change);
   const stored = await storedJobs(db, numbers);
-  return leases.flatMap(({ number, queue_id, priority, attempts }, index) => {
+  return leases.flatMap(({ number, queue_id, priority, attempts, group_key }, index) => {
     const job = stored.get(number);
-    return job === undefined ? [] : [{ ...job, number, queue_id, priority, attempts, token: tokens[index] ?? 0 }];
+    const token = tokens[index] ?? 0;
+    return job === undefined ? [] : [{ ...job, number, queue_id, priority, attempts, group_key, token }];
   });
 }
 
-type StoredRow = Omit<ClaimRow, 'queue_id' | 'priority' | 'attempts' | 'token'>;
+type StoredRow = Omit<ClaimRow, 'queue_id' | 'priority' | 'attempts' | 'group_key' | 'token'>;
 
 async function storedJobs(db: StepContext, numbers: readonly number[]): Promise<ReadonlyMap<number, StoredRow>> {
   const jobs = new Map<number, StoredRow>();

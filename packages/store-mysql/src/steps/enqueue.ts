@@ -45,7 +45,7 @@ async function enqueueJobs(db: StepContext, jobs: readonly NewJobRow[]): Promise
 
 /** The columns of the `job` table. The others belong to the state tables. */
 function jobColumns(job: NewJobRow) {
-  const { priority, delay_ms, starts_at_ms, expires_in_ms, key_for_ms, ...columns } = job;
+  const { priority, delay_ms, starts_at_ms, expires_in_ms, key_for_ms, group_key, cost, ...columns } = job;
   return columns;
 }
 
@@ -63,6 +63,9 @@ function numbered(job: NewJobRow, number: number, change: Change): NumberedRow {
     attempts: 0,
     run_at_ms: runAtMs,
     keyed: job.dedupe_key === null ? 0 : 1,
+    group_key: job.group_key,
+    group_position: null,
+    cost: job.cost,
     expires_at_ms: job.expires_in_ms === null ? null : atMs + job.expires_in_ms,
     waits_ms: runAtMs - atMs,
     job,
@@ -170,7 +173,8 @@ export const clone: Step<'clone'> = {
   scope: 'transaction',
   async run(db, [number, text, bytes, size, actor, reason]: Statements['clone']['values']) {
     const [origin] = await db.rows<OriginRow>(sql`
-      select j.*, coalesce(r.priority, s.priority, l.priority, e.priority) as priority
+      select j.*, coalesce(r.priority, s.priority, l.priority, e.priority) as priority,
+        coalesce(r.group_key, s.group_key, l.group_key, e.group_key) as group_key, coalesce(r.cost, s.cost, l.cost, e.cost) as cost
       from hf.job j left join hf.ready r on r.number = j.number left join hf.scheduled s on s.number = j.number
         left join hf.lease l on l.number = j.number left join hf.ended e on e.number = j.number where j.number = ${number}`);
     if (origin === undefined) return [];

@@ -33,7 +33,7 @@ const COLUMNS_BY_TABLE: Readonly<Record<'expires_at_ms' | 'updated_at_ms', Reado
     updated_at_ms: { r: 'r.updated_at_ms', s: 's.updated_at_ms', l: 'l.leased_at_ms', e: 'e.ended_at_ms' },
     expires_at_ms: { r: 'r.expires_at_ms', s: 's.expires_at_ms' },
   };
-const IN_ALL = ['priority', 'attempts', 'run_at_ms'] as const;
+const IN_ALL = ['priority', 'attempts', 'run_at_ms', 'group_key', 'cost'] as const;
 const OF_LEASE = ['token', 'worker', 'leased_at_ms', 'lease_ms'] as const;
 const ALL: readonly Alias[] = ['r', 's', 'l', 'e'];
 /** The change that moved the job to its current state. */

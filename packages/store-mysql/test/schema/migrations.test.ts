@@ -26,7 +26,7 @@ databaseTest('a dry run returns the SQL and changes nothing, and a second migrat
   expect(planned).not.toMatch(/hf\.|%/);
   expect(await harness.query(`show databases like '${harness.schema}'`)).toEqual([]);
   await expect(harness.open({ migrate: false })).rejects.toThrow(
-    /lacks migrations \(1, 2, 3\).*migrateMysqlStore.*or check the schema/,
+    /lacks migrations \(1, 2, 3(, \d+)+\).*migrateMysqlStore.*or check the schema/,
   );
   expect(await migrateMysqlStore(where)).toBe(planned);
   expect(await migrateMysqlStore(where)).toBe('');

@@ -24,6 +24,8 @@ const JOB: NewJobRow = {
   timeout_ms: null,
   dedupe_key: null,
   key_for_ms: null,
+  group_key: null,
+  cost: null,
 };
 
 it('accepts jobs that differ only in their text payloads', () => {

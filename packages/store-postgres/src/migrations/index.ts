@@ -1,6 +1,7 @@
 import { JOBS } from './0001-jobs.js';
 import { AWAITED } from './0002-awaited.js';
 import { ENTRIES } from './0003-entries.js';
+import { GROUPS } from './0004-groups.js';
 
 export interface Migration {
   readonly version: number;
@@ -13,6 +14,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 1, what: 'jobs and their places', sql: JOBS },
   { version: 2, what: 'awaited jobs', sql: AWAITED },
   { version: 3, what: 'entries', sql: ENTRIES },
+  { version: 4, what: 'groups and suspended jobs', sql: GROUPS },
 ];
 
 /** The tables and sequences that the store creates, for detecting name conflicts. */

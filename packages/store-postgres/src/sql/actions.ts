@@ -2,6 +2,7 @@ import { BATCH_ROWS } from '@holdfast/sql-store';
 import {
   appendLedger,
   EVENT_COLUMNS,
+  GROUP_COLUMNS,
   isSameVersion,
   LIVE_COLUMNS,
   leaveDeadGroups,
@@ -45,8 +46,10 @@ history as (
   select x.number, x.token, x.attempts, x.worker, x.leased_at_ms, m.at_ms, 'cancelled'
   from gone x cross join moment m where x.was = 'leased'),
 done as (
-  insert into hf.ended (number, queue_id, name, priority, attempts, run_at_ms, state, ended_at_ms, end_number, cancel_cause)
-  select x.number, x.queue_id, x.name, x.priority, x.attempts, x.run_at_ms, 'cancelled', m.at_ms, nextval('hf.end_number'), '${cause}'
+  insert into hf.ended (number, queue_id, name, priority, attempts, run_at_ms, state, ended_at_ms, end_number,
+    ${GROUP_COLUMNS}, cancel_cause)
+  select x.number, x.queue_id, x.name, x.priority, x.attempts, x.run_at_ms, 'cancelled', m.at_ms, nextval('hf.end_number'),
+    ${GROUP_COLUMNS}, '${cause}'
   from (select * from gone order by ord) x cross join moment m),
 ${releaseKeys('gone')},
 ${appendLedger('gone', {

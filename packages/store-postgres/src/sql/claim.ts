@@ -28,10 +28,10 @@ leased as (
   insert into hf.lease (${LIVE_COLUMNS}, token, worker, leased_at_ms, lease_ms, deadline_ms)
   select ${liveColumns('p', { attempts: 'p.attempts + 1' })}, nextval('hf.token'), $5, m.at_ms, $4::int8, m.at_ms + $4::int8
   from (select * from gone order by priority, rank_ms, number) p cross join moment m
-  returning number, queue_id, priority, rank_ms, attempts, token),
+  returning number, queue_id, priority, rank_ms, attempts, token, group_key),
 ${appendLedger('leased', { total_claimed: 'count(*)', ready: '-count(*)', leased: 'count(*)' })}
 select l.number, l.queue_id, l.priority, l.rank_ms, l.attempts, l.token, j.name, j.max_attempts, j.payload_text, j.payload_bytes,
-  j.headers, j.timeout_ms, j.enqueued_at_ms, j.backoff_name
+  j.headers, j.timeout_ms, j.enqueued_at_ms, j.backoff_name, l.group_key
 from leased l cross join lateral (select * from hf.job where queue_id = l.queue_id and number = l.number offset 0) j order by l.token`;
 
 /** $1 queues, $2 names or null. */

@@ -3,6 +3,7 @@ import {
   ALL_JOBS,
   appendLedger,
   EVENT_COLUMNS,
+  fromAnyState,
   HAS_LISTENERS,
   isSameVersion,
   LIVE_COLUMNS,
@@ -32,6 +33,8 @@ const COLUMNS = [
   ['timeout_ms', 'int8'],
   ['dedupe_key', 'text'],
   ['key_for_ms', 'int8'],
+  ['group_key', 'text'],
+  ['cost', 'int8'],
 ] as const;
 
 /** Each column is passed as one array parameter. */
@@ -68,14 +71,21 @@ const GIVEN = `given as (
     from unnest(${PARAMETERS}) with ordinality as g(${ENQUEUE_COLUMNS.join(', ')}, ord)) g cross join moment m
   where ${STILL_OPEN})`;
 
+const NEW_LIVE_COLUMNS = liveColumns('n', {
+  rank_ms: 'n.run_at_ms',
+  attempts: '0',
+  keyed: 'n.dedupe_key is not null',
+  group_position: 'null',
+});
+
 const TO_STATE_TABLES = `
   to_ready as (
     insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms)
-    select ${liveColumns('n', { rank_ms: 'n.run_at_ms', attempts: '0', keyed: 'n.dedupe_key is not null' })}, n.at_ms, n.expires_at_ms
+    select ${NEW_LIVE_COLUMNS}, n.at_ms, n.expires_at_ms
     from numbered n where n.run_at_ms <= n.at_ms),
   to_scheduled as (
     insert into hf.scheduled (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms)
-    select ${liveColumns('n', { rank_ms: 'n.run_at_ms', attempts: '0', keyed: 'n.dedupe_key is not null' })}, n.at_ms, n.expires_at_ms
+    select ${NEW_LIVE_COLUMNS}, n.at_ms, n.expires_at_ms
     from numbered n where n.run_at_ms > n.at_ms)`;
 
 /** A locked window is being written by an uncommitted ack, or deleted by the sweep, so it is skipped. */
@@ -118,7 +128,8 @@ export const ENQUEUE_KEYED = enqueueText(true);
 const UNIFORM = COLUMNS.filter(([name]) => !PER_JOB.has(name) && !ABSENT_IF_UNIFORM.has(name));
 export const UNIFORM_COLUMNS = UNIFORM.map(([name]) => name);
 const AT = '(select at_ms from moment)';
-const JOB_OWN = UNIFORM_COLUMNS.filter((name) => name !== 'priority' && name !== 'expires_in_ms');
+const OF_STATE_TABLE: readonly EnqueueColumn[] = ['priority', 'expires_in_ms', 'group_key', 'cost'];
+const JOB_OWN = UNIFORM_COLUMNS.filter((name) => !OF_STATE_TABLE.includes(name));
 
 /** The placeholder of a shared column. */
 function uniform(name: EnqueueColumn): string {
@@ -129,6 +140,7 @@ function uniform(name: EnqueueColumn): string {
 const UNIFORM_LIVE_COLUMNS = {
   ...{ number: 'number', queue_id: uniform('queue_id'), name: uniform('name'), priority: uniform('priority') },
   ...{ rank_ms: AT, attempts: '0', run_at_ms: AT, keyed: 'false' },
+  ...{ group_key: uniform('group_key'), group_position: 'null', cost: uniform('cost') },
 };
 
 /**
@@ -191,12 +203,12 @@ select number, queue_id, run_at_ms - at_ms as waits_ms, at_ms from numbered`;
 export const CLONE = `
 with ${MOMENT},
 origin as (
-  select j.*, coalesce(r.priority, s.priority, l.priority, e.priority) as priority
+  select j.*, ${fromAnyState('priority', 'group_key', 'cost')}
   from ${ALL_JOBS} p join hf.job j on j.queue_id = p.queue_id and j.number = p.number
   left join hf.ready r on r.number = p.number left join hf.scheduled s on s.number = p.number
   left join hf.lease l on l.number = p.number left join hf.ended e on e.number = p.number where p.number = $1),
 numbered as materialized (
-  select nextval('hf.job_number') as number, o.queue_id, o.name, o.priority, m.at_ms, o.number as cloned_from
+  select nextval('hf.job_number') as number, o.queue_id, o.name, o.priority, o.group_key, o.cost, m.at_ms
   from origin o cross join moment m),
 stored as (
   insert into hf.job (number, queue_id, name, max_attempts, backoff_base_ms, backoff_max_ms, backoff_doubles,
@@ -207,7 +219,8 @@ stored as (
   from origin o cross join numbered n),
 placed as (
   insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms)
-  select ${liveColumns('n', { rank_ms: 'n.at_ms', attempts: '0', run_at_ms: 'n.at_ms', keyed: 'false' })}, n.at_ms from numbered n),
+  select ${liveColumns('n', { rank_ms: 'n.at_ms', attempts: '0', run_at_ms: 'n.at_ms', keyed: 'false', group_position: 'null' })},
+    n.at_ms from numbered n),
 noted as (
   insert into hf.act (number, act, at_ms, actor, reason) select number, 'clone', at_ms, $5, $6::text from numbered),
 ${appendLedger('numbered', { total_enqueued: 'count(*)', ready: 'count(*)' })},

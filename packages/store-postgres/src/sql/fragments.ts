@@ -10,6 +10,10 @@ export const MOMENT = 'moment as materialized (select hf.now_ms() as at_ms)';
  */
 export const STILL_OPEN = "'open' = 'open'";
 
+/** The columns that all state tables share for groups. A null position is the job number, and a null cost is 1. */
+const GROUP_COLUMN_NAMES = ['group_key', 'group_position', 'cost'] as const;
+export const GROUP_COLUMNS = GROUP_COLUMN_NAMES.join(', ');
+
 const LIVE_COLUMN_NAMES = [
   'number',
   'queue_id',
@@ -19,6 +23,7 @@ const LIVE_COLUMN_NAMES = [
   'attempts',
   'run_at_ms',
   'keyed',
+  ...GROUP_COLUMN_NAMES,
 ] as const;
 
 /** A select list of the columns that `ready`, `scheduled` and `lease` share, with optional overrides. */
@@ -30,6 +35,11 @@ export function liveColumns(
 }
 
 export const LIVE_COLUMNS = LIVE_COLUMN_NAMES.join(', ');
+
+/** A select list of columns that every state table has, for a job that is joined to them as `r`, `s`, `l` and `e`. */
+export function fromAnyState(...columns: readonly string[]): string {
+  return columns.map((name) => `coalesce(r.${name}, s.${name}, l.${name}, e.${name}) as ${name}`).join(', ');
+}
 
 /** All jobs. Each is in exactly one state table, which supplies the queue id that starts its primary key in `job`. */
 export const ALL_JOBS = `(

@@ -1,6 +1,7 @@
 import {
   appendLedger,
   EVENT_COLUMNS,
+  GROUP_COLUMNS,
   LIVE_COLUMNS,
   liveColumns,
   MOMENT,
@@ -23,12 +24,13 @@ gone as (
   delete from hf.lease l
   using unnest($1::int8[], $2::int8[]${parameters}) with ordinality as g(number, token, ${columns}ord)
   where l.number = g.number and l.token = g.token and ${STILL_OPEN}
-  returning l.number, l.queue_id, l.name, l.priority, l.attempts, l.run_at_ms, l.keyed, l.token, l.worker, l.leased_at_ms, ${columns}g.ord),
+  returning l.number, l.queue_id, l.name, l.priority, l.attempts, l.run_at_ms, l.keyed, l.token, l.worker, l.leased_at_ms,
+    ${GROUP_COLUMNS}, ${columns}g.ord),
 done as (
   insert into hf.ended (number, queue_id, name, priority, attempts, run_at_ms, state, ended_at_ms, end_number,
-    ${columns}token, worker, leased_at_ms)
+    ${GROUP_COLUMNS}, ${columns}token, worker, leased_at_ms)
   select x.number, x.queue_id, x.name, x.priority, x.attempts, x.run_at_ms, 'completed', m.at_ms, nextval('hf.end_number'),
-    ${columns}x.token, x.worker, x.leased_at_ms
+    ${GROUP_COLUMNS}, ${columns}x.token, x.worker, x.leased_at_ms
   from (select * from gone order by ord) x cross join moment m),
 ${releaseKeys('gone')},
 kept as (
@@ -80,9 +82,10 @@ to_ready as (
   from judged x where x.state = 'scheduled' and x.retry_at_ms <= x.at_ms),
 over as (select * from judged where state <> 'scheduled'),
 done as (
-  insert into hf.ended (number, queue_id, name, priority, attempts, run_at_ms, state, ended_at_ms, end_number, cancel_cause, error_kind)
+  insert into hf.ended (number, queue_id, name, priority, attempts, run_at_ms, state, ended_at_ms, end_number,
+    ${GROUP_COLUMNS}, cancel_cause, error_kind)
   select number, queue_id, name, priority, attempts, run_at_ms, state, at_ms, nextval('hf.end_number'),
-    case when state = 'cancelled' then 'handler' end, case when state = 'dead' then kind end
+    ${GROUP_COLUMNS}, case when state = 'cancelled' then 'handler' end, case when state = 'dead' then kind end
   from (select * from over order by ord) x),
 died as (
   insert into hf.death_ledger (fingerprint, queue_id, name, count, error_class, message, frame, first_at_ms, last_at_ms)

@@ -14,7 +14,7 @@ databaseTest('a dry run returns the SQL and changes nothing, and a second migrat
   expect(planned).toContain(`create table "${harness.schema}".job`);
   expect(planned).not.toContain('hf.');
   await expect(harness.open({ migrate: false })).rejects.toThrow(
-    /lacks migrations \(1, 2, 3\).*migratePostgresStore.*or check the schema/,
+    /lacks migrations \(1, 2, 3(, \d+)+\).*migratePostgresStore.*or check the schema/,
   );
   expect(await migratePostgresStore(where)).toBe(planned);
   expect(await migratePostgresStore(where)).toBe('');
