@@ -7,10 +7,4 @@ export interface SizeException {
   readonly reason: string;
 }
 
-export const sizeExceptions: readonly SizeException[] = [
-  {
-    path: 'packages/core/src/state/jobs/job-table.ts',
-    linesMax: 500,
-    reason: 'all state transitions of a job are in one class, shared by live calls and replay',
-  },
-];
+export const sizeExceptions: readonly SizeException[] = [];

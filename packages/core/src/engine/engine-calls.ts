@@ -40,6 +40,8 @@ export interface EngineJob {
   readonly expiresInMs?: number | undefined;
   readonly extras?: JobExtras | undefined;
   readonly dedupe?: CheckedDedupe | undefined;
+  readonly group?: string | undefined;
+  readonly cost?: number | undefined;
   /** The encoded reference to the job that this one was cloned from. */
   readonly cloneOrigin?: Uint8Array | undefined;
 }
@@ -57,9 +59,12 @@ export interface EngineJobs {
   readonly runAtsMs?: Float64Array | undefined;
   /** NaN for jobs that never expire. */
   readonly expiresInMs?: Float64Array | undefined;
-  /** This column and the next two are indexed by job and may omit trailing jobs that have no value. */
+  /** NaN for jobs with the default cost. */
+  readonly costs?: Float64Array | undefined;
+  /** This column and the next three are indexed by job and may omit trailing jobs that have no value. */
   readonly extras?: readonly (JobExtras | undefined)[] | undefined;
   readonly dedupes?: readonly (CheckedDedupe | undefined)[] | undefined;
+  readonly groups?: readonly (string | undefined)[] | undefined;
   readonly cloneOrigins?: readonly (Uint8Array | undefined)[] | undefined;
   readonly requests?: RequestColumn | undefined;
 }
@@ -128,6 +133,7 @@ export interface ClaimedJob {
   readonly attempt: number;
   readonly enqueuedAtMs: number;
   readonly extras: JobExtras | undefined;
+  readonly group?: string | undefined;
 }
 
 /** A call that may be waiting. `cancel` completes it with an empty result, and does nothing if it has completed. */

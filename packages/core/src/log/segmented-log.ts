@@ -191,11 +191,12 @@ export class SegmentedLog {
     return this.#find(location, recordBytes);
   }
 
+  /** Whether all these bits of `LOG_FEATURE` are set. */
   hasFeature(feature: number): boolean {
-    return (this.#active.header.incompatibleFeatures & feature) !== 0;
+    return (this.#active.header.incompatibleFeatures & feature) === feature;
   }
 
-  /** Durably sets a bit of `LOG_FEATURE` by starting a segment, unless it is set. All later segments inherit it. */
+  /** Durably sets bits of `LOG_FEATURE` by starting a segment, unless they are set. Later segments inherit them. */
   enableFeature(feature: number): void {
     if (this.hasFeature(feature)) return;
     this.#requireUsable();

@@ -12,6 +12,7 @@ import {
   checkedNote,
   checkedShape,
   checkedThen,
+  checkGroupAndCost,
   checkPayload,
   checkResult,
   checkStart,
@@ -53,6 +54,7 @@ export function checkedEnqueueBatch(batch: EnqueueBatch): EnqueueBatch {
     ...columns,
     extras,
     dedupes,
+    ...checkedGroupsAndCosts(batch, count),
     ...(requests === undefined ? {} : { requests: checkedRequests(requests, count) }),
   };
 }
@@ -157,6 +159,16 @@ function checkTimes({ delaysMs, runAtsMs, expiresInMs }: EnqueueBatch, count: nu
     // Not compared with the delay: the client did that before it rounded both up.
     if (expiry !== undefined) checkExpiry(expiry, undefined, index);
   }
+}
+
+function checkedGroupsAndCosts({ groups, costs }: EnqueueBatch, count: number): Pick<EnqueueBatch, 'groups' | 'costs'> {
+  if (groups === undefined && costs === undefined) return {};
+  if (costs !== undefined) checkNumbers(costs, count, 'enqueue.costs');
+  const listed = sparse(groups, count, (group) => group);
+  for (let index = 0; index < count; index++) {
+    checkGroupAndCost({ group: listed?.[index], cost: numberAt(costs, index) }, index);
+  }
+  return { groups: listed, costs };
 }
 
 /** `forMs` is 0 in a validated dedupe without a window, but must be omitted in the input. */

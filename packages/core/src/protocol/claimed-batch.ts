@@ -25,6 +25,7 @@ export class ClaimedBatchWriter {
     if (jobs.length === 0) return undefined;
     const numbers = new Float64Array(jobs.length * NUMBERS);
     let hasExtras = false;
+    let hasGroups = false;
     for (let index = 0; index < jobs.length; index++) {
       const job = jobs[index]!;
       const row = index * NUMBERS;
@@ -35,9 +36,17 @@ export class ClaimedBatchWriter {
       this.#shapes.add(job.shape);
       this.#payloads.add(job.payload);
       hasExtras ||= job.extras !== undefined;
+      hasGroups ||= job.group !== undefined;
     }
-    const batch = { respondedAtMs, numbers, shapes: this.#shapes.take(), payloads: this.#payloads.take() };
-    return hasExtras ? { ...batch, extras: jobs.map(({ extras }) => extras) } : batch;
+    const batch: Writable<ClaimedBatch> = {
+      respondedAtMs,
+      numbers,
+      shapes: this.#shapes.take(),
+      payloads: this.#payloads.take(),
+    };
+    if (hasExtras) batch.extras = jobs.map(({ extras }) => extras);
+    if (hasGroups) batch.groups = jobs.map(({ group }) => group);
+    return batch;
   }
 }
 
@@ -61,11 +70,13 @@ export function readClaimed(batch: ClaimedBatch | undefined, storeTag: string, l
       leaseMs,
     };
     const extras = batch.extras?.[index];
+    const group = batch.groups?.[index];
     const { name: backoffName } = shape.backoff;
     // No object spread: on Node 20 it would cost more than the rest of this loop.
     if (backoffName !== undefined) job.backoffName = backoffName;
     if (extras?.timeoutMs !== undefined) job.timeoutMs = extras.timeoutMs;
     if (extras?.headers !== undefined) job.headers = extras.headers;
+    if (group !== undefined) job.group = group;
     jobs.push(job);
   }
   return jobs;

@@ -26,9 +26,11 @@ export class EnqueueBatchWriter {
   readonly #delaysMs = new SparseColumn();
   readonly #runAtsMs = new SparseColumn();
   readonly #expiresInMs = new SparseColumn();
+  readonly #costs = new SparseColumn();
   /** Sparse, indexed by job. */
   #extras: (JobExtras | undefined)[] = [];
   #dedupes: (CheckedDedupe | undefined)[] = [];
+  #groups: (string | undefined)[] = [];
   readonly #requestIds = new PayloadColumnWriter();
   readonly #requestRanges = new Uint32Column();
   #fingerprints: string[] = [];
@@ -68,6 +70,15 @@ export class EnqueueBatchWriter {
     this.#weight += JOB_WEIGHT + payload.length;
   }
 
+  /** Sets the group and cost of the job that was added last. */
+  addGroupAndCost(group: string | undefined, cost: number | undefined): void {
+    const place = this.count - 1;
+    this.#costs.put(place, cost);
+    if (group === undefined) return;
+    this.#groups[place] = group;
+    this.#weight += group.length;
+  }
+
   /** Makes the jobs from `from` on one request. */
   addRequest(id: string, fingerprint: string, from: number): void {
     this.#requestIds.add(id);
@@ -87,8 +98,10 @@ export class EnqueueBatchWriter {
     this.#delaysMs.truncate(count);
     this.#runAtsMs.truncate(count);
     this.#expiresInMs.truncate(count);
+    this.#costs.truncate(count);
     if (this.#extras.length > count) this.#extras.length = count;
     if (this.#dedupes.length > count) this.#dedupes.length = count;
+    if (this.#groups.length > count) this.#groups.length = count;
     this.#weight = weight;
   }
 
@@ -98,6 +111,7 @@ export class EnqueueBatchWriter {
     const delaysMs = this.#delaysMs.take(count);
     const runAtsMs = this.#runAtsMs.take(count);
     const expiresInMs = this.#expiresInMs.take(count);
+    const costs = this.#costs.take(count);
     const batch: EnqueueBatch = {
       shapes: this.#shapes.take(),
       payloads: this.#payloads.take(),
@@ -105,11 +119,14 @@ export class EnqueueBatchWriter {
       ...(runAtsMs && { runAtsMs }),
       ...(this.#extras.length === 0 ? {} : { extras: Array.from(this.#extras) }),
       ...(this.#dedupes.length === 0 ? {} : { dedupes: Array.from(this.#dedupes) }),
+      ...(this.#groups.length === 0 ? {} : { groups: Array.from(this.#groups) }),
       ...(expiresInMs && { expiresInMs }),
+      ...(costs && { costs }),
       ...(this.#fingerprints.length === 0 ? {} : { requests: this.#takeRequests() }),
     };
     this.#extras = [];
     this.#dedupes = [];
+    this.#groups = [];
     this.#weight = 0;
     return batch;
   }
@@ -132,9 +149,9 @@ function headersWeight({ headers }: JobExtras): number {
  * @param intern Maps a shape from this message to the equal object that the engine already knows.
  */
 export function withKnownShapes(batch: EnqueueBatch, intern: (shape: JobShape) => JobShape): Required<EngineJobs> {
-  const { payloads, delaysMs, runAtsMs, expiresInMs, extras, dedupes, cloneOrigins, requests } = batch;
+  const { payloads, delaysMs, runAtsMs, expiresInMs, costs, extras, dedupes, groups, cloneOrigins, requests } = batch;
   const shapes = { shapes: batch.shapes.shapes.map(intern), places: batch.shapes.places };
-  return { shapes, payloads, delaysMs, runAtsMs, expiresInMs, extras, dedupes, cloneOrigins, requests };
+  return { shapes, payloads, delaysMs, runAtsMs, expiresInMs, costs, extras, dedupes, groups, cloneOrigins, requests };
 }
 
 export function writeEnqueued({ firstId, scheduled, each, rejected, dropped }: EnqueueResult): EnqueuedBatch {

@@ -53,6 +53,8 @@ export interface ClaimedBatch {
   readonly numbers: Float64Array;
   /** Indexed by job. Absent if no job has extras. */
   readonly extras?: readonly (JobExtras | undefined)[];
+  /** Indexed by job. Absent if no job has a group. */
+  readonly groups?: readonly (string | undefined)[];
   readonly shapes: ShapeColumn;
   readonly payloads: PayloadColumn;
 }

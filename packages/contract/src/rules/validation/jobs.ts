@@ -159,7 +159,10 @@ export function checkedDedupe(dedupe: Dedupe, index: number): CheckedDedupe {
 }
 
 /** Validates `group` and `cost`. A store keeps a cost of 1 like an absent one. @throws InvalidJobError */
-export function checkGroupAndCost({ group, cost }: Pick<NewJob, 'group' | 'cost'>, index: number): void {
+export function checkGroupAndCost(
+  { group, cost }: { readonly group?: string | undefined; readonly cost?: number | undefined },
+  index: number,
+): void {
   if (group !== undefined) checkName(index, 'group', group, LIMITS.groupBytesMax);
   if (cost !== undefined) checkInteger(index, 'cost', cost, 1, LIMITS.limitAmountMax);
 }

@@ -4,6 +4,7 @@ import {
   checkExpiry,
   checkedDedupe,
   checkedExtras,
+  checkGroupAndCost,
   checkJobObject,
   checkPayload,
   checkStart,
@@ -48,18 +49,22 @@ export class EnqueueBatching implements Batching<NewJob, EnqueueBatch, EnqueuedB
     // Read the payload once, so that a getter cannot return a different value after validation.
     const { payload } = job;
     checkPayload(payload, index);
-    const { delayMs, runAtMs, expiresInMs } = job;
+    const { delayMs, runAtMs, expiresInMs, group, cost } = job;
     if (delayMs !== undefined || runAtMs !== undefined) checkStart(delayMs, runAtMs, index);
     if (expiresInMs !== undefined) checkExpiry(expiresInMs, delayMs, index);
+    const extras = checkedExtras(job, index);
+    const hasGroupOrCost = group !== undefined || cost !== undefined;
+    if (hasGroupOrCost) checkGroupAndCost({ group, cost }, index);
     this.#writer.add(
       shape,
       payload,
       wholeMs(delayMs),
       wholeMs(runAtMs),
       wholeMs(expiresInMs),
-      checkedExtras(job, index),
+      extras,
       job.dedupe === undefined ? undefined : checkedDedupe(job.dedupe, index),
     );
+    if (hasGroupOrCost) this.#writer.addGroupAndCost(group, cost);
   }
 
   identify(jobs: readonly NewJob[], requestId: string, from: number): void {

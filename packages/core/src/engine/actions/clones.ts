@@ -61,5 +61,7 @@ function copyOf(
   const shape = { queue, name, maxAttempts, backoff, priority: table.columns.priority[slot]! };
   const cloneOrigin = encodeCloneOrigin(number, actionBytes(by.actor, by.reason));
   const extras = payloads.extrasOf(slot);
-  return { shape, payload: payload ?? payloadIn(payloads.of(slot)), extras, cloneOrigin };
+  const group = table.groups.keyOfJob(slot);
+  const cost = table.columns.costOf(slot);
+  return { shape, payload: payload ?? payloadIn(payloads.of(slot)), extras, group, cost, cloneOrigin };
 }

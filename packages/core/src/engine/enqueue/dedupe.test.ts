@@ -1,25 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { EngineHarness, SHAPE } from '../../../test/model/engine-harness.js';
+import { EngineHarness } from '../../../test/model/engine-harness.js';
+import { retireSegments } from '../../../test/model/segments.js';
 import type { CheckedDedupe, EngineJob } from '../engine-calls.js';
 
 type Conflict = CheckedDedupe['onConflict'];
 
 function keyed(key: string, onConflict: Conflict = 'keep', forMs = 0): Partial<EngineJob> {
   return { dedupe: { key, onConflict, forMs } };
-}
-
-/** Runs unrelated jobs until all current segments are retired. */
-function retireSegments(harness: EngineHarness): void {
-  const before = harness.engine.storage().segments.at(-1)!.file;
-  for (let round = 0; round < 200; round++) {
-    harness.enqueue({ payload: 'x'.repeat(20_000), shape: { ...SHAPE, queue: 'other' } });
-    harness.ack(...harness.claim({ queues: ['other'] }));
-    harness.act('remove', { all: { state: 'completed', queue: 'other' } });
-    harness.advance(100);
-    const { segments } = harness.engine.storage();
-    if (!segments.some(({ file }) => file === before)) return;
-  }
-  throw new Error('no segment was retired');
 }
 
 describe('a duplicate', () => {

@@ -1,3 +1,4 @@
+import { DEFAULT_COST } from '@holdfast/contract/rules';
 import type { RecordOptions } from '../../state/records/enqueue-options.js';
 import { PAYLOAD_BYTES, PAYLOAD_TEXT } from '../../state/records/enqueue-record.js';
 import type { EngineJob, EngineJobs, JobShape, PayloadColumn } from '../engine-calls.js';
@@ -11,14 +12,17 @@ export function inColumns(jobs: readonly EngineJob[], request?: { id: string; fi
   const delaysMs = numbersOf(jobs.map(({ delayMs }) => delayMs));
   const runAtsMs = numbersOf(jobs.map(({ runAtMs }) => runAtMs));
   const expiresInMs = numbersOf(jobs.map((job) => job.expiresInMs));
+  const costs = numbersOf(jobs.map(({ cost }) => cost));
   return {
     shapes: { shapes, places: Uint32Array.from(jobs, ({ shape }) => shapes.indexOf(shape)) },
     payloads: payloadsOf(jobs),
     ...(delaysMs && { delaysMs }),
     ...(runAtsMs && { runAtsMs }),
     ...(expiresInMs && { expiresInMs }),
+    ...(costs && { costs }),
     ...given('extras', jobs),
     ...given('dedupes', jobs),
+    ...given('groups', jobs),
     ...given('cloneOrigins', jobs),
     ...(request && {
       requests: {
@@ -57,16 +61,19 @@ export function expiresAtMsOf({ expiresInMs }: EngineJobs, index: number, nowMs:
 }
 
 /** Whether no job needs the options section of its record. */
-export function hasNoOptions({ expiresInMs, extras, dedupes, cloneOrigins }: EngineJobs): boolean {
-  return expiresInMs === undefined && extras === undefined && dedupes === undefined && cloneOrigins === undefined;
+export function hasNoOptions({ expiresInMs, extras, dedupes, groups, costs, cloneOrigins }: EngineJobs): boolean {
+  return (expiresInMs ?? extras ?? dedupes ?? groups ?? costs ?? cloneOrigins) === undefined;
 }
 
 /** Returns the options section of a job's record, which lies between its names and its payload. */
 export function optionsOf(jobs: EngineJobs, index: number, nowMs: number): RecordOptions {
+  const cost = numberAt(jobs.costs, index);
   return {
     expiresAtMs: expiresAtMsOf(jobs, index, nowMs),
     extras: jobs.extras?.[index],
     dedupe: jobs.dedupes?.[index],
+    group: jobs.groups?.[index],
+    cost: cost === DEFAULT_COST ? undefined : cost,
     cloneOrigin: jobs.cloneOrigins?.[index],
   };
 }
@@ -91,8 +98,11 @@ function payloadsOf(jobs: readonly EngineJob[]): PayloadColumn {
   return { text: texts.join(''), lengths, kinds, bytes };
 }
 
-function given(column: 'extras' | 'dedupes' | 'cloneOrigins', jobs: readonly EngineJob[]): Partial<EngineJobs> {
-  const of = { extras: 'extras', dedupes: 'dedupe', cloneOrigins: 'cloneOrigin' } as const;
+function given(
+  column: 'extras' | 'dedupes' | 'groups' | 'cloneOrigins',
+  jobs: readonly EngineJob[],
+): Partial<EngineJobs> {
+  const of = { extras: 'extras', dedupes: 'dedupe', groups: 'group', cloneOrigins: 'cloneOrigin' } as const;
   const values = jobs.map((job) => job[of[column]]);
   return values.every((value) => value === undefined) ? {} : { [column]: values };
 }

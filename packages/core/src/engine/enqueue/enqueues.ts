@@ -7,10 +7,16 @@ import { STATE } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import type { Shape } from '../../state/jobs/shape-table.js';
 import type { RecordOptions } from '../../state/records/enqueue-options.js';
-import { type EnqueueFields, encodeEnqueueHead, enqueueBodyBytes } from '../../state/records/enqueue-record.js';
+import {
+  type EnqueueFields,
+  emptyEnqueueFields,
+  encodeEnqueueHead,
+  enqueueBodyBytes,
+} from '../../state/records/enqueue-record.js';
 import { OUTCOME } from '../../state/records/enqueue-result.js';
 import { RECORD } from '../../state/records/record-kinds.js';
 import type { Call, Commits } from '../commit/commits.js';
+import { enableFeatures, type FeatureParts, featuresAwaitSync, featuresOfJob } from '../commit/log-features.js';
 import type { DiskBudget } from '../disk-space/disk-budget.js';
 import type { Applied, CheckedDedupe, Done, EngineJobs, EnqueueResult } from '../engine-calls.js';
 import type { Events } from '../events/events.js';
@@ -25,7 +31,7 @@ import type { ShapeCache } from './shape-cache.js';
 
 export interface EnqueueParts {
   readonly table: JobTable;
-  readonly log: RecordSource;
+  readonly log: RecordSource & FeatureParts['log'];
   readonly commits: Commits;
   readonly events: Events;
   readonly payloads: Payloads;
@@ -50,15 +56,7 @@ export class Enqueues {
   readonly #encoded = new EncodedPayloads();
   /** The record options of the call being processed; `undefined` if no job has any. */
   #options: readonly RecordOptions[] | undefined;
-  readonly #fields: EnqueueFields = {
-    id: 0,
-    enqueuedAtMs: 0,
-    runAtMs: 0,
-    priority: 0,
-    payloadBytes: 0,
-    expiresAtMs: 0,
-    dedupe: undefined,
-  };
+  readonly #fields = emptyEnqueueFields();
 
   constructor(parts: EnqueueParts) {
     this.#parts = parts;
@@ -125,6 +123,11 @@ export class Enqueues {
     return sum;
   }
 
+  /** The bits of `LOG_FEATURE` that the jobs that were measured last need. */
+  get measuredFeatures(): number {
+    return this.#options?.reduce((features, options) => features | featuresOfJob(options), 0) ?? 0;
+  }
+
   /**
    * Appends the jobs that were measured last, ignoring dedupe keys and request ids. They stay hidden until `publish`.
    * @returns 1 for each job that is scheduled for later
@@ -145,11 +148,14 @@ export class Enqueues {
     const nowMs = clock.now();
     const { requests } = jobs;
     const bytes = this.measure(jobs, nowMs) + (requests === undefined ? 0 : requestRecordsBytes(requests));
+    const features = this.measuredFeatures;
+    if (featuresAwaitSync(this.#parts, features)) return false;
     if (commits.hasUndurableJobs && diskBudget.shouldAwaitSync(bytes)) return false;
     if (!diskBudget.admits(jobs, bytes)) {
       this.#acceptRepeats(call, nowMs);
       return true;
     }
+    enableFeatures(this.#parts, features);
     commits.ensureFits(bytes);
     if (jobs.dedupes !== undefined || requests !== undefined) {
       this.#acceptEach(call, nowMs, bytes);
@@ -283,7 +289,10 @@ export class Enqueues {
     fields.priority = shapeOf(jobs, index).priority;
     fields.payloadBytes = this.#encoded.bytesOf(index);
     fields.expiresAtMs = expiresAtMsOf(jobs, index, nowMs);
-    fields.dedupe = jobs.dedupes?.[index];
+    const options = this.#options?.[index];
+    fields.dedupe = options?.dedupe;
+    fields.group = options?.group;
+    fields.cost = options?.cost;
     return fields;
   }
 

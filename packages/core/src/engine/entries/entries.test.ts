@@ -2,7 +2,8 @@ import { describe, expect, it, vi } from 'vitest';
 import { filesOf, openFiles } from '../../../test/log/golden-scenario.js';
 import { EngineHarness, SHAPE } from '../../../test/model/engine-harness.js';
 import { allEntries, commit, NAMESPACE, put, read, startCommit, startRead } from '../../../test/model/entry-harness.js';
-import { decodeSegmentHeader, examineLog, LOG_FEATURE } from '../../log/index.js';
+import { featuresOf } from '../../../test/model/segments.js';
+import { examineLog, LOG_FEATURE } from '../../log/index.js';
 import { SegmentedLog } from '../../log/segmented-log.js';
 import { RECORD } from '../../state/records/record-kinds.js';
 import { inColumns } from '../enqueue/engine-jobs.js';
@@ -17,10 +18,6 @@ function withEntry(options = {}): EngineHarness {
   const harness = new EngineHarness(options);
   commit(harness, { writes: [put('a', 'old')] });
   return harness;
-}
-
-function featuresOf(files: ReadonlyMap<string, Uint8Array>): number[] {
-  return [...files.keys()].sort().map((name) => decodeSegmentHeader(files.get(name)!, name).incompatibleFeatures);
 }
 
 /** Writes garbage until compaction has deleted every segment that exists now. */

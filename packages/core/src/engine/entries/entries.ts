@@ -10,6 +10,7 @@ import { DELETED, encodeEntry, entryBodyBytes } from '../../state/records/entry-
 import { RECORD } from '../../state/records/record-kinds.js';
 import type { ActionWriter } from '../actions/action-writer.js';
 import type { Commits } from '../commit/commits.js';
+import { enableFeatures, featuresAwaitSync } from '../commit/log-features.js';
 import type { DiskBudget } from '../disk-space/disk-budget.js';
 import type { Applied, CommitOutcome, Done, EngineCommit, EngineWrite } from '../engine-calls.js';
 import { notApplied } from '../engine-failure.js';
@@ -64,7 +65,7 @@ export class Entries {
 
   /** Returns false if the commit must wait for a sync that is running or certain to start. */
   #accept(change: EngineCommit, done: Done<CommitOutcome>, applied: Applied<CommitOutcome> | undefined): boolean {
-    const { log, commits, enqueues, diskBudget, clock } = this.#parts;
+    const { commits, enqueues, diskBudget, clock } = this.#parts;
     if (!change.writes.every((write) => this.#hasExpectedVersion(write))) {
       this.#completeUnchanged(done, undefined, { outcome: 'conflict' });
       return true;
@@ -74,19 +75,17 @@ export class Entries {
       this.#completeUnchanged(done, undefined, { outcome: 'committed', firstVersion: 0, firstId: 0 });
       return true;
     }
-    const needsFeature = plan.writes.length > 0 && !log.hasFeature(LOG_FEATURE.entries);
-    if (needsFeature && log.syncing) return false;
     const nowMs = clock.now();
     const bytes = plan.bytes + (change.jobs === undefined ? 0 : enqueues.measure(change.jobs, nowMs));
+    const jobFeatures = change.jobs === undefined ? 0 : enqueues.measuredFeatures;
+    const features = jobFeatures | (plan.writes.length > 0 ? LOG_FEATURE.entries : 0);
+    if (featuresAwaitSync(this.#parts, features)) return false;
     if (commits.hasUndurableJobs && diskBudget.shouldAwaitSync(bytes)) return false;
     if (!diskBudget.admitsCommit(change, bytes)) {
       this.#completeUnchanged(done, diskBudget.rejection(), undefined);
       return true;
     }
-    if (needsFeature) {
-      commits.write();
-      log.enableFeature(LOG_FEATURE.entries);
-    }
+    enableFeatures(this.#parts, features);
     commits.inOneFrame(bytes, () => {
       const outcome = this.#append(change, plan, nowMs);
       applied?.(outcome);

@@ -310,6 +310,7 @@ export class Claims {
       attempt: columns.attemptsOf(slot),
       enqueuedAtMs: columns.enqueuedAtMs[slot]!,
       extras: extrasIn(kept),
+      group: table.groups.keyOfJob(slot),
     };
   }
 }

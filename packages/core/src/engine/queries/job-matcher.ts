@@ -95,9 +95,10 @@ export class JobMatcher {
   }
 
   #columnTests(filter: JobFilter): Test[] {
-    const { columns } = this.#parts.table;
-    const { attemptsMin, enqueuedFromMs, enqueuedBeforeMs, updatedFromMs, updatedBeforeMs } = filter;
+    const { columns, groups } = this.#parts.table;
+    const { group, attemptsMin, enqueuedFromMs, enqueuedBeforeMs, updatedFromMs, updatedBeforeMs } = filter;
     const tests: Test[] = [];
+    if (group !== undefined) tests.push(groups.hasKey(group));
     if (attemptsMin !== undefined) tests.push((slot) => columns.attemptsOf(slot) >= attemptsMin);
     if (enqueuedFromMs !== undefined) tests.push((slot) => columns.enqueuedAtMs[slot]! >= enqueuedFromMs);
     if (enqueuedBeforeMs !== undefined) tests.push((slot) => columns.enqueuedAtMs[slot]! < enqueuedBeforeMs);

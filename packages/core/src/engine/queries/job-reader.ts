@@ -11,7 +11,7 @@ import type {
   QueueSummary,
   Total,
 } from '@holdfast/contract';
-import type { JobOutcome } from '@holdfast/contract/rules';
+import { DEFAULT_COST, type JobOutcome } from '@holdfast/contract/rules';
 import { formatId, formatToken, parseId } from '../../identity.js';
 import { LIMITS } from '../../limits.js';
 import type { RecordSource } from '../../log/log-record.js';
@@ -88,12 +88,14 @@ export class JobReader {
     const origin = payloads.originOf(slot);
     const kept = payloads.of(slot);
     const dedupeKey = payloads.keyOf(slot);
+    const cost = columns.costOf(slot);
     const isCancelled = columns.state[slot] === STATE.cancelled;
     return {
       ...this.row(slot),
       payload: payloadIn(kept),
       ...extrasIn(kept),
       ...(dedupeKey === undefined ? {} : { dedupeKey }),
+      ...(cost === DEFAULT_COST ? {} : { cost }),
       ...(result === undefined ? {} : { result }),
       ...(resultLost ? { resultLost } : {}),
       ...(columns.state[slot] === STATE.ready ? { ahead: this.#ahead(slot) } : {}),
@@ -180,6 +182,7 @@ export class JobReader {
     const { columns } = table;
     const { queue, name, maxAttempts } = table.shapeOf(slot);
     const state = columns.state[slot]!;
+    const group = table.groups.keyOfJob(slot);
     const lastError = this.lastError(slot);
     const until = table.shapeOf(slot).lane.queue.ringOf(state)?.keptUntilMs(columns.updatedAtMsOf(slot));
     return {
@@ -187,6 +190,7 @@ export class JobReader {
       queue,
       name,
       state: stateName(state),
+      ...(group === undefined ? {} : { group }),
       priority: columns.priority[slot]!,
       attempts: columns.attemptsOf(slot),
       maxAttempts,

@@ -11,7 +11,7 @@ import {
   decodeActionHead,
   decodeActionItem,
 } from '../../state/records/action-records.js';
-import { decodeEnqueue, type EnqueueFields, namesEnd, SHAPE_AT } from '../../state/records/enqueue-record.js';
+import { decodeEnqueue, emptyEnqueueFields, namesEnd, SHAPE_AT } from '../../state/records/enqueue-record.js';
 import { decodeEntryHead } from '../../state/records/entry-record.js';
 import { decodeForgotten, decodeForgottenDead } from '../../state/records/forgotten-record.js';
 import {
@@ -52,15 +52,7 @@ export class Replay implements LogReplay {
   readonly #table: JobTable;
   readonly #sessions: SessionTable | undefined;
   readonly #run: EnqueueReplay;
-  readonly #enqueue: EnqueueFields = {
-    id: 0,
-    enqueuedAtMs: 0,
-    runAtMs: 0,
-    priority: 0,
-    payloadBytes: 0,
-    expiresAtMs: 0,
-    dedupe: undefined,
-  };
+  readonly #enqueue = emptyEnqueueFields();
   readonly #attempt: AttemptItem = { id: 0, token: 0, attempt: 0, previous: 0 };
   readonly #ack: AckItem = { id: 0, token: 0, previous: 0, result: undefined, resultBytes: 0 };
 

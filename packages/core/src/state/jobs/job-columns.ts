@@ -1,3 +1,4 @@
+import { DEFAULT_COST } from '@holdfast/contract/rules';
 import { invariant } from '../../invariant.js';
 import { grownBytes, grownCapacity, grownDoubles, grownWords } from '../collections/column-growth.js';
 import { SizeColumn } from '../collections/size-column.js';
@@ -77,6 +78,8 @@ export class JobColumns {
 
   /** 1 if the job's record may name a different queue than its shape. Empty until the first transfer. */
   #transferred: Uint8Array = new Uint8Array(0);
+  /** 0 for the default cost. */
+  readonly #cost = new SparseColumn('words');
   #capacity = FIRST_CAPACITY;
   #used = 0;
   #firstFree = NONE;
@@ -164,6 +167,11 @@ export class JobColumns {
     this.#attempts[slot] = position;
   }
 
+  /** How many starts the job counts as in rate limits. */
+  costOf(slot: number): number {
+    return this.#cost.at(slot) || DEFAULT_COST;
+  }
+
   wasTransferred(slot: number): boolean {
     return this.#transferred[slot] === 1;
   }
@@ -198,6 +206,7 @@ export class JobColumns {
     this.enqueueBytes.set(slot, recordBytes);
     this.payloadBytes.set(slot, fields.payloadBytes);
     this.history[slot] = 0;
+    this.#cost.set(slot, fields.cost ?? 0);
   }
 
   /** Allocates and fills rows, without adding the jobs to any ordering structure. */
@@ -277,6 +286,7 @@ export class JobColumns {
     invariant(this.state[slot] !== STATE.free, 'a slot is freed once');
     this.#live--;
     if (slot < this.#transferred.length) this.#transferred[slot] = 0;
+    this.#cost.set(slot, 0);
     this.state[slot] = STATE.free;
     this.enqueueBytes.set(slot, 0);
     this.payloadBytes.set(slot, 0);

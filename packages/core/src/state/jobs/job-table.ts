@@ -1,26 +1,13 @@
-import type { JobError, Retention } from '@holdfast/contract';
-import { requestIdBoundsOf } from '@holdfast/contract/rules';
-import { KeyTable } from '../dedupe/key-table.js';
-import { RequestTable } from '../dedupe/request-table.js';
-import { EntryTable } from '../entries/entry-table.js';
+import type { JobError } from '@holdfast/contract';
 import type { EnqueueFields } from '../records/enqueue-record.js';
-import type { Forgotten, ForgottenDead, RecordPlace } from '../records/forgotten-record.js';
 import type { MovedHistoryFacts, MoveFields } from '../records/move-record.js';
 import type { NoteFields } from '../records/note-record.js';
 import { RecordError } from '../records/record-body.js';
-import { EndedJobs } from '../retention/ended-jobs.js';
-import { RetainedBytes } from '../retention/segment-bytes.js';
-import { ExpiryHeap } from '../scheduling/job-heaps.js';
-import type { Lane } from '../scheduling/lane.js';
-import { WaitingJobs } from '../scheduling/waiting-jobs.js';
-import { DeadGroups } from './dead-groups.js';
-import { IdIndex } from './id-index.js';
-import { JobColumns, NONE } from './job-columns.js';
-import { EVENT, eventName, nextState, rejectsEvent, STATE, STATES, stateName } from './job-state.js';
-import { type LeaseStart, LeaseTable } from './lease-table.js';
-import { EndOrder, RankOrder, TokenOrder } from './order-counters.js';
-import { PauseTable } from './pause-table.js';
-import { type Shape, ShapeTable } from './shape-table.js';
+import { NONE } from './job-columns.js';
+import { JobIndexes } from './job-indexes.js';
+import { EVENT, STATE } from './job-state.js';
+import type { LeaseStart } from './lease-table.js';
+import type { Shape } from './shape-table.js';
 
 /** Maximum number of scheduled jobs that the timing wheel cascades ahead of time per call: about a millisecond. */
 const AHEAD_MOVES_MAX = 4000;
@@ -30,48 +17,13 @@ const AHEAD_MOVES_MAX = 4000;
  * it has just written and replay with what it reads, so both reach the same state (EnqueueReplay is the one shortcut).
  * A change that LIFECYCLE forbids, or that has a stale token, throws RecordError and changes nothing.
  */
-export class JobTable {
-  readonly columns = new JobColumns();
-  readonly ids = new IdIndex();
-  readonly leases = new LeaseTable();
-  readonly waiting = new WaitingJobs(this.columns);
-  readonly expiries = new ExpiryHeap(this.columns);
-  readonly shapes: ShapeTable;
-  readonly pauses: PauseTable;
-  readonly kept = new RetainedBytes();
-  readonly homes = this.kept.homes;
-  readonly ended = new EndedJobs(this.columns, this.kept.facts, (slot) => this.#forgetEnded(slot));
-  readonly entries = new EntryTable(this.kept.facts);
-  /** Every id in the table is below this. */
-  nextId = 1;
-  readonly requests: RequestTable;
-  readonly keys: KeyTable;
-  readonly ranks = new RankOrder();
-  readonly tokens = new TokenOrder();
-  readonly ends = new EndOrder();
-  readonly deaths = new DeadGroups();
-  /** Every job that is or has been visible has a lower id. */
-  shownBelowId = 1;
-
-  constructor(retention: Retention, keySeed = 0) {
-    this.keys = new KeyTable(this.columns, this.kept.facts, keySeed);
-    this.requests = new RequestTable(requestIdBoundsOf(retention), this.kept.facts, keySeed);
-    this.shapes = new ShapeTable(this.columns, retention);
-    this.pauses = new PauseTable(this.shapes, this.kept.facts);
-  }
-
-  /** Sorts waiting and finished jobs after a replay. See WaitingJobs and RetentionRing. */
-  order(): void {
-    this.waiting.order(this.ids.rising(), (slot) => this.shapeOf(slot).lane);
-    for (const queue of this.shapes.queues()) queue.sortEnded();
-  }
-
+export class JobTable extends JobIndexes {
   /** Applies ENQUEUE. The job stays hidden until `publish`. */
   enqueue(fields: EnqueueFields, shape: Shape, location: number, recordBytes: number): number {
     const { id } = fields;
     if (id < this.nextId) throw new RecordError(`enqueues job ${id}, but that id was already used`);
     this.nextId = id + 1;
-    const slot = this.#add(fields, shape, location, recordBytes);
+    const slot = this.add(fields, shape, location, recordBytes);
     this.#arrive(slot, fields, shape);
     return slot;
   }
@@ -79,32 +31,25 @@ export class JobTable {
   /** Applies REPLACE. A hidden job stays hidden until `publish`. */
   replace(slot: number, fields: EnqueueFields, shape: Shape, location: number, recordBytes: number): void {
     const { columns } = this;
-    const state = columns.state[slot]!;
-    const previousShape = this.shapeOf(slot);
-    const isHidden = state === STATE.hidden;
+    const isHidden = columns.state[slot] === STATE.hidden;
     if (isHidden) {
       this.expiries.takeBack(slot);
     } else {
-      this.#requireAllowed(slot, EVENT.replace);
-      this.#leave(slot, state, previousShape.lane);
-      previousShape.lane.count(state, -1);
-      this.ids.remove(fields.id, state);
-      this.expiries.drop(slot);
+      this.requireAllowed(slot, EVENT.replace);
+      this.hide(slot);
     }
     this.keys.free(slot);
-    this.kept.leaveHome(slot, columns);
-    this.#fill(slot, fields, shape, location, recordBytes);
-    this.shapes.removeJob(previousShape);
+    this.refill(slot, fields, shape, location, recordBytes);
     this.#arrive(slot, fields, shape);
-    if (!isHidden) this.#show(slot, shape);
+    if (!isHidden) this.#showNew(slot, shape);
   }
 
   /** Applies REPLACE to a job whose earlier records are gone. */
   recreateReplaced(fields: EnqueueFields, shape: Shape, location: number, recordBytes: number): void {
     this.nextId = Math.max(this.nextId, fields.id + 1);
-    const slot = this.#add(fields, shape, location, recordBytes);
+    const slot = this.add(fields, shape, location, recordBytes);
     this.#arrive(slot, fields, shape);
-    this.#show(slot, shape);
+    this.#showNew(slot, shape);
   }
 
   /** Sets the rank and takes the dedupe key of a new or replaced job. */
@@ -112,19 +57,6 @@ export class JobTable {
     const { enqueuedAtMs, runAtMs } = fields;
     this.columns.rankAtMs[slot] = runAtMs > enqueuedAtMs ? runAtMs : this.ranks.next(enqueuedAtMs);
     if (fields.dedupe !== undefined) this.keys.take(slot, fields, shape.queue);
-  }
-
-  #add(fields: EnqueueFields, shape: Shape, location: number, recordBytes: number): number {
-    const slot = this.columns.allocate();
-    this.#fill(slot, fields, shape, location, recordBytes);
-    return slot;
-  }
-
-  #fill(slot: number, fields: EnqueueFields, shape: Shape, location: number, recordBytes: number): void {
-    this.columns.fill(slot, fields, shape.index, location, recordBytes);
-    this.shapes.addJobs(shape, 1);
-    if (fields.expiresAtMs > 0) this.expiries.note(slot, fields.expiresAtMs);
-    this.homes.add(location, recordBytes);
   }
 
   /** Applies MOVE to a known job, whose record is now at `location`. */
@@ -156,17 +88,14 @@ export class JobTable {
     const { columns } = this;
     const { id } = enqueued;
     this.nextId = Math.max(this.nextId, id + 1);
-    const slot = this.#add(enqueued, shape, location, recordBytes);
+    const slot = this.add(enqueued, shape, location, recordBytes);
     columns.restore(slot, moved, location, actedAtMs);
     if (moved.takesKey) {
       if (moved.state === STATE.completed) this.keys.restoreFrom(enqueued, shape.queue, 0, slot);
       else this.keys.hold(slot, enqueued, shape.queue);
     }
     this.ranks.noteLead(moved.rankAtMs - moved.runAtMs);
-    shape.lane.count(moved.state, 1);
-    this.#insert(id, slot, moved.state);
-    this.expiries.enter(slot);
-    this.waiting.enter(slot, moved.state, shape.lane);
+    this.show(slot, moved.state, shape);
     if (moved.state === STATE.leased) {
       const { token, worker, leasedAtMs, leaseMs } = moved;
       columns.position[slot] = this.leases.open(slot, token, worker, leasedAtMs, leaseMs, Number.POSITIVE_INFINITY);
@@ -176,23 +105,9 @@ export class JobTable {
     this.ended.keep(ring, slot, tag, endedOrder, resultBytes);
   }
 
-  forgotten(name: string, forgotten: Forgotten, place: RecordPlace): void {
-    this.ended.forgotten(this.shapes.queueFor(name), forgotten, place);
-  }
-
-  forgottenDead(name: string, forgotten: ForgottenDead, place: RecordPlace): void {
-    this.ended.forgottenDead(this.shapes.queueFor(name), forgotten, place);
-  }
-
   /** Makes a scheduled job ready, because a MOVE shows that it had become due. */
   proveDue(slot: number): void {
-    this.#change(slot, EVENT.due, false);
-  }
-
-  /** The job's position in the order in which jobs finished, or 0 if it is unfinished. */
-  endedOrderOf(slot: number): number {
-    const { state, position } = this.columns;
-    return this.shapeOf(slot).lane.queue.ringOf(state[slot]!)?.orderAt(position[slot]!) ?? 0;
+    this.change(slot, EVENT.due, false);
   }
 
   /** Makes a job visible and claimable once its ENQUEUE is durable. */
@@ -201,17 +116,12 @@ export class JobTable {
     if (columns.state[slot] !== STATE.hidden) throw new RecordError('publishes a job twice');
     const shape = this.shapeOf(slot);
     shape.lane.queue.throughput.countEnqueued(columns.enqueuedAtMs[slot]!);
-    this.#show(slot, shape);
+    this.#showNew(slot, shape);
   }
 
-  #show(slot: number, { lane }: Shape): void {
-    const { columns } = this;
-    const state = columns.runAtMs[slot]! > columns.enqueuedAtMs[slot]! ? STATE.scheduled : STATE.ready;
-    columns.state[slot] = state;
-    lane.count(state, 1);
-    this.#insert(columns.id[slot]!, slot, state);
-    this.expiries.enter(slot);
-    this.waiting.enter(slot, state, lane);
+  #showNew(slot: number, shape: Shape): void {
+    const { runAtMs, enqueuedAtMs } = this.columns;
+    this.show(slot, runAtMs[slot]! > enqueuedAtMs[slot]! ? STATE.scheduled : STATE.ready, shape);
   }
 
   /** Makes up to `limit` due jobs ready. @returns how many */
@@ -223,18 +133,10 @@ export class JobTable {
     for (; moved < limit; moved++) {
       const slot = scheduled.firstDue(nowMs);
       if (slot === undefined) break;
-      this.#change(slot, EVENT.due, false);
+      this.change(slot, EVENT.due, false);
       columns.setUpdatedAtMs(slot, columns.runAtMs[slot]!);
     }
     return moved;
-  }
-
-  /** Removes the first ready job from its lane, exposing the next one. `attempt` must follow immediately. */
-  take(lane: Lane): number {
-    const slot = lane.ready.top;
-    lane.removeReady(slot);
-    this.columns.position[slot] = NONE;
-    return slot;
   }
 
   /** Applies one item of ATTEMPT. For a scheduled job, the record also proves that it had become due. */
@@ -247,8 +149,8 @@ export class JobTable {
         `starts attempt ${attempt} of job ${columns.id[slot]} after attempt ${columns.attemptsOf(slot)}`,
       );
     }
-    if (columns.state[slot] === STATE.scheduled) this.#change(slot, EVENT.due, false);
-    this.#change(slot, EVENT.claim, false);
+    if (columns.state[slot] === STATE.scheduled) this.change(slot, EVENT.due, false);
+    this.change(slot, EVENT.claim, false);
     this.expiries.drop(slot);
     this.tokens.raise(token);
     columns.setAttempts(slot, attempt);
@@ -306,24 +208,24 @@ export class JobTable {
   /** Applies REDRIVE. The job gets a new rank, so that a large redrive does not delay jobs that are already waiting. */
   redrive(slot: number, atMs: number, location: number): void {
     const { columns } = this;
-    this.#requireAllowed(slot, EVENT.redrive);
+    this.requireAllowed(slot, EVENT.redrive);
     columns.setAttempts(slot, 0);
     columns.runAtMs[slot] = atMs;
     columns.rankAtMs[slot] = this.ranks.next(atMs);
-    this.#change(slot, EVENT.redrive, false);
+    this.change(slot, EVENT.redrive, false);
     this.#note(slot, atMs, location);
   }
 
   /** Applies one item of CANCEL, ending the job's lease if it has one. */
   cancel(slot: number, atMs: number, location: number): void {
-    this.#requireAllowed(slot, EVENT.cancel);
+    this.requireAllowed(slot, EVENT.cancel);
     if (this.columns.state[slot] === STATE.leased) this.leases.close(this.columns.position[slot]!);
     this.#cancelled(slot, EVENT.cancel, atMs, location);
   }
 
   /** Applies one item of EXPIRE. */
   expire(slot: number, atMs: number, location: number): void {
-    this.#requireAllowed(slot, EVENT.expire);
+    this.requireAllowed(slot, EVENT.expire);
     if (!this.expiries.has(slot)) throw new RecordError(`expires job ${this.columns.id[slot]}, which has no expiry`);
     this.#cancelled(slot, EVENT.expire, atMs, location);
   }
@@ -331,9 +233,9 @@ export class JobTable {
   /** Applies one item of RUN_NOW. The job ranks as if enqueued now, unless its rank is already earlier. */
   runNow(slot: number, atMs: number, location: number): void {
     const { columns } = this;
-    this.#requireAllowed(slot, EVENT.runNow);
+    this.requireAllowed(slot, EVENT.runNow);
     const rankAtMs = Math.min(columns.rankAtMs[slot]!, this.ranks.next(atMs));
-    this.#change(slot, EVENT.runNow, false, () => {
+    this.change(slot, EVENT.runNow, false, () => {
       columns.runAtMs[slot] = atMs;
       columns.rankAtMs[slot] = rankAtMs;
     });
@@ -342,7 +244,7 @@ export class JobTable {
 
   /** Applies one item of REPRIORITISE. */
   reprioritise(slot: number, priority: number, location: number): void {
-    this.#requireAllowed(slot, EVENT.reprioritise);
+    this.requireAllowed(slot, EVENT.reprioritise);
     this.columns.priority[slot] = priority;
     if (this.columns.state[slot] === STATE.ready) this.waiting.reorder(slot, this.shapeOf(slot).lane);
     this.columns.history[slot] = location;
@@ -352,48 +254,26 @@ export class JobTable {
    * Applies one item of TRANSFER. The job keeps its rank but releases its dedupe key, which belongs to the old queue.
    */
   transfer(slot: number, from: string, to: string, location: number): void {
-    const { columns, shapes } = this;
-    this.#requireAllowed(slot, EVENT.transfer);
-    const previousShape = this.shapeOf(slot);
-    if (previousShape.queue !== from)
+    const { columns } = this;
+    this.requireAllowed(slot, EVENT.transfer);
+    if (this.shapeOf(slot).queue !== from)
       throw new RecordError(`transfers job ${columns.id[slot]} from a queue that it is not in`);
-    const state = columns.state[slot]!;
     this.keys.free(slot);
-    this.#leave(slot, state, previousShape.lane);
-    previousShape.lane.count(state, -1);
-    const shape = shapes.intern({ ...previousShape, queue: to });
-    columns.shape[slot] = shape.index;
-    columns.markTransferred(slot);
-    shapes.addJobs(shape, 1);
-    shapes.removeJob(previousShape);
-    shape.lane.count(state, 1);
-    this.waiting.enter(slot, state, shape.lane);
+    this.moveToQueue(slot, to);
     columns.history[slot] = location;
   }
 
   remove(slot: number): void {
-    this.#requireAllowed(slot, EVENT.remove);
+    this.requireAllowed(slot, EVENT.remove);
     const { lane } = this.shapeOf(slot);
     this.keys.free(slot);
-    this.#leave(slot, this.columns.state[slot]!, lane);
-    this.#forget(slot);
+    this.leave(slot, this.columns.state[slot]!, lane);
+    this.forget(slot);
   }
 
   /** Extends a lease. No record is written, because leases do not outlive the process. */
   extend(slot: number, leaseMs: number, deadlineMs: number): void {
     this.leases.extend(this.columns.position[slot]!, leaseMs, deadlineMs);
-  }
-
-  /** The token of the job's lease, or of the ack that completed it. Otherwise 0. */
-  tokenOf(slot: number): number {
-    const { state, position } = this.columns;
-    if (state[slot] === STATE.leased) return this.leases.token[position[slot]!]!;
-    if (state[slot] === STATE.completed) return this.shapeOf(slot).lane.queue.completed.tokenAt(position[slot]!);
-    return 0;
-  }
-
-  shapeOf(slot: number): Shape {
-    return this.shapes.at(this.columns.shape[slot]!);
   }
 
   #leaseEnds(slot: number, token: number, event: number, delayed: boolean, runAtMs?: number): void {
@@ -403,48 +283,14 @@ export class JobTable {
     if (event === EVENT.release) columns.setAttempts(slot, columns.attemptsOf(slot) - 1);
     if (runAtMs !== undefined) columns.runAtMs[slot] = runAtMs;
     this.ranks.noteLead(columns.rankAtMs[slot]! - columns.runAtMs[slot]!);
-    this.#change(slot, event, delayed);
+    this.change(slot, event, delayed);
   }
 
   #requireLease(slot: number, token: number, event?: number): void {
     const { columns } = this;
-    if (event !== undefined) this.#requireAllowed(slot, event);
+    if (event !== undefined) this.requireAllowed(slot, event);
     if (columns.state[slot] === STATE.leased && this.leases.token[columns.position[slot]!] === token) return;
     throw new RecordError(`uses a stale lease token for job ${columns.id[slot]}`);
-  }
-
-  #requireAllowed(slot: number, event: number): void {
-    const state = this.columns.state[slot]!;
-    if (!rejectsEvent(state, event)) return;
-    const name = state < STATES ? stateName(state) : 'not stored';
-    throw new RecordError(`tries to ${eventName(event)} job ${this.columns.id[slot]}, which is ${name}`);
-  }
-
-  /**
-   * Moves a job to the state that LIFECYCLE prescribes. `between` runs while the job is in no heap and may change sort
-   * keys.
-   */
-  #change(slot: number, event: number, delayed: boolean, between?: () => void): void {
-    this.#requireAllowed(slot, event);
-    const { columns } = this;
-    const { lane } = this.shapeOf(slot);
-    const from = columns.state[slot]!;
-    const to = delayed ? STATE.scheduled : nextState(from, event);
-    this.#leave(slot, from, lane);
-    between?.();
-    columns.state[slot] = to;
-    lane.count(from, -1);
-    lane.count(to, 1);
-    this.ids.move(columns.id[slot]!, from, to);
-    this.waiting.enter(slot, to, lane);
-  }
-
-  #leave(slot: number, state: number, lane: Lane): void {
-    this.waiting.leave(slot, state, lane);
-    if (state < STATE.completed) return;
-    const position = this.columns.position[slot]!;
-    if (state === STATE.dead) this.deaths.leave(lane.queue.dead.tokenAt(position));
-    this.ended.leave(lane.queue.ringOf(state), position);
   }
 
   #note(slot: number, atMs: number, location: number): void {
@@ -453,7 +299,7 @@ export class JobTable {
   }
 
   #cancelled(slot: number, event: number, atMs: number, location: number): void {
-    this.#change(slot, event, false);
+    this.change(slot, event, false);
     this.expiries.drop(slot);
     this.keys.free(slot);
     this.#note(slot, atMs, location);
@@ -464,31 +310,5 @@ export class JobTable {
     if (error === undefined) return 0;
     const { queue, name } = this.shapeOf(slot);
     return this.deaths.enter(queue, name, error, this.columns.id[slot]!, this.columns.updatedAtMs[slot]!, order);
-  }
-
-  #insert(id: number, slot: number, state: number): void {
-    this.ids.insert(id, slot, state);
-    this.shownBelowId = Math.max(this.shownBelowId, id + 1);
-  }
-
-  #forgetEnded(slot: number): number {
-    const { state, position } = this.columns;
-    if (state[slot] === STATE.dead) this.deaths.leave(this.shapeOf(slot).lane.queue.dead.tokenAt(position[slot]!));
-    return this.#forget(slot);
-  }
-
-  #forget(slot: number): number {
-    const { columns } = this;
-    const id = columns.id[slot]!;
-    const state = columns.state[slot]!;
-    const shape = this.shapeOf(slot);
-    this.expiries.drop(slot);
-    this.keys.forgotten(slot, columns.enqueueLocation[slot]!);
-    shape.lane.count(state, -1);
-    this.shapes.removeJob(shape);
-    this.ids.remove(id, state);
-    this.kept.leaveHome(slot, columns);
-    columns.free(slot);
-    return id;
   }
 }

@@ -1,5 +1,5 @@
 import type { JobHeaders } from '@holdfast/contract';
-import type { JobExtras } from '@holdfast/contract/rules';
+import { type JobExtras, STORE_LIMITS } from '@holdfast/contract/rules';
 import type { ActionBytes } from './action-records.js';
 import { asBuffer, BodyReader, BodyWriter, isExactU64, type RecordBody, RecordError, readU64 } from './record-body.js';
 
@@ -23,10 +23,12 @@ export interface WrittenKey extends Pick<KeyFields, 'forMs'> {
  *   3    headers: as many as fit of name str8 · value str16
  *   4    expiresAtMs u64
  *   5    timeoutMs u32
+ *   6    group key (the whole value)
+ *   7    cost u32
  *   129  clonedFrom: id u64 · actor str8 · reason str16
  */
-const OPTION = { dedupe: 1, headers: 3, expiresAt: 4, timeout: 5, clonedFrom: 129 } as const;
-const KNOWN_ELSEWHERE: ReadonlySet<number> = new Set([OPTION.dedupe, OPTION.headers, OPTION.timeout]);
+const OPTION = { dedupe: 1, headers: 3, expiresAt: 4, timeout: 5, group: 6, cost: 7, clonedFrom: 129 } as const;
+const KNOWN_TAGS: ReadonlySet<number> = new Set(Object.values(OPTION));
 const HEAD_BYTES = 3;
 /** Readers may skip unknown options from this tag up, and must reject unknown options below it. */
 const SKIPPABLE_TAG = 128;
@@ -38,34 +40,45 @@ export interface CloneOrigin {
   readonly reason: string;
 }
 
+/** The options that the job table keeps in memory, except for the expiry. */
+export interface TableOptions {
+  dedupe?: KeyFields | undefined;
+  group?: string | undefined;
+  /** Absent if it is the default. */
+  cost?: number | undefined;
+}
+
 /** Optional fields, stored between the names and the payload of an ENQUEUE. */
-export interface RecordOptions {
+export interface RecordOptions extends Readonly<TableOptions> {
   /** 0 or absent: the job never expires. */
   readonly expiresAtMs?: number | undefined;
   readonly extras?: JobExtras | undefined;
-  readonly dedupe?: KeyFields | undefined;
   /** The output of `encodeCloneOrigin`. */
   readonly cloneOrigin?: Uint8Array | undefined;
 }
 
 /** How many bytes `writeOptions` writes. */
-export function optionsBytes({ expiresAtMs = 0, extras, dedupe, cloneOrigin }: RecordOptions): number {
+export function optionsBytes({ expiresAtMs = 0, extras, dedupe, group, cost, cloneOrigin }: RecordOptions): number {
   let bytes = cloneOrigin?.length ?? 0;
   if (expiresAtMs !== 0) bytes += HEAD_BYTES + 8;
   if (extras?.timeoutMs !== undefined) bytes += HEAD_BYTES + 4;
   if (extras?.headers !== undefined) bytes += HEAD_BYTES + headersBytes(extras.headers);
   if (dedupe !== undefined) bytes += HEAD_BYTES + 8 + Buffer.byteLength(dedupe.key);
+  if (group !== undefined) bytes += HEAD_BYTES + Buffer.byteLength(group);
+  if (cost !== undefined) bytes += HEAD_BYTES + 4;
   return bytes;
 }
 
 export function writeOptions(
   writer: BodyWriter,
-  { expiresAtMs = 0, extras, dedupe, cloneOrigin }: RecordOptions,
+  { expiresAtMs = 0, extras, dedupe, group, cost, cloneOrigin }: RecordOptions,
 ): void {
   if (expiresAtMs !== 0) writer.u8(OPTION.expiresAt).u16(8).u64(expiresAtMs);
   if (extras?.timeoutMs !== undefined) writer.u8(OPTION.timeout).u16(4).u32(extras.timeoutMs);
   if (extras?.headers !== undefined) writeHeaders(writer, extras.headers);
   if (dedupe !== undefined) writeDedupe(writer, dedupe);
+  if (group !== undefined) writer.u8(OPTION.group).u16(Buffer.byteLength(group)).text(group);
+  if (cost !== undefined) writer.u8(OPTION.cost).u16(4).u32(cost);
   if (cloneOrigin !== undefined) writer.bytes(cloneOrigin);
 }
 
@@ -84,7 +97,7 @@ export function readExpiry(body: RecordBody, from: number, to: number): number {
     if (tag === OPTION.expiresAt) {
       if (bytes !== 8 || expiresAtMs !== 0) throw new RecordError('has an invalid or duplicate expiry option');
       expiresAtMs = readU64(body.view, at);
-    } else if (tag < SKIPPABLE_TAG && !KNOWN_ELSEWHERE.has(tag)) {
+    } else if (tag < SKIPPABLE_TAG && !KNOWN_TAGS.has(tag)) {
       throw new RecordError(`has the unknown option ${tag}`);
     }
   });
@@ -97,7 +110,10 @@ export interface KeptOptions {
   expiryAt: number;
 }
 
-/** Fills `found`. @returns false if any option between the two offsets is truncated, unusual or invalid */
+/**
+ * Fills `found`.
+ * @returns false if any option between the two offsets is truncated, invalid or of another kind, such as a group
+ */
 export function findKeptOptions(view: DataView, from: number, to: number, found: KeptOptions): boolean {
   found.dedupeAt = 0;
   found.expiryAt = 0;
@@ -127,11 +143,28 @@ export function writtenKeyAt({ buffer, view }: RecordBody, at: number): WrittenK
 export function readDedupe(body: RecordBody, from: number, to: number): KeyFields | undefined {
   let dedupe: KeyFields | undefined;
   walk(body.view, from, to, (tag, at) => {
-    if (tag !== OPTION.dedupe) return;
-    const key = writtenKeyAt(body, at);
-    dedupe = { forMs: key.forMs, key: asBuffer(key.buffer).toString('utf8', key.from, key.to) };
+    if (tag === OPTION.dedupe) dedupe = dedupeAt(body, at);
   });
   return dedupe;
+}
+
+/** Sets the fields of `found` for which there is an option. @throws RecordError */
+export function readTableOptions(body: RecordBody, from: number, to: number, found: TableOptions): void {
+  walk(body.view, from, to, (tag, at, bytes) => {
+    if (tag === OPTION.dedupe) found.dedupe = dedupeAt(body, at);
+    else if (tag === OPTION.group) {
+      if (bytes === 0 || bytes > STORE_LIMITS.groupBytesMax) throw new RecordError('has an invalid group option');
+      found.group = asBuffer(body.buffer).toString('utf8', at, at + bytes);
+    } else if (tag === OPTION.cost) {
+      found.cost = bytes === 4 ? body.view.getUint32(at, true) : 0;
+      if (found.cost === 0) throw new RecordError('has an invalid cost option');
+    }
+  });
+}
+
+function dedupeAt(body: RecordBody, at: number): KeyFields {
+  const { forMs, buffer, from, to } = writtenKeyAt(body, at);
+  return { forMs, key: asBuffer(buffer).toString('utf8', from, to) };
 }
 
 /** @returns `undefined` if the job has neither a timeout nor headers @throws RecordError */

@@ -9,6 +9,8 @@ import {
   readDedupe,
   readExpiry,
   readExtras,
+  readTableOptions,
+  type TableOptions,
   writeOptions,
 } from './enqueue-options.js';
 import { asBuffer, BodyWriter, type RecordBody, RecordError, readU64, writeU64 } from './record-body.js';
@@ -35,7 +37,7 @@ export const NAMES_AT = 46;
 export const PAYLOAD_TEXT = 0;
 export const PAYLOAD_BYTES = 1;
 
-export interface EnqueueFields {
+export interface EnqueueFields extends TableOptions {
   id: number;
   enqueuedAtMs: number;
   runAtMs: number;
@@ -43,7 +45,21 @@ export interface EnqueueFields {
   payloadBytes: number;
   /** 0: the job never expires. */
   expiresAtMs: number;
-  dedupe?: KeyFields | undefined;
+}
+
+/** An object to decode into or encode from. It has every property, so that reusing it never changes its layout. */
+export function emptyEnqueueFields(): EnqueueFields {
+  return {
+    id: 0,
+    enqueuedAtMs: 0,
+    runAtMs: 0,
+    priority: 0,
+    payloadBytes: 0,
+    expiresAtMs: 0,
+    dedupe: undefined,
+    group: undefined,
+    cost: undefined,
+  };
 }
 
 export function enqueueBodyBytes(template: Uint8Array, payloadBytes: number, options?: RecordOptions): number {
@@ -146,13 +162,15 @@ export function decodeEnqueue(body: RecordBody, optionsAt: number, fields: Enque
   fields.payloadBytes = offset + body.bodyBytes - payloadAt;
   fields.expiresAtMs = 0;
   fields.dedupe = undefined;
+  fields.group = undefined;
+  fields.cost = undefined;
   if (payloadAt > optionsAt) decodeOptions(body, optionsAt, payloadAt, fields);
 }
 
 function decodeOptions(body: RecordBody, from: number, to: number, fields: EnqueueFields): void {
   if (fields.payloadBytes < 0) throw new RecordError('is shorter than its options');
   fields.expiresAtMs = readExpiry(body, from, to);
-  fields.dedupe = readDedupe(body, from, to);
+  readTableOptions(body, from, to, fields);
 }
 
 /** Returns the payload as a string, or as a copy of its bytes. @throws RecordError */
@@ -194,7 +212,7 @@ function optionsEnd(body: RecordBody, optionsAt: number): number {
 
 /** Like `decodeEnqueue`, but allocates the result. Not for hot paths. @throws RecordError */
 export function readEnqueue(body: RecordBody): EnqueueFields {
-  const fields = { id: 0, enqueuedAtMs: 0, runAtMs: 0, priority: 0, payloadBytes: 0, expiresAtMs: 0 };
+  const fields = emptyEnqueueFields();
   decodeEnqueue(body, namesEnd(body), fields);
   return fields;
 }
