@@ -16,7 +16,8 @@ import {
   type EventsRequest,
   type ExtendItem,
   type FailItem,
-  InvalidArgumentError,
+  type GroupPage,
+  type GroupsRequest,
   type JobDetail,
   type JobEnd,
   type JobFilter,
@@ -28,6 +29,7 @@ import {
   type LeaseExpiry,
   type LeaseRef,
   type LeaseRow,
+  type LimitScope,
   type NewJob,
   type NoteItem,
   type Page,
@@ -48,48 +50,34 @@ import {
   type StoreEvent,
   type StoreHealth,
   type StoreMetrics,
+  type UsageReport,
   type WorkerSummary,
 } from '@holdfast/contract';
 import {
-  checkAck,
   checkEndWait,
   checkedClaim,
-  checkedDeadGroupFilter,
   checkedEvents,
-  checkedFilter,
-  checkedMs,
-  checkedNote,
-  checkedPage,
-  checkedPlanned,
   checkedPriority,
-  checkedQueueNames,
   checkedRequestId,
   checkedRetention,
   checkedTarget,
-  checkedThen,
-  checkInteger,
-  checkItems,
-  checkLease,
   checkNewJobs,
-  checkResult,
   rejectTransaction,
   requestFingerprint,
   requestIdBoundsOf,
   STORE_LIMITS,
-  shortened,
 } from '@holdfast/contract/rules';
 import { MemoryEntries } from './entries/memory-entries.js';
-import { jobsAhead } from './jobs/job-fields.js';
+import { enqueue } from './jobs/enqueueing.js';
 import { JobTable } from './jobs/job-table.js';
+import { release } from './jobs/leasing.js';
 import { RequestTable } from './jobs/request-table.js';
+import { MemoryLimits } from './limits/memory-limits.js';
 import type { MemoryStoreOptions } from './memory-store-options.js';
 import { OperatorActions } from './operator-actions.js';
-import { browsePage } from './queries/browse-page.js';
-import { deadGroupList } from './queries/dead-groups.js';
-import { toDetail, toLeaseRow } from './queries/job-rows.js';
-import { queueSummaries } from './queries/queue-summaries.js';
+import { JobQueries } from './queries/job-queries.js';
 import { metricsOf, storageOf } from './queries/reports.js';
-import { planOf } from './queries/selected-jobs.js';
+import { Settlements } from './settlements.js';
 import { StoreRun } from './store-run.js';
 
 const TAG_BYTES = 4;
@@ -114,83 +102,74 @@ export class MemoryStore implements JobStore {
   };
   readonly #clock: Clock;
   readonly #ignoresTransactions: boolean;
-  readonly #tag: string;
   readonly #table: JobTable;
   readonly #requests = new RequestTable(() => requestIdBoundsOf(this.#table.retention));
+  readonly #settlements: Settlements;
   readonly #actions: OperatorActions;
   readonly #entries: MemoryEntries;
+  readonly #limits: MemoryLimits;
+  readonly #queries: JobQueries;
   #run: StoreRun;
   #closed = false;
 
   constructor({ clock, random, retention, ignoresTransactions = false }: MemoryStoreOptions) {
     this.#clock = clock;
     this.#ignoresTransactions = ignoresTransactions;
-    this.#tag = `m${Buffer.from(random.bytes(TAG_BYTES)).toString('hex')}`;
-    this.#table = new JobTable(this.#tag, random, checkedRetention(retention));
+    const tag = `m${Buffer.from(random.bytes(TAG_BYTES)).toString('hex')}`;
+    this.#table = new JobTable(tag, random, checkedRetention(retention));
     this.#run = new StoreRun(this.#table, clock, 'new');
-    this.#actions = new OperatorActions(this.#table, this.#tag, () => this.#openRun());
-    this.#entries = new MemoryEntries(this.#table, this.#actions, () => this.#openRun());
+    const openRun = () => this.#openRun();
+    this.#settlements = new Settlements(this.#table, openRun);
+    this.#actions = new OperatorActions(this.#table, openRun);
+    this.#entries = new MemoryEntries(this.#table, this.#actions, openRun);
+    this.#limits = new MemoryLimits(this.#table, openRun);
+    this.#queries = new JobQueries(this.#table, openRun);
   }
 
   async enqueue(jobs: readonly NewJob[], options?: EnqueueOptions): Promise<Enqueued[]> {
-    this.#refuseIfClosed();
+    this.#rejectIfClosed();
     const requestId = checkedRequestId(options);
     if (!this.#ignoresTransactions) rejectTransaction('enqueue', options);
     checkNewJobs(jobs);
     return this.#run.change((instant) => {
-      const enqueue = () => this.#table.enqueue(jobs, instant);
+      const store = () => enqueue(this.#table, jobs, instant);
       return requestId === undefined || jobs.length === 0
-        ? enqueue()
-        : this.#requests.once(requestId, requestFingerprint(jobs), instant.wallMs, enqueue);
+        ? store()
+        : this.#requests.once(requestId, requestFingerprint(jobs), instant.wallMs, store);
     });
   }
 
   async claim(request: ClaimRequest): Promise<LeasedJob[]> {
-    this.#refuseIfClosed();
+    this.#rejectIfClosed();
     const checked = checkedClaim(request);
     const { signal } = request;
     if (signal?.aborted) return [];
     const jobs = await this.#run.claim(checked, signal);
     if (!signal?.aborted) return jobs;
-    if (!this.#closed) this.#run.change((instant) => jobs.map((job) => this.#table.release(job, 0, instant)));
+    if (!this.#closed) this.#run.change((instant) => jobs.map((job) => release(this.#table, job, instant)));
     return [];
   }
 
   async ack(items: readonly AckItem[], options?: AckOptions): Promise<SettleResult[]> {
-    this.#refuseIfClosed();
+    this.#rejectIfClosed();
     if (!this.#ignoresTransactions) rejectTransaction('ack', options);
-    checkAck(items);
-    for (const [index, item] of items.entries()) {
-      checkLease('ack', index, item);
-      checkResult(index, item);
-    }
-    return this.#run.change((instant) => this.#table.ack(items, instant));
+    return this.#settlements.ack(items);
   }
 
   async fail(items: readonly FailItem[]): Promise<SettleResult[]> {
-    const checked = this.#checked('fail', items, (item, index) => checkedThen(item.then, index));
-    return this.#run.change((instant) =>
-      checked.map(([item, then]) => this.#table.fail(item, shortened(item.error), then, instant)),
-    );
+    return this.#settlements.fail(items);
   }
 
   async release(items: readonly ReleaseItem[]): Promise<SettleResult[]> {
-    const checked = this.#checked('release', items, ({ delayMs = 0 }, index) =>
-      checkedMs(`release[${index}].delayMs`, delayMs, 0, STORE_LIMITS.delayMsMax),
-    );
-    return this.#run.change((instant) => checked.map(([item, delayMs]) => this.#table.release(item, delayMs, instant)));
+    return this.#settlements.release(items);
   }
 
   async extend(items: readonly ExtendItem[]): Promise<SettleResult[]> {
-    const checked = this.#checked('extend', items, ({ leaseMs }, index) =>
-      checkedMs(`extend[${index}].leaseMs`, leaseMs, STORE_LIMITS.leaseMsMin, STORE_LIMITS.leaseMsMax),
-    );
-    return this.#run.change((instant) => checked.map(([item, leaseMs]) => this.#run.extend(item, leaseMs, instant)));
+    return this.#settlements.extend(items);
   }
 
   async note(items: readonly NoteItem[]): Promise<SettleResult[]> {
-    const checked = this.#checked('note', items, (item, index) => checkedNote(index, item));
-    return this.#run.change(() => checked.map(([item, note]) => this.#table.note(item, note)));
+    return this.#settlements.note(items);
   }
 
   async redrive(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
@@ -249,49 +228,42 @@ export class MemoryStore implements JobStore {
     return this.#entries.onChanged(namespace, listener);
   }
 
+  async limitUsage(scopes: readonly LimitScope[]): Promise<UsageReport> {
+    return this.#limits.usage(scopes);
+  }
+
+  async groups(request: GroupsRequest): Promise<GroupPage> {
+    return this.#limits.groups(request);
+  }
+
+  async clearHold(scope: LimitScope): Promise<boolean> {
+    return this.#limits.clearHold(scope);
+  }
+
   async queues(names?: readonly string[]): Promise<QueueSummary[]> {
-    this.#refuseIfClosed();
-    const wanted = checkedQueueNames(names);
-    return this.#run.read(({ wallMs }) =>
-      queueSummaries(this.#table, wallMs).filter(({ name }) => wanted === undefined || wanted.includes(name)),
-    );
+    return this.#queries.queues(names);
   }
 
   async job(id: string): Promise<JobDetail | undefined> {
-    this.#refuseIfClosed();
-    if (typeof id !== 'string') throw new InvalidArgumentError('id', id, 'a job id');
-    return this.#run.read(({ monotonicMs }) => {
-      const job = this.#table.find(id);
-      return job && toDetail(job, monotonicMs, this.#table.retention, jobsAhead(this.#table.jobs, job));
-    });
+    return this.#queries.job(id);
   }
 
   async waitForEnd(queue: string, id: string, signal?: AbortSignal): Promise<JobEnd> {
-    this.#refuseIfClosed();
+    this.#rejectIfClosed();
     checkEndWait(queue, id, signal);
     return this.#run.read(() => this.#run.ends.wait(queue, id, signal));
   }
 
   async browse(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {
-    this.#refuseIfClosed();
-    const wanted = checkedFilter(filter);
-    const request = checkedPage(page);
-    return this.#run.read(({ monotonicMs }) =>
-      browsePage(this.#table.jobs, wanted, request, { tag: this.#tag, monotonicMs, retention: this.#table.retention }),
-    );
+    return this.#queries.browse(filter, page);
   }
 
   async deadGroups(filter: DeadGroupFilter, page: PageRequest): Promise<DeadGroupPage> {
-    this.#refuseIfClosed();
-    const wanted = checkedDeadGroupFilter(filter);
-    const request = checkedPage(page);
-    return this.#run.read(() => deadGroupList(this.#table.jobs, wanted, request));
+    return this.#queries.deadGroups(filter, page);
   }
 
   async plan(jobs: PlanRequest, options: { readonly scanMax?: number } = {}): Promise<SelectionPlan> {
-    this.#refuseIfClosed();
-    const planned = checkedPlanned(jobs);
-    return this.#run.read(() => planOf(this.#table, planned, options.scanMax));
+    return this.#queries.plan(jobs, options.scanMax);
   }
 
   async workers(): Promise<WorkerSummary[]> {
@@ -299,14 +271,7 @@ export class MemoryStore implements JobStore {
   }
 
   async leases(limit: number): Promise<LeaseRow[]> {
-    this.#refuseIfClosed();
-    checkInteger('limit', limit, 1, STORE_LIMITS.settleItemsMax);
-    return this.#run.read(({ monotonicMs }) =>
-      this.#table
-        .leased()
-        .slice(0, limit)
-        .map((job) => toLeaseRow(job, monotonicMs)),
-    );
+    return this.#queries.leases(limit);
   }
 
   async leaseExpiries(): Promise<LeaseExpiry[]> {
@@ -314,7 +279,7 @@ export class MemoryStore implements JobStore {
   }
 
   events(request: EventsRequest = {}): AsyncIterable<StoreEvent> {
-    this.#refuseIfClosed();
+    this.#rejectIfClosed();
     const checked = checkedEvents(request);
     return this.#run.events.listen(checked, request.signal);
   }
@@ -324,8 +289,8 @@ export class MemoryStore implements JobStore {
   }
 
   async storage(): Promise<StorageReport> {
-    this.#refuseIfClosed();
-    return storageOf(this.#tag, this.#run.recovery);
+    this.#rejectIfClosed();
+    return storageOf(this.#table.tag, this.#run.recovery);
   }
 
   health(): StoreHealth {
@@ -355,36 +320,27 @@ export class MemoryStore implements JobStore {
     this.#closed = false;
   }
 
-  /** Clears request ids and dedupe windows, which outlive their jobs. Use it between tests that share a store. */
+  /**
+   * Clears what outlives jobs: request ids, dedupe windows, and the starts and holds that count against limits. Use it
+   * between tests that share a store.
+   */
   forgetRequestsAndWindows(): void {
     this.#table.keys.forgetWindows();
+    this.#table.usage.clear();
     this.#requests.clear();
   }
 
-  /** Deletes all entries, which include schedules and the audit trail. Use it between tests that share a store. */
+  /** Deletes all entries, including schedules, limits and the audit trail. Use it between tests that share a store. */
   forgetEntries(): void {
     this.#entries.clear();
   }
 
-  #checked<Item extends { readonly id: string; readonly token: string }, Value>(
-    method: string,
-    items: readonly Item[],
-    check: (item: Item, index: number) => Value,
-  ): (readonly [Item, Value])[] {
-    this.#refuseIfClosed();
-    checkItems(method, items);
-    return items.map((item, index) => {
-      checkLease(method, index, item);
-      return [item, check(item, index)] as const;
-    });
-  }
-
   #openRun(): StoreRun {
-    this.#refuseIfClosed();
+    this.#rejectIfClosed();
     return this.#run;
   }
 
-  #refuseIfClosed(): void {
+  #rejectIfClosed(): void {
     if (this.#closed) throw new StoreClosedError();
   }
 }

@@ -11,7 +11,8 @@ import type {
 } from '@holdfast/contract';
 import { checkedActor, checkedClone, checkedPause, checkedSelection, Listeners } from '@holdfast/contract/rules';
 import { applyToSelected } from './jobs/apply-action.js';
-import type { JobAction } from './jobs/job-action.js';
+import { clone } from './jobs/enqueueing.js';
+import { act, type JobAction } from './jobs/job-action.js';
 import type { JobTable } from './jobs/job-table.js';
 import type { Instant } from './jobs/memory-job.js';
 import { selectedJobs } from './queries/selected-jobs.js';
@@ -21,13 +22,11 @@ import type { StoreRun } from './store-run.js';
 export class OperatorActions {
   readonly leasesCancelled = new Listeners<readonly LeaseRef[]>();
   readonly #table: JobTable;
-  readonly #tag: string;
   readonly #openRun: () => StoreRun;
 
   /** @param openRun Returns the current run, or throws if the store is closed. */
-  constructor(table: JobTable, tag: string, openRun: () => StoreRun) {
+  constructor(table: JobTable, openRun: () => StoreRun) {
     this.#table = table;
-    this.#tag = tag;
     this.#openRun = openRun;
   }
 
@@ -49,9 +48,9 @@ export class OperatorActions {
     instant: Instant,
     cancelled: LeaseRef[],
   ): ActionOutcome {
-    return applyToSelected(selectedJobs(this.#table, selection, this.#tag), action, (job) => {
+    return applyToSelected(selectedJobs(this.#table, selection, this.#table.tag), action, (job) => {
       if (action.kind === 'cancel' && job.lease !== undefined) cancelled.push({ id: job.id, token: job.lease.token });
-      this.#table.act(job, action, by, instant);
+      act(this.#table, job, action, by, instant);
     });
   }
 
@@ -60,7 +59,7 @@ export class OperatorActions {
     const checked = checkedClone(id, by, payload);
     return run.change((instant) => {
       const origin = this.#table.find(checked.id);
-      return origin === undefined ? undefined : this.#table.clone(origin, checked.payload, checked.by, instant);
+      return origin === undefined ? undefined : clone(this.#table, origin, checked.payload, checked.by, instant);
     });
   }
 

@@ -11,9 +11,12 @@ import type {
 import { type CheckedClaim, leaseExpiredError, processEndedError, STORE_LIMITS } from '@holdfast/contract/rules';
 import { EndWaits } from './end-waits.js';
 import { EventFeed } from './event-feed.js';
+import { followersToResume } from './jobs/dedupe-keys.js';
 import { eventFields } from './jobs/job-fields.js';
 import type { JobTable } from './jobs/job-table.js';
+import { endAttempt, extend, release } from './jobs/leasing.js';
 import type { Instant } from './jobs/memory-job.js';
+import { Dispatcher } from './limits/dispatcher.js';
 import { type WaitingClaim, WaitingClaims } from './waiting-claims.js';
 import { WorkerRegistry } from './worker-registry.js';
 
@@ -31,6 +34,7 @@ export class StoreRun {
   readonly ends: EndWaits;
   readonly #table: JobTable;
   readonly #clock: Clock;
+  readonly #dispatcher: Dispatcher;
   readonly #waiting = new WaitingClaims();
   readonly #workers = new WorkerRegistry();
   #timer: TimerHandle | undefined;
@@ -41,6 +45,7 @@ export class StoreRun {
   constructor(table: JobTable, clock: Clock, previous: 'new' | 'closed' | 'killed') {
     this.#table = table;
     this.#clock = clock;
+    this.#dispatcher = new Dispatcher(table);
     const instant = this.#instant();
     if (previous !== 'new') table.beginRun(instant);
     this.events = new EventFeed(table.epoch, () => clock.now());
@@ -78,7 +83,7 @@ export class StoreRun {
   /** Returns synchronously if jobs are ready or the claim does not wait. */
   claim(request: CheckedClaim, signal: AbortSignal | undefined): LeasedJob[] | Promise<LeasedJob[]> {
     this.#workers.claimed(request, this.#clock.now());
-    const jobs = this.change((instant) => this.#table.claim(request, instant));
+    const jobs = this.change((instant) => this.#dispatcher.claim(request, instant));
     if (jobs.length > 0 || request.waitMs === 0) return jobs;
     return new Promise((resolve) => {
       const claim: WaitingClaim = {
@@ -90,12 +95,13 @@ export class StoreRun {
         },
       };
       const cancel = () => {
+        this.#dispatcher.keepPlaces(this.#waiting, this.#clock.now());
         this.#waiting.cancel(claim);
         this.#setTimer();
       };
       signal?.addEventListener('abort', cancel, { once: true });
       this.#waiting.add(claim);
-      this.#setTimer();
+      this.#catchUp();
     });
   }
 
@@ -104,7 +110,7 @@ export class StoreRun {
   }
 
   extend(item: ExtendItem, leaseMs: number, instant: Instant): SettleResult {
-    const result = this.#table.extend(item, leaseMs, instant);
+    const result = extend(this.#table, item, leaseMs, instant);
     const worker = this.#table.find(item.id)?.lease?.worker;
     if (result === 'ok' && worker !== undefined) this.#workers.extended(worker, instant.wallMs);
     return result;
@@ -115,7 +121,7 @@ export class StoreRun {
     this.#catchUp();
     this.#waiting.endAll();
     const instant = this.#instant();
-    for (const { id, lease } of this.#table.leased()) this.#table.release({ id, token: lease.token }, 0, instant);
+    for (const { id, lease } of this.#table.leased()) release(this.#table, { id, token: lease.token }, instant);
     this.abandon();
     this.events.end();
     this.ends.close();
@@ -141,8 +147,10 @@ export class StoreRun {
     const instant = this.#instant();
     this.#table.expire(instant);
     this.#table.pauses.endDue(instant.wallMs);
+    for (const job of followersToResume(this.#table.jobs)) this.#table.resume(job, instant.wallMs);
     this.#table.becomeDue(instant);
-    this.#waiting.serve((request) => this.#table.claim(request, instant));
+    this.#table.usage.prune(instant.wallMs);
+    this.#dispatcher.serve(this.#waiting, instant);
   }
 
   /** @returns the number of leases that expired */
@@ -155,7 +163,7 @@ export class StoreRun {
       const { queue, name } = job.shape;
       const lateMs = instant.monotonicMs - deadlineMs;
       this.#table.emit({ kind: 'leaseExpired', ...eventFields(job), attempt: attempts, worker });
-      this.#table.endAttempt(job, 'leaseExpired', leaseExpiredError(worker, leaseMs, lateMs), 'backoff', instant);
+      endAttempt(this.#table, job, 'leaseExpired', leaseExpiredError(worker, leaseMs, lateMs), 'backoff', instant);
       this.#table.totals.leaseExpiries++;
       const then = job.state === 'dead' ? 'dead' : 'scheduled';
       this.expiries.push({ id, queue, name, worker, attempt: attempts, atMs: instant.wallMs, lateMs, then });
@@ -167,7 +175,7 @@ export class StoreRun {
   #failInterruptedLeases(instant: Instant): RecoveryReport['leasesEnded'] {
     const ended = { retried: 0, dead: 0 };
     for (const job of this.#table.leasedInOrder()) {
-      this.#table.endAttempt(job, 'processEnded', processEndedError(job.lease.worker), 'backoff', instant);
+      endAttempt(this.#table, job, 'processEnded', processEndedError(job.lease.worker), 'backoff', instant);
       if (job.state === 'dead') ended.dead++;
       else ended.retried++;
     }
@@ -183,15 +191,16 @@ export class StoreRun {
   }
 
   /**
-   * The monotonic time of the next wall-clock deadline: a job's start or expiry, the end of a pause, or a retention
-   * check.
+   * The monotonic time of the next wall-clock deadline: a job's start or expiry, the end of a pause, the time at
+   * which a limit allows a start, or a retention check.
    */
   #nextDueMs(): number {
     const { jobs, pauses } = this.#table;
     const times = [
-      ...jobs.filter(({ state }) => state === 'scheduled').map(({ runAtMs }) => runAtMs),
+      ...jobs.filter(({ state, suspended }) => state === 'scheduled' && !suspended).map(({ runAtMs }) => runAtMs),
       ...jobs.map(({ expiresAtMs }) => expiresAtMs),
       pauses.nextEndMs(),
+      this.#dispatcher.retryAtMs,
     ].filter((atMs) => atMs !== undefined);
     const waitMs = (atMs: number, msMax: number) =>
       atMs === Number.POSITIVE_INFINITY ? atMs : Math.min(Math.max(0, atMs - this.#clock.now()), msMax);

@@ -22,6 +22,11 @@ export class WaitingClaims {
     return new Set(this.#claims.map(({ request }) => request.worker));
   }
 
+  /** The queues that claims are waiting for. */
+  get queues(): ReadonlySet<string> {
+    return new Set(this.#claims.flatMap(({ request }) => request.queues));
+  }
+
   /** The earliest deadline, or Infinity. */
   get nextDeadlineMs(): number {
     return Math.min(Number.POSITIVE_INFINITY, ...this.#claims.map(({ deadlineMs }) => deadlineMs));

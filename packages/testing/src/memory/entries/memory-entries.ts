@@ -1,5 +1,13 @@
 import type { Commit, CommitResult, EntryPage, EntryQuery, JobId, JobState, LeaseRef } from '@holdfast/contract';
-import { checkedCommit, checkedEntryQuery, checkedJobIds, checkNamespace, Listeners } from '@holdfast/contract/rules';
+import {
+  checkedCommit,
+  checkedEntryQuery,
+  checkedJobIds,
+  checkNamespace,
+  LIMITS_NAMESPACE,
+  Listeners,
+} from '@holdfast/contract/rules';
+import { enqueue } from '../jobs/enqueueing.js';
 import type { JobTable } from '../jobs/job-table.js';
 import type { Instant } from '../jobs/memory-job.js';
 import type { OperatorActions } from '../operator-actions.js';
@@ -53,13 +61,15 @@ export class MemoryEntries {
   }
 
   clear(): void {
+    this.#jobs.settings.clear();
     this.#notify(this.#entries.clear());
   }
 
   #apply({ writes, cancel }: Commit, instant: Instant, cancelled: LeaseRef[]): CommitResult {
     if (cancel) this.#actions.applyChecked({ kind: 'cancel' }, { ids: cancel.ids }, cancel.by, instant, cancelled);
     const written = writes.map((write) => {
-      const jobIds = this.#jobs.enqueue(write.jobs ?? [], instant).map(({ id }) => id);
+      const jobIds = enqueue(this.#jobs, write.jobs ?? [], instant).map(({ id }) => id);
+      if (write.namespace === LIMITS_NAMESPACE) this.#jobs.settings.observe(write.key, write.value);
       return this.#entries.write(write, jobIds);
     });
     return { outcome: 'committed', written };

@@ -17,7 +17,7 @@ export function applyToSelected(
   for (const job of jobs) {
     if (job === undefined) skip('missing');
     else if (changeMax !== undefined && job.changeNumber > changeMax) skip(job.state);
-    else if (LIFECYCLE[job.state][wanted.kind] === 'refused' || isAlreadyInQueue(job, wanted)) skip(job.state);
+    else if (LIFECYCLE[job.state][wanted.kind] === 'refused' || hasNoEffect(wanted, job)) skip(job.state);
     else {
       action(job);
       done++;
@@ -26,6 +26,7 @@ export function applyToSelected(
   return { matched: jobs.length, done, skipped, ...(next === undefined ? {} : { next }) };
 }
 
-function isAlreadyInQueue({ shape }: MemoryJob, action: JobAction): boolean {
+function hasNoEffect(action: JobAction, { shape, suspended }: MemoryJob): boolean {
+  if (action.kind === 'runNow') return suspended === true;
   return action.kind === 'transfer' && shape.queue === action.queue;
 }

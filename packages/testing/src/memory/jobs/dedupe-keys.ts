@@ -10,7 +10,8 @@ interface Window {
 /** How to handle an enqueue whose dedupe key is held. */
 export type Conflict =
   | { readonly kind: 'duplicate'; readonly id: string; readonly state: MemoryJob['state'] }
-  | { readonly kind: 'replace'; readonly job: MemoryJob };
+  | { readonly kind: 'replace'; readonly job: MemoryJob }
+  | { readonly kind: 'follow' };
 
 /** Tracks dedupe keys, which are held by unfinished jobs and by completed jobs within their window. */
 export class DedupeKeys {
@@ -23,7 +24,7 @@ export class DedupeKeys {
     { key, onConflict }: CheckedDedupe,
     wallMs: number,
   ): Conflict | undefined {
-    const holders = jobs.filter((job) => job.holdsKey && job.shape.queue === queue && job.dedupe?.key === key);
+    const holders = holdersOf(jobs, queue, key);
     const holder = holders.findLast(({ state }) => state !== 'leased') ?? holders.at(-1);
     if (holder === undefined) {
       const window = this.#windows.get(nameOf(queue, key));
@@ -31,7 +32,9 @@ export class DedupeKeys {
       return { kind: 'duplicate', id: window.id, state: 'completed' };
     }
     if (onConflict === 'runOnceMore' && holder.state === 'leased') return undefined;
-    if (onConflict === 'replace' && holder.state !== 'leased') return { kind: 'replace', job: holder };
+    if (onConflict === 'debounce' && holder.state === 'leased') return { kind: 'follow' };
+    const replaces = onConflict === 'replace' || onConflict === 'debounce';
+    if (replaces && holder.state !== 'leased') return { kind: 'replace', job: holder };
     return { kind: 'duplicate', id: holder.id, state: holder.state };
   }
 
@@ -61,9 +64,26 @@ export class DedupeKeys {
   free(job: MemoryJob): void {
     if (job.dedupe === undefined) return;
     job.holdsKey = false;
+    delete job.debouncedSinceMs;
     const name = nameOf(job.shape.queue, job.dedupe.key);
     if (this.#windows.get(name)?.id === job.id) this.#windows.delete(name);
   }
+}
+
+/** Returns the earlier holder of its key that a suspended follower waits for. */
+export function followedJob(jobs: readonly MemoryJob[], follower: MemoryJob): MemoryJob | undefined {
+  const { suspended, holdsKey, dedupe, shape } = follower;
+  if (!suspended || !holdsKey || dedupe === undefined) return undefined;
+  return holdersOf(jobs, shape.queue, dedupe.key).findLast(({ number }) => number < follower.number);
+}
+
+/** Returns the followers that have nothing left to wait for. */
+export function followersToResume(jobs: readonly MemoryJob[]): MemoryJob[] {
+  return jobs.filter((job) => job.suspended && job.dedupe !== undefined && followedJob(jobs, job) === undefined);
+}
+
+function holdersOf(jobs: readonly MemoryJob[], queue: string, key: string): MemoryJob[] {
+  return jobs.filter((job) => job.holdsKey && job.shape.queue === queue && job.dedupe?.key === key);
 }
 
 function nameOf(queue: string, key: string): string {

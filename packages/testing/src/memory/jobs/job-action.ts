@@ -1,5 +1,7 @@
-import type { AttemptOutcome, FailItem, OperatorAction } from '@holdfast/contract';
-import type { MemoryJob } from './memory-job.js';
+import type { ActionOrigin, OperatorAction } from '@holdfast/contract';
+import { eventFields } from './job-fields.js';
+import type { JobTable } from './job-table.js';
+import type { Instant, MemoryJob } from './memory-job.js';
 
 /** An operator action on a job. */
 export type JobAction =
@@ -7,17 +9,61 @@ export type JobAction =
   | { readonly kind: 'reprioritise'; readonly priority: number }
   | { readonly kind: 'transfer'; readonly queue: string };
 
-/** The outcome of a failed attempt. */
-export type Ending = Extract<AttemptOutcome, 'failed' | 'leaseExpired' | 'processEnded'>;
-
-/** What follows a failed attempt, other than cancellation. */
-export type Retried = Exclude<FailItem['then'], 'cancel'>;
+/** Applies an operator action. The caller has checked that the job's state allows it. */
+export function act(table: JobTable, job: MemoryJob, action: JobAction, by: ActionOrigin, { wallMs }: Instant): void {
+  const { kind } = action;
+  if (kind === 'remove') {
+    table.keys.free(job);
+    table.emit({ kind: 'removed', ...eventFields(job) });
+    table.jobs = table.jobs.filter((other) => other !== job);
+    return;
+  }
+  const { actor, reason } = by;
+  const changes = changesBy(job, action);
+  job.acts.push({ act: kind, atMs: wallMs, actor, ...(reason === undefined ? {} : { reason }), ...changes });
+  if (kind === 'redrive') redrive(table, job, wallMs);
+  else if (kind === 'runNow') runNow(table, job, wallMs);
+  else if (kind === 'reprioritise') job.shape = { ...job.shape, priority: action.priority };
+  else if (kind === 'transfer') transfer(table, job, action.queue);
+  else table.cancel(job, 'operator', wallMs);
+}
 
 /** The action-specific fields to record in the job's history. */
-export function changesBy(
+function changesBy(
   { shape }: MemoryJob,
   action: JobAction,
 ): Pick<OperatorAction, 'priority' | 'fromQueue' | 'toQueue'> {
   if (action.kind === 'reprioritise') return { priority: action.priority };
   return action.kind === 'transfer' ? { fromQueue: shape.queue, toQueue: action.queue } : {};
+}
+
+/** The job gets a new rank, so that a large redrive does not delay jobs enqueued in the meantime. */
+function redrive(table: JobTable, job: MemoryJob, wallMs: number): void {
+  table.emit({ kind: 'redriven', ...eventFields(job) });
+  const { ordered, onDead } = table.settings.groupDefaults(job.shape.queue);
+  if (job.group !== undefined && ordered && onDead === 'continue') job.position = table.nextNumber();
+  job.state = 'ready';
+  delete job.endedNumber;
+  job.attempts = 0;
+  job.runAtMs = wallMs;
+  job.rankAtMs = table.undelayedRank(wallMs);
+  job.waits = false;
+  table.record(job, wallMs);
+}
+
+/** A job whose rank lies in the future is ranked as if enqueued now. */
+function runNow(table: JobTable, job: MemoryJob, wallMs: number): void {
+  job.state = 'ready';
+  job.runAtMs = wallMs;
+  job.rankAtMs = Math.min(job.rankAtMs, table.undelayedRank(wallMs));
+  job.waits = false;
+  table.record(job, wallMs);
+}
+
+/** Dedupe keys are scoped to a queue, so the job releases its key. */
+function transfer(table: JobTable, job: MemoryJob, queue: string): void {
+  table.keys.free(job);
+  job.shape = { ...job.shape, queue };
+  job.changeNumber = ++table.changes;
+  table.throughputOf(queue);
 }

@@ -1,4 +1,3 @@
-import type { CheckedDedupe } from '@holdfast/contract/rules';
 import type { MemoryJob } from './memory-job.js';
 
 /** The job fields that an event carries. */
@@ -21,8 +20,4 @@ export function jobsAhead(jobs: readonly MemoryJob[], job: MemoryJob): number | 
 
 export function digits(value: number, length: number): string {
   return String(value).padStart(length, '0');
-}
-
-export function keptDedupe({ key, forMs }: CheckedDedupe, wallMs: number): NonNullable<MemoryJob['dedupe']> {
-  return { key, untilMs: forMs === 0 ? 0 : wallMs + forMs };
 }

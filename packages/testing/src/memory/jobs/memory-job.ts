@@ -26,12 +26,20 @@ export interface MemoryJob {
   shape: JobShape;
   payload: Payload;
   extras: JobExtras;
+  readonly group?: string;
+  /** The sort key within an ordered group. It equals `number` unless a redrive sent the job to the back. */
+  position: number;
+  readonly cost: number;
   /** `untilMs` is the end of the key's window, or 0 if it has none. */
   dedupe?: { readonly key: string; readonly untilMs: number };
   /** Whether the job currently holds its dedupe key. */
   holdsKey: boolean;
+  /** The time of the first debounced call that the job stands for. Cleared when it is leased or releases its key. */
+  debouncedSinceMs?: number;
   enqueuedAtMs: number;
   state: JobState;
+  /** Keeps a scheduled job from becoming ready. */
+  suspended?: true;
   attempts: number;
   runAtMs: number;
   /** The sort key within a priority. Retries and releases keep it; a redrive resets it. */
@@ -58,6 +66,8 @@ export interface MemoryJob {
   acts: OperatorAction[];
 }
 
-export function isLeased(job: MemoryJob): job is MemoryJob & { lease: MemoryLease } {
+export type LiveJob = MemoryJob & { lease: MemoryLease };
+
+export function isLeased(job: MemoryJob): job is LiveJob {
   return job.lease !== undefined;
 }

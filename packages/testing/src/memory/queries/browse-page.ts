@@ -1,12 +1,6 @@
-import {
-  CursorInvalidError,
-  type JobFilter,
-  type JobRow,
-  type Page,
-  type PageRequest,
-  type Retention,
-} from '@holdfast/contract';
+import { CursorInvalidError, type JobFilter, type JobRow, type Page, type PageRequest } from '@holdfast/contract';
 import { isSearch, STORE_LIMITS } from '@holdfast/contract/rules';
+import type { JobTable } from '../jobs/job-table.js';
 import type { MemoryJob } from '../jobs/memory-job.js';
 import { jobMatches, matchesScope } from './job-matches.js';
 import { copyOf, toRow } from './job-rows.js';
@@ -23,18 +17,14 @@ export interface FoundJobs {
  * Returns one page of matching jobs, newest first. The cursor is the id of the last job scanned.
  * @throws CursorInvalidError
  */
-export function browsePage(
-  jobs: readonly MemoryJob[],
-  filter: JobFilter,
-  page: PageRequest,
-  from: { readonly tag: string; readonly monotonicMs: number; readonly retention: Retention },
-): Page<JobRow> {
+export function browsePage(table: JobTable, filter: JobFilter, page: PageRequest, monotonicMs: number): Page<JobRow> {
+  const { jobs, tag } = table;
   const { id = '' } = filter;
   const named = jobs.find((job) => job.id === id);
-  const found = findJobs(named ? [named] : jobs.filter((job) => job.id.startsWith(id)), filter, page, from.tag);
+  const found = findJobs(named ? [named] : jobs.filter((job) => job.id.startsWith(id)), filter, page, tag);
   const isComplete = found.next === undefined && page.cursor === undefined;
   const rows = found.jobs.map((job) => ({
-    ...toRow(job, from.monotonicMs, from.retention),
+    ...toRow(table, job, monotonicMs),
     ...(page.withPayload ? { payload: copyOf(job.payload) } : {}),
   }));
   const candidates = jobs.filter((job) => matchesScope(job, filter)).length;

@@ -48,6 +48,7 @@ function hasContents(job: MemoryJob, filter: JobFilter): boolean {
   const { id, attempts, payload, shape } = job;
   return (
     (filter.id === undefined || id.startsWith(filter.id)) &&
+    (filter.group === undefined || filter.group === job.group) &&
     attempts >= (filter.attemptsMin ?? 0) &&
     (filter.payload === undefined || payloadHas(payload, filter.payload)) &&
     (filter.text === undefined ||

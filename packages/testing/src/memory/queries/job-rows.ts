@@ -1,19 +1,23 @@
-import type { JobDetail, JobRow, LeaseFacts, LeaseRow, Payload, Retention } from '@holdfast/contract';
-import { payloadBytes } from '@holdfast/contract/rules';
-import type { MemoryJob, MemoryLease } from '../jobs/memory-job.js';
-import { keptUntilMsOf } from '../jobs/retention.js';
+import type { JobDetail, JobRow, LeaseFacts, LeaseRow, Payload } from '@holdfast/contract';
+import { DEFAULT_COST, payloadBytes } from '@holdfast/contract/rules';
+import { followedJob } from '../jobs/dedupe-keys.js';
+import { jobsAhead } from '../jobs/job-fields.js';
+import type { JobTable } from '../jobs/job-table.js';
+import type { LiveJob, MemoryJob, MemoryLease } from '../jobs/memory-job.js';
 import { lastErrorOf } from './job-matches.js';
 
-export function toRow(job: MemoryJob, monotonicMs: number, retention: Retention): JobRow {
+export function toRow(table: JobTable, job: MemoryJob, monotonicMs: number): JobRow {
   const { id, state, attempts, enqueuedAtMs, runAtMs, updatedAtMs } = job;
   const { queue, name, priority, maxAttempts } = job.shape;
   const lastError = firstLineOf(job);
-  const until = keptUntilMsOf(job, retention);
+  const until = table.keptUntilMs(job);
   return {
     id,
     queue,
     name,
     state,
+    ...(job.suspended ? { suspended: true } : {}),
+    ...(job.group === undefined ? {} : { group: job.group }),
     priority,
     attempts,
     maxAttempts,
@@ -29,17 +33,16 @@ export function toRow(job: MemoryJob, monotonicMs: number, retention: Retention)
 }
 
 /** Copies mutable values, so that callers cannot modify the stored job. */
-export function toDetail(
-  job: MemoryJob,
-  monotonicMs: number,
-  retention: Retention,
-  ahead: number | undefined,
-): JobDetail {
+export function toDetail(table: JobTable, job: MemoryJob, monotonicMs: number): JobDetail {
+  const ahead = jobsAhead(table.jobs, job);
+  const followed = followedJob(table.jobs, job);
   return {
-    ...toRow(job, monotonicMs, retention),
+    ...toRow(table, job, monotonicMs),
     payload: copyOf(job.payload),
     ...structuredClone(job.extras),
     ...(job.dedupe === undefined ? {} : { dedupeKey: job.dedupe.key }),
+    ...(followed === undefined ? {} : { follows: followed.id }),
+    ...(job.cost === DEFAULT_COST ? {} : { cost: job.cost }),
     ...(job.result === undefined ? {} : { result: copyOf(job.result) }),
     ...(job.resultLost ? { resultLost: true } : {}),
     ...(ahead === undefined ? {} : { ahead: { value: ahead, relation: 'exact' } }),
@@ -51,7 +54,7 @@ export function toDetail(
   };
 }
 
-export function toLeaseRow(job: MemoryJob & { lease: MemoryLease }, monotonicMs: number): LeaseRow {
+export function toLeaseRow(job: LiveJob, monotonicMs: number): LeaseRow {
   const { id, attempts, lease } = job;
   const { queue, name, maxAttempts } = job.shape;
   const { extensions } = lease;

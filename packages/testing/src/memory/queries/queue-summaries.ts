@@ -10,11 +10,13 @@ export function queueSummaries(table: JobTable, wallMs: number): QueueSummary[] 
   return names.map((name) => {
     const jobs = table.jobs.filter(({ shape }) => shape.queue === name);
     const ready = jobs.filter(({ state }) => state === 'ready').map(({ runAtMs }) => runAtMs);
+    const suspended = jobs.filter((job) => job.suspended).length;
     const paused = table.pauses.of(name);
     return {
       name,
       counts: countsOf(jobs),
       retrying: jobs.filter(({ state, attempts }) => state === 'scheduled' && attempts > 0).length,
+      ...(suspended === 0 ? {} : { suspended }),
       ...(ready.length === 0 ? {} : { oldestReadyAtMs: Math.min(...ready) }),
       throughput: table.throughputOf(name).read(wallMs),
       ...(paused === undefined ? {} : { paused }),

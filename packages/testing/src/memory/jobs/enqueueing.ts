@@ -1,0 +1,98 @@
+/** The transitions that store new jobs. The jobs must already be validated. */
+import type { ActionOrigin, Enqueued, NewJob, Payload } from '@holdfast/contract';
+import { type CheckedDedupe, checkedDedupe, checkedExtras, DEFAULT_COST, shapeOfJob } from '@holdfast/contract/rules';
+import { copyOf } from '../queries/job-rows.js';
+import type { JobTable } from './job-table.js';
+import type { Instant, MemoryJob } from './memory-job.js';
+
+const SUSPENDED = { state: 'scheduled', suspended: true } as const;
+
+export function enqueue(table: JobTable, newJobs: readonly NewJob[], { wallMs }: Instant): Enqueued[] {
+  return newJobs.map((newJob) => {
+    const dedupe = dedupeOf(newJob);
+    const conflict = dedupe && table.keys.conflict(table.jobs, newJob.queue, dedupe, wallMs);
+    if (conflict?.kind === 'duplicate') return { id: conflict.id, state: conflict.state, outcome: 'duplicate' };
+    if (conflict?.kind === 'replace') return replace(table, conflict.job, newJob, wallMs);
+    return add(table, { ...createJob(table, newJob, wallMs), ...(conflict?.kind === 'follow' && SUSPENDED) }, wallMs);
+  });
+}
+
+/** Enqueues a copy of `origin`. */
+export function clone(
+  table: JobTable,
+  origin: MemoryJob,
+  payload: Payload | undefined,
+  { actor, reason }: ActionOrigin,
+  { wallMs }: Instant,
+): Enqueued {
+  const { shape, extras, group, cost } = origin;
+  const copy = { ...shape, ...extras, ...(group === undefined ? {} : { group }), cost };
+  const job: MemoryJob = {
+    ...createJob(table, { ...copy, payload: payload ?? origin.payload }, wallMs),
+    clonedFrom: origin.id,
+    acts: [{ act: 'clone', atMs: wallMs, actor, ...(reason === undefined ? {} : { reason }) }],
+  };
+  return add(table, job, wallMs);
+}
+
+function add(table: JobTable, job: MemoryJob, wallMs: number): Enqueued {
+  table.jobs.push(job);
+  table.keys.take(job);
+  table.emit({ kind: 'enqueued', queue: job.shape.queue, count: 1 });
+  table.totals.enqueued++;
+  table.throughputOf(job.shape.queue).count('enqueued', wallMs);
+  return { id: job.id, state: job.state, outcome: 'created' };
+}
+
+/** Overwrites the job, keeping its id, number, position and suspension. */
+function replace(table: JobTable, old: MemoryJob, newJob: NewJob, wallMs: number): Enqueued {
+  const job = { ...createJob(table, newJob, wallMs, old), ...(old.suspended && SUSPENDED) };
+  table.jobs = table.jobs.map((other) => (other === old ? job : other));
+  table.keys.take(job);
+  return { id: job.id, state: job.state, outcome: 'replaced' };
+}
+
+function createJob(table: JobTable, newJob: NewJob, wallMs: number, replaced?: MemoryJob): MemoryJob {
+  const { group, cost = DEFAULT_COST, expiresInMs } = newJob;
+  const number = replaced?.number ?? table.nextNumber();
+  const dedupe = dedupeOf(newJob);
+  const sinceMs = replaced?.debouncedSinceMs ?? wallMs;
+  const requestedMs = startOf(newJob, wallMs);
+  const runAtMs = Math.min(requestedMs, sinceMs + (dedupe?.delayMsMax ?? Number.POSITIVE_INFINITY));
+  const waits = runAtMs > wallMs;
+  return {
+    id: `${table.tag}-${number}`,
+    number,
+    shape: shapeOfJob(newJob),
+    payload: copyOf(newJob.payload),
+    extras: checkedExtras(newJob, 0) ?? {},
+    ...(group === undefined ? {} : { group }),
+    position: replaced?.position ?? number,
+    cost,
+    ...(dedupe && { dedupe: { key: dedupe.key, untilMs: dedupe.forMs === 0 ? 0 : wallMs + dedupe.forMs } }),
+    holdsKey: false,
+    ...(dedupe?.onConflict === 'debounce' ? { debouncedSinceMs: sinceMs } : {}),
+    enqueuedAtMs: wallMs,
+    state: waits ? 'scheduled' : 'ready',
+    attempts: 0,
+    runAtMs,
+    // A job at its `delayMsMax` keeps that rank, so that further calls cannot push it to the back of a backlog.
+    rankAtMs: waits || runAtMs < requestedMs ? runAtMs : table.undelayedRank(wallMs),
+    updatedAtMs: wallMs,
+    changeNumber: ++table.changes,
+    recordedAtMs: wallMs,
+    waits,
+    ...(expiresInMs === undefined ? {} : { expiresAtMs: wallMs + Math.ceil(expiresInMs) }),
+    attemptLog: [],
+    acts: [],
+  };
+}
+
+function dedupeOf({ dedupe }: NewJob): CheckedDedupe | undefined {
+  return dedupe && checkedDedupe(dedupe, 0);
+}
+
+/** Returns the requested start time. A time in the past is treated as now. */
+function startOf({ delayMs, runAtMs }: NewJob, nowMs: number): number {
+  return runAtMs === undefined ? nowMs + Math.ceil(delayMs ?? 0) : Math.max(Math.ceil(runAtMs), nowMs);
+}

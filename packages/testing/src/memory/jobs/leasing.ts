@@ -1,0 +1,147 @@
+/** The transitions that begin, extend and end leases. Arguments must already be validated. */
+import type {
+  AckItem,
+  AttemptOutcome,
+  FailItem,
+  JobError,
+  LeasedJob,
+  LeaseRef,
+  ReleaseItem,
+  SettleResult,
+} from '@holdfast/contract';
+import { backoffMs, type CheckedClaim, type CheckedNote } from '@holdfast/contract/rules';
+import { copyOf } from '../queries/job-rows.js';
+import { withNote } from './attempt-notes.js';
+import { eventFields } from './job-fields.js';
+import type { JobTable } from './job-table.js';
+import { type Instant, isLeased, type LiveJob, type MemoryJob } from './memory-job.js';
+
+/** The outcome of a failed attempt. */
+type Ending = Extract<AttemptOutcome, 'failed' | 'leaseExpired' | 'processEnded'>;
+
+/** What follows a failed attempt, other than cancellation. */
+type Retried = Exclude<FailItem['then'], 'cancel'>;
+
+export function lease(table: JobTable, job: MemoryJob, { worker, leaseMs }: CheckedClaim, instant: Instant): LeasedJob {
+  const { wallMs, monotonicMs } = instant;
+  const { id, payload, enqueuedAtMs, extras, group } = job;
+  const { queue, name, priority, maxAttempts, backoff } = job.shape;
+  const token = table.nextToken();
+  const attempt = ++job.attempts;
+  job.state = 'leased';
+  delete job.expiresAtMs;
+  delete job.debouncedSinceMs;
+  job.lease = { worker, token, leasedAtMs: wallMs, leaseMs, deadlineMs: monotonicMs + leaseMs, extensions: 0 };
+  job.attemptLog.push({ attempt, worker, startedAtMs: wallMs, outcome: 'running' });
+  table.record(job, wallMs);
+  table.totals.claimed++;
+  return {
+    id,
+    token,
+    queue,
+    name,
+    payload: copyOf(payload),
+    priority,
+    attempt,
+    maxAttempts,
+    enqueuedAtMs,
+    leaseMs,
+    ...(backoff.name === undefined ? {} : { backoffName: backoff.name }),
+    ...(group === undefined ? {} : { group }),
+    ...structuredClone(extras),
+  };
+}
+
+/** Results reflect the state before the call, so an item that appears twice is `ok` both times. */
+export function ack(table: JobTable, items: readonly AckItem[], { wallMs }: Instant): SettleResult[] {
+  const isRepeat = ({ id, token }: LeaseRef) => table.find(id)?.completedBy === token;
+  const results = items.map((item) => (isRepeat(item) ? 'ok' : settle(table, item, () => {})));
+  for (const item of items) settle(table, item, (job) => complete(table, job, item, wallMs));
+  return results;
+}
+
+export function fail(table: JobTable, { error, then, ...ref }: FailItem, instant: Instant): SettleResult {
+  return settle(table, ref, (job) => {
+    if (then === 'cancel') table.cancel(job, 'handler', instant.wallMs, error);
+    else endAttempt(table, job, 'failed', error, then, instant);
+  });
+}
+
+export function release(table: JobTable, item: ReleaseItem, { wallMs }: Instant): SettleResult {
+  const { delayMs = 0, hold } = item;
+  return settle(table, item, (job) => {
+    job.attempts--;
+    job.runAtMs = wallMs + delayMs;
+    job.waits = delayMs > 0;
+    job.state = job.waits ? 'scheduled' : 'ready';
+    table.endLease(job, 'released', wallMs);
+    if (hold !== undefined) table.usage.hold(table.settings.scopeToHold(job, hold.limiter), wallMs + hold.forMs);
+  });
+}
+
+export function extend(table: JobTable, ref: LeaseRef, leaseMs: number, { monotonicMs }: Instant): SettleResult {
+  return settle(table, ref, (job) => {
+    job.lease.leaseMs = leaseMs;
+    job.lease.deadlineMs = monotonicMs + leaseMs;
+    job.lease.extensions++;
+  });
+}
+
+export function note(table: JobTable, ref: LeaseRef, checked: CheckedNote): SettleResult {
+  return settle(table, ref, (job) => {
+    job.attemptLog = withNote(job.attemptLog, checked);
+  });
+}
+
+/** Ends a failed attempt. The job is scheduled for a retry or becomes dead. */
+export function endAttempt(
+  table: JobTable,
+  job: LiveJob,
+  ending: Ending,
+  error: JobError,
+  then: Retried,
+  { wallMs }: Instant,
+): void {
+  const { maxAttempts, backoff, queue } = job.shape;
+  table.totals.failed++;
+  table.throughputOf(queue).count('failed', wallMs);
+  const isDead = then === 'dead' || (maxAttempts !== null && job.attempts >= maxAttempts);
+  const { class: name, message } = error;
+  const kind = isDead ? 'dead' : 'retried';
+  table.emit({ kind, ...eventFields(job), attempt: job.attempts, error: { class: name, message } });
+  if (isDead) {
+    job.state = 'dead';
+    job.endedNumber = table.nextEndedNumber();
+    table.keys.free(job);
+    table.totals.dead++;
+  } else {
+    const delayMs = typeof then === 'object' ? then.retryInMs : backoffMs(backoff, job.attempts, table.random);
+    job.state = 'scheduled';
+    job.runAtMs = wallMs + delayMs;
+    job.waits = true;
+  }
+  table.endLease(job, ending, wallMs, error);
+}
+
+function complete(table: JobTable, job: LiveJob, { result, resultLost }: AckItem, atMs: number): void {
+  table.emit({ kind: 'completed', ...eventFields(job) });
+  job.completedBy = job.lease.token;
+  if (result !== undefined) job.result = copyOf(result);
+  if (resultLost) job.resultLost = true;
+  job.state = 'completed';
+  table.keys.completed(job, atMs);
+  table.endLease(job, 'completed', atMs);
+  table.totals.completed++;
+  table.throughputOf(job.shape.queue).count('completed', atMs);
+  table.forgetOldest(job);
+}
+
+/** Calls `apply` only if the token is that of the job's active lease. */
+function settle(table: JobTable, { id, token }: LeaseRef, apply: (job: LiveJob) => void): SettleResult {
+  const job = table.find(id);
+  if (job === undefined) return 'missing';
+  if (job.state === 'cancelled') return 'cancelled';
+  if (!isLeased(job) || job.lease.token !== token) return 'stale';
+  apply(job);
+  return 'ok';
+}

@@ -1,0 +1,44 @@
+import { deadJobsHold } from '@holdfast/contract/rules';
+import { inOrder } from '../jobs/job-fields.js';
+import type { JobTable } from '../jobs/job-table.js';
+import type { MemoryJob } from '../jobs/memory-job.js';
+import type { SettingsTable } from './settings-table.js';
+
+/** Jobs by group. Jobs without a group are under `undefined`. */
+export type JobsByGroup = Map<string | undefined, MemoryJob[]>;
+
+/** Whether the job is dead and keeps its place in an ordered group. */
+export function isHoldingGroup({ state, group, shape }: MemoryJob, settings: SettingsTable): boolean {
+  return state === 'dead' && group !== undefined && deadJobsHold(settings.groupDefaults(shape.queue));
+}
+
+/** Returns the unfinished jobs of each group of a queue, by position. */
+export function groupMembers({ jobs, settings }: JobTable, queue: string): Map<string, MemoryJob[]> {
+  const members = jobs
+    .filter(({ shape, group }) => shape.queue === queue && group !== undefined)
+    .filter((job) => job.endedNumber === undefined || isHoldingGroup(job, settings))
+    .sort((one, other) => one.position - other.position);
+  return groupBy(members, ({ group }) => group!);
+}
+
+/** Returns the jobs of a queue that only limits can keep from starting, in claim order within each group. */
+export function startableJobs(table: JobTable, queue: string, names?: readonly string[]): JobsByGroup {
+  const ordered = table.settings.groupDefaults(queue).ordered ? groupMembers(table, queue) : undefined;
+  const jobs = table.jobs
+    .filter(({ state, shape }) => state === 'ready' && shape.queue === queue)
+    .filter(({ shape }) => names === undefined || names.includes(shape.name))
+    .filter((job) => ordered === undefined || job.group === undefined || ordered.get(job.group)?.[0] === job)
+    .sort(inOrder);
+  return groupBy(jobs, ({ group }) => group);
+}
+
+/** Keeps the order of the jobs within each list. */
+export function groupBy<Key>(jobs: readonly MemoryJob[], keyOf: (job: MemoryJob) => Key): Map<Key, MemoryJob[]> {
+  const lists = new Map<Key, MemoryJob[]>();
+  for (const job of jobs) {
+    const list = lists.get(keyOf(job)) ?? [];
+    list.push(job);
+    lists.set(keyOf(job), list);
+  }
+  return lists;
+}

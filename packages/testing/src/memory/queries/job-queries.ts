@@ -1,0 +1,90 @@
+import {
+  type DeadGroupFilter,
+  type DeadGroupPage,
+  InvalidArgumentError,
+  type JobDetail,
+  type JobFilter,
+  type JobRow,
+  type LeaseRow,
+  type Page,
+  type PageRequest,
+  type PlanRequest,
+  type QueueSummary,
+  type SelectionPlan,
+} from '@holdfast/contract';
+import {
+  checkedDeadGroupFilter,
+  checkedFilter,
+  checkedPage,
+  checkedPlanned,
+  checkedQueueNames,
+  checkInteger,
+  STORE_LIMITS,
+} from '@holdfast/contract/rules';
+import type { JobTable } from '../jobs/job-table.js';
+import type { StoreRun } from '../store-run.js';
+import { browsePage } from './browse-page.js';
+import { deadGroupList } from './dead-groups.js';
+import { toDetail, toLeaseRow } from './job-rows.js';
+import { queueSummaries } from './queue-summaries.js';
+import { planOf } from './selected-jobs.js';
+
+/** Validates and runs the queries on jobs and queues. */
+export class JobQueries {
+  readonly #table: JobTable;
+  readonly #openRun: () => StoreRun;
+
+  /** @param openRun Returns the current run, or throws if the store is closed. */
+  constructor(table: JobTable, openRun: () => StoreRun) {
+    this.#table = table;
+    this.#openRun = openRun;
+  }
+
+  queues(names: readonly string[] | undefined): QueueSummary[] {
+    const run = this.#openRun();
+    const wanted = checkedQueueNames(names);
+    return run.read(({ wallMs }) =>
+      queueSummaries(this.#table, wallMs).filter(({ name }) => wanted === undefined || wanted.includes(name)),
+    );
+  }
+
+  job(id: string): JobDetail | undefined {
+    const run = this.#openRun();
+    if (typeof id !== 'string') throw new InvalidArgumentError('id', id, 'a job id');
+    return run.read(({ monotonicMs }) => {
+      const job = this.#table.find(id);
+      return job && toDetail(this.#table, job, monotonicMs);
+    });
+  }
+
+  browse(filter: JobFilter, page: PageRequest): Page<JobRow> {
+    const run = this.#openRun();
+    const wanted = checkedFilter(filter);
+    const request = checkedPage(page);
+    return run.read(({ monotonicMs }) => browsePage(this.#table, wanted, request, monotonicMs));
+  }
+
+  deadGroups(filter: DeadGroupFilter, page: PageRequest): DeadGroupPage {
+    const run = this.#openRun();
+    const wanted = checkedDeadGroupFilter(filter);
+    const request = checkedPage(page);
+    return run.read(() => deadGroupList(this.#table.jobs, wanted, request));
+  }
+
+  plan(jobs: PlanRequest, scanMax: number | undefined): SelectionPlan {
+    const run = this.#openRun();
+    const planned = checkedPlanned(jobs);
+    return run.read(() => planOf(this.#table, planned, scanMax));
+  }
+
+  leases(limit: number): LeaseRow[] {
+    const run = this.#openRun();
+    checkInteger('limit', limit, 1, STORE_LIMITS.settleItemsMax);
+    return run.read(({ monotonicMs }) =>
+      this.#table
+        .leased()
+        .slice(0, limit)
+        .map((job) => toLeaseRow(job, monotonicMs)),
+    );
+  }
+}
