@@ -70,6 +70,7 @@ export type {
 } from './rows/lease-rows.js';
 export type { AttemptNoteRow, NoteRow } from './rows/note-rows.js';
 export type { PauseRow, QueueHeadRow, QueueRow } from './rows/queue-rows.js';
+export { isSuspended, NEVER_MS, runAtOf, type SuspensionColumns, startColumns } from './rows/suspension.js';
 export { DEFAULT_SCHEMA, foreignTablesError, isSystemSchema } from './schema-name.js';
 export { SqlStore } from './sql-store.js';
 export type { StatementSignature } from './statement-signature.js';

@@ -1,6 +1,7 @@
 import type { JobState } from '@holdfast/contract';
 import type { IdRange } from '@holdfast/contract/rules';
 import type { EntryStatements } from './entries/entry-statements.js';
+import type { FollowerStatements } from './followers/follower-statements.js';
 import type { Count } from './rows/counts.js';
 import type { EnqueuedRow, KeyHolderRow, KeyRow, NewJobRow, NewRequestRow } from './rows/enqueue-rows.js';
 import type { EndRow, ExpiryRow, JobDetailRow, StoredJobRow, StoredLeaseRow } from './rows/job-rows.js';
@@ -15,19 +16,23 @@ import type {
 } from './rows/lease-rows.js';
 import type { AttemptNoteRow, NoteRow } from './rows/note-rows.js';
 import type { PauseRow, QueueHeadRow, QueueRow } from './rows/queue-rows.js';
+import type { SuspensionColumns } from './rows/suspension.js';
 import type { StatementSignature } from './statement-signature.js';
 
 /**
  * The operations that a dialect implements, with their parameters and result rows. Each must be atomic and use a single
  * reading of the database clock. It can be one SQL statement, or several in one transaction.
  */
-export interface Statements extends EntryStatements {
+export interface Statements extends EntryStatements, FollowerStatements {
   /** Inserts jobs and returns them in input order, with increasing numbers. */
   enqueue: StatementSignature<[jobs: readonly NewJobRow[]], EnqueuedRow>;
   /** Like `enqueue`, for jobs with dedupe keys. The keys are already locked. */
   enqueueKeyed: StatementSignature<[jobs: readonly NewJobRow[]], EnqueuedRow>;
-  /** Overwrites a waiting job, keeping its number. Returns no row if the job is no longer waiting. */
-  replace: StatementSignature<[jobs: readonly [NewJobRow], number: number], EnqueuedRow>;
+  /**
+   * Overwrites a waiting job, keeping its number and its suspension. Returns no row if the job is no longer waiting.
+   * With `keepsSince`, a debounced job also keeps the time of the first call.
+   */
+  replace: StatementSignature<[jobs: readonly [NewJobRow], number: number, keepsSince?: boolean], EnqueuedRow>;
   /** Locks and returns those of the jobs that are waiting and still hold their dedupe key. */
   holdWaiting: StatementSignature<[numbers: readonly number[]], EnqueuedRow>;
   /** Copies a job. If `payloadSize` is not null, the copy gets the given payload. */
@@ -87,8 +92,8 @@ export interface Statements extends EntryStatements {
   redrive: StatementSignature<ActionValues, AffectedRow>;
   runNow: StatementSignature<ActionValues, AffectedRow>;
   reprioritise: StatementSignature<[...ActionValues, priority: number], AffectedRow>;
-  /** Moves jobs to another queue, skipping those that are already in it. */
-  transfer: StatementSignature<[...ActionValues, queueId: number], AffectedRow>;
+  /** Moves jobs to another queue, skipping those that are already in it. Suspended jobs stay suspended. */
+  transfer: StatementSignature<[...ActionValues, queueId: number], AffectedRow & { readonly was_follower?: boolean }>;
   remove: StatementSignature<[numbers: readonly number[], snapshot: string | null], AffectedRow>;
   /**
    * Deletes and counts those of the jobs that are still in this state, for retention. Skips jobs that are locked or
@@ -276,7 +281,7 @@ export interface ClaimRow {
   readonly group_key?: string | null;
 }
 
-export interface LocatedRow {
+export interface LocatedRow extends SuspensionColumns {
   readonly number: number;
   readonly queue: string;
   readonly state: JobState;
@@ -318,6 +323,7 @@ export interface DueWorkRow {
   readonly to_fold: boolean;
   /** Requests `catchUp` even if there is nothing to fold. */
   readonly to_catch_up?: boolean;
+  readonly has_key_checks?: boolean;
 }
 
 export interface OverdueRow extends LeaseKey {

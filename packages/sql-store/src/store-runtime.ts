@@ -43,6 +43,7 @@ import { EntryWatch } from './entries/entry-watch.js';
 import { type CommitEffects, EntryWriter } from './entries/entry-writer.js';
 import { EndWaits } from './events/end-waits.js';
 import { EventFeed } from './events/event-feed.js';
+import { resumeFollowers } from './followers/followers.js';
 import { Claimer } from './leases/claimer.js';
 import { leasedJobOf } from './leases/leased-job.js';
 import { checkedNotes, keepNotes, type NoteCall } from './leases/notes.js';
@@ -156,7 +157,11 @@ export class StoreRuntime<Transaction> {
     this.planner = new SelectionPlanner({ ...common, browser, prefix: asOfPrefix(meta) });
     this.actions = new ActionRunner(
       { ...common, browser, planner: this.planner },
-      { changed: (queueIds) => this.#ready(queueIds), ended: (leases) => this.#leasesCancelled(leases) },
+      {
+        changed: (queueIds) => this.#ready(queueIds),
+        ended: (leases) => this.#leasesCancelled(leases),
+        keysReleased: () => resumeFollowers(database, (jobs) => this.#starting(jobs)),
+      },
     );
     this.entryWriter = new EntryWriter({ ...common, actions: this.actions, committed: (all) => this.#committed(all) });
     this.entryWatch = new EntryWatch({ database, pollMs, isNotified: () => this.#session?.isNotified ?? false });
@@ -231,10 +236,11 @@ export class StoreRuntime<Transaction> {
   }
 
   async settle(call: SettleCall): Promise<SettleResult[]> {
-    const { results, starts, workers } = await settle(this.#parts.database, call);
+    const { results, starts, workers, isFollowed } = await settle(this.#parts.database, call);
     this.#starting(starts);
     this.#ends.settled(call.leases);
     for (const worker of workers) this.workers.extended(worker);
+    if (isFollowed) await resumeFollowers(this.#parts.database, (jobs) => this.#starting(jobs));
     return results;
   }
 

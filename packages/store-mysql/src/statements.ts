@@ -6,6 +6,7 @@ import * as deadGroups from './steps/dead-groups.js';
 import * as enqueue from './steps/enqueue.js';
 import * as entries from './steps/entries.js';
 import * as events from './steps/events.js';
+import * as followers from './steps/followers.js';
 import * as jobs from './steps/job-queries.js';
 import * as keys from './steps/keys-and-requests.js';
 import { holdLeases, leasesToAwait } from './steps/lease-locks.js';
@@ -29,6 +30,9 @@ export const STEPS: { readonly [Name in StatementName]: Step<Name> } = {
   tryLockNames: keys.tryLockNames,
   keyHolders: keys.keyHolders,
   keyWindows: keys.keyWindows,
+  takeKeyChecks: followers.takeKeyChecks,
+  addKeyChecks: followers.addKeyChecks,
+  resumeJobs: followers.resumeJobs,
   findRequests: keys.findRequests,
   keepRequests: keys.keepRequests,
   claim,

@@ -34,6 +34,7 @@ export async function storeAccount({ schema, query }: ReadableStore, queue: stri
 }
 
 const STATES = ['scheduled', 'ready', 'leased', 'completed', 'dead', 'cancelled'] as const;
+const IS_SUSPENDED = 's.suspended_run_at_ms is not null';
 
 /** A subquery over all state tables, in SQL that both databases accept. */
 function placesOf(schema: string): string {
@@ -56,8 +57,10 @@ export async function findInconsistencies(store: ReadableStore): Promise<string[
     (state) => `select q.name as what, '${state}' as why, ${count(state)} as stored_count,
       (select count(*) from ${places} p where p.queue_id = q.id and p.state = '${state}') as actual_count from ${schema}.queue q`,
   );
-  const retrying = `select q.name as what, 'retrying' as why, ${count('retrying')} as stored_count,
-    (select count(*) from ${schema}.scheduled s where s.queue_id = q.id and s.attempts > 0) as actual_count from ${schema}.queue q`;
+  const partsOfScheduled = Object.entries({ retrying: 's.attempts > 0', suspended: IS_SUSPENDED }).map(
+    ([column, condition]) => `select q.name as what, '${column}' as why, ${count(column)} as stored_count,
+      (select count(*) from ${schema}.scheduled s where s.queue_id = q.id and ${condition}) as actual_count from ${schema}.queue q`,
+  );
   const strays = ['attempt', 'note', 'act'].map(
     (table) => `select number as what, 'a deleted job has rows in ${table}' as why from ${schema}.${table} t
       where not exists (select 1 from ${schema}.job j where j.number = t.number)`,
@@ -74,8 +77,14 @@ export async function findInconsistencies(store: ReadableStore): Promise<string[
       where p.keyed and not exists (select 1 from ${schema}.key_holder k where k.number = p.number)`,
     `select min(k.number) as what, 'a key has two jobs' as why from ${schema}.key_holder k join ${schema}.job j on j.number = k.number
       where j.dedupe_key like 'once%' group by k.queue_id, j.dedupe_key having count(*) > 1`,
+    `select s.number as what, 'a follower has neither an earlier job nor a key check' as why
+      from ${schema}.scheduled s join ${schema}.job j on j.queue_id = s.queue_id and j.number = s.number
+      where s.keyed and ${IS_SUSPENDED} and not exists (select 1 from ${schema}.key_check c where c.queue_id = s.queue_id)
+        and not exists (
+          select 1 from ${schema}.key_holder k join ${schema}.job e on e.queue_id = k.queue_id and e.number = k.number
+          where k.queue_id = s.queue_id and e.dedupe_key = j.dedupe_key and k.number < s.number)`,
     ...strays,
-    ...[...counts, retrying].map((text) => `select * from (${text}) c where stored_count <> actual_count`),
+    ...[...counts, ...partsOfScheduled].map((text) => `select * from (${text}) c where stored_count <> actual_count`),
   ];
   const found: string[] = [];
   for (const text of texts) for (const row of await store.query(text)) found.push(JSON.stringify(row));

@@ -6,12 +6,14 @@ import {
   LIFECYCLE,
   type Selection,
 } from '@holdfast/contract';
+import { transferAndResume } from '../followers/followers.js';
 import { locate } from '../leases/settlement.js';
 import type { JobBrowser } from '../queries/job-browser.js';
 import type { QueueRegistry } from '../queue-registry.js';
 import { type JobIds, NO_MATCH } from '../rows/job-ids.js';
 import type { LeaseKey } from '../rows/lease-rows.js';
-import type { ActionValues, AffectedRow, Queries } from '../statements.js';
+import { isSuspended } from '../rows/suspension.js';
+import type { ActionValues, AffectedRow, LocatedRow, Queries, SqlDatabase } from '../statements.js';
 import type { Batch, SelectionPlanner } from './selection-planner.js';
 
 export type Action =
@@ -32,6 +34,8 @@ type Selected = Omit<Batch, 'snapshot'> & { readonly snapshot: string | null };
 /** No queue has this id, so a transfer to it moves nothing. */
 const NO_QUEUE = 0;
 
+const RELEASING_KEYS: readonly Action['kind'][] = ['cancel', 'remove', 'transfer'];
+
 type Skipped = Partial<Record<JobState | 'missing', number>>;
 
 export interface ActionListeners {
@@ -39,10 +43,12 @@ export interface ActionListeners {
   readonly changed: (queueIds: readonly number[]) => void;
   /** Called with the leases that the action ended. */
   readonly ended: (leases: readonly LeaseKey[]) => void;
+  /** Called after an action that may have released dedupe keys. */
+  readonly keysReleased: () => Promise<void>;
 }
 
 export interface ActionRunnerParts {
-  readonly database: Queries;
+  readonly database: SqlDatabase;
   readonly queues: QueueRegistry;
   readonly jobIds: JobIds;
   readonly browser: JobBrowser;
@@ -67,14 +73,20 @@ export class ActionRunner {
     for (let from = 0; from < known.length; from += SLICE) {
       done += await this.#runBatch(action, { numbers: known.slice(from, from + SLICE), snapshot }, by, skipped);
     }
+    if (done > 0 && RELEASING_KEYS.includes(action.kind)) await this.#listeners.keysReleased();
     return { matched: numbers.length, done, skipped, ...(next === undefined ? {} : { next }) };
   }
 
   /** Cancels jobs inside a transaction, and returns the leases that this ended. Report them after the commit. */
   async cancelIn(queries: Queries, ids: readonly JobId[], by: ActionOrigin): Promise<LeaseKey[]> {
     const ended: LeaseKey[] = [];
-    const listeners: ActionListeners = { changed: () => {}, ended: (leases) => ended.push(...leases) };
-    await new ActionRunner({ ...this.#parts, database: queries }, listeners).apply({ kind: 'cancel' }, { ids }, by);
+    const listeners: ActionListeners = {
+      changed: () => {},
+      ended: (leases) => ended.push(...leases),
+      keysReleased: async () => {},
+    };
+    const database: SqlDatabase = { run: queries.run.bind(queries), transaction: (work) => work(queries) };
+    await new ActionRunner({ ...this.#parts, database }, listeners).apply({ kind: 'cancel' }, { ids }, by);
     return ended;
   }
 
@@ -103,10 +115,9 @@ export class ActionRunner {
         left.map((number) => ({ number })),
       );
       left = left.filter((number) => {
-        const state = located.get(number)?.state ?? 'missing';
-        const isThere = action.kind === 'transfer' && located.get(number)?.queue === action.queue;
-        const fits = state !== 'missing' && LIFECYCLE[state][action.kind] !== 'refused' && !isThere;
-        if (fits && attempt < attemptsMax) return true;
+        const job = located.get(number);
+        if (job !== undefined && appliesTo(action, job) && attempt < attemptsMax) return true;
+        const state = job?.state ?? 'missing';
         skipped[state] = (skipped[state] ?? 0) + 1;
         return false;
       });
@@ -119,7 +130,7 @@ export class ActionRunner {
     const [numbers, snapshot] = values;
     if (action.kind === 'remove') return database.run('remove', [numbers, snapshot]);
     if (action.kind === 'reprioritise') return database.run('reprioritise', [...values, action.priority]);
-    if (action.kind === 'transfer') return database.run('transfer', [...values, queueId]);
+    if (action.kind === 'transfer') return transferAndResume(database, [...values, queueId]);
     return database.run(action.kind, values);
   }
 
@@ -147,4 +158,10 @@ export class ActionRunner {
     const snapshot = await planner.snapshot();
     return { numbers: await browser.numbers(selection.all, snapshot), snapshot };
   }
+}
+
+function appliesTo(action: Action, job: LocatedRow): boolean {
+  if (action.kind === 'transfer' && job.queue === action.queue) return false;
+  if (action.kind === 'runNow' && isSuspended(job)) return false;
+  return LIFECYCLE[job.state][action.kind] !== 'refused';
 }

@@ -1,12 +1,17 @@
 import type { Enqueued, JobState } from '@holdfast/contract';
-import type { KeyHolderRow } from '../rows/enqueue-rows.js';
+import type { CheckedDedupe } from '@holdfast/contract/rules';
+import type { KeyHolderRow, NewJobRow } from '../rows/enqueue-rows.js';
+import { isSuspended } from '../rows/suspension.js';
 import type { CheckedJob } from './new-jobs.js';
 
 /** A live job that holds a dedupe key. A job that this call will insert has an index instead of a number. */
 interface Holder {
   readonly number?: number;
   readonly insertIndex?: number;
+  readonly suspended: boolean;
   state: JobState;
+  /** The time of the first debounced call, if that was before this plan. */
+  sinceMs: number | null;
 }
 
 /** The result for one input job: the number of an existing job, or the index of the insert that will assign one. */
@@ -15,10 +20,16 @@ export interface PlannedResult extends Pick<Enqueued, 'state' | 'outcome'> {
   readonly insertIndex?: number;
 }
 
+export interface Replacement {
+  readonly job: CheckedJob;
+  /** False if an earlier replacement in the same plan was not debounced, which restarts `delayMsMax`. */
+  readonly keepsSince: boolean;
+}
+
 /** Decides, in input order, which jobs are inserted, replaced or duplicates. The caller must hold the key locks. */
 export class DedupePlan {
-  readonly inserts: CheckedJob[] = [];
-  readonly replaces = new Map<number, CheckedJob>();
+  readonly inserts: NewJobRow[] = [];
+  readonly replaces = new Map<number, Replacement>();
   /** Waiting jobs that satisfy a `runOnceMore` request. */
   readonly standIns = new Set<number>();
   readonly results: PlannedResult[] = [];
@@ -26,55 +37,67 @@ export class DedupePlan {
   readonly #windows = new Map<string, number>();
   readonly #nowMs: number;
 
-  /** @param windows keys of completed jobs whose dedupe window is still open */
+  /**
+   * @param windows keys of completed jobs whose dedupe window is still open
+   * @param nowMs only used for jobs for which `needsTime` is true
+   */
   constructor(holders: readonly KeyHolderRow[], windows: readonly Omit<KeyHolderRow, 'state'>[], nowMs: number) {
-    for (const { queue_id, key, number, state } of holders) {
-      this.#holdersOf(keyName(queue_id, key)).push({ number, state });
+    for (const row of holders) {
+      const { number, state, debounced_since_ms: sinceMs = null } = row;
+      this.#holdersOf(keyName(row.queue_id, row.key)).push({ number, state, suspended: isSuspended(row), sinceMs });
     }
     for (const { queue_id, key, number } of windows) this.#windows.set(keyName(queue_id, key), number);
     this.#nowMs = nowMs;
   }
 
   add(job: CheckedJob, queueId: number): void {
-    const state = this.#stateOf(job);
     if (job.dedupe === undefined) {
-      this.results.push({ insertIndex: this.inserts.push(job) - 1, state, outcome: 'created' });
+      this.#create(job, false);
       return;
     }
-    const name = keyName(queueId, String(job.row.dedupe_key));
+    const name = keyName(queueId, job.dedupe.key);
     const holders = this.#holdersOf(name);
     const holder = holders.findLast((other) => other.state !== 'leased') ?? holders.at(-1);
     const window = this.#windows.get(name);
-    if (holder !== undefined) this.#conflict(job, job.dedupe.onConflict, holder, holders, state);
+    if (holder !== undefined) this.#conflict(job, job.dedupe.onConflict, holder, holders);
     else if (window !== undefined) this.results.push({ number: window, state: 'completed', outcome: 'duplicate' });
-    else this.#create(job, holders, state);
+    else holders.push(this.#create(job, false));
   }
 
-  #conflict(job: CheckedJob, onConflict: string, holder: Holder, holders: Holder[], state: JobState): void {
-    if (onConflict === 'runOnceMore' && holder.state === 'leased') this.#create(job, holders, state);
-    else if (onConflict === 'replace' && holder.state !== 'leased') this.#replace(job, holder, state);
+  #conflict(job: CheckedJob, onConflict: CheckedDedupe['onConflict'], holder: Holder, holders: Holder[]): void {
+    const isLeased = holder.state === 'leased';
+    if (isLeased && onConflict === 'runOnceMore') holders.push(this.#create(job, false));
+    else if (isLeased && onConflict === 'debounce') holders.push(this.#create(job, true));
+    else if (!isLeased && (onConflict === 'replace' || onConflict === 'debounce')) this.#replace(job, holder);
     else {
       if (onConflict === 'runOnceMore' && holder.number !== undefined) this.standIns.add(holder.number);
       this.results.push({ ...holder, outcome: 'duplicate' });
     }
   }
 
-  #create(job: CheckedJob, holders: Holder[], state: JobState): void {
-    const insertIndex = this.inserts.push(job) - 1;
-    holders.push({ insertIndex, state });
+  #create({ row }: CheckedJob, suspended: boolean): Holder {
+    const insertIndex = this.inserts.push(suspended ? { ...row, suspended } : row) - 1;
+    const state = this.#stateOf(row, suspended, null);
     this.results.push({ insertIndex, state, outcome: 'created' });
+    return { insertIndex, state, suspended, sinceMs: null };
   }
 
-  #replace(job: CheckedJob, holder: Holder, state: JobState): void {
-    if (holder.insertIndex !== undefined) this.inserts[holder.insertIndex] = job;
-    else if (holder.number !== undefined) this.replaces.set(holder.number, job);
-    holder.state = state;
+  #replace(job: CheckedJob, holder: Holder): void {
+    const { number, insertIndex, suspended } = holder;
+    if (job.row.debounce_ms === null) holder.sinceMs = null;
+    if (insertIndex !== undefined) this.inserts[insertIndex] = { ...job.row, suspended };
+    else if (number !== undefined) {
+      const keepsSince = job.row.debounce_ms !== null && (this.replaces.get(number)?.keepsSince ?? true);
+      this.replaces.set(number, { job, keepsSince });
+    }
+    holder.state = this.#stateOf(job.row, suspended, holder.sinceMs);
     this.results.push({ ...holder, outcome: 'replaced' });
   }
 
-  #stateOf({ row }: CheckedJob): JobState {
-    const waits = row.starts_at_ms === null ? Number(row.delay_ms) > 0 : Number(row.starts_at_ms) > this.#nowMs;
-    return waits ? 'scheduled' : 'ready';
+  #stateOf({ starts_at_ms, delay_ms, debounce_ms }: NewJobRow, suspended: boolean, sinceMs: number | null): JobState {
+    const isDelayed = starts_at_ms === null ? delay_ms > 0 : starts_at_ms > this.#nowMs;
+    const isOverdue = sinceMs !== null && debounce_ms !== null && sinceMs + debounce_ms <= this.#nowMs;
+    return suspended || (isDelayed && !isOverdue) ? 'scheduled' : 'ready';
   }
 
   #holdersOf(name: string): Holder[] {
@@ -86,4 +109,9 @@ export class DedupePlan {
 
 export function keyName(queueId: number, key: string): string {
   return JSON.stringify([queueId, key]);
+}
+
+/** Whether the state of this job depends on the database's clock. */
+export function needsTime({ row, dedupe }: CheckedJob): boolean {
+  return row.starts_at_ms !== null || dedupe?.delayMsMax !== undefined;
 }

@@ -2,7 +2,7 @@ import type { Enqueued } from '@holdfast/contract';
 import type { EnqueuedRow, KeyRow } from '../rows/enqueue-rows.js';
 import type { JobIds } from '../rows/job-ids.js';
 import type { Queries } from '../statements.js';
-import { DedupePlan } from './dedupe-plan.js';
+import { DedupePlan, needsTime } from './dedupe-plan.js';
 import type { CheckedJob } from './new-jobs.js';
 
 export interface Stored {
@@ -44,8 +44,7 @@ export class JobWriter {
 
   async #keyed(jobs: readonly CheckedJob[], keys: readonly KeyRow[]): Promise<Stored> {
     const { plan, taken } = await this.#lockedPlan(jobs, keys);
-    const rows = plan.inserts.map(({ row }) => row);
-    const inserted = rows.length === 0 ? [] : await this.#queries.run('enqueueKeyed', [rows]);
+    const inserted = plan.inserts.length === 0 ? [] : await this.#queries.run('enqueueKeyed', [plan.inserts]);
     const results = plan.results.map(({ number, insertIndex, state, outcome }): Enqueued => {
       return { id: this.#jobIds.id(number ?? inserted[insertIndex ?? 0]?.number ?? 0), state, outcome };
     });
@@ -62,14 +61,14 @@ export class JobWriter {
     const taken: EnqueuedRow[] = [];
     for (let plans = 0; plans < PLANS_MAX; plans++) {
       const plan = await this.#plan(jobs, keys);
-      const replaces = [...plan.replaces].filter(([number, job]) => replaced.get(number) !== job);
+      const replaces = [...plan.replaces].filter(([number, { job }]) => replaced.get(number) !== job);
       // Lock the waiting jobs that satisfy a `runOnceMore` request, so that they cannot start before the caller's
       // transaction commits and miss its data.
       const standIns = this.#owner === 'caller' ? [...plan.standIns] : [];
       const wanted = taken.length + replaces.length + standIns.length;
       if (standIns.length > 0) taken.push(...(await this.#queries.run('holdWaiting', [standIns])));
-      for (const [number, job] of replaces) {
-        const [row] = await this.#queries.run('replace', [[job.row], number]);
+      for (const [number, { job, keepsSince }] of replaces) {
+        const [row] = await this.#queries.run('replace', [[job.row], number, keepsSince]);
         if (row === undefined) continue;
         replaced.set(number, job);
         taken.push(row);
@@ -84,8 +83,7 @@ export class JobWriter {
   async #plan(jobs: readonly CheckedJob[], keys: readonly KeyRow[]): Promise<DedupePlan> {
     const holders = await this.#queries.run('keyHolders', [keys]);
     const windows = await this.#queries.run('keyWindows', [keys]);
-    const needsTime = jobs.some(({ row }) => row.starts_at_ms !== null);
-    const [now] = needsTime ? await this.#queries.run('time', []) : [];
+    const [now] = jobs.some(needsTime) ? await this.#queries.run('time', []) : [];
     const plan = new DedupePlan(holders, windows, now?.at_ms ?? 0);
     for (const job of jobs) plan.add(job, job.row.queue_id);
     return plan;

@@ -15,6 +15,7 @@ import {
   DEFAULT_MAX_ATTEMPTS,
   DEFAULT_PRIORITY,
   payloadBytes,
+  STORE_LIMITS,
 } from '@holdfast/contract/rules';
 import { backoffColumns, payloadColumns } from '../rows/columns.js';
 import type { NewJobRow } from '../rows/enqueue-rows.js';
@@ -71,6 +72,8 @@ function checkedJob(job: NewJob, index: number): CheckedJob {
     key_for_ms: dedupe === undefined || dedupe.forMs === 0 ? null : dedupe.forMs,
     group_key: job.group ?? null,
     cost: job.cost === DEFAULT_COST ? null : (job.cost ?? null),
+    debounce_ms: dedupe?.onConflict === 'debounce' ? (dedupe.delayMsMax ?? STORE_LIMITS.runAtMsMax) : null,
+    suspended: false,
   };
   return { queue: shape.queue, row, ...(dedupe === undefined ? {} : { dedupe }) };
 }

@@ -22,6 +22,8 @@ export interface Settled {
   readonly starts: readonly { readonly queue_id: number; readonly waits_ms: number | null }[];
   /** The workers whose leases were extended. */
   readonly workers: readonly string[];
+  /** Whether a job that ended has a follower. */
+  readonly isFollowed: boolean;
 }
 
 /** A validated call: its leases in input order, and a function that settles those at the given indexes. */
@@ -168,7 +170,12 @@ export async function settle(queries: Queries, call: SettleCall): Promise<Settle
       ? rows.map(() => 'ok' as const)
       : await resultsOf(queries, call, positions, rows);
   const workers = new Set(rows.map(({ worker }) => worker).filter((worker) => worker !== undefined));
-  return { results, starts: rows.filter(isStart), workers: [...workers] };
+  return {
+    results,
+    starts: rows.filter(isStart),
+    workers: [...workers],
+    isFollowed: rows.some((row) => row.is_followed),
+  };
 }
 
 /** The slow path, for a call with a duplicate lease or one that was not settled. */

@@ -1,4 +1,5 @@
 import { leaseExpiredError } from '@holdfast/contract/rules';
+import { processKeyChecks } from '../followers/followers.js';
 import { errorColumns } from '../leases/settlement.js';
 import { BATCH_ROWS } from '../rows/counts.js';
 import type { FailedLease } from '../rows/lease-rows.js';
@@ -16,7 +17,10 @@ export interface DueWorkOptions {
 /** Processes one batch and returns its size. Fewer than `BATCH_ROWS` means that nothing is left. */
 type DueStep = () => Promise<number>;
 
-/** Ends overdue leases, expires jobs and promotes scheduled ones. Each batch skips rows that others have locked. */
+/**
+ * Ends overdue leases, expires jobs, resumes followers and promotes scheduled jobs. Each batch skips rows that others
+ * have locked.
+ */
 export class DueWork {
   /** Milliseconds until the next item is due, as of the last check. */
   nextInMs = Number.POSITIVE_INFINITY;
@@ -52,12 +56,15 @@ export class DueWork {
   }
 
   #stepsOf(due: DueWorkRow): DueStep[] {
-    const all: readonly (readonly [number | null, DueStep])[] = [
-      [due.lease_ends_in_ms, () => this.#endLeases()],
-      [due.job_expires_in_ms, () => this.#expireJobs()],
-      [due.due_in_ms, () => this.#promote()],
+    const [endsLeases, expiresJobs] = [isOver(due.lease_ends_in_ms), isOver(due.job_expires_in_ms)];
+    const all: readonly (readonly [boolean, DueStep])[] = [
+      [endsLeases, () => this.#endLeases()],
+      [expiresJobs, () => this.#expireJobs()],
+      // The first two steps can release keys.
+      [due.has_key_checks || endsLeases || expiresJobs, () => this.#resumeFollowers()],
+      [isOver(due.due_in_ms), () => this.#promote()],
     ];
-    return all.flatMap(([inMs, step]) => (isOver(inMs) ? [step] : []));
+    return all.flatMap(([isDue, step]) => (isDue ? [step] : []));
   }
 
   async #endLeases(): Promise<number> {
@@ -73,6 +80,12 @@ export class DueWork {
 
   async #expireJobs(): Promise<number> {
     return (await this.#options.database.run('expireJobs', [BATCH_ROWS])).length;
+  }
+
+  async #resumeFollowers(): Promise<number> {
+    const { count, resumed } = await processKeyChecks(this.#options.database);
+    this.#options.ready(resumed.filter(({ waits_ms }) => waits_ms <= 0).map(({ queue_id }) => queue_id));
+    return count;
   }
 
   async #promote(): Promise<number> {

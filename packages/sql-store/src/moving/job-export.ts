@@ -4,6 +4,7 @@ import { payloadOf, resultIn } from '../rows/columns.js';
 import { type ActionRow, type AttemptRow, actionOf, attemptOf, headersOf } from '../rows/job-rows.js';
 import type { AttemptNoteRow } from '../rows/note-rows.js';
 import { noteFields } from '../rows/note-rows.js';
+import { isSuspended, runAtOf } from '../rows/suspension.js';
 import type { ExportRow } from './movable-rows.js';
 
 /** Converts the rows of a job to the store-independent format. */
@@ -26,8 +27,10 @@ export function toExportedJob(
     payload: payloadOf(row.payload_text, row.payload_bytes),
     ...(row.timeout_ms === null ? {} : { timeoutMs: row.timeout_ms }),
     ...(row.headers === null ? {} : { headers: headersOf(row.headers) }),
+    ...groupOf(row),
+    ...(staysSuspended(row) ? { suspended: true } : {}),
     enqueuedAtMs: row.enqueued_at_ms,
-    runAtMs: row.run_at_ms,
+    runAtMs: runAtOf(row),
     updatedAtMs: row.updated_at_ms,
     ...(isLive ? { rankAtMs: row.rank_ms ?? 0 } : {}),
     ...(row.expires_at_ms === null ? {} : { expiresAtMs: row.expires_at_ms }),
@@ -41,6 +44,19 @@ export function toExportedJob(
   };
 }
 
+function groupOf({ group_key = null, group_position = null, cost = null }: ExportRow) {
+  return {
+    ...(group_key === null ? {} : { group: group_key }),
+    ...(group_position === null ? {} : { groupPosition: group_position }),
+    ...(cost === null ? {} : { cost }),
+  };
+}
+
+/** Key checks are not exported, so a follower that only waits for its check is exported as resumed. */
+function staysSuspended(row: ExportRow): boolean {
+  return isSuspended(row) && (row.held_until_ms === null || typeof row.follows === 'number');
+}
+
 function backoffOf(row: ExportRow): Backoff {
   return {
     kind: row.backoff_name !== null ? 'named' : row.backoff_doubles ? 'exponential' : 'fixed',
@@ -51,10 +67,12 @@ function backoffOf(row: ExportRow): Backoff {
   };
 }
 
-function keyOf({ dedupe_key, held_until_ms, window_until_ms }: ExportRow): { dedupe?: ExportedKey } {
+function keyOf(row: ExportRow): { dedupe?: ExportedKey } {
+  const { dedupe_key, held_until_ms, window_until_ms, debounced_since_ms = null } = row;
   if (dedupe_key === null) return {};
   const takenUntilMs = held_until_ms ?? window_until_ms;
-  return { dedupe: { key: dedupe_key, ...(takenUntilMs === null ? {} : { takenUntilMs }) } };
+  const since = debounced_since_ms === null ? {} : { debouncedSinceMs: debounced_since_ms };
+  return { dedupe: { key: dedupe_key, ...(takenUntilMs === null ? {} : { takenUntilMs }), ...since } };
 }
 
 function leaseOf({ token, worker, leased_at_ms, lease_ms }: ExportRow): NonNullable<ExportedJob['lease']> {

@@ -2,6 +2,7 @@ import type { OperatorAction } from '@holdfast/contract';
 import type { ExportedAttempt, ExportedJob } from '@holdfast/contract/moving';
 import { errorKind, payloadBytes } from '@holdfast/contract/rules';
 import { backoffColumns, payloadColumns, resultColumns } from '../rows/columns.js';
+import { startColumns } from '../rows/suspension.js';
 import type { TableName, TableRow } from './movable-rows.js';
 
 export type RowsByTable = Partial<Record<TableName, TableRow[]>>;
@@ -78,11 +79,21 @@ function liveRow(job: ExportedJob, queue_id: number): TableRow {
     attempts: job.attempts,
     run_at_ms: job.runAtMs,
     keyed: job.dedupe?.takenUntilMs !== undefined,
+    ...groupColumns(job),
   };
 }
 
-function waitingRow({ updatedAtMs, expiresAtMs }: ExportedJob): TableRow {
-  return { updated_at_ms: updatedAtMs, expires_at_ms: expiresAtMs ?? null };
+function groupColumns({ group, groupPosition, cost }: ExportedJob): TableRow {
+  return { group_key: group ?? null, group_position: groupPosition ?? null, cost: cost ?? null };
+}
+
+function waitingRow({ state, suspended, runAtMs, updatedAtMs, expiresAtMs, dedupe }: ExportedJob): TableRow {
+  return {
+    updated_at_ms: updatedAtMs,
+    expires_at_ms: expiresAtMs ?? null,
+    debounced_since_ms: dedupe?.debouncedSinceMs ?? null,
+    ...(state === 'scheduled' ? startColumns(runAtMs, suspended === true) : {}),
+  };
 }
 
 /** The lease expires at once, because its worker has stopped. */
@@ -106,6 +117,7 @@ function endedRow(job: ExportedJob, queue_id: number): TableRow {
     priority: job.priority,
     attempts: job.attempts,
     run_at_ms: job.runAtMs,
+    ...groupColumns(job),
     state,
     ended_at_ms: job.updatedAtMs,
     end_number: end?.order ?? 0,

@@ -14,6 +14,8 @@ export interface ExportRow
   readonly backoff_jitter: string;
   readonly backoff_name: string | null;
   readonly rank_ms: number | null;
+  readonly group_position?: number | null;
+  readonly debounced_since_ms?: number | null;
   readonly end_number: number | null;
   /** When the job's dedupe key is released: `held_until_ms` for a live job, `window_until_ms` for a completed one. */
   readonly held_until_ms: number | null;

@@ -89,7 +89,7 @@ class QueueIds {
   }
 }
 
-type Counted = JobState | 'retrying';
+type Counted = JobState | 'retrying' | 'suspended';
 
 /** Accumulates the rows of `queue_count` and `death_count` for the imported jobs. */
 class Tally {
@@ -100,10 +100,11 @@ class Tally {
   >();
 
   add(job: ExportedJob, queueId: number): void {
-    const none = { scheduled: 0, ready: 0, leased: 0, completed: 0, dead: 0, cancelled: 0, retrying: 0 };
+    const none = { scheduled: 0, ready: 0, leased: 0, completed: 0, dead: 0, cancelled: 0, retrying: 0, suspended: 0 };
     const counts = this.#queues.get(queueId) ?? none;
     counts[job.state]++;
     if (job.state === 'scheduled' && job.attempts > 0) counts.retrying++;
+    if (job.suspended) counts.suspended++;
     this.#queues.set(queueId, counts);
     this.#addDeath(job, queueId);
   }

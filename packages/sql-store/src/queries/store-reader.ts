@@ -116,6 +116,7 @@ function queueSummary(row: QueueRow): QueueSummary {
     name: row.name,
     counts: { scheduled, ready, leased, completed, dead, cancelled },
     retrying,
+    ...(row.suspended ? { suspended: row.suspended } : {}),
     ...(row.oldest_ready_at_ms === null ? {} : { oldestReadyAtMs: row.oldest_ready_at_ms }),
     throughput: {
       fromMs: first * THROUGHPUT_STEP_MS,

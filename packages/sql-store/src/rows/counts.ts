@@ -18,6 +18,7 @@ export const COUNTS = [
   'total_expired',
   'scheduled',
   'retrying',
+  'suspended',
   'ready',
   'leased',
   'completed',

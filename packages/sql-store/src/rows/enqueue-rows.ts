@@ -1,4 +1,5 @@
 import type { JobState } from '@holdfast/contract';
+import type { SuspensionColumns } from './suspension.js';
 
 export interface NewJobRow {
   readonly queue_id: number;
@@ -24,12 +25,16 @@ export interface NewJobRow {
   readonly group_key: string | null;
   /** Null for a cost of 1. */
   readonly cost: number | null;
+  /** How long after the first debounced call the job is due at the latest. Null unless the job is debounced. */
+  readonly debounce_ms: number | null;
+  /** Whether a new job is stored suspended. A replacement ignores it. */
+  readonly suspended: boolean;
 }
 
 export interface EnqueuedRow {
   readonly number: number;
   readonly queue_id: number;
-  /** Milliseconds until the job can start. */
+  /** Milliseconds until the job can start. For a suspended job, until `NEVER_MS`. */
   readonly waits_ms: number;
 }
 
@@ -38,9 +43,10 @@ export interface KeyRow {
   readonly key: string;
 }
 
-export interface KeyHolderRow extends KeyRow {
+export interface KeyHolderRow extends KeyRow, SuspensionColumns {
   readonly number: number;
   readonly state: JobState;
+  readonly debounced_since_ms?: number | null;
 }
 
 export interface NewRequestRow {

@@ -14,8 +14,9 @@ import { payloadOf, type ResultColumns, resultIn } from './columns.js';
 import { type JobIds, NO_MATCH, tokenText } from './job-ids.js';
 import type { AttemptNoteRow } from './note-rows.js';
 import { noteFields } from './note-rows.js';
+import { isSuspended, runAtOf, type SuspensionColumns } from './suspension.js';
 
-export interface StoredJobRow {
+export interface StoredJobRow extends SuspensionColumns {
   readonly number: number;
   readonly queue: string;
   readonly name: string;
@@ -68,6 +69,8 @@ export interface JobDetailRow extends StoredJobRow {
   readonly timeout_ms: number | null;
   readonly dedupe_key: string | null;
   readonly cost?: number | null;
+  /** For a follower: the latest earlier holder of its key. */
+  readonly follows?: number | null;
   readonly cloned_from: number | null;
   readonly result_text: string | null;
   readonly result_bytes: Uint8Array | null;
@@ -142,12 +145,13 @@ export class RowReader {
       queue,
       name: row.name,
       state: row.state,
+      ...(isSuspended(row) ? { suspended: true } : {}),
       ...given('group', row.group_key ?? null, same),
       priority: row.priority,
       attempts: row.attempts,
       maxAttempts: row.max_attempts,
       enqueuedAtMs: row.enqueued_at_ms,
-      runAtMs: row.run_at_ms,
+      runAtMs: runAtOf(row),
       updatedAtMs: row.updated_at_ms,
       payloadBytes: row.payload_size,
       ...given('expiresAtMs', row.expires_at_ms, same),
@@ -178,6 +182,7 @@ export class RowReader {
       ...given('timeoutMs', row.timeout_ms, same),
       ...given('headers', row.headers, headersOf),
       ...given('dedupeKey', row.dedupe_key, same),
+      ...given('follows', row.follows ?? null, (number) => this.#jobIds.id(number)),
       ...given('cost', row.cost ?? null, same),
       ...resultIn(row),
       ...progress,

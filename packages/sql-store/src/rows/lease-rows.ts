@@ -37,6 +37,8 @@ export interface SettledRow extends LeaseKey {
   readonly queue_id: number;
   /** Milliseconds until the job can start again, or null if it has ended. */
   readonly waits_ms: number | null;
+  /** Set on at least one row if a job that ended has a follower. Only a hint to resume it early. */
+  readonly is_followed?: boolean;
 }
 
 export interface LeaseLockRow extends LeaseKey {

@@ -18,6 +18,7 @@ export interface QueueRow
     Readonly<Record<'scheduled' | 'retrying' | 'ready' | 'leased' | 'completed' | 'dead' | 'cancelled', number>> {
   readonly id: number;
   readonly name: string;
+  readonly suspended?: number;
   readonly oldest_ready_at_ms: number | null;
   /** A bucket can appear several times; its value is the sum. */
   readonly throughput: readonly (readonly [step: number, enqueued: number, completed: number, failed: number])[] | null;

@@ -12,6 +12,7 @@ import type {
 } from '@holdfast/sql-store';
 import { SqlText, sql } from '../sql/sql-text.js';
 import type { StepContext } from '../sql/step-context.js';
+import { FOLLOWS } from '../steps/keys-and-requests.js';
 import { NOTE_COLUMNS } from '../steps/notes.js';
 
 /**
@@ -26,6 +27,9 @@ select straight_join j.number, q.name as queue, j.name,
   coalesce(r.run_at_ms, s.run_at_ms, l.run_at_ms, e.run_at_ms) as run_at_ms,
   coalesce(r.updated_at_ms, s.updated_at_ms, l.leased_at_ms, e.ended_at_ms) as updated_at_ms,
   coalesce(r.rank_ms, s.rank_ms, l.rank_ms) as rank_ms, coalesce(r.expires_at_ms, s.expires_at_ms) as expires_at_ms,
+  coalesce(r.group_key, s.group_key, l.group_key, e.group_key) as group_key, coalesce(r.cost, s.cost, l.cost, e.cost) as cost,
+  coalesce(r.group_position, s.group_position, l.group_position, e.group_position) as group_position,
+  coalesce(r.debounced_since_ms, s.debounced_since_ms) as debounced_since_ms, s.suspended_run_at_ms, ${FOLLOWS} as follows,
   j.payload_size, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedupe_key, j.cloned_from,
   j.backoff_base_ms, j.backoff_max_ms, j.backoff_doubles, j.backoff_jitter, j.backoff_name,
   l.token, l.worker, l.leased_at_ms, l.lease_ms,

@@ -1,3 +1,4 @@
+import { runAtOf, type SuspensionColumns } from '@holdfast/sql-store';
 import { insertRows, type NewRow } from './inserts.js';
 import { joined, SqlText, sql } from './sql-text.js';
 import { type Change, notRolledBack, type StepContext } from './step-context.js';
@@ -26,9 +27,11 @@ export interface LiveRow extends GroupColumns {
 }
 
 /** A row of `ready` or `scheduled`. */
-export interface WaitingRow extends LiveRow {
+export interface WaitingRow extends LiveRow, SuspensionColumns {
   readonly updated_at_ms: number;
   readonly expires_at_ms: number | null;
+  /** The time of the first debounced call. `lease` lacks the column, so the first lease clears it. */
+  readonly debounced_since_ms?: number | null;
 }
 
 export interface LeaseRow extends LiveRow {
@@ -91,7 +94,7 @@ export async function lockJobs<Row>(
  */
 export async function deleteRows(
   db: StepContext,
-  table: Table | 'job' | 'attempt' | 'note' | 'act' | 'death' | 'key_holder' | 'ledger' | 'job_change',
+  table: Table | 'job' | 'attempt' | 'note' | 'act' | 'death' | 'key_holder' | 'key_check' | 'ledger' | 'job_change',
   keys: readonly number[],
   by: { readonly column: string; readonly index: string } = byNumber(table),
 ): Promise<void> {
@@ -130,9 +133,9 @@ export function liveColumns(row: LiveRow) {
 
 /** The columns of a job's `ended` row that do not depend on its outcome. */
 export function endOf(row: LiveRow, { atMs, changedIn }: Change) {
-  const { number, queue_id, name, priority, attempts, run_at_ms } = row;
-  const end = { ended_at_ms: atMs, changed_in: changedIn };
-  return { number, queue_id, name, priority, attempts, run_at_ms, ...groupColumns(row), ...end };
+  const { number, queue_id, name, priority, attempts } = row;
+  const end = { run_at_ms: runAtOf(row), ended_at_ms: atMs, changed_in: changedIn };
+  return { number, queue_id, name, priority, attempts, ...groupColumns(row), ...end };
 }
 
 /** The columns that are set when a job enters `ready` or `scheduled`. */
@@ -147,13 +150,15 @@ export async function insertWaiting(
   isReady: (row: WaitingRow) => boolean,
 ): Promise<void> {
   const rowOf = (row: WaitingRow): NewRow => {
-    return { ...liveColumns(row), updated_at_ms: row.updated_at_ms, expires_at_ms: row.expires_at_ms };
+    const { updated_at_ms, expires_at_ms, debounced_since_ms = null } = row;
+    return { ...liveColumns(row), updated_at_ms, expires_at_ms, debounced_since_ms };
   };
+  const scheduledOf = (row: WaitingRow) => ({ ...rowOf(row), suspended_run_at_ms: row.suspended_run_at_ms ?? null });
   await insertRows(db, 'hf.ready', rows.filter(isReady).map(rowOf));
-  await insertRows(db, 'hf.scheduled', rows.filter((row) => !isReady(row)).map(rowOf));
+  await insertRows(db, 'hf.scheduled', rows.filter((row) => !isReady(row)).map(scheduledOf));
 }
 
-interface FreedRow {
+export interface FreedRow {
   readonly number: number;
   readonly queue_id: number;
   readonly dedupe_key: string;
@@ -161,7 +166,7 @@ interface FreedRow {
 }
 
 /**
- * Releases the dedupe keys of jobs that are no longer live.
+ * Releases the dedupe keys of jobs that are no longer live, and has the keys checked for followers.
  * @returns the released keys, in job order
  */
 export async function freeKeys(
@@ -184,7 +189,16 @@ export async function freeKeys(
     'key_holder',
     freed.map(({ number }) => number),
   );
+  await insertKeyChecks(db, freed);
   return freed;
+}
+
+export function insertKeyChecks(db: StepContext, keys: readonly WindowKey[]): Promise<void> {
+  return insertRows(
+    db,
+    'hf.key_check',
+    keys.map(({ queue_id, dedupe_key }) => ({ queue_id, dedupe_key })),
+  );
 }
 
 /** Records attempts that ended without completing their job. */

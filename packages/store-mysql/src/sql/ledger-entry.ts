@@ -1,6 +1,12 @@
-import { COUNTS, type Count, THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
+import type { JobState } from '@holdfast/contract';
+import { COUNTS, type Count, isSuspended, type SuspensionColumns, THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
 import { insertRows } from './inserts.js';
 import type { Moment, StepContext } from './step-context.js';
+
+interface CountedJob extends SuspensionColumns {
+  readonly queue_id: number;
+  readonly attempts: number;
+}
 
 /** Accumulates the changes that one call makes to the counters of each queue. */
 export class LedgerEntry {
@@ -10,6 +16,14 @@ export class LedgerEntry {
     const counts = this.#queues.get(queueId) ?? new Map<Count, number>();
     this.#queues.set(queueId, counts);
     counts.set(count, (counts.get(count) ?? 0) + by);
+  }
+
+  /** Counts a job in its state, and a scheduled one also as retrying or suspended. */
+  addJob(job: CountedJob, state: JobState, by = 1): void {
+    this.add(job.queue_id, state, by);
+    if (state !== 'scheduled') return;
+    if (job.attempts > 0) this.add(job.queue_id, 'retrying', by);
+    if (isSuspended(job)) this.add(job.queue_id, 'suspended', by);
   }
 
   /** Appends one ledger row per queue. */

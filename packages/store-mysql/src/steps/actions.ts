@@ -1,4 +1,4 @@
-import type { AffectedRow } from '@holdfast/sql-store';
+import { type AffectedRow, isSuspended } from '@holdfast/sql-store';
 import { unchangedSince } from '../sql/change-snapshot.js';
 import { jobEvent, writeEvents } from '../sql/event-writer.js';
 import { insertRows } from '../sql/inserts.js';
@@ -89,10 +89,9 @@ async function cancelJobs(db: StepContext, gone: readonly Gone[], change: Change
   }
   await freeKeys(db, gone);
   const ledger = new LedgerEntry();
-  for (const { queue_id, was, attempts } of gone) {
-    ledger.add(queue_id, was, -1);
-    if (was === 'scheduled' && attempts > 0) ledger.add(queue_id, 'retrying', -1);
-    ledger.add(queue_id, 'cancelled');
+  for (const row of gone) {
+    ledger.addJob(row, row.was, -1);
+    ledger.addJob(row, 'cancelled');
   }
   await ledger.write(db, change);
   await writeEvents(
@@ -186,11 +185,12 @@ export const redrive: Step<'redrive'> = {
   },
 };
 
-/** A job whose rank is in the future is ranked as if it were enqueued now. */
+/** A job whose rank is in the future is ranked as if it were enqueued now. Suspended jobs are skipped. */
 export const runNow: Step<'runNow'> = {
   scope: 'transaction',
   async run(db, [numbers, snapshot, actor, reason]) {
-    const gone = await lockJobs<WaitingRow>(db, 'scheduled', numbers, planned(snapshot));
+    const where = sql`x.suspended_run_at_ms is null and ${planned(snapshot)}`;
+    const gone = await lockJobs<WaitingRow>(db, 'scheduled', numbers, where);
     if (gone.length === 0) return [];
     const change = await changeOf(db);
     const { atMs } = change;
@@ -201,10 +201,9 @@ export const runNow: Step<'runNow'> = {
     await deleteRows(db, 'scheduled', numbersOf(gone));
     await recordActions(db, gone, change, { act: 'runNow', actor, reason });
     const ledger = new LedgerEntry();
-    for (const { queue_id, attempts } of gone) {
-      ledger.add(queue_id, 'scheduled', -1);
-      if (attempts > 0) ledger.add(queue_id, 'retrying', -1);
-      ledger.add(queue_id, 'ready');
+    for (const row of gone) {
+      ledger.addJob(row, 'scheduled', -1);
+      ledger.addJob(row, 'ready');
     }
     await ledger.write(db, change);
     return affectedRows(gone);
@@ -243,7 +242,8 @@ export const transfer: Step<'transfer'> = {
     if (gone.length === 0) return [];
     const change = await changeOf(db);
     const isReady = new Set(numbersOf(ready));
-    const moved = gone.map((row) => ({ ...row, queue_id: queueId, keyed: 0, changed_in: change.changedIn }));
+    const transferred = { queue_id: queueId, keyed: 0, debounced_since_ms: null, changed_in: change.changedIn };
+    const moved = gone.map((row) => ({ ...row, ...transferred }));
     await deleteRows(db, 'ready', numbersOf(ready));
     await deleteRows(db, 'scheduled', numbersOf(scheduled));
     await insertWaiting(db, moved, ({ number }) => isReady.has(number));
@@ -253,16 +253,17 @@ export const transfer: Step<'transfer'> = {
     await freeKeys(db, gone);
     await recordActions(db, gone, change, { act: 'transfer', actor, reason, toQueueId: queueId });
     const ledger = new LedgerEntry();
-    for (const { number, queue_id, attempts } of gone) {
-      const table = isReady.has(number) ? 'ready' : 'scheduled';
-      ledger.add(queue_id, table, -1);
-      ledger.add(queueId, table);
-      if (table === 'ready' || attempts === 0) continue;
-      ledger.add(queue_id, 'retrying', -1);
-      ledger.add(queueId, 'retrying');
+    for (const row of gone) {
+      const state = isReady.has(row.number) ? 'ready' : 'scheduled';
+      ledger.addJob(row, state, -1);
+      ledger.addJob({ ...row, queue_id: queueId }, state);
     }
     await ledger.write(db, change);
-    return affectedRows(moved);
+    return gone.map((row) => ({
+      number: row.number,
+      queue_id: queueId,
+      was_follower: row.keyed === 1 && isSuspended(row),
+    }));
   },
 };
 
@@ -298,10 +299,7 @@ export const remove: Step<'remove'> = {
     await forgetJobs(db, numbersOf(gone));
     await freeKeys(db, gone);
     const ledger = new LedgerEntry();
-    for (const { queue_id, was, attempts } of gone) {
-      ledger.add(queue_id, was, -1);
-      if (was === 'scheduled' && attempts > 0) ledger.add(queue_id, 'retrying', -1);
-    }
+    for (const row of gone) ledger.addJob(row, row.was, -1);
     await ledger.write(db, moment);
     await writeEvents(
       db,

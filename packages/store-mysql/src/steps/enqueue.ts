@@ -1,7 +1,14 @@
-import type { EnqueuedRow, NewJobRow, Statements } from '@holdfast/sql-store';
+import { type EnqueuedRow, isSuspended, type NewJobRow, type Statements, startColumns } from '@holdfast/sql-store';
 import { writeEvents } from '../sql/event-writer.js';
 import { insertNumbered, insertRows } from '../sql/inserts.js';
-import { deleteWindows, entryColumns, insertWaiting, type WaitingRow, type WindowKey } from '../sql/job-tables.js';
+import {
+  deleteWindows,
+  entryColumns,
+  insertKeyChecks,
+  insertWaiting,
+  type WaitingRow,
+  type WindowKey,
+} from '../sql/job-tables.js';
 import { LedgerEntry } from '../sql/ledger-entry.js';
 import { sql } from '../sql/sql-text.js';
 import {
@@ -45,14 +52,30 @@ async function enqueueJobs(db: StepContext, jobs: readonly NewJobRow[]): Promise
 
 /** The columns of the `job` table. The others belong to the state tables. */
 function jobColumns(job: NewJobRow) {
-  const { priority, delay_ms, starts_at_ms, expires_in_ms, key_for_ms, group_key, cost, ...columns } = job;
+  const {
+    priority,
+    delay_ms,
+    starts_at_ms,
+    expires_in_ms,
+    key_for_ms,
+    group_key,
+    cost,
+    debounce_ms,
+    suspended,
+    ...columns
+  } = job;
   return columns;
 }
 
-/** A start time in the past means now. */
-function numbered(job: NewJobRow, number: number, change: Change): NumberedRow {
+/**
+ * A start time in the past means now.
+ * @param sinceMs the time of the first debounced call
+ */
+function numbered(job: NewJobRow, number: number, change: Change, sinceMs = change.atMs): NumberedRow {
   const { atMs } = change;
-  const runAtMs = job.starts_at_ms === null ? atMs + job.delay_ms : Math.max(job.starts_at_ms, atMs);
+  const requestedMs = job.starts_at_ms === null ? atMs + job.delay_ms : Math.max(job.starts_at_ms, atMs);
+  const runAtMs = job.debounce_ms === null ? requestedMs : Math.min(requestedMs, sinceMs + job.debounce_ms);
+  const start = startColumns(runAtMs, job.suspended);
   return {
     ...entryColumns(change),
     number,
@@ -61,13 +84,14 @@ function numbered(job: NewJobRow, number: number, change: Change): NumberedRow {
     priority: job.priority,
     rank_ms: runAtMs,
     attempts: 0,
-    run_at_ms: runAtMs,
+    ...start,
+    debounced_since_ms: job.debounce_ms === null ? null : sinceMs,
     keyed: job.dedupe_key === null ? 0 : 1,
     group_key: job.group_key,
     group_position: null,
     cost: job.cost,
     expires_at_ms: job.expires_in_ms === null ? null : atMs + job.expires_in_ms,
-    waits_ms: runAtMs - atMs,
+    waits_ms: start.run_at_ms - atMs,
     job,
   };
 }
@@ -84,6 +108,11 @@ async function holdKeys(db: StepContext, rows: readonly NumberedRow[], { atMs }:
   );
   await insertRows(db, 'hf.key_holder', holders);
   await endWindows(db, holders);
+  const followers = new Set(rows.filter(isSuspended).map(({ number }) => number));
+  await insertKeyChecks(
+    db,
+    holders.filter(({ number }) => followers.has(number)),
+  );
 }
 
 /**
@@ -103,7 +132,7 @@ async function recordEnqueued(db: StepContext, moment: Moment, rows: readonly Nu
   const sums = new Map<number, number>();
   for (const row of rows) {
     ledger.add(row.queue_id, 'total_enqueued');
-    ledger.add(row.queue_id, isReady(row) ? 'ready' : 'scheduled');
+    ledger.addJob(row, isReady(row) ? 'ready' : 'scheduled');
     sums.set(row.queue_id, (sums.get(row.queue_id) ?? 0) + 1);
   }
   await ledger.write(db, moment);
@@ -130,19 +159,19 @@ export const holdWaiting: Step<'holdWaiting'> = {
 
 export const replace: Step<'replace'> = {
   scope: 'transaction',
-  async run(db, [[job], number]) {
+  async run(db, [[job], number, keepsSince]) {
     const change = await changeOf(db);
     const was = await lockWaiting(db, number);
     // A transfer or a redrive leaves a job waiting without its dedupe key.
     if (was === undefined || Number(was.row.keyed) === 0 || was.row.queue_id !== job.queue_id) return [];
-    const row = numbered(job, number, change);
+    const sinceMs = (keepsSince ? was.row.debounced_since_ms : null) ?? change.atMs;
+    const row = numbered({ ...job, suspended: isSuspended(was.row) }, number, change, sinceMs);
     await deleteWaiting(db, was);
     await rewriteJob(db, row, change);
     await insertWaiting(db, [row], isReady);
     const ledger = new LedgerEntry();
-    ledger.add(job.queue_id, was.table, -1);
-    if (was.table === 'scheduled' && was.row.attempts > 0) ledger.add(job.queue_id, 'retrying', -1);
-    ledger.add(job.queue_id, isReady(row) ? 'ready' : 'scheduled');
+    ledger.addJob(was.row, was.table, -1);
+    ledger.addJob(row, isReady(row) ? 'ready' : 'scheduled');
     await ledger.write(db, change);
     return [{ number, queue_id: job.queue_id, waits_ms: row.waits_ms }];
   },
@@ -164,7 +193,8 @@ async function rewriteJob(db: StepContext, { number, job }: NumberedRow, { atMs 
   await deleteHistory(db, number);
 }
 
-interface OriginRow extends Omit<NewJobRow, 'delay_ms' | 'starts_at_ms' | 'expires_in_ms' | 'key_for_ms'> {
+interface OriginRow
+  extends Omit<NewJobRow, 'delay_ms' | 'starts_at_ms' | 'expires_in_ms' | 'key_for_ms' | 'debounce_ms' | 'suspended'> {
   readonly number: number;
 }
 
@@ -188,6 +218,8 @@ export const clone: Step<'clone'> = {
       starts_at_ms: null,
       expires_in_ms: null,
       key_for_ms: null,
+      debounce_ms: null,
+      suspended: false,
     };
     const change = await changeOf(db);
     const stored = { ...jobColumns(job), enqueued_at_ms: change.atMs, cloned_from };

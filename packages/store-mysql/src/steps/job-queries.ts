@@ -12,6 +12,7 @@ import type {
 import { unchangedSince } from '../sql/change-snapshot.js';
 import { joined, SqlText, sql } from '../sql/sql-text.js';
 import type { Environment, StepContext } from '../sql/step-context.js';
+import { FOLLOWS } from './keys-and-requests.js';
 import { NOTE_COLUMNS } from './notes.js';
 import type { Step } from './step.js';
 
@@ -28,11 +29,11 @@ const STATE_TABLES: Readonly<Record<JobState, { readonly table: string; readonly
 };
 
 /** The columns whose source depends on the state table. */
-const COLUMNS_BY_TABLE: Readonly<Record<'expires_at_ms' | 'updated_at_ms', Readonly<Partial<Record<Alias, string>>>>> =
-  {
-    updated_at_ms: { r: 'r.updated_at_ms', s: 's.updated_at_ms', l: 'l.leased_at_ms', e: 'e.ended_at_ms' },
-    expires_at_ms: { r: 'r.expires_at_ms', s: 's.expires_at_ms' },
-  };
+const COLUMNS_BY_TABLE: Readonly<Record<string, Readonly<Partial<Record<Alias, string>>>>> = {
+  updated_at_ms: { r: 'r.updated_at_ms', s: 's.updated_at_ms', l: 'l.leased_at_ms', e: 'e.ended_at_ms' },
+  expires_at_ms: { r: 'r.expires_at_ms', s: 's.expires_at_ms' },
+  suspended_run_at_ms: { s: 's.suspended_run_at_ms' },
+};
 const IN_ALL = ['priority', 'attempts', 'run_at_ms', 'group_key', 'cost'] as const;
 const OF_LEASE = ['token', 'worker', 'leased_at_ms', 'lease_ms'] as const;
 const ALL: readonly Alias[] = ['r', 's', 'l', 'e'];
@@ -62,8 +63,8 @@ function rowColumns({ now }: Environment, state: JobState | undefined): SqlText 
   const aliases = state === undefined ? ALL : [STATE_TABLES[state].alias];
   const first = (columns: readonly string[]) => (columns.length === 0 ? 'null' : `coalesce(${columns.join(', ')})`);
   const common = IN_ALL.map((column) => `${first(aliases.map((alias) => `${alias}.${column}`))} as ${column}`);
-  const others = (['updated_at_ms', 'expires_at_ms'] as const).map(
-    (column) => `${first(aliases.flatMap((alias) => COLUMNS_BY_TABLE[column][alias] ?? []))} as ${column}`,
+  const others = Object.entries(COLUMNS_BY_TABLE).map(
+    ([column, sources]) => `${first(aliases.flatMap((alias) => sources[alias] ?? []))} as ${column}`,
   );
   const isLeased = aliases.includes('l');
   const lease = OF_LEASE.map((column) => (isLeased ? `l.${column}` : `null as ${column}`));
@@ -167,7 +168,7 @@ export const detail: Step<'detail'> = {
     const [row] = await db.rows<DetailRow>(sql`
       select ${rowColumns(db, undefined)}, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedupe_key, j.cloned_from,
         e.result_text, e.result_bytes, e.result_size, e.cancel_cause, e.token as acked_token, e.worker as acked_worker,
-        e.leased_at_ms as acked_leased_at_ms
+        e.leased_at_ms as acked_leased_at_ms, ${FOLLOWS} as follows
       from ${joins({})} where j.number = ${number}`);
     if (row === undefined) return [];
     return [{ ...row, ...(await historyOf(db, number)) }];

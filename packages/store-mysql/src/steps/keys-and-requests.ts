@@ -78,13 +78,19 @@ export const keyHolders: Step<'keyHolders'> = {
 const IS_LIVE = sql`coalesce(r.number, s.number,
   (select l.number from hf.lease l force index (lease_number) where l.number = k.number)) is not null`;
 
-async function holdersOf(db: StepContext, keys: readonly KeyRow[]): Promise<KeyHolderRow[]> {
+/** The job that job `j` with scheduled row `s` follows. */
+export const FOLLOWS = sql`case when s.keyed = 1 and s.suspended_run_at_ms is not null then (
+  select max(h.number) from hf.key_holder h force index (holder_of_key)
+  where h.queue_id = j.queue_id and h.dedupe_key = j.dedupe_key and h.number < j.number) end`;
+
+export async function holdersOf(db: StepContext, keys: readonly KeyRow[]): Promise<KeyHolderRow[]> {
   const rows: KeyHolderRow[] = [];
   for (const slice of slices(keys, PAIRS_MAX)) {
     const pairs = slice.map(({ queue_id, key }) => sql`(k.queue_id = ${queue_id} and k.dedupe_key = ${key})`);
     rows.push(
       ...(await db.rows<KeyHolderRow>(sql`
-        select k.queue_id, k.dedupe_key as ${KEY}, k.number,
+        select k.queue_id, k.dedupe_key as ${KEY}, k.number, s.suspended_run_at_ms,
+          coalesce(r.debounced_since_ms, s.debounced_since_ms) as debounced_since_ms,
           case when r.number is not null then 'ready' when s.number is not null then 'scheduled' else 'leased' end as state
         from hf.key_holder k left join hf.ready r on r.number = k.number left join hf.scheduled s on s.number = k.number
         where ${anyOf(pairs)} and ${IS_LIVE} order by k.number`)),

@@ -8,6 +8,7 @@ import {
   deleteRows,
   endOf,
   entryColumns,
+  type FreedRow,
   freeKeys,
   insertWaiting,
   type LeaseRow,
@@ -18,6 +19,7 @@ import {
 import { LedgerEntry } from '../sql/ledger-entry.js';
 import { sql } from '../sql/sql-text.js';
 import { type Change, changeOf, type Moment, momentOf, type StepContext } from '../sql/step-context.js';
+import { isFollowed } from './followers.js';
 import { tryLeases } from './lease-locks.js';
 import type { Step } from './step.js';
 
@@ -40,8 +42,8 @@ async function liveLeases<Item extends LeaseKey>(db: StepContext, items: readonl
   });
 }
 
-function settled({ number, token, queue_id }: LeaseRow, waitsMs: number | null): SettledRow {
-  return { number, token, queue_id, waits_ms: waitsMs };
+function settled({ number, token, queue_id }: LeaseRow, waitsMs: number | null, followed = false): SettledRow {
+  return { number, token, queue_id, waits_ms: waitsMs, is_followed: followed };
 }
 
 function tokensOf(rows: readonly LeaseKey[]): number[] {
@@ -66,7 +68,8 @@ export const ack: Step<'ack'> = {
     }));
     await insertRows(db, 'hf.ended', ends);
     await deleteRows(db, 'lease', tokensOf(rows), BY_TOKEN);
-    await keepWindows(db, rows, change);
+    const freed = await freeKeys(db, rows);
+    await keepWindows(db, freed, change);
     const ledger = new LedgerEntry();
     for (const { queue_id } of rows) {
       ledger.add(queue_id, 'total_completed');
@@ -79,7 +82,8 @@ export const ack: Step<'ack'> = {
       change,
       rows.map((row) => jobEvent('completed', row)),
     );
-    return rows.map((row) => settled(row, null));
+    const followed = await isFollowed(db, freed);
+    return rows.map((row) => settled(row, null, followed));
   },
 };
 
@@ -89,9 +93,9 @@ const LATER_WINDOW = ` on duplicate key update
   until_ms = greatest(until_ms, values(until_ms))`;
 
 /** Opens the dedupe windows of completed jobs. If two jobs share a key, the window that ends later wins. */
-async function keepWindows(db: StepContext, rows: readonly LeaseRow[], { atMs }: Moment): Promise<void> {
-  const freed = (await freeKeys(db, rows)).filter(({ until_ms }) => until_ms > atMs);
-  const windows = freed.map(({ queue_id, dedupe_key, number, until_ms }) => ({
+async function keepWindows(db: StepContext, freed: readonly FreedRow[], { atMs }: Moment): Promise<void> {
+  const open = freed.filter(({ until_ms }) => until_ms > atMs);
+  const windows = open.map(({ queue_id, dedupe_key, number, until_ms }) => ({
     queue_id,
     dedupe_key,
     number,
@@ -127,11 +131,9 @@ export const fail: Step<'fail'> = {
     await countOrphanedLeases(db, rows, failures, change);
     const again = failures.filter(({ state }) => state === 'scheduled').map((row) => waiting(row, change));
     await insertWaiting(db, again, ({ run_at_ms }) => run_at_ms <= change.atMs);
-    await endJobs(
-      db,
-      failures.filter(({ state }) => state !== 'scheduled'),
-      change,
-    );
+    const ended = failures.filter(({ state }) => state !== 'scheduled');
+    await endJobs(db, ended, change);
+    const followed = await isFollowed(db, await freeKeys(db, ended));
     await countFailures(db, failures, change, outcome);
     await writeEvents(
       db,
@@ -141,7 +143,9 @@ export const fail: Step<'fail'> = {
         failure(row, endKind(row)),
       ]),
     );
-    return failures.map((row) => settled(row, row.state === 'scheduled' ? row.retryAtMs - change.atMs : null));
+    return failures.map((row) =>
+      settled(row, row.state === 'scheduled' ? row.retryAtMs - change.atMs : null, followed),
+    );
   },
 };
 
@@ -238,7 +242,6 @@ async function endJobs(db: StepContext, failures: readonly ResolvedFailure[], ch
       .filter(({ state }) => state === 'dead'),
     change.atMs,
   );
-  await freeKeys(db, failures);
 }
 
 /** Records the error fingerprints of dead jobs, for dead groups. */
@@ -364,7 +367,7 @@ async function locateIn(db: StepContext, numbers: readonly number[]): Promise<Lo
   for (const slice of slices(numbers)) {
     rows.push(
       ...(await db.rows<LocatedRow>(sql`
-        select j.number, q.name as queue, e.token,
+        select j.number, q.name as queue, e.token, s.suspended_run_at_ms,
           case when r.number is not null then 'ready' when s.number is not null then 'scheduled'
             when l.number is not null then 'leased' else e.state end as state
         from hf.job j join hf.queue q on q.id = j.queue_id

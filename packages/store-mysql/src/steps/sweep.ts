@@ -1,6 +1,6 @@
 import type { JobState } from '@holdfast/contract';
 import { keptUntilMs } from '@holdfast/contract/rules';
-import type { OldestEndedRow, OverdueRow } from '@holdfast/sql-store';
+import { NEVER_MS, type OldestEndedRow, type OverdueRow } from '@holdfast/sql-store';
 import { deleteBatch, forgetWhere } from '../sql/batch-deletes.js';
 import { deleteRows, insertWaiting, type WaitingRow } from '../sql/job-tables.js';
 import { LedgerEntry } from '../sql/ledger-entry.js';
@@ -20,6 +20,7 @@ interface FirstTimes {
   readonly scheduled_expires_at_ms: number | null;
   readonly to_fold: number;
   readonly to_catch_up: number;
+  readonly has_key_checks: number;
 }
 
 /** The leader runs this on every sweep, so it reads only indexes and small tables. */
@@ -27,11 +28,12 @@ export const look: Step<'look'> = {
   scope: 'autocommit',
   async run(db) {
     const rows = await db.rows<FirstTimes>(sql`
-      select ${db.now} as at_ms, (select min(run_at_ms) from hf.scheduled) as due_at_ms,
+      select ${db.now} as at_ms, (select min(run_at_ms) from hf.scheduled where run_at_ms < ${NEVER_MS}) as due_at_ms,
         (select min(deadline_ms) from hf.lease) as lease_ends_at_ms,
         (select min(expires_at_ms) from hf.ready where expires_at_ms is not null) as ready_expires_at_ms,
         (select min(expires_at_ms) from hf.scheduled where expires_at_ms is not null) as scheduled_expires_at_ms,
-        exists (select 1 from hf.ledger) as to_fold, exists (select 1 from hf.job_change) as to_catch_up`);
+        exists (select 1 from hf.ledger) as to_fold, exists (select 1 from hf.job_change) as to_catch_up,
+        exists (select 1 from hf.key_check) as has_key_checks`);
     return rows.map((row) => {
       const inMs = (...times: readonly (number | null)[]) => {
         const known = times.filter((time) => time !== null);
@@ -44,6 +46,7 @@ export const look: Step<'look'> = {
         job_expires_in_ms: inMs(row.ready_expires_at_ms, row.scheduled_expires_at_ms),
         to_fold: Number(row.to_fold) === 1,
         to_catch_up: Number(row.to_catch_up) === 1,
+        has_key_checks: Number(row.has_key_checks) === 1,
       };
     });
   },
@@ -68,11 +71,10 @@ export const promote: Step<'promote'> = {
     );
     const ledger = new LedgerEntry();
     const counts = new Map<number, number>();
-    for (const { queue_id, attempts } of due) {
-      ledger.add(queue_id, 'scheduled', -1);
-      if (attempts > 0) ledger.add(queue_id, 'retrying', -1);
-      ledger.add(queue_id, 'ready');
-      counts.set(queue_id, (counts.get(queue_id) ?? 0) + 1);
+    for (const row of due) {
+      ledger.addJob(row, 'scheduled', -1);
+      ledger.addJob(row, 'ready');
+      counts.set(row.queue_id, (counts.get(row.queue_id) ?? 0) + 1);
     }
     await ledger.write(db, change);
     return [...counts].map(([queue_id, count]) => ({ queue_id, count }));

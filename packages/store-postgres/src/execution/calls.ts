@@ -35,12 +35,13 @@ const PARAMETERS: { readonly [Name in StatementName]?: (values: Values<Name>, sc
   {
     enqueue: ([jobs]) => jobColumns(jobs),
     enqueueKeyed: ([jobs]) => jobColumns(jobs),
-    replace: ([jobs, number]) => [...jobColumns(jobs), number],
+    replace: ([jobs, number, keepsSince]) => [...jobColumns(jobs), number, keepsSince ? 1 : 0],
     lockNames: lockValues,
     tryLockNames: lockValues,
     keepRequests: ([requests]) => columns(requests, ['id', 'fingerprint', 'jobs', 'answer']),
     keyHolders: ([keys]) => columns(keys, KEY),
     keyWindows: ([keys]) => columns(keys, KEY),
+    addKeyChecks: ([keys]) => columns(keys, KEY),
     ack: ([leases]) => columns(leases, leases.some(hasResult) ? [...LEASE, ...RESULT] : LEASE),
     fail: ([leases, outcome]) => [...columns(leases, [...LEASE, ...ENDING]), outcome, ...columns(leases, ERROR)],
     release: ([leases]) => columns(leases, [...LEASE, 'delay_ms']),
@@ -59,6 +60,7 @@ const PARAMETERS: { readonly [Name in StatementName]?: (values: Values<Name>, sc
     // These statements have their limit in the SQL text.
     expireJobs: () => [],
     promote: () => [],
+    takeKeyChecks: () => [],
     overdueLeases: () => [],
   };
 
@@ -131,7 +133,7 @@ export class Calls {
     return {
       statement: leases.some(hasResult) ? ackWithResults : ack,
       values: call.values,
-      read: (rows) => liveOf(leases, rows as { readonly places: string | null }[]),
+      read: (rows) => liveOf(leases, rows as AckRow[]),
     };
   }
 }
@@ -153,11 +155,18 @@ function beyondOf(rows: readonly { readonly numbers: string }[]): object[] {
   return rows.flatMap(({ numbers }) => numbersOf(numbers)).map((number) => ({ number }));
 }
 
-/** The result lists the 1-based indexes of the live leases, or null if all were live. No row means none. */
-function liveOf<Lease>(leases: readonly Lease[], [result]: readonly { readonly places: string | null }[]): Lease[] {
+interface AckRow {
+  /** The 1-based indexes of the live leases, or null if all were live. */
+  readonly places: string | null;
+  readonly is_followed?: boolean;
+}
+
+/** No row means that no lease was live. */
+function liveOf<Lease>(leases: readonly Lease[], [result]: readonly AckRow[]): Lease[] {
   if (result === undefined) return [];
-  if (result.places === null) return [...leases];
-  return numbersOf(result.places).map((position) => leases[position - 1]!);
+  const { places, is_followed } = result;
+  const live = places === null ? [...leases] : numbersOf(places).map((position) => leases[position - 1]!);
+  return is_followed ? live.map((lease) => ({ ...lease, is_followed })) : live;
 }
 
 /** The points arrive as text, because the JSON type parser would visit every value to unescape strings. */

@@ -5,6 +5,7 @@ import * as deaths from '../sql/dead-groups.js';
 import { CLONE, ENQUEUE, ENQUEUE_KEYED, ENQUEUE_UNIFORM, REPLACE } from '../sql/enqueue.js';
 import * as entries from '../sql/entries.js';
 import { EVENTS, LAST_EVENT, LISTEN_ON } from '../sql/events.js';
+import { ADD_KEY_CHECKS, RESUME_JOBS, TAKE_KEY_CHECKS } from '../sql/followers.js';
 import { DETAIL, LEASE_EXPIRIES, LEASES } from '../sql/job-queries.js';
 import * as keys from '../sql/keys-and-requests.js';
 import { HOLD_LEASES, KEEP_NOTES, LEASES_TO_AWAIT, NOTED_LEASES } from '../sql/notes.js';
@@ -39,6 +40,9 @@ const TEXTS = {
   keyHolders: keys.KEY_HOLDERS,
   holdWaiting: keys.HOLD_WAITING,
   keyWindows: keys.KEY_WINDOWS,
+  takeKeyChecks: TAKE_KEY_CHECKS,
+  addKeyChecks: ADD_KEY_CHECKS,
+  resumeJobs: RESUME_JOBS,
   findRequests: keys.FIND_REQUESTS,
   keepRequests: keys.KEEP_REQUESTS,
   claim: CLAIM,

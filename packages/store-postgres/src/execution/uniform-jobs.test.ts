@@ -26,6 +26,8 @@ const JOB: NewJobRow = {
   key_for_ms: null,
   group_key: null,
   cost: null,
+  debounce_ms: null,
+  suspended: false,
 };
 
 it('accepts jobs that differ only in their text payloads', () => {

@@ -1,4 +1,5 @@
-import { ALL_JOBS } from '../sql/fragments.js';
+import { FOLLOWS } from '../sql/followers.js';
+import { ALL_JOBS, fromAnyState } from '../sql/fragments.js';
 
 const STATE = `case when r.number is not null then 'ready' when s.number is not null then 'scheduled'
   when l.number is not null then 'leased' else e.state end`;
@@ -66,9 +67,9 @@ join hf.job j on j.queue_id = p.queue_id and j.number = p.number order by p.numb
 
 export const EXPORT_JOBS = `
 select j.number, q.name as queue, j.name, ${STATE} as state,
-  coalesce(r.priority, s.priority, l.priority, e.priority) as priority,
-  coalesce(r.attempts, s.attempts, l.attempts, e.attempts) as attempts, j.max_attempts, j.enqueued_at_ms,
-  coalesce(r.run_at_ms, s.run_at_ms, l.run_at_ms, e.run_at_ms) as run_at_ms,
+  ${fromAnyState('priority', 'attempts', 'run_at_ms', 'group_key', 'group_position', 'cost')},
+  j.max_attempts, j.enqueued_at_ms, s.suspended_run_at_ms, ${FOLLOWS} as follows,
+  coalesce(r.debounced_since_ms, s.debounced_since_ms) as debounced_since_ms,
   coalesce(r.updated_at_ms, s.updated_at_ms, l.leased_at_ms, e.ended_at_ms) as updated_at_ms,
   coalesce(r.rank_ms, s.rank_ms, l.rank_ms) as rank_ms, coalesce(r.expires_at_ms, s.expires_at_ms) as expires_at_ms,
   j.payload_size, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedupe_key, j.cloned_from,

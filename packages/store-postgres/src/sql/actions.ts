@@ -33,14 +33,26 @@ function isIn(state: string): string {
   return `(state = ${state}) is true`;
 }
 
+/** Counts the waiting jobs among rows with `was`, `attempts` and `suspended`. */
+const WAITING = {
+  ready: "count(*) filter (where x.was = 'ready')",
+  scheduled: "count(*) filter (where x.was = 'scheduled')",
+  retrying: "count(*) filter (where x.was = 'scheduled' and x.attempts > 0)",
+  suspended: 'count(*) filter (where x.suspended)',
+};
+const TAKEN = Object.fromEntries(Object.entries(WAITING).map(([count, sum]) => [count, `-${sum}`]));
+const SUSPENDED = 'suspended_run_at_ms is not null as suspended';
+
 /** Records the jobs in `from_ready`, `from_scheduled` and `from_lease` as cancelled. */
 function cancelled(cause: string): string {
   return `
 gone as materialized (
   select x.*, row_number() over (order by first, x.number) as ord from (
-    select ${liveColumns('r')}, 'ready' as was, null::int8 as token, null::text as worker, null::int8 as leased_at_ms, first from from_ready r
-    union all select ${liveColumns('s')}, 'scheduled', null, null, null, first from from_scheduled s
-    union all select ${liveColumns('l')}, 'leased', token, worker, leased_at_ms, first from from_lease l) x),
+    select ${liveColumns('r')}, 'ready' as was, false as suspended,
+      null::int8 as token, null::text as worker, null::int8 as leased_at_ms, first from from_ready r
+    union all select ${liveColumns('s', { run_at_ms: 'coalesce(s.suspended_run_at_ms, s.run_at_ms)' })}, 'scheduled',
+      ${SUSPENDED}, null, null, null, first from from_scheduled s
+    union all select ${liveColumns('l')}, 'leased', false, token, worker, leased_at_ms, first from from_lease l) x),
 history as (
   insert into hf.attempt (number, token, attempt, worker, started_at_ms, ended_at_ms, outcome)
   select x.number, x.token, x.attempts, x.worker, x.leased_at_ms, m.at_ms, 'cancelled'
@@ -53,9 +65,7 @@ done as (
   from (select * from gone order by ord) x cross join moment m),
 ${releaseKeys('gone')},
 ${appendLedger('gone', {
-  ready: "-count(*) filter (where x.was = 'ready')",
-  scheduled: "-count(*) filter (where x.was = 'scheduled')",
-  retrying: "-count(*) filter (where x.was = 'scheduled' and x.attempts > 0)",
+  ...TAKEN,
   leased: "-count(*) filter (where x.was = 'leased')",
   cancelled: 'count(*)',
 })},
@@ -102,13 +112,14 @@ ${appendLedger('gone', { dead: '-count(*)', ready: 'count(*)' })},
 told as ${writeEvents('gone', { kind: "'redriven'", ...EVENT_COLUMNS })}
 select number, queue_id from gone`;
 
-/** A job whose rank is in the future is ranked as if it were enqueued now. */
+/** A job whose rank is in the future is ranked as if it were enqueued now. Suspended jobs are skipped. */
 export const RUN_NOW = `
 with ${MOMENT},
-gone as (delete from hf.scheduled where ${CHOSEN} returning *),
+gone as (delete from hf.scheduled where ${CHOSEN} and suspended_run_at_ms is null returning *),
 placed as (
-  insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms)
-  select ${liveColumns('x', { rank_ms: 'least(x.rank_ms, m.at_ms)', run_at_ms: 'm.at_ms' })}, m.at_ms, x.expires_at_ms
+  insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms, debounced_since_ms)
+  select ${liveColumns('x', { rank_ms: 'least(x.rank_ms, m.at_ms)', run_at_ms: 'm.at_ms' })}, m.at_ms, x.expires_at_ms,
+    x.debounced_since_ms
   from gone x cross join moment m),
 ${recordAction('runNow', 'gone')},
 ${appendLedger('gone', {
@@ -129,26 +140,21 @@ gone as (select * from from_ready union all select * from from_scheduled),
 ${recordAction('reprioritise', 'gone', '$5')}
 select number, queue_id from gone`;
 
-const WAITING = {
-  ready: "count(*) filter (where x.was = 'ready')",
-  scheduled: "count(*) filter (where x.was = 'scheduled')",
-  retrying: "count(*) filter (where x.was = 'scheduled' and x.attempts > 0)",
-};
-const TAKEN = { ready: `-${WAITING.ready}`, scheduled: `-${WAITING.scheduled}`, retrying: `-${WAITING.retrying}` };
+const TRANSFERRED = 'queue_id = $5::int4, keyed = false, debounced_since_ms = null, changed_in = default';
 
 /** $5 is the target queue. Jobs that are already in it are skipped. */
 export const TRANSFER = `
 with ${MOMENT},
 from_ready as materialized (
-  select number, queue_id, name, attempts, keyed, 'ready' as was from hf.ready x
+  select number, queue_id, name, attempts, keyed, false as suspended, 'ready' as was from hf.ready x
   where ${CHOSEN} and queue_id <> $5::int4 and $5::int4 > 0 and ${isSameVersion('ready')} for update),
 from_scheduled as materialized (
-  select number, queue_id, name, attempts, keyed, 'scheduled' as was from hf.scheduled x
+  select number, queue_id, name, attempts, keyed, ${SUSPENDED}, 'scheduled' as was from hf.scheduled x
   where ${CHOSEN} and queue_id <> $5::int4 and $5::int4 > 0 and ${isSameVersion('scheduled')} for update),
 gone as materialized (select * from from_ready union all select * from from_scheduled),
-came as materialized (select number, $5::int4 as queue_id, attempts, was from gone),
-in_ready as (update hf.ready r set queue_id = $5::int4, keyed = false, changed_in = default from gone x where r.number = x.number),
-in_scheduled as (update hf.scheduled s set queue_id = $5::int4, keyed = false, changed_in = default from gone x where s.number = x.number),
+came as materialized (select number, $5::int4 as queue_id, attempts, keyed, suspended, was from gone),
+in_ready as (update hf.ready r set ${TRANSFERRED} from gone x where r.number = x.number),
+in_scheduled as (update hf.scheduled s set ${TRANSFERRED} from gone x where s.number = x.number),
 in_job as (update hf.job j set queue_id = $5::int4 from gone x where j.queue_id = x.queue_id and j.number = x.number),
 noted as (
   insert into hf.act (number, act, at_ms, actor, reason, from_queue_id, to_queue_id)
@@ -156,7 +162,7 @@ noted as (
 ${releaseKeys('gone')},
 ${appendLedger('gone', TAKEN)},
 came_${appendLedger('came', WAITING)}
-select number, queue_id from came`;
+select number, queue_id, keyed and suspended as was_follower from came`;
 
 /** Deletes the jobs in `gone` and their history, but not their dedupe keys. */
 const DELETE_JOBS = `
@@ -169,13 +175,15 @@ notes as (delete from hf.note where number = any(array(select number from gone))
 export const REMOVE = `
 with ${MOMENT},
 from_ready as (
-  delete from hf.ready x where ${CHOSEN} and ${isSameVersion('ready')} returning number, queue_id, name, attempts, keyed),
+  delete from hf.ready x where ${CHOSEN} and ${isSameVersion('ready')}
+  returning number, queue_id, name, attempts, keyed, false as suspended),
 from_scheduled as (
-  delete from hf.scheduled x where ${CHOSEN} and ${isSameVersion('scheduled')} returning number, queue_id, name, attempts, keyed),
+  delete from hf.scheduled x where ${CHOSEN} and ${isSameVersion('scheduled')}
+  returning number, queue_id, name, attempts, keyed, ${SUSPENDED}),
 from_ended as (delete from hf.ended where ${CHOSEN} returning number, queue_id, name, attempts, state, error_kind),
 gone as materialized (
   select *, 'ready' as was, null as error_kind from from_ready union all select *, 'scheduled', null from from_scheduled
-  union all select number, queue_id, name, attempts, false, state, error_kind from from_ended),
+  union all select number, queue_id, name, attempts, false, false, state, error_kind from from_ended),
 ${DELETE_JOBS},
 ${releaseKeys('gone')},
 windows as (
@@ -183,9 +191,7 @@ windows as (
   where w.queue_id = x.queue_id and w.key = j.dedupe_key and w.number = x.number),
 ${leaveDeadGroups('gone')},
 ${appendLedger('gone', {
-  ready: "-count(*) filter (where x.was = 'ready')",
-  scheduled: "-count(*) filter (where x.was = 'scheduled')",
-  retrying: "-count(*) filter (where x.was = 'scheduled' and x.attempts > 0)",
+  ...TAKEN,
   completed: "-count(*) filter (where x.was = 'completed')",
   dead: "-count(*) filter (where x.was = 'dead')",
   cancelled: "-count(*) filter (where x.was = 'cancelled')",

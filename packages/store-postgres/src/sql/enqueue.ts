@@ -1,4 +1,4 @@
-import { THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
+import { NEVER_MS, THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
 import {
   ALL_JOBS,
   appendLedger,
@@ -35,6 +35,8 @@ const COLUMNS = [
   ['key_for_ms', 'int8'],
   ['group_key', 'text'],
   ['cost', 'int8'],
+  ['debounce_ms', 'int8'],
+  ['suspended', 'boolean'],
 ] as const;
 
 /** Each column is passed as one array parameter. */
@@ -50,6 +52,8 @@ export const ABSENT_IF_UNIFORM: ReadonlySet<EnqueueColumn> = new Set([
   'starts_at_ms',
   'dedupe_key',
   'key_for_ms',
+  'debounce_ms',
+  'suspended',
 ]);
 
 const JOB_COLUMNS = `queue_id, name, max_attempts, backoff_base_ms, backoff_max_ms, backoff_doubles, backoff_jitter,
@@ -64,15 +68,22 @@ const GIVEN_COLUMNS = COLUMNS.map(([name, type], index) => {
 /** The input jobs with their computed times. A start time in the past means now. */
 const GIVEN = `given as (
   select g.*, m.at_ms,
-    case when g.starts_at_ms is null then m.at_ms + g.delay_ms else greatest(g.starts_at_ms, m.at_ms) end as run_at_ms,
+    case when g.starts_at_ms is null then m.at_ms + g.delay_ms else greatest(g.starts_at_ms, m.at_ms) end as requested_at_ms,
     m.at_ms + g.expires_in_ms as expires_at_ms
   from (
     select ord, ${GIVEN_COLUMNS}
     from unnest(${PARAMETERS}) with ordinality as g(${ENQUEUE_COLUMNS.join(', ')}, ord)) g cross join moment m
   where ${STILL_OPEN})`;
 
+/** The times of the input job `g`, given the time of the first debounced call and whether the job is suspended. */
+function startColumns(sinceMs: string, isSuspended: string): string {
+  const startMs = `least(g.requested_at_ms, ${sinceMs} + g.debounce_ms)`;
+  return `${startMs} as rank_ms, case when ${isSuspended} then ${NEVER_MS} else ${startMs} end as run_at_ms,
+    case when ${isSuspended} then ${startMs} end as suspended_run_at_ms,
+    case when g.debounce_ms is not null then ${sinceMs} end as debounced_since_ms`;
+}
+
 const NEW_LIVE_COLUMNS = liveColumns('n', {
-  rank_ms: 'n.run_at_ms',
   attempts: '0',
   keyed: 'n.dedupe_key is not null',
   group_position: 'null',
@@ -80,12 +91,12 @@ const NEW_LIVE_COLUMNS = liveColumns('n', {
 
 const TO_STATE_TABLES = `
   to_ready as (
-    insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms)
-    select ${NEW_LIVE_COLUMNS}, n.at_ms, n.expires_at_ms
+    insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms, debounced_since_ms)
+    select ${NEW_LIVE_COLUMNS}, n.at_ms, n.expires_at_ms, n.debounced_since_ms
     from numbered n where n.run_at_ms <= n.at_ms),
   to_scheduled as (
-    insert into hf.scheduled (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms)
-    select ${NEW_LIVE_COLUMNS}, n.at_ms, n.expires_at_ms
+    insert into hf.scheduled (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms, debounced_since_ms, suspended_run_at_ms)
+    select ${NEW_LIVE_COLUMNS}, n.at_ms, n.expires_at_ms, n.debounced_since_ms, n.suspended_run_at_ms
     from numbered n where n.run_at_ms > n.at_ms)`;
 
 /** A locked window is being written by an uncommitted ack, or deleted by the sweep, so it is skipped. */
@@ -98,6 +109,9 @@ const HELD = `
   held as (
     insert into hf.key_holder (number, queue_id, key, until_ms)
     select number, queue_id, dedupe_key, coalesce(at_ms + key_for_ms, 0) from numbered where dedupe_key is not null),
+  to_check as (
+    insert into hf.key_check (queue_id, key)
+    select queue_id, dedupe_key from numbered where suspended and dedupe_key is not null),
   ${END_WINDOWS}`;
 
 /** Job numbers and result rows follow the input order. */
@@ -105,7 +119,8 @@ function enqueueText(keyed: boolean): string {
   return `
 with ${MOMENT}, ${GIVEN},
 numbered as materialized (
-  select nextval('hf.job_number') as number, o.* from (select * from given order by ord) o),
+  select nextval('hf.job_number') as number, g.*, ${startColumns('g.at_ms', 'g.suspended')}
+  from (select * from given order by ord) g),
 stored as (
   insert into hf.job (number, ${JOB_COLUMNS}, enqueued_at_ms)
   select number, ${JOB_COLUMNS}, at_ms from numbered),
@@ -115,6 +130,7 @@ ${appendLedger('numbered', {
   total_enqueued: 'count(*)',
   ready: 'count(*) filter (where x.run_at_ms <= x.at_ms)',
   scheduled: 'count(*) filter (where x.run_at_ms > x.at_ms)',
+  suspended: 'count(*) filter (where x.suspended)',
 })},
 sums as (select queue_id, count(*) as count from numbered group by queue_id),
 told as ${writeEvents('sums', { kind: "'enqueued'", queue_id: 'x.queue_id', count: 'x.count' }, 'x.queue_id')}
@@ -167,20 +183,24 @@ select case when max(number) - min(number) = count(*) - 1 then min(number)::text
   else (select array_agg(number order by number)::text from stored) end as numbers from stored`;
 
 const REPLACED = `$${COLUMNS.length + 1}::int8`;
+const KEEPS_SINCE = `$${COLUMNS.length + 2}::int4 = 1`;
 const TO_REPLACE = `number = ${REPLACED} and keyed and queue_id = (select queue_id from given)`;
 
 /**
- * Overwrites the waiting job whose number is the last parameter with the single input job. Does nothing if the job is
- * no longer waiting or has lost its dedupe key, as it does in a transfer or a redrive.
+ * Overwrites the waiting job `REPLACED` with the single input job. Does nothing if the job is no longer waiting or has
+ * lost its dedupe key, as it does in a transfer or a redrive.
  */
 export const REPLACE = `
 with ${MOMENT}, ${GIVEN},
-from_ready as (delete from hf.ready x where ${TO_REPLACE} and ${isSameVersion('ready')} returning attempts),
-from_scheduled as (delete from hf.scheduled x where ${TO_REPLACE} and ${isSameVersion('scheduled')} returning attempts),
+from_ready as (delete from hf.ready x where ${TO_REPLACE} and ${isSameVersion('ready')} returning *),
+from_scheduled as (delete from hf.scheduled x where ${TO_REPLACE} and ${isSameVersion('scheduled')} returning *),
 gone as (
-  select attempts, true as was_ready from from_ready union all select attempts, false from from_scheduled),
+  select attempts, debounced_since_ms, true as was_ready, false as was_suspended from from_ready
+  union all select attempts, debounced_since_ms, false, suspended_run_at_ms is not null from from_scheduled),
 numbered as materialized (
-  select ${REPLACED} as number, g.*, gone.attempts as had_attempts, gone.was_ready from given g cross join gone),
+  select ${REPLACED} as number, g.*, gone.attempts as had_attempts, gone.was_ready,
+    ${startColumns(`coalesce(case when ${KEEPS_SINCE} then gone.debounced_since_ms end, g.at_ms)`, 'gone.was_suspended')}
+  from given g cross join gone),
 stored as (
   update hf.job j set (${JOB_COLUMNS}, enqueued_at_ms, cloned_from) =
     (select ${JOB_COLUMNS}, at_ms, null::int8 from numbered)

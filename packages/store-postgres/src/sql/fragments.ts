@@ -75,10 +75,11 @@ export function writeEvents(
 /** The columns that identify a job in an event. */
 export const EVENT_COLUMNS = { queue_id: 'x.queue_id', number: 'x.number', name: 'x.name' };
 
-/** Releases the dedupe keys of jobs that are no longer live. */
+/** Releases the dedupe keys of jobs that are no longer live, and has the keys checked for followers. */
 export function releaseKeys(from: string): string {
   return `freed as (
-    delete from hf.key_holder k using ${from} x where x.keyed and k.number = x.number returning k.*)`;
+    delete from hf.key_holder k using ${from} x where x.keyed and k.number = x.number returning k.*),
+to_check as (insert into hf.key_check (queue_id, key) select queue_id, key from freed)`;
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { JobState } from '@holdfast/contract';
 import type { JobScope } from '@holdfast/sql-store';
+import { FOLLOWS } from './followers.js';
 import { ALL_JOBS, fromAnyState, MOMENT, unchangedSince } from './fragments.js';
 
 /** The table of each state, and its alias in the statements below. */
@@ -49,7 +50,7 @@ const ROW = `
   j.number, j.queue_id, q.name as queue, j.name, j.max_attempts, j.enqueued_at_ms, j.payload_size,
   case when r.number is not null then 'ready' when s.number is not null then 'scheduled'
     when l.number is not null then 'leased' else e.state end as state,
-  ${fromAnyState('priority', 'attempts', 'run_at_ms', 'group_key')},
+  ${fromAnyState('priority', 'attempts', 'run_at_ms', 'group_key')}, s.suspended_run_at_ms,
   coalesce(r.updated_at_ms, s.updated_at_ms, l.leased_at_ms, e.ended_at_ms) as updated_at_ms,
   coalesce(r.expires_at_ms, s.expires_at_ms) as expires_at_ms,
   l.token, l.worker, l.leased_at_ms, l.lease_ms, l.deadline_ms - m.at_ms as remaining_ms, f.error_class, f.error_message`;
@@ -58,6 +59,7 @@ const ROW = `
 export const DETAIL = `
 with ${MOMENT}
 select ${ROW}, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedupe_key, j.cloned_from, ${fromAnyState('cost')},
+  ${FOLLOWS} as follows,
   e.result_text, e.result_bytes, e.result_size, e.cancel_cause, e.token as acked_token, e.worker as acked_worker,
   e.leased_at_ms as acked_leased_at_ms,
   (select json_agg(a order by a.token) from hf.attempt a where a.number = j.number) as attempt_log,

@@ -35,7 +35,8 @@ where not pg_try_advisory_xact_lock(hashtextextended(name, $1::int8))`;
 
 /** The live jobs that hold these dedupe keys, with their states. $1 queues, $2 keys. */
 export const KEY_HOLDERS = `
-select k.queue_id, k.key, k.number,
+select k.queue_id, k.key, k.number, s.suspended_run_at_ms,
+  coalesce(r.debounced_since_ms, s.debounced_since_ms) as debounced_since_ms,
   case when r.number is not null then 'ready' when s.number is not null then 'scheduled' else 'leased' end as state
 from (select distinct * from unnest($1::int4[], $2::text[]) as g(queue_id, key)) g
 join hf.key_holder k on k.queue_id = g.queue_id and k.key = g.key

@@ -1,3 +1,4 @@
+import { IS_FOLLOWED } from './followers.js';
 import {
   appendLedger,
   EVENT_COLUMNS,
@@ -41,7 +42,8 @@ kept as (
   where (excluded.until_ms, excluded.number) > (w.until_ms, w.number)),
 ${appendLedger('gone', { total_completed: 'count(*)', leased: '-count(*)', completed: 'count(*)' })},
 told as ${writeEvents('gone', { kind: "'completed'", ...EVENT_COLUMNS }, 'x.ord')}
-select case when count(*) < cardinality($1::int8[]) then array(select ord from gone)::text end as places from gone
+select case when count(*) < cardinality($1::int8[]) then array(select ord from gone)::text end as places,
+  ${IS_FOLLOWED} as is_followed from gone
 having ${STILL_OPEN}`;
 }
 
@@ -121,7 +123,8 @@ told as ${writeEvents(
   },
   'x.ord, x.part',
 )}
-select number, token, queue_id, case when state = 'scheduled' then retry_at_ms - at_ms end as waits_ms from judged`;
+select number, token, queue_id, case when state = 'scheduled' then retry_at_ms - at_ms end as waits_ms,
+  ${IS_FOLLOWED} as is_followed from judged`;
 
 /** Returns jobs to their queue without counting the attempt. */
 export const RELEASE = `
@@ -162,9 +165,9 @@ select l.number, l.token, l.worker, l.number not in (select number from extended
 
 /** The queue and state of each job. `offset 0` forces a lookup for each, where a join could scan a state table. */
 export const LOCATE = `
-select g.number, (select name from hf.queue where id = p.queue_id) as queue, p.token, p.state
+select g.number, (select name from hf.queue where id = p.queue_id) as queue, p.token, p.state, p.suspended_run_at_ms
 from unnest($1::int8[]) as g(number) cross join lateral (
-  select queue_id, 'ready' as state, null::int8 as token from hf.ready where number = g.number
-  union all select queue_id, 'scheduled', null from hf.scheduled where number = g.number
-  union all select queue_id, 'leased', null from hf.lease where number = g.number
-  union all select queue_id, state, token from hf.ended where number = g.number offset 0) p`;
+  select queue_id, 'ready' as state, null::int8 as token, null::int8 as suspended_run_at_ms from hf.ready where number = g.number
+  union all select queue_id, 'scheduled', null, suspended_run_at_ms from hf.scheduled where number = g.number
+  union all select queue_id, 'leased', null, null from hf.lease where number = g.number
+  union all select queue_id, state, token, null from hf.ended where number = g.number offset 0) p`;

@@ -1,15 +1,16 @@
-import { BATCH_ROWS } from '@holdfast/sql-store';
+import { BATCH_ROWS, NEVER_MS } from '@holdfast/sql-store';
 import { appendLedger, deleteBatch, LIVE_COLUMNS, liveColumns, MOMENT } from './fragments.js';
 
 /** The leader runs this on every sweep, so it reads only indexes and small tables. */
 export const DUE_WORK = `
 with ${MOMENT}
 select m.at_ms,
-  (select min(run_at_ms) from hf.scheduled) - m.at_ms as due_in_ms,
+  (select min(run_at_ms) from hf.scheduled where run_at_ms < ${NEVER_MS}) - m.at_ms as due_in_ms,
   (select min(deadline_ms) from hf.lease) - m.at_ms as lease_ends_in_ms,
   least((select min(expires_at_ms) from hf.ready where expires_at_ms is not null),
     (select min(expires_at_ms) from hf.scheduled where expires_at_ms is not null)) - m.at_ms as job_expires_in_ms,
-  exists (select from hf.ledger) as to_fold, exists (select from hf.death_ledger) as to_catch_up
+  exists (select from hf.ledger) as to_fold, exists (select from hf.death_ledger) as to_catch_up,
+  exists (select from hf.key_check) as has_key_checks
 from moment m`;
 
 /** Makes a batch of due jobs ready. Expired jobs are left to `EXPIRE_JOBS`. */
@@ -21,8 +22,8 @@ due as (
   order by s.run_at_ms, s.number limit ${BATCH_ROWS} for update of s skip locked),
 gone as (delete from hf.scheduled where number = any(array(select number from due)) returning *),
 moved as (
-  insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms)
-  select ${liveColumns('x')}, x.run_at_ms, x.expires_at_ms from gone x),
+  insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms, debounced_since_ms)
+  select ${liveColumns('x')}, x.run_at_ms, x.expires_at_ms, x.debounced_since_ms from gone x),
 ${appendLedger('gone', {
   scheduled: '-count(*)',
   retrying: '-count(*) filter (where x.attempts > 0)',

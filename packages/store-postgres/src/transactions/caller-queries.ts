@@ -39,7 +39,15 @@ const SAVEPOINT_ROLLED_BACK =
   'A rollback to a savepoint undid all or part of this call. Roll back the transaction, and do not run nested transactions while a call is pending.';
 
 /** Integer columns, which drivers return as strings because int8 can exceed the safe range. */
-const NUMBERS: ReadonlySet<string> = new Set(['number', 'token', 'queue_id', 'waits_ms', 'at_ms']);
+const NUMBERS: ReadonlySet<string> = new Set([
+  'number',
+  'token',
+  'queue_id',
+  'waits_ms',
+  'at_ms',
+  'suspended_run_at_ms',
+  'debounced_since_ms',
+]);
 const STORING: ReadonlySet<StatementName> = new Set(['enqueue', 'enqueueKeyed', 'replace']);
 const STORED_COLUMNS = ['queue_id', 'number', 'at_ms'] as const;
 

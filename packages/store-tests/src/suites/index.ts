@@ -4,6 +4,7 @@ export { type ConnectionSuite, exerciseConnection } from './connection.js';
 export { exerciseCuts } from './cut-connections.js';
 export { exerciseDashboard } from './dashboard.js';
 export { type EntriesSuite, exerciseEntries } from './entries.js';
+export { exerciseFollowers } from './followers.js';
 export { exerciseGroupColumns } from './group-columns.js';
 export { exerciseGroupCommit } from './group-commit.js';
 export type { DatabaseTest, HarnessOpenOptions, OpenTransaction, SqlStoreHarness } from './harness.js';
