@@ -38,6 +38,7 @@ export function toExportedJob({ fields, enqueue, history }: MoveContents, takesK
     ...(origin.reason === '' ? {} : { reason: origin.reason }),
   };
   const { state } = fields;
+  const { group, cost } = enqueued;
   return {
     number: enqueued.id,
     ...decodeTemplate(templateOf(body)),
@@ -46,12 +47,15 @@ export function toExportedJob({ fields, enqueue, history }: MoveContents, takesK
     attempts: fields.attempts,
     payload: decodePayload(body),
     ...decodeExtras(body),
+    ...(group === undefined ? {} : { group }),
+    ...(cost === undefined ? {} : { cost }),
+    ...(fields.suspended ? { suspended: true } : {}),
     enqueuedAtMs: enqueued.enqueuedAtMs,
     runAtMs: fields.runAtMs,
     updatedAtMs: fields.updatedAtMs,
     ...(state > STATE.leased ? {} : { rankAtMs: fields.rankAtMs }),
     ...(fields.mayExpire ? { expiresAtMs: enqueued.expiresAtMs } : {}),
-    ...keyOf(enqueued, takesKey),
+    ...keyOf(enqueued, takesKey, fields.isDebouncing),
     ...(state === STATE.leased ? { lease: leaseOf(fields) } : {}),
     ...(state > STATE.leased ? { end: endOf(fields, ending) } : {}),
     ...(origin === undefined ? {} : { clonedFrom: origin.id }),
@@ -61,11 +65,16 @@ export function toExportedJob({ fields, enqueue, history }: MoveContents, takesK
   };
 }
 
-function keyOf({ dedupe, enqueuedAtMs }: EnqueueFields, takesKey: boolean): { dedupe?: ExportedKey } {
+function keyOf(
+  { dedupe, debounce, enqueuedAtMs }: EnqueueFields,
+  takesKey: boolean,
+  isDebouncing: boolean,
+): { dedupe?: ExportedKey } {
   if (dedupe === undefined) return {};
   const { key, forMs } = dedupe;
   if (!takesKey) return { dedupe: { key } };
-  return { dedupe: { key, takenUntilMs: forMs === 0 ? 0 : enqueuedAtMs + forMs } };
+  const since = isDebouncing && debounce !== undefined ? { debouncedSinceMs: debounce.sinceMs } : {};
+  return { dedupe: { key, takenUntilMs: forMs === 0 ? 0 : enqueuedAtMs + forMs, ...since } };
 }
 
 function leaseOf({ token, worker, leasedAtMs, leaseMs }: MoveFields): NonNullable<ExportedJob['lease']> {

@@ -34,6 +34,8 @@ export function jobMove(job: ExportedJob, shapes: JobTable['shapes']): MoveConte
     historyCut: cut,
     mayExpire: job.expiresAtMs !== undefined,
     takesKey: job.dedupe?.takenUntilMs !== undefined,
+    suspended: job.suspended === true,
+    isDebouncing: job.dedupe?.debouncedSinceMs !== undefined,
   };
   return { fields, worker: Buffer.from(lease.worker, 'utf8'), enqueue: enqueueBody(job, shapes), history: entries };
 }
@@ -58,6 +60,9 @@ function optionsOf({
   timeoutMs,
   headers,
   dedupe,
+  group,
+  cost,
+  suspended,
   enqueuedAtMs,
   expiresAtMs,
   clonedFrom,
@@ -66,9 +71,15 @@ function optionsOf({
   const extras = { ...(timeoutMs === undefined ? {} : { timeoutMs }), ...(headers === undefined ? {} : { headers }) };
   const clone = actions.find(({ act: action }) => action === 'clone');
   const clonedBy = actionBytes(clone?.actor ?? '', clone?.reason);
+  const sinceMs = dedupe?.debouncedSinceMs;
   return {
     expiresAtMs,
     extras,
+    group,
+    cost,
+    suspended,
+    // The MOVE states the rank, so it does not matter whether the start time was capped.
+    debounce: sinceMs === undefined ? undefined : { sinceMs, isCapped: false },
     dedupe: dedupe && { key: dedupe.key, forMs: Math.max(0, (dedupe.takenUntilMs ?? 0) - enqueuedAtMs) },
     cloneOrigin: clonedFrom === undefined ? undefined : encodeCloneOrigin(clonedFrom, clonedBy),
   };

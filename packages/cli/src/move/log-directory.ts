@@ -145,8 +145,7 @@ export class LogDirectory implements MovableStore {
         progress.report('Reading', read, snapshot.bytes);
       },
     });
-    table.requests.settle();
-    table.keys.settle();
+    table.settle();
     const headers = [...found.segments, ...(found.unused === undefined ? [] : [found.unused])].map(
       ({ header }) => header,
     );

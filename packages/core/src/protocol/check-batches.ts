@@ -172,8 +172,9 @@ function checkedGroupsAndCosts({ groups, costs }: EnqueueBatch, count: number): 
 }
 
 /** `forMs` is 0 in a validated dedupe without a window, but must be omitted in the input. */
-function recheckedDedupe({ key, onConflict, forMs }: CheckedDedupe, index: number): CheckedDedupe {
-  return checkedDedupe(forMs === 0 ? { key, onConflict } : { key, onConflict, forMs }, index);
+function recheckedDedupe({ key, onConflict, forMs, delayMsMax }: CheckedDedupe, index: number): CheckedDedupe {
+  const durations = { ...(forMs !== 0 && { forMs }), ...(delayMsMax !== undefined && { delayMsMax }) };
+  return checkedDedupe({ key, onConflict, ...durations }, index);
 }
 
 function checkedRequests({ ids, fingerprints, ranges }: RequestColumn, jobs: number): RequestColumn {

@@ -226,7 +226,7 @@ export class Actions {
       if (state === undefined) call.skip('missing', 1);
       else if (rejectsEvent(state, event) || state !== (call.state ?? state)) call.skip(stateName(state), 1);
       else if (call.asOf !== undefined && !unchangedSince(table, slot, call.asOf)) call.skip(stateName(state), 1);
-      else if (call.action.kind === 'transfer' && this.#isIn(slot, call.action.queue)) call.skip(stateName(state), 1);
+      else if (this.#isExempt(slot, call.action)) call.skip(stateName(state), 1);
       else this.#slots[count++] = slot;
     }
     if (count === 0) return;
@@ -267,7 +267,10 @@ export class Actions {
     call.next = call.ids.length;
   }
 
-  #isIn(slot: number, queue: string): boolean {
-    return this.#parts.table.shapeOf(slot).queue === queue;
+  /** Whether the action skips this job although its state allows it. */
+  #isExempt(slot: number, action: JobAction): boolean {
+    const { table } = this.#parts;
+    if (action.kind === 'transfer') return table.shapeOf(slot).queue === action.queue;
+    return action.kind === 'runNow' && table.columns.suspensions.has(slot);
   }
 }

@@ -9,8 +9,9 @@ export interface FeatureParts {
 }
 
 /** The bits of `LOG_FEATURE` that a log must have before it gets a job record with these options. */
-export function featuresOfJob({ group, cost }: TableOptions): number {
-  return group === undefined && cost === undefined ? 0 : LOG_FEATURE.groups;
+export function featuresOfJob({ group, cost, suspended, debounce }: TableOptions): number {
+  const groups = (group ?? cost) === undefined ? 0 : LOG_FEATURE.groups;
+  return groups | ((suspended ?? debounce) === undefined ? 0 : LOG_FEATURE.debounce);
 }
 
 /** Whether `enableFeatures` must wait for the running sync to end. */

@@ -86,7 +86,8 @@ export class JobMover {
     const isReady = state === STATE.ready;
     const enqueuedAtMs = columns.enqueuedAtMs[slot]!;
     // Without a later record, use the values of the enqueue. If the history was truncated, use the current ones.
-    const atFirst = { waits: columns.runAtMs[slot]! > enqueuedAtMs, atMs: enqueuedAtMs };
+    const waitedAtFirst = columns.runAtMs[slot]! > enqueuedAtMs || columns.suspensions.wasResumed(slot);
+    const atFirst = { waits: waitedAtFirst, atMs: enqueuedAtMs };
     const present = { waits: false, atMs: columns.updatedAtMsOf(slot) };
     const { waits, atMs } = recorded ?? (cut ? present : atFirst);
     const { leasedAtMs, leaseMs, worker } = state === STATE.leased ? this.#lease(columns.position[slot]!) : NO_LEASE;
@@ -104,6 +105,8 @@ export class JobMover {
       endedOrder: table.endedOrderOf(slot),
       mayExpire: table.expiries.has(slot),
       takesKey: table.keys.takes(slot),
+      suspended: columns.suspensions.has(slot),
+      isDebouncing: table.debounces.sinceMsOf(slot) !== undefined,
       historyCut: cut,
     };
   }

@@ -65,13 +65,15 @@ export function hasNoOptions({ expiresInMs, extras, dedupes, groups, costs, clon
   return (expiresInMs ?? extras ?? dedupes ?? groups ?? costs ?? cloneOrigins) === undefined;
 }
 
-/** Returns the options section of a job's record, which lies between its names and its payload. */
+/** Returns the options section of a job's record, for the case that no other job holds its dedupe key. */
 export function optionsOf(jobs: EngineJobs, index: number, nowMs: number): RecordOptions {
   const cost = numberAt(jobs.costs, index);
+  const dedupe = jobs.dedupes?.[index];
   return {
     expiresAtMs: expiresAtMsOf(jobs, index, nowMs),
     extras: jobs.extras?.[index],
-    dedupe: jobs.dedupes?.[index],
+    dedupe,
+    debounce: dedupe?.onConflict === 'debounce' ? { sinceMs: nowMs, isCapped: false } : undefined,
     group: jobs.groups?.[index],
     cost: cost === DEFAULT_COST ? undefined : cost,
     cloneOrigin: jobs.cloneOrigins?.[index],

@@ -6,19 +6,21 @@ import type { RecordSource } from '../../state/dedupe/request-table.js';
 import { STATE } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import type { Shape } from '../../state/jobs/shape-table.js';
-import type { RecordOptions } from '../../state/records/enqueue-options.js';
+import { type RecordOptions, SUSPENDED_OPTION_BYTES } from '../../state/records/enqueue-options.js';
 import {
   type EnqueueFields,
   emptyEnqueueFields,
   encodeEnqueueHead,
   enqueueBodyBytes,
+  setTableOptions,
 } from '../../state/records/enqueue-record.js';
 import { OUTCOME } from '../../state/records/enqueue-result.js';
 import { RECORD } from '../../state/records/record-kinds.js';
+import type { Writable } from '../../writable.js';
 import type { Call, Commits } from '../commit/commits.js';
 import { enableFeatures, type FeatureParts, featuresAwaitSync, featuresOfJob } from '../commit/log-features.js';
 import type { DiskBudget } from '../disk-space/disk-budget.js';
-import type { Applied, CheckedDedupe, Done, EngineJobs, EnqueueResult } from '../engine-calls.js';
+import type { Applied, Done, EngineJobs, EnqueueResult } from '../engine-calls.js';
 import type { Events } from '../events/events.js';
 import type { Metrics } from '../metrics/metrics.js';
 import { EncodedPayloads } from '../payloads/encoded-payloads.js';
@@ -26,6 +28,7 @@ import type { Payloads } from '../payloads/payloads.js';
 import { BatchResults } from './batch-results.js';
 import { countOf, encodingOf, expiresAtMsOf, hasNoOptions, optionsOf, runAtMsOf, shapeOf } from './engine-jobs.js';
 import { EnqueueCall, type NewCall, type NewEnqueue, RejectedEnqueue } from './enqueue-calls.js';
+import { type JobTerms, outcomeOf, reportedState, termsAfter } from './key-conflicts.js';
 import { RequestIds, requestRecordsBytes } from './request-ids.js';
 import type { ShapeCache } from './shape-cache.js';
 
@@ -57,6 +60,7 @@ export class Enqueues {
   /** The record options of the call being processed; `undefined` if no job has any. */
   #options: readonly RecordOptions[] | undefined;
   readonly #fields = emptyEnqueueFields();
+  readonly #terms: Writable<JobTerms> = { runAtMs: 0, options: undefined };
 
   constructor(parts: EnqueueParts) {
     this.#parts = parts;
@@ -108,7 +112,7 @@ export class Enqueues {
     this.#parts.metrics.totals.enqueued += count;
   }
 
-  /** Encodes the payloads, collects the options and returns the total size of the records. */
+  /** Encodes the payloads, collects the options and returns an upper bound for the size of the records. */
   measure(jobs: EngineJobs, nowMs: number): number {
     const { shapes } = this.#parts;
     const count = countOf(jobs);
@@ -120,7 +124,8 @@ export class Enqueues {
     for (let index = 0; index < count; index++) {
       sum += enqueueBodyBytes(shapes.templateOf(shapeOf(jobs, index)), 0, this.#options?.[index]);
     }
-    return sum;
+    // Whether a job with a key is suspended depends on the jobs before it.
+    return sum + (jobs.dedupes?.length ?? 0) * SUSPENDED_OPTION_BYTES;
   }
 
   /** The bits of `LOG_FEATURE` that the jobs that were measured last need. */
@@ -136,7 +141,9 @@ export class Enqueues {
     this.#parts.payloads.take(this.#encoded);
     const scheduled = new Uint8Array(countOf(jobs));
     for (let index = 0; index < scheduled.length; index++) {
-      if (this.#append(jobs, index, nowMs)) scheduled[index] = 1;
+      const terms = this.#termsOf(jobs, index, nowMs);
+      this.#append(jobs, index, nowMs, terms);
+      if (terms.runAtMs > nowMs) scheduled[index] = 1;
     }
     return scheduled;
   }
@@ -237,67 +244,72 @@ export class Enqueues {
     const { queue } = shapeOf(jobs, index);
     const isOver = (slot: number) => table.expiries.isOver(slot, nowMs);
     const taken = dedupe === undefined ? undefined : table.keys.taken(queue, dedupe.key, nowMs, isOver);
-    const outcome = outcomeOf(dedupe, taken?.state);
+    const outcome = outcomeOf(dedupe, taken);
     outcomes[index] = outcome;
     ids[index] = taken === undefined || outcome === OUTCOME.created ? table.nextId : taken.id;
-    if (taken === undefined || outcome === OUTCOME.created) {
-      states[index] = this.#append(jobs, index, nowMs) ? STATE.scheduled : STATE.ready;
-    } else if (outcome === OUTCOME.replaced) {
-      // If the new payload ran now, a power failure could restore the old one, which would then run after it.
-      table.waiting.withhold(taken.slot);
-      replaced.push(taken.slot);
-      states[index] = this.#replace(taken, jobs, index, nowMs) ? STATE.scheduled : STATE.ready;
-    } else {
-      states[index] = this.#stateOf(taken, nowMs);
+    if (taken !== undefined && outcome === OUTCOME.duplicate) {
+      states[index] = reportedState(table, taken, nowMs);
+      return;
     }
+    const asked = this.#termsOf(jobs, index, nowMs);
+    const terms = dedupe === undefined ? asked : termsAfter(table, taken, dedupe, asked);
+    states[index] = terms.runAtMs > nowMs || terms.options?.suspended ? STATE.scheduled : STATE.ready;
+    if (taken === undefined || outcome === OUTCOME.created) {
+      this.#append(jobs, index, nowMs, terms);
+      return;
+    }
+    // If the new payload ran now, a power failure could restore the old one, which would then run after it.
+    table.waiting.withhold(taken.slot);
+    replaced.push(taken.slot);
+    this.#replace(taken, jobs, index, nowMs, terms);
   }
 
-  /** The state to report to the caller. A hidden job is reported in the state that it will have once it is durable. */
-  #stateOf({ slot, state }: Taken, nowMs: number): number {
-    const { runAtMs, enqueuedAtMs } = this.#parts.table.columns;
-    if (state === STATE.hidden) return runAtMs[slot]! > enqueuedAtMs[slot]! ? STATE.scheduled : STATE.ready;
-    return state === STATE.scheduled && runAtMs[slot]! <= nowMs ? STATE.ready : state;
+  /** The result is valid until the next call. */
+  #termsOf(jobs: EngineJobs, index: number, nowMs: number): JobTerms {
+    this.#terms.runAtMs = runAtMsOf(jobs, index, nowMs);
+    this.#terms.options = this.#options?.[index];
+    return this.#terms;
   }
 
-  /** Returns whether the job is scheduled for later. */
-  #append(jobs: EngineJobs, index: number, nowMs: number): boolean {
+  #append(jobs: EngineJobs, index: number, nowMs: number, terms: JobTerms): void {
     const { table, payloads, shapes } = this.#parts;
-    const fields = this.#fieldsOf(jobs, index, nowMs, table.nextId);
+    const fields = this.#fieldsOf(jobs, index, nowMs, table.nextId, terms);
     const shape = shapes.intern(shapeOf(jobs, index));
-    const { location, recordBytes } = this.#write(RECORD.enqueue, fields, shape, jobs, index);
+    const { location, recordBytes } = this.#write(RECORD.enqueue, fields, shape, jobs, index, terms);
     this.#hide(table.enqueue(fields, shape, location, recordBytes));
     payloads.put(fields.id, index, encodingOf(jobs, index), jobs.extras?.[index]);
-    return fields.runAtMs > nowMs;
   }
 
-  /** Replaces the job in `slot`, keeping its id. Returns whether it is scheduled for later. */
-  #replace({ slot, id }: Taken, jobs: EngineJobs, index: number, nowMs: number): boolean {
+  /** Replaces the job in `slot`, keeping its id. */
+  #replace({ slot, id }: Taken, jobs: EngineJobs, index: number, nowMs: number, terms: JobTerms): void {
     const { table, payloads, shapes } = this.#parts;
-    const fields = this.#fieldsOf(jobs, index, nowMs, id);
+    const fields = this.#fieldsOf(jobs, index, nowMs, id, terms);
     const shape = shapes.intern(shapeOf(jobs, index));
-    const { location, recordBytes } = this.#write(RECORD.replace, fields, shape, jobs, index);
+    const { location, recordBytes } = this.#write(RECORD.replace, fields, shape, jobs, index, terms);
     table.replace(slot, fields, shape, location, recordBytes);
     payloads.forget(id);
-    return fields.runAtMs > nowMs;
   }
 
-  #fieldsOf(jobs: EngineJobs, index: number, nowMs: number, id: number): EnqueueFields {
+  #fieldsOf(jobs: EngineJobs, index: number, nowMs: number, id: number, terms: JobTerms): EnqueueFields {
     const fields = this.#fields;
     fields.id = id;
     fields.enqueuedAtMs = nowMs;
-    fields.runAtMs = runAtMsOf(jobs, index, nowMs);
+    fields.runAtMs = terms.runAtMs;
     fields.priority = shapeOf(jobs, index).priority;
     fields.payloadBytes = this.#encoded.bytesOf(index);
     fields.expiresAtMs = expiresAtMsOf(jobs, index, nowMs);
-    const options = this.#options?.[index];
-    fields.dedupe = options?.dedupe;
-    fields.group = options?.group;
-    fields.cost = options?.cost;
+    setTableOptions(fields, terms.options);
     return fields;
   }
 
-  #write(kind: number, fields: EnqueueFields, { template }: Shape, jobs: EngineJobs, index: number): LogRecord {
-    const options = this.#options?.[index];
+  #write(
+    kind: number,
+    fields: EnqueueFields,
+    { template }: Shape,
+    jobs: EngineJobs,
+    index: number,
+    { options }: JobTerms,
+  ): LogRecord {
     const record = this.#parts.commits.reserve(kind, enqueueBodyBytes(template, fields.payloadBytes, options));
     const payloadAt = encodeEnqueueHead(record, fields, template, options, encodingOf(jobs, index));
     this.#encoded.copy(index, record, payloadAt);
@@ -316,12 +328,4 @@ export class Enqueues {
     this.#hidden = slots;
     this.#hiddenFrom = 0;
   }
-}
-
-/** @param state State of the job that holds the dedupe key, if any. */
-function outcomeOf(dedupe: CheckedDedupe | undefined, state: number | undefined): number {
-  if (dedupe === undefined || state === undefined) return OUTCOME.created;
-  if (dedupe.onConflict === 'runOnceMore' && state === STATE.leased) return OUTCOME.created;
-  const waits = state === STATE.scheduled || state === STATE.ready || state === STATE.hidden;
-  return dedupe.onConflict === 'replace' && waits ? OUTCOME.replaced : OUTCOME.duplicate;
 }

@@ -69,6 +69,7 @@ export class JobReader {
       name: queue.name,
       counts: queue.counts(),
       retrying: queue.retrying,
+      ...(queue.suspended === 0 ? {} : { suspended: queue.suspended }),
       ...(oldest === undefined ? {} : { oldestReadyAtMs: oldest }),
       throughput: queue.throughput.read(nowMs),
       ...(queue.pause === undefined ? {} : { paused: toQueuePause(queue.pause) }),
@@ -88,6 +89,7 @@ export class JobReader {
     const origin = payloads.originOf(slot);
     const kept = payloads.of(slot);
     const dedupeKey = payloads.keyOf(slot);
+    const followed = table.debounces.followedJob(slot);
     const cost = columns.costOf(slot);
     const isCancelled = columns.state[slot] === STATE.cancelled;
     return {
@@ -95,6 +97,7 @@ export class JobReader {
       payload: payloadIn(kept),
       ...extrasIn(kept),
       ...(dedupeKey === undefined ? {} : { dedupeKey }),
+      ...(followed === NONE ? {} : { follows: formatId(storeTag, columns.id[followed]!) }),
       ...(cost === DEFAULT_COST ? {} : { cost }),
       ...(result === undefined ? {} : { result }),
       ...(resultLost ? { resultLost } : {}),
@@ -190,6 +193,7 @@ export class JobReader {
       queue,
       name,
       state: stateName(state),
+      ...(columns.suspensions.has(slot) ? { suspended: true } : {}),
       ...(group === undefined ? {} : { group }),
       priority: columns.priority[slot]!,
       attempts: columns.attemptsOf(slot),

@@ -7,8 +7,7 @@ import { letTimePass } from '../wall-clock-deadlines.js';
  */
 export function finishReplay(table: JobTable, idFloor: number, nowMs: number): void {
   table.nextId = Math.max(table.nextId, idFloor);
-  table.requests.settle();
-  table.keys.settle();
+  table.settle();
   table.order();
   letTimePass(table, nowMs);
 }

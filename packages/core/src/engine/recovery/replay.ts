@@ -67,6 +67,7 @@ export class Replay implements LogReplay {
     this.#sessions = sessions;
     this.#run = new EnqueueReplay(table);
     table.waiting.leaveUnordered();
+    table.debounces.defer();
   }
 
   segment({ segmentNumber, idFloor, rankFloor }: SegmentFloors): void {
@@ -297,6 +298,7 @@ export class Replay implements LogReplay {
     const table = this.#table;
     const move = decodeMove(record);
     if (move.state >= STATES) throw new RecordError(`has the unknown job state ${move.state}`);
+    if (move.suspended && move.state !== STATE.scheduled) throw new RecordError('suspends a job that is not scheduled');
     const optionsAt = namesEnd(move.enqueue);
     decodeEnqueue(move.enqueue, optionsAt, this.#enqueue);
     const { id } = this.#enqueue;

@@ -104,6 +104,20 @@ export class KeyTable {
     return { id, slot: NONE, state: STATE.completed };
   }
 
+  /** The newest older job that holds the same key as this unfinished holder, or NONE. */
+  holderBefore(slot: number): number {
+    const older = this.#older.at(slot + 1);
+    return older === 0 ? NONE : older - 1;
+  }
+
+  /** The oldest newer job that holds the same key. NONE if there is none or this job is not an unfinished holder. */
+  holderAfter(slot: number): number {
+    for (let holder = this.#youngest.at(this.#keys.at(slot)); holder !== 0; holder = this.#older.at(holder)) {
+      if (this.#older.at(holder) === slot + 1) return holder - 1;
+    }
+    return NONE;
+  }
+
   /** Gives an unfinished job its key and ends the key's window. @throws RecordError if the job has no key */
   take(slot: number, fields: KeyedFields, queue: string): void {
     this.hold(slot, fields, queue);

@@ -45,5 +45,6 @@ export function unchangedSince(table: JobTable, slot: number, asOf: AsOf): boole
   // A transfer in the same millisecond may have happened after the plan, bringing in a job that was not counted.
   if (isMoved && history >= asOf.location && columns.actedAtMs.at(slot) >= asOf.atMs) return false;
   const mayHaveBecomeDue = state === STATE.ready;
+  if (mayHaveBecomeDue && columns.suspensions.becameDueAfter(slot, asOf.atMs)) return false;
   return (!isMoved && !mayHaveBecomeDue) || columns.updatedAtMsOf(slot) <= asOf.atMs;
 }

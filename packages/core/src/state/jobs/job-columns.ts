@@ -6,6 +6,7 @@ import { SparseColumn } from '../collections/sparse-column.js';
 import type { EnqueueFields } from '../records/enqueue-record.js';
 import type { MoveFields } from '../records/move-record.js';
 import { STATE } from './job-state.js';
+import { Suspensions } from './suspensions.js';
 
 /** Means no slot or no position. It is the largest integer that V8 passes without boxing. */
 export const NONE = 0x7fff_ffff;
@@ -70,6 +71,7 @@ export class JobColumns {
   history: Float64Array = new Float64Array(FIRST_CAPACITY);
   /** Valid only if the job's last record is a MOVE. See `lastActionAtMs`. */
   readonly actedAtMs = new SparseColumn('doubles');
+  readonly suspensions = new Suspensions();
   /**
    * The job's position in the structure for its state: ReadyJobs (ready), ScheduleWheel (scheduled), LeaseTable
    * (leased) or RetentionRing (finished). In a free row, the next free slot.
@@ -134,7 +136,12 @@ export class JobColumns {
   updatedAtMsOf(slot: number): number {
     const atMs = this.updatedAtMs[slot]!;
     if (atMs > 0) return atMs;
-    return atMs < 0 && this.state[slot] === STATE.ready ? this.runAtMs[slot]! : this.enqueuedAtMs[slot]!;
+    return atMs < 0 && this.state[slot] === STATE.ready ? this.dueAtMsOf(slot) : this.enqueuedAtMs[slot]!;
+  }
+
+  /** When a job that has never started is due. The start time of a debounced job can precede its last enqueue. */
+  dueAtMsOf(slot: number): number {
+    return Math.max(this.runAtMs[slot]!, this.enqueuedAtMs[slot]!);
   }
 
   /** Ignored for a job with an expiry, whose update time is derived from its state. */
@@ -207,6 +214,7 @@ export class JobColumns {
     this.payloadBytes.set(slot, fields.payloadBytes);
     this.history[slot] = 0;
     this.#cost.set(slot, fields.cost ?? 0);
+    this.suspensions.set(slot, fields.suspended === true);
   }
 
   /** Allocates and fills rows, without adding the jobs to any ordering structure. */
@@ -264,6 +272,9 @@ export class JobColumns {
   /** Applies the fields of a MOVE that can change after a job is enqueued. */
   restore(slot: number, moved: MoveFields, location: number, actedAtMs: number): void {
     this.state[slot] = moved.state;
+    const wasResumed = this.suspensions.has(slot) && !moved.suspended && moved.state === STATE.scheduled;
+    if (wasResumed) this.suspensions.resume(slot);
+    else this.suspensions.set(slot, moved.suspended);
     this.priority[slot] = moved.priority;
     if (moved.attempts > 0) this.clearExpiry(slot);
     if (moved.attempts > 0) this.#attempts[slot] = moved.attempts;
@@ -287,6 +298,7 @@ export class JobColumns {
     this.#live--;
     if (slot < this.#transferred.length) this.#transferred[slot] = 0;
     this.#cost.set(slot, 0);
+    this.suspensions.set(slot, false);
     this.state[slot] = STATE.free;
     this.enqueueBytes.set(slot, 0);
     this.payloadBytes.set(slot, 0);

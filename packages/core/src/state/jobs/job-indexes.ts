@@ -1,5 +1,6 @@
 import type { Retention } from '@holdfast/contract';
 import { requestIdBoundsOf } from '@holdfast/contract/rules';
+import { Debounces } from '../dedupe/debounces.js';
 import { KeyTable } from '../dedupe/key-table.js';
 import { RequestTable } from '../dedupe/request-table.js';
 import { EntryTable } from '../entries/entry-table.js';
@@ -41,6 +42,7 @@ export abstract class JobIndexes {
   nextId = 1;
   readonly requests: RequestTable;
   readonly keys: KeyTable;
+  readonly debounces: Debounces;
   readonly groups: GroupTable;
   readonly ranks = new RankOrder();
   readonly tokens = new TokenOrder();
@@ -51,10 +53,18 @@ export abstract class JobIndexes {
 
   constructor(retention: Retention, keySeed = 0) {
     this.keys = new KeyTable(this.columns, this.kept.facts, keySeed);
+    this.debounces = new Debounces(this.columns, this.keys, (slot) => this.resume(slot));
     this.groups = new GroupTable(keySeed);
     this.requests = new RequestTable(requestIdBoundsOf(retention), this.kept.facts, keySeed);
     this.shapes = new ShapeTable(this.columns, retention);
     this.pauses = new PauseTable(this.shapes, this.kept.facts);
+  }
+
+  /** Completes the work that a replay defers. */
+  settle(): void {
+    this.requests.settle();
+    this.keys.settle();
+    this.debounces.settle();
   }
 
   /** Sorts waiting and finished jobs after a replay. See WaitingJobs and RetentionRing. */
@@ -141,6 +151,15 @@ export abstract class JobIndexes {
     this.expiries.drop(slot);
   }
 
+  /** Ends a job's suspension. It stays scheduled until it is due, and keeps its rank. */
+  protected resume(slot: number): void {
+    const state = this.columns.state[slot]!;
+    const { lane } = this.shapeOf(slot);
+    this.waiting.leave(slot, state, lane);
+    this.columns.suspensions.resume(slot);
+    this.waiting.enter(slot, state, lane);
+  }
+
   /** Moves a waiting job to another queue, and to that queue's group with the same key. */
   protected moveToQueue(slot: number, queue: string): void {
     const { columns, shapes, groups } = this;
@@ -166,8 +185,8 @@ export abstract class JobIndexes {
   }
 
   /**
-   * Moves a job to the state that LIFECYCLE prescribes. `between` runs while the job is in no heap and may change sort
-   * keys.
+   * Moves a job to the state that LIFECYCLE prescribes, ending its suspension if it has one. `between` runs while the
+   * job is in no heap and may change sort keys.
    */
   protected change(slot: number, event: number, delayed: boolean, between?: () => void): void {
     this.requireAllowed(slot, event);
@@ -176,6 +195,7 @@ export abstract class JobIndexes {
     const from = columns.state[slot]!;
     const to = delayed ? STATE.scheduled : nextState(from, event);
     this.leave(slot, from, lane);
+    if (columns.suspensions.has(slot)) columns.suspensions.set(slot, false);
     between?.();
     columns.state[slot] = to;
     lane.count(from, -1);

@@ -54,9 +54,12 @@ export class JobTable extends JobIndexes {
 
   /** Sets the rank and takes the dedupe key of a new or replaced job. */
   #arrive(slot: number, fields: EnqueueFields, shape: Shape): void {
-    const { enqueuedAtMs, runAtMs } = fields;
-    this.columns.rankAtMs[slot] = runAtMs > enqueuedAtMs ? runAtMs : this.ranks.next(enqueuedAtMs);
-    if (fields.dedupe !== undefined) this.keys.take(slot, fields, shape.queue);
+    const { enqueuedAtMs, runAtMs, debounce } = fields;
+    const ranksByStart = runAtMs > enqueuedAtMs || debounce?.isCapped === true;
+    this.columns.rankAtMs[slot] = ranksByStart ? runAtMs : this.ranks.next(enqueuedAtMs);
+    if (fields.dedupe === undefined) return;
+    this.keys.take(slot, fields, shape.queue);
+    this.debounces.setSince(slot, debounce?.sinceMs);
   }
 
   /** Applies MOVE to a known job, whose record is now at `location`. */
@@ -94,6 +97,7 @@ export class JobTable extends JobIndexes {
       if (moved.state === STATE.completed) this.keys.restoreFrom(enqueued, shape.queue, 0, slot);
       else this.keys.hold(slot, enqueued, shape.queue);
     }
+    if (moved.isDebouncing) this.debounces.setSince(slot, enqueued.debounce?.sinceMs);
     this.ranks.noteLead(moved.rankAtMs - moved.runAtMs);
     this.show(slot, moved.state, shape);
     if (moved.state === STATE.leased) {
@@ -120,8 +124,13 @@ export class JobTable extends JobIndexes {
   }
 
   #showNew(slot: number, shape: Shape): void {
-    const { runAtMs, enqueuedAtMs } = this.columns;
-    this.show(slot, runAtMs[slot]! > enqueuedAtMs[slot]! ? STATE.scheduled : STATE.ready, shape);
+    this.show(slot, this.firstStateOf(slot), shape);
+  }
+
+  /** The state in which a hidden job becomes visible. */
+  firstStateOf(slot: number): number {
+    const { runAtMs, enqueuedAtMs, suspensions } = this.columns;
+    return runAtMs[slot]! > enqueuedAtMs[slot]! || suspensions.has(slot) ? STATE.scheduled : STATE.ready;
   }
 
   /** Makes up to `limit` due jobs ready. @returns how many */
@@ -134,7 +143,8 @@ export class JobTable extends JobIndexes {
       const slot = scheduled.firstDue(nowMs);
       if (slot === undefined) break;
       this.change(slot, EVENT.due, false);
-      columns.setUpdatedAtMs(slot, columns.runAtMs[slot]!);
+      const wasResumed = columns.suspensions.becameDue(slot, nowMs);
+      columns.setUpdatedAtMs(slot, wasResumed ? columns.dueAtMsOf(slot) : columns.runAtMs[slot]!);
     }
     return moved;
   }
@@ -152,6 +162,7 @@ export class JobTable extends JobIndexes {
     if (columns.state[slot] === STATE.scheduled) this.change(slot, EVENT.due, false);
     this.change(slot, EVENT.claim, false);
     this.expiries.drop(slot);
+    this.debounces.setSince(slot, undefined);
     this.tokens.raise(token);
     columns.setAttempts(slot, attempt);
     columns.position[slot] = this.leases.open(slot, token, lease.worker, lease.atMs, lease.leaseMs, lease.deadlineMs);
@@ -164,6 +175,7 @@ export class JobTable extends JobIndexes {
     this.#note(slot, atMs, location);
     const { queue } = this.shapeOf(slot).lane;
     queue.throughput.countCompleted(atMs);
+    this.debounces.releasingKey(slot);
     this.keys.completed(slot, atMs);
     if (resultBytes > 0) this.kept.addResult(slot, resultBytes);
     return this.ended.keep(queue.completed, slot, token, this.ends.next(location), resultBytes);
@@ -178,7 +190,7 @@ export class JobTable extends JobIndexes {
   /** Applies DEAD. Without an `error`, the job is not added to DeadGroups. */
   dead(slot: number, token: number, atMs: number, location: number, error?: JobError): void {
     this.#leaseEnds(slot, token, EVENT.die, false);
-    this.keys.free(slot);
+    this.#freeKey(slot);
     const { queue } = this.shapeOf(slot).lane;
     queue.throughput.countFailed(atMs);
     this.#note(slot, atMs, location);
@@ -252,13 +264,15 @@ export class JobTable extends JobIndexes {
 
   /**
    * Applies one item of TRANSFER. The job keeps its rank but releases its dedupe key, which belongs to the old queue.
+   * A follower therefore has nothing left to wait for.
    */
   transfer(slot: number, from: string, to: string, location: number): void {
     const { columns } = this;
     this.requireAllowed(slot, EVENT.transfer);
     if (this.shapeOf(slot).queue !== from)
       throw new RecordError(`transfers job ${columns.id[slot]} from a queue that it is not in`);
-    this.keys.free(slot);
+    if (this.debounces.isFollower(slot)) this.resume(slot);
+    this.#freeKey(slot);
     this.moveToQueue(slot, to);
     columns.history[slot] = location;
   }
@@ -266,7 +280,7 @@ export class JobTable extends JobIndexes {
   remove(slot: number): void {
     this.requireAllowed(slot, EVENT.remove);
     const { lane } = this.shapeOf(slot);
-    this.keys.free(slot);
+    this.#freeKey(slot);
     this.leave(slot, this.columns.state[slot]!, lane);
     this.forget(slot);
   }
@@ -293,6 +307,11 @@ export class JobTable extends JobIndexes {
     throw new RecordError(`uses a stale lease token for job ${columns.id[slot]}`);
   }
 
+  #freeKey(slot: number): void {
+    this.debounces.releasingKey(slot);
+    this.keys.free(slot);
+  }
+
   #note(slot: number, atMs: number, location: number): void {
     this.columns.setUpdatedAtMs(slot, atMs);
     this.columns.history[slot] = location;
@@ -301,7 +320,7 @@ export class JobTable extends JobIndexes {
   #cancelled(slot: number, event: number, atMs: number, location: number): void {
     this.change(slot, event, false);
     this.expiries.drop(slot);
-    this.keys.free(slot);
+    this.#freeKey(slot);
     this.#note(slot, atMs, location);
     this.ended.keep(this.shapeOf(slot).lane.queue.cancelled, slot, 0, this.ends.next(location), 0);
   }

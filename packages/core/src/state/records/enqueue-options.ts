@@ -25,11 +25,25 @@ export interface WrittenKey extends Pick<KeyFields, 'forMs'> {
  *   5    timeoutMs u32
  *   6    group key (the whole value)
  *   7    cost u32
+ *   8    suspended (no value)
+ *   9    debounce: sinceMs u64 · isCapped u8
  *   129  clonedFrom: id u64 · actor str8 · reason str16
  */
-const OPTION = { dedupe: 1, headers: 3, expiresAt: 4, timeout: 5, group: 6, cost: 7, clonedFrom: 129 } as const;
+const OPTION = {
+  dedupe: 1,
+  headers: 3,
+  expiresAt: 4,
+  timeout: 5,
+  group: 6,
+  cost: 7,
+  suspended: 8,
+  debounce: 9,
+  clonedFrom: 129,
+} as const;
 const KNOWN_TAGS: ReadonlySet<number> = new Set(Object.values(OPTION));
 const HEAD_BYTES = 3;
+const DEBOUNCE_BYTES = 9;
+export const SUSPENDED_OPTION_BYTES = HEAD_BYTES;
 /** Readers may skip unknown options from this tag up, and must reject unknown options below it. */
 const SKIPPABLE_TAG = 128;
 
@@ -40,12 +54,23 @@ export interface CloneOrigin {
   readonly reason: string;
 }
 
+/** The option of a job that was enqueued with `onConflict: 'debounce'`. */
+export interface DebounceFields {
+  /** The time of the first of the calls that the job stands for. */
+  readonly sinceMs: number;
+  /** The start time was limited by `delayMsMax`. It is then also the job's rank, even if it is in the past. */
+  readonly isCapped: boolean;
+}
+
 /** The options that the job table keeps in memory, except for the expiry. */
 export interface TableOptions {
   dedupe?: KeyFields | undefined;
   group?: string | undefined;
   /** Absent if it is the default. */
   cost?: number | undefined;
+  /** The job starts out suspended. */
+  suspended?: true | undefined;
+  debounce?: DebounceFields | undefined;
 }
 
 /** Optional fields, stored between the names and the payload of an ENQUEUE. */
@@ -58,7 +83,8 @@ export interface RecordOptions extends Readonly<TableOptions> {
 }
 
 /** How many bytes `writeOptions` writes. */
-export function optionsBytes({ expiresAtMs = 0, extras, dedupe, group, cost, cloneOrigin }: RecordOptions): number {
+export function optionsBytes(options: RecordOptions): number {
+  const { expiresAtMs = 0, extras, dedupe, group, cost, suspended, debounce, cloneOrigin } = options;
   let bytes = cloneOrigin?.length ?? 0;
   if (expiresAtMs !== 0) bytes += HEAD_BYTES + 8;
   if (extras?.timeoutMs !== undefined) bytes += HEAD_BYTES + 4;
@@ -66,12 +92,14 @@ export function optionsBytes({ expiresAtMs = 0, extras, dedupe, group, cost, clo
   if (dedupe !== undefined) bytes += HEAD_BYTES + 8 + Buffer.byteLength(dedupe.key);
   if (group !== undefined) bytes += HEAD_BYTES + Buffer.byteLength(group);
   if (cost !== undefined) bytes += HEAD_BYTES + 4;
+  if (suspended) bytes += SUSPENDED_OPTION_BYTES;
+  if (debounce !== undefined) bytes += HEAD_BYTES + DEBOUNCE_BYTES;
   return bytes;
 }
 
 export function writeOptions(
   writer: BodyWriter,
-  { expiresAtMs = 0, extras, dedupe, group, cost, cloneOrigin }: RecordOptions,
+  { expiresAtMs = 0, extras, dedupe, group, cost, suspended, debounce, cloneOrigin }: RecordOptions,
 ): void {
   if (expiresAtMs !== 0) writer.u8(OPTION.expiresAt).u16(8).u64(expiresAtMs);
   if (extras?.timeoutMs !== undefined) writer.u8(OPTION.timeout).u16(4).u32(extras.timeoutMs);
@@ -79,6 +107,8 @@ export function writeOptions(
   if (dedupe !== undefined) writeDedupe(writer, dedupe);
   if (group !== undefined) writer.u8(OPTION.group).u16(Buffer.byteLength(group)).text(group);
   if (cost !== undefined) writer.u8(OPTION.cost).u16(4).u32(cost);
+  if (suspended) writer.u8(OPTION.suspended).u16(0);
+  if (debounce !== undefined) writeDebounce(writer, debounce);
   if (cloneOrigin !== undefined) writer.bytes(cloneOrigin);
 }
 
@@ -152,14 +182,27 @@ export function readDedupe(body: RecordBody, from: number, to: number): KeyField
 export function readTableOptions(body: RecordBody, from: number, to: number, found: TableOptions): void {
   walk(body.view, from, to, (tag, at, bytes) => {
     if (tag === OPTION.dedupe) found.dedupe = dedupeAt(body, at);
-    else if (tag === OPTION.group) {
-      if (bytes === 0 || bytes > STORE_LIMITS.groupBytesMax) throw new RecordError('has an invalid group option');
-      found.group = asBuffer(body.buffer).toString('utf8', at, at + bytes);
-    } else if (tag === OPTION.cost) {
-      found.cost = bytes === 4 ? body.view.getUint32(at, true) : 0;
-      if (found.cost === 0) throw new RecordError('has an invalid cost option');
-    }
+    else if (tag === OPTION.group) found.group = groupAt(body, at, bytes);
+    else if (tag === OPTION.cost) found.cost = costAt(body, at, bytes);
+    else if (tag === OPTION.suspended) found.suspended = true;
+    else if (tag === OPTION.debounce) found.debounce = debounceAt(body, at, bytes);
   });
+}
+
+function groupAt({ buffer }: RecordBody, at: number, bytes: number): string {
+  if (bytes === 0 || bytes > STORE_LIMITS.groupBytesMax) throw new RecordError('has an invalid group option');
+  return asBuffer(buffer).toString('utf8', at, at + bytes);
+}
+
+function costAt({ view }: RecordBody, at: number, bytes: number): number {
+  const cost = bytes === 4 ? view.getUint32(at, true) : 0;
+  if (cost === 0) throw new RecordError('has an invalid cost option');
+  return cost;
+}
+
+function debounceAt({ view }: RecordBody, at: number, bytes: number): DebounceFields {
+  if (bytes !== DEBOUNCE_BYTES) throw new RecordError('has an invalid debounce option');
+  return { sinceMs: readU64(view, at), isCapped: view.getUint8(at + 8) !== 0 };
 }
 
 function dedupeAt(body: RecordBody, at: number): KeyFields {
@@ -197,6 +240,10 @@ export function readCloneOrigin(body: RecordBody, from: number, to: number): Clo
 function writeDedupe(writer: BodyWriter, { key, forMs }: KeyFields): void {
   const valueBytes = 8 + Buffer.byteLength(key);
   writer.u8(OPTION.dedupe).u16(valueBytes).u64(forMs).text(key);
+}
+
+function writeDebounce(writer: BodyWriter, { sinceMs, isCapped }: DebounceFields): void {
+  writer.u8(OPTION.debounce).u16(DEBOUNCE_BYTES).u64(sinceMs).u8(Number(isCapped));
 }
 
 function headersBytes(headers: JobHeaders): number {

@@ -59,7 +59,18 @@ export function emptyEnqueueFields(): EnqueueFields {
     dedupe: undefined,
     group: undefined,
     cost: undefined,
+    suspended: undefined,
+    debounce: undefined,
   };
+}
+
+/** Overwrites all of the `TableOptions` in `fields`. */
+export function setTableOptions(fields: EnqueueFields, options: TableOptions | undefined): void {
+  fields.dedupe = options?.dedupe;
+  fields.group = options?.group;
+  fields.cost = options?.cost;
+  fields.suspended = options?.suspended;
+  fields.debounce = options?.debounce;
 }
 
 export function enqueueBodyBytes(template: Uint8Array, payloadBytes: number, options?: RecordOptions): number {
@@ -161,9 +172,7 @@ export function decodeEnqueue(body: RecordBody, optionsAt: number, fields: Enque
   const payloadAt = optionsAt + view.getUint16(offset + OPTIONS_BYTES_AT, true);
   fields.payloadBytes = offset + body.bodyBytes - payloadAt;
   fields.expiresAtMs = 0;
-  fields.dedupe = undefined;
-  fields.group = undefined;
-  fields.cost = undefined;
+  setTableOptions(fields, undefined);
   if (payloadAt > optionsAt) decodeOptions(body, optionsAt, payloadAt, fields);
 }
 

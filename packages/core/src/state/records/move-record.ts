@@ -15,6 +15,8 @@ const ENTRY_HEAD_BYTES = 5;
 const HISTORY_CUT = 1;
 const MAY_EXPIRE = 2;
 const TAKES_KEY = 4;
+const SUSPENDED = 8;
+const IS_DEBOUNCING = 16;
 
 /** The maximum number of history entries in a MOVE. The newest are kept. */
 export const HISTORY_ENTRIES_MAX = 100;
@@ -42,6 +44,10 @@ export interface MoveFields {
   readonly mayExpire: boolean;
   /** Whether the job still holds the dedupe key in the ENQUEUE. */
   readonly takesKey: boolean;
+  /** Overrides the option in the ENQUEUE. Only a scheduled job can be suspended. */
+  readonly suspended: boolean;
+  /** Whether the debounce option in the ENQUEUE still applies. */
+  readonly isDebouncing: boolean;
 }
 
 /** One history record of one job, without its header. */
@@ -87,7 +93,7 @@ export function encodeMove(body: RecordBody, { fields, worker, enqueue, history 
     .u8(headBytes & 0xff)
     .u8(headBytes >>> 8)
     .u8(fields.state)
-    .u8((fields.historyCut ? HISTORY_CUT : 0) | (fields.mayExpire ? MAY_EXPIRE : 0) | (fields.takesKey ? TAKES_KEY : 0))
+    .u8(flagsOf(fields))
     .u32(fields.attempts)
     .u64(fields.runAtMs)
     .u64(fields.rankAtMs)
@@ -104,15 +110,22 @@ export function encodeMove(body: RecordBody, { fields, worker, enqueue, history 
   for (const { kind, body: entry } of history) writer.u8(kind).u32(entry.length).bytes(entry);
 }
 
+function flagsOf({ historyCut, mayExpire, takesKey, suspended, isDebouncing }: MoveFields): number {
+  return (
+    (historyCut ? HISTORY_CUT : 0) |
+    (mayExpire ? MAY_EXPIRE : 0) |
+    (takesKey ? TAKES_KEY : 0) |
+    (suspended ? SUSPENDED : 0) |
+    (isDebouncing ? IS_DEBOUNCING : 0)
+  );
+}
+
 /** Decodes the head. The history is validated only by `moveHistory`. @throws RecordError */
 export function decodeMove(body: RecordBody): DecodedMove {
   const reader = new BodyReader(body);
   const headBytes = reader.u16();
   const state = reader.u8();
   const flags = reader.u8();
-  const historyCut = (flags & HISTORY_CUT) !== 0;
-  const mayExpire = (flags & MAY_EXPIRE) !== 0;
-  const takesKey = (flags & TAKES_KEY) !== 0;
   const attempts = reader.u32();
   const runAtMs = reader.u64();
   const rankAtMs = reader.u64();
@@ -132,9 +145,11 @@ export function decodeMove(body: RecordBody): DecodedMove {
   const { buffer, view } = body;
   return {
     state,
-    historyCut,
-    mayExpire,
-    takesKey,
+    historyCut: (flags & HISTORY_CUT) !== 0,
+    mayExpire: (flags & MAY_EXPIRE) !== 0,
+    takesKey: (flags & TAKES_KEY) !== 0,
+    suspended: (flags & SUSPENDED) !== 0,
+    isDebouncing: (flags & IS_DEBOUNCING) !== 0,
     attempts,
     runAtMs,
     rankAtMs,

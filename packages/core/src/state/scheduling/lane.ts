@@ -84,6 +84,8 @@ export class QueueLanes {
   readonly stateCounts: number[] = new Array(STATE_STRIDE).fill(0);
   /** The number of scheduled jobs that have been attempted. */
   retrying = 0;
+  /** The number of scheduled jobs that are suspended. */
+  suspended = 0;
   /** While this is set, no job in the queue can be claimed. */
   pause: Pause | undefined;
   /** Contents and location of the queue's latest FORGOTTEN and FORGOTTEN_DEAD records. */

@@ -12,7 +12,7 @@ export interface ReadyListener {
   queueWoken(queue: QueueLanes): void;
 }
 
-/** Orders the waiting jobs: ready jobs in their lanes and scheduled jobs in the timing wheel. */
+/** Orders the waiting jobs: ready jobs in their lanes, and scheduled jobs, unless suspended, in the timing wheel. */
 export class WaitingJobs {
   readonly scheduled: ScheduleWheel;
   listener: ReadyListener | undefined;
@@ -62,6 +62,7 @@ export class WaitingJobs {
   enter(slot: number, state: number, lane: Lane): void {
     if (state !== STATE.ready && state !== STATE.scheduled) return;
     if (state === STATE.scheduled && this.#columns.attemptsOf(slot) > 0) lane.countRetrying(1);
+    if (this.#columns.suspensions.has(slot)) lane.queue.suspended++;
     if (this.#unordered || (this.#withheld.size > 0 && this.#withheld.has(slot))) this.#columns.position[slot] = NONE;
     else this.#place(slot, state, lane);
   }
@@ -73,6 +74,7 @@ export class WaitingJobs {
     if (state !== STATE.scheduled) return;
     if (position !== NONE) this.scheduled.remove(slot);
     if (this.#columns.attemptsOf(slot) > 0) lane.countRetrying(-1);
+    if (this.#columns.suspensions.has(slot)) lane.queue.suspended--;
   }
 
   /**
@@ -128,7 +130,8 @@ export class WaitingJobs {
 
   #place(slot: number, state: number, lane: Lane): void {
     if (state === STATE.scheduled) {
-      this.scheduled.push(slot);
+      if (this.#columns.suspensions.has(slot)) this.#columns.position[slot] = NONE;
+      else this.scheduled.push(slot);
       return;
     }
     lane.addReady(slot);
