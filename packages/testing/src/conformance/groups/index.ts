@@ -16,6 +16,17 @@ import { entryLimitRules } from './entries/limits.js';
 import { entryNotificationRules } from './entries/notifications.js';
 import { entryReadingRules } from './entries/reading.js';
 import { entryReopeningRules } from './entries/reopen.js';
+import { concurrencyLimitRules } from './limits/concurrency.js';
+import { debounceRules, followerRules } from './limits/debounce.js';
+import { holdRules } from './limits/holds.js';
+import { limiterRules } from './limits/limiters.js';
+import { orderedGroupRules } from './limits/ordered-groups.js';
+import { groupFieldRules, groupListRules, limitUsageRules } from './limits/queries.js';
+import { rateLimitRules } from './limits/rates.js';
+import { limitReopeningRules } from './limits/reopen.js';
+import { turnRules } from './limits/turns.js';
+import { limitValidationRules } from './limits/validation.js';
+import { limitWakingRules } from './limits/waking.js';
 import { claimRules } from './processing/claim.js';
 import { orderRules } from './processing/claim-order.js';
 import { failingRules } from './processing/failures.js';
@@ -78,4 +89,18 @@ export const groups: Readonly<Record<string, TestGroup>> = {
   'the limits of entries': entryLimitRules,
   onEntriesChanged: entryNotificationRules,
   'entries after close': entryReopeningRules,
+  'limits: group and cost': groupFieldRules,
+  'limits: concurrency': concurrencyLimitRules,
+  'limits: a rate': rateLimitRules,
+  'limits: a limiter': limiterRules,
+  'limits: turns': turnRules,
+  'limits: an ordered group': orderedGroupRules,
+  'limits: a hold': holdRules,
+  'limits: a waiting claim': limitWakingRules,
+  'limits: debounce': debounceRules,
+  'limits: a follower': followerRules,
+  'limits: limitUsage': limitUsageRules,
+  'limits: groups': groupListRules,
+  'limits: validation': limitValidationRules,
+  'limits after close': limitReopeningRules,
 };
