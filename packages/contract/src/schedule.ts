@@ -48,7 +48,7 @@ export interface SchedulePolicy {
 /** The options that a schedule can set on its jobs. */
 export type ScheduledJobOptions = Pick<
   NewJob,
-  'priority' | 'maxAttempts' | 'backoff' | 'timeoutMs' | 'expiresInMs' | 'headers'
+  'priority' | 'maxAttempts' | 'backoff' | 'timeoutMs' | 'expiresInMs' | 'headers' | 'group' | 'cost'
 >;
 
 /** A validated schedule with its defaults applied. */

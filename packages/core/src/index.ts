@@ -25,10 +25,12 @@ export type { AnySchemas, InputSchemas, InputsOf, OutputSchemas, OutputsOf } fro
 export { checkPayload, schemaOf } from './queue/codecs/schemas.js';
 export { innermostCause } from './queue/errors/error-cause.js';
 export { toJobError } from './queue/errors/job-error.js';
-export type { DeclaredQueue, LimitDeclaration } from './queue/limits/limit-declaration.js';
+export { checkLimitDeclaration, type DeclaredQueue, type LimitDeclaration } from './queue/limits/limit-declaration.js';
 export { Limits } from './queue/limits/limits.js';
 export type { JobDefaults, JobMap, JobName, JobOptions, JobToEnqueue } from './queue/producer/job-options.js';
-export { checkQueue, Queue, type QueueOptions } from './queue/producer/queue.js';
+export { Queue } from './queue/producer/queue.js';
+export type { GroupsOptions } from './queue/producer/queue-controls.js';
+export { checkQueue, type QueueOptions } from './queue/producer/queue-options.js';
 export type { StoredJob } from './queue/producer/stored-job.js';
 export type { ScheduleDraft, ScheduleOptions, ScheduleSettings } from './queue/schedules/schedule-options.js';
 export { Scheduler, type SchedulerEvents, type SchedulerOptions } from './queue/schedules/scheduler/scheduler.js';

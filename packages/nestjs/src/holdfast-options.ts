@@ -1,3 +1,4 @@
+import { type GroupDefaults, type LimiterLimits, type QueueLimits } from '@holdfast/contract';
 import { type AnySchemas, type Job, type JobContext, type JobDefaults, type PayloadCodec } from '@holdfast/core';
 import { type FactoryProvider, type ModuleMetadata, type Provider, type Type } from '@nestjs/common';
 import { type StoreSource } from './connection/store-source.js';
@@ -15,6 +16,8 @@ export interface HoldfastOptions {
    * in scripts. `workers: false` alone does not stop them. Default: true.
    */
   readonly scheduler?: boolean;
+  /** Limits that several queues share, by name. A queue counts against those that it lists in `limits.limiters`. */
+  readonly limiters?: Readonly<Record<string, LimiterLimits>>;
   /** How long shutdown waits for running handlers before it aborts their signals, in milliseconds. Default: 10,000. */
   readonly graceMs?: number;
   /** How long the boot waits for the store to open before it fails, in milliseconds. Default: 300,000 (5 minutes). */
@@ -80,6 +83,13 @@ export interface QueueSettings {
   readonly codec?: PayloadCodec;
   /** Payload schemas by job name, from any Standard Schema library. Checked on enqueue and before each handler runs. */
   readonly schemas?: AnySchemas;
+  /**
+   * Limits on all jobs of the queue, across all processes. They are stored at boot. Omitting them keeps the stored ones,
+   * and `{}` clears those.
+   */
+  readonly limits?: QueueLimits;
+  /** Limits on each of the queue's groups, and whether they are ordered. Stored like `limits`. */
+  readonly groups?: GroupDefaults;
 }
 
 /** Identifies a queue for `@InjectQueue` and `@Processor`. */

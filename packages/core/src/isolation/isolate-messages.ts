@@ -1,4 +1,4 @@
-import type { AbortReason, JobError } from '@holdfast/contract';
+import type { AbortReason, Hold, JobError } from '@holdfast/contract';
 import type { Job, JobContext } from '../queue/worker/handler.js';
 
 /** The startup data of an isolate. */
@@ -62,5 +62,6 @@ export function isFromIsolate(message: unknown): message is FromIsolate {
 export type Thrown =
   | { readonly kind: 'error' | 'unrecoverable' | 'cancelJob'; readonly error: JobError }
   | { readonly kind: 'retryAfter' | 'snooze'; readonly error: JobError; readonly delayMs: number }
+  | { readonly kind: 'rateLimited'; readonly error: JobError; readonly hold: Hold }
   /** The abort reason of the signal, or an error that it caused. */
   | { readonly kind: 'aborted' };

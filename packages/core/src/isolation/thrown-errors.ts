@@ -2,13 +2,14 @@ import {
   CancelJob,
   type JobAbortedError,
   type JobError,
+  RateLimited,
   RetryAfter,
   Snooze,
   UnrecoverableError,
 } from '@holdfast/contract';
 import { readOr } from '../queue/errors/error-cause.js';
 import { toJobError } from '../queue/errors/job-error.js';
-import { isCausedByAbort, isUnrecoverable } from '../queue/worker/outcome.js';
+import { holdOf, isCausedByAbort, isUnrecoverable } from '../queue/worker/outcome.js';
 import type { Thrown } from './isolate-messages.js';
 
 /** Converts any thrown value to plain data. Never throws. */
@@ -21,6 +22,7 @@ export function toThrown(thrown: unknown, aborted?: JobAbortedError): Thrown {
 function ofClass(thrown: unknown, error: JobError): Thrown {
   if (thrown instanceof Snooze) return { kind: 'snooze', error, delayMs: thrown.delayMs };
   if (thrown instanceof RetryAfter) return { kind: 'retryAfter', error, delayMs: thrown.delayMs };
+  if (thrown instanceof RateLimited) return { kind: 'rateLimited', error, hold: holdOf(thrown) };
   if (thrown instanceof CancelJob) return { kind: 'cancelJob', error };
   if (isUnrecoverable(thrown)) return { kind: 'unrecoverable', error };
   return { kind: 'error', error };
@@ -35,6 +37,10 @@ export function fromThrown(thrown: Thrown, aborted: unknown): unknown {
       return named(new Snooze(thrown.delayMs), thrown.error);
     case 'retryAfter':
       return named(new RetryAfter(thrown.delayMs), thrown.error);
+    case 'rateLimited': {
+      const { forMs, ...options } = thrown.hold;
+      return named(new RateLimited(forMs, options), thrown.error);
+    }
     case 'cancelJob':
       return named(new CancelJob(), thrown.error);
     case 'unrecoverable':

@@ -7,6 +7,7 @@ import {
   type NewJob,
 } from '@holdfast/contract';
 import { nearMiss } from '@holdfast/contract/filter';
+import { checkLimitSupport } from '../queue/limits/limit-support.js';
 import { contentHash } from './content-hash.js';
 import { type ImportSource, importLines, type ValidLine } from './import-lines.js';
 import { ImportWriter } from './import-writer.js';
@@ -56,7 +57,9 @@ async function checkFile(
   const queues = new Map<string, number>();
   for await (const line of importLines(source)) {
     const message =
-      'problem' in line ? line.problem : await jobProblem(line.job, queues.has(line.job.queue) ? [] : known, options);
+      'problem' in line
+        ? line.problem
+        : await jobProblem(store, line.job, queues.has(line.job.queue) ? [] : known, options);
     if (message !== undefined && counts.errorCount++ < ERRORS_MAX) errors.push({ line: line.line, message });
     if (message !== undefined || 'problem' in line) continue;
     const skipped = await skipReason(store, line, options.nowMs);
@@ -73,11 +76,17 @@ async function checkFile(
   };
 }
 
-async function jobProblem(job: NewJob, queues: readonly string[], options: ImportOptions): Promise<string | undefined> {
+async function jobProblem(
+  store: JobStore,
+  job: NewJob,
+  queues: readonly string[],
+  options: ImportOptions,
+): Promise<string | undefined> {
   const similar = options.allowSimilarQueues ? undefined : nearMiss(job.queue, queues);
   if (similar !== undefined)
     return `Unknown queue ${JSON.stringify(job.queue)}. Did you mean ${JSON.stringify(similar)}?`;
   try {
+    checkLimitSupport(store, job, 0);
     await options.validate?.(job);
     return undefined;
   } catch (error) {

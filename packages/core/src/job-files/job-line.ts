@@ -17,6 +17,8 @@ export interface JobLineFields {
   readonly expiresAt?: string;
   readonly timeoutMs?: number;
   readonly headers?: JobHeaders;
+  readonly group?: string;
+  readonly cost?: number;
   readonly lastError?: JobRow['lastError'];
   /** The payload as a JSON value. Set only if `JSON.stringify` of it equals the stored text. */
   readonly payload?: unknown;
@@ -38,6 +40,8 @@ export function exportedJob(job: JobDetail, isRedacted = false): JobLineFields {
     ...(expiresAtMs !== undefined && { expiresAt: isoTime(expiresAtMs) }),
     ...(timeoutMs !== undefined && { timeoutMs }),
     ...(headers && { headers }),
+    ...(job.group !== undefined && { group: job.group }),
+    ...(job.cost !== undefined && { cost: job.cost }),
     ...(lastError && { lastError }),
     ...payloadField(job.payload),
   };

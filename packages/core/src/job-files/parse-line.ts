@@ -2,6 +2,7 @@ import { InvalidJobError, JOB_STATES, type JobState, type NewJob, type Payload }
 import {
   checkedExtras,
   checkedShape,
+  checkGroupAndCost,
   checkPayload,
   checkStart,
   DEFAULT_BACKOFF,
@@ -14,7 +15,8 @@ import type { JobLineFields } from './job-line.js';
 const PAYLOAD_FIELDS = ['payload', 'payloadText', 'payloadBase64'] as const;
 const FIELDS: readonly string[] = [
   ...(['queue', 'name', ...PAYLOAD_FIELDS, 'priority', 'maxAttempts', 'runAt', 'expiresAt', 'timeoutMs'] as const),
-  ...(['headers', 'id', 'state', 'redacted', 'attempts', 'enqueuedAt', 'updatedAt', 'lastError'] as const),
+  ...(['headers', 'group', 'cost'] as const),
+  ...(['id', 'state', 'redacted', 'attempts', 'enqueuedAt', 'updatedAt', 'lastError'] as const),
 ] satisfies (keyof JobLineFields)[];
 
 const ZONED_TIME = /^((?:\d{4}|\+\d{6})-\d\d-\d\d)[T ]\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:?\d\d)$/;
@@ -105,13 +107,18 @@ function checkedJob(fields: Fields, payload: Payload): NewJob {
   if (missing !== undefined) throw new LineError(`${missing} is missing.`);
   // The checks below verify the types.
   const given = fields as Partial<NewJob> & Pick<NewJob, 'queue' | 'name'>;
-  const { queue, name, priority = DEFAULT_PRIORITY, maxAttempts = DEFAULT_MAX_ATTEMPTS } = given;
+  const { queue, name, priority = DEFAULT_PRIORITY, maxAttempts = DEFAULT_MAX_ATTEMPTS, group, cost } = given;
   const runAtMs = timeOf(fields, 'runAt');
   try {
     checkedShape({ queue, name, priority, maxAttempts, backoff: DEFAULT_BACKOFF }, 0);
     checkPayload(payload, 0);
     checkStart(undefined, runAtMs, 0);
-    const extras = checkedExtras(given, 0);
+    checkGroupAndCost(given, 0);
+    const extras = {
+      ...checkedExtras(given, 0),
+      ...(group !== undefined && { group }),
+      ...(cost !== undefined && { cost }),
+    };
     return { queue, name, payload, priority, maxAttempts, ...extras, ...(runAtMs !== undefined && { runAtMs }) };
   } catch (error) {
     throw error instanceof InvalidJobError ? new LineError(`${error.field} ${error.problem}.`) : error;

@@ -4,6 +4,7 @@ import {
   checkedDedupe,
   checkedExtras,
   checkedShape,
+  checkGroupAndCost,
   checkPayload,
   checkStart,
   DEFAULT_BACKOFF,
@@ -39,6 +40,7 @@ export function newRow(codec: PayloadCodec, name: string, payload: unknown, opti
   checkStart(rest.delayMs, rest.runAtMs, 0);
   if (rest.expiresInMs !== undefined) checkExpiry(rest.expiresInMs, rest.delayMs, 0);
   checkedExtras(rest, 0);
+  checkGroupAndCost(rest, 0);
   if (rest.dedupe !== undefined) checkedDedupe(rest.dedupe, 0);
   return [name, text, Object.keys(rest).length === 0 ? null : JSON.stringify(rest)];
 }

@@ -105,6 +105,9 @@ describe('a table outbox', () => {
     ['send', {}, { timeoutMs: 0 }, /timeoutMs/],
     ['send', {}, { headers: { a: 1 } }, /headers/],
     ['send', {}, { dedupe: { key: '' } }, /dedupe/],
+    ['send', {}, { dedupe: { key: 'k', onConflict: 'debounce', delayMsMax: 0 } }, /delayMsMax/],
+    ['send', {}, { group: '' }, /group/],
+    ['send', {}, { cost: 0.5 }, /cost/],
   ])('rejects an invalid job on insert: %.10s %.10o %o', (name, payload, options, problem) => {
     const untyped = pgOutbox(pool, { table: 'outbox' });
     expect(() => untyped.insert(name, payload, options)).toThrow(InvalidJobError);

@@ -121,6 +121,13 @@ describe.each(['thread', 'process'] as const)('handlers in a %s', LONG, (isolati
     });
   });
 
+  it('can hold a limiter with RateLimited', async () => {
+    const { run, worker } = await createHarness(isolation);
+    const released = new Promise((resolve) => worker.on('released', resolve));
+    expect(await run('rateLimited')).toMatchObject({ attempts: 0 });
+    expect(await released).toMatchObject({ hold: { forMs: 3_600_000, limiter: 'crm' } });
+  });
+
   it('that crash fail only their own attempt, with the reason', async () => {
     const { run } = await createHarness(isolation);
     const exited = await run('exit', 3);

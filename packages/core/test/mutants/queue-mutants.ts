@@ -28,7 +28,7 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     name: 'concurrency-exceeded',
     mistake: 'A worker claims its full concurrency regardless of the jobs already running.',
     file: 'packages/core/src/queue/worker/slots.ts',
-    text: 'this.#concurrency - this.#handling,',
+    text: 'this.#concurrency - taken,',
     replacement: 'this.#concurrency,',
     caughtBy: {
       file: 'packages/core/src/queue/worker/worker.test.ts',

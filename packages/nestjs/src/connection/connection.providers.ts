@@ -1,4 +1,5 @@
 import { type JobStore } from '@holdfast/contract';
+import { checkLimitDeclaration } from '@holdfast/core';
 import { type Provider } from '@nestjs/common';
 import { DiscoveryService, ModulesContainer } from '@nestjs/core';
 import { ASYNC_OPTION_RULES, providersOf } from '../async-options.js';
@@ -31,6 +32,7 @@ export function connectionProviders(name: string | undefined): Provider[] {
       ) => {
         checkOnly(name, discovery);
         checkBeforeOpening(discovery);
+        checkLimitDeclaration({ limiters: options?.limiters });
         const stores = BootStores.of(modules);
         if (overrides !== undefined) return stores.add(overrides.openStore(name ?? DEFAULT_CONNECTION));
         const location = new StoreLocation(options?.store?.location, stores);
@@ -87,6 +89,7 @@ function checkBeforeOpening(discovery: DiscoveryService): void {
 
 async function fill(connection: Connection, registered: readonly QueueRegistration[]): Promise<Connection> {
   try {
+    connection.limits.checkLimiters();
     for (const registration of registered) connection.queues.expect(registration);
     connection.overrides?.configure(connection);
     if (connection.options.tracing) await trace(connection);

@@ -3,6 +3,7 @@ import { type SchedulerOptions } from '@holdfast/core';
 import { Logger } from '@nestjs/common';
 import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
 import { type HoldfastOptions } from '../holdfast-options.js';
+import { DeclaredLimits } from '../queue/declared-limits.js';
 import { QueueRegistry } from '../queue/queue-registry.js';
 import { type DescribeRegistration } from '../queue/registered-queue.js';
 import { type BootStores } from './boot-stores.js';
@@ -50,6 +51,7 @@ export class Connection {
   readonly store: JobStore;
   readonly options: HoldfastOptions;
   readonly queues: QueueRegistry;
+  readonly limits: DeclaredLimits;
   /** Set only under `HoldfastTestingModule`. */
   readonly overrides: RuntimeOverrides | undefined;
   readonly logger: Logger;
@@ -75,7 +77,8 @@ export class Connection {
     this.store = store;
     this.options = options;
     this.overrides = overrides;
-    this.queues = new QueueRegistry(withEnqueue(store, this.#enqueue), placeOf);
+    this.limits = new DeclaredLimits(store, options, this.logger);
+    this.queues = new QueueRegistry(withEnqueue(store, this.#enqueue), placeOf, this.limits);
   }
 
   /** Whether other processes may run the jobs of this store, as of the last `updateSharing`. */

@@ -11,6 +11,7 @@ const OPTIONS: Record<keyof HoldfastOptions, OptionRule> = {
   graceMs: CHECKED_ELSEWHERE,
   openTimeoutMs: CHECKED_ELSEWHERE,
   lockWaitMs: CHECKED_ELSEWHERE,
+  limiters: CHECKED_ELSEWHERE,
   workers: FLAG,
   scheduler: FLAG,
   globalEnhancers: FLAG,

@@ -1,4 +1,4 @@
-import { CancelJob, RetryAfter, Snooze, UnrecoverableError } from '@holdfast/contract';
+import { CancelJob, RateLimited, RetryAfter, Snooze, UnrecoverableError } from '@holdfast/contract';
 import { type ArgumentsHost, type ExceptionFilter, InternalServerErrorException } from '@nestjs/common';
 import { APP_FILTER } from '@nestjs/core';
 import { describe, expect, it, vi } from 'vitest';
@@ -35,6 +35,7 @@ const forRequests = (_: unknown, host: ArgumentsHost) => host.switchToHttp().get
 describe('a control error thrown by a handler', () => {
   it.each([
     ['Snooze', new Snooze(HOUR_MS), { state: 'scheduled', attempts: 0 }],
+    ['RateLimited', new RateLimited(HOUR_MS), { attempts: 0 }],
     ['RetryAfter', new RetryAfter(HOUR_MS), { state: 'scheduled', lastError: { class: 'RetryAfter' } }],
     ['CancelJob', new CancelJob('not wanted'), { state: 'cancelled' }],
     ['UnrecoverableError', new UnrecoverableError('no such street'), { state: 'dead', attempts: 1 }],

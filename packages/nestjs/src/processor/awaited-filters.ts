@@ -1,9 +1,9 @@
-import { CancelJob, JobAbortedError, RetryAfter, Snooze, UnrecoverableError } from '@holdfast/contract';
+import { CancelJob, JobAbortedError, RateLimited, RetryAfter, Snooze, UnrecoverableError } from '@holdfast/contract';
 import { type ArgumentsHost } from '@nestjs/common';
 import { lastValueOf } from './last-value.js';
 
 /** Errors that tell the worker how to settle the job. */
-const CONTROL_ERRORS = [Snooze, RetryAfter, CancelJob, UnrecoverableError, JobAbortedError];
+const CONTROL_ERRORS = [Snooze, RateLimited, RetryAfter, CancelJob, UnrecoverableError, JobAbortedError];
 
 /** Nest's internal handler for the exception filters of one method. */
 interface Filters {

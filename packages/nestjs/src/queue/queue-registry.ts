@@ -1,8 +1,10 @@
 import { InvalidArgumentError, type JobStore } from '@holdfast/contract';
 import { type Queue } from '@holdfast/core';
 import { type QueueSettings } from '../holdfast-options.js';
+import { type DeclaredLimits } from './declared-limits.js';
 import { JobWaits } from './job-waits.js';
 import { type QueueRegistration } from './queue-registration.js';
+import { checkSettings } from './queue-settings.js';
 import { type DescribeRegistration, RegisteredQueue } from './registered-queue.js';
 
 /** The queues of one store. Each name has one `Queue`, however many modules register it. */
@@ -10,11 +12,13 @@ export class QueueRegistry {
   readonly waits = new JobWaits();
   readonly #store: JobStore;
   readonly #placeOf: DescribeRegistration;
+  readonly #limits: DeclaredLimits;
   readonly #queues = new Map<string, RegisteredQueue>();
 
-  constructor(store: JobStore, placeOf: DescribeRegistration) {
+  constructor(store: JobStore, placeOf: DescribeRegistration, limits: DeclaredLimits) {
     this.#store = store;
     this.#placeOf = placeOf;
+    this.#limits = limits;
   }
 
   get names(): string[] {
@@ -28,6 +32,7 @@ export class QueueRegistry {
 
   /** Merges the settings of a registration once they are resolved. @throws QueueConflictError */
   async merge(registration: QueueRegistration, settings: QueueSettings): Promise<void> {
+    this.#check(registration, settings);
     this.#registered(registration.name).merge(registration, settings);
   }
 
@@ -36,6 +41,7 @@ export class QueueRegistry {
    * @throws QueueConflictError if two registrations have different settings
    */
   async queue(registration: QueueRegistration, settings: QueueSettings): Promise<Queue> {
+    this.#check(registration, settings);
     return this.#registered(registration.name).join(registration, settings);
   }
 
@@ -64,6 +70,11 @@ export class QueueRegistry {
   /** Every registered queue, keyed by its name in the store. */
   byStoreName(): ReadonlyMap<string, Pick<RegisteredQueue, 'settings' | 'queue'>> {
     return new Map([...this.#queues].map(([name, registered]) => [registered.settings.queueName ?? name, registered]));
+  }
+
+  #check({ name }: QueueRegistration, settings: QueueSettings): void {
+    checkSettings(name, settings);
+    this.#limits.checkQueue(name, settings);
   }
 
   #registered(name: string): RegisteredQueue {

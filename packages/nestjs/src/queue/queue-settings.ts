@@ -7,15 +7,18 @@ import {
   type RegisterQueueOptions,
 } from '../holdfast-options.js';
 import { CHECKED_ELSEWHERE, checkOptions, FLAG, type OptionRule, TEXT } from '../option-rules.js';
+import { checkQueueLimits } from './declared-limits.js';
 
 const NAMED: Record<keyof NamedQueue, OptionRule> = { name: CHECKED_ELSEWHERE, connection: TEXT, isGlobal: FLAG };
 
-/** `checkQueue` validates the values. */
+/** `checkQueue` and `checkQueueLimits` validate the values. */
 const SETTINGS: Record<keyof QueueSettings, OptionRule> = {
   queueName: CHECKED_ELSEWHERE,
   defaults: CHECKED_ELSEWHERE,
   codec: CHECKED_ELSEWHERE,
   schemas: CHECKED_ELSEWHERE,
+  limits: CHECKED_ELSEWHERE,
+  groups: CHECKED_ELSEWHERE,
 };
 
 /** @throws InvalidArgumentError */
@@ -33,4 +36,5 @@ export function checkSettings(name: string, settings: QueueSettings): void {
   checkOptions(`the settings of the queue "${name}"`, settings, SETTINGS);
   const { queueName = name, ...rest } = settings;
   checkQueue(queueName, rest);
+  checkQueueLimits(name, settings);
 }

@@ -6,7 +6,6 @@ import { type QueueSettings } from '../holdfast-options.js';
 import { ApplicationQueue } from './application-queue.js';
 import { type JobWaits } from './job-waits.js';
 import { type QueueRegistration } from './queue-registration.js';
-import { checkSettings } from './queue-settings.js';
 
 /** Names the modules that import a registration, for error messages. */
 export type DescribeRegistration = (registration: QueueRegistration) => string;
@@ -43,9 +42,8 @@ export class RegisteredQueue {
     else this.#mergeValues(registration, registration.settings);
   }
 
-  /** Merges a registration's settings. Idempotent. @throws QueueConflictError, or an error for invalid settings */
+  /** Merges a registration's validated settings. Idempotent. @throws QueueConflictError */
   merge(registration: QueueRegistration, settings: QueueSettings): void {
-    checkSettings(this.#name, settings);
     if (!this.#merged.has(registration)) this.#mergeValues(registration, settings);
     this.#pending.delete(registration);
     if (this.#pending.size === 0) for (const resume of this.#waiting.splice(0)) resume();
@@ -60,7 +58,7 @@ export class RegisteredQueue {
 
   /** Created on first use, which fixes its settings. */
   get queue(): Queue {
-    const { queueName = this.#name, ...rest } = this.settings;
+    const { queueName = this.#name, limits, groups, ...rest } = this.settings;
     this.#queue ??= new ApplicationQueue(queueName, { ...rest, store: this.#store }, this.#waits);
     return this.#queue;
   }

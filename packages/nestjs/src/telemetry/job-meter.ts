@@ -21,7 +21,8 @@ export class JobMeter {
     for (const outcome of WORKER_EVENTS) {
       if (outcome === 'error' || outcome === 'blocked') continue;
       worker.on(outcome, (event) => {
-        if (ENDS_ATTEMPT[outcome](event as never)) this.#count(worker, outcome, event);
+        if (ENDS_ATTEMPT[outcome](event as never))
+          this.#count(worker, 'hold' in event ? 'rateLimited' : outcome, event);
       });
     }
     worker.on('error', ({ during }) => this.errors.add({ ...labelsOf(worker), during }));

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { CancelJob, Snooze } from '@holdfast/contract';
+import { CancelJob, RateLimited, Snooze } from '@holdfast/contract';
 import { type Job, type JobContext, type Queue, type WorkerEvents } from '@holdfast/core';
 import { context, createTraceState, propagation, SpanKind, SpanStatusCode, trace } from '@opentelemetry/api';
 import { AsyncLocalStorageContextManager } from '@opentelemetry/context-async-hooks';
@@ -76,6 +76,11 @@ class Mailer {
   @Process('later')
   later() {
     throw new Snooze(3_600_000);
+  }
+
+  @Process('limited')
+  limited() {
+    throw new RateLimited(3_600_000);
   }
 
   @Process('needless')
@@ -206,6 +211,14 @@ it('a handler that snoozes or cancels its job does not fail the span', async () 
   await Promise.all([log.seen('released'), log.seen('cancelled')]);
   const attempts = exporter.getFinishedSpans().filter(({ kind }) => kind === SpanKind.CONSUMER);
   expect(attempts.map(({ status }) => status.code)).toEqual([SpanStatusCode.UNSET, SpanStatusCode.UNSET]);
+});
+
+it('a handler that is rate limited records the wait, and does not fail the span', async () => {
+  const { log, mail } = await startMail();
+  await mail.enqueue('limited', null);
+  await log.seen('released');
+  const { status, attributes } = spanOf(SpanKind.CONSUMER);
+  expect([status.code, attributes['messaging.holdfast.retry_after_ms']]).toEqual([SpanStatusCode.UNSET, 3_600_000]);
 });
 
 it("a synchronous throw in around ends the attempt's span with an error", async () => {

@@ -4,6 +4,7 @@ import {
   JobAbortedError,
   JobTimeoutError,
   type NewJob,
+  RateLimited,
   Snooze,
 } from '@holdfast/contract';
 import { isCausedByAbort, toJobError } from '@holdfast/core';
@@ -90,6 +91,7 @@ function traceAttempts(api: typeof OpenTelemetry, tracer: OpenTelemetry.Tracer):
       try {
         return await work();
       } catch (thrown) {
+        if (thrown instanceof RateLimited) span.setAttribute('messaging.holdfast.retry_after_ms', thrown.retryAfterMs);
         const type = attemptErrorType(thrown, context.signal);
         if (type !== undefined) recordFailure(api, span, thrown, type);
         throw thrown;
@@ -123,9 +125,9 @@ function recordFailure(api: typeof OpenTelemetry, span: OpenTelemetry.Span, erro
   span.setStatus({ code: api.SpanStatusCode.ERROR, message: stack === undefined ? message : `${name}: ${message}` });
 }
 
-/** `undefined` if the attempt did not fail: the job was snoozed, cancelled, or released at shutdown. */
+/** `undefined` if the attempt did not fail: the job was snoozed, rate limited, cancelled, or released at shutdown. */
 function attemptErrorType(thrown: unknown, { reason: abort }: AbortSignal): string | undefined {
-  if (thrown instanceof Snooze || thrown instanceof CancelJob) return undefined;
+  if (thrown instanceof Snooze || thrown instanceof RateLimited || thrown instanceof CancelJob) return undefined;
   if (!(abort instanceof JobAbortedError) || !isCausedByAbort(thrown, abort)) return errorType(thrown);
   if (abort.reason === 'timeout') return JobTimeoutError.name;
   return abort.reason === 'leaseLost' ? JobAbortedError.name : undefined;

@@ -34,7 +34,8 @@ export class HoldfastTesting implements OnApplicationBootstrap {
 
   /**
    * Runs jobs until none is ready and no handler or hook is running. Virtual time does not pass, so delayed jobs and
-   * retries do not run. Neither do jobs of paused queues, of workers that are not started, or without a handler.
+   * retries do not run. Neither do jobs that wait for a rate or a hold, jobs of paused queues or groups, of workers that
+   * are not started, or without a handler.
    * @returns a summary of the attempts
    * @throws StillWorkingError if a handler or hook does not finish in time
    * @throws EndlessWorkError if new jobs keep becoming ready
@@ -74,7 +75,7 @@ export class HoldfastTesting implements OnApplicationBootstrap {
   /**
    * For tests that share an application. Deletes all jobs, resumes paused queues, and clears request ids, dedupe keys
    * and the recorded jobs and attempts. Deletes the audit trail and all schedules, and creates those from `@Scheduled`
-   * again. The clock is not reset.
+   * again. Limits return to the declared ones, with no starts counted. The clock is not reset.
    */
   async reset(): Promise<void> {
     const schedulers = this.#up ? this.#registry.schedulers : [];
@@ -85,6 +86,7 @@ export class HoldfastTesting implements OnApplicationBootstrap {
       await empty(store);
       store.forgetRequestsAndWindows();
     }
+    if (this.#up) await Promise.all(this.#registry.connections.map(({ limits }) => limits.restore()));
     this.#overrides.enqueued.clear();
     this.#runs.clear();
   }

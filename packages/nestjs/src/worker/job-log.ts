@@ -27,8 +27,10 @@ export function logWorker(worker: Worker, logger: Logger): void {
   worker.on('runawayEnded', ({ job, durationMs }) => {
     logger.log(`${nameOf(job)} had timed out, and its handler finally ended after ${Math.round(durationMs)} ms.`);
   });
-  worker.on('released', ({ job, delayMs }) => {
-    if (delayMs !== undefined)
+  worker.on('released', ({ job, delayMs, hold }) => {
+    if (hold !== undefined)
+      logger.log(`${nameOf(job)} was rate limited for ${delayMs} ms. The attempt does not count.`);
+    else if (delayMs !== undefined)
       logger.debug(`${nameOf(job)} was snoozed for ${delayMs} ms. The attempt does not count.`);
     else logger.log(`${nameOf(job)} was returned to the queue unfinished at shutdown. The attempt does not count.`);
   });

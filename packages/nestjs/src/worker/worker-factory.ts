@@ -31,7 +31,7 @@ export class WorkerFactory {
   }
 
   /**
-   * Creates or updates workers and declares schedules, but starts nothing.
+   * Creates or updates workers and declares limits and schedules, but starts nothing.
    * @throws ScheduledOptionError, or what `ProcessorExplorer.find` and `planWorkers` throw
    */
   async add(modules: Iterable<NestModule>): Promise<void> {
@@ -40,6 +40,8 @@ export class WorkerFactory {
     for (const connection of added.flatMap(connectionsOf)) this.#registry.addConnection(connection);
     const found = await this.#explorer.find(added, (type) => this.#has(type));
     for (const schedule of this.#plan(found).schedules) await checkSchedule(schedule);
+    // After all validation, and before any worker exists that could claim the queues' jobs.
+    await Promise.all(this.#registry.connections.map(({ limits, queues }) => limits.store(queues.byStoreName())));
     // Planned again: a concurrent load may have added processors in the meantime.
     const { fresh, processors, plans, schedules } = this.#plan(found);
     for (const plan of plans) {
@@ -67,8 +69,10 @@ export class WorkerFactory {
   #apply(plan: QueueWorkerPlan): void {
     if (plan.connection.options.workers === false) return;
     const existing = this.#registry.workers.find((worker) => isPlanOf(worker.plan, plan.queue, plan.connection.name));
-    if (existing === undefined) this.#registry.add(new QueueWorker(plan, this.#calls));
-    else existing.replace(plan);
+    if (existing === undefined) {
+      this.#registry.add(new QueueWorker(plan, this.#calls));
+      void plan.connection.limits.warnOfUndeclared(plan.queueName);
+    } else existing.replace(plan);
   }
 }
 

@@ -48,10 +48,10 @@ type TestingKeys = KeysOf<
 /** The options under each heading. A section leaves out those for which it refers to another section. */
 const SECTIONS = {
   forRoot: exactly<KeysOf<nestjs.HoldfastOptions | nestjs.OnConnection>>()(
-    'store connection workers scheduler graceMs openTimeoutMs lockWaitMs globalEnhancers around tracing',
+    'store connection limiters workers scheduler graceMs openTimeoutMs lockWaitMs globalEnhancers around tracing',
   ),
   registerQueue: exactly<Exclude<keyof nestjs.RegisterQueueOptions, keyof core.QueueOptions>>()(
-    'name queueName connection isGlobal',
+    'name queueName connection isGlobal limits groups',
   ),
   'Async registration': exactly<Exclude<AsyncKeys, keyof nestjs.NamedQueue>>()(
     'useFactory inject useClass useExisting imports extraProviders',

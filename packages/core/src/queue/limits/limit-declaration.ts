@@ -50,3 +50,8 @@ const QUEUE_PARTS = [
   ['limits', 'queue'],
   ['groups', 'groups'],
 ] as const;
+
+/** Runs the validation of `Limits.declare` that needs no store. @throws InvalidArgumentError naming the field */
+export function checkLimitDeclaration(declaration: LimitDeclaration): void {
+  declaredTargets(declaration);
+}

@@ -24,7 +24,7 @@ import {
   checkText,
   STORE_LIMITS as LIMITS,
 } from '@holdfast/contract/rules';
-import { declaredTargets, type LimitDeclaration } from './limit-declaration.js';
+import { type DeclaredQueue, declaredTargets, type LimitDeclaration } from './limit-declaration.js';
 import { readReasons } from './limit-reasons.js';
 import { readGroups, readQueueStatus } from './limit-status.js';
 import { checkedLimitStore, type LimitedStore } from './limit-support.js';
@@ -69,6 +69,17 @@ export class Limits {
         apply: (settings) => ({ ...settings, declared: unlessEmpty(limits) }),
       })),
     );
+  }
+
+  /** Returns what is declared for a queue, without overrides. */
+  async declared(queue: string): Promise<DeclaredQueue> {
+    checkText('queue', queue, LIMITS.queueNameBytesMax);
+    const [limits, groups] = [
+      { kind: 'queue', queue },
+      { kind: 'groups', queue },
+    ] as const;
+    const stored = await this.#table.read([limits, groups]);
+    return { limits: stored.of(limits).declared, groups: stored.of(groups).declared };
   }
 
   /**

@@ -1,32 +1,25 @@
 import {
   type ActionOrigin,
-  type ActionOutcome,
   type Enqueued,
   type EnqueueOptions,
-  type EntryStore,
-  InvalidArgumentError,
   JOB_STATES,
   type JobId,
   JobNotCompletedError,
   type JobState,
-  type JobStore,
   type NewJob,
-  type PauseOptions,
   type Payload,
-  type QueuePause,
   ResultLostError,
   type ScheduleDefined,
   type ScheduleDetail,
   type SchedulePage,
   type SchedulesRequest,
-  type Selection,
 } from '@holdfast/contract';
-import { checkKeys, checkText } from '@holdfast/contract/rules';
-import { LIMITS } from '../../limits.js';
+import { checkKeys } from '@holdfast/contract/rules';
 import { checkedStore } from '../checked-store.js';
 import { defaultCodec } from '../codecs/default-codec.js';
-import { checkCodec, type PayloadCodec } from '../codecs/payload-codec.js';
-import { type AnySchemas, checkSchemas, type InputSchemas } from '../codecs/schemas.js';
+import type { PayloadCodec } from '../codecs/payload-codec.js';
+import type { AnySchemas } from '../codecs/schemas.js';
+import { checkLimitSupport } from '../limits/limit-support.js';
 import {
   type AnyScheduleOptions,
   checkedDraft,
@@ -40,7 +33,6 @@ import { JobEndWaiter } from './job-end-waiter.js';
 import {
   CALL_KEYS,
   callOptionsOf,
-  checkDefaults,
   checkJobOptions,
   ENTRY_KEYS,
   type JobDefaults,
@@ -51,58 +43,9 @@ import {
   jobWith,
 } from './job-options.js';
 import { PayloadEncoder } from './payload-encoder.js';
+import { QueueControls, withDefaultActor } from './queue-controls.js';
+import { checkQueue, type QueueOptions, rejectLimitOptions } from './queue-options.js';
 import { type StoredJob, toStoredJob, withDecodedPayload } from './stored-job.js';
-
-/** The store methods that a queue uses. */
-export type QueueStore<Transaction = never> = Pick<
-  JobStore<Transaction>,
-  | 'enqueue'
-  | 'queues'
-  | 'job'
-  | 'redrive'
-  | 'cancel'
-  | 'remove'
-  | 'runNow'
-  | 'reprioritise'
-  | 'transfer'
-  | 'pause'
-  | 'resume'
-  | 'events'
-  | 'waitForEnd'
-  | keyof EntryStore
->;
-
-export interface QueueOptions<Jobs extends object = JobMap, Transaction = never> {
-  /** An open store, such as the result of `await openLogStore(...)`. */
-  readonly store: QueueStore<Transaction>;
-  /**
-   * Default `priority`, `maxAttempts`, `backoff` and `timeoutMs` for this queue's jobs. A job's own options take
-   * precedence.
-   */
-  readonly defaults?: JobDefaults;
-  /** Encodes payloads and decodes results. The queue's workers must use the same codec. Default: `defaultCodec`. */
-  readonly codec?: PayloadCodec;
-  /**
-   * Standard Schema validators (Zod, Valibot, ArkType) by job name, applied before a job is stored. Names without a
-   * schema are not validated.
-   */
-  readonly schemas?: InputSchemas<Jobs>;
-}
-
-/**
- * Runs the validation of `new Queue()` without a store, for callers that create the queue later.
- * @throws InvalidArgumentError if the name, the codec or a schema is invalid
- * @throws InvalidDefaultsError if the defaults are invalid
- */
-export function checkQueue(
-  name: string,
-  { codec, defaults, schemas }: Omit<QueueOptions, 'store' | 'schemas'> & { readonly schemas?: AnySchemas },
-): void {
-  checkText('queue name', name, LIMITS.queueNameBytesMax);
-  if (codec !== undefined) checkCodec(codec);
-  checkSchemas(schemas);
-  if (defaults !== undefined) checkDefaults(name, defaults);
-}
 
 /**
  * Adds jobs to a named queue and manages them. A `Queue` holds no resources, so you can create any number of them and
@@ -114,9 +57,7 @@ export function checkQueue(
  * const mail = new Queue<{ send: { to: string } }>('mail', { store });
  * await mail.enqueue('send', { to: 'ada@example.org' }, { delayMs: 60_000 });
  */
-export class Queue<Jobs extends object = JobMap, Transaction = never> {
-  readonly name: string;
-  readonly store: QueueStore<Transaction>;
+export class Queue<Jobs extends object = JobMap, Transaction = never> extends QueueControls<Transaction> {
   readonly codec: PayloadCodec;
   readonly #defaults: JobDefaults | undefined;
   readonly #payloads: PayloadEncoder;
@@ -130,8 +71,8 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
    */
   constructor(name: string, options: QueueOptions<Jobs, Transaction>) {
     checkQueue(name, options as Omit<typeof options, 'schemas'> & { readonly schemas?: AnySchemas });
-    this.name = name;
-    this.store = checkedStore(options.store, 'enqueue');
+    rejectLimitOptions(options);
+    super(name, checkedStore(options.store, 'enqueue'));
     this.codec = options.codec ?? defaultCodec;
     this.#payloads = new PayloadEncoder(this.codec, options.schemas);
     this.#ends = new JobEndWaiter(options.store, name);
@@ -175,7 +116,7 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
     return this.store.enqueue(
       jobs.map((job, index) => {
         checkJobOptions(job, index, ENTRY_KEYS);
-        return this.#newJob(job.name, payloads[index]!, job);
+        return this.#newJob(job.name, payloads[index]!, job, index);
       }),
       options,
     );
@@ -214,74 +155,6 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
     if (end.state !== 'completed') throw new JobNotCompletedError(id, end.state, end.lastError);
     if (end.resultLost) throw new ResultLostError(id);
     return end.result === undefined ? undefined : this.codec.decode(end.result);
-  }
-
-  /*
-   * The actions below are durable once they resolve. Each is recorded with the actor and reason in `by`; the default
-   * actor is `application`. Ids may belong to any queue, while `'allDead'` and the like select jobs of this queue.
-   */
-
-  /**
-   * Retries dead jobs: they become ready, and their attempts restart at 0. Takes job ids, or `'allDead'` for all dead
-   * jobs of this queue.
-   */
-  redrive(jobs: readonly JobId[] | 'allDead', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
-    return this.store.redrive(jobs === 'allDead' ? this.#all('dead') : { ids: jobs }, withDefaultActor(by));
-  }
-
-  /**
-   * Cancels scheduled, ready or running jobs, and aborts the signals of running handlers. Takes job ids, or all
-   * scheduled or ready jobs of this queue.
-   */
-  cancel(jobs: readonly JobId[] | 'allScheduled' | 'allReady', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
-    return this.store.cancel(this.#waiting(jobs), withDefaultActor(by));
-  }
-
-  /** Permanently deletes jobs. Running jobs are skipped, so cancel them first. */
-  remove(jobs: readonly JobId[] | 'allDead', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
-    return this.store.remove(jobs === 'allDead' ? this.#all('dead') : { ids: jobs }, withDefaultActor(by));
-  }
-
-  /** Makes scheduled jobs ready immediately, including those that are waiting for a retry. */
-  runNow(jobs: readonly JobId[] | 'allScheduled', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
-    return this.store.runNow(this.#waiting(jobs), withDefaultActor(by));
-  }
-
-  /** Changes the priority of scheduled or ready jobs. Lower numbers run first. */
-  reprioritise(
-    jobs: readonly JobId[] | 'allScheduled' | 'allReady',
-    priority: number,
-    by?: Partial<ActionOrigin>,
-  ): Promise<ActionOutcome> {
-    return this.store.reprioritise(this.#waiting(jobs), priority, withDefaultActor(by));
-  }
-
-  /**
-   * Moves scheduled or ready jobs to another queue. They keep their position in the order but release their dedupe
-   * keys.
-   */
-  async transfer(
-    jobs: readonly JobId[] | 'allScheduled' | 'allReady',
-    queue: string,
-    by?: Partial<ActionOrigin>,
-  ): Promise<ActionOutcome> {
-    const { store } = this;
-    if (store.transfer === undefined)
-      throw new InvalidArgumentError('store', 'Cannot transfer jobs: the store does not implement transfer.');
-    return store.transfer(this.#waiting(jobs), queue, withDefaultActor(by));
-  }
-
-  /**
-   * Stops jobs of this queue from starting, until `resume` is called or `forMs` milliseconds have passed. Running jobs
-   * continue. The pause survives restarts.
-   */
-  pause(by?: Partial<ActionOrigin> & PauseOptions, options?: PauseOptions): Promise<QueuePause> {
-    return this.store.pause(this.name, withDefaultActor(by), options ?? by);
-  }
-
-  /** Ends a pause. Returns whether the queue was paused. */
-  resume(by?: Partial<ActionOrigin>): Promise<boolean> {
-    return this.store.resume(this.name, withDefaultActor(by));
   }
 
   /**
@@ -352,15 +225,6 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
     return this.#allSchedules;
   }
 
-  #waiting(jobs: readonly JobId[] | 'allScheduled' | 'allReady'): Selection {
-    if (jobs === 'allReady') return this.#all('ready');
-    return jobs === 'allScheduled' ? this.#all('scheduled') : { ids: jobs };
-  }
-
-  #all(state: JobState): Selection {
-    return { all: { state, queue: this.name } };
-  }
-
   #enqueueOne(
     name: string,
     payload: Payload,
@@ -371,14 +235,11 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
     return this.store.enqueue([job], callOptionsOf(options)).then(first);
   }
 
-  #newJob(name: string, payload: Payload, options: JobOptions | undefined): NewJob {
-    return jobWith({ queue: this.name, name, payload }, options, this.#defaults);
+  #newJob(name: string, payload: Payload, options: JobOptions | undefined, index = 0): NewJob {
+    const job = jobWith({ queue: this.name, name, payload }, options, this.#defaults);
+    checkLimitSupport(this.store, job, index);
+    return job;
   }
-}
-
-/** Anything that is not an object is left for the store to reject. */
-function withDefaultActor(by: Partial<ActionOrigin> = {}): ActionOrigin {
-  return typeof by === 'object' && by?.actor === undefined ? { ...by, actor: 'application' } : (by as ActionOrigin);
 }
 
 function first(enqueued: readonly Enqueued[]): Enqueued {

@@ -46,7 +46,7 @@ export interface ScheduleDraft extends ScheduleDefinition {
 const OPTION_NAMES = [
   ...['cron', 'zone', 'everyMs', 'offsetMs', 'startAtMs', 'endAtMs'],
   ...['missed', 'lateMsMax', 'missedMax', 'overlap', 'jitterMs', 'runsMax'],
-  ...['name', 'payload', 'priority', 'maxAttempts', 'backoff', 'timeoutMs', 'expiresInMs', 'headers'],
+  ...['name', 'payload', 'priority', 'maxAttempts', 'backoff', 'timeoutMs', 'expiresInMs', 'headers', 'group', 'cost'],
 ];
 /** Options of `enqueue` that a schedule replaces with its own. */
 const INSTEAD: Readonly<Record<string, string>> = {
@@ -130,7 +130,7 @@ function checkedPolicy(options: SchedulePolicy): ScheduleDefinition['policy'] {
 
 /** Validates the job as a tick will enqueue it, so that no tick can fail on it later. */
 function checkedJob(key: string, job: NewJob): ScheduleDefinition['job'] {
-  const { name, payload, priority, maxAttempts, timeoutMs, expiresInMs, headers } = job;
+  const { name, payload, priority, maxAttempts, timeoutMs, expiresInMs, headers, group, cost } = job;
   if (name === key && Buffer.byteLength(name) > LIMITS.jobNameBytesMax) {
     const hint = 'The job name defaults to the key, so set name if the key is longer.';
     throw new InvalidArgumentError('name', name, `at most ${LIMITS.jobNameBytesMax} bytes long`, hint);
@@ -151,7 +151,16 @@ function checkedJob(key: string, job: NewJob): ScheduleDefinition['job'] {
   const backoff = job.backoff && shapeOfJob(job).backoff;
   const sorted =
     headers && Object.fromEntries(Object.entries(headers).sort(([one], [other]) => (one < other ? -1 : 1)));
-  const options = withoutUndefined({ priority, maxAttempts, backoff, timeoutMs, expiresInMs, headers: sorted });
+  const options = withoutUndefined({
+    priority,
+    maxAttempts,
+    backoff,
+    timeoutMs,
+    expiresInMs,
+    headers: sorted,
+    group,
+    cost,
+  });
   return { name, payload: typeof payload === 'string' ? payload : new Uint8Array(payload), ...options };
 }
 

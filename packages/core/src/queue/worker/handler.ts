@@ -18,6 +18,8 @@ export interface Job<T = unknown> {
   readonly timeoutMs?: number;
   /** String metadata that was enqueued with the payload, such as a trace context. */
   readonly headers?: JobHeaders;
+  /** The group that the job was enqueued in. */
+  readonly group?: string;
   /** The schedule that enqueued this job, and the tick that it is for. */
   readonly schedule?: JobSchedule;
 }

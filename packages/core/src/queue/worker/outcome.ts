@@ -1,10 +1,12 @@
 import {
   CancelJob,
   type FailItem,
+  type Hold,
   type JobAbortedError,
   JobTimeoutError,
   type LeasedJob,
   type Payload,
+  RateLimited,
   RetryAfter,
   Snooze,
   UnrecoverableError,
@@ -16,7 +18,7 @@ export type Outcome =
   | { readonly kind: 'completed'; readonly result?: Payload; readonly resultLost?: true }
   | { readonly kind: 'failed'; readonly thrown: unknown; readonly next: Exclude<FailItem['then'], 'cancel'> }
   | { readonly kind: 'cancelled'; readonly thrown: unknown }
-  | { readonly kind: 'released'; readonly delayMs?: number };
+  | { readonly kind: 'released'; readonly delayMs?: number; readonly hold?: Hold };
 
 /** Maps what a handler threw to an outcome. A handler that stops because its worker is closing has not failed. */
 export function outcomeOfThrow(thrown: unknown, aborted: JobAbortedError | undefined, timeout: Timeout): Outcome {
@@ -39,9 +41,14 @@ export function timedOut({ job, timeoutMs }: Timeout): Outcome {
 
 function outcomeOfClass(thrown: unknown): Outcome {
   if (thrown instanceof Snooze) return { kind: 'released', delayMs: thrown.delayMs };
+  if (thrown instanceof RateLimited) return { kind: 'released', hold: holdOf(thrown) };
   if (thrown instanceof CancelJob) return { kind: 'cancelled', thrown };
   if (thrown instanceof RetryAfter) return { kind: 'failed', thrown, next: { retryInMs: thrown.delayMs } };
   return { kind: 'failed', thrown, next: isUnrecoverable(thrown) ? 'dead' : 'backoff' };
+}
+
+export function holdOf({ retryAfterMs: forMs, limiter }: RateLimited): Hold {
+  return limiter === undefined ? { forMs } : { forMs, limiter };
 }
 
 /** Also matches by name, which covers BullMQ's class of that name and a second copy of this package. */

@@ -66,9 +66,11 @@ function report(
     case 'cancelled':
       events.emit('cancelled', { job, by: 'handler' });
       break;
-    case 'released':
-      events.emit('released', outcome.delayMs === undefined ? { job } : { job, delayMs: outcome.delayMs });
+    case 'released': {
+      const { hold, delayMs = hold?.forMs } = outcome;
+      events.emit('released', { job, ...(delayMs !== undefined && { delayMs }), ...(hold && { hold }) });
       break;
+    }
     case 'failed': {
       const last = outcome.next === 'dead' || (job.maxAttempts !== null && job.attempt >= job.maxAttempts);
       events.emit(last ? 'dead' : 'failed', { job, durationMs, error: outcome.thrown });

@@ -33,8 +33,8 @@ export interface RunParts extends EndParts {
   readonly timeoutMs: number;
   readonly runaways: Runaways;
   readonly backoffs: Backoffs;
-  /** Called when the handler has finished. Its slot is free, although the outcome may not be stored yet. */
-  readonly onHandled: () => void;
+  /** Called when the handler has finished. The outcome may not be stored yet. */
+  readonly onHandled: (run: RunningJob, outcome: Outcome) => void;
 }
 
 /** Runs one attempt and sends its outcome to the store. RunEnd handles the store's response. Never throws. */
@@ -48,7 +48,7 @@ export async function runJob(run: RunningJob, parts: RunParts): Promise<void> {
     const ending = await (isBounded ? parts.runaways.enforceTimeout(run, timeout, working) : working);
     const outcome = run.leased.backoffName === undefined ? ending : withNamedDelay(run.leased, ending, parts);
     const ours = run.beginEnding();
-    parts.onHandled();
+    parts.onHandled(run, outcome);
     if (!ours) return parts.onEnded(run);
     // Notes go first, because the store discards them once the lease has ended.
     if (run.hasNotes) await parts.notes.flush([run]);
@@ -138,10 +138,11 @@ function resultTooLarge(bytes: number | string): InvalidArgumentError {
 }
 
 function toJob(leased: LeasedJob, payload: unknown): Job {
-  const { id, queue, name, priority, attempt, maxAttempts, enqueuedAtMs, timeoutMs, headers } = leased;
+  const { id, queue, name, priority, attempt, maxAttempts, enqueuedAtMs, timeoutMs, headers, group } = leased;
   const job: Writable<Job> = { id, queue, name, payload, priority, attempt, maxAttempts, enqueuedAtMs };
   // A spread would be slow: see `jobWith`.
   if (timeoutMs !== undefined) job.timeoutMs = timeoutMs;
+  if (group !== undefined) job.group = group;
   if (headers === undefined) return job;
   const schedule = scheduleOfHeaders(headers);
   if (schedule === undefined) job.headers = headers;

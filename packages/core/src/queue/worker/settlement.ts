@@ -1,10 +1,11 @@
-import type { AckItem, Clock, FailItem, JobStore, LeasedJob, ReleaseItem } from '@holdfast/contract';
+import type { AckItem, Clock, FailItem, JobStore, LeasedJob, LimitStore, ReleaseItem } from '@holdfast/contract';
+import { supportsLimits } from '@holdfast/contract/rules';
 import { toJobError } from '../errors/job-error.js';
 import type { Outcome } from './outcome.js';
 import { SettleBatch, type SettleListener } from './settle-batch.js';
 
 export interface SettlementOptions {
-  readonly store: Pick<JobStore, 'ack' | 'fail' | 'release'>;
+  readonly store: Pick<JobStore, 'ack' | 'fail' | 'release' | keyof LimitStore>;
   readonly clock: Clock;
   readonly workerName: string;
   /** Maximum number of concurrent calls of each kind. */
@@ -18,11 +19,13 @@ export class Settlement {
   readonly #acks: SettleBatch<AckItem>;
   readonly #fails: SettleBatch<FailItem>;
   readonly #releases: SettleBatch<ReleaseItem>;
+  readonly #canHold: boolean;
 
   constructor({ store, ...shared }: SettlementOptions) {
     this.#acks = new SettleBatch({ ...shared, settle: (items) => store.ack(items), bytesOf: resultBytesMax });
     this.#fails = new SettleBatch({ ...shared, settle: (items) => store.fail(items) });
     this.#releases = new SettleBatch({ ...shared, settle: (items) => store.release(items) });
+    this.#canHold = supportsLimits(store);
   }
 
   settle({ id, token }: LeasedJob, outcome: Outcome, listener: SettleListener): void {
@@ -31,8 +34,10 @@ export class Settlement {
       if (resultLost) this.#acks.settle({ id, token, resultLost }, listener);
       else this.#acks.settle(result === undefined ? { id, token } : { id, token, result }, listener);
     } else if (outcome.kind === 'released') {
-      const { delayMs } = outcome;
-      this.#releases.settle(delayMs === undefined ? { id, token } : { id, token, delayMs }, listener);
+      // A store without limits cannot hold other jobs back, so only this one is delayed.
+      const { hold, delayMs = hold?.forMs } = outcome;
+      if (hold !== undefined && this.#canHold) this.#releases.settle({ id, token, hold }, listener);
+      else this.#releases.settle(delayMs === undefined ? { id, token } : { id, token, delayMs }, listener);
     } else {
       const then = outcome.kind === 'failed' ? outcome.next : 'cancel';
       this.#fails.settle({ id, token, error: toJobError(outcome.thrown), then }, listener);

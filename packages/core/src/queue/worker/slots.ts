@@ -1,3 +1,4 @@
+import type { Outcome } from './outcome.js';
 import { RunList } from './run-list.js';
 import type { RunningJob } from './running-job.js';
 
@@ -6,6 +7,8 @@ export class Slots {
   /** Each run stays here from its claim until the handler has finished and the outcome is stored. */
   readonly runs = new RunList();
   readonly #concurrency: number;
+  /** The runs that threw `RateLimited`, until the store has their holds. */
+  readonly #holding = new Set<RunningJob>();
   #handling = 0;
   #waiting: (() => void)[] = [];
 
@@ -20,10 +23,12 @@ export class Slots {
 
   /**
    * A slot is free as soon as its handler finishes, so that settling does not delay the next claim. For backpressure,
-   * running and unsettled jobs together are limited to twice the concurrency.
+   * running and unsettled jobs together are limited to twice the concurrency. A run with a hold keeps its slot, or
+   * the next claim could start a job that the hold is meant for.
    */
   get free(): number {
-    return Math.min(this.#concurrency - this.#handling, 2 * this.#concurrency - this.runs.size);
+    const taken = this.#handling + this.#holding.size;
+    return Math.min(this.#concurrency - taken, 2 * this.#concurrency - this.runs.size);
   }
 
   begin(run: RunningJob): void {
@@ -31,13 +36,15 @@ export class Slots {
     this.#handling++;
   }
 
-  handled(): void {
+  handled(run: RunningJob, outcome: Outcome): void {
+    if (outcome.kind === 'released' && outcome.hold !== undefined) this.#holding.add(run);
     this.#handling--;
     this.wake();
   }
 
   end(run: RunningJob): void {
     this.runs.delete(run);
+    if (this.#holding.size > 0) this.#holding.delete(run);
     this.wake();
   }
 

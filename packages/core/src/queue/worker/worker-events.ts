@@ -1,4 +1,4 @@
-import type { LeasedJob, SettleResult } from '@holdfast/contract';
+import type { Hold, LeasedJob, SettleResult } from '@holdfast/contract';
 import type { Outcome } from './outcome.js';
 
 /** A job as worker events describe it: everything except the payload. */
@@ -18,10 +18,10 @@ export interface WorkerEvents {
   /** The last attempt failed, or the error was unrecoverable. */
   dead: { readonly job: JobFacts; readonly durationMs: number; readonly error: unknown };
   /**
-   * The job was released without counting the attempt, because the worker is closing or the handler snoozed for
-   * `delayMs`.
+   * The job was released without counting the attempt, because the worker is closing or the handler asked to wait
+   * for `delayMs`. `hold` is present if it threw `RateLimited`, and absent if it threw `Snooze`.
    */
-  released: { readonly job: JobFacts; readonly delayMs?: number };
+  released: { readonly job: JobFacts; readonly delayMs?: number; readonly hold?: Hold };
   /** The job was cancelled. If an operator cancelled it, the signal is aborted but the handler may still be running. */
   cancelled: { readonly job: JobFacts; readonly by: 'handler' | 'operator' };
   /** The attempt timed out but its handler is still running. Its slot has been freed. */

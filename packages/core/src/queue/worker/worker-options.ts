@@ -1,4 +1,11 @@
-import { type Clock, type EntryStore, InvalidArgumentError, type JobStore, type WorkerName } from '@holdfast/contract';
+import {
+  type Clock,
+  type EntryStore,
+  InvalidArgumentError,
+  type JobStore,
+  type LimitStore,
+  type WorkerName,
+} from '@holdfast/contract';
 import { checkKeys, checkText } from '@holdfast/contract/rules';
 import { LIMITS } from '../../limits.js';
 import { checkedStore } from '../checked-store.js';
@@ -14,7 +21,7 @@ export type WorkerStore = Pick<
   JobStore,
   'capabilities' | 'claim' | 'ack' | 'fail' | 'release' | 'extend' | 'note' | 'onLeasesCancelled'
 > &
-  Partial<Pick<JobStore, 'health' | 'waitForEnd' | keyof EntryStore>>;
+  Partial<Pick<JobStore, 'health' | 'waitForEnd' | keyof EntryStore | keyof LimitStore>>;
 
 export interface WorkerOptions<Jobs extends object = JobMap> {
   /** An open store. Closing the worker does not close it. */

@@ -207,7 +207,7 @@ export class Worker<Jobs extends object = JobMap> {
       cancelledRuns: this.#cancelledRuns,
       events: this.#events,
       reportError: (error, during, job) => this.#reportError(error, during, job),
-      onHandled: () => this.#slots.handled(),
+      onHandled: (run, outcome) => this.#slots.handled(run, outcome),
       onEnded: (run) => this.#slots.end(run),
     };
   }

@@ -1,5 +1,5 @@
 import { parentPort } from 'node:worker_threads';
-import { CancelJob, RetryAfter, Snooze, UnrecoverableError } from '@holdfast/contract';
+import { CancelJob, RateLimited, RetryAfter, Snooze, UnrecoverableError } from '@holdfast/contract';
 
 /** Blocks the thread forever. */
 function spin() {
@@ -47,6 +47,9 @@ export default {
   },
   retryAfter() {
     throw new RetryAfter(3_600_000, 'later');
+  },
+  rateLimited() {
+    throw new RateLimited(3_600_000, { limiter: 'crm' });
   },
   snooze() {
     throw new Snooze(3_600_000);
