@@ -3,7 +3,8 @@ import { sql } from '../sql/sql-text.js';
 import type { Database } from './database.js';
 import { isDenied } from './database-errors.js';
 
-const NEEDED = ['SELECT', 'INSERT', 'UPDATE', 'DELETE', 'CREATE'];
+const FOR_MIGRATIONS = ['CREATE', 'ALTER'];
+const NEEDED = ['SELECT', 'INSERT', 'UPDATE', 'DELETE', ...FOR_MIGRATIONS];
 
 /** Returns the GRANT statement that fixes a permission error, or `undefined` for any other error. */
 export async function privilegeAdvice(database: Database, schema: Schema, cause: unknown): Promise<string | undefined> {
@@ -23,8 +24,8 @@ export async function privilegeAdvice(database: Database, schema: Schema, cause:
 
 function adviceOn(user: string, schema: Schema, rights: readonly string[]): string {
   const advice = `As an administrator, run: GRANT ${rights.join(', ')} ON ${schema.quotedDatabase}.* TO ${user}.`;
-  if (!rights.includes('CREATE')) return advice;
-  return `${advice} CREATE is only needed for migrations, so you can omit it if another user runs migrateMysqlStore first.`;
+  if (!rights.some((right) => FOR_MIGRATIONS.includes(right))) return advice;
+  return `${advice} CREATE and ALTER are only needed for migrations, so you can omit them if another user runs migrateMysqlStore first.`;
 }
 
 /** Quotes `user@host`. The user name can itself contain `@`. */

@@ -77,7 +77,7 @@ async function choose(runSql: RunSql, shared: Schema, location: string): Promise
   throw new StoreOpenError(
     location,
     `this application's jobs are in the database ${DEDICATED.name}, on which this user has no privileges. ` +
-      `As an administrator, run: GRANT SELECT, INSERT, UPDATE, DELETE, CREATE ON ${DEDICATED.quotedDatabase}.* TO …. ` +
+      `As an administrator, run: GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, ALTER ON ${DEDICATED.quotedDatabase}.* TO …. ` +
       `If that store is no longer used, drop the table ${shared.database}.${TABLE_PREFIX}${MARKER}.`,
   );
 }

@@ -38,10 +38,23 @@ export function migrate(plan: MigrationPlan): Promise<readonly Migration[]> {
   return database.connected((runSql) =>
     withNamedLock(runSql, schema.lock('migrate'), database.location, async () => {
       const migrations = await missing(runSql, plan);
-      for (const text of textsOf(migrations, plan)) await runSql(new SqlText(text)).catch(throwUnlessApplied);
+      await runWithShortWaits(runSql, textsOf(migrations, plan));
       return migrations;
     }),
   );
+}
+
+/**
+ * An ALTER TABLE waits for the open transactions that use its table, and all other statements wait behind it. It
+ * therefore gives up after a second, and the migration is retried like any call that timed out on a lock.
+ */
+async function runWithShortWaits(runSql: StepContext['rows'], texts: readonly string[]): Promise<void> {
+  await runSql(sql`set @holdfast_lock_wait = @@session.lock_wait_timeout, session lock_wait_timeout = 1`);
+  try {
+    for (const text of texts) await runSql(new SqlText(text)).catch(throwUnlessApplied);
+  } finally {
+    await runSql(sql`set session lock_wait_timeout = @holdfast_lock_wait`);
+  }
 }
 
 function throwUnlessApplied(error: unknown): void {

@@ -59,12 +59,14 @@ databaseTest('names the missing privileges and the GRANT that adds them', async 
   await asUser(harness, async (user, url) => {
     const { schema } = harness;
     const grant = (privileges: string) => `GRANT ${privileges} ON \`${schema}\`.* TO ${user}`;
-    const all = grant('SELECT, INSERT, UPDATE, DELETE, CREATE');
+    const all = grant('SELECT, INSERT, UPDATE, DELETE, CREATE, ALTER');
     await expect(harness.open({ connectionString: url })).rejects.toThrow(all);
     await harness.query(`create database ${schema}`);
     await harness.query(grant('SELECT, INSERT, UPDATE, DELETE'));
-    await expect(harness.open({ connectionString: url })).rejects.toThrow(grant('CREATE'));
+    await expect(harness.open({ connectionString: url })).rejects.toThrow(grant('CREATE, ALTER'));
     await harness.query(grant('CREATE'));
+    await expect(harness.open({ connectionString: url })).rejects.toThrow(grant('ALTER'));
+    await harness.query(grant('ALTER'));
     await expectWorking(harness, url);
     await harness.query(`revoke update, create on ${schema}.* from ${user}`);
     await expect(harness.open({ connectionString: url })).rejects.toThrow(grant('UPDATE, CREATE'));

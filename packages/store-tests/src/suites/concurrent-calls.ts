@@ -270,6 +270,10 @@ function jobOf(random: SeededRandom): NewJob {
 
 /** A key that starts with `once` must never have two unfinished jobs: see `disagreements`. */
 function keyedJobOf(random: SeededRandom): NewJob {
+  if (random.chance(0.3)) {
+    const dedupe = { key: `more-${random.below(4)}`, onConflict: 'debounce', delayMsMax: 50 } as const;
+    return { ...jobOf(random), dedupe };
+  }
   const isOnce = random.chance(0.7);
   const onConflict = isOnce ? random.pick(['keep', 'replace', 'replace'] as const) : ('runOnceMore' as const);
   const key = `${isOnce ? 'once' : 'more'}-${random.below(4)}`;

@@ -145,6 +145,38 @@ const movesEntries: Test = async (mover, source, target) => {
   expect(await copy.commit({ writes: [write] })).toMatchObject({ outcome: 'committed' });
 };
 
+const movesGroupsAndFollowers: Test = async (mover, source, target) => {
+  const before = await source.open({ sweepMs: KEPT_MS / 60 });
+  const job = { queue: 'q', name: 'n', payload: '', group: 'tenant\0 ', cost: 7 };
+  const debounced = ['followed', 'ended'].map((key) => ({ ...job, dedupe: { key, onConflict: 'debounce' as const } }));
+  await before.enqueue(debounced);
+  const [followed, ended] = await before.claim({ queues: ['q'], limit: 2, leaseMs: KEPT_MS, worker: 'w' });
+  const [follower] = await before.enqueue(debounced);
+  await before.release([followed!]);
+  // Leaves the second follower suspended with its key check pending.
+  const { transaction, commit } = await source.begin();
+  await before.ack([ended!], { transaction });
+  await before.close();
+  await commit();
+  await source.query(`delete from ${source.schema}.crew`);
+  await source.query(`update ${source.schema}.ready set group_position = 4`);
+  await mover.between(source, target, async (from, to) => {
+    const jobs = await from.readWhole(jobsOf);
+    const grouped = { group: job.group, cost: job.cost };
+    expect(jobs).toMatchObject([{ ...grouped, groupPosition: 4 }, grouped, grouped, grouped]);
+    expect(jobs.map(({ suspended }) => suspended)).toEqual([undefined, undefined, true, undefined]);
+    const sinceMs = jobs[2]!.enqueuedAtMs;
+    expect(jobs.map(({ dedupe }) => dedupe?.debouncedSinceMs)).toEqual([undefined, undefined, sinceMs, sinceMs]);
+    expect(jobs[2]!.runAtMs).toBe(sinceMs);
+    expect(await from.readWhole((contents) => to.take(contents, jobsOf))).toEqual(jobs);
+  });
+  const after = await target.open();
+  await after.sweepNow();
+  expect(await after.queues()).toMatchObject([{ counts: { scheduled: 1, ready: 2 }, suspended: 1 }]);
+  await after.cancel({ ids: [followed!.id] }, { actor: 'a' });
+  expect(await after.jobStates([follower!.id])).toEqual(['ready']);
+};
+
 const rejectsTargetWithEntries: Test = async (mover, source, target) => {
   await fill(source);
   const store = await target.open();
@@ -292,6 +324,7 @@ const TESTS: readonly (readonly [name: string, test: Test])[] = [
   ['reads a consistent snapshot in job order and detects concurrent use', readsSnapshot],
   ['an export includes request ids that are older than the default age', readsAllRequests],
   ['a move copies all entries with their jobs and due times', movesEntries],
+  ['a move keeps groups, costs, followers and the times of debounced calls', movesGroupsAndFollowers],
   ['a target that has only entries is not empty', rejectsTargetWithEntries],
   ['discards a copy that fails verification and rethrows the error', discardsRejectedCopy],
   ['rejects a concurrent move into the same schema', rejectsConcurrentMove],
