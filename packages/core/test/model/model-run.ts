@@ -5,7 +5,8 @@ import { parseToken } from '../../src/identity.js';
 import { LIMITS } from '../../src/limits.js';
 import { EngineHarness, type HarnessOptions, SHAPE } from './engine-harness.js';
 import { expectEqual } from './expect-equal.js';
-import { BACKOFF_MS, type NaiveAction, NaiveEngine, type NaiveJob, type NaiveTime, targetOf } from './naive-engine.js';
+import { BACKOFF_MS, type NaiveAction, NaiveEngine, type NaiveTime, targetOf } from './naive-engine.js';
+import type { NaiveJob } from './naive-job.js';
 import type { Operation } from './operations.js';
 
 const ENDED = { count: 3, ageMs: 4000 };
@@ -27,6 +28,7 @@ export class ModelRun {
   #payloads = 0;
 
   movedJobs = 0;
+  sawFollower = false;
 
   constructor(seed: number, sizes: HarnessOptions = { segmentBytes: 64 * 1024 }) {
     this.harness = new EngineHarness({ seed, retention: RETENTION, ...sizes });
@@ -44,6 +46,7 @@ export class ModelRun {
     const modelled = this.model.jobs.map((job) => ({
       id: this.harness.text(job.id),
       state: job.state,
+      suspended: job.suspended,
       attempts: job.attempts,
       priority: job.priority,
       runAtMs: job.runAtMs,
@@ -56,7 +59,7 @@ export class ModelRun {
       this.harness.engine.namedQueues(['b', 'none']),
       queues.filter(({ name }) => name === 'b'),
     );
-    for (const { name, counts, retrying, paused } of queues) {
+    for (const { name, counts, retrying, suspended = 0, paused } of queues) {
       const pause = this.model.pauses.get(name);
       const held = pause?.holds === true ? { sinceMs: pause.sinceMs, untilMs: pause.untilMs } : {};
       expectEqual({ sinceMs: paused?.sinceMs, untilMs: paused?.untilMs }, { ...NO_PAUSE, ...held });
@@ -65,16 +68,20 @@ export class ModelRun {
         expectEqual([name, state, count], [name, state, jobs.filter((job) => job.state === state).length]);
       }
       expectEqual(retrying, jobs.filter(({ state, attempts }) => state === 'scheduled' && attempts > 0).length);
+      expectEqual(suspended, jobs.filter((job) => job.suspended).length);
     }
   }
 
-  /** Checks that each segment's live bytes match its jobs' records, and that the notes match the model. */
+  /** Checks that each segment's live bytes match its jobs' records, and that notes and followers match. */
   #compareDetails(): void {
     const { engine } = this.harness;
     const { segments, compaction } = engine.storage();
     const counted = new Map(segments.map(({ file }) => [file, 0]));
-    for (const { id, notes } of this.model.jobs) {
-      const { record, attemptLog } = engine.job(this.harness.text(id))!;
+    for (const job of this.model.jobs) {
+      const { id, notes, suspended } = job;
+      const { record, attemptLog, follows } = engine.job(this.harness.text(id))!;
+      expectEqual(follows, suspended ? this.harness.text(this.model.earlierHolder(job)!.id) : undefined);
+      if (suspended) this.sawFollower = true;
       counted.set(record!.file, counted.get(record!.file)! + record!.bytes);
       expectEqual(attemptLog.map(shownNotes), notes.shown());
     }
@@ -87,9 +94,10 @@ export class ModelRun {
 
   #rows() {
     const { rows } = this.harness.engine.browse({}, { limit: 200 });
-    return rows.toReversed().map(({ id, state, attempts, priority, runAtMs, expiresAtMs = 0, lease }) => ({
+    return rows.toReversed().map(({ id, state, suspended, attempts, priority, runAtMs, expiresAtMs = 0, lease }) => ({
       id,
       state,
+      suspended: suspended === true,
       attempts,
       priority,
       runAtMs,

@@ -28,7 +28,7 @@ it(`behaves like the naive model (seed ${seed}, ${RUNS} runs)`, { timeout: 300_0
 it(`behaves like the naive model with tiny segments and constant compaction (seed ${seed}, ${RUNS} runs)`, {
   timeout: 300_000,
 }, () => {
-  const sum = { moved: 0, freed: 0 };
+  const sum = { moved: 0, freed: 0, withFollowers: 0 };
   fc.assert(
     fc.property(
       fc.array(operation, { minLength: 20, maxLength: 80, size: 'max' }),
@@ -37,11 +37,13 @@ it(`behaves like the naive model with tiny segments and constant compaction (see
         const run = new ModelRun(seed, { segmentBytes, compactionStepJobs: 1 });
         for (const one of operations) run.step(one);
         sum.moved += run.movedJobs;
+        sum.withFollowers += Number(run.sawFollower);
         sum.freed += run.harness.engine.storage().compaction!.freedBytes;
       },
     ),
     { seed, numRuns: RUNS },
   );
   expect(sum.moved).toBeGreaterThan(RUNS);
+  expect(sum.withFollowers).toBeGreaterThan(RUNS / 10);
   expect(sum.freed).toBeGreaterThan(RUNS * 100);
 });

@@ -1,50 +1,11 @@
 import { type ActionOutcome, type JobState, LIFECYCLE, type Retention, type SettleResult } from '@holdfast/contract';
-import { boundsOf, type CheckedDedupe, keptUntilMs, retentionOf } from '@holdfast/contract/rules';
-import { type NaiveNote, NaiveNotes } from './naive-notes.js';
-
-/** A job in the model. */
-export interface NaiveJob {
-  readonly id: number;
-  queue: string;
-  name: string;
-  priority: number;
-  maxAttempts: number | null;
-  enqueuedAtMs: number;
-  payload: string;
-  key: string | undefined;
-  /** When the dedupe window ends; 0 if there is none. */
-  keyUntilMs: number;
-  takesKey: boolean;
-  /** 0 if the job never expires or has been leased. */
-  expiresAtMs: number;
-  state: JobState;
-  attempts: number;
-  runAtMs: number;
-  rankAtMs: number;
-  /** The last record scheduled the job, so a replay finds it scheduled until the wall clock reaches its start time. */
-  waits: boolean;
-  token: number;
-  deadlineMs: number;
-  /** The order in which finished jobs are deleted. */
-  endedOrder: number;
-  endedAtMs: number;
-  readonly notes: NaiveNotes;
-}
+import { boundsOf, keptUntilMs, retentionOf } from '@holdfast/contract/rules';
+import { type NaiveJob, type NaiveSpec, newNaiveJob } from './naive-job.js';
+import type { NaiveNote } from './naive-notes.js';
 
 export interface NaiveTime {
   readonly wallMs: number;
   readonly monotonicMs: number;
-}
-
-export interface NaiveSpec {
-  readonly queue: string;
-  readonly name: string;
-  readonly priority: number;
-  readonly maxAttempts: number | null;
-  readonly delayMs: number;
-  readonly expiresInMs?: number | undefined;
-  readonly payload?: string;
-  readonly dedupe?: CheckedDedupe | undefined;
 }
 
 export interface NaiveEnqueued {
@@ -96,46 +57,31 @@ export class NaiveEngine {
       if (holder === undefined && window !== undefined && window.untilMs > wallMs) {
         return { id: window.id, state: 'completed', outcome: 'duplicate' };
       }
-      const runsOnceMore = dedupe?.onConflict === 'runOnceMore' && holder?.state === 'leased';
-      if (holder === undefined || runsOnceMore) {
+      const mode = dedupe?.onConflict;
+      if (holder === undefined || (holder.state === 'leased' && (mode === 'runOnceMore' || mode === 'debounce'))) {
         const id = this.#nextId++;
-        return { id, state: this.#put(id, spec, wallMs), outcome: 'created' };
+        return { id, state: this.#put(id, spec, wallMs, holder), outcome: 'created' };
       }
-      if (dedupe?.onConflict === 'replace' && holder.state !== 'leased') {
-        return { id: holder.id, state: this.#put(holder.id, spec, wallMs), outcome: 'replaced' };
+      if ((mode === 'replace' || mode === 'debounce') && holder.state !== 'leased') {
+        return { id: holder.id, state: this.#put(holder.id, spec, wallMs, holder), outcome: 'replaced' };
       }
       return { id: holder.id, state: holder.state, outcome: 'duplicate' };
     });
   }
 
-  /** Adds a job, replacing any job with this id. */
-  #put(id: number, { delayMs, expiresInMs, dedupe, payload = '', ...spec }: NaiveSpec, wallMs: number): JobState {
-    const runAtMs = wallMs + delayMs;
-    const state = delayMs > 0 ? 'scheduled' : 'ready';
-    this.jobs = this.jobs.filter((other) => other.id !== id);
-    this.jobs.push({
-      ...spec,
-      id,
-      payload,
-      enqueuedAtMs: wallMs,
-      state,
-      attempts: 0,
-      runAtMs,
-      rankAtMs: delayMs > 0 ? runAtMs : this.#rank(wallMs),
-      waits: delayMs > 0,
-      token: 0,
-      deadlineMs: 0,
-      expiresAtMs: expiresInMs === undefined ? 0 : wallMs + expiresInMs,
-      endedOrder: 0,
-      endedAtMs: 0,
-      notes: new NaiveNotes(),
-      key: dedupe?.key,
-      keyUntilMs: dedupe === undefined || dedupe.forMs === 0 ? 0 : wallMs + dedupe.forMs,
-      takesKey: dedupe !== undefined,
-    });
-    this.jobs.sort((one, other) => one.id - other.id);
-    if (dedupe !== undefined) this.#windows.delete(`${spec.queue} ${dedupe.key}`);
-    return state;
+  /** Adds a job, replacing any job with this id. @param holder the job that holds its key */
+  #put(id: number, spec: NaiveSpec, wallMs: number, holder: NaiveJob | undefined): JobState {
+    const job = newNaiveJob(id, spec, wallMs, holder, () => this.#rank(wallMs));
+    this.jobs = [...this.jobs.filter((other) => other.id !== id), job].sort((one, other) => one.id - other.id);
+    if (job.key !== undefined) this.#windows.delete(`${spec.queue} ${job.key}`);
+    return job.state;
+  }
+
+  /** The newest earlier job that holds the same key as this one. */
+  earlierHolder({ id, queue, key, takesKey }: NaiveJob): NaiveJob | undefined {
+    return this.jobs.findLast(
+      (job) => takesKey && job.takesKey && job.queue === queue && job.key === key && job.id < id,
+    );
   }
 
   /** Returns the jobs that a claim must get, in order. The caller then passes their tokens to `lease`. */
@@ -155,6 +101,7 @@ export class NaiveEngine {
   lease(job: NaiveJob, token: number, deadlineMs: number): void {
     job.state = 'leased';
     job.attempts++;
+    job.debouncedSinceMs = undefined;
     job.notes.begin();
     job.expiresAtMs = 0;
     job.token = token;
@@ -225,7 +172,7 @@ export class NaiveEngine {
     let done = 0;
     for (const job of jobs) {
       const isThere = kind === 'transfer' && job.queue === targetOf(priority);
-      if (LIFECYCLE[job.state][kind] === 'refused' || isThere) {
+      if (LIFECYCLE[job.state][kind] === 'refused' || isThere || (kind === 'runNow' && job.suspended)) {
         skipped[job.state] = (skipped[job.state] ?? 0) + 1;
         continue;
       }
@@ -265,7 +212,7 @@ export class NaiveEngine {
     return this.pauses.get(queue)?.holds === true && this.pauses.delete(queue);
   }
 
-  /** Applies the passage of time: expiries first, then ends of pauses, due jobs and retention. */
+  /** Applies the passage of time: expiries first, then ends of pauses, followers, due jobs and retention. */
   due({ wallMs }: NaiveTime): void {
     const expired = this.jobs.filter(
       ({ state, expiresAtMs }) =>
@@ -274,7 +221,10 @@ export class NaiveEngine {
     expired.sort((one, other) => one.expiresAtMs - other.expiresAtMs || one.id - other.id);
     for (const job of expired) this.#end(job, 'cancelled', wallMs);
     for (const pause of this.pauses.values()) if ((pause.untilMs ?? wallMs + 1) <= wallMs) pause.holds = false;
-    for (const job of this.jobs) if (job.state === 'scheduled' && job.runAtMs <= wallMs) job.state = 'ready';
+    for (const job of this.jobs) {
+      job.suspended &&= this.earlierHolder(job) !== undefined;
+      if (job.state === 'scheduled' && !job.suspended && job.runAtMs <= wallMs) job.state = 'ready';
+    }
     for (const group of this.#ended()) this.#forget(group, wallMs);
   }
 

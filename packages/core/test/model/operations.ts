@@ -1,6 +1,6 @@
 import { JOB_STATES, type JobState } from '@holdfast/contract';
 import fc from 'fast-check';
-import type { NaiveSpec } from './naive-engine.js';
+import type { NaiveSpec } from './naive-job.js';
 import type { NaiveNote } from './naive-notes.js';
 
 /** One step of a randomized run. A `pick` selects among the jobs or leases that exist at that point. */
@@ -50,9 +50,15 @@ const spec = fc.record({
     { weight: 1, arbitrary: fc.integer({ min: 1, max: 5000 }) },
   ),
   dedupe: fc.oneof(
-    { weight: 2, arbitrary: fc.constant(undefined) },
+    { weight: 3, arbitrary: fc.constant(undefined) },
     {
-      weight: 1,
+      weight: 2,
+      arbitrary: fc
+        .constantFrom({}, { delayMsMax: 500 }, { delayMsMax: 2500 })
+        .map((limit) => ({ key: 'k', onConflict: 'debounce' as const, forMs: 0, ...limit })),
+    },
+    {
+      weight: 2,
       arbitrary: fc.record({
         key: fc.constantFrom('k', 'l', 'm'),
         onConflict: fc.constantFrom('keep', 'replace', 'runOnceMore'),
