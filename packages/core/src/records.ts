@@ -3,6 +3,7 @@
  * point may change in any release, including a patch release.
  */
 
+export { featuresOfJob } from './engine/commit/log-features.js';
 export { exportedJobReader } from './engine/history/exported-job-reader.js';
 export { HistoryWalk } from './engine/history/history.js';
 export { requireSkippable } from './engine/recovery/corrupt-record.js';

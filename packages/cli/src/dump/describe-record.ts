@@ -7,7 +7,6 @@ import {
   type DecodedMove,
   decodeAck,
   decodeCloneOrigin,
-  decodeDedupe,
   decodeExtras,
   decodePayload,
   decodeTemplate,
@@ -154,7 +153,11 @@ function describeEnqueue(view: RecordView, fields: EnqueueFields, record: Record
     maxAttempts,
     backoff,
     ...decodeExtras(record),
-    dedupe: decodeDedupe(record),
+    dedupe: fields.dedupe,
+    debounce: fields.debounce,
+    suspended: fields.suspended,
+    group: fields.group,
+    cost: fields.cost,
     payloadBytes,
     payload: textOf(payload),
     payloadBase64: base64Of(payload),
@@ -177,12 +180,14 @@ function shapeOf(record: RecordBody): ReturnType<typeof decodeTemplate> {
 
 /** The embedded history is summarized as its entry count and whether the result was lost. */
 function describeMove(view: RecordView, move: DecodedMove, record: LogRecord): Body {
-  const { enqueue, historyAt: _, token, state, ...fields } = move;
+  const { enqueue, historyAt: _, token, state, suspended, isDebouncing, ...fields } = move;
   const job = describeEnqueue(view, readEnqueue(enqueue), enqueue);
   return {
     ...job,
     ...fields,
     state: stateName(state),
+    suspended: suspended || undefined,
+    debounce: isDebouncing ? job.debounce : undefined,
     token: token === 0 ? undefined : formatToken(token),
     resultLost: state === STATE.completed && hasLostResult(record, move) ? true : undefined,
   };

@@ -9,6 +9,7 @@ import type {
 import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
 import {
   actionBytes,
+  bodyOf,
   encodeEntry,
   encodeForgotten,
   encodeMove,
@@ -16,6 +17,7 @@ import {
   encodeRequests,
   encodeWindows,
   entryBodyBytes,
+  featuresOfJob,
   forgottenBodyBytes,
   moveBodyBytes,
   OUTCOMES,
@@ -23,6 +25,7 @@ import {
   pauseBodyBytes,
   RECORD,
   type Request,
+  readEnqueue,
   requestsBodyBytes,
   stateNumber,
   storeTag,
@@ -45,6 +48,7 @@ export async function writeLog(contents: StoreContents, sink: RecordSink): Promi
   for await (const jobs of contents.jobs()) {
     for (const job of jobs) {
       const move = jobMove(job, shapes);
+      sink.enable(featuresOfJob(readEnqueue(bodyOf(move.enqueue))));
       encodeMove(sink.reserve(RECORD.move, moveBodyBytes(move), 0), move);
       windows.push(...windowOf(job));
     }

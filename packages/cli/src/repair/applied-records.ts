@@ -18,6 +18,7 @@ import {
   encodeRetry,
   errorBytes,
   type Forgotten,
+  featuresOfJob,
   forgottenDeadBodyBytes,
   type JobTable,
   type MoveFields,
@@ -90,13 +91,13 @@ export class AppliedRecords {
   }
 
   enqueue(record: LogRecord, fields: EnqueueFields, shape: Shape): void {
-    const written = copyRecord(this.#sink, record);
+    const written = this.#copyJob(record, fields);
     this.#table.publish(this.#table.enqueue(fields, shape, written.location, written.recordBytes));
   }
 
   /** The job must not be in the table. */
   move(record: LogRecord, fields: EnqueueFields, shape: Shape, moved: MoveFields): void {
-    const written = copyRecord(this.#sink, record);
+    const written = this.#copyJob(record, fields);
     const endedOrder = this.#orders.translated(moved.endedOrder);
     // A dead job without a stored end order is ordered by the location of its MOVE.
     if (moved.state === STATE.dead && moved.endedOrder === 0) this.#orders.written(record.location, written.location);
@@ -115,12 +116,13 @@ export class AppliedRecords {
   }
 
   replace(record: LogRecord, slot: number, fields: EnqueueFields, shape: Shape): void {
-    const written = copyRecord(this.#sink, record);
+    const written = this.#copyJob(record, fields);
     this.#table.replace(slot, fields, shape, written.location, written.recordBytes);
   }
 
   /** Recreates a lost REPLACE from the copy of its body in a MOVE. */
   replaceAs({ buffer, offset, bodyBytes }: RecordBody, slot: number, fields: EnqueueFields, shape: Shape): void {
+    this.#sink.enable(featuresOfJob(fields));
     const written = this.#sink.reserve(RECORD.replace, bodyBytes, 0);
     written.buffer.set(buffer.subarray(offset, offset + bodyBytes), written.offset);
     this.#table.replace(slot, fields, shape, written.location, written.recordBytes);
@@ -128,7 +130,7 @@ export class AppliedRecords {
 
   /** The job must not be in the table. */
   recreateReplaced(record: LogRecord, fields: EnqueueFields, shape: Shape): void {
-    const written = copyRecord(this.#sink, record);
+    const written = this.#copyJob(record, fields);
     this.#table.recreateReplaced(fields, shape, written.location, written.recordBytes);
   }
 
@@ -257,6 +259,11 @@ export class AppliedRecords {
   #lease(slot: number, atMs: number) {
     const { id, history } = this.#table.columns;
     return { atMs, id: id[slot]!, token: this.#table.tokenOf(slot), previous: history[slot]! };
+  }
+
+  #copyJob(record: LogRecord, fields: EnqueueFields): LogRecord {
+    this.#sink.enable(featuresOfJob(fields));
+    return copyRecord(this.#sink, record);
   }
 
   #copyRelinked(record: LogRecord): LogRecord {

@@ -17,6 +17,11 @@ const SYNC_BYTES = 8 * 1024 * 1024;
 export interface RecordSink {
   /** Reserves space for a record. The caller must fill it before the next call. */
   reserve(kind: number, bodyBytes: number, flags: number): LogRecord;
+  /**
+   * Sets bits of `LOG_FEATURE`. Call it before reserving a record that needs them, so that older releases can open a
+   * new log that has no such record.
+   */
+  enable(features: number): void;
   /** Ends the current frame, which holds the records reserved since the last call. */
   endFrame(): void;
   /** A lower bound on the location of every future record. */
@@ -40,7 +45,7 @@ export class LogSink implements RecordSink {
 
   reserve(kind: number, bodyBytes: number, flags: number): LogRecord {
     if (this.#log.pendingBytes >= FRAME_BYTES) this.endFrame();
-    if (kind === RECORD.entry) this.#enable(LOG_FEATURE.entries);
+    if (kind === RECORD.entry) this.enable(LOG_FEATURE.entries);
     const record = this.#log.reserve(kind, bodyBytes, flags);
     this.#location = record.location + record.recordBytes;
     return record;
@@ -54,11 +59,10 @@ export class LogSink implements RecordSink {
     this.#unsynced = 0;
   }
 
-  /** Sets a feature bit on first use, so that older releases can open a new log that does not need it. */
-  #enable(feature: number): void {
-    if (this.#log.hasFeature(feature)) return;
+  enable(features: number): void {
+    if (this.#log.hasFeature(features)) return;
     this.endFrame();
-    this.#log.enableFeature(feature);
+    this.#log.enableFeature(features);
   }
 }
 
@@ -90,6 +94,8 @@ export class EmptySink implements RecordSink {
     this.#location += bytes;
     return cursor;
   }
+
+  enable(): void {}
 
   endFrame(): void {}
 }
