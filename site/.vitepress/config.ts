@@ -71,6 +71,7 @@ export default defineConfig({
             { text: 'Workers', link: '/docs/guides/workers' },
             { text: 'Isolating handlers', link: '/docs/guides/isolation' },
             { text: 'Retries', link: '/docs/guides/retries' },
+            { text: 'Limits and groups', link: '/docs/guides/limits' },
             { text: 'Delays and expiry', link: '/docs/guides/delays' },
             { text: 'Schedules', link: '/docs/guides/schedules' },
             { text: 'Deduplication', link: '/docs/guides/deduplication' },

@@ -140,9 +140,10 @@ describe('recipes', () => {
     });
   }, 60_000);
 
-  it('webhooks: retries with the same key after a 503, and gives up after a 410', async () => {
+  it('webhooks: retries with the same key after a 503, gives up after a 410, and waits after a 429', async () => {
     expect(await run('webhooks', 'webhooks', {})).toEqual({
-      calls: ['/down o-1', '/down o-1', '/down o-1', '/gone o-2'],
+      calls: ['/down o-1', '/down o-1', '/down o-1', '/gone o-2', '/busy o-3', '/busy o-4', '/busy o-3'],
+      busy: [1, 1],
       down: { failed: 2, completed: 1, dead: 0 },
       gone: { failed: 0, completed: 0, dead: 1 },
     });

@@ -1,4 +1,4 @@
-// Runs docs/recipes/webhooks.md against one endpoint that returns 503 twice and one that returns 410.
+// Runs docs/recipes/webhooks.md against endpoints that return 503 twice, 410, and 429 once.
 import 'reflect-metadata';
 import { createServer } from 'node:http';
 import { type AddressInfo } from 'node:net';
@@ -14,6 +14,7 @@ const calls: string[] = [];
 const receiver = createServer((request, response) => {
   calls.push(`${request.url} ${request.headers['idempotency-key']}`);
   response.statusCode = request.url === '/gone' ? 410 : calls.length <= 2 ? 503 : 204;
+  if (calls.length === 5) response.writeHead(429, { 'Retry-After': '120' });
   response.end();
 });
 await new Promise<void>((listening) => receiver.listen(0, '127.0.0.1', listening));
@@ -28,7 +29,15 @@ await webhooks.enqueue('order-placed', { url: `${origin}/down`, orderId: 'o-1' }
 const down = await jobs.advance(3600_000, PATIENCE);
 await webhooks.enqueue('order-placed', { url: `${origin}/gone`, orderId: 'o-2' });
 const gone = await jobs.advance(3600_000, PATIENCE);
+const toBusy = (orderId: string, group: string) =>
+  webhooks.enqueue('order-placed', { url: `${origin}/busy`, orderId }, { group });
+await toBusy('o-3', 'busy.example');
+await jobs.drain();
+await toBusy('o-4', 'other.example');
+const busy = [await jobs.advance(119_999, PATIENCE), await jobs.advance(1, PATIENCE)];
 const counts = ({ failed, completed, dead }: typeof down) => ({ failed, completed, dead });
-console.log(`webhooks ${JSON.stringify({ calls, down: counts(down), gone: counts(gone) })}`);
+console.log(
+  `webhooks ${JSON.stringify({ calls, down: counts(down), gone: counts(gone), busy: busy.map(({ completed }) => completed) })}`,
+);
 await app.close();
 receiver.close();
