@@ -86,6 +86,7 @@ export {
   type JobExtras,
   type JobShape,
 } from './validation/jobs.js';
+export { checkLimitSupport } from './validation/limit-support.js';
 export {
   checkedGroupsRequest,
   checkedHold,

@@ -7,7 +7,7 @@ import {
   type NewJob,
 } from '@holdfast/contract';
 import { nearMiss } from '@holdfast/contract/filter';
-import { checkLimitSupport } from '../queue/limits/limit-support.js';
+import { checkLimitSupport } from '@holdfast/contract/rules';
 import { contentHash } from './content-hash.js';
 import { type ImportSource, importLines, type ValidLine } from './import-lines.js';
 import { ImportWriter } from './import-writer.js';

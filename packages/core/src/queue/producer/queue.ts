@@ -14,12 +14,11 @@ import {
   type SchedulePage,
   type SchedulesRequest,
 } from '@holdfast/contract';
-import { checkKeys } from '@holdfast/contract/rules';
+import { checkKeys, checkLimitSupport } from '@holdfast/contract/rules';
 import { checkedStore } from '../checked-store.js';
 import { defaultCodec } from '../codecs/default-codec.js';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import type { AnySchemas } from '../codecs/schemas.js';
-import { checkLimitSupport } from '../limits/limit-support.js';
 import {
   type AnyScheduleOptions,
   checkedDraft,
