@@ -3,7 +3,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { listedJobs } from '../../test/client/listed-jobs.js';
 import type { ClaimedJob, EngineJob, JobShape } from '../engine/engine-calls.js';
+import { inColumns } from '../engine/enqueue/engine-jobs.js';
 import { formatId, formatToken, makeToken } from '../identity.js';
+import { checkedEnqueueBatch } from './check-batches.js';
 import { ClaimedBatchWriter, readClaimed } from './claimed-batch.js';
 import { EnqueueBatchWriter, withKnownShapes, writeEnqueued } from './enqueue-batch.js';
 import { buffersOf } from './payload-column.js';
@@ -32,6 +34,7 @@ const SHAPES: JobShape[] = ['mail', 'sms', 'push'].map((name, index) => ({
 
 const anyShape = fc.constantFrom(...SHAPES);
 const anyPayload = fc.oneof(fc.string({ unit: 'grapheme' }), fc.uint8Array());
+const anyGroup = fc.constantFrom(undefined, undefined, 'tenant');
 const anyJob = fc.record({
   shape: anyShape,
   payload: anyPayload,
@@ -40,12 +43,15 @@ const anyJob = fc.record({
   expiresInMs: fc.option(fc.nat(), { nil: undefined }),
   extras: fc.constantFrom(undefined, undefined, { timeoutMs: 7 }, { headers: { trace: 'a' } }),
   dedupe: fc.constantFrom(undefined, undefined, { key: 'a', onConflict: 'keep' as const, forMs: 0 }),
+  group: anyGroup,
+  cost: fc.constantFrom(undefined, undefined, 2 ** 32 - 1),
 });
 
 function cross(jobs: readonly EngineJob[]): EngineJob[] {
   const writer = new EnqueueBatchWriter();
-  for (const { shape, payload, delayMs, runAtMs, expiresInMs, extras, dedupe } of jobs) {
+  for (const { shape, payload, delayMs, runAtMs, expiresInMs, extras, dedupe, group, cost } of jobs) {
     writer.add(shape, payload, delayMs, runAtMs, expiresInMs, extras, dedupe);
+    writer.addGroupAndCost(group, cost);
   }
   const batch = writer.take();
   const arrived = structuredClone(batch, { transfer: [...buffersOf(batch.payloads)] });
@@ -59,6 +65,28 @@ describe('enqueue batch', () => {
         expect(cross(jobs)).toEqual(jobs);
       }),
     );
+  });
+
+  it('leaves nothing of a rejected call to the next job', () => {
+    const writer = new EnqueueBatchWriter();
+    const add = () => writer.add(SHAPES[0]!, '', undefined, undefined, undefined, undefined, undefined);
+    add();
+    writer.addGroupAndCost('tenant', 2);
+    writer.truncate(0, 0);
+    add();
+    expect(listedJobs(writer.take())).toEqual([{ shape: SHAPES[0], payload: '' }]);
+  });
+
+  it.each([
+    [{ groups: [''] }, 'group'],
+    [{ groups: ['a', 'b'] }, 'at most 1 jobs'],
+    [{ costs: Float64Array.of(0) }, 'cost'],
+    [{ costs: Float64Array.of(1.5) }, 'cost'],
+    [{ costs: new Float64Array(0) }, 'enqueue.costs'],
+    [{ dedupes: [{ key: 'k', onConflict: 'debounce', forMs: 0, delayMsMax: -1 }] }, 'delayMsMax'],
+  ] as const)('is rejected from another process with %j', (columns, problem) => {
+    const batch = inColumns([{ shape: SHAPES[0]!, payload: '' }]);
+    expect(() => checkedEnqueueBatch({ ...batch, ...columns })).toThrow(problem);
   });
 
   it('sends each shape once, and gives jobs of one shape the same object', () => {
@@ -98,6 +126,7 @@ describe('claimed batch', () => {
       attempt: fc.integer({ min: 1, max: 2 ** 32 - 1 }),
       enqueuedAtMs: fc.nat(),
       extras: fc.constantFrom(undefined, undefined, { timeoutMs: 7, headers: { trace: 'a' } }),
+      group: anyGroup,
     });
     fc.assert(
       fc.property(fc.array(anyClaimed), (jobs) => {
@@ -127,10 +156,10 @@ describe('claimed batch', () => {
     return readClaimed(structuredClone(writer.write(jobs, 0)), 'abcde', 500);
   }
 
-  function leased({ id, token, shape, payload, attempt, enqueuedAtMs, extras }: ClaimedJob) {
+  function leased({ id, token, shape, payload, attempt, enqueuedAtMs, extras, group }: ClaimedJob) {
     const { queue, name, priority, maxAttempts } = shape;
     const lease = { id: formatId('abcde', id), token: formatToken(token), leaseMs: 500 };
-    return { ...lease, queue, name, payload, priority, attempt, maxAttempts, enqueuedAtMs, ...extras };
+    return { ...lease, queue, name, payload, priority, attempt, maxAttempts, enqueuedAtMs, group, ...extras };
   }
 });
 

@@ -13,6 +13,8 @@ export function listedJobs(jobs: EngineJobs): EngineJob[] {
     expiresInMs: given(jobs.expiresInMs?.[index]),
     extras: jobs.extras?.[index],
     dedupe: jobs.dedupes?.[index],
+    group: jobs.groups?.[index],
+    cost: given(jobs.costs?.[index]),
   }));
 }
 

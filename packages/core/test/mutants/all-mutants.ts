@@ -1,5 +1,6 @@
 import { CLIENT_MUTANTS } from './client-mutants.js';
 import { COMPACTION_MUTANTS } from './compaction-mutants.js';
+import { DEBOUNCE_MUTANTS } from './debounce-mutants.js';
 import { DISK_MUTANTS } from './disk-mutants.js';
 import { ENGINE_MUTANTS } from './engine-mutants.js';
 import { ENTRY_MUTANTS } from './entry-mutants.js';
@@ -12,6 +13,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...DISK_MUTANTS,
   ...ENGINE_MUTANTS,
   ...ENTRY_MUTANTS,
+  ...DEBOUNCE_MUTANTS,
   ...COMPACTION_MUTANTS,
   ...CLIENT_MUTANTS,
   ...QUEUE_MUTANTS,
