@@ -15,6 +15,8 @@ import type {
   EventsRequest,
   ExtendItem,
   FailItem,
+  GroupPage,
+  GroupsRequest,
   HistogramSeries,
   HistogramsRequest,
   JobDetail,
@@ -27,6 +29,7 @@ import type {
   LeaseExpiry,
   LeaseRef,
   LeaseRow,
+  LimitScope,
   NewJob,
   NoteItem,
   Page,
@@ -46,6 +49,7 @@ import type {
   StoreEvent,
   StoreHealth,
   StoreMetrics,
+  UsageReport,
   WorkerSummary,
 } from '@holdfast/contract';
 import {
@@ -269,6 +273,18 @@ export class LogStoreClient implements LogStore, PublicCalls {
 
   async resume(queue: string, by: ActionOrigin): Promise<boolean> {
     return this.#engine.call('resume', { queue, by });
+  }
+
+  async limitUsage(scopes: readonly LimitScope[]): Promise<UsageReport> {
+    return this.#engine.call('limitUsage', scopes);
+  }
+
+  async groups(request: GroupsRequest): Promise<GroupPage> {
+    return this.#engine.call('groups', request);
+  }
+
+  async clearHold(scope: LimitScope): Promise<boolean> {
+    return this.#engine.call('clearHold', scope);
   }
 
   async leases(limit: number): Promise<LeaseRow[]> {

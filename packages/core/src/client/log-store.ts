@@ -1,7 +1,7 @@
-import type { EntryStore, JobStore, SnapshotReport } from '@holdfast/contract';
+import type { EntryStore, JobStore, LimitStore, SnapshotReport } from '@holdfast/contract';
 import type { HealthListener } from './supervisor/health-report.js';
 
-type OptionalCall = 'events' | 'note' | 'onLeasesCancelled' | 'histograms' | keyof EntryStore;
+type OptionalCall = 'events' | 'note' | 'onLeasesCancelled' | 'histograms' | keyof EntryStore | keyof LimitStore;
 
 /** The job store returned by `openLogStore`. If its engine fails, it reopens automatically. */
 export interface LogStore extends Omit<JobStore, OptionalCall>, Required<Pick<JobStore, OptionalCall>> {

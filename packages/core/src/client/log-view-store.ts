@@ -5,6 +5,8 @@ import {
   type EntryPage,
   type EntryQuery,
   type EntryStore,
+  type GroupPage,
+  type GroupsRequest,
   type JobDetail,
   type JobFilter,
   type JobRow,
@@ -12,6 +14,8 @@ import {
   type JobStore,
   type LeaseExpiry,
   type LeaseRow,
+  type LimitScope,
+  type LimitStore,
   type Page,
   type PageRequest,
   type PlanRequest,
@@ -23,6 +27,7 @@ import {
   type StoreMetrics,
   StoreReadOnlyError,
   type TimerHandle,
+  type UsageReport,
 } from '@holdfast/contract';
 import { EntryListeners } from './entry-listeners.js';
 import type { LogStoreClient } from './log-store-client.js';
@@ -57,7 +62,7 @@ const PAUSE_FACTOR = 9;
  * A read-only store over a log that another process owns. It replays the log whenever that has changed. Each call sees
  * one consistent replay, and finishes on it even if a newer one arrives meanwhile.
  */
-export class LogViewStore implements JobStore, EntryStore {
+export class LogViewStore implements JobStore, EntryStore, LimitStore {
   readonly capabilities: StoreCapabilities;
   readonly #options: LogViewStoreOptions;
   readonly #changedEntries = new EntryListeners();
@@ -122,6 +127,14 @@ export class LogViewStore implements JobStore, EntryStore {
     return this.#request((store) => store.plan(jobs, options));
   }
 
+  limitUsage(scopes: readonly LimitScope[]): Promise<UsageReport> {
+    return this.#request((store) => store.limitUsage(scopes));
+  }
+
+  groups(request: GroupsRequest): Promise<GroupPage> {
+    return this.#request((store) => store.groups(request));
+  }
+
   leases(limit: number): Promise<LeaseRow[]> {
     return this.#request((store) => store.leases(limit));
   }
@@ -160,6 +173,7 @@ export class LogViewStore implements JobStore, EntryStore {
   readonly clone = () => this.#reject();
   readonly pause = () => this.#reject();
   readonly resume = () => this.#reject();
+  readonly clearHold = () => this.#reject();
 
   async close(): Promise<void> {
     this.#closed = true;

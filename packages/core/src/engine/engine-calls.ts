@@ -4,6 +4,7 @@ import type {
   DroppedRequestIds,
   EntryWrite,
   FailItem,
+  Hold,
   HoldfastError,
   JobError,
   Payload,
@@ -163,6 +164,7 @@ export interface EngineFail extends EngineLeaseRef {
 
 export interface EngineRelease extends EngineLeaseRef {
   readonly delayMs?: number | undefined;
+  readonly hold?: Hold | undefined;
 }
 
 export interface EngineExtend extends EngineLeaseRef {

@@ -22,6 +22,9 @@ import { Notes } from './leases/notes.js';
 import { Settling } from './leases/settling.js';
 import { Tokens } from './leases/tokens.js';
 import { WorkerRegistry } from './leases/worker-registry.js';
+import { Admission } from './limits/admission.js';
+import { Holds } from './limits/holds.js';
+import { UsageWriter, type UsageWriterParts } from './limits/usage-writer.js';
 import { Metrics } from './metrics/metrics.js';
 import { Payloads } from './payloads/payloads.js';
 import { JobReader } from './queries/job-reader.js';
@@ -30,6 +33,7 @@ import { ExpiredJobs } from './retention/expired-jobs.js';
 import { RetainedJobs } from './retention/retained-jobs.js';
 import { Receipts } from './sessions/receipts.js';
 import { Snapshots } from './snapshots.js';
+import { nextWallMs } from './wall-clock-deadlines.js';
 
 export type EngineParts = ReturnType<typeof makeEngineParts>;
 
@@ -51,14 +55,15 @@ export function makeEngineParts(
   const shapes = new ShapeCache(table.shapes);
   const workers = new WorkerRegistry(clock, table.leases);
   const diskBudget = new DiskBudget(table, log);
-  const settling = new Settling({ table, commits, diskBudget, events, ends, metrics, workers, clock, random });
+  const { usageWriter, admission, holds } = makeLimitParts({ table, commits, diskBudget, clock });
+  const settling = new Settling({ table, commits, diskBudget, holds, events, ends, metrics, workers, clock, random });
   const reads = new JobReader({ table, log, payloads, clock, storeTag: tag });
   const search = new JobSearch({ table, log, reads, clock, storeTag: tag });
   const tokens = new Tokens(log.epoch);
   const pauses = new Pauses({ table, commits, diskBudget, events, clock });
   const expired = new ExpiredJobs({ table, commits, events, ends, clock });
   const receipts = new Receipts({ table, sessions, commits });
-  const leasing = { tokens, pauses, expired, workers };
+  const leasing = { tokens, pauses, expired, workers, admission, usageWriter };
   const onLeasesDue = () => options.onLeasesDue();
   const onLeasesCancelled = (leases: readonly EngineLeaseRef[]) => options.onLeasesCancelled?.(leases);
   const onEntriesChanged = (namespaces: readonly string[]) => options.onEntriesChanged?.(namespaces);
@@ -78,6 +83,8 @@ export function makeEngineParts(
     events,
     ends,
     pauses,
+    admission,
+    holds,
     sessions,
     receipts,
     notes: new Notes({ table, commits, settling, clock, log }),
@@ -90,9 +97,27 @@ export function makeEngineParts(
     expiries: new LeaseExpirer({ table, settling, events, metrics, clock, storeTag: tag, onLeasesDue }),
     retained: new RetainedJobs({ table, commits, clock }),
     reads,
-    compaction: new Compaction({ table, log, commits, receipts, clock, stepJobs }),
+    compaction: new Compaction({ table, log, commits, receipts, usageWriter, clock, stepJobs }),
     snapshots: new Snapshots({ log, commits, diskBudget, clock }),
   };
+}
+
+function makeLimitParts(parts: UsageWriterParts) {
+  const usageWriter = new UsageWriter(parts);
+  return {
+    usageWriter,
+    admission: new Admission({ ...parts, usageWriter }),
+    holds: new Holds({ ...parts, usageWriter }),
+  };
+}
+
+/** Monotonic time at which any component next has work to do. A closing engine leaves the disk as it is. */
+export function nextWorkMs(parts: EngineParts, isOpen: boolean): number {
+  const { table, log, clock, compaction, commits, expiries, claims, admission, actions, snapshots, events } = parts;
+  const upkeepMs = isOpen ? Math.min(compaction.nextMs(), log.space.nextMs()) : Number.POSITIVE_INFINITY;
+  const jobsMs = Math.min(commits.nextMs(), expiries.nextMs(), claims.nextMs());
+  const callsMs = Math.min(jobsMs, actions.nextMs(), snapshots.nextMs(), events.nextMs());
+  return Math.min(callsMs, upkeepMs, nextWallMs(table, clock, admission.timers.nextMs));
 }
 
 /** What group commit needs to know about the jobs. */

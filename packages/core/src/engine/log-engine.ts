@@ -5,6 +5,7 @@ import {
   type EntryQuery,
   type HoldfastError,
   type JobEnd,
+  type LimitScope,
   type QueuePause,
   type RecoveryReport,
   type Selection,
@@ -49,14 +50,13 @@ import type {
 } from './engine-calls.js';
 import { callOnce, failureOf, notApplied } from './engine-failure.js';
 import type { EngineOptions } from './engine-options.js';
-import { type EngineParts, makeEngineParts } from './engine-parts.js';
+import { type EngineParts, makeEngineParts, nextWorkMs } from './engine-parts.js';
 import { EngineTimer } from './engine-timer.js';
 import { EngineQueries, type QuerySources } from './queries/engine-queries.js';
 import { finishReplay } from './recovery/finish-replay.js';
 import { failInterruptedLeases, recoveryReport, storageReport } from './recovery/recovery-report.js';
 import { replayLog } from './recovery/replay-log.js';
 import { Sessions } from './sessions/sessions.js';
-import { nextWallMs } from './wall-clock-deadlines.js';
 
 export type { EngineOptions };
 
@@ -180,6 +180,10 @@ export class LogEngine extends EngineQueries {
 
   resume(resume: Omit<EnginePause, 'forMs'>, done: Done<boolean>, applied?: Applied<boolean>): void {
     this.#run(done, (reply) => this.#parts.pauses.resume(resume, reply, applied));
+  }
+
+  clearHold(scope: LimitScope, done: Done<boolean>, applied?: Applied<boolean>): void {
+    this.#run(done, (reply) => this.#parts.holds.clear(scope, reply, applied));
   }
 
   /** Writes entries, enqueues jobs and cancels jobs in one frame, and completes when it is durable. */
@@ -369,12 +373,7 @@ export class LogEngine extends EngineQueries {
       this.#timer.stop();
       return;
     }
-    const { compaction, commits, expiries, claims, actions, snapshots, events } = this.#parts;
-    const forDiskMs = Math.min(compaction.nextMs(), this.#log.space.nextMs());
-    const upkeepMs = this.#phase === 'open' ? forDiskMs : Number.POSITIVE_INFINITY;
-    const jobsMs = Math.min(commits.nextMs(), expiries.nextMs(), claims.nextMs());
-    const callsMs = Math.min(jobsMs, actions.nextMs(), snapshots.nextMs(), events.nextMs());
-    this.#timer.setFor(Math.min(callsMs, upkeepMs, nextWallMs(this.#table, this.#options.clock)));
+    this.#timer.setFor(nextWorkMs(this.#parts, this.#phase === 'open'));
   }
 
   #fail(cause: unknown): void {

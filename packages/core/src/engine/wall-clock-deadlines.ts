@@ -15,15 +15,18 @@ export function letTimePass(table: JobTable, nowMs: number): void {
   table.pauses.endDue(nowMs);
 }
 
-/** Monotonic time of the next wall-clock deadline or check; Infinity if there is none. */
-export function nextWallMs(table: JobTable, clock: Clock): number {
-  const { expiries, pauses, ended, keys, requests } = table;
+/**
+ * Monotonic time of the next wall-clock deadline or check; Infinity if there is none.
+ * @param limitsMs when a limit next allows a blocked job to start
+ */
+export function nextWallMs(table: JobTable, clock: Clock, limitsMs = Number.POSITIVE_INFINITY): number {
+  const { expiries, pauses, ended, keys, requests, usage } = table;
   const { scheduled } = table.waiting;
-  const awaitedMs = Math.min(scheduled.nextMs, expiries.nextMs, pauses.nextEndMs);
+  const awaitedMs = Math.min(scheduled.nextMs, expiries.nextMs, pauses.nextEndMs, limitsMs);
   return Math.min(
     waitUntil(awaitedMs, WALL_WAIT_MS_MAX, clock),
     waitUntil(ended.dues.nextMs, FORGET_WAIT_MS_MAX, clock),
-    waitUntil(Math.min(keys.nextSweepMs, requests.nextSweepMs), FORGET_WAIT_MS_MAX, clock),
+    waitUntil(Math.min(keys.nextSweepMs, requests.nextSweepMs, usage.nextSweepMs), FORGET_WAIT_MS_MAX, clock),
   );
 }
 

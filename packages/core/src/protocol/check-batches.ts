@@ -8,6 +8,7 @@ import {
   checkedCommit,
   checkedDedupe,
   checkedExtras,
+  checkedHold,
   checkedMs,
   checkedNote,
   checkedShape,
@@ -95,9 +96,17 @@ export function checkedFailBatch(batch: FailBatch): FailBatch {
 
 export function checkedReleaseBatch(batch: ReleaseBatch): ReleaseBatch {
   const leases = checkedLeases(batch);
-  if (batch.delaysMs === undefined) return leases;
-  checkNumbers(batch.delaysMs, leases.ids.length, 'release.delaysMs');
-  return { ...leases, delaysMs: batch.delaysMs.map((ms) => checkedMs('release.delayMs', ms, 0, LIMITS.delayMsMax)) };
+  const { delaysMs, holds } = batch;
+  if (delaysMs !== undefined) checkNumbers(delaysMs, leases.ids.length, 'release.delaysMs');
+  return {
+    ...leases,
+    ...(delaysMs && { delaysMs: delaysMs.map((ms) => checkedMs('release.delayMs', ms, 0, LIMITS.delayMsMax)) }),
+    ...(holds && {
+      holds: listOf(holds, leases, 'release.holds').map((hold, index) =>
+        hold === undefined ? hold : checkedHold(index, hold),
+      ),
+    }),
+  };
 }
 
 export function checkedExtendBatch(batch: ExtendBatch): ExtendBatch {

@@ -1,4 +1,4 @@
-import type { JobError, LeaseRef, Payload, SettleResult } from '@holdfast/contract';
+import type { Hold, JobError, LeaseRef, Payload, SettleResult } from '@holdfast/contract';
 import type { CheckedNote } from '@holdfast/contract/rules';
 import type {
   EngineAck,
@@ -118,22 +118,30 @@ export class FailBatchWriter extends LeaseBatchWriter {
 
 export class ReleaseBatchWriter extends LeaseBatchWriter {
   #delaysMs: number[] = [];
+  #holds: (Hold | undefined)[] = [];
 
-  add(id: number, token: number, delayMs: number): void {
+  add(id: number, token: number, delayMs: number, hold?: Hold): void {
     this.addLease(id, token);
     this.#delaysMs.push(delayMs);
+    this.#holds.push(hold);
   }
 
   override truncate(count: number, weight: number): void {
     super.truncate(count, weight);
     this.#delaysMs.length = count;
+    this.#holds.length = count;
   }
 
   take(): ReleaseBatch {
     const delaysMs = this.#delaysMs;
+    const holds = this.#holds;
     this.#delaysMs = [];
-    const leases = this.takeLeases();
-    return delaysMs.some((delayMs) => delayMs > 0) ? { ...leases, delaysMs: Float64Array.from(delaysMs) } : leases;
+    this.#holds = [];
+    return {
+      ...this.takeLeases(),
+      ...(delaysMs.some((delayMs) => delayMs > 0) && { delaysMs: Float64Array.from(delaysMs) }),
+      ...(holds.some((hold) => hold !== undefined) && { holds }),
+    };
   }
 }
 
@@ -196,7 +204,12 @@ export function readFailBatch(batch: FailBatch): EngineFail[] {
 }
 
 export function readReleaseBatch(batch: ReleaseBatch): EngineRelease[] {
-  return eachLease(batch, (id, token, index) => ({ id, token, delayMs: batch.delaysMs?.[index] }));
+  return eachLease(batch, (id, token, index) => ({
+    id,
+    token,
+    delayMs: batch.delaysMs?.[index],
+    hold: batch.holds?.[index],
+  }));
 }
 
 export function readExtendBatch(batch: ExtendBatch): EngineExtend[] {

@@ -2,7 +2,7 @@ import type { DroppedRequestIds } from '@holdfast/contract';
 import type { ErrorData } from './error-data.js';
 // The message formats of the hot calls in `STORE_CALLS`, and of the host's notices.
 
-import type { JobError } from '@holdfast/contract';
+import type { Hold, JobError } from '@holdfast/contract';
 import type { CheckedNote } from '@holdfast/contract/rules';
 import type {
   EngineFail,
@@ -79,6 +79,8 @@ export interface FailBatch extends LeaseColumns {
 export interface ReleaseBatch extends LeaseColumns {
   /** Absent if no release has a delay. */
   readonly delaysMs?: Float64Array;
+  /** Absent if no release has a hold. */
+  readonly holds?: readonly (Hold | undefined)[];
 }
 
 export interface ExtendBatch extends LeaseColumns {

@@ -44,7 +44,7 @@ function validCalls(id: string, ids: Float64Array, tokens: Float64Array) {
     claim: { ...CLAIM, names: ['send'], waitMs: 0, concurrency: 1 },
     ack: { ...leases, results: PAYLOADS, lost: [] },
     fail: { ...leases, errors: [ERROR, ERROR], thens: ['backoff', { retryInMs: 1 }] },
-    release: { ...leases, delaysMs: Float64Array.of(0, 1) },
+    release: { ...leases, delaysMs: Float64Array.of(0, 1), holds: [undefined, { forMs: 0, limiter: 'crm' }] },
     extend: { ...leases, leasesMs: Float64Array.of(60_000, 60_000) },
     note: { ...leases, notes: Array(2).fill({ progress: '1', lines: [{ atMs: 1, text: 'line' }], droppedLines: 0 }) },
     commit: [
@@ -63,6 +63,9 @@ function validCalls(id: string, ids: Float64Array, tokens: Float64Array) {
     clone: [{ id, by: BY, payload: 'copy' }],
     pause: [{ queue: 'paused', by: BY, forMs: 1000 }],
     resume: [{ queue: 'paused', by: BY }],
+    clearHold: [{ kind: 'group', queue: 'mail', group: 'a' }],
+    limitUsage: [[{ kind: 'limiter', limiter: 'crm', group: 'a' }]],
+    groups: [{ queue: 'mail', limit: 10, prefix: 'a', heldByDeadJob: true }],
     queues: ['', 10],
     namedQueues: [['mail']],
     job: [id],

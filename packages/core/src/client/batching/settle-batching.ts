@@ -1,6 +1,7 @@
 import type { AckItem, ExtendItem, FailItem, LeaseRef, NoteItem, ReleaseItem, SettleResult } from '@holdfast/contract';
 import {
   checkAck,
+  checkedHold,
   checkedMs,
   checkedNote,
   checkedThen,
@@ -129,8 +130,8 @@ export class ReleaseBatching extends SettleBatching<ReleaseItem, ReleaseBatchWri
   }
 
   protected write(id: number, token: number, item: ReleaseItem, index: number): void {
-    const delayMs = item.delayMs ?? 0;
-    this.writer.add(id, token, checkedMs(`release[${index}].delayMs`, delayMs, 0, LIMITS.delayMsMax));
+    const delayMs = checkedMs(`release[${index}].delayMs`, item.delayMs ?? 0, 0, LIMITS.delayMsMax);
+    this.writer.add(id, token, delayMs, item.hold === undefined ? undefined : checkedHold(index, item.hold));
   }
 }
 

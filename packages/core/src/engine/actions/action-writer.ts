@@ -1,5 +1,6 @@
 import type { Clock } from '@holdfast/contract';
 import { RECORD_HEADER_BYTES } from '../../log/log-record.js';
+import { NO_GROUP } from '../../state/groups/group-table.js';
 import { STATE } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import {
@@ -58,12 +59,20 @@ export class ActionWriter {
   #redrive(slot: number, by: ActionBytes): void {
     const { table, commits, events, clock } = this.#parts;
     const atMs = clock.now();
-    const bodyBytes = redriveBodyBytes(by);
+    const { limits, sparesGroups } = table.shapeOf(slot).lane.queue;
+    // An ordered group that went on without the job takes it back at the end.
+    const rejoins = limits?.groups.ordered && !sparesGroups && table.groups.of(slot) !== NO_GROUP;
+    const groupPosition = rejoins ? table.nextId : undefined;
+    const bodyBytes = redriveBodyBytes(by, groupPosition);
     commits.ensureFits(bodyBytes);
     const record = commits.reserve(RECORD.redrive, bodyBytes);
-    encodeRedrive(record, { atMs, id: table.columns.id[slot]!, previous: table.columns.history[slot]! }, by);
+    encodeRedrive(
+      record,
+      { atMs, id: table.columns.id[slot]!, previous: table.columns.history[slot]!, groupPosition },
+      by,
+    );
     if (events.isOn) events.job('redriven', slot);
-    table.redrive(slot, atMs, record.location);
+    table.redrive(slot, atMs, record.location, groupPosition);
   }
 
   /** Writes one record per source queue. */

@@ -5,6 +5,7 @@ import { STATE } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import { type MoveContents, moveBodyBytes } from '../../state/records/move-record.js';
 import type { Commits } from '../commit/commits.js';
+import type { UsageWriter } from '../limits/usage-writer.js';
 import type { Receipts } from '../sessions/receipts.js';
 import { CompactionForecast, SMALL_SEGMENTS } from './compaction-forecast.js';
 import { CompactionPace, type StepBudget } from './compaction-pace.js';
@@ -18,6 +19,7 @@ export interface CompactionParts {
   readonly log: SegmentedLog;
   readonly commits: Commits;
   readonly receipts: Receipts;
+  readonly usageWriter: UsageWriter;
   readonly clock: Clock;
   /** Maximum number of jobs moved per step; 0 disables compaction. */
   readonly stepJobs: number;

@@ -107,6 +107,7 @@ export class JobMover {
       takesKey: table.keys.takes(slot),
       suspended: columns.suspensions.has(slot),
       isDebouncing: table.debounces.sinceMsOf(slot) !== undefined,
+      groupPosition: columns.groupPosition.at(slot) || undefined,
       historyCut: cut,
     };
   }

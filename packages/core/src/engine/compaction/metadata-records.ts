@@ -21,6 +21,7 @@ import {
 } from '../../state/records/remembered-record.js';
 import type { QueueLanes } from '../../state/scheduling/lane.js';
 import type { Commits } from '../commit/commits.js';
+import type { UsageWriter } from '../limits/usage-writer.js';
 import type { Receipts } from '../sessions/receipts.js';
 
 interface MetadataParts {
@@ -28,6 +29,7 @@ interface MetadataParts {
   readonly log: SegmentedLog;
   readonly commits: Commits;
   readonly receipts: Receipts;
+  readonly usageWriter: UsageWriter;
   readonly clock: Clock;
 }
 
@@ -42,8 +44,8 @@ const QUEUES_PER_CHUNK = 50;
 
 /**
  * Rewrites the live metadata of a segment that has no jobs left, so that it can be deleted: entries, request ids,
- * dedupe windows, receipts, pauses, and each queue's retention watermarks unless a later segment already has them.
- * Without the watermarks, a replay would bring back deleted jobs.
+ * dedupe windows, receipts, starts and holds, pauses, and each queue's retention watermarks unless a later segment
+ * already has them. Without the watermarks, a replay would bring back deleted jobs.
  *
  * Yields between chunks. Other calls may run in between, because they write only to later segments.
  * @throws LogCorruptError if a record cannot be read
@@ -64,6 +66,7 @@ export function* rewriteMetadata(parts: MetadataParts, segmentNumber: number): G
     yield;
   }
   yield* parts.receipts.rewrite(segmentNumber);
+  yield* parts.usageWriter.rewrite(segmentNumber);
   let queues = 0;
   for (const fact of table.pauses.facts()) {
     if (Math.floor(fact.location / WORD) !== segmentNumber) continue;
@@ -117,13 +120,16 @@ function writeForgotten(parts: MetadataParts, queue: QueueLanes, segmentNumber: 
 
 function writeForgottenDead({ commits, table }: MetadataParts, queue: QueueLanes, segmentNumber: number): void {
   const deadBelow = queue.dead.forgottenBelow;
-  if (deadBelow === 0 || inLaterSegment(queue.forgottenDeadRecord, segmentNumber)?.deadBelow === deadBelow) return;
+  const groupedBelow = queue.spared.forgottenBelow === deadBelow ? undefined : queue.spared.forgottenBelow;
+  const existing = inLaterSegment(queue.forgottenDeadRecord, segmentNumber);
+  if (deadBelow === 0 || (existing?.deadBelow === deadBelow && existing.groupedBelow === groupedBelow)) return;
+  const forgotten = { deadBelow, groupedBelow };
   const name = Buffer.from(queue.name, 'utf8');
-  const bodyBytes = forgottenDeadBodyBytes(name);
+  const bodyBytes = forgottenDeadBodyBytes(name, forgotten);
   commits.ensureFits(bodyBytes);
   const record = commits.reserve(RECORD.forgottenDead, bodyBytes);
-  encodeForgottenDead(record, { deadBelow }, name);
-  table.forgottenDead(queue.name, { deadBelow }, record);
+  encodeForgottenDead(record, forgotten, name);
+  table.forgottenDead(queue.name, forgotten, record);
 }
 
 /** Returns the record if it lies in a later segment. */

@@ -1,6 +1,9 @@
 import { StoreFullError } from '@holdfast/contract';
+import { RECORD_HEADER_BYTES } from '../../log/log-record.js';
 import type { SegmentedLog } from '../../log/segmented-log.js';
+import { STATE } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
+import { bytesPerStart } from '../../state/limits/limit-table.js';
 
 /** The most that a job adds to the log if its first attempt succeeds: an ATTEMPT and an ACK, each in its own frame. */
 export const JOB_END_BYTES = 256;
@@ -17,7 +20,19 @@ const NO_STARTS =
  * segment. Only whole segments are freed, oldest first.
  */
 export function bytesToDrain(table: JobTable, segmentBytes: number): number {
-  return table.columns.live * JOB_END_BYTES + Math.min(table.kept.total, segmentBytes);
+  return table.columns.live * JOB_END_BYTES + bytesForStarts(table) + Math.min(table.kept.total, segmentBytes);
+}
+
+/** The USAGE records that the waiting jobs of queues with rates will write. */
+function bytesForStarts({ limits, shapes, groups }: JobTable): number {
+  let bytes = 0;
+  for (const rules of limits.queues()) {
+    const counts = shapes.queue(rules.name)?.stateCounts;
+    const waiting = counts === undefined ? 0 : counts[STATE.scheduled]! + counts[STATE.ready]!;
+    const itemBytes = waiting === 0 ? 0 : bytesPerStart(rules, groups.keyBytesMax);
+    if (itemBytes > 0) bytes += waiting * (RECORD_HEADER_BYTES + itemBytes);
+  }
+  return bytes;
 }
 
 /** The space set aside for ending the current leases. */

@@ -1,5 +1,5 @@
 import type { EntryPage, EntryQuery, HoldfastError } from '@holdfast/contract';
-import { matchesVersion } from '@holdfast/contract/rules';
+import { LIMITS_NAMESPACE, matchesVersion } from '@holdfast/contract/rules';
 import { formatToken, parseId } from '../../identity.js';
 import { LOG_FEATURE, RECORD_HEADER_BYTES } from '../../log/log-record.js';
 import type { SegmentedLog } from '../../log/segmented-log.js';
@@ -78,7 +78,7 @@ export class Entries {
     const nowMs = clock.now();
     const bytes = plan.bytes + (change.jobs === undefined ? 0 : enqueues.measure(change.jobs, nowMs));
     const jobFeatures = change.jobs === undefined ? 0 : enqueues.measuredFeatures;
-    const features = jobFeatures | (plan.writes.length > 0 ? LOG_FEATURE.entries : 0);
+    const features = plan.writes.reduce((all, { namespace }) => all | featuresOfEntry(namespace), jobFeatures);
     if (featuresAwaitSync(this.#parts, features)) return false;
     if (commits.hasUndurableJobs && diskBudget.shouldAwaitSync(bytes)) return false;
     if (!diskBudget.admitsCommit(change, bytes)) {
@@ -136,6 +136,7 @@ export class Entries {
       const record = commits.reserve(RECORD.entry, bodyBytesOf(write));
       encodeEntry(record, entry);
       table.entries.apply(entry, record);
+      if (namespace === LIMITS_NAMESPACE) table.limits.observe(key, value);
     }
     if (cancel !== undefined) actionWriter.apply({ kind: 'cancel' }, cancel.by, cancel.slots);
     return { outcome: 'committed', firstVersion, firstId };
@@ -174,6 +175,11 @@ export class Entries {
     if (this.#undurableCommits === 0) commits.completeWhenWritten({ finish });
     else commits.completeWhenAllDurable({ seq: 0, bytes: 0, durable: () => {}, finish });
   }
+}
+
+/** A release that does not enforce limits must not open a log that has any. */
+function featuresOfEntry(namespace: string): number {
+  return LOG_FEATURE.entries | (namespace === LIMITS_NAMESPACE ? LOG_FEATURE.groups : 0);
 }
 
 function bodyBytesOf({ namespace, key, value, jobCount }: EngineWrite): number {

@@ -1,6 +1,7 @@
 import { type Clock, type HoldfastError, LogCorruptError, type Payload } from '@holdfast/contract';
 import { cutBytes } from '@holdfast/contract/rules';
 import { LIMITS } from '../../limits.js';
+import { NONE } from '../../state/jobs/job-columns.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import { attemptBodyBytes, encodeAttemptHead, encodeAttemptItem } from '../../state/records/lease-records.js';
 import { CAUSE, RECORD } from '../../state/records/record-kinds.js';
@@ -8,8 +9,12 @@ import type { Lane, QueueLanes } from '../../state/scheduling/lane.js';
 import type { Pauses } from '../actions/pauses.js';
 import type { Call, Commits } from '../commit/commits.js';
 import type { DiskBudget } from '../disk-space/disk-budget.js';
+import { LEASE_END_BYTES } from '../disk-space/store-full.js';
 import type { Applied, Cancellable, ClaimedJob, Done, EngineClaim } from '../engine-calls.js';
 import type { ShapeCache } from '../enqueue/shape-cache.js';
+import type { Admission } from '../limits/admission.js';
+import { QueueOffers } from '../limits/queue-offers.js';
+import type { UsageWriter } from '../limits/usage-writer.js';
 import type { Metrics } from '../metrics/metrics.js';
 import { extrasIn, type Payloads, type PayloadWithExtras, payloadIn } from '../payloads/payloads.js';
 import type { ExpiredJobs } from '../retention/expired-jobs.js';
@@ -33,6 +38,8 @@ export interface ClaimParts {
   readonly metrics: Metrics;
   readonly clock: Clock;
   readonly diskBudget: DiskBudget;
+  readonly admission: Admission;
+  readonly usageWriter: UsageWriter;
 }
 
 /** Payload bytes per claim. The first job is returned even if it is larger. */
@@ -124,16 +131,20 @@ export class Claims {
 
   /** Makes due jobs ready, then leases ready jobs to the waiting claims in call order. */
   serveWaiting(): void {
-    const { table, clock, pauses, expired } = this.#parts;
+    const { table, clock, pauses, expired, admission } = this.#parts;
     expired.cancelDue();
     pauses.endDue();
+    admission.recheckDue();
     if (table.waiting.scheduled.size > 0) table.due(clock.now(), DUE_BATCH);
     if (this.#waitsForSpace && this.#parts.diskBudget.startableJobs > 0) {
       this.#waitsForSpace = false;
       for (const call of this.#waiting) if (this.#lease(call)) this.#complete(call);
     }
-    while (table.waiting.hasGained) {
-      for (const queue of table.waiting.takeGained()) this.#serveQueue(queue);
+    for (table.waiting.update(); table.waiting.hasGained; table.waiting.update()) {
+      for (const queue of table.waiting.takeGained()) {
+        if (queue.needsAdmission) this.#serveAdmissionQueue(queue);
+        else this.#serveQueue(queue);
+      }
     }
   }
 
@@ -163,17 +174,27 @@ export class Claims {
 
   #serveQueue(queue: QueueLanes): void {
     if (this.#waiting.size === 0 || queue.pause !== undefined || queue.readyLanes.size === 0) return;
-    for (const call of this.#waitingFor(queue)) {
+    for (const call of this.#waitingFor(queue, (subscription) => subscription.first !== undefined)) {
       if (queue.readyLanes.size === 0) break;
       if (this.#lease(call)) this.#complete(call);
     }
   }
 
-  /** The waiting claims on the queue that match a ready job, in call order. */
-  #waitingFor(queue: QueueLanes): Iterable<ClaimCall> {
+  #serveAdmissionQueue(queue: QueueLanes): void {
+    if (this.#waiting.size === 0) return;
+    const turnedDown = new Set<Subscription>();
+    for (const call of this.#waitingFor(queue, ({ admissionQueues }) => admissionQueues.has(queue))) {
+      if (turnedDown.has(call.subscription)) continue;
+      if (this.#lease(call)) this.#complete(call);
+      else turnedDown.add(call.subscription);
+    }
+  }
+
+  /** The waiting claims on the queue whose subscriptions may have a job, in call order. */
+  #waitingFor(queue: QueueLanes, mayHaveJob: (subscription: Subscription) => boolean): Iterable<ClaimCall> {
     const matching: Set<ClaimCall>[] = [];
     for (const subscription of this.#subscriptions.of(queue)) {
-      if (subscription.waiting.size > 0 && subscription.first !== undefined) matching.push(subscription.waiting);
+      if (subscription.waiting.size > 0 && mayHaveJob(subscription)) matching.push(subscription.waiting);
     }
     if (matching.length === 1) return matching[0]!;
     return matching.flatMap((calls) => [...calls]).sort((one, other) => one.waitNumber - other.waitNumber);
@@ -196,6 +217,7 @@ export class Claims {
   #detach(call: ClaimCall): void {
     if (this.#waiting.delete(call)) {
       call.subscription.waiting.delete(call);
+      call.subscription.claimedAtMs = this.#parts.clock.now();
       this.#parts.workers.waitEnds(call.request.worker);
     }
     this.#subscriptions.release(call.subscription);
@@ -208,16 +230,21 @@ export class Claims {
       this.#waitsForSpace = true;
       return false;
     }
+    const { table, admission, metrics, clock } = this.#parts;
     for (;;) {
-      const count = this.#take(call.subscription, Math.min(call.request.limit, LIMITS.claimJobsMax, startableJobs));
+      table.waiting.update();
+      const nowMs = clock.now();
+      const lineMoves = admission.lines.moves;
+      const count = this.#take(call, startableJobs, nowMs);
+      // A queue that the claim visited early may have become the first in a limiter's line.
+      if (count === 0 && admission.lines.moves > lineMoves) continue;
       if (count === 0) return false;
       const failures = this.#readFailures;
-      call.jobs = this.#deliver(call.request, count);
+      call.jobs = this.#deliver(call.request, count, nowMs);
       if (call.jobs.length > 0) {
         call.state = 'leased';
         call.applied?.(call.jobs);
-        const { metrics, clock } = this.#parts;
-        metrics.took('claim', clock.now(), clock.monotonicMs() - (call.deadlineMs - call.request.waitMs));
+        metrics.took('claim', nowMs, clock.monotonicMs() - (call.deadlineMs - call.request.waitMs));
         return true;
       }
       // Stop after an I/O error. Otherwise a failing disk would cost every ready job an attempt.
@@ -225,15 +252,25 @@ export class Claims {
     }
   }
 
-  /** Takes up to `limit` jobs in rank order. Returns how many. */
-  #take(subscription: Subscription<ClaimCall>, limit: number): number {
-    const { table, clock } = this.#parts;
-    const nowMs = table.expiries.size > 0 ? clock.now() : 0;
+  /** Takes the claim's jobs in rank order. Returns how many. */
+  #take({ subscription, request }: ClaimCall, startableJobs: number, nowMs: number): number {
+    const { table, admission, usageWriter } = this.#parts;
+    const needsAdmission = subscription.admissionQueues.size > 0;
+    const offers = needsAdmission ? new QueueOffers(table, admission, subscription, nowMs) : undefined;
+    let limit = Math.min(request.limit, LIMITS.claimJobsMax, startableJobs);
     const passedOver: Lane[] = [];
     let count = 0;
     let bytes = 0;
     while (count < limit) {
       const lane = subscription.first;
+      const offered = offers?.firstBefore(lane?.ready.top ?? NONE) ?? NONE;
+      if (offers !== undefined && offered !== NONE) {
+        bytes += table.columns.payloadBytes.at(offered);
+        if (count > 0 && bytes > CLAIM_BYTES_MAX) break;
+        this.#taken[count++] = offers.take();
+        limit = Math.min(limit, startableJobs - usageWriter.startedBytes / LEASE_END_BYTES);
+        continue;
+      }
       if (lane === undefined) break;
       if (table.expiries.isOver(lane.ready.top, nowMs)) {
         // More jobs expired than one turn can cancel. The jobs behind them become claimable in a later turn.
@@ -249,15 +286,15 @@ export class Claims {
       lane.queue.readyLanes.update(lane);
       subscription.offerLane(lane);
     }
+    if (needsAdmission) admission.endClaim();
     return count;
   }
 
   /** Leases the taken jobs in one record. If a payload cannot be read, that job's attempt fails immediately. */
-  #deliver(request: EngineClaim, count: number): ClaimedJob[] {
+  #deliver(request: EngineClaim, count: number, atMs: number): ClaimedJob[] {
     const { table, commits, tokens, metrics, clock } = this.#parts;
     const { columns } = table;
     const worker = cutBytes(request.worker, LIMITS.workerNameBytesMax);
-    const atMs = clock.now();
     const lease = {
       worker: request.worker,
       atMs,

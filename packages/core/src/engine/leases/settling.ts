@@ -27,6 +27,7 @@ import type { DiskBudget, FittingAck } from '../disk-space/disk-budget.js';
 import type { EngineAck, EngineExtend, EngineFail, EngineRelease, SettleApplied, SettleDone } from '../engine-calls.js';
 import type { EndWaits } from '../events/end-waits.js';
 import type { Events } from '../events/events.js';
+import type { Holds } from '../limits/holds.js';
 import type { Metrics } from '../metrics/metrics.js';
 import type { WorkerRegistry } from './worker-registry.js';
 
@@ -34,6 +35,7 @@ export interface SettlingParts {
   readonly table: JobTable;
   readonly commits: Commits;
   readonly diskBudget: DiskBudget;
+  readonly holds: Holds;
   readonly events: Events;
   readonly ends: EndWaits;
   readonly metrics: Metrics;
@@ -92,8 +94,10 @@ export class Settling {
   }
 
   release(items: readonly EngineRelease[], done: SettleDone, applied?: SettleApplied): void {
-    const results = items.map(({ id, token, delayMs }) => {
+    const results = items.map(({ id, token, delayMs, hold }) => {
       const result = this.check(id, token);
+      // The hold comes first, so that no replay finds the job released without it.
+      if (result === 'ok' && hold !== undefined) this.#parts.holds.hold(this.#parts.table.ids.find(id), hold);
       if (result === 'ok') this.#release(id, token, delayMs ?? 0);
       return result;
     });

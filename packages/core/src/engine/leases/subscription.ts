@@ -2,6 +2,7 @@ import type { JobTable } from '../../state/jobs/job-table.js';
 import type { Lane, QueueLanes } from '../../state/scheduling/lane.js';
 import { type LaneSource, MergedLanes } from '../../state/scheduling/merged-lanes.js';
 import type { EngineClaim } from '../engine-calls.js';
+import type { Claimant } from '../limits/limiter-lines.js';
 
 /** The fixed cost of a subscription, in the unit of `weight`. */
 const OWN_WEIGHT = 16;
@@ -17,15 +18,17 @@ class QueueSource<Lanes extends LaneSource> implements LaneSource {
   }
 
   get first(): Lane | undefined {
+    if (this.queue.needsAdmission) return undefined;
     return this.queue.pause === undefined ? this.lanes.first : undefined;
   }
 }
 
 /**
  * The ready jobs that match a list of queues and a list of names, in claim order. All claims with the same lists share
- * it. It is a heap of the queues that have such jobs, and each of these queues is a heap of lanes.
+ * it. It is a heap of the queues that have such jobs, and each of these queues is a heap of lanes. Queues with
+ * limits, holds or groups are kept apart, because their next job can be known only during a claim.
  */
-export class Subscription<Waiter = unknown> implements LaneSource {
+export class Subscription<Waiter = unknown> implements LaneSource, Claimant {
   readonly key: string;
   readonly queues: ReadonlySet<string>;
   /** `undefined` means all names. */
@@ -34,6 +37,10 @@ export class Subscription<Waiter = unknown> implements LaneSource {
   readonly weight: number;
   /** The claims that are waiting for jobs, in call order. */
   readonly waiting = new Set<Waiter>();
+  /** Its queues that need admission, except those that offered nothing to a claim and have not changed since. */
+  readonly admissionQueues = new Set<QueueLanes>();
+  /** The wall-clock time of the last claim that involved such a queue, or of the last end of a wait. */
+  claimedAtMs = 0;
   /** Owned by Subscriptions: the number of claims that are using it, and the updates since that number became 0. */
   users = 0;
   idleUpdates = 0;
@@ -55,8 +62,18 @@ export class Subscription<Waiter = unknown> implements LaneSource {
     }
   }
 
+  /** Only from the queues that need no admission. */
   get first(): Lane | undefined {
     return this.#ready.first;
+  }
+
+  /** The first subscribed lane of one queue, whether or not the queue is withheld. */
+  firstOf(queue: QueueLanes): Lane | undefined {
+    return (this.names === undefined ? queue.readyLanes : this.#named.get(queue)?.lanes)?.first;
+  }
+
+  seenAtMs(nowMs: number): number {
+    return this.waiting.size > 0 ? nowMs : this.claimedAtMs;
   }
 
   /** Call when a lane of one of its queues has an earlier first job. */
@@ -71,6 +88,11 @@ export class Subscription<Waiter = unknown> implements LaneSource {
 
   /** Call when one of its queues may no longer be withheld. */
   offerQueue(queue: QueueLanes): void {
+    if (queue.needsAdmission) {
+      this.admissionQueues.add(queue);
+      return;
+    }
+    if (this.admissionQueues.size > 0) this.admissionQueues.delete(queue);
     const source = this.names === undefined ? new QueueSource(queue, queue.readyLanes) : this.#named.get(queue);
     if (source !== undefined) this.#ready.offer(queue.name, source);
   }
@@ -78,10 +100,8 @@ export class Subscription<Waiter = unknown> implements LaneSource {
   /** Walks the shorter of two lists: the names, or the queue's lanes that have ready jobs. */
   #addQueue(queue: QueueLanes): void {
     const { names } = this;
-    if (names === undefined) {
-      this.offerQueue(queue);
-      return;
-    }
+    this.offerQueue(queue);
+    if (names === undefined) return;
     const { readyLanes } = queue;
     const lanes = readyLanes.size <= names.size ? readyLanes.all() : [...names].map((name) => queue.lane(name));
     for (const lane of lanes) if (lane !== undefined) this.offerLane(lane);

@@ -104,7 +104,7 @@ function samplesOf(table: JobTable, tag: string, errors: DeadErrors, cells: read
   const isOneOf = (id: number) => {
     const slot = table.ids.find(id);
     if (slot === NONE || columns.state[slot] !== STATE.dead) return false;
-    const cell = table.deaths.cell(table.shapeOf(slot).lane.queue.dead.tokenAt(columns.position[slot]!));
+    const cell = table.deaths.cell(table.ringOf(slot)!.tokenAt(columns.position[slot]!));
     return cell !== undefined && cells.includes(cell);
   };
   return errors.latest.filter(({ id }) => isOneOf(id)).map(({ id }) => formatId(tag, id));

@@ -2,6 +2,8 @@ import type {
   Clock,
   DeadGroupFilter,
   DeadGroupPage,
+  GroupPage,
+  GroupsRequest,
   HistogramSeries,
   HistogramsRequest,
   JobDetail,
@@ -10,10 +12,12 @@ import type {
   JobState,
   LeaseExpiry,
   LeaseRow,
+  LimitScope,
   Page,
   PageRequest,
   QueueSummary,
   StoreMetrics,
+  UsageReport,
   WorkerSummary,
 } from '@holdfast/contract';
 import type { RecordSource } from '../../log/log-record.js';
@@ -23,6 +27,7 @@ import type { Metrics } from '../metrics/metrics.js';
 import { deadGroupList } from './dead-group-list.js';
 import type { JobReader } from './job-reader.js';
 import type { JobSearch } from './job-search.js';
+import { listGroups, readUsage } from './limit-queries.js';
 
 export interface QuerySources {
   readonly table: JobTable;
@@ -75,6 +80,15 @@ export abstract class EngineQueries {
   deadGroups(filter: DeadGroupFilter, page: PageRequest): DeadGroupPage {
     const { table, storeTag } = this.sources();
     return deadGroupList(table, storeTag, filter, page);
+  }
+
+  limitUsage(scopes: readonly LimitScope[]): UsageReport {
+    const sources = this.sources();
+    return readUsage(sources, scopes, sources.clock.now());
+  }
+
+  groups(request: GroupsRequest): GroupPage {
+    return listGroups(this.sources(), request);
   }
 
   workers(): WorkerSummary[] {

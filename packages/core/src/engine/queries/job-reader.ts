@@ -64,7 +64,7 @@ export class JobReader {
 
   #summary(queue: QueueLanes, nowMs: number): QueueSummary {
     const { table } = this.#parts;
-    const oldest = oldestReadyAtMs(table.columns, queue, table.ranks.leadMs);
+    const oldest = oldestReadyAtMs(table.columns, queue, table.ranks.leadMs, table.waiting.turns.lanes);
     return {
       name: queue.name,
       counts: queue.counts(),
@@ -129,18 +129,19 @@ export class JobReader {
     return { queue, state, result, resultLost, attemptLog: attempts };
   }
 
-  /** Counts the ready jobs in the same queue that will be claimed before this one. */
+  /** Counts the ready jobs in the same queue that rank before this one. Turns and limits are disregarded. */
   #ahead(slot: number): Total {
     const { table } = this.#parts;
     const { columns } = table;
     let value = 0;
-    for (const lane of table.shapeOf(slot).lane.queue.lanesNow()) {
-      lane.ready.visitDown((other) => {
-        const isBefore = value < LIMITS.aheadMax && ranksBefore(columns, other, slot);
-        if (isBefore) value++;
-        return isBefore;
-      });
-    }
+    const count = (other: number) => {
+      const isBefore = value < LIMITS.aheadMax && ranksBefore(columns, other, slot);
+      if (isBefore) value++;
+      return isBefore;
+    };
+    const { queue } = table.shapeOf(slot).lane;
+    for (const lane of queue.lanesNow()) lane.ready.visitDown(count);
+    table.waiting.turns.lanes.visitDown(queue, count);
     return { value, relation: value < LIMITS.aheadMax ? 'exact' : 'atLeast' };
   }
 
@@ -187,7 +188,7 @@ export class JobReader {
     const state = columns.state[slot]!;
     const group = table.groups.keyOfJob(slot);
     const lastError = this.lastError(slot);
-    const until = table.shapeOf(slot).lane.queue.ringOf(state)?.keptUntilMs(columns.updatedAtMsOf(slot));
+    const until = table.ringOf(slot)?.keptUntilMs(columns.updatedAtMsOf(slot));
     return {
       id: formatId(storeTag, columns.id[slot]!),
       queue,

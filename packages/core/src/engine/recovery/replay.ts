@@ -1,3 +1,4 @@
+import { LIMITS_NAMESPACE } from '@holdfast/contract/rules';
 import type { FrameRecords, LogRecord, LogReplay, SegmentFloors } from '../../log/log-record.js';
 import { EnqueueReplay } from '../../state/jobs/enqueue-replay.js';
 import { NONE } from '../../state/jobs/job-columns.js';
@@ -12,7 +13,7 @@ import {
   decodeActionItem,
 } from '../../state/records/action-records.js';
 import { decodeEnqueue, emptyEnqueueFields, namesEnd, SHAPE_AT } from '../../state/records/enqueue-record.js';
-import { decodeEntryHead } from '../../state/records/entry-record.js';
+import { DELETED, decodeEntry, decodeEntryHead } from '../../state/records/entry-record.js';
 import { decodeForgotten, decodeForgottenDead } from '../../state/records/forgotten-record.js';
 import {
   ACK_HEAD_BYTES,
@@ -35,6 +36,7 @@ import { decodePause, decodeResume } from '../../state/records/pause-records.js'
 import { BodyReader, RecordError } from '../../state/records/record-body.js';
 import { RECORD, type RecordKind, type RecordName } from '../../state/records/record-kinds.js';
 import { decodeDead, decodeRedrive, decodeRelease, decodeRetry } from '../../state/records/settle-records.js';
+import { decodeUsage } from '../../state/records/usage-record.js';
 import type { SessionTable } from '../../state/sessions/session-table.js';
 import { errorAt, requireSkippable } from './corrupt-record.js';
 import { restoreReceipt } from './restore-receipt.js';
@@ -181,10 +183,10 @@ export class Replay implements LogReplay {
       if (slot !== NONE) this.#table.note(slot, note, record.location);
     },
     [RECORD.redrive]: (record) => {
-      const { id, atMs } = decodeRedrive(record);
+      const { id, atMs, groupPosition } = decodeRedrive(record);
       const slot = this.#slot(id);
       if (slot === NONE) this.#table.ranks.raise(atMs);
-      else this.#table.redrive(slot, atMs, record.location);
+      else this.#table.redrive(slot, atMs, record.location, groupPosition);
     },
     [RECORD.cancel]: (record) =>
       this.#eachOf(record, ACTION_PARTS.cancel, (slot, { atMs }) => {
@@ -216,7 +218,10 @@ export class Replay implements LogReplay {
       this.#table.pauses.pause(queue, { sinceMs, untilMs, actor, reason, location, recordBytes });
     },
     [RECORD.receipt]: (record) => restoreReceipt(this.#sessions, record),
-    [RECORD.entry]: (record) => this.#table.entries.apply(decodeEntryHead(record), record),
+    [RECORD.entry]: (record) => this.#applyEntry(record),
+    [RECORD.usage]: (record) => {
+      for (const item of decodeUsage(record).items) this.#table.usage.apply(item, record.location);
+    },
     [RECORD.resume]: (record) => this.#table.pauses.resume(decodeResume(record).queue),
     [RECORD.forgotten]: (record) => {
       const { queue, ...below } = decodeForgotten(record);
@@ -227,6 +232,13 @@ export class Replay implements LogReplay {
       this.#table.forgottenDead(queue, below, record);
     },
   };
+
+  #applyEntry(record: LogRecord): void {
+    const head = decodeEntryHead(record);
+    this.#table.entries.apply(head, record);
+    if (head.namespace !== LIMITS_NAMESPACE) return;
+    this.#table.limits.observe(head.key, head.version === DELETED ? null : decodeEntry(record).value);
+  }
 
   /** A finished job may already be gone if retention was lowered since. Its dedupe window must still be ended. */
   #removeEach(record: LogRecord): void {

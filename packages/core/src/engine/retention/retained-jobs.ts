@@ -22,7 +22,7 @@ export const FORGET_SLICE_JOBS = 1000;
 /** Dedupe keys swept per turn. This also takes about a millisecond if all of them have expired. */
 const SWEEP_SLICE_KEYS = 2000;
 
-/** Enforces retention in small steps: deletes finished jobs that are due, and expired dedupe windows. */
+/** Enforces retention in small steps: deletes finished jobs that are due, and expired windows and holds. */
 export class RetainedJobs {
   readonly #parts: RetainedJobParts;
 
@@ -40,6 +40,10 @@ export class RetainedJobs {
     if (requestsDueMs !== Number.POSITIVE_INFINITY && requestsDueMs <= clock.now()) {
       table.requests.sweep(clock.now(), SWEEP_SLICE_KEYS);
     }
+    const usageDueMs = table.usage.nextSweepMs;
+    if (usageDueMs !== Number.POSITIVE_INFINITY && usageDueMs <= clock.now()) {
+      table.usage.sweep(clock.now(), SWEEP_SLICE_KEYS, ({ rules, key }) => table.recheckScope(rules, key));
+    }
     if (dues.size === 0) return;
     const nowMs = clock.now();
     const wantedLive = columns.live - FORGET_SLICE_JOBS;
@@ -55,11 +59,13 @@ export class RetainedJobs {
     const { table, commits } = this.#parts;
     const bytes = Buffer.from(name, 'utf8');
     if (state === STATE.dead) {
-      const bodyBytes = forgottenDeadBodyBytes(bytes);
+      const { sparesGroups, spared } = table.shapes.queueFor(name);
+      const forgotten = { deadBelow: below, groupedBelow: sparesGroups ? spared.forgottenBelow : undefined };
+      const bodyBytes = forgottenDeadBodyBytes(bytes, forgotten);
       commits.ensureFits(bodyBytes);
       const record = commits.reserve(RECORD.forgottenDead, bodyBytes);
-      encodeForgottenDead(record, { deadBelow: below }, bytes);
-      table.forgottenDead(name, { deadBelow: below }, record);
+      encodeForgottenDead(record, forgotten, bytes);
+      table.forgottenDead(name, forgotten, record);
       return;
     }
     const { completed, cancelled } = table.shapes.queueFor(name);

@@ -15,6 +15,9 @@ export class GroupTable {
   /** Indexed by slot. */
   readonly #groups = new SparseColumn('words');
 
+  /** The length of the longest key so far. */
+  keyBytesMax = 0;
+
   /** @param seed see KeyIndex */
   constructor(seed: number) {
     this.#index = new KeyIndex(seed);
@@ -50,6 +53,7 @@ export class GroupTable {
 
   /** Adds a reference to the group, which is created if necessary. @returns its number */
   use(queue: string, key: string): number {
+    this.keyBytesMax = Math.max(this.keyBytesMax, Buffer.byteLength(key));
     return this.#index.use(queue, key);
   }
 

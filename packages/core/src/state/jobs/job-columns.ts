@@ -71,10 +71,12 @@ export class JobColumns {
   history: Float64Array = new Float64Array(FIRST_CAPACITY);
   /** Valid only if the job's last record is a MOVE. See `lastActionAtMs`. */
   readonly actedAtMs = new SparseColumn('doubles');
+  /** The job's position in its group, or 0 if that is its id. See `RedriveFields`. */
+  readonly groupPosition = new SparseColumn('doubles');
   readonly suspensions = new Suspensions();
   /**
-   * The job's position in the structure for its state: ReadyJobs (ready), ScheduleWheel (scheduled), LeaseTable
-   * (leased) or RetentionRing (finished). In a free row, the next free slot.
+   * The job's position in the structure for its state: ReadyJobs or GroupLanes (ready), ScheduleWheel (scheduled),
+   * LeaseTable (leased) or RetentionRing (finished). In a free row, the next free slot.
    */
   position: Uint32Array = new Uint32Array(FIRST_CAPACITY);
 
@@ -276,6 +278,7 @@ export class JobColumns {
     if (wasResumed) this.suspensions.resume(slot);
     else this.suspensions.set(slot, moved.suspended);
     this.priority[slot] = moved.priority;
+    this.groupPosition.set(slot, moved.groupPosition ?? 0);
     if (moved.attempts > 0) this.clearExpiry(slot);
     if (moved.attempts > 0) this.#attempts[slot] = moved.attempts;
     this.runAtMs[slot] = moved.runAtMs;
@@ -298,6 +301,7 @@ export class JobColumns {
     this.#live--;
     if (slot < this.#transferred.length) this.#transferred[slot] = 0;
     this.#cost.set(slot, 0);
+    this.groupPosition.set(slot, 0);
     this.suspensions.set(slot, false);
     this.state[slot] = STATE.free;
     this.enqueueBytes.set(slot, 0);

@@ -1,17 +1,23 @@
-import type { Retention } from '@holdfast/contract';
-import { requestIdBoundsOf } from '@holdfast/contract/rules';
+import type { LimitTarget, Retention } from '@holdfast/contract';
+import { deadJobsHold, requestIdBoundsOf } from '@holdfast/contract/rules';
 import { Debounces } from '../dedupe/debounces.js';
 import { KeyTable } from '../dedupe/key-table.js';
 import { RequestTable } from '../dedupe/request-table.js';
 import { EntryTable } from '../entries/entry-table.js';
-import { GroupTable } from '../groups/group-table.js';
+import { GroupMembers } from '../groups/group-members.js';
+import { GroupTable, NO_GROUP } from '../groups/group-table.js';
+import { GroupTurns } from '../groups/group-turns.js';
+import { LimitTable } from '../limits/limit-table.js';
+import { LimiterRules, type QueueRules, type ScopeRules, WHOLE } from '../limits/scope-rules.js';
+import { UsageTable } from '../limits/usage-table.js';
 import type { EnqueueFields } from '../records/enqueue-record.js';
 import type { Forgotten, ForgottenDead, RecordPlace } from '../records/forgotten-record.js';
 import { RecordError } from '../records/record-body.js';
 import { EndedJobs } from '../retention/ended-jobs.js';
+import type { RetentionRing } from '../retention/retention-ring.js';
 import { RetainedBytes } from '../retention/segment-bytes.js';
 import { ExpiryHeap } from '../scheduling/job-heaps.js';
-import type { Lane } from '../scheduling/lane.js';
+import type { Lane, QueueLanes } from '../scheduling/lane.js';
 import { WaitingJobs } from '../scheduling/waiting-jobs.js';
 import { DeadGroups } from './dead-groups.js';
 import { IdIndex } from './id-index.js';
@@ -22,6 +28,14 @@ import { EndOrder, RankOrder, TokenOrder } from './order-counters.js';
 import { PauseTable } from './pause-table.js';
 import { type Shape, ShapeTable } from './shape-table.js';
 
+/** Notified of the changes that affect how many leases count against a limit. */
+export interface LimitListener {
+  /** Only for a job that has a group, or whose queue has rules. */
+  leaseEnded(slot: number): void;
+  /** A limiter, or a queue's list of limiters, may have changed. */
+  limitersChanged(): void;
+}
+
 /**
  * The data structures of the job table, and the steps that keep them consistent when a job appears, changes its state
  * or queue, or is deleted. JobTable builds the effect of each record kind from these steps.
@@ -30,7 +44,7 @@ export abstract class JobIndexes {
   readonly columns = new JobColumns();
   readonly ids = new IdIndex();
   readonly leases = new LeaseTable();
-  readonly waiting = new WaitingJobs(this.columns);
+  readonly waiting: WaitingJobs;
   readonly expiries = new ExpiryHeap(this.columns);
   readonly shapes: ShapeTable;
   readonly pauses: PauseTable;
@@ -44,19 +58,26 @@ export abstract class JobIndexes {
   readonly keys: KeyTable;
   readonly debounces: Debounces;
   readonly groups: GroupTable;
+  readonly members = new GroupMembers(this.columns);
+  readonly limits = new LimitTable((rules, target) => this.#limitsChanged(rules, target));
+  readonly usage = new UsageTable(this.limits, this.kept.facts);
+  limitListener: LimitListener | undefined;
   readonly ranks = new RankOrder();
   readonly tokens = new TokenOrder();
   readonly ends = new EndOrder();
   readonly deaths = new DeadGroups();
   /** Every job that is or has been visible has a lower id. */
   shownBelowId = 1;
+  /** Whether `order` has been called. Until then, the settings may be incomplete. */
+  #isOrdered = false;
 
   constructor(retention: Retention, keySeed = 0) {
     this.keys = new KeyTable(this.columns, this.kept.facts, keySeed);
     this.debounces = new Debounces(this.columns, this.keys, (slot) => this.resume(slot));
     this.groups = new GroupTable(keySeed);
+    this.waiting = new WaitingJobs(this.columns, this.groups, new GroupTurns(this.columns, this.members));
     this.requests = new RequestTable(requestIdBoundsOf(retention), this.kept.facts, keySeed);
-    this.shapes = new ShapeTable(this.columns, retention);
+    this.shapes = new ShapeTable(this.columns, retention, (queue) => this.#applyLimits(queue));
     this.pauses = new PauseTable(this.shapes, this.kept.facts);
   }
 
@@ -70,7 +91,49 @@ export abstract class JobIndexes {
   /** Sorts waiting and finished jobs after a replay. See WaitingJobs and RetentionRing. */
   order(): void {
     this.waiting.order(this.ids.rising(), (slot) => this.shapeOf(slot).lane);
-    for (const queue of this.shapes.queues()) queue.sortEnded();
+    this.#isOrdered = true;
+    for (const queue of this.shapes.queues()) {
+      this.#applyLimits(queue);
+      queue.sortEnded();
+    }
+    this.usage.sweepSoon();
+  }
+
+  /** Call when a scope may allow jobs to start that it did not allow before, or when a queue's scope gets a hold. */
+  recheckScope(rules: ScopeRules, key: string): void {
+    for (const { name } of rules instanceof LimiterRules ? rules.queues : [rules]) {
+      const queue = this.shapes.queue(name);
+      if (key !== WHOLE) this.waiting.recheckGroup(this.groups.find(name, key));
+      else if (queue !== undefined) this.waiting.recheck(queue);
+    }
+  }
+
+  #limitsChanged(rules: QueueRules, target: LimitTarget | undefined): void {
+    const queue = this.shapes.queue(rules.name);
+    if (queue !== undefined) this.#applyLimits(queue);
+    if (target === undefined) return;
+    this.usage.sweepSoon();
+    if (queue === undefined) return;
+    if (target.kind === 'group') this.recheckScope(rules, target.group);
+    else this.waiting.turns.markAllChanged(queue);
+    this.waiting.recheck(queue);
+    if (target.kind === 'queue' || target.kind === 'limiter') this.limitListener?.limitersChanged();
+  }
+
+  #applyLimits(queue: QueueLanes): void {
+    queue.limits = this.limits.queue(queue.name);
+    if (!this.#isOrdered) return;
+    this.ended.spareGroups(
+      queue,
+      deadJobsHold(queue.limits?.groups ?? {}),
+      (slot) => this.groups.of(slot) !== NO_GROUP,
+    );
+    if (queue.limits !== undefined) this.waiting.recheck(queue);
+  }
+
+  /** The ring that retains the job. `undefined` if it is unfinished. */
+  ringOf(slot: number): RetentionRing | undefined {
+    return this.shapeOf(slot).lane.queue.ringOf(this.columns.state[slot]!, this.groups.of(slot) !== NO_GROUP);
   }
 
   /** The token of the job's lease, or of the ack that completed it. Otherwise 0. */
@@ -87,8 +150,7 @@ export abstract class JobIndexes {
 
   /** The job's position in the order in which jobs finished, or 0 if it is unfinished. */
   endedOrderOf(slot: number): number {
-    const { state, position } = this.columns;
-    return this.shapeOf(slot).lane.queue.ringOf(state[slot]!)?.orderAt(position[slot]!) ?? 0;
+    return this.ringOf(slot)?.orderAt(this.columns.position[slot]!) ?? 0;
   }
 
   /** Removes the first ready job from its lane, exposing the next one. `attempt` must follow immediately. */
@@ -134,7 +196,7 @@ export abstract class JobIndexes {
   protected show(slot: number, state: number, { lane }: Shape): void {
     const id = this.columns.id[slot]!;
     this.columns.state[slot] = state;
-    lane.count(state, 1);
+    this.#count(slot, lane, STATE.free, state);
     this.ids.insert(id, slot, state);
     this.shownBelowId = Math.max(this.shownBelowId, id + 1);
     this.expiries.enter(slot);
@@ -146,7 +208,7 @@ export abstract class JobIndexes {
     const state = this.columns.state[slot]!;
     const { lane } = this.shapeOf(slot);
     this.leave(slot, state, lane);
-    lane.count(state, -1);
+    this.#count(slot, lane, state, STATE.free);
     this.ids.remove(this.columns.id[slot]!, state);
     this.expiries.drop(slot);
   }
@@ -166,14 +228,14 @@ export abstract class JobIndexes {
     const state = columns.state[slot]!;
     const previousShape = this.shapeOf(slot);
     this.leave(slot, state, previousShape.lane);
-    previousShape.lane.count(state, -1);
+    this.#count(slot, previousShape.lane, state, STATE.free);
     const shape = shapes.intern({ ...previousShape, queue });
     columns.shape[slot] = shape.index;
     columns.markTransferred(slot);
     shapes.addJobs(shape, 1);
     shapes.removeJob(previousShape);
     groups.assign(slot, queue, groups.keyOfJob(slot));
-    shape.lane.count(state, 1);
+    this.#count(slot, shape.lane, STATE.free, state);
     this.waiting.enter(slot, state, shape.lane);
   }
 
@@ -198,23 +260,37 @@ export abstract class JobIndexes {
     if (columns.suspensions.has(slot)) columns.suspensions.set(slot, false);
     between?.();
     columns.state[slot] = to;
-    lane.count(from, -1);
-    lane.count(to, 1);
+    this.#count(slot, lane, from, to);
     this.ids.move(columns.id[slot]!, from, to);
     this.waiting.enter(slot, to, lane);
+  }
+
+  /** Counts a job's move between two states in its lane and group. `STATE.free` stands for outside them. */
+  #count(slot: number, lane: Lane, from: number, to: number): void {
+    if (from !== STATE.free) lane.count(from, -1);
+    if (to !== STATE.free) lane.count(to, 1);
+    const group = this.groups.of(slot);
+    if (group === NO_GROUP && lane.queue.limits === undefined) return;
+    if (group !== NO_GROUP) this.members.move(group, slot, from, to);
+    // The claim that leases a job has already updated its group.
+    if (to !== STATE.leased) this.waiting.recheckGroup(group);
+    if (from !== STATE.leased) return;
+    this.limitListener?.leaseEnded(slot);
+    if (lane.queue.limits?.limits.concurrency) this.waiting.recheck(lane.queue);
   }
 
   protected leave(slot: number, state: number, lane: Lane): void {
     this.waiting.leave(slot, state, lane);
     if (state < STATE.completed) return;
     const position = this.columns.position[slot]!;
-    if (state === STATE.dead) this.deaths.leave(lane.queue.dead.tokenAt(position));
-    this.ended.leave(lane.queue.ringOf(state), position);
+    const ring = this.ringOf(slot);
+    if (state === STATE.dead) this.deaths.leave(ring!.tokenAt(position));
+    this.ended.leave(ring, position);
   }
 
   #forgetEnded(slot: number): number {
     const { state, position } = this.columns;
-    if (state[slot] === STATE.dead) this.deaths.leave(this.shapeOf(slot).lane.queue.dead.tokenAt(position[slot]!));
+    if (state[slot] === STATE.dead) this.deaths.leave(this.ringOf(slot)!.tokenAt(position[slot]!));
     return this.forget(slot);
   }
 
@@ -226,7 +302,7 @@ export abstract class JobIndexes {
     const shape = this.shapeOf(slot);
     this.expiries.drop(slot);
     this.keys.forgotten(slot, columns.enqueueLocation[slot]!);
-    shape.lane.count(state, -1);
+    this.#count(slot, shape.lane, state, STATE.free);
     this.shapes.removeJob(shape);
     this.groups.unassign(slot);
     this.ids.remove(id, state);

@@ -80,7 +80,7 @@ export class JobTable extends JobIndexes {
     recordBytes: number,
     { actedAtMs = 0, resultBytes = 0, error }: MovedHistoryFacts = {},
   ): void {
-    const ring = shape.lane.queue.ringOf(moved.state);
+    const ring = shape.lane.queue.ringOf(moved.state, enqueued.group !== undefined);
     // A dead job without a stored end order is ordered by the location of this record.
     const endedOrder = moved.endedOrder === 0 ? location : moved.endedOrder;
     this.tokens.raise(moved.token);
@@ -90,7 +90,7 @@ export class JobTable extends JobIndexes {
     }
     const { columns } = this;
     const { id } = enqueued;
-    this.nextId = Math.max(this.nextId, id + 1);
+    this.nextId = Math.max(this.nextId, (moved.groupPosition ?? id) + 1);
     const slot = this.add(enqueued, shape, location, recordBytes);
     columns.restore(slot, moved, location, actedAtMs);
     if (moved.takesKey) {
@@ -195,7 +195,7 @@ export class JobTable extends JobIndexes {
     queue.throughput.countFailed(atMs);
     this.#note(slot, atMs, location);
     const order = this.ends.next(location);
-    this.ended.keep(queue.dead, slot, this.#death(slot, error, order), order, 0);
+    this.ended.keep(this.ringOf(slot)!, slot, this.#death(slot, error, order), order, 0);
   }
 
   /** Applies NOTE. The job's state and update time do not change. */
@@ -218,12 +218,16 @@ export class JobTable extends JobIndexes {
   }
 
   /** Applies REDRIVE. The job gets a new rank, so that a large redrive does not delay jobs that are already waiting. */
-  redrive(slot: number, atMs: number, location: number): void {
+  redrive(slot: number, atMs: number, location: number, groupPosition?: number): void {
     const { columns } = this;
     this.requireAllowed(slot, EVENT.redrive);
     columns.setAttempts(slot, 0);
     columns.runAtMs[slot] = atMs;
     columns.rankAtMs[slot] = this.ranks.next(atMs);
+    if (groupPosition !== undefined) {
+      columns.groupPosition.set(slot, groupPosition);
+      this.nextId = Math.max(this.nextId, groupPosition + 1);
+    }
     this.change(slot, EVENT.redrive, false);
     this.#note(slot, atMs, location);
   }

@@ -65,6 +65,7 @@ const IDLE_SHAPES_MAX = 1000;
 export class ShapeTable {
   readonly #columns: JobColumns;
   readonly #retention: Retention;
+  readonly #queueAdded: ((queue: QueueLanes) => void) | undefined;
   readonly #shapes: (Shape | undefined)[] = [];
   readonly #freeIndexes: number[] = [];
   readonly #byHash = new Map<number, readonly Shape[]>();
@@ -76,9 +77,10 @@ export class ShapeTable {
   /** A direct-mapped lookup cache, indexed by `quickHash`. */
   readonly #recent = new Array<Shape | undefined>(2 ** QUICK_HASH_BITS).fill(undefined);
 
-  constructor(columns: JobColumns, retention: Retention) {
+  constructor(columns: JobColumns, retention: Retention, queueAdded?: (queue: QueueLanes) => void) {
     this.#columns = columns;
     this.#retention = retention;
+    this.#queueAdded = queueAdded;
   }
 
   at(index: number): Shape {
@@ -113,6 +115,7 @@ export class ShapeTable {
     if (queue === undefined) {
       queue = new QueueLanes(name, this.#columns, retentionOf(this.#retention, name));
       this.#queues.set(name, queue);
+      this.#queueAdded?.(queue);
     }
     return queue;
   }

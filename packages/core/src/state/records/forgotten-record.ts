@@ -2,7 +2,7 @@ import { BodyReader, BodyWriter, type RecordBody } from './record-body.js';
 
 /*
  * FORGOTTEN       completedBelow u64 · cancelledBelow u64 · queue str8
- * FORGOTTEN_DEAD  deadBelow u64 · queue str8
+ * FORGOTTEN_DEAD  deadBelow u64 · queue str8 · groupedBelow u64 (only if it differs from deadBelow)
  */
 
 /** A queue's completed and cancelled jobs with an end order below these bounds were deleted by retention. */
@@ -14,6 +14,8 @@ export interface Forgotten {
 /** A queue's dead jobs with an end order below this bound were deleted by retention. */
 export interface ForgottenDead {
   readonly deadBelow: number;
+  /** The bound for jobs with a group, if it differs. Retention spares them while they hold their groups. */
+  readonly groupedBelow?: number | undefined;
 }
 
 export interface RecordPlace {
@@ -41,18 +43,27 @@ export function decodeForgotten(body: RecordBody): Forgotten & { readonly queue:
   return fields;
 }
 
-export function forgottenDeadBodyBytes(queue: Uint8Array): number {
-  return 8 + 1 + queue.length;
+export function forgottenDeadBodyBytes(queue: Uint8Array, forgotten?: ForgottenDead): number {
+  return 8 + 1 + queue.length + (forgotten?.groupedBelow === undefined ? 0 : 8);
 }
 
-export function encodeForgottenDead(body: RecordBody, { deadBelow }: ForgottenDead, queue: Uint8Array): void {
-  new BodyWriter(body).u64(deadBelow).str8(queue);
+export function encodeForgottenDead(
+  body: RecordBody,
+  { deadBelow, groupedBelow }: ForgottenDead,
+  queue: Uint8Array,
+): void {
+  const writer = new BodyWriter(body).u64(deadBelow).str8(queue);
+  if (groupedBelow !== undefined) writer.u64(groupedBelow);
 }
 
 /** @throws RecordError */
 export function decodeForgottenDead(body: RecordBody): ForgottenDead & { readonly queue: string } {
   const reader = new BodyReader(body);
-  const fields = { deadBelow: reader.u64(), queue: reader.str8() };
+  const fields = {
+    deadBelow: reader.u64(),
+    queue: reader.str8(),
+    ...(reader.left >= 8 && { groupedBelow: reader.u64() }),
+  };
   reader.end();
   return fields;
 }

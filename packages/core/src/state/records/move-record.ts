@@ -6,7 +6,7 @@ import { RECORD } from './record-kinds.js';
  * MOVE
  *   0 headBytes u16 · 2 state u8 · 3 flags u8 · 4 attempts u32 · 8 runAtMs u64 · 16 rankAtMs u64 · 24 updatedAtMs u64
  *  32 priority u32 · 36 enqueueBytes u32 · 40 historyCount u32 · 44 leaseMs u32
- *  48 token u64 · 56 leasedAtMs u64 · 64 endedOrder u64 · 72 worker str8
+ *  48 token u64 · 56 leasedAtMs u64 · 64 endedOrder u64 · 72 worker str8 · groupPosition u64 (if any)
  *  headBytes: ENQUEUE body · historyCount × (kind u8 · bodyBytes u32 · body)
  */
 const FIXED_HEAD_BYTES = 73;
@@ -17,6 +17,7 @@ const MAY_EXPIRE = 2;
 const TAKES_KEY = 4;
 const SUSPENDED = 8;
 const IS_DEBOUNCING = 16;
+const HAS_GROUP_POSITION = 32;
 
 /** The maximum number of history entries in a MOVE. The newest are kept. */
 export const HISTORY_ENTRIES_MAX = 100;
@@ -48,6 +49,8 @@ export interface MoveFields {
   readonly suspended: boolean;
   /** Whether the debounce option in the ENQUEUE still applies. */
   readonly isDebouncing: boolean;
+  /** The job's position in its group, if that is not its id. */
+  readonly groupPosition?: number | undefined;
 }
 
 /** One history record of one job, without its header. */
@@ -82,13 +85,17 @@ export interface MovedHistoryFacts {
   readonly error?: JobError | undefined;
 }
 
-export function moveBodyBytes({ worker, enqueue, history }: MoveContents): number {
+export function moveBodyBytes({ fields, worker, enqueue, history }: MoveContents): number {
   const entries = history.reduce((sum, { body }) => sum + ENTRY_HEAD_BYTES + body.length, 0);
-  return FIXED_HEAD_BYTES + worker.length + enqueue.length + entries;
+  return headBytesOf(fields, worker) + enqueue.length + entries;
+}
+
+function headBytesOf({ groupPosition }: MoveFields, worker: Uint8Array): number {
+  return FIXED_HEAD_BYTES + worker.length + (groupPosition === undefined ? 0 : 8);
 }
 
 export function encodeMove(body: RecordBody, { fields, worker, enqueue, history }: MoveContents): void {
-  const headBytes = FIXED_HEAD_BYTES + worker.length;
+  const headBytes = headBytesOf(fields, worker);
   const writer = new BodyWriter(body)
     .u8(headBytes & 0xff)
     .u8(headBytes >>> 8)
@@ -105,18 +112,20 @@ export function encodeMove(body: RecordBody, { fields, worker, enqueue, history 
     .u64(fields.token)
     .u64(fields.leasedAtMs)
     .u64(fields.endedOrder)
-    .str8(worker)
-    .bytes(enqueue);
+    .str8(worker);
+  if (fields.groupPosition !== undefined) writer.u64(fields.groupPosition);
+  writer.bytes(enqueue);
   for (const { kind, body: entry } of history) writer.u8(kind).u32(entry.length).bytes(entry);
 }
 
-function flagsOf({ historyCut, mayExpire, takesKey, suspended, isDebouncing }: MoveFields): number {
+function flagsOf({ historyCut, mayExpire, takesKey, suspended, isDebouncing, groupPosition }: MoveFields): number {
   return (
     (historyCut ? HISTORY_CUT : 0) |
     (mayExpire ? MAY_EXPIRE : 0) |
     (takesKey ? TAKES_KEY : 0) |
     (suspended ? SUSPENDED : 0) |
-    (isDebouncing ? IS_DEBOUNCING : 0)
+    (isDebouncing ? IS_DEBOUNCING : 0) |
+    (groupPosition === undefined ? 0 : HAS_GROUP_POSITION)
   );
 }
 
@@ -138,6 +147,7 @@ export function decodeMove(body: RecordBody): DecodedMove {
   const leasedAtMs = reader.u64();
   const endedOrder = reader.u64();
   const worker = reader.str8();
+  const groupPosition = (flags & HAS_GROUP_POSITION) === 0 ? undefined : reader.u64();
   // Skip any head fields added by a later version.
   reader.skip(checkedLength(headBytes - (body.bodyBytes - reader.left)));
   reader.skip(enqueueBytes);
@@ -156,6 +166,7 @@ export function decodeMove(body: RecordBody): DecodedMove {
     updatedAtMs,
     priority,
     endedOrder,
+    groupPosition,
     worker,
     leaseMs,
     token,

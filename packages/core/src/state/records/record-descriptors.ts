@@ -59,6 +59,7 @@ import {
   type SettleFields,
   settledJob,
 } from './settle-records.js';
+import { decodeUsage } from './usage-record.js';
 
 /**
  * What history and the offline tools need to know about one record kind. All methods throw RecordError for an invalid
@@ -129,6 +130,7 @@ const TABLE = {
   forgottenDead: metadataRecord(decodeForgottenDead),
   receipt: metadataRecord(decodeReceipt),
   entry: metadataRecord(decodeEntry),
+  usage: metadataRecord(decodeUsage),
   remembered: {
     // A request that compaction has not rewritten decodes with order 0, which stands for the record's location.
     ...metadataRecord((body) => decodeRemembered(body, 0)),

@@ -24,6 +24,7 @@ export const RECORD = {
   transfer: 22,
   receipt: 23,
   entry: 24,
+  usage: 25,
 } as const;
 
 export type RecordName = keyof typeof RECORD;

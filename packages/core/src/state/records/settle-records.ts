@@ -10,7 +10,7 @@ import { CAUSE, type Cause } from './record-kinds.js';
  * DEAD     atMs u64 · id u64 · token u64 · previous u64 · cause u8 · error
  * WITHDRAW like DEAD; the handler cancelled the job, and the error gives the reason
  * RELEASE  atMs u64 · id u64 · token u64 · previous u64 · runAtMs u64
- * REDRIVE  atMs u64 · id u64 · previous u64 · actor str8 · reason str16
+ * REDRIVE  atMs u64 · id u64 · previous u64 · actor str8 · reason str16 · groupPosition u64 (only if it is new)
  * error    class str8 · message str16 · stack str16
  */
 const REFERENCE_BYTES = 32;
@@ -45,6 +45,8 @@ export interface RedriveFields {
   readonly atMs: number;
   readonly id: number;
   readonly previous: number;
+  /** The job's new position in its group, drawn from the job ids. If it is absent, the job keeps its position. */
+  readonly groupPosition?: number | undefined;
 }
 
 /** An error as stored, with each text truncated to its limit. */
@@ -82,12 +84,14 @@ export function encodeRelease(body: RecordBody, fields: ReleaseFields): void {
   writeReference(body, fields).u64(fields.runAtMs);
 }
 
-export function redriveBodyBytes(action: ActionBytes): number {
-  return REDRIVE_HEAD_BYTES + action.actor.length + action.reason.length;
+export function redriveBodyBytes(action: ActionBytes, groupPosition?: number): number {
+  return REDRIVE_HEAD_BYTES + action.actor.length + action.reason.length + (groupPosition === undefined ? 0 : 8);
 }
 
 export function encodeRedrive(body: RecordBody, fields: RedriveFields, action: ActionBytes): void {
-  new BodyWriter(body).u64(fields.atMs).u64(fields.id).u64(fields.previous).str8(action.actor).str16(action.reason);
+  const writer = new BodyWriter(body).u64(fields.atMs).u64(fields.id).u64(fields.previous);
+  writer.str8(action.actor).str16(action.reason);
+  if (fields.groupPosition !== undefined) writer.u64(fields.groupPosition);
 }
 
 /** If `withTexts` is false, only the length of the error is checked. @throws RecordError */
@@ -125,6 +129,7 @@ export function decodeRedrive(body: RecordBody): RedriveFields & { readonly acto
     previous: reader.u64(),
     actor: reader.str8(),
     reason: reader.str16(),
+    ...(reader.left >= 8 && { groupPosition: reader.u64() }),
   };
   reader.end();
   return fields;

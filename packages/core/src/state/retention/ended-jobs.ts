@@ -1,5 +1,4 @@
-import type { JobColumns } from '../jobs/job-columns.js';
-import { NONE } from '../jobs/job-columns.js';
+import { type JobColumns, NONE } from '../jobs/job-columns.js';
 import type { Forgotten, ForgottenDead, RecordPlace } from '../records/forgotten-record.js';
 import type { QueueLanes } from '../scheduling/lane.js';
 import { RetentionHeap } from './retention-heap.js';
@@ -70,9 +69,29 @@ export class EndedJobs {
     this.#forgetBelow(queue.cancelled, cancelledBelow);
   }
 
-  forgottenDead(queue: QueueLanes, { deadBelow }: ForgottenDead, { location, recordBytes }: RecordPlace): void {
-    queue.forgottenDeadRecord = this.#supersede({ deadBelow, location, recordBytes }, queue.forgottenDeadRecord);
-    this.#forgetBelow(queue.dead, deadBelow);
+  forgottenDead(
+    queue: QueueLanes,
+    { deadBelow, groupedBelow }: ForgottenDead,
+    { location, recordBytes }: RecordPlace,
+  ): void {
+    const fact = { deadBelow, groupedBelow, location, recordBytes };
+    queue.forgottenDeadRecord = this.#supersede(fact, queue.forgottenDeadRecord);
+    // Unless grouped jobs are spared, they are in `dead`, and some may be older than its last bound.
+    this.#forgetBelow(queue.dead, queue.sparesGroups ? deadBelow : Math.min(deadBelow, groupedBelow ?? deadBelow));
+    this.#forgetBelow(queue.spared, groupedBelow ?? deadBelow);
+  }
+
+  /** Moves the queue's dead jobs that have a group into or out of the reach of retention. */
+  spareGroups(queue: QueueLanes, spares: boolean, hasGroup: (slot: number) => boolean): void {
+    if (queue.sparesGroups === spares) return;
+    queue.sparesGroups = spares;
+    const [from, to] = spares ? [queue.dead, queue.spared] : [queue.spared, queue.dead];
+    for (const slot of from.slots().filter(hasGroup)) {
+      const position = this.#columns.position[slot]!;
+      from.removeAt(position);
+      this.keep(to, slot, from.tokenAt(position), from.orderAt(position), 0);
+    }
+    this.#watchOldest(from);
   }
 
   /** Counts a new metadata record as live in place of the one it supersedes. */

@@ -135,6 +135,12 @@ export class RetentionRing {
     }
   }
 
+  /** The retained jobs, in end order unless the ring is unsorted. */
+  slots(): number[] {
+    const slots = Array.from({ length: this.#span }, (_, rank) => this.#slots[this.#at(rank)]!);
+    return slots.filter((slot) => slot !== NONE);
+  }
+
   #entry(rank: number) {
     const at = this.#at(rank);
     return { slot: this.#slots[at]!, token: this.#tokens[at]!, order: this.#orders[at]!, bytes: this.#sizeAt(at) };

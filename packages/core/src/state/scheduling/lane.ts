@@ -4,11 +4,14 @@ import { IndexedHeap } from '../collections/indexed-heap.js';
 import type { JobColumns } from '../jobs/job-columns.js';
 import { STATE, STATE_STRIDE } from '../jobs/job-state.js';
 import { ThroughputRings } from '../jobs/throughput.js';
+import type { QueueRules } from '../limits/scope-rules.js';
 import type { Forgotten, ForgottenDead, RecordPlace } from '../records/forgotten-record.js';
 import type { Pause } from '../records/pause-records.js';
 import { RetentionRing } from '../retention/retention-ring.js';
 import { ranksBefore } from './job-heaps.js';
 import { ReadyJobs } from './ready-jobs.js';
+
+const UNBOUNDED = { count: Number.POSITIVE_INFINITY, ageMs: null, bytes: null };
 
 /**
  * The jobs with one name in one queue: the ready jobs in claim order, and a count per state. A lane is deleted with the
@@ -17,7 +20,10 @@ import { ReadyJobs } from './ready-jobs.js';
 export class Lane {
   readonly queue: QueueLanes;
   readonly name: string;
+  /** Without the jobs that have a group, which are in GroupLanes. */
   readonly ready: ReadyJobs;
+  /** Owned by TurnOrder. */
+  groupTurns: IndexedHeap | undefined;
   /** Indexed by STATE. */
   readonly counts: number[] = new Array(STATE_STRIDE).fill(0);
   /** The number of scheduled jobs that have been attempted. */
@@ -80,6 +86,12 @@ export class QueueLanes {
   readonly completed: RetentionRing;
   readonly cancelled: RetentionRing;
   readonly dead: RetentionRing;
+  /**
+   * The dead jobs that have a group, while `sparesGroups`. That is `deadJobsHold` of the settings, except during a
+   * replay, which may find the settings after the jobs.
+   */
+  readonly spared: RetentionRing;
+  sparesGroups = true;
   /** Indexed by STATE. */
   readonly stateCounts: number[] = new Array(STATE_STRIDE).fill(0);
   /** The number of scheduled jobs that have been attempted. */
@@ -88,6 +100,17 @@ export class QueueLanes {
   suspended = 0;
   /** While this is set, no job in the queue can be claimed. */
   pause: Pause | undefined;
+  /** `undefined` if the queue never had limits or a hold. */
+  limits: QueueRules | undefined;
+  /** Whether claims must ask Admission for its jobs, because it has limits, a hold or groups that can run. */
+  needsAdmission = false;
+  /** The turn of the jobs without a group. See GroupTurns. */
+  ungroupedTurn = 0;
+  /** Owned by GroupLanes: the first of the queue's rows, and an upper bound on the priority numbers in them. */
+  firstGroupLane = 0;
+  lastGroupedPriority = 0;
+  /** Owned by TurnOrder. */
+  groupTurns: IndexedHeap | undefined;
   /** Contents and location of the queue's latest FORGOTTEN and FORGOTTEN_DEAD records. */
   forgottenRecord: (Forgotten & RecordPlace) | undefined;
   forgottenDeadRecord: (ForgottenDead & RecordPlace) | undefined;
@@ -105,18 +128,20 @@ export class QueueLanes {
     this.cancelled = new RetentionRing(name, STATE.cancelled, cancelled, cancelled.count);
     // Dead jobs can be redriven, so their eviction must not depend on the options in effect during a replay.
     this.dead = new RetentionRing(name, STATE.dead, dead, Number.POSITIVE_INFINITY);
+    this.spared = new RetentionRing(name, STATE.dead, UNBOUNDED, Number.POSITIVE_INFINITY);
   }
 
   /** The ring that retains jobs in this state. `undefined` for unfinished states. */
-  ringOf(state: number): RetentionRing | undefined {
+  ringOf(state: number, hasGroup: boolean): RetentionRing | undefined {
     if (state === STATE.completed) return this.completed;
     if (state === STATE.cancelled) return this.cancelled;
-    return state === STATE.dead ? this.dead : undefined;
+    if (state !== STATE.dead) return undefined;
+    return hasGroup && this.sparesGroups ? this.spared : this.dead;
   }
 
   /** Needed after a replay, which finds finished jobs in the order in which compaction moved them. */
   sortEnded(): void {
-    for (const ring of [this.completed, this.cancelled, this.dead]) ring.sort();
+    for (const ring of [this.completed, this.cancelled, this.dead, this.spared]) ring.sort();
   }
 
   lanesNow(): Iterable<Lane> {

@@ -1,3 +1,5 @@
+import { type GroupTable, NO_GROUP } from '../groups/group-table.js';
+import type { GroupTurns } from '../groups/group-turns.js';
 import { type JobColumns, NONE } from '../jobs/job-columns.js';
 import { STATE } from '../jobs/job-state.js';
 import type { Lane, QueueLanes } from './lane.js';
@@ -12,11 +14,18 @@ export interface ReadyListener {
   queueWoken(queue: QueueLanes): void;
 }
 
-/** Orders the waiting jobs: ready jobs in their lanes, and scheduled jobs, unless suspended, in the timing wheel. */
+/**
+ * Orders the waiting jobs: ready jobs in their lanes or groups, and scheduled jobs, unless suspended, in the timing
+ * wheel.
+ */
 export class WaitingJobs {
   readonly scheduled: ScheduleWheel;
+  readonly turns: GroupTurns;
   listener: ReadyListener | undefined;
   readonly #columns: JobColumns;
+  readonly #groups: GroupTable;
+  /** The queues that were passed to `recheck` since the last `update`. */
+  readonly #rechecked = new Set<QueueLanes>();
   /** Queues in which a job became ready since the last `takeGained`. */
   #gained: QueueLanes[] = [];
   /** While true, jobs are not added to the lanes or the wheel. See `order`. */
@@ -24,8 +33,10 @@ export class WaitingJobs {
   /** `withhold` counts by slot. Withheld jobs are in neither the lanes nor the wheel. */
   readonly #withheld = new Map<number, number>();
 
-  constructor(columns: JobColumns) {
+  constructor(columns: JobColumns, groups: GroupTable, turns: GroupTurns) {
     this.#columns = columns;
+    this.#groups = groups;
+    this.turns = turns;
     this.scheduled = new ScheduleWheel(columns);
   }
 
@@ -43,6 +54,11 @@ export class WaitingJobs {
    */
   order(rising: Iterable<Uint32Array>, laneOf: (slot: number) => Lane): void {
     this.#unordered = false;
+    if (this.#groups.end > NO_GROUP + 1) {
+      // Batches would change the order in which the groups draw their turns.
+      for (const slots of rising) for (const slot of slots) if (slot !== NONE) this.#placeIfWaiting(slot, laneOf);
+      return;
+    }
     const batches = new LaneBatches(this.#columns.shape, laneOf, (slots) => this.#placeAll(slots, laneOf));
     for (const slots of rising) batches.add(slots);
     batches.end();
@@ -70,7 +86,7 @@ export class WaitingJobs {
   /** Does nothing unless the state is ready or scheduled. */
   leave(slot: number, state: number, lane: Lane): void {
     const position = this.#columns.position[slot]!;
-    if (state === STATE.ready && position !== NONE) lane.removeReady(slot);
+    if (state === STATE.ready && position !== NONE) this.#removeReady(slot, lane);
     if (state !== STATE.scheduled) return;
     if (position !== NONE) this.scheduled.remove(slot);
     if (this.#columns.attemptsOf(slot) > 0) lane.countRetrying(-1);
@@ -100,8 +116,38 @@ export class WaitingJobs {
   reorder(slot: number, lane: Lane): void {
     const position = this.#columns.position[slot]!;
     if (position === NONE) return;
+    const group = this.#groups.of(slot);
+    if (group !== NO_GROUP || lane.queue.needsAdmission) this.recheck(lane.queue);
+    if (group !== NO_GROUP) {
+      this.turns.reorder(slot, group, lane);
+      return;
+    }
     lane.reorderReady(slot);
     if (lane.ready.top === slot) this.listener?.laneAdvanced(lane);
+  }
+
+  /** Call when a queue's limits or groups may let it offer another job. It takes effect with `update`. */
+  recheck(queue: QueueLanes): void {
+    this.#rechecked.add(queue);
+  }
+
+  /** Like `recheck`, and also brings the group back if it is parked. Any number is allowed. */
+  recheckGroup(group: number): void {
+    const queue = this.turns.queueOf(group);
+    if (queue === undefined) return;
+    this.turns.markChanged(group);
+    this.recheck(queue);
+  }
+
+  /** Call before jobs are taken. Applies the changes to groups, and wakes the rechecked queues. */
+  update(): void {
+    if (this.#rechecked.size === 0) return;
+    this.turns.update();
+    for (const queue of this.#rechecked) {
+      queue.needsAdmission = queue.limits?.limitsUngrouped === true || (queue.groupTurns?.size ?? 0) > 0;
+      this.wake(queue);
+    }
+    this.#rechecked.clear();
   }
 
   /** Marks the queue so that its waiting claims are checked again. */
@@ -134,9 +180,23 @@ export class WaitingJobs {
       else this.scheduled.push(slot);
       return;
     }
+    const group = this.#groups.of(slot);
+    if (group !== NO_GROUP) {
+      this.turns.add(slot, group, lane);
+      this.recheck(lane.queue);
+      return;
+    }
+    if (lane.queue.readyLanes.size === 0) lane.queue.ungroupedTurn = this.turns.nextTurn();
     lane.addReady(slot);
     if (lane.ready.top === slot) this.listener?.laneAdvanced(lane);
     this.#markGained(lane.queue);
+  }
+
+  #removeReady(slot: number, lane: Lane): void {
+    const group = this.#groups.of(slot);
+    if (group === NO_GROUP) lane.removeReady(slot);
+    else this.turns.remove(slot, group);
+    if (group !== NO_GROUP || lane.queue.needsAdmission) this.recheck(lane.queue);
   }
 
   #markGained(queue: QueueLanes): void {

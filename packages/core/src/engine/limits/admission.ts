@@ -1,0 +1,218 @@
+import type { Clock, LimitBounds } from '@holdfast/contract';
+import { DEFAULT_COST, DEFAULT_WEIGHT, nextStartMs, pruneStarts } from '@holdfast/contract/rules';
+import { NO_GROUP } from '../../state/groups/group-table.js';
+import { NONE } from '../../state/jobs/job-columns.js';
+import type { JobTable } from '../../state/jobs/job-table.js';
+import { type LimiterRules, type QueueRules, type ScopeRules, WHOLE } from '../../state/limits/scope-rules.js';
+import type { Lane, QueueLanes } from '../../state/scheduling/lane.js';
+import { LeaseCounts } from './lease-counts.js';
+import { LimitTimers } from './limit-timers.js';
+import { type Claimant, LimiterLines, limitersOf } from './limiter-lines.js';
+import type { UsageWriter } from './usage-writer.js';
+
+export interface AdmissionParts {
+  readonly table: JobTable;
+  readonly usageWriter: UsageWriter;
+  readonly clock: Clock;
+}
+
+/** A claim in progress. */
+export interface ClaimContext {
+  readonly claimant: Claimant;
+  readonly nowMs: number;
+}
+
+/**
+ * Decides which job of a queue may start, and counts the starts (see docs/internals/limits.md). Whenever it finds a
+ * queue or group blocked, a timer or the event that can unblock it rechecks it, which wakes the waiting claims.
+ *
+ * Methods whose names end in `Ms` return the time from which a job may start: at most `nowMs` if it may start now, and
+ * Infinity if that depends on an event.
+ */
+export class Admission {
+  readonly timers: LimitTimers;
+  readonly lines: LimiterLines;
+  readonly #parts: AdmissionParts;
+  readonly #leases: LeaseCounts;
+  /** The groups that are hidden only from the claim in progress. */
+  readonly #skipped: number[] = [];
+
+  constructor(parts: AdmissionParts) {
+    const { table } = parts;
+    this.#parts = parts;
+    this.timers = new LimitTimers(table.waiting);
+    this.lines = new LimiterLines(table);
+    this.#leases = new LeaseCounts(table);
+    table.limitListener = {
+      leaseEnded: (slot) => this.#leases.remove(slot),
+      limitersChanged: () => {
+        this.#leases.recountLimiters();
+        this.lines.clear();
+      },
+    };
+  }
+
+  /** Rechecks the queues and groups whose time has come. */
+  recheckDue(): void {
+    if (this.timers.nextMs !== Number.POSITIVE_INFINITY) this.timers.recheckDue(this.#parts.clock.now());
+  }
+
+  /**
+   * The queue's next job, if all its scopes except the shared limiters allow it. Otherwise NONE.
+   * @param ungrouped the first lane of the claim's jobs without a group
+   * @param leased the queue's leases, including the jobs that this claim has taken
+   */
+  nextJob(queue: QueueLanes, ungrouped: Lane | undefined, leased: number, claim: ClaimContext): number {
+    const { columns, expiries } = this.#parts.table;
+    const rules = queue.limits;
+    if (queue.pause === undefined && this.#queueAllows(queue, leased, DEFAULT_COST, claim)) {
+      const slot = this.#firstInTurn(queue, ungrouped, claim);
+      const cost = slot === NONE ? DEFAULT_COST : columns.costOf(slot);
+      // An expired job is still here if more expired than one turn can cancel. Cancelling it wakes the queue.
+      const isValid = slot !== NONE && !expiries.isOver(slot, claim.nowMs);
+      if (isValid && (cost === DEFAULT_COST || this.#queueAllows(queue, leased, cost, claim))) return slot;
+    }
+    if (rules !== undefined) this.lines.leave(rules, WHOLE, claim.claimant);
+    return NONE;
+  }
+
+  /** Call for the result of `nextJob` directly before `start`. If it returns false, the queue waits in a line. */
+  sharedLimitersAllow(queue: QueueLanes, slot: number, claim: ClaimContext): boolean {
+    if (queue.limits === undefined) return true;
+    const atMs = this.#askLimitersMs(queue.limits, WHOLE, this.#parts.table.columns.costOf(slot), claim);
+    if (atMs > claim.nowMs) this.timers.setForQueue(queue, atMs, claim.nowMs);
+    return atMs <= claim.nowMs;
+  }
+
+  /** Removes the job from the ready jobs, and counts it in all its scopes. Its ATTEMPT must follow. */
+  start(slot: number, { nowMs }: ClaimContext): void {
+    const { table } = this.#parts;
+    const { turns } = table.waiting;
+    const { lane } = table.shapeOf(slot);
+    const rules = lane.queue.limits;
+    const group = table.groups.of(slot);
+    this.#leases.add(slot);
+    if (rules !== undefined) this.#count(rules, WHOLE, slot, nowMs);
+    if (group === NO_GROUP) {
+      table.take(lane);
+      lane.queue.ungroupedTurn = turns.nextTurn();
+      return;
+    }
+    const limits = rules && this.#count(rules, table.groups.keyOf(group), slot, nowMs);
+    turns.take(slot, group, limits?.weight ?? DEFAULT_WEIGHT);
+    if (isFull(limits, this.#leases.ofGroup(group))) turns.park(group);
+    else turns.offer(group);
+  }
+
+  /** Call after the last `start` of a claim, and before its ATTEMPT. */
+  endClaim(): void {
+    for (const group of this.#skipped.splice(0)) this.#parts.table.waiting.turns.offer(group);
+    this.lines.endClaim();
+    this.#parts.usageWriter.writeClaimed();
+  }
+
+  #queueAllows(queue: QueueLanes, leased: number, cost: number, { nowMs }: ClaimContext): boolean {
+    const atMs = queue.limits === undefined ? nowMs : this.#scopeMs(queue.limits, WHOLE, leased, cost, nowMs);
+    if (atMs > nowMs) this.timers.setForQueue(queue, atMs, nowMs);
+    return atMs <= nowMs;
+  }
+
+  /** The first job by priority and turn, among the groups that can run and the jobs without a group. */
+  #firstInTurn(queue: QueueLanes, ungrouped: Lane | undefined, claim: ClaimContext): number {
+    const { columns, groups, waiting } = this.#parts.table;
+    const plain = ungrouped?.ready.top ?? NONE;
+    for (;;) {
+      const slot = waiting.turns.first(queue, claim.claimant.names);
+      if (slot === NONE) return plain;
+      const group = groups.of(slot);
+      if (plain !== NONE) {
+        const lead = columns.priority[slot]! - columns.priority[plain]!;
+        if (lead > 0 || (lead === 0 && queue.ungroupedTurn < waiting.turns.turnOf(group))) return plain;
+      }
+      if (queue.limits === undefined || this.#groupAllows(queue.limits, group, columns.costOf(slot), claim))
+        return slot;
+    }
+  }
+
+  /** If it returns false, the group is hidden from this claim. */
+  #groupAllows(rules: QueueRules, group: number, cost: number, claim: ClaimContext): boolean {
+    const { groups, waiting } = this.#parts.table;
+    const { nowMs } = claim;
+    const key = groups.keyOf(group);
+    let atMs = this.#groupMs(rules, group, key, cost, nowMs);
+    if (atMs > nowMs) this.lines.leave(rules, key, claim.claimant);
+    else atMs = this.#askLimitersMs(rules, key, cost, claim);
+    if (atMs <= nowMs) return true;
+    // A claim with other names may see a cheaper job, for which the group is blocked for less time or not at all.
+    const leastCost = waiting.turns.leastCost(group);
+    const leastMs = leastCost < cost ? this.#groupAndLimitersMs(rules, group, key, leastCost, nowMs) : atMs;
+    if (leastMs > nowMs) {
+      waiting.turns.park(group);
+    } else {
+      waiting.turns.skip(group);
+      this.#skipped.push(group);
+    }
+    this.timers.setForGroup(group, leastMs > nowMs ? leastMs : atMs, nowMs);
+    return false;
+  }
+
+  #groupMs(rules: QueueRules, group: number, key: string, cost: number, nowMs: number): number {
+    const pausedUntilMs = rules.groupSettings.get(key)?.pausedUntilMs ?? 0;
+    return Math.max(pausedUntilMs, this.#scopeMs(rules, key, this.#leases.ofGroup(group), cost, nowMs));
+  }
+
+  /** Disregards the lines. */
+  #groupAndLimitersMs(rules: QueueRules, group: number, key: string, cost: number, nowMs: number): number {
+    const limitersMs = rules.perGroupLimiters.map((limiter) => this.#limiterMs(limiter, key, cost, nowMs));
+    return Math.max(this.#groupMs(rules, group, key, cost, nowMs), ...limitersMs);
+  }
+
+  /**
+   * Asks the limiters in name order, and joins the line of the first that turns the job down. A queue that waits in one
+   * line has had its turn in the earlier ones. Otherwise, queues could keep sending each other back.
+   */
+  #askLimitersMs(rules: QueueRules, key: string, cost: number, { claimant, nowMs }: ClaimContext): number {
+    const limiters = limitersOf(rules, key);
+    const waitsAt = this.lines.indexOfWait(rules, key);
+    for (let index = 0; index < limiters.length; index++) {
+      const limiter = limiters[index]!;
+      const freeMs = this.#limiterMs(limiter, key, cost, nowMs);
+      const atMs = freeMs > nowMs || index < waitsAt ? freeMs : this.lines.turnMs(limiter, key, rules, nowMs);
+      if (atMs <= nowMs) continue;
+      this.lines.join(limiter, key, rules, claimant, Number.isFinite(freeMs) ? freeMs : 0, nowMs);
+      return atMs;
+    }
+    return nowMs;
+  }
+
+  #limiterMs(limiter: LimiterRules, key: string, cost: number, nowMs: number): number {
+    return this.#scopeMs(limiter, key, this.#leases.ofLimiter(limiter, key), cost, nowMs);
+  }
+
+  #scopeMs(rules: ScopeRules, key: string, leased: number, cost: number, nowMs: number): number {
+    const bounds = rules.boundsOf(key);
+    if (isFull(bounds, leased)) return Number.POSITIVE_INFINITY;
+    const usage = rules.usage.get(key);
+    if (usage === undefined) return nowMs;
+    if (!bounds.rate) return usage.heldUntilMs;
+    if (pruneStarts(usage.starts, bounds.rate, nowMs)) this.#parts.usageWriter.corrected(usage);
+    return Math.max(usage.heldUntilMs, nextStartMs(usage.starts, bounds.rate, cost, nowMs));
+  }
+
+  /** Counts a start in the queue's and the limiters' scopes with this key. @returns the limits of the former */
+  #count(rules: QueueRules, key: string, slot: number, nowMs: number): ReturnType<QueueRules['boundsOf']> {
+    const { table, usageWriter } = this.#parts;
+    const cost = table.columns.costOf(slot);
+    const limits = rules.boundsOf(key);
+    if (limits.rate) usageWriter.start(rules, key, limits.rate, cost, nowMs);
+    for (const limiter of limitersOf(rules, key)) {
+      if (limiter.limits.rate) usageWriter.start(limiter, key, limiter.limits.rate, cost, nowMs);
+    }
+    this.lines.serve(rules, key);
+    return limits;
+  }
+}
+
+function isFull(bounds: LimitBounds | undefined, leased: number): boolean {
+  return leased >= (bounds?.concurrency ?? Number.POSITIVE_INFINITY);
+}
