@@ -149,5 +149,6 @@ export {
   redriveBodyBytes,
   retryBodyBytes,
 } from './state/records/settle-records.js';
+export { decodeUsage, encodeUsage, type UsageItem, usageBodyBytes } from './state/records/usage-record.js';
 export { ScheduleHeap } from './state/scheduling/job-heaps.js';
 export { ScheduleWheel } from './state/scheduling/schedule-wheel.js';

@@ -89,6 +89,7 @@ const DESCRIBERS: Describers = {
   remembered: (view, fields, record) => describeRemembered(view.tag, fields, record.location),
   receipt: describeReceipt,
   entry: describeEntry,
+  usage: (_, { items }) => ({ changes: items }),
 };
 
 export function describeRecord(view: RecordView, segment: number, seq: number, record: LogRecord): RecordLine {

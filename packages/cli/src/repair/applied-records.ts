@@ -141,16 +141,19 @@ export class AppliedRecords {
     for (const window of windows) this.#table.keys.restore(window, location);
   }
 
-  /** No other record depends on an entry, so it is not applied to the table. */
-  entry(record: LogRecord): void {
+  /** For ENTRY and USAGE. No other record depends on them, so they are not applied to the table. */
+  unchanged(record: LogRecord): void {
     copyRecord(this.#sink, record);
   }
 
-  /** @param below an end order in the source log */
-  forgottenDead(queue: string, below: number): void {
-    const forgotten = { deadBelow: this.#orders.translated(below) };
+  /** The bounds are end orders in the source log. */
+  forgottenDead(queue: string, below: number, groupedBelow: number): void {
+    const forgotten = {
+      deadBelow: this.#orders.translated(below),
+      groupedBelow: groupedBelow === below ? undefined : this.#orders.translated(groupedBelow),
+    };
     const name = Buffer.from(queue);
-    const written = this.#sink.reserve(RECORD.forgottenDead, forgottenDeadBodyBytes(name), 0);
+    const written = this.#sink.reserve(RECORD.forgottenDead, forgottenDeadBodyBytes(name, forgotten), 0);
     encodeForgottenDead(written, forgotten, name);
     this.#table.forgottenDead(queue, forgotten, written);
   }
@@ -222,8 +225,8 @@ export class AppliedRecords {
     this.#table.note(slot, fields, written.location);
   }
 
-  redrive(record: LogRecord, slot: number, atMs: number): void {
-    this.#table.redrive(slot, atMs, this.#copyRelinked(record).location);
+  redrive(record: LogRecord, slot: number, atMs: number, groupPosition: number | undefined): void {
+    this.#table.redrive(slot, atMs, this.#copyRelinked(record).location, groupPosition);
   }
 
   /** Writes a placeholder RETRY for a job that ran again after a lease whose outcome was lost. */

@@ -65,6 +65,8 @@ export class HistoryWriter {
   readonly #deathOrders = new Map<number, number>();
   /** By queue: the source log had deleted the dead jobs with a lower end order. */
   readonly #deadBelow = new Map<string, number>();
+  /** The same for jobs with a group. */
+  readonly #groupedBelow = new Map<string, number>();
   #nextOrphan = 0;
   /** The highest token written so far. */
   #lastToken = 0;
@@ -107,12 +109,13 @@ export class HistoryWriter {
    */
   finish(): void {
     const table = this.#table;
-    for (const [queue, below] of this.#deadBelow) this.#write.forgottenDead(queue, below);
+    for (const [queue, below] of this.#deadBelow)
+      this.#write.forgottenDead(queue, below, this.#groupedBelow.get(queue)!);
     for (const [id, order] of this.#deathOrders) {
       const slot = table.ids.find(id);
       if (slot === NONE || this.#stateOf(slot) !== STATE.dead) continue;
-      if (order < (this.#deadBelow.get(table.shapeOf(slot).queue) ?? 0))
-        this.#actions.removeForgotten(slot, this.#lastAtMs);
+      const bounds = table.groups.keyOfJob(slot) === undefined ? this.#deadBelow : this.#groupedBelow;
+      if (order < (bounds.get(table.shapeOf(slot).queue) ?? 0)) this.#actions.removeForgotten(slot, this.#lastAtMs);
     }
   }
 
@@ -163,12 +166,17 @@ export class HistoryWriter {
       this.#write.forgotten(record, queue, forgotten);
     },
     forgottenDead: (record) => {
-      const { queue, deadBelow } = decodeForgottenDead(record);
+      const { queue, deadBelow, groupedBelow = deadBelow } = decodeForgottenDead(record);
+      this.#groupedBelow.set(queue, Math.max(groupedBelow, this.#groupedBelow.get(queue) ?? 0));
       this.#deadBelow.set(queue, Math.max(deadBelow, this.#deadBelow.get(queue) ?? 0));
     },
     entry: (record) => {
       decodeEntryHead(record);
-      if (this.#entries.locations.has(record.location)) this.#write.entry(record);
+      if (this.#entries.locations.has(record.location)) this.#write.unchanged(record);
+    },
+    usage: (record) => {
+      RECORD_DESCRIPTORS.usage.decode(record);
+      this.#write.unchanged(record);
     },
     // A receipt matters only to running processes, so it is dropped. Decoding it still reports a damaged one.
     receipt: (record) => void RECORD_DESCRIPTORS.receipt.decode(record),
@@ -277,7 +285,7 @@ export class HistoryWriter {
   }
 
   #redrive(record: LogRecord): void {
-    const { id, atMs } = decodeRedrive(record);
+    const { id, atMs, groupPosition } = decodeRedrive(record);
     this.#lastAtMs = atMs;
     const slot = this.#find(id, 'waiting');
     if (slot === NONE) return;
@@ -285,7 +293,7 @@ export class HistoryWriter {
       this.#write.unknownDeath(slot, atMs);
       this.#loss.historyGaps.push({ id, what: 'death' });
     }
-    if (this.#stateOf(slot) === STATE.dead) this.#write.redrive(record, slot, atMs);
+    if (this.#stateOf(slot) === STATE.dead) this.#write.redrive(record, slot, atMs, groupPosition);
     else
       this.#loss.leftOut.push(
         leftOut(record, `the record redrives job ${id}, which is already waiting because its DEAD record is lost`),
