@@ -31,6 +31,7 @@ export class GapAnalyzer {
   #epoch: number | undefined;
   /** The next id, if none was lost. */
   #expectedId = 1;
+  #nextIdBeforeRecord = 1;
 
   constructor(table: JobTable, writer: HistoryWriter, sink: RecordSink, loss: Loss) {
     this.#table = table;
@@ -72,6 +73,7 @@ export class GapAnalyzer {
 
   /** Call before the record is written. */
   before(record: LogRecord): void {
+    this.#nextIdBeforeRecord = this.#table.nextId;
     if (record.kind !== RECORD.attempt || this.#inGap || this.#openForTokens.length === 0) return;
     decoding(
       () => {
@@ -84,7 +86,9 @@ export class GapAnalyzer {
 
   /** Call after the record is written. */
   after(record: LogRecord): void {
-    if (record.kind !== RECORD.enqueue) return;
+    // A redrive can use up an id as the job's position in its group.
+    const drewPosition = record.kind === RECORD.redrive && this.#table.nextId > this.#nextIdBeforeRecord;
+    if (record.kind !== RECORD.enqueue && !drewPosition) return;
     this.#idsUpTo(this.#table.nextId - 1);
     this.#expectedId = Math.max(this.#expectedId, this.#table.nextId);
     if (!this.#inGap) this.#openForIds = [];

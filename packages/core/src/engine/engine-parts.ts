@@ -45,7 +45,7 @@ export function makeEngineParts(
   log: SegmentedLog,
   synced: CommitOptions['synced'],
 ) {
-  const { clock, random } = options;
+  const { clock, random, compactionStepJobs: stepJobs = STEP_JOBS } = options;
   const tag = storeTag(log.storeId);
   const metrics = new Metrics();
   const commits = new Commits({ log, clock, metrics, synced, ...tableReaders(table) });
@@ -64,10 +64,7 @@ export function makeEngineParts(
   const expired = new ExpiredJobs({ table, commits, events, ends, clock });
   const receipts = new Receipts({ table, sessions, commits });
   const leasing = { tokens, pauses, expired, workers, admission, usageWriter };
-  const onLeasesDue = () => options.onLeasesDue();
-  const onLeasesCancelled = (leases: readonly EngineLeaseRef[]) => options.onLeasesCancelled?.(leases);
-  const onEntriesChanged = (namespaces: readonly string[]) => options.onEntriesChanged?.(namespaces);
-  const stepJobs = options.compactionStepJobs ?? STEP_JOBS;
+  const { onLeasesDue, onLeasesCancelled, onEntriesChanged } = listenersOf(options);
   const enqueues = new Enqueues({ table, log, commits, payloads, events, shapes, metrics, clock, diskBudget });
   const actionWriter = new ActionWriter({ table, commits, events, ends, clock, onLeasesCancelled });
   const writing = { table, commits, diskBudget, actionWriter, clock, storeTag: tag };
@@ -99,6 +96,14 @@ export function makeEngineParts(
     reads,
     compaction: new Compaction({ table, log, commits, receipts, usageWriter, clock, stepJobs }),
     snapshots: new Snapshots({ log, commits, diskBudget, clock }),
+  };
+}
+
+function listenersOf(options: EngineOptions) {
+  return {
+    onLeasesDue: () => options.onLeasesDue(),
+    onLeasesCancelled: (leases: readonly EngineLeaseRef[]) => options.onLeasesCancelled?.(leases),
+    onEntriesChanged: (namespaces: readonly string[]) => options.onEntriesChanged?.(namespaces),
   };
 }
 

@@ -259,8 +259,8 @@ export const COMPACTION_MUTANTS: readonly Mutant[] = [
     name: 'deleted-dead-jobs-return',
     mistake: 'The deletion of dead jobs is not logged, so they reappear after a restart.',
     file: 'packages/core/src/engine/retention/retained-jobs.ts',
-    text: 'encodeForgottenDead(record, { deadBelow: below }, bytes);',
-    replacement: 'encodeForgottenDead(record, { deadBelow: 0 * below }, bytes);',
+    text: 'encodeForgottenDead(record, forgotten, bytes);',
+    replacement: 'encodeForgottenDead(record, { ...forgotten, deadBelow: 0 }, bytes);',
     caughtBy: {
       file: 'packages/core/src/engine/retention/retained-jobs.test.ts',
       title: 'stay deleted when the store is reopened with longer retention (killed)',

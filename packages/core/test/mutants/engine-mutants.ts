@@ -188,7 +188,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   {
     name: 'wait-without-end',
     mistake: "No timer is set for a waiting claim's timeout.",
-    file: 'packages/core/src/engine/log-engine.ts',
+    file: 'packages/core/src/engine/engine-parts.ts',
     text: 'claims.nextMs()',
     replacement: 'claims.nextMs() + Number.POSITIVE_INFINITY',
     caughtBy: { file: 'packages/core/src/engine/leases/claims.test.ts', title: 'returns no jobs when it times out' },
@@ -262,7 +262,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   {
     name: 'lease-ends-unwatched',
     mistake: 'Leases expire only when a claim arrives.',
-    file: 'packages/core/src/engine/log-engine.ts',
+    file: 'packages/core/src/engine/engine-parts.ts',
     text: 'expiries.nextMs(),',
     replacement: 'expiries.nextMs() + Number.POSITIVE_INFINITY,',
     caughtBy: {

@@ -1,5 +1,4 @@
-import type { LimitScope } from '@holdfast/contract';
-import type { MovedUsage } from '@holdfast/contract/moving';
+import type { LimitScope, Starts } from '@holdfast/contract';
 import { addStart, pruneStarts, startsEndMs } from '@holdfast/contract/rules';
 import { scopeGroup, scopeOf, stateItemBytes, type UsageItem } from '../records/usage-record.js';
 import type { SegmentBytes } from '../retention/segment-bytes.js';
@@ -33,7 +32,7 @@ export class UsageTable {
   }
 
   /** Includes starts and holds that have expired but were not swept yet. */
-  *exported(): Generator<MovedUsage, void> {
+  *exported(): Generator<{ scope: LimitScope; starts: Starts; heldUntilMs?: number }, void> {
     for (const usage of this.all()) {
       const { starts, heldUntilMs } = usage;
       if (starts.length === 0 && heldUntilMs === 0) continue;
