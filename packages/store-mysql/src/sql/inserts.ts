@@ -1,5 +1,5 @@
 import { StoreFailedError } from '@holdfast/contract';
-import { joined, type SqlText, type SqlValue, sql, SqlText as Text } from './sql-text.js';
+import { type SqlText, type SqlValue, sql, SqlText as Text } from './sql-text.js';
 import { insert, LAST_INSERTED, type StepContext, unlessRolledBack } from './step-context.js';
 
 /** The limits of one INSERT. They stay far below `max_allowed_packet`, even if every byte is escaped. */
@@ -11,7 +11,7 @@ const INTERLEAVED_INSERT =
 export type NewRow = Readonly<Record<string, SqlValue>>;
 
 /**
- * Inserts rows in order. All rows must have the columns of the first.
+ * Inserts rows in order. All rows must have the columns of the first, and at least one value that is not null.
  * @param suffix a clause to append, such as `on duplicate key update`
  */
 export async function insertRows(db: StepContext, table: string, rows: readonly NewRow[], suffix = ''): Promise<void> {
@@ -50,15 +50,13 @@ export function updating(columns: readonly string[]): string {
   return ` on duplicate key update ${columns.map((column) => `${column} = values(${column})`).join(', ')}`;
 }
 
+/** Omits the columns that are null in every row. Most optional columns are, and each value has to be sent and parsed. */
 function insertion(db: StepContext, table: string, rows: readonly NewRow[], suffix: string): SqlText {
-  const columns = Object.keys(rows[0] ?? {});
-  const values = rows.map((row, index) => {
-    const all = columns.map((column) => row[column] ?? null);
-    if (index > 0) return sql`(${all})`;
-    const guarded = all.map((value, index) => (index === 0 ? unlessRolledBack(db, value) : sql`${value}`));
-    return sql`(${joined(guarded, ', ')})`;
-  });
-  return sql`insert into ${new Text(`${table} (${columns.join(', ')}) values `)}${joined(values, ', ')}${new Text(suffix)}`;
+  const columns = Object.keys(rows[0] ?? {}).filter((column) => rows.some((row) => (row[column] ?? null) !== null));
+  const [first = null, ...others] = rows.flatMap((row) => columns.map((column) => row[column] ?? null));
+  const restOfRow = `${', ?'.repeat(columns.length - 1)})`;
+  const rest = new Text(restOfRow + `, (?${restOfRow}`.repeat(rows.length - 1) + suffix, others);
+  return sql`insert into ${new Text(`${table} (${columns.join(', ')})`)} values (${unlessRolledBack(db, first)}${rest}`;
 }
 
 function* slicesOf(rows: readonly NewRow[]): Generator<NewRow[]> {

@@ -1,0 +1,22 @@
+import { expect, vi } from 'vitest';
+import { lockTables } from '../../src/migrations/lock-tables.js';
+import { inSchema } from '../../src/sql/schema.js';
+import { databaseTests } from '../harness/test-database.js';
+
+const databaseTest = databaseTests();
+const JOB = { queue: 'mail', name: 'send', payload: '{}' };
+
+databaseTest('a migration that waits for an open transaction does not block other calls', async (harness) => {
+  const store = await harness.open();
+  const [application, migration] = [await harness.begin(), await harness.begin()];
+  await store.enqueue([JOB], { transaction: application.transaction });
+  const locked = migration.transaction.run(inSchema(lockTables(['lease', 'ready']), harness.schema), []);
+  const waiting = `select from pg_locks where relation = '${harness.schema}.ready'::regclass and not granted`;
+  await vi.waitFor(async () => expect(await harness.query(waiting)).not.toEqual([]), { timeout: 15_000, interval: 20 });
+  await store.enqueue([JOB]);
+  expect(await store.claim({ queues: ['mail'], limit: 2, leaseMs: 60_000, worker: 'worker' })).toHaveLength(1);
+  await application.commit();
+  await locked;
+  expect(await migration.transaction.run('show lock_timeout', [])).toEqual([{ lock_timeout: '0' }]);
+  await migration.commit();
+});
