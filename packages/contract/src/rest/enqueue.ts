@@ -9,6 +9,8 @@ export interface EnqueueBody {
   readonly payload: string;
   readonly delayMs?: number;
   readonly priority?: number;
+  readonly group?: string;
+  readonly cost?: number;
   readonly reason?: string;
   /** Makes the call safe to retry: the same user, id and job return the job that the first call created. */
   readonly requestId?: string;

@@ -47,6 +47,10 @@ import { JobActionsController } from './jobs/job-actions.controller.js';
 import { JobCloner } from './jobs/job-cloner.js';
 import { JobsController } from './jobs/jobs.controller.js';
 import { RedrivesController } from './jobs/redrives.controller.js';
+import { GroupReader } from './limits/group-reader.js';
+import { GroupsController } from './limits/groups.controller.js';
+import { LimitWarnings } from './limits/limit-warnings.js';
+import { LimitsController } from './limits/limits.controller.js';
 import { MetaController } from './meta.controller.js';
 import { AttentionController } from './monitoring/attention.controller.js';
 import { EventStreams } from './monitoring/event-streams.js';
@@ -85,6 +89,8 @@ export const API_CONTROLLERS = [
   ImportsController,
   QueuesController,
   QueueStatisticsController,
+  LimitsController,
+  GroupsController,
   SchedulesController,
   ScheduleActionsController,
   BulkController,
@@ -115,6 +121,8 @@ const PROVIDERS = [
   QueueSnapshots,
   Redaction,
   ScheduleReader,
+  GroupReader,
+  LimitWarnings,
   RateLimitGuard,
 ];
 

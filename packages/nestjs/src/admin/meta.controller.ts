@@ -7,6 +7,7 @@ import { AdminAccess } from './auth/admin-access.js';
 import { AdminReply } from './http/admin-reply.js';
 import type { AdminRequest } from './http/admin-request.js';
 import { ApiController } from './http/api-controller.decorator.js';
+import { hasLimits } from './limits/limit-support.js';
 import { PACKAGE_VERSION } from './package-version.js';
 
 /** Returns the current user and the available features. Works while the store is unavailable. */
@@ -51,6 +52,7 @@ export class MetaController {
         enqueue: this.#options.allowEnqueue === true,
         transfer: has(store.transfer),
         schedules: supportsEntries(store),
+        limits: hasLimits(store),
       },
       ...(readOnly === undefined ? {} : { readOnly }),
       undoWindowMs: undoWindowMs(this.#options),

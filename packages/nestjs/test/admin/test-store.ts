@@ -8,7 +8,14 @@ export function faultyStore(): FaultInjector {
 
 /** The store as the first release sees it, and as a third-party store without entries would be. */
 export function withoutEntries(store: JobStore): JobStore {
-  const hidden: readonly PropertyKey[] = ['entries', 'commit', 'jobStates', 'onEntriesChanged'];
+  return without(withoutLimits(store), ['entries', 'commit', 'jobStates', 'onEntriesChanged']);
+}
+
+export function withoutLimits(store: JobStore): JobStore {
+  return without(store, ['limitUsage', 'groups', 'clearHold']);
+}
+
+function without(store: JobStore, hidden: readonly PropertyKey[]): JobStore {
   return new Proxy(store, {
     get(_, name) {
       const member: unknown = hidden.includes(name) ? undefined : Reflect.get(store, name);

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import type { ActionOutcome, ActivityEntry, AdminRole, Clock, JobStore } from '@holdfast/contract';
+import type { ActionOutcome, ActivityEntry, AdminRole, Clock, GroupLimits, JobStore } from '@holdfast/contract';
 import { HoldfastError } from '@holdfast/contract';
 import { supportsEntries } from '@holdfast/contract/rules';
 import { Inject, Injectable, Logger } from '@nestjs/common';
@@ -78,6 +78,20 @@ export class ActivityLog {
       const outcome = outcomeOf(result);
       return outcome === undefined ? {} : { outcome };
     });
+  }
+
+  /** Like `record`, for a change of limits. The entry names the override even if the action is interrupted. */
+  async recordLimits<Result>(
+    by: ActingPerson,
+    act: string,
+    target: ActivityEntry['target'],
+    limits: GroupLimits | null,
+    run: () => Promise<Result>,
+  ): Promise<Result> {
+    const pending = this.#pending(by, act, target, randomUUID());
+    const begun = { ...pending, entry: { ...pending.entry, limits } };
+    await this.#create(begun);
+    return this.execute(begun, run, () => ({}));
   }
 
   /** Runs the action of a pending entry and records its outcome. */

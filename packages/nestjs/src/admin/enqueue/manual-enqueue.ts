@@ -26,6 +26,7 @@ export class ManualEnqueue {
     const { requestId = randomUUID(), ...job } = request;
     const { queue, name, payload, ...options } = job;
     checkText('name', name, STORE_LIMITS.jobNameBytesMax);
+    if (job.group !== undefined) checkText('group', job.group, STORE_LIMITS.groupBytesMax);
     const target = this.#targets.queueFor(queue, name);
     const value = parseTypedPayload(payload);
     await this.#validator.encode(queue, name, value);

@@ -20,7 +20,7 @@ const PLAN_ID_LENGTH_MAX = 200_000;
 const RATE_MAX = 10_000;
 const PAYLOAD_LENGTH_MAX = STORE_LIMITS.payloadBytesMax;
 
-function text(lengthMax: number) {
+export function text(lengthMax: number) {
   const error = `must be a string of 1 to ${lengthMax} characters`;
   return z.string({ error }).min(1, { error }).max(lengthMax, { error });
 }
@@ -35,7 +35,7 @@ function digits(min: number, max: number) {
     .refine((value) => value >= min && value <= max, { error });
 }
 
-function integer(min: number, max: number) {
+export function integer(min: number, max: number) {
   const error = `must be an integer from ${min} to ${max}`;
   return z.number({ error }).int({ error }).min(min, { error }).max(max, { error });
 }
@@ -44,8 +44,11 @@ const state = z.preprocess(
   (word) => (typeof word === 'string' ? stateOf(word) : word) ?? word,
   z.enum(JOB_STATES, { error: `must be one of ${JOB_STATES.join(', ')}` }),
 );
-const flag = z.enum(['true', 'false'], { error: 'must be true or false' });
+export const flag = z.enum(['true', 'false'], { error: 'must be true or false' });
 const timeMsMax = STORE_LIMITS.runAtMsMax;
+export const groupKey = text(STORE_LIMITS.groupBytesMax);
+/** A concurrency, a number of starts or a cost. */
+export const amount = integer(1, STORE_LIMITS.limitAmountMax);
 
 const PAGE = {
   limit: digits(1, PAGE_ROWS_MAX).exactOptional(),
@@ -59,6 +62,7 @@ const FILTER_TEXTS = {
   state: state.exactOptional(),
   queue: text(NAME_LENGTH_MAX).exactOptional(),
   name: text(NAME_LENGTH_MAX).exactOptional(),
+  group: groupKey.exactOptional(),
   id: text(ID_LENGTH_MAX).exactOptional(),
   errorClass: text(NAME_LENGTH_MAX).exactOptional(),
   errorText: text(SEARCH_LENGTH_MAX).exactOptional(),
@@ -118,9 +122,9 @@ export const LATENCY_QUERY = z.strictObject({
 
 const IDS_ERROR = `must be an array of 1 to ${IDS_MAX} job ids`;
 const REASON_ERROR = `must be a string of at most ${REASON_LENGTH_MAX} characters`;
-const BODY_ERROR = { error: 'must be a JSON object' };
+export const BODY_ERROR = { error: 'must be a JSON object' };
 
-const reason = z.string({ error: REASON_ERROR }).max(REASON_LENGTH_MAX, { error: REASON_ERROR });
+export const reason = z.string({ error: REASON_ERROR }).max(REASON_LENGTH_MAX, { error: REASON_ERROR });
 const ids = z
   .array(text(ID_LENGTH_MAX), { error: IDS_ERROR })
   .min(1, { error: IDS_ERROR })
@@ -146,8 +150,8 @@ export const REDRIVES_BODY = z
   });
 
 const priority = integer(0, STORE_LIMITS.priorityMax);
-const queueName = text(NAME_LENGTH_MAX);
-const allowNewQueue = z.boolean({ error: 'must be true or false' }).exactOptional();
+export const queueName = text(NAME_LENGTH_MAX);
+export const allowNewQueue = z.boolean({ error: 'must be true or false' }).exactOptional();
 
 export const JOB_ACTION_BODY = z.strictObject({ reason: reason.exactOptional() }, BODY_ERROR);
 export const REPRIORITISE_BODY = z.strictObject({ priority, reason: reason.exactOptional() }, BODY_ERROR);
@@ -172,6 +176,8 @@ export const ENQUEUE_BODY = z.strictObject(
       .max(PAYLOAD_LENGTH_MAX, { error: `must have at most ${PAYLOAD_LENGTH_MAX} characters` }),
     delayMs: integer(0, STORE_LIMITS.delayMsMax).exactOptional(),
     priority: priority.exactOptional(),
+    group: groupKey.exactOptional(),
+    cost: amount.exactOptional(),
     reason: reason.exactOptional(),
     requestId: text(ID_LENGTH_MAX).exactOptional(),
   },

@@ -144,8 +144,9 @@ export class JobActionsController {
     run: (ids: readonly string[], by: ActionOrigin) => Promise<ActionOutcome>,
     target: ActivityEntry['target'] = {},
   ): Promise<void> {
-    const { id, state } = await this.#findJob(request);
+    const { id, state, suspended } = await this.#findJob(request);
     if (LIFECYCLE[state][action] === 'refused') throw stateConflict(action, state);
+    if (suspended && action === 'runNow') throw stateConflict(action, 'waiting for another job to end');
     const by = actingPerson(this.#access.identityOf(request), reason);
     const outcome = await this.#activity.record(
       by,
@@ -180,11 +181,13 @@ function stateConflict(action: Action, state: string): ApiError {
 /** Reduces a job to its list row, which has no payload, result or stack. */
 function rowOf(job: JobRow & object): JobRow {
   const { id, queue, name, state, priority, attempts, maxAttempts, enqueuedAtMs, runAtMs, updatedAtMs } = job;
-  const { payloadBytes, expiresAtMs, keptUntilMs, lease, lastError } = job;
+  const { payloadBytes, expiresAtMs, keptUntilMs, lease, lastError, group, suspended } = job;
   return {
     ...{ id, queue, name, state, priority, attempts, maxAttempts, enqueuedAtMs, runAtMs, updatedAtMs, payloadBytes },
     ...(expiresAtMs === undefined ? {} : { expiresAtMs }),
     ...(keptUntilMs === undefined ? {} : { keptUntilMs }),
+    ...(group === undefined ? {} : { group }),
+    ...(suspended && { suspended }),
     ...(lease === undefined ? {} : { lease }),
     ...(lastError === undefined ? {} : { lastError }),
   };

@@ -8,6 +8,7 @@ import type { AdminRequest } from '../http/admin-request.js';
 import { ApiController } from '../http/api-controller.decorator.js';
 import { ApiError, noSuchJob } from '../http/api-error.js';
 import { JOBS_QUERY, validate } from '../http/request-schema.js';
+import { GroupReader } from '../limits/group-reader.js';
 import { type RedactedJob, Redaction } from '../redaction/redaction.js';
 import { JobFilters } from '../search/job-filters.js';
 import { RedactedRows } from '../search/redacted-rows.js';
@@ -24,6 +25,7 @@ export class JobsController {
   readonly #search: Pick<JobStore, 'browse'>;
   readonly #filters: JobFilters;
   readonly #rows: RedactedRows;
+  readonly #groups: GroupReader;
   readonly #reply: AdminReply;
   readonly #redaction: Redaction;
   readonly #clock: Pick<Clock, 'now'>;
@@ -33,6 +35,7 @@ export class JobsController {
     @Inject(REDACTED_SEARCH_STORE) search: Pick<JobStore, 'browse'>,
     filters: JobFilters,
     rows: RedactedRows,
+    groups: GroupReader,
     reply: AdminReply,
     redaction: Redaction,
     @Inject(ADMIN_CLOCK) clock: Pick<Clock, 'now'>,
@@ -42,6 +45,7 @@ export class JobsController {
     this.#search = search;
     this.#filters = filters;
     this.#rows = rows;
+    this.#groups = groups;
     this.#reply = reply;
     this.#redaction = redaction;
   }
@@ -66,7 +70,7 @@ export class JobsController {
   async show(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     const job = await this.#findJob(request);
     const redacted = this.#redaction.job(job);
-    const why = whyNotRunning(redacted.job, await whyFacts(this.#store, job, this.#clock.now()));
+    const why = whyNotRunning(redacted.job, await whyFacts(this.#store, this.#groups, job, this.#clock.now()));
     const cancelledRun = cancelledRunOf(this.#store, job, this.#redaction);
     this.#reply.json<JobResponse>(response, { job: shown(redacted), why, ...(cancelledRun && { cancelledRun }) });
   }

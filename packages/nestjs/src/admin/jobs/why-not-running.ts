@@ -1,7 +1,15 @@
-import type { JobDetail, JobStore, QueueSummary, StoreHealth, WhyReason, WorkerSummary } from '@holdfast/contract';
-
-/** A worker counts as gone if it has no jobs, no pending claim, and has not been seen for this long. */
-const ABSENT_MS = 60_000;
+import type {
+  JobDetail,
+  JobStore,
+  LimitReason,
+  QueueSummary,
+  StoreHealth,
+  WhyReason,
+  WorkerSummary,
+} from '@holdfast/contract';
+import type { GroupReader } from '../limits/group-reader.js';
+import { hasLimits, limitsOf } from '../limits/limit-support.js';
+import { handlesName, presentWorkers } from '../monitoring/present-workers.js';
 
 /** The state of the store, the queue and the workers that determines whether a job can run. */
 export interface WhyFacts {
@@ -10,14 +18,26 @@ export interface WhyFacts {
   readonly queue: QueueSummary | undefined;
   /** `undefined` if the store does not track workers. */
   readonly workers: readonly WorkerSummary[] | undefined;
+  readonly limits: readonly LimitReason[];
+  /** Whether the job or others in its queue have groups. Read only for a ready job. */
+  readonly hasGroups: boolean;
 }
 
-export async function whyFacts(store: JobStore, job: JobDetail, nowMs: number): Promise<WhyFacts> {
-  const isOver = job.state === 'completed' || job.state === 'dead' || job.state === 'cancelled';
-  const [[queue], workers] = isOver
-    ? [[], undefined]
-    : await Promise.all([store.queues([job.queue]), store.workers?.()]);
-  return { nowMs, health: store.health(), queue, workers };
+export async function whyFacts(store: JobStore, groups: GroupReader, job: JobDetail, nowMs: number): Promise<WhyFacts> {
+  const isWaiting = job.state === 'scheduled' || job.state === 'ready';
+  const [[queue], workers, limits = [], hasGroups = false] = isWaiting
+    ? await Promise.all([
+        store.queues([job.queue]),
+        store.workers?.(),
+        hasLimits(store) ? limitsOf(store).explain(job) : [],
+        hasLimits(store) && job.state === 'ready' && isAmongGroups(groups, job),
+      ])
+    : [[]];
+  return { nowMs, health: store.health(), queue, workers, limits, hasGroups };
+}
+
+async function isAmongGroups(groups: GroupReader, { queue, group }: JobDetail): Promise<boolean> {
+  return group !== undefined || ((await groups.list({ queue, limit: 1 })).groups[0]?.waiting ?? 0) > 0;
 }
 
 /** Lists the reasons why a job is not running, most important first. For a running job, describes its lease. */
@@ -26,7 +46,7 @@ export function whyNotRunning(job: JobDetail, facts: WhyFacts): WhyReason[] {
     case 'leased':
       return leased(job);
     case 'scheduled':
-      return [...down(facts), ...paused(facts), waiting(job)];
+      return [...down(facts), ...paused(facts), ...waiting(job, facts), ...facts.limits];
     case 'ready':
       return ready(job, facts);
     default:
@@ -35,10 +55,20 @@ export function whyNotRunning(job: JobDetail, facts: WhyFacts): WhyReason[] {
 }
 
 function ready(job: JobDetail, facts: WhyFacts): WhyReason[] {
-  const reasons = [...down(facts), ...paused(facts), ...workerReasons(job, facts)];
-  const { ahead } = job;
-  if (ahead !== undefined && ahead.value > 0) reasons.push({ kind: 'behind', jobs: ahead });
+  const reasons = [
+    ...down(facts),
+    ...paused(facts),
+    ...facts.limits,
+    ...workerReasons(job, facts),
+    ...place(job, facts),
+  ];
   return reasons.length === 0 ? [{ kind: 'next' }] : reasons;
+}
+
+/** `ahead` ignores turns, so in a queue with groups it says nothing about when the job starts. */
+function place({ ahead }: JobDetail, { queue, limits, hasGroups }: WhyFacts): WhyReason[] {
+  if (!hasGroups) return ahead !== undefined && ahead.value > 0 ? [{ kind: 'behind', jobs: ahead }] : [];
+  return limits.length === 0 && queue?.counts.ready !== 1 ? [{ kind: 'awaitsTurn' }] : [];
 }
 
 function down({ health: { status, detail } }: WhyFacts): WhyReason[] {
@@ -50,7 +80,12 @@ function paused({ queue }: WhyFacts): WhyReason[] {
   return queue?.paused === undefined ? [] : [{ kind: 'queuePaused', ...queue.paused }];
 }
 
-function waiting({ attempts, maxAttempts, runAtMs, lastError }: JobDetail): WhyReason {
+function waiting(job: JobDetail, { nowMs }: WhyFacts): WhyReason[] {
+  if (job.follows === undefined) return [due(job)];
+  return [{ kind: 'followsJob', jobId: job.follows }, ...(job.runAtMs > nowMs ? [due(job)] : [])];
+}
+
+function due({ attempts, maxAttempts, runAtMs, lastError }: JobDetail): WhyReason {
   if (attempts === 0) return { kind: 'notDue', dueAtMs: runAtMs };
   const error = lastError === undefined ? {} : { error: lastError };
   return { kind: 'retry', attempts, maxAttempts, dueAtMs: runAtMs, ...error };
@@ -58,11 +93,8 @@ function waiting({ attempts, maxAttempts, runAtMs, lastError }: JobDetail): WhyR
 
 function workerReasons({ queue, name }: JobDetail, { workers, nowMs }: WhyFacts): WhyReason[] {
   if (workers === undefined) return [];
-  const present = workers.filter(
-    (worker) =>
-      worker.queues.includes(queue) && (worker.waiting || worker.busy > 0 || nowMs - worker.lastSeenAtMs < ABSENT_MS),
-  );
-  const capable = present.filter(({ names }) => names === undefined || names.includes(name));
+  const present = presentWorkers(workers, queue, nowMs);
+  const capable = present.filter((worker) => handlesName(worker, name));
   if (capable.length === 0) return [{ kind: 'noHandler', queueWorkers: present.length }];
   if (capable.some(({ waiting: waits }) => waits) || capable.some(({ busy }) => busy === 0)) return [];
   return [{ kind: 'workersBusy', workers: capable.length, busy: capable.reduce((sum, { busy }) => sum + busy, 0) }];

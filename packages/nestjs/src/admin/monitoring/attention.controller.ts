@@ -4,11 +4,12 @@ import { HOLDFAST_STORE } from '../../holdfast.tokens.js';
 import { ADMIN_CLOCK } from '../admin-clock.js';
 import { AdminReply } from '../http/admin-reply.js';
 import { ApiController } from '../http/api-controller.decorator.js';
+import { LimitWarnings } from '../limits/limit-warnings.js';
 import { QueueSnapshots } from '../queues/queue-snapshots.js';
 import { visibleWorkers } from '../queues/visible-queues.js';
 import { Redaction } from '../redaction/redaction.js';
 import { ScheduleReader } from '../schedules/schedule-reader.js';
-import { attentionOf, NEW_ERROR_MS } from './attention.js';
+import { attentionOf, isIdle, NEW_ERROR_MS } from './attention.js';
 
 /**
  * Longer than the interval between server-sent events, so their snapshots are reused while a dashboard is open. The
@@ -25,6 +26,7 @@ export class AttentionController {
   readonly #snapshots: QueueSnapshots;
   readonly #redaction: Redaction;
   readonly #schedules: ScheduleReader;
+  readonly #limits: LimitWarnings;
   readonly #reply: AdminReply;
   readonly #clock: Pick<Clock, 'now'>;
 
@@ -33,6 +35,7 @@ export class AttentionController {
     snapshots: QueueSnapshots,
     redaction: Redaction,
     schedules: ScheduleReader,
+    limits: LimitWarnings,
     reply: AdminReply,
     @Inject(ADMIN_CLOCK) clock: Pick<Clock, 'now'>,
   ) {
@@ -40,6 +43,7 @@ export class AttentionController {
     this.#snapshots = snapshots;
     this.#redaction = redaction;
     this.#schedules = schedules;
+    this.#limits = limits;
     this.#reply = reply;
     this.#clock = clock;
   }
@@ -56,6 +60,11 @@ export class AttentionController {
       store.deadGroups?.({ firstDeadFromMs: Math.max(0, nowMs - NEW_ERROR_MS) }, { limit: ITEMS_PER_KIND_MAX }),
       this.#schedules.warnings(),
     ]);
+    const idle = shown.queues.filter((queue) => isIdle(queue, nowMs));
+    const [heldGroups, heldQueues] = await Promise.all([
+      this.#limits.heldGroups(shown.queues),
+      this.#limits.heldQueues(idle, workers, ITEMS_PER_KIND_MAX),
+    ]);
     const groups = errors?.groups.map((group) => this.#redaction.group(group)) ?? [];
     const notShown = (errors?.total.value ?? 0) - groups.length;
     const facts = {
@@ -67,6 +76,8 @@ export class AttentionController {
       groups,
       droppedRequestIds,
       scheduleWarnings,
+      heldGroups,
+      heldQueues,
     };
     const items = attentionOf(facts);
     const total = items.length + notShown;

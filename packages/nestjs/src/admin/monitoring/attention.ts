@@ -5,6 +5,7 @@ import type {
   DroppedRequestIds,
   LeaseExpiry,
   OverviewResponse,
+  QueueSummary,
   ScheduleWarning,
   StoreHealth,
   WorkerSummary,
@@ -23,6 +24,10 @@ export interface AttentionFacts {
   readonly groups: readonly DeadGroup[];
   readonly droppedRequestIds?: DroppedRequestIds | undefined;
   readonly scheduleWarnings?: ScheduleWarnings;
+  /** The items for ordered groups that dead jobs hold. */
+  readonly heldGroups?: readonly AttentionFact[];
+  /** The idle queues that only their limits keep from running. */
+  readonly heldQueues?: ReadonlySet<string>;
 }
 
 /** An error counts as new for this long after the first job died from it. */
@@ -37,6 +42,7 @@ export function attentionOf(facts: AttentionFacts): AttentionItem[] {
   return [
     ...items('danger', storeTroubles(facts)),
     ...items('danger', newErrors(facts)),
+    ...items('danger', facts.heldGroups ?? []),
     ...items('danger', deadJobs(facts)),
     ...items('danger', silentWorkers(facts)),
     ...items('danger', idleQueues(facts)),
@@ -83,12 +89,20 @@ function silentWorkers({ workers, nowMs }: AttentionFacts): AttentionFact[] {
     .map(({ name, busy, lastSeenAtMs }) => ({ kind: 'silentWorker', worker: name, busy, lastSeenAtMs }));
 }
 
-/** Queues whose oldest ready job has waited over a minute while none of their jobs is running. */
-function idleQueues({ queues, nowMs }: AttentionFacts): AttentionFact[] {
-  return queues.flatMap(({ name, counts, paused, oldestReadyAtMs = nowMs }): AttentionFact[] => {
-    const isIdle = paused === undefined && counts.leased === 0 && nowMs - oldestReadyAtMs > MINUTE_MS;
-    return isIdle ? [{ kind: 'nobodyWorks', queue: name, ready: counts.ready, oldestReadyAtMs }] : [];
-  });
+/** Whether the queue's oldest ready job has waited over a minute while none of its jobs is running. */
+export function isIdle({ counts, paused, oldestReadyAtMs }: QueueSummary, nowMs: number): boolean {
+  return paused === undefined && counts.leased === 0 && nowMs - (oldestReadyAtMs ?? nowMs) > MINUTE_MS;
+}
+
+function idleQueues({ queues, heldQueues, nowMs }: AttentionFacts): AttentionFact[] {
+  return queues
+    .filter((queue) => isIdle(queue, nowMs) && !heldQueues?.has(queue.name))
+    .map(({ name, counts, oldestReadyAtMs = nowMs }) => ({
+      kind: 'nobodyWorks',
+      queue: name,
+      ready: counts.ready,
+      oldestReadyAtMs,
+    }));
 }
 
 /** Listed until the latest dropped id would have expired, because repeating its request stores a job until then. */

@@ -23,6 +23,14 @@ import {
 } from '../http/request-schema.js';
 import { EXPORT_QUERY, IMPORT_QUERY } from '../job-files/job-file-schemas.js';
 import { UPLOAD_TYPE } from '../job-files/uploaded-file.js';
+import {
+  CLEAR_HOLD_BODY,
+  GROUP_PAUSE_BODY,
+  GROUP_RESUME_BODY,
+  GROUPS_QUERY,
+  LIMITS_QUERY,
+  SET_LIMITS_BODY,
+} from '../limits/limit-schemas.js';
 
 /** Describes one API route. `query` and `body` are the schemas that its controller validates with. */
 export interface ApiRoute {
@@ -71,6 +79,15 @@ const scheduleAction = (
   responseType = 'ScheduleActionResponse',
   body: z.ZodType = SCHEDULE_ACTION_BODY,
 ): ApiRoute => ({ method: 'post', path: `schedules/${name}`, role, summary, body, responseType });
+
+const operatorAction = (path: string, summary: string, responseType: string, body: z.ZodType): ApiRoute => ({
+  method: 'post',
+  path,
+  role: 'operator',
+  summary,
+  body,
+  responseType,
+});
 
 const TEXT = { schema: { type: 'string' } };
 const FILE = { 'text/plain': TEXT, 'application/octet-stream': { schema: { type: 'string', format: 'binary' } } };
@@ -140,22 +157,14 @@ export const API_ROUTES: readonly ApiRoute[] = [
     body: ENQUEUE_BODY,
     responseType: 'EnqueueResponse',
   },
-  {
-    method: 'post',
-    path: 'queues/pause',
-    role: 'operator',
-    summary: 'Pause a queue',
-    body: QUEUE_PAUSE_BODY,
-    responseType: 'QueuePauseResponse',
-  },
-  {
-    method: 'post',
-    path: 'queues/resume',
-    role: 'operator',
-    summary: 'Resume a queue',
-    body: QUEUE_RESUME_BODY,
-    responseType: 'QueueResumeResponse',
-  },
+  operatorAction('queues/pause', 'Pause a queue', 'QueuePauseResponse', QUEUE_PAUSE_BODY),
+  operatorAction('queues/resume', 'Resume a queue', 'QueueResumeResponse', QUEUE_RESUME_BODY),
+  get('limits', "Get a queue's limits and their use", 'LimitsResponse', LIMITS_QUERY),
+  operatorAction('limits/set', 'Override limits, or clear the override', 'LimitActionResponse', SET_LIMITS_BODY),
+  operatorAction('limits/clearHold', 'End the hold of a RateLimited error', 'LimitActionResponse', CLEAR_HOLD_BODY),
+  get('groups', "List a queue's groups, largest backlog first", 'GroupsResponse', GROUPS_QUERY),
+  operatorAction('groups/pause', 'Pause a group', 'QueuePauseResponse', GROUP_PAUSE_BODY),
+  operatorAction('groups/resume', 'Resume a group', 'QueueResumeResponse', GROUP_RESUME_BODY),
   get('schedules', 'List schedules in order of queue and key', 'SchedulesResponse', SCHEDULES_QUERY),
   get('schedules/detail', 'Get a schedule with its next ticks and history', 'ScheduleResponse', SCHEDULE_QUERY),
   scheduleAction('pause', 'Pause a schedule', 'operator'),

@@ -33,10 +33,16 @@ export class QueueSnapshots {
   readonly #store: JobStore;
   readonly #clock: Pick<Clock, 'monotonicMs'>;
   #last: CachedSnapshot | undefined;
+  #generation = 0;
 
   constructor(@Inject(HOLDFAST_STORE) store: JobStore, @Inject(ADMIN_CLOCK) clock: Pick<Clock, 'monotonicMs'>) {
     this.#store = store;
     this.#clock = clock;
+  }
+
+  /** Changes with every `invalidate`, so that other caches can be keyed by it. */
+  get generation(): number {
+    return this.#generation;
   }
 
   /** Returns the cached snapshot if it is recent enough, and otherwise takes a new one. */
@@ -62,6 +68,7 @@ export class QueueSnapshots {
 
   /** Drops the cached snapshot. Call it after any change to the store. */
   invalidate(): void {
+    this.#generation++;
     this.#last = undefined;
   }
 

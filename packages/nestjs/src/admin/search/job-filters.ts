@@ -1,6 +1,6 @@
 import type { Clock, JobFilter, JobStore } from '@holdfast/contract';
 import { filterContextOf, jobIdOf, knownName, parseFilter } from '@holdfast/contract/filter';
-import { checkedFilter } from '@holdfast/contract/rules';
+import { checkedFilter, supportsLimits } from '@holdfast/contract/rules';
 import { Inject, Injectable } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../../holdfast.tokens.js';
 import { ADMIN_CLOCK } from '../admin-clock.js';
@@ -50,9 +50,10 @@ export class JobFilters {
    * @param pathField the name of the payload path in the request, for error messages
    * @throws ApiError if the filter reads a redacted field, or has a condition that the store would ignore.
    */
-  check({ payload, text }: JobFilter, pathField: string): void {
+  check({ payload, text, group }: JobFilter, pathField: string): void {
     if (payload !== undefined) rejectRedactedPath(this.#redaction, payload.path, pathField);
     if (text !== undefined && this.#store.capabilities.searchesText !== true) throw unsupported('text search');
+    if (group !== undefined && !supportsLimits(this.#store)) throw unsupported('filtering by group');
   }
 
   /** A registered queue is known before its first job reaches the store. */

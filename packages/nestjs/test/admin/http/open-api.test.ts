@@ -1,5 +1,5 @@
 import type { JobStore } from '@holdfast/contract';
-import { openLogStore, Queue } from '@holdfast/core';
+import { Limits, openLogStore, Queue } from '@holdfast/core';
 import { expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
 import { API_ROUTES } from '../../../src/admin/open-api/api-routes.js';
@@ -72,9 +72,18 @@ async function samplesFor({ store, post }: App): Promise<Record<string, Sample[]
   const backfill = { ...schedule, fromMs: 0, toMs: 86_400_000 };
   await post('schedules/backfill', backfill).expect(200);
   await post('schedules/runNow', schedule).expect(200);
+  const group = { queue: 'sync', group: 'acme' };
+  const rate = { max: 1, perMs: 600_000 };
+  await new Limits(store).declare({ limiters: { crm: { rate } }, queues: { sync: { limits: { limiters: ['crm'] } } } });
+  await store.enqueue([1, 2].map(() => ({ ...group, name: 'push', payload: '{}', cost: 2 })));
+  await store.claim({ queues: ['sync'], limit: 1, leaseMs: 600_000, worker: 'worker-1' });
+  const override = { target: { kind: 'group', ...group }, limits: { concurrency: 1, rate: null } };
+  await post('limits/set', override).expect(200);
+  await post('groups/pause', group).expect(200);
+  const [held] = (await store.browse({ queue: 'sync', state: 'ready' }, { limit: 1 })).rows;
   return {
     'get jobs': [{}, { query: 'errorText=503&preview=true' }],
-    'get jobs/:id': Object.values(jobs).map((job) => ({ id: job })),
+    'get jobs/:id': [...Object.values(jobs), held!.id].map((job) => ({ id: job })),
     'get jobs/:id/payload': [{ id: jobs.dead }],
     'get jobs/:id/result': [{ id: jobs.completed }],
     'get latency': [{ query: 'measure=sync&stepMs=1000' }],
@@ -92,6 +101,12 @@ async function samplesFor({ store, post }: App): Promise<Record<string, Sample[]
     'post enqueue': [{ body: { queue: 'mail', name: 'send', payload: '{}' } }],
     'post queues/pause': [{ body: { queue: 'mail' } }],
     'post queues/resume': [{ body: { queue: 'mail' } }],
+    'get limits': [{ query: 'queue=sync' }],
+    'post limits/set': [{ body: override }],
+    'post limits/clearHold': [{ body: { scope: override.target } }],
+    'get groups': [{ query: 'queue=sync' }],
+    'post groups/pause': [{ body: group }],
+    'post groups/resume': [{ body: group }],
     'get schedules': [{}, { query: 'warnings=true' }],
     'get schedules/detail': [{ query: 'queue=mail&key=digest' }],
     'post schedules/pause': [{ body: schedule }],
