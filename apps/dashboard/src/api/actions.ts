@@ -1,7 +1,9 @@
 import type {
+  ClearHoldBody,
   CloneBody,
   CloneResponse,
   JobActionResponse,
+  LimitActionResponse,
   QueuePauseBody,
   QueuePauseResponse,
   QueueResumeBody,
@@ -47,10 +49,14 @@ export function useClone() {
   });
 }
 
+/** With a `group`, the action applies to that group of the queue. */
+type OrGroup<Body> = Body & { readonly group?: string | undefined };
+
 export function usePauseQueue() {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: (body: QueuePauseBody) => postJson<QueuePauseResponse>(['queues', 'pause'], body),
+    mutationFn: (body: OrGroup<QueuePauseBody>) =>
+      postJson<QueuePauseResponse>([body.group === undefined ? 'queues' : 'groups', 'pause'], body),
     onSettled: () => invalidateAfterAction(client),
   });
 }
@@ -58,7 +64,16 @@ export function usePauseQueue() {
 export function useResumeQueue() {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: (body: QueueResumeBody) => postJson<QueueResumeResponse>(['queues', 'resume'], body),
+    mutationFn: (body: OrGroup<QueueResumeBody>) =>
+      postJson<QueueResumeResponse>([body.group === undefined ? 'queues' : 'groups', 'resume'], body),
+    onSettled: () => invalidateAfterAction(client),
+  });
+}
+
+export function useClearHold() {
+  const client = useQueryClient();
+  return useMutation({
+    mutationFn: (body: ClearHoldBody) => postJson<LimitActionResponse>(['limits', 'clearHold'], body),
     onSettled: () => invalidateAfterAction(client),
   });
 }

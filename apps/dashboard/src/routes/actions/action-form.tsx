@@ -1,4 +1,4 @@
-import { type FormEvent, type KeyboardEvent, type ReactNode, useId } from 'react';
+import { type FormEvent, type InputHTMLAttributes, type KeyboardEvent, type ReactNode, useId } from 'react';
 import { ApiProblem } from '../../api/problem.js';
 import { Button } from '../../components/controls/button.js';
 import { Banner } from '../../components/feedback/banner.js';
@@ -93,6 +93,15 @@ export function ReasonField({ reason, required = false, autoFocus = true, onReas
         placeholder={actionText.reasonPlaceholder}
         onChange={(event) => onReason(event.target.value)}
       />
+    </label>
+  );
+}
+
+export function InputField({ label, ...input }: { readonly label: string } & InputHTMLAttributes<HTMLInputElement>) {
+  return (
+    <label className={styles.field}>
+      <span>{label}</span>
+      <input autoComplete="off" spellCheck={false} {...input} />
     </label>
   );
 }

@@ -1,5 +1,6 @@
-import type { AdminRole, BulkAction } from '@holdfast/contract';
+import type { AdminRole, BulkAction, LimitScope } from '@holdfast/contract';
 import type { JobActionKind } from '../../api/actions.js';
+import { formatScope } from '../../format/limits.js';
 import { formatNoun } from '../../format/number.js';
 
 type ActionKind = BulkAction['kind'];
@@ -123,6 +124,8 @@ export const actionText = {
   cloned: (id: string) => `Enqueued as job ${id}`,
   pauseTitle: (queue: string) => `Pause ${queue}`,
   pauseDescription: 'Workers stop claiming jobs from this queue. Running jobs continue.',
+  pauseGroupDescription: 'No job of this group starts. Running jobs and other groups continue.',
+  suspended: 'This job cannot start before the job that it follows has ended.',
   pauseFor: 'Duration',
   pauseDurations: [
     ['', 'Until resumed'],
@@ -138,5 +141,9 @@ export const actionText = {
   paused: (queue: string) => `${queue} paused`,
   resumed: (queue: string) => `${queue} resumed`,
   wasNotPaused: (queue: string) => `${queue} was not paused`,
+  clearHold: 'Clear hold',
+  clearHoldOf: (scope: LimitScope) => `Clear hold on ${formatScope(scope)}`,
+  clearHoldDescription: 'Jobs can start again at once. If the cause persists, a handler will throw RateLimited again.',
+  holdCleared: (changed: boolean) => (changed ? 'Hold cleared' : 'The hold had already ended'),
   undo: 'Undo',
 } as const;

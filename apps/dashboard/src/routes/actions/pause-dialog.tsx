@@ -12,6 +12,8 @@ import { useSubmitAction } from './use-submit-action.js';
 export interface PauseRequest {
   readonly kind: 'pause';
   readonly queue: string;
+  /** Pauses only this group. */
+  readonly group?: string;
 }
 
 interface PauseDialogProps {
@@ -19,17 +21,17 @@ interface PauseDialogProps {
   readonly onClose: () => void;
 }
 
-/** Asks for a duration and a reason, which are shown to anyone who wonders why the queue's jobs are not running. */
-export function PauseDialog({ request: { queue }, onClose }: PauseDialogProps) {
+/** Asks for a duration and a reason, which are shown to anyone who wonders why the jobs are not running. */
+export function PauseDialog({ request: { queue, group }, onClose }: PauseDialogProps) {
   const [reason, setReason] = useState('');
   const [forMs, setForMs] = useState('');
   const pause = usePauseQueue();
   const resume = useResume();
-  const name = visibleText(queue);
+  const name = visibleText(group ?? queue);
   const send = useSubmitAction({
     send: pause.mutateAsync,
     onSuccess: () => {
-      const undo = { label: actionText.undo, run: () => resume(queue) };
+      const undo = { label: actionText.undo, run: () => resume(queue, group) };
       showToast({ tone: 'done', text: actionText.paused(name), action: undo });
     },
     onSuccessIfMounted: onClose,
@@ -37,6 +39,7 @@ export function PauseDialog({ request: { queue }, onClose }: PauseDialogProps) {
   const submit = () =>
     send({
       queue,
+      group,
       ...(forMs === '' ? {} : { forMs: Number(forMs) }),
       ...(reason.trim() === '' ? {} : { reason: reason.trim() }),
     });
@@ -49,7 +52,9 @@ export function PauseDialog({ request: { queue }, onClose }: PauseDialogProps) {
         onSubmit={submit}
         onClose={onClose}
       >
-        <p className={styles.description}>{actionText.pauseDescription}</p>
+        <p className={styles.description}>
+          {group === undefined ? actionText.pauseDescription : actionText.pauseGroupDescription}
+        </p>
         <label className={styles.field}>
           <span>{actionText.pauseFor}</span>
           <select value={forMs} onChange={(event) => setForMs(event.target.value)}>

@@ -5,14 +5,14 @@ import { actionText } from './action-text.js';
 import { showFailureToast } from './use-submit-action.js';
 
 /**
- * Resumes a queue without confirmation, since pausing again undoes it. Reports the result in a toast, because the
- * calling palette or dialog may have closed by then.
+ * Resumes a queue or one of its groups without confirmation, since pausing again undoes it. Reports the result in a
+ * toast, because the calling palette or dialog may have closed by then.
  */
-export function useResume(): (queue: string) => void {
+export function useResume(): (queue: string, group?: string) => void {
   const resume = useResumeQueue();
-  return (queue) =>
-    void resume.mutateAsync({ queue }).then(({ resumed }) => {
-      const text = resumed ? actionText.resumed(visibleText(queue)) : actionText.wasNotPaused(visibleText(queue));
-      showToast({ tone: 'done', text });
+  return (queue, group) =>
+    void resume.mutateAsync({ queue, group }).then(({ resumed }) => {
+      const name = visibleText(group ?? queue);
+      showToast({ tone: 'done', text: resumed ? actionText.resumed(name) : actionText.wasNotPaused(name) });
     }, showFailureToast);
 }

@@ -1,4 +1,5 @@
-import type { ActivityEntry, BulkOperation } from '@holdfast/contract';
+import type { ActivityEntry, BulkOperation, GroupLimits } from '@holdfast/contract';
+import { formatLimits } from '../../format/limits.js';
 import { formatCount, formatNoun, formatRate } from '../../format/number.js';
 import { formatAge } from '../../format/time.js';
 
@@ -21,6 +22,11 @@ const actionLabels: Readonly<Record<string, string>> = {
   runScheduleNow: 'Run schedule',
   backfill: 'Backfill',
   removeSchedule: 'Remove schedule',
+  setLimits: 'Change limits',
+  setGroupDefaults: 'Change limits',
+  clearHold: 'Clear hold',
+  pauseGroup: 'Pause group',
+  resumeGroup: 'Resume group',
 };
 
 export const activityText = {
@@ -53,6 +59,15 @@ export const activityText = {
   queue: (queue: string) => `queue ${queue}`,
   inQueue: (queue: string) => `in ${queue}`,
   toQueue: (queue: string) => `to ${queue}`,
+  limitTarget: ({ act, target: { queue, group, limiter } }: ActivityEntry) =>
+    [
+      act === 'setGroupDefaults' && 'each group',
+      group !== undefined && `group ${group}`,
+      limiter === undefined ? `queue ${queue}` : `limiter ${limiter}`,
+    ]
+      .filter(Boolean)
+      .join(' of '),
+  override: (limits: GroupLimits | null) => formatLimits(limits ?? {}) || 'reset',
   operation: (id: string) => `operation ${id}`,
   by: (actor: string, role: string) => `${actor} (${role})`,
   rate: (operation: BulkOperation) => `${formatRate(operation.ratePerSecond)} /s`,

@@ -14,6 +14,7 @@ import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { filterSummary } from '../bulk/bulk-text.js';
 import { NextButton, PreviousButton } from '../pager.js';
 import { usePagination, withLoadingState } from '../pagination.js';
+import { queueHref } from '../queue/queue-href.js';
 import { scheduleHref } from '../schedules/schedule-href.js';
 import styles from './activity.module.css';
 import { activityText } from './activity-text.js';
@@ -86,7 +87,7 @@ function AuditTable({ entries }: { readonly entries: readonly ActivityEntry[] })
             </td>
             <td className={styles.action}>{activityText.action(entry.act)}</td>
             <td className={styles.target}>
-              <EntryTarget target={entry.target} />
+              {isAboutLimits(entry) ? <LimitTarget entry={entry} /> : <EntryTarget target={entry.target} />}
             </td>
             <td className={classNames(styles.outcome, entry.status === 'failed' && styles.wrong)}>
               {visibleText(activityText.outcome(entry))}
@@ -101,6 +102,21 @@ function AuditTable({ entries }: { readonly entries: readonly ActivityEntry[] })
         ))}
       </tbody>
     </table>
+  );
+}
+
+function isAboutLimits({ target, limits }: ActivityEntry): boolean {
+  return limits !== undefined || target.group !== undefined || target.limiter !== undefined;
+}
+
+function LimitTarget({ entry }: { readonly entry: ActivityEntry }) {
+  const { queue, group } = entry.target;
+  const name = <VisibleText text={activityText.limitTarget(entry)} />;
+  return (
+    <span className={styles.limits}>
+      {queue === undefined ? name : <Link href={queueHref(queue, group)}>{name}</Link>}
+      {entry.limits !== undefined && <span className={table.muted}>{activityText.override(entry.limits)}</span>}
+    </span>
   );
 }
 

@@ -1,6 +1,8 @@
 import type { EnqueueTarget } from '@holdfast/contract';
 import { type ChangeEvent, useId } from 'react';
+import { useFeature } from '../../api/meta.js';
 import { visibleText } from '../../format/untrusted-text.js';
+import { InputField } from '../actions/action-form.js';
 import form from '../actions/action-form.module.css';
 import styles from './enqueue.module.css';
 import { enqueueText } from './enqueue-text.js';
@@ -14,6 +16,7 @@ interface JobFieldsProps {
 
 export function JobFields({ targets, draft, onChange }: JobFieldsProps) {
   const namesId = useId();
+  const hasLimits = useFeature('limits');
   const jobs = targets.find(({ queue }) => queue === draft.queue)?.jobs ?? [];
   const bind = (field: keyof JobDraft) => ({
     value: draft[field],
@@ -46,14 +49,10 @@ export function JobFields({ targets, draft, onChange }: JobFieldsProps) {
         <textarea className={styles.payload} spellCheck={false} {...bind('payload')} />
       </label>
       <div className={styles.pair}>
-        <label className={form.field}>
-          <span>{enqueueText.delay}</span>
-          <input inputMode="decimal" autoComplete="off" {...bind('delaySeconds')} />
-        </label>
-        <label className={form.field}>
-          <span>{enqueueText.priority}</span>
-          <input inputMode="numeric" autoComplete="off" {...bind('priority')} />
-        </label>
+        <InputField label={enqueueText.delay} inputMode="decimal" {...bind('delaySeconds')} />
+        <InputField label={enqueueText.priority} inputMode="numeric" {...bind('priority')} />
+        {hasLimits && <InputField label={enqueueText.group} {...bind('group')} />}
+        {hasLimits && <InputField label={enqueueText.cost} inputMode="numeric" {...bind('cost')} />}
       </div>
     </>
   );

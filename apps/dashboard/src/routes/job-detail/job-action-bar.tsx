@@ -30,6 +30,7 @@ export function JobActionBar({ job }: { readonly job: JobResponse['job'] }) {
           requiredRole={roleFor(action)}
           size="small"
           variant={action === 'redrive' || action === 'runNow' ? 'primary' : 'plain'}
+          disabledReason={job.suspended && action === 'runNow' ? actionText.suspended : undefined}
           onAction={() => openDialog({ kind: 'job', action, job })}
         >
           {actionText.jobVerb(action)}

@@ -5,6 +5,7 @@ import { VisibleText } from '../../components/text/visible-text.js';
 import { formatCount } from '../../format/number.js';
 import { formatAge, formatDateTime, isoTime } from '../../format/time.js';
 import { useServerNow } from '../../live/server-now.js';
+import { groupJobsHref } from '../jobs/group-href.js';
 import { LeaseCountdown } from '../leases/lease-countdown.js';
 import { scheduleHref } from '../schedules/schedule-href.js';
 import styles from './job-panel.module.css';
@@ -27,13 +28,14 @@ export function JobProperties({ job, nowMs }: JobPropertiesProps) {
           <VisibleText text={job.queue} />
         </Link>
       </Property>
+      <GroupProperties job={job} />
       <Property label={properties.attempts}>{jobText.attempts(job.attempts, job.maxAttempts)}</Property>
       <Property label={properties.priority}>{formatCount(job.priority)}</Property>
       <Property label={properties.enqueued}>
         <Timestamp atMs={job.enqueuedAtMs} />
       </Property>
       <Property label={job.state === 'scheduled' ? properties.due : properties.readyAt}>
-        <Timestamp atMs={job.runAtMs} />
+        {job.suspended ? jobText.suspended : <Timestamp atMs={job.runAtMs} />}
       </Property>
       <Property label={properties.changed}>
         <Timestamp atMs={job.updatedAtMs} />
@@ -43,6 +45,21 @@ export function JobProperties({ job, nowMs }: JobPropertiesProps) {
       {job.schedule !== undefined && <ScheduleProperties schedule={job.schedule} />}
       <OriginProperties job={job} />
     </dl>
+  );
+}
+
+function GroupProperties({ job: { queue, group, cost } }: { readonly job: JobResponse['job'] }) {
+  return (
+    <>
+      {group !== undefined && (
+        <Property label={properties.group}>
+          <Link href={groupJobsHref(queue, group)}>
+            <VisibleText text={group} />
+          </Link>
+        </Property>
+      )}
+      {cost !== undefined && <Property label={properties.cost}>{jobText.cost(cost)}</Property>}
+    </>
   );
 }
 

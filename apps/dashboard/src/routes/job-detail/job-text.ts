@@ -30,6 +30,8 @@ export const jobText = {
   internal: 'This is an internal Holdfast job and cannot be changed.',
   properties: {
     queue: 'Queue',
+    group: 'Group',
+    cost: 'Cost',
     attempts: 'Attempts',
     priority: 'Priority',
     enqueued: 'Enqueued',
@@ -48,6 +50,8 @@ export const jobText = {
     schedule: 'Schedule',
     tick: 'Tick',
   },
+  cost: (cost: number) => `${formatCount(cost)} starts in rate limits`,
+  suspended: 'After the earlier job has ended',
   expiresNote: 'Cancelled then if it has not started.',
   keptNote: 'Deleted then, or sooner if the retention limit is reached.',
   timeout: (ms: number) => `${formatDuration(ms)} per attempt`,

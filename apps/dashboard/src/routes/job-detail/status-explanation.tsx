@@ -1,4 +1,4 @@
-import type { JobResponse, WhyReason } from '@holdfast/contract';
+import type { JobResponse, LimitScope, WhyReason } from '@holdfast/contract';
 import { Link } from 'wouter';
 import { useReadOnly, useSupportsActions } from '../../api/meta.js';
 import { classNames } from '../../components/class-names.js';
@@ -6,6 +6,7 @@ import { Icon, type IconName } from '../../components/icon.js';
 import { visibleText } from '../../format/untrusted-text.js';
 import { useServerNow } from '../../live/server-now.js';
 import { ActionButton } from '../actions/action-button.js';
+import { useActionDialog } from '../actions/action-dialog-provider.js';
 import { actionText } from '../actions/action-text.js';
 import { useResume } from '../actions/use-resume.js';
 import { queueHref } from '../queue/queue-href.js';
@@ -34,6 +35,8 @@ export function StatusExplanation({
               {explainReason(reason, nowMs, endsKnown)}
               <ReasonLinks job={job} reason={reason} />
               {reason.kind === 'queuePaused' && <ResumeButton queue={job.queue} />}
+              {reason.kind === 'rateLimited' && reason.rate === undefined && <ClearHoldButton scope={reason.scope} />}
+              {reason.kind === 'groupPaused' && <ResumeButton queue={job.queue} group={job.group} />}
             </span>
           </li>
         ))}
@@ -63,8 +66,8 @@ function ReasonLinks({ job, reason }: { readonly job: JobResponse['job']; readon
   );
 }
 
-/** Lets the user resume a paused queue without leaving the job. */
-function ResumeButton({ queue }: { readonly queue: string }) {
+/** Lets the user resume a paused queue or group without leaving the job. */
+function ResumeButton({ queue, group }: { readonly queue: string; readonly group?: string | undefined }) {
   const supportsActions = useSupportsActions();
   const resume = useResume();
   if (!supportsActions) return null;
@@ -73,11 +76,22 @@ function ResumeButton({ queue }: { readonly queue: string }) {
       <ActionButton
         requiredRole="operator"
         size="small"
-        aria-label={actionText.resumeQueue(visibleText(queue))}
-        onAction={() => resume(queue)}
+        aria-label={actionText.resumeQueue(visibleText(group ?? queue))}
+        onAction={() => resume(queue, group)}
       >
         <Icon name="play" size={12} />
         {actionText.resume}
+      </ActionButton>
+    </span>
+  );
+}
+
+function ClearHoldButton({ scope }: { readonly scope: LimitScope }) {
+  const openDialog = useActionDialog();
+  return (
+    <span className={styles.resume}>
+      <ActionButton requiredRole="operator" size="small" onAction={() => openDialog({ kind: 'clearHold', scope })}>
+        {actionText.clearHold}
       </ActionButton>
     </span>
   );

@@ -42,6 +42,7 @@ export const jobsText = {
     state: 'State',
     job: 'Job',
     queue: 'Queue',
+    group: 'Group',
     attempt: 'Attempt',
     priority: 'Priority',
     enqueued: 'Enqueued',
@@ -65,6 +66,7 @@ export const jobsText = {
   when: {
     dueIn: 'in',
     dueNow: 'now',
+    suspended: 'follows a job',
     waiting: 'waiting',
     running: 'running',
     ago: 'ago',

@@ -15,6 +15,7 @@ import { DrainButton, PauseButton } from '../overview/queue-actions.js';
 import { ThroughputChart } from '../overview/throughput-chart.js';
 import { paramOf } from '../search-params.js';
 import { JobNames } from './job-names.js';
+import { useQueueLimits } from './limits/use-queue-limits.js';
 import styles from './queue.module.css';
 import { QueueStats } from './queue-stats.js';
 import { queueText } from './queue-text.js';
@@ -45,6 +46,7 @@ export default function QueuePage() {
 
 function Queue({ queue, nowMs }: { readonly queue: QueueSummary; readonly nowMs: number }) {
   const statistics = useQuery(queueStatisticsQuery(queue.name, useRefresh(SEARCH_REFRESH_MS)));
+  const limits = useQueueLimits(queue.name);
   const name = visibleText(queue.name);
   return (
     <>
@@ -52,6 +54,7 @@ function Queue({ queue, nowMs }: { readonly queue: QueueSummary; readonly nowMs:
         <Link href={`/jobs?queue=${encodeURIComponent(queue.name)}`} className={styles.jobs}>
           {queueText.viewJobs}
         </Link>
+        {limits.button}
         <DrainButton queue={queue} label={queueText.drain} />
         <PauseButton queue={queue} label={queue.paused === undefined ? queueText.pause : queueText.resume} />
       </PageHeader>
@@ -62,6 +65,7 @@ function Queue({ queue, nowMs }: { readonly queue: QueueSummary; readonly nowMs:
       )}
       <QueueStats queue={queue} />
       <div className={styles.sections}>
+        {limits.panels}
         <ThroughputChart subject={name} throughput={queue.throughput} nowMs={nowMs} />
         <QueryBoundary query={statistics} loading={<Skeleton rows={6} label={queueText.loadingStatistics} />}>
           {(response) => (

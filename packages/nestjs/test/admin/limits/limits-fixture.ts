@@ -24,7 +24,7 @@ export async function start(platform: Platform = 'express', wrap = (store: JobSt
   onTestFinished(() => app.close());
   const get = (path: string) => app.http.get(`${API}/${path}`);
   const claim = (names?: string[]) =>
-    store.claim({ queues: ['sync'], limit: 1, leaseMs: 3_600_000, worker: 'w', ...(names && { names }) });
+    store.claim({ queues: ['sync'], limit: 1, leaseMs: 3_600_000, worker: `w${names ?? ''}`, ...(names && { names }) });
   return {
     ...{ clock, store, faults, user, get, claim },
     limits: new Limits(store),

@@ -1,5 +1,6 @@
 import type { JobRow, JobsResponse } from '@holdfast/contract';
 import type { ReactNode } from 'react';
+import { Link } from 'wouter';
 import { classNames } from '../../../components/class-names.js';
 import { displayState, StateBadge } from '../../../components/data/state-badge.js';
 import table from '../../../components/data/table.module.css';
@@ -9,6 +10,7 @@ import { TwoLineText } from '../../../components/text/two-line-text.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
 import { formatBytes, formatCount } from '../../../format/number.js';
 import { visibleText } from '../../../format/untrusted-text.js';
+import { groupJobsHref } from '../group-href.js';
 import { jobsText } from '../jobs-text.js';
 import type { JobColumn, OptionalColumn } from './job-columns.js';
 import styles from './job-table.module.css';
@@ -43,6 +45,8 @@ function contentOf(column: OptionalColumn, row: JobsResponse['rows'][number]): R
       return <StateBadge state={displayState(row)} />;
     case 'queue':
       return <TwoLineText text={row.queue} />;
+    case 'group':
+      return row.group === undefined ? null : <GroupLink queue={row.queue} group={row.group} />;
     case 'attempt':
       return jobsText.attempts(row.attempts, row.maxAttempts);
     case 'priority':
@@ -64,6 +68,14 @@ function contentOf(column: OptionalColumn, row: JobsResponse['rows'][number]): R
     default:
       return row.lastError === undefined ? null : <ErrorLine error={row.lastError} />;
   }
+}
+
+function GroupLink({ queue, group }: { readonly queue: string; readonly group: string }) {
+  return (
+    <Link href={groupJobsHref(queue, group)} className={styles.groupLink}>
+      <TwoLineText text={group} />
+    </Link>
+  );
 }
 
 function PayloadPreview({ text, bytes }: { readonly text: string | undefined; readonly bytes: number }) {

@@ -5,6 +5,7 @@ const ALL = [
   'state',
   'job',
   'queue',
+  'group',
   'attempt',
   'priority',
   'enqueued',
@@ -20,7 +21,7 @@ export type JobColumn = (typeof ALL)[number];
 export type OptionalColumn = Exclude<JobColumn, 'job'>;
 
 export const OPTIONAL_COLUMNS: readonly OptionalColumn[] = ALL.filter((column) => column !== 'job');
-const DEFAULT_COLUMNS: readonly OptionalColumn[] = ['state', 'queue', 'attempt', 'when', 'preview', 'error'];
+const DEFAULT_COLUMNS: readonly OptionalColumn[] = ['state', 'queue', 'group', 'attempt', 'when', 'preview', 'error'];
 
 /** The visible columns, stored in this browser. */
 export const jobColumnsSetting = new StoredSetting<readonly OptionalColumn[]>(
@@ -30,10 +31,10 @@ export const jobColumnsSetting = new StoredSetting<readonly OptionalColumn[]>(
     Array.isArray(value) && value.every((name) => OPTIONAL_COLUMNS.some((known) => known === name)),
 );
 
-/** `showState` is false for lists in which all jobs have the same state. */
-export function useJobColumns(showState: boolean): readonly JobColumn[] {
+/** @param applicable False for a column that says nothing about the listed jobs, which hides it even if it is chosen. */
+export function useJobColumns(applicable: Readonly<Partial<Record<OptionalColumn, boolean>>>): readonly JobColumn[] {
   const chosen = useSetting(jobColumnsSetting);
-  return ALL.filter((column) => column === 'job' || (chosen.includes(column) && (showState || column !== 'state')));
+  return ALL.filter((column) => column === 'job' || (chosen.includes(column) && applicable[column] !== false));
 }
 
 export function toggleJobColumn(column: OptionalColumn): void {

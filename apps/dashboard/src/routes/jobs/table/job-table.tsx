@@ -31,7 +31,7 @@ interface JobTableProps {
 /** One row per job. Clicking a row opens the job. Keyboard users use the link in the job column. */
 export function JobTable(props: JobTableProps) {
   const { rows, label, openId, onOpen, dimmed, selection } = props;
-  const columns = useJobColumns(props.showState);
+  const columns = useJobColumns({ state: props.showState, group: rows.some(({ group }) => group !== undefined) });
   return (
     <table
       className={classNames(table.table, styles.jobs, dimmed && styles.dimmed)}
@@ -73,10 +73,11 @@ export function JobTable(props: JobTableProps) {
   );
 }
 
-/** The style sheet sizes the job and queue columns by their longest text. */
+/** The style sheet sizes the job, queue and group columns by their longest text. */
 function textLengthsOf(rows: readonly JobRow[]): CSSProperties & Record<`--${string}`, number> {
   return {
     '--job-length': Math.max(...rows.map(({ name, id }) => name.length + id.length)),
+    '--group-length': Math.max(...rows.map(({ group = '' }) => group.length)),
     '--queue-length': Math.max(...rows.map(({ queue }) => queue.length)),
   };
 }

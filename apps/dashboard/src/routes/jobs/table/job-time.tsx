@@ -10,6 +10,7 @@ export function JobTime({ row }: { readonly row: JobRow }) {
   const nowMs = useServerNow();
   switch (row.state) {
     case 'scheduled':
+      if (row.suspended) return when.suspended;
       return (
         <>
           {row.runAtMs > nowMs && `${when.dueIn} `}

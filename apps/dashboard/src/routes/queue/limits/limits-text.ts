@@ -1,0 +1,81 @@
+import type { GroupDefaults, LimitOverride, LimitScope, LimitTarget, Total } from '@holdfast/contract';
+import { formatLimits, formatScope } from '../../../format/limits.js';
+import { formatCount, formatTotal } from '../../../format/number.js';
+import { formatMoment } from '../../../format/time.js';
+import { visibleText } from '../../../format/untrusted-text.js';
+
+export const limitsText = {
+  title: 'Limits',
+  note: 'These limits hold across all processes. A job that is held back keeps its place and uses no attempt.',
+  add: 'Set limits',
+  subject: (target: LimitTarget) =>
+    target.kind === 'limiter' ? `Limiter ${target.limiter}` : target.kind === 'queue' ? 'This queue' : 'Each group',
+  shared: 'Shared by all queues that list it.',
+  perGroup: 'Counts each group separately, across all queues that list it.',
+  ordered: ({ onDead }: GroupDefaults) =>
+    `Jobs run one at a time, in order. A dead job ${onDead === 'continue' ? 'does not hold' : 'holds'} its group.`,
+  weight: (weight: number) => `Weight ${weight}.`,
+  concurrency: 'Concurrency',
+  rate: 'Rate',
+  none: 'No limit',
+  used: (used: number, limit: string) => `${formatCount(used)} of ${limit}`,
+  nextStart: 'next start in',
+  overridden: 'overridden',
+  override: ({ limits, actor, atMs, reason }: LimitOverride, nowMs: number) =>
+    `Set to ${formatLimits(limits)} by ${actor} at ${formatMoment(atMs, nowMs)}${reason === undefined ? '' : `: ${reason}`}`,
+  hold: (untilMs: number, nowMs: number) =>
+    `Held until ${formatMoment(untilMs, nowMs)}, because a handler threw RateLimited.`,
+  change: 'Change',
+  changeOf: (target: LimitTarget) => `Change limits of ${nameOf(target)}`,
+  reset: 'Reset',
+  resetOf: (target: LimitTarget) => `Reset limits of ${nameOf(target)}`,
+  form: {
+    description: (target: LimitTarget) =>
+      `The change applies to the next job that starts${target.kind === 'limiter' ? ' in any queue that lists this limiter' : ''}, and outlasts restarts until it is reset. Running jobs continue.`,
+    inherit: (target: LimitTarget, value: string | undefined) =>
+      `${target.kind === 'group' ? 'As for each group' : 'As declared'}: ${value ?? 'no limit'}`,
+    custom: 'Custom',
+    concurrency: 'Jobs at once',
+    max: 'Starts',
+    period: 'Period in seconds',
+    spread: 'Space the starts evenly',
+    weight: (inherited: number) => `Weight: jobs per turn (default ${inherited})`,
+    save: 'Save',
+    saved: (changed: boolean, isReset: boolean) =>
+      changed ? `Limits ${isReset ? 'reset' : 'changed'}` : 'Nothing changed',
+  },
+  problems: {
+    concurrency: 'The concurrency must be a whole number, 1 or more.',
+    max: 'The number of starts must be a whole number, 1 or more.',
+    period: 'The period must be a number of seconds, 0.001 or more.',
+    weight: 'The weight must be a whole number from 1 to 100.',
+  },
+} as const;
+
+export const groupsText = {
+  title: 'Groups',
+  loading: 'Loading groups',
+  note: (listed: number, total: Total | undefined) =>
+    total === undefined || (total.value <= listed && total.relation === 'exact')
+      ? 'Groups take turns. The largest backlog is listed first.'
+      : `The ${formatCount(listed)} largest of ${formatTotal(total)} groups. Search to find the others.`,
+  search: 'Group key starts with',
+  show: 'Groups to show',
+  all: 'All groups',
+  held: 'Held by a dead job',
+  columns: {
+    group: 'Group',
+    waiting: 'Waiting',
+    running: 'Running',
+    oldest: 'Oldest',
+    state: 'State',
+    actions: 'Actions',
+  },
+  empty: 'No group has waiting or running jobs.',
+  noMatch: 'No group matches.',
+  deadJob: 'View the dead job',
+} as const;
+
+function nameOf(target: LimitTarget): string {
+  return target.kind === 'groups' ? `each group of ${visibleText(target.queue)}` : formatScope(target as LimitScope);
+}
