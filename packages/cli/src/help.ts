@@ -13,8 +13,9 @@ Jobs (<store> is a directory or a database URL):
   holdfast jobs <store> [filter]                        lists jobs
   holdfast retry <store> <id... | filter>               retries dead jobs
   holdfast cancel <store> <id... | filter>              cancels waiting and running jobs
-  holdfast pause <store> <queue>                        pauses a queue
-  holdfast resume <store> <queue>                       resumes a queue
+  holdfast limits <store> <queue>                       shows a queue's limits and its largest groups
+  holdfast pause <store> <queue> [--group key]          pauses a queue or a group
+  holdfast resume <store> <queue> [--group key]         resumes a queue or a group
   holdfast enqueue <store> <queue> <name> <payload>     enqueues one job
   holdfast export <store> [filter]                      writes jobs as JSON Lines or CSV
   holdfast import <store> <file>                        enqueues the jobs of a JSON Lines file
@@ -39,9 +40,10 @@ Storage and dashboard:
   holdfast <command> --help                             shows the help for a command
   holdfast --version
 
-stats, jobs, export, schedules, show-schedule, verify, snapshot and dump only read, and work while an application
-has the directory open. The other job and schedule commands and the dashboard connect to a running application that
-shares the directory, as Nest's logStore does by default. repair and move need the directory to themselves.
+stats, jobs, limits, export, schedules, show-schedule, verify, snapshot and dump only read, and work while an
+application has the directory open. The other job and schedule commands and the dashboard connect to a running
+application that shares the directory, as Nest's logStore does by default. repair and move need the directory to
+themselves.
 
 ${CODES}`,
 

@@ -1,5 +1,6 @@
 import type { NewJob } from '@holdfast/contract';
 import { durationMs } from '@holdfast/contract/filter';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
 import type { ExportFormat } from '@holdfast/core/job-files';
 import { exactly, FLAG, parseCommon, parseInteger, parseLimit, type StoreCommand, TEXT } from '../arguments.js';
 import { expandHome } from '../source/store-place.js';
@@ -28,13 +29,22 @@ export interface ChangeCommand extends StoreCommand<'retry' | 'cancel'>, FilterW
   readonly reason: string | undefined;
 }
 
+export interface LimitsCommand extends StoreCommand<'limits'> {
+  readonly queue: string;
+  /** Lists only the groups whose keys start with this text. */
+  readonly prefix: string | undefined;
+  readonly limit: number;
+}
+
 export interface PauseCommand extends StoreCommand<'pause'>, QueueWord {
+  readonly group: string | undefined;
   readonly forMs: number | undefined;
   readonly reason: string | undefined;
 }
 
 export interface ResumeCommand extends StoreCommand<'resume'> {
   readonly queue: string;
+  readonly group: string | undefined;
   readonly reason: string | undefined;
 }
 
@@ -59,6 +69,7 @@ export type JobCommand =
   | StatsCommand
   | JobsCommand
   | ChangeCommand
+  | LimitsCommand
   | PauseCommand
   | ResumeCommand
   | EnqueueCommand
@@ -71,6 +82,7 @@ export const JOB_COMMANDS = {
   jobs: parseJobs,
   retry: (args) => parseChange('retry', args),
   cancel: (args) => parseChange('cancel', args),
+  limits: parseLimits,
   pause: parsePause,
   resume: parseResume,
   enqueue: parseEnqueue,
@@ -95,23 +107,41 @@ function parseChange(name: ChangeCommand['name'], args: string[]): ChangeCommand
   return { name, ...common, ...filterWords(words, values.tz), all, dryRun, reason };
 }
 
+function parseLimits(args: string[]): LimitsCommand {
+  const { common, words, values } = parseCommon(args, { limit: TEXT, prefix: TEXT });
+  const limit = parseLimit(values.limit);
+  if (limit > STORE_LIMITS.pageRowsMax) {
+    throw new Error(`--limit must be at most ${STORE_LIMITS.pageRowsMax}. Use --prefix to find a small group.`);
+  }
+  return { name: 'limits', ...common, ...exactly(words, ['queue']), prefix: values.prefix, limit };
+}
+
 function parsePause(args: string[]): PauseCommand {
-  const { common, words, values } = parseCommon(args, { for: TEXT, reason: TEXT, 'new-queue': FLAG });
+  const { common, words, values } = parseCommon(args, { group: TEXT, for: TEXT, reason: TEXT, 'new-queue': FLAG });
   const { queue } = exactly(words, ['queue']);
   const forMs = values.for === undefined ? undefined : duration('--for', values.for);
-  return { name: 'pause', ...common, queue, newQueue: values['new-queue'] ?? false, forMs, reason: values.reason };
+  const { group, reason, 'new-queue': newQueue = false } = values;
+  return { name: 'pause', ...common, queue, group, newQueue, forMs, reason };
 }
 
 function parseResume(args: string[]): ResumeCommand {
-  const { common, words, values } = parseCommon(args, { reason: TEXT });
-  return { name: 'resume', ...common, ...exactly(words, ['queue']), reason: values.reason };
+  const { common, words, values } = parseCommon(args, { group: TEXT, reason: TEXT });
+  return { name: 'resume', ...common, ...exactly(words, ['queue']), group: values.group, reason: values.reason };
 }
 
 function parseEnqueue(args: string[]): EnqueueCommand {
-  const options = { delay: TEXT, priority: TEXT, attempts: TEXT, key: TEXT, 'new-queue': FLAG };
+  const options = {
+    delay: TEXT,
+    priority: TEXT,
+    attempts: TEXT,
+    key: TEXT,
+    group: TEXT,
+    cost: TEXT,
+    'new-queue': FLAG,
+  };
   const { common, words, values } = parseCommon(args, options);
   const { queue, name, payload } = exactly(words, ['queue', 'name', 'payload']);
-  const { delay, priority, attempts, key } = values;
+  const { delay, priority, attempts, key, group, cost } = values;
   const job = {
     name,
     payload: jsonText(payload),
@@ -119,6 +149,8 @@ function parseEnqueue(args: string[]): EnqueueCommand {
     ...(priority !== undefined && { priority: parseInteger('--priority', priority) }),
     ...(attempts !== undefined && { maxAttempts: parseInteger('--attempts', attempts) }),
     ...(key !== undefined && { dedupe: { key } }),
+    ...(group !== undefined && { group }),
+    ...(cost !== undefined && { cost: parseInteger('--cost', cost) }),
   };
   return { name: 'enqueue', ...common, queue, newQueue: values['new-queue'] ?? false, job };
 }

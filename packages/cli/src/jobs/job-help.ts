@@ -3,7 +3,7 @@ export const STORE = `  <store>         a directory, or a URL such as postgres:/
   --json          prints JSON instead of text`;
 
 const FILTER = `Filters use the dashboard syntax. All terms must match. Quote terms that contain < or >.
-  dead webhooks   state:dead queue:webhooks   name:send-receipt   error:timeout   payload.orderId=o-1
+  dead webhooks   state:dead queue:webhooks   name:send-receipt   group:acme   error:timeout   payload.orderId=o-1
   'age:<5m'   enqueued:2026-12-26   a job id   any other text, which is searched in payloads, errors and names
 Dates are in the time zone of this machine, or in the one given with --tz, such as --tz UTC.`;
 
@@ -51,25 +51,36 @@ ${FILTER}`,
 
   cancel: change('cancel', 'Cancels scheduled, ready and running jobs. This cannot be undone.'),
 
-  pause: `holdfast pause <store> <queue> [--for duration] [--reason text]
+  limits: `holdfast limits <store> <queue> [--prefix text] [--limit n] [--json]
+
+Shows the limits of a queue with their use, and its groups, largest backlog first.
+${READS}
+
+${STORE}
+  --prefix text   lists only the groups whose keys start with this
+  --limit n       groups to list; default: 50, at most 200`,
+
+  pause: `holdfast pause <store> <queue> [--group key] [--for duration] [--reason text]
 
 Stops workers from starting jobs of the queue. Running jobs continue.
 ${WRITES}
 
 ${STORE}
+  --group key     pauses only this group of the queue
   --for duration  resumes automatically after this time, such as 30m
 ${REASON}
 ${NEW_QUEUE}`,
 
-  resume: `holdfast resume <store> <queue> [--reason text]
+  resume: `holdfast resume <store> <queue> [--group key] [--reason text]
 
 Resumes a paused queue.
 ${WRITES}
 
 ${STORE}
+  --group key     resumes this group of the queue instead
 ${REASON}`,
 
-  enqueue: `holdfast enqueue <store> <queue> <name> <payload> [--delay duration] [--priority n] [--attempts n] [--key key]
+  enqueue: `holdfast enqueue <store> <queue> <name> <payload> [--delay duration] [--priority n] [--attempts n] [--key key] ...
 
 Enqueues one job and prints its id. The payload is JSON. The application's schemas and job defaults do not apply.
 ${WRITES}
@@ -79,6 +90,8 @@ ${STORE}
   --priority n    lower numbers run first; default: 0
   --attempts n    default: 5
   --key key       a dedupe key: enqueues nothing while a job with this key is waiting or running
+  --group key     the job's group, such as a tenant's id
+  --cost n        how many starts the job counts as in rate limits; default: 1
 ${NEW_QUEUE}`,
 
   export: `holdfast export <store> [filter] [--format jsonl|csv] [--output file]

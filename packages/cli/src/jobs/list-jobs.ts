@@ -11,11 +11,14 @@ import { stateText, timeText } from './job-text.js';
 
 const ERROR_LENGTH_MAX = 100;
 
+const GROUP: Column<JobRow> = { title: 'GROUP', text: ({ group = '' }) => group };
+
 const COLUMNS: readonly Column<JobRow>[] = [
   { title: 'ID', text: ({ id }) => id },
   { title: 'QUEUE', text: ({ queue }) => queue },
   { title: 'NAME', text: ({ name }) => name },
-  { title: 'STATE', text: ({ state }) => stateText(state) },
+  GROUP,
+  { title: 'STATE', text: ({ state, suspended }) => `${stateText(state)}${suspended ? ' (follows a job)' : ''}` },
   { title: 'ATTEMPTS', alignRight: true, text: ({ attempts, maxAttempts }) => `${attempts}/${maxAttempts ?? '∞'}` },
   { title: 'ENQUEUED', text: ({ enqueuedAtMs }) => timeText(enqueuedAtMs) },
   { title: 'LAST ERROR', text: errorText },
@@ -31,9 +34,10 @@ export async function listJobs(command: JobsCommand, store: JobStore, context: C
     if (hasMore) break;
     jobs.push(job);
   }
+  const columns = COLUMNS.filter((column) => column !== GROUP || jobs.some(({ group }) => group !== undefined));
   if (command.json) out.jsonLines({ jobs, hasMore });
   else if (jobs.length === 0) err.line('No job matches.');
-  else for (const line of tableLines(COLUMNS, jobs)) out.line(line);
+  else for (const line of tableLines(columns, jobs)) out.line(line);
   if (hasMore && !command.json) err.line(`Showing the newest ${counted(jobs.length, 'job')}. Use --limit to see more.`);
   return EXIT.ok;
 }

@@ -25,6 +25,12 @@ export async function checkQueue(store: JobStore, { queue, newQueue }: QueueWord
   throw new CommandError(EXIT.usage, `There is no queue "${queue}". Did you mean "${similar}"?`, nextStep);
 }
 
+/** @throws CommandError if the queue does not exist */
+export async function requireQueue(store: JobStore, queue: string): Promise<void> {
+  if (!(await checkQueue(store, { queue, newQueue: false }))) return;
+  throw new CommandError(EXIT.usage, `There is no queue "${queue}".`, 'List the queues with: holdfast stats <store>');
+}
+
 export function rejectInternalQueue(queue: string): void {
   if (!isInternalQueue(queue)) return;
   throw new CommandError(EXIT.usage, `The queue "${queue}" is reserved for Holdfast.`, 'Nothing was changed.');

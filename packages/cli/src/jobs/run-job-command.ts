@@ -9,6 +9,7 @@ import { importFile, importSource } from './import-file.js';
 import type { JobCommand } from './job-command-line.js';
 import { listJobs } from './list-jobs.js';
 import { pause, resume } from './pause.js';
+import { showLimits } from './show-limits.js';
 import { stats } from './stats.js';
 
 export async function runJobCommand(command: JobCommand, context: CommandContext): Promise<ExitCode> {
@@ -16,7 +17,7 @@ export async function runJobCommand(command: JobCommand, context: CommandContext
 }
 
 function isReadOnly(command: JobCommand): boolean {
-  return 'dryRun' in command ? command.dryRun : ['stats', 'jobs', 'export'].includes(command.name);
+  return 'dryRun' in command ? command.dryRun : ['stats', 'jobs', 'limits', 'export'].includes(command.name);
 }
 
 async function prepare(command: JobCommand, context: CommandContext): Promise<(store: JobStore) => Promise<ExitCode>> {
@@ -28,6 +29,8 @@ async function prepare(command: JobCommand, context: CommandContext): Promise<(s
     case 'retry':
     case 'cancel':
       return (store) => changeJobs(command, store, context);
+    case 'limits':
+      return (store) => showLimits(command, store, context);
     case 'pause':
       return (store) => pause(command, store, context);
     case 'resume':
