@@ -7,6 +7,7 @@ import table from '../../components/data/table.module.css';
 import { EmptyState } from '../../components/feedback/empty-state.js';
 import { Skeleton } from '../../components/feedback/skeleton.js';
 import { Age } from '../../components/text/relative-time.js';
+import { TwoLineText } from '../../components/text/two-line-text.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { QueryBoundary } from '../../errors/query-boundary.js';
 import { visibleText } from '../../format/untrusted-text.js';
@@ -111,7 +112,7 @@ function isAboutLimits({ target, limits }: ActivityEntry): boolean {
 
 function LimitTarget({ entry }: { readonly entry: ActivityEntry }) {
   const { queue, group } = entry.target;
-  const name = <VisibleText text={activityText.limitTarget(entry)} />;
+  const name = <TwoLineText text={activityText.limitTarget(entry)} />;
   return (
     <span className={styles.limits}>
       {queue === undefined ? name : <Link href={queueHref(queue, group)}>{name}</Link>}

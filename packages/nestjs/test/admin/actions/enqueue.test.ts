@@ -31,11 +31,12 @@ describe.each(PLATFORMS)('POST enqueue on %s', (platform) => {
     expect((await get('enqueue/queues')).body.queues).toEqual([
       { queue: 'eu.mail', jobs: [{ name: 'send', hasSchema: true }] },
     ]);
-    const { body } = await post('enqueue', { ...JOB, delayMs: 60_000, priority: 1, reason: 'ticket 7' }).expect(200);
+    const options = { priority: 1, group: 'acme', cost: 3 };
+    const { body } = await post('enqueue', { ...JOB, delayMs: 60_000, ...options, reason: 'ticket 7' }).expect(200);
     expect(await store.job(body.id)).toMatchObject({
       state: 'scheduled',
       maxAttempts: 9,
-      priority: 1,
+      ...options,
       payload: richCodec.encode({ to: 'ada@example.org' }, 'payload'),
     });
     const entries = await audit();
