@@ -68,7 +68,7 @@ test('an operator finds, pauses and unblocks groups', async ({ page, app }) => {
   await expect(groups).toContainText('Paused by grace@example.org');
 
   await groups.getByRole('link', { name: KEY }).click();
-  await expect(page.getByText('1–2 of 2', { exact: true })).toBeVisible();
+  await expect(page.getByText(/^2 jobs found/)).toBeVisible();
   await page.getByRole('link', { name: job!.id }).click();
   const panel = page.getByRole('complementary', { name: 'Job' });
   await expect(panel).toContainText('3 starts in rate limits');
