@@ -11,11 +11,9 @@ import { root } from './command.mjs';
 function resultsOf(step) {
   const file = join(root, '.test-results', `${step}.json`);
   if (!existsSync(file)) return [];
-  const results = JSON.parse(readFileSync(file, 'utf8'));
-  return step === 'browser' ? fromPlaywright(results) : results;
+  const report = JSON.parse(readFileSync(file, 'utf8'));
+  return (step === 'browser' ? fromPlaywright(report) : report).tests;
 }
 
 const tests = ['unit', 'simulation', 'mutants', 'crash', 'browser'].flatMap(resultsOf);
-for (const { name, seconds } of slowest(tests, Number(process.argv[2] ?? 40))) {
-  console.log(`${seconds.toFixed(1).padStart(7)} s  ${name}`);
-}
+console.log(slowest(tests, Number(process.argv[2] ?? 40)).join('\n'));

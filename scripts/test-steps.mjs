@@ -4,12 +4,12 @@ import { join, relative, sep } from 'node:path';
 import { fromPlaywright } from '../tools/test-run/test-results.mjs';
 import { localCommand, readCommand, root, runCommand, runStepCommand } from './command.mjs';
 import { findChromium } from './find-chromium.mjs';
-import { QUICK_BROWSER_TAG, suiteOf } from './test-suites.mjs';
+import { BROWSER_FILTERS, suiteOf } from './test-suites.mjs';
 import { build, install, installOptional } from './workspace.mjs';
 
 /** @typedef {import('../tools/test-run/plan.mjs').StepOutcome} StepOutcome */
 /** @typedef {import('../tools/test-run/plan.mjs').StepContext} StepContext */
-/** @typedef {import('../tools/test-run/test-results.mjs').TestResult} TestResult */
+/** @typedef {import('../tools/test-run/test-results.mjs').TestReport} TestReport */
 
 /**
  * @typedef {object} TestRun
@@ -143,7 +143,7 @@ async function runMutants({ suite }, context) {
 /** @param {TestRun} run */
 async function runPlaywright({ suite, servers, testArguments }) {
   const file = emptyResultsFile('browser');
-  const filter = suite === 'quick' ? ['--project=log', '--grep', QUICK_BROWSER_TAG] : [];
+  const filter = suite === undefined ? [] : BROWSER_FILTERS[suite];
   const args = ['test', '--config', join('e2e', 'playwright.config.ts'), ...filter, ...testArguments];
   const env = { ...servers.environment, CHROMIUM: await findChromium(), PLAYWRIGHT_JSON_OUTPUT_FILE: file };
   return testOutcome(file, await runCommand({ ...localCommand('playwright', args, 'e2e'), env }), fromPlaywright);
@@ -152,12 +152,12 @@ async function runPlaywright({ suite, servers, testArguments }) {
 /**
  * @param {string} file
  * @param {number} code The runner's exit code.
- * @param {(report: never) => TestResult[]} [convert] Converts a report in another format.
+ * @param {(report: never) => TestReport} [convert] Converts a report in another format.
  * @returns {StepOutcome}
  */
 function testOutcome(file, code, convert = (report) => report) {
   if (!existsSync(file)) return { passed: false, note: `the runner exited with code ${code} and reported no tests` };
-  return { passed: code === 0, tests: convert(/** @type {never} */ (JSON.parse(readFileSync(file, 'utf8')))) };
+  return { passed: code === 0, ...convert(/** @type {never} */ (JSON.parse(readFileSync(file, 'utf8')))) };
 }
 
 /**

@@ -8,8 +8,18 @@ export const SUITE_STEPS = {
   long: ['install', 'servers', 'prisma', 'build', 'mutants', 'simulation', 'crash', 'unit', 'browser'],
 };
 
-/** The browser tests that `npm test` runs have this tag. `npm run test:long` runs all of them. */
-export const QUICK_BROWSER_TAG = '@quick';
+/** Playwright matches this against the project, file, titles and tags of a test. */
+const QUICK_BROWSER_TESTS = '^ *log .*@quick';
+
+/**
+ * `npm test` runs the browser tests tagged `@quick` on the log store. `npm run test:long` runs all others.
+ *
+ * @type {Readonly<Record<Suite, readonly string[]>>}
+ */
+export const BROWSER_FILTERS = {
+  quick: ['--grep', QUICK_BROWSER_TESTS],
+  long: ['--grep-invert', QUICK_BROWSER_TESTS],
+};
 
 /**
  * `npm test` runs the unit tests beside the source, plus these integration tests. Each entry is the start of a path.

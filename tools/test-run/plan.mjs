@@ -15,6 +15,7 @@
  * @property {boolean} passed
  * @property {string} [note] Shown in the summary table.
  * @property {import('./test-results.mjs').TestResult[]} [tests]
+ * @property {import('./test-results.mjs').FileTime[]} [files]
  *
  * @typedef {object} StepResult
  * @property {string} name
@@ -22,6 +23,7 @@
  * @property {number} seconds
  * @property {string} [note]
  * @property {import('./test-results.mjs').TestResult[]} [tests]
+ * @property {import('./test-results.mjs').FileTime[]} [files]
  */
 
 /**

@@ -1,4 +1,7 @@
 // Formats the summary of a test run.
+import { slowest } from './test-results.mjs';
+
+const SLOWEST_FILES = 10;
 
 /**
  * @typedef {import('./plan.mjs').StepResult} StepResult
@@ -39,6 +42,7 @@ export function formatSummary(results) {
   return [
     '',
     ...table(results),
+    ...section('Slowest files:', slowest(results.flatMap(filesOf), SLOWEST_FILES)),
     ...section(
       'Skipped:',
       skippedTests.map(({ name, reason }) => `${name}: ${reason}`),
@@ -48,6 +52,11 @@ export function formatSummary(results) {
       ? ['', `${passed} passed, ${failed.length} failed, ${skippedTests.length} skipped`]
       : []),
   ].join('\n');
+}
+
+/** @param {StepResult} result */
+function filesOf({ name: step, files = [] }) {
+  return files.map(({ name, seconds }) => ({ name: `${step} › ${name}`, seconds }));
 }
 
 /** @param {TestResult} test */

@@ -40,6 +40,21 @@ unit  passed      1.0  1 passed, 0 failed, 0 skipped
 1 passed, 0 failed, 0 skipped`);
   });
 
+  it('lists the ten slowest files of all steps', () => {
+    const files = Array.from({ length: 12 }, (_, index) => ({ name: `${index}.test.ts`, seconds: index }));
+    const summary = formatSummary([
+      { name: 'unit', status: 'passed', seconds: 66, tests: [passed], files },
+      { name: 'browser', status: 'passed', seconds: 11, tests: [], files: [{ name: 'jobs.spec.ts', seconds: 10.5 }] },
+    ]);
+    expect(summary).toContain(`
+Slowest files:
+    11.0 s  unit › 11.test.ts
+    10.5 s  browser › jobs.spec.ts
+    10.0 s  unit › 10.test.ts
+`);
+    expect(summary).toContain('unit › 3.test.ts\n\n1 passed');
+  });
+
   it('omits the counts when no tests ran and nothing failed', () => {
     expect(formatSummary([{ name: 'build', status: 'passed', seconds: 1 }])).toBe(`
 Step   Status  Seconds  Result

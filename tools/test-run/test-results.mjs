@@ -9,6 +9,16 @@
  */
 
 /**
+ * @typedef {object} FileTime
+ * @property {string} name
+ * @property {number} seconds Includes hooks and fixtures.
+ *
+ * @typedef {object} TestReport
+ * @property {TestResult[]} tests
+ * @property {FileTime[]} files
+ */
+
+/**
  * The part of Playwright's JSON report that is read here.
  *
  * @typedef {object} PlaywrightReport
@@ -34,13 +44,17 @@
 
 /**
  * @param {PlaywrightReport} report
- * @returns {TestResult[]}
+ * @returns {TestReport}
  */
-export function fromPlaywright(report) {
-  return [
-    ...report.suites.flatMap((suite) => fromPlaywrightSuite(suite, ['browser'])),
-    ...report.errors.map(({ message }) => failed(`browser › ${firstLine(message ?? 'error outside of a test')}`)),
-  ];
+export function fromPlaywright({ suites, errors }) {
+  const files = suites.map((suite) => ({ name: suite.title, tests: fromPlaywrightSuite(suite, ['browser']) }));
+  return {
+    tests: [
+      ...files.flatMap(({ tests }) => tests),
+      ...errors.map(({ message }) => failed(`browser › ${firstLine(message ?? 'error outside of a test')}`)),
+    ],
+    files: files.map(({ name, tests }) => ({ name, seconds: totalSeconds(tests) })),
+  };
 }
 
 /**
@@ -90,16 +104,22 @@ export function skipped(name, reason) {
     : { name, outcome: 'skipped', reason };
 }
 
+/** @param {readonly TestResult[]} tests */
+function totalSeconds(tests) {
+  return tests.reduce((sum, { seconds = 0 }) => sum + seconds, 0);
+}
+
 /**
- * @param {readonly TestResult[]} tests
+ * @param {readonly (TestResult | FileTime)[]} timed
  * @param {number} count
- * @returns {{ readonly name: string, readonly seconds: number }[]} Slowest first.
+ * @returns {string[]} One line each, slowest first.
  */
-export function slowest(tests, count) {
-  return tests
+export function slowest(timed, count) {
+  return timed
     .flatMap(({ name, seconds }) => (seconds === undefined ? [] : [{ name, seconds }]))
     .sort((one, other) => other.seconds - one.seconds)
-    .slice(0, count);
+    .slice(0, count)
+    .map(({ name, seconds }) => `${seconds.toFixed(1).padStart(6)} s  ${name}`);
 }
 
 /** @param {string} text */

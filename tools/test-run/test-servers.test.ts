@@ -153,5 +153,5 @@ function conformance(environment: Readonly<Record<string, string>>, names: strin
     { cwd: root, encoding: 'utf8', env: { ...process.env, ...environment, TEST_RESULTS_FILE: file } },
   );
   expect(existsSync(file), stdout + stderr).toBe(true);
-  return JSON.parse(readFileSync(file, 'utf8'));
+  return JSON.parse(readFileSync(file, 'utf8')).tests;
 }

@@ -13,13 +13,22 @@ export default class ResultsFileReporter {
   onTestRunEnd(modules, unhandledErrors) {
     const file = process.env.TEST_RESULTS_FILE;
     if (file === undefined) return;
-    const results = [
+    const tests = [
       ...modules.flatMap(resultsOf),
       ...unhandledErrors.map(({ message }) => failed(`error outside of a test: ${message}`)),
     ];
     mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, JSON.stringify(results, null, 2));
+    writeFileSync(file, JSON.stringify({ tests, files: modules.map(timeOf) }, null, 2));
   }
+}
+
+/**
+ * @param {import('vitest/node').TestModule} module
+ * @returns {import('./test-results.mjs').FileTime}
+ */
+function timeOf(module) {
+  const { collectDuration, duration } = module.diagnostic();
+  return { name: relative(process.cwd(), module.moduleId), seconds: (collectDuration + duration) / 1000 };
 }
 
 /**

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import type { TestResult } from './test-results.mjs';
+import type { TestReport, TestResult } from './test-results.mjs';
 
 const root = join(import.meta.dirname, '..', '..');
 const ignored = join(root, '.test-results');
@@ -12,8 +12,8 @@ const folder = mkdtempSync(join(ignored, 'reporter-'));
 writeFileSync(join(folder, 'vitest.config.js'), 'export default {};\n');
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Runs the source as a test file and returns the reporter's results, with names starting at the file name. */
-function report(source: string, ...options: string[]): TestResult[] {
+/** Runs the source as a test file. */
+function run(source: string, ...options: string[]): TestReport {
   const results = join(folder, 'results.json');
   const imports = "import { beforeAll, describe, expect, it } from 'vitest';\n";
   writeFileSync(join(folder, 'sample.test.ts'), imports + source);
@@ -22,8 +22,13 @@ function report(source: string, ...options: string[]): TestResult[] {
   spawnSync(process.execPath, [vitest, 'run', '--root', folder, reporter, ...options], {
     env: { ...process.env, TEST_RESULTS_FILE: results },
   });
-  const written: TestResult[] = JSON.parse(readFileSync(results, 'utf8'));
-  return written.map((result) => ({ ...result, name: result.name.slice(result.name.indexOf('sample.test.ts')) }));
+  return JSON.parse(readFileSync(results, 'utf8'));
+}
+
+/** Returns the results of the source's tests, with names starting at the file name. */
+function report(source: string, ...options: string[]): TestResult[] {
+  const { tests } = run(source, ...options);
+  return tests.map((result) => ({ ...result, name: result.name.slice(result.name.indexOf('sample.test.ts')) }));
 }
 
 it('distinguishes passed, failed and skipped tests, and keeps the reason for a skip', () => {
@@ -43,6 +48,12 @@ it('distinguishes passed, failed and skipped tests, and keeps the reason for a s
     { name: 'sample.test.ts › is silent', outcome: 'skipped' },
     { name: 'sample.test.ts › is planned', outcome: 'skipped' },
   ]);
+});
+
+it("includes hooks in a file's time", () => {
+  const { files } = run(`beforeAll(() => new Promise((resolve) => setTimeout(resolve, 200))); it('pops', () => {});`);
+  expect(files).toEqual([{ name: expect.stringMatching(/sample\.test\.ts$/), seconds: expect.any(Number) }]);
+  expect(files[0]?.seconds).toBeGreaterThan(0.15);
 });
 
 it('omits tests that a name filter excluded', () => {

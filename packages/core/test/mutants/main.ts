@@ -23,7 +23,7 @@ interface Outcome {
  * also executes them, with the same seed.
  */
 function isRunElsewhere({ file }: CatchingTest): boolean {
-  return process.env.HOLDFAST_SKIP_SLOW_BASELINES === 'true' && /\/test\/(model|sim)\//.test(file);
+  return process.env.HOLDFAST_SKIP_SLOW_BASELINES === 'true' && /\/test\/(log|model|sim)\//.test(file);
 }
 
 /** Returns the exit code: 0 if all mutants are caught, 1 if any is not, 2 for an unknown name. */
@@ -100,12 +100,16 @@ function report(outcomes: readonly Outcome[]): void {
   const file = process.env.TEST_RESULTS_FILE;
   if (file === undefined) return;
   mkdirSync(dirname(file), { recursive: true });
-  const results = outcomes.map(({ mutant, seconds, problem }) => ({
+  const tests = outcomes.map(({ mutant, seconds, problem }) => ({
     name: `mutants › ${mutant.name}: ${problem ?? mutant.mistake}`,
     outcome: problem === undefined ? 'passed' : 'failed',
     seconds,
   }));
-  writeFileSync(file, JSON.stringify(results, null, 2));
+  const files = [...new Set(outcomes.map(({ mutant }) => mutant.caughtBy.file))].map((name) => ({
+    name,
+    seconds: outcomes.reduce((sum, { mutant, seconds }) => sum + (mutant.caughtBy.file === name ? seconds : 0), 0),
+  }));
+  writeFileSync(file, JSON.stringify({ tests, files }, null, 2));
 }
 
 function rowOf(mutants: readonly Mutant[], { mutant, seconds, problem }: Outcome): string {
