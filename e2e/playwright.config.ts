@@ -14,9 +14,38 @@ const log = { name: 'log', use: { storeKind: 'log' } } as const;
 const postgres = { name: 'postgres', use: { storeKind: 'postgres' } } as const;
 const postgresOnly = process.env.HOLDFAST_BROWSER_STORE === 'postgres';
 
+/** Chromium reads only the last `--disable-features`, so the features that Playwright disables are repeated here. */
+const DISABLED_BY_PLAYWRIGHT = [
+  'AimEnabled',
+  'AvoidCorsURLLoaderRestartOnRedirect',
+  'AvoidUnnecessaryBeforeUnloadCheckSync',
+  'DestroyProfileOnBrowserClose',
+  'HttpsFirstBalancedModeAutoEnable',
+  'HttpsUpgrades',
+  'LensOverlay',
+  'MediaRouter',
+  'NetworkTimeServiceQuerying',
+  'OptimizationHints',
+  'PaintHolding',
+  'PreconnectToSearch',
+  'TcpPortRandomizationWin',
+  'ThirdPartyStoragePartitioning',
+];
+
+/** Each test opens a window, for which these features start processes that no test uses. */
+const UNUSED_RENDERERS = [
+  'PreloadTopChromeWebUI',
+  'SpareRendererForSitePerProcess',
+  'WebUIOmniboxAimPopup',
+  'WebUIOmniboxFullPopup',
+  'WebUIOmniboxPopup',
+];
+
 export default defineConfig<Fixtures>({
   projects: postgresOnly ? [postgres] : [log, { ...postgres, grep: /@postgres/ }],
   testDir: 'browser',
+  // Playwright would otherwise compile the built packages again, because they are outside node_modules.
+  build: { external: ['**/packages/*/dist/**'] },
   outputDir: join(results, 'browser'),
   // Sized for two-core machines. Tests share only the demo processes of their worker.
   workers: 2,
@@ -43,6 +72,7 @@ export default defineConfig<Fixtures>({
       args: [
         '--disable-background-networking',
         '--disable-component-update',
+        `--disable-features=${[...DISABLED_BY_PLAYWRIGHT, ...UNUSED_RENDERERS].join(',')}`,
         '--disable-gpu',
         '--disable-quic',
         '--disable-sync',
