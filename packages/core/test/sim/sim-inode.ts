@@ -24,6 +24,8 @@ type UnsyncedChange = UnsyncedWrite | UnsyncedCut;
 export class SimInode {
   current: Uint8Array = new Uint8Array(0);
   #durable: Uint8Array = new Uint8Array(0);
+  /** Whether a copy may have the same `#durable` array, which must then not be modified. */
+  #isShared = false;
   #unsynced: UnsyncedChange[] = [];
   #changes = 0;
 
@@ -44,7 +46,9 @@ export class SimInode {
   copy(): SimInode {
     const copy = new SimInode();
     copy.current = this.current.slice();
-    copy.#durable = this.#durable.slice();
+    copy.#durable = this.#durable;
+    copy.#isShared = true;
+    this.#isShared = true;
     copy.#unsynced = [...this.#unsynced];
     copy.#changes = this.#changes;
     return copy;
@@ -58,9 +62,12 @@ export class SimInode {
   /** Makes the first `changes` changes durable. */
   sync(changes = this.#changes): void {
     const before = this.#changes - this.#unsynced.length;
-    for (const change of this.#unsynced.splice(0, Math.max(0, changes - before))) {
-      this.#durable = applied(this.#durable, change);
+    const synced = this.#unsynced.splice(0, Math.max(0, changes - before));
+    if (synced.length > 0 && this.#isShared) {
+      this.#durable = this.#durable.slice();
+      this.#isShared = false;
     }
+    for (const change of synced) this.#durable = applied(this.#durable, change);
   }
 
   /**
@@ -77,7 +84,7 @@ export class SimInode {
   /** Simulates a power failure. */
   crash(random: SeededRandom): void {
     this.current = this.#survivor(random);
-    this.#durable = this.current.slice();
+    if (this.#unsynced.length > 0) this.#durable = this.current.slice();
     this.#unsynced = [];
   }
 
