@@ -4,6 +4,8 @@ export default defineConfig({
   test: {
     name: 'nestjs',
     isolate: false,
+    // Node loads the built packages itself, which is faster than having Vite transform them.
+    server: { deps: { external: [/\/packages\/[^/]+\/dist\//] } },
     include: ['src/**/*.test.ts', 'test/**/*.test.ts'],
     testTimeout: 60_000,
     hookTimeout: 60_000,

@@ -1,5 +1,11 @@
 import { defineConfig } from 'vitest/config';
 
 export default defineConfig({
-  test: { name: 'store-tests', isolate: false, include: ['test/**/*.test.ts'] },
+  test: {
+    name: 'store-tests',
+    isolate: false,
+    // Node loads the built packages itself, which is faster than having Vite transform them.
+    server: { deps: { external: [/\/packages\/[^/]+\/dist\//] } },
+    include: ['test/**/*.test.ts'],
+  },
 });

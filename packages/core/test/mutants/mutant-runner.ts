@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { createVitest, escapeTestName, type TestCase, type TestModule, type Vitest } from 'vitest/node';
+import { constantImports } from '../constant-imports.js';
 import type { CatchingTest, Mutant } from './mutant.js';
 import { mutantPlugin } from './mutant-plugin.js';
 import { NOT_LOADED, type Problem, type RunResult } from './verdict.js';
@@ -31,6 +32,7 @@ export class MutantRunner {
         watch: false,
         include: [...files],
         setupFiles: join(import.meta.dirname, 'runner-setup.ts'),
+        server: { deps: { external: [/\/packages\/[^/]+\/dist\//] } },
         testTimeout: TEST_MS_MAX,
         execArgv: [`--max-old-space-size=${HEAP_MIB_MAX}`, '--no-warnings'],
         // Failures are expected here, so Vitest's own output is suppressed.
@@ -38,7 +40,7 @@ export class MutantRunner {
         silent: true,
         maxWorkers: 1,
       },
-      { plugins: [mutantPlugin(() => mutated)] },
+      { plugins: [mutantPlugin(() => mutated), constantImports()] },
     );
     await vitest.standalone();
     return new MutantRunner(root, vitest, (mutant) => {
