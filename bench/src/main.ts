@@ -12,6 +12,7 @@ const SUITES: Readonly<Record<string, () => Promise<{ readonly suite: Suite }>>>
   sharing: () => import('./suites/sharing/suite.js'),
   scale: () => import('./suites/scale/suite.js'),
   schedules: () => import('./suites/schedules/suite.js'),
+  limits: () => import('./suites/limits/suite.js'),
   sql: () => import('./suites/sql/suite.js'),
   queries: () => import('./suites/queries/suite.js'),
   'idle-queries': () => import('./suites/idle-queries/suite.js'),

@@ -1,3 +1,5 @@
+import { spreadOf } from './statistics.js';
+
 export function formatCount(value: number): string {
   return Math.round(value).toLocaleString('en-US');
 }
@@ -5,4 +7,10 @@ export function formatCount(value: number): string {
 /** Formats a ratio with two significant digits, or as a whole number from 100. */
 export function formatRatio(value: number): string {
   return value >= 99.5 ? formatCount(value) : value.toPrecision(2);
+}
+
+/** Formats the median in bold, followed by the range. */
+export function formatSpread(values: readonly number[], decimals = 2): string {
+  const { median, min, max } = spreadOf(values);
+  return `**${median.toFixed(decimals)}** (${min.toFixed(decimals)} – ${max.toFixed(decimals)})`;
 }

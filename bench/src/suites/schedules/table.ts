@@ -1,6 +1,5 @@
-import { formatCount } from '../../runner/format.js';
+import { formatCount, formatSpread } from '../../runner/format.js';
 import { markdownTable } from '../../runner/markdown-table.js';
-import { spreadOf } from '../../runner/statistics.js';
 import type { Measured, Plan } from './measure.js';
 
 type Row = readonly [title: string, cell: (measured: Measured) => string, target: string];
@@ -13,7 +12,7 @@ export function schedulesTable(subjects: readonly Measured[], plan: Plan): strin
     [`Memory added by ${idle}, MB`, addedMemory, '100'],
     [
       `${formatCount(plan.dueSchedules)} ticks at once, seconds`,
-      ({ burstSeconds }) => ranged(burstSeconds),
+      ({ burstSeconds }) => formatSpread(burstSeconds),
       burstTargets,
     ],
     [`Enqueue rate with ÷ without ${idle}`, (measured) => ratio(measured, 'enqueue'), '0.95'],
@@ -35,10 +34,5 @@ function addedMemory({ idle }: Measured): string {
 
 /** Divides within each round, which cancels out anything that slows a whole round. */
 function ratio({ plainJobs }: Measured, rate: 'enqueue' | 'drain'): string {
-  return ranged(plainJobs.map((round) => round.with[rate] / round.without[rate]));
-}
-
-function ranged(values: readonly number[]): string {
-  const { median, min, max } = spreadOf(values);
-  return `**${median.toFixed(2)}** (${min.toFixed(2)} – ${max.toFixed(2)})`;
+  return formatSpread(plainJobs.map((round) => round.with[rate] / round.without[rate]));
 }

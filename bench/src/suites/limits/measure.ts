@@ -1,0 +1,58 @@
+import { join } from 'node:path';
+import { runScript } from '../../runner/child.js';
+import { progress } from '../../runner/suite.js';
+import type { ClaimTimes, RateFigures } from './compared-steps.js';
+import type { Plan } from './plan.js';
+import type { Location, Steps } from './steps.js';
+import type { PlainRatios } from './store-steps.js';
+
+export interface Subject {
+  /** For `--only`. */
+  readonly name: string;
+  readonly title: string;
+  readonly location: Location;
+}
+
+/** The figures of each round. Those that do not apply to the subject are absent. */
+export interface Measured {
+  readonly title: string;
+  readonly mostAtOnce: readonly number[];
+  readonly rate?: readonly RateFigures[];
+  readonly claims?: readonly ClaimTimes[];
+  readonly plain?: PlainRatios;
+  readonly groupDrain?: readonly number[];
+  readonly bytesPerGroup?: readonly number[];
+}
+
+/** The jobs in one run of `plainQueue`, which takes about a second. */
+const PLAIN_JOBS = { log: 150_000, postgres: 10_000, mysql: 5000 };
+const STEP_SECONDS_MAX = 240;
+
+export function measure({ title, location }: Subject, plan: Plan): Measured {
+  progress(title);
+  const mostAtOnce = runStep('mostAtOnce', location, plan);
+  if (location.kind === 'bullmq') return { title, mostAtOnce, rate: runStep('rateLimit', location, plan) };
+  const claims = runStep('blockedClaims', location, plan);
+  if (location.kind === 'pg-boss') return { title, mostAtOnce, claims };
+  const rate = runStep('rateLimit', location, plan);
+  const plain = runStep('plainQueue', location, plan, Math.ceil(PLAIN_JOBS[location.kind] * plan.scale));
+  const ofStore = { title, mostAtOnce, claims, rate, plain };
+  if (location.kind !== 'log') return ofStore;
+  const groupDrain = runStep('groupDrain', location, plan);
+  return { ...ofStore, groupDrain, bytesPerGroup: bytesPerGroup(location.directory, plan) };
+}
+
+function bytesPerGroup(directory: string, { rounds, storedGroups }: Plan): number[] {
+  const [grouped, plain] = [join(directory, 'grouped'), join(directory, 'plain')];
+  runStep('fillLog', grouped, storedGroups, true);
+  runStep('fillLog', plain, storedGroups, false);
+  const addedBytes = () => runStep('residentBytesWith', grouped) - runStep('residentBytesWith', plain);
+  return Array.from({ length: rounds }, () => addedBytes() / storedGroups);
+}
+
+function runStep<Step extends keyof Steps>(step: Step, ...args: Parameters<Steps[Step]>) {
+  progress(`  ${step}`);
+  const script = new URL('./run-step.js', import.meta.url);
+  const options = { secondsMax: STEP_SECONDS_MAX };
+  return runScript<Awaited<ReturnType<Steps[Step]>>>(script, [JSON.stringify([step, ...args])], options);
+}

@@ -1,0 +1,63 @@
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import type { JobStore } from '@holdfast/contract';
+import { Limits, openLogStore, Queue, startWorker, type Worker } from '@holdfast/core';
+import { type Database, database } from '../../../runner/databases.js';
+import { type GroupedQueue, JOB_NAME, QUEUE, type Rules, uniqueName } from '../limited-queue.js';
+
+export type StoreLocation =
+  | { readonly kind: 'log'; readonly directory: string }
+  | { readonly kind: Database['kind']; readonly url: string };
+
+export interface HoldfastQueue extends GroupedQueue {
+  readonly store: JobStore;
+}
+
+/** With a list of names, as a Nest worker claims. */
+const CLAIM = { queues: [QUEUE], names: [JOB_NAME], leaseMs: 3_600_000, worker: 'bench' };
+
+export async function openHoldfast(location: StoreLocation, rules: Rules): Promise<HoldfastQueue> {
+  const { store, analyze, drop } = await openStore(location);
+  return { ...(await limitedQueueIn(store, rules, drop)), analyze };
+}
+
+/** @param afterClose runs when the store has been closed */
+export async function limitedQueueIn(
+  store: JobStore,
+  { rate, concurrency }: Rules,
+  afterClose: () => Promise<void> = async () => {},
+): Promise<Omit<HoldfastQueue, 'analyze'>> {
+  const limits = { limits: rate && { rate }, groups: concurrency === undefined ? undefined : { concurrency } };
+  await new Limits(store).declare({ queues: { [QUEUE]: limits } });
+  const queue = new Queue(QUEUE, { store });
+  const workers: Worker[] = [];
+  return {
+    store,
+    async add(groups) {
+      await queue.enqueueMany(groups.map((group) => ({ name: JOB_NAME, payload: {}, ...(group && { group }) })));
+    },
+    work(slots, handler) {
+      workers.push(startWorker({ store, queue: QUEUE, concurrency: slots, handlers: { [JOB_NAME]: handler } }));
+    },
+    async claim(limit) {
+      const jobs = await store.claim({ ...CLAIM, limit });
+      return { jobs: jobs.length, complete: () => store.ack(jobs) };
+    },
+    async close() {
+      await Promise.all(workers.map((worker) => worker.close()));
+      await store.close();
+      await afterClose();
+    },
+  };
+}
+
+async function openStore(location: StoreLocation) {
+  const name = uniqueName();
+  if (location.kind === 'log') {
+    const directory = join(location.directory, name);
+    const drop = async () => rmSync(directory, { recursive: true });
+    return { store: await openLogStore({ directory }), analyze: async () => {}, drop };
+  }
+  const server = database(location.kind, location.url);
+  return { store: await server.open(name), analyze: () => server.analyze(name), drop: () => server.drop(name) };
+}
