@@ -77,6 +77,7 @@ const MODE_LABELS = {
   error: 'Always returns 500',
   hang: 'Always hangs',
   gone: 'Always returns 410',
+  busy: 'Always returns 429',
 };
 
 /** @param {ShopState['orders'][number]} order */

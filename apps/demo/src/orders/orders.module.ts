@@ -3,7 +3,7 @@ import { Module } from '@nestjs/common';
 import { OrdersController } from './orders.controller.js';
 import { OrdersService } from './orders.service.js';
 import { RECEIPT_ATTEMPTS_MAX } from './poison.js';
-import { RECEIPTS, WEBHOOKS } from './queues.js';
+import { RECEIPTS, WEBHOOK_GROUPS, WEBHOOKS } from './queues.js';
 
 @Module({
   imports: [
@@ -16,6 +16,7 @@ import { RECEIPTS, WEBHOOKS } from './queues.js';
     }),
     HoldfastModule.registerQueue({
       name: WEBHOOKS.queue,
+      groups: WEBHOOK_GROUPS,
       // Few attempts and short delays, so that a webhook visibly dies within a minute. Use larger values in production.
       defaults: {
         maxAttempts: 4,

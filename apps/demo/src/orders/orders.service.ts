@@ -6,6 +6,7 @@ import { DEMO_CONFIG } from '../demo-config.module.js';
 import { type Order, type OrderForm, totalCents } from './order.js';
 import { isPoison, POISON_ATTEMPTS_MAX } from './poison.js';
 import { RECEIPTS, type ReceiptJobs, WEBHOOKS, type WebhookJobs } from './queues.js';
+import { warehouseOf } from './warehouse.js';
 
 export interface PlacedOrder {
   readonly orderId: string;
@@ -41,7 +42,7 @@ export class OrdersService {
     // Concurrent enqueues share one disk write and one sync.
     const [receipt] = await Promise.all([
       this.receipts.enqueue(RECEIPTS.job, order, this.#receiptOptions(order)),
-      this.webhooks.enqueue(WEBHOOKS.job, order),
+      this.webhooks.enqueue(WEBHOOKS.job, order, { group: warehouseOf(order) }),
     ]);
     const placed = { orderId: order.orderId, jobId: receipt.id };
     this.#remember({

@@ -1,9 +1,9 @@
 import { type SeededRandom } from '../seeded-random.js';
 
 /** How the receiver responds to one request. */
-export type ResponseKind = 'ok' | 'error' | 'hang' | 'gone';
+export type ResponseKind = 'ok' | 'error' | 'hang' | 'gone' | 'busy';
 
-export const RESPONSE_KINDS: readonly ResponseKind[] = ['ok', 'error', 'hang', 'gone'];
+export const RESPONSE_KINDS: readonly ResponseKind[] = ['ok', 'error', 'hang', 'gone', 'busy'];
 
 /** `mended` always succeeds and `moody` fails at random. Any other mode always fails in the named way. */
 export type ReceiverMode = 'mended' | 'moody' | Exclude<ResponseKind, 'ok'>;
@@ -12,6 +12,7 @@ export type ReceiverMode = 'mended' | 'moody' | Exclude<ResponseKind, 'ok'>;
 const ERRORS_PERCENT = 25;
 const HANGS_PERCENT = 8;
 const GONE_PERCENT = 4;
+const BUSY_PERCENT = 5;
 
 export function nextResponse(mode: ReceiverMode, random: SeededRandom): ResponseKind {
   if (mode === 'mended') return 'ok';
@@ -20,5 +21,5 @@ export function nextResponse(mode: ReceiverMode, random: SeededRandom): Response
   if (percent < ERRORS_PERCENT) return 'error';
   if (percent < ERRORS_PERCENT + HANGS_PERCENT) return 'hang';
   if (percent < ERRORS_PERCENT + HANGS_PERCENT + GONE_PERCENT) return 'gone';
-  return 'ok';
+  return percent < 100 - BUSY_PERCENT ? 'ok' : 'busy';
 }

@@ -4,7 +4,7 @@ import { ValidationPipe } from '../http/validation.pipe.js';
 import { Receiver, type ReceiverReport } from './receiver.js';
 
 const breakForm = z
-  .object({ answer: z.enum(['error', 'hang', 'gone'], 'must be "error", "hang" or "gone"').optional() })
+  .object({ answer: z.enum(['error', 'hang', 'gone', 'busy'], 'must be "error", "hang", "gone" or "busy"').optional() })
   .optional();
 
 /** Lets the user fix or break the webhook receiver. */

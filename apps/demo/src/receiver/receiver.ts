@@ -12,14 +12,14 @@ export interface ReceiverReport {
 }
 
 /**
- * A stand-in for a third party's unreliable webhook endpoint, on its own port. It returns 200, 500 or 410 (Gone: do not
- * retry), or hangs.
+ * A stand-in for the warehouses' unreliable webhook endpoints, on its own port. It returns 200, 500, 410 (Gone: do not
+ * retry) or 429 (Too Many Requests), or hangs.
  */
 export class Receiver implements OnApplicationShutdown {
   readonly url: string;
   readonly #server: Server;
   readonly #random: SeededRandom;
-  readonly #counts: Record<ResponseKind, number> = { ok: 0, error: 0, hang: 0, gone: 0 };
+  readonly #counts: Record<ResponseKind, number> = { ok: 0, error: 0, hang: 0, gone: 0, busy: 0 };
   #mode: ReceiverMode = 'moody';
 
   private constructor(server: Server, random: SeededRandom) {
@@ -59,13 +59,16 @@ export class Receiver implements OnApplicationShutdown {
     if (kind === 'hang') return;
     response.statusCode = STATUS[kind];
     response.setHeader('Content-Type', 'text/plain; charset=utf-8');
+    if (kind === 'busy') response.setHeader('Retry-After', RETRY_AFTER_SECONDS);
     response.end(BODIES[kind]);
   }
 }
 
-const STATUS: Readonly<Record<Exclude<ResponseKind, 'hang'>, number>> = { ok: 200, error: 500, gone: 410 };
+const RETRY_AFTER_SECONDS = 3;
+const STATUS: Readonly<Record<Exclude<ResponseKind, 'hang'>, number>> = { ok: 200, error: 500, gone: 410, busy: 429 };
 const BODIES: Readonly<Record<Exclude<ResponseKind, 'hang'>, string>> = {
   ok: 'Thank you.\n',
   error: 'Database unavailable.\n',
   gone: 'This endpoint was removed.\n',
+  busy: 'Too many requests.\n',
 };

@@ -1,6 +1,6 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { UnrecoverableError } from '@holdfast/nestjs';
+import { RateLimited, UnrecoverableError } from '@holdfast/nestjs';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type Order } from '../orders/order.js';
 import { Receiver } from '../receiver/receiver.js';
@@ -41,6 +41,11 @@ describe('callWebhook', () => {
   it('throws UnrecoverableError on 410', async () => {
     receiver.setMode('gone');
     await expect(callWebhook(receiver.url, order, never)).rejects.toThrow(UnrecoverableError);
+  });
+
+  it('throws RateLimited for the time in Retry-After on 429', async () => {
+    receiver.setMode('busy');
+    await expect(callWebhook(receiver.url, order, never)).rejects.toEqual(new RateLimited(3_000));
   });
 
   it('times out when the receiver hangs', async () => {

@@ -1,4 +1,4 @@
-import { UnrecoverableError } from '@holdfast/nestjs';
+import { RateLimited, UnrecoverableError } from '@holdfast/nestjs';
 import { type Order, totalCents } from '../orders/order.js';
 import { withTimeout } from './with-timeout.js';
 
@@ -9,6 +9,7 @@ export const TIMEOUT_MS = 2_000;
  * Notifies the receiver of an order. It may be notified twice, so the order id is sent as an idempotency key.
  *
  * @throws UnrecoverableError on 410 Gone, which skips the remaining attempts
+ * @throws RateLimited on 429 with Retry-After, which holds all webhooks for this warehouse without using an attempt
  * @throws Error on any other failure, which the queue retries
  */
 export async function callWebhook(
@@ -16,8 +17,9 @@ export async function callWebhook(
   order: Order,
   signal: AbortSignal,
 ): Promise<{ readonly status: number }> {
-  const { status, body } = await withTimeout(TIMEOUT_MS, signal, (requestSignal) => post(url, order, requestSignal));
+  const { status, body, retryAfter } = await withTimeout(TIMEOUT_MS, signal, (timed) => post(url, order, timed));
   if (status === 410) throw new UnrecoverableError(`The receiver returned 410: ${body}`);
+  if (status === 429 && /^\d{1,5}$/.test(retryAfter)) throw new RateLimited(Number(retryAfter) * 1_000);
   if (status < 200 || status > 299) throw new Error(`The receiver returned ${status}: ${body}`);
   return { status };
 }
@@ -32,5 +34,5 @@ async function post(url: string, order: Order, signal: AbortSignal) {
   });
   // Read the whole body, so that the connection can be reused.
   const body = (await response.text()).trim().slice(0, 200);
-  return { status: response.status, body };
+  return { status: response.status, body, retryAfter: response.headers.get('Retry-After') ?? '' };
 }

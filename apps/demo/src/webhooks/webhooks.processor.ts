@@ -1,6 +1,7 @@
 import { type Job, type JobContext, Process, Processor } from '@holdfast/nestjs';
 import { type Order } from '../orders/order.js';
 import { WEBHOOKS } from '../orders/queues.js';
+import { warehouseOf } from '../orders/warehouse.js';
 import { Receiver } from '../receiver/receiver.js';
 import { callWebhook } from './webhook-call.js';
 
@@ -10,6 +11,6 @@ export class WebhooksProcessor {
 
   @Process(WEBHOOKS.job)
   call(job: Job<Order>, context: JobContext) {
-    return callWebhook(this.receiver.url, job.payload, context.signal);
+    return callWebhook(`${this.receiver.url}/${warehouseOf(job.payload)}`, job.payload, context.signal);
   }
 }

@@ -6,7 +6,7 @@ import { NestFactory } from '@nestjs/core';
 import { DemoConfigModule } from '../demo-config.module.js';
 import { explain } from '../explain-error.js';
 import { MailServer } from '../mail-server/mail-server.js';
-import { RECEIPTS, WEBHOOKS } from '../orders/queues.js';
+import { RECEIPTS, WEBHOOK_GROUPS, WEBHOOKS } from '../orders/queues.js';
 import { queueOptions } from '../queue-options.js';
 import { Mailer } from '../receipts/mailer.js';
 import { ReceiptsProcessor } from '../receipts/receipts.processor.js';
@@ -21,7 +21,7 @@ function workerModule({ config, mailPort, receiverUrl }: WorkerSetup): DynamicMo
     imports: [
       DemoConfigModule.with(config),
       HoldfastModule.forRoot(queueOptions(config)),
-      HoldfastModule.registerQueue({ name: RECEIPTS.queue }, { name: WEBHOOKS.queue }),
+      HoldfastModule.registerQueue({ name: RECEIPTS.queue }, { name: WEBHOOKS.queue, groups: WEBHOOK_GROUPS }),
       ReportsModule,
     ],
     providers: [
