@@ -5,6 +5,7 @@ import type { ExportedJob, JobCounts, MovedEntry, MovedKey, StoreContents } from
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { formatId, storeTag } from '@holdfast/core/records';
 import { entryName } from '../terminal/format.js';
+import { UsageInEffect } from './usage-in-effect.js';
 
 /** Keys and request ids that expire within this time may already be gone from one of the stores. */
 const SOON_MS = 3_600_000;
@@ -49,17 +50,31 @@ export async function compareStores(
     throw new CopyDiffersError(`The source reports ${total(counts)} jobs, but contains ${jobs}.`);
   await compareKeys(keysAt(source, nowMs), keysAt(copy, nowMs), nowMs + SOON_MS);
   await compareRequests(source, copy, nowMs - STORE_LIMITS.requestKeptMs + SOON_MS);
-  return { counts, jobs, cutHistories, entries: await compareEntries(source, copy) };
+  const usage = new UsageInEffect(nowMs);
+  const entries = await compareEntries(source, copy, (entry) => usage.observe(entry));
+  compareUsage(await usage.of(source.limitUsage?.()), await usage.of(copy.limitUsage?.()));
+  return { counts, jobs, cutHistories, entries };
+}
+
+function compareUsage(source: ReadonlyMap<string, unknown>, copy: ReadonlyMap<string, unknown>): void {
+  for (const scope of new Set([...source.keys(), ...copy.keys()])) {
+    requireSame(`the recent starts or the hold of ${JSON.stringify(scope)}`, source.get(scope), copy.get(scope));
+  }
 }
 
 /** Both stores list their entries in the same order. @returns the number of entries */
-async function compareEntries(source: StoreContents, copy: StoreContents): Promise<number> {
+async function compareEntries(
+  source: StoreContents,
+  copy: StoreContents,
+  compared: (entry: MovedEntry) => void,
+): Promise<number> {
   const others = eachEntry(copy);
   let entries = 0;
   for await (const entry of eachEntry(source)) {
     const { value: other } = await others.next();
     if (other === undefined) throw new CopyDiffersError(`The copy is missing the entry ${entryName(entry)}.`);
     for (const field of ENTRY_FIELDS) requireSame(`the entry ${entryName(entry)}`, entry[field], other[field]);
+    compared(entry);
     entries++;
   }
   const { value: extra } = await others.next();

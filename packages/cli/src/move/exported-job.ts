@@ -37,7 +37,7 @@ export function toExportedJob({ fields, enqueue, history }: MoveContents, takesK
     actor: origin.actor,
     ...(origin.reason === '' ? {} : { reason: origin.reason }),
   };
-  const { state } = fields;
+  const { state, groupPosition } = fields;
   const { group, cost } = enqueued;
   return {
     number: enqueued.id,
@@ -48,6 +48,7 @@ export function toExportedJob({ fields, enqueue, history }: MoveContents, takesK
     payload: decodePayload(body),
     ...decodeExtras(body),
     ...(group === undefined ? {} : { group }),
+    ...(groupPosition === undefined ? {} : { groupPosition }),
     ...(cost === undefined ? {} : { cost }),
     ...(fields.suspended ? { suspended: true } : {}),
     enqueuedAtMs: enqueued.enqueuedAtMs,

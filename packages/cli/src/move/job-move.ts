@@ -34,6 +34,7 @@ export function jobMove(job: ExportedJob, shapes: JobTable['shapes']): MoveConte
     historyCut: cut,
     mayExpire: job.expiresAtMs !== undefined,
     takesKey: job.dedupe?.takenUntilMs !== undefined,
+    groupPosition: job.groupPosition,
     suspended: job.suspended === true,
     isDebouncing: job.dedupe?.debouncedSinceMs !== undefined,
   };

@@ -6,6 +6,7 @@ import type {
   MovedKey,
   MovedQueue,
   MovedRequest,
+  MovedUsage,
   StoreContents,
 } from '@holdfast/contract/moving';
 import {
@@ -126,6 +127,10 @@ export class LogJobs implements StoreContents {
     });
   }
 
+  limitUsage(): AsyncGenerator<MovedUsage[]> {
+    return inBatches(this.#table.usage.exported(), (usage) => [usage, 8 * usage.starts.length]);
+  }
+
   /** @throws LogCorruptError */
   readRecord(location: number, recordBytes?: number) {
     const path = join(this.#log.directory, segmentName(locationSegment(location)));
@@ -157,15 +162,15 @@ export class LogJobs implements StoreContents {
   }
 }
 
-/** Reads the item in each slot, and yields batches that are limited in count and size. */
-async function* inBatches<Item>(
-  slots: Iterable<number>,
-  read: (slot: number) => [item: Item, bytes: number],
+/** Reads the item for each source, and yields batches that are limited in count and size. */
+async function* inBatches<Source, Item>(
+  sources: Iterable<Source>,
+  read: (source: Source) => [item: Item, bytes: number],
 ): AsyncGenerator<Item[]> {
   let batch: Item[] = [];
   let batchBytes = 0;
-  for (const slot of slots) {
-    const [item, bytes] = read(slot);
+  for (const source of sources) {
+    const [item, bytes] = read(source);
     batch.push(item);
     batchBytes += bytes;
     if (batch.length < BATCH_ITEMS && batchBytes < BATCH_BYTES) continue;

@@ -99,6 +99,7 @@ function withProgress(contents: StoreContents, all: number, progress: Progress):
     keys: () => contents.keys(),
     requests: () => contents.requests(),
     ...(contents.entries && { entries: contents.entries.bind(contents) }),
+    ...(contents.limitUsage && { limitUsage: contents.limitUsage.bind(contents) }),
     requireUnchanged: () => contents.requireUnchanged(),
     async *jobs() {
       let done = 0;

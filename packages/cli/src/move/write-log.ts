@@ -4,9 +4,11 @@ import type {
   MovedKey,
   MovedQueue,
   MovedRequest,
+  MovedUsage,
   StoreContents,
 } from '@holdfast/contract/moving';
 import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
+import { SKIPPABLE } from '@holdfast/core/log';
 import {
   actionBytes,
   bodyOf,
@@ -15,6 +17,7 @@ import {
   encodeMove,
   encodePause,
   encodeRequests,
+  encodeUsage,
   encodeWindows,
   entryBodyBytes,
   featuresOfJob,
@@ -29,6 +32,7 @@ import {
   requestsBodyBytes,
   stateNumber,
   storeTag,
+  usageBodyBytes,
   windowsBodyBytes,
 } from '@holdfast/core/records';
 import { newJobTable } from '../new-job-table.js';
@@ -62,6 +66,15 @@ export async function writeLog(contents: StoreContents, sink: RecordSink): Promi
     for (const entry of entries) writeEntry(entry, tag, sink);
     sink.endFrame();
   }
+  for await (const scopes of contents.limitUsage?.() ?? []) {
+    for (const usage of scopes) writeUsage(usage, sink);
+    sink.endFrame();
+  }
+}
+
+function writeUsage({ scope, starts, heldUntilMs = 0 }: MovedUsage, sink: RecordSink): void {
+  const items = [{ scope, change: 'state' as const, starts, heldUntilMs }];
+  encodeUsage(sink.reserve(RECORD.usage, usageBodyBytes(items), SKIPPABLE), items);
 }
 
 function writeEntry({ namespace, key, value, dueAtMs, jobIds }: MovedEntry, tag: string, sink: RecordSink): void {

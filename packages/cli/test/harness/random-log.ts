@@ -137,6 +137,7 @@ async function enqueue(
     queue: QUEUES[rng.below(2)] ?? '',
     name: 'n',
     payload: JSON.stringify({ at: rng.fraction(), text: 'x'.repeat(rng.below(300)) }),
+    ...(rng.below(4) === 0 ? { group: `group ${rng.below(3)}`, cost: 1 + rng.below(3) } : {}),
     ...(rng.below(6) === 0 ? { dedupe: { key: `key ${rng.below(3)}`, forMs: 5000 } } : {}),
   }));
   const requestId = `request ${rng.fraction()}`;

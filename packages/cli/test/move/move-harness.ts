@@ -236,13 +236,19 @@ export function move(words: readonly string[]): Promise<Ended> {
 /** Everything that an operator can see in a store. */
 export interface StoreView {
   readonly jobs: ReadonlyMap<string, JobDetail>;
-  readonly queues: readonly Pick<QueueSummary, 'name' | 'counts' | 'retrying' | 'paused'>[];
+  readonly queues: readonly Pick<QueueSummary, 'name' | 'counts' | 'retrying' | 'suspended' | 'paused'>[];
 }
 
 export async function viewOf(store: JobStore): Promise<StoreView> {
   const summaries = await store.queues();
-  const queues = summaries.map(({ name, counts, retrying, paused }) => {
-    return { name, counts, retrying, ...(paused === undefined ? {} : { paused }) };
+  const queues = summaries.map(({ name, counts, retrying, suspended, paused }) => {
+    return {
+      name,
+      counts,
+      retrying,
+      ...(suspended === undefined ? {} : { suspended }),
+      ...(paused === undefined ? {} : { paused }),
+    };
   });
   const jobs = new Map<string, JobDetail>();
   for (let cursor: string | undefined; ; ) {
