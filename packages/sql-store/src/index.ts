@@ -68,6 +68,26 @@ export type {
   ReleasedLease,
   SettledRow,
 } from './rows/lease-rows.js';
+export {
+  type GroupCountRow,
+  type GroupFactsRow,
+  type GroupHeadRow,
+  type GroupRequest,
+  LANE_DUE,
+  LANE_OPEN,
+  type LaneJobRow,
+  type LaneJobsRequest,
+  type LaneKey,
+  type LanePageRequest,
+  type LaneQueueRow,
+  type LaneRow,
+  type LeaseCountRow,
+  type LeasesRequest,
+  type NamedGroup,
+  type ScopeRow,
+  type TurnsRow,
+  type WokenRow,
+} from './rows/limit-rows.js';
 export type { AttemptNoteRow, NoteRow } from './rows/note-rows.js';
 export type { PauseRow, QueueHeadRow, QueueRow } from './rows/queue-rows.js';
 export { isSuspended, NEVER_MS, runAtOf, type SuspensionColumns, startColumns } from './rows/suspension.js';
@@ -81,6 +101,7 @@ export type {
   BusyWorkerRow,
   ClaimRow,
   DeadGroupRow,
+  DeferredRow,
   DueWorkRow,
   EventRow,
   JobScope,
@@ -94,6 +115,7 @@ export type {
   SqlDatabase,
   StatementName,
   Statements,
+  TransactionOptions,
 } from './statements.js';
 export {
   type CheckedSqlOptions,
@@ -104,4 +126,4 @@ export {
   type SqlStoreOptions,
   URL_HINT,
 } from './store-options.js';
-export type { SqlStoreParts } from './store-runtime.js';
+export type { SqlStoreParts } from './store-parts.js';

@@ -16,6 +16,8 @@ import {
   type EventsRequest,
   type ExtendItem,
   type FailItem,
+  type GroupPage,
+  type GroupsRequest,
   InvalidArgumentError,
   type JobDetail,
   type JobEnd,
@@ -28,6 +30,8 @@ import {
   type LeaseExpiry,
   type LeaseRef,
   type LeaseRow,
+  type LimitScope,
+  type LimitStore,
   type NewJob,
   type NoteItem,
   type Page,
@@ -47,6 +51,7 @@ import {
   type StoreEvent,
   type StoreHealth,
   type StoreMetrics,
+  type UsageReport,
   type WorkerSummary,
 } from '@holdfast/contract';
 import {
@@ -59,7 +64,10 @@ import {
   checkedEntryQuery,
   checkedEvents,
   checkedFilter,
+  checkedGroupsRequest,
   checkedJobIds,
+  checkedLimitScope,
+  checkedLimitScopes,
   checkedPage,
   checkedPause,
   checkedPlanned,
@@ -78,10 +86,11 @@ import type { Action } from './actions/action-runner.js';
 import { checkedJobs } from './enqueue/new-jobs.js';
 import type { SettleCall } from './leases/settlement.js';
 import { BROWSING_CAPABILITIES } from './queries/job-browser.js';
-import { type SqlStoreParts, StoreRuntime } from './store-runtime.js';
+import type { SqlStoreParts } from './store-parts.js';
+import { StoreRuntime } from './store-runtime.js';
 
 /** A `JobStore` in an SQL database. It validates calls and delegates them to `StoreRuntime`. */
-export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore {
+export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore, LimitStore {
   readonly capabilities: StoreCapabilities;
   readonly #runtime: StoreRuntime<Transaction>;
   /** Calls in flight. */
@@ -281,6 +290,24 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore 
     this.#requireOpen();
     checkNamespace('namespace', namespace);
     return this.#runtime.entryWatch.listen(namespace, listener);
+  }
+
+  async limitUsage(scopes: readonly LimitScope[]): Promise<UsageReport> {
+    this.#requireOpen();
+    const checked = checkedLimitScopes(scopes);
+    return this.#call(() => this.#runtime.limits.reader.usage(checked));
+  }
+
+  async groups(request: GroupsRequest): Promise<GroupPage> {
+    this.#requireOpen();
+    const checked = checkedGroupsRequest(request);
+    return this.#call(() => this.#runtime.limits.reader.groups(checked));
+  }
+
+  async clearHold(scope: LimitScope): Promise<boolean> {
+    this.#requireOpen();
+    const checked = checkedLimitScope('scope', scope);
+    return this.#call(() => this.#runtime.limits.clearHold(checked));
   }
 
   async metrics(): Promise<StoreMetrics> {

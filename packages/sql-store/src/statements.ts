@@ -2,6 +2,7 @@ import type { JobState } from '@holdfast/contract';
 import type { IdRange } from '@holdfast/contract/rules';
 import type { EntryStatements } from './entries/entry-statements.js';
 import type { FollowerStatements } from './followers/follower-statements.js';
+import type { LimitStatements } from './limits/limit-statements.js';
 import type { Count } from './rows/counts.js';
 import type { EnqueuedRow, KeyHolderRow, KeyRow, NewJobRow, NewRequestRow } from './rows/enqueue-rows.js';
 import type { EndRow, ExpiryRow, JobDetailRow, StoredJobRow, StoredLeaseRow } from './rows/job-rows.js';
@@ -23,7 +24,7 @@ import type { StatementSignature } from './statement-signature.js';
  * The operations that a dialect implements, with their parameters and result rows. Each must be atomic and use a single
  * reading of the database clock. It can be one SQL statement, or several in one transaction.
  */
-export interface Statements extends EntryStatements, FollowerStatements {
+export interface Statements extends EntryStatements, FollowerStatements, LimitStatements {
   /** Inserts jobs and returns them in input order, with increasing numbers. */
   enqueue: StatementSignature<[jobs: readonly NewJobRow[]], EnqueuedRow>;
   /** Like `enqueue`, for jobs with dedupe keys. The keys are already locked. */
@@ -59,12 +60,21 @@ export interface Statements extends EntryStatements, FollowerStatements {
   /** Records requests with distinct ids, overwriting expired ones. The ids are already locked. */
   keepRequests: StatementSignature<[requests: readonly NewRequestRow[]], object>;
 
-  /** Leases ready jobs in priority order, skipping those that a concurrent claim has locked. */
+  /**
+   * Leases ready jobs in priority order, skipping those that a concurrent claim has locked. It leases nothing if a queue
+   * with ready jobs is limited, which means that it has limits, a hold or a ready job with a group. It then returns a
+   * `DeferredRow` for each queue that has ready jobs and is not paused.
+   */
   claim: StatementSignature<
     [queueIds: readonly number[], names: readonly string[] | null, limit: number, leaseMs: number, worker: string],
-    ClaimRow
+    ClaimRow | DeferredRow
   >;
-  /** The next claimable job of each queue that has one and is not paused. Takes no locks. */
+  /** Leases ready jobs that this transaction has locked, and returns them in the given order. */
+  leaseJobs: StatementSignature<[numbers: readonly number[], atMs: number, leaseMs: number, worker: string], ClaimRow>;
+  /**
+   * The next claimable job of each queue that has one and is not paused. For a limited queue, its first ready job of any
+   * name, which no claimable job precedes. Takes no locks.
+   */
   queueHeads: StatementSignature<[queueIds: readonly number[], names: readonly string[] | null], QueueHeadRow>;
   /** The names of a queue's next ready jobs that have not expired. Takes no locks. */
   nextNames: StatementSignature<[queueId: number, limit: number], { readonly name: string }>;
@@ -89,7 +99,8 @@ export interface Statements extends EntryStatements, FollowerStatements {
 
   /** Actions return the jobs they changed: those in a suitable state and, given a snapshot, unchanged since then. */
   cancel: StatementSignature<ActionValues, AffectedRow>;
-  redrive: StatementSignature<ActionValues, AffectedRow>;
+  /** In the `continuing` queues, jobs with a group draw new positions from the job numbers, in input order. */
+  redrive: StatementSignature<[...ActionValues, continuing: readonly string[]], AffectedRow>;
   runNow: StatementSignature<ActionValues, AffectedRow>;
   reprioritise: StatementSignature<[...ActionValues, priority: number], AffectedRow>;
   /** Moves jobs to another queue, skipping those that are already in it. Suspended jobs stay suspended. */
@@ -178,17 +189,20 @@ export interface Statements extends EntryStatements, FollowerStatements {
   catchUp: StatementSignature<[], BatchRow>;
   /** The end time of the oldest ended job, by queue and state. */
   endedHeads: StatementSignature<[], OldestEndedRow>;
-  /** The `beyond…` statements return the oldest ended jobs that exceed a retention limit. */
+  /**
+   * The `beyond…` statements return the oldest ended jobs that exceed a retention limit. With `sparesGroups`, which is
+   * only set for dead jobs, they neither return nor count jobs with a group.
+   */
   beyondCount: StatementSignature<
-    [queueId: number, state: JobState, count: number, limit: number],
+    [queueId: number, state: JobState, count: number, limit: number, sparesGroups: boolean],
     { readonly number: number }
   >;
   beyondAge: StatementSignature<
-    [queueId: number, state: JobState, ageMs: number, grainMs: number, limit: number],
+    [queueId: number, state: JobState, ageMs: number, grainMs: number, limit: number, sparesGroups: boolean],
     { readonly number: number }
   >;
   beyondBytes: StatementSignature<
-    [queueId: number, state: JobState, bytes: number, limit: number],
+    [queueId: number, state: JobState, bytes: number, limit: number, sparesGroups: boolean],
     { readonly number: number }
   >;
   /**
@@ -199,6 +213,8 @@ export interface Statements extends EntryStatements, FollowerStatements {
   forgetLeaseExpiries: StatementSignature<[kept: number], BatchRow>;
   forgetThroughput: StatementSignature<[steps: number], BatchRow>;
   forgetAwaited: StatementSignature<[], BatchRow>;
+  /** The scopes whose starts, hold and line have expired. */
+  forgetScopes: StatementSignature<[], BatchRow>;
   forgetWindows: StatementSignature<[], BatchRow>;
   forgetRequests: StatementSignature<[keptMs: number], BatchRow>;
 
@@ -229,11 +245,16 @@ export interface Queries {
 
 export interface SqlDatabase extends Queries {
   /** Runs `work` in a transaction, which is rolled back if it throws. After a deadlock, `work` runs again. */
-  transaction<Result>(work: (queries: Queries) => Promise<Result>): Promise<Result>;
+  transaction<Result>(work: (queries: Queries) => Promise<Result>, options?: TransactionOptions): Promise<Result>;
 }
 
-/** Dedupe keys and request ids are locked in separate namespaces. */
-export type NameKind = 'key' | 'request';
+export interface TransactionOptions {
+  /** The server ends the transaction if the process sends nothing for this long. */
+  readonly idleMsMax: number;
+}
+
+/** Each kind of name is locked in its own namespace. The name of a `scope` is a number below 1,024. */
+export type NameKind = 'key' | 'request' | 'scope';
 
 /** The conditions that a dialect evaluates in SQL. Without `queueId`, all queues except internal ones match. */
 export interface JobScope {
@@ -279,6 +300,12 @@ export interface ClaimRow {
   readonly enqueued_at_ms: number;
   readonly backoff_name: string | null;
   readonly group_key?: string | null;
+}
+
+/** A queue that the `claim` statement leaves to the limited claim. */
+export interface DeferredRow {
+  readonly queue_id: number;
+  readonly token: null;
 }
 
 export interface LocatedRow extends SuspensionColumns {

@@ -12,7 +12,6 @@ import {
   type PageRequest,
   type QueuePause,
   type RecoveryReport,
-  type Retention,
   type SettleResult,
   type StorageReport,
   type StoreMetrics,
@@ -22,18 +21,17 @@ import {
   type CheckedClaim,
   type CheckedClone,
   type CheckedPause,
+  LIMITS_NAMESPACE,
   Listeners,
   payloadBytes,
 } from '@holdfast/contract/rules';
 import { ActionRunner } from './actions/action-runner.js';
 import { asOfPrefix } from './actions/as-of.js';
 import { SelectionPlanner } from './actions/selection-planner.js';
-import type { DriverErrors } from './connection/call-failure.js';
 import type { ConnectionHealth } from './connection/connection-health.js';
 import { Session, type SessionOptions } from './connection/session.js';
 import type { SessionLink } from './connection/session-link.js';
 import { within } from './connection/timeouts.js';
-import type { CallerTransactions } from './enqueue/caller-transactions.js';
 import { CommitWatch } from './enqueue/commit-watch.js';
 import type { EnqueueRequest } from './enqueue/enqueue-call.js';
 import { Enqueuer } from './enqueue/enqueuer.js';
@@ -44,12 +42,14 @@ import { type CommitEffects, EntryWriter } from './entries/entry-writer.js';
 import { EndWaits } from './events/end-waits.js';
 import { EventFeed } from './events/event-feed.js';
 import { resumeFollowers } from './followers/followers.js';
+import { ClaimWaker } from './leases/claim-waker.js';
 import { Claimer } from './leases/claimer.js';
 import { leasedJobOf } from './leases/leased-job.js';
 import { checkedNotes, keepNotes, type NoteCall } from './leases/notes.js';
 import { type SettleCall, SettleChecks, settle } from './leases/settlement.js';
 import { WaitingClaims } from './leases/waiting-claims.js';
 import { WorkerRegistry } from './leases/worker-registry.js';
+import { StoreLimits } from './limits/store-limits.js';
 import { Sweep } from './maintenance/sweep.js';
 import { SweepScheduler } from './maintenance/sweep-scheduler.js';
 import { deadGroupList } from './queries/dead-groups.js';
@@ -59,28 +59,8 @@ import { payloadColumns } from './rows/columns.js';
 import { JobIds, MISSING_STORE_ID, NO_MATCH, tokenText } from './rows/job-ids.js';
 import { RowReader } from './rows/job-rows.js';
 import type { LeaseKey } from './rows/lease-rows.js';
-import type { MetaRow, SqlDatabase } from './statements.js';
-
-/** What a dialect provides to open an `SqlStore`. */
-export interface SqlStoreParts<Transaction> {
-  /** The store's kind in reports, such as `postgres`. */
-  readonly kind: string;
-  readonly location: string;
-  readonly database: SqlDatabase;
-  readonly errors: Pick<DriverErrors, 'isRefusal'>;
-  readonly condition: ConnectionHealth;
-  readonly connectionsMax: number;
-  readonly callTimeoutMs: number;
-  readonly retention: Retention;
-  /** A waiting claim polls every `pollMsMin` after finding jobs, and backs off to `pollMs` when idle. */
-  readonly pollMs: number;
-  readonly pollMsMin: number;
-  readonly sweepMs: number;
-  /** `undefined` with `session: false`. */
-  readonly link: SessionLink | undefined;
-  readonly transactions: CallerTransactions<Transaction>;
-  readonly ends: () => Promise<void>;
-}
+import type { MetaRow } from './statements.js';
+import type { SqlStoreParts } from './store-parts.js';
 
 /** How long `close()` waits for calls in flight. */
 const CLOSE_MS_MAX = 10_000;
@@ -88,8 +68,6 @@ const CLOSE_MS_MAX = 10_000;
 const LEAVE_MS_MAX = 5000;
 
 export type LeasesListener = (leases: readonly LeaseRef[]) => void;
-
-type Start = { readonly queue_id: number; readonly waits_ms: number | null };
 
 /** Connects the components of an open store. Its inputs have been validated by `SqlStore`. */
 export class StoreRuntime<Transaction> {
@@ -103,6 +81,7 @@ export class StoreRuntime<Transaction> {
   readonly events: EventFeed;
   readonly workers: WorkerRegistry;
   readonly waiting: WaitingClaims;
+  readonly limits: StoreLimits;
   readonly sweep: Sweep;
   /** Set by `begin`. */
   baseline!: Baseline;
@@ -113,6 +92,7 @@ export class StoreRuntime<Transaction> {
   readonly #queues: QueueRegistry;
   readonly #enqueuer: Enqueuer;
   readonly #claimer: Claimer;
+  readonly #waker: ClaimWaker;
   readonly #session: Session | undefined;
   readonly #scheduler: SweepScheduler;
   readonly #commits: CommitWatch;
@@ -152,21 +132,23 @@ export class StoreRuntime<Transaction> {
     this.checks = new SettleChecks(this.#jobIds);
     const rows = new RowReader(this.#jobIds, retention);
     const common = { database, queues: this.#queues, jobIds: this.#jobIds };
-    this.reader = new StoreReader({ ...common, rows });
+    this.limits = new StoreLimits(common, () => this.#waker);
+    const { rules } = this.limits;
+    this.reader = new StoreReader({ ...common, rows }, rules);
     const { browser } = this.reader;
     this.planner = new SelectionPlanner({ ...common, browser, prefix: asOfPrefix(meta) });
     this.actions = new ActionRunner(
-      { ...common, browser, planner: this.planner },
+      { ...common, browser, planner: this.planner, rules },
       {
-        changed: (queueIds) => this.#ready(queueIds),
+        changed: (queueIds) => this.#waker.ready(queueIds),
         ended: (leases) => this.#leasesCancelled(leases),
-        keysReleased: () => resumeFollowers(database, (jobs) => this.#starting(jobs)),
+        keysReleased: () => resumeFollowers(database, (jobs) => this.#waker.starting(jobs)),
       },
     );
     this.entryWriter = new EntryWriter({ ...common, actions: this.actions, committed: (all) => this.#committed(all) });
     this.entryWatch = new EntryWatch({ database, pollMs, isNotified: () => this.#session?.isNotified ?? false });
-    this.#enqueuer = new Enqueuer({ ...parts, ...common, committed: (starts) => this.#starting(starts) });
-    this.#claimer = new Claimer(database, this.#queues);
+    this.#enqueuer = new Enqueuer({ ...parts, ...common, committed: (starts) => this.#waker.starting(starts) });
+    this.#claimer = new Claimer(database, this.#queues, this.limits.claimer);
     this.#commits = new CommitWatch();
     this.#ends = new EndWaits(database, processId);
     this.events = new EventFeed(database, this.#jobIds, processId);
@@ -176,8 +158,9 @@ export class StoreRuntime<Transaction> {
       take: (request) => this.take(request),
       handBack: (jobs) => this.handBack(jobs),
     });
+    this.#waker = this.#newWaker();
     this.workers = new WorkerRegistry({ database, processId, waiting: () => this.waiting.workers });
-    this.sweep = new Sweep({ database, retention, ready: (queueIds) => this.#ready(queueIds) });
+    this.sweep = new Sweep({ database, retention, rules, ready: (queueIds) => this.#waker.ready(queueIds) });
     this.#session = link && this.#sessionOn(link, processId);
     this.#scheduler = new SweepScheduler({
       sweepMs: parts.sweepMs,
@@ -206,7 +189,7 @@ export class StoreRuntime<Transaction> {
     );
     const last = starts.at(-1);
     if (last !== undefined) {
-      this.#commits.watch(await transactions.look(queries, last), () => this.#starting(starts));
+      this.#commits.watch(await transactions.look(queries, last), () => this.#waker.starting(starts));
     }
     return results;
   }
@@ -236,11 +219,13 @@ export class StoreRuntime<Transaction> {
   }
 
   async settle(call: SettleCall): Promise<SettleResult[]> {
-    const { results, starts, workers, isFollowed } = await settle(this.#parts.database, call);
-    this.#starting(starts);
+    const settled = await this.limits.settle(call);
+    const { results, starts, workers, isFollowed } = settled;
+    this.#waker.starting(starts);
+    this.#waker.ready(this.limits.freedBy(settled));
     this.#ends.settled(call.leases);
     for (const worker of workers) this.workers.extended(worker);
-    if (isFollowed) await resumeFollowers(this.#parts.database, (jobs) => this.#starting(jobs));
+    if (isFollowed) await resumeFollowers(this.#parts.database, (jobs) => this.#waker.starting(jobs));
     return results;
   }
 
@@ -248,7 +233,12 @@ export class StoreRuntime<Transaction> {
   async settleIn(transaction: Transaction, call: SettleCall): Promise<SettleResult[]> {
     const { transactions } = this.#parts;
     const queries = transactions.queriesIn('ack', transaction);
-    return (await transactions.inTurn(transaction, queries, () => settle(queries, call))).results;
+    const settled = await transactions.inTurn(transaction, queries, () => settle(queries, call));
+    const freed = this.limits.freedBy(settled);
+    if (freed.length > 0) {
+      this.#commits.watch(await transactions.look(queries, call.leases[0]!), () => this.#waker.ready(freed));
+    }
+    return settled.results;
   }
 
   noteCall(items: readonly NoteItem[]): NoteCall {
@@ -272,7 +262,7 @@ export class StoreRuntime<Transaction> {
     const values = [number, text, bytes, size, by.actor, by.reason ?? null] as const;
     const [row] = await this.#parts.database.run('clone', [...values]);
     if (row === undefined) return undefined;
-    this.#ready([row.queue_id]);
+    this.#waker.ready([row.queue_id]);
     return { id: this.#jobIds.id(row.number), state: 'ready', outcome: 'created' };
   }
 
@@ -285,7 +275,7 @@ export class StoreRuntime<Transaction> {
 
   async resume({ queue, by }: CheckedPause): Promise<boolean> {
     const rows = await this.#parts.database.run('resume', [queue, by.actor]);
-    this.#ready(await this.#queues.known([queue]));
+    this.#waker.ready(await this.#queues.known([queue]));
     return rows.length > 0;
   }
 
@@ -320,6 +310,7 @@ export class StoreRuntime<Transaction> {
     this.#commits.stop();
     this.entryWatch.stop();
     this.workers.stop();
+    this.limits.claimer.stop();
     await within(CLOSE_MS_MAX, Promise.all([calls().then(() => this.#ends.close()), waits, this.#scheduler.stop()]));
     this.#ends.abandon();
     await within(LEAVE_MS_MAX, this.#session?.close());
@@ -333,6 +324,7 @@ export class StoreRuntime<Transaction> {
     this.#commits.stop();
     this.entryWatch.stop();
     this.workers.stop();
+    this.limits.claimer.stop();
     void this.waiting.endAll();
     this.#ends.abandon();
     this.events.end();
@@ -341,13 +333,24 @@ export class StoreRuntime<Transaction> {
     await this.#parts.ends();
   }
 
+  #newWaker(): ClaimWaker {
+    return new ClaimWaker({
+      queues: this.#queues,
+      waiting: this.waiting,
+      changes: this.#claimer.changes,
+      withPeers: (queues) => this.limits.rules.cached.withPeers(queues),
+      announce: (queueIds) => this.#session?.announce(queueIds),
+      requestSweep: (inMs) => this.#scheduler.request(inMs),
+    });
+  }
+
   #sessionOn(link: SessionLink, processId: number): Session {
     const { database, condition } = this.#parts;
     const options: SessionOptions = {
       link,
       reached: condition.reached,
       pinged: () => void condition.checkAgain(() => database.run('time', [])),
-      heard: (ids) => this.#heard(ids),
+      heard: (ids) => this.#waker.heard(ids),
       entriesChanged: () => this.entryWatch.check(),
       cancelled: (leases) => this.#emitCancelled(leases),
     };
@@ -355,8 +358,9 @@ export class StoreRuntime<Transaction> {
   }
 
   #committed({ namespaces, starts, cancelled }: CommitEffects): void {
-    this.#starting(starts);
+    this.#waker.starting(starts);
     this.#leasesCancelled(cancelled);
+    if (namespaces.has(LIMITS_NAMESPACE)) this.#waker.ready();
     this.#session?.announceEntries();
     this.entryWatch.changed(namespaces);
   }
@@ -369,26 +373,5 @@ export class StoreRuntime<Transaction> {
   #emitCancelled(leases: readonly LeaseKey[]): void {
     const refs = leases.map(({ number, token }) => ({ id: this.#jobIds.id(number), token: tokenText(token) }));
     if (refs.length > 0) this.#cancelled.emit(refs);
-  }
-
-  /** Wakes waiting claims for the jobs that are ready, and schedules a sweep for the earliest delayed one. */
-  #starting(starts: readonly Start[]): void {
-    const later = starts.map(({ waits_ms }) => waits_ms ?? 0).filter((waitsMs) => waitsMs > 0);
-    if (later.length > 0) this.#scheduler.request(later.reduce((one, other) => Math.min(one, other)));
-    this.#ready(starts.filter(({ waits_ms }) => (waits_ms ?? 0) <= 0).map(({ queue_id }) => queue_id));
-  }
-
-  #ready(queueIds: readonly number[]): void {
-    if (queueIds.length === 0) return;
-    const ids = new Set(queueIds);
-    this.#heard([...ids]);
-    this.#session?.announce(ids);
-  }
-
-  #heard(queueIds: readonly number[] | undefined): void {
-    this.#claimer.changes.add(queueIds);
-    const names = queueIds?.map((id) => this.#queues.nameIfKnown(id));
-    // An unknown id may be a queue that another process has just created, so all claims are woken.
-    this.waiting.wake(names?.every((name) => name !== undefined) ? names : undefined);
   }
 }

@@ -1,7 +1,7 @@
 import type { StatementName } from '@holdfast/sql-store';
 import * as actions from './steps/actions.js';
 import * as awaited from './steps/awaited-jobs.js';
-import { claim, nextNames, queueHeads } from './steps/claim.js';
+import { claim, leaseJobs, nextNames, queueHeads } from './steps/claim.js';
 import * as deadGroups from './steps/dead-groups.js';
 import * as enqueue from './steps/enqueue.js';
 import * as entries from './steps/entries.js';
@@ -9,7 +9,9 @@ import * as events from './steps/events.js';
 import * as followers from './steps/followers.js';
 import * as jobs from './steps/job-queries.js';
 import * as keys from './steps/keys-and-requests.js';
+import * as lanes from './steps/lanes.js';
 import { holdLeases, leasesToAwait } from './steps/lease-locks.js';
+import * as limits from './steps/limits.js';
 import * as notes from './steps/notes.js';
 import * as plans from './steps/plans.js';
 import * as queues from './steps/queues.js';
@@ -109,4 +111,16 @@ export const STEPS: { readonly [Name in StatementName]: Step<Name> } = {
   entryVersions: entries.entryVersions,
   writeEntries: entries.writeEntries,
   entryCommits: entries.entryCommits,
+  laneState: lanes.laneState,
+  openLanes: lanes.openLanes,
+  resetLanes: lanes.resetLanes,
+  lockLaneJobs: lanes.lockLaneJobs,
+  wokenQueues: lanes.wokenQueues,
+  leaseJobs,
+  limitRevision: limits.limitRevision,
+  limitFacts: limits.limitFacts,
+  saveLimits: limits.saveLimits,
+  forgetScopes: limits.forgetScopes,
+  leaseGroups: limits.leaseGroups,
+  groupCounts: limits.groupCounts,
 };

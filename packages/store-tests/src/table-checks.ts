@@ -44,6 +44,11 @@ function placesOf(schema: string): string {
     union all ${of('lease', "'leased'", 'keyed')} union all ${of('ended', 'state', 'false')})`;
 }
 
+/** The table has no row for the group of job `r`. */
+function lacksGroup(table: string): string {
+  return `not exists (select 1 from ${table} g where g.queue_id = r.queue_id and g.group_key = r.group_key)`;
+}
+
 /**
  * Checks the store's tables for consistency and returns the offending rows. Must be empty after any sequence of calls.
  */
@@ -83,6 +88,8 @@ export async function findInconsistencies(store: ReadableStore): Promise<string[
         and not exists (
           select 1 from ${schema}.key_holder k join ${schema}.job e on e.queue_id = k.queue_id and e.number = k.number
           where k.queue_id = s.queue_id and e.dedupe_key = j.dedupe_key and k.number < s.number)`,
+    `select number as what, 'the group of a ready job has neither a lane nor a wake-up' as why from ${schema}.ready r
+      where r.group_key is not null and ${['lane', 'wakeup'].map((table) => lacksGroup(`${schema}.${table}`)).join(' and ')}`,
     ...strays,
     ...[...counts, ...partsOfScheduled].map((text) => `select * from (${text}) c where stored_count <> actual_count`),
   ];

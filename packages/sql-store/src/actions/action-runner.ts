@@ -8,6 +8,7 @@ import {
 } from '@holdfast/contract';
 import { transferAndResume } from '../followers/followers.js';
 import { locate } from '../leases/settlement.js';
+import type { RulesCache } from '../limits/rules-cache.js';
 import type { JobBrowser } from '../queries/job-browser.js';
 import type { QueueRegistry } from '../queue-registry.js';
 import { type JobIds, NO_MATCH } from '../rows/job-ids.js';
@@ -53,6 +54,7 @@ export interface ActionRunnerParts {
   readonly jobIds: JobIds;
   readonly browser: JobBrowser;
   readonly planner: SelectionPlanner;
+  readonly rules: RulesCache;
 }
 
 export class ActionRunner {
@@ -131,7 +133,8 @@ export class ActionRunner {
     if (action.kind === 'remove') return database.run('remove', [numbers, snapshot]);
     if (action.kind === 'reprioritise') return database.run('reprioritise', [...values, action.priority]);
     if (action.kind === 'transfer') return transferAndResume(database, [...values, queueId]);
-    return database.run(action.kind, values);
+    if (action.kind !== 'redrive') return database.run(action.kind, values);
+    return database.run('redrive', [...values, (await this.#parts.rules.current()).continuingQueues]);
   }
 
   /** Returns the id of the target queue. Creates the queue only if at least one job can be transferred. */

@@ -3,6 +3,8 @@ import { matchesVersion } from '@holdfast/contract/rules';
 import type { ActionRunner } from '../actions/action-runner.js';
 import { failBeforeWrite } from '../connection/call-failure.js';
 import type { CheckedJob } from '../enqueue/new-jobs.js';
+import { HOLDING_LOCKS } from '../limits/scope-locks.js';
+import { isLimitWrite, noteSettingsChange } from '../limits/settings-changes.js';
 import type { QueueRegistry } from '../queue-registry.js';
 import type { EnqueuedRow } from '../rows/enqueue-rows.js';
 import { type EntryKeyRow, type NewEntryRow, newVersion } from '../rows/entry-rows.js';
@@ -44,15 +46,18 @@ export class EntryWriter {
     const stripes = stripesOf(writes.map(keyOf));
     const queueNames = [...new Set(jobs.map(({ queue }) => queue))].sort();
     await queues.known(queueNames).catch(failBeforeWrite);
-    const applied = await database.transaction(async (queries) => {
+    const changesLimits = writes.some(isLimitWrite);
+    const apply = async (queries: Queries) => {
       await queries.run('lockStripes', [stripes]);
       if (!(await versionsMatch(queries, writes))) return undefined;
       const cancelled = cancel === undefined ? [] : await actions.cancelIn(queries, cancel.ids, cancel.by);
       const starts = await this.#enqueue(queries, jobs, queueNames);
       const { puts, deletes, written } = this.#rowsOf(writes, starts);
       await queries.run('writeEntries', [puts, deletes, stripes]);
+      if (changesLimits) await noteSettingsChange(queries, writes);
       return { written, starts, cancelled };
-    });
+    };
+    const applied = await database.transaction(apply, changesLimits ? HOLDING_LOCKS : undefined);
     if (applied === undefined) return { outcome: 'conflict' };
     const { written, ...effects } = applied;
     committed({ ...effects, namespaces: new Set(stripes.map(({ namespace }) => namespace)) });

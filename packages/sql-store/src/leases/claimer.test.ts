@@ -42,7 +42,8 @@ class CountingDatabase implements Queries {
 
 async function warmClaimer() {
   const database = new CountingDatabase();
-  const claimer = new Claimer(database, new QueueRegistry(database));
+  const limited = { isInLine: () => false, claim: () => expect.unreachable('No queue is limited.') };
+  const claimer = new Claimer(database, new QueueRegistry(database), limited);
   const claim = async (changes = {}) =>
     (await claimer.claim(checkedClaim({ ...CLAIM, ...changes }))).map(({ number }) => number);
   await claim();

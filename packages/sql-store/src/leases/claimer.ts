@@ -1,5 +1,7 @@
 import type { CheckedClaim } from '@holdfast/contract/rules';
+import type { LimitedClaimer } from '../limits/claims/limited-claimer.js';
 import type { QueueRegistry } from '../queue-registry.js';
+import type { QueueHeadRow } from '../rows/queue-rows.js';
 import type { ClaimRow, Queries } from '../statements.js';
 import { claimKey, setOf } from './claim-lists.js';
 import { QueueChanges } from './queue-changes.js';
@@ -13,28 +15,43 @@ const CACHES_MAX = 64;
 const STATEMENT_COST = 500;
 const ROW_COST = 4;
 
-/** Runs claims, and narrows long lists of queues and job names to those that the next jobs have. */
+/**
+ * Runs claims, and narrows long lists of queues and job names to those that the next jobs have. The database decides
+ * whether a claim is one statement or must go to the `LimitedClaimer`.
+ */
 export class Claimer {
   readonly changes = new QueueChanges();
   readonly #database: Queries;
   readonly #queues: QueueRegistry;
+  readonly #limited: Pick<LimitedClaimer, 'claim' | 'isInLine'>;
   /** By `claimKey`, from least to most recently used. */
   readonly #heads = new Map<string, QueueHeads>();
 
-  constructor(database: Queries, queues: QueueRegistry) {
+  constructor(database: Queries, queues: QueueRegistry, limited: Pick<LimitedClaimer, 'claim' | 'isInLine'>) {
     this.#database = database;
     this.#queues = queues;
+    this.#limited = limited;
   }
 
   async claim(request: CheckedClaim): Promise<readonly ClaimRow[]> {
     if (request.queues.length > DIRECT_QUEUES_MAX) {
-      return this.#headsFor(request).claim(request.limit, request.waitMs > 0, (ids) => this.#take(ids, request));
+      return this.#headsFor(request).claim(request.limit, request.waitMs > 0, (ids, next) =>
+        this.#take(ids, request, next),
+      );
     }
     const ids = await this.#queues.known(request.queues);
     return ids.length === 0 ? [] : this.#take(ids, request);
   }
 
-  async #take(queueIds: readonly number[], request: CheckedClaim): Promise<readonly ClaimRow[]> {
+  async #take(queueIds: readonly number[], request: CheckedClaim, before?: QueueHeadRow): Promise<readonly ClaimRow[]> {
+    const takeLimited = (ids: readonly number[]) =>
+      this.#limited.claim({ ...request, queues: [...new Set(ids)].map((id) => this.#queues.name(id)), before });
+    if (queueIds.some((id) => this.#limited.isInLine(id))) return takeLimited(queueIds);
+    const rows = await this.#takePlain(queueIds, request);
+    return rows.every((row) => row.token !== null) ? rows : takeLimited(rows.map(({ queue_id }) => queue_id));
+  }
+
+  async #takePlain(queueIds: readonly number[], request: CheckedClaim) {
     const { names, limit, leaseMs, worker } = request;
     const take = (wanted: readonly string[] | null) =>
       this.#database.run('claim', [queueIds, wanted, limit, leaseMs, worker]);

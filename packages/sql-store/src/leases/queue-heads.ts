@@ -17,6 +17,9 @@ export interface QueueHeadsOptions {
   readonly nowMs: () => number;
 }
 
+/** Claims jobs from the queues. No job of another queue sorts before `next`. */
+type Take<Row> = (queueIds: readonly number[], next: QueueHeadRow | undefined) => Promise<readonly Row[]>;
+
 /**
  * Narrows a claim on many queues to the few that hold its jobs. The first `limit` jobs are always in the `limit` queues
  * with the earliest heads, where a queue's head is its next claimable job.
@@ -42,13 +45,8 @@ export class QueueHeads {
 
   /**
    * @param isPolled whether the claim is repeated if it finds nothing. If not, only a full read can prove that.
-   * @param take claims jobs from these queues
    */
-  claim<Row>(
-    limit: number,
-    isPolled: boolean,
-    take: (queueIds: readonly number[]) => Promise<readonly Row[]>,
-  ): Promise<readonly Row[]> {
+  claim<Row>(limit: number, isPolled: boolean, take: Take<Row>): Promise<readonly Row[]> {
     return this.#claims.take(async () => {
       if (await this.#readChanged()) {
         const rows = await this.#takeFirst(limit, take);
@@ -59,11 +57,11 @@ export class QueueHeads {
     });
   }
 
-  /** Widens the choice for as long as concurrent claims have locked all of its jobs. */
-  async #takeFirst<Row>(limit: number, take: (queueIds: readonly number[]) => Promise<readonly Row[]>) {
+  /** Widens the choice for as long as its jobs are locked by concurrent claims, or held back by limits. */
+  async #takeFirst<Row>(limit: number, take: Take<Row>) {
     for (let count = limit; ; count *= 2) {
       const ids = await this.#first(count);
-      const rows = ids.length === 0 ? [] : await take(ids);
+      const rows = ids.length === 0 ? [] : await take(ids, this.#heads[count]);
       if (rows.length > 0 || ids.length < count) return rows;
     }
   }

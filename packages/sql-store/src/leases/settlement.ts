@@ -1,6 +1,16 @@
-import type { AckItem, ExtendItem, FailItem, JobError, LeaseRef, ReleaseItem, SettleResult } from '@holdfast/contract';
+import type {
+  AckItem,
+  ExtendItem,
+  FailItem,
+  Hold,
+  JobError,
+  LeaseRef,
+  ReleaseItem,
+  SettleResult,
+} from '@holdfast/contract';
 import {
   checkAck,
+  checkedHold,
   checkedMs,
   checkedThen,
   checkItems,
@@ -20,6 +30,8 @@ export interface Settled {
   readonly results: SettleResult[];
   /** The jobs that are waiting again, with their queue and delay. */
   readonly starts: readonly { readonly queue_id: number; readonly waits_ms: number | null }[];
+  /** The queues in which leases ended. */
+  readonly queueIds: readonly number[];
   /** The workers whose leases were extended. */
   readonly workers: readonly string[];
   /** Whether a job that ended has a follower. */
@@ -33,6 +45,8 @@ export interface SettleCall {
   readonly isEachOk: boolean;
   /** Whether a lease that has already completed its job gets `ok`. */
   readonly isAck: boolean;
+  /** The hold that each item asks for. Absent if none does. */
+  readonly holds?: readonly (Hold | undefined)[];
   readonly run: (
     queries: Queries,
     positions: readonly number[],
@@ -91,9 +105,11 @@ export class SettleChecks {
       checkLease('release', index, item);
       return checkedMs(`release[${index}].delayMs`, item.delayMs ?? 0, 0, LIMITS.delayMsMax);
     });
+    const holds = items.map(({ hold }, index) => (hold === undefined ? undefined : checkedHold(index, hold)));
     const leases = this.#leases(items);
     return {
       leases,
+      ...(holds.some((hold) => hold !== undefined) && { holds }),
       isEachOk: false,
       isAck: false,
       run: (queries, positions) =>
@@ -173,6 +189,7 @@ export async function settle(queries: Queries, call: SettleCall): Promise<Settle
   return {
     results,
     starts: rows.filter(isStart),
+    queueIds: rows[0]?.queue_ids ?? [...new Set(rows.map(({ queue_id }) => queue_id))].filter((id) => id !== undefined),
     workers: [...workers],
     isFollowed: rows.some((row) => row.is_followed),
   };

@@ -10,7 +10,7 @@ const RECHECK_MS = 100;
 
 export interface DueWorkOptions {
   readonly database: SqlDatabase;
-  /** Called with the queues in which jobs became ready. */
+  /** Called with the queues in which jobs may have become claimable. */
   readonly ready: (queueIds: readonly number[]) => void;
 }
 
@@ -72,9 +72,8 @@ export class DueWork {
       const overdue = await queries.run('overdueLeases', [BATCH_ROWS]);
       return overdue.length === 0 ? [] : queries.run('fail', [overdue.map(endOf), 'leaseExpired']);
     });
-    this.#options.ready(
-      rows.filter(({ waits_ms }) => waits_ms !== null && waits_ms <= 0).map(({ queue_id }) => queue_id),
-    );
+    // Even a job that is not ready again frees its slot.
+    this.#options.ready(rows.map(({ queue_id }) => queue_id));
     return rows.length;
   }
 

@@ -1,5 +1,6 @@
 import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
 import { afterEach, expect, it, vi } from 'vitest';
+import { LimitRules } from '../limits/limit-rules.js';
 import { BATCH_ROWS } from '../rows/counts.js';
 import type { DueWorkRow, OldestEndedRow, Queries, SqlDatabase } from '../statements.js';
 import { Sweep } from './sweep.js';
@@ -8,6 +9,11 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
+const OPTIONS = {
+  retention: DEFAULT_RETENTION,
+  rules: { current: async () => new LimitRules(null, []) },
+  ready: () => {},
+};
 const NOTHING_DUE: DueWorkRow = {
   at_ms: 1_700_000_000_000,
   due_in_ms: null,
@@ -50,7 +56,7 @@ class OldJob implements SqlDatabase {
 
 it('retries retention on the next sweep after a failure, even if nothing has changed', async () => {
   const database = new OldJob();
-  const sweep = new Sweep({ database, retention: DEFAULT_RETENTION, ready: () => {} });
+  const sweep = new Sweep({ database, ...OPTIONS });
   database.isDown = true;
   await expect(sweep.runAll()).rejects.toThrow('connection is lost');
   database.isDown = false;
@@ -64,7 +70,7 @@ it('does not loop over old jobs that are locked', async () => {
   const held = Array.from({ length: BATCH_ROWS }, (_, number) => ({ number }));
   const find = vi.fn().mockResolvedValueOnce(held).mockResolvedValue([]);
   database.run = (name) => (name === 'beyondCount' ? find() : run(name));
-  await new Sweep({ database, retention: DEFAULT_RETENTION, ready: () => {} }).runAll();
+  await new Sweep({ database, ...OPTIONS }).runAll();
   expect(find).toHaveBeenCalledOnce();
 });
 
@@ -130,7 +136,7 @@ it.each(['forget', 'forgetEvents', 'forgetRequests', 'fold', 'catchUp', 'promote
   async (kind) => {
     vi.useFakeTimers();
     const database = new Backlog(kind);
-    await new Sweep({ database, retention: DEFAULT_RETENTION, ready: () => {} }).runAll();
+    await new Sweep({ database, ...OPTIONS }).runAll();
     expect(database.done.filter((name) => name === kind)).toHaveLength(BATCHES);
     expect(database.done.indexOf('overdueLeases')).toBeGreaterThan(BATCHES / 2 - 1);
     // The lease ends within a few batches.

@@ -1,11 +1,14 @@
 import type { Retention, RetentionBounds } from '@holdfast/contract';
 import {
   boundsOf,
+  deadJobsHold,
   keptUntilMs,
   STORE_LIMITS as LIMITS,
   requestIdBoundsOf,
   retentionOf,
 } from '@holdfast/contract/rules';
+import type { RulesCache } from '../limits/rules-cache.js';
+import { sweepWakeups } from '../limits/wakeup-sweep.js';
 import { BATCH_ROWS, THROUGHPUT_STEPS } from '../rows/counts.js';
 import type { BatchRow, OldestEndedRow, SqlDatabase, StatementName, Statements } from '../statements.js';
 import { DueWork, isOver } from './due-work.js';
@@ -26,7 +29,8 @@ type BatchStatement = {
 export interface SweepOptions {
   readonly database: SqlDatabase;
   readonly retention: Retention;
-  /** Called with the queues in which jobs became ready. */
+  readonly rules: Pick<RulesCache, 'current'>;
+  /** Called with the queues in which jobs may have become claimable. */
   readonly ready: (queueIds: readonly number[]) => void;
 }
 
@@ -37,6 +41,8 @@ export interface SweepOptions {
 export class Sweep {
   readonly #options: SweepOptions;
   readonly #due: DueWork;
+  /** The previous sweep found wake-ups, and may have skipped some. */
+  #hadWakeups = false;
   #cleanedAtMs = Number.NEGATIVE_INFINITY;
   /** The database time at which the next job reaches its retention age. */
   #retainAtMs = Number.NEGATIVE_INFINITY;
@@ -62,6 +68,8 @@ export class Sweep {
     const isChanged = due.to_fold || [due.job_expires_in_ms, due.due_in_ms, due.lease_ends_in_ms].some(isOver);
     if (isChanged) await this.#finish('fold', []);
     if (isChanged || due.to_catch_up) await this.#finish('catchUp', []);
+    // A wake-up normally comes with a ledger row. Cleanup finds the others.
+    if (isChanged || this.#hadWakeups) await this.#handleWakeups();
     if (isChanged || due.at_ms >= this.#retainAtMs) await this.#retain(minAgeMs);
     await this.#cleanUp();
     await this.#due.processIfDue();
@@ -75,16 +83,24 @@ export class Sweep {
     await this.#inBatches(async () => (await this.#options.database.run(name, values)).some(({ more }) => more));
   }
 
+  async #handleWakeups(): Promise<void> {
+    this.#hadWakeups = await sweepWakeups(this.#options, (batch) => this.#inBatches(batch));
+  }
+
   /** Deletes the jobs that exceed their retention limits. After a failure, the next sweep tries again. */
   async #retain(minAgeMs: number | null): Promise<void> {
     const { database, retention } = this.#options;
     this.#retainAtMs = Number.NEGATIVE_INFINITY;
     let nextMs = Number.POSITIVE_INFINITY;
-    for (const oldest of await database.run('endedHeads', [])) {
+    const heads = await database.run('endedHeads', []);
+    const rules = heads.some(({ state }) => state === 'dead') ? await this.#options.rules.current() : undefined;
+    for (const oldest of heads) {
       const bounds = boundsOf(retentionOf(retention, oldest.name), oldest.state);
       if (bounds === undefined) continue;
-      // A job that was skipped is tried again by the next sweep.
-      if (!(await this.#retainQueue(oldest, bounds, minAgeMs))) nextMs = Number.NEGATIVE_INFINITY;
+      const sparesGroups = oldest.state === 'dead' && deadJobsHold(rules!.groups(oldest.name));
+      const isComplete = await this.#retainQueue(oldest, bounds, minAgeMs, sparesGroups);
+      // The next sweep tries again if a job was skipped, or is spared by a setting that can change at any time.
+      if (!isComplete || sparesGroups) nextMs = Number.NEGATIVE_INFINITY;
       if (bounds.ageMs !== null) nextMs = Math.min(nextMs, keptUntilMs(oldest.ended_at_ms, bounds.ageMs));
     }
     this.#retainAtMs = nextMs;
@@ -95,6 +111,7 @@ export class Sweep {
     oldest: OldestEndedRow,
     { count, ageMs, bytes }: RetentionBounds,
     minAgeMs: number | null,
+    sparesGroups: boolean,
   ): Promise<boolean> {
     const { database } = this.#options;
     const of = [oldest.queue_id, oldest.state] as const;
@@ -108,12 +125,12 @@ export class Sweep {
         // Skipped jobs would be found again and again.
         return numbers.length >= BATCH_ROWS && deleted > 0;
       });
-    await forget(() => database.run('beyondCount', [...of, count, BATCH_ROWS]));
+    await forget(() => database.run('beyondCount', [...of, count, BATCH_ROWS, sparesGroups]));
     if (ageMs !== null && keptUntilMs(oldest.ended_at_ms, ageMs) <= oldest.at_ms) {
       const grainMs = Math.max(1, Math.min(GRAIN_MS_MAX, Math.floor(ageMs / 100)));
-      await forget(() => database.run('beyondAge', [...of, ageMs, grainMs, BATCH_ROWS]));
+      await forget(() => database.run('beyondAge', [...of, ageMs, grainMs, BATCH_ROWS, sparesGroups]));
     }
-    if (bytes !== null) await forget(() => database.run('beyondBytes', [...of, bytes, BATCH_ROWS]));
+    if (bytes !== null) await forget(() => database.run('beyondBytes', [...of, bytes, BATCH_ROWS, sparesGroups]));
     return isComplete;
   }
 
@@ -127,6 +144,8 @@ export class Sweep {
     await this.#finish('forgetWindows', []);
     await this.#finish('forgetRequests', [requestIdBoundsOf(this.#options.retention).ageMs]);
     await this.#finish('forgetAwaited', []);
+    await this.#finish('forgetScopes', []);
+    await this.#handleWakeups();
   }
 
   /** @param batch resolves to whether more may remain */

@@ -44,10 +44,10 @@ export function toExportedJob(
   };
 }
 
-function groupOf({ group_key = null, group_position = null, cost = null }: ExportRow) {
+function groupOf({ number, group_key = null, group_position = null, cost = null }: ExportRow) {
   return {
     ...(group_key === null ? {} : { group: group_key }),
-    ...(group_position === null ? {} : { groupPosition: group_position }),
+    ...(group_position === null || group_position === number ? {} : { groupPosition: group_position }),
     ...(cost === null ? {} : { cost }),
   };
 }

@@ -2,6 +2,7 @@ import type { JobState } from '@holdfast/contract';
 import type { StoreIdentity } from '@holdfast/contract/moving';
 import type { EntryKeyRow, EntryRow } from '../rows/entry-rows.js';
 import type { ActionRow, AttemptRow, JobDetailRow } from '../rows/job-rows.js';
+import type { ScopeRow } from '../rows/limit-rows.js';
 import type { AttemptNoteRow } from '../rows/note-rows.js';
 import type { PauseRow } from '../rows/queue-rows.js';
 
@@ -59,6 +60,8 @@ export interface TableReader {
   /** This and the next method return the entries that follow `after`, ordered by namespace and key. */
   entrySizes(after: EntryKeyRow, limit: number): Promise<readonly { readonly value_size: number }[]>;
   entries(after: EntryKeyRow, limit: number): Promise<readonly (EntryKeyRow & EntryRow)[]>;
+  /** The scopes whose keys follow `after`, in order. */
+  scopes(after: string, limit: number): Promise<readonly ScopeRow[]>;
 }
 
 /** Values by column name. All rows of one `insert` call have the same columns. */
@@ -87,5 +90,8 @@ export type TableName =
   | 'key_window'
   | 'request'
   | 'entry'
+  | 'wakeup'
+  | 'limit_scope'
+  | 'limit_revision'
   | 'queue_count'
   | 'death_count';

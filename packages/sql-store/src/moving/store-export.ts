@@ -6,6 +6,7 @@ import type {
   MovedKey,
   MovedQueue,
   MovedRequest,
+  MovedUsage,
   StoreContents,
   StoreIdentity,
 } from '@holdfast/contract/moving';
@@ -14,6 +15,7 @@ import { JobIds } from '../rows/job-ids.js';
 import type { PauseRow } from '../rows/queue-rows.js';
 import { exportEntries } from './entry-transfer.js';
 import { toExportedJob } from './job-export.js';
+import { exportLimitUsage } from './limit-transfer.js';
 import type { NumberedRow, TableReader } from './movable-rows.js';
 
 const BATCH_JOBS = 500;
@@ -96,6 +98,10 @@ export class StoreExport implements StoreContents {
 
   entries(): AsyncGenerator<MovedEntry[]> {
     return exportEntries(this.#rows, new JobIds(this.identity.storeId, this.#location));
+  }
+
+  limitUsage(): AsyncGenerator<MovedUsage[]> {
+    return exportLimitUsage(this.#rows);
   }
 
   async #jobsBetween(first: number, last: number): Promise<ExportedJob[]> {

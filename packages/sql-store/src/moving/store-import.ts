@@ -3,6 +3,7 @@ import type { ExportedJob, StoreContents } from '@holdfast/contract/moving';
 import { JobIds } from '../rows/job-ids.js';
 import { importEntries } from './entry-transfer.js';
 import { addJobRows, deadGroupOf, type RowsByTable } from './job-import.js';
+import { LimitImport, wakeupRows } from './limit-transfer.js';
 import type { TableName, TableRow, TableWriter } from './movable-rows.js';
 
 /** Copies the contents of a store into empty tables. */
@@ -23,7 +24,7 @@ export async function importStore(contents: StoreContents, tables: TableWriter, 
         ...actions.flatMap(({ fromQueue, toQueue }) => [fromQueue, toQueue]),
       ]),
     );
-    const rows: RowsByTable = {};
+    const rows: RowsByTable = { wakeup: wakeupRows(jobs, queues.id) };
     for (const job of jobs) {
       addJobRows(rows, job, queues.id, tables.atMs);
       tally.add(job, queues.id(job.queue));
@@ -32,9 +33,11 @@ export async function importStore(contents: StoreContents, tables: TableWriter, 
   }
   await insertAll(tables, tally.rows());
   await importKeysAndRequests(contents, tables, queues);
+  const limits = new LimitImport();
   if (contents.entries !== undefined) {
-    await importEntries(contents.entries(), tables, new JobIds(contents.identity.storeId, location));
+    await importEntries(limits.observe(contents.entries()), tables, new JobIds(contents.identity.storeId, location));
   }
+  await limits.write(contents.limitUsage?.(), tables);
   await tables.become(contents.identity);
 }
 

@@ -13,8 +13,9 @@ import type {
   StorageReport,
   StoreMetrics,
 } from '@holdfast/contract';
-import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import { deadJobsHold, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import { locate } from '../leases/settlement.js';
+import type { RulesCache } from '../limits/rules-cache.js';
 import { THROUGHPUT_STEP_MS, THROUGHPUT_STEPS } from '../rows/counts.js';
 import { type JobIds, NO_MATCH } from '../rows/job-ids.js';
 import type { RowReader } from '../rows/job-rows.js';
@@ -34,19 +35,21 @@ export class StoreReader {
   readonly #database: Queries;
   readonly #jobIds: JobIds;
   readonly #rows: RowReader;
+  readonly #rules: RulesCache;
 
-  constructor(parts: JobBrowserParts) {
+  constructor(parts: JobBrowserParts, rules: RulesCache) {
     this.browser = new JobBrowser(parts);
     this.#database = parts.database;
     this.#jobIds = parts.jobIds;
     this.#rows = parts.rows;
+    this.#rules = rules;
   }
 
   async job(id: string): Promise<JobDetail | undefined> {
     const number = this.#jobIds.number(id);
     if (number === NO_MATCH) return undefined;
     const [row] = await this.#database.run('detail', [number]);
-    return row === undefined ? undefined : this.#rows.detail(row);
+    return row === undefined ? undefined : (await this.#withRetention([this.#rows.detail(row)]))[0];
   }
 
   async jobStates(ids: readonly JobId[]): Promise<(JobState | 'missing')[]> {
@@ -55,8 +58,9 @@ export class StoreReader {
     return jobs.map(({ number }) => located.get(number)?.state ?? 'missing');
   }
 
-  browse(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {
-    return this.browser.browse(filter, page);
+  async browse(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {
+    const found = await this.browser.browse(filter, page);
+    return { ...found, rows: await this.#withRetention(found.rows) };
   }
 
   async queues(names: readonly string[] | undefined): Promise<QueueSummary[]> {
@@ -88,6 +92,17 @@ export class StoreReader {
       commits: 0,
       bytesWritten: 0,
     };
+  }
+
+  /** Removes `keptUntilMs` from the dead jobs that retention spares. */
+  async #withRetention<Job extends JobRow>(jobs: readonly Job[]): Promise<readonly Job[]> {
+    const mayHoldGroup = ({ state, group }: Job) => state === 'dead' && group !== undefined;
+    if (!jobs.some(mayHoldGroup)) return jobs;
+    const rules = await this.#rules.current();
+    return jobs.map((job) => {
+      const { keptUntilMs: _, ...spared } = job;
+      return mayHoldGroup(job) && deadJobsHold(rules.groups(job.queue)) ? (spared as Job) : job;
+    });
   }
 }
 

@@ -35,6 +35,10 @@ export interface ExtendedLease extends LeaseKey {
 
 export interface SettledRow extends LeaseKey {
   readonly queue_id: number;
+  /** The first row of an ack may list the queues of all rows, which then need no `queue_id`. */
+  readonly queue_ids?: readonly number[];
+  /** The time of a release. */
+  readonly at_ms?: number;
   /** Milliseconds until the job can start again, or null if it has ended. */
   readonly waits_ms: number | null;
   /** Set on at least one row if a job that ended has a follower. Only a hint to resume it early. */

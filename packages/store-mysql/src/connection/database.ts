@@ -7,6 +7,7 @@ import {
   type SqlDatabase,
   type StatementName,
   type Statements,
+  type TransactionOptions,
   withRetries,
   withTimeout,
 } from '@holdfast/sql-store';
@@ -74,18 +75,23 @@ export class Database implements SqlDatabase {
     name: Name,
     values: Statements[Name]['values'],
   ): Promise<readonly Statements[Name]['row'][]> {
-    const step = STEPS[name];
+    const { scope, run, hasWork, shortcut } = STEPS[name];
     return this.#in(
-      step.scope,
-      (work) => step.run(work, values),
-      step.hasWork && ((work) => step.hasWork!(work, values)),
+      scope,
+      (work) => run(work, values),
+      async (work) => ((await hasWork?.(work, values)) === false ? [] : shortcut?.(work, values)),
     );
   }
 
-  transaction<Result>(work: (queries: Queries) => Promise<Result>): Promise<Result> {
-    return this.#in('transaction', (own) =>
-      work({ run: (name, values) => STEPS[name].run(own, values) }),
-    ) as Promise<Result>;
+  transaction<Result>(work: (queries: Queries) => Promise<Result>, options?: TransactionOptions): Promise<Result> {
+    return this.#withRetries(() =>
+      this.#connected('open', (connection, enter) => {
+        const own = this.#contextOn(connection);
+        const queries: Queries = { run: (name, values) => STEPS[name].run(own, values) };
+        const run = () => this.#inTransaction(connection, this.#beginOf('transaction'), () => work(queries), enter);
+        return options === undefined ? run() : this.#withIdleTimeout(connection, options.idleMsMax, run);
+      }),
+    );
   }
 
   /** Runs `work` in a transaction that is started by the statements in `begin`. */
@@ -114,22 +120,45 @@ export class Database implements SqlDatabase {
     return this.#in('autocommit', ({ rows }) => work(rows));
   }
 
-  #in<Result extends readonly unknown[] | unknown>(
+  /** @param shortcut runs first, outside the transaction, and replaces `run` if it has a result */
+  #in<Result>(
     scope: Scope,
     run: (work: StepContext) => Promise<Result>,
-    hasWork?: (work: StepContext) => Promise<boolean>,
+    shortcut?: (work: StepContext) => Promise<Result | undefined>,
   ): Promise<Result> {
     return this.#withRetries(() =>
       this.#connected(scope === 'autocommit' ? 'sent' : 'open', async (connection, enter) => {
         const work = this.#contextOn(connection);
-        // Only steps have `hasWork`, and they return arrays.
-        if (hasWork !== undefined && !(await hasWork(work))) return [] as unknown as Result;
+        const result = await shortcut?.(work);
+        if (result !== undefined) return result;
         if (scope === 'autocommit') return run(work);
-        // The store's own connections already use READ COMMITTED.
-        const begin = scope === 'transaction' && this.#options.isOwnPool ? BEGIN[scope].slice(1) : BEGIN[scope];
-        return this.#inTransaction(connection, begin, () => run(work), enter);
+        return this.#inTransaction(connection, this.#beginOf(scope), () => run(work), enter);
       }),
     );
+  }
+
+  /** The store's own connections already use READ COMMITTED. */
+  #beginOf(scope: Scope): readonly string[] {
+    return scope === 'transaction' && this.#options.isOwnPool ? BEGIN[scope].slice(1) : BEGIN[scope];
+  }
+
+  /** MySQL has no timeout for idle transactions, so that of the connection is lowered while `work` runs. */
+  async #withIdleTimeout<Result>(connection: MysqlPoolConnection, idleMs: number, work: () => Promise<Result>) {
+    const lowered = `cast(least(@@session.wait_timeout, ${Math.ceil(idleMs / 1000)}) as unsigned)`;
+    await this.#send(
+      connection,
+      `set @holdfast_wait_timeout = @@session.wait_timeout, session wait_timeout = ${lowered}`,
+    );
+    // If this fails, the connection is lost. That must not change the outcome of the transaction.
+    const restore = () => this.#send(connection, 'set session wait_timeout = @holdfast_wait_timeout').catch(ignore);
+    try {
+      const result = await work();
+      await restore();
+      return result;
+    } catch (error) {
+      if (!isLost(error)) await restore();
+      throw error;
+    }
   }
 
   async #inTransaction<Result>(

@@ -2,6 +2,7 @@ import { JOBS } from './0001-jobs.js';
 import { AWAITED } from './0002-awaited.js';
 import { ENTRIES } from './0003-entries.js';
 import { GROUPS } from './0004-groups.js';
+import { LIMITS } from './0005-limits.js';
 
 export interface Migration {
   readonly version: number;
@@ -19,6 +20,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 2, what: 'awaited jobs', statements: AWAITED },
   { version: 3, what: 'entries', statements: ENTRIES },
   { version: 4, what: 'groups and suspended jobs', statements: GROUPS },
+  { version: 5, what: 'limits', statements: LIMITS },
 ];
 
 /** The tables that the store creates, for detecting name conflicts. */

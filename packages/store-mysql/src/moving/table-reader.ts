@@ -10,7 +10,7 @@ import type {
   TableReader,
   WindowRow,
 } from '@holdfast/sql-store';
-import { SqlText, sql } from '../sql/sql-text.js';
+import { atMost, SqlText, sql } from '../sql/sql-text.js';
 import type { StepContext } from '../sql/step-context.js';
 import { FOLLOWS } from '../steps/keys-and-requests.js';
 import { NOTE_COLUMNS } from '../steps/notes.js';
@@ -54,10 +54,6 @@ join hf.queue q on q.id = x.queue_id`;
 
 /** `key` is a reserved word. */
 const KEY = new SqlText('`key`');
-
-function atMost(limit: number): SqlText {
-  return sql`limit ${new SqlText(String(limit))}`;
-}
 
 function nextEntries(after: EntryKeyRow, limit: number): SqlText {
   const [namespace, key] = [Buffer.from(after.namespace), Buffer.from(after.entry_key)];
@@ -104,6 +100,8 @@ export function tableReader(runSql: StepContext['rows']): TableReader {
     requestsOf: (ids) =>
       runSql<RequestRow>(sql`
         select id, fingerprint, at_ms, answer from hf.request force index (primary) where id in (${ids})`),
+    scopes: (after, limit) =>
+      runSql(sql`select * from hf.limit_scope where scope_key > ${after} order by scope_key ${atMost(limit)}`),
     entrySizes: (after, limit) => runSql(sql`select value_size ${nextEntries(after, limit)}`),
     entries: (after, limit) =>
       runSql(sql`

@@ -1,6 +1,7 @@
 import type { StoreIdentity } from '@holdfast/contract/moving';
 import type { TableName, TableRow, TableWriter } from '@holdfast/sql-store';
 import { insertRows, type NewRow } from '../sql/inserts.js';
+import { NO_JOB } from '../sql/job-tables.js';
 import { SqlText, sql } from '../sql/sql-text.js';
 import type { StepContext } from '../sql/step-context.js';
 
@@ -17,7 +18,14 @@ const INSERTS: Partial<Record<TableName, (db: StepContext, rows: Rows) => Promis
       'hf.ended',
       rows.map(({ error_kind: _, ...row }) => placed(row)),
     );
-    await insertRows(db, 'hf.death', rows.filter(({ error_kind }) => error_kind !== null).map(death));
+    await insertRows(
+      db,
+      'hf.death',
+      rows
+        .filter(({ error_kind }) => error_kind !== null)
+        .map(placed)
+        .map(death),
+    );
   },
   death_count: (db, rows) => insertRows(db, 'hf.death_kind', deathKinds(rows)),
   key_holder: (db, rows) => insertRows(db, 'hf.key_holder', rows.map(keyed)),
@@ -31,15 +39,34 @@ const INSERTS: Partial<Record<TableName, (db: StepContext, rows: Rows) => Promis
 };
 
 function placed(row: TableRow): NewRow {
-  return { ...row, changed_in: 0 };
+  const group_position = row.group_key === null ? null : (row.group_position ?? row.number ?? null);
+  return { ...row, group_position, changed_in: 0 };
 }
 
 function keyed({ key = null, ...row }: TableRow): NewRow {
   return { ...row, dedupe_key: key };
 }
 
-function death({ number, error_kind, queue_id, name, end_number, ended_at_ms }: TableRow): NewRow {
-  const died = { number, kind: error_kind, queue_id, name, end_number, died_at_ms: ended_at_ms };
+function death({
+  number,
+  error_kind,
+  queue_id,
+  name,
+  group_key,
+  group_position,
+  end_number,
+  ended_at_ms,
+}: TableRow): NewRow {
+  const died = {
+    number,
+    kind: error_kind,
+    queue_id,
+    name,
+    group_key,
+    group_position,
+    end_number,
+    died_at_ms: ended_at_ms,
+  };
   return died as NewRow;
 }
 
@@ -55,16 +82,6 @@ function deathKinds(rows: Rows): NewRow[] {
 }
 
 /** Placeholder rows that advance an auto-increment counter, and are deleted at once. */
-const NO_JOB = {
-  queue_id: 0,
-  name: '',
-  backoff_base_ms: 0,
-  backoff_max_ms: 0,
-  backoff_doubles: 0,
-  backoff_jitter: '',
-  payload_size: 0,
-  enqueued_at_ms: 0,
-};
 const PLACEHOLDER_ROW = {
   number: 0,
   queue_id: 0,

@@ -1,10 +1,8 @@
 import { DELETE_BATCH_ROWS } from '@holdfast/sql-store';
+import { givenRows, TEXT } from './given-rows.js';
 import { slices } from './job-tables.js';
 import { SqlText, sql } from './sql-text.js';
 import type { StepContext } from './step-context.js';
-
-/** Early MySQL 8.0 cannot compare the tables' collation with the default one. MariaDB skips the versioned comment. */
-const TEXT = 'varchar(255) character set utf8mb4 /*!80017 collate utf8mb4_0900_bin */';
 
 /** The columns of each primary key, with their types. */
 const KEYS = {
@@ -14,6 +12,8 @@ const KEYS = {
   key_window: { queue_id: 'int', dedupe_key: TEXT },
   awaited: { number: 'bigint', process_id: 'int' },
   request: { id: TEXT },
+  limit_scope: { scope_key: TEXT },
+  lane: { group_key: TEXT, queue_id: 'int' },
 } as const;
 type Table = keyof typeof KEYS;
 
@@ -24,7 +24,7 @@ export async function deleteBatch(db: StepContext, table: Table, condition: SqlT
   const keys = await db.rows<object>(
     sql`${keysOf(table, condition)} limit ${new SqlText(String(DELETE_BATCH_ROWS))} for update skip locked`,
   );
-  for (const slice of slices(keys)) await db.rows(deletion(table, slice));
+  await deleteKeys(db, table, keys);
   return [{ more: keys.length === DELETE_BATCH_ROWS }];
 }
 
@@ -43,11 +43,12 @@ function keysOf(table: Table, condition: SqlText): SqlText {
 }
 
 /** The keys are joined, as in `deleteRows`, so that no other row is read. */
-function deletion(table: Table, keys: readonly object[]): SqlText {
-  const columns = Object.entries(KEYS[table]);
-  const given = columns.map(([name, type]) => `${name} ${type} path '$.${name}'`).join(', ');
-  const isSame = columns.map(([name]) => `hf.${table}.${name} = k.${name}`).join(' and ');
-  const text = `delete hf.${table} from json_table(?, '$[*]' columns (${given})) k
-    straight_join hf.${table} force index (primary) on ${isSame}`;
-  return new SqlText(text, [JSON.stringify(keys)]);
+export async function deleteKeys(db: StepContext, table: Table, keys: readonly object[]): Promise<void> {
+  const name = new SqlText(`hf.${table}`);
+  const isSame = Object.keys(KEYS[table]).map((column) => `hf.${table}.${column} = g.${column}`);
+  for (const slice of slices(keys)) {
+    await db.rows(sql`
+      delete ${name} from ${givenRows(slice, KEYS[table])}
+      straight_join ${name} force index (primary) on ${new SqlText(isSame.join(' and '))}`);
+  }
 }

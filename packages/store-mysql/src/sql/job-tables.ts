@@ -6,7 +6,7 @@ import { type Change, notRolledBack, type StepContext } from './step-context.js'
 /** The columns that all state tables share for groups. */
 interface GroupColumns {
   readonly group_key: string | null;
-  /** Null if it is the job number. */
+  /** Stored for every job with a group, so that an index finds the group's head. Null means the job number. */
   readonly group_position: number | null;
   /** Null for a cost of 1. */
   readonly cost: number | null;
@@ -94,7 +94,18 @@ export async function lockJobs<Row>(
  */
 export async function deleteRows(
   db: StepContext,
-  table: Table | 'job' | 'attempt' | 'note' | 'act' | 'death' | 'key_holder' | 'key_check' | 'ledger' | 'job_change',
+  table:
+    | Table
+    | 'job'
+    | 'attempt'
+    | 'note'
+    | 'act'
+    | 'death'
+    | 'key_holder'
+    | 'key_check'
+    | 'ledger'
+    | 'job_change'
+    | 'wakeup',
   keys: readonly number[],
   by: { readonly column: string; readonly index: string } = byNumber(table),
 ): Promise<void> {
@@ -122,8 +133,8 @@ function byNumber(table: string): { readonly column: string; readonly index: str
   return { column: 'number', index: table in BY_NUMBER ? BY_NUMBER[table as Table] : 'primary' };
 }
 
-function groupColumns({ group_key, group_position, cost }: GroupColumns) {
-  return { group_key, group_position, cost };
+function groupColumns({ number, group_key, group_position, cost }: LiveRow) {
+  return { group_key, group_position: group_key === null ? null : (group_position ?? number), cost };
 }
 
 export function liveColumns(row: LiveRow) {
@@ -219,6 +230,27 @@ export async function recordAttempts(
   }));
   await insertRows(db, 'hf.attempt', attempts);
 }
+
+/** Sorts rows as their jobs are listed. */
+export function inOrderOf<Row extends { readonly number: number }>(
+  numbers: readonly number[],
+  rows: readonly Row[],
+): Row[] {
+  const positions = new Map(numbers.map((number, index) => [number, index]));
+  return rows.toSorted((one, other) => positions.get(one.number)! - positions.get(other.number)!);
+}
+
+/** A row of `job` that only uses up a number, and is deleted at once. */
+export const NO_JOB = {
+  queue_id: 0,
+  name: '',
+  backoff_base_ms: 0,
+  backoff_max_ms: 0,
+  backoff_doubles: 0,
+  backoff_jitter: '',
+  payload_size: 0,
+  enqueued_at_ms: 0,
+};
 
 export function* slices<Item>(items: readonly Item[], most = NUMBERS_MAX): Generator<readonly Item[]> {
   for (let from = 0; from < items.length; from += most) yield items.slice(from, from + most);

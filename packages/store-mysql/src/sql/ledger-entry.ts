@@ -2,15 +2,16 @@ import type { JobState } from '@holdfast/contract';
 import { COUNTS, type Count, isSuspended, type SuspensionColumns, THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
 import { insertRows } from './inserts.js';
 import type { Moment, StepContext } from './step-context.js';
+import { type GroupedJob, wakeGroups } from './wakeups.js';
 
-interface CountedJob extends SuspensionColumns {
-  readonly queue_id: number;
+interface CountedJob extends SuspensionColumns, GroupedJob {
   readonly attempts: number;
 }
 
-/** Accumulates the changes that one call makes to the counters of each queue. */
+/** Accumulates the changes that one call makes to the counters of each queue, and the groups that it wakes. */
 export class LedgerEntry {
   readonly #queues = new Map<number, Map<Count, number>>();
+  readonly #grouped: GroupedJob[] = [];
 
   add(queueId: number, count: Count, by = 1): void {
     const counts = this.#queues.get(queueId) ?? new Map<Count, number>();
@@ -18,16 +19,17 @@ export class LedgerEntry {
     counts.set(count, (counts.get(count) ?? 0) + by);
   }
 
-  /** Counts a job in its state, and a scheduled one also as retrying or suspended. */
+  /** Counts a job in its state, and a scheduled one also as retrying or suspended. Wakes the job's group. */
   addJob(job: CountedJob, state: JobState, by = 1): void {
     this.add(job.queue_id, state, by);
+    if (job.group_key !== null) this.#grouped.push(job);
     if (state !== 'scheduled') return;
     if (job.attempts > 0) this.add(job.queue_id, 'retrying', by);
     if (isSuspended(job)) this.add(job.queue_id, 'suspended', by);
   }
 
-  /** Appends one ledger row per queue. */
-  async write(db: StepContext, { atMs }: Moment): Promise<void> {
+  /** Appends one ledger row per queue, and one wake-up per group. */
+  async write(db: StepContext, { atMs }: Pick<Moment, 'atMs'>): Promise<void> {
     const step = Math.floor(atMs / THROUGHPUT_STEP_MS);
     const rows = [...this.#queues].map(([queue_id, counts]) => ({
       queue_id,
@@ -35,5 +37,6 @@ export class LedgerEntry {
       ...Object.fromEntries(COUNTS.map((count) => [count, counts.get(count) ?? 0])),
     }));
     await insertRows(db, 'hf.ledger', rows);
+    await wakeGroups(db, this.#grouped);
   }
 }

@@ -32,6 +32,11 @@ export function joined(fragments: readonly SqlText[], between: string): SqlText 
   );
 }
 
+/** A `limit` clause, inlined because not every server accepts a bound limit. The value must be an integer. */
+export function atMost(limit: number): SqlText {
+  return new SqlText(`limit ${limit}`);
+}
+
 function fragmentOf(hole: SqlValue | SqlText | readonly SqlValue[]): SqlText {
   if (hole instanceof SqlText) return hole;
   if (Array.isArray(hole)) return new SqlText(hole.map(() => '?').join(', '), hole);

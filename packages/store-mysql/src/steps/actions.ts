@@ -11,6 +11,7 @@ import {
   endOf,
   entryColumns,
   freeKeys,
+  inOrderOf,
   insertWaiting,
   type LeaseRow,
   type LiveRow,
@@ -22,7 +23,9 @@ import {
 import { LedgerEntry } from '../sql/ledger-entry.js';
 import { SqlText, sql } from '../sql/sql-text.js';
 import { type Change, changeOf, type Moment, momentOf, type StepContext } from '../sql/step-context.js';
+import { wakeGroups } from '../sql/wakeups.js';
 import { notAwaited } from './awaited-jobs.js';
+import { newPositions } from './group-positions.js';
 import type { Step } from './step.js';
 
 interface Operator {
@@ -107,12 +110,11 @@ export const cancel: Step<'cancel'> = {
     const ready = await lockJobs<WaitingRow>(db, 'ready', numbers, planned(snapshot));
     const scheduled = await lockJobs<WaitingRow>(db, 'scheduled', numbers, planned(snapshot));
     const leases = await lockJobs<LeaseRow>(db, 'lease', numbers, planned(snapshot));
-    const positions = new Map(numbers.map((number, index) => [number, index]));
-    const gone: Gone[] = [
+    const gone = inOrderOf<Gone>(numbers, [
       ...ready.map((row) => ({ ...row, was: 'ready' as const })),
       ...scheduled.map((row) => ({ ...row, was: 'scheduled' as const })),
       ...leases.map((row) => ({ ...row, was: 'leased' as const })),
-    ].sort((one, other) => (positions.get(one.number) ?? 0) - (positions.get(other.number) ?? 0));
+    ]);
     if (gone.length === 0) return [];
     const change = await changeOf(db);
     await cancelJobs(db, gone, change, 'operator');
@@ -147,13 +149,15 @@ async function leaveDeadGroups(db: StepContext, rows: readonly EndedRow[]): Prom
 
 export const redrive: Step<'redrive'> = {
   scope: 'transaction',
-  async run(db, [numbers, snapshot, actor, reason]) {
+  async run(db, [numbers, snapshot, actor, reason, continuing]) {
     const gone = await lockJobs<EndedRow>(db, 'ended', numbers, sql`x.state = 'dead' and ${planned(snapshot)}`);
     if (gone.length === 0) return [];
     const change = await changeOf(db);
     const { atMs } = change;
+    const positions = await newPositions(db, inOrderOf(numbers, gone), continuing);
     const again = gone.map((row) => ({
       ...row,
+      group_position: positions.get(row.number) ?? row.group_position,
       ...entryColumns(change),
       rank_ms: atMs,
       attempts: 0,
@@ -171,9 +175,9 @@ export const redrive: Step<'redrive'> = {
     await leaveDeadGroups(db, gone);
     await recordActions(db, gone, change, { act: 'redrive', actor, reason });
     const ledger = new LedgerEntry();
-    for (const { queue_id } of gone) {
-      ledger.add(queue_id, 'dead', -1);
-      ledger.add(queue_id, 'ready');
+    for (const row of gone) {
+      ledger.add(row.queue_id, 'dead', -1);
+      ledger.addJob(row, 'ready');
     }
     await ledger.write(db, change);
     await writeEvents(
@@ -226,6 +230,7 @@ export const reprioritise: Step<'reprioritise'> = {
         sql`update hf.scheduled force index (primary) set priority = ${priority} where number in (${slice})`,
       );
     }
+    await wakeGroups(db, gone);
     await recordActions(db, gone, await momentOf(db), { act: 'reprioritise', actor, reason, priority });
     return affectedRows(gone);
   },

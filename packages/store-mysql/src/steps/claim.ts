@@ -1,31 +1,55 @@
-import { type ClaimRow, inClaimOrder, type QueueHeadRow } from '@holdfast/sql-store';
+import { LIMITS_NAMESPACE } from '@holdfast/contract/rules';
+import { type ClaimRow, type DeferredRow, inClaimOrder, type QueueHeadRow } from '@holdfast/sql-store';
 import { insertNumbered } from '../sql/inserts.js';
-import { deleteRows, liveColumns, slices, type WaitingRow } from '../sql/job-tables.js';
+import { deleteRows, inOrderOf, liveColumns, type WaitingRow } from '../sql/job-tables.js';
 import { LedgerEntry } from '../sql/ledger-entry.js';
-import { SqlText, sql } from '../sql/sql-text.js';
+import { atMost, type SqlText, sql } from '../sql/sql-text.js';
 import {
   beginChange,
   CHANGED_IN,
   type Change,
   type ChangeRow,
   changeIn,
+  LAST_INSERTED,
   momentColumns,
   type StepContext,
 } from '../sql/step-context.js';
 import type { Step } from './step.js';
 
 type Values = Parameters<Step<'claim'>['run']>[1];
+type ClaimHeadRow = QueueHeadRow & { readonly is_limited: number };
+
+/** The columns of a claimed job that only `job` has. */
+type StoredRow = Omit<ClaimRow, 'queue_id' | 'priority' | 'attempts' | 'group_key' | 'token'>;
+const STORED = sql`j.max_attempts, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.enqueued_at_ms, j.backoff_name`;
+
+/**
+ * Queue `q` has settings, a hold or a ready job with a group. The key is that of `limitKey`. Nulls sort first, so only
+ * the queue's last group key is read.
+ */
+function isLimited(db: StepContext): SqlText {
+  return sql`(
+    (select 1 from hf.entry e force index (primary)
+      where e.namespace = ${Buffer.from(LIMITS_NAMESPACE)} and e.entry_key = cast(concat('queue/', q.name) as binary))
+    or (select s.held_until_ms from hf.limit_scope s where s.scope_key = concat('queue/', q.name)) > ${db.now}
+    or (select g.group_key from hf.ready g force index (ready_position) where g.queue_id = q.id
+      order by g.queue_id desc, g.group_key desc limit 1) is not null) is true`;
+}
 
 /**
  * Selects the next claimable job of each queue. It avoids `exists`, for which MariaDB would materialize all jobs of the
  * queues, at about a second per million. The subquery orders by the whole primary key, so that no server sorts.
  */
 function heads(db: StepContext, queueIds: Values[0], names: Values[1], columns = sql``): SqlText {
+  const first = (condition: SqlText) => sql`(
+    select r.number from hf.ready r force index (primary) where r.queue_id = q.id and ${condition}
+    order by r.queue_id, r.priority, r.rank_ms, r.number limit 1)`;
+  const wanted = first(isWanted(names, db.now));
+  // The blocked backlog of a limited queue is not searched for names.
+  const head = names === null ? wanted : sql`if(${isLimited(db)}, ${first(sql`true`)}, ${wanted})`;
   return sql`
     select h.queue_id, h.priority, h.rank_ms, h.number ${columns}
-    from hf.queue q straight_join hf.ready h force index (ready_number) on h.number = (
-      select r.number from hf.ready r force index (primary) where r.queue_id = q.id and ${wanted(names, db.now)}
-      order by r.queue_id, r.priority, r.rank_ms, r.number limit 1)
+    from hf.queue q straight_join hf.ready h force index (ready_number) on h.number = ${head}
     where q.id in (${queueIds}) and (q.paused_since_ms is null or q.paused_until_ms <= ${db.now})`;
 }
 
@@ -39,7 +63,8 @@ export const nextNames: Step<'nextNames'> = {
   run: (db, [queueId, limit]) => db.rows<{ name: string }>(nextJobs(db, sql`r.name`, queueId, null, limit)),
 };
 
-function wanted(names: Values[1], now: SqlText): SqlText {
+/** A condition on `hf.ready r`. */
+export function isWanted(names: Values[1], now: SqlText): SqlText {
   const isNamed = names === null ? sql`true` : sql`r.name in (${names})`;
   return sql`${isNamed} and (r.expires_at_ms is null or r.expires_at_ms > ${now})`;
 }
@@ -50,8 +75,11 @@ function wanted(names: Values[1], now: SqlText): SqlText {
  */
 export const claim: Step<'claim'> = {
   scope: 'transaction',
-  // An idle claim runs only this query.
-  hasWork: async (db, [queueIds, names]) => (await db.rows(heads(db, queueIds, names))).length > 0,
+  // An idle or deferred claim runs only this query.
+  async shortcut(db, [queueIds, names]) {
+    const queues = await db.rows<ClaimHeadRow>(heads(db, queueIds, names, sql`, ${isLimited(db)} as is_limited`));
+    return queues.length === 0 || queues.some(({ is_limited }) => is_limited) ? deferred(queues) : undefined;
+  },
   async run(db, values) {
     const [queueIds, names, , leaseMs, worker] = values;
     await beginChange(db);
@@ -59,7 +87,34 @@ export const claim: Step<'claim'> = {
     const queues = await db.rows<QueueHeadRow & ChangeRow>(heads(db, queueIds, names, columns));
     const [first] = queues;
     const taken = await pick(db, queues, values);
-    return first === undefined || taken.length === 0 ? [] : lease(db, changeIn(first), taken, leaseMs, worker);
+    if (first === undefined || taken.length === 0) return [];
+    // A locking read sees the latest commits, such as a job that was just released with a hold, or one with a group.
+    const ids = [...new Set(taken.map(({ queue_id }) => queue_id))];
+    const stored = await storedJobs(
+      db,
+      taken,
+      sql`(select max(${isLimited(db)}) from hf.queue q where q.id in (${ids}))`,
+    );
+    if (stored.some(({ is_limited }) => is_limited)) return deferred(queues);
+    return lease(db, changeIn(first), taken, stored, { leaseMs, worker });
+  },
+};
+
+function deferred(queues: readonly QueueHeadRow[]): DeferredRow[] {
+  return queues.map(({ queue_id }) => ({ queue_id, token: null }));
+}
+
+export const leaseJobs: Step<'leaseJobs'> = {
+  scope: 'transaction',
+  async run(db, [numbers, atMs, leaseMs, worker]) {
+    await beginChange(db);
+    const rows = await db.rows<WaitingRow & StoredRow & { readonly change_id: number }>(sql`
+      select r.*, ${STORED}, ${LAST_INSERTED} as change_id
+      from hf.ready r force index (ready_number) left join hf.job j force index (primary) on j.number = r.number
+      where r.number in (${numbers})`);
+    const change = { atMs, changedIn: rows[0]?.change_id ?? 0 };
+    const stored = rows.filter(({ enqueued_at_ms }) => enqueued_at_ms !== null);
+    return lease(db, change, inOrderOf(numbers, rows), stored, { leaseMs, worker });
   },
 };
 
@@ -80,18 +135,17 @@ async function pick(db: StepContext, queues: readonly QueueHeadRow[], [, names, 
 }
 
 function nextJobs(db: StepContext, columns: SqlText, queueId: number, names: Values[1], limit: number): SqlText {
-  // Not every server accepts a bound limit. The value was validated as an integer.
   return sql`
-    select ${columns} from hf.ready r force index (primary) where r.queue_id = ${queueId} and ${wanted(names, db.now)}
-    order by r.priority, r.rank_ms, r.number limit ${new SqlText(String(limit))}`;
+    select ${columns} from hf.ready r force index (primary) where r.queue_id = ${queueId} and ${isWanted(names, db.now)}
+    order by r.priority, r.rank_ms, r.number ${atMost(limit)}`;
 }
 
 async function lease(
   db: StepContext,
-  change: Change,
+  change: Pick<Change, 'atMs' | 'changedIn'>,
   jobs: readonly WaitingRow[],
-  leaseMs: number,
-  worker: string,
+  storedRows: readonly StoredRow[],
+  { leaseMs, worker }: { readonly leaseMs: number; readonly worker: string },
 ): Promise<ClaimRow[]> {
   const leases = jobs.map((job) => ({
     ...liveColumns(job),
@@ -112,7 +166,7 @@ async function lease(
     ledger.add(queue_id, 'leased');
   }
   await ledger.write(db, change);
-  const stored = await storedJobs(db, numbers);
+  const stored = new Map(storedRows.map((row) => [row.number, row]));
   return leases.flatMap(({ number, queue_id, priority, attempts, group_key }, index) => {
     const job = stored.get(number);
     const token = tokens[index] ?? 0;
@@ -120,15 +174,8 @@ async function lease(
   });
 }
 
-type StoredRow = Omit<ClaimRow, 'queue_id' | 'priority' | 'attempts' | 'group_key' | 'token'>;
-
-async function storedJobs(db: StepContext, numbers: readonly number[]): Promise<ReadonlyMap<number, StoredRow>> {
-  const jobs = new Map<number, StoredRow>();
-  for (const slice of slices(numbers)) {
-    const rows = await db.rows<StoredRow>(sql`
-      select number, name, max_attempts, payload_text, payload_bytes, headers, timeout_ms, enqueued_at_ms, backoff_name
-      from hf.job force index (primary) where number in (${slice})`);
-    for (const row of rows) jobs.set(row.number, row);
-  }
-  return jobs;
+async function storedJobs(db: StepContext, jobs: readonly WaitingRow[], isAnyLimited: SqlText) {
+  return db.rows<StoredRow & { readonly is_limited: number }>(sql`
+    select j.number, j.name, ${STORED}, ${isAnyLimited} as is_limited
+    from hf.job j force index (primary) where j.number in (${jobs.map(({ number }) => number)})`);
 }

@@ -7,7 +7,7 @@ import { SqlText, sql } from '../sql/sql-text.js';
 import type { StepContext } from '../sql/step-context.js';
 import type { Step } from './step.js';
 
-/** The number of rows in `name_lock`. A hash collision only causes a wait. */
+/** The rows of `name_lock` for keys and request ids. Those for scopes follow them. A hash collision only causes a wait. */
 const SLOTS = 4096;
 const PAIRS_MAX = 200;
 /** `key` is a reserved word. */
@@ -35,6 +35,7 @@ export const tryLockNames: Step<'tryLockNames'> = {
 };
 
 function slotsOf(kind: NameKind, names: readonly string[]): number[] {
+  if (kind === 'scope') return names.map((name) => SLOTS + Number(name));
   return names.map((name) => Number.parseInt(hash('sha256', `${kind} ${name}`).slice(0, 4), 16) % SLOTS);
 }
 

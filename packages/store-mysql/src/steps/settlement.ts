@@ -71,10 +71,10 @@ export const ack: Step<'ack'> = {
     const freed = await freeKeys(db, rows);
     await keepWindows(db, freed, change);
     const ledger = new LedgerEntry();
-    for (const { queue_id } of rows) {
-      ledger.add(queue_id, 'total_completed');
-      ledger.add(queue_id, 'leased', -1);
-      ledger.add(queue_id, 'completed');
+    for (const row of rows) {
+      ledger.add(row.queue_id, 'total_completed');
+      ledger.addJob(row, 'leased', -1);
+      ledger.add(row.queue_id, 'completed');
     }
     await ledger.write(db, change);
     await writeEvents(
@@ -161,7 +161,7 @@ async function countOrphanedLeases(
 ) {
   const withJob = new Set(tokensOf(failures));
   const ledger = new LedgerEntry();
-  for (const { token, queue_id } of rows) if (!withJob.has(token)) ledger.add(queue_id, 'leased', -1);
+  for (const row of rows) if (!withJob.has(row.token)) ledger.addJob(row, 'leased', -1);
   await ledger.write(db, moment);
 }
 
@@ -258,8 +258,17 @@ async function recordDeadJobs(
   );
   const inOrder = [...kinds.values()].sort((one, other) => (one.kind < other.kind ? -1 : 1));
   await insertRows(db, 'hf.death_kind', inOrder, ' on duplicate key update kind = kind');
-  const deaths = dead.map(({ number, queue_id, name, item, endNumber }) => {
-    return { number, kind: item.kind, queue_id, name, end_number: endNumber, died_at_ms: atMs };
+  const deaths = dead.map(({ number, queue_id, name, group_key, group_position, item, endNumber }) => {
+    return {
+      number,
+      kind: item.kind,
+      queue_id,
+      name,
+      group_key,
+      group_position,
+      end_number: endNumber,
+      died_at_ms: atMs,
+    };
   });
   await insertRows(db, 'hf.death', deaths);
 }
@@ -271,17 +280,14 @@ async function countFailures(
   outcome: string,
 ): Promise<void> {
   const ledger = new LedgerEntry();
-  for (const { queue_id, state, retryAtMs } of failures) {
-    ledger.add(queue_id, 'leased', -1);
+  for (const row of failures) {
+    const { queue_id, state, retryAtMs } = row;
+    ledger.addJob(row, 'leased', -1);
     if (state !== 'cancelled') ledger.add(queue_id, 'total_failed');
     if (outcome === 'leaseExpired') ledger.add(queue_id, 'total_expired');
     if (state === 'dead') ledger.add(queue_id, 'total_dead');
     if (state !== 'scheduled') ledger.add(queue_id, state);
-    else if (retryAtMs <= moment.atMs) ledger.add(queue_id, 'ready');
-    else {
-      ledger.add(queue_id, 'scheduled');
-      ledger.add(queue_id, 'retrying');
-    }
+    else ledger.addJob(row, retryAtMs <= moment.atMs ? 'ready' : 'scheduled');
   }
   await ledger.write(db, moment);
 }
@@ -314,13 +320,12 @@ export const release: Step<'release'> = {
     }));
     await insertWaiting(db, again, ({ run_at_ms }) => run_at_ms <= change.atMs);
     const ledger = new LedgerEntry();
-    for (const { queue_id, attempts, item } of rows) {
-      ledger.add(queue_id, 'leased', -1);
-      ledger.add(queue_id, item.delay_ms > 0 ? 'scheduled' : 'ready');
-      if (item.delay_ms > 0 && attempts > 1) ledger.add(queue_id, 'retrying');
+    for (const row of again) {
+      ledger.add(row.queue_id, 'leased', -1);
+      ledger.addJob(row, row.item.delay_ms > 0 ? 'scheduled' : 'ready');
     }
     await ledger.write(db, change);
-    return rows.map((row) => settled(row, row.item.delay_ms));
+    return rows.map((row) => ({ ...settled(row, row.item.delay_ms), at_ms: change.atMs }));
   },
 };
 

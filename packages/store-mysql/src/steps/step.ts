@@ -13,4 +13,9 @@ export interface Step<Name extends StatementName> {
   readonly run: (db: StepContext, values: Statements[Name]['values']) => Promise<readonly Statements[Name]['row'][]>;
   /** A cheap check before the transaction starts. If it returns false, the step is skipped and returns no rows. */
   readonly hasWork?: (db: StepContext, values: Statements[Name]['values']) => Promise<boolean>;
+  /** Like `hasWork`, for a step that may have rows to return without a transaction. `undefined` runs the step. */
+  readonly shortcut?: (
+    db: StepContext,
+    values: Statements[Name]['values'],
+  ) => Promise<readonly Statements[Name]['row'][] | undefined>;
 }

@@ -4,13 +4,9 @@ import { NEVER_MS, type OldestEndedRow, type OverdueRow } from '@holdfast/sql-st
 import { deleteBatch, forgetWhere } from '../sql/batch-deletes.js';
 import { deleteRows, insertWaiting, type WaitingRow } from '../sql/job-tables.js';
 import { LedgerEntry } from '../sql/ledger-entry.js';
-import { SqlText, sql } from '../sql/sql-text.js';
+import { atMost, SqlText, sql } from '../sql/sql-text.js';
 import { changeOf, momentOf, type StepContext } from '../sql/step-context.js';
 import type { Step } from './step.js';
-
-function atMost(limit: number): SqlText {
-  return sql`limit ${new SqlText(String(limit))}`;
-}
 
 interface FirstTimes {
   readonly at_ms: number;
@@ -120,26 +116,37 @@ async function endedCount(db: StepContext, queueId: number, state: JobState): Pr
   return counted?.count ?? 0;
 }
 
+async function deadInGroups(db: StepContext, queueId: number): Promise<number> {
+  const [counted] = await db.rows<{ count: number }>(sql`
+    select count(*) as count from hf.death force index (death_position) where queue_id = ${queueId} and group_key is not null`);
+  return counted?.count ?? 0;
+}
+
+function isDeletable(sparesGroups: boolean): SqlText {
+  return sparesGroups ? sql`group_key is null` : sql`true`;
+}
+
 /** Counts and selects in one snapshot. Otherwise a concurrent sweep could cause too many jobs to be deleted. */
 export const beyondCount: Step<'beyondCount'> = {
   scope: 'snapshot',
   hasWork: async (db, [queueId, state, kept]) => (await endedCount(db, queueId, state)) > kept,
-  async run(db, [queueId, state, kept, limit]) {
-    const beyond = Math.min(limit, (await endedCount(db, queueId, state)) - kept);
+  async run(db, [queueId, state, kept, limit, sparesGroups]) {
+    const spared = sparesGroups ? await deadInGroups(db, queueId) : 0;
+    const beyond = Math.min(limit, (await endedCount(db, queueId, state)) - spared - kept);
     if (beyond <= 0) return [];
     return db.rows<{ number: number }>(sql`
       select number from hf.ended force index (ended_order) where queue_id = ${queueId} and state = ${state}
-      order by end_number ${atMost(beyond)}`);
+        and ${isDeletable(sparesGroups)} order by end_number ${atMost(beyond)}`);
   },
 };
 
 /** Every job that ended before an expired one is included. */
 export const beyondAge: Step<'beyondAge'> = {
   scope: 'autocommit',
-  async run(db, [queueId, state, ageMs, , limit]) {
+  async run(db, [queueId, state, ageMs, , limit, sparesGroups]) {
     const rows = await db.rows<{ number: number; ended_at_ms: number; at_ms: number }>(sql`
       select number, ended_at_ms, ${db.now} as at_ms from hf.ended force index (ended_order)
-      where queue_id = ${queueId} and state = ${state} order by end_number ${atMost(limit)}`);
+      where queue_id = ${queueId} and state = ${state} and ${isDeletable(sparesGroups)} order by end_number ${atMost(limit)}`);
     const last = rows.findLastIndex(({ ended_at_ms, at_ms }) => keptUntilMs(ended_at_ms, ageMs) <= at_ms);
     return rows.slice(0, last + 1).map(({ number }) => ({ number }));
   },
@@ -148,11 +155,12 @@ export const beyondAge: Step<'beyondAge'> = {
 /** Counts the bytes of payloads and results. */
 export const beyondBytes: Step<'beyondBytes'> = {
   scope: 'autocommit',
-  run: (db, [queueId, state, bytes, limit]) =>
+  run: (db, [queueId, state, bytes, limit, sparesGroups]) =>
     db.rows<{ number: number }>(sql`
       select number from (
         select e.number, e.end_number, sum(e.result_size + j.payload_size) over (order by e.end_number desc) as bytes
-        from hf.ended e join hf.job j on j.number = e.number where e.queue_id = ${queueId} and e.state = ${state}) x
+        from hf.ended e join hf.job j on j.number = e.number
+        where e.queue_id = ${queueId} and e.state = ${state} and ${isDeletable(sparesGroups)}) x
       where bytes > ${bytes} order by end_number ${atMost(limit)}`),
 };
 

@@ -53,7 +53,9 @@ databaseTest('repeats an interrupted migration', async (harness) => {
   expect(await migrateMysqlStore(where)).toBe(script);
   const store = await harness.open({ migrate: false });
   expect((await store.storage()).storeId).toBe(storeId);
-  expect(await harness.query(`select count(*) as slots from ${harness.schema}.name_lock`)).toEqual([{ slots: 4096 }]);
+  expect(await harness.query(`select count(*) as slots from ${harness.schema}.name_lock`)).toEqual([
+    { slots: 4096 + 1024 },
+  ]);
 });
 
 databaseTest('creates the schema once when several stores open concurrently', async (harness) => {

@@ -1,5 +1,12 @@
 import { HoldfastError } from '@holdfast/contract';
-import { callFailure, IdleConnections, type Phase, sessionTimeoutMs, withRetries } from '@holdfast/sql-store';
+import {
+  callFailure,
+  IdleConnections,
+  type Phase,
+  sessionTimeoutMs,
+  type TransactionOptions,
+  withRetries,
+} from '@holdfast/sql-store';
 import { boundValues, types } from '../encoding/bound-values.js';
 import type { Statement } from '../sql/schema.js';
 import { isReadOnly, postgresErrors } from './database-errors.js';
@@ -29,7 +36,6 @@ export class Database implements Queries {
   readonly location: string;
   readonly #options: DatabaseOptions;
   readonly #connections: IdleConnections<PostgresPoolClient>;
-  readonly #begin: string;
 
   constructor(options: DatabaseOptions) {
     this.#options = options;
@@ -40,8 +46,6 @@ export class Database implements Queries {
       ask: (client) => client.query({ text: 'select 1' }),
       close: (client) => client.release(true),
     });
-    // Without the timeout, a client that is cut off mid-transaction could hold its locks for hours.
-    this.#begin = `begin isolation level read committed; set local idle_in_transaction_session_timeout = ${sessionTimeoutMs(options.callTimeoutMs)}`;
   }
 
   /** Runs one statement in autocommit mode. */
@@ -50,12 +54,18 @@ export class Database implements Queries {
   }
 
   /** Runs `work` in a transaction, which is rolled back if it throws. */
-  transaction<Result>(work: (queries: Queries) => Promise<Result>): Promise<Result> {
+  transaction<Result>(work: (queries: Queries) => Promise<Result>, options?: TransactionOptions): Promise<Result> {
+    // Without the timeout, a client that is cut off mid-transaction could hold its locks for hours.
+    const idleMs = Math.min(
+      sessionTimeoutMs(this.#options.callTimeoutMs),
+      options?.idleMsMax ?? Number.POSITIVE_INFINITY,
+    );
+    const begin = `begin isolation level read committed; set local idle_in_transaction_session_timeout = ${idleMs}`;
     return this.#withRetries(() =>
       this.#connected('open', async (client, enter) => {
         // A provided pool may have no query timeout.
         const send = (text: string) => client.query({ text, query_timeout: this.#options.callTimeoutMs });
-        await send(this.#begin);
+        await send(begin);
         try {
           const result = await work({ run: (statement, values = []) => this.#send(client, statement, values) });
           enter('committing');

@@ -2,6 +2,7 @@ import type { NameKind, StatementName, Statements } from '@holdfast/sql-store';
 import { ENQUEUE_COLUMNS } from '../sql/enqueue.js';
 import { ENTRY_COLUMNS } from '../sql/entries.js';
 import { countByQueueText, countText, numbersText, pageText } from '../sql/job-queries.js';
+import { LANE_COLUMNS, SCOPE_COLUMNS, TURNS_COLUMNS } from '../sql/limits.js';
 import type { Statement } from '../sql/schema.js';
 import { inSchema } from '../sql/schema.js';
 import { entryPageOf } from './entry-pages.js';
@@ -19,7 +20,7 @@ export interface Call {
 type Values<Name extends StatementName> = Statements[Name]['values'];
 
 /** The hash seed of each lock namespace. */
-const NAME_KINDS: Readonly<Record<NameKind, number>> = { key: 1, request: 2 };
+const NAME_KINDS: Readonly<Record<NameKind, number>> = { key: 1, request: 2, scope: 3 };
 
 const LEASE = ['number', 'token'] as const;
 const RESULT = ['result_text', 'result_bytes', 'result_size'] as const;
@@ -28,6 +29,7 @@ const ERROR = ['error_class', 'error_message', 'error_stack', 'kind', 'kind_mess
 const NOTE = ['progress', 'lines', 'dropped_lines'] as const;
 const KEY = ['queue_id', 'key'] as const;
 const ENTRY_KEY = ['namespace', 'entry_key'] as const;
+const GROUP = ['queue', 'group_key'] as const;
 const STRIPE = ['namespace', 'stripe'] as const;
 
 /** Converts the arguments of the statements that do not take them as they are. */
@@ -57,6 +59,24 @@ const PARAMETERS: { readonly [Name in StatementName]?: (values: Values<Name>, sc
       ...columns(deletes, ENTRY_KEY),
       ...columns(stripes, STRIPE),
     ],
+    openLanes: ([pages]) => columns(pages, ['queue_id', 'priority', 'turn', 'count']),
+    lockLaneJobs: ([lanes, names]) => [...columns(lanes, ['queue_id', 'group_key', 'number', 'count']), names],
+    limitFacts: ([{ leases, groups, scopeKeys, entryKeys }]) => [
+      ...columns(leases, GROUP),
+      ...columns(groups, [...GROUP, 'members']),
+      scopeKeys,
+      entryKeys,
+    ],
+    saveLimits: ([changes]) => [
+      ...columns(changes.lanes ?? [], LANE_COLUMNS),
+      ...columns(changes.emptyLanes ?? [], ['queue_id', 'group_key']),
+      ...columns(changes.turns ?? [], TURNS_COLUMNS),
+      ...columns(changes.scopes ?? [], SCOPE_COLUMNS),
+      ...columns(changes.handledWakeups ?? [], ['queue_id', 'id']),
+      ...columns(changes.wakeups ?? [], GROUP),
+      changes.revision ?? null,
+    ],
+    leaseGroups: ([leases]) => columns(leases, LEASE),
     // These statements have their limit in the SQL text.
     expireJobs: () => [],
     promote: () => [],
@@ -158,15 +178,17 @@ function beyondOf(rows: readonly { readonly numbers: string }[]): object[] {
 interface AckRow {
   /** The 1-based indexes of the live leases, or null if all were live. */
   readonly places: string | null;
+  readonly queue_ids: string | null;
   readonly is_followed?: boolean;
 }
 
 /** No row means that no lease was live. */
 function liveOf<Lease>(leases: readonly Lease[], [result]: readonly AckRow[]): Lease[] {
-  if (result === undefined) return [];
-  const { places, is_followed } = result;
+  if (!result?.queue_ids) return [];
+  const { places, queue_ids, is_followed } = result;
   const live = places === null ? [...leases] : numbersOf(places).map((position) => leases[position - 1]!);
-  return is_followed ? live.map((lease) => ({ ...lease, is_followed })) : live;
+  live[0] = { ...live[0]!, queue_ids: numbersOf(queue_ids), is_followed };
+  return live;
 }
 
 /** The points arrive as text, because the JSON type parser would visit every value to unescape strings. */

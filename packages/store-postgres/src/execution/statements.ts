@@ -1,6 +1,6 @@
 import * as actions from '../sql/actions.js';
 import * as awaited from '../sql/awaited-jobs.js';
-import { CLAIM, DEAD_READY_TUPLES, NEXT_NAMES, QUEUE_HEADS } from '../sql/claim.js';
+import { CLAIM, DEAD_READY_TUPLES, LEASE_JOBS, NEXT_NAMES, QUEUE_HEADS } from '../sql/claim.js';
 import * as deaths from '../sql/dead-groups.js';
 import { CLONE, ENQUEUE, ENQUEUE_KEYED, ENQUEUE_UNIFORM, REPLACE } from '../sql/enqueue.js';
 import * as entries from '../sql/entries.js';
@@ -8,6 +8,8 @@ import { EVENTS, LAST_EVENT, LISTEN_ON } from '../sql/events.js';
 import { ADD_KEY_CHECKS, RESUME_JOBS, TAKE_KEY_CHECKS } from '../sql/followers.js';
 import { DETAIL, LEASE_EXPIRIES, LEASES } from '../sql/job-queries.js';
 import * as keys from '../sql/keys-and-requests.js';
+import * as lanes from '../sql/lanes.js';
+import * as limits from '../sql/limits.js';
 import { HOLD_LEASES, KEEP_NOTES, LEASES_TO_AWAIT, NOTED_LEASES } from '../sql/notes.js';
 import * as plans from '../sql/plans.js';
 import * as queues from '../sql/queues.js';
@@ -127,6 +129,18 @@ const TEXTS = {
   entryVersions: entries.ENTRY_VERSIONS,
   writeEntries: entries.WRITE_ENTRIES,
   entryCommits: entries.ENTRY_COMMITS,
+  laneState: lanes.LANE_STATE,
+  openLanes: lanes.OPEN_LANES,
+  resetLanes: lanes.RESET_LANES,
+  lockLaneJobs: lanes.LOCK_LANE_JOBS,
+  wokenQueues: lanes.WOKEN_QUEUES,
+  leaseJobs: LEASE_JOBS,
+  limitRevision: limits.LIMIT_REVISION,
+  limitFacts: limits.LIMIT_FACTS,
+  saveLimits: limits.SAVE_LIMITS,
+  forgetScopes: limits.FORGET_SCOPES,
+  leaseGroups: limits.LEASE_GROUPS,
+  groupCounts: limits.GROUP_COUNTS,
 } as const;
 
 /** All statements whose SQL is fixed. */

@@ -1,4 +1,4 @@
-import type { Queries, SqlDatabase, StatementName, Statements } from '@holdfast/sql-store';
+import type { Queries, SqlDatabase, StatementName, Statements, TransactionOptions } from '@holdfast/sql-store';
 import type { Queries as Connection, Database } from '../connection/database.js';
 import { Diagnostics } from '../connection/diagnostics.js';
 import type { Call, Calls } from './calls.js';
@@ -24,12 +24,14 @@ export class StoreDatabase implements SqlDatabase {
     return runCall(this.#database, this.#calls.onOwnPool(name, values));
   }
 
-  transaction<Result>(work: (queries: Queries) => Promise<Result>): Promise<Result> {
-    return this.#database.transaction((queries) =>
-      work({
-        run: <Name extends StatementName>(name: Name, values: Statements[Name]['values']) =>
-          runCall<Statements[Name]['row']>(queries, this.#calls.onOwnPool(name, values)),
-      }),
+  transaction<Result>(work: (queries: Queries) => Promise<Result>, options?: TransactionOptions): Promise<Result> {
+    return this.#database.transaction(
+      (queries) =>
+        work({
+          run: <Name extends StatementName>(name: Name, values: Statements[Name]['values']) =>
+            runCall<Statements[Name]['row']>(queries, this.#calls.onOwnPool(name, values)),
+        }),
+      options,
     );
   }
 

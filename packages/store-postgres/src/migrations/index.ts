@@ -2,6 +2,7 @@ import { JOBS } from './0001-jobs.js';
 import { AWAITED } from './0002-awaited.js';
 import { ENTRIES } from './0003-entries.js';
 import { GROUPS } from './0004-groups.js';
+import { LIMITS } from './0005-limits.js';
 
 export interface Migration {
   readonly version: number;
@@ -15,6 +16,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 2, what: 'awaited jobs', sql: AWAITED },
   { version: 3, what: 'entries', sql: ENTRIES },
   { version: 4, what: 'groups and suspended jobs', sql: GROUPS },
+  { version: 5, what: 'limits', sql: LIMITS },
 ];
 
 /** The tables and sequences that the store creates, for detecting name conflicts. */

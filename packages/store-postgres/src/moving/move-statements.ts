@@ -103,3 +103,5 @@ export const REQUESTS_OF = 'select id, fingerprint, at_ms, answer from hf.reques
 const NEXT_ENTRIES = 'from hf.entry where (namespace, entry_key) > ($1, $2) order by namespace, entry_key limit $3';
 export const ENTRY_SIZES = `select value_size ${NEXT_ENTRIES}`;
 export const ENTRIES = `select * ${NEXT_ENTRIES}`;
+
+export const SCOPES = 'select * from hf.limit_scope where scope_key > $1 order by scope_key limit $2';

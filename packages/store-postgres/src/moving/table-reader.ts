@@ -52,5 +52,6 @@ export function tableReader(runSql: RunSql): TableReader {
     requestsOf: (ids) => runSql<RequestRow>(text.REQUESTS_OF, [ids]),
     entrySizes: ({ namespace, entry_key }, limit) => runSql(text.ENTRY_SIZES, [namespace, entry_key, limit]),
     entries: ({ namespace, entry_key }, limit) => runSql(text.ENTRIES, [namespace, entry_key, limit]),
+    scopes: (after, limit) => runSql(text.SCOPES, [after, limit]),
   };
 }

@@ -10,6 +10,7 @@ import {
   MOMENT,
   releaseKeys,
   unchangedSince,
+  wakeGroups,
   writeEvents,
 } from './fragments.js';
 
@@ -64,6 +65,7 @@ done as (
     ${GROUP_COLUMNS}, '${cause}'
   from (select * from gone order by ord) x cross join moment m),
 ${releaseKeys('gone')},
+${wakeGroups('gone')},
 ${appendLedger('gone', {
   ...TAKEN,
   leased: "-count(*) filter (where x.was = 'leased')",
@@ -99,15 +101,26 @@ from_lease as (select *, 0::int8 as first from hf.lease where false),
 ${cancelled('expired')}
 select number, queue_id from gone`;
 
+const REDRIVEN = liveColumns('x', {
+  rank_ms: 'm.at_ms',
+  attempts: '0',
+  run_at_ms: 'm.at_ms',
+  keyed: 'false',
+  group_position: `case when x.group_key is not null and (select name from hf.queue where id = x.queue_id) = any($5::text[])
+    then nextval('hf.job_number') else x.group_position end`,
+});
+
+/** $5 names the queues in which a job goes to the back of its group. */
 export const REDRIVE = `
 with ${MOMENT},
 gone as (delete from hf.ended where ${CHOSEN} and ${isIn("'dead'")} returning *),
 placed as (
   insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms)
-  select ${liveColumns('x', { rank_ms: 'm.at_ms', attempts: '0', run_at_ms: 'm.at_ms', keyed: 'false' })}, m.at_ms
-  from gone x cross join moment m),
+  select ${REDRIVEN}, m.at_ms
+  from (select * from gone order by array_position($1::int8[], number)) x cross join moment m),
 ${recordAction('redrive', 'gone')},
 ${leaveDeadGroups('gone')},
+${wakeGroups('gone')},
 ${appendLedger('gone', { dead: '-count(*)', ready: 'count(*)' })},
 told as ${writeEvents('gone', { kind: "'redriven'", ...EVENT_COLUMNS })}
 select number, queue_id from gone`;
@@ -122,6 +135,7 @@ placed as (
     x.debounced_since_ms
   from gone x cross join moment m),
 ${recordAction('runNow', 'gone')},
+${wakeGroups('gone')},
 ${appendLedger('gone', {
   scheduled: '-count(*)',
   retrying: '-count(*) filter (where x.attempts > 0)',
@@ -133,10 +147,11 @@ select number, queue_id from gone`;
 export const REPRIORITISE = `
 with ${MOMENT},
 from_ready as (
-  update hf.ready set priority = $5::int8 where ${CHOSEN} returning number, queue_id),
+  update hf.ready set priority = $5::int8 where ${CHOSEN} returning number, queue_id, group_key),
 from_scheduled as (
-  update hf.scheduled set priority = $5::int8 where ${CHOSEN} returning number, queue_id),
+  update hf.scheduled set priority = $5::int8 where ${CHOSEN} returning number, queue_id, group_key),
 gone as (select * from from_ready union all select * from from_scheduled),
+${wakeGroups('gone')},
 ${recordAction('reprioritise', 'gone', '$5')}
 select number, queue_id from gone`;
 
@@ -146,13 +161,13 @@ const TRANSFERRED = 'queue_id = $5::int4, keyed = false, debounced_since_ms = nu
 export const TRANSFER = `
 with ${MOMENT},
 from_ready as materialized (
-  select number, queue_id, name, attempts, keyed, false as suspended, 'ready' as was from hf.ready x
+  select number, queue_id, group_key, name, attempts, keyed, false as suspended, 'ready' as was from hf.ready x
   where ${CHOSEN} and queue_id <> $5::int4 and $5::int4 > 0 and ${isSameVersion('ready')} for update),
 from_scheduled as materialized (
-  select number, queue_id, name, attempts, keyed, ${SUSPENDED}, 'scheduled' as was from hf.scheduled x
+  select number, queue_id, group_key, name, attempts, keyed, ${SUSPENDED}, 'scheduled' as was from hf.scheduled x
   where ${CHOSEN} and queue_id <> $5::int4 and $5::int4 > 0 and ${isSameVersion('scheduled')} for update),
 gone as materialized (select * from from_ready union all select * from from_scheduled),
-came as materialized (select number, $5::int4 as queue_id, attempts, keyed, suspended, was from gone),
+came as materialized (select number, $5::int4 as queue_id, group_key, attempts, keyed, suspended, was from gone),
 in_ready as (update hf.ready r set ${TRANSFERRED} from gone x where r.number = x.number),
 in_scheduled as (update hf.scheduled s set ${TRANSFERRED} from gone x where s.number = x.number),
 in_job as (update hf.job j set queue_id = $5::int4 from gone x where j.queue_id = x.queue_id and j.number = x.number),
@@ -160,7 +175,9 @@ noted as (
   insert into hf.act (number, act, at_ms, actor, reason, from_queue_id, to_queue_id)
   select x.number, 'transfer', m.at_ms, $3, $4::text, x.queue_id, $5::int4 from gone x cross join moment m),
 ${releaseKeys('gone')},
+${wakeGroups('gone')},
 ${appendLedger('gone', TAKEN)},
+came_${wakeGroups('came')},
 came_${appendLedger('came', WAITING)}
 select number, queue_id, keyed and suspended as was_follower from came`;
 
@@ -176,20 +193,21 @@ export const REMOVE = `
 with ${MOMENT},
 from_ready as (
   delete from hf.ready x where ${CHOSEN} and ${isSameVersion('ready')}
-  returning number, queue_id, name, attempts, keyed, false as suspended),
+  returning number, queue_id, group_key, name, attempts, keyed, false as suspended),
 from_scheduled as (
   delete from hf.scheduled x where ${CHOSEN} and ${isSameVersion('scheduled')}
-  returning number, queue_id, name, attempts, keyed, ${SUSPENDED}),
-from_ended as (delete from hf.ended where ${CHOSEN} returning number, queue_id, name, attempts, state, error_kind),
+  returning number, queue_id, group_key, name, attempts, keyed, ${SUSPENDED}),
+from_ended as (delete from hf.ended where ${CHOSEN} returning number, queue_id, group_key, name, attempts, state, error_kind),
 gone as materialized (
   select *, 'ready' as was, null as error_kind from from_ready union all select *, 'scheduled', null from from_scheduled
-  union all select number, queue_id, name, attempts, false, false, state, error_kind from from_ended),
+  union all select number, queue_id, group_key, name, attempts, false, false, state, error_kind from from_ended),
 ${DELETE_JOBS},
 ${releaseKeys('gone')},
 windows as (
   delete from hf.key_window w using gone x join hf.job j on j.queue_id = x.queue_id and j.number = x.number
   where w.queue_id = x.queue_id and w.key = j.dedupe_key and w.number = x.number),
 ${leaveDeadGroups('gone')},
+${wakeGroups('gone')},
 ${appendLedger('gone', {
   ...TAKEN,
   completed: "-count(*) filter (where x.was = 'completed')",

@@ -1,11 +1,52 @@
+import { LIMITS_NAMESPACE } from '@holdfast/contract/rules';
 import { appendLedger, LIVE_COLUMNS, liveColumns, MOMENT } from './fragments.js';
 
 /** $2 names or null. The subquery is hashed, whereas `any` would compare each row with every name. */
 const IS_WANTED = `($2::text[] is null or name in (select unnest($2))) and (expires_at_ms is null or expires_at_ms > m.at_ms)`;
 
+/** Queue `q` is one of $1, and is not paused. */
+const IS_OPEN = 'q.id = any($1::int4[]) and (q.paused_since_ms is null or q.paused_until_ms <= m.at_ms)';
+
+/** This and the next condition avoid `exists`, which the planner may turn into a scan of the whole table. */
+const HAS_READY = '(select true from hf.ready where queue_id = q.id order by priority, rank_ms, number limit 1)';
+
+/** Queue `q` has settings, a hold or a ready job with a group. The key is that of `limitKey`. */
+const IS_LIMITED = `coalesce(
+  (select true from hf.entry where namespace = '${LIMITS_NAMESPACE}' and entry_key = 'queue/' || q.name),
+  (select true from hf.limit_scope where scope_key = 'queue/' || q.name and held_until_ms > m.at_ms),
+  (select true from hf.ready where queue_id = q.id and group_key is not null order by group_key limit 1), false)`;
+
+/** The columns of a claimed job that follow its position. */
+const CLAIMED = [
+  ...['attempts', 'token', 'group_key'].map((column) => `l.${column}`),
+  ...[
+    'name',
+    'max_attempts',
+    'payload_text',
+    'payload_bytes',
+    'headers',
+    'timeout_ms',
+    'enqueued_at_ms',
+    'backoff_name',
+  ].map((column) => `j.${column}`),
+];
+
+/** Leases the jobs in `gone`, with tokens in the given order, and selects them. */
+function lease(order: string, leaseMs: string, worker: string): string {
+  return `leased as (
+  insert into hf.lease (${LIVE_COLUMNS}, token, worker, leased_at_ms, lease_ms, deadline_ms)
+  select ${liveColumns('p', { attempts: 'p.attempts + 1' })}, nextval('hf.token'), ${worker}, m.at_ms, ${leaseMs}, m.at_ms + ${leaseMs}
+  from (select * from gone order by ${order}) p cross join moment m
+  returning number, queue_id, priority, rank_ms, attempts, token, group_key),
+${appendLedger('leased', { total_claimed: 'count(*)', ready: '-count(*)', leased: 'count(*)' })}
+select l.number, l.queue_id, l.priority, l.rank_ms, ${CLAIMED.join(', ')}
+from leased l cross join lateral (select * from hf.job where queue_id = l.queue_id and number = l.number offset 0) j`;
+}
+
 /**
  * Leases ready jobs, skipping those that a concurrent claim has locked. $1 queues, $2 names or null, $3 limit, $4 lease
- * in milliseconds, $5 worker, $6 to $8 the position at which the scan starts.
+ * in milliseconds, $5 worker, $6 to $8 the position at which the scan starts. The row of a deferred queue repeats
+ * that position.
  *
  * `picked` is materialized so that it runs once; otherwise the limit could be exceeded. A generic plan estimates the
  * limit at a tenth of the table, so rows are deleted by `ctid`, which leaves the planner no choice. A row that was
@@ -13,26 +54,29 @@ const IS_WANTED = `($2::text[] is null or name in (select unnest($2))) and (expi
  */
 export const CLAIM = `
 with ${MOMENT},
+queues as materialized (select id, ${IS_LIMITED} as is_limited from moment m cross join hf.queue q where ${IS_OPEN}),
+deferred as materialized (
+  select id from queues q
+  where exists (select from queues q where case when is_limited then ${HAS_READY} end) and ${HAS_READY}),
 picked as materialized (
-  select r.ctid as at from moment m
-  cross join lateral (
-    select id from hf.queue
-    where id = any($1::int4[]) and (paused_since_ms is null or paused_until_ms <= m.at_ms)) q
+  select r.ctid as at from moment m cross join queues q
   cross join lateral (
     select ctid, priority, rank_ms, number from hf.ready
     where queue_id = q.id and (priority, rank_ms, number) >= ($6::int8, $7::int8, $8::int8) and ${IS_WANTED}
     order by priority, rank_ms, number limit $3 for update skip locked) r
+  where not exists (select from deferred)
   order by r.priority, r.rank_ms, r.number limit $3),
 gone as (delete from hf.ready where ctid = any(array(select at from picked)) returning ${LIVE_COLUMNS}),
-leased as (
-  insert into hf.lease (${LIVE_COLUMNS}, token, worker, leased_at_ms, lease_ms, deadline_ms)
-  select ${liveColumns('p', { attempts: 'p.attempts + 1' })}, nextval('hf.token'), $5, m.at_ms, $4::int8, m.at_ms + $4::int8
-  from (select * from gone order by priority, rank_ms, number) p cross join moment m
-  returning number, queue_id, priority, rank_ms, attempts, token, group_key),
-${appendLedger('leased', { total_claimed: 'count(*)', ready: '-count(*)', leased: 'count(*)' })}
-select l.number, l.queue_id, l.priority, l.rank_ms, l.attempts, l.token, j.name, j.max_attempts, j.payload_text, j.payload_bytes,
-  j.headers, j.timeout_ms, j.enqueued_at_ms, j.backoff_name, l.group_key
-from leased l cross join lateral (select * from hf.job where queue_id = l.queue_id and number = l.number offset 0) j order by l.token`;
+${lease('priority, rank_ms, number', '$4::int8', '$5')}
+union all select $8, id, $6, $7, ${CLAIMED.map(() => 'null').join(', ')} from deferred
+order by token`;
+
+/** $1 job numbers, $2 the time, $3 lease in milliseconds, $4 worker. */
+export const LEASE_JOBS = `
+with moment as (select $2::int8 as at_ms),
+gone as (delete from hf.ready where number = any($1::int8[]) returning ${LIVE_COLUMNS}),
+${lease('array_position($1::int8[], number)', '$3::int8', '$4')}
+order by token`;
 
 /** $1 queues, $2 names or null. */
 export const QUEUE_HEADS = `
@@ -40,9 +84,9 @@ with ${MOMENT}
 select q.id as queue_id, r.* from moment m cross join hf.queue q
 cross join lateral (
   select priority, rank_ms, number from hf.ready
-  where queue_id = q.id and ${IS_WANTED}
+  where queue_id = q.id and (${IS_WANTED} or (select ${IS_LIMITED}))
   order by priority, rank_ms, number limit 1) r
-where q.id = any($1::int4[]) and (q.paused_since_ms is null or q.paused_until_ms <= m.at_ms)`;
+where ${IS_OPEN}`;
 
 /** $1 queue, $2 limit. */
 export const NEXT_NAMES = `

@@ -10,6 +10,7 @@ import {
   liveColumns,
   MOMENT,
   STILL_OPEN,
+  wakeGroups,
   writeEvents,
 } from './fragments.js';
 
@@ -126,6 +127,7 @@ stored as (
   select number, ${JOB_COLUMNS}, at_ms from numbered),
 ${TO_STATE_TABLES},
 ${keyed ? `${HELD},` : ''}
+${wakeGroups('numbered')},
 ${appendLedger('numbered', {
   total_enqueued: 'count(*)',
   ready: 'count(*) filter (where x.run_at_ms <= x.at_ms)',
@@ -173,6 +175,9 @@ stored as (
 to_ready as (
   insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms)
   select ${liveColumns('', UNIFORM_LIVE_COLUMNS)}, ${AT}, ${AT} + ${uniform('expires_in_ms')} from stored),
+woken as (
+  insert into hf.wakeup (queue_id, group_key)
+  select ${uniform('queue_id')}, ${uniform('group_key')} where ${uniform('group_key')} is not null),
 counted as (
   insert into hf.ledger (queue_id, step, total_enqueued, ready)
   select ${uniform('queue_id')}, at_ms / ${THROUGHPUT_STEP_MS}, cardinality($1::text[]), cardinality($1::text[]) from moment),
@@ -195,8 +200,8 @@ with ${MOMENT}, ${GIVEN},
 from_ready as (delete from hf.ready x where ${TO_REPLACE} and ${isSameVersion('ready')} returning *),
 from_scheduled as (delete from hf.scheduled x where ${TO_REPLACE} and ${isSameVersion('scheduled')} returning *),
 gone as (
-  select attempts, debounced_since_ms, true as was_ready, false as was_suspended from from_ready
-  union all select attempts, debounced_since_ms, false, suspended_run_at_ms is not null from from_scheduled),
+  select attempts, debounced_since_ms, group_key, true as was_ready, false as was_suspended from from_ready
+  union all select attempts, debounced_since_ms, group_key, false, suspended_run_at_ms is not null from from_scheduled),
 numbered as materialized (
   select ${REPLACED} as number, g.*, gone.attempts as had_attempts, gone.was_ready,
     ${startColumns(`coalesce(case when ${KEEPS_SINCE} then gone.debounced_since_ms end, g.at_ms)`, 'gone.was_suspended')}
@@ -212,6 +217,8 @@ ${END_WINDOWS},
 no_attempts as (delete from hf.attempt a using numbered n where a.number = n.number),
 no_acts as (delete from hf.act a using numbered n where a.number = n.number),
 no_notes as (delete from hf.note t using numbered n where t.number = n.number),
+groups as (select n.number, n.queue_id, unnest(array[g.group_key, n.group_key]) as group_key from numbered n cross join gone g),
+${wakeGroups('groups')},
 ${appendLedger('numbered', {
   ready: 'sum((x.run_at_ms <= x.at_ms)::int - x.was_ready::int)',
   scheduled: 'sum((x.run_at_ms > x.at_ms)::int - (not x.was_ready)::int)',
@@ -243,6 +250,7 @@ placed as (
     n.at_ms from numbered n),
 noted as (
   insert into hf.act (number, act, at_ms, actor, reason) select number, 'clone', at_ms, $5, $6::text from numbered),
+${wakeGroups('numbered')},
 ${appendLedger('numbered', { total_enqueued: 'count(*)', ready: 'count(*)' })},
 told as ${writeEvents('numbered', { kind: "'enqueued'", queue_id: EVENT_COLUMNS.queue_id, count: '1' })}
 select number, queue_id from numbered`;

@@ -1,5 +1,5 @@
 import { BATCH_ROWS } from '@holdfast/sql-store';
-import { appendLedger, LIVE_COLUMNS, liveColumns, MOMENT } from './fragments.js';
+import { appendLedger, LIVE_COLUMNS, liveColumns, MOMENT, wakeGroups } from './fragments.js';
 
 /** $1 job numbers. */
 export const RESUME_JOBS = `
@@ -16,6 +16,7 @@ moved as (
   insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms, debounced_since_ms)
   select ${liveColumns('x', { run_at_ms: 'x.suspended_run_at_ms' })}, x.at_ms, x.expires_at_ms, x.debounced_since_ms
   from resumed x where x.waits_ms <= 0),
+${wakeGroups('resumed')},
 ${appendLedger('resumed', {
   suspended: '-count(*)',
   scheduled: '-count(*) filter (where x.waits_ms <= 0)',

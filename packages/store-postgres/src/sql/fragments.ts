@@ -55,6 +55,14 @@ export function appendLedger(from: string, changes: Partial<Record<Count, string
     from ${from} x cross join moment m group by x.queue_id)`;
 }
 
+/** Appends a wake-up for each group among the rows, in the order of their first jobs. */
+export function wakeGroups(from: string): string {
+  return `woken as (
+    insert into hf.wakeup (queue_id, group_key)
+    select x.queue_id, x.group_key from ${from} x where x.group_key is not null
+    group by x.queue_id, x.group_key order by min(x.number))`;
+}
+
 /** Whether any process listens for events. Evaluated once per statement. */
 export const HAS_LISTENERS = '(select l.until_ms > m.at_ms from hf.listening l cross join moment m)';
 

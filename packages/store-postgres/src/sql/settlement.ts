@@ -8,6 +8,7 @@ import {
   MOMENT,
   releaseKeys,
   STILL_OPEN,
+  wakeGroups,
   writeEvents,
 } from './fragments.js';
 
@@ -40,10 +41,11 @@ kept as (
   from freed f cross join moment m where f.until_ms > m.at_ms order by f.queue_id, f.key, f.until_ms desc, f.number desc
   on conflict (queue_id, key) do update set number = excluded.number, until_ms = excluded.until_ms
   where (excluded.until_ms, excluded.number) > (w.until_ms, w.number)),
+${wakeGroups('gone')},
 ${appendLedger('gone', { total_completed: 'count(*)', leased: '-count(*)', completed: 'count(*)' })},
 told as ${writeEvents('gone', { kind: "'completed'", ...EVENT_COLUMNS }, 'x.ord')}
 select case when count(*) < cardinality($1::int8[]) then array(select ord from gone)::text end as places,
-  ${IS_FOLLOWED} as is_followed from gone
+  array_agg(distinct queue_id)::text as queue_ids, ${IS_FOLLOWED} as is_followed from gone
 having ${STILL_OPEN}`;
 }
 
@@ -94,6 +96,7 @@ died as (
   select kind, queue_id, name, count(*), min(error_class), min(kind_message), min(kind_frame), min(at_ms), max(at_ms)
   from over where state = 'dead' group by kind, queue_id, name),
 ${releaseKeys('over')},
+${wakeGroups('judged')},
 ${appendLedger('judged', {
   total_failed: "count(*) filter (where x.state <> 'cancelled')",
   total_dead: "count(*) filter (where x.state = 'dead')",
@@ -143,13 +146,14 @@ to_scheduled as (
   insert into hf.scheduled (${LIVE_COLUMNS}, updated_at_ms)
   select ${liveColumns('x', { attempts: 'x.attempts - 1', run_at_ms: 'm.at_ms + x.delay_ms' })}, m.at_ms
   from gone x cross join moment m where x.delay_ms > 0),
+${wakeGroups('gone')},
 ${appendLedger('gone', {
   leased: '-count(*)',
   ready: 'count(*) filter (where x.delay_ms = 0)',
   scheduled: 'count(*) filter (where x.delay_ms > 0)',
   retrying: 'count(*) filter (where x.delay_ms > 0 and x.attempts > 1)',
 })}
-select number, token, queue_id, delay_ms as waits_ms from gone`;
+select number, token, queue_id, delay_ms as waits_ms, at_ms from gone cross join moment`;
 
 const TO_EXTEND = `unnest($1::int8[], $2::int8[], $3::int8[], $4::int4[]) as g(number, token, lease_ms, times)
   join hf.lease l on l.number = g.number and l.token = g.token`;

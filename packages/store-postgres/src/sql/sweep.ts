@@ -1,5 +1,5 @@
 import { BATCH_ROWS, NEVER_MS } from '@holdfast/sql-store';
-import { appendLedger, deleteBatch, LIVE_COLUMNS, liveColumns, MOMENT } from './fragments.js';
+import { appendLedger, deleteBatch, LIVE_COLUMNS, liveColumns, MOMENT, wakeGroups } from './fragments.js';
 
 /** The leader runs this on every sweep, so it reads only indexes and small tables. */
 export const DUE_WORK = `
@@ -24,6 +24,7 @@ gone as (delete from hf.scheduled where number = any(array(select number from du
 moved as (
   insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms, debounced_since_ms)
   select ${liveColumns('x')}, x.run_at_ms, x.expires_at_ms, x.debounced_since_ms from gone x),
+${wakeGroups('gone')},
 ${appendLedger('gone', {
   scheduled: '-count(*)',
   retrying: '-count(*) filter (where x.attempts > 0)',
@@ -53,13 +54,14 @@ function allOf(text: string): string {
   return `select array(${text})::text as numbers`;
 }
 
-/** $1 queue, $2 state, $3 the number of jobs to keep, $4 limit. */
+/** $1 queue, $2 state, $3 the number of jobs to keep, $4 limit. The last parameter of these statements spares groups. */
 export const BEYOND_COUNT = allOf(`
-select number from hf.ended where queue_id = $1 and state = $2 order by end_number
+select number from hf.ended where queue_id = $1 and state = $2 and not ($5 and group_key is not null) order by end_number
 limit least($4::int8, greatest(0, (
   select coalesce(sum(case $2 when 'completed' then completed when 'dead' then dead else cancelled end), 0) from (
     select completed, dead, cancelled from hf.queue_count where queue_id = $1
-    union all select completed, dead, cancelled from hf.ledger where queue_id = $1) c) - $3::int8))`);
+    union all select completed, dead, cancelled from hf.ledger where queue_id = $1) c) - $3::int8 - (
+  select count(*) from hf.ended where $5 and queue_id = $1 and group_key is not null and state = 'dead')))`);
 
 /** $3 maximum age and $4 its rounding, in milliseconds. Every job that ended before an expired one is included. */
 export const BEYOND_AGE = allOf(`
@@ -68,14 +70,15 @@ select number from (
     where ceil((ended_at_ms + $3::int8)::numeric / $4::int8) * $4::int8 <= hf.now_ms()) over () as last, end_number
   from (
     select number, ended_at_ms, end_number from hf.ended
-    where queue_id = $1 and state = $2 order by end_number limit $5) h) x
+    where queue_id = $1 and state = $2 and not ($6 and group_key is not null) order by end_number limit $5) h) x
 where end_number <= last order by end_number`);
 
 /** $3 is the maximum size of payloads and results, in bytes. */
 export const BEYOND_BYTES = allOf(`
 select number from (
   select e.number, e.end_number, sum(e.result_size + j.payload_size) over (order by e.end_number desc) as bytes
-  from hf.ended e join hf.job j using (queue_id, number) where e.queue_id = $1 and e.state = $2) x
+  from hf.ended e join hf.job j using (queue_id, number)
+  where e.queue_id = $1 and e.state = $2 and not ($5 and e.group_key is not null)) x
 where bytes > $3::int8 order by end_number limit $4`);
 
 export const FORGET_EVENTS = deleteBatch('hf.event', 'at_ms < (select hf.now_ms()) - $1::int8');

@@ -1,10 +1,9 @@
 import pg from 'pg';
 import { expect, onTestFinished } from 'vitest';
-import { boundValues } from '../../src/encoding/bound-values.js';
 import { type Call, Calls } from '../../src/execution/calls.js';
 import { PLANNER } from '../../src/options.js';
 import { databaseTests } from '../harness/test-database.js';
-import { mostRows, type PlanNode } from './plan-rows.js';
+import { mostRows, planOf } from './plan-rows.js';
 
 const ENTRIES = 4000;
 const LIMIT = 20;
@@ -25,14 +24,6 @@ function callsIn(schema: string): Call[] {
     calls.of('writeEntries', [[], keys, []]),
     calls.of('locate', [[ENTRIES - 1, ENTRIES]]),
   ];
-}
-
-async function planOf(client: pg.Client, name: string, { values }: Call): Promise<PlanNode> {
-  const literals = boundValues(values).map((value) => (value === null ? 'null' : client.escapeLiteral(String(value))));
-  const { rows } = await client.query<{ 'QUERY PLAN': { Plan: PlanNode }[] }>(
-    `explain (analyze, format json) execute ${name}(${literals.join(', ')})`,
-  );
-  return rows[0]!['QUERY PLAN'][0]!.Plan;
 }
 
 for (const statistics of ['missing', 'stale', 'fresh']) {

@@ -27,6 +27,7 @@ export class TcpProxy {
   #carried = { toServer: 0, toClient: 0 };
   #cut: Cut | undefined;
   #packetsLeft = 0;
+  #trigger: { readonly text: string; readonly reached: () => void } | undefined;
   #serverLeft: Promise<unknown> | undefined;
 
   private constructor(target: { readonly host: string; readonly port: number }) {
@@ -69,6 +70,13 @@ export class TcpProxy {
   swallow(): void {
     this.#isSwallowing = true;
     for (const socket of this.#sockets) socket.pause();
+  }
+
+  /** Calls `swallow` when a client sends this text, which the server does not receive. Resolves then. */
+  swallowFrom(text: string): Promise<void> {
+    return new Promise((reached) => {
+      this.#trigger = { text, reached };
+    });
   }
 
   /** Forwards new connections again. Those that went silent stay silent. */
@@ -125,6 +133,11 @@ export class TcpProxy {
 
   #pass(ends: Ends, direction: Direction, bytes: Buffer): void {
     if (ends.server.writableEnded) return;
+    if (direction === 'toServer' && this.#trigger !== undefined && bytes.includes(this.#trigger.text)) {
+      this.swallow();
+      this.#trigger.reached();
+      return;
+    }
     const to = direction === 'toServer' ? ends.server : ends.client;
     const cut = this.#cut?.direction === direction ? this.#cut : undefined;
     if (cut !== undefined && this.#packetsLeft-- > 0) {

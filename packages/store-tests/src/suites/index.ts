@@ -9,6 +9,7 @@ export { exerciseGroupColumns } from './group-columns.js';
 export { exerciseGroupCommit } from './group-commit.js';
 export type { DatabaseTest, HarnessOpenOptions, OpenTransaction, SqlStoreHarness } from './harness.js';
 export { exerciseLedger } from './ledger.js';
+export { exerciseLimitedClaims, type LimitedClaimsSuite } from './limited-claims.js';
 export { exerciseLockedRows } from './locked-rows.js';
 export { exerciseLongClaimLists } from './long-claim-lists.js';
 export { exerciseManyProcesses } from './many-processes.js';

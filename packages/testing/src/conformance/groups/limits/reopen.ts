@@ -88,15 +88,16 @@ export const limitReopeningRules = limitTests({
     await limits.expectStarts(['B1', 'A1'], [0, 1500], untilMs - 1500);
   },
 
-  async 'free the slots of leases that the restart ended'(limits, fixture) {
+  async 'free the slots of leases that were live at the restart'(limits, fixture) {
     await limits.limitQueue({ concurrency: 1 });
     await limits.limitGroups({ concurrency: 1 });
-    await limits.add('A1 A2', { maxAttempts: 1 });
-    await limits.claim();
+    await limits.add('A1 A2 A3', { maxAttempts: 1 });
+    // The leases are short, because in a store that several processes share they outlast a restart.
+    await limits.claim({ leaseMs: 500 });
     await restart(fixture, 'closed');
-    expect(await limits.claim({ leaseMs: 1000 })).toBe('A1');
+    expect(await limits.next({ leaseMs: 500 })).toMatch(/^A[12]$/);
     await restart(fixture, 'killed');
-    expect(await limits.next()).toMatch(/^A[12]$/);
+    expect(await limits.next()).toMatch(/^A[123]$/);
   },
 
   async 'keep groups, costs and weights'(limits, fixture) {

@@ -1,0 +1,122 @@
+import type { CheckedClaim } from '@holdfast/contract/rules';
+import { inClaimOrder } from '../../leases/queue-heads.js';
+import type { LaneJobRow, NamedGroup } from '../../rows/limit-rows.js';
+import type { QueueHeadRow } from '../../rows/queue-rows.js';
+import type { ClaimRow, Queries } from '../../statements.js';
+import type { LimitRules } from '../limit-rules.js';
+import { ScopeTable } from '../scope-table.js';
+import type { ScopeUse } from '../scope-use.js';
+import type { LaneTable } from './lane-table.js';
+import { QueueOffers } from './queue-offers.js';
+import { ReadAhead } from './read-ahead.js';
+
+export interface LimitedClaim extends Pick<CheckedClaim, 'queues' | 'names' | 'limit' | 'leaseMs' | 'worker'> {
+  /** The claim takes no job that sorts after this one, which belongs to a queue that it has left out. */
+  readonly before: QueueHeadRow | undefined;
+}
+
+export interface QueueOutcome {
+  readonly id: number;
+  readonly isInLine: boolean;
+  /** When a waiting claim should try again, on the clock of `performance.now()`. Infinity if only a change helps. */
+  readonly retryAtMs: number;
+}
+
+export interface RoundOutcome {
+  readonly rows: readonly ClaimRow[];
+  readonly queues: readonly QueueOutcome[];
+  /** A limiter's line has moved, so a queue that waits in it may be able to run. */
+  readonly hasMovedLines: boolean;
+}
+
+/** The number of lanes of each queue that a claim expects to use. */
+export function expectedLanes({ queues, limit }: LimitedClaim, rules: LimitRules): number {
+  const bounds = queues.map((queue) => rules.queue(queue).concurrency ?? limit);
+  return Math.min(Math.ceil(limit / queues.length), Math.max(...bounds));
+}
+
+/** The part of a claim that runs under its locks. It chooses one job at a time, and leases them all at the end. */
+export class ClaimRound {
+  readonly #queries: Queries;
+  readonly #claim: LimitedClaim;
+  readonly #rules: LimitRules;
+  readonly #lanes: LaneTable;
+  readonly #scopes: ScopeTable;
+  readonly #reader: ReadAhead;
+  readonly #queues: readonly QueueOffers[];
+
+  constructor(queries: Queries, rules: LimitRules, lanes: LaneTable, claim: LimitedClaim) {
+    this.#queries = queries;
+    this.#claim = claim;
+    this.#rules = rules;
+    this.#lanes = lanes;
+    this.#scopes = new ScopeTable(queries, rules, 'limited');
+    this.#reader = new ReadAhead(queries, rules, this.#scopes, claim.names ?? null);
+    const claimed = new Set(claim.queues);
+    this.#queues = lanes.queues
+      .filter(({ queue }) => claimed.has(queue.name))
+      .map((queue) => new QueueOffers(queue, rules, this.#scopes));
+  }
+
+  async run(): Promise<RoundOutcome> {
+    const { leaseMs, worker } = this.#claim;
+    const readAtMs = performance.now();
+    await this.#reader.begin(this.#queues, expectedLanes(this.#claim, this.#rules));
+    const { nowMs } = this.#scopes;
+    const numbers = await this.#choose();
+    for (const queue of this.#queues) queue.endTurn();
+    const rows = numbers.length === 0 ? [] : await this.#queries.run('leaseJobs', [numbers, nowMs, leaseMs, worker]);
+    const moved = this.#scopes.all.filter(hasMovedLine);
+    await this.#lanes.save(this.#queries, { scopes: this.#scopes.changedRows(), wakeups: moved.flatMap(groupsInLine) });
+    const queues = this.#queues.map(({ lanes, isInLine, retryAtMs }) => {
+      return { id: lanes.queue.id, isInLine, retryAtMs: readAtMs + retryAtMs - nowMs };
+    });
+    return { rows, queues, hasMovedLines: moved.length > 0 };
+  }
+
+  /** @returns the numbers of the jobs to lease, in order */
+  async #choose(): Promise<number[]> {
+    const { limit, before } = this.#claim;
+    const numbers: number[] = [];
+    // A queue that leaves a line can unblock one that was asked before it.
+    for (let repeats = this.#queues.length; numbers.length < limit; ) {
+      const linesLeft = this.#linesLeft();
+      const { best, unread } = this.#offers();
+      if (unread.length > 0) await this.#reader.more(unread, Math.ceil((limit - numbers.length) / this.#queues.length));
+      else if (this.#linesLeft() > linesLeft && --repeats > 0) continue;
+      else if (best === undefined || (before !== undefined && inClaimOrder(best.job, before) > 0)) break;
+      else {
+        best.queue.take();
+        numbers.push(best.job.number);
+      }
+    }
+    return numbers;
+  }
+
+  #offers() {
+    const unread: QueueOffers[] = [];
+    let best: { readonly queue: QueueOffers; readonly job: LaneJobRow } | undefined;
+    for (const queue of this.#queues) {
+      const job = queue.next();
+      if (job === 'unread') unread.push(queue);
+      else if (job !== undefined && (best === undefined || inClaimOrder(job, best.job) < 0)) best = { queue, job };
+    }
+    return { best, unread };
+  }
+
+  #linesLeft(): number {
+    return this.#queues.reduce((sum, { linesLeft }) => sum + linesLeft, 0);
+  }
+}
+
+/** A queue that has a line to itself has nobody to notify. */
+function hasMovedLine({ formerLine, line }: ScopeUse): boolean {
+  const isShared = new Set([...formerLine, ...line]).size > 1;
+  return isShared && line.length > 0 && JSON.stringify(formerLine) !== JSON.stringify(line);
+}
+
+/** The lanes that wait in the line of a `perGroup` limiter. */
+function groupsInLine({ scope, line }: ScopeUse): NamedGroup[] {
+  const group = scope.kind === 'limiter' ? scope.group : undefined;
+  return group === undefined ? [] : line.map((queue) => ({ queue, group_key: group }));
+}

@@ -1,0 +1,97 @@
+import { inClaimOrder } from '../../leases/queue-heads.js';
+import type { GroupRequest, LaneJobRow } from '../../rows/limit-rows.js';
+import type { Queries } from '../../statements.js';
+import { headRequest } from '../limit-reader.js';
+import type { LimitRules } from '../limit-rules.js';
+import type { ScopeTable } from '../scope-table.js';
+import { byQueue } from './lane-table.js';
+import type { Lane } from './queue-lanes.js';
+import type { QueueOffers } from './queue-offers.js';
+
+/** Per queue and read. */
+const READ_MAX = 1000;
+
+type Wanted = readonly (readonly [queue: QueueOffers, lanes: readonly Lane[]])[];
+
+/**
+ * Reads what the queues of a claim need to make their offers, with one statement of each kind for all of them. Each
+ * further read for a queue is twice as large, so a claim needs few reads however many lanes have nothing to give.
+ */
+export class ReadAhead {
+  readonly #queries: Queries;
+  readonly #rules: LimitRules;
+  readonly #table: ScopeTable;
+  readonly #names: readonly string[] | null;
+  readonly #reads = new Map<QueueOffers, number>();
+
+  constructor(queries: Queries, rules: LimitRules, table: ScopeTable, names: readonly string[] | null) {
+    this.#queries = queries;
+    this.#rules = rules;
+    this.#table = table;
+    this.#names = names;
+  }
+
+  /** Reads the scopes of the queues, and with them those of the first `count` lanes of each. */
+  async begin(queues: readonly QueueOffers[], count: number): Promise<void> {
+    await this.#readGroups(queues.map((queue) => [queue, queue.lanesToRead(count)]));
+    for (const queue of queues) queue.begin();
+  }
+
+  /** @param share the number of jobs that each queue is expected to give */
+  async more(queues: readonly QueueOffers[], share: number): Promise<void> {
+    const counts = new Map(queues.map((queue) => [queue, this.#nextCount(queue, share)]));
+    await this.#readLanes(counts);
+    const wanted: Wanted = queues.map((queue) => [queue, queue.lanesToRead(counts.get(queue)!)]);
+    await this.#readGroups(wanted);
+    await this.#readJobs(wanted, counts);
+  }
+
+  #nextCount(queue: QueueOffers, share: number): number {
+    const reads = this.#reads.get(queue) ?? 0;
+    this.#reads.set(queue, reads + 1);
+    return Math.min(READ_MAX, Math.min(share, queue.capacity) * 2 ** reads);
+  }
+
+  async #readLanes(counts: ReadonlyMap<QueueOffers, number>): Promise<void> {
+    const unread = [...counts].filter(([{ lanes }]) => lanes.first() === 'unread');
+    if (unread.length === 0) return;
+    const pages = unread.map(([{ lanes }, count]) => lanes.nextPage(count));
+    const rows = byQueue(await this.#queries.run('openLanes', [pages]));
+    for (const [{ lanes }, count] of unread) lanes.addPage(rows.get(lanes.queue.id) ?? [], count);
+  }
+
+  async #readGroups(wanted: Wanted): Promise<void> {
+    const unknown = wanted.flatMap(([queue, lanes]) =>
+      lanes.filter((lane) => !queue.isKnown(lane)).map((lane) => ({ queue, lane, group: lane.group })),
+    );
+    const groups = unknown.flatMap(({ queue: { name, isOrdered }, group }): GroupRequest[] => {
+      if (group === undefined) return [];
+      return [isOrdered ? headRequest(this.#rules, name, group) : { queue: name, group_key: group, members: 'none' }];
+    });
+    const scopes = [
+      ...wanted.flatMap(([{ name }]) => this.#rules.scopesOf(name)),
+      ...groups.flatMap(({ queue, group_key }) => this.#rules.scopesOf(queue, group_key)),
+    ];
+    const facts = [...(await this.#table.read(scopes, groups))];
+    for (const { queue, lane, group } of unknown) queue.learn(lane, group === undefined ? undefined : facts.shift());
+  }
+
+  async #readJobs(wanted: Wanted, counts: ReadonlyMap<QueueOffers, number>): Promise<void> {
+    const reads = wanted.flatMap(([queue, lanes]) =>
+      [...queue.jobRequests(lanes, counts.get(queue)!)].map(([lane, request]) => ({ queue, lane, request })),
+    );
+    if (reads.length === 0) return;
+    const rows = await this.#queries.run('lockLaneJobs', [reads.map(({ request }) => request), this.#names]);
+    const jobs = new Map(reads.map(({ request }): [string, LaneJobRow[]] => [laneName(request), []]));
+    for (const row of rows.toSorted(inClaimOrder)) jobs.get(laneName(row))!.push(row);
+    for (const { queue, lane, request } of reads) {
+      const found = jobs.get(laneName(request))!;
+      queue.addJobs(lane, found, found.length === request.count);
+    }
+  }
+}
+
+/** A group key is never empty. */
+function laneName({ queue_id, group_key }: Pick<LaneJobRow, 'queue_id' | 'group_key'>): string {
+  return `${queue_id} ${group_key ?? ''}`;
+}

@@ -1,0 +1,133 @@
+import type { GroupLimits, LimitScope, Starts } from '@holdfast/contract';
+import {
+  addStart,
+  isFirstInLine,
+  joinLine,
+  LINE_PATIENCE_MS,
+  type LinePlace,
+  leaveLine,
+  limitKey,
+  nextStartMs,
+  pruneStarts,
+  startedCost,
+  startsEndMs,
+} from '@holdfast/contract/rules';
+import type { LeaseCountRow, ScopeRow } from '../rows/limit-rows.js';
+
+export interface ScopeFacts {
+  readonly scope: LimitScope;
+  readonly limits: GroupLimits;
+  readonly pauseEndMs: number;
+  readonly leases: readonly LeaseCountRow[];
+  readonly row: ScopeRow | undefined;
+  readonly nowMs: number;
+}
+
+/** What one scope allows at one instant, including the changes that the transaction has made so far. */
+export class ScopeUse {
+  readonly scope: LimitScope;
+  readonly limits: GroupLimits;
+  /** The job number of the oldest stored lease. */
+  readonly oldestLease: number | undefined;
+  /** The queues that were in line when the scope was read. */
+  readonly formerLine: readonly string[];
+  leased: number;
+  readonly #facts: ScopeFacts;
+  readonly #starts: number[];
+  readonly #line: LinePlace[];
+  #heldUntilMs: number;
+  #isChanged = false;
+
+  constructor(facts: ScopeFacts) {
+    const { scope, limits, leases, row, nowMs } = facts;
+    this.#facts = facts;
+    this.scope = scope;
+    this.limits = limits;
+    this.leased = leases.reduce((sum, { leased }) => sum + leased, 0);
+    const [oldest] = leases.filter(({ leased }) => leased > 0).sort((one, other) => one.token! - other.token!);
+    this.oldestLease = oldest?.number ?? undefined;
+    this.#starts = JSON.parse(row?.starts ?? '[]');
+    this.#line = JSON.parse(row?.line ?? '[]');
+    this.#heldUntilMs = row?.held_until_ms ?? 0;
+    this.formerLine = this.line;
+    if (!limits.rate || row === undefined) return;
+    const wasInFuture = pruneStarts(this.#starts, limits.rate, nowMs);
+    this.#isChanged = wasInFuture || startsEndMs(this.#starts, limits.rate) > row.expires_at_ms;
+  }
+
+  get starts(): Starts {
+    return this.limits.rate ? this.#starts : [];
+  }
+
+  get heldUntilMs(): number | undefined {
+    return this.#heldUntilMs > this.#facts.nowMs ? this.#heldUntilMs : undefined;
+  }
+
+  get line(): string[] {
+    return this.#line.map(({ queue }) => queue);
+  }
+
+  /** No more than this many further jobs can start now. */
+  get capacity(): number {
+    const { concurrency, rate } = this.limits;
+    const slots = concurrency ? concurrency - this.leased : Number.POSITIVE_INFINITY;
+    if (!rate) return slots;
+    return Math.min(slots, rate.spread ? Math.ceil(rate.max / rate.perMs) : rate.max - startedCost(this.#starts));
+  }
+
+  /** The earliest time at which a job of the queue may start, or Infinity if time alone will not allow that. */
+  allowsAtMs(queue: string, cost: number): number {
+    const { nowMs, pauseEndMs } = this.#facts;
+    const { concurrency, rate } = this.limits;
+    const isFirst = isFirstInLine(this.#line, queue, nowMs);
+    if (concurrency && this.leased >= concurrency) return Number.POSITIVE_INFINITY;
+    const atMs = Math.max(rate ? nextStartMs(this.#starts, rate, cost, nowMs) : nowMs, this.#heldUntilMs, pauseEndMs);
+    return isFirst || atMs > nowMs ? atMs : this.#line[0]!.seenAtMs + LINE_PATIENCE_MS;
+  }
+
+  start(cost: number): void {
+    this.leased++;
+    if (!this.limits.rate) return;
+    addStart(this.#starts, cost, this.#facts.nowMs);
+    this.#isChanged = true;
+  }
+
+  hold(untilMs: number): void {
+    this.#heldUntilMs = Math.max(this.#heldUntilMs, untilMs);
+    this.#isChanged = true;
+  }
+
+  clearHold(): void {
+    this.#heldUntilMs = 0;
+    this.#isChanged = true;
+  }
+
+  join(queue: string): void {
+    joinLine(this.#line, queue, this.#facts.nowMs);
+    this.#isChanged = true;
+  }
+
+  /** @returns whether the queue was in line */
+  leave(queue: string): boolean {
+    if (!this.#line.some((place) => place.queue === queue)) return false;
+    leaveLine(this.#line, queue);
+    this.#isChanged = true;
+    return true;
+  }
+
+  /** The row to write, or `undefined` if the stored one will do. */
+  changedRow(): ScopeRow | undefined {
+    if (!this.#isChanged) return undefined;
+    const { rate } = this.limits;
+    // Without a rate, starts are kept for as long as they would have been.
+    const keptUntilMs = this.#starts.length === 0 ? 0 : (this.#facts.row?.expires_at_ms ?? 0);
+    const placesEndMs = this.#line.reduce((last, { seenAtMs }) => Math.max(last, seenAtMs + LINE_PATIENCE_MS), 0);
+    return {
+      scope_key: limitKey(this.scope),
+      starts: JSON.stringify(this.#starts),
+      line: JSON.stringify(this.#line),
+      held_until_ms: this.#heldUntilMs,
+      expires_at_ms: Math.max(rate ? startsEndMs(this.#starts, rate) : keptUntilMs, this.#heldUntilMs, placesEndMs),
+    };
+  }
+}

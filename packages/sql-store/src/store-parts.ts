@@ -1,0 +1,27 @@
+import type { Retention } from '@holdfast/contract';
+import type { DriverErrors } from './connection/call-failure.js';
+import type { ConnectionHealth } from './connection/connection-health.js';
+import type { SessionLink } from './connection/session-link.js';
+import type { CallerTransactions } from './enqueue/caller-transactions.js';
+import type { SqlDatabase } from './statements.js';
+
+/** What a dialect provides to open an `SqlStore`. */
+export interface SqlStoreParts<Transaction> {
+  /** The store's kind in reports, such as `postgres`. */
+  readonly kind: string;
+  readonly location: string;
+  readonly database: SqlDatabase;
+  readonly errors: Pick<DriverErrors, 'isRefusal'>;
+  readonly condition: ConnectionHealth;
+  readonly connectionsMax: number;
+  readonly callTimeoutMs: number;
+  readonly retention: Retention;
+  /** A waiting claim polls every `pollMsMin` after finding jobs, and backs off to `pollMs` when idle. */
+  readonly pollMs: number;
+  readonly pollMsMin: number;
+  readonly sweepMs: number;
+  /** `undefined` with `session: false`. */
+  readonly link: SessionLink | undefined;
+  readonly transactions: CallerTransactions<Transaction>;
+  readonly ends: () => Promise<void>;
+}
