@@ -25,6 +25,8 @@ const COLUMNS: Readonly<Record<string, (job: JobDetail) => string | number | nul
   errorMessage: (job) => job.lastError?.message,
   payload: ({ payload }) =>
     typeof payload === 'string' ? payload : `base64:${Buffer.from(payload).toString('base64')}`,
+  group: (job) => job.group,
+  cost: (job) => job.cost,
 };
 
 /** Excel reads UTF-8 only after a byte order mark. */

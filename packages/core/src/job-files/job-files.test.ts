@@ -61,7 +61,7 @@ describe('a round trip', () => {
 
   it('keeps the options of a job', async () => {
     const [source, target] = [newStore(), newStore()];
-    const options = { priority: 7, maxAttempts: null, timeoutMs: 5000, headers: { tenant: 'a' } };
+    const options = { priority: 7, maxAttempts: null, timeoutMs: 5000, headers: { tenant: 'a' }, group: 'g', cost: 3 };
     const runAtMs = Date.now() + DAY_MS;
     await source.enqueue([{ queue: 'mail', name: 'send', payload: '1', runAtMs, expiresInMs: 2 * DAY_MS, ...options }]);
     await imported(target, await exported(source));
@@ -112,11 +112,31 @@ describe('a repeated import', () => {
     expect(await imported(store, edited)).toMatchObject({ created: 1, duplicates: 3 });
   });
 
+  it('adds a line that differs only in its group', async () => {
+    const store = newStore();
+    await imported(store, line({ group: 'a' }));
+    expect(await imported(store, line({ group: 'b' }))).toMatchObject({ created: 1, duplicates: 0 });
+  });
+
   it('skips the originals of an export, but not edited copies', async () => {
     const store = await storeWith(['"a"', '"b"']);
     const file = (await exported(store)).replace('"payload":"b"', '"payload":"c"');
     expect(await imported(store, file)).toMatchObject({ created: 1, duplicates: 1 });
   });
+});
+
+it('rejects a group that is invalid, or that the store would ignore', async () => {
+  const store = Object.assign(newStore(), { groups: undefined });
+  expect((await imported(store, line({ group: 7 }) + line({ group: 'a' }))).errors).toEqual([
+    { line: 1, message: expect.stringMatching(/^group .*string/) },
+    { line: 2, message: expect.stringMatching(/^group needs a store/) },
+  ]);
+});
+
+it('ends a CSV record with the group, as text, and the cost', async () => {
+  const store = newStore();
+  await store.enqueue([{ queue: 'mail', name: 'send', payload: '1', group: '=A1', cost: 2 }]);
+  expect(await exported(store, { format: 'csv' })).toMatch(/,group,cost\r\n.*,"'=A1",2\r\n$/);
 });
 
 it('previews without writing', async () => {
@@ -192,7 +212,7 @@ describe('CSV', () => {
     [Uint8Array.of(1), '"base64:AQ=="'],
   ])('writes payload %# as text', async (payload, cell) => {
     const [header, record] = (await exported(await storeWith([payload]), { format: 'csv' })).split('\r\n');
-    expect(header).toMatch(/^\ufeffid,queue,.*,payload$/);
-    expect(record?.slice(-cell.length - 1)).toBe(`,${cell}`);
+    expect(header).toMatch(/^\ufeffid,queue,.*,payload,group,cost$/);
+    expect(record?.slice(-cell.length - 3)).toBe(`,${cell},,`);
   });
 });
