@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { flipByte, holdfast, jsonLines, scratchDirectory, segmentsOf } from './harness/cli.js';
 import { createSampleLimits, expectSampleLimitsWork, TENANT, usageOf } from './harness/sample-limits.js';
 import { using } from './harness/using-store.js';
-import { viewOf } from './move/move-harness.js';
+import { MYSQL, move, POSTGRES, viewOf } from './move/move-harness.js';
 
 function inLog<Result>(directory: string, work: (store: JobStore) => Promise<Result>): Promise<Result> {
   return using(openLogStore({ directory }), work);
@@ -62,4 +62,23 @@ it('repair resumes a follower if the job that it followed is lost', async () => 
   flipByte(file, Number(followed!.offset) + 14);
   expect((await holdfast(['repair', directory, '--to', target])).code).toBe(1);
   expect(await inLog(target, (store) => store.job(String(follower!.job)))).toMatchObject({ state: 'ready' });
+});
+
+it('moves groups and limits from a log through PostgreSQL and MySQL to a log', async (context) => {
+  const postgres = POSTGRES.schemaFor(context);
+  const mysql = MYSQL.schemaAt(MYSQL.schemaFor(context).url, postgres);
+  const [directory, back] = [await sampleLog(), scratchDirectory()];
+  const expected = await inLog(directory, contentsOf);
+  let from = directory;
+  for (const schema of [postgres, mysql]) {
+    expect(await move([from, schema.url, '--schema', schema.name])).toMatchObject({ code: 0, err: '' });
+    expect(await using(schema.open(), contentsOf)).toEqual(expected);
+    await schema.forgetWorkers();
+    from = schema.url;
+  }
+  expect(await move([from, back, '--schema', mysql.name])).toMatchObject({ code: 0, err: '' });
+  expect(await featuresOf(back)).toBe(await featuresOf(directory));
+  expect(await inLog(back, contentsOf)).toEqual(expected);
+  await inLog(back, expectSampleLimitsWork);
+  for (const schema of [postgres, mysql]) await using(schema.open(), expectSampleLimitsWork);
 });
