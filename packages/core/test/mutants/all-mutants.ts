@@ -4,6 +4,7 @@ import { DEBOUNCE_MUTANTS } from './debounce-mutants.js';
 import { DISK_MUTANTS } from './disk-mutants.js';
 import { ENGINE_MUTANTS } from './engine-mutants.js';
 import { ENTRY_MUTANTS } from './entry-mutants.js';
+import { LIMIT_MUTANTS } from './limit-mutants.js';
 import { LOG_MUTANTS } from './log-mutants.js';
 import type { Mutant } from './mutant.js';
 import { QUEUE_MUTANTS } from './queue-mutants.js';
@@ -14,6 +15,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...ENGINE_MUTANTS,
   ...ENTRY_MUTANTS,
   ...DEBOUNCE_MUTANTS,
+  ...LIMIT_MUTANTS,
   ...COMPACTION_MUTANTS,
   ...CLIENT_MUTANTS,
   ...QUEUE_MUTANTS,

@@ -77,8 +77,9 @@ export class LimiterLines {
 
   /** Call when a claim finds no job that only a limiter stops. @returns whether the queue is now in no line */
   leave(rules: QueueRules, key: string, claimant: Claimant): boolean {
-    const limiter = limitersOf(rules, key)[this.indexOfWait(rules, key)];
-    if (limiter === undefined) return true;
+    const index = this.indexOfWait(rules, key);
+    if (index < 0) return true;
+    const limiter = limitersOf(rules, key)[index]!;
     const place = this.#placeOf(limiter, key, rules)!;
     if (!place.isServed && !haveSameNames(place.claimant, claimant)) return false;
     this.#remove(limiter, key, place);
@@ -87,9 +88,11 @@ export class LimiterLines {
 
   /** Call when the queue takes a job. It leaves its line with `endClaim`. */
   serve(rules: QueueRules, key: string): void {
-    const limiter = limitersOf(rules, key)[this.indexOfWait(rules, key)];
-    const place = limiter && this.#placeOf(limiter, key, rules);
-    if (limiter === undefined || place === undefined || place.isServed) return;
+    const index = this.indexOfWait(rules, key);
+    if (index < 0) return;
+    const limiter = limitersOf(rules, key)[index]!;
+    const place = this.#placeOf(limiter, key, rules)!;
+    if (place.isServed) return;
     place.isServed = true;
     this.#served.push({ limiter, key, place });
   }

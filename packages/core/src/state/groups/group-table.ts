@@ -15,6 +15,9 @@ export class GroupTable {
   /** Indexed by slot. */
   readonly #groups = new SparseColumn('words');
 
+  /** The result of the last `keyOf`, because a claim asks for the same key several times. */
+  #decodedGroup = NO_GROUP;
+  #decodedKey = '';
   /** The length of the longest key so far. */
   keyBytesMax = 0;
 
@@ -35,11 +38,13 @@ export class GroupTable {
 
   keyOfJob(slot: number): string | undefined {
     const group = this.#groups.at(slot);
-    return group === NO_GROUP ? undefined : this.#index.textOf(group);
+    return group === NO_GROUP ? undefined : this.keyOf(group);
   }
 
   keyOf(group: number): string {
-    return this.#index.textOf(group);
+    if (group !== this.#decodedGroup) this.#decodedKey = this.#index.textOf(group);
+    this.#decodedGroup = group;
+    return this.#decodedKey;
   }
 
   queueOf(group: number): string {
@@ -63,6 +68,7 @@ export class GroupTable {
 
   release(group: number): void {
     this.#index.release(group);
+    this.#decodedGroup = NO_GROUP;
   }
 
   /** Moves the job to a group, or out of its group if there is no `key`. */
