@@ -127,6 +127,7 @@ export default defineConfig({
             { text: 'Log format', link: '/docs/internals/log-format' },
             { text: 'Durability and recovery', link: '/docs/internals/recovery' },
             { text: 'Sharing', link: '/docs/internals/sharing' },
+            { text: 'Limits', link: '/docs/internals/limits' },
             { text: 'Scheduler', link: '/docs/internals/scheduler' },
             { text: 'SQL stores', link: '/docs/internals/sql-stores' },
             { text: 'Audit trail storage', link: '/docs/internals/operator-records' },
