@@ -94,4 +94,15 @@ describe('JobColumns', () => {
     columns.free(first);
     expect(columns.position[first]).toBe(NONE);
   });
+
+  it('dates a job with an expiry before its enqueue only if it was run early after the clock was set back', () => {
+    const columns = new JobColumns();
+    const slot = columns.allocate();
+    columns.fill(slot, { ...FIELDS, id: 1, runAtMs: 400, payloadBytes: 2 }, 0, 0, 60);
+    columns.setExpiry(slot, 9000);
+    columns.state[slot] = STATE.ready;
+    expect(columns.updatedAtMsOf(slot)).toBe(1000);
+    columns.setUpdatedAtMs(slot, 400);
+    expect(columns.updatedAtMsOf(slot)).toBe(400);
+  });
 });

@@ -84,6 +84,8 @@ export class JobColumns {
   #transferred: Uint8Array = new Uint8Array(0);
   /** 0 for the default cost. */
   readonly #cost = new SparseColumn('words');
+  /** 1 for a job with an expiry that `runNow` made ready before its enqueue time, because the clock was set back. */
+  readonly #ranEarly = new SparseColumn('words');
   #capacity = FIRST_CAPACITY;
   #used = 0;
   #firstFree = NONE;
@@ -138,7 +140,8 @@ export class JobColumns {
   updatedAtMsOf(slot: number): number {
     const atMs = this.updatedAtMs[slot]!;
     if (atMs > 0) return atMs;
-    return atMs < 0 && this.state[slot] === STATE.ready ? this.dueAtMsOf(slot) : this.enqueuedAtMs[slot]!;
+    if (atMs === 0 || this.state[slot] !== STATE.ready) return this.enqueuedAtMs[slot]!;
+    return this.#ranEarly.at(slot) === 1 ? this.runAtMs[slot]! : this.dueAtMsOf(slot);
   }
 
   /** When a job that has never started is due. The start time of a debounced job can precede its last enqueue. */
@@ -146,9 +149,10 @@ export class JobColumns {
     return Math.max(this.runAtMs[slot]!, this.enqueuedAtMs[slot]!);
   }
 
-  /** Ignored for a job with an expiry, whose update time is derived from its state. */
+  /** The update time of a job with an expiry is not stored, but derived from its state. */
   setUpdatedAtMs(slot: number, atMs: number): void {
     if (this.updatedAtMs[slot]! >= 0) this.updatedAtMs[slot] = atMs;
+    else this.#ranEarly.set(slot, atMs === this.runAtMs[slot] && atMs < this.enqueuedAtMs[slot]! ? 1 : 0);
   }
 
   /** The wall-clock time at which the job is cancelled unless it has started. 0 means never. */
@@ -158,6 +162,7 @@ export class JobColumns {
 
   setExpiry(slot: number, expiresAtMs: number): void {
     this.updatedAtMs[slot] = -expiresAtMs;
+    this.#ranEarly.set(slot, 0);
   }
 
   /** Does nothing for a job without an expiry. */
