@@ -22,7 +22,13 @@ export const resumeJobs: Step<'resumeJobs'> = {
     const gone = await lockJobs<WaitingRow>(db, 'scheduled', numbers, where, sql`for update skip locked`);
     if (gone.length === 0) return [];
     const change = await changeOf(db);
-    const resumed = gone.map((row) => ({ ...row, ...entryColumns(change), ...startColumns(runAtOf(row), false) }));
+    const resumed = gone.map((row) => ({
+      ...row,
+      ...entryColumns(change),
+      ...startColumns(runAtOf(row), false),
+      // As for any job that becomes due, the update time is its start time.
+      updated_at_ms: Math.max(row.updated_at_ms, runAtOf(row) <= change.atMs ? runAtOf(row) : 0),
+    }));
     const isReady = ({ run_at_ms }: WaitingRow) => run_at_ms <= change.atMs;
     await deleteRows(
       db,

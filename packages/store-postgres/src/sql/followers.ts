@@ -5,16 +5,16 @@ import { appendLedger, LIVE_COLUMNS, liveColumns, MOMENT, wakeGroups } from './f
 export const RESUME_JOBS = `
 with ${MOMENT},
 resumed as materialized (
-  select s.*, s.suspended_run_at_ms - m.at_ms as waits_ms, m.at_ms from hf.scheduled s cross join moment m
+  select s.*, s.suspended_run_at_ms - m.at_ms as waits_ms from hf.scheduled s cross join moment m
   where s.number = any($1::int8[]) and s.suspended_run_at_ms is not null for update of s skip locked),
 later as (
-  update hf.scheduled set run_at_ms = suspended_run_at_ms, suspended_run_at_ms = null,
-    updated_at_ms = (select at_ms from moment), changed_in = default
+  update hf.scheduled set run_at_ms = suspended_run_at_ms, suspended_run_at_ms = null, changed_in = default
   where number = any(array(select number from resumed where waits_ms > 0))),
 gone as (delete from hf.scheduled where number = any(array(select number from resumed where waits_ms <= 0))),
 moved as (
   insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms, debounced_since_ms)
-  select ${liveColumns('x', { run_at_ms: 'x.suspended_run_at_ms' })}, x.at_ms, x.expires_at_ms, x.debounced_since_ms
+  select ${liveColumns('x', { run_at_ms: 'x.suspended_run_at_ms' })},
+    greatest(x.suspended_run_at_ms, x.updated_at_ms), x.expires_at_ms, x.debounced_since_ms
   from resumed x where x.waits_ms <= 0),
 ${wakeGroups('resumed')},
 ${appendLedger('resumed', {

@@ -52,12 +52,14 @@ export class JobTable {
     }
   }
 
-  /** Ends the job's suspension. It keeps its start time and rank. */
+  /** Ends the job's suspension. It keeps its rank, and is dated like a job that becomes due. */
   resume(job: MemoryJob, wallMs: number): void {
     delete job.suspended;
     job.waits = job.runAtMs > wallMs;
-    job.state = job.waits ? 'scheduled' : 'ready';
-    this.record(job, wallMs);
+    job.changeNumber = ++this.changes;
+    if (job.waits) return;
+    job.state = 'ready';
+    job.updatedAtMs = Math.max(job.runAtMs, job.enqueuedAtMs);
   }
 
   /** Cancels jobs that did not start before their expiry, earliest expiry first. */
