@@ -1,5 +1,6 @@
 import process from 'node:process';
 import { compareWithMemoryStore, type Subject, type SubjectEnvironment, sqlSubject } from '@holdfast/store-tests';
+import { runLimitedWorkload } from '@holdfast/store-tests/limits';
 import { chooseSeed } from '@holdfast/testing';
 import { it } from 'vitest';
 import { findTestDatabase, NO_DATABASE, PostgresHarness } from './harness/test-database.js';
@@ -7,21 +8,34 @@ import { useVirtualTime } from './harness/virtual-time.js';
 
 const seed = chooseSeed();
 const RUNS = Number(process.env.HOLDFAST_RUNS ?? 2);
+const WORKLOAD_RUNS = Math.ceil(RUNS / 2);
 
 const database = await findTestDatabase();
 
-it(`the PostgreSQL store behaves like the memory store (HOLDFAST_SEED=${seed}, ${RUNS} runs)`, {
+it.for(['without', 'with'])(
+  `the PostgreSQL store behaves like the memory store %s limits (HOLDFAST_SEED=${seed}, ${RUNS} runs)`,
+  {
+    timeout: 60_000 * RUNS,
+  },
+  async (mix, context) => {
+    if (database === undefined) return context.skip(NO_DATABASE);
+    await compareWithMemoryStore({
+      seed,
+      runs: RUNS,
+      limits: mix === 'with',
+      steps: [40, 40],
+      // The contract lets a store omit this field.
+      ignoredFields: ['ahead'],
+      open: (environment) => open(database.url, environment),
+    });
+  },
+);
+
+it(`a random workload never exceeds the limits (HOLDFAST_SEED=${seed}, ${WORKLOAD_RUNS} runs)`, {
   timeout: 60_000 * RUNS,
 }, async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
-  await compareWithMemoryStore({
-    seed,
-    runs: RUNS,
-    steps: [40, 40],
-    // The contract lets a store omit this field.
-    ignoredFields: ['ahead'],
-    open: (environment) => open(database.url, environment),
-  });
+  await runLimitedWorkload({ seed, runs: WORKLOAD_RUNS, open: (environment) => open(database.url, environment) });
 });
 
 /** Opens a store that reads the time from a table, has fixed jitter and sweeps only on request. */

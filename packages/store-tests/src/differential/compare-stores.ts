@@ -123,13 +123,15 @@ class StorePair {
   readonly #memory: MemoryStore;
   readonly #actual: StoreDriver;
   readonly #expected: StoreDriver;
+  readonly #comparesLimits: boolean;
 
-  constructor(subject: Subject, clock: VirtualClock, tolerances: Tolerances) {
+  constructor(subject: Subject, clock: VirtualClock, test: DifferentialTest) {
+    this.#comparesLimits = test.limits ?? false;
     this.#subject = subject;
     this.#clock = clock;
     this.#memory = memoryStore({ clock, random: new MidpointRandom(2), retention: RETENTION });
-    this.#actual = new StoreDriver(subject.store, tolerances);
-    this.#expected = new StoreDriver(this.#memory, tolerances);
+    this.#actual = new StoreDriver(subject.store, test);
+    this.#expected = new StoreDriver(this.#memory, test);
   }
 
   async step(operation: Operation): Promise<void> {
@@ -137,6 +139,7 @@ class StorePair {
     await (this.#subject.advance?.(0) ?? settled());
     await this.#compare('waitingClaims', (driver) => driver.takeClaimResults());
     await this.#compare('state', (driver) => driver.readState());
+    if (this.#comparesLimits) await this.#compare('limits', (driver) => driver.readLimits());
   }
 
   async close(): Promise<void> {

@@ -2,6 +2,7 @@ import {
   type BackoffOptions,
   type ClaimRequest,
   type FailItem,
+  type Hold,
   JOB_STATES,
   type JobError,
   type JobFilter,
@@ -11,7 +12,9 @@ import {
   type NoteItem,
   type PauseOptions,
 } from '@holdfast/contract';
-import type { SeededRandom } from '@holdfast/testing';
+import { type SeededRandom, VirtualClock } from '@holdfast/testing';
+import { type LimitCall, LimitCalls, randomHold, withLimitOptions } from './limit-operations.js';
+import { between, pick, picks, QUEUES } from './random-values.js';
 
 /** `restored` takes a snapshot and continues from it. */
 export type RestartKind = 'closed' | 'killed' | 'restored';
@@ -24,6 +27,7 @@ type Note = Omit<NoteItem, keyof LeaseRef>;
  * seen so far, so an operation stays valid when earlier ones are removed during shrinking.
  */
 export type StoreCall =
+  | LimitCall
   | { readonly type: 'enqueue'; readonly jobs: readonly NewJob[]; readonly requestId: string | undefined }
   | { readonly type: 'repeatRequest' | 'abortClaim'; readonly pick: number }
   | { readonly type: 'claim' | 'waitingClaim'; readonly request: ClaimRequest }
@@ -34,7 +38,7 @@ export type StoreCall =
       readonly error: JobError;
       readonly next: FailItem['then'];
     }
-  | { readonly type: 'release'; readonly picks: readonly number[]; readonly delayMs: number }
+  | { readonly type: 'release'; readonly picks: readonly number[]; readonly delayMs: number; readonly hold?: Hold }
   | { readonly type: 'extend'; readonly picks: readonly number[]; readonly leaseMs: number }
   | { readonly type: 'note'; readonly picks: readonly number[]; readonly note: Note }
   | {
@@ -62,6 +66,8 @@ export type Operation =
 export interface OperationMix {
   /** The store's own timers run on the virtual clock. Enables waiting claims and jumps of the wall clock. */
   readonly virtualTimers?: boolean;
+  /** Adds limits, groups, costs, holds and debouncing, and leaves out jumps of the wall clock. */
+  readonly limits?: boolean;
   /** Operations to leave out. */
   readonly excluded?: readonly Operation['type'][];
   /** The weight of each kind of restart. The weights of all other operations add up to about 60. */
@@ -70,7 +76,6 @@ export interface OperationMix {
 
 type Weighted = readonly [weight: number, generate: (random: SeededRandom) => Operation];
 
-const QUEUES = ['a', 'b'];
 const PLAIN_ACTIONS = ['cancel', 'remove', 'runNow', 'redrive', 'redrive'] as const;
 const ERRORS: readonly JobError[] = [
   { class: 'TypeError', message: 'no such thing\nat all' },
@@ -114,9 +119,11 @@ const WITH_VIRTUAL_TIMERS: readonly Weighted[] = [
 export function randomOperations(
   random: SeededRandom,
   [min, max]: readonly [min: number, max: number],
-  { virtualTimers = false, restarts = {}, excluded = [] }: OperationMix,
+  { virtualTimers = false, limits = false, restarts = {}, excluded = [] }: OperationMix,
 ): Operation[] {
   const choices = [...COMMON, ...(virtualTimers ? WITH_VIRTUAL_TIMERS : [])];
+  const limitCalls = new LimitCalls(random, new VirtualClock().now());
+  if (limits) choices.push([6, () => limitCalls.next()], [3, enqueue], [4, claim]);
   for (const how of ['closed', 'killed', 'restored'] as const) {
     choices.push([restarts[how] ?? 0, () => ({ type: 'restart', how })]);
   }
@@ -130,7 +137,49 @@ export function randomOperations(
     // Reached only through rounding errors.
     return enqueue(random);
   });
-  return operations.filter(({ type }) => !excluded.includes(type));
+  const included = operations.filter(({ type }) => !excluded.includes(type));
+  if (!limits) return included;
+  const settings = Array.from({ length: between(random, 0, 10) }, () => limitCalls.setLimits());
+  return [...settings, ...included.flatMap((operation) => withLimits(random, operation))];
+}
+
+/** Adapts an operation to a run with limits. */
+function withLimits(random: SeededRandom, operation: Operation): Operation[] {
+  switch (operation.type) {
+    case 'enqueue':
+      return [{ ...operation, jobs: operation.jobs.map((job) => withLimitOptions(random, job)) }];
+    case 'claim':
+      return random.chance(0.15) ? debouncedRun(random, operation.request) : [operation];
+    case 'release':
+      return [random.chance(0.5) ? { ...operation, hold: randomHold(random) } : operation];
+    case 'browse':
+      return [random.chance(0.5) ? { ...operation, filter: { ...operation.filter, group: 'g' } } : operation];
+    case 'action':
+      // `setLevel` takes its place.
+      return operation.action === 'reprioritise' ? [] : [operation];
+    case 'setWall':
+      // Whether a start or hold that has ended counts again depends on when the store deleted it.
+      return [];
+    default:
+      return [operation];
+  }
+}
+
+/** Debounced calls before and during a run, which single random operations would rarely produce. */
+function debouncedRun(random: SeededRandom, request: ClaimRequest): Operation[] {
+  const queue = request.queues[0]!;
+  const dedupe = {
+    key: random.pick(['k', 'l']),
+    onConflict: 'debounce',
+    delayMsMax: random.pick([300, 2000]),
+  } as const;
+  const call = (fields: Partial<NewJob>): Operation => {
+    const job = withLimitOptions(random, { ...newJob(random), queue, ...fields });
+    return { type: 'enqueue', jobs: [{ ...job, dedupe }], requestId: undefined };
+  };
+  const wait: Operation = { type: 'advance', ms: between(random, 0, 500) };
+  const during = random.chance(0.5) ? [call({}), wait] : [call({}), wait, call({})];
+  return [call({ priority: 0, delayMs: 0, name: 'x' }), { type: 'claim', request }, ...during];
 }
 
 function enqueue(random: SeededRandom): Operation {
@@ -223,17 +272,4 @@ function action(random: SeededRandom): Operation {
 
 function pause(random: SeededRandom): Operation {
   return { type: 'pause', queue: random.pick(QUEUES), options: random.pick([{}, { forMs: 500 }, { forMs: 2500 }]) };
-}
-
-function pick(random: SeededRandom): number {
-  return random.below(1000);
-}
-
-function picks(random: SeededRandom): number[] {
-  return Array.from({ length: between(random, 1, 4) }, () => pick(random));
-}
-
-/** Returns an integer from `min` to `max` inclusive, with a bias towards those two values. */
-function between(random: SeededRandom, min: number, max: number): number {
-  return random.chance(0.1) ? random.pick([min, max]) : min + random.below(max - min + 1);
 }

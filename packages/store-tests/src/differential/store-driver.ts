@@ -4,11 +4,15 @@ import {
   type JobStore,
   type LeasedJob,
   type LeaseRef,
+  type LimitScope,
   type NewJob,
   type QueueSummary,
   RequestMismatchError,
 } from '@holdfast/contract';
+import { LIMITS_NAMESPACE, limitKey } from '@holdfast/contract/rules';
+import { type LimitCall, priorityOf, SCOPES } from './limit-operations.js';
 import type { PlannedFilter, StoreCall } from './operations.js';
+import { QUEUES } from './random-values.js';
 
 /** The differences from the memory store that a store is allowed to have. */
 export interface Tolerances {
@@ -40,6 +44,8 @@ export class StoreDriver {
   readonly #ids: string[] = [];
   readonly #leases: LeaseRef[] = [];
   readonly #requests: (readonly [jobs: readonly NewJob[], requestId: string])[] = [];
+  /** The keys of the limits entries that exist. */
+  readonly #limitKeys = new Set<string>();
   #waiting: WaitingClaim[] = [];
   #planned: { readonly all: PlannedFilter; readonly asOf: string; readonly cursor?: string } | undefined;
 
@@ -68,7 +74,7 @@ export class StoreDriver {
         // biome-ignore lint/suspicious/noThenProperty: a field of FailItem, never awaited
         return store.fail(this.#items(call.picks, { error: call.error, then: call.next }));
       case 'release':
-        return store.release(this.#items(call.picks, { delayMs: call.delayMs }));
+        return store.release(this.#items(call.picks, { delayMs: call.delayMs, ...(call.hold && { hold: call.hold }) }));
       case 'extend':
         return store.extend(this.#items(call.picks, { leaseMs: call.leaseMs }));
       case 'note':
@@ -87,6 +93,8 @@ export class StoreDriver {
         return store.resume(call.queue, BY);
       case 'browse':
         return this.#allPages(call.filter, call.limit);
+      default:
+        return this.#limitCall(call);
     }
   }
 
@@ -120,6 +128,19 @@ export class StoreDriver {
     return { jobs, deadGroups, queues, namedQueues, leases, leaseExpiries, totals, details };
   }
 
+  readLimits(): Promise<unknown> {
+    const { store } = this;
+    // A limiter without an entry is not `perGroup`, so the usage of its groups is unspecified.
+    const isDefined = (scope: LimitScope) =>
+      scope.kind !== 'limiter' ||
+      scope.group === undefined ||
+      this.#limitKeys.has(limitKey({ kind: 'limiter', limiter: scope.limiter }));
+    return Promise.all([
+      store.limitUsage?.(SCOPES.filter(isDefined)),
+      ...QUEUES.map((queue) => store.groups?.({ queue, limit: 10 })),
+    ]);
+  }
+
   /** Makes a result comparable with that of the other store. */
   normalize(result: unknown): unknown {
     if (Array.isArray(result)) return result.map((item) => this.normalize(item));
@@ -129,11 +150,15 @@ export class StoreDriver {
   }
 
   #normalizeField(key: string, value: unknown): unknown {
-    if (key === 'id' || key === 'clonedFrom') return this.#ids.indexOf(String(value));
+    if (key === 'id' || key === 'clonedFrom' || key === 'follows') return this.#ids.indexOf(String(value));
     if (key === 'samples') return (value as readonly string[]).map((id) => this.#ids.indexOf(id));
     if (key === 'token') return this.#leases.findIndex(({ token }) => token === value);
     // Cursors are opaque, and the times of a dead group may include jobs that have left it.
     if (key === 'next' || key === 'firstDeadAtMs' || key === 'lastDeadAtMs') return typeof value;
+    // Leases of the same millisecond have no defined order.
+    if (key === 'oldestLease') return typeof value;
+    // How far a search reads ahead is up to the store.
+    if (key === 'scan') return typeof value;
     return this.normalize(value);
   }
 
@@ -174,6 +199,20 @@ export class StoreDriver {
     if (action === 'reprioritise') return this.store.reprioritise(selection, priority, BY);
     if (action === 'transfer') return this.store.transfer?.(selection, queue, BY);
     return this.store[action](selection, BY);
+  }
+
+  async #limitCall(call: LimitCall): Promise<unknown> {
+    const { store } = this;
+    if (call.type === 'clearHold') return store.clearHold?.(call.scope);
+    if (call.type === 'setLevel') {
+      const id = this.#id(call.pick);
+      return store.reprioritise({ ids: [id] }, priorityOf(call.level, (await store.job(id))?.group), BY);
+    }
+    const value = call.settings && JSON.stringify(call.settings);
+    const key = limitKey(call.target);
+    if (value === null) this.#limitKeys.delete(key);
+    else this.#limitKeys.add(key);
+    return (await store.commit?.({ writes: [{ namespace: LIMITS_NAMESPACE, key, value }] }))?.outcome;
   }
 
   async #plan(all: PlannedFilter): Promise<unknown> {

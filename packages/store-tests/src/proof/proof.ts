@@ -41,6 +41,7 @@ export interface ProofFigures extends StoreAccount {
   readonly seconds: number;
 }
 
+const PROGRAM = new URL('worker.js', import.meta.url);
 const ENQUEUE_JOBS = 2000;
 const FAULT_MS_MIN = 100;
 const FAULT_MS_RANGE = 400;
@@ -133,7 +134,9 @@ class WorkerPool {
   #hire(): WorkerProcess {
     const name = `worker-${this.#hired++}`;
     const { module, open, options } = this.#harness.worker;
-    return new WorkerProcess([module, open, JSON.stringify(options), name], (line) => this.#hear(line.split(' ')));
+    return new WorkerProcess(PROGRAM, [module, open, JSON.stringify(options), name], (line) =>
+      this.#hear(line.split(' ')),
+    );
   }
 
   #hear([what, id = '', token = '', result]: string[]): void {

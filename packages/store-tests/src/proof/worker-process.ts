@@ -3,8 +3,6 @@ import process from 'node:process';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 
-const PROGRAM = fileURLToPath(new URL('worker.js', import.meta.url));
-
 /** Killed on exit, so that no worker outlives the test. */
 const alive = new Set<ChildProcess>();
 process.once('exit', () => {
@@ -18,19 +16,28 @@ export class WorkerProcess {
   readonly isWorking: Promise<void>;
   readonly #child: ChildProcess;
 
-  constructor(programArguments: readonly string[], onLine: (line: string) => void) {
-    this.#child = spawn(process.execPath, [PROGRAM, ...programArguments], { stdio: ['pipe', 'pipe', 'inherit'] });
+  constructor(program: URL, programArguments: readonly string[], onLine: (line: string) => void) {
+    this.#child = spawn(process.execPath, [fileURLToPath(program), ...programArguments], {
+      stdio: ['pipe', 'pipe', 'inherit'],
+    });
     const { stdout } = this.#child;
     if (stdout !== null) createInterface({ input: stdout }).on('line', onLine);
     this.isWorking = new Promise((resolve) => stdout?.once('data', () => resolve()));
     const child = this.#child;
     alive.add(child);
+    // A process may be killed before it has read its input.
+    child.stdin?.on('error', () => {});
     this.ended = new Promise((resolve) => {
       child.once('close', () => {
         alive.delete(child);
         resolve();
       });
     });
+  }
+
+  /** Sends an empty line, for programs that wait for one. */
+  proceed(): void {
+    this.#child.stdin?.write('\n');
   }
 
   kill(): void {
