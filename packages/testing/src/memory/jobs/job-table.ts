@@ -1,6 +1,5 @@
 import type { AttemptOutcome, JobError, Random, Retention, StoreEventData } from '@holdfast/contract';
 import { boundsOf, retentionOf } from '@holdfast/contract/rules';
-import { isHoldingGroup } from '../limits/group-members.js';
 import { SettingsTable } from '../limits/settings-table.js';
 import { UsageTable } from '../limits/usage-table.js';
 import { DedupeKeys } from './dedupe-keys.js';
@@ -75,14 +74,14 @@ export class JobTable {
    * @returns the wall-clock time of the next check
    */
   forget({ wallMs }: Instant): number {
-    const deletable = this.jobs.filter((job) => !isHoldingGroup(job, this.settings));
+    const deletable = this.jobs.filter((job) => !this.settings.isHoldingGroup(job));
     const { forgotten, nextMs } = applyRetention(deletable, this.retention, wallMs);
     if (forgotten.size > 0) this.jobs = this.jobs.filter((job) => !forgotten.has(job));
     return nextMs;
   }
 
   keptUntilMs(job: MemoryJob): number | undefined {
-    return isHoldingGroup(job, this.settings) ? undefined : keptUntilMsOf(job, this.retention);
+    return this.settings.isHoldingGroup(job) ? undefined : keptUntilMsOf(job, this.retention);
   }
 
   find(id: string): MemoryJob | undefined {

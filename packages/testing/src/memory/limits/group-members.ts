@@ -1,22 +1,15 @@
-import { deadJobsHold } from '@holdfast/contract/rules';
 import { inOrder } from '../jobs/job-fields.js';
 import type { JobTable } from '../jobs/job-table.js';
 import type { MemoryJob } from '../jobs/memory-job.js';
-import type { SettingsTable } from './settings-table.js';
 
 /** Jobs by group. Jobs without a group are under `undefined`. */
 export type JobsByGroup = Map<string | undefined, MemoryJob[]>;
-
-/** Whether the job is dead and keeps its place in an ordered group. */
-export function isHoldingGroup({ state, group, shape }: MemoryJob, settings: SettingsTable): boolean {
-  return state === 'dead' && group !== undefined && deadJobsHold(settings.groupDefaults(shape.queue));
-}
 
 /** Returns the unfinished jobs of each group of a queue, by position. */
 export function groupMembers({ jobs, settings }: JobTable, queue: string): Map<string, MemoryJob[]> {
   const members = jobs
     .filter(({ shape, group }) => shape.queue === queue && group !== undefined)
-    .filter((job) => job.endedNumber === undefined || isHoldingGroup(job, settings))
+    .filter((job) => job.endedNumber === undefined || settings.isHoldingGroup(job))
     .sort((one, other) => one.position - other.position);
   return groupBy(members, ({ group }) => group!);
 }

@@ -9,6 +9,7 @@ import type {
   LimitTarget,
 } from '@holdfast/contract';
 import {
+  deadJobsHold,
   holdScope,
   limiterScope,
   limitKey,
@@ -39,6 +40,11 @@ export class SettingsTable {
 
   groupLimits(queue: string, group: string): GroupLimits {
     return limitsOfGroup(this.groupDefaults(queue), this.#inForce({ kind: 'group', queue, group }));
+  }
+
+  /** Whether the job is dead and keeps its place in an ordered group. */
+  isHoldingGroup({ state, group, shape }: MemoryJob): boolean {
+    return state === 'dead' && group !== undefined && deadJobsHold(this.groupDefaults(shape.queue));
   }
 
   boundsOf(scope: LimitScope): LimitBounds {
