@@ -1,4 +1,4 @@
-import type { Clock, HoldfastError, JobError, Random, RecoveryReport, SettleResult } from '@holdfast/contract';
+import type { Clock, Hold, HoldfastError, JobError, Random, RecoveryReport, SettleResult } from '@holdfast/contract';
 import { backoffMs, processEndedError } from '@holdfast/contract/rules';
 import { LIMITS } from '../../limits.js';
 import { NONE } from '../../state/jobs/job-columns.js';
@@ -96,9 +96,7 @@ export class Settling {
   release(items: readonly EngineRelease[], done: SettleDone, applied?: SettleApplied): void {
     const results = items.map(({ id, token, delayMs, hold }) => {
       const result = this.check(id, token);
-      // The hold comes first, so that no replay finds the job released without it.
-      if (result === 'ok' && hold !== undefined) this.#parts.holds.hold(this.#parts.table.ids.find(id), hold);
-      if (result === 'ok') this.#release(id, token, delayMs ?? 0);
+      if (result === 'ok') this.#release(id, token, delayMs ?? 0, hold);
       return result;
     });
     applied?.(results);
@@ -222,11 +220,13 @@ export class Settling {
     return slot !== NONE && table.columns.state[slot] === STATE.completed && table.tokenOf(slot) === token;
   }
 
-  #release(id: number, token: number, delayMs: number): void {
-    const { table, commits, clock } = this.#parts;
+  #release(id: number, token: number, delayMs: number, hold?: Hold): void {
+    const { table, commits, holds, clock } = this.#parts;
     const slot = table.ids.find(id);
     const atMs = clock.now();
     const runAtMs = atMs + Math.ceil(delayMs);
+    // The hold comes first, so that no replay finds the job released without it.
+    if (hold !== undefined) holds.hold(slot, hold, atMs);
     commits.ensureFits(RELEASE_BODY_BYTES);
     const record = commits.reserve(RECORD.release, RELEASE_BODY_BYTES);
     encodeRelease(record, { atMs, id, token, previous: table.columns.history[slot]!, runAtMs });

@@ -24,9 +24,9 @@ export class Holds {
     this.#parts = parts;
   }
 
-  /** Holds the scope of a job that is being released. A hold can only grow. */
-  hold(slot: number, { forMs, limiter }: Hold): void {
-    const { table, clock } = this.#parts;
+  /** Holds the scope of a job that is released at `nowMs`. A hold can only grow. */
+  hold(slot: number, { forMs, limiter }: Hold, nowMs: number): void {
+    const { table } = this.#parts;
     const { queue } = table.shapeOf(slot).lane;
     const listed = [...(queue.limits?.sharedLimiters ?? []), ...(queue.limits?.perGroupLimiters ?? [])];
     const job = { queue: queue.name, group: table.groups.keyOfJob(slot) };
@@ -34,7 +34,6 @@ export class Holds {
       job,
       listed.find(({ name }) => name === limiter),
     );
-    const nowMs = clock.now();
     const untilMs = nowMs + Math.ceil(forMs);
     if (untilMs <= Math.max(nowMs, table.usage.find(scope)?.heldUntilMs ?? 0)) return;
     this.#set(table.usage.usageFor(table.limits.rulesFor(scope), scopeGroup(scope)), untilMs);

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { filesOf } from '../../../test/log/golden-scenario.js';
 import { EngineHarness } from '../../../test/model/engine-harness.js';
 import { setLimits } from '../../../test/model/limit-harness.js';
@@ -74,6 +74,17 @@ describe('starts and holds', () => {
       harness.advance(1);
     }
   });
+});
+
+it('counts a hold from the time of its release, even if the clock ticks meanwhile', () => {
+  const harness = new EngineHarness();
+  harness.enqueue({});
+  const [lease] = harness.claim();
+  let nowMs = harness.clock.now();
+  vi.spyOn(harness.clock, 'now').mockImplementation(() => nowMs++);
+  harness.release({ ...lease!, hold: { forMs: HOUR_MS } });
+  const { endedAtMs } = harness.job(lease!.id)!.attemptLog[0]!;
+  expect(harness.engine.limitUsage([QUEUE]).usage[0]!.heldUntilMs).toBe(endedAtMs! + HOUR_MS);
 });
 
 it('sets a feature bit with the first limit, but not with a hold', () => {
