@@ -8,10 +8,10 @@ import { mostInWindow, rateReached } from './start-times.js';
 const FREE_GROUPS = Array.from({ length: 10 }, (_, number) => `free-${number}`);
 const CLAIMS = 100;
 /** Ends a round early for a library whose claims are slow. */
-const ROUND_MS_MAX = 2000;
-const RATE_WINDOWS = 5;
+const ROUND_MS_MAX = 1000;
+const RATE_WINDOWS = 4;
 const WORKERS = 8;
-const AT_ONCE_JOBS = 60;
+const AT_ONCE_JOBS = 30;
 const HANDLER_MS = 20;
 
 export interface ClaimTimes {

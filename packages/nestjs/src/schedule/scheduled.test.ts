@@ -1,5 +1,6 @@
 import 'reflect-metadata';
 import { type JobStore, ScheduleDeclaredError, StoreFailedError } from '@holdfast/contract';
+import { LIMITS_NAMESPACE } from '@holdfast/contract/rules';
 import { type Job, Queue, richCodec } from '@holdfast/core';
 import { FaultInjector, memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { Injectable, Logger, Module, type Type } from '@nestjs/common';
@@ -205,7 +206,8 @@ describe('the scheduler', () => {
     Object.assign(faults.store.capabilities, capabilities);
     const { app } = await start([processorWith(DAILY)], { store: faults.store, ...options });
     await app.close();
-    expect([...faults.callsTo('entries'), ...faults.callsTo('commit')]).toEqual([]);
+    const reads = faults.callsTo('entries').filter(([{ namespace }]) => namespace !== LIMITS_NAMESPACE);
+    expect([...reads, ...faults.callsTo('commit')]).toEqual([]);
   });
 
   it('logs a failing store once, and stores the schedule when it recovers', async () => {

@@ -44,12 +44,13 @@ export async function shownSchedule(
 
 /** A job like those of the schedule, so that the application's `redact(job)` hides the same values in both. */
 function exampleJob({ queue, job, createdAtMs }: Schedule): JobDetail {
-  const { name, payload, headers, priority = 0, maxAttempts = null } = job;
+  const { name, payload, headers, group, priority = 0, maxAttempts = null } = job;
   return {
     ...{ id: '', queue, name, state: 'scheduled', priority, attempts: 0, maxAttempts, attemptLog: [], acts: [] },
     ...{ enqueuedAtMs: createdAtMs, runAtMs: createdAtMs, updatedAtMs: createdAtMs },
     ...{ payload, payloadBytes: Buffer.byteLength(payload) },
     ...(headers === undefined ? {} : { headers }),
+    ...(group === undefined ? {} : { group }),
   };
 }
 

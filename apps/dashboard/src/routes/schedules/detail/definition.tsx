@@ -79,7 +79,7 @@ function TimeProperty({ label, atMs }: { readonly label: string; readonly atMs: 
 
 /** The job that each tick enqueues. */
 export function JobTemplate({ job }: Pick<ShownSchedule, 'job'>) {
-  const { name, payload, priority, maxAttempts, backoff, timeoutMs, expiresInMs, headers } = job;
+  const { name, payload, group, cost, priority, maxAttempts, backoff, timeoutMs, expiresInMs, headers } = job;
   return (
     <Panel title={text.job} note={text.jobNote}>
       <div className={styles.body}>
@@ -87,6 +87,12 @@ export function JobTemplate({ job }: Pick<ShownSchedule, 'job'>) {
           <Property label={labels.name}>
             <VisibleText text={name} />
           </Property>
+          {group !== undefined && (
+            <Property label={labels.group}>
+              <VisibleText text={group} />
+            </Property>
+          )}
+          {cost !== undefined && <Property label={labels.cost}>{formatCount(cost)}</Property>}
           {priority !== undefined && <Property label={labels.priority}>{formatCount(priority)}</Property>}
           {maxAttempts !== undefined && <Property label={labels.attempts}>{text.attempts(maxAttempts)}</Property>}
           {backoff !== undefined && (

@@ -44,6 +44,8 @@ export const scheduleText = {
     jitter: 'Jitter',
     created: 'Created',
     name: 'Name',
+    group: 'Group',
+    cost: 'Cost',
     priority: 'Priority',
     attempts: 'Attempts',
     backoff: 'Backoff',
