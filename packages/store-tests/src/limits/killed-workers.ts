@@ -10,7 +10,7 @@ import { countCompleted, randomJob, readJobs } from './workload.js';
 
 /** The built file, even if this module runs from its source. */
 const PROGRAM = new URL('../../dist/limits/worker-program.js', import.meta.url);
-/** About 100 run per second. HOLDFAST_LIMITED_JOBS=6000 runs for a minute or two. */
+/** HOLDFAST_LIMITED_JOBS=1500 runs for about 40 seconds. */
 const JOBS = Number(process.env.HOLDFAST_LIMITED_JOBS ?? 300);
 /** For this many jobs, one kills the process that runs it, and the oldest process is killed once. */
 const JOBS_PER_KILL = 150;
