@@ -23,7 +23,15 @@ export { type IdMatch, type IdRange, idRanges } from './id-ranges.js';
 export { formatId, formatToken, makeToken, parseId, parseToken, storeTag } from './identity.js';
 export { leaseExpiredError, processEndedError } from './lease-errors.js';
 export { LIMITS_NAMESPACE, limitKey, parseLimitKey } from './limiting/limit-keys.js';
-export { isFirstInLine, joinLine, LINE_PATIENCE_MS, type LinePlace, leaveLine } from './limiting/limiter-line.js';
+export {
+  holdsPlace,
+  isFirstInLine,
+  joinLine,
+  LINE_PATIENCE_MS,
+  type LinePlace,
+  leaveLine,
+  namesKeyOf,
+} from './limiting/limiter-line.js';
 export {
   DEFAULT_COST,
   DEFAULT_WEIGHT,

@@ -1,6 +1,7 @@
 import type { GroupLimits, LimitScope, Starts } from '@holdfast/contract';
 import {
   addStart,
+  holdsPlace,
   isFirstInLine,
   joinLine,
   LINE_PATIENCE_MS,
@@ -102,16 +103,21 @@ export class ScopeUse {
     this.#isChanged = true;
   }
 
-  join(queue: string): void {
-    joinLine(this.#line, queue, this.#facts.nowMs);
+  join(queue: string, namesKey: string | undefined): void {
+    joinLine(this.#line, queue, this.#facts.nowMs, namesKey);
     this.#isChanged = true;
   }
 
-  /** @returns whether the queue was in line */
-  leave(queue: string): boolean {
-    if (!this.#line.some((place) => place.queue === queue)) return false;
+  leave(queue: string): void {
+    if (!this.line.includes(queue)) return;
     leaveLine(this.#line, queue);
     this.#isChanged = true;
+  }
+
+  /** Leaves the line if a claim with these names holds the queue's place, and returns whether it did. */
+  giveUpPlace(queue: string, namesKey: string | undefined): boolean {
+    if (!holdsPlace(this.#line, queue, namesKey)) return false;
+    this.leave(queue);
     return true;
   }
 

@@ -22,9 +22,8 @@ export class WaitingClaims {
     return new Set(this.#claims.map(({ request }) => request.worker));
   }
 
-  /** The queues that claims are waiting for. */
-  get queues(): ReadonlySet<string> {
-    return new Set(this.#claims.flatMap(({ request }) => request.queues));
+  get requests(): CheckedClaim[] {
+    return this.#claims.map(({ request }) => request);
   }
 
   /** The earliest deadline, or Infinity. */

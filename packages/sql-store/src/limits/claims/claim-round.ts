@@ -1,4 +1,5 @@
-import type { CheckedClaim } from '@holdfast/contract/rules';
+import { hash } from 'node:crypto';
+import { type CheckedClaim, namesKeyOf } from '@holdfast/contract/rules';
 import { inClaimOrder } from '../../leases/queue-heads.js';
 import type { LaneJobRow, NamedGroup } from '../../rows/limit-rows.js';
 import type { QueueHeadRow } from '../../rows/queue-rows.js';
@@ -53,9 +54,12 @@ export class ClaimRound {
     this.#scopes = new ScopeTable(queries, rules, 'limited');
     this.#reader = new ReadAhead(queries, rules, this.#scopes, claim.names ?? null);
     const claimed = new Set(claim.queues);
+    // Hashed, because lines store it and a claim can have many names.
+    const names = namesKeyOf(claim.names);
+    const namesKey = names && hash('sha256', names, 'base64');
     this.#queues = lanes.queues
       .filter(({ queue }) => claimed.has(queue.name))
-      .map((queue) => new QueueOffers(queue, rules, this.#scopes));
+      .map((queue) => new QueueOffers(queue, rules, this.#scopes, namesKey));
   }
 
   async run(): Promise<RoundOutcome> {

@@ -20,7 +20,7 @@ interface LaneView {
   hasMore: boolean;
 }
 
-/** Decides which job a queue offers to a claim next. It asks for more rows when those that were read do not tell. */
+/** Decides which job a queue offers to a claim next. `next` returns `unread` when it needs more rows to decide. */
 export class QueueOffers {
   readonly lanes: QueueLanes;
   readonly name: string;
@@ -29,6 +29,7 @@ export class QueueOffers {
   linesLeft = 0;
   readonly #rules: LimitRules;
   readonly #table: ScopeTable;
+  readonly #namesKey: string | undefined;
   /** The queue's own scope, then those of the limiters that count it as a whole. */
   #scopes: readonly ScopeUse[] = [];
   readonly #views = new Map<Lane, LaneView>();
@@ -37,12 +38,13 @@ export class QueueOffers {
   readonly #waitsFor = new Set<ScopeUse>();
   #blockedUntilMs = Number.POSITIVE_INFINITY;
 
-  constructor(lanes: QueueLanes, rules: LimitRules, table: ScopeTable) {
+  constructor(lanes: QueueLanes, rules: LimitRules, table: ScopeTable, namesKey: string | undefined) {
     this.lanes = lanes;
     this.name = lanes.queue.name;
     this.isOrdered = rules.groups(this.name).ordered === true;
     this.#rules = rules;
     this.#table = table;
+    this.#namesKey = namesKey;
   }
 
   /** Whether the queue is in the line of a limiter that counts it as a whole. */
@@ -105,7 +107,7 @@ export class QueueOffers {
   endTurn(): void {
     for (const use of this.#servedBy) {
       use.leave(this.name);
-      if (this.#waitsFor.has(use)) use.join(this.name);
+      if (this.#waitsFor.has(use)) use.join(this.name, this.#namesKey);
     }
   }
 
@@ -200,10 +202,10 @@ export class QueueOffers {
   #stop(scopes: readonly ScopeUse[], obstacle?: ScopeUse): undefined {
     for (const use of scopes) {
       if (use === obstacle && use.scope.kind === 'limiter') {
-        use.join(this.name);
+        use.join(this.name, this.#namesKey);
         this.#waitsFor.add(use);
       } else {
-        if (use.leave(this.name)) this.linesLeft++;
+        if (use.giveUpPlace(this.name, this.#namesKey)) this.linesLeft++;
         this.#waitsFor.delete(use);
       }
     }

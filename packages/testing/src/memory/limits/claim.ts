@@ -1,5 +1,5 @@
 import type { LeasedJob, LimitScope } from '@holdfast/contract';
-import type { CheckedClaim } from '@holdfast/contract/rules';
+import { type CheckedClaim, namesKeyOf } from '@holdfast/contract/rules';
 import { inOrder } from '../jobs/job-fields.js';
 import type { JobTable } from '../jobs/job-table.js';
 import { lease } from '../jobs/leasing.js';
@@ -24,6 +24,7 @@ export class Claim {
   readonly #turns: GroupTurns;
   readonly #lines: LimiterLines;
   readonly #request: CheckedClaim;
+  readonly #namesKey: string | undefined;
   readonly #instant: Instant;
   readonly #admission: Admission;
   /** The jobs that the claim has yet to consider, by queue. */
@@ -34,6 +35,7 @@ export class Claim {
     this.#turns = turns;
     this.#lines = lines;
     this.#request = request;
+    this.#namesKey = namesKeyOf(request.names);
     this.#instant = instant;
     this.#admission = new Admission(table, instant.wallMs);
     const backlogOf = (queue: string): JobsByGroup =>
@@ -56,7 +58,7 @@ export class Claim {
     }
     // A queue that was served leaves its lines, and goes to the back of those that have turned it down since.
     for (const job of taken) this.#lines.leave(job.shape.queue, this.#table.settings.scopesOf(job));
-    for (const [queue, { waitsFor }] of offers) this.#lines.join(queue, waitsFor, this.#instant.wallMs);
+    for (const [queue, { waitsFor }] of offers) this.#lines.join(queue, waitsFor, this.#instant.wallMs, this.#namesKey);
     return leased;
   }
 
@@ -82,8 +84,8 @@ export class Claim {
     const waitsFor = [...obstacles, obstacle].filter((scope) => scope?.kind === 'limiter');
     const job = obstacle === undefined ? next : undefined;
     const passed = job === undefined ? [] : runnable.flatMap((first) => this.#table.settings.scopesOf(first));
-    this.#lines.leaveAllExcept(queue, [...waitsFor, ...passed]);
-    this.#lines.join(queue, waitsFor, this.#instant.wallMs);
+    this.#lines.leaveAllExcept(queue, [...waitsFor, ...passed], this.#namesKey);
+    this.#lines.join(queue, waitsFor, this.#instant.wallMs, this.#namesKey);
     return { ...(job && { job }), waitsFor };
   }
 

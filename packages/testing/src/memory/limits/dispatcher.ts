@@ -40,6 +40,6 @@ export class Dispatcher {
 
   /** A queue keeps its places in lines for as long as a claim waits for it. */
   keepPlaces(waiting: WaitingClaims, wallMs: number): void {
-    this.#lines.renew(waiting.queues, wallMs);
+    this.#lines.renew(waiting.requests, wallMs);
   }
 }

@@ -1,11 +1,14 @@
 import type { LimitScope } from '@holdfast/contract';
 import {
+  type CheckedClaim,
+  holdsPlace,
   isFirstInLine,
   joinLine,
   LINE_PATIENCE_MS,
   type LinePlace,
   leaveLine,
   limitKey,
+  namesKeyOf,
 } from '@holdfast/contract/rules';
 
 /** The queues that wait for each limiter scope. */
@@ -19,10 +22,10 @@ export class LimiterLines {
   }
 
   /** Puts the queue in the lines of the scopes. It keeps the places that it has. */
-  join(queue: string, scopes: readonly LimitScope[], wallMs: number): void {
+  join(queue: string, scopes: readonly LimitScope[], wallMs: number, namesKey: string | undefined): void {
     for (const key of scopes.map(limitKey)) {
       const line = this.#lines.get(key) ?? [];
-      joinLine(line, queue, wallMs);
+      joinLine(line, queue, wallMs, namesKey);
       this.#lines.set(key, line);
     }
   }
@@ -31,14 +34,21 @@ export class LimiterLines {
     for (const key of scopes.map(limitKey)) this.#leave(queue, key);
   }
 
-  leaveAllExcept(queue: string, scopes: readonly LimitScope[]): void {
+  /** Gives up only the places that claims with these names hold. */
+  leaveAllExcept(queue: string, scopes: readonly LimitScope[], namesKey: string | undefined): void {
     const kept = new Set(scopes.map(limitKey));
-    for (const key of this.#lines.keys()) if (!kept.has(key)) this.#leave(queue, key);
+    for (const [key, line] of this.#lines) {
+      if (!kept.has(key) && holdsPlace(line, queue, namesKey)) this.#leave(queue, key);
+    }
   }
 
-  /** Renews the places of the queues, as if each had just been claimed from. */
-  renew(queues: ReadonlySet<string>, wallMs: number): void {
-    for (const place of [...this.#lines.values()].flat()) if (queues.has(place.queue)) place.seenAtMs = wallMs;
+  /** Renews the places that the claims hold, as if each had just been made. */
+  renew(claims: readonly CheckedClaim[], wallMs: number): void {
+    for (const place of [...this.#lines.values()].flat()) {
+      const isHolder = ({ queues, names }: CheckedClaim) =>
+        queues.includes(place.queue) && namesKeyOf(names) === place.namesKey;
+      if (claims.some(isHolder)) place.seenAtMs = wallMs;
+    }
   }
 
   /** Repeats `step` until it no longer moves the lines, because each move may let another queue go. */

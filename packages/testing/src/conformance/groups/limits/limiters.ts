@@ -100,6 +100,26 @@ export const limiterRules = limitTests({
     expect([await limits.claim(PRINT), await limits.claim()]).toEqual(['', 'm2']);
   },
 
+  async 'keeps the place of a queue when a claim with other names finds no job'(limits) {
+    await fillLimiter(limits);
+    const [send, bounce] = ['send', 'bounce'].map((name) => ({ ...PRINT, names: [name] }));
+    expect([await limits.claim(send), await limits.claim(), await limits.claim(bounce)]).toEqual(['', '', '']);
+    await limits.ack('m1');
+    expect([await limits.claim(), await limits.claim(send)]).toEqual(['', 'p1']);
+  },
+
+  async 'does not keep the place of a queue for a waiting claim with other names'(limits) {
+    await fillLimiter(limits);
+    expect(await limits.claim({ ...PRINT, names: ['send'] })).toBe('');
+    const served = await limits.next({ ...PRINT, names: ['bounce'] }, async () => {
+      await limits.ack('m1');
+      expect(await limits.start(1)).toEqual(['m2']);
+      await limits.add('p3', { queue: 'print', name: 'bounce' });
+      await limits.ack('m2');
+    });
+    expect(served).toBe('p3');
+  },
+
   async 'gives no place to a queue that its own limits stop'(limits) {
     await limits.share({ concurrency: 2 });
     await limits.limitQueue({ concurrency: 1, limiters: ['crm'] }, 'print');
