@@ -5,12 +5,14 @@ const HOT =
 const BY_POSITION = '(queue_id, group_key, coalesce(group_position, number)) where group_key is not null';
 
 /**
- * What claims need to enforce limits. `ready_lane` also has the jobs without a group, so that a claim finds them behind
- * any number of blocked jobs.
+ * What claims need to enforce limits. `ready_ungrouped` finds the jobs without a group behind any number of blocked ones.
+ * Plain queues pay for it too, so it omits the job number, which lets a bulk enqueue share one key. Its expression keeps
+ * the planner from using `ready_order` instead.
  */
 export const LIMITS = `
 ${lockTables(['ready', 'scheduled', 'lease', 'ended'])}
-create index ready_lane on hf.ready (queue_id, coalesce(group_key, ''), priority, rank_ms, number);
+create index ready_lane on hf.ready (queue_id, group_key, priority, rank_ms, number) where group_key is not null;
+create index ready_ungrouped on hf.ready (queue_id, (priority + 0), rank_ms) where group_key is null;
 create index ready_position on hf.ready ${BY_POSITION};
 create index scheduled_position on hf.scheduled ${BY_POSITION};
 create index dead_position on hf.ended ${BY_POSITION} and state = 'dead';

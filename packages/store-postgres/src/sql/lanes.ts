@@ -2,6 +2,7 @@ import { LANE_DUE, LANE_OPEN } from '@holdfast/sql-store';
 import { MOMENT } from './fragments.js';
 
 const NOW = '(select at_ms from moment)';
+const JOB = 'queue_id, group_key, priority, rank_ms, number, cost';
 const LANE = 'queue_id, group_key, priority, turn, started, due_at_ms';
 
 /** A JSON array of the rows of a query. */
@@ -10,13 +11,25 @@ export function listOf(query: string, order = ''): string {
 }
 
 /**
- * The ready jobs of a group in claim order, or those without a group if `group` is null. The key is given as a range,
- * so that only `ready_lane` has the order. With `=`, the planner could walk the whole queue in `ready_order`.
+ * The ready jobs of a group, in claim order. The key is given as a range, so that only `ready_lane` has the order. With
+ * `=`, the planner could walk the whole queue in `ready_order`.
  */
 export function readyInLane(queueId: string, group: string, condition = 'true'): string {
-  const [stored, key] = ["coalesce(group_key, '')", `coalesce(${group}, '')`];
-  return `from hf.ready where queue_id = ${queueId} and ${stored} between ${key} and ${key} and ${condition}
-    order by ${stored}, priority, rank_ms, number`;
+  return `from hf.ready where queue_id = ${queueId} and group_key between ${group} and ${group} and ${condition}
+    order by group_key, priority, rank_ms, number`;
+}
+
+/** Selects the first ready jobs without a group. It visits their ranks in order, and reads each from `ready_order`. */
+function firstUngrouped(queueId: string, count: string, condition = 'true', lock = ''): string {
+  return `select r.* from (
+      select distinct on (1, 2) priority + 0 as priority, rank_ms from hf.ready
+      where queue_id = ${queueId} and group_key is null order by 1, 2) k
+    cross join lateral (
+      select ${JOB} from hf.ready
+      where queue_id = ${queueId} and priority = k.priority and rank_ms between k.rank_ms and k.rank_ms
+        and (group_key is null and ${condition}) is true
+      order by rank_ms, number limit ${count} ${lock}) r
+    limit ${count}`;
 }
 
 /** `+ 0` keeps the planner off `lane_order`, in which it would read all lanes of the queue. */
@@ -33,7 +46,7 @@ const QUEUES = `
     (select to_json(t) from hf.lane_turns t where queue_id = q.id) as turns,
     r.priority as ungrouped_priority, r.number as ungrouped_number,
     (select due_at_ms from hf.lane where queue_id = q.id and due_at_ms > ${NOW} order by due_at_ms limit 1) as next_due_at_ms
-  from queues q left join lateral (select priority, number ${readyInLane('q.id', 'null')} limit 1) r on true`;
+  from queues q left join lateral (${firstUngrouped('q.id', '1')}) r on true`;
 
 /** $1 queue names, $2 the linked ones, $3 the limit for wake-ups and due lanes, $4 the limit for open lanes. */
 export const LANE_STATE = `
@@ -85,7 +98,6 @@ order by l.priority, l.turn`;
 export const RESET_LANES = `update hf.lane set due_at_ms = ${LANE_DUE} where queue_id = any($1::int4[])`;
 
 const IS_WANTED = `($5::text[] is null or name in (select unnest($5))) and (expires_at_ms is null or expires_at_ms > ${NOW})`;
-const JOB = 'queue_id, group_key, priority, rank_ms, number, cost';
 
 /** $1 queues, $2 groups, $3 job numbers or nulls, $4 the number of jobs, $5 names or null. */
 export const LOCK_LANE_JOBS = `
@@ -95,14 +107,17 @@ given as materialized (
 firsts as materialized (
   select r.* from given g cross join lateral (
     select ${JOB} ${readyInLane('g.queue_id', 'g.group_key', IS_WANTED)} limit g.count for update skip locked) r
-  where g.number is null),
+  where g.number is null and g.group_key is not null),
+ungrouped as materialized (
+  select r.* from given g cross join lateral (${firstUngrouped('g.queue_id', 'g.count', IS_WANTED, 'for update skip locked')}) r
+  where g.group_key is null),
 heads as materialized (
   select r.* from given g cross join lateral (
     select ${JOB} from hf.ready
     where number = g.number and (queue_id = g.queue_id and group_key = g.group_key and ${IS_WANTED}) is true
     for update skip locked) r
   where g.number is not null)
-select * from firsts union all select * from heads`;
+select * from firsts union all select * from ungrouped union all select * from heads`;
 
 export const WOKEN_QUEUES = `
 select (select name from hf.queue where id = w.queue_id) as name from (select distinct queue_id from hf.wakeup) w`;
