@@ -7,9 +7,10 @@ const LEASES: CompletedLease[] = [1, 2, 3].map((number) => ({ number, token: 10 
 
 it('reads the live leases from the result of an ack', () => {
   const { read } = new Calls('holdfast').of('ack', [LEASES]);
-  expect(read?.([{ places: null }])).toEqual(LEASES);
-  expect(read?.([{ places: '{3,1}' }])).toEqual([LEASES[2], LEASES[0]]);
-  expect(read?.([{ places: '{}' }])).toEqual([]);
+  const [first, second, third] = LEASES;
+  expect(read?.([{ places: null, queue_ids: '{7,8}' }])).toEqual([{ ...first, queue_ids: [7, 8] }, second, third]);
+  expect(read?.([{ places: '{3,1}', queue_ids: '{7}' }])).toEqual([{ ...third, queue_ids: [7] }, first]);
+  expect(read?.([{ places: '{}', queue_ids: null }])).toEqual([]);
 });
 
 it('sends result columns only if a job has a result, even an empty one', () => {

@@ -21,9 +21,9 @@ it("a job updated or deleted between a claim's snapshot and its lock ends up in 
         return floor(extract(epoch from clock_timestamp()) * 1000)::int8;
       end $$`);
     const claiming = store.claim({ queues: ['mail'], limit: 3, leaseMs: 60_000, worker: 'one' });
-    // Other statements read the clock too, so match the claim by its text.
+    // Other statements read the clock too, so match the claim by its text, of which the server keeps 1,024 bytes.
     const waits = `select 1 from pg_locks join pg_stat_activity using (pid)
-      where locktype = 'advisory' and objid = ${GATE} and not granted and query like '%picked as materialized%'`;
+      where locktype = 'advisory' and objid = ${GATE} and not granted and query like '%as is_limited%'`;
     await expect.poll(async () => (await gate.query(waits)).rows.length).toBe(1);
     const { rows } = await gate.query<{ number: string }>(`select number from ${harness.schema}.ready order by number`);
     const [later, gone] = rows;
