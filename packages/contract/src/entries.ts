@@ -2,11 +2,11 @@
  * Entries are versioned key-value pairs that a store keeps beside its jobs. Features such as schedules and the audit
  * trail are built on them once, for all stores. The store interprets only those in `LIMITS_NAMESPACE`.
  */
-import type { JobId, JobState, NewJob } from './job.js';
+import type { JobError, JobId, JobState, NewJob } from './job.js';
 import type { ActionOrigin } from './job-selection.js';
 
 /** The methods of a store that keeps entries. A store implements all of them or none. */
-export interface EntryStore {
+export interface EntryStore<Transaction = never> {
   /** Reads entries of one namespace, as of one moment. The result includes every commit that has resolved. */
   entries(query: EntryQuery): Promise<EntryPage>;
 
@@ -17,7 +17,7 @@ export interface EntryStore {
    * @throws StoreFullError, StoreReadOnlyError, StoreClosedError (rejected)
    * @throws StoreFailedError, which is safe to retry if a write has `ifVersion`
    */
-  commit(change: Commit): Promise<CommitResult>;
+  commit(change: Commit, options?: CommitOptions<Transaction>): Promise<CommitResult>;
 
   /** Returns the states of up to 1,000 jobs in input order, without reading their payloads or histories. */
   jobStates(ids: readonly JobId[]): Promise<(JobState | 'missing')[]>;
@@ -96,7 +96,39 @@ export interface EntryWrite {
   /** The version that the entry must have, or `null` if it must not exist. Default: write in any case. */
   readonly ifVersion?: string | null;
   /** Jobs to enqueue, whose ids become the entry's `jobIds`. They cannot have `dedupe`. Not allowed when deleting. */
-  readonly jobs?: readonly NewJob[];
+  readonly jobs?: readonly CommitJob[];
+}
+
+/** A job that a commit enqueues. The additional fields need `capabilities.endNotices`. */
+export interface CommitJob extends NewJob {
+  /** Stores the job suspended, until a `Decision` resumes it. */
+  readonly suspended?: true;
+  /**
+   * 1 to 100 printable ASCII characters without spaces. Whenever the job ends, is removed while unfinished or stops
+   * being dead, the store atomically adds a notice with this tag to the entries in `NOTICES_NAMESPACE`.
+   */
+  readonly noticeTag?: string;
+}
+
+/**
+ * A change to a job that a commit stored suspended. It is skipped unless the job is still suspended or has *failed*,
+ * which means that it is dead without any attempt. A job is therefore resumed at most once.
+ * - `resume`: the job becomes ready, ranked as of now, or scheduled if it is not due yet.
+ * - `suspend`: a failed job is suspended again.
+ * - `cancel`: a suspended job is cancelled with the cause `dependency`.
+ * - `fail`: a suspended job becomes dead.
+ */
+export type Decision =
+  | { readonly id: JobId; readonly to: 'resume' | 'suspend' | 'cancel' }
+  | { readonly id: JobId; readonly to: 'fail'; readonly error: JobError };
+
+/** @typeParam Transaction See `EnqueueOptions`. */
+export interface CommitOptions<Transaction = never> {
+  /**
+   * Commits within the application's transaction, as `enqueue` can. All writes must create entries, and only the first
+   * may conflict. Needs `capabilities.endNotices`.
+   */
+  readonly transaction?: Transaction;
 }
 
 /** An atomic change. Its jobs are subject to the limits of one `enqueue`, and are enqueued in the order of `writes`. */
@@ -105,9 +137,11 @@ export interface Commit {
   readonly writes: readonly EntryWrite[];
   /** Up to 1,000 jobs to cancel, as `JobStore.cancel` does. Jobs that have ended or do not exist are skipped. */
   readonly cancel?: { readonly ids: readonly JobId[]; readonly by: ActionOrigin };
+  /** Up to 1,000 decisions on different jobs, applied in order after `cancel`. Needs `capabilities.endNotices`. */
+  readonly decide?: readonly Decision[];
   /**
-   * Lets a commit without jobs use the space that a full log store reserves for operators. Set it for their actions,
-   * but not for writes that recur on their own.
+   * Lets a commit without jobs use the space that a full log store reserves for operators. Set it for their actions
+   * and for writes that let existing jobs finish, but not for writes that recur on their own.
    */
   readonly essential?: boolean;
 }

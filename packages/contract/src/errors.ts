@@ -40,6 +40,8 @@ export type HoldfastErrorCode =
   | 'WORKER_CLOSED'
   | 'SCHEDULE_NOT_FOUND'
   | 'SCHEDULE_DECLARED'
+  | 'FLOW_NOT_FOUND'
+  | 'BATCH_SEALED'
   | 'OUTBOX_FAILED'
   | 'OUTBOX_ROW_REFUSED'
   | 'JOB_ABORTED';

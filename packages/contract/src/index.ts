@@ -3,7 +3,10 @@ export type { DeadGroup, DeadGroupFilter, DeadGroupPage, ShownDeadGroup } from '
 export * from './deprecated.js';
 export type {
   Commit,
+  CommitJob,
+  CommitOptions,
   CommitResult,
+  Decision,
   EntriesByDueTime,
   EntriesByKey,
   EntriesByPrefix,
@@ -40,6 +43,21 @@ export {
   WorkerClosedError,
 } from './errors.js';
 export {
+  type DependencyOutcome,
+  FLOW_STATES,
+  type FlowCounts,
+  type FlowDetail,
+  type FlowId,
+  type FlowMember,
+  type FlowPage,
+  type FlowRow,
+  type FlowState,
+  type FlowsRequest,
+  type IfFailed,
+  type JobFlow,
+} from './flow.js';
+export { BatchSealedError, FlowNotFoundError } from './flow-errors.js';
+export {
   CancelJob,
   RateLimited,
   type RateLimitedOptions,
@@ -60,6 +78,7 @@ export {
   type AttemptOutcome,
   type Backoff,
   type BackoffOptions,
+  type CancelCause,
   type Dedupe,
   type Enqueued,
   JOB_STATES,
@@ -157,6 +176,7 @@ export type { AttentionFact, AttentionItem, SchedulesAttention } from './rest/at
 export type { BulkAction, BulkOperation, BulkTarget } from './rest/bulk.js';
 export type { CancelledRun, HandlerAfterCancel } from './rest/cancelled-run.js';
 export type { EnqueueBody, EnqueueQueuesResponse, EnqueueResponse, EnqueueTarget } from './rest/enqueue.js';
+export type { FlowActionBody, FlowActionResponse, FlowResponse, FlowsQuery, FlowsResponse } from './rest/flows.js';
 export type { ImportReport, ImportResponse } from './rest/import.js';
 export type {
   ClearHoldBody,

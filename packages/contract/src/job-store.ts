@@ -46,7 +46,7 @@ import type { StorageReport, StoreHealth, StoreMetrics } from './store-report.js
  *
  * @typeParam Transaction The type of the application's database transactions. See `EnqueueOptions.transaction`.
  */
-export interface JobStore<Transaction = never> extends Partial<EntryStore>, Partial<LimitStore> {
+export interface JobStore<Transaction = never> extends Partial<EntryStore<Transaction>>, Partial<LimitStore> {
   readonly capabilities: StoreCapabilities;
 
   /**
@@ -132,7 +132,10 @@ export interface JobStore<Transaction = never> extends Partial<EntryStore>, Part
    * store that fills up partway skips the remaining jobs.
    */
 
-  /** Makes dead jobs ready again. Their attempts restart at 0, and they are ordered as if enqueued now. */
+  /**
+   * Makes dead jobs ready again. Their attempts restart at 0, and they are ordered as if enqueued now. Skips jobs that
+   * died without any attempt, because a dependency of theirs did.
+   */
   redrive(selection: Selection, by: ActionOrigin): Promise<ActionOutcome>;
 
   /**
@@ -260,6 +263,8 @@ export interface StoreCapabilities {
   readonly searchesText?: boolean;
   /** The store supports `PageRequest.withPayload`. */
   readonly listsPayloads?: boolean;
+  /** The store supports suspended jobs, decisions and end notices in commits, which flows need. */
+  readonly endNotices?: boolean;
   /** Present if the store is read-only. Calls that would change data are rejected with StoreReadOnlyError. */
   readonly readOnly?: StoreReadOnly;
 }

@@ -151,6 +151,8 @@ export interface LeasedJob {
   readonly headers?: JobHeaders;
   /** The name of the worker's backoff function, if the job has a `named` backoff. */
   readonly backoffName?: string;
+  /** See `CommitJob.noticeTag`. */
+  readonly noticeTag?: string;
   readonly group?: string;
 }
 
@@ -265,6 +267,8 @@ export interface JobDetail extends JobRow {
   readonly headers?: JobHeaders;
   /** The dedupe key that the job was enqueued with, even if it no longer holds the key. */
   readonly dedupeKey?: string;
+  /** See `CommitJob.noticeTag`. */
+  readonly noticeTag?: string;
   /** For a suspended follower: the earlier job with the same dedupe key, whose end it waits for. */
   readonly follows?: JobId;
   /** Absent if it is 1. */
@@ -282,13 +286,15 @@ export interface JobDetail extends JobRow {
   /** The job that this one was cloned from, which may no longer exist. */
   readonly clonedFrom?: JobId;
   /**
-   * Why a cancelled job was cancelled: by an operator (see `acts`), because it did not start in time, or by its handler
-   * (see the error of its last attempt).
+   * Why a cancelled job was cancelled: by an operator (see `acts`), because it did not start in time, by its handler
+   * (see the error of its last attempt), or because a job that it depends on was cancelled.
    */
-  readonly cancelCause?: 'operator' | 'expired' | 'handler';
+  readonly cancelCause?: CancelCause;
   /** The location of the job's record on disk, for inspection. */
   readonly record?: { readonly file: string; readonly offset: number; readonly bytes: number };
 }
+
+export type CancelCause = 'operator' | 'expired' | 'handler' | 'dependency';
 
 /** How a job ended, for a caller that waits for it. `missing`: the job is unknown, removed, or in another queue. */
 export type JobEnd =

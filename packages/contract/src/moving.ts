@@ -4,7 +4,17 @@
  */
 import type { Entry } from './entries.js';
 import { HoldfastError } from './errors.js';
-import type { Attempt, Backoff, Enqueued, JobHeaders, JobState, OperatorAction, Payload } from './job.js';
+import type {
+  Attempt,
+  Backoff,
+  CancelCause,
+  Enqueued,
+  JobError,
+  JobHeaders,
+  JobState,
+  OperatorAction,
+  Payload,
+} from './job.js';
 import type { LimitScope, Starts } from './limit-store.js';
 import type { QueuePause } from './queue-status.js';
 
@@ -40,6 +50,7 @@ export interface ExportedJob {
   /** Absent if it is 1. */
   readonly cost?: number;
   readonly suspended?: true;
+  readonly noticeTag?: string;
   readonly enqueuedAtMs: number;
   readonly runAtMs: number;
   readonly updatedAtMs: number;
@@ -82,7 +93,9 @@ export interface ExportedEnd {
   readonly result?: Payload;
   readonly resultLost?: true;
   /** Present if the job was cancelled. */
-  readonly cancelCause?: 'operator' | 'expired' | 'handler';
+  readonly cancelCause?: CancelCause;
+  /** Present if the job is dead without any attempt. */
+  readonly error?: JobError;
 }
 
 export type ExportedAttempt = Attempt & { readonly token: number };

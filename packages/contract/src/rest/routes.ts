@@ -4,6 +4,7 @@
  */
 
 import type { DeadGroupFilter, ShownDeadGroup } from '../dead-group.js';
+import type { FlowId, JobFlow } from '../flow.js';
 import type { HistogramName, HistogramPoint } from '../histograms.js';
 import type { JobDetail, JobId, JobRow, JobState, Total } from '../job.js';
 import type { ActionOutcome, JobFilter, PageScan, SelectionPlan } from '../job-selection.js';
@@ -44,6 +45,8 @@ export interface MetaResponse extends ServerTime {
     readonly schedules?: boolean;
     /** The routes under `limits` and `groups`, and `group` in filters. */
     readonly limits?: boolean;
+    /** The routes under `flows`. */
+    readonly flows?: boolean;
   };
   /** Present if the store is read-only, in which case all actions are rejected. */
   readonly readOnly?: StoreReadOnly;
@@ -119,6 +122,8 @@ export interface JobResponse extends ServerTime {
   };
   /** Why the job is in its current state, most important reason first. Empty for a finished job. */
   readonly why?: readonly WhyReason[];
+  /** Present if the job belongs to a flow or batch that is still retained. */
+  readonly flow?: JobFlow;
   /** Present if an operator cancelled the job while it was running. */
   readonly cancelledRun?: CancelledRun;
 }
@@ -315,6 +320,7 @@ export interface ActivityEntry {
     /** A group of `queue` or `limiter`. */
     readonly group?: string;
     readonly limiter?: string;
+    readonly flow?: FlowId;
     readonly operation?: string;
     /** The destination queue of a transfer. */
     readonly toQueue?: string;

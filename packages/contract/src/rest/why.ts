@@ -1,3 +1,4 @@
+import type { JobFlow } from '../flow.js';
 import type { JobId, JobState, Total } from '../job.js';
 import type { LimitReason } from '../limits.js';
 
@@ -16,6 +17,8 @@ export type WhyReason =
   | LimitReason
   /** A debounced job waits for the end of the job that was running when it was enqueued. */
   | { readonly kind: 'followsJob'; readonly jobId: JobId }
+  /** The job waits for other jobs of its flow. A batch's callback also waits for the batch to be sealed. */
+  | ({ readonly kind: 'waitsForDependencies'; readonly sealByMs?: number } & NonNullable<JobFlow['waitsFor']>)
   /** The job is scheduled for a later time. */
   | { readonly kind: 'notDue'; readonly dueAtMs: number }
   /** An attempt failed, and the retry is due at `dueAtMs`. */

@@ -46,6 +46,7 @@ export {
 export { addStart, nextStartMs, pruneStarts, startedCost, startsEndMs } from './limiting/rate-window.js';
 export { STORE_LIMITS } from './limits.js';
 export { Listeners } from './listeners.js';
+export { NOTICES_NAMESPACE, type Notice, noticeKey, noticeValue, parseNotice, supportsFlows } from './notices.js';
 export {
   boundsOf,
   checkedRetention,
@@ -76,7 +77,14 @@ export {
   checkKeys,
   checkText,
 } from './validation/calls.js';
-export { checkedCommit, checkedEntryQuery, checkedJobIds, checkNamespace, jobsOfCommit } from './validation/entries.js';
+export {
+  checkCommitInTransaction,
+  checkedCommit,
+  checkedEntryQuery,
+  checkedJobIds,
+  checkNamespace,
+  jobsOfCommit,
+} from './validation/entries.js';
 export {
   type CheckedDedupe,
   checkEnqueue,

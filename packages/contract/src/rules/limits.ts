@@ -90,6 +90,12 @@ export const STORE_LIMITS = {
   limitAmountMax: 4_294_967_295,
   /** Scopes in one call of `limitUsage`. */
   usageScopesMax: 1000,
+  noticeTagBytesMax: 100,
+  flowJobsMax: 10_000,
+  /** Dependencies in one flow, over all of its jobs. */
+  flowEdgesMax: 100_000,
+  flowKeyBytesMax: 200,
+  flowNameBytesMax: 200,
   retentionCountMax: 10_000_000,
   retentionAgeMsMax: 100 * 366 * 86_400_000,
 } as const;

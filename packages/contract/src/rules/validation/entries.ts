@@ -1,17 +1,21 @@
-import type { Commit, EntryQuery, EntryWrite } from '../../entries.js';
+import { describedValue } from '../../described-value.js';
+import type { Commit, CommitJob, Decision, EntryQuery, EntryWrite } from '../../entries.js';
 import { InvalidArgumentError, InvalidJobError } from '../../errors.js';
-import type { JobId, NewJob } from '../../job.js';
+import type { JobId } from '../../job.js';
 import { LIMITS_NAMESPACE } from '../limiting/limit-keys.js';
 import { STORE_LIMITS as LIMITS } from '../limits.js';
 import { checkedActor, checkInteger, checkKeys, checkText } from './calls.js';
 import { parseLimitEntry } from './limits.js';
 import { checkNewJobs } from './new-jobs.js';
+import { shortened } from './settling.js';
 import { bytesBeyond, storableText, textProblem } from './text.js';
 
 /** Each function throws an InvalidArgumentError that names the argument. Those that return a value return a copy. */
 
 const WRITE_KEYS = ['namespace', 'key', 'value', 'dueAtMs', 'ifVersion', 'jobs'] satisfies (keyof EntryWrite)[];
 const VERSION_BYTES_MAX = 100;
+const NOTICE_TAG = new RegExp(`^[!-~]{1,${LIMITS.noticeTagBytesMax}}$`);
+const DECISIONS: readonly Decision['to'][] = ['resume', 'suspend', 'cancel', 'fail'];
 
 export function checkNamespace(argument: string, namespace: string): void {
   checkText(argument, namespace, LIMITS.entryNamespaceBytesMax);
@@ -45,7 +49,7 @@ export function checkedEntryQuery(query: EntryQuery): EntryQuery {
  * @throws InvalidJobError with the job's index among all jobs of the commit
  */
 export function checkedCommit(change: Commit): Commit {
-  checkKeys('commit', change, ['writes', 'cancel', 'essential']);
+  checkKeys('commit', change, ['writes', 'cancel', 'decide', 'essential']);
   checkList('commit.writes', change.writes, 1);
   const writes = Array.from(change.writes, (write, index) => checkedWrite(`commit.writes[${index}]`, write));
   checkDistinct(writes);
@@ -55,19 +59,32 @@ export function checkedCommit(change: Commit): Commit {
   }
   const jobs = jobsOfCommit({ writes });
   checkNewJobs(jobs);
-  const deduplicated = jobs.findIndex(({ dedupe }) => dedupe !== undefined);
-  if (deduplicated >= 0) throw new InvalidJobError(deduplicated, 'dedupe', 'is not allowed in a commit');
-  const { cancel, essential } = change;
+  for (const [index, job] of jobs.entries()) checkCommitJob(job, index);
+  const { cancel, decide, essential } = change;
   checkFlag('commit.essential', essential);
-  const checked = essential ? { writes, essential } : { writes };
+  const checked = {
+    writes,
+    ...(essential && { essential }),
+    ...(decide !== undefined && { decide: checkedDecisions(decide) }),
+  };
   if (cancel === undefined) return checked;
   checkKeys('commit.cancel', cancel, ['ids', 'by']);
   const ids = [...new Set(checkedJobIds('commit.cancel.ids', cancel.ids))];
   return { ...checked, cancel: { ids, by: checkedActor(cancel.by) } };
 }
 
+/** Checks the additional rules for a validated commit within the application's transaction. */
+export function checkCommitInTransaction({ writes, cancel, decide }: Commit): void {
+  const onlyCreates = writes.every(({ ifVersion, value }) => ifVersion === null && value !== null);
+  if (onlyCreates && cancel === undefined && decide === undefined) return;
+  throw new InvalidArgumentError(
+    'commit.transaction',
+    'A commit within a transaction can only create entries. Set ifVersion to null, and omit cancel and decide.',
+  );
+}
+
 /** The jobs of a commit, in the order in which they are enqueued. */
-export function jobsOfCommit({ writes }: Pick<Commit, 'writes'>): NewJob[] {
+export function jobsOfCommit({ writes }: Pick<Commit, 'writes'>): CommitJob[] {
   return writes.flatMap(({ jobs }) => jobs ?? []);
 }
 
@@ -77,6 +94,31 @@ export function checkedJobIds(argument: string, ids: readonly JobId[]): JobId[] 
   return Array.from(ids, (id, index) => {
     if (typeof id !== 'string') throw new InvalidArgumentError(`${argument}[${index}]`, id, 'a job id');
     return id;
+  });
+}
+
+function checkCommitJob({ dedupe, suspended, noticeTag }: CommitJob, index: number): void {
+  if (dedupe !== undefined) throw new InvalidJobError(index, 'dedupe', 'is not allowed in a commit');
+  if (suspended !== undefined && suspended !== true) {
+    throw new InvalidJobError(index, 'suspended', `is ${describedValue(suspended)}, but must be true or omitted`);
+  }
+  if (noticeTag === undefined || (typeof noticeTag === 'string' && NOTICE_TAG.test(noticeTag))) return;
+  const allowed = `1 to ${LIMITS.noticeTagBytesMax} printable ASCII characters without spaces`;
+  throw new InvalidJobError(index, 'noticeTag', `is ${describedValue(noticeTag)}, but must be ${allowed}`);
+}
+
+function checkedDecisions(decisions: readonly Decision[]): Decision[] {
+  checkList('commit.decide', decisions, 0);
+  const seen = new Set<JobId>();
+  return Array.from(decisions, (decision, index): Decision => {
+    const argument = `commit.decide[${index}]`;
+    checkKeys(argument, decision, decision?.to === 'fail' ? ['id', 'to', 'error'] : ['id', 'to']);
+    const { id, to } = decision;
+    if (typeof id !== 'string' || seen.add(id).size === index) {
+      throw new InvalidArgumentError(`${argument}.id`, id, 'a job id that no other decision has');
+    }
+    if (!DECISIONS.includes(to)) throw new InvalidArgumentError(`${argument}.to`, to, `one of ${DECISIONS.join(', ')}`);
+    return to === 'fail' ? { id, to, error: shortened(decision.error) } : { id, to };
   });
 }
 

@@ -37,7 +37,7 @@ const TRACE_HEADER =
  * Rejects the `transaction` option. For stores that do not share a database with the application.
  * @throws InvalidArgumentError
  */
-export function rejectTransaction(call: 'enqueue' | 'ack', options: AckOptions<unknown> | undefined): void {
+export function rejectTransaction(call: 'enqueue' | 'ack' | 'commit', options: AckOptions<unknown> | undefined): void {
   if (options?.transaction === undefined) return;
   throw new InvalidArgumentError(
     `${call}.transaction`,

@@ -1,0 +1,33 @@
+import { describedValue } from './described-value.js';
+import { HoldfastError } from './errors.js';
+import type { FlowId } from './flow.js';
+
+/** No flow or batch has this id. Nothing was changed. */
+export class FlowNotFoundError extends HoldfastError {
+  readonly id: FlowId;
+
+  constructor(id: FlowId) {
+    super(
+      'FLOW_NOT_FOUND',
+      'rejected',
+      `There is no flow or batch with the id ${describedValue(id)}. Check the id and the store. ` +
+        'A flow is deleted 24 hours after its end, or after 14 days if it is dead.',
+    );
+    this.id = id;
+  }
+}
+
+/** Jobs were added to a batch that no longer accepts them. None of them was stored. */
+export class BatchSealedError extends HoldfastError {
+  readonly id: FlowId;
+
+  constructor(id: FlowId) {
+    super(
+      'BATCH_SEALED',
+      'rejected',
+      `The batch ${describedValue(id)} is sealed, so only one of its own running jobs can add to it. ` +
+        'Add the jobs before calling seal(), or open another batch.',
+    );
+    this.id = id;
+  }
+}

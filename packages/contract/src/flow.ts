@@ -1,0 +1,102 @@
+/** Flows and batches: jobs that wait for other jobs (docs/guides/flows.md). */
+import type { JobError, JobId, JobState, Total } from './job.js';
+
+/** An opaque identifier of a flow or a batch. */
+export type FlowId = string;
+
+/** `running` while a job is unfinished. Then `dead` if any job is, else `cancelled` if any is, else `completed`. */
+export type FlowState = 'running' | 'completed' | 'dead' | 'cancelled';
+
+export const FLOW_STATES: readonly FlowState[] = ['running', 'completed', 'dead', 'cancelled'];
+
+/**
+ * What a job does if one of its dependencies does not complete.
+ * - `stop`: it ends without running: dead if the dependency is dead, and otherwise cancelled.
+ * - `run`: it starts when all of its dependencies have ended, however they did.
+ */
+export type IfFailed = 'stop' | 'run';
+
+/** The jobs of a flow by outcome. A batch does not count its callback. A job that was removed counts as cancelled. */
+export interface FlowCounts {
+  readonly total: number;
+  readonly completed: number;
+  readonly dead: number;
+  readonly cancelled: number;
+}
+
+/** A flow or a batch as it appears in lists. It can lag a moment behind the states of its jobs. */
+export interface FlowRow {
+  readonly id: FlowId;
+  readonly kind: 'flow' | 'batch';
+  /** A label for operators. */
+  readonly name?: string;
+  readonly state: FlowState;
+  readonly counts: FlowCounts;
+  readonly createdAtMs: number;
+  /** Absent while it is running. */
+  readonly endedAtMs?: number;
+  /** When the flow and its outcomes will be deleted. Absent while it is running. */
+  readonly keptUntilMs?: number;
+  /** Present on a batch that is not sealed: its callback dies at this time, unless jobs are added. */
+  readonly sealByMs?: number;
+}
+
+export interface FlowMember {
+  readonly key: string;
+  readonly jobId: JobId;
+  /** The queue that the job was enqueued in. */
+  readonly queue: string;
+  readonly name: string;
+  /** The keys of its dependencies. */
+  readonly after: readonly string[];
+  readonly ifFailed: IfFailed;
+  /** The state of the job, or its outcome if it is no longer retained. */
+  readonly state: JobState;
+  /** Set while the job waits for its dependencies. */
+  readonly suspended?: true;
+  /** The last error of a dead job. */
+  readonly error?: Pick<JobError, 'class' | 'message'>;
+  /** For a job that ended without running because of another: the key of the job at which the failure began. */
+  readonly cause?: string;
+}
+
+export interface FlowDetail extends FlowRow {
+  /** In enqueue order. A batch lists only its callback, with the key `callback`. */
+  readonly members: readonly FlowMember[];
+  /** For a batch: the queues that its jobs were added to, up to 100. */
+  readonly queues?: readonly string[];
+}
+
+export interface FlowsRequest {
+  readonly state?: FlowState;
+  /** From 1 to 200. Default 50. */
+  readonly limit?: number;
+  /** The `next` value of the previous page. */
+  readonly cursor?: string;
+}
+
+export interface FlowPage {
+  /** Newest first. With `state`, a short or empty page may still have a next one. */
+  readonly flows: readonly FlowRow[];
+  readonly next?: string;
+}
+
+/** A job's place in its flow or batch. */
+export interface JobFlow {
+  readonly flow: FlowRow;
+  /** Absent for a job that was added to a batch. */
+  readonly key?: string;
+  /** Present while the job is suspended: the number of unfinished jobs that it waits for, and up to ten of them. */
+  readonly waitsFor?: {
+    readonly total: Total;
+    readonly jobs: readonly Pick<FlowMember, 'key' | 'jobId' | 'state'>[];
+  };
+  /** Present if the job ended without running because of this job. */
+  readonly cause?: Pick<FlowMember, 'key' | 'jobId'>;
+}
+
+/** How a dependency ended. `resultLost` is set if its result could not be stored. */
+export type DependencyOutcome<Result = unknown> = { readonly jobId: JobId } & (
+  | { readonly state: 'completed'; readonly result?: Result; readonly resultLost?: true }
+  | { readonly state: 'dead' | 'cancelled'; readonly error?: Pick<JobError, 'class' | 'message'> }
+);
