@@ -36,5 +36,7 @@ export class EndWaits {
 }
 
 function endOf(queue: string, job: MemoryJob | undefined): JobEnd | undefined {
-  return structuredClone(endOfJob(queue, job && { ...job, queue: job.shape.queue }));
+  if (job === undefined) return endOfJob(queue, job);
+  const attemptLog = job.failure === undefined ? job.attemptLog : [{ error: job.failure }];
+  return structuredClone(endOfJob(queue, { ...job, queue: job.shape.queue, attemptLog }));
 }

@@ -6,6 +6,7 @@ import {
   type ClaimRequest,
   type Clock,
   type Commit,
+  type CommitOptions,
   type CommitResult,
   type DeadGroupFilter,
   type DeadGroupPage,
@@ -99,6 +100,7 @@ export class MemoryStore implements JobStore {
     fillsPages: true,
     searchesText: true,
     listsPayloads: true,
+    endNotices: true,
   };
   readonly #clock: Clock;
   readonly #ignoresTransactions: boolean;
@@ -216,8 +218,10 @@ export class MemoryStore implements JobStore {
     return this.#entries.read(query);
   }
 
-  async commit(change: Commit): Promise<CommitResult> {
-    return this.#entries.commit(change);
+  async commit(change: Commit, options?: CommitOptions): Promise<CommitResult> {
+    this.#rejectIfClosed();
+    if (!this.#ignoresTransactions) rejectTransaction('commit', options);
+    return this.#entries.commit(change, options?.transaction !== undefined);
   }
 
   async jobStates(ids: readonly JobId[]): Promise<(JobState | 'missing')[]> {

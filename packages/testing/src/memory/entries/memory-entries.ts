@@ -1,5 +1,6 @@
 import type { Commit, CommitResult, EntryPage, EntryQuery, JobId, JobState, LeaseRef } from '@holdfast/contract';
 import {
+  checkCommitInTransaction,
   checkedCommit,
   checkedEntryQuery,
   checkedJobIds,
@@ -7,7 +8,8 @@ import {
   LIMITS_NAMESPACE,
   Listeners,
 } from '@holdfast/contract/rules';
-import { enqueue } from '../jobs/enqueueing.js';
+import { decide } from '../jobs/decisions.js';
+import { enqueueCommitted } from '../jobs/enqueueing.js';
 import type { JobTable } from '../jobs/job-table.js';
 import type { Instant } from '../jobs/memory-job.js';
 import type { OperatorActions } from '../operator-actions.js';
@@ -28,6 +30,11 @@ export class MemoryEntries {
     this.#jobs = jobs;
     this.#actions = actions;
     this.#openRun = openRun;
+    jobs.notices.write = (notice) => {
+      this.#entries.write(notice, []);
+      // A listener may call the store, so it must not run in the middle of the change that ends the job.
+      queueMicrotask(() => this.#changed.emit(notice.namespace));
+    };
   }
 
   read(query: EntryQuery): EntryPage {
@@ -36,9 +43,11 @@ export class MemoryEntries {
     return run.read(({ wallMs }) => this.#entries.read(checked, wallMs));
   }
 
-  commit(change: Commit): CommitResult {
+  /** @param isInTransaction Applies the restrictions that the SQL stores have within a transaction. */
+  commit(change: Commit, isInTransaction: boolean): CommitResult {
     const run = this.#openRun();
     const checked = checkedCommit(change);
+    if (isInTransaction) checkCommitInTransaction(checked);
     if (!checked.writes.every((write) => this.#entries.allows(write))) return { outcome: 'conflict' };
     const cancelled: LeaseRef[] = [];
     const result = run.change((instant) => this.#apply(checked, instant, cancelled));
@@ -65,10 +74,11 @@ export class MemoryEntries {
     this.#notify(this.#entries.clear());
   }
 
-  #apply({ writes, cancel }: Commit, instant: Instant, cancelled: LeaseRef[]): CommitResult {
+  #apply({ writes, cancel, decide: decisions = [] }: Commit, instant: Instant, cancelled: LeaseRef[]): CommitResult {
     if (cancel) this.#actions.applyChecked({ kind: 'cancel' }, { ids: cancel.ids }, cancel.by, instant, cancelled);
+    for (const decision of decisions) decide(this.#jobs, decision, instant);
     const written = writes.map((write) => {
-      const jobIds = enqueue(this.#jobs, write.jobs ?? [], instant).map(({ id }) => id);
+      const jobIds = enqueueCommitted(this.#jobs, write.jobs ?? [], instant).map(({ id }) => id);
       if (write.namespace === LIMITS_NAMESPACE) this.#jobs.settings.observe(write.key, write.value);
       return this.#entries.write(write, jobIds);
     });

@@ -26,7 +26,8 @@ export function applyToSelected(
   return { matched: jobs.length, done, skipped, ...(next === undefined ? {} : { next }) };
 }
 
-function hasNoEffect(action: JobAction, { shape, suspended }: MemoryJob): boolean {
+function hasNoEffect(action: JobAction, { shape, suspended, failure }: MemoryJob): boolean {
+  if (action.kind === 'redrive') return failure !== undefined;
   if (action.kind === 'runNow') return suspended === true;
   return action.kind === 'transfer' && shape.queue === action.queue;
 }

@@ -1,5 +1,5 @@
 /** The transitions that store new jobs. The jobs must already be validated. */
-import type { ActionOrigin, Enqueued, NewJob, Payload } from '@holdfast/contract';
+import type { ActionOrigin, CommitJob, Enqueued, NewJob, Payload } from '@holdfast/contract';
 import { type CheckedDedupe, checkedDedupe, checkedExtras, DEFAULT_COST, shapeOfJob } from '@holdfast/contract/rules';
 import { copyOf } from '../queries/job-rows.js';
 import type { JobTable } from './job-table.js';
@@ -14,6 +14,14 @@ export function enqueue(table: JobTable, newJobs: readonly NewJob[], { wallMs }:
     if (conflict?.kind === 'duplicate') return { id: conflict.id, state: conflict.state, outcome: 'duplicate' };
     if (conflict?.kind === 'replace') return replace(table, conflict.job, newJob, wallMs);
     return add(table, { ...createJob(table, newJob, wallMs), ...(conflict?.kind === 'follow' && SUSPENDED) }, wallMs);
+  });
+}
+
+/** Enqueues the jobs of a commit, which have no dedupe keys. */
+export function enqueueCommitted(table: JobTable, jobs: readonly CommitJob[], { wallMs }: Instant): Enqueued[] {
+  return jobs.map(({ suspended, noticeTag, ...newJob }) => {
+    const tagged = noticeTag === undefined ? {} : { noticeTag };
+    return add(table, { ...createJob(table, newJob, wallMs), ...tagged, ...(suspended && SUSPENDED) }, wallMs);
   });
 }
 

@@ -15,6 +15,7 @@ export function act(table: JobTable, job: MemoryJob, action: JobAction, by: Acti
   if (kind === 'remove') {
     table.keys.free(job);
     table.emit({ kind: 'removed', ...eventFields(job) });
+    if (job.endedNumber === undefined) table.notices.add(job, wallMs, { event: 'removed' });
     table.jobs = table.jobs.filter((other) => other !== job);
     return;
   }
@@ -49,6 +50,7 @@ function redrive(table: JobTable, job: MemoryJob, wallMs: number): void {
   job.rankAtMs = table.undelayedRank(wallMs);
   job.waits = false;
   table.record(job, wallMs);
+  table.notices.add(job, wallMs, { event: 'revived' });
 }
 
 /** A job whose rank lies in the future is ranked as if enqueued now. */

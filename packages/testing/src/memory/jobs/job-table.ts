@@ -1,10 +1,11 @@
-import type { AttemptOutcome, JobError, Random, Retention, StoreEventData } from '@holdfast/contract';
+import type { AttemptOutcome, CancelCause, JobError, Random, Retention, StoreEventData } from '@holdfast/contract';
 import { boundsOf, retentionOf } from '@holdfast/contract/rules';
 import { SettingsTable } from '../limits/settings-table.js';
 import { UsageTable } from '../limits/usage-table.js';
 import { DedupeKeys } from './dedupe-keys.js';
 import { digits, eventFields } from './job-fields.js';
 import { type Instant, isLeased, type LiveJob, type MemoryJob } from './memory-job.js';
+import { NoticeWriter } from './notice-writer.js';
 import { PauseTable } from './pause-table.js';
 import { applyRetention, keptUntilMsOf } from './retention.js';
 import { ThroughputLog } from './throughput-log.js';
@@ -21,6 +22,7 @@ export class JobTable {
   readonly throughput = new Map<string, ThroughputLog>();
   readonly pauses = new PauseTable();
   readonly keys = new DedupeKeys();
+  readonly notices = new NoticeWriter();
   readonly settings = new SettingsTable();
   readonly usage = new UsageTable(this.settings);
   readonly tag: string;
@@ -51,7 +53,7 @@ export class JobTable {
     }
   }
 
-  /** Ends the job's suspension. It keeps its rank, and is dated like a job that becomes due. */
+  /** Ends a follower's suspension. It keeps its rank, and is dated like a job that becomes due. */
   resume(job: MemoryJob, wallMs: number): void {
     delete job.suspended;
     job.waits = job.runAtMs > wallMs;
@@ -131,7 +133,7 @@ export class JobTable {
   }
 
   /** Also ends the job's lease, if it has one. */
-  cancel(job: MemoryJob, cause: 'operator' | 'expired' | 'handler', wallMs: number, error?: JobError): void {
+  cancel(job: MemoryJob, cause: CancelCause, wallMs: number, error?: JobError): void {
     this.emit({ kind: 'cancelled', ...eventFields(job) });
     job.state = 'cancelled';
     this.keys.free(job);
@@ -140,6 +142,7 @@ export class JobTable {
     delete job.suspended;
     if (isLeased(job)) this.endLease(job, 'cancelled', wallMs, error);
     this.record(job, wallMs);
+    this.notices.add(job, wallMs, { event: 'cancelled' });
     this.forgetOldest(job);
   }
 

@@ -24,7 +24,7 @@ type Retried = Exclude<FailItem['then'], 'cancel'>;
 
 export function lease(table: JobTable, job: MemoryJob, { worker, leaseMs }: CheckedClaim, instant: Instant): LeasedJob {
   const { wallMs, monotonicMs } = instant;
-  const { id, payload, enqueuedAtMs, extras, group } = job;
+  const { id, payload, enqueuedAtMs, extras, group, noticeTag } = job;
   const { queue, name, priority, maxAttempts, backoff } = job.shape;
   const token = table.nextToken();
   const attempt = ++job.attempts;
@@ -48,6 +48,7 @@ export function lease(table: JobTable, job: MemoryJob, { worker, leaseMs }: Chec
     leaseMs,
     ...(backoff.name === undefined ? {} : { backoffName: backoff.name }),
     ...(group === undefined ? {} : { group }),
+    ...(noticeTag === undefined ? {} : { noticeTag }),
     ...structuredClone(extras),
   };
 }
@@ -114,6 +115,7 @@ export function endAttempt(
     job.endedNumber = table.nextEndedNumber();
     table.keys.free(job);
     table.totals.dead++;
+    table.notices.add(job, wallMs, { event: 'dead', error });
   } else {
     const delayMs = typeof then === 'object' ? then.retryInMs : backoffMs(backoff, job.attempts, table.random);
     job.state = 'scheduled';
@@ -133,6 +135,11 @@ function complete(table: JobTable, job: LiveJob, { result, resultLost }: AckItem
   table.endLease(job, 'completed', atMs);
   table.totals.completed++;
   table.throughputOf(job.shape.queue).count('completed', atMs);
+  table.notices.add(job, atMs, {
+    event: 'completed',
+    ...(result === undefined ? {} : { result }),
+    ...(resultLost && { resultLost }),
+  });
   table.forgetOldest(job);
 }
 

@@ -1,4 +1,13 @@
-import type { Attempt, JobId, JobState, LeaseToken, OperatorAction, Payload } from '@holdfast/contract';
+import type {
+  Attempt,
+  CancelCause,
+  JobError,
+  JobId,
+  JobState,
+  LeaseToken,
+  OperatorAction,
+  Payload,
+} from '@holdfast/contract';
 import type { JobExtras, JobShape } from '@holdfast/contract/rules';
 
 /** One instant on both clocks. */
@@ -40,6 +49,7 @@ export interface MemoryJob {
   state: JobState;
   /** Keeps a scheduled job from becoming ready. */
   suspended?: true;
+  readonly noticeTag?: string;
   attempts: number;
   runAtMs: number;
   /** The sort key within a priority. Retries and releases keep it; a redrive resets it. */
@@ -59,7 +69,9 @@ export interface MemoryJob {
   result?: Payload;
   resultLost?: true;
   readonly clonedFrom?: JobId;
-  cancelCause?: 'operator' | 'expired' | 'handler';
+  cancelCause?: CancelCause;
+  /** Present while the job is dead by a decision, without any attempt. */
+  failure?: JobError;
   /** The job's position in the order in which jobs ended. Absent until it ends. */
   endedNumber?: number;
   attemptLog: Attempt[];

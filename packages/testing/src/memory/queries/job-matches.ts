@@ -19,7 +19,7 @@ export function matchesScope({ state, shape }: MemoryJob, filter: JobFilter): bo
 export function lastErrorOf(job: MemoryJob): JobError | undefined {
   const retrying = job.state === 'scheduled' && job.attempts > 0;
   if (job.state !== 'dead' && !retrying) return undefined;
-  return job.attemptLog.findLast((attempt) => attempt.error !== undefined)?.error;
+  return job.failure ?? job.attemptLog.findLast((attempt) => attempt.error !== undefined)?.error;
 }
 
 function hasTimes({ enqueuedAtMs, updatedAtMs }: MemoryJob, filter: JobFilter): boolean {

@@ -41,6 +41,7 @@ export function toDetail(table: JobTable, job: MemoryJob, monotonicMs: number): 
     payload: copyOf(job.payload),
     ...structuredClone(job.extras),
     ...(job.dedupe === undefined ? {} : { dedupeKey: job.dedupe.key }),
+    ...(job.noticeTag === undefined ? {} : { noticeTag: job.noticeTag }),
     ...(followed === undefined ? {} : { follows: followed.id }),
     ...(job.cost === DEFAULT_COST ? {} : { cost: job.cost }),
     ...(job.result === undefined ? {} : { result: copyOf(job.result) }),
