@@ -1,4 +1,9 @@
-/** The dashboard's word for a job state. The API's `leased` is shown as "running". */
+const LABELS: ReadonlyMap<string, string> = new Map([
+  ['leased', 'running'],
+  ['suspended', 'waiting for dependencies'],
+]);
+
+/** The dashboard's words for a job state, where they differ from the API's. */
 export function stateLabel(state: string): string {
-  return state === 'leased' ? 'running' : state;
+  return LABELS.get(state) ?? state;
 }

@@ -1,14 +1,15 @@
-import type { JobState } from '@holdfast/contract';
+import type { JobRow, JobState } from '@holdfast/contract';
 import { stateLabel } from '../../format/state-label.js';
 import { classNames } from '../class-names.js';
 import { Icon } from '../icon.js';
 import styles from './state-badge.module.css';
 
-/** A job state, plus `retrying` for a scheduled job that has already been attempted. */
-export type DisplayState = JobState | 'retrying';
+/** A job state, plus two kinds of scheduled job: `retrying` after an attempt, and `suspended` until other jobs end. */
+export type DisplayState = JobState | 'retrying' | 'suspended';
 
-export function displayState(job: { readonly state: JobState; readonly attempts: number }): DisplayState {
-  return job.state === 'scheduled' && job.attempts > 0 ? 'retrying' : job.state;
+export function displayState(job: Pick<JobRow, 'state' | 'suspended'> & { readonly attempts?: number }): DisplayState {
+  if (job.suspended) return 'suspended';
+  return job.state === 'scheduled' && (job.attempts ?? 0) > 0 ? 'retrying' : job.state;
 }
 
 /**

@@ -125,7 +125,6 @@ export const actionText = {
   pauseTitle: (queue: string) => `Pause ${queue}`,
   pauseDescription: 'Workers stop claiming jobs from this queue. Running jobs continue.',
   pauseGroupDescription: 'No job of this group starts. Running jobs and other groups continue.',
-  suspended: 'This job cannot start before the job that it follows has ended.',
   pauseFor: 'Duration',
   pauseDurations: [
     ['', 'Until resumed'],

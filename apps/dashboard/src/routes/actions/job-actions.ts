@@ -1,4 +1,4 @@
-import type { AdminRole, JobState } from '@holdfast/contract';
+import type { AdminRole, JobRow, JobState } from '@holdfast/contract';
 import type { JobActionKind } from '../../api/actions.js';
 import { useFeature } from '../../api/meta.js';
 
@@ -21,6 +21,17 @@ export function useJobActions(state: JobState | undefined): readonly JobActionKi
   return JOB_ACTIONS.filter((action) => state === undefined || ALLOWED_STATES[action].includes(state)).filter(
     (action) => action !== 'transfer' || transfers,
   );
+}
+
+/** Whether the job is dead without having run. It is retried through its cause or its flow, never directly. */
+export function diedWithoutRunning({ state, attempts }: Pick<JobRow, 'state' | 'attempts'>): boolean {
+  return state === 'dead' && attempts === 0;
+}
+
+/** False for an action that the job's state allows, but that the server skips because of the job's dependencies. */
+export function appliesTo(job: Pick<JobRow, 'state' | 'attempts' | 'suspended'>, action: JobActionKind): boolean {
+  if (action === 'runNow') return !job.suspended;
+  return action !== 'redrive' || !diedWithoutRunning(job);
 }
 
 /** Deleting and cloning jobs require the admin role. */

@@ -27,6 +27,8 @@ const actionLabels: Readonly<Record<string, string>> = {
   clearHold: 'Clear hold',
   pauseGroup: 'Pause group',
   resumeGroup: 'Resume group',
+  retryFlow: 'Retry flow',
+  cancelFlow: 'Cancel flow',
 };
 
 export const activityText = {

@@ -13,6 +13,7 @@ import { QueryBoundary } from '../../errors/query-boundary.js';
 import { visibleText } from '../../format/untrusted-text.js';
 import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { filterSummary } from '../bulk/bulk-text.js';
+import { flowHref } from '../flows/flow-href.js';
 import { NextButton, PreviousButton } from '../pager.js';
 import { usePagination, withLoadingState } from '../pagination.js';
 import { queueHref } from '../queue/queue-href.js';
@@ -122,7 +123,14 @@ function LimitTarget({ entry }: { readonly entry: ActivityEntry }) {
 }
 
 function EntryTarget({ target }: Pick<ActivityEntry, 'target'>) {
-  const { ids, idsCount, filter, errorLabel, queue, operation, toQueue, schedule } = target;
+  const { ids, idsCount, filter, errorLabel, queue, operation, toQueue, schedule, flow } = target;
+  if (flow !== undefined) {
+    return (
+      <Link href={flowHref(flow)} className={styles.id}>
+        <VisibleText text={flow} />
+      </Link>
+    );
+  }
   if (queue !== undefined && schedule !== undefined) {
     return (
       <>

@@ -1,4 +1,4 @@
-import type { JobResponse } from '@holdfast/contract';
+import type { JobResponse, JobRow } from '@holdfast/contract';
 import { cleanup, screen } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
 import { deadJob } from '../../testing/job-samples.js';
@@ -11,20 +11,29 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-function showBar(queue: string): void {
+function showBar(change: Partial<JobRow>): void {
   mockApi({ 'GET meta': () => ({ body: { role: 'admin', actor: 'ada', version: '0', features: {} } }) });
   const payload = { encoding: 'text', text: '{}', bytes: 2, truncated: false } as const;
-  const job: JobResponse['job'] = { ...deadJob({ queue }), payload, attemptLog: [], acts: [] };
+  const job: JobResponse['job'] = { ...deadJob(change), payload, attemptLog: [], acts: [] };
   renderInPage(<JobActionBar job={job} />);
 }
 
 it('offers the actions that apply to a job', async () => {
-  showBar('receipts');
+  showBar({});
   expect(await screen.findByRole('button', { name: 'Delete' })).toBeDefined();
 });
 
+it.each([
+  ['Run now', 'is suspended', { state: 'scheduled', suspended: true, attempts: 0 }],
+  ['Retry', 'died of a dependency', { attempts: 0 }],
+] as const)('does not offer %s for a job that %s', async (name, _, change) => {
+  showBar(change);
+  await screen.findByRole('button', { name: 'Delete' });
+  expect(screen.queryByRole('button', { name })).toBeNull();
+});
+
 it('offers no actions on an internal job and explains why', async () => {
-  showBar('holdfast.activity');
+  showBar({ queue: 'holdfast.activity' });
   expect(await screen.findByText(/internal Holdfast job/)).toBeDefined();
   expect(screen.queryByRole('button')).toBeNull();
 });

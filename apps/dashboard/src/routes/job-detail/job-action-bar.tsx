@@ -5,7 +5,7 @@ import { useShortcuts } from '../../keyboard/shortcuts.js';
 import { ActionButton } from '../actions/action-button.js';
 import { useActionDialog } from '../actions/action-dialog-provider.js';
 import { actionText } from '../actions/action-text.js';
-import { isInternalQueue, roleFor, useJobActions } from '../actions/job-actions.js';
+import { appliesTo, isInternalQueue, roleFor, useJobActions } from '../actions/job-actions.js';
 import { RedriveButton, useRedriveIfAllowed } from '../redrive/redrive-button.js';
 import { redriveText } from '../redrive/redrive-text.js';
 import styles from './job-panel.module.css';
@@ -17,7 +17,7 @@ export function JobActionBar({ job }: { readonly job: JobResponse['job'] }) {
   const openDialog = useActionDialog();
   const supportsActions = useSupportsActions();
   const cloning = useFeature('clone');
-  const actions = useJobActions(job.state);
+  const actions = useJobActions(job.state).filter((action) => appliesTo(job, action));
   const { open } = useOpenJob();
   useRedriveKey(job);
   if (isInternalQueue(job.queue)) return <p className={styles.internal}>{jobText.internal}</p>;
@@ -30,7 +30,6 @@ export function JobActionBar({ job }: { readonly job: JobResponse['job'] }) {
           requiredRole={roleFor(action)}
           size="small"
           variant={action === 'redrive' || action === 'runNow' ? 'primary' : 'plain'}
-          disabledReason={job.suspended && action === 'runNow' ? actionText.suspended : undefined}
           onAction={() => openDialog({ kind: 'job', action, job })}
         >
           {actionText.jobVerb(action)}
@@ -58,9 +57,9 @@ function RedriveOnlyBar({ id }: { readonly id: string }) {
 }
 
 /** Binds `r` to the open job on the Leases page. On other pages, the bulk action bar handles that key. */
-function useRedriveKey({ id, queue, state }: JobResponse['job']): void {
+function useRedriveKey(job: JobResponse['job']): void {
   const [path] = useLocation();
   const { redrive } = useRedriveIfAllowed();
-  const redrivable = state === 'dead' && !isInternalQueue(queue);
-  useShortcuts(path === '/leases' && redrivable ? { r: () => redrive({ kind: 'ids', ids: [id] }) } : {});
+  const redrivable = job.state === 'dead' && appliesTo(job, 'redrive') && !isInternalQueue(job.queue);
+  useShortcuts(path === '/leases' && redrivable ? { r: () => redrive({ kind: 'ids', ids: [job.id] }) } : {});
 }

@@ -16,6 +16,7 @@ import { QueryBoundary } from '../../errors/query-boundary.js';
 import { useShortcuts } from '../../keyboard/shortcuts.js';
 import { FAST_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { apiUrl } from '../../mount.js';
+import { FailureCause } from './failure-cause.js';
 import { JobActionBar } from './job-action-bar.js';
 import { JobHeaders } from './job-headers.js';
 import styles from './job-panel.module.css';
@@ -93,7 +94,8 @@ function JobDetails({ response }: { readonly response: JobResponse }) {
   return (
     <>
       {response.why !== undefined && response.why.length > 0 && <StatusExplanation job={job} why={response.why} />}
-      <JobProperties job={job} nowMs={response.serverTimeMs} />
+      <FailureCause job={job} place={response.flow} />
+      <JobProperties job={job} flow={response.flow} nowMs={response.serverTimeMs} />
       <JobTimeline job={job} cancelledRun={response.cancelledRun} />
       <div className={styles.section}>
         <PayloadView

@@ -1,10 +1,11 @@
-import type { JobResponse } from '@holdfast/contract';
+import type { JobFlow, JobResponse } from '@holdfast/contract';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { formatCount } from '../../format/number.js';
 import { formatAge, formatDateTime, isoTime } from '../../format/time.js';
 import { useServerNow } from '../../live/server-now.js';
+import { flowHref } from '../flows/flow-href.js';
 import { groupJobsHref } from '../jobs/group-href.js';
 import { LeaseCountdown } from '../leases/lease-countdown.js';
 import { scheduleHref } from '../schedules/schedule-href.js';
@@ -20,7 +21,7 @@ interface JobPropertiesProps {
   readonly nowMs: number;
 }
 
-export function JobProperties({ job, nowMs }: JobPropertiesProps) {
+export function JobProperties({ job, nowMs, flow }: JobPropertiesProps & { readonly flow: JobFlow | undefined }) {
   return (
     <dl className={styles.properties}>
       <Property label={properties.queue}>
@@ -29,6 +30,7 @@ export function JobProperties({ job, nowMs }: JobPropertiesProps) {
         </Link>
       </Property>
       <GroupProperties job={job} />
+      {flow !== undefined && <FlowProperties place={flow} />}
       <Property label={properties.attempts}>{jobText.attempts(job.attempts, job.maxAttempts)}</Property>
       <Property label={properties.priority}>{formatCount(job.priority)}</Property>
       <Property label={properties.enqueued}>
@@ -59,6 +61,23 @@ function GroupProperties({ job: { queue, group, cost } }: { readonly job: JobRes
         </Property>
       )}
       {cost !== undefined && <Property label={properties.cost}>{jobText.cost(cost)}</Property>}
+    </>
+  );
+}
+
+function FlowProperties({ place: { flow, key } }: { readonly place: JobFlow }) {
+  return (
+    <>
+      <Property label={properties[flow.kind]}>
+        <Link href={flowHref(flow.id)}>
+          <VisibleText text={flow.name ?? flow.id} />
+        </Link>
+      </Property>
+      {key !== undefined && (
+        <Property label={properties.flowKey}>
+          <VisibleText text={key} />
+        </Property>
+      )}
     </>
   );
 }

@@ -29,7 +29,11 @@ export function JobTimeline({ job, cancelledRun }: JobTimelineProps) {
   return (
     <div className={styles.section}>
       <h3 className={styles.title}>{jobText.timeline}</h3>
-      {entries.length === 0 && <p className={styles.none}>{jobText.noAttempts}</p>}
+      {entries.length === 0 && (
+        <p className={styles.none}>
+          {job.state === 'scheduled' || job.state === 'ready' ? jobText.noAttempts : jobText.neverStarted}
+        </p>
+      )}
       <ol className={styles.entries}>
         {shown.map((entry, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the timeline is append-only, so positions are stable.

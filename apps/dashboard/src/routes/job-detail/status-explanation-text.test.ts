@@ -32,6 +32,15 @@ const reasons: readonly (readonly [WhyReason, RegExp])[] = [
   [{ kind: 'rateLimited', scope, untilMs: NOW + 30_000 }, /RateLimited, which holds the group acme\. .* ends in 30 s /],
   [{ kind: 'behindInGroup', scope, jobId: 'k7vqm-1', jobState: 'dead' }, /the first one is dead\. Retry or delete/],
   [{ kind: 'followsJob', jobId: 'k7vqm-1' }, /waits for that job to end\.$/],
+  [
+    { kind: 'waitsForDependencies', total: { value: 2, relation: 'exact' }, jobs: [] },
+    /^It is waiting for 2 jobs to end\.$/,
+  ],
+  [{ kind: 'waitsForDependencies', total: { value: 0, relation: 'exact' }, jobs: [] }, /^Its dependencies have ended/],
+  [
+    { kind: 'waitsForDependencies', total: { value: 1, relation: 'exact' }, jobs: [], sealByMs: NOW + 120_000 },
+    /^It is waiting for its batch to be sealed, and for 1 job to end\. .* dead letter in 2 min /,
+  ],
   [{ kind: 'awaitsTurn' }, /^It is waiting for its turn\./],
   [{ kind: 'notDue', dueAtMs: NOW + 120_000 }, /^It is due in 2 min \(/],
   [

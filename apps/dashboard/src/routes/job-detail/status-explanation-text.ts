@@ -1,4 +1,4 @@
-import type { QueuePause, WhyReason } from '@holdfast/contract';
+import type { JobFlow, JobRow, QueuePause, WhyReason } from '@holdfast/contract';
 import { formatRateLimit, formatScope } from '../../format/limits.js';
 import { formatCount, formatNoun, formatTotal } from '../../format/number.js';
 import { formatAge, formatMoment } from '../../format/time.js';
@@ -7,6 +7,10 @@ import { visibleText } from '../../format/untrusted-text.js';
 export const statusText = {
   title: 'Why is it not running?',
   running: 'Running',
+  neverRan: 'Why did it not run?',
+  openCause: (key: string) => `Open ${key}`,
+  viewFlow: { flow: 'View flow', batch: 'View batch' },
+  moreDependencies: (count: number) => `and ${formatCount(count)} more`,
   viewLimits: 'View limits',
   jobLink: {
     concurrencyFull: 'Longest running job',
@@ -32,6 +36,8 @@ export function explainReason(reason: WhyReason, nowMs: number, endsKnown = true
       return `The jobs of ${formatScope(reason.scope)} run in order, and ${FIRST_JOB[reason.jobState]}`;
     case 'followsJob':
       return 'It was debounced while an earlier job with the same dedupe key was running, and waits for that job to end.';
+    case 'waitsForDependencies':
+      return dependenciesSentence(reason, nowMs);
     case 'awaitsTurn':
       return 'It is waiting for its turn. The groups of this queue take turns, and jobs without a group count as one group.';
     case 'notDue':
@@ -55,6 +61,15 @@ export function explainReason(reason: WhyReason, nowMs: number, endsKnown = true
   }
 }
 
+/** Explains why a job of a flow is dead or cancelled without having run. */
+export function explainFailure(job: Pick<JobRow, 'state' | 'lastError'>, place: JobFlow | undefined): string {
+  const cause = place?.cause === undefined ? 'another job' : visibleText(place.cause.key);
+  if (job.state === 'cancelled') return `It depends on ${cause}, which was cancelled or deleted.`;
+  if (place?.cause !== undefined) return `It depends on ${cause}, which is dead. Retry that job to resume the flow.`;
+  const { class: errorClass = 'Error', message = '' } = job.lastError ?? {};
+  return visibleText(`${errorClass}: ${message}`);
+}
+
 type Reason<Kind extends WhyReason['kind']> = Extract<WhyReason, { readonly kind: Kind }>;
 
 const FIRST_JOB: Readonly<Record<Reason<'behindInGroup'>['jobState'], string>> = {
@@ -63,6 +78,16 @@ const FIRST_JOB: Readonly<Record<Reason<'behindInGroup'>['jobState'], string>> =
   leased: 'the first one is still running.',
   dead: 'the first one is dead. Retry or delete that job to let the group continue.',
 };
+
+function dependenciesSentence({ total, sealByMs }: Reason<'waitsForDependencies'>, nowMs: number): string {
+  const jobs = `${formatTotal(total)} ${total.value === 1 ? 'job' : 'jobs'} to end`;
+  if (sealByMs === undefined) {
+    return total.value === 0
+      ? 'Its dependencies have ended, and it is about to be released. This needs a running worker.'
+      : `It is waiting for ${jobs}.`;
+  }
+  return `It is waiting for its batch to be sealed${total.value === 0 ? '' : `, and for ${jobs}`}. Unless the batch is sealed or grows, this job becomes a dead letter ${moment(sealByMs, nowMs)}.`;
+}
 
 function concurrencySentence({ scope, concurrency, leased }: Reason<'concurrencyFull'>): string {
   // More than the limit can be running after it was lowered.

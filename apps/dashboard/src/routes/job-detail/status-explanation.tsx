@@ -1,8 +1,10 @@
-import type { JobResponse, LimitScope, WhyReason } from '@holdfast/contract';
+import type { JobFlow, JobResponse, LimitScope, WhyReason } from '@holdfast/contract';
 import { Link } from 'wouter';
 import { useReadOnly, useSupportsActions } from '../../api/meta.js';
 import { classNames } from '../../components/class-names.js';
+import { StateBadge } from '../../components/data/state-badge.js';
 import { Icon, type IconName } from '../../components/icon.js';
+import { VisibleText } from '../../components/text/visible-text.js';
 import { visibleText } from '../../format/untrusted-text.js';
 import { useServerNow } from '../../live/server-now.js';
 import { ActionButton } from '../actions/action-button.js';
@@ -34,6 +36,7 @@ export function StatusExplanation({
             <span>
               {explainReason(reason, nowMs, endsKnown)}
               <ReasonLinks job={job} reason={reason} />
+              {reason.kind === 'waitsForDependencies' && <Dependencies waitsFor={reason} />}
               {reason.kind === 'queuePaused' && <ResumeButton queue={job.queue} />}
               {reason.kind === 'rateLimited' && reason.rate === undefined && <ClearHoldButton scope={reason.scope} />}
               {reason.kind === 'groupPaused' && <ResumeButton queue={job.queue} group={job.group} />}
@@ -63,6 +66,24 @@ function ReasonLinks({ job, reason }: { readonly job: JobResponse['job']; readon
         </Link>
       )}
     </span>
+  );
+}
+
+function Dependencies({ waitsFor: { jobs, total } }: { readonly waitsFor: NonNullable<JobFlow['waitsFor']> }) {
+  const { hrefOf } = useOpenJob();
+  if (jobs.length === 0) return null;
+  return (
+    <>
+      {jobs.map(({ key, jobId, state }) => (
+        <span key={jobId} className={styles.dependency}>
+          <Link href={hrefOf(jobId)}>
+            <VisibleText text={key} />
+          </Link>
+          <StateBadge state={state} />
+        </span>
+      ))}
+      {total.value > jobs.length && statusText.moreDependencies(total.value - jobs.length)}
+    </>
   );
 }
 
@@ -105,6 +126,7 @@ const ICONS: Readonly<Record<WhyReason['kind'], IconName>> = {
   rateLimited: 'limit',
   behindInGroup: 'jobs',
   followsJob: 'jobs',
+  waitsForDependencies: 'flows',
   awaitsTurn: 'jobs',
   notDue: 'scheduled',
   retry: 'retrying',

@@ -66,7 +66,6 @@ export const jobsText = {
   when: {
     dueIn: 'in',
     dueNow: 'now',
-    suspended: 'follows a job',
     waiting: 'waiting',
     running: 'running',
     ago: 'ago',

@@ -10,7 +10,12 @@ export function JobTime({ row }: { readonly row: JobRow }) {
   const nowMs = useServerNow();
   switch (row.state) {
     case 'scheduled':
-      if (row.suspended) return when.suspended;
+      if (row.suspended)
+        return (
+          <>
+            {when.waiting} <Age atMs={row.updatedAtMs} />
+          </>
+        );
       return (
         <>
           {row.runAtMs > nowMs && `${when.dueIn} `}

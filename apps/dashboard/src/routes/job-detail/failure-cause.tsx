@@ -1,0 +1,40 @@
+import type { JobFlow, JobResponse } from '@holdfast/contract';
+import { Link } from 'wouter';
+import { classNames } from '../../components/class-names.js';
+import { Icon } from '../../components/icon.js';
+import { visibleText } from '../../format/untrusted-text.js';
+import { diedWithoutRunning } from '../actions/job-actions.js';
+import { flowHref } from '../flows/flow-href.js';
+import { useOpenJob } from './open-job.js';
+import styles from './status-explanation.module.css';
+import { explainFailure, statusText } from './status-explanation-text.js';
+
+interface FailureCauseProps {
+  readonly job: JobResponse['job'];
+  readonly place: JobFlow | undefined;
+}
+
+/** For a job that its flow ended before it could run: explains why, and links to where it can be retried. */
+export function FailureCause({ job, place }: FailureCauseProps) {
+  const { hrefOf } = useOpenJob();
+  if (!diedWithoutRunning(job) && job.cancelCause !== 'dependency') return null;
+  return (
+    <section className={styles.why} aria-label={statusText.neverRan}>
+      <h3 className={styles.title}>{statusText.neverRan}</h3>
+      <p className={classNames(styles.reason, styles.first)}>
+        <Icon name="flows" size={14} />
+        <span>
+          {explainFailure(job, place)}
+          {place !== undefined && (
+            <span className={styles.links}>
+              {place.cause !== undefined && (
+                <Link href={hrefOf(place.cause.jobId)}>{statusText.openCause(visibleText(place.cause.key))}</Link>
+              )}
+              <Link href={flowHref(place.flow.id)}>{statusText.viewFlow[place.flow.kind]}</Link>
+            </span>
+          )}
+        </span>
+      </p>
+    </section>
+  );
+}
