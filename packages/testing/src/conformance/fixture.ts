@@ -91,7 +91,7 @@ export class Fixture {
     return listen(listener);
   }
 
-  needs(capability: 'fillsPages' | 'searchesText' | 'listsPayloads'): void {
+  needs(capability: 'fillsPages' | 'searchesText' | 'listsPayloads' | 'endNotices'): void {
     if (!this.store.capabilities[capability]) this.#skip(`does not declare capabilities.${capability}`);
   }
 

@@ -16,6 +16,10 @@ import { entryLimitRules } from './entries/limits.js';
 import { entryNotificationRules } from './entries/notifications.js';
 import { entryReadingRules } from './entries/reading.js';
 import { entryReopeningRules } from './entries/reopen.js';
+import { decisionRules, failedJobRules } from './flows/decisions.js';
+import { noticeRules } from './flows/notices.js';
+import { flowReopeningRules } from './flows/reopen.js';
+import { suspendedJobRules } from './flows/suspended-jobs.js';
 import { concurrencyLimitRules } from './limits/concurrency.js';
 import { debounceRules, followerRules } from './limits/debounce.js';
 import { holdRules } from './limits/holds.js';
@@ -103,4 +107,9 @@ export const groups: Readonly<Record<string, TestGroup>> = {
   'limits: groups': groupListRules,
   'limits: validation': limitValidationRules,
   'limits after close': limitReopeningRules,
+  'flows: a suspended job': suspendedJobRules,
+  'flows: a decision': decisionRules,
+  'flows: a job that a decision failed': failedJobRules,
+  'flows: a notice': noticeRules,
+  'flows after close': flowReopeningRules,
 };
