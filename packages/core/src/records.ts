@@ -28,6 +28,7 @@ export {
   encodeActionItem,
   queueBytes,
 } from './state/records/action-records.js';
+export { type DecideFields, decodeDecide } from './state/records/decide-record.js';
 export { encodeCloneOrigin, type RecordOptions } from './state/records/enqueue-options.js';
 export {
   decodeCloneOrigin,

@@ -75,6 +75,7 @@ const DESCRIBERS: Describers = {
   release: reference,
   note: describeNote,
   redrive: (view, { id, ...rest }) => ({ id, job: formatId(view.tag, id), ...rest }),
+  decide: (view, { id, ...rest }) => ({ id, job: formatId(view.tag, id), ...rest }),
   cancel: describeAction,
   runNow: describeAction,
   reprioritise: describeAction,

@@ -83,8 +83,8 @@ function leaseOf({ token, worker, leasedAtMs, leaseMs }: MoveFields): NonNullabl
 }
 
 function endOf(
-  { state, endedOrder, token }: MoveFields,
-  { result, resultLost, cancelCause }: Omit<ReturnType<HistoryWalk['history']>, 'attempts' | 'acts'>,
+  { state, attempts, endedOrder, token }: MoveFields,
+  { result, resultLost, cancelCause, lastError }: Omit<ReturnType<HistoryWalk['history']>, 'attempts' | 'acts'>,
 ): ExportedEnd {
   return {
     order: endedOrder,
@@ -92,5 +92,6 @@ function endOf(
     ...(result === undefined ? {} : { result }),
     ...(resultLost ? { resultLost } : {}),
     ...(state === STATE.cancelled ? { cancelCause } : {}),
+    ...(state === STATE.dead && attempts === 0 && lastError !== undefined ? { error: lastError } : {}),
   };
 }

@@ -38,7 +38,16 @@ function allEntries(job: ExportedJob): HistoryEntry[] {
   for (const action of actions) entries.push(...actionEntries(job, action));
   if (job.end?.cancelCause === 'expired')
     entries.push(historyEntry('expire', actionFields(job, { atMs: job.updatedAtMs, actor: '' })));
+  const decided = endingDecision(job);
+  if (decided !== undefined)
+    entries.push(historyEntry('decide', { ...decided, id: job.number, atMs: job.updatedAtMs }));
   return entries;
+}
+
+/** The decision that ended the job, if any. Earlier decisions have left no trace that a store displays. */
+export function endingDecision({ end }: ExportedJob) {
+  if (end?.error !== undefined) return { outcome: 'dead', error: end.error } as const;
+  return end?.cancelCause === 'dependency' ? ({ outcome: 'cancelled' } as const) : undefined;
 }
 
 function attemptEntries(job: ExportedJob, attempt: ExportedAttempt, isLast: boolean): HistoryEntry[] {

@@ -13,7 +13,7 @@ import {
   type RecordOptions,
   stateNumber,
 } from '@holdfast/core/records';
-import { jobHistory } from './job-history.js';
+import { endingDecision, jobHistory } from './job-history.js';
 
 const NO_LEASE = { token: 0, leasedAtMs: 0, leaseMs: 0, worker: '' };
 
@@ -57,20 +57,14 @@ function enqueueBody(job: ExportedJob, shapes: JobTable['shapes']): Uint8Array {
   return newBody(bodyBytes, (body) => encodeEnqueue(body, fields, template, payload, options));
 }
 
-function optionsOf({
-  timeoutMs,
-  headers,
-  dedupe,
-  group,
-  cost,
-  suspended,
-  enqueuedAtMs,
-  expiresAtMs,
-  clonedFrom,
-  acts: actions,
-}: ExportedJob): RecordOptions {
-  const extras = { ...(timeoutMs === undefined ? {} : { timeoutMs }), ...(headers === undefined ? {} : { headers }) };
-  const clone = actions.find(({ act: action }) => action === 'clone');
+function optionsOf(job: ExportedJob): RecordOptions {
+  const { timeoutMs, headers, noticeTag, dedupe, group, cost, enqueuedAtMs, expiresAtMs, clonedFrom } = job;
+  const extras = {
+    ...(timeoutMs === undefined ? {} : { timeoutMs }),
+    ...(headers === undefined ? {} : { headers }),
+    ...(noticeTag === undefined ? {} : { noticeTag }),
+  };
+  const clone = job.acts.find(({ act: action }) => action === 'clone');
   const clonedBy = actionBytes(clone?.actor ?? '', clone?.reason);
   const sinceMs = dedupe?.debouncedSinceMs;
   return {
@@ -78,7 +72,8 @@ function optionsOf({
     extras,
     group,
     cost,
-    suspended,
+    // A job that a decision ended was stored suspended. The option makes the log declare the feature.
+    suspended: endingDecision(job) === undefined ? job.suspended : true,
     // The MOVE states the rank, so it does not matter whether the start time was capped.
     debounce: sinceMs === undefined ? undefined : { sinceMs, isCapped: false },
     dedupe: dedupe && { key: dedupe.key, forMs: Math.max(0, (dedupe.takenUntilMs ?? 0) - enqueuedAtMs) },

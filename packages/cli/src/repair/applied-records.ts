@@ -4,6 +4,7 @@ import {
   actionBytes,
   attemptBodyBytes,
   CAUSE,
+  type DecideFields,
   deadBodyBytes,
   type EnqueueFields,
   encodeAckHead,
@@ -227,6 +228,13 @@ export class AppliedRecords {
 
   redrive(record: LogRecord, slot: number, atMs: number, groupPosition: number | undefined): void {
     this.#table.redrive(slot, atMs, this.#copyRelinked(record).location, groupPosition);
+  }
+
+  /** @param slot NONE for a job whose ENQUEUE was retired */
+  decide(record: LogRecord, slot: number, decided: DecideFields): void {
+    const { location } = this.#copyRelinked(record);
+    if (decided.outcome === 'dead' || decided.outcome === 'cancelled') this.#orders.written(record.location, location);
+    if (slot !== NONE) this.#table.decide(slot, decided, location);
   }
 
   /** Writes a placeholder RETRY for a job that ran again after a lease whose outcome was lost. */

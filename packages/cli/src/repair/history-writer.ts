@@ -7,6 +7,7 @@ import {
   attemptWorker,
   decodeAttemptHead,
   decodeDead,
+  decodeDecide,
   decodeEntryHead,
   decodeForgotten,
   decodeForgottenDead,
@@ -150,6 +151,7 @@ export class HistoryWriter {
       if (slot !== NONE) this.#write.note(slot, note);
     },
     redrive: (record) => this.#redrive(record),
+    decide: (record) => this.#decide(record),
     cancel: (record) => this.#advanceTo(this.#actions.action(record, 'cancel')),
     runNow: (record) => this.#advanceTo(this.#actions.action(record, 'runNow')),
     reprioritise: (record) => this.#advanceTo(this.#actions.action(record, 'reprioritise')),
@@ -298,6 +300,21 @@ export class HistoryWriter {
       this.#loss.leftOut.push(
         leftOut(record, `the record redrives job ${id}, which is already waiting because its DEAD record is lost`),
       );
+  }
+
+  #decide(record: LogRecord): void {
+    const decided = decodeDecide(record);
+    const { id, outcome, atMs } = decided;
+    this.#lastAtMs = atMs;
+    const slot = this.#find(id, outcome === 'dead' ? outcome : outcome === 'cancelled' ? 'completed' : 'waiting');
+    if (slot === NONE) {
+      if (this.#isRetired(id)) this.#write.decide(record, slot, decided);
+    } else if (this.#table.acceptsDecision(slot, decided)) {
+      this.#write.decide(record, slot, decided);
+      if (outcome === 'dead') this.#deathOrders.set(id, record.location);
+    } else {
+      this.#loss.leftOut.push(leftOut(record, `the record makes job ${id} ${outcome}, whose state does not allow it`));
+    }
   }
 
   /** Writes any placeholders needed to make a job claimable. @returns its slot, or NONE if it cannot be leased */

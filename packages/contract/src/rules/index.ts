@@ -79,6 +79,7 @@ export {
 } from './validation/calls.js';
 export {
   checkCommitInTransaction,
+  checkCommitJob,
   checkedCommit,
   checkedEntryQuery,
   checkedJobIds,

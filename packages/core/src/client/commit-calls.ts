@@ -1,5 +1,5 @@
-import type { Commit, CommitResult, NewJob, WrittenEntry } from '@holdfast/contract';
-import { checkedCommit, jobsOfCommit } from '@holdfast/contract/rules';
+import type { Commit, CommitJob, CommitOptions, CommitResult, NewJob, WrittenEntry } from '@holdfast/contract';
+import { checkedCommit, jobsOfCommit, rejectTransaction } from '@holdfast/contract/rules';
 import type { CommitOutcome, EngineCommit, EngineJobs } from '../engine/engine-calls.js';
 import { formatId, formatToken } from '../identity.js';
 import { EnqueueBatching } from './batching/enqueue-batching.js';
@@ -18,16 +18,18 @@ export class CommitCalls {
     this.#jobs = new EnqueueBatching(() => engine.storeTag);
   }
 
-  async commit(change: Commit): Promise<CommitResult> {
+  async commit(change: Commit, options?: CommitOptions<unknown>): Promise<CommitResult> {
+    rejectTransaction('commit', options);
     const checked = checkedCommit(change);
     this.#engine.assertAvailable();
-    const { jobs, weight } = this.#inColumns(jobsOfCommit(checked));
+    const given = jobsOfCommit(checked);
+    const { jobs, weight } = this.#inColumns(given);
     const writes = checked.writes.map(({ jobs: own, ...write }) => ({ ...write, jobCount: own?.length ?? 0 }));
     const total = writes.reduce(
       (sum, { key, value }) => sum + WRITE_WEIGHT + key.length + (value?.length ?? 0),
       weight,
     );
-    const message = { ...checked, writes, jobs };
+    const message = { ...checked, writes, jobs, ...flowOptionsOf(given) };
     return resultOf(message, await this.#engine.send('commit', [message], total), this.#engine.storeTag);
   }
 
@@ -43,6 +45,15 @@ export class CommitCalls {
     const { weight } = this.#jobs;
     return { jobs: this.#jobs.take().args, weight };
   }
+}
+
+function flowOptionsOf(jobs: readonly CommitJob[]): Pick<EngineCommit, 'flowOptions'> {
+  if (jobs.every(({ suspended, noticeTag }) => (suspended ?? noticeTag) === undefined)) return {};
+  const flowOptions = jobs.map(({ suspended, noticeTag }) => ({
+    ...(suspended && { suspended }),
+    ...(noticeTag !== undefined && { noticeTag }),
+  }));
+  return { flowOptions };
 }
 
 function resultOf({ writes }: EngineCommit, outcome: CommitOutcome, storeTag: string): CommitResult {

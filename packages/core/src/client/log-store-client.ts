@@ -5,6 +5,7 @@ import type {
   ActionOutcome,
   ClaimRequest,
   Commit,
+  CommitOptions,
   CommitResult,
   DeadGroupFilter,
   DeadGroupPage,
@@ -103,6 +104,7 @@ export class LogStoreClient implements LogStore, PublicCalls {
     fillsPages: true,
     searchesText: true,
     listsPayloads: true,
+    endNotices: true,
   };
   readonly #engine: EngineConnection;
   readonly #enqueues: MergedCalls<'enqueue', NewJob, Enqueued>;
@@ -172,8 +174,8 @@ export class LogStoreClient implements LogStore, PublicCalls {
     return this.#claims.claim(request);
   }
 
-  commit(change: Commit): Promise<CommitResult> {
-    return this.#commits.commit(change);
+  commit(change: Commit, options?: CommitOptions): Promise<CommitResult> {
+    return this.#commits.commit(change, options);
   }
 
   async entries(query: EntryQuery): Promise<EntryPage> {

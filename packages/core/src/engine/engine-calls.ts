@@ -1,6 +1,7 @@
 import type {
   ActionOrigin,
   Commit,
+  CommitJob,
   DroppedRequestIds,
   EntryWrite,
   FailItem,
@@ -13,7 +14,8 @@ import type {
   SettleResult,
   WorkerName,
 } from '@holdfast/contract';
-import type { CheckedDedupe, CheckedEvents, CheckedNote, JobExtras, JobShape } from '@holdfast/contract/rules';
+import type { CheckedDedupe, CheckedEvents, CheckedNote, JobShape } from '@holdfast/contract/rules';
+import type { JobExtras } from '../state/records/enqueue-options.js';
 import type { EnqueueResult as JobResults, PerJobResults } from '../state/records/enqueue-result.js';
 
 /**
@@ -208,10 +210,17 @@ export interface EngineWrite extends Omit<EntryWrite, 'jobs'> {
   readonly jobCount: number;
 }
 
+export type FlowOptions = Pick<CommitJob, 'suspended' | 'noticeTag'>;
+
 export interface EngineCommit extends Omit<Commit, 'writes'> {
   readonly writes: readonly EngineWrite[];
   /** The jobs of all writes, in order. They have no dedupe keys or request ids. */
   readonly jobs?: EngineJobs | undefined;
+  /**
+   * One item per job; absent if no job has such options. Not a column of `jobs`, because an owner from a release
+   * without flows would ignore that, whereas it rejects this field.
+   */
+  readonly flowOptions?: readonly FlowOptions[];
 }
 
 export type CommitOutcome =

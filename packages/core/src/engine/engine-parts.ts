@@ -13,7 +13,9 @@ import type { EngineLeaseRef } from './engine-calls.js';
 import type { EngineOptions } from './engine-options.js';
 import { Enqueues } from './enqueue/enqueues.js';
 import { ShapeCache } from './enqueue/shape-cache.js';
+import { Decisions } from './entries/decisions.js';
 import { Entries } from './entries/entries.js';
+import { Notices } from './entries/notices.js';
 import { EndWaits } from './events/end-waits.js';
 import { Events } from './events/events.js';
 import { Claims } from './leases/claims.js';
@@ -56,29 +58,31 @@ export function makeEngineParts(
   const workers = new WorkerRegistry(clock, table.leases);
   const diskBudget = new DiskBudget(table, log);
   const { usageWriter, admission, holds } = makeLimitParts({ table, commits, diskBudget, clock });
-  const settling = new Settling({ table, commits, diskBudget, holds, events, ends, metrics, workers, clock, random });
+  const { onLeasesDue, onLeasesCancelled, onEntriesChanged } = listenersOf(options);
+  const entryParts = { table, log, commits, versions: new Tokens(log.epoch), onEntriesChanged };
+  const notices = new Notices({ ...entryParts, payloads });
+  const ending = { table, commits, events, ends, notices, metrics, clock, storeTag: tag };
+  const settling = new Settling({ ...ending, diskBudget, holds, workers, random });
   const reads = new JobReader({ table, log, payloads, clock, storeTag: tag });
   const search = new JobSearch({ table, log, reads, clock, storeTag: tag });
-  const tokens = new Tokens(log.epoch);
   const pauses = new Pauses({ table, commits, diskBudget, events, clock });
-  const expired = new ExpiredJobs({ table, commits, events, ends, clock });
   const receipts = new Receipts({ table, sessions, commits });
-  const leasing = { tokens, pauses, expired, workers, admission, usageWriter };
-  const { onLeasesDue, onLeasesCancelled, onEntriesChanged } = listenersOf(options);
+  const leasing = {
+    tokens: new Tokens(log.epoch),
+    pauses,
+    expired: new ExpiredJobs(ending),
+    workers,
+    admission,
+    usageWriter,
+  };
   const enqueues = new Enqueues({ table, log, commits, payloads, events, shapes, metrics, clock, diskBudget });
-  const actionWriter = new ActionWriter({ table, commits, events, ends, clock, onLeasesCancelled });
-  const writing = { table, commits, diskBudget, actionWriter, clock, storeTag: tag };
+  const actionWriter = new ActionWriter({ ...ending, onLeasesCancelled });
+  const writing = { ...ending, diskBudget, actionWriter };
   return {
-    table,
+    ...ending,
     log,
-    clock,
-    storeTag: tag,
-    metrics,
-    commits,
     payloads,
     settling,
-    events,
-    ends,
     pauses,
     admission,
     holds,
@@ -86,7 +90,7 @@ export function makeEngineParts(
     receipts,
     notes: new Notes({ table, commits, settling, clock, log }),
     enqueues,
-    entries: new Entries({ ...writing, log, enqueues, onEntriesChanged }),
+    entries: new Entries({ ...writing, ...entryParts, enqueues, decisions: new Decisions(ending) }),
     workers,
     search,
     actions: new Actions({ ...writing, search }),

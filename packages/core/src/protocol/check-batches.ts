@@ -4,6 +4,7 @@
 import type { Payload } from '@holdfast/contract';
 import {
   type CheckedDedupe,
+  checkCommitJob,
   checkExpiry,
   checkedCommit,
   checkedDedupe,
@@ -21,7 +22,7 @@ import {
   type JobExtras,
   shortened,
 } from '@holdfast/contract/rules';
-import type { EngineCommit, PayloadColumn, RequestColumn, ShapeColumn } from '../engine/engine-calls.js';
+import type { EngineCommit, FlowOptions, PayloadColumn, RequestColumn, ShapeColumn } from '../engine/engine-calls.js';
 import { LIMITS } from '../limits.js';
 import { isConsistent, PayloadColumnReader } from './payload-column.js';
 import type {
@@ -60,7 +61,7 @@ export function checkedEnqueueBatch(batch: EnqueueBatch): EnqueueBatch {
   };
 }
 
-export function checkedEngineCommit({ writes, jobs, ...rest }: EngineCommit): EngineCommit {
+export function checkedEngineCommit({ writes, jobs, flowOptions, ...rest }: EngineCommit): EngineCommit {
   const checked = checkedCommit({ ...rest, writes: writes.map(({ jobCount: _, ...write }) => write) });
   let count = 0;
   for (const { value, jobCount } of writes) {
@@ -72,7 +73,20 @@ export function checkedEngineCommit({ writes, jobs, ...rest }: EngineCommit): En
   const batch = jobs === undefined ? undefined : checkedEnqueueBatch(jobs);
   must(count === (batch?.payloads.lengths.length ?? 0), 'commit.jobs', `a batch of ${count} jobs`);
   must(batch?.dedupes === undefined && batch?.requests === undefined, 'commit.jobs', 'free of keys and request ids');
-  return { ...checked, writes, jobs: batch };
+  return {
+    ...checked,
+    writes,
+    jobs: batch,
+    ...(flowOptions && { flowOptions: checkedFlowOptions(flowOptions, count) }),
+  };
+}
+
+function checkedFlowOptions(options: readonly FlowOptions[], count: number): FlowOptions[] {
+  must(Array.isArray(options) && options.length === count, 'commit.flowOptions', `a list of ${count} items`);
+  return Array.from(options, (each: FlowOptions, index) => {
+    checkCommitJob(each, index);
+    return each;
+  });
 }
 
 export function checkedAckBatch(batch: AckBatch): AckBatch {

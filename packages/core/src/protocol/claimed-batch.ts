@@ -76,6 +76,7 @@ export function readClaimed(batch: ClaimedBatch | undefined, storeTag: string, l
     if (backoffName !== undefined) job.backoffName = backoffName;
     if (extras?.timeoutMs !== undefined) job.timeoutMs = extras.timeoutMs;
     if (extras?.headers !== undefined) job.headers = extras.headers;
+    if (extras?.noticeTag !== undefined) job.noticeTag = extras.noticeTag;
     if (group !== undefined) job.group = group;
     jobs.push(job);
   }

@@ -24,9 +24,9 @@ export const ENTRY_MUTANTS: readonly Mutant[] = [
   {
     name: 'entry-versions-start-again',
     mistake: 'Entry versions repeat after a restart.',
-    file: ENTRIES,
-    text: 'new Tokens(parts.log.epoch)',
-    replacement: 'new Tokens(1)',
+    file: 'packages/core/src/engine/engine-parts.ts',
+    text: 'versions: new Tokens(log.epoch)',
+    replacement: 'versions: new Tokens(1)',
     caughtBy: {
       file: TESTS,
       title: 'never repeats a version, even if no record of it remains or a backup is restored',

@@ -97,7 +97,8 @@ export function checkedJobIds(argument: string, ids: readonly JobId[]): JobId[] 
   });
 }
 
-function checkCommitJob({ dedupe, suspended, noticeTag }: CommitJob, index: number): void {
+/** Checks what a job in a commit may have in addition to a `NewJob`, or may not have. @throws InvalidJobError */
+export function checkCommitJob({ dedupe, suspended, noticeTag }: Partial<CommitJob>, index: number): void {
   if (dedupe !== undefined) throw new InvalidJobError(index, 'dedupe', 'is not allowed in a commit');
   if (suspended !== undefined && suspended !== true) {
     throw new InvalidJobError(index, 'suspended', `is ${describedValue(suspended)}, but must be true or omitted`);

@@ -14,7 +14,9 @@ import {
 import { RECORD } from '../../state/records/record-kinds.js';
 import { encodeRedrive, redriveBodyBytes } from '../../state/records/settle-records.js';
 import type { Commits } from '../commit/commits.js';
+import { NOTICE_BYTES } from '../disk-space/store-full.js';
 import type { EngineLeaseRef, JobAction } from '../engine-calls.js';
+import type { Notices } from '../entries/notices.js';
 import type { EndWaits } from '../events/end-waits.js';
 import type { Events } from '../events/events.js';
 
@@ -23,6 +25,7 @@ export interface ActionWriterParts {
   readonly commits: Commits;
   readonly events: Events;
   readonly ends: EndWaits;
+  readonly notices: Notices;
   readonly clock: Clock;
   /** Called after the record that cancelled these leases is written. */
   onLeasesCancelled(leases: readonly EngineLeaseRef[]): void;
@@ -30,6 +33,8 @@ export interface ActionWriterParts {
 
 /** Jobs that all actions together process per turn. This takes 1 to 2 ms, so other calls are not delayed. */
 export const ACTION_SLICE_JOBS = 1000;
+
+const NO_SLOTS = new Uint32Array(0);
 
 /** Appends the records of an operator action on given jobs, applies them to the table and reports their events. */
 export class ActionWriter {
@@ -48,6 +53,18 @@ export class ActionWriter {
 
   /** Estimates the bytes that the action writes for `jobs` jobs, extrapolating from the jobs in `slots`. */
   bytesOf(action: JobAction, by: ActionBytes, slots: Uint32Array, jobs = slots.length): number {
+    const noticeBytes = Math.ceil((this.#noticed(action, slots).length * jobs) / slots.length) * NOTICE_BYTES;
+    return this.#recordBytes(action, by, slots, jobs) + noticeBytes;
+  }
+
+  /** The slots of the jobs for which the action writes a notice. */
+  #noticed({ kind }: JobAction, slots: Uint32Array): Uint32Array {
+    const { tagged, state } = this.#parts.table.columns;
+    if (tagged.count === 0 || (kind !== 'redrive' && kind !== 'cancel' && kind !== 'remove')) return NO_SLOTS;
+    return slots.filter((slot) => tagged.has(slot) && (kind !== 'remove' || state[slot]! < STATE.completed));
+  }
+
+  #recordBytes(action: JobAction, by: ActionBytes, slots: Uint32Array, jobs: number): number {
     if (action.kind === 'redrive') return jobs * (RECORD_HEADER_BYTES + redriveBodyBytes(by));
     const parts = ACTION_PARTS[action.kind];
     const records = Math.ceil(jobs / ACTION_SLICE_JOBS) * (action.kind === 'transfer' ? this.#byQueue(slots).size : 1);
@@ -57,13 +74,14 @@ export class ActionWriter {
   }
 
   #redrive(slot: number, by: ActionBytes): void {
-    const { table, commits, events, clock } = this.#parts;
+    const { table, commits, events, notices, clock } = this.#parts;
     const atMs = clock.now();
     const { limits, sparesGroups } = table.shapeOf(slot).lane.queue;
     // An ordered group that went on without the job takes it back at the end.
     const rejoins = limits?.groups.ordered && !sparesGroups && table.groups.of(slot) !== NO_GROUP;
     const groupPosition = rejoins ? table.nextId : undefined;
     const bodyBytes = redriveBodyBytes(by, groupPosition);
+    notices.prepare(slot, { event: 'revived' });
     commits.ensureFits(bodyBytes);
     const record = commits.reserve(RECORD.redrive, bodyBytes);
     encodeRedrive(
@@ -73,6 +91,7 @@ export class ActionWriter {
     );
     if (events.isOn) events.job('redriven', slot);
     table.redrive(slot, atMs, record.location, groupPosition);
+    notices.append(atMs);
   }
 
   /** Writes one record per source queue. */
@@ -120,12 +139,14 @@ export class ActionWriter {
     by: ActionBytes,
     slots: Uint32Array,
   ): void {
-    const { table, commits, events, clock } = this.#parts;
+    const { table, commits, events, notices, clock } = this.#parts;
     const { columns } = table;
     const count = slots.length;
     const parts = ACTION_PARTS[action.kind];
     const atMs = clock.now();
     const bodyBytes = actionBodyBytes(parts, by, count);
+    const event = action.kind === 'cancel' ? 'cancelled' : 'removed';
+    for (const slot of this.#noticed(action, slots)) notices.prepare(slot, { event });
     commits.ensureFits(bodyBytes);
     const record = commits.reserve(RECORD[action.kind], bodyBytes);
     const { location } = record;
@@ -138,7 +159,7 @@ export class ActionWriter {
       if (action.kind === 'runNow') table.runNow(slot, atMs, location);
       else if (action.kind === 'reprioritise') table.reprioritise(slot, priority, location);
       else {
-        if (events.isOn) events.job(action.kind === 'cancel' ? 'cancelled' : 'removed', slot);
+        if (events.isOn) events.job(event, slot);
         if (action.kind === 'cancel') this.#parts.ends.failed(slot, 'cancelled');
         else this.#parts.ends.removed(slot);
         if (columns.state[slot] === STATE.leased) leases.push({ id, token: table.tokenOf(slot) });
@@ -146,6 +167,7 @@ export class ActionWriter {
         else table.remove(slot);
       }
     }
+    notices.append(atMs);
     if (leases.length > 0) this.#notifyCancelled(leases);
   }
 }

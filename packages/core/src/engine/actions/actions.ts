@@ -271,6 +271,7 @@ export class Actions {
   #isExempt(slot: number, action: JobAction): boolean {
     const { table } = this.#parts;
     if (action.kind === 'transfer') return table.shapeOf(slot).queue === action.queue;
+    if (action.kind === 'redrive') return table.hasFailed(slot);
     return action.kind === 'runNow' && table.columns.suspensions.has(slot);
   }
 }

@@ -60,7 +60,8 @@ function copyOf(
   const { queue, name, maxAttempts, backoff } = table.shapeOf(slot);
   const shape = { queue, name, maxAttempts, backoff, priority: table.columns.priority[slot]! };
   const cloneOrigin = encodeCloneOrigin(number, actionBytes(by.actor, by.reason));
-  const extras = payloads.extrasOf(slot);
+  const { noticeTag: _, ...inherited } = payloads.extrasOf(slot) ?? {};
+  const extras = Object.keys(inherited).length === 0 ? undefined : inherited;
   const group = table.groups.keyOfJob(slot);
   const cost = table.columns.costOf(slot);
   return { shape, payload: payload ?? payloadIn(payloads.of(slot)), extras, group, cost, cloneOrigin };

@@ -52,10 +52,10 @@ const OVERFULL_SEGMENTS = 1.125;
 /** Allowance for the frame and record headers. */
 const FRAME_BYTES_SPARE = 4096;
 
-invariant(
-  LIMITS.enqueueBytesMax * 2 + LIMITS.commitBytesMax + FRAME_BYTES_SPARE < LIMITS.frameBytesMax,
-  'the largest call fits into one frame',
-);
+/** The most that one call may append. Only a commit with many long errors in its decisions can exceed it. */
+export const CALL_BYTES_MAX = LIMITS.frameBytesMax - FRAME_BYTES_SPARE;
+
+invariant(LIMITS.enqueueBytesMax * 2 + LIMITS.commitBytesMax < CALL_BYTES_MAX, 'the largest call fits into one frame');
 
 /**
  * Group commit: collects the records of a turn into a frame, holds the calls that wait for it, and decides when to

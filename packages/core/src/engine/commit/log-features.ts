@@ -9,9 +9,13 @@ export interface FeatureParts {
 }
 
 /** The bits of `LOG_FEATURE` that a log must have before it gets a job record with these options. */
-export function featuresOfJob({ group, cost, suspended, debounce }: TableOptions): number {
-  const groups = (group ?? cost) === undefined ? 0 : LOG_FEATURE.groups;
-  return groups | ((suspended ?? debounce) === undefined ? 0 : LOG_FEATURE.debounce);
+export function featuresOfJob({ group, cost, dedupe, suspended, debounce, hasNoticeTag }: TableOptions): number {
+  let features = (group ?? cost) === undefined ? 0 : LOG_FEATURE.groups;
+  if (debounce !== undefined) features |= LOG_FEATURE.debounce;
+  if (suspended) features |= dedupe === undefined ? LOG_FEATURE.flows : LOG_FEATURE.debounce;
+  // The end of a job cannot wait for a new segment, so the bit for its notice is set now.
+  if (hasNoticeTag) features |= LOG_FEATURE.flows | LOG_FEATURE.entries;
+  return features;
 }
 
 /** Whether `enableFeatures` must wait for the running sync to end. */

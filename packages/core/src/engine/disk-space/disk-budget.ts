@@ -1,5 +1,5 @@
 import type { JobError, Payload, StoreFullError } from '@holdfast/contract';
-import { cutText, isInternalQueue } from '@holdfast/contract/rules';
+import { cutText, isInternalQueue, NOTICES_NAMESPACE } from '@holdfast/contract/rules';
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import { NONE } from '../../state/jobs/job-columns.js';
 import { STATE } from '../../state/jobs/job-state.js';
@@ -7,7 +7,14 @@ import type { JobTable } from '../../state/jobs/job-table.js';
 import { payloadLength } from '../../state/records/enqueue-record.js';
 import type { EngineAck, EngineCommit, EngineFail, EngineJobs, EngineLeaseRef } from '../engine-calls.js';
 import { countOf } from '../enqueue/engine-jobs.js';
-import { bytesForLeases, JOB_END_BYTES, LEASE_END_BYTES, storeFullError } from './store-full.js';
+import {
+  bytesForLeases,
+  bytesForNotices,
+  bytesPerLease,
+  JOB_END_BYTES,
+  storeFullError,
+  TAGGED_END_BYTES,
+} from './store-full.js';
 
 /**
  * The fraction of the reserve that each kind of write must leave. Writes that help to free space may use more of it.
@@ -20,7 +27,7 @@ const RESERVE_FRACTION_LEFT = {
   /** Full error texts, reasons and results. They are stored for as long as jobs are being started. */
   text: 1 / 3,
   result: 1 / 3,
-  /** Finishing started jobs, cancels, pauses, and sealing the segment before a snapshot. */
+  /** Finishing started jobs, consuming notices, cancels, pauses, and sealing the segment before a snapshot. */
   upkeep: 1 / 4,
   /** Leaves more than the smallest segment, which an open has to copy. */
   removal: 1 / 6,
@@ -38,6 +45,8 @@ const TRUNCATED_TEXT_BYTES = 80;
 const TRUNCATION_MARK = ' [cut: disk full]';
 /** Errors and results up to this size are covered by `JOB_END_BYTES` and are never truncated. */
 const ALWAYS_KEPT_BYTES = 128;
+/** A tagged job's result or error is also in its notice and in the consumer's entry, in base64 if it is binary. */
+const TAGGED_COPIES = 4;
 
 /** Truncates a text for which the disk has no space. */
 export function truncateForSpace(text: string): string {
@@ -76,18 +85,19 @@ export class DiskBudget {
   }
 
   /** Whether there is space to enqueue these jobs, whose records take `recordBytes`. */
-  admits(jobs: EngineJobs, recordBytes: number): boolean {
-    const bytes = recordBytes + countOf(jobs) * JOB_END_BYTES;
+  admits(jobs: EngineJobs, recordBytes: number, taggedJobs = 0): boolean {
+    const bytes = recordBytes + countOf(jobs) * JOB_END_BYTES + taggedJobs * TAGGED_END_BYTES;
     if (this.#log.space.admits(bytes, this.#log.pendingBytes + recordBytes)) return true;
     return jobs.shapes.shapes.every(({ queue }) => isInternalQueue(queue)) && bytes <= this.bytesFor('own');
   }
 
   /** Whether there is space for a commit whose records, including those of its jobs, take `recordBytes`. */
-  admitsCommit({ writes, jobs, essential }: EngineCommit, recordBytes: number): boolean {
-    if (jobs !== undefined) return this.admits(jobs, recordBytes);
+  admitsCommit(change: EngineCommit, recordBytes: number): boolean {
+    const { jobs, flowOptions, essential } = change;
+    const taggedJobs = flowOptions?.filter(({ noticeTag }) => noticeTag !== undefined).length;
+    if (jobs !== undefined) return this.admits(jobs, recordBytes, taggedJobs);
     if (this.#log.space.admits(recordBytes, this.#log.pendingBytes + recordBytes)) return true;
-    const use = writes.every(({ value }) => value === null) ? 'removal' : 'own';
-    return essential === true && recordBytes <= this.bytesFor(use);
+    return essential === true && recordBytes <= this.bytesFor(purposeOf(change));
   }
 
   /**
@@ -113,7 +123,7 @@ export class DiskBudget {
     if (space.isExhausted) return 0;
     // The pending bytes may include the ends of earlier leases.
     const availableBytes = space.beyond(RESERVE_FRACTION_LEFT.upkeep) - pendingBytes;
-    return Math.max(1, Math.floor(availableBytes / LEASE_END_BYTES)) - this.#table.leases.size;
+    return Math.max(1, Math.floor(availableBytes / bytesPerLease(this.#table))) - this.#table.leases.size;
   }
 
   /**
@@ -147,13 +157,15 @@ export class DiskBudget {
     shorten: (item: Item) => Item,
   ): readonly Item[] {
     if (items.every((item) => bytesOf(item) <= ALWAYS_KEPT_BYTES)) return items;
-    let availableBytes = this.bytesFor(use);
+    const { ids, columns } = this.#table;
+    let availableBytes = this.bytesFor(use) - bytesForNotices(this.#table);
     return items.map((item) => {
       // A stale item writes nothing, so it must not use up the space of later items.
       if (!this.#isLive(item)) return item;
       const bytes = bytesOf(item);
-      if (bytes > ALWAYS_KEPT_BYTES && bytes > availableBytes) return shorten(item);
-      availableBytes -= bytes;
+      const neededBytes = columns.tagged.has(ids.find(item.id)) ? TAGGED_COPIES * bytes : bytes;
+      if (bytes > ALWAYS_KEPT_BYTES && neededBytes > availableBytes) return shorten(item);
+      availableBytes -= neededBytes;
       return item;
     });
   }
@@ -163,6 +175,13 @@ export class DiskBudget {
     const slot = table.ids.find(id);
     return slot !== NONE && table.columns.state[slot] === STATE.leased && table.tokenOf(slot) === token;
   }
+}
+
+/** The purpose of an essential commit without jobs. */
+function purposeOf({ writes, decide = [] }: EngineCommit): WritePurpose {
+  if (decide.length === 0 && writes.every(({ value }) => value === null)) return 'removal';
+  const consumesNotices = writes.some(({ namespace, value }) => namespace === NOTICES_NAMESPACE && value === null);
+  return consumesNotices || decide.length > 0 ? 'upkeep' : 'own';
 }
 
 function resultBytes(result: Payload | undefined): number {

@@ -1,4 +1,5 @@
 import { StoreFullError } from '@holdfast/contract';
+import { NOTICES_NAMESPACE } from '@holdfast/contract/rules';
 import { RECORD_HEADER_BYTES } from '../../log/log-record.js';
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import { STATE } from '../../state/jobs/job-state.js';
@@ -12,6 +13,13 @@ export const JOB_END_BYTES = 256;
  * copy those records.
  */
 export const LEASE_END_BYTES = 512;
+/** The most that a notice takes without a result or an error. */
+export const NOTICE_BYTES = 200;
+/**
+ * What a job with a notice tag adds to `JOB_END_BYTES`: its decision, its notice with a short result, and the commit
+ * that consumes the notice.
+ */
+export const TAGGED_END_BYTES = 768;
 const NO_STARTS =
   'So little space is left that no jobs are started, long errors are truncated and large results are dropped.';
 
@@ -20,7 +28,13 @@ const NO_STARTS =
  * segment. Only whole segments are freed, oldest first.
  */
 export function bytesToDrain(table: JobTable, segmentBytes: number): number {
-  return table.columns.live * JOB_END_BYTES + bytesForStarts(table) + Math.min(table.kept.total, segmentBytes);
+  const forEnds = table.columns.live * JOB_END_BYTES + table.columns.tagged.count * TAGGED_END_BYTES;
+  return forEnds + bytesForNotices(table) + bytesForStarts(table) + Math.min(table.kept.total, segmentBytes);
+}
+
+/** The space set aside for consuming the stored notices, whose results are copied to other entries. */
+export function bytesForNotices({ entries }: JobTable): number {
+  return entries.namespace(NOTICES_NAMESPACE)?.recordBytes ?? 0;
 }
 
 /** The USAGE records that the waiting jobs of queues with rates will write. */
@@ -37,7 +51,12 @@ function bytesForStarts({ limits, shapes, groups }: JobTable): number {
 
 /** The space set aside for ending the current leases. */
 export function bytesForLeases(table: JobTable): number {
-  return table.leases.size * LEASE_END_BYTES;
+  return table.leases.size * bytesPerLease(table);
+}
+
+/** While there are jobs with tags, the end of any lease may need a notice, which is as large as the failure record. */
+export function bytesPerLease(table: JobTable): number {
+  return table.columns.tagged.count > 0 ? 2 * LEASE_END_BYTES : LEASE_END_BYTES;
 }
 
 export function storeFullError(log: SegmentedLog): StoreFullError {

@@ -1,7 +1,7 @@
 import { DEFAULT_COST } from '@holdfast/contract/rules';
 import type { RecordOptions } from '../../state/records/enqueue-options.js';
 import { PAYLOAD_BYTES, PAYLOAD_TEXT } from '../../state/records/enqueue-record.js';
-import type { EngineJob, EngineJobs, JobShape, PayloadColumn } from '../engine-calls.js';
+import type { EngineJob, EngineJobs, FlowOptions, JobShape, PayloadColumn } from '../engine-calls.js';
 
 /**
  * Converts job objects to the engine's columnar form. Binary payloads are copied, so the caller may reuse its buffers.
@@ -78,6 +78,11 @@ export function optionsOf(jobs: EngineJobs, index: number, nowMs: number): Recor
     cost: cost === DEFAULT_COST ? undefined : cost,
     cloneOrigin: jobs.cloneOrigins?.[index],
   };
+}
+
+export function withFlowOptions(options: RecordOptions, { suspended, noticeTag }: FlowOptions): RecordOptions {
+  if (noticeTag === undefined) return { ...options, suspended };
+  return { ...options, suspended, hasNoticeTag: true, extras: { ...options.extras, noticeTag } };
 }
 
 function numberAt(column: Float64Array | undefined, index: number): number | undefined {

@@ -20,13 +20,22 @@ import type { Writable } from '../../writable.js';
 import type { Call, Commits } from '../commit/commits.js';
 import { enableFeatures, type FeatureParts, featuresAwaitSync, featuresOfJob } from '../commit/log-features.js';
 import type { DiskBudget } from '../disk-space/disk-budget.js';
-import type { Applied, Done, EngineJobs, EnqueueResult } from '../engine-calls.js';
+import type { Applied, Done, EngineJobs, EnqueueResult, FlowOptions } from '../engine-calls.js';
 import type { Events } from '../events/events.js';
 import type { Metrics } from '../metrics/metrics.js';
 import { EncodedPayloads } from '../payloads/encoded-payloads.js';
 import type { Payloads } from '../payloads/payloads.js';
 import { BatchResults } from './batch-results.js';
-import { countOf, encodingOf, expiresAtMsOf, hasNoOptions, optionsOf, runAtMsOf, shapeOf } from './engine-jobs.js';
+import {
+  countOf,
+  encodingOf,
+  expiresAtMsOf,
+  hasNoOptions,
+  optionsOf,
+  runAtMsOf,
+  shapeOf,
+  withFlowOptions,
+} from './engine-jobs.js';
 import { EnqueueCall, type NewCall, type NewEnqueue, RejectedEnqueue } from './enqueue-calls.js';
 import { type JobTerms, outcomeOf, reportedState, termsAfter } from './key-conflicts.js';
 import { RequestIds, requestRecordsBytes } from './request-ids.js';
@@ -113,13 +122,16 @@ export class Enqueues {
   }
 
   /** Encodes the payloads, collects the options and returns an upper bound for the size of the records. */
-  measure(jobs: EngineJobs, nowMs: number): number {
+  measure(jobs: EngineJobs, nowMs: number, flowOptions?: readonly FlowOptions[]): number {
     const { shapes } = this.#parts;
     const count = countOf(jobs);
     this.#encoded.encode(jobs.payloads);
     this.#options = hasNoOptions(jobs)
       ? undefined
       : Array.from({ length: count }, (_, at) => optionsOf(jobs, at, nowMs));
+    if (flowOptions !== undefined) {
+      this.#options = flowOptions.map((options, at) => withFlowOptions(this.#options?.[at] ?? {}, options));
+    }
     let sum = count * RECORD_HEADER_BYTES + this.#encoded.starts[count]!;
     for (let index = 0; index < count; index++) {
       sum += enqueueBodyBytes(shapes.templateOf(shapeOf(jobs, index)), 0, this.#options?.[index]);
@@ -277,7 +289,7 @@ export class Enqueues {
     const shape = shapes.intern(shapeOf(jobs, index));
     const { location, recordBytes } = this.#write(RECORD.enqueue, fields, shape, jobs, index, terms);
     this.#hide(table.enqueue(fields, shape, location, recordBytes));
-    payloads.put(fields.id, index, encodingOf(jobs, index), jobs.extras?.[index]);
+    payloads.put(fields.id, index, encodingOf(jobs, index), terms.options?.extras);
   }
 
   /** Replaces the job in `slot`, keeping its id. */

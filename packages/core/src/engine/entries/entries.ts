@@ -1,4 +1,4 @@
-import type { EntryPage, EntryQuery, HoldfastError } from '@holdfast/contract';
+import { type EntryPage, type EntryQuery, type HoldfastError, InvalidArgumentError } from '@holdfast/contract';
 import { LIMITS_NAMESPACE, matchesVersion } from '@holdfast/contract/rules';
 import { formatToken, parseId } from '../../identity.js';
 import { LOG_FEATURE, RECORD_HEADER_BYTES } from '../../log/log-record.js';
@@ -9,15 +9,17 @@ import { type ActionBytes, actionBytes } from '../../state/records/action-record
 import { DELETED, encodeEntry, entryBodyBytes } from '../../state/records/entry-record.js';
 import { RECORD } from '../../state/records/record-kinds.js';
 import type { ActionWriter } from '../actions/action-writer.js';
-import type { Commits } from '../commit/commits.js';
+import { CALL_BYTES_MAX, type Commits } from '../commit/commits.js';
 import { enableFeatures, featuresAwaitSync } from '../commit/log-features.js';
 import type { DiskBudget } from '../disk-space/disk-budget.js';
 import type { Applied, CommitOutcome, Done, EngineCommit, EngineWrite } from '../engine-calls.js';
 import { notApplied } from '../engine-failure.js';
 import { countOf } from '../enqueue/engine-jobs.js';
 import type { Enqueues } from '../enqueue/enqueues.js';
-import { Tokens } from '../leases/tokens.js';
+import type { Tokens } from '../leases/tokens.js';
+import type { Decisions, PlannedDecision } from './decisions.js';
 import { type EntrySources, readEntries } from './entry-page.js';
+import type { Notices } from './notices.js';
 
 export interface EntryParts extends EntrySources {
   readonly log: SegmentedLog;
@@ -25,6 +27,10 @@ export interface EntryParts extends EntrySources {
   readonly enqueues: Enqueues;
   readonly actionWriter: ActionWriter;
   readonly diskBudget: DiskBudget;
+  readonly decisions: Decisions;
+  readonly notices: Notices;
+  /** Every open starts a new epoch, so versions never repeat, even if no record of them remains. */
+  readonly versions: Tokens;
   /** Called when a commit to these namespaces is durable. */
   onEntriesChanged(namespaces: readonly string[]): void;
 }
@@ -34,6 +40,7 @@ interface CommitPlan {
   /** Without the deletions of entries that do not exist. */
   readonly writes: readonly EngineWrite[];
   readonly cancel: { readonly slots: Uint32Array; readonly by: ActionBytes } | undefined;
+  readonly decide: readonly PlannedDecision[];
   readonly bytes: number;
 }
 
@@ -43,13 +50,10 @@ interface CommitPlan {
  */
 export class Entries {
   readonly #parts: EntryParts;
-  /** Every open starts a new epoch, so versions never repeat, even if no record of them remains. */
-  readonly #versions: Tokens;
   #undurableCommits = 0;
 
   constructor(parts: EntryParts) {
     this.#parts = parts;
-    this.#versions = new Tokens(parts.log.epoch);
   }
 
   read(query: EntryQuery, done: Done<EntryPage>): void {
@@ -70,14 +74,24 @@ export class Entries {
       this.#completeUnchanged(done, undefined, { outcome: 'conflict' });
       return true;
     }
-    const plan = this.#plan(change);
+    const nowMs = clock.now();
+    const plan = this.#plan(change, nowMs);
     if (plan.bytes === 0) {
       this.#completeUnchanged(done, undefined, { outcome: 'committed', firstVersion: 0, firstId: 0 });
       return true;
     }
-    const nowMs = clock.now();
-    const bytes = plan.bytes + (change.jobs === undefined ? 0 : enqueues.measure(change.jobs, nowMs));
-    const jobFeatures = change.jobs === undefined ? 0 : enqueues.measuredFeatures;
+    const { jobs, flowOptions } = change;
+    const bytes = plan.bytes + (jobs === undefined ? 0 : enqueues.measure(jobs, nowMs, flowOptions));
+    if (bytes > CALL_BYTES_MAX) {
+      const error = new InvalidArgumentError(
+        'The total size in bytes of the commit',
+        bytes,
+        `at most ${CALL_BYTES_MAX}`,
+      );
+      this.#completeUnchanged(done, error, undefined);
+      return true;
+    }
+    const jobFeatures = jobs === undefined ? 0 : enqueues.measuredFeatures;
     const features = plan.writes.reduce((all, { namespace }) => all | featuresOfEntry(namespace), jobFeatures);
     if (featuresAwaitSync(this.#parts, features)) return false;
     if (commits.hasUndurableJobs && diskBudget.shouldAwaitSync(bytes)) return false;
@@ -100,15 +114,18 @@ export class Entries {
     return matchesVersion(write, version === undefined ? undefined : formatToken(version));
   }
 
-  #plan(change: EngineCommit): CommitPlan {
-    const { entries } = this.#parts.table;
+  #plan(change: EngineCommit, nowMs: number): CommitPlan {
+    const { table, actionWriter, decisions } = this.#parts;
+    const { entries } = table;
     const writes = change.writes.filter(
       ({ namespace, key, value }) => value !== null || entries.versionOf(namespace, key) !== undefined,
     );
     const cancel = this.#cancellation(change);
     let bytes = writes.reduce((sum, write) => sum + RECORD_HEADER_BYTES + bodyBytesOf(write), 0);
-    if (cancel !== undefined) bytes += this.#parts.actionWriter.bytesOf({ kind: 'cancel' }, cancel.by, cancel.slots);
-    return { writes, cancel, bytes };
+    if (cancel !== undefined) bytes += actionWriter.bytesOf({ kind: 'cancel' }, cancel.by, cancel.slots);
+    const decide = decisions.plan(change.decide ?? [], cancel?.slots ?? [], nowMs);
+    for (const decision of decide) bytes += decisions.bytesOf(decision);
+    return { writes, cancel, decide, bytes };
   }
 
   #cancellation({ cancel }: EngineCommit): CommitPlan['cancel'] {
@@ -121,15 +138,15 @@ export class Entries {
     return { slots: Uint32Array.from(slots), by: actionBytes(cancel.by.actor, cancel.by.reason) };
   }
 
-  #append({ jobs }: EngineCommit, { writes, cancel }: CommitPlan, nowMs: number): CommitOutcome {
-    const { table, commits, enqueues, actionWriter } = this.#parts;
+  #append({ jobs }: EngineCommit, { writes, cancel, decide }: CommitPlan, nowMs: number): CommitOutcome {
+    const { table, commits, enqueues, actionWriter, decisions, versions } = this.#parts;
     const firstId = table.nextId;
     if (jobs !== undefined) enqueues.appendMeasured(jobs, nowMs);
     let nextId = firstId;
     let firstVersion = 0;
     for (const write of writes) {
       const { namespace, key, value, dueAtMs, jobCount } = write;
-      const version = value === null ? DELETED : this.#versions.next();
+      const version = value === null ? DELETED : versions.next();
       firstVersion ||= version;
       const jobIds = Array.from({ length: jobCount }, () => nextId++);
       const entry = { namespace, key, version, dueAtMs, jobIds, value: value ?? '' };
@@ -139,6 +156,7 @@ export class Entries {
       if (namespace === LIMITS_NAMESPACE) table.limits.observe(key, value);
     }
     if (cancel !== undefined) actionWriter.apply({ kind: 'cancel' }, cancel.by, cancel.slots);
+    for (const decision of decide) decisions.apply(decision, nowMs);
     return { outcome: 'committed', firstVersion, firstId };
   }
 
@@ -167,12 +185,12 @@ export class Entries {
     });
   }
 
-  /** Completes a call that wrote nothing, once the commits that it may have seen are durable. */
+  /** Completes a call that wrote nothing, once the commits and notices that it may have seen are durable. */
   #completeUnchanged<Result>(done: Done<Result>, error: HoldfastError | undefined, result: Result | undefined): void {
-    const { commits } = this.#parts;
+    const { commits, notices } = this.#parts;
     const finish = (failure: HoldfastError | undefined): void =>
       failure === undefined ? done(error, result) : done(notApplied(failure), undefined);
-    if (this.#undurableCommits === 0) commits.completeWhenWritten({ finish });
+    if (this.#undurableCommits === 0 && notices.areDurable) commits.completeWhenWritten({ finish });
     else commits.completeWhenAllDurable({ seq: 0, bytes: 0, durable: () => {}, finish });
   }
 }

@@ -1,6 +1,7 @@
 import { LineAllowance } from '@holdfast/contract/rules';
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import { STATE } from '../../state/jobs/job-state.js';
+import { decodeDecide } from '../../state/records/decide-record.js';
 import {
   decodeMove,
   HISTORY_BYTES_MAX,
@@ -112,6 +113,10 @@ function recordedBy(record: HistoryRecord): Recorded | undefined {
   const { kind, view, offset } = record;
   if (kind === RECORD.retry) return { waits: true, atMs: readU64(view, offset) };
   if (kind === RECORD.redrive || kind === RECORD.runNow) return { waits: false, atMs: readU64(view, offset) };
+  if (kind === RECORD.decide) {
+    const { atMs, outcome } = decodeDecide(record);
+    return { waits: outcome !== 'ready', atMs };
+  }
   if (kind === RECORD.release) {
     const { atMs, runAtMs } = decodeRelease(record);
     return { waits: runAtMs > atMs, atMs };

@@ -1,7 +1,16 @@
-import type { Attempt, AttemptOutcome, JobError, LogLine, OperatorAction, Payload } from '@holdfast/contract';
+import type {
+  Attempt,
+  AttemptOutcome,
+  CancelCause,
+  JobError,
+  LogLine,
+  OperatorAction,
+  Payload,
+} from '@holdfast/contract';
 import { LineAllowance } from '@holdfast/contract/rules';
 import type { RecordSource } from '../../log/log-record.js';
 import { ACTION_PARTS, type ActionParts, decodeActionOf } from '../../state/records/action-records.js';
+import { decodeDecide } from '../../state/records/decide-record.js';
 import {
   type AckItem,
   type AttemptItem,
@@ -26,7 +35,9 @@ export interface JobHistory {
   readonly result: Payload | undefined;
   readonly resultLost: boolean;
   /** Meaningful only if the job is cancelled. */
-  readonly cancelCause: 'operator' | 'expired' | 'handler';
+  readonly cancelCause: CancelCause;
+  /** The most recent error, which is that of a decision if the job is dead without any attempt. */
+  readonly lastError: JobError | undefined;
 }
 
 /** A record in the log, or a history entry inside a MOVE. */
@@ -124,6 +135,7 @@ export class HistoryWalk {
       result: this.#result,
       resultLost: this.#resultLost,
       cancelCause: this.#cancelCause,
+      lastError: this.lastError,
     };
   }
 
@@ -143,6 +155,7 @@ export class HistoryWalk {
     [RECORD.release]: (walk, record) => walk.#released(record),
     [RECORD.note]: (walk, record) => walk.#noted(record),
     [RECORD.redrive]: (walk, record) => walk.#redriven(record),
+    [RECORD.decide]: (walk, record) => walk.#decided(record),
     [RECORD.move]: (walk, record) => walk.#moved(record),
     [RECORD.cancel]: (walk, record) => walk.#cancelled(record),
     [RECORD.runNow]: (walk, record) => walk.#action('runNow', record).previous,
@@ -255,6 +268,14 @@ export class HistoryWalk {
     this.#own(id);
     this.#actions.push({ act: 'redrive', atMs, actor, ...(reason === '' ? {} : { reason }) });
     return previous;
+  }
+
+  #decided(record: HistoryRecord): number {
+    const decided = decodeDecide(record);
+    this.#own(decided.id);
+    if (decided.outcome === 'cancelled') this.#cancelCause = 'dependency';
+    if (decided.outcome === 'dead') this.lastError ??= decided.error;
+    return decided.previous;
   }
 
   #own(id: number): void {

@@ -25,6 +25,7 @@ import {
 import type { Call, Commits } from '../commit/commits.js';
 import type { DiskBudget, FittingAck } from '../disk-space/disk-budget.js';
 import type { EngineAck, EngineExtend, EngineFail, EngineRelease, SettleApplied, SettleDone } from '../engine-calls.js';
+import type { Notices } from '../entries/notices.js';
 import type { EndWaits } from '../events/end-waits.js';
 import type { Events } from '../events/events.js';
 import type { Holds } from '../limits/holds.js';
@@ -38,6 +39,7 @@ export interface SettlingParts {
   readonly holds: Holds;
   readonly events: Events;
   readonly ends: EndWaits;
+  readonly notices: Notices;
   readonly metrics: Metrics;
   readonly workers: WorkerRegistry;
   readonly clock: Clock;
@@ -152,7 +154,7 @@ export class Settling {
     error: JobError,
     then: Exclude<EngineFail['then'], 'cancel'>,
   ): 'scheduled' | 'dead' {
-    const { table, commits, events, ends, metrics, clock, random } = this.#parts;
+    const { table, commits, events, ends, notices, metrics, clock, random } = this.#parts;
     const { columns } = table;
     const { maxAttempts, backoff } = table.shapeOf(slot);
     const attempt = columns.attemptsOf(slot);
@@ -166,12 +168,14 @@ export class Settling {
     ends.attemptFailed(slot, error);
     if (isDead) {
       ends.failed(slot, 'dead');
+      notices.prepare(slot, { event: 'dead', error });
       const bodyBytes = deadBodyBytes(texts);
       commits.ensureFits(bodyBytes);
       const record = commits.reserve(RECORD.dead, bodyBytes);
       encodeDead(record, { atMs, id, token, previous, cause }, texts);
       table.kept.addError(slot, record.recordBytes, columns);
       table.dead(slot, token, atMs, record.location, error);
+      notices.append(atMs);
       metrics.totals.dead++;
       return 'dead';
     }
@@ -188,11 +192,12 @@ export class Settling {
 
   /** Cancels a job at its handler's request. */
   #withdraw(slot: number, token: number, error: JobError): void {
-    const { table, commits, events, ends, clock } = this.#parts;
+    const { table, commits, events, ends, notices, clock } = this.#parts;
     const { columns } = table;
     if (events.isOn) events.job('cancelled', slot);
     ends.attemptFailed(slot, error);
     ends.failed(slot, 'cancelled');
+    notices.prepare(slot, { event: 'cancelled' });
     const texts = errorBytes(error);
     const atMs = clock.now();
     const id = columns.id[slot]!;
@@ -201,6 +206,7 @@ export class Settling {
     const record = commits.reserve(RECORD.withdraw, bodyBytes);
     encodeDead(record, { atMs, id, token, previous: columns.history[slot]!, cause: CAUSE.failed }, texts);
     table.withdraw(slot, token, atMs, record.location);
+    notices.append(atMs);
   }
 
   /** Returns the result for a call with this token: `ok` only if it is the current lease's. */
@@ -257,8 +263,9 @@ export class Settling {
   }
 
   #writeAcks(items: readonly FittingAck[], count: number, bodyBytes: number): void {
-    const { table, commits, events, ends, metrics, clock } = this.#parts;
+    const { table, commits, events, ends, notices, metrics, clock } = this.#parts;
     const atMs = clock.now();
+    if (table.columns.tagged.count > 0) this.#prepareNotices(items, count);
     commits.ensureFits(bodyBytes);
     const record = commits.reserve(RECORD.ack, bodyBytes);
     const { location } = record;
@@ -274,6 +281,18 @@ export class Settling {
       table.ack(slot, token, atMs, location, end - at - ACK_ITEM_BYTES);
       at = end;
     }
+    notices.append(atMs);
     metrics.totals.completed += count;
+  }
+
+  #prepareNotices(items: readonly FittingAck[], count: number): void {
+    const { table, notices } = this.#parts;
+    for (const index of this.#acked.subarray(0, count)) {
+      const { id, result, resultLost } = items[index]!;
+      const slot = table.ids.find(id);
+      if (!table.columns.tagged.has(slot)) continue;
+      const kept = result === undefined ? resultLost && { resultLost } : { result };
+      notices.prepare(slot, { event: 'completed', ...kept });
+    }
   }
 }

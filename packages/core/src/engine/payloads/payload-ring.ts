@@ -1,5 +1,5 @@
-import type { JobExtras } from '@holdfast/contract/rules';
 import { invariant } from '../../invariant.js';
+import type { JobExtras } from '../../state/records/enqueue-options.js';
 import { PAYLOAD_BYTES, PAYLOAD_TEXT } from '../../state/records/enqueue-record.js';
 
 /** The buffer and the index start small, because most stores are, and reach their limits before anything is evicted. */

@@ -1,9 +1,8 @@
 import type { Payload } from '@holdfast/contract';
-import type { JobExtras } from '@holdfast/contract/rules';
 import type { RecordSource } from '../../log/log-record.js';
 import { RECORD_HEADER_BYTES } from '../../log/log-record.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
-import type { CloneOrigin } from '../../state/records/enqueue-options.js';
+import type { CloneOrigin, JobExtras } from '../../state/records/enqueue-options.js';
 import {
   decodeCloneOrigin,
   decodeDedupe,
@@ -18,7 +17,7 @@ import { decodingAt } from '../recovery/corrupt-record.js';
 import type { EncodedPayloads } from './encoded-payloads.js';
 import { PayloadRing } from './payload-ring.js';
 
-/** The payload of a job that also has extras (a timeout or headers). Most jobs have none. */
+/** The payload of a job that also has extras (a timeout, headers or a notice tag). Most jobs have none. */
 export class PayloadWithExtras {
   readonly payload: Payload;
   readonly extras: JobExtras;

@@ -124,9 +124,10 @@ export class JobReader {
     const id = parseId(storeTag, idText);
     const slot = id === undefined ? NONE : table.ids.find(id);
     if (id === undefined || slot === NONE) return undefined;
-    const { attempts, result, resultLost } = readHistory(log, id, table.columns.history[slot]!);
+    const { attempts, result, resultLost, lastError } = readHistory(log, id, table.columns.history[slot]!);
     const { queue, state } = this.row(slot);
-    return { queue, state, result, resultLost, attemptLog: attempts };
+    const attemptLog = table.hasFailed(slot) && lastError !== undefined ? [{ error: lastError }] : attempts;
+    return { queue, state, result, resultLost, attemptLog };
   }
 
   /** Counts the ready jobs in the same queue that rank before this one. Turns and limits are disregarded. */

@@ -12,11 +12,11 @@ import {
   decodeActionHead,
   decodeActionItem,
 } from '../../state/records/action-records.js';
+import { decodeDecide } from '../../state/records/decide-record.js';
 import { decodeEnqueue, emptyEnqueueFields, namesEnd, SHAPE_AT } from '../../state/records/enqueue-record.js';
 import { DELETED, decodeEntry, decodeEntryHead } from '../../state/records/entry-record.js';
 import { decodeForgotten, decodeForgottenDead } from '../../state/records/forgotten-record.js';
 import {
-  ACK_HEAD_BYTES,
   type AckItem,
   ATTEMPT_ITEM_BYTES,
   type AttemptItem,
@@ -24,13 +24,7 @@ import {
   decodeAttemptHead,
   decodeAttemptItem,
 } from '../../state/records/lease-records.js';
-import {
-  type DecodedMove,
-  decodeMove,
-  lastActionAtMs,
-  type MovedHistoryFacts,
-  moveHistory,
-} from '../../state/records/move-record.js';
+import { type DecodedMove, decodeMove, lastActionAtMs } from '../../state/records/move-record.js';
 import { decodeNote } from '../../state/records/note-record.js';
 import { decodePause, decodeResume } from '../../state/records/pause-records.js';
 import { BodyReader, RecordError } from '../../state/records/record-body.js';
@@ -39,6 +33,7 @@ import { decodeDead, decodeRedrive, decodeRelease, decodeRetry } from '../../sta
 import { decodeUsage } from '../../state/records/usage-record.js';
 import type { SessionTable } from '../../state/sessions/session-table.js';
 import { errorAt, requireSkippable } from './corrupt-record.js';
+import { movedFacts } from './moved-facts.js';
 import { restoreReceipt } from './restore-receipt.js';
 import { restoreRemembered } from './restore-remembered.js';
 
@@ -188,6 +183,12 @@ export class Replay implements LogReplay {
       if (slot === NONE) this.#table.ranks.raise(atMs);
       else this.#table.redrive(slot, atMs, record.location, groupPosition);
     },
+    [RECORD.decide]: (record) => {
+      const decided = decodeDecide(record);
+      const slot = decided.outcome === 'dead' ? this.#failedSlot(decided.id, record) : this.#slot(decided.id);
+      if (slot !== NONE) this.#table.decide(slot, decided, record.location);
+      else if (decided.outcome === 'ready') this.#table.ranks.raise(decided.atMs);
+    },
     [RECORD.cancel]: (record) =>
       this.#eachOf(record, ACTION_PARTS.cancel, (slot, { atMs }) => {
         if (slot === NONE) this.#table.ends.next(record.location);
@@ -326,19 +327,7 @@ export class Replay implements LogReplay {
     if (!move.mayExpire) this.#enqueue.expiresAtMs = 0;
     const shapeAt = move.enqueue.offset + SHAPE_AT;
     const shape = table.shapes.internBytes(record.view, shapeAt, optionsAt - shapeAt);
-    table.recreate(this.#enqueue, shape, move, record.location, record.recordBytes, this.#last(record, move));
-  }
-
-  /** Reads the newest history entry, which is the ACK of a completed job or the DEAD of a dead one. */
-  #last(record: LogRecord, move: DecodedMove): MovedHistoryFacts {
-    if (move.state !== STATE.completed && move.state !== STATE.dead) return { actedAtMs: lastActionAtMs(record, move) };
-    const [last] = moveHistory(record, move);
-    if (last?.kind === RECORD.dead) return { error: decodeDead(last, true).error };
-    if (last?.kind !== RECORD.ack) return {};
-    const reader = new BodyReader(last);
-    reader.skip(ACK_HEAD_BYTES);
-    decodeAckItem(reader, this.#ack, false);
-    return { resultBytes: this.#ack.resultBytes };
+    table.recreate(this.#enqueue, shape, move, record.location, record.recordBytes, movedFacts(record, move));
   }
 
   #passToken({ id, token }: AttemptItem): void {

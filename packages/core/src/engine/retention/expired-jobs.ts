@@ -9,6 +9,7 @@ import {
 } from '../../state/records/action-records.js';
 import { RECORD } from '../../state/records/record-kinds.js';
 import type { Commits } from '../commit/commits.js';
+import type { Notices } from '../entries/notices.js';
 import type { EndWaits } from '../events/end-waits.js';
 import type { Events } from '../events/events.js';
 
@@ -17,6 +18,7 @@ export interface ExpiredJobParts {
   readonly commits: Commits;
   readonly events: Events;
   readonly ends: EndWaits;
+  readonly notices: Notices;
   readonly clock: Clock;
 }
 
@@ -41,10 +43,11 @@ export class ExpiredJobs {
   }
 
   #write(atMs: number, slots: readonly number[]): void {
-    const { table, commits, events, ends } = this.#parts;
+    const { table, commits, events, ends, notices } = this.#parts;
     const { columns } = table;
     const parts = ACTION_PARTS.expire;
     const bodyBytes = actionBodyBytes(parts, NO_ACTOR, slots.length);
+    for (const slot of slots) notices.prepare(slot, { event: 'cancelled' });
     commits.ensureFits(bodyBytes);
     const record = commits.reserve(RECORD.expire, bodyBytes);
     const writer = encodeActionHead(record, parts, { atMs, priority: 0, count: slots.length }, NO_ACTOR);
@@ -57,5 +60,6 @@ export class ExpiredJobs {
       ends.failed(slot, 'cancelled');
       table.expire(slot, atMs, record.location);
     }
+    notices.append(atMs);
   }
 }

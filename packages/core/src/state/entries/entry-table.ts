@@ -49,8 +49,10 @@ export class EntryTable {
       slot = this.rows.add(key, record);
       index.add(slot);
     } else {
+      index.recordBytes -= this.rows.recordBytes[slot]!;
       this.rows.relocate(slot, record);
     }
+    index.recordBytes += record.recordBytes;
     this.rows.version[slot] = version;
     index.setDueTime(slot, dueAtMs);
   }
@@ -61,6 +63,7 @@ export class EntryTable {
     const slot = index?.find(key);
     if (index === undefined || slot === undefined) return;
     index.remove(slot);
+    index.recordBytes -= this.rows.recordBytes[slot]!;
     this.rows.remove(slot);
     if (index.isEmpty) this.#namespaces.delete(namespace);
   }

@@ -4,6 +4,8 @@ import { type EntryRows, type SortKey, sortKeyOf } from './entry-rows.js';
 
 /** The slots of one namespace's entries, ordered by key and by due time. */
 export class NamespaceIndex {
+  /** The total size of the entries' records. EntryTable maintains it. */
+  recordBytes = 0;
   readonly #rows: EntryRows;
   readonly #byKey = new SortedSlots();
   /** Only the entries that have a due time. */

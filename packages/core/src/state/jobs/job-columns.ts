@@ -1,5 +1,6 @@
 import { DEFAULT_COST } from '@holdfast/contract/rules';
 import { invariant } from '../../invariant.js';
+import { BitColumn } from '../collections/bit-column.js';
 import { grownBytes, grownCapacity, grownDoubles, grownWords } from '../collections/column-growth.js';
 import { SizeColumn } from '../collections/size-column.js';
 import { SparseColumn } from '../collections/sparse-column.js';
@@ -74,6 +75,8 @@ export class JobColumns {
   /** The job's position in its group, or 0 if that is its id. See `RedriveFields`. */
   readonly groupPosition = new SparseColumn('doubles');
   readonly suspensions = new Suspensions();
+  /** The jobs that have a notice tag. The tag stays on disk. */
+  readonly tagged = new BitColumn();
   /**
    * The job's position in the structure for its state: ReadyJobs or GroupLanes (ready), ScheduleWheel (scheduled),
    * LeaseTable (leased) or RetentionRing (finished). In a free row, the next free slot.
@@ -222,6 +225,7 @@ export class JobColumns {
     this.history[slot] = 0;
     this.#cost.set(slot, fields.cost ?? 0);
     this.suspensions.set(slot, fields.suspended === true);
+    this.tagged.set(slot, fields.hasNoticeTag === true);
   }
 
   /** Allocates and fills rows, without adding the jobs to any ordering structure. */
@@ -308,6 +312,7 @@ export class JobColumns {
     this.#cost.set(slot, 0);
     this.groupPosition.set(slot, 0);
     this.suspensions.set(slot, false);
+    this.tagged.set(slot, false);
     this.state[slot] = STATE.free;
     this.enqueueBytes.set(slot, 0);
     this.payloadBytes.set(slot, 0);

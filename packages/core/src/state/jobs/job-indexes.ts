@@ -10,6 +10,7 @@ import { GroupTurns } from '../groups/group-turns.js';
 import { LimitTable } from '../limits/limit-table.js';
 import { LimiterRules, type QueueRules, type ScopeRules, WHOLE } from '../limits/scope-rules.js';
 import { UsageTable } from '../limits/usage-table.js';
+import type { DecidedOutcome } from '../records/decide-record.js';
 import type { EnqueueFields } from '../records/enqueue-record.js';
 import type { Forgotten, ForgottenDead, RecordPlace } from '../records/forgotten-record.js';
 import { RecordError } from '../records/record-body.js';
@@ -144,6 +145,17 @@ export abstract class JobIndexes {
     return 0;
   }
 
+  /** Whether a decision has made the job dead before its first attempt. */
+  hasFailed(slot: number): boolean {
+    return this.columns.state[slot] === STATE.dead && this.columns.attemptsOf(slot) === 0;
+  }
+
+  /** Whether a decision with this outcome applies to the job. It never applies to a follower. */
+  acceptsDecision(slot: number, { outcome }: DecidedOutcome): boolean {
+    if (this.hasFailed(slot)) return outcome !== 'dead' && outcome !== 'cancelled';
+    return this.columns.suspensions.has(slot) && !this.debounces.isFollower(slot) && outcome !== 'suspended';
+  }
+
   shapeOf(slot: number): Shape {
     return this.shapes.at(this.columns.shape[slot]!);
   }
@@ -246,16 +258,17 @@ export abstract class JobIndexes {
     throw new RecordError(`tries to ${eventName(event)} job ${this.columns.id[slot]}, which is ${name}`);
   }
 
-  /**
-   * Moves a job to the state that LIFECYCLE prescribes, ending its suspension if it has one. `between` runs while the
-   * job is in no heap and may change sort keys.
-   */
+  /** Moves a job to the state that LIFECYCLE prescribes. See `enterState`. */
   protected change(slot: number, event: number, delayed: boolean, between?: () => void): void {
     this.requireAllowed(slot, event);
+    this.enterState(slot, delayed ? STATE.scheduled : nextState(this.columns.state[slot]!, event), between);
+  }
+
+  /** Ends the job's suspension if it has one. `between` runs while the job is in no heap and may change sort keys. */
+  protected enterState(slot: number, to: number, between?: () => void): void {
     const { columns } = this;
     const { lane } = this.shapeOf(slot);
     const from = columns.state[slot]!;
-    const to = delayed ? STATE.scheduled : nextState(from, event);
     this.leave(slot, from, lane);
     if (columns.suspensions.has(slot)) columns.suspensions.set(slot, false);
     between?.();

@@ -1,4 +1,5 @@
 import type { JobError } from '@holdfast/contract';
+import { type DecideFields, stateAfter } from '../records/decide-record.js';
 import type { EnqueueFields } from '../records/enqueue-record.js';
 import type { MovedHistoryFacts, MoveFields } from '../records/move-record.js';
 import type { NoteFields } from '../records/note-record.js';
@@ -194,8 +195,7 @@ export class JobTable extends JobIndexes {
     const { queue } = this.shapeOf(slot).lane;
     queue.throughput.countFailed(atMs);
     this.#note(slot, atMs, location);
-    const order = this.ends.next(location);
-    this.ended.keep(this.ringOf(slot)!, slot, this.#death(slot, error, order), order, 0);
+    this.#keepDead(slot, location, error);
   }
 
   /** Applies NOTE. The job's state and update time do not change. */
@@ -230,6 +230,26 @@ export class JobTable extends JobIndexes {
     }
     this.change(slot, EVENT.redrive, false);
     this.#note(slot, atMs, location);
+  }
+
+  /** Applies DECIDE. A job that becomes ready gets a new rank, as in `redrive`. */
+  decide(slot: number, decided: DecideFields, location: number): void {
+    const { columns } = this;
+    const { id, outcome, atMs } = decided;
+    if (!this.acceptsDecision(slot, decided)) throw new RecordError(`makes job ${id} ${outcome}, which is not allowed`);
+    if (outcome === 'cancelled') {
+      this.cancel(slot, atMs, location);
+      return;
+    }
+    this.enterState(slot, stateAfter(decided), () => {
+      columns.suspensions.set(slot, outcome === 'suspended');
+      if (outcome !== 'ready') return;
+      columns.runAtMs[slot] = atMs;
+      columns.rankAtMs[slot] = this.ranks.next(atMs);
+    });
+    if (outcome === 'dead') this.expiries.drop(slot);
+    this.#note(slot, atMs, location);
+    if (outcome === 'dead') this.#keepDead(slot, location, decided.error);
   }
 
   /** Applies one item of CANCEL, ending the job's lease if it has one. */
@@ -327,6 +347,11 @@ export class JobTable extends JobIndexes {
     this.#freeKey(slot);
     this.#note(slot, atMs, location);
     this.ended.keep(this.shapeOf(slot).lane.queue.cancelled, slot, 0, this.ends.next(location), 0);
+  }
+
+  #keepDead(slot: number, location: number, error: JobError | undefined): void {
+    const order = this.ends.next(location);
+    this.ended.keep(this.ringOf(slot)!, slot, this.#death(slot, error, order), order, 0);
   }
 
   #death(slot: number, error: JobError | undefined, order: number): number {

@@ -1,7 +1,13 @@
 import type { JobHeaders } from '@holdfast/contract';
-import { type JobExtras, STORE_LIMITS } from '@holdfast/contract/rules';
+import { type JobExtras as EnqueuedExtras, STORE_LIMITS } from '@holdfast/contract/rules';
+import type { Writable } from '../../writable.js';
 import type { ActionBytes } from './action-records.js';
 import { asBuffer, BodyReader, BodyWriter, isExactU64, type RecordBody, RecordError, readU64 } from './record-body.js';
+
+/** The options that stay on disk, and are read together with the payload. */
+export interface JobExtras extends EnqueuedExtras {
+  readonly noticeTag?: string;
+}
 
 /** The dedupe option of a job. */
 export interface KeyFields {
@@ -27,6 +33,7 @@ export interface WrittenKey extends Pick<KeyFields, 'forMs'> {
  *   7    cost u32
  *   8    suspended (no value)
  *   9    debounce: sinceMs u64 · isCapped u8
+ *   10   notice tag (the whole value)
  *   129  clonedFrom: id u64 · actor str8 · reason str16
  */
 const OPTION = {
@@ -38,6 +45,7 @@ const OPTION = {
   cost: 7,
   suspended: 8,
   debounce: 9,
+  noticeTag: 10,
   clonedFrom: 129,
 } as const;
 const KNOWN_TAGS: ReadonlySet<number> = new Set(Object.values(OPTION));
@@ -71,6 +79,8 @@ export interface TableOptions {
   /** The job starts out suspended. */
   suspended?: true | undefined;
   debounce?: DebounceFields | undefined;
+  /** The tag itself is among the job's extras. */
+  hasNoticeTag?: true | undefined;
 }
 
 /** Optional fields, stored between the names and the payload of an ENQUEUE. */
@@ -89,6 +99,7 @@ export function optionsBytes(options: RecordOptions): number {
   if (expiresAtMs !== 0) bytes += HEAD_BYTES + 8;
   if (extras?.timeoutMs !== undefined) bytes += HEAD_BYTES + 4;
   if (extras?.headers !== undefined) bytes += HEAD_BYTES + headersBytes(extras.headers);
+  if (extras?.noticeTag !== undefined) bytes += HEAD_BYTES + extras.noticeTag.length;
   if (dedupe !== undefined) bytes += HEAD_BYTES + 8 + Buffer.byteLength(dedupe.key);
   if (group !== undefined) bytes += HEAD_BYTES + Buffer.byteLength(group);
   if (cost !== undefined) bytes += HEAD_BYTES + 4;
@@ -104,6 +115,7 @@ export function writeOptions(
   if (expiresAtMs !== 0) writer.u8(OPTION.expiresAt).u16(8).u64(expiresAtMs);
   if (extras?.timeoutMs !== undefined) writer.u8(OPTION.timeout).u16(4).u32(extras.timeoutMs);
   if (extras?.headers !== undefined) writeHeaders(writer, extras.headers);
+  if (extras?.noticeTag !== undefined) writer.u8(OPTION.noticeTag).u16(extras.noticeTag.length).text(extras.noticeTag);
   if (dedupe !== undefined) writeDedupe(writer, dedupe);
   if (group !== undefined) writer.u8(OPTION.group).u16(Buffer.byteLength(group)).text(group);
   if (cost !== undefined) writer.u8(OPTION.cost).u16(4).u32(cost);
@@ -186,12 +198,18 @@ export function readTableOptions(body: RecordBody, from: number, to: number, fou
     else if (tag === OPTION.cost) found.cost = costAt(body, at, bytes);
     else if (tag === OPTION.suspended) found.suspended = true;
     else if (tag === OPTION.debounce) found.debounce = debounceAt(body, at, bytes);
+    else if (tag === OPTION.noticeTag) found.hasNoticeTag = checkedTagLength(bytes);
   });
 }
 
 function groupAt({ buffer }: RecordBody, at: number, bytes: number): string {
   if (bytes === 0 || bytes > STORE_LIMITS.groupBytesMax) throw new RecordError('has an invalid group option');
   return asBuffer(buffer).toString('utf8', at, at + bytes);
+}
+
+function checkedTagLength(bytes: number): true {
+  if (bytes === 0 || bytes > STORE_LIMITS.noticeTagBytesMax) throw new RecordError('has an invalid notice tag option');
+  return true;
 }
 
 function costAt({ view }: RecordBody, at: number, bytes: number): number {
@@ -210,19 +228,19 @@ function dedupeAt(body: RecordBody, at: number): KeyFields {
   return { forMs, key: asBuffer(buffer).toString('utf8', from, to) };
 }
 
-/** @returns `undefined` if the job has neither a timeout nor headers @throws RecordError */
+/** @returns `undefined` if the job has no timeout, headers or notice tag @throws RecordError */
 export function readExtras(body: RecordBody, from: number, to: number): JobExtras | undefined {
-  let timeoutMs: number | undefined;
-  let headers: JobHeaders | undefined;
+  let extras: Writable<JobExtras> | undefined;
   walk(body.view, from, to, (tag, offset, bodyBytes) => {
-    if (tag !== OPTION.timeout && tag !== OPTION.headers) return;
+    if (tag !== OPTION.timeout && tag !== OPTION.headers && tag !== OPTION.noticeTag) return;
+    extras ??= {};
     const reader = new BodyReader({ buffer: body.buffer, view: body.view, offset, bodyBytes });
-    if (tag === OPTION.timeout) timeoutMs = reader.u32();
-    else headers = readHeaders(reader);
+    if (tag === OPTION.timeout) extras.timeoutMs = reader.u32();
+    else if (tag === OPTION.headers) extras.headers = readHeaders(reader);
+    else extras.noticeTag = reader.text(bodyBytes);
     reader.end();
   });
-  if (headers === undefined) return timeoutMs === undefined ? undefined : { timeoutMs };
-  return timeoutMs === undefined ? { headers } : { timeoutMs, headers };
+  return extras;
 }
 
 /** @throws RecordError */

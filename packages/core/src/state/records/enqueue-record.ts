@@ -1,6 +1,5 @@
 import type { Payload } from '@holdfast/contract';
-import type { JobExtras } from '@holdfast/contract/rules';
-import type { KeyFields } from './enqueue-options.js';
+import type { JobExtras, KeyFields } from './enqueue-options.js';
 import {
   type CloneOrigin,
   optionsBytes,
@@ -61,6 +60,7 @@ export function emptyEnqueueFields(): EnqueueFields {
     cost: undefined,
     suspended: undefined,
     debounce: undefined,
+    hasNoticeTag: undefined,
   };
 }
 
@@ -71,6 +71,7 @@ export function setTableOptions(fields: EnqueueFields, options: TableOptions | u
   fields.cost = options?.cost;
   fields.suspended = options?.suspended;
   fields.debounce = options?.debounce;
+  fields.hasNoticeTag = options?.hasNoticeTag;
 }
 
 export function enqueueBodyBytes(template: Uint8Array, payloadBytes: number, options?: RecordOptions): number {
@@ -192,7 +193,7 @@ export function decodePayload(body: RecordBody): Payload {
   throw new RecordError(`has an unknown payload encoding ${encoding}`);
 }
 
-/** The job's timeout and headers, if it has any. @throws RecordError */
+/** The job's timeout, headers and notice tag, if it has any. @throws RecordError */
 export function decodeExtras(body: RecordBody): JobExtras | undefined {
   if (body.view.getUint16(body.offset + OPTIONS_BYTES_AT, true) === 0) return undefined;
   const optionsAt = namesEnd(body);

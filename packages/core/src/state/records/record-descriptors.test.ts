@@ -17,7 +17,7 @@ const LOCATION = 3 * 2 ** 32 + 320;
 const FIELDS = {
   ...{ id: ID, token: 9, atMs: 1000, runAtMs: 2000, leaseMs: 30_000, worker: 'worker', attempt: 1, result: 'done' },
   ...{ cause: CAUSE.failed, error: { class: 'Error', message: 'failed' }, told: 0, progress: '50', lines: [] },
-  ...{ actor: 'olga', reason: 'test', priority: 4, from: 'mail', to: 'files' },
+  ...{ actor: 'olga', reason: 'test', priority: 4, from: 'mail', to: 'files', outcome: 'dead' as const },
 };
 
 const HISTORY_NAMES = (Object.keys(RECORD) as RecordName[]).filter(

@@ -10,6 +10,7 @@ import {
   decodeActionHead,
   encodeSingleAction,
 } from './action-records.js';
+import { type DecidedOutcome, decideBodyBytes, decidedJob, decodeDecide, encodeDecide } from './decide-record.js';
 import { readEnqueue } from './enqueue-record.js';
 import { decodeEntry } from './entry-record.js';
 import { decodeForgotten, decodeForgottenDead } from './forgotten-record.js';
@@ -112,6 +113,7 @@ const TABLE = {
   release: settleRecord(decodeRelease, encodeReleaseEntry),
   note: singleJobRecord(decodeNote, notedJob, encodeNoteEntry),
   redrive: singleJobRecord(decodeRedrive, redrivenJob, encodeRedriveEntry),
+  decide: singleJobRecord(decodeDecide, decidedJob, encodeDecideEntry),
   cancel: actionRecord(ACTION_PARTS.cancel),
   runNow: actionRecord(ACTION_PARTS.runNow),
   reprioritise: actionRecord(ACTION_PARTS.reprioritise),
@@ -263,4 +265,8 @@ function encodeNoteEntry(entry: Unlinked<NoteFields>): Uint8Array {
 function encodeRedriveEntry(entry: Pick<ActionEntry, 'atMs' | 'id' | 'actor' | 'reason'>): Uint8Array {
   const action = actionBytes(entry.actor, entry.reason);
   return newBody(redriveBodyBytes(action), (body) => encodeRedrive(body, { ...entry, previous: 0 }, action));
+}
+
+function encodeDecideEntry(entry: DecidedOutcome & Pick<ActionEntry, 'atMs' | 'id'>): Uint8Array {
+  return newBody(decideBodyBytes(entry), (body) => encodeDecide(body, { ...entry, previous: 0 }));
 }

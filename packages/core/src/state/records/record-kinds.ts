@@ -25,6 +25,7 @@ export const RECORD = {
   receipt: 23,
   entry: 24,
   usage: 25,
+  decide: 26,
 } as const;
 
 export type RecordName = keyof typeof RECORD;

@@ -145,7 +145,7 @@ export function redrivenJob(body: RecordBody): JobEntry {
   return { id: decodeRedrive(body).id, effect: 'updates', token: 0, previousAt: body.offset + REDRIVE_PREVIOUS_AT };
 }
 
-function errorBodyBytes(error: ErrorBytes): number {
+export function errorBodyBytes(error: ErrorBytes): number {
   return ERROR_HEAD_BYTES + error.class.length + error.message.length + error.stack.length;
 }
 
@@ -153,7 +153,7 @@ function writeReference(body: RecordBody, fields: SettleFields): BodyWriter {
   return new BodyWriter(body).u64(fields.atMs).u64(fields.id).u64(fields.token).u64(fields.previous);
 }
 
-function writeError(writer: BodyWriter, error: ErrorBytes): void {
+export function writeError(writer: BodyWriter, error: ErrorBytes): void {
   writer.str8(error.class).str16(error.message).str16(error.stack);
 }
 
@@ -169,7 +169,7 @@ function readCause(reader: BodyReader): Cause {
 
 const NO_ERROR: JobError = { class: '', message: '' };
 
-function readError(reader: BodyReader, withTexts: boolean): JobError {
+export function readError(reader: BodyReader, withTexts: boolean): JobError {
   if (!withTexts) {
     reader.skip(reader.u8());
     reader.skip(reader.u16());
