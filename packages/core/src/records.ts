@@ -4,6 +4,7 @@
  */
 
 export { featuresOfJob } from './engine/commit/log-features.js';
+export { highestNoticeNumber } from './engine/entries/notices.js';
 export { exportedJobReader } from './engine/history/exported-job-reader.js';
 export { HistoryWalk } from './engine/history/history.js';
 export { requireSkippable } from './engine/recovery/corrupt-record.js';

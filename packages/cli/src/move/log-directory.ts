@@ -5,7 +5,7 @@ import { StoreLockedError } from '@holdfast/contract';
 import { type MovableStore, MoveRejectedError, type StoreContents } from '@holdfast/contract/moving';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { examineLog, LOCK_NAME, LogSnapshot, lockDirectoryShared, NodeFileSystem } from '@holdfast/core/log';
-import { Replay } from '@holdfast/core/records';
+import { highestNoticeNumber, Replay } from '@holdfast/core/records';
 import type { CommandContext } from '../command-context.js';
 import { newJobTable } from '../new-job-table.js';
 import { LogSink } from '../repair/record-sink.js';
@@ -155,7 +155,7 @@ export class LogDirectory implements MovableStore {
       storeId: newest.storeId,
       nextNumber: Math.max(table.nextId, newest.idFloor),
       nextToken: (newest.epoch + 1) * WORD,
-      nextEnd: (newest.segmentNumber + 1) * WORD,
+      nextEnd: Math.max((newest.segmentNumber + 1) * WORD, highestNoticeNumber(table) + 1),
     };
     return new LogJobs({ table, log: snapshot, reach, nowMs: this.#context.now(), requireUnchanged });
   }

@@ -15,9 +15,9 @@ import { Enqueues } from './enqueue/enqueues.js';
 import { ShapeCache } from './enqueue/shape-cache.js';
 import { Decisions } from './entries/decisions.js';
 import { Entries } from './entries/entries.js';
-import { Notices } from './entries/notices.js';
+import { type NoticeParts, Notices } from './entries/notices.js';
 import { EndWaits } from './events/end-waits.js';
-import { Events } from './events/events.js';
+import { type EventParts, Events } from './events/events.js';
 import { Claims } from './leases/claims.js';
 import { LeaseExpirer } from './leases/lease-expiry.js';
 import { Notes } from './leases/notes.js';
@@ -52,16 +52,14 @@ export function makeEngineParts(
   const metrics = new Metrics();
   const commits = new Commits({ log, clock, metrics, synced, ...tableReaders(table) });
   const payloads = new Payloads(table, log, LIMITS.payloadCacheBytes);
-  const events = new Events({ table, commits, clock, storeTag: tag, epoch: log.epoch });
-  const ends = new EndWaits({ table, commits, storeTag: tag });
   const shapes = new ShapeCache(table.shapes);
   const workers = new WorkerRegistry(clock, table.leases);
   const diskBudget = new DiskBudget(table, log);
   const { usageWriter, admission, holds } = makeLimitParts({ table, commits, diskBudget, clock });
   const { onLeasesDue, onLeasesCancelled, onEntriesChanged } = listenersOf(options);
   const entryParts = { table, log, commits, versions: new Tokens(log.epoch), onEntriesChanged };
-  const notices = new Notices({ ...entryParts, payloads });
-  const ending = { table, commits, events, ends, notices, metrics, clock, storeTag: tag };
+  const ending = makeEndingParts({ ...entryParts, payloads, clock, storeTag: tag }, log.epoch, metrics);
+  const { events } = ending;
   const settling = new Settling({ ...ending, diskBudget, holds, workers, random });
   const reads = new JobReader({ table, log, payloads, clock, storeTag: tag });
   const search = new JobSearch({ table, log, reads, clock, storeTag: tag });
@@ -109,6 +107,13 @@ function listenersOf(options: EngineOptions) {
     onLeasesCancelled: (leases: readonly EngineLeaseRef[]) => options.onLeasesCancelled?.(leases),
     onEntriesChanged: (namespaces: readonly string[]) => options.onEntriesChanged?.(namespaces),
   };
+}
+
+/** The components that are notified when a job ends, and what else is needed to end one. */
+function makeEndingParts(parts: NoticeParts & Omit<EventParts, 'epoch'>, epoch: number, metrics: Metrics) {
+  const { table, commits, clock, storeTag: tag } = parts;
+  const listeners = { events: new Events({ ...parts, epoch }), ends: new EndWaits(parts), notices: new Notices(parts) };
+  return { table, commits, clock, storeTag: tag, metrics, ...listeners };
 }
 
 function makeLimitParts(parts: UsageWriterParts) {

@@ -36,7 +36,7 @@ export class Notices {
 
   constructor(parts: NoticeParts) {
     this.#parts = parts;
-    this.#lastNumber = highestNumber(parts.table);
+    this.#lastNumber = highestNoticeNumber(parts.table);
   }
 
   get areDurable(): boolean {
@@ -91,8 +91,8 @@ export class Notices {
   }
 }
 
-/** A repaired log can have notices whose numbers are above its locations. */
-function highestNumber({ entries }: JobTable): number {
+/** 0 if there is no notice. In a repaired log, this can be above all locations. */
+export function highestNoticeNumber({ entries }: JobTable): number {
   for (const slot of entries.namespace(NOTICES_NAMESPACE)?.withPrefix({ prefix: '', descending: true }) ?? []) {
     const number = Number(entries.rows.key[slot]);
     if (Number.isSafeInteger(number)) return number;
