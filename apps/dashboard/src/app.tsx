@@ -27,6 +27,8 @@ import { useSetting } from './settings/stored-setting.js';
 import { timeZoneSetting } from './settings/time-zone.js';
 
 const QueuePage = lazy(() => import('./routes/queue/queue-page.js').catch(chunkLoadFailed));
+const FlowsPage = lazy(() => import('./routes/flows/list/flows-page.js').catch(chunkLoadFailed));
+const FlowPage = lazy(() => import('./routes/flows/detail/flow-page.js').catch(chunkLoadFailed));
 const SchedulesPage = lazy(() => import('./routes/schedules/list/schedules-page.js').catch(chunkLoadFailed));
 const SchedulePage = lazy(() => import('./routes/schedules/detail/schedule-page.js').catch(chunkLoadFailed));
 const StoragePage = lazy(() => import('./routes/storage/storage-page.js').catch(chunkLoadFailed));
@@ -87,6 +89,14 @@ function Pages() {
       <Route path="/dead">
         <JobSplitView>
           <DeadPage />
+        </JobSplitView>
+      </Route>
+      <Route path="/flows">
+        <LazyPage page={FlowsPage} />
+      </Route>
+      <Route path="/flow">
+        <JobSplitView>
+          <LazyPage page={FlowPage} />
         </JobSplitView>
       </Route>
       <Route path="/schedules">

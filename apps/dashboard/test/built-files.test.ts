@@ -8,6 +8,7 @@ const DIST = join(import.meta.dirname, '../dist');
 const index = readFileSync(join(DIST, 'index.html'), 'utf8');
 const assets = readdirSync(join(DIST, 'assets'));
 const isFirst = (name: string) => index.includes(name);
+const readAsset = (name: string) => readFileSync(join(DIST, 'assets', name), 'utf8');
 
 /** The total gzipped size in kilobytes. */
 function kilobytes(names: readonly string[]): number {
@@ -33,12 +34,16 @@ describe('the compressed bundle', () => {
     expect(names.filter((name) => name.startsWith(page))).not.toEqual([]);
     expect(kilobytes(names)).toBeLessThanOrEqual(40);
   });
+
+  it('loads the graph layout library only with the graph, in at most 25 kB', () => {
+    const names = assets.filter((name) => name.endsWith('.js') && readAsset(name).includes('network-simplex'));
+    expect(names).toEqual([expect.stringMatching(/^flow-graph/)]);
+    expect(kilobytes(names)).toBeLessThanOrEqual(25);
+  });
 });
 
 it('loads nothing from other origins', () => {
-  const texts = assets
-    .filter((name) => /\.(js|css)$/.test(name))
-    .map((name) => readFileSync(join(DIST, 'assets', name), 'utf8'));
+  const texts = assets.filter((name) => /\.(js|css)$/.test(name)).map(readAsset);
   // Match only URLs that are fetched, not XML namespaces or links in library messages.
   const loads = [index, ...texts].flatMap(
     (text) => text.match(/(?:src|href|url\(|import\(|@import)\s*[="'(]+https?:[^"')]+/g) ?? [],

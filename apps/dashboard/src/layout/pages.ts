@@ -13,13 +13,14 @@ export const PAGES: readonly PageEntry[] = [
   { path: '/', key: 'o', icon: 'overview', title: layoutText.pages.overview },
   { path: '/jobs', key: 'j', icon: 'jobs', title: layoutText.pages.jobs },
   { path: '/dead', key: 'd', icon: 'dead', title: layoutText.pages.dead },
+  { path: '/flows', key: 'f', icon: 'flows', title: layoutText.pages.flows },
   { path: '/schedules', key: 'c', icon: 'schedules', title: layoutText.pages.schedules },
   { path: '/leases', key: 'l', icon: 'leases', title: layoutText.pages.leases },
   { path: '/storage', key: 's', icon: 'storage', title: layoutText.pages.storage },
   { path: '/activity', key: 'a', icon: 'activity', title: layoutText.pages.activity },
 ];
 
-const SECTIONS: Readonly<Record<string, string>> = { '/queue': '/', '/schedule': '/schedules' };
+const SECTIONS: Readonly<Record<string, string>> = { '/queue': '/', '/flow': '/flows', '/schedule': '/schedules' };
 
 /** The sidebar entry that a path belongs to. */
 export function sectionOf(path: string): string {

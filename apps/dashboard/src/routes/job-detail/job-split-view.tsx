@@ -22,5 +22,5 @@ export function JobSplitView({ children }: { readonly children: ReactNode }) {
 }
 
 function focusRow(id: string): void {
-  document.querySelector<HTMLElement>(`tr[data-row="${CSS.escape(id)}"] [data-row-target]`)?.focus();
+  document.querySelector<HTMLElement>(`[data-row="${CSS.escape(id)}"] [data-row-target]`)?.focus();
 }

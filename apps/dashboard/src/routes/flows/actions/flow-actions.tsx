@@ -1,0 +1,73 @@
+import type { FlowDetail } from '@holdfast/contract';
+import { useState } from 'react';
+import { type FlowActionKind, useFlowAction } from '../../../api/flows.js';
+import { showToast } from '../../../components/feedback/toasts.js';
+import { Dialog } from '../../../components/overlays/dialog.js';
+import { visibleText } from '../../../format/untrusted-text.js';
+import { ActionButton } from '../../actions/action-button.js';
+import { ActionForm, ReasonField } from '../../actions/action-form.js';
+import styles from '../../actions/action-form.module.css';
+import { actionText } from '../../actions/action-text.js';
+import { useSubmitAction } from '../../actions/use-submit-action.js';
+import { flowActionText } from './flow-action-text.js';
+
+/** The buttons that retry or cancel a whole flow or batch. Each opens a dialog. */
+export function FlowActions({ flow }: { readonly flow: FlowDetail }) {
+  const [open, setOpen] = useState<FlowActionKind>();
+  // The counts of a batch leave out its callback.
+  const hasDead = flow.counts.dead > 0 || flow.members.some(({ state }) => state === 'dead');
+  const available = { retry: hasDead, cancel: flow.state === 'running' };
+  return (
+    <>
+      {(['retry', 'cancel'] as const).map((kind) => (
+        <ActionButton
+          key={kind}
+          requiredRole="operator"
+          variant={kind === 'retry' && hasDead ? 'primary' : 'plain'}
+          disabledReason={available[kind] ? undefined : flowActionText[kind].unavailable}
+          onAction={() => setOpen(kind)}
+        >
+          {flowActionText[kind].label(flow.kind)}
+        </ActionButton>
+      ))}
+      {open !== undefined && <FlowActionDialog kind={open} flow={flow} onClose={() => setOpen(undefined)} />}
+    </>
+  );
+}
+
+interface FlowActionDialogProps {
+  readonly kind: FlowActionKind;
+  readonly flow: FlowDetail;
+  readonly onClose: () => void;
+}
+
+function FlowActionDialog({ kind, flow, onClose }: FlowActionDialogProps) {
+  const [reason, setReason] = useState('');
+  const action = useFlowAction(flow.id, kind);
+  const text = flowActionText[kind];
+  const send = useSubmitAction({
+    send: action.mutateAsync,
+    onSuccess: ({ outcome }) => showToast({ tone: 'done', text: text.done(outcome.done) }),
+    onSuccessIfMounted: onClose,
+  });
+  return (
+    <Dialog
+      open
+      title={text.title(flow.kind, visibleText(flow.name ?? flow.id))}
+      closeLabel={actionText.close}
+      onClose={onClose}
+    >
+      <ActionForm
+        error={action.error}
+        busy={action.isPending}
+        confirm={text.label(flow.kind)}
+        danger={kind === 'cancel'}
+        onSubmit={() => send(reason.trim() === '' ? {} : { reason: reason.trim() })}
+        onClose={onClose}
+      >
+        <p className={styles.description}>{text.description[flow.kind]}</p>
+        <ReasonField reason={reason} onReason={setReason} />
+      </ActionForm>
+    </Dialog>
+  );
+}

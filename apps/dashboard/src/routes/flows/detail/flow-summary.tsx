@@ -1,0 +1,103 @@
+import type { FlowDetail, FlowMember } from '@holdfast/contract';
+import { Link } from 'wouter';
+import { classNames } from '../../../components/class-names.js';
+import { CopyButton } from '../../../components/controls/copy-button.js';
+import { displayState, StateBadge } from '../../../components/data/state-badge.js';
+import table from '../../../components/data/table.module.css';
+import { Banner } from '../../../components/feedback/banner.js';
+import { TwoLineText } from '../../../components/text/two-line-text.js';
+import { VisibleText } from '../../../components/text/visible-text.js';
+import { visibleText } from '../../../format/untrusted-text.js';
+import { Property, Timestamp } from '../../job-detail/job-properties.js';
+import { useOpenJob } from '../../job-detail/open-job.js';
+import { withParams } from '../../search-params.js';
+import { FlowBadge } from '../flow-badge.js';
+import { FlowProgress, progressInWords } from '../flow-progress.js';
+import styles from './flow.module.css';
+import { flowText as text } from './flow-text.js';
+import { isRootFailure } from './member-states.js';
+
+/** Names the first job at which a failure began, which may be hard to find in a large flow. */
+export function FailureBanner({ members }: { readonly members: readonly FlowMember[] }) {
+  const { hrefOf } = useOpenJob();
+  const [first, ...others] = members.filter(isRootFailure);
+  if (first === undefined) return null;
+  return (
+    <Banner tone="danger" title={text.failed(visibleText(first.key), others.length)}>
+      {first.error !== undefined && <TwoLineText text={`${first.error.class}: ${first.error.message}`} />}
+      <Link href={hrefOf(first.jobId)} className={styles.bannerLink}>
+        {text.openJob}
+      </Link>
+    </Banner>
+  );
+}
+
+export function FlowSummary({ flow }: { readonly flow: FlowDetail }) {
+  const times = [
+    [text.created, flow.createdAtMs],
+    [text.ended, flow.endedAtMs],
+    [text.keptUntil, flow.keptUntilMs],
+  ] as const;
+  return (
+    <section className={classNames(table.frame, styles.summary)} aria-label={text.summary}>
+      <p className={styles.progress}>
+        <FlowBadge state={flow.state} /> {progressInWords(flow.counts)}
+      </p>
+      <FlowProgress counts={flow.counts} />
+      <dl className={styles.properties}>
+        <Property label={text.id}>
+          <span className={styles.inline}>
+            <code>
+              <VisibleText text={flow.id} />
+            </code>
+            <CopyButton text={flow.id} label={text.copyId} copiedLabel={text.copied} />
+          </span>
+        </Property>
+        {times.map(
+          ([label, atMs]) =>
+            atMs !== undefined && (
+              <Property key={label} label={label}>
+                <Timestamp atMs={atMs} />
+              </Property>
+            ),
+        )}
+        {flow.kind === 'batch' && <BatchProperties batch={flow} />}
+      </dl>
+    </section>
+  );
+}
+
+function BatchProperties({ batch: { members, queues = [], sealByMs } }: { readonly batch: FlowDetail }) {
+  const { hrefOf } = useOpenJob();
+  const [callback] = members;
+  return (
+    <>
+      {callback !== undefined && (
+        <Property label={text.callback}>
+          <span className={styles.inline} data-row={callback.jobId}>
+            <Link href={hrefOf(callback.jobId)} data-row-target="">
+              <VisibleText text={callback.name} />
+            </Link>
+            <StateBadge state={displayState(callback)} />
+          </span>
+        </Property>
+      )}
+      {queues.length > 0 && (
+        <Property label={text.queues}>
+          <span className={styles.inline}>
+            {queues.map((queue) => (
+              <Link key={queue} href={`/jobs${withParams('', { queue })}`}>
+                <VisibleText text={queue} />
+              </Link>
+            ))}
+          </span>
+        </Property>
+      )}
+      {sealByMs !== undefined && (
+        <Property label={text.sealBy} note={text.sealByNote}>
+          <Timestamp atMs={sealByMs} />
+        </Property>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,80 @@
+import type { FlowMember, JobState } from '@holdfast/contract';
+import { Link, useLocation, useSearch } from 'wouter';
+import { classNames } from '../../../components/class-names.js';
+import { displayState, StateBadge } from '../../../components/data/state-badge.js';
+import { MiddleEllipsis } from '../../../components/text/middle-ellipsis.js';
+import { VisibleText } from '../../../components/text/visible-text.js';
+import { visibleText } from '../../../format/untrusted-text.js';
+import { useOpenJob } from '../../job-detail/open-job.js';
+import { withParams } from '../../search-params.js';
+import { flowText as text } from '../detail/flow-text.js';
+import { countByState, isRootFailure } from '../detail/member-states.js';
+import { FlowProgress } from '../flow-progress.js';
+import styles from './flow-graph.module.css';
+import type { Box } from './layout.js';
+
+interface GraphNodeProps {
+  readonly node: number;
+  readonly box: Box;
+  readonly members: readonly FlowMember[];
+}
+
+/** One job, which opens its panel, or several, which open in the table. */
+export function GraphNode({ node, box, members }: GraphNodeProps) {
+  const only = members.length === 1 ? members[0] : undefined;
+  return (
+    <li className={styles.place} style={box} data-row={only?.jobId}>
+      {only === undefined ? <GroupLink node={node} members={members} /> : <JobLink member={only} />}
+    </li>
+  );
+}
+
+function JobLink({ member }: { readonly member: FlowMember }) {
+  const { openId, hrefOf } = useOpenJob();
+  return (
+    <Link
+      href={hrefOf(member.jobId)}
+      className={classNames(styles.node, isRootFailure(member) && styles.failed)}
+      title={visibleText(text.nodeTitle(member))}
+      aria-current={openId === member.jobId ? 'true' : undefined}
+      data-row-target=""
+    >
+      <span className={styles.key}>
+        <MiddleEllipsis text={member.key} />
+      </span>{' '}
+      <span>
+        <StateBadge state={displayState(member)} />
+      </span>
+    </Link>
+  );
+}
+
+function GroupLink({ node, members }: Omit<GraphNodeProps, 'box'>) {
+  const [path] = useLocation();
+  const search = useSearch();
+  const states = countByState(members);
+  const count = (state: JobState) => states.get(state) ?? 0;
+  const counts = {
+    total: members.length,
+    completed: count('completed'),
+    dead: count('dead'),
+    cancelled: count('cancelled'),
+  };
+  const summary = text.stateCounts(states);
+  const hasFailure = members.some(isRootFailure);
+  return (
+    <Link
+      href={`${path}${withParams(search, { view: 'table', node: String(node), state: undefined, q: undefined })}`}
+      className={classNames(styles.node, styles.group, hasFailure && styles.failed)}
+      title={summary}
+    >
+      <span className={styles.key}>
+        <VisibleText text={text.groupName(members)} />
+      </span>{' '}
+      <span aria-hidden="true">
+        <FlowProgress counts={counts} />
+      </span>
+      <span className={styles.summary}>{summary}</span>
+    </Link>
+  );
+}
