@@ -2,7 +2,7 @@ import type { BulkOperation, BulkPlanResponse, JobFilter } from '@holdfast/contr
 import { formatCount, formatNoun, formatTotal } from '../../format/number.js';
 import { formatClock, formatDateTime, formatDuration } from '../../format/time.js';
 import { visibleText } from '../../format/untrusted-text.js';
-import { actionLabels } from '../actions/action-text.js';
+import { actionLabels, actionText } from '../actions/action-text.js';
 
 type Plan = BulkPlanResponse['plan'];
 
@@ -87,15 +87,16 @@ const skipReasonLabels: Readonly<Record<string, string>> = {
   leased: 'running',
 };
 
-function byReason(parts: readonly (readonly [reason: string, count: number])[]): string {
-  return parts.map(([reason, count]) => `${formatCount(count)} ${skipReasonLabels[reason] ?? reason}`).join(', ');
+function byReason(parts: readonly (readonly [reason: string, count: number])[], labels = skipReasonLabels): string {
+  return parts.map(([reason, count]) => `${formatCount(count)} ${labels[reason] ?? reason}`).join(', ');
 }
 
-function skippedText({ skipped }: Pick<BulkOperation, 'skipped'>): string | undefined {
+function skippedText({ skipped, act }: BulkOperation): string | undefined {
   const parts = Object.entries(skipped).filter(([, count]) => count > 0);
   const total = parts.reduce((sum, [, count]) => sum + count, 0);
   if (total === 0) return undefined;
-  return `${formatCount(total)} skipped: ${byReason(parts)}`;
+  const labels = act.kind === 'redrive' ? { ...skipReasonLabels, dead: actionText.neverRan } : skipReasonLabels;
+  return `${formatCount(total)} skipped: ${byReason(parts, labels)}`;
 }
 
 function skippedNote(operation: BulkOperation): string {

@@ -51,6 +51,7 @@ export function DeadGroupRow({ group, queue, removed, open, onToggle }: DeadGrou
             requiredRole="operator"
             size="small"
             aria-label={deadText.redriveGroup(titleOf(group))}
+            disabledReason={group.errorClass === 'DependencyDead' ? deadText.retryCause : undefined}
             onAction={() => redrive(group)}
           >
             {deadText.redriveAll}

@@ -21,6 +21,7 @@ export const deadText = {
   searchJobs: 'Search the full error messages',
   redriveAll: 'Retry all',
   redriveGroup: (error: string) => `Retry all: ${error}`,
+  retryCause: 'These jobs never ran. Retry the dead jobs that they depend on, or their flows.',
   removeAll: 'Delete all',
   open: (count: number) => `View ${formatNoun(count, 'job')}`,
   since: 'First failure',

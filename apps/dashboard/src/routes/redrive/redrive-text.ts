@@ -1,7 +1,7 @@
 import type { ActionOutcome } from '@holdfast/contract';
 import { formatCount, formatNoun } from '../../format/number.js';
 import { stateLabel } from '../../format/state-label.js';
-import { actionLabels } from '../actions/action-text.js';
+import { actionLabels, actionText } from '../actions/action-text.js';
 
 export const redriveText = {
   titleOne: 'Retry this job',
@@ -24,9 +24,12 @@ export const redriveText = {
     const parts = Object.entries(outcome.skipped).filter(([, count]) => count > 0);
     const skipped = parts.reduce((total, [, count]) => total + count, 0);
     if (skipped === 0) return undefined;
-    const reasons = parts.map(
-      ([state, count]) => `${formatCount(count)} ${state === 'missing' ? 'deleted' : `already ${stateLabel(state)}`}`,
-    );
+    const reasons = parts.map(([state, count]) => `${formatCount(count)} ${skipReason(state)}`);
     return `${formatCount(skipped)} skipped: ${reasons.join(', ')}`;
   },
 } as const;
+
+function skipReason(state: string): string {
+  if (state === 'missing') return 'deleted';
+  return state === 'dead' ? actionText.neverRan : `already ${stateLabel(state)}`;
+}

@@ -16,7 +16,7 @@ import { ViewTabs } from '../../view-tabs.js';
 import { FlowActions } from '../actions/flow-actions.js';
 import { collapseFlow } from '../graph/collapse-flow.js';
 import styles from './flow.module.css';
-import { FailureBanner, FlowSummary } from './flow-summary.js';
+import { DeadJobsBanner, FailureBanner, FlowSummary } from './flow-summary.js';
 import { flowText as text } from './flow-text.js';
 import { MemberList } from './member-list.js';
 
@@ -62,6 +62,7 @@ function Flow({ flow }: { readonly flow: FlowDetail }) {
         <FlowActions flow={flow} />
       </PageHeader>
       <FailureBanner members={flow.members} />
+      {flow.kind === 'batch' && <DeadJobsBanner batch={flow} />}
       <FlowSummary flow={flow} />
       {flow.kind === 'flow' && <Members members={flow.members} />}
     </>

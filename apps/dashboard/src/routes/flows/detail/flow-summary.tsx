@@ -32,6 +32,22 @@ export function FailureBanner({ members }: { readonly members: readonly FlowMemb
   );
 }
 
+/** A batch does not list its jobs, so this links to the dead letters of their queues. */
+export function DeadJobsBanner({ batch: { counts, queues = [] } }: { readonly batch: FlowDetail }) {
+  if (counts.dead === 0) return null;
+  return (
+    <Banner tone="danger" title={text.deadInBatch(counts.dead)}>
+      <span className={styles.inline}>
+        {queues.map((queue) => (
+          <Link key={queue} href={`/dead${withParams('', { queue })}`} className={styles.bannerLink}>
+            <VisibleText text={text.deadLetters(queue)} />
+          </Link>
+        ))}
+      </span>
+    </Banner>
+  );
+}
+
 export function FlowSummary({ flow }: { readonly flow: FlowDetail }) {
   const times = [
     [text.created, flow.createdAtMs],

@@ -20,7 +20,9 @@ export const flowText = {
   sealByNote: 'The batch is not sealed, so it can still grow. Its callback dies at this time unless jobs are added.',
   callback: 'Callback',
   failed: (key: string, others: number) =>
-    others === 0 ? `${key} is dead.` : `${key} and ${formatNoun(others, 'other job')} are dead.`,
+    others === 0 ? `The job ${key} is dead.` : `The job ${key} and ${formatNoun(others, 'other')} are dead.`,
+  deadInBatch: (count: number) => `${formatNoun(count, 'job')} of this batch ${count === 1 ? 'is' : 'are'} dead.`,
+  deadLetters: (queue: string) => `Dead letters of ${queue}`,
   openJob: 'Open the job',
   views: 'Views of the flow',
   graphView: 'Graph',

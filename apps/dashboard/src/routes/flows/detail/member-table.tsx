@@ -4,9 +4,7 @@ import { Link } from 'wouter';
 import { classNames } from '../../../components/class-names.js';
 import { displayState, StateBadge } from '../../../components/data/state-badge.js';
 import table from '../../../components/data/table.module.css';
-import { MiddleEllipsis } from '../../../components/text/middle-ellipsis.js';
 import { TwoLineText } from '../../../components/text/two-line-text.js';
-import { visibleText } from '../../../format/untrusted-text.js';
 import { rowFocus } from '../../../keyboard/row-focus.js';
 import { useShortcuts } from '../../../keyboard/shortcuts.js';
 import { useOpenJob } from '../../job-detail/open-job.js';
@@ -35,9 +33,9 @@ export function MemberTable({ rows }: { readonly rows: readonly FlowMember[] }) 
       <tbody>
         {rows.map((row) => (
           <tr key={row.key} data-row={row.jobId} className={classNames(row.jobId === openId && styles.open)}>
-            <td className={styles.key} title={visibleText(row.key)}>
+            <td className={styles.key}>
               <Link href={hrefOf(row.jobId)} data-row-target="">
-                <MiddleEllipsis text={row.key} />
+                <TwoLineText text={row.key} />
               </Link>
             </td>
             <td className={styles.state}>

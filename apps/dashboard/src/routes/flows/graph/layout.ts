@@ -1,7 +1,7 @@
 import { type EdgeLabel, Graph, type GraphLabel, layout, type NodeLabel, type Point } from '@dagrejs/dagre';
 import type { CollapsedFlow } from './collapse-flow.js';
 
-const NODE_WIDTH = 208;
+const NODE_WIDTH = 228;
 const JOB_HEIGHT = 64;
 const GROUP_HEIGHT = 96;
 
@@ -24,7 +24,7 @@ export interface FlowLayout {
 /** Places dependencies to the left of their dependants. */
 export function layOut({ nodes, edges }: CollapsedFlow): FlowLayout {
   const graph = new Graph<GraphLabel, NodeLabel, EdgeLabel>();
-  graph.setGraph({ rankdir: 'LR', nodesep: 16, edgesep: 8, ranksep: 56, marginx: 20, marginy: 20 });
+  graph.setGraph({ rankdir: 'LR', nodesep: 16, edgesep: 8, ranksep: 44, marginx: 20, marginy: 20 });
   for (const [node, { length }] of nodes.entries()) {
     graph.setNode(String(node), { width: NODE_WIDTH, height: length === 1 ? JOB_HEIGHT : GROUP_HEIGHT });
   }
