@@ -7,6 +7,7 @@ import { ENTRY_MUTANTS } from './entry-mutants.js';
 import { LIMIT_MUTANTS } from './limit-mutants.js';
 import { LOG_MUTANTS } from './log-mutants.js';
 import type { Mutant } from './mutant.js';
+import { NOTICE_MUTANTS } from './notice-mutants.js';
 import { QUEUE_MUTANTS } from './queue-mutants.js';
 
 export const MUTANTS: readonly Mutant[] = [
@@ -14,6 +15,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...DISK_MUTANTS,
   ...ENGINE_MUTANTS,
   ...ENTRY_MUTANTS,
+  ...NOTICE_MUTANTS,
   ...DEBOUNCE_MUTANTS,
   ...LIMIT_MUTANTS,
   ...COMPACTION_MUTANTS,

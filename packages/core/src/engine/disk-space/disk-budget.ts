@@ -8,8 +8,8 @@ import { payloadLength } from '../../state/records/enqueue-record.js';
 import type { EngineAck, EngineCommit, EngineFail, EngineJobs, EngineLeaseRef } from '../engine-calls.js';
 import { countOf } from '../enqueue/engine-jobs.js';
 import {
+  bytesForEnds,
   bytesForLeases,
-  bytesForNotices,
   bytesPerLease,
   JOB_END_BYTES,
   storeFullError,
@@ -158,13 +158,17 @@ export class DiskBudget {
   ): readonly Item[] {
     if (items.every((item) => bytesOf(item) <= ALWAYS_KEPT_BYTES)) return items;
     const { ids, columns } = this.#table;
-    let availableBytes = this.bytesFor(use) - bytesForNotices(this.#table);
+    let availableBytes = this.bytesFor(use);
+    // Other jobs may wait for a tagged one, so it must leave the space that they need.
+    const bytesLeftByTagged = bytesForEnds(this.#table);
     return items.map((item) => {
       // A stale item writes nothing, so it must not use up the space of later items.
       if (!this.#isLive(item)) return item;
       const bytes = bytesOf(item);
-      const neededBytes = columns.tagged.has(ids.find(item.id)) ? TAGGED_COPIES * bytes : bytes;
-      if (bytes > ALWAYS_KEPT_BYTES && neededBytes > availableBytes) return shorten(item);
+      const isTagged = columns.tagged.has(ids.find(item.id));
+      const neededBytes = isTagged ? TAGGED_COPIES * bytes : bytes;
+      const fits = neededBytes <= availableBytes - (isTagged ? bytesLeftByTagged : 0);
+      if (bytes > ALWAYS_KEPT_BYTES && !fits) return shorten(item);
       availableBytes -= neededBytes;
       return item;
     });

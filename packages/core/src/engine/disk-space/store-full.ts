@@ -28,13 +28,13 @@ const NO_STARTS =
  * segment. Only whole segments are freed, oldest first.
  */
 export function bytesToDrain(table: JobTable, segmentBytes: number): number {
-  const forEnds = table.columns.live * JOB_END_BYTES + table.columns.tagged.count * TAGGED_END_BYTES;
-  return forEnds + bytesForNotices(table) + bytesForStarts(table) + Math.min(table.kept.total, segmentBytes);
+  return bytesForEnds(table) + bytesForStarts(table) + Math.min(table.kept.total, segmentBytes);
 }
 
-/** The space set aside for consuming the stored notices, whose results are copied to other entries. */
-export function bytesForNotices({ entries }: JobTable): number {
-  return entries.namespace(NOTICES_NAMESPACE)?.recordBytes ?? 0;
+/** The space to finish all jobs, and to consume the stored notices, whose results are copied to other entries. */
+export function bytesForEnds({ columns, entries }: JobTable): number {
+  const noticeBytes = entries.namespace(NOTICES_NAMESPACE)?.recordBytes ?? 0;
+  return columns.live * JOB_END_BYTES + columns.tagged.count * TAGGED_END_BYTES + noticeBytes;
 }
 
 /** The USAGE records that the waiting jobs of queues with rates will write. */
