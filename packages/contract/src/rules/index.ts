@@ -1,5 +1,6 @@
 /** For store authors: the validation, limits and calculations that all stores share. No I/O. */
 
+export { describedValue } from '../described-value.js';
 export { backoffMs } from './backoff.js';
 export * from './deprecated.js';
 export { droppedIdsWarner, emitDroppedIdsWarning } from './dropped-request-ids.js';

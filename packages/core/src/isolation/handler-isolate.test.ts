@@ -9,7 +9,7 @@ const JOB = { name: 'send', payload: null } as Job;
 
 function contextOf(extend: JobContext['extend']): JobContext {
   const { signal } = new AbortController();
-  return { token: 't', attempt: 1, worker: 'tester', signal, extend, progress: () => {}, log: () => {} };
+  return { token: 't', attempt: 1, worker: 'tester', signal, extend } as JobContext;
 }
 
 it('does not reply to an extension of a finished attempt', async () => {

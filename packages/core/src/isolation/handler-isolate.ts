@@ -1,6 +1,7 @@
 import type { Clock, TimerHandle } from '@holdfast/contract';
 import { OVERSIZED } from '../queue/codecs/size-limit.js';
 import { parseWithTypes } from '../queue/codecs/typed-strings.js';
+import { NO_FLOW } from '../queue/flows/flow-context.js';
 import type { Job, JobContext } from '../queue/worker/handler.js';
 import { LostResult } from '../queue/worker/outcome.js';
 import { RunningJob } from '../queue/worker/running-job.js';
@@ -56,7 +57,8 @@ export class HandlerIsolate {
   /** Runs one attempt and settles as the handler does. Rejects with IsolateEndedError if the isolate exits first. */
   async run(job: Job, context: JobContext): Promise<unknown> {
     const { clock, hasDefaultCodec = false } = this.#options;
-    const { signal, token, attempt, worker } = context;
+    const { signal, token, attempt, worker, flow } = context;
+    const cloneable = { token, attempt, worker, ...(flow && { flow }) };
     let killTimer: TimerHandle | undefined;
     const abort = () => {
       this.#isolate.post({ kind: 'abort', reason: signal.reason.reason });
@@ -69,7 +71,7 @@ export class HandlerIsolate {
       return await new Promise<unknown>((resolve, reject) => {
         const number = ++this.#runs;
         this.#run = { number, context, resolve, reject };
-        this.#isolate.post({ kind: 'run', run: number, job, hasDefaultCodec, context: { token, attempt, worker } });
+        this.#isolate.post({ kind: 'run', run: number, job, hasDefaultCodec, context: cloneable });
         if (signal.aborted) abort();
         else signal.addEventListener('abort', abort, { once: true });
       });
@@ -130,6 +132,9 @@ export class HandlerIsolate {
       case 'extend':
         void this.#extend(run, message.call, message.leaseMs);
         break;
+      case 'readFlow':
+        void this.#readFlow(run, message);
+        break;
     }
   }
 
@@ -143,11 +148,20 @@ export class HandlerIsolate {
     }
   }
 
+  async #readFlow(run: Run, { call, method, from }: Extract<FromIsolate, { kind: 'readFlow' }>): Promise<void> {
+    const reads = (run.context instanceof RunningJob && run.context.flowReads) || NO_FLOW;
+    try {
+      this.#reply(run, { kind: 'flowRead', call, value: await reads[method](from) });
+    } catch (error) {
+      this.#reply(run, { kind: 'flowRead', call, thrown: toThrown(error) });
+    }
+  }
+
   /**
    * Drops replies to an attempt that has ended. Call numbers restart with each attempt, so the next one would mistake
    * them for its own.
    */
-  #reply(run: Run, reply: Extract<ToIsolate, { kind: 'extended' }>): void {
+  #reply(run: Run, reply: Extract<ToIsolate, { kind: 'extended' | 'flowRead' }>): void {
     if (this.#run === run) this.#isolate.post(reply);
   }
 

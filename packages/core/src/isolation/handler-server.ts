@@ -4,6 +4,7 @@ import { LIMITS } from '../limits.js';
 import { defaultCodec } from '../queue/codecs/default-codec.js';
 import { encodeWithin, OVERSIZED } from '../queue/codecs/size-limit.js';
 import { toJobError } from '../queue/errors/job-error.js';
+import { flowMethods } from '../queue/flows/flow-context.js';
 import type { Handler, JobContext } from '../queue/worker/handler.js';
 import type { FromIsolate, IsolatedRun, ToIsolate } from './isolate-messages.js';
 import { IsolateNotes } from './isolate-notes.js';
@@ -41,7 +42,7 @@ export function serveHandlers(url: string, clock: Clock, send: (message: FromIso
           current = undefined;
         });
       } else if (message.kind === 'abort') current?.abort(message.reason);
-      else current?.extended(message.call, message.thrown);
+      else current?.replied(message);
     },
     flush: () => current?.notes.flush(),
     async end() {
@@ -65,14 +66,14 @@ async function load(url: string): Promise<HandlerModule> {
   return isCompiled ? (exported as HandlerModule) : module;
 }
 
-type Waiting = (thrown: unknown) => void;
+type Reply = Extract<ToIsolate, { call: number }>;
 
 class Attempt {
   readonly notes: IsolateNotes;
   readonly #given: IsolatedRun;
   readonly #send: (message: FromIsolate) => void;
   readonly #controller = new AbortController();
-  readonly #extensions = new Map<number, Waiting>();
+  readonly #pendingCalls = new Map<number, (reply: Reply) => void>();
   #aborted: JobAbortedError | undefined;
   #calls = 0;
 
@@ -104,9 +105,9 @@ class Attempt {
     this.#controller.abort(this.#aborted);
   }
 
-  extended(call: number, thrown: Parameters<typeof fromThrown>[0] | undefined): void {
-    this.#extensions.get(call)?.(thrown === undefined ? undefined : fromThrown(thrown, this.#aborted));
-    this.#extensions.delete(call);
+  replied(reply: Reply): void {
+    this.#pendingCalls.get(reply.call)?.(reply);
+    this.#pendingCalls.delete(reply.call);
   }
 
   async #work(handler: Handler): Promise<unknown> {
@@ -144,13 +145,25 @@ class Attempt {
       signal: this.#controller.signal,
       progress: (value) => this.notes.progress(value),
       log: (line) => this.notes.log(line),
-      extend: (leaseMs) =>
-        new Promise((resolve, reject) => {
-          const call = ++this.#calls;
-          this.#extensions.set(call, (thrown) => (thrown === undefined ? resolve() : reject(thrown)));
-          this.#send({ kind: 'extend', run, call, leaseMs });
-        }),
+      extend: (leaseMs) => this.#callWorker((call) => ({ kind: 'extend', run, call, leaseMs })),
+      ...flowMethods({
+        dependencyPage: (from) =>
+          this.#callWorker((call) => ({ kind: 'readFlow', run, call, method: 'dependencyPage', from })),
+        batchCounts: () =>
+          this.#callWorker((call) => ({ kind: 'readFlow', run, call, method: 'batchCounts', from: 0 })),
+      }),
     };
+  }
+
+  #callWorker<Result>(messageOf: (call: number) => FromIsolate): Promise<Result> {
+    return new Promise((resolve, reject) => {
+      const call = ++this.#calls;
+      this.#pendingCalls.set(call, (reply) => {
+        if (reply.thrown !== undefined) reject(fromThrown(reply.thrown, this.#aborted));
+        else resolve((reply.kind === 'flowRead' ? reply.value : undefined) as Result);
+      });
+      this.#send(messageOf(call));
+    });
   }
 }
 

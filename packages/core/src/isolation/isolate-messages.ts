@@ -1,4 +1,5 @@
 import type { AbortReason, Hold, JobError } from '@holdfast/contract';
+import type { FlowReads } from '../queue/flows/flow-context.js';
 import type { Job, JobContext } from '../queue/worker/handler.js';
 
 /** The startup data of an isolate. */
@@ -14,7 +15,7 @@ export interface IsolatedRun {
   readonly job: Job;
   /** The worker uses the default codec, so the result is reduced to what that codec stores before it is cloned. */
   readonly hasDefaultCodec: boolean;
-  readonly context: Pick<JobContext, 'token' | 'attempt' | 'worker'>;
+  readonly context: Pick<JobContext, 'token' | 'attempt' | 'worker' | 'flow'>;
 }
 
 export type ToIsolate =
@@ -22,6 +23,8 @@ export type ToIsolate =
   | { readonly kind: 'abort'; readonly reason: AbortReason }
   /** The reply to `extend`. `thrown` is present if the extension failed. */
   | { readonly kind: 'extended'; readonly call: number; readonly thrown?: Thrown }
+  /** The reply to `readFlow`. */
+  | { readonly kind: 'flowRead'; readonly call: number; readonly value?: unknown; readonly thrown?: Thrown }
   /** Clean up and exit. */
   | { readonly kind: 'end' };
 
@@ -47,6 +50,7 @@ export type FromIsolate = { readonly run: number } & (
   | { readonly kind: 'threw'; readonly thrown: Thrown; readonly broken?: boolean }
   | ({ readonly kind: 'notes' } & Notes)
   | { readonly kind: 'extend'; readonly call: number; readonly leaseMs: number | undefined }
+  | { readonly kind: 'readFlow'; readonly call: number; readonly method: keyof FlowReads; readonly from: number }
   /** An uncaught error. The isolate is about to exit. */
   | { readonly kind: 'uncaught'; readonly thrown: Thrown }
   /** Stands in for a message that arrived but could not be deserialized. `why` is the error message. */

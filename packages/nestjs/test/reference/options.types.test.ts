@@ -77,7 +77,7 @@ const SECTIONS = {
     'queue connection autoStart concurrency leaseMs timeoutMs backoffs isolation file names',
   ),
   Worker: exactly<Exclude<keyof core.StartWorkerOptions, keyof nestjs.ProcessorOptions>>()(
-    'store queue handlers handler graceMs name codec schemas wrapIsolated scheduler clock',
+    'store queue handlers handler graceMs name codec schemas wrapIsolated scheduler coordinator clock',
   ),
   Scheduler: exactly<keyof core.StartSchedulerOptions>()('store maintenanceMs unref id clock'),
   Retention: exactly<KeysOf<contract.RetentionOptions | contract.RetentionBounds>>()(

@@ -107,6 +107,7 @@ const compositionRoots = new Set([
   'start-worker.ts',
   'start-outbox-relay.ts',
   'start-scheduler.ts',
+  'start-flows.ts',
   'host/engine-thread.ts',
   'host/view-thread.ts',
   'isolation/isolate-entry.ts',

@@ -19,6 +19,7 @@ import { checkedStore } from '../checked-store.js';
 import { defaultCodec } from '../codecs/default-codec.js';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import type { AnySchemas } from '../codecs/schemas.js';
+import type { DraftOptions, JobDraft } from '../flows/producer/draft.js';
 import {
   type AnyScheduleOptions,
   checkedDraft,
@@ -119,6 +120,23 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
       }),
       options,
     );
+  }
+
+  /**
+   * Describes a job for `Flows.enqueue` or a batch, with this queue's defaults, codec and schema. It stores nothing and
+   * never throws: the call that receives the draft validates it and encodes the payload.
+   */
+  draft<Name extends JobName<Jobs>, After extends string = never>(
+    name: Name,
+    payload: Jobs[Name],
+    options: DraftOptions<After> = {},
+  ): JobDraft<NoInfer<After>> {
+    const toJob = (index: number, path: string): NewJob | Promise<NewJob> => {
+      const encoded = this.#payloads.one(name, payload, index, path);
+      const finish = (stored: Payload): NewJob => this.#newJob(name, stored, options, index);
+      return encoded instanceof Promise ? encoded.then(finish) : finish(encoded);
+    };
+    return { queue: this.name, name, options, store: this.store, toJob };
   }
 
   /** Returns the number of jobs in each state. All counts are zero for a queue that has never held a job. */

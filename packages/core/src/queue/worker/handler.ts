@@ -1,4 +1,5 @@
 import type { JobHeaders, JobId, JobSchedule, LeaseToken, WorkerName } from '@holdfast/contract';
+import type { FlowContext } from '../flows/flow-context.js';
 import type { JobName } from '../producer/job-options.js';
 
 /** A job as its handler receives it. */
@@ -25,7 +26,7 @@ export interface Job<T = unknown> {
 }
 
 /** The second argument of a handler: its abort signal, and methods for the current attempt. */
-export interface JobContext {
+export interface JobContext extends FlowContext {
   /**
    * Aborted with a `JobAbortedError` when the attempt times out, the job is cancelled, the lease is lost, or the
    * worker's grace period ends. Pass it to `fetch` and other cancellable calls.

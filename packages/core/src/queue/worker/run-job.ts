@@ -88,7 +88,8 @@ async function work(run: RunningJob, timeout: Timeout, parts: RunParts): Promise
     return { kind: 'failed', thrown, next: thrown instanceof InvalidPayloadError ? 'dead' : 'backoff' };
   }
   try {
-    // The attempt may have been aborted during async validation, and the job may be running elsewhere.
+    if (run.flowReads?.lacksKey) await run.flowReads.readKey();
+    // The attempt may have been aborted while waiting above, and the job may be running elsewhere.
     if (run.aborted !== undefined) throw run.aborted;
     const returned = await parts.handlerOf(leased.name)(job, run);
     return returned === undefined ? { kind: 'completed' } : complete(leased, returned, parts);

@@ -1,4 +1,5 @@
 import { type AbortReason, JobAbortedError, type LeasedJob } from '@holdfast/contract';
+import { flowMethods, type MemberReads, NO_FLOW } from '../flows/flow-context.js';
 import type { JobContext } from './handler.js';
 import type { Outcome } from './outcome.js';
 
@@ -39,6 +40,8 @@ export class RunningJob implements JobContext {
   hasNotes = false;
   /** The handler's outcome, which is available even after the attempt was abandoned. Never rejects. */
   work: Promise<Outcome> | undefined;
+  /** Present if the job belongs to a flow or a batch. */
+  flowReads: MemberReads | undefined;
   readonly #leases: Leases;
   readonly #notes: Notes;
 
@@ -80,7 +83,7 @@ export class RunningJob implements JobContext {
     return this.#state !== 'gone';
   }
 
-  // `extend`, `progress` and `log` are getters that return bound functions, so that handlers can destructure them.
+  // The methods of the context are getters that return bound functions, so that handlers can destructure them.
   get extend(): JobContext['extend'] {
     return async (leaseMs) => {
       await this.#leases.extend(this, leaseMs);
@@ -94,6 +97,22 @@ export class RunningJob implements JobContext {
 
   get log(): JobContext['log'] {
     return (line) => this.#notes.log(this, line);
+  }
+
+  get flow(): JobContext['flow'] {
+    return this.flowReads?.flow;
+  }
+
+  get dependencies(): JobContext['dependencies'] {
+    return flowMethods(this.flowReads ?? NO_FLOW).dependencies;
+  }
+
+  get eachDependency(): JobContext['eachDependency'] {
+    return flowMethods(this.flowReads ?? NO_FLOW).eachDependency;
+  }
+
+  get batch(): JobContext['batch'] {
+    return flowMethods(this.flowReads ?? NO_FLOW).batch;
   }
 
   /** Counts log lines that an isolated handler dropped before sending, because of the log limit. */

@@ -66,6 +66,11 @@ export interface WorkerOptions<Jobs extends object = JobMap> {
    * one scheduler. Default: true.
    */
   readonly scheduler?: boolean;
+  /**
+   * Whether this process advances the store's flows and batches while the worker runs. All workers of a store share one
+   * coordinator. Default: true.
+   */
+  readonly coordinator?: boolean;
   /** The source of time and timers. `createWorker` and `startWorker` default to the system clock. */
   readonly clock: Clock;
   /** Called during `close` to release resources such as isolates. It is awaited for at most 500 ms. */
@@ -93,6 +98,7 @@ export interface WorkerPlan {
   readonly schemas: AnySchemas | undefined;
   readonly clock: Clock;
   readonly runsScheduler: boolean;
+  readonly runsCoordinator: boolean;
   readonly onClose: () => Promise<void>;
 }
 
@@ -107,8 +113,9 @@ export function planWorker<Jobs extends object>(options: WorkerOptions<Jobs>): W
   const queues = checkedQueues(options.queue);
   checkText('name', options.name, LIMITS.workerNameBytesMax);
   const store = checkedStore(options.store, 'claim');
-  const { codec = defaultCodec, graceMs = 10_000, scheduler = true } = options;
+  const { codec = defaultCodec, graceMs = 10_000, scheduler = true, coordinator = true } = options;
   if (typeof scheduler !== 'boolean') throw new InvalidArgumentError('scheduler', scheduler, 'true or false');
+  if (typeof coordinator !== 'boolean') throw new InvalidArgumentError('coordinator', coordinator, 'true or false');
   checkCodec(codec);
   const schemas = options.schemas as AnySchemas | undefined;
   checkSchemas(schemas);
@@ -122,6 +129,7 @@ export function planWorker<Jobs extends object>(options: WorkerOptions<Jobs>): W
     schemas,
     clock: options.clock,
     runsScheduler: scheduler && store.capabilities.readOnly === undefined,
+    runsCoordinator: coordinator && store.capabilities.readOnly === undefined,
     onClose: options.onClose ?? (async () => {}),
     ...run,
     parallelClaims: usesParallelClaims(store, run.concurrency),

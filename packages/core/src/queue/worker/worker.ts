@@ -1,6 +1,7 @@
 import { type LeasedJob, type LeaseRef, type SettleResult, WorkerClosedError } from '@holdfast/contract';
 import { endsWithin } from '../delays.js';
 import { Emitter, warn } from '../emitter.js';
+import { WorkerFlows } from '../flows/worker-flows.js';
 import type { JobMap } from '../producer/job-options.js';
 import { joinSharedScheduler } from '../schedules/scheduler/shared-scheduler.js';
 import { type CancelledRuns, cancelledRunsOf } from './cancelled-runs.js';
@@ -32,6 +33,7 @@ export class Worker<Jobs extends object = JobMap> {
   readonly #notes: JobNotes;
   readonly #settlement: Settlement;
   readonly #cancelledRuns: CancelledRuns;
+  readonly #flows: WorkerFlows;
   readonly #runParts: RunParts;
   readonly #noMoreClaims = new AbortController();
   readonly #noMoreRetries = new AbortController();
@@ -75,6 +77,7 @@ export class Worker<Jobs extends object = JobMap> {
       stopped: this.#noMoreRetries.signal,
       onRetry: (error) => this.#reportError(error, 'settle'),
     });
+    this.#flows = new WorkerFlows(this.#plan, (error) => this.#reportError(error, 'flow'));
     this.#runParts = this.#createRunParts();
   }
 
@@ -122,6 +125,7 @@ export class Worker<Jobs extends object = JobMap> {
       const onError = (error: unknown) => this.#reportError(error, 'schedule');
       this.#leaveScheduler ??= joinSharedScheduler(this.#plan.store, this.#plan.clock, onError);
     }
+    if (this.#plan.runsCoordinator) this.#flows.start();
     return this;
   }
 
@@ -156,7 +160,8 @@ export class Worker<Jobs extends object = JobMap> {
       }
     }
     this.#unsubscribeCancels?.();
-    await endsWithin(clock, ABORT_MS, this.#plan.onClose());
+    await endsWithin(clock, ABORT_MS, Promise.allSettled([this.#plan.onClose(), this.#flows.finish()]));
+    this.#flows.stop();
     this.#leases.stop();
     this.#notes.stop();
     this.#runaways.stop();
@@ -187,6 +192,7 @@ export class Worker<Jobs extends object = JobMap> {
 
   #begin(job: LeasedJob): void {
     const run = new RunningJob(job, this.name, this.#leases, this.#notes, this.#plan.clock.monotonicMs());
+    if (job.noticeTag !== undefined) run.flowReads = this.#flows.begin(job.noticeTag);
     this.#slots.begin(run);
     void runJob(run, this.#runParts);
   }

@@ -1,5 +1,6 @@
 import { type Clock, type EntryStore, HoldfastError, type JobStore, type TickOutcome } from '@holdfast/contract';
 import { checkInteger, checkText, STORE_LIMITS } from '@holdfast/contract/rules';
+import { Alarm } from '../../alarm.js';
 import { endsWithin, retryPauseMs } from '../../delays.js';
 import { Emitter, warn } from '../../emitter.js';
 import type { Queue } from '../../producer/queue.js';
@@ -8,7 +9,6 @@ import { checkedEntryStore } from '../schedules.js';
 import { dueAtMsOf, withJobIds } from '../storage/schedule-record.js';
 import { ScheduleTable, type StoredPage, type StoredSchedule } from '../storage/schedule-table.js';
 import { isDue } from '../ticks.js';
-import { Alarm } from './alarm.js';
 import { AwaitedJobs } from './awaited-jobs.js';
 import { replanAfterClockReset } from './clock-check.js';
 import { Declarations } from './declarations.js';

@@ -1,0 +1,150 @@
+import type { Entry, EntryStore, EntryWrite, FlowId } from '@holdfast/contract';
+import { STORE_LIMITS as LIMITS, NOTICES_NAMESPACE, parseNotice } from '@holdfast/contract/rules';
+import { EntryLoader } from '../storage/entry-loader.js';
+import { FLOWS_NAMESPACE, flowIdOfKey, parseTag } from '../storage/flow-keys.js';
+import { keptUntilMs } from '../storage/flow-records.js';
+import { StoredFlow } from '../storage/stored-flow.js';
+import { advanceBatch } from './advance-batch.js';
+import { advanceFlow } from './advance-flow.js';
+import { deleteFlow } from './delete-flow.js';
+import { type FlowChange, type MemberNotice, packCommits } from './flow-change.js';
+
+/** Where notices that cannot be handled are kept for inspection, so that they do not block the others. */
+const UNREADABLE_NAMESPACE = 'holdfast.notices.unreadable';
+const DUE_PER_PASS = 50;
+/** Leaves enough of a commit's writes for a head and all chunks of progress. */
+const NOTICE_WRITES_PER_FLOW = 890;
+/** A notice up to this length is certain to be recorded without an entry of its own. */
+const SHORT_NOTICE_LENGTH = 30;
+
+export type PassResult =
+  | { readonly outcome: 'progress' | 'conflict' }
+  | { readonly outcome: 'idle'; readonly nextDueInMs: number };
+
+export type OnUnreadable = (error: Error, flow?: FlowId) => void;
+
+/** The reasons to look at one flow. */
+interface Work {
+  readonly notices: (MemberNotice & { readonly entry: Entry })[];
+  readonly due: Entry[];
+  writes: number;
+}
+
+/**
+ * Handles one page of notices and of flows that are due. A notice is deleted, with its version compared, in the commit
+ * that records it, so it counts exactly once however many coordinators run.
+ */
+export async function runPass(store: EntryStore, onUnreadable: OnUnreadable): Promise<PassResult> {
+  const [notices, due] = await Promise.all([
+    store.entries({ namespace: NOTICES_NAMESPACE, prefix: '', limit: LIMITS.entriesMax }),
+    store.entries({ namespace: FLOWS_NAMESPACE, due: true, limit: DUE_PER_PASS }),
+  ]);
+  if (notices.entries.length === 0 && due.entries.length === 0) {
+    return { outcome: 'idle', nextDueInMs: (due.nextDueAtMs ?? Number.POSITIVE_INFINITY) - due.nowMs };
+  }
+  const { byFlow, unknown } = groupByFlow(notices.entries, due.entries);
+  const loader = new EntryLoader(store);
+  const damaged: [FlowId, Work, unknown][] = [];
+  const planned = await Promise.all(
+    Array.from(byFlow, ([id, work]) =>
+      planChange(loader, id, work, due.nowMs).catch((error) => void damaged.push([id, work, error])),
+    ),
+  );
+  if (loader.failure !== undefined) throw loader.failure.error;
+
+  let isComplete = await commitAll(
+    store,
+    planned.filter((change) => change !== undefined),
+  );
+  for (const [id, work, cause] of damaged) {
+    if (
+      await commitAll(
+        store,
+        setAside(
+          work.notices.map(({ entry }) => entry),
+          work.due,
+        ),
+      )
+    )
+      onUnreadable(unreadableFlow(id, cause), id);
+    else isComplete = false;
+  }
+  if (unknown.length > 0 && (await commitAll(store, setAside(unknown, [])))) onUnreadable(unreadableNotices(unknown));
+  return { outcome: isComplete ? 'progress' : 'conflict' };
+}
+
+/** Keeps the order of each flow's notices. Those that would not fit into its commit are left for the next pass. */
+function groupByFlow(
+  notices: readonly Entry[],
+  due: readonly Entry[],
+): { byFlow: Map<FlowId, Work>; unknown: Entry[] } {
+  const byFlow = new Map<FlowId, Work>();
+  const unknown: Entry[] = [];
+  const workOf = (id: FlowId): Work => {
+    const work = byFlow.get(id) ?? { notices: [], due: [], writes: 0 };
+    byFlow.set(id, work);
+    return work;
+  };
+  for (const entry of notices) {
+    const notice = parseNotice(entry.value);
+    const tag = parseTag(notice?.tag);
+    if (notice === undefined || tag === undefined) {
+      unknown.push(entry);
+      continue;
+    }
+    const work = workOf(tag.id);
+    const mayBeLong = tag.index !== undefined && entry.value.length - entry.value.indexOf('\n') > SHORT_NOTICE_LENGTH;
+    work.writes += mayBeLong ? 2 : 1;
+    if (work.writes <= NOTICE_WRITES_PER_FLOW) work.notices.push({ entry, index: tag.index, notice });
+  }
+  for (const entry of due) workOf(flowIdOfKey(entry.key)).due.push(entry);
+  return { byFlow, unknown };
+}
+
+async function planChange(loader: EntryLoader, id: FlowId, { notices, due }: Work, nowMs: number): Promise<FlowChange> {
+  const handled = notices.map(({ entry }) => noticeDeletion(entry));
+  const flow = await StoredFlow.read(loader, id);
+  // A dead job can be retried after its flow was deleted.
+  if (flow === undefined) return { writes: [...handled, ...due.map(withoutDueTime)], decide: [] };
+  let change: FlowChange | undefined;
+  if (!flow.head.deleting) {
+    change = flow.head.kind === 'batch' ? advanceBatch(flow, notices, nowMs) : await advanceFlow(flow, notices, nowMs);
+  }
+  if (change === undefined || (flow.head.end !== undefined && keptUntilMs(flow.head.end) <= nowMs)) {
+    change = await deleteFlow(flow, loader);
+  }
+  return { writes: [...handled, ...change.writes], decide: change.decide };
+}
+
+/** Returns whether nothing conflicted. Waits for all commits even if one fails, so that none outlives its pass. */
+async function commitAll(store: EntryStore, changes: readonly FlowChange[]): Promise<boolean> {
+  const commits = packCommits(changes).map((commit) => store.commit(commit));
+  await Promise.allSettled(commits);
+  return (await Promise.all(commits)).every(({ outcome }) => outcome === 'committed');
+}
+
+function setAside(notices: readonly Entry[], due: readonly Entry[]): FlowChange[] {
+  const moves = notices.map((entry) => [
+    noticeDeletion(entry),
+    { namespace: UNREADABLE_NAMESPACE, key: entry.key, value: entry.value },
+  ]);
+  return [...moves, ...due.map((entry) => [withoutDueTime(entry)])].map((writes) => ({ writes, decide: [] }));
+}
+
+function noticeDeletion({ key, version }: Entry): EntryWrite {
+  return { namespace: NOTICES_NAMESPACE, key, value: null, ifVersion: version };
+}
+
+function withoutDueTime({ key, value, version }: Entry): EntryWrite {
+  return { namespace: FLOWS_NAMESPACE, key, value, ifVersion: version };
+}
+
+function unreadableFlow(id: FlowId, cause: unknown): Error {
+  const message = `The stored flow ${id} cannot be read, so its jobs that are waiting will not start. Cancel them.`;
+  return new Error(`${message} Its notices were moved to the entries in ${UNREADABLE_NAMESPACE}.`, { cause });
+}
+
+function unreadableNotices(entries: readonly Entry[]): Error {
+  const message = `Found notices that do not belong to a flow (${entries.length}, from the key ${entries[0]!.key}).`;
+  return new Error(`${message} They were moved to the entries in ${UNREADABLE_NAMESPACE}.`);
+}

@@ -1,0 +1,55 @@
+import type { Entry, EntryPage, EntryStore } from '@holdfast/contract';
+import { readKeys } from '../../read-entries.js';
+import { FLOWS_NAMESPACE } from './flow-keys.js';
+
+/**
+ * Reads the entries of flows for one operation. It reads each key once, and combines concurrent loads into one store
+ * call, so that code which handles one flow can run for a thousand at once.
+ */
+export class EntryLoader {
+  /** Set if a read failed, which distinguishes a failure of the store from an entry that cannot be decoded. */
+  failure: { readonly error: unknown } | undefined;
+  readonly #store: EntryStore;
+  readonly #loaded = new Map<string, Entry | undefined>();
+  #next: { readonly keys: Set<string>; readonly read: Promise<void> } | undefined;
+
+  constructor(store: EntryStore) {
+    this.#store = store;
+  }
+
+  async load(keys: readonly string[]): Promise<void> {
+    const missing = keys.filter((key) => !this.#loaded.has(key));
+    if (missing.length === 0) return;
+    this.#next ??= { keys: new Set(), read: this.#readSoon() };
+    for (const key of missing) this.#next.keys.add(key);
+    await this.#next.read;
+  }
+
+  /** Returns `undefined` if the entry did not exist when it was loaded. */
+  get(key: string): Entry | undefined {
+    return this.#loaded.get(key);
+  }
+
+  list(prefix: string, limit: number): Promise<EntryPage> {
+    return this.#noteFailure(this.#store.entries({ namespace: FLOWS_NAMESPACE, prefix, limit }));
+  }
+
+  async #readSoon(): Promise<void> {
+    // A tick that is requested from a microtask runs after all other microtasks, which may add keys.
+    await new Promise((resolve) => queueMicrotask(() => process.nextTick(resolve)));
+    const keys = [...this.#next!.keys];
+    this.#next = undefined;
+    const { entries } = await this.#noteFailure(readKeys(this.#store, FLOWS_NAMESPACE, keys));
+    for (const key of keys) this.#loaded.set(key, undefined);
+    for (const entry of entries) this.#loaded.set(entry.key, entry);
+  }
+
+  async #noteFailure<Result>(read: Promise<Result>): Promise<Result> {
+    try {
+      return await read;
+    } catch (error) {
+      this.failure = { error };
+      throw error;
+    }
+  }
+}
