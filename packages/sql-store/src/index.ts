@@ -15,6 +15,7 @@ export { sessionTimeoutMs } from './connection/session-link.js';
 export { acquireWithTimeout, withTimeout } from './connection/timeouts.js';
 export type { TlsParameters } from './connection/tls/tls-parameters.js';
 export { TlsRequest } from './connection/tls/tls-request.js';
+export type { DecidedRow, DecisionRow } from './decisions/decision-statements.js';
 export * from './deprecated.js';
 export type { CallerTransactions } from './enqueue/caller-transactions.js';
 export type { CommitCheck } from './enqueue/commit-watch.js';
@@ -48,7 +49,7 @@ export {
   THROUGHPUT_STEPS,
 } from './rows/counts.js';
 export type { EnqueuedRow, KeyHolderRow, KeyRow, NewJobRow } from './rows/enqueue-rows.js';
-export type { EntryKeyRow, EntryPageRow, EntryRow, KeyRange, StripeRow } from './rows/entry-rows.js';
+export type { EntryKeyRow, EntryPageRow, EntryRow, KeyRange, NewEntryRow, StripeRow } from './rows/entry-rows.js';
 export { MISSING_STORE_ID } from './rows/job-ids.js';
 export type {
   ActionRow,
@@ -90,7 +91,7 @@ export {
 } from './rows/limit-rows.js';
 export type { AttemptNoteRow, NoteRow } from './rows/note-rows.js';
 export type { PauseRow, QueueHeadRow, QueueRow } from './rows/queue-rows.js';
-export { isSuspended, NEVER_MS, runAtOf, type SuspensionColumns, startColumns } from './rows/suspension.js';
+export { isSuspended, NEVER_MS, NO_ATTEMPT, runAtOf, type SuspensionColumns, startColumns } from './rows/suspension.js';
 export { DEFAULT_SCHEMA, foreignTablesError, isSystemSchema } from './schema-name.js';
 export { SqlStore } from './sql-store.js';
 export type { StatementSignature } from './statement-signature.js';

@@ -5,6 +5,7 @@ import {
   type ActionOutcome,
   type ClaimRequest,
   type Commit,
+  type CommitOptions,
   type CommitResult,
   type DeadGroupFilter,
   type DeadGroupPage,
@@ -55,6 +56,7 @@ import {
   type WorkerSummary,
 } from '@holdfast/contract';
 import {
+  checkCommitInTransaction,
   checkEndWait,
   checkedActor,
   checkedClaim,
@@ -83,14 +85,14 @@ import {
   STORE_LIMITS,
 } from '@holdfast/contract/rules';
 import type { Action } from './actions/action-runner.js';
-import { checkedJobs } from './enqueue/new-jobs.js';
+import { checkedCommitJobs, checkedJobs } from './enqueue/new-jobs.js';
 import type { SettleCall } from './leases/settlement.js';
 import { BROWSING_CAPABILITIES } from './queries/job-browser.js';
 import type { SqlStoreParts } from './store-parts.js';
 import { StoreRuntime } from './store-runtime.js';
 
 /** A `JobStore` in an SQL database. It validates calls and delegates them to `StoreRuntime`. */
-export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore, LimitStore {
+export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<Transaction>, LimitStore {
   readonly capabilities: StoreCapabilities;
   readonly #runtime: StoreRuntime<Transaction>;
   /** Calls in flight. */
@@ -104,7 +106,14 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore,
 
   private constructor(kind: string, runtime: StoreRuntime<Transaction>) {
     const { payloadBytesMax, enqueueJobsMax, claimJobsMax } = STORE_LIMITS;
-    this.capabilities = { kind, payloadBytesMax, enqueueJobsMax, claimJobsMax, ...BROWSING_CAPABILITIES };
+    this.capabilities = {
+      kind,
+      payloadBytesMax,
+      enqueueJobsMax,
+      claimJobsMax,
+      endNotices: true,
+      ...BROWSING_CAPABILITIES,
+    };
     this.#runtime = runtime;
   }
 
@@ -117,7 +126,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore,
     return this.#call(() =>
       transaction === undefined
         ? this.#runtime.enqueue(checked, request)
-        : this.#runtime.enqueueIn(transaction, checked, request),
+        : this.#runtime.callers.enqueue(transaction, checked, request),
     );
   }
 
@@ -142,7 +151,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore,
     if (transaction === undefined) return this.#settle(() => this.#runtime.checks.ack(items));
     this.#requireOpen();
     const call = this.#runtime.checks.ack(items);
-    return this.#call(() => this.#runtime.settleIn(transaction, call));
+    return this.#call(() => this.#runtime.callers.ack(transaction, call));
   }
 
   async fail(items: readonly FailItem[]): Promise<SettleResult[]> {
@@ -273,11 +282,14 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore,
     return this.#call(() => this.#runtime.entries(checked));
   }
 
-  async commit(change: Commit): Promise<CommitResult> {
+  async commit(change: Commit, options?: CommitOptions<Transaction>): Promise<CommitResult> {
     this.#requireOpen();
     const checked = checkedCommit(change);
-    const jobs = checkedJobs(jobsOfCommit(checked));
-    return this.#call(() => this.#runtime.entryWriter.commit(checked, jobs));
+    const jobs = checkedCommitJobs(jobsOfCommit(checked));
+    const transaction = options?.transaction;
+    if (transaction === undefined) return this.#call(() => this.#runtime.entryWriter.commit(checked, jobs));
+    checkCommitInTransaction(checked);
+    return this.#call(() => this.#runtime.callers.commit(transaction, checked, jobs));
   }
 
   async jobStates(ids: readonly JobId[]): Promise<(JobState | 'missing')[]> {

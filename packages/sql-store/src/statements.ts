@@ -1,5 +1,6 @@
 import type { JobState } from '@holdfast/contract';
 import type { IdRange } from '@holdfast/contract/rules';
+import type { DecisionStatements } from './decisions/decision-statements.js';
 import type { EntryStatements } from './entries/entry-statements.js';
 import type { FollowerStatements } from './followers/follower-statements.js';
 import type { LimitStatements } from './limits/limit-statements.js';
@@ -12,6 +13,7 @@ import type {
   FailedLease,
   LeaseKey,
   LeaseLockRow,
+  NoticeFlag,
   ReleasedLease,
   SettledRow,
 } from './rows/lease-rows.js';
@@ -22,9 +24,10 @@ import type { StatementSignature } from './statement-signature.js';
 
 /**
  * The operations that a dialect implements, with their parameters and result rows. Each must be atomic and use a single
- * reading of the database clock. It can be one SQL statement, or several in one transaction.
+ * reading of the database clock. It can be one SQL statement, or several in one transaction. One that ends or
+ * revives a job with a `notice_tag`, or removes it unfinished, also writes its end notice.
  */
-export interface Statements extends EntryStatements, FollowerStatements, LimitStatements {
+export interface Statements extends DecisionStatements, EntryStatements, FollowerStatements, LimitStatements {
   /** Inserts jobs and returns them in input order, with increasing numbers. */
   enqueue: StatementSignature<[jobs: readonly NewJobRow[]], EnqueuedRow>;
   /** Like `enqueue`, for jobs with dedupe keys. The keys are already locked. */
@@ -99,7 +102,7 @@ export interface Statements extends EntryStatements, FollowerStatements, LimitSt
 
   /** Actions return the jobs they changed: those in a suitable state and, given a snapshot, unchanged since then. */
   cancel: StatementSignature<ActionValues, AffectedRow>;
-  /** In the `continuing` queues, jobs with a group draw new positions from the job numbers, in input order. */
+  /** Skips failed jobs. In the `continuing` queues, grouped jobs draw positions from the job numbers, in input order. */
   redrive: StatementSignature<[...ActionValues, continuing: readonly string[]], AffectedRow>;
   runNow: StatementSignature<ActionValues, AffectedRow>;
   reprioritise: StatementSignature<[...ActionValues, priority: number], AffectedRow>;
@@ -300,6 +303,7 @@ export interface ClaimRow {
   readonly enqueued_at_ms: number;
   readonly backoff_name: string | null;
   readonly group_key?: string | null;
+  readonly notice_tag?: string | null;
 }
 
 /** A queue that the `claim` statement leaves to the limited claim. */
@@ -312,6 +316,9 @@ export interface LocatedRow extends SuspensionColumns {
   readonly number: number;
   readonly queue: string;
   readonly state: JobState;
+  readonly attempts?: number;
+  /** Whether a suspended job holds a dedupe key. */
+  readonly keyed?: boolean | null;
   /** The lease token that completed the job. */
   readonly token: number | null;
 }
@@ -330,7 +337,7 @@ export interface DeadGroupRow {
   readonly last_at_ms: number;
 }
 
-export interface AffectedRow {
+export interface AffectedRow extends NoticeFlag {
   readonly number: number;
   readonly queue_id: number;
   /** Set if the action ended a lease. */

@@ -23,16 +23,17 @@ import {
   type CheckedPause,
   LIMITS_NAMESPACE,
   Listeners,
+  NOTICES_NAMESPACE,
   payloadBytes,
 } from '@holdfast/contract/rules';
 import { ActionRunner } from './actions/action-runner.js';
 import { asOfPrefix } from './actions/as-of.js';
 import { SelectionPlanner } from './actions/selection-planner.js';
+import { CallerCalls } from './caller-calls.js';
 import type { ConnectionHealth } from './connection/connection-health.js';
 import { Session, type SessionOptions } from './connection/session.js';
 import type { SessionLink } from './connection/session-link.js';
 import { within } from './connection/timeouts.js';
-import { CommitWatch } from './enqueue/commit-watch.js';
 import type { EnqueueRequest } from './enqueue/enqueue-call.js';
 import { Enqueuer } from './enqueue/enqueuer.js';
 import type { CheckedJob } from './enqueue/new-jobs.js';
@@ -46,7 +47,7 @@ import { ClaimWaker } from './leases/claim-waker.js';
 import { Claimer } from './leases/claimer.js';
 import { leasedJobOf } from './leases/leased-job.js';
 import { checkedNotes, keepNotes, type NoteCall } from './leases/notes.js';
-import { type SettleCall, SettleChecks, settle } from './leases/settlement.js';
+import { type SettleCall, SettleChecks } from './leases/settlement.js';
 import { WaitingClaims } from './leases/waiting-claims.js';
 import { WorkerRegistry } from './leases/worker-registry.js';
 import { StoreLimits } from './limits/store-limits.js';
@@ -77,6 +78,7 @@ export class StoreRuntime<Transaction> {
   readonly planner: SelectionPlanner;
   readonly actions: ActionRunner;
   readonly entryWriter: EntryWriter;
+  readonly callers: CallerCalls<Transaction>;
   readonly entryWatch: EntryWatch;
   readonly events: EventFeed;
   readonly workers: WorkerRegistry;
@@ -95,7 +97,6 @@ export class StoreRuntime<Transaction> {
   readonly #waker: ClaimWaker;
   readonly #session: Session | undefined;
   readonly #scheduler: SweepScheduler;
-  readonly #commits: CommitWatch;
   readonly #ends: EndWaits;
   readonly #cancelled = new Listeners<readonly LeaseRef[]>();
 
@@ -137,11 +138,13 @@ export class StoreRuntime<Transaction> {
     this.reader = new StoreReader({ ...common, rows }, rules);
     const { browser } = this.reader;
     this.planner = new SelectionPlanner({ ...common, browser, prefix: asOfPrefix(meta) });
+    const noticed = () => this.#noticed();
     this.actions = new ActionRunner(
       { ...common, browser, planner: this.planner, rules },
       {
         changed: (queueIds) => this.#waker.ready(queueIds),
         ended: (leases) => this.#leasesCancelled(leases),
+        noticed,
         keysReleased: () => resumeFollowers(database, (jobs) => this.#waker.starting(jobs)),
       },
     );
@@ -149,7 +152,6 @@ export class StoreRuntime<Transaction> {
     this.entryWatch = new EntryWatch({ database, pollMs, isNotified: () => this.#session?.isNotified ?? false });
     this.#enqueuer = new Enqueuer({ ...parts, ...common, committed: (starts) => this.#waker.starting(starts) });
     this.#claimer = new Claimer(database, this.#queues, this.limits.claimer);
-    this.#commits = new CommitWatch();
     this.#ends = new EndWaits(database, processId);
     this.events = new EventFeed(database, this.#jobIds, processId);
     this.waiting = new WaitingClaims({
@@ -160,8 +162,9 @@ export class StoreRuntime<Transaction> {
     });
     this.#waker = this.#newWaker();
     this.workers = new WorkerRegistry({ database, processId, waiting: () => this.waiting.workers });
-    this.sweep = new Sweep({ database, retention, rules, ready: (queueIds) => this.#waker.ready(queueIds) });
+    this.sweep = new Sweep({ database, retention, rules, noticed, ready: (queueIds) => this.#waker.ready(queueIds) });
     this.#session = link && this.#sessionOn(link, processId);
+    this.callers = this.#newCallers();
     this.#scheduler = new SweepScheduler({
       sweepMs: parts.sweepMs,
       sweep: this.sweep,
@@ -174,24 +177,6 @@ export class StoreRuntime<Transaction> {
 
   enqueue(jobs: readonly CheckedJob[], request: EnqueueRequest | undefined): Promise<Enqueued[]> {
     return this.#enqueuer.enqueue(jobs, request);
-  }
-
-  /** The results are provisional until the application commits. Waiting claims are woken after the commit. */
-  async enqueueIn(
-    transaction: Transaction,
-    jobs: readonly CheckedJob[],
-    request: EnqueueRequest | undefined,
-  ): Promise<Enqueued[]> {
-    const { transactions } = this.#parts;
-    const queries = transactions.queriesIn('enqueue', transaction);
-    const { results, starts } = await transactions.inTurn(transaction, queries, () =>
-      this.#enqueuer.enqueueIn(queries, this.#session?.queries, jobs, request),
-    );
-    const last = starts.at(-1);
-    if (last !== undefined) {
-      this.#commits.watch(await transactions.look(queries, last), () => this.#waker.starting(starts));
-    }
-    return results;
   }
 
   /** Claims jobs once, without waiting. */
@@ -223,22 +208,11 @@ export class StoreRuntime<Transaction> {
     const { results, starts, workers, isFollowed } = settled;
     this.#waker.starting(starts);
     this.#waker.ready(this.limits.freedBy(settled));
+    if (settled.hasNotices) this.#noticed();
     this.#ends.settled(call.leases);
     for (const worker of workers) this.workers.extended(worker);
     if (isFollowed) await resumeFollowers(this.#parts.database, (jobs) => this.#waker.starting(jobs));
     return results;
-  }
-
-  /** The results are provisional until the application commits. */
-  async settleIn(transaction: Transaction, call: SettleCall): Promise<SettleResult[]> {
-    const { transactions } = this.#parts;
-    const queries = transactions.queriesIn('ack', transaction);
-    const settled = await transactions.inTurn(transaction, queries, () => settle(queries, call));
-    const freed = this.limits.freedBy(settled);
-    if (freed.length > 0) {
-      this.#commits.watch(await transactions.look(queries, call.leases[0]!), () => this.#waker.ready(freed));
-    }
-    return settled.results;
   }
 
   noteCall(items: readonly NoteItem[]): NoteCall {
@@ -307,7 +281,7 @@ export class StoreRuntime<Transaction> {
   async close(calls: () => Promise<unknown>): Promise<void> {
     const waits = this.waiting.endAll();
     this.events.end();
-    this.#commits.stop();
+    this.callers.stop();
     this.entryWatch.stop();
     this.workers.stop();
     this.limits.claimer.stop();
@@ -321,7 +295,7 @@ export class StoreRuntime<Transaction> {
 
   async abandon(): Promise<void> {
     this.#session?.abandon();
-    this.#commits.stop();
+    this.callers.stop();
     this.entryWatch.stop();
     this.workers.stop();
     this.limits.claimer.stop();
@@ -331,6 +305,19 @@ export class StoreRuntime<Transaction> {
     await this.#scheduler.stop();
     this.condition.closed();
     await this.#parts.ends();
+  }
+
+  #newCallers(): CallerCalls<Transaction> {
+    return new CallerCalls({
+      transactions: this.#parts.transactions,
+      enqueuer: this.#enqueuer,
+      entryWriter: this.entryWriter,
+      limits: this.limits,
+      waker: this.#waker,
+      session: this.#session,
+      committed: (effects) => this.#committed(effects),
+      noticed: () => this.#noticed(),
+    });
   }
 
   #newWaker(): ClaimWaker {
@@ -361,6 +348,14 @@ export class StoreRuntime<Transaction> {
     this.#waker.starting(starts);
     this.#leasesCancelled(cancelled);
     if (namespaces.has(LIMITS_NAMESPACE)) this.#waker.ready();
+    this.#entriesChanged(namespaces);
+  }
+
+  #noticed(): void {
+    this.#entriesChanged([NOTICES_NAMESPACE]);
+  }
+
+  #entriesChanged(namespaces: Iterable<string>): void {
     this.#session?.announceEntries();
     this.entryWatch.changed(namespaces);
   }

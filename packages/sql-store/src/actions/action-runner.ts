@@ -12,8 +12,8 @@ import type { RulesCache } from '../limits/rules-cache.js';
 import type { JobBrowser } from '../queries/job-browser.js';
 import type { QueueRegistry } from '../queue-registry.js';
 import { type JobIds, NO_MATCH } from '../rows/job-ids.js';
-import type { LeaseKey } from '../rows/lease-rows.js';
-import { isSuspended } from '../rows/suspension.js';
+import { hasNotices, type LeaseKey } from '../rows/lease-rows.js';
+import { hasFailed, isSuspended } from '../rows/suspension.js';
 import type { ActionValues, AffectedRow, LocatedRow, Queries, SqlDatabase } from '../statements.js';
 import type { Batch, SelectionPlanner } from './selection-planner.js';
 
@@ -44,8 +44,16 @@ export interface ActionListeners {
   readonly changed: (queueIds: readonly number[]) => void;
   /** Called with the leases that the action ended. */
   readonly ended: (leases: readonly LeaseKey[]) => void;
+  /** Called after a statement that wrote end notices. */
+  readonly noticed: () => void;
   /** Called after an action that may have released dedupe keys. */
   readonly keysReleased: () => Promise<void>;
+}
+
+export interface Cancellation {
+  /** The leases that ended. */
+  readonly leases: LeaseKey[];
+  hasNotices: boolean;
 }
 
 export interface ActionRunnerParts {
@@ -79,17 +87,20 @@ export class ActionRunner {
     return { matched: numbers.length, done, skipped, ...(next === undefined ? {} : { next }) };
   }
 
-  /** Cancels jobs inside a transaction, and returns the leases that this ended. Report them after the commit. */
-  async cancelIn(queries: Queries, ids: readonly JobId[], by: ActionOrigin): Promise<LeaseKey[]> {
-    const ended: LeaseKey[] = [];
+  /** Cancels jobs inside a transaction. Report the result after the commit. */
+  async cancelIn(queries: Queries, ids: readonly JobId[], by: ActionOrigin): Promise<Cancellation> {
+    const cancellation: Cancellation = { leases: [], hasNotices: false };
     const listeners: ActionListeners = {
       changed: () => {},
-      ended: (leases) => ended.push(...leases),
+      ended: (leases) => cancellation.leases.push(...leases),
+      noticed: () => {
+        cancellation.hasNotices = true;
+      },
       keysReleased: async () => {},
     };
     const database: SqlDatabase = { run: queries.run.bind(queries), transaction: (work) => work(queries) };
     await new ActionRunner({ ...this.#parts, database }, listeners).apply({ kind: 'cancel' }, { ids }, by);
-    return ended;
+    return cancellation;
   }
 
   /** Applies the action to one batch, retrying the jobs that changed state in the meantime. */
@@ -109,6 +120,7 @@ export class ActionRunner {
       this.#listeners.ended(
         rows.flatMap(({ number, token }) => (typeof token === 'number' ? [{ number, token }] : [])),
       );
+      if (hasNotices(rows)) this.#listeners.noticed();
       const changed = new Set(rows.map(({ number }) => number));
       done += changed.size;
       left = left.filter((number) => !changed.has(number));
@@ -166,5 +178,6 @@ export class ActionRunner {
 function appliesTo(action: Action, job: LocatedRow): boolean {
   if (action.kind === 'transfer' && job.queue === action.queue) return false;
   if (action.kind === 'runNow' && isSuspended(job)) return false;
+  if (action.kind === 'redrive' && hasFailed(job)) return false;
   return LIFECYCLE[job.state][action.kind] !== 'refused';
 }

@@ -1,10 +1,10 @@
 import type { Queries } from '../statements.js';
 import type { CommitCheck } from './commit-watch.js';
 
-/** Lets `enqueue` and `ack` run inside a transaction that the application owns. */
+/** Lets `enqueue`, `ack` and `commit` run inside a transaction that the application owns. */
 export interface CallerTransactions<Transaction> {
   /** @throws InvalidArgumentError if `transaction` is not a transaction adapter */
-  queriesIn(call: 'enqueue' | 'ack', transaction: Transaction): Queries;
+  queriesIn(call: 'enqueue' | 'ack' | 'commit', transaction: Transaction): Queries;
   /** Runs calls in the same transaction one at a time, because database locks only exclude other transactions. */
   inTurn<Result>(transaction: Transaction, queries: Queries, call: () => Promise<Result>): Promise<Result>;
   /**

@@ -1,4 +1,4 @@
-import type { NewJob } from '@holdfast/contract';
+import type { CommitJob, NewJob } from '@holdfast/contract';
 import {
   type CheckedDedupe,
   checkEnqueue,
@@ -32,6 +32,14 @@ export interface CheckedJob {
 export function checkedJobs(jobs: readonly NewJob[]): CheckedJob[] {
   checkEnqueue(jobs);
   return jobs.map(checkedJob);
+}
+
+/** Like `checkedJobs`, with the fields that only a commit accepts, which `checkedCommit` has validated. */
+export function checkedCommitJobs(jobs: readonly CommitJob[]): CheckedJob[] {
+  return checkedJobs(jobs).map(({ queue, row }, index) => {
+    const { suspended = false, noticeTag = null } = jobs[index]!;
+    return { queue, row: { ...row, suspended, notice_tag: noticeTag } };
+  });
 }
 
 function checkedJob(job: NewJob, index: number): CheckedJob {
@@ -74,6 +82,7 @@ function checkedJob(job: NewJob, index: number): CheckedJob {
     cost: job.cost === DEFAULT_COST ? null : (job.cost ?? null),
     debounce_ms: dedupe?.onConflict === 'debounce' ? (dedupe.delayMsMax ?? STORE_LIMITS.runAtMsMax) : null,
     suspended: false,
+    notice_tag: null,
   };
   return { queue: shape.queue, row, ...(dedupe === undefined ? {} : { dedupe }) };
 }

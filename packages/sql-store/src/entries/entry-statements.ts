@@ -19,12 +19,25 @@ export interface EntryStatements {
     [keys: readonly EntryKeyRow[]],
     { readonly position: number; readonly version: string }
   >;
-  /** Writes and deletes entries, and counts one commit in each of their stripes, which are already locked. */
+  /**
+   * Writes and deletes entries, and counts one commit in each of their stripes, which are already locked. It reports a
+   * conflict if an application's transaction has meanwhile created an entry that `is_new`. The caller then rolls back.
+   */
   writeEntries: StatementSignature<
     [puts: readonly NewEntryRow[], deletes: readonly EntryKeyRow[], stripes: readonly StripeRow[]],
-    object
+    { readonly is_conflict?: boolean }
   >;
-  /** For each namespace, the sum of its stripes' counts. One that was never written may be omitted. */
+  /** In an application's transaction: inserts the entry and returns a row, unless the entry exists. */
+  reserveEntry: StatementSignature<[entry: NewEntryRow], object>;
+  /**
+   * In an application's transaction: sets the job numbers of the first entry, which is reserved, and inserts the others.
+   * It counts a commit in each namespace by appending to `entry_ledger`, and so locks no stripe.
+   */
+  createEntries: StatementSignature<[entries: readonly NewEntryRow[]], object>;
+  /**
+   * For each namespace, the sum of its stripes' counts plus its rows in `entry_ledger`, which statements that write end
+   * notices also append to. `catchUp` folds those rows into a stripe. A namespace that was never written may be omitted.
+   */
   entryCommits: StatementSignature<
     [namespaces: readonly string[]],
     { readonly namespace: string; readonly commits: number }

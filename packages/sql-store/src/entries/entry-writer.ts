@@ -1,23 +1,37 @@
-import type { Commit, CommitResult, EntryWrite, WrittenEntry } from '@holdfast/contract';
-import { matchesVersion } from '@holdfast/contract/rules';
+import {
+  type Commit,
+  type CommitResult,
+  type EntryWrite,
+  StoreFailedError,
+  type WrittenEntry,
+} from '@holdfast/contract';
+import { matchesVersion, NOTICES_NAMESPACE } from '@holdfast/contract/rules';
 import type { ActionRunner } from '../actions/action-runner.js';
 import { failBeforeWrite } from '../connection/call-failure.js';
+import { decide } from '../decisions/decisions.js';
 import type { CheckedJob } from '../enqueue/new-jobs.js';
+import type { Start } from '../leases/claim-waker.js';
 import { HOLDING_LOCKS } from '../limits/scope-locks.js';
 import { isLimitWrite, noteSettingsChange } from '../limits/settings-changes.js';
 import type { QueueRegistry } from '../queue-registry.js';
 import type { EnqueuedRow } from '../rows/enqueue-rows.js';
-import { type EntryKeyRow, type NewEntryRow, newVersion } from '../rows/entry-rows.js';
+import { newVersion } from '../rows/entry-rows.js';
 import type { JobIds } from '../rows/job-ids.js';
-import type { LeaseKey } from '../rows/lease-rows.js';
+import { hasNotices, type LeaseKey } from '../rows/lease-rows.js';
 import type { Queries, SqlDatabase } from '../statements.js';
+import { commitRows, keyOf } from './commit-rows.js';
 import { stripesOf } from './stripes.js';
 
 /** What other components must learn of once a commit is durable. */
 export interface CommitEffects {
   readonly namespaces: ReadonlySet<string>;
-  readonly starts: readonly EnqueuedRow[];
+  readonly starts: readonly Start[];
   readonly cancelled: readonly LeaseKey[];
+}
+
+export interface AppliedCommit extends CommitEffects {
+  readonly written: readonly WrittenEntry[];
+  readonly enqueued: readonly EnqueuedRow[];
 }
 
 export interface EntryWriterParts {
@@ -30,8 +44,9 @@ export interface EntryWriterParts {
 
 /**
  * Applies each commit in one transaction. The transaction first locks the stripes of its keys, because a row lock
- * cannot protect an entry that does not exist. Entries are only written under these locks, so the versions that it then
- * reads stay valid, and a conflict is found before anything is written.
+ * cannot protect an entry that does not exist. Entries are only changed under these locks, so the versions that it then
+ * reads stay valid, and a conflict is found before anything is written. The exception is an entry that an application's
+ * transaction creates: that conflict is found by the primary key, and rolls the commit back.
  */
 export class EntryWriter {
   readonly #parts: EntryWriterParts;
@@ -41,59 +56,79 @@ export class EntryWriter {
   }
 
   /** @param jobs the jobs of all writes, in order */
-  async commit({ writes, cancel }: Commit, jobs: readonly CheckedJob[]): Promise<CommitResult> {
-    const { database, queues, actions, committed } = this.#parts;
-    const stripes = stripesOf(writes.map(keyOf));
-    const queueNames = [...new Set(jobs.map(({ queue }) => queue))].sort();
-    await queues.known(queueNames).catch(failBeforeWrite);
-    const changesLimits = writes.some(isLimitWrite);
-    const apply = async (queries: Queries) => {
-      await queries.run('lockStripes', [stripes]);
-      if (!(await versionsMatch(queries, writes))) return undefined;
-      const cancelled = cancel === undefined ? [] : await actions.cancelIn(queries, cancel.ids, cancel.by);
-      const starts = await this.#enqueue(queries, jobs, queueNames);
-      const { puts, deletes, written } = this.#rowsOf(writes, starts);
-      await queries.run('writeEntries', [puts, deletes, stripes]);
-      if (changesLimits) await noteSettingsChange(queries, writes);
-      return { written, starts, cancelled };
-    };
-    const applied = await database.transaction(apply, changesLimits ? HOLDING_LOCKS : undefined);
+  async commit(change: Commit, jobs: readonly CheckedJob[]): Promise<CommitResult> {
+    const { database, queues, committed } = this.#parts;
+    await queues.known(queueNamesOf(jobs)).catch(failBeforeWrite);
+    const options = change.writes.some(isLimitWrite) ? HOLDING_LOCKS : undefined;
+    const applied = await database
+      .transaction((queries) => this.#apply(queries, change, jobs), options)
+      .catch((error: unknown) => {
+        if (!(error instanceof LateConflict)) throw error;
+      });
     if (applied === undefined) return { outcome: 'conflict' };
-    const { written, ...effects } = applied;
-    committed({ ...effects, namespaces: new Set(stripes.map(({ namespace }) => namespace)) });
-    return { outcome: 'committed', written };
+    committed(applied);
+    return { outcome: 'committed', written: applied.written };
   }
 
-  /** New queues are created in the transaction, so that a conflict or a failure leaves none behind. */
+  /**
+   * Creates entries inside the application's transaction, without locking a stripe. The first entry is inserted before
+   * anything else, so a conflict leaves nothing to undo.
+   * @param session the store's session connection, if it has one
+   * @returns `undefined` on a conflict
+   */
+  async commitIn(
+    queries: Queries,
+    session: Queries | undefined,
+    writes: readonly EntryWrite[],
+    jobs: readonly CheckedJob[],
+  ): Promise<AppliedCommit | undefined> {
+    const { jobIds } = this.#parts;
+    const version = newVersion();
+    const [first] = commitRows(writes.slice(0, 1), [], jobIds, version).puts;
+    if ((await queries.run('reserveEntry', [first!])).length === 0) return undefined;
+    const enqueued = await this.#enqueue(queries, session, jobs);
+    const { puts, written } = commitRows(writes, enqueued, jobIds, version);
+    await queries.run('createEntries', [puts]);
+    return { written, enqueued, starts: enqueued, cancelled: [], namespaces: namespacesOf(writes) };
+  }
+
+  async #apply(queries: Queries, change: Commit, jobs: readonly CheckedJob[]): Promise<AppliedCommit | undefined> {
+    const { actions, jobIds } = this.#parts;
+    const { writes, cancel } = change;
+    const stripes = stripesOf(writes.map(keyOf));
+    await queries.run('lockStripes', [stripes]);
+    if (!(await versionsMatch(queries, writes))) return undefined;
+    const cancelled = cancel && (await actions.cancelIn(queries, cancel.ids, cancel.by));
+    const decided = await decide(queries, jobIds, change.decide ?? []);
+    const enqueued = await this.#enqueue(queries, undefined, jobs);
+    const { puts, deletes, written } = commitRows(writes, enqueued, jobIds);
+    const [outcome] = await queries.run('writeEntries', [puts, deletes, stripes]);
+    if (outcome?.is_conflict) throw new LateConflict();
+    if (writes.some(isLimitWrite)) await noteSettingsChange(queries, writes);
+    const namespaces = namespacesOf(writes);
+    if (cancelled?.hasNotices || hasNotices(decided)) namespaces.add(NOTICES_NAMESPACE);
+    // A job that ends can unblock the next one in its ordered group.
+    const starts = [...enqueued, ...decided];
+    return { written, enqueued, starts, cancelled: cancelled?.leases ?? [], namespaces };
+  }
+
+  /** Without a session, new queues are created in the transaction, so that a rollback leaves none behind. */
   async #enqueue(
     queries: Queries,
+    session: Queries | undefined,
     jobs: readonly CheckedJob[],
-    queueNames: readonly string[],
   ): Promise<readonly EnqueuedRow[]> {
     if (jobs.length === 0) return [];
-    const queueIds = await this.#parts.queues.idsIn(queries, undefined, queueNames);
+    const queueIds = await this.#parts.queues.idsIn(queries, session, queueNamesOf(jobs));
     for (const { queue, row } of jobs) row.queue_id = queueIds.get(queue)!;
     return queries.run('enqueue', [jobs.map(({ row }) => row)]);
   }
+}
 
-  #rowsOf(writes: readonly EntryWrite[], starts: readonly EnqueuedRow[]) {
-    const version = newVersion();
-    const puts: NewEntryRow[] = [];
-    const deletes: EntryKeyRow[] = [];
-    let taken = 0;
-    const written = writes.map((write): WrittenEntry => {
-      const { value, dueAtMs, jobs = [] } = write;
-      if (value === null) {
-        deletes.push(keyOf(write));
-        return { jobIds: [] };
-      }
-      const numbers = starts.slice(taken, taken + jobs.length).map(({ number }) => number);
-      taken += jobs.length;
-      const columns = { value, value_size: Buffer.byteLength(value), version, due_at_ms: dueAtMs ?? null };
-      puts.push({ ...keyOf(write), ...columns, job_numbers: numbers.join(',') });
-      return { version, jobIds: numbers.map((number) => this.#parts.jobIds.id(number)) };
-    });
-    return { puts, deletes, written };
+/** Rolls back a commit that has already changed jobs. As a `HoldfastError`, it passes through the dialect unchanged. */
+class LateConflict extends StoreFailedError {
+  constructor() {
+    super('rejected', 'Another transaction created the entry first.');
   }
 }
 
@@ -105,6 +140,11 @@ async function versionsMatch(queries: Queries, writes: readonly EntryWrite[]): P
   return conditional.every((write, position) => matchesVersion(write, versions.get(position)));
 }
 
-function keyOf({ namespace, key }: EntryWrite): EntryKeyRow {
-  return { namespace, entry_key: key };
+/** Sorted, so that commits that create the same queues cannot deadlock. */
+function queueNamesOf(jobs: readonly CheckedJob[]): string[] {
+  return [...new Set(jobs.map(({ queue }) => queue))].sort();
+}
+
+function namespacesOf(writes: readonly EntryWrite[]): Set<string> {
+  return new Set(writes.map(({ namespace }) => namespace));
 }

@@ -20,5 +20,6 @@ export function leasedJobOf(row: ClaimRow, queue: string, leaseMs: number, jobId
     ...(row.headers === null ? {} : { headers: headersOf(row.headers) }),
     ...(row.backoff_name === null ? {} : { backoffName: row.backoff_name }),
     ...(typeof row.group_key === 'string' ? { group: row.group_key } : {}),
+    ...(typeof row.notice_tag === 'string' ? { noticeTag: row.notice_tag } : {}),
   };
 }

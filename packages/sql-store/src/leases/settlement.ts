@@ -22,7 +22,14 @@ import {
 } from '@holdfast/contract/rules';
 import { resultColumns } from '../rows/columns.js';
 import { type JobIds, NO_MATCH, tokenNumber } from '../rows/job-ids.js';
-import type { CompletedLease, ExtendedLease, FailedLease, LeaseKey, SettledRow } from '../rows/lease-rows.js';
+import {
+  type CompletedLease,
+  type ErrorColumns,
+  type ExtendedLease,
+  hasNotices,
+  type LeaseKey,
+  type SettledRow,
+} from '../rows/lease-rows.js';
 import type { LocatedRow, Queries } from '../statements.js';
 import { skippingLocks, WAIT_MS_MAX } from './locked-leases.js';
 
@@ -36,6 +43,7 @@ export interface Settled {
   readonly workers: readonly string[];
   /** Whether a job that ended has a follower. */
   readonly isFollowed: boolean;
+  readonly hasNotices: boolean;
 }
 
 /** A validated call: its leases in input order, and a function that settles those at the given indexes. */
@@ -160,11 +168,6 @@ function extendLeases(queries: Queries, leases: readonly ExtendedLease[]) {
   return skippingLocks(queries, leases, { graceMs, waitMs }, (left) => queries.run('extend', [left]));
 }
 
-type ErrorColumns = Pick<
-  FailedLease,
-  'error_class' | 'error_message' | 'error_stack' | 'kind' | 'kind_message' | 'kind_frame'
->;
-
 export function errorColumns(error: JobError): ErrorColumns {
   const kind = errorKind(error);
   return {
@@ -192,6 +195,7 @@ export async function settle(queries: Queries, call: SettleCall): Promise<Settle
     queueIds: rows[0]?.queue_ids ?? [...new Set(rows.map(({ queue_id }) => queue_id))].filter((id) => id !== undefined),
     workers: [...workers],
     isFollowed: rows.some((row) => row.is_followed),
+    hasNotices: hasNotices(rows),
   };
 }
 

@@ -2,7 +2,7 @@ import { leaseExpiredError } from '@holdfast/contract/rules';
 import { processKeyChecks } from '../followers/followers.js';
 import { errorColumns } from '../leases/settlement.js';
 import { BATCH_ROWS } from '../rows/counts.js';
-import type { FailedLease } from '../rows/lease-rows.js';
+import { type FailedLease, hasNotices } from '../rows/lease-rows.js';
 import type { DueWorkRow, OverdueRow, SqlDatabase } from '../statements.js';
 
 /** Due work is checked at least this often during other maintenance. */
@@ -12,6 +12,8 @@ export interface DueWorkOptions {
   readonly database: SqlDatabase;
   /** Called with the queues in which jobs may have become claimable. */
   readonly ready: (queueIds: readonly number[]) => void;
+  /** Called after end notices were written. */
+  readonly noticed: () => void;
 }
 
 /** Processes one batch and returns its size. Fewer than `BATCH_ROWS` means that nothing is left. */
@@ -74,11 +76,14 @@ export class DueWork {
     });
     // Even a job that is not ready again frees its slot.
     this.#options.ready(rows.map(({ queue_id }) => queue_id));
+    if (hasNotices(rows)) this.#options.noticed();
     return rows.length;
   }
 
   async #expireJobs(): Promise<number> {
-    return (await this.#options.database.run('expireJobs', [BATCH_ROWS])).length;
+    const rows = await this.#options.database.run('expireJobs', [BATCH_ROWS]);
+    if (hasNotices(rows)) this.#options.noticed();
+    return rows.length;
   }
 
   async #resumeFollowers(): Promise<number> {

@@ -10,8 +10,8 @@ import {
 import type { RulesCache } from '../limits/rules-cache.js';
 import { sweepWakeups } from '../limits/wakeup-sweep.js';
 import { BATCH_ROWS, THROUGHPUT_STEPS } from '../rows/counts.js';
-import type { BatchRow, OldestEndedRow, SqlDatabase, StatementName, Statements } from '../statements.js';
-import { DueWork, isOver } from './due-work.js';
+import type { BatchRow, OldestEndedRow, StatementName, Statements } from '../statements.js';
+import { DueWork, type DueWorkOptions, isOver } from './due-work.js';
 
 /** Events are kept long enough for slow readers. */
 const EVENTS_KEPT_MS = 120_000;
@@ -26,12 +26,9 @@ type BatchStatement = {
   [Name in StatementName]: Statements[Name]['row'] extends BatchRow ? Name : never;
 }[StatementName];
 
-export interface SweepOptions {
-  readonly database: SqlDatabase;
+export interface SweepOptions extends DueWorkOptions {
   readonly retention: Retention;
   readonly rules: Pick<RulesCache, 'current'>;
-  /** Called with the queues in which jobs may have become claimable. */
-  readonly ready: (queueIds: readonly number[]) => void;
 }
 
 /**

@@ -1,10 +1,10 @@
 import type { Backoff } from '@holdfast/contract';
 import type { ExportedAttempt, ExportedEnd, ExportedJob, ExportedKey } from '@holdfast/contract/moving';
 import { payloadOf, resultIn } from '../rows/columns.js';
-import { type ActionRow, type AttemptRow, actionOf, attemptOf, headersOf } from '../rows/job-rows.js';
+import { type ActionRow, type AttemptRow, actionOf, attemptOf, headersOf, isRealAttempt } from '../rows/job-rows.js';
 import type { AttemptNoteRow } from '../rows/note-rows.js';
 import { noteFields } from '../rows/note-rows.js';
-import { isSuspended, runAtOf } from '../rows/suspension.js';
+import { hasFailed, isSuspended, runAtOf } from '../rows/suspension.js';
 import type { ExportRow } from './movable-rows.js';
 
 /** Converts the rows of a job to the store-independent format. */
@@ -29,6 +29,7 @@ export function toExportedJob(
     ...(row.headers === null ? {} : { headers: headersOf(row.headers) }),
     ...groupOf(row),
     ...(staysSuspended(row) ? { suspended: true } : {}),
+    ...(typeof row.notice_tag === 'string' ? { noticeTag: row.notice_tag } : {}),
     enqueuedAtMs: row.enqueued_at_ms,
     runAtMs: runAtOf(row),
     updatedAtMs: row.updated_at_ms,
@@ -36,9 +37,9 @@ export function toExportedJob(
     ...(row.expires_at_ms === null ? {} : { expiresAtMs: row.expires_at_ms }),
     ...keyOf(row),
     ...(row.state === 'leased' ? { lease: leaseOf(row) } : {}),
-    ...(isLive ? {} : { end: endOf(row) }),
+    ...(isLive ? {} : { end: endOf(row, attempts) }),
     ...(row.cloned_from === null ? {} : { clonedFrom: row.cloned_from }),
-    attemptLog: attemptLog(row, attempts, notes),
+    attemptLog: attemptLog(row, attempts.filter(isRealAttempt), notes),
     acts: actions.map(actionOf),
     historyCut: false,
   };
@@ -79,12 +80,14 @@ function leaseOf({ token, worker, leased_at_ms, lease_ms }: ExportRow): NonNulla
   return { token: token ?? 0, worker: worker ?? '', leasedAtMs: leased_at_ms ?? 0, leaseMs: lease_ms ?? 0 };
 }
 
-function endOf(row: ExportRow): ExportedEnd {
+function endOf(row: ExportRow, [first]: readonly AttemptRow[]): ExportedEnd {
+  const error = first && hasFailed(row) ? attemptOf(first).error : undefined;
   return {
     order: row.end_number ?? 0,
     ...(row.state === 'completed' ? { token: row.acked_token ?? 0 } : {}),
     ...resultIn(row),
     ...(row.cancel_cause === null || row.cancel_cause === undefined ? {} : { cancelCause: row.cancel_cause }),
+    ...(error && { error }),
   };
 }
 

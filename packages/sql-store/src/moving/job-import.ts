@@ -2,7 +2,7 @@ import type { OperatorAction } from '@holdfast/contract';
 import type { ExportedAttempt, ExportedJob } from '@holdfast/contract/moving';
 import { errorKind, payloadBytes } from '@holdfast/contract/rules';
 import { backoffColumns, payloadColumns, resultColumns } from '../rows/columns.js';
-import { startColumns } from '../rows/suspension.js';
+import { NO_ATTEMPT, startColumns } from '../rows/suspension.js';
 import type { TableName, TableRow } from './movable-rows.js';
 
 export type RowsByTable = Partial<Record<TableName, TableRow[]>>;
@@ -43,9 +43,9 @@ export function addJobRows(
 }
 
 /** The fingerprint of a dead job's last error. */
-export function deadGroupOf({ state, attemptLog }: ExportedJob) {
-  if (state !== 'dead') return undefined;
-  const { error } = attemptLog.at(-1) ?? {};
+export function deadGroupOf(job: ExportedJob) {
+  if (job.state !== 'dead') return undefined;
+  const { error } = endedAttempts(job).at(-1) ?? {};
   return error === undefined ? undefined : errorKind(error);
 }
 
@@ -79,12 +79,18 @@ function liveRow(job: ExportedJob, queue_id: number): TableRow {
     attempts: job.attempts,
     run_at_ms: job.runAtMs,
     keyed: job.dedupe?.takenUntilMs !== undefined,
-    ...groupColumns(job),
+    ...commonColumns(job),
   };
 }
 
-function groupColumns({ group, groupPosition, cost }: ExportedJob): TableRow {
-  return { group_key: group ?? null, group_position: groupPosition ?? null, cost: cost ?? null };
+/** The optional columns that all state tables have. */
+function commonColumns({ group, groupPosition, cost, noticeTag }: ExportedJob): TableRow {
+  return {
+    group_key: group ?? null,
+    group_position: groupPosition ?? null,
+    cost: cost ?? null,
+    notice_tag: noticeTag ?? null,
+  };
 }
 
 function waitingRow({ state, suspended, runAtMs, updatedAtMs, expiresAtMs, dedupe }: ExportedJob): TableRow {
@@ -117,7 +123,7 @@ function endedRow(job: ExportedJob, queue_id: number): TableRow {
     priority: job.priority,
     attempts: job.attempts,
     run_at_ms: job.runAtMs,
-    ...groupColumns(job),
+    ...commonColumns(job),
     state,
     ended_at_ms: job.updatedAtMs,
     end_number: end?.order ?? 0,
@@ -130,8 +136,12 @@ function endedRow(job: ExportedJob, queue_id: number): TableRow {
   };
 }
 
-/** Omits a running or completing attempt, which is stored in the `lease` or `ended` row. */
-function endedAttempts({ state, attemptLog }: ExportedJob): readonly ExportedAttempt[] {
+/** The rows of `attempt`. A running or completing attempt is stored in the `lease` or `ended` row instead. */
+function endedAttempts({ state, attemptLog, end, updatedAtMs }: ExportedJob): readonly ExportedAttempt[] {
+  if (end?.error !== undefined) {
+    const { error } = end;
+    return [{ token: NO_ATTEMPT, attempt: NO_ATTEMPT, worker: '', startedAtMs: updatedAtMs, outcome: 'failed', error }];
+  }
   return state === 'leased' || state === 'completed' ? attemptLog.slice(0, -1) : attemptLog;
 }
 

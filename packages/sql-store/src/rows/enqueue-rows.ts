@@ -29,6 +29,8 @@ export interface NewJobRow {
   readonly debounce_ms: number | null;
   /** Whether a new job is stored suspended. A replacement ignores it. */
   readonly suspended: boolean;
+  /** Stored in the state tables, where it accompanies the job like `group_key`. */
+  readonly notice_tag: string | null;
 }
 
 export interface EnqueuedRow {

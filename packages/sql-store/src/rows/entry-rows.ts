@@ -20,6 +20,8 @@ export interface EntryRow {
 export interface NewEntryRow extends EntryKeyRow, EntryRow {
   /** In UTF-8 bytes. It lets a read cut its page without loading the values. */
   readonly value_size: number;
+  /** The entry must not exist. */
+  readonly is_new: boolean;
 }
 
 /** The keys from `from` (inclusive) to `before` (exclusive), in the order of their UTF-8 bytes. */

@@ -14,7 +14,7 @@ import { payloadOf, type ResultColumns, resultIn } from './columns.js';
 import { type JobIds, NO_MATCH, tokenText } from './job-ids.js';
 import type { AttemptNoteRow } from './note-rows.js';
 import { noteFields } from './note-rows.js';
-import { isSuspended, runAtOf, type SuspensionColumns } from './suspension.js';
+import { isSuspended, NO_ATTEMPT, runAtOf, type SuspensionColumns } from './suspension.js';
 
 export interface StoredJobRow extends SuspensionColumns {
   readonly number: number;
@@ -69,6 +69,7 @@ export interface JobDetailRow extends StoredJobRow {
   readonly timeout_ms: number | null;
   readonly dedupe_key: string | null;
   readonly cost?: number | null;
+  readonly notice_tag?: string | null;
   /** For a follower: the latest earlier holder of its key. */
   readonly follows?: number | null;
   readonly cloned_from: number | null;
@@ -166,7 +167,7 @@ export class RowReader {
 
   detail(row: JobDetailRow): JobDetail {
     const notes = new Map((row.notes ?? []).map((note) => [note.token, note]));
-    const attempts = (row.attempt_log ?? []).map((attempt) => ({
+    const attempts = (row.attempt_log ?? []).filter(isRealAttempt).map((attempt) => ({
       ...attemptOf(attempt),
       ...noteFields(notes.get(attempt.token)),
     }));
@@ -184,6 +185,7 @@ export class RowReader {
       ...given('dedupeKey', row.dedupe_key, same),
       ...given('follows', row.follows ?? null, (number) => this.#jobIds.id(number)),
       ...given('cost', row.cost ?? null, same),
+      ...given('noticeTag', row.notice_tag ?? null, same),
       ...resultIn(row),
       ...progress,
       attemptLog,
@@ -241,6 +243,11 @@ function lastAttempt(row: JobDetailRow): Attempt[] {
   return [
     { attempt, worker, startedAtMs: row.acked_leased_at_ms ?? 0, endedAtMs: row.updated_at_ms, outcome: 'completed' },
   ];
+}
+
+/** False for the row that only holds the error of a failed job. */
+export function isRealAttempt({ attempt }: AttemptRow): boolean {
+  return attempt !== NO_ATTEMPT;
 }
 
 export function attemptOf(row: AttemptRow): Attempt {

@@ -9,11 +9,14 @@ export interface CompletedLease extends LeaseKey {
   readonly result_size: number;
 }
 
-export interface FailedLease extends LeaseKey {
+export interface FailedLease extends LeaseKey, ErrorColumns {
   readonly ending: 'backoff' | 'dead' | 'cancel' | 'delay';
   /** Used when `ending` is `delay`. */
   readonly retry_ms: number;
   readonly late_ms: number;
+}
+
+export interface ErrorColumns {
   readonly error_class: string;
   readonly error_message: string;
   readonly error_stack: string | null;
@@ -33,7 +36,16 @@ export interface ExtendedLease extends LeaseKey {
   readonly times: number;
 }
 
-export interface SettledRow extends LeaseKey {
+export interface NoticeFlag {
+  /** Set on at least one row if the statement wrote an end notice. */
+  readonly has_notice?: boolean;
+}
+
+export function hasNotices(rows: readonly NoticeFlag[]): boolean {
+  return rows.some(({ has_notice }) => has_notice);
+}
+
+export interface SettledRow extends LeaseKey, NoticeFlag {
   readonly queue_id: number;
   /** The first row of an ack may list the queues of all rows, which then need no `queue_id`. */
   readonly queue_ids?: readonly number[];

@@ -1,0 +1,94 @@
+import {
+  type Commit,
+  type CommitResult,
+  type Enqueued,
+  InvalidArgumentError,
+  type SettleResult,
+} from '@holdfast/contract';
+import type { Session } from './connection/session.js';
+import type { CallerTransactions } from './enqueue/caller-transactions.js';
+import { CommitWatch } from './enqueue/commit-watch.js';
+import type { EnqueueRequest } from './enqueue/enqueue-call.js';
+import type { Enqueuer } from './enqueue/enqueuer.js';
+import type { CheckedJob } from './enqueue/new-jobs.js';
+import type { CommitEffects, EntryWriter } from './entries/entry-writer.js';
+import type { ClaimWaker } from './leases/claim-waker.js';
+import { type SettleCall, settle } from './leases/settlement.js';
+import { isLimitWrite } from './limits/settings-changes.js';
+import type { StoreLimits } from './limits/store-limits.js';
+
+export interface CallerCallsParts<Transaction> {
+  readonly transactions: CallerTransactions<Transaction>;
+  readonly enqueuer: Enqueuer;
+  readonly entryWriter: EntryWriter;
+  readonly limits: StoreLimits;
+  readonly waker: ClaimWaker;
+  readonly session: Session | undefined;
+  readonly committed: (effects: CommitEffects) => void;
+  /** Reports that end notices were written. */
+  readonly noticed: () => void;
+}
+
+/**
+ * Runs calls inside the application's transactions. Their results are provisional until the application commits, and
+ * only then are waiting claims and listeners woken.
+ */
+export class CallerCalls<Transaction> {
+  readonly #parts: CallerCallsParts<Transaction>;
+  readonly #commits = new CommitWatch();
+
+  constructor(parts: CallerCallsParts<Transaction>) {
+    this.#parts = parts;
+  }
+
+  async enqueue(
+    transaction: Transaction,
+    jobs: readonly CheckedJob[],
+    request: EnqueueRequest | undefined,
+  ): Promise<Enqueued[]> {
+    const { transactions, enqueuer, session, waker } = this.#parts;
+    const queries = transactions.queriesIn('enqueue', transaction);
+    const { results, starts } = await transactions.inTurn(transaction, queries, () =>
+      enqueuer.enqueueIn(queries, session?.queries, jobs, request),
+    );
+    const last = starts.at(-1);
+    if (last !== undefined) this.#commits.watch(await transactions.look(queries, last), () => waker.starting(starts));
+    return results;
+  }
+
+  async ack(transaction: Transaction, call: SettleCall): Promise<SettleResult[]> {
+    const { transactions, limits, waker, noticed } = this.#parts;
+    const queries = transactions.queriesIn('ack', transaction);
+    const settled = await transactions.inTurn(transaction, queries, () => settle(queries, call));
+    const freed = limits.freedBy(settled);
+    if (freed.length > 0 || settled.hasNotices) {
+      this.#commits.watch(await transactions.look(queries, call.leases[0]!), () => {
+        waker.ready(freed);
+        if (settled.hasNotices) noticed();
+      });
+    }
+    return settled.results;
+  }
+
+  /** A commit without jobs is not watched. Listeners learn of it from their next poll. */
+  async commit(transaction: Transaction, { writes }: Commit, jobs: readonly CheckedJob[]): Promise<CommitResult> {
+    const { transactions, entryWriter, session, committed } = this.#parts;
+    // Changing limits takes locks that claims wait for.
+    if (writes.some(isLimitWrite)) {
+      const problem = 'Limits cannot be changed within a transaction. Omit the transaction option.';
+      throw new InvalidArgumentError('commit.transaction', problem);
+    }
+    const queries = transactions.queriesIn('commit', transaction);
+    const applied = await transactions.inTurn(transaction, queries, () =>
+      entryWriter.commitIn(queries, session?.queries, writes, jobs),
+    );
+    if (applied === undefined) return { outcome: 'conflict' };
+    const last = applied.enqueued.at(-1);
+    if (last !== undefined) this.#commits.watch(await transactions.look(queries, last), () => committed(applied));
+    return { outcome: 'committed', written: applied.written };
+  }
+
+  stop(): void {
+    this.#commits.stop();
+  }
+}
