@@ -55,10 +55,13 @@ const PARAMETERS: { readonly [Name in StatementName]?: (values: Values<Name>, sc
     lockStripes: ([stripes]) => columns(stripes, STRIPE),
     entryVersions: ([keys]) => columns(keys, ENTRY_KEY),
     writeEntries: ([puts, deletes, stripes]) => [
-      ...columns(puts, ENTRY_COLUMNS),
+      ...columns(puts, [...ENTRY_COLUMNS, 'is_new']),
       ...columns(deletes, ENTRY_KEY),
       ...columns(stripes, STRIPE),
     ],
+    reserveEntry: ([entry]) => columns([entry], ENTRY_COLUMNS),
+    createEntries: ([entries]) => columns(entries, ENTRY_COLUMNS),
+    decide: ([decisions]) => columns(decisions, ['number', 'change', ...ERROR]),
     openLanes: ([pages]) => columns(pages, ['queue_id', 'priority', 'turn', 'count']),
     lockLaneJobs: ([lanes, names]) => [...columns(lanes, ['queue_id', 'group_key', 'number', 'count']), names],
     limitFacts: ([{ leases, groups, scopeKeys, entryKeys }]) => [
@@ -180,14 +183,15 @@ interface AckRow {
   readonly places: string | null;
   readonly queue_ids: string | null;
   readonly is_followed?: boolean;
+  readonly has_notice?: boolean;
 }
 
 /** No row means that no lease was live. */
 function liveOf<Lease>(leases: readonly Lease[], [result]: readonly AckRow[]): Lease[] {
   if (!result?.queue_ids) return [];
-  const { places, queue_ids, is_followed } = result;
+  const { places, queue_ids, is_followed, has_notice } = result;
   const live = places === null ? [...leases] : numbersOf(places).map((position) => leases[position - 1]!);
-  live[0] = { ...live[0]!, queue_ids: numbersOf(queue_ids), is_followed };
+  live[0] = { ...live[0]!, queue_ids: numbersOf(queue_ids), is_followed, has_notice };
   return live;
 }
 

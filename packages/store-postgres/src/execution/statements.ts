@@ -1,7 +1,9 @@
 import * as actions from '../sql/actions.js';
 import * as awaited from '../sql/awaited-jobs.js';
+import { CATCH_UP } from '../sql/catch-up.js';
 import { CLAIM, DEAD_READY_TUPLES, LEASE_JOBS, NEXT_NAMES, QUEUE_HEADS } from '../sql/claim.js';
 import * as deaths from '../sql/dead-groups.js';
+import { DECIDE } from '../sql/decisions.js';
 import { CLONE, ENQUEUE, ENQUEUE_KEYED, ENQUEUE_UNIFORM, REPLACE } from '../sql/enqueue.js';
 import * as entries from '../sql/entries.js';
 import { EVENTS, LAST_EVENT, LISTEN_ON } from '../sql/events.js';
@@ -67,6 +69,7 @@ const TEXTS = {
   reprioritise: actions.REPRIORITISE,
   transfer: actions.TRANSFER,
   remove: actions.REMOVE,
+  decide: DECIDE,
   forget: actions.FORGET,
   holdAwaited: awaited.HOLD_AWAITED,
   releaseAwaited: awaited.RELEASE_AWAITED,
@@ -90,7 +93,7 @@ const TEXTS = {
   queuesNamed: queues.QUEUES_NAMED,
   totals: queues.TOTALS,
   fold: queues.FOLD,
-  catchUp: deaths.FOLD_DEATHS,
+  catchUp: CATCH_UP,
   forgetThroughput: queues.FORGET_THROUGHPUT,
   queueIds: queues.QUEUE_IDS,
   addQueues: queues.ADD_QUEUES,
@@ -128,6 +131,8 @@ const TEXTS = {
   lockStripes: entries.LOCK_STRIPES,
   entryVersions: entries.ENTRY_VERSIONS,
   writeEntries: entries.WRITE_ENTRIES,
+  reserveEntry: entries.RESERVE_ENTRY,
+  createEntries: entries.CREATE_ENTRIES,
   entryCommits: entries.ENTRY_COMMITS,
   laneState: lanes.LANE_STATE,
   openLanes: lanes.OPEN_LANES,

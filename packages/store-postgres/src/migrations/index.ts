@@ -3,6 +3,7 @@ import { AWAITED } from './0002-awaited.js';
 import { ENTRIES } from './0003-entries.js';
 import { GROUPS } from './0004-groups.js';
 import { LIMITS } from './0005-limits.js';
+import { NOTICES } from './0006-notices.js';
 
 export interface Migration {
   readonly version: number;
@@ -17,6 +18,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 3, what: 'entries', sql: ENTRIES },
   { version: 4, what: 'groups and suspended jobs', sql: GROUPS },
   { version: 5, what: 'limits', sql: LIMITS },
+  { version: 6, what: 'end notices', sql: NOTICES },
 ];
 
 /** The tables and sequences that the store creates, for detecting name conflicts. */

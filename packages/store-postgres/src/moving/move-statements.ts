@@ -23,8 +23,8 @@ export const BLOCK_OPENING = 'lock table hf.process in share mode';
 
 /** Waits for current writers and blocks new ones. Every change to a job, queue, key or entry writes to one of these. */
 export const BLOCK_WRITES = `
-lock table hf.entry_stripe, hf.job, hf.lease, hf.ended, hf.ready, hf.scheduled, hf.queue, hf.key_holder, hf.request
-in share mode`;
+lock table hf.entry_stripe, hf.entry, hf.job, hf.lease, hf.ended, hf.ready, hf.scheduled, hf.queue, hf.key_holder,
+  hf.request in share mode`;
 
 /** Blocks all readers and writers until the import commits. */
 export const BLOCK_ALL = 'lock table hf.meta, hf.queue, hf.job in access exclusive mode';
@@ -67,7 +67,7 @@ join hf.job j on j.queue_id = p.queue_id and j.number = p.number order by p.numb
 
 export const EXPORT_JOBS = `
 select j.number, q.name as queue, j.name, ${STATE} as state,
-  ${fromAnyState('priority', 'attempts', 'run_at_ms', 'group_key', 'group_position', 'cost')},
+  ${fromAnyState('priority', 'attempts', 'run_at_ms', 'group_key', 'group_position', 'cost', 'notice_tag')},
   j.max_attempts, j.enqueued_at_ms, s.suspended_run_at_ms, ${FOLLOWS} as follows,
   coalesce(r.debounced_since_ms, s.debounced_since_ms) as debounced_since_ms,
   coalesce(r.updated_at_ms, s.updated_at_ms, l.leased_at_ms, e.ended_at_ms) as updated_at_ms,

@@ -1,8 +1,8 @@
 import { BATCH_ROWS } from '@holdfast/sql-store';
 import {
   appendLedger,
+  CARRIED_COLUMNS,
   EVENT_COLUMNS,
-  GROUP_COLUMNS,
   isSameVersion,
   LIVE_COLUMNS,
   leaveDeadGroups,
@@ -13,6 +13,7 @@ import {
   wakeGroups,
   writeEvents,
 } from './fragments.js';
+import { plainNotice, writeNotices } from './notices.js';
 
 /**
  * Records an action in the history. All actions take $1 job numbers, $2 a snapshot or null, $3 the actor and $4 a
@@ -24,6 +25,7 @@ function recordAction(act: string, from: string, priority = 'null'): string {
     select x.number, '${act}', m.at_ms, $3, $4::text, ${priority}::int8 from ${from} x cross join moment m)`;
 }
 
+const IN_INPUT_ORDER = 'array_position($1::int8[], x.number)';
 const CHOSEN = `number = any($1::int8[]) and ${unchangedSince('$2')}`;
 
 /**
@@ -60,9 +62,9 @@ history as (
   from gone x cross join moment m where x.was = 'leased'),
 done as (
   insert into hf.ended (number, queue_id, name, priority, attempts, run_at_ms, state, ended_at_ms, end_number,
-    ${GROUP_COLUMNS}, cancel_cause)
+    ${CARRIED_COLUMNS}, cancel_cause)
   select x.number, x.queue_id, x.name, x.priority, x.attempts, x.run_at_ms, 'cancelled', m.at_ms, nextval('hf.end_number'),
-    ${GROUP_COLUMNS}, '${cause}'
+    ${CARRIED_COLUMNS}, '${cause}'
   from (select * from gone order by ord) x cross join moment m),
 ${releaseKeys('gone')},
 ${wakeGroups('gone')},
@@ -74,6 +76,8 @@ ${appendLedger('gone', {
 told as ${writeEvents('gone', { kind: "'cancelled'", ...EVENT_COLUMNS }, 'x.ord')}`;
 }
 
+const CANCELLED_NOTICES = writeNotices('gone', plainNotice('cancelled'), 'x.ord');
+
 export const CANCEL = `
 with ${MOMENT},
 from_ready as (delete from hf.ready where ${CHOSEN} returning *, array_position($1::int8[], number) as first),
@@ -81,7 +85,7 @@ from_scheduled as (delete from hf.scheduled where ${CHOSEN} returning *, array_p
 from_lease as (delete from hf.lease where ${CHOSEN} returning *, array_position($1::int8[], number) as first),
 ${cancelled('operator')},
 ${recordAction('cancel', 'gone')}
-select number, queue_id, token from gone`;
+select number, queue_id, token, ${CANCELLED_NOTICES} from gone`;
 
 /** Cancels one batch each of expired ready and scheduled jobs, earliest expiry first. */
 export const EXPIRE_JOBS = `
@@ -99,7 +103,7 @@ from_scheduled as (
   returning *, expires_at_ms as first),
 from_lease as (select *, 0::int8 as first from hf.lease where false),
 ${cancelled('expired')}
-select number, queue_id from gone`;
+select number, queue_id, ${CANCELLED_NOTICES} from gone`;
 
 const REDRIVEN = liveColumns('x', {
   rank_ms: 'm.at_ms',
@@ -110,10 +114,10 @@ const REDRIVEN = liveColumns('x', {
     then nextval('hf.job_number') else x.group_position end`,
 });
 
-/** $5 names the queues in which a job goes to the back of its group. */
+/** $5 names the queues in which a job goes to the back of its group. Failed jobs are skipped. */
 export const REDRIVE = `
 with ${MOMENT},
-gone as (delete from hf.ended where ${CHOSEN} and ${isIn("'dead'")} returning *),
+gone as (delete from hf.ended where ${CHOSEN} and ${isIn("'dead'")} and attempts > 0 returning *),
 placed as (
   insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms)
   select ${REDRIVEN}, m.at_ms
@@ -123,7 +127,7 @@ ${leaveDeadGroups('gone')},
 ${wakeGroups('gone')},
 ${appendLedger('gone', { dead: '-count(*)', ready: 'count(*)' })},
 told as ${writeEvents('gone', { kind: "'redriven'", ...EVENT_COLUMNS })}
-select number, queue_id from gone`;
+select number, queue_id, ${writeNotices('gone', plainNotice('revived'), IN_INPUT_ORDER)} from gone`;
 
 /** A job whose rank is in the future is ranked as if it were enqueued now. Suspended jobs are skipped. */
 export const RUN_NOW = `
@@ -193,14 +197,14 @@ export const REMOVE = `
 with ${MOMENT},
 from_ready as (
   delete from hf.ready x where ${CHOSEN} and ${isSameVersion('ready')}
-  returning number, queue_id, group_key, name, attempts, keyed, false as suspended),
+  returning number, queue_id, group_key, name, attempts, keyed, false as suspended, notice_tag),
 from_scheduled as (
   delete from hf.scheduled x where ${CHOSEN} and ${isSameVersion('scheduled')}
-  returning number, queue_id, group_key, name, attempts, keyed, ${SUSPENDED}),
+  returning number, queue_id, group_key, name, attempts, keyed, ${SUSPENDED}, notice_tag),
 from_ended as (delete from hf.ended where ${CHOSEN} returning number, queue_id, group_key, name, attempts, state, error_kind),
 gone as materialized (
   select *, 'ready' as was, null as error_kind from from_ready union all select *, 'scheduled', null from from_scheduled
-  union all select number, queue_id, group_key, name, attempts, false, false, state, error_kind from from_ended),
+  union all select number, queue_id, group_key, name, attempts, false, false, null, state, error_kind from from_ended),
 ${DELETE_JOBS},
 ${releaseKeys('gone')},
 windows as (
@@ -215,7 +219,7 @@ ${appendLedger('gone', {
   cancelled: "-count(*) filter (where x.was = 'cancelled')",
 })},
 told as ${writeEvents('gone', { kind: "'removed'", ...EVENT_COLUMNS })}
-select number, queue_id from gone`;
+select number, queue_id, ${writeNotices('gone', plainNotice('removed'), IN_INPUT_ORDER)} from gone`;
 
 /** Retention: deletes the jobs that ended in state $2 at least $3 ms ago, unless they were redriven or are awaited. */
 export const FORGET = `

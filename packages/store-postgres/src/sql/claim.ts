@@ -18,7 +18,7 @@ const IS_LIMITED = `coalesce(
 
 /** The columns of a claimed job that follow its position. */
 const CLAIMED = [
-  ...['attempts', 'token', 'group_key'].map((column) => `l.${column}`),
+  ...['attempts', 'token', 'group_key', 'notice_tag'].map((column) => `l.${column}`),
   ...[
     'name',
     'max_attempts',
@@ -37,7 +37,7 @@ function lease(order: string, leaseMs: string, worker: string): string {
   insert into hf.lease (${LIVE_COLUMNS}, token, worker, leased_at_ms, lease_ms, deadline_ms)
   select ${liveColumns('p', { attempts: 'p.attempts + 1' })}, nextval('hf.token'), ${worker}, m.at_ms, ${leaseMs}, m.at_ms + ${leaseMs}
   from (select * from gone order by ${order}) p cross join moment m
-  returning number, queue_id, priority, rank_ms, attempts, token, group_key),
+  returning number, queue_id, priority, rank_ms, attempts, token, group_key, notice_tag),
 ${appendLedger('leased', { total_claimed: 'count(*)', ready: '-count(*)', leased: 'count(*)' })}
 select l.number, l.queue_id, l.priority, l.rank_ms, ${CLAIMED.join(', ')}
 from leased l cross join lateral (select * from hf.job where queue_id = l.queue_id and number = l.number offset 0) j`;

@@ -1,19 +1,4 @@
 import { deleteBatch } from './fragments.js';
-import { FOLD_ROWS_MAX, takeBatch } from './queues.js';
-
-/** Folds a batch of `death_ledger` into `death_count`. Concurrent calls take different rows. */
-export const FOLD_DEATHS = `
-with gone as (${takeBatch('hf.death_ledger')}),
-folded as (
-insert into hf.death_count as c (fingerprint, queue_id, name, count, error_class, message, frame, first_at_ms, last_at_ms)
-select fingerprint, queue_id, name, sum(count), min(error_class), min(message), min(frame), min(first_at_ms), max(last_at_ms)
-from gone group by fingerprint, queue_id, name order by fingerprint, queue_id, name
-on conflict (fingerprint, queue_id, name) do update set
-  count = c.count + excluded.count, error_class = coalesce(c.error_class, excluded.error_class),
-  message = coalesce(c.message, excluded.message), frame = coalesce(c.frame, excluded.frame),
-  first_at_ms = least(case when c.count > 0 then c.first_at_ms end, excluded.first_at_ms),
-  last_at_ms = greatest(c.last_at_ms, excluded.last_at_ms))
-select count(*) = ${FOLD_ROWS_MAX} as more from gone`;
 
 /** Deletes empty groups. A concurrent fold recreates the row that it needs. */
 export const FORGET_DEATHS = deleteBatch('hf.death_count', 'count = 0');

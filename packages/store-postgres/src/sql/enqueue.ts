@@ -38,6 +38,7 @@ const COLUMNS = [
   ['cost', 'int8'],
   ['debounce_ms', 'int8'],
   ['suspended', 'boolean'],
+  ['notice_tag', 'text'],
 ] as const;
 
 /** Each column is passed as one array parameter. */
@@ -55,6 +56,7 @@ export const ABSENT_IF_UNIFORM: ReadonlySet<EnqueueColumn> = new Set([
   'key_for_ms',
   'debounce_ms',
   'suspended',
+  'notice_tag',
 ]);
 
 const JOB_COLUMNS = `queue_id, name, max_attempts, backoff_base_ms, backoff_max_ms, backoff_doubles, backoff_jitter,
@@ -158,7 +160,7 @@ function uniform(name: EnqueueColumn): string {
 const UNIFORM_LIVE_COLUMNS = {
   ...{ number: 'number', queue_id: uniform('queue_id'), name: uniform('name'), priority: uniform('priority') },
   ...{ rank_ms: AT, attempts: '0', run_at_ms: AT, keyed: 'false' },
-  ...{ group_key: uniform('group_key'), group_position: 'null', cost: uniform('cost') },
+  ...{ group_key: uniform('group_key'), group_position: 'null', cost: uniform('cost'), notice_tag: 'null' },
 };
 
 /**
@@ -226,6 +228,15 @@ ${appendLedger('numbered', {
 })}
 select number, queue_id, run_at_ms - at_ms as waits_ms, at_ms from numbered`;
 
+const CLONED_LIVE_COLUMNS = liveColumns('n', {
+  rank_ms: 'n.at_ms',
+  attempts: '0',
+  run_at_ms: 'n.at_ms',
+  keyed: 'false',
+  group_position: 'null',
+  notice_tag: 'null',
+});
+
 /** Copies a job, optionally with a new payload. */
 export const CLONE = `
 with ${MOMENT},
@@ -246,8 +257,7 @@ stored as (
   from origin o cross join numbered n),
 placed as (
   insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms)
-  select ${liveColumns('n', { rank_ms: 'n.at_ms', attempts: '0', run_at_ms: 'n.at_ms', keyed: 'false', group_position: 'null' })},
-    n.at_ms from numbered n),
+  select ${CLONED_LIVE_COLUMNS}, n.at_ms from numbered n),
 noted as (
   insert into hf.act (number, act, at_ms, actor, reason) select number, 'clone', at_ms, $5, $6::text from numbered),
 ${wakeGroups('numbered')},

@@ -1,5 +1,5 @@
 import { STORE_LIMITS } from '@holdfast/contract/rules';
-import { MOMENT } from './fragments.js';
+import { MOMENT, STILL_OPEN } from './fragments.js';
 
 const NOW = '(select at_ms from moment)';
 
@@ -71,18 +71,44 @@ export const ENTRY_COLUMNS = [
   'job_numbers',
 ] as const;
 
-/** $1 to $7 the `ENTRY_COLUMNS` to write, $8 and $9 the entries to delete, $10 and $11 the stripes. */
+const COLUMNS = ENTRY_COLUMNS.join(', ');
+const ARRAYS = '$1::text[], $2::text[], $3::text[], $4::int4[], $5::text[], $6::int8[], $7::text[]';
+
+/**
+ * $1 to $7 the `ENTRY_COLUMNS` to write, $8 which of them must be new, $9 and $10 the entries to delete, $11 and $12
+ * the stripes.
+ */
 export const WRITE_ENTRIES = `
-with put as (
-  insert into hf.entry (${ENTRY_COLUMNS.join(', ')})
-  select * from unnest($1::text[], $2::text[], $3::text[], $4::int4[], $5::text[], $6::int8[], $7::text[])
+with given as (select * from unnest(${ARRAYS}, $8::boolean[]) as g(${COLUMNS}, is_new)),
+created as (
+  insert into hf.entry (${COLUMNS}) select ${COLUMNS} from given where is_new on conflict do nothing returning 1),
+put as (
+  insert into hf.entry (${COLUMNS}) select ${COLUMNS} from given where not is_new
   on conflict (namespace, entry_key) do update set value = excluded.value, value_size = excluded.value_size,
     version = excluded.version, due_at_ms = excluded.due_at_ms, job_numbers = excluded.job_numbers),
 gone as (
   delete from hf.entry where ctid = any(array(
-    select e.ctid from unnest($8::text[], $9::text[]) as g(namespace, entry_key) ${lookUp('g.namespace')})))
-insert into hf.entry_stripe as s (namespace, stripe, commits) select *, 1 from unnest($10::text[], $11::int4[])
-on conflict (namespace, stripe) do update set commits = s.commits + 1`;
+    select e.ctid from unnest($9::text[], $10::text[]) as g(namespace, entry_key) ${lookUp('g.namespace')}))),
+counted as (
+  insert into hf.entry_stripe as s (namespace, stripe, commits) select *, 1 from unnest($11::text[], $12::int4[])
+  on conflict (namespace, stripe) do update set commits = s.commits + 1)
+select count(*) < (select count(*) from given where is_new) as is_conflict from created`;
+
+/** $1 to $7 the `ENTRY_COLUMNS` of one entry. */
+export const RESERVE_ENTRY = `
+insert into hf.entry (${COLUMNS}) select * from unnest(${ARRAYS}) where ${STILL_OPEN}
+on conflict do nothing returning entry_key`;
+
+/** $1 to $7 the `ENTRY_COLUMNS`. It returns a row unless the transaction has ended. */
+export const CREATE_ENTRIES = `
+with given as (select * from unnest(${ARRAYS}) with ordinality as g(${COLUMNS}, ord) where ${STILL_OPEN}),
+reserved as (
+  update hf.entry set job_numbers = ($7::text[])[1]
+  where namespace = ($1::text[])[1] and entry_key = ($2::text[])[1] and exists (select from given where ord = 1 and job_numbers <> '')),
+created as (insert into hf.entry (${COLUMNS}) select ${COLUMNS} from given where ord > 1)
+insert into hf.entry_ledger (namespace) select distinct namespace from given returning namespace`;
 
 export const ENTRY_COMMITS = `
-select namespace, sum(commits)::int8 as commits from hf.entry_stripe where namespace = any($1::text[]) group by 1`;
+select namespace, sum(commits)::int8 as commits from (
+  select namespace, commits from hf.entry_stripe union all select namespace, 1 from hf.entry_ledger) c
+where namespace = any($1::text[]) group by 1`;

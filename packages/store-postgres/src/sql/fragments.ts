@@ -10,9 +10,9 @@ export const MOMENT = 'moment as materialized (select hf.now_ms() as at_ms)';
  */
 export const STILL_OPEN = "'open' = 'open'";
 
-/** The columns that all state tables share for groups. A null position is the job number, and a null cost is 1. */
-const GROUP_COLUMN_NAMES = ['group_key', 'group_position', 'cost'] as const;
-export const GROUP_COLUMNS = GROUP_COLUMN_NAMES.join(', ');
+/** The optional columns that all state tables share. A null position is the job number, and a null cost is 1. */
+const CARRIED_COLUMN_NAMES = ['group_key', 'group_position', 'cost', 'notice_tag'] as const;
+export const CARRIED_COLUMNS = CARRIED_COLUMN_NAMES.join(', ');
 
 const LIVE_COLUMN_NAMES = [
   'number',
@@ -23,7 +23,7 @@ const LIVE_COLUMN_NAMES = [
   'attempts',
   'run_at_ms',
   'keyed',
-  ...GROUP_COLUMN_NAMES,
+  ...CARRIED_COLUMN_NAMES,
 ] as const;
 
 /** A select list of the columns that `ready`, `scheduled` and `lease` share, with optional overrides. */
@@ -101,6 +101,14 @@ export function isSameVersion(table: 'ready' | 'scheduled'): string {
 /** A condition that a row has not changed since a snapshot. Always true if the parameter is null. */
 export function unchangedSince(parameter: string, changedIn = 'changed_in'): string {
   return `(${parameter}::text is null or pg_visible_in_snapshot(${changedIn}, ${parameter}::text::pg_snapshot))`;
+}
+
+/** Adds the rows whose `state` is dead to their dead groups. */
+export function joinDeadGroups(from: string): string {
+  return `died as (
+    insert into hf.death_ledger (fingerprint, queue_id, name, count, error_class, message, frame, first_at_ms, last_at_ms)
+    select kind, queue_id, name, count(*), min(error_class), min(kind_message), min(kind_frame), min(at_ms), max(at_ms)
+    from ${from} where state = 'dead' group by kind, queue_id, name)`;
 }
 
 /** Subtracts jobs that are no longer dead from their dead groups. */

@@ -58,8 +58,8 @@ const ROW = `
 /** Job $1 with its payload, result and history. */
 export const DETAIL = `
 with ${MOMENT}
-select ${ROW}, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedupe_key, j.cloned_from, ${fromAnyState('cost')},
-  ${FOLLOWS} as follows,
+select ${ROW}, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedupe_key, j.cloned_from,
+  ${fromAnyState('cost', 'notice_tag')}, ${FOLLOWS} as follows,
   e.result_text, e.result_bytes, e.result_size, e.cancel_cause, e.token as acked_token, e.worker as acked_worker,
   e.leased_at_ms as acked_leased_at_ms,
   (select json_agg(a order by a.token) from hf.attempt a where a.number = j.number) as attempt_log,

@@ -1,8 +1,9 @@
 import { IS_FOLLOWED } from './followers.js';
 import {
   appendLedger,
+  CARRIED_COLUMNS,
   EVENT_COLUMNS,
-  GROUP_COLUMNS,
+  joinDeadGroups,
   LIVE_COLUMNS,
   liveColumns,
   MOMENT,
@@ -11,6 +12,7 @@ import {
   wakeGroups,
   writeEvents,
 } from './fragments.js';
+import { DEAD_NOTICE, plainNotice, RESULT_NOTICE, writeNotices } from './notices.js';
 
 const RESULT_PARAMETERS = '$3::text[], $4::bytea[], $5::int4[]';
 const RESULTS = 'result_text, result_bytes, result_size';
@@ -27,12 +29,12 @@ gone as (
   using unnest($1::int8[], $2::int8[]${parameters}) with ordinality as g(number, token, ${columns}ord)
   where l.number = g.number and l.token = g.token and ${STILL_OPEN}
   returning l.number, l.queue_id, l.name, l.priority, l.attempts, l.run_at_ms, l.keyed, l.token, l.worker, l.leased_at_ms,
-    ${GROUP_COLUMNS}, ${columns}g.ord),
+    ${CARRIED_COLUMNS}, ${columns}g.ord),
 done as (
   insert into hf.ended (number, queue_id, name, priority, attempts, run_at_ms, state, ended_at_ms, end_number,
-    ${GROUP_COLUMNS}, ${columns}token, worker, leased_at_ms)
+    ${CARRIED_COLUMNS}, ${columns}token, worker, leased_at_ms)
   select x.number, x.queue_id, x.name, x.priority, x.attempts, x.run_at_ms, 'completed', m.at_ms, nextval('hf.end_number'),
-    ${GROUP_COLUMNS}, ${columns}x.token, x.worker, x.leased_at_ms
+    ${CARRIED_COLUMNS}, ${columns}x.token, x.worker, x.leased_at_ms
   from (select * from gone order by ord) x cross join moment m),
 ${releaseKeys('gone')},
 kept as (
@@ -45,13 +47,16 @@ ${wakeGroups('gone')},
 ${appendLedger('gone', { total_completed: 'count(*)', leased: '-count(*)', completed: 'count(*)' })},
 told as ${writeEvents('gone', { kind: "'completed'", ...EVENT_COLUMNS }, 'x.ord')}
 select case when count(*) < cardinality($1::int8[]) then array(select ord from gone)::text end as places,
-  array_agg(distinct queue_id)::text as queue_ids, ${IS_FOLLOWED} as is_followed from gone
-having ${STILL_OPEN}`;
+  array_agg(distinct queue_id)::text as queue_ids, ${IS_FOLLOWED} as is_followed,
+  ${writeNotices('gone', withResults ? RESULT_NOTICE : plainNotice('completed'), 'x.ord')}
+from gone having ${STILL_OPEN}`;
 }
 
 /** Most jobs have no result, so the common statement omits the result columns. */
 export const ACK = ackText(false);
 export const ACK_WITH_RESULTS = ackText(true);
+
+const FAIL_NOTICE = `case when x.state = 'dead' then ${DEAD_NOTICE} else ${plainNotice('cancelled')} end`;
 
 /** Ends unsuccessful attempts. $6 is the outcome: `failed` or `leaseExpired`. */
 export const FAIL = `
@@ -87,14 +92,11 @@ to_ready as (
 over as (select * from judged where state <> 'scheduled'),
 done as (
   insert into hf.ended (number, queue_id, name, priority, attempts, run_at_ms, state, ended_at_ms, end_number,
-    ${GROUP_COLUMNS}, cancel_cause, error_kind)
+    ${CARRIED_COLUMNS}, cancel_cause, error_kind)
   select number, queue_id, name, priority, attempts, run_at_ms, state, at_ms, nextval('hf.end_number'),
-    ${GROUP_COLUMNS}, case when state = 'cancelled' then 'handler' end, case when state = 'dead' then kind end
+    ${CARRIED_COLUMNS}, case when state = 'cancelled' then 'handler' end, case when state = 'dead' then kind end
   from (select * from over order by ord) x),
-died as (
-  insert into hf.death_ledger (fingerprint, queue_id, name, count, error_class, message, frame, first_at_ms, last_at_ms)
-  select kind, queue_id, name, count(*), min(error_class), min(kind_message), min(kind_frame), min(at_ms), max(at_ms)
-  from over where state = 'dead' group by kind, queue_id, name),
+${joinDeadGroups('over')},
 ${releaseKeys('over')},
 ${wakeGroups('judged')},
 ${appendLedger('judged', {
@@ -127,7 +129,8 @@ told as ${writeEvents(
   'x.ord, x.part',
 )}
 select number, token, queue_id, case when state = 'scheduled' then retry_at_ms - at_ms end as waits_ms,
-  ${IS_FOLLOWED} as is_followed from judged`;
+  ${IS_FOLLOWED} as is_followed, ${writeNotices('over', FAIL_NOTICE, 'x.ord')}
+from judged`;
 
 /** Returns jobs to their queue without counting the attempt. */
 export const RELEASE = `
@@ -169,9 +172,11 @@ select l.number, l.token, l.worker, l.number not in (select number from extended
 
 /** The queue and state of each job. `offset 0` forces a lookup for each, where a join could scan a state table. */
 export const LOCATE = `
-select g.number, (select name from hf.queue where id = p.queue_id) as queue, p.token, p.state, p.suspended_run_at_ms
+select g.number, (select name from hf.queue where id = p.queue_id) as queue, p.token, p.state, p.attempts, p.keyed,
+  p.suspended_run_at_ms
 from unnest($1::int8[]) as g(number) cross join lateral (
-  select queue_id, 'ready' as state, null::int8 as token, null::int8 as suspended_run_at_ms from hf.ready where number = g.number
-  union all select queue_id, 'scheduled', null, suspended_run_at_ms from hf.scheduled where number = g.number
-  union all select queue_id, 'leased', null, null from hf.lease where number = g.number
-  union all select queue_id, state, token, null from hf.ended where number = g.number offset 0) p`;
+  select queue_id, attempts, keyed, 'ready' as state, null::int8 as token, null::int8 as suspended_run_at_ms
+  from hf.ready where number = g.number
+  union all select queue_id, attempts, keyed, 'scheduled', null, suspended_run_at_ms from hf.scheduled where number = g.number
+  union all select queue_id, attempts, keyed, 'leased', null, null from hf.lease where number = g.number
+  union all select queue_id, attempts, false, state, token, null from hf.ended where number = g.number offset 0) p`;

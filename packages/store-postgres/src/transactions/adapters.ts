@@ -157,7 +157,7 @@ export class PostgresTransactions implements CallerTransactions<PostgresTransact
     return serializeInTransaction(transaction, (await queries.begun).id, call);
   }
 
-  queriesIn(call: 'enqueue' | 'ack', transaction: PostgresTransaction): CallerQueries {
+  queriesIn(call: 'enqueue' | 'ack' | 'commit', transaction: PostgresTransaction): CallerQueries {
     if (typeof transaction?.run !== 'function') {
       throw new InvalidArgumentError(
         `${call}.transaction`,

@@ -42,6 +42,7 @@ const SAVEPOINT_ROLLED_BACK =
 const NUMBERS: ReadonlySet<string> = new Set([
   'number',
   'token',
+  'attempts',
   'queue_id',
   'waits_ms',
   'at_ms',
@@ -59,6 +60,7 @@ export class CallerQueries implements Queries {
   readonly #calls: Calls;
   /** One job from each statement that stored jobs. */
   readonly #stored: StoredJob[] = [];
+  #hasReservedEntry = false;
 
   constructor(transaction: PostgresTransaction, calls: Calls) {
     this.#transaction = transaction;
@@ -73,6 +75,7 @@ export class CallerQueries implements Queries {
     const rows = await this.#whileOpen(name, text, boundValues(call.values));
     const given: object[] = rows.map((row) => Object.fromEntries(Object.entries(row).map(decodeColumn)));
     if (STORING.has(name) && given.length > 0) this.#stored.push(given[0] as StoredJob);
+    if (name === 'reserveEntry') this.#hasReservedEntry = given.length > 0;
     return (call.read === undefined ? given : call.read(given)) as Statements[Name]['row'][];
   }
 
@@ -115,7 +118,8 @@ export class CallerQueries implements Queries {
   async #checkOpen({ id, mark }: Begun): Promise<void> {
     const [row] = (await this.#transaction.run(CALL_STATUS, [id, mark])) as { status: string; is_open: boolean }[];
     if (row?.is_open) return;
-    if (this.#stored.length > 0 && row?.status === 'committed') throw new StoreFailedError('unknown', HALF_COMMITTED);
+    const hasWritten = this.#stored.length > 0 || this.#hasReservedEntry;
+    if (hasWritten && row?.status === 'committed') throw new StoreFailedError('unknown', HALF_COMMITTED);
     throw new StoreFailedError('rejected', NOT_OPEN);
   }
 
