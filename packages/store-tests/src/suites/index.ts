@@ -3,6 +3,7 @@ export { type ConcurrentCallsSuite, exerciseConcurrentCalls, type ReadableHarnes
 export { type ConnectionSuite, exerciseConnection } from './connection.js';
 export { exerciseCuts } from './cut-connections.js';
 export { exerciseDashboard } from './dashboard.js';
+export { exerciseEndNotices } from './end-notices.js';
 export { type EntriesSuite, exerciseEntries } from './entries.js';
 export { exerciseFollowers } from './followers.js';
 export { exerciseGroupColumns } from './group-columns.js';
