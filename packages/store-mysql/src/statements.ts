@@ -3,6 +3,7 @@ import * as actions from './steps/actions.js';
 import * as awaited from './steps/awaited-jobs.js';
 import { claim, leaseJobs, nextNames, queueHeads } from './steps/claim.js';
 import * as deadGroups from './steps/dead-groups.js';
+import { decide } from './steps/decisions.js';
 import * as enqueue from './steps/enqueue.js';
 import * as entries from './steps/entries.js';
 import * as events from './steps/events.js';
@@ -56,6 +57,7 @@ export const STEPS: { readonly [Name in StatementName]: Step<Name> } = {
   transfer: actions.transfer,
   remove: actions.remove,
   forget: actions.forget,
+  decide,
   holdAwaited: awaited.holdAwaited,
   releaseAwaited: awaited.releaseAwaited,
   forgetAwaited: awaited.forgetAwaited,
@@ -110,6 +112,8 @@ export const STEPS: { readonly [Name in StatementName]: Step<Name> } = {
   lockStripes: entries.lockStripes,
   entryVersions: entries.entryVersions,
   writeEntries: entries.writeEntries,
+  reserveEntry: entries.reserveEntry,
+  createEntries: entries.createEntries,
   entryCommits: entries.entryCommits,
   laneState: lanes.laneState,
   openLanes: lanes.openLanes,

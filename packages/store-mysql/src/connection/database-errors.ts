@@ -15,6 +15,7 @@ const ENDING: readonly unknown[] = [1053, 1152, 1158, 1159, 1160, 1161, 1317, 19
 const READ_ONLY: readonly unknown[] = [1036, 1290, 1792, 1836, 1874];
 /** A column or an index with this name exists. */
 const DUPLICATE_NAME: readonly unknown[] = [1060, 1061];
+const DUPLICATE_KEY = 1062;
 const UNKNOWN_DATABASE = 1049;
 
 interface ServerError {
@@ -38,6 +39,10 @@ export function isReadOnly(error: unknown): boolean {
 
 export function isDuplicateName(error: unknown): boolean {
   return isServerError(error) && DUPLICATE_NAME.includes(error.errno);
+}
+
+export function isDuplicateKey(error: unknown): boolean {
+  return isServerError(error) && error.errno === DUPLICATE_KEY;
 }
 
 export function isUnknownDatabase(error: unknown): boolean {

@@ -3,6 +3,7 @@ import { AWAITED } from './0002-awaited.js';
 import { ENTRIES } from './0003-entries.js';
 import { GROUPS } from './0004-groups.js';
 import { LIMITS } from './0005-limits.js';
+import { NOTICES } from './0006-notices.js';
 
 export interface Migration {
   readonly version: number;
@@ -21,6 +22,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 3, what: 'entries', statements: ENTRIES },
   { version: 4, what: 'groups and suspended jobs', statements: GROUPS },
   { version: 5, what: 'limits', statements: LIMITS },
+  { version: 6, what: 'end notices', statements: NOTICES },
 ];
 
 /** The tables that the store creates, for detecting name conflicts. */

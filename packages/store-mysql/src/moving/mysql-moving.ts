@@ -194,6 +194,7 @@ const LOCKED_TABLES = [
   'key_holder',
   'key_window',
   'request',
+  'entry',
   'entry_stripe',
 ];
 

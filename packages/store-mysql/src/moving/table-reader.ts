@@ -12,6 +12,7 @@ import type {
 } from '@holdfast/sql-store';
 import { atMost, SqlText, sql } from '../sql/sql-text.js';
 import type { StepContext } from '../sql/step-context.js';
+import { NOTICE_TAG } from '../steps/job-queries.js';
 import { FOLLOWS } from '../steps/keys-and-requests.js';
 import { NOTE_COLUMNS } from '../steps/notes.js';
 
@@ -31,7 +32,7 @@ select straight_join j.number, q.name as queue, j.name,
   coalesce(r.group_position, s.group_position, l.group_position, e.group_position) as group_position,
   coalesce(r.debounced_since_ms, s.debounced_since_ms) as debounced_since_ms, s.suspended_run_at_ms, ${FOLLOWS} as follows,
   j.payload_size, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedupe_key, j.cloned_from,
-  j.backoff_base_ms, j.backoff_max_ms, j.backoff_doubles, j.backoff_jitter, j.backoff_name,
+  j.backoff_base_ms, j.backoff_max_ms, j.backoff_doubles, j.backoff_jitter, j.backoff_name, ${NOTICE_TAG},
   l.token, l.worker, l.leased_at_ms, l.lease_ms,
   e.end_number, e.result_text, e.result_bytes, e.result_size, e.cancel_cause, e.token as acked_token, e.worker as acked_worker,
   e.leased_at_ms as acked_leased_at_ms, k.until_ms as held_until_ms, w.until_ms as window_until_ms

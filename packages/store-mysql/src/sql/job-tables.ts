@@ -1,19 +1,20 @@
-import { runAtOf, type SuspensionColumns } from '@holdfast/sql-store';
+import type { SuspensionColumns } from '@holdfast/sql-store';
 import { insertRows, type NewRow } from './inserts.js';
 import { joined, SqlText, sql } from './sql-text.js';
 import { type Change, notRolledBack, type StepContext } from './step-context.js';
 
-/** The columns that all state tables share for groups. */
-interface GroupColumns {
+/** The optional columns that all state tables share. */
+interface CommonColumns {
   readonly group_key: string | null;
   /** Stored for every job with a group, so that an index finds the group's head. Null means the job number. */
   readonly group_position: number | null;
   /** Null for a cost of 1. */
   readonly cost: number | null;
+  readonly notice_tag: string | null;
 }
 
 /** The columns that `ready`, `scheduled` and `lease` share. */
-export interface LiveRow extends GroupColumns {
+export interface LiveRow extends CommonColumns {
   readonly number: number;
   readonly queue_id: number;
   readonly priority: number;
@@ -43,7 +44,7 @@ export interface LeaseRow extends LiveRow {
 }
 
 /** The columns of `ended` that actions need. */
-export interface EndedRow extends GroupColumns {
+export interface EndedRow extends CommonColumns {
   readonly end_number: number;
   readonly number: number;
   readonly queue_id: number;
@@ -104,6 +105,7 @@ export async function deleteRows(
     | 'key_holder'
     | 'key_check'
     | 'ledger'
+    | 'entry_ledger'
     | 'job_change'
     | 'wakeup',
   keys: readonly number[],
@@ -133,20 +135,13 @@ function byNumber(table: string): { readonly column: string; readonly index: str
   return { column: 'number', index: table in BY_NUMBER ? BY_NUMBER[table as Table] : 'primary' };
 }
 
-function groupColumns({ number, group_key, group_position, cost }: LiveRow) {
-  return { group_key, group_position: group_key === null ? null : (group_position ?? number), cost };
+export function commonColumns({ number, group_key, group_position, cost, notice_tag }: LiveRow) {
+  return { group_key, group_position: group_key === null ? null : (group_position ?? number), cost, notice_tag };
 }
 
 export function liveColumns(row: LiveRow) {
   const { number, queue_id, priority, rank_ms, name, attempts, run_at_ms, keyed, changed_in } = row;
-  return { number, queue_id, priority, rank_ms, name, attempts, run_at_ms, keyed, changed_in, ...groupColumns(row) };
-}
-
-/** The columns of a job's `ended` row that do not depend on its outcome. */
-export function endOf(row: LiveRow, { atMs, changedIn }: Change) {
-  const { number, queue_id, name, priority, attempts } = row;
-  const end = { run_at_ms: runAtOf(row), ended_at_ms: atMs, changed_in: changedIn };
-  return { number, queue_id, name, priority, attempts, ...groupColumns(row), ...end };
+  return { number, queue_id, priority, rank_ms, name, attempts, run_at_ms, keyed, changed_in, ...commonColumns(row) };
 }
 
 /** The columns that are set when a job enters `ready` or `scheduled`. */
@@ -229,6 +224,10 @@ export async function recordAttempts(
     ...endOf(row),
   }));
   await insertRows(db, 'hf.attempt', attempts);
+}
+
+export function numbersOf(rows: readonly { readonly number: number }[]): number[] {
+  return rows.map(({ number }) => number);
 }
 
 /** Sorts rows as their jobs are listed. */

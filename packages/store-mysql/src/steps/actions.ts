@@ -2,13 +2,12 @@ import { type AffectedRow, isSuspended } from '@holdfast/sql-store';
 import { unchangedSince } from '../sql/change-snapshot.js';
 import { jobEvent, writeEvents } from '../sql/event-writer.js';
 import { insertRows } from '../sql/inserts.js';
+import { deleteEnds } from '../sql/job-ends.js';
 import {
-  BY_END,
   BY_TOKEN,
   deleteRows,
   deleteWindows,
   type EndedRow,
-  endOf,
   entryColumns,
   freeKeys,
   inOrderOf,
@@ -16,11 +15,13 @@ import {
   type LeaseRow,
   type LiveRow,
   lockJobs,
+  numbersOf,
   recordAttempts,
   slices,
   type WaitingRow,
 } from '../sql/job-tables.js';
 import { LedgerEntry } from '../sql/ledger-entry.js';
+import { endJobs, writeNotices } from '../sql/notices.js';
 import { SqlText, sql } from '../sql/sql-text.js';
 import { type Change, changeOf, type Moment, momentOf, type StepContext } from '../sql/step-context.js';
 import { wakeGroups } from '../sql/wakeups.js';
@@ -56,12 +57,14 @@ function planned(snapshot: string | null): SqlText {
   return unchangedSince('x.changed_in', snapshot);
 }
 
-function numbersOf(rows: readonly { readonly number: number }[]): number[] {
-  return rows.map(({ number }) => number);
+function affectedRows(rows: readonly AffectedRow[]): AffectedRow[] {
+  return rows.map(({ number, queue_id, token }) => ({ number, queue_id, token: token ?? null }));
 }
 
-function affectedRows(rows: readonly (AffectedRow & { readonly token?: number })[]): AffectedRow[] {
-  return rows.map(({ number, queue_id, token }) => ({ number, queue_id, token: token ?? null }));
+/** Like `affectedRows`, for an action that has written the notices of these jobs. */
+function noticedRows(rows: readonly (AffectedRow & Pick<LiveRow, 'notice_tag'>)[]): AffectedRow[] {
+  const has_notice = rows.some(({ notice_tag }) => notice_tag !== null);
+  return affectedRows(rows).map((row) => ({ ...row, has_notice }));
 }
 
 /** A live job that is being cancelled, with its previous state. */
@@ -72,14 +75,19 @@ function isLease(row: Gone): row is Gone & LeaseRow {
 }
 
 /** Cancels the jobs in the given order. */
-async function cancelJobs(db: StepContext, gone: readonly Gone[], change: Change, cause: string): Promise<void> {
+async function cancelJobs(
+  db: StepContext,
+  gone: readonly Gone[],
+  change: Change,
+  cause: 'operator' | 'expired',
+): Promise<void> {
   const { atMs } = change;
   const leases = gone.filter(isLease);
   await recordAttempts(db, leases, atMs, () => ({ outcome: 'cancelled' }));
-  await insertRows(
+  await endJobs(
     db,
-    'hf.ended',
-    gone.map((row) => ({ ...endOf(row, change), state: 'cancelled', cancel_cause: cause })),
+    change,
+    gone.map((job) => ({ state: 'cancelled', job, cause })),
   );
   await deleteRows(
     db,
@@ -119,7 +127,7 @@ export const cancel: Step<'cancel'> = {
     const change = await changeOf(db);
     await cancelJobs(db, gone, change, 'operator');
     await recordActions(db, gone, change, { act: 'cancel', actor, reason });
-    return affectedRows(gone);
+    return noticedRows(gone);
   },
 };
 
@@ -138,19 +146,16 @@ export const expireJobs: Step<'expireJobs'> = {
       (one, other) => (one.expires_at_ms ?? 0) - (other.expires_at_ms ?? 0) || one.number - other.number,
     );
     if (gone.length > 0) await cancelJobs(db, gone, change, 'expired');
-    return affectedRows(gone);
+    return noticedRows(gone);
   },
 };
 
-/** Removes jobs from their dead groups. */
-async function leaveDeadGroups(db: StepContext, rows: readonly EndedRow[]): Promise<void> {
-  await deleteRows(db, 'death', numbersOf(rows.filter(({ state }) => state === 'dead')));
-}
-
+/** Skips failed jobs, which are dead without an attempt. Only a decision revives them. */
 export const redrive: Step<'redrive'> = {
   scope: 'transaction',
   async run(db, [numbers, snapshot, actor, reason, continuing]) {
-    const gone = await lockJobs<EndedRow>(db, 'ended', numbers, sql`x.state = 'dead' and ${planned(snapshot)}`);
+    const where = sql`x.state = 'dead' and x.attempts > 0 and ${planned(snapshot)}`;
+    const gone = await lockJobs<EndedRow>(db, 'ended', numbers, where);
     if (gone.length === 0) return [];
     const change = await changeOf(db);
     const { atMs } = change;
@@ -166,13 +171,12 @@ export const redrive: Step<'redrive'> = {
       expires_at_ms: null,
     }));
     await insertWaiting(db, again, () => true);
-    await deleteRows(
+    await deleteEnds(db, gone);
+    await writeNotices(
       db,
-      'ended',
-      gone.map(({ end_number }) => end_number),
-      BY_END,
+      change,
+      inOrderOf(numbers, gone).map((job) => ({ state: 'revived', job })),
     );
-    await leaveDeadGroups(db, gone);
     await recordActions(db, gone, change, { act: 'redrive', actor, reason });
     const ledger = new LedgerEntry();
     for (const row of gone) {
@@ -185,7 +189,7 @@ export const redrive: Step<'redrive'> = {
       change,
       gone.map((row) => jobEvent('redriven', row)),
     );
-    return affectedRows(gone.map(({ number, queue_id }) => ({ number, queue_id })));
+    return noticedRows(gone.map(({ number, queue_id, notice_tag }) => ({ number, queue_id, notice_tag })));
   },
 };
 
@@ -287,19 +291,19 @@ export const remove: Step<'remove'> = {
     const gone = [
       ...ready.map((row) => ({ ...row, was: 'ready' as const })),
       ...scheduled.map((row) => ({ ...row, was: 'scheduled' as const })),
-      ...ended.map((row) => ({ ...row, was: row.state, keyed: 0 })),
+      // A job that has ended holds no dedupe key, and its removal writes no notice.
+      ...ended.map((row) => ({ ...row, was: row.state, keyed: 0, notice_tag: null })),
     ].sort((one, other) => one.number - other.number);
     if (gone.length === 0) return [];
     const moment = await momentOf(db);
     await deleteRows(db, 'ready', numbersOf(ready));
     await deleteRows(db, 'scheduled', numbersOf(scheduled));
-    await deleteRows(
+    await deleteEnds(db, ended);
+    await writeNotices(
       db,
-      'ended',
-      ended.map(({ end_number }) => end_number),
-      BY_END,
+      moment,
+      inOrderOf(numbers, gone).map((job) => ({ state: 'removed', job })),
     );
-    await leaveDeadGroups(db, ended);
     await endWindowsOf(db, numbersOf(gone));
     await forgetJobs(db, numbersOf(gone));
     await freeKeys(db, gone);
@@ -311,7 +315,7 @@ export const remove: Step<'remove'> = {
       moment,
       gone.map((row) => jobEvent('removed', row)),
     );
-    return affectedRows(gone.map(({ number, queue_id }) => ({ number, queue_id })));
+    return noticedRows(gone.map(({ number, queue_id, notice_tag }) => ({ number, queue_id, notice_tag })));
   },
 };
 
@@ -343,13 +347,7 @@ export const forget: Step<'forget'> = {
       sql`for update skip locked`,
     );
     if (gone.length === 0) return [];
-    await deleteRows(
-      db,
-      'ended',
-      gone.map(({ end_number }) => end_number),
-      BY_END,
-    );
-    await leaveDeadGroups(db, gone);
+    await deleteEnds(db, gone);
     await forgetJobs(db, numbersOf(gone));
     const ledger = new LedgerEntry();
     for (const row of gone) ledger.add(row.queue_id, row.state, -1);

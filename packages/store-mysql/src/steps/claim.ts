@@ -20,7 +20,7 @@ type Values = Parameters<Step<'claim'>['run']>[1];
 type ClaimHeadRow = QueueHeadRow & { readonly is_limited: number };
 
 /** The columns of a claimed job that only `job` has. */
-type StoredRow = Omit<ClaimRow, 'queue_id' | 'priority' | 'attempts' | 'group_key' | 'token'>;
+type StoredRow = Omit<ClaimRow, 'queue_id' | 'priority' | 'attempts' | 'group_key' | 'notice_tag' | 'token'>;
 const STORED = sql`j.max_attempts, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.enqueued_at_ms, j.backoff_name`;
 
 /**
@@ -167,10 +167,10 @@ async function lease(
   }
   await ledger.write(db, change);
   const stored = new Map(storedRows.map((row) => [row.number, row]));
-  return leases.flatMap(({ number, queue_id, priority, attempts, group_key }, index) => {
+  return leases.flatMap(({ number, queue_id, priority, attempts, group_key, notice_tag }, index) => {
     const job = stored.get(number);
     const token = tokens[index] ?? 0;
-    return job === undefined ? [] : [{ ...job, number, queue_id, priority, attempts, group_key, token }];
+    return job === undefined ? [] : [{ ...job, number, queue_id, priority, attempts, group_key, notice_tag, token }];
   });
 }
 

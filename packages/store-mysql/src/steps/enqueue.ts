@@ -62,6 +62,7 @@ function jobColumns(job: NewJobRow) {
     cost,
     debounce_ms,
     suspended,
+    notice_tag,
     ...columns
   } = job;
   return columns;
@@ -90,6 +91,7 @@ function numbered(job: NewJobRow, number: number, change: Change, sinceMs = chan
     group_key: job.group_key,
     group_position: null,
     cost: job.cost,
+    notice_tag: job.notice_tag,
     expires_at_ms: job.expires_in_ms === null ? null : atMs + job.expires_in_ms,
     waits_ms: start.run_at_ms - atMs,
     job,
@@ -194,7 +196,10 @@ async function rewriteJob(db: StepContext, { number, job }: NumberedRow, { atMs 
 }
 
 interface OriginRow
-  extends Omit<NewJobRow, 'delay_ms' | 'starts_at_ms' | 'expires_in_ms' | 'key_for_ms' | 'debounce_ms' | 'suspended'> {
+  extends Omit<
+    NewJobRow,
+    'delay_ms' | 'starts_at_ms' | 'expires_in_ms' | 'key_for_ms' | 'debounce_ms' | 'suspended' | 'notice_tag'
+  > {
   readonly number: number;
 }
 
@@ -220,6 +225,7 @@ export const clone: Step<'clone'> = {
       key_for_ms: null,
       debounce_ms: null,
       suspended: false,
+      notice_tag: null,
     };
     const change = await changeOf(db);
     const stored = { ...jobColumns(job), enqueued_at_ms: change.atMs, cloned_from };

@@ -1,8 +1,10 @@
 import { STORE_LIMITS } from '@holdfast/contract/rules';
-import type { EntryKeyRow, EntryPageRow, EntryRow, KeyRange, StripeRow } from '@holdfast/sql-store';
-import { insertRows, updating } from '../sql/inserts.js';
+import type { EntryKeyRow, EntryPageRow, EntryRow, KeyRange, NewEntryRow, StripeRow } from '@holdfast/sql-store';
+import { isDuplicateKey } from '../connection/database-errors.js';
+import { countCommits } from '../sql/entry-ledger.js';
+import { insertRows, type NewRow, updating } from '../sql/inserts.js';
 import { SqlText, sql } from '../sql/sql-text.js';
-import { momentOf, type StepContext } from '../sql/step-context.js';
+import { momentOf, notRolledBack, type StepContext, unlessRolledBack } from '../sql/step-context.js';
 import type { Step } from './step.js';
 
 /** The driver returns binary columns as buffers. */
@@ -105,23 +107,74 @@ export const entryVersions: Step<'entryVersions'> = {
   run: (db, [keys]) => db.rows(sql`select g.ord - 1 as position, version ${entriesOf(keys)}`),
 };
 
+function storedRow({ is_new: _, ...row }: NewEntryRow): NewRow {
+  return row;
+}
+
 export const writeEntries: Step<'writeEntries'> = {
   scope: 'transaction',
   async run(db, [puts, deletes, stripes]) {
-    const rows = puts.map((row) => ({ ...row }));
-    await insertRows(db, 'hf.entry', rows, updating(['value', 'value_size', 'version', 'due_at_ms', 'job_numbers']));
+    try {
+      await insertRows(db, 'hf.entry', puts.filter(({ is_new }) => is_new).map(storedRow));
+    } catch (error) {
+      if (isDuplicateKey(error)) return [{ is_conflict: true }];
+      throw error;
+    }
+    const others = puts.filter(({ is_new }) => !is_new).map(storedRow);
+    await insertRows(db, 'hf.entry', others, updating(['value', 'value_size', 'version', 'due_at_ms', 'job_numbers']));
     if (deletes.length > 0) await db.rows(sql`delete hf.entry ${entriesOf(deletes)}`);
     await addToStripes(db, stripes, 1);
     return [];
   },
 };
 
+function isEntry({ namespace, entry_key }: EntryKeyRow): SqlText {
+  return sql`namespace = ${Buffer.from(namespace)} and entry_key = ${Buffer.from(entry_key)}`;
+}
+
+/**
+ * An existing entry raises no error, which a library might answer with a rollback. The upsert would lock it until the
+ * application commits, so the committed data is checked first.
+ */
+export const reserveEntry: Step<'reserveEntry'> = {
+  scope: 'transaction',
+  async run(db, [entry]) {
+    const version = sql`select version from hf.entry where ${isEntry(entry)}`;
+    if ((await db.latest?.rows(version))?.length) return [];
+    await insertRows(db, 'hf.entry', [storedRow(entry)], ' on duplicate key update version = version');
+    // At every isolation level, a transaction reads the row that it has inserted.
+    const [row] = await db.rows<{ is_own: unknown }>(
+      sql`select ${unlessRolledBack(db, entry.version)} = (${version}) as is_own`,
+    );
+    return Number(row?.is_own) === 1 ? [{}] : [];
+  },
+};
+
+export const createEntries: Step<'createEntries'> = {
+  scope: 'transaction',
+  async run(db, [entries]) {
+    const [first, ...others] = entries;
+    if (first !== undefined && first.job_numbers !== '') {
+      await db.rows(
+        sql`update hf.entry set job_numbers = ${first.job_numbers} where ${isEntry(first)} and ${notRolledBack(db)}`,
+      );
+    }
+    await insertRows(db, 'hf.entry', others.map(storedRow));
+    await countCommits(db, entries);
+    return [];
+  },
+};
+
+/** One statement reads both tables, so that it cannot miss rows that are being folded. */
 export const entryCommits: Step<'entryCommits'> = {
   scope: 'autocommit',
   async run(db, [namespaces]) {
+    const isWanted = sql`namespace in (${namespaces.map((namespace) => Buffer.from(namespace))})`;
     const rows = await db.rows<{ namespace: Buffer; commits: number }>(sql`
-      select namespace, cast(sum(commits) as signed) as commits from hf.entry_stripe
-      where namespace in (${namespaces.map((namespace) => Buffer.from(namespace))}) group by namespace`);
+      select namespace, cast(sum(commits) as signed) as commits from (
+        select namespace, commits from hf.entry_stripe where ${isWanted}
+        union all select namespace, 1 from hf.entry_ledger where ${isWanted}) x
+      group by namespace`);
     return rows.map(({ namespace, commits }) => ({ namespace: namespace.toString(), commits }));
   },
 };

@@ -159,6 +159,9 @@ export const numbers: Step<'numbers'> = {
   },
 };
 
+/** Selects the notice tag from a join of all state tables. */
+export const NOTICE_TAG = sql`coalesce(r.notice_tag, s.notice_tag, l.notice_tag, e.notice_tag) as notice_tag`;
+
 type DetailRow = Omit<JobDetailRow, 'attempt_log' | 'notes' | 'acts'>;
 
 /** One job with its payload, result and history. */
@@ -168,7 +171,7 @@ export const detail: Step<'detail'> = {
     const [row] = await db.rows<DetailRow>(sql`
       select ${rowColumns(db, undefined)}, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedupe_key, j.cloned_from,
         e.result_text, e.result_bytes, e.result_size, e.cancel_cause, e.token as acked_token, e.worker as acked_worker,
-        e.leased_at_ms as acked_leased_at_ms, ${FOLLOWS} as follows
+        e.leased_at_ms as acked_leased_at_ms, ${FOLLOWS} as follows, ${NOTICE_TAG}
       from ${joins({})} where j.number = ${number}`);
     if (row === undefined) return [];
     return [{ ...row, ...(await historyOf(db, number)) }];

@@ -1,5 +1,6 @@
 import { COUNTS, type Count, type PauseRow, type QueueRow, THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
 import { forgetWhere } from '../sql/batch-deletes.js';
+import { foldEntryLedger } from '../sql/entry-ledger.js';
 import { writeEvents } from '../sql/event-writer.js';
 import { insertRows, type NewRow } from '../sql/inserts.js';
 import { BY_ID, deleteRows, slices } from '../sql/job-tables.js';
@@ -98,39 +99,45 @@ const FOLD_ROWS_MAX = 5000;
 
 type LedgerRow = CountedRow & { readonly id: number; readonly queue_id: number; readonly step: number };
 
-/** Folds a batch of the ledger into the counters. Concurrent calls take different rows. */
+/** Folds a batch of each ledger into the counters. Concurrent calls take different rows. */
 export const fold: Step<'fold'> = {
   scope: 'transaction',
   async run(db) {
-    const lines = await db.rows<LedgerRow>(
-      sql`select * from hf.ledger order by id limit ${new SqlText(String(FOLD_ROWS_MAX))} for update skip locked`,
-    );
-    if (lines.length === 0) return [];
-    const counts = added(
-      lines,
-      ({ queue_id }) => ({ queue_id }),
-      COUNTS,
-      (line, count) => line[count],
-    );
-    await insertRows(db, 'hf.queue_count', counts, adding(COUNTS));
-    const moved = lines.filter((line) => line.total_enqueued > 0 || line.total_completed > 0 || line.total_failed > 0);
-    const columns = ['enqueued', 'completed', 'failed'] as const;
-    const series = added(
-      moved,
-      ({ queue_id, step }) => ({ queue_id, step }),
-      columns,
-      (line, column) => line[`total_${column}`],
-    );
-    await insertRows(db, 'hf.throughput', series, adding(columns));
-    await deleteRows(
-      db,
-      'ledger',
-      lines.map(({ id }) => id),
-      BY_ID,
-    );
-    return [{ more: lines.length === FOLD_ROWS_MAX }];
+    const more = [await foldLedger(db), await foldEntryLedger(db)];
+    return [{ more: more.includes(true) }];
   },
 };
+
+/** @returns whether more rows may remain */
+async function foldLedger(db: StepContext): Promise<boolean> {
+  const lines = await db.rows<LedgerRow>(
+    sql`select * from hf.ledger order by id limit ${new SqlText(String(FOLD_ROWS_MAX))} for update skip locked`,
+  );
+  if (lines.length === 0) return false;
+  const counts = added(
+    lines,
+    ({ queue_id }) => ({ queue_id }),
+    COUNTS,
+    (line, count) => line[count],
+  );
+  await insertRows(db, 'hf.queue_count', counts, adding(COUNTS));
+  const moved = lines.filter((line) => line.total_enqueued > 0 || line.total_completed > 0 || line.total_failed > 0);
+  const columns = ['enqueued', 'completed', 'failed'] as const;
+  const series = added(
+    moved,
+    ({ queue_id, step }) => ({ queue_id, step }),
+    columns,
+    (line, column) => line[`total_${column}`],
+  );
+  await insertRows(db, 'hf.throughput', series, adding(columns));
+  await deleteRows(
+    db,
+    'ledger',
+    lines.map(({ id }) => id),
+    BY_ID,
+  );
+  return lines.length === FOLD_ROWS_MAX;
+}
 
 /** Sums the ledger rows by key, and sorts by key. */
 function added<Column extends string>(

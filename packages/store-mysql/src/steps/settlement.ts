@@ -2,11 +2,11 @@ import type { Backoff } from '@holdfast/contract';
 import { backoffMs } from '@holdfast/contract/rules';
 import type { ExtendedLease, FailedLease, LeaseKey, LocatedRow, SettledRow } from '@holdfast/sql-store';
 import { jobEvent, type NewEvent, writeEvents } from '../sql/event-writer.js';
-import { insertNumbered, insertRows } from '../sql/inserts.js';
+import { insertRows } from '../sql/inserts.js';
+import type { JobEnd } from '../sql/job-ends.js';
 import {
   BY_TOKEN,
   deleteRows,
-  endOf,
   entryColumns,
   type FreedRow,
   freeKeys,
@@ -17,6 +17,7 @@ import {
   type WaitingRow,
 } from '../sql/job-tables.js';
 import { LedgerEntry } from '../sql/ledger-entry.js';
+import { endJobs } from '../sql/notices.js';
 import { sql } from '../sql/sql-text.js';
 import { type Change, changeOf, type Moment, momentOf, type StepContext } from '../sql/step-context.js';
 import { isFollowed } from './followers.js';
@@ -42,8 +43,13 @@ async function liveLeases<Item extends LeaseKey>(db: StepContext, items: readonl
   });
 }
 
-function settled({ number, token, queue_id }: LeaseRow, waitsMs: number | null, followed = false): SettledRow {
-  return { number, token, queue_id, waits_ms: waitsMs, is_followed: followed };
+function settled(
+  { number, token, queue_id, notice_tag }: LeaseRow,
+  waitsMs: number | null,
+  followed = false,
+): SettledRow {
+  const has_notice = waitsMs === null && notice_tag !== null;
+  return { number, token, queue_id, waits_ms: waitsMs, is_followed: followed, has_notice };
 }
 
 function tokensOf(rows: readonly LeaseKey[]): number[] {
@@ -56,17 +62,8 @@ export const ack: Step<'ack'> = {
     const rows = await liveLeases(db, items);
     if (rows.length === 0) return [];
     const change = await changeOf(db);
-    const ends = rows.map((row) => ({
-      ...endOf(row, change),
-      state: 'completed',
-      result_text: row.item.result_text,
-      result_bytes: row.item.result_bytes,
-      result_size: row.item.result_size,
-      token: row.token,
-      worker: row.worker,
-      leased_at_ms: row.leased_at_ms,
-    }));
-    await insertRows(db, 'hf.ended', ends);
+    const ends = rows.map((job): JobEnd => ({ state: 'completed', job, result: job.item }));
+    await endJobs(db, change, ends);
     await deleteRows(db, 'lease', tokensOf(rows), BY_TOKEN);
     const freed = await freeKeys(db, rows);
     await keepWindows(db, freed, change);
@@ -132,7 +129,7 @@ export const fail: Step<'fail'> = {
     const again = failures.filter(({ state }) => state === 'scheduled').map((row) => waiting(row, change));
     await insertWaiting(db, again, ({ run_at_ms }) => run_at_ms <= change.atMs);
     const ended = failures.filter(({ state }) => state !== 'scheduled');
-    await endJobs(db, ended, change);
+    await endJobs(db, change, ended.map(endOf));
     const followed = await isFollowed(db, await freeKeys(db, ended));
     await countFailures(db, failures, change, outcome);
     await writeEvents(
@@ -228,49 +225,8 @@ function waiting(row: ResolvedFailure, change: Change): WaitingRow {
   return { ...row, ...entryColumns(change), run_at_ms: row.retryAtMs, expires_at_ms: null };
 }
 
-async function endJobs(db: StepContext, failures: readonly ResolvedFailure[], change: Change): Promise<void> {
-  const ends = failures.map((row) => ({
-    ...endOf(row, change),
-    state: row.state,
-    cancel_cause: row.state === 'cancelled' ? 'handler' : null,
-  }));
-  const endNumbers = await insertNumbered(db, 'hf.ended', ends);
-  await recordDeadJobs(
-    db,
-    failures
-      .map((row, index) => ({ ...row, endNumber: endNumbers[index] ?? 0 }))
-      .filter(({ state }) => state === 'dead'),
-    change.atMs,
-  );
-}
-
-/** Records the error fingerprints of dead jobs, for dead groups. */
-async function recordDeadJobs(
-  db: StepContext,
-  dead: readonly (ResolvedFailure & { readonly endNumber: number })[],
-  atMs: number,
-): Promise<void> {
-  const kinds = new Map(
-    dead.map(({ item: { kind, error_class, kind_message, kind_frame } }) => [
-      kind,
-      { kind, error_class, message: kind_message, frame: kind_frame },
-    ]),
-  );
-  const inOrder = [...kinds.values()].sort((one, other) => (one.kind < other.kind ? -1 : 1));
-  await insertRows(db, 'hf.death_kind', inOrder, ' on duplicate key update kind = kind');
-  const deaths = dead.map(({ number, queue_id, name, group_key, group_position, item, endNumber }) => {
-    return {
-      number,
-      kind: item.kind,
-      queue_id,
-      name,
-      group_key,
-      group_position,
-      end_number: endNumber,
-      died_at_ms: atMs,
-    };
-  });
-  await insertRows(db, 'hf.death', deaths);
+function endOf(job: ResolvedFailure): JobEnd {
+  return job.state === 'dead' ? { state: 'dead', job, error: job.item } : { state: 'cancelled', job, cause: 'handler' };
 }
 
 async function countFailures(
@@ -372,7 +328,7 @@ async function locateIn(db: StepContext, numbers: readonly number[]): Promise<Lo
   for (const slice of slices(numbers)) {
     rows.push(
       ...(await db.rows<LocatedRow>(sql`
-        select j.number, q.name as queue, e.token, s.suspended_run_at_ms,
+        select j.number, q.name as queue, e.token, e.attempts, s.suspended_run_at_ms, s.keyed,
           case when r.number is not null then 'ready' when s.number is not null then 'scheduled'
             when l.number is not null then 'leased' else e.state end as state
         from hf.job j join hf.queue q on q.id = j.queue_id
@@ -381,5 +337,5 @@ async function locateIn(db: StepContext, numbers: readonly number[]): Promise<Lo
         where j.number in (${slice})`)),
     );
   }
-  return rows;
+  return rows.map((row) => ({ ...row, keyed: Number(row.keyed) === 1 }));
 }

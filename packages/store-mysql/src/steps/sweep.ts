@@ -28,8 +28,8 @@ export const look: Step<'look'> = {
         (select min(deadline_ms) from hf.lease) as lease_ends_at_ms,
         (select min(expires_at_ms) from hf.ready where expires_at_ms is not null) as ready_expires_at_ms,
         (select min(expires_at_ms) from hf.scheduled where expires_at_ms is not null) as scheduled_expires_at_ms,
-        exists (select 1 from hf.ledger) as to_fold, exists (select 1 from hf.job_change) as to_catch_up,
-        exists (select 1 from hf.key_check) as has_key_checks`);
+        exists (select 1 from hf.ledger) or exists (select 1 from hf.entry_ledger) as to_fold,
+        exists (select 1 from hf.job_change) as to_catch_up, exists (select 1 from hf.key_check) as has_key_checks`);
     return rows.map((row) => {
       const inMs = (...times: readonly (number | null)[]) => {
         const known = times.filter((time) => time !== null);

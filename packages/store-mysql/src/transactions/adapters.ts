@@ -138,7 +138,7 @@ export class MysqlTransactions implements CallerTransactions<MysqlTransaction> {
     return serializeInTransaction(transaction, String(connection?.id), call);
   }
 
-  queriesIn(call: 'enqueue' | 'ack', transaction: MysqlTransaction): CallerQueries {
+  queriesIn(call: 'enqueue' | 'ack' | 'commit', transaction: MysqlTransaction): CallerQueries {
     if (typeof transaction?.run !== 'function') {
       throw new InvalidArgumentError(
         `${call}.transaction`,

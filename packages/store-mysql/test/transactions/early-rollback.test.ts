@@ -3,8 +3,11 @@ import type { MysqlTransaction } from '../../src/index.js';
 import { databaseTests } from '../harness/test-database.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
+const TAGGED = { ...JOB, queue: 'tagged', noticeTag: 'tag' };
 const CLAIM = { queues: ['mail'], limit: 3, leaseMs: 60_000, worker: 'one' };
-const TABLES = 'job ready scheduled lease ended attempt key_holder key_window request ledger'.split(' ');
+const TABLES = 'job ready scheduled lease ended attempt key_holder key_window request ledger entry entry_ledger'.split(
+  ' ',
+);
 const WRITES = /^\s*(insert|update|delete)(?! into \S+job_change)/;
 
 const it = databaseTests();
@@ -22,13 +25,23 @@ for (const [where, ending] of [
     await store.release(jobs.slice(1, 2));
     await store.ack(jobs.slice(2));
     await harness.query(`update ${harness.schema}.key_window set until_ms = 0`);
+    await store.commit({ writes: [{ namespace: 'flows', key: 'old', value: '', jobs: [TAGGED] }] });
+    const tagged = await store.claim({ ...CLAIM, queues: [TAGGED.queue] });
     const { run } = (await harness.begin()).transaction;
     const contents = () => Promise.all(TABLES.map((table) => run(`select * from ${harness.schema}.${table}`, [])));
     const before = await contents();
+    const entries = ['first', 'second'].map((key) => ({
+      namespace: 'flows',
+      key,
+      value: '',
+      ifVersion: null,
+      jobs: [JOB],
+    }));
     const more = [keyed('waiting'), keyed('done'), { ...JOB, delayMs: 60_000 }];
     const calls = [
       (transaction: MysqlTransaction) => store.enqueue(more, { transaction, requestId: 'order' }),
-      (transaction: MysqlTransaction) => store.ack(jobs.slice(0, 1), { transaction }),
+      (transaction: MysqlTransaction) => store.ack([jobs[0]!, ...tagged], { transaction }),
+      (transaction: MysqlTransaction) => store.commit({ writes: entries }, { transaction }),
     ];
     for (const call of calls) {
       for (let cut = 0; ; cut++) {

@@ -1,0 +1,4 @@
+import { exerciseEndNotices } from '@holdfast/store-tests/suites';
+import { databaseTests } from '../harness/test-database.js';
+
+exerciseEndNotices(databaseTests());
