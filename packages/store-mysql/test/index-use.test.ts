@@ -44,7 +44,7 @@ databaseTest('the check for claimable jobs does not materialize the queue', asyn
   await store.enqueue(Array.from({ length: 5000 }, () => JOB));
   const [queue] = await harness.query<{ id: number }>(`select id from ${harness.schema}.queue`);
   const explained = await planOf(harness, async (rows) =>
-    STEPS.claim.shortcut?.({ ...REAL_ENVIRONMENT, rows }, [[queue?.id ?? 0], null, 10, 60_000, 'one']),
+    STEPS.claim.prepare?.({ ...REAL_ENVIRONMENT, rows }, [[queue?.id ?? 0], null, 10, 60_000, 'one']),
   );
   expect(explained.map(({ select_type }) => select_type)).not.toContain('MATERIALIZED');
   expect(explained.length).toBeGreaterThan(1);

@@ -13,7 +13,7 @@ import {
 } from '@holdfast/sql-store';
 import type { Schema } from '../schema/schema.js';
 import { type SqlText, sql } from '../sql/sql-text.js';
-import type { Environment, StepContext } from '../sql/step-context.js';
+import { type Environment, insertionIn, type StepContext } from '../sql/step-context.js';
 import { boundValues, castNumbers } from '../sql/values.js';
 import { STEPS } from '../statements.js';
 import type { Scope } from '../steps/step.js';
@@ -75,11 +75,16 @@ export class Database implements SqlDatabase {
     name: Name,
     values: Statements[Name]['values'],
   ): Promise<readonly Statements[Name]['row'][]> {
-    const { scope, run, hasWork, shortcut } = STEPS[name];
-    return this.#in(
-      scope,
-      (work) => run(work, values),
-      async (work) => ((await hasWork?.(work, values)) === false ? [] : shortcut?.(work, values)),
+    const { scope, run, hasWork, prepare } = STEPS[name];
+    return this.#withRetries(() =>
+      this.#connected(scope === 'autocommit' ? 'sent' : 'open', async (connection, enter) => {
+        const db = this.#contextOn(connection);
+        if ((await hasWork?.(db, values)) === false) return [];
+        const work = (await prepare?.(db, values)) ?? (() => run(db, values));
+        if (typeof work !== 'function') return work;
+        if (scope === 'autocommit') return work(db);
+        return this.#inTransaction(connection, this.#beginOf(scope), () => work(db), enter);
+      }),
     );
   }
 
@@ -112,29 +117,12 @@ export class Database implements SqlDatabase {
 
   /** Runs one ad hoc statement. */
   runSql<Row>(query: SqlText): Promise<readonly Row[]> {
-    return this.#in('autocommit', (work) => work.rows<Row>(query));
+    return this.connected((rows) => rows<Row>(query));
   }
 
   /** Runs `work` on a single connection, in autocommit mode. */
   connected<Result>(work: (runSql: StepContext['rows']) => Promise<Result>): Promise<Result> {
-    return this.#in('autocommit', ({ rows }) => work(rows));
-  }
-
-  /** @param shortcut runs first, outside the transaction, and replaces `run` if it has a result */
-  #in<Result>(
-    scope: Scope,
-    run: (work: StepContext) => Promise<Result>,
-    shortcut?: (work: StepContext) => Promise<Result | undefined>,
-  ): Promise<Result> {
-    return this.#withRetries(() =>
-      this.#connected(scope === 'autocommit' ? 'sent' : 'open', async (connection, enter) => {
-        const work = this.#contextOn(connection);
-        const result = await shortcut?.(work);
-        if (result !== undefined) return result;
-        if (scope === 'autocommit') return run(work);
-        return this.#inTransaction(connection, this.#beginOf(scope), () => run(work), enter);
-      }),
-    );
+    return this.#withRetries(() => this.#connected('sent', (connection) => work(this.#contextOn(connection).rows)));
   }
 
   /** The store's own connections already use READ COMMITTED. */
@@ -185,7 +173,7 @@ export class Database implements SqlDatabase {
     const { now, random } = environment;
     const rows = async <Row>(query: SqlText): Promise<readonly Row[]> => {
       const [result] = await this.#send(connection, schema?.qualify(query.text) ?? query.text, boundValues(query));
-      return Array.isArray(result) ? (result as Row[]) : [];
+      return (Array.isArray(result) ? result : insertionIn(result)) as Row[];
     };
     return { now, random, rows };
   }

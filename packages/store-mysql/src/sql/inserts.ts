@@ -33,6 +33,10 @@ export async function insertNumbered(
   const numbers: number[] = [];
   for (const slice of slicesOf(rows)) {
     const { inserted } = await insert(db, insertion(db, table, slice, ''));
+    if (inserted !== undefined && slice.length === 1) {
+      numbers.push(inserted);
+      continue;
+    }
     const check = inserted === undefined && db.latest !== undefined ? sql` from dual where ${isOwn}` : sql``;
     // An insert with a known row count gets evenly spaced numbers in every `innodb_autoinc_lock_mode`. The manual only
     // promises this for values without subqueries, so test/transactions/early-rollback.test.ts verifies it.

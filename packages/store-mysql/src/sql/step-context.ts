@@ -44,7 +44,7 @@ export interface Moment {
   readonly hasListeners: boolean;
 }
 
-export interface MomentRow {
+interface MomentRow {
   readonly at_ms: number;
   readonly heard_until_ms: number;
 }
@@ -55,7 +55,7 @@ export interface Change extends Moment {
 }
 
 /** The columns of a `Moment`, to be selected along with other data. */
-export function momentColumns({ now }: Environment): SqlText {
+function momentColumns({ now }: Environment): SqlText {
   return sql`${now} as at_ms, (select h.until_ms from hf.listening h) as heard_until_ms`;
 }
 
@@ -81,8 +81,14 @@ export async function beginChange(db: StepContext): Promise<Insertion> {
 export const NEW_CHANGE = sql`insert into hf.job_change () values ()`;
 
 interface Insertion {
-  /** The id of the first inserted row, if the application's library reports it. */
+  /** The id of the first inserted row, unless an application's library hides it. */
   readonly inserted?: number;
+}
+
+/** Converts the driver's result of a write to the rows that `StepContext.rows` returns for it. */
+export function insertionIn(result: unknown): Insertion[] {
+  const inserted = Number((result as { readonly insertId?: unknown } | null | undefined)?.insertId);
+  return inserted ? [{ inserted }] : [];
 }
 
 export async function insert(db: StepContext, statement: SqlText): Promise<Insertion> {
@@ -91,16 +97,15 @@ export async function insert(db: StepContext, statement: SqlText): Promise<Inser
 
 /** On an application's connection, this may belong to a row that the application inserted in between. */
 export const LAST_INSERTED = sql`last_insert_id()`;
-export const CHANGED_IN = sql`${LAST_INSERTED} as changed_in`;
 
-export interface ChangeRow extends MomentRow {
+interface ChangeRow extends MomentRow {
   readonly changed_in: number;
 }
 
-export function changeIn(row: ChangeRow): Change {
+function changeIn(row: ChangeRow): Change {
   return { ...momentIn(row), changedIn: row.changed_in };
 }
 
-export function momentIn({ at_ms, heard_until_ms }: MomentRow): Moment {
+function momentIn({ at_ms, heard_until_ms }: MomentRow): Moment {
   return { atMs: at_ms, hasListeners: heard_until_ms > at_ms };
 }

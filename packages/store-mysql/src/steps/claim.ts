@@ -4,20 +4,13 @@ import { insertNumbered } from '../sql/inserts.js';
 import { deleteRows, inOrderOf, liveColumns, type WaitingRow } from '../sql/job-tables.js';
 import { LedgerEntry } from '../sql/ledger-entry.js';
 import { atMost, type SqlText, sql } from '../sql/sql-text.js';
-import {
-  beginChange,
-  CHANGED_IN,
-  type Change,
-  type ChangeRow,
-  changeIn,
-  LAST_INSERTED,
-  momentColumns,
-  type StepContext,
-} from '../sql/step-context.js';
+import { beginChange, type Change, LAST_INSERTED, type StepContext } from '../sql/step-context.js';
 import type { Step } from './step.js';
 
 type Values = Parameters<Step<'claim'>['run']>[1];
 type ClaimHeadRow = QueueHeadRow & { readonly is_limited: number };
+/** A locked job, with the time of the read and the transaction's `job_change` id. */
+type PickedRow = WaitingRow & { readonly at_ms: number; readonly change_id: number };
 
 /** The columns of a claimed job that only `job` has. */
 type StoredRow = Omit<ClaimRow, 'queue_id' | 'priority' | 'attempts' | 'group_key' | 'notice_tag' | 'token'>;
@@ -75,30 +68,43 @@ export function isWanted(names: Values[1], now: SqlText): SqlText {
  */
 export const claim: Step<'claim'> = {
   scope: 'transaction',
-  // An idle or deferred claim runs only this query.
-  async shortcut(db, [queueIds, names]) {
-    const queues = await db.rows<ClaimHeadRow>(heads(db, queueIds, names, sql`, ${isLimited(db)} as is_limited`));
-    return queues.length === 0 || queues.some(({ is_limited }) => is_limited) ? deferred(queues) : undefined;
-  },
+  // An idle or deferred claim starts no transaction.
+  prepare: prepareClaim,
   async run(db, values) {
-    const [queueIds, names, , leaseMs, worker] = values;
-    await beginChange(db);
-    const columns = sql`, ${momentColumns(db)}, ${CHANGED_IN}`;
-    const queues = await db.rows<QueueHeadRow & ChangeRow>(heads(db, queueIds, names, columns));
-    const [first] = queues;
-    const taken = await pick(db, queues, values);
-    if (first === undefined || taken.length === 0) return [];
-    // A locking read sees the latest commits, such as a job that was just released with a hold, or one with a group.
-    const ids = [...new Set(taken.map(({ queue_id }) => queue_id))];
-    const stored = await storedJobs(
-      db,
-      taken,
-      sql`(select max(${isLimited(db)}) from hf.queue q where q.id in (${ids}))`,
-    );
-    if (stored.some(({ is_limited }) => is_limited)) return deferred(queues);
-    return lease(db, changeIn(first), taken, stored, { leaseMs, worker });
+    const work = await prepareClaim(db, values);
+    return typeof work === 'function' ? work(db) : work;
   },
 };
+
+async function prepareClaim(db: StepContext, values: Values) {
+  const [queueIds, names] = values;
+  const queues = await db.rows<ClaimHeadRow>(heads(db, queueIds, names, sql`, ${isLimited(db)} as is_limited`));
+  if (queues.length === 0 || queues.some(({ is_limited }) => is_limited)) return deferred(queues);
+  return (transaction: StepContext) => claimFrom(transaction, queues, values);
+}
+
+/** The heads only decide in which order the queues are visited, so it does not matter if they were claimed since. */
+async function claimFrom(
+  db: StepContext,
+  queues: readonly QueueHeadRow[],
+  values: Values,
+): Promise<(ClaimRow | DeferredRow)[]> {
+  const [, , , leaseMs, worker] = values;
+  await beginChange(db);
+  const taken = await pick(db, queues, values);
+  const [first] = taken;
+  if (first === undefined) return [];
+  // A locking read sees the latest commits, such as a job that was just released with a hold, or one with a group.
+  const ids = [...new Set(taken.map(({ queue_id }) => queue_id))];
+  const stored = await storedJobs(
+    db,
+    taken,
+    sql`(select max(${isLimited(db)}) from hf.queue q where q.id in (${ids}))`,
+  );
+  if (stored.some(({ is_limited }) => is_limited)) return deferred(queues);
+  const change = { atMs: Math.max(...taken.map(({ at_ms }) => at_ms)), changedIn: first.change_id };
+  return lease(db, change, taken, stored, { leaseMs, worker });
+}
 
 function deferred(queues: readonly QueueHeadRow[]): DeferredRow[] {
   return queues.map(({ queue_id }) => ({ queue_id, token: null }));
@@ -122,13 +128,14 @@ export const leaseJobs: Step<'leaseJobs'> = {
  * Locks the next jobs, skipping those that a concurrent claim has locked. The queues are visited in the order of their
  * heads, until the remaining ones cannot have an earlier job.
  */
-async function pick(db: StepContext, queues: readonly QueueHeadRow[], [, names, limit]: Values): Promise<WaitingRow[]> {
-  let picked: WaitingRow[] = [];
+async function pick(db: StepContext, queues: readonly QueueHeadRow[], [, names, limit]: Values): Promise<PickedRow[]> {
+  const columns = sql`r.*, ${db.now} as at_ms, ${LAST_INSERTED} as change_id`;
+  let picked: PickedRow[] = [];
   for (const head of queues.toSorted(inClaimOrder)) {
     const most = limit - picked.filter((job) => inClaimOrder(job, head) < 0).length;
     if (most === 0) break;
-    const next = nextJobs(db, sql`r.*`, head.queue_id, names, most);
-    const rows = await db.rows<WaitingRow>(sql`${next} for update skip locked`);
+    const next = nextJobs(db, columns, head.queue_id, names, most);
+    const rows = await db.rows<PickedRow>(sql`${next} for update skip locked`);
     picked = [...picked, ...rows].sort(inClaimOrder).slice(0, limit);
   }
   return picked;

@@ -7,15 +7,17 @@ import type { StepContext } from '../sql/step-context.js';
  */
 export type Scope = 'autocommit' | 'transaction' | 'snapshot' | 'readUncommitted';
 
+type Rows<Name extends StatementName> = readonly Statements[Name]['row'][];
+
+/** The part of a call that runs in its transaction. */
+type Work<Result> = (db: StepContext) => Promise<Result>;
+
 /** Implements one store operation as a sequence of SQL statements. */
 export interface Step<Name extends StatementName> {
   readonly scope: Scope;
-  readonly run: (db: StepContext, values: Statements[Name]['values']) => Promise<readonly Statements[Name]['row'][]>;
+  readonly run: (db: StepContext, values: Statements[Name]['values']) => Promise<Rows<Name>>;
   /** A cheap check before the transaction starts. If it returns false, the step is skipped and returns no rows. */
   readonly hasWork?: (db: StepContext, values: Statements[Name]['values']) => Promise<boolean>;
-  /** Like `hasWork`, for a step that may have rows to return without a transaction. `undefined` runs the step. */
-  readonly shortcut?: (
-    db: StepContext,
-    values: Statements[Name]['values'],
-  ) => Promise<readonly Statements[Name]['row'][] | undefined>;
+  /** Runs before the transaction starts. Returns the step's rows, or work that replaces `run` and reuses what was read. */
+  readonly prepare?: (db: StepContext, values: Statements[Name]['values']) => Promise<Rows<Name> | Work<Rows<Name>>>;
 }

@@ -2,7 +2,7 @@ import { InvalidArgumentError, StoreFailedError } from '@holdfast/contract';
 import type { Queries, StatementName, Statements } from '@holdfast/sql-store';
 import type { Schema } from '../schema/schema.js';
 import { type SqlText, sql } from '../sql/sql-text.js';
-import { NEW_CHANGE, type StepContext } from '../sql/step-context.js';
+import { insertionIn, NEW_CHANGE, type StepContext } from '../sql/step-context.js';
 import { boundValues, plainRow } from '../sql/values.js';
 import { STEPS } from '../statements.js';
 
@@ -24,7 +24,7 @@ export interface MysqlTransaction {
 }
 
 /** The result of an insert, as far as the library passes it on. */
-type Inserted = { readonly insertId?: unknown; readonly serverStatus?: number } | null | undefined;
+type Inserted = { readonly serverStatus?: number } | null | undefined;
 
 /** A flag in `serverStatus`. */
 const IN_TRANSACTION = 1;
@@ -72,7 +72,7 @@ export class CallerQueries implements Queries {
     const source = this.#transaction.source ?? this.#transaction;
     if (unnumbered.has(source)) return undefined;
     const result = (await this.#send(NEW_CHANGE)) as Inserted;
-    const mark = numberOf(result);
+    const mark = insertionIn(result)[0]?.inserted;
     if (mark === undefined) unnumbered.add(source);
     else if (await isCommitted(mark, result?.serverStatus, session)) {
       throw new InvalidArgumentError(
@@ -85,9 +85,7 @@ export class CallerQueries implements Queries {
 
   async #rows<Row>(query: SqlText): Promise<Row[]> {
     const result = await this.#send(query);
-    if (Array.isArray(result)) return result.map(plainRow) as Row[];
-    const inserted = numberOf(result as Inserted);
-    return (inserted === undefined ? [] : [{ inserted }]) as Row[];
+    return (Array.isArray(result) ? result.map(plainRow) : insertionIn(result)) as Row[];
   }
 
   async #send(query: SqlText): Promise<unknown> {
@@ -97,10 +95,6 @@ export class CallerQueries implements Queries {
       throw isRolledBack(error) ? new StoreFailedError('rejected', ROLLED_BACK, { cause: error }) : error;
     }
   }
-}
-
-function numberOf(result: Inserted): number | undefined {
-  return Number(result?.insertId) || undefined;
 }
 
 /** If the library hides the server status, the session connection checks whether the mark is already visible. */
