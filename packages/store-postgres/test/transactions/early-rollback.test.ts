@@ -5,7 +5,10 @@ import { databaseTests, type PostgresHarness } from '../harness/test-database.js
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const CLAIM = { queues: ['mail'], limit: 3, leaseMs: 60_000, worker: 'one' };
-const TABLES = 'job ready scheduled lease ended attempt key_holder key_window request ledger'.split(' ');
+const TABLES = 'job ready scheduled lease ended attempt key_holder key_window request ledger entry entry_ledger'.split(
+  ' ',
+);
+const WRITES = ['a', 'b'].map((key) => ({ namespace: 'flows', key, value: '', ifVersion: null, jobs: [JOB] }));
 const REJECTED = { code: 'STORE_FAILED', outcome: 'rejected' };
 
 const keyed = (key: string) => ({ ...JOB, dedupe: { key, forMs: 60_000, onConflict: 'replace' } }) as const;
@@ -47,6 +50,7 @@ for (const [where, ending, firstCut] of [
       (transaction: PostgresTransaction) => store.enqueue(more, { transaction, requestId: 'order' }),
       (transaction: PostgresTransaction) => store.enqueue([JOB], { transaction }),
       (transaction: PostgresTransaction) => store.ack(jobs.slice(0, 1), { transaction }),
+      (transaction: PostgresTransaction) => store.commit({ writes: WRITES }, { transaction }),
     ];
     for (const call of calls) {
       for (let cut: number = firstCut; ; cut++) {

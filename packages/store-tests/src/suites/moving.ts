@@ -1,5 +1,5 @@
 import type { ExportedJob, MovableStore, MovedEntry, StoreContents } from '@holdfast/contract/moving';
-import { compareKeys, STORE_LIMITS } from '@holdfast/contract/rules';
+import { compareKeys, NOTICES_NAMESPACE, parseNotice, STORE_LIMITS } from '@holdfast/contract/rules';
 import { expect } from 'vitest';
 import { TcpProxy } from '../network/tcp-proxy.js';
 import type { HarnessOpenOptions, SqlStoreHarness } from './harness.js';
@@ -143,6 +143,31 @@ const movesEntries: Test = async (mover, source, target) => {
   expect(await copy.jobStates(entry!.jobIds)).toEqual(['ready']);
   const write = { namespace: '\0', key: '\0', value: null, ifVersion: entry!.version };
   expect(await copy.commit({ writes: [write] })).toMatchObject({ outcome: 'committed' });
+};
+
+const movesTaggedJobs: Test = async (mover, source, target) => {
+  const before = await source.open();
+  const write = { namespace: 'flows', key: 'one', value: '' };
+  const job = { queue: 'q', name: 'n', payload: '', suspended: true } as const;
+  const jobs = ['waits', 'fails'].map((noticeTag) => ({ ...job, noticeTag }));
+  await before.commit({ writes: [{ ...write, jobs }] });
+  const ids = (await before.entries({ namespace: 'flows', keys: ['one'] })).entries[0]!.jobIds;
+  const error = { class: 'DependencyDead', message: 'A dependency is dead.' };
+  await before.commit({ writes: [write], decide: [{ id: ids[1]!, to: 'fail', error }] });
+  const details = await Promise.all(ids.map((id) => before.job(id)));
+  await before.close();
+  const moved = await mover.between(source, target, (from, to) => from.readWhole((all) => to.take(all, jobsOf)));
+  expect(moved).toMatchObject([
+    { noticeTag: 'waits', suspended: true },
+    { noticeTag: 'fails', attemptLog: [], end: { error } },
+  ]);
+  const after = await target.open();
+  expect(await Promise.all(ids.map((id) => after.job(id)))).toEqual(details);
+  expect((await after.deadGroups({}, { limit: 10 })).groups).toMatchObject([{ count: 1 }]);
+  await after.commit({ writes: [write], decide: ids.map((id) => ({ id, to: 'resume' })) });
+  expect(await after.jobStates(ids)).toEqual(['ready', 'ready']);
+  const { entries } = await after.entries({ namespace: NOTICES_NAMESPACE, prefix: '', limit: 10 });
+  expect(entries.map(({ value }) => parseNotice(value)?.event)).toEqual(['dead', 'revived']);
 };
 
 const movesGroupsAndFollowers: Test = async (mover, source, target) => {
@@ -325,6 +350,7 @@ const TESTS: readonly (readonly [name: string, test: Test])[] = [
   ['an export includes request ids that are older than the default age', readsAllRequests],
   ['a move copies all entries with their jobs and due times', movesEntries],
   ['a move keeps groups, costs, followers and the times of debounced calls', movesGroupsAndFollowers],
+  ['a move keeps notices, tags, suspended jobs and the errors of failed jobs', movesTaggedJobs],
   ['a target that has only entries is not empty', rejectsTargetWithEntries],
   ['discards a copy that fails verification and rethrows the error', discardsRejectedCopy],
   ['rejects a concurrent move into the same schema', rejectsConcurrentMove],
