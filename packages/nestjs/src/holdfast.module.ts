@@ -2,7 +2,7 @@ import { checkKeys } from '@holdfast/contract/rules';
 import { type DynamicModule, Module, type Provider } from '@nestjs/common';
 import { DiscoveryModule } from '@nestjs/core';
 import { connectionProviders, optionsProviders } from './connection/connection.providers.js';
-import { connectionToken, getStoreToken, optionsToken } from './holdfast.tokens.js';
+import { connectionToken, getFlowsToken, getStoreToken, optionsToken } from './holdfast.tokens.js';
 import {
   type HoldfastAsyncOptions,
   type HoldfastOptions,
@@ -65,7 +65,12 @@ function root(connection: string | undefined, options: readonly Provider[], impo
     global: true,
     imports: [DiscoveryModule, HoldfastWorkersModule, ...imports],
     providers: [...options, ...connectionProviders(connection)],
-    exports: [getStoreToken(connection), optionsToken(connection), connectionToken(connection)],
+    exports: [
+      getStoreToken(connection),
+      getFlowsToken(connection),
+      optionsToken(connection),
+      connectionToken(connection),
+    ],
   };
 }
 

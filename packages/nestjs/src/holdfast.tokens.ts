@@ -1,4 +1,4 @@
-import { type Queue } from '@holdfast/core';
+import { type Flows, type Queue } from '@holdfast/core';
 import { type Type } from '@nestjs/common';
 
 /** The name of the unnamed connection. */
@@ -47,6 +47,14 @@ export function getQueueToken<Jobs extends object = Record<string, unknown>>(
   const options = isDefault(connection) ? `name: '${queue}'` : `name: '${queue}', connection: '${connection}'`;
   // The token spells out the call that registers the queue, because Nest prints it if the provider is missing.
   return `HoldfastModule.registerQueue({ ${options} })` as QueueToken<Jobs>;
+}
+
+/** A string at run time. The class type lets `app.get(token)` infer `Flows`. */
+export type FlowsToken = string & Type<Flows>;
+
+/** Returns the injection token of a connection's `Flows`. In constructors, use `@InjectFlows()`. */
+export function getFlowsToken(connection?: string): FlowsToken {
+  return `Flows of ${connectionToken(connection)}` as FlowsToken;
 }
 
 function named(token: string, connection: string | undefined): string {

@@ -1,13 +1,25 @@
 // Re-exported so that an application needs to install only this package.
 export {
   type Backoff,
+  BatchSealedError,
   CancelJob,
+  type DependencyOutcome,
   type Enqueued,
+  type FlowCounts,
+  type FlowDetail,
+  type FlowId,
+  type FlowMember,
+  FlowNotFoundError,
+  type FlowPage,
+  type FlowRow,
+  type FlowState,
+  type FlowsRequest,
   type GroupDefaults,
   type GroupLimits,
   type GroupPage,
   type GroupStatus,
   HoldfastError,
+  type IfFailed,
   InvalidArgumentError,
   InvalidDefaultsError,
   InvalidJobError,
@@ -48,17 +60,26 @@ export {
 } from '@holdfast/contract';
 export {
   type BackfillOptions,
+  type Batch,
+  type BatchAddOptions,
+  type BatchOptions,
+  type DraftOptions,
   defaultCodec,
+  type EnqueuedFlow,
+  type FlowOptions,
+  Flows,
   type GroupsOptions,
   type InputsOf,
   type Job,
   type JobDefaults,
+  type JobDraft,
   type JobOptions,
   jsonCodec,
   Limits,
   type LogStore,
   mysqlOutbox,
   mysqlOutboxTable,
+  type OpenedBatch,
   type Outbox,
   OutboxFailedError,
   type OutboxRelay,
@@ -88,7 +109,7 @@ export type {
 export type { AdminUser } from './admin/auth/admin-users.js';
 export { logStore } from './connection/log-store.js';
 export type { OpenOptions, StoreSource } from './connection/store-source.js';
-export { InjectJob, InjectQueue, InjectStore } from './decorators/inject.decorators.js';
+export { InjectFlows, InjectJob, InjectQueue, InjectStore } from './decorators/inject.decorators.js';
 export { OnJobEvent } from './decorators/on-job-event.decorator.js';
 export { CurrentJob, JobContext, Payload } from './decorators/parameter.decorators.js';
 export { Process } from './decorators/process.decorator.js';
@@ -114,6 +135,8 @@ export {
 } from './holdfast.errors.js';
 export { HoldfastModule } from './holdfast.module.js';
 export {
+  type FlowsToken,
+  getFlowsToken,
   getQueueToken,
   getStoreToken,
   HOLDFAST_JOB,

@@ -46,7 +46,8 @@ const QUIET_TURNS = 3;
 export class HeldWorkers {
   readonly #clock: VirtualClock;
   readonly #gate = new ClaimGate();
-  readonly #stores = new Set<JobStore>();
+  /** One view for each store, so that its workers share a scheduler and a coordinator as they do in production. */
+  readonly #views = new Map<JobStore, JobStore>();
   readonly #hooks = new Set<Work>();
   #hooksStarted = 0;
   /** The keys of handlers and hooks that exceeded their wait and are no longer waited for. */
@@ -58,7 +59,12 @@ export class HeldWorkers {
 
   /** Wraps a store for use by workers. All other code should use the original store. */
   hold(store: JobStore): JobStore {
-    this.#stores.add(store);
+    const view = this.#views.get(store) ?? this.#viewOf(store);
+    this.#views.set(store, view);
+    return view;
+  }
+
+  #viewOf(store: JobStore): JobStore {
     const claim = (request: ClaimRequest): Promise<LeasedJob[]> => this.#gate.claim(store, request);
     return new Proxy(store, {
       get(target, key) {
@@ -152,7 +158,7 @@ export class HeldWorkers {
   }
 
   async #busy(ignored: ReadonlySet<string>): Promise<Work[]> {
-    const handlers = await Promise.all([...this.#stores].map(workIn));
+    const handlers = await Promise.all([...this.#views.keys()].map(workIn));
     return [...handlers.flat(), ...this.#hooks].filter(({ key }) => !ignored.has(key));
   }
 }

@@ -3,6 +3,7 @@ import { checkLimitDeclaration } from '@holdfast/core';
 import { type Provider } from '@nestjs/common';
 import { DiscoveryService, ModulesContainer } from '@nestjs/core';
 import { ASYNC_OPTION_RULES, providersOf } from '../async-options.js';
+import { flowsProvider } from '../flow/flows.provider.js';
 import { SeveralRootsError } from '../holdfast.errors.js';
 import { connectionToken, DEFAULT_CONNECTION, getStoreToken, optionsToken } from '../holdfast.tokens.js';
 import { type HoldfastAsyncOptions, type HoldfastOptions } from '../holdfast-options.js';
@@ -19,7 +20,7 @@ import { StoreAnnouncer } from './store-announcer.js';
 import { StoreCloser } from './store-closer.js';
 import { StoreLocation } from './store-location.js';
 
-/** The providers of one `forRoot` call: the store, which opens first and closes last, and its `Connection`. */
+/** The providers of one `forRoot` call: the store, which opens first and closes last, its `Connection` and `Flows`. */
 export function connectionProviders(name: string | undefined): Provider[] {
   return [
     {
@@ -61,6 +62,7 @@ export function connectionProviders(name: string | undefined): Provider[] {
         { token: RUNTIME_OVERRIDES, optional: true },
       ],
     },
+    flowsProvider(name),
     { provide: StoreAnnouncer, useFactory: StoreAnnouncer.of, inject: [connectionToken(name)] },
     { provide: StoreCloser, useFactory: StoreCloser.of, inject: [connectionToken(name)] },
   ];

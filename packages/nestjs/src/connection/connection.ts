@@ -1,20 +1,16 @@
-import { type Clock, type Enqueued, type JobStore, type NewJob } from '@holdfast/contract';
-import { type SchedulerOptions } from '@holdfast/core';
+import { type Clock, type JobStore } from '@holdfast/contract';
+import { type Flows, type SchedulerOptions } from '@holdfast/core';
 import { Logger } from '@nestjs/common';
+import { commitThrough } from '../flow/flow-commits.js';
 import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
 import { type HoldfastOptions } from '../holdfast-options.js';
 import { DeclaredLimits } from '../queue/declared-limits.js';
 import { QueueRegistry } from '../queue/queue-registry.js';
 import { type DescribeRegistration } from '../queue/registered-queue.js';
 import { type BootStores } from './boot-stores.js';
+import { type EnqueueInterceptor } from './enqueue-interceptor.js';
 import { GRACE_MS } from './open-store.js';
 import { isSharedNow } from './shared-store.js';
-
-/** Wraps the store's `enqueue` for the application's queues. It may change the jobs, and it sees the results. */
-export type EnqueueInterceptor = (
-  jobs: readonly NewJob[],
-  enqueue: (jobs: readonly NewJob[]) => Promise<Enqueued[]>,
-) => Promise<Enqueued[]>;
 
 type Around = NonNullable<HoldfastOptions['around']>;
 
@@ -30,6 +26,7 @@ export interface RuntimeOverrides {
   openStore(connection: string): Promise<JobStore>;
   /** Called once for each connection, before any of its queues is created. */
   configure(connection: Connection): void;
+  createFlows(store: JobStore): Flows;
   /** Wraps the store that is passed to workers. */
   storeForWorkers(store: JobStore): JobStore;
   /** Calls an event hook of a processor and returns its result. */
@@ -49,6 +46,8 @@ export function connectionLogger(name: string | undefined): Logger {
 export class Connection {
   readonly name: string;
   readonly store: JobStore;
+  /** The store as the application's queues and flows see it. */
+  readonly applicationStore: JobStore;
   readonly options: HoldfastOptions;
   readonly queues: QueueRegistry;
   readonly limits: DeclaredLimits;
@@ -78,7 +77,8 @@ export class Connection {
     this.options = options;
     this.overrides = overrides;
     this.limits = new DeclaredLimits(store, options, this.logger);
-    this.queues = new QueueRegistry(withEnqueue(store, this.#enqueue), placeOf, this.limits);
+    this.applicationStore = intercepted(store, this.#intercept);
+    this.queues = new QueueRegistry(this.applicationStore, placeOf, this.limits);
   }
 
   /** Whether other processes may run the jobs of this store, as of the last `updateSharing`. */
@@ -91,7 +91,7 @@ export class Connection {
     this.#isShared = (await isSharedNow(this.store)) ?? this.#isShared;
   }
 
-  /** Intercepts all later enqueues by the application's queues. The interceptor added last is closest to the store. */
+  /** Intercepts all later enqueues by the application. The interceptor added last is closest to the store. */
   interceptEnqueue(interceptor: EnqueueInterceptor): void {
     this.#interceptors.push(interceptor);
   }
@@ -151,10 +151,10 @@ export class Connection {
     return this.#bootStores.fail(error);
   }
 
-  readonly #enqueue: JobStore['enqueue'] = (jobs, ...rest) => {
+  readonly #intercept: EnqueueInterceptor = (jobs, store) => {
     const hookWaits = this.queues.waits.ofCallingHook;
     if (hookWaits !== undefined) for (const job of jobs) hookWaits.noteEnqueued(job);
-    let enqueue = (changed: readonly NewJob[]) => this.store.enqueue(changed, ...rest);
+    let enqueue = store;
     for (const interceptor of this.#interceptors.toReversed()) {
       const next = enqueue;
       enqueue = (changed) => interceptor(changed, next);
@@ -167,11 +167,15 @@ function inside(outer: Around, inner: Around): Around {
   return (job, context, work) => outer(job, context, () => inner(job, context, work));
 }
 
-/** A view of the store with `enqueue` replaced. */
-function withEnqueue(store: JobStore, enqueue: JobStore['enqueue']): JobStore {
+/** A view of the store that passes new jobs through `intercept`. */
+function intercepted(store: JobStore, intercept: EnqueueInterceptor): JobStore {
+  const enqueue: JobStore['enqueue'] = (jobs, ...rest) => intercept(jobs, (changed) => store.enqueue(changed, ...rest));
+  const commit: JobStore['commit'] = (change, ...rest) =>
+    commitThrough(intercept, change, (changed) => store.commit!(changed, ...rest));
   return new Proxy(store, {
     get(target, key) {
       if (key === 'enqueue') return enqueue;
+      if (key === 'commit' && target.commit !== undefined) return commit;
       const value: unknown = Reflect.get(target, key);
       return typeof value === 'function' ? value.bind(target) : value;
     },

@@ -1,9 +1,14 @@
 import { Inject } from '@nestjs/common';
-import { getQueueToken, getStoreToken, HOLDFAST_JOB } from '../holdfast.tokens.js';
+import { getFlowsToken, getQueueToken, getStoreToken, HOLDFAST_JOB } from '../holdfast.tokens.js';
 
 /** Injects the named `Queue`. The module must import `HoldfastModule.registerQueue({ name, connection })`. */
 export function InjectQueue(name: string, connection?: string): PropertyDecorator & ParameterDecorator {
   return Inject(getQueueToken(name, connection));
+}
+
+/** Injects the `Flows` of the default connection, or of a named one. It needs no registration. */
+export function InjectFlows(connection?: string): PropertyDecorator & ParameterDecorator {
+  return Inject(getFlowsToken(connection));
 }
 
 /** Injects the `JobStore` of the default connection, or of a named one. */

@@ -1,5 +1,6 @@
-import { type JobId, type JobState, type JobStore, type NewJob } from '@holdfast/contract';
+import { type CommitJob, type JobId, type JobState, type JobStore } from '@holdfast/contract';
 import type { Logger } from '@nestjs/common';
+import { isFlowJob } from '../flow/flow-commits.js';
 import type { ShutdownHookContext } from './nest-internals.js';
 
 /** This many reads of one unfinished job, or of the counts of one busy queue, are a polling loop. */
@@ -45,6 +46,8 @@ export class HookWaits {
   readonly #early = new Set<() => Promise<void>>();
   readonly #polls = new Map<string, { reads: number; release?: Release | undefined }>();
   readonly #stallTimers = new Map<string, NodeJS.Timeout>();
+  /** The jobs of the flows that hooks have enqueued, once for each queue and name. */
+  readonly #flowJobs = new Map<string, Awaited>();
   #connection: HookConnection | undefined;
   #workerOf: (queue: string) => HookWorker | undefined = () => undefined;
 
@@ -79,11 +82,14 @@ export class HookWaits {
   /** Runs the job that a hook is waiting for with `waitFor`. Settles as `waiting` does. */
   async during(waiting: Promise<unknown>, queue: string, id: JobId, signal?: AbortSignal): Promise<unknown> {
     let isWaiting = true;
-    let release: Release | undefined;
+    let releases: Release[] = [];
     const serve = async () => {
       // If the read fails, the name is unknown and the whole queue runs.
       const job = await this.#connection!.store.job(id).catch(() => ({ state: 'ready', name: undefined }) as const);
-      if (isWaiting && isUnfinished(job?.state)) release = this.#run({ queue, name: job?.name });
+      if (!isWaiting || !isUnfinished(job?.state)) return;
+      // A job of a flow can start only after other jobs have run.
+      const others = job !== undefined && 'noticeTag' in job ? this.#flowJobs.values() : [];
+      releases = [{ queue, name: job?.name }, ...others].flatMap((awaited) => this.#run(awaited) ?? []);
     };
     if (this.#connection === undefined) this.#early.add(serve);
     else void serve();
@@ -92,7 +98,7 @@ export class HookWaits {
     } finally {
       isWaiting = false;
       this.#early.delete(serve);
-      const released = release?.();
+      const released = Promise.all(releases.map((release) => release()));
       // The hook may next close a resource that the handler uses, so other jobs of that name must finish first.
       if (!signal?.aborted) await released;
     }
@@ -113,8 +119,10 @@ export class HookWaits {
   }
 
   /** Records that a hook enqueued a job. It may wait for it in a way that cannot be detected, such as on an event. */
-  noteEnqueued({ queue, name }: NewJob): void {
+  noteEnqueued(job: CommitJob): void {
+    const { queue, name } = job;
     const key = JSON.stringify([queue, name]);
+    if (isFlowJob(job)) this.#flowJobs.set(key, { queue, name });
     if (this.#stallTimers.has(key) || !this.#workerOf(queue)?.handles(name)) return;
     const onStalled = () => {
       this.#connection?.logger.warn(

@@ -17,7 +17,7 @@ import { OnJobEvent } from '../decorators/on-job-event.decorator.js';
 import { Process } from '../decorators/process.decorator.js';
 import { Processor } from '../decorators/processor.decorator.js';
 import { HoldfastModule } from '../holdfast.module.js';
-import { getQueueToken } from '../holdfast.tokens.js';
+import { getFlowsToken, getQueueToken } from '../holdfast.tokens.js';
 import { type HoldfastOptions } from '../holdfast-options.js';
 
 const exporter = new InMemorySpanExporter();
@@ -265,6 +265,21 @@ it('a repeated request id is deduplicated even from another trace', async () => 
   const { mail } = await startMail();
   const enqueue = (queue: Queue) => inRequest(() => queue.enqueue('send', null, { requestId: 'order 7' }));
   expect((await enqueue(mail)).id).toBe((await enqueue(mail)).id);
+});
+
+it('the jobs of a flow and of a batch continue the trace, and a request id still deduplicates', async () => {
+  const { app, mail } = await startMail();
+  const flows = app.get(getFlowsToken());
+  const drafts = { first: mail.draft('send', null), second: mail.draft('send', null, { after: ['first'] }) };
+  const { traceId, flow, ids } = await inRequest(async (traceId) => {
+    const flow = await flows.enqueue(drafts, { requestId: 'order 7' });
+    const batch = await flows.openBatch({ callback: mail.draft('send', null) });
+    const added = await batch.add([mail.draft('send', null)]);
+    await batch.seal();
+    return { traceId, flow, ids: [...Object.values(flow.jobs), ...added, batch.callbackId] };
+  });
+  for (const id of ids) expect(await mail.waitFor(id)).toEqual({ traceparent: expect.stringContaining(traceId) });
+  expect(await inRequest(() => flows.enqueue(drafts, { requestId: 'order 7' }))).toEqual(flow);
 });
 
 it("the attempt's span encloses the around option", async () => {

@@ -9,7 +9,7 @@ import {
 } from '@holdfast/contract';
 import { isCausedByAbort, toJobError } from '@holdfast/core';
 import type * as OpenTelemetry from '@opentelemetry/api';
-import { type EnqueueInterceptor } from '../connection/connection.js';
+import { type EnqueueInterceptor } from '../connection/enqueue-interceptor.js';
 import { type HoldfastOptions } from '../holdfast-options.js';
 import { creationContextOf, withActiveContext } from './trace-headers.js';
 
@@ -45,7 +45,8 @@ async function loadApi(): Promise<typeof OpenTelemetry> {
 
 function traceEnqueues(api: typeof OpenTelemetry, tracer: OpenTelemetry.Tracer): Tracing['onEnqueue'] {
   return (jobs, enqueue) => {
-    const queue = jobs[0]?.queue;
+    // A flow can span queues, and then has no single destination.
+    const queue = jobs.every((job) => job.queue === jobs[0]!.queue) ? jobs[0]?.queue : undefined;
     const links = linksTo(api, jobs);
     const options = {
       // The span is a producer only if a job carries its context.

@@ -33,15 +33,15 @@ export class HoldfastTesting implements OnApplicationBootstrap {
   }
 
   /**
-   * Runs jobs until none is ready and no handler or hook is running. Virtual time does not pass, so delayed jobs and
-   * retries do not run. Neither do jobs that wait for a rate or a hold, jobs of paused queues or groups, of workers that
-   * are not started, or without a handler.
+   * Runs jobs, including those that flows and batches release, until none is ready and no handler or hook is running.
+   * Virtual time does not pass, so delayed jobs and retries do not run. Neither do jobs that wait for a rate or a hold,
+   * jobs of paused queues or groups, of workers that are not started, or without a handler.
    * @returns a summary of the attempts
    * @throws StillWorkingError if a handler or hook does not finish in time
    * @throws EndlessWorkError if new jobs keep becoming ready
    */
   async drain(options?: DrainOptions): Promise<WorkDone> {
-    return this.#work(() => this.#overrides.workers.drain(options));
+    return this.#work(() => this.#overrides.drain(options));
   }
 
   /**
@@ -54,7 +54,7 @@ export class HoldfastTesting implements OnApplicationBootstrap {
     return this.#work(() => this.#overrides.workers.advance(ms, options));
   }
 
-  /** The jobs that the application's queues and schedules have enqueued, in order, optionally filtered. */
+  /** The jobs that the application's queues, flows and schedules have enqueued, in order, optionally filtered. */
   enqueued(expected?: ExpectedJob): EnqueuedJob[] {
     return this.#overrides.enqueued.all(expected);
   }
@@ -74,7 +74,7 @@ export class HoldfastTesting implements OnApplicationBootstrap {
 
   /**
    * For tests that share an application. Deletes all jobs, resumes paused queues, and clears request ids, dedupe keys
-   * and the recorded jobs and attempts. Deletes the audit trail and all schedules, and creates those from `@Scheduled`
+   * and the recorded jobs and attempts. Deletes the audit trail, flows and schedules, and creates those from `@Scheduled`
    * again. Limits return to the declared ones, with no starts counted. The clock is not reset.
    */
   async reset(): Promise<void> {
@@ -94,7 +94,7 @@ export class HoldfastTesting implements OnApplicationBootstrap {
   onApplicationBootstrap(): void {
     if (this.#up) return;
     this.#registry.forEachWorker((worker) => this.#runs.listen(worker));
-    this.#overrides.afterEnqueue = () => this.#overrides.workers.drain(this.#overrides.inlineDrain);
+    this.#overrides.afterEnqueue = () => this.#overrides.drain(this.#overrides.inlineDrain);
     this.#up = true;
   }
 

@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { type Enqueued, type JobId, type JobStore, type NewJob } from '@holdfast/contract';
-import { isInternalQueue } from '@holdfast/contract/rules';
-import { defaultCodec } from '@holdfast/core';
+import { isInternalQueue, supportsFlows } from '@holdfast/contract/rules';
+import { type Coordinator, defaultCodec, Flows, startCoordinator, toJobError } from '@holdfast/core';
 import {
   type DrainOptions,
   EnqueuedJobs,
@@ -13,12 +13,14 @@ import {
 } from '@holdfast/testing';
 import { Inject, Injectable, Optional } from '@nestjs/common';
 import { type Connection, type RuntimeOverrides } from '../connection/connection.js';
+import { isFlowJob } from '../flow/flow-commits.js';
 import { HOLDFAST_TESTING_OPTIONS, type HoldfastTestingOptions } from './holdfast-testing-options.js';
+import { InlineFlows } from './inline-flows.js';
 
 /** A fixed seed makes retry jitter the same in every run. */
 const SEED = 1;
 /** A memory store loses no notifications, and waking every minute would make `advance` slow over months. */
-const SCHEDULER_MAINTENANCE_MS = 6 * 3_600_000;
+const MAINTENANCE_MS = 6 * 3_600_000;
 
 /** Provides in-memory stores, a virtual clock, and workers that run jobs only on demand. */
 @Injectable()
@@ -33,7 +35,8 @@ export class TestOverrides implements RuntimeOverrides {
   afterEnqueue: (() => Promise<unknown>) | undefined;
   readonly #inHandler = new AsyncLocalStorage<true>();
   /** Detects repeated requests, for which the memory store returns the same result objects. */
-  readonly #noted = new WeakSet<Enqueued>();
+  readonly #noted = new WeakSet<object>();
+  readonly #coordinators: Coordinator[] = [];
   readonly #inline: boolean;
 
   constructor(@Optional() @Inject(HOLDFAST_TESTING_OPTIONS) options: HoldfastTestingOptions = {}) {
@@ -41,7 +44,7 @@ export class TestOverrides implements RuntimeOverrides {
     this.#inline = inline;
     this.inlineDrain = inlineDrain;
     this.clock = new VirtualClock({ wallMs: Number(now ?? Date.now()) });
-    this.schedulerOptions = { clock: this.clock, maintenanceMs: SCHEDULER_MAINTENANCE_MS };
+    this.schedulerOptions = { clock: this.clock, maintenanceMs: MAINTENANCE_MS };
     this.workers = new HeldWorkers(this.clock);
   }
 
@@ -50,6 +53,22 @@ export class TestOverrides implements RuntimeOverrides {
     const store = memoryStore({ clock: this.clock, random, ignoresTransactions: true });
     this.stores.push(store);
     return store;
+  }
+
+  /** Runs jobs and advances flows until neither has anything left to do. */
+  async drain(options: DrainOptions | undefined): Promise<void> {
+    do await this.workers.drain(options);
+    while (await this.#advanceFlows());
+  }
+
+  /** After a conflict, a coordinator backs off on the virtual clock, which `drain` does not move. */
+  async #advanceFlows(): Promise<boolean> {
+    return (await Promise.all(this.#coordinators.map((coordinator) => coordinator.runUntilIdle()))).includes(true);
+  }
+
+  createFlows(store: JobStore): Flows {
+    const options = { store, clock: this.clock };
+    return this.#inline ? new InlineFlows(options, () => this.#drainIfInline()) : new Flows(options);
   }
 
   storeForWorkers(store: JobStore): JobStore {
@@ -73,6 +92,7 @@ export class TestOverrides implements RuntimeOverrides {
     if (this.#inline) connection.addAround((_job, _context, work) => this.#inHandler.run(true, work));
     connection.interceptEnqueue(async (jobs, enqueue) => {
       const results = await enqueue(jobs);
+      if (jobs.some(isFlowJob)) return results;
       for (const [index, job] of jobs.entries()) this.#note(job, results[index]!, connection);
       await this.#drainIfInline();
       return results;
@@ -81,14 +101,22 @@ export class TestOverrides implements RuntimeOverrides {
       this.stores.find((store) => store === connection.store),
       connection,
     );
+    this.#coordinate(connection);
   }
 
-  /** Schedules enqueue their jobs with `commit`. There is no memory store if the test has overridden its provider. */
+  #coordinate({ store, logger }: Connection): void {
+    if (!supportsFlows(store)) return;
+    const coordinator = startCoordinator({ store, clock: this.clock, maintenanceMs: MAINTENANCE_MS });
+    coordinator.on('error', ({ error }) => logger.error(`Cannot advance flows: ${toJobError(error).message}`));
+    this.#coordinators.push(coordinator);
+  }
+
+  /** Schedules and flows enqueue with `commit`. There is no memory store if the test has overridden its provider. */
   #noteCommits(store: MemoryStore | undefined, connection: Connection): void {
     if (store === undefined) return;
     const commit = store.commit.bind(store);
-    store.commit = async (change) => {
-      const result = await commit(change);
+    store.commit = async (change, options) => {
+      const result = await commit(change, options);
       if (result.outcome === 'conflict') return result;
       const ids = result.written.flatMap(({ jobIds }) => jobIds);
       for (const [index, job] of change.writes.flatMap(({ jobs = [] }) => jobs).entries()) {
@@ -104,7 +132,7 @@ export class TestOverrides implements RuntimeOverrides {
   }
 
   /** Records an enqueued job, unless it was a duplicate or a repeated request. */
-  #note(job: NewJob, result: Enqueued, connection: Connection): void {
+  #note(job: NewJob, result: Pick<Enqueued, 'id'> & Partial<Enqueued>, connection: Connection): void {
     if (result.outcome === 'duplicate' || this.#noted.has(result)) return;
     this.#noted.add(result);
     this.#record(job, result.id, connection);

@@ -1,5 +1,5 @@
-import { type Clock, HoldfastError } from '@holdfast/contract';
-import { createWorker, type Handler, type JobFacts, type Worker, type WorkerOptions } from '@holdfast/core';
+import { HoldfastError } from '@holdfast/contract';
+import { createWorker, type Handler, type JobFacts, type StartWorkerOptions, type Worker } from '@holdfast/core';
 import { Logger } from '@nestjs/common';
 import { type Connection } from '../connection/connection.js';
 import { ProcessorOptionError } from '../holdfast.errors.js';
@@ -43,9 +43,10 @@ function created({ queue, places }: QueueWorkerPlan, options: Parameters<typeof 
   }
 }
 
-function timeAndStore({ store, overrides }: Connection): Pick<WorkerOptions, 'store'> & { readonly clock?: Clock } {
+function timeAndStore({ store, overrides }: Connection): Pick<StartWorkerOptions, 'store' | 'clock' | 'coordinator'> {
   if (overrides === undefined) return { store };
-  return { store: overrides.storeForWorkers(store), clock: overrides.clock };
+  // The testing module advances flows itself.
+  return { store: overrides.storeForWorkers(store), clock: overrides.clock, coordinator: false };
 }
 
 /** Scopes are needed only if a hook is request-scoped or must run inside `around`. */

@@ -1,0 +1,131 @@
+import 'reflect-metadata';
+import { FaultInjector, memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { Injectable, Logger } from '@nestjs/common';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { z } from 'zod';
+import { startApp } from '../../test/start-app.js';
+import { temporaryDirectory } from '../../test/temporary-directory.js';
+import {
+  Flows,
+  getFlowsToken,
+  getQueueToken,
+  HoldfastModule,
+  InjectFlows,
+  InjectQueue,
+  InvalidPayloadError,
+  type Job,
+  type JobContext,
+  type JobStore,
+  logStore,
+  Process,
+  Processor,
+  Queue,
+} from '../index.js';
+
+@Processor('numbers')
+class Numbers {
+  @Process('value')
+  value({ payload }: Job<number>) {
+    return payload;
+  }
+}
+
+@Processor('sums')
+class Sums {
+  @Process('sum')
+  async sum(_job: Job, context: JobContext) {
+    const outcomes = Object.values(await context.dependencies<Record<string, number>>());
+    return outcomes.reduce((sum, outcome) => sum + (outcome.state === 'completed' ? outcome.result! : 0), 0);
+  }
+}
+
+@Injectable()
+class Calculator {
+  constructor(
+    @InjectFlows() readonly flows: Flows,
+    @InjectQueue('numbers') readonly numbers: Queue<{ value: number }>,
+    @InjectQueue('sums') readonly sums: Queue<{ sum: null }>,
+  ) {}
+
+  enqueue(a: number, b: number) {
+    return this.flows.enqueue({
+      a: this.numbers.draft('value', a),
+      b: this.numbers.draft('value', b),
+      sum: this.sums.draft('sum', null, { after: ['a', 'b'] }),
+    });
+  }
+
+  async add(a: number, b: number) {
+    return this.sums.waitFor((await this.enqueue(a, b)).jobs.sum);
+  }
+}
+
+const QUEUES = HoldfastModule.registerQueue(
+  { name: 'numbers', queueName: 'app-numbers', defaults: { maxAttempts: 2 }, schemas: { value: z.number().int() } },
+  { name: 'sums' },
+);
+const APP = { imports: [QUEUES], providers: [Numbers, Sums, Calculator] };
+
+const inMemory = () => memoryStore({ clock: new VirtualClock(), random: new SeededRandom(1) });
+const sourceOf = (store: JobStore) => ({ store: { open: async () => store } });
+
+it("runs a flow across queues, with each queue's settings", async () => {
+  const calculator = (await startApp(APP)).app.get(Calculator);
+  const { jobs } = await calculator.enqueue(2, 3);
+  expect(await calculator.sums.waitFor(jobs.sum)).toBe(5);
+  expect(await calculator.numbers.job(jobs.a)).toMatchObject({ queue: 'app-numbers', maxAttempts: 2 });
+
+  await expect(calculator.enqueue(2, 0.5)).rejects.toThrow(InvalidPayloadError);
+  expect((await calculator.flows.list()).flows).toHaveLength(1);
+});
+
+it('gives each connection its own Flows', async () => {
+  const imports = [
+    QUEUES,
+    HoldfastModule.forRoot({ connection: 'reports', store: logStore({ directory: temporaryDirectory() }) }),
+    HoldfastModule.registerQueue({ name: 'reports', connection: 'reports' }),
+  ];
+  const { app } = await startApp({ imports });
+  const drafts = { report: app.get(getQueueToken('reports', 'reports')).draft('build', null) };
+  const { id } = await app.get(getFlowsToken('reports')).enqueue(drafts);
+  expect(await app.get(getFlowsToken('reports')).get(id)).toMatchObject({ state: 'running' });
+  await expect(app.get(getFlowsToken()).enqueue(drafts)).rejects.toThrow('uses another store');
+});
+
+it('leaves a flow to the next application if this one has no workers', async () => {
+  const producer = await startApp(APP, { workers: false });
+  const { jobs } = await producer.app.get(Calculator).enqueue(2, 3);
+  await producer.app.close();
+  const { app } = await startApp(APP, { directory: producer.directory });
+  expect(await app.get(Calculator).sums.waitFor(jobs.sum)).toBe(5);
+});
+
+it.each(['onModuleInit', 'onApplicationBootstrap', 'onModuleDestroy'])('%s can wait for a flow', async (hook) => {
+  const sums: unknown[] = [];
+  const useFactory = (calculator: Calculator) => ({ [hook]: async () => sums.push(await calculator.add(2, 3)) });
+  const providers = [...APP.providers, { provide: 'hook', inject: [Calculator], useFactory }];
+  await (await startApp({ ...APP, providers })).app.close();
+  expect(sums).toEqual([5]);
+});
+
+it('logs once that flows cannot advance, and recovers', async () => {
+  const logged = vi.spyOn(Logger.prototype, 'error');
+  onTestFinished(() => logged.mockRestore());
+  const faults = new FaultInjector(inMemory());
+  const { app } = await startApp(APP, { ...sourceOf(faults.store), scheduler: false });
+  const calculator = app.get(Calculator);
+  await calculator.numbers.pause();
+  const { jobs } = await calculator.enqueue(2, 3);
+  faults.fail('commit', new Error('Disk on fire'), { times: 2 });
+  await calculator.numbers.resume();
+  expect(await calculator.sums.waitFor(jobs.sum)).toBe(5);
+  expect(logged.mock.calls.map(([line]) => line)).toEqual([expect.stringMatching(/flow.*Disk on fire/)]);
+});
+
+it('boots on a store without flows, and rejects their use', async () => {
+  const store = inMemory();
+  const { endNotices: _, ...capabilities } = store.capabilities;
+  Object.defineProperty(store, 'capabilities', { value: capabilities });
+  const calculator = (await startApp(APP, sourceOf(store))).app.get(Calculator);
+  await expect(calculator.add(2, 3)).rejects.toThrow('This store cannot run flows');
+});
