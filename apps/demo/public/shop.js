@@ -1,10 +1,11 @@
-// Submits the order form, and polls the shop's state every two seconds while the page is visible.
+// Submits the order form, starts flows, and polls the shop's state every two seconds while the page is visible.
 
 /**
  * @typedef {import('../src/shop-page/shop-state.js').ShopState} ShopState
  */
 
 const REFRESH_MS = 2_000;
+const PRINTER_OFFLINE = { printerOfflineMs: 10_000 };
 
 const form = /** @type {HTMLFormElement} */ (element('order-form'));
 const customerSwitch = /** @type {HTMLButtonElement} */ (element('customer-switch'));
@@ -16,6 +17,9 @@ form.addEventListener('submit', (event) => {
 });
 customerSwitch.addEventListener('click', () => void postAction(customerSwitch));
 receiverSwitch.addEventListener('click', () => void postAction(receiverSwitch));
+element('ship').addEventListener('click', () => void startFlow('/shipments'));
+element('ship-offline').addEventListener('click', () => void startFlow('/shipments', PRINTER_OFFLINE));
+element('import').addEventListener('click', () => void startFlow('/catalog/imports'));
 document.addEventListener('visibilitychange', () => void refresh());
 setInterval(() => void refresh(), REFRESH_MS);
 void refresh();
@@ -27,17 +31,38 @@ async function placeOrder() {
     quantity: toNumber(fields.get('quantity')),
     unitPriceCents: toNumber(fields.get('unitPriceCents')),
   };
-  const response = await fetch('/orders', {
-    method: 'POST',
-    headers: { 'Content-Type': 'application/json' },
-    body: JSON.stringify({ customer: { name: fields.get('name'), email: fields.get('email') }, items: [item] }),
-  }).catch(() => undefined);
+  const customer = { name: fields.get('name'), email: fields.get('email') };
+  const response = await postJson('/orders', { customer, items: [item] });
   const body = await response?.json().catch(() => undefined);
   if (response === undefined || body === undefined)
     showStatus('The shop did not respond. The order may or may not have been placed.', true);
   else if (response.ok) showStatus(`Order ${body.orderId} was placed. Job ${body.jobId} will send the receipt.`, false);
   else showStatus(body.detail, true);
   await refresh();
+}
+
+/** @param {string} path */
+async function startFlow(path, options = {}) {
+  const response = await postJson(path, options);
+  const body = await response?.json().catch(() => undefined);
+  const status = element('flow-status');
+  status.classList.toggle('error', body?.flowId === undefined);
+  if (body?.flowId === undefined) status.textContent = body?.detail ?? 'The shop did not respond.';
+  else status.replaceChildren('Started. ', link('Watch it in the dashboard', flowAddress(body.flowId)));
+}
+
+/** @param {string} id */
+function flowAddress(id) {
+  return `/admin/queues/flow?id=${encodeURIComponent(id)}`;
+}
+
+/**
+ * @param {string} path
+ * @param {object} body
+ */
+function postJson(path, body) {
+  const headers = { 'Content-Type': 'application/json' };
+  return fetch(path, { method: 'POST', headers, body: JSON.stringify(body) }).catch(() => undefined);
 }
 
 /** @param {HTMLButtonElement} button */
@@ -98,7 +123,7 @@ function mailCells(mail) {
 }
 
 /**
- * Uses textContent, never markup, because the text comes from customers.
+ * Inserts text, never markup, because the text comes from customers.
  *
  * @param {string} text
  * @param {{ address?: string, kind?: 'number' | 'time' | 'empty' }} [options]
@@ -106,14 +131,19 @@ function mailCells(mail) {
 function cell(text, { address, kind } = {}) {
   const td = document.createElement('td');
   if (kind !== undefined) td.className = kind;
-  if (address === undefined) td.textContent = text;
-  else {
-    const link = document.createElement('a');
-    link.href = address;
-    link.textContent = text;
-    td.append(link);
-  }
+  td.append(address === undefined ? text : link(text, address));
   return td;
+}
+
+/**
+ * @param {string} text
+ * @param {string} address
+ */
+function link(text, address) {
+  const anchor = document.createElement('a');
+  anchor.href = address;
+  anchor.textContent = text;
+  return anchor;
 }
 
 /**

@@ -1,6 +1,7 @@
 import { HoldfastAdminModule, HoldfastModule } from '@holdfast/nestjs';
 import { type DynamicModule, Module } from '@nestjs/common';
 import { APP_FILTER } from '@nestjs/core';
+import { CatalogModule } from './catalog/catalog.module.js';
 import { CustomerModule } from './customer/customer.module.js';
 import { authorizeDashboard, DASHBOARD_PATH } from './dashboard-access.js';
 import { type DemoConfig } from './demo-config.js';
@@ -10,6 +11,7 @@ import { OrdersModule } from './orders/orders.module.js';
 import { queueOptions } from './queue-options.js';
 import { ReceiptsModule } from './receipts/receipts.module.js';
 import { ReportsModule } from './reports/reports.module.js';
+import { ShippingModule } from './shipping/shipping.module.js';
 import { ShopPageModule } from './shop-page/shop-page.module.js';
 import { WebhooksModule } from './webhooks/webhooks.module.js';
 import { WorkerProcesses } from './worker-processes/worker-processes.js';
@@ -37,6 +39,8 @@ export class AppModule {
         ReceiptsModule,
         WebhooksModule,
         ReportsModule,
+        ShippingModule,
+        CatalogModule,
         CustomerModule,
         ShopPageModule,
       ],

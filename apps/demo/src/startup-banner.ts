@@ -34,6 +34,8 @@ export function startupBanner(config: DemoConfig, { port, pid, recovery, process
     `    kill -9 ${owner}`,
     '  Fix the flaky webhook receiver, then retry the dead letters in the dashboard:',
     `    curl -s -X POST ${shop}/receiver/mend`,
+    '  Start a flow of six jobs, and watch it under Flows in the dashboard:',
+    `    curl -s -X POST ${shop}/shipments`,
     config.customer
       ? `  Stop the simulated customer, which orders about once a second:\n    curl -s -X POST ${shop}/customer/stop`
       : `  Start the simulated customer, which orders about once a second:\n    curl -s -X POST ${shop}/customer/start`,

@@ -1,7 +1,7 @@
 import { type GroupDefaults } from '@holdfast/nestjs';
 import { type Order } from './order.js';
 
-/** The shop's queues. Each has one job name. */
+/** The queues for orders. Each has one job name. */
 export const RECEIPTS = { queue: 'receipts', job: 'send-receipt' } as const;
 export const WEBHOOKS = { queue: 'webhooks', job: 'order-placed' } as const;
 export const REPORTS = { queue: 'reports', job: 'count-webhooks' } as const;

@@ -3,6 +3,7 @@ import 'reflect-metadata';
 import { HoldfastModule } from '@holdfast/nestjs';
 import { type DynamicModule } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
+import { CatalogModule } from '../catalog/catalog.module.js';
 import { DemoConfigModule } from '../demo-config.module.js';
 import { explain } from '../explain-error.js';
 import { MailServer } from '../mail-server/mail-server.js';
@@ -12,6 +13,7 @@ import { Mailer } from '../receipts/mailer.js';
 import { ReceiptsProcessor } from '../receipts/receipts.processor.js';
 import { Receiver } from '../receiver/receiver.js';
 import { ReportsModule } from '../reports/reports.module.js';
+import { ShippingModule } from '../shipping/shipping.module.js';
 import { WebhooksProcessor } from '../webhooks/webhooks.processor.js';
 import { type WorkerSetup } from './worker-processes.js';
 
@@ -23,6 +25,8 @@ function workerModule({ config, mailPort, receiverUrl }: WorkerSetup): DynamicMo
       HoldfastModule.forRoot(queueOptions(config)),
       HoldfastModule.registerQueue({ name: RECEIPTS.queue }, { name: WEBHOOKS.queue, groups: WEBHOOK_GROUPS }),
       ReportsModule,
+      ShippingModule,
+      CatalogModule,
     ],
     providers: [
       { provide: MailServer, useValue: { port: mailPort } },
