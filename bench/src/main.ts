@@ -13,6 +13,7 @@ const SUITES: Readonly<Record<string, () => Promise<{ readonly suite: Suite }>>>
   scale: () => import('./suites/scale/suite.js'),
   schedules: () => import('./suites/schedules/suite.js'),
   limits: () => import('./suites/limits/suite.js'),
+  flows: () => import('./suites/flows/suite.js'),
   sql: () => import('./suites/sql/suite.js'),
   queries: () => import('./suites/queries/suite.js'),
   'idle-queries': () => import('./suites/idle-queries/suite.js'),

@@ -1,8 +1,9 @@
 /** The measurements that also run on other libraries. Each returns one figure for each round. */
 import { setTimeout as pause } from 'node:timers/promises';
+import { repeat } from '../../runner/rounds.js';
 import { median } from '../../runner/statistics.js';
 import { addMany, type GroupedQueue, type LimitedQueue, type Open, using } from './limited-queue.js';
-import { AT_ONCE_LIMIT, type Plan, RATE, repeat, WINDOW_MS } from './plan.js';
+import { AT_ONCE_LIMIT, type Plan, RATE, WINDOW_MS } from './plan.js';
 import { mostInWindow, rateReached } from './start-times.js';
 
 const FREE_GROUPS = Array.from({ length: 10 }, (_, number) => `free-${number}`);

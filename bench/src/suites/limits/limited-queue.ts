@@ -59,10 +59,3 @@ export async function using<Queue extends LimitedQueue, Result>(
     await queue.close();
   }
 }
-
-let names = 0;
-
-/** A name for a schema, a directory or a key prefix. */
-export function uniqueName(): string {
-  return `hf_bench_${process.pid}_${names++}`;
-}

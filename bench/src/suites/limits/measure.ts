@@ -1,10 +1,10 @@
 import { join } from 'node:path';
-import { runScript } from '../../runner/child.js';
+import { PLAIN_JOBS, type PlainRatios } from '../../load/plain-ratios.js';
+import { stepRunner } from '../../runner/steps.js';
 import { progress } from '../../runner/suite.js';
 import type { ClaimTimes, RateFigures } from './compared-steps.js';
 import type { Plan } from './plan.js';
 import type { Location, Steps } from './steps.js';
-import type { PlainRatios } from './store-steps.js';
 
 export interface Subject {
   /** For `--only`. */
@@ -24,9 +24,7 @@ export interface Measured {
   readonly bytesPerGroup?: readonly number[];
 }
 
-/** The jobs in one run of `plainQueue`, which takes about a second. */
-const PLAIN_JOBS = { log: 150_000, postgres: 10_000, mysql: 5000 };
-const STEP_SECONDS_MAX = 240;
+const runStep = stepRunner<Steps>(new URL('./run-step.js', import.meta.url));
 
 export function measure({ title, location }: Subject, plan: Plan): Measured {
   progress(title);
@@ -48,11 +46,4 @@ function bytesPerGroup(directory: string, { rounds, storedGroups }: Plan): numbe
   runStep('fillLog', plain, storedGroups, false);
   const addedBytes = () => runStep('residentBytesWith', grouped) - runStep('residentBytesWith', plain);
   return Array.from({ length: rounds }, () => addedBytes() / storedGroups);
-}
-
-function runStep<Step extends keyof Steps>(step: Step, ...args: Parameters<Steps[Step]>) {
-  progress(`  ${step}`);
-  const script = new URL('./run-step.js', import.meta.url);
-  const options = { secondsMax: STEP_SECONDS_MAX };
-  return runScript<Awaited<ReturnType<Steps[Step]>>>(script, [JSON.stringify([step, ...args])], options);
 }

@@ -17,12 +17,3 @@ export function planOf(rounds: number, scale: number): Plan {
   const scaled = (count: number) => Math.ceil(count * scale);
   return { rounds, scale, blockedJobs: scaled(1e6), activeGroups: scaled(100_000), storedGroups: scaled(1e6) };
 }
-
-export async function repeat<Figures>(
-  rounds: number,
-  measure: (round: number) => Promise<Figures>,
-): Promise<Figures[]> {
-  const figures: Figures[] = [];
-  while (figures.length < rounds) figures.push(await measure(figures.length));
-  return figures;
-}

@@ -1,7 +1,8 @@
+import type { StoreLocation } from '../../runner/temporary-store.js';
 import { blockedClaims, mostAtOnce, rateLimit } from './compared-steps.js';
 import type { GroupedQueue, LimitedQueue, Open } from './limited-queue.js';
 import type { Plan } from './plan.js';
-import { type HoldfastQueue, openHoldfast, type StoreLocation } from './queues/holdfast.js';
+import { type HoldfastQueue, openHoldfast } from './queues/holdfast.js';
 import { fillLog, groupDrain, plainQueue, residentBytesWith } from './store-steps.js';
 
 export type GroupedLocation = StoreLocation | { readonly kind: 'pg-boss'; readonly url: string };

@@ -1,10 +1,10 @@
 /** The measurements that run only on Holdfast's stores. */
 import type { JobStore } from '@holdfast/contract';
 import { Limits, openLogStore } from '@holdfast/core';
-import { drainAll, enqueueInFlight } from '../../load/measure.js';
-import { overStore } from '../peers/queues/holdfast.js';
+import { type PlainRatios, plainRatios } from '../../load/plain-ratios.js';
+import { ratioInTurns, repeat, timed } from '../../runner/rounds.js';
 import { addMany, JOB_NAME, type Open, type Rules, using } from './limited-queue.js';
-import { LIMITED_QUEUES, type Plan, RATE, repeat } from './plan.js';
+import { LIMITED_QUEUES, type Plan, RATE } from './plan.js';
 import { type HoldfastQueue, limitedQueueIn } from './queues/holdfast.js';
 
 const CONCURRENCY = 100;
@@ -20,7 +20,9 @@ export async function groupDrain(open: Open<HoldfastQueue>, { rounds, activeGrou
     using(open(rules), async (queue) => {
       await addMany(queue, jobs, groupOf);
       let left = jobs;
-      return timed(() => new Promise((resolve) => queue.work(CONCURRENCY, () => void (--left === 0 && resolve()))));
+      return timed(
+        () => new Promise<void>((resolve) => queue.work(CONCURRENCY, () => void (--left === 0 && resolve()))),
+      );
     });
   const plain = () => drainMs({}, () => undefined);
   const grouped = () => drainMs(GROUP_RULES, (number) => groupKey(number % activeGroups));
@@ -28,29 +30,12 @@ export async function groupDrain(open: Open<HoldfastQueue>, { rounds, activeGrou
   return repeat(rounds, (round) => ratioInTurns(round, plain, grouped));
 }
 
-export interface PlainRatios {
-  readonly enqueue: number[];
-  readonly drain: number[];
-}
-
 /** Divides the rates of a plain queue in a store with limited queues by those in a store without. */
 export function plainQueue(open: Open<HoldfastQueue>, { rounds }: Plan, jobs: number): Promise<PlainRatios> {
   return using(open({}), (alone) =>
     using(open({}), async (beside) => {
       await addLimitedQueues(beside.store);
-      const enqueue =
-        ({ store }: HoldfastQueue) =>
-        () =>
-          timed(() => enqueueInFlight(overStore(store), jobs));
-      const drain =
-        ({ store }: HoldfastQueue) =>
-        () =>
-          timed(() => drainAll(overStore(store), jobs, CONCURRENCY));
-      const [_warmUp, ...ratios] = await repeat(rounds + 1, async (round) => ({
-        enqueue: await ratioInTurns(round, enqueue(alone), enqueue(beside)),
-        drain: await ratioInTurns(round, drain(alone), drain(beside)),
-      }));
-      return { enqueue: ratios.map((round) => round.enqueue), drain: ratios.map((round) => round.drain) };
+      return plainRatios(alone.store, beside.store, rounds, jobs);
     }),
   );
 }
@@ -82,16 +67,4 @@ export async function residentBytesWith(directory: string): Promise<number> {
   const bytes = process.memoryUsage.rss();
   await queue.close();
   return bytes;
-}
-
-/** Divides the first duration by the second. Which one is measured first alternates with the round. */
-async function ratioInTurns(round: number, overMs: () => Promise<number>, underMs: () => Promise<number>) {
-  if (round % 2 === 0) return (await overMs()) / (await underMs());
-  return 1 / ((await underMs()) / (await overMs()));
-}
-
-async function timed(work: () => Promise<void>): Promise<number> {
-  const startMs = performance.now();
-  await work();
-  return performance.now() - startMs;
 }

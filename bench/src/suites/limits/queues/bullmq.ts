@@ -1,5 +1,6 @@
 import { Queue, Worker } from 'bullmq';
-import { JOB_NAME, type LimitedQueue, QUEUE, type Rules, uniqueName } from '../limited-queue.js';
+import { uniqueName } from '../../../runner/temporary-store.js';
+import { JOB_NAME, type LimitedQueue, QUEUE, type Rules } from '../limited-queue.js';
 
 /** Groups are a feature of BullMQ Pro, so they are ignored, and `concurrency` applies to the queue. */
 export async function openBullmq(port: number, { rate, concurrency }: Rules): Promise<LimitedQueue> {

@@ -1,13 +1,7 @@
-import { rmSync } from 'node:fs';
-import { join } from 'node:path';
 import type { JobStore } from '@holdfast/contract';
-import { Limits, openLogStore, Queue, startWorker, type Worker } from '@holdfast/core';
-import { type Database, database } from '../../../runner/databases.js';
-import { type GroupedQueue, JOB_NAME, QUEUE, type Rules, uniqueName } from '../limited-queue.js';
-
-export type StoreLocation =
-  | { readonly kind: 'log'; readonly directory: string }
-  | { readonly kind: Database['kind']; readonly url: string };
+import { Limits, Queue, startWorker, type Worker } from '@holdfast/core';
+import { openTemporaryStore, type StoreLocation } from '../../../runner/temporary-store.js';
+import { type GroupedQueue, JOB_NAME, QUEUE, type Rules } from '../limited-queue.js';
 
 export interface HoldfastQueue extends GroupedQueue {
   readonly store: JobStore;
@@ -17,7 +11,7 @@ export interface HoldfastQueue extends GroupedQueue {
 const CLAIM = { queues: [QUEUE], names: [JOB_NAME], leaseMs: 3_600_000, worker: 'bench' };
 
 export async function openHoldfast(location: StoreLocation, rules: Rules): Promise<HoldfastQueue> {
-  const { store, analyze, drop } = await openStore(location);
+  const { store, analyze, drop } = await openTemporaryStore(location);
   return { ...(await limitedQueueIn(store, rules, drop)), analyze };
 }
 
@@ -49,15 +43,4 @@ export async function limitedQueueIn(
       await afterClose();
     },
   };
-}
-
-async function openStore(location: StoreLocation) {
-  const name = uniqueName();
-  if (location.kind === 'log') {
-    const directory = join(location.directory, name);
-    const drop = async () => rmSync(directory, { recursive: true });
-    return { store: await openLogStore({ directory }), analyze: async () => {}, drop };
-  }
-  const server = database(location.kind, location.url);
-  return { store: await server.open(name), analyze: () => server.analyze(name), drop: () => server.drop(name) };
 }

@@ -1,7 +1,8 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { PgBoss } from 'pg-boss-12';
 import { database } from '../../../runner/databases.js';
-import { type GroupedQueue, QUEUE, type Rules, uniqueName } from '../limited-queue.js';
+import { uniqueName } from '../../../runner/temporary-store.js';
+import { type GroupedQueue, QUEUE, type Rules } from '../limited-queue.js';
 
 const POLL_MS = 5;
 

@@ -1,0 +1,4 @@
+import { serveStep } from '../../runner/steps.js';
+import { STEPS } from './steps.js';
+
+await serveStep(STEPS);

@@ -1,0 +1,50 @@
+import { type PlainRatios, plainRatios } from '../../load/plain-ratios.js';
+import { ratioInTurns, repeat } from '../../runner/rounds.js';
+import { type StoreLocation, withTemporaryStore } from '../../runner/temporary-store.js';
+import { footprint } from './batch-memory.js';
+import { holdfastTreesMs, treeProducer } from './holdfast-trees.js';
+import { GROWTH, LEAVES, type Plan } from './plan.js';
+
+export const STEPS = { smallTrees, fanIn, footprint, plainQueue };
+
+export type Steps = typeof STEPS;
+
+export interface TreeTimes {
+  readonly holdfastMs: number[];
+  /** Empty without Redis. */
+  readonly bullmqMs: number[];
+}
+
+/** The first round of each library only warms it up. */
+async function smallTrees(location: StoreLocation, redisPort: number | null, plan: Plan): Promise<TreeTimes> {
+  // Loaded on demand, so that it does not add to the memory of the other steps.
+  const { bullmqTreesMs } = await import('./bullmq-trees.js');
+  const [holdfastMs, bullmqMs]: [number[], number[]] = [[], []];
+  await repeat(plan.rounds + 1, async () => {
+    holdfastMs.push(await treesMs(location, plan.trees, LEAVES));
+    if (redisPort !== null) bullmqMs.push(await bullmqTreesMs(redisPort, plan.trees, LEAVES));
+  });
+  return { holdfastMs: holdfastMs.slice(1), bullmqMs: bullmqMs.slice(1) };
+}
+
+/** Divides the time of the larger fan-in by that of the smaller. */
+async function fanIn(location: StoreLocation, { rounds, fanIn: jobs }: Plan): Promise<number[]> {
+  const large = () => treesMs(location, 1, GROWTH * jobs - 1);
+  const small = () => treesMs(location, 1, jobs - 1);
+  await large();
+  return repeat(rounds, (round) => ratioInTurns(round, large, small));
+}
+
+/** Divides the rates of a plain queue in a store with unfinished flows by those in a store without. */
+function plainQueue(location: StoreLocation, { rounds, trees }: Plan, jobs: number): Promise<PlainRatios> {
+  return withTemporaryStore(location, (alone) =>
+    withTemporaryStore(location, async (beside) => {
+      await Promise.all(Array.from({ length: trees }, treeProducer(beside, LEAVES)));
+      return plainRatios(alone, beside, rounds, jobs);
+    }),
+  );
+}
+
+function treesMs(location: StoreLocation, trees: number, leaves: number): Promise<number> {
+  return withTemporaryStore(location, (store) => holdfastTreesMs(store, trees, leaves));
+}
