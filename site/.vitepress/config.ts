@@ -74,6 +74,7 @@ export default defineConfig({
             { text: 'Limits and groups', link: '/docs/guides/limits' },
             { text: 'Delays and expiry', link: '/docs/guides/delays' },
             { text: 'Schedules', link: '/docs/guides/schedules' },
+            { text: 'Flows and batches', link: '/docs/guides/flows' },
             { text: 'Deduplication', link: '/docs/guides/deduplication' },
             { text: 'Transactions', link: '/docs/guides/transactions' },
             { text: 'NestJS integration', link: '/docs/guides/nestjs' },

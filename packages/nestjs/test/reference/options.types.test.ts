@@ -72,6 +72,9 @@ const SECTIONS = {
   Schedule: exactly<Exclude<keyof nestjs.ScheduledOptions, keyof contract.ScheduledJobOptions>>()(
     'key name payload cron zone everyMs offsetMs startAtMs endAtMs runsMax missed lateMsMax missedMax overlap jitterMs',
   ),
+  Draft: exactly<Exclude<keyof core.DraftOptions, keyof core.JobOptions>>()('after ifFailed'),
+  Flow: exactly<KeysOf<core.FlowOptions | core.FlowsOptions>>()('name requestId transaction store clock'),
+  Batch: exactly<KeysOf<core.BatchOptions | core.BatchAddOptions>>()('callback name sealWithinMs requestId from'),
   Actions: exactly<KeysOf<contract.ActionOrigin | contract.PauseOptions>>()('actor reason forMs'),
   Processor: exactly<keyof nestjs.ProcessorSettings>()(
     'queue connection autoStart concurrency leaseMs timeoutMs backoffs isolation file names',
@@ -80,6 +83,7 @@ const SECTIONS = {
     'store queue handlers handler graceMs name codec schemas wrapIsolated scheduler coordinator clock',
   ),
   Scheduler: exactly<keyof core.StartSchedulerOptions>()('store maintenanceMs unref id clock'),
+  Coordinator: exactly<keyof core.StartCoordinatorOptions>()('store maintenanceMs unref clock'),
   Retention: exactly<KeysOf<contract.RetentionOptions | contract.RetentionBounds>>()(
     'completed cancelled dead queues requestIds count ageMs bytes',
   ),
@@ -127,6 +131,10 @@ const NUMBERS: readonly (readonly [heading: keyof typeof SECTIONS, option: strin
   ['Rate', 'perMs', 1, LIMITS.delayMsMax],
   ['Schedule', 'key', LIMITS.scheduleKeyBytesMax],
   ['Schedule', 'payload', LIMITS.schedulePayloadBytesMax],
+  ['Flow', 'name', LIMITS.flowNameBytesMax],
+  ['Flow', 'requestId', LIMITS.requestIdBytesMax],
+  ['Batch', 'name', LIMITS.flowNameBytesMax],
+  ['Batch', 'requestId', LIMITS.requestIdBytesMax],
   ['Actions', 'actor', LIMITS.actorBytesMax],
   ['Actions', 'reason', LIMITS.reasonBytesMax],
   ['Actions', 'forMs', 1, LIMITS.delayMsMax],
@@ -158,7 +166,7 @@ describe('docs/reference/options.md', () => {
 
   it('gives the values of the fixed limits', () => {
     const documented = [...rowsOf('options', 'Fixed limits')].map(([name, [limit]]) => [name, ...numbersIn(limit)]);
-    expect(documented).toHaveLength(15);
+    expect(documented).toHaveLength(18);
     expect(LIMITS).toMatchObject(Object.fromEntries(documented));
   });
 });
