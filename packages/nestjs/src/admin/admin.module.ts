@@ -34,6 +34,7 @@ import { EnqueueController } from './enqueue/enqueue.controller.js';
 import { EnqueueTargets } from './enqueue/enqueue-targets.js';
 import { JobValidator } from './enqueue/job-validator.js';
 import { ManualEnqueue } from './enqueue/manual-enqueue.js';
+import { FlowsController } from './flows/flows.controller.js';
 import { AdminReply } from './http/admin-reply.js';
 import { BodyParserErrors } from './http/body-parser-errors.js';
 import { IncompleteRequests } from './http/incomplete-requests.js';
@@ -93,6 +94,7 @@ export const API_CONTROLLERS = [
   GroupsController,
   SchedulesController,
   ScheduleActionsController,
+  FlowsController,
   BulkController,
   ActivityController,
   EventsController,

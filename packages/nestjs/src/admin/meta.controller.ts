@@ -1,5 +1,5 @@
 import type { JobStore, MetaResponse } from '@holdfast/contract';
-import { supportsEntries } from '@holdfast/contract/rules';
+import { supportsEntries, supportsFlows } from '@holdfast/contract/rules';
 import { Get, Inject, Req, Res } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../holdfast.tokens.js';
 import { ADMIN_OPTIONS, type HoldfastAdminOptions, undoWindowMs } from './admin-options.js';
@@ -53,6 +53,7 @@ export class MetaController {
         transfer: has(store.transfer),
         schedules: supportsEntries(store),
         limits: hasLimits(store),
+        flows: supportsFlows(store),
       },
       ...(readOnly === undefined ? {} : { readOnly }),
       undoWindowMs: undoWindowMs(this.#options),

@@ -1,4 +1,4 @@
-import { type HistogramName, JOB_STATES } from '@holdfast/contract';
+import { FLOW_STATES, type FlowState, type HistogramName, JOB_STATES } from '@holdfast/contract';
 import { stateOf } from '@holdfast/contract/filter';
 import { HISTOGRAM_NAMES, STORE_LIMITS } from '@holdfast/contract/rules';
 import { z } from 'zod';
@@ -104,6 +104,13 @@ export const DEAD_GROUPS_QUERY = z.strictObject({
   errorClass: text(NAME_LENGTH_MAX).exactOptional(),
   text: text(SEARCH_LENGTH_MAX).exactOptional(),
   firstDeadFromMs: digits(0, timeMsMax).exactOptional(),
+  ...PAGE,
+});
+
+export const FLOWS_QUERY = z.strictObject({
+  state: z
+    .enum(FLOW_STATES as [FlowState, ...FlowState[]], { error: `must be one of ${FLOW_STATES.join(', ')}` })
+    .exactOptional(),
   ...PAGE,
 });
 

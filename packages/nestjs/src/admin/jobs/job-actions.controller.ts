@@ -144,9 +144,10 @@ export class JobActionsController {
     run: (ids: readonly string[], by: ActionOrigin) => Promise<ActionOutcome>,
     target: ActivityEntry['target'] = {},
   ): Promise<void> {
-    const { id, state, suspended } = await this.#findJob(request);
+    const { id, state, suspended, attempts } = await this.#findJob(request);
     if (LIFECYCLE[state][action] === 'refused') throw stateConflict(action, state);
     if (suspended && action === 'runNow') throw stateConflict(action, 'waiting for another job to end');
+    if (action === 'redrive' && attempts === 0) throw neverStarted();
     const by = actingPerson(this.#access.identityOf(request), reason);
     const outcome = await this.#activity.record(
       by,
@@ -176,6 +177,11 @@ function stateConflict(action: Action, state: string): ApiError {
     return new ApiError(409, 'JOB_STATE', 'The job is already in that queue. Nothing was changed.');
   }
   return new ApiError(409, 'JOB_STATE', `The job is ${state}, so ${action} is not allowed. Nothing was changed.`);
+}
+
+function neverStarted(): ApiError {
+  const detail = 'The job died while it waited for other jobs, so it cannot be retried alone. Retry its flow instead.';
+  return new ApiError(409, 'JOB_STATE', `${detail} Nothing was changed.`);
 }
 
 /** Reduces a job to its list row, which has no payload, result or stack. */

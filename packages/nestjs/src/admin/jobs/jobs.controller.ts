@@ -3,6 +3,7 @@ import { scheduleOfHeaders } from '@holdfast/contract/rules';
 import { Get, Inject, Req, Res } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../../holdfast.tokens.js';
 import { ADMIN_CLOCK } from '../admin-clock.js';
+import { flowOfJob } from '../flows/flow-support.js';
 import { AdminReply } from '../http/admin-reply.js';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiController } from '../http/api-controller.decorator.js';
@@ -70,9 +71,18 @@ export class JobsController {
   async show(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     const job = await this.#findJob(request);
     const redacted = this.#redaction.job(job);
-    const why = whyNotRunning(redacted.job, await whyFacts(this.#store, this.#groups, job, this.#clock.now()));
+    const [facts, flow] = await Promise.all([
+      whyFacts(this.#store, this.#groups, job, this.#clock.now()),
+      flowOfJob(this.#store, job),
+    ]);
+    const why = whyNotRunning(redacted.job, { ...facts, ...(flow && { flow }) });
     const cancelledRun = cancelledRunOf(this.#store, job, this.#redaction);
-    this.#reply.json<JobResponse>(response, { job: shown(redacted), why, ...(cancelledRun && { cancelledRun }) });
+    this.#reply.json<JobResponse>(response, {
+      job: shown(redacted),
+      why,
+      ...(flow && { flow }),
+      ...(cancelledRun && { cancelledRun }),
+    });
   }
 
   @Get(':id/payload')

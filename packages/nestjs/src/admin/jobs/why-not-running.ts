@@ -1,5 +1,6 @@
 import type {
   JobDetail,
+  JobFlow,
   JobStore,
   LimitReason,
   QueueSummary,
@@ -21,6 +22,7 @@ export interface WhyFacts {
   readonly limits: readonly LimitReason[];
   /** Whether the job or others in its queue have groups. Read only for a ready job. */
   readonly hasGroups: boolean;
+  readonly flow?: JobFlow;
 }
 
 export async function whyFacts(store: JobStore, groups: GroupReader, job: JobDetail, nowMs: number): Promise<WhyFacts> {
@@ -80,9 +82,16 @@ function paused({ queue }: WhyFacts): WhyReason[] {
   return queue?.paused === undefined ? [] : [{ kind: 'queuePaused', ...queue.paused }];
 }
 
-function waiting(job: JobDetail, { nowMs }: WhyFacts): WhyReason[] {
-  if (job.follows === undefined) return [due(job)];
-  return [{ kind: 'followsJob', jobId: job.follows }, ...(job.runAtMs > nowMs ? [due(job)] : [])];
+function waiting(job: JobDetail, { nowMs, flow }: WhyFacts): WhyReason[] {
+  if (!job.suspended) return [due(job)];
+  return [...awaitedJobs(job, flow), ...(job.runAtMs > nowMs ? [due(job)] : [])];
+}
+
+function awaitedJobs({ follows }: JobDetail, place: JobFlow | undefined): WhyReason[] {
+  if (follows !== undefined) return [{ kind: 'followsJob', jobId: follows }];
+  if (place?.waitsFor === undefined) return [];
+  const { sealByMs } = place.flow;
+  return [{ kind: 'waitsForDependencies', ...place.waitsFor, ...(sealByMs === undefined ? {} : { sealByMs }) }];
 }
 
 function due({ attempts, maxAttempts, runAtMs, lastError }: JobDetail): WhyReason {

@@ -7,6 +7,7 @@ import {
   CLONE_BODY,
   DEAD_GROUPS_QUERY,
   ENQUEUE_BODY,
+  FLOWS_QUERY,
   JOB_ACTION_BODY,
   JOBS_QUERY,
   LATENCY_QUERY,
@@ -172,6 +173,10 @@ export const API_ROUTES: readonly ApiRoute[] = [
   scheduleAction('runNow', "Enqueue a schedule's job once", 'operator', 'ScheduleRunResponse'),
   scheduleAction('backfill', 'Enqueue a job for each tick in a range', 'operator', 'BackfillResponse', BACKFILL_BODY),
   scheduleAction('remove', 'Remove a schedule', 'admin'),
+  get('flows', 'List flows and batches, newest first', 'FlowsResponse', FLOWS_QUERY),
+  get('flows/:id', 'Get a flow with its jobs, or a batch with its callback', 'FlowResponse'),
+  operatorAction('flows/:id/actions/retry', "Retry a flow's dead jobs", 'FlowActionResponse', JOB_ACTION_BODY),
+  operatorAction('flows/:id/actions/cancel', "Cancel a flow's unfinished jobs", 'FlowActionResponse', JOB_ACTION_BODY),
   {
     method: 'post',
     path: 'bulk/plans',

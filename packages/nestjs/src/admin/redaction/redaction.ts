@@ -1,4 +1,13 @@
-import type { Attempt, DeadGroup, JobDetail, JobError, JobRow, LeaseRow, Payload } from '@holdfast/contract';
+import type {
+  Attempt,
+  DeadGroup,
+  FlowDetail,
+  JobDetail,
+  JobError,
+  JobRow,
+  LeaseRow,
+  Payload,
+} from '@holdfast/contract';
 import { Inject, Injectable } from '@nestjs/common';
 import { ADMIN_OPTIONS, type HoldfastAdminOptions } from '../admin-options.js';
 import { ApiError } from '../http/api-error.js';
@@ -112,6 +121,13 @@ export class Redaction {
 
   lease(lease: LeaseRow): LeaseRow {
     return { ...lease, ...this.#progress(lease) };
+  }
+
+  flow(flow: FlowDetail): FlowDetail {
+    const members = flow.members.map((member) =>
+      member.error ? { ...member, error: this.#error(member.error) } : member,
+    );
+    return { ...flow, members };
   }
 
   group(group: DeadGroup): DeadGroup {

@@ -1,5 +1,5 @@
 import type { JobStore } from '@holdfast/contract';
-import { Limits, openLogStore, Queue } from '@holdfast/core';
+import { Flows, Limits, openLogStore, Queue } from '@holdfast/core';
 import { expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
 import { API_ROUTES } from '../../../src/admin/open-api/api-routes.js';
@@ -81,9 +81,13 @@ async function samplesFor({ store, post }: App): Promise<Record<string, Sample[]
   await post('limits/set', override).expect(200);
   await post('groups/pause', group).expect(200);
   const [held] = (await store.browse({ queue: 'sync', state: 'ready' }, { limit: 1 })).rows;
+  const media = new Queue('media', { store });
+  const drafts = { fetch: media.draft('fetch', {}), resize: media.draft('resize', {}, { after: ['fetch'] }) };
+  const flow = await new Flows({ store }).enqueue(drafts, { name: 'thumbnail' });
+  const batch = await new Flows({ store }).openBatch({ callback: media.draft('report', {}) });
   return {
     'get jobs': [{}, { query: 'errorText=503&preview=true' }],
-    'get jobs/:id': [...Object.values(jobs), held!.id].map((job) => ({ id: job })),
+    'get jobs/:id': [...Object.values(jobs), held!.id, flow.jobs.resize, batch.callbackId].map((job) => ({ id: job })),
     'get jobs/:id/payload': [{ id: jobs.dead }],
     'get jobs/:id/result': [{ id: jobs.completed }],
     'get latency': [{ query: 'measure=sync&stepMs=1000' }],
@@ -114,6 +118,9 @@ async function samplesFor({ store, post }: App): Promise<Record<string, Sample[]
     'post schedules/runNow': [{ body: schedule }],
     'post schedules/backfill': [{ body: backfill }],
     'post schedules/remove': [{ body: schedule }],
+    'get flows/:id': [{ id: flow.id }, { id: batch.id }],
+    'post flows/:id/actions/retry': [{ id: flow.id }],
+    'post flows/:id/actions/cancel': [{ id: flow.id }],
     'post bulk/plans': [{ body: plan }],
     'post bulk/operations': [{ body: operation }],
     'get bulk/operations/:id': [{ id }],
