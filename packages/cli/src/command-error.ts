@@ -93,6 +93,9 @@ export function toCommandError(thrown: unknown): CommandError | undefined {
     const nextStep = 'Nothing was changed. List the schedules with: holdfast schedules <store>';
     return new CommandError(EXIT.rejected, thrown.message, nextStep, cause);
   }
+  if (hasCode(thrown, 'FLOW_NOT_FOUND')) {
+    return new CommandError(EXIT.rejected, thrown.message, 'List the flows with: holdfast flows <store>', cause);
+  }
   if (isWrongAddress(thrown)) return new CommandError(EXIT.unreadable, thrown.message, CHECK_ADDRESS, cause);
   if (hasCode(thrown, 'STORE_FAILED') && isOfDisk(thrown.cause)) return toCommandError(thrown.cause);
   if (hasCode(thrown, 'STORE_FAILED') || hasCode(thrown, 'STORE_FULL')) {

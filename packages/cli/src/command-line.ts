@@ -2,6 +2,7 @@ import { parseArgs } from 'node:util';
 import { FLAG, HELP, knownPlace, parseInteger, storeArgument, TEXT } from './arguments.js';
 import { CommandError } from './command-error.js';
 import { EXIT } from './exit-code.js';
+import { FLOW_COMMANDS, type FlowCommand } from './flows/flow-command-line.js';
 import { HELP as HELP_TEXTS, type HelpTopic } from './help.js';
 import { JOB_COMMANDS, type JobCommand } from './jobs/job-command-line.js';
 import { SCHEDULE_COMMANDS, type ScheduleCommand } from './schedules/schedule-command-line.js';
@@ -70,10 +71,11 @@ export type Command =
   | DashboardCommand
   | JobCommand
   | ScheduleCommand
+  | FlowCommand
   | { readonly name: 'help'; readonly topic: HelpTopic }
   | { readonly name: 'version' };
 
-const STORE_COMMANDS = { ...JOB_COMMANDS, ...SCHEDULE_COMMANDS };
+const STORE_COMMANDS = { ...JOB_COMMANDS, ...SCHEDULE_COMMANDS, ...FLOW_COMMANDS };
 
 /** @throws CommandError with exit code 2 if the arguments are invalid */
 export function parseCommandLine(words: readonly string[]): Command {

@@ -1,3 +1,4 @@
+import { FLOW_HELP } from './flows/flow-help.js';
 import { JOB_HELP } from './jobs/job-help.js';
 import { SCHEDULE_HELP } from './schedules/schedule-help.js';
 
@@ -6,7 +7,7 @@ const CODES = `Exit codes: 0 success · 1 log damaged or data lost · 2 usage er
 
 /** The help text of each command. */
 export const HELP = {
-  holdfast: `holdfast: manages the jobs, the schedules and the log of a Holdfast store
+  holdfast: `holdfast: manages the jobs, schedules, flows and log of a Holdfast store
 
 Jobs (<store> is a directory or a database URL):
   holdfast stats <store>                                counts the jobs of each queue by state
@@ -29,21 +30,26 @@ Schedules:
   holdfast remove-schedule <store> <queue> <key>        removes a schedule
   holdfast backfill <store> <queue> <key> <from> <to>   enqueues a job for each tick of a past range
 
+Flows and batches:
+  holdfast flows <store> [state]                        lists flows and batches
+  holdfast show-flow <store> <id>                       shows a flow with its jobs
+  holdfast retry-flow <store> <id>                      retries a flow's dead jobs
+  holdfast cancel-flow <store> <id>                     cancels a flow's unfinished jobs
+
 Storage and dashboard:
   holdfast verify <dir> [--json]                        checks a log for damage
   holdfast repair <dir> --to <new-dir> [--dry-run]      copies the intact records of a damaged log
   holdfast snapshot <dir> <target>                      makes a backup of a log
-  holdfast move <from> <to>                             copies all jobs and schedules into an empty store
+  holdfast move <from> <to>                             copies everything into an empty store
   holdfast dump <dir> [--segment n] [--from seq] ...    prints segments, frames and records as JSON lines
   holdfast dashboard <dir | postgres://… | mysql://…>   serves the dashboard on this machine
 
   holdfast <command> --help                             shows the help for a command
   holdfast --version
 
-stats, jobs, limits, export, schedules, show-schedule, verify, snapshot and dump only read, and work while an
-application has the directory open. The other job and schedule commands and the dashboard connect to a running
-application that shares the directory, as Nest's logStore does by default. repair and move need the directory to
-themselves.
+stats, jobs, limits, export, schedules, show-schedule, flows, show-flow, verify, snapshot and dump only read, and
+work while an application has the directory open. repair and move need the directory to themselves. The other
+commands connect to a running application that shares the directory, as Nest's logStore does by default.
 
 ${CODES}`,
 
@@ -90,8 +96,8 @@ ${CODES}`,
 
   move: `holdfast move <from> <to> [--schema name] [--keep n] [--json]
 
-Copies all jobs, with their ids and full state, and all schedules into an empty store: from a log to a
-database, from a database to a log, or between databases (PostgreSQL, MySQL or MariaDB). The copy is
+Copies all jobs, with their ids and full state, and all schedules, limits and flows into an empty store: from
+a log to a database, from a database to a log, or between databases (PostgreSQL, MySQL or MariaDB). The copy is
 atomic, and is committed only after everything has been read back and compared.
 
 The source must not be in use, and is not modified. Do not open <to> until the move has finished.
@@ -141,6 +147,7 @@ ${CODES}`,
 
   ...JOB_HELP,
   ...SCHEDULE_HELP,
+  ...FLOW_HELP,
 } as const;
 
 export type HelpTopic = keyof typeof HELP;

@@ -4,6 +4,7 @@ import { internalError, toCommandError } from './command-error.js';
 import { type Command, parseCommandLine } from './command-line.js';
 import { dump } from './dump/dump.js';
 import { EXIT, type ExitCode } from './exit-code.js';
+import { isFlowCommand } from './flows/flow-command-line.js';
 import { HELP } from './help.js';
 import { move } from './move/move.js';
 import { PACKAGE_VERSION } from './package-version.js';
@@ -89,6 +90,10 @@ async function runCommand(command: Command, context: CommandContext): Promise<Ex
       if (isScheduleCommand(command)) {
         const { runScheduleCommand } = await import('./schedules/run-schedule-command.js');
         return runScheduleCommand(command, context);
+      }
+      if (isFlowCommand(command)) {
+        const { runFlowCommand } = await import('./flows/run-flow-command.js');
+        return runFlowCommand(command, context);
       }
       const { runJobCommand } = await import('./jobs/run-job-command.js');
       return runJobCommand(command, context);

@@ -21,14 +21,16 @@ import { jobFilter } from './job-filter.js';
 import { stateText } from './job-text.js';
 import { rejectInternalQueue } from './queue-names.js';
 
+const CHANGED = 'changed state meanwhile';
+
 const ACTIONS = {
-  retry: { method: 'redrive', past: 'Retried', states: 'dead' },
-  cancel: { method: 'cancel', past: 'Cancelled', states: 'scheduled, ready or running' },
+  retry: { method: 'redrive', past: 'Retried', states: 'dead', missed: `${CHANGED}, or died because a dependency did` },
+  cancel: { method: 'cancel', past: 'Cancelled', states: 'scheduled, ready or running', missed: CHANGED },
 } as const;
 
 /** Retries or cancels the jobs that match when the command starts. Jobs that change state later are left alone. */
 export async function changeJobs(command: ChangeCommand, store: JobStore, context: CommandContext): Promise<ExitCode> {
-  const { method, past, states: stateNames } = ACTIONS[command.name];
+  const { method, past, states: stateNames, missed } = ACTIONS[command.name];
   const target = await targetOf(command, store, context.now());
   const plan = await store.plan?.(target);
   if (plan === undefined) throw new Error('The store does not implement plan().');
@@ -47,7 +49,7 @@ export async function changeJobs(command: ChangeCommand, store: JobStore, contex
     const others = JOB_STATES.filter((state) => plan.states[state] && !states.includes(state));
     const skipped = others.map((state) => `${countText(plan.states[state] ?? 0)} ${stateText(state)}`).join(', ');
     if (skipped !== '') out.line(`Skipped ${skipped}: ${command.name} applies to ${stateNames} jobs.`);
-    if (!command.dryRun && done < eligible) out.line(`${counted(eligible - done, 'job')} changed state meanwhile.`);
+    if (!command.dryRun && done < eligible) out.line(`${counted(eligible - done, 'job')} ${missed}.`);
   }
   return 'ids' in target && eligible === 0 ? EXIT.rejected : EXIT.ok;
 }

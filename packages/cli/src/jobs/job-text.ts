@@ -1,7 +1,20 @@
-import type { JobState, QueuePause } from '@holdfast/contract';
+import type { JobRow, JobState, QueuePause } from '@holdfast/contract';
+import { cutText } from '@holdfast/contract/rules';
+
+const ERROR_LENGTH_MAX = 100;
 
 export function stateText(state: JobState): string {
   return state === 'leased' ? 'running' : state;
+}
+
+export function jobStateText({ state, suspended }: Pick<JobRow, 'state' | 'suspended'>): string {
+  return suspended ? `${state} (waits for jobs)` : stateText(state);
+}
+
+export function errorText(error: JobRow['lastError']): string {
+  if (error === undefined) return '';
+  const text = `${error.class}: ${error.message}`;
+  return text.length > ERROR_LENGTH_MAX ? `${cutText(text, ERROR_LENGTH_MAX)}…` : text;
 }
 
 /** ISO 8601 in UTC, to the second. The filter accepts it. */

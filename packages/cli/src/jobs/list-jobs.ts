@@ -1,5 +1,4 @@
 import type { JobRow, JobStore } from '@holdfast/contract';
-import { cutText } from '@holdfast/contract/rules';
 import { matchingJobs } from '@holdfast/core/job-files';
 import type { CommandContext } from '../command-context.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
@@ -7,9 +6,7 @@ import { counted } from '../terminal/format.js';
 import { type Column, tableLines } from '../terminal/table.js';
 import type { JobsCommand } from './job-command-line.js';
 import { jobFilter } from './job-filter.js';
-import { stateText, timeText } from './job-text.js';
-
-const ERROR_LENGTH_MAX = 100;
+import { errorText, jobStateText, timeText } from './job-text.js';
 
 const GROUP: Column<JobRow> = { title: 'GROUP', text: ({ group = '' }) => group };
 
@@ -18,10 +15,10 @@ const COLUMNS: readonly Column<JobRow>[] = [
   { title: 'QUEUE', text: ({ queue }) => queue },
   { title: 'NAME', text: ({ name }) => name },
   GROUP,
-  { title: 'STATE', text: ({ state, suspended }) => `${stateText(state)}${suspended ? ' (follows a job)' : ''}` },
+  { title: 'STATE', text: jobStateText },
   { title: 'ATTEMPTS', alignRight: true, text: ({ attempts, maxAttempts }) => `${attempts}/${maxAttempts ?? '∞'}` },
   { title: 'ENQUEUED', text: ({ enqueuedAtMs }) => timeText(enqueuedAtMs) },
-  { title: 'LAST ERROR', text: errorText },
+  { title: 'LAST ERROR', text: ({ lastError }) => errorText(lastError) },
 ];
 
 /** Prints the newest jobs that match. The search runs until it has enough jobs or has read them all. */
@@ -40,10 +37,4 @@ export async function listJobs(command: JobsCommand, store: JobStore, context: C
   else for (const line of tableLines(columns, jobs)) out.line(line);
   if (hasMore && !command.json) err.line(`Showing the newest ${counted(jobs.length, 'job')}. Use --limit to see more.`);
   return EXIT.ok;
-}
-
-function errorText({ lastError }: JobRow): string {
-  if (lastError === undefined) return '';
-  const text = `${lastError.class}: ${lastError.message}`;
-  return text.length > ERROR_LENGTH_MAX ? `${cutText(text, ERROR_LENGTH_MAX)}…` : text;
 }

@@ -1,0 +1,49 @@
+import type { FlowCounts, FlowRow } from '@holdfast/contract';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
+import type { Flows } from '@holdfast/core';
+import type { CommandContext } from '../command-context.js';
+import { timeText } from '../jobs/job-text.js';
+import { countText } from '../terminal/format.js';
+import { type Column, tableLines } from '../terminal/table.js';
+import type { FlowsCommand } from './flow-command-line.js';
+
+const countColumn = (title: string, count: keyof FlowCounts): Column<FlowRow> => ({
+  title,
+  alignRight: true,
+  text: ({ counts }) => countText(counts[count]),
+});
+
+export const FLOW_COLUMNS: readonly Column<FlowRow>[] = [
+  { title: 'ID', text: ({ id }) => id },
+  { title: 'KIND', text: ({ kind, sealByMs }) => (sealByMs === undefined ? kind : `${kind} (not sealed)`) },
+  { title: 'NAME', text: ({ name = '' }) => name },
+  { title: 'STATE', text: ({ state }) => state },
+  countColumn('JOBS', 'total'),
+  countColumn('COMPLETED', 'completed'),
+  countColumn('DEAD', 'dead'),
+  countColumn('CANCELLED', 'cancelled'),
+  { title: 'CREATED', text: ({ createdAtMs }) => timeText(createdAtMs) },
+];
+
+export async function listFlows(command: FlowsCommand, source: Flows, { out, err }: CommandContext): Promise<void> {
+  const found = await findFlows(command, source);
+  const flows = found.slice(0, command.limit);
+  const hasMore = found.length > flows.length;
+  if (command.json) return out.jsonLines({ flows, hasMore });
+  if (flows.length === 0) return err.line('No flow matches.');
+  for (const line of tableLines(FLOW_COLUMNS, flows)) out.line(line);
+  if (hasMore) err.line(`Showing the newest ${countText(flows.length)}. Use --limit to see more.`);
+}
+
+/** Returns more than `limit` flows if there are more. */
+async function findFlows({ state, limit }: FlowsCommand, source: Flows): Promise<FlowRow[]> {
+  const request = { ...(state && { state }), limit: STORE_LIMITS.pageRowsMax };
+  const flows: FlowRow[] = [];
+  let cursor: string | undefined;
+  do {
+    const page = await source.list(cursor === undefined ? request : { ...request, cursor });
+    flows.push(...page.flows);
+    cursor = page.next;
+  } while (cursor !== undefined && flows.length <= limit);
+  return flows;
+}

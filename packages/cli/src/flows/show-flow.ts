@@ -1,0 +1,47 @@
+import { type FlowMember, FlowNotFoundError, type JobState } from '@holdfast/contract';
+import type { Flows } from '@holdfast/core';
+import type { CommandContext } from '../command-context.js';
+import { errorText, jobStateText } from '../jobs/job-text.js';
+import { counted, countText } from '../terminal/format.js';
+import { type Column, tableLines } from '../terminal/table.js';
+import type { ShowFlowCommand } from './flow-command-line.js';
+import { FLOW_COLUMNS } from './list-flows.js';
+
+const DEPENDENCIES_SHOWN = 3;
+
+/** If the table cannot show all jobs, it prefers the states that come first. */
+const URGENCY: readonly JobState[] = ['dead', 'cancelled', 'leased', 'ready', 'scheduled', 'completed'];
+
+const MEMBER_COLUMNS: readonly Column<FlowMember>[] = [
+  { title: 'KEY', text: ({ key }) => key },
+  { title: 'JOB', text: ({ jobId }) => jobId },
+  { title: 'QUEUE', text: ({ queue }) => queue },
+  { title: 'NAME', text: ({ name }) => name },
+  { title: 'STATE', text: jobStateText },
+  { title: 'AFTER', text: dependenciesText },
+  { title: 'CAUSE', text: ({ cause, error }) => cause ?? errorText(error) },
+];
+
+export async function showFlow(command: ShowFlowCommand, flows: Flows, { out, err }: CommandContext): Promise<void> {
+  const flow = await flows.get(command.id);
+  if (flow === undefined) throw new FlowNotFoundError(command.id);
+  if (command.json) return out.jsonLines(flow);
+  const { members } = flow;
+  const shown = mostUrgent(members, command.limit);
+  for (const line of [...tableLines(FLOW_COLUMNS, [flow]), '', ...tableLines(MEMBER_COLUMNS, shown)]) out.line(line);
+  if (shown.length < members.length) {
+    err.line(`Showing ${countText(shown.length)} of ${counted(members.length, 'job')}. Use --limit to see more.`);
+  }
+}
+
+/** Keeps the order of the flow. A job that caused a failure is preferred to those that ended because of it. */
+function mostUrgent(members: readonly FlowMember[], limit: number): FlowMember[] {
+  const rank = ({ state, cause }: FlowMember) => 2 * URGENCY.indexOf(state) + (cause === undefined ? 0 : 1);
+  const chosen = new Set(members.toSorted((one, other) => rank(one) - rank(other)).slice(0, limit));
+  return members.filter((member) => chosen.has(member));
+}
+
+function dependenciesText({ after }: FlowMember): string {
+  const hidden = after.length - DEPENDENCIES_SHOWN;
+  return `${after.slice(0, DEPENDENCIES_SHOWN).join(', ')}${hidden > 0 ? ` and ${countText(hidden)} more` : ''}`;
+}
