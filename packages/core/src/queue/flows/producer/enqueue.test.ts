@@ -1,0 +1,78 @@
+import { expect, expectTypeOf, it, vi } from 'vitest';
+import { FlowFixture, numbered } from '../../../../test/queue/flow-fixture.js';
+import { Limits } from '../../limits/limits.js';
+import { Queue } from '../../producer/queue.js';
+import type { JobDraft } from './draft.js';
+
+type Draft = (options?: object) => JobDraft;
+
+const hundred = Object.keys(numbered(101, () => null));
+const INVALID: [string, (draft: Draft) => Record<string, JobDraft>][] = [
+  ['"a" waits for "a"', (draft) => ({ a: draft({ after: ['a'] }) })],
+  [
+    'cycle: "b" waits for "c", which waits for "b"',
+    (draft) => ({ a: draft({ after: ['b'] }), b: draft({ after: ['c'] }), c: draft({ after: ['b'] }) }),
+  ],
+  ['through 10000 jobs', (draft) => numbered(10_000, (index) => draft({ after: [`job-${(index + 1) % 10_000}`] }))],
+  ['"a" waits for "toString", but', (draft) => ({ a: draft({ after: ['toString'] }) })],
+  ['jobs in the flow is 0', () => ({})],
+  ['jobs in the flow is 10001', (draft) => numbered(10_001, () => draft())],
+  ['dependencies in the flow is 101000', (draft) => numbered(1000, () => draft({ after: hundred }))],
+  ['a.after is "b", but must be an array', (draft) => ({ a: draft({ after: 'b' }), b: draft() })],
+  ['a.ifFailed is "skip"', (draft) => ({ a: draft({ ifFailed: 'skip' }) })],
+  ['dedupe is not allowed', (draft) => ({ a: draft({ dedupe: { key: 'k' } }) })],
+  ['option requestId is unknown', (draft) => ({ a: draft({ requestId: 'r' }) })],
+  ['the result of queue.draft()', () => ({ a: { name: 'a' } as JobDraft })],
+  ['uses another store', () => ({ a: new FlowFixture().queue.draft('a', null) })],
+];
+
+it.each(INVALID)('rejects a flow before encoding it: %s', async (message, drafts) => {
+  const { store, flows } = new FlowFixture();
+  const encode = vi.fn();
+  const queue = new Queue('work', { store, codec: { encode, decode: vi.fn() } });
+  await expect(flows.enqueue(drafts((options) => queue.draft('job', null, options)))).rejects.toThrow(message);
+  expect(encode).not.toHaveBeenCalled();
+  expect(await store.queues()).toEqual([]);
+});
+
+it('names the job whose payload is invalid', async () => {
+  const { queue, flows } = new FlowFixture();
+  await expect(flows.enqueue({ resize: queue.draft('a', { width: Number.NaN }) })).rejects.toThrow(
+    'resize.payload.width',
+  );
+});
+
+it('rejects a dependency on a later job of the same ordered group', async () => {
+  const { store, queue, flows } = new FlowFixture();
+  const drafts = {
+    first: queue.draft('a', null, { group: 'g', after: ['between'] }),
+    between: queue.draft('a', null, { after: ['second'] }),
+    second: queue.draft('a', null, { group: 'g' }),
+  };
+  await flows.enqueue(drafts);
+  await new Limits(store).declare({ queues: { work: { groups: { ordered: true } } } });
+  await expect(flows.enqueue(drafts)).rejects.toThrow('"second", which waits for "first"');
+  await flows.enqueue({ second: drafts.second, between: drafts.between, first: drafts.first });
+});
+
+it('returns the same flow for a repeated request, and rejects a different one', async () => {
+  const f = new FlowFixture();
+  const [one, other] = await Promise.all([1, 2].map(() => f.flows.enqueue(f.diamond(), { requestId: 'r' })));
+  expect(other).toEqual(one);
+  expect(await f.queue.counts()).toMatchObject({ ready: 1, scheduled: 3 });
+  await expect(f.flows.enqueue(f.diamond('run'), { requestId: 'r' })).rejects.toMatchObject({
+    code: 'REQUEST_MISMATCH',
+  });
+});
+
+it('checks keys and payloads at compile time', async () => {
+  const { store, flows } = new FlowFixture();
+  const queue = new Queue<{ send: { to: string } }>('mail', { store });
+  const a = queue.draft('send', { to: 'ada' });
+  const { jobs } = await flows.enqueue({ a, b: queue.draft('send', { to: 'bo' }, { after: ['a'] }) });
+  expectTypeOf<keyof typeof jobs>().toEqualTypeOf<'a' | 'b'>();
+  // @ts-expect-error The flow has no such key.
+  await expect(flows.enqueue({ a, b: queue.draft('send', { to: 'bo' }, { after: ['c'] }) })).rejects.toThrow('"c"');
+  // @ts-expect-error The payload has the wrong type.
+  queue.draft('send', { to: 1 });
+});
