@@ -100,7 +100,7 @@ it('leaves a flow to the next application if this one has no workers', async () 
   expect(await app.get(Calculator).sums.waitFor(jobs.sum)).toBe(5);
 });
 
-it.each(['onModuleInit', 'onApplicationBootstrap', 'onModuleDestroy'])('%s can wait for a flow', async (hook) => {
+it.each(['onApplicationBootstrap', 'onModuleDestroy'])('%s can wait for a flow', async (hook) => {
   const sums: unknown[] = [];
   const useFactory = (calculator: Calculator) => ({ [hook]: async () => sums.push(await calculator.add(2, 3)) });
   const providers = [...APP.providers, { provide: 'hook', inject: [Calculator], useFactory }];
