@@ -1,4 +1,5 @@
-import { Flows, openLogStore, Queue, startWorker, UnrecoverableError } from '@holdfast/core';
+import { UnrecoverableError } from '@holdfast/contract';
+import { Flows, openLogStore, Queue, startWorker } from '@holdfast/core';
 import { expect, it, onTestFinished } from 'vitest';
 import { holdfast, scratchDirectory } from './harness/cli.js';
 

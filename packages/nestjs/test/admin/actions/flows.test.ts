@@ -1,5 +1,5 @@
-import type { FlowDetail, JobResponse, JobStore } from '@holdfast/contract';
-import { Flows, Queue, startWorker, UnrecoverableError } from '@holdfast/core';
+import { type FlowDetail, type JobResponse, type JobStore, UnrecoverableError } from '@holdfast/contract';
+import { Flows, Queue, startWorker } from '@holdfast/core';
 import { expect, it, onTestFinished } from 'vitest';
 import { start } from '../limits/limits-fixture.js';
 
