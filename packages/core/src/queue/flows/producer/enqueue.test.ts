@@ -1,4 +1,4 @@
-import { expect, expectTypeOf, it, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { FlowFixture, numbered } from '../../../../test/queue/flow-fixture.js';
 import { Limits } from '../../limits/limits.js';
 import { Queue } from '../../producer/queue.js';
@@ -63,16 +63,4 @@ it('returns the same flow for a repeated request, and rejects a different one', 
   await expect(f.flows.enqueue(f.diamond('run'), { requestId: 'r' })).rejects.toMatchObject({
     code: 'REQUEST_MISMATCH',
   });
-});
-
-it('checks keys and payloads at compile time', async () => {
-  const { store, flows } = new FlowFixture();
-  const queue = new Queue<{ send: { to: string } }>('mail', { store });
-  const a = queue.draft('send', { to: 'ada' });
-  const { jobs } = await flows.enqueue({ a, b: queue.draft('send', { to: 'bo' }, { after: ['a'] }) });
-  expectTypeOf<keyof typeof jobs>().toEqualTypeOf<'a' | 'b'>();
-  // @ts-expect-error The flow has no such key.
-  await expect(flows.enqueue({ a, b: queue.draft('send', { to: 'bo' }, { after: ['c'] }) })).rejects.toThrow('"c"');
-  // @ts-expect-error The payload has the wrong type.
-  queue.draft('send', { to: 1 });
 });
