@@ -14,10 +14,15 @@ interface FailureCauseProps {
   readonly place: JobFlow | undefined;
 }
 
+/** Whether the job's flow ended it before it became ready. */
+export function wasStoppedByFlow(job: JobResponse['job']): boolean {
+  return diedWithoutRunning(job) || job.cancelCause === 'dependency';
+}
+
 /** For a job that its flow ended before it could run: explains why, and links to where it can be retried. */
 export function FailureCause({ job, place }: FailureCauseProps) {
   const { hrefOf } = useOpenJob();
-  if (!diedWithoutRunning(job) && job.cancelCause !== 'dependency') return null;
+  if (!wasStoppedByFlow(job)) return null;
   return (
     <section className={styles.why} aria-label={statusText.neverRan}>
       <h3 className={styles.title}>{statusText.neverRan}</h3>

@@ -9,6 +9,7 @@ import { flowHref } from '../flows/flow-href.js';
 import { groupJobsHref } from '../jobs/group-href.js';
 import { LeaseCountdown } from '../leases/lease-countdown.js';
 import { scheduleHref } from '../schedules/schedule-href.js';
+import { wasStoppedByFlow } from './failure-cause.js';
 import styles from './job-panel.module.css';
 import { jobText } from './job-text.js';
 import { useOpenJob } from './open-job.js';
@@ -36,9 +37,11 @@ export function JobProperties({ job, nowMs, flow }: JobPropertiesProps & { reado
       <Property label={properties.enqueued}>
         <Timestamp atMs={job.enqueuedAtMs} />
       </Property>
-      <Property label={job.state === 'scheduled' ? properties.due : properties.readyAt}>
-        {job.suspended ? jobText.suspended : <Timestamp atMs={job.runAtMs} />}
-      </Property>
+      {!wasStoppedByFlow(job) && (
+        <Property label={job.state === 'scheduled' ? properties.due : properties.readyAt}>
+          {job.suspended ? jobText.suspended : <Timestamp atMs={job.runAtMs} />}
+        </Property>
+      )}
       <Property label={properties.changed}>
         <Timestamp atMs={job.updatedAtMs} />
       </Property>

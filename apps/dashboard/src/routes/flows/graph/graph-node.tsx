@@ -1,4 +1,5 @@
 import type { FlowMember, JobState } from '@holdfast/contract';
+import { useEffect, useRef } from 'react';
 import { Link, useLocation, useSearch } from 'wouter';
 import { classNames } from '../../../components/class-names.js';
 import { displayState, StateBadge } from '../../../components/data/state-badge.js';
@@ -31,12 +32,19 @@ export function GraphNode({ node, box, members }: GraphNodeProps) {
 
 function JobLink({ member }: { readonly member: FlowMember }) {
   const { openId, hrefOf } = useOpenJob();
+  const isOpen = openId === member.jobId;
+  const link = useRef<HTMLAnchorElement>(null);
+  // The job's panel narrows the graph, which can push the node out of view.
+  useEffect(() => {
+    if (isOpen) link.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  }, [isOpen]);
   return (
     <Link
+      ref={link}
       href={hrefOf(member.jobId)}
       className={classNames(styles.node, isRootFailure(member) && styles.failed)}
       title={visibleText(text.nodeTitle(member))}
-      aria-current={openId === member.jobId ? 'true' : undefined}
+      aria-current={isOpen ? 'true' : undefined}
       data-row-target=""
     >
       <span className={styles.key}>

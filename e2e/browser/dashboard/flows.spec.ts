@@ -1,0 +1,104 @@
+import { Flows, Queue, startWorker } from '@holdfast/core';
+import type { Page } from '@playwright/test';
+import { expectAccessible } from '../fixtures/accessibility.js';
+import { test as base, expect } from '../fixtures/app.js';
+
+/** Decoding it twice or rendering it as HTML gives another key. */
+const KEY = '<b>join</b> %41+&#';
+
+interface Media {
+  readonly flows: Flows;
+  readonly queue: Queue;
+  /** Jobs with these names fail. Jobs named `hold` have no handler, so they stay ready. */
+  readonly broken: Set<string>;
+}
+
+const test = base.extend<{ media: Media }>({
+  media: async ({ app: { store } }, use) => {
+    const broken = new Set(['encode']);
+    const run = ({ name }: { readonly name: string }) => {
+      if (broken.has(name)) throw new Error('No such codec');
+    };
+    const worker = startWorker({ store, queue: 'media', handlers: { copy: run, encode: run } });
+    await use({ flows: new Flows({ store }), queue: new Queue('media', { store }), broken });
+    await worker.close();
+  },
+});
+
+async function confirm(page: Page, name: string): Promise<void> {
+  const dialog = page.getByRole('dialog');
+  await page.getByRole('button', { name }).click();
+  await dialog.getByLabel('Reason').fill('Ticket 42');
+  await dialog.getByRole('button', { name }).click();
+  await expect(dialog).toBeHidden();
+}
+
+test('an operator traces a failure through a flow and retries it', { tag: '@quick' }, async ({ page, app, media }) => {
+  const { flows, queue, broken } = media;
+  const parts = Array.from({ length: 60 }, (_, index) => `part-${index}`);
+  await flows.enqueue(
+    {
+      split: queue.draft('copy', null),
+      ...Object.fromEntries(parts.map((key) => [key, queue.draft('copy', null, { after: ['split'] })])),
+      audio: queue.draft('encode', null, { after: ['split'], maxAttempts: 1 }),
+      [KEY]: queue.draft('copy', null, { after: ['audio', ...parts] }),
+    },
+    { name: 'Publish' },
+  );
+  const nodes = page.getByRole('region', { name: 'Graph of the flow' }).getByRole('link');
+  const panel = page.getByRole('complementary', { name: 'Job' });
+
+  await page.goto(`${app.url}flows?view=dead`);
+  await page.getByRole('link', { name: 'Publish' }).click();
+  await expect(nodes).toHaveText([/^split completed/, /^60 × copy 60\scompleted/, /^audio dead/, `${KEY} dead`]);
+  await nodes.last().click();
+  await expect(panel).toContainText('It depends on audio, which is dead.');
+  await expect(panel.getByRole('button', { name: 'Retry' })).toBeHidden();
+  await expectAccessible(page, 'a dead flow');
+  await panel.getByRole('link', { name: 'Open audio' }).click();
+  await expect(panel).toContainText('No such codec');
+  await page.keyboard.press('Escape');
+  await expect(nodes.nth(2)).toBeFocused();
+
+  broken.clear();
+  await confirm(page, 'Retry flow');
+  await expect(nodes.last()).toHaveText(`${KEY} completed`);
+
+  await nodes.nth(1).click();
+  await page.getByRole('button', { name: 'Next' }).click();
+  await expect(page.getByText('51–60 of 60')).toBeVisible();
+  await page.getByRole('link', { name: 'Show all jobs' }).click();
+  await page.getByRole('searchbox', { name: 'Key contains' }).fill('JOIN');
+  await expect(page.getByRole('row')).toHaveText([/^Key/, /completed.*part-\d+ and 56 more/]);
+  await page.setViewportSize({ width: 360, height: 740 });
+  await expectAccessible(page, 'the table of a flow on a narrow screen');
+});
+
+test('an operator watches a batch and cancels it', { tag: '@quick' }, async ({ page, app, media }) => {
+  const { flows, queue } = media;
+  const batch = await flows.openBatch({ name: 'Import', callback: queue.draft('report', null) });
+  await batch.add(['copy', 'copy', 'encode', 'hold'].map((name) => queue.draft(name, null, { maxAttempts: 1 })));
+  const panel = page.getByRole('complementary', { name: 'Job' });
+  const progress = page.getByRole('progressbar');
+
+  await page.goto(`${app.url}jobs?state=scheduled`);
+  await page.getByRole('row', { name: 'waiting for dependencies' }).getByRole('link').click();
+  await expect(panel).toContainText('It is waiting for its batch to be sealed, and for 1 job to end.');
+  await expect(panel.getByRole('button', { name: 'Run now' })).toBeHidden();
+  await panel.getByRole('link', { name: 'Import' }).click();
+  await expect(progress).toHaveAttribute('aria-valuetext', '2 of 4 jobs completed, 1 dead');
+
+  await confirm(page, 'Cancel batch');
+  await expect(progress).toHaveAttribute('aria-valuetext', '2 of 4 jobs completed, 1 dead, 1 cancelled');
+
+  app.role = 'viewer';
+  await page.goto(`${app.url}activity`);
+  await page
+    .getByRole('row', { name: /Cancel flow.*Ticket 42/ })
+    .getByRole('link')
+    .click();
+  await expect(page.getByRole('button', { name: 'Retry batch' })).toBeDisabled();
+  await page.getByRole('link', { name: 'Flows' }).click();
+  await expect(page.getByRole('row')).toHaveText([/^State/, /^deadImportbatch/]);
+  await expectAccessible(page, 'the list of flows');
+});
