@@ -40,6 +40,7 @@ export type {
   MovingDatabase,
   StoreCounters,
 } from './moving/moving-database.js';
+export { resultIn } from './rows/columns.js';
 export {
   BATCH_ROWS,
   COUNTS,
@@ -50,6 +51,7 @@ export {
 } from './rows/counts.js';
 export type { EnqueuedRow, KeyHolderRow, KeyRow, NewJobRow } from './rows/enqueue-rows.js';
 export type { EntryKeyRow, EntryPageRow, EntryRow, KeyRange, NewEntryRow, StripeRow } from './rows/entry-rows.js';
+export { newVersion } from './rows/entry-rows.js';
 export { MISSING_STORE_ID } from './rows/job-ids.js';
 export type {
   ActionRow,

@@ -36,7 +36,7 @@ export interface EntryStatements {
   createEntries: StatementSignature<[entries: readonly NewEntryRow[]], object>;
   /**
    * For each namespace, the sum of its stripes' counts plus its rows in `entry_ledger`, which statements that write end
-   * notices also append to. `catchUp` folds those rows into a stripe. A namespace that was never written may be omitted.
+   * notices also append to. Maintenance folds those rows into a stripe. An unwritten namespace may be omitted.
    */
   entryCommits: StatementSignature<
     [namespaces: readonly string[]],

@@ -1,5 +1,5 @@
-import { randomUUID } from 'node:crypto';
 import { NOTICES_NAMESPACE, type Notice, noticeKey, noticeValue } from '@holdfast/contract/rules';
+import { newVersion, resultIn } from '@holdfast/sql-store';
 import { countCommits } from './entry-ledger.js';
 import { insertRows } from './inserts.js';
 import { drawEndNumbers, insertEnds, type JobEnd } from './job-ends.js';
@@ -33,23 +33,14 @@ async function insertNotices(
     if (tag === null) return [];
     const value = noticeValue(noticeOf(change, tag, atMs));
     const key = { namespace: NOTICES_NAMESPACE, entry_key: noticeKey(endNumbers[index]!) };
-    return [{ ...key, value, value_size: Buffer.byteLength(value), version: randomUUID(), job_numbers: '' }];
+    return [{ ...key, value, value_size: Buffer.byteLength(value), version: newVersion(), job_numbers: '' }];
   });
   await insertRows(db, 'hf.entry', entries);
   await countCommits(db, entries);
 }
 
 function noticeOf(change: NoticedChange, tag: string, atMs: number): Notice {
-  if (change.state === 'completed') {
-    const { result_text, result_bytes, result_size } = change.result;
-    const result = result_text ?? result_bytes;
-    return {
-      tag,
-      atMs,
-      event: 'completed',
-      ...(result === null ? result_size === 1 && { resultLost: true } : { result }),
-    };
-  }
+  if (change.state === 'completed') return { tag, atMs, event: 'completed', ...resultIn(change.result) };
   if (change.state !== 'dead') return { tag, atMs, event: change.state };
   return { tag, atMs, event: 'dead', error: { class: change.error.error_class, message: change.error.error_message } };
 }
