@@ -129,6 +129,7 @@ export default defineConfig({
             { text: 'Durability and recovery', link: '/docs/internals/recovery' },
             { text: 'Sharing', link: '/docs/internals/sharing' },
             { text: 'Limits', link: '/docs/internals/limits' },
+            { text: 'Flows', link: '/docs/internals/flows' },
             { text: 'Scheduler', link: '/docs/internals/scheduler' },
             { text: 'SQL stores', link: '/docs/internals/sql-stores' },
             { text: 'Audit trail storage', link: '/docs/internals/operator-records' },

@@ -14,7 +14,7 @@ export const suite = defineSuite({
   options: {
     rounds: { default: 3, help: 'runs of each measurement' },
     scale: { default: 1, help: 'multiplies the numbers of flows and jobs' },
-    only: { default: '', help: 'any of log, postgres and mysql, separated by commas' },
+    only: { default: 'log', help: 'any of log, postgres and mysql, separated by commas' },
     ...DATABASE_OPTIONS,
     ...PUBLISH_OPTION,
   },
