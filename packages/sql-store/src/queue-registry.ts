@@ -1,5 +1,8 @@
-import { type JobFilter, StoreFailedError } from '@holdfast/contract';
+import { type JobFilter, RequestMismatchError, StoreFailedError } from '@holdfast/contract';
 import type { JobScope, Queries } from './statements.js';
+
+/** Runs before missing queues are created, and prevents that by throwing `RequestMismatchError`. */
+export type RequestCheck = () => Promise<void>;
 
 /** Caches queue ids by name. Ids never change and queues are never deleted, so entries are valid until a failover. */
 export class QueueRegistry {
@@ -32,19 +35,30 @@ export class QueueRegistry {
   }
 
   /** Returns the ids by name, creating missing queues. Concurrent calls for the same names share one lookup. */
-  idsOf(names: readonly string[]): Promise<ReadonlyMap<string, number>> {
+  idsOf(names: readonly string[], check?: RequestCheck): Promise<ReadonlyMap<string, number>> {
     const distinct = [...new Set(names)];
     const key = JSON.stringify(distinct);
-    const lookup =
-      this.#lookups.get(key) ?? this.#findOrCreate(distinct, this.#database).finally(() => this.#lookups.delete(key));
+    const shared = this.#lookups.get(key);
+    if (shared !== undefined) {
+      // A mismatch concerns only the call that started the lookup.
+      return shared.catch((error) =>
+        error instanceof RequestMismatchError ? this.idsOf(distinct, check) : Promise.reject(error),
+      );
+    }
+    const lookup = this.#findOrCreate(distinct, this.#database, check).finally(() => this.#lookups.delete(key));
     this.#lookups.set(key, lookup);
     return lookup;
   }
 
-  async #findOrCreate(names: readonly string[], queries: Queries): Promise<ReadonlyMap<string, number>> {
+  async #findOrCreate(
+    names: readonly string[],
+    queries: Queries,
+    check: RequestCheck | undefined,
+  ): Promise<ReadonlyMap<string, number>> {
     const ids = this.#ids;
     const missing = missingIn(ids, await this.#read(ids, names, queries));
     if (missing.length > 0) {
+      await check?.();
       await queries.run('addQueues', [missing]);
       await this.#read(ids, missing, queries);
     }
@@ -61,13 +75,18 @@ export class QueueRegistry {
     queries: Queries,
     session: Queries | undefined,
     names: readonly string[],
+    check?: RequestCheck,
   ): Promise<ReadonlyMap<string, number>> {
-    if (session !== undefined) return this.#findOrCreate(names, session);
-    return this.#idsWithin(queries, missingIn(this.#ids, names));
+    if (session !== undefined) return this.#findOrCreate(names, session, check);
+    return this.#idsWithin(queries, missingIn(this.#ids, names), check);
   }
 
   /** Caches nothing, because a rollback would remove the queues that this transaction has created. */
-  async #idsWithin(queries: Queries, unknown: readonly string[]): Promise<ReadonlyMap<string, number>> {
+  async #idsWithin(
+    queries: Queries,
+    unknown: readonly string[],
+    check: RequestCheck | undefined,
+  ): Promise<ReadonlyMap<string, number>> {
     const ids = new Map(this.#ids);
     const lookUp = async (names: readonly string[]) => {
       if (names.length === 0) return [];
@@ -75,7 +94,10 @@ export class QueueRegistry {
       return names.filter((name) => !ids.has(name));
     };
     const missing = await lookUp(unknown);
-    if (missing.length > 0) await queries.run('addQueues', [missing]);
+    if (missing.length > 0) {
+      await check?.();
+      await queries.run('addQueues', [missing]);
+    }
     const [unseen] = await lookUp(missing);
     if (unseen === undefined) return ids;
     // Continuing would store jobs without a queue.

@@ -1,4 +1,4 @@
-import { type Enqueued, type Retention, StoreFailedError } from '@holdfast/contract';
+import { type Enqueued, RequestMismatchError, type Retention, StoreFailedError } from '@holdfast/contract';
 import { requestIdBoundsOf } from '@holdfast/contract/rules';
 import { type DriverErrors, failBeforeWrite } from '../connection/call-failure.js';
 import type { QueueRegistry } from '../queue-registry.js';
@@ -30,10 +30,12 @@ const LOCK_WAITS_MAX = 2;
 export class Enqueuer {
   readonly #options: EnqueuerOptions;
   readonly #groups: GroupCommit;
+  readonly #requestKeptMs: number;
 
   constructor(options: EnqueuerOptions) {
     const { errors, connectionsMax, callTimeoutMs } = options;
     this.#options = options;
+    this.#requestKeptMs = requestIdBoundsOf(options.retention).ageMs;
     this.#groups = new GroupCommit({
       write: (calls, onLocked) => this.#commit(calls, onLocked),
       isStatementError: (error) =>
@@ -46,11 +48,12 @@ export class Enqueuer {
   /** Queues are created before the call joins a group, because that can wait for an application's transaction. */
   enqueue(jobs: readonly CheckedJob[], request: EnqueueRequest | undefined): Promise<Enqueued[]> {
     if (jobs.length === 0) return Promise.resolve([]);
-    const { queues } = this.#options;
+    const { database, queues } = this.#options;
     const join = (queueIds: ReadonlyMap<string, number>) => this.#groups.enqueue(enqueueCall(jobs, queueIds, request));
     const { cached } = queues;
     if (jobs.every(({ queue }) => cached.has(queue))) return join(cached);
-    return queues.idsOf(jobs.map(({ queue }) => queue)).then(join, failBeforeWrite);
+    const names = jobs.map(({ queue }) => queue);
+    return queues.idsOf(names, () => this.#checkRequest(database, request)).then(join, failBeforeWrite);
   }
 
   /**
@@ -65,12 +68,23 @@ export class Enqueuer {
   ): Promise<Stored> {
     if (jobs.length === 0) return { results: [], starts: [] };
     const names = jobs.map(({ queue }) => queue);
-    const call = enqueueCall(jobs, await this.#options.queues.idsIn(queries, session, names), request);
+    const check = () => this.#checkRequest(queries, request);
+    const call = enqueueCall(jobs, await this.#options.queues.idsIn(queries, session, names, check), request);
     const { outcomes, starts } = await this.#writer(queries, 'caller', 'wait').write([call]);
     const [results] = outcomes;
     // A call that waits for its locks is never deferred, so anything else is an error.
     if (!Array.isArray(results)) throw results;
     return { results, starts };
+  }
+
+  /**
+   * Rejects a reused request id early, so that the call leaves no new queue behind. It takes no lock, so `GroupWriter`
+   * still decides between calls that overlap.
+   */
+  async #checkRequest(queries: Queries, request: EnqueueRequest | undefined): Promise<void> {
+    if (request === undefined) return;
+    const [known] = await queries.run('findRequests', [[request.id], this.#requestKeptMs]);
+    if (known !== undefined && known.fingerprint !== request.fingerprint) throw new RequestMismatchError(request.id);
   }
 
   /** Calls without request ids and dedupe keys need one statement, and therefore no transaction. */
@@ -84,8 +98,7 @@ export class Enqueuer {
   }
 
   #writer(queries: Queries, owner: 'store' | 'caller', onLocked: OnLocked): GroupWriter {
-    const { jobIds, retention } = this.#options;
-    const requestKeptMs = requestIdBoundsOf(retention).ageMs;
-    return new GroupWriter({ queries, jobs: new JobWriter(queries, owner, jobIds), onLocked, requestKeptMs });
+    const jobs = new JobWriter(queries, owner, this.#options.jobIds);
+    return new GroupWriter({ queries, jobs, onLocked, requestKeptMs: this.#requestKeptMs });
   }
 }

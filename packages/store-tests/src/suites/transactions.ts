@@ -131,9 +131,10 @@ async function expectRequest<Transaction>(
   }
   expect(results[1]).toEqual(results[0]);
   const other = run(async (transaction) => {
-    await producer.enqueue([JOB, JOB], { transaction, requestId });
+    await producer.enqueue([JOB, { ...JOB, queue: 'unused' }], { transaction, requestId });
   });
   await expect(other).rejects.toThrow(RequestMismatchError);
+  expect(await producer.queues()).not.toContainEqual(expect.objectContaining({ name: 'unused' }));
 }
 
 async function expectAck<Transaction>(

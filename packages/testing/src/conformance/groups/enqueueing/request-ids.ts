@@ -50,6 +50,18 @@ export const requestRules: TestGroup = {
     expect(await store.enqueue(JOBS, { requestId: 'one' })).toEqual(first);
   },
 
+  async 'reusing an id creates no queue, and does not fail other calls for that queue'({ store }) {
+    const queueNames = async () => (await store.queues()).map(({ name }) => name).sort();
+    const jobs = [{ ...JOB, queue: 'unused' }];
+    await store.enqueue([{ ...JOB, queue: 'first' }], { requestId: 'one' });
+    await expect(store.enqueue(jobs, { requestId: 'one' })).rejects.toThrow(RequestMismatchError);
+    expect(await queueNames()).toEqual(['first']);
+
+    const results = await Promise.allSettled(['one', 'two'].map((requestId) => store.enqueue(jobs, { requestId })));
+    expect(results).toMatchObject([{ reason: { code: 'REQUEST_MISMATCH' } }, { value: [{ outcome: 'created' }] }]);
+    expect(await queueNames()).toEqual(['first', 'unused']);
+  },
+
   async 'concurrent calls succeed, repeat or fail independently'({ store }) {
     const known = await store.enqueue(JOBS, { requestId: 'known' });
     const keyed = [{ ...JOB, dedupe: { key: 'key' } }];
