@@ -14,6 +14,7 @@ const LOG_STORE = {
   ignoredFields: ['record', 'commits', 'bytesWritten'],
   // The stores can disagree on whether a job has changed since a plan, for example after a note on a leased job.
   excluded: ['plannedBatch'],
+  plansReadyJobsByTime: true,
 } as const;
 
 describe.each([

@@ -1,6 +1,13 @@
 import type { JobStore, Random, RetentionOptions } from '@holdfast/contract';
+import { isSearch } from '@holdfast/contract/rules';
 import { type MemoryStore, memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
-import { type Operation, type OperationMix, type RestartKind, randomOperations } from './operations.js';
+import {
+  type Operation,
+  type OperationMix,
+  type PlannedFilter,
+  type RestartKind,
+  randomOperations,
+} from './operations.js';
 import { StoreDriver, type Tolerances } from './store-driver.js';
 
 /** What a store must be opened with in order to behave like the memory store. */
@@ -123,10 +130,10 @@ class StorePair {
   readonly #memory: MemoryStore;
   readonly #actual: StoreDriver;
   readonly #expected: StoreDriver;
-  readonly #comparesLimits: boolean;
+  readonly #test: DifferentialTest;
 
   constructor(subject: Subject, clock: VirtualClock, test: DifferentialTest) {
-    this.#comparesLimits = test.limits ?? false;
+    this.#test = test;
     this.#subject = subject;
     this.#clock = clock;
     this.#memory = memoryStore({ clock, random: new MidpointRandom(2), retention: RETENTION });
@@ -139,7 +146,7 @@ class StorePair {
     await (this.#subject.advance?.(0) ?? settled());
     await this.#compare('waitingClaims', (driver) => driver.takeClaimResults());
     await this.#compare('state', (driver) => driver.readState());
-    if (this.#comparesLimits) await this.#compare('limits', (driver) => driver.readLimits());
+    if (this.#test.limits) await this.#compare('limits', (driver) => driver.readLimits());
   }
 
   async close(): Promise<void> {
@@ -157,9 +164,19 @@ class StorePair {
         return Promise.all([this.#actual.store.queues(), this.#memory.queues()]);
       case 'restart':
         return this.#restart(operation.how);
+      case 'plan':
+        return this.#plan(operation.filter);
       default:
         return this.#compare(operation.type, (driver) => driver.apply(operation));
     }
+  }
+
+  #plan(filter: PlannedFilter): Promise<void> {
+    const omitsFuture = this.#test.plansReadyJobsByTime && filter.state === 'ready' && isSearch(filter);
+    const expected = omitsFuture ? { ...filter, updatedBeforeMs: this.#clock.now() + 1 } : filter;
+    return this.#compare('plan', (driver) =>
+      driver.apply({ type: 'plan', filter: driver === this.#expected ? expected : filter }),
+    );
   }
 
   async #restart(how: RestartKind): Promise<void> {

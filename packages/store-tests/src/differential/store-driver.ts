@@ -20,6 +20,11 @@ export interface Tolerances {
   readonly ignoredFields?: readonly string[];
   /** The store compacts its history, so after a restart it may have lost throughput counts and idle queues. */
   readonly compacts?: boolean;
+  /**
+   * The store does not record when a job becomes due. After the clock was set back, a planned search therefore omits
+   * the ready jobs whose update time is in the future, because they look as if they became due after the plan.
+   */
+  readonly plansReadyJobsByTime?: boolean;
 }
 
 type CallOf<Type> = Extract<StoreCall, { type: Type }>;

@@ -29,7 +29,8 @@ export function parseAsOf(text: string): AsOf | undefined {
 
 /**
  * Whether a job has stayed in its current state since `asOf`. Record locations decide this, except in three cases that
- * need timestamps: the job became due, its lease is older than its notes, or compaction has rewritten it.
+ * need timestamps: the job became due, its lease is older than its notes, or compaction has rewritten it since `asOf`.
+ * Those cases are exact only if the wall clock was not set back.
  */
 export function unchangedSince(table: JobTable, slot: number, asOf: AsOf): boolean {
   const { columns } = table;
@@ -40,11 +41,11 @@ export function unchangedSince(table: JobTable, slot: number, asOf: AsOf): boole
   if (hasNotes && columns.updatedAtMsOf(slot) < asOf.atMs) return true;
   const history = columns.history[slot]!;
   const enqueued = columns.enqueueLocation[slot]!;
-  const isMoved = history === enqueued;
-  if (!isMoved && Math.max(history, enqueued) >= asOf.location) return false;
-  // A transfer in the same millisecond may have happened after the plan, bringing in a job that was not counted.
-  if (isMoved && history >= asOf.location && columns.actedAtMs.at(slot) >= asOf.atMs) return false;
-  const mayHaveBecomeDue = state === STATE.ready;
-  if (mayHaveBecomeDue && columns.suspensions.becameDueAfter(slot, asOf.atMs)) return false;
-  return (!isMoved && !mayHaveBecomeDue) || columns.updatedAtMsOf(slot) <= asOf.atMs;
+  if (Math.max(history, enqueued) >= asOf.location) {
+    const isMoved = history === enqueued;
+    // A change in the same millisecond may have happened after the plan. A transfer leaves the update time as it is.
+    if (!isMoved || Math.max(columns.updatedAtMsOf(slot), columns.actedAtMs.at(slot)) >= asOf.atMs) return false;
+  }
+  if (state !== STATE.ready) return true;
+  return columns.updatedAtMsOf(slot) <= asOf.atMs && !columns.suspensions.becameDueAfter(slot, asOf.atMs);
 }

@@ -44,3 +44,29 @@ describe.each([
     expect(ids.map((id) => harness.state(id))).toEqual([undefined, undefined, undefined, state, state]);
   });
 });
+
+describe('a plan and the wall clock', () => {
+  it.each(['scheduled', 'leased'] as const)('includes a %s job moved before the clock was set back', (state) => {
+    const harness = new EngineHarness({ segmentBytes: 2000 });
+    harness.enqueue(state === 'scheduled' ? { delayMs: YEAR_MS } : {});
+    harness.claim({ leaseMs: 3_600_000 });
+    moveAll(harness);
+    harness.clock.setWall(-3_600_000);
+
+    const planned = { all: { state, enqueuedFromMs: 0 } };
+    expect(harness.engine.plan({ planned, jobsMax: 100 }).states).toEqual({ [state]: 1 });
+  });
+
+  it('excludes a moved job that left its state and returned in the millisecond of the plan', () => {
+    const harness = new EngineHarness({ segmentBytes: 2000 });
+    const [id] = harness.enqueue({});
+    harness.clock.stall(1);
+    const all = { state: 'ready', queue: SHAPE.queue } as const;
+    const { asOf } = harness.engine.plan({ planned: { all }, jobsMax: 100 });
+    harness.release(...harness.claim().map(({ id, token }) => ({ id, token })));
+    moveAll(harness);
+
+    harness.act('remove', { all, asOf, limit: 100 });
+    expect(harness.state(id!)).toBe('ready');
+  });
+});
