@@ -12,10 +12,12 @@ const HOUR_MS = 3_600_000;
 
 /** The job after one attempt that throws `thrown` under a global filter. */
 async function jobAfter(thrown: Error, filter: ExceptionFilter['catch']) {
+  let hasRun = false;
   @Processor('mail')
   class Mailer {
     @Process()
     send() {
+      hasRun = true;
       throw thrown;
     }
   }
@@ -24,8 +26,9 @@ async function jobAfter(thrown: Error, filter: ExceptionFilter['catch']) {
   const { app } = await startApp({ imports, providers }, { globalEnhancers: true });
   const { id } = await app.get(getQueueToken('mail')).enqueue('send', null);
   return vi.waitFor(async () => {
+    expect(hasRun).toBe(true);
     const job = await app.get(getStoreToken()).job(id);
-    expect(['scheduled', 'dead', 'cancelled']).toContain(job?.state);
+    expect(job?.state).not.toBe('leased');
     return job;
   }, 20_000);
 }
@@ -35,7 +38,7 @@ const forRequests = (_: unknown, host: ArgumentsHost) => host.switchToHttp().get
 describe('a control error thrown by a handler', () => {
   it.each([
     ['Snooze', new Snooze(HOUR_MS), { state: 'scheduled', attempts: 0 }],
-    ['RateLimited', new RateLimited(HOUR_MS), { attempts: 0 }],
+    ['RateLimited', new RateLimited(HOUR_MS), { state: 'ready', attempts: 0 }],
     ['RetryAfter', new RetryAfter(HOUR_MS), { state: 'scheduled', lastError: { class: 'RetryAfter' } }],
     ['CancelJob', new CancelJob('not wanted'), { state: 'cancelled' }],
     ['UnrecoverableError', new UnrecoverableError('no such street'), { state: 'dead', attempts: 1 }],
