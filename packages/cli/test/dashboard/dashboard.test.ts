@@ -230,7 +230,7 @@ describe('startup errors', () => {
     if (kind === 'empty') mkdirSync(directory);
     if (kind === 'file') writeFileSync(directory, '');
     const ended = await holdfast(['dashboard', directory]);
-    expect([ended.code, ended.out]).toEqual([3, '']);
+    expect([ended.code, ended.out], ended.err).toEqual([3, '']);
     expect(readdirSync(parent)).toEqual(kind === 'absent' ? [] : ['queue']);
     if (kind === 'empty') expect(readdirSync(directory)).toEqual([]);
   });

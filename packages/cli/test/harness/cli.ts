@@ -57,6 +57,9 @@ export async function holdfast(words: readonly string[], surroundings: Surroundi
   const stdin = () => Readable.from([Buffer.from(input)]);
   const stdout = new Sink(isTTY);
   const stderr = new Sink(isTTY);
+  // If the last file that Node.js examined is a socket, `realpathSync` stops following symbolic links, and a command's
+  // dynamic import then cannot find the dependencies of a linked package. Examining another file resets that.
+  statSync(tmpdir());
   const code = await run(words, { stdin, stdout, stderr, env, now, monotonicMs, stopped });
   return { code, out: stdout.text, err: stderr.text };
 }
