@@ -77,7 +77,7 @@ it.each([
   ['wrong magic bytes', 0, 0x68, 'not a segment of a Holdfast log'],
   ['a future format version', 8, 2, 'format version 2'],
   ['a different header size', 10, 1, 'format version 1'],
-  ['unknown incompatible features', 20, 128, 'bits 128'],
+  ['unknown incompatible features', 20, 0x80, 'bits 80'],
 ])('throws LogVersionError for an intact header with %s', (_what, at, value, message) => {
   const read = () => decodeSegmentHeader(changed(at, value, true), 'file');
   expect(read).toThrow(LogVersionError);
