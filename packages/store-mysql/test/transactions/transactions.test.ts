@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import {
+  exerciseLibraryCommits,
   exerciseTransactions,
   type InTransaction,
   type Library,
@@ -129,6 +130,7 @@ if (NO_PRISMA === undefined) {
 } else it('prisma: a rollback discards the jobs, and a commit wakes waiting claims', ({ skip }) => skip(NO_PRISMA));
 
 exerciseTransactions(databaseTest, { libraries, adapter: 'mysqlTransaction', notified: 'producer' });
+exerciseLibraryCommits(databaseTest, { libraries, adapter: 'mysqlTransaction', notified: 'producer' });
 
 for (const [name, library] of Object.entries(libraries)) {
   databaseTest(

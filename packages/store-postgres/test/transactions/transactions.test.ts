@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import {
+  exerciseLibraryCommits,
   exerciseTransactions,
   type InTransaction,
   type Library,
@@ -113,6 +114,7 @@ if (NO_PRISMA === undefined) {
 const suite = { libraries, adapter: 'pgTransaction', notified: 'everybody' } as const;
 
 exerciseTransactions(databaseTests({ pollMs: 60_000 }), suite);
+exerciseLibraryCommits(databaseTests({ pollMs: 60_000 }), suite);
 
 it.for([true, false])(
   'does not deadlock when transactions exhaust the pool (session: %s)',

@@ -10,6 +10,7 @@ export { exerciseGroupColumns } from './group-columns.js';
 export { exerciseGroupCommit } from './group-commit.js';
 export type { DatabaseTest, HarnessOpenOptions, OpenTransaction, SqlStoreHarness } from './harness.js';
 export { exerciseLedger } from './ledger.js';
+export { exerciseLibraryCommits } from './library-commits.js';
 export { exerciseLimitedClaims, type LimitedClaimsSuite } from './limited-claims.js';
 export { exerciseLockedRows } from './locked-rows.js';
 export { exerciseLongClaimLists } from './long-claim-lists.js';
