@@ -31,12 +31,8 @@ interface JobTableProps {
 /** One row per job. Clicking a row opens the job. Keyboard users use the link in the job column. */
 export function JobTable(props: JobTableProps) {
   const { rows, label, openId, onOpen, dimmed, selection } = props;
-  // In a list of scheduled jobs, only the state column tells the suspended ones apart.
   const hasSuspended = rows.some(({ suspended }) => suspended);
-  const columns = useJobColumns({
-    state: props.showState || hasSuspended,
-    group: rows.some(({ group }) => group !== undefined),
-  });
+  const columns = useJobColumns({ state: props.showState, group: rows.some(({ group }) => group !== undefined) });
   return (
     <table
       className={classNames(table.table, styles.jobs, hasSuspended && styles.wideState, dimmed && styles.dimmed)}
