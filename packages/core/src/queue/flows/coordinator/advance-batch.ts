@@ -20,8 +20,8 @@ export function advanceBatch(batch: StoredFlow, notices: readonly MemberNotice[]
   const { outcome } = batch.progress(CALLBACK);
   const ended = { ...head.ended };
   moveInTally(ended, undefined, outcome);
-  const hasEnded = allEnded && !isOpen && outcome !== undefined && decide.length === 0;
-  recordEnd(batch, hasEnded ? ended : undefined, notices.length > 0, nowMs);
+  const hasEnded = allEnded && !isOpen && outcome !== undefined;
+  recordEnd(batch, hasEnded ? ended : undefined, { notices, decide }, nowMs);
 
   // Rewriting the intake makes a decision conflict with a concurrent `add`. Counting alone leaves producers alone.
   const writes = batch.writes();

@@ -25,8 +25,8 @@ export async function advanceFlow(
   for (const [index, outcome] of changed) countChange(flow, flow.member(index), outcome);
 
   const decide = await decideOn(flow, affected);
-  const hasEnded = totalOf(head.ended) === head.size && head.undecided === undefined && decide.length === 0;
-  recordEnd(flow, hasEnded ? head.ended : undefined, notices.length > 0, nowMs);
+  const hasEnded = totalOf(head.ended) === head.size && head.undecided === undefined;
+  recordEnd(flow, hasEnded ? head.ended : undefined, { notices, decide }, nowMs);
   return { writes: flow.writes(), decide };
 }
 

@@ -30,10 +30,19 @@ export function recordOutcome(flow: StoredFlow, index: number, notice: Notice): 
   if (outcome === 'dead' || (outcome !== undefined && hasDependants)) flow.keepEnding(index, notice);
 }
 
-/** Records whether the flow has ended, and how. An end keeps its time unless notices were handled. */
-export function recordEnd({ head }: StoredFlow, ended: Tally | undefined, hadNotices: boolean, nowMs: number): void {
-  if (ended === undefined) head.end = undefined;
-  else if (hadNotices || head.end === undefined) {
+/**
+ * Records whether the flow has ended, and how. An end keeps its time unless notices were handled. Decisions postpone it
+ * to another pass: they may revive a job, but if the store skips them, no notice follows.
+ */
+export function recordEnd(
+  { head }: StoredFlow,
+  ended: Tally | undefined,
+  { notices, decide }: { readonly notices: readonly MemberNotice[]; readonly decide: readonly Decision[] },
+  nowMs: number,
+): void {
+  head.mayHaveEnded = ended !== undefined && decide.length > 0 ? true : undefined;
+  if (ended === undefined || head.mayHaveEnded) head.end = undefined;
+  else if (notices.length > 0 || head.end === undefined) {
     const failure = (['dead', 'cancelled'] as const).find((outcome) => (ended[outcome] ?? 0) > 0);
     head.end = { state: failure ?? 'completed', atMs: nowMs };
   }

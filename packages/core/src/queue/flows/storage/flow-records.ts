@@ -31,6 +31,8 @@ export interface FlowHead {
   end?: { readonly state: Outcome; readonly atMs: number } | undefined;
   /** The chunks that have members whose decisions did not fit into the last commit. */
   undecided?: readonly number[] | undefined;
+  /** All jobs have ended, unless the last decisions revived one. The next pass finds out. */
+  mayHaveEnded?: true | undefined;
   /** The flow counts as deleted, but some of its entries remain. */
   deleting?: true;
 }

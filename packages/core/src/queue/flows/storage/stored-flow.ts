@@ -142,7 +142,7 @@ export class StoredFlow {
   writes(): EntryWrite[] {
     const { id, head } = this;
     const namespace = FLOWS_NAMESPACE;
-    const dueAtMs = head.undecided || head.deleting ? AT_ONCE : head.end && keptUntilMs(head.end);
+    const dueAtMs = head.undecided || head.mayHaveEnded || head.deleting ? AT_ONCE : head.end && keptUntilMs(head.end);
     const writes = [guardedWrite(flowKeys.head(id), head, this.#version, dueAtMs)];
     for (const chunk of this.#changedChunks) {
       if (chunk === 0) continue;
