@@ -34,9 +34,11 @@ export async function cancelFlow(batches: BatchWriter, id: FlowId, by: ActionOri
   // Dependants go first. Otherwise the end of a dependency could release one that has `ifFailed: 'run'`.
   const { order = [] } = sortByDependencies(members.map(({ after }) => after));
   await action.apply(order.reverse().map((index) => members[index]!.jobId));
-  // Sealing would revive a callback that missed the deadline, which cannot be cancelled because it is dead.
-  if (flow.head.kind === 'batch' && flow.progress(0).decision !== 'fail') await batches.seal(id);
-  if (flow.head.kind === 'batch') await action.applyToAdded(id);
+  if (flow.head.kind === 'batch' && (flow.head.end === undefined || flow.intake.sealByMs !== undefined)) {
+    // Sealed first, so that no job is added behind the scan.
+    await batches.seal(id, { cancelled: true });
+    await action.applyToAdded(id);
+  }
   return action.outcome;
 }
 

@@ -33,7 +33,8 @@ export function advanceBatch(batch: StoredFlow, notices: readonly MemberNotice[]
   return { writes, decide };
 }
 
-function wantedFor({ sealByMs }: Intake, isOpen: boolean, allEnded: boolean): Decision['to'] {
+function wantedFor({ sealByMs, cancelled }: Intake, isOpen: boolean, allEnded: boolean): Decision['to'] {
+  if (cancelled) return 'cancel';
   if (sealByMs === undefined) return allEnded ? 'resume' : 'suspend';
   return isOpen ? 'suspend' : 'fail';
 }

@@ -55,14 +55,15 @@ export class BatchWriter {
   }
 
   /** Returns whether the batch was still open. */
-  seal(id: FlowId): Promise<boolean> {
+  seal(id: FlowId, marks: Pick<Intake, 'cancelled'> = {}): Promise<boolean> {
     return this.#inTurn(id, async () => {
       for (;;) {
         const { intake, version } = await this.#read(id);
-        if (intake.sealByMs === undefined) return false;
-        const write = guardedWrite(flowKeys.intake(id), { ...intake, sealByMs: undefined }, version, AT_ONCE);
+        const wasOpen = intake.sealByMs !== undefined;
+        if (!wasOpen && !marks.cancelled) return false;
+        const write = guardedWrite(flowKeys.intake(id), { ...intake, ...marks, sealByMs: undefined }, version, AT_ONCE);
         const { outcome } = await this.store.commit({ writes: [write], essential: true });
-        if (outcome === 'committed') return true;
+        if (outcome === 'committed') return wasOpen;
       }
     });
   }
@@ -87,7 +88,8 @@ export class BatchWriter {
       const stored = await this.#read(id);
       const earlier = requestId === undefined ? undefined : await this.#earlierIds(prefix, requestId, fingerprint);
       if (earlier !== undefined) return earlier;
-      if (stored.intake.sealByMs === undefined && !(await this.#isRunningMember(id, from)))
+      const { sealByMs, cancelled } = stored.intake;
+      if (cancelled || (sealByMs === undefined && !(await this.#isRunningMember(id, from))))
         throw new BatchSealedError(id);
       await this.#checkNotBehindCallback(id, jobs, stored.intake);
       const result = await this.store.commit({ writes: [intakeWrite(id, stored, jobs), ...additions] });

@@ -80,6 +80,16 @@ it('revives the callback when a producer returns after the deadline', async () =
   expect(await f.states(batch.id)).toBe('running: dead');
 });
 
+it('neither accepts jobs nor revives the callback after it was cancelled', async () => {
+  const { f, batch, rows, seal } = await setUp();
+  await batch.add(rows(1));
+  await f.advance(HOUR_MS);
+  expect(await f.flows.cancel(batch.id)).toMatchObject({ done: 1 });
+  await expect(batch.add(rows(1))).rejects.toMatchObject({ code: 'BATCH_SEALED' });
+  await seal();
+  expect(await f.states(batch.id)).toBe('dead: dead');
+});
+
 it('accepts jobs after sealing only from a running job of the batch', async () => {
   const { f, batch, rows, seal } = await setUp();
   await batch.add(rows(1));

@@ -72,6 +72,8 @@ export interface Intake {
   readonly callbackGroup?: { readonly queue: string; readonly group: string };
   /** Absent once the batch is sealed. */
   readonly sealByMs?: number | undefined;
+  /** The batch is sealed even for its running jobs, and its callback never runs. */
+  readonly cancelled?: true;
 }
 
 export function chunkOf(index: number): number {
