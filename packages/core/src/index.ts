@@ -26,7 +26,6 @@ export { checkPayload, schemaOf } from './queue/codecs/schemas.js';
 export { innermostCause } from './queue/errors/error-cause.js';
 export { toJobError } from './queue/errors/job-error.js';
 export { Coordinator, type CoordinatorEvents, type CoordinatorOptions } from './queue/flows/coordinator/coordinator.js';
-export type { FlowContext } from './queue/flows/flow-context.js';
 export type { BatchOptions, EnqueuedFlow, FlowDrafts, FlowOptions, FlowsOptions } from './queue/flows/flows.js';
 export type { Batch, OpenedBatch } from './queue/flows/producer/batch.js';
 export type { BatchAddOptions } from './queue/flows/producer/batch-writer.js';
@@ -42,7 +41,15 @@ export type { ScheduleDraft, ScheduleOptions, ScheduleSettings } from './queue/s
 export { Scheduler, type SchedulerEvents, type SchedulerOptions } from './queue/schedules/scheduler/scheduler.js';
 export { type BackfillOptions, Schedules } from './queue/schedules/schedules.js';
 export { cancelledRunsOf } from './queue/worker/cancelled-runs.js';
-export type { Handler, Handlers, Job, JobContext } from './queue/worker/handler.js';
+export type {
+  FlowContext,
+  FlowHandler,
+  FlowHandlers,
+  Handler,
+  Handlers,
+  Job,
+  JobContext,
+} from './queue/worker/handler.js';
 export type { BackoffFunction, Backoffs } from './queue/worker/named-backoff.js';
 export { isCausedByAbort } from './queue/worker/outcome.js';
 export type { Runaway } from './queue/worker/runaways.js';

@@ -4,7 +4,7 @@ import { cutText } from '@holdfast/contract/rules';
 import { type IsolationOptions, isolatedHandlers } from './isolation/isolated-handlers.js';
 import { LIMITS } from './limits.js';
 import type { JobMap } from './queue/producer/job-options.js';
-import type { Handler, Handlers } from './queue/worker/handler.js';
+import type { FlowHandlers, Handler } from './queue/worker/handler.js';
 import { Worker } from './queue/worker/worker.js';
 import type { WorkerOptions } from './queue/worker/worker-options.js';
 import { systemClock } from './system-clock.js';
@@ -37,7 +37,7 @@ export function createWorker<Jobs extends object = JobMap>(options: StartWorkerO
     );
   }
   const fileHandlers = Object.fromEntries((names ?? []).map((name) => [name, handler]));
-  const handlers = { ...resolved.handlers, ...fileHandlers } as Handlers<Jobs>;
+  const handlers = { ...resolved.handlers, ...fileHandlers } as FlowHandlers<Jobs>;
   return new Worker<Jobs>({ ...resolved, onClose, handlers, ...(names === undefined ? { handler } : {}) });
 }
 

@@ -66,6 +66,7 @@ export {
   type DraftOptions,
   defaultCodec,
   type EnqueuedFlow,
+  type FlowContext,
   type FlowOptions,
   Flows,
   type GroupsOptions,

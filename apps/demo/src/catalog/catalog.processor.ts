@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Job, type JobContext, Process, Processor, UnrecoverableError } from '@holdfast/nestjs';
+import { type FlowContext, type Job, type JobContext, Process, Processor, UnrecoverableError } from '@holdfast/nestjs';
 import { CATALOG, type CatalogJobs } from './catalog-jobs.js';
 
 /** Each row takes this long, so that a visitor can watch the batch's progress. */
@@ -15,7 +15,7 @@ export class CatalogProcessor {
 
   /** The batch's callback. The dashboard shows the counts as its result. */
   @Process('report-import')
-  report(_job: Job, context: JobContext) {
+  report(_job: Job, context: FlowContext) {
     return context.batch();
   }
 }

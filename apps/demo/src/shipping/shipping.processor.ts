@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Job, type JobContext, Process, Processor, UnrecoverableError } from '@holdfast/nestjs';
+import { type FlowContext, type Job, type JobContext, Process, Processor, UnrecoverableError } from '@holdfast/nestjs';
 import { SHIPPING, type ShippingJobs } from './shipment.js';
 
 /** Each step takes this long, so that a visitor can watch the flow advance. */
@@ -31,7 +31,7 @@ export class ShippingProcessor {
 
   /** Reads the result of one of its dependencies. */
   @Process('hand-over')
-  async handOver({ payload }: Job<ShippingJobs['hand-over']>, context: JobContext) {
+  async handOver({ payload }: Job<ShippingJobs['hand-over']>, context: FlowContext) {
     const { label } = await context.dependencies();
     await sleep(STEP_MS, undefined, { signal: context.signal });
     return { carrier: payload.carrier, label: label?.state === 'completed' ? label.result : undefined };

@@ -2,7 +2,7 @@ import type { Clock, TimerHandle } from '@holdfast/contract';
 import { OVERSIZED } from '../queue/codecs/size-limit.js';
 import { parseWithTypes } from '../queue/codecs/typed-strings.js';
 import { NO_FLOW } from '../queue/flows/flow-context.js';
-import type { Job, JobContext } from '../queue/worker/handler.js';
+import type { FlowContext, Job } from '../queue/worker/handler.js';
 import { LostResult } from '../queue/worker/outcome.js';
 import { RunningJob } from '../queue/worker/running-job.js';
 import type { Isolate, IsolateEnd, StartIsolate } from './isolate.js';
@@ -26,7 +26,7 @@ export interface HandlerIsolateOptions {
 
 interface Run {
   readonly number: number;
-  readonly context: JobContext;
+  readonly context: FlowContext;
   readonly resolve: (value: unknown) => void;
   readonly reject: (error: unknown) => void;
 }
@@ -55,7 +55,7 @@ export class HandlerIsolate {
   }
 
   /** Runs one attempt and settles as the handler does. Rejects with IsolateEndedError if the isolate exits first. */
-  async run(job: Job, context: JobContext): Promise<unknown> {
+  async run(job: Job, context: FlowContext): Promise<unknown> {
     const { clock, hasDefaultCodec = false } = this.#options;
     const { signal, token, attempt, worker, flow } = context;
     const cloneable = { token, attempt, worker, ...(flow && { flow }) };
@@ -172,7 +172,7 @@ export class HandlerIsolate {
   }
 }
 
-function note(context: JobContext, { progress, progressError, lines, droppedLines }: Notes): void {
+function note(context: FlowContext, { progress, progressError, lines, droppedLines }: Notes): void {
   if (progress !== undefined) context.progress(parseWithTypes(progress));
   if (progressError !== undefined && context instanceof RunningJob) {
     context.rejectProgress(fromThrown(progressError, undefined));

@@ -5,7 +5,7 @@ import { defaultCodec } from '../queue/codecs/default-codec.js';
 import { encodeWithin, OVERSIZED } from '../queue/codecs/size-limit.js';
 import { toJobError } from '../queue/errors/job-error.js';
 import { flowMethods } from '../queue/flows/flow-context.js';
-import type { Handler, JobContext } from '../queue/worker/handler.js';
+import type { FlowContext, FlowHandler } from '../queue/worker/handler.js';
 import type { FromIsolate, IsolatedRun, ToIsolate } from './isolate-messages.js';
 import { IsolateNotes } from './isolate-notes.js';
 import { fromThrown, toThrown } from './thrown-errors.js';
@@ -85,7 +85,7 @@ class Attempt {
 
   async run(loading: Promise<HandlerModule>): Promise<void> {
     const { run, job } = this.#given;
-    let handler: Handler;
+    let handler: FlowHandler;
     try {
       handler = handlerOf(await loading, job.name);
     } catch (error) {
@@ -110,7 +110,7 @@ class Attempt {
     this.#pendingCalls.delete(reply.call);
   }
 
-  async #work(handler: Handler): Promise<unknown> {
+  async #work(handler: FlowHandler): Promise<unknown> {
     try {
       return await handler(this.#given.job, this.#context());
     } finally {
@@ -138,7 +138,7 @@ class Attempt {
     }
   }
 
-  #context(): JobContext {
+  #context(): FlowContext {
     const { run, context } = this.#given;
     return {
       ...context,
@@ -167,10 +167,10 @@ class Attempt {
   }
 }
 
-function handlerOf({ default: exported }: HandlerModule, name: string): Handler {
-  if (typeof exported === 'function') return exported as Handler;
+function handlerOf({ default: exported }: HandlerModule, name: string): FlowHandler {
+  if (typeof exported === 'function') return exported as FlowHandler;
   const named = exported as Readonly<Record<string, unknown>> | null | undefined;
   const handler = named !== null && named !== undefined && Object.hasOwn(named, name) ? named[name] : undefined;
-  if (typeof handler === 'function') return handler as Handler;
+  if (typeof handler === 'function') return handler as FlowHandler;
   throw new InvalidArgumentError('job name', name, 'a key of the default export of the handler file');
 }

@@ -1,5 +1,5 @@
 import { endsWithin } from '../queue/delays.js';
-import type { Handler, Job, JobContext } from '../queue/worker/handler.js';
+import type { FlowContext, Handler, Job } from '../queue/worker/handler.js';
 import { HandlerIsolate, type HandlerIsolateOptions } from './handler-isolate.js';
 
 /** An isolate is stopped after being idle for this long. */
@@ -20,7 +20,8 @@ export class IsolatePool {
     this.#options = options;
   }
 
-  readonly handler: Handler = (job, context) => this.#run(job, context);
+  /** Typed for `wrapIsolated`, whose wrappers pass on the context that the worker gave them. */
+  readonly handler: Handler = (job, context) => this.#run(job, context as FlowContext);
 
   /** The number of isolates, busy or idle. */
   get size(): number {
@@ -42,7 +43,7 @@ export class IsolatePool {
     await gone;
   }
 
-  async #run(job: Job, context: JobContext): Promise<unknown> {
+  async #run(job: Job, context: FlowContext): Promise<unknown> {
     const isolate = this.#idle.pop() ?? this.#begin();
     isolate.stopIdling();
     try {

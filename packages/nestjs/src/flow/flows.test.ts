@@ -6,6 +6,7 @@ import { z } from 'zod';
 import { startApp } from '../../test/start-app.js';
 import { temporaryDirectory } from '../../test/temporary-directory.js';
 import {
+  type FlowContext,
   Flows,
   getFlowsToken,
   getQueueToken,
@@ -14,7 +15,6 @@ import {
   InjectQueue,
   InvalidPayloadError,
   type Job,
-  type JobContext,
   type JobStore,
   logStore,
   Process,
@@ -33,7 +33,7 @@ class Numbers {
 @Processor('sums')
 class Sums {
   @Process('sum')
-  async sum(_job: Job, context: JobContext) {
+  async sum(_job: Job, context: FlowContext) {
     const outcomes = Object.values(await context.dependencies<Record<string, number>>());
     return outcomes.reduce((sum, outcome) => sum + (outcome.state === 'completed' ? outcome.result! : 0), 0);
   }

@@ -2,6 +2,7 @@ import 'reflect-metadata';
 import { Test } from '@nestjs/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import {
+  type FlowContext,
   Flows,
   getFlowsToken,
   getQueueToken,
@@ -9,7 +10,6 @@ import {
   InjectFlows,
   InjectQueue,
   type Job,
-  type JobContext,
   logStore,
   Process,
   Processor,
@@ -34,13 +34,13 @@ class Steps {
 
   /** Adds two jobs to its batch, until the depth is 0. */
   @Process('split')
-  async split(job: Job<number>, { flow }: JobContext) {
+  async split(job: Job<number>, { flow }: FlowContext) {
     const half = this.steps.draft('split', job.payload - 1);
     if (job.payload > 0) await this.flows.batch(flow!.id).add([half, half], { from: job });
   }
 
   @Process('report')
-  async report(_job: Job, context: JobContext) {
+  async report(_job: Job, context: FlowContext) {
     this.reports.push(await context.batch());
   }
 }

@@ -1,6 +1,6 @@
 import type { FlowDetail, FlowId, FlowState, JobStore, RetentionOptions } from '@holdfast/contract';
 import { NOTICES_NAMESPACE } from '@holdfast/contract/rules';
-import { Flows, type Handler, Queue, startWorker } from '@holdfast/core';
+import { type FlowHandler, Flows, Queue, startWorker } from '@holdfast/core';
 import { FaultInjector, VirtualClock } from '@holdfast/testing';
 import { expect, vi } from 'vitest';
 
@@ -72,7 +72,7 @@ export class Deployment {
   }
 
   /** Starts a worker in each process. */
-  work<Payload>(queue: string | readonly string[], handler: Handler<Payload>, concurrency = 10): void {
+  work<Payload>(queue: string | readonly string[], handler: FlowHandler<Payload>, concurrency = 10): void {
     for (const store of this.#stores) {
       const worker = startWorker({ store, queue, handler, concurrency, leaseMs: LEASE_MS });
       worker.on('error', (error) => this.#errors.push(error));

@@ -9,11 +9,14 @@ import { StoredFlow } from './storage/stored-flow.js';
 /** Results are at most 256 KiB, so a page holds at most 64 MiB. */
 const PAGE_DEPENDENCIES = 250;
 
-/** The part of a handler's context that concerns the job's flow or batch. */
-export interface FlowContext {
-  /** The flow or batch of this job, if any. A job that was added to a batch has no key. */
-  readonly flow?: { readonly id: FlowId; readonly key?: string } | undefined;
+/** The flow or batch of a job. A job that was added to a batch has no key. */
+export interface JobFlowRef {
+  readonly id: FlowId;
+  readonly key?: string;
+}
 
+/** The methods with which a handler reads its job's flow or batch. */
+export interface FlowMethods {
   /**
    * Reads how the jobs in this job's `after` ended, by key. Results are decoded with the worker's codec, and are
    * available even if those jobs are no longer retained. Empty for a job without dependencies.
@@ -35,7 +38,7 @@ export interface DependencyPage {
   readonly more: boolean;
 }
 
-/** The reads behind a `FlowContext`. An isolate forwards them to its worker. */
+/** The reads behind `FlowMethods`. An isolate forwards them to its worker. */
 export interface FlowReads {
   dependencyPage(from: number): Promise<DependencyPage>;
   batchCounts(): Promise<FlowCounts | undefined>;
@@ -46,7 +49,7 @@ export const NO_FLOW: FlowReads = {
   batchCounts: async () => undefined,
 };
 
-export function flowMethods(reads: FlowReads): Omit<FlowContext, 'flow'> {
+export function flowMethods(reads: FlowReads): FlowMethods {
   async function* eachDependency(): AsyncGenerator<readonly [string, DependencyOutcome]> {
     for (let from = 0, more = true; more; ) {
       const page = await reads.dependencyPage(from);
@@ -60,7 +63,7 @@ export function flowMethods(reads: FlowReads): Omit<FlowContext, 'flow'> {
     for await (const outcome of eachDependency()) outcomes.push(outcome);
     return Object.fromEntries(outcomes);
   }
-  return { dependencies, eachDependency, batch: () => reads.batchCounts() } as Omit<FlowContext, 'flow'>;
+  return { dependencies, eachDependency, batch: () => reads.batchCounts() } as FlowMethods;
 }
 
 /** Reads the flow of one job from the store. The reads throw FlowNotFoundError if the flow is no longer kept. */
@@ -75,7 +78,7 @@ export class MemberReads implements FlowReads {
     this.#tag = tag;
   }
 
-  get flow(): NonNullable<FlowContext['flow']> {
+  get flow(): JobFlowRef {
     const { id, key } = this.#tag;
     return key === undefined ? { id } : { id, key };
   }

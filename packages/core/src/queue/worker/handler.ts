@@ -1,5 +1,5 @@
 import type { JobHeaders, JobId, JobSchedule, LeaseToken, WorkerName } from '@holdfast/contract';
-import type { FlowContext } from '../flows/flow-context.js';
+import type { FlowMethods, JobFlowRef } from '../flows/flow-context.js';
 import type { JobName } from '../producer/job-options.js';
 
 /** A job as its handler receives it. */
@@ -26,7 +26,7 @@ export interface Job<T = unknown> {
 }
 
 /** The second argument of a handler: its abort signal, and methods for the current attempt. */
-export interface JobContext extends FlowContext {
+export interface JobContext {
   /**
    * Aborted with a `JobAbortedError` when the attempt times out, the job is cancelled, the lease is lost, or the
    * worker's grace period ends. Pass it to `fetch` and other cancellable calls.
@@ -39,6 +39,8 @@ export interface JobContext extends FlowContext {
   readonly token: LeaseToken;
   readonly attempt: number;
   readonly worker: WorkerName;
+  /** The flow or batch of this job, if any. */
+  readonly flow?: JobFlowRef | undefined;
   /**
    * Extends the lease to at least `leaseMs` milliseconds from now (default: the worker's `leaseMs`), and never shortens
    * it. The worker renews leases automatically, so you only need to await this before blocking the event loop for
@@ -63,6 +65,12 @@ export interface JobContext extends FlowContext {
 }
 
 /**
+ * Every handler receives this context. Declare it instead of `JobContext` to read the job's flow or batch. The types are
+ * separate so that a test can build a `JobContext` without these methods.
+ */
+export interface FlowContext extends JobContext, FlowMethods {}
+
+/**
  * Processes one job. Returning completes the job and stores the return value as its result. Throwing fails the attempt,
  * and throwing `UnrecoverableError` makes the job dead without further retries. A handler can run more than once for
  * the same job, so make it idempotent.
@@ -71,3 +79,8 @@ export type Handler<T = unknown> = (job: Job<T>, context: JobContext) => unknown
 
 /** Handlers by job name. */
 export type Handlers<Jobs extends object> = { readonly [Name in JobName<Jobs>]?: Handler<Jobs[Name]> };
+
+/** A handler that may read its job's flow or batch. Every `Handler` is one. */
+export type FlowHandler<T = unknown> = (job: Job<T>, context: FlowContext) => unknown;
+
+export type FlowHandlers<Jobs extends object> = { readonly [Name in JobName<Jobs>]?: FlowHandler<Jobs[Name]> };

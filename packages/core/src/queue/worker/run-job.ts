@@ -11,7 +11,7 @@ import type { Writable } from '../../writable.js';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { type AnySchemas, checkPayload, schemaOf } from '../codecs/schemas.js';
 import { encodeWithin, OVERSIZE_FACTOR, OVERSIZED } from '../codecs/size-limit.js';
-import type { Handler, Job } from './handler.js';
+import type { FlowHandler, Job } from './handler.js';
 import type { JobNotes } from './job-notes.js';
 import type { LeaseRenewer } from './lease-renewer.js';
 import { type Backoffs, namedDelay } from './named-backoff.js';
@@ -28,7 +28,7 @@ export interface RunParts extends EndParts {
   readonly leases: LeaseRenewer;
   readonly notes: JobNotes;
   readonly settlement: Settlement;
-  readonly handlerOf: (name: string) => Handler;
+  readonly handlerOf: (name: string) => FlowHandler;
   /** Applies to jobs without their own `timeoutMs`. Infinity means no limit. */
   readonly timeoutMs: number;
   readonly runaways: Runaways;

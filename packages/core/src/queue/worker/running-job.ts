@@ -1,6 +1,6 @@
 import { type AbortReason, JobAbortedError, type LeasedJob } from '@holdfast/contract';
 import { flowMethods, type MemberReads, NO_FLOW } from '../flows/flow-context.js';
-import type { JobContext } from './handler.js';
+import type { FlowContext } from './handler.js';
 import type { Outcome } from './outcome.js';
 
 /** Implemented by LeaseRenewer. */
@@ -21,7 +21,7 @@ interface Notes {
  * still settle the attempt. The state goes from `working` to `ending` when the handler finishes, or to `gone` if the
  * lease is lost or the job is released first.
  */
-export class RunningJob implements JobContext {
+export class RunningJob implements FlowContext {
   readonly leased: LeasedJob;
   readonly worker: string;
   /** Monotonic time. */
@@ -84,34 +84,34 @@ export class RunningJob implements JobContext {
   }
 
   // The methods of the context are getters that return bound functions, so that handlers can destructure them.
-  get extend(): JobContext['extend'] {
+  get extend(): FlowContext['extend'] {
     return async (leaseMs) => {
       await this.#leases.extend(this, leaseMs);
       if (!this.working && this.#aborted !== undefined) throw this.#aborted;
     };
   }
 
-  get progress(): JobContext['progress'] {
+  get progress(): FlowContext['progress'] {
     return (value) => this.#notes.progress(this, value);
   }
 
-  get log(): JobContext['log'] {
+  get log(): FlowContext['log'] {
     return (line) => this.#notes.log(this, line);
   }
 
-  get flow(): JobContext['flow'] {
+  get flow(): FlowContext['flow'] {
     return this.flowReads?.flow;
   }
 
-  get dependencies(): JobContext['dependencies'] {
+  get dependencies(): FlowContext['dependencies'] {
     return flowMethods(this.flowReads ?? NO_FLOW).dependencies;
   }
 
-  get eachDependency(): JobContext['eachDependency'] {
+  get eachDependency(): FlowContext['eachDependency'] {
     return flowMethods(this.flowReads ?? NO_FLOW).eachDependency;
   }
 
-  get batch(): JobContext['batch'] {
+  get batch(): FlowContext['batch'] {
     return flowMethods(this.flowReads ?? NO_FLOW).batch;
   }
 

@@ -13,7 +13,7 @@ import { defaultCodec } from '../codecs/default-codec.js';
 import { checkCodec, type PayloadCodec } from '../codecs/payload-codec.js';
 import { type AnySchemas, checkSchemas, type OutputSchemas } from '../codecs/schemas.js';
 import type { JobMap } from '../producer/job-options.js';
-import type { Handler, Handlers } from './handler.js';
+import type { FlowHandler, FlowHandlers } from './handler.js';
 import type { Backoffs } from './named-backoff.js';
 
 /** The store methods that a worker uses. */
@@ -29,9 +29,9 @@ export interface WorkerOptions<Jobs extends object = JobMap> {
   /** The name of the queue to process, or several names. */
   readonly queue: string | readonly string[];
   /** Handlers by job name. Unless `handler` is also set, jobs with other names are left for other workers. */
-  readonly handlers?: Handlers<Jobs>;
+  readonly handlers?: FlowHandlers<Jobs>;
   /** The handler for all job names that are not in `handlers`. */
-  readonly handler?: Handler<never>;
+  readonly handler?: FlowHandler<never>;
   /** Maximum number of jobs that this worker runs at the same time. Default: 10. */
   readonly concurrency?: number;
   /**
@@ -84,7 +84,7 @@ export interface WorkerPlan {
   readonly queues: readonly string[];
   /** `undefined` means all names. */
   readonly names: readonly string[] | undefined;
-  readonly handlerOf: (name: string) => Handler;
+  readonly handlerOf: (name: string) => FlowHandler;
   readonly concurrency: number;
   /** Whether two claims and two settle calls of each kind may be pending at once. See `usesParallelClaims`. */
   readonly parallelClaims: boolean;
@@ -188,12 +188,12 @@ function checkedQueues(given: string | readonly string[]): readonly string[] {
 }
 
 function planHandlers<Jobs extends object>(options: WorkerOptions<Jobs>): Pick<WorkerPlan, 'names' | 'handlerOf'> {
-  const byName = new Map(Object.entries(options.handlers ?? {}) as [string, Handler][]);
+  const byName = new Map(Object.entries(options.handlers ?? {}) as [string, FlowHandler][]);
   for (const [name, handler] of byName) {
     checkText('a key of handlers', name, LIMITS.jobNameBytesMax);
     checkHandler(`handlers.${name}`, handler);
   }
-  const fallback = options.handler as Handler | undefined;
+  const fallback = options.handler as FlowHandler | undefined;
   if (fallback !== undefined) checkHandler('handler', fallback);
   if (byName.size === 0 && fallback === undefined) {
     throw new InvalidArgumentError('handlers', 'handlers is empty. Add a handler, or set the handler option.');

@@ -52,21 +52,11 @@ export async function runPass(store: EntryStore, onUnreadable: OnUnreadable): Pr
   );
   if (loader.failure !== undefined) throw loader.failure.error;
 
-  let isComplete = await commitAll(
-    store,
-    planned.filter((change) => change !== undefined),
-  );
+  const changes = planned.filter((change) => change !== undefined);
+  let isComplete = await commitAll(store, changes);
   for (const [id, work, cause] of damaged) {
-    if (
-      await commitAll(
-        store,
-        setAside(
-          work.notices.map(({ entry }) => entry),
-          work.due,
-        ),
-      )
-    )
-      onUnreadable(unreadableFlow(id, cause), id);
+    const entries = work.notices.map(({ entry }) => entry);
+    if (await commitAll(store, setAside(entries, work.due))) onUnreadable(unreadableFlow(id, cause), id);
     else isComplete = false;
   }
   if (unknown.length > 0 && (await commitAll(store, setAside(unknown, [])))) onUnreadable(unreadableNotices(unknown));
