@@ -1,5 +1,5 @@
 import type { IfFailed } from '@holdfast/contract';
-import type { JobContext, Queue } from '@holdfast/core';
+import type { FlowContext, Queue } from '@holdfast/core';
 
 /** B and C follow A, and D follows both. With `sumOfDependencies` added to each payload, D returns 5. */
 export function diamond(queue: Queue, ifFailed: IfFailed = 'stop') {
@@ -12,7 +12,7 @@ export function diamond(queue: Queue, ifFailed: IfFailed = 'stop') {
 }
 
 /** Adds up the results of the completed dependencies. */
-export async function sumOfDependencies(context: JobContext): Promise<number> {
+export async function sumOfDependencies(context: FlowContext): Promise<number> {
   const outcomes = Object.values(await context.dependencies());
   return outcomes.reduce((sum, outcome) => sum + (outcome.state === 'completed' ? Number(outcome.result) : 0), 0);
 }

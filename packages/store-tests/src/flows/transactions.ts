@@ -1,4 +1,4 @@
-import { Flows, type Job, type JobContext, Queue, startWorker } from '@holdfast/core';
+import { type FlowContext, Flows, type Job, Queue, startWorker } from '@holdfast/core';
 import { expect, vi } from 'vitest';
 import type { DatabaseTest, SqlStoreHarness } from '../suites/harness.js';
 import { countJobs, expectNoNotices } from './deployment.js';
@@ -24,7 +24,7 @@ async function commitAndRollBack<Transaction>(harness: SqlStoreHarness<Transacti
   const worker = startWorker({
     store: await harness.open({ pollMs: 20 }),
     queue: QUEUE,
-    handler: async ({ payload }: Job<number>, context: JobContext) => payload + (await sumOfDependencies(context)),
+    handler: async ({ payload }: Job<number>, context: FlowContext) => payload + (await sumOfDependencies(context)),
   });
   try {
     const [undone, kept] = [await harness.begin(), await harness.begin()];

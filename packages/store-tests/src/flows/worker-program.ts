@@ -4,7 +4,7 @@ import { writeSync } from 'node:fs';
 import process from 'node:process';
 import { setTimeout as pause } from 'node:timers/promises';
 import { type Commit, type CommitResult, type JobStore, UnrecoverableError } from '@holdfast/contract';
-import { type Job, type JobContext, startWorker } from '@holdfast/core';
+import { type FlowContext, type Job, startWorker } from '@holdfast/core';
 import { FaultInjector } from '@holdfast/testing';
 import { sumOfDependencies } from './diamond.js';
 import type { FlowWorkerPlan, Task } from './killed-workers.js';
@@ -22,7 +22,7 @@ await once(process.stdin.resume(), 'end');
 await worker.close();
 await store.close();
 
-async function handler({ id, attempt, payload }: Job<Task>, context: JobContext): Promise<number | undefined> {
+async function handler({ id, attempt, payload }: Job<Task>, context: FlowContext): Promise<number | undefined> {
   print(id);
   await pause(Math.random() * 10);
   if (payload === 'dies') throw new UnrecoverableError('This job dies.');
