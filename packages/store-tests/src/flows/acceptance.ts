@@ -160,10 +160,14 @@ async function fanIn(deployment: Deployment): Promise<void> {
       return payload;
     };
     deployment.work(QUEUE, returnPayload, FAN_IN / 10);
-    await deployment.eventually(async () => expect(runs).toBeGreaterThanOrEqual(runsMin), FLOW_TEST_TIMEOUT_MS);
+    await deployment.eventually(async () => expect(runs).toBeGreaterThanOrEqual(runsMin), FLOW_TEST_TIMEOUT_MS / 6);
   }
+  await deployment.eventually(async () => {
+    // The SQL stores keep a completed job for a moment, whatever the retention.
+    await deployment.advance(1000);
+    expect(await countJobs(deployment.store)).toEqual({ ready: 1 });
+  }, FLOW_TEST_TIMEOUT_MS / 6);
   deployment.work('totals', async (_, context) => void sums.push(await sumOfDependencies(context)));
-  await deployment.eventually(async () => expect(await countJobs(deployment.store)).toEqual({}), FLOW_TEST_TIMEOUT_MS);
   await deployment.reached(id, 'completed');
   expect([runs, sums]).toEqual([FAN_IN, [(FAN_IN * (FAN_IN + 1)) / 2]]);
 }

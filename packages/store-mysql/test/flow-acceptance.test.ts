@@ -1,0 +1,48 @@
+import process from 'node:process';
+import {
+  exerciseFlows,
+  exerciseFlowTransactions,
+  FLOW_TEST_TIMEOUT_MS,
+  type FlowStorage,
+  KEEPS_ALL,
+  killFlowWorkers,
+  runRandomFlows,
+} from '@holdfast/store-tests/flows';
+import { chooseSeed, SeededRandom, type VirtualClock } from '@holdfast/testing';
+import { databaseTests, type MysqlHarness } from './harness/test-database.js';
+import { useVirtualTime, VIRTUAL_NOW } from './harness/virtual-time.js';
+import { proofHarness } from './proof/proof-harness.js';
+
+const databaseTest = databaseTests();
+const seed = chooseSeed();
+const RUNS = Number(process.env.HOLDFAST_RUNS ?? 1);
+
+exerciseFlows((title, run) =>
+  databaseTest(title, (harness) => run((clock) => storageOf(harness, clock)), FLOW_TEST_TIMEOUT_MS),
+);
+
+exerciseFlowTransactions(databaseTest);
+
+for (let runSeed = seed; runSeed < seed + RUNS; runSeed++) {
+  databaseTest(
+    `random flows and batches follow the model (HOLDFAST_SEED=${runSeed})`,
+    (harness) => runRandomFlows((clock) => storageOf(harness, clock), runSeed),
+    FLOW_TEST_TIMEOUT_MS,
+  );
+}
+
+databaseTest(
+  `F7: each job is released once although processes are killed (seed ${seed})`,
+  (harness) => {
+    const { worker } = proofHarness(harness);
+    const opening = { ...worker, options: { ...worker.options, retention: KEEPS_ALL } };
+    return killFlowWorkers(opening, () => harness.open({ retention: KEEPS_ALL }), seed);
+  },
+  FLOW_TEST_TIMEOUT_MS,
+);
+
+async function storageOf(harness: MysqlHarness, clock: VirtualClock): Promise<FlowStorage> {
+  const environment = { now: VIRTUAL_NOW, random: new SeededRandom(1) };
+  const open: FlowStorage['open'] = (retention) => harness.open({ retention, pollMs: 20, sweepMs: 50 }, environment);
+  return { open, connect: open, setTime: await useVirtualTime(harness, clock.now()) };
+}
