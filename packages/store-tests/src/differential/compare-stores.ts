@@ -131,9 +131,11 @@ class StorePair {
   readonly #actual: StoreDriver;
   readonly #expected: StoreDriver;
   readonly #test: DifferentialTest;
+  readonly #comparesFlows: boolean;
 
   constructor(subject: Subject, clock: VirtualClock, test: DifferentialTest) {
     this.#test = test;
+    this.#comparesFlows = subject.store.capabilities.endNotices === true;
     this.#subject = subject;
     this.#clock = clock;
     this.#memory = memoryStore({ clock, random: new MidpointRandom(2), retention: RETENTION });
@@ -142,11 +144,13 @@ class StorePair {
   }
 
   async step(operation: Operation): Promise<void> {
+    if (operation.type === 'flowCommit' && !this.#comparesFlows) return;
     await this.#apply(operation);
     await (this.#subject.advance?.(0) ?? settled());
     await this.#compare('waitingClaims', (driver) => driver.takeClaimResults());
     await this.#compare('state', (driver) => driver.readState());
     if (this.#test.limits) await this.#compare('limits', (driver) => driver.readLimits());
+    if (this.#comparesFlows) await this.#compare('notices', (driver) => driver.readNotices());
   }
 
   async close(): Promise<void> {

@@ -13,6 +13,7 @@ import {
   type PauseOptions,
 } from '@holdfast/contract';
 import { type SeededRandom, VirtualClock } from '@holdfast/testing';
+import { type FlowCommit, flowCommit } from './flow-operations.js';
 import { type LimitCall, LimitCalls, randomHold, withLimitOptions } from './limit-operations.js';
 import { between, pick, picks, QUEUES } from './random-values.js';
 
@@ -28,6 +29,7 @@ type Note = Omit<NoteItem, keyof LeaseRef>;
  */
 export type StoreCall =
   | LimitCall
+  | FlowCommit
   | { readonly type: 'enqueue'; readonly jobs: readonly NewJob[]; readonly requestId: string | undefined }
   | { readonly type: 'repeatRequest' | 'abortClaim'; readonly pick: number }
   | { readonly type: 'claim' | 'waitingClaim'; readonly request: ClaimRequest }
@@ -70,7 +72,7 @@ export interface OperationMix {
   readonly limits?: boolean;
   /** Operations to leave out. */
   readonly excluded?: readonly Operation['type'][];
-  /** The weight of each kind of restart. The weights of all other operations add up to about 60. */
+  /** The weight of each kind of restart. The weights of all other operations add up to about 70. */
   readonly restarts?: Readonly<Partial<Record<RestartKind, number>>>;
 }
 
@@ -106,6 +108,7 @@ const COMMON: readonly Weighted[] = [
   [1, pause],
   [2, (random) => ({ type: 'resume', queue: random.pick(QUEUES) })],
   [2, (random) => ({ type: 'browse', filter: random.pick(BROWSE_FILTERS), limit: between(random, 1, 6) })],
+  [9, (random) => flowCommit(random, newJob)],
   [6, (random) => ({ type: 'advance', ms: between(random, 0, 3000) })],
 ];
 
@@ -147,6 +150,7 @@ export function randomOperations(
 function withLimits(random: SeededRandom, operation: Operation): Operation[] {
   switch (operation.type) {
     case 'enqueue':
+    case 'flowCommit':
       return [{ ...operation, jobs: operation.jobs.map((job) => withLimitOptions(random, job)) }];
     case 'claim':
       return random.chance(0.15) ? debouncedRun(random, operation.request) : [operation];

@@ -1,5 +1,6 @@
 import {
   type ClaimRequest,
+  type EntryStore,
   type JobFilter,
   type JobStore,
   type LeasedJob,
@@ -10,6 +11,7 @@ import {
   RequestMismatchError,
 } from '@holdfast/contract';
 import { LIMITS_NAMESPACE, limitKey } from '@holdfast/contract/rules';
+import { FlowDriver, incomparableFields, readNotices } from './flow-operations.js';
 import { type LimitCall, priorityOf, SCOPES } from './limit-operations.js';
 import type { PlannedFilter, StoreCall } from './operations.js';
 import { QUEUES } from './random-values.js';
@@ -47,6 +49,7 @@ export class StoreDriver {
   store: JobStore;
   readonly #tolerances: Tolerances;
   readonly #ids: string[] = [];
+  readonly #flows = new FlowDriver(this.#ids);
   readonly #leases: LeaseRef[] = [];
   readonly #requests: (readonly [jobs: readonly NewJob[], requestId: string])[] = [];
   /** The keys of the limits entries that exist. */
@@ -98,6 +101,8 @@ export class StoreDriver {
         return store.resume(call.queue, BY);
       case 'browse':
         return this.#allPages(call.filter, call.limit);
+      case 'flowCommit':
+        return this.#flows.commit(store as EntryStore, call);
       default:
         return this.#limitCall(call);
     }
@@ -146,11 +151,16 @@ export class StoreDriver {
     ]);
   }
 
+  readNotices(): Promise<unknown> {
+    return readNotices(this.store as EntryStore);
+  }
+
   /** Makes a result comparable with that of the other store. */
   normalize(result: unknown): unknown {
     if (Array.isArray(result)) return result.map((item) => this.normalize(item));
     if (typeof result !== 'object' || result === null) return result;
-    const fields = Object.entries(result).filter(([key]) => !this.#tolerances.ignoredFields?.includes(key));
+    const ignored = [...(this.#tolerances.ignoredFields ?? []), ...incomparableFields(result)];
+    const fields = Object.entries(result).filter(([key]) => !ignored.includes(key));
     return Object.fromEntries(fields.map(([key, value]) => [key, this.#normalizeField(key, value)]));
   }
 

@@ -1,0 +1,92 @@
+/** Random commits with suspended jobs, notice tags and decisions, and the comparable form of notices. */
+import type { CommitJob, DeadGroup, Decision, Entry, EntryStore, JobId, JobRow, NewJob } from '@holdfast/contract';
+import { NOTICES_NAMESPACE } from '@holdfast/contract/rules';
+import type { SeededRandom } from '@holdfast/testing';
+import { between, picks } from './random-values.js';
+
+export interface FlowCommit {
+  readonly type: 'flowCommit';
+  /** A job's `noticeTag` only says that it has one. It gets a unique tag when it is committed. */
+  readonly jobs: readonly CommitJob[];
+  /** Picks among the jobs that were stored suspended, and then among all jobs. */
+  readonly decide: readonly { readonly pick: number; readonly to: Decision['to'] }[];
+  readonly cancel: readonly number[];
+  readonly deletesNotices: boolean;
+}
+
+const DECISIONS = ['resume', 'resume', 'resume', 'fail', 'fail', 'suspend', 'cancel'] as const;
+const ERROR = { class: 'DependencyDead', message: 'job 7 is dead\nof this' };
+
+export function flowCommit(random: SeededRandom, newJob: (random: SeededRandom) => NewJob): FlowCommit {
+  const addsJobs = random.chance(0.4);
+  const jobs = Array.from({ length: addsJobs ? between(random, 1, 4) : 0 }, () => ({
+    ...newJob(random),
+    ...(random.chance(0.65) ? { suspended: true as const } : {}),
+    ...(random.chance(0.8) ? { noticeTag: 'tag' } : {}),
+  }));
+  const decided = addsJobs && random.chance(0.7) ? [] : picks(random);
+  return {
+    type: 'flowCommit',
+    jobs,
+    decide: decided.map((pick) => ({ pick, to: random.pick(DECISIONS) })),
+    cancel: random.chance(0.1) ? picks(random) : [],
+    deletesNotices: random.chance(0.2),
+  };
+}
+
+/** Applies flow commits to one of the two stores being compared. */
+export class FlowDriver {
+  readonly #ids: JobId[];
+  readonly #suspended: JobId[] = [];
+
+  /** @param ids The ids of all jobs so far, to which new ones are added. */
+  constructor(ids: JobId[]) {
+    this.#ids = ids;
+  }
+
+  async commit(store: EntryStore, call: FlowCommit): Promise<unknown> {
+    const jobs = call.jobs.map(({ dedupe: _, ...job }, index) =>
+      job.noticeTag === undefined ? job : { ...job, noticeTag: `job-${this.#ids.length + index}` },
+    );
+    const decisions = new Map(call.decide.map(({ pick, to }) => [this.#id(pick), to]));
+    const deleted = call.deletesNotices ? await noticeEntries(store) : [];
+    const result = await store.commit({
+      writes: [
+        { namespace: 'flows', key: 'flow', value: '', jobs },
+        ...deleted.map(({ key, version }) => ({ namespace: NOTICES_NAMESPACE, key, value: null, ifVersion: version })),
+      ],
+      decide: [...decisions].map(([id, to]) => (to === 'fail' ? { id, to, error: ERROR } : { id, to })),
+      cancel: { ids: call.cancel.map((pick) => this.#id(pick)), by: { actor: 'olga' } },
+    });
+    const ids = result.outcome === 'committed' ? result.written[0]!.jobIds : [];
+    this.#ids.push(...ids);
+    this.#suspended.push(...ids.filter((_, index) => jobs[index]!.suspended));
+    return result.outcome;
+  }
+
+  /** Four of five picks are recent jobs that were stored suspended, because decisions skip all others. */
+  #id(pick: number): JobId {
+    const ids = pick % 5 === 0 ? this.#ids : this.#suspended.slice(-6);
+    return ids[Math.floor(pick / 5) % Math.max(1, ids.length)] ?? 'unknown';
+  }
+}
+
+/** Returns the notices of each job in key order. The order between jobs is up to the store. */
+export async function readNotices(store: EntryStore): Promise<string[]> {
+  const tagOf = (value: string) => value.slice(0, value.indexOf(' '));
+  const values = (await noticeEntries(store)).map(({ value }) => value);
+  return values.sort((one, other) => tagOf(one).localeCompare(tagOf(other)));
+}
+
+/** Returns the fields of a result that decisions make incomparable. */
+export function incomparableFields(result: Partial<JobRow & DeadGroup>): string[] {
+  // A group may have fewer samples once jobs have left it, which revivals make common.
+  if (result.errorClass === ERROR.class) return ['samples'];
+  // The log store keeps a job's expiry in place of its update time, so it cannot date a resumption that is not due.
+  const mayBeResumed = result.state === 'scheduled' && !result.suspended && result.expiresAtMs !== undefined;
+  return mayBeResumed ? ['updatedAtMs'] : [];
+}
+
+async function noticeEntries(store: EntryStore): Promise<readonly Entry[]> {
+  return (await store.entries({ namespace: NOTICES_NAMESPACE, prefix: '', limit: 999 })).entries;
+}
