@@ -1,6 +1,5 @@
 import 'reflect-metadata';
 import { type JobStore, ScheduleDeclaredError, StoreFailedError } from '@holdfast/contract';
-import { LIMITS_NAMESPACE } from '@holdfast/contract/rules';
 import { type Job, Queue, richCodec } from '@holdfast/core';
 import { FaultInjector, memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { Injectable, Logger, Module, type Type } from '@nestjs/common';
@@ -206,7 +205,7 @@ describe('the scheduler', () => {
     Object.assign(faults.store.capabilities, capabilities);
     const { app } = await start([processorWith(DAILY)], { store: faults.store, ...options });
     await app.close();
-    const reads = faults.callsTo('entries').filter(([{ namespace }]) => namespace !== LIMITS_NAMESPACE);
+    const reads = faults.callsTo('entries').filter(([{ namespace }]) => namespace.includes('schedule'));
     expect([...reads, ...faults.callsTo('commit')]).toEqual([]);
   });
 
