@@ -84,8 +84,8 @@ export interface QueueSettings {
   /** Payload schemas by job name, from any Standard Schema library. Checked on enqueue and before each handler runs. */
   readonly schemas?: AnySchemas;
   /**
-   * Limits on all jobs of the queue, across all processes. They are stored at boot. Omitting them keeps the stored ones,
-   * and `{}` clears those.
+   * Limits on all jobs of the queue, across all processes. They are stored at boot. Omitting them keeps the stored
+   * ones, and `{}` clears those.
    */
   readonly limits?: QueueLimits;
   /** Limits on each of the queue's groups, and whether they are ordered. Stored like `limits`. */

@@ -64,9 +64,9 @@ export interface Statements extends DecisionStatements, EntryStatements, Followe
   keepRequests: StatementSignature<[requests: readonly NewRequestRow[]], object>;
 
   /**
-   * Leases ready jobs in priority order, skipping those that a concurrent claim has locked. It leases nothing if a queue
-   * with ready jobs is limited, which means that it has limits, a hold or a ready job with a group. It then returns a
-   * `DeferredRow` for each queue that has ready jobs and is not paused.
+   * Leases ready jobs in priority order, skipping those that a concurrent claim has locked. It leases nothing if a
+   * queue with ready jobs is limited, which means that it has limits, a hold or a ready job with a group. It then
+   * returns a `DeferredRow` for each queue that has ready jobs and is not paused.
    */
   claim: StatementSignature<
     [queueIds: readonly number[], names: readonly string[] | null, limit: number, leaseMs: number, worker: string],
@@ -75,8 +75,8 @@ export interface Statements extends DecisionStatements, EntryStatements, Followe
   /** Leases ready jobs that this transaction has locked, and returns them in the given order. */
   leaseJobs: StatementSignature<[numbers: readonly number[], atMs: number, leaseMs: number, worker: string], ClaimRow>;
   /**
-   * The next claimable job of each queue that has one and is not paused. For a limited queue, its first ready job of any
-   * name, which no claimable job precedes. Takes no locks.
+   * The next claimable job of each queue that has one and is not paused. For a limited queue, its first ready job of
+   * any name, which no claimable job precedes. Takes no locks.
    */
   queueHeads: StatementSignature<[queueIds: readonly number[], names: readonly string[] | null], QueueHeadRow>;
   /** The names of a queue's next ready jobs that have not expired. Takes no locks. */
@@ -102,7 +102,9 @@ export interface Statements extends DecisionStatements, EntryStatements, Followe
 
   /** Actions return the jobs they changed: those in a suitable state and, given a snapshot, unchanged since then. */
   cancel: StatementSignature<ActionValues, AffectedRow>;
-  /** Skips failed jobs. In the `continuing` queues, grouped jobs draw positions from the job numbers, in input order. */
+  /**
+   * Skips failed jobs. In the `continuing` queues, grouped jobs draw positions from the job numbers, in input order.
+   */
   redrive: StatementSignature<[...ActionValues, continuing: readonly string[]], AffectedRow>;
   runNow: StatementSignature<ActionValues, AffectedRow>;
   reprioritise: StatementSignature<[...ActionValues, priority: number], AffectedRow>;

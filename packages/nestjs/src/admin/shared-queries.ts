@@ -1,6 +1,8 @@
 import type { Clock } from '@holdfast/contract';
 
-/** A result is reused for this many times as long as its query took, so polling takes a small share of the store's time. */
+/**
+ * A result is reused for this many times as long as its query took, so polling takes a small share of the store's time.
+ */
 const REUSE_FACTOR = 20;
 const REUSE_MS_MAX = 60_000;
 

@@ -52,8 +52,8 @@ export class DeclaredLimits {
   }
 
   /**
-   * Stores the limits that this process has not stored yet. Each is stored once, so that loading a module lazily does not
-   * undo what a newer deployment has declared in the meantime.
+   * Stores the limits that this process has not stored yet. Each is stored once, so that loading a module lazily does
+   * not undo what a newer deployment has declared in the meantime.
    */
   async store(queues: ReadonlyMap<string, { readonly settings: QueueSettings }>): Promise<void> {
     if (!this.#isSupported) return;

@@ -74,8 +74,8 @@ export class HoldfastTesting implements OnApplicationBootstrap {
 
   /**
    * For tests that share an application. Deletes all jobs, resumes paused queues, and clears request ids, dedupe keys
-   * and the recorded jobs and attempts. Deletes the audit trail, flows and schedules, and creates those from `@Scheduled`
-   * again. Limits return to the declared ones, with no starts counted. The clock is not reset.
+   * and the recorded jobs and attempts. Deletes the audit trail, flows and schedules, and creates those from
+   * `@Scheduled` again. Limits return to the declared ones, with no starts counted. The clock is not reset.
    */
   async reset(): Promise<void> {
     const schedulers = this.#up ? this.#registry.schedulers : [];

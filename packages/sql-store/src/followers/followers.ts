@@ -2,9 +2,9 @@
  * A follower is a suspended job that holds a dedupe key. It is resumed once it is the key's earliest holder.
  *
  * The transaction that stores a follower and the one that ends the earlier job cannot see each other, and neither may
- * wait for the other, because either can be an application's. Instead, each statement that stores a follower or releases
- * a key appends a *key check*. The check of the transaction that commits last becomes visible only when the changes of
- * both are, so processing every check resumes every follower.
+ * wait for the other, because either can be an application's. Instead, each statement that stores a follower or
+ * releases a key appends a *key check*. The check of the transaction that commits last becomes visible only when the
+ * changes of both are, so processing every check resumes every follower.
  */
 import { keyName } from '../enqueue/dedupe-plan.js';
 import { BATCH_ROWS } from '../rows/counts.js';

@@ -1,8 +1,8 @@
 import { SqlText, sql } from './sql-text.js';
 
 /**
- * Text in the collation of the tables. With another, early MySQL 8.0 rejects comparisons, and MariaDB sorts rows that an
- * index has in order. Each server skips the other's comment.
+ * Text in the collation of the tables. With another, early MySQL 8.0 rejects comparisons, and MariaDB sorts rows that
+ * an index has in order. Each server skips the other's comment.
  */
 export const TEXT =
   'varchar(400) character set utf8mb4 /*!80017 collate utf8mb4_0900_bin */ /*M! collate utf8mb4_nopad_bin */';

@@ -54,7 +54,9 @@ export function updating(columns: readonly string[]): string {
   return ` on duplicate key update ${columns.map((column) => `${column} = values(${column})`).join(', ')}`;
 }
 
-/** Omits the columns that are null in every row. Most optional columns are, and each value has to be sent and parsed. */
+/**
+ * Omits the columns that are null in every row. Most optional columns are, and each value has to be sent and parsed.
+ */
 function insertion(db: StepContext, table: string, rows: readonly NewRow[], suffix: string): SqlText {
   const columns = Object.keys(rows[0] ?? {}).filter((column) => rows.some((row) => (row[column] ?? null) !== null));
   const [first = null, ...others] = rows.flatMap((row) => columns.map((column) => row[column] ?? null));

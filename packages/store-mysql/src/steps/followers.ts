@@ -71,7 +71,9 @@ export const addKeyChecks: Step<'addKeyChecks'> = {
   },
 };
 
-/** Whether one of these released keys has a follower. An application's transaction leaves its followers to the sweep. */
+/**
+ * Whether one of these released keys has a follower. An application's transaction leaves its followers to the sweep.
+ */
 export async function isFollowed(db: StepContext, freed: readonly WindowKey[]): Promise<boolean> {
   return db.latest === undefined && (await holdersOf(db, freed.map(keyOf))).some(isSuspended);
 }

@@ -7,7 +7,9 @@ import { SqlText, sql } from '../sql/sql-text.js';
 import type { StepContext } from '../sql/step-context.js';
 import type { Step } from './step.js';
 
-/** The rows of `name_lock` for keys and request ids. Those for scopes follow them. A hash collision only causes a wait. */
+/**
+ * The rows of `name_lock` for keys and request ids. Those for scopes follow them. A hash collision only causes a wait.
+ */
 const SLOTS = 4096;
 const PAIRS_MAX = 200;
 /** `key` is a reserved word. */

@@ -18,6 +18,8 @@ export interface Step<Name extends StatementName> {
   readonly run: (db: StepContext, values: Statements[Name]['values']) => Promise<Rows<Name>>;
   /** A cheap check before the transaction starts. If it returns false, the step is skipped and returns no rows. */
   readonly hasWork?: (db: StepContext, values: Statements[Name]['values']) => Promise<boolean>;
-  /** Runs before the transaction starts. Returns the step's rows, or work that replaces `run` and reuses what was read. */
+  /**
+   * Runs before the transaction starts. Returns the step's rows, or work that replaces `run` and reuses what was read.
+   */
   readonly prepare?: (db: StepContext, values: Statements[Name]['values']) => Promise<Rows<Name> | Work<Rows<Name>>>;
 }

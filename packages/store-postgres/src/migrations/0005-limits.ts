@@ -5,9 +5,10 @@ const HOT =
 const BY_POSITION = '(queue_id, group_key, coalesce(group_position, number)) where group_key is not null';
 
 /**
- * What claims need to enforce limits. `ready_ungrouped` finds the jobs without a group behind any number of blocked ones.
- * Plain queues pay for it too, so it omits the job number, which lets a bulk enqueue share one key. Its expression keeps
- * the planner from using `ready_order` instead.
+ * What claims need to enforce limits. `ready_ungrouped` finds the jobs without a group behind any number of blocked
+ * ones.
+ * Plain queues pay for it too, so it omits the job number, which lets a bulk enqueue share one key. Its expression
+ * keeps the planner from using `ready_order` instead.
  */
 export const LIMITS = `
 ${lockTables(['ready', 'scheduled', 'lease', 'ended'])}

@@ -3,7 +3,9 @@ import { FOLD_ROWS_MAX, takeBatch } from './queues.js';
 /** No key belongs to this stripe, so no commit locks it. */
 const LEDGER_STRIPE = -1;
 
-/** Folds a batch each of `death_ledger` and `entry_ledger` into their counters. Concurrent calls take different rows. */
+/**
+ * Folds a batch each of `death_ledger` and `entry_ledger` into their counters. Concurrent calls take different rows.
+ */
 export const CATCH_UP = `
 with deaths as (${takeBatch('hf.death_ledger')}),
 commits as (${takeBatch('hf.entry_ledger')}),

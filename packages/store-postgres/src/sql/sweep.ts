@@ -55,7 +55,9 @@ function allOf(text: string): string {
   return `select array(${text})::text as numbers`;
 }
 
-/** $1 queue, $2 state, $3 the number of jobs to keep, $4 limit. The last parameter of these statements spares groups. */
+/**
+ * $1 queue, $2 state, $3 the number of jobs to keep, $4 limit. The last parameter of these statements spares groups.
+ */
 export const BEYOND_COUNT = allOf(`
 select number from hf.ended where queue_id = $1 and state = $2 and not ($5 and group_key is not null) order by end_number
 limit least($4::int8, greatest(0, (

@@ -20,8 +20,9 @@ const STEPS = 30;
 const ERROR = { class: 'Error', message: 'It failed.' };
 
 /**
- * Takes random flows and batches through failures, operator actions and restarts, with two coordinators. Each step makes
- * a few changes, which race with the coordinators. When those are idle, every job and flow is compared with the model.
+ * Takes random flows and batches through failures, operator actions and restarts, with two coordinators. Each step
+ * makes a few changes, which race with the coordinators. When those are idle, every job and flow is compared with the
+ * model.
  * @throws Error with the seed and the steps
  */
 export async function runRandomFlows(createStorage: CreateFlowStorage, seed: number): Promise<void> {

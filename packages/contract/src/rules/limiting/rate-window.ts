@@ -1,4 +1,6 @@
-/** An exact sliding window over recent starts. The functions change `starts` in place, so that claims do not allocate. */
+/**
+ * An exact sliding window over recent starts. The functions change `starts` in place, so that claims do not allocate.
+ */
 import type { Starts } from '../../limit-store.js';
 import type { Rate } from '../../limits.js';
 

@@ -22,7 +22,8 @@ export interface DeclaredTarget {
 }
 
 /**
- * Validates a declaration and lists its targets. Limiters come first, so that they are stored no later than their queues.
+ * Validates a declaration and lists its targets. Limiters come first, so that they are stored no later than their
+ * queues.
  * @throws InvalidArgumentError naming the field
  */
 export function declaredTargets(declaration: LimitDeclaration): DeclaredTarget[] {

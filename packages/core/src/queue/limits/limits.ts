@@ -50,8 +50,8 @@ export class Limits {
   }
 
   /**
-   * Stores the application's limits, and keeps overrides. It writes only what differs, so call it at every start, before
-   * starting workers.
+   * Stores the application's limits, and keeps overrides. It writes only what differs, so call it at every start,
+   * before starting workers.
    * @throws InvalidArgumentError naming the field, before anything is written
    */
   async declare(declaration: LimitDeclaration): Promise<void> {

@@ -113,8 +113,8 @@ export abstract class QueueControls<Transaction> {
   }
 
   /**
-   * Overrides the queue's declared `concurrency` or `rate`, in all processes and across restarts. Each call replaces the
-   * previous override, and `null` clears it. Returns whether anything changed.
+   * Overrides the queue's declared `concurrency` or `rate`, in all processes and across restarts. Each call replaces
+   * the previous override, and `null` clears it. Returns whether anything changed.
    */
   async setLimits(limits: LimitBounds | null, by?: Partial<ActionOrigin>): Promise<boolean> {
     return this.#limits.set({ kind: 'queue', queue: this.name }, limits, withDefaultActor(by));

@@ -65,8 +65,8 @@ export interface JobContext {
 }
 
 /**
- * Every handler receives this context. Declare it instead of `JobContext` to read the job's flow or batch. The types are
- * separate so that a test can build a `JobContext` without these methods.
+ * Every handler receives this context. Declare it instead of `JobContext` to read the job's flow or batch. The types
+ * are separate so that a test can build a `JobContext` without these methods.
  */
 export interface FlowContext extends JobContext, FlowMethods {}
 

@@ -88,8 +88,8 @@ export class LimitOracle {
   }
 
   /**
-   * Whether a claim must get a job from this queue. It need not if the group whose turn it is may have a job that is too
-   * costly for the queue, or if another queue may be first in a limiter's line.
+   * Whether a claim must get a job from this queue. It need not if the group whose turn it is may have a job that is
+   * too costly for the queue, or if another queue may be first in a limiter's line.
    */
   mustOffer(queue: string, names: readonly string[] | undefined, nowMs: number): boolean {
     const others = QUEUES.filter((other) => other !== queue).flatMap((other) => this.#limiters(other));

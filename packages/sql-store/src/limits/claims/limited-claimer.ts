@@ -19,7 +19,9 @@ export interface LimitedClaimerParts {
   readonly ready: (queueIds: readonly number[]) => void;
 }
 
-/** Runs claims on queues that have limits, groups or holds, each as a transaction that locks its queues and limiters. */
+/**
+ * Runs claims on queues that have limits, groups or holds, each as a transaction that locks its queues and limiters.
+ */
 export class LimitedClaimer {
   readonly #parts: LimitedClaimerParts;
   readonly #transactions: ScopeTransactions;

@@ -31,7 +31,9 @@ export const jobColumnsSetting = new StoredSetting<readonly OptionalColumn[]>(
     Array.isArray(value) && value.every((name) => OPTIONAL_COLUMNS.some((known) => known === name)),
 );
 
-/** @param applicable False for a column that says nothing about the listed jobs, which hides it even if it is chosen. */
+/**
+ * @param applicable False for a column that says nothing about the listed jobs, which hides it even if it is chosen.
+ */
 export function useJobColumns(applicable: Readonly<Partial<Record<OptionalColumn, boolean>>>): readonly JobColumn[] {
   const chosen = useSetting(jobColumnsSetting);
   return ALL.filter((column) => column === 'job' || (chosen.includes(column) && applicable[column] !== false));

@@ -141,7 +141,9 @@ export class Coordinator {
   }
 }
 
-/** Repeated conflicts mean that another process is doing the work. The jitter keeps the losers from returning together. */
+/**
+ * Repeated conflicts mean that another process is doing the work. The jitter keeps the losers from returning together.
+ */
 function conflictPauseMs(conflicts: number): number {
   const longestMs = Math.min(CONFLICT_PAUSE_MS_MAX, 5 * 2 ** conflicts);
   return randomInt(longestMs / 2, longestMs);
