@@ -3,7 +3,7 @@ import { memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/test
 import { onTestFinished } from 'vitest';
 import type { Coordinator } from '../../src/queue/flows/coordinator/coordinator.js';
 import { Queue } from '../../src/queue/producer/queue.js';
-import type { Handler } from '../../src/queue/worker/handler.js';
+import type { FlowHandler } from '../../src/queue/worker/handler.js';
 import { createCoordinator, Flows } from '../../src/start-flows.js';
 import { startWorker } from '../../src/start-worker.js';
 
@@ -78,10 +78,12 @@ export class FlowFixture {
   }
 
   /** Runs a worker, with its own coordinator, until the flow has ended. */
-  async work(id: string, handler: Handler): Promise<void> {
+  async work(id: string, handler: FlowHandler): Promise<void> {
     const worker = startWorker({ store: this.store, clock: this.clock, queue: 'work', concurrency: 100, handler });
     onTestFinished(() => worker.close({ graceMs: 0 }));
     while ((await this.flows.list({ state: 'running' })).flows.some((flow) => flow.id === id)) await settled();
+    // An idle worker would poll through any time that the test skips.
+    await worker.close();
   }
 }
 
