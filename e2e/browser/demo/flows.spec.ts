@@ -1,5 +1,8 @@
 import { expect, test } from '../fixtures/base.js';
 
+// The import leaves dead jobs behind, which other tests would retry. A setting of its own gives this file its own demo.
+test.use({ demoEnv: { DEMO_SEED: '1' } });
+
 for (const [button, name] of [
   ['Ship a parcel', 'Shipment'],
   ['Import a price list', 'Price list import'],
