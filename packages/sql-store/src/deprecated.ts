@@ -29,6 +29,14 @@ export type {
   CommitCheck as CommitLook,
 } from './enqueue/commit-watch.js';
 export type {
+  /** @deprecated Use `BatchRow`. */
+  BatchRow as PieceRow,
+  /** @deprecated Use `DueWorkRow`. */
+  DueWorkRow as LookRow,
+  /** @deprecated Use `OldestEndedRow`. */
+  OldestEndedRow as HeadRow,
+} from './maintenance/maintenance-statements.js';
+export type {
   /** @deprecated Use `ExportRow`. */
   ExportRow as RowOfWhole,
   /** @deprecated Use `TableReader`. */
@@ -52,6 +60,14 @@ export type {
   /** @deprecated Use `StoreCounters`. */
   StoreCounters as Reach,
 } from './moving/moving-database.js';
+export type {
+  /** @deprecated Use `DeadGroupRow`. */
+  DeadGroupRow as DeathRow,
+  /** @deprecated Use `JobScope`. */
+  JobScope as JobPlace,
+  /** @deprecated Use `SearchRow`. */
+  SearchRow as RowOfFound,
+} from './queries/query-statements.js';
 export {
   /** @deprecated Use `BATCH_ROWS`. */
   BATCH_ROWS as STEP_ROWS,
@@ -105,20 +121,8 @@ export type {
   ActionValues as ActValues,
   /** @deprecated Use `AffectedRow`. */
   AffectedRow as ActedRow,
-  /** @deprecated Use `BatchRow`. */
-  BatchRow as PieceRow,
   /** @deprecated Use `BusyWorkerRow`. */
   BusyWorkerRow as BusyRow,
-  /** @deprecated Use `DeadGroupRow`. */
-  DeadGroupRow as DeathRow,
-  /** @deprecated Use `DueWorkRow`. */
-  DueWorkRow as LookRow,
-  /** @deprecated Use `JobScope`. */
-  JobScope as JobPlace,
-  /** @deprecated Use `OldestEndedRow`. */
-  OldestEndedRow as HeadRow,
-  /** @deprecated Use `SearchRow`. */
-  SearchRow as RowOfFound,
 } from './statements.js';
 export {
   /** @deprecated Use `POLL_INTERVAL_MS_MIN`. */

@@ -20,6 +20,7 @@ export * from './deprecated.js';
 export type { CallerTransactions } from './enqueue/caller-transactions.js';
 export type { CommitCheck } from './enqueue/commit-watch.js';
 export { inClaimOrder } from './leases/queue-heads.js';
+export type { BatchRow, DueWorkRow, OldestEndedRow, OverdueRow } from './maintenance/maintenance-statements.js';
 export type {
   ExportRow,
   NumberedRow,
@@ -40,6 +41,7 @@ export type {
   MovingDatabase,
   StoreCounters,
 } from './moving/moving-database.js';
+export type { DeadGroupRow, JobScope, SearchRow } from './queries/query-statements.js';
 export { resultIn } from './rows/columns.js';
 export {
   BATCH_ROWS,
@@ -100,21 +102,14 @@ export type { StatementSignature } from './statement-signature.js';
 export type {
   ActionValues,
   AffectedRow,
-  BatchRow,
   BusyWorkerRow,
   ClaimRow,
-  DeadGroupRow,
   DeferredRow,
-  DueWorkRow,
   EventRow,
-  JobScope,
   LocatedRow,
   MetaRow,
   NameKind,
-  OldestEndedRow,
-  OverdueRow,
   Queries,
-  SearchRow,
   SqlDatabase,
   StatementName,
   Statements,

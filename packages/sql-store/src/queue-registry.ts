@@ -1,5 +1,6 @@
 import { type JobFilter, RequestMismatchError, StoreFailedError } from '@holdfast/contract';
-import type { JobScope, Queries } from './statements.js';
+import type { JobScope } from './queries/query-statements.js';
+import type { Queries } from './statements.js';
 
 /** Runs before missing queues are created, and prevents that by throwing `RequestMismatchError`. */
 export type RequestCheck = () => Promise<void>;

@@ -1,12 +1,12 @@
 import type { JobState } from '@holdfast/contract';
-import type { IdRange } from '@holdfast/contract/rules';
 import type { DecisionStatements } from './decisions/decision-statements.js';
 import type { EntryStatements } from './entries/entry-statements.js';
 import type { FollowerStatements } from './followers/follower-statements.js';
 import type { LimitStatements } from './limits/limit-statements.js';
-import type { Count } from './rows/counts.js';
+import type { MaintenanceStatements } from './maintenance/maintenance-statements.js';
+import type { QueryStatements } from './queries/query-statements.js';
 import type { EnqueuedRow, KeyHolderRow, KeyRow, NewJobRow, NewRequestRow } from './rows/enqueue-rows.js';
-import type { EndRow, ExpiryRow, JobDetailRow, StoredJobRow, StoredLeaseRow } from './rows/job-rows.js';
+import type { EndRow } from './rows/job-rows.js';
 import type {
   CompletedLease,
   ExtendedLease,
@@ -18,7 +18,7 @@ import type {
   SettledRow,
 } from './rows/lease-rows.js';
 import type { AttemptNoteRow, NoteRow } from './rows/note-rows.js';
-import type { PauseRow, QueueHeadRow, QueueRow } from './rows/queue-rows.js';
+import type { PauseRow, QueueHeadRow } from './rows/queue-rows.js';
 import type { SuspensionColumns } from './rows/suspension.js';
 import type { StatementSignature } from './statement-signature.js';
 
@@ -27,7 +27,13 @@ import type { StatementSignature } from './statement-signature.js';
  * reading of the database clock. It can be one SQL statement, or several in one transaction. One that ends or
  * revives a job with a `notice_tag`, or removes it unfinished, also writes its end notice.
  */
-export interface Statements extends DecisionStatements, EntryStatements, FollowerStatements, LimitStatements {
+export interface Statements
+  extends DecisionStatements,
+    EntryStatements,
+    FollowerStatements,
+    LimitStatements,
+    MaintenanceStatements,
+    QueryStatements {
   /** Inserts jobs and returns them in input order, with increasing numbers. */
   enqueue: StatementSignature<[jobs: readonly NewJobRow[]], EnqueuedRow>;
   /** Like `enqueue`, for jobs with dedupe keys. The keys are already locked. */
@@ -141,15 +147,6 @@ export interface Statements extends DecisionStatements, EntryStatements, Followe
     }
   >;
 
-  /** Dead jobs grouped by fingerprint, queue and name. A null `queueId` means all queues except internal ones. */
-  deaths: StatementSignature<[queueId: number | null, name: string | null, errorClass: string | null], DeadGroupRow>;
-  /** The latest dead jobs of each fingerprint in these queues. */
-  deathSamples: StatementSignature<
-    [fingerprints: readonly string[], queueIds: readonly number[], name: string | null, limit: number],
-    { readonly fingerprint: string; readonly number: number }
-  >;
-  /** Deletes a batch of dead groups that have no jobs left. */
-  forgetDeaths: StatementSignature<[], BatchRow>;
   /** Writes the worker heartbeat of a process, and deletes heartbeats older than `forgottenMs`. */
   tellWorkers: StatementSignature<[processId: number, workers: string, forgottenMs: number], object>;
   /** The worker heartbeats of all other processes. */
@@ -157,71 +154,11 @@ export interface Statements extends DecisionStatements, EntryStatements, Followe
   /** Lease counts by worker, plus one row with a null worker that carries the time. */
   busyWorkers: StatementSignature<[], BusyWorkerRow>;
 
-  detail: StatementSignature<[number: number], JobDetailRow>;
-  /** A page of the jobs numbered below `below`, newest first, optionally with text and binary payloads. */
-  page: StatementSignature<
-    [scope: JobScope, below: number | null, limit: number, withPayload: boolean, withBytes?: boolean],
-    SearchRow
-  >;
-  /** Counts the jobs in scope, up to `limit`. */
-  count: StatementSignature<[scope: JobScope, limit: number], { readonly count: number }>;
-  countByQueue: StatementSignature<
-    [scope: JobScope & { readonly state: JobState }],
-    { readonly queue: string; readonly count: number }
-  >;
-  /** All jobs in scope, oldest first. */
-  numbers: StatementSignature<[scope: JobScope & { readonly state: JobState }], { readonly number: number }>;
-  leases: StatementSignature<[limit: number], StoredLeaseRow>;
-  leaseExpiries: StatementSignature<[after: number, limit: number], ExpiryRow>;
-  /** Summaries of the named queues, or of all if `names` is null. */
-  queues: StatementSignature<[names: readonly string[] | null], QueueRow>;
-  totals: StatementSignature<[], Readonly<Record<Extract<Count, `total_${string}`>, number>>>;
   queueIds: StatementSignature<[names: readonly string[]], { readonly id: number; readonly name: string }>;
   addQueues: StatementSignature<[names: readonly string[]], object>;
   pause: StatementSignature<[queueId: number, forMs: number | null, actor: string, reason: string | null], PauseRow>;
   /** Returns a row if the queue was paused. */
   resume: StatementSignature<[queue: string, actor: string], object>;
-
-  /** When the next maintenance is due. It runs often, so it must read only indexes and small tables. */
-  look: StatementSignature<[], DueWorkRow>;
-  /** Makes due jobs ready. Expired jobs are left to `expireJobs`. */
-  promote: StatementSignature<[limit: number], { readonly queue_id: number; readonly count: number }>;
-  /** Locks and returns the leases that are past their deadline. */
-  overdueLeases: StatementSignature<[limit: number], OverdueRow>;
-  /** Adds a batch of ledger rows to the queue counters, and deletes them. */
-  fold: StatementSignature<[], BatchRow>;
-  /** Runs a batch of dialect-specific cleanup, which keeps the dialect's bookkeeping tables small. */
-  catchUp: StatementSignature<[], BatchRow>;
-  /** The end time of the oldest ended job, by queue and state. */
-  endedHeads: StatementSignature<[], OldestEndedRow>;
-  /**
-   * The `beyond…` statements return the oldest ended jobs that exceed a retention limit. With `sparesGroups`, which is
-   * only set for dead jobs, they neither return nor count jobs with a group.
-   */
-  beyondCount: StatementSignature<
-    [queueId: number, state: JobState, count: number, limit: number, sparesGroups: boolean],
-    { readonly number: number }
-  >;
-  beyondAge: StatementSignature<
-    [queueId: number, state: JobState, ageMs: number, grainMs: number, limit: number, sparesGroups: boolean],
-    { readonly number: number }
-  >;
-  beyondBytes: StatementSignature<
-    [queueId: number, state: JobState, bytes: number, limit: number, sparesGroups: boolean],
-    { readonly number: number }
-  >;
-  /**
-   * The `forget…` statements delete one batch. They must skip locked rows, which an application's transaction can hold
-   * for a long time.
-   */
-  forgetEvents: StatementSignature<[keptMs: number], BatchRow>;
-  forgetLeaseExpiries: StatementSignature<[kept: number], BatchRow>;
-  forgetThroughput: StatementSignature<[steps: number], BatchRow>;
-  forgetAwaited: StatementSignature<[], BatchRow>;
-  /** The scopes whose starts, hold and line have expired. */
-  forgetScopes: StatementSignature<[], BatchRow>;
-  forgetWindows: StatementSignature<[], BatchRow>;
-  forgetRequests: StatementSignature<[keptMs: number], BatchRow>;
 
   /** Marks the store as opened. Only the first caller gets `is_new`. */
   meta: StatementSignature<[], MetaRow>;
@@ -260,25 +197,6 @@ export interface TransactionOptions {
 
 /** Each kind of name is locked in its own namespace. The name of a `scope` is a number below 1,024. */
 export type NameKind = 'key' | 'request' | 'scope';
-
-/** The conditions that a dialect evaluates in SQL. Without `queueId`, all queues except internal ones match. */
-export interface JobScope {
-  readonly state?: JobState;
-  readonly queueId?: number;
-  readonly name?: string;
-  /** Only dead jobs with this error fingerprint. */
-  readonly errorFingerprint?: string;
-  /** Only jobs that have not changed since this snapshot. */
-  readonly since?: string;
-  /** Only these job numbers. Ignoring it makes a lookup by id slower, but not wrong. */
-  readonly numbers?: IdRange;
-}
-
-/** A row of the `page` statement. */
-export interface SearchRow extends StoredJobRow {
-  readonly payload_text?: string | null;
-  readonly payload_bytes?: Uint8Array | null;
-}
 
 export interface BusyWorkerRow {
   readonly worker: string | null;
@@ -325,55 +243,11 @@ export interface LocatedRow extends SuspensionColumns {
   readonly token: number | null;
 }
 
-/** The dead jobs of one fingerprint, queue and name. */
-export interface DeadGroupRow {
-  readonly fingerprint: string;
-  readonly queue_id: number;
-  readonly queue: string;
-  readonly name: string;
-  readonly count: number;
-  readonly error_class: string | null;
-  readonly message: string | null;
-  readonly frame: string | null;
-  readonly first_at_ms: number;
-  readonly last_at_ms: number;
-}
-
 export interface AffectedRow extends NoticeFlag {
   readonly number: number;
   readonly queue_id: number;
   /** Set if the action ended a lease. */
   readonly token?: number | null;
-}
-
-/** Whether another batch may remain. */
-export interface BatchRow {
-  readonly more: boolean;
-}
-
-export interface DueWorkRow {
-  readonly at_ms: number;
-  readonly due_in_ms: number | null;
-  readonly lease_ends_in_ms: number | null;
-  readonly job_expires_in_ms: number | null;
-  readonly to_fold: boolean;
-  /** Requests `catchUp` even if there is nothing to fold. */
-  readonly to_catch_up?: boolean;
-  readonly has_key_checks?: boolean;
-}
-
-export interface OverdueRow extends LeaseKey {
-  readonly worker: string;
-  readonly lease_ms: number;
-  readonly late_ms: number;
-}
-
-export interface OldestEndedRow {
-  readonly queue_id: number;
-  readonly name: string;
-  readonly state: 'completed' | 'cancelled' | 'dead';
-  readonly ended_at_ms: number;
-  readonly at_ms: number;
 }
 
 export interface MetaRow {

@@ -3,7 +3,8 @@ import { processKeyChecks } from '../followers/followers.js';
 import { errorColumns } from '../leases/settlement.js';
 import { BATCH_ROWS } from '../rows/counts.js';
 import { type FailedLease, hasNotices } from '../rows/lease-rows.js';
-import type { DueWorkRow, OverdueRow, SqlDatabase } from '../statements.js';
+import type { SqlDatabase } from '../statements.js';
+import type { DueWorkRow, OverdueRow } from './maintenance-statements.js';
 
 /** Due work is checked at least this often during other maintenance. */
 const RECHECK_MS = 100;

@@ -2,7 +2,8 @@ import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
 import { afterEach, expect, it, vi } from 'vitest';
 import { LimitRules } from '../limits/limit-rules.js';
 import { BATCH_ROWS } from '../rows/counts.js';
-import type { DueWorkRow, OldestEndedRow, Queries, SqlDatabase } from '../statements.js';
+import type { Queries, SqlDatabase } from '../statements.js';
+import type { DueWorkRow, OldestEndedRow } from './maintenance-statements.js';
 import { Sweep } from './sweep.js';
 
 afterEach(() => {

@@ -10,8 +10,9 @@ import {
 import type { RulesCache } from '../limits/rules-cache.js';
 import { sweepWakeups } from '../limits/wakeup-sweep.js';
 import { BATCH_ROWS, THROUGHPUT_STEPS } from '../rows/counts.js';
-import type { BatchRow, OldestEndedRow, StatementName, Statements } from '../statements.js';
+import type { StatementName, Statements } from '../statements.js';
 import { DueWork, type DueWorkOptions, isOver } from './due-work.js';
+import type { BatchRow, OldestEndedRow } from './maintenance-statements.js';
 
 /** Events are kept long enough for slow readers. */
 const EVENTS_KEPT_MS = 120_000;

@@ -8,7 +8,8 @@ import {
 import { containsText, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import type { QueueRegistry } from '../queue-registry.js';
 import type { JobIds } from '../rows/job-ids.js';
-import type { DeadGroupRow, SqlDatabase } from '../statements.js';
+import type { SqlDatabase } from '../statements.js';
+import type { DeadGroupRow } from './query-statements.js';
 
 const CURSOR = /^(\d{1,15})\.([0-9a-z-]{1,40})$/;
 

@@ -5,8 +5,9 @@ import type { QueueRegistry } from '../queue-registry.js';
 import { payloadOf } from '../rows/columns.js';
 import type { JobIds } from '../rows/job-ids.js';
 import type { RowReader } from '../rows/job-rows.js';
-import type { JobScope, Queries, SearchRow } from '../statements.js';
+import type { Queries } from '../statements.js';
 import { rowMatcher, type SearchBounds, type Searched, type Slice, searchJobs, sliceOfRanges } from './job-search.js';
+import type { JobScope, SearchRow } from './query-statements.js';
 
 /** Counting stops at this many matches. */
 const COUNTED_MAX = 10_000;

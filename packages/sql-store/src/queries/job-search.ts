@@ -1,7 +1,7 @@
 import type { JobFilter, JobRow } from '@holdfast/contract';
 import { type IdRange, isSearch, payloadHas, TextSearch } from '@holdfast/contract/rules';
 import type { RowReader } from '../rows/job-rows.js';
-import type { SearchRow } from '../statements.js';
+import type { SearchRow } from './query-statements.js';
 
 /** Rows per query. */
 const SLICE_ROWS = 500;

@@ -1,0 +1,70 @@
+import type { JobState } from '@holdfast/contract';
+import type { IdRange } from '@holdfast/contract/rules';
+import type { Count } from '../rows/counts.js';
+import type { ExpiryRow, JobDetailRow, StoredJobRow, StoredLeaseRow } from '../rows/job-rows.js';
+import type { QueueRow } from '../rows/queue-rows.js';
+import type { StatementSignature } from '../statement-signature.js';
+
+/** The part of `Statements` that lists and counts jobs, leases and queues. None of these statements writes. */
+export interface QueryStatements {
+  detail: StatementSignature<[number: number], JobDetailRow>;
+  /** A page of the jobs numbered below `below`, newest first, optionally with text and binary payloads. */
+  page: StatementSignature<
+    [scope: JobScope, below: number | null, limit: number, withPayload: boolean, withBytes?: boolean],
+    SearchRow
+  >;
+  /** Counts the jobs in scope, up to `limit`. */
+  count: StatementSignature<[scope: JobScope, limit: number], { readonly count: number }>;
+  countByQueue: StatementSignature<
+    [scope: JobScope & { readonly state: JobState }],
+    { readonly queue: string; readonly count: number }
+  >;
+  /** All jobs in scope, oldest first. */
+  numbers: StatementSignature<[scope: JobScope & { readonly state: JobState }], { readonly number: number }>;
+  leases: StatementSignature<[limit: number], StoredLeaseRow>;
+  leaseExpiries: StatementSignature<[after: number, limit: number], ExpiryRow>;
+  /** Summaries of the named queues, or of all if `names` is null. */
+  queues: StatementSignature<[names: readonly string[] | null], QueueRow>;
+  totals: StatementSignature<[], Readonly<Record<Extract<Count, `total_${string}`>, number>>>;
+
+  /** Dead jobs grouped by fingerprint, queue and name. A null `queueId` means all queues except internal ones. */
+  deaths: StatementSignature<[queueId: number | null, name: string | null, errorClass: string | null], DeadGroupRow>;
+  /** The latest dead jobs of each fingerprint in these queues. */
+  deathSamples: StatementSignature<
+    [fingerprints: readonly string[], queueIds: readonly number[], name: string | null, limit: number],
+    { readonly fingerprint: string; readonly number: number }
+  >;
+}
+
+/** The conditions that a dialect evaluates in SQL. Without `queueId`, all queues except internal ones match. */
+export interface JobScope {
+  readonly state?: JobState;
+  readonly queueId?: number;
+  readonly name?: string;
+  /** Only dead jobs with this error fingerprint. */
+  readonly errorFingerprint?: string;
+  /** Only jobs that have not changed since this snapshot. */
+  readonly since?: string;
+  /** Only these job numbers. Ignoring it makes a lookup by id slower, but not wrong. */
+  readonly numbers?: IdRange;
+}
+
+/** A row of the `page` statement. */
+export interface SearchRow extends StoredJobRow {
+  readonly payload_text?: string | null;
+  readonly payload_bytes?: Uint8Array | null;
+}
+
+/** The dead jobs of one fingerprint, queue and name. */
+export interface DeadGroupRow {
+  readonly fingerprint: string;
+  readonly queue_id: number;
+  readonly queue: string;
+  readonly name: string;
+  readonly count: number;
+  readonly error_class: string | null;
+  readonly message: string | null;
+  readonly frame: string | null;
+  readonly first_at_ms: number;
+  readonly last_at_ms: number;
+}
