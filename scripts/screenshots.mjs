@@ -33,7 +33,7 @@ const demo = spawn(process.execPath, [join(root, 'apps', 'demo', 'dist', 'main.j
 });
 try {
   const shop = await shopUrl(demo);
-  await post(shop, '/receiver/break', { answer: 'gone' });
+  await post(shop, '/receiver/break', { response: 'gone' });
   await pause(BUSY_MS / 3);
   await post(shop, '/receiver/break', {});
   await pause((BUSY_MS / 3) * 2);

@@ -125,7 +125,7 @@ async function placeOrders(url: string, orderLog: OrderLog, orders: number): Pro
 async function drain(shop: DemoProcess): Promise<void> {
   const url = await shop.url();
   const admin = new AdminClient(url);
-  await postControl(url, '/receiver/mend');
+  await postControl(url, '/receiver/fix');
   await eventually('all jobs done', DRAIN_MS_MAX, async () => {
     await redriveInterrupted(admin);
     const left = { receipts: await admin.unfinished('receipts'), webhooks: await admin.unfinished('webhooks') };

@@ -87,18 +87,18 @@ function show({ pid, customer, receiver, orders, mailbox }) {
     customerSwitch,
     customer.running ? ['Stop ordering', '/customer/stop'] : ['Start ordering', '/customer/start'],
   );
-  const healthy = receiver.mood === 'mended';
-  element('receiver-state').textContent = healthy ? 'Healthy' : MODE_LABELS[receiver.mood];
-  setButton(receiverSwitch, healthy ? ['Break receiver', '/receiver/break'] : ['Fix receiver', '/receiver/mend']);
+  const healthy = receiver.mode === 'healthy';
+  element('receiver-state').textContent = healthy ? 'Healthy' : MODE_LABELS[receiver.mode];
+  setButton(receiverSwitch, healthy ? ['Break receiver', '/receiver/break'] : ['Fix receiver', '/receiver/fix']);
   element('mail-state').textContent =
     `${mailbox.total} received; duplicates dropped since startup: ${mailbox.duplicatesDropped}`;
   fillTable('orders', orders.map(orderCells), 'No orders since startup.');
   fillTable('mails', mailbox.mails.map(mailCells), 'No emails yet.');
 }
 
-/** @type {Record<Exclude<ShopState['receiver']['mood'], 'mended'>, string>} */
+/** @type {Record<Exclude<ShopState['receiver']['mode'], 'healthy'>, string>} */
 const MODE_LABELS = {
-  moody: 'Flaky: fails at random',
+  flaky: 'Flaky: fails at random',
   error: 'Always returns 500',
   hang: 'Always hangs',
   gone: 'Always returns 410',

@@ -24,7 +24,7 @@ it('lists the URLs, the data directories and commands to try', () => {
   expect(text).toContain('Dashboard  http://127.0.0.1:3000/admin/queues');
   expect(text).toContain('/home/ada/demo-data/queue');
   expect(text).toContain('kill -9 4711');
-  expect(text).toContain('curl -s -X POST http://127.0.0.1:3000/receiver/mend');
+  expect(text).toContain('curl -s -X POST http://127.0.0.1:3000/receiver/fix');
 });
 
 it('lists the processes that share the queue, and suggests killing the owner', () => {

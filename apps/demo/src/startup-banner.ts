@@ -33,7 +33,7 @@ export function startupBanner(config: DemoConfig, { port, pid, recovery, process
       : '  Kill the owner of the log. Another process takes over, and the shop keeps taking orders:',
     `    kill -9 ${owner}`,
     '  Fix the flaky webhook receiver, then retry the dead letters in the dashboard:',
-    `    curl -s -X POST ${shop}/receiver/mend`,
+    `    curl -s -X POST ${shop}/receiver/fix`,
     '  Start a flow of six jobs, and watch it under Flows in the dashboard:',
     `    curl -s -X POST ${shop}/shipments`,
     config.customer

@@ -7,7 +7,7 @@ import { DASHBOARD, expect, test } from '../fixtures/base.js';
 test.use({ demoEnv: { DEMO_SLOW_MS: '60000' } });
 
 test('the shop and its dashboard have no accessibility violations', async ({ page, shop }) => {
-  await postControl(shop.url, '/receiver/break', { answer: 'gone' });
+  await postControl(shop.url, '/receiver/break', { response: 'gone' });
   await placeOrder(shop.url, orderBy('ada@example.org'));
   const deadId = await eventually(
     'a dead webhook',

@@ -13,7 +13,7 @@ test('a webhook dies, is retried when the receiver recovers, and completes', { t
   const row = page.getByRole('row').filter({ hasText: id });
   await expect(row).toContainText('The receiver returned 410');
 
-  await postControl(shop.url, '/receiver/mend');
+  await postControl(shop.url, '/receiver/fix');
   await page.getByRole('checkbox', { name: `Select job ${id}` }).check();
   await page.getByRole('button', { name: 'Retry 1 job' }).click();
   await page
@@ -31,7 +31,7 @@ test('a webhook dies, is retried when the receiver recovers, and completes', { t
 
 test('all dead webhooks are retried at once', { tag: '@quick' }, async ({ page, shop }) => {
   const ids = [await deadWebhook(shop), await deadWebhook(shop), await deadWebhook(shop)];
-  await postControl(shop.url, '/receiver/mend');
+  await postControl(shop.url, '/receiver/fix');
   await page.goto(`${shop.url}${DASHBOARD}/dead`);
   await page.getByRole('button', { name: /^Retry all \d/ }).click();
   await page
@@ -44,7 +44,7 @@ test('all dead webhooks are retried at once', { tag: '@quick' }, async ({ page, 
 
 test('retries an error group using only the keyboard', async ({ page, shop }) => {
   const id = await deadWebhook(shop);
-  await postControl(shop.url, '/receiver/mend');
+  await postControl(shop.url, '/receiver/fix');
   await page.goto(`${shop.url}${DASHBOARD}`);
   await expect(page.getByRole('heading', { level: 1, name: 'Overview' })).toBeVisible();
   await expectLoaded(page);
@@ -64,7 +64,7 @@ test('retries an error group using only the keyboard', async ({ page, shop }) =>
 
 /** Creates a webhook job that gets a 410 and so dies on its first attempt. */
 async function deadWebhook(shop: Shop): Promise<string> {
-  await postControl(shop.url, '/receiver/break', { answer: 'gone' });
+  await postControl(shop.url, '/receiver/break', { response: 'gone' });
   const before = await deadIds(shop);
   await placeOrder(shop.url, orderBy('ada@example.org'));
   return eventually('a dead webhook', 15_000, async () => (await deadIds(shop)).find((id) => !before.includes(id)));

@@ -4,7 +4,9 @@ import { ValidationPipe } from '../http/validation.pipe.js';
 import { Receiver, type ReceiverReport } from './receiver.js';
 
 const breakForm = z
-  .object({ answer: z.enum(['error', 'hang', 'gone', 'busy'], 'must be "error", "hang", "gone" or "busy"').optional() })
+  .object({
+    response: z.enum(['error', 'hang', 'gone', 'busy'], 'must be "error", "hang", "gone" or "busy"').optional(),
+  })
   .optional();
 
 /** Lets the user fix or break the webhook receiver. */
@@ -18,18 +20,18 @@ export class ReceiverController {
   }
 
   /** Makes every request succeed. */
-  @Post('mend')
+  @Post('fix')
   @HttpCode(200)
-  mend(): ReceiverReport {
-    this.receiver.setMode('mended');
+  fix(): ReceiverReport {
+    this.receiver.setMode('healthy');
     return this.receiver.report();
   }
 
-  /** Makes requests fail at random, or always in the way that `answer` names. */
+  /** Makes requests fail at random, or always in the way that `response` names. */
   @Post('break')
   @HttpCode(200)
   break(@Body(new ValidationPipe(breakForm)) form: z.infer<typeof breakForm>): ReceiverReport {
-    this.receiver.setMode(form?.answer ?? 'moody');
+    this.receiver.setMode(form?.response ?? 'flaky');
     return this.receiver.report();
   }
 }

@@ -6,9 +6,9 @@ import { type SeededRandom } from '../seeded-random.js';
 import { nextResponse, type ReceiverMode, type ResponseKind } from './receiver-mode.js';
 
 export interface ReceiverReport {
-  readonly mood: ReceiverMode;
+  readonly mode: ReceiverMode;
   /** Requests since startup, by response. */
-  readonly answered: Readonly<Record<ResponseKind, number>>;
+  readonly responses: Readonly<Record<ResponseKind, number>>;
 }
 
 /**
@@ -20,7 +20,7 @@ export class Receiver implements OnApplicationShutdown {
   readonly #server: Server;
   readonly #random: SeededRandom;
   readonly #counts: Record<ResponseKind, number> = { ok: 0, error: 0, hang: 0, gone: 0, busy: 0 };
-  #mode: ReceiverMode = 'moody';
+  #mode: ReceiverMode = 'flaky';
 
   private constructor(server: Server, random: SeededRandom) {
     this.#server = server;
@@ -42,7 +42,7 @@ export class Receiver implements OnApplicationShutdown {
   }
 
   report(): ReceiverReport {
-    return { mood: this.#mode, answered: { ...this.#counts } };
+    return { mode: this.#mode, responses: { ...this.#counts } };
   }
 
   async onApplicationShutdown(): Promise<void> {

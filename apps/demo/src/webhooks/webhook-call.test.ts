@@ -26,9 +26,9 @@ const never = new AbortController().signal;
 
 describe('callWebhook', () => {
   it('succeeds when the receiver is healthy', async () => {
-    receiver.setMode('mended');
+    receiver.setMode('healthy');
     expect(await callWebhook(receiver.url, order, never)).toEqual({ status: 200 });
-    expect(receiver.report().answered.ok).toBe(1);
+    expect(receiver.report().responses.ok).toBe(1);
   });
 
   it('includes the response in the error', async () => {
@@ -56,17 +56,17 @@ describe('callWebhook', () => {
   it('times out even after a garbage collection', async () => {
     receiver.setMode('hang');
     const call = callWebhook(receiver.url, order, new AbortController().signal);
-    await expect.poll(() => receiver.report().answered.hang).toBe(1);
+    await expect.poll(() => receiver.report().responses.hang).toBe(1);
     collectGarbage();
     await expect(call).rejects.toThrow('No response within 2000 ms');
   });
 
   it('sends nothing if the signal is already aborted', async () => {
-    receiver.setMode('mended');
+    receiver.setMode('healthy');
     await expect(callWebhook(receiver.url, order, AbortSignal.abort(new Error('too late')))).rejects.toThrow(
       'too late',
     );
-    expect(receiver.report().answered.ok).toBe(0);
+    expect(receiver.report().responses.ok).toBe(0);
   });
 
   it('stops immediately when the signal aborts', async () => {
@@ -91,7 +91,7 @@ describe('the flaky receiver', () => {
     const { nextResponse, RESPONSE_KINDS } = await import('../receiver/receiver-mode.js');
     const responses = (seed: number) => {
       const random = new SeededRandom(seed);
-      return Array.from({ length: 300 }, () => nextResponse('moody', random));
+      return Array.from({ length: 300 }, () => nextResponse('flaky', random));
     };
     expect(new Set(responses(7))).toEqual(new Set(RESPONSE_KINDS));
     expect(responses(7)).toEqual(responses(7));
@@ -101,7 +101,7 @@ describe('the flaky receiver', () => {
   it('shuts down while requests are hanging', async () => {
     receiver.setMode('hang');
     const call = callWebhook(receiver.url, order, never).catch((error: unknown) => error);
-    await expect.poll(() => receiver.report().answered.hang).toBe(1);
+    await expect.poll(() => receiver.report().responses.hang).toBe(1);
     await receiver.onApplicationShutdown();
     expect(await call).toBeInstanceOf(Error);
   });

@@ -30,7 +30,7 @@ it("a 429 holds one warehouse's webhooks until Retry-After, without using an att
   await orders.place(FORM);
   expect(await jobs.drain()).toMatchObject({ released: 1 });
   const [{ group }] = jobs.enqueued({ queue: WEBHOOKS.queue });
-  receiver.setMode('mended');
+  receiver.setMode('healthy');
   for (let order = 0; order < 12; order++) await orders.place(FORM);
   await jobs.drain();
 
