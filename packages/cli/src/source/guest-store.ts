@@ -1,4 +1,4 @@
-import type { JobStore, RetentionBounds, RetentionOptions } from '@holdfast/contract';
+import { type JobStore, type RetentionBounds, type RetentionOptions, StoreOpenError } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { storePlace } from './store-place.js';
 
@@ -21,8 +21,18 @@ export async function databaseSource(url: string, schema: string | undefined): P
   const options = { ...GUEST_OPTIONS, ...(schema === undefined ? {} : { schema }) };
   if (storePlace(url) === 'postgres') {
     const { postgresStore } = await import('@holdfast/store-postgres');
-    return postgresStore({ ...options, connectionString: url });
+    const source = (session: boolean) => postgresStore({ ...options, connectionString: url, session });
+    const { location, open } = source(true);
+    return {
+      location,
+      open: () => open().catch((error) => (isPooled(error) ? source(false).open() : Promise.reject(error))),
+    };
   }
   const { mysqlStore } = await import('@holdfast/store-mysql');
   return mysqlStore({ ...options, connectionString: url.replace(/^mariadb:/i, 'mysql:') });
+}
+
+/** Whether the store found a transaction pooler. The user of a command cannot follow its advice to set an option. */
+function isPooled(error: unknown): boolean {
+  return error instanceof StoreOpenError && error.message.includes('session: false');
 }
