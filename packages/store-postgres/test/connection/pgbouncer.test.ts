@@ -3,7 +3,8 @@ import { chown, rm, writeFile } from 'node:fs/promises';
 import net from 'node:net';
 import { join } from 'node:path';
 import process from 'node:process';
-import { startWorker } from '@holdfast/core';
+import type { LeasedJob } from '@holdfast/contract';
+import { Limits, startWorker } from '@holdfast/core';
 import { freePort } from '@holdfast/store-tests';
 import pg from 'pg';
 import { expect, it, vi } from 'vitest';
@@ -134,6 +135,42 @@ it('works through PgBouncer in transaction mode', { timeout: 60_000 }, async (co
     expect(await producer.leaseExpiries()).toHaveLength(1);
   } finally {
     await client.end().catch(() => {});
+    await harness.close();
+    await bouncer.end();
+  }
+});
+
+it('enforces limits through PgBouncer in transaction mode', { timeout: 60_000 }, async (context) => {
+  if (database === undefined) return context.skip(NO_DATABASE);
+  const bouncer = await startBouncer(new URL(database.url));
+  if (bouncer === undefined) return context.skip(NO_BOUNCER);
+  const harness = new PostgresHarness(database.url, { connectionString: bouncer.url, session: false });
+  try {
+    const stores = [await harness.open(), await harness.open(), await harness.open()] as const;
+    const [store] = stores;
+    const limits = { limiters: ['crm'] };
+    await new Limits(store).declare({
+      limiters: { crm: { concurrency: 3 } },
+      queues: { mail: { limits, groups: { ordered: true } }, sync: { limits, groups: { concurrency: 1 } } },
+    });
+    const groups = ['a', 'b'].flatMap((group) => ['mail', 'sync'].map((queue) => ({ ...JOB, queue, group })));
+    const enqueued = await store.enqueue(Array.from({ length: 10 }, () => groups).flat());
+
+    const request = { queues: ['mail', 'sync'], limit: 10, leaseMs: 60_000, worker: 'one' };
+    const started: LeasedJob[] = [];
+    await vi.waitFor(async () => {
+      const leases = (await Promise.all(stores.map((each) => each.claim(request)))).flat();
+      started.push(...leases);
+      expect.soft(leases.length).toBeLessThanOrEqual(3);
+      expect.soft(new Set(leases.map(({ queue, group }) => `${queue} ${group}`)).size).toBe(leases.length);
+      await store.ack(leases.map(({ id, token }) => ({ id, token })));
+      expect(started).toHaveLength(enqueued.length);
+    }, WITHIN);
+    const ordered = started.filter(({ queue, group }) => queue === 'mail' && group === 'a');
+    expect(ordered.map(({ id }) => id)).toEqual(
+      enqueued.filter((_, at) => at % groups.length === 0).map(({ id }) => id),
+    );
+  } finally {
     await harness.close();
     await bouncer.end();
   }
