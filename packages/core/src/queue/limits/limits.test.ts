@@ -111,6 +111,16 @@ describe('the pause of a group', () => {
     expect(await claim()).toMatchObject([{ group: 'a' }]);
   });
 
+  it('is rejected with a misspelt duration, instead of lasting forever', async () => {
+    const { queue, store } = setUp();
+    const misspelt: object = { durationMs: 50 };
+    const message = /"durationMs", but must be one of .*forMs/;
+    await expect(queue.pauseGroup('a', misspelt)).rejects.toThrow(message);
+    await expect(queue.pauseGroup('a', BY, misspelt)).rejects.toThrow(message);
+    await expect(new Limits(store).pauseGroup(queue.name, 'a', BY, misspelt)).rejects.toThrow(message);
+    expect((await queue.groups()).groups).toEqual([]);
+  });
+
   it('leaves nothing behind after it has ended', async () => {
     const fixture = setUp();
     const { queue, clock } = fixture;

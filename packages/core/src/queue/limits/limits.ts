@@ -21,6 +21,7 @@ import {
   checkedLimitTarget,
   checkedOverride,
   checkedPause,
+  checkKeys,
   checkText,
   STORE_LIMITS as LIMITS,
 } from '@holdfast/contract/rules';
@@ -99,7 +100,9 @@ export class Limits {
   }
 
   /** Stops the jobs of one group from starting, as `JobStore.pause` does for a queue. The group need not have jobs. */
-  async pauseGroup(queue: string, group: string, by: ActionOrigin, options?: PauseOptions): Promise<QueuePause> {
+  async pauseGroup(queue: string, group: string, by: ActionOrigin, options: PauseOptions = {}): Promise<QueuePause> {
+    // A misspelt duration would otherwise pause the group indefinitely.
+    checkKeys('the options of pauseGroup', options, ['forMs']);
     const { forMs, by: origin } = checkedPause(queue, by, options);
     let paused!: QueuePause;
     await this.#change(groupTarget(queue, group), (settings, nowMs) => {

@@ -101,10 +101,12 @@ export abstract class QueueControls<Transaction> {
   /** Like `pause`, for the jobs of one group. The group need not have jobs yet. */
   async pauseGroup(
     group: string,
-    by?: Partial<ActionOrigin> & PauseOptions,
+    by: Partial<ActionOrigin> & PauseOptions = {},
     options?: PauseOptions,
   ): Promise<QueuePause> {
-    return this.#limits.pauseGroup(this.name, group, withDefaultActor(by), options ?? by);
+    checkKeys('the options of pauseGroup', by, ['actor', 'reason', 'forMs']);
+    const { actor: _actor, reason: _reason, ...duration } = by;
+    return this.#limits.pauseGroup(this.name, group, withDefaultActor(by), options ?? duration);
   }
 
   /** Ends the pause of a group. Returns whether it was paused. */
