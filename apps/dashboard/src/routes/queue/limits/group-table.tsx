@@ -3,6 +3,7 @@ import { Link } from 'wouter';
 import { classNames } from '../../../components/class-names.js';
 import badge from '../../../components/data/state-badge.module.css';
 import table from '../../../components/data/table.module.css';
+import { TableHead } from '../../../components/data/table-head.js';
 import { Icon } from '../../../components/icon.js';
 import { Age } from '../../../components/text/relative-time.js';
 import { TwoLineText } from '../../../components/text/two-line-text.js';
@@ -46,15 +47,7 @@ type RowProps = GroupContext & { readonly status: GroupStatus };
 export function GroupTable({ groups, ...context }: GroupContext & { readonly groups: readonly GroupStatus[] }) {
   return (
     <table className={classNames(table.table, styles.table)} aria-label={text.title}>
-      <thead>
-        <tr>
-          {COLUMNS.map((column) => (
-            <th key={column} scope="col" className={styles[column]}>
-              {text.columns[column]}
-            </th>
-          ))}
-        </tr>
-      </thead>
+      <TableHead columns={COLUMNS} labels={text.columns} styles={styles} />
       {groups.map((status) => (
         <tbody key={status.group}>
           <GroupRow status={status} {...context} />

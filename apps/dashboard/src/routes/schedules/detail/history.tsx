@@ -2,6 +2,7 @@ import type { ShownSchedule, ShownTickOutcome } from '@holdfast/contract';
 import { Link } from 'wouter';
 import { classNames } from '../../../components/class-names.js';
 import table from '../../../components/data/table.module.css';
+import { TableHead } from '../../../components/data/table-head.js';
 import { Age, Until } from '../../../components/text/relative-time.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
 import { formatDateTime, isoTime } from '../../../format/time.js';
@@ -44,15 +45,7 @@ export function RecentTicks({ schedule: { outcomes, counts, timing } }: { readon
   return (
     <Panel title={text.outcomes} note={text.counts(counts)}>
       <table className={classNames(table.table, styles.outcomes)} aria-label={text.outcomes}>
-        <thead>
-          <tr>
-            {OUTCOME_COLUMNS.map((column) => (
-              <th key={column} scope="col" className={styles[column]}>
-                {text.outcomeColumns[column]}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <TableHead columns={OUTCOME_COLUMNS} labels={text.outcomeColumns} styles={styles} />
         <tbody>
           {outcomes.map((outcome) => (
             <OutcomeRow key={`${outcome.tickAtMs} ${outcome.kind} ${jobOf(outcome)}`} {...{ outcome, timing }} />

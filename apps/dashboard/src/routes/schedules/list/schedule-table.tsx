@@ -3,6 +3,7 @@ import { useMemo, useRef } from 'react';
 import { Link } from 'wouter';
 import { classNames } from '../../../components/class-names.js';
 import table from '../../../components/data/table.module.css';
+import { TableHead } from '../../../components/data/table-head.js';
 import { MiddleEllipsis } from '../../../components/text/middle-ellipsis.js';
 import { Age, Until } from '../../../components/text/relative-time.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
@@ -23,15 +24,7 @@ export function ScheduleTable({ rows }: { readonly rows: readonly ScheduleRow[] 
   useShortcuts({ j: () => focus.move(1), k: () => focus.move(-1) });
   return (
     <table ref={element} className={classNames(table.table, styles.table)} aria-label={text.title}>
-      <thead>
-        <tr>
-          {COLUMNS.map((column) => (
-            <th key={column} scope="col" className={styles[column]}>
-              {text.columns[column]}
-            </th>
-          ))}
-        </tr>
-      </thead>
+      <TableHead columns={COLUMNS} labels={text.columns} styles={styles} />
       <tbody>
         {rows.map((row) => (
           <Row key={scheduleHref(row)} row={row} />
