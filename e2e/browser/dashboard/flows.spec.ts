@@ -82,7 +82,7 @@ test('an operator watches a batch and cancels it', { tag: '@quick' }, async ({ p
   const progress = page.getByRole('progressbar');
 
   await page.goto(`${app.url}jobs?state=scheduled`);
-  await page.getByRole('row', { name: 'waiting for dependencies' }).getByRole('link').click();
+  await page.getByRole('row', { name: 'waiting for other jobs' }).getByRole('link').click();
   await expect(panel).toContainText('It is waiting for its batch to be sealed, and for 1 job to end.');
   await expect(panel.getByRole('button', { name: 'Run now' })).toBeHidden();
   await panel.getByRole('link', { name: 'Import' }).click();

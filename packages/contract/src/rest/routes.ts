@@ -268,6 +268,8 @@ export interface BulkPlanResponse extends ServerTime {
   readonly plan: Omit<SelectionPlan, 'asOf'> & {
     /** The number of jobs whose state allows the action. */
     readonly eligible: number;
+    /** For `runNow`: at most this many eligible jobs are suspended, and will be skipped. Absent if none is. */
+    readonly suspendedMax?: number;
     readonly ineligible: Readonly<Partial<Record<JobState | 'missing', number>>>;
     readonly asOfMs: number;
     /** The plan is rejected after this time. */

@@ -28,7 +28,7 @@ export function diedWithoutRunning({ state, attempts }: Pick<JobRow, 'state' | '
   return state === 'dead' && attempts === 0;
 }
 
-/** False for an action that the job's state allows, but that the server skips because of the job's dependencies. */
+/** False for an action that the job's state allows, but that the server skips because the job needs other jobs. */
 export function appliesTo(job: Pick<JobRow, 'state' | 'attempts' | 'suspended'>, action: JobActionKind): boolean {
   if (action === 'runNow') return !job.suspended;
   return action !== 'redrive' || !diedWithoutRunning(job);

@@ -90,6 +90,13 @@ it('disables the confirm button if no job is eligible', async () => {
   expect(bodiesOf(requests, 'bulk/operations')).toEqual([]);
 });
 
+it('warns that "run now" skips jobs that wait for other jobs', async () => {
+  await openDialog({ kind: 'runNow' }, plan({ suspendedMax: 2 }));
+  await screen.findByRole('button', { name: 'Run up to 37 jobs now' });
+  expect(screen.getByText('Up to 37 can run now')).toBeDefined();
+  expect(screen.getByText('Jobs that are waiting for other jobs will be skipped: at most 2 of these.')).toBeDefined();
+});
+
 it('shows a viewer the plan and why they cannot confirm it', async () => {
   const { requests } = await openDialog({ kind: 'redrive' }, plan(), 'viewer');
   const confirm = await screen.findByRole('button', { name: 'Retry 37 jobs' });

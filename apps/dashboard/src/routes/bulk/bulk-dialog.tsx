@@ -119,7 +119,7 @@ function PlannedForm({ request, target, response, onClose }: PlannedFormProps) {
     <ActionForm
       error={start.error}
       busy={start.isPending}
-      confirm={bulkText.confirm(action, plan.eligible)}
+      confirm={bulkText.confirm(action, plan)}
       danger={removes || action.kind === 'cancel' || action.kind === 'drain'}
       idempotent
       disabledReason={disabledReason}

@@ -1,5 +1,6 @@
 import type { BulkOperation, BulkPlanResponse, JobFilter } from '@holdfast/contract';
 import { formatCount, formatNoun, formatTotal } from '../../format/number.js';
+import { stateLabel } from '../../format/state-label.js';
 import { formatClock, formatDateTime, formatDuration } from '../../format/time.js';
 import { visibleText } from '../../format/untrusted-text.js';
 import { actionLabels, actionText } from '../actions/action-text.js';
@@ -21,13 +22,15 @@ export const bulkText = {
   asOf: (atMs: number) => `As of ${formatClock(atMs)}. Jobs added or changed after that are not affected.`,
   matched: (plan: Plan) => `${formatTotal(plan.matched)} ${plan.matched.value === 1 ? 'job matches' : 'jobs match'}`,
   eligible: (plan: Plan, action: BulkOperation['act']) =>
-    `${formatCount(plan.eligible)} can ${actionLabels[action.kind].can}`,
+    `${plan.suspendedMax === undefined ? '' : 'Up to '}${formatCount(plan.eligible)} can ${actionLabels[action.kind].can}`,
   ineligible: (plan: Plan) => {
     const parts = Object.entries(plan.ineligible).filter(([, count]) => count > 0);
     const total = parts.reduce((sum, [, count]) => sum + count, 0);
     if (total === 0) return undefined;
     return `${formatCount(total)} will be skipped: ${byReason(parts)}`;
   },
+  suspended: (max: number) =>
+    `Jobs that are ${stateLabel('suspended')} will be skipped: at most ${formatCount(max)} of these.`,
   queues: 'Queues',
   samples: 'Examples',
   rate: 'Jobs per second',
@@ -39,9 +42,9 @@ export const bulkText = {
   reasonRequired: 'Enter a reason for the audit trail.',
   nothing: 'This action applies to none of these jobs.',
   count: 'Continue',
-  confirm: (action: BulkOperation['act'], count: number) => {
-    const jobs = formatNoun(count, 'job');
-    if (action.kind === 'runNow') return `Run ${jobs} now`;
+  confirm: (action: BulkOperation['act'], { eligible, suspendedMax }: Plan) => {
+    const jobs = formatNoun(eligible, 'job');
+    if (action.kind === 'runNow') return `Run ${suspendedMax === undefined ? '' : 'up to '}${jobs} now`;
     if (action.kind === 'transfer') return `Move ${jobs} to ${visibleText(action.queue)}`;
     if (action.kind === 'reprioritise') return `Set the priority of ${jobs} to ${formatCount(action.priority)}`;
     return `${actionLabels[action.kind].verb} ${jobs}`;
@@ -87,6 +90,15 @@ const skipReasonLabels: Readonly<Record<string, string>> = {
   leased: 'running',
 };
 
+/** An operation's counts do not tell a suspended job from one that changed after the plan. */
+const SUSPENDED_OR_CHANGED = `${stateLabel('suspended')} or changed since the count`;
+
+/** For the actions that skip some jobs in the state that they apply to. */
+const exceptionLabels: Readonly<Partial<Record<BulkOperation['act']['kind'], typeof skipReasonLabels>>> = {
+  redrive: { dead: actionText.neverRan },
+  runNow: { scheduled: SUSPENDED_OR_CHANGED, changed: SUSPENDED_OR_CHANGED },
+};
+
 function byReason(parts: readonly (readonly [reason: string, count: number])[], labels = skipReasonLabels): string {
   return parts.map(([reason, count]) => `${formatCount(count)} ${labels[reason] ?? reason}`).join(', ');
 }
@@ -95,7 +107,7 @@ function skippedText({ skipped, act }: BulkOperation): string | undefined {
   const parts = Object.entries(skipped).filter(([, count]) => count > 0);
   const total = parts.reduce((sum, [, count]) => sum + count, 0);
   if (total === 0) return undefined;
-  const labels = act.kind === 'redrive' ? { ...skipReasonLabels, dead: actionText.neverRan } : skipReasonLabels;
+  const labels = { ...skipReasonLabels, ...exceptionLabels[act.kind] };
   return `${formatCount(total)} skipped: ${byReason(parts, labels)}`;
 }
 

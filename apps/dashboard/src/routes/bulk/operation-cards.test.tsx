@@ -86,6 +86,13 @@ it('shows a card for an operation whose progress never loaded', async () => {
   expect(screen.queryByText('Operation started')).toBeNull();
 });
 
+it.each(['scheduled', 'changed'])('says that "run now" may have skipped waiting jobs, counted as %s', (reason) => {
+  mockApi(handlers);
+  const operation = { ...removal, act: { kind: 'runNow' }, status: 'done', skipped: { [reason]: 2 } } as const;
+  renderInPage(<OperationTable operations={[operation]} />);
+  expect(screen.getByTitle('2 skipped: 2 waiting for other jobs or changed since the count')).toBeDefined();
+});
+
 it('announces the undo window once, not on every tick of the countdown', async () => {
   mockApi(handlers);
   watchOperation('o1');

@@ -44,6 +44,7 @@ export function PlanView({ plan, action }: { readonly plan: BulkPlanResponse['pl
         <strong>{bulkText.eligible(plan, action)}</strong>
         {ineligible !== undefined && <span>{ineligible}</span>}
       </p>
+      {plan.suspendedMax !== undefined && <p className={styles.note}>{bulkText.suspended(plan.suspendedMax)}</p>}
       {plan.matched.relation === 'atLeast' && <p className={styles.note}>{bulkText.atLeast}</p>}
       <dl className={styles.properties}>
         {plan.queues.length > 0 && (

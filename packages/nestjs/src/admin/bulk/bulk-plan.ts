@@ -10,6 +10,7 @@ import {
   type PlanRequest,
   type SelectionPlan,
 } from '@holdfast/contract';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { ApiError, unsupported } from '../http/api-error.js';
 import { PLAN, type Plan } from '../http/request-schema.js';
 
@@ -24,6 +25,7 @@ export interface PlanResult {
   readonly selection: SelectionPlan;
   readonly eligible: number;
   readonly ineligible: SelectionPlan['states'];
+  readonly suspendedMax?: number;
 }
 
 /** Counts the jobs that a bulk action would affect. Changes nothing. */
@@ -39,7 +41,15 @@ export async function makePlan(store: JobStore, target: BulkTarget, nowMs: numbe
     else ineligible[state as JobState] = count;
   }
   const plan = { target, asOf: selection.asOf, planned: eligible, expiresAtMs: nowMs + PLAN_VALID_MS };
-  return { plan: PLAN.parse(plan), selection, eligible, ineligible };
+  const suspendedMax = target.act.kind === 'runNow' ? Math.min(eligible, await suspendedIn(store, selection)) : 0;
+  return { plan: PLAN.parse(plan), selection, eligible, ineligible, ...(suspendedMax > 0 && { suspendedMax }) };
+}
+
+/** An upper bound on the suspended jobs of a selection. Stores count them by queue, but not by filter. */
+async function suspendedIn(store: JobStore, { queues }: SelectionPlan): Promise<number> {
+  const listsAllQueues = queues.length < STORE_LIMITS.planQueuesMax;
+  const summaries = await store.queues(listsAllQueues ? queues.map(({ queue }) => queue) : undefined);
+  return summaries.reduce((sum, { suspended = 0 }) => sum + suspended, 0);
 }
 
 /**

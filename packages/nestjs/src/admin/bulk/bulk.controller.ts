@@ -71,10 +71,10 @@ export class BulkController {
       await rejectMisspelledQueue(this.#store, { queue: target.act.queue, allowNewQueue }, 'act.queue');
     }
     const nowMs = this.#clock.now();
-    const { plan, selection, eligible, ineligible } = await makePlan(this.#store, target, nowMs);
+    const { plan, selection, ...eligibility } = await makePlan(this.#store, target, nowMs);
     const { asOf: _asOf, ...counts } = selection;
     const { expiresAtMs } = plan;
-    const result = { ...counts, eligible, ineligible, asOfMs: nowMs, expiresAtMs };
+    const result = { ...counts, ...eligibility, asOfMs: nowMs, expiresAtMs };
     this.#reply.json<BulkPlanResponse>(response, { planId: planId(plan), plan: result });
   }
 

@@ -49,6 +49,27 @@ describe('why a job is not running', () => {
   });
 });
 
+describe('the plan of a bulk action', () => {
+  it('says how many followers "run now" may skip', async () => {
+    const { add, claim, post } = await start();
+    const plan = async (kind: string, selection: object) =>
+      (await post('bulk/plans', { act: { kind }, selection }).expect(200)).body.plan;
+    const scheduled = { filter: { state: 'scheduled' } };
+    await add({ delayMs: 60_000 });
+    expect(await plan('runNow', scheduled)).not.toHaveProperty('suspendedMax');
+
+    const followers: string[] = [];
+    for (const key of ['a', 'b']) {
+      await add({ dedupe: { key, onConflict: 'debounce' } });
+      await claim();
+      followers.push(await add({ dedupe: { key, onConflict: 'debounce' } }));
+    }
+    expect(await plan('runNow', scheduled)).toMatchObject({ eligible: 3, suspendedMax: 2 });
+    expect(await plan('runNow', { ids: followers.slice(1) })).toMatchObject({ eligible: 1, suspendedMax: 1 });
+    expect(await plan('cancel', scheduled)).not.toHaveProperty('suspendedMax');
+  });
+});
+
 describe('attention', () => {
   it('warns while a dead job holds an ordered group', async () => {
     const app = await start();
