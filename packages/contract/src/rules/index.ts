@@ -25,13 +25,17 @@ export { formatId, formatToken, makeToken, parseId, parseToken, storeTag } from 
 export { leaseExpiredError, processEndedError } from './lease-errors.js';
 export { LIMITS_NAMESPACE, limitKey, parseLimitKey } from './limiting/limit-keys.js';
 export {
+  askLimiters,
+  dropLapsedPlaces,
   holdsPlace,
-  isFirstInLine,
-  joinLine,
   LINE_PATIENCE_MS,
+  LINE_RENEWAL_MS,
+  type LimiterState,
+  type LimiterWait,
   type LinePlace,
   leaveLine,
   namesKeyOf,
+  takePlaces,
 } from './limiting/limiter-line.js';
 export {
   DEFAULT_COST,

@@ -1,10 +1,10 @@
 import type { GroupLimits, LimitScope, Starts } from '@holdfast/contract';
 import {
   addStart,
+  dropLapsedPlaces,
   holdsPlace,
-  isFirstInLine,
-  joinLine,
   LINE_PATIENCE_MS,
+  type LimiterState,
   type LinePlace,
   leaveLine,
   limitKey,
@@ -76,14 +76,17 @@ export class ScopeUse {
     return Math.min(slots, rate.spread ? Math.ceil(rate.max / rate.perMs) : rate.max - startedCost(this.#starts));
   }
 
-  /** The earliest time at which a job of the queue may start, or Infinity if time alone will not allow that. */
-  allowsAtMs(queue: string, cost: number): number {
+  /** The earliest time at which the limits allow a job, or Infinity if time alone will not allow it. */
+  freeMs(cost: number): number {
     const { nowMs, pauseEndMs } = this.#facts;
     const { concurrency, rate } = this.limits;
-    const isFirst = isFirstInLine(this.#line, queue, nowMs);
     if (concurrency && this.leased >= concurrency) return Number.POSITIVE_INFINITY;
-    const atMs = Math.max(rate ? nextStartMs(this.#starts, rate, cost, nowMs) : nowMs, this.#heldUntilMs, pauseEndMs);
-    return isFirst || atMs > nowMs ? atMs : this.#line[0]!.seenAtMs + LINE_PATIENCE_MS;
+    return Math.max(rate ? nextStartMs(this.#starts, rate, cost, nowMs) : nowMs, this.#heldUntilMs, pauseEndMs);
+  }
+
+  limiterState(queue: string, cost: number): LimiterState {
+    dropLapsedPlaces(this.#line, queue, this.#facts.nowMs);
+    return { limits: this.limits, freeMs: this.freeMs(cost), line: this.#line };
   }
 
   start(cost: number): void {
@@ -103,22 +106,22 @@ export class ScopeUse {
     this.#isChanged = true;
   }
 
-  join(queue: string, namesKey: string | undefined): void {
-    joinLine(this.#line, queue, this.#facts.nowMs, namesKey);
+  /** The line, for a caller that changes it. */
+  editLine(): LinePlace[] {
     this.#isChanged = true;
+    return this.#line;
   }
 
-  leave(queue: string): void {
-    if (!this.line.includes(queue)) return;
-    leaveLine(this.#line, queue);
-    this.#isChanged = true;
+  /** Returns whether the queue was in line. */
+  leave(queue: string): boolean {
+    if (!this.line.includes(queue)) return false;
+    leaveLine(this.editLine(), queue);
+    return true;
   }
 
   /** Leaves the line if a claim with these names holds the queue's place, and returns whether it did. */
   giveUpPlace(queue: string, namesKey: string | undefined): boolean {
-    if (!holdsPlace(this.#line, queue, namesKey)) return false;
-    this.leave(queue);
-    return true;
+    return holdsPlace(this.#line, queue, namesKey) && this.leave(queue);
   }
 
   /** The row to write, or `undefined` if the stored one will do. */

@@ -152,7 +152,7 @@ export class Admission {
       waiting.turns.skip(group);
       this.#skipped.push(group);
     }
-    this.timers.setForGroup(group, leastMs > nowMs ? leastMs : atMs, nowMs);
+    this.timers.setForGroup(group, leastMs > nowMs ? Math.min(leastMs, atMs) : atMs, nowMs);
     return false;
   }
 
@@ -167,22 +167,11 @@ export class Admission {
     return Math.max(this.#groupMs(rules, group, key, cost, nowMs), ...limitersMs);
   }
 
-  /**
-   * Asks the limiters in name order, and joins the line of the first that turns the job down. A queue that waits in one
-   * line has had its turn in the earlier ones. Otherwise, queues could keep sending each other back.
-   */
   #askLimitersMs(rules: QueueRules, key: string, cost: number, { claimant, nowMs }: ClaimContext): number {
     const limiters = limitersOf(rules, key);
-    const waitsAt = this.lines.indexOfWait(rules, key);
-    for (let index = 0; index < limiters.length; index++) {
-      const limiter = limiters[index]!;
-      const freeMs = this.#limiterMs(limiter, key, cost, nowMs);
-      const atMs = freeMs > nowMs || index < waitsAt ? freeMs : this.lines.turnMs(limiter, key, rules, nowMs);
-      if (atMs <= nowMs) continue;
-      this.lines.join(limiter, key, rules, claimant, Number.isFinite(freeMs) ? freeMs : 0, nowMs);
-      return atMs;
-    }
-    return nowMs;
+    if (limiters.length === 0) return nowMs;
+    const freeMs = limiters.map((limiter) => this.#limiterMs(limiter, key, cost, nowMs));
+    return this.lines.askMs(rules, key, freeMs, claimant, nowMs);
   }
 
   #limiterMs(limiter: LimiterRules, key: string, cost: number, nowMs: number): number {

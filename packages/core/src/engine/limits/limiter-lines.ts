@@ -1,4 +1,4 @@
-import { isFirstInLine, LINE_PATIENCE_MS, type LinePlace, leaveLine } from '@holdfast/contract/rules';
+import { askLimiters, dropLapsedPlaces, type LinePlace, leaveLine, takePlaces } from '@holdfast/contract/rules';
 import { STATE } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import { type LimiterRules, type QueueRules, WHOLE } from '../../state/limits/scope-rules.js';
@@ -25,80 +25,68 @@ interface Place extends LinePlace {
 const FIRST_PURGE_LINES = 1000;
 
 /**
- * The queues that each limiter scope has turned down, so that it can serve them in turn. A queue waits in at most one
- * line for each key. A line exists only while a queue waits in it, and only for a limiter that several queues list.
+ * The queues that each limiter scope has turned down, so that it can serve them in turn. A line exists only while a
+ * queue waits in it.
  */
 export class LimiterLines {
   /** Counts the places that were given up, after which another queue may be first. */
   moves = 0;
   readonly #table: JobTable;
   readonly #lines = new Map<LimiterRules, Map<string, Place[]>>();
-  readonly #served: { readonly limiter: LimiterRules; readonly key: string; readonly place: Place }[] = [];
+  readonly #served: { readonly rules: QueueRules; readonly key: string }[] = [];
   #purgeAtLines = FIRST_PURGE_LINES;
 
   constructor(table: JobTable) {
     this.#table = table;
   }
 
-  /** The index of the limiter in whose line the queue waits, or -1. */
-  indexOfWait(rules: QueueRules, key: string): number {
-    if (this.#lines.size === 0) return -1;
-    return limitersOf(rules, key).findIndex((limiter) => this.#placeOf(limiter, key, rules) !== undefined);
-  }
-
   /**
-   * Call when the limiter has capacity.
-   * @returns `nowMs` if no other queue is ahead, and otherwise the time at which the first may lose its place
+   * Returns `nowMs` if the limiters allow a job of the queue. Otherwise, the queue waits in line, and the result is the
+   * time at which to ask again.
+   * @param freeMs for each limiter, when its limits allow the job
    */
-  turnMs(limiter: LimiterRules, key: string, { name }: QueueRules, nowMs: number): number {
-    const line = this.#lines.get(limiter)?.get(key);
-    if (line === undefined) return nowMs;
-    const { length } = line;
-    for (const place of line.filter(({ queue }) => !this.#hasReadyJobs(queue, key))) leaveLine(line, place.queue);
-    for (const place of line) if (!place.isOverdue) place.seenAtMs = place.claimant.seenAtMs(nowMs);
-    const isFirst = isFirstInLine(line, name, nowMs);
-    if (line.length < length) this.#moved(limiter, key, line);
-    if (isFirst) return nowMs;
-    const first = line[0]!;
-    first.isOverdue ||= first.dueMs <= nowMs;
-    return first.seenAtMs + LINE_PATIENCE_MS;
+  askMs(rules: QueueRules, key: string, freeMs: readonly number[], claimant: Claimant, nowMs: number): number {
+    if (this.#lines.size === 0 && freeMs.every((atMs) => atMs <= nowMs)) return nowMs;
+    const limiters = limitersOf(rules, key);
+    const states = limiters.map((limiter, index) => {
+      return { limits: limiter.limits, freeMs: freeMs[index]!, line: this.#currentLine(limiter, key, rules, nowMs) };
+    });
+    const wait = askLimiters(states, rules.name, nowMs);
+    if (wait === undefined) return nowMs;
+    if (this.#endTurn(rules, key)) return this.askMs(rules, key, freeMs, claimant, nowMs);
+    const behind = wait.behind as Place | undefined;
+    if (behind !== undefined) behind.isOverdue ||= behind.dueMs <= nowMs;
+    const awaitedMs = freeMs[wait.index]!;
+    const dueMs = Number.isFinite(awaitedMs) && !wait.reservations ? awaitedMs : 0;
+    const place = { queue: rules.name, claimant, dueMs, seenAtMs: nowMs, isOverdue: false, isServed: false };
+    const lines = states.map(({ line }) => line);
+    const left = takePlaces(lines, wait, place);
+    for (const [index, limiter] of limiters.entries()) {
+      // A queue that has a limiter to itself needs no place to be served by it.
+      if (limiter.queues.size > 1 || wait.reservations) this.#store(limiter, key, lines[index]!);
+      if (left.includes(index)) this.#moved(limiter, key, lines[index]!);
+    }
+    return wait.retryAtMs;
   }
 
-  /** Call when the limiter turns the queue down. */
-  join(limiter: LimiterRules, key: string, rules: QueueRules, claimant: Claimant, dueMs: number, nowMs: number): void {
-    const known = this.#placeOf(limiter, key, rules);
-    if (known !== undefined && !known.isServed) {
-      Object.assign(known, { claimant, dueMs, seenAtMs: nowMs, isOverdue: false });
-    } else if (this.leave(rules, key, claimant) && limiter.queues.size > 1) {
-      const place = { queue: rules.name, claimant, dueMs, seenAtMs: nowMs, isOverdue: false, isServed: false };
-      this.#lineFor(limiter, key).push(place);
+  /** Call when a claim finds no job that only a limiter stops. */
+  leave(rules: QueueRules, key: string, claimant: Claimant): void {
+    this.#leaveIf(rules, key, (place) => place.isServed || haveSameNames(place.claimant, claimant));
+  }
+
+  /** Call when the queue takes a job. It leaves its lines with `endClaim`, or when it is turned down before that. */
+  serve(rules: QueueRules, key: string): void {
+    if (this.#lines.size === 0) return;
+    for (const limiter of limitersOf(rules, key)) {
+      const place = this.#placeOf(limiter, key, rules);
+      if (place === undefined || place.isServed) continue;
+      place.isServed = true;
+      this.#served.push({ rules, key });
     }
   }
 
-  /** Call when a claim finds no job that only a limiter stops. @returns whether the queue is now in no line */
-  leave(rules: QueueRules, key: string, claimant: Claimant): boolean {
-    const index = this.indexOfWait(rules, key);
-    if (index < 0) return true;
-    const limiter = limitersOf(rules, key)[index]!;
-    const place = this.#placeOf(limiter, key, rules)!;
-    if (!place.isServed && !haveSameNames(place.claimant, claimant)) return false;
-    this.#remove(limiter, key, place);
-    return true;
-  }
-
-  /** Call when the queue takes a job. It leaves its line with `endClaim`. */
-  serve(rules: QueueRules, key: string): void {
-    const index = this.indexOfWait(rules, key);
-    if (index < 0) return;
-    const limiter = limitersOf(rules, key)[index]!;
-    const place = this.#placeOf(limiter, key, rules)!;
-    if (place.isServed) return;
-    place.isServed = true;
-    this.#served.push({ limiter, key, place });
-  }
-
   endClaim(): void {
-    for (const { limiter, key, place } of this.#served.splice(0)) this.#remove(limiter, key, place);
+    for (const { rules, key } of this.#served.splice(0)) this.#endTurn(rules, key);
   }
 
   /** Call when a limiter, or a queue's list of limiters, has changed. */
@@ -114,28 +102,50 @@ export class LimiterLines {
       ?.find(({ queue }) => queue === name);
   }
 
-  #remove(limiter: LimiterRules, key: string, place: Place): void {
+  /** The line without the queues that have lost their place or their jobs. */
+  #currentLine(limiter: LimiterRules, key: string, { name }: QueueRules, nowMs: number): Place[] {
     const line = this.#lines.get(limiter)?.get(key);
-    if (line === undefined || !line.includes(place)) return;
-    leaveLine(line, place.queue);
-    this.#moved(limiter, key, line);
+    if (line === undefined) return [];
+    const { length } = line;
+    for (const place of line.filter(({ queue }) => !this.#hasReadyJobs(queue, key))) leaveLine(line, place.queue);
+    for (const place of line) if (!place.isOverdue) place.seenAtMs = place.claimant.seenAtMs(nowMs);
+    dropLapsedPlaces(line, name, nowMs);
+    if (line.length < length) this.#moved(limiter, key, line);
+    return line;
+  }
+
+  #endTurn(rules: QueueRules, key: string): boolean {
+    return this.#leaveIf(rules, key, ({ isServed }) => isServed);
+  }
+
+  /** @returns whether the queue has left a line */
+  #leaveIf(rules: QueueRules, key: string, shouldLeave: (place: Place) => boolean): boolean {
+    if (this.#lines.size === 0) return false;
+    const { moves } = this;
+    for (const limiter of limitersOf(rules, key)) {
+      const place = this.#placeOf(limiter, key, rules);
+      if (place === undefined || !shouldLeave(place)) continue;
+      const line = this.#lines.get(limiter)!.get(key)!;
+      leaveLine(line, rules.name);
+      this.#moved(limiter, key, line);
+    }
+    return this.moves > moves;
   }
 
   #moved(limiter: LimiterRules, key: string, line: readonly Place[]): void {
     this.moves++;
     this.#table.recheckScope(limiter, key);
-    const lines = this.#lines.get(limiter)!;
-    if (line.length === 0) lines.delete(key);
-    if (lines.size === 0) this.#lines.delete(limiter);
+    const lines = this.#lines.get(limiter);
+    if (line.length === 0) lines?.delete(key);
+    if (lines?.size === 0) this.#lines.delete(limiter);
   }
 
-  #lineFor(limiter: LimiterRules, key: string): Place[] {
+  #store(limiter: LimiterRules, key: string, line: Place[]): void {
+    if (line.length === 0) return;
     const lines = this.#lines.get(limiter) ?? new Map<string, Place[]>();
     this.#lines.set(limiter, lines);
     if (lines.size >= this.#purgeAtLines) this.#purge(lines);
-    const line = lines.get(key) ?? [];
     lines.set(key, line);
-    return line;
   }
 
   /** Deletes the lines of groups whose jobs were removed, which no claim will visit again. */

@@ -68,7 +68,7 @@ export class ClaimRound {
     await this.#reader.begin(this.#queues, expectedLanes(this.#claim, this.#rules));
     const { nowMs } = this.#scopes;
     const numbers = await this.#choose();
-    for (const queue of this.#queues) queue.endTurn();
+    for (const queue of this.#queues) queue.places.endClaim(nowMs);
     const rows = numbers.length === 0 ? [] : await this.#queries.run('leaseJobs', [numbers, nowMs, leaseMs, worker]);
     const moved = this.#scopes.all.filter(hasMovedLine);
     await this.#lanes.save(this.#queries, { scopes: this.#scopes.changedRows(), wakeups: moved.flatMap(groupsInLine) });
@@ -109,7 +109,7 @@ export class ClaimRound {
   }
 
   #linesLeft(): number {
-    return this.#queues.reduce((sum, { linesLeft }) => sum + linesLeft, 0);
+    return this.#queues.reduce((sum, { places }) => sum + places.linesLeft, 0);
   }
 }
 

@@ -1,17 +1,14 @@
-import { DEFAULT_COST, DEFAULT_WEIGHT, LINE_PATIENCE_MS } from '@holdfast/contract/rules';
+import { DEFAULT_COST, DEFAULT_WEIGHT, LINE_RENEWAL_MS } from '@holdfast/contract/rules';
 import type { GroupFactsRow, LaneJobRow, LaneJobsRequest } from '../../rows/limit-rows.js';
 import type { LimitRules } from '../limit-rules.js';
 import type { ScopeTable } from '../scope-table.js';
-import type { ScopeUse } from '../scope-use.js';
 import type { Lane, QueueLanes } from './queue-lanes.js';
-
-/** A queue that waits in a line renews its place this often. */
-const RENEW_PLACE_MS = LINE_PATIENCE_MS / 4;
+import { QueuePlaces, type Scopes } from './queue-places.js';
 
 /** What a claim has read of a lane. */
 interface LaneView {
   /** The group's own scope, then those of `perGroup` limiters. Empty for jobs without a group. */
-  readonly scopes: readonly ScopeUse[];
+  readonly scopes: Scopes;
   /** In an ordered group, the only job that can start. */
   readonly head: number | null;
   readonly taken: Set<number>;
@@ -25,17 +22,12 @@ export class QueueOffers {
   readonly lanes: QueueLanes;
   readonly name: string;
   readonly isOrdered: boolean;
-  /** Grows whenever the queue leaves a line, which may let another queue go. */
-  linesLeft = 0;
+  readonly places: QueuePlaces;
   readonly #rules: LimitRules;
   readonly #table: ScopeTable;
-  readonly #namesKey: string | undefined;
   /** The queue's own scope, then those of the limiters that count it as a whole. */
-  #scopes: readonly ScopeUse[] = [];
+  #scopes: Scopes = [];
   readonly #views = new Map<Lane, LaneView>();
-  /** The limiter scopes that have served the queue, and those that have turned it down since. */
-  readonly #servedBy = new Set<ScopeUse>();
-  readonly #waitsFor = new Set<ScopeUse>();
   #blockedUntilMs = Number.POSITIVE_INFINITY;
 
   constructor(lanes: QueueLanes, rules: LimitRules, table: ScopeTable, namesKey: string | undefined) {
@@ -44,17 +36,17 @@ export class QueueOffers {
     this.isOrdered = rules.groups(this.name).ordered === true;
     this.#rules = rules;
     this.#table = table;
-    this.#namesKey = namesKey;
+    this.places = new QueuePlaces(this.name, namesKey);
   }
 
   /** Whether the queue is in the line of a limiter that counts it as a whole. */
   get isInLine(): boolean {
-    return this.#scopes.some((use) => this.#waitsFor.has(use));
+    return this.places.isInLine(this.#scopes);
   }
 
   /** When a waiting claim should try again, or Infinity. */
   get retryAtMs(): number {
-    const renewAtMs = this.isInLine ? this.#table.nowMs + RENEW_PLACE_MS : Number.POSITIVE_INFINITY;
+    const renewAtMs = this.isInLine ? this.#table.nowMs + LINE_RENEWAL_MS : Number.POSITIVE_INFINITY;
     return Math.min(this.#blockedUntilMs, this.lanes.nextDueAtMs, renewAtMs);
   }
 
@@ -70,7 +62,7 @@ export class QueueOffers {
 
   next(): LaneJobRow | 'unread' | undefined {
     if (this.lanes.queue.is_paused) return this.#stop(this.#scopes);
-    if (this.#isStopped(this.#scopes.slice(0, 1), DEFAULT_COST)) return undefined;
+    if (this.#isStopped(undefined)) return undefined;
     for (;;) {
       const lane = this.lanes.first();
       if (lane === undefined) return this.#stop(this.#scopes);
@@ -84,7 +76,7 @@ export class QueueOffers {
         this.lanes.skip(lane);
       } else if (job.priority !== lane.claimPriority) this.lanes.setClaimPriority(lane, job.priority);
       else if (!this.#closeIfBlocked(lane, view, job)) {
-        return this.#isStopped(this.#scopes, job.cost ?? DEFAULT_COST) ? this.#stop(view.scopes) : job;
+        return this.#isStopped(job) ? this.#stop(view.scopes) : job;
       }
     }
   }
@@ -95,20 +87,11 @@ export class QueueOffers {
     const view = this.#views.get(lane)!;
     const job = view.jobs.shift()!;
     view.taken.add(job.number);
-    for (const use of [...this.#scopes, ...view.scopes]) {
-      use.start(job.cost ?? DEFAULT_COST);
-      this.#waitsFor.delete(use);
-      if (use.scope.kind === 'limiter') this.#servedBy.add(use);
+    for (const scopes of [this.#scopes, view.scopes]) {
+      for (const use of scopes) use.start(job.cost ?? DEFAULT_COST);
+      this.places.serve(scopes);
     }
     this.lanes.countStart(lane, weightOf(view));
-  }
-
-  /** Call at the end of the claim. A queue that was served goes to the back of the lines in which it still waits. */
-  endTurn(): void {
-    for (const use of this.#servedBy) {
-      use.leave(this.name);
-      if (this.#waitsFor.has(use)) use.join(this.name, this.#namesKey);
-    }
   }
 
   /** The first lanes that need to be read, in order to take up to `count` jobs. */
@@ -169,51 +152,41 @@ export class QueueOffers {
     view.hasMore = hasMore;
   }
 
-  /** Without a job, only the group's own limits are checked: a group that has none must take no place in a line. */
   #closeIfBlocked(lane: Lane, { scopes }: LaneView, job: LaneJobRow | undefined): boolean {
-    const obstacle = this.#obstacle(job === undefined ? scopes.slice(0, 1) : scopes, job?.cost ?? DEFAULT_COST);
-    if (obstacle === undefined) return false;
-    const { use, untilMs } = obstacle;
-    this.#stop(scopes, use);
+    const untilMs = this.#askScopes(scopes, job);
+    if (untilMs === undefined) return false;
     // A place is only worth renewing while another queue wants it. That queue wakes this lane when it joins.
-    this.lanes.close(lane, use.line.length > 1 ? Math.min(untilMs, this.#table.nowMs + RENEW_PLACE_MS) : untilMs);
+    const isContested = scopes.some(({ line }) => line.length > 1 && line.includes(this.name));
+    this.lanes.close(lane, isContested ? Math.min(untilMs, this.#table.nowMs + LINE_RENEWAL_MS) : untilMs);
     return true;
   }
 
-  #isStopped(scopes: readonly ScopeUse[], cost: number): boolean {
-    const obstacle = this.#obstacle(scopes, cost);
-    this.#blockedUntilMs = obstacle?.untilMs ?? Number.POSITIVE_INFINITY;
-    if (obstacle !== undefined) this.#stop(this.#scopes, obstacle.use);
-    return obstacle !== undefined;
+  #isStopped(job: LaneJobRow | undefined): boolean {
+    const untilMs = this.#askScopes(this.#scopes, job);
+    this.#blockedUntilMs = untilMs ?? Number.POSITIVE_INFINITY;
+    return untilMs !== undefined;
   }
 
-  #obstacle(
-    scopes: readonly ScopeUse[],
-    cost: number,
-  ): { readonly use: ScopeUse; readonly untilMs: number } | undefined {
-    for (const use of scopes) {
-      const untilMs = use.allowsAtMs(this.name, cost);
-      if (untilMs > this.#table.nowMs) return { use, untilMs };
-    }
-    return undefined;
+  /**
+   * Returns when to ask again, or `undefined` if the scopes allow the job. Limiters are asked last and only for a job,
+   * so that a queue takes no place in a line that it could not use.
+   */
+  #askScopes(scopes: Scopes, job: LaneJobRow | undefined): number | undefined {
+    const { nowMs } = this.#table;
+    const cost = job?.cost ?? DEFAULT_COST;
+    const ownMs = scopes[0]?.freeMs(cost) ?? nowMs;
+    if (ownMs <= nowMs) return job && this.places.ask(scopes, cost, nowMs);
+    this.places.giveUp(scopes);
+    return ownMs;
   }
 
-  /** Leaves the lines of the scopes, and joins that of the obstacle if it is a limiter. */
-  #stop(scopes: readonly ScopeUse[], obstacle?: ScopeUse): undefined {
-    for (const use of scopes) {
-      if (use === obstacle && use.scope.kind === 'limiter') {
-        use.join(this.name, this.#namesKey);
-        this.#waitsFor.add(use);
-      } else {
-        if (use.giveUpPlace(this.name, this.#namesKey)) this.linesLeft++;
-        this.#waitsFor.delete(use);
-      }
-    }
+  #stop(scopes: Scopes): undefined {
+    this.places.giveUp(scopes);
     return undefined;
   }
 }
 
-function capacityOf(scopes: readonly ScopeUse[]): number {
+function capacityOf(scopes: Scopes): number {
   return Math.max(1, Math.min(...scopes.map(({ capacity }) => capacity)));
 }
 

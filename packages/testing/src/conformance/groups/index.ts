@@ -28,6 +28,7 @@ import { orderedGroupRules } from './limits/ordered-groups.js';
 import { groupFieldRules, groupListRules, limitUsageRules } from './limits/queries.js';
 import { rateLimitRules } from './limits/rates.js';
 import { limitReopeningRules } from './limits/reopen.js';
+import { severalLimiterRules } from './limits/several-limiters.js';
 import { turnRules } from './limits/turns.js';
 import { limitValidationRules } from './limits/validation.js';
 import { limitWakingRules } from './limits/waking.js';
@@ -97,6 +98,7 @@ export const groups: Readonly<Record<string, TestGroup>> = {
   'limits: concurrency': concurrencyLimitRules,
   'limits: a rate': rateLimitRules,
   'limits: a limiter': limiterRules,
+  'limits: a queue with several limiters': severalLimiterRules,
   'limits: turns': turnRules,
   'limits: an ordered group': orderedGroupRules,
   'limits: a hold': holdRules,

@@ -1,5 +1,5 @@
 import type { LeasedJob, LimitScope } from '@holdfast/contract';
-import { type CheckedClaim, namesKeyOf } from '@holdfast/contract/rules';
+import { askLimiters, type CheckedClaim, type LimiterWait, namesKeyOf } from '@holdfast/contract/rules';
 import { inOrder } from '../jobs/job-fields.js';
 import type { JobTable } from '../jobs/job-table.js';
 import { lease } from '../jobs/leasing.js';
@@ -9,11 +9,18 @@ import { type JobsByGroup, startableJobs } from './group-members.js';
 import type { GroupTurns } from './group-turns.js';
 import type { LimiterLines } from './limiter-lines.js';
 
+/** A job that some of its limiters have turned down. */
+interface Refusal {
+  readonly job: MemoryJob;
+  /** The limiters that were asked: those of the job's group, or those of its whole queue. */
+  readonly scopes: readonly LimitScope[];
+  readonly wait: LimiterWait;
+}
+
 /** What a queue can give to a claim next. */
 interface Offer {
   readonly job?: MemoryJob;
-  /** The limiter scopes that turned the queue down. */
-  readonly waitsFor: readonly LimitScope[];
+  readonly refusals: readonly Refusal[];
 }
 
 /** One attempt to serve a claim. It leases one job at a time, and decides anew after each. */
@@ -58,7 +65,10 @@ export class Claim {
     }
     // A queue that was served leaves its lines, and goes to the back of those that have turned it down since.
     for (const job of taken) this.#lines.leave(job.shape.queue, this.#table.settings.scopesOf(job));
-    for (const [queue, { waitsFor }] of offers) this.#lines.join(queue, waitsFor, this.#instant.wallMs, this.#namesKey);
+    for (const { job, scopes } of [...offers.values()].flatMap(({ refusals }) => refusals)) {
+      const refusal = this.#askLimiters(job, scopes);
+      if (refusal !== undefined) this.#join(refusal);
+    }
     return leased;
   }
 
@@ -73,32 +83,59 @@ export class Claim {
   #offer(queue: string): Offer {
     const firsts = [...this.#backlogs.get(queue)!.values()].flatMap(([first]) => first ?? []);
     const runnable: MemoryJob[] = [];
-    const obstacles: (LimitScope | undefined)[] = [];
-    for (const first of firsts) {
-      if (this.#obstacle(first, isOfGroup) === undefined) runnable.push(first);
-      else obstacles.push(this.#obstacle(first, (scope) => scope.kind === 'queue' || isOfGroup(scope)));
-    }
-    const next = this.#turns.choose(queue, runnable);
-    const obstacle = next && this.#obstacle(next, (scope) => !isOfGroup(scope));
+    const refusals: Refusal[] = [];
     // Limiters are asked last, so a job that its own queue or group stops takes no place in a line.
-    const waitsFor = [...obstacles, obstacle].filter((scope) => scope?.kind === 'limiter');
-    const job = obstacle === undefined ? next : undefined;
-    const passed = job === undefined ? [] : runnable.flatMap((first) => this.#table.settings.scopesOf(first));
-    this.#lines.leaveAllExcept(queue, [...waitsFor, ...passed], this.#namesKey);
-    this.#lines.join(queue, waitsFor, this.#instant.wallMs, this.#namesKey);
-    return { ...(job && { job }), waitsFor };
+    for (const first of firsts.filter((job) => this.#ownScopeAllows(job, 'group'))) {
+      const refusal = this.#askLimiters(first, this.#limitersOf(first).filter(isOfGroup));
+      if (refusal === undefined) runnable.push(first);
+      else if (this.#ownScopeAllows(first, 'queue')) refusals.push(refusal);
+    }
+    const chosen = this.#turns.choose(queue, runnable);
+    const next = chosen && this.#ownScopeAllows(chosen, 'queue') ? chosen : undefined;
+    const refusal =
+      next &&
+      this.#askLimiters(
+        next,
+        this.#limitersOf(next).filter((scope) => !isOfGroup(scope)),
+      );
+    if (refusal !== undefined) refusals.push(refusal);
+    const job = refusal === undefined ? next : undefined;
+    const passed = job === undefined ? [] : runnable.flatMap((first) => this.#limitersOf(first));
+    this.#lines.leaveAllExcept(queue, [...refusals.flatMap(({ scopes }) => scopes), ...passed], this.#namesKey);
+    for (const each of refusals) this.#join(each);
+    return { ...(job && { job }), refusals };
   }
 
-  /** Returns the first of the job's selected scopes that keeps it from starting. */
-  #obstacle(job: MemoryJob, isSelected: (scope: LimitScope) => boolean): LimitScope | undefined {
+  #ownScopeAllows(job: MemoryJob, kind: 'queue' | 'group'): boolean {
+    const scope = this.#table.settings.scopesOf(job).find((each) => each.kind === kind);
+    const atMs = scope === undefined ? this.#instant.wallMs : this.#admission.allowsAtMs(scope, job.cost);
+    if (atMs <= this.#instant.wallMs) return true;
+    this.retryAtMs = Math.min(this.retryAtMs, atMs);
+    return false;
+  }
+
+  #limitersOf(job: MemoryJob): LimitScope[] {
+    return this.#table.settings.scopesOf(job).filter(({ kind }) => kind === 'limiter');
+  }
+
+  #askLimiters(job: MemoryJob, scopes: readonly LimitScope[]): Refusal | undefined {
     const { wallMs } = this.#instant;
-    for (const scope of this.#table.settings.scopesOf(job).filter(isSelected)) {
-      const limitAtMs = this.#admission.allowsAtMs(scope, job.cost);
-      const atMs = limitAtMs > wallMs ? limitAtMs : this.#lines.allowsAtMs(scope, job.shape.queue, wallMs);
-      if (atMs <= wallMs) continue;
-      this.retryAtMs = Math.min(this.retryAtMs, atMs);
-      return scope;
-    }
-    return undefined;
+    const limiters = scopes.map((scope) => ({
+      limits: this.#table.settings.boundsOf(scope),
+      freeMs: this.#admission.allowsAtMs(scope, job.cost),
+      line: this.#lines.current(scope, job.shape.queue, wallMs),
+    }));
+    const wait = askLimiters(limiters, job.shape.queue, wallMs);
+    if (wait === undefined) return undefined;
+    this.retryAtMs = Math.min(this.retryAtMs, wait.retryAtMs);
+    return { job, scopes, wait };
+  }
+
+  #join({ job, scopes, wait }: Refusal): void {
+    this.#lines.join(scopes, wait, {
+      queue: job.shape.queue,
+      seenAtMs: this.#instant.wallMs,
+      namesKey: this.#namesKey,
+    });
   }
 }

@@ -1,33 +1,33 @@
 import type { LimitScope } from '@holdfast/contract';
 import {
   type CheckedClaim,
+  dropLapsedPlaces,
   holdsPlace,
-  isFirstInLine,
-  joinLine,
-  LINE_PATIENCE_MS,
+  type LimiterWait,
   type LinePlace,
   leaveLine,
   limitKey,
   namesKeyOf,
+  takePlaces,
 } from '@holdfast/contract/rules';
 
 /** The queues that wait for each limiter scope. */
 export class LimiterLines {
   readonly #lines = new Map<string, LinePlace[]>();
 
-  /** The time at which the queue ahead of this one loses its place, or `wallMs` if none is ahead. */
-  allowsAtMs(scope: LimitScope, queue: string, wallMs: number): number {
+  /** The line as a claim on the queue finds it. */
+  current(scope: LimitScope, queue: string, wallMs: number): readonly LinePlace[] {
     const line = this.#lines.get(limitKey(scope)) ?? [];
-    return isFirstInLine(line, queue, wallMs) ? wallMs : line[0]!.seenAtMs + LINE_PATIENCE_MS;
+    dropLapsedPlaces(line, queue, wallMs);
+    return line;
   }
 
-  /** Puts the queue in the lines of the scopes. It keeps the places that it has. */
-  join(queue: string, scopes: readonly LimitScope[], wallMs: number, namesKey: string | undefined): void {
-    for (const key of scopes.map(limitKey)) {
-      const line = this.#lines.get(key) ?? [];
-      joinLine(line, queue, wallMs, namesKey);
-      this.#lines.set(key, line);
-    }
+  /** @param scopes The limiters that were asked. */
+  join(scopes: readonly LimitScope[], wait: LimiterWait, place: LinePlace): void {
+    const keys = scopes.map(limitKey);
+    const lines = keys.map((key) => this.#lines.get(key) ?? []);
+    takePlaces(lines, wait, place);
+    for (const [index, key] of keys.entries()) this.#store(key, lines[index]!);
   }
 
   leave(queue: string, scopes: readonly LimitScope[]): void {
@@ -62,12 +62,18 @@ export class LimiterLines {
   }
 
   #order(): string {
-    return JSON.stringify([...this.#lines].map(([key, line]) => [key, ...line.map(({ queue }) => queue)]));
+    const describe = ({ queue, reservedFromMs }: LinePlace) => [queue, reservedFromMs !== undefined];
+    return JSON.stringify([...this.#lines].map(([key, line]) => [key, ...line.map(describe)]));
   }
 
   #leave(queue: string, key: string): void {
     const line = this.#lines.get(key) ?? [];
     leaveLine(line, queue);
+    this.#store(key, line);
+  }
+
+  #store(key: string, line: LinePlace[]): void {
     if (line.length === 0) this.#lines.delete(key);
+    else this.#lines.set(key, line);
   }
 }
