@@ -1,12 +1,13 @@
 import { QueryClient, QueryObserver } from '@tanstack/react-query';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { OPERATION_REFRESH_MS, type RefreshOptions } from '../live/refresh.js';
+import { CONNECTED_REFRESH_MS, type RefreshOptions } from '../live/refresh.js';
 import { mockApi } from '../testing/mock-api.js';
 import { operationQuery } from './bulk.js';
 
 const MINUTE_MS = 60_000;
 const refresh: RefreshOptions = {
-  refetchInterval: OPERATION_REFRESH_MS,
+  // As while the event stream is connected. It does not report the progress of operations.
+  refetchInterval: CONNECTED_REFRESH_MS,
   refetchIntervalInBackground: false,
   refetchOnWindowFocus: false,
   refetchOnReconnect: false,

@@ -6,7 +6,7 @@ import type {
   BulkTarget,
 } from '@holdfast/contract';
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query';
-import { type RefreshOptions, SLOW_REFRESH_MS } from '../live/refresh.js';
+import { OPERATION_REFRESH_MS, type RefreshOptions, SLOW_REFRESH_MS } from '../live/refresh.js';
 import { invalidateAfterAction } from './actions.js';
 import { getJson, postJson } from './http.js';
 import { isNotFound } from './problem.js';
@@ -67,7 +67,8 @@ export function operationQuery(id: string, refresh: RefreshOptions) {
       const { refetchInterval } = refresh;
       if (refetchInterval === false || (data !== undefined && isFinished(data.operation)) || isNotFound(error))
         return false;
-      return error === null ? refetchInterval : Math.max(refetchInterval, SLOW_REFRESH_MS);
+      // Events do not refetch this query, so it must not slow down while the event stream is connected.
+      return error === null ? OPERATION_REFRESH_MS : Math.max(refetchInterval, SLOW_REFRESH_MS);
     },
   });
 }
