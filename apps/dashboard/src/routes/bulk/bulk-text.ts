@@ -9,6 +9,7 @@ type Plan = BulkPlanResponse['plan'];
 
 /** Dialog titles for the actions that do not fit the pattern "<verb> jobs". */
 const titles: Readonly<Record<string, string>> = {
+  runNow: 'Run jobs now',
   reprioritise: 'Change the priority of jobs',
   transfer: 'Move jobs to another queue',
 };
@@ -29,8 +30,7 @@ export const bulkText = {
     if (total === 0) return undefined;
     return `${formatCount(total)} will be skipped: ${byReason(parts)}`;
   },
-  suspended: (max: number) =>
-    `Jobs that are ${stateLabel('suspended')} will be skipped: at most ${formatCount(max)} of these.`,
+  suspended: (max: number) => `Those ${stateLabel('suspended')} (at most ${formatCount(max)}) will be skipped.`,
   queues: 'Queues',
   samples: 'Examples',
   rate: 'Jobs per second',
