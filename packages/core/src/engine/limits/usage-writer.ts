@@ -1,9 +1,8 @@
 import type { Clock, Rate } from '@holdfast/contract';
-import { addStart } from '@holdfast/contract/rules';
 import { SKIPPABLE } from '../../log/log-record.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import type { ScopeRules, Usage } from '../../state/limits/scope-rules.js';
-import { scopeOfUsage } from '../../state/limits/usage-table.js';
+import { addStartTo, scopeOfUsage } from '../../state/limits/usage-table.js';
 import { RECORD } from '../../state/records/record-kinds.js';
 import { encodeUsage, startItemBytes, type UsageItem, usageBodyBytes } from '../../state/records/usage-record.js';
 import type { Commits } from '../commit/commits.js';
@@ -23,8 +22,8 @@ const SCOPES_PER_CHUNK = 200;
 /** Writes USAGE records, which make starts and holds survive a restart. */
 export class UsageWriter {
   readonly #parts: UsageWriterParts;
-  /** What the claim in progress has started in each scope. */
-  readonly #started = new Map<Usage, Extract<UsageItem, { change: 'start' }>>();
+  /** The scopes in which the claim in progress has started jobs. */
+  #started: { readonly usage: Usage; readonly atMs: number; readonly perMs: number }[] = [];
   #startedBytes = 0;
   /** The scopes whose starts the claim in progress has moved from the future to now. */
   readonly #corrected = new Set<Usage>();
@@ -41,11 +40,12 @@ export class UsageWriter {
   /** Counts a start at once. The scope's starts must be pruned, and `writeClaimed` must follow. */
   start(rules: ScopeRules, key: string, { perMs }: Rate, cost: number, atMs: number): void {
     const usage = this.#parts.table.usage.usageFor(rules, key);
-    addStart(usage.starts, cost, atMs);
-    const earlier = this.#started.get(usage);
-    const scope = earlier?.scope ?? scopeOfUsage(usage);
-    this.#started.set(usage, { scope, change: 'start', atMs, cost: cost + (earlier?.cost ?? 0), perMs });
-    if (earlier === undefined) this.#startedBytes += startItemBytes(Buffer.byteLength(rules.name + key));
+    addStartTo(usage, cost, atMs);
+    if (usage.claimedCost === 0) {
+      this.#started.push({ usage, atMs, perMs });
+      this.#startedBytes += startItemBytes(Buffer.byteLength(rules.name) + Buffer.byteLength(key));
+    }
+    usage.claimedCost += cost;
   }
 
   /** Call when `pruneStarts` has found starts in the future. `writeClaimed` must follow. */
@@ -55,9 +55,8 @@ export class UsageWriter {
 
   /** Call before the ATTEMPT is written, so that no replay finds a lease without its starts. */
   writeClaimed(): void {
-    if (this.#started.size > 0) this.#write([...this.#started.keys()], [...this.#started.values()]);
-    this.#started.clear();
-    this.#startedBytes = 0;
+    if (this.#started.length > 0) this.#writeStarts();
+    if (this.#corrected.size === 0) return;
     const corrected = [...this.#corrected];
     this.#corrected.clear();
     for (let from = 0; from < corrected.length; from += SCOPES_PER_CHUNK) {
@@ -90,14 +89,27 @@ export class UsageWriter {
     this.#write(chunk, chunk.map(stateOf));
   }
 
-  #write(usages: readonly Usage[], items: readonly UsageItem[]): void {
+  #writeStarts(): void {
+    const usages: Usage[] = [];
+    const items: UsageItem[] = [];
+    for (const { usage, atMs, perMs } of this.#started) {
+      usages.push(usage);
+      items.push({ scope: scopeOfUsage(usage), change: 'start', atMs, cost: usage.claimedCost, perMs });
+      usage.claimedCost = 0;
+    }
+    this.#write(usages, items, this.#startedBytes);
+    this.#started = [];
+    this.#startedBytes = 0;
+  }
+
+  #write(usages: readonly Usage[], items: readonly UsageItem[], bodyBytes = usageBodyBytes(items)): void {
     if (items.length === 0) return;
     const { table, commits } = this.#parts;
-    const bodyBytes = usageBodyBytes(items);
     commits.ensureFits(bodyBytes);
     const record = commits.reserve(RECORD.usage, bodyBytes, SKIPPABLE);
     encodeUsage(record, items);
-    for (const [index, usage] of usages.entries()) table.usage.written(usage, items[index]!, record.location);
+    for (let index = 0; index < items.length; index++)
+      table.usage.written(usages[index]!, items[index]!, record.location);
   }
 }
 

@@ -25,6 +25,7 @@ export class KeyIndex implements Sought {
   /** The reference count minus one. */
   readonly #moreUses = new SparseColumn('words');
   #texts: Uint32Array = new Uint32Array(FIRST_WORDS);
+  #textsAsBytes = bytesOf(this.#texts);
   #textsEnd = 1;
   /** Indexed by length in words: the head of a free list in `#texts`, linked through the first word of each entry. */
   readonly #freeTexts = new SparseColumn('words');
@@ -87,11 +88,9 @@ export class KeyIndex implements Sought {
   }
 
   textOf(key: number): string {
-    const texts = this.#texts;
     const at = this.#textAt.at(key);
-    const bytes = texts[at + TEXT.bytes]!;
-    this.#query.set(texts.subarray(at, at + wordsOf(bytes)));
-    return this.#queryBytes.toString('utf8', 0, bytes);
+    const from = 4 * (at + TEXT.head);
+    return this.#textsAsBytes.toString('utf8', from, from + this.#texts[at + TEXT.bytes]!);
   }
 
   #numberOf(queue: string): number {
@@ -156,7 +155,10 @@ export class KeyIndex implements Sought {
       return free;
     }
     this.#textsEnd += words;
-    if (this.#textsEnd > this.#texts.length) this.#texts = grownWords(this.#texts, grownCapacity(this.#textsEnd));
+    if (this.#textsEnd > this.#texts.length) {
+      this.#texts = grownWords(this.#texts, grownCapacity(this.#textsEnd));
+      this.#textsAsBytes = bytesOf(this.#texts);
+    }
     return this.#textsEnd - words;
   }
 
@@ -181,6 +183,10 @@ function writeUtf8(into: Buffer, text: string): number {
     into[at] = unit;
   }
   return text.length;
+}
+
+function bytesOf({ buffer, byteOffset, byteLength }: Uint32Array): Buffer {
+  return Buffer.from(buffer, byteOffset, byteLength);
 }
 
 function wordsOf(bytes: number): number {

@@ -14,6 +14,8 @@ export interface Usage {
   /** The oldest record that a replay needs, and the size of a rewrite. Both are 0 until the first record. */
   location: number;
   bytes: number;
+  /** The cost of the jobs that the claim in progress has started. */
+  claimedCost: number;
 }
 
 /** The settings and usage of a queue or limiter, and of its groups. */

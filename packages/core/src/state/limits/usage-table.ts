@@ -7,6 +7,8 @@ import type { ScopeRules, Usage } from './scope-rules.js';
 
 /** A sweep visits all scopes, so one that has expired may stay in memory for this long. */
 const SWEEP_INTERVAL_MS = 10_000;
+/** V8 reserves at least this many more elements when `push` grows an array. */
+const ARRAY_SLACK = 16;
 
 /** The recent starts and holds of all scopes. Each is kept in its `ScopeRules`, where a claim finds it. */
 export class UsageTable {
@@ -45,7 +47,7 @@ export class UsageTable {
     const usage = this.usageFor(this.#limits.rulesFor(item.scope), scopeGroup(item.scope));
     if (item.change === 'start') {
       pruneStarts(usage.starts, { max: item.cost, perMs: item.perMs }, item.atMs);
-      addStart(usage.starts, item.cost, item.atMs);
+      addStartTo(usage, item.cost, item.atMs);
     } else {
       usage.heldUntilMs = item.heldUntilMs;
       if (item.change === 'state') usage.starts = [...item.starts];
@@ -57,7 +59,7 @@ export class UsageTable {
   usageFor(rules: ScopeRules, key: string): Usage {
     let usage = rules.usage.get(key);
     if (usage === undefined) {
-      usage = { rules, key, starts: [], heldUntilMs: 0, location: 0, bytes: 0 };
+      usage = { rules, key, starts: [], heldUntilMs: 0, location: 0, bytes: 0, claimedCost: 0 };
       rules.usage.set(key, usage);
     }
     return usage;
@@ -105,6 +107,14 @@ export class UsageTable {
       else this.#firstEndMs = Math.min(this.#firstEndMs, endOf(usage));
     }
   }
+}
+
+/** Keeps short lists at their exact size: most groups have few starts, and the slack would outweigh them. */
+export function addStartTo(usage: Usage, cost: number, atMs: number): void {
+  const isShort = usage.starts.length < ARRAY_SLACK;
+  const starts = isShort ? usage.starts.slice() : usage.starts;
+  addStart(starts, cost, atMs);
+  if (isShort) usage.starts = starts.slice();
 }
 
 export function scopeOfUsage({ rules, key }: Usage): LimitScope {

@@ -16,6 +16,7 @@ export class RecordError extends Error {
 
 type TextEncoding = 'utf8' | 'hex';
 
+const ASCII_MAX = 0x7f;
 const WORD = 2 ** 32;
 /** The high word of 2^53, above which a JavaScript number is not exact. */
 const HIGH_END = 2 ** 21;
@@ -110,6 +111,20 @@ export class BodyWriter {
   str16(text: Uint8Array): this {
     this.u16(text.length);
     return this.bytes(text);
+  }
+
+  /** Like `str8`, for a string. For short ASCII text, this loop is faster than the native calls. */
+  text8(text: string): this {
+    const { buffer } = this.#body;
+    const from = this.#at + 1;
+    for (let index = 0; index < text.length; index++) {
+      const unit = text.charCodeAt(index);
+      if (unit > ASCII_MAX) return this.u8(Buffer.byteLength(text)).text(text);
+      buffer[from + index] = unit;
+    }
+    this.u8(text.length);
+    this.#at += text.length;
+    return this;
   }
 
   /** Writes text without a length prefix. */

@@ -44,7 +44,7 @@ export function encodeUsage(body: RecordBody, items: readonly UsageItem[]): void
   const writer = new BodyWriter(body);
   for (const item of items) {
     writer.u8(CHANGE[item.change]).u8(item.scope.kind === 'limiter' ? 1 : 0);
-    for (const text of [scopeName(item.scope), scopeGroup(item.scope)]) writer.u8(Buffer.byteLength(text)).text(text);
+    writer.text8(scopeName(item.scope)).text8(scopeGroup(item.scope));
     if (item.change === 'start') writer.u64(item.atMs).u64(item.cost).u64(item.perMs);
     else writer.u64(item.heldUntilMs);
     if (item.change !== 'state') continue;
