@@ -283,7 +283,11 @@ export abstract class JobIndexes {
     if (from !== STATE.free) lane.count(from, -1);
     if (to !== STATE.free) lane.count(to, 1);
     const group = this.groups.of(slot);
-    if (group === NO_GROUP && lane.queue.limits === undefined) return;
+    if (group !== NO_GROUP || lane.queue.limits !== undefined) this.#countInLimits(slot, group, lane, from, to);
+  }
+
+  /** A separate method, so that `#count` stays small enough to be inlined. */
+  #countInLimits(slot: number, group: number, lane: Lane, from: number, to: number): void {
     if (group !== NO_GROUP) this.members.move(group, slot, from, to);
     // The claim that leases a job has already updated its group.
     if (to !== STATE.leased) this.waiting.recheckGroup(group);
