@@ -5,6 +5,7 @@ import { progress } from '../../runner/suite.js';
 import type { ClaimTimes, RateFigures } from './compared-steps.js';
 import type { Plan } from './plan.js';
 import type { Location, Steps } from './steps.js';
+import type { GroupLimit } from './store-steps.js';
 
 export interface Subject {
   /** For `--only`. */
@@ -20,8 +21,14 @@ export interface Measured {
   readonly rate?: readonly RateFigures[];
   readonly claims?: readonly ClaimTimes[];
   readonly plain?: PlainRatios;
-  readonly groupDrain?: readonly number[];
-  readonly bytesPerGroup?: readonly number[];
+  readonly groups?: Readonly<Record<GroupLimit, GroupFigures>>;
+}
+
+interface GroupFigures {
+  /** The drain rate divided by that of plain jobs. */
+  readonly drain: readonly number[];
+  /** The memory per group. */
+  readonly bytes: readonly number[];
 }
 
 const runStep = stepRunner<Steps>(new URL('./run-step.js', import.meta.url));
@@ -36,14 +43,19 @@ export function measure({ title, location }: Subject, plan: Plan): Measured {
   const plain = runStep('plainQueue', location, plan, Math.ceil(PLAIN_JOBS[location.kind] * plan.scale));
   const ofStore = { title, mostAtOnce, claims, rate, plain };
   if (location.kind !== 'log') return ofStore;
-  const groupDrain = runStep('groupDrain', location, plan);
-  return { ...ofStore, groupDrain, bytesPerGroup: bytesPerGroup(location.directory, plan) };
+  const groups = {
+    concurrency: measureGroups(location, plan, 'concurrency'),
+    rate: measureGroups(location, plan, 'rate'),
+  };
+  return { ...ofStore, groups };
 }
 
-function bytesPerGroup(directory: string, { rounds, storedGroups }: Plan): number[] {
-  const [grouped, plain] = [join(directory, 'grouped'), join(directory, 'plain')];
-  runStep('fillLog', grouped, storedGroups, true);
-  runStep('fillLog', plain, storedGroups, false);
-  const addedBytes = () => runStep('residentBytesWith', grouped) - runStep('residentBytesWith', plain);
-  return Array.from({ length: rounds }, () => addedBytes() / storedGroups);
+function measureGroups(location: Extract<Location, { kind: 'log' }>, plan: Plan, limit: GroupLimit): GroupFigures {
+  const { rounds, storedGroups } = plan;
+  const drain = runStep('groupDrain', location, plan, limit);
+  const [grouped, plain] = [join(location.directory, `${limit}-grouped`), join(location.directory, `${limit}-plain`)];
+  runStep('fillLog', grouped, storedGroups, limit, true);
+  runStep('fillLog', plain, storedGroups, limit, false);
+  const addedBytes = () => runStep('residentBytesWith', grouped, limit) - runStep('residentBytesWith', plain, limit);
+  return { drain, bytes: Array.from({ length: rounds }, () => addedBytes() / storedGroups) };
 }

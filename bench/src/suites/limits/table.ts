@@ -4,6 +4,7 @@ import { median } from '../../runner/statistics.js';
 import type { ClaimTimes } from './compared-steps.js';
 import type { Measured } from './measure.js';
 import { AT_ONCE_LIMIT, LIMITED_QUEUES, type Plan, RATE, WINDOW_MS } from './plan.js';
+import type { GroupLimit } from './store-steps.js';
 
 type Row = readonly [title: string, cell: (measured: Measured) => string | undefined, target: string];
 
@@ -24,12 +25,8 @@ export function limitsTable(subjects: readonly Measured[], plan: Plan): string[]
       `at most ${RATE.max}`,
     ],
     [`Most jobs at once at a limit of ${AT_ONCE_LIMIT}`, ({ mostAtOnce }) => most(mostAtOnce), `${AT_ONCE_LIMIT}`],
-    [
-      `Drain rate of ${formatCount(plan.activeGroups)} groups ÷ plain jobs`,
-      ({ groupDrain }) => groupDrain && formatSpread(groupDrain),
-      '0.5',
-    ],
-    ['Bytes of memory per group', ({ bytesPerGroup: bytes }) => bytes && formatSpread(bytes, 0), 'at most 200'],
+    ...groupRows('concurrency', 'a concurrency limit', plan),
+    ...groupRows('rate', 'a rate', plan),
     [`Plain enqueue rate ${limited}`, ({ plain }) => plain && formatSpread(plain.enqueue), '0.95'],
     [`Plain drain rate ${limited}`, ({ plain }) => plain && formatSpread(plain.drain), '0.95'],
   ];
@@ -37,6 +34,21 @@ export function limitsTable(subjects: readonly Measured[], plan: Plan): string[]
     ['', ...subjects.map(({ title }) => title), 'Target'],
     rows.map(([title, cell, target]) => [title, ...subjects.map((subject) => cell(subject) ?? '–'), target]),
   );
+}
+
+function groupRows(limit: GroupLimit, title: string, { activeGroups }: Plan): Row[] {
+  return [
+    [
+      `Drain rate of ${formatCount(activeGroups)} groups with ${title} ÷ plain jobs`,
+      ({ groups }) => groups && formatSpread(groups[limit].drain),
+      '0.5',
+    ],
+    [
+      `Bytes of memory per group with ${title}`,
+      ({ groups }) => groups && formatSpread(groups[limit].bytes, 0),
+      'at most 200',
+    ],
+  ];
 }
 
 function claimRatio(rounds: readonly ClaimTimes[]): string {
