@@ -65,6 +65,7 @@ async function areShared(kept: PostgresPoolClient, other: PostgresPoolClient, ti
 function sharedError(location: string): StoreOpenError {
   const problem =
     'its connections are shared between transactions, as with PgBouncer in transaction mode, so the store would lose its notifications and its leader lock.';
+  // The CLI recognizes this error by the words "session: false", and then follows the advice.
   return new StoreOpenError(
     location,
     `${problem} Set session: false, or connect directly or through a pooler in session mode.`,
