@@ -1,5 +1,5 @@
 /** Random commits with suspended jobs, notice tags and decisions, and the comparable form of notices. */
-import type { CommitJob, DeadGroup, Decision, Entry, EntryStore, JobId, JobRow, NewJob } from '@holdfast/contract';
+import type { CommitJob, DeadGroup, Decision, Entry, EntryStore, JobId, NewJob } from '@holdfast/contract';
 import { NOTICES_NAMESPACE } from '@holdfast/contract/rules';
 import type { SeededRandom } from '@holdfast/testing';
 import { between, picks } from './random-values.js';
@@ -79,12 +79,9 @@ export async function readNotices(store: EntryStore): Promise<string[]> {
 }
 
 /** Returns the fields of a result that decisions make incomparable. */
-export function incomparableFields(result: Partial<JobRow & DeadGroup>): string[] {
+export function incomparableFields(result: Partial<DeadGroup>): string[] {
   // A group may have fewer samples once jobs have left it, which revivals make common.
-  if (result.errorClass === ERROR.class) return ['samples'];
-  // The log store keeps a job's expiry in place of its update time, so it cannot date a resumption that is not due.
-  const mayBeResumed = result.state === 'scheduled' && !result.suspended && result.expiresAtMs !== undefined;
-  return mayBeResumed ? ['updatedAtMs'] : [];
+  return result.errorClass === ERROR.class ? ['samples'] : [];
 }
 
 async function noticeEntries(store: EntryStore): Promise<readonly Entry[]> {

@@ -77,9 +77,11 @@ describe('JobColumns', () => {
     for (const slot of slots) {
       expect(columns.attemptsOf(slot)).toBe(0);
       columns.state[slot] = STATE.scheduled;
-      columns.setUpdatedAtMs(slot, 1);
       expect(columns.updatedAtMsOf(slot)).toBe(1000);
+      columns.setUpdatedAtMs(slot, 1200);
+      expect(columns.updatedAtMsOf(slot)).toBe(1200);
       columns.state[slot] = STATE.ready;
+      columns.setUpdatedAtMs(slot, 5000);
       expect(columns.updatedAtMsOf(slot)).toBe(5000);
     }
     expiries.drop(second);

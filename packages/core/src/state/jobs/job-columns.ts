@@ -87,8 +87,8 @@ export class JobColumns {
   #transferred: Uint8Array = new Uint8Array(0);
   /** 0 for the default cost. */
   readonly #cost = new SparseColumn('words');
-  /** 1 for a job with an expiry that `runNow` made ready before its enqueue time, because the clock was set back. */
-  readonly #ranEarly = new SparseColumn('words');
+  /** The update time of a job with an expiry, in the rare case that it does not follow from the job's state. */
+  readonly #unusualUpdateAtMs = new SparseColumn('doubles');
   #capacity = FIRST_CAPACITY;
   #used = 0;
   #firstFree = NONE;
@@ -143,8 +143,8 @@ export class JobColumns {
   updatedAtMsOf(slot: number): number {
     const atMs = this.updatedAtMs[slot]!;
     if (atMs > 0) return atMs;
-    if (atMs === 0 || this.state[slot] !== STATE.ready) return this.enqueuedAtMs[slot]!;
-    return this.#ranEarly.at(slot) === 1 ? this.runAtMs[slot]! : this.dueAtMsOf(slot);
+    if (atMs === 0) return this.enqueuedAtMs[slot]!;
+    return this.#unusualUpdateAtMs.at(slot) || this.#usualUpdateAtMs(slot);
   }
 
   /** When a job that has never started is due. The start time of a debounced job can precede its last enqueue. */
@@ -152,10 +152,14 @@ export class JobColumns {
     return Math.max(this.runAtMs[slot]!, this.enqueuedAtMs[slot]!);
   }
 
-  /** The update time of a job with an expiry is not stored, but derived from its state. */
+  /** Call after changing the job's state and start time. */
   setUpdatedAtMs(slot: number, atMs: number): void {
     if (this.updatedAtMs[slot]! >= 0) this.updatedAtMs[slot] = atMs;
-    else this.#ranEarly.set(slot, atMs === this.runAtMs[slot] && atMs < this.enqueuedAtMs[slot]! ? 1 : 0);
+    else this.#unusualUpdateAtMs.set(slot, atMs === this.#usualUpdateAtMs(slot) ? 0 : atMs);
+  }
+
+  #usualUpdateAtMs(slot: number): number {
+    return this.state[slot] === STATE.ready ? this.dueAtMsOf(slot) : this.enqueuedAtMs[slot]!;
   }
 
   /** The wall-clock time at which the job is cancelled unless it has started. 0 means never. */
@@ -165,7 +169,7 @@ export class JobColumns {
 
   setExpiry(slot: number, expiresAtMs: number): void {
     this.updatedAtMs[slot] = -expiresAtMs;
-    this.#ranEarly.set(slot, 0);
+    this.#unusualUpdateAtMs.set(slot, 0);
   }
 
   /** Does nothing for a job without an expiry. */

@@ -144,8 +144,9 @@ export class JobTable extends JobIndexes {
       const slot = scheduled.firstDue(nowMs);
       if (slot === undefined) break;
       this.change(slot, EVENT.due, false);
-      const wasResumed = columns.suspensions.becameDue(slot, nowMs);
-      columns.setUpdatedAtMs(slot, wasResumed ? columns.dueAtMsOf(slot) : columns.runAtMs[slot]!);
+      // A replay leases a resumed job without making it due first, so it may have started since.
+      const isFirstRun = columns.suspensions.becameDue(slot, nowMs) && columns.attemptsOf(slot) === 0;
+      columns.setUpdatedAtMs(slot, isFirstRun ? columns.dueAtMsOf(slot) : columns.runAtMs[slot]!);
     }
     return moved;
   }

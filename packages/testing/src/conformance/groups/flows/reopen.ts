@@ -33,6 +33,16 @@ export const flowReopeningRules = flowTests({
     }
   },
 
+  async 'keep the time at which a delayed job with an expiry was resumed'(flows, fixture) {
+    const id = await flows.suspended({ delayMs: HOUR_MS, expiresInMs: 2 * HOUR_MS });
+    await fixture.time.advance(20);
+    await flows.decide('resume', id);
+    const { enqueuedAtMs, updatedAtMs } = await fixture.job(id);
+    expect(updatedAtMs).toBeGreaterThan(enqueuedAtMs);
+    await fixture.reopen('closed');
+    expect(await fixture.job(id)).toMatchObject({ state: 'scheduled', updatedAtMs });
+  },
+
   async 'do not repeat or restore a deleted notice'(flows, fixture) {
     const id = await flows.failed({ noticeTag: 'a' });
     const keys = [present((await flows.noticeEntries())[0]).key];
