@@ -1,17 +1,10 @@
 import { PLAIN_JOBS, type PlainRatios } from '../../load/plain-ratios.js';
 import { stepRunner } from '../../runner/steps.js';
 import { progress } from '../../runner/suite.js';
-import type { StoreLocation } from '../../runner/temporary-store.js';
+import type { Subject } from '../store-subjects.js';
 import type { Footprint } from './batch-memory.js';
 import { GROWTH, type Plan } from './plan.js';
 import type { Steps, TreeTimes } from './steps.js';
-
-export interface Subject {
-  /** For `--only`. */
-  readonly name: string;
-  readonly title: string;
-  readonly location: StoreLocation;
-}
 
 export interface BatchFigures {
   readonly batch: Footprint;

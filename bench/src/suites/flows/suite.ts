@@ -1,11 +1,11 @@
-import { chosenDatabases, DATABASE_OPTIONS } from '../../runner/databases.js';
+import { DATABASE_OPTIONS } from '../../runner/databases.js';
 import { choose } from '../../runner/options.js';
 import { BENCHMARK_PAGE, PUBLISH_OPTION, publish } from '../../runner/publish.js';
 import { reliabilityNote, runLine } from '../../runner/run-facts.js';
-import { defineSuite, progress } from '../../runner/suite.js';
+import { defineSuite } from '../../runner/suite.js';
 import { packageVersion } from '../peers/queues/package-version.js';
-import { redisCommand, startRedis } from '../peers/servers/redis-server.js';
-import { type Measured, measure, type Subject } from './measure.js';
+import { storeSubjects, withRedis } from '../store-subjects.js';
+import { type Measured, measure } from './measure.js';
 import { planOf } from './plan.js';
 import { flowsTable } from './table.js';
 
@@ -20,23 +20,15 @@ export const suite = defineSuite({
   },
   async run({ rounds, scale, only, ...options }, context) {
     const plan = planOf(rounds, scale);
-    const directory = context.temporaryDirectory();
-    const subjects: Subject[] = [{ name: 'log', title: 'Log store', location: { kind: 'log', directory } }];
-    for (const { kind, url, version } of chosenDatabases(options)) {
-      subjects.push({ name: kind, title: await version(), location: { kind, url } });
-    }
-    const redis = redisCommand() === undefined ? undefined : await startRedis(context.temporaryDirectory(), 'always');
-    if (redis === undefined) progress('Skipping BullMQ: redis-server was not found. Install it, or set REDIS_SERVER.');
+    const subjects = await storeSubjects(options, context);
     const measured: Measured[] = [];
-    try {
+    const compared = await withRedis(context, (port) => {
       for (const subject of choose(subjects, only)) {
-        measured.push(measure(subject, redis?.port ?? null, plan));
+        measured.push(measure(subject, port, plan));
         context.save({ ...plan, measured });
       }
-    } finally {
-      await redis?.end();
-    }
-    const compared = redis === undefined ? '' : ` Compared with ${packageVersion('bullmq')}.`;
+      return port === null ? '' : ` Compared with ${packageVersion('bullmq')}.`;
+    });
     const report = [...flowsTable(measured, plan), '', reliabilityNote(plan) + compared];
     if (options.publish) publish(BENCHMARK_PAGE, 'flows', [runLine(context.facts), '', ...report]);
     return report;

@@ -2,17 +2,11 @@ import { join } from 'node:path';
 import { PLAIN_JOBS, type PlainRatios } from '../../load/plain-ratios.js';
 import { stepRunner } from '../../runner/steps.js';
 import { progress } from '../../runner/suite.js';
+import type { Subject } from '../store-subjects.js';
 import type { ClaimTimes, RateFigures } from './compared-steps.js';
 import type { Plan } from './plan.js';
 import type { Location, Steps } from './steps.js';
 import type { GroupLimit } from './store-steps.js';
-
-export interface Subject {
-  /** For `--only`. */
-  readonly name: string;
-  readonly title: string;
-  readonly location: Location;
-}
 
 /** The figures of each round. Those that do not apply to the subject are absent. */
 export interface Measured {
@@ -33,7 +27,7 @@ interface GroupFigures {
 
 const runStep = stepRunner<Steps>(new URL('./run-step.js', import.meta.url));
 
-export function measure({ title, location }: Subject, plan: Plan): Measured {
+export function measure({ title, location }: Subject<Location>, plan: Plan): Measured {
   progress(title);
   const mostAtOnce = runStep('mostAtOnce', location, plan);
   if (location.kind === 'bullmq') return { title, mostAtOnce, rate: runStep('rateLimit', location, plan) };

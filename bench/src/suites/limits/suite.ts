@@ -1,12 +1,13 @@
-import { chosenDatabases, DATABASE_OPTIONS } from '../../runner/databases.js';
+import { DATABASE_OPTIONS } from '../../runner/databases.js';
 import { choose } from '../../runner/options.js';
 import { BENCHMARK_PAGE, PUBLISH_OPTION, publish } from '../../runner/publish.js';
 import { reliabilityNote, runLine } from '../../runner/run-facts.js';
-import { defineSuite, progress } from '../../runner/suite.js';
+import { defineSuite } from '../../runner/suite.js';
 import { packageVersion } from '../peers/queues/package-version.js';
-import { redisCommand, startRedis } from '../peers/servers/redis-server.js';
-import { type Measured, measure, type Subject } from './measure.js';
+import { type Subject, storeSubjects, withRedis } from '../store-subjects.js';
+import { type Measured, measure } from './measure.js';
 import { planOf } from './plan.js';
+import type { Location } from './steps.js';
 import { limitsTable } from './table.js';
 
 export const suite = defineSuite({
@@ -20,34 +21,25 @@ export const suite = defineSuite({
   },
   async run({ rounds, scale, only, ...options }, context) {
     const plan = planOf(rounds, scale);
-    const directory = context.temporaryDirectory();
-    const subjects: Subject[] = [{ name: 'log', title: 'Log store', location: { kind: 'log', directory } }];
-    for (const { kind, url, version } of chosenDatabases(options)) {
-      subjects.push({ name: kind, title: await version(), location: { kind, url } });
-    }
-    const redis = redisCommand() === undefined ? undefined : await startRedis(context.temporaryDirectory(), 'always');
-    if (redis === undefined) progress('Skipping BullMQ: redis-server was not found. Install it, or set REDIS_SERVER.');
-    else
-      subjects.push({
-        name: 'bullmq',
-        title: packageVersion('bullmq'),
-        location: { kind: 'bullmq', port: redis.port },
-      });
-    if (options.postgres !== 'none') {
-      const location = { kind: 'pg-boss', url: options.postgres } as const;
-      subjects.push({ name: 'pg-boss', title: packageVersion('pg-boss-12'), location });
-    }
+    const stores = await storeSubjects(options, context);
     const measured: Measured[] = [];
-    try {
-      for (const subject of choose(subjects, only)) {
+    await withRedis(context, (port) => {
+      for (const subject of choose([...stores, ...peerSubjects(port, options.postgres)], only)) {
         measured.push(measure(subject, plan));
         context.save({ ...plan, measured });
       }
-    } finally {
-      await redis?.end();
-    }
+    });
     const report = [...limitsTable(measured, plan), '', reliabilityNote(plan)];
     if (options.publish) publish(BENCHMARK_PAGE, 'limits', [runLine(context.facts), '', ...report]);
     return report;
   },
 });
+
+function peerSubjects(port: number | null, url: string): Subject<Location>[] {
+  const peers: Subject<Location>[] = [];
+  if (port !== null)
+    peers.push({ name: 'bullmq', title: packageVersion('bullmq'), location: { kind: 'bullmq', port } });
+  if (url !== 'none')
+    peers.push({ name: 'pg-boss', title: packageVersion('pg-boss-12'), location: { kind: 'pg-boss', url } });
+  return peers;
+}
