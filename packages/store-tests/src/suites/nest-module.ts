@@ -1,7 +1,7 @@
 import 'reflect-metadata';
 import { setTimeout as pause } from 'node:timers/promises';
-import type { Queue } from '@holdfast/core';
-import { getQueueToken, HoldfastModule, Process, Processor } from '@holdfast/nestjs';
+import type { FlowContext, Flows, Queue } from '@holdfast/core';
+import { getFlowsToken, getQueueToken, HoldfastModule, Process, Processor } from '@holdfast/nestjs';
 import { Test } from '@nestjs/testing';
 import { expect, vi } from 'vitest';
 import { TcpProxy } from '../network/tcp-proxy.js';
@@ -9,6 +9,7 @@ import type { DatabaseTest, SqlStoreHarness } from './harness.js';
 
 interface SumJobs {
   add: { a: number; b: number };
+  double: null;
 }
 
 @Processor('sums')
@@ -16,6 +17,12 @@ class Sums {
   @Process('add')
   add({ payload: { a, b } }: { readonly payload: SumJobs['add'] }) {
     return a + b;
+  }
+
+  @Process('double')
+  async double(_job: unknown, context: FlowContext) {
+    const { sum } = await context.dependencies<{ sum: number }>();
+    return sum.state === 'completed' ? 2 * (sum.result ?? 0) : undefined;
   }
 }
 
@@ -60,4 +67,29 @@ export function exerciseNestModule<Transaction>(databaseTest: DatabaseTest<Trans
       await proxy.close();
     }
   });
+
+  databaseTest('the Nest module runs a flow of a transaction only if that commits', flowInTransaction);
+}
+
+async function flowInTransaction<Transaction>(harness: SqlStoreHarness<Transaction>): Promise<void> {
+  const { app, queue } = await startApp(harness, harness.url);
+  try {
+    const flows = app.get<Flows<Transaction>>(getFlowsToken());
+    const drafts = { sum: queue.draft('add', { a: 1, b: 2 }), double: queue.draft('double', null, { after: ['sum'] }) };
+
+    const undone = await harness.begin();
+    await flows.enqueue(drafts, { requestId: 'order', transaction: undone.transaction });
+    await undone.rollback();
+
+    const kept = await harness.begin();
+    const { id, jobs } = await flows.enqueue(drafts, { requestId: 'order', transaction: kept.transaction });
+    expect([(await flows.list()).flows, await queue.job(jobs.sum)]).toEqual([[], undefined]);
+    await kept.commit();
+
+    expect(await queue.waitFor(jobs.double)).toBe(6);
+    expect((await flows.list()).flows).toMatchObject([{ id }]);
+    expect(await queue.counts()).toMatchObject({ scheduled: 0, ready: 0, completed: 2 });
+  } finally {
+    await app.close();
+  }
 }
