@@ -102,3 +102,17 @@ test('an operator watches a batch and cancels it', { tag: '@quick' }, async ({ p
   await expect(page.getByRole('row')).toHaveText([/^State/, /^deadImportbatch/]);
   await expectAccessible(page, 'the list of flows');
 });
+
+test('a suspended job shows which of its dependencies wait too', async ({ page, app, media: { flows, queue } }) => {
+  await flows.enqueue({
+    first: queue.draft('hold', null),
+    second: queue.draft('copy', null, { after: ['first'] }),
+    later: queue.draft('copy', null, { delayMs: 3_600_000 }),
+    last: queue.draft('report', null, { after: ['first', 'second', 'later'] }),
+  });
+  await page.goto(`${app.url}jobs?state=scheduled`);
+  await page.getByRole('row', { name: 'report' }).getByRole('link').click();
+  await expect(page.getByRole('complementary', { name: 'Job' })).toContainText(
+    /first\s*ready\s*second\s*waiting for other jobs\s*later\s*scheduled/,
+  );
+});

@@ -89,7 +89,7 @@ export interface JobFlow {
   /** Present while the job is suspended: the number of unfinished jobs that it waits for, and up to ten of them. */
   readonly waitsFor?: {
     readonly total: Total;
-    readonly jobs: readonly Pick<FlowMember, 'key' | 'jobId' | 'state'>[];
+    readonly jobs: readonly Pick<FlowMember, 'key' | 'jobId' | 'state' | 'suspended'>[];
   };
   /** Present if the job ended without running because of this job. */
   readonly cause?: Pick<FlowMember, 'key' | 'jobId'>;

@@ -3,12 +3,14 @@ import { shortcutsEnabled } from '../keyboard/shortcuts.js';
 import { useSetting } from '../settings/stored-setting.js';
 import styles from './keyboard-help.module.css';
 import { layoutText, shortcutGroups } from './layout-text.js';
+import { usePages } from './pages.js';
 
 export function KeyboardHelp({ open, onClose }: { readonly open: boolean; readonly onClose: () => void }) {
   const enabled = useSetting(shortcutsEnabled);
+  const goTo = { title: layoutText.goTo, keys: usePages().map(({ key, title }) => [`g ${key}`, title] as const) };
   return (
     <Dialog open={open} title={layoutText.help} closeLabel={layoutText.close} onClose={onClose}>
-      {shortcutGroups.map((group) => (
+      {[goTo, ...shortcutGroups].map((group) => (
         <section key={group.title} className={styles.group}>
           <h3 className={styles.title}>{group.title}</h3>
           <dl className={styles.keys}>

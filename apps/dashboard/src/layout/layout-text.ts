@@ -47,24 +47,12 @@ export const layoutText = {
   role: (role: string, actor: string) => `${actor} (${role})`,
   notFound: 'Page not found',
   notFoundNote: 'Check the URL for typos.',
+  goTo: 'Go to',
   toOverview: 'Go to the overview',
 } as const;
 
-/** The shortcuts listed in the help dialog. */
+/** The shortcuts listed in the help dialog, after those that open a page. */
 export const shortcutGroups = [
-  {
-    title: 'Go to',
-    keys: [
-      ['g o', 'Overview'],
-      ['g j', 'Jobs'],
-      ['g d', 'Dead letters'],
-      ['g f', 'Flows'],
-      ['g c', 'Schedules'],
-      ['g l', 'Leases'],
-      ['g s', 'Storage'],
-      ['g a', 'Activity'],
-    ],
-  },
   {
     title: 'Lists',
     keys: [

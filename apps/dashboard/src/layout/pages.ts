@@ -1,3 +1,5 @@
+import { useQuery } from '@tanstack/react-query';
+import { metaQuery } from '../api/meta.js';
 import type { IconName } from '../components/icon.js';
 import { layoutText } from './layout-text.js';
 
@@ -6,6 +8,8 @@ export interface PageEntry {
   readonly key: string;
   readonly icon: IconName;
   readonly title: string;
+  /** The optional store feature that the page needs. */
+  readonly feature?: 'flows' | 'schedules';
 }
 
 /** The pages in sidebar order. Pressing `g` and then `key` opens a page. */
@@ -13,12 +17,18 @@ export const PAGES: readonly PageEntry[] = [
   { path: '/', key: 'o', icon: 'overview', title: layoutText.pages.overview },
   { path: '/jobs', key: 'j', icon: 'jobs', title: layoutText.pages.jobs },
   { path: '/dead', key: 'd', icon: 'dead', title: layoutText.pages.dead },
-  { path: '/flows', key: 'f', icon: 'flows', title: layoutText.pages.flows },
-  { path: '/schedules', key: 'c', icon: 'schedules', title: layoutText.pages.schedules },
+  { path: '/flows', key: 'f', icon: 'flows', title: layoutText.pages.flows, feature: 'flows' },
+  { path: '/schedules', key: 'c', icon: 'schedules', title: layoutText.pages.schedules, feature: 'schedules' },
   { path: '/leases', key: 'l', icon: 'leases', title: layoutText.pages.leases },
   { path: '/storage', key: 's', icon: 'storage', title: layoutText.pages.storage },
   { path: '/activity', key: 'a', icon: 'activity', title: layoutText.pages.activity },
 ];
+
+/** The pages that the store supports. All of them until `meta` has loaded, so that the sidebar rarely shifts. */
+export function usePages(): readonly PageEntry[] {
+  const features = useQuery(metaQuery).data?.features;
+  return PAGES.filter(({ feature }) => feature === undefined || features?.[feature] !== false);
+}
 
 const SECTIONS: Readonly<Record<string, string>> = { '/queue': '/', '/flow': '/flows', '/schedule': '/schedules' };
 

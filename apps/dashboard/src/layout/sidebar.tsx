@@ -6,11 +6,12 @@ import { Icon } from '../components/icon.js';
 import { formatCount } from '../format/number.js';
 import { SLOW_REFRESH_MS, useRefresh } from '../live/refresh.js';
 import { layoutText } from './layout-text.js';
-import { PAGES, sectionOf } from './pages.js';
+import { sectionOf, usePages } from './pages.js';
 import styles from './sidebar.module.css';
 
 export function Sidebar() {
   const [location] = useLocation();
+  const pages = usePages();
   const overview = useQuery(overviewQuery(useRefresh(SLOW_REFRESH_MS)));
   const dead = overview.data?.queues.reduce((sum, queue) => sum + queue.counts.dead, 0) ?? 0;
   return (
@@ -20,7 +21,7 @@ export function Sidebar() {
         <span className={styles.word}>{layoutText.product}</span>
       </div>
       <ul className={styles.pages}>
-        {PAGES.map((page) => (
+        {pages.map((page) => (
           <li key={page.path}>
             <Link
               href={page.path}

@@ -2,7 +2,7 @@ import type { JobFlow, JobResponse, LimitScope, WhyReason } from '@holdfast/cont
 import { Link } from 'wouter';
 import { useReadOnly, useSupportsActions } from '../../api/meta.js';
 import { classNames } from '../../components/class-names.js';
-import { StateBadge } from '../../components/data/state-badge.js';
+import { displayState, StateBadge } from '../../components/data/state-badge.js';
 import { Icon, type IconName } from '../../components/icon.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { visibleText } from '../../format/untrusted-text.js';
@@ -74,12 +74,12 @@ function Dependencies({ waitsFor: { jobs, total } }: { readonly waitsFor: NonNul
   if (jobs.length === 0) return null;
   return (
     <>
-      {jobs.map(({ key, jobId, state }) => (
-        <span key={jobId} className={styles.dependency}>
-          <Link href={hrefOf(jobId)}>
-            <VisibleText text={key} />
+      {jobs.map((job) => (
+        <span key={job.jobId} className={styles.dependency}>
+          <Link href={hrefOf(job.jobId)}>
+            <VisibleText text={job.key} />
           </Link>
-          <StateBadge state={state} />
+          <StateBadge state={displayState(job)} />
         </span>
       ))}
       {total.value > jobs.length && statusText.moreDependencies(total.value - jobs.length)}

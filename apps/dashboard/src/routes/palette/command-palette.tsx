@@ -9,6 +9,7 @@ import { useListbox } from '../../components/controls/use-listbox.js';
 import { Icon } from '../../components/icon.js';
 import { useRestoreFocus } from '../../components/overlays/dialog.js';
 import dialog from '../../components/overlays/dialog.module.css';
+import { usePages } from '../../layout/pages.js';
 import { togglePause } from '../../live/pause.js';
 import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { useSetting } from '../../settings/stored-setting.js';
@@ -128,7 +129,9 @@ function useCommands(): readonly Command[] {
   const supportsBulk = useFeature('bulk');
   const queues = useInitialQueues();
   const views = useSetting(savedViews);
+  const pages = usePages();
   return commandsOf({
+    pages,
     queues,
     views,
     canOperate,

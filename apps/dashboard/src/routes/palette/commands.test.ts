@@ -1,5 +1,6 @@
 import type { QueueSummary } from '@holdfast/contract';
 import { expect, it, vi } from 'vitest';
+import { PAGES } from '../../layout/pages.js';
 import { type CommandContext, commandsOf, matching, searchesFor } from './commands.js';
 
 const queue = (name: string, more: Partial<QueueSummary> = {}) =>
@@ -7,6 +8,7 @@ const queue = (name: string, more: Partial<QueueSummary> = {}) =>
 
 function context(change: Partial<CommandContext> = {}): CommandContext {
   return {
+    pages: PAGES,
     queues: [queue('receipts'), queue('evil/queue ?#', { paused: { sinceMs: 0, actor: 'ada' } })],
     views: [{ name: 'VIP that failed', search: '?state=dead&q=payload.vip%3Atrue' }],
     canOperate: true,
@@ -57,4 +59,10 @@ it('offers to look up the typed text as a job ID, name or error', () => {
   expect(go).toHaveBeenLastCalledWith('/jobs?name=a%20%22b%22%20c');
   error?.run();
   expect(go).toHaveBeenLastCalledWith(`/jobs?q=${encodeURIComponent('error:"a \\"b\\" c"')}`);
+});
+
+it('offers nothing that leads to a page that the store does not support', () => {
+  const pages = PAGES.filter(({ feature }) => feature === undefined);
+  const labels = commandsOf(context({ pages })).map(({ label }) => label);
+  expect(labels.filter((label) => /flow|schedule/i.test(label))).toEqual([]);
 });

@@ -1,6 +1,6 @@
 import type { QueueSummary } from '@holdfast/contract';
 import { visibleText } from '../../format/untrusted-text.js';
-import { PAGES } from '../../layout/pages.js';
+import type { PageEntry } from '../../layout/pages.js';
 import type { Theme } from '../../settings/theme.js';
 import type { ActionRequest } from '../actions/action-dialog-provider.js';
 import { token } from '../jobs/filter/filter-tokens.js';
@@ -19,6 +19,7 @@ export interface Command {
 
 /** The data and callbacks that commands need, injected so that they can be tested without rendering. */
 export interface CommandContext {
+  readonly pages: readonly PageEntry[];
   readonly queues: readonly QueueSummary[];
   readonly views: readonly SavedView[];
   /** If false, only commands that change nothing on the server are offered. */
@@ -36,7 +37,7 @@ export interface CommandContext {
 const THEMES: readonly Theme[] = ['light', 'dark', 'system'];
 
 export function commandsOf(context: CommandContext): readonly Command[] {
-  const pages = PAGES.map((page) => ({
+  const pages = context.pages.map((page) => ({
     group: 'go' as const,
     label: page.title,
     key: `g ${page.key}`,
@@ -54,7 +55,11 @@ export function commandsOf(context: CommandContext): readonly Command[] {
   }));
   return [
     ...pages,
-    { group: 'go', label: paletteText.scheduleWarnings, run: () => context.go(SCHEDULE_WARNINGS_HREF) },
+    ...ifSchedules(context, {
+      group: 'go',
+      label: paletteText.scheduleWarnings,
+      run: () => context.go(SCHEDULE_WARNINGS_HREF),
+    }),
     ...views,
     ...context.queues.flatMap((queue) => queueCommands(queue, context)),
     ...(context.canOperate
@@ -72,6 +77,10 @@ export function commandsOf(context: CommandContext): readonly Command[] {
   ];
 }
 
+function ifSchedules({ pages }: CommandContext, command: Command): readonly Command[] {
+  return pages.some(({ feature }) => feature === 'schedules') ? [command] : [];
+}
+
 function queueCommands({ name, paused, counts }: QueueSummary, context: CommandContext): readonly Command[] {
   const path = encodeURIComponent(name);
   const shown = visibleText(name);
@@ -79,7 +88,11 @@ function queueCommands({ name, paused, counts }: QueueSummary, context: CommandC
   const views = [
     { group, label: paletteText.jobsOf(shown), run: () => context.go(`/jobs?queue=${path}`) },
     { group, label: paletteText.deadOf(shown), run: () => context.go(`/dead?queue=${path}`) },
-    { group, label: paletteText.schedulesOf(shown), run: () => context.go(schedulesHref(name)) },
+    ...ifSchedules(context, {
+      group,
+      label: paletteText.schedulesOf(shown),
+      run: () => context.go(schedulesHref(name)),
+    }),
   ];
   if (!context.canOperate) return views;
   const pause =

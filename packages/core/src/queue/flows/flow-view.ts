@@ -57,8 +57,7 @@ export async function toDetail(flow: StoredFlow, store: EntryStore): Promise<Flo
       name,
       after: member.after.map((dependency) => all[dependency]!.key),
       ifFailed,
-      state,
-      ...(state === 'scheduled' && isHeldBack(flow, member) && { suspended: true }),
+      ...stateOf(flow, member, state),
       ...(ending?.event === 'dead' && { error: ending.error }),
       ...(cause !== undefined && state === flow.progress(index).outcome && { cause: cause.key }),
     };
@@ -100,8 +99,16 @@ async function awaitedBy(
   const unfinished = after.filter((index) => flow.progress(index).outcome === undefined);
   const listed = unfinished.slice(0, AWAITED_JOBS_LISTED).map((index) => flow.member(index));
   const states = await statesOf(flow, listed, store);
-  const jobs = listed.map(({ key, jobId }, position) => ({ key, jobId, state: states[position]! }));
+  const jobs = listed.map((member, position) => ({
+    key: member.key,
+    jobId: member.jobId,
+    ...stateOf(flow, member, states[position]!),
+  }));
   return { total: { value: unfinished.length, relation: 'exact' }, jobs };
+}
+
+function stateOf(flow: StoredFlow, member: Member, state: JobState): Pick<FlowMember, 'state' | 'suspended'> {
+  return state === 'scheduled' && isHeldBack(flow, member) ? { state, suspended: true } : { state };
 }
 
 /** Asks the store only about the jobs whose state can still change. */

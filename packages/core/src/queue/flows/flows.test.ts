@@ -6,6 +6,9 @@ describe('a flow', () => {
     const f = new FlowFixture();
     const { id, jobs } = await f.flows.enqueue(f.diamond(), { name: 'diamond' });
     expect(await f.states(id)).toBe('running: ready suspended suspended suspended');
+    expect(await f.flows.ofJob((await f.store.job(jobs.d))!)).toMatchObject({
+      waitsFor: { jobs: ['b', 'c'].map((key) => ({ key, state: 'scheduled', suspended: true })) },
+    });
     await f.complete('a', 'b');
     expect(await f.flows.ofJob((await f.store.job(jobs.d))!)).toMatchObject({
       key: 'd',

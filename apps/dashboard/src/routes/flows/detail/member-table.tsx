@@ -4,6 +4,7 @@ import { Link } from 'wouter';
 import { classNames } from '../../../components/class-names.js';
 import { displayState, StateBadge } from '../../../components/data/state-badge.js';
 import table from '../../../components/data/table.module.css';
+import { TableHead } from '../../../components/data/table-head.js';
 import { TwoLineText } from '../../../components/text/two-line-text.js';
 import { rowFocus } from '../../../keyboard/row-focus.js';
 import { useShortcuts } from '../../../keyboard/shortcuts.js';
@@ -21,15 +22,7 @@ export function MemberTable({ rows }: { readonly rows: readonly FlowMember[] }) 
   useShortcuts({ j: () => focus.move(1, openId), k: () => focus.move(-1, openId) });
   return (
     <table ref={element} className={classNames(table.table, styles.table)} aria-label={text.table}>
-      <thead>
-        <tr>
-          {COLUMNS.map((column) => (
-            <th key={column} scope="col" className={styles[column]}>
-              {text.columns[column]}
-            </th>
-          ))}
-        </tr>
-      </thead>
+      <TableHead columns={COLUMNS} labels={text.columns} styles={styles} />
       <tbody>
         {rows.map((row) => (
           <tr key={row.key} data-row={row.jobId} className={classNames(row.jobId === openId && styles.open)}>

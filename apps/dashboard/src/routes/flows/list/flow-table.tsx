@@ -3,6 +3,7 @@ import { useRef, useState } from 'react';
 import { Link } from 'wouter';
 import { classNames } from '../../../components/class-names.js';
 import table from '../../../components/data/table.module.css';
+import { TableHead } from '../../../components/data/table-head.js';
 import { MiddleEllipsis } from '../../../components/text/middle-ellipsis.js';
 import { Age } from '../../../components/text/relative-time.js';
 import { visibleText } from '../../../format/untrusted-text.js';
@@ -32,15 +33,7 @@ export function FlowTable({ listKey, flows }: FlowTableProps) {
   useShortcuts({ j: () => focus.move(1), k: () => focus.move(-1) });
   return (
     <table ref={element} className={classNames(table.table, styles.table)} aria-label={text.title}>
-      <thead>
-        <tr>
-          {COLUMNS.map((column) => (
-            <th key={column} scope="col" className={styles[column]}>
-              {text.columns[column]}
-            </th>
-          ))}
-        </tr>
-      </thead>
+      <TableHead columns={COLUMNS} labels={text.columns} styles={styles} />
       <tbody onPointerMove={() => setHovered(true)} onPointerLeave={() => setHovered(false)}>
         {rows.map((row) => (
           <Row key={row.id} row={row} />
