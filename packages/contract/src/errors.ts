@@ -93,8 +93,10 @@ export class InvalidJobError extends HoldfastError {
   /** What is wrong, worded to follow the field name: `is empty`. */
   readonly problem: string;
 
-  constructor(index: number, field: string, problem: string) {
-    super('INVALID_JOB', 'rejected', `Job ${index} of the call is invalid: ${field} ${problem}. Nothing was stored.`);
+  /** @param key The job's key, if it is part of a flow. */
+  constructor(index: number, field: string, problem: string, key?: string) {
+    const job = key === undefined ? `Job ${index} of the call` : `The job ${describedValue(key)}`;
+    super('INVALID_JOB', 'rejected', `${job} is invalid: ${field} ${problem}. Nothing was stored.`);
     this.index = index;
     this.field = field;
     this.problem = problem;

@@ -6,11 +6,11 @@ import type { FlowId } from './flow.js';
 export class FlowNotFoundError extends HoldfastError {
   readonly id: FlowId;
 
-  constructor(id: FlowId) {
+  constructor(id: FlowId, kind: 'flow or batch' | 'batch' = 'flow or batch') {
     super(
       'FLOW_NOT_FOUND',
       'rejected',
-      `There is no flow or batch with the id ${describedValue(id)}. Check the id and the store. ` +
+      `There is no ${kind} with the id ${describedValue(id)}. Check the id and the store. ` +
         'A flow is deleted 24 hours after its end, or after 14 days if it is dead.',
     );
     this.id = id;

@@ -1,15 +1,16 @@
-import type {
-  ActionOrigin,
-  ActionOutcome,
-  Clock,
-  EnqueueOptions,
-  FlowDetail,
-  FlowId,
-  FlowPage,
-  FlowsRequest,
-  JobDetail,
-  JobFlow,
-  JobId,
+import {
+  type ActionOrigin,
+  type ActionOutcome,
+  type Clock,
+  type EnqueueOptions,
+  type FlowDetail,
+  type FlowId,
+  type FlowPage,
+  type FlowsRequest,
+  InvalidJobError,
+  type JobDetail,
+  type JobFlow,
+  type JobId,
 } from '@holdfast/contract';
 import {
   checkedActor,
@@ -96,6 +97,19 @@ export class FlowClient<Transaction = never> {
     drafts: Drafts & NoInfer<FlowDrafts<Drafts>>,
     options: FlowOptions<Transaction> = {},
   ): Promise<EnqueuedFlow<KeyOf<Drafts>>> {
+    try {
+      return await this.#enqueue<KeyOf<Drafts>>(drafts, options);
+    } catch (error) {
+      if (!(error instanceof InvalidJobError)) throw error;
+      // The caller knows its jobs by key, not by position.
+      throw new InvalidJobError(error.index, error.field, error.problem, Object.keys(drafts)[error.index]);
+    }
+  }
+
+  async #enqueue<Key extends string>(
+    drafts: Readonly<Record<string, JobDraft>>,
+    options: FlowOptions<Transaction>,
+  ): Promise<EnqueuedFlow<Key>> {
     checkKeys('the options of enqueue', options, ['name', 'requestId', 'transaction']);
     const { name, transaction } = options;
     const requestId = checkedRequestId(options);
@@ -107,7 +121,7 @@ export class FlowClient<Transaction = never> {
     const nowMs = transaction === undefined ? await this.#storeTime() : this.#clock.now();
     const { id, jobIds } = await createFlow(this.#store, { graph, jobs, nowMs, name, requestId, transaction });
     const byKey = Object.fromEntries(graph.keys.map((key, index) => [key, jobIds[index]!]));
-    return { id, jobs: byKey as Record<KeyOf<Drafts>, JobId> };
+    return { id, jobs: byKey as Record<Key, JobId> };
   }
 
   /**

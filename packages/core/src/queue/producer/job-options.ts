@@ -106,19 +106,22 @@ export const ENTRY_KEYS: ReadonlySet<string> = new Set(['name', 'payload']);
 /**
  * Checks what the store cannot: the names of the options, because a misspelled one would run a job now instead of
  * tomorrow, and `runAt`, which reaches the store as `runAtMs`.
+ * @param unlisted An option that the caller rejects, and that the error must therefore not suggest.
  * @throws InvalidJobError naming the option
  */
-export function checkJobOptions(options: JobOptions, index: number, extraKeys: ReadonlySet<string>): void {
+export function checkJobOptions(
+  options: JobOptions,
+  index: number,
+  extraKeys: ReadonlySet<string>,
+  unlisted?: keyof JobOptions,
+): void {
   if (typeof options !== 'object' || options === null) {
     throw new InvalidJobError(index, 'options', `is ${String(options)}, but must be an object`);
   }
   for (const name in options) {
     if (extraKeys.has(name) || Object.hasOwn(OPTIONS, name)) continue;
-    throw new InvalidJobError(
-      index,
-      `option ${name}`,
-      `is unknown; the valid options are ${Object.keys(OPTIONS).join(', ')}`,
-    );
+    const valid = [...Object.keys(OPTIONS), ...extraKeys].filter((option) => option !== unlisted);
+    throw new InvalidJobError(index, `option ${name}`, `is unknown; the valid options are ${valid.join(', ')}`);
   }
   if (options.runAt !== undefined) checkRunAt(options, index);
 }

@@ -98,10 +98,10 @@ export class BatchWriter {
   }
 
   async #read(id: FlowId): Promise<StoredIntake> {
-    if (!isFlowId(id)) throw new FlowNotFoundError(id);
+    if (!isFlowId(id)) throw new FlowNotFoundError(id, 'batch');
     const { entries, nowMs } = await this.store.entries({ namespace: FLOWS_NAMESPACE, keys: [flowKeys.intake(id)] });
     const [entry] = entries;
-    if (entry === undefined) throw new FlowNotFoundError(id);
+    if (entry === undefined) throw new FlowNotFoundError(id, 'batch');
     return { intake: JSON.parse(entry.value), version: entry.version, dueAtMs: entry.dueAtMs, nowMs };
   }
 

@@ -141,3 +141,9 @@ it('rejects a job that would wait behind the callback, or for another job', asyn
   await expect(batch.add([f.queue.draft('row', null, { after: ['x'] })])).rejects.toThrow('cannot be used in a batch');
   expect(await batch.add([f.queue.draft('row', null, { group: 'h' })])).toHaveLength(1);
 });
+
+it('says that there is no such batch when it is given the id of a flow', async () => {
+  const { f, rows } = await setUp();
+  const { id } = await f.flows.enqueue(f.diamond());
+  await expect(f.flows.batch(id).add(rows(1))).rejects.toThrow('There is no batch with the id');
+});

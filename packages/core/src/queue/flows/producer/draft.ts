@@ -39,7 +39,7 @@ export function checkDraft(argument: string, draft: JobDraft, index: number, sto
     const problem = `${argument} is a draft of the queue ${describedValue(draft.queue)}, which uses another store.`;
     throw new InvalidArgumentError(argument, `${problem} Create the queues and Flows with the same store.`);
   }
-  checkJobOptions(draft.options, index, FLOW_OPTIONS);
+  checkJobOptions(draft.options, index, FLOW_OPTIONS, 'dedupe');
   const { after = [], ifFailed = 'stop', dedupe }: DraftOptions & JobOptions = draft.options;
   if (dedupe !== undefined) {
     throw new InvalidJobError(index, 'dedupe', 'is not allowed in a flow or a batch; pass a requestId instead');

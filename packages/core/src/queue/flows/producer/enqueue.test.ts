@@ -22,6 +22,7 @@ const INVALID: [string, (draft: Draft) => Record<string, JobDraft>][] = [
   ['a.ifFailed is "skip"', (draft) => ({ a: draft({ ifFailed: 'skip' }) })],
   ['dedupe is not allowed', (draft) => ({ a: draft({ dedupe: { key: 'k' } }) })],
   ['option requestId is unknown', (draft) => ({ a: draft({ requestId: 'r' }) })],
+  ['headers, group, cost, after, ifFailed.', (draft) => ({ a: draft({ afer: [] }) })],
   ['the result of queue.draft()', () => ({ a: { name: 'a' } as JobDraft })],
   ['uses another store', () => ({ a: new FlowFixture().queue.draft('a', null) })],
 ];
@@ -40,6 +41,18 @@ it('names the job whose payload is invalid', async () => {
   await expect(flows.enqueue({ resize: queue.draft('a', { width: Number.NaN }) })).rejects.toThrow(
     'resize.payload.width',
   );
+});
+
+it.each([{ afer: [] }, { priority: -1 }])('names the job that has the invalid options %o', async (options) => {
+  const { queue, flows } = new FlowFixture();
+  const drafts = numbered(250, (index) => queue.draft('a', null, index === 234 ? (options as object) : {}));
+  for (const call of [{}, { requestId: 'r' }]) {
+    await expect(flows.enqueue(drafts, call)).rejects.toMatchObject({
+      code: 'INVALID_JOB',
+      index: 234,
+      message: expect.stringContaining('The job "job-234" is invalid'),
+    });
+  }
 });
 
 it('rejects a dependency on a later job of the same ordered group', async () => {
