@@ -11,6 +11,8 @@ export { requireSkippable } from './engine/recovery/corrupt-record.js';
 export { Replay } from './engine/recovery/replay.js';
 export { formatId, formatToken, parseId, storeTag } from './identity.js';
 export { LIMITS } from './limits.js';
+export { FlowInventory } from './queue/flows/storage/flow-inventory.js';
+export { FLOWS_NAMESPACE } from './queue/flows/storage/flow-keys.js';
 export * from './records-deprecated.js';
 export { JobColumns, NONE } from './state/jobs/job-columns.js';
 export { EVENT, rejectsEvent, STATE, stateName, stateNumber } from './state/jobs/job-state.js';
@@ -29,7 +31,13 @@ export {
   encodeActionItem,
   queueBytes,
 } from './state/records/action-records.js';
-export { type DecideFields, decodeDecide } from './state/records/decide-record.js';
+export {
+  type DecidedOutcome,
+  type DecideFields,
+  decideBodyBytes,
+  decodeDecide,
+  encodeDecide,
+} from './state/records/decide-record.js';
 export { encodeCloneOrigin, type RecordOptions } from './state/records/enqueue-options.js';
 export {
   decodeCloneOrigin,

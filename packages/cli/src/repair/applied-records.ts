@@ -4,19 +4,25 @@ import {
   actionBytes,
   attemptBodyBytes,
   CAUSE,
+  type DecidedOutcome,
   type DecideFields,
   deadBodyBytes,
+  decideBodyBytes,
   type EnqueueFields,
+  type EntryFields,
   encodeAckHead,
   encodeAttemptHead,
   encodeAttemptItem,
   encodeDead,
+  encodeDecide,
+  encodeEntry,
   encodeForgotten,
   encodeForgottenDead,
   encodeNote,
   encodeRedrive,
   encodeRequests,
   encodeRetry,
+  entryBodyBytes,
   errorBytes,
   type Forgotten,
   featuresOfJob,
@@ -259,6 +265,18 @@ export class AppliedRecords {
     const written = this.#sink.reserve(RECORD.redrive, redriveBodyBytes(REPAIR_ACTION), 0);
     encodeRedrive(written, fields, REPAIR_ACTION);
     this.#table.redrive(slot, atMs, written.location);
+  }
+
+  newEntry(entry: EntryFields): void {
+    encodeEntry(this.#sink.reserve(RECORD.entry, entryBodyBytes(entry, entry.jobIds.length), 0), entry);
+  }
+
+  newDecision(slot: number, decided: DecidedOutcome, atMs: number): void {
+    const { id, history } = this.#table.columns;
+    const fields = { ...decided, atMs, id: id[slot]!, previous: history[slot]! };
+    const written = this.#sink.reserve(RECORD.decide, decideBodyBytes(fields), 0);
+    encodeDecide(written, fields);
+    this.#table.decide(slot, fields, written.location);
   }
 
   #writeRequests(requests: readonly Request[]): LogRecord {

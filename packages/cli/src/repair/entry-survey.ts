@@ -41,6 +41,14 @@ export class EntrySurvey {
     if (recordsLost !== 0) this.#gaps++;
   }
 
+  get hasGaps(): boolean {
+    return this.#gaps > 0;
+  }
+
+  omit({ namespace, key }: EntryName): void {
+    this.#lastWrites.delete(JSON.stringify([namespace, key]));
+  }
+
   get surviving(): SurvivingEntries {
     const writes = [...this.#lastWrites.values()];
     const beforeGap = writes.filter(({ gapsBefore }) => gapsBefore < this.#gaps);
@@ -53,7 +61,7 @@ export class EntrySurvey {
   #read(record: LogRecord): void {
     const { namespace, key, version } = decodeEntryHead(record);
     const name = JSON.stringify([namespace, key]);
-    if (version === DELETED) this.#lastWrites.delete(name);
+    if (version === DELETED) this.omit({ namespace, key });
     else this.#lastWrites.set(name, { namespace, key, location: record.location, gapsBefore: this.#gaps });
   }
 }

@@ -36,6 +36,7 @@ import { type AckedItem, AppliedRecords, type AttemptFacts, type LeasedItem } fr
 import { decoding, leftOut } from './damaged-record.js';
 import { EndOrders } from './end-orders.js';
 import type { SurvivingEntries } from './entry-survey.js';
+import { type FlowRecovery, writeFlowRecovery } from './flow-survey.js';
 import type { OrphanedLease } from './lease-survey.js';
 import type { LastKnown, Loss } from './loss.js';
 import type { RecordSink } from './record-sink.js';
@@ -46,6 +47,7 @@ export interface FirstPassResult {
   /** Ascending. */
   readonly namedOrders: ArrayLike<number>;
   readonly entries: SurvivingEntries;
+  readonly flows: FlowRecovery;
 }
 
 /**
@@ -118,6 +120,10 @@ export class HistoryWriter {
       const bounds = table.groups.keyOfJob(slot) === undefined ? this.#deadBelow : this.#groupedBelow;
       if (order < (bounds.get(table.shapeOf(slot).queue) ?? 0)) this.#actions.removeForgotten(slot, this.#lastAtMs);
     }
+  }
+
+  recoverFlows(flows: FlowRecovery): void {
+    this.#loss.lostFlows = writeFlowRecovery(flows, this.#table, this.#write, this.#lastAtMs);
   }
 
   readonly #writers: Readonly<Record<RecordName, (record: LogRecord) => void>> = {

@@ -1,4 +1,4 @@
-import type { JobState } from '@holdfast/contract';
+import type { FlowId, JobState } from '@holdfast/contract';
 import type { LeftOutRecord } from './damaged-record.js';
 import type { Gap } from './salvaged-log.js';
 
@@ -23,6 +23,12 @@ export interface AttemptCount {
   readonly counted: number;
 }
 
+/** A flow or batch that cannot continue, with the suspended jobs that were failed because of that. */
+export interface LostFlow {
+  readonly flow: FlowId;
+  readonly jobsFailed: readonly number[];
+}
+
 /** A gap, with what it may have contained. */
 export interface AnalyzedGap extends Gap {
   /** The number of attempts that started in the gap and appear in no record. `undefined` if unknown. */
@@ -42,6 +48,7 @@ export class Loss {
   readonly leftOut: LeftOutRecord[] = [];
   readonly skipped = { records: 0 };
   readonly historyGaps: HistoryGap[] = [];
+  lostFlows: readonly LostFlow[] = [];
   /** By job id: attempt counts that differ from the source log. */
   readonly attemptCounts = new Map<number, AttemptCount>();
   /** An unknown job with a lower id is not a loss: its segment was retired, so it had finished or was moved. */

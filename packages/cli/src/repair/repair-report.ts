@@ -17,6 +17,8 @@ export interface Repair {
   readonly rerunCandidates: RerunCandidates;
   readonly jobs: JobStats;
   readonly entries: SurvivingEntries;
+  /** Whether the new log has one more entry, which makes coordinators reconcile its flows. */
+  readonly reconcilesFlows: boolean;
 }
 
 /** Whether all durable data in the source reached the copy unchanged. */
@@ -60,6 +62,7 @@ export function repairJson(repair: Repair) {
     historyGaps: loss.historyGaps.map(({ id, what }) => ({ job: idText(id), lost: what })),
     attemptCounts: [...loss.attemptCounts.values()].map(({ id, ...counts }) => ({ job: idText(id), ...counts })),
     mayComeBack: { likely: rerunCandidates.likely.map(idText), possible: rerunCandidates.possible.map(idText) },
+    flowsLost: loss.lostFlows.map(({ flow, jobsFailed }) => ({ flow, jobsFailed: jobsFailed.map(idText) })),
     entriesMayBeOutdated: entries.mayBeOutdated,
   };
 }

@@ -28,6 +28,7 @@ export function printRepair(repair: Repair, target: string, out: Output): void {
   printHistory(repair, out);
   printComingBack(repair, out);
   printEntries(repair, out);
+  printFlows(repair, out);
   out.line();
   if (loss.gaps.some(({ recordsLost }) => recordsLost !== 0)) {
     out.line('Operator actions (cancel, remove, pause and so on) in the damaged ranges are lost.');
@@ -121,6 +122,13 @@ function printEntries({ entries: { locations, mayBeOutdated }, target }: Repair,
   out.line(`Entries (such as schedules) ${kept}: ${countText(locations.size)}`);
   const names = mayBeOutdated.map(entryName);
   printList(out, 'Entries that may be out of date (last intact write before the damage)', names, 'warning');
+}
+
+function printFlows({ loss, reconcilesFlows }: Repair, out: Output): void {
+  const lost = loss.lostFlows.map(({ flow, jobsFailed }) => `${flow}: ${counted(jobsFailed.length, 'suspended job')}`);
+  printList(out, 'Flows and batches lost (their suspended jobs become dead with the error FlowLost)', lost, 'bad');
+  if (reconcilesFlows)
+    out.line('Kept flows and batches continue when a worker starts. A lost job counts as cancelled.');
 }
 
 /** A segment without an intact header may have been the first to use entries. */

@@ -14,6 +14,7 @@ import { visibleJsonLines } from '../terminal/visible-text.js';
 import { countJobs } from '../verify/job-stats.js';
 import { verifyLog } from '../verify/verify.js';
 import { EntrySurvey } from './entry-survey.js';
+import { FlowSurvey } from './flow-survey.js';
 import { ENQUEUE_BYTES_MIN, GapAnalyzer } from './gap-analyzer.js';
 import { type FirstPassResult, HistoryWriter } from './history-writer.js';
 import { LeaseSurvey } from './lease-survey.js';
@@ -65,6 +66,7 @@ function repairLog(snapshot: LogSnapshot, target: string | undefined, context: C
     storeId: origin.storeId,
     torn,
     entries: firstPass.entries,
+    reconcilesFlows: firstPass.flows.reconciles,
   };
   if (target === undefined) {
     return { ...base, ...writeHistory(survey, new EmptySink(origin.segmentNumber), firstPass, context.progress) };
@@ -90,6 +92,7 @@ function readFirst(survey: LogSurvey, progress: Progress) {
   const leases = new LeaseSurvey();
   const orders = new OrderSurvey();
   const entries = new EntrySurvey();
+  const flows = new FlowSurvey();
   let torn: Repair['torn'];
   let lastSeq = 0;
   let lostBytes = 0;
@@ -99,6 +102,7 @@ function readFirst(survey: LogSurvey, progress: Progress) {
       leases.record(record);
       orders.record(record);
       entries.record(record);
+      flows.record(record);
     },
     gapEnds: (gap) => {
       entries.gapEnds(gap);
@@ -115,7 +119,13 @@ function readFirst(survey: LogSurvey, progress: Progress) {
     },
   });
   const origin = originOf(survey, { lastSeq, lostBytes, missingEnd, lastId: leases.lastId });
-  const firstPass = { orphans: leases.orphans, namedOrders: orders.orders, entries: entries.surviving };
+  const recovery = flows.finish(entries);
+  const firstPass = {
+    orphans: leases.orphans,
+    namedOrders: orders.orders,
+    entries: entries.surviving,
+    flows: recovery,
+  };
   return { origin, firstPass, torn };
 }
 
@@ -175,18 +185,20 @@ function writeHistory(survey: LogSurvey, sink: RecordSink, firstPass: FirstPassR
     gapEnds: () => analyzer.gapEnds(),
   });
   writer.finish();
+  writer.recoverFlows(firstPass.flows);
   sink.endFrame();
   analyzer.finish();
   return { loss, rerunCandidates: analyzer.rerunCandidates(), jobs: countJobs(table) };
 }
 
 /** Verifies the new log before it is moved into place. Any mismatch is a bug in repair. */
-function requireValid(directory: string, { jobs, entries }: Repair, progress: Progress): void {
+function requireValid(directory: string, { jobs, entries, reconcilesFlows }: Repair, progress: Progress): void {
   const snapshot = LogSnapshot.take(new NodeFileSystem(), directory);
   try {
     const found = verifyLog(snapshot, progress, KEEP_ALL);
     const { verdict } = found;
-    const isSame = JSON.stringify(found.jobs) === JSON.stringify(jobs) && found.entries === entries.locations.size;
+    const entryCount = entries.locations.size + (reconcilesFlows ? 1 : 0);
+    const isSame = JSON.stringify(found.jobs) === JSON.stringify(jobs) && found.entries === entryCount;
     if (verdict.kind === 'clean' && isSame) return;
     const problem = verdict.kind === 'clean' ? 'its counts differ from what was written' : JSON.stringify(verdict);
     throw new Error(`The repaired log in ${directory} failed verification: ${problem}. The source is unchanged.`);

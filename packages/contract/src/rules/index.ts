@@ -51,7 +51,15 @@ export {
 export { addStart, nextStartMs, pruneStarts, startedCost, startsEndMs } from './limiting/rate-window.js';
 export { STORE_LIMITS } from './limits.js';
 export { Listeners } from './listeners.js';
-export { NOTICES_NAMESPACE, type Notice, noticeKey, noticeValue, parseNotice, supportsFlows } from './notices.js';
+export {
+  LOST_NOTICE_TAG,
+  NOTICES_NAMESPACE,
+  type Notice,
+  noticeKey,
+  noticeValue,
+  parseNotice,
+  supportsFlows,
+} from './notices.js';
 export {
   boundsOf,
   checkedRetention,

@@ -5,6 +5,8 @@ import type { StoreCapabilities } from '../job-store.js';
 import { supportsEntries } from './entries.js';
 
 export const NOTICES_NAMESPACE = 'holdfast.notices';
+/** The tag of a notice which reports that others were lost. Its event means nothing. */
+export const LOST_NOTICE_TAG = '?lost';
 
 /** `removed`: the job was deleted before it had ended. `revived`: it was dead, and is unfinished again. */
 export type Notice = { readonly tag: string; readonly atMs: number } & (

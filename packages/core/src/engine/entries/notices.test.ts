@@ -1,4 +1,4 @@
-import { NOTICES_NAMESPACE, noticeKey } from '@holdfast/contract/rules';
+import { LOST_NOTICE_TAG, NOTICES_NAMESPACE, noticeKey } from '@holdfast/contract/rules';
 import { describe, expect, it } from 'vitest';
 import { filesOf } from '../../../test/log/golden-scenario.js';
 import { EngineHarness, SHAPE } from '../../../test/model/engine-harness.js';
@@ -94,13 +94,13 @@ describe('a notice', () => {
     expect(noticesOf(harness)).toMatchObject([{ tag: 'only', event: 'dead', error: { class: 'ProcessEnded' } }]);
   });
 
-  it('is left out for a job whose record is corrupt, which can still be cancelled', () => {
+  it('is reported as lost for a job whose record is corrupt, which can still be cancelled', () => {
     const { harness, lease } = withLease();
     harness.release(lease);
     harness.reopen('closed');
     harness.damage('the payload');
     expect(harness.act('cancel', harness.ids(lease.id)).done).toBe(1);
-    expect([noticesOf(harness), harness.fatal]).toEqual([[], []]);
+    expect([noticesOf(harness), harness.fatal]).toMatchObject([[{ tag: LOST_NOTICE_TAG }], []]);
   });
 
   it('sorts behind the existing ones, even if their numbers are above all locations', () => {

@@ -1,5 +1,5 @@
 import { LogCorruptError } from '@holdfast/contract';
-import { NOTICES_NAMESPACE, type Notice, noticeKey, noticeValue } from '@holdfast/contract/rules';
+import { LOST_NOTICE_TAG, NOTICES_NAMESPACE, type Notice, noticeKey, noticeValue } from '@holdfast/contract/rules';
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import { encodeEntry, entryBodyBytes } from '../../state/records/entry-record.js';
@@ -50,8 +50,9 @@ export class Notices {
     try {
       this.#prepared.push({ tag: payloads.extrasOf(slot)!.noticeTag!, event });
     } catch (error) {
-      // The tag of a corrupt job is lost for good. It must still be possible to end and remove the job.
       if (!(error instanceof LogCorruptError)) throw error;
+      // The tag of a corrupt job is lost for good, so the coordinators must find out which flow it belongs to.
+      this.#prepared.push({ tag: LOST_NOTICE_TAG, event: { event: 'removed' } });
     }
   }
 

@@ -7,7 +7,11 @@ import { type FlowChange, type MemberNotice, outcomeOf, recordEnd, recordOutcome
 const CALLBACK = 0;
 
 /** Counts the outcomes in the notices, and decides on the callback. */
-export function advanceBatch(batch: StoredFlow, notices: readonly MemberNotice[], nowMs: number): FlowChange {
+export async function advanceBatch(
+  batch: StoredFlow,
+  notices: readonly MemberNotice[],
+  nowMs: number,
+): Promise<FlowChange> {
   const { head, intake, intakeEntry } = batch;
   for (const { index, notice } of notices) {
     if (index === CALLBACK) recordOutcome(batch, CALLBACK, notice);
@@ -15,7 +19,9 @@ export function advanceBatch(batch: StoredFlow, notices: readonly MemberNotice[]
   }
   const isOpen = intake.sealByMs !== undefined && nowMs < intake.sealByMs;
   const allEnded = totalOf(head.ended) === intake.added;
-  const decide = decideOnCallback(batch, wantedFor(intake, isOpen, allEnded));
+  // After a repair, a notice may have been counted twice.
+  const mayRelease = allEnded && !(await batch.awaitsReconciliation());
+  const decide = decideOnCallback(batch, wantedFor(intake, isOpen, mayRelease));
 
   const { outcome } = batch.progress(CALLBACK);
   const ended = { ...head.ended };
@@ -33,9 +39,9 @@ export function advanceBatch(batch: StoredFlow, notices: readonly MemberNotice[]
   return { writes, decide };
 }
 
-function wantedFor({ sealByMs, cancelled }: Intake, isOpen: boolean, allEnded: boolean): Decision['to'] {
+function wantedFor({ sealByMs, cancelled }: Intake, isOpen: boolean, mayRelease: boolean): Decision['to'] {
   if (cancelled) return 'cancel';
-  if (sealByMs === undefined) return allEnded ? 'resume' : 'suspend';
+  if (sealByMs === undefined) return mayRelease ? 'resume' : 'suspend';
   return isOpen ? 'suspend' : 'fail';
 }
 

@@ -41,11 +41,9 @@ export function recordEnd(
   nowMs: number,
 ): void {
   head.mayHaveEnded = ended !== undefined && decide.length > 0 ? true : undefined;
+  const state = (['dead', 'cancelled'] as const).find((outcome) => (ended?.[outcome] ?? 0) > 0) ?? 'completed';
   if (ended === undefined || head.mayHaveEnded) head.end = undefined;
-  else if (notices.length > 0 || head.end === undefined) {
-    const failure = (['dead', 'cancelled'] as const).find((outcome) => (ended[outcome] ?? 0) > 0);
-    head.end = { state: failure ?? 'completed', atMs: nowMs };
-  }
+  else if (notices.length > 0 || head.end?.state !== state) head.end = { state, atMs: nowMs };
 }
 
 /** Packs changes into as few commits as their limits allow, without splitting any. */

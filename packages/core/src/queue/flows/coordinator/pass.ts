@@ -1,13 +1,14 @@
 import type { Entry, EntryStore, EntryWrite, FlowId } from '@holdfast/contract';
-import { STORE_LIMITS as LIMITS, NOTICES_NAMESPACE, parseNotice } from '@holdfast/contract/rules';
+import { STORE_LIMITS as LIMITS, LOST_NOTICE_TAG, NOTICES_NAMESPACE, parseNotice } from '@holdfast/contract/rules';
 import { EntryLoader } from '../storage/entry-loader.js';
-import { FLOWS_NAMESPACE, flowIdOfKey, parseTag } from '../storage/flow-keys.js';
+import { FLOWS_NAMESPACE, flowIdOfKey, flowKeys, parseTag } from '../storage/flow-keys.js';
 import { keptUntilMs } from '../storage/flow-records.js';
 import { StoredFlow } from '../storage/stored-flow.js';
 import { advanceBatch } from './advance-batch.js';
 import { advanceFlow } from './advance-flow.js';
 import { deleteFlow } from './delete-flow.js';
 import { type FlowChange, type MemberNotice, packCommits } from './flow-change.js';
+import { postponed, reconcile, requestReconciliations } from './reconcile.js';
 
 /** Where notices that cannot be handled are kept for inspection, so that they do not block the others. */
 const UNREADABLE_NAMESPACE = 'holdfast.notices.unreadable';
@@ -41,6 +42,12 @@ export async function runPass(store: EntryStore, onUnreadable: OnUnreadable): Pr
   ]);
   if (notices.entries.length === 0 && due.entries.length === 0) {
     return { outcome: 'idle', nextDueInMs: (due.nextDueAtMs ?? Number.POSITIVE_INFINITY) - due.nowMs };
+  }
+  const losses = notices.entries.filter(({ value }) => value.startsWith(`${LOST_NOTICE_TAG} `));
+  if (losses.length > 0) {
+    await requestReconciliations(store);
+    const isComplete = await commitAll(store, [{ writes: losses.map(noticeDeletion), decide: [] }]);
+    return { outcome: isComplete ? 'progress' : 'conflict' };
   }
   const { byFlow, unknown } = groupByFlow(notices.entries, due.entries);
   const loader = new EntryLoader(store);
@@ -92,13 +99,18 @@ function groupByFlow(
 }
 
 async function planChange(loader: EntryLoader, id: FlowId, { notices, due }: Work, nowMs: number): Promise<FlowChange> {
+  const request = due.find(({ key }) => key === flowKeys.reconciliation(id));
+  if (request !== undefined && notices.length === 0) return reconcile(loader, id, request, nowMs);
   const handled = notices.map(({ entry }) => noticeDeletion(entry));
+  // Notices go first. Meanwhile the request moves behind the other entries that are due.
+  if (request !== undefined) handled.push(postponed(request, nowMs));
   const flow = await StoredFlow.read(loader, id);
   // A dead job can be retried after its flow was deleted.
-  if (flow === undefined) return { writes: [...handled, ...due.map(withoutDueTime)], decide: [] };
+  if (flow === undefined)
+    return { writes: [...handled, ...due.filter((entry) => entry !== request).map(withoutDueTime)], decide: [] };
   let change: FlowChange | undefined;
   if (!flow.head.deleting) {
-    change = flow.head.kind === 'batch' ? advanceBatch(flow, notices, nowMs) : await advanceFlow(flow, notices, nowMs);
+    change = await (flow.head.kind === 'batch' ? advanceBatch : advanceFlow)(flow, notices, nowMs);
   }
   if (change === undefined || (flow.head.end !== undefined && keptUntilMs(flow.head.end) <= nowMs)) {
     change = await deleteFlow(flow, loader);

@@ -31,7 +31,17 @@ export class EntryLoader {
   }
 
   list(prefix: string, limit: number): Promise<EntryPage> {
-    return this.#noteFailure(this.#store.entries({ namespace: FLOWS_NAMESPACE, prefix, limit }));
+    return this.read((store) => store.entries({ namespace: FLOWS_NAMESPACE, prefix, limit }));
+  }
+
+  /** Runs other reads, and notes any error as a failure of the store. */
+  async read<Result>(read: (store: EntryStore) => Promise<Result>): Promise<Result> {
+    try {
+      return await read(this.#store);
+    } catch (error) {
+      this.failure = { error };
+      throw error;
+    }
   }
 
   async #readSoon(): Promise<void> {
@@ -39,17 +49,8 @@ export class EntryLoader {
     await new Promise((resolve) => queueMicrotask(() => process.nextTick(resolve)));
     const keys = [...this.#next!.keys];
     this.#next = undefined;
-    const { entries } = await this.#noteFailure(readKeys(this.#store, FLOWS_NAMESPACE, keys));
+    const { entries } = await this.read((store) => readKeys(store, FLOWS_NAMESPACE, keys));
     for (const key of keys) this.#loaded.set(key, undefined);
     for (const entry of entries) this.#loaded.set(entry.key, entry);
-  }
-
-  async #noteFailure<Result>(read: Promise<Result>): Promise<Result> {
-    try {
-      return await read;
-    } catch (error) {
-      this.failure = { error };
-      throw error;
-    }
   }
 }

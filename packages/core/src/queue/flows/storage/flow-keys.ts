@@ -4,6 +4,7 @@ import type { FlowId } from '@holdfast/contract';
 
 export const FLOWS_NAMESPACE = 'holdfast.flows';
 export const HEAD_PREFIX = 'f/';
+export const REQUEST_PREFIX = 'r/';
 
 const FLOW_ID = /^[0-9a-z]{24}$/;
 const TAG = /^([0-9a-z]{24})(?:\.(\d{1,5})(?:\.(.+))?)?$/;
@@ -13,7 +14,8 @@ const SEQUENCE_DIGITS = 3;
 export const flowKeys = {
   head: (id: FlowId): string => `${HEAD_PREFIX}${id}`,
   intake: (id: FlowId): string => `i/${id}`,
-  request: (requestId: string): string => `r/${requestId}`,
+  request: (requestId: string): string => `${REQUEST_PREFIX}${requestId}`,
+  reconciliation: (id: FlowId): string => `c/${id}`,
   /** The prefix of all keys below. */
   parts: (id: FlowId): string => `p/${id}/`,
   plan: (id: FlowId, chunk: number): string => `p/${id}/m${chunk}`,
@@ -22,7 +24,7 @@ export const flowKeys = {
   additions: (id: FlowId): string => `p/${id}/a`,
 };
 
-/** The flow that a head or an intake belongs to. */
+/** The flow that a head, an intake or a request for reconciliation belongs to. */
 export function flowIdOfKey(key: string): FlowId {
   return key.slice(HEAD_PREFIX.length);
 }

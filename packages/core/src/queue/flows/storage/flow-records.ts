@@ -1,5 +1,6 @@
 /** The values of a flow's entries, which are stored as JSON (docs/internals/flows.md). */
 import type { Decision, EntryWrite, FlowRow, FlowState, IfFailed } from '@holdfast/contract';
+import type { Notice } from '@holdfast/contract/rules';
 import { FLOWS_NAMESPACE } from './flow-keys.js';
 
 /** Members per entry. Recording one outcome rewrites a chunk, so its cost does not grow with the flow. */
@@ -25,7 +26,7 @@ export interface FlowHead {
   /** The number of planned members. */
   readonly size: number;
   /** For a batch, the jobs that were added to it. */
-  readonly ended: Tally;
+  ended: Tally;
   /** The first chunk, so that a small flow needs no further entry. */
   readonly progress: ProgressChunk;
   end?: { readonly state: Outcome; readonly atMs: number } | undefined;
@@ -88,6 +89,18 @@ export function totalOf({ completed = 0, dead = 0, cancelled = 0 }: Tally): numb
 export function moveInTally(tally: Tally, from: Outcome | undefined, to: Outcome | undefined): void {
   if (from !== undefined) tally[from] = (tally[from] ?? 0) - 1;
   if (to !== undefined) tally[to] = (tally[to] ?? 0) + 1;
+}
+
+/** Stands in for an ending whose result or error is lost. */
+export function lostEnding(event: Outcome): Notice {
+  const head = { tag: '', atMs: 0 };
+  if (event === 'completed') return { ...head, event, resultLost: true };
+  if (event === 'cancelled') return { ...head, event };
+  return {
+    ...head,
+    event,
+    error: { class: 'ErrorLost', message: "The flow's copy of the error is lost. See the job." },
+  };
 }
 
 export function keptUntilMs({ state, atMs }: NonNullable<FlowHead['end']>): number {

@@ -17,6 +17,7 @@ import {
   guardedWrite,
   type Intake,
   keptUntilMs,
+  lostEnding,
   type MemberProgress,
   type PlannedMember,
   type ProgressChunk,
@@ -83,6 +84,13 @@ export class StoredFlow {
     return this.#entry(flowKeys.intake(this.id));
   }
 
+  /** Whether a batch's counts may be wrong. */
+  async awaitsReconciliation(): Promise<boolean> {
+    const key = flowKeys.reconciliation(this.id);
+    await this.#loader.load([key]);
+    return this.#loader.get(key) !== undefined;
+  }
+
   get intake(): Intake {
     return JSON.parse(this.intakeEntry.value);
   }
@@ -126,8 +134,14 @@ export class StoredFlow {
     await this.load(indexes);
     await this.#loader.load(indexes.filter((index) => this.progress(index).ending === true).map(keyOf));
     return indexes.map((index) => {
-      const { ending } = this.progress(index);
-      return ending === undefined ? undefined : parseNotice(ending === true ? this.#entry(keyOf(index)).value : ending);
+      const { ending, outcome = 'dead' } = this.progress(index);
+      if (ending === undefined) return undefined;
+      const value = ending === true ? this.#loader.get(keyOf(index))?.value : ending;
+      // A repair can lose an ending that has its own entry, or bring back an earlier one.
+      const notice = value === undefined ? undefined : parseNotice(value);
+      return notice !== undefined && (outcome !== 'completed' || notice.event === outcome)
+        ? notice
+        : lostEnding(outcome);
     });
   }
 
