@@ -19,6 +19,7 @@ const INVALID: [string, (draft: Draft) => Record<string, JobDraft>][] = [
   ['jobs in the flow is 10001', (draft) => numbered(10_001, () => draft())],
   ['dependencies in the flow is 101000', (draft) => numbered(1000, () => draft({ after: hundred }))],
   ['a.after is "b", but must be an array', (draft) => ({ a: draft({ after: 'b' }), b: draft() })],
+  ['Write after: ["fetch"]', (draft) => ({ a: draft({ after: [draft()] }) })],
   ['a.ifFailed is "skip"', (draft) => ({ a: draft({ ifFailed: 'skip' }) })],
   ['dedupe is not allowed', (draft) => ({ a: draft({ dedupe: { key: 'k' } }) })],
   ['option requestId is unknown', (draft) => ({ a: draft({ requestId: 'r' }) })],

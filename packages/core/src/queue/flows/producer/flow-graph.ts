@@ -77,6 +77,10 @@ function resolveKeys(keys: readonly string[], drafts: readonly JobDraft[]): numb
     Array.from(new Set(options.after), (key) => {
       const dependency = indexes.get(key);
       if (dependency !== undefined) return dependency;
+      if (typeof key !== 'string') {
+        const hint = 'Write after: ["fetch"] to wait for the job with the key "fetch".';
+        throw new InvalidArgumentError(`An item of ${keys[index]}.after`, key, 'a string', hint);
+      }
       throw new InvalidArgumentError(
         `${keys[index]}.after`,
         `The job ${describedValue(keys[index])} waits for ${describedValue(key)}, but the flow has no job with that key.`,
