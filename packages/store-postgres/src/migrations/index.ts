@@ -4,6 +4,7 @@ import { ENTRIES } from './0003-entries.js';
 import { GROUPS } from './0004-groups.js';
 import { LIMITS } from './0005-limits.js';
 import { NOTICES } from './0006-notices.js';
+import { DUE_ENTRIES } from './0007-due-entries.js';
 
 export interface Migration {
   readonly version: number;
@@ -19,6 +20,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 4, what: 'groups and suspended jobs', sql: GROUPS },
   { version: 5, what: 'limits', sql: LIMITS },
   { version: 6, what: 'end notices', sql: NOTICES },
+  { version: 7, what: 'the index of due entries', sql: DUE_ENTRIES },
 ];
 
 /** The tables and sequences that the store creates, for detecting name conflicts. */

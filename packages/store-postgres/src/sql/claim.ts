@@ -1,5 +1,6 @@
 import { LIMITS_NAMESPACE } from '@holdfast/contract/rules';
 import { appendLedger, LIVE_COLUMNS, liveColumns, MOMENT } from './fragments.js';
+import { QUEUE_BY_LANE } from './index-keys.js';
 
 /** $2 names or null. The subquery is hashed, whereas `any` would compare each row with every name. */
 const IS_WANTED = `($2::text[] is null or name in (select unnest($2))) and (expires_at_ms is null or expires_at_ms > m.at_ms)`;
@@ -14,7 +15,7 @@ const HAS_READY = '(select true from hf.ready where queue_id = q.id order by pri
 const IS_LIMITED = `coalesce(
   (select true from hf.entry where namespace = '${LIMITS_NAMESPACE}' and entry_key = 'queue/' || q.name),
   (select true from hf.limit_scope where scope_key = 'queue/' || q.name and held_until_ms > m.at_ms),
-  (select true from hf.ready where queue_id = q.id and group_key is not null order by group_key limit 1), false)`;
+  (select true from hf.ready where ${QUEUE_BY_LANE} = q.id and group_key is not null order by group_key limit 1), false)`;
 
 /** The columns of a claimed job that follow its position. */
 const CLAIMED = [

@@ -1,5 +1,6 @@
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { MOMENT, STILL_OPEN } from './fragments.js';
+import { NAMESPACE_BY_DUE_TIME } from './index-keys.js';
 
 const NOW = '(select at_ms from moment)';
 
@@ -43,12 +44,13 @@ function entriesInRange(order: string): string {
 export const ENTRIES_ASCENDING = entriesInRange('entry_key');
 export const ENTRIES_DESCENDING = entriesInRange('entry_key desc');
 
+const BY_DUE_TIME = `from hf.entry where ${NAMESPACE_BY_DUE_TIME} = $1`;
+
 /** $1 namespace, $2 limit. */
 export const DUE_ENTRIES = page(
-  `select * from hf.entry where namespace = $1 and due_at_ms <= ${NOW} order by due_at_ms, entry_key limit $2`,
+  `select * ${BY_DUE_TIME} and due_at_ms <= ${NOW} order by due_at_ms, entry_key limit $2`,
   'due_at_ms, entry_key',
-  `at_ms, (select due_at_ms from hf.entry where namespace = $1 and due_at_ms > ${NOW} order by due_at_ms limit 1)
-    as next_due_at_ms`,
+  `at_ms, (select due_at_ms ${BY_DUE_TIME} and due_at_ms > ${NOW} order by due_at_ms limit 1) as next_due_at_ms`,
 );
 
 /** $1 namespaces, $2 stripes. `where false` locks an existing row without writing a new version of it. */

@@ -1,5 +1,6 @@
 import { LANE_DUE, LANE_OPEN } from '@holdfast/sql-store';
 import { MOMENT } from './fragments.js';
+import { QUEUE_BY_LANE } from './index-keys.js';
 
 const NOW = '(select at_ms from moment)';
 const JOB = 'queue_id, group_key, priority, rank_ms, number, cost';
@@ -10,20 +11,17 @@ export function listOf(query: string, order = ''): string {
   return `(select coalesce(json_agg(x ${order}), '[]') from (${query}) x)`;
 }
 
-/**
- * The ready jobs of a group, in claim order. The key is given as a range, so that only `ready_lane` has the order. With
- * `=`, the planner could walk the whole queue in `ready_order`.
- */
+/** The ready jobs of a group, in claim order. */
 export function readyInLane(queueId: string, group: string, condition = 'true'): string {
-  return `from hf.ready where queue_id = ${queueId} and group_key between ${group} and ${group} and ${condition}
-    order by group_key, priority, rank_ms, number`;
+  return `from hf.ready where ${QUEUE_BY_LANE} = ${queueId} and group_key = ${group} and ${condition}
+    order by priority, rank_ms, number`;
 }
 
 /** Selects the first ready jobs without a group. It visits their ranks in order, and reads each from `ready_order`. */
 function firstUngrouped(queueId: string, count: string, condition = 'true', lock = ''): string {
   return `select r.* from (
-      select distinct on (1, 2) priority + 0 as priority, rank_ms from hf.ready
-      where queue_id = ${queueId} and group_key is null order by 1, 2) k
+      select distinct on (1, 2) priority, rank_ms from hf.ready
+      where ${QUEUE_BY_LANE} = ${queueId} and group_key is null order by 1, 2) k
     cross join lateral (
       select ${JOB} from hf.ready
       where queue_id = ${queueId} and priority = k.priority and rank_ms between k.rank_ms and k.rank_ms

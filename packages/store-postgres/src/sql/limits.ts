@@ -1,5 +1,6 @@
 import { LIMITS_NAMESPACE } from '@holdfast/contract/rules';
 import { deleteBatch } from './fragments.js';
+import { DEAD_BY_POSITION, QUEUE_BY_POSITION } from './index-keys.js';
 import { isLaneOf, listOf, readyInLane } from './lanes.js';
 
 const POSITION = 'coalesce(group_position, number)';
@@ -7,17 +8,17 @@ const QUEUE_OF = 'left join lateral (select id from hf.queue where name = g.queu
 
 /** The tables in which a group's members can be. */
 const MEMBERS = [
-  { state: 'ready', table: 'hf.ready', where: 'true' },
-  { state: 'scheduled', table: 'hf.scheduled', where: 'true' },
-  { state: 'leased', table: 'hf.lease', where: 'true' },
-  { state: 'dead', table: 'hf.ended', where: "state = 'dead'" },
+  { state: 'ready', table: 'hf.ready', queueId: QUEUE_BY_POSITION, where: 'true' },
+  { state: 'scheduled', table: 'hf.scheduled', queueId: QUEUE_BY_POSITION, where: 'true' },
+  { state: 'leased', table: 'hf.lease', queueId: 'queue_id', where: 'true' },
+  { state: 'dead', table: 'hf.ended', queueId: QUEUE_BY_POSITION, where: DEAD_BY_POSITION },
 ] as const;
 
 const FIRST_MEMBERS = MEMBERS.map(
-  ({ state, table, where }) => `(
+  ({ state, table, queueId, where }) => `(
     select number, '${state}' as state, priority, ${POSITION} as position from ${table}
     where g.members ${state === 'dead' ? "= 'liveAndDead'" : "<> 'none'"}
-      and queue_id = q.id and group_key = g.group_key and ${where} order by ${POSITION} limit 1)`,
+      and ${queueId} = q.id and group_key = g.group_key and ${where} order by ${POSITION} limit 1)`,
 ).join(' union all ');
 
 const LEASE_COUNTS = `
@@ -86,9 +87,9 @@ cross join lateral (select * from hf.lease where number = g.number and token = g
 /** Counts the members of the groups that match a condition, by state. */
 function memberCounts(matches: string): string {
   return MEMBERS.map(
-    ({ state, table, where }) => `
+    ({ state, table, queueId, where }) => `
     select group_key, '${state}' as state, count(*) as count, min(${POSITION}) as position from ${table}
-    where queue_id = $1 and ${matches} and ${where} ${state === 'dead' ? 'and $3' : ''} group by group_key`,
+    where ${queueId} = $1 and ${matches} and ${where} ${state === 'dead' ? 'and $3' : ''} group by group_key`,
   ).join(' union all ');
 }
 
@@ -99,7 +100,8 @@ export const GROUP_COUNTS = `
 with counts as (
   select * from (${memberCounts(HAS_PREFIX)}) c where not $4
   union all select c.* from (
-    select distinct group_key from hf.ended where $4 and queue_id = $1 and ${HAS_PREFIX} and state = 'dead') d
+    select distinct group_key from hf.ended
+    where $4 and ${QUEUE_BY_POSITION} = $1 and ${HAS_PREFIX} and ${DEAD_BY_POSITION}) d
   cross join lateral (${memberCounts('group_key = d.group_key')}) c)
 select group_key, coalesce(sum(count) filter (where state in ('ready', 'scheduled')), 0)::int8 as waiting,
   coalesce(sum(count) filter (where state = 'leased'), 0)::int8 as leased, count(*) over () as total

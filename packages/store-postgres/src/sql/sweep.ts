@@ -1,5 +1,6 @@
 import { BATCH_ROWS, NEVER_MS } from '@holdfast/sql-store';
 import { appendLedger, deleteBatch, LIVE_COLUMNS, liveColumns, MOMENT, wakeGroups } from './fragments.js';
+import { DEAD_BY_POSITION, QUEUE_BY_POSITION } from './index-keys.js';
 
 /** The leader runs this on every sweep, so it reads only indexes and small tables. */
 export const DUE_WORK = `
@@ -64,7 +65,7 @@ limit least($4::int8, greatest(0, (
   select coalesce(sum(case $2 when 'completed' then completed when 'dead' then dead else cancelled end), 0) from (
     select completed, dead, cancelled from hf.queue_count where queue_id = $1
     union all select completed, dead, cancelled from hf.ledger where queue_id = $1) c) - $3::int8 - (
-  select count(*) from hf.ended where $5 and queue_id = $1 and group_key is not null and state = 'dead')))`);
+  select count(*) from hf.ended where $5 and ${QUEUE_BY_POSITION} = $1 and group_key is not null and ${DEAD_BY_POSITION})))`);
 
 /** $3 maximum age and $4 its rounding, in milliseconds. Every job that ended before an expired one is included. */
 export const BEYOND_AGE = allOf(`

@@ -1,9 +1,6 @@
-import pg from 'pg';
-import { expect, onTestFinished } from 'vitest';
 import { type Call, Calls } from '../../src/execution/calls.js';
-import { PLANNER } from '../../src/options.js';
 import { databaseTests } from '../harness/test-database.js';
-import { mostRows, planOf } from './plan-rows.js';
+import { ANALYZED, expectBoundedPlans } from './bounded-plans.js';
 
 const ENTRIES = 4000;
 const LIMIT = 20;
@@ -26,33 +23,21 @@ function callsIn(schema: string): Call[] {
   ];
 }
 
-for (const statistics of ['missing', 'stale', 'fresh']) {
-  it(`statements on entries read a bounded number of rows with ${statistics} statistics`, async (harness) => {
+function write(index: number) {
+  const jobs = [{ queue: 'mail', name: 'send', payload: '{}' }];
+  return { namespace, key: `key ${index}`, value: '', dueAtMs: index % 2 === 0 ? index : 2 ** 42 + index, jobs };
+}
+
+for (const analyzed of ANALYZED) {
+  it(`statements on entries read a bounded number of rows (analyzed ${analyzed})`, async (harness) => {
     const store = await harness.open();
-    const client = new pg.Client({ connectionString: harness.url });
-    await client.connect();
-    onTestFinished(() => client.end());
-    await client.query(PLANNER);
-    const analyze = () => client.query(`analyze ${harness.schema}.entry, ${harness.schema}.ready`);
-    const write = (index: number) => {
-      const jobs = [{ queue: 'mail', name: 'send', payload: '{}' }];
-      return { namespace, key: `key ${index}`, value: '', dueAtMs: index % 2 === 0 ? index : 2 ** 42 + index, jobs };
-    };
     await store.commit({ writes: [write(0)] });
-    if (statistics === 'stale') await analyze();
+    const fill = async () => {
+      for (let from = 0; from < ENTRIES; from += 1000) {
+        await store.commit({ writes: Array.from({ length: 1000 }, (_, index) => write(from + index)) });
+      }
+    };
     const calls = callsIn(harness.schema);
-    // The plans are cached while the tables are almost empty, as on a connection of a new application.
-    for (const [index, call] of calls.entries()) {
-      await client.query(`prepare call${index} as ${call.statement.text}`);
-      await planOf(client, `call${index}`, call);
-    }
-    for (let from = 0; from < ENTRIES; from += 1000) {
-      await store.commit({ writes: Array.from({ length: 1000 }, (_, index) => write(from + index)) });
-    }
-    if (statistics === 'fresh') await analyze();
-    for (const [index, call] of calls.entries()) {
-      const plan = await planOf(client, `call${index}`, call);
-      expect(mostRows(plan), `${call.statement.text}\n${JSON.stringify(plan)}`).toBeLessThanOrEqual(LIMIT);
-    }
+    await expectBoundedPlans(harness, { analyzed, tables: ['entry', 'ready'], fill, calls, rowsMax: LIMIT });
   });
 }

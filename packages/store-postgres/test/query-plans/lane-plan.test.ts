@@ -1,14 +1,12 @@
-import pg from 'pg';
-import { expect, onTestFinished } from 'vitest';
 import { type Call, Calls } from '../../src/execution/calls.js';
-import { PLANNER } from '../../src/options.js';
 import { databaseTests } from '../harness/test-database.js';
-import { mostRows, planOf } from './plan-rows.js';
+import { ANALYZED, expectBoundedPlans } from './bounded-plans.js';
 
 const BACKLOG = 2000;
 const GROUPS = 500;
 const ROWS_MAX = 30;
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
+const ERROR = { class: 'Error', message: 'refused' };
 const QUEUE_ID = 1;
 
 const it = databaseTests({ sweepMs: 60_000 });
@@ -30,36 +28,38 @@ function callsIn(schema: string): Call[] {
   ];
 }
 
-for (const statistics of ['missing', 'stale', 'fresh']) {
-  it(`a limited claim reads few rows behind a backlog, with ${statistics} statistics`, async (harness) => {
+for (const analyzed of ANALYZED) {
+  it(`a limited claim reads few rows behind a backlog (analyzed ${analyzed})`, async (harness) => {
     const store = await harness.open();
-    const client = new pg.Client({ connectionString: harness.url });
-    await client.connect();
-    onTestFinished(() => client.end());
-    await client.query(PLANNER);
-    const analyze = () =>
-      client.query(`analyze ${['ready', 'lane', 'wakeup'].map((table) => `${harness.schema}.${table}`)}`);
-    await store.enqueue([{ ...JOB, group: 'A' }]);
+    const enqueue = (count: number, fields: (index: number) => object) =>
+      store.enqueue(Array.from({ length: count }, (_, index) => ({ ...JOB, ...fields(index) })));
+    const addDeadJobs = async (count: number) => {
+      await enqueue(count, () => ({ name: 'fail', group: 'A' }));
+      const leases = await store.claim({
+        queues: ['mail'],
+        names: ['fail'],
+        limit: count,
+        leaseMs: 60_000,
+        worker: 'one',
+      });
+      // biome-ignore lint/suspicious/noThenProperty: a field of FailItem, never awaited
+      await store.fail(leases.map(({ id, token }) => ({ id, token, error: ERROR, then: 'dead' })));
+    };
+    await addDeadJobs(1);
+    await enqueue(1, () => ({ group: 'A' }));
     await store.sweepNow();
-    if (statistics === 'stale') await analyze();
-    const calls = callsIn(harness.schema);
-    // The plans are cached while the tables are almost empty, as on a connection of a new application.
-    for (const [index, call] of calls.entries()) {
-      await client.query(`prepare call${index} as ${call.statement.text}`);
-      await planOf(client, `call${index}`, call);
-    }
-    await store.enqueue(Array.from({ length: BACKLOG }, () => ({ ...JOB, group: 'A' })));
-    await store.enqueue(Array.from({ length: GROUPS }, (_, index) => ({ ...JOB, group: String(index) })));
-    await store.sweepNow();
-    await store.enqueue([
-      { ...JOB, group: 'A' },
-      { ...JOB, name: 'other', group: 'B' },
-      { ...JOB, name: 'other' },
-    ]);
-    if (statistics === 'fresh') await analyze();
-    for (const [index, call] of calls.entries()) {
-      const plan = await planOf(client, `call${index}`, call);
-      expect.soft(mostRows(plan), call.statement.text).toBeLessThanOrEqual(ROWS_MAX);
-    }
+    const fill = async () => {
+      await addDeadJobs(2 * ROWS_MAX);
+      await enqueue(BACKLOG, () => ({ group: 'A' }));
+      await enqueue(GROUPS, (index) => ({ group: String(index) }));
+      await store.sweepNow();
+      await store.enqueue([
+        { ...JOB, group: 'A' },
+        { ...JOB, name: 'other', group: 'B' },
+        { ...JOB, name: 'other' },
+      ]);
+    };
+    const tables = ['ready', 'ended', 'lane', 'wakeup'];
+    await expectBoundedPlans(harness, { analyzed, tables, fill, calls: callsIn(harness.schema), rowsMax: ROWS_MAX });
   });
 }
