@@ -32,6 +32,7 @@ export type StoreCall =
   | FlowCommit
   | { readonly type: 'enqueue'; readonly jobs: readonly NewJob[]; readonly requestId: string | undefined }
   | { readonly type: 'repeatRequest' | 'abortClaim'; readonly pick: number }
+  | { readonly type: 'abortAllClaims' }
   | { readonly type: 'claim' | 'waitingClaim'; readonly request: ClaimRequest }
   | { readonly type: 'ack'; readonly picks: readonly number[]; readonly result: string | undefined }
   | {
@@ -143,7 +144,19 @@ export function randomOperations(
   const included = operations.filter(({ type }) => !excluded.includes(type));
   if (!limits) return included;
   const settings = Array.from({ length: between(random, 0, 10) }, () => limitCalls.setLimits());
-  return [...settings, ...included.flatMap((operation) => withLimits(random, operation))];
+  const limited = included.flatMap((operation) => withLimits(random, operation));
+  return [...settings, ...(virtualTimers ? limited.flatMap(withoutRacingClaims) : limited)];
+}
+
+/**
+ * Ends the waiting claims before a job is replaced by one that can be ready at once. Removing the old job can unblock
+ * its group, and a store may serve a waiting claim before the new job is durable.
+ */
+function withoutRacingClaims(operation: Operation): Operation[] {
+  const races = ({ dedupe, delayMs }: NewJob) =>
+    (dedupe?.onConflict === 'replace' || dedupe?.onConflict === 'debounce') &&
+    (!delayMs || dedupe.delayMsMax !== undefined);
+  return 'jobs' in operation && operation.jobs.some(races) ? [{ type: 'abortAllClaims' }, operation] : [operation];
 }
 
 /** Adapts an operation to a run with limits. */

@@ -76,6 +76,9 @@ export class StoreDriver {
         return this.#startClaim(call.request);
       case 'abortClaim':
         return picked(this.#waiting, call.pick)?.abort.abort();
+      case 'abortAllClaims':
+        for (const { abort } of this.#waiting) abort.abort();
+        return undefined;
       case 'ack':
         return this.#ack(call);
       case 'fail':
