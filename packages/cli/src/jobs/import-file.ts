@@ -9,7 +9,8 @@ import type { ImportCommand } from './job-command-line.js';
 
 /** Call this before opening the store, so that a slow pipe does not keep the store locked. */
 export async function importSource(file: string, context: CommandContext): Promise<ImportSource> {
-  const stats = file === '-' ? undefined : statSync(file);
+  // After a `stat` of a pipe without `bigint`, Node resolves imports without following links, and misses the driver.
+  const stats = file === '-' ? undefined : statSync(file, { bigint: true });
   if (stats?.isFile()) return () => createReadStream(file);
   if (stats?.isDirectory())
     throw new CommandError(EXIT.unreadable, `${file} is a directory.`, 'Name a JSON Lines file.');

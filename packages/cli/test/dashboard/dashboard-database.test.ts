@@ -1,3 +1,6 @@
+import { execFileSync } from 'node:child_process';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import process from 'node:process';
 import type { JobStore, MetaResponse, OverviewResponse } from '@holdfast/contract';
 import { openMysqlStore } from '@holdfast/store-mysql';
@@ -5,7 +8,8 @@ import { openPostgresStore } from '@holdfast/store-postgres';
 import mysql from 'mysql2/promise';
 import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { holdfast, jsonLines } from '../harness/cli.js';
+import { start, textOf } from '../harness/child.js';
+import { holdfast, jsonLines, scratchDirectory } from '../harness/cli.js';
 import { ServedDashboard } from './served-dashboard.js';
 
 const CONNECT_TIMEOUT_MS = 2000;
@@ -108,6 +112,20 @@ describe.each(DATABASES)('with $kind', ({ kind, variable, local, query, open, dr
       await application.close();
       await query(url, drop(own));
     }
+  });
+
+  it('loads the database driver after it has read jobs from a named pipe', async (context) => {
+    context.skip(!isReachable, `${kind} is not reachable at ${local}, and ${variable} is not set`);
+    const own = `${schema}_pipe`;
+    await (await open(url, own)).close();
+    context.onTestFinished(() => query(url, drop(own)));
+    const pipe = join(scratchDirectory(), 'pipe');
+    execFileSync('mkfifo', [pipe]);
+    // The test runner's NODE_PATH would supply any missing package.
+    const child = start('holdfast', ['import', url, pipe, '--schema', own], { NODE_PATH: '' });
+    await writeFile(pipe, '{"queue":"mail","name":"send","payload":{}}\n');
+    const output = await Promise.all([textOf(child.stdout), textOf(child.stderr)]);
+    expect(output).toEqual([expect.stringContaining('Imported 1 job'), '']);
   });
 
   it('serves the dashboard and applies actions while the application is connected', async (context) => {

@@ -12,12 +12,14 @@ import {
   readFileSync,
   rmSync,
   symlinkSync,
+  unlinkSync,
   writeFileSync,
 } from 'node:fs';
 import { connect, createServer, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
+import { codeOf } from '../log/disk/system-error.js';
 
 const IS_WINDOWS = process.platform === 'win32';
 const SOCKET_NAME = 'socket';
@@ -42,7 +44,12 @@ export interface LocalConnection {
 
 /** Removes the address of a previous owner. Only the holder of the ownership lock may call this. */
 export function removeAddress(folder: string): void {
-  rmSync(join(folder, IS_WINDOWS ? ADDRESS_NAME : SOCKET_NAME), { force: true });
+  try {
+    // `rmSync` would call `lstat`, and after a `stat` of a socket Node resolves imports without following links.
+    unlinkSync(join(folder, IS_WINDOWS ? ADDRESS_NAME : SOCKET_NAME));
+  } catch (error) {
+    if (codeOf(error) !== 'ENOENT') throw error;
+  }
 }
 
 /**
