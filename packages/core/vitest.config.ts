@@ -15,7 +15,7 @@ export default defineConfig({
     // Node loads the built packages itself, which is faster than having Vite transform them.
     server: { deps: { external: [/\/packages\/[^/]+\/dist\//] } },
     include: ['src/**/*.test.ts', 'test/**/*.test.ts'],
-    setupFiles: 'test/seed-properties.ts',
+    setupFiles: ['../../scripts/reset-last-stat.mjs', 'test/seed-properties.ts'],
     testTimeout: 60_000,
     hookTimeout: 60_000,
   },

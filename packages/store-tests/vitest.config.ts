@@ -6,6 +6,7 @@ export default defineConfig({
     isolate: false,
     // Node loads the built packages itself, which is faster than having Vite transform them.
     server: { deps: { external: [/\/packages\/[^/]+\/dist\//] } },
+    setupFiles: '../../scripts/reset-last-stat.mjs',
     include: ['test/**/*.test.ts'],
   },
 });
