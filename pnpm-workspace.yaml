@@ -33,6 +33,12 @@ catalog:
   vitest: 4.1.12 # 5 needs Node 22.12
   zod: 4.6.7
 
+# dependency-cruiser parses with the compiler's JavaScript API, which TypeScript 7 lacks. Its version 18 needs Node 22.
+packageExtensions:
+  dependency-cruiser:
+    dependencies:
+      typescript: 6.0.3
+
 # Every package with an install script must be listed here, or pnpm fails.
 allowBuilds:
   pnpm: true

@@ -20,8 +20,7 @@ export default defineConfig({
   platform: 'node',
   external: (id) => !id.startsWith('.') && !isAbsolute(id) && !INLINED.includes(id),
   output: {
-    // Every file is directly in this folder, so paths such as ../host/engine-thread.js lead to the same files as in
-    // dist.
+    // Every file is one folder below dist, where threadEntry of @holdfast/core expects to be.
     dir: 'dist/cjs',
     cleanDir: true,
     format: 'cjs',

@@ -7,6 +7,10 @@ import { windowsCommandLine } from './windows-command-line.mjs';
 
 export const root = join(import.meta.dirname, '..');
 
+/** Whether npm runs this script, and not pnpm or Yarn. */
+// biome-ignore lint/suspicious/noUndeclaredEnvVars: Turbo does not run these scripts.
+export const startedByNpm = process.env.npm_config_user_agent?.startsWith('npm/') === true;
+
 const windows = process.platform === 'win32';
 const binaries = join(root, 'node_modules', '.bin');
 
@@ -15,6 +19,8 @@ const binaries = join(root, 'node_modules', '.bin');
  * @property {string} file
  * @property {readonly string[]} args
  * @property {Readonly<Record<string, string>>} [env] Added to this process's environment.
+ * @property {string} [cwd] The default is the repository root.
+ * @property {boolean} [shell] Only for Windows, where Node starts .cmd files only through a shell.
  * @property {number} [niceness] The Unix nice value.
  */
 
@@ -49,6 +55,19 @@ export function pnpmCommand(args) {
  */
 export function npmCommand(args) {
   return { file: windows ? 'npm.cmd' : 'npm', args };
+}
+
+/**
+ * A program that runs outside the workspace. The user's own version takes precedence over the workspace's.
+ *
+ * @param {string} file
+ * @param {readonly string[]} args
+ * @param {string} cwd
+ * @returns {Command}
+ */
+export function userCommand(file, args, cwd) {
+  const folders = (process.env.PATH ?? '').split(delimiter).filter((folder) => folder !== binaries);
+  return { file, args, cwd, shell: windows, env: { PATH: [...folders, binaries].join(delimiter) } };
 }
 
 /**
@@ -115,11 +134,9 @@ function ended(child, event) {
  * @param {Command} command
  * @param {'inherit' | 'pipe'} output
  */
-function start({ file, args, env = {}, niceness = 0 }, output) {
-  // Node starts .cmd files only through a shell.
-  const shell = windows && file.endsWith('.cmd');
+function start({ file, args, env = {}, cwd = root, shell = file.endsWith('.cmd'), niceness = 0 }, output) {
   const child = spawn(shell ? windowsCommandLine([file, ...args]) : file, shell ? [] : args, {
-    cwd: root,
+    cwd,
     stdio: output === 'inherit' ? 'inherit' : ['ignore', 'pipe', 'pipe'],
     shell,
     env: {

@@ -1,4 +1,4 @@
-// The root's `prepare` script, which npm runs in its clone for `npm install git+https://…/holdfast`.
+// The root's `prepare` script, which npm runs for `npm install git+file:///…/holdfast`, and for `npm pack`.
 //
 // A git URL installs exactly one package, the root. So the root stands in for @holdfast/nestjs and carries the others:
 //
@@ -6,19 +6,19 @@
 //   dist/index.js        re-exports @holdfast/nestjs, and dist/testing.js its test module
 //   dist/packages/       re-exports the others: @holdfast/nestjs/packages/core is @holdfast/core
 //   dist/bin.js          the holdfast command
-import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
-import { root } from './command.mjs';
-import { build, install } from './workspace.mjs';
+import { root, startedByNpm } from './command.mjs';
+import { copyPackage, publishedPackages } from './published-packages.mjs';
+import { buildPublished } from './workspace.mjs';
 
-/** @typedef {{ name: string, private?: boolean, exports: Record<string, string | object> }} Manifest */
+/** @import { Manifest } from './published-packages.mjs' */
 
 const dist = join(root, 'dist');
 
 // pnpm runs this script too, after each install of the workspace.
-// biome-ignore lint/suspicious/noUndeclaredEnvVars: Turbo does not run this script.
-if (process.env.npm_config_user_agent?.startsWith('npm/')) {
-  process.exitCode = (await install()) || (await build('--filter=holdfast...'));
+if (startedByNpm) {
+  process.exitCode = await buildPublished();
   if (process.exitCode === 0) assemble();
 }
 
@@ -28,20 +28,9 @@ function assemble() {
   write('package.json', '{ "type": "module" }');
   write('bin.js', "#!/usr/bin/env node\nimport './node_modules/holdfast/dist/bin.js';");
   for (const { folder, manifest } of publishedPackages()) {
-    for (const part of ['package.json', 'dist']) {
-      const options = { recursive: true, filter: (/** @type {string} */ file) => !file.endsWith('.map') };
-      cpSync(join(folder, part), join(dist, 'node_modules', manifest.name, part), options);
-    }
+    copyPackage(folder, join(dist, 'node_modules', manifest.name));
     writeReExports(manifest);
   }
-}
-
-/** @returns {{ folder: string, manifest: Manifest }[]} */
-function publishedPackages() {
-  return ['packages', 'apps']
-    .flatMap((parent) => readdirSync(join(root, parent)).map((name) => join(root, parent, name)))
-    .map((folder) => ({ folder, manifest: JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) }))
-    .filter(({ manifest }) => manifest.private !== true);
 }
 
 /** @param {Manifest} manifest */

@@ -1,14 +1,15 @@
 // Checks that a release can be published. Prints each problem and exits with code 1 if there are any.
 //   node scripts/release-check.mjs v0.2.0 https://github.com/owner/repository
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './command.mjs';
+import { publishedPackages } from './published-packages.mjs';
 
 /**
  * @typedef {object} Release
  * @property {string} tag The git tag being released.
  * @property {string} repository The URL of the repository that publishes.
- * @property {readonly { name: string, version: string, repository: string }[]} packages The published packages.
+ * @property {readonly { name: string, version: string, repository: string | undefined }[]} packages
  * @property {readonly string[]} changesets Changeset files that have not been applied.
  */
 
@@ -24,21 +25,15 @@ export function releaseProblems({ tag, repository, packages, changesets }) {
     if (tag !== `v${version}`) problems.push(`${name} has the version ${version}, but the tag is ${tag}`);
     // npm rejects a package whose repository differs from its provenance.
     if (named !== `git+${repository}.git`)
-      problems.push(`${name} declares the repository ${named}, but is published from ${repository}`);
+      problems.push(`${name} must set repository.url to git+${repository}.git, but has ${named ?? 'none'}`);
   }
   return problems;
 }
 
 /** @returns {Pick<Release, 'packages' | 'changesets'>} */
 function workspace() {
-  const folders = ['packages', 'apps'].flatMap((parent) =>
-    readdirSync(join(root, parent)).map((name) => join(parent, name)),
-  );
-  const manifests = folders.map((folder) => JSON.parse(readFileSync(join(root, folder, 'package.json'), 'utf8')));
   return {
-    packages: manifests
-      .filter((manifest) => manifest.private !== true)
-      .map(({ name, version, repository }) => ({ name, version, repository: repository.url })),
+    packages: publishedPackages().map(({ manifest }) => ({ ...manifest, repository: manifest.repository?.url })),
     changesets: readdirSync(join(root, '.changeset')).filter((file) => file.endsWith('.md') && file !== 'README.md'),
   };
 }

@@ -71,9 +71,15 @@ function typecheck() {
  * @returns {Promise<StepOutcome>}
  */
 async function lint(context) {
-  const biome = await runStepCommand(localCommand('biome', ['check', '--error-on-warnings', '.']), context);
-  const knip = await runStepCommand(localCommand('knip', []), context);
-  const failed = [...(biome === 0 ? [] : ['biome']), ...(knip === 0 ? [] : ['knip'])];
+  const linters = {
+    biome: localCommand('biome', ['check', '--error-on-warnings', '.']),
+    'dependency-cruiser': localCommand('depcruise', ['.'], 'tools/tidy'),
+    knip: localCommand('knip', []),
+  };
+  const failed = [];
+  for (const [name, command] of Object.entries(linters)) {
+    if ((await runStepCommand(command, context)) !== 0) failed.push(name);
+  }
   return failed.length === 0 ? { passed: true } : { passed: false, note: failed.join(' and ') };
 }
 

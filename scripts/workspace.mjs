@@ -19,6 +19,11 @@ export function build(...options) {
   return runCommand(localCommand('turbo', ['run', 'build', ...quietly, ...options]));
 }
 
+/** Installs the workspace and builds the published packages. The CLI depends on all the others. */
+export async function buildPublished() {
+  return (await install()) || build('--filter=holdfast...');
+}
+
 /**
  * Installs test-only packages from a folder with its own lockfile, so that builds and the demo do not wait for them.
  * Install scripts do not run.

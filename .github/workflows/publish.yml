@@ -1,9 +1,9 @@
 # Publishes the packages when a version tag is pushed. It uses npm's trusted publishing, so there is no token, and each
 # package gets a provenance statement.
 #
-# One-time setup on npmjs.com, for each package: Settings > Trusted publisher > GitHub Actions, with this repository,
-# the workflow publish.yml and the environment npm. The package must already exist, so the first release is published
-# by hand: see CONTRIBUTING.md.
+# One-time setup for each package, which must already exist (see CONTRIBUTING.md for the first release):
+#
+#   npm trust github PACKAGE --repository OWNER/REPOSITORY --file publish.yml --environment npm --allow-publish
 name: Publish
 on:
   push:

@@ -7,18 +7,12 @@ import type { Suite } from './runner/suite.js';
 const SUITES: Readonly<Record<string, () => Promise<{ readonly suite: Suite }>>> = {
   nest: () => import('./suites/nest/suite.js'),
   paths: () => import('./suites/paths/suite.js'),
-  log: () => import('./suites/log/suite.js'),
   peers: () => import('./suites/peers/suite.js'),
   sharing: () => import('./suites/sharing/suite.js'),
   scale: () => import('./suites/scale/suite.js'),
-  schedules: () => import('./suites/schedules/suite.js'),
   limits: () => import('./suites/limits/suite.js'),
   flows: () => import('./suites/flows/suite.js'),
-  sql: () => import('./suites/sql/suite.js'),
-  queries: () => import('./suites/queries/suite.js'),
   'idle-queries': () => import('./suites/idle-queries/suite.js'),
-  'postgres-deep': () => import('./suites/postgres-deep/suite.js'),
-  dashboard: () => import('./suites/dashboard/suite.js'),
 };
 
 // pnpm passes on the `--` of `npm run bench -- …`.
@@ -31,7 +25,7 @@ for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => pr
 try {
   if (first?.kind === 'positional') await run(first.value, args.slice(1));
   else if (args.includes('--help')) await listSuites();
-  else await run('log', args);
+  else await run('nest', args);
 } catch (error) {
   if (!(error instanceof UsageError)) throw error;
   console.error(error.message);
@@ -46,7 +40,7 @@ async function run(name: string, suiteArgs: readonly string[]): Promise<void> {
 }
 
 async function listSuites(): Promise<void> {
-  console.log('Usage: npm run bench -- [suite] [options]\n\nSuites (the default is log):');
+  console.log('Usage: npm run bench -- [suite] [options]\n\nSuites (the default is nest):');
   for (const [name, load] of Object.entries(SUITES)) console.log(`  ${name.padEnd(15)}${(await load()).suite.summary}`);
   console.log("\nFor a suite's options, run: npm run bench -- <suite> --help");
 }

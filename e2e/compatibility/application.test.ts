@@ -26,7 +26,7 @@ interface Operation {
 }
 
 class Mailer extends WorkerHost {
-  /** The result is too large to store, so one job gives every metric a sample, including the worker's errors. */
+  /** The result is too large to store, so one scheduled job gives every metric a sample, even worker errors. */
   async process(): Promise<string> {
     return 'x'.repeat(20_000_000);
   }
@@ -75,13 +75,14 @@ describe.each(RELEASES)('a Nest application written for $name', (release) => {
   it('has every metric with its type and labels', async () => {
     const metrics = app.get(HoldfastMetrics);
     await metrics.text();
-    await app.get(getQueueToken('mail')).enqueue('send', null);
+    await app.get(getQueueToken('mail')).schedule(release.name, { everyMs: 1000, runsMax: 1 });
     await vi.waitFor(async () => {
       const lines = (await metrics.text()).split('\n');
       for (const { name, type, labels } of release.json<ReleasedMetric[]>('metrics.json')) {
         expect(lines).toContain(`# TYPE ${name} ${type}`);
-        const sample = lines.find((line) => line.startsWith(`${name}${type === 'histogram' ? '_count' : ''}{`));
-        expect(sample?.match(/\w+(?==")/g), name).toEqual(expect.arrayContaining([...labels]));
+        const sample = lines.find((line) => new RegExp(`^${name}(_count)?[{ ]`).test(line));
+        expect(sample, name).toBeDefined();
+        expect(sample?.match(/\w+(?==")/g) ?? [], name).toEqual(expect.arrayContaining([...labels]));
       }
     }, 30_000);
   });

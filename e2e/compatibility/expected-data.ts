@@ -18,6 +18,24 @@ export interface ExpectedData {
   };
 }
 
+/** The expected data of a release that has schedules, limits and flows. */
+export interface ExpectedFeatures extends ExpectedData {
+  readonly features: Readonly<Record<'old' | 'new', RecordedFeatures>>;
+  /** What the API returns before any worker starts. */
+  readonly oldShown: Readonly<Record<string, unknown>>;
+  readonly newShown: Readonly<Record<string, unknown>>;
+}
+
+interface RecordedFeatures {
+  /** Ids by label. */
+  readonly flows: Readonly<Record<string, string>>;
+  readonly jobs: Readonly<Record<string, string>>;
+  /** The options of the declared schedule. */
+  readonly declared: { readonly everyMs: number; readonly startAtMs: number; readonly endAtMs: number };
+  /** The ticks that were left unhandled. */
+  readonly ticks: readonly number[];
+}
+
 /**
  * Converts a store's result to the notation of the expected files, and drops the fields that `expected` does not list,
  * because later releases may add fields.
@@ -25,6 +43,8 @@ export interface ExpectedData {
 export function recorded(actual: unknown, expected: unknown): unknown {
   if (actual === undefined) return null;
   if (actual instanceof Uint8Array) return { base64: Buffer.from(actual).toString('base64') };
+  if (actual instanceof Date) return { date: actual.toISOString() };
+  if (typeof actual === 'bigint') return { bigint: String(actual) };
   if (!isObject(actual) || !isObject(expected)) return actual;
   if (Array.isArray(actual)) return actual.map((item, index) => recorded(item, expected[index]));
   return Object.fromEntries(Object.keys(expected).map((key) => [key, recorded(actual[key], expected[key])]));

@@ -2,7 +2,19 @@ import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type LogStore, openLogStore, Queue, Worker } from '@holdfast/core';
+import {
+  Coordinator,
+  type FlowContext,
+  Flows,
+  Limits,
+  type LogStore,
+  openLogStore,
+  Queue,
+  Scheduler,
+  Schedules,
+  startWorker,
+  Worker,
+} from '@holdfast/core';
 import { SqlStore } from '@holdfast/sql-store';
 import { MemoryStore } from '@holdfast/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -26,6 +38,18 @@ const OWNERS: Readonly<Record<string, () => object | Promise<object>>> = {
   Worker: () => Worker.prototype,
   JobStore: logStore,
   LogStore: logStore,
+  EntryStore: logStore,
+  LimitStore: logStore,
+  Limits: () => Limits.prototype,
+  Schedules: () => Schedules.prototype,
+  Scheduler: () => Scheduler.prototype,
+  Flows: () => Flows.prototype,
+  Coordinator: () => Coordinator.prototype,
+  FlowContext: handlerContext,
+  async Batch() {
+    const store = await logStore();
+    return new Flows({ store }).openBatch({ callback: new Queue('mail', { store }).draft('report', null) });
+  },
   MemoryStore: () => MemoryStore.prototype,
   'SqlStore (PostgreSQL, MySQL)': () => SqlStore.prototype,
 };
@@ -86,6 +110,15 @@ async function logStore(): Promise<LogStore> {
   const store = await openLogStore({ directory: path, diskReserveBytes: 0 });
   onTestFinished(() => store.close());
   return store;
+}
+
+async function handlerContext(): Promise<FlowContext> {
+  const store = await logStore();
+  await new Flows({ store }).enqueue({ send: new Queue('mail', { store }).draft('send', null) });
+  return new Promise((resolve) => {
+    const worker = startWorker({ store, queue: 'mail', handler: (_, context) => resolve(context) });
+    onTestFinished(() => worker.close());
+  });
 }
 
 async function typeCheck(source: string) {

@@ -9,7 +9,8 @@ import type { Release } from './release.js';
 import { AGE_MS, type RestoredStore } from './restored-store.js';
 
 const CONNECT_TIMEOUT_MS = 5000;
-const DAY_MS = 86_400_000;
+/** The latest recorded time is the deletion of a dead flow, 14 days after `holdsUntilMs`. */
+const MARGIN_MS = 15 * 86_400_000;
 /** Throughput rows store their time as a number of these intervals. */
 const STEP_MS = 10_000;
 
@@ -95,7 +96,7 @@ export async function restoreDatabase(database: Database, release: Release): Pro
  */
 function timeShift({ writtenAtMs, holdsUntilMs }: ExpectedData): (text: string) => string {
   const shiftMs = Math.round((Date.now() - AGE_MS - writtenAtMs) / STEP_MS) * STEP_MS;
-  const isRecorded = (ms: number) => ms >= writtenAtMs - STEP_MS && ms <= holdsUntilMs + DAY_MS;
+  const isRecorded = (ms: number) => ms >= writtenAtMs - STEP_MS && ms <= holdsUntilMs + MARGIN_MS;
   return (text) =>
     text.replace(/\b\d{9,13}\b/g, (digits) => {
       const unitMs = [1, STEP_MS].find((unit) => isRecorded(Number(digits) * unit));

@@ -29,6 +29,7 @@ export async function restoreLog(release: Release): Promise<RestoredStore & { re
     expected,
     directory,
     remove,
+    clock: options.clock,
     open: () => openInThreadStore({ ...options, fileSystem: new NodeFileSystem() }),
   };
 }

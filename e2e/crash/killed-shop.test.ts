@@ -1,9 +1,9 @@
+import { chooseSeed, SeededRandom } from '@holdfast/testing';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { AdminClient } from '../demo/admin-client.js';
 import { DemoProcess } from '../demo/demo-process.js';
 import { eventually } from '../demo/eventually.js';
 import { type Mail, mailsByAddress, readMailbox } from '../demo/mailbox.js';
-import { SeededRandom } from '../demo/seeded-random.js';
 import { orderBy, postControl, tryPlaceOrder } from '../demo/shop-client.js';
 import { temporaryDirectory } from '../demo/temporary-directory.js';
 
@@ -32,8 +32,9 @@ describe('a shop that is killed repeatedly', () => {
   it(`sends one mail for each of ${ORDERS} confirmed orders across ${ROUNDS} kills`, {
     timeout: 300_000,
   }, async () => {
-    const random = new SeededRandom();
-    console.log(`HOLDFAST_SEED=${random.seed} (data in ${directory.path})`);
+    const seed = chooseSeed();
+    const random = new SeededRandom(seed);
+    console.log(`HOLDFAST_SEED=${seed} (data in ${directory.path})`);
     const orderLog = new OrderLog();
 
     for (let round = 0; round < ROUNDS; round++)

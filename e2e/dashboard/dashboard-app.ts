@@ -1,6 +1,7 @@
 import 'reflect-metadata';
 import type { AdminRole, JobError, JobId, JobStore, LeasedJob, NewJob } from '@holdfast/contract';
-import { HOLDFAST_STORE, HoldfastAdminModule, HoldfastModule } from '@holdfast/nestjs';
+import { type AlertOptions, HOLDFAST_STORE, HoldfastAdminModule, HoldfastModule, logStore } from '@holdfast/nestjs';
+import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import type { INestApplication } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { ExpressAdapter } from '@nestjs/platform-express';
@@ -16,8 +17,14 @@ export interface DashboardAppOptions {
   /** Default: the log store. */
   readonly store?: StoreKind;
   readonly environmentLabel?: string;
+  /** Adds two empty stores: `billing`, which the dashboard serves, and `payroll`, which it does not. */
+  readonly namedStores?: boolean;
+  /** An existing log to share, instead of a new store. */
+  readonly directory?: string;
+  readonly alerts?: AlertOptions;
   /** Default: any free port. */
   readonly port?: number;
+  readonly history?: false;
 }
 
 /** The actor that `authorize` returns. */
@@ -45,21 +52,40 @@ export class DashboardApp {
 
   static async start(options: DashboardAppOptions = {}): Promise<DashboardApp> {
     const { globalPrefix, closed = false, store = 'log', environmentLabel = 'staging' } = options;
-    const { source, remove } = await temporaryStore(store);
+    const { directory, alerts, history } = options;
+    const { source, remove } =
+      directory === undefined
+        ? await temporaryStore(store)
+        : { source: logStore({ directory }), remove: async () => {} };
     const access: { role: () => AdminRole } = { role: () => 'viewer' };
     const admin = HoldfastAdminModule.forRoot({
       path: '/admin/queues',
       ...(closed ? {} : { authorize: () => ({ role: access.role(), actor: OPERATOR }) }),
       environment: { label: environmentLabel, tone: 'caution' },
+      ...(options.namedStores && { connections: ['default', 'billing'] }),
       allowClone: true,
       // Longer than any test, so that an undo is never too late.
       undoWindowMs: 3_600_000,
     });
+    const named = (options.namedStores ? ['billing', 'payroll'] : []).map((connection) =>
+      HoldfastModule.forRoot({
+        connection,
+        store: { open: async () => memoryStore({ clock: new VirtualClock(), random: new SeededRandom(1) }) },
+      }),
+    );
     const root = {
       module: class DashboardAppModule {},
-      imports: [HoldfastModule.forRoot({ store: source }), admin],
+      imports: [
+        HoldfastModule.forRoot({ store: source, ...(alerts && { alerts }), ...(history === false && { history }) }),
+        ...named,
+        admin,
+      ],
     };
-    const app = await NestFactory.create(root, new ExpressAdapter(), { logger: false, forceCloseConnections: true });
+    const app = await NestFactory.create(root, new ExpressAdapter(), {
+      logger: false,
+      abortOnError: false,
+      forceCloseConnections: true,
+    });
     if (globalPrefix !== undefined) app.setGlobalPrefix(globalPrefix);
     await app.listen(options.port ?? 0, '127.0.0.1');
     const prefix = globalPrefix === undefined ? '' : `${globalPrefix}/`;

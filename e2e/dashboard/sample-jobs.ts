@@ -1,7 +1,7 @@
 import type { JobError, NewJob } from '@holdfast/contract';
 
 /** Contains characters that are special in URLs and HTML, and one that reverses the text direction. */
-export const AWKWARD_QUEUE = 'évil/queue ?#%+\u202e<b>';
+const AWKWARD_QUEUE = 'évil/queue ?#%+\u202e<b>';
 
 const JOB_NAMES: Readonly<Record<string, readonly string[]>> = {
   receipts: ['send', 'resend'],

@@ -3,11 +3,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { JobStore } from '@holdfast/contract';
 import type { DashboardApp } from './dashboard-app.js';
 import { seed } from './seed.js';
+import { seedHistory } from './seed-history.js';
 
 /** Each puts an application with an empty log store into a state that the dashboard has to show. */
 export const SCENARIOS = {
   empty: async () => {},
   seeded: seed,
+  history: async (app) => void (await seedHistory(app)),
   'full-disk': (app) => seed(app).then(() => reportFullDisk(app.store)),
   'failed-store': corruptLog,
   'closed-store': (app) => app.store.close(),

@@ -41,6 +41,12 @@ export function runProgram(
   });
 }
 
+/** Throws unless the program exited with 0. */
+export function outputOf({ code, output }: Ended): string {
+  if (code !== 0) throw new Error(`The command failed with code ${code}:\n${output}`);
+  return output;
+}
+
 /** Returns a skip reason if a package manager failed because of the network. Throws for any other failure. */
 export function registryProblem({ code, output }: Ended): string | undefined {
   if (code === 0) return undefined;

@@ -1,12 +1,12 @@
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { appendFileSync, cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { delimiter, dirname, join, relative } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { expect } from 'vitest';
 import { sourcesOf } from '../../packages/nestjs/test/page-sources.js';
-import { type Ended, registryProblem, run, runProgram } from './command.js';
-import { PNPM, ROOT } from './tarballs.js';
+import { outputOf, registryProblem, runProgram } from './command.js';
+import { ROOT } from './tarballs.js';
 
 const README = readFileSync(join(ROOT, 'README.md'), 'utf8');
+const GUIDE = readFileSync(join(ROOT, 'docs', 'guides', 'nestjs.md'), 'utf8');
 const ADDITIONS = fileURLToPath(new URL('quick-start', import.meta.url));
 
 const NEST_NEW = {
@@ -19,7 +19,7 @@ const ENVIRONMENT = {
   npm_config_prefer_offline: 'true',
   pnpm_config_prefer_offline: 'true',
   pnpm_config_strict_dep_builds: 'false',
-  // The clone that npm builds has the same sources as this checkout, so it can reuse the checkout's build.
+  // The clone has the same sources as this checkout, so it can reuse the checkout's build.
   TURBO_CACHE_DIR: process.env.TURBO_CACHE_DIR ?? join(ROOT, '.turbo', 'cache'),
 };
 const INSTALL_TIMEOUT_MS = 480_000;
@@ -40,23 +40,32 @@ export class GeneratedApp {
     return registryProblem(await runProgram(pnpm, ['dlx', ...NEST_NEW[this.nest], ...options], settings));
   }
 
-  /** Runs the README's `npm install` with the URL of a repository that holds this checkout's files. */
-  async installFromGit(): Promise<void> {
-    const repository = join(dirname(this.folder), 'holdfast');
-    await commitCheckout(repository);
-    await this.shell(readmeCommand('npm install').replace(/git\+\S+/, `git+${pathToFileURL(repository)}`));
+  /** Installs a package manager that later commands use instead of the machine's. */
+  async useTool(specifier: string): Promise<void> {
+    await this.shell(`npm install --global --prefix .. ${specifier}`);
   }
 
-  /** Installs the tarballs with pnpm, without overrides, and the other packages of the README's command. */
-  async installTarballs(tarballs: readonly string[]): Promise<void> {
-    const others = readmeCommand('npm install').split(' ').slice(3);
-    const options = { cwd: ROOT, env: ENVIRONMENT, timeoutMs: INSTALL_TIMEOUT_MS };
-    outputOf(await run(PNPM, ['--dir', this.folder, 'add', ...tarballs, ...others], options));
+  /** Installs from the clone's git URL, with the setting that the guide gives for npm 12. */
+  async installFromGit(clone: string): Promise<void> {
+    this.configure(GUIDE.match(/`(allow-git=\w+)`/)![1]!);
+    await this.shell(`${readmeCommand('npm install')} git+${pathToFileURL(clone)}`);
+  }
+
+  /** Runs the README's first command in the clone. */
+  installFrom(clone: string): Promise<string> {
+    return this.shell(readmeCommand('npm run install-into').replace('../my-app', relative(clone, this.folder)), clone);
+  }
+
+  /** Adds a line to the application's .npmrc. */
+  configure(setting: string): void {
+    appendFileSync(join(this.folder, '.npmrc'), `${setting}\n`);
   }
 
   /** Follows the rest of the quick start, then adds the files of the folder quick-start. */
   async addQuickStart(): Promise<void> {
-    await this.shell(`${readmeCommand('npx nest generate')} && npx nest generate module billing`);
+    await this.shell(
+      `${readmeCommand('npx --no-install nest generate')} && npx --no-install nest generate module billing`,
+    );
     for (const [path, text] of sourcesOf('../../../README.md')) writeFileSync(join(this.folder, path), text);
     // The second line lets a test listen on any free port.
     const listen = 'app.enableShutdownHooks();\n$&\nconsole.log("listening on", await app.getUrl());';
@@ -70,8 +79,10 @@ export class GeneratedApp {
   }
 
   /** Runs a command line in the application and returns its output. Fails the test unless it exits with 0. */
-  async shell(command: string): Promise<string> {
-    const options = { cwd: this.folder, env: ENVIRONMENT, timeoutMs: INSTALL_TIMEOUT_MS };
+  async shell(command: string, cwd = this.folder): Promise<string> {
+    const PATH = [join(this.folder, '..', 'bin'), process.env.PATH, join(ROOT, 'node_modules', '.bin')].join(delimiter);
+    // Vitest's launcher points NODE_PATH at the workspace's packages.
+    const options = { cwd, env: { ...ENVIRONMENT, PATH, NODE_PATH: '' }, timeoutMs: INSTALL_TIMEOUT_MS };
     return outputOf(await runProgram('sh', ['-c', command], options));
   }
 
@@ -86,22 +97,4 @@ export function readmeCommand(start: string): string {
   const line = README.split('\n').find((text) => text.startsWith(start));
   if (line === undefined) throw new Error(`README.md has no command that starts with "${start}".`);
   return line;
-}
-
-/** Commits the working tree to a new repository, so that uncommitted changes are tested too. */
-async function commitCheckout(repository: string): Promise<void> {
-  const git = async (cwd: string, ...args: string[]) => outputOf(await runProgram('git', args, { cwd }));
-  const listed = await git(ROOT, 'ls-files', '-z', '--cached', '--others', '--exclude-standard');
-  for (const path of listed.split('\0')) {
-    if (path !== '' && existsSync(join(ROOT, path))) cpSync(join(ROOT, path), join(repository, path));
-  }
-  await git(repository, 'init');
-  await git(repository, 'add', '--all');
-  const settings = ['-c', 'user.name=test', '-c', 'user.email=test@example.org', '-c', 'commit.gpgSign=false'];
-  await git(repository, ...settings, 'commit', '--quiet', '--message', 'Working tree');
-}
-
-function outputOf({ code, output }: Ended): string {
-  expect(code, output).toBe(0);
-  return output;
 }

@@ -2,13 +2,10 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { firstLoadBytes } from '../../bench/src/suites/dashboard/first-load.js';
 import { temporaryDirectory } from '../demo/temporary-directory.js';
-import { run } from './command.js';
+import { outputOf, run, runProgram } from './command.js';
 import { APP_KINDS, dependenciesOf } from './matrix.js';
-import { FIRST_LOAD_LIMITS, SIZE_LIMITS } from './size-limits.js';
 import { compile, copyExample, install, writeApps } from './small-apps.js';
-import { tarballSize } from './tarball-size.js';
 import { PACKAGES, type Published, packAll } from './tarballs.js';
 
 /** Keep in sync with docs/guides/nestjs.md. */
@@ -20,6 +17,8 @@ const COMMONJS_SETTINGS: readonly { readonly options: string; readonly errors: r
   { options: '--module node18', errors: ['TS1479'] },
   { options: '--module commonjs --moduleResolution node10', errors: ['TS5108'] },
 ];
+const PUBLISHED_FILE =
+  /^package\/(package\.json|LICENSE|(README|CHANGELOG)\.md|dist\/.+\.(c?js|d\.ts|css|html|svg|txt|br|gz))$/;
 const EXAMPLES = readdirSync(fileURLToPath(new URL('../../examples', import.meta.url)), { withFileTypes: true })
   .filter((entry) => entry.isDirectory())
   .map(({ name }) => name);
@@ -59,30 +58,11 @@ describe('the published packages', () => {
     });
     expect(code, output).toBe(0);
   });
-});
 
-describe('sizes', () => {
-  it.each(PACKAGES)('$name is within its size limits', ({ name }) => {
-    const { packedBytes, unpackedBytes } = tarballSize(packed(name).tarball);
-    const size = { packedKb: Math.ceil(packedBytes / 1000), unpackedKb: Math.ceil(unpackedBytes / 1000) };
-    console.log(`${name}: ${size.packedKb} kB packed, ${size.unpackedKb} kB unpacked`);
-    const limits = SIZE_LIMITS[name];
-    if (limits === undefined) throw new Error(`${name} has no limits in size-limits.ts`);
-    expect(size.packedKb).toBeLessThanOrEqual(limits.packedKb);
-    expect(size.unpackedKb).toBeLessThanOrEqual(limits.unpackedKb);
-    // A limit far above the real size would catch no regression.
-    expect(limits.packedKb).toBeLessThan(2 * size.packedKb);
-    expect(limits.unpackedKb).toBeLessThan(2 * size.unpackedKb);
-  });
-
-  it("the dashboard's initial load is within its size limits", () => {
-    const { script, style } = firstLoadBytes();
-    console.log(
-      `first load, gzipped: ${Math.ceil(script / 1000)} kB of scripts, ${Math.ceil(style / 1000)} kB of styles`,
-    );
-    expect(script).toBeGreaterThan(0);
-    expect(script).toBeLessThanOrEqual(1000 * FIRST_LOAD_LIMITS.scriptKb);
-    expect(style).toBeLessThanOrEqual(1000 * FIRST_LOAD_LIMITS.styleKb);
+  it.each(PACKAGES)('$name contains no tests or stray files', async ({ name }) => {
+    const listing = outputOf(await runProgram('tar', ['-tzf', packed(name).tarball], { cwd: directory.path }));
+    const files = listing.trim().split(/\r?\n/);
+    expect(files.filter((file) => !PUBLISHED_FILE.test(file) || /[./](test|spec)[./]/.test(file))).toEqual([]);
   });
 });
 

@@ -1,37 +1,106 @@
+import { once } from 'node:events';
+import { appendFileSync, existsSync, readdirSync, readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { temporaryDirectory } from '../demo/temporary-directory.js';
 import { NodeProcess, post } from '../examples/node-process.js';
+import { commitCheckout } from './clone.js';
+import { runProgram } from './command.js';
 import { GeneratedApp, readmeCommand } from './generated-app.js';
-import { packAll } from './tarballs.js';
+import { PACKAGES, PNPM } from './tarballs.js';
 
-/** Each installation from git installs the whole workspace again, so Nest 12 gets one only on request. */
-const SETUPS = [
-  { nest: 11, source: 'git, with npm' },
-  { nest: 11, source: 'tarballs, with pnpm' },
-  { nest: 12, source: 'tarballs, with pnpm' },
-  ...(process.env.HOLDFAST_TEST_ALL_INSTALLS === '1' ? ([{ nest: 12, source: 'git, with npm' }] as const) : []),
-] as const;
+interface Setup {
+  readonly nest: 11 | 12;
+  readonly source: 'git' | 'tarballs';
+  /** Without a version, the one that is already installed. */
+  readonly tool: string;
+}
 
-describe.each(SETUPS)('the quick start in a new Nest $nest application, installed from $source', ({ nest, source }) => {
-  let directory: Awaited<ReturnType<typeof temporaryDirectory>>;
+/** npm 12 does not support Node 20 or early versions of 22 and 24. CI covers both cases. */
+const NPM = process.versions.node.localeCompare('24.15', 'en', { numeric: true }) >= 0 ? 'npm@12.2.3' : 'npm';
+/** Every setup installs a whole application, so these run only with HOLDFAST_TEST_ALL_INSTALLS=1. */
+const MORE_SETUPS: readonly Setup[] = [
+  { nest: 12, source: 'git', tool: 'npm' },
+  { nest: 11, source: 'tarballs', tool: 'yarn@1.22.22' },
+];
+const SETUPS: readonly Setup[] = [
+  { nest: 12, source: 'tarballs', tool: NPM },
+  { nest: 11, source: 'tarballs', tool: 'pnpm' },
+  { nest: 11, source: 'git', tool: NPM },
+  ...(process.env.HOLDFAST_TEST_ALL_INSTALLS === '1' ? MORE_SETUPS : []),
+];
+const PRODUCTION_INSTALL: Readonly<Record<string, string>> = {
+  npm: 'npm ci --omit=dev',
+  pnpm: 'pnpm install --frozen-lockfile --prod',
+  yarn: 'yarn install --frozen-lockfile --production',
+};
+
+let clone: string;
+/** The applications' registry for the @holdfast scope. It should receive no request. */
+let registryUrl: string;
+const registryRequests: unknown[] = [];
+
+beforeAll(async () => {
+  const { path, remove } = await temporaryDirectory();
+  clone = path;
+  await commitCheckout(clone);
+  return remove;
+});
+
+beforeAll(async () => {
+  const registry = createServer(({ url }, response) => {
+    registryRequests.push(url);
+    response.writeHead(404).end();
+  });
+  await once(registry.listen(0, '127.0.0.1'), 'listening');
+  registryUrl = `http://127.0.0.1:${(registry.address() as AddressInfo).port}/`;
+  return () => registry.close();
+});
+
+describe('a fresh clone', () => {
+  it.each([
+    ['npm', 'packages/core', 'must be packed with pnpm'],
+    ['pnpm', 'packages/core', 'must first be built'],
+    ['pnpm', '.', 'only npm builds the root package'],
+  ])('does not let %s pack %s without its code', async (tool, folder, message) => {
+    const cwd = join(clone, folder);
+    const result = await (tool === 'npm'
+      ? runProgram('npm', ['pack'], { cwd })
+      : runProgram(process.execPath, [PNPM, '--dir', cwd, 'pack'], { cwd }));
+    expect(result).toEqual({ code: 1, output: expect.stringContaining(message) });
+  });
+});
+
+describe.each(SETUPS)('the quick start in a new Nest $nest application, from $source with $tool', (setup) => {
+  const [packageManager, version] = setup.tool.split('@') as [string, string?];
   let app: GeneratedApp;
   let unreachable: string | undefined;
 
   beforeAll(async () => {
-    directory = await temporaryDirectory();
-    app = new GeneratedApp(join(directory.path, 'app'), nest);
+    const { path, remove } = await temporaryDirectory();
+    app = new GeneratedApp(join(path, 'app'), setup.nest);
+    return remove;
+  });
+
+  beforeAll(async () => {
     unreachable = await app.generate();
     if (unreachable !== undefined) return;
-    if (source === 'git, with npm') await app.installFromGit();
-    else await app.installTarballs((await packAll(join(directory.path, 'tarballs'))).map(({ tarball }) => tarball));
+    if (version !== undefined) await app.useTool(setup.tool);
+    app.configure(`@holdfast:registry=${registryUrl}`);
+    if (setup.source === 'git') {
+      await app.installFromGit(clone);
+    } else {
+      // This also creates the lockfile, which `nest new` has skipped.
+      await app.shell(readmeCommand('npm install').replace('npm install', `${packageManager} add`));
+      expect(await app.installFrom(clone)).toContain(`with ${packageManager}.`);
+    }
     await app.addQuickStart();
     await app.shell('npm run build');
   }, 600_000);
 
   beforeEach((context) => context.skip(unreachable !== undefined, unreachable));
-
-  afterAll(() => directory.remove());
 
   it('runs a job, serves the dashboard, and lets a handler finish on SIGTERM before its pool closes', async () => {
     const server = new NodeProcess(join(app.folder, 'dist', 'main.js'), app.folder);
@@ -48,7 +117,7 @@ describe.each(SETUPS)('the quick start in a new Nest $nest application, installe
     expect(await server.stop(), server.output).toBe('SIGTERM');
     expect(server.output.match(/(?<=^pool: ).*/gm)).toEqual(['acquired', 'released', 'closed']);
     expect(server.output).not.toContain('ERROR');
-    expect(await app.shell('npx holdfast verify data/queue')).toMatch(/^Clean: /m);
+    expect(await app.shell('npx --no-install holdfast verify data/queue')).toMatch(/^Clean: /m);
   });
 
   it('passes the generated unit test and one with the in-memory store', async () => {
@@ -65,5 +134,36 @@ describe.each(SETUPS)('the quick start in a new Nest $nest application, installe
   it('loads one copy of each class when a program mixes require and import', async () => {
     const same = "import('@holdfast/nestjs').then((m) => console.log(m.Queue === require('@holdfast/nestjs').Queue))";
     expect(await app.shell(`node -e "${same}"`)).toMatch(/^true$/m);
+  });
+
+  if (setup.source === 'git') return;
+
+  it('upgrades to another build of the same version, and removes the old tarballs', async () => {
+    // Every tarball contains the licence, and changing it needs no rebuild.
+    const change = `Upgraded with ${setup.tool}`;
+    appendFileSync(join(clone, 'LICENSE'), change);
+    await app.installFrom(clone);
+    for (const { name } of PACKAGES) {
+      expect(readFileSync(join(app.folder, 'node_modules', name, 'LICENSE'), 'utf8'), name).toContain(change);
+    }
+    expect(readdirSync(join(app.folder, 'vendor', 'holdfast'))).toHaveLength(PACKAGES.length);
+  });
+
+  it('installs for production without scripts, and resolves every import of the manual', async () => {
+    await app.shell('mkdir ../deployed && cp -r package.json *lock* .npmrc vendor ../deployed');
+    const deployed = join(app.folder, '..', 'deployed');
+    await app.shell(`${PRODUCTION_INSTALL[packageManager]} --ignore-scripts`, deployed);
+    expect(existsSync(join(deployed, 'node_modules', 'vitest'))).toBe(false);
+
+    const found = await app.shell(`git grep -hoE "from '@holdfast/[^']+'" -- '*.md'`, clone);
+    const specifiers = [...new Set(found.match(/'.+'/g))];
+    expect(specifiers).toContain("'@holdfast/store-postgres'");
+    // The conformance suite loads only in Vitest.
+    const source = specifiers.map((name) => `${name.includes('conformance') ? 'require.resolve' : 'import'}(${name});`);
+    await app.shell(`node -e "${source.join('')}"`, deployed);
+  });
+
+  it('has not asked the registry for a Holdfast package', () => {
+    expect(registryRequests).toEqual([]);
   });
 });

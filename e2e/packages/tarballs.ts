@@ -1,6 +1,7 @@
-import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { publishedPackages } from '../../scripts/published-packages.mjs';
 import { run } from './command.js';
 
 export const ROOT = fileURLToPath(new URL('../..', import.meta.url));
@@ -14,13 +15,9 @@ export interface Published {
 export const PNPM = join(ROOT, 'scripts', 'pnpm.mjs');
 
 /** The workspace's public packages. `hasTypes` is false for those with only a command or static files. */
-export const PACKAGES = ['packages', 'apps']
-  .flatMap((parent) => readdirSync(join(ROOT, parent)).map((name) => join(ROOT, parent, name)))
-  .map((folder) => ({ folder, manifest: JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) }))
-  .filter(({ manifest }) => manifest.private !== true)
-  .map(({ folder, manifest }) => {
-    return { name: String(manifest.name), folder, hasTypes: manifest.exports?.['.']?.types !== undefined };
-  });
+export const PACKAGES = publishedPackages().map(({ folder, manifest }) => {
+  return { name: manifest.name, folder, hasTypes: typeof manifest.exports['.'] === 'object' };
+});
 
 /** Packs every public package into `directory`. */
 export async function packAll(directory: string): Promise<Published[]> {

@@ -9,7 +9,6 @@ import { eventually } from '../demo/eventually.js';
 const CLIENTS = 4;
 /** Leaves processor time for the processes that are starting. */
 const PAUSE_MS = 10;
-/** A cluster never closes a connection that it was handing to a worker when that worker was killed. */
 const REQUEST_MS_MAX = 10_000;
 const PROGRESS_MS_MAX = 60_000;
 

@@ -26,11 +26,16 @@ interface ShopStatus {
 /** A temporary directory in which the programs of `shop/` run. It is removed when the test ends. */
 export class ShopSite {
   readonly path: string;
-  readonly environment: { readonly QUEUE_DIRECTORY: string; readonly RUNS_FILE: string };
+  readonly environment: Readonly<Record<'QUEUE_DIRECTORY' | 'RUNS_FILE' | 'NODE_CLUSTER_SCHED_POLICY', string>>;
 
   private constructor(path: string) {
     this.path = path;
-    this.environment = { QUEUE_DIRECTORY: join(path, 'queue'), RUNS_FILE: join(path, 'runs.jsonl') };
+    this.environment = {
+      QUEUE_DIRECTORY: join(path, 'queue'),
+      RUNS_FILE: join(path, 'runs.jsonl'),
+      // With the default policy, a busy primary can hand a connection to a worker that has just exited, and it hangs.
+      NODE_CLUSTER_SCHED_POLICY: 'none',
+    };
     writeFileSync(this.environment.RUNS_FILE, '');
   }
 

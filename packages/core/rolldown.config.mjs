@@ -1,9 +1,8 @@
 import { defineConfig } from 'rolldown';
 
-// Each open of a store waits for its threads, and most of their start was Node finding and reading modules one by one.
-// So, after tsc, each of these entries is replaced by one file with all of this package that it imports. Names stay,
-// for stack traces. Without this step all works as well, only later.
-const THREAD_ENTRIES = ['dist/host/engine-thread.js', 'dist/log/prefetch-thread.js'];
+// Opening a store waits for these threads, so each becomes one file. They run no application code, so their own copies
+// of this package's classes never meet the exported ones.
+const THREAD_ENTRIES = ['dist/log-store/engine-thread.js', 'dist/log-store/log/prefetch-thread.js'];
 
 export default defineConfig(
   THREAD_ENTRIES.map((file) => ({

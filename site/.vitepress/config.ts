@@ -104,6 +104,7 @@ export default defineConfig({
             { text: 'MySQL and MariaDB', link: '/docs/operations/mysql' },
             { text: 'The dashboard', link: '/docs/operations/dashboard' },
             { text: 'Monitoring', link: '/docs/operations/monitoring' },
+            { text: 'Alerts', link: '/docs/operations/alerts' },
             { text: 'Backup and restore', link: '/docs/operations/backup' },
             { text: 'Moving to another store', link: '/docs/operations/moving-stores' },
             { text: 'Export and import', link: '/docs/operations/export-import' },
@@ -113,6 +114,7 @@ export default defineConfig({
         {
           text: 'Reference',
           items: [
+            { text: 'Public API', link: '/docs/reference/api' },
             { text: 'Options', link: '/docs/reference/options' },
             { text: 'Errors', link: '/docs/reference/errors' },
             { text: 'CLI', link: '/docs/reference/cli' },

@@ -19,7 +19,7 @@ export function failures(results) {
   return results.flatMap((result) => {
     const tests = result.tests ?? [];
     const named = [
-      ...tests.filter(({ outcome }) => outcome === 'failed').map(({ name }) => name),
+      ...tests.filter(({ outcome }) => outcome === 'failed').map(withReason),
       ...tests.filter(isUnexplainedSkip).map(({ name }) => `${name} (skipped without a reason)`),
     ];
     if (named.length > 0 || result.status !== 'failed') return named;
@@ -43,15 +43,17 @@ export function formatSummary(results) {
     '',
     ...table(results),
     ...section('Slowest files:', slowest(results.flatMap(filesOf), SLOWEST_FILES)),
-    ...section(
-      'Skipped:',
-      skippedTests.map(({ name, reason }) => `${name}: ${reason}`),
-    ),
+    ...section('Skipped:', skippedTests.map(withReason)),
     ...section('Failed:', failed),
     ...(ranTests || failed.length > 0
       ? ['', `${passed} passed, ${failed.length} failed, ${skippedTests.length} skipped`]
       : []),
   ].join('\n');
+}
+
+/** @param {TestResult} test */
+function withReason({ name, reason }) {
+  return reason === undefined ? name : `${name}: ${reason}`;
 }
 
 /** @param {StepResult} result */

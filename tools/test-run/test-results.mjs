@@ -4,7 +4,7 @@
  * @typedef {object} TestResult
  * @property {string} name The project, file and titles.
  * @property {'passed' | 'failed' | 'skipped'} outcome
- * @property {string} [reason] Why the test was skipped.
+ * @property {string} [reason] Why the test was skipped or failed.
  * @property {number} [seconds]
  */
 
@@ -39,7 +39,7 @@
  * @property {string} [projectName]
  * @property {'expected' | 'unexpected' | 'flaky' | 'skipped'} status
  * @property {{ type: string, description?: string }[]} annotations
- * @property {{ duration: number }[]} [results] Milliseconds, of each time that it was tried.
+ * @property {{ duration: number, errors?: { message?: string }[] }[]} [results] One for each try, in milliseconds.
  */
 
 /**
@@ -80,17 +80,19 @@ function fromPlaywrightTest(test, path) {
   const name = [runner, ...(test.projectName ? [test.projectName] : []), ...titles].join(' › ');
   const milliseconds = (test.results ?? []).reduce((sum, { duration }) => sum + duration, 0);
   if (test.status === 'expected') return { name, outcome: 'passed', seconds: milliseconds / 1000 };
-  if (test.status !== 'skipped') return failed(name);
+  if (test.status !== 'skipped') return failed(name, test.results?.[0]?.errors);
   const skip = test.annotations.find(({ type }) => type === 'skip' || type === 'fixme');
   return skipped(name, skip?.description);
 }
 
 /**
  * @param {string} name
+ * @param {readonly { message?: string }[]} [errors]
  * @returns {TestResult}
  */
-export function failed(name) {
-  return { name, outcome: 'failed' };
+export function failed(name, errors) {
+  const message = errors?.[0]?.message;
+  return { name, outcome: 'failed', ...(message && { reason: firstLine(message) }) };
 }
 
 /**

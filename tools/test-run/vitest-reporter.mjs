@@ -40,10 +40,10 @@ function resultsOf(module) {
   const chosen = module.project.config.testNamePattern;
   return [
     // A file that fails to load, or a suite whose hook fails, has no failed test to report.
-    ...(module.errors().length > 0 ? [failed(place)] : []),
+    ...(module.errors().length > 0 ? [failed(place, module.errors())] : []),
     ...[...module.children.allSuites()]
       .filter((suite) => suite.errors().length > 0)
-      .map((suite) => failed(`${place} › ${suite.fullName}`)),
+      .map((suite) => failed(`${place} › ${suite.fullName}`, suite.errors())),
     ...[...module.children.allTests()]
       // Tests that a name filter excluded do not count as skipped.
       .filter((test) => chosen === undefined || test.result().state !== 'skipped' || chosen.test(nameToMatch(test)))
@@ -73,5 +73,5 @@ function resultOf(test, place) {
   }
   if (result.state === 'skipped') return skipped(name, result.note);
   // A pending test never ran, because the run was interrupted.
-  return failed(name);
+  return failed(name, result.errors);
 }

@@ -31,7 +31,7 @@ function report(source: string, ...options: string[]): TestResult[] {
   return tests.map((result) => ({ ...result, name: result.name.slice(result.name.indexOf('sample.test.ts')) }));
 }
 
-it('distinguishes passed, failed and skipped tests, and keeps the reason for a skip', () => {
+it('distinguishes passed, failed and skipped tests, and keeps their reasons', () => {
   const source = `
     describe('heap', () => {
       it('passes', () => {});
@@ -43,7 +43,7 @@ it('distinguishes passed, failed and skipped tests, and keeps the reason for a s
   const seconds = expect.any(Number);
   expect(report(source)).toEqual([
     { name: 'sample.test.ts › heap > passes', outcome: 'passed', seconds },
-    { name: 'sample.test.ts › heap > fails', outcome: 'failed' },
+    { name: 'sample.test.ts › heap > fails', outcome: 'failed', reason: expect.stringContaining('expected 1 to be 2') },
     { name: 'sample.test.ts › explains', outcome: 'skipped', reason: 'needs two users' },
     { name: 'sample.test.ts › is silent', outcome: 'skipped' },
     { name: 'sample.test.ts › is planned', outcome: 'skipped' },
@@ -67,13 +67,13 @@ it('omits tests that a name filter excluded', () => {
 });
 
 it('reports a file that fails to load as a failure', () => {
-  expect(report(`throw new Error('no');`)).toEqual([{ name: 'sample.test.ts', outcome: 'failed' }]);
+  expect(report(`throw new Error('no');`)).toEqual([{ name: 'sample.test.ts', outcome: 'failed', reason: 'no' }]);
 });
 
 it('reports a suite whose hook fails as one failure', () => {
   const source = `describe('heap', () => { beforeAll(() => { throw new Error('no'); }); it('pops', () => {}); });`;
   const failures = report(source).filter(({ outcome }) => outcome === 'failed');
-  expect(failures).toEqual([{ name: 'sample.test.ts › heap', outcome: 'failed' }]);
+  expect(failures).toEqual([{ name: 'sample.test.ts › heap', outcome: 'failed', reason: 'no' }]);
 });
 
 it('counts an error outside any test', () => {

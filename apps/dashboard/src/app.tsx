@@ -13,12 +13,11 @@ import { EventSync } from './live/event-sync.js';
 import { RefetchOnResume } from './live/refetch-on-resume.js';
 import { mountPath } from './mount.js';
 import { ActionDialogProvider } from './routes/actions/action-dialog-provider.js';
-import { ActivityPage } from './routes/activity/activity-page.js';
 import { OperationCards } from './routes/bulk/operation-cards.js';
+import { CheckedParameters } from './routes/checked-parameters.js';
 import { DeadPage } from './routes/dead/dead-page.js';
 import { JobSplitView } from './routes/job-detail/job-split-view.js';
 import { JobsPage } from './routes/jobs/jobs-page.js';
-import { LeasesPage } from './routes/leases/leases-page.js';
 import { OverviewPage } from './routes/overview/overview-page.js';
 import { CommandPalette } from './routes/palette/command-palette.js';
 import { togglePalette } from './routes/palette/palette-open.js';
@@ -26,11 +25,14 @@ import { RedriveProvider } from './routes/redrive/redrive-provider.js';
 import { useSetting } from './settings/stored-setting.js';
 import { timeZoneSetting } from './settings/time-zone.js';
 
+const ActivityPage = lazy(() => import('./routes/activity/activity-page.js').catch(chunkLoadFailed));
+const AlertsPage = lazy(() => import('./routes/alerts/alerts-page.js').catch(chunkLoadFailed));
 const QueuePage = lazy(() => import('./routes/queue/queue-page.js').catch(chunkLoadFailed));
 const FlowsPage = lazy(() => import('./routes/flows/list/flows-page.js').catch(chunkLoadFailed));
 const FlowPage = lazy(() => import('./routes/flows/detail/flow-page.js').catch(chunkLoadFailed));
 const SchedulesPage = lazy(() => import('./routes/schedules/list/schedules-page.js').catch(chunkLoadFailed));
 const SchedulePage = lazy(() => import('./routes/schedules/detail/schedule-page.js').catch(chunkLoadFailed));
+const LeasesPage = lazy(() => import('./routes/leases/leases-page.js').catch(chunkLoadFailed));
 const StoragePage = lazy(() => import('./routes/storage/storage-page.js').catch(chunkLoadFailed));
 
 export function App() {
@@ -46,7 +48,9 @@ export function App() {
           <ActionDialogProvider>
             <RedriveProvider>
               <AppLayout notices={<OperationCards />} palette={<CommandPalette />} onCommands={togglePalette}>
-                <Pages />
+                <CheckedParameters>
+                  <Pages />
+                </CheckedParameters>
               </AppLayout>
             </RedriveProvider>
           </ActionDialogProvider>
@@ -109,11 +113,14 @@ function Pages() {
       </Route>
       <Route path="/leases">
         <JobSplitView>
-          <LeasesPage />
+          <LazyPage page={LeasesPage} />
         </JobSplitView>
       </Route>
       <Route path="/activity">
-        <ActivityPage />
+        <LazyPage page={ActivityPage} />
+      </Route>
+      <Route path="/alerts">
+        <LazyPage page={AlertsPage} />
       </Route>
       <Route path="/storage">
         <LazyPage page={StoragePage} />

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 
 const DIST = join(import.meta.dirname, '../dist');
 const index = readFileSync(join(DIST, 'index.html'), 'utf8');
-const assets = readdirSync(join(DIST, 'assets'));
+const assets = readdirSync(join(DIST, 'assets')).filter((name) => !/\.(br|gz)$/.test(name));
 const isFirst = (name: string) => index.includes(name);
 const readAsset = (name: string) => readFileSync(join(DIST, 'assets', name), 'utf8');
 
@@ -30,7 +30,7 @@ describe('the compressed bundle', () => {
   });
 
   it.each(['storage-page', 'queue-page'])('adds at most 40 kB for the %s and its charts', (page) => {
-    const names = assets.filter((name) => [page, 'time-chart', 'chart-colours'].some((part) => name.startsWith(part)));
+    const names = assets.filter((name) => [page, 'chart-frame'].some((part) => name.startsWith(part)));
     expect(names.filter((name) => name.startsWith(page))).not.toEqual([]);
     expect(kilobytes(names)).toBeLessThanOrEqual(40);
   });

@@ -1,10 +1,5 @@
 import type { Order } from './order.js';
 
-export const PEERS = ['holdfast', 'bare', 'sqlite'] as const;
-
-/** `bare` is a lower bound on the work of any durable store. `sqlite` is the fastest competing design. */
-export type PeerName = (typeof PEERS)[number];
-
 /** The operations that benchmarks use. An enqueue resolves when its jobs are durable. */
 export interface Peer {
   enqueue(order: Order): Promise<unknown>;

@@ -42,7 +42,6 @@ export class Child<Message extends object | string, Reply> {
 }
 
 export interface ScriptOptions {
-  readonly env?: NodeJS.ProcessEnv;
   /** The process is killed after this time. */
   readonly secondsMax?: number;
 }
@@ -51,13 +50,12 @@ export interface ScriptOptions {
 export function runScript<Result>(
   script: URL,
   args: readonly (string | number)[],
-  { env = process.env, secondsMax }: ScriptOptions = {},
+  { secondsMax }: ScriptOptions = {},
 ): Result {
   const command = ['--expose-gc', '--enable-source-maps', fileURLToPath(script), ...args.map(String)];
   const { status, stdout, error } = spawnSync(process.execPath, command, {
     encoding: 'utf8',
     stdio: ['ignore', 'pipe', 'inherit'],
-    env,
     timeout: secondsMax === undefined ? undefined : secondsMax * 1000,
     killSignal: 'SIGKILL',
   });

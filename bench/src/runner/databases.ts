@@ -37,21 +37,6 @@ export function database(kind: Database['kind'], url: string): Database {
   return kind === 'postgres' ? postgresDatabase(url) : mysqlDatabase(url);
 }
 
-/** Opens a store in a temporary schema, and drops the schema afterwards. */
-export async function withStore<Result>(
-  server: Database,
-  use: (store: JobStore, schema: string) => Promise<Result>,
-): Promise<Result> {
-  const schema = `hf_bench_${process.pid}`;
-  const store = await server.open(schema);
-  try {
-    return await use(store, schema);
-  } finally {
-    await store.close();
-    await server.drop(schema);
-  }
-}
-
 /** Runs one statement on a connection of its own. */
 export async function queryPostgres(url: string, text: string, values?: unknown[]): Promise<Record<string, string>[]> {
   const client = new pg.Client({ connectionString: url });

@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util';
 
 /** A command-line option. The type of `default` is the option's type; a number must be positive. */
-export interface Option {
+interface Option {
   readonly default: string | number | boolean;
   readonly help: string;
 }

@@ -14,16 +14,6 @@ export function serverMicroseconds(pid: number): number | undefined {
   }
 }
 
-/** Returns `undefined` without /proc. */
-export function residentBytes(pid: number): number | undefined {
-  try {
-    const [, kibibytes] = /^VmRSS:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8')) ?? [];
-    return kibibytes === undefined ? undefined : Number(kibibytes) * 1024;
-  } catch {
-    return undefined;
-  }
-}
-
 /** Parses /proc/<pid>/stat. The program name can contain spaces and parentheses, so fields start after the last `)`. */
 export function parseStat(line: string): { readonly parent: number; readonly endedChildrenTicks: number } {
   const fields = line.slice(line.lastIndexOf(')') + 2).split(' ');

@@ -9,7 +9,7 @@ const EVERY_PAGE = [
   '',
   'jobs?queue=exports&state=leased',
   'dead',
-  'dead?view=jobs&q=class%3AValidationError',
+  'dead?view=jobs&q=ValidationError',
   'leases',
   'storage',
   'activity',

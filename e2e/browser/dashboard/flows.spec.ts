@@ -76,6 +76,7 @@ test('an operator traces a failure through a flow and retries it', { tag: '@quic
 
 test('an operator watches a batch and cancels it', { tag: '@quick' }, async ({ page, app, media }) => {
   const { flows, queue } = media;
+  await app.createDeadJobs('mail', [{ class: 'Error', message: 'Not in the batch' }]);
   const batch = await flows.openBatch({ name: 'Import', callback: queue.draft('report', null) });
   await batch.add(['copy', 'copy', 'encode', 'hold'].map((name) => queue.draft(name, null, { maxAttempts: 1 })));
   const panel = page.getByRole('complementary', { name: 'Job' });
@@ -87,6 +88,7 @@ test('an operator watches a batch and cancels it', { tag: '@quick' }, async ({ p
   await expect(panel.getByRole('button', { name: 'Run now' })).toBeHidden();
   await panel.getByRole('link', { name: 'Import' }).click();
   await expect(progress).toHaveAttribute('aria-valuetext', '2 of 4 jobs completed, 1 dead');
+  await expect(page.locator('tbody tr')).toHaveText([/encode.*No such codec/]);
 
   await confirm(page, 'Cancel batch');
   await expect(progress).toHaveAttribute('aria-valuetext', '2 of 4 jobs completed, 1 dead, 1 cancelled');
@@ -103,6 +105,22 @@ test('an operator watches a batch and cancels it', { tag: '@quick' }, async ({ p
   await expectAccessible(page, 'the list of flows');
 });
 
+test.describe('an admin', () => {
+  // The page can request the flow once more after it is deleted.
+  test.use({ expectedErrors: [/ 404 /] });
+
+  test('deletes a finished flow', async ({ page, app, media: { flows, queue } }) => {
+    const { id } = await flows.enqueue({ later: queue.draft('copy', null, { delayMs: 3_600_000 }) }, { name: 'Copy' });
+    app.role = 'admin';
+    await page.goto(`${app.url}flow?id=${id}`);
+    await expect(page.getByRole('button', { name: 'Delete flow' })).toBeDisabled();
+    await confirm(page, 'Cancel flow');
+    await confirm(page, 'Delete flow');
+    await expect(page.getByText('Deleted with 1 job')).toBeVisible();
+    expect(await flows.get(id)).toBeUndefined();
+  });
+});
+
 test('a suspended job shows which of its dependencies wait too', async ({ page, app, media: { flows, queue } }) => {
   await flows.enqueue({
     first: queue.draft('hold', null),
@@ -115,4 +133,39 @@ test('a suspended job shows which of its dependencies wait too', async ({ page, 
   await expect(page.getByRole('complementary', { name: 'Job' })).toContainText(
     /first\s*ready\s*second\s*waiting for other jobs\s*later\s*scheduled/,
   );
+});
+
+test('dependants appear under their cause, and old flows can be found @postgres', async ({ page, app, media }) => {
+  const { flows, queue } = media;
+  const after = ['audio'];
+  const drafts = {
+    audio: queue.draft('encode', null, { maxAttempts: 1 }),
+    upload: queue.draft('copy', null, { after }),
+    notify: queue.draft('copy', null, { after }),
+  };
+  const many = <Result>(length: number, make: (index: number) => Result) =>
+    Promise.all(Array.from({ length }, (_, index) => make(index)));
+  const dead = await many(40, (index) => flows.enqueue(drafts, { name: `Episode ${index}` }));
+  await many(1100, () => flows.enqueue({ only: queue.draft('hold', null) }));
+  await expect.poll(async () => (await flows.list({ state: 'dead' })).flows.length).toBe(40);
+  const rows = page.locator('tbody tr');
+
+  await page.goto(`${app.url}dead`);
+  await expect(rows).toHaveText([/^40Error No such codec/, /^80DependencyDead/]);
+
+  await page.goto(`${app.url}flows?state=failed`);
+  await expect(rows).toHaveCount(40);
+  await page.getByRole('searchbox', { name: 'Name or id' }).fill('EPISODE 17');
+  await expect(rows).toHaveText([/Episode 17/]);
+  await page.goto(`${app.url}flows?q=${dead[3]!.id}&created=yesterday..`);
+  await expect(rows).toHaveText([/Episode 3/]);
+  const created = page.getByRole('searchbox', { name: 'Created' });
+  for (const [typed, shown] of [
+    ['2020-01', 'No flow matches'],
+    ['soon', 'not a valid date'],
+    ['>2999-01', 'No flow matches'],
+  ]) {
+    await created.fill(typed!);
+    await expect(page.getByText(shown!)).toBeVisible();
+  }
 });

@@ -57,7 +57,7 @@ test('an operator finds, pauses and unblocks groups', async ({ page, app }) => {
 
   await page.setViewportSize({ width: 360, height: 740 });
   await page.goto(`${app.url}queue?name=sync`);
-  await expect(groups).toContainText(/rate limited.*stuck.*held by dead job/);
+  await expect(groups).toContainText(/stuck.*held by dead job.*rate limited/);
   await expectAccessible(page, 'limits and groups on a narrow screen');
   await groups.getByRole('searchbox').fill('<b>');
   await expect(groups).not.toContainText('stuck');

@@ -76,12 +76,11 @@ test.describe('a lost connection', () => {
     // Pause live updates, or an automatic retry could remove the button before the click.
     await page.keyboard.press('.');
     reverseProxy.disconnect();
-    await page.getByRole('link', { name: 'Leases' }).click();
-    // One alert for the workers and one for the leases.
-    await expect(page.getByRole('alert').filter({ hasText: 'The server did not respond' })).toHaveCount(2);
+    await page.getByRole('link', { name: 'Jobs' }).click();
+    await expect(page.getByRole('alert').filter({ hasText: 'The server did not respond' })).toHaveCount(1);
     reverseProxy.reconnect();
     await page.getByRole('button', { name: 'Try again' }).last().click();
-    await expect(page.getByText('No jobs are running')).toBeVisible();
+    await expect(page.getByText(/^No jobs/)).toBeVisible();
   });
 });
 

@@ -1,6 +1,7 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { type ProxyOptions, ReverseProxy } from '../../dashboard/reverse-proxy.js';
+import { expectAccessible } from '../fixtures/accessibility.js';
 import { test as appTest, expect } from '../fixtures/app.js';
 import { closePages } from '../fixtures/base.js';
 import { expectLoaded } from '../fixtures/page-load.js';
@@ -70,6 +71,27 @@ for (const { name, appOptions, proxyOptions } of MOUNTS) {
     });
   });
 }
+
+test.describe('with named stores', () => {
+  test.use({ appOptions: { namedStores: true }, proxyOptions: { path: '/company/ops/admin/queues/' } });
+
+  test('the switcher opens the listed stores, also behind a proxy', async ({ page, app, reverseProxy }) => {
+    await app.createDeadJobs('mail', [{ class: 'Error', message: 'gone' }]);
+    await page.goto(`${reverseProxy.url}jobs`);
+    const stores = page.getByRole('region', { name: 'Stores' });
+    await page.getByRole('button', { name: 'Store: default' }).click();
+    await expect(stores.getByRole('link')).toHaveText(['default', 'billing']);
+    await expect(stores).toContainText('payroll');
+    await expectAccessible(page, 'The store switcher');
+    await stores.getByRole('link', { name: 'billing' }).click();
+    await expect(page).toHaveURL(`${reverseProxy.url}stores/billing/`);
+    await expectLoaded(page);
+    await expect(page.getByTitle('1 dead', { exact: true })).toBeHidden();
+    await page.getByRole('button', { name: 'Store: billing' }).click();
+    await stores.getByRole('link', { name: 'default' }).click();
+    await expect(page.getByTitle('1 dead', { exact: true })).toBeVisible();
+  });
+});
 
 test.describe('behind a proxy that strips a prefix without sending X-Forwarded-Prefix', () => {
   test.use({ expectedErrors: [/ 404 /] });

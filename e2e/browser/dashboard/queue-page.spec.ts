@@ -1,3 +1,4 @@
+import { startWorker } from '@holdfast/core';
 import { expectAccessible } from '../fixtures/accessibility.js';
 import { expect, test } from '../fixtures/app.js';
 
@@ -6,7 +7,9 @@ const QUEUE = '../eu/mail.v2 %41+&#';
 
 test('a queue has a page with its statistics and actions', { tag: ['@quick', '@postgres'] }, async ({ page, app }) => {
   await app.enqueue(QUEUE, [{ name: 'receipt' }, { name: 'receipt' }]);
-  await app.store.ack(await app.lease(QUEUE, 2, 'mailer:1'));
+  const worker = startWorker({ store: app.store, queue: QUEUE, name: 'mailer:1', handler: async () => {} });
+  await expect.poll(async () => (await app.store.queues())[0]?.counts.completed).toBe(2);
+  await worker.close();
   await app.createDeadJobs(QUEUE, [{ class: 'SmtpError', message: 'mailbox is full' }]);
   await app.enqueue(QUEUE, [{ name: 'digest' }]);
   await app.enqueue('print', [{ name: 'poster' }]);
@@ -19,7 +22,7 @@ test('a queue has a page with its statistics and actions', { tag: ['@quick', '@p
   await page.reload();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(QUEUE);
   await expect(region('Throughput').locator('canvas')).toBeVisible();
-  await expect(region('Wait and run time')).toContainText('Based on the newest 2 completed jobs');
+  await expect(region('Wait and run time')).toContainText('Based on the 2 attempts');
   await expect(region('Job names').getByRole('row')).toHaveText([/^Name/, /^receipt2 of 4/, /^digest1 of 4/, /^send/]);
   await expect(region('Workers')).toContainText('mailer:1');
   await expect(region('Workers')).not.toContainText('printer:1');

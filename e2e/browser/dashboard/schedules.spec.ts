@@ -61,3 +61,25 @@ test('an operator finds a schedule and acts on it', { tag: ['@quick', '@postgres
   await page.getByRole('row', { name: 'Remove schedule' }).getByRole('link', { name: KEY }).click();
   await expect(page.getByRole('heading', { name: 'Schedule not found' })).toBeVisible();
 });
+
+test('a phone shows that a schedule fails, and leads to its jobs', async ({ page, app }) => {
+  const reports = new Queue('reports', { store: app.store });
+  await reports.enqueue('other', null, { delayMs: 3_600_000 });
+  await reports.schedule('nightly-report', { cron: '0 3 29 2 *', name: 'sum', payload: null, maxAttempts: 1 });
+  await page.setViewportSize({ width: 390, height: 740 });
+  await page.goto(`${app.url}schedule?queue=reports&key=nightly-report`);
+  await page.getByRole('button', { name: 'Run now' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Run now' }).click();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  const jobs = await app.store.claim({ queues: ['reports'], limit: 1, leaseMs: 60_000, worker: 'web-1' });
+  const error = { class: 'Error', message: 'no' };
+  const then = 'backoff';
+  await app.store.fail(jobs.map(({ id, token }) => ({ id, token, error, then })));
+
+  await page.goto(`${app.url}schedules`);
+  await expect(page.getByRole('row', { name: 'nightly' }).getByText('dead')).toBeInViewport({ ratio: 1 });
+  await page.getByRole('link', { name: 'nightly' }).click();
+  await page.getByRole('link', { name: 'View its jobs' }).click();
+  await expect(page.getByText('schedule is “nightly-report”')).toBeVisible();
+  await expect(page.getByRole('row').filter({ has: page.getByRole('cell') })).toHaveText([/sum/]);
+});

@@ -5,7 +5,7 @@ import { Supervisor } from '../../demo/supervisor.js';
 import { temporaryDirectory } from '../../demo/temporary-directory.js';
 import { DASHBOARD, expect, test } from '../fixtures/base.js';
 
-test('a job that keeps killing its process ends up dead, and its attempts are shown', async ({ page }) => {
+test('a job that keeps killing its process ends up dead, and its attempts and crashes are shown', async ({ page }) => {
   const directory = await temporaryDirectory();
   const supervisor = new Supervisor({ dataDirectory: directory.path, env: { DEMO_POISON: 'on' } });
   try {
@@ -23,6 +23,12 @@ test('a job that keeps killing its process ends up dead, and its attempts are sh
     await row.getByRole('link').first().click();
     const detail = page.getByRole('complementary', { name: 'Job' });
     await expect(detail.getByText('process ended', { exact: true })).toHaveCount(4);
+
+    await page.getByRole('link', { name: 'Overview' }).click();
+    await expect(page.getByRole('region', { name: 'Incidents' })).toContainText(/Process \d+ on \S+ crashed/);
+    await expect(
+      page.getByRole('region', { name: 'Throughput' }).locator('[data-marker=failure]').first(),
+    ).toBeVisible();
   } finally {
     await page.close();
     await supervisor.stop();

@@ -1,18 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { parseCommandLine } from './command-line.js';
+import type { CommandContext } from './command-context.js';
+import { createProgram } from './commands/program.js';
+import { Runner } from './commands/runner.js';
 import { EXIT } from './exit-code.js';
-import { HELP } from './help.js';
 import { VERDICT_CODES } from './verify/verdict.js';
 
 const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
 const flagsIn = (text: string) => new Set(text.match(/--[a-z][a-z-]*/g));
 
 const PAGE = read('../../../docs/reference/cli.md');
-const COMMANDS = Object.keys(HELP).filter((topic) => topic !== 'holdfast');
-/** The parsers do not export their flags, so every word of their source is tried as one. */
-const PARSERS = ['arguments.ts', 'command-line.ts', 'jobs/job-command-line.ts', 'schedules/schedule-command-line.ts'];
-const WORDS = new Set(PARSERS.flatMap((path) => read(path).match(/[a-z][a-z-]*/g) ?? []));
+const COMMANDS = createProgram(new Runner({} as CommandContext)).commands;
 
 /** Returns the cells of the first table under a heading, without its header. */
 function tableOf(heading: string): string[][] {
@@ -21,30 +19,28 @@ function tableOf(heading: string): string[][] {
   return rows.map((row) => row.slice(2, -2).split(' | '));
 }
 
-function accepts(command: string, flag: string): boolean {
-  try {
-    parseCommandLine([command, flag]);
-    return true;
-  } catch (error) {
-    return !String(error).includes('Unknown option');
-  }
-}
-
 describe('docs/reference/cli.md', () => {
-  const commands = new Map(tableOf('Commands').map(([usage, flags]) => [usage!.split(' ')[0], flags!]));
+  const usages = tableOf('Commands').map(([usage]) => usage!);
 
   it('lists exactly the commands', () => {
-    expect(new Set(commands.keys())).toEqual(new Set(COMMANDS));
+    expect(usages.map((usage) => usage.split(' ')[0])).toEqual(COMMANDS.map((command) => command.name()));
   });
 
-  it.each(COMMANDS)('lists exactly the flags of %s', (command) => {
-    const accepted = [...WORDS].map((word) => `--${word}`).filter((flag) => accepts(command, flag));
-    expect(flagsIn(`${commands.get(command)} --help`)).toEqual(new Set(accepted));
+  it.each(usages)('gives exactly the arguments and flags in %s', (usage) => {
+    const [name] = usage.split(' ');
+    const command = COMMANDS.find((defined) => defined.name() === name)!;
+    expect(usage.replace(/( --[a-z-]+)+$/, '')).toBe(command.usage().replace('[options]', name!));
+
+    // The text above the table gives these two rules.
+    const flags = flagsIn(usage);
+    if (!usage.includes('<dir>')) flags.add('--schema');
+    if (name !== 'dump' && name !== 'dashboard') flags.add('--json');
+    expect(flags).toEqual(new Set(command.options.map(({ long }) => long)));
   });
 
   it('explains every flag', () => {
-    const explained = tableOf('Flags').map(([flags]) => flags);
-    expect(flagsIn(explained.join())).toEqual(flagsIn([...commands.values()].join()));
+    const explained = PAGE.match(/^- `--[^:]+/gm)!;
+    expect(flagsIn(explained.join())).toEqual(flagsIn(usages.join()));
   });
 
   it('lists exactly the exit codes', () => {

@@ -7,7 +7,8 @@ import {
   StoreLockedError,
 } from '@holdfast/contract';
 import type { MoveInterruptedError, MoveRejectedError } from '@holdfast/contract/moving';
-import { isDiskFull, SegmentNumbersError } from '@holdfast/core/log';
+import { isDiskFull, LogPathError, SegmentNumbersError } from '@holdfast/core/internal/log-tools';
+import { InternalQueueError, MisspelledQueueError, OperatorError } from '@holdfast/core/internal/operator';
 import { EXIT, type ExitCode } from './exit-code.js';
 
 /** An error that ends a command, with its exit code and advice on what to do next. */
@@ -56,7 +57,12 @@ export function internalError(thrown: unknown): CommandError {
  */
 export function toCommandError(thrown: unknown): CommandError | undefined {
   if (thrown instanceof CommandError) return thrown;
+  if (thrown instanceof OperatorError) return rejectedAction(thrown);
   const cause = { cause: thrown };
+  if (thrown instanceof LogPathError) {
+    const exitCode = thrown.role === 'source' ? EXIT.unreadable : EXIT.rejected;
+    return new CommandError(exitCode, thrown.message, thrown.nextStep, cause);
+  }
   if (thrown instanceof LogCorruptError) {
     const message = `${thrown.file} is damaged at byte ${thrown.offset}: ${thrown.problem}.`;
     return new CommandError(EXIT.damaged, message, 'To see what can be recovered, run: holdfast repair --help', cause);
@@ -96,6 +102,9 @@ export function toCommandError(thrown: unknown): CommandError | undefined {
   if (hasCode(thrown, 'FLOW_NOT_FOUND')) {
     return new CommandError(EXIT.rejected, thrown.message, 'List the flows with: holdfast flows <store>', cause);
   }
+  if (hasCode(thrown, 'FLOW_RUNNING')) {
+    return new CommandError(EXIT.rejected, thrown.message, 'See holdfast cancel-flow --help.', cause);
+  }
   if (isWrongAddress(thrown)) return new CommandError(EXIT.unreadable, thrown.message, CHECK_ADDRESS, cause);
   if (hasCode(thrown, 'STORE_FAILED') && isOfDisk(thrown.cause)) return toCommandError(thrown.cause);
   if (hasCode(thrown, 'STORE_FAILED') || hasCode(thrown, 'STORE_FULL')) {
@@ -113,6 +122,24 @@ export function adviseIfUncertain(nextStep: string): (thrown: unknown) => never 
     if (!hasCode<StoreFailedError>(thrown, 'STORE_FAILED') || thrown.outcome !== 'unknown') throw thrown;
     throw new CommandError(EXIT.unreadable, thrown.message, nextStep, { cause: thrown });
   };
+}
+
+function rejectedAction(cause: OperatorError): CommandError {
+  if (cause instanceof MisspelledQueueError) {
+    const message = `There is no queue "${cause.queue}". Did you mean "${cause.similar}"?`;
+    const nextStep = 'Nothing was changed. To create a queue with this name, use pause or enqueue with --new-queue.';
+    return new CommandError(EXIT.usage, message, nextStep, { cause });
+  }
+  if (cause.code === 'GROUP_MISSPELLED') {
+    return new CommandError(EXIT.usage, cause.message, 'Nothing was changed. For a new group, add --new-group.', {
+      cause,
+    });
+  }
+  if (cause instanceof InternalQueueError) {
+    const message = `The queue "${cause.queue}" is reserved for Holdfast.`;
+    return new CommandError(EXIT.usage, message, 'Nothing was changed.', { cause });
+  }
+  return new CommandError(EXIT.rejected, cause.message, 'Nothing was changed.', { cause });
 }
 
 function systemError(thrown: unknown): CommandError | undefined {

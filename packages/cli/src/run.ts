@@ -1,20 +1,10 @@
 import { Readable, type Writable } from 'node:stream';
-import type { CommandContext } from './command-context.js';
 import { internalError, toCommandError } from './command-error.js';
-import { type Command, parseCommandLine } from './command-line.js';
-import { dump } from './dump/dump.js';
-import { EXIT, type ExitCode } from './exit-code.js';
-import { isFlowCommand } from './flows/flow-command-line.js';
-import { HELP } from './help.js';
-import { move } from './move/move.js';
-import { PACKAGE_VERSION } from './package-version.js';
-import { repair } from './repair/repair.js';
-import { isScheduleCommand } from './schedules/schedule-command-line.js';
-import { snapshot } from './snapshot/snapshot.js';
+import { runCommandLine } from './commands/run-command-line.js';
+import type { ExitCode } from './exit-code.js';
 import { withoutPasswords } from './source/store-place.js';
 import { Output } from './terminal/output.js';
 import { Progress } from './terminal/progress.js';
-import { verify } from './verify/verify.js';
 
 /** The parts of the process that a command uses. Tests inject their own. */
 export interface ProcessEnvironment {
@@ -38,7 +28,7 @@ export async function run(words: readonly string[], environment: ProcessEnvironm
     monotonicMs: () => environment.monotonicMs(),
   });
   try {
-    return await runCommand(parseCommandLine(words), {
+    const exitCode = await runCommandLine(words, {
       out,
       err,
       progress,
@@ -47,6 +37,8 @@ export async function run(words: readonly string[], environment: ProcessEnvironm
       now: () => environment.now(),
       stopped: () => environment.stopped(),
     });
+    await out.flush();
+    return exitCode;
   } catch (thrown) {
     const error = toCommandError(thrown) ?? internalError(thrown);
     progress.clear();
@@ -61,46 +53,6 @@ export async function run(words: readonly string[], environment: ProcessEnvironm
     // If stderr is unwritable, the exit code still reports the outcome.
     await err.flush().catch(() => {});
   }
-}
-
-async function runCommand(command: Command, context: CommandContext): Promise<ExitCode> {
-  switch (command.name) {
-    case 'verify':
-      return verify(command, context);
-    case 'snapshot':
-      return snapshot(command, context);
-    case 'move':
-      return move(command, context);
-    case 'dump':
-      return dump(command, context);
-    case 'repair':
-      return repair(command, context);
-    case 'dashboard': {
-      // Loaded on demand, so that commands without an engine start quickly.
-      const { dashboard } = await import('./dashboard/dashboard.js');
-      return dashboard(command, context);
-    }
-    case 'help':
-      for (const line of HELP[command.topic].split('\n')) context.out.line(line);
-      break;
-    case 'version':
-      context.out.line(PACKAGE_VERSION);
-      break;
-    default: {
-      if (isScheduleCommand(command)) {
-        const { runScheduleCommand } = await import('./schedules/run-schedule-command.js');
-        return runScheduleCommand(command, context);
-      }
-      if (isFlowCommand(command)) {
-        const { runFlowCommand } = await import('./flows/run-flow-command.js');
-        return runFlowCommand(command, context);
-      }
-      const { runJobCommand } = await import('./jobs/run-job-command.js');
-      return runJobCommand(command, context);
-    }
-  }
-  await context.out.flush();
-  return EXIT.ok;
 }
 
 function isTerminal({ env }: ProcessEnvironment, stream: { readonly isTTY?: boolean }): boolean {

@@ -14,6 +14,8 @@ const OPTIONS = {
   connectionsMax: true,
   connectTimeoutMs: true,
   callTimeoutMs: true,
+  waitForDatabaseMs: true,
+  logger: true,
   session: true,
   prepare: true,
   pollMs: true,
@@ -22,6 +24,7 @@ const OPTIONS = {
   migrate: true,
   acceptDataLoss: true,
   retention: true,
+  saveRetention: true,
 } satisfies Record<keyof PostgresStoreOptions | keyof MysqlStoreOptions, true>;
 
 it('lists exactly the options of the SQL stores in docs/reference/options.md', () => {

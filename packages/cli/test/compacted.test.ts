@@ -27,7 +27,8 @@ beforeAll(async () => {
     { ...lost!, resultLost: true },
     { ...kept!, result: '1' },
   ]);
-  for (let round = 0; ((await store.storage()).compaction?.freedBytes ?? 0) === 0; round++) {
+  const written = (await store.storage()).segments.at(-1).number;
+  for (let round = 0; (await store.storage()).segments[0].number <= written; round++) {
     expect(round).toBeLessThan(5000);
     await store.enqueue([{ queue: 'noise', name: 'n', payload: 'x'.repeat(20_000) }]);
     await store.ack(await store.claim({ ...claim, queues: ['noise'] }));

@@ -1,6 +1,7 @@
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import type { JobStore } from '@holdfast/contract';
+import { DEATHS_NAMESPACE, parseDeath } from '@holdfast/contract/internal';
 import { createCoordinator, Flows, Queue } from '@holdfast/core';
 import { describe, expect, it } from 'vitest';
 import { flipByte, holdfast, jsonLines, scratchDirectory, segmentsOf } from './harness/cli.js';
@@ -170,6 +171,8 @@ describe('repair', () => {
     expect(report.flowsLost).toEqual([{ flow: id, jobsFailed: [jobs.b, jobs.c] }]);
     await using(openFrozen(directory), async (store) => {
       expect(await store.job(jobs.c)).toMatchObject({ state: 'dead', lastError: { class: 'FlowLost' } });
+      const { entries } = await store.entries({ namespace: DEATHS_NAMESPACE, prefix: '', limit: 10 });
+      expect(entries.map(({ value }) => parseDeath(value)?.job.id)).toEqual([jobs.b, jobs.c]);
       expect((await enqueueChain(store)).id).not.toBe(id);
     });
     damage(source, plan[0]!);

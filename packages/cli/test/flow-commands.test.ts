@@ -64,10 +64,21 @@ it('cancels a flow', async () => {
   expect((await store.job(jobs.notify))!.acts).toMatchObject([{ act: 'cancel', actor: 'cli:bo', reason: 'mistake' }]);
 });
 
+it('deletes a flow once it has ended', async () => {
+  const { run, flows, id } = await application(true);
+  expect(await run('remove-flow', id)).toMatchObject({ code: 5, err: expect.stringMatching(/cancel/i) });
+  await run('cancel-flow', id);
+  expect((await run('remove-flow', id)).out).toBe('Deleted the flow and 3 jobs.\n');
+  expect(await flows.get(id)).toBeUndefined();
+});
+
 it('rejects an unknown flow or state', async () => {
   const { run } = await application(true);
-  for (const command of ['show-flow', 'retry-flow', 'cancel-flow']) {
+  for (const command of ['show-flow', 'retry-flow', 'cancel-flow', 'remove-flow']) {
     expect(await run(command, 'nothing')).toMatchObject({ code: 5, err: expect.stringContaining('"nothing"') });
   }
-  expect(await run('flows', 'failed')).toMatchObject({ code: 2, err: expect.stringContaining('running, completed') });
+  expect(await run('flows', 'failed')).toMatchObject({
+    code: 2,
+    err: expect.stringContaining("'running', 'completed'"),
+  });
 });

@@ -79,7 +79,7 @@ it('changes nothing when the arguments are invalid', async () => {
     [['resume', 'reports'], 'no queue "reports"'],
     [['enqueue', 'webhooks ', 'post', '{}'], 'Did you mean "webhooks"?'],
     [['enqueue', 'mail', 'send', '{id:1}'], 'not valid JSON'],
-    [['enqueue', 'mail', 'send', '{}', '--attempts', '0'], 'maxAttempts is 0'],
+    [['enqueue', 'mail', 'send', '{}', '--attempts', '0'], 'maxAttempts must be an integer from 1'],
   ];
   for (const [[name, ...words], message] of mistakes) {
     expect(await holdfast([name!, directory, ...words])).toEqual({

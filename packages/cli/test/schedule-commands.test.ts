@@ -1,8 +1,7 @@
 import { type JobStore, StoreFailedError } from '@holdfast/contract';
 import { scheduleOfHeaders } from '@holdfast/contract/rules';
-import { createScheduler, openLogStore, Queue, Schedules } from '@holdfast/core';
-import { describe, expect, it, onTestFinished } from 'vitest';
-import { parseCommandLine } from '../src/command-line.js';
+import { createScheduler, openLogStore, Queue } from '@holdfast/core';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { backfill } from '../src/schedules/backfill.js';
 import { holdfast, scratchDirectory, stateOf, until } from './harness/cli.js';
 import { DATABASES } from './move/move-harness.js';
@@ -150,19 +149,19 @@ it('says how to repeat a backfill whose outcome is unknown', async () => {
   const directory = await sampleLog();
   const store = await openLogStore({ directory, shared: true });
   onTestFinished(() => store.close());
-  const losingResponses = Object.assign(Object.create(null), {
-    ...Object.fromEntries(
-      ['entries', 'commit', 'jobStates', 'onEntriesChanged'].map((name) => [name, store[name].bind(store)]),
-    ),
-    async enqueue(...call: Parameters<JobStore['enqueue']>) {
-      await store.enqueue(...call);
+  const enqueue = store.enqueue.bind(store);
+  // The connection is lost after the first write, which is the audit entry.
+  vi.spyOn(store, 'enqueue')
+    .mockImplementationOnce(enqueue)
+    .mockImplementationOnce(async (...call) => {
+      await enqueue(...call);
       throw new StoreFailedError('unknown', 'The connection was lost.');
-    },
-  });
+    })
+    .mockRejectedValue(new StoreFailedError('rejected', 'There is no connection.'));
   const words = ['backfill', directory, ...NIGHTLY, ...THREE_DAYS];
-  const failure = await backfill(parseCommandLine(words), new Schedules(losingResponses), { now: Date.now }).catch(
-    (error) => error,
-  );
+  const [queue, key, from, to] = words.slice(2);
+  const context = { now: Date.now, err: { line() {} } };
+  const failure = await backfill({ queue, key, from, to }, store, context).catch((error) => error);
   await json(...words, ...failure.nextStep.split(' ').slice(-2));
   expect((await json('stats', directory)).total).toMatchObject({ ready: 3 });
 });
@@ -183,7 +182,8 @@ it('changes nothing when the arguments are invalid, and handles no due tick', as
     [['run-schedule', 'report', 'nightly'], 5, 'has no schedule "nightly"'],
     [['backfill', ...NIGHTLY, '2025-02-30', 'now'], 2, '<from> must be a date or time'],
     [['backfill', ...NIGHTLY, 'today', 'today'], 2, 'must be later than <from>'],
-    [['backfill', ...NIGHTLY, 'yesterday', '2999-01-01'], 2, 'in the future. Set <to>'],
+    [['backfill', ...NIGHTLY, 'yesterday', '2999-01-01'], 2, 'in the future. End the range'],
+    [['backfill', ...NIGHTLY, '1969-12-01', 'now'], 2, '<from> must be a date or time since 1970'],
     [['backfill', 'fast', 'tick', 'yesterday', 'now'], 2, 'more than 10000 ticks'],
     [['backfill', ...NIGHTLY, ...THREE_DAYS, '--tz', 'Mars'], 2, '--tz must be a time zone'],
   ];

@@ -15,7 +15,8 @@ const ADVICE = /segment numbers are used up.*holdfast repair/;
 
 async function open(directory: string, count = 3): Promise<LogStore> {
   const retention = { completed: { count }, dead: { count } };
-  const store = await openLogStore({ directory, segmentBytes: 64 * 1024, retention });
+  // Saving the retention would start a segment, and these tests count them.
+  const store = await openLogStore({ directory, segmentBytes: 64 * 1024, retention, saveRetention: false });
   // Closing a failed store rethrows its error.
   onTestFinished(() => store.close().catch(() => {}));
   return store;

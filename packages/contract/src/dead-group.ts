@@ -14,10 +14,10 @@ export interface DeadGroup {
   readonly count: number;
   readonly queues: readonly { readonly queue: string; readonly count: number }[];
   readonly names: readonly { readonly name: string; readonly count: number }[];
-  /** When the first and the last job of the group died. May include jobs that have since left the group. */
+  /** When the first and the last job of the group died. */
   readonly firstDeadAtMs: number;
   readonly lastDeadAtMs: number;
-  /** Up to five of the most recent jobs. May be fewer, or empty, if the sampled jobs have left the group. */
+  /** Up to five of the jobs that died last, newest first. */
   readonly samples: readonly JobId[];
 }
 
@@ -31,6 +31,8 @@ export interface ShownDeadGroup extends DeadGroup {
     /** False if the group may mix errors: it is `Other`, or a database stored it without regard to error codes. */
     readonly representative: boolean;
   };
+  /** For jobs that died of a dependency: the fingerprint of the job at which the example's failure began. */
+  readonly causedBy?: string;
 }
 
 export interface DeadGroupFilter {

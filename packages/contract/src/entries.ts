@@ -1,6 +1,6 @@
 /**
  * Entries are versioned key-value pairs that a store keeps beside its jobs. Features such as schedules and the audit
- * trail are built on them once, for all stores. The store interprets only those in `LIMITS_NAMESPACE`.
+ * trail are built on them once, for all stores. The store interprets only those that hold limits or retention.
  */
 import type { JobError, JobId, JobState, NewJob } from './job.js';
 import type { ActionOrigin } from './job-selection.js';
@@ -139,6 +139,11 @@ export interface Commit {
   readonly cancel?: { readonly ids: readonly JobId[]; readonly by: ActionOrigin };
   /** Up to 1,000 decisions on different jobs, applied in order after `cancel`. Needs `capabilities.endNotices`. */
   readonly decide?: readonly Decision[];
+  /**
+   * Up to 1,000 jobs to move to the back of their groups, in order, after the commit's own jobs were enqueued. Jobs
+   * that have no group, or are completed, cancelled or unknown, are skipped. Needs `capabilities.endNotices`.
+   */
+  readonly moveToBack?: readonly JobId[];
   /**
    * Lets a commit without jobs use the space that a full log store reserves for operators. Set it for their actions
    * and for writes that let existing jobs finish, but not for writes that recur on their own.

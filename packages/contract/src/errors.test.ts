@@ -17,7 +17,7 @@ describe('errors', () => {
   });
 
   it('are named after their class and extend HoldfastError', () => {
-    const error = new InvalidJobError(3, 'priority', 'is -1, but must be 0 or more');
+    const error = new InvalidJobError(3, 'priority', 'must be 0 or more, but received -1');
     expect(error).toBeInstanceOf(HoldfastError);
     expect(error.name).toBe('InvalidJobError');
     expect(error.code).toBe('INVALID_JOB');

@@ -1,5 +1,6 @@
 import { describedValue } from './described-value.js';
 import type { JobState } from './job.js';
+import { mustBe } from './messages.js';
 
 /** Identifies the kind of a `HoldfastError`. Codes are stable across releases; messages are not. */
 export type HoldfastErrorCode =
@@ -41,6 +42,7 @@ export type HoldfastErrorCode =
   | 'SCHEDULE_NOT_FOUND'
   | 'SCHEDULE_DECLARED'
   | 'FLOW_NOT_FOUND'
+  | 'FLOW_RUNNING'
   | 'BATCH_SEALED'
   | 'OUTBOX_FAILED'
   | 'OUTBOX_ROW_REFUSED'
@@ -71,7 +73,7 @@ export class InvalidArgumentError extends HoldfastError {
   readonly argument: string;
 
   /**
-   * Builds the message "`argument` is `given`, but must be `allowed`."
+   * Builds the message "`argument` must be `allowed`, but received `given`."
    * @param given The value itself, not a description of it: a string is shown in quotes.
    * @param hint An extra sentence that says how to fix the mistake.
    */
@@ -79,8 +81,7 @@ export class InvalidArgumentError extends HoldfastError {
   /** Takes the whole message, for a mistake that has no value to show. */
   constructor(argument: string, message: string);
   constructor(argument: string, given: unknown, allowed?: string, hint?: string) {
-    const problem =
-      allowed === undefined ? String(given) : `${argument} is ${describedValue(given)}, but must be ${allowed}.`;
+    const problem = allowed === undefined ? String(given) : `${argument} ${mustBe(allowed, given)}.`;
     super('INVALID_ARGUMENT', 'rejected', hint === undefined ? problem : `${problem} ${hint}`);
     this.argument = argument;
   }
@@ -90,7 +91,7 @@ export class InvalidArgumentError extends HoldfastError {
 export class InvalidJobError extends HoldfastError {
   readonly index: number;
   readonly field: string;
-  /** What is wrong, worded to follow the field name: `is empty`. */
+  /** What is wrong, worded to follow the field name: `must be a string, but received 5`. */
   readonly problem: string;
 
   /** @param key The job's key, if it is part of a flow. */
@@ -212,10 +213,13 @@ export class StoreReadOnlyError extends HoldfastError {
 /** The store at `location` could not be opened. */
 export class StoreOpenError extends HoldfastError {
   readonly location: string;
+  /** Set if a log store exceeded `openTimeoutMs`, or if PostgreSQL is behind a pooler and needs `session: false`. */
+  readonly reason?: 'timeout' | 'transactionPooler' | undefined;
 
-  constructor(location: string, problem: string, options?: { cause?: unknown }) {
+  constructor(location: string, problem: string, options?: { cause?: unknown; reason?: StoreOpenError['reason'] }) {
     super('STORE_OPEN_FAILED', 'rejected', `${location} could not be opened: ${problem}`, options);
     this.location = location;
+    this.reason = options?.reason;
   }
 }
 
@@ -250,7 +254,7 @@ export class LogCorruptError extends HoldfastError {
       'LOG_CORRUPT',
       'rejected',
       `${file} is damaged at byte ${offset}: ${problem}. Nothing was changed. Keep a copy of the directory, then restore ` +
-        'a backup or salvage the intact data with: npx holdfast repair <directory> --to <new directory>.',
+        'a backup or salvage the intact data with: holdfast repair <directory> --to <new directory>.',
     );
     this.file = file;
     this.offset = offset;

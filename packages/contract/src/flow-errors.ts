@@ -11,7 +11,21 @@ export class FlowNotFoundError extends HoldfastError {
       'FLOW_NOT_FOUND',
       'rejected',
       `There is no ${kind} with the id ${describedValue(id)}. Check the id and the store. ` +
-        'A flow is deleted 24 hours after its end, or after 14 days if it is dead.',
+        'By default, a flow is deleted 24 hours after its end, or after 14 days if it is dead.',
+    );
+    this.id = id;
+  }
+}
+
+/** A flow or batch cannot be removed while it has unfinished jobs. */
+export class FlowRunningError extends HoldfastError {
+  readonly id: FlowId;
+
+  constructor(id: FlowId) {
+    super(
+      'FLOW_RUNNING',
+      'rejected',
+      `The flow or batch ${describedValue(id)} has unfinished jobs. Cancel it before you remove it.`,
     );
     this.id = id;
   }

@@ -35,7 +35,7 @@ export interface FlowRow {
   readonly createdAtMs: number;
   /** Absent while it is running. */
   readonly endedAtMs?: number;
-  /** When the flow and its outcomes will be deleted. Absent while it is running. */
+  /** When the flow will be deleted, unless a dead job still needs it. Absent while running, or without an age limit. */
   readonly keptUntilMs?: number;
   /** Present on a batch that is not sealed: its callback dies at this time, unless jobs are added. */
   readonly sealByMs?: number;
@@ -61,7 +61,7 @@ export interface FlowMember {
 }
 
 export interface FlowDetail extends FlowRow {
-  /** In enqueue order. A batch lists only its callback, with the key `callback`. */
+  /** In the order of their keys. A batch lists only its callback, with the key `callback`. */
   readonly members: readonly FlowMember[];
   /** For a batch: the queues that its jobs were added to, up to 100. */
   readonly queues?: readonly string[];
@@ -69,6 +69,10 @@ export interface FlowDetail extends FlowRow {
 
 export interface FlowsRequest {
   readonly state?: FlowState;
+  /** A case-insensitive part of the name, or the start of the id. */
+  readonly text?: string;
+  readonly createdFromMs?: number;
+  readonly createdBeforeMs?: number;
   /** From 1 to 200. Default 50. */
   readonly limit?: number;
   /** The `next` value of the previous page. */
@@ -76,7 +80,7 @@ export interface FlowsRequest {
 }
 
 export interface FlowPage {
-  /** Newest first. With `state`, a short or empty page may still have a next one. */
+  /** Newest first. A page searches at most 250,000 flows, so a short or empty one may still have a next one. */
   readonly flows: readonly FlowRow[];
   readonly next?: string;
 }

@@ -1,6 +1,7 @@
 import { HoldfastError, InvalidArgumentError } from './errors.js';
 import { STORE_LIMITS as LIMITS } from './rules/limits.js';
 import { checkKeys, checkText } from './rules/validation/calls.js';
+import { optionsOf } from './rules/validation/subject.js';
 
 /** Throw this from a handler to mark the job dead immediately, without further attempts. */
 export class UnrecoverableError extends HoldfastError {
@@ -52,12 +53,12 @@ export class RateLimited extends HoldfastError {
   readonly limiter: string | undefined;
 
   /**
-   * A negative duration is treated as 0.
+   * The hold lasts at least 250 ms, and one second if the duration is 0 or less.
    * @throws InvalidArgumentError unless `retryAfterMs` is a finite number of at most ten years
    */
   constructor(retryAfterMs: number, options: RateLimitedOptions = {}) {
     const checkedMs = checkedDelay(retryAfterMs, 'retryAfterMs');
-    checkKeys('the options of RateLimited', options, ['limiter', 'cause']);
+    checkKeys(optionsOf('RateLimited'), options, ['limiter', 'cause']);
     if (options.limiter !== undefined) checkText('limiter', options.limiter, LIMITS.limiterNameBytesMax);
     super('RATE_LIMITED', 'rejected', `Rate limited for ${checkedMs} ms.`, options);
     this.retryAfterMs = checkedMs;

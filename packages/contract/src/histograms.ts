@@ -10,8 +10,8 @@
 export type HistogramName = 'sync' | 'append' | 'claim' | 'queue' | 'run' | 'commitRecords' | 'commitBytes';
 
 /**
- * A histogram with log-linear buckets (docs/internals/writing-a-store.md). Histograms of several intervals merge
- * exactly. `histogramPercentile` in `@holdfast/contract/rules` estimates percentiles to within 3.2%.
+ * A histogram with log-linear buckets. Histograms of several intervals merge exactly, with `mergedHistogram`.
+ * `histogramPercentile` in `@holdfast/contract/rules` estimates percentiles to within 3.2%.
  */
 export interface Histogram {
   readonly count: number;

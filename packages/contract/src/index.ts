@@ -56,7 +56,7 @@ export {
   type IfFailed,
   type JobFlow,
 } from './flow.js';
-export { BatchSealedError, FlowNotFoundError } from './flow-errors.js';
+export { BatchSealedError, FlowNotFoundError, FlowRunningError } from './flow-errors.js';
 export {
   CancelJob,
   RateLimited,
@@ -172,12 +172,29 @@ export type {
   QueueThroughput,
   WorkerSummary,
 } from './queue-status.js';
-export type { AttentionFact, AttentionItem, SchedulesAttention } from './rest/attention.js';
+export type {
+  Alert,
+  AlertMessage,
+  AlertsResponse,
+  SilenceAlertBody,
+  SilenceAlertResponse,
+  TestAlertResponse,
+} from './rest/alerts.js';
+export type { AlertThresholds, AttentionFact, AttentionItem, SchedulesAttention } from './rest/attention.js';
 export type { BulkAction, BulkOperation, BulkTarget } from './rest/bulk.js';
 export type { CancelledRun, HandlerAfterCancel } from './rest/cancelled-run.js';
 export type { EnqueueBody, EnqueueQueuesResponse, EnqueueResponse, EnqueueTarget } from './rest/enqueue.js';
 export type { FlowActionBody, FlowActionResponse, FlowResponse, FlowsQuery, FlowsResponse } from './rest/flows.js';
+export type {
+  HistoryBacklog,
+  HistoryCounts,
+  HistoryDurations,
+  HistoryPoint,
+  HistoryQuery,
+  HistoryResponse,
+} from './rest/history.js';
 export type { ImportReport, ImportResponse } from './rest/import.js';
+export type { HistoryEvent, HistoryEventsResponse, Incident } from './rest/incidents.js';
 export type {
   ClearHoldBody,
   GroupPauseBody,
@@ -255,6 +272,7 @@ export type {
   Retention,
   RetentionBounds,
   RetentionOptions,
+  StoreRetentionOptions,
 } from './retention.js';
 export type {
   JobSchedule,
@@ -280,6 +298,7 @@ export type {
   CompactionReport,
   DiskReserveReport,
   DroppedRequestIds,
+  FailingTask,
   LatencyPoint,
   RecoveryReport,
   SegmentReport,

@@ -11,6 +11,15 @@ export interface JobFilter {
   /** Pass it only to a `LimitStore`: others may ignore it and match more. */
   readonly group?: string;
   /**
+   * The id of a flow or batch, which is a job's `noticeTag` up to the first dot. Pass `flow`, `schedule` and `worker`
+   * only to a store that declares `capabilities.filtersRelations`: others may ignore them and match more.
+   */
+  readonly flow?: string;
+  /** The key of the schedule that enqueued the job. Keys are unique only within a queue. */
+  readonly schedule?: string;
+  /** The name of the worker that is running the job, or that ran its latest attempt. */
+  readonly worker?: string;
+  /**
    * A job id or id prefix. With `capabilities.fillsPages`, the id of an existing job matches only that job. In plans
    * and selections, any well-formed id is matched exactly, so deleting a job never widens a selection.
    */

@@ -27,6 +27,7 @@ import type {
 } from './job-selection.js';
 import type { LimitStore } from './limit-store.js';
 import type { LeaseExpiry, LeaseRow, QueuePause, QueueSummary, WorkerSummary } from './queue-status.js';
+import type { Retention } from './retention.js';
 import type { EventsRequest, StoreEvent } from './store-event.js';
 import type { StorageReport, StoreHealth, StoreMetrics } from './store-report.js';
 
@@ -122,6 +123,12 @@ export interface JobStore<Transaction = never> extends Partial<EntryStore<Transa
    */
   plan?(jobs: PlanRequest, options?: { readonly scanMax?: number }): Promise<SelectionPlan>;
 
+  /**
+   * The time since the last possible failover or restore, or `Infinity`. An older `asOf` can select jobs that its plan
+   * did not count, unless it was saved in this store and is still there. Absent if the store cannot fail over.
+   */
+  maxPlanAgeMs?(): Promise<number>;
+
   /** Lists up to 1,000 recently active workers, by name. Absent if unsupported. */
   workers?(): Promise<WorkerSummary[]>;
 
@@ -190,6 +197,12 @@ export interface JobStore<Transaction = never> extends Partial<EntryStore<Transa
 
   /** Lists the last 200 leases that expired since the store was opened, most recent first. */
   leaseExpiries(): Promise<LeaseExpiry[]>;
+
+  /**
+   * Returns the retention that the store applies now. A store that reports it must keep the dead members of flows (see
+   * `isFlowMemberTag`) and support `plan`. Otherwise its flows have the default retention.
+   */
+  retentionInForce?(): Promise<Retention | undefined>;
 
   /**
    * Streams store events, from now or after a cursor, until the signal is aborted or the store is closed. The
@@ -261,10 +274,16 @@ export interface StoreCapabilities {
   readonly fillsPages?: boolean;
   /** The store supports `JobFilter.text`, and its `errorText` also matches the error class. */
   readonly searchesText?: boolean;
+  /** The store supports `JobFilter.flow`, `schedule` and `worker`. */
+  readonly filtersRelations?: boolean;
   /** The store supports `PageRequest.withPayload`. */
   readonly listsPayloads?: boolean;
   /** The store supports suspended jobs, decisions and end notices in commits, which flows need. */
   readonly endNotices?: boolean;
+  /** The store writes a `deathEntry` when a job dies other than by `fail`, so that a worker can report it. */
+  readonly deathNotices?: boolean;
+  /** The store applies the entries in `RETENTION_NAMESPACE`, which `retention` in `registerQueue` needs. */
+  readonly storedRetention?: boolean;
   /** Present if the store is read-only. Calls that would change data are rejected with StoreReadOnlyError. */
   readonly readOnly?: StoreReadOnly;
 }
@@ -346,11 +365,13 @@ export interface NoteItem extends LeaseRef {
  * The result for one item of `ack`, `fail`, `release`, `extend` or `note`.
  * - `ok`: applied. Repeating a successful ack with the same token also returns `ok`.
  * - `okWithoutResult` (ack only): the job completed, but the disk was too full to store its result.
+ * - `postponed` (ack only): the disk was too full for a result that the job's flow needs. The job was released, and
+ *   runs again when there is space.
  * - `stale`: the job is not leased under this token. Nothing changed.
  * - `cancelled`: the job was cancelled. Nothing changed.
  * - `missing`: the job does not exist.
  */
-export type SettleResult = 'ok' | 'okWithoutResult' | 'stale' | 'cancelled' | 'missing';
+export type SettleResult = 'ok' | 'okWithoutResult' | 'postponed' | 'stale' | 'cancelled' | 'missing';
 
 export interface PauseOptions {
   /** Resumes the queue automatically after this many milliseconds. Default: paused until `resume`. */

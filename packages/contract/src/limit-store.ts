@@ -54,7 +54,7 @@ export interface GroupsRequest {
   readonly queue: string;
   /** From 1 to 200. */
   readonly limit: number;
-  /** Only groups whose keys start with this text. */
+  /** Only groups whose keys start with this text. Holdfast's stores list an exact match first. */
   readonly prefix?: string;
   /** Only groups whose head is dead. */
   readonly heldByDeadJob?: boolean;

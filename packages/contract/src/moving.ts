@@ -1,3 +1,5 @@
+// Internal and frozen: do not add exports to this entry point. See docs/reference/api.md.
+
 /**
  * The interface for moving all data from one store to another (docs/operations/moving-stores.md). Not for applications:
  * it exposes the stores' internal representation and changes with it.

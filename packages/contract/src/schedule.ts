@@ -41,7 +41,10 @@ export interface SchedulePolicy {
   readonly overlap?: 'skip' | 'wait' | 'allow' | 'cancel';
   /** Delays each job by less than this, by a hash of the key and the tick. Default 0. */
   readonly jitterMs?: number;
-  /** Ends the schedule after its ticks have enqueued this many jobs. Default: no limit. */
+  /**
+   * Ends the schedule after its ticks have enqueued this many jobs. The count starts over when a finished schedule gets
+   * new timing. Default: no limit.
+   */
   readonly runsMax?: number;
 }
 
@@ -118,7 +121,7 @@ export interface Schedule<P = Payload> extends ScheduleDefinition<P> {
   readonly paused?: ActionOrigin & { readonly sinceMs: number };
   /** With `overlap: 'wait'`: the job that keeps the due tick waiting. */
   readonly waitingFor?: JobId;
-  /** The number of ticks with each outcome, since the schedule was created. */
+  /** The number of ticks with each outcome, since the schedule was created or `runsMax` last started over. */
   readonly counts: { readonly enqueued: number; readonly skipped: number; readonly missed: number };
   /** The last twenty, newest first. */
   readonly outcomes: readonly TickOutcome[];
@@ -130,6 +133,8 @@ export interface Schedule<P = Payload> extends ScheduleDefinition<P> {
 export interface ScheduleDetail<P = Payload> extends Schedule<P> {
   /** Up to ten ticks that are still to come. For a paused schedule, those that resuming it now would give. */
   readonly nextTicks: readonly number[];
+  /** Likely mistakes in the timing, each with what it means and what to write instead. Absent if there are none. */
+  readonly timingWarnings?: readonly { readonly option: keyof ScheduleTiming; readonly message: string }[];
 }
 
 /** Schedules in order of queue and key. */

@@ -163,6 +163,18 @@ export interface StorageReport {
   readonly sharing?: SharingReport;
 }
 
+/** Recurring background work that has failed at least three times in a row. */
+export interface FailingTask {
+  /** What the task does, such as `retention`. For display: names may change between versions. */
+  readonly task: string;
+  /** Whether jobs may wait until the task recovers. Otherwise it is housekeeping. */
+  readonly critical: boolean;
+  /** The message of the latest error. */
+  readonly message: string;
+  /** The time of the first failure. */
+  readonly sinceMs: number;
+}
+
 export interface StoreHealth {
   /** `full` is like `open`, except that new jobs are rejected with `STORE_FULL` until disk space is freed. */
   readonly status: 'opening' | 'open' | 'full' | 'failed' | 'closed';
@@ -172,4 +184,6 @@ export interface StoreHealth {
   readonly reopened: number;
   /** The time of the data in a read-only store. */
   readonly asOfMs?: number;
+  /** This process's background work on the store that keeps failing. Absent if there is none. */
+  readonly failingTasks?: readonly FailingTask[];
 }

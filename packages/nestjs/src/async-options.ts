@@ -1,4 +1,5 @@
 import { InvalidArgumentError } from '@holdfast/contract';
+import { invalidValue, optionsOf } from '@holdfast/contract/internal';
 import { type FactoryProvider, type InjectionToken, type Provider, type Type } from '@nestjs/common';
 import { type FromProviders } from './holdfast-options.js';
 import { CHECKED_ELSEWHERE, FUNCTION, LIST, type OptionRule } from './option-rules.js';
@@ -39,7 +40,11 @@ export function providersOf<Value, Create extends string>(
     inject: [factory],
     useFactory: (instance: Factory) => {
       if (typeof instance[create] === 'function') return instance[create]();
-      throw new InvalidArgumentError(`${create} of the options factory of ${place}`, instance[create], 'a method');
+      const subject = {
+        ...optionsOf(place, `${create} of the options factory of ${place}`),
+        path: `${instance.constructor?.name}.${create}`,
+      };
+      throw invalidValue(subject, instance[create], 'a method');
     },
   };
   return isOwn ? [factory, created] : [created];
@@ -50,7 +55,7 @@ function checkOneSource(place: string, options: object): void {
   if (given.length === 1) return;
   throw new InvalidArgumentError(
     `The options source of ${place}`,
-    `${place} needs exactly one of ${SOURCES.join(', ')}, but got ${given.join(' and ') || 'none'}. ` +
+    `${place}() needs exactly one of ${SOURCES.join(', ')}, but received ${given.join(' and ') || 'none'}. ` +
       'If a class is undefined here, check for a circular import.',
   );
 }

@@ -98,13 +98,13 @@ describe('the boot fails with an actionable error when', () => {
       'two processors set different concurrency',
       [Mailer, BusyMailer],
       'INVALID_ARGUMENT',
-      /2 in Mailer but 3 in BusyMailer/,
+      /2 in Mailer and 3 in BusyMailer/,
     ],
     [
       'concurrency is not a number',
       [Uncountable, Host],
       'INVALID_ARGUMENT',
-      /"mail".*processors: Uncountable\)\. concurrency is NaN.*integer from 1/,
+      /"mail".*processors: Uncountable\)\. concurrency must be an integer from 1 .* received NaN/,
     ],
     [
       'a method and a file handle the same name',
@@ -181,7 +181,9 @@ describe('the boot fails with an actionable error when', () => {
   ])('forRoot is given %s', async (_, options) => {
     // Plain JavaScript can pass this.
     const root = HoldfastModule.forRoot(options as HoldfastOptions);
-    await expect(startAppWith(root, {}, temporaryDirectory())).rejects.toThrow(/store of HoldfastModule.*logStore/);
+    await expect(startAppWith(root, {}, temporaryDirectory())).rejects.toThrow(
+      /HoldfastModule\.forRoot\(\): store.*logStore/,
+    );
   });
 
   it('forRoot is called twice, and neither directory is touched', async () => {
@@ -224,18 +226,20 @@ describe('the boot fails with an actionable error when', () => {
 
   it('openTimeoutMs is out of range', async () => {
     const root = HoldfastModule.forRoot({ store: logStore({ directory: temporaryDirectory() }), openTimeoutMs: 0 });
-    await expect(startAppWith(root, {}, '')).rejects.toThrow(/openTimeoutMs is 0/);
+    await expect(startAppWith(root, {}, '')).rejects.toThrow(/openTimeoutMs must be .* received 0/);
   });
 
   it('lockWaitMs is out of range', async () => {
     const root = HoldfastModule.forRoot({ store: logStore({ directory: temporaryDirectory() }), lockWaitMs: -1 });
-    await expect(startAppWith(root, {}, '')).rejects.toThrow(/lockWaitMs is -1/);
+    await expect(startAppWith(root, {}, '')).rejects.toThrow(/lockWaitMs must be .* received -1/);
   });
 
   it('graceMs is invalid, even without processors', async () => {
     for (const graceMs of [-6000, Number.NaN, 24 * 3_600_000 + 1]) {
       const root = HoldfastModule.forRoot({ store: logStore({ directory: temporaryDirectory() }), graceMs });
-      await expect(startAppWith(root, {}, '')).rejects.toThrow(new RegExp(`^graceMs is ${graceMs}`));
+      await expect(startAppWith(root, {}, '')).rejects.toThrow(
+        new RegExp(`: graceMs must be .*, but received '?${graceMs}`),
+      );
     }
   });
 

@@ -381,7 +381,7 @@ it.each([Scope.REQUEST, Scope.TRANSIENT])(
     }
     const providers = [Mailer, { provide: APP_GUARD, useClass: PerRequest }];
     await expect(run('send', { to: 'ada' }, providers, { globalEnhancers: true })).rejects.toThrow(
-      'globalEnhancers is true, but must be false while the global enhancer PerRequest',
+      /globalEnhancers must be false while the global enhancer PerRequest.* received true/,
     );
     expect((await run('send', { to: 'ada' }, providers)).job?.state).toBe('completed');
   },

@@ -1,4 +1,12 @@
-import { type GroupDefaults, type LimiterLimits, type QueueLimits } from '@holdfast/contract';
+import {
+  type AlertMessage,
+  type AlertThresholds,
+  type GroupDefaults,
+  type JobDetail,
+  type LimiterLimits,
+  type QueueLimits,
+  type QueueRetentionOptions,
+} from '@holdfast/contract';
 import { type AnySchemas, type Job, type JobContext, type JobDefaults, type PayloadCodec } from '@holdfast/core';
 import { type FactoryProvider, type ModuleMetadata, type Provider, type Type } from '@nestjs/common';
 import { type StoreSource } from './connection/store-source.js';
@@ -47,6 +55,26 @@ export interface HoldfastOptions {
    * `@opentelemetry/api`. Default: false.
    */
   readonly tracing?: boolean;
+  /** Sends a message when a problem begins and when it ends. Default: nothing is sent. */
+  readonly alerts?: AlertOptions;
+  /** Whether this process records the history that the dashboard shows. Default: true. */
+  readonly history?: boolean;
+  /** How long the history is kept, from an hour to a year. Default: 30 days. */
+  readonly historyMaxAgeMs?: number;
+}
+
+/** Set either `webhook` or `notify`. See docs/operations/alerts.md. */
+export interface AlertOptions {
+  /** The URL that receives messages as JSON. An explicit `undefined`, as from an unset variable, fails the boot. */
+  readonly webhook?: string | undefined;
+  /** Delivers a message. It is called again if it throws, rejects or takes more than 10 seconds. */
+  readonly notify?: (alert: AlertMessage) => unknown;
+  /** Begins each message, to identify the application. Default: `Holdfast` and the connection's name. */
+  readonly label?: string;
+  /** They also apply to the warnings on the dashboard, with or without a destination. */
+  readonly thresholds?: AlertThresholds;
+  /** Like the dashboard's `redact`, which also applies if the application has one. */
+  readonly redact?: (job: JobDetail) => JobDetail;
 }
 
 /** Selects a store in an application that has several. */
@@ -90,6 +118,8 @@ export interface QueueSettings {
   readonly limits?: QueueLimits;
   /** Limits on each of the queue's groups, and whether they are ordered. Stored like `limits`. */
   readonly groups?: GroupDefaults;
+  /** How many finished jobs the queue keeps, where that differs from the store's `retention`. Stored like `limits`. */
+  readonly retention?: QueueRetentionOptions;
 }
 
 /** Identifies a queue for `@InjectQueue` and `@Processor`. */

@@ -1,3 +1,4 @@
+import { optionsOf } from '@holdfast/contract/internal';
 import { checkKeys } from '@holdfast/contract/rules';
 import { type DynamicModule, Module, type Provider } from '@nestjs/common';
 import { DiscoveryModule } from '@nestjs/core';
@@ -29,7 +30,7 @@ export class HoldfastModule {
    * To use several stores, call it once for each, with a name such as `connection: 'reports'`.
    */
   static forRoot(given: HoldfastOptions & OnConnection): DynamicModule {
-    checkKeys('HoldfastModule.forRoot', given);
+    checkKeys(optionsOf('HoldfastModule.forRoot', 'HoldfastModule.forRoot'), given);
     const { connection, ...options } = given;
     return root(connection, [{ provide: optionsToken(connection), useValue: options }], []);
   }

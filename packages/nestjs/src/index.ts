@@ -1,5 +1,7 @@
 // Re-exported so that an application needs to install only this package.
 export {
+  type Alert,
+  type AlertMessage,
   type Backoff,
   BatchSealedError,
   CancelJob,
@@ -12,6 +14,7 @@ export {
   FlowNotFoundError,
   type FlowPage,
   type FlowRow,
+  FlowRunningError,
   type FlowState,
   type FlowsRequest,
   type GroupDefaults,
@@ -146,6 +149,7 @@ export {
   type QueueToken,
 } from './holdfast.tokens.js';
 export type {
+  AlertOptions,
   HoldfastAsyncOptions,
   HoldfastOptions,
   HoldfastOptionsFactory,

@@ -92,9 +92,13 @@ describe('options from a factory are validated too', () => {
   const registered = HoldfastModule.registerQueue({ name: 'mail' });
 
   it.each([
-    ['returns nothing', undefined, /store of HoldfastModule is undefined/],
-    ['misspells', { gracems: 5 }, /options of HoldfastModule is "gracems".*graceMs/],
-    ['returns a connection name, which belongs next to the factory', { connection: 'reports' }, /"connection"/],
+    ['returns nothing', undefined, /HoldfastModule\.forRoot\(\): store must be .* received undefined/],
+    ['misspells', { gracems: 5 }, /forRoot\(\): option gracems is unknown.*graceMs/],
+    [
+      'returns a connection name, which belongs next to the factory',
+      { connection: 'reports' },
+      /option connection is unknown/,
+    ],
   ])('forRootAsync: the factory %s', async (_, options, message) => {
     const directory = join(temporaryDirectory(), 'queue');
     const useFactory = () =>
@@ -105,10 +109,10 @@ describe('options from a factory are validated too', () => {
   });
 
   it.each([
-    ['returns nothing', undefined, /settings of the queue "mail" is undefined, but must be an object/],
-    ['returns a string', 'mail', /settings of the queue "mail" is "mail"/],
-    ['misspells', { default: {} }, /"default".*defaults/],
-    ['returns a name', { name: 'post' }, /"name".*queueName/],
+    ['returns nothing', undefined, /Queue "mail": options must be an object.* received undefined/],
+    ['returns a string', 'mail', /Queue "mail": options must be .* received 'mail'/],
+    ['misspells', { default: {} }, /option default is unknown.*defaults/],
+    ['returns a name', { name: 'post' }, /option name is unknown.*queueName/],
   ])('registerQueueAsync: the factory %s, and the store is closed again', async (_, options, message) => {
     const directory = temporaryDirectory();
     const root = HoldfastModule.forRoot({ store: logStore({ directory }) });
@@ -125,14 +129,14 @@ describe('options from a factory are validated too', () => {
     }
     const root = HoldfastModule.forRoot({ store: logStore({ directory: temporaryDirectory() }) });
     const boot = startAppWith(root, { imports: [registered], providers: [Mailer] }, '');
-    await expect(boot).rejects.toThrow(/@Processor on Mailer is "concurency".*concurrency/);
+    await expect(boot).rejects.toThrow(/@Processor\(\) on Mailer: option concurency is unknown.*concurrency/);
   });
 
   it('the useClass class lacks the factory method', async () => {
     class Nothing {}
     const root = HoldfastModule.forRootAsync({ useClass: Nothing as never });
     await expect(startAppWith(root, { imports: [registered] }, '')).rejects.toThrow(
-      /createHoldfastOptions .*forRootAsync/,
+      /forRootAsync.*createHoldfastOptions must be a method/,
     );
   });
 });
@@ -145,7 +149,7 @@ describe('an invalid call throws immediately', () => {
     [
       'no options source',
       () => forRootAsync({} as never),
-      /forRootAsync needs exactly one of useFactory.*but got none/,
+      /forRootAsync\(\) needs exactly one of useFactory.*but received none/,
     ],
     [
       'a class that is undefined because of a circular import',
@@ -155,29 +159,33 @@ describe('an invalid call throws immediately', () => {
     [
       'two options sources',
       () => forRootAsync({ useFactory, useClass: class {} as never }),
-      /but got useFactory and useClass/,
+      /but received useFactory and useClass/,
     ],
     [
       'a factory that is not a function',
       () => forRootAsync({ useFactory: 5 } as never),
-      /useFactory of .*forRootAsync is 5/,
+      /forRootAsync\(\): useFactory must be .* received 5/,
     ],
-    ['a misspelled option', () => forRootAsync({ useFactory, imports: [], injects: [] } as never), /"injects".*inject/],
-    ['nothing', () => forRootAsync(undefined as never), /forRootAsync is undefined/],
-    ['nothing', () => forRoot(undefined as never), /forRoot is undefined/],
-    ['nothing', () => registerQueue(undefined as never), /registerQueue is undefined/],
-    ['a text', () => registerQueue('mail' as never), /registerQueue is "mail", but must be an object/],
+    [
+      'a misspelled option',
+      () => forRootAsync({ useFactory, imports: [], injects: [] } as never),
+      /option injects is unknown.*inject/,
+    ],
+    ['nothing', () => forRootAsync(undefined as never), /forRootAsync\(\): options must be .* received undefined/],
+    ['nothing', () => forRoot(undefined as never), /forRoot\(\): options must be .* received undefined/],
+    ['nothing', () => registerQueue(undefined as never), /registerQueue\(\): options must be .* received undefined/],
+    ['a text', () => registerQueue('mail' as never), /registerQueue\(\): options must be an object.* received 'mail'/],
     [
       'a setting next to the factory',
       () => registerQueueAsync({ name: 'mail', useFactory, defaults: {} } as never),
-      /"defaults"/,
+      /option defaults is unknown/,
     ],
     [
       'no settings source',
       () => registerQueueAsync({ name: 'mail' } as never),
-      /registerQueueAsync needs exactly one of/,
+      /registerQueueAsync\(\) needs exactly one of/,
     ],
-    ['nothing', () => Processor(null as never), /options of @Processor is null/],
+    ['nothing', () => Processor(null as never), /@Processor\(\): options must be .* received null/],
   ])('%s: %s', (_, call: () => unknown, message) => {
     expect(call).toThrow(expect.objectContaining({ code: 'INVALID_ARGUMENT' }));
     expect(call).toThrow(message);

@@ -229,7 +229,7 @@ it('two registered names with the same queueName fail the boot', async () => {
     imports: [HoldfastModule.registerQueue({ name: 'mail' }, { name: 'post', queueName: 'mail' })],
     providers: [Mailer],
   });
-  await expect(boot).rejects.toThrow(/queueName of the queue "mail".*"post"/);
+  await expect(boot).rejects.toThrow(/Queue "mail": queueName.*"post"/);
 });
 
 it('the factory of forRootAsync can inject extraProviders', async () => {
@@ -303,7 +303,9 @@ describe('a processor', () => {
     });
     await app.get(getQueueToken<MailJobs>('mail')).enqueue('send', { to: 'ada' });
     await log.seen('mail to ada');
-    expect(() => app.get(HoldfastWorkers).start('male')).toThrow(/queue to start is "male".*"mail"/);
+    expect(() => app.get(HoldfastWorkers).start('male')).toThrow(
+      /start\(\): the queue must be .*"mail".* received 'male'/,
+    );
   });
 
   it('that is never started does not block shutdown', async () => {
@@ -321,7 +323,7 @@ describe('a processor', () => {
     [
       'whose factory names no queue',
       { useFactory: () => ({}) as { queue: string } },
-      /queue of @Processor on Mailless/,
+      /@Processor\(\) on Mailless: queue must be/,
     ],
   ])('%s fails the boot', async (_, factory, message) => {
     @Processor(factory)

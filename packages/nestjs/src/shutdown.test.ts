@@ -237,7 +237,9 @@ describe('waitFor', () => {
     const { app } = await startApp(metadata);
     const mail: Queue = app.get(getQueueToken('mail'));
     // @ts-expect-error: as JavaScript may call it
-    await expect(mail.waitFor('any', { timeoutMs: 100 })).rejects.toThrow('"timeoutMs", but must be one of signal');
+    await expect(mail.waitFor('any', { timeoutMs: 100 })).rejects.toThrow(
+      'timeoutMs is unknown. The valid options are: signal',
+    );
   });
 
   it("still returns the outcome of a finished job, and respects the caller's signal", async () => {

@@ -129,12 +129,15 @@ describe(`a bulk operation whose server is killed ${KILLS} times`, () => {
   it('changes and counts each planned job exactly once, and no other job', async () => {
     const directory = temporaryDirectory();
     const ids = await enqueue(directory, JOBS);
+    await inStore(directory, (store) => store.enqueue([{ queue: 'other', name: 'send', payload: '{}' }]));
     const act: BulkAction = { kind: 'cancel' };
     const target: BulkTarget = { act, selection: { filter: { queue: 'mail' } } };
     // The newest jobs are processed first, so the oldest are still untouched.
     const gone = ids.slice(0, 5);
     const operation = await runWithKills(directory, target, ids.toReversed(), async (server) => {
-      for (const id of gone) await server.post(`jobs/${id}/actions/reprioritise`, { priority: 9 });
+      for (const id of gone) {
+        for (const queue of ['other', 'mail']) await server.post(`jobs/${id}/actions/transfer`, { queue });
+      }
     });
     const jobs = await everyJob(directory, ids);
     const touched = jobs.filter(({ acts }) => acts.some(({ reason }) => reason === 'a test'));

@@ -40,13 +40,19 @@ it('Vitest runs the examples of the testing guide and exits', async () => {
   const root = await projectOf(sourcesOf(GUIDE));
   const program = new ChildProgram(binaryOf('vitest', 'vitest.mjs'), {}, ['run', '--root', root]);
   expect(await program.ended, program.lines.join('\n')).toBe(0);
-  await program.waitForOutput(/Tests +8 passed \(8\)/);
+  await program.waitForOutput(/Tests +6 passed \(6\)/);
   expect(program.lines.join('\n')).not.toMatch(/close timed out|hanging/i);
 }, 120_000);
 
 it('Vitest runs the example of the schedules guide', async () => {
   const root = await projectOf(sourcesOf('../../../docs/guides/schedules.md'));
-  const program = new ChildProgram(binaryOf('vitest', 'vitest.mjs'), {}, ['run', '--root', root]);
+  // The example simulates a month, which takes seconds on a busy machine.
+  const program = new ChildProgram(binaryOf('vitest', 'vitest.mjs'), {}, [
+    'run',
+    '--root',
+    root,
+    '--testTimeout=60000',
+  ]);
   expect(await program.ended, program.lines.join('\n')).toBe(0);
   await program.waitForOutput(/Tests +1 passed \(1\)/);
 }, 120_000);
@@ -65,7 +71,7 @@ async function runJest(root: string): Promise<string> {
 }
 
 it('Jest runs the examples of the testing guide and exits', async () => {
-  expect(await runJest(await projectOf(sourcesOf(GUIDE)))).toMatch(/ 8 passed, 8 total/);
+  expect(await runJest(await projectOf(sourcesOf(GUIDE)))).toMatch(/ 6 passed, 6 total/);
 }, 120_000);
 
 it('Jest exits after unusual application lifecycles on a log store', async () => {

@@ -1,3 +1,5 @@
+// Internal and frozen: do not add exports to this entry point. See docs/reference/api.md.
+
 export {
   callFailure,
   connectionFailure,

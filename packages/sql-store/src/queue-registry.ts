@@ -5,6 +5,9 @@ import type { Queries } from './statements.js';
 /** Runs before missing queues are created, and prevents that by throwing `RequestMismatchError`. */
 export type RequestCheck = () => Promise<void>;
 
+/** Part of the error for an enqueue with a cached queue id that the database no longer has. */
+export const LOST_QUEUE = 'The queue was lost in a database failover or restore, so the call must be retried';
+
 /** Caches queue ids by name. Ids never change and queues are never deleted, so entries are valid until a failover. */
 export class QueueRegistry {
   readonly #database: Queries;
@@ -17,11 +20,25 @@ export class QueueRegistry {
     this.#database = database;
   }
 
-  /**
-   * Clears the cache: a promoted standby may lack the newest queues and reuse their ids. Calls in flight keep theirs.
-   */
+  /** Clears the cache, because a promoted standby may lack the newest queues. Calls in flight keep their ids. */
   forget(): void {
     this.#ids = new Map();
+  }
+
+  /** Clears the cache if `error` shows that it is out of date, and returns whether it did. */
+  forgetIfLost(error: unknown): boolean {
+    // An application's library may wrap the error of its driver.
+    if (!(error instanceof Error)) return false;
+    if (!error.message.includes(LOST_QUEUE)) return this.forgetIfLost(error.cause);
+    this.forget();
+    return true;
+  }
+
+  /** Reads a queue's id from the database, for a write that does not check that the queue still exists. */
+  async verified(name: string): Promise<number | undefined> {
+    const [row] = await this.#database.run('queueIds', [[name]]);
+    if (this.#ids.has(name) && this.#ids.get(name) !== row?.id) this.forget();
+    return row && (await this.known([name]))[0];
   }
 
   get cached(): ReadonlyMap<string, number> {
@@ -108,7 +125,7 @@ export class QueueRegistry {
 
   /** The indexed part of a filter, or `undefined` if its queue does not exist. */
   async scopeOf(filter: JobFilter): Promise<JobScope | undefined> {
-    const { state, queue, name, errorFingerprint } = filter;
+    const { state, queue, name, errorFingerprint, flow } = filter;
     const [queueId] = queue === undefined ? [] : await this.known([queue]);
     if (queue !== undefined && queueId === undefined) return undefined;
     return {
@@ -116,6 +133,7 @@ export class QueueRegistry {
       ...(queueId === undefined ? {} : { queueId }),
       ...(name === undefined ? {} : { name }),
       ...(errorFingerprint === undefined ? {} : { errorFingerprint }),
+      ...(flow === undefined ? {} : { flow }),
     };
   }
 

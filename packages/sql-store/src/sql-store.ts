@@ -1,3 +1,4 @@
+import { hostname } from 'node:os';
 import {
   type AckItem,
   type AckOptions,
@@ -43,6 +44,7 @@ import {
   type QueuePause,
   type QueueSummary,
   type ReleaseItem,
+  type Retention,
   type Selection,
   type SelectionPlan,
   type SettleResult,
@@ -55,6 +57,7 @@ import {
   type UsageReport,
   type WorkerSummary,
 } from '@holdfast/contract';
+import { type BackgroundTasks, publishFailures } from '@holdfast/contract/internal';
 import {
   checkCommitInTransaction,
   checkEndWait,
@@ -85,15 +88,17 @@ import {
   STORE_LIMITS,
 } from '@holdfast/contract/rules';
 import type { Action } from './actions/action-runner.js';
+import { SQL_CAPABILITIES } from './capabilities.js';
 import { checkedCommitJobs, checkedJobs } from './enqueue/new-jobs.js';
 import type { SettleCall } from './leases/settlement.js';
-import { BROWSING_CAPABILITIES } from './queries/job-browser.js';
 import type { SqlStoreParts } from './store-parts.js';
 import { StoreRuntime } from './store-runtime.js';
 
 /** A `JobStore` in an SQL database. It validates calls and delegates them to `StoreRuntime`. */
 export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<Transaction>, LimitStore {
   readonly capabilities: StoreCapabilities;
+  /** @internal */
+  readonly backgroundTasks: BackgroundTasks;
   readonly #runtime: StoreRuntime<Transaction>;
   /** Calls in flight. */
   readonly #calls = new Set<Promise<unknown>>();
@@ -105,16 +110,10 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
   }
 
   private constructor(kind: string, runtime: StoreRuntime<Transaction>) {
-    const { payloadBytesMax, enqueueJobsMax, claimJobsMax } = STORE_LIMITS;
-    this.capabilities = {
-      kind,
-      payloadBytesMax,
-      enqueueJobsMax,
-      claimJobsMax,
-      endNotices: true,
-      ...BROWSING_CAPABILITIES,
-    };
+    this.capabilities = { kind, ...SQL_CAPABILITIES };
     this.#runtime = runtime;
+    this.backgroundTasks = runtime.condition.tasks;
+    publishFailures(this, `${hostname()}:${process.pid}`);
   }
 
   async enqueue(jobs: readonly NewJob[], options?: EnqueueOptions<Transaction>): Promise<Enqueued[]> {
@@ -255,9 +254,12 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
     return this.#call(() => this.#runtime.planner.plan(planned, options.scanMax));
   }
 
+  async maxPlanAgeMs(): Promise<number> {
+    return this.#read(() => this.#runtime.planner.maxAgeMs());
+  }
+
   async workers(): Promise<WorkerSummary[]> {
-    this.#requireOpen();
-    return this.#call(() => this.#runtime.workers.list());
+    return this.#read(() => this.#runtime.workers.list());
   }
 
   async leases(limit: number): Promise<LeaseRow[]> {
@@ -266,9 +268,12 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
     return this.#call(() => this.#runtime.reader.leases(limit));
   }
 
+  async retentionInForce(): Promise<Retention> {
+    return this.#read(() => this.#runtime.retention.current());
+  }
+
   async leaseExpiries(): Promise<LeaseExpiry[]> {
-    this.#requireOpen();
-    return this.#call(() => this.#runtime.reader.leaseExpiries(this.#runtime.baseline));
+    return this.#read(() => this.#runtime.reader.leaseExpiries(this.#runtime.reports.baseline));
   }
 
   events(request: EventsRequest = {}): AsyncIterable<StoreEvent> {
@@ -323,21 +328,22 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
   }
 
   async metrics(): Promise<StoreMetrics> {
-    this.#requireOpen();
-    return this.#call(() => this.#runtime.metrics());
+    return this.#read(() => this.#runtime.reports.metrics());
   }
 
   async storage(): Promise<StorageReport> {
-    this.#requireOpen();
-    return this.#call(() => this.#runtime.storage());
+    return this.#read(() => this.#runtime.reports.storage());
   }
 
   health(): StoreHealth {
-    return this.#runtime.condition.health();
+    return this.backgroundTasks.addTo(this.#runtime.condition.health());
   }
 
   async close(): Promise<void> {
-    this.#closing ??= this.#runtime.close(() => this.#callsEnd());
+    this.#closing ??= this.#runtime.close(async () => {
+      // One call can start another: an aborted claim releases its jobs.
+      while (this.#calls.size > 0) await Promise.allSettled(this.#calls);
+    });
     await this.#closing;
   }
 
@@ -357,6 +363,11 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
    */
   sweepNow(): Promise<number> {
     return this.#runtime.sweepManually();
+  }
+
+  #read<Result>(read: () => Promise<Result>): Promise<Result> {
+    this.#requireOpen();
+    return this.#call(read);
   }
 
   #settle(check: () => SettleCall): Promise<SettleResult[]> {
@@ -380,11 +391,6 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
     } finally {
       this.#calls.delete(called);
     }
-  }
-
-  /** Loops because one call can start another: an aborted claim releases its jobs. */
-  async #callsEnd(): Promise<void> {
-    while (this.#calls.size > 0) await Promise.allSettled(this.#calls);
   }
 
   #requireOpen(): void {

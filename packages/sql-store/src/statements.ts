@@ -45,6 +45,11 @@ export interface Statements
   replace: StatementSignature<[jobs: readonly [NewJobRow], number: number, keepsSince?: boolean], EnqueuedRow>;
   /** Locks and returns those of the jobs that are waiting and still hold their dedupe key. */
   holdWaiting: StatementSignature<[numbers: readonly number[]], EnqueuedRow>;
+  /**
+   * Moves distinct jobs to the back of their groups, in order. Returns those that are unfinished or dead, with or
+   * without a group. It may miss a job that moves to another table meanwhile.
+   */
+  moveToBack: StatementSignature<[numbers: readonly number[]], Pick<EnqueuedRow, 'number' | 'queue_id'>>;
   /** Copies a job. If `payloadSize` is not null, the copy gets the given payload. */
   clone: StatementSignature<
     [
@@ -162,6 +167,13 @@ export interface Statements
 
   /** Marks the store as opened. Only the first caller gets `is_new`. */
   meta: StatementSignature<[], MetaRow>;
+  /**
+   * Advances the counters of jobs, tokens, queues and processes if the database was restarted, promoted or restored
+   * since they were last advanced. `incarnation` changes with each such event, and is null if the schema is too old.
+   */
+  protectIds: StatementSignature<[isForced: boolean], { readonly incarnation: number | null }>;
+  /** The time since `protectIds` last advanced the counters. Null or no row if it never has. */
+  sinceSkip: StatementSignature<[], { readonly elapsed_ms: number | null }>;
   nextProcess: StatementSignature<[], { readonly id: number }>;
   time: StatementSignature<[], { readonly at_ms: number }>;
   /** `null` for a value that the server does not disclose. */
@@ -186,12 +198,12 @@ export interface Queries {
 }
 
 export interface SqlDatabase extends Queries {
-  /** Runs `work` in a transaction, which is rolled back if it throws. After a deadlock, `work` runs again. */
+  /** Runs `work` in a transaction, which is rolled back if it throws. After a rollback by the server, it runs again. */
   transaction<Result>(work: (queries: Queries) => Promise<Result>, options?: TransactionOptions): Promise<Result>;
 }
 
 export interface TransactionOptions {
-  /** The server ends the transaction if the process sends nothing for this long. */
+  /** The server ends the transaction if the process sends nothing for this long. Default: `idleTimeoutMs`. */
   readonly idleMsMax: number;
 }
 

@@ -15,7 +15,9 @@ it('points to the environment variable if the URL is undefined or empty', () => 
   for (const connectionString of [undefined, '']) {
     const error = errorOf({ connectionString });
     expect(error).toBeInstanceOf(InvalidArgumentError);
-    expect(String(error)).toMatch(/connectionString is (undefined|""), .*Is the environment variable set\?$/);
+    expect(String(error)).toMatch(
+      /connectionString must .* received (undefined|''|"")\. Is the environment variable set\?$/,
+    );
   }
 });
 

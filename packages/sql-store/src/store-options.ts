@@ -1,5 +1,7 @@
-import { InvalidArgumentError, type Retention, type RetentionOptions } from '@holdfast/contract';
+import { InvalidArgumentError, type Retention, type StoreRetentionOptions } from '@holdfast/contract';
+import type { OptionKinds } from '@holdfast/contract/internal';
 import { checkedMs, checkedRetention, checkInteger } from '@holdfast/contract/rules';
+import type { StoreLogger } from './opening/store-logger.js';
 import { DEFAULT_SCHEMA, isSchemaName, isSystemSchema } from './schema-name.js';
 
 /** How to reach the database. Set exactly one of `connectionString`, `connection` and `pool`. */
@@ -24,9 +26,16 @@ export interface SqlConnectionOptions<Pool> {
    * drops packets silently. Default: 30000.
    */
   readonly callTimeoutMs?: number;
+  /** How long opening keeps retrying while the database is unreachable or starting up. Default: 0. */
+  readonly waitForDatabaseMs?: number;
+  /**
+   * Receives warnings and the progress of migrations while the store opens. Default: Nest's logger in
+   * `HoldfastModule`; elsewhere, only warnings are reported, as process warnings.
+   */
+  readonly logger?: StoreLogger | undefined;
 }
 
-export interface SqlStoreOptions {
+export interface SqlStoreOptions extends StoreRetentionOptions {
   /** The size of the store's own pool, not counting the session connection. Default: 10. */
   readonly connectionsMax?: number;
   /**
@@ -40,13 +49,31 @@ export interface SqlStoreOptions {
   readonly sweepMs?: number;
   /** Creates and upgrades the schema when the store opens. Default: true. */
   readonly migrate?: boolean;
-  /** How many ended jobs are kept, and for how long. */
-  readonly retention?: RetentionOptions;
   /** Allows database settings under which a crash can lose committed jobs. Default: false. */
   readonly acceptDataLoss?: boolean;
 }
 
 export type CheckedSqlOptions = Required<Omit<SqlStoreOptions, 'retention'>> & { readonly retention: Retention };
+
+export const SQL_OPTION_KINDS: OptionKinds<SqlConnectionOptions<unknown> & SqlStoreOptions> = {
+  connectionString: 'other',
+  connection: 'other',
+  ssl: 'other',
+  pool: 'other',
+  schema: 'other',
+  connectTimeoutMs: 'number',
+  callTimeoutMs: 'number',
+  waitForDatabaseMs: 'number',
+  logger: 'other',
+  connectionsMax: 'number',
+  session: 'flag',
+  pollMs: 'number',
+  sweepMs: 'number',
+  migrate: 'flag',
+  retention: 'other',
+  saveRetention: 'flag',
+  acceptDataLoss: 'flag',
+};
 
 const CONNECT_TIMEOUT_MS = 5000;
 const CALL_TIMEOUT_MS = 30_000;
@@ -66,6 +93,7 @@ export function checkedSqlOptions(options: SqlStoreOptions): CheckedSqlOptions {
     sweepMs: checkedMs('sweepMs', sweepMs, POLL_INTERVAL_MS_MIN, POLL_INTERVAL_MS_MAX),
     migrate: options.migrate ?? true,
     retention: checkedRetention(options.retention),
+    saveRetention: options.saveRetention ?? true,
     acceptDataLoss: options.acceptDataLoss ?? false,
   };
 }
@@ -84,11 +112,12 @@ export function checkedSqlConnection<Pool>(options: SqlConnectionOptions<Pool>) 
     throw new InvalidArgumentError('schema', schema, 'a dedicated schema, not a system schema');
   }
   checkOne(options);
-  const { connectTimeoutMs = CONNECT_TIMEOUT_MS, callTimeoutMs = CALL_TIMEOUT_MS } = options;
+  const { connectTimeoutMs = CONNECT_TIMEOUT_MS, callTimeoutMs = CALL_TIMEOUT_MS, waitForDatabaseMs = 0 } = options;
   return {
     schema,
     connectTimeoutMs: checkedMs('connectTimeoutMs', connectTimeoutMs, 1, POLL_INTERVAL_MS_MAX),
     callTimeoutMs: checkedMs('callTimeoutMs', callTimeoutMs, 1, CALL_TIMEOUT_MS_MAX),
+    waitForDatabaseMs: checkedMs('waitForDatabaseMs', waitForDatabaseMs, 0, CALL_TIMEOUT_MS_MAX),
   };
 }
 

@@ -25,7 +25,11 @@ class UnresponsiveDatabase implements SqlDatabase {
 
   run(name: string): Promise<never[]> {
     if (this.isGone) return new Promise(() => {});
-    const rows: Record<string, readonly object[]> = { meta: [META], nextProcess: [{ id: 1 }] };
+    const rows: Record<string, readonly object[]> = {
+      meta: [META],
+      nextProcess: [{ id: 1 }],
+      entriesInRange: [{ entries: [], matched: 0 }],
+    };
     return Promise.resolve((rows[name] ?? []) as never[]);
   }
 

@@ -11,12 +11,10 @@ import {
   type NoteItem,
   type PageRequest,
   type QueuePause,
-  type RecoveryReport,
   type SettleResult,
-  type StorageReport,
-  type StoreMetrics,
   StoreOpenError,
 } from '@holdfast/contract';
+import { RETENTION_NAMESPACE } from '@holdfast/contract/internal';
 import {
   type CheckedClaim,
   type CheckedClone,
@@ -31,6 +29,7 @@ import { asOfPrefix } from './actions/as-of.js';
 import { SelectionPlanner } from './actions/selection-planner.js';
 import { CallerCalls } from './caller-calls.js';
 import type { ConnectionHealth } from './connection/connection-health.js';
+import { IncarnationWatch } from './connection/incarnation-watch.js';
 import { Session, type SessionOptions } from './connection/session.js';
 import type { SessionLink } from './connection/session-link.js';
 import { within } from './connection/timeouts.js';
@@ -51,10 +50,13 @@ import { type SettleCall, SettleChecks } from './leases/settlement.js';
 import { WaitingClaims } from './leases/waiting-claims.js';
 import { WorkerRegistry } from './leases/worker-registry.js';
 import { StoreLimits } from './limits/store-limits.js';
+import { RetentionCache } from './maintenance/retention-cache.js';
 import { Sweep } from './maintenance/sweep.js';
 import { SweepScheduler } from './maintenance/sweep-scheduler.js';
+import { SweepSteps } from './maintenance/sweep-steps.js';
 import { deadGroupList } from './queries/dead-groups.js';
-import { type Baseline, pauseOf, StoreReader, storageFigures } from './queries/store-reader.js';
+import { pauseOf, StoreReader } from './queries/store-reader.js';
+import { StoreReports } from './queries/store-reports.js';
 import { QueueRegistry } from './queue-registry.js';
 import { payloadColumns } from './rows/columns.js';
 import { JobIds, MISSING_STORE_ID, NO_MATCH, tokenText } from './rows/job-ids.js';
@@ -67,6 +69,7 @@ import type { SqlStoreParts } from './store-parts.js';
 const CLOSE_MS_MAX = 10_000;
 /** How long `close()` then waits for the session to end, and again for the pool. */
 const LEAVE_MS_MAX = 5000;
+const LATE_CLAIM_MS_MIN = 1000;
 
 export type LeasesListener = (leases: readonly LeaseRef[]) => void;
 
@@ -86,10 +89,9 @@ export class StoreRuntime<Transaction> {
   readonly limits: StoreLimits;
   readonly sweep: Sweep;
   /** Set by `begin`. */
-  baseline!: Baseline;
+  reports!: StoreReports;
   readonly #parts: SqlStoreParts<Transaction>;
-  readonly #storeId: string;
-  readonly #recovery: RecoveryReport;
+  readonly retention: RetentionCache;
   readonly #jobIds: JobIds;
   readonly #queues: QueueRegistry;
   readonly #enqueuer: Enqueuer;
@@ -97,6 +99,7 @@ export class StoreRuntime<Transaction> {
   readonly #waker: ClaimWaker;
   readonly #session: Session | undefined;
   readonly #scheduler: SweepScheduler;
+  readonly #steps: SweepSteps;
   readonly #ends: EndWaits;
   readonly #cancelled = new Listeners<readonly LeaseRef[]>();
 
@@ -104,41 +107,47 @@ export class StoreRuntime<Transaction> {
     const { database } = parts;
     const startedAtMs = performance.now();
     const [meta] = await database.run('meta', []);
+    const incarnation = new IncarnationWatch(database);
+    await incarnation.check();
     const [process] = await database.run('nextProcess', []);
     if (meta === undefined || process === undefined) throw new StoreOpenError(parts.location, MISSING_STORE_ID);
-    const run = new StoreRuntime(parts, meta, process.id);
-    parts.condition.failures.add(() => {
+    const run = new StoreRuntime(parts, meta, process.id, incarnation);
+    const forget = () => {
       run.#queues.forget();
       run.entryWatch.forget();
       run.#claimer.changes.add(undefined);
-    });
-    run.baseline = { lastExpiry: meta.last_expiry, totals: await run.reader.totals() };
+    };
+    parts.condition.failures.add(forget);
+    incarnation.changes.add(forget);
+    incarnation.changes.add(() => run.events.restart());
+    await run.retention.open();
+    const totals = await run.reader.totals();
     await run.#session?.connect();
-    const lost = run.#session?.lost ?? 0;
-    Object.assign(run.#recovery, {
-      kind: meta.is_new ? 'new' : lost > 0 ? 'unclean' : 'clean',
-      tookMs: performance.now() - startedAtMs,
-    });
+    const opening = { meta, processId: process.id, totals, lostProcesses: run.#session?.lost ?? 0 };
+    run.reports = new StoreReports(parts, run.reader, { ...opening, tookMs: performance.now() - startedAtMs });
     run.#scheduler.start();
+    parts.condition.keepChecking(() => database.run('time', []));
     return run;
   }
 
-  private constructor(parts: SqlStoreParts<Transaction>, meta: MetaRow, processId: number) {
-    const { database, condition, link, retention, pollMs, pollMsMin } = parts;
+  private constructor(parts: SqlStoreParts<Transaction>, meta: MetaRow, processId: number, watch: IncarnationWatch) {
+    const { database, condition, link, pollMs, pollMsMin, sweepMs } = parts;
+    const { tasks } = condition;
     this.#parts = parts;
     this.condition = condition;
-    this.#storeId = meta.store_id;
     this.#jobIds = new JobIds(meta.store_id, parts.location);
     this.#queues = new QueueRegistry(database);
     this.checks = new SettleChecks(this.#jobIds);
-    const rows = new RowReader(this.#jobIds, retention);
+    const retention = new RetentionCache(database, this.#jobIds, parts.retention);
+    this.retention = retention;
+    const rows = new RowReader(this.#jobIds, () => retention.cached);
     const common = { database, queues: this.#queues, jobIds: this.#jobIds };
     this.limits = new StoreLimits(common, () => this.#waker);
     const { rules } = this.limits;
     this.reader = new StoreReader({ ...common, rows }, rules);
     const { browser } = this.reader;
     this.planner = new SelectionPlanner({ ...common, browser, prefix: asOfPrefix(meta) });
-    const noticed = () => this.#noticed();
+    const noticed = (namespace = NOTICES_NAMESPACE) => this.#entriesChanged([namespace]);
     this.actions = new ActionRunner(
       { ...common, browser, planner: this.planner, rules },
       {
@@ -149,30 +158,34 @@ export class StoreRuntime<Transaction> {
       },
     );
     this.entryWriter = new EntryWriter({ ...common, actions: this.actions, committed: (all) => this.#committed(all) });
-    this.entryWatch = new EntryWatch({ database, pollMs, isNotified: () => this.#session?.isNotified ?? false });
-    this.#enqueuer = new Enqueuer({ ...parts, ...common, committed: (starts) => this.#waker.starting(starts) });
+    const isNotified = () => this.#session?.isNotified ?? false;
+    this.entryWatch = new EntryWatch({ database, pollMs, isNotified, task: tasks.create('entry watch') });
+    this.#enqueuer = new Enqueuer({
+      ...parts,
+      ...common,
+      retention,
+      committed: (starts) => this.#waker.starting(starts),
+    });
     this.#claimer = new Claimer(database, this.#queues, this.limits.claimer);
-    this.#ends = new EndWaits(database, processId);
-    this.events = new EventFeed(database, this.#jobIds, processId);
+    this.#ends = new EndWaits(database, processId, tasks.create('waiting for results'));
+    this.events = new EventFeed(database, this.#jobIds, processId, tasks.create('event feed'));
     this.waiting = new WaitingClaims({
+      tasks,
       pollMs,
       pollMsMin,
       take: (request) => this.take(request),
       handBack: (jobs) => this.handBack(jobs),
     });
     this.#waker = this.#newWaker();
-    this.workers = new WorkerRegistry({ database, processId, waiting: () => this.waiting.workers });
-    this.sweep = new Sweep({ database, retention, rules, noticed, ready: (queueIds) => this.#waker.ready(queueIds) });
+    const waiting = () => this.waiting.workers;
+    this.workers = new WorkerRegistry({ database, processId, waiting, task: tasks.create('worker heartbeat') });
+    this.#steps = new SweepSteps(tasks);
+    const ready = (queueIds: readonly number[]) => this.#waker.ready(queueIds);
+    this.sweep = new Sweep({ ...common, retention, rules, noticed, ready, steps: this.#steps });
     this.#session = link && this.#sessionOn(link, processId);
     this.callers = this.#newCallers();
-    this.#scheduler = new SweepScheduler({
-      sweepMs: parts.sweepMs,
-      sweep: this.sweep,
-      leads: async () => this.#session?.leads() ?? true,
-    });
-    const noLeases = { retried: 0, dead: 0 };
-    const nothing = { segments: 0, bytesRead: 0, recordsReplayed: 0, tookMs: 0, leasesEnded: noLeases };
-    this.#recovery = { kind: 'clean', atMs: meta.at_ms, ...nothing, epoch: processId };
+    const leads = () => watch.check().then(() => this.#session?.leads() ?? true);
+    this.#scheduler = new SweepScheduler({ sweepMs, sweep: this.sweep, retention, steps: this.#steps, leads });
   }
 
   enqueue(jobs: readonly CheckedJob[], request: EnqueueRequest | undefined): Promise<Enqueued[]> {
@@ -181,8 +194,14 @@ export class StoreRuntime<Transaction> {
 
   /** Claims jobs once, without waiting. */
   async take(request: CheckedClaim): Promise<LeasedJob[]> {
+    const startedAtMs = performance.now();
     const rows = await this.#claimer.claim(request);
-    return rows.map((row) => leasedJobOf(row, this.#queues.name(row.queue_id), request.leaseMs, this.#jobIds));
+    const jobs = rows.map((row) => leasedJobOf(row, this.#queues.name(row.queue_id), request.leaseMs, this.#jobIds));
+    const isLate = performance.now() - startedAtMs > Math.max(LATE_CLAIM_MS_MIN, request.leaseMs / 2);
+    if (!isLate || jobs.length === 0) return jobs;
+    // If this process was stuck, the leases may have expired, and the jobs may have run elsewhere.
+    const results = await this.settle(this.checks.extend(jobs));
+    return jobs.filter((_, index) => results[index] === 'ok');
   }
 
   entries(query: EntryQuery): Promise<EntryPage> {
@@ -241,7 +260,7 @@ export class StoreRuntime<Transaction> {
   }
 
   async pause({ queue, by, forMs }: CheckedPause): Promise<QueuePause> {
-    const id = (await this.#queues.idsOf([queue])).get(queue) ?? NO_MATCH;
+    const id = (await this.#queues.verified(queue)) ?? (await this.#queues.idsOf([queue])).get(queue) ?? NO_MATCH;
     const [row] = await this.#parts.database.run('pause', [id, forMs ?? null, by.actor, by.reason ?? null]);
     if (row === undefined) throw new Error(`Queue ${queue} is missing from the queue table.`);
     return pauseOf(row);
@@ -253,25 +272,12 @@ export class StoreRuntime<Transaction> {
     return rows.length > 0;
   }
 
-  async metrics(): Promise<StoreMetrics> {
-    const now = await this.reader.totals();
-    const since = Object.entries(now).map(([name, count]) => [
-      name,
-      count - this.baseline.totals[name as keyof typeof now],
-    ]);
-    const totals = Object.fromEntries(since) as StoreMetrics['totals'];
-    return { stepMs: 10_000, syncLatency: [], commits: [], totals, engineStallMsMax: 0 };
-  }
-
-  async storage(): Promise<StorageReport> {
-    const { database, kind, location } = this.#parts;
-    const [row] = await database.run('storage', []);
-    return { kind, location, storeId: this.#storeId, segments: [], ...storageFigures(row), recovery: this.#recovery };
-  }
-
   async sweepManually(): Promise<number> {
     await this.#scheduler.stop();
-    return this.sweep.runAll(null);
+    this.#steps.reset();
+    const dueInMs = await this.sweep.runAll(null);
+    this.#steps.throwIfFailed();
+    return dueInMs;
   }
 
   /**
@@ -332,11 +338,16 @@ export class StoreRuntime<Transaction> {
   }
 
   #sessionOn(link: SessionLink, processId: number): Session {
-    const { database, condition } = this.#parts;
+    const { reached, tasks } = this.condition;
+    const connecting = tasks.create('session connection');
     const options: SessionOptions = {
       link,
-      reached: condition.reached,
-      pinged: () => void condition.checkAgain(() => database.run('time', [])),
+      reached: (error) => {
+        reached(error);
+        if (error === undefined) connecting.succeeded();
+        else connecting.failed(error);
+      },
+      notifying: tasks.create('notifications'),
       heard: (ids) => this.#waker.heard(ids),
       entriesChanged: () => this.entryWatch.check(),
       cancelled: (leases) => this.#emitCancelled(leases),
@@ -347,6 +358,7 @@ export class StoreRuntime<Transaction> {
   #committed({ namespaces, starts, cancelled }: CommitEffects): void {
     this.#waker.starting(starts);
     this.#leasesCancelled(cancelled);
+    if (namespaces.has(RETENTION_NAMESPACE)) this.retention.markStale();
     if (namespaces.has(LIMITS_NAMESPACE)) this.#waker.ready();
     this.#entriesChanged(namespaces);
   }

@@ -1,6 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { HoldfastError, StoreOpenError } from '@holdfast/contract';
+import { withSavedRetention } from '@holdfast/contract/internal';
 import { ConnectionHealth, DEFAULT_SCHEMA, SqlStore } from '@holdfast/sql-store';
+import { type SqlStoreSource, sqlStoreSource, upgradeOnOpen, waitForDatabase } from '@holdfast/sql-store/internal';
 import { Database, SERVER_NOW } from './connection/database.js';
 import { mysqlErrors } from './connection/database-errors.js';
 import { privilegeAdvice } from './connection/missing-privileges.js';
@@ -13,6 +15,7 @@ import {
   checkedOptions,
   type MysqlConnection,
   type MysqlStoreOptions,
+  readMigrateOptions,
 } from './options.js';
 import { claimDefaultSchema, findSchema } from './schema/discovery.js';
 import { type MigrationPlan, migrate, migrationText, missingMigrations } from './schema/migrator.js';
@@ -36,7 +39,7 @@ export const REAL_ENVIRONMENT: Environment = {
  * @throws StoreOpenError if the database is unreachable or unsuitable
  */
 export async function openMysqlStore(options: MysqlStoreOptions): Promise<MysqlStore> {
-  return openChecked(checkedOptions(options), REAL_ENVIRONMENT);
+  return openMysqlStoreIn(options, REAL_ENVIRONMENT);
 }
 
 /**
@@ -44,29 +47,29 @@ export async function openMysqlStore(options: MysqlStoreOptions): Promise<MysqlS
  * @internal
  */
 export async function openMysqlStoreIn(options: MysqlStoreOptions, environment: Environment): Promise<MysqlStore> {
-  return openChecked(checkedOptions(options), environment);
+  const checked = checkedOptions(options);
+  const store = await waitForDatabase(checked, () => openChecked(checked, environment));
+  const { saveRetention, logger } = checked;
+  return withSavedRetention(store, { ...options, saveRetention }, (message) => logger.warn(message));
 }
 
 /**
  * The `store` option of `HoldfastModule.forRoot()`. The module opens the store on startup and closes it on shutdown.
  */
-export interface MysqlStoreSource {
-  readonly location: string;
-  open(): Promise<MysqlStore>;
-}
+export type MysqlStoreSource = SqlStoreSource<MysqlStore>;
 
 /**
  * Describes a store without connecting. It never throws, so tests that replace the store need no database. Errors are
  * thrown when the application starts.
  */
 export function mysqlStore(options: MysqlStoreOptions): MysqlStoreSource {
-  return { location: describeLocation(options), open: () => openMysqlStore(options) };
+  return sqlStoreSource(describeLocation(options), options, openMysqlStore);
 }
 
 /** Invalid options are reported later, by `open()`. */
 function describeLocation(options: MysqlStoreOptions): string {
   try {
-    return checkedOptions(options).location;
+    return checkedOptions(options, { warn: () => {} }).location;
   } catch {
     return 'a MySQL database';
   }
@@ -81,15 +84,20 @@ export interface MigrateOptions extends MysqlConnection {
  * Creates or upgrades the store's tables.
  * @returns the SQL that ran (or would run, with `dryRun`); empty if the schema is up to date
  */
-export async function migrateMysqlStore(options: MigrateOptions): Promise<string> {
+export async function migrateMysqlStore(given: MigrateOptions): Promise<string> {
+  const options = readMigrateOptions(given);
   const connection = checkedConnection(options);
+  return waitForDatabase(connection, () => migrateChecked(connection, options.dryRun === true));
+}
+
+async function migrateChecked(connection: CheckedConnection, dryRun: boolean): Promise<string> {
   const { pool, end } = connection.pool(1);
   const database = new Database({ ...connection, pool, environment: REAL_ENVIRONMENT, reached: () => {} });
   try {
-    const access = { acceptDataLoss: true, mayCreate: options.dryRun !== true };
+    const access = { acceptDataLoss: true, mayCreate: !dryRun };
     return await withOpenErrors(connection, database, access, async (plan) => {
       const missing = await missingMigrations(plan);
-      const shown = options.dryRun === true || missing.length === 0 ? missing : await migrate(plan);
+      const shown = dryRun || missing.length === 0 ? missing : await migrate(plan, connection.logger);
       return shown.length === 0 ? '' : migrationText(shown, plan);
     });
   } finally {
@@ -108,7 +116,14 @@ async function openChecked(options: CheckedOptions, environment: Environment): P
   const server = new Database({ ...options, pool: own.pool, environment, reached: condition.reached });
   try {
     return await withOpenErrors(options, server, { acceptDataLoss, mayCreate }, async (plan) => {
-      await upgradeIfAllowed(plan, options);
+      await upgradeOnOpen(
+        { ...options, schema: plan.schema.name },
+        {
+          missing: await missingMigrations(plan),
+          command: 'migrateMysqlStore',
+          run: () => migrate(plan, options.logger),
+        },
+      );
       const { database, schema } = plan;
       const { callTimeoutMs } = options;
       const link =
@@ -136,17 +151,6 @@ async function openChecked(options: CheckedOptions, environment: Environment): P
   }
 }
 
-/** @throws StoreOpenError if migrations are missing and `migrate` is false */
-async function upgradeIfAllowed(plan: MigrationPlan, { location, migrate: mayMigrate }: CheckedOptions) {
-  const missing = await missingMigrations(plan);
-  if (missing.length === 0) return;
-  if (!mayMigrate) {
-    const problem = `schema ${plan.schema.name} lacks migrations (${missing.map(({ version }) => version).join(', ')}), and the migrate option is false.`;
-    throw new StoreOpenError(location, `${problem} Run migrateMysqlStore first, or check the schema option.`);
-  }
-  await migrate(plan);
-}
-
 interface Access {
   readonly acceptDataLoss: boolean;
   readonly mayCreate: boolean;
@@ -157,18 +161,18 @@ interface Access {
  * @throws StoreOpenError for any database error
  */
 async function withOpenErrors<Result>(
-  { location, requestedSchema: requested }: CheckedConnection,
+  { location, logger, requestedSchema: requested }: CheckedConnection,
   database: Database,
   { acceptDataLoss, mayCreate }: Access,
   open: (plan: MigrationPlan) => Promise<Result>,
 ): Promise<Result> {
   let schema = Schema.dedicated(requested ?? DEFAULT_SCHEMA);
   try {
-    const server = await checkServer(database, acceptDataLoss);
+    const server = await checkServer(database, acceptDataLoss, logger);
     // Runs even if `claimDefaultSchema` follows, so that advice on privileges names the chosen database.
     schema = await findSchema(database, requested);
     if (mayCreate && requested === undefined) schema = await claimDefaultSchema(database, server);
-    return await open({ database: database.withSchema(schema), server, schema });
+    return await open({ database: database.withSchema(schema, server.kind === 'MariaDB'), server, schema });
   } catch (error) {
     if (error instanceof HoldfastError && error.code !== 'STORE_FAILED') throw error;
     const cause = error instanceof HoldfastError ? error.cause : error;

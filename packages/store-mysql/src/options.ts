@@ -1,5 +1,6 @@
 import type { Duplex } from 'node:stream';
 import { InvalidArgumentError } from '@holdfast/contract';
+import { type OptionKinds, readOptions } from '@holdfast/contract/internal';
 import { checkedMs } from '@holdfast/contract/rules';
 import {
   acquireWithTimeout,
@@ -11,8 +12,10 @@ import {
   type SqlConnectionOptions,
   type SqlStoreOptions,
 } from '@holdfast/sql-store';
+import { loggerOf, SQL_OPTION_KINDS, type StoreLogger } from '@holdfast/sql-store/internal';
 import mysql from 'mysql2/promise';
 import { isTlsUnsupported } from './connection/database-errors.js';
+import { sessionTimeouts } from './connection/idle-timeouts.js';
 import type { MysqlPool } from './connection/pool.js';
 import { type PoolConfig, poolConfig } from './connection/pool-config.js';
 
@@ -32,6 +35,8 @@ export interface CheckedConnection {
   readonly location: string;
   readonly connectTimeoutMs: number;
   readonly callTimeoutMs: number;
+  readonly waitForDatabaseMs: number;
+  readonly logger: StoreLogger;
   readonly isOwnPool: boolean;
   /** Creates a pool, or wraps the provided one, which `end` leaves open. */
   pool(connectionsMax: number): { readonly pool: MysqlPool; end(): Promise<void> };
@@ -45,8 +50,19 @@ const POLL_MS_MIN = 50;
 /** A call that waits longer for a row lock is rolled back and retried, which breaks undetected deadlocks. */
 const LOCK_WAIT_S = 3;
 
+const KINDS: OptionKinds<MysqlStoreOptions> = { ...SQL_OPTION_KINDS, pollMsMin: 'number' };
+
+/** Accepts the store's options too, so that one configuration can serve both calls. */
+export function readMigrateOptions(given: MysqlStoreOptions & { readonly dryRun?: boolean }): typeof given {
+  return readOptions('migrateMysqlStore', given, { ...KINDS, dryRun: 'flag' }, loggerOf(given));
+}
+
 /** @throws InvalidArgumentError */
-export function checkedOptions(options: MysqlStoreOptions): CheckedOptions {
+export function checkedOptions(
+  given: MysqlStoreOptions,
+  logger: Pick<StoreLogger, 'warn'> = loggerOf(given),
+): CheckedOptions {
+  const options = readOptions('the MySQL store', given, KINDS, logger);
   const checked = checkedSqlOptions(options);
   const { pollMsMin = Math.min(POLL_MS_MIN, checked.pollMs) } = options;
   if (checked.session) checkPoolSize(options.pool);
@@ -61,8 +77,8 @@ export function checkedOptions(options: MysqlStoreOptions): CheckedOptions {
 function checkPoolSize(pool: MysqlPool | undefined): void {
   const limit = pool?.pool?.config?.connectionLimit;
   if (limit !== 1) return;
-  const allowed = 'at least 2, because the store reserves one connection';
-  throw new InvalidArgumentError('pool.connectionLimit', limit, allowed, 'Alternatively, set session: false.');
+  const hint = 'The store reserves one connection, unless you set session: false.';
+  throw new InvalidArgumentError('pool.connectionLimit', limit, 'at least 2', hint);
 }
 
 /** @throws InvalidArgumentError */
@@ -74,6 +90,7 @@ export function checkedConnection(options: MysqlConnection): CheckedConnection {
     ...checked,
     requestedSchema: options.schema,
     location: pool === undefined ? config.location : '(provided pool)',
+    logger: loggerOf(options),
     isOwnPool: pool === undefined,
     pool: (connectionsMax) =>
       pool === undefined ? ownPool(config, connectionsMax, checked) : providedPool(pool, checked.callTimeoutMs),
@@ -90,8 +107,6 @@ const SETTINGS = [
   'set session transaction isolation level read committed',
   `set session sql_mode = 'ONLY_FULL_GROUP_BY,STRICT_TRANS_TABLES,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION', innodb_lock_wait_timeout = ${LOCK_WAIT_S}`,
 ];
-/** The minimum `wait_timeout`. With the server's default, a client that is cut off would hold its locks for hours. */
-const SILENCE_S_MIN = 3;
 
 /** Overrides the application's settings in a shared URL, because the store needs integers as numbers. */
 const RESULT_OPTIONS = { supportBigNumbers: false, bigNumberStrings: false, typeCast: true };
@@ -121,7 +136,6 @@ function driverPool(
   connectionLimit: number,
   { connectTimeoutMs, callTimeoutMs }: TimeLimits,
 ) {
-  const waitS = Math.max(SILENCE_S_MIN, Math.ceil(callTimeoutMs / 1000));
   const own = { connectionLimit, charset: 'utf8mb4_unicode_ci', enableKeepAlive: true };
   const pool = mysql.createPool({ connectTimeout: connectTimeoutMs, ...config, ...own });
   const sockets = new PoolSockets();
@@ -132,7 +146,7 @@ function driverPool(
     // Set per connection, because in the pool options the URL would override a `false`.
     Object.assign(connection.config, RESULT_OPTIONS);
     // These are queued ahead of the connection's first query, which reports any connection error.
-    for (const setting of [...SETTINGS, `set session wait_timeout = ${waitS}`]) connection.query(setting, () => {});
+    for (const setting of [...SETTINGS, sessionTimeouts(callTimeoutMs)]) connection.query(setting, () => {});
   });
   const getConnection = () => acquireWithTimeout(Math.max(connectTimeoutMs, callTimeoutMs), pool.getConnection());
   return { pool: { getConnection }, end: () => sockets.closeAfter(pool.end()) };

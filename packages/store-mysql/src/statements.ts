@@ -8,6 +8,7 @@ import * as enqueue from './steps/enqueue.js';
 import * as entries from './steps/entries.js';
 import * as events from './steps/events.js';
 import * as followers from './steps/followers.js';
+import { moveToBack } from './steps/group-positions.js';
 import * as jobs from './steps/job-queries.js';
 import * as keys from './steps/keys-and-requests.js';
 import * as lanes from './steps/lanes.js';
@@ -58,6 +59,7 @@ export const STEPS: { readonly [Name in StatementName]: Step<Name> } = {
   remove: actions.remove,
   forget: actions.forget,
   decide,
+  moveToBack,
   holdAwaited: awaited.holdAwaited,
   releaseAwaited: awaited.releaseAwaited,
   forgetAwaited: awaited.forgetAwaited,
@@ -78,6 +80,7 @@ export const STEPS: { readonly [Name in StatementName]: Step<Name> } = {
   countByQueue: jobs.countByQueue,
   numbers: jobs.numbers,
   leases: jobs.leases,
+  deadJobs: jobs.deadJobs,
   leaseExpiries: jobs.leaseExpiries,
   queues: queues.queues,
   totals: queues.totals,
@@ -99,6 +102,8 @@ export const STEPS: { readonly [Name in StatementName]: Step<Name> } = {
   forgetLeaseExpiries: sweep.forgetLeaseExpiries,
   forgetRequests: keys.forgetRequests,
   forgetWindows: keys.forgetWindows,
+  protectIds: session.protectIds,
+  sinceSkip: session.sinceSkip,
   nextProcess: session.nextProcess,
   meta: session.meta,
   time: session.time,

@@ -29,9 +29,10 @@ it('a job without a tag costs a fixed number of statements, and none for notices
   const ids = (await store.enqueue([JOB, JOB, JOB])).map(({ id }) => id);
   const start = statements.length;
   const claimed = await store.claim({ ...CLAIM, limit: 1 });
-  expect(statements.length - start).toBe(10);
+  // On an application's pool, two statements of each transaction set and restore the idle timeout.
+  expect(statements.length - start).toBe(12);
   await store.ack(claimed);
-  expect(statements.length - start).toBe(19);
+  expect(statements.length - start).toBe(23);
   await store.cancel({ ids: ids.slice(1, 2) }, BY);
   await store.remove({ ids }, BY);
   expect(statements.slice(start).filter((text) => /insert into \S+entry/.test(text))).toEqual([]);

@@ -1,5 +1,7 @@
 import { HoldfastError, StoreOpenError } from '@holdfast/contract';
+import { withSavedRetention } from '@holdfast/contract/internal';
 import { ConnectionHealth, SqlStore } from '@holdfast/sql-store';
+import { type SqlStoreSource, sqlStoreSource, upgradeOnOpen, waitForDatabase } from '@holdfast/sql-store/internal';
 import { checkConnections } from './connection/connection-checks.js';
 import { Database } from './connection/database.js';
 import { postgresErrors } from './connection/database-errors.js';
@@ -18,7 +20,10 @@ import {
   checkedOptions,
   type PostgresConnection,
   type PostgresStoreOptions,
+  readMigrateOptions,
 } from './options.js';
+import { HAS_ID_PROTECTION } from './sql/id-protection.js';
+import { inSchema } from './sql/schema.js';
 import type { PostgresTransaction } from './transactions/adapters.js';
 import { PostgresTransactions } from './transactions/adapters.js';
 
@@ -31,29 +36,29 @@ export type PostgresStore = SqlStore<PostgresTransaction>;
  * @throws StoreOpenError if the database is unreachable or unsuitable
  */
 export async function openPostgresStore(options: PostgresStoreOptions): Promise<PostgresStore> {
-  return openChecked(checkedOptions(options));
+  const checked = checkedOptions(options);
+  const store = await waitForDatabase(checked, () => openChecked(checked));
+  const { saveRetention, logger } = checked;
+  return withSavedRetention(store, { ...options, saveRetention }, (message) => logger.warn(message));
 }
 
 /**
  * The `store` option of `HoldfastModule.forRoot()`. The module opens the store on startup and closes it on shutdown.
  */
-export interface PostgresStoreSource {
-  readonly location: string;
-  open(): Promise<PostgresStore>;
-}
+export type PostgresStoreSource = SqlStoreSource<PostgresStore>;
 
 /**
  * Describes a store without connecting. It never throws, so tests that replace the store need no database. Errors are
  * thrown when the application starts.
  */
 export function postgresStore(options: PostgresStoreOptions): PostgresStoreSource {
-  return { location: describeLocation(options), open: () => openPostgresStore(options) };
+  return sqlStoreSource(describeLocation(options), options, openPostgresStore);
 }
 
 /** Invalid options are reported later, by `open()`. */
 function describeLocation(options: PostgresStoreOptions): string {
   try {
-    return checkedOptions(options).location;
+    return checkedOptions(options, { warn: () => {} }).location;
   } catch {
     return 'a PostgreSQL database';
   }
@@ -68,9 +73,14 @@ export interface MigrateOptions extends PostgresConnection {
  * Creates or upgrades the store's schema.
  * @returns the SQL that ran (or would run, with `dryRun`); empty if the schema is up to date
  */
-export async function migratePostgresStore(options: MigrateOptions): Promise<string> {
+export async function migratePostgresStore(given: MigrateOptions): Promise<string> {
+  const options = readMigrateOptions(given);
   const connection = checkedConnection(options);
-  const { schema, location } = connection;
+  return waitForDatabase(connection, () => migrateChecked(connection, options.dryRun === true));
+}
+
+async function migrateChecked(connection: CheckedConnection, dryRun: boolean): Promise<string> {
+  const { schema, location, logger } = connection;
   const { pool, end } = connection.pool(1, false);
   const database = new Database({ ...connection, pool, prepare: false, reached: () => {} });
   try {
@@ -78,8 +88,7 @@ export async function migratePostgresStore(options: MigrateOptions): Promise<str
       const upgrade = await neededUpgrade(database, schema, location);
       if (upgrade.missing.length === 0) return '';
       const target = { schema, location, systemId: await new Diagnostics(database).systemId() };
-      if (options.dryRun === true) return upgradeText(upgrade, target);
-      return database.transaction((queries) => migrate(queries, target));
+      return dryRun ? upgradeText(upgrade, target) : migrate(database, target, logger);
     });
   } finally {
     await end();
@@ -87,7 +96,7 @@ export async function migratePostgresStore(options: MigrateOptions): Promise<str
 }
 
 async function openChecked(options: CheckedOptions): Promise<PostgresStore> {
-  const { location } = options;
+  const { schema, location, logger } = options;
   await withOpenErrors(options, () => checkConnections(options));
   const condition = new ConnectionHealth((error) => postgresErrors.detailOf(error, location));
   const own = options.pool(options.connectionsMax, options.session);
@@ -98,9 +107,13 @@ async function openChecked(options: CheckedOptions): Promise<PostgresStore> {
   const database = new Database({ ...options, pool: own.pool, reached: condition.reached });
   try {
     return await withOpenAdvice(database, options, async () => {
-      await checkServer(database, location, options.acceptDataLoss);
+      await checkServer(database, location, options.acceptDataLoss, logger);
       const systemId = await new Diagnostics(database).systemId();
-      await upgradeIfAllowed(database, options, systemId);
+      await upgradeOnOpen(options, {
+        missing: (await neededUpgrade(database, schema, location)).missing,
+        command: 'migratePostgresStore',
+        run: () => migrate(database, { schema, location, systemId }, logger),
+      });
       return begin(options, { database, systemId, condition, sessionPool: session?.pool, ends });
     });
   } catch (error) {
@@ -122,7 +135,8 @@ async function begin(
   { database, systemId, condition, sessionPool, ends }: Opened,
 ): Promise<PostgresStore> {
   const { schema, location, callTimeoutMs, retention, pollMs, sweepMs } = options;
-  const calls = new Calls(schema);
+  const protection = await database.run({ text: inSchema(HAS_ID_PROTECTION, schema) });
+  const calls = new Calls(schema, protection.length > 0);
   await database.run(calls.statements.adopt, [systemId]);
   return SqlStore.begin({
     kind: 'postgres',
@@ -141,18 +155,6 @@ async function begin(
     transactions: new PostgresTransactions(database, calls),
     ends,
   });
-}
-
-/** @throws StoreOpenError if migrations are missing and `migrate` is false */
-async function upgradeIfAllowed(database: Database, options: CheckedOptions, systemId: string | null) {
-  const { schema, location, migrate: mayMigrate } = options;
-  const { missing } = await neededUpgrade(database, schema, location);
-  if (missing.length === 0) return;
-  if (!mayMigrate) {
-    const problem = `schema ${schema} lacks migrations (${missing.map(({ version }) => version).join(', ')}), and the migrate option is false.`;
-    throw new StoreOpenError(location, `${problem} Run migratePostgresStore first, or check the schema option.`);
-  }
-  await database.transaction((queries) => migrate(queries, { schema, location, systemId }));
 }
 
 /** Like `withOpenErrors`, and adds advice on missing privileges. */

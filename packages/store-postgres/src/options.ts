@@ -1,4 +1,5 @@
 import { InvalidArgumentError } from '@holdfast/contract';
+import { inWords, type OptionKinds, readOptions, typeOnly } from '@holdfast/contract/internal';
 import {
   acquireWithTimeout,
   type CheckedSqlOptions,
@@ -9,6 +10,7 @@ import {
   type SqlStoreOptions,
   URL_HINT,
 } from '@holdfast/sql-store';
+import { loggerOf, SQL_OPTION_KINDS, type StoreLogger } from '@holdfast/sql-store/internal';
 import pg from 'pg';
 import { clientConfig } from './connection/client-config.js';
 import { ignoreErrorEvents } from './connection/error-events.js';
@@ -29,6 +31,8 @@ export interface CheckedConnection {
   readonly location: string;
   readonly connectTimeoutMs: number;
   readonly callTimeoutMs: number;
+  readonly waitForDatabaseMs: number;
+  readonly logger: StoreLogger;
   readonly isOwnPool: boolean;
   /** Creates a pool, or wraps the provided one, which `end` leaves open. */
   pool(connectionsMax: number, isSession: boolean): { readonly pool: PostgresPool; end(): Promise<void> };
@@ -38,8 +42,19 @@ export interface CheckedOptions extends CheckedConnection, CheckedSqlOptions {
   readonly prepare: boolean;
 }
 
+const KINDS: OptionKinds<PostgresStoreOptions> = { ...SQL_OPTION_KINDS, prepare: 'flag' };
+
+/** Accepts the store's options too, so that one configuration can serve both calls. */
+export function readMigrateOptions(given: PostgresStoreOptions & { readonly dryRun?: boolean }): typeof given {
+  return readOptions('migratePostgresStore', given, { ...KINDS, dryRun: 'flag' }, loggerOf(given));
+}
+
 /** @throws InvalidArgumentError */
-export function checkedOptions(options: PostgresStoreOptions): CheckedOptions {
+export function checkedOptions(
+  given: PostgresStoreOptions,
+  logger: Pick<StoreLogger, 'warn'> = loggerOf(given),
+): CheckedOptions {
+  const options = readOptions('the PostgreSQL store', given, KINDS, logger);
   const checked = checkedSqlOptions(options);
   return { ...checkedConnection(options), ...checked, prepare: options.prepare ?? checked.session };
 }
@@ -47,13 +62,15 @@ export function checkedOptions(options: PostgresStoreOptions): CheckedOptions {
 /** @throws InvalidArgumentError */
 export function checkedConnection(options: PostgresConnection): CheckedConnection {
   const { pool } = options;
-  const { schema, connectTimeoutMs, callTimeoutMs } = checkedSqlConnection(options);
+  const { schema, connectTimeoutMs, callTimeoutMs, waitForDatabaseMs } = checkedSqlConnection(options);
   const config = clientConfig(options);
   return {
     schema,
     location: pool === undefined ? locationOf(config()) : '(provided pool)',
     connectTimeoutMs,
     callTimeoutMs,
+    waitForDatabaseMs,
+    logger: loggerOf(options),
     isOwnPool: pool === undefined,
     pool: (connectionsMax, isSession) =>
       pool === undefined
@@ -124,9 +141,6 @@ function clientOf(config: pg.PoolConfig): pg.Client {
     if (!(error instanceof TypeError && 'code' in error && error.code === 'ERR_INVALID_URL')) throw error;
   }
   // Omits the URL and the driver's error, because both may contain the password.
-  const problem = isText ? 'is not a valid URL' : `has the type ${typeof connectionString}, but must be a URL`;
-  throw new InvalidArgumentError(
-    'connectionString',
-    `connectionString ${problem}. Use one such as postgres://user@host/database. ${URL_HINT}`,
-  );
+  const received = isText ? inWords('an invalid URL') : typeOnly(connectionString);
+  throw new InvalidArgumentError('connectionString', received, 'a URL such as postgres://user@host/database', URL_HINT);
 }

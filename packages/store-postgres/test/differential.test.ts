@@ -1,6 +1,5 @@
 import process from 'node:process';
 import { compareWithMemoryStore, type Subject, type SubjectEnvironment, sqlSubject } from '@holdfast/store-tests';
-import { runLimitedWorkload } from '@holdfast/store-tests/limits';
 import { chooseSeed } from '@holdfast/testing';
 import { it } from 'vitest';
 import { findTestDatabase, NO_DATABASE, PostgresHarness } from './harness/test-database.js';
@@ -8,7 +7,6 @@ import { useVirtualTime } from './harness/virtual-time.js';
 
 const seed = chooseSeed();
 const RUNS = Number(process.env.HOLDFAST_RUNS ?? 2);
-const WORKLOAD_RUNS = Math.ceil(RUNS / 2);
 
 const database = await findTestDatabase();
 
@@ -30,13 +28,6 @@ it.for(['without', 'with'])(
     });
   },
 );
-
-it(`a random workload never exceeds the limits (HOLDFAST_SEED=${seed}, ${WORKLOAD_RUNS} runs)`, {
-  timeout: 60_000 * RUNS,
-}, async (context) => {
-  if (database === undefined) return context.skip(NO_DATABASE);
-  await runLimitedWorkload({ seed, runs: WORKLOAD_RUNS, open: (environment) => open(database.url, environment) });
-});
 
 /** Opens a store that reads the time from a table, has fixed jitter and sweeps only on request. */
 async function open(url: string, { clock, retention }: SubjectEnvironment): Promise<Subject> {

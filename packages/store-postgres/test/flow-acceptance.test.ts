@@ -1,4 +1,3 @@
-import process from 'node:process';
 import {
   exerciseFlows,
   exerciseFlowTransactions,
@@ -6,7 +5,6 @@ import {
   type FlowStorage,
   KEEPS_ALL,
   killFlowWorkers,
-  runRandomFlows,
 } from '@holdfast/store-tests/flows';
 import { chooseSeed, type VirtualClock } from '@holdfast/testing';
 import { databaseTests, type PostgresHarness } from './harness/test-database.js';
@@ -15,21 +13,12 @@ import { proofHarness } from './proof/proof-harness.js';
 
 const databaseTest = databaseTests();
 const seed = chooseSeed();
-const RUNS = Number(process.env.HOLDFAST_RUNS ?? 1);
 
 exerciseFlows((title, run) =>
   databaseTest(title, (harness) => run((clock) => storageOf(harness, clock)), FLOW_TEST_TIMEOUT_MS),
 );
 
 exerciseFlowTransactions(databaseTest);
-
-for (let runSeed = seed; runSeed < seed + RUNS; runSeed++) {
-  databaseTest(
-    `random flows and batches follow the model (HOLDFAST_SEED=${runSeed})`,
-    (harness) => runRandomFlows((clock) => storageOf(harness, clock), runSeed),
-    FLOW_TEST_TIMEOUT_MS,
-  );
-}
 
 databaseTest(
   `F7: each job is released once although processes are killed (seed ${seed})`,

@@ -12,9 +12,6 @@ const LOG_STORE = {
   virtualTimers: true,
   // The memory store has no files and no commits.
   ignoredFields: ['record', 'commits', 'bytesWritten'],
-  // The stores can disagree on whether a job has changed since a plan, for example after a note on a leased job.
-  excluded: ['plannedBatch'],
-  plansReadyJobsByTime: true,
 } as const;
 
 describe.each([

@@ -1,4 +1,5 @@
 import type { ClaimRequest, JobStore, LeasedJob, LeaseRow } from '@holdfast/contract';
+import { readOptions } from '@holdfast/contract/internal';
 import { ClaimGate } from './claim-gate.js';
 import { realMs, realTurn } from './real-time.js';
 import { StillWorkingError } from './still-working-error.js';
@@ -90,7 +91,9 @@ export class HeldWorkers {
    * stay scheduled: see `advance`.
    * @throws StillWorkingError, EndlessWorkError
    */
-  drain({ timeoutMs = 4000, attemptsMax = ATTEMPTS_MAX }: DrainOptions = {}): Promise<void> {
+  drain(options: DrainOptions = {}): Promise<void> {
+    const read = readOptions('drain()', options, { timeoutMs: 'number', attemptsMax: 'number' });
+    const { timeoutMs = 4000, attemptsMax = ATTEMPTS_MAX } = read;
     return this.#gate.during(attemptsMax, async () => {
       const stuck = await this.#untilQuiet(timeoutMs, new Set());
       if (stuck.length === 0) return;
@@ -106,7 +109,9 @@ export class HeldWorkers {
    * may still be running afterwards.
    * @throws EndlessWorkError
    */
-  advance(ms: number, { patienceMs = PATIENCE_MS, attemptsMax = ATTEMPTS_MAX }: AdvanceOptions = {}): Promise<void> {
+  advance(ms: number, options: AdvanceOptions = {}): Promise<void> {
+    const read = readOptions('advance()', options, { patienceMs: 'number', attemptsMax: 'number' });
+    const { patienceMs = PATIENCE_MS, attemptsMax = ATTEMPTS_MAX } = read;
     return this.#gate.during(attemptsMax, async () => {
       const endMs = this.#clock.monotonicMs() + ms;
       await this.#waitForHandlers(patienceMs);

@@ -27,6 +27,11 @@ export class SeededRandom implements Random {
     return Math.floor(this.fraction() * end);
   }
 
+  /** Returns an integer from `min` to `max`, inclusive. */
+  between(min: number, max: number): number {
+    return min + this.below(max - min + 1);
+  }
+
   chance(probability: number): boolean {
     return this.fraction() < probability;
   }

@@ -1,4 +1,5 @@
 import type { Clock, TimerHandle } from '@holdfast/contract';
+import { readOptions } from '@holdfast/contract/internal';
 import { realTurn } from './real-time.js';
 
 interface VirtualTimer extends TimerHandle {
@@ -25,7 +26,7 @@ export class VirtualClock implements Clock {
   #order = 0;
 
   constructor(options: VirtualClockOptions = {}) {
-    this.#wallOffsetMs = options.wallMs ?? WALL_MS_DEFAULT;
+    this.#wallOffsetMs = readOptions('VirtualClock', options, { wallMs: 'number' }).wallMs ?? WALL_MS_DEFAULT;
   }
 
   now(): number {

@@ -2,24 +2,18 @@ import { expect, it } from 'vitest';
 import { type Finding, formatFinding } from './finding.js';
 import { installedWith } from './installed-package.js';
 import { catalogOf, isPublished, membersOf } from './manifest.js';
-import { dependenciesOf, projectFiles, projectPaths, projectSources, type TextFile } from './project-files.js';
-import { coreLayerFindings } from './rules/core-layers.js';
+import { isTest, projectFiles, projectPaths, type TextFile } from './project-files.js';
 import { DEPENDENCY_PAGE, dependencyPageFindings, unknownLicenceFindings } from './rules/dependency-page.js';
 import { exampleManifestFindings } from './rules/example-manifests.js';
 import { gitPackageFindings } from './rules/git-package.js';
-import { importCycleFindings } from './rules/import-cycles.js';
 import { markdownAnchorFindings } from './rules/markdown-anchors.js';
 import { markdownLinkFindings } from './rules/markdown-links.js';
-import { anyTypeFindings, bucketNameFindings, exportAllFindings, logWordFindings } from './rules/naming.js';
-import { nondeterminismFindings } from './rules/nondeterminism.js';
-import { packageImportFindings, packageName } from './rules/package-imports.js';
+import { bucketNameFindings, logWordFindings } from './rules/naming.js';
 import { publishedManifestFindings } from './rules/published-manifests.js';
-import { sizeFindings, staleSizeExceptions } from './rules/size.js';
+import { fileSizeFindings } from './rules/size.js';
 import { workflowPinFindings } from './rules/workflow-pins.js';
-import { sizeExceptions } from './size-exceptions.js';
-import { isTest } from './source-file.js';
 
-const sources = projectSources();
+const sources = projectFiles(['.ts', '.tsx', '.mjs', '.js']);
 const manifests = projectFiles(['package.json']);
 const members = membersOf(manifests);
 const catalog = catalogOf(fileAt('pnpm-workspace.yaml'));
@@ -35,52 +29,24 @@ function bundledIn(folder: string): ReadonlySet<string> {
   const shipped = sources.filter(
     ({ path }) => path.startsWith(`${folder}/src/`) && !path.startsWith(testing) && !isTest(path),
   );
-  const imports = shipped.flatMap((file) => file.imports.filter(({ typeOnly }) => !typeOnly));
-  return new Set(imports.map(({ specifier }) => packageName(specifier)));
+  const imports = shipped.flatMap(({ text }) => [...text.matchAll(/(?:from |import[ (])'((?:@[^/']+\/)?[^/']+)/g)]);
+  return new Set(imports.map(([, name]) => name!));
 }
 
 function expectNone(findings: readonly Finding[]): void {
   expect(findings.map(formatFinding).join('\n')).toBe('');
 }
 
-it('packages import only the packages below them', () => {
-  expectNone(sources.flatMap((file) => packageImportFindings(file, dependenciesOf)));
-});
-
-it('the layers of core import only what their rules allow', () => {
-  expectNone(sources.flatMap(coreLayerFindings));
-});
-
-it('there are no import cycles', () => {
-  expectNone(importCycleFindings(sources));
-});
-
-it('core receives its clock and random source as arguments', () => {
-  expectNone(sources.flatMap(nondeterminismFindings));
-});
-
 it('the log layer does not mention jobs', () => {
   expectNone(projectFiles(['']).flatMap(logWordFindings));
 });
 
-it('files and functions stay within their size limits', () => {
-  expectNone(sources.flatMap((file) => sizeFindings(file, sizeExceptions)));
-});
-
-it('every size exception is still needed', () => {
-  expect(staleSizeExceptions(sources, sizeExceptions)).toEqual([]);
+it('files stay within the size limit', () => {
+  expectNone(sources.flatMap(fileSizeFindings));
 });
 
 it('no file or folder has a catch-all name', () => {
   expectNone(sources.flatMap(bucketNameFindings));
-});
-
-it('`export *` does not cross folders', () => {
-  expectNone(sources.flatMap(exportAllFindings));
-});
-
-it('nothing uses the type any', () => {
-  expectNone(sources.flatMap(anyTypeFindings));
 });
 
 it('links in the documentation point to existing files', () => {

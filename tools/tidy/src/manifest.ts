@@ -8,6 +8,7 @@ export interface Manifest {
   readonly description?: string;
   readonly license?: string;
   readonly type?: string;
+  readonly scripts?: Readonly<Record<string, string>>;
   readonly repository?: { readonly url?: string; readonly directory?: string };
   readonly sideEffects?: boolean | readonly string[];
   readonly engines?: { readonly node?: string };

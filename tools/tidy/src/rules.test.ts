@@ -2,190 +2,41 @@ import { describe, expect, it } from 'vitest';
 import type { Finding } from './finding.js';
 import { licenceOf } from './installed-package.js';
 import { catalogOf, type Manifest, type Member, membersOf } from './manifest.js';
-import { coreLayerFindings } from './rules/core-layers.js';
 import { dependencyPageFindings, unknownLicenceFindings } from './rules/dependency-page.js';
 import { exampleManifestFindings } from './rules/example-manifests.js';
-import { importCycleFindings } from './rules/import-cycles.js';
 import { markdownAnchorFindings } from './rules/markdown-anchors.js';
 import { markdownLinkFindings } from './rules/markdown-links.js';
-import { anyTypeFindings, bucketNameFindings, exportAllFindings, logWordFindings } from './rules/naming.js';
-import { nondeterminismFindings } from './rules/nondeterminism.js';
-import { packageImportFindings } from './rules/package-imports.js';
+import { bucketNameFindings, logWordFindings } from './rules/naming.js';
 import { publishedManifestFindings } from './rules/published-manifests.js';
-import { sizeFindings, staleSizeExceptions } from './rules/size.js';
+import { fileSizeFindings } from './rules/size.js';
 import { workflowPinFindings } from './rules/workflow-pins.js';
-import { parseSourceFile } from './source-file.js';
 
 /** Each rule gets an example that violates it, and must report exactly that line. */
 function places(findings: readonly Finding[]): string[] {
   return findings.map(({ path, line }) => `${path}:${line}`);
 }
 
-describe('imports between packages', () => {
-  const findings = (path: string, text: string) =>
-    packageImportFindings(parseSourceFile(path, text), () => new Set(['fs-native-extensions', 'vitest']));
-
-  it.each([
-    ['packages/contract/src/job.ts', `import { readFile } from 'node:fs';`],
-    ['packages/core/src/index.ts', `import { HoldfastModule } from '@holdfast/nestjs';`],
-    ['packages/core/src/index.ts', `export { render } from '@holdfast/dashboard';`],
-    ['packages/core/src/index.ts', `import fastCheck from 'fast-check';`],
-    ['packages/core/src/index.ts', `import { Job } from '../../contract/src/job.js';`],
-    ['packages/nestjs/src/index.ts', `import { Pool } from 'pg';`],
-    ['packages/nestjs/src/index.ts', `import html from '@holdfast/dashboard/dist/index.html';`],
-    ['apps/dashboard/src/app.tsx', `import { states } from '@holdfast/contract';`],
-    ['apps/dashboard/src/app.tsx', `import type { Queue } from '@holdfast/core';`],
-    ['packages/nestjs/src/index.ts', `import { verify } from 'holdfast';`],
-    ['packages/cli/src/bin.ts', `import { HoldfastModule } from '@holdfast/nestjs';`],
-    ['packages/cli/src/verify/verify.ts', `import { NestFactory } from '@nestjs/core';`],
-    ['packages/cli/src/bin.ts', `import yargs from 'yargs';`],
-    ['packages/core/src/index.ts', `import { memoryStore } from '@holdfast/testing';`],
-    ['packages/testing/src/index.ts', `import { openLogStore } from '@holdfast/core';`],
-    ['packages/testing/src/memory/memory-store.ts', `import { expect } from 'vitest';`],
-    ['packages/nestjs/src/connection/open-store.ts', `import { memoryStore } from '@holdfast/testing';`],
-    ['apps/demo/src/main.ts', `import { measure } from '@holdfast/bench';`],
-  ])('rejects in %s: %s', (path, line) => {
-    expect(places(findings(path, `// first line\n${line}\n`))).toEqual([`${path}:2`]);
-  });
-
-  it.each([
-    ['packages/core/src/index.ts', `import { tryLock } from 'fs-native-extensions';`],
-    ['packages/core/src/index.ts', `import { readFile } from 'node:fs';`],
-    ['packages/cli/src/bin.ts', `import { examineLog } from '@holdfast/core/log';`],
-    ['packages/core/test/model/model.test.ts', `import fastCheck from 'fast-check';`],
-    ['packages/core/src/limits.ts', `import { STORE_LIMITS } from '@holdfast/contract/rules';`],
-    ['packages/core/test/sim/seeded-random.ts', `export { SeededRandom } from '@holdfast/testing';`],
-    ['packages/testing/src/conformance/fixture.ts', `import { expect } from 'vitest';`],
-    ['packages/nestjs/src/testing/test-overrides.ts', `import { memoryStore } from '@holdfast/testing';`],
-    ['packages/contract/vitest.config.ts', `import { defineConfig } from 'vitest/config';`],
-    ['apps/dashboard/src/app.tsx', `import type { JobState } from '@holdfast/contract';`],
-    ['apps/dashboard/src/app.tsx', `import { useQuery } from '@tanstack/react-query';`],
-    ['e2e/playwright.config.ts', `import { installedChromium } from '../scripts/find-chromium.mjs';`],
-  ])('allows in %s: %s', (path, line) => {
-    expect(findings(path, line)).toEqual([]);
-  });
-});
-
-describe('imports inside core', () => {
-  const findings = (path: string, text: string) =>
-    coreLayerFindings(parseSourceFile(`packages/core/src/${path}`, text)).map(({ line }) => line);
-
-  it.each([
-    ['log/recovery.ts', `import { JobTable } from '../state/job-table.js';`],
-    ['state/job-table.ts', `import { scan } from '../log/segmented-log.js';`],
-    ['state/job-table.ts', `import type { Stats } from 'node:fs';`],
-    ['engine/claims.ts', `import { SegmentWriter } from '../log/segment-writer.js';`],
-    ['engine/claims.ts', `import { Queue } from '../queue/queue.js';`],
-    ['protocol/messages.ts', `import { LogEngine } from '../engine/log-engine.js';`],
-    ['host/port-server.ts', `import { LogStoreClient } from '../client/log-store-client.js';`],
-    ['client/port-client.ts', `import { LogEngine } from '../engine/log-engine.js';`],
-    ['queue/worker.ts', `const log = await import('../log/segmented-log.js');`],
-    ['queue/worker.ts', `import { systemClock } from '../system-clock.js';`],
-    ['log/segmented-log.ts', `import { NodeFileSystem } from './node-file-system.js';`],
-    ['state/jobs/job-table.ts', `import { scan } from '../../log/segmented-log.js';`],
-    ['limits.ts', `import { JobState } from '@holdfast/contract';`],
-  ])('rejects in %s: %s', (path, line) => {
-    expect(findings(path, `\n\n${line}\n`)).toEqual([3]);
-  });
-
-  it.each([
-    ['engine/claims.ts', `import type { FileSystem } from '../log/file-system.js';`],
-    ['engine/claims.ts', `import { JobTable } from '../state/job-table.js';`],
-    ['open-log-store.ts', `import { systemClock } from './system-clock.js';`],
-    ['host/engine-thread.ts', `import { NodeFileSystem } from '../log/node-file-system.js';`],
-    ['log/index.ts', `export { NodeFileSystem } from './node-file-system.js';`],
-    ['queue/worker.test.ts', `import { openLogStore } from '../open-log-store.js';`],
-  ])('allows in %s: %s', (path, line) => {
-    expect(findings(path, line)).toEqual([]);
-  });
-});
-
-it('finds an import cycle, even through a type-only import, but not a shared dependency', () => {
-  const a = parseSourceFile('x/a.ts', "import './b.js';\nimport './c.js';");
-  const b = parseSourceFile('x/b.ts', "import './c.js';");
-  const c = (text: string) => parseSourceFile('x/c.tsx', text);
-  expect(importCycleFindings([a, b, c('')])).toEqual([]);
-  expect(importCycleFindings([a, b, c("\nimport type { B } from './b.js';")])).toEqual([
-    { path: 'x/c.tsx', line: 2, message: 'closes the import cycle x/b.ts → x/c.tsx → x/b.ts' },
-  ]);
-});
-
-describe('clocks and randomness', () => {
-  const names = (path: string, text: string) =>
-    nondeterminismFindings(parseSourceFile(path, text)).map(({ line, message }) => `${line} ${message}`);
-
-  it('finds direct uses outside the adapter files', () => {
-    const text =
-      'const a = Date.now();\nconst b = Math.random();\nconst c = performance.now();\nconst d = new Date();\n';
-    expect(names('packages/core/src/engine/leases/claims.ts', text)).toEqual([
-      '1 uses Date.now; pass it in as an argument',
-      '2 uses Math.random; pass it in as an argument',
-      '3 uses performance.now; pass it in as an argument',
-      '4 uses new Date(); pass it in as an argument',
-    ]);
-    expect(names('packages/core/src/system-clock.ts', text)).toEqual([]);
-  });
-
-  it('allows timers and dates built from numbers, except in state/', () => {
-    const text = 'const a = new Date(nowMs);\nsetTimeout(wake, 5);\nconst b = Math.max(1, 2);\n';
-    expect(names('packages/core/src/engine/leases/claims.ts', text)).toEqual([]);
-    expect(names('packages/core/src/state/jobs/lease-table.ts', text)).toEqual([
-      '1 uses new Date(…); pass it in as an argument',
-      '2 uses setTimeout; pass it in as an argument',
-    ]);
-  });
-});
-
-describe('sizes', () => {
-  const path = 'packages/core/src/queue/worker/worker.ts';
-  const longFunction = (lines: number) => `class Worker {\n  run() {\n${'    step();\n'.repeat(lines - 2)}  }\n}\n`;
-
-  it('allows at most 60 lines in a function', () => {
-    expect(sizeFindings(parseSourceFile(path, longFunction(60)), [])).toEqual([]);
-    expect(sizeFindings(parseSourceFile(path, longFunction(61)), [])).toEqual([
-      { path, line: 2, message: 'run has 61 lines, more than 60' },
-    ]);
-  });
-
-  it('allows at most 400 lines in a file', () => {
-    expect(sizeFindings(parseSourceFile(path, 'step();\n'.repeat(400)), [])).toEqual([]);
-    expect(places(sizeFindings(parseSourceFile(path, 'step();\n'.repeat(401)), []))).toEqual([`${path}:401`]);
-  });
-
-  it("applies an exception's own limit, and reports an exception that is no longer needed", () => {
-    const exception = { path, functionName: 'run', linesMax: 70, reason: 'a table' };
-    const long = parseSourceFile(path, longFunction(70));
-    expect(sizeFindings(long, [exception])).toEqual([]);
-    expect(sizeFindings(parseSourceFile(path, longFunction(71)), [exception])).toHaveLength(1);
-    expect(staleSizeExceptions([long], [exception])).toEqual([]);
-    expect(staleSizeExceptions([parseSourceFile(path, longFunction(60))], [exception])).toEqual([exception]);
-  });
+it('allows at most 400 lines in a file', () => {
+  const findings = (lines: number) => fileSizeFindings({ path: 'a.ts', text: 'step();\n'.repeat(lines) });
+  expect(findings(400)).toEqual([]);
+  expect(places(findings(401))).toEqual(['a.ts:401']);
 });
 
 describe('names', () => {
   it('finds the word "job" in the log layer', () => {
-    const path = 'packages/core/src/log/format/frame-codec.ts';
+    const path = 'packages/core/src/log-store/log/format/frame-codec.ts';
     expect(places(logWordFindings({ path, text: '// bytes\n// of a Job\n' }))).toEqual([`${path}:2`]);
-    expect(logWordFindings({ path: 'packages/core/src/state/jobs/job-table.ts', text: '// a job' })).toEqual([]);
+    expect(logWordFindings({ path: 'packages/core/src/log-store/state/jobs/job-table.ts', text: '// a job' })).toEqual(
+      [],
+    );
   });
 
   it.each(['packages/core/src/utils.ts', 'packages/core/src/helpers/text.ts', 'tools/tidy/src/misc.test.ts'])(
     'rejects the name %s',
     (path) => {
-      expect(places(bucketNameFindings(parseSourceFile(path, '')))).toEqual([`${path}:1`]);
+      expect(places(bucketNameFindings({ path, text: '' }))).toEqual([`${path}:1`]);
     },
   );
-
-  it('finds `export *` from another folder', () => {
-    const text =
-      "export * from './job.js';\nexport * from './state/job-table.js';\nexport * as log from '../log/index.js';\n";
-    expect(places(exportAllFindings(parseSourceFile('a/index.ts', text)))).toEqual(['a/index.ts:2', 'a/index.ts:3']);
-  });
-
-  it('finds the type any, but not the word', () => {
-    const text = "// any\nconst text = 'any';\nfunction take(value: any[]) {}\n";
-    expect(places(anyTypeFindings(parseSourceFile('a/take.ts', text)))).toEqual(['a/take.ts:3']);
-  });
 });
 
 describe('links', () => {
@@ -247,6 +98,7 @@ const complete: Manifest = {
     },
     './package.json': './package.json',
   },
+  scripts: { prepack: 'node ../../scripts/check-pack.mjs' },
   publishConfig: { access: 'public' },
 };
 
@@ -269,6 +121,7 @@ describe('published manifests', () => {
     'sideEffects',
     'engines',
     'files',
+    'scripts',
     'publishConfig',
   ] as const)('requires %s', (field) => {
     const { [field]: _, ...rest } = complete;

@@ -3,7 +3,7 @@ import type {
   FlowActionResponse,
   FlowId,
   FlowResponse,
-  FlowState,
+  FlowsQuery,
   FlowsResponse,
 } from '@holdfast/contract';
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query';
@@ -12,11 +12,12 @@ import { invalidateAfterAction } from './actions.js';
 import { getJson, postJson } from './http.js';
 import { PAGE_ROWS } from './jobs.js';
 
-export function flowsQuery(state: FlowState | undefined, cursor: string | undefined, refresh: RefreshOptions) {
+export function flowsQuery(filter: FlowsQuery, cursor: string | undefined, refresh: RefreshOptions) {
+  const filterKey = JSON.stringify(filter);
   return queryOptions({
-    queryKey: ['flows', state, cursor],
-    queryFn: ({ signal }) => getJson<FlowsResponse>(['flows'], { state, limit: PAGE_ROWS, cursor }, signal),
-    placeholderData: (previous, previousQuery) => (previousQuery?.queryKey[1] === state ? previous : undefined),
+    queryKey: ['flows', filterKey, cursor],
+    queryFn: ({ signal }) => getJson<FlowsResponse>(['flows'], { ...filter, limit: PAGE_ROWS, cursor }, signal),
+    placeholderData: (previous, previousQuery) => (previousQuery?.queryKey[1] === filterKey ? previous : undefined),
     ...refresh,
   });
 }
@@ -29,7 +30,7 @@ export function flowQuery(id: FlowId, refresh: RefreshOptions) {
   });
 }
 
-export type FlowActionKind = 'retry' | 'cancel';
+export type FlowActionKind = 'retry' | 'cancel' | 'remove';
 
 export function useFlowAction(id: FlowId, kind: FlowActionKind) {
   const client = useQueryClient();

@@ -1,126 +1,146 @@
-import { lazy, Suspense, useId, useState } from 'react';
+import { type ReactNode, useId, useState } from 'react';
 import { classNames } from '../components/class-names.js';
 import { Button } from '../components/controls/button.js';
 import table from '../components/data/table.module.css';
-import { EmptyState } from '../components/feedback/empty-state.js';
 import { ScrollRegion } from '../components/scroll-region.js';
-import { chunkLoadFailed } from '../errors/chunk-load-error.js';
-import { formatClock } from '../format/time.js';
+import { formatClock, formatDayAndMinute } from '../format/time.js';
 import styles from './chart-frame.module.css';
+import { ChartOverlay } from './chart-overlay.js';
 import { chartText } from './chart-text.js';
-import { type TimeSeries, withGaps } from './series.js';
+import type { Marker } from './markers.js';
+import { type ChartData, type Period, type Series, startOf } from './series.js';
+import { TimeChart } from './time-chart.js';
 
-const TimeChart = lazy(() => import('./time-chart.js').catch(chunkLoadFailed));
-
-interface ChartFrameProps {
+export interface ChartFrameProps {
   readonly title: string;
   readonly note: string;
   /** Describes the chart for screen readers. */
   readonly summary: string;
-  readonly stepMs: number;
-  readonly scale: 'linear' | 'log';
-  readonly format: (value: number) => string;
-  readonly data: TimeSeries;
-  /** `columns` and `rows` hold the same data for the table view. */
-  readonly columns: readonly string[];
-  readonly rows: readonly (readonly string[])[];
+  readonly data: ChartData;
+  readonly markers: readonly Marker[];
+  readonly onZoom: (period: Period) => void;
+  readonly footer?: ReactNode;
 }
 
-/** Wraps a time chart with a title, a legend that shows the values at the cursor, and an alternative table view. */
-export function ChartFrame(props: ChartFrameProps) {
+/** A time chart with a title, a legend that shows the values at the cursor, and an alternative table view. */
+export default function ChartFrame({ title, note, summary, data, markers, onZoom, footer }: ChartFrameProps) {
   const [asTable, setAsTable] = useState(false);
   const [cursor, setCursor] = useState<number | null>(null);
   const titleId = useId();
-  const data = withGaps(props.data, props.stepMs);
-  const empty = props.data.timesMs.length === 0;
+  const shown = cursor ?? indexesWithValues(data).at(-1) ?? data.length - 1;
   return (
     <section className={styles.frame} aria-labelledby={titleId}>
       <header className={styles.header}>
-        <h2 id={titleId}>{props.title}</h2>
-        {!empty && (
-          <Button variant="quiet" size="small" onClick={() => setAsTable(!asTable)}>
-            {asTable ? chartText.chart : chartText.table}
-          </Button>
-        )}
+        <h2 id={titleId}>{title}</h2>
+        <Button variant="quiet" size="small" onClick={() => setAsTable(!asTable)}>
+          {asTable ? chartText.chart : chartText.table}
+        </Button>
       </header>
-      <p className={styles.note}>{props.note}</p>
-      {empty ? (
-        <EmptyState title={chartText.empty} />
-      ) : asTable ? (
-        <ChartTable {...props} />
+      <p className={styles.note}>{note}</p>
+      {asTable ? (
+        <ChartTable title={title} data={data} />
       ) : (
         <>
-          <Legend data={data} at={cursor ?? data.timesMs.length - 1} announce={cursor !== null} format={props.format} />
-          <Suspense fallback={<div className={styles.plot} />}>
-            <TimeChart
-              data={data}
-              scale={props.scale}
-              format={props.format}
-              label={`${props.summary} ${chartText.keys}`}
-              cursor={cursor}
-              onCursor={setCursor}
-            />
-          </Suspense>
+          <Legend data={data} at={shown} announce={cursor !== null} />
+          <div className={styles.plot}>
+            <TimeChart data={data}>
+              <ChartOverlay
+                data={data}
+                markers={markers}
+                label={`${summary} ${chartText.keys}`}
+                cursor={cursor}
+                onCursor={setCursor}
+                onZoom={onZoom}
+              />
+            </TimeChart>
+            {data.heatmap !== undefined && <Distribution counts={data.heatmap.counts[shown] ?? []} />}
+          </div>
         </>
       )}
+      {footer !== undefined && <div className={styles.footer}>{footer}</div>}
     </section>
   );
 }
 
 interface LegendProps {
-  readonly data: TimeSeries;
+  readonly data: ChartData;
   readonly at: number;
   /**
    * Whether screen readers announce changes. True only while the cursor is active: the latest values change constantly.
    */
   readonly announce: boolean;
-  readonly format: (value: number) => string;
 }
 
-function Legend({ data, at, announce, format }: LegendProps) {
-  const atMs = data.timesMs[at];
+function Legend({ data, at, announce }: LegendProps) {
   return (
     <p className={styles.legend} aria-live={announce ? 'polite' : 'off'}>
-      <span className={styles.time}>{atMs === undefined ? chartText.noData : formatClock(atMs)}</span>
-      {data.series.toReversed().map((line) => {
-        const value = line.values[at];
-        return (
-          <span key={line.label} className={styles.item}>
-            <span className={classNames(styles.swatch, styles[line.tone])} aria-hidden="true" />
-            {line.label} <strong>{value === null || value === undefined ? chartText.noData : format(value)}</strong>
-          </span>
-        );
-      })}
+      <span className={styles.time}>{timeAt(data, at)}</span>
+      {data.series.map((line) => (
+        <span key={line.label} className={styles.item}>
+          {line.tone && <span className={classNames(styles.swatch, styles[line.tone])} aria-hidden="true" />}
+          {line.label} <strong>{valueAt(data, line, at)}</strong>
+        </span>
+      ))}
     </p>
   );
 }
 
-function ChartTable({ title, columns, rows }: ChartFrameProps) {
+/** One column of a heatmap, as bars beside its rows. */
+function Distribution({ counts }: { readonly counts: readonly number[] }) {
+  const most = Math.max(1, ...counts);
+  return (
+    <div className={styles.distribution} aria-hidden="true">
+      {[...counts.entries()].map(([row, count]) => (
+        <span key={row} style={{ width: `${(count / most) * 100}%` }} />
+      ))}
+    </div>
+  );
+}
+
+/** Newest first. Intervals without data are omitted. */
+function ChartTable({ title, data }: Pick<ChartFrameProps, 'title' | 'data'>) {
   return (
     <ScrollRegion className={styles.scroll} label={chartText.tableOf(title)}>
-      <table className={classNames(table.table, styles.table)}>
+      <table className={classNames(table.table, table.figures, styles.table)}>
         <thead>
           <tr>
-            {columns.map((column, index) => (
-              <th key={column} scope="col" className={index === 0 ? undefined : table.number}>
-                {column}
+            <th scope="col">{chartText.time}</th>
+            {data.series.map(({ label }) => (
+              <th key={label} scope="col" className={table.number}>
+                {label}
               </th>
             ))}
           </tr>
         </thead>
         <tbody>
-          {rows.toReversed().map((row, index) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: rows are stateless.
-            <tr key={index}>
-              {row.map((cell, column) => (
-                <td key={columns[column]} className={column === 0 ? undefined : table.number}>
-                  {cell}
-                </td>
-              ))}
-            </tr>
-          ))}
+          {indexesWithValues(data)
+            .toReversed()
+            .map((at) => (
+              <tr key={startOf(data, at)}>
+                <td>{timeAt(data, at)}</td>
+                {data.series.map((line) => (
+                  <td key={line.label} className={table.number}>
+                    {valueAt(data, line, at)}
+                  </td>
+                ))}
+              </tr>
+            ))}
         </tbody>
       </table>
     </ScrollRegion>
   );
+}
+
+function indexesWithValues({ length, series }: ChartData): number[] {
+  return Array.from({ length }, (_, index) => index).filter((at) => series.some(({ values }) => values[at] !== null));
+}
+
+function timeAt(data: ChartData, index: number): string {
+  const atMs = startOf(data, index);
+  return data.stepMs < 60_000 ? formatClock(atMs) : formatDayAndMinute(atMs);
+}
+
+function valueAt(data: ChartData, { values, format = data.format }: Series, index: number): string {
+  const value = values[index] ?? null;
+  return value === null ? chartText.noValue : format(value);
 }

@@ -1,44 +1,46 @@
-import type uPlot from 'uplot';
-import { formatMinute } from '../format/time.js';
+import uPlot from 'uplot';
+import { formatClock, formatDay, formatMinute } from '../format/time.js';
+import type { TimeZone } from '../settings/time-zone.js';
 import type { ChartColours } from './chart-colours.js';
-import type { Series } from './series.js';
+import { type ChartData, largestOf, type Series, startOf } from './series.js';
 
-/** Axis steps (0.1, 0.2, 0.5, 1, 2, …) that a rate label can show without rounding. */
-const VALUE_STEPS = Array.from({ length: 10 }, (_, power) =>
-  [1, 2, 5].map((digit) => (digit * 10 ** power) / 10),
+/** The space around the plotted area, in CSS pixels. */
+export const PLOT_MARGINS = { top: 20, right: 18, bottom: 30, left: 74 } as const;
+
+/** 0.001, 0.002, 0.005, 0.01 and so on. */
+const ROUND_VALUES = Array.from({ length: 15 }, (_, power) =>
+  [1, 2, 5].map((digit) => (digit * 10 ** power) / 1_000),
 ).flat();
-/** The labels show minutes, so ticks are at least a minute apart. */
-const TIME_STEPS_SECONDS = [60, 120, 300, 600, 900, 1_800, 3_600];
 
-interface ChartSetup {
-  readonly width: number;
-  readonly height: number;
-  readonly colours: ChartColours;
-  readonly series: readonly Series[];
-  readonly scale: 'linear' | 'log';
-  readonly format: (value: number) => string;
-  readonly onCursor: (index: number | null) => void;
+/** @param data Returns the current data, which changes during the life of a plot. */
+export function chartOptions(
+  data: () => ChartData,
+  colours: ChartColours,
+  zone: TimeZone,
+): Omit<uPlot.Options, 'width' | 'height'> {
+  return {
+    ms: 1,
+    ...(zone === 'utc' && { tzDate: (atMs: number) => uPlot.tzDate(new Date(atMs), 'Etc/UTC') }),
+    padding: [PLOT_MARGINS.top, PLOT_MARGINS.right, 0, 0],
+    legend: { show: false },
+    cursor: { show: false },
+    hooks: { drawAxes: [(plot) => paintHeatmap(plot, data(), colours)] },
+    scales: { x: { time: true, range: () => [data().fromMs, startOf(data(), data().length)] }, y: valueScale(data) },
+    axes: [timeAxis(colours), valueAxis(colours, data)],
+    series: [{}, ...data().series.map((line) => seriesOptions(line, colours))],
+  };
 }
 
-export function chartOptions(setup: ChartSetup): uPlot.Options {
-  const { colours } = setup;
+function seriesOptions({ tone, shape }: Series, colours: ChartColours): uPlot.Series {
+  if (tone === undefined) return { show: false };
+  const colour = colours[tone];
+  const bars = shape === 'bars' && uPlot.paths.bars?.({ size: [0.8, 24, 3] });
+  if (bars) return { paths: bars, fill: colour, width: 0, points: { show: false } };
   return {
-    width: setup.width,
-    height: setup.height,
-    legend: { show: false },
-    cursor: { y: false, points: { size: 6 }, drag: { x: false, y: false } },
-    hooks: { setCursor: [(plot) => setup.onCursor(plot.cursor.idx ?? null)] },
-    scales: { x: { time: true }, y: valueScale(setup.scale) },
-    axes: [timeAxis(colours), valueAxis(colours, setup)],
-    series: [
-      {},
-      ...setup.series.map((line) => ({
-        label: line.label,
-        stroke: colours[line.tone],
-        width: line.tone === 'muted' ? 1 : 1.5,
-        points: { show: true, size: 3, filter: (plot: uPlot, index: number) => isolatedPoints(plot.data[index] ?? []) },
-      })),
-    ],
+    stroke: colour,
+    ...(shape === 'area' && { fill: `color-mix(in srgb, ${colour} 10%, transparent)` }),
+    width: tone === 'muted' ? 1 : 1.5,
+    points: { show: true, size: 4, fill: colour, filter: (plot, index) => isolatedPoints(plot.data[index] ?? []) },
   };
 }
 
@@ -51,37 +53,71 @@ function isolatedPoints(values: ArrayLike<number | null | undefined>): number[] 
 }
 
 /** Latencies span orders of magnitude and use a log scale. Counts use a linear scale that starts at zero. */
-function valueScale(scale: 'linear' | 'log'): uPlot.Scale {
-  if (scale === 'log') return { distr: 3, log: 10 };
-  return { range: (_plot, _min, max) => [0, Math.max(1, max * 1.1)] };
+function valueScale(data: () => ChartData): uPlot.Scale {
+  if (data().scale === 'linear') return { range: () => [0, Math.max(1, ...data().series.map(largestOf)) * 1.05] };
+  return { distr: 3, log: 10, range: () => logRange(data()), clamp: (_plot, _value, min) => min };
+}
+
+function logRange({ heatmap, series }: ChartData): [min: number, max: number] {
+  const values =
+    heatmap?.edges ?? series.flatMap((line) => (line.tone ? line.values.flatMap((value) => value || []) : []));
+  if (values.length === 0) return [1, 10];
+  const margin = heatmap === undefined ? 2 : 1;
+  return [Math.min(...values) / margin, Math.max(...values) * margin];
 }
 
 function timeAxis(colours: ChartColours): uPlot.Axis {
   return {
     ...axisStyle(colours),
-    size: 30,
+    size: PLOT_MARGINS.bottom,
     grid: { show: false },
-    space: 56,
-    incrs: TIME_STEPS_SECONDS,
-    values: (_plot, splits) => splits.map((seconds) => formatMinute(seconds * 1_000)),
+    space: 60,
+    values: (_plot, splits, _axis, _space, stepMs) => splits.map(stepMs < 60_000 ? formatClock : minuteOrDay),
   };
 }
 
-function valueAxis(colours: ChartColours, { scale, format }: ChartSetup): uPlot.Axis {
-  const style = axisStyle(colours);
+function minuteOrDay(atMs: number): string {
+  const minute = formatMinute(atMs);
+  return minute === '00:00' ? formatDay(atMs) : minute;
+}
+
+function valueAxis(colours: ChartColours, data: () => ChartData): uPlot.Axis {
   return {
-    ...style,
-    size: 62,
-    space: 36,
-    ...(scale === 'log' ? onlyPowersOfTen(style) : { incrs: VALUE_STEPS }),
-    values: (_plot, splits) => splits.map((value) => (value === null ? '' : format(value))),
+    ...axisStyle(colours),
+    size: PLOT_MARGINS.left,
+    gap: 2,
+    space: 28,
+    incrs: ROUND_VALUES.filter(Number.isInteger),
+    ...(data().scale === 'log' && { splits: () => logTicks(...logRange(data())) }),
+    filter: (_plot, splits) => splits,
+    values: (_plot, splits) => splits.map((value) => data().format(value)),
   };
 }
 
 /** By default a log scale has a tick at every digit (1, 2, … 9, 10, 20, …), which is too dense. */
-function onlyPowersOfTen({ grid, ticks }: uPlot.Axis): uPlot.Axis {
-  const filter: uPlot.Axis.Filter = (_plot, splits) => splits.map((value) => (isPowerOfTen(value) ? value : null));
-  return { filter, grid: { ...grid, filter }, ticks: { ...ticks, filter } };
+function logTicks(min: number, max: number): number[] {
+  const ticks = ROUND_VALUES.filter((value) => value >= min && value <= max);
+  return ticks.length > 6 ? ticks.filter(isPowerOfTen) : ticks;
+}
+
+/** Shades each cell by the logarithm of its count, so that rare values stay visible. */
+function paintHeatmap({ ctx, bbox }: uPlot, { heatmap }: ChartData, colours: ChartColours): void {
+  if (heatmap === undefined) return;
+  const most = Math.max(...heatmap.counts.flat());
+  const width = bbox.width / heatmap.counts.length;
+  const height = bbox.height / (heatmap.edges.length - 1);
+  const leftOf = (column: number) => Math.round(bbox.left + column * width);
+  ctx.save();
+  ctx.fillStyle = colours.accent;
+  for (const [column, counts] of heatmap.counts.entries()) {
+    for (const [row, count] of counts.entries()) {
+      if (count === 0) continue;
+      ctx.globalAlpha = 0.14 + 0.76 * (Math.log1p(count) / Math.log1p(most));
+      const top = bbox.top + bbox.height - (row + 1) * height;
+      ctx.fillRect(leftOf(column), top, leftOf(column + 1) - leftOf(column), height - 1);
+    }
+  }
+  ctx.restore();
 }
 
 function axisStyle(colours: ChartColours): uPlot.Axis {

@@ -2,7 +2,10 @@ export const chartText = {
   table: 'Table',
   tableOf: (title: string) => `${title}, as a table`,
   chart: 'Chart',
-  empty: 'No data in this time range',
-  noData: '–',
-  keys: 'Use the arrow keys to read each point.',
+  time: 'Time',
+  noValue: '–',
+  noData: 'No data',
+  more: (count: number) => `and ${count} more`,
+  keyHint: 'Shift + ← → selects, Enter zooms',
+  keys: 'Use the arrow keys to read each point. To zoom, select a period with Shift and the arrow keys, then press Enter.',
 } as const;

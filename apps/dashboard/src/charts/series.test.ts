@@ -1,12 +1,10 @@
 import { expect, it } from 'vitest';
-import { withGaps } from './series.js';
+import { gapsOf } from './series.js';
 
-it('inserts a gap only where intervals are missing', () => {
-  const data = {
-    timesMs: [0, 10, 40, 50],
-    series: [{ label: 'p50', tone: 'accent' as const, values: [1, 2, 3, null] }],
-  };
-  const { timesMs, series } = withGaps(data, 10);
-  expect(timesMs).toEqual([0, 10, 20, 40, 50]);
-  expect(series[0]?.values).toEqual([1, 2, null, 3, null]);
+it('finds each run of missing points, and does not take zero for a gap', () => {
+  expect(gapsOf({ fromMs: 100, stepMs: 10 }, [null, null, 0, 3, null, 0, null])).toEqual([
+    { fromMs: 100, toMs: 120 },
+    { fromMs: 140, toMs: 150 },
+    { fromMs: 160, toMs: 170 },
+  ]);
 });

@@ -1,73 +1,60 @@
-import { type KeyboardEvent, useEffect, useRef } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import uPlot from 'uplot';
 import 'uplot/dist/uPlot.min.css';
+import { useSetting } from '../settings/stored-setting.js';
 import { onThemeChange } from '../settings/theme.js';
+import { type TimeZone, timeZoneSetting } from '../settings/time-zone.js';
 import { chartColours } from './chart-colours.js';
-import { chartOptions } from './chart-options.js';
-import type { TimeSeries } from './series.js';
+import { chartOptions, PLOT_MARGINS } from './chart-options.js';
+import { type ChartData, startOf } from './series.js';
 import styles from './time-chart.module.css';
 
-export interface TimeChartProps {
-  readonly data: TimeSeries;
-  readonly scale: 'linear' | 'log';
-  readonly format: (value: number) => string;
-  readonly label: string;
-  /** Index of the point under the cursor, or `null`. */
-  readonly cursor: number | null;
-  readonly onCursor: (index: number | null) => void;
+interface TimeChartProps {
+  /** The series and the scale must stay the same while the chart is mounted. Only their values may change. */
+  readonly data: ChartData;
+  /** Laid over the area between the axes. */
+  readonly children: ReactNode;
 }
 
-/** A uPlot line chart. New data updates the existing plot, and a theme change recreates it. */
-export default function TimeChart(props: TimeChartProps) {
+/** Draws with uPlot. New data updates the existing plot, and a new theme or time zone recreates it. */
+export function TimeChart({ data, children }: TimeChartProps) {
   const container = useRef<HTMLDivElement>(null);
   const plot = useRef<uPlot>(undefined);
-  const latest = useRef(props);
-  latest.current = props;
-  const lines = props.data.series.map((line) => line.label).join();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: recreate the plot when its series change.
+  const latest = useRef(data);
+  latest.current = data;
+  const zone = useSetting(timeZoneSetting);
   useEffect(() => {
     const element = container.current;
-    return element === null ? undefined : mountPlot(element, plot, latest);
-  }, [lines]);
-  useEffect(() => plot.current?.setData(plotData(props.data)), [props.data]);
-  useEffect(() => plot.current && showCursor(plot.current, props.cursor), [props.cursor]);
+    return element === null ? undefined : mountPlot(element, plot, () => latest.current, zone);
+  }, [zone]);
+  useEffect(() => plot.current?.setData(plotData(data)), [data]);
   return (
-    <div
-      ref={container}
-      role="img"
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: the arrow keys move the chart's cursor.
-      tabIndex={0}
-      aria-label={props.label}
-      className={styles.plot}
-      onKeyDown={(event) => moveCursor(event, props)}
-      onBlur={() => props.onCursor(null)}
-    />
+    <div className={styles.chart}>
+      <div ref={container} className={styles.canvas} />
+      <div className={styles.area} style={PLOT_MARGINS}>
+        {children}
+      </div>
+    </div>
   );
 }
 
 function mountPlot(
   element: HTMLDivElement,
   plot: { current: uPlot | undefined },
-  latest: { readonly current: TimeChartProps },
+  data: () => ChartData,
+  zone: TimeZone,
 ): () => void {
+  const size = () => ({ width: element.clientWidth, height: element.clientHeight });
   const make = () => {
     plot.current?.destroy();
-    const { data, scale, format } = latest.current;
-    const options = chartOptions({
-      width: element.clientWidth,
-      height: element.clientHeight,
-      colours: chartColours(element),
-      series: data.series,
-      scale,
-      format,
-      onCursor: (index) => latest.current.onCursor(index),
-    });
-    plot.current = new uPlot(options, plotData(data), element);
+    plot.current = new uPlot(
+      { ...size(), ...chartOptions(data, chartColours(element), zone) },
+      plotData(data()),
+      element,
+    );
   };
   make();
-  const observer = new ResizeObserver(() =>
-    plot.current?.setSize({ width: element.clientWidth, height: element.clientHeight }),
-  );
+  const observer = new ResizeObserver(() => plot.current?.setSize(size()));
   observer.observe(element);
   const unsubscribe = onThemeChange(make);
   return () => {
@@ -78,23 +65,8 @@ function mountPlot(
   };
 }
 
-/** uPlot moves its own cursor on pointer events. This applies cursor changes made with the keyboard. */
-function showCursor(plot: uPlot, index: number | null): void {
-  if ((plot.cursor.idx ?? null) === index) return;
-  const seconds = index === null ? undefined : plot.data[0][index];
-  const left = seconds === undefined ? -10 : plot.valToPos(seconds, 'x');
-  plot.setCursor({ left, top: left });
-}
-
-function plotData(data: TimeSeries): uPlot.AlignedData {
-  return [data.timesMs.map((ms) => ms / 1_000), ...data.series.map((line) => [...line.values])];
-}
-
-function moveCursor(event: KeyboardEvent, { data, cursor, onCursor }: TimeChartProps): void {
-  const last = data.timesMs.length - 1;
-  const from = cursor ?? last + 1;
-  const target = { ArrowLeft: from - 1, ArrowRight: from + 1, Home: 0, End: last }[event.key];
-  if (target === undefined) return;
-  event.preventDefault();
-  onCursor(Math.min(last, Math.max(0, target)));
+/** Each value is drawn in the middle of its interval. */
+function plotData(data: ChartData): uPlot.AlignedData {
+  const timesMs = Array.from({ length: data.length }, (_, index) => startOf(data, index + 0.5));
+  return [timesMs, ...data.series.map((line) => [...line.values])];
 }

@@ -1,9 +1,6 @@
 import type { Histogram } from '@holdfast/contract';
 
-/**
- * Buckets per power of two. Must match `@holdfast/contract`, which a test checks. See
- * docs/internals/writing-a-store.md.
- */
+/** Buckets per power of two. Must match `@holdfast/contract`, which a test checks. */
 const SUB_BUCKETS = 16;
 
 /** The bucket's lower bound (inclusive) and upper bound (exclusive). */

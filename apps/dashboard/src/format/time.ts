@@ -59,6 +59,7 @@ function formatsOf(zone: Zone) {
   return {
     clock: new Intl.DateTimeFormat('en-GB', { ...minute, second: '2-digit', ...timeZone }),
     minute: new Intl.DateTimeFormat('en-GB', { ...minute, ...timeZone }),
+    shortDay: new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', ...timeZone }),
     day: new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', year: 'numeric', ...timeZone }),
   };
 }
@@ -84,6 +85,16 @@ export function formatMoment(atMs: number, nowMs: number): string {
 /** Formats a time for chart axes: `10:41`. */
 export function formatMinute(atMs: number): string {
   return isTime(atMs) ? formats.minute.format(atMs) : String(atMs);
+}
+
+/** Formats a date for chart axes: `29 Nov`. */
+export function formatDay(atMs: number): string {
+  return isTime(atMs) ? formats.shortDay.format(atMs) : String(atMs);
+}
+
+/** Formats a recent time: `29 Nov, 10:41`. */
+export function formatDayAndMinute(atMs: number): string {
+  return `${formatDay(atMs)}, ${formatMinute(atMs)}`;
 }
 
 /** Formats a date and time in the selected zone: `29 Nov 2026, 10:41:07`. */

@@ -10,6 +10,7 @@ import { Toasts } from '../components/feedback/toasts.js';
 import { VisibleText } from '../components/text/visible-text.js';
 import { ErrorBoundary } from '../errors/error-boundary.js';
 import { ErrorView } from '../errors/error-view.js';
+import { useKeepRange } from '../history/use-time-range.js';
 import { useShortcuts } from '../keyboard/shortcuts.js';
 import { togglePause } from '../live/pause.js';
 import { SLOW_REFRESH_MS, useRefresh } from '../live/refresh.js';
@@ -77,7 +78,8 @@ function useAccessError({ isPending, error }: UseQueryResult<MetaResponse, Error
 
 function useGlobalShortcuts(showHelp: () => void): void {
   const [, navigate] = useLocation();
-  const goTo = Object.fromEntries(usePages().map((page) => [`g ${page.key}`, () => navigate(page.path)]));
+  const keepRange = useKeepRange();
+  const goTo = Object.fromEntries(usePages().map((page) => [`g ${page.key}`, () => navigate(keepRange(page.path))]));
   useShortcuts({ ...goTo, '.': togglePause, '?': showHelp });
 }
 

@@ -12,6 +12,7 @@ export const layoutText = {
     schedules: 'Schedules',
     leases: 'Leases',
     storage: 'Storage',
+    alerts: 'Alerts',
     activity: 'Activity',
   },
   deadCount: (count: string) => `${count} dead`,
@@ -35,6 +36,9 @@ export const layoutText = {
   shortcutsOnNote: 'Turn these off if they interfere with speech input or a screen reader.',
   pageTitle: (page: string, environment: string | undefined) =>
     environment === undefined ? `${page} · Holdfast` : `${page} · ${environment} · Holdfast`,
+  stores: 'Stores',
+  store: (name: string) => `Store: ${name}`,
+  storeNotServed: 'To open it here, add it to the connections option of HoldfastAdminModule.',
   storeHealth: {
     opening: 'The store is opening',
     full: 'The disk is full: new jobs are rejected',

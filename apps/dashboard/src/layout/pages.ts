@@ -9,7 +9,7 @@ export interface PageEntry {
   readonly icon: IconName;
   readonly title: string;
   /** The optional store feature that the page needs. */
-  readonly feature?: 'flows' | 'schedules';
+  readonly feature?: 'flows' | 'schedules' | 'alerts';
 }
 
 /** The pages in sidebar order. Pressing `g` and then `key` opens a page. */
@@ -21,6 +21,7 @@ export const PAGES: readonly PageEntry[] = [
   { path: '/schedules', key: 'c', icon: 'schedules', title: layoutText.pages.schedules, feature: 'schedules' },
   { path: '/leases', key: 'l', icon: 'leases', title: layoutText.pages.leases },
   { path: '/storage', key: 's', icon: 'storage', title: layoutText.pages.storage },
+  { path: '/alerts', key: 'n', icon: 'alerts', title: layoutText.pages.alerts, feature: 'alerts' },
   { path: '/activity', key: 'a', icon: 'activity', title: layoutText.pages.activity },
 ];
 

@@ -4,6 +4,7 @@ import { overviewQuery } from '../api/overview.js';
 import { classNames } from '../components/class-names.js';
 import { Icon } from '../components/icon.js';
 import { formatCount } from '../format/number.js';
+import { useKeepRange } from '../history/use-time-range.js';
 import { SLOW_REFRESH_MS, useRefresh } from '../live/refresh.js';
 import { layoutText } from './layout-text.js';
 import { sectionOf, usePages } from './pages.js';
@@ -12,6 +13,7 @@ import styles from './sidebar.module.css';
 export function Sidebar() {
   const [location] = useLocation();
   const pages = usePages();
+  const keepRange = useKeepRange();
   const overview = useQuery(overviewQuery(useRefresh(SLOW_REFRESH_MS)));
   const dead = overview.data?.queues.reduce((sum, queue) => sum + queue.counts.dead, 0) ?? 0;
   return (
@@ -24,7 +26,7 @@ export function Sidebar() {
         {pages.map((page) => (
           <li key={page.path}>
             <Link
-              href={page.path}
+              href={keepRange(page.path)}
               title={page.title}
               aria-current={location === page.path ? 'page' : undefined}
               className={classNames(styles.link, sectionOf(location) === page.path && styles.current)}

@@ -12,6 +12,7 @@ import { useServerNow } from '../live/server-now.js';
 import { useSetting } from '../settings/stored-setting.js';
 import { timeZoneSetting, toggleTimeZone } from '../settings/time-zone.js';
 import { layoutText } from './layout-text.js';
+import { StoreSwitcher } from './store-switcher.js';
 import { ThemeSwitch } from './theme-switch.js';
 import styles from './top-bar.module.css';
 
@@ -24,6 +25,7 @@ export function TopBar({ onHelp, onCommands }: TopBarProps) {
   const meta = useQuery(metaQuery).data;
   return (
     <header className={styles.topBar}>
+      {meta?.stores !== undefined && <StoreSwitcher stores={meta.stores} />}
       {meta?.environment !== undefined && (
         <span
           className={classNames(styles.environment, styles[meta.environment.tone])}

@@ -13,7 +13,7 @@ export type TabMessage =
   | { readonly kind: 'status'; readonly open: boolean };
 
 /** The part of `EventSource` that `EventStream` needs. */
-export interface EventSourcePort {
+interface EventSourcePort {
   close(): void;
 }
 

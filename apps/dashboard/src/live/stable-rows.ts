@@ -37,7 +37,7 @@ export function useStableRows<Row extends { readonly id: string }>(
 }
 
 /** Updates the rows of `shown` from `fresh` without reordering them. Rows missing from `fresh` keep their last data. */
-export function mergeInPlace<Row extends { readonly id: string }>(
+function mergeInPlace<Row extends { readonly id: string }>(
   shown: readonly Row[],
   fresh: readonly Row[],
 ): StableRows<Row> {

@@ -9,22 +9,24 @@ const TYPING_MS = 350;
 interface SearchFieldProps {
   /** The text that the list is filtered by. */
   readonly text: string | undefined;
+  /** Default: `q`. */
+  readonly parameter?: string;
   readonly label: string;
   readonly placeholder: string;
   readonly disabled?: boolean;
 }
 
-/** Sets the `q` URL parameter after a pause in typing, and returns to the first page. Pressing `/` focuses it. */
-export function SearchField({ text = '', ...rest }: SearchFieldProps) {
+/** Sets a URL parameter after a pause in typing, and returns to the first page. Pressing `/` focuses the `q` field. */
+export function SearchField({ text = '', parameter = 'q', ...rest }: SearchFieldProps) {
   const [path, navigate] = useLocation();
   const search = useSearch();
   const [typed, setTyped] = useState(text);
   const field = useRef<HTMLInputElement>(null);
-  useShortcuts({ '/': () => field.current?.focus() });
+  useShortcuts(parameter === 'q' ? { '/': () => field.current?.focus() } : {});
   useEffect(() => setTyped(text), [text]);
   useEffect(() => {
     if (typed === text) return undefined;
-    const find = () => navigate(`${path}${withParams(search, { q: typed || undefined, cursor: undefined })}`);
+    const find = () => navigate(`${path}${withParams(search, { [parameter]: typed || undefined, cursor: undefined })}`);
     const timer = setTimeout(find, TYPING_MS);
     return () => clearTimeout(timer);
   });

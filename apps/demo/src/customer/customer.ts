@@ -1,8 +1,8 @@
+import { SeededRandom } from '@holdfast/testing';
 import { Inject, Injectable, Logger, type OnApplicationBootstrap, type OnModuleDestroy } from '@nestjs/common';
 import { type DemoConfig } from '../demo-config.js';
 import { DEMO_CONFIG } from '../demo-config.module.js';
 import { OrdersService } from '../orders/orders.service.js';
-import { SeededRandom } from '../seeded-random.js';
 import { randomOrder } from './random-order.js';
 
 const PAUSE_MS_MIN = 500;

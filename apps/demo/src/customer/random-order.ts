@@ -1,5 +1,5 @@
+import { type SeededRandom } from '@holdfast/testing';
 import { type OrderForm } from '../orders/order.js';
-import { type SeededRandom } from '../seeded-random.js';
 
 const FIRST_NAMES = ['Ada', 'Alan', 'Barbara', 'Edsger', 'Frances', 'Grace', 'Jean', 'Katherine', 'Niklaus', 'Radia'];
 const LAST_NAMES = [

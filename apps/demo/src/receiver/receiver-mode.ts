@@ -1,4 +1,4 @@
-import { type SeededRandom } from '../seeded-random.js';
+import { type SeededRandom } from '@holdfast/testing';
 
 /** How the receiver responds to one request. */
 export type ResponseKind = 'ok' | 'error' | 'hang' | 'gone' | 'busy';

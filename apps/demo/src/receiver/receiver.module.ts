@@ -1,7 +1,7 @@
+import { SeededRandom } from '@holdfast/testing';
 import { Module } from '@nestjs/common';
 import { type DemoConfig } from '../demo-config.js';
 import { DEMO_CONFIG } from '../demo-config.module.js';
-import { SeededRandom } from '../seeded-random.js';
 import { ReceiverController } from './receiver.controller.js';
 import { Receiver } from './receiver.js';
 

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import { type SeededRandom } from '@holdfast/testing';
 import { type OnApplicationShutdown } from '@nestjs/common';
 import { LOOPBACK, portOf } from '../http/free-port.js';
-import { type SeededRandom } from '../seeded-random.js';
 import { nextResponse, type ReceiverMode, type ResponseKind } from './receiver-mode.js';
 
 export interface ReceiverReport {

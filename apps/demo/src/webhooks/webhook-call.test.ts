@@ -1,10 +1,10 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { RateLimited, UnrecoverableError } from '@holdfast/nestjs';
+import { SeededRandom } from '@holdfast/testing';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type Order } from '../orders/order.js';
 import { Receiver } from '../receiver/receiver.js';
-import { SeededRandom } from '../seeded-random.js';
 import { callWebhook } from './webhook-call.js';
 
 const order: Order = {

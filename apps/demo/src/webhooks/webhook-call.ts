@@ -3,7 +3,7 @@ import { type Order, totalCents } from '../orders/order.js';
 import { withTimeout } from './with-timeout.js';
 
 /** Well below the lease duration, so that a hanging request fails the attempt before the lease can expire. */
-export const TIMEOUT_MS = 2_000;
+const TIMEOUT_MS = 2_000;
 
 /**
  * Notifies the receiver of an order. It may be notified twice, so the order id is sent as an idempotency key.

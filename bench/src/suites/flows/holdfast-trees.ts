@@ -5,7 +5,7 @@ import { CONCURRENCY } from './plan.js';
 import { TreeRun } from './tree-run.js';
 
 /** Returns a function that enqueues one tree. */
-export function treeProducer(store: JobStore, leaves: number): () => Promise<unknown> {
+function treeProducer(store: JobStore, leaves: number): () => Promise<unknown> {
   const flows = new Flows({ store });
   const [leafQueue, rootQueue] = [new Queue('leaves', { store }), new Queue('roots', { store })];
   const after = Array.from({ length: leaves }, (_, number) => `leaf-${number}`);

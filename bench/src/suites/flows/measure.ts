@@ -1,4 +1,3 @@
-import { PLAIN_JOBS, type PlainRatios } from '../../load/plain-ratios.js';
 import { stepRunner } from '../../runner/steps.js';
 import { progress } from '../../runner/suite.js';
 import type { Subject } from '../store-subjects.js';
@@ -15,7 +14,6 @@ export interface Measured {
   readonly title: string;
   readonly trees: TreeTimes;
   readonly fanIn: readonly number[];
-  readonly plain: PlainRatios;
   /** Only for the log store, which keeps its jobs in the measured process. */
   readonly batches?: { readonly small: BatchFigures; readonly large: BatchFigures };
 }
@@ -28,7 +26,6 @@ export function measure({ title, location }: Subject, redisPort: number | null, 
     title,
     trees: runStep('smallTrees', location, redisPort, plan),
     fanIn: runStep('fanIn', location, plan),
-    plain: runStep('plainQueue', location, plan, Math.ceil(PLAIN_JOBS[location.kind] * plan.scale)),
   };
   if (location.kind !== 'log') return ofStore;
   const figuresOf = (jobs: number): BatchFigures => ({

@@ -1,11 +1,10 @@
-import { type PlainRatios, plainRatios } from '../../load/plain-ratios.js';
 import { ratioInTurns, repeat } from '../../runner/rounds.js';
 import { type StoreLocation, withTemporaryStore } from '../../runner/temporary-store.js';
 import { footprint } from './batch-memory.js';
-import { holdfastTreesMs, treeProducer } from './holdfast-trees.js';
+import { holdfastTreesMs } from './holdfast-trees.js';
 import { GROWTH, LEAVES, type Plan } from './plan.js';
 
-export const STEPS = { smallTrees, fanIn, footprint, plainQueue };
+export const STEPS = { smallTrees, fanIn, footprint };
 
 export type Steps = typeof STEPS;
 
@@ -33,16 +32,6 @@ async function fanIn(location: StoreLocation, { rounds, fanIn: jobs }: Plan): Pr
   const small = () => treesMs(location, 1, jobs - 1);
   await large();
   return repeat(rounds, (round) => ratioInTurns(round, large, small));
-}
-
-/** Divides the rates of a plain queue in a store with unfinished flows by those in a store without. */
-function plainQueue(location: StoreLocation, { rounds, trees }: Plan, jobs: number): Promise<PlainRatios> {
-  return withTemporaryStore(location, (alone) =>
-    withTemporaryStore(location, async (beside) => {
-      await Promise.all(Array.from({ length: trees }, treeProducer(beside, LEAVES)));
-      return plainRatios(alone, beside, rounds, jobs);
-    }),
-  );
 }
 
 function treesMs(location: StoreLocation, trees: number, leaves: number): Promise<number> {

@@ -5,33 +5,28 @@ import type { BatchFigures, Measured } from './measure.js';
 import { GROWTH, type Plan } from './plan.js';
 import type { TreeTimes } from './steps.js';
 
-type Row = readonly [title: string, cell: (measured: Measured) => string | undefined, target: string];
+type Row = readonly [title: string, cell: (measured: Measured) => string | undefined];
 
 export function flowsTable(subjects: readonly Measured[], plan: Plan): string[] {
   const trees = formatCount(plan.trees);
   const [small, large] = [plan.batchJobs, GROWTH * plan.batchJobs].map((jobs) => `Batch of ${formatCount(jobs)}`);
-  const beside = `with ÷ without ${trees} unfinished flows`;
   const rows: Row[] = [
-    [`${trees} small trees, rate ÷ BullMQ's`, (measured) => overBullmq(measured.trees), '3'],
+    [`${trees} small trees, rate ÷ BullMQ's`, (measured) => overBullmq(measured.trees)],
     [
       `${trees} small trees, trees per second`,
       (measured) => formatCount((1000 * plan.trees) / median(measured.trees.holdfastMs)),
-      '',
     ],
     [
       `Time of a fan-in of ${formatCount(GROWTH * plan.fanIn)} ÷ one of ${formatCount(plan.fanIn)}`,
       ({ fanIn }) => formatSpread(fanIn, 1),
-      'at most 12',
     ],
-    [`${small}, memory ÷ plain jobs`, ({ batches }) => batches && memoryRatio(batches.small), ''],
-    [`${large}, memory ÷ plain jobs`, ({ batches }) => batches && memoryRatio(batches.large), 'no growth'],
-    [`${large}, rate ÷ plain jobs`, ({ batches }) => batches && rateRatio(batches.large), ''],
-    [`Plain enqueue rate ${beside}`, ({ plain }) => formatSpread(plain.enqueue), '0.95'],
-    [`Plain drain rate ${beside}`, ({ plain }) => formatSpread(plain.drain), '0.95'],
+    [`${small}, memory ÷ plain jobs`, ({ batches }) => batches && memoryRatio(batches.small)],
+    [`${large}, memory ÷ plain jobs`, ({ batches }) => batches && memoryRatio(batches.large)],
+    [`${large}, rate ÷ plain jobs`, ({ batches }) => batches && rateRatio(batches.large)],
   ];
   return markdownTable(
-    ['', ...subjects.map(({ title }) => title), 'Target'],
-    rows.map(([title, cell, target]) => [title, ...subjects.map((subject) => cell(subject) ?? '–'), target]),
+    ['', ...subjects.map(({ title }) => title)],
+    rows.map(([title, cell]) => [title, ...subjects.map((subject) => cell(subject) ?? '–')]),
   );
 }
 

@@ -2,10 +2,7 @@ import { expect, it } from 'vitest';
 import { kindOf } from './statement-kinds.js';
 
 it.each([
-  [
-    'select q.id from s.queue q where q.id in (?)\n  and exists (select 1 from s.ready r where r.queue_id = q.id)',
-    'polls for jobs',
-  ],
+  ['select h.queue_id\n  from s.queue q straight_join s.ready h force index (ready_number)', 'polls for jobs'],
   [
     'with gone as (delete from s.ready where …), leased as (insert into "s".lease (number) select 1) select 1',
     'polls for jobs',

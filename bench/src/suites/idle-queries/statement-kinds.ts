@@ -1,6 +1,6 @@
 /** The statements of an idle store, by purpose. The first matching pattern wins. */
 const KINDS = [
-  ['polls for jobs', /insert into \S+\.lease|exists \(select 1 from \S+\.ready/],
+  ['polls for jobs', /insert into \S+\.lease|straight_join \S+\.ready h/],
   ['polls for due work', /due_in_ms|due_at_ms/],
   ['leader election', /\bas leads$/],
   ['health check', /^select (1|.* as is_read_only)$/],

@@ -26,7 +26,7 @@ export interface GroupedQueue extends LimitedQueue {
   analyze(): Promise<void>;
 }
 
-export interface Claimed {
+interface Claimed {
   readonly jobs: number;
   complete(): Promise<unknown>;
 }

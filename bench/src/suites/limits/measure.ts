@@ -1,5 +1,4 @@
 import { join } from 'node:path';
-import { PLAIN_JOBS, type PlainRatios } from '../../load/plain-ratios.js';
 import { stepRunner } from '../../runner/steps.js';
 import { progress } from '../../runner/suite.js';
 import type { Subject } from '../store-subjects.js';
@@ -14,7 +13,6 @@ export interface Measured {
   readonly mostAtOnce: readonly number[];
   readonly rate?: readonly RateFigures[];
   readonly claims?: readonly ClaimTimes[];
-  readonly plain?: PlainRatios;
   readonly groups?: Readonly<Record<GroupLimit, GroupFigures>>;
 }
 
@@ -34,8 +32,7 @@ export function measure({ title, location }: Subject<Location>, plan: Plan): Mea
   const claims = runStep('blockedClaims', location, plan);
   if (location.kind === 'pg-boss') return { title, mostAtOnce, claims };
   const rate = runStep('rateLimit', location, plan);
-  const plain = runStep('plainQueue', location, plan, Math.ceil(PLAIN_JOBS[location.kind] * plan.scale));
-  const ofStore = { title, mostAtOnce, claims, rate, plain };
+  const ofStore = { title, mostAtOnce, claims, rate };
   if (location.kind !== 'log') return ofStore;
   const groups = {
     concurrency: measureGroups(location, plan, 'concurrency'),

@@ -2,7 +2,6 @@ export const RATE = { max: 200, perMs: 1000 };
 /** Starts are timed in the handlers. The margin keeps varying delays after the claim from counting as a violation. */
 export const WINDOW_MS = 0.9 * RATE.perMs;
 export const AT_ONCE_LIMIT = 2;
-export const LIMITED_QUEUES = 100;
 
 export interface Plan {
   readonly rounds: number;

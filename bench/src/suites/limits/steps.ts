@@ -3,7 +3,7 @@ import { blockedClaims, mostAtOnce, rateLimit } from './compared-steps.js';
 import type { GroupedQueue, LimitedQueue, Open } from './limited-queue.js';
 import type { Plan } from './plan.js';
 import { type HoldfastQueue, openHoldfast } from './queues/holdfast.js';
-import { fillLog, type GroupLimit, groupDrain, plainQueue, residentBytesWith } from './store-steps.js';
+import { fillLog, type GroupLimit, groupDrain, residentBytesWith } from './store-steps.js';
 
 export type GroupedLocation = StoreLocation | { readonly kind: 'pg-boss'; readonly url: string };
 export type Location = GroupedLocation | { readonly kind: 'bullmq'; readonly port: number };
@@ -14,7 +14,6 @@ export const STEPS = {
   rateLimit: (location: Location, plan: Plan) => rateLimit(queues(location), plan),
   mostAtOnce: (location: Location, plan: Plan) => mostAtOnce(queues(location), plan),
   groupDrain: (location: StoreLocation, plan: Plan, limit: GroupLimit) => groupDrain(stores(location), plan, limit),
-  plainQueue: (location: StoreLocation, plan: Plan, jobs: number) => plainQueue(stores(location), plan, jobs),
   fillLog,
   residentBytesWith,
 };

@@ -1,10 +1,8 @@
 /** The measurements that run only on Holdfast's stores. */
-import type { JobStore } from '@holdfast/contract';
-import { Limits, openLogStore } from '@holdfast/core';
-import { type PlainRatios, plainRatios } from '../../load/plain-ratios.js';
+import { openLogStore } from '@holdfast/core';
 import { ratioInTurns, repeat, timed } from '../../runner/rounds.js';
-import { addMany, JOB_NAME, type Open, using } from './limited-queue.js';
-import { LIMITED_QUEUES, type Plan, RATE } from './plan.js';
+import { addMany, type Open, using } from './limited-queue.js';
+import type { Plan } from './plan.js';
 import { type HoldfastQueue, type HoldfastRules, limitedQueueIn } from './queues/holdfast.js';
 
 const CONCURRENCY = 100;
@@ -40,29 +38,6 @@ export async function groupDrain(
   const grouped = () => drainMs(GROUP_RULES[limit], (number) => groupKey(number % activeGroups));
   await grouped();
   return repeat(rounds, (round) => ratioInTurns(round, plain, grouped));
-}
-
-/** Divides the rates of a plain queue in a store with limited queues by those in a store without. */
-export function plainQueue(open: Open<HoldfastQueue>, { rounds }: Plan, jobs: number): Promise<PlainRatios> {
-  return using(open({}), (alone) =>
-    using(open({}), async (beside) => {
-      await addLimitedQueues(beside.store);
-      return plainRatios(alone.store, beside.store, rounds, jobs);
-    }),
-  );
-}
-
-/** Each has a rate, a limiter and ten limited groups, with one running and one waiting job in each group. */
-async function addLimitedQueues(store: JobStore): Promise<void> {
-  const names = Array.from({ length: LIMITED_QUEUES }, (_, number) => `limited-${number}`);
-  const settings = { limits: { rate: RATE, limiters: ['shared'] }, groups: { concurrency: 1 } };
-  const queues = Object.fromEntries(names.map((name) => [name, settings]));
-  await new Limits(store).declare({ limiters: { shared: { concurrency: 10_000 } }, queues });
-  for (const queue of names) {
-    const job = (number: number) => ({ queue, name: JOB_NAME, payload: '{}', group: groupKey(number % 10) });
-    await store.enqueue(Array.from({ length: 20 }, (_, number) => job(number)));
-    await store.claim({ queues: [queue], limit: 10, leaseMs: 3_600_000, worker: 'bench' });
-  }
 }
 
 /**

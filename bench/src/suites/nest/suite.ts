@@ -4,6 +4,7 @@ import { runLine } from '../../runner/run-facts.js';
 import { defineSuite } from '../../runner/suite.js';
 import { compare } from '../peers/compare.js';
 import { POSTGRES_OPTION, withEntrants } from '../peers/with-entrants.js';
+import { compareBoots } from './boot.js';
 import { NEST_ENTRANTS, nestOnBullmqAlways, nestOnLog, nestOnPostgres } from './entrants.js';
 import { headline, nestTable } from './report.js';
 import { NEST_WORKLOADS } from './workloads.js';
@@ -15,10 +16,16 @@ export const suite = defineSuite({
     only: { default: '', help: `workloads to run, separated by commas: ${namesOf(NEST_WORKLOADS)}` },
     peers: { default: '', help: `queues to run, separated by commas: ${namesOf(NEST_ENTRANTS)}` },
     scale: { default: 1, help: 'multiplies durations and job counts' },
+    boot: { default: false, help: 'measures the CPU time and memory of a boot instead of the workloads' },
     ...POSTGRES_OPTION,
     ...PUBLISH_OPTION,
   },
   async run({ rounds, scale, postgres, ...options }, context) {
+    if (options.boot) {
+      const table = await compareBoots(rounds, context);
+      if (options.publish) publish(BENCHMARK_PAGE, 'boot', [runLine(context.facts), '', ...table]);
+      return table;
+    }
     const workloads = choose(NEST_WORKLOADS, options.only);
     const entrants = choose(NEST_ENTRANTS, options.peers);
     const head = { ...context.facts, scale, roundsWanted: rounds };

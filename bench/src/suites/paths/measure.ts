@@ -1,9 +1,11 @@
-import { findDriver } from '../../load/peers/sqlite-driver.js';
+import { runScript } from '../../runner/child.js';
 import { progress } from '../../runner/suite.js';
-import { spawnCase } from '../log/spawn-case.js';
 import { runOnce } from '../peers/run-once.js';
 import type { Prepared } from '../peers/with-entrants.js';
+import { findDriver } from './embedded/sqlite-driver.js';
 import { type Round, type Run, runName } from './rate.js';
+
+const RUN_CASE = new URL('./embedded/run-case.js', import.meta.url);
 
 export interface Measured {
   readonly rounds: Round[];
@@ -58,5 +60,6 @@ async function measureRun(run: Run, { entrants, missing, shared, directory }: Pl
   const version = peer === 'sqlite' ? findDriver()?.name : undefined;
   if (peer === 'sqlite' && version === undefined) throw new Error('No SQLite driver is available.');
   const jobs = Math.max(1, Math.round(benchCase.jobs * shared.scale));
-  return { figures: spawnCase({ ...benchCase, jobs }, peer, directory, { secondsMax: shared.secondsMax }), version };
+  const args = [benchCase.name, peer, jobs, directory];
+  return { figures: { jobsPerSecond: runScript(RUN_CASE, args, { secondsMax: shared.secondsMax }) }, version };
 }

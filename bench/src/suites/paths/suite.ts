@@ -10,7 +10,7 @@ import { runName } from './rate.js';
 import { pathsTable } from './table.js';
 
 export const suite = defineSuite({
-  summary: 'The paths that applications take, each as a ratio to a baseline from the same run.',
+  summary: 'Enqueue and drain rates beside graphile-worker and SQLite.',
   options: {
     rounds: { default: 3, help: 'runs of each path and baseline' },
     only: { default: '', help: `paths to run, separated by commas: ${namesOf(PATHS)}` },

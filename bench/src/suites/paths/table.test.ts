@@ -16,13 +16,7 @@ const drained = (holdfast: number, sqlite?: number): Round => ({
 
 it('takes the median of the ratios within each round, and ignores rounds that lack one side', () => {
   const rounds = [drained(1000, 250), drained(2000, 2000), drained(3000, 1000), drained(9000)];
-  expect(cellsOf('log-drain', rounds).slice(2, 7)).toEqual(['2,000', 'SQLite', '1,000', '**3.0** (1.0 – 4.0)', '3']);
-});
-
-it('divides two figures of one run', () => {
-  const round = { 'sequential-enqueue on holdfast': { jobsPerSecond: 50, coldJobsPerSecond: 20, syncsPerSecond: 100 } };
-  expect(cellsOf('lone-cold', [round])).toContain('**0.20** (0.20 – 0.20)');
-  expect(cellsOf('lone-warm', [round])).toContain('**0.50** (0.50 – 0.50)');
+  expect(cellsOf('log-drain', rounds).slice(2, 6)).toEqual(['2,000', 'SQLite', '1,000', '**3.0** (1.0 – 4.0)']);
 });
 
 it('keeps the row of a path that was not measured', () => {

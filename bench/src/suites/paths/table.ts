@@ -7,9 +7,9 @@ import { type Round, rateIn } from './rate.js';
 export function pathsTable(paths: readonly Path[], rounds: readonly Round[]): string[] {
   const rows = paths.map((path) => {
     const [rate, baseline, ratio] = figuresOf(path, rounds);
-    return [path.title, rate, path.baselineTitle, baseline, ratio, String(path.target ?? '')];
+    return [path.title, rate, path.baselineTitle, baseline, ratio];
   });
-  return markdownTable(['Path', 'Jobs/s', 'Compared with', 'Jobs/s', 'Ratio (range)', 'Target'], rows);
+  return markdownTable(['Path', 'Jobs/s', 'Compared with', 'Jobs/s', 'Ratio (range)'], rows);
 }
 
 /** Divides within each round, which cancels out anything that slows a whole round. */

@@ -12,8 +12,6 @@ export interface ComparedQueue extends Peer {
   counts(): Promise<JobCounts>;
   /** Set if the queue is part of an application that accepts orders over HTTP. */
   readonly httpPort?: number;
-  /** Disk usage, after the server has flushed its buffers. Absent if it cannot be measured. */
-  diskBytes?(): Promise<number>;
 }
 
 export interface JobCounts {

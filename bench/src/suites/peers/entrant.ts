@@ -1,13 +1,12 @@
 import type { ComparedQueue, QueueStorage } from './compared-queue.js';
 
-export type RedisDurability = 'no' | 'everysec' | 'always';
+export type RedisDurability = 'everysec' | 'always';
 
 /** The server that a queue requires. */
 export type ServerNeed =
   | { readonly kind: 'redis'; readonly appendFsync: RedisDurability }
   | { readonly kind: 'postgres' }
-  | { readonly kind: 'mysql' }
-  | { readonly kind: 'beanstalkd' };
+  | { readonly kind: 'mysql' };
 
 /** A configuration choice made for a queue, with its reason. */
 export interface Setting {
@@ -22,14 +21,10 @@ export interface Entrant {
   readonly name: string;
   readonly title: string;
   readonly server?: ServerNeed;
-  /** Whether it needs an SQLite driver built for the Node version under test. */
-  readonly sqlite?: true;
   /** Which confirmed jobs survive a power failure. */
   readonly afterPowerCut: string;
   readonly settings: readonly Setting[];
   /** The number of jobs that it drains in about two seconds. */
   readonly drainJobs: number;
-  /** Defaults to `ATTEMPTS_MAX`. Set to 1 for a queue without retries. */
-  readonly attemptsMax?: number;
   open(place: QueueStorage): Promise<ComparedQueue>;
 }

@@ -1,11 +1,8 @@
 import type { Entrant } from './entrant.js';
-import { beanstalkd } from './queues/beanstalkd.js';
-import { bullmqAlways, bullmqEverySecond, bullmqPostgres, bullmqWithoutAof } from './queues/bullmq.js';
+import { bullmqAlways, bullmqEverySecond } from './queues/bullmq.js';
 import { graphileWorker } from './queues/graphile-worker.js';
 import { holdfastLog, holdfastMysql, holdfastPostgres } from './queues/holdfast.js';
 import { pgBoss } from './queues/pg-boss.js';
-import { plainjob, plainjobDurable } from './queues/plainjob.js';
-import { sqliteGrouped, sqlitePlain } from './queues/sqlite.js';
 
 /** In table order. The PostgreSQL queues are adjacent so that they run consecutively. */
 export const ENTRANTS: readonly Entrant[] = [
@@ -13,16 +10,9 @@ export const ENTRANTS: readonly Entrant[] = [
   holdfastPostgres,
   pgBoss,
   graphileWorker,
-  bullmqPostgres,
   holdfastMysql,
-  bullmqWithoutAof,
   bullmqEverySecond,
   bullmqAlways,
-  beanstalkd,
-  sqliteGrouped,
-  sqlitePlain,
-  plainjobDurable,
-  plainjob,
 ];
 
 /** The queue that every other queue is compared with. */

@@ -9,11 +9,6 @@ export const FIGURES = {
   p99Ms: { title: 'p99 ms', better: 'less', format: digits(2) },
   /** The application process plus the server. */
   cpuMicroseconds: { title: 'CPU µs/job', better: 'less', format: digits(1) },
-  memoryBytes: { title: 'bytes in memory', better: 'less', format: formatCount },
-  diskBytes: { title: 'bytes on disk', better: 'less', format: formatCount },
-  cpuMsPerSecond: { title: 'CPU ms/s', better: 'less', format: digits(2) },
-  /** Time until the last attempt of the last job has finished. */
-  lastEndSeconds: { title: 'seconds to finish', better: 'less', format: digits(2) },
 } as const;
 
 export type FigureName = keyof typeof FIGURES;

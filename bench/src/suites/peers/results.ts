@@ -12,7 +12,7 @@ export interface RunRecord extends Turn {
   readonly figures: Figures;
 }
 
-export type Spreads = Readonly<Partial<Record<FigureName, Spread>>>;
+type Spreads = Readonly<Partial<Record<FigureName, Spread>>>;
 
 export interface EntrantResult {
   readonly runs: number;

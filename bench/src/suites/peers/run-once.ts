@@ -5,12 +5,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
-import { SQLITE_VARIABLE } from '../../load/peers/sqlite-driver.js';
 import { database } from '../../runner/databases.js';
 import type { ServerAddress } from './compared-queue.js';
 import type { Entrant } from './entrant.js';
 import type { RunRequest, RunResult } from './run-workload.js';
-import { startBeanstalkd } from './servers/beanstalk-server.js';
 import type { PostgresServer } from './servers/postgres-server.js';
 import { startRedis } from './servers/redis-server.js';
 import { killOnExit } from './servers/server-process.js';
@@ -24,7 +22,6 @@ export interface RunPlan {
   readonly node: string;
   /** The run is killed after this time. */
   readonly secondsMax: number;
-  readonly sqlite: string | undefined;
   /** Set if the queue needs PostgreSQL. */
   readonly postgres: PostgresServer | undefined;
   /** The URL of a MySQL or MariaDB server. */
@@ -68,15 +65,11 @@ async function openServer({ entrant, postgres, mysql }: RunPlan, directory: stri
       const { end, ...address } = await startRedis(directory, entrant.server.appendFsync);
       return { address, end };
     }
-    case 'beanstalkd': {
-      const { end, ...address } = await startBeanstalkd(directory);
-      return { address, end };
-    }
   }
 }
 
 async function runProcess(plan: RunPlan, directory: string, server: ServerAddress | undefined): Promise<RunResult> {
-  const { entrant, workload, scale, node, sqlite, secondsMax } = plan;
+  const { entrant, workload, scale, node, secondsMax } = plan;
   const order: RunRequest = {
     entrant: entrant.name,
     workload,
@@ -88,7 +81,6 @@ async function runProcess(plan: RunPlan, directory: string, server: ServerAddres
     stdio: ['ignore', 'pipe', 'pipe'],
     timeout: secondsMax * 1000,
     killSignal: 'SIGKILL',
-    env: { ...process.env, ...(sqlite === undefined ? {} : { [SQLITE_VARIABLE]: sqlite }) },
   });
   killOnExit(run);
   let stdout = '';

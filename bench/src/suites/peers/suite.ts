@@ -10,12 +10,12 @@ import { POSTGRES_OPTION, withEntrants } from './with-entrants.js';
 import { WORKLOADS } from './workloads.js';
 
 export const suite = defineSuite({
-  summary: 'Plain jobs on Holdfast, BullMQ, pg-boss and other queues.',
+  summary: 'Plain jobs on Holdfast, BullMQ, pg-boss and graphile-worker.',
   options: {
     rounds: { default: 5, help: 'runs of each workload and queue' },
     only: { default: '', help: `workloads to run, separated by commas: ${namesOf(WORKLOADS)}` },
     peers: { default: '', help: `queues to run besides ${REFERENCE}: ${namesOf(ENTRANTS)}` },
-    scale: { default: 1, help: 'multiplies durations and job counts; at 1, a round takes up to 30 minutes' },
+    scale: { default: 1, help: 'multiplies durations and job counts' },
     node: { default: process.execPath, help: 'the Node binary to measure on' },
     ...POSTGRES_OPTION,
     mysql: DATABASE_OPTIONS.mysql,

@@ -4,7 +4,6 @@ import { parseStat } from '../../runner/process-usage.js';
 import { timesBetter } from './figures.js';
 import { isNodeAtLeast } from './queues/node-version.js';
 import { Tally } from './tally.js';
-import { attemptsWanted, failsPermanently } from './workloads/mix.js';
 
 describe('Tally', () => {
   it('counts attempts and detects a lost or duplicated order', () => {
@@ -19,26 +18,12 @@ describe('Tally', () => {
   });
 });
 
-describe('the mixed workload', () => {
-  const hundred = Array.from({ length: 100 }, (_, number) => number);
-
-  it('has eight jobs in a hundred that fail once and two that always fail', () => {
-    expect(hundred.reduce((sum, number) => sum + attemptsWanted(number, 3), 0)).toBe(90 + 8 * 2 + 2 * 3);
-    expect(hundred.filter((number) => failsPermanently(number, 3))).toEqual([98, 99]);
-  });
-
-  it('fails all ten on a queue without retries', () => {
-    expect(hundred.every((number) => attemptsWanted(number, 1) === 1)).toBe(true);
-    expect(hundred.filter((number) => failsPermanently(number, 1))).toHaveLength(10);
-  });
-});
-
 describe('figures', () => {
   it('compares with the reference whether higher or lower is better', () => {
     expect(timesBetter('jobsPerSecond', { jobsPerSecond: 30 }, { jobsPerSecond: 10 })).toBe(3);
     expect(timesBetter('p99Ms', { p99Ms: 2 }, { p99Ms: 8 })).toBe(4);
     expect(timesBetter('p99Ms', { p99Ms: 2 }, {})).toBeUndefined();
-    expect(timesBetter('diskBytes', { diskBytes: 100 }, { diskBytes: 0 })).toBeUndefined();
+    expect(timesBetter('jobsPerSecond', { jobsPerSecond: 100 }, { jobsPerSecond: 0 })).toBeUndefined();
   });
 
   it('parses /proc/<pid>/stat when the program name contains parentheses', () => {

@@ -24,14 +24,14 @@ export async function withEntrants<Result>(
   { temporaryDirectory }: SuiteContext,
   use: (prepared: Prepared) => Promise<Result>,
 ): Promise<Result> {
-  const { present, missing, sqlite } = findAvailable(entrants, node, urls);
+  const { present, missing } = findAvailable(entrants, urls);
   for (const { title, reason } of missing) progress(`Skipping ${title}: ${reason}`);
   let postgres: PostgresServer | undefined;
   if (present.some(({ server }) => server?.kind === 'postgres')) {
     postgres = urls.postgres ? externalPostgres(urls.postgres) : await startPostgres(temporaryDirectory());
   }
   try {
-    const shared = { node, scale, secondsMax, sqlite, postgres, mysql: urls.mysql };
+    const shared = { node, scale, secondsMax, postgres, mysql: urls.mysql };
     return await use({ entrants: present, missing, shared });
   } finally {
     await postgres?.end();

@@ -45,7 +45,7 @@ function measureRequestIds(ids: number, directory: string): Record<'fill' | 'ope
   return { fill: bytesPerId('fill'), open: bytesPerId('open') };
 }
 
-interface Figures extends Record<'fewTable' | 'table' | 'expiring' | 'keyed', TableFigures> {
+interface Figures extends Record<'table' | 'expiring' | 'keyed', TableFigures> {
   readonly filled: FillFigures;
   readonly opened: OpenFigures;
 }
@@ -55,7 +55,6 @@ function measure(jobs: number, directory: string): Figures {
   const [small, large] = [join(directory, 'small'), join(directory, 'large')];
   run('store-figures', 'fill', small, FEW);
   return {
-    fewTable: run('table-figures', FEW),
     table: run('table-figures', jobs),
     expiring: run('table-figures', jobs, 'expiring'),
     keyed: run('table-figures', Math.ceil(jobs / 10), 'keyed'),
@@ -69,7 +68,7 @@ function run<Result>(script: string, ...args: (string | number)[]): Result {
   return runScript(new URL(`./${script}.js`, import.meta.url), args);
 }
 
-function report(many: number, { fewTable, table, expiring, keyed, filled, opened }: Figures): string[] {
+function report(many: number, { table, expiring, keyed, filled, opened }: Figures): string[] {
   const count = many.toLocaleString('en-US');
   const lines: [string, string][] = [
     ['index memory per job', `${table.bytesPerJob.toFixed(1)} bytes`],
@@ -81,8 +80,6 @@ function report(many: number, { fewTable, table, expiring, keyed, filled, opened
     ['peak resident memory during open', mib(opened.peakBytes)],
     ['resident memory after open', mib(opened.residentBytes)],
     ['claim + ack, per job', pair(opened.fewMicros, opened.manyMicros)],
-    ['inserting a scheduled job', pair(fewTable.scheduleMicros, table.scheduleMicros)],
-    ['promoting a due job', pair(fewTable.fireMicros, table.fireMicros)],
   ];
   return markdownTable(['figure', `${count} jobs`], lines);
 }

@@ -9,10 +9,7 @@ import { measureTakeovers } from './takeover.js';
 const JOBS = 150_000;
 const BULLMQ_JOBS = 16_000;
 
-const TAKEOVERS = [
-  { jobs: 100_000, targetMs: 300 },
-  { jobs: 1_000_000, targetMs: 2000 },
-];
+const TAKEOVER_JOBS = [100_000, 1_000_000];
 
 const NO_REDIS = 'BullMQ was not measured: redis-server was not found. Install it, or set REDIS_SERVER to its path.';
 
@@ -40,10 +37,10 @@ export const suite = defineSuite({
       rounds.push(round);
       save({ rounds, takeovers });
     }
-    for (const { jobs, targetMs } of TAKEOVERS) {
+    for (const jobs of TAKEOVER_JOBS) {
       progress(`Takeovers at ${scaled(jobs)} jobs`);
       const durationsMs = await measureTakeovers(scaled(jobs), options.rounds, temporaryDirectory());
-      takeovers.push({ jobs: scaled(jobs), durationsMs, ...(options.scale === 1 ? { targetMs } : {}) });
+      takeovers.push({ jobs: scaled(jobs), durationsMs });
       save({ rounds, takeovers });
     }
     return [...report(rounds, takeovers), ...(hasRedis ? [] : ['', NO_REDIS])];

@@ -1,7 +1,8 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { userInfo } from 'node:os';
-import type { DashboardRole } from '../command-line.js';
+
+export type DashboardRole = 'viewer' | 'operator' | 'admin';
 
 const SECRET_BYTES = 32;
 const TOKEN = 'token';

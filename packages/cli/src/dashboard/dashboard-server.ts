@@ -70,8 +70,8 @@ function rootModule({ store, location }: OpenedStore, access: BrowserAccess): Dy
   return {
     module: class DashboardModule {},
     imports: [
-      // Looking at a store must not enqueue jobs.
-      HoldfastModule.forRoot({ store: { location, open: async () => store }, scheduler: false }),
+      // Looking at a store must not write to it.
+      HoldfastModule.forRoot({ store: { location, open: async () => store }, scheduler: false, history: false }),
       HoldfastAdminModule.forRoot({
         path: '/',
         authorize: ({ headers }) => access.identify(headers.cookie) ?? null,

@@ -1,7 +1,7 @@
 import type { CommandContext } from '../command-context.js';
-import type { DashboardCommand } from '../command-line.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
 import { BrowserAccess } from './browser-access.js';
+import type { DashboardCommand } from './dashboard-command.js';
 import { DashboardServer } from './dashboard-server.js';
 import { type OpenedStore, openStore } from './opened-store.js';
 

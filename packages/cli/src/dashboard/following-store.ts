@@ -1,5 +1,11 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { type ClaimRequest, type JobStore, type LeasedJob, StoreClosedError } from '@holdfast/contract';
+import {
+  type ClaimRequest,
+  type JobStore,
+  type LeasedJob,
+  StoreClosedError,
+  StoreFailedError,
+} from '@holdfast/contract';
 
 /** The ways to use a log directory. At least one is open at any time. */
 export interface DirectoryStores {
@@ -50,7 +56,11 @@ export function followApplication(options: FollowOptions): JobStore {
       if (Object.hasOwn(overrides, name)) return Reflect.get(overrides, name);
       const { current } = follower;
       const member: unknown = Reflect.get(current, name);
-      return typeof member === 'function' ? member.bind(current) : member;
+      if (typeof member !== 'function') return member;
+      return (...args: unknown[]) => {
+        const result: unknown = member.apply(current, args);
+        return result instanceof Promise ? follower.untilUnavailable(result) : result;
+      };
     },
   });
 }
@@ -59,6 +69,7 @@ class Follower {
   readonly #options: FollowOptions;
   readonly #stores: DirectoryStores;
   readonly #subscriptions = new Set<Subscription>();
+  readonly #pending = new Set<(error: Error) => void>();
   readonly #closing = new AbortController();
   readonly #following: Promise<void>;
 
@@ -71,6 +82,14 @@ class Follower {
   get current(): JobStore {
     const { owned, view, connected } = this.#stores;
     return (owned ?? view ?? connected)!;
+  }
+
+  /** Rejects the call if the application becomes unavailable, because a frozen one would never complete it. */
+  untilUnavailable(call: Promise<unknown>): Promise<unknown> {
+    return new Promise((resolve, reject) => {
+      this.#pending.add(reject);
+      void call.then(resolve, reject).finally(() => this.#pending.delete(reject));
+    });
   }
 
   /** Keeps the worker of bulk operations idle while the store is read-only, and running when the store is replaced. */
@@ -120,6 +139,8 @@ class Follower {
   async #useView(failure: string | undefined): Promise<void> {
     if (this.#stores.view !== undefined) return;
     this.#stores.view = await this.#options.openView(failure);
+    for (const reject of this.#pending)
+      reject(new StoreFailedError('unknown', failure ?? 'The application has stopped.'));
     this.#moveSubscriptions();
   }
 

@@ -1,12 +1,12 @@
 import { type JobStore, StoreLockedError, StoreOpenError } from '@holdfast/contract';
 import { openLogStore } from '@holdfast/core';
+import { findLiveOwner, requireLog } from '@holdfast/core/internal/log-tools';
 import { openLogView } from '@holdfast/core/view';
 import { CommandError } from '../command-error.js';
-import type { DashboardCommand } from '../command-line.js';
 import { EXIT } from '../exit-code.js';
 import { connectToApplication } from '../source/application-store.js';
-import { KEEP_ALL } from '../source/guest-store.js';
-import { findLiveOwner, openSource } from '../source/open-source.js';
+import { GUEST_RETENTION } from '../source/guest-store.js';
+import type { DashboardCommand } from './dashboard-command.js';
 import { type DirectoryStores, followApplication } from './following-store.js';
 
 const OWNED =
@@ -21,7 +21,7 @@ export async function openDirectory(
   notify: (notice: string) => void,
 ): Promise<{ readonly store: JobStore; readonly notice: string }> {
   // Check first, because opening would create a store in a mistyped directory.
-  openSource(directory).close();
+  requireLog(directory);
   if (readOnly) {
     const store = await openView(directory, FORCED);
     return { store, notice: readOnlyNotice(store) };
@@ -56,7 +56,7 @@ async function openInitial(directory: string): Promise<DirectoryStores> {
   const owner = findLiveOwner(directory);
   if (owner?.certainty === 'sure') return { view: await openView(directory, heldBy(owner.pid)) };
   try {
-    return { owned: await openLogStore({ directory, shared: true, retention: KEEP_ALL }) };
+    return { owned: await openLogStore({ directory, shared: true, ...GUEST_RETENTION }) };
   } catch (error) {
     if (error instanceof StoreLockedError) return { view: await openView(directory, heldBy(error.holderPid)) };
     throw error instanceof StoreOpenError ? cannotOwn(error) : error;

@@ -1,7 +1,7 @@
 import type { JobStore } from '@holdfast/contract';
-import type { DashboardCommand } from '../command-line.js';
 import { databaseSource } from '../source/guest-store.js';
 import { storePlace } from '../source/store-place.js';
+import type { DashboardCommand } from './dashboard-command.js';
 import { openDirectory } from './open-directory.js';
 
 /** An open store, with a notice about how it was opened. */

@@ -1,11 +1,17 @@
-import type { FlowCounts, FlowRow } from '@holdfast/contract';
+import type { FlowCounts, FlowRow, FlowState, JobStore } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
-import type { Flows } from '@holdfast/core';
+import { Flows } from '@holdfast/core';
 import type { CommandContext } from '../command-context.js';
 import { timeText } from '../jobs/job-text.js';
+import type { StoreCommand } from '../source/run-on-store.js';
 import { countText } from '../terminal/format.js';
 import { type Column, tableLines } from '../terminal/table.js';
-import type { FlowsCommand } from './flow-command-line.js';
+
+interface FlowsCommand extends StoreCommand<'flows'> {
+  /** `undefined` selects every state. */
+  readonly state: FlowState | undefined;
+  readonly limit: number;
+}
 
 const countColumn = (title: string, count: keyof FlowCounts): Column<FlowRow> => ({
   title,
@@ -25,7 +31,8 @@ export const FLOW_COLUMNS: readonly Column<FlowRow>[] = [
   { title: 'CREATED', text: ({ createdAtMs }) => timeText(createdAtMs) },
 ];
 
-export async function listFlows(command: FlowsCommand, source: Flows, { out, err }: CommandContext): Promise<void> {
+export async function listFlows(command: FlowsCommand, store: JobStore, { out, err }: CommandContext): Promise<void> {
+  const source = new Flows({ store });
   const found = await findFlows(command, source);
   const flows = found.slice(0, command.limit);
   const hasMore = found.length > flows.length;

@@ -1,11 +1,16 @@
-import { type FlowMember, FlowNotFoundError, type JobState } from '@holdfast/contract';
-import type { Flows } from '@holdfast/core';
+import { type FlowId, type FlowMember, FlowNotFoundError, type JobState, type JobStore } from '@holdfast/contract';
+import { Flows } from '@holdfast/core';
 import type { CommandContext } from '../command-context.js';
 import { errorText, jobStateText } from '../jobs/job-text.js';
+import type { StoreCommand } from '../source/run-on-store.js';
 import { counted, countText } from '../terminal/format.js';
 import { type Column, tableLines } from '../terminal/table.js';
-import type { ShowFlowCommand } from './flow-command-line.js';
 import { FLOW_COLUMNS } from './list-flows.js';
+
+interface ShowFlowCommand extends StoreCommand<'show-flow'> {
+  readonly id: FlowId;
+  readonly limit: number;
+}
 
 const DEPENDENCIES_SHOWN = 3;
 
@@ -22,7 +27,8 @@ const MEMBER_COLUMNS: readonly Column<FlowMember>[] = [
   { title: 'CAUSE', text: ({ cause, error }) => cause ?? errorText(error) },
 ];
 
-export async function showFlow(command: ShowFlowCommand, flows: Flows, { out, err }: CommandContext): Promise<void> {
+export async function showFlow(command: ShowFlowCommand, store: JobStore, { out, err }: CommandContext): Promise<void> {
+  const flows = new Flows({ store });
   const flow = await flows.get(command.id);
   if (flow === undefined) throw new FlowNotFoundError(command.id);
   if (command.json) return out.jsonLines(flow);

@@ -2,14 +2,21 @@ import { createWriteStream, existsSync } from 'node:fs';
 import { rename, rm } from 'node:fs/promises';
 import { pipeline } from 'node:stream/promises';
 import type { JobStore } from '@holdfast/contract';
-import { exportJobs } from '@holdfast/core/job-files';
+import { JobDependencies } from '@holdfast/core/internal';
+import { type ExportFormat, exportJobs } from '@holdfast/core/job-files';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
+import type { StoreCommand } from '../source/run-on-store.js';
 import { counted } from '../terminal/format.js';
 import type { Output } from '../terminal/output.js';
-import type { ExportCommand } from './job-command-line.js';
-import { jobFilter } from './job-filter.js';
+import { type FilterWords, jobFilter } from './job-filter.js';
+
+interface ExportCommand extends StoreCommand<'export'>, FilterWords {
+  readonly format: ExportFormat;
+  /** Default: standard output. */
+  readonly output: string | undefined;
+}
 
 /** Writes the jobs that match to a file or to standard output. Nothing is redacted. */
 export async function exportFile(command: ExportCommand, store: JobStore, context: CommandContext): Promise<ExitCode> {
@@ -18,7 +25,8 @@ export async function exportFile(command: ExportCommand, store: JobStore, contex
   if (output !== undefined && existsSync(output)) {
     throw new CommandError(EXIT.rejected, `${output} already exists.`, 'Choose another name, or delete it first.');
   }
-  const records = await exportJobs(store, await jobFilter(command, store, context.now()), { format });
+  const filter = await jobFilter(command, store, context.now());
+  const records = await exportJobs(store, filter, { format, dependencies: new JobDependencies(store) });
   if (output === undefined) {
     await print(records, out);
     return EXIT.ok;

@@ -1,11 +1,19 @@
 import { createReadStream, statSync } from 'node:fs';
 import type { ImportReport, JobStore } from '@holdfast/contract';
-import { type ImportSource, importJobs } from '@holdfast/core/job-files';
+import type { ImportSource } from '@holdfast/core/job-files';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
+import { actionsOn, commandUser } from '../operator-actions.js';
+import type { StoreCommand } from '../source/run-on-store.js';
 import { counted, countText } from '../terminal/format.js';
-import type { ImportCommand } from './job-command-line.js';
+
+export interface ImportCommand extends StoreCommand<'import'> {
+  /** `-` is standard input. */
+  readonly file: string;
+  readonly dryRun: boolean;
+  readonly newQueue: boolean;
+}
 
 /** Call this before opening the store, so that a slow pipe does not keep the store locked. */
 export async function importSource(file: string, context: CommandContext): Promise<ImportSource> {
@@ -23,10 +31,11 @@ export async function importFile(
   command: ImportCommand,
   source: ImportSource,
   store: JobStore,
-  { out, err, now }: CommandContext,
+  context: CommandContext,
 ): Promise<ExitCode> {
-  const options = { nowMs: now(), preview: command.dryRun, allowSimilarQueues: command.newQueue };
-  const report = await importJobs(store, source, options);
+  const { out, err } = context;
+  const options = { preview: command.dryRun, allowSimilarQueues: command.newQueue };
+  const report = await actionsOn(store, context).enqueue.import(source, options, commandUser(context));
   const isValid = report.status !== 'invalid';
   if (command.json) out.jsonLines(report);
   else if (isValid) for (const line of summaryLines(report)) out.line(line);
@@ -34,14 +43,19 @@ export async function importFile(
   return isValid ? EXIT.ok : EXIT.usage;
 }
 
-function summaryLines({ status, created, duplicates, expired, finished, queues }: ImportReport): string[] {
+function summaryLines(report: ImportReport): string[] {
+  const { status, created, duplicates, expired, dependants = 0, finished, queues } = report;
   const isPreview = status === 'preview';
   const skipped = isPreview ? 'Would skip' : 'Skipped';
   return [
     `${isPreview ? 'Would import up to' : 'Imported'} ${counted(created, 'job')}.`,
     duplicates > 0 && `${skipped} ${counted(duplicates, 'job')} that the store already has.`,
     expired > 0 && `${skipped} ${counted(expired, 'expired job')}.`,
+    dependants > 0 &&
+      `${skipped} ${counted(dependants, 'job')} with dependencies. Use "holdfast move" to keep flows and batches, ` +
+        'or set "hasDependencies": false on a line to run that job alone.',
     isPreview && finished > 0 && `${counted(finished, 'completed or cancelled job')} would run again.`,
+    ...(report.warnings ?? []),
     ...queues.map(
       ({ queue, jobs, isNew }) => `  ${queue}: ${countText(jobs)} in the file${isNew ? ' (new queue)' : ''}`,
     ),

@@ -2,7 +2,12 @@ import type { JobFilter, JobStore } from '@holdfast/contract';
 import { filterContextOf, parseFilter } from '@holdfast/contract/filter';
 import { CommandError } from '../command-error.js';
 import { EXIT } from '../exit-code.js';
-import type { FilterWords } from './job-command-line.js';
+
+export interface FilterWords {
+  readonly filter: readonly string[];
+  /** The time zone for dates in the filter. Defaults to the system time zone. */
+  readonly timeZone: string | undefined;
+}
 
 /** Reads the filter as the dashboard does. @throws CommandError if any part of it is invalid */
 export async function jobFilter(words: FilterWords, store: JobStore, nowMs: number): Promise<JobFilter> {

@@ -2,11 +2,15 @@ import type { JobRow, JobStore } from '@holdfast/contract';
 import { matchingJobs } from '@holdfast/core/job-files';
 import type { CommandContext } from '../command-context.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
+import type { StoreCommand } from '../source/run-on-store.js';
 import { counted } from '../terminal/format.js';
 import { type Column, tableLines } from '../terminal/table.js';
-import type { JobsCommand } from './job-command-line.js';
-import { jobFilter } from './job-filter.js';
+import { type FilterWords, jobFilter } from './job-filter.js';
 import { errorText, jobStateText, timeText } from './job-text.js';
+
+interface JobsCommand extends StoreCommand<'jobs'>, FilterWords {
+  readonly limit: number;
+}
 
 const GROUP: Column<JobRow> = { title: 'GROUP', text: ({ group = '' }) => group };
 

@@ -2,19 +2,30 @@ import type { JobStore } from '@holdfast/contract';
 import { Limits } from '@holdfast/core';
 import type { CommandContext } from '../command-context.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
-import { actionOrigin } from './action-origin.js';
-import type { PauseCommand, ResumeCommand } from './job-command-line.js';
+import { actionsOn, commandUser } from '../operator-actions.js';
+import type { StoreCommand } from '../source/run-on-store.js';
 import { pauseText } from './job-text.js';
-import { checkQueue, requireQueue } from './queue-names.js';
+import { type QueueWord, requireQueue } from './queue-names.js';
+
+interface PauseCommand extends StoreCommand<'pause'>, QueueWord {
+  readonly group?: string;
+  readonly newGroup?: true;
+  readonly forMs: number | undefined;
+  readonly reason?: string;
+}
+
+interface ResumeCommand extends StoreCommand<'resume'> {
+  readonly queue: string;
+  readonly group?: string;
+  readonly reason?: string;
+}
 
 export async function pause(command: PauseCommand, store: JobStore, context: CommandContext): Promise<ExitCode> {
   const { queue, group, forMs } = command;
-  const isNew = await checkQueue(store, command);
-  const by = actionOrigin(command, context);
-  const options = forMs === undefined ? {} : { forMs };
-  const paused = await (group === undefined
-    ? store.pause(queue, by, options)
-    : new Limits(store).pauseGroup(queue, group, by, options));
+  const request = { queue, group, forMs, allowNewQueue: command.newQueue, allowNewGroup: command.newGroup };
+  const by = commandUser(context, command.reason);
+  const { paused, isNew, warnings = [] } = await actionsOn(store, context).queue.pause(request, by);
+  for (const warning of warnings) context.err.line(warning, 'warning');
   if (command.json) context.out.jsonLines({ queue, group, isNew, paused });
   else context.out.line(`${subjectText(command, isNew)} is ${pauseText(paused)}.`);
   return EXIT.ok;
@@ -22,11 +33,11 @@ export async function pause(command: PauseCommand, store: JobStore, context: Com
 
 export async function resume(command: ResumeCommand, store: JobStore, context: CommandContext): Promise<ExitCode> {
   const { queue, group } = command;
-  const by = actionOrigin(command, context);
-  // Pausing a group does not create its queue, so the queue is checked only if there was no such pause.
-  let wasPaused = group !== undefined && (await new Limits(store).resumeGroup(queue, group, by));
-  if (!wasPaused) await requireQueue(store, queue);
-  if (group === undefined) wasPaused = await store.resume(queue, by);
+  // Pausing a group does not create its queue, so a queue that has groups need not exist.
+  const hasGroups = group !== undefined && (await new Limits(store).groups({ queue, limit: 1 })).groups.length > 0;
+  if (!hasGroups) await requireQueue(store, queue);
+  const request = { queue, group, allowNewQueue: hasGroups };
+  const wasPaused = await actionsOn(store, context).queue.resume(request, commandUser(context, command.reason));
   const subject = subjectText(command, false);
   if (command.json) context.out.jsonLines({ queue, group, wasPaused });
   else

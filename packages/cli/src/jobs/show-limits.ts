@@ -9,11 +9,18 @@ import type {
 import { Limits } from '@holdfast/core';
 import type { CommandContext } from '../command-context.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
+import type { StoreCommand } from '../source/run-on-store.js';
 import { counted, countText, durationText } from '../terminal/format.js';
 import { type Column, tableLines } from '../terminal/table.js';
-import type { LimitsCommand } from './job-command-line.js';
 import { pauseText, timeText } from './job-text.js';
 import { requireQueue } from './queue-names.js';
+
+interface LimitsCommand extends StoreCommand<'limits'> {
+  readonly queue: string;
+  /** Lists only the groups whose keys start with this text. */
+  readonly prefix?: string;
+  readonly limit: number;
+}
 
 interface Limited {
   readonly limits: GroupDefaults;
@@ -43,14 +50,14 @@ const GROUP_COLUMNS: readonly Column<GroupStatus>[] = [
   { title: '', text: (group) => groupNotesOf(group).join('; ') },
 ];
 
-/** Prints a queue's limits with their use, and its largest groups. */
+/** Prints a queue's limits with their use, and its held, paused and largest groups. */
 export async function showLimits(command: LimitsCommand, store: JobStore, context: CommandContext): Promise<ExitCode> {
   const { out, err } = context;
   const { queue, limit, prefix = '' } = command;
   const limits = new Limits(store);
   const [status, { groups, total }] = await Promise.all([
     limits.ofQueue(queue),
-    limits.groups({ queue, limit, prefix }),
+    limits.groups({ queue, limit, prefix }, { stoppedFirst: true }),
   ]);
   const scopes = scopesOf(status);
   // Limits can be stored before their queue has its first job.
@@ -65,7 +72,7 @@ export async function showLimits(command: LimitsCommand, store: JobStore, contex
   else if (prefix !== '') err.line('No group matches.');
   if (total.value > groups.length) {
     const all = `${total.relation === 'exact' ? '' : 'at least '}${counted(total.value, 'group')}`;
-    err.line(`Showing the largest ${groups.length} of ${all}. Use --limit or --prefix to see others.`);
+    err.line(`Showing ${groups.length} of ${all}. Use --limit or --prefix to see others.`);
   }
   return EXIT.ok;
 }

@@ -1,11 +1,13 @@
 import { JOB_STATES, type JobState, type JobStore, type QueuePause } from '@holdfast/contract';
+import { isInternalQueue } from '@holdfast/contract/rules';
 import type { CommandContext } from '../command-context.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
+import type { StoreCommand } from '../source/run-on-store.js';
 import { countText } from '../terminal/format.js';
 import { type Column, tableLines } from '../terminal/table.js';
-import type { StatsCommand } from './job-command-line.js';
 import { pauseText, stateText } from './job-text.js';
-import { applicationQueues } from './queue-names.js';
+
+type StatsCommand = StoreCommand<'stats'>;
 
 interface Row {
   readonly name: string;
@@ -25,7 +27,8 @@ const COLUMNS: readonly Column<Row>[] = [
 
 /** Prints the number of jobs in each queue by state. */
 export async function stats(command: StatsCommand, store: JobStore, { out }: CommandContext): Promise<ExitCode> {
-  const queues = (await applicationQueues(store)).map(({ throughput: _, ...queue }) => queue);
+  const shown = (await store.queues()).filter(({ name }) => !isInternalQueue(name));
+  const queues = shown.map(({ throughput: _, ...queue }) => queue);
   const sum = (state: JobState) => queues.reduce((count, { counts }) => count + counts[state], 0);
   const total = Object.fromEntries(JOB_STATES.map((state) => [state, sum(state)])) as Row['counts'];
   if (command.json) out.jsonLines({ queues, total });

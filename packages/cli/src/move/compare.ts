@@ -2,8 +2,7 @@ import { hash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import type { JobState } from '@holdfast/contract';
 import type { ExportedJob, JobCounts, MovedEntry, MovedKey, StoreContents } from '@holdfast/contract/moving';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
-import { formatId, storeTag } from '@holdfast/core/records';
+import { formatId, STORE_LIMITS, storeTag } from '@holdfast/contract/rules';
 import { entryName } from '../terminal/format.js';
 import { UsageInEffect } from './usage-in-effect.js';
 

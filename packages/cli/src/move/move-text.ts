@@ -1,7 +1,6 @@
 import { JOB_STATES, type JobState } from '@holdfast/contract';
-import { counted } from '../terminal/format.js';
+import { counted, countsText } from '../terminal/format.js';
 import type { Output } from '../terminal/output.js';
-import { countsText } from '../verify/job-stats.js';
 import type { Comparison } from './compare.js';
 
 export interface Moved extends Comparison {

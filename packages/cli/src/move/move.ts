@@ -1,13 +1,24 @@
 import type { MovableStore, StoreContents } from '@holdfast/contract/moving';
+import { LogDirectory } from '@holdfast/core/internal/log-tools';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
-import type { MoveCommand } from '../command-line.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
 import { storePlace } from '../source/store-place.js';
 import type { Progress } from '../terminal/progress.js';
 import { type Comparison, CopyDiffersError, compareStores, total } from './compare.js';
-import { LogDirectory } from './log-directory.js';
 import { type Moved, moveJson, printMove } from './move-text.js';
+
+interface MoveCommand {
+  readonly name: 'move';
+  /** `from` and `to` are each a directory or a database URL. */
+  readonly from: string;
+  readonly to: string;
+  /** The database schema. */
+  readonly schema?: string;
+  /** How many completed and cancelled jobs to copy per queue from a log. `undefined` means all. */
+  readonly keep: number | undefined;
+  readonly json: boolean;
+}
 
 /** Copies a store into another, atomically. */
 export async function move(command: MoveCommand, context: CommandContext): Promise<ExitCode> {
@@ -115,10 +126,10 @@ function withProgress(contents: StoreContents, all: number, progress: Progress):
 async function openMovable(
   place: string,
   { schema, keep }: MoveCommand,
-  context: CommandContext,
+  { progress, now }: CommandContext,
 ): Promise<MovableStore> {
   const kind = storePlace(place);
-  if (kind !== 'postgres' && kind !== 'mysql') return new LogDirectory(place, context, keep);
+  if (kind !== 'postgres' && kind !== 'mysql') return new LogDirectory({ directory: place, keep, progress, now });
   const options = { connectionString: place, ...(schema === undefined ? {} : { schema }) };
   if (kind === 'mysql') {
     const { movableMysqlStore } = await import('@holdfast/store-mysql/moving');

@@ -1,25 +1,35 @@
 import { randomUUID } from 'node:crypto';
-import { InvalidArgumentError, RequestMismatchError } from '@holdfast/contract';
+import { InvalidArgumentError, type JobStore, RequestMismatchError } from '@holdfast/contract';
 import { periodOf } from '@holdfast/contract/filter';
-import type { Schedules } from '@holdfast/core';
+import { Schedules } from '@holdfast/core';
 import type { CommandContext } from '../command-context.js';
 import { adviseIfUncertain, CommandError } from '../command-error.js';
+import { invalidValue } from '../commands/values.js';
 import { EXIT } from '../exit-code.js';
-import { actionOrigin } from '../jobs/action-origin.js';
 import { timeText } from '../jobs/job-text.js';
+import { actionsOn, commandUser } from '../operator-actions.js';
+import type { StoreCommand } from '../source/run-on-store.js';
 import { counted } from '../terminal/format.js';
-import type { BackfillCommand } from './schedule-command-line.js';
+import type { ScheduleName } from './schedule-text.js';
 
-export async function backfill(command: BackfillCommand, schedules: Schedules, context: CommandContext): Promise<void> {
+interface BackfillCommand extends StoreCommand<'backfill'>, ScheduleName {
+  /** `from` and `to` are as typed, because their time zone may be the schedule's. */
+  readonly from: string;
+  readonly to: string;
+  readonly timeZone: string | undefined;
+  readonly requestId?: string;
+  readonly reason?: string;
+}
+
+export async function backfill(command: BackfillCommand, store: JobStore, context: CommandContext): Promise<void> {
   // There is always a request id, so that a run with an unknown outcome can be repeated safely.
   const { queue, key, requestId = randomUUID() } = command;
-  const { timing, actions } = await schedules.getOrThrow(queue, key);
+  const { timing, actions } = await new Schedules(store).getOrThrow(queue, key);
   const { fromMs, toMs } = rangeOf(command, command.timeZone ?? timing.zone ?? 'UTC', context.now());
-  const enqueued = await schedules
-    .backfill(queue, key, fromMs, toMs, { ...actionOrigin(command, context), requestId })
+  const ids = await actionsOn(store, context)
+    .schedule.backfill({ queue, key, fromMs, toMs }, commandUser(context, command.reason), requestId)
     .catch(adviseIfUncertain(`The jobs may have been enqueued. Run the command again with --request-id ${requestId}`))
     .catch(rethrowForCommand);
-  const ids = enqueued.map(({ id }) => id);
 
   const { out } = context;
   if (command.json) return out.jsonLines({ queue, key, fromMs, toMs, requestId, ids });
@@ -34,19 +44,17 @@ export async function backfill(command: BackfillCommand, schedules: Schedules, c
 function rangeOf({ from, to }: BackfillCommand, timeZone: string, nowMs: number) {
   const instantOf = (name: string, text: string): number => {
     const instantMs = text.toLowerCase() === 'now' ? nowMs : periodOf(text.trim(), nowMs, timeZone)?.fromMs;
-    if (instantMs !== undefined) return instantMs;
-    throw usageError(`${name} must be a date or time such as 2027-01-01 or 2027-01-01T08:00Z, but got "${text}".`);
+    if (instantMs !== undefined && instantMs >= 0) return instantMs;
+    throw invalidValue(name, 'a date or time since 1970, such as 2027-01-01 or 2027-01-01T08:00Z', text);
   };
   const [fromMs, toMs] = [instantOf('<from>', from), instantOf('<to>', to)];
   if (fromMs < toMs) return { fromMs, toMs };
-  throw usageError(`<to> is not included, so it must be later than <from>, but got "${from}" and "${to}".`);
+  throw usageError(`<to> is not included, so it must be later than <from>, but received '${from}' and '${to}'.`);
 }
 
-/** The store's messages name the arguments of the API. */
 function rethrowForCommand(error: unknown): never {
   if (error instanceof RequestMismatchError) throw usageError('This --request-id was already used for other jobs.');
-  if (!(error instanceof InvalidArgumentError)) throw error;
-  throw usageError(error.message.replace(/\b(from|to)Ms\b/g, '<$1>'));
+  throw error instanceof InvalidArgumentError ? usageError(error.message) : error;
 }
 
 function usageError(message: string): CommandError {

@@ -1,21 +1,28 @@
-import type { Schedules } from '@holdfast/core';
+import type { JobStore } from '@holdfast/contract';
+import { Schedules } from '@holdfast/core';
 import type { CommandContext } from '../command-context.js';
 import { adviseIfUncertain } from '../command-error.js';
-import { actionOrigin } from '../jobs/action-origin.js';
 import { timeText } from '../jobs/job-text.js';
-import type { ScheduleActionCommand } from './schedule-command-line.js';
-import { nameText, originText } from './schedule-text.js';
+import { actionsOn, commandUser } from '../operator-actions.js';
+import type { StoreCommand } from '../source/run-on-store.js';
+import { nameText, originText, type ScheduleName } from './schedule-text.js';
+
+type ActionName = 'pause-schedule' | 'resume-schedule' | 'run-schedule' | 'remove-schedule';
+
+interface ScheduleActionCommand extends StoreCommand<ActionName>, ScheduleName {
+  readonly reason?: string;
+}
 
 export async function pauseOrResume(
   command: ScheduleActionCommand,
-  schedules: Schedules,
+  store: JobStore,
   context: CommandContext,
 ): Promise<void> {
   const { queue, key } = command;
   const action = command.name === 'pause-schedule' ? 'pause' : 'resume';
-  const isChanged = await schedules[action](queue, key, actionOrigin(command, context));
+  const isChanged = await actionsOn(store, context).schedule[action](command, commandUser(context, command.reason));
   const wasPaused = action === 'pause' ? !isChanged : isChanged;
-  const { status, paused, nextAtMs } = await schedules.getOrThrow(queue, key);
+  const { status, paused, nextAtMs } = await new Schedules(store).getOrThrow(queue, key);
   const { out } = context;
   if (command.json) return out.jsonLines({ queue, key, wasPaused, status, paused, nextAtMs });
   if (isChanged) out.line(`${action === 'pause' ? 'Paused' : 'Resumed'} the ${nameText(command)}.`);
@@ -24,14 +31,10 @@ export async function pauseOrResume(
 }
 
 /** Standard output gets the job's id alone, for scripts. */
-export async function runNow(
-  command: ScheduleActionCommand,
-  schedules: Schedules,
-  context: CommandContext,
-): Promise<void> {
+export async function runNow(command: ScheduleActionCommand, store: JobStore, context: CommandContext): Promise<void> {
   const { queue, key } = command;
-  const { id } = await schedules
-    .runNow(queue, key, actionOrigin(command, context))
+  const { id } = await actionsOn(store, context)
+    .schedule.runNow(command, commandUser(context, command.reason))
     .catch(
       adviseIfUncertain('The job may have been enqueued. Check with holdfast show-schedule before you try again.'),
     );
@@ -39,15 +42,9 @@ export async function runNow(
   else context.out.line(id);
 }
 
-export async function remove(
-  command: ScheduleActionCommand,
-  schedules: Schedules,
-  context: CommandContext,
-): Promise<void> {
+export async function remove(command: ScheduleActionCommand, store: JobStore, context: CommandContext): Promise<void> {
   const { queue, key } = command;
-  // A mistyped key must not look like a success.
-  await schedules.getOrThrow(queue, key);
-  await schedules.remove(queue, key, actionOrigin(command, context));
+  await actionsOn(store, context).schedule.remove(command, commandUser(context, command.reason));
   if (command.json) context.out.jsonLines({ queue, key, removed: true });
   else context.out.line(`Removed the ${nameText(command)}. Its jobs are unchanged.`);
 }

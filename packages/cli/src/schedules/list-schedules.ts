@@ -1,12 +1,20 @@
-import type { Schedule } from '@holdfast/contract';
+import type { JobStore, Schedule } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
-import type { Schedules } from '@holdfast/core';
+import { Schedules } from '@holdfast/core';
 import type { CommandContext } from '../command-context.js';
 import { timeText } from '../jobs/job-text.js';
+import type { StoreCommand } from '../source/run-on-store.js';
 import { counted, countText } from '../terminal/format.js';
 import { type Column, tableLines } from '../terminal/table.js';
-import type { SchedulesCommand } from './schedule-command-line.js';
 import { outcomeText, scheduleJson, timingText } from './schedule-text.js';
+
+interface SchedulesCommand extends StoreCommand<'schedules'> {
+  /** `undefined` selects every queue. */
+  readonly queue: string | undefined;
+  readonly keyPrefix: string | undefined;
+  readonly onlyWarnings: boolean;
+  readonly limit: number;
+}
 
 const COLUMNS: readonly Column<Schedule>[] = [
   { title: 'QUEUE', text: ({ queue }) => queue },
@@ -22,9 +30,10 @@ const COLUMNS: readonly Column<Schedule>[] = [
 
 export async function listSchedules(
   command: SchedulesCommand,
-  source: Schedules,
+  store: JobStore,
   context: CommandContext,
 ): Promise<void> {
+  const source = new Schedules(store);
   const { out, err } = context;
   const { schedules, total } = await findSchedules(command, source);
   const hasMore = total > schedules.length;

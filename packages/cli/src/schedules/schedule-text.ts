@@ -1,7 +1,11 @@
 import type { ActionOrigin, Schedule, ScheduleTiming, ScheduleWarning, TickOutcome } from '@holdfast/contract';
 import { timeText } from '../jobs/job-text.js';
 import { counted, durationText } from '../terminal/format.js';
-import type { ScheduleName } from './schedule-command-line.js';
+
+export interface ScheduleName {
+  readonly queue: string;
+  readonly key: string;
+}
 
 /** A binary payload becomes `payloadBase64`, as in a dump. */
 export function scheduleJson(schedule: Schedule): object {

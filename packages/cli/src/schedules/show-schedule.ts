@@ -1,13 +1,15 @@
-import type { Payload, ScheduleAction, ScheduleDetail, TickOutcome } from '@holdfast/contract';
+import type { JobStore, Payload, ScheduleAction, ScheduleDetail, TickOutcome } from '@holdfast/contract';
 import { cutText } from '@holdfast/contract/rules';
-import type { Schedules } from '@holdfast/core';
+import { Schedules } from '@holdfast/core';
 import type { CommandContext } from '../command-context.js';
 import { timeText } from '../jobs/job-text.js';
+import type { StoreCommand } from '../source/run-on-store.js';
 import { bytesText, counted, countText } from '../terminal/format.js';
 import type { Output } from '../terminal/output.js';
 import { type Column, tableLines } from '../terminal/table.js';
-import type { ShowScheduleCommand } from './schedule-command-line.js';
-import { originText, outcomeText, scheduleJson, timingText, warningText } from './schedule-text.js';
+import { originText, outcomeText, type ScheduleName, scheduleJson, timingText, warningText } from './schedule-text.js';
+
+type ShowScheduleCommand = StoreCommand<'show-schedule'> & ScheduleName;
 
 const LABEL_WIDTH = 10;
 const PAYLOAD_LENGTH_MAX = 200;
@@ -26,19 +28,21 @@ const ACTION_COLUMNS: readonly Column<ScheduleAction>[] = [
 
 export async function showSchedule(
   command: ShowScheduleCommand,
-  schedules: Schedules,
+  store: JobStore,
   { out }: CommandContext,
 ): Promise<void> {
+  const schedules = new Schedules(store);
   const schedule = await schedules.getOrThrow(command.queue, command.key);
   if (command.json) out.jsonLines(scheduleJson(schedule));
   else printSchedule(schedule, out);
 }
 
 function printSchedule(schedule: ScheduleDetail, out: Output): void {
-  const { warnings, nextTicks, paused, outcomes, actions, timing } = schedule;
+  const { timingWarnings = [], nextTicks, paused, outcomes, actions, timing } = schedule;
+  const warnings = [...schedule.warnings.map(warningText), ...timingWarnings.map(({ message }) => message)];
   for (const [label, text] of fieldsOf(schedule)) if (text) out.line(`${`${label}:`.padEnd(LABEL_WIDTH)}${text}`);
   if (warnings.length > 0) out.line();
-  for (const warning of warnings) out.line(`Warning: ${warningText(warning)}`, 'warning');
+  for (const warning of warnings) out.line(`Warning: ${warning}`, 'warning');
   const section = (title: string, count: number, lines: readonly string[]) => {
     if (count === 0) return;
     out.line();

@@ -15,7 +15,7 @@ export async function connectToApplication(directory: string): Promise<JobStore 
     return await connectToLogStore({ directory, openTimeoutMs: CONNECT_TIMEOUT_MS });
   } catch (cause) {
     // The store's advice to raise the option is of no use on the command line.
-    if (!(cause instanceof StoreOpenError && cause.message.includes('openTimeoutMs'))) throw cause;
+    if (!(cause instanceof StoreOpenError && cause.reason === 'timeout')) throw cause;
     const message = `The process that owns ${directory} did not respond within ${CONNECT_TIMEOUT_MS / 1000} seconds.`;
     const nextStep = 'Nothing was changed. If that process is starting, try again. If it is stuck, kill it.';
     throw new CommandError(EXIT.unreadable, message, nextStep, { cause });

@@ -13,7 +13,9 @@ vi.mock('@holdfast/store-postgres', () => ({
 beforeEach(() => void open.mockReset().mockResolvedValue(STORE));
 
 it('connects without a session behind a transaction pooler', async () => {
-  open.mockRejectedValueOnce(new StoreOpenError('shop', 'its connections are shared. Set session: false.'));
+  open.mockRejectedValueOnce(
+    new StoreOpenError('shop', 'its connections are shared.', { reason: 'transactionPooler' }),
+  );
   expect(await (await databaseSource(DATABASE_URL, undefined)).open()).toBe(STORE);
   expect(open.mock.calls).toEqual([[true], [false]]);
 });

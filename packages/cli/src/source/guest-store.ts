@@ -3,12 +3,14 @@ import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { storePlace } from './store-place.js';
 
 const KEEP: RetentionBounds = { count: STORE_LIMITS.retentionCountMax, ageMs: null, bytes: null };
-export const ALL_REQUEST_IDS = { count: STORE_LIMITS.requestIdCountMax, ageMs: STORE_LIMITS.retentionAgeMsMax };
+const ALL_REQUEST_IDS = { count: STORE_LIMITS.requestIdCountMax, ageMs: STORE_LIMITS.retentionAgeMsMax };
 /** Retention is the application's decision: a command must not delete anything that the application would keep. */
 export const KEEP_ALL: RetentionOptions = { completed: KEEP, cancelled: KEEP, dead: KEEP, requestIds: ALL_REQUEST_IDS };
 
+export const GUEST_RETENTION = { retention: KEEP_ALL, saveRetention: false } as const;
+
 /** The application owns the tables, and has decided whether the database's durability settings are acceptable. */
-const GUEST_OPTIONS = { migrate: false, acceptDataLoss: true, retention: KEEP_ALL } as const;
+const GUEST_OPTIONS = { migrate: false, acceptDataLoss: true, ...GUEST_RETENTION } as const;
 
 interface DatabaseSource {
   /** Never contains a password. */
@@ -34,5 +36,5 @@ export async function databaseSource(url: string, schema: string | undefined): P
 
 /** Whether the store found a transaction pooler. The user of a command cannot follow its advice to set an option. */
 function isPooled(error: unknown): boolean {
-  return error instanceof StoreOpenError && error.message.includes('session: false');
+  return error instanceof StoreOpenError && error.reason === 'transactionPooler';
 }

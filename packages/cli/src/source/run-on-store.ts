@@ -1,14 +1,22 @@
 import { type JobStore, StoreLockedError } from '@holdfast/contract';
 import { openLogStore } from '@holdfast/core';
+import { requireLog } from '@holdfast/core/internal/log-tools';
 import { openLogView } from '@holdfast/core/view';
-import type { StoreCommand } from '../arguments.js';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
+import { ownerText } from '../terminal/format.js';
 import { connectToApplication } from './application-store.js';
-import { databaseSource, KEEP_ALL } from './guest-store.js';
-import { openSource, ownerText } from './open-source.js';
+import { databaseSource, GUEST_RETENTION, KEEP_ALL } from './guest-store.js';
 import { storePlace } from './store-place.js';
+
+export interface StoreCommand<Name extends string> {
+  readonly name: Name;
+  /** A directory or a database URL. */
+  readonly store: string;
+  readonly schema?: string;
+  readonly json: boolean;
+}
 
 /** The longest interval that a view accepts, so that a command sees a single snapshot of the log. */
 const REREAD_MS = 3_600_000;
@@ -37,7 +45,7 @@ async function openStore(command: StoreCommand<string>, access: Access): Promise
   if (storePlace(command.store) !== 'directory') return (await databaseSource(command.store, command.schema)).open();
   const directory = command.store;
   // Opening would create a store in a mistyped directory.
-  openSource(directory).close();
+  requireLog(directory);
   return access === 'read' ? openForReading(directory) : openForWriting(directory);
 }
 
@@ -50,7 +58,7 @@ async function openForReading(directory: string): Promise<JobStore> {
 
 async function openForWriting(directory: string): Promise<JobStore> {
   try {
-    return (await connectToApplication(directory)) ?? (await openLogStore({ directory, retention: KEEP_ALL }));
+    return (await connectToApplication(directory)) ?? (await openLogStore({ directory, ...GUEST_RETENTION }));
   } catch (cause) {
     if (!(cause instanceof StoreLockedError)) throw cause;
     // The application may have started between the two attempts.

@@ -1,3 +1,6 @@
+import type { JobState } from '@holdfast/contract';
+import type { LiveOwner } from '@holdfast/core/internal/log-tools';
+
 const UNITS = ['KiB', 'MiB', 'GiB', 'TiB'];
 
 export function countText(count: number): string {
@@ -42,4 +45,17 @@ export function durationText(durationMs: number): string {
 /** Keys are quoted, because they can contain any character. */
 export function entryName({ namespace, key }: { readonly namespace: string; readonly key: string }): string {
   return `${JSON.stringify(key)} in ${namespace}`;
+}
+
+/** `12 ready, 3 dead`, omitting zeros. */
+export function countsText(counts: Readonly<Record<JobState, number>>): string {
+  const parts = Object.entries(counts)
+    .filter(([, count]) => count > 0)
+    .map(([state, count]) => `${countText(count)} ${state}`);
+  return parts.length === 0 ? 'none' : parts.join(', ');
+}
+
+export function ownerText({ certainty, pid }: LiveOwner): string {
+  const process = pid === undefined ? 'another process' : `process ${pid}`;
+  return certainty === 'sure' ? `${process} has it open` : `${process} seems to have it open`;
 }

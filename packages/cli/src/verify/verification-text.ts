@@ -1,108 +1,62 @@
-import { areSegmentNumbersScarce, SEGMENT_NUMBER_MAX } from '@holdfast/core/log';
-import { storeTag } from '@holdfast/core/records';
-import { type LiveOwner, ownerText } from '../source/open-source.js';
-import { bytesText, counted, countText, rangeText } from '../terminal/format.js';
+import type { VerifyReport, VerifyResult } from '@holdfast/core/internal/log-tools';
+import { bytesText, counted, countsText, countText, ownerText, rangeText } from '../terminal/format.js';
 import type { Output } from '../terminal/output.js';
-import { countsText, type JobStats } from './job-stats.js';
-import type { LogStats } from './log-stats.js';
-import type { Verdict } from './verdict.js';
-
-/** The result of verifying a log. For a damaged log, the counts cover only the data before the damage. */
-export interface Verification {
-  readonly directory: string;
-  readonly owner: LiveOwner | undefined;
-  readonly bytes: number;
-  readonly stats: LogStats;
-  readonly jobs: JobStats;
-  readonly entries: number;
-  readonly unusedSegment: string | undefined;
-  /** The number of the last used segment. `undefined` if the log could not be read to its end. */
-  readonly lastSegment: number | undefined;
-  readonly retired: readonly string[];
-  readonly temporary: readonly string[];
-  readonly verdict: Verdict;
-}
 
 const QUEUES_SHOWN_MAX = 20;
 const SEGMENTS_SHOWN_MAX = 20;
 
-export function verificationJson(verification: Verification) {
-  const { directory, owner, bytes, stats, jobs, unusedSegment, lastSegment, retired, temporary, verdict } =
-    verification;
-  const { storeId, segments, frames, records } = stats;
-  return {
-    directory,
-    owner: owner ?? null,
-    storeId: storeId === undefined ? null : Buffer.from(storeId).toString('hex'),
-    bytes,
-    segments,
-    frames,
-    records,
-    jobs: jobs.counts,
-    queues: jobs.queues,
-    entries: verification.entries,
-    unusedSegment: unusedSegment ?? null,
-    segmentNumbersLeft: lastSegment === undefined ? null : SEGMENT_NUMBER_MAX - lastSegment,
-    retired,
-    temporary,
-    verdict,
-  };
-}
-
-export function printVerification(verification: Verification, out: Output): void {
-  const { directory, owner, stats, bytes, jobs, entries, verdict } = verification;
+export function printVerification({ report, tag, needsRenumbering }: VerifyResult, out: Output): void {
+  const { directory, owner, frames, records, bytes, jobs, entries, verdict } = report;
   const isCut = verdict.kind === 'damaged' || verdict.kind === 'unknownFormat';
-  const tag = stats.storeId === undefined ? '' : `, job ids start with ${storeTag(stats.storeId)}-`;
-  out.line(`Log in ${directory}${tag}`);
-  if (owner !== undefined) out.line(`In use: ${ownerText(owner)}. A write in progress may look incomplete.`, 'warning');
+  out.line(tag === undefined ? `Log in ${directory}` : `Log in ${directory}, job ids start with ${tag}-`);
+  if (owner !== null) out.line(`In use: ${ownerText(owner)}. A write in progress may look incomplete.`, 'warning');
   out.line();
-  printSegments(verification, out);
+  printSegments(report, out);
   const read = isCut ? 'Before the damage' : 'Total';
-  const counts = [segmentsText(verification), counted(stats.frames, 'frame'), counted(stats.records, 'record')];
+  const counts = [segmentsText(report), counted(frames, 'frame'), counted(records, 'record')];
   out.line(`${read}: ${counts.join(', ')}; ${bytesText(bytes)} on disk`);
-  out.line(`Jobs: ${countsText(jobs.counts)}`);
-  printQueues(verification, out);
+  out.line(`Jobs: ${countsText(jobs)}`);
+  printQueues(report, out);
   if (entries > 0) out.line(`Entries (such as schedules): ${countText(entries)}`);
   out.line();
-  printVerdict(verification, out);
-  printNumbersLeft(verification, out);
+  printVerdict(report, out);
+  if (needsRenumbering) printNumbersLeft(report, out);
 }
 
 /** A segment without frames is mentioned here, but is not counted in `--json` or in a snapshot report. */
-function segmentsText({ stats, unusedSegment }: Verification): string {
-  const used = counted(stats.segments.length, 'segment');
-  return unusedSegment === undefined ? used : `${used} and an empty one`;
+function segmentsText({ segments, unusedSegment }: VerifyReport): string {
+  const used = counted(segments.length, 'segment');
+  return unusedSegment === null ? used : `${used} and an empty one`;
 }
 
-function printSegments({ stats, unusedSegment, retired, temporary }: Verification, out: Output): void {
-  const { segments } = stats;
+function printSegments({ segments, unusedSegment, retired, temporary }: VerifyReport, out: Output): void {
   const hidden = Math.max(0, segments.length - SEGMENTS_SHOWN_MAX);
   if (hidden > 0) out.line(`  (${counted(hidden, 'earlier segment')} not listed; --json lists all)`);
   for (const { file, epoch, firstSeq, lastSeq, frames, records } of segments.slice(hidden)) {
     const range = frames === 0 ? '' : ` (seq ${rangeText(firstSeq, lastSeq)})`;
     out.line(`  ${file}  epoch ${epoch}, ${counted(frames, 'frame')}${range}, ${counted(records, 'record')}`);
   }
-  if (unusedSegment !== undefined) out.line(`  ${unusedSegment}  no frame yet`);
+  if (unusedSegment !== null) out.line(`  ${unusedSegment}  no frame yet`);
   if (retired.length > 0)
     out.line(`  ${counted(retired.length, 'retired segment')}: will be deleted when the store is next opened`);
   if (temporary.length > 0)
     out.line(`  ${counted(temporary.length, 'temporary file')}: will be deleted when the store is next opened`);
 }
 
-function printQueues({ jobs }: Verification, out: Output): void {
-  for (const { queue, counts } of jobs.queues.slice(0, QUEUES_SHOWN_MAX)) out.line(`  ${queue}: ${countsText(counts)}`);
-  const hidden = jobs.queues.length - QUEUES_SHOWN_MAX;
+function printQueues({ queues }: VerifyReport, out: Output): void {
+  for (const { queue, counts } of queues.slice(0, QUEUES_SHOWN_MAX)) out.line(`  ${queue}: ${countsText(counts)}`);
+  const hidden = queues.length - QUEUES_SHOWN_MAX;
   if (hidden > 0) out.line(`  (${counted(hidden, 'more queue')}; --json lists all)`);
 }
 
-function printVerdict({ verdict, owner, directory, lastSegment }: Verification, out: Output): void {
+function printVerdict({ verdict, owner, directory, segmentNumbersLeft }: VerifyReport, out: Output): void {
   switch (verdict.kind) {
     case 'clean':
       out.line('Clean: all data is valid, and the store was closed cleanly.', 'good');
       return;
     case 'unclosed': {
-      const then = lastSegment === SEGMENT_NUMBER_MAX ? '' : '; opening it will lose nothing';
-      const why = owner === undefined ? `The store was not closed cleanly${then}.` : 'The store is open.';
+      const then = segmentNumbersLeft === 0 ? '' : '; opening it will lose nothing';
+      const why = owner === null ? `The store was not closed cleanly${then}.` : 'The store is open.';
       out.line(`OK: all data is valid. ${why}`, 'good');
       return;
     }
@@ -112,7 +66,7 @@ function printVerdict({ verdict, owner, directory, lastSegment }: Verification, 
       const cut = `Frame ${countText(firstSeq)} and later frames were never acknowledged`;
       out.line(`All earlier data is valid. ${cut}, unless the disk damaged them afterwards.`);
       out.line(
-        owner === undefined
+        owner === null
           ? 'Opening the store will move these bytes to quarantine/.'
           : 'The write may still be in progress.',
       );
@@ -131,11 +85,9 @@ function printVerdict({ verdict, owner, directory, lastSegment }: Verification, 
   }
 }
 
-function printNumbersLeft({ lastSegment, directory }: Verification, out: Output): void {
-  if (lastSegment === undefined || !areSegmentNumbersScarce(lastSegment)) return;
-  const left = SEGMENT_NUMBER_MAX - lastSegment;
+function printNumbersLeft({ segmentNumbersLeft: left, directory }: VerifyReport, out: Output): void {
   const advice = 'Stop the application and replace the log with a renumbered copy:';
-  if (left === 0) out.line(`The log's segment numbers are used up, so it cannot be opened. ${advice}`, 'bad');
+  if (!left) out.line(`The log's segment numbers are used up, so it cannot be opened. ${advice}`, 'bad');
   else out.line(`Only ${counted(left, 'segment number is', 'segment numbers are')} left. ${advice}`, 'warning');
   out.line(`  holdfast repair ${quoted(directory)} --to <new-dir>`);
 }

@@ -263,7 +263,7 @@ describe('startup errors', () => {
   it.each([
     [['dashboard'], 'missing'],
     [['dashboard', 'a', 'b'], 'Too many arguments'],
-    [['dashboard', 'a', '--role', 'root'], 'viewer, operator, admin'],
+    [['dashboard', 'a', '--role', 'root'], "'viewer', 'operator' or 'admin'"],
     [['dashboard', 'a', '--port', '65536'], 'at most 65535'],
     [['dashboard', 'a', '--port', 'http'], 'non-negative integer'],
   ])('%j', async (words, message) => {

@@ -4,7 +4,7 @@ import { createInterface } from 'node:readline';
 import { codeOf, start } from '../harness/child.js';
 
 /** The headers that the dashboard sends with an action. */
-export const OWN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
+const OWN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
 
 interface HttpResponse {
   readonly status: number;

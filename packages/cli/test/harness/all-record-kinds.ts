@@ -1,7 +1,7 @@
 import type { JobStore, LeasedJob, NewJob } from '@holdfast/contract';
 
 const HOUR_MS = 3_600_000;
-export const HOSTILE_QUEUE = 'Ünï \u0000\u0001 "\\\' 名前';
+const HOSTILE_QUEUE = 'Ünï \u0000\u0001 "\\\' 名前';
 /** Contains every byte value. */
 const BYTES = Uint8Array.from({ length: 512 }, (_, index) => index % 256);
 const NASTY = `\u0000\u0001\u202e'"\\x41 \\u0000 {"a":[1]} ${'\u{1f600}'} \u2028 $1 hf.job NULL\n\r\t`;

@@ -4,35 +4,10 @@ import type { Clock, JobState, Random } from '@holdfast/contract';
 import type { LogStore } from '@holdfast/core';
 import { openInThreadStore } from '@holdfast/core/in-thread';
 import { NodeFileSystem } from '@holdfast/core/log';
+import { SeededRandom } from '@holdfast/testing';
 
 const QUEUES = ['mail', 'files'];
 const STEP_MS = 700;
-
-/** A deterministic random number generator. */
-export class SeededRandom implements Random {
-  #state: number;
-
-  constructor(seed: number) {
-    this.#state = seed >>> 0;
-  }
-
-  fraction(): number {
-    this.#state = (this.#state + 0x6d2b79f5) >>> 0;
-    let mixed = this.#state;
-    mixed = Math.imul(mixed ^ (mixed >>> 15), mixed | 1);
-    mixed ^= mixed + Math.imul(mixed ^ (mixed >>> 7), mixed | 61);
-    return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
-  }
-
-  /** An integer from 0 to `end` - 1. */
-  below(end: number): number {
-    return Math.floor(this.fraction() * end);
-  }
-
-  bytes(count: number): Uint8Array {
-    return Uint8Array.from({ length: count }, () => this.below(256));
-  }
-}
 
 /** A clock whose wall time the test advances. Timers never fire or become overdue, so compaction never runs. */
 class FrozenClock implements Clock {
@@ -87,7 +62,7 @@ export async function makeRandomLog(
   }
 }
 
-export function open(directory: string, clock: Clock, random: Random): Promise<LogStore> {
+function open(directory: string, clock: Clock, random: Random): Promise<LogStore> {
   return openInThreadStore({ directory, fileSystem: new NodeFileSystem(), clock, random, segmentBytes: 4096 });
 }
 

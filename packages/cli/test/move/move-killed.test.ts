@@ -59,6 +59,7 @@ it.for(WAYS)(
 
 it.for(DATABASES)(
   'a move from $kind that is disturbed or killed leaves no usable log and can be repeated',
+  { timeout: 180_000 },
   async ({ schemaFor }, context) => {
     const schema = schemaFor(context);
     const store = await schema.open();

@@ -1,8 +1,9 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { SeededRandom } from '@holdfast/testing';
 import { expect, it } from 'vitest';
-import { makeRandomLog, openFrozen, SeededRandom } from '../harness/random-log.js';
+import { makeRandomLog, openFrozen } from '../harness/random-log.js';
 import { DATABASES, move, viewOf } from './move-harness.js';
 
 const SEED = Number(process.env.HOLDFAST_SEED ?? Math.floor(Math.random() * 2 ** 32));

@@ -1,9 +1,8 @@
 import type { MovedRequest, StoreContents } from '@holdfast/contract/moving';
-import { formatId, storeTag } from '@holdfast/core/records';
+import { formatId, storeTag } from '@holdfast/contract/rules';
+import { LogDirectory } from '@holdfast/core/internal/log-tools';
 import { expect, it } from 'vitest';
-import type { CommandContext } from '../../src/command-context.js';
 import { compareStores } from '../../src/move/compare.js';
-import { LogDirectory } from '../../src/move/log-directory.js';
 import { scratchDirectory } from '../harness/cli.js';
 
 const NOW_MS = 1_790_000_000_000;
@@ -39,8 +38,7 @@ it.each([
   ['request jobs', 101, 10_000],
 ])('moves a large number of %s into a log', { timeout: 60_000 }, async (_, count, jobs) => {
   const source = storeOf(requestsOf(count, jobs));
-  const context: unknown = { now: () => NOW_MS, progress: { report() {} } };
-  const target = new LogDirectory(scratchDirectory(), context as CommandContext);
+  const target = new LogDirectory({ directory: scratchDirectory(), now: () => NOW_MS, progress: { report() {} } });
   expect(await target.take(source, (copy) => compareStores(source, copy, NOW_MS, () => {}))).toMatchObject({
     jobs: 0,
   });

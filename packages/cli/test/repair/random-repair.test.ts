@@ -1,9 +1,10 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
+import { SeededRandom } from '@holdfast/testing';
 import { expect, it } from 'vitest';
 import { holdfast, jsonLines, segmentsOf, stateOf } from '../harness/cli.js';
-import { type JobFacts, makeRandomLog, openFrozen, SeededRandom, statesOf } from '../harness/random-log.js';
+import { type JobFacts, makeRandomLog, openFrozen, statesOf } from '../harness/random-log.js';
 
 const SEED = Number(process.env.HOLDFAST_SEED ?? Math.floor(Math.random() * 2 ** 32));
 const RUNS = Number(process.env.HOLDFAST_RUNS ?? 15);

@@ -56,7 +56,7 @@ describe.each(['acked', 'cancelled', 'withdrawn', 'dead'])('jobs that were %s', 
     const ids = [forgotten!, before!, ...moved.reverse(), after!];
     await end(store, how, ids);
     await store.remove({ all: { state: 'ready' } }, BY);
-    await expect.poll(async () => (await store.storage()).compaction?.freedBytes, SOON).toBeGreaterThan(0);
+    await expect.poll(async () => (await store.storage()).compaction?.freedBytes, SOON).toBeGreaterThan(64 * 1024);
     await store.close();
 
     const target = await repaired(await repaired(directory));

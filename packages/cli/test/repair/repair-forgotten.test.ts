@@ -56,7 +56,7 @@ it('keeps a job whose redrive is lost and that ran again after retention had pas
   await expect.poll(() => store.job(forgotten), { timeout: 10_000 }).toBeUndefined();
   await store.ack(await store.claim({ queues: ['q'], limit: 1, leaseMs: 60_000, worker: 'w' }));
   await store.close();
-  const [file] = segmentsOf(directory);
+  const file = segmentsOf(directory).at(-1);
   flipByte(file!, readFileSync(file!).indexOf('lost with its record'));
 
   const target = join(scratchDirectory(), 'new');
@@ -68,7 +68,7 @@ it('does not revive a deleted dead job, which would evict one that compaction mo
   const { directory, store, kept, forgotten, target } = await storeWithForgottenJob();
   await store.remove({ all: { state: 'ready' } }, BY);
   const freedBytes = async () => (await store.storage()).compaction?.freedBytes;
-  await expect.poll(freedBytes, { timeout: 10_000 }).toBeGreaterThan(0);
+  await expect.poll(freedBytes, { timeout: 10_000 }).toBeGreaterThan(OPTIONS.segmentBytes);
   await store.close();
 
   expect(await holdfast(['repair', directory, '--to', target])).toMatchObject({ code: 0 });

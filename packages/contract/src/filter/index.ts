@@ -1,3 +1,5 @@
+// Internal and frozen: do not add exports to this entry point. See docs/reference/api.md.
+
 /** The filter language of the dashboard, the admin API and the CLI. It runs in browsers too. */
 export { clausesOf } from './clauses.js';
 export type { FilterContext } from './keys.js';

@@ -1,9 +1,9 @@
 import { JOB_STATES } from '../job.js';
 import type { JobFilter } from '../job-selection.js';
 import { isInternalQueue } from '../rules/filter-matching.js';
-import { nearMiss } from './near-miss.js';
+import { folded, nearMiss } from './near-miss.js';
 import { type Period, periodOf } from './times.js';
-import { comparisonOf, durationMs, FINGERPRINT_SHAPE, jobIdOf, knownName, stateOf } from './values.js';
+import { comparisonOf, durationMs, FINGERPRINT_SHAPE, FLOW_ID_SHAPE, jobIdOf, knownName, stateOf } from './values.js';
 
 /** The context needed to interpret a filter. `filterContextOf` reads the first three fields from a store. */
 export interface FilterContext {
@@ -32,6 +32,9 @@ const KEYS: Readonly<Record<string, Key>> = {
   queue: { read: readQueue },
   name: { read: (name, { names = [] }) => ({ name: knownName(name, names) ?? name }) },
   group: { read: readGroup },
+  flow: { read: readFlow },
+  schedule: { read: (schedule) => ({ schedule }) },
+  worker: { read: (worker) => ({ worker }) },
   id: { read: (id) => (jobIdOf(id) === '' ? 'Add a job id after "#".' : { id: jobIdOf(id) }) },
   text: { spans: 'phrase', read: (text) => ({ text: text.normalize() }) },
   error: { spans: 'phrase', read: (text) => ({ errorText: text.normalize() }) },
@@ -65,8 +68,14 @@ export function unknownKey(typed: string): string {
 }
 
 function readState(value: string): Meaning {
+  if (folded(value) === 'retrying') return { state: 'scheduled', attemptsMin: 1 };
   const state = stateOf(value);
-  return state === undefined ? `Unknown state "${value}". Use one of ${JOB_STATES.join(', ')}.` : { state };
+  return state === undefined ? `Unknown state "${value}". Use one of ${JOB_STATES.join(', ')}, retrying.` : { state };
+}
+
+function readFlow(value: string): Meaning {
+  if (FLOW_ID_SHAPE.test(value)) return { flow: value.toLowerCase() };
+  return `"${value}" is not the id of a flow or batch. Use the whole id, which has 24 letters and digits.`;
 }
 
 function readQueue(value: string, { queues }: FilterContext): Meaning {

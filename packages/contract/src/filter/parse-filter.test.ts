@@ -24,6 +24,10 @@ describe('parseFilter', () => {
     ['waiting', { state: 'ready' }],
     ['active', { state: 'leased' }],
     ['state:delayed', { state: 'scheduled' }],
+    ['state:Retrying', { state: 'scheduled', attemptsMin: 1 }],
+    ['attempts:>2 state:retrying', { state: 'scheduled', attemptsMin: 3 }],
+    ['flow:0MJOG1X2K0003F2B8C1E9D4A', { flow: '0mjog1x2k0003f2b8c1e9d4a' }],
+    ['schedule:"daily report" worker:web-1:42', { schedule: 'daily report', worker: 'web-1:42' }],
     ['Queue:webhooks', { queue: 'webhooks' }],
     ['queue:Webhooks', { queue: 'webhooks' }],
     ['queue:bu\u0308ro', { queue: 'büro' }],
@@ -74,6 +78,7 @@ describe('parseFilter', () => {
   });
 
   it.each([
+    ['flow:checkout', 'not the id of a flow'],
     ['state:broken', 'Unknown state "broken"'],
     ['queue:webhook', 'Did you mean "webhooks"?'],
     ['queue:', 'needs a value'],

@@ -1,7 +1,7 @@
 import type { DeadGroup } from '../dead-group.js';
 import type { JobId, Total } from '../job.js';
 import type { QueuePause } from '../queue-status.js';
-import type { DroppedRequestIds, StoreHealth } from '../store-report.js';
+import type { DroppedRequestIds, FailingTask, StoreHealth } from '../store-report.js';
 
 /** Something that needs an operator's attention. `danger` marks a problem; `caution` is informational. */
 export type AttentionItem = { readonly tone: 'danger' | 'caution' } & AttentionFact;
@@ -14,6 +14,40 @@ export interface SchedulesAttention {
   readonly first: { readonly queue: string; readonly key: string };
 }
 
+/** When a condition becomes a warning and an alert. `Infinity` turns a rule off. */
+export interface AlertThresholds extends QueueThresholds {
+  /** The median duration of a log's syncs over a minute. Default: 500. */
+  readonly syncMs?: number;
+  /** The free space on a log's disk. 0 turns the rule off. Default: 256 MiB. */
+  readonly diskFreeBytes?: number;
+  /** Overrides, by the queue's name in the store. */
+  readonly queues?: Readonly<Record<string, QueueThresholds>>;
+}
+
+interface QueueThresholds {
+  /** The share of attempts that failed, from 0 to 1, over the last minute or the last five. Default: 0.5. */
+  readonly failureRate?: number;
+  /** The number of failures from which `failureRate` applies. Default: 10. */
+  readonly minFailures?: number;
+  /** How long the oldest ready job has waited. Default: 15 minutes. */
+  readonly backlogMs?: number;
+  /** The same while no job is running. At least a minute, which is the default. */
+  readonly idleMs?: number;
+  /** After this time, a pause without an end counts as forgotten. Default: one hour. */
+  readonly pausedMs?: number;
+  /** The number of a schedule's jobs that died in a row. Default: 1. */
+  readonly scheduleFailures?: number;
+  /** The number of leases that expired within an hour. Default: 1. */
+  readonly leaseExpiries?: number;
+}
+
+/** The kinds that come with a sentence for display. */
+type DescribedFact =
+  | { readonly kind: 'failureRate' | 'oldBacklog'; readonly queue: string }
+  | { readonly kind: 'pausedGroups'; readonly queue: string; readonly forgotten?: true }
+  | { readonly kind: 'failingSchedule'; readonly queue: string; readonly key: string }
+  | { readonly kind: 'crash' | 'slowSync' | 'lowDisk' };
+
 export type AttentionFact =
   /** The store is not fully operational, for example `full`. A failed store usually cannot respond at all. */
   | {
@@ -21,6 +55,8 @@ export type AttentionFact =
       readonly status: Exclude<StoreHealth['status'], 'open'>;
       readonly detail?: string;
     }
+  /** Background work keeps failing. `processes` lists where, as `host:pid`; `failure` is the one that began first. */
+  | { readonly kind: 'failingTask'; readonly failure: FailingTask; readonly processes: readonly string[] }
   /** An error that first caused a dead job within the last 15 minutes. */
   | {
       readonly kind: 'newError';
@@ -35,6 +71,7 @@ export type AttentionFact =
   /** Request ids were dropped before they expired, so recently that they would still be remembered. */
   | { readonly kind: 'droppedRequestIds'; readonly dropped: DroppedRequestIds }
   | SchedulesAttention
+  | (DescribedFact & { readonly text: string })
   /** Ordered groups that cannot continue until a dead job is retried or removed. `first` has the largest backlog. */
   | {
       readonly kind: 'groupsHeldByDeadJobs';
@@ -43,8 +80,8 @@ export type AttentionFact =
       readonly first: { readonly group: string; readonly jobId: JobId; readonly waiting: number };
     }
   /** A reminder that a queue is paused. */
-  | { readonly kind: 'pausedQueue'; readonly queue: string; readonly paused: QueuePause }
-  /** Leases that expired in the last hour, among those that the store still lists. */
+  | { readonly kind: 'pausedQueue'; readonly queue: string; readonly paused: QueuePause; readonly forgotten?: true }
+  /** Leases that expired in the last hour. */
   | { readonly kind: 'leaseExpiries'; readonly expiries: number; readonly latestAtMs: number }
   /** The store was reopened since the application started. */
   | { readonly kind: 'reopened'; readonly times: number };

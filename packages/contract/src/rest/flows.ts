@@ -12,7 +12,7 @@ export interface FlowResponse extends ServerTime {
   readonly flow: FlowDetail;
 }
 
-/** POST flows/:id/actions/retry, cancel (operator) */
+/** POST flows/:id/actions/retry, cancel (operator), remove (admin) */
 export interface FlowActionBody {
   readonly reason?: string;
 }

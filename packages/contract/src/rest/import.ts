@@ -16,9 +16,13 @@ export interface ImportReport {
   readonly duplicates: number;
   /** Jobs that are skipped because their `expiresAt` has passed. */
   readonly expired: number;
+  /** Jobs that are skipped because they depend on others in a flow or batch, which an import cannot restore. */
+  readonly dependants?: number;
   /** The first 100 errors. Lines are numbered from 1. */
   readonly errors: readonly { readonly line: number; readonly message: string }[];
   readonly errorCount: number;
+  /** Suggestions for unknown names that resemble known ones. */
+  readonly warnings?: readonly string[];
 }
 
 /** `POST imports` */

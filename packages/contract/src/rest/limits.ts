@@ -14,6 +14,8 @@ export interface SetLimitsBody {
   readonly limits: GroupLimits | null;
   /** Allows a new queue whose name looks like a misspelling of an existing one. */
   readonly allowNewQueue?: boolean;
+  /** Allows a new group that differs from an existing one only in case, outer spaces or Unicode form. */
+  readonly allowNewGroup?: boolean;
   readonly reason?: string;
 }
 
@@ -26,17 +28,21 @@ export interface ClearHoldBody {
 export interface LimitActionResponse extends ServerTime {
   /** False if the target already was in the requested state. */
   readonly changed: boolean;
+  /** Suggestions for unknown names that resemble known ones. */
+  readonly warnings?: readonly string[];
 }
 
 /** GET groups. `limit` defaults to 50. */
 export type GroupsQuery = Omit<GroupsRequest, 'limit'> & { readonly limit?: number };
 
-/** The groups with the largest backlogs, followed by groups that have only a pause or limits of their own. */
+/** Groups held by a dead job, paused groups, the largest backlogs, and then groups that only have their own limits. */
 export interface GroupsResponse extends ServerTime, GroupPage<GroupStatus> {}
 
 /** POST groups/pause (operator). Returns a `QueuePauseResponse`. */
 export interface GroupPauseBody extends QueuePauseBody {
   readonly group: string;
+  /** Allows a new group that differs from an existing one only in case, outer spaces or Unicode form. */
+  readonly allowNewGroup?: boolean;
 }
 
 /** POST groups/resume (operator). Returns a `QueueResumeResponse`. */

@@ -3,7 +3,7 @@ import type { ServerTime } from './shared.js';
 
 /**
  * `GET queues/statistics?queue=…`. Every figure is computed from a bounded sample of the queue's newest retained jobs,
- * and `sample` gives the size of each part.
+ * and `sample` gives the size of each part. Run times come from the last hour of history if that has more attempts.
  */
 export interface QueueStatisticsResponse extends ServerTime {
   readonly queue: string;
@@ -34,7 +34,6 @@ export interface QueueTimings {
   readonly run: DurationPercentiles;
 }
 
-/** Nearest-rank percentiles: each is a duration that occurred. */
 export interface DurationPercentiles {
   readonly p50Ms: number;
   readonly p95Ms: number;
@@ -48,7 +47,7 @@ export interface JobNameStatistics {
   readonly newest: number;
   /** How many of the `sample.completed` jobs have this name. */
   readonly completed: number;
-  /** Absent if `completed` is 0. */
+  /** Absent if no attempt is known. */
   readonly run?: DurationPercentiles;
 }
 

@@ -26,6 +26,8 @@ export interface MetaResponse extends ServerTime {
   readonly actor: string;
   /** Displayed as a badge, so that production is not mistaken for a test environment. */
   readonly environment?: { readonly label: string; readonly tone: 'neutral' | 'caution' | 'danger' };
+  /** Present if there are several. `href` is relative to the page, and absent if the store is not served. */
+  readonly stores?: readonly { readonly name: string; readonly current: boolean; readonly href?: string }[];
   /** The features that this server and its store support. The dashboard disables the controls for the others. */
   readonly features?: {
     readonly search: boolean;
@@ -47,6 +49,8 @@ export interface MetaResponse extends ServerTime {
     readonly limits?: boolean;
     /** The routes under `flows`. */
     readonly flows?: boolean;
+    /** The routes under `alerts`. */
+    readonly alerts?: boolean;
   };
   /** Present if the store is read-only, in which case all actions are rejected. */
   readonly readOnly?: StoreReadOnly;
@@ -93,6 +97,8 @@ export interface JobsQuery extends Omit<JobFilter, 'payload'> {
 export interface JobsResponse extends ServerTime {
   /** `payloadPreview` is the start of the redacted payload. Binary payloads and those above 64 KiB have none. */
   readonly rows: readonly (JobRow & { readonly payloadPreview?: string })[];
+  /** Suggestions for unknown names that resemble known ones. */
+  readonly warnings?: readonly string[];
   /** The parsed query, with absolute times. Can be passed to a bulk plan as `selection.filter`. */
   readonly filter?: JobFilter;
   readonly next?: string;
@@ -244,6 +250,8 @@ export interface QueuePauseBody {
 
 export interface QueuePauseResponse extends ServerTime {
   readonly paused: QueuePause;
+  /** Suggestions for unknown names that resemble known ones. */
+  readonly warnings?: readonly string[];
 }
 
 /** POST queues/resume (operator) */
@@ -323,6 +331,8 @@ export interface ActivityEntry {
     readonly group?: string;
     readonly limiter?: string;
     readonly flow?: FlowId;
+    /** The key of an alert. */
+    readonly alert?: string;
     readonly operation?: string;
     /** The destination queue of a transfer. */
     readonly toQueue?: string;

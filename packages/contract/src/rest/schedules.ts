@@ -11,8 +11,12 @@ export interface SchedulesQuery extends SchedulesRequest {
   readonly warnings?: boolean;
 }
 
-/** What happened to a tick. `jobState` is the current state of the job that the outcome names, if it names one. */
-export type ShownTickOutcome = TickOutcome & { readonly jobState?: JobState | 'missing' };
+/** What happened to a tick, and to the job that the outcome names, if it names one. */
+export type ShownTickOutcome = TickOutcome & {
+  /** For a deleted job, the state in which it ended, or `missing` if that is unknown. */
+  readonly jobState?: JobState | 'missing';
+  readonly jobDeleted?: true;
+};
 
 /** A schedule as it appears in lists, without its payload and history. */
 export interface ScheduleRow extends Omit<Schedule, 'job' | 'outcomes' | 'actions'> {

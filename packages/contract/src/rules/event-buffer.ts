@@ -1,5 +1,6 @@
 import { CursorInvalidError, InvalidArgumentError } from '../errors.js';
 import type { EventsRequest, StoreEvent, StoreEventData, StoreEventKind } from '../store-event.js';
+import { checkOneOf } from './validation/calls.js';
 
 /** The kinds that can be requested: all except `gap`. */
 const KINDS: ReadonlySet<string> = new Set<Exclude<StoreEventKind, 'gap'>>([
@@ -24,13 +25,19 @@ export type CheckedEvents = Pick<EventsRequest, 'after' | 'kinds'>;
 /** @throws InvalidArgumentError, CursorInvalidError */
 export function checkedEvents({ after, kinds, signal }: EventsRequest): CheckedEvents {
   if (after !== undefined && (typeof after !== 'string' || !CURSOR.test(after))) throw new CursorInvalidError();
-  if (kinds !== undefined && !(Array.isArray(kinds) && kinds.every((kind) => KINDS.has(kind)))) {
-    throw new InvalidArgumentError('events.kinds', kinds, `an array of ${[...KINDS].join(', ')}`);
-  }
+  if (kinds !== undefined) checkKinds(kinds);
   if (signal !== undefined && !(signal instanceof AbortSignal)) {
     throw new InvalidArgumentError('events.signal', signal, 'an AbortSignal');
   }
   return { ...(after === undefined ? {} : { after }), ...(kinds === undefined ? {} : { kinds: [...kinds] }) };
+}
+
+function checkKinds(kinds: readonly string[]): void {
+  const argument = 'events.kinds';
+  if (!Array.isArray(kinds)) throw new InvalidArgumentError(argument, kinds, 'an array of event kinds');
+  kinds.forEach((kind, index) => {
+    checkOneOf({ argument, path: `${argument}[${index}]` }, kind, [...KINDS]);
+  });
 }
 
 /** A page of store events. */

@@ -1,5 +1,6 @@
 import { InvalidArgumentError } from '../errors.js';
 import type { Histogram, HistogramName, HistogramsRequest } from '../histograms.js';
+import { checkOneOf } from './validation/calls.js';
 
 /** Each power of two is split into 16 buckets, so a bucket spans at most 1/16 of its lower bound. */
 const PARTS_BITS = 4;
@@ -22,12 +23,8 @@ const STEPS_MS: readonly number[] = [1000, 10_000, 60_000];
 
 /** @throws InvalidArgumentError */
 export function checkedHistograms({ name, stepMs, fromMs }: HistogramsRequest): HistogramsRequest {
-  if (!HISTOGRAM_NAMES.includes(name)) {
-    throw new InvalidArgumentError('histograms.name', name, `one of ${HISTOGRAM_NAMES.join(', ')}`);
-  }
-  if (!STEPS_MS.includes(stepMs)) {
-    throw new InvalidArgumentError('histograms.stepMs', stepMs, `one of ${STEPS_MS.join(', ')}`);
-  }
+  checkOneOf('histograms.name', name, HISTOGRAM_NAMES);
+  checkOneOf('histograms.stepMs', stepMs, STEPS_MS);
   if (fromMs !== undefined && !Number.isFinite(fromMs)) {
     throw new InvalidArgumentError('histograms.fromMs', fromMs, 'a wall-clock time in milliseconds');
   }

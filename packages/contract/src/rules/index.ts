@@ -1,3 +1,5 @@
+// Internal and frozen: do not add exports to this entry point. See docs/reference/api.md.
+
 /** For store authors: the validation, limits and calculations that all stores share. No I/O. */
 
 export { describedValue } from '../described-value.js';

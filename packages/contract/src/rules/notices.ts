@@ -15,6 +15,7 @@ export type Notice = { readonly tag: string; readonly atMs: number } & (
   | { readonly event: 'cancelled' | 'removed' | 'revived' }
 );
 
+export const FLOW_ID_LENGTH = 24;
 const KEY_DIGITS = 16;
 const PLAIN_EVENTS = ['cancelled', 'removed', 'revived'] as const;
 
@@ -22,6 +23,14 @@ export function supportsFlows<Store extends Partial<EntryStore> & { readonly cap
   store: Store,
 ): store is Store & EntryStore {
   return store.capabilities?.endNotices === true && supportsEntries(store);
+}
+
+/**
+ * Whether the tag is `<flow id>.<index>…`, that of a flow's member or a batch's callback. Retention neither counts nor
+ * deletes such a job while it is dead, because a retry needs all dead members. The flow's coordinator deletes them.
+ */
+export function isFlowMemberTag(tag: string | null | undefined): boolean {
+  return tag?.[FLOW_ID_LENGTH] === '.';
 }
 
 /** Keys sort like their numbers. */

@@ -33,24 +33,27 @@ describe('retention', () => {
     expect(bounds({ requestIds: { ageMs: 7 } })).toEqual({ ageMs: 7, count: 5_000_000 });
   });
 
-  it.each<[string, unknown]>([
-    ['retention is null', null],
-    ['An option name in retention is "complete"', { complete: {} }],
-    ['retention.completed is 5', { completed: 5 }],
-    ['An option name in retention.dead is "age"', { dead: { age: 5 } }],
-    ['retention.dead.count is -1', { dead: { count: -1 } }],
-    ['retention.dead.count is Infinity', { dead: { count: Number.POSITIVE_INFINITY } }],
-    ['retention.cancelled.ageMs is 0', { cancelled: { ageMs: 0 } }],
-    ['retention.completed.bytes is 1.5', { completed: { bytes: 1.5 } }],
-    ['retention.queues is "', { queues: { '': {} } }],
-    ['An option name in retention.queues["mail"] is "queues"', { queues: { mail: { queues: {} } } }],
-    ['retention.queues["mail"].dead.count is "7"', { queues: { mail: { dead: { count: '7' } } } }],
-    ['retention.requestIds is null', { requestIds: null }],
-    ['An option name in retention.requestIds is "bytes"', { requestIds: { bytes: 1 } }],
-    ['retention.requestIds.count is 0', { requestIds: { count: 0 } }],
-    ['retention.requestIds.count is 50000001', { requestIds: { count: 50_000_001 } }],
-    ['retention.requestIds.ageMs is null', { requestIds: { ageMs: null } }],
-    ['An option name in retention.queues["mail"] is "requestIds"', { queues: { mail: { requestIds: {} } } }],
+  it.each<[string | RegExp, unknown]>([
+    [/retention must be .* received null/, null],
+    ['retention.complete is unknown', { complete: {} }],
+    [/retention\.completed must be .* received 5/, { completed: 5 }],
+    ['retention.dead.age is unknown', { dead: { age: 5 } }],
+    [/retention\.dead\.count must be .* received -1/, { dead: { count: -1 } }],
+    [/retention\.dead\.count must be .* received Infinity/, { dead: { count: Number.POSITIVE_INFINITY } }],
+    [/retention\.cancelled\.ageMs must be .* received 0/, { cancelled: { ageMs: 0 } }],
+    [/retention\.completed\.bytes must be .* received 1\.5/, { completed: { bytes: 1.5 } }],
+    ["retention.queues must be a non-empty string, but received ''", { queues: { '': {} } }],
+    ['retention.queues["mail"].queues is unknown', { queues: { mail: { queues: {} } } }],
+    [
+      /retention\.queues\["mail"\]\.dead\.count must be .* received '7'/,
+      { queues: { mail: { dead: { count: '7' } } } },
+    ],
+    [/retention\.requestIds must be .* received null/, { requestIds: null }],
+    ['retention.requestIds.bytes is unknown', { requestIds: { bytes: 1 } }],
+    [/retention\.requestIds\.count must be .* received 0/, { requestIds: { count: 0 } }],
+    [/retention\.requestIds\.count must be .* received 50000001/, { requestIds: { count: 50_000_001 } }],
+    [/retention\.requestIds\.ageMs must be .* received null/, { requestIds: { ageMs: null } }],
+    ['retention.queues["mail"].requestIds is unknown', { queues: { mail: { requestIds: {} } } }],
   ])('rejects invalid options: %s', (message, options) => {
     expect(() => checkedRetention(options as RetentionOptions)).toThrow(message);
   });

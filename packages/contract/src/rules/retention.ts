@@ -1,5 +1,7 @@
+import type { FlowState } from '../flow.js';
 import type { JobState } from '../job.js';
 import type {
+  FlowRetentionOptions,
   QueueRetention,
   QueueRetentionOptions,
   RequestIdBounds,
@@ -21,6 +23,11 @@ export const DEFAULT_RETENTION: Retention = {
   queues: {},
 };
 
+const DEFAULT_FLOWS = {
+  completed: { ...DEFAULT_RETENTION.completed, count: LIMITS.retentionCountMax },
+  dead: { ...DEFAULT_RETENTION.dead, count: LIMITS.retentionCountMax },
+};
+
 const DEFAULT_REQUEST_IDS: RequestIdBounds = { ageMs: LIMITS.requestKeptMs, count: 5_000_000 };
 
 /** Deletion times are rounded up to 1% of the age limit, but at most to this, so that one timer serves many jobs. */
@@ -29,7 +36,7 @@ const GRAIN_MS_MAX = 60_000;
 /** @throws InvalidArgumentError for an invalid value or an unknown key, such as a misspelt state */
 export function checkedRetention(options: RetentionOptions | undefined, argument = 'retention'): Retention {
   if (options === undefined) return DEFAULT_RETENTION;
-  checkKeys(argument, options, [...STATES, 'queues', 'requestIds']);
+  checkKeys(argument, options, [...STATES, 'queues', 'requestIds', 'flows']);
   const others = checkedQueue(argument, options, DEFAULT_RETENTION);
   const queues: Record<string, QueueRetention> = {};
   checkKeys(`${argument}.queues`, options.queues ?? {});
@@ -41,13 +48,30 @@ export function checkedRetention(options: RetentionOptions | undefined, argument
     const value = checkedQueue(place, given, others);
     Object.defineProperty(queues, name, { value, enumerable: true });
   }
-  if (options.requestIds === undefined) return { ...others, queues };
-  return { ...others, queues, requestIds: checkedRequestIds(`${argument}.requestIds`, options.requestIds) };
+  const { requestIds, flows } = options;
+  return {
+    ...others,
+    queues,
+    ...(requestIds !== undefined && { requestIds: checkedRequestIds(`${argument}.requestIds`, requestIds) }),
+    ...(flows !== undefined && { flows: checkedFlows(`${argument}.flows`, flows) }),
+  };
+}
+
+/** Validates the retention of one queue. @throws InvalidArgumentError */
+export function checkQueueRetention(argument: string, options: QueueRetentionOptions): void {
+  checkKeys(argument, options, STATES);
+  checkedQueue(argument, options, DEFAULT_RETENTION);
 }
 
 /** Returns the limits on remembered request ids. */
 export function requestIdBoundsOf(retention: Retention): RequestIdBounds {
   return retention.requestIds ?? DEFAULT_REQUEST_IDS;
+}
+
+/** Returns the limits on the flows that ended in a state. */
+export function flowBoundsOf({ flows }: Retention, state: Exclude<FlowState, 'running'>): RetentionBounds {
+  const name = state === 'dead' ? 'dead' : 'completed';
+  return { ...DEFAULT_FLOWS[name], ...flows?.[name] };
 }
 
 /** Returns the retention settings that apply to a queue. */
@@ -74,6 +98,14 @@ function checkedQueue(argument: string, options: QueueRetentionOptions, defaults
     completed: checkedBounds(`${argument}.completed`, options.completed, defaults.completed),
     cancelled: checkedBounds(`${argument}.cancelled`, options.cancelled, defaults.cancelled),
     dead: checkedBounds(`${argument}.dead`, options.dead, defaults.dead),
+  };
+}
+
+function checkedFlows(argument: string, given: FlowRetentionOptions): FlowRetentionOptions {
+  checkKeys(argument, given, ['completed', 'dead']);
+  return {
+    completed: checkedBounds(`${argument}.completed`, given.completed, DEFAULT_FLOWS.completed),
+    dead: checkedBounds(`${argument}.dead`, given.dead, DEFAULT_FLOWS.dead),
   };
 }
 

@@ -1,7 +1,7 @@
 import { settled, VirtualClock } from '@holdfast/testing';
 import { expect, it } from 'vitest';
-import type { Job, JobContext } from '../queue/worker/handler.js';
-import { LostResult } from '../queue/worker/outcome.js';
+import type { Job, JobContext } from '../worker/handler.js';
+import { LostResult } from '../worker/outcome.js';
 import { HandlerIsolate } from './handler-isolate.js';
 import type { FromIsolate, ToIsolate } from './isolate-messages.js';
 

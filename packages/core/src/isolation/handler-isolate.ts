@@ -1,10 +1,10 @@
 import type { Clock, TimerHandle } from '@holdfast/contract';
-import { OVERSIZED } from '../queue/codecs/size-limit.js';
-import { parseWithTypes } from '../queue/codecs/typed-strings.js';
-import { NO_FLOW } from '../queue/flows/flow-context.js';
-import type { FlowContext, Job } from '../queue/worker/handler.js';
-import { LostResult } from '../queue/worker/outcome.js';
-import { RunningJob } from '../queue/worker/running-job.js';
+import { OVERSIZED } from '../codecs/size-limit.js';
+import { parseWithTypes } from '../codecs/typed-strings.js';
+import { NO_FLOW } from '../flows/flow-context.js';
+import type { FlowContext, Job } from '../worker/handler.js';
+import { LostResult } from '../worker/outcome.js';
+import { RunningJob } from '../worker/running-job.js';
 import type { Isolate, IsolateEnd, StartIsolate } from './isolate.js';
 import { IsolateEndedError } from './isolate-ended-error.js';
 import type { FromIsolate, Notes, ToIsolate } from './isolate-messages.js';
@@ -14,7 +14,7 @@ import { fromThrown, toThrown } from './thrown-errors.js';
  * Delay between aborting a handler and killing its isolate. Shorter than the worker's ABORT_MS, so that the attempt has
  * ended before the worker gives up on it.
  */
-export const KILL_AFTER_MS = 400;
+const KILL_AFTER_MS = 400;
 
 export interface HandlerIsolateOptions {
   readonly isolation: 'thread' | 'process';

@@ -1,6 +1,7 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { settled, VirtualClock } from '@holdfast/testing';
 import { expect, it } from 'vitest';
-import type { Job } from '../queue/worker/handler.js';
+import type { Job } from '../worker/handler.js';
 import { serveHandlers } from './handler-server.js';
 
 const MODULE = 'data:text/javascript,export default (_, { signal, extend }) => ({ signal, extending: extend() })';
@@ -23,4 +24,19 @@ it('ignores an abort or a reply that arrives after the attempt has ended', async
   server.receive({ kind: 'extended', call: 1, thrown: { kind: 'aborted' } });
   await settled();
   expect([signal.aborted, rejections]).toEqual([false, []]);
+});
+
+it('starts each attempt in a fresh async context', async () => {
+  const tenant = new AsyncLocalStorage<string>();
+  const module = 'data:text/javascript,export default ({ payload }) => payload()';
+  const inherited: unknown[] = [];
+  const payload = () => {
+    inherited.push(tenant.getStore());
+    tenant.enterWith('acme');
+  };
+  const job = { name: 'send', payload } as Job;
+  const start = (run: number) => server.receive({ kind: 'run', hasDefaultCodec: false, ...RUN, job, run });
+  const server = serveHandlers(module, new VirtualClock(), ({ run }) => run === 1 && start(2));
+  start(1);
+  await expect.poll(() => inherited).toEqual([undefined, undefined]);
 });

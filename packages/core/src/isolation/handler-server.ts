@@ -1,17 +1,18 @@
 import { setImmediate } from 'node:timers/promises';
 import { type Clock, InvalidArgumentError, JobAbortedError, PayloadNotJsonError } from '@holdfast/contract';
-import { LIMITS } from '../limits.js';
-import { defaultCodec } from '../queue/codecs/default-codec.js';
-import { encodeWithin, OVERSIZED } from '../queue/codecs/size-limit.js';
-import { toJobError } from '../queue/errors/job-error.js';
-import { flowMethods } from '../queue/flows/flow-context.js';
-import type { FlowContext, FlowHandler } from '../queue/worker/handler.js';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { defaultCodec } from '../codecs/default-codec.js';
+import { encodeWithin, OVERSIZED } from '../codecs/size-limit.js';
+import { toJobError } from '../errors/job-error.js';
+import { flowMethods } from '../flows/flow-context.js';
+import type { FlowContext, FlowHandler } from '../worker/handler.js';
+import { runInFreshContext } from './async-context.js';
 import type { FromIsolate, IsolatedRun, ToIsolate } from './isolate-messages.js';
 import { IsolateNotes } from './isolate-notes.js';
 import { fromThrown, toThrown } from './thrown-errors.js';
 
 /** The exports of a handler file. */
-export interface HandlerModule {
+interface HandlerModule {
   /** One handler for all job names, or an object of handlers by name. */
   readonly default?: unknown;
   /** Called before the isolate exits gracefully. */
@@ -102,7 +103,7 @@ class Attempt {
 
   abort(reason: JobAbortedError['reason']): void {
     this.#aborted = new JobAbortedError(this.#given.job.id, reason);
-    this.#controller.abort(this.#aborted);
+    runInFreshContext(() => this.#controller.abort(this.#aborted));
   }
 
   replied(reply: Reply): void {
@@ -112,7 +113,7 @@ class Attempt {
 
   async #work(handler: FlowHandler): Promise<unknown> {
     try {
-      return await handler(this.#given.job, this.#context());
+      return await runInFreshContext(() => handler(this.#given.job, this.#context()));
     } finally {
       // An unhandled rejection ends the isolate in this event loop turn. Wait for it, so that it fails this attempt and
       // not the next one.
@@ -129,7 +130,7 @@ class Attempt {
     try {
       // A structured clone ignores `toJSON`, and fails on an instance with a bound method.
       const isReduced = hasDefaultCodec && value !== undefined;
-      const encoded = isReduced ? encodeWithin(defaultCodec, value, 'result', LIMITS.resultBytesMax) : undefined;
+      const encoded = isReduced ? encodeWithin(defaultCodec, value, 'result', STORE_LIMITS.resultBytesMax) : undefined;
       if (encoded === OVERSIZED) this.#send({ kind: 'oversizedResult', run });
       else this.#send({ kind: 'returned', run, value: encoded === undefined ? value : defaultCodec.decode(encoded) });
     } catch (error) {

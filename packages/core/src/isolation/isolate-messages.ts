@@ -1,6 +1,6 @@
 import type { AbortReason, Hold, JobError } from '@holdfast/contract';
-import type { FlowReads } from '../queue/flows/flow-context.js';
-import type { Job, JobContext } from '../queue/worker/handler.js';
+import type { FlowReads } from '../flows/flow-context.js';
+import type { Job, JobContext } from '../worker/handler.js';
 
 /** The startup data of an isolate. */
 export interface IsolateStart {

@@ -1,6 +1,6 @@
 import type { Clock, TimerHandle } from '@holdfast/contract';
-import { LIMITS } from '../limits.js';
-import { logLineText, progressJson } from '../queue/worker/note-text.js';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { logLineText, progressJson } from '../worker/note-text.js';
 import type { Notes, Thrown } from './isolate-messages.js';
 import { toThrown } from './thrown-errors.js';
 
@@ -40,7 +40,7 @@ export class IsolateNotes {
 
   log(line: string): void {
     this.#lines.push(logLineText(line));
-    if (this.#lines.length > LIMITS.logLinesMax) {
+    if (this.#lines.length > STORE_LIMITS.logLinesMax) {
       this.#lines.shift();
       this.#droppedLines++;
     }

@@ -1,5 +1,5 @@
-import { endsWithin } from '../queue/delays.js';
-import type { FlowContext, Handler, Job } from '../queue/worker/handler.js';
+import { endsWithin } from '../runtime/delays.js';
+import type { FlowContext, Handler, Job } from '../worker/handler.js';
 import { HandlerIsolate, type HandlerIsolateOptions } from './handler-isolate.js';
 
 /** An isolate is stopped after being idle for this long. */

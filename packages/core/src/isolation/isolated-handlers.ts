@@ -1,10 +1,10 @@
 import { isAbsolute } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Clock, InvalidArgumentError } from '@holdfast/contract';
-import { defaultCodec } from '../queue/codecs/default-codec.js';
-import type { PayloadCodec } from '../queue/codecs/payload-codec.js';
-import type { Handler } from '../queue/worker/handler.js';
-import { threadEntry } from '../thread-entry.js';
+import { defaultCodec } from '../codecs/default-codec.js';
+import type { PayloadCodec } from '../codecs/payload-codec.js';
+import { threadEntry } from '../system/thread-entry.js';
+import type { Handler } from '../worker/handler.js';
 import { IsolatePool } from './isolate-pool.js';
 import { processIsolates } from './process-isolate.js';
 import { threadIsolates } from './thread-isolate.js';
@@ -43,16 +43,16 @@ export function isolatedHandlers(
   const { isolation, file, names } = options;
   if (isolation === undefined) {
     if (file !== undefined)
-      throw new InvalidArgumentError('isolation', isolation, '"thread" or "process" when file is set');
+      throw new InvalidArgumentError('isolation', isolation, "'thread' or 'process' when file is set");
     if (names !== undefined)
       throw new InvalidArgumentError('names', 'names requires isolation and file. Set both, or remove names.');
     return undefined;
   }
   if (isolation !== 'thread' && isolation !== 'process') {
-    throw new InvalidArgumentError('isolation', isolation, '"thread" or "process"');
+    throw new InvalidArgumentError('isolation', isolation, "'thread' or 'process'");
   }
   const module = moduleUrl(file);
-  const entry = threadEntry('../isolation/isolate-entry.js', import.meta.url);
+  const entry = threadEntry('isolation/isolate-entry.js');
   const start = isolation === 'thread' ? threadIsolates(entry, module) : processIsolates(entry, module);
   const pool = new IsolatePool({ isolation, start, clock, hasDefaultCodec: codec === defaultCodec });
   return { handler: pool.handler, onClose: () => pool.close() };

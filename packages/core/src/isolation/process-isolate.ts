@@ -1,6 +1,6 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { deserialize } from 'node:v8';
-import { toJobError } from '../queue/errors/job-error.js';
+import { toJobError } from '../errors/job-error.js';
 import type { Isolate, IsolateEnd, StartIsolate } from './isolate.js';
 import { type FromIsolate, isFromIsolate, type Thrown, type ToIsolate } from './isolate-messages.js';
 import { toThrown } from './thrown-errors.js';

@@ -7,9 +7,9 @@ import {
   Snooze,
   UnrecoverableError,
 } from '@holdfast/contract';
-import { readOr } from '../queue/errors/error-cause.js';
-import { toJobError } from '../queue/errors/job-error.js';
-import { holdOf, isCausedByAbort, isUnrecoverable } from '../queue/worker/outcome.js';
+import { readOr } from '../errors/error-cause.js';
+import { toJobError } from '../errors/job-error.js';
+import { holdOf, isCausedByAbort, isUnrecoverable } from '../worker/outcome.js';
 import type { Thrown } from './isolate-messages.js';
 
 /** Converts any thrown value to plain data. Never throws. */

@@ -1,4 +1,5 @@
-import type { JobDetail, JobFilter, JobId, JobStore } from '@holdfast/contract';
+import { InvalidArgumentError, type JobDetail, type JobFilter, type JobId, type JobStore } from '@holdfast/contract';
+import { relationIn, warnUnknownOptions } from '@holdfast/contract/internal';
 import { contentHash } from './content-hash.js';
 import { CSV_HEADER, csvRecord } from './csv.js';
 import { exportedJob } from './job-line.js';
@@ -11,6 +12,8 @@ export interface ExportOptions {
   readonly format: ExportFormat;
   /** Hides secrets. A job whose payload or headers it changes is marked as redacted. */
   readonly redact?: (job: JobDetail) => JobDetail;
+  /** Identifies the jobs that an import must skip. Without it, only suspended and failed jobs are recognized. */
+  readonly dependencies?: { isDependant(job: JobDetail): Promise<boolean> };
   /** Stops the search for matching jobs. */
   readonly signal?: AbortSignal;
 }
@@ -27,26 +30,48 @@ export async function exportJobs(
   filter: JobFilter,
   options: ExportOptions,
 ): Promise<AsyncIterable<string>> {
-  const ids: JobId[] = [];
-  for await (const { id } of matchingJobs(store, filter, options.signal)) ids.push(id);
-  return records(jobDetails(store, ids.reverse()), filter, options);
+  warnUnknownOptions('exportJobs', options, ['format', 'redact', 'dependencies', 'signal']);
+  const relation = relationIn(filter);
+  if (relation && !store.capabilities.filtersRelations) {
+    throw new InvalidArgumentError(
+      `filter.${relation}`,
+      `This store cannot filter by ${relation}. Use another filter.`,
+    );
+  }
+  return records(jobDetails(store, await oldestFirst(store, filter, options.signal)), filter, options);
+}
+
+/**
+ * A job that was replaced keeps its place in lists, but has moved to the back of its group. Only such jobs are placed by
+ * their enqueue time, so that a clock that was set back does not reorder the others.
+ */
+async function oldestFirst(store: JobStore, filter: JobFilter, signal: AbortSignal | undefined): Promise<JobId[]> {
+  const jobs: { readonly id: JobId; readonly atMs: number }[] = [];
+  let earliestMs = Number.POSITIVE_INFINITY;
+  for await (const { id, group, enqueuedAtMs } of matchingJobs(store, filter, signal)) {
+    earliestMs = Math.min(earliestMs, enqueuedAtMs);
+    const hasMoved = group !== undefined && enqueuedAtMs > earliestMs && (await store.job(id))?.dedupeKey !== undefined;
+    jobs.push({ id, atMs: hasMoved ? enqueuedAtMs : earliestMs });
+  }
+  jobs.reverse().sort((one, other) => one.atMs - other.atMs);
+  return jobs.map(({ id }) => id);
 }
 
 async function* records(
   jobs: AsyncIterable<JobDetail>,
   { state }: JobFilter,
-  { format, redact }: ExportOptions,
+  { format, redact, dependencies }: ExportOptions,
 ): AsyncGenerator<string> {
   if (format === 'csv') yield CSV_HEADER;
   for await (const job of jobs) {
     if (state !== undefined && job.state !== state) continue;
     // A copy, because `redact` may change its argument.
     const shown = redact?.(structuredClone(job)) ?? job;
-    yield format === 'csv' ? csvRecord(shown) : jsonLine(job, shown);
+    yield format === 'csv' ? csvRecord(shown) : jsonLine(job, shown, await dependencies?.isDependant(job));
   }
 }
 
-function jsonLine(stored: JobDetail, shown: JobDetail): string {
+function jsonLine(stored: JobDetail, shown: JobDetail, isDependant = false): string {
   const isRedacted = shown !== stored && contentHash(shown) !== contentHash(stored);
-  return `${printable(JSON.stringify(exportedJob(shown, isRedacted)))}\n`;
+  return `${printable(JSON.stringify(exportedJob(shown, isRedacted, isDependant)))}\n`;
 }

@@ -7,6 +7,7 @@ import {
   type NewJob,
 } from '@holdfast/contract';
 import { nearMiss } from '@holdfast/contract/filter';
+import { readOptions } from '@holdfast/contract/internal';
 import { checkLimitSupport } from '@holdfast/contract/rules';
 import { contentHash } from './content-hash.js';
 import { type ImportSource, importLines, type ValidLine } from './import-lines.js';
@@ -30,14 +31,41 @@ export interface ImportOptions {
  * one invalid line means that nothing is written. The jobs are stored in batches: if the store fails part of the way,
  * importing the file again adds the rest.
  */
-export async function importJobs(store: JobStore, source: ImportSource, options: ImportOptions): Promise<ImportReport> {
+export async function importJobs(store: JobStore, source: ImportSource, given: ImportOptions): Promise<ImportReport> {
+  const options = readOptions('importJobs', given, {
+    nowMs: 'number',
+    preview: 'flag',
+    allowSimilarQueues: 'flag',
+    validate: 'other',
+  });
+  const { report, write } = await prepareImport(store, source, options);
+  return write === undefined ? report : write();
+}
+
+/** Checks the file. @returns with `write`, which imports it, unless it is invalid or this is a preview */
+export async function prepareImport(
+  store: JobStore,
+  source: ImportSource,
+  options: ImportOptions,
+): Promise<{ report: ImportReport; write?: () => Promise<ImportReport> }> {
   const payloadSizes = new Set<number>();
-  const checked = await checkFile(store, source, options, payloadSizes);
-  if (checked.status === 'invalid' || options.preview) return checked;
+  const report = await checkFile(store, source, options, payloadSizes);
+  if (report.status === 'invalid' || options.preview) return { report };
+  return { report, write: () => writeJobs(store, source, options, report, payloadSizes) };
+}
+
+async function writeJobs(
+  store: JobStore,
+  source: ImportSource,
+  options: ImportOptions,
+  checked: ImportReport,
+  payloadSizes: Set<number>,
+): Promise<ImportReport> {
   const queues = checked.queues.filter(({ isNew }) => !isNew).map(({ queue }) => queue);
   const writer = await ImportWriter.open(store, { queues, payloadSizes }, options.nowMs);
   for await (const line of importLines(source)) {
-    if ('problem' in line) throw new InvalidArgumentError('line', line.line, 'unchanged while the file is imported');
+    if ('problem' in line)
+      throw new InvalidArgumentError('line', `Line ${line.line} changed while the file was being imported.`);
     if ((await skipReason(store, line, options.nowMs)) === undefined) await writer.add(line);
   }
   const { created, duplicates } = await writer.finish();
@@ -52,7 +80,7 @@ async function checkFile(
   payloadSizes: Set<number>,
 ): Promise<ImportReport> {
   const known = (await store.queues()).map(({ name }) => name);
-  const counts = { jobs: 0, finished: 0, created: 0, duplicates: 0, expired: 0, errorCount: 0 };
+  const counts = { jobs: 0, finished: 0, created: 0, duplicates: 0, expired: 0, dependants: 0, errorCount: 0 };
   const errors: { line: number; message: string }[] = [];
   const queues = new Map<string, number>();
   for await (const line of importLines(source)) {
@@ -98,10 +126,11 @@ async function jobProblem(
 
 async function skipReason(
   store: JobStore,
-  { job, id, expiresAtMs }: ValidLine,
+  { job, id, expiresAtMs, hasDependencies }: ValidLine,
   nowMs: number,
-): Promise<'duplicates' | 'expired' | undefined> {
+): Promise<'duplicates' | 'expired' | 'dependants' | undefined> {
   const original = id === undefined ? undefined : await store.job(id);
   if (original !== undefined && contentHash(original) === contentHash(job)) return 'duplicates';
+  if (hasDependencies) return 'dependants';
   return expiresAtMs !== undefined && expiresAtMs <= Math.max(nowMs, job.runAtMs ?? 0) ? 'expired' : undefined;
 }

@@ -2,9 +2,11 @@ import { setTimeout } from 'node:timers/promises';
 import { InvalidJobError, type JobDetail, type JobFilter, type JobStore, type Payload } from '@holdfast/contract';
 import { memoryStore } from '@holdfast/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { defaultCodec } from '../queue/codecs/default-codec.js';
-import { systemClock } from '../system-clock.js';
-import { systemRandom } from '../system-random.js';
+import { FlowFixture } from '../../test/flows/flow-fixture.js';
+import { defaultCodec } from '../codecs/default-codec.js';
+import { JobDependencies } from '../flows/job-dependencies.js';
+import { systemClock } from '../system/system-clock.js';
+import { systemRandom } from '../system/system-random.js';
 import { type ExportOptions, exportJobs, type ImportOptions, importJobs } from './index.js';
 
 const BY = { actor: 'test' };
@@ -68,6 +70,46 @@ describe('a round trip', () => {
     const [row] = (await target.browse({}, { limit: 1 })).rows;
     expect(await target.job(row!.id)).toMatchObject({ ...options, state: 'scheduled', runAtMs });
     expect(row?.expiresAtMs).toBeGreaterThan(runAtMs);
+  });
+
+  it('skips the jobs that have dependencies, unless their lines say otherwise', async () => {
+    const source = new FlowFixture();
+    await source.flows.enqueue(source.diamond());
+    await source.flows.openBatch({ callback: source.queue.draft('report', null) });
+    await source.complete('a');
+    await source.kill('b');
+    const file = await exported(source.store, { dependencies: new JobDependencies(source.store) });
+    const withField = (field: string) => imported(newStore(), file.replaceAll('"hasDependencies":true,', field));
+    expect(await imported(newStore(), file)).toMatchObject({ created: 2, dependants: 3 });
+    expect(await withField('"hasDependencies":false,')).toMatchObject({ created: 5, dependants: 0 });
+    expect(await withField('"hasDependencies":"no",')).toMatchObject({ status: 'invalid' });
+    // Earlier versions wrote no such field.
+    expect(await withField('')).toMatchObject({ created: 3, dependants: 2 });
+  });
+
+  it('exports the jobs of a damaged flow', async () => {
+    const source = new FlowFixture();
+    const { id } = await source.flows.enqueue(source.diamond());
+    await source.kill('a');
+    await source.store.commit({ writes: [{ namespace: 'holdfast.flows', key: `p/${id}/m0`, value: '{' }] });
+    const file = await exported(source.store, { dependencies: new JobDependencies(source.store) });
+    expect(await imported(newStore(), file)).toMatchObject({ created: 1, dependants: 3 });
+  });
+
+  it('keeps a follower, and keeps a replaced job at the back of its group', async () => {
+    const { store, clock } = new FlowFixture();
+    const job = { queue: 'mail', name: 'send', group: 'g' };
+    const save = (payload: string) =>
+      store.enqueue([{ ...job, payload, dedupe: { key: 'k', onConflict: 'debounce' } }]);
+    await save('running');
+    await claimAll(store);
+    await save('replaced');
+    await store.enqueue([{ ...job, payload: 'delete' }]);
+    await clock.advance(1);
+    await save('save');
+    const target = newStore();
+    await imported(target, await exported(store), { nowMs: clock.now() });
+    expect(await payloadsIn(target)).toEqual(['running', 'delete', 'save']);
   });
 
   it('rejects the jobs that were redacted', async () => {
@@ -144,6 +186,7 @@ it('previews without writing', async () => {
   const file = line({ state: 'completed' }) + line({ expiresAt: '2020-01-01T00:00:00Z' });
   expect(await imported(store, file, { preview: true })).toEqual({
     ...{ status: 'preview', jobs: 2, created: 1, finished: 1, expired: 1, duplicates: 0, errors: [], errorCount: 0 },
+    dependants: 0,
     queues: [{ queue: 'mail', jobs: 2, isNew: true }],
   });
   expect(await store.queues()).toEqual([]);
@@ -156,7 +199,7 @@ it.each([
   [line({ payload: undefined }), 'payload is missing'],
   [line({ payloadText: '1' }), 'not both'],
   [line({ payload: undefined, payloadBase64: '#' }), 'base64'],
-  [line({ priority: -1 }), 'priority is -1'],
+  [line({ priority: -1 }), 'priority must be an integer from 0 to 4294967295, but received -1'],
   [line({ delay: 5 }), 'Unknown field "delay"'],
   [line({ runAt: '2026-12-26 08:00' }), 'with a zone'],
   [line({ runAt: '2027-02-30T08:00:00Z' }), 'runAt must be'],

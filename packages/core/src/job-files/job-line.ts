@@ -5,6 +5,8 @@ export interface JobLineFields {
   readonly id: string;
   /** The payload or headers differ from the stored ones. An import rejects such a line. */
   readonly redacted?: true;
+  /** The job depends on others in a flow or batch. An import skips such a line, because the copy would not wait. */
+  readonly hasDependencies?: boolean;
   readonly queue: string;
   readonly name: string;
   readonly state: JobState;
@@ -28,11 +30,13 @@ export interface JobLineFields {
 }
 
 /** Describes a job so that its payload survives any JSON tool byte for byte. */
-export function exportedJob(job: JobDetail, isRedacted = false): JobLineFields {
+export function exportedJob(job: JobDetail, isRedacted = false, isDependant = false): JobLineFields {
   const { id, queue, name, state, priority, attempts, maxAttempts, expiresAtMs, timeoutMs, headers, lastError } = job;
   return {
     id,
     ...(isRedacted && { redacted: true }),
+    // A follower has `false`, which distinguishes it from a suspended dependant in a file without this field.
+    ...((isDependant || job.suspended) && { hasDependencies: job.noticeTag !== undefined }),
     ...{ queue, name, state, priority, attempts, maxAttempts },
     enqueuedAt: isoTime(job.enqueuedAtMs),
     runAt: isoTime(job.runAtMs),

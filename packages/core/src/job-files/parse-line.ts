@@ -1,4 +1,5 @@
 import { InvalidJobError, JOB_STATES, type JobState, type NewJob, type Payload } from '@holdfast/contract';
+import { mustBe, oneOf, typeOnly } from '@holdfast/contract/internal';
 import {
   checkedExtras,
   checkedShape,
@@ -15,7 +16,7 @@ import type { JobLineFields } from './job-line.js';
 const PAYLOAD_FIELDS = ['payload', 'payloadText', 'payloadBase64'] as const;
 const FIELDS: readonly string[] = [
   ...(['queue', 'name', ...PAYLOAD_FIELDS, 'priority', 'maxAttempts', 'runAt', 'expiresAt', 'timeoutMs'] as const),
-  ...(['headers', 'group', 'cost'] as const),
+  ...(['headers', 'group', 'cost', 'hasDependencies'] as const),
   ...(['id', 'state', 'redacted', 'attempts', 'enqueuedAt', 'updatedAt', 'lastError'] as const),
 ] satisfies (keyof JobLineFields)[];
 
@@ -33,6 +34,7 @@ export interface ParsedLine {
   readonly id: string | undefined;
   readonly state: JobState | undefined;
   readonly expiresAtMs: number | undefined;
+  readonly hasDependencies: boolean;
 }
 
 /** Reads one line and applies the checks that every store applies at enqueue. @throws LineError */
@@ -44,12 +46,19 @@ export function parseLine(text: string): ParsedLine {
   const unknown = Object.keys(fields).find((field) => !FIELDS.includes(field));
   if (unknown !== undefined) throw new LineError(`Unknown field ${quoted(unknown)}. Use ${FIELDS.join(', ')}.`);
   const state = JOB_STATES.find((known) => known === fields.state);
-  if (state === undefined && fields.state != null)
-    throw new LineError(`state must be one of ${JOB_STATES.join(', ')}.`);
-  if (fields.id != null && typeof fields.id !== 'string') throw new LineError('id must be a string.');
+  if (state === undefined && fields.state != null) throw invalidField('state', fields.state, oneOf(JOB_STATES));
+  if (fields.id != null && typeof fields.id !== 'string') throw invalidField('id', fields.id, 'a string');
   const job = checkedJob(fields, payloadOf(fields));
   if (isInternalQueue(job.queue)) throw new LineError(`The queue ${quoted(job.queue)} is reserved for Holdfast.`);
-  return { job, id: fields.id ?? undefined, state, expiresAtMs: timeOf(fields, 'expiresAt') };
+  const hasDependencies = fields.hasDependencies ?? wasHeldBack(fields);
+  if (typeof hasDependencies !== 'boolean') throw invalidField('hasDependencies', hasDependencies, 'a boolean');
+  return { job, id: fields.id ?? undefined, state, expiresAtMs: timeOf(fields, 'expiresAt'), hasDependencies };
+}
+
+/** Recognizes dependants in the exports of earlier versions: dead without an attempt, or scheduled without a delay. */
+function wasHeldBack({ state, attempts, enqueuedAt, runAt }: Fields): boolean {
+  if (attempts !== 0 || enqueuedAt == null) return false;
+  return state === 'dead' || (state === 'scheduled' && runAt === enqueuedAt);
 }
 
 function parseObject(text: string): Fields {
@@ -87,7 +96,7 @@ function payloadOf(fields: Fields): Payload {
   if (second !== undefined) throw new LineError(`Give either ${field} or ${second}, not both.`);
   const value = fields[field];
   if (field === 'payload') return stringified(value);
-  if (typeof value !== 'string') throw new LineError(`${field} must be a string.`);
+  if (typeof value !== 'string') throw invalidField(field, typeOnly(value), 'a string');
   if (field === 'payloadText') return value;
   const bytes = Buffer.from(value, 'base64');
   if (bytes.toString('base64') !== value) throw new LineError('payloadBase64 is not valid padded base64.');
@@ -132,7 +141,11 @@ function timeOf(fields: Fields, field: 'runAt' | 'expiresAt'): number | undefine
   const epochMs = day === undefined ? Number.NaN : Date.parse(String(value).replace(' ', 'T'));
   // `Date.parse` reads 30 February as a day in March.
   if (day !== undefined && !Number.isNaN(epochMs) && new Date(day).toISOString().startsWith(day)) return epochMs;
-  throw new LineError(`${field} must be a time with a zone, such as "2026-12-26T08:00:00Z".`);
+  throw invalidField(field, value, "a time with a zone, such as '2026-12-26T08:00:00Z'");
+}
+
+function invalidField(field: string, received: unknown, expected: string): LineError {
+  return new LineError(`${field} ${mustBe(expected, received)}.`);
 }
 
 function quoted(text: string): string {

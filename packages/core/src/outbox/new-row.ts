@@ -11,9 +11,9 @@ import {
   DEFAULT_MAX_ATTEMPTS,
   DEFAULT_PRIORITY,
 } from '@holdfast/contract/rules';
-import type { PayloadCodec } from '../queue/codecs/payload-codec.js';
-import { checkJobOptions, type JobOptions, jobWith } from '../queue/producer/job-options.js';
-import { encodePayload } from '../queue/producer/payload-encoder.js';
+import type { PayloadCodec } from '../codecs/payload-codec.js';
+import { checkJobOptions, type JobOptions, jobWith } from '../producer/job-options.js';
+import { encodePayload } from '../producer/payload-encoder.js';
 
 /** The column values of a new outbox row. */
 export type NewRow = readonly [name: string, payload: string, options: string | null];

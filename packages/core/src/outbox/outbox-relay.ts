@@ -1,8 +1,17 @@
 import { type Clock, HoldfastError, InvalidArgumentError } from '@holdfast/contract';
+import {
+  type BackgroundTask,
+  BackgroundTasks,
+  backgroundTasksOf,
+  type OptionKinds,
+  readOptions,
+  typeOnly,
+} from '@holdfast/contract/internal';
 import { checkedMs, checkInteger } from '@holdfast/contract/rules';
-import { pause, retryPauseMs } from '../queue/delays.js';
-import { warn } from '../queue/emitter.js';
-import type { JobOptions } from '../queue/producer/job-options.js';
+import type { JobOptions } from '../producer/job-options.js';
+import { Queue } from '../producer/queue.js';
+import { pause, retryPauseMs } from '../runtime/delays.js';
+import { warn } from '../runtime/emitter.js';
 import type { Outbox, OutboxRejections, OutboxRow } from './outbox.js';
 import { OutboxFailedError, OutboxRowRejectedError } from './outbox-errors.js';
 
@@ -36,6 +45,17 @@ export interface OutboxRelayOptions {
   readonly clock: Clock;
 }
 
+const OPTIONS: OptionKinds<OutboxRelayOptions> = {
+  queue: 'other',
+  outbox: 'other',
+  pollIntervalMs: 'number',
+  rowsMax: 'number',
+  retryRejectedEveryMs: 'number',
+  lookEveryMs: 'number',
+  retryRefusedEveryMs: 'number',
+  onError: 'other',
+  clock: 'other',
+};
 const POLL_INTERVAL_MS = 5000;
 const ROWS = 100;
 const ROWS_MAX = 1000;
@@ -59,6 +79,7 @@ export class OutboxRelay {
   readonly #retryRejectedEveryMs: number;
   readonly #onError: OutboxRelayOptions['onError'];
   readonly #clock: Clock;
+  readonly #task: BackgroundTask;
   #retryRejectedAtMs = 0;
   /** Consecutive failures. */
   #failures = 0;
@@ -69,7 +90,7 @@ export class OutboxRelay {
 
   /** @throws InvalidArgumentError if an option is invalid */
   static start(options: OutboxRelayOptions): OutboxRelay {
-    const relay = new OutboxRelay(options);
+    const relay = new OutboxRelay(readOptions('an outbox relay', options, OPTIONS));
     relay.#work = relay.#run();
     return relay;
   }
@@ -77,7 +98,12 @@ export class OutboxRelay {
   private constructor(options: OutboxRelayOptions) {
     const { rowsMax = ROWS } = options;
     if (typeof options.onError !== 'function') {
-      throw new InvalidArgumentError('onError', options.onError, 'a function, or failures would go unreported');
+      throw new InvalidArgumentError(
+        'onError',
+        options.onError,
+        'a function',
+        'Without it, failures would go unreported.',
+      );
     }
     checkInteger('rowsMax', rowsMax, 1, ROWS_MAX);
     this.#pollIntervalMs = intervalOf(options, 'pollIntervalMs', 'lookEveryMs') ?? POLL_INTERVAL_MS;
@@ -85,6 +111,8 @@ export class OutboxRelay {
       intervalOf(options, 'retryRejectedEveryMs', 'retryRefusedEveryMs') ?? RETRY_REJECTED_EVERY_MS;
     this.#rowsMax = rowsMax;
     this.#queue = options.queue;
+    const tasks = options.queue instanceof Queue ? backgroundTasksOf(options.queue.store) : new BackgroundTasks();
+    this.#task = tasks.create(`outbox relay for ${options.queue.name}`, { critical: true });
     this.#outbox = options.outbox;
     this.#onError = options.onError;
     this.#clock = options.clock;
@@ -114,11 +142,15 @@ export class OutboxRelay {
     while (!this.#closed) {
       this.#woken = false;
       await this.#carryAll().then(
-        () => (this.#failures = 0),
+        () => {
+          this.#failures = 0;
+          this.#task.succeeded();
+        },
         (error: unknown) => this.#failed(error),
       );
       await this.#sleep();
     }
+    this.#task.reset();
   }
 
   async #carryAll(): Promise<void> {
@@ -165,7 +197,7 @@ export class OutboxRelay {
 
   async #enqueue({ requestId, name, payload, options }: OutboxRow): Promise<void> {
     const value = this.#outbox.codec.decode(payload);
-    await this.#queue.enqueue(name, value, { ...readOptions(options), requestId });
+    await this.#queue.enqueue(name, value, { ...parseJobOptions(options), requestId });
   }
 
   async #sleep(): Promise<void> {
@@ -177,6 +209,7 @@ export class OutboxRelay {
 
   #failed(error: unknown): void {
     this.#failures++;
+    this.#task.failed(error);
     if (this.#failures === 1) this.#report(new OutboxFailedError(this.#queue.name, error));
   }
 
@@ -204,11 +237,11 @@ function* chunksOf(rows: readonly OutboxRow[]): Generator<readonly OutboxRow[]> 
 }
 
 /** @throws InvalidArgumentError */
-function readOptions(text: string | undefined): object {
+function parseJobOptions(text: string | undefined): object {
   if (text === undefined) return {};
   const options: unknown = JSON.parse(text);
   if (typeof options === 'object' && options !== null && !Array.isArray(options)) return options;
-  throw new InvalidArgumentError('the options column', options, 'a JSON object of job options');
+  throw new InvalidArgumentError('the options column', typeOnly(options), 'a JSON object of job options');
 }
 
 /** Distinguishes errors that would affect every row from those caused by one job's name, size, options or payload. */

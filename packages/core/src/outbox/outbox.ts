@@ -1,4 +1,4 @@
-import type { PayloadCodec } from '../queue/codecs/payload-codec.js';
+import type { PayloadCodec } from '../codecs/payload-codec.js';
 import type { OutboxRowRejectedError } from './outbox-errors.js';
 
 /** A job that waits in the application's database until it is enqueued. */

@@ -1,7 +1,7 @@
 import { InvalidArgumentError, InvalidJobError, PayloadNotJsonError } from '@holdfast/contract';
 import { describe, expect, expectTypeOf, it } from 'vitest';
-import { richCodec } from '../queue/codecs/rich-codec.js';
-import type { JobOptions } from '../queue/producer/job-options.js';
+import { richCodec } from '../codecs/rich-codec.js';
+import type { JobOptions } from '../producer/job-options.js';
 import { mysqlOutbox, mysqlOutboxTable } from './mysql-outbox.js';
 import { OutboxRowRejectedError } from './outbox-errors.js';
 import { type PgOutboxClient, pgOutbox, pgOutboxTable } from './pg-outbox.js';
@@ -91,7 +91,7 @@ describe('a table outbox', () => {
   });
 
   it.each<[string, unknown, object | undefined, RegExp]>([
-    ['', {}, undefined, /name is empty/],
+    ['', {}, undefined, /name must be a non-empty string/],
     ['x'.repeat(101), {}, undefined, /name/],
     ['send', 'x'.repeat(1024 * 1024), undefined, /payload/],
     ['send', {}, { delay: 5 }, /option delay is unknown/],

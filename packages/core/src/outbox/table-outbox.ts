@@ -1,8 +1,9 @@
 import { InvalidArgumentError } from '@holdfast/contract';
+import { warnUnknownOptions } from '@holdfast/contract/internal';
 import { cutText } from '@holdfast/contract/rules';
-import { defaultCodec } from '../queue/codecs/default-codec.js';
-import type { PayloadCodec } from '../queue/codecs/payload-codec.js';
-import type { JobMap, JobName, JobOptions } from '../queue/producer/job-options.js';
+import { defaultCodec } from '../codecs/default-codec.js';
+import type { PayloadCodec } from '../codecs/payload-codec.js';
+import type { JobMap, JobName, JobOptions } from '../producer/job-options.js';
 import { newRow } from './new-row.js';
 import type { Outbox, OutboxRejections, OutboxRow } from './outbox.js';
 
@@ -68,7 +69,9 @@ export class TableOutbox<Client, Jobs extends object = JobMap> implements Outbox
   readonly codec: PayloadCodec;
   readonly #database: OutboxDatabase<Client>;
 
-  constructor(database: OutboxDatabase<Client>, { codec = defaultCodec }: TableOutboxOptions) {
+  constructor(database: OutboxDatabase<Client>, options: TableOutboxOptions) {
+    warnUnknownOptions('an outbox', options, ['table', 'codec']);
+    const { codec = defaultCodec } = options;
     this.codec = codec;
     this.#database = database;
   }

@@ -1,7 +1,7 @@
 import type { JobStore, Random, RetentionOptions } from '@holdfast/contract';
 import { SeededRandom, VirtualClock } from '@holdfast/testing';
-import type { LogStore } from '../../src/client/log-store.js';
-import { openInThreadStore } from '../../src/open-in-thread-store.js';
+import type { LogStore } from '../../src/log-store/client/log-store.js';
+import { openInThreadStore } from '../../src/log-store/open-in-thread-store.js';
 import { SimDisk } from '../sim/sim-disk.js';
 import { SimFileSystem, type Watch } from '../sim/sim-file-system.js';
 

@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { Child } from '../thread/child-process.js';
-import { scratchDirectory } from '../thread/scratch-directory.js';
+import { Child } from '../log-store/thread/child-process.js';
+import { scratchDirectory } from '../log-store/thread/scratch-directory.js';
 
 function isAlive(pid: number): boolean {
   try {

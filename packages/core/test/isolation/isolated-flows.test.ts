@@ -1,6 +1,6 @@
 import { Flows, openLogStore, Queue, startWorker } from '@holdfast/core';
 import { expect, it, onTestFinished } from 'vitest';
-import { scratchDirectory } from '../thread/scratch-directory.js';
+import { scratchDirectory } from '../log-store/thread/scratch-directory.js';
 
 const FILE = new URL('handlers/flows.mjs', import.meta.url);
 

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createWorker, type LogStore, openLogStore, Queue, type StartWorkerOptions, type Worker } from '@holdfast/core';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { scratchDirectory } from '../thread/scratch-directory.js';
+import { scratchDirectory } from '../log-store/thread/scratch-directory.js';
 
 const ALL = new URL('handlers/all.mjs', import.meta.url);
 const BY = { actor: 'olga' };
@@ -300,10 +300,10 @@ describe('handlers in a process', LONG, () => {
 
 describe('options', () => {
   it.each([
-    [{ isolation: 'thread', file: './relative.js' }, 'file is'],
-    [{ isolation: 'thread' }, 'file is'],
-    [{ isolation: 'fiber', file: ALL }, 'isolation is'],
-    [{ file: ALL }, 'isolation is'],
+    [{ isolation: 'thread', file: './relative.js' }, 'file must be'],
+    [{ isolation: 'thread' }, 'file must be'],
+    [{ isolation: 'fiber', file: ALL }, 'isolation must be'],
+    [{ file: ALL }, 'isolation must be'],
     [{ isolation: 'thread', file: ALL, handler: () => {} }, 'handler and file are both set'],
   ])('%o are rejected', async (options, message) => {
     const store = { capabilities: {} } as unknown as LogStore; // never called

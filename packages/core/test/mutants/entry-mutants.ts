@@ -1,7 +1,7 @@
 import type { Mutant } from './mutant.js';
 
-const ENTRIES = 'packages/core/src/engine/entries/entries.ts';
-const TESTS = 'packages/core/src/engine/entries/entries.test.ts';
+const ENTRIES = 'packages/core/src/log-store/engine/entries/entries.ts';
+const TESTS = 'packages/core/src/log-store/engine/entries/entries.test.ts';
 const SIMULATION = { file: 'packages/core/test/sim/simulation.test.ts', title: 'keeps every invariant in' };
 
 export const ENTRY_MUTANTS: readonly Mutant[] = [
@@ -24,7 +24,7 @@ export const ENTRY_MUTANTS: readonly Mutant[] = [
   {
     name: 'entry-versions-start-again',
     mistake: 'Entry versions repeat after a restart.',
-    file: 'packages/core/src/engine/engine-parts.ts',
+    file: 'packages/core/src/log-store/engine/engine-parts.ts',
     text: 'versions: new Tokens(log.epoch)',
     replacement: 'versions: new Tokens(1)',
     caughtBy: {
@@ -35,7 +35,7 @@ export const ENTRY_MUTANTS: readonly Mutant[] = [
   {
     name: 'entries-not-rewritten',
     mistake: 'Compaction deletes a segment with its live entries.',
-    file: 'packages/core/src/engine/compaction/metadata-records.ts',
+    file: 'packages/core/src/log-store/engine/compaction/metadata-records.ts',
     text: 'yield* rewriteEntries(parts, segmentNumber);',
     replacement: 'void rewriteEntries;',
     caughtBy: { file: TESTS, title: 'keeps entries unchanged, and deleted ones deleted' },
@@ -43,7 +43,7 @@ export const ENTRY_MUTANTS: readonly Mutant[] = [
   {
     name: 'feature-bit-dropped',
     mistake: 'The segment that an open creates does not inherit the feature bits.',
-    file: 'packages/core/src/log/recovery/recovery.ts',
+    file: 'packages/core/src/log-store/log/recovery/recovery.ts',
     text: '(before ?? tail?.header)?.incompatibleFeatures ?? 0',
     replacement: '0',
     caughtBy: { file: TESTS, title: 'is inherited by later segments, opens and backups' },

@@ -1,5 +1,5 @@
 import { HoldfastError } from '@holdfast/contract';
-import { RESERVE_NAME } from '../../src/log/disk/disk-reserve.js';
+import { RESERVE_NAME } from '../../src/log-store/log/disk/disk-reserve.js';
 import { InvariantViolation } from './checks/invariants.js';
 import type { Ledger } from './checks/ledger.js';
 import { checkReopened, type Reopened } from './checks/reopen-check.js';

@@ -1,6 +1,6 @@
+import { chooseSeed, SeededRandom } from '@holdfast/testing';
 import { expect, it } from 'vitest';
 import { LogRun } from './log-run.js';
-import { chooseSeed, SeededRandom } from './seeded-random.js';
 import { SimDisk } from './sim-disk.js';
 import type { Fault } from './sim-file-system.js';
 

@@ -1,4 +1,4 @@
-import { parseToken } from '../../src/identity.js';
+import { parseToken } from '../../src/log-store/identity.js';
 import { noteImplicitTransitions } from './checks/implicit-transitions.js';
 import { KEYED_QUEUE } from './checks/key-ledger.js';
 import { QUEUES, type SimClients } from './sim-clients.js';

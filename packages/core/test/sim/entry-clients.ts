@@ -1,9 +1,9 @@
 import type { EntryPage } from '@holdfast/contract';
-import type { CommitOutcome } from '../../src/engine/engine-calls.js';
-import { inColumns } from '../../src/engine/enqueue/engine-jobs.js';
-import { formatId, formatToken } from '../../src/identity.js';
+import type { SeededRandom } from '@holdfast/testing';
+import type { CommitOutcome } from '../../src/log-store/engine/engine-calls.js';
+import { inColumns } from '../../src/log-store/engine/enqueue/engine-jobs.js';
+import { formatId, formatToken } from '../../src/log-store/identity.js';
 import { COMMIT_QUEUE, NAMESPACES } from './checks/entry-ledger.js';
-import type { SeededRandom } from './seeded-random.js';
 import type { SimProcess } from './sim-process.js';
 
 const BACKOFF = { kind: 'fixed', baseMs: 30, maxMs: 30, jitter: 'none' } as const;

@@ -1,10 +1,10 @@
 import type { ActionOutcome, SettleResult } from '@holdfast/contract';
-import type { CheckedDedupe, ClaimedJob, EnqueueResult, JobAction } from '../../src/engine/engine-calls.js';
-import { inColumns } from '../../src/engine/enqueue/engine-jobs.js';
-import { formatId } from '../../src/identity.js';
-import { OUTCOME, OUTCOMES } from '../../src/state/records/enqueue-result.js';
+import type { SeededRandom } from '@holdfast/testing';
+import type { CheckedDedupe, ClaimedJob, EnqueueResult, JobAction } from '../../src/log-store/engine/engine-calls.js';
+import { inColumns } from '../../src/log-store/engine/enqueue/engine-jobs.js';
+import { formatId } from '../../src/log-store/identity.js';
+import { OUTCOME, OUTCOMES } from '../../src/log-store/state/records/enqueue-result.js';
 import { KEYED_QUEUE } from './checks/key-ledger.js';
-import type { SeededRandom } from './seeded-random.js';
 import type { SimProcess } from './sim-process.js';
 
 const BACKOFF = { kind: 'fixed', baseMs: 30, maxMs: 30, jitter: 'none' } as const;

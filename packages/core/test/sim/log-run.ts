@@ -1,11 +1,11 @@
 import { LogCorruptError, LogVersionError, StoreFailedError, StoreOpenError } from '@holdfast/contract';
-import { type LogRecovery, type LogReplay, SegmentedLog } from '../../src/log/index.js';
-import type { SeededRandom } from './seeded-random.js';
+import type { SeededRandom } from '@holdfast/testing';
+import { type LogRecovery, type LogReplay, SegmentedLog } from '../../src/log-store/log/index.js';
 import type { SimDisk } from './sim-disk.js';
 import { type FaultPlan, SimFileSystem } from './sim-file-system.js';
 
 const KIND = 1;
-export const DIRECTORY = '/log';
+const DIRECTORY = '/log';
 
 /** The model's view of a record: its identifying value, its frame and its location. */
 interface WrittenRecord {

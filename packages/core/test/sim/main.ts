@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import { writeSync } from 'node:fs';
 import { inspect, parseArgs } from 'node:util';
 import { Worker } from 'node:worker_threads';
+import { chooseSeed } from '@holdfast/testing';
 import { DEPTH } from './crash-states.js';
-import { chooseSeed } from './seeded-random.js';
 import { Simulation, type SimulationStats } from './simulation.js';
 
 const EXIT = { passed: 0, failed: 1, usage: 2 } as const;

@@ -1,5 +1,5 @@
 import { HoldfastError } from '@holdfast/contract';
-import type { LogEngine } from '../../src/engine/log-engine.js';
+import type { LogEngine } from '../../src/log-store/engine/log-engine.js';
 import { InvariantViolation } from './checks/invariants.js';
 import type { Reopened } from './checks/reopen-check.js';
 import { ProcessEnded, SimFileSystem } from './sim-file-system.js';

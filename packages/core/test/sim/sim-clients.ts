@@ -1,5 +1,6 @@
 import type { ActionOutcome, QueuePause, SettleResult } from '@holdfast/contract';
 import type { CheckedNote } from '@holdfast/contract/rules';
+import type { SeededRandom } from '@holdfast/testing';
 import type {
   Cancellable,
   ClaimedJob,
@@ -9,15 +10,14 @@ import type {
   EnqueueResult,
   JobAction,
   JobShape,
-} from '../../src/engine/engine-calls.js';
-import { inColumns } from '../../src/engine/enqueue/engine-jobs.js';
+} from '../../src/log-store/engine/engine-calls.js';
+import { inColumns } from '../../src/log-store/engine/enqueue/engine-jobs.js';
 import { delivered } from './checks/delivery-check.js';
 import type { JobSpec, KnownJob } from './checks/known-job.js';
 import type { KnownRequest, Ledger } from './checks/ledger.js';
 import { BACKOFF_MS, checkAction, type SettleCall, settled } from './checks/settle-check.js';
 import { EntryClients } from './entry-clients.js';
 import { KeyedClients } from './keyed-clients.js';
-import type { SeededRandom } from './seeded-random.js';
 import type { SimProcess } from './sim-process.js';
 import type { SimWorld, WorldSettings } from './sim-world.js';
 

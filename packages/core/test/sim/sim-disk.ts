@@ -1,5 +1,5 @@
 import { basename, dirname } from 'node:path';
-import type { SeededRandom } from './seeded-random.js';
+import type { SeededRandom } from '@holdfast/testing';
 import type { SimInode } from './sim-inode.js';
 
 type Names = Map<string, SimInode>;

@@ -1,7 +1,13 @@
 import { basename, dirname, resolve } from 'node:path';
-import type { DirectoryEntry, FileLock, FileSystem, LockHolder, LogFile } from '../../src/log/disk/file-system.js';
-import { GONE_SUFFIX } from '../../src/log/format/segment-name.js';
-import type { SeededRandom } from './seeded-random.js';
+import type { SeededRandom } from '@holdfast/testing';
+import type {
+  DirectoryEntry,
+  FileLock,
+  FileSystem,
+  LockHolder,
+  LogFile,
+} from '../../src/log-store/log/disk/file-system.js';
+import { GONE_SUFFIX } from '../../src/log-store/log/format/segment-name.js';
 import { SimDirectory, type SimDisk, systemError } from './sim-disk.js';
 import { SimInode } from './sim-inode.js';
 

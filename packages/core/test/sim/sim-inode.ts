@@ -1,4 +1,4 @@
-import type { SeededRandom } from './seeded-random.js';
+import type { SeededRandom } from '@holdfast/testing';
 
 const SECTOR_BYTES = 512;
 

@@ -1,6 +1,6 @@
 import type { HoldfastError, JobDetail } from '@holdfast/contract';
-import type { Done } from '../../src/engine/engine-calls.js';
-import type { LogEngine } from '../../src/engine/log-engine.js';
+import type { Done } from '../../src/log-store/engine/engine-calls.js';
+import type { LogEngine } from '../../src/log-store/engine/log-engine.js';
 import type { Moment } from './checks/delivery-check.js';
 import type { Ledger } from './checks/ledger.js';
 import { leasesExpired } from './checks/settle-check.js';

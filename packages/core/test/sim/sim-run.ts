@@ -1,5 +1,6 @@
 import { StoreOpenError } from '@holdfast/contract';
-import { RESERVE_NAME } from '../../src/log/disk/disk-reserve.js';
+import { SeededRandom } from '@holdfast/testing';
+import { RESERVE_NAME } from '../../src/log-store/log/disk/disk-reserve.js';
 import { noteImplicitTransitions } from './checks/implicit-transitions.js';
 import { type Checks, InvariantViolation } from './checks/invariants.js';
 import { Ledger } from './checks/ledger.js';
@@ -9,7 +10,6 @@ import { type CrashStateStats, CrashStates, type Depth } from './crash-states.js
 import { checkLeases, drain } from './drain.js';
 import { inspectStore, openAndInspect } from './opened-store.js';
 import type { RunStats } from './run-stats.js';
-import { SeededRandom } from './seeded-random.js';
 import { SimClients } from './sim-clients.js';
 import { type FaultPlan, SimFileSystem, type StepKind } from './sim-file-system.js';
 import { SimProcess } from './sim-process.js';

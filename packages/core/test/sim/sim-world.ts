@@ -1,8 +1,7 @@
-import { VirtualClock } from '@holdfast/testing';
-import { type EngineOptions, LogEngine } from '../../src/engine/log-engine.js';
-import { retainLast } from '../model/retain-last.js';
+import { SeededRandom, VirtualClock } from '@holdfast/testing';
+import { type EngineOptions, LogEngine } from '../../src/log-store/engine/log-engine.js';
+import { retainLast } from '../log-store/model/retain-last.js';
 import { Checks } from './checks/invariants.js';
-import { SeededRandom } from './seeded-random.js';
 import { SimDisk } from './sim-disk.js';
 import type { SimFileSystem } from './sim-file-system.js';
 

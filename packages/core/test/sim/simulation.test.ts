@@ -1,7 +1,7 @@
+import { chooseSeed } from '@holdfast/testing';
 import { expect, it } from 'vitest';
 import { INVARIANTS } from './checks/invariants.js';
 import { DEPTH } from './crash-states.js';
-import { chooseSeed } from './seeded-random.js';
 import { Simulation, seedOfRun } from './simulation.js';
 
 const STATES = Number(process.env.HOLDFAST_STATES ?? 20_000);

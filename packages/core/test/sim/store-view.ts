@@ -1,10 +1,10 @@
 import { basename, dirname } from 'node:path';
 import type { Entry, JobDetail, JobRow, JobState, QueuePause, RecoveryReport, SegmentReport } from '@holdfast/contract';
 import { processEndedError } from '@holdfast/contract/rules';
-import { readEntries } from '../../src/engine/entries/entry-page.js';
-import type { LogEngine } from '../../src/engine/log-engine.js';
-import { formatId, parseId } from '../../src/identity.js';
-import { decodeSegmentHeader, SEGMENT_HEADER_BYTES } from '../../src/log/format/segment-header.js';
+import { readEntries } from '../../src/log-store/engine/entries/entry-page.js';
+import type { LogEngine } from '../../src/log-store/engine/log-engine.js';
+import { formatId, parseId } from '../../src/log-store/identity.js';
+import { decodeSegmentHeader, SEGMENT_HEADER_BYTES } from '../../src/log-store/log/format/segment-header.js';
 import { COMMIT_QUEUE, type FoundEntries, NAMESPACES } from './checks/entry-ledger.js';
 import type { SimDisk } from './sim-disk.js';
 
@@ -93,7 +93,7 @@ export function detailsOf(engine: LogEngine, ids: Iterable<number>): Map<number,
   return new Map([...ids].map((id) => [id, engine.job(`${engine.storeTag}-${id.toString(36)}`)]));
 }
 
-export function* allRows(engine: LogEngine): Generator<JobRow> {
+function* allRows(engine: LogEngine): Generator<JobRow> {
   let cursor: string | undefined;
   do {
     const page = engine.browse({}, cursor === undefined ? { limit: 200 } : { limit: 200, cursor });

@@ -1,7 +1,7 @@
+import { chooseSeed } from '@holdfast/testing';
 import { expect, it } from 'vitest';
 import { findProgram } from './machine/command.js';
 import { failInjected } from './scenarios/bad-sync.js';
-import { chooseSeed } from './seeded.mjs';
 import { shortRun } from './short-run.js';
 
 const seed = chooseSeed();

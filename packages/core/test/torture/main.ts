@@ -3,7 +3,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { sharing } from '../sharing/chaos/scenario.js';
+import { chooseSeed } from '@holdfast/testing';
+import { sharing } from '../log-store/sharing/chaos/scenario.js';
 import { cleanUp } from './machine/cleanup.js';
 import { describeMachine, probe } from './machine/prerequisites.js';
 import { CannotRunError, type Scenario, type ScenarioOutcome, type ScenarioSettings } from './scenario.js';
@@ -16,7 +17,6 @@ import { power } from './scenarios/power.js';
 import { sectors } from './scenarios/sectors.js';
 import { stall } from './scenarios/stall.js';
 import { syscalls } from './scenarios/syscalls.js';
-import { chooseSeed } from './seeded.mjs';
 
 const SCENARIOS: readonly Scenario[] = [
   kill,

@@ -1,7 +1,7 @@
+import { chooseSeed } from '@holdfast/testing';
 import { expect, it } from 'vitest';
 import { compete } from './scenarios/open-competition.js';
 import { race } from './scenarios/openers.js';
-import { chooseSeed } from './seeded.mjs';
 import { shortRun } from './short-run.js';
 
 const seed = chooseSeed();

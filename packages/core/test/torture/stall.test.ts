@@ -1,6 +1,6 @@
+import { chooseSeed } from '@holdfast/testing';
 import { expect, it } from 'vitest';
 import { holdThroughStalls } from './scenarios/stall.js';
-import { chooseSeed } from './seeded.mjs';
 import { shortRun } from './short-run.js';
 
 const seed = chooseSeed();

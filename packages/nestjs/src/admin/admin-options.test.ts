@@ -24,21 +24,19 @@ it.each([null, 'admin', { role: 'admin' }])('rejects %j as authorize', (authoriz
   const given: unknown = authorize;
   const options = { path: '/admin', authorize: given as NonNullable<HoldfastAdminOptions['authorize']> };
   const access = new AdminAccess(options, new PasswordLogin(options, new HttpAdapterHost(), adminClock));
-  expect(() => access.onModuleInit()).toThrow(/^authorize of HoldfastAdminModule is .* must be a function/);
+  expect(() => access.onModuleInit()).toThrow(/^HoldfastAdminModule: authorize must be a function/);
 });
 
 it('rejects a missing path instead of mounting at /undefined', () => {
   // Plain JavaScript can pass this.
   const options = {} as HoldfastAdminOptions;
-  expect(() => HoldfastAdminModule.forRoot(options)).toThrow(
-    'path of HoldfastAdminModule is undefined, but must be a path',
-  );
+  expect(() => HoldfastAdminModule.forRoot(options)).toThrow(/path must be a path .* received undefined/);
 });
 
 it.each<[string, object]>([
   ['redactPath', { redactPath: ['user.email'] }],
-  ['allowClone of', { allowClone: 'false' }],
-  ['undoWindowMs of', { undoWindowMs: Number.NaN }],
+  ['allowClone must be', { allowClone: 'false' }],
+  ['undoWindowMs must be', { undoWindowMs: Number.NaN }],
 ])('names %s in the error for the options %j, also from a factory', async (message, settings) => {
   expect(() => HoldfastAdminModule.forRoot({ path: '/admin', ...settings })).toThrow(message);
   const imports = [HoldfastAdminModule.forRootAsync({ path: '/admin', useFactory: () => settings })];

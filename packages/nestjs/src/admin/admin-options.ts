@@ -1,7 +1,16 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import { type AdminRole, InvalidArgumentError, type JobDetail, type MetaResponse } from '@holdfast/contract';
+import { type AdminRole, type JobDetail, type MetaResponse } from '@holdfast/contract';
+import { invalidArgument, invalidValue, optionOf } from '@holdfast/contract/internal';
 import type { InjectionToken, ModuleMetadata, OptionalFactoryDependency } from '@nestjs/common';
-import { CHECKED_ELSEWHERE, checkOptions, FLAG, FUNCTION, LIST, type OptionRule } from '../option-rules.js';
+import {
+  ADMIN_MODULE,
+  CHECKED_ELSEWHERE,
+  checkOptions,
+  FLAG,
+  FUNCTION,
+  LIST,
+  type OptionRule,
+} from '../option-rules.js';
 import { type AdminUser, checkUsers } from './auth/admin-users.js';
 
 /** Injection token of the options of one mounted dashboard. */
@@ -13,6 +22,8 @@ export interface AdminContext<Request = unknown> {
   readonly headers: IncomingHttpHeaders;
   /** The client address, according to the application's trust-proxy setting. */
   readonly ip: string | undefined;
+  /** The name of the store that the request is for. Present if `connections` is set. */
+  readonly connection?: string;
 }
 
 /** An authenticated user. `actor` (1 to 255 bytes of UTF-8) is recorded with each of their actions. */
@@ -23,7 +34,7 @@ export interface AdminIdentity {
 
 export type AdminEnvironment = NonNullable<MetaResponse['environment']>;
 
-/** All options except `path`. The factory of `forRootAsync` returns these. */
+/** All options except `path` and `connections`. The factory of `forRootAsync` returns these. */
 export interface HoldfastAdminSettings {
   /**
    * Called for every request to the page, its files and the API. Return `null` to reject with 403, or throw a Nest
@@ -67,19 +78,36 @@ export interface HoldfastAdminSettings {
 export interface HoldfastAdminOptions extends HoldfastAdminSettings {
   /** Where the dashboard is mounted, relative to the global prefix. For example, `/admin/queues`. */
   readonly path: string;
+  /**
+   * The stores to show, by connection name. The first is served at `path`, and the others at `path/stores/<name>`.
+   * Default: `['default']`.
+   */
+  readonly connections?: readonly string[];
 }
 
 export interface HoldfastAdminAsyncOptions<Injected extends unknown[] = unknown[]> {
   /** Where the dashboard is mounted. It cannot come from the factory, because Nest needs it before factories run. */
   readonly path: string;
+  readonly connections?: readonly string[];
   readonly imports?: NonNullable<ModuleMetadata['imports']>;
   readonly inject?: (InjectionToken | OptionalFactoryDependency)[];
   /** Receives the providers listed in `inject`, in the same order. */
   useFactory(...injected: Injected): HoldfastAdminSettings | Promise<HoldfastAdminSettings>;
 }
 
+const CONNECTIONS: OptionRule = {
+  allowed: 'an array of distinct connection names that consist of letters, digits, ".", "_" and "-"',
+  accepts: (names) =>
+    Array.isArray(names) &&
+    names.length > 0 &&
+    names.every((name) => typeof name === 'string' && /^\w[\w.-]*$/.test(name)) &&
+    // Express ignores the case of paths.
+    new Set(names.map((name: string) => name.toLowerCase())).size === names.length,
+};
+
 const RULES: Record<keyof HoldfastAdminOptions, OptionRule> = {
   path: CHECKED_ELSEWHERE,
+  connections: CONNECTIONS,
   authorize: CHECKED_ELSEWHERE,
   users: CHECKED_ELSEWHERE,
   allowLoopbackInDevelopment: FLAG,
@@ -94,6 +122,7 @@ const RULES: Record<keyof HoldfastAdminOptions, OptionRule> = {
 
 const ASYNC_RULES: Record<keyof HoldfastAdminAsyncOptions, OptionRule> = {
   path: CHECKED_ELSEWHERE,
+  connections: CONNECTIONS,
   imports: LIST,
   inject: LIST,
   useFactory: FUNCTION,
@@ -101,14 +130,11 @@ const ASYNC_RULES: Record<keyof HoldfastAdminAsyncOptions, OptionRule> = {
 
 /** Rejects unknown options, because a misspelled `redactPaths` would expose data. @throws InvalidArgumentError */
 export function checkedAdminOptions(options: HoldfastAdminOptions): HoldfastAdminOptions {
-  checkOptions('HoldfastAdminModule', options, RULES);
+  checkOptions(ADMIN_MODULE, options, RULES);
   if (options.users === undefined) return options;
   checkUsers(options.users);
   if (options.authorize !== undefined) {
-    throw new InvalidArgumentError(
-      'authorize of HoldfastAdminModule',
-      'authorize of HoldfastAdminModule cannot be combined with users. Remove one of them.',
-    );
+    throw invalidArgument(optionOf(ADMIN_MODULE, 'authorize'), 'cannot be combined with users', 'Remove one of them.');
   }
   return options;
 }
@@ -131,8 +157,8 @@ const MOUNT_PATH = /^(\/[\w.~-]+)*$/;
 export function mountPath(path: string): string {
   const mount = `/${path}`.replace(/^\/+/, '/').replace(/\/+$/, '');
   if (typeof path !== 'string' || !MOUNT_PATH.test(mount) || /\/\.{1,2}(\/|$)/.test(mount)) {
-    throw new InvalidArgumentError(
-      'path of HoldfastAdminModule',
+    throw invalidValue(
+      optionOf(ADMIN_MODULE, 'path'),
       path,
       'a path of letters, digits, ".", "_", "~" and "-", such as /admin/queues',
     );

@@ -1,44 +1,36 @@
-import type { JobStore, MetaResponse } from '@holdfast/contract';
+import type { MetaResponse } from '@holdfast/contract';
 import { supportsEntries, supportsFlows } from '@holdfast/contract/rules';
-import { Get, Inject, Req, Res } from '@nestjs/common';
-import { HOLDFAST_STORE } from '../holdfast.tokens.js';
-import { ADMIN_OPTIONS, type HoldfastAdminOptions, undoWindowMs } from './admin-options.js';
-import { AdminAccess } from './auth/admin-access.js';
-import { AdminReply } from './http/admin-reply.js';
+import { hasLimits } from '@holdfast/core/internal/operator';
+import { Get, Inject, Optional, Req, Res } from '@nestjs/common';
+import { WorkerRegistry } from '../worker/worker-registry.js';
+import { undoWindowMs } from './admin-options.js';
 import type { AdminRequest } from './http/admin-request.js';
 import { ApiController } from './http/api-controller.decorator.js';
-import { hasLimits } from './limits/limit-support.js';
+import { OperatorController } from './http/operator-controller.js';
+import { WorksWithoutStore } from './http/store-failure.interceptor.js';
+import { MountedStore } from './mounted-store.js';
 import { PACKAGE_VERSION } from './package-version.js';
 
 /** Returns the current user and the available features. Works while the store is unavailable. */
 @ApiController('meta')
-export class MetaController {
-  readonly #store: JobStore;
-  readonly #access: AdminAccess;
-  readonly #reply: AdminReply;
-  readonly #options: HoldfastAdminOptions;
-
-  constructor(
-    @Inject(HOLDFAST_STORE) store: JobStore,
-    access: AdminAccess,
-    reply: AdminReply,
-    @Inject(ADMIN_OPTIONS) options: HoldfastAdminOptions,
-  ) {
-    this.#store = store;
-    this.#access = access;
-    this.#reply = reply;
-    this.#options = options;
-  }
+export class MetaController extends OperatorController {
+  @Inject(MountedStore) private readonly mounted!: MountedStore;
+  /** Absent if the application provides a store without `HoldfastModule`. */
+  @Optional() @Inject(WorkerRegistry) private readonly registry?: WorkerRegistry;
 
   @Get()
+  @WorksWithoutStore()
   show(@Req() request: AdminRequest, @Res() response: unknown): void {
-    const { environment, allowClone = false } = this.#options;
-    const store = this.#store;
+    const { environment, allowClone = false } = this.options;
+    const store = this.operator.store;
     const { readOnly } = store.capabilities;
     const has = (part: unknown) => part !== undefined;
-    this.#reply.json<MetaResponse>(response, {
+    const sender = this.sender(request);
+    const stores = this.mounted.switcher(sender.role, this.registry?.connections.map(({ name }) => name) ?? []);
+    this.reply.json<MetaResponse>(response, {
       version: PACKAGE_VERSION,
-      ...this.#access.identityOf(request),
+      ...sender,
+      ...(stores.length > 1 && { stores }),
       ...(environment === undefined ? {} : { environment }),
       features: {
         search: true,
@@ -49,14 +41,15 @@ export class MetaController {
         latency: has(store.histograms),
         events: true,
         clone: allowClone,
-        enqueue: this.#options.allowEnqueue === true,
+        enqueue: this.options.allowEnqueue === true,
         transfer: has(store.transfer),
         schedules: supportsEntries(store),
+        alerts: supportsEntries(store),
         limits: hasLimits(store),
         flows: supportsFlows(store),
       },
       ...(readOnly === undefined ? {} : { readOnly }),
-      undoWindowMs: undoWindowMs(this.#options),
+      undoWindowMs: undoWindowMs(this.options),
     });
   }
 }

@@ -52,7 +52,7 @@ export function connectionProviders(name: string | undefined): Provider[] {
       ): Promise<Connection> => {
         const placeOf = (registration: QueueRegistration) => importingModules(modules, registration);
         const connection = new Connection(name, store, options, BootStores.of(modules), placeOf, overrides);
-        return fill(connection, registrations(discovery, name));
+        return fill(connection, registrations(discovery, name), discovery);
       },
       inject: [
         getStoreToken(name),
@@ -89,12 +89,17 @@ function checkBeforeOpening(discovery: DiscoveryService): void {
   }
 }
 
-async function fill(connection: Connection, registered: readonly QueueRegistration[]): Promise<Connection> {
+async function fill(
+  connection: Connection,
+  registered: readonly QueueRegistration[],
+  discovery: DiscoveryService,
+): Promise<Connection> {
   try {
-    connection.limits.checkLimiters();
+    connection.settings.checkLimiters();
     for (const registration of registered) connection.queues.expect(registration);
     connection.overrides?.configure(connection);
     if (connection.options.tracing) await trace(connection);
+    await prepareAlerts(connection, discovery);
     return connection;
   } catch (error) {
     return connection.fail(error);
@@ -105,6 +110,14 @@ async function trace(connection: Connection): Promise<void> {
   const { onEnqueue, around } = await startTracing();
   connection.interceptEnqueue(onEnqueue);
   connection.addAround(around);
+}
+
+/** Loads the operator layer only if there is a destination. Under `HoldfastTestingModule`, nothing is sent. */
+async function prepareAlerts(connection: Connection, discovery: DiscoveryService): Promise<void> {
+  const { alerts = {} } = connection.options;
+  if (connection.overrides !== undefined || (alerts.webhook ?? alerts.notify) === undefined) return;
+  const { ConnectionAlerts } = await import('../alerts/connection-alerts.js');
+  connection.alerts = new ConnectionAlerts(connection, alerts, discovery);
 }
 
 function registrations(discovery: DiscoveryService, connection: string | undefined): QueueRegistration[] {

@@ -1,12 +1,14 @@
 import { type Clock, type JobStore } from '@holdfast/contract';
-import { type Flows, type SchedulerOptions } from '@holdfast/core';
+import { backgroundTasksOf } from '@holdfast/contract/internal';
+import { type Flows, type HistoryRecording, type SchedulerOptions, startHistory } from '@holdfast/core';
 import { Logger } from '@nestjs/common';
 import { commitThrough } from '../flow/flow-commits.js';
 import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
 import { type HoldfastOptions } from '../holdfast-options.js';
-import { DeclaredLimits } from '../queue/declared-limits.js';
+import { ConnectionSettings } from '../queue/connection-settings.js';
 import { QueueRegistry } from '../queue/queue-registry.js';
 import { type DescribeRegistration } from '../queue/registered-queue.js';
+import { QueueChecks } from '../worker/queue-checks.js';
 import { type BootStores } from './boot-stores.js';
 import { type EnqueueInterceptor } from './enqueue-interceptor.js';
 import { GRACE_MS } from './open-store.js';
@@ -50,13 +52,17 @@ export class Connection {
   readonly applicationStore: JobStore;
   readonly options: HoldfastOptions;
   readonly queues: QueueRegistry;
-  readonly limits: DeclaredLimits;
+  readonly settings: ConnectionSettings;
+  readonly checks: QueueChecks;
   /** Set only under `HoldfastTestingModule`. */
   readonly overrides: RuntimeOverrides | undefined;
   readonly logger: Logger;
+  /** Set only if this connection sends alerts. */
+  alerts: { start(): void; stop(): Promise<void> } | undefined;
   readonly #bootStores: BootStores;
   readonly #interceptors: EnqueueInterceptor[] = [];
   readonly #arounds: Around[] = [];
+  #history: HistoryRecording | undefined;
   #booted = false;
   #isShared = false;
   #releasedJobs = 0;
@@ -76,9 +82,13 @@ export class Connection {
     this.store = store;
     this.options = options;
     this.overrides = overrides;
-    this.limits = new DeclaredLimits(store, options, this.logger);
+    // A test's replacement store has a retention of its own.
+    const retention = overrides === undefined ? options.store.retention : undefined;
+    this.settings = new ConnectionSettings(store, options, retention, this.logger);
+    this.checks = new QueueChecks(this);
     this.applicationStore = intercepted(store, this.#intercept);
-    this.queues = new QueueRegistry(this.applicationStore, placeOf, this.limits);
+    for (const view of [store, this.applicationStore]) backgroundTasksOf(view).logger = this.logger;
+    this.queues = new QueueRegistry(this.applicationStore, placeOf, this.settings);
   }
 
   /** Whether other processes may run the jobs of this store, as of the last `updateSharing`. */
@@ -115,6 +125,16 @@ export class Connection {
     this.#booted = true;
   }
 
+  /** Call once the bootstrap hooks have succeeded, before the workers start. Idempotent. */
+  async start(): Promise<void> {
+    await this.settings.start();
+    this.checks.start();
+    this.alerts?.start();
+    const { history = true, historyMaxAgeMs: maxAgeMs } = this.options;
+    if (history && !this.overrides)
+      this.#history ??= startHistory({ store: this.store, ...(maxAgeMs && { maxAgeMs }) });
+  }
+
   /** From now on, no other application in this process can take the store over. @throws StoreTakenOverError */
   markStarted(): void {
     this.#bootStores.markStarted();
@@ -132,6 +152,8 @@ export class Connection {
 
   async close(): Promise<void> {
     clearTimeout(this.#waitsTimer);
+    this.checks.stop();
+    await Promise.all([this.alerts?.stop(), this.#history?.close(), this.settings.close()]);
     await this.store.close().finally(() => this.#bootStores.closed(this.store));
   }
 
@@ -147,7 +169,11 @@ export class Connection {
   /** Reports a configuration error. During the boot, this closes the stores of all connections. @throws `error` */
   async fail(error: unknown): Promise<never> {
     // Also covers a connection that is loaded lazily after the boot. An error from closing would mask `error`.
-    if (!this.#booted) await this.store.close().catch(() => undefined);
+    if (!this.#booted)
+      await this.settings
+        .close()
+        .then(() => this.store.close())
+        .catch(() => undefined);
     return this.#bootStores.fail(error);
   }
 

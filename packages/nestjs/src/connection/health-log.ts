@@ -2,10 +2,7 @@ import { type StoreHealth } from '@holdfast/contract';
 import { type Logger } from '@nestjs/common';
 import { type ObservableStore } from './unless-failed.js';
 
-/**
- * Logs the warnings of a log store, when it stops accepting jobs, and when it recovers. Database failures are logged by
- * the workers.
- */
+/** Logs a log store's warnings and health changes. An SQL connection reports as a background task instead. */
 export function logHealth(store: ObservableStore, logger: Logger): void {
   store.onWarning?.((message) => logger.warn(message));
   if (store.onHealthChange === undefined) return;

@@ -11,9 +11,15 @@ import { type StoreSource } from './store-source.js';
 export function logStore(options: LogStoreOptions): StoreSource {
   return {
     location: String(options.directory),
-    open: ({ timeoutMs, expectsLock = false }) => {
+    retention: options.saveRetention === false ? undefined : options.retention,
+    open: ({ timeoutMs, expectsLock = false, declaresRetention }) => {
       const { shared = !expectsLock } = options;
-      return openLogStore({ openTimeoutMs: timeoutMs, ...options, shared });
+      return openLogStore({
+        openTimeoutMs: timeoutMs,
+        ...options,
+        shared,
+        ...(declaresRetention && { saveRetention: false }),
+      });
     },
   };
 }

@@ -1,7 +1,10 @@
 import { InvalidArgumentError, type JobStore, StoreOpenError } from '@holdfast/contract';
+import { invalidValue, optionOf, optionsOf } from '@holdfast/contract/internal';
+import { checkInteger } from '@holdfast/contract/rules';
 import { type Logger } from '@nestjs/common';
+import { checkAlertOptions } from '../alerts/alert-options.js';
 import { type HoldfastOptions } from '../holdfast-options.js';
-import { CHECKED_ELSEWHERE, checkOptions, FLAG, FUNCTION, type OptionRule } from '../option-rules.js';
+import { CHECKED_ELSEWHERE, checkOptions, FLAG, FUNCTION, type OptionRule, ROOT_OPTIONS } from '../option-rules.js';
 import { openWhenFree } from './open-when-free.js';
 import { type StoreLocation } from './store-location.js';
 import { type OpenOptions, type StoreSource } from './store-source.js';
@@ -12,6 +15,12 @@ const OPTIONS: Record<keyof HoldfastOptions, OptionRule> = {
   openTimeoutMs: CHECKED_ELSEWHERE,
   lockWaitMs: CHECKED_ELSEWHERE,
   limiters: CHECKED_ELSEWHERE,
+  alerts: CHECKED_ELSEWHERE,
+  history: FLAG,
+  historyMaxAgeMs: {
+    allowed: 'a whole number of milliseconds from an hour to a year',
+    accepts: (value) => Number.isInteger(value) && Number(value) >= 3_600_000 && Number(value) <= 366 * 86_400_000,
+  },
   workers: FLAG,
   scheduler: FLAG,
   globalEnhancers: FLAG,
@@ -39,8 +48,8 @@ export async function openStore(
 ): Promise<JobStore> {
   const source = options?.store;
   if (typeof source?.open !== 'function') {
-    throw new InvalidArgumentError(
-      'store of HoldfastModule',
+    throw invalidValue(
+      optionOf(ROOT_OPTIONS, 'store'),
       source,
       "a store source, such as logStore({ directory: 'data/queue' })",
     );
@@ -50,13 +59,16 @@ export async function openStore(
   const shutdownMs = checkedMs('graceMs', graceMs, 0) + SHUTDOWN_EXTRA_MS;
   const { lockWaitMs = Math.min(shutdownMs, MS_MAX) } = options ?? {};
   checkedMs('lockWaitMs', lockWaitMs, 0);
-  checkOptions('the options of HoldfastModule', options ?? {}, OPTIONS);
+  checkOptions({ ...ROOT_OPTIONS, argument: 'the options of HoldfastModule' }, options ?? {}, OPTIONS);
+  checkAlertOptions(options?.alerts);
   const expectsLock = options?.lockWaitMs !== undefined;
-  const store = await openWhenFree(() => openWithin(source, { timeoutMs, expectsLock }), location, lockWaitMs, logger);
+  const declaresRetention = source.retention !== undefined;
+  const open = () => openWithin(source, { timeoutMs, expectsLock, declaresRetention, logger });
+  const store = await openWhenFree(open, location, lockWaitMs, logger);
   if (!location.isOpenInApplication || store.capabilities.kind !== 'log') return store;
   await store.close();
-  throw new InvalidArgumentError(
-    'directory of logStore',
+  throw invalidValue(
+    optionOf(optionsOf('logStore', 'logStore'), 'directory'),
     source.location,
     'a directory that no other connection of this application uses',
     'Otherwise queues of the same name on both connections would be one queue.',
@@ -64,8 +76,8 @@ export async function openStore(
 }
 
 function checkedMs(option: string, given: number, min: number): number {
-  if (Number.isInteger(given) && given >= min && given <= MS_MAX) return given;
-  throw new InvalidArgumentError(option, given, `an integer from ${min} to ${MS_MAX}`);
+  checkInteger({ ...ROOT_OPTIONS, argument: option, path: option }, given, min, MS_MAX);
+  return given;
 }
 
 /** Catches an `open` that returns a plain object or nothing. */

@@ -1,22 +1,29 @@
 import { type JobStore, StoreFailedError, type StoreHealth } from '@holdfast/contract';
 import { type LogStore } from '@holdfast/core';
 
+type Outcome = StoreFailedError['outcome'];
+
 /** A store that may report its health changes and warnings, as the log store does. */
 export type ObservableStore = JobStore & Partial<Pick<LogStore, 'onHealthChange' | 'onWarning'>>;
 
 /**
  * Runs a query, but gives up as soon as the store reports that it has failed. Calls to a shared log wait for as long as
  * its owner does not respond, and a health check, a scrape or a shutdown must not wait with them.
+ * @param outcome what the error reports if the query has already started
  * @throws StoreFailedError
  */
-export async function unlessFailed<Result>(store: ObservableStore, query: () => Promise<Result>): Promise<Result> {
+export async function unlessFailed<Result>(
+  store: ObservableStore,
+  query: () => Promise<Result>,
+  outcome: Outcome = 'rejected',
+): Promise<Result> {
   if (store.onHealthChange === undefined) return query();
   const health = store.health();
-  if (health.status === 'failed') throw failure(health);
+  if (health.status === 'failed') throw failure(health, 'rejected');
   let stopListening: (() => void) | undefined;
   const failed = new Promise<never>((_resolve, reject) => {
     stopListening = store.onHealthChange?.((changed) => {
-      if (changed.status === 'failed') reject(failure(changed));
+      if (changed.status === 'failed') reject(failure(changed, outcome));
     });
   });
   try {
@@ -26,6 +33,6 @@ export async function unlessFailed<Result>(store: ObservableStore, query: () => 
   }
 }
 
-function failure({ detail = 'The store has failed.' }: StoreHealth): StoreFailedError {
-  return new StoreFailedError('rejected', detail);
+function failure({ detail = 'The store has failed.' }: StoreHealth, outcome: Outcome): StoreFailedError {
+  return new StoreFailedError(outcome, detail);
 }

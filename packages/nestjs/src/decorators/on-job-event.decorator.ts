@@ -7,7 +7,7 @@ import { JOB_EVENT_METADATA, type JobEvents } from '../processor/processor-metad
  *
  * The events are `completed`, `progress`, `failed` (the job will be retried), `dead`, `cancelled`, `released`,
  * `runaway`, `runawayEnded`, `leaseLost`, `blocked`, `stale`, `error` and `unhandled` (a waiting job has no handler
- * here).
+ * here). A job that dies outside a handler, as in a crash, causes `dead` at least once, in one process that handles it.
  */
 export function OnJobEvent<Name extends keyof JobEvents>(name: Name) {
   return <Method extends (event: JobEvents[Name]) => unknown>(

@@ -1,3 +1,4 @@
+import { optionsOf } from '@holdfast/contract/internal';
 import { checkKeys } from '@holdfast/contract/rules';
 import { Injectable, type InjectableOptions, SetMetadata } from '@nestjs/common';
 import { type OnConnection } from '../holdfast-options.js';
@@ -26,7 +27,7 @@ export function Processor(
   second: ProcessorArguments<ProcessorOptions & OnConnection> = {},
 ): ClassDecorator {
   const given: ProcessorArguments<Partial<ProcessorSettings>> = typeof first === 'string' ? second : first;
-  checkKeys('the options of @Processor', given);
+  checkKeys(optionsOf('@Processor'), given);
   const { scope, durable, ...settings } = given;
   const metadata: ProcessorMetadata = { queue: typeof first === 'string' ? first : undefined, settings };
   return (target) => {

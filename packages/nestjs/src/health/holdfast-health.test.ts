@@ -25,11 +25,13 @@ const metadata = { imports: [HoldfastModule.registerQueue({ name: 'mail' })], pr
 /** A log store whose health and claims the test can make fail. */
 async function faultyStore() {
   const store = await openLogStore({ directory: temporaryDirectory() });
-  const faults: { health?: StoreHealth; claim?: Error } = {};
+  const faults: { health?: StoreHealth; claim?: Error; entries?: Error } = {};
   const faulty = new Proxy<JobStore>(store, {
     get(target, key) {
       if (key === 'health') return () => faults.health ?? target.health();
       if (key === 'claim' && faults.claim !== undefined) return () => Promise.reject(faults.claim);
+      if (key === 'entries')
+        return (query) => (query.due && faults.entries ? Promise.reject(faults.entries) : target.entries!(query));
       const value: unknown = Reflect.get(target, key);
       return typeof value === 'function' ? value.bind(target) : value;
     },
@@ -66,6 +68,25 @@ it('is down when a worker cannot claim, even if the store reports open', async (
   const health = app.get(HoldfastHealth);
   await expect.poll(() => health.check()).toMatchObject({ status: 'down', workers: { mail: 'failing' } });
   expect((await health.check()).problems[0]).toMatch(/worker of the queue "mail" cannot claim/);
+  delete faults.claim;
+  await expect
+    .poll(() => health.check(), { timeout: 10_000 })
+    .toMatchObject({ status: 'up', workers: { mail: 'working' } });
+});
+
+it('is down while the scheduler and the flow coordinator keep failing', async () => {
+  const { faults, root } = await faultyStore();
+  faults.entries = new Error('denied');
+  const { app } = await startAppWith(root, metadata, '');
+  const problems = async () => (await app.get(HoldfastHealth).check()).problems.toSorted();
+  await expect
+    .poll(problems, { timeout: 10_000 })
+    .toEqual([
+      'the background task "flow coordinator" of the store "default" keeps failing: denied',
+      'the background task "scheduler" of the store "default" keeps failing: denied',
+    ]);
+  delete faults.entries;
+  await expect.poll(problems, { timeout: 10_000 }).toEqual([]);
 });
 
 it('is down when a job waits for too long, unless its queue is paused', async () => {

@@ -1,4 +1,5 @@
 import { type QueueSummary, type StoreHealth } from '@holdfast/contract';
+import { backgroundTasksOf, readOptions } from '@holdfast/contract/internal';
 import { isInternalQueue } from '@holdfast/contract/rules';
 import { Injectable } from '@nestjs/common';
 import { type Connection } from '../connection/connection.js';
@@ -25,8 +26,8 @@ export interface HealthReport {
 export type HealthIndicator<Key extends string> = Readonly<Record<Key, HealthReport>>;
 
 /**
- * Checks that all stores are open, that started workers can claim jobs, and optionally that no job has waited too long.
- * The checks never reject.
+ * Checks that all stores are open, that started workers can claim jobs, that no critical background task keeps failing,
+ * and optionally that no job has waited too long. The checks never reject.
  */
 @Injectable()
 export class HoldfastHealth {
@@ -43,12 +44,17 @@ export class HoldfastHealth {
     return { [key]: await this.check(limits) } as HealthIndicator<Key>;
   }
 
-  async check({ oldestReadyMsMax = Number.POSITIVE_INFINITY }: HealthLimits = {}): Promise<HealthReport> {
+  async check(limits: HealthLimits = {}): Promise<HealthReport> {
+    const { oldestReadyMsMax = Number.POSITIVE_INFINITY } = readOptions('HoldfastHealth', limits, {
+      oldestReadyMsMax: 'number',
+    });
     const { connections, workers } = this.#registry;
     const waits = await Promise.all(connections.map((connection) => problemsOf(connection, oldestReadyMsMax)));
-    const stores = connections.map((connection) => [connection.name, connection.store.health()] as const);
+    const stores = connections.map(
+      ({ name, store }) => [name, backgroundTasksOf(store).addTo(store.health())] as const,
+    );
     const claims = workers.map(({ problem }) => problem).filter((problem) => problem !== undefined);
-    const problems = [...waits.flat(), ...claims];
+    const problems = [...waits.flat(), ...claims, ...stores.flatMap(([name, health]) => criticalTasks(name, health))];
     return {
       status: problems.length === 0 ? 'up' : 'down',
       problems,
@@ -56,6 +62,13 @@ export class HoldfastHealth {
       workers: Object.fromEntries(workers.map((worker) => [worker.label, stateOf(worker)])),
     };
   }
+}
+
+/** Housekeeping is left out: jobs still run, and a failed probe would take the application out of service. */
+function criticalTasks(name: string, { status, failingTasks = [] }: StoreHealth): string[] {
+  return failingTasks
+    .filter(({ critical }) => critical && status === 'open')
+    .map(({ task, message }) => `the background task "${task}" of the store "${name}" keeps failing: ${message}`);
 }
 
 function stateOf(worker: QueueWorker): HealthReport['workers'][string] {

@@ -35,6 +35,10 @@ export class ShutdownHookContext {
     this.#storage.enterWith(true);
   }
 
+  run<Result>(work: () => Result): Result {
+    return this.#storage.run(true, work);
+  }
+
   get isCurrent(): boolean {
     return this.#storage.getStore() === true;
   }

@@ -1,5 +1,5 @@
 import { AsyncResource } from 'node:async_hooks';
-import { InvalidArgumentError } from '@holdfast/contract';
+import { invalidValue } from '@holdfast/contract/internal';
 import { Injectable } from '@nestjs/common';
 import { LazyModuleLoader, ModulesContainer } from '@nestjs/core';
 import { type Connection } from '../connection/connection.js';
@@ -54,7 +54,7 @@ export class WorkerLifecycle {
     this.#factory = factory;
     this.#calls = calls;
     this.#bootModules = new Set(modules.values());
-    // Bound, so that jobs do not inherit the AsyncLocalStorage values of the request that loaded their module.
+    // Bound, so that schedulers do not inherit the AsyncLocalStorage values of the request that loaded a module.
     const onLoaded = AsyncResource.bind((loaded: ReadonlySet<NestModule>) => this.#addLazyModules(loaded));
     observeLazyLoads(loader, modules, onLoaded);
   }
@@ -94,6 +94,9 @@ export class WorkerLifecycle {
   async afterBootstrapHooks(): Promise<void> {
     if (this.#phase !== 'booting') return;
     for (const request of this.#startRequests) this.#check(request);
+    await this.#startConnections();
+    // The application may have been closed in the meantime.
+    if (this.#phase !== 'booting') return;
     this.#phase = 'running';
     this.#startWorkers();
     await this.#startSchedulers();
@@ -113,6 +116,8 @@ export class WorkerLifecycle {
     await this.stop();
     for (const connection of this.#registry.connections) {
       connection.queues.waits.ofHooks = new HookWaits(this.#shutdownHooks);
+      // From here on, jobs run only for hooks, so they too may wait for other jobs.
+      connection.addAround((_job, _context, work) => this.#shutdownHooks.run(work));
       this.#serveHooks(connection);
     }
   }
@@ -127,11 +132,16 @@ export class WorkerLifecycle {
     try {
       if (this.#phase === 'constructed') for (const module of loaded) this.#bootModules.add(module);
       else if (this.#phase !== 'stopping') await this.#factory.add(loaded);
+      if (this.#phase === 'running') await this.#startConnections();
     } finally {
       // Also after an error: the worker of another queue may have been replaced by then.
       if (this.#phase === 'running') this.#startWorkers();
     }
     if (this.#phase === 'running') await this.#startSchedulers();
+  }
+
+  async #startConnections(): Promise<void> {
+    await Promise.all(this.#registry.connections.map((connection) => connection.start()));
   }
 
   async #startSchedulers(): Promise<void> {
@@ -174,10 +184,10 @@ export class WorkerLifecycle {
     if (queue === undefined || plans.some((plan) => isPlanOf(plan, queue, connection))) return;
     const where = connection === undefined || connection === DEFAULT_CONNECTION ? '' : ` of "${connection}"`;
     const known = plans.map((plan) => `"${plan.queue}"`).join(', ') || 'none';
-    throw new InvalidArgumentError(
-      `The queue to start${where}`,
+    throw invalidValue(
+      { argument: `The queue to start${where}`, owner: 'start()', path: `the queue${where}` },
       queue,
-      `one that has a processor in this application: ${known}`,
+      `one that has a processor in this application (${known})`,
     );
   }
 }

@@ -1,6 +1,7 @@
 import { AsyncResource } from 'node:async_hooks';
 import { type JobHeaders } from '@holdfast/contract';
 import { type Job, type JobContext, type JobFacts } from '@holdfast/core';
+import { runInFreshContext } from '@holdfast/core/internal';
 import { type ContextId, ContextIdFactory, type ModuleRef } from '@nestjs/core';
 
 /** The value of `@Inject(REQUEST)` during a job, and the request that a `ContextIdStrategy` receives. */
@@ -43,13 +44,13 @@ export class JobScope {
     return this.#plain;
   }
 
-  /** Captures the current async context, in which `run` later calls the hooks. */
+  /** Captures the current async context, with which each hook later starts. */
   enter(): void {
     this.#entered = new AsyncResource('HoldfastJob');
   }
 
   run<Result>(hook: () => Result): Result {
-    return this.#entered === undefined ? hook() : this.#entered.runInAsyncScope(hook);
+    return runInFreshContext(hook, this.#entered);
   }
 
   /** As in Nest's HTTP requests, durable providers see only the strategy's payload, because jobs share them. */

@@ -50,8 +50,9 @@ export class ProcessorCalls {
   hook(method: ProcessorMethod): ScopedHook {
     const call = this.#scopedHook(method);
     const overrides = this.#overrides;
-    if (overrides === undefined) return call;
-    return (event, scope) => overrides.runHook(`${method.processor.name}.${method.name}`, () => call(event, scope));
+    if (overrides === undefined) return (event, scope) => scope.run(() => call(event, scope));
+    const name = `${method.processor.name}.${method.name}`;
+    return (event, scope) => scope.run(() => overrides.runHook(name, () => call(event, scope)));
   }
 
   #scopedHook({ processor, name }: ProcessorMethod): ScopedHook {

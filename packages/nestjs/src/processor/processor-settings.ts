@@ -1,4 +1,5 @@
-import { HoldfastError, InvalidArgumentError } from '@holdfast/contract';
+import { HoldfastError } from '@holdfast/contract';
+import { invalidValue, type NamedValue, optionOf } from '@holdfast/contract/internal';
 import { checkedRun } from '@holdfast/core';
 import { type FactoryProvider, Inject, Optional, type Type } from '@nestjs/common';
 import { type ModuleRef } from '@nestjs/core';
@@ -31,14 +32,18 @@ export function checkProcessorClass(type: { readonly name: string }): void {
   if (metadata === undefined) return;
   const { queue, settings } = metadata;
   if ('useFactory' in settings) {
-    checkOptions(`@Processor on ${type.name}`, settings, { useFactory: FUNCTION, inject: LIST });
+    checkOptions(processorOptions(type.name), settings, { useFactory: FUNCTION, inject: LIST });
   } else {
     checkSettings(queue ?? settings.queue, settings, type.name);
   }
 }
 
+function processorOptions(className: string): NamedValue {
+  return { argument: `@Processor on ${className}`, owner: `@Processor() on ${className}` };
+}
+
 function checkSettings(queue: string | undefined, settings: Partial<ProcessorSettings>, place: string): void {
-  checkOptions(`@Processor on ${place}`, settings, SETTINGS);
+  checkOptions(processorOptions(place), settings, SETTINGS);
   try {
     checkedRun(settings);
   } catch (error) {
@@ -61,7 +66,7 @@ export async function settingsOf(
     checkSettings(queue, created ?? {}, place);
     return { ...created, queue };
   }
-  throw new InvalidArgumentError(`queue of @Processor on ${place}`, queue, 'the name of a registered queue');
+  throw invalidValue(optionOf(processorOptions(place), 'queue'), queue, 'the name of a registered queue');
 }
 
 async function callFactory(

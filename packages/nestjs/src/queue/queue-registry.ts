@@ -1,7 +1,9 @@
-import { InvalidArgumentError, type JobStore } from '@holdfast/contract';
+import { type JobStore } from '@holdfast/contract';
+import { invalidValue, optionOf } from '@holdfast/contract/internal';
 import { type Queue } from '@holdfast/core';
 import { type QueueSettings } from '../holdfast-options.js';
-import { type DeclaredLimits } from './declared-limits.js';
+import { queueOptions } from '../option-rules.js';
+import { type ConnectionSettings } from './connection-settings.js';
 import { JobWaits } from './job-waits.js';
 import { type QueueRegistration } from './queue-registration.js';
 import { checkSettings } from './queue-settings.js';
@@ -12,13 +14,13 @@ export class QueueRegistry {
   readonly waits = new JobWaits();
   readonly #store: JobStore;
   readonly #placeOf: DescribeRegistration;
-  readonly #limits: DeclaredLimits;
+  readonly #stored: ConnectionSettings;
   readonly #queues = new Map<string, RegisteredQueue>();
 
-  constructor(store: JobStore, placeOf: DescribeRegistration, limits: DeclaredLimits) {
+  constructor(store: JobStore, placeOf: DescribeRegistration, stored: ConnectionSettings) {
     this.#store = store;
     this.#placeOf = placeOf;
-    this.#limits = limits;
+    this.#stored = stored;
   }
 
   get names(): string[] {
@@ -60,8 +62,8 @@ export class QueueRegistry {
       (known) => known !== name && (this.settings(known)?.queueName ?? known) === queueName,
     );
     if (other === undefined) return queueName;
-    throw new InvalidArgumentError(
-      `queueName of the queue "${name}"`,
+    throw invalidValue(
+      optionOf(queueOptions(name), 'queueName'),
       queueName,
       `different from that of the queue "${other}"`,
     );
@@ -74,7 +76,7 @@ export class QueueRegistry {
 
   #check({ name }: QueueRegistration, settings: QueueSettings): void {
     checkSettings(name, settings);
-    this.#limits.checkQueue(name, settings);
+    this.#stored.checkQueue(name, settings);
   }
 
   #registered(name: string): RegisteredQueue {

@@ -6,12 +6,12 @@ import {
   type RegisterQueueAsyncOptions,
   type RegisterQueueOptions,
 } from '../holdfast-options.js';
-import { CHECKED_ELSEWHERE, checkOptions, FLAG, type OptionRule, TEXT } from '../option-rules.js';
-import { checkQueueLimits } from './declared-limits.js';
+import { CHECKED_ELSEWHERE, checkOptions, FLAG, type OptionRule, queueOptions, TEXT } from '../option-rules.js';
+import { checkStoredSettings } from './connection-settings.js';
 
 const NAMED: Record<keyof NamedQueue, OptionRule> = { name: CHECKED_ELSEWHERE, connection: TEXT, isGlobal: FLAG };
 
-/** `checkQueue` and `checkQueueLimits` validate the values. */
+/** `checkQueue` and `checkStoredSettings` validate the values. */
 const SETTINGS: Record<keyof QueueSettings, OptionRule> = {
   queueName: CHECKED_ELSEWHERE,
   defaults: CHECKED_ELSEWHERE,
@@ -19,6 +19,7 @@ const SETTINGS: Record<keyof QueueSettings, OptionRule> = {
   schemas: CHECKED_ELSEWHERE,
   limits: CHECKED_ELSEWHERE,
   groups: CHECKED_ELSEWHERE,
+  retention: CHECKED_ELSEWHERE,
 };
 
 /** @throws InvalidArgumentError */
@@ -33,8 +34,8 @@ export function checkRegisteredAsync(options: RegisterQueueAsyncOptions): void {
 
 /** Validates queue settings, whether static or from a factory. @throws InvalidArgumentError, InvalidDefaultsError */
 export function checkSettings(name: string, settings: QueueSettings): void {
-  checkOptions(`the settings of the queue "${name}"`, settings, SETTINGS);
+  checkOptions(queueOptions(name, `the settings of the queue "${name}"`), settings, SETTINGS);
   const { queueName = name, ...rest } = settings;
   checkQueue(queueName, rest);
-  checkQueueLimits(name, settings);
+  checkStoredSettings(name, settings);
 }

@@ -58,7 +58,7 @@ export class RegisteredQueue {
 
   /** Created on first use, which fixes its settings. */
   get queue(): Queue {
-    const { queueName = this.#name, limits, groups, ...rest } = this.settings;
+    const { queueName = this.#name, limits, groups, retention, ...rest } = this.settings;
     this.#queue ??= new ApplicationQueue(queueName, { ...rest, store: this.#store }, this.#waits);
     return this.#queue;
   }

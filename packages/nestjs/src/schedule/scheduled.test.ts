@@ -48,13 +48,26 @@ async function start(
   settings: QueueSettings = {},
 ) {
   const imports = [HoldfastModule.registerQueue({ name: 'reports', ...settings })];
-  const { app } = await startApp({ imports, providers }, { store: { open: async () => store }, ...options });
+  // Without history, only the scheduler commits, so its calls can be counted and failed.
+  const root = { store: { open: async () => store }, history: false, ...options };
+  const { app } = await startApp({ imports, providers }, root);
   const reports: Queue = app.get(getQueueToken('reports'));
   const names = async () => (await reports.schedules()).schedules.map(({ key, job }) => `${key}: ${job.name}`);
   return { app, reports, names };
 }
 
 describe('@Scheduled', () => {
+  it("writes a likely mistake to the application's log once, as queue.schedule does", async () => {
+    const warn = vi.spyOn(Logger.prototype, 'warn');
+    onTestFinished(() => warn.mockRestore());
+    const { reports } = await start([processorWith({ ...DAILY, zone: 'BST' })]);
+    await reports.schedule('other', { ...DAILY, zone: 'AST', name: 'sum' });
+    expect(warn.mock.calls.flat().filter((line) => line.startsWith('Schedule'))).toEqual([
+      expect.stringContaining('Bangladesh'),
+      expect.stringContaining('Alaska'),
+    ]);
+  });
+
   it('runs each tick once in two applications that share a log', async () => {
     const ticks: number[] = [];
     @Processor('reports')
@@ -135,14 +148,14 @@ describe('@Scheduled', () => {
 
 describe('the boot fails', () => {
   it.each<[ScheduledOptions[], RegExp]>([
-    [[{ cron: '0 0 30 2 *' }], /cron is/],
-    [[{ ...DAILY, zone: 'Mars/Olympus' }], /zone is/],
+    [[{ cron: '0 0 30 2 *' }], /cron must be/],
+    [[{ ...DAILY, zone: 'Mars/Olympus' }], /zone must be/],
     [[{ ...DAILY, timeZone: 'UTC' } as ScheduledOptions], /timeZone/],
     [[{ ...DAILY, priority: -1 }], /priority/],
-    [[{ ...DAILY, key: '' }], /key is/],
-    [['0 3 * * *' as never], /options is .* must be an object/],
-    [[{ ...DAILY, name: 'mail' }], /name is .*mail.* handles: "sum"/],
-    [[DAILY, { cron: '@hourly' }], /key is .*sum.* Reports.sum already has/],
+    [[{ ...DAILY, key: '' }], /key must be/],
+    [['0 3 * * *' as never], /options must be an object/],
+    [[{ ...DAILY, name: 'mail' }], /name must be .* handles: "sum", but received 'mail'/],
+    [[DAILY, { cron: '@hourly' }], /key must be .*sum.* Reports.sum already has/],
   ])('for %j, naming the method and the field', async (options, problem) => {
     const store = lastingStore();
     const error = await start([processorWith(...options)], { store }).catch((thrown: unknown) => thrown);
@@ -174,7 +187,7 @@ describe('the boot fails', () => {
       sum() {}
     }
     await expect(start([Forgetful])).rejects.toThrow(/Forgetful\.sum: The method handles no job/);
-    await expect(start([Host])).rejects.toThrow(/Host\.process: name is/);
+    await expect(start([Host])).rejects.toThrow(/Host\.process: name must be/);
     await expect(start([Service])).rejects.toThrow(NoProcessorError);
   });
 
@@ -209,14 +222,17 @@ describe('the scheduler', () => {
     expect([...reads, ...faults.callsTo('commit')]).toEqual([]);
   });
 
-  it('logs a failing store once, and stores the schedule when it recovers', async () => {
+  it('logs the first failure of its store and that it repeats, and stores the schedule when it recovers', async () => {
     const logged = vi.spyOn(Logger.prototype, 'error').mockImplementation(() => {});
     onTestFinished(() => logged.mockRestore());
     const faults = new FaultInjector(lastingStore());
     faults.fail('commit', new StoreFailedError('rejected', 'No connection.'), { times: 3 });
     const { names } = await start([processorWith(DAILY)], { store: faults.store });
     await expect.poll(names, { timeout: 5000 }).toEqual(['sum: sum']);
-    expect(logged.mock.calls).toEqual([[expect.stringMatching(/^The scheduler cannot .* No connection/)]]);
+    expect(logged.mock.calls).toEqual([
+      [expect.stringMatching(/^The scheduler cannot .* No connection/)],
+      [expect.stringContaining('"scheduler" has failed 3 times in a row')],
+    ]);
   }, 10_000);
 
   it('lets the application start and stop while the store does not respond', async () => {

@@ -1,9 +1,7 @@
 import { HoldfastError } from '@holdfast/contract';
 import { type Scheduler, toJobError } from '@holdfast/core';
 import { type Logger } from '@nestjs/common';
-
-const PERIOD_MINUTES = 10;
-const SUBJECTS_MAX = 10;
+import { limited } from '../limited-log.js';
 
 /** Logs a scheduler's errors, its missed and skipped ticks, and clock resets. */
 export function logScheduler(scheduler: Scheduler, logger: Logger): void {
@@ -33,20 +31,4 @@ export function logScheduler(scheduler: Scheduler, logger: Logger): void {
 
 function nameOf({ queue, key }: { readonly queue: string; readonly key: string }): string {
   return `Schedule ${queue}/${key}`;
-}
-
-/** Passes on one line per subject and period, for a few subjects: after an outage, every schedule has missed ticks. */
-function limited(write: (line: string, ...stack: string[]) => void) {
-  const subjects = new Set<string>();
-  let endsAtMs = 0;
-  return (subject: string, line: string, ...stack: string[]): void => {
-    if (performance.now() >= endsAtMs) {
-      subjects.clear();
-      endsAtMs = performance.now() + PERIOD_MINUTES * 60_000;
-    }
-    if (subjects.has(subject) || subjects.size >= SUBJECTS_MAX) return;
-    subjects.add(subject);
-    const notice = ` Similar messages are suppressed for up to ${PERIOD_MINUTES} minutes.`;
-    write(subjects.size === SUBJECTS_MAX ? line + notice : line, ...stack);
-  };
 }

@@ -1,3 +1,4 @@
+import { readFlag } from '@holdfast/contract/internal';
 import { type Type } from '@nestjs/common';
 import { type StandardSchemaV1 } from '@standard-schema/spec';
 
@@ -17,8 +18,11 @@ export interface ClassSchemaOptions {
  */
 export function classSchema<Instance extends object>(
   type: Type<Instance>,
-  options: ClassSchemaOptions = {},
+  given: ClassSchemaOptions = {},
 ): StandardSchemaV1<Instance, Instance> {
+  const flag = (name: keyof ClassSchemaOptions) => readFlag(`classSchema(): ${name}`, given?.[name]) ?? false;
+  // Any other option is class-validator's.
+  const options = { ...given, whitelist: flag('whitelist'), forbidNonWhitelisted: flag('forbidNonWhitelisted') };
   return {
     '~standard': { version: 1, vendor: 'class-validator', validate: (value) => validated(type, options, value) },
   };

@@ -6,6 +6,7 @@ import {
   type StoreHealth,
   type StoreMetrics,
 } from '@holdfast/contract';
+import { backgroundTasksOf } from '@holdfast/contract/internal';
 import { isInternalQueue, supportsEntries } from '@holdfast/contract/rules';
 import { Schedules } from '@holdfast/core';
 import { type Connection } from '../connection/connection.js';
@@ -98,7 +99,7 @@ export class Instruments {
     return {
       connection: name,
       isShared: connection.isShared,
-      health: store.health(),
+      health: backgroundTasksOf(store).addTo(store.health()),
       // Holdfast's internal queues are not part of the application's backlog.
       queues: queues.status === 'fulfilled' ? queues.value.filter(({ name }) => !isInternalQueue(name)) : [],
       metrics: metrics.status === 'fulfilled' ? metrics.value : undefined,

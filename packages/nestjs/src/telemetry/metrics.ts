@@ -134,6 +134,14 @@ export const METRICS: readonly Metric[] = [
     read: (measurement) => ofStores(measurement, ({ health }) => (health.status === 'open' ? 1 : 0)),
   },
   {
+    name: 'holdfast_store_failing_tasks',
+    help: 'Background tasks that keep failing in this process.',
+    type: 'gauge',
+    labels: STORE,
+    aggregation: 'sum',
+    read: (measurement) => ofStores(measurement, ({ health }) => health.failingTasks?.length ?? 0),
+  },
+  {
     name: 'holdfast_store_reopened_total',
     help: 'Times the store was reopened after a failure.',
     type: 'counter',

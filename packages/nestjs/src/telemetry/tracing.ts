@@ -1,16 +1,10 @@
-import {
-  CancelJob,
-  InvalidArgumentError,
-  JobAbortedError,
-  JobTimeoutError,
-  type NewJob,
-  RateLimited,
-  Snooze,
-} from '@holdfast/contract';
+import { CancelJob, JobAbortedError, JobTimeoutError, type NewJob, RateLimited, Snooze } from '@holdfast/contract';
+import { invalidValue, optionOf } from '@holdfast/contract/internal';
 import { isCausedByAbort, toJobError } from '@holdfast/core';
 import type * as OpenTelemetry from '@opentelemetry/api';
 import { type EnqueueInterceptor } from '../connection/enqueue-interceptor.js';
 import { type HoldfastOptions } from '../holdfast-options.js';
+import { ROOT_OPTIONS } from '../option-rules.js';
 import { creationContextOf, withActiveContext } from './trace-headers.js';
 
 export interface Tracing {
@@ -33,10 +27,11 @@ async function loadApi(): Promise<typeof OpenTelemetry> {
   try {
     return await import('@opentelemetry/api');
   } catch (cause) {
-    const error = new InvalidArgumentError(
-      'tracing of HoldfastModule',
+    const error = invalidValue(
+      optionOf(ROOT_OPTIONS, 'tracing'),
       true,
-      'false unless @opentelemetry/api is installed: npm install @opentelemetry/api',
+      'false unless @opentelemetry/api is installed',
+      'Run: npm install @opentelemetry/api',
     );
     error.cause = cause;
     throw error;

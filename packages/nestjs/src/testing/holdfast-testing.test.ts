@@ -248,7 +248,7 @@ describe('advance', () => {
 
   it('rejects an invalid duration', async () => {
     const { jobs } = await startTested();
-    await expect(jobs.advance(-1)).rejects.toThrow('ms is -1');
+    await expect(jobs.advance(-1)).rejects.toThrow(/ms must be .* received -1/);
   });
 });
 

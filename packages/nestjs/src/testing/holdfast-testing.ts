@@ -86,7 +86,7 @@ export class HoldfastTesting implements OnApplicationBootstrap {
       await empty(store);
       store.forgetRequestsAndWindows();
     }
-    if (this.#up) await Promise.all(this.#registry.connections.map(({ limits }) => limits.restore()));
+    if (this.#up) await Promise.all(this.#registry.connections.map(({ settings }) => settings.restore()));
     this.#overrides.enqueued.clear();
     this.#runs.clear();
   }

@@ -1,5 +1,5 @@
 import { type FlowId } from '@holdfast/contract';
-import { type Batch, Flows, type FlowsOptions } from '@holdfast/core';
+import { type Batch, type BatchOptions, Flows, type FlowsOptions, type OpenedBatch } from '@holdfast/core';
 
 /**
  * Runs jobs after each call that can make some ready. That cannot happen within the call's commit: calls on a batch
@@ -16,7 +16,14 @@ export class InlineFlows extends Flows {
   }
 
   override batch(id: FlowId): Batch {
-    const batch = super.batch(id);
+    return this.#draining(super.batch(id));
+  }
+
+  override async openBatch(options: BatchOptions): Promise<OpenedBatch> {
+    return this.#draining(await super.openBatch(options));
+  }
+
+  #draining<Handle extends Batch>(batch: Handle): Handle {
     const [add, seal] = [batch.add.bind(batch), batch.seal.bind(batch)];
     batch.add = (drafts, options) => this.#thenDrain(add(drafts, options));
     batch.seal = () => this.#thenDrain(seal());

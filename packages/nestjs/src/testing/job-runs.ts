@@ -35,6 +35,7 @@ export class JobRuns {
   listen(worker: QueueWorker): void {
     for (const outcome of OUTCOMES) {
       worker.on(outcome, (event: { readonly job: JobFacts; readonly error?: unknown }) => {
+        if ('outsideHandler' in event) return;
         const { id, name, attempt } = event.job;
         const error = 'error' in event ? { error: event.error } : {};
         this.#all.push({ id, queue: worker.name, name, attempt, outcome, ...error });

@@ -32,6 +32,6 @@ import { WorkerRegistry } from './worker-registry.js';
       useFactory: (request: unknown) => (request instanceof JobRequest ? request.job : undefined),
     },
   ],
-  exports: [HoldfastWorkers, HoldfastHealth, HoldfastMetrics, HOLDFAST_JOB, WorkerLifecycle],
+  exports: [HoldfastWorkers, HoldfastHealth, HoldfastMetrics, HOLDFAST_JOB, WorkerLifecycle, WorkerRegistry],
 })
 export class HoldfastWorkersModule {}

@@ -1,12 +1,15 @@
 import { HoldfastError } from '@holdfast/contract';
 import { type JobFacts, toJobError, type Worker, type WorkerEvents } from '@holdfast/core';
 import { Logger } from '@nestjs/common';
+import { limited } from '../limited-log.js';
 import { type UnhandledName } from '../processor/processor-metadata.js';
 
 /** Logs a worker's failures and warnings. Each line about a job names the queue, the job and the attempt. */
 export function logWorker(worker: Worker, logger: Logger): void {
   worker.on('failed', (event) => logger.warn(retryLine(event)));
-  worker.on('dead', ({ job, error, durationMs }) => {
+  worker.on('dead', ({ job, error, durationMs, outsideHandler }) => {
+    // Those go to the `DeathLog`.
+    if (outsideHandler) return;
     logger.error(
       `${nameOf(job)} failed after ${Math.round(durationMs)} ms and is dead: ${summaryOf(error)}`,
       stackOf(error),
@@ -46,7 +49,13 @@ export function logWorker(worker: Worker, logger: Logger): void {
       `${nameOf(job)} ended (${outcome}) after its lease had expired. The outcome was discarded, and the job may run again.`,
     );
   });
-  worker.on('error', (event) => logger.error(...errorEntry(worker.name, event)));
+  const logLimited = limited((line, ...stack) => logger.error(line, ...stack));
+  worker.on('error', (event) => {
+    const [line, ...stack] = errorEntry(worker.name, event);
+    // An error without a job repeats with every retry.
+    if (event.job === undefined) logLimited(line, line, ...stack.filter((text) => text !== undefined));
+    else logger.error(line, ...stack);
+  });
 }
 
 /** The log entry for a worker error that does not fail an attempt. */

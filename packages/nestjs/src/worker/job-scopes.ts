@@ -8,7 +8,7 @@ import { JobScope } from '../processor/job-scope.js';
 export const ENDS_ATTEMPT: Record<keyof WorkerEvents, (event: never) => boolean> = {
   completed: () => true,
   failed: () => true,
-  dead: () => true,
+  dead: ({ outsideHandler }: WorkerEvents['dead']) => !outsideHandler,
   progress: () => false,
   cancelled: () => true,
   released: () => true,

@@ -12,7 +12,7 @@ import { JobScopes } from './job-scopes.js';
 import { type QueueWorkerPlan } from './worker-plans.js';
 
 /** Creates the worker for a plan and attaches its processors' hooks. Does not start it. @throws ProcessorOptionError */
-export function makeWorker(plan: QueueWorkerPlan, calls: ProcessorCalls): Worker {
+export function makeWorker(plan: QueueWorkerPlan, calls: ProcessorCalls, role: 'main' | 'temporary'): Worker {
   const { queue, queueName, connection, listeners, options } = plan;
   const { autoStart: _, ...workerOptions } = options;
   const { graceMs } = connection.options;
@@ -25,6 +25,8 @@ export function makeWorker(plan: QueueWorkerPlan, calls: ProcessorCalls): Worker
     queue: queueName,
     // The connection has a scheduler of its own.
     scheduler: false,
+    // A temporary worker runs during boot or shutdown, when the providers that a hook needs may not work.
+    reportDeaths: role === 'main',
     ...(codec === undefined ? {} : { codec }),
     ...(schemas === undefined ? {} : { schemas }),
     ...(graceMs === undefined ? {} : { graceMs }),
@@ -88,6 +90,6 @@ function listen(worker: Worker, listener: ListenerMethod, calls: ProcessorCalls,
   const hook = calls.hook(listener);
   worker.on(name, (event: { readonly job?: JobFacts }) => {
     const scope = scopes === undefined || event.job === undefined ? new JobScope() : scopes.of(event.job);
-    return scope.run(() => hook(event, scope));
+    return hook(event, scope);
   });
 }

@@ -7,6 +7,7 @@ import type { Release } from '../lifecycle/hook-waits.js';
 import { JobScope } from '../processor/job-scope.js';
 import { type ProcessorCalls } from '../processor/processor-calls.js';
 import { ANY_JOB } from '../processor/processor-metadata.js';
+import { DeathLog } from './death-log.js';
 import { logUnhandled } from './job-log.js';
 import { UnhandledNames } from './unhandled-names.js';
 import { WorkerInstances } from './worker-instances.js';
@@ -42,16 +43,11 @@ export interface QueueWorkerReport {
   readonly runaways: readonly RunawayHandler[];
 }
 
-/**
- * How long a failed claim counts as a problem. A worker retries within 5 s, and a reopening store can hold the retry
- * for up to 10 s.
- */
-const CLAIM_FAILED_MS = 20_000;
-
 /** The worker of one queue, which combines all of that queue's processors. */
 export class QueueWorker {
   readonly #calls: ProcessorCalls;
   readonly #instances: WorkerInstances;
+  readonly #deathLog: DeathLog;
   #unhandled: UnhandledNames | undefined;
   #claimFailedAtMs: number | undefined;
   #state: QueueWorkerReport['state'] = 'idle';
@@ -62,6 +58,10 @@ export class QueueWorker {
     this.#instances = new WorkerInstances(plan, calls);
     this.#unhandled = watchFor(plan, calls);
     if (this.#unhandled !== undefined) this.#noteEnqueuedNames();
+    this.#deathLog = new DeathLog(new Logger(`Holdfast ${plan.queueName}`));
+    this.on('dead', (event) => {
+      if (event.outsideHandler) this.#deathLog.add(event);
+    });
     this.on('error', ({ during }) => {
       if (during === 'claim') this.#claimFailedAtMs = performance.now();
     });
@@ -95,8 +95,8 @@ export class QueueWorker {
   /** Describes why a started worker cannot claim jobs, for health checks. */
   get problem(): string | undefined {
     if (this.#state !== 'working' || this.#claimFailedAtMs === undefined) return undefined;
+    if (!this.#instances.all.some(({ isFailing }) => isFailing)) return undefined;
     const agoMs = performance.now() - this.#claimFailedAtMs;
-    if (agoMs > CLAIM_FAILED_MS) return undefined;
     return `the worker of the queue "${this.queueName}" cannot claim jobs: its last claim failed ${Math.round(agoMs / 1000)} s ago`;
   }
 
@@ -131,7 +131,7 @@ export class QueueWorker {
   close(): Promise<void> {
     this.#state = 'closed';
     this.#unhandled?.stop();
-    return this.#instances.close();
+    return this.#instances.close().finally(() => this.#deathLog.flush());
   }
 
   report(): QueueWorkerReport {

@@ -1,4 +1,5 @@
 import { type JobStore } from '@holdfast/contract';
+import { type BackgroundTask, backgroundTasksOf } from '@holdfast/contract/internal';
 import { type UnhandledName } from '../processor/processor-metadata.js';
 
 /** Polling finds the jobs that other processes enqueued. */
@@ -17,6 +18,7 @@ export class UnhandledNames {
   readonly #store: Pick<JobStore, 'browse'>;
   readonly #report: (found: UnhandledName) => void;
   readonly #seen = new Set<string>();
+  readonly #task: BackgroundTask;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(
@@ -28,6 +30,7 @@ export class UnhandledNames {
     this.#queue = queue;
     this.#handled = new Set(handled);
     this.#store = store;
+    this.#task = backgroundTasksOf(store).create(`check for unhandled jobs in ${queue}`);
     this.#report = report;
   }
 
@@ -43,6 +46,7 @@ export class UnhandledNames {
 
   stop(): void {
     clearInterval(this.#timer);
+    this.#task.reset();
   }
 
   /** Reports a job name, unless it has a handler or was already reported. */
@@ -52,13 +56,14 @@ export class UnhandledNames {
     this.#report({ queue: this.#queue, name, handled: [...this.#handled] });
   }
 
-  /** Never rejects, because the worker already reports store failures. */
+  /** Never rejects. */
   async poll(): Promise<void> {
     try {
       const { rows } = await this.#store.browse({ queue: this.#queue, state: 'ready' }, { limit: POLL_JOBS_MAX });
       for (const { name } of rows) this.note(name);
-    } catch {
-      // The next poll tries again.
+      this.#task.succeeded();
+    } catch (error) {
+      this.#task.failed(error);
     }
   }
 }

@@ -41,7 +41,7 @@ export class WorkerFactory {
     const found = await this.#explorer.find(added, (type) => this.#has(type));
     for (const schedule of this.#plan(found).schedules) await checkSchedule(schedule);
     // After all validation, and before any worker exists that could claim the queues' jobs.
-    await Promise.all(this.#registry.connections.map(({ limits, queues }) => limits.store(queues.byStoreName())));
+    await Promise.all(this.#registry.connections.map(({ settings, queues }) => settings.declare(queues.byStoreName())));
     // Planned again: a concurrent load may have added processors in the meantime.
     const { fresh, processors, plans, schedules } = this.#plan(found);
     for (const plan of plans) {
@@ -71,7 +71,7 @@ export class WorkerFactory {
     const existing = this.#registry.workers.find((worker) => isPlanOf(worker.plan, plan.queue, plan.connection.name));
     if (existing === undefined) {
       this.#registry.add(new QueueWorker(plan, this.#calls));
-      void plan.connection.limits.warnOfUndeclared(plan.queueName);
+      plan.connection.checks.addProcessed(plan.queueName);
     } else existing.replace(plan);
   }
 }

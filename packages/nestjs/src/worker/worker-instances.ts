@@ -69,7 +69,7 @@ export class WorkerInstances {
   runTemporarily(name: string | undefined): Release | undefined {
     const plan = planOfName(this.#plan, name);
     if (plan === undefined) return undefined;
-    const temporary = this.#temporary.get(name) ?? { worker: this.#create(plan).start(), uses: 0 };
+    const temporary = this.#temporary.get(name) ?? { worker: this.#create(plan, 'temporary').start(), uses: 0 };
     this.#temporary.set(name, temporary);
     temporary.uses++;
     return async () => {
@@ -84,17 +84,18 @@ export class WorkerInstances {
     await Promise.all([...this.#open].map((worker) => this.#close(worker)));
   }
 
-  #create(plan: QueueWorkerPlan): Worker {
-    const worker = makeWorker(plan, this.#calls);
+  #create(plan: QueueWorkerPlan, role: 'main' | 'temporary' = 'main'): Worker {
+    const worker = makeWorker(plan, this.#calls, role);
     this.#open.add(worker);
     for (const observe of this.#observers) observe(worker);
     return worker;
   }
 
   #close(worker: Worker): Promise<void> {
+    // Also if it is already closing, so that the worker does not wait for a listener that makes this call.
+    const closed = worker.close();
     const known = this.#closing.get(worker);
     if (known !== undefined) return known;
-    const closed = worker.close();
     const closing = (this.#plan.connection.overrides?.awaitWorkerClose(closed) ?? closed).finally(() => {
       this.#open.delete(worker);
       this.#closing.delete(worker);

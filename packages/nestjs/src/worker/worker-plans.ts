@@ -1,4 +1,4 @@
-import { InvalidArgumentError } from '@holdfast/contract';
+import { invalidValue, inWords, optionOf } from '@holdfast/contract/internal';
 import { type Connection } from '../connection/connection.js';
 import {
   ConnectionNotFoundError,
@@ -7,6 +7,7 @@ import {
   QueueNotRegisteredError,
 } from '../holdfast.errors.js';
 import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
+import { queueOptions } from '../option-rules.js';
 import { type ProcessorClass } from '../processor/processor-class.js';
 import {
   ANY_JOB,
@@ -135,10 +136,10 @@ function oneValueOf(option: keyof ProcessorOptions, processors: readonly FoundPr
   const other = given.find(({ options }) => !Object.is(options[option], first?.options[option]));
   if (first === undefined) return {};
   if (other === undefined) return { [option]: first.options[option] };
-  const argument = `${option} of the queue "${first.queue}"`;
-  throw new InvalidArgumentError(
-    argument,
-    `${argument} is ${first.options[option]} in ${first.place} but ${other.options[option]} in ${other.place}. ` +
-      'It must be the same in all processors of a queue, because they share one worker.',
+  throw invalidValue(
+    optionOf(queueOptions(first.queue), option),
+    inWords(`${first.options[option]} in ${first.place} and ${other.options[option]} in ${other.place}`),
+    'the same in all of its processors',
+    'They share one worker.',
   );
 }

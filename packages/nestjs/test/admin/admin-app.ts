@@ -28,7 +28,7 @@ export type Platform = (typeof PLATFORMS)[number];
 export const SERVER_TIME_MS = 1_790_000_000_123;
 
 /** A minimal dashboard build. */
-export const BUILT_FILES = new DashboardFiles(
+const BUILT_FILES = new DashboardFiles(
   new Map([
     [
       'index.html',
@@ -63,7 +63,7 @@ export interface RawResponse {
 }
 
 /** Collects log lines as text. */
-export class CapturedLog implements LoggerService {
+class CapturedLog implements LoggerService {
   readonly lines: string[] = [];
 
   log(): void {}
@@ -122,7 +122,7 @@ export async function startAdminApp(platform: Platform, setup: AdminAppSetup = {
 
 export type AdminApp = Awaited<ReturnType<typeof startAdminApp>>;
 
-function storeModule(store: JobStore): DynamicModule {
+export function storeModule(store: JobStore): DynamicModule {
   @Module({})
   class StoreModule {}
   return {

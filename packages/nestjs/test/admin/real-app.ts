@@ -37,16 +37,17 @@ export async function startRealApp(
   onTestFinished(() => app.close());
   await app.listen(0, '127.0.0.1');
   const api = `${await app.getUrl()}/admin/api/v1`;
-  const http = supertest(api);
+  const http = supertest('');
+  const url = (path: string) => new URL(path, `${api}/`).href;
   return {
     api,
     close: () => app.close(),
     store: app.get<JobStore>(HOLDFAST_STORE),
-    get: (path: string) => http.get(`/${path}`),
+    get: (path: string) => http.get(url(path)),
     /** Sends an object as JSON, and a string as an uploaded file. */
     post: (path: string, body: object | string = {}) =>
       http
-        .post(`/${path}`)
+        .post(url(path))
         .set(SAME_ORIGIN)
         .type(typeof body === 'string' ? UPLOAD_TYPE : 'json')
         .send(body),

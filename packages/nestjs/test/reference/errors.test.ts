@@ -14,7 +14,10 @@ function membersOf(type: string, path: string): string[] {
 }
 
 const CODES = membersOf('HoldfastErrorCode', 'packages/contract/src/errors.ts') as contract.HoldfastErrorCode[];
-const API_CODES = membersOf('ApiErrorCode', 'packages/nestjs/src/admin/http/api-error.ts');
+const API_CODES = [
+  ...membersOf('OperatorErrorCode', 'packages/core/src/operator/operator-error.ts'),
+  ...membersOf('ApiErrorCode', 'packages/nestjs/src/admin/http/api-error.ts'),
+];
 
 describe('docs/reference/errors.md', () => {
   const codes = rowsOf('errors', 'Error codes');

@@ -48,16 +48,17 @@ type TestingKeys = KeysOf<
 /** The options under each heading. A section leaves out those for which it refers to another section. */
 const SECTIONS = {
   forRoot: exactly<KeysOf<nestjs.HoldfastOptions | nestjs.OnConnection>>()(
-    'store connection limiters workers scheduler graceMs openTimeoutMs lockWaitMs globalEnhancers around tracing',
+    'store connection limiters workers scheduler graceMs openTimeoutMs lockWaitMs globalEnhancers around tracing alerts history historyMaxAgeMs',
   ),
+  Alerts: exactly<keyof nestjs.AlertOptions>()('webhook notify label thresholds redact'),
   registerQueue: exactly<Exclude<keyof nestjs.RegisterQueueOptions, keyof core.QueueOptions>>()(
-    'name queueName connection isGlobal limits groups',
+    'name queueName connection isGlobal limits groups retention',
   ),
   'Async registration': exactly<Exclude<AsyncKeys, keyof nestjs.NamedQueue>>()(
     'useFactory inject useClass useExisting imports extraProviders',
   ),
   'Log store': exactly<keyof core.LogStoreOptions>()(
-    'directory shared segmentBytes diskReserveBytes strictTail openTimeoutMs retention',
+    'directory shared segmentBytes diskReserveBytes strictTail openTimeoutMs retention saveRetention',
   ),
   Queue: exactly<keyof core.QueueOptions>()('store defaults codec schemas'),
   Job: exactly<KeysOf<core.JobOptions | contract.EnqueueOptions>>()(
@@ -80,15 +81,15 @@ const SECTIONS = {
     'queue connection autoStart concurrency leaseMs timeoutMs backoffs isolation file names',
   ),
   Worker: exactly<Exclude<keyof core.StartWorkerOptions, keyof nestjs.ProcessorOptions>>()(
-    'store queue handlers handler graceMs name codec schemas wrapIsolated scheduler coordinator clock',
+    'store queue handlers handler graceMs name codec schemas wrapIsolated scheduler coordinator reportDeaths clock',
   ),
   Scheduler: exactly<keyof core.StartSchedulerOptions>()('store maintenanceMs unref id clock'),
   Coordinator: exactly<keyof core.StartCoordinatorOptions>()('store maintenanceMs unref clock'),
   Retention: exactly<KeysOf<contract.RetentionOptions | contract.RetentionBounds>>()(
-    'completed cancelled dead queues requestIds count ageMs bytes',
+    'completed cancelled dead queues flows requestIds count ageMs bytes',
   ),
   'Admin module': exactly<keyof nestjs.HoldfastAdminOptions>()(
-    'path users authorize allowLoopbackInDevelopment environment allowClone allowEnqueue undoWindowMs redactByDefault redactPaths redact',
+    'path connections users authorize allowLoopbackInDevelopment environment allowClone allowEnqueue undoWindowMs redactByDefault redactPaths redact',
   ),
   Outbox: exactly<keyof core.TableOutboxOptions | RelayKeys>()(
     'table codec queue outbox onError pollIntervalMs rowsMax retryRejectedEveryMs clock',

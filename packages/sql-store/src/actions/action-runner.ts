@@ -152,7 +152,7 @@ export class ActionRunner {
   /** Returns the id of the target queue. Creates the queue only if at least one job can be transferred. */
   async #target(queue: string, numbers: readonly number[]): Promise<number> {
     const { database, queues } = this.#parts;
-    const [known] = await queues.known([queue]);
+    const known = await queues.verified(queue);
     if (known !== undefined) return known;
     const located = await locate(
       database,

@@ -65,6 +65,14 @@ export class SelectionPlanner {
     return this.#planOf(filter, row?.snapshot ?? '', counts);
   }
 
+  /** A database that has lost commits reuses their transaction numbers, so older snapshots can see newer changes. */
+  async maxAgeMs(): Promise<number> {
+    const { database } = this.#parts;
+    await database.run('protectIds', [false]);
+    const [row] = await database.run('sinceSkip', []);
+    return row?.elapsed_ms ?? Number.POSITIVE_INFINITY;
+  }
+
   /** Returns the current database snapshot. */
   async snapshot(): Promise<string> {
     const [row] = await this.#parts.database.run('snapshot', []);

@@ -17,6 +17,18 @@ export interface DriverErrors {
   detailOf(error: unknown, location: string): string;
 }
 
+/** The server closed the connection while this process was stuck, and rolled back what was not committed. */
+export class IdleTimeoutError extends Error {
+  constructor(cause: unknown) {
+    super('the connection timed out while this process was blocked or frozen', { cause });
+  }
+}
+
+/** Whether `withRetries` repeats a call after this error. */
+export function isRetried(error: unknown, errors: DriverErrors): boolean {
+  return error instanceof IdleTimeoutError || errors.isRepeatable(error);
+}
+
 /** Converts a driver error to a `HoldfastError` whose outcome says whether the call may have taken effect. */
 export function callFailure(error: unknown, phase: Phase, location: string, errors: DriverErrors): HoldfastError {
   if (error instanceof HoldfastError) return error;
@@ -48,7 +60,7 @@ export function connectionFailure(error: unknown, location: string): string {
 /** More rollbacks than this in a row are not a coincidence. */
 const REPEATS_MAX = 10;
 
-/** Retries a call immediately after a deadlock or a serialization failure. */
+/** Retries a call immediately after a deadlock, a serialization failure or an idle timeout. */
 export async function withRetries<Result>(
   call: () => Promise<Result>,
   location: string,
@@ -58,7 +70,7 @@ export async function withRetries<Result>(
     try {
       return await call();
     } catch (error) {
-      if (!errors.isRepeatable(error)) throw error;
+      if (!isRetried(error, errors)) throw error;
       if (repeats >= REPEATS_MAX) throw callFailure(error, 'open', location, errors);
     }
   }

@@ -1,15 +1,21 @@
 import type { StoreHealth } from '@holdfast/contract';
+import { BackgroundTasks } from '@holdfast/contract/internal';
 import { Listeners } from '@holdfast/contract/rules';
+
+const PROBE_MS = 1000;
 
 /** Tracks whether the database is reachable, based on the latest call and on the session connection. */
 export class ConnectionHealth {
   /** Notified of each connection failure. */
   readonly failures = new Listeners<unknown>();
+  readonly tasks = new BackgroundTasks(() => this.health());
+  readonly #connecting = this.tasks.create('database connection', { critical: true, reportsOutages: true });
   readonly #detailOf: (error: unknown) => string;
   #problem: string | undefined;
   #closed = false;
   #reopened = 0;
   #isChecking = false;
+  #probing: NodeJS.Timeout | undefined;
 
   /** @param detailOf describes a driver error */
   constructor(detailOf: (error: unknown) => string) {
@@ -20,8 +26,14 @@ export class ConnectionHealth {
   readonly reached = (error: unknown): void => {
     if (error === undefined && this.#problem !== undefined) this.#reopened++;
     this.#problem = error === undefined ? undefined : this.#detailOf(error);
-    if (error !== undefined) this.failures.emit(error);
+    if (error === undefined) this.#connecting.succeeded();
+    else this.failures.emit(error);
   };
+
+  /** Calls `checkAgain` every second until the store is closed. */
+  keepChecking(call: () => Promise<unknown>): void {
+    this.#probing = setInterval(() => void this.checkAgain(call), PROBE_MS).unref();
+  }
 
   /**
    * Probes the database if the store is marked as failed. A call can time out after the database has recovered, and an
@@ -31,12 +43,15 @@ export class ConnectionHealth {
   async checkAgain(call: () => Promise<unknown>): Promise<void> {
     if (this.#problem === undefined || this.#closed || this.#isChecking) return;
     this.#isChecking = true;
-    await call().catch(() => {});
+    await call().catch((error: unknown) => {
+      if (this.#problem !== undefined) this.#connecting.failed(error);
+    });
     this.#isChecking = false;
   }
 
   closed(): void {
     this.#closed = true;
+    clearInterval(this.#probing);
   }
 
   health(): StoreHealth {

@@ -1,6 +1,5 @@
 import { withTimeout } from './timeouts.js';
 
-/** A connection that was idle for less than this is used without a ping. */
 const PING_AFTER_MS = 10_000;
 const PING_TIMEOUT_MS = 5000;
 
@@ -12,6 +11,8 @@ export interface IdleConnectionsOptions<Connection> {
   /** Pings the server. The result is ignored. */
   readonly ask: (connection: Connection) => Promise<unknown>;
   readonly close: (connection: Connection) => void;
+  /** A connection that was idle for less than this is used without a ping. */
+  readonly pingAfterMs?: number;
 }
 
 /**
@@ -36,16 +37,16 @@ export class IdleConnections<Connection> {
     }
   }
 
-  /** Records that the connection has just responded. */
-  used(connection: Connection): void {
-    this.#usedAtMs.set(this.#options.sameOf(connection), performance.now());
+  /** Records that the connection has responded to a statement that was sent at this time. */
+  used(connection: Connection, atMs = performance.now()): void {
+    this.#usedAtMs.set(this.#options.sameOf(connection), atMs);
   }
 
   /** A new connection needs no ping, because it has just completed its handshake. */
   async #responds(connection: Connection): Promise<boolean> {
-    const { sameOf, ask } = this.#options;
+    const { sameOf, ask, pingAfterMs = PING_AFTER_MS } = this.#options;
     const usedAtMs = this.#usedAtMs.get(sameOf(connection));
-    if (usedAtMs === undefined || performance.now() - usedAtMs < PING_AFTER_MS) return true;
+    if (usedAtMs === undefined || performance.now() - usedAtMs < pingAfterMs) return true;
     return withTimeout(PING_TIMEOUT_MS, ask(connection)).then(
       () => true,
       () => false,

@@ -1,4 +1,7 @@
+import { BackgroundTasks } from '@holdfast/contract/internal';
 import { afterEach, expect, it, vi } from 'vitest';
+
+const notifying = new BackgroundTasks().create('notifications');
 
 import { Session } from './session.js';
 import type { SessionConnection, SessionLink, SessionListener } from './session-link.js';
@@ -33,7 +36,7 @@ class BrokenLink implements SessionLink {
 
 it('closes a connection that was lost while connecting', async () => {
   const link = new BrokenLink();
-  const session = new Session({ link, heard: () => {}, cancelled: () => {}, reached: () => {} }, 1);
+  const session = new Session({ notifying, link, heard: () => {}, cancelled: () => {}, reached: () => {} }, 1);
   await expect(session.connect()).rejects.toThrow('closed by the server');
   expect(link.open).toBe(0);
   expect(session.queries).toBeUndefined();
@@ -68,7 +71,7 @@ it.each([
   const heardBy: (readonly number[] | undefined)[] = [];
   const sessions = [1, 2].map((process) => {
     const hear = process === 2 ? (ids: readonly number[] | undefined) => heardBy.push(ids) : () => {};
-    return new Session({ link, heard: hear, cancelled: () => {}, reached: () => {} }, process);
+    return new Session({ notifying, link, heard: hear, cancelled: () => {}, reached: () => {} }, process);
   });
   for (const session of sessions) await session.connect();
   sessions[0]?.announce(Array.from({ length: count }, (_, index) => 2_000_000_000 + index));
@@ -80,7 +83,8 @@ it('announces changed entries without waking the claims of other processes', asy
   const link = new BroadcastLink();
   const [heard, entriesChanged] = [vi.fn(), vi.fn()];
   const sessions = [1, 2].map(
-    (process) => new Session({ link, heard, entriesChanged, cancelled: () => {}, reached: () => {} }, process),
+    (process) =>
+      new Session({ notifying, link, heard, entriesChanged, cancelled: () => {}, reached: () => {} }, process),
   );
   for (const session of sessions) await session.connect();
   sessions[0]?.announceEntries();
@@ -106,7 +110,7 @@ it('reports and replaces a connection that is unresponsive for 30 seconds', asyn
   vi.useFakeTimers();
   const link = new SilentLink();
   const reached = vi.fn();
-  const session = new Session({ link, heard: () => {}, cancelled: () => {}, reached }, 1);
+  const session = new Session({ notifying, link, heard: () => {}, cancelled: () => {}, reached }, 1);
   await session.connect();
   expect(await session.leads()).toBe(true);
   await vi.advanceTimersByTimeAsync(300_000);
@@ -117,18 +121,5 @@ it('reports and replaces a connection that is unresponsive for 30 seconds', asyn
   await vi.advanceTimersByTimeAsync(1000);
   expect(reached).toHaveBeenLastCalledWith(undefined);
   expect(link.made).toBe(2);
-  await session.close();
-});
-
-it('reports only successful pings', async () => {
-  vi.useFakeTimers();
-  const link = new SilentLink();
-  const pinged = vi.fn();
-  const session = new Session({ link, heard: () => {}, cancelled: () => {}, reached: () => {}, pinged }, 1);
-  await session.connect();
-  await vi.advanceTimersByTimeAsync(20_000);
-  link.isSilent = true;
-  await vi.advanceTimersByTimeAsync(30_000);
-  expect(pinged).toHaveBeenCalledTimes(2);
   await session.close();
 });

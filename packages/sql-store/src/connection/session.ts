@@ -1,4 +1,5 @@
 import { StoreFailedError } from '@holdfast/contract';
+import type { BackgroundTask } from '@holdfast/contract/internal';
 import type { LeaseKey } from '../rows/lease-rows.js';
 import type { Queries } from '../statements.js';
 import type { SessionConnection, SessionLink } from './session-link.js';
@@ -28,8 +29,8 @@ export interface SessionOptions {
   /** Called when an operator action in another process ended leases. */
   readonly cancelled: (leases: readonly LeaseKey[]) => void;
   readonly reached: (error: unknown) => void;
-  /** Called after each successful ping. */
-  readonly pinged?: () => void;
+  /** Receives the outcome of each message to other processes. */
+  readonly notifying: BackgroundTask;
 }
 
 /**
@@ -145,7 +146,7 @@ export class Session {
   /** A ping is sent after one interval and times out after the rest, which adds up to the session timeout. */
   #pinging(connection: SessionConnection, lost: (error: unknown) => void): NodeJS.Timeout {
     const everyMs = this.#options.link.silenceMs / PINGS;
-    const ping = () => void withTimeout((PINGS - 1) * everyMs, connection.ping()).then(this.#options.pinged, lost);
+    const ping = () => void withTimeout((PINGS - 1) * everyMs, connection.ping()).catch(lost);
     return setInterval(ping, everyMs).unref();
   }
 
@@ -179,7 +180,8 @@ export class Session {
   }
 
   async #broadcast(message: string): Promise<void> {
-    await this.#connection?.tell?.(`${this.#processId}:${message}`).catch(() => {});
+    const sent = this.#connection?.tell?.(`${this.#processId}:${message}`);
+    if (sent !== undefined) await this.#options.notifying.watch(sent);
   }
 
   #lose(connection: SessionConnection, error: unknown): void {

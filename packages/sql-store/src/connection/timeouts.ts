@@ -1,3 +1,6 @@
+/** The database or the pool did not respond in time. */
+export class TimeoutError extends Error {}
+
 /**
  * Rejects if `query` does not settle within `ms`. A driver's own timeout starts only when a query is sent, so one that
  * is queued behind a stuck query would wait forever. After a timeout the caller must close the connection.
@@ -5,7 +8,7 @@
 export async function withTimeout<Result>(ms: number, query: Promise<Result>, what = 'response'): Promise<Result> {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(new Error(`timed out after ${ms} ms waiting for a ${what}`)), ms);
+    timer = setTimeout(() => reject(new TimeoutError(`timed out after ${ms} ms waiting for a ${what}`)), ms);
   });
   try {
     return await Promise.race([query, late]);

@@ -18,7 +18,7 @@ export interface EnqueuerOptions {
   readonly jobIds: JobIds;
   readonly connectionsMax: number;
   readonly callTimeoutMs: number;
-  readonly retention: Retention;
+  readonly retention: { readonly cached: Retention };
   /** Called after each of the store's own commits. */
   readonly committed: (starts: readonly EnqueuedRow[]) => void;
 }
@@ -30,12 +30,10 @@ const LOCK_WAITS_MAX = 2;
 export class Enqueuer {
   readonly #options: EnqueuerOptions;
   readonly #groups: GroupCommit;
-  readonly #requestKeptMs: number;
 
   constructor(options: EnqueuerOptions) {
     const { errors, connectionsMax, callTimeoutMs } = options;
     this.#options = options;
-    this.#requestKeptMs = requestIdBoundsOf(options.retention).ageMs;
     this.#groups = new GroupCommit({
       write: (calls, onLocked) => this.#commit(calls, onLocked),
       isStatementError: (error) =>
@@ -45,15 +43,22 @@ export class Enqueuer {
     });
   }
 
+  get #requestKeptMs(): number {
+    return requestIdBoundsOf(this.#options.retention.cached).ageMs;
+  }
+
   /** Queues are created before the call joins a group, because that can wait for an application's transaction. */
   enqueue(jobs: readonly CheckedJob[], request: EnqueueRequest | undefined): Promise<Enqueued[]> {
     if (jobs.length === 0) return Promise.resolve([]);
     const { database, queues } = this.#options;
     const join = (queueIds: ReadonlyMap<string, number>) => this.#groups.enqueue(enqueueCall(jobs, queueIds, request));
+    const lookUpAndJoin = () => {
+      const names = jobs.map(({ queue }) => queue);
+      return queues.idsOf(names, () => this.#checkRequest(database, request)).then(join, failBeforeWrite);
+    };
     const { cached } = queues;
-    if (jobs.every(({ queue }) => cached.has(queue))) return join(cached);
-    const names = jobs.map(({ queue }) => queue);
-    return queues.idsOf(names, () => this.#checkRequest(database, request)).then(join, failBeforeWrite);
+    if (!jobs.every(({ queue }) => cached.has(queue))) return lookUpAndJoin();
+    return join(cached).catch((error) => (queues.forgetIfLost(error) ? lookUpAndJoin() : Promise.reject(error)));
   }
 
   /**
@@ -70,7 +75,12 @@ export class Enqueuer {
     const names = jobs.map(({ queue }) => queue);
     const check = () => this.#checkRequest(queries, request);
     const call = enqueueCall(jobs, await this.#options.queues.idsIn(queries, session, names, check), request);
-    const { outcomes, starts } = await this.#writer(queries, 'caller', 'wait').write([call]);
+    const { outcomes, starts } = await this.#writer(queries, 'caller', 'wait')
+      .write([call])
+      .catch((error: unknown) => {
+        this.#options.queues.forgetIfLost(error);
+        throw error;
+      });
     const [results] = outcomes;
     // A call that waits for its locks is never deferred, so anything else is an error.
     if (!Array.isArray(results)) throw results;

@@ -45,11 +45,16 @@ export class JobWriter {
   async #keyed(jobs: readonly CheckedJob[], keys: readonly KeyRow[]): Promise<Stored> {
     const { plan, taken } = await this.#lockedPlan(jobs, keys);
     const inserted = plan.inserts.length === 0 ? [] : await this.#queries.run('enqueueKeyed', [plan.inserts]);
-    const results = plan.results.map(({ number, insertIndex, state, outcome }): Enqueued => {
-      return { id: this.#jobIds.id(number ?? inserted[insertIndex ?? 0]?.number ?? 0), state, outcome };
+    const numbers = plan.results.map(({ number, insertIndex }) => number ?? inserted[insertIndex ?? 0]?.number ?? 0);
+    const results = plan.results.map(({ state, outcome }, index): Enqueued => {
+      return { id: this.#jobIds.id(numbers[index]!), state, outcome };
     });
+    const moving = jobsToMoveBack(jobs, results, numbers);
+    const moved = moving.length === 0 ? [] : await this.#queries.run('moveToBack', [moving]);
+    // Even if a moved job is delayed, the next one of its group can start now.
+    const unblocked = moved.map((row) => ({ ...row, waits_ms: 0 }));
     // Inserted jobs go last, because the commit check may look for the last job.
-    return { results, starts: [...taken, ...inserted] };
+    return { results, starts: [...unblocked, ...taken, ...inserted] };
   }
 
   /**
@@ -88,4 +93,25 @@ export class JobWriter {
     for (const job of jobs) plan.add(job, job.row.queue_id);
     return plan;
   }
+}
+
+/**
+ * A replaced job moves to the back of its group. The jobs that follow it in the input already have their positions by
+ * then, so those of the same group move as well.
+ */
+function jobsToMoveBack(
+  jobs: readonly CheckedJob[],
+  results: readonly Enqueued[],
+  numbers: readonly number[],
+): number[] {
+  const groups = new Set<string>();
+  const moving = new Set<number>();
+  for (const [index, { outcome }] of results.entries()) {
+    const group = jobs[index]!.row.group_key;
+    if (group === null || outcome === 'duplicate') continue;
+    if (outcome === 'replaced') groups.add(group);
+    moving.delete(numbers[index]!);
+    if (groups.has(group)) moving.add(numbers[index]!);
+  }
+  return [...moving];
 }

@@ -1,4 +1,4 @@
-import type { EntriesByPrefix, EntryPage, EntryQuery } from '@holdfast/contract';
+import type { EntriesByPrefix, Entry, EntryPage, EntryQuery } from '@holdfast/contract';
 import { compareKeys, STORE_LIMITS } from '@holdfast/contract/rules';
 import { type EntryPageRow, entryOf, type KeyRange } from '../rows/entry-rows.js';
 import type { JobIds } from '../rows/job-ids.js';
@@ -37,4 +37,19 @@ function remaining(range: KeyRange, { after, descending }: EntriesByPrefix): Key
   if (descending) return compareKeys(after, range.before) < 0 ? { ...range, before: after } : range;
   // No string sorts between a key and the same key followed by NUL.
   return compareKeys(after, range.from) < 0 ? range : { ...range, from: `${after}\0` };
+}
+
+/** Reads all entries with a prefix, page by page. */
+export async function readPrefix(
+  queries: Queries,
+  jobIds: JobIds,
+  namespace: string,
+  prefix: string,
+): Promise<Entry[]> {
+  const entries: Entry[] = [];
+  for (let position = {}; ; position = { after: entries.at(-1)!.key }) {
+    const page = await readEntries(queries, jobIds, { namespace, prefix, limit: STORE_LIMITS.entriesMax, ...position });
+    entries.push(...page.entries);
+    if (!page.more) return entries;
+  }
 }

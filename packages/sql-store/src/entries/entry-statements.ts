@@ -27,11 +27,10 @@ export interface EntryStatements {
     [puts: readonly NewEntryRow[], deletes: readonly EntryKeyRow[], stripes: readonly StripeRow[]],
     { readonly is_conflict?: boolean }
   >;
-  /** In an application's transaction: inserts the entry and returns a row, unless the entry exists. */
+  /** Without locking a stripe, inserts the entry and returns a row, unless the entry exists. */
   reserveEntry: StatementSignature<[entry: NewEntryRow], object>;
   /**
-   * In an application's transaction: sets the job numbers of the first entry, which is reserved, and inserts the
-   * others.
+   * Sets the job numbers of the first entry, which is reserved, and inserts the others.
    * It counts a commit in each namespace by appending to `entry_ledger`, and so locks no stripe.
    */
   createEntries: StatementSignature<[entries: readonly NewEntryRow[]], object>;

@@ -1,3 +1,4 @@
+import { BackgroundTasks } from '@holdfast/contract/internal';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { Queries } from '../statements.js';
 import { EntryWatch } from './entry-watch.js';
@@ -15,7 +16,12 @@ afterEach(() => {
 function watchOf(isNotified = false) {
   const counts = new Map<string, number>();
   const run = vi.fn(async () => [...counts].map(([namespace, commits]) => ({ namespace, commits })));
-  const watch = new EntryWatch({ database: { run } as Queries, pollMs: POLL_MS, isNotified: () => isNotified });
+  const watch = new EntryWatch({
+    database: { run } as Queries,
+    pollMs: POLL_MS,
+    task: new BackgroundTasks().create('entry watch'),
+    isNotified: () => isNotified,
+  });
   return { watch, counts, run };
 }
 

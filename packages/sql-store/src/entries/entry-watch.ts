@@ -1,3 +1,4 @@
+import type { BackgroundTask } from '@holdfast/contract/internal';
 import { Listeners } from '@holdfast/contract/rules';
 import type { Queries } from '../statements.js';
 
@@ -9,6 +10,7 @@ const UNKNOWN = -1;
 export interface EntryWatchOptions {
   readonly database: Queries;
   readonly pollMs: number;
+  readonly task: BackgroundTask;
   /** Whether this process currently receives notifications. */
   readonly isNotified: () => boolean;
 }
@@ -60,8 +62,8 @@ export class EntryWatch {
   /** Checks now, and then at the polling interval for as long as there are listeners. */
   check(): void {
     clearTimeout(this.#timer);
-    if (this.#watched.size === 0) return;
-    if (this.#isChecking) this.#checksAgain = true;
+    if (this.#watched.size === 0) this.#options.task.reset();
+    else if (this.#isChecking) this.#checksAgain = true;
     else void this.#check();
   }
 
@@ -71,14 +73,13 @@ export class EntryWatch {
   }
 
   async #check(): Promise<void> {
-    const { pollMs, isNotified } = this.#options;
+    const { pollMs, isNotified, task } = this.#options;
     this.#isChecking = true;
     this.#checksAgain = false;
-    // Errors are reported through the store's health, and the next check retries.
-    await this.#compare().catch(() => {});
+    await task.watch(this.#compare());
     this.#isChecking = false;
-    if (this.#checksAgain) this.check();
-    else if (this.#watched.size > 0) {
+    if (this.#checksAgain || this.#watched.size === 0) this.check();
+    else {
       this.#timer = setTimeout(() => this.check(), isNotified() ? pollMs * NOTIFIED_POLL_FACTOR : pollMs).unref();
     }
   }

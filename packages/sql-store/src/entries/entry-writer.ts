@@ -5,21 +5,24 @@ import {
   StoreFailedError,
   type WrittenEntry,
 } from '@holdfast/contract';
+import { DEATHS_NAMESPACE } from '@holdfast/contract/internal';
 import { matchesVersion, NOTICES_NAMESPACE } from '@holdfast/contract/rules';
 import type { ActionRunner } from '../actions/action-runner.js';
 import { failBeforeWrite } from '../connection/call-failure.js';
+import { LockQueue } from '../connection/lock-queue.js';
 import { decide } from '../decisions/decisions.js';
 import type { CheckedJob } from '../enqueue/new-jobs.js';
 import type { Start } from '../leases/claim-waker.js';
-import { HOLDING_LOCKS } from '../limits/scope-locks.js';
 import { isLimitWrite, noteSettingsChange } from '../limits/settings-changes.js';
 import type { QueueRegistry } from '../queue-registry.js';
 import type { EnqueuedRow } from '../rows/enqueue-rows.js';
-import { newVersion } from '../rows/entry-rows.js';
+import { newVersion, type StripeRow } from '../rows/entry-rows.js';
 import type { JobIds } from '../rows/job-ids.js';
 import { hasNotices, type LeaseKey } from '../rows/lease-rows.js';
 import type { Queries, SqlDatabase } from '../statements.js';
 import { commitRows, keyOf } from './commit-rows.js';
+import { writeDeathNotices } from './death-notices.js';
+import { moveToBack } from './move-to-back.js';
 import { stripesOf } from './stripes.js';
 
 /** What other components must learn of once a commit is durable. */
@@ -42,6 +45,9 @@ export interface EntryWriterParts {
   readonly committed: (effects: CommitEffects) => void;
 }
 
+/** How long a commit waits in memory for earlier commits of this process that share a stripe with it. */
+const QUEUE_MS_MAX = 1000;
+
 /**
  * Applies each commit in one transaction. The transaction first locks the stripes of its keys, because a row lock
  * cannot protect an entry that does not exist. Entries are only changed under these locks, so the versions that it then
@@ -50,6 +56,7 @@ export interface EntryWriterParts {
  */
 export class EntryWriter {
   readonly #parts: EntryWriterParts;
+  readonly #queue = new LockQueue(QUEUE_MS_MAX);
 
   constructor(parts: EntryWriterParts) {
     this.#parts = parts;
@@ -59,9 +66,10 @@ export class EntryWriter {
   async commit(change: Commit, jobs: readonly CheckedJob[]): Promise<CommitResult> {
     const { database, queues, committed } = this.#parts;
     await queues.known(queueNamesOf(jobs)).catch(failBeforeWrite);
-    const options = change.writes.some(isLimitWrite) ? HOLDING_LOCKS : undefined;
-    const applied = await database
-      .transaction((queries) => this.#apply(queries, change, jobs), options)
+    const stripes = stripesOf(change.writes.map(keyOf));
+    const locks = stripes.map(({ namespace, stripe }) => `${stripe} ${namespace}`);
+    const applied = await this.#queue
+      .run(locks, () => database.transaction((queries) => this.#apply(queries, stripes, change, jobs)))
       .catch((error: unknown) => {
         if (!(error instanceof LateConflict)) throw error;
       });
@@ -92,23 +100,29 @@ export class EntryWriter {
     return { written, enqueued, starts: enqueued, cancelled: [], namespaces: namespacesOf(writes) };
   }
 
-  async #apply(queries: Queries, change: Commit, jobs: readonly CheckedJob[]): Promise<AppliedCommit | undefined> {
+  async #apply(
+    queries: Queries,
+    stripes: readonly StripeRow[],
+    change: Commit,
+    jobs: readonly CheckedJob[],
+  ): Promise<AppliedCommit | undefined> {
     const { actions, jobIds } = this.#parts;
     const { writes, cancel } = change;
-    const stripes = stripesOf(writes.map(keyOf));
     await queries.run('lockStripes', [stripes]);
     if (!(await versionsMatch(queries, writes))) return undefined;
     const cancelled = cancel && (await actions.cancelIn(queries, cancel.ids, cancel.by));
     const decided = await decide(queries, jobIds, change.decide ?? []);
     const enqueued = await this.#enqueue(queries, undefined, jobs);
+    const moved = await moveToBack(queries, change.moveToBack?.map((id) => jobIds.number(id)) ?? []);
     const { puts, deletes, written } = commitRows(writes, enqueued, jobIds);
     const [outcome] = await queries.run('writeEntries', [puts, deletes, stripes]);
     if (outcome?.is_conflict) throw new LateConflict();
     if (writes.some(isLimitWrite)) await noteSettingsChange(queries, writes);
     const namespaces = namespacesOf(writes);
     if (cancelled?.hasNotices || hasNotices(decided)) namespaces.add(NOTICES_NAMESPACE);
-    // A job that ends can unblock the next one in its ordered group.
-    const starts = [...enqueued, ...decided];
+    if (await writeDeathNotices(queries, jobIds, decided)) namespaces.add(DEATHS_NAMESPACE);
+    // A job that ends or moves can unblock the next one in its ordered group.
+    const starts = [...enqueued, ...decided, ...moved];
     return { written, enqueued, starts, cancelled: cancelled?.leases ?? [], namespaces };
   }
 
@@ -121,7 +135,10 @@ export class EntryWriter {
     if (jobs.length === 0) return [];
     const queueIds = await this.#parts.queues.idsIn(queries, session, queueNamesOf(jobs));
     for (const { queue, row } of jobs) row.queue_id = queueIds.get(queue)!;
-    return queries.run('enqueue', [jobs.map(({ row }) => row)]);
+    return queries.run('enqueue', [jobs.map(({ row }) => row)]).catch((error: unknown) => {
+      this.#parts.queues.forgetIfLost(error);
+      throw error;
+    });
   }
 }
 

@@ -1,4 +1,5 @@
 import { type JobEnd, StoreClosedError } from '@holdfast/contract';
+import type { BackgroundTask } from '@holdfast/contract/internal';
 import { EndWaiters, endOfJob, type JobOutcome, MISSING } from '@holdfast/contract/rules';
 import { resultIn } from '../rows/columns.js';
 import type { EndRow } from '../rows/job-rows.js';
@@ -22,6 +23,7 @@ const ENDS_MAX = 500;
 export class EndWaits {
   readonly #database: SqlDatabase;
   readonly #processId: number;
+  readonly #task: BackgroundTask;
   readonly #waiters = new EndWaiters<number>((number) => this.#unwaited(number));
   /** Waits that are not yet recorded in the database. */
   readonly #new = new Set<number>();
@@ -34,7 +36,8 @@ export class EndWaits {
   #timer: NodeJS.Timeout | undefined;
   #running: Promise<void> | undefined;
 
-  constructor(database: SqlDatabase, processId: number) {
+  constructor(database: SqlDatabase, processId: number, task: BackgroundTask) {
+    this.#task = task;
     this.#database = database;
     this.#processId = processId;
   }
@@ -84,6 +87,7 @@ export class EndWaits {
     while (this.#new.size + this.#settled.size + this.#unneeded.size > 0);
     this.#running = undefined;
     if (this.#waiters.size > 0) this.#timer = setTimeout(() => this.#wake(), this.#pollAtMs - performance.now());
+    else this.#task.reset();
   }
 
   /** A failure rejects only new waits. The others survive an outage and are checked by the next poll. */
@@ -95,7 +99,9 @@ export class EndWaits {
       await this.#hold(added);
       await this.#readEnds(settled);
       await this.#check(isPoll ? this.#waiters.keys() : added);
+      if (isPoll) this.#task.succeeded();
     } catch (error) {
+      this.#task.failed(error);
       this.#waiters.reject(added, error);
     }
     const nowMs = performance.now();

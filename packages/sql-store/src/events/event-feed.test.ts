@@ -1,4 +1,5 @@
 import type { StoreEvent } from '@holdfast/contract';
+import { BackgroundTasks } from '@holdfast/contract/internal';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { JobIds } from '../rows/job-ids.js';
 import type { EventRow, SqlDatabase } from '../statements.js';
@@ -47,7 +48,7 @@ class EventTable implements SqlDatabase {
 
 function listening(signal?: AbortSignal) {
   const table = new EventTable();
-  const feed = new EventFeed(table, NAMES, 1);
+  const feed = new EventFeed(table, NAMES, 1, new BackgroundTasks().create('event feed'));
   const events = feed.listen(EVERYTHING, signal);
   return { table, feed, events };
 }
@@ -109,7 +110,7 @@ it('reports a gap and no earlier events if the database was down when listening 
   const table = new EventTable();
   table.pause('before');
   table.isDown = true;
-  const feed = new EventFeed(table, NAMES, 1);
+  const feed = new EventFeed(table, NAMES, 1, new BackgroundTasks().create('event feed'));
   const kinds = collectKinds(feed.listen(EVERYTHING, undefined));
   await vi.advanceTimersByTimeAsync(1000);
   table.isDown = false;

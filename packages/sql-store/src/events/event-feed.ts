@@ -1,4 +1,5 @@
 import type { StoreEvent, StoreEventData } from '@holdfast/contract';
+import type { BackgroundTask } from '@holdfast/contract/internal';
 import { type CheckedEvents, EventBuffer, Listening, STORE_LIMITS } from '@holdfast/contract/rules';
 import type { JobIds } from '../rows/job-ids.js';
 import type { EventRow, SqlDatabase } from '../statements.js';
@@ -22,6 +23,7 @@ export class EventFeed {
   readonly #database: SqlDatabase;
   readonly #jobIds: JobIds;
   readonly #buffer: EventBuffer;
+  readonly #task: BackgroundTask;
   /** Events up to this id are no longer queried. */
   #floor = 0;
   /** The ids above the floor that were read, with the time of reading. */
@@ -36,7 +38,8 @@ export class EventFeed {
   #poll: NodeJS.Timeout | undefined;
   #waiting: (() => void)[] = [];
 
-  constructor(database: SqlDatabase, jobIds: JobIds, processId: number) {
+  constructor(database: SqlDatabase, jobIds: JobIds, processId: number, task: BackgroundTask) {
+    this.#task = task;
     this.#database = database;
     this.#jobIds = jobIds;
     this.#buffer = new EventBuffer(processId % RUNS_MAX, STORE_LIMITS.eventsKept);
@@ -54,6 +57,11 @@ export class EventFeed {
     const listening = new Listening(signal, () => this.#left());
     if (this.#poll === undefined) this.#start();
     return listening.over(this.#follow({ ...request, after }, listening));
+  }
+
+  /** Continues from the latest event, after a gap. A database that has lost events reuses their ids. */
+  restart(): void {
+    this.#hasBegun = false;
   }
 
   end(): void {
@@ -91,7 +99,7 @@ export class EventFeed {
   #start(): void {
     this.#poll = setInterval(() => void this.#read(), POLL_MS);
     this.#hasBegun = false;
-    this.#started = this.#begin().catch(() => {});
+    this.#started = this.#task.watch(this.#begin());
     void this.#started.then(() => {
       this.#started = undefined;
     });
@@ -113,11 +121,9 @@ export class EventFeed {
 
   /** Never rejects. Events that are written while the database is unreachable are delivered afterwards. */
   #read(): Promise<void> {
-    this.#reading ??= this.#readNew()
-      .catch(() => {})
-      .finally(() => {
-        this.#reading = undefined;
-      });
+    this.#reading ??= this.#task.watch(this.#readNew()).finally(() => {
+      this.#reading = undefined;
+    });
     return this.#reading;
   }
 
@@ -149,6 +155,7 @@ export class EventFeed {
   }
 
   #stop(): void {
+    this.#task.reset();
     clearInterval(this.#poll);
     this.#poll = undefined;
     this.#buffer.interrupt();

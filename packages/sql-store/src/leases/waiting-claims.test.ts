@@ -1,4 +1,5 @@
 import type { LeasedJob } from '@holdfast/contract';
+import { BackgroundTasks } from '@holdfast/contract/internal';
 import type { CheckedClaim } from '@holdfast/contract/rules';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { WaitingClaims } from './waiting-claims.js';
@@ -28,6 +29,7 @@ function waitingClaims(pollMsMin: number) {
   const pollsAtMs: number[] = [];
   const jobs: LeasedJob[] = [];
   const claims = new WaitingClaims({
+    tasks: new BackgroundTasks(),
     pollMs: 1000,
     pollMsMin,
     take: async () => {
@@ -87,6 +89,7 @@ it('polls at a fixed interval if the database has notifications', async () => {
 it('resolves endAll() only after late jobs have been released', async () => {
   const given: LeasedJob[] = [];
   const claims = new WaitingClaims({
+    tasks: new BackgroundTasks(),
     pollMs: 1000,
     pollMsMin: 1000,
     take: async () => {

@@ -1,4 +1,5 @@
 import type { LeasedJob, WorkerName } from '@holdfast/contract';
+import type { BackgroundTask, BackgroundTasks } from '@holdfast/contract/internal';
 import type { CheckedClaim } from '@holdfast/contract/rules';
 import { claimKey, setOf } from './claim-lists.js';
 
@@ -13,13 +14,15 @@ interface WaitingClaim {
 class WaitingGroup {
   readonly name: string;
   readonly queues: ReadonlySet<string>;
+  readonly task: BackgroundTask;
   claims: WaitingClaim[] = [];
   /** A poll is in flight. A wake-up during it sets `again`. */
   isPolling = false;
   again = false;
   poll: NodeJS.Timeout | undefined;
 
-  constructor(name: string, queues: readonly string[]) {
+  constructor(name: string, queues: readonly string[], tasks: BackgroundTasks) {
+    this.task = tasks.create('polling for jobs', { critical: true });
     this.name = name;
     this.queues = setOf(queues);
   }
@@ -35,6 +38,7 @@ export interface WaitingClaimsOptions {
   readonly pollMs: number;
   /** The polling interval just after jobs were found. */
   readonly pollMsMin: number;
+  readonly tasks: BackgroundTasks;
   readonly take: (request: CheckedClaim) => Promise<LeasedJob[]>;
   readonly handBack: (jobs: readonly LeasedJob[]) => Promise<void>;
 }
@@ -106,7 +110,7 @@ export class WaitingClaims {
   #join(claim: WaitingClaim): void {
     const { queues } = claim.request;
     const name = claimKey(claim.request);
-    const group = this.#groups.get(name) ?? new WaitingGroup(name, queues);
+    const group = this.#groups.get(name) ?? new WaitingGroup(name, queues, this.#options.tasks);
     this.#groups.set(name, group);
     group.claims.push(claim);
     if (!this.#foundAtMs.has(name)) this.found(claim.request);
@@ -133,6 +137,7 @@ export class WaitingClaims {
     if (group.claims.length > 0) return;
     clearTimeout(group.poll);
     this.#groups.delete(name);
+    if (!group.isPolling) group.task.reset();
   }
 
   async #poll(group: WaitingGroup): Promise<void> {
@@ -145,9 +150,11 @@ export class WaitingClaims {
         group.again = false;
         await this.#serve(group);
       }
-    } catch {
-      // The store's health reports the error, and the next poll retries.
+      group.task.succeeded();
+    } catch (error) {
+      group.task.failed(error);
     } finally {
+      if (group.claims.length === 0) group.task.reset();
       group.isPolling = false;
       if (--this.#pollsInFlight === 0) for (const ended of this.#ended.splice(0)) ended();
     }

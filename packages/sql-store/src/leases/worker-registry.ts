@@ -1,4 +1,5 @@
 import type { WorkerName, WorkerSummary } from '@holdfast/contract';
+import type { BackgroundTask } from '@holdfast/contract/internal';
 import { type CheckedClaim, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import type { BusyWorkerRow, SqlDatabase } from '../statements.js';
 
@@ -34,6 +35,7 @@ type Shown = Omit<WorkerSummary, 'busy' | 'free'> & { readonly slots: number };
 export interface WorkerRegistryOptions {
   readonly database: SqlDatabase;
   readonly processId: number;
+  readonly task: BackgroundTask;
   /** The workers of this process that have a waiting claim. */
   readonly waiting: () => ReadonlySet<WorkerName>;
 }
@@ -115,9 +117,8 @@ export class WorkerRegistry {
   }
 
   async #sendHeartbeat(): Promise<void> {
-    const { database, processId } = this.#options;
-    // The store's health reports the error, and the next heartbeat repeats everything.
-    await database.run('tellWorkers', [processId, JSON.stringify(this.#own()), LIMITS.workerSeenMs]).catch(() => {});
+    const { database, processId, task } = this.#options;
+    await task.watch(database.run('tellWorkers', [processId, JSON.stringify(this.#own()), LIMITS.workerSeenMs]));
   }
 
   #own(): ReportedWorker[] {

@@ -6,7 +6,7 @@ import type { NamedGroup } from '../rows/limit-rows.js';
 import type { Queries, SqlDatabase } from '../statements.js';
 import type { LimitRules } from './limit-rules.js';
 import type { RulesCache } from './rules-cache.js';
-import { HOLDING_LOCKS, lockScopes } from './scope-locks.js';
+import { lockScopes } from './scope-locks.js';
 import { ScopeTable } from './scope-table.js';
 
 interface ScopeHold {
@@ -48,7 +48,7 @@ export class Holds {
       if (placed.length > 0) await place(queries, rules, placed);
       return rows;
     };
-    return this.#database.transaction((queries) => settle(queries, { ...call, run }), HOLDING_LOCKS);
+    return this.#database.transaction((queries) => settle(queries, { ...call, run }));
   }
 
   /** @returns whether the scope was held */
@@ -63,7 +63,7 @@ export class Holds {
       table.get(scope).clearHold();
       await queries.run('saveLimits', [{ scopes: table.changedRows(), wakeups }]);
       return true;
-    }, HOLDING_LOCKS);
+    });
   }
 }
 

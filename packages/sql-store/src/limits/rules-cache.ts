@@ -1,6 +1,6 @@
 import type { Entry } from '@holdfast/contract';
-import { LIMITS_NAMESPACE, STORE_LIMITS } from '@holdfast/contract/rules';
-import { readEntries } from '../entries/entry-reader.js';
+import { LIMITS_NAMESPACE } from '@holdfast/contract/rules';
+import { readPrefix } from '../entries/entry-reader.js';
 import type { JobIds } from '../rows/job-ids.js';
 import type { Queries } from '../statements.js';
 import { LimitRules } from './limit-rules.js';
@@ -31,18 +31,9 @@ export class RulesCache {
     if (revision === this.#rules.revision) return this.#rules;
     // A commit between these reads changes the revision again, so the next check finds the result out of date.
     const entries: Entry[] = [];
-    for (const prefix of PREFIXES) await this.#read(prefix, entries);
+    for (const prefix of PREFIXES)
+      entries.push(...(await readPrefix(this.#database, this.#jobIds, LIMITS_NAMESPACE, prefix)));
     this.#rules = new LimitRules(revision, entries);
     return this.#rules;
-  }
-
-  async #read(prefix: string, entries: Entry[]): Promise<void> {
-    const query = { namespace: LIMITS_NAMESPACE, prefix, limit: STORE_LIMITS.entriesMax };
-    for (let position = {}; ; ) {
-      const page = await readEntries(this.#database, this.#jobIds, { ...query, ...position });
-      entries.push(...page.entries);
-      if (!page.more) return;
-      position = { after: page.entries.at(-1)!.key };
-    }
   }
 }

@@ -1,16 +1,14 @@
 import { hash } from 'node:crypto';
 import type { LimitScope } from '@holdfast/contract';
 import { limitKey } from '@holdfast/contract/rules';
-import type { Queries, SqlDatabase, TransactionOptions } from '../statements.js';
+import { LockQueue } from '../connection/lock-queue.js';
+import type { Queries, SqlDatabase } from '../statements.js';
 
 /**
  * Bounds the locks of a claim on thousands of queues. All processes must map a scope to the same lock, so neither this
  * nor the hash may ever change.
  */
 const SCOPE_LOCKS = 1024;
-
-/** For every transaction that takes these locks, so that a frozen or disconnected process stalls no queue for long. */
-export const HOLDING_LOCKS: TransactionOptions = { idleMsMax: 5000 };
 
 /** The lock that guards a scope. That of a queue also guards its groups and lanes, and that of a limiter its groups. */
 export function lockOf(scope: LimitScope): string {
@@ -24,29 +22,21 @@ export async function lockScopes(queries: Queries, scopes: readonly LimitScope[]
   await queries.run('lockNames', ['scope', [...new Set(scopes.map(lockOf))]]);
 }
 
-/** Runs transactions that begin by locking scopes. They wait for each other here, without using up connections. */
+/** Runs transactions that begin by locking scopes. */
 export class ScopeTransactions {
   readonly #database: SqlDatabase;
-  /** The end of the latest transaction that needs each lock. */
-  readonly #latest = new Map<string, Promise<unknown>>();
+  readonly #queue = new LockQueue();
 
   constructor(database: SqlDatabase) {
     this.#database = database;
   }
 
   run<Result>(scopes: readonly LimitScope[], work: (queries: Queries) => Promise<Result>): Promise<Result> {
-    const locks = new Set(scopes.map(lockOf));
-    const earlier = new Set([...locks].map((lock) => this.#latest.get(lock)));
-    const result = Promise.all(earlier).then(() =>
+    return this.#queue.run(scopes.map(lockOf), () =>
       this.#database.transaction(async (queries) => {
         await lockScopes(queries, scopes);
         return work(queries);
-      }, HOLDING_LOCKS),
+      }),
     );
-    const ended = result.then(ignore, ignore);
-    for (const lock of locks) this.#latest.set(lock, ended);
-    return result;
   }
 }
-
-function ignore(): void {}

@@ -1,7 +1,7 @@
 import type { SqlDatabase } from '../statements.js';
 import { LaneTable } from './claims/lane-table.js';
 import type { RulesCache } from './rules-cache.js';
-import { HOLDING_LOCKS, lockOf } from './scope-locks.js';
+import { lockOf } from './scope-locks.js';
 
 /** Queues per transaction. */
 const QUEUES_MAX = 64;
@@ -40,7 +40,7 @@ async function sweepBatch(parts: WakeupSweepParts, queues: readonly string[]): P
     const table = free.length === 0 ? undefined : await LaneTable.read(queries, rules, free, 1);
     await table?.save(queries);
     return table;
-  }, HOLDING_LOCKS);
+  });
   parts.ready(lanes?.wokenIds ?? []);
   return lanes?.isBehind ?? false;
 }

@@ -1,20 +1,26 @@
-import { leaseExpiredError } from '@holdfast/contract/rules';
+import { DEATHS_NAMESPACE } from '@holdfast/contract/internal';
+import { leaseExpiredError, NOTICES_NAMESPACE } from '@holdfast/contract/rules';
+import { writeDeathNotices } from '../entries/death-notices.js';
 import { processKeyChecks } from '../followers/followers.js';
 import { errorColumns } from '../leases/settlement.js';
 import { BATCH_ROWS } from '../rows/counts.js';
+import type { JobIds } from '../rows/job-ids.js';
 import { type FailedLease, hasNotices } from '../rows/lease-rows.js';
 import type { SqlDatabase } from '../statements.js';
 import type { DueWorkRow, OverdueRow } from './maintenance-statements.js';
+import type { StepName, SweepSteps } from './sweep-steps.js';
 
 /** Due work is checked at least this often during other maintenance. */
 const RECHECK_MS = 100;
 
 export interface DueWorkOptions {
   readonly database: SqlDatabase;
+  readonly jobIds: JobIds;
+  readonly steps: SweepSteps;
   /** Called with the queues in which jobs may have become claimable. */
   readonly ready: (queueIds: readonly number[]) => void;
-  /** Called after end notices were written. */
-  readonly noticed: () => void;
+  /** Called after end notices or death notices were written. */
+  readonly noticed: (namespace: string) => void;
 }
 
 /** Processes one batch and returns its size. Fewer than `BATCH_ROWS` means that nothing is left. */
@@ -60,30 +66,39 @@ export class DueWork {
 
   #stepsOf(due: DueWorkRow): DueStep[] {
     const [endsLeases, expiresJobs] = [isOver(due.lease_ends_in_ms), isOver(due.job_expires_in_ms)];
-    const all: readonly (readonly [boolean, DueStep])[] = [
-      [endsLeases, () => this.#endLeases()],
-      [expiresJobs, () => this.#expireJobs()],
+    const all: readonly (readonly [StepName, boolean, DueStep])[] = [
+      ['lease expiry', endsLeases, () => this.#endLeases()],
+      ['job expiry', expiresJobs, () => this.#expireJobs()],
       // The first two steps can release keys.
-      [due.has_key_checks || endsLeases || expiresJobs, () => this.#resumeFollowers()],
-      [isOver(due.due_in_ms), () => this.#promote()],
+      ['release of deduplicated jobs', due.has_key_checks || endsLeases || expiresJobs, () => this.#resumeFollowers()],
+      ['release of delayed jobs', isOver(due.due_in_ms), () => this.#promote()],
     ];
-    return all.flatMap(([isDue, step]) => (isDue ? [step] : []));
+    const { steps } = this.#options;
+    return all
+      .filter(([name, isDue]) => isDue || steps.hasFailed(name))
+      .map(
+        ([name, , step]) =>
+          async () =>
+            (await steps.run(name, step)) ?? 0,
+      );
   }
 
   async #endLeases(): Promise<number> {
-    const rows = await this.#options.database.transaction(async (queries) => {
+    const { rows, hasDeaths } = await this.#options.database.transaction(async (queries) => {
       const overdue = await queries.run('overdueLeases', [BATCH_ROWS]);
-      return overdue.length === 0 ? [] : queries.run('fail', [overdue.map(endOf), 'leaseExpired']);
+      const ended = overdue.length === 0 ? [] : await queries.run('fail', [overdue.map(endOf), 'leaseExpired']);
+      return { rows: ended, hasDeaths: await writeDeathNotices(queries, this.#options.jobIds, ended) };
     });
     // Even a job that is not ready again frees its slot.
     this.#options.ready(rows.map(({ queue_id }) => queue_id));
-    if (hasNotices(rows)) this.#options.noticed();
+    if (hasNotices(rows)) this.#options.noticed(NOTICES_NAMESPACE);
+    if (hasDeaths) this.#options.noticed(DEATHS_NAMESPACE);
     return rows.length;
   }
 
   async #expireJobs(): Promise<number> {
     const rows = await this.#options.database.run('expireJobs', [BATCH_ROWS]);
-    if (hasNotices(rows)) this.#options.noticed();
+    if (hasNotices(rows)) this.#options.noticed(NOTICES_NAMESPACE);
     return rows.length;
   }
 

@@ -18,7 +18,8 @@ export interface MaintenanceStatements {
   endedHeads: StatementSignature<[], OldestEndedRow>;
   /**
    * The `beyond…` statements return the oldest ended jobs that exceed a retention limit. With `sparesGroups`, which is
-   * only set for dead jobs, they neither return nor count jobs with a group.
+   * only set for dead jobs, they neither return nor count jobs with a group. The same always holds for the dead
+   * members of flows (see `isFlowMemberTag`).
    */
   beyondCount: StatementSignature<
     [queueId: number, state: JobState, count: number, limit: number, sparesGroups: boolean],

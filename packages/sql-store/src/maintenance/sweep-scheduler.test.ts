@@ -1,6 +1,8 @@
+import { BackgroundTasks } from '@holdfast/contract/internal';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { Sweep } from './sweep.js';
 import { SweepScheduler } from './sweep-scheduler.js';
+import { SweepSteps } from './sweep-steps.js';
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -23,7 +25,13 @@ function follower(dueInMs: number[]) {
   };
   // A follower only calls `runDue`.
   const sweep = { runDue: due } as unknown as Sweep;
-  const scheduler = new SweepScheduler({ sweepMs: 1000, sweep, leads: async () => false });
+  const scheduler = new SweepScheduler({
+    sweepMs: 1000,
+    sweep,
+    retention: { refreshIfStale: async () => {} },
+    steps: new SweepSteps(new BackgroundTasks()),
+    leads: async () => false,
+  });
   scheduler.start();
   return { scheduler, pollsAtMs };
 }
@@ -33,15 +41,22 @@ it('sweeps once on a follower when a job that it scheduled is due', async () => 
   await vi.advanceTimersByTimeAsync(3000);
   expect(pollsAtMs).toEqual([]);
   scheduler.request(500);
-  await vi.advanceTimersByTimeAsync(600_000);
+  await vi.advanceTimersByTimeAsync(4000);
   expect(pollsAtMs).toEqual([3500]);
+  await scheduler.stop();
+});
+
+it('sweeps every four seconds on a follower, in case the leader is stuck', async () => {
+  const { scheduler, pollsAtMs } = follower([100]);
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(pollsAtMs).toEqual([4005, 8005]);
   await scheduler.stop();
 });
 
 it('sweeps again on a follower when the next known job is due', async () => {
   const { scheduler, pollsAtMs } = follower([2500]);
   scheduler.request(500);
-  await vi.advanceTimersByTimeAsync(600_000);
+  await vi.advanceTimersByTimeAsync(6000);
   expect(pollsAtMs).toEqual([500, 3000]);
   await scheduler.stop();
 });

@@ -1,24 +1,31 @@
+import type { RetentionCache } from './retention-cache.js';
 import type { Sweep } from './sweep.js';
+import type { SweepSteps } from './sweep-steps.js';
 
 /** Prevents a busy loop when due work is locked by another transaction. */
 const WAIT_MS_MIN = 5;
 /** Work that is due later than this is left to the leader. */
 const REQUEST_MS_MAX = 60_000;
+/** Every process checks for due work this often, because a stuck leader keeps its lock until its session times out. */
+const STANDBY_MS = 4000;
 
 export interface SweepSchedulerOptions {
   readonly sweepMs: number;
   readonly sweep: Sweep;
+  readonly steps: SweepSteps;
+  readonly retention: Pick<RetentionCache, 'refreshIfStale'>;
   /** Whether this process is the leader. */
   readonly leads: () => Promise<boolean>;
 }
 
-/** Schedules sweeps. The leader runs all maintenance; other processes sweep only when a job they scheduled is due. */
+/** Schedules sweeps. The leader runs all maintenance; other processes handle only due jobs and overdue leases. */
 export class SweepScheduler {
   readonly #options: SweepSchedulerOptions;
   #timer: NodeJS.Timeout | undefined;
   #atMs = Number.POSITIVE_INFINITY;
   /** When the earliest job that this process scheduled is due. */
   #requestedAtMs = Number.POSITIVE_INFINITY;
+  #standbyAtMs = performance.now() + STANDBY_MS;
   #running: Promise<void> | undefined;
   #stopped = false;
 
@@ -62,24 +69,27 @@ export class SweepScheduler {
     });
   }
 
-  /** Errors are reported through the store's health, and the next sweep retries. */
   async #run(): Promise<void> {
-    const { sweepMs, sweep, leads } = this.#options;
-    let nextMs = sweepMs;
-    try {
-      const isRequested = this.#requestedAtMs <= performance.now();
-      if (isRequested) this.#requestedAtMs = Number.POSITIVE_INFINITY;
-      const leading = await leads();
-      if (leading || isRequested) {
-        const dueInMs = await (leading ? sweep.runAll() : sweep.runDue());
-        nextMs = Math.min(nextMs, dueInMs);
-        // If nothing else is due, `dueInMs` is infinite and no sweep is requested.
-        if (!leading) this.request(dueInMs);
-      }
-    } catch {
-      nextMs = sweepMs;
-    }
+    const { sweepMs, steps } = this.#options;
+    const dueInMs = await steps.run('maintenance', () => this.#sweep());
     // An earlier sweep must not postpone a requested one.
-    this.#wakeIn(Math.min(nextMs, this.#requestedAtMs - performance.now()));
+    this.#wakeIn(Math.min(sweepMs, dueInMs ?? sweepMs, this.#requestedAtMs - performance.now()));
+  }
+
+  /** @returns milliseconds until the next item is due, if there was a sweep */
+  async #sweep(): Promise<number | undefined> {
+    const { sweep, steps, leads, retention } = this.#options;
+    await retention.refreshIfStale();
+    const isRequested = this.#requestedAtMs <= performance.now();
+    if (isRequested) this.#requestedAtMs = Number.POSITIVE_INFINITY;
+    if (await leads()) return sweep.runAll();
+    steps.reset();
+    if (!isRequested && performance.now() < this.#standbyAtMs) return undefined;
+    this.#standbyAtMs = performance.now() + STANDBY_MS;
+    const dueInMs = await sweep.runDue();
+    if (!isRequested) return undefined;
+    // If nothing else is due, `dueInMs` is infinite and no sweep is requested.
+    this.request(dueInMs);
+    return dueInMs;
   }
 }

@@ -1,17 +1,20 @@
-import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
+import { BackgroundTasks } from '@holdfast/contract/internal';
+import { checkedRetention, DEFAULT_RETENTION } from '@holdfast/contract/rules';
 import { afterEach, expect, it, vi } from 'vitest';
 import { LimitRules } from '../limits/limit-rules.js';
 import { BATCH_ROWS } from '../rows/counts.js';
 import type { Queries, SqlDatabase } from '../statements.js';
 import type { DueWorkRow, OldestEndedRow } from './maintenance-statements.js';
 import { Sweep } from './sweep.js';
+import { SweepSteps } from './sweep-steps.js';
 
 afterEach(() => {
   vi.useRealTimers();
 });
 
 const OPTIONS = {
-  retention: DEFAULT_RETENTION,
+  steps: new SweepSteps(new BackgroundTasks()),
+  retention: { cached: DEFAULT_RETENTION, current: async () => DEFAULT_RETENTION },
   rules: { current: async () => new LimitRules(null, []) },
   ready: () => {},
 };
@@ -59,7 +62,8 @@ it('retries retention on the next sweep after a failure, even if nothing has cha
   const database = new OldJob();
   const sweep = new Sweep({ database, ...OPTIONS });
   database.isDown = true;
-  await expect(sweep.runAll()).rejects.toThrow('connection is lost');
+  await sweep.runAll();
+  expect(() => OPTIONS.steps.throwIfFailed()).toThrow('connection is lost');
   database.isDown = false;
   await sweep.runAll();
   expect(database.isKept).toBe(false);
@@ -73,6 +77,22 @@ it('does not loop over old jobs that are locked', async () => {
   database.run = (name) => (name === 'beyondCount' ? find() : run(name));
   await new Sweep({ database, ...OPTIONS }).runAll();
   expect(find).toHaveBeenCalledOnce();
+});
+
+it('repeats retention for a spared old job only when another job can have reached its age', async () => {
+  let { at_ms } = NOTHING_DUE;
+  const findOld = vi.fn(() => []);
+  const rows: Record<string, () => object[]> = {
+    look: () => [{ ...NOTHING_DUE, at_ms }],
+    endedHeads: () => [{ queue_id: 1, name: 'mail', state: 'dead', ended_at_ms: 0, at_ms }],
+    beyondAge: findOld,
+  };
+  const database = new OldJob();
+  database.run = async (name) => (rows[name]?.() ?? []) as never[];
+  const cached = checkedRetention({ dead: { ageMs: DAY_MS } });
+  const sweep = new Sweep({ database, ...OPTIONS, retention: { cached, current: async () => cached } });
+  for (; at_ms <= NOTHING_DUE.at_ms + 60_000; at_ms += 1000) await sweep.runAll();
+  expect(findOld).toHaveBeenCalledTimes(2);
 });
 
 const BATCH_MS = 50;

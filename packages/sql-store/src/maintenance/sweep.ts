@@ -13,6 +13,8 @@ import { BATCH_ROWS, THROUGHPUT_STEPS } from '../rows/counts.js';
 import type { StatementName, Statements } from '../statements.js';
 import { DueWork, type DueWorkOptions, isOver } from './due-work.js';
 import type { BatchRow, OldestEndedRow } from './maintenance-statements.js';
+import type { RetentionCache } from './retention-cache.js';
+import type { StepName } from './sweep-steps.js';
 
 /** Events are kept long enough for slow readers. */
 const EVENTS_KEPT_MS = 120_000;
@@ -21,6 +23,8 @@ const SLOW_MS = 30_000;
 /** An ended job is kept this long in any case, so that a `waitFor` that has just begun has time to hold it. */
 const MIN_AGE_MS = 1000;
 const GRAIN_MS_MAX = 60_000;
+/** Counting the dead jobs that are not spared reads all of them, so a higher limit is checked only every `SLOW_MS`. */
+const PROMPT_DEAD_COUNT_MAX = 10_000;
 
 /** The statements that process one batch and report whether more remain. */
 type BatchStatement = {
@@ -28,7 +32,7 @@ type BatchStatement = {
 }[StatementName];
 
 export interface SweepOptions extends DueWorkOptions {
-  readonly retention: Retention;
+  readonly retention: Pick<RetentionCache, 'cached' | 'current'>;
   readonly rules: Pick<RulesCache, 'current'>;
 }
 
@@ -42,8 +46,11 @@ export class Sweep {
   /** The previous sweep found wake-ups, and may have skipped some. */
   #hadWakeups = false;
   #cleanedAtMs = Number.NEGATIVE_INFINITY;
+  #countedDeadAtMs = Number.NEGATIVE_INFINITY;
   /** The database time at which the next job reaches its retention age. */
   #retainAtMs = Number.NEGATIVE_INFINITY;
+  /** The settings from which `#retainAtMs` was calculated. */
+  #retainedUnder: Retention | undefined;
 
   constructor(options: SweepOptions) {
     this.#options = options;
@@ -64,14 +71,21 @@ export class Sweep {
     const due = await this.#due.check();
     await this.#due.process(due);
     const isChanged = due.to_fold || [due.job_expires_in_ms, due.due_in_ms, due.lease_ends_in_ms].some(isOver);
-    if (isChanged) await this.#finish('fold', []);
-    if (isChanged || due.to_catch_up) await this.#finish('catchUp', []);
+    await this.#step('job counting', isChanged, () => this.#finish('fold', []));
+    await this.#step('bookkeeping', isChanged || due.to_catch_up === true, () => this.#finish('catchUp', []));
     // A wake-up normally comes with a ledger row. Cleanup finds the others.
-    if (isChanged || this.#hadWakeups) await this.#handleWakeups();
-    if (isChanged || due.at_ms >= this.#retainAtMs) await this.#retain(minAgeMs);
-    await this.#cleanUp();
+    await this.#handleWakeups(isChanged || this.#hadWakeups);
+    const isRetentionDue = due.at_ms >= this.#retainAtMs || this.#retainedUnder !== this.#options.retention.cached;
+    await this.#step('retention', isChanged || isRetentionDue, () => this.#retain(minAgeMs));
+    if (performance.now() - this.#cleanedAtMs >= SLOW_MS)
+      await this.#options.steps.run('cleanup', () => this.#cleanUp());
     await this.#due.processIfDue();
     return this.#due.nextInMs;
+  }
+
+  async #step(name: StepName, hasWork: boolean, step: () => Promise<void>): Promise<void> {
+    const { steps } = this.#options;
+    if (hasWork || steps.hasFailed(name)) await steps.run(name, step);
   }
 
   /**
@@ -81,25 +95,34 @@ export class Sweep {
     await this.#inBatches(async () => (await this.#options.database.run(name, values)).some(({ more }) => more));
   }
 
-  async #handleWakeups(): Promise<void> {
-    this.#hadWakeups = await sweepWakeups(this.#options, (batch) => this.#inBatches(batch));
+  #handleWakeups(hasWork: boolean): Promise<void> {
+    return this.#step('release of limited jobs', hasWork, async () => {
+      this.#hadWakeups = await sweepWakeups(this.#options, (batch) => this.#inBatches(batch));
+    });
   }
 
   /** Deletes the jobs that exceed their retention limits. After a failure, the next sweep tries again. */
   async #retain(minAgeMs: number | null): Promise<void> {
-    const { database, retention } = this.#options;
+    const { database } = this.#options;
+    const retention = await this.#options.retention.current();
+    this.#retainedUnder = retention;
     this.#retainAtMs = Number.NEGATIVE_INFINITY;
     let nextMs = Number.POSITIVE_INFINITY;
     const heads = await database.run('endedHeads', []);
     const rules = heads.some(({ state }) => state === 'dead') ? await this.#options.rules.current() : undefined;
+    const countsDead = minAgeMs === null || performance.now() - this.#countedDeadAtMs >= SLOW_MS;
+    if (countsDead) this.#countedDeadAtMs = performance.now();
     for (const oldest of heads) {
       const bounds = boundsOf(retentionOf(retention, oldest.name), oldest.state);
       if (bounds === undefined) continue;
       const sparesGroups = oldest.state === 'dead' && deadJobsHold(rules!.groups(oldest.name));
-      const isComplete = await this.#retainQueue(oldest, bounds, minAgeMs, sparesGroups);
+      const defersCount = oldest.state === 'dead' && bounds.count > PROMPT_DEAD_COUNT_MAX && !countsDead;
+      if (defersCount) nextMs = Math.min(nextMs, oldest.at_ms + SLOW_MS);
+      const applied = defersCount ? { ...bounds, count: Number.MAX_SAFE_INTEGER } : bounds;
+      const isComplete = await this.#retainQueue(oldest, applied, minAgeMs, sparesGroups);
       // The next sweep tries again if a job was skipped, or is spared by a setting that can change at any time.
       if (!isComplete || sparesGroups) nextMs = Number.NEGATIVE_INFINITY;
-      if (bounds.ageMs !== null) nextMs = Math.min(nextMs, keptUntilMs(oldest.ended_at_ms, bounds.ageMs));
+      if (bounds.ageMs !== null) nextMs = Math.min(nextMs, nextExpiryMs(oldest, bounds.ageMs));
     }
     this.#retainAtMs = nextMs;
   }
@@ -132,18 +155,25 @@ export class Sweep {
     return isComplete;
   }
 
+  /** @throws the first error, after all tables were tried */
   async #cleanUp(): Promise<void> {
-    if (performance.now() - this.#cleanedAtMs < SLOW_MS) return;
     this.#cleanedAtMs = performance.now();
-    await this.#finish('forgetEvents', [EVENTS_KEPT_MS]);
-    await this.#finish('forgetLeaseExpiries', [LIMITS.leaseExpiriesKept]);
-    await this.#finish('forgetDeaths', []);
-    await this.#finish('forgetThroughput', [2 * THROUGHPUT_STEPS]);
-    await this.#finish('forgetWindows', []);
-    await this.#finish('forgetRequests', [requestIdBoundsOf(this.#options.retention).ageMs]);
-    await this.#finish('forgetAwaited', []);
-    await this.#finish('forgetScopes', []);
-    await this.#handleWakeups();
+    const errors: unknown[] = [];
+    const keep = (error: unknown) => errors.push(error);
+    await this.#finish('forgetEvents', [EVENTS_KEPT_MS]).catch(keep);
+    await this.#finish('forgetLeaseExpiries', [LIMITS.leaseExpiriesKept]).catch(keep);
+    await this.#finish('forgetDeaths', []).catch(keep);
+    await this.#finish('forgetThroughput', [2 * THROUGHPUT_STEPS]).catch(keep);
+    await this.#finish('forgetWindows', []).catch(keep);
+    await this.#forgetRequests().catch(keep);
+    await this.#finish('forgetAwaited', []).catch(keep);
+    await this.#finish('forgetScopes', []).catch(keep);
+    await this.#handleWakeups(true);
+    if (errors.length > 0) throw errors[0];
+  }
+
+  async #forgetRequests(): Promise<void> {
+    await this.#finish('forgetRequests', [requestIdBoundsOf(await this.#options.retention.current()).ageMs]);
   }
 
   /** @param batch resolves to whether more may remain */
@@ -153,4 +183,9 @@ export class Sweep {
       await this.#due.processIfDue();
     }
   }
+}
+
+/** The earliest future time at which a job can reach `ageMs`. The oldest may be past it, if its flow still needs it. */
+function nextExpiryMs({ ended_at_ms, at_ms }: OldestEndedRow, ageMs: number): number {
+  return keptUntilMs(Math.max(ended_at_ms, at_ms - ageMs + 1), ageMs);
 }

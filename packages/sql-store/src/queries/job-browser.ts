@@ -14,8 +14,6 @@ const COUNTED_MAX = 10_000;
 /** After this long, a search returns the rows it has found so far. */
 const PAGE_MS_MAX = 250;
 
-export const BROWSING_CAPABILITIES = { fillsPages: true, searchesText: true, listsPayloads: true } as const;
-
 export interface JobBrowserParts {
   readonly database: Queries;
   readonly queues: QueueRegistry;
@@ -110,15 +108,16 @@ export class JobBrowser {
     };
   }
 
-  /** Returns a reader for the jobs in scope that match the filter's id. It fetches only the payload columns in use. */
+  /** Returns a reader for the jobs in scope that match the filter's id. It fetches only the optional columns in use. */
   #slice(filter: JobFilter, scope: JobScope, page?: PageRequest, idMatch: IdMatch = 'whole'): Slice {
     const { database, jobIds } = this.#parts;
     const isListed = page?.withPayload === true;
     const withText = isListed || filter.payload !== undefined || filter.text !== undefined;
+    const withRelations = filter.schedule !== undefined || filter.worker !== undefined;
     const sliceOf =
       (where: JobScope): Slice =>
       (rows, below) =>
-        database.run('page', [where, below, rows, withText, isListed]);
+        database.run('page', [where, below, rows, withText, isListed, withRelations]);
     if (filter.id === undefined) return sliceOf(scope);
     return sliceOfRanges(jobIds.ranges(filter.id, idMatch), (numbers) => sliceOf({ ...scope, numbers }));
   }

@@ -1,6 +1,7 @@
 import type { JobFilter, JobRow } from '@holdfast/contract';
+import { matchesRelations } from '@holdfast/contract/internal';
 import { type IdRange, isSearch, payloadHas, TextSearch } from '@holdfast/contract/rules';
-import type { RowReader } from '../rows/job-rows.js';
+import { headersOf, type RowReader } from '../rows/job-rows.js';
 import type { SearchRow } from './query-statements.js';
 
 /** Rows per query. */
@@ -79,7 +80,12 @@ export function sliceOfRanges(ranges: readonly IdRange[], sliceOf: (range: IdRan
 export function rowMatcher(filter: JobFilter, rows: RowReader): (row: SearchRow) => boolean {
   if (!isSearch(filter)) return () => true;
   const textsMatch = textMatcher(filter);
-  return (row) => plainMatches(rows.job(row), filter) && textsMatch(row);
+  return (row) => hasRelations(row, filter) && plainMatches(rows.job(row), filter) && textsMatch(row);
+}
+
+function hasRelations(row: SearchRow, filter: JobFilter): boolean {
+  const headers = row.headers ? headersOf(row.headers) : undefined;
+  return matchesRelations({ noticeTag: row.notice_tag, headers, lastWorker: row.last_worker }, filter);
 }
 
 function textMatcher({ errorText, text, payload: field }: JobFilter): (row: SearchRow) => boolean {

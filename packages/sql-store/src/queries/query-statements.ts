@@ -8,9 +8,18 @@ import type { StatementSignature } from '../statement-signature.js';
 /** The part of `Statements` that lists and counts jobs, leases and queues. None of these statements writes. */
 export interface QueryStatements {
   detail: StatementSignature<[number: number], JobDetailRow>;
-  /** A page of the jobs numbered below `below`, newest first, optionally with text and binary payloads. */
+  /** Those of the jobs that are dead. */
+  deadJobs: StatementSignature<[numbers: readonly number[]], StoredJobRow>;
+  /** A page of the jobs numbered below `below`, newest first, optionally with the columns of `SearchRow`. */
   page: StatementSignature<
-    [scope: JobScope, below: number | null, limit: number, withPayload: boolean, withBytes?: boolean],
+    [
+      scope: JobScope,
+      below: number | null,
+      limit: number,
+      withPayload: boolean,
+      withBytes?: boolean,
+      withRelations?: boolean,
+    ],
     SearchRow
   >;
   /** Counts the jobs in scope, up to `limit`. */
@@ -47,12 +56,17 @@ export interface JobScope {
   readonly since?: string;
   /** Only these job numbers. Ignoring it makes a lookup by id slower, but not wrong. */
   readonly numbers?: IdRange;
+  /** Only jobs of this flow. Ignoring it makes a search slower, but not wrong. */
+  readonly flow?: string;
 }
 
 /** A row of the `page` statement. */
 export interface SearchRow extends StoredJobRow {
   readonly payload_text?: string | null;
   readonly payload_bytes?: Uint8Array | null;
+  /** This and `last_worker` are selected by `withRelations`. */
+  readonly headers?: string | null;
+  readonly last_worker?: string | null;
 }
 
 /** The dead jobs of one fingerprint, queue and name. */

@@ -9,6 +9,7 @@ import type {
   OperatorAction,
   Retention,
 } from '@holdfast/contract';
+import { isFlowMemberTag } from '@holdfast/contract/internal';
 import { boundsOf, keptUntilMs, retentionOf } from '@holdfast/contract/rules';
 import { payloadOf, type ResultColumns, resultIn } from './columns.js';
 import { type JobIds, NO_MATCH, tokenText } from './job-ids.js';
@@ -22,6 +23,7 @@ export interface StoredJobRow extends SuspensionColumns {
   readonly name: string;
   readonly state: JobState;
   readonly group_key?: string | null;
+  readonly notice_tag?: string | null;
   readonly priority: number;
   readonly attempts: number;
   readonly max_attempts: number | null;
@@ -69,7 +71,6 @@ export interface JobDetailRow extends StoredJobRow {
   readonly timeout_ms: number | null;
   readonly dedupe_key: string | null;
   readonly cost?: number | null;
-  readonly notice_tag?: string | null;
   /** For a follower: the latest earlier holder of its key. */
   readonly follows?: number | null;
   readonly cloned_from: number | null;
@@ -131,16 +132,17 @@ const same = <Value>(value: Value): Value => value;
 /** Converts database rows to the types of the `JobStore` contract. */
 export class RowReader {
   readonly #jobIds: JobIds;
-  readonly #retention: Retention;
+  readonly #retention: () => Retention;
 
-  constructor(jobIds: JobIds, retention: Retention) {
+  constructor(jobIds: JobIds, retention: () => Retention) {
     this.#jobIds = jobIds;
     this.#retention = retention;
   }
 
   job(row: StoredJobRow): JobRow {
     const queue = row.queue;
-    const ageMs = boundsOf(retentionOf(this.#retention, queue), row.state)?.ageMs ?? null;
+    const isSpared = row.state === 'dead' && isFlowMemberTag(row.notice_tag);
+    const ageMs = isSpared ? null : (boundsOf(retentionOf(this.#retention(), queue), row.state)?.ageMs ?? null);
     return {
       id: this.#jobIds.id(row.number),
       queue,

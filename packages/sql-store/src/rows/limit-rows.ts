@@ -24,7 +24,7 @@ export interface LaneRow extends LaneKey {
   readonly due_at_ms: number;
 }
 
-export interface WakeupKey {
+interface WakeupKey {
   readonly queue_id: number;
   readonly id: number;
 }

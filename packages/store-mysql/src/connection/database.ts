@@ -7,10 +7,10 @@ import {
   type SqlDatabase,
   type StatementName,
   type Statements,
-  type TransactionOptions,
   withRetries,
   withTimeout,
 } from '@holdfast/sql-store';
+import { CallProgress, idleTimeoutMs, isRetried } from '@holdfast/sql-store/internal';
 import type { Schema } from '../schema/schema.js';
 import { type SqlText, sql } from '../sql/sql-text.js';
 import { type Environment, insertionIn, type StepContext } from '../sql/step-context.js';
@@ -18,6 +18,7 @@ import { boundValues, castNumbers } from '../sql/values.js';
 import { STEPS } from '../statements.js';
 import type { Scope } from '../steps/step.js';
 import { isReadOnly, mysqlErrors } from './database-errors.js';
+import { lowerTimeouts, RESTORE_TIMEOUTS } from './idle-timeouts.js';
 import type { MysqlPool, MysqlPoolConnection } from './pool.js';
 
 export interface DatabaseOptions {
@@ -27,10 +28,17 @@ export interface DatabaseOptions {
   readonly location: string;
   /** Absent until the schema has been found. Until then, statements must use fully qualified table names. */
   readonly schema?: Schema;
+  readonly isMariaDb?: boolean;
   readonly callTimeoutMs: number;
   readonly environment: Environment;
   /** Called after each call, with the error if the database was unreachable. */
   readonly reached: (error: unknown) => void;
+}
+
+/** A connection, while one call uses it. */
+interface Checkout {
+  readonly connection: MysqlPoolConnection;
+  readonly progress: CallProgress;
 }
 
 /**
@@ -53,22 +61,31 @@ const BEGIN: Readonly<Record<Scope, readonly string[]>> = {
 export class Database implements SqlDatabase {
   readonly location: string;
   readonly #options: DatabaseOptions;
+  readonly #idleMs: number;
   readonly #connections: IdleConnections<MysqlPoolConnection>;
 
   constructor(options: DatabaseOptions) {
     this.#options = options;
     this.location = options.location;
+    this.#idleMs = idleTimeoutMs(options.callTimeoutMs);
     this.#connections = new IdleConnections({
       take: () => taken(options.pool),
       sameOf: (connection) => connection.connection ?? connection,
       ask: (connection) => connection.query({ sql: 'select 1' }),
       close: (connection) => connection.destroy(),
+      // The server may have closed the connection without this process having noticed yet.
+      pingAfterMs: this.#idleMs - 1000,
     });
   }
 
+  /** Returns a database on the same pool that waits this long for each response. */
+  withCallTimeout(callTimeoutMs: number): Database {
+    return new Database({ ...this.#options, callTimeoutMs });
+  }
+
   /** Returns a database on the same pool whose statements use this schema. */
-  withSchema(schema: Schema): Database {
-    return new Database({ ...this.#options, schema });
+  withSchema(schema: Schema, isMariaDb = false): Database {
+    return new Database({ ...this.#options, schema, isMariaDb });
   }
 
   run<Name extends StatementName>(
@@ -77,36 +94,32 @@ export class Database implements SqlDatabase {
   ): Promise<readonly Statements[Name]['row'][]> {
     const { scope, run, hasWork, prepare } = STEPS[name];
     return this.#withRetries(() =>
-      this.#connected(scope === 'autocommit' ? 'sent' : 'open', async (connection, enter) => {
-        const db = this.#contextOn(connection);
+      this.#connected(scope === 'autocommit' ? 'sent' : 'open', async (checkout) => {
+        const db = this.#contextOn(checkout);
         if ((await hasWork?.(db, values)) === false) return [];
         const work = (await prepare?.(db, values)) ?? (() => run(db, values));
         if (typeof work !== 'function') return work;
         if (scope === 'autocommit') return work(db);
-        return this.#inTransaction(connection, this.#beginOf(scope), () => work(db), enter);
+        return this.#inScope(checkout, scope, () => work(db));
       }),
     );
   }
 
-  transaction<Result>(work: (queries: Queries) => Promise<Result>, options?: TransactionOptions): Promise<Result> {
+  transaction<Result>(work: (queries: Queries) => Promise<Result>): Promise<Result> {
     return this.#withRetries(() =>
-      this.#connected('open', (connection, enter) => {
-        const own = this.#contextOn(connection);
+      this.#connected('open', (checkout) => {
+        const own = this.#contextOn(checkout);
         const queries: Queries = { run: (name, values) => STEPS[name].run(own, values) };
-        const run = () => this.#inTransaction(connection, this.#beginOf('transaction'), () => work(queries), enter);
-        return options === undefined ? run() : this.#withIdleTimeout(connection, options.idleMsMax, run);
+        return this.#inScope(checkout, 'transaction', () => work(queries));
       }),
     );
   }
 
-  /** Runs `work` in a transaction that is started by the statements in `begin`. */
+  /** Runs `work` in a transaction that is started by the statements in `begin`, which also set its timeouts. */
   begun<Result>(begin: readonly string[], work: (runSql: StepContext['rows']) => Promise<Result>): Promise<Result> {
-    return this.#withRetries(() =>
-      this.#connected('open', (connection, enter) => {
-        const { rows } = this.#contextOn(connection);
-        return this.#inTransaction(connection, begin, () => work(rows), enter);
-      }),
-    );
+    const run = (checkout: Checkout) =>
+      this.#inTransaction(checkout, begin, () => work(this.#contextOn(checkout).rows));
+    return this.#withRetries(() => this.#connected('open', run, 0));
   }
 
   /** Reads the latest committed data on a pool connection, outside any transaction's snapshot. */
@@ -122,23 +135,23 @@ export class Database implements SqlDatabase {
 
   /** Runs `work` on a single connection, in autocommit mode. */
   connected<Result>(work: (runSql: StepContext['rows']) => Promise<Result>): Promise<Result> {
-    return this.#withRetries(() => this.#connected('sent', (connection) => work(this.#contextOn(connection).rows)));
+    return this.#withRetries(() => this.#connected('sent', (checkout) => work(this.#contextOn(checkout).rows)));
   }
 
-  /** The store's own connections already use READ COMMITTED. */
-  #beginOf(scope: Scope): readonly string[] {
-    return scope === 'transaction' && this.#options.isOwnPool ? BEGIN[scope].slice(1) : BEGIN[scope];
+  /** The store's own connections already have READ COMMITTED, and on MariaDB the idle timeout. */
+  #inScope<Result>(checkout: Checkout, scope: Scope, work: () => Promise<Result>): Promise<Result> {
+    const { isOwnPool, isMariaDb } = this.#options;
+    const begin = scope === 'transaction' && isOwnPool ? BEGIN[scope].slice(1) : BEGIN[scope];
+    const run = () => this.#inTransaction(checkout, begin, work);
+    const hasTimeout = isOwnPool && isMariaDb;
+    // A snapshot locks no rows.
+    return hasTimeout || scope === 'snapshot' ? run() : this.#withIdleTimeout(checkout, run);
   }
 
-  /** MySQL has no timeout for idle transactions, so that of the connection is lowered while `work` runs. */
-  async #withIdleTimeout<Result>(connection: MysqlPoolConnection, idleMs: number, work: () => Promise<Result>) {
-    const lowered = `cast(least(@@session.wait_timeout, ${Math.ceil(idleMs / 1000)}) as unsigned)`;
-    await this.#send(
-      connection,
-      `set @holdfast_wait_timeout = @@session.wait_timeout, session wait_timeout = ${lowered}`,
-    );
+  async #withIdleTimeout<Result>({ connection, progress }: Checkout, work: () => Promise<Result>): Promise<Result> {
+    await progress.send(() => this.#send(connection, lowerTimeouts(this.#idleMs)));
     // If this fails, the connection is lost. That must not change the outcome of the transaction.
-    const restore = () => this.#send(connection, 'set session wait_timeout = @holdfast_wait_timeout').catch(ignore);
+    const restore = () => this.#send(connection, RESTORE_TIMEOUTS).catch(ignore);
     try {
       const result = await work();
       await restore();
@@ -150,16 +163,15 @@ export class Database implements SqlDatabase {
   }
 
   async #inTransaction<Result>(
-    connection: MysqlPoolConnection,
+    { connection, progress }: Checkout,
     begin: readonly string[],
     work: () => Promise<Result>,
-    enter: (phase: Phase) => void,
   ): Promise<Result> {
-    for (const text of begin) await this.#send(connection, text);
+    for (const text of begin) await progress.send(() => this.#send(connection, text));
     try {
       const result = await work();
-      enter('committing');
-      await this.#send(connection, 'commit');
+      progress.phase = 'committing';
+      await progress.send(() => this.#send(connection, 'commit'));
       return result;
     } catch (error) {
       // A lost connection is closed instead, which makes the server roll back.
@@ -168,11 +180,12 @@ export class Database implements SqlDatabase {
     }
   }
 
-  #contextOn(connection: MysqlPoolConnection): StepContext {
+  #contextOn({ connection, progress }: Checkout): StepContext {
     const { environment, schema } = this.#options;
     const { now, random } = environment;
     const rows = async <Row>(query: SqlText): Promise<readonly Row[]> => {
-      const [result] = await this.#send(connection, schema?.qualify(query.text) ?? query.text, boundValues(query));
+      const text = schema?.qualify(query.text) ?? query.text;
+      const [result] = await progress.send(() => this.#send(connection, text, boundValues(query)));
       return (Array.isArray(result) ? result : insertionIn(result)) as Row[];
     };
     return { now, random, rows };
@@ -187,9 +200,10 @@ export class Database implements SqlDatabase {
 
   async #connected<Result>(
     phase: Phase,
-    work: (connection: MysqlPoolConnection, enter: (phase: Phase) => void) => Promise<Result>,
+    work: (checkout: Checkout) => Promise<Result>,
+    idleMs = this.#idleMs,
   ): Promise<Result> {
-    const { location, reached } = this.#options;
+    const { location, reached, callTimeoutMs } = this.#options;
     let connection: MysqlPoolConnection;
     try {
       connection = await this.#connections.take();
@@ -197,12 +211,11 @@ export class Database implements SqlDatabase {
       reached(error);
       throw callFailure(error, 'unsent', location, mysqlErrors);
     }
-    let now = phase;
+    const ping = () => this.#send(connection, 'select 1');
+    const progress = new CallProgress(phase, { idleMs, callTimeoutMs, ping, isLost });
     try {
-      const result = await work(connection, (next) => {
-        now = next;
-      });
-      this.#connections.used(connection);
+      const result = await work({ connection, progress });
+      this.#connections.used(connection, progress.sentAtMs);
       giveBack(connection);
       reached(undefined);
       return result;
@@ -211,7 +224,7 @@ export class Database implements SqlDatabase {
       if (lost) connection.destroy();
       else giveBack(connection);
       reached(lost ? error : undefined);
-      throw mysqlErrors.isRepeatable(error) ? error : callFailure(error, now, location, mysqlErrors);
+      throw isRetried(error, mysqlErrors) ? error : callFailure(error, progress.phase, location, mysqlErrors);
     }
   }
 

@@ -1,6 +1,7 @@
 import { isIP } from 'node:net';
 import type { ConnectionOptions } from 'node:tls';
 import { InvalidArgumentError } from '@holdfast/contract';
+import { inWords } from '@holdfast/contract/internal';
 import { type SqlConnectionOptions, TlsRequest, URL_HINT } from '@holdfast/sql-store';
 import mysql from 'mysql2/promise';
 
@@ -23,7 +24,9 @@ export function poolConfig(given: SqlConnectionOptions<unknown>): PoolConfig {
   if (uri !== undefined && !URL.canParse(uri)) {
     throw new InvalidArgumentError(
       'connectionString',
-      `connectionString is not a valid URL. Use one such as mysql://user@host/database. ${URL_HINT}`,
+      inWords('an invalid URL'),
+      'a URL such as mysql://user@host/database',
+      URL_HINT,
     );
   }
   const tls = new TlsRequest({ url: uri, connection, ssl: given.ssl }, { profile });
@@ -42,8 +45,9 @@ function sslOf(tls: TlsRequest, { uri, host }: mysql.PoolOptions): mysql.SslOpti
   const address = host ?? (uri === undefined ? '' : new URL(uri).hostname.replace(/^\[|\]$/g, ''));
   // For any IP address, mysql2 checks the certificate against the name `localhost`.
   if (isIP(address) !== 0 && !LOOPBACK.includes(address)) {
-    const allowed = 'a host name, because mysql2 cannot verify a certificate against an IP address';
-    throw new InvalidArgumentError('The host', address, allowed, 'Alternatively, use ssl-mode=VERIFY_CA with ssl-ca.');
+    const hint =
+      'mysql2 cannot verify a certificate against an IP address. Alternatively, use ssl-mode=VERIFY_CA with ssl-ca.';
+    throw new InvalidArgumentError('The host', address, 'a host name', hint);
   }
   return { ...(ssl as mysql.SslOptions), verifyIdentity: true };
 }

@@ -1,6 +1,6 @@
-import process from 'node:process';
 import { StoreOpenError } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
+import type { StoreLogger } from '@holdfast/sql-store/internal';
 import { sql } from '../sql/sql-text.js';
 import type { Database } from './database.js';
 
@@ -37,7 +37,7 @@ const COLLATIONS = { MySQL: 'utf8mb4_0900_bin', MariaDB: 'utf8mb4_nopad_bin' } a
 const PACKET_BYTES_MIN = 4 * STORE_LIMITS.payloadBytesMax;
 
 /** @throws StoreOpenError if the server's version or settings would break the store's guarantees */
-export async function checkServer(database: Database, acceptDataLoss: boolean): Promise<Server> {
+export async function checkServer(database: Database, acceptDataLoss: boolean, logger: StoreLogger): Promise<Server> {
   const { location } = database;
   const rows = await database.runSql<{ Variable_name: string; Value: string }>(
     sql`show variables where Variable_name in (${NAMES})`,
@@ -48,7 +48,7 @@ export async function checkServer(database: Database, acceptDataLoss: boolean): 
   if (problem !== undefined) throw new StoreOpenError(location, problem);
   if (settings.innodb_doublewrite === 'OFF') {
     const warning = `The database ${location} has innodb_doublewrite = OFF. An operating system crash can lose committed jobs or corrupt the database.`;
-    process.emitWarning(warning, 'HoldfastWarning');
+    logger.warn(warning);
   }
   return server;
 }

@@ -1,3 +1,4 @@
+import type { SchemaMigration } from '@holdfast/sql-store/internal';
 import { JOBS } from './0001-jobs.js';
 import { AWAITED } from './0002-awaited.js';
 import { ENTRIES } from './0003-entries.js';
@@ -5,9 +6,7 @@ import { GROUPS } from './0004-groups.js';
 import { LIMITS } from './0005-limits.js';
 import { NOTICES } from './0006-notices.js';
 
-export interface Migration {
-  readonly version: number;
-  readonly what: string;
+export interface Migration extends SchemaMigration {
   /**
    * Each statement must be idempotent, because DDL is not transactional. MySQL cannot add a column or an index
    * conditionally, so a statement that fails because it already exists counts as done.
@@ -15,7 +14,7 @@ export interface Migration {
   readonly statements: readonly string[];
 }
 
-/** In order. Never edit a released migration; add a new one. */
+/** In order. Never edit a released migration; add a new one, and make it `additive` if possible. */
 export const MIGRATIONS: readonly Migration[] = [
   { version: 1, what: 'jobs and their places', statements: JOBS },
   { version: 2, what: 'awaited jobs', statements: AWAITED },

@@ -8,6 +8,7 @@ import {
   type MovingDatabase,
   storeInUseError,
 } from '@holdfast/sql-store';
+import { isOptional } from '@holdfast/sql-store/internal';
 import { Database } from '../connection/database.js';
 import { checkServer, type Server } from '../connection/server-checks.js';
 import { migrateMysqlStore, REAL_ENVIRONMENT } from '../open-mysql-store.js';
@@ -60,7 +61,7 @@ export class MysqlMoving implements MovingDatabase {
   }
 
   async isThere(): Promise<boolean> {
-    return (await missingMigrations(await this.#find())).length === 0;
+    return (await missingMigrations(await this.#find())).every(isOptional);
   }
 
   async requireStore(): Promise<void> {
@@ -73,8 +74,8 @@ export class MysqlMoving implements MovingDatabase {
   }
 
   async make(): Promise<void> {
-    await checkServer(this.#pool, false);
-    await migrateMysqlStore(this.#options);
+    await checkServer(this.#pool, false, this.#connection.logger);
+    if (!(await this.isThere())) await migrateMysqlStore(this.#options);
     // Another process may have created the store elsewhere since the search.
     this.#found = undefined;
   }
@@ -165,7 +166,7 @@ export class MysqlMoving implements MovingDatabase {
   /** Settings that could lose jobs matter only for a target. */
   async #find(): Promise<MigrationPlan> {
     if (this.#found === undefined) {
-      const server = await checkServer(this.#pool, true);
+      const server = await checkServer(this.#pool, true, this.#connection.logger);
       const schema = await findSchema(this.#pool, this.#connection.requestedSchema);
       this.#found = { database: this.#pool.withSchema(schema), server, schema };
     }

@@ -2,7 +2,7 @@ import type { StoreIdentity } from '@holdfast/contract/moving';
 import type { TableName, TableRow, TableWriter } from '@holdfast/sql-store';
 import { insertRows, type NewRow } from '../sql/inserts.js';
 import { NO_END } from '../sql/job-ends.js';
-import { NO_JOB } from '../sql/job-tables.js';
+import { NO_JOB, NO_LEASE } from '../sql/job-tables.js';
 import { SqlText, sql } from '../sql/sql-text.js';
 import type { StepContext } from '../sql/step-context.js';
 
@@ -81,23 +81,6 @@ function deathKinds(rows: Rows): NewRow[] {
   );
   return [...kinds.values()];
 }
-
-/** A row of `lease` that only uses up a token, and is deleted at once. */
-const NO_LEASE = {
-  number: 0,
-  queue_id: 0,
-  name: '',
-  priority: 0,
-  attempts: 0,
-  run_at_ms: 0,
-  changed_in: 0,
-  rank_ms: 0,
-  keyed: 0,
-  worker: '',
-  leased_at_ms: 0,
-  lease_ms: 0,
-  deadline_ms: 0,
-};
 
 export function tableWriter(db: StepContext, atMs: number): TableWriter {
   return {

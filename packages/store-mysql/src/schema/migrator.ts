@@ -1,5 +1,11 @@
-import { StoreOpenError } from '@holdfast/contract';
 import { foreignTablesError } from '@holdfast/sql-store';
+import {
+  MIGRATION_TIMEOUT_MS,
+  pendingMigrations,
+  recordedVersion,
+  type StoreLogger,
+  withProgress,
+} from '@holdfast/sql-store/internal';
 import { type Database, SERVER_NOW } from '../connection/database.js';
 import { isDuplicateName } from '../connection/database-errors.js';
 import type { Server } from '../connection/server-checks.js';
@@ -7,6 +13,7 @@ import { MIGRATIONS, type Migration, OBJECT_NAMES } from '../migrations/index.js
 import { SqlText, sql } from '../sql/sql-text.js';
 import type { StepContext } from '../sql/step-context.js';
 import { withNamedLock } from './named-lock.js';
+import { checkPrivileges } from './privilege-check.js';
 import type { Schema } from './schema.js';
 
 export interface MigrationPlan {
@@ -17,8 +24,8 @@ export interface MigrationPlan {
 
 /** Returns the SQL of these migrations as one script. */
 export function migrationText(migrations: readonly Migration[], plan: MigrationPlan): string {
-  const steps = migrations.map(({ version, what, statements }) => {
-    const texts = [...statements, noted({ version, what })].map((text) => `${filledIn(text, plan).trim()};`);
+  const steps = withRecords(migrations).map(({ version, what, statements }) => {
+    const texts = statements.map((text) => `${filledIn(text, plan).trim()};`);
     return [`-- ${version}: ${what}`, ...texts].join('\n');
   });
   return [...createTexts(plan).map((text) => `${text};`), ...steps].join('\n\n');
@@ -30,28 +37,48 @@ export function missingMigrations(plan: MigrationPlan): Promise<Migration[]> {
 
 /**
  * Upgrades the schema. A named lock makes concurrent processes wait for the first. DDL commits implicitly, so every
- * statement is idempotent, and an interrupted migration runs again from its start.
+ * statement is idempotent, and an interrupted upgrade runs again from its start.
  * @returns the migrations that ran
  */
-export function migrate(plan: MigrationPlan): Promise<readonly Migration[]> {
+export function migrate(plan: MigrationPlan, logger: StoreLogger): Promise<readonly Migration[]> {
   const { database, schema } = plan;
-  return database.connected((runSql) =>
-    withNamedLock(runSql, schema.lock('migrate'), database.location, async () => {
-      const migrations = await missing(runSql, plan);
-      await runWithShortWaits(runSql, textsOf(migrations, plan));
-      return migrations;
-    }),
+  return withProgress(schema.name, logger, (starting) =>
+    database.withCallTimeout(MIGRATION_TIMEOUT_MS).connected((runSql) =>
+      withNamedLock(runSql, schema.lock('migrate'), database.location, async () => {
+        const migrations = await missing(runSql, plan);
+        if (migrations.length > 0) await withShortWaits(runSql, () => apply(runSql, migrations, plan, starting));
+        return migrations;
+      }),
+    ),
   );
+}
+
+async function apply(
+  runSql: StepContext['rows'],
+  migrations: readonly Migration[],
+  plan: MigrationPlan,
+  starting: (migration: Migration) => void,
+): Promise<void> {
+  const steps = withRecords(migrations);
+  await checkPrivileges(
+    runSql,
+    steps.flatMap(({ statements }) => statements),
+  );
+  for (const text of createTexts(plan)) await runSql(new SqlText(text));
+  for (const step of steps) {
+    starting(step);
+    for (const text of step.statements) await runSql(new SqlText(filledIn(text, plan))).catch(throwUnlessApplied);
+  }
 }
 
 /**
  * An ALTER TABLE waits for the open transactions that use its table, and all other statements wait behind it. It
  * therefore gives up after a second, and the migration is retried like any call that timed out on a lock.
  */
-async function runWithShortWaits(runSql: StepContext['rows'], texts: readonly string[]): Promise<void> {
+async function withShortWaits(runSql: StepContext['rows'], work: () => Promise<void>): Promise<void> {
   await runSql(sql`set @holdfast_lock_wait = @@session.lock_wait_timeout, session lock_wait_timeout = 1`);
   try {
-    for (const text of texts) await runSql(new SqlText(text)).catch(throwUnlessApplied);
+    await work();
   } finally {
     await runSql(sql`set session lock_wait_timeout = @holdfast_lock_wait`);
   }
@@ -68,12 +95,6 @@ export async function createMigrationTable(runSql: StepContext['rows'], plan: Mi
   for (const text of createTexts(plan)) await runSql(new SqlText(text));
 }
 
-function textsOf(migrations: readonly Migration[], plan: MigrationPlan): string[] {
-  if (migrations.length === 0) return [];
-  const texts = migrations.flatMap((migration) => [...migration.statements, noted(migration)]);
-  return [...createTexts(plan), ...texts.map((text) => filledIn(text, plan))];
-}
-
 function createTexts(plan: MigrationPlan): string[] {
   const { schema, server } = plan;
   const database = `create database if not exists ${schema.quotedDatabase} default character set utf8mb4 collate ${server.collation}`;
@@ -87,15 +108,26 @@ engine = InnoDB default character set utf8mb4 collate %collation`,
   ];
 }
 
-function noted({ version, what }: Pick<Migration, 'version' | 'what'>): string {
-  return `insert ignore into hf.migration (version, what, ran_at_ms) values (${version}, '${what}', %now)`;
+/**
+ * Adds the statements that record the migrations. An upgrade records them all in its last statement, so the previous
+ * release still opens the schema if the upgrade stops halfway. A new schema has no previous release.
+ */
+function withRecords(migrations: readonly Migration[]): Migration[] {
+  if (migrations[0]?.version === 1) return migrations.map((step) => recording(step, [step]));
+  return migrations.map((step) => (step === migrations.at(-1) ? recording(step, migrations) : step));
+}
+
+function recording(step: Migration, done: readonly Migration[]): Migration {
+  const rows = done.map((migration) => `(${recordedVersion(migration)}, '${migration.what}', %now)`);
+  const record = `insert ignore into hf.migration (version, what, ran_at_ms) values ${rows.join(', ')}`;
+  return { ...step, statements: [...step.statements, record] };
 }
 
 function filledIn(text: string, { schema, server }: MigrationPlan): string {
   return schema.qualify(text.replaceAll('%collation', server.collation).replaceAll('%now', SERVER_NOW.text));
 }
 
-/** @throws StoreOpenError if the schema is from a newer version, or has foreign tables with the store's names */
+/** @throws StoreOpenError if the schema requires a newer version, or has foreign tables with the store's names */
 async function missing(runSql: StepContext['rows'], { schema, database }: MigrationPlan): Promise<Migration[]> {
   const tables = OBJECT_NAMES.map((name) => schema.prefix + name);
   const found = await runSql<{ name: string }>(sql`
@@ -105,13 +137,7 @@ async function missing(runSql: StepContext['rows'], { schema, database }: Migrat
   const names = found.map(({ name }) => name);
   if (!(await hasMigrationTable(runSql, schema))) throw foreignTablesError(database.location, schema.database, names);
   const rows = await runSql<{ version: number }>(new SqlText(schema.qualify('select version from hf.migration')));
-  const newest = Math.max(0, ...rows.map(({ version }) => version));
-  const known = MIGRATIONS.at(-1)?.version ?? 0;
-  if (newest > known) {
-    const problem = `schema ${schema.name} is at version ${newest}, but this package only supports up to ${known}. Upgrade the package`;
-    throw new StoreOpenError(database.location, `${problem}, or use a different schema. Nothing was changed.`);
-  }
-  return MIGRATIONS.filter(({ version }) => !rows.some((row) => row.version === version));
+  return pendingMigrations(MIGRATIONS, rows, { schema: schema.name, location: database.location });
 }
 
 /** The query names both the database and the table, because otherwise the server opens every table. */

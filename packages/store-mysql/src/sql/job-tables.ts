@@ -251,6 +251,23 @@ export const NO_JOB = {
   enqueued_at_ms: 0,
 };
 
+/** Like `NO_JOB`, for the counter of tokens. */
+export const NO_LEASE = {
+  number: 0,
+  queue_id: 0,
+  name: '',
+  priority: 0,
+  attempts: 0,
+  run_at_ms: 0,
+  changed_in: 0,
+  rank_ms: 0,
+  keyed: 0,
+  worker: '',
+  leased_at_ms: 0,
+  lease_ms: 0,
+  deadline_ms: 0,
+};
+
 export function* slices<Item>(items: readonly Item[], most = NUMBERS_MAX): Generator<readonly Item[]> {
   for (let from = 0; from < items.length; from += most) yield items.slice(from, from + most);
 }

@@ -67,10 +67,15 @@ export async function momentOf(db: StepContext): Promise<Moment> {
 
 /** Must be called in the transaction that moves the jobs, before it moves them. */
 export async function changeOf(db: StepContext): Promise<Change> {
+  return (await changeWith(db, sql``)).change;
+}
+
+/** Like `changeOf`, and reads more columns in the same query. They must start with a comma. */
+export async function changeWith<Row>(db: StepContext, columns: SqlText): Promise<{ change: Change; row: Row }> {
   const { inserted = LAST_INSERTED } = await beginChange(db);
-  const [row] = await db.rows<ChangeRow>(sql`select ${momentColumns(db)}, ${inserted} as changed_in`);
+  const [row] = await db.rows<ChangeRow & Row>(sql`select ${momentColumns(db)}, ${inserted} as changed_in${columns}`);
   if (row === undefined) throw new Error('The database returned no row for the current time.');
-  return changeIn(row);
+  return { change: changeIn(row), row };
 }
 
 /** Inserts the `job_change` row, for a call that reads its id along with other data. */

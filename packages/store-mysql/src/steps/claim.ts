@@ -1,5 +1,6 @@
 import { LIMITS_NAMESPACE } from '@holdfast/contract/rules';
 import { type ClaimRow, type DeferredRow, inClaimOrder, type QueueHeadRow } from '@holdfast/sql-store';
+import { type IncarnationRow, IS_NEW_INCARNATION, skipUsedValues } from '../sql/counters.js';
 import { insertNumbered } from '../sql/inserts.js';
 import { deleteRows, inOrderOf, liveColumns, type WaitingRow } from '../sql/job-tables.js';
 import { LedgerEntry } from '../sql/ledger-entry.js';
@@ -12,9 +13,11 @@ type ClaimHeadRow = QueueHeadRow & { readonly is_limited: number };
 /** A locked job, with the time of the read and the transaction's `job_change` id. */
 type PickedRow = WaitingRow & { readonly at_ms: number; readonly change_id: number };
 
-/** The columns of a claimed job that only `job` has. */
-type StoredRow = Omit<ClaimRow, 'queue_id' | 'priority' | 'attempts' | 'group_key' | 'notice_tag' | 'token'>;
-const STORED = sql`j.max_attempts, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.enqueued_at_ms, j.backoff_name`;
+/** The columns of a claimed job that only `job` has, and whether tokens must skip ahead first. */
+type StoredRow = Omit<ClaimRow, 'queue_id' | 'priority' | 'attempts' | 'group_key' | 'notice_tag' | 'token'> &
+  IncarnationRow;
+const STORED = sql`j.max_attempts, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.enqueued_at_ms, j.backoff_name,
+  ${IS_NEW_INCARNATION}`;
 
 /**
  * Queue `q` has settings, a hold or a ready job with a group. The key is that of `limitKey`. Nulls sort first, so only
@@ -163,6 +166,7 @@ async function lease(
     lease_ms: leaseMs,
     deadline_ms: change.atMs + leaseMs,
   }));
+  if (storedRows[0]?.is_new_incarnation) await skipUsedValues(db, 'lease');
   const tokens = await insertNumbered(db, 'hf.lease', leases);
   const numbers = jobs.map(({ number }) => number);
   await deleteRows(db, 'ready', numbers);

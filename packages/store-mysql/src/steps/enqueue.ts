@@ -1,4 +1,7 @@
+import { StoreFailedError } from '@holdfast/contract';
 import { type EnqueuedRow, isSuspended, type NewJobRow, type Statements, startColumns } from '@holdfast/sql-store';
+import { LOST_QUEUE } from '@holdfast/sql-store/internal';
+import { type IncarnationRow, IS_NEW_INCARNATION, skipUsedValues } from '../sql/counters.js';
 import { writeEvents } from '../sql/event-writer.js';
 import { insertNumbered, insertRows } from '../sql/inserts.js';
 import {
@@ -14,6 +17,7 @@ import { sql } from '../sql/sql-text.js';
 import {
   type Change,
   changeOf,
+  changeWith,
   LAST_INSERTED,
   type Moment,
   momentOf,
@@ -36,7 +40,7 @@ export const enqueueKeyed: Step<'enqueueKeyed'> = {
 };
 
 async function enqueueJobs(db: StepContext, jobs: readonly NewJobRow[]): Promise<EnqueuedRow[]> {
-  const change = await changeOf(db);
+  const change = await changeForNewJobs(db, jobs);
   const numbers = await insertNumbered(
     db,
     'hf.job',
@@ -48,6 +52,25 @@ async function enqueueJobs(db: StepContext, jobs: readonly NewJobRow[]): Promise
   await holdKeys(db, rows, change);
   await recordEnqueued(db, change, rows);
   return rows.map(({ number, queue_id, waits_ms }) => ({ number, queue_id, waits_ms }));
+}
+
+/** Like `changeOf`. It also ensures that, after a failover, the jobs get unused numbers and their queues exist. */
+async function changeForNewJobs(db: StepContext, jobs: readonly NewJobRow[]): Promise<Change> {
+  const ids = [...new Set(jobs.map(({ queue_id }) => queue_id))];
+  const columns = sql`, ${IS_NEW_INCARNATION}, (select count(*) from hf.queue where id in (${ids})) as queues_found`;
+  const { change, row } = await changeWith<IncarnationRow & { queues_found: number }>(db, columns);
+  if (row.queues_found < ids.length) await requireQueues(db, ids);
+  if (row.is_new_incarnation) await skipUsedValues(db, 'job');
+  return change;
+}
+
+/** An application's transaction sees the queues that it has created, but not those created since its snapshot. */
+async function requireQueues(db: StepContext, ids: readonly number[]): Promise<void> {
+  const read = (from: StepContext) =>
+    from.rows<{ queue_id: number }>(sql`select id as queue_id from hf.queue where id in (${ids})`);
+  const rows = [...(await read(db)), ...(await read(db.latest ?? db))];
+  const found = new Set(rows.map(({ queue_id }) => queue_id));
+  if (found.size < ids.length) throw new StoreFailedError('rejected', `${LOST_QUEUE}.`);
 }
 
 /** The columns of the `job` table. The others belong to the state tables. */
@@ -227,7 +250,7 @@ export const clone: Step<'clone'> = {
       suspended: false,
       notice_tag: null,
     };
-    const change = await changeOf(db);
+    const change = await changeForNewJobs(db, [job]);
     const stored = { ...jobColumns(job), enqueued_at_ms: change.atMs, cloned_from };
     const [id = 0] = await insertNumbered(db, 'hf.job', [stored]);
     const row = numbered(job, id, change);

@@ -34,7 +34,7 @@ const COLUMNS_BY_TABLE: Readonly<Record<string, Readonly<Partial<Record<Alias, s
   expires_at_ms: { r: 'r.expires_at_ms', s: 's.expires_at_ms' },
   suspended_run_at_ms: { s: 's.suspended_run_at_ms' },
 };
-const IN_ALL = ['priority', 'attempts', 'run_at_ms', 'group_key', 'cost'] as const;
+const IN_ALL = ['priority', 'attempts', 'run_at_ms', 'group_key', 'cost', 'notice_tag'] as const;
 const OF_LEASE = ['token', 'worker', 'leased_at_ms', 'lease_ms'] as const;
 const ALL: readonly Alias[] = ['r', 's', 'l', 'e'];
 /** The change that moved the job to its current state. */
@@ -59,8 +59,12 @@ function joins({ state, queueId }: JobScope): SqlText {
     left join hf.ended e force index (ended_number) on e.number = j.number`;
 }
 
+function aliasesOf(state: JobState | undefined): readonly Alias[] {
+  return state === undefined ? ALL : [STATE_TABLES[state].alias];
+}
+
 function rowColumns({ now }: Environment, state: JobState | undefined): SqlText {
-  const aliases = state === undefined ? ALL : [STATE_TABLES[state].alias];
+  const aliases = aliasesOf(state);
   const first = (columns: readonly string[]) => (columns.length === 0 ? 'null' : `coalesce(${columns.join(', ')})`);
   const common = IN_ALL.map((column) => `${first(aliases.map((alias) => `${alias}.${column}`))} as ${column}`);
   const others = Object.entries(COLUMNS_BY_TABLE).map(
@@ -93,8 +97,16 @@ function errorText(column: string, aliases: readonly Alias[]): string {
     order by a.token desc limit 1) as ${column}`;
 }
 
+/** A running or completed attempt is recorded in the table of its state, and any other in `attempt`. */
+function lastWorker(state: JobState | undefined): SqlText {
+  const current = aliasesOf(state).filter((alias) => alias === 'l' || alias === 'e');
+  const earlier = `(select a.worker from hf.attempt a
+    where a.number = j.number and a.attempt > 0 order by a.token desc limit 1)`;
+  return new SqlText(`coalesce(${[...current.map((alias) => `${alias}.worker`), earlier].join(', ')})`);
+}
+
 /** Builds the `where` condition. Internal queues are listed only by name. */
-function wanted({ state, queueId, name, errorFingerprint, since, numbers }: JobScope): SqlText {
+function wanted({ state, queueId, name, errorFingerprint, since, numbers, flow }: JobScope): SqlText {
   const at = state === undefined ? 'j' : STATE_TABLES[state].alias;
   const column = (of: string) => new SqlText(`${at}.${of}`);
   return joined(
@@ -104,6 +116,7 @@ function wanted({ state, queueId, name, errorFingerprint, since, numbers }: JobS
         : sql`${column('queue_id')} = ${queueId}`,
       ...(at === 'e' && state !== undefined ? [sql`e.state = ${state}`] : []),
       ...(name === undefined ? [] : [sql`${column('name')} = ${name}`]),
+      ...(flow === undefined || at === 'j' ? [] : [sql`substring_index(${column('notice_tag')}, '.', 1) = ${flow}`]),
       ...(numbers === undefined ? [] : [sql`${column('number')} between ${numbers.from} and ${numbers.below - 1}`]),
       ...(since === undefined ? [] : [unchangedSince(at === 'j' ? CHANGED_IN : `${at}.changed_in`, since)]),
       ...(errorFingerprint === undefined
@@ -114,16 +127,26 @@ function wanted({ state, queueId, name, errorFingerprint, since, numbers }: JobS
   );
 }
 
+export const deadJobs: Step<'deadJobs'> = {
+  scope: 'autocommit',
+  run(db, [numbers]) {
+    return db.rows<SearchRow>(sql`
+      select straight_join ${rowColumns(db, 'dead')} from ${joins({})}
+      where j.number in (${numbers}) and e.state = 'dead'`);
+  },
+};
+
 /** `straight_join` reads the state's own table first, so a page is fast even if few jobs are in that state. */
 export const page: Step<'page'> = {
   scope: 'autocommit',
-  run(db, [scope, below, limit, withPayload, withBytes]) {
+  run(db, [scope, below, limit, withPayload, withBytes, withRelations]) {
     const number = new SqlText(`${scope.state === undefined ? 'j' : STATE_TABLES[scope.state].alias}.number`);
     const from = below === null ? sql`` : sql`and ${number} < ${below}`;
     const payload = withPayload ? sql`, j.payload_text` : sql``;
     const bytes = withBytes ? sql`, j.payload_bytes` : sql``;
+    const relations = withRelations ? sql`, j.headers, ${lastWorker(scope.state)} as last_worker` : sql``;
     return db.rows<SearchRow>(sql`
-      select straight_join ${rowColumns(db, scope.state)}${payload}${bytes} from ${joins(scope)}
+      select straight_join ${rowColumns(db, scope.state)}${payload}${bytes}${relations} from ${joins(scope)}
       where ${wanted(scope)} ${from} order by ${number} desc limit ${new SqlText(String(limit))}`);
   },
 };
@@ -171,7 +194,7 @@ export const detail: Step<'detail'> = {
     const [row] = await db.rows<DetailRow>(sql`
       select ${rowColumns(db, undefined)}, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedupe_key, j.cloned_from,
         e.result_text, e.result_bytes, e.result_size, e.cancel_cause, e.token as acked_token, e.worker as acked_worker,
-        e.leased_at_ms as acked_leased_at_ms, ${FOLLOWS} as follows, ${NOTICE_TAG}
+        e.leased_at_ms as acked_leased_at_ms, ${FOLLOWS} as follows
       from ${joins({})} where j.number = ${number}`);
     if (row === undefined) return [];
     return [{ ...row, ...(await historyOf(db, number)) }];

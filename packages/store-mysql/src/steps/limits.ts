@@ -170,6 +170,6 @@ export const groupCounts: Step<'groupCounts'> = {
         select group_key, cast(sum(if(state in ('ready', 'scheduled'), count, 0)) as signed) as waiting,
           cast(sum(if(state = 'leased', count, 0)) as signed) as leased
         from (${joined(branches, ' union all ')}) c group by group_key having ${onlyDeadHeads ? isHeld : sql`true`}) m
-      order by waiting desc, group_key ${atMost(limit)}`);
+      order by group_key = ${prefix} desc, waiting desc, group_key ${atMost(limit)}`);
   },
 };

@@ -1,5 +1,6 @@
 import { COUNTS, type Count, type PauseRow, type QueueRow, THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
 import { forgetWhere } from '../sql/batch-deletes.js';
+import { readIncarnation, skipUsedValues } from '../sql/counters.js';
 import { foldEntryLedger } from '../sql/entry-ledger.js';
 import { writeEvents } from '../sql/event-writer.js';
 import { insertRows, type NewRow } from '../sql/inserts.js';
@@ -182,6 +183,7 @@ export const addQueues: Step<'addQueues'> = {
   scope: 'transaction',
   async run(db, [names]) {
     const rows = [...new Set(names)].sort().map((name) => ({ name }));
+    if ((await readIncarnation(db)).is_new_incarnation) await skipUsedValues(db, 'queue');
     await insertRows(db, 'hf.queue', rows, ' on duplicate key update id = id');
     return [];
   },

@@ -1,6 +1,15 @@
 import { mysqlErrors } from '../connection/database-errors.js';
 import { OWN_TABLES } from '../schema/schema.js';
+import {
+  INCARNATION_STRIPE,
+  readIncarnation,
+  SKIP_TIME_STRIPE,
+  skipUsedValues,
+  smallIdAfter,
+} from '../sql/counters.js';
+import { insertRows, updating } from '../sql/inserts.js';
 import { SqlText, sql } from '../sql/sql-text.js';
+import { momentOf, type StepContext } from '../sql/step-context.js';
 import type { Step } from './step.js';
 
 export const nextProcess: Step<'nextProcess'> = {
@@ -9,6 +18,39 @@ export const nextProcess: Step<'nextProcess'> = {
     await db.rows(sql`update hf.meta set processes = processes + 1`);
     return db.rows<{ id: number }>(sql`select processes as id from hf.meta`);
   },
+};
+
+export const protectIds: Step<'protectIds'> = {
+  scope: 'transaction',
+  async prepare(db, [isForced]) {
+    const row = await readIncarnation(db);
+    return isForced || row.is_new_incarnation ? (transaction) => protectIds.run(transaction, [isForced]) : [row];
+  },
+  async run(db, [isForced]) {
+    await db.rows(sql`select 1 from hf.meta for update`);
+    const row = await readIncarnation(db);
+    if (!isForced && !row.is_new_incarnation) return [row];
+    for (const table of ['job', 'lease', 'queue'] as const) await skipUsedValues(db, table);
+    await db.rows(sql`update hf.meta set processes = ${smallIdAfter(sql`processes`)}`);
+    await insertRows(
+      db,
+      'hf.entry_stripe',
+      [
+        { ...INCARNATION_STRIPE, commits: row.incarnation },
+        { ...SKIP_TIME_STRIPE, commits: (await momentOf(db)).atMs },
+      ],
+      updating(['commits']),
+    );
+    return [row];
+  },
+};
+
+export const sinceSkip: Step<'sinceSkip'> = {
+  scope: 'autocommit',
+  run: (db) =>
+    db.rows<{ elapsed_ms: number }>(sql`
+      select ${db.now} - commits as elapsed_ms from hf.entry_stripe
+      where namespace = ${SKIP_TIME_STRIPE.namespace} and stripe = ${SKIP_TIME_STRIPE.stripe}`),
 };
 
 interface StoredMetaRow {
@@ -26,10 +68,19 @@ export const meta: Step<'meta'> = {
         (select coalesce(max(id), 0) from hf.lease_expiry) as last_expiry from hf.meta m for update`);
     if (row === undefined) return [];
     if (row.opened === 0) await db.rows(sql`update hf.meta set opened = 1`);
+    await recordFirstIncarnation(db);
     const { store_id, last_expiry, at_ms } = row;
     return [{ store_id, last_expiry, at_ms, is_new: row.opened === 0 }];
   },
 };
+
+/** A store that has never recorded an incarnation keeps its counters. */
+async function recordFirstIncarnation(db: StepContext): Promise<void> {
+  const { incarnation, is_new_incarnation } = await readIncarnation(db);
+  if (!is_new_incarnation) return;
+  const stripe = { ...INCARNATION_STRIPE, commits: incarnation };
+  await insertRows(db, 'hf.entry_stripe', [stripe], ' on duplicate key update commits = commits');
+}
 
 export const time: Step<'time'> = {
   scope: 'autocommit',

@@ -1,4 +1,5 @@
 import type { JobState } from '@holdfast/contract';
+import { FLOW_ID_LENGTH } from '@holdfast/contract/internal';
 import { keptUntilMs } from '@holdfast/contract/rules';
 import { NEVER_MS, type OldestEndedRow, type OverdueRow } from '@holdfast/sql-store';
 import { deleteBatch, forgetWhere } from '../sql/batch-deletes.js';
@@ -116,14 +117,17 @@ async function endedCount(db: StepContext, queueId: number, state: JobState): Pr
   return counted?.count ?? 0;
 }
 
-async function deadInGroups(db: StepContext, queueId: number): Promise<number> {
+async function sparedCount(db: StepContext, queueId: number, sparesGroups: boolean): Promise<number> {
   const [counted] = await db.rows<{ count: number }>(sql`
-    select count(*) as count from hf.death force index (death_position) where queue_id = ${queueId} and group_key is not null`);
+    select count(*) as count from hf.ended force index (ended_order)
+    where queue_id = ${queueId} and state = 'dead' and not (${isDeletable('dead', sparesGroups)})`);
   return counted?.count ?? 0;
 }
 
-function isDeletable(sparesGroups: boolean): SqlText {
-  return sparesGroups ? sql`group_key is null` : sql`true`;
+function isDeletable(state: JobState, sparesGroups: boolean): SqlText {
+  if (state !== 'dead') return sql`true`;
+  const isNoMember = new SqlText(`(substr(notice_tag, ${FLOW_ID_LENGTH + 1}, 1) = '.') is not true`);
+  return sparesGroups ? sql`group_key is null and ${isNoMember}` : isNoMember;
 }
 
 /** Counts and selects in one snapshot. Otherwise a concurrent sweep could cause too many jobs to be deleted. */
@@ -131,12 +135,12 @@ export const beyondCount: Step<'beyondCount'> = {
   scope: 'snapshot',
   hasWork: async (db, [queueId, state, kept]) => (await endedCount(db, queueId, state)) > kept,
   async run(db, [queueId, state, kept, limit, sparesGroups]) {
-    const spared = sparesGroups ? await deadInGroups(db, queueId) : 0;
+    const spared = state === 'dead' ? await sparedCount(db, queueId, sparesGroups) : 0;
     const beyond = Math.min(limit, (await endedCount(db, queueId, state)) - spared - kept);
     if (beyond <= 0) return [];
     return db.rows<{ number: number }>(sql`
       select number from hf.ended force index (ended_order) where queue_id = ${queueId} and state = ${state}
-        and ${isDeletable(sparesGroups)} order by end_number ${atMost(beyond)}`);
+        and ${isDeletable(state, sparesGroups)} order by end_number ${atMost(beyond)}`);
   },
 };
 
@@ -146,7 +150,7 @@ export const beyondAge: Step<'beyondAge'> = {
   async run(db, [queueId, state, ageMs, , limit, sparesGroups]) {
     const rows = await db.rows<{ number: number; ended_at_ms: number; at_ms: number }>(sql`
       select number, ended_at_ms, ${db.now} as at_ms from hf.ended force index (ended_order)
-      where queue_id = ${queueId} and state = ${state} and ${isDeletable(sparesGroups)} order by end_number ${atMost(limit)}`);
+      where queue_id = ${queueId} and state = ${state} and ${isDeletable(state, sparesGroups)} order by end_number ${atMost(limit)}`);
     const last = rows.findLastIndex(({ ended_at_ms, at_ms }) => keptUntilMs(ended_at_ms, ageMs) <= at_ms);
     return rows.slice(0, last + 1).map(({ number }) => ({ number }));
   },
@@ -160,7 +164,7 @@ export const beyondBytes: Step<'beyondBytes'> = {
       select number from (
         select e.number, e.end_number, sum(e.result_size + j.payload_size) over (order by e.end_number desc) as bytes
         from hf.ended e join hf.job j on j.number = e.number
-        where e.queue_id = ${queueId} and e.state = ${state} and ${isDeletable(sparesGroups)}) x
+        where e.queue_id = ${queueId} and e.state = ${state} and ${isDeletable(state, sparesGroups)}) x
       where bytes > ${bytes} order by end_number ${atMost(limit)}`),
 };
 

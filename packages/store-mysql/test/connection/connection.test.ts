@@ -12,7 +12,9 @@ describe('an unusable database', () => {
   it('reports a missing URL only when the store is opened', async () => {
     const source = mysqlStore({ connectionString: process.env.HOLDFAST_TEST_NOT_SET });
     expect(source.location).toBe('a MySQL database');
-    await expect(source.open()).rejects.toThrow(/connectionString is undefined.*Is the environment variable set\?/);
+    await expect(source.open()).rejects.toThrow(
+      /connectionString must be .* received undefined.*Is the environment variable set\?/,
+    );
   });
 
   it('names an unreachable server in the error, without the password', async () => {
@@ -88,7 +90,9 @@ databaseTest("works with a provided pool's settings, and leaves the pool open", 
 databaseTest('rejects a provided pool of one connection unless session is false', async (harness) => {
   const pool = mysql.createPool({ uri: harness.url, connectionLimit: 1 });
   try {
-    await expect(harness.open({ pool })).rejects.toThrow(/pool\.connectionLimit is 1, .*session: false/);
+    await expect(harness.open({ pool })).rejects.toThrow(
+      /pool\.connectionLimit must be at least 2, but received 1.*session: false/,
+    );
     const store = await harness.open({ pool, session: false });
     expect(await store.enqueue([JOB])).toHaveLength(1);
     await store.close();

@@ -65,6 +65,12 @@ export class PrivateServer {
     }
   }
 
+  /** Returns the SQL that restores a database. */
+  async dump(database: string): Promise<string> {
+    const options = ['--no-defaults', `--socket=${this.#socket}`, '--user=root', '--single-transaction'];
+    return (await promisify(execFile)('mariadb-dump', [...options, '--databases', database])).stdout;
+  }
+
   async close(): Promise<void> {
     process.off('exit', this.#kill);
     await this.#stop('SIGKILL');

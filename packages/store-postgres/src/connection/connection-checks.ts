@@ -42,8 +42,8 @@ async function taken(pool: PostgresPool, clients: PostgresPoolClient[]): Promise
 
 function checkPoolSize({ options }: PostgresPool): void {
   if (options?.max !== 1) return;
-  const allowed = 'at least 2, because the store reserves one connection';
-  throw new InvalidArgumentError('pool.max', options.max, allowed, 'Alternatively, set session: false.');
+  const hint = 'The store reserves one connection, unless you set session: false.';
+  throw new InvalidArgumentError('pool.max', options.max, 'at least 2', hint);
 }
 
 /**
@@ -65,9 +65,9 @@ async function areShared(kept: PostgresPoolClient, other: PostgresPoolClient, ti
 function sharedError(location: string): StoreOpenError {
   const problem =
     'its connections are shared between transactions, as with PgBouncer in transaction mode, so the store would lose its notifications and its leader lock.';
-  // The CLI recognizes this error by the words "session: false", and then follows the advice.
   return new StoreOpenError(
     location,
     `${problem} Set session: false, or connect directly or through a pooler in session mode.`,
+    { reason: 'transactionPooler' },
   );
 }

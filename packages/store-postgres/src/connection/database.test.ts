@@ -7,7 +7,9 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-const BEGIN = 'begin isolation level read committed; set local idle_in_transaction_session_timeout = 30000';
+const BEGIN =
+  'begin isolation level read committed; set local idle_in_transaction_session_timeout = 5000; ' +
+  "select set_config('tcp_user_timeout', '5000', true) where version() like '%linux%'";
 const SILENT = 'select from a table that is locked';
 
 /** A connection on which the given statement times out. */

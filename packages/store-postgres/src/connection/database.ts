@@ -1,12 +1,6 @@
 import { HoldfastError } from '@holdfast/contract';
-import {
-  callFailure,
-  IdleConnections,
-  type Phase,
-  sessionTimeoutMs,
-  type TransactionOptions,
-  withRetries,
-} from '@holdfast/sql-store';
+import { callFailure, IdleConnections, type Phase, type TransactionOptions, withRetries } from '@holdfast/sql-store';
+import { CallProgress, idleTimeoutMs, isRetried } from '@holdfast/sql-store/internal';
 import { boundValues, types } from '../encoding/bound-values.js';
 import type { Statement } from '../sql/schema.js';
 import { isReadOnly, postgresErrors } from './database-errors.js';
@@ -48,28 +42,30 @@ export class Database implements Queries {
     });
   }
 
-  /** Runs one statement in autocommit mode. */
-  run<Row>(statement: Statement | { readonly text: string }, values: readonly unknown[] = []): Promise<Row[]> {
-    return this.#withRetries(() => this.#connected('sent', (client) => this.#send<Row>(client, statement, values)));
+  /** Returns a database on the same pool that waits this long for each response. */
+  withCallTimeout(callTimeoutMs: number): Database {
+    return new Database({ ...this.#options, callTimeoutMs });
   }
 
-  /** Runs `work` in a transaction, which is rolled back if it throws. */
+  /** Runs one statement in autocommit mode. */
+  run<Row>(statement: Statement | { readonly text: string }, values: readonly unknown[] = []): Promise<Row[]> {
+    return this.#withRetries(() => this.#connected('sent', 0, (client) => this.#send<Row>(client, statement, values)));
+  }
+
+  /** Runs `work` in a transaction, which is rolled back if it throws. An `idleMsMax` of 0 means no limit. */
   transaction<Result>(work: (queries: Queries) => Promise<Result>, options?: TransactionOptions): Promise<Result> {
-    // Without the timeout, a client that is cut off mid-transaction could hold its locks for hours.
-    const idleMs = Math.min(
-      sessionTimeoutMs(this.#options.callTimeoutMs),
-      options?.idleMsMax ?? Number.POSITIVE_INFINITY,
-    );
-    const begin = `begin isolation level read committed; set local idle_in_transaction_session_timeout = ${idleMs}`;
+    const idleMs = options?.idleMsMax ?? idleTimeoutMs(this.#options.callTimeoutMs);
     return this.#withRetries(() =>
-      this.#connected('open', async (client, enter) => {
+      this.#connected('open', idleMs, async (client, progress) => {
         // A provided pool may have no query timeout.
         const send = (text: string) => client.query({ text, query_timeout: this.#options.callTimeoutMs });
-        await send(begin);
+        await progress.send(() => send(beginWith(idleMs)));
         try {
-          const result = await work({ run: (statement, values = []) => this.#send(client, statement, values) });
-          enter('committing');
-          await send('commit');
+          const result = await work({
+            run: (statement, values = []) => progress.send(() => this.#send(client, statement, values)),
+          });
+          progress.phase = 'committing';
+          await progress.send(() => send('commit'));
           return result;
         } catch (error) {
           // A lost connection is closed instead, which makes the server roll back.
@@ -94,9 +90,10 @@ export class Database implements Queries {
 
   async #connected<Result>(
     phase: Phase,
-    work: (client: PostgresPoolClient, enter: (phase: Phase) => void) => Promise<Result>,
+    idleMs: number,
+    work: (client: PostgresPoolClient, progress: CallProgress) => Promise<Result>,
   ): Promise<Result> {
-    const { location, reached } = this.#options;
+    const { location, reached, callTimeoutMs } = this.#options;
     let client: PostgresPoolClient;
     try {
       client = await this.#connections.take();
@@ -104,18 +101,19 @@ export class Database implements Queries {
       reached(error);
       throw callFailure(error, 'unsent', location, postgresErrors);
     }
-    let now = phase;
+    const ping = () => this.#send(client, { text: 'select 1' }, []);
+    const progress = new CallProgress(phase, { idleMs, callTimeoutMs, ping, isLost });
     try {
-      const result = await work(client, (next) => {
-        now = next;
-      });
+      const result = await work(client, progress);
       this.#connections.used(client);
       client.off('error', ignore);
       client.release();
       reached(undefined);
       return result;
     } catch (error) {
-      const failure = postgresErrors.isRepeatable(error) ? error : callFailure(error, now, location, postgresErrors);
+      const failure = isRetried(error, postgresErrors)
+        ? error
+        : callFailure(error, progress.phase, location, postgresErrors);
       const lost = isLost(error);
       if (!lost) client.off('error', ignore);
       client.release(lost);
@@ -127,6 +125,14 @@ export class Database implements Queries {
   #withRetries<Result>(call: () => Promise<Result>): Promise<Result> {
     return withRetries(call, this.location, postgresErrors);
   }
+}
+
+/** The settings are local to the transaction, so they pass through a pooler and never affect the application. */
+function beginWith(idleMs: number): string {
+  const begin = `begin isolation level read committed; set local idle_in_transaction_session_timeout = ${idleMs}`;
+  // A server that waits to send a large result is not idle. Systems other than Linux would log an error each time.
+  const whileSending = `select set_config('tcp_user_timeout', '${idleMs}', true) where version() like '%linux%'`;
+  return idleMs === 0 ? begin : `${begin}; ${whileSending}`;
 }
 
 async function taken(pool: PostgresPool): Promise<PostgresPoolClient> {

@@ -13,18 +13,19 @@ interface Privileges {
   readonly may_use_sequences: boolean;
 }
 
-/** $1 schema, $2 the names of the store's tables and sequences. */
+/** $1 schema, $2 the names of the store's tables and sequences. The `last_` sequences are only read. */
 const PRIVILEGES = `
 with s as (select oid from pg_namespace where nspname = $1),
-made as (select c.oid, c.relkind from pg_class c join s on s.oid = c.relnamespace where c.relname = any($2::text[]))
+made as (select c.oid, c.relkind, c.relname
+  from pg_class c join s on s.oid = c.relnamespace where c.relname = any($2::text[]))
 select quote_ident(current_user) as role, quote_ident(current_database()) as database,
   exists (select from s) as has_schema, exists (select from made) as has_tables,
   (select has_schema_privilege(oid, 'usage') from s) as may_use_schema,
   not exists (select from made where case when relkind = 'S' then false else not (has_table_privilege(oid, 'select')
     and has_table_privilege(oid, 'insert') and has_table_privilege(oid, 'update') and has_table_privilege(oid, 'delete'))
     end) as may_use_tables,
-  not exists (select from made where case when relkind = 'S' then not has_sequence_privilege(oid, 'usage') end)
-    as may_use_sequences`;
+  not exists (select from made where case when relkind = 'S' then not has_sequence_privilege(oid,
+    case when starts_with(relname, 'last_') then 'select, usage' else 'usage' end) end) as may_use_sequences`;
 
 /** Returns the GRANT statements that fix a permission error, or `undefined` for any other error. */
 export async function privilegeAdvice(database: Database, schema: string, cause: unknown): Promise<string | undefined> {

@@ -1,5 +1,5 @@
-import process from 'node:process';
 import { StoreOpenError } from '@holdfast/contract';
+import type { StoreLogger } from '@holdfast/sql-store/internal';
 import type { Queries } from './database.js';
 
 const VERSION_MIN = 130_000;
@@ -24,7 +24,12 @@ select current_setting('server_version_num')::int4 as version, current_setting('
   current_setting('transaction_read_only') = 'on' as is_read_only`;
 
 /** @throws StoreOpenError if the server's version or settings would break the store's guarantees */
-export async function checkServer(queries: Queries, location: string, acceptDataLoss: boolean): Promise<void> {
+export async function checkServer(
+  queries: Queries,
+  location: string,
+  acceptDataLoss: boolean,
+  logger: StoreLogger,
+): Promise<void> {
   const [settings] = await queries.run<Settings>({ text: SETTINGS });
   if (settings === undefined) return;
   const problem = problemOf(settings, acceptDataLoss);
@@ -32,7 +37,7 @@ export async function checkServer(queries: Queries, location: string, acceptData
   for (const name of ['fsync', 'full_page_writes'] as const) {
     if (settings[name] !== 'off') continue;
     const warning = `The database ${location} has ${name} = off. An operating system crash can lose committed jobs or corrupt the database.`;
-    process.emitWarning(warning, 'HoldfastWarning');
+    logger.warn(warning);
   }
 }
 

@@ -1,5 +1,5 @@
 /** The escape character in stored strings. */
-export const MARK = '\u0001';
+const MARK = '\u0001';
 const NUL = '\0';
 const MARKED = new RegExp(`${MARK}([01])`, 'g');
 

@@ -89,8 +89,8 @@ const PARAMETERS: { readonly [Name in StatementName]?: (values: Values<Name>, sc
 
 /** The statements whose SQL is built from their arguments. */
 const DYNAMIC = {
-  page: ([scope, below, limit, withPayload, withBytes]: Values<'page'>) =>
-    pageText(scope, { below, limit, withPayload, withBytes }),
+  page: ([scope, below, limit, withPayload, withBytes, withRelations]: Values<'page'>) =>
+    pageText(scope, { below, limit, withPayload, withBytes, withRelations }),
   count: ([scope, limit]: Values<'count'>) => countText(scope, limit),
   countByQueue: ([scope]: Values<'countByQueue'>) => countByQueueText(scope),
   numbers: ([scope]: Values<'numbers'>) => numbersText(scope),
@@ -103,9 +103,9 @@ export class Calls {
   readonly statements: StoreStatements;
   readonly schema: string;
 
-  constructor(schema: string) {
+  constructor(schema: string, hasIdProtection = true) {
     this.schema = schema;
-    this.statements = storeStatements(schema);
+    this.statements = storeStatements(schema, hasIdProtection);
   }
 
   /**

@@ -8,7 +8,9 @@ import { CLONE, ENQUEUE, ENQUEUE_KEYED, ENQUEUE_UNIFORM, REPLACE } from '../sql/
 import * as entries from '../sql/entries.js';
 import { EVENTS, LAST_EVENT, LISTEN_ON } from '../sql/events.js';
 import { ADD_KEY_CHECKS, RESUME_JOBS, TAKE_KEY_CHECKS } from '../sql/followers.js';
-import { DETAIL, LEASE_EXPIRIES, LEASES } from '../sql/job-queries.js';
+import { MOVE_TO_BACK } from '../sql/group-positions.js';
+import { PROTECT_IDS, SINCE_SKIP, withoutIdProtection } from '../sql/id-protection.js';
+import { DEAD_JOBS, DETAIL, LEASE_EXPIRIES, LEASES } from '../sql/job-queries.js';
 import * as keys from '../sql/keys-and-requests.js';
 import * as lanes from '../sql/lanes.js';
 import * as limits from '../sql/limits.js';
@@ -70,6 +72,7 @@ const TEXTS = {
   transfer: actions.TRANSFER,
   remove: actions.REMOVE,
   decide: DECIDE,
+  moveToBack: MOVE_TO_BACK,
   forget: actions.FORGET,
   holdAwaited: awaited.HOLD_AWAITED,
   releaseAwaited: awaited.RELEASE_AWAITED,
@@ -77,6 +80,7 @@ const TEXTS = {
   ends: awaited.ENDS,
   expireJobs: actions.EXPIRE_JOBS,
   snapshot: plans.SNAPSHOT,
+  sinceSkip: SINCE_SKIP,
   hasBeen: plans.SNAPSHOT_REACHED,
   plannedCounts: plans.PLANNED_COUNTS,
   adopt: plans.ADOPT,
@@ -88,6 +92,7 @@ const TEXTS = {
   busyWorkers: BUSY_WORKERS,
   detail: DETAIL,
   leases: LEASES,
+  deadJobs: DEAD_JOBS,
   leaseExpiries: LEASE_EXPIRIES,
   queues: queues.QUEUES,
   queuesNamed: queues.QUEUES_NAMED,
@@ -110,6 +115,7 @@ const TEXTS = {
   forgetLeaseExpiries: sweep.FORGET_LEASE_EXPIRIES,
   forgetRequests: keys.FORGET_REQUESTS,
   forgetWindows: keys.FORGET_WINDOWS,
+  protectIds: PROTECT_IDS,
   nextProcess: NEXT_PROCESS,
   opened: OPENED,
   endWhenSilent: END_WHEN_SILENT,
@@ -149,8 +155,10 @@ const TEXTS = {
 } as const;
 
 /** All statements whose SQL is fixed. */
-export function storeStatements(schema: string) {
-  return statementsIn(TEXTS, schema);
+export function storeStatements(schema: string, hasIdProtection = true) {
+  if (hasIdProtection) return statementsIn(TEXTS, schema);
+  const texts = Object.entries(TEXTS).map(([name, text]) => [name, withoutIdProtection(text)]);
+  return statementsIn(Object.fromEntries(texts) as Record<keyof typeof TEXTS, string>, schema, '-');
 }
 
 export type StoreStatements = ReturnType<typeof storeStatements>;

@@ -1,3 +1,4 @@
+import type { SchemaMigration } from '@holdfast/sql-store/internal';
 import { JOBS } from './0001-jobs.js';
 import { AWAITED } from './0002-awaited.js';
 import { ENTRIES } from './0003-entries.js';
@@ -5,14 +6,14 @@ import { GROUPS } from './0004-groups.js';
 import { LIMITS } from './0005-limits.js';
 import { NOTICES } from './0006-notices.js';
 import { DUE_ENTRIES } from './0007-due-entries.js';
+import { REPLICA_IDENTITY } from './0008-replica-identity.js';
+import { ID_PROTECTION } from './0009-id-protection.js';
 
-export interface Migration {
-  readonly version: number;
-  readonly what: string;
+export interface Migration extends SchemaMigration {
   readonly sql: string;
 }
 
-/** In order. Never edit a released migration; add a new one. */
+/** In order. Never edit a released migration; add a new one, and make it `additive` if possible. */
 export const MIGRATIONS: readonly Migration[] = [
   { version: 1, what: 'jobs and their places', sql: JOBS },
   { version: 2, what: 'awaited jobs', sql: AWAITED },
@@ -21,6 +22,20 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 5, what: 'limits', sql: LIMITS },
   { version: 6, what: 'end notices', sql: NOTICES },
   { version: 7, what: 'the index of due entries', sql: DUE_ENTRIES },
+  {
+    version: 8,
+    what: 'replica identities',
+    sql: REPLICA_IDENTITY,
+    additive: true,
+    ifSkipped: 'Retention will fail if its tables are in a publication.',
+  },
+  {
+    version: 9,
+    what: 'protection of ids',
+    sql: ID_PROTECTION,
+    additive: true,
+    ifSkipped: 'Job ids and tokens can be reused after a failover or a restore.',
+  },
 ];
 
 /** The tables and sequences that the store creates, for detecting name conflicts. */

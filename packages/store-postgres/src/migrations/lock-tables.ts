@@ -3,13 +3,13 @@
  * various orders, and an application's transaction can hold a lock for long. The migration therefore backs off after a
  * short wait, instead of causing a deadlock or blocking every call behind it.
  */
-export function lockTables(tables: readonly string[]): string {
+export function lockTables(tables: readonly string[], attempts = 100): string {
   return `do $$
 declare
   usual_timeout text := current_setting('lock_timeout');
 begin
   perform set_config('lock_timeout', '100ms', true);
-  for attempt in 1..100 loop
+  for attempt in 1..${attempts} loop
     begin
       lock table ${tables.map((table) => `hf.${table}`).join(', ')};
       perform set_config('lock_timeout', usual_timeout, true);

@@ -7,6 +7,7 @@ import {
   type MovingDatabase,
   storeInUseError,
 } from '@holdfast/sql-store';
+import { isOptional } from '@holdfast/sql-store/internal';
 import { Database } from '../connection/database.js';
 import { checkServer } from '../connection/server-checks.js';
 import { neededUpgrade } from '../migrator.js';
@@ -46,12 +47,12 @@ export class PostgresMoving implements MovingDatabase {
 
   async isThere(): Promise<boolean> {
     const { schema, location } = this.#connection;
-    return (await neededUpgrade(this.#database, schema, location)).missing.length === 0;
+    return (await neededUpgrade(this.#database, schema, location)).missing.every(isOptional);
   }
 
   async requireStore(): Promise<void> {
     const { schema, location } = this.#connection;
-    await checkServer(this.#database, location, true);
+    await checkServer(this.#database, location, true, this.#connection.logger);
     if (await this.isThere()) return;
     throw new StoreOpenError(
       location,
@@ -60,8 +61,8 @@ export class PostgresMoving implements MovingDatabase {
   }
 
   async make(): Promise<void> {
-    await checkServer(this.#database, this.#connection.location, false);
-    await migratePostgresStore(this.#options);
+    await checkServer(this.#database, this.#connection.location, false, this.#connection.logger);
+    if (!(await this.isThere())) await migratePostgresStore(this.#options);
   }
 
   /** The snapshot is taken after the locks are granted. */
@@ -86,13 +87,16 @@ export class PostgresMoving implements MovingDatabase {
     locks: readonly string[],
     work: (runSql: RunSql) => Promise<Result>,
   ): Promise<Result> {
-    return this.#database.transaction(async (queries) => {
-      const runSql = sqlRunner(queries, this.#connection.schema, this.#failures);
-      await runSql(`set transaction isolation level ${isolation}`);
-      for (const setting of SETTINGS) await runSql(`set local ${setting}`);
-      for (const lock of locks) await this.#lock(runSql, lock);
-      return work(runSql);
-    });
+    return this.#database.transaction(
+      async (queries) => {
+        const runSql = sqlRunner(queries, this.#connection.schema, this.#failures);
+        await runSql(`set transaction isolation level ${isolation}`);
+        for (const setting of SETTINGS) await runSql(`set local ${setting}`);
+        for (const lock of locks) await this.#lock(runSql, lock);
+        return work(runSql);
+      },
+      { idleMsMax: 0 },
+    );
   }
 
   async #lock(runSql: RunSql, statement: string): Promise<void> {
@@ -110,7 +114,6 @@ export class PostgresMoving implements MovingDatabase {
  */
 const SETTINGS = [
   'statement_timeout = 0',
-  'idle_in_transaction_session_timeout = 0',
   "lock_timeout = '3s'",
   'enable_seqscan = off',
   'enable_hashjoin = off',

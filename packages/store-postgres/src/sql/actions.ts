@@ -110,11 +110,12 @@ const REDRIVEN = liveColumns('x', {
   attempts: '0',
   run_at_ms: 'm.at_ms',
   keyed: 'false',
-  group_position: `case when x.group_key is not null and (select name from hf.queue where id = x.queue_id) = any($5::text[])
+  group_position: `case when x.group_key is not null and x.notice_tag is null
+    and (select name from hf.queue where id = x.queue_id) = any($5::text[])
     then nextval('hf.job_number') else x.group_position end`,
 });
 
-/** $5 names the queues in which a job goes to the back of its group. Failed jobs are skipped. */
+/** $5 names the queues in which a job without a tag goes to the back of its group. Failed jobs are skipped. */
 export const REDRIVE = `
 with ${MOMENT},
 gone as (delete from hf.ended where ${CHOSEN} and ${isIn("'dead'")} and attempts > 0 returning *),

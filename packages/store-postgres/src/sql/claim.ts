@@ -1,5 +1,6 @@
 import { LIMITS_NAMESPACE } from '@holdfast/contract/rules';
 import { appendLedger, LIVE_COLUMNS, liveColumns, MOMENT } from './fragments.js';
+import { nextNumber } from './id-protection.js';
 import { QUEUE_BY_LANE } from './index-keys.js';
 
 /** $2 names or null. The subquery is hashed, whereas `any` would compare each row with every name. */
@@ -36,7 +37,7 @@ const CLAIMED = [
 function lease(order: string, leaseMs: string, worker: string): string {
   return `leased as (
   insert into hf.lease (${LIVE_COLUMNS}, token, worker, leased_at_ms, lease_ms, deadline_ms)
-  select ${liveColumns('p', { attempts: 'p.attempts + 1' })}, nextval('hf.token'), ${worker}, m.at_ms, ${leaseMs}, m.at_ms + ${leaseMs}
+  select ${liveColumns('p', { attempts: 'p.attempts + 1' })}, ${nextNumber('token')}, ${worker}, m.at_ms, ${leaseMs}, m.at_ms + ${leaseMs}
   from (select * from gone order by ${order}) p cross join moment m
   returning number, queue_id, priority, rank_ms, attempts, token, group_key, notice_tag),
 ${appendLedger('leased', { total_claimed: 'count(*)', ready: '-count(*)', leased: 'count(*)' })}

@@ -13,6 +13,7 @@ import {
   wakeGroups,
   writeEvents,
 } from './fragments.js';
+import { nextJobNumberIn, nextNumber } from './id-protection.js';
 
 const COLUMNS = [
   ['queue_id', 'int4'],
@@ -46,7 +47,7 @@ export const ENQUEUE_COLUMNS = COLUMNS.map(([name]) => name);
 export type EnqueueColumn = (typeof COLUMNS)[number][0];
 
 /** The columns that can differ between uniform jobs. */
-export const PER_JOB: ReadonlySet<EnqueueColumn> = new Set(['payload_text', 'payload_size']);
+const PER_JOB: ReadonlySet<EnqueueColumn> = new Set(['payload_text', 'payload_size']);
 /** The columns that must be null or zero in uniform jobs. */
 export const ABSENT_IF_UNIFORM: ReadonlySet<EnqueueColumn> = new Set([
   'payload_bytes',
@@ -122,7 +123,7 @@ function enqueueText(keyed: boolean): string {
   return `
 with ${MOMENT}, ${GIVEN},
 numbered as materialized (
-  select nextval('hf.job_number') as number, g.*, ${startColumns('g.at_ms', 'g.suspended')}
+  select ${nextJobNumberIn('$1::int4[]')} as number, g.*, ${startColumns('g.at_ms', 'g.suspended')}
   from (select * from given order by ord) g),
 stored as (
   insert into hf.job (number, ${JOB_COLUMNS}, enqueued_at_ms)
@@ -171,7 +172,7 @@ export const ENQUEUE_UNIFORM = `
 with ${MOMENT},
 stored as (
   insert into hf.job (number, payload_text, payload_size, ${JOB_OWN.join(', ')}, enqueued_at_ms)
-  select nextval('hf.job_number'), text, octet_length(text), ${JOB_OWN.map(uniform).join(', ')}, ${AT}
+  select ${nextJobNumberIn(`array[${uniform('queue_id')}]`)}, text, octet_length(text), ${JOB_OWN.map(uniform).join(', ')}, ${AT}
   from unnest($1::text[]) text
   returning number),
 to_ready as (
@@ -246,7 +247,7 @@ origin as (
   left join hf.ready r on r.number = p.number left join hf.scheduled s on s.number = p.number
   left join hf.lease l on l.number = p.number left join hf.ended e on e.number = p.number where p.number = $1),
 numbered as materialized (
-  select nextval('hf.job_number') as number, o.queue_id, o.name, o.priority, o.group_key, o.cost, m.at_ms
+  select ${nextNumber('job_number')} as number, o.queue_id, o.name, o.priority, o.group_key, o.cost, m.at_ms
   from origin o cross join moment m),
 stored as (
   insert into hf.job (number, queue_id, name, max_attempts, backoff_base_ms, backoff_max_ms, backoff_doubles,

@@ -43,6 +43,9 @@ const LAST_ERROR = `
     where a.number = j.number and a.error_class is not null and (e.state = 'dead' or s.attempts > 0)
     order by a.token desc limit 1) f on true`;
 
+const LAST_WORKER = `coalesce(l.worker, e.worker, (
+  select a.worker from hf.attempt a where a.number = j.number and a.attempt > 0 order by a.token desc limit 1))`;
+
 /** The transaction that moved the job to its current state. */
 const CHANGED_IN = 'coalesce(r.changed_in, s.changed_in, l.changed_in, e.changed_in)';
 
@@ -50,7 +53,7 @@ const ROW = `
   j.number, j.queue_id, q.name as queue, j.name, j.max_attempts, j.enqueued_at_ms, j.payload_size,
   case when r.number is not null then 'ready' when s.number is not null then 'scheduled'
     when l.number is not null then 'leased' else e.state end as state,
-  ${fromAnyState('priority', 'attempts', 'run_at_ms', 'group_key')}, s.suspended_run_at_ms,
+  ${fromAnyState('priority', 'attempts', 'run_at_ms', 'group_key', 'notice_tag')}, s.suspended_run_at_ms,
   coalesce(r.updated_at_ms, s.updated_at_ms, l.leased_at_ms, e.ended_at_ms) as updated_at_ms,
   coalesce(r.expires_at_ms, s.expires_at_ms) as expires_at_ms,
   l.token, l.worker, l.leased_at_ms, l.lease_ms, l.deadline_ms - m.at_ms as remaining_ms, f.error_class, f.error_message`;
@@ -59,7 +62,7 @@ const ROW = `
 export const DETAIL = `
 with ${MOMENT}
 select ${ROW}, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedupe_key, j.cloned_from,
-  ${fromAnyState('cost', 'notice_tag')}, ${FOLLOWS} as follows,
+  ${fromAnyState('cost')}, ${FOLLOWS} as follows,
   e.result_text, e.result_bytes, e.result_size, e.cancel_cause, e.token as acked_token, e.worker as acked_worker,
   e.leased_at_ms as acked_leased_at_ms,
   (select json_agg(a order by a.token) from hf.attempt a where a.number = j.number) as attempt_log,
@@ -69,6 +72,13 @@ select ${ROW}, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedup
     left join hf.queue f on f.id = a.from_queue_id left join hf.queue o on o.id = a.to_queue_id
     where a.number = j.number) t) as acts
 from ${ALL_JOBS} p ${JOBS_OF} ${LAST_ERROR} cross join moment m where p.number = $1`;
+
+/** $1 job numbers. `offset 0` forces a lookup for each. */
+export const DEAD_JOBS = `
+with ${MOMENT}
+select ${ROW} from unnest($1::int8[]) as g(number)
+  cross join lateral (select number, queue_id, state from hf.ended where number = g.number offset 0) p
+  ${EACH_OF} ${LAST_ERROR} cross join moment m where p.state = 'dead'`;
 
 interface BoundSql {
   readonly text: string;
@@ -80,6 +90,7 @@ interface PageBounds {
   readonly limit: number;
   readonly withPayload: boolean;
   readonly withBytes?: boolean | undefined;
+  readonly withRelations?: boolean | undefined;
 }
 
 /** Up to this many jobs of one queue and state are sorted in memory. */
@@ -94,10 +105,11 @@ export function pageText(scope: JobScope, bounds: PageBounds): BoundSql {
   const isDivided = scope.queueId !== undefined && stateOf(scope) !== undefined;
   const numbers = isDivided ? numbersInQueueState(scope, where, bounds) : numbersBelow(scope, where, bounds);
   const payload = `${bounds.withPayload ? ', j.payload_text' : ''}${bounds.withBytes ? ', j.payload_bytes' : ''}`;
+  const relations = bounds.withRelations ? `, j.headers, ${LAST_WORKER} as last_worker` : '';
   const text = `
 with ${MOMENT},
 ${numbers}
-select ${ROW}${payload} from p ${EACH_OF} ${LAST_ERROR} cross join moment m order by p.number desc`;
+select ${ROW}${payload}${relations} from p ${EACH_OF} ${LAST_ERROR} cross join moment m order by p.number desc`;
   return { text, values };
 }
 
@@ -173,7 +185,7 @@ function stateOf({ state, errorFingerprint }: JobScope): JobState | undefined {
 }
 
 function wanted(scope: JobScope) {
-  const { queueId, name, errorFingerprint, since, numbers } = scope;
+  const { queueId, name, errorFingerprint, since, numbers, flow } = scope;
   const state = stateOf(scope);
   const conditions: string[] = [];
   const values: unknown[] = [];
@@ -189,6 +201,7 @@ function wanted(scope: JobScope) {
     conditions.push(`${at}.queue_id <> all(array(select id from hf.queue where name like 'holdfast.%'))`);
   else conditions.push(`${at}.queue_id = ${add(queueId)}::int4`);
   if (name !== undefined) conditions.push(`${at}.name = ${add(name)}`);
+  if (flow !== undefined && state !== undefined) conditions.push(`split_part(${at}.notice_tag, '.', 1) = ${add(flow)}`);
   // Inlined, so that the planner sees how narrow the range is.
   if (numbers !== undefined) conditions.push(`${at}.number between ${numbers.from} and ${numbers.below - 1}`);
   return { where: conditions.join(' and '), values };

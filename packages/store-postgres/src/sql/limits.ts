@@ -106,4 +106,4 @@ with counts as (
 select group_key, coalesce(sum(count) filter (where state in ('ready', 'scheduled')), 0)::int8 as waiting,
   coalesce(sum(count) filter (where state = 'leased'), 0)::int8 as leased, count(*) over () as total
 from counts group by group_key having not $4 or min(position) = min(position) filter (where state = 'dead')
-order by waiting desc, group_key limit $5`;
+order by group_key = $2 desc, waiting desc, group_key limit $5`;

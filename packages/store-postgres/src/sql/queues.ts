@@ -1,5 +1,6 @@
 import { COUNTS, THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
 import { deleteBatch, HAS_LISTENERS, MOMENT } from './fragments.js';
+import { IDS_ARE_PROTECTED } from './id-protection.js';
 
 /** Exact counts: the folded counters plus the ledger, read in one snapshot. */
 export const SUMS = `sums as (
@@ -100,7 +101,8 @@ export const FORGET_THROUGHPUT = deleteBatch(
 
 export const QUEUE_IDS = 'select id, name from hf.queue where name = any($1::text[])';
 export const ADD_QUEUES = `
-insert into hf.queue (name) select distinct n from unnest($1::text[]) n order by n on conflict (name) do nothing`;
+insert into hf.queue (name) select distinct n from unnest($1::text[]) n where ${IDS_ARE_PROTECTED}
+order by n on conflict (name) do nothing`;
 
 /** $2 is the duration in milliseconds, or null. Pausing a paused queue keeps its `paused_since_ms`. */
 export const PAUSE = `

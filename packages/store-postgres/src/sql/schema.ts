@@ -14,14 +14,18 @@ export interface Statement {
   readonly text: string;
 }
 
-/** Fills the schema into each text, and names the statements. */
+/**
+ * Fills the schema into each text, and names the statements.
+ * @param variant keeps the names of different texts apart, because stores can share a pool
+ */
 export function statementsIn<Name extends string>(
   texts: Readonly<Record<Name, string>>,
   schema: string,
+  variant = '',
 ): Readonly<Record<Name, Statement>> {
   const entries = Object.entries<string>(texts).map(([name, text]) => [
     name,
-    { name: `${schema}.${name}`, text: inSchema(text, schema) },
+    { name: `${schema}${variant}.${name}`, text: inSchema(text, schema) },
   ]);
   return Object.fromEntries(entries) as Record<Name, Statement>;
 }

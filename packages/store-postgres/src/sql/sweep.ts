@@ -1,6 +1,6 @@
+import { FLOW_ID_LENGTH } from '@holdfast/contract/internal';
 import { BATCH_ROWS, NEVER_MS } from '@holdfast/sql-store';
 import { appendLedger, deleteBatch, LIVE_COLUMNS, liveColumns, MOMENT, wakeGroups } from './fragments.js';
-import { DEAD_BY_POSITION, QUEUE_BY_POSITION } from './index-keys.js';
 
 /** The leader runs this on every sweep, so it reads only indexes and small tables. */
 export const DUE_WORK = `
@@ -56,16 +56,25 @@ function allOf(text: string): string {
   return `select array(${text})::text as numbers`;
 }
 
+function isSpared(sparesGroups: string): string {
+  return `((${sparesGroups} and e.group_key is not null)
+    or ($2 = 'dead' and (substr(e.notice_tag, ${FLOW_ID_LENGTH + 1}, 1) = '.') is true))`;
+}
+
 /**
  * $1 queue, $2 state, $3 the number of jobs to keep, $4 limit. The last parameter of these statements spares groups.
  */
 export const BEYOND_COUNT = allOf(`
-select number from hf.ended where queue_id = $1 and state = $2 and not ($5 and group_key is not null) order by end_number
+select number from hf.ended e where queue_id = $1 and state = $2 and not ${isSpared('$5')} order by end_number
 limit least($4::int8, greatest(0, (
-  select coalesce(sum(case $2 when 'completed' then completed when 'dead' then dead else cancelled end), 0) from (
-    select completed, dead, cancelled from hf.queue_count where queue_id = $1
-    union all select completed, dead, cancelled from hf.ledger where queue_id = $1) c) - $3::int8 - (
-  select count(*) from hf.ended where $5 and ${QUEUE_BY_POSITION} = $1 and group_key is not null and ${DEAD_BY_POSITION})))`);
+  select case when excess <= 0 or $2 <> 'dead' then excess
+    else excess - (select count(*) from hf.ended e where queue_id = $1 and state = $2 and ${isSpared('$5')}) end
+  from (
+    select coalesce(sum(case $2 when 'completed' then completed when 'dead' then dead else cancelled end), 0)
+      - $3::int8 as excess
+    from (
+      select completed, dead, cancelled from hf.queue_count where queue_id = $1
+      union all select completed, dead, cancelled from hf.ledger where queue_id = $1) c) x)))`);
 
 /** $3 maximum age and $4 its rounding, in milliseconds. Every job that ended before an expired one is included. */
 export const BEYOND_AGE = allOf(`
@@ -73,8 +82,8 @@ select number from (
   select number, ended_at_ms, max(end_number) filter (
     where ceil((ended_at_ms + $3::int8)::numeric / $4::int8) * $4::int8 <= hf.now_ms()) over () as last, end_number
   from (
-    select number, ended_at_ms, end_number from hf.ended
-    where queue_id = $1 and state = $2 and not ($6 and group_key is not null) order by end_number limit $5) h) x
+    select number, ended_at_ms, end_number from hf.ended e
+    where queue_id = $1 and state = $2 and not ${isSpared('$6')} order by end_number limit $5) h) x
 where end_number <= last order by end_number`);
 
 /** $3 is the maximum size of payloads and results, in bytes. */
@@ -82,7 +91,7 @@ export const BEYOND_BYTES = allOf(`
 select number from (
   select e.number, e.end_number, sum(e.result_size + j.payload_size) over (order by e.end_number desc) as bytes
   from hf.ended e join hf.job j using (queue_id, number)
-  where e.queue_id = $1 and e.state = $2 and not ($5 and e.group_key is not null)) x
+  where e.queue_id = $1 and e.state = $2 and not ${isSpared('$5')}) x
 where bytes > $3::int8 order by end_number limit $4`);
 
 export const FORGET_EVENTS = deleteBatch('hf.event', 'at_ms < (select hf.now_ms()) - $1::int8');

@@ -85,9 +85,9 @@ export function kyselyTransaction<Query>(
   };
 }
 
-/** The transaction object of Drizzle's `db.transaction()`, with the `pg` driver. */
+/** The transaction object of Drizzle's `db.transaction()`, with the `pg` or postgres.js driver. */
 export interface DrizzleTransaction<Query> {
-  execute(query: Query): PromiseLike<{ readonly rows: readonly unknown[] }>;
+  execute(query: Query): PromiseLike<{ readonly rows: readonly unknown[] } | readonly unknown[]>;
 }
 
 export interface DrizzleSql<Query, Part> {
@@ -107,7 +107,8 @@ export function drizzleTransaction<Query, Part>(
       const parts = text.split(/(\$\d+)/).map((part) => {
         return part.startsWith('$') ? sql.param(values[Number(part.slice(1)) - 1]) : sql.raw(part);
       });
-      return (await transaction.execute(sql.join(parts))).rows as readonly object[];
+      const result = await transaction.execute(sql.join(parts));
+      return ('rows' in result ? result.rows : result) as readonly object[];
     },
   };
 }

@@ -14,7 +14,9 @@ describe('an unusable database', () => {
   it('reports a missing URL only when the store is opened', async () => {
     const source = postgresStore({ connectionString: process.env.HOLDFAST_TEST_NOT_SET });
     expect(source.location).toBe('a PostgreSQL database');
-    await expect(source.open()).rejects.toThrow(/connectionString is undefined.*Is the environment variable set\?/);
+    await expect(source.open()).rejects.toThrow(
+      /connectionString must be .* received undefined.*Is the environment variable set\?/,
+    );
   });
 
   it('names an unreachable server in the error, without the password', async () => {
@@ -30,7 +32,7 @@ describe('an unusable database', () => {
       const opened = openPostgresStore({ connectionString: given as string });
       await expect(opened).rejects.toThrow(InvalidArgumentError);
       await expect(opened).rejects.toThrow(
-        /connectionString.*postgres:\/\/user@host\/database\. In the password, write # as %23/,
+        /connectionString.*postgres:\/\/user@host\/database, but received .*\. In the password, write # as %23/,
       );
       await expect(opened).rejects.not.toThrow(/cret/);
     },

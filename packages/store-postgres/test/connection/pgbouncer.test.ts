@@ -189,7 +189,10 @@ it('rejects a transaction-mode pooler with session: true, before changing anythi
       await expect(harness.open(where)).rejects.toThrow(/shared .* transaction.*session: false/);
     }
     clearInterval(busy);
-    await expect(harness.open({ connectionString: bouncer.url })).rejects.toThrow(/session: false/);
+    await expect(harness.open({ connectionString: bouncer.url })).rejects.toMatchObject({
+      reason: 'transactionPooler',
+      message: expect.stringContaining('session: false'),
+    });
     expect(await harness.query('select 1 from pg_namespace where nspname = $1', [harness.schema])).toEqual([]);
     const { rows } = await pool.query("select current_setting('enable_seqscan') as seqscan");
     expect(rows).toEqual([{ seqscan: 'on' }]);
@@ -222,7 +225,9 @@ it('rejects a provided pool of one connection unless session is false', async (c
   const harness = new PostgresHarness(database.url, { connectionString: undefined });
   const pool = new pg.Pool({ connectionString: database.url, max: 1 });
   try {
-    await expect(harness.open({ pool })).rejects.toThrow(/pool\.max is 1, .*session: false/);
+    await expect(harness.open({ pool })).rejects.toThrow(
+      /pool\.max must be at least 2, but received 1.*session: false/,
+    );
     const store = await harness.open({ pool, session: false });
     expect(await store.enqueue([JOB])).toHaveLength(1);
   } finally {

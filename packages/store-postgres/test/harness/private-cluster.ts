@@ -1,8 +1,8 @@
 import { execFile, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { access, chown, mkdtemp, readdir, rm } from 'node:fs/promises';
+import { access, chown, mkdtemp, readdir, realpath, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import process from 'node:process';
 import { promisify } from 'node:util';
 import { freePort } from '@holdfast/store-tests';
@@ -65,6 +65,18 @@ export class PrivateCluster {
     await this.#run('pg_ctl', '-w', '-l', join(this.directory, 'server.log'), '-o', options, 'start');
   }
 
+  /** Returns a base backup that `up` starts as a standby of this server. */
+  async standby(): Promise<PrivateCluster> {
+    const copy = new PrivateCluster(await serverDirectory(this.#identity), await freePort(), this.#bin, this.#identity);
+    await this.runClient('pg_basebackup', '-D', copy.directory, '--checkpoint=fast', '--no-sync', '-R');
+    process.once('exit', copy.#atExit);
+    return copy;
+  }
+
+  async runClient(program: string, ...programArguments: string[]): Promise<void> {
+    await run(join(this.#bin, program), [`--dbname=${this.url}`, ...programArguments], this.#identity);
+  }
+
   /** Crashes the server. Unlike in a power loss, the operating system's buffers survive. */
   async down(): Promise<void> {
     await this.#run('pg_ctl', '-w', '-m', 'immediate', 'stop');
@@ -99,7 +111,8 @@ async function binaries(): Promise<string | undefined> {
       () => true,
       () => false,
     );
-    if (isThere) return directory;
+    // PATH may have links to only some of the programs.
+    if (isThere) return dirname(await realpath(join(directory, 'initdb')));
   }
   return undefined;
 }

@@ -9,10 +9,12 @@ import {
 } from '@holdfast/store-tests/suites';
 import { EntitySchema, MikroORM } from '@mikro-orm/postgresql';
 import { drizzle } from 'drizzle-orm/node-postgres';
+import { drizzle as drizzleOnPostgresJs } from 'drizzle-orm/postgres-js';
 import { sql as drizzleSql } from 'drizzle-orm/sql';
 import knex from 'knex';
 import { CompiledQuery, Kysely, PostgresDialect, type Transaction } from 'kysely';
 import pg from 'pg';
+import postgres from 'postgres';
 import { DataSource } from 'typeorm';
 import { expect, it } from 'vitest';
 import {
@@ -65,6 +67,14 @@ const libraries: Record<string, Library<PostgresTransaction>> = {
     return {
       run: (work) => db.transaction((transaction) => work(drizzleTransaction(transaction, drizzleSql))),
       end: () => pool.end(),
+    };
+  },
+  async 'drizzle with postgres.js'(url) {
+    const client = postgres(url, { max: 1 });
+    const db = drizzleOnPostgresJs(client);
+    return {
+      run: (work) => db.transaction((transaction) => work(drizzleTransaction(transaction, drizzleSql))),
+      end: () => client.end(),
     };
   },
   async typeorm(url) {

@@ -1,13 +1,6 @@
 import type { JobStore, Random, RetentionOptions } from '@holdfast/contract';
-import { isSearch } from '@holdfast/contract/rules';
 import { type MemoryStore, memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
-import {
-  type Operation,
-  type OperationMix,
-  type PlannedFilter,
-  type RestartKind,
-  randomOperations,
-} from './operations.js';
+import { type Operation, type OperationMix, type RestartKind, randomOperations } from './operations.js';
 import { StoreDriver, type Tolerances } from './store-driver.js';
 
 /** What a store must be opened with in order to behave like the memory store. */
@@ -132,6 +125,7 @@ class StorePair {
   readonly #expected: StoreDriver;
   readonly #test: DifferentialTest;
   readonly #comparesFlows: boolean;
+  #wasClockSetBack = false;
 
   constructor(subject: Subject, clock: VirtualClock, test: DifferentialTest) {
     this.#test = test;
@@ -164,23 +158,14 @@ class StorePair {
         return this.#subject.advance?.(operation.ms) ?? this.#clock.advance(operation.ms);
       case 'setWall':
         this.#clock.setWall(operation.byMs);
+        this.#wasClockSetBack ||= operation.byMs < 0;
         // A store may not notice the jump until its next call.
         return Promise.all([this.#actual.store.queues(), this.#memory.queues()]);
       case 'restart':
         return this.#restart(operation.how);
-      case 'plan':
-        return this.#plan(operation.filter);
       default:
         return this.#compare(operation.type, (driver) => driver.apply(operation));
     }
-  }
-
-  #plan(filter: PlannedFilter): Promise<void> {
-    const omitsFuture = this.#test.plansReadyJobsByTime && filter.state === 'ready' && isSearch(filter);
-    const expected = omitsFuture ? { ...filter, updatedBeforeMs: this.#clock.now() + 1 } : filter;
-    return this.#compare('plan', (driver) =>
-      driver.apply({ type: 'plan', filter: driver === this.#expected ? expected : filter }),
-    );
   }
 
   async #restart(how: RestartKind): Promise<void> {
@@ -193,6 +178,11 @@ class StorePair {
     if (how === 'closed') await this.#compare('waitingClaims', (driver) => driver.takeClaimResults());
     this.#actual.abandonClaims();
     this.#expected.abandonClaims();
+    // A replay cannot always tell whether a job changed before or after a plan: the log has only timestamps for jobs
+    // that were moved or became due, and no record of when a debounced follower was resumed.
+    if (this.#test.compacts || this.#test.limits || this.#wasClockSetBack) {
+      for (const driver of [this.#actual, this.#expected]) driver.forgetPlan();
+    }
   }
 
   async #compare(name: string, read: (driver: StoreDriver) => unknown): Promise<void> {

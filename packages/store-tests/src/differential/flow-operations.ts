@@ -1,5 +1,5 @@
 /** Random commits with suspended jobs, notice tags and decisions, and the comparable form of notices. */
-import type { CommitJob, DeadGroup, Decision, Entry, EntryStore, JobId, NewJob } from '@holdfast/contract';
+import type { CommitJob, Decision, Entry, EntryStore, JobId, NewJob } from '@holdfast/contract';
 import { NOTICES_NAMESPACE } from '@holdfast/contract/rules';
 import type { SeededRandom } from '@holdfast/testing';
 import { between, picks } from './random-values.js';
@@ -46,7 +46,7 @@ export class FlowDriver {
 
   async commit(store: EntryStore, call: FlowCommit): Promise<unknown> {
     const jobs = call.jobs.map(({ dedupe: _, ...job }, index) =>
-      job.noticeTag === undefined ? job : { ...job, noticeTag: `job-${this.#ids.length + index}` },
+      job.noticeTag === undefined ? job : { ...job, noticeTag: `flow-${index % 2}.${this.#ids.length + index}` },
     );
     const decisions = new Map(call.decide.map(({ pick, to }) => [this.#id(pick), to]));
     const deleted = call.deletesNotices ? await noticeEntries(store) : [];
@@ -76,12 +76,6 @@ export async function readNotices(store: EntryStore): Promise<string[]> {
   const tagOf = (value: string) => value.slice(0, value.indexOf(' '));
   const values = (await noticeEntries(store)).map(({ value }) => value);
   return values.sort((one, other) => tagOf(one).localeCompare(tagOf(other)));
-}
-
-/** Returns the fields of a result that decisions make incomparable. */
-export function incomparableFields(result: Partial<DeadGroup>): string[] {
-  // A group may have fewer samples once jobs have left it, which revivals make common.
-  return result.errorClass === ERROR.class ? ['samples'] : [];
 }
 
 async function noticeEntries(store: EntryStore): Promise<readonly Entry[]> {

@@ -71,8 +71,6 @@ export interface OperationMix {
   readonly virtualTimers?: boolean;
   /** Adds limits, groups, costs, holds and debouncing, and leaves out jumps of the wall clock. */
   readonly limits?: boolean;
-  /** Operations to leave out. */
-  readonly excluded?: readonly Operation['type'][];
   /** The weight of each kind of restart. The weights of all other operations add up to about 70. */
   readonly restarts?: Readonly<Partial<Record<RestartKind, number>>>;
 }
@@ -84,13 +82,24 @@ const ERRORS: readonly JobError[] = [
   { class: 'TypeError', message: 'no such thing\nat all' },
   { class: 'TypeError', message: 'box 7 is full', stack: 'TypeError\n    at send (/app/src/mail.js:3:1)' },
 ];
-const PLAN_FILTERS = [{}, { queue: 'a' }, { name: 'x' }, { attemptsMin: 1 }, { queue: 'b', errorClass: 'TypeError' }];
+const RELATION_FILTERS = [{ flow: 'flow-0' }, { schedule: 'nightly' }, { worker: 'worker' }, { worker: 'waiting' }];
+const HEADERS = { trace: 'a', 'holdfast-schedule': '1000 nightly' };
+const PLAN_FILTERS = [
+  {},
+  { queue: 'a' },
+  { name: 'x' },
+  { attemptsMin: 1 },
+  { queue: 'b', errorClass: 'TypeError' },
+  ...RELATION_FILTERS,
+];
 const BROWSE_FILTERS: readonly JobFilter[] = [
   {},
   { queue: 'a' },
   { state: 'dead' },
   { state: 'dead', queue: 'a' },
   { state: 'completed', name: 'x' },
+  { state: 'scheduled', attemptsMin: 1 },
+  ...RELATION_FILTERS,
 ];
 
 const COMMON: readonly Weighted[] = [
@@ -123,7 +132,7 @@ const WITH_VIRTUAL_TIMERS: readonly Weighted[] = [
 export function randomOperations(
   random: SeededRandom,
   [min, max]: readonly [min: number, max: number],
-  { virtualTimers = false, limits = false, restarts = {}, excluded = [] }: OperationMix,
+  { virtualTimers = false, limits = false, restarts = {} }: OperationMix,
 ): Operation[] {
   const choices = [...COMMON, ...(virtualTimers ? WITH_VIRTUAL_TIMERS : [])];
   const limitCalls = new LimitCalls(random, new VirtualClock().now());
@@ -141,10 +150,9 @@ export function randomOperations(
     // Reached only through rounding errors.
     return enqueue(random);
   });
-  const included = operations.filter(({ type }) => !excluded.includes(type));
-  if (!limits) return included;
+  if (!limits) return operations;
   const settings = Array.from({ length: between(random, 0, 10) }, () => limitCalls.setLimits());
-  const limited = included.flatMap((operation) => withLimits(random, operation));
+  const limited = operations.flatMap((operation) => withLimits(random, operation));
   return [...settings, ...(virtualTimers ? limited.flatMap(withoutRacingClaims) : limited)];
 }
 
@@ -220,7 +228,7 @@ function newJob(random: SeededRandom): NewJob {
     delayMs: random.chance(0.7) ? 0 : between(random, 1, 3000),
     backoff: backoff(random),
     ...(random.chance(0.25) ? { expiresInMs: 3500 } : {}),
-    ...(random.chance(0.3) ? random.pick([{ headers: { trace: 'a' }, timeoutMs: 5 }, { timeoutMs: 70 }]) : {}),
+    ...(random.chance(0.3) ? random.pick([{ headers: HEADERS, timeoutMs: 5 }, { timeoutMs: 70 }]) : {}),
     ...(random.chance(0.4) ? { dedupe } : {}),
   };
 }

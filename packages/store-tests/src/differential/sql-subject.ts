@@ -2,7 +2,7 @@ import type { SqlStore } from '@holdfast/sql-store';
 import type { VirtualClock } from '@holdfast/testing';
 import type { Subject } from './compare-stores.js';
 
-export interface SqlSubjectParts {
+interface SqlSubjectParts {
   /** Its SQL must read the time that `setTime` sets. */
   readonly store: SqlStore<unknown>;
   readonly clock: VirtualClock;

@@ -11,7 +11,7 @@ import {
   RequestMismatchError,
 } from '@holdfast/contract';
 import { LIMITS_NAMESPACE, limitKey } from '@holdfast/contract/rules';
-import { FlowDriver, incomparableFields, readNotices } from './flow-operations.js';
+import { FlowDriver, readNotices } from './flow-operations.js';
 import { type LimitCall, priorityOf, SCOPES } from './limit-operations.js';
 import type { PlannedFilter, StoreCall } from './operations.js';
 import { QUEUES } from './random-values.js';
@@ -22,11 +22,6 @@ export interface Tolerances {
   readonly ignoredFields?: readonly string[];
   /** The store compacts its history, so after a restart it may have lost throughput counts and idle queues. */
   readonly compacts?: boolean;
-  /**
-   * The store does not record when a job becomes due. After the clock was set back, a planned search therefore omits
-   * the ready jobs whose update time is in the future, because they look as if they became due after the plan.
-   */
-  readonly plansReadyJobsByTime?: boolean;
 }
 
 type CallOf<Type> = Extract<StoreCall, { type: Type }>;
@@ -124,6 +119,10 @@ export class StoreDriver {
     this.#waiting = [];
   }
 
+  forgetPlan(): void {
+    this.#planned = undefined;
+  }
+
   /** Reads the store's observable state, with all queries issued in one turn. */
   async readState(): Promise<unknown> {
     const { store } = this;
@@ -162,19 +161,17 @@ export class StoreDriver {
   normalize(result: unknown): unknown {
     if (Array.isArray(result)) return result.map((item) => this.normalize(item));
     if (typeof result !== 'object' || result === null) return result;
-    const ignored = [...(this.#tolerances.ignoredFields ?? []), ...incomparableFields(result)];
+    const ignored = this.#tolerances.ignoredFields ?? [];
     const fields = Object.entries(result).filter(([key]) => !ignored.includes(key));
     return Object.fromEntries(fields.map(([key, value]) => [key, this.#normalizeField(key, value)]));
   }
 
   #normalizeField(key: string, value: unknown): unknown {
-    if (key === 'id' || key === 'clonedFrom' || key === 'follows') return this.#ids.indexOf(String(value));
+    if (['id', 'clonedFrom', 'follows', 'oldestLease'].includes(key)) return this.#ids.indexOf(String(value));
     if (key === 'samples') return (value as readonly string[]).map((id) => this.#ids.indexOf(id));
     if (key === 'token') return this.#leases.findIndex(({ token }) => token === value);
-    // Cursors are opaque, and the times of a dead group may include jobs that have left it.
-    if (key === 'next' || key === 'firstDeadAtMs' || key === 'lastDeadAtMs') return typeof value;
-    // Leases of the same millisecond have no defined order.
-    if (key === 'oldestLease') return typeof value;
+    // Cursors are opaque.
+    if (key === 'next') return typeof value;
     // How far a search reads ahead is up to the store.
     if (key === 'scan') return typeof value;
     return this.normalize(value);

@@ -13,6 +13,7 @@ export const FLOW_TEST_TIMEOUT_MS = IS_FULL_SIZE ? 600_000 : 90_000;
 const QUEUE = 'sums';
 const FAN_IN = IS_FULL_SIZE ? 5000 : 300;
 const DIAMONDS = IS_FULL_SIZE ? 1000 : 30;
+const DAY_MS = 86_400_000;
 const SEAL_WITHIN_MS = 3_600_000;
 
 export type FlowTest = (title: string, run: (createStorage: CreateFlowStorage) => Promise<void>) => void;
@@ -23,13 +24,53 @@ export function exerciseFlows(test: FlowTest): void {
   add('F1: each job of a diamond runs once, with the results of its dependencies', completeDiamond);
   add('F2: a cycle, an unknown key and too many jobs are rejected, and store nothing', rejectFlows);
   add('F3, F4: a dead job ends its dependant, and its redrive resumes the flow', redriveCause);
+  add('a retried callback waits for the retried jobs, and an expired job stays expired', checkStarts);
   add('F5: removing a dependency cancels its dependant, unless that runs in any case', removeDependency);
-  add('a flow ends although its last decision finds the job already dead', endAfterSkippedDecision);
+  add('a flow ends when a dependency of a failed job is cancelled', cancelAfterFailure);
   add('a batch ends when it is sealed after its dead callback was removed', sealWithoutCallback);
   add(`F6: a job reads ${FAN_IN} results although no completed job is kept`, fanIn, { completed: { count: 0 } });
   add(`F7: in ${DIAMONDS} diamonds, D is released once when B and C are acked at once`, ackSiblingsAtOnce);
   add('F8: the callback of a batch runs once, after the seal, with the counts', sealBatch);
   add('F9: an empty batch runs its callback, and one that is never sealed dies', neverSeal);
+  add('retention keeps what a retry needs, and then deletes everything', retryUnderRetention, {
+    completed: { count: 0 },
+    dead: { count: 1, ageMs: 30 * DAY_MS },
+    flows: { completed: { count: 0 }, dead: { count: 0 } },
+  });
+}
+
+async function retryUnderRetention(deployment: Deployment): Promise<void> {
+  workOnSums(deployment, (name) => name === 'cause');
+  const queue = deployment.queue(QUEUE);
+  const enqueueDying = async () => {
+    const flow = await deployment.flows.enqueue({
+      input: queue.draft('input', 1),
+      cause: queue.draft('cause', 2, { after: ['input'] }),
+      dependant: queue.draft('dependant', 4, { after: ['cause'] }),
+    });
+    await deployment.reached(flow.id, 'dead');
+    return flow;
+  };
+  const displaced = await enqueueDying();
+  const { id, jobs } = await enqueueDying();
+  await deployment.eventually(async () => expect(await deployment.flows.get(displaced.id)).toBeUndefined());
+  await deployment.restart();
+  await deployment.advance(20 * DAY_MS);
+  await createCoordinator({ store: deployment.store }).runUntilIdle();
+  expect(await deployment.store.jobStates?.([displaced.jobs.dependant, jobs.dependant])).toEqual(['missing', 'dead']);
+
+  const sums: number[] = [];
+  await deployment.flows.retry(id);
+  deployment.work<number>(QUEUE, async ({ payload }, context) => {
+    sums.push(payload + (await sumOfDependencies(context)));
+    return sums.at(-1);
+  });
+  await deployment.eventually(async () => {
+    expect(await deployment.store.entries?.({ namespace: 'holdfast.flows', prefix: '', limit: 1 })).toMatchObject({
+      entries: [],
+    });
+  });
+  expect(sums).toEqual([3, 7]);
 }
 
 /**
@@ -99,6 +140,30 @@ async function redriveCause(deployment: Deployment): Promise<void> {
   expect([await deployment.queue(QUEUE).waitFor(jobs.D), runs.toSorted()]).toEqual([5, ['A', 'B', 'B', 'C', 'D']]);
 }
 
+async function checkStarts(deployment: Deployment): Promise<void> {
+  const { store, flows } = deployment;
+  const [queue, reports] = [deployment.queue(QUEUE), deployment.queue('reports')];
+  const batch = await flows.openBatch({ callback: reports.draft('report', null) });
+  await batch.add([queue.draft('row', 1)]);
+  await batch.seal();
+  const late = reports.draft('late', null, { after: ['first'], expiresInMs: 60_000 });
+  const flow = await flows.enqueue({ first: queue.draft('first', 1), late });
+  for (const name of [QUEUE, 'reports']) deployment.work(name, () => Promise.reject(new UnrecoverableError('Outage')));
+  for (const { id } of [batch, flow]) await deployment.reached(id, 'dead');
+  await deployment.stopWorkers();
+  await deployment.advance(60_000);
+
+  for (const { id } of [batch, flow]) await flows.retry(id);
+  const seen = workOnCallbacks(deployment);
+  await deployment.eventually(async () => expect((await store.job(batch.callbackId))?.state).toBe('scheduled'));
+  workOnSums(deployment);
+  await deployment.reached(flow.id, 'cancelled');
+  await deployment.eventually(async () => {
+    await deployment.advance(250);
+    expect(seen).toEqual([{ total: 1, completed: 1, dead: 0, cancelled: 0 }]);
+  });
+}
+
 async function removeDependency(deployment: Deployment): Promise<void> {
   const { store, flows } = deployment;
   for (const ifFailed of ['stop', 'run'] as const) {
@@ -119,7 +184,7 @@ async function removeDependency(deployment: Deployment): Promise<void> {
   }
 }
 
-async function endAfterSkippedDecision(deployment: Deployment): Promise<void> {
+async function cancelAfterFailure(deployment: Deployment): Promise<void> {
   const { store, flows } = deployment;
   const [queue, other] = [deployment.queue(QUEUE), deployment.queue('other')];
   const { id, jobs } = await flows.enqueue({
@@ -131,6 +196,7 @@ async function endAfterSkippedDecision(deployment: Deployment): Promise<void> {
   await deployment.eventually(async () => expect((await flows.get(id))?.counts.dead).toBe(2));
   await store.cancel({ ids: [jobs.waits] }, BY);
   await deployment.reached(id, 'dead');
+  expect(await store.job(jobs.last)).toMatchObject({ state: 'cancelled', cancelCause: 'dependency' });
 }
 
 async function sealWithoutCallback(deployment: Deployment): Promise<void> {

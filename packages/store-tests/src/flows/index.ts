@@ -1,5 +1,4 @@
 export { exerciseFlows, FLOW_TEST_TIMEOUT_MS } from './acceptance.js';
 export type { FlowStorage } from './deployment.js';
 export { KEEPS_ALL, killFlowWorkers } from './killed-workers.js';
-export { runRandomFlows } from './random-flows.js';
 export { exerciseFlowTransactions } from './transactions.js';

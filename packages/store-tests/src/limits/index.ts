@@ -1,2 +1,1 @@
 export { KILLED_WORKERS_TIMEOUT_MS, killLimitedWorkers } from './killed-workers.js';
-export { runLimitedWorkload } from './random-workload.js';

@@ -3,7 +3,7 @@ import type { SqlStore } from '@holdfast/sql-store';
 import { expect, vi } from 'vitest';
 
 /** The context of one call. */
-export interface CallContext {
+interface CallContext {
   /** Connected through the proxy. */
   readonly store: SqlStore<unknown>;
   /** A second store with a direct connection, used to observe what the call did. */
@@ -14,7 +14,7 @@ export interface CallContext {
 }
 
 /** A call whose preconditions have been set up. */
-export interface PreparedCall {
+interface PreparedCall {
   make(): Promise<unknown>;
   /** Returns how many of the call's jobs it was applied to, according to the witness. */
   done(): Promise<number>;

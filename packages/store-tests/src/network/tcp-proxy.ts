@@ -20,7 +20,7 @@ interface Ends {
 /** A proxy between a store and its database that simulates restarts, failovers and network failures. */
 export class TcpProxy {
   readonly #server = net.createServer((socket) => this.#accept(socket));
-  readonly #target: { readonly host: string; readonly port: number };
+  #target: { readonly host: string; readonly port: number };
   readonly #sockets = new Set<net.Socket>();
   #isDown = false;
   #isSwallowing = false;
@@ -66,6 +66,12 @@ export class TcpProxy {
     this.#isDown = false;
   }
 
+  /** Closes all connections, and forwards new ones to another port. */
+  redirect(port: number): void {
+    this.#target = { ...this.#target, port };
+    for (const socket of this.#sockets) socket.destroy();
+  }
+
   /** Silently drops all traffic from now on. */
   swallow(): void {
     this.#isSwallowing = true;
@@ -77,6 +83,13 @@ export class TcpProxy {
     return new Promise((reached) => {
       this.#trigger = { text, reached };
     });
+  }
+
+  /** Forwards all connections again. The text that `swallowFrom` dropped stays lost. */
+  resume(): void {
+    this.#isSwallowing = false;
+    this.#trigger = undefined;
+    for (const socket of this.#sockets) socket.resume();
   }
 
   /** Forwards new connections again. Those that went silent stay silent. */

@@ -27,7 +27,7 @@ const JOB = { name: 'send', payload: '{"to":"x"}' };
 const WITHIN = { timeout: 20_000, interval: 50 };
 
 /** Starts an application that serves only the admin API. */
-async function startServer<Transaction>(harness: SqlStoreHarness<Transaction>) {
+export async function startServer<Transaction>(harness: SqlStoreHarness<Transaction>) {
   const authorize = () => ({ role: 'admin', actor: 'ada' }) as const;
   const testing = await Test.createTestingModule({
     imports: [
@@ -160,7 +160,7 @@ const TESTS: Readonly<
     );
     const ready = async () => (await first.get<JobsResponse>('jobs?state=ready')).total.value;
     await vi.waitFor(async () => expect(await ready()).toBeGreaterThan(2), WITHIN);
-    await store.remove({ ids: ids.slice(0, 2) }, { actor: 'somebody else' });
+    await store.remove({ ids: ids.slice(-2) }, { actor: 'somebody else' });
     await first.close();
     const second = await startServer(harness);
     try {

@@ -12,6 +12,12 @@ const COST_MAX = 4_294_967_295;
 
 /** Tests that each statement which writes a state row carries the job's group and cost. */
 export function exerciseGroupColumns<Transaction>(databaseTest: DatabaseTest<Transaction>): void {
+  databaseTest('lists the group that equals the prefix before larger ones', async (harness) => {
+    const store = await harness.open();
+    await store.enqueue(['a', 'a ', 'a '].map((group) => ({ ...JOB, group })));
+    expect((await store.groups({ queue: 'mail', prefix: 'a', limit: 1 })).groups).toMatchObject([{ group: 'a' }]);
+  });
+
   databaseTest('stores group keys exactly on every enqueue path', async (harness) => {
     const store = await harness.open();
     const jobs = KEYS.map((group) => ({ ...JOB, group }));
@@ -27,6 +33,8 @@ export function exerciseGroupColumns<Transaction>(databaseTest: DatabaseTest<Tra
     const leased = await store.claim(CLAIM);
     expect(leased.map(({ group }) => group).sort()).toEqual([...KEYS, ...KEYS, ...KEYS, ...KEYS, undefined].sort());
   });
+
+  exerciseReplacedPosition(databaseTest);
 
   databaseTest('keeps the group and the cost through every change of state', async (harness) => {
     const store = await harness.open();
@@ -55,5 +63,25 @@ export function exerciseGroupColumns<Transaction>(databaseTest: DatabaseTest<Tra
     const copy = (await store.clone(id, BY))!;
     await store.cancel({ ids: [copy.id] }, BY);
     await expectKept(copy.id, 'cancelled');
+  });
+}
+
+function exerciseReplacedPosition<Transaction>(databaseTest: DatabaseTest<Transaction>): void {
+  databaseTest('moves a job that a transaction replaces to the back of its group', async (harness) => {
+    const store = await harness.open();
+    const plain = { ...JOB, group: 'a' };
+    const keyed = { ...plain, dedupe: { key: 'key', onConflict: 'replace' } } as const;
+    const [replaced] = await store.enqueue([{ ...keyed, delayMs: 60_000 }]);
+    const { transaction, commit } = await harness.begin();
+    const [first] = await store.enqueue([plain], { transaction });
+    // The transaction's snapshot may still show the job as scheduled.
+    await store.runNow({ ids: [replaced!.id] }, BY);
+    const [, last] = await store.enqueue([keyed, plain], { transaction });
+    await store.enqueue([JOB, { ...JOB, delayMs: 60_000 }]);
+    await commit();
+    for (const { id } of [first!, replaced!, last!]) {
+      expect((await store.groups({ queue: 'mail', limit: 1 })).groups).toMatchObject([{ head: { id } }]);
+      await store.remove({ ids: [id] }, BY);
+    }
   });
 }

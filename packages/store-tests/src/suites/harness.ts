@@ -14,6 +14,7 @@ export interface HarnessOpenOptions {
   readonly connectionsMax?: number;
   readonly connectTimeoutMs?: number;
   readonly callTimeoutMs?: number;
+  readonly waitForDatabaseMs?: number;
   readonly session?: boolean;
   readonly pollMs?: number;
   readonly sweepMs?: number;

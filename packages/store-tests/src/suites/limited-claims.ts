@@ -185,19 +185,35 @@ const narrowsManyQueues: Test = async (harness) => {
 };
 
 const outlastsFrozenProcess: Test = async (harness, { port }) => {
-  const { proxy, url } = await TcpProxy.before(harness.url, port);
   const store = await harness.open(MANUAL);
-  const frozen = await harness.open({ ...MANUAL, connectionString: url, session: false, callTimeoutMs: 60_000 });
-  onTestFinished(() => proxy.close());
   await declare(store, MAIL, { concurrency: 1 });
   await store.enqueue(jobsOf('j1'));
-  // A claim reads this table first after taking its locks.
-  const isSilent = proxy.swallowFrom('lane_turns');
-  const stalled = claim(frozen).catch(() => 'failed');
-  await isSilent;
-  expect(labelsOf(await claim(store))).toBe('j1');
-  proxy.down();
-  expect(await stalled).toBe('failed');
+  /** Returns the result of `call` in a healthy process, and in one that was stuck in it at a statement with `text`. */
+  const race = async <Result>(text: string, call: (on: Store) => Promise<Result>) => {
+    const { proxy, url } = await TcpProxy.before(harness.url, port);
+    const frozen = await harness.open({ ...MANUAL, connectionString: url, session: false, callTimeoutMs: 60_000 });
+    onTestFinished(() => proxy.close());
+    const isSilent = proxy.swallowFrom(text);
+    const stalled = call(frozen);
+    await isSilent;
+    proxy.resume();
+    return Promise.all([call(store), stalled]);
+  };
+  const write = {
+    namespace: 'app',
+    key: 'k',
+    ifVersion: null,
+    value: 'v',
+    jobs: jobsOf('once', { queue: 'other' }),
+  };
+  const [claims, commits] = await Promise.all([
+    // A claim reads this table first after taking its locks.
+    race('lane_turns', async (on) => labelsOf(await claim(on))),
+    race('payload_', async (on) => (await on.commit({ writes: [write] })).outcome),
+  ]);
+  expect(claims.sort()).toEqual(['', 'j1']);
+  expect(commits.sort()).toEqual(['committed', 'conflict']);
+  expect(labelsOf(await claim(store, { queues: ['other'] }))).toBe('once');
 };
 
 /** Tests limits against concurrent processes and transactions. The conformance suite covers their rules. */
@@ -219,7 +235,7 @@ export function exerciseLimitedClaims<Transaction>(
     'idle groups leave no rows, although nobody claims': leavesNoRows,
     'a claim finds the best priority behind a backlog of wake-ups': catchesUpFirst,
     'a claim on many queues keeps its order if one of them is limited': narrowsManyQueues,
-    'a process that freezes during a claim loses its locks': outlastsFrozenProcess,
+    'a process that freezes during a claim or a commit loses its locks, and repeats the call': outlastsFrozenProcess,
   };
   for (const [name, test] of Object.entries(tests)) databaseTest(name, (harness) => test(harness, suite), 25_000);
 }

@@ -1,25 +1,14 @@
-import process from 'node:process';
-import { chooseSeed, memoryStore, SeededRandom, type VirtualClock } from '@holdfast/testing';
+import { memoryStore, SeededRandom, type VirtualClock } from '@holdfast/testing';
 import { describe, it } from 'vitest';
 import { LogStoreHarness } from '../../../core/test/conformance/log-store-harness.js';
 import { exerciseFlows, FLOW_TEST_TIMEOUT_MS } from '../../src/flows/acceptance.js';
 import type { FlowStorage } from '../../src/flows/deployment.js';
-import { runRandomFlows } from '../../src/flows/random-flows.js';
-
-const seed = chooseSeed();
-const RUNS = Number(process.env.HOLDFAST_RUNS ?? 8);
 
 describe.each([
   { kind: 'memory', createStorage: memoryStorage },
   { kind: 'log', createStorage: logStorage },
 ])('flows on the $kind store', ({ createStorage }) => {
   exerciseFlows((title, run) => it(title, () => run(createStorage), FLOW_TEST_TIMEOUT_MS));
-
-  it(`random flows and batches follow the model (HOLDFAST_SEED=${seed}, ${RUNS} runs)`, {
-    timeout: 60_000 * RUNS,
-  }, async () => {
-    for (let run = 0; run < RUNS; run++) await runRandomFlows(createStorage, seed + run);
-  });
 });
 
 async function memoryStorage(clock: VirtualClock): Promise<FlowStorage> {

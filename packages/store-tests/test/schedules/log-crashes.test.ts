@@ -1,7 +1,6 @@
-import { chooseSeed, VirtualClock } from '@holdfast/testing';
+import { chooseSeed, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { expect, it } from 'vitest';
 import { LogStoreHarness } from '../../../core/test/conformance/log-store-harness.js';
-import { SeededRandom } from '../../../core/test/sim/seeded-random.js';
 import { SimDisk } from '../../../core/test/sim/sim-disk.js';
 import type { StepKind } from '../../../core/test/sim/sim-file-system.js';
 import {

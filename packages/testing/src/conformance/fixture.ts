@@ -91,7 +91,16 @@ export class Fixture {
     return listen(listener);
   }
 
-  needs(capability: 'fillsPages' | 'searchesText' | 'listsPayloads' | 'endNotices'): void {
+  needs(
+    capability:
+      | 'fillsPages'
+      | 'searchesText'
+      | 'filtersRelations'
+      | 'listsPayloads'
+      | 'endNotices'
+      | 'deathNotices'
+      | 'storedRetention',
+  ): void {
     if (!this.store.capabilities[capability]) this.#skip(`does not declare capabilities.${capability}`);
   }
 

@@ -295,4 +295,5 @@ export const RENAMED_TESTS: ReadonlyMap<string, string> = new Map([
   ['4c47d6f9', 'reopen: never reuses an id or token, and tokens keep increasing'],
   ['e32d57d0', 'reopen: makes a leased job claimable again and its old token harmless'],
   ['155ceead', 'reopen: reports whether the shutdown was clean'],
+  ['b05a17e2', 'limits: an ordered group: keeps the position of a job that is transferred to it'],
 ]);

@@ -1,4 +1,5 @@
 import type { Clock, JobStore } from '@holdfast/contract';
+import { readOptions } from '@holdfast/contract/internal';
 
 /** Matches every function type. */
 type AnyFunction = (...args: never[]) => unknown;
@@ -11,7 +12,7 @@ export type StoreMethod<Store> = {
 }[keyof Store & string];
 
 /** The name of a method that returns a promise. That excludes `health`, `events` and `onLeasesCancelled`. */
-export type AsyncStoreMethod<Store> = {
+type AsyncStoreMethod<Store> = {
   [Name in StoreMethod<Store>]: ResultOf<Store, Name> extends Promise<unknown> ? Name : never;
 }[StoreMethod<Store>];
 
@@ -155,7 +156,8 @@ export class FaultInjector<Store extends JobStore = JobStore> {
     return this.#add(typeof methods === 'string' ? [methods] : methods, run, options);
   }
 
-  #add(methods: readonly string[], run: Interceptor['run'], { times = Infinity }: FaultOptions = {}): Fault {
+  #add(methods: readonly string[], run: Interceptor['run'], options: FaultOptions = {}): Fault {
+    const { times = Infinity } = readOptions('a fault', options, { times: 'number', when: 'other' });
     const interceptor = { methods, run, remaining: times };
     this.#interceptors.add(interceptor);
     return { remove: () => void this.#interceptors.delete(interceptor) };

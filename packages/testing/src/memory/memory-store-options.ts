@@ -1,4 +1,5 @@
 import type { Clock, Random, RetentionOptions } from '@holdfast/contract';
+import { readOptions } from '@holdfast/contract/internal';
 
 export interface MemoryStoreOptions {
   readonly clock: Clock;
@@ -10,4 +11,13 @@ export interface MemoryStoreOptions {
    * effect immediately, even if the transaction rolls back. Default false.
    */
   readonly ignoresTransactions?: boolean;
+}
+
+export function readMemoryOptions(options: MemoryStoreOptions): MemoryStoreOptions {
+  return readOptions('memoryStore', options, {
+    clock: 'other',
+    random: 'other',
+    retention: 'other',
+    ignoresTransactions: 'flag',
+  });
 }

@@ -41,6 +41,7 @@ import {
   type QueuePause,
   type QueueSummary,
   type ReleaseItem,
+  type Retention,
   type RetentionOptions,
   type Selection,
   type SelectionPlan,
@@ -75,6 +76,7 @@ import { release } from './jobs/leasing.js';
 import { RequestTable } from './jobs/request-table.js';
 import { MemoryLimits } from './limits/memory-limits.js';
 import type { MemoryStoreOptions } from './memory-store-options.js';
+import { readMemoryOptions } from './memory-store-options.js';
 import { OperatorActions } from './operator-actions.js';
 import { JobQueries } from './queries/job-queries.js';
 import { metricsOf, storageOf } from './queries/reports.js';
@@ -99,13 +101,16 @@ export class MemoryStore implements JobStore {
     claimJobsMax: STORE_LIMITS.claimJobsMax,
     fillsPages: true,
     searchesText: true,
+    filtersRelations: true,
     listsPayloads: true,
     endNotices: true,
+    deathNotices: true,
+    storedRetention: true,
   };
   readonly #clock: Clock;
   readonly #ignoresTransactions: boolean;
   readonly #table: JobTable;
-  readonly #requests = new RequestTable(() => requestIdBoundsOf(this.#table.retention));
+  readonly #requests = new RequestTable(() => requestIdBoundsOf(this.#table.retention.current));
   readonly #settlements: Settlements;
   readonly #actions: OperatorActions;
   readonly #entries: MemoryEntries;
@@ -114,7 +119,8 @@ export class MemoryStore implements JobStore {
   #run: StoreRun;
   #closed = false;
 
-  constructor({ clock, random, retention, ignoresTransactions = false }: MemoryStoreOptions) {
+  constructor(options: MemoryStoreOptions) {
+    const { clock, random, retention, ignoresTransactions = false } = readMemoryOptions(options);
     this.#clock = clock;
     this.#ignoresTransactions = ignoresTransactions;
     const tag = `m${Buffer.from(random.bytes(TAG_BYTES)).toString('hex')}`;
@@ -278,6 +284,11 @@ export class MemoryStore implements JobStore {
     return this.#queries.leases(limit);
   }
 
+  async retentionInForce(): Promise<Retention> {
+    this.#rejectIfClosed();
+    return this.#table.retention.current;
+  }
+
   async leaseExpiries(): Promise<LeaseExpiry[]> {
     return this.#openRun().read(() => this.#run.expiries.toReversed());
   }
@@ -316,7 +327,7 @@ export class MemoryStore implements JobStore {
    * retention options.
    */
   restart(how: 'closed' | 'killed', retention?: RetentionOptions): void {
-    if (retention !== undefined) this.#table.retention = checkedRetention(retention);
+    if (retention !== undefined) this.#table.retention.preferOwn(checkedRetention(retention));
     if (!this.#closed && how === 'closed') this.#run.close();
     this.#run.abandon();
     this.#run.events.end();

@@ -14,6 +14,14 @@ it('accepts a root with the dependencies of the published packages', () => {
   expect(messages({ dependencies: { zod: '4.0.0' } })).toEqual([]);
 });
 
+it("requires the CLI's dependencies, except those that the application provides", () => {
+  const dependencies = { '@nestjs/core': '^12', commander: '14.0.0', rxjs: '^7' };
+  const cli = { folder: 'packages/cli', manifest: { name: 'holdfast', bin: { holdfast: 'bin.js' }, dependencies } };
+  expect(gitPackageFindings({ name: 'root', peerDependencies: { rxjs: '^7' } }, [cli], catalog)).toMatchObject([
+    { message: expect.stringContaining('"commander": "14.0.0"') },
+  ]);
+});
+
 it.each([
   [{}, '"zod": "4.0.0" in dependencies'],
   [{ dependencies: { zod: '3.0.0' } }, '"zod": "4.0.0" in dependencies'],

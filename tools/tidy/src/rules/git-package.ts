@@ -10,12 +10,13 @@ export function gitPackageFindings(
   members: readonly Member[],
   catalog: ReadonlyMap<string, string>,
 ): Finding[] {
-  // The Nest packages that the command depends on come from the application.
-  const libraries = members.filter((member) => isPublished(member) && member.manifest.bin === undefined);
+  // The Nest packages and their peers, on which the CLI depends, come from the application.
+  const isProvided = (name: string) => name.startsWith('@nestjs/') || root.peerDependencies?.[name] !== undefined;
   const needed = new Map(
-    libraries
+    members
+      .filter(isPublished)
       .flatMap(({ manifest }) => Object.entries(manifest.dependencies ?? {}))
-      .filter(([, range]) => !range.startsWith('workspace:'))
+      .filter(([name, range]) => !range.startsWith('workspace:') && !isProvided(name))
       .map(([name, range]) => [name, range === 'catalog:' ? catalog.get(name) : range]),
   );
   const problems = [

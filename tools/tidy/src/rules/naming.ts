@@ -1,13 +1,12 @@
 import { posix } from 'node:path';
 import type { Finding } from '../finding.js';
 import type { TextFile } from '../project-files.js';
-import type { SourceFile } from '../source-file.js';
 
 const buckets = new Set(['utils', 'util', 'helpers', 'helper', 'types', 'misc']);
 
 /** The log stores opaque records, so it must not refer to jobs. */
 export function logWordFindings({ path, text }: TextFile): Finding[] {
-  if (!path.startsWith('packages/core/src/log/')) return [];
+  if (!path.startsWith('packages/core/src/log-store/log/')) return [];
   return text.split('\n').flatMap((line, index) => {
     const [word] = /\bjobs?\b/i.exec(line) ?? [];
     return word === undefined
@@ -17,22 +16,11 @@ export function logWordFindings({ path, text }: TextFile): Finding[] {
 }
 
 /** Names such as `utils` attract unrelated code. */
-export function bucketNameFindings({ path }: SourceFile): Finding[] {
+export function bucketNameFindings({ path }: TextFile): Finding[] {
   const folders = posix.dirname(path).split('/');
   const [stem] = posix.basename(path).split('.');
   const bucket = [...folders, stem ?? ''].find((name) => buckets.has(name));
   return bucket === undefined
     ? []
     : [{ path, line: 1, message: `"${bucket}" is a catch-all name; name it after its contents` }];
-}
-
-/** An entry point lists its exports. `export *` is allowed only within a folder. */
-export function exportAllFindings({ path, imports }: SourceFile): Finding[] {
-  return imports
-    .filter(({ kind, specifier }) => kind === 'export all' && !/^\.\/[^/]+$/.test(specifier))
-    .map(({ line, specifier }) => ({ path, line, message: `uses export * from ${specifier}; list the names instead` }));
-}
-
-export function anyTypeFindings({ path, anyTypes }: SourceFile): Finding[] {
-  return anyTypes.map((line) => ({ path, line, message: 'uses the type any' }));
 }

@@ -8,7 +8,7 @@ import { VisibleText } from '../text/visible-text.js';
 import { JsonView, type JsonViewText } from './json-view.js';
 import styles from './payload-view.module.css';
 
-export interface PayloadViewText extends JsonViewText {
+interface PayloadViewText extends JsonViewText {
   readonly asTree: string;
   readonly asSent: string;
   readonly copy: string;

@@ -4,32 +4,14 @@ import { Sparkline } from './sparkline.js';
 
 afterEach(cleanup);
 
-/** Returns the polylines that are visible. Browsers draw nothing for a polyline with a single point. */
-function drawn(values: readonly number[], slots?: number): string[] {
+it.each([
+  ['a single value as a dot on the right', [3], 'M99.0,1.5h0'],
+  ['several values as a line', [0, 2], 'M1.0,18.5L99.0,1.5'],
+  ['no line across a gap', [0, 2, null, 2, 0], 'M1.0,18.5L25.5,1.5M74.5,1.5L99.0,18.5'],
+  ['nothing without values', [null, null], ''],
+])('draws %s', (_, values, expected) => {
   const { container } = render(
-    <Sparkline
-      width={100}
-      height={20}
-      label="a line"
-      series={[{ tone: 'accent', values }]}
-      {...(slots === undefined ? {} : { slots })}
-    />,
+    <Sparkline width={100} height={20} label="a line" series={[{ tone: 'accent', values }]} />,
   );
-  const points = [...container.querySelectorAll('polyline')].map((line) => line.getAttribute('points') ?? '');
-  return points.filter((text) => text.split(' ').length > 1 && !text.startsWith(' '));
-}
-
-it('draws a single value as a dot on the right, with or without slots', () => {
-  expect(drawn([3])).toEqual(['99.0,1.5 99.0,1.5']);
-  expect(drawn([3], 10)).toEqual(['99.0,1.5 99.0,1.5']);
-});
-
-it('draws several values as a line, and marks the latest if slots is set', () => {
-  expect(drawn([0, 2])).toEqual(['1.0,18.5 99.0,1.5']);
-  expect(drawn([0, 2], 3)).toEqual(['50.0,18.5 99.0,1.5', '99.0,1.5 99.0,1.5']);
-});
-
-it('draws nothing without values', () => {
-  expect(drawn([])).toEqual([]);
-  expect(drawn([], 10)).toEqual([]);
+  expect([...container.querySelectorAll('path')].map((path) => path.getAttribute('d')).join('')).toBe(expected);
 });

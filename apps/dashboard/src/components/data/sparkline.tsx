@@ -1,25 +1,23 @@
-import { classNames } from '../class-names.js';
+import { largestOf } from '../../charts/series.js';
 import styles from './sparkline.module.css';
 
 export interface SparkSeries {
   readonly tone: 'muted' | 'accent' | 'danger' | 'caution' | 'text';
-  readonly values: readonly number[];
+  /** `null` is a gap. */
+  readonly values: readonly (number | null)[];
 }
 
 interface SparklineProps {
   readonly series: readonly SparkSeries[];
   readonly width: number;
   readonly height: number;
-  /** The number of points that fill the width. A shorter series is aligned to the right. */
-  readonly slots?: number;
   /** Describes the chart for screen readers. */
   readonly label: string;
 }
 
 /** A small line chart. All series share a scale that starts at zero. */
-export function Sparkline({ series, width, height, slots, label }: SparklineProps) {
-  const top = Math.max(1, ...series.flatMap((line) => line.values));
-  const slotCount = Math.max(2, slots ?? 0, ...series.map((line) => line.values.length));
+export function Sparkline({ series, width, height, label }: SparklineProps) {
+  const top = Math.max(0, ...series.map(largestOf)) || 1;
   return (
     <svg
       role="img"
@@ -31,33 +29,30 @@ export function Sparkline({ series, width, height, slots, label }: SparklineProp
       preserveAspectRatio="none"
     >
       <line className={styles.floor} x1={0} x2={width} y1={height - 1} y2={height - 1} />
-      {series.map((line) => (
-        <polyline
-          key={line.tone}
-          className={classNames(styles.line, styles[line.tone])}
-          points={points(line.values, slotCount, top, width, height)}
-        />
-      ))}
-      {/* A dot on the latest value. Without it, a series of one or two points is barely visible. */}
-      {series
-        .filter(({ values }) => slots !== undefined || values.length === 1)
-        .map((line) => {
-          const now = points(line.values.slice(-1), slotCount, top, width, height);
-          return (
-            <polyline key={line.tone} className={classNames(styles.end, styles[line.tone])} points={`${now} ${now}`} />
-          );
-        })}
+      {series.map(({ tone, values }) => {
+        const { lines, dots } = pathsOf(values, top, width, height);
+        return (
+          <g key={tone} className={styles[tone]}>
+            <path className={styles.line} d={lines} />
+            <path className={styles.dot} d={dots} />
+          </g>
+        );
+      })}
     </svg>
   );
 }
 
-function points(values: readonly number[], slotCount: number, top: number, width: number, height: number): string {
-  const from = slotCount - values.length;
-  return values
-    .map((value, index) => {
-      const x = ((from + index) / (slotCount - 1)) * (width - 2) + 1;
-      const y = height - 1.5 - (value / top) * (height - 3);
-      return `${x.toFixed(1)},${y.toFixed(1)}`;
-    })
-    .join(' ');
+/** No line reaches a value that has a gap on both sides, so it becomes a dot. */
+function pathsOf(values: SparkSeries['values'], top: number, width: number, height: number) {
+  const paths = { lines: '', dots: '' };
+  for (const [index, value] of values.entries()) {
+    if (value === null) continue;
+    const x = (values.length === 1 ? 1 : index / (values.length - 1)) * (width - 2) + 1;
+    const y = height - 1.5 - (value / top) * (height - 3);
+    const point = `${x.toFixed(1)},${y.toFixed(1)}`;
+    if (typeof values[index - 1] === 'number') paths.lines += `L${point}`;
+    else if (typeof values[index + 1] === 'number') paths.lines += `M${point}`;
+    else paths.dots += `M${point}h0`;
+  }
+  return paths;
 }

@@ -7,7 +7,7 @@ import { describeFailure } from './action-failure.js';
 import styles from './action-form.module.css';
 import { actionText } from './action-text.js';
 
-export const REASON_MAX = 500;
+const REASON_MAX = 500;
 
 interface ActionFormProps {
   readonly error: Error | null;

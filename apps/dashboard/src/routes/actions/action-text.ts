@@ -114,7 +114,8 @@ export const actionText = {
   cloneButton: 'Clone',
   cloneTitle: 'Clone this job',
   cloneDescription:
-    'Enqueues a new job with the payload below, linked to this one. Attempts start at 0. The original is unchanged.',
+    'Enqueues a new job with the payload below, linked to this one. Attempts start at 0. The original is unchanged. ' +
+    'The copy belongs to no flow, and does not wait for dependencies.',
   payload: 'Payload',
   notJson: (problem: string) => `Invalid JSON: ${problem}`,
   changed: (from: number, to: number) => `${formatNoun(from, 'line')} before, ${formatNoun(to, 'line')} now`,

@@ -3,7 +3,7 @@ import type { JobActionKind } from '../../api/actions.js';
 import { useFeature } from '../../api/meta.js';
 
 /** The states in which each action is allowed. The server enforces this. See docs/internals/job-lifecycle.md. */
-export const ALLOWED_STATES: Readonly<Record<JobActionKind, readonly JobState[]>> = {
+const ALLOWED_STATES: Readonly<Record<JobActionKind, readonly JobState[]>> = {
   redrive: ['dead'],
   runNow: ['scheduled'],
   cancel: ['scheduled', 'ready', 'leased'],

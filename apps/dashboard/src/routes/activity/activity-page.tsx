@@ -13,7 +13,7 @@ import { Audit } from './audit.js';
 import { OperationTable } from './operation-table.js';
 
 /** Bulk operations and the audit trail. */
-export function ActivityPage() {
+export default function ActivityPage() {
   const metaLoaded = useQuery(metaQuery).data !== undefined;
   const bulk = useFeature('bulk');
   const activity = useFeature('activity');

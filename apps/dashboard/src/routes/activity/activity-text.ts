@@ -25,10 +25,14 @@ const actionLabels: Readonly<Record<string, string>> = {
   setLimits: 'Change limits',
   setGroupDefaults: 'Change limits',
   clearHold: 'Clear hold',
+  silenceAlert: 'Silence alert',
+  unsilenceAlert: 'End silence',
+  testAlert: 'Send test alert',
   pauseGroup: 'Pause group',
   resumeGroup: 'Resume group',
   retryFlow: 'Retry flow',
   cancelFlow: 'Cancel flow',
+  removeFlow: 'Delete flow',
 };
 
 export const activityText = {

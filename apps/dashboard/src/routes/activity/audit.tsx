@@ -123,7 +123,8 @@ function LimitTarget({ entry }: { readonly entry: ActivityEntry }) {
 }
 
 function EntryTarget({ target }: Pick<ActivityEntry, 'target'>) {
-  const { ids, idsCount, filter, errorLabel, queue, operation, toQueue, schedule, flow } = target;
+  const { ids, idsCount, filter, errorLabel, queue, operation, toQueue, schedule, flow, alert } = target;
+  if (alert !== undefined) return <VisibleText text={alert} />;
   if (flow !== undefined) {
     return (
       <Link href={flowHref(flow)} className={styles.id}>

@@ -84,7 +84,7 @@ function OperationRow({ operation }: { readonly operation: BulkOperation }) {
 }
 
 /** Describes the jobs that an operation applies to. */
-export function Target({ operation }: { readonly operation: Pick<BulkOperation, 'selection' | 'errorLabel'> }) {
+function Target({ operation }: { readonly operation: Pick<BulkOperation, 'selection' | 'errorLabel'> }) {
   const { selection, errorLabel } = operation;
   if ('ids' in selection) return <span className={styles.words}>{activityText.ids(selection.ids.length)}</span>;
   return <span className={styles.words}>{filterSummary(selection.filter, errorLabel)}</span>;

@@ -20,17 +20,19 @@ import { deadText } from './dead-text.js';
 interface DeadGroupRowProps {
   readonly group: ShownDeadGroup;
   readonly queue: string | undefined;
+  /** The group is shown below its cause. */
+  readonly nested: boolean;
   /** The group is missing from the latest response. */
   readonly removed: boolean;
   readonly open: boolean;
   readonly onToggle: () => void;
 }
 
-export function DeadGroupRow({ group, queue, removed, open, onToggle }: DeadGroupRowProps) {
+export function DeadGroupRow({ group, queue, nested, removed, open, onToggle }: DeadGroupRowProps) {
   const redrive = useRedriveGroup(queue);
   return (
     <>
-      <tr data-row={group.fingerprint} className={classNames(open && styles.open)}>
+      <tr data-row={group.fingerprint} className={classNames(open && styles.open, nested && styles.nested)}>
         <td className={classNames(styles.count, table.number)}>{formatCount(group.count)}</td>
         <td className={styles.error}>
           <button type="button" data-row-target="" aria-expanded={open} className={styles.toggle} onClick={onToggle}>

@@ -51,7 +51,7 @@ it('links to a search of full error messages when no group matches', async () =>
     'GET meta': () => ({ body: { role: 'viewer', features: { search: true } } }),
     'GET dead/groups': () => ({ body: { groups: [], total: { value: 0, relation: 'exact' } } }),
   });
-  renderInPage(<DeadGroups queue="mail" />, '/dead?q=SMTP+421');
+  renderInPage(<DeadGroups queue="mail" text="SMTP 421" />, '/dead?q=SMTP+421');
   const link = await screen.findByRole('link', { name: 'Search the full error messages' });
   expect(link.getAttribute('href')).toBe('/jobs?state=dead&queue=mail&q=error%3A%22SMTP+421%22');
 });

@@ -1,7 +1,6 @@
-import type { DeadGroup, DeadGroupsResponse } from '@holdfast/contract';
+import type { DeadGroup, DeadGroupsResponse, ShownDeadGroup } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
 import { type RefObject, useRef, useState } from 'react';
-import { useSearch } from 'wouter';
 import { deadGroupsQuery } from '../../api/dead-groups.js';
 import { PAGE_ROWS } from '../../api/jobs.js';
 import table from '../../components/data/table.module.css';
@@ -17,8 +16,6 @@ import { useOpenJob } from '../job-detail/open-job.js';
 import { LiveTableContainer } from '../live-table-container.js';
 import { Pager, pagerText } from '../pager.js';
 import { type Pagination, usePagination, withLoadingState } from '../pagination.js';
-import { SearchField } from '../search-field.js';
-import { paramOf } from '../search-params.js';
 import { DeadGroupRow, useRedriveGroup } from './dead-group-row.js';
 import styles from './dead-groups.module.css';
 import { deadText } from './dead-text.js';
@@ -26,39 +23,38 @@ import { NoDeadJobs, NoMatchingErrors } from './empty-states.js';
 
 const { columns } = deadText;
 
+export interface DeadFilter {
+  readonly queue: string | undefined;
+  readonly text: string | undefined;
+}
+
 /** Dead jobs grouped by error. An outage usually produces many dead jobs but only a few distinct errors. */
-export function DeadGroups({ queue }: { readonly queue: string | undefined }) {
-  const text = paramOf(useSearch(), 'q');
+export function DeadGroups({ queue, text }: DeadFilter) {
   const pagination = usePagination();
   const filter = { ...(queue === undefined ? {} : { queue }), ...(text === undefined ? {} : { text }) };
   const groups = useQuery(deadGroupsQuery(filter, pagination.cursor, useRefresh(SLOW_REFRESH_MS)));
   const pages = withLoadingState(pagination, groups.isPlaceholderData);
   return (
-    <>
-      <div className={styles.search}>
-        <SearchField text={text} label={deadText.searchLabel} placeholder={deadText.searchPlaceholder} />
-      </div>
-      <QueryBoundary
-        key={JSON.stringify(filter)}
-        query={groups}
-        loading={<Skeleton rows={8} label={deadText.groupsLoading} />}
-      >
-        {(response) => (
-          <>
-            <GroupTable response={response} pages={pages} queue={queue} text={text} />
-            {(response.next !== undefined || pages.cursor !== undefined) && (
-              <Pager
-                pages={pages}
-                rows={response.groups.length}
-                pageRows={PAGE_ROWS}
-                next={response.next}
-                total={response.total}
-              />
-            )}
-          </>
-        )}
-      </QueryBoundary>
-    </>
+    <QueryBoundary
+      key={JSON.stringify(filter)}
+      query={groups}
+      loading={<Skeleton rows={8} label={deadText.groupsLoading} />}
+    >
+      {(response) => (
+        <>
+          <GroupTable response={response} pages={pages} queue={queue} text={text} />
+          {(response.next !== undefined || pages.cursor !== undefined) && (
+            <Pager
+              pages={pages}
+              rows={response.groups.length}
+              pageRows={PAGE_ROWS}
+              next={response.next}
+              total={response.total}
+            />
+          )}
+        </>
+      )}
+    </QueryBoundary>
   );
 }
 
@@ -73,7 +69,7 @@ function GroupTable({ response, pages, queue, text }: GroupTableProps) {
   const container = useRef<HTMLDivElement>(null);
   const [hovered, setHovered] = useState(false);
   const [open, setOpen] = useState<ReadonlySet<string>>(new Set());
-  const fresh = response.groups.map((group) => ({ id: group.fingerprint, group }));
+  const fresh = causesFirst(response.groups);
   const listKey = JSON.stringify([queue, text !== undefined, pages.cursor, pages.isLoading]);
   const { rows, newer, removed, resetOrder } = useStableRows(listKey, fresh, hovered || open.size > 0);
   // Forget expanded groups that are no longer shown. They could never be collapsed, so the list would stay frozen.
@@ -111,10 +107,11 @@ function GroupTable({ response, pages, queue, text }: GroupTableProps) {
       <table className={`${table.table} ${styles.groups}`} aria-label={deadText.groups}>
         <GroupHead />
         <tbody>
-          {rows.map(({ id, group }) => (
+          {rows.map(({ id, group, nested }) => (
             <DeadGroupRow
               key={id}
               group={group}
+              nested={nested}
               queue={queue}
               removed={removed.has(id)}
               open={open.has(id)}
@@ -125,6 +122,15 @@ function GroupTable({ response, pages, queue, text }: GroupTableProps) {
       </table>
     </LiveTableContainer>
   );
+}
+
+/** Moves each group of dependants below its cause, if that is on this page. */
+function causesFirst(groups: readonly ShownDeadGroup[]): { id: string; group: ShownDeadGroup; nested: boolean }[] {
+  const causes = new Set(groups.filter(({ causedBy }) => causedBy === undefined).map(({ fingerprint }) => fingerprint));
+  const rows = groups.map((group) => ({ id: group.fingerprint, group, nested: causes.has(group.causedBy ?? '') }));
+  return rows
+    .filter(({ nested }) => !nested)
+    .flatMap((cause) => [cause, ...rows.filter(({ nested, group }) => nested && group.causedBy === cause.id)]);
 }
 
 function GroupHead() {

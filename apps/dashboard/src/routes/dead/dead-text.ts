@@ -17,7 +17,7 @@ export const deadText = {
   searchLabel: 'Search errors',
   searchPlaceholder: 'Error class, code, message or file',
   noneFound: 'No error matches',
-  noneFoundNote: 'This search ignores the ids, addresses and quoted text that differ from job to job.',
+  noneFoundNote: 'A search by error ignores the ids, addresses and quoted text that differ from job to job.',
   searchJobs: 'Search the full error messages',
   redriveAll: 'Retry all',
   redriveGroup: (error: string) => `Retry all: ${error}`,

@@ -4,7 +4,7 @@ import styles from './flow-progress.module.css';
 
 const OUTCOMES = ['completed', 'dead', 'cancelled'] as const;
 
-export function endedCount({ completed, dead, cancelled }: FlowCounts): number {
+function endedCount({ completed, dead, cancelled }: FlowCounts): number {
   return completed + dead + cancelled;
 }
 

@@ -6,7 +6,7 @@ import { formatCount } from '../../format/number.js';
 import { formatAge, formatDateTime, isoTime } from '../../format/time.js';
 import { useServerNow } from '../../live/server-now.js';
 import { flowHref } from '../flows/flow-href.js';
-import { groupJobsHref } from '../jobs/group-href.js';
+import { groupJobsHref, workerJobsHref } from '../jobs/filter-hrefs.js';
 import { LeaseCountdown } from '../leases/lease-countdown.js';
 import { scheduleHref } from '../schedules/schedule-href.js';
 import { wasStoppedByFlow } from './failure-cause.js';
@@ -94,7 +94,9 @@ function LeaseProperties({ job, nowMs }: JobPropertiesProps) {
       </Property>
       <Property label={properties.worker}>
         <code>
-          <VisibleText text={job.lease.worker} />
+          <Link href={workerJobsHref(job.lease.worker)}>
+            <VisibleText text={job.lease.worker} />
+          </Link>
         </code>
       </Property>
       <Property label={properties.lease} note={jobText.leaseNote}>

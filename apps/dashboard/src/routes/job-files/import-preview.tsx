@@ -2,6 +2,7 @@ import type { ImportReport } from '@holdfast/contract';
 import type { ReactNode } from 'react';
 import { Banner } from '../../components/feedback/banner.js';
 import { VisibleText } from '../../components/text/visible-text.js';
+import { visibleText } from '../../format/untrusted-text.js';
 import form from '../actions/action-form.module.css';
 import { importText } from './import-text.js';
 import styles from './job-files.module.css';
@@ -22,6 +23,7 @@ export function ImportPreview({ report }: { readonly report: ImportReport }) {
   }
   return (
     <>
+      {report.warnings && <Banner tone="caution" title={visibleText(report.warnings.join(' '))} />}
       {report.finished > 0 && <Banner tone="caution" title={importText.finished(report.finished)} />}
       <p className={form.scope}>
         {report.created > 0 && importText.summary(report.created)} {importText.skipped(report)}

@@ -9,6 +9,7 @@ import { EmptyState } from '../../components/feedback/empty-state.js';
 import { Skeleton } from '../../components/feedback/skeleton.js';
 import { PageHeader } from '../../components/page-header.js';
 import { QueryBoundary } from '../../errors/query-boundary.js';
+import { visibleText } from '../../format/untrusted-text.js';
 import { useShortcuts } from '../../keyboard/shortcuts.js';
 import { SEARCH_REFRESH_MS, SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { useSetting } from '../../settings/stored-setting.js';
@@ -50,7 +51,7 @@ export function JobsPage() {
               matching={filter && (() => filter)}
               label={jobsText.title}
               pages={withLoadingState(pagination, first.isPlaceholderData)}
-              empty={<NoJobs view={view} search={search} />}
+              empty={<NoJobs view={view} search={search} warnings={(search?.response ?? response).warnings} />}
             />
           )}
         </QueryBoundary>
@@ -113,7 +114,13 @@ function JobsHeader({ view, filter, problem }: JobsHeaderProps) {
   );
 }
 
-function NoJobs({ view, search }: { readonly view: JobsView; readonly search: LongSearch | undefined }) {
+interface NoJobsProps {
+  readonly view: JobsView;
+  readonly search: LongSearch | undefined;
+  readonly warnings: readonly string[] | undefined;
+}
+
+function NoJobs({ view, search, warnings }: NoJobsProps) {
   if (search !== undefined && search.status !== 'done') return <EmptyState title={jobsText.search.noneYet} />;
   if (filterText(view) === '') {
     const title = view.state === undefined ? jobsText.emptyAll : jobsText.emptyState(jobsText.tab[view.state]);
@@ -121,6 +128,7 @@ function NoJobs({ view, search }: { readonly view: JobsView; readonly search: Lo
   }
   return (
     <EmptyState title={jobsText.emptyFiltered}>
+      {warnings && <p>{visibleText(warnings.join(' '))}</p>}
       <ClearFilterLink view={view} />
     </EmptyState>
   );

@@ -1,36 +1,43 @@
 import type { LeasesResponse } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
 import { useRef } from 'react';
-import { leasesQuery } from '../../api/leases.js';
-import { useFeature, useReadOnly } from '../../api/meta.js';
+import { useFeature } from '../../api/meta.js';
 import { overviewQuery } from '../../api/overview.js';
-import { storageQuery } from '../../api/storage.js';
 import { workersQuery } from '../../api/workers.js';
 import table from '../../components/data/table.module.css';
 import { EmptyState } from '../../components/feedback/empty-state.js';
 import { Skeleton } from '../../components/feedback/skeleton.js';
 import { PageHeader } from '../../components/page-header.js';
 import { QueryBoundary } from '../../errors/query-boundary.js';
+import { IncidentList } from '../../history/incident-list.js';
+import { RangeNotice, RangePicker } from '../../history/range-picker.js';
+import { useRangeQuery } from '../../history/use-history.js';
 import { rowFocus } from '../../keyboard/row-focus.js';
 import { useShortcuts } from '../../keyboard/shortcuts.js';
 import { FAST_REFRESH_MS, SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { useOpenJob } from '../job-detail/open-job.js';
 import { ExpiriesByWorker } from './expiries-by-worker.js';
-import { ExpiryHistory } from './expiry-history.js';
+import { ExpiryChart } from './expiry-chart.js';
 import { ExpiryTable } from './expiry-table.js';
 import { LeaseTable } from './lease-table.js';
 import styles from './leases.module.css';
 import { leasesText } from './leases-text.js';
 import { WorkerTable } from './worker-table.js';
 
-export function LeasesPage() {
-  const leases = useQuery(leasesQuery(useRefresh(FAST_REFRESH_MS)));
+export default function LeasesPage() {
+  const leases = useRangeQuery<LeasesResponse>(['leases'], {}, useRefresh(FAST_REFRESH_MS));
   return (
     <>
       <PageHeader
         title={leasesText.title}
         note={leases.data === undefined ? undefined : leasesText.note(leases.data.leases.length)}
-      />
+      >
+        <RangePicker />
+      </PageHeader>
+      <RangeNotice />
+      <div className={styles.chart}>
+        <ExpiryChart />
+      </div>
       <Workers />
       <QueryBoundary query={leases} loading={<Skeleton rows={8} label={leasesText.loading} />}>
         {(response) => <Leases response={response} />}
@@ -40,7 +47,6 @@ export function LeasesPage() {
 }
 
 function Leases({ response }: { readonly response: LeasesResponse }) {
-  const readOnly = useReadOnly();
   const page = useRef<HTMLDivElement>(null);
   const rows = rowFocus(page);
   const { openId, open } = useOpenJob();
@@ -53,7 +59,7 @@ function Leases({ response }: { readonly response: LeasesResponse }) {
     <div ref={page}>
       <h2 className={styles.heading}>{leasesText.live}</h2>
       <LeaseTable leases={response.leases} nowMs={response.serverTimeMs} empty={<NoLeases />} />
-      {readOnly === undefined && <Expiries expiries={response.expiries} />}
+      <Expiries expiries={response.expiries} />
     </div>
   );
 }
@@ -63,9 +69,14 @@ function Expiries({ expiries }: Pick<LeasesResponse, 'expiries'>) {
     <section className={styles.expiries}>
       <h2>{leasesText.expiries}</h2>
       <p className={styles.note}>{leasesText.expiriesNote}</p>
-      {expiries.length > 0 && <ExpiryOverview expiries={expiries} />}
-      <div className={table.frame}>
-        {expiries.length === 0 ? <EmptyState title={leasesText.noExpiries} /> : <ExpiryTable expiries={expiries} />}
+      <div className={styles.sections}>
+        <div className={styles.overview}>
+          {expiries.length > 0 && <ExpiriesByWorker expiries={expiries} />}
+          <IncidentList />
+        </div>
+        <div className={table.frame}>
+          {expiries.length === 0 ? <EmptyState title={leasesText.noExpiries} /> : <ExpiryTable expiries={expiries} />}
+        </div>
       </div>
     </section>
   );
@@ -103,17 +114,6 @@ function NoWorkers() {
 function useReadyCount(): number {
   const queues = useQuery(overviewQuery(useRefresh(SLOW_REFRESH_MS))).data?.queues ?? [];
   return queues.reduce((total, { paused, counts }) => total + (paused === undefined ? counts.ready : 0), 0);
-}
-
-/** The breakdown by worker comes from the store's metrics. It is omitted if the store does not track it. */
-function ExpiryOverview({ expiries }: { readonly expiries: LeasesResponse['expiries'] }) {
-  const by = useQuery(storageQuery(useRefresh(SLOW_REFRESH_MS))).data?.metrics.leaseExpiriesBy ?? [];
-  return (
-    <div className={styles.overview}>
-      <ExpiryHistory expiries={expiries} />
-      {by.length > 0 && <ExpiriesByWorker expiries={by} />}
-    </div>
-  );
 }
 
 /** Having no leases is normal if no job is ready. Otherwise it suggests that workers are missing. */

@@ -1,5 +1,5 @@
 import { formatCount, formatNoun } from '../../format/number.js';
-import { formatMinute } from '../../format/time.js';
+import { formatDuration } from '../../format/time.js';
 
 export const leasesText = {
   title: 'Leases',
@@ -22,7 +22,7 @@ export const leasesText = {
   stalledTitle: 'Jobs are ready, but none are running',
   stalledNote: (ready: number) =>
     `${formatNoun(ready, 'job')} could start. Check that a worker is running for each queue.`,
-  expiries: 'Recent lease expiries',
+  expiries: 'Lease expiries',
   expiriesNote:
     'A lease expires when its worker does not renew it in time. The job is then retried or becomes a dead letter.',
   expiryColumns: {
@@ -48,16 +48,17 @@ export const leasesText = {
   quiet: 'quiet',
   silent: 'unresponsive',
   live: 'Active leases',
-  overTime: 'Expiries over the last hour',
-  overTimeSummary: (total: number, most: number) =>
-    total === 0
-      ? 'No lease expired in the last hour.'
-      : `${formatNoun(total, 'lease')} expired in the last hour, at most ${formatCount(most)} in two minutes.`,
-  bar: (count: number, fromMs: number) => `${formatCount(count)} from ${formatMinute(fromMs)}`,
-  by: 'Expiries since the store was opened',
+  chart: {
+    title: 'Expiries over time',
+    note: (stepMs: number) => `In intervals of ${formatDuration(stepMs)}.`,
+    series: 'Expired',
+    total: (count: number) => `${formatNoun(count, 'lease')} expired`,
+  },
+  by: 'Expiries by worker',
+  byNote: (count: number) => `Based on the ${formatNoun(count, 'expired lease')} listed below.`,
   byColumns: { worker: 'Worker', queue: 'Queue', count: 'Expired' },
   late: (duration: string) => `${duration} late`,
   next: { scheduled: 'retrying', dead: 'dead' },
-  noExpiries: 'No lease has expired since the store was opened',
+  noExpiries: 'No lease expiries were recorded in this time range',
   ago: 'ago',
 } as const;

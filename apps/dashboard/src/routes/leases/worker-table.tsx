@@ -1,4 +1,5 @@
 import type { WorkerSummary } from '@holdfast/contract';
+import { Link } from 'wouter';
 import { classNames } from '../../components/class-names.js';
 import table from '../../components/data/table.module.css';
 import { MiddleEllipsis } from '../../components/text/middle-ellipsis.js';
@@ -7,6 +8,7 @@ import { formatCount } from '../../format/number.js';
 import { formatAge } from '../../format/time.js';
 import { visibleText } from '../../format/untrusted-text.js';
 import { useServerNow } from '../../live/server-now.js';
+import { workerJobsHref } from '../jobs/filter-hrefs.js';
 import styles from './leases.module.css';
 import { leasesText } from './leases-text.js';
 
@@ -39,7 +41,9 @@ export function WorkerTable({ workers }: { readonly workers: readonly WorkerSumm
         {workers.map((worker) => (
           <tr key={worker.name}>
             <td className={table.mono} title={visibleText(worker.name)}>
-              <MiddleEllipsis text={worker.name} />
+              <Link href={workerJobsHref(worker.name)}>
+                <MiddleEllipsis text={worker.name} />
+              </Link>
             </td>
             <td className={classNames(styles.queues, table.muted)} title={visibleText(describeQueues(worker))}>
               <VisibleText text={describeQueues(worker)} />

@@ -13,7 +13,7 @@ export interface AttentionLine {
 }
 
 export function attentionLine(item: AttentionItem, nowMs: number): AttentionLine {
-  return { tone: item.tone, ...wordsOf(item, nowMs) };
+  return { tone: item.tone, ...('text' in item ? { text: item.text, href: hrefOf(item) } : wordsOf(item, nowMs)) };
 }
 
 /** The React key of an alert. It excludes ages and counts, so the link keeps focus when those change. */
@@ -21,8 +21,15 @@ export function attentionKey(item: AttentionItem): string {
   switch (item.kind) {
     case 'newError':
       return `${item.kind} ${item.error.fingerprint}`;
+    case 'failingTask':
+      return `${item.kind} ${item.failure.task}`;
     case 'silentWorker':
       return `${item.kind} ${item.worker}`;
+    case 'failingSchedule':
+      return JSON.stringify([item.kind, item.queue, item.key]);
+    case 'failureRate':
+    case 'oldBacklog':
+    case 'pausedGroups':
     case 'nobodyWorks':
     case 'groupsHeldByDeadJobs':
     case 'pausedQueue':
@@ -34,16 +41,29 @@ export function attentionKey(item: AttentionItem): string {
     case 'overdueSchedules':
     case 'skippingSchedules':
     case 'undeclaredSchedules':
+    case 'crash':
+    case 'slowSync':
+    case 'lowDisk':
     case 'reopened':
       return item.kind;
   }
 }
 
-function wordsOf(item: AttentionItem, nowMs: number): Omit<AttentionLine, 'tone'> {
+/** The items whose text comes from the server. */
+type Described = Extract<AttentionItem, { text: string }>;
+
+function hrefOf(item: Described): string {
+  if (item.kind === 'failingSchedule') return scheduleHref(item);
+  return 'queue' in item ? queueHref(item.queue) : '/storage';
+}
+
+function wordsOf(item: Exclude<AttentionItem, Described>, nowMs: number): Omit<AttentionLine, 'tone'> {
   switch (item.kind) {
     // The store health banner already shows the details.
     case 'storeNotOpen':
       return { text: layoutText.storeHealth[item.status], href: '/storage' };
+    case 'failingTask':
+      return { text: overviewText.failingTask(item, nowMs), href: '/storage' };
     case 'newError': {
       const { errorClass, message, count, firstDeadAtMs, fingerprint } = item.error;
       return {

@@ -6,6 +6,7 @@ import { Button } from '../../components/controls/button.js';
 import { Icon } from '../../components/icon.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { visibleText } from '../../format/untrusted-text.js';
+import { useKeepRange } from '../../history/use-time-range.js';
 import { useServerNow } from '../../live/server-now.js';
 import { type AttentionLine, attentionKey, attentionLine } from './attention-line.js';
 import styles from './overview.module.css';
@@ -67,8 +68,13 @@ function AttentionLines({ response: { items, total } }: { readonly response: Att
 }
 
 function OneLine({ line }: { readonly line: AttentionLine }) {
+  const keepRange = useKeepRange();
   return (
-    <Link href={line.href} className={classNames(styles.line, styles[line.tone])} title={visibleText(line.text)}>
+    <Link
+      href={keepRange(line.href)}
+      className={classNames(styles.line, styles[line.tone])}
+      title={visibleText(line.text)}
+    >
       <Icon name="warning" size={14} />
       <span className={styles.words}>
         <VisibleText text={line.text} />

@@ -4,25 +4,32 @@ import { Sparkline, type SparkSeries } from '../../components/data/sparkline.js'
 import { Stat, StatGroup } from '../../components/data/stat.js';
 import { Age } from '../../components/text/relative-time.js';
 import { formatCount } from '../../format/number.js';
+import { byMinute, valuesOf } from '../../history/history-series.js';
+import { describeRange } from '../../history/time-range.js';
+import { useHistory } from '../../history/use-history.js';
+import { useKeepRange, useTimeRange } from '../../history/use-time-range.js';
 import { useFreshness } from '../../live/freshness.js';
-import { useStatHistory } from '../../live/stat-history.js';
 import { overviewText } from './overview-text.js';
 import { sum } from './throughput.js';
 
-const SPARK_POINTS = 60;
-
-export function OverviewStats({ response, updatedAtMs }: { response: OverviewResponse; updatedAtMs: number }) {
+export function OverviewStats({ response }: { readonly response: OverviewResponse }) {
   const totals = totalsOf(response.queues);
   const oldestAtMs = oldestReady(response.queues);
-  const oldestMs = oldestAtMs === undefined ? 0 : Math.max(0, response.serverTimeMs - oldestAtMs);
-  const historyOf = useStatHistory({ ...totals, oldest: oldestMs }, updatedAtMs);
+  const history = useHistory().data;
+  const { range } = useTimeRange();
+  const keepRange = useKeepRange();
   const dimmed = useFreshness().kind === 'stale';
   const spark = (name: keyof typeof overviewText.stats, tone: SparkSeries['tone']) => {
-    const values = historyOf(name);
-    const label = overviewText.history(overviewText.stats[name], values.length);
-    return <Sparkline series={[{ tone, values }]} slots={SPARK_POINTS} width={140} height={22} label={label} />;
+    const values = valuesOf(
+      history && byMinute(history),
+      ({ backlog }) => backlog?.[name === 'oldest' ? 'oldestMs' : name],
+    );
+    const label = `${overviewText.stats[name]}, ${describeRange(range)}`;
+    return <Sparkline series={[{ tone, values }]} width={140} height={22} label={label} />;
   };
-  const count = (name: keyof typeof totals, href: string) => <Link href={href}>{formatCount(totals[name])}</Link>;
+  const count = (name: keyof typeof totals, href: string) => (
+    <Link href={keepRange(href)}>{formatCount(totals[name])}</Link>
+  );
   return (
     <StatGroup columns="five" dimmed={dimmed}>
       <Stat
@@ -33,7 +40,7 @@ export function OverviewStats({ response, updatedAtMs }: { response: OverviewRes
       <Stat label={overviewText.stats.leased} value={count('leased', '/leases')} chart={spark('leased', 'accent')} />
       <Stat
         label={overviewText.stats.retrying}
-        value={count('retrying', '/jobs?state=scheduled')}
+        value={count('retrying', '/jobs?state=retrying')}
         chart={spark('retrying', 'caution')}
       />
       <Stat

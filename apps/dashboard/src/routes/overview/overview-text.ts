@@ -1,6 +1,6 @@
 import type { AttentionFact, DroppedRequestIds, QueuePause, SchedulesAttention } from '@holdfast/contract';
 import { formatCount, formatNoun, formatTotal } from '../../format/number.js';
-import { formatAge, formatDuration, formatMoment } from '../../format/time.js';
+import { formatAge, formatMoment } from '../../format/time.js';
 
 const SCHEDULE_PROBLEMS: Readonly<Record<SchedulesAttention['kind'], string>> = {
   overdueSchedules: 'overdue',
@@ -19,7 +19,6 @@ export const overviewText = {
     oldest: 'Oldest waiting',
   },
   nothingWaits: 'None',
-  history: (stat: string, points: number) => `${stat} over the last ${formatNoun(points, 'update')}`,
   queues: 'Queues',
   columns: {
     queue: 'Queue',
@@ -30,22 +29,13 @@ export const overviewText = {
     retryingHint: 'Waiting for another attempt. Also counted under Scheduled.',
     dead: 'Dead',
     completed: 'Completed',
+    completedHint: 'Jobs completed in the selected time range',
     oldest: 'Oldest',
     rates: { enqueued: 'In', completed: 'out', failed: 'failed', unit: '/s' },
     ratesHint: 'Jobs enqueued, jobs completed and failed attempts per second, over the last minute',
     throughput: 'Throughput',
     actions: 'Actions',
   },
-  allQueues: 'All queues',
-  chart: {
-    title: 'Throughput',
-    note: (stepMs: number) =>
-      `Per second, averaged over intervals of ${formatDuration(stepMs)}. The current interval appears when it ends.`,
-    time: 'Time',
-    series: { enqueued: 'Enqueued', completed: 'Completed', failed: 'Failed attempts' },
-  },
-  throughputOf: (queue: string, spanMs: number, sums: { enqueued: number; completed: number; failed: number }) =>
-    `${queue}, last ${formatDuration(spanMs)}: ${formatCount(sums.enqueued)} enqueued, ${formatCount(sums.completed)} completed, ${formatNoun(sums.failed, 'failed attempt')}`,
   attention: 'Needs attention',
   quiet: 'Nothing needs attention.',
   attentionLoading: 'Loading alerts',
@@ -62,6 +52,11 @@ export const overviewText = {
     `${formatNoun(count, 'lease')} expired in the last hour, the latest ${formatAge(agoMs)} ago`,
   newError: (errorClass: string, message: string, count: number, agoMs: number) =>
     `New error ${formatAge(agoMs)} ago (${formatNoun(count, 'dead job')}): ${errorClass}${message === '' ? '' : `: ${message}`}`,
+  failingTask: ({ failure, processes }: Extract<AttentionFact, { kind: 'failingTask' }>, nowMs: number) => {
+    const where = processes.length === 1 ? `process ${processes[0]}` : `${formatCount(processes.length)} processes`;
+    const age = formatAge(nowMs - failure.sinceMs);
+    return `Background task “${failure.task}” has been failing for ${age} in ${where}: ${failure.message}`;
+  },
   silentWorker: (worker: string, busy: number, ms: number) =>
     `Worker ${worker} holds ${formatNoun(busy, 'job')} but has not been seen for ${formatAge(ms)}`,
   moreAttention: (count: number) => `Show ${formatCount(count)} more`,

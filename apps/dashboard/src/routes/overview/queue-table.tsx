@@ -1,4 +1,4 @@
-import type { JobState, QueuePause, QueueSummary } from '@holdfast/contract';
+import type { HistoryResponse, JobState, QueuePause, QueueSummary } from '@holdfast/contract';
 import { useState } from 'react';
 import { Link } from 'wouter';
 import { useSupportsActions } from '../../api/meta.js';
@@ -10,19 +10,27 @@ import { Age } from '../../components/text/relative-time.js';
 import { TwoLineText } from '../../components/text/two-line-text.js';
 import { formatCount, formatRate } from '../../format/number.js';
 import { visibleText } from '../../format/untrusted-text.js';
+import { hasData } from '../../history/history-series.js';
+import { historyText } from '../../history/history-text.js';
+import { describeRange } from '../../history/time-range.js';
+import { useHistory } from '../../history/use-history.js';
+import { useKeepRange, useTimeRange } from '../../history/use-time-range.js';
 import { queueHref } from '../queue/queue-href.js';
 import styles from './overview.module.css';
 import { overviewText } from './overview-text.js';
 import { DrainButton, PauseButton } from './queue-actions.js';
-import { completeIntervals, recentRates, sumsOf } from './throughput.js';
+import { completeIntervals, type Rates, recentRates } from './throughput.js';
+
+type QueueHistory = HistoryResponse['queues'][number];
 
 const columns = overviewText.columns;
 
 export function QueueTable({ queues, nowMs }: { readonly queues: readonly QueueSummary[]; readonly nowMs: number }) {
   const supportsActions = useSupportsActions();
+  const history = useHistory().data;
   return (
     <div className={table.frame}>
-      <table className={classNames(table.table, styles.queues)}>
+      <table className={classNames(table.table, table.figures, styles.queues)}>
         <thead>
           <tr>
             <th scope="col" className={styles.name}>
@@ -33,7 +41,11 @@ export function QueueTable({ queues, nowMs }: { readonly queues: readonly QueueS
             <NumberHead text={columns.retrying} hint={columns.retryingHint} className={styles.roomy} />
             <NumberHead text={columns.scheduled} className={styles.wide} />
             <NumberHead text={columns.dead} className={styles.count} />
-            <NumberHead text={columns.completed} className={classNames(styles.count, styles.widest)} />
+            <NumberHead
+              text={columns.completed}
+              hint={columns.completedHint}
+              className={classNames(styles.count, styles.widest)}
+            />
             <NumberHead text={columns.oldest} className={styles.oldest} />
             <RateHead />
             <th scope="col" className={styles.spark}>
@@ -48,7 +60,13 @@ export function QueueTable({ queues, nowMs }: { readonly queues: readonly QueueS
         </thead>
         <tbody>
           {queues.map((queue) => (
-            <QueueRow key={queue.name} queue={queue} nowMs={nowMs} supportsActions={supportsActions} />
+            <QueueRow
+              key={queue.name}
+              history={history}
+              queue={queue}
+              nowMs={nowMs}
+              supportsActions={supportsActions}
+            />
           ))}
         </tbody>
       </table>
@@ -84,18 +102,22 @@ function RateHead() {
 interface QueueRowProps {
   readonly queue: QueueSummary;
   readonly nowMs: number;
+  readonly history: HistoryResponse | undefined;
   /** Whether the server supports queue actions. */
   readonly supportsActions: boolean;
 }
 
-function QueueRow({ queue, nowMs, supportsActions }: QueueRowProps) {
+function QueueRow({ queue, nowMs, history, supportsActions }: QueueRowProps) {
+  const keepRange = useKeepRange();
+  const recorded = history?.queues.find((known) => known.queue === queue.name);
+  const rates = recentRates(completeIntervals(queue.throughput, nowMs));
   const address = encodeURIComponent(queue.name);
-  const jobs = (state: JobState) => `/jobs?state=${state}&queue=${address}`;
+  const jobs = (state: JobState | 'retrying') => `/jobs?state=${state}&queue=${address}`;
   return (
     <tr>
       <th scope="row" className={styles.name}>
         <span className={styles.nameLine}>
-          <Link href={queueHref(queue.name)} className={styles.queue}>
+          <Link href={keepRange(queueHref(queue.name))} className={styles.queue}>
             <TwoLineText text={queue.name} />
           </Link>
           {queue.paused !== undefined && <PausedBadge pause={queue.paused} nowMs={nowMs} />}
@@ -103,18 +125,25 @@ function QueueRow({ queue, nowMs, supportsActions }: QueueRowProps) {
       </th>
       <Count value={queue.counts.ready} href={jobs('ready')} />
       <Count value={queue.counts.leased} href={jobs('leased')} />
-      <Count value={queue.retrying} href={jobs('scheduled')} className={styles.roomy} />
+      <Count value={queue.retrying} href={jobs('retrying')} className={styles.roomy} />
       <Count value={queue.counts.scheduled} href={jobs('scheduled')} className={styles.wide} />
       <Count
         value={queue.counts.dead}
         href={`/dead?queue=${address}`}
         className={queue.counts.dead > 0 ? styles.dead : undefined}
       />
-      <Count value={queue.counts.completed} href={jobs('completed')} className={styles.widest} />
+      {hasData(history) ? (
+        <Count value={recorded?.completed ?? 0} href={jobs('completed')} className={styles.widest} />
+      ) : (
+        <td className={classNames(table.number, styles.widest)}>–</td>
+      )}
       <td className={table.number}>
         {queue.oldestReadyAtMs === undefined ? '–' : <Age atMs={queue.oldestReadyAtMs} />}
       </td>
-      <Throughput queue={queue} nowMs={nowMs} />
+      <td className={classNames(table.number, styles.rate)}>
+        {rates === undefined ? '–' : <RateText rates={rates} />}
+      </td>
+      <td className={styles.spark}>{recorded !== undefined && <Trend history={recorded} />}</td>
       {supportsActions && (
         <td className={styles.actions}>
           <span className={styles.wide}>
@@ -148,33 +177,28 @@ function Count({ value, href, className }: { value: number; href: string; classN
   );
 }
 
-function Throughput({ queue, nowMs }: { readonly queue: QueueSummary; readonly nowMs: number }) {
-  const complete = completeIntervals(queue.throughput, nowMs);
-  const rates = recentRates(complete);
-  const sums = sumsOf(complete);
-  const label = overviewText.throughputOf(visibleText(queue.name), complete.enqueued.length * complete.stepMs, sums);
+function Trend({ history }: { readonly history: QueueHistory }) {
+  const { range } = useTimeRange();
+  const label = `${visibleText(history.queue)}, ${describeRange(range)}: ${historyText.totals(history)}`;
+  // The last step is incomplete, and would look like a fall in throughput.
+  const values = (key: keyof Rates) => history.trend.slice(0, -1).map((point) => point?.[key] ?? null);
   return (
-    <>
-      <td className={classNames(table.number, styles.rate)}>
-        {rates === undefined ? '–' : <RateText rates={rates} />}
-      </td>
-      <td className={styles.spark} title={label}>
-        <Sparkline
-          width={120}
-          height={24}
-          label={label}
-          series={[
-            { tone: 'muted', values: complete.enqueued },
-            { tone: 'accent', values: complete.completed },
-            ...(sums.failed > 0 ? [{ tone: 'danger' as const, values: complete.failed }] : []),
-          ]}
-        />
-      </td>
-    </>
+    <div title={label}>
+      <Sparkline
+        width={120}
+        height={24}
+        label={label}
+        series={[
+          { tone: 'muted', values: values('enqueued') },
+          { tone: 'accent', values: values('completed') },
+          ...(history.failed > 0 ? [{ tone: 'danger' as const, values: values('failed') }] : []),
+        ]}
+      />
+    </div>
   );
 }
 
-function RateText({ rates }: { readonly rates: NonNullable<ReturnType<typeof recentRates>> }) {
+function RateText({ rates }: { readonly rates: Rates }) {
   return (
     <>
       {formatRate(rates.enqueued)} <span className={table.muted}>·</span>{' '}

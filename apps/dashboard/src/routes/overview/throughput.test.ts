@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { completeIntervals, recentRates, totalThroughput } from './throughput.js';
+import { completeIntervals, recentRates } from './throughput.js';
 
 const throughput = { fromMs: 0, stepMs: 10_000, enqueued: [10, 20, 30], completed: [1, 2, 3], failed: [0, 0, 5] };
 
@@ -7,11 +7,6 @@ it('omits the unfinished interval', () => {
   expect(completeIntervals(throughput, 29_999).enqueued).toEqual([10, 20]);
   expect(completeIntervals(throughput, 30_000).enqueued).toEqual([10, 20, 30]);
   expect(completeIntervals(throughput, -5).enqueued).toEqual([]);
-});
-
-it('adds up queues that were read an interval apart', () => {
-  const later = { ...throughput, fromMs: 10_000, enqueued: [1, 2, 3] };
-  expect(totalThroughput([throughput, later])).toMatchObject({ fromMs: 10_000, enqueued: [21, 32, 3] });
 });
 
 it('computes per-second rates over the last minute, or none without data', () => {

@@ -34,22 +34,6 @@ export function recentRates(throughput: QueueThroughput): Rates | undefined {
   };
 }
 
-/** Adds up the series of several queues. They may have been read an interval apart, so they are aligned by time. */
-export function totalThroughput(all: readonly QueueThroughput[]): QueueThroughput {
-  const [first] = all;
-  const stepMs = first?.stepMs ?? 1;
-  const fromMs = all.reduce((latest, queue) => Math.max(latest, queue.fromMs), 0);
-  const total = (key: keyof Rates) =>
-    (first?.[key] ?? []).map((_, index) =>
-      sum(all.map((queue) => queue[key][index + (fromMs - queue.fromMs) / stepMs] ?? 0)),
-    );
-  return { fromMs, stepMs, enqueued: total('enqueued'), completed: total('completed'), failed: total('failed') };
-}
-
-export function sumsOf({ enqueued, completed, failed }: QueueThroughput): Record<keyof Rates, number> {
-  return { enqueued: sum(enqueued), completed: sum(completed), failed: sum(failed) };
-}
-
 export function sum(values: readonly number[]): number {
   return values.reduce((total, value) => total + value, 0);
 }

@@ -9,6 +9,7 @@ import { useListbox } from '../../components/controls/use-listbox.js';
 import { Icon } from '../../components/icon.js';
 import { useRestoreFocus } from '../../components/overlays/dialog.js';
 import dialog from '../../components/overlays/dialog.module.css';
+import { useKeepRange } from '../../history/use-time-range.js';
 import { usePages } from '../../layout/pages.js';
 import { togglePause } from '../../live/pause.js';
 import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
@@ -130,13 +131,14 @@ function useCommands(): readonly Command[] {
   const queues = useInitialQueues();
   const views = useSetting(savedViews);
   const pages = usePages();
+  const keepRange = useKeepRange();
   return commandsOf({
     pages,
     queues,
     views,
     canOperate,
     supportsBulk,
-    go: navigate,
+    go: (href) => navigate(keepRange(href)),
     openDialog,
     redrive,
     resume,

@@ -1,44 +1,63 @@
-import type { QueueStatisticsResponse } from '@holdfast/contract';
+import type { HistoryResponse, QueueStatisticsResponse } from '@holdfast/contract';
 import { Link } from 'wouter';
 import { classNames } from '../../components/class-names.js';
 import table from '../../components/data/table.module.css';
 import { TwoLineText } from '../../components/text/two-line-text.js';
+import { formatCount } from '../../format/number.js';
+import { useHistory } from '../../history/use-history.js';
 import { withParams } from '../search-params.js';
 import { Panel, useFirstRows } from './panel.js';
 import styles from './queue.module.css';
 import { queueText } from './queue-text.js';
-import { DurationCell } from './timings.js';
 
 const text = queueText.names;
 
+interface Column {
+  readonly title: string;
+  /** Hidden in narrow windows. */
+  readonly optional?: boolean;
+  readonly cell: (name: string) => string | undefined;
+}
+
 export function JobNames({ statistics }: { readonly statistics: QueueStatisticsResponse }) {
-  const { queue, names, sample } = statistics;
-  const { rows, more } = useFirstRows(names);
-  if (names.length === 0) return <Panel title={text.title} note={text.empty} />;
+  const { queue } = statistics;
+  const history = useHistory(queue).data;
+  const names = new Set([...(history?.names ?? []), ...statistics.names].map(({ name }) => name));
+  const { rows, more } = useFirstRows([...names]);
+  if (history === undefined) return null;
+  if (names.size === 0) return <Panel title={text.title} note={text.empty} />;
+  const columns = columnsOf(statistics, history);
+  const classOf = ({ optional }: Column) => classNames(table.number, optional && styles.optional);
   return (
-    <Panel title={text.title} note={text.basis(statistics)}>
-      <table className={table.table}>
+    <Panel title={text.title} note={history.recording ? text.basis(statistics) : text.sampleBasis(statistics)}>
+      <table className={classNames(table.table, table.figures)}>
         <thead>
           <tr>
             <th scope="col">{text.columns.name}</th>
-            {[text.columns.share, text.columns.p50, text.columns.p95].map((column) => (
-              <th key={column} scope="col" className={classNames(table.number, styles.narrow)}>
-                {column}
+            {columns.map((column) => (
+              <th key={column.title} scope="col" className={classOf(column)}>
+                {column.title}
               </th>
             ))}
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ name, newest, run }) => (
+          {rows.map((name) => (
             <tr key={name}>
               <td>
-                <Link href={`/jobs${withParams('', { queue, name })}`} className={styles.name}>
-                  <TwoLineText text={name} />
-                </Link>
+                {name === '' ? (
+                  text.others
+                ) : (
+                  <Link href={`/jobs${withParams('', { queue, name })}`} className={styles.name}>
+                    <TwoLineText text={name} />
+                  </Link>
+                )}
               </td>
-              <td className={table.number}>{text.share(newest, sample.newest)}</td>
-              <DurationCell ms={run?.p50Ms} />
-              <DurationCell ms={run?.p95Ms} />
+              {columns.map((column) => (
+                <td key={column.title} className={classOf(column)}>
+                  {column.cell(name) ?? queueText.noData}
+                </td>
+              ))}
             </tr>
           ))}
         </tbody>
@@ -46,4 +65,34 @@ export function JobNames({ statistics }: { readonly statistics: QueueStatisticsR
       {more}
     </Panel>
   );
+}
+
+/** With history turned off, there are no counts, and run times come from the sample. */
+function columnsOf({ names, sample }: QueueStatisticsResponse, history: HistoryResponse): Column[] {
+  const sampled = new Map(names.map((row) => [row.name, row]));
+  const recorded = new Map(history.names.map((row) => [row.name, row]));
+  const count = (outcome: 'completed' | 'failed'): Column => ({
+    title: text.columns[outcome],
+    cell: (name) => {
+      const row = recorded.get(name);
+      return row && formatCount(row[outcome]);
+    },
+  });
+  const runTime = (percentile: 'p50' | 'p95'): Column => ({
+    title: text.columns[percentile],
+    cell: (name) => {
+      const run = (history.recording ? recorded : sampled).get(name)?.run;
+      return run && queueText.timings.duration(run[`${percentile}Ms`]);
+    },
+  });
+  return [
+    {
+      title: text.columns.share,
+      optional: history.recording,
+      cell: (name) => text.share(sampled.get(name)?.newest ?? 0, sample.newest),
+    },
+    ...(history.recording ? [count('completed'), count('failed')] : []),
+    { ...runTime('p50'), optional: true },
+    runTime('p95'),
+  ];
 }

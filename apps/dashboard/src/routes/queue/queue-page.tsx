@@ -9,21 +9,24 @@ import { PageHeader } from '../../components/page-header.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { QueryBoundary } from '../../errors/query-boundary.js';
 import { visibleText } from '../../format/untrusted-text.js';
+import { IncidentList } from '../../history/incident-list.js';
+import { RangeNotice, RangePicker } from '../../history/range-picker.js';
+import { ThroughputChart } from '../../history/throughput-chart.js';
 import { FAST_REFRESH_MS, SEARCH_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { overviewText } from '../overview/overview-text.js';
 import { DrainButton, PauseButton } from '../overview/queue-actions.js';
-import { ThroughputChart } from '../overview/throughput-chart.js';
 import { paramOf } from '../search-params.js';
 import { JobNames } from './job-names.js';
 import { useQueueLimits } from './limits/use-queue-limits.js';
 import styles from './queue.module.css';
+import { QueueCharts } from './queue-charts.js';
 import { QueueStats } from './queue-stats.js';
 import { queueText } from './queue-text.js';
 import { QueueWorkers } from './queue-workers.js';
 import { RecentErrors } from './recent-errors.js';
 import { Timings } from './timings.js';
 
-/** Counts and throughput come from the overview, which the event stream keeps current. The rest is sampled. */
+/** Counts come from the overview, which the event stream keeps current. Charts and timings come from history. */
 export default function QueuePage() {
   const name = paramOf(useSearch(), 'name') ?? '';
   const overview = useQuery(overviewQuery(useRefresh(FAST_REFRESH_MS)));
@@ -57,7 +60,9 @@ function Queue({ queue, nowMs }: { readonly queue: QueueSummary; readonly nowMs:
         {limits.button}
         <DrainButton queue={queue} label={queueText.drain} />
         <PauseButton queue={queue} label={queue.paused === undefined ? queueText.pause : queueText.resume} />
+        <RangePicker />
       </PageHeader>
+      <RangeNotice queue={queue.name} />
       {queue.paused !== undefined && (
         <Banner tone="caution" title={queueText.paused}>
           <VisibleText text={overviewText.pausedBy(queue.paused, nowMs)} />
@@ -66,7 +71,8 @@ function Queue({ queue, nowMs }: { readonly queue: QueueSummary; readonly nowMs:
       <QueueStats queue={queue} />
       <div className={styles.sections}>
         {limits.panels}
-        <ThroughputChart subject={name} throughput={queue.throughput} nowMs={nowMs} />
+        <ThroughputChart queue={queue.name} />
+        <QueueCharts queue={queue.name} />
         <QueryBoundary query={statistics} loading={<Skeleton rows={6} label={queueText.loadingStatistics} />}>
           {(response) => (
             <>
@@ -78,6 +84,7 @@ function Queue({ queue, nowMs }: { readonly queue: QueueSummary; readonly nowMs:
             </>
           )}
         </QueryBoundary>
+        <IncidentList queue={queue.name} />
         <QueueWorkers queue={queue.name} />
       </div>
     </>

@@ -3,20 +3,24 @@ import { Link } from 'wouter';
 import { Stat, StatGroup } from '../../components/data/stat.js';
 import { Age } from '../../components/text/relative-time.js';
 import { formatCount } from '../../format/number.js';
+import { hasData } from '../../history/history-series.js';
+import { describeRange } from '../../history/time-range.js';
+import { useHistory } from '../../history/use-history.js';
+import { useTimeRange } from '../../history/use-time-range.js';
 import { useFreshness } from '../../live/freshness.js';
 import { queueText } from './queue-text.js';
 
 const text = queueText.stats;
 
-/** The queue's jobs by state. Each count links to those jobs. */
+/** The queue's jobs by state, and its completions in the time range. Each count links to those jobs. */
 export function QueueStats({ queue }: { readonly queue: QueueSummary }) {
   const { counts, oldestReadyAtMs } = queue;
+  const history = useHistory(queue.name).data;
+  const { range } = useTimeRange();
   const dimmed = useFreshness().kind === 'stale';
   const filter = `queue=${encodeURIComponent(queue.name)}`;
-  const count = (state: JobState) => (
-    <Link href={state === 'dead' ? `/dead?${filter}` : `/jobs?state=${state}&${filter}`}>
-      {formatCount(counts[state])}
-    </Link>
+  const count = (state: JobState, value = counts[state]) => (
+    <Link href={state === 'dead' ? `/dead?${filter}` : `/jobs?state=${state}&${filter}`}>{formatCount(value)}</Link>
   );
   const oldest =
     oldestReadyAtMs === undefined ? undefined : (
@@ -28,9 +32,21 @@ export function QueueStats({ queue }: { readonly queue: QueueSummary }) {
     <StatGroup columns="five" dimmed={dimmed}>
       <Stat label={text.ready} value={count('ready')} note={oldest} />
       <Stat label={text.running} value={count('leased')} />
-      <Stat label={text.scheduled} value={count('scheduled')} note={text.retrying(queue.retrying)} />
+      <Stat
+        label={text.scheduled}
+        value={count('scheduled')}
+        note={<Link href={`/jobs?state=retrying&${filter}`}>{text.retrying(queue.retrying)}</Link>}
+      />
       <Stat label={text.dead} value={count('dead')} tone={counts.dead > 0 ? 'danger' : undefined} />
-      <Stat label={text.completed} value={count('completed')} note={text.retained} />
+      {history?.recording === false ? (
+        <Stat label={text.completed} value={count('completed')} note={text.retained} />
+      ) : (
+        <Stat
+          label={text.completed}
+          value={hasData(history) ? count('completed', history?.totals.completed) : queueText.noData}
+          note={describeRange(range)}
+        />
+      )}
     </StatGroup>
   );
 }

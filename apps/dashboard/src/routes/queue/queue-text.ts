@@ -1,6 +1,6 @@
 import type { QueueStatisticsResponse, QueueSummary, QueueTimings, RecentError } from '@holdfast/contract';
 import { formatCount, formatNoun } from '../../format/number.js';
-import { formatMoment } from '../../format/time.js';
+import { formatDuration, formatMoment } from '../../format/time.js';
 
 export const queueText = {
   title: 'Queue',
@@ -27,23 +27,44 @@ export const queueText = {
   },
   showMore: (count: number) => `Show ${formatCount(count)} more`,
   noData: '–',
+  backlog: {
+    title: 'Backlog',
+    note: 'Jobs in the queue, by state.',
+    summary: (rangeName: string, ready: number) => `Backlog, ${rangeName}: at most ${formatNoun(ready, 'ready job')}.`,
+  },
+  latency: {
+    title: 'Latency',
+    note: 'The wait from enqueue to first attempt, and the run time of all attempts.',
+    waitP95: 'Wait p95',
+    runP50: 'Run p50',
+    runP99: 'Run p99',
+  },
   timings: {
     title: 'Wait and run time',
-    basis: (jobs: number, { fromMs, toMs }: QueueTimings, nowMs: number) =>
+    basis: (attempts: number) =>
+      attempts === 0
+        ? 'No finished attempts were recorded in this time range.'
+        : `Based on the ${formatNoun(attempts, 'attempt')} that finished in this time range, successful or not.`,
+    sampleBasis: (jobs: number, { fromMs, toMs }: QueueTimings, nowMs: number) =>
       `Based on the ${newest(jobs, 'completed job')}, finished from ${formatMoment(fromMs, nowMs)} to ${formatMoment(toMs, nowMs)}.`,
-    definition:
-      'Wait time runs from when a job is ready until a worker starts it, so it excludes delays and backoff. Only successful attempts are counted.',
+    definition: 'Wait time runs from when a job is enqueued until its first attempt starts, including any delay.',
+    sampleDefinition:
+      'Wait time runs from when a job is ready until a worker starts it, so it excludes delays and backoff.',
     columns: { measure: 'Time', p50Ms: 'p50', p95Ms: 'p95', p99Ms: 'p99', maxMs: 'Max' },
     rows: { wait: 'Wait', run: 'Run' },
-    belowResolution: '<1 ms',
+    /** Attempts are timed in whole milliseconds, so 0 means "less than one". */
+    duration: (ms: number) => (ms < 1 ? '<1 ms' : formatDuration(ms)),
     empty: 'No completed jobs are retained, so there is nothing to measure.',
   },
   names: {
     title: 'Job names',
     basis: ({ sample }: QueueStatisticsResponse) =>
+      `Attempts in this time range, and each name's share of the ${newest(sample.newest, 'job')}.`,
+    sampleBasis: ({ sample }: QueueStatisticsResponse) =>
       `Share of the ${newest(sample.newest, 'job')} in any state.${sample.completed === 0 ? '' : ` Run times of the ${newest(sample.completed, 'completed job')}.`}`,
-    columns: { name: 'Name', share: 'Share', p50: 'Run p50', p95: 'Run p95' },
+    columns: { name: 'Name', share: 'Share', completed: 'Completed', failed: 'Failed', p50: 'Run p50', p95: 'Run p95' },
     share: (jobs: number, sampled: number) => `${formatCount(jobs)} of ${formatCount(sampled)}`,
+    others: 'Other names',
     empty: 'This queue has no jobs.',
   },
   errors: {

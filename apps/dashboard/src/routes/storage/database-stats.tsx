@@ -27,7 +27,7 @@ export function DatabaseStats({ response: { health, report } }: { readonly respo
           <Stat label={stats.size} value={formatBytes(report.bytes)} />
         )}
       </StatGroup>
-      <p className={styles.note}>{report.kind === 'memory' ? storageText.memoryNote : storageText.databaseNote}</p>
+      {report.kind === 'memory' && <p className={styles.note}>{storageText.memoryNote}</p>}
     </>
   );
 }

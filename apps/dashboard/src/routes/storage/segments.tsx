@@ -20,7 +20,7 @@ export function Segments({ report }: { readonly report: StorageReport }) {
       <p className={styles.note}>{storageText.segmentsNote}</p>
       <SegmentCells segments={segments} />
       <div className={table.frame}>
-        <table className={classNames(table.table, styles.table)} aria-label={storageText.segments}>
+        <table className={classNames(table.table, table.figures, styles.table)} aria-label={storageText.segments}>
           <thead>
             <tr>
               <th scope="col">{columns.file}</th>

@@ -1,12 +1,14 @@
 import type { StorageResponse } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
 import { useFeature, useReadOnly } from '../../api/meta.js';
 import { storageQuery } from '../../api/storage.js';
 import { Skeleton } from '../../components/feedback/skeleton.js';
 import { PageHeader } from '../../components/page-header.js';
 import { QueryBoundary } from '../../errors/query-boundary.js';
+import { IncidentList } from '../../history/incident-list.js';
+import { RangeNotice, RangePicker } from '../../history/range-picker.js';
 import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
-import { CommitChart, LatencyChart } from './charts.js';
 import { Compaction } from './compaction.js';
 import { DatabaseStats } from './database-stats.js';
 import { Heatmaps } from './heatmap/heatmaps.js';
@@ -16,12 +18,16 @@ import { Sharing, UnresponsiveBanner } from './sharing.js';
 import styles from './storage.module.css';
 import { StorageStats } from './storage-stats.js';
 import { storageText } from './storage-text.js';
+import { SyncChart } from './sync-chart.js';
 
 export default function StoragePage() {
   const storage = useQuery(storageQuery(useRefresh(SLOW_REFRESH_MS)));
   return (
     <>
-      <PageHeader title={storageText.title} />
+      <PageHeader title={storageText.title}>
+        <RangePicker />
+      </PageHeader>
+      <RangeNotice />
       <QueryBoundary query={storage} loading={<Skeleton rows={10} label={storageText.loading} />}>
         {(response) => <Storage response={response} />}
       </QueryBoundary>
@@ -31,29 +37,44 @@ export default function StoragePage() {
 
 function Storage({ response }: { readonly response: StorageResponse }) {
   return response.report.segments.length === 0 ? (
-    <DatabaseStats response={response} />
+    <>
+      <DatabaseStats response={response} />
+      <Timeline>{response.report.kind !== 'memory' && <SyncChart />}</Timeline>
+    </>
   ) : (
     <LogStorage response={response} />
+  );
+}
+
+/** Charts, followed by the incidents that they mark. */
+function Timeline({ children }: { readonly children: ReactNode }) {
+  return (
+    <div className={styles.sections}>
+      {children}
+      <IncidentList />
+    </div>
   );
 }
 
 function LogStorage({ response }: { readonly response: StorageResponse }) {
   const latency = useFeature('latency');
   // Engine metrics and the recovery report exist only in the process that owns the store.
-  if (useReadOnly() !== undefined) return <Segments report={response.report} />;
+  if (useReadOnly() !== undefined) {
+    return (
+      <>
+        <Timeline>
+          <SyncChart />
+        </Timeline>
+        <Segments report={response.report} />
+      </>
+    );
+  }
   const { sharing } = response.report;
   return (
     <>
       {sharing !== undefined && <UnresponsiveBanner report={sharing} />}
       <StorageStats response={response} />
-      {latency ? (
-        <Heatmaps uptimeMs={response.serverTimeMs - response.report.recovery.atMs} />
-      ) : (
-        <div className={styles.charts}>
-          <LatencyChart metrics={response.metrics} />
-          <CommitChart metrics={response.metrics} />
-        </div>
-      )}
+      <Timeline>{latency ? <Heatmaps openedAtMs={response.report.recovery.atMs} /> : <SyncChart />}</Timeline>
       {sharing !== undefined && <Sharing report={sharing} />}
       <Segments report={response.report} />
       {response.report.compaction !== undefined && <Compaction report={response.report.compaction} />}

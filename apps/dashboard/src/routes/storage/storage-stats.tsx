@@ -4,27 +4,21 @@ import { Stat, StatGroup } from '../../components/data/stat.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { formatBytes, formatCount, formatRate } from '../../format/number.js';
 import { formatDuration } from '../../format/time.js';
+import { describeRange } from '../../history/time-range.js';
+import { useHistory } from '../../history/use-history.js';
+import { useTimeRange } from '../../history/use-time-range.js';
 import { useFreshness } from '../../live/freshness.js';
 import { storageText } from './storage-text.js';
 
 const { stats } = storageText;
 
-/** Percentiles come from the latest interval only, because they cannot be averaged across intervals. */
 export function StorageStats({ response }: { readonly response: StorageResponse }) {
   const { health, report, metrics } = response;
   const dimmed = useFreshness().kind === 'stale';
-  const latest = metrics.syncLatency.at(-1);
-  const last = latest === undefined ? undefined : storageText.lastInterval(metrics.stepMs);
   return (
     <StatGroup columns="four" dimmed={dimmed}>
       <HealthStat health={health} reserve={report.diskReserve} />
-      <Stat label={stats.p50} value={duration(latest?.p50Ms)} note={last} />
-      <Stat label={stats.p99} value={duration(latest?.p99Ms)} note={last} />
-      <Stat
-        label={stats.max}
-        value={duration(largest(metrics.syncLatency))}
-        note={windowNote(metrics.syncLatency, metrics.stepMs)}
-      />
+      <SyncStats metrics={metrics} />
       <CommitStats response={response} />
       <Stat
         label={stats.bytes}
@@ -64,6 +58,22 @@ function fullNote(reserve: DiskReserveReport | undefined): ReactNode {
     <>
       {storageText.fullSince(reserve.fullSinceMs)} <br />
       {storageText.reserveLeft(reserve)}
+    </>
+  );
+}
+
+/** Covers the time range or, with history turned off, the latest interval. */
+function SyncStats({ metrics }: Pick<StorageResponse, 'metrics'>) {
+  const history = useHistory().data;
+  const { range } = useTimeRange();
+  const isOff = history?.recording === false;
+  const sync = isOff ? metrics.syncLatency.at(-1) : history?.totals.sync;
+  const note = isOff ? storageText.lastInterval(metrics.stepMs) : describeRange(range);
+  return (
+    <>
+      <Stat label={stats.p50} value={duration(sync?.p50Ms)} note={note} />
+      <Stat label={stats.p99} value={duration(sync?.p99Ms)} note={note} />
+      <Stat label={stats.max} value={duration(sync?.maxMs)} note={note} />
     </>
   );
 }
@@ -110,10 +120,6 @@ function windowNote(points: readonly { readonly atMs: number }[], stepMs: number
   const [first] = points;
   const last = points.at(-1);
   return first === undefined || last === undefined ? undefined : storageText.window(last.atMs - first.atMs + stepMs);
-}
-
-function largest(points: readonly { readonly maxMs: number }[]): number | undefined {
-  return points.length === 0 ? undefined : Math.max(...points.map((point) => point.maxMs));
 }
 
 function duration(ms: number | undefined): string {

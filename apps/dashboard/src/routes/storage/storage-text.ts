@@ -5,7 +5,6 @@ import { formatAge, formatDateTime, formatDuration } from '../../format/time.js'
 export const storageText = {
   title: 'Storage',
   loading: 'Loading storage details',
-  loadingChart: 'Loading the chart',
   stats: {
     kind: 'Store type',
     health: 'Status',
@@ -25,59 +24,48 @@ export const storageText = {
   kinds: { postgres: 'PostgreSQL', mysql: 'MySQL', mariadb: 'MariaDB', memory: 'Memory' } as Readonly<
     Record<string, string>
   >,
-  databaseNote:
-    'Write latency and compaction are shown only for the log store. For a database, use its own monitoring tools.',
   memoryNote: 'This store keeps jobs in memory. They are lost when the process exits.',
   noData: '–',
   perSecond: '/s',
   health: { open: 'Open', full: 'Disk full', opening: 'Opening', failed: 'Failed', closed: 'Closed' },
   reopened: (times: number) => (times === 0 ? 'never reopened' : `reopened ${formatNoun(times, 'time')}`),
   latency: {
-    title: 'fsync latency',
-    note: 'How long the disk took to confirm a commit. Gaps are periods without commits.',
-    series: { p50: 'p50', p99: 'p99', max: 'max' },
-    count: 'Syncs',
-    time: 'Time',
-    summary: (points: number, maxMs: number) =>
-      `fsync latency over ${formatNoun(points, 'interval')}: at most ${formatDuration(maxMs)}.`,
+    title: 'Commit latency',
+    note: 'How long the store took to confirm a commit.',
+    p50: 'p50',
+    p99: 'p99',
+    max: 'max',
+    samples: 'samples',
+    notStored: 'Kept for 24 hours, or until the store is closed.',
+    summary: (title: string, rangeName: string, max: string | undefined) =>
+      `${title}, ${rangeName}: ${max === undefined ? 'no data' : `at most ${max}`}.`,
   },
   commits: {
     title: 'Commit size',
     note: 'Records per commit. Jobs that arrive together share one fsync, so larger commits are more efficient.',
-    series: { mean: 'mean records', max: 'largest' },
-    count: 'Commits',
-    bytes: 'Bytes',
-    summary: (points: number, max: number) =>
-      `Records per commit over ${formatNoun(points, 'interval')}: at most ${formatCount(max)}.`,
   },
   heatmap: {
     measure: 'Metric',
-    span: 'Time range',
-    fit: 'Fit to data',
     durations: {
       sync: {
         title: 'fsync latency',
-        note: 'How long the disk took to confirm a commit. Hatched periods had no commits.',
+        note: 'How long the disk took to confirm a commit.',
       },
       append: {
         title: 'Enqueue latency',
-        note: 'How long an enqueue waited until its jobs were on disk. Hatched periods had no enqueues.',
+        note: 'How long an enqueue waited until its jobs were on disk.',
       },
       claim: {
         title: 'Claim wait',
-        note: 'How long a worker waited for a job. In hatched periods no job was claimed.',
+        note: 'How long a worker waited for a job.',
       },
       queue: {
         title: 'Queue wait',
-        note: 'How long a ready job waited for a worker. In hatched periods no job started.',
+        note: 'How long a ready job waited for a worker.',
       },
-      run: { title: 'Run time', note: 'How long successful attempts ran. In hatched periods no job completed.' },
+      run: { title: 'Run time', note: 'How long successful attempts ran.' },
     },
-    columns: { time: 'Time', count: 'Samples', max: 'max' },
-    summary: (title: string, max: string, span: string) => `${title} over the last ${span}: at most ${max}.`,
   },
-  few: '(small sample)',
-  cell: (from: string, count: string) => `from ${from}: ${count}`,
   segments: 'Segments',
   segmentCount: (count: number) => formatNoun(count, 'segment'),
   durable: (seq: string) => `durable up to commit ${seq}`,

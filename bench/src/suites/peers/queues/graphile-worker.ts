@@ -69,7 +69,6 @@ export const graphileWorker: Entrant = {
         return { close: async () => (await started).stop() };
       },
       counts: () => database.counts(COUNTS),
-      diskBytes: () => database.diskBytes(),
       async close() {
         await utils.release();
         await database.close();

@@ -5,7 +5,6 @@ import type { Order } from '../../../load/order.js';
 import { database } from '../../../runner/databases.js';
 import { ATTEMPTS_MAX, type ComparedQueue, JOB_NAME, type JobCounts, QUEUE } from '../compared-queue.js';
 import type { Entrant } from '../entrant.js';
-import { directoryBytes } from './disk-bytes.js';
 import { packageVersion } from './package-version.js';
 import { PostgresDatabase } from './postgres-database.js';
 
@@ -28,7 +27,6 @@ export const holdfastLog: Entrant = {
     return {
       ...overStore(store),
       version: packageVersion('@holdfast/core'),
-      diskBytes: async () => directoryBytes(log),
       close: () => store.close(),
     };
   },
@@ -54,7 +52,6 @@ export const holdfastPostgres: Entrant = {
     return {
       ...overStore(store),
       version: `${packageVersion('@holdfast/store-postgres')}, ${await inspector.serverVersion()}`,
-      diskBytes: () => inspector.diskBytes(),
       async close() {
         await inspector.close();
         await store.close();
@@ -79,7 +76,7 @@ export const holdfastMysql: Entrant = {
 };
 
 /** Adapts a store through `Queue` and `Worker`, as an application would use it. */
-export function overStore(store: Store): Omit<ComparedQueue, 'version' | 'diskBytes' | 'close'> {
+export function overStore(store: Store): Omit<ComparedQueue, 'version' | 'close'> {
   const defaults = { maxAttempts: ATTEMPTS_MAX, backoff: { kind: 'fixed', baseMs: 0, jitter: 'none' } } as const;
   const queue = new Queue<Record<string, Order>>(QUEUE, { store, defaults });
   return {

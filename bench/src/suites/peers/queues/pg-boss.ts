@@ -137,15 +137,12 @@ async function overDatabase(
   url: string,
   packageName: string,
   stop: () => Promise<void>,
-): Promise<
-  Pick<ComparedQueue, 'version' | 'counts' | 'diskBytes' | 'close'> & { readonly database: PostgresDatabase }
-> {
+): Promise<Pick<ComparedQueue, 'version' | 'counts' | 'close'> & { readonly database: PostgresDatabase }> {
   const database = await PostgresDatabase.connect(url);
   return {
     database,
     version: `${packageVersion(packageName)}, ${await database.serverVersion()}`,
     counts: () => database.counts(COUNTS),
-    diskBytes: () => database.diskBytes(),
     async close() {
       await stop();
       await database.close();

@@ -25,17 +25,6 @@ export class PostgresDatabase {
     return { unfinished: Number(rows[0].unfinished), failed: Number(rows[0].failed) };
   }
 
-  /** Excludes the write-ahead log, which all databases of the server share. */
-  async diskBytes(): Promise<number> {
-    await this.#client.query('checkpoint');
-    const { rows } = await this.#client.query('select pg_database_size(current_database()) as bytes');
-    return Number(rows[0].bytes);
-  }
-
-  async with<Reply>(action: (client: pg.Client) => Promise<Reply>): Promise<Reply> {
-    return action(this.#client);
-  }
-
   async close(): Promise<void> {
     await this.#client.end();
   }

@@ -27,7 +27,7 @@ export function resultsFixture(jobsPerSecond: number): ComparisonResults {
       { name: 'holdfast-log', title: 'Holdfast', version: 'holdfast 1.0', afterPowerCut: 'every job', settings: [] },
       { name: 'other', title: 'Other', afterPowerCut: 'nothing', settings: [] },
     ],
-    missing: [{ title: 'beanstalkd', reason: 'beanstalkd was not found.' }],
+    missing: [{ title: 'BullMQ', reason: 'redis-server was not found.' }],
     problems: [{ entrant: 'Other', workload: 'drain', round: 2, message: 'Order 7 was handled 2 times, not 1.' }],
     workloads: [
       { name: 'enqueue', title: 'enqueue', compared: ['jobsPerSecond'], entrants: { 'holdfast-log': own, other } },

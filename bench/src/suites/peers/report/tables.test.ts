@@ -9,7 +9,7 @@ it('shows figures and ratios with their ranges, missing queues and failed runs',
   expect(rows).toContain('| peer | jobs/s | log store | also |');
   expect(rows).toContain('| Holdfast | 12,345 (11,000 – 13,000) | – | 4.3 CPU µs/job |');
   expect(rows).toContain('| Other | 1,000 (1,000 – 1,000) | × 12 (9.5 – 130) | – |');
-  expect(rows).toContain('- Not measured: beanstalkd. beanstalkd was not found.');
+  expect(rows).toContain('- Not measured: BullMQ. redis-server was not found.');
   expect(rows).toContain('- Failed: Other, drain, round 2. Order 7 was handled 2 times, not 1.');
 });
 

@@ -9,8 +9,7 @@ export function redisCommand(): string | undefined {
 /** Snapshots are disabled, so that durability depends only on the append-only file. */
 export async function startRedis(directory: string, appendFsync: RedisDurability): Promise<RunningServer> {
   const port = await freePort();
-  const appendOnly =
-    appendFsync === 'no' ? ['--appendonly', 'no'] : ['--appendonly', 'yes', '--appendfsync', appendFsync];
+  const appendOnly = ['--appendonly', 'yes', '--appendfsync', appendFsync];
   const args = ['--bind', '127.0.0.1', '--port', String(port), '--dir', directory, '--save', ''];
   return startServer({
     command: redisCommand()!,

@@ -1,7 +1,7 @@
 import type { LimitScope } from '../../limit-store.js';
 import type { LimitTarget } from '../../limits.js';
 
-/** The entries in this namespace hold `LimitSettings` as JSON. It is the only namespace that stores interpret. */
+/** The entries in this namespace hold `LimitSettings` as JSON. Stores enforce them. */
 export const LIMITS_NAMESPACE = 'holdfast.limits';
 
 /**

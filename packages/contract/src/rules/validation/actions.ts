@@ -4,7 +4,8 @@ import type { ActionOrigin } from '../../job-selection.js';
 import type { PauseOptions } from '../../job-store.js';
 import { STORE_LIMITS as LIMITS } from '../limits.js';
 import { checkedActor, checkedMs, checkInteger, checkText } from './calls.js';
-import { payloadProblem, storablePayload } from './text.js';
+import { invalidArgument } from './subject.js';
+import { payloadProblem } from './text.js';
 
 /** Validation of the arguments of operator actions. Selections are validated in selections.ts. */
 
@@ -27,9 +28,8 @@ export interface CheckedClone {
 
 export function checkedClone(id: JobId, by: ActionOrigin, payload: Payload | undefined): CheckedClone {
   if (typeof id !== 'string') throw new InvalidArgumentError('id', id, 'a job id');
-  if (payload !== undefined && payloadProblem(payload) !== undefined) {
-    throw new InvalidArgumentError('clone.payload', payload, storablePayload(LIMITS.payloadBytesMax));
-  }
+  const problem = payload === undefined ? undefined : payloadProblem(payload);
+  if (problem !== undefined) throw invalidArgument('clone.payload', problem);
   // Copy the bytes: the store reads them later, when the caller may have modified or transferred the buffer.
   const own = payload instanceof Uint8Array ? new Uint8Array(payload) : payload;
   return { id, by: checkedActor(by), ...(own === undefined ? {} : { payload: own }) };

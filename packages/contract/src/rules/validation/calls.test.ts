@@ -41,7 +41,7 @@ describe('claim validation', () => {
     ['claim.signal', { signal: untyped({ aborted: false }) }],
   ])('rejects an invalid %s', (argument, change) => {
     expect(() => checkedClaim({ ...CLAIM, ...untyped<object>(change) })).toThrow(InvalidArgumentError);
-    expect(() => checkedClaim({ ...CLAIM, ...untyped<object>(change) })).toThrow(`${argument} is `);
+    expect(() => checkedClaim({ ...CLAIM, ...untyped<object>(change) })).toThrow(`${argument} must be `);
   });
 });
 
@@ -57,20 +57,20 @@ describe('validation of operator requests', () => {
   });
 
   it('rejects invalid arguments', () => {
-    expect(() => checkedPage({ limit: 201 })).toThrow(/^page\.limit is 201/);
-    expect(() => checkedPage(untyped({ limit: 1, cursor: 7 }))).toThrow(/^page\.cursor is 7/);
-    expect(() => checkedFilter({ state: untyped('lost') })).toThrow(/^filter\.state is "lost"/);
+    expect(() => checkedPage({ limit: 201 })).toThrow(/^page\.limit must be .* received 201/);
+    expect(() => checkedPage(untyped({ limit: 1, cursor: 7 }))).toThrow(/^page\.cursor must be .* received 7/);
+    expect(() => checkedFilter({ state: untyped('lost') })).toThrow(/^filter\.state must be .* received 'lost'/);
     // Ignoring an unknown field would list or change more jobs than intended.
     expect(() => checkedFilter(untyped({ state: 'dead', names: 'a' }))).toThrow(/^filter\.names is not a filter field/);
     expect(() => checkedSelection(untyped({ all: { state: 'dead', names: 'a' } }))).toThrow(
       /^selection\.all\.names is not a filter field/,
     );
     for (const none of [{}, 'job-1', null, undefined]) {
-      expect(() => checkedSelection(untyped(none))).toThrow(/^selection is /);
+      expect(() => checkedSelection(untyped(none))).toThrow(/^selection must be /);
     }
-    expect(() => checkedSelection({ ids: [untyped(7)] })).toThrow(/^selection\.ids\[0\] is 7/);
-    expect(() => checkedActor({ actor: '' })).toThrow(/^by\.actor is ""/);
-    expect(() => checkedActor(untyped(undefined))).toThrow(/^by is undefined/);
+    expect(() => checkedSelection({ ids: [untyped(7)] })).toThrow(/^selection\.ids\[0\] must be .* received 7/);
+    expect(() => checkedActor({ actor: '' })).toThrow(/^by\.actor must be .* received ''/);
+    expect(() => checkedActor(untyped(undefined))).toThrow(/^by must be .* received undefined/);
   });
 });
 

@@ -1,9 +1,12 @@
+import { typeOnly } from '../../described-value.js';
 import { InvalidArgumentError } from '../../errors.js';
 import type { WorkerName } from '../../job.js';
 import type { ActionOrigin } from '../../job-selection.js';
 import type { ClaimRequest } from '../../job-store.js';
+import { integerRange, mustBe, oneOf } from '../../messages.js';
 import { STORE_LIMITS as LIMITS } from '../limits.js';
-import { textProblem } from './text.js';
+import { invalidArgument, invalidValue, type Subject, unknownKey } from './subject.js';
+import { nameProblem, textProblem } from './text.js';
 
 /** Validation of call arguments. Each function throws an InvalidArgumentError that names the argument. */
 
@@ -85,27 +88,37 @@ export function checkedMs(argument: string, ms: number, min: number, max: number
  * Requires an object and, if `allowed` is given, rejects other keys, so that a misspelt option is not silently ignored.
  * @throws InvalidArgumentError
  */
-export function checkKeys(argument: string, given: object, allowed?: readonly string[]): void {
-  if (typeof given !== 'object' || given === null || Array.isArray(given)) {
-    throw new InvalidArgumentError(argument, given, 'an object');
-  }
+export function checkKeys(subject: Subject, given: object, allowed?: readonly string[]): void {
+  if (typeof given !== 'object' || given === null || Array.isArray(given))
+    throw invalidValue(subject, given, 'an object');
   for (const name of Object.keys(given)) {
-    if (allowed === undefined || allowed.includes(name)) continue;
-    throw new InvalidArgumentError(`An option name in ${argument}`, name, `one of ${allowed.join(', ')}`);
+    if (allowed !== undefined && !allowed.includes(name)) throw unknownKey(subject, name, allowed);
   }
 }
 
-export function checkInteger(argument: string, value: number, min: number, max: number): void {
-  if (!Number.isInteger(value) || value < min || value > max) {
-    throw new InvalidArgumentError(argument, value, `an integer from ${min} to ${max}`);
-  }
+export function checkInteger(subject: Subject, value: number, min: number, max: number): void {
+  if (!Number.isInteger(value) || value < min || value > max)
+    throw invalidValue(subject, value, integerRange(min, max));
 }
 
-export function checkText(argument: string, text: string, bytesMax: number): void {
-  const allowed = `a string of 1 to ${bytesMax} bytes in UTF-8 without lone surrogates`;
-  if (typeof text !== 'string' || text === '' || textProblem(text, bytesMax) !== undefined) {
-    throw new InvalidArgumentError(argument, text, allowed);
-  }
+/** Accepts `undefined`, because every flag is optional. */
+export function checkBoolean(subject: Subject, value: unknown): void {
+  if (value !== undefined && typeof value !== 'boolean') throw invalidValue(subject, value, 'a boolean');
+}
+
+export function checkOneOf(subject: Subject, value: unknown, allowed: readonly unknown[]): void {
+  if (!allowed.includes(value)) throw invalidValue(subject, value, oneOf(allowed));
+}
+
+export function checkText(subject: Subject, text: string, bytesMax: number): void {
+  const problem = nameProblem(text, bytesMax);
+  if (problem !== undefined) throw invalidArgument(subject, problem);
+}
+
+/** For user data, which the error does not quote. */
+export function checkTextOrEmpty(subject: Subject, text: string, bytesMax: number): void {
+  const problem = typeof text === 'string' ? textProblem(text, bytesMax) : mustBe('a string', typeOnly(text));
+  if (problem !== undefined) throw invalidArgument(subject, problem);
 }
 
 export function checkedActor(by: ActionOrigin): ActionOrigin {

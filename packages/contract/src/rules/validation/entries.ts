@@ -1,14 +1,24 @@
-import { describedValue } from '../../described-value.js';
 import type { Commit, CommitJob, Decision, EntryQuery, EntryWrite } from '../../entries.js';
 import { InvalidArgumentError, InvalidJobError } from '../../errors.js';
 import type { JobId } from '../../job.js';
+import { mustBe } from '../../messages.js';
 import { LIMITS_NAMESPACE } from '../limiting/limit-keys.js';
 import { STORE_LIMITS as LIMITS } from '../limits.js';
-import { checkedActor, checkInteger, checkKeys, checkText } from './calls.js';
+import { checkedRetention } from '../retention.js';
+import { RETENTION_NAMESPACE } from '../stored-retention.js';
+import {
+  checkBoolean,
+  checkedActor,
+  checkInteger,
+  checkKeys,
+  checkOneOf,
+  checkText,
+  checkTextOrEmpty,
+} from './calls.js';
 import { parseLimitEntry } from './limits.js';
 import { checkNewJobs } from './new-jobs.js';
 import { shortened } from './settling.js';
-import { bytesBeyond, storableText, textProblem } from './text.js';
+import { bytesBeyond } from './text.js';
 
 /** Each function throws an InvalidArgumentError that names the argument. Those that return a value return a copy. */
 
@@ -39,8 +49,8 @@ export function checkedEntryQuery(query: EntryQuery): EntryQuery {
   checkKeys('query', query, ['namespace', 'prefix', 'limit', 'after', 'descending', 'count']);
   checkTextOrEmpty('query.prefix', query.prefix, LIMITS.entryKeyBytesMax);
   if (query.after !== undefined) checkText('query.after', query.after, LIMITS.entryKeyBytesMax);
-  checkFlag('query.descending', query.descending);
-  checkFlag('query.count', query.count);
+  checkBoolean('query.descending', query.descending);
+  checkBoolean('query.count', query.count);
   return { ...query };
 }
 
@@ -49,7 +59,7 @@ export function checkedEntryQuery(query: EntryQuery): EntryQuery {
  * @throws InvalidJobError with the job's index among all jobs of the commit
  */
 export function checkedCommit(change: Commit): Commit {
-  checkKeys('commit', change, ['writes', 'cancel', 'decide', 'essential']);
+  checkKeys('commit', change, ['writes', 'cancel', 'decide', 'moveToBack', 'essential']);
   checkList('commit.writes', change.writes, 1);
   const writes = Array.from(change.writes, (write, index) => checkedWrite(`commit.writes[${index}]`, write));
   checkDistinct(writes);
@@ -60,12 +70,13 @@ export function checkedCommit(change: Commit): Commit {
   const jobs = jobsOfCommit({ writes });
   checkNewJobs(jobs);
   for (const [index, job] of jobs.entries()) checkCommitJob(job, index);
-  const { cancel, decide, essential } = change;
-  checkFlag('commit.essential', essential);
+  const { cancel, decide, moveToBack, essential } = change;
+  checkBoolean('commit.essential', essential);
   const checked = {
     writes,
     ...(essential && { essential }),
     ...(decide !== undefined && { decide: checkedDecisions(decide) }),
+    ...(moveToBack !== undefined && { moveToBack: [...new Set(checkedJobIds('commit.moveToBack', moveToBack))] }),
   };
   if (cancel === undefined) return checked;
   checkKeys('commit.cancel', cancel, ['ids', 'by']);
@@ -74,12 +85,12 @@ export function checkedCommit(change: Commit): Commit {
 }
 
 /** Checks the additional rules for a validated commit within the application's transaction. */
-export function checkCommitInTransaction({ writes, cancel, decide }: Commit): void {
+export function checkCommitInTransaction({ writes, cancel, decide, moveToBack }: Commit): void {
   const onlyCreates = writes.every(({ ifVersion, value }) => ifVersion === null && value !== null);
-  if (onlyCreates && cancel === undefined && decide === undefined) return;
+  if (onlyCreates && (cancel ?? decide ?? moveToBack) === undefined) return;
   throw new InvalidArgumentError(
     'commit.transaction',
-    'A commit within a transaction can only create entries. Set ifVersion to null, and omit cancel and decide.',
+    'A commit within a transaction can only create entries. Set ifVersion to null, and pass only writes.',
   );
 }
 
@@ -101,11 +112,11 @@ export function checkedJobIds(argument: string, ids: readonly JobId[]): JobId[] 
 export function checkCommitJob({ dedupe, suspended, noticeTag }: Partial<CommitJob>, index: number): void {
   if (dedupe !== undefined) throw new InvalidJobError(index, 'dedupe', 'is not allowed in a commit');
   if (suspended !== undefined && suspended !== true) {
-    throw new InvalidJobError(index, 'suspended', `is ${describedValue(suspended)}, but must be true or omitted`);
+    throw new InvalidJobError(index, 'suspended', mustBe('true or omitted', suspended));
   }
   if (noticeTag === undefined || (typeof noticeTag === 'string' && NOTICE_TAG.test(noticeTag))) return;
   const allowed = `1 to ${LIMITS.noticeTagBytesMax} printable ASCII characters without spaces`;
-  throw new InvalidJobError(index, 'noticeTag', `is ${describedValue(noticeTag)}, but must be ${allowed}`);
+  throw new InvalidJobError(index, 'noticeTag', mustBe(allowed, noticeTag));
 }
 
 function checkedDecisions(decisions: readonly Decision[]): Decision[] {
@@ -118,9 +129,18 @@ function checkedDecisions(decisions: readonly Decision[]): Decision[] {
     if (typeof id !== 'string' || seen.add(id).size === index) {
       throw new InvalidArgumentError(`${argument}.id`, id, 'a job id that no other decision has');
     }
-    if (!DECISIONS.includes(to)) throw new InvalidArgumentError(`${argument}.to`, to, `one of ${DECISIONS.join(', ')}`);
+    checkOneOf(`${argument}.to`, to, DECISIONS);
     return to === 'fail' ? { id, to, error: shortened(decision.error) } : { id, to };
   });
+}
+
+/** A store could not open with an entry that it cannot parse. */
+function checkRetentionEntry(argument: string, value: string): void {
+  try {
+    checkedRetention(JSON.parse(value), argument);
+  } catch (error) {
+    throw error instanceof SyntaxError ? new InvalidArgumentError(argument, value, 'retention options as JSON') : error;
+  }
 }
 
 function checkedWrite(argument: string, write: EntryWrite): EntryWrite {
@@ -133,6 +153,7 @@ function checkedWrite(argument: string, write: EntryWrite): EntryWrite {
     throw new InvalidArgumentError(argument, `${argument} deletes its entry, so it cannot have dueAtMs or jobs.`);
   }
   if (value !== null && write.namespace === LIMITS_NAMESPACE) parseLimitEntry(write.key, value);
+  if (value !== null && write.namespace === RETENTION_NAMESPACE) checkRetentionEntry(`${argument}.value`, value);
   if (dueAtMs !== undefined) checkInteger(`${argument}.dueAtMs`, dueAtMs, 0, LIMITS.runAtMsMax);
   if (ifVersion !== undefined && ifVersion !== null) checkText(`${argument}.ifVersion`, ifVersion, VERSION_BYTES_MAX);
   if (jobs === undefined) return { ...write };
@@ -151,13 +172,4 @@ function checkDistinct(writes: readonly EntryWrite[]): void {
 function checkList(argument: string, list: readonly unknown[], lengthMin: number): void {
   if (!Array.isArray(list)) throw new InvalidArgumentError(argument, list, 'an array');
   checkInteger(`${argument}.length`, list.length, lengthMin, LIMITS.entriesMax);
-}
-
-function checkTextOrEmpty(argument: string, text: string, bytesMax: number): void {
-  if (typeof text === 'string' && textProblem(text, bytesMax) === undefined) return;
-  throw new InvalidArgumentError(argument, text, storableText(bytesMax));
-}
-
-function checkFlag(argument: string, flag: boolean | undefined): void {
-  if (flag !== undefined && typeof flag !== 'boolean') throw new InvalidArgumentError(argument, flag, 'true or false');
 }

@@ -17,20 +17,24 @@ describe('checkedShape', () => {
     const check = () => checkedShape({ ...SHAPE, maxAttempts: 0 }, 3);
     expect(check).toThrow(InvalidJobError);
     expect(check).toThrow(
-      expect.objectContaining({ index: 3, field: 'maxAttempts', problem: expect.stringMatching(/^is 0/) }),
+      expect.objectContaining({
+        index: 3,
+        field: 'maxAttempts',
+        problem: expect.stringMatching(/^must be .* received 0$/),
+      }),
     );
   });
 
   it('lists the valid backoff options when given an unknown one', () => {
     const check = () => checkedShape({ ...SHAPE, backoff: { ...DEFAULT_BACKOFF, delay: 1000 } as Backoff }, 3);
-    const problem = 'is unknown (expected one of kind, baseMs, maxMs, jitter, name)';
+    const problem = 'is unknown. The valid options are: kind, baseMs, maxMs, jitter, name';
     expect(check).toThrow(expect.objectContaining({ index: 3, field: 'backoff.delay', problem }));
   });
 
   const UNREADABLE = new Proxy({}, { get: () => expect.fail('was read') });
 
   const LONG = 'x'.repeat(1_000_000);
-  const OF_LONG_CLASS = { constructor: { name: LONG } };
+  const OF_LONG_CLASS = Object.create({ constructor: { name: LONG } });
 
   it.each([
     ...[Object.create(null), Symbol('soon'), [], () => 'source', LONG, UNREADABLE],
@@ -38,7 +42,7 @@ describe('checkedShape', () => {
   ])('describes any invalid value briefly (%#)', (given) => {
     for (const field of ['priority', 'maxAttempts'] as const) {
       const check = () => checkedShape({ ...SHAPE, [field]: given }, 0);
-      const problem = expect.stringMatching(/^is .{6,90}, but must be an integer from/);
+      const problem = expect.stringMatching(/^must be an integer from .*, but received .{2,90}$/);
       expect(check).toThrow(expect.objectContaining({ name: 'InvalidJobError', field, problem }));
     }
   });

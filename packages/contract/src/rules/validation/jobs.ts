@@ -1,8 +1,9 @@
-import { describedValue } from '../../described-value.js';
+import { typeOnly } from '../../described-value.js';
 import { InvalidArgumentError, InvalidJobError } from '../../errors.js';
 import type { Backoff, BackoffOptions, Dedupe, JobHeaders, NewJob, Payload } from '../../job.js';
+import { integerRange, mustBe, oneOf, unknownOption } from '../../messages.js';
 import { STORE_LIMITS as LIMITS } from '../limits.js';
-import { bytesBeyond, payloadProblem, textProblem } from './text.js';
+import { bytesBeyond, nameProblem, payloadProblem, textProblem, tooLarge } from './text.js';
 
 /** Defaults for the options of `NewJob`. */
 export const DEFAULT_PRIORITY = 0;
@@ -96,20 +97,8 @@ export function checkStart(delayMs: number | undefined, runAtMs: number | undefi
   if (delayMs !== undefined && runAtMs !== undefined) {
     throw new InvalidJobError(index, 'runAtMs', 'cannot be combined with delayMs');
   }
-  if (delayMs !== undefined && !isWithin(delayMs, 0, LIMITS.delayMsMax)) {
-    throw new InvalidJobError(
-      index,
-      'delayMs',
-      `is ${describedValue(delayMs)}, but must be 0 to ${LIMITS.delayMsMax} milliseconds`,
-    );
-  }
-  if (runAtMs !== undefined && !isWithin(runAtMs, 0, LIMITS.runAtMsMax)) {
-    throw new InvalidJobError(
-      index,
-      'runAtMs',
-      `is ${describedValue(runAtMs)}, but must be 0 to ${LIMITS.runAtMsMax} milliseconds`,
-    );
-  }
+  if (delayMs !== undefined) checkedMs(index, 'delayMs', delayMs, 0);
+  if (runAtMs !== undefined) checkedMs(index, 'runAtMs', runAtMs, 0, LIMITS.runAtMsMax);
 }
 
 /**
@@ -117,9 +106,9 @@ export function checkStart(delayMs: number | undefined, runAtMs: number | undefi
  * @throws InvalidJobError
  */
 export function checkExpiry(expiresInMs: number, delayMs: number | undefined, index: number): void {
-  checkedDuration(index, 'expiresInMs', expiresInMs);
+  checkedMs(index, 'expiresInMs', expiresInMs);
   if (delayMs !== undefined && delayMs >= expiresInMs) {
-    const problem = `is ${expiresInMs}, but must be greater than delayMs (${delayMs})`;
+    const problem = mustBe(`greater than delayMs (${delayMs})`, expiresInMs);
     throw new InvalidJobError(index, 'expiresInMs', problem);
   }
 }
@@ -130,7 +119,8 @@ export function checkExpiry(expiresInMs: number, delayMs: number | undefined, in
  */
 export function checkedExtras(job: Pick<NewJob, 'timeoutMs' | 'headers'>, index: number): JobExtras | undefined {
   if (job.timeoutMs === undefined && job.headers === undefined) return undefined;
-  const timeoutMs = job.timeoutMs === undefined ? undefined : checkedTimeout(job.timeoutMs, index);
+  const timeoutMs =
+    job.timeoutMs === undefined ? undefined : checkedMs(index, 'timeoutMs', job.timeoutMs, 1, LIMITS.timeoutMsMax);
   const headers = job.headers === undefined ? undefined : checkedHeaders(job.headers, index);
   if (headers === undefined) return timeoutMs === undefined ? undefined : { timeoutMs };
   return timeoutMs === undefined ? { headers } : { timeoutMs, headers };
@@ -146,16 +136,16 @@ export function checkedDedupe(dedupe: Dedupe, index: number): CheckedDedupe {
   const { key, onConflict = 'keep', forMs, delayMsMax } = dedupe;
   checkName(index, 'dedupe.key', key, LIMITS.dedupeKeyBytesMax);
   if (!CONFLICTS.includes(onConflict)) {
-    const problem = `is ${describedValue(onConflict)}, but must be one of ${CONFLICTS.join(', ')}`;
+    const problem = mustBe(oneOf(CONFLICTS), onConflict);
     throw new InvalidJobError(index, 'dedupe.onConflict', problem);
   }
   const unused = onConflict === 'debounce' ? 'forMs' : 'delayMsMax';
   if (dedupe[unused] !== undefined) {
-    throw new InvalidJobError(index, `dedupe.${unused}`, `cannot be combined with onConflict "${onConflict}"`);
+    throw new InvalidJobError(index, `dedupe.${unused}`, `cannot be combined with onConflict '${onConflict}'`);
   }
-  const checked = { key, onConflict, forMs: forMs === undefined ? 0 : checkedDuration(index, 'dedupe.forMs', forMs) };
+  const checked = { key, onConflict, forMs: forMs === undefined ? 0 : checkedMs(index, 'dedupe.forMs', forMs) };
   if (delayMsMax === undefined) return checked;
-  return { ...checked, delayMsMax: checkedDuration(index, 'dedupe.delayMsMax', delayMsMax) };
+  return { ...checked, delayMsMax: checkedMs(index, 'dedupe.delayMsMax', delayMsMax) };
 }
 
 /** Validates `group` and `cost`. A store keeps a cost of 1 like an absent one. @throws InvalidJobError */
@@ -167,51 +157,35 @@ export function checkGroupAndCost(
   if (cost !== undefined) checkInteger(index, 'cost', cost, 1, LIMITS.limitAmountMax);
 }
 
-function checkedDuration(index: number, field: string, ms: number): number {
-  if (isWithin(ms, 1, LIMITS.delayMsMax)) return Math.ceil(ms);
-  const problem = `is ${describedValue(ms)}, but must be 1 to ${LIMITS.delayMsMax} milliseconds`;
-  throw new InvalidJobError(index, field, problem);
-}
-
-function checkedTimeout(timeoutMs: number, index: number): number {
-  if (isWithin(timeoutMs, 1, LIMITS.timeoutMsMax)) return Math.ceil(timeoutMs);
-  const problem = `is ${describedValue(timeoutMs)}, but must be 1 to ${LIMITS.timeoutMsMax} milliseconds`;
-  throw new InvalidJobError(index, 'timeoutMs', problem);
+function checkedMs(index: number, field: string, ms: number, min = 1, max: number = LIMITS.delayMsMax): number {
+  if (typeof ms === 'number' && ms >= min && ms <= max) return Math.ceil(ms);
+  throw new InvalidJobError(index, field, mustBe(`a number of milliseconds from ${min} to ${max}`, ms));
 }
 
 /** Requires the job, or one of its fields, to be an object. @throws InvalidJobError */
 export function checkJobObject(value: unknown, index: number, field = 'job'): void {
   if (typeof value === 'object' && value !== null) return;
-  throw new InvalidJobError(index, field, `is ${describedValue(value)}, but must be an object`);
+  throw new InvalidJobError(index, field, mustBe('an object', value));
 }
 
 function checkedHeaders(headers: JobHeaders, index: number): JobHeaders | undefined {
   if (typeof headers !== 'object' || headers === null || Array.isArray(headers)) {
-    throw new InvalidJobError(
-      index,
-      'headers',
-      `is ${describedValue(headers)}, but must be an object with string values`,
-    );
+    throw new InvalidJobError(index, 'headers', mustBe('an object with string values', typeOnly(headers)));
   }
   const entries = Object.entries(headers);
   let bytes = 0;
   for (const [name, value] of entries) {
     checkName(index, 'headers: a name', name, LIMITS.headerNameBytesMax);
     const field = `headers.${name}`;
-    if (typeof value !== 'string')
-      throw new InvalidJobError(index, field, `is ${describedValue(value)}, but must be a string`);
+    if (typeof value !== 'string') throw new InvalidJobError(index, field, mustBe('a string', typeOnly(value)));
     const problem = textProblem(value, LIMITS.headersBytesMax);
     if (problem !== undefined) throw new InvalidJobError(index, field, problem);
     bytes += Buffer.byteLength(name) + Buffer.byteLength(value);
   }
   if (bytes > LIMITS.headersBytesMax) {
-    throw new InvalidJobError(index, 'headers', `total ${bytes} bytes, but the limit is ${LIMITS.headersBytesMax}`);
+    throw new InvalidJobError(index, 'headers', tooLarge(LIMITS.headersBytesMax, bytes));
   }
   return entries.length === 0 ? undefined : Object.fromEntries(entries);
-}
-
-function isWithin(value: number, min: number, max: number): boolean {
-  return typeof value === 'number' && value >= min && value <= max;
 }
 
 function checkedBackoff(index: number, backoff: BackoffOptions): Backoff {
@@ -220,21 +194,13 @@ function checkedBackoff(index: number, backoff: BackoffOptions): Backoff {
   const given: Partial<Backoff> = backoff;
   const { kind, jitter = DEFAULT_BACKOFF.jitter, name } = given;
   if (kind === undefined || !BACKOFF_KINDS.includes(kind)) {
-    throw new InvalidJobError(
-      index,
-      'backoff.kind',
-      `is ${describedValue(kind)}, but must be ${BACKOFF_KINDS.join(' or ')}`,
-    );
+    throw new InvalidJobError(index, 'backoff.kind', mustBe(oneOf(BACKOFF_KINDS), kind));
   }
   if (!JITTERS.includes(jitter)) {
-    throw new InvalidJobError(
-      index,
-      'backoff.jitter',
-      `is ${describedValue(jitter)}, but must be ${JITTERS.join(' or ')}`,
-    );
+    throw new InvalidJobError(index, 'backoff.jitter', mustBe(oneOf(JITTERS), jitter));
   }
   if (kind === 'fixed' && jitter === 'decorrelated') {
-    throw new InvalidJobError(index, 'backoff.jitter', 'is "decorrelated", which cannot be used with a fixed backoff');
+    throw new InvalidJobError(index, 'backoff.jitter', mustBe("'none' or 'full' for a fixed backoff", jitter));
   }
   const baseMs = kind === 'named' ? (given.baseMs ?? DEFAULT_BACKOFF.baseMs) : (given.baseMs as number);
   const maxMs = given.maxMs ?? (kind === 'fixed' ? baseMs : DEFAULT_BACKOFF.maxMs);
@@ -249,24 +215,17 @@ function checkedBackoff(index: number, backoff: BackoffOptions): Backoff {
 function checkKnown(index: number, field: string, given: object, known: readonly string[]): void {
   for (const name of Object.keys(given)) {
     if (known.includes(name)) continue;
-    throw new InvalidJobError(index, `${field}.${name}`, `is unknown (expected one of ${known.join(', ')})`);
+    throw new InvalidJobError(index, `${field}.${name}`, unknownOption(name, known));
   }
 }
 
 function checkName(index: number, field: string, name: string, bytesMax: number): void {
-  if (typeof name !== 'string')
-    throw new InvalidJobError(index, field, `is ${describedValue(name)}, but must be a string`);
-  if (name === '') throw new InvalidJobError(index, field, 'is empty');
-  const problem = textProblem(name, bytesMax);
+  const problem = nameProblem(name, bytesMax);
   if (problem !== undefined) throw new InvalidJobError(index, field, problem);
 }
 
 function checkInteger(index: number, field: string, value: number, min: number, max: number): void {
   if (!Number.isInteger(value) || value < min || value > max) {
-    throw new InvalidJobError(
-      index,
-      field,
-      `is ${describedValue(value)}, but must be an integer from ${min} to ${max}`,
-    );
+    throw new InvalidJobError(index, field, mustBe(integerRange(min, max), value));
   }
 }

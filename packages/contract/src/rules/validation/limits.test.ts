@@ -13,23 +13,27 @@ describe('limits', () => {
   });
 
   it.each([
-    ['queue', { concurrency: 0 }, 'limits.concurrency is 0'],
-    ['queue', { concurency: 1 }, '"concurency", but must be one of concurrency, rate, limiters'],
-    ['queue', { rate: { max: 1, perMs: 0 } }, 'limits.rate.perMs is 0'],
-    ['queue', { rate: { max: 1, duration: 5 } }, '"duration", but must be one of max, perMs, spread'],
-    ['queue', { limiters: 'crm' }, 'limits.limiters is "crm"'],
-    ['groups', { weight: 101 }, 'limits.weight is 101'],
-    ['groups', { ordered: true, concurrency: 2 }, 'limits.concurrency is 2'],
-    ['groups', { onDead: 'hold' }, 'limits.onDead is "hold"'],
-    ['limiter', { perGroup: 1 }, 'limits.perGroup is 1'],
+    ['queue', { concurrency: 0 }, /limits\.concurrency must be .* received 0/],
+    [
+      'queue',
+      { concurency: 1 },
+      'concurency is unknown (did you mean concurrency?). The valid options are: concurrency, rate, limiters',
+    ],
+    ['queue', { rate: { max: 1, perMs: 0 } }, /limits\.rate\.perMs must be .* received 0/],
+    ['queue', { rate: { max: 1, duration: 5 } }, 'duration is unknown. The valid options are: max, perMs, spread'],
+    ['queue', { limiters: 'crm' }, /limits\.limiters must be .* received 'crm'/],
+    ['groups', { weight: 101 }, /limits\.weight must be .* received 101/],
+    ['groups', { ordered: true, concurrency: 2 }, /limits\.concurrency must be .* received 2/],
+    ['groups', { onDead: 'hold' }, /limits\.onDead must be .* received 'hold'/],
+    ['limiter', { perGroup: 1 }, /limits\.perGroup must be .* received 1/],
   ] as const)('of kind %s reject %j', (kind, given, message) => {
     expect(() => checkedLimits('limits', kind, given as never)).toThrow(message);
   });
 
   it('can be overridden only in their amounts', () => {
     expect(checkedOverride('limits', 'groups', { weight: 2, rate: null })).toEqual({ rate: null, weight: 2 });
-    expect(() => checkedOverride('limits', 'groups', { ordered: true } as never)).toThrow('"ordered"');
-    expect(() => checkedOverride('limits', 'queue', { weight: 2 })).toThrow('"weight"');
+    expect(() => checkedOverride('limits', 'groups', { ordered: true } as never)).toThrow('ordered is unknown');
+    expect(() => checkedOverride('limits', 'queue', { weight: 2 })).toThrow('weight is unknown');
   });
 });
 
@@ -45,7 +49,9 @@ describe('a scope', () => {
 
   it('needs the names of its kind, and no others', () => {
     expect(() => checkedLimitScope('scope', { kind: 'group', queue: 'a' } as never)).toThrow('scope.group');
-    expect(() => checkedLimitScope('scope', { kind: 'queue', queue: 'a', group: 'b' } as never)).toThrow('"group"');
+    expect(() => checkedLimitScope('scope', { kind: 'queue', queue: 'a', group: 'b' } as never)).toThrow(
+      'group is unknown',
+    );
     expect(() => checkedLimitScope('scope', { kind: 'groups', queue: 'a' } as never)).toThrow('scope.kind');
   });
 });

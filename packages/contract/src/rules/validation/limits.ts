@@ -5,7 +5,7 @@ import type { GroupsRequest, LimitScope } from '../../limit-store.js';
 import type { GroupDefaults, LimitSettings, LimitsByKind, LimitTarget, Rate } from '../../limits.js';
 import { parseLimitKey } from '../limiting/limit-keys.js';
 import { STORE_LIMITS as LIMITS } from '../limits.js';
-import { checkedActor, checkedMs, checkInteger, checkKeys, checkText } from './calls.js';
+import { checkBoolean, checkedActor, checkedMs, checkInteger, checkKeys, checkOneOf, checkText } from './calls.js';
 
 type Kind = keyof LimitsByKind;
 type AnyLimits = LimitsByKind['queue'] & LimitsByKind['groups'] & LimitsByKind['limiter'];
@@ -28,8 +28,8 @@ const CHECKS: Readonly<Record<keyof AnyLimits, Check>> = {
   ordered: checkedBoolean,
   perGroup: checkedBoolean,
   onDead: (argument, value: string) => {
-    if (value === 'hold' || value === 'continue') return value;
-    throw new InvalidArgumentError(argument, value, '"hold" or "continue"');
+    checkOneOf(argument, value, ['hold', 'continue']);
+    return value;
   },
 };
 
@@ -121,7 +121,7 @@ function checkedFields(argument: string, given: AnyLimits, names: readonly (keyo
 
 function checkOrdering(argument: string, { ordered, onDead, concurrency }: GroupDefaults): void {
   if (ordered && concurrency !== undefined && concurrency !== 1) {
-    throw new InvalidArgumentError(`${argument}.concurrency`, concurrency, '1 or omitted, because groups are ordered');
+    throw new InvalidArgumentError(`${argument}.concurrency`, concurrency, '1 or omitted for ordered groups');
   }
   if (!ordered && onDead !== undefined) {
     throw new InvalidArgumentError(`${argument}.onDead`, onDead, 'omitted unless groups are ordered');
@@ -150,7 +150,7 @@ function checkedCount(argument: string, value: number, max: number = LIMITS.limi
 }
 
 function checkedBoolean(argument: string, value: boolean): boolean {
-  if (typeof value !== 'boolean') throw new InvalidArgumentError(argument, value, 'true or false');
+  checkBoolean(argument, value);
   return value;
 }
 
@@ -168,9 +168,7 @@ function checkedNames<Named extends LimitTarget | LimitScope>(
 ): Named {
   checkKeys(argument, given);
   const kind: Named['kind'] = given.kind;
-  if (typeof kind !== 'string' || !Object.hasOwn(namesByKind, kind)) {
-    throw new InvalidArgumentError(`${argument}.kind`, kind, `one of ${Object.keys(namesByKind).join(', ')}`);
-  }
+  checkOneOf(`${argument}.kind`, kind, Object.keys(namesByKind));
   const fields = Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined));
   checkKeys(argument, fields, ['kind', ...namesByKind[kind]]);
   for (const name of namesByKind[kind]) checkText(`${argument}.${name}`, fields[name]!, NAME_BYTES_MAX[name]);

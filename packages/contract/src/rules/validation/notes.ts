@@ -1,10 +1,10 @@
+import { inWords } from '../../described-value.js';
 import { InvalidArgumentError } from '../../errors.js';
 import type { LogLine } from '../../job.js';
 import type { NoteItem } from '../../job-store.js';
 import { STORE_LIMITS as LIMITS } from '../limits.js';
 import { cutText } from '../truncate.js';
-import { checkInteger } from './calls.js';
-import { storableText, textProblem } from './text.js';
+import { checkInteger, checkTextOrEmpty } from './calls.js';
 
 /** A validated progress and log update for an attempt. */
 export interface CheckedNote {
@@ -59,14 +59,11 @@ export class LineAllowance {
 }
 
 function checkProgress(argument: string, progress: string): void {
-  if (typeof progress !== 'string') throw new InvalidArgumentError(argument, progress, 'a JSON string');
-  if (textProblem(progress, LIMITS.progressBytesMax) !== undefined) {
-    throw new InvalidArgumentError(argument, progress, storableText(LIMITS.progressBytesMax));
-  }
+  checkTextOrEmpty(argument, progress, LIMITS.progressBytesMax);
   try {
     JSON.parse(progress);
   } catch {
-    throw new InvalidArgumentError(argument, progress, 'a JSON string');
+    throw new InvalidArgumentError(argument, inWords('malformed JSON'), 'a JSON string');
   }
 }
 

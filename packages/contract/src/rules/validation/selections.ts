@@ -10,8 +10,9 @@ import type {
   PlanRequest,
   Selection,
 } from '../../job-selection.js';
+import { oneOf } from '../../messages.js';
 import { STORE_LIMITS as LIMITS } from '../limits.js';
-import { checkInteger, checkItems, checkText } from './calls.js';
+import { checkBoolean, checkInteger, checkItems, checkOneOf, checkText } from './calls.js';
 
 /**
  * Validation of filters, pages and selections. Each function throws an InvalidArgumentError that names the argument.
@@ -21,6 +22,9 @@ const TEXTS = {
   queue: LIMITS.queueNameBytesMax,
   name: LIMITS.jobNameBytesMax,
   group: LIMITS.groupBytesMax,
+  flow: LIMITS.noticeTagBytesMax,
+  schedule: LIMITS.scheduleKeyBytesMax,
+  worker: LIMITS.workerNameBytesMax,
   id: LIMITS.searchTextBytesMax,
   errorClass: LIMITS.errorClassBytesMax,
   errorText: LIMITS.searchTextBytesMax,
@@ -36,9 +40,7 @@ export function checkedPage(page: PageRequest): PageRequest {
     throw new InvalidArgumentError('page.cursor', page.cursor, 'a page cursor');
   }
   if (page.scanMax !== undefined) checkInteger('page.scanMax', page.scanMax, 1, LIMITS.pageScanMax);
-  if (page.withPayload !== undefined && typeof page.withPayload !== 'boolean') {
-    throw new InvalidArgumentError('page.withPayload', page.withPayload, 'true or false');
-  }
+  checkBoolean('page.withPayload', page.withPayload);
   return {
     limit: page.limit,
     ...(page.cursor === undefined ? {} : { cursor: page.cursor }),
@@ -61,17 +63,11 @@ export function checkedFilter(filter: JobFilter, argument = 'filter'): JobFilter
 function checkField(argument: string, field: string, value: unknown): void {
   if (Object.hasOwn(TEXTS, field)) checkText(argument, value as string, TEXTS[field as keyof typeof TEXTS]);
   else if ((TIMES as readonly string[]).includes(field)) checkInteger(argument, value as number, 0, LIMITS.runAtMsMax);
-  else if (field === 'state') checkState(argument, value);
+  else if (field === 'state') checkOneOf(argument, value, JOB_STATES);
   else if (field === 'attemptsMin') checkInteger(argument, value as number, 0, LIMITS.maxAttemptsMax);
   else if (field === 'payload') checkPayloadField(argument, value as PayloadField);
   // Ignoring an unknown field would list or change more jobs than intended.
   else throw new InvalidArgumentError(argument, `${argument} is not a filter field. Check its spelling, or remove it.`);
-}
-
-function checkState(argument: string, value: unknown): void {
-  if (!JOB_STATES.some((state) => state === value)) {
-    throw new InvalidArgumentError(argument, value, `one of ${JOB_STATES.join(', ')}`);
-  }
 }
 
 function checkPayloadField(argument: string, field: PayloadField): void {
@@ -122,7 +118,7 @@ function checkedBatch({ all, asOf, limit, cursor }: PlannedBatch): PlannedBatch 
 
 function stateOf(state: JobFilter['state']) {
   if (state !== undefined) return state;
-  throw new InvalidArgumentError('selection.all.state', state, `one of ${JOB_STATES.join(', ')}`);
+  throw new InvalidArgumentError('selection.all.state', state, oneOf(JOB_STATES));
 }
 
 function checkedIds(ids: readonly string[]): string[] {

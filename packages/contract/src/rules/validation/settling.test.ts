@@ -5,7 +5,7 @@ import { checkedNote } from './notes.js';
 import { checkResult } from './settling.js';
 
 const LEASE = { id: 'a-1', token: 't' };
-const TEXT = 'a string of at most \\d+ bytes in UTF-8 without lone surrogates';
+const RECEIVED = '(\\d+ bytes|a number|a string with a lone surrogate)';
 
 it.each([
   ['ack\\[2\\].result', () => checkResult(2, { result: 'half \ud83d' })],
@@ -15,7 +15,7 @@ it.each([
   ['note\\[1\\].progress', () => checkedNote(1, { ...LEASE, progress: JSON.stringify('x'.repeat(2000)) })],
   ['clone.payload', () => checkedClone('a-1', { actor: 'olga' }, 'x'.repeat(STORE_LIMITS.payloadBytesMax + 1))],
 ])('explains why a value cannot be stored: %s', (argument, check) => {
-  expect(check).toThrow(new RegExp(`^${argument} is (".*"|7|an object of class Uint8Array), but must be ${TEXT}`));
+  expect(check).toThrow(new RegExp(`^${argument} must be .*, but received ${RECEIVED}.$`));
 });
 
 it('accepts results up to the size limit', () => {

@@ -5,7 +5,8 @@ import type { AckItem, FailItem, LeaseRef } from '../../job-store.js';
 import { STORE_LIMITS as LIMITS } from '../limits.js';
 import { cutText } from '../truncate.js';
 import { checkedMs, checkItems } from './calls.js';
-import { bytesBeyond, isDetached, storablePayload, textProblem } from './text.js';
+import { invalidArgument } from './subject.js';
+import { bytesBeyond, payloadProblem } from './text.js';
 
 /** Checks the limits on the number of items and the total size of the results in one ack call. */
 export function checkAck(items: readonly AckItem[]): void {
@@ -37,9 +38,8 @@ export function checkResult(index: number, { result, resultLost }: Omit<AckItem,
     );
   }
   if (result === undefined) return;
-  if (typeof result === 'string' && textProblem(result, LIMITS.resultBytesMax) === undefined) return;
-  if (result instanceof Uint8Array && result.length <= LIMITS.resultBytesMax && !isDetached(result)) return;
-  throw new InvalidArgumentError(`ack[${index}].result`, result, storablePayload(LIMITS.resultBytesMax));
+  const problem = payloadProblem(result, LIMITS.resultBytesMax);
+  if (problem !== undefined) throw invalidArgument(`ack[${index}].result`, problem);
 }
 
 /** Truncates an error to the storable size. A failure must always be recorded, so errors are never rejected. */
@@ -59,7 +59,7 @@ function textOf(value: unknown): string {
 export function checkedThen(then: FailItem['then'], index: number): FailItem['then'] {
   if (then === 'backoff' || then === 'dead' || then === 'cancel') return then;
   if (typeof then !== 'object' || then === null) {
-    throw new InvalidArgumentError(`fail[${index}].then`, then, 'backoff, dead, cancel or { retryInMs }');
+    throw new InvalidArgumentError(`fail[${index}].then`, then, "'backoff', 'dead', 'cancel' or { retryInMs }");
   }
   return { retryInMs: checkedMs(`fail[${index}].then.retryInMs`, then.retryInMs, 0, LIMITS.delayMsMax) };
 }

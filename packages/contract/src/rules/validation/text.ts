@@ -1,4 +1,6 @@
+import { inWords, typeOnly } from '../../described-value.js';
 import type { Payload } from '../../job.js';
+import { mustBe } from '../../messages.js';
 import { STORE_LIMITS as LIMITS } from '../limits.js';
 
 /**
@@ -8,18 +10,27 @@ import { STORE_LIMITS as LIMITS } from '../limits.js';
 export function textProblem(text: string, bytesMax: number): string | undefined {
   // A UTF-16 unit takes at most three bytes, so short strings need no exact count.
   if (text.length * 3 > bytesMax && Buffer.byteLength(text) > bytesMax) {
-    return `is ${Buffer.byteLength(text)} bytes long in UTF-8, but must be at most ${bytesMax}`;
+    return tooLarge(bytesMax, Buffer.byteLength(text));
   }
-  return text.isWellFormed() ? undefined : 'contains a lone surrogate, which UTF-8 cannot encode';
+  return text.isWellFormed() ? undefined : mustBe('valid Unicode', inWords('a string with a lone surrogate'));
 }
 
-/** Returns why a payload cannot be stored, or `undefined` if it can. */
-export function payloadProblem(payload: Payload): string | undefined {
-  if (typeof payload === 'string') return textProblem(payload, LIMITS.payloadBytesMax);
-  if (!(payload instanceof Uint8Array)) return 'must be a string or a Uint8Array';
-  if (isDetached(payload)) return 'has a detached buffer';
-  if (payload.length <= LIMITS.payloadBytesMax) return undefined;
-  return `is ${payload.length} bytes long, but must be at most ${LIMITS.payloadBytesMax}`;
+/** Like `textProblem`, but requires a non-empty string. */
+export function nameProblem(name: string, bytesMax: number): string | undefined {
+  return typeof name === 'string' && name !== '' ? textProblem(name, bytesMax) : mustBe('a non-empty string', name);
+}
+
+/** Returns why a payload or a result cannot be stored, or `undefined` if it can. Never quotes the content. */
+export function payloadProblem(payload: Payload, bytesMax: number = LIMITS.payloadBytesMax): string | undefined {
+  if (typeof payload === 'string') return textProblem(payload, bytesMax);
+  if (!(payload instanceof Uint8Array)) return mustBe('a string or a Uint8Array', typeOnly(payload));
+  if (isDetached(payload)) return mustBe('readable', inWords('a Uint8Array with a detached buffer'));
+  return payload.length > bytesMax ? tooLarge(bytesMax, payload.length) : undefined;
+}
+
+/** @param bytes The size, or an estimate such as "more than 2048". */
+export function tooLarge(bytesMax: number, bytes: number | string): string {
+  return mustBe(`at most ${bytesMax} bytes`, inWords(`${bytes} bytes`));
 }
 
 /**
@@ -34,15 +45,6 @@ export function isDetached(bytes: Uint8Array): boolean {
   } catch {
     return true;
   }
-}
-
-/** Describes the valid values, worded to follow "must be". */
-export function storableText(bytesMax: number): string {
-  return `a string of at most ${bytesMax} bytes in UTF-8 without lone surrogates`;
-}
-
-export function storablePayload(bytesMax: number): string {
-  return `${storableText(bytesMax)}, or a Uint8Array within the same limit`;
 }
 
 /** Returns the total UTF-8 size of the items' payloads if it exceeds `bytesMax`, otherwise `undefined`. */

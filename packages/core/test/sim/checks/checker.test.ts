@@ -1,6 +1,6 @@
 import type { JobDetail } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
-import type { ClaimedJob } from '../../../src/engine/engine-calls.js';
+import type { ClaimedJob } from '../../../src/log-store/engine/engine-calls.js';
 import type { Loss } from '../sim-world.js';
 import type { ViewedJob } from '../store-view.js';
 import { delivered } from './delivery-check.js';

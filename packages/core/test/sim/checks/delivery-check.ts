@@ -1,4 +1,4 @@
-import type { ClaimedJob } from '../../../src/engine/engine-calls.js';
+import type { ClaimedJob } from '../../../src/log-store/engine/engine-calls.js';
 import type { KnownJob } from './known-job.js';
 import type { Ledger } from './ledger.js';
 

@@ -1,5 +1,5 @@
 import type { Enqueued } from '@holdfast/contract';
-import type { CheckedDedupe } from '../../../src/engine/engine-calls.js';
+import type { CheckedDedupe } from '../../../src/log-store/engine/engine-calls.js';
 import type { Checks } from './invariants.js';
 
 /** Deduplicated jobs get their own queue, because their payloads can be replaced and the main ledger forbids that. */

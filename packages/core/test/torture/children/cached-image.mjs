@@ -56,7 +56,7 @@ export class CachedImage {
   /**
    * Writes a random subset of the cached sectors to the image, in random order, and nothing afterwards. Reads and
    * writes continue in memory so that the file system can be unmounted.
-   * @param {import('../seeded.mjs').Seeded} random
+   * @param {import('@holdfast/testing').SeededRandom} random
    * @returns {import('../machine/write-cache.js').CacheLoss}
    */
   cutPower(random) {

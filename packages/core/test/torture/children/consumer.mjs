@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 
 /** @typedef {import('./recorded-store.mjs').RecordedStore} RecordedStore */
-/** @typedef {import('../seeded.mjs').Seeded} Seeded */
+/** @typedef {import('@holdfast/testing').SeededRandom} SeededRandom */
 /** @typedef {import('./recorded-store.mjs').LeaseRef} LeaseRef */
 
 const QUEUES = ['mail', 'pay', 'later'];
@@ -17,7 +17,7 @@ export class Consumer {
 
   /**
    * @param {RecordedStore} store
-   * @param {Seeded} random
+   * @param {SeededRandom} random
    */
   constructor(store, random) {
     this.#store = store;

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 
-/** @typedef {import('../seeded.mjs').Seeded} Seeded */
+/** @typedef {import('@holdfast/testing').SeededRandom} SeededRandom */
 /** @typedef {string | Uint8Array} Payload */
 
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz {}":,0123456789äπ\u0000';
@@ -8,7 +8,7 @@ const LETTERS = 'abcdefghijklmnopqrstuvwxyz {}":,0123456789äπ\u0000';
 /**
  * Creates a payload that starts with its key and has random filler.
  * @param {string} key
- * @param {Seeded} random
+ * @param {SeededRandom} random
  * @returns {Payload}
  */
 export function makePayload(key, random) {

@@ -2,7 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { makePayload } from './payload.mjs';
 
 /** @typedef {import('./recorded-store.mjs').RecordedStore} RecordedStore */
-/** @typedef {import('../seeded.mjs').Seeded} Seeded */
+/** @typedef {import('@holdfast/testing').SeededRandom} SeededRandom */
 /** @typedef {import('@holdfast/contract').NewJob} NewJob */
 
 const TOO_LARGE = 'x'.repeat(1024 * 1024 + 1);
@@ -17,7 +17,7 @@ export class Producer {
 
   /**
    * @param {RecordedStore} store
-   * @param {Seeded} random
+   * @param {SeededRandom} random
    * @param {string} name unique among all producers, including those of earlier processes
    * @param {{ jobs: number, jobsMax: number }} backlog
    */

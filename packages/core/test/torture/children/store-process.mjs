@@ -1,6 +1,6 @@
 // One process of the store under test. Its first argument is a ProcessPlan (machine/process-plan.ts) as JSON.
 import { setTimeout as pause } from 'node:timers/promises';
-import { Seeded } from '../seeded.mjs';
+import { SeededRandom } from '@holdfast/testing';
 import { Consumer } from './consumer.mjs';
 import { Journal, monotonicMs } from './journal.mjs';
 import { Producer } from './producer.mjs';
@@ -8,7 +8,7 @@ import { RecordedStore } from './recorded-store.mjs';
 
 /** @type {import('../machine/process-plan.js').ProcessPlan} */
 const plan = JSON.parse(process.argv[2] ?? '');
-const random = new Seeded(plan.seed);
+const random = new SeededRandom(plan.seed);
 const journal = new Journal(plan.journal);
 
 const DEAD_KEPT = 50;
@@ -24,7 +24,7 @@ const store = await RecordedStore.open(journal, plan);
 print('open');
 store.onHealth((status) => print(`health ${status}`));
 
-const consumers = [1, 2, 3].map(() => new Consumer(store, new Seeded(random.below(2 ** 32))));
+const consumers = [1, 2, 3].map(() => new Consumer(store, new SeededRandom(random.below(2 ** 32))));
 if (plan.what === 'work') await work();
 else if (plan.what === 'drain') await Promise.all(consumers.map((consumer) => consumer.drain()));
 await store.close();
@@ -35,7 +35,7 @@ async function work() {
   if (plan.ownEnd !== undefined) journal.endAfter(plan.ownEnd.afterLines, plan.ownEnd.by);
   const backlog = { jobs: await store.liveJobs(), jobsMax: plan.liveJobsMax };
   const producers = [1, 2, 3].map((each) => {
-    return new Producer(store, new Seeded(random.below(2 ** 32)), `${plan.round}.${each}`, backlog);
+    return new Producer(store, new SeededRandom(random.below(2 ** 32)), `${plan.round}.${each}`, backlog);
   });
   // Every open lists dead and cancelled jobs, so limit their number by redriving or removing the excess.
   const running = [

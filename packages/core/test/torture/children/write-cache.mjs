@@ -3,7 +3,7 @@
 //   spare                       cancels a pending cut
 import { existsSync } from 'node:fs';
 import { createInterface } from 'node:readline';
-import { Seeded } from '../seeded.mjs';
+import { SeededRandom } from '@holdfast/testing';
 import { CachedImage } from './cached-image.mjs';
 import { mountOver, serve } from './fuse-file.mjs';
 import { monotonicMs } from './journal.mjs';
@@ -16,7 +16,7 @@ function flush() {
   if (image.isDirty && --cut.flushesLeft === 0) {
     // Kill before the flush returns: a machine without power never sees a sync complete.
     if (existsSync(`/proc/${cut.pid}`)) process.kill(cut.pid, 'SIGKILL');
-    const result = { atMs: monotonicMs(), loss: image.cutPower(new Seeded(cut.seed)) };
+    const result = { atMs: monotonicMs(), loss: image.cutPower(new SeededRandom(cut.seed)) };
     process.stdout.write(`${JSON.stringify(result)}\n`);
   }
   image.flush();

@@ -28,7 +28,7 @@ interface Timed {
   readonly atMs: number;
 }
 
-export interface ProcessStarted extends Timed {
+interface ProcessStarted extends Timed {
   readonly event: 'started';
   readonly pid: number;
 }
@@ -169,14 +169,14 @@ export interface HealthChanged extends Timed {
 }
 
 /** A periodic sample of the store's sync latency. */
-export interface SyncsSeen extends Timed {
+interface SyncsSeen extends Timed {
   readonly event: 'syncs';
   /** Since the store was opened. */
   readonly longestMs: number;
 }
 
 /** Recorded after `close` returns. */
-export interface StoreClosed extends Timed {
+interface StoreClosed extends Timed {
   readonly event: 'closed';
 }
 

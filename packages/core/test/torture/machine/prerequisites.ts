@@ -20,7 +20,7 @@ export interface Prerequisite {
 
 const MIB = 1024 * 1024;
 
-export const PREREQUISITES: readonly Prerequisite[] = [
+const PREREQUISITES: readonly Prerequisite[] = [
   {
     name: 'root',
     neededBy: 'power, sectors, nospace, limits, the real EIO of badsync',

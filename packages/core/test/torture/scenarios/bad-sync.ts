@@ -1,6 +1,7 @@
 import { appendFileSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { SeededRandom } from '@holdfast/testing';
 import { Disk } from '../machine/disk.js';
 import { compileNative } from '../machine/preloads.js';
 import { StoreRunner } from '../machine/store-runner.js';
@@ -12,7 +13,6 @@ import {
   type ScenarioOutcome,
   type ScenarioSettings,
 } from '../scenario.js';
-import { Seeded } from '../seeded.mjs';
 import { checkProblems, joined, summaryStats } from '../summary-stats.js';
 
 const ROUNDS = 60;
@@ -49,7 +49,7 @@ export async function failInjected({
   print,
 }: ScenarioSettings): Promise<ScenarioOutcome> {
   if (process.platform !== 'linux') throw new CannotRunError('LD_PRELOAD needs Linux');
-  const random = new Seeded(seed);
+  const random = new SeededRandom(seed);
   const library = compileNative('fail-sync', scratch, 'library');
   const runner = new StoreRunner({
     directory: join(scratch, 'store'),
@@ -79,7 +79,7 @@ export async function failInjected({
 
 async function runThroughFailure(
   runner: StoreRunner,
-  random: Seeded,
+  random: SeededRandom,
   env: Readonly<Record<string, string>>,
   sums: Sums,
 ): Promise<void> {
@@ -118,7 +118,7 @@ function touchedAgain(log: string, reportedAtMs: number, sums: Sums): string[] {
  * Puts the disk image on a tmpfs and fills the tmpfs, so that the kernel itself reports EIO once and drops the pages.
  */
 async function failForReal({ rounds = REAL_ROUNDS, seed, scratch, print }: ScenarioSettings): Promise<ScenarioOutcome> {
-  const random = new Seeded(seed);
+  const random = new SeededRandom(seed);
   const sums = { disks: 0, failed: 0, enqueued: 0, lost: 0, acksRolledBack: 0 };
   const problems: string[] = [];
   for (let round = 1; round <= Math.min(rounds, REAL_ROUNDS) && problems.length === 0; round++) {

@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { SeededRandom } from '@holdfast/testing';
 import { FakeClock } from '../machine/fake-clock.js';
 import { type CommandReply, HeldJobs } from '../machine/held-jobs.js';
 import { StoreRunner } from '../machine/store-runner.js';
 import { CannotRunError, type ScenarioOutcome, type ScenarioSettings } from '../scenario.js';
-import { Seeded } from '../seeded.mjs';
 import { briefStats, checkProblems } from '../summary-stats.js';
 
 const HOUR_MS = 3_600_000;
@@ -22,7 +22,7 @@ export async function jumpUnderLeases({
   scratch,
   print,
 }: ScenarioSettings): Promise<ScenarioOutcome> {
-  const random = new Seeded(seed);
+  const random = new SeededRandom(seed);
   const clock = new FakeClock(scratch, 'jumps');
   const jobs = await HeldJobs.start(join(scratch, 'jumps'), LEASE_MS, clock.env);
   await requireJumps(jobs, clock);
@@ -94,7 +94,7 @@ export async function jumpWhileIdle({ scratch, print }: ScenarioSettings): Promi
 
 /** Changes the clock and kills the process while producers and consumers are running. */
 export async function jumpAtWork({ rounds = 10, seed, scratch }: ScenarioSettings): Promise<ScenarioOutcome> {
-  const random = new Seeded(seed + 2);
+  const random = new SeededRandom(seed + 2);
   const clock = new FakeClock(scratch, 'work');
   const runner = new StoreRunner({
     directory: join(scratch, 'jumps-at-work'),

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { SeededRandom } from '@holdfast/testing';
 import type { OwnEnd } from '../machine/process-plan.js';
 import { StoreRunner } from '../machine/store-runner.js';
 import type { Scenario } from '../scenario.js';
-import { Seeded } from '../seeded.mjs';
 import { checkProblems, summaryStats } from '../summary-stats.js';
 
 const ROUNDS = 200;
@@ -21,7 +21,7 @@ export const kill: Scenario = {
   name: 'kill',
   about: 'SIGKILL and process.exit at random moments: during recovery, under load, and just before a call',
   async run({ rounds = ROUNDS, seed, scratch, print }) {
-    const random = new Seeded(seed);
+    const random = new SeededRandom(seed);
     const runner = new StoreRunner({
       directory: join(scratch, 'store'),
       journal: join(scratch, 'journal.jsonl'),
@@ -37,7 +37,7 @@ export const kill: Scenario = {
   },
 };
 
-function drawMoment(random: Seeded): Moment {
+function drawMoment(random: SeededRandom): Moment {
   const dice = random.fraction();
   if (dice < 0.15) return { when: 'opening', afterMs: random.below(60) };
   if (dice < 0.6) return { when: 'working', afterMs: random.below(300) };

@@ -1,11 +1,11 @@
 import { closeSync, openSync, rmSync, statfsSync, writeFileSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { SeededRandom } from '@holdfast/testing';
 import type { Child } from '../machine/child-process.js';
 import { canMakeDisk, Disk } from '../machine/disk.js';
 import { StoreRunner } from '../machine/store-runner.js';
 import type { Scenario, ScenarioSettings } from '../scenario.js';
-import { Seeded } from '../seeded.mjs';
 import { checkProblems, joined, summaryStats } from '../summary-stats.js';
 import { FullDiskWatch } from './full-disk-watch.js';
 
@@ -38,7 +38,7 @@ export const noSpace: Scenario = {
   name: 'nospace',
   about: 'full disks: tmpfs (short writes) in many sizes and small ext4 disks (root)',
   async run(settings) {
-    const random = new Seeded(settings.seed);
+    const random = new SeededRandom(settings.seed);
     const chosen =
       settings.fileSystems.length > 0
         ? settings.fileSystems
@@ -72,7 +72,7 @@ async function fillOne(
   { scratch }: ScenarioSettings,
   fileSystem: string,
   bytes: number,
-  random: Seeded,
+  random: SeededRandom,
   sums: Sums,
   watch: FullDiskWatch,
 ): Promise<StoreRunner> {
@@ -111,7 +111,7 @@ async function fillOne(
 }
 
 /** Takes every remaining block, leaving the store only its reserve. */
-async function fillUp(disk: Disk, random: Seeded, sums: Sums): Promise<void> {
+async function fillUp(disk: Disk, random: SeededRandom, sums: Sums): Promise<void> {
   const file = openSync(fillerOf(disk), 'w');
   try {
     for (;;) writeSync(file, Buffer.alloc(BLOCK_BYTES, 7));

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { SeededRandom } from '@holdfast/testing';
 import { Child } from '../machine/child-process.js';
 import { monotonicMs } from '../machine/monotonic.js';
 import { sendCommand } from '../machine/send-command.js';
 import type { Scenario, ScenarioOutcome, ScenarioSettings } from '../scenario.js';
-import { Seeded } from '../seeded.mjs';
 import { compete } from './open-competition.js';
 
 const ROUNDS = 40;
@@ -35,7 +35,7 @@ export async function race(
   { rounds = ROUNDS, seed, scratch, print }: ScenarioSettings,
   count: number,
 ): Promise<ScenarioOutcome> {
-  const random = new Seeded(seed);
+  const random = new SeededRandom(seed);
   const directory = join(scratch, 'raced');
   const children = Array.from({ length: count }, () => new Child('opener.mjs', [directory]));
   const sums = { openers: count, rounds: 0, kills: 0, rejected: 0, sawPreviousPid: 0, sawNoPid: 0 };

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { SeededRandom } from '@holdfast/testing';
 import { canMakeDisk, Disk } from '../machine/disk.js';
 import { monotonicMs } from '../machine/monotonic.js';
 import { eatMyData } from '../machine/preloads.js';
@@ -11,7 +12,6 @@ import {
   type ScenarioOutcome,
   type ScenarioSettings,
 } from '../scenario.js';
-import { Seeded } from '../seeded.mjs';
 import { checkProblems, joined, summaryStats } from '../summary-stats.js';
 
 const ROUNDS = 100;
@@ -42,7 +42,7 @@ async function cutOften(
   { rounds = ROUNDS, seed, scratch, print }: ScenarioSettings,
   fileSystem: string,
 ): Promise<ScenarioOutcome> {
-  const random = new Seeded(seed);
+  const random = new SeededRandom(seed);
   const disk = Disk.make(scratch, fileSystem, fileSystem, DISK_BYTES);
   const runner = new StoreRunner({
     directory: join(disk.directory, 'store'),
@@ -77,7 +77,7 @@ async function cutWithoutSyncs(
   { seed, scratch, print }: ScenarioSettings,
   fileSystem: string,
 ): Promise<ScenarioOutcome> {
-  const random = new Seeded(seed);
+  const random = new SeededRandom(seed);
   const options = { env: { LD_PRELOAD: eatMyData() } };
   let found = 0;
   let lost = 0;

@@ -1,12 +1,12 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { SeededRandom } from '@holdfast/testing';
 import { runProgram } from '../machine/command.js';
 import { Disk } from '../machine/disk.js';
 import { StoreRunner } from '../machine/store-runner.js';
 import { waitForHealth } from '../machine/wait-for-health.js';
 import type { ScenarioOutcome, ScenarioSettings } from '../scenario.js';
-import { Seeded } from '../seeded.mjs';
 import { checkProblems, joined } from '../summary-stats.js';
 
 const ROUNDS = 10;
@@ -18,7 +18,7 @@ const FAIL_MS_MAX = 10_000;
  * mount.
  */
 export async function turnReadOnly({ rounds = ROUNDS, seed, scratch }: ScenarioSettings): Promise<ScenarioOutcome> {
-  const random = new Seeded(seed);
+  const random = new SeededRandom(seed);
   const disk = Disk.make(scratch, 'read-only', 'ext4', DISK_BYTES);
   const codes = new Set<string>();
   const runner = new StoreRunner({
@@ -49,7 +49,7 @@ export async function turnReadOnly({ rounds = ROUNDS, seed, scratch }: ScenarioS
 }
 
 /** @returns whether the store reported a failure */
-async function workUntilReadOnly(runner: StoreRunner, disk: Disk, random: Seeded): Promise<boolean> {
+async function workUntilReadOnly(runner: StoreRunner, disk: Disk, random: SeededRandom): Promise<boolean> {
   runProgram('mount', '-o', 'remount,errors=remount-ro', disk.directory);
   const child = runner.start({ what: 'work', seed: random.below(2 ** 32) });
   await child.waitForLine('open');

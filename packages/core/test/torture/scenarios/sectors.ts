@@ -1,11 +1,11 @@
 import { join } from 'node:path';
+import { SeededRandom } from '@holdfast/testing';
 import type { ChildOptions } from '../machine/child-process.js';
 import { Disk } from '../machine/disk.js';
 import { eatMyData } from '../machine/preloads.js';
 import { StoreRunner } from '../machine/store-runner.js';
 import { assertFuse, type CacheLoss, WriteCache } from '../machine/write-cache.js';
 import { mergeOutcomes, type Scenario, type ScenarioOutcome, type ScenarioSettings } from '../scenario.js';
-import { Seeded } from '../seeded.mjs';
 import { checkProblems, joined, summaryStats } from '../summary-stats.js';
 
 const ROUNDS = 100;
@@ -33,7 +33,7 @@ export const sectors: Scenario = {
 };
 
 async function cutOften({ rounds = ROUNDS, seed, scratch, print }: ScenarioSettings): Promise<ScenarioOutcome> {
-  const random = new Seeded(seed);
+  const random = new SeededRandom(seed);
   const { disk, runner } = storeOnDisk(scratch, 'ext4');
   const sums = { cuts: 0, sectorsKept: 0, sectorsDropped: 0, writesTorn: 0 };
   while (sums.cuts < rounds && runner.isPassing) {
@@ -55,7 +55,7 @@ async function cutOften({ rounds = ROUNDS, seed, scratch, print }: ScenarioSetti
 
 /** The control run. It passes if confirmed jobs are found to be missing in every round. */
 async function cutWithoutSyncs({ seed, scratch }: ScenarioSettings, options: ChildOptions): Promise<ScenarioOutcome> {
-  const random = new Seeded(seed);
+  const random = new SeededRandom(seed);
   const sums = { found: 0, lost: 0, enqueued: 0 };
   for (let round = 1; round <= CONTROL_ROUNDS; round++) {
     const { disk, runner } = storeOnDisk(scratch, `control-${round}`);
@@ -88,7 +88,7 @@ async function runUntilCut(
   runner: StoreRunner,
   disk: Disk,
   { from, flushes }: Cut,
-  random: Seeded,
+  random: SeededRandom,
   options: ChildOptions = {},
 ): Promise<CacheLoss> {
   const cache = await WriteCache.before(disk);

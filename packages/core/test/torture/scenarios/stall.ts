@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { SeededRandom } from '@holdfast/testing';
 import { fakeTimeLibrary } from '../machine/fake-clock.js';
 import { HeldJobs } from '../machine/held-jobs.js';
 import { StoreRunner } from '../machine/store-runner.js';
 import { mergeOutcomes, type Scenario, type ScenarioOutcome, type ScenarioSettings } from '../scenario.js';
-import { Seeded } from '../seeded.mjs';
 import { briefStats, checkProblems } from '../summary-stats.js';
 import { jumpAtWork, jumpUnderLeases, jumpWhileIdle } from './clock-jumps.js';
 
@@ -30,7 +30,7 @@ export async function holdThroughStalls({
   scratch,
   print,
 }: ScenarioSettings): Promise<ScenarioOutcome> {
-  const random = new Seeded(seed);
+  const random = new SeededRandom(seed);
   const jobs = await HeldJobs.start(join(scratch, 'held'), LEASE_MS);
   const sums = { stops: 0, blocks: 0 };
   for (let round = 1; round <= rounds; round++) {
@@ -52,7 +52,7 @@ export async function holdThroughStalls({
 
 /** Repeatedly stops and resumes producers and consumers, then kills them. */
 async function stopAtWork({ rounds = ROUNDS, seed, scratch }: ScenarioSettings): Promise<ScenarioOutcome> {
-  const random = new Seeded(seed + 1);
+  const random = new SeededRandom(seed + 1);
   const runner = new StoreRunner({
     directory: join(scratch, 'stopped'),
     journal: join(scratch, 'stopped.jsonl'),

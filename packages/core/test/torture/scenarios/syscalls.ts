@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { SeededRandom } from '@holdfast/testing';
 import { StoreRunner } from '../machine/store-runner.js';
 import { assertStrace, killedAtCall } from '../machine/strace.js';
 import type { Scenario } from '../scenario.js';
-import { Seeded } from '../seeded.mjs';
 import { checkProblems, joined, summaryStats } from '../summary-stats.js';
 
 const ROUNDS = 30;
@@ -23,7 +23,7 @@ export const syscalls: Scenario = {
   about: 'SIGKILL at the n-th write, sync, rename, unlink and truncation, for each n up to --rounds (strace)',
   async run({ rounds = ROUNDS, seed, scratch, print }) {
     assertStrace();
-    const random = new Seeded(seed);
+    const random = new SeededRandom(seed);
     const runner = new StoreRunner({
       directory: join(scratch, 'store'),
       journal: join(scratch, 'journal.jsonl'),

@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { SeededRandom } from '@holdfast/testing';
 import { ControlGroup } from '../machine/control-group.js';
 import { Disk } from '../machine/disk.js';
 import { HeldJobs } from '../machine/held-jobs.js';
 import { monotonicMs } from '../machine/monotonic.js';
 import { StoreRunner } from '../machine/store-runner.js';
 import { mergeOutcomes, type ScenarioOutcome, type ScenarioSettings } from '../scenario.js';
-import { Seeded } from '../seeded.mjs';
 import { checkProblems, joined } from '../summary-stats.js';
 
 const WRITES_PER_SECOND = 20;
@@ -44,7 +44,7 @@ async function workAtRandom(
   group: ControlGroup,
   { seed, scratch }: ScenarioSettings,
 ): Promise<ScenarioOutcome> {
-  const random = new Seeded(seed);
+  const random = new SeededRandom(seed);
   const failures: string[] = [];
   const runner = new StoreRunner({
     directory: join(disk.directory, 'store'),

@@ -1,8 +1,9 @@
 import { type AdminRole, type JobStore, StoreReadOnlyError } from '@holdfast/contract';
-import { type CanActivate, type ExecutionContext, Inject, Injectable } from '@nestjs/common';
+import { Operator } from '@holdfast/core/internal/operator';
+import { type CanActivate, type ExecutionContext, Injectable } from '@nestjs/common';
 import { Reflector } from '@nestjs/core';
-import { HOLDFAST_STORE } from '../../holdfast.tokens.js';
 import type { AdminRequest } from '../http/admin-request.js';
+import { MountedStore } from '../mounted-store.js';
 import { AdminAccess } from './admin-access.js';
 import { requireSameOrigin } from './same-origin.js';
 
@@ -17,18 +18,20 @@ export class AdminAccessGuard implements CanActivate {
   readonly #access: AdminAccess;
   readonly #reflector: Reflector;
   readonly #store: JobStore;
+  readonly #connection: string;
 
-  constructor(access: AdminAccess, reflector: Reflector, @Inject(HOLDFAST_STORE) store: JobStore) {
+  constructor(access: AdminAccess, reflector: Reflector, { store }: Operator, { connection }: MountedStore) {
     this.#access = access;
     this.#reflector = reflector;
     this.#store = store;
+    this.#connection = connection;
   }
 
   async canActivate(context: ExecutionContext): Promise<boolean> {
     const http = context.switchToHttp();
     const request = http.getRequest<AdminRequest>();
     const needed = this.#reflector.get(NeedsRole, context.getHandler()) ?? 'viewer';
-    await this.#access.admit(request, http.getResponse(), needed);
+    await this.#access.admit(request, http.getResponse(), needed, this.#connection);
     if (!READING_METHODS.has(request.method)) requireSameOrigin(request.headers);
     const { readOnly } = this.#store.capabilities;
     if (readOnly !== undefined && needed !== 'viewer') throw new StoreReadOnlyError(readOnly.because);

@@ -1,5 +1,7 @@
-import { type AdminRole, HoldfastError, InvalidArgumentError } from '@holdfast/contract';
+import { type AdminRole, HoldfastError } from '@holdfast/contract';
+import { invalidValue, optionOf, typeOnly } from '@holdfast/contract/internal';
 import { Inject, Injectable, Logger, type OnModuleInit } from '@nestjs/common';
+import { ADMIN_MODULE } from '../../option-rules.js';
 import { ADMIN_OPTIONS, type AdminIdentity, type HoldfastAdminOptions } from '../admin-options.js';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiError } from '../http/api-error.js';
@@ -29,7 +31,7 @@ export class AdminAccess implements OnModuleInit {
     if (typeof authorize === 'function' || users !== undefined) return;
     if (authorize !== undefined) {
       const wanted = 'a function, or omitted to keep the dashboard closed';
-      throw new InvalidArgumentError('authorize of HoldfastAdminModule', authorize, wanted);
+      throw invalidValue(optionOf(ADMIN_MODULE, 'authorize'), typeOnly(authorize), wanted);
     }
     const opened = allowLoopbackInDevelopment === true && !inProduction();
     this.#logger.warn(
@@ -40,8 +42,8 @@ export class AdminAccess implements OnModuleInit {
   }
 
   /** Checks the role of the sender and remembers their identity. @throws ApiError, or whatever `authorize` throws */
-  async admit(request: AdminRequest, response: unknown, needed: AdminRole): Promise<void> {
-    const identity = await this.#identify(request, response);
+  async admit(request: AdminRequest, response: unknown, needed: AdminRole, connection: string): Promise<void> {
+    const identity = await this.#identify(request, response, connection);
     if (ROLES.indexOf(identity.role) < ROLES.indexOf(needed)) {
       throw new ApiError(
         403,
@@ -59,13 +61,18 @@ export class AdminAccess implements OnModuleInit {
     return identity;
   }
 
-  async #identify(request: AdminRequest, response: unknown): Promise<AdminIdentity> {
+  async #identify(request: AdminRequest, response: unknown, connection: string): Promise<AdminIdentity> {
     if (this.#options.users !== undefined) return this.#login.identify(request, response);
     if (this.#options.authorize === undefined) return this.#identifyLocally(request);
     const { headers, ip } = request;
     let identity: AdminIdentity | null;
     try {
-      identity = await this.#options.authorize({ request, headers, ip });
+      identity = await this.#options.authorize({
+        request,
+        headers,
+        ip,
+        ...(this.#options.connections && { connection }),
+      });
     } catch (cause) {
       // The message of a HoldfastError would be sent to the client, who is not authenticated yet.
       throw cause instanceof HoldfastError ? new Error('authorize failed.', { cause }) : cause;

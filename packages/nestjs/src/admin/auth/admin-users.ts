@@ -1,5 +1,15 @@
-import { type AdminRole, InvalidArgumentError } from '@holdfast/contract';
+import { type AdminRole } from '@holdfast/contract';
+import {
+  checkOneOf,
+  invalidValue,
+  inWords,
+  type NamedValue,
+  optionOf,
+  receivedValue,
+  typeOnly,
+} from '@holdfast/contract/internal';
 import { checkKeys, checkText, STORE_LIMITS } from '@holdfast/contract/rules';
+import { ADMIN_MODULE } from '../../option-rules.js';
 
 /** Each role includes the ones before it. */
 export const ROLES: readonly AdminRole[] = ['viewer', 'operator', 'admin'];
@@ -15,50 +25,59 @@ export interface AdminUser {
 
 const PASSWORD_LENGTH_MIN = 8;
 const CONTROL_CHARACTER = /\p{Cc}/u;
+const PASSWORD_SHAPE = `a string of at least ${PASSWORD_LENGTH_MIN} characters`;
 const USER_SHAPE = 'an object with name, password and role';
 
 /** No error shows a value that could be a password. @throws InvalidArgumentError naming the user and the field */
 export function checkUsers(users: readonly AdminUser[]): void {
-  if (!Array.isArray(users)) throw invalid('The type of users', typeof users, `an array, each item ${USER_SHAPE}`);
-  if (users.length === 0) throw invalid('The length of users', 0, 'at least 1');
+  if (!Array.isArray(users)) throw invalidValue(option('users', 'The type of'), typeOnly(users), 'an array');
+  if (users.length === 0) throw invalidValue(option('users', 'The length of'), users, 'an array of at least 1 user');
   const names = new Set<string>();
   for (const [index, user] of users.entries()) {
     const place = `users[${index}]`;
     checkUser(place, user);
-    if (names.has(user.name.normalize())) throw invalid(`${place}.name`, user.name, 'unique');
+    if (names.has(user.name.normalize())) throw invalidValue(option(`${place}.name`), user.name, 'unique');
     names.add(user.name.normalize());
   }
 }
 
 function checkUser(place: string, user: AdminUser): void {
-  if (typeof user !== 'object' || user === null) throw invalid(`The type of ${place}`, typeof user, USER_SHAPE);
-  checkKeys(`${place} of HoldfastAdminModule`, user, ['name', 'password', 'role']);
+  if (typeof user !== 'object' || user === null)
+    throw invalidValue(option(place, 'The type of'), typeOnly(user), USER_SHAPE);
+  if (Array.isArray(user)) throw invalidValue(option(place), typeOnly(user), USER_SHAPE);
+  checkKeys(option(place), user, ['name', 'password', 'role']);
   const { name, password, role } = user;
-  checkText(`${place}.name of HoldfastAdminModule`, name, STORE_LIMITS.actorBytesMax);
+  checkText(option(`${place}.name`), name, STORE_LIMITS.actorBytesMax);
   // HTTP Basic authentication separates the name from the password with a colon.
   if (name.includes(':') || CONTROL_CHARACTER.test(name) || name !== name.trim()) {
-    throw invalid(`${place}.name`, name, 'a name without colons, control characters or surrounding spaces');
+    throw invalidValue(
+      option(`${place}.name`),
+      name.replace(/:.+/s, ':***'),
+      'a name without colons, control characters or surrounding spaces',
+    );
   }
-  if (!ROLES.includes(role)) throw invalid(`${place}.role`, role, `one of ${ROLES.join(', ')}`);
+  checkOneOf(option(`${place}.role`), role, ROLES);
   checkPassword(`${place}.password (user ${JSON.stringify(name)})`, password);
 }
 
 function checkPassword(place: string, password: unknown): void {
   if (password === undefined || password === '') {
     const hint = 'If it comes from an environment variable, check that the variable is set.';
-    throw invalid(place, password, `a string of at least ${PASSWORD_LENGTH_MIN} characters`, hint);
+    throw invalidValue(option(place), password, PASSWORD_SHAPE, hint);
   }
-  if (typeof password !== 'string') throw invalid(`The type of ${place}`, typeof password, 'string');
+  if (typeof password !== 'string') throw invalidValue(option(place, 'The type of'), typeOnly(password), 'a string');
   if (password.length < PASSWORD_LENGTH_MIN) {
-    throw invalid(`The length of ${place}`, password.length, `at least ${PASSWORD_LENGTH_MIN}`);
+    throw invalidValue(option(place, 'The length of'), inWords(`one of length ${password.length}`), PASSWORD_SHAPE);
   }
   const [control] = CONTROL_CHARACTER.exec(password) ?? [];
   if (control !== undefined) {
     const hint = 'If it is read from a file, trim the line break.';
-    throw invalid(`A character in ${place}`, control, 'one that can be typed', hint);
+    const received = inWords(`one with ${receivedValue(control)}`);
+    throw invalidValue(option(place, 'A character in'), received, 'a string without control characters', hint);
   }
 }
 
-function invalid(option: string, given: unknown, allowed: string, hint?: string): InvalidArgumentError {
-  return new InvalidArgumentError(`${option} of HoldfastAdminModule`, given, allowed, hint);
+/** @param aspect Appears only in the error's `argument`. */
+function option(path: string, aspect?: string): NamedValue {
+  return { ...optionOf(ADMIN_MODULE, aspect === undefined ? path : `${aspect} ${path}`), path };
 }

@@ -9,6 +9,7 @@ export interface DashboardFile {
   readonly type: string;
   readonly etag: string;
   readonly cacheControl: string;
+  readonly encoding?: string;
 }
 
 const TYPES: Readonly<Record<string, string>> = {
@@ -24,6 +25,12 @@ const TYPES: Readonly<Record<string, string>> = {
   '.ico': 'image/x-icon',
   '.woff2': 'font/woff2',
 };
+
+/** The precompressed copies of a file, smallest first. Browsers accept Brotli only over HTTPS and from localhost. */
+const ENCODINGS = [
+  { encoding: 'br', suffix: '.br' },
+  { encoding: 'gzip', suffix: '.gz' },
+];
 
 /** The folder of build outputs whose names contain a content hash. */
 export const HASHED_FILES = 'assets/';
@@ -45,8 +52,15 @@ export class DashboardFiles {
     );
   }
 
-  file(name: string): DashboardFile | undefined {
-    return this.#files.get(name);
+  file(name: string, acceptEncoding = ''): DashboardFile | undefined {
+    const plain = this.#files.get(name);
+    if (plain === undefined) return undefined;
+    const accepted = acceptedEncodings(acceptEncoding);
+    for (const { encoding, suffix } of ENCODINGS) {
+      const copy = this.#files.get(name + suffix);
+      if (copy !== undefined && accepted.includes(encoding)) return { ...copy, type: plain.type, encoding };
+    }
+    return plain;
   }
 
   /** Reads all regular files under a directory. A missing directory gives an empty set. */
@@ -68,6 +82,16 @@ export class DashboardFiles {
   static readInstalled(): Promise<DashboardFiles> {
     return DashboardFiles.read(join(dashboardPackage(), 'dist'));
   }
+}
+
+function acceptedEncodings(header: string): string[] {
+  return header
+    .toLowerCase()
+    .split(',')
+    .flatMap((item) => {
+      const [name = '', weight = '1'] = item.replaceAll(' ', '').split(';q=');
+      return Number(weight) > 0 ? [name] : [];
+    });
 }
 
 function dashboardPackage(): string {

@@ -34,7 +34,7 @@ export class StaticAppController {
   @Get()
   show(@Req() request: AdminRequest, @Res() response: unknown): void {
     const { tail } = mountedPath(request);
-    const file = this.#files.file(tail);
+    const file = this.#files.file(tail, request.headers['accept-encoding']);
     if (file !== undefined) this.#reply.file(response, file, request.headers['if-none-match']);
     // Serving HTML in place of a script from an older build would cause a confusing error in the browser.
     else if (tail.startsWith(HASHED_FILES))

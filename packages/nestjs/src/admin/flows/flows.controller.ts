@@ -1,55 +1,23 @@
-import {
-  type FlowActionResponse,
-  FlowNotFoundError,
-  type FlowResponse,
-  type FlowsResponse,
-  type JobStore,
-} from '@holdfast/contract';
-import { Get, Inject, Post, Req, Res } from '@nestjs/common';
-import { HOLDFAST_STORE } from '../../holdfast.tokens.js';
-import { actingPerson, actionOrigin } from '../activity/acting-person.js';
-import { ActivityLog } from '../activity/activity-log.js';
+import type { FlowActionResponse, FlowResponse, FlowsResponse } from '@holdfast/contract';
+import { Get, Post, Req, Res } from '@nestjs/common';
 import { NeedsRole } from '../auth/admin-access.guard.js';
-import { AdminAccess } from '../auth/admin-access.js';
-import { AdminReply } from '../http/admin-reply.js';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiController } from '../http/api-controller.decorator.js';
+import { OperatorController } from '../http/operator-controller.js';
 import { FLOWS_QUERY, JOB_ACTION_BODY, validate } from '../http/request-schema.js';
-import { Redaction } from '../redaction/redaction.js';
-import { flowsOf } from './flow-support.js';
 
-/** Flows and batches. Actions are recorded in the audit trail, and in the history of each job that they change. */
+/** Flows and batches. */
 @ApiController('flows')
-export class FlowsController {
-  readonly #store: JobStore;
-  readonly #access: AdminAccess;
-  readonly #activity: ActivityLog;
-  readonly #redaction: Redaction;
-  readonly #reply: AdminReply;
-
-  constructor(
-    @Inject(HOLDFAST_STORE) store: JobStore,
-    access: AdminAccess,
-    activity: ActivityLog,
-    redaction: Redaction,
-    reply: AdminReply,
-  ) {
-    this.#store = store;
-    this.#access = access;
-    this.#activity = activity;
-    this.#redaction = redaction;
-    this.#reply = reply;
-  }
-
+export class FlowsController extends OperatorController {
   @Get()
   async list(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     const query = validate(FLOWS_QUERY, request.query, 'query');
-    this.#reply.json<FlowsResponse>(response, await flowsOf(this.#store).list(query));
+    this.reply.json<FlowsResponse>(response, await this.operator.views.flows.list(query));
   }
 
   @Get(':id')
   async show(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
-    this.#reply.json<FlowResponse>(response, { flow: this.#redaction.flow(await this.#findFlow(request)) });
+    this.reply.json<FlowResponse>(response, { flow: await this.operator.views.flows.show(String(request.params.id)) });
   }
 
   @Post(':id/actions/retry')
@@ -64,19 +32,17 @@ export class FlowsController {
     return this.#perform('cancel', request, response);
   }
 
-  async #perform(action: 'retry' | 'cancel', request: AdminRequest, response: unknown): Promise<void> {
-    const { reason } = validate(JOB_ACTION_BODY, request.body ?? {}, 'body');
-    const { id } = await this.#findFlow(request);
-    const by = actingPerson(this.#access.identityOf(request), reason);
-    const run = () => flowsOf(this.#store)[action](id, actionOrigin(by));
-    const outcome = await this.#activity.record(by, `${action}Flow`, { flow: id }, run, (result) => result);
-    this.#reply.json<FlowActionResponse>(response, { outcome });
+  @Post(':id/actions/remove')
+  @NeedsRole('admin')
+  remove(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
+    return this.#perform('remove', request, response);
   }
 
-  async #findFlow(request: AdminRequest): Promise<FlowResponse['flow']> {
-    const id = String(request.params.id);
-    const flow = await flowsOf(this.#store).get(id);
-    if (flow === undefined) throw new FlowNotFoundError(id);
-    return flow;
+  async #perform(action: 'retry' | 'cancel' | 'remove', request: AdminRequest, response: unknown): Promise<void> {
+    const { reason } = validate(JOB_ACTION_BODY, request.body ?? {}, 'body');
+    // An unknown flow is rejected before it gets an audit entry.
+    const { id } = await this.operator.views.flows.show(String(request.params.id));
+    const outcome = await this.operator.actions.flow.change(id, action, this.sender(request, reason));
+    this.reply.json<FlowActionResponse>(response, { outcome });
   }
 }

@@ -5,7 +5,7 @@ import { HttpAdapterHost } from '@nestjs/core';
 import { ADMIN_CLOCK } from '../admin-clock.js';
 import type { DashboardFile } from '../dashboard/dashboard-files.js';
 import { ERROR_PAGE_STYLE_HASH } from '../dashboard/error-page.js';
-import { overviewText } from '../queues/queue-snapshots.js';
+import { overviewText } from './overview-text.js';
 import { DASHBOARD_HEADERS, DATA_HEADERS, errorPageHeaders } from './security-headers.js';
 
 /**
@@ -75,7 +75,14 @@ export class AdminReply {
   }
 
   file(response: unknown, file: DashboardFile, ifNoneMatch: string | undefined): void {
-    const headers = { ...DATA_HEADERS, 'Content-Type': file.type, 'Cache-Control': file.cacheControl, ETag: file.etag };
+    const headers = {
+      ...DATA_HEADERS,
+      'Content-Type': file.type,
+      'Cache-Control': file.cacheControl,
+      ETag: file.etag,
+      Vary: 'Accept-Encoding',
+      ...(file.encoding && { 'Content-Encoding': file.encoding }),
+    };
     if (ifNoneMatch?.includes(file.etag)) this.#send(response, 304, headers, undefined);
     else this.#send(response, 200, headers, new StreamableFile(file.bytes, { length: file.bytes.byteLength }));
   }
@@ -86,6 +93,8 @@ export class AdminReply {
   }
 
   #send(response: unknown, status: number, headers: Readonly<Record<string, string>>, body: unknown): void {
+    // A handler can finish after `StoreFailureInterceptor` has responded for it.
+    if (this.isSent(response)) return;
     const { httpAdapter } = this.#host;
     for (const [name, value] of Object.entries(headers)) httpAdapter.setHeader(response, name, value);
     httpAdapter.reply(response, body, status);

@@ -1,4 +1,5 @@
 import { HoldfastError, type HoldfastErrorCode, type Problem } from '@holdfast/contract';
+import { EmptyPlanError, OperatorError, type OperatorErrorCode } from '@holdfast/core/internal/operator';
 import { HttpException } from '@nestjs/common';
 
 /** The problem codes that originate in the admin module. */
@@ -12,24 +13,10 @@ export type ApiErrorCode =
   | 'CROSS_SITE_REQUEST'
   | 'NOT_JSON'
   | 'BODY_TOO_LARGE'
-  | 'JOB_NOT_FOUND'
-  | 'JOB_STATE'
-  | 'QUEUE_NOT_FOUND'
   | 'CLONE_OFF'
   | 'ENQUEUE_OFF'
-  | 'OWN_QUEUE'
-  | 'NOT_SUPPORTED'
-  | 'FIELD_REDACTED'
-  | 'FILTER_INVALID'
-  | 'QUEUE_MISSPELLED'
   | 'NO_RESULT'
   | 'PLAN_INVALID'
-  | 'PLAN_EXPIRED'
-  | 'OPERATION_NOT_FOUND'
-  | 'OPERATION_OVER'
-  | 'REQUEST_MISMATCH'
-  | 'REQUEST_UNFINISHED'
-  | 'STORE_FULL'
   | 'TOO_MANY_REQUESTS'
   | 'TOO_MANY_STREAMS'
   | 'ROUTE_NOT_FOUND'
@@ -53,17 +40,22 @@ export class ApiError extends Error {
   }
 }
 
-export function noSuchJob(): ApiError {
-  return new ApiError(404, 'JOB_NOT_FOUND', 'The job does not exist. It may have been deleted.');
-}
-
-/** For a feature that the application's store does not implement. */
-export function unsupported(what: string): ApiError {
-  return new ApiError(501, 'NOT_SUPPORTED', `The configured store does not support ${what}.`);
-}
-
 /** Exhaustive, so that a new error code does not compile until it has a status. */
-const STATUS_OF: Record<HoldfastErrorCode, number> = {
+const STATUS_OF: Record<OperatorErrorCode | HoldfastErrorCode, number> = {
+  INVALID_REQUEST: 400,
+  JOB_NOT_FOUND: 404,
+  JOB_STATE: 409,
+  QUEUE_NOT_FOUND: 404,
+  QUEUE_MISSPELLED: 400,
+  GROUP_MISSPELLED: 400,
+  OWN_QUEUE: 403,
+  NOT_SUPPORTED: 501,
+  FIELD_REDACTED: 400,
+  FILTER_INVALID: 400,
+  PLAN_EXPIRED: 410,
+  OPERATION_NOT_FOUND: 404,
+  OPERATION_OVER: 409,
+  REQUEST_UNFINISHED: 409,
   INVALID_ARGUMENT: 400,
   INVALID_JOB: 400,
   REQUEST_MISMATCH: 409,
@@ -88,6 +80,7 @@ const STATUS_OF: Record<HoldfastErrorCode, number> = {
   WORKER_CLOSED: 503,
   UNRECOVERABLE: 500,
   RETRY_AFTER: 500,
+  FLOW_RUNNING: 409,
   BATCH_SEALED: 500,
   SNOOZE: 500,
   RATE_LIMITED: 500,
@@ -108,6 +101,10 @@ const STATUS_OF: Record<HoldfastErrorCode, number> = {
   STORE_TAKEN_OVER: 500,
 };
 
+const HINTS: Partial<Record<OperatorErrorCode, string>> = {
+  QUEUE_MISSPELLED: 'If it is a new queue, add "allowNewQueue": true to the API request. Nothing was changed.',
+  GROUP_MISSPELLED: 'If it is a new group, add "allowNewGroup": true to the API request. Nothing was changed.',
+};
 const UNEXPECTED = 'Internal server error. Search the server log for this request id to find the cause.';
 
 export type Explanation = Pick<Problem, 'status' | 'code' | 'detail' | 'field' | 'retryAfterMs'>;
@@ -121,6 +118,12 @@ export function explain(thrown: unknown): Explanation {
       ...(field === undefined ? {} : { field }),
       ...(retryAfterMs === undefined ? {} : { retryAfterMs }),
     };
+  }
+  if (thrown instanceof OperatorError) {
+    const { code, message, field } = thrown;
+    const status = thrown instanceof EmptyPlanError ? 422 : STATUS_OF[code];
+    const detail = code in HINTS ? `${message} ${HINTS[code]}` : message;
+    return { status, code, detail, ...(field === undefined ? {} : { field }) };
   }
   if (thrown instanceof HoldfastError) {
     const status = STATUS_OF[thrown.code] ?? 500;

@@ -1,5 +1,6 @@
 import { FLOW_STATES, type FlowState, type HistogramName, JOB_STATES } from '@holdfast/contract';
 import { stateOf } from '@holdfast/contract/filter';
+import { mustBe, typeOnly } from '@holdfast/contract/internal';
 import { HISTOGRAM_NAMES, STORE_LIMITS } from '@holdfast/contract/rules';
 import { z } from 'zod';
 import { ApiError } from './api-error.js';
@@ -63,6 +64,9 @@ const FILTER_TEXTS = {
   queue: text(NAME_LENGTH_MAX).exactOptional(),
   name: text(NAME_LENGTH_MAX).exactOptional(),
   group: groupKey.exactOptional(),
+  flow: text(STORE_LIMITS.noticeTagBytesMax).exactOptional(),
+  schedule: text(STORE_LIMITS.scheduleKeyBytesMax).exactOptional(),
+  worker: text(STORE_LIMITS.workerNameBytesMax).exactOptional(),
   id: text(ID_LENGTH_MAX).exactOptional(),
   errorClass: text(NAME_LENGTH_MAX).exactOptional(),
   errorText: text(SEARCH_LENGTH_MAX).exactOptional(),
@@ -90,8 +94,6 @@ export const FILTER_QUERY = z
     error: 'and payloadValue must be given together',
   });
 
-export type FilterQuery = z.output<typeof FILTER_QUERY>;
-
 export const JOBS_QUERY = FILTER_QUERY.safeExtend({
   preview: flag.exactOptional(),
   scanMax: digits(1, STORE_LIMITS.pageScanMax).exactOptional(),
@@ -108,6 +110,9 @@ export const DEAD_GROUPS_QUERY = z.strictObject({
 });
 
 export const FLOWS_QUERY = z.strictObject({
+  text: text(NAME_LENGTH_MAX).exactOptional(),
+  createdFromMs: digits(0, timeMsMax).exactOptional(),
+  createdBeforeMs: digits(0, timeMsMax).exactOptional(),
   state: z
     .enum(FLOW_STATES as [FlowState, ...FlowState[]], { error: `must be one of ${FLOW_STATES.join(', ')}` })
     .exactOptional(),
@@ -158,7 +163,7 @@ export const REDRIVES_BODY = z
 
 const priority = integer(0, STORE_LIMITS.priorityMax);
 export const queueName = text(NAME_LENGTH_MAX);
-export const allowNewQueue = z.boolean({ error: 'must be true or false' }).exactOptional();
+export const allowNewQueue = z.boolean({ error: 'must be a boolean' }).exactOptional();
 
 export const JOB_ACTION_BODY = z.strictObject({ reason: reason.exactOptional() }, BODY_ERROR);
 export const REPRIORITISE_BODY = z.strictObject({ priority, reason: reason.exactOptional() }, BODY_ERROR);
@@ -228,7 +233,7 @@ export const BACKFILL_BODY = SCHEDULE_ACTION_BODY.safeExtend({
 
 const FILTER_ERROR = { error: 'must be an object with filter fields' };
 
-export const FILTER = z.strictObject(
+const FILTER = z.strictObject(
   {
     ...FILTER_TEXTS,
     attemptsMin: integer(0, STORE_LIMITS.maxAttemptsMax).exactOptional(),
@@ -282,8 +287,6 @@ export const PLAN = z.strictObject({
   expiresAtMs: integer(0, timeMsMax),
 });
 
-export type Plan = z.output<typeof PLAN>;
-
 function isQueueAlone(selection: z.output<typeof bulkSelection>): boolean {
   return 'filter' in selection && Object.keys(selection.filter).join() === 'queue';
 }
@@ -298,7 +301,15 @@ export function validate<Schema extends z.ZodType>(schema: Schema, value: unknow
     throw new ApiError(400, 'INVALID_REQUEST', `${field} is not a known field. Nothing was changed.`, field);
   }
   const field = fieldName(issue.path, source);
-  throw new ApiError(400, 'INVALID_REQUEST', `${field} ${issue.message}. Nothing was changed.`, field);
+  const expected = /^must be (.*)/.exec(issue.message)?.[1];
+  const problem = expected === undefined ? issue.message : mustBe(expected, receivedAt(issue.path, value));
+  throw new ApiError(400, 'INVALID_REQUEST', `${field} ${problem}. Nothing was changed.`, field);
+}
+
+/** The field as it was sent, before any conversion. Only its type, if it may hold a job's data. */
+function receivedAt(path: readonly PropertyKey[], request: unknown): unknown {
+  const value = path.reduce<unknown>((parent, key) => Reflect.get(Object(parent), key), request);
+  return path.length === 0 || path.some((key) => /^(payload|headers)/.test(String(key))) ? typeOnly(value) : value;
 }
 
 function fieldName(path: readonly PropertyKey[], source: string): string {

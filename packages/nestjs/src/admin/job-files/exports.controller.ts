@@ -1,15 +1,11 @@
 import { pipeline } from 'node:stream/promises';
-import type { JobDetail, JobStore } from '@holdfast/contract';
-import { exportJobs } from '@holdfast/core/job-files';
-import { type BeforeApplicationShutdown, Get, Inject, Logger, Req, Res } from '@nestjs/common';
-import { AdminReply, rawResponse } from '../http/admin-reply.js';
+import { type BeforeApplicationShutdown, Get, Logger, Req, Res } from '@nestjs/common';
+import { rawResponse } from '../http/admin-reply.js';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiController } from '../http/api-controller.decorator.js';
 import { ApiError } from '../http/api-error.js';
+import { OperatorController } from '../http/operator-controller.js';
 import { validate } from '../http/request-schema.js';
-import { Redaction } from '../redaction/redaction.js';
-import { JobFilters } from '../search/job-filters.js';
-import { REDACTED_SEARCH_STORE } from '../search/redacted-search-store.js';
 import { EXPORT_QUERY } from './job-file-schemas.js';
 
 /** Each export holds the ids of its jobs in memory. */
@@ -18,37 +14,19 @@ const CONTENT_TYPES = { jsonl: 'application/jsonl; charset=utf-8', csv: 'text/cs
 
 /** Streams the jobs that match a filter as a file, redacted as in every other response. */
 @ApiController('export')
-export class ExportsController implements BeforeApplicationShutdown {
-  readonly #store: JobStore;
-  readonly #filters: JobFilters;
-  readonly #redaction: Redaction;
-  readonly #reply: AdminReply;
+export class ExportsController extends OperatorController implements BeforeApplicationShutdown {
   readonly #running = new Set<AbortController>();
   readonly #logger = new Logger('HoldfastAdmin');
-
-  constructor(
-    @Inject(REDACTED_SEARCH_STORE) store: JobStore,
-    filters: JobFilters,
-    redaction: Redaction,
-    reply: AdminReply,
-  ) {
-    this.#store = store;
-    this.#filters = filters;
-    this.#redaction = redaction;
-    this.#reply = reply;
-  }
 
   @Get()
   async export(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     const { format = 'jsonl', ...query } = validate(EXPORT_QUERY, request.query, 'query');
     const signal = this.#begin(response);
-    const filter = await this.#filters.fromQuery(query);
-    const redact = (job: JobDetail) => this.#redaction.job(job).job;
-    const records = await exportJobs(this.#store, filter, { format, redact, signal }).catch((error: unknown) => {
+    const records = await this.operator.views.jobs.export(query, format, signal).catch((error: unknown) => {
       if (!signal.aborted) throw error;
       return [];
     });
-    const download = this.#reply.downloadStream(response, `jobs.${format}`, CONTENT_TYPES[format]);
+    const download = this.reply.downloadStream(response, `jobs.${format}`, CONTENT_TYPES[format]);
     // A failure destroys the connection, so the client cannot mistake a partial file for a complete one.
     await pipeline(records, download, { signal }).catch((error: NodeJS.ErrnoException) => {
       if (error.code === 'ABORT_ERR' || error.code === 'ERR_STREAM_PREMATURE_CLOSE') return;

@@ -1,5 +1,6 @@
 import type { IncomingMessage } from 'node:http';
-import type { AbstractHttpAdapter } from '@nestjs/core';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
+import { HttpAdapterHost } from '@nestjs/core';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiError } from '../http/api-error.js';
 
@@ -13,10 +14,20 @@ interface FastifyLike {
 }
 
 /** Fastify rejects a type that has no parser. This one reads nothing, so the guards run before the upload is read. */
-export function acceptUploads(adapter: AbstractHttpAdapter | undefined): void {
-  if (adapter?.getType() !== 'fastify') return;
-  const fastify = adapter.getInstance<FastifyLike>();
-  if (!fastify.hasContentTypeParser(UPLOAD_TYPE)) fastify.addContentTypeParser(UPLOAD_TYPE, async () => undefined);
+@Injectable()
+export class UploadParser implements OnModuleInit {
+  readonly #host: HttpAdapterHost;
+
+  constructor(host: HttpAdapterHost) {
+    this.#host = host;
+  }
+
+  onModuleInit(): void {
+    const adapter = this.#host.httpAdapter;
+    if (adapter?.getType() !== 'fastify') return;
+    const fastify = adapter.getInstance<FastifyLike>();
+    if (!fastify.hasContentTypeParser(UPLOAD_TYPE)) fastify.addContentTypeParser(UPLOAD_TYPE, async () => undefined);
+  }
 }
 
 export function isUpload(contentType = ''): boolean {

@@ -25,7 +25,7 @@ const rate = z.strictObject(
   {
     max: amount,
     perMs: integer(1, STORE_LIMITS.delayMsMax),
-    spread: z.boolean({ error: 'must be true or false' }).exactOptional(),
+    spread: z.boolean({ error: 'must be a boolean' }).exactOptional(),
   },
   { error: 'must be an object with max and perMs, or null' },
 );
@@ -48,6 +48,7 @@ export const SET_LIMITS_BODY = z.strictObject(
     }),
     limits: limits.nullable(),
     allowNewQueue,
+    allowNewGroup: allowNewQueue,
     reason: reason.exactOptional(),
   },
   BODY_ERROR,
@@ -70,5 +71,5 @@ export const GROUPS_QUERY = z.strictObject({
   limit: PAGE_QUERY.shape.limit,
 });
 
-export const GROUP_PAUSE_BODY = QUEUE_PAUSE_BODY.safeExtend({ group: groupKey });
+export const GROUP_PAUSE_BODY = QUEUE_PAUSE_BODY.safeExtend({ group: groupKey, allowNewGroup: allowNewQueue });
 export const GROUP_RESUME_BODY = QUEUE_RESUME_BODY.safeExtend({ group: groupKey });

@@ -30,7 +30,7 @@ function streams(): EventStreams {
   const operations = { hasRuns: async () => false };
   const store = { health: () => ({ status: 'open' }) };
   type Parts = ConstructorParameters<typeof EventStreams>;
-  const parts: unknown = [store, snapshots, operations, { now: () => 0 }];
+  const parts: unknown = [{ store, views: { queues: snapshots }, bulkOperations: operations, clock: { now: () => 0 } }];
   return new EventStreams(...(parts as Parts));
 }
 

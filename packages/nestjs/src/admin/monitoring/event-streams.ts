@@ -1,13 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import type { ServerResponse } from 'node:http';
 import type { BulkOperationResponse, Clock, JobStore, ServerSentEvent } from '@holdfast/contract';
-import { type BeforeApplicationShutdown, Inject, Injectable } from '@nestjs/common';
-import { HOLDFAST_STORE } from '../../holdfast.tokens.js';
-import { ADMIN_CLOCK } from '../admin-clock.js';
-import { BulkOperations } from '../bulk/bulk-operations.js';
-import { isOver } from '../bulk/operation-record.js';
+import { type BackgroundTask, backgroundTasksOf } from '@holdfast/contract/internal';
+import { isOver, Operator } from '@holdfast/core/internal/operator';
+import { type BeforeApplicationShutdown, Injectable } from '@nestjs/common';
 import { ApiError } from '../http/api-error.js';
-import { overviewText, QueueSnapshots } from '../queues/queue-snapshots.js';
+import { overviewText } from '../http/overview-text.js';
 
 const TICK_MS = 1000;
 const PING_MS = 15_000;
@@ -36,8 +34,9 @@ type BroadcastEvent = Exclude<ServerSentEvent['event'], 'hello' | 'resync'>;
 @Injectable()
 export class EventStreams implements BeforeApplicationShutdown {
   readonly #store: JobStore;
-  readonly #snapshots: QueueSnapshots;
-  readonly #operations: BulkOperations;
+  readonly #task: BackgroundTask;
+  readonly #snapshots: Operator['views']['queues'];
+  readonly #operations: Operator['bulkOperations'];
   readonly #clock: Pick<Clock, 'now'>;
   readonly #run = randomBytes(4).toString('hex');
   readonly #listeners = new Set<Listener>();
@@ -49,15 +48,11 @@ export class EventStreams implements BeforeApplicationShutdown {
   #isPolling = false;
   #isShuttingDown = false;
 
-  constructor(
-    @Inject(HOLDFAST_STORE) store: JobStore,
-    snapshots: QueueSnapshots,
-    operations: BulkOperations,
-    @Inject(ADMIN_CLOCK) clock: Pick<Clock, 'now'>,
-  ) {
+  constructor({ store, views, bulkOperations, clock }: Operator) {
     this.#store = store;
-    this.#snapshots = snapshots;
-    this.#operations = operations;
+    this.#task = backgroundTasksOf(store).create('dashboard updates');
+    this.#snapshots = views.queues;
+    this.#operations = bulkOperations;
     this.#clock = clock;
   }
 
@@ -111,13 +106,9 @@ export class EventStreams implements BeforeApplicationShutdown {
     for (const listener of [...this.#listeners]) this.#keepAlive(listener, nowMs);
     if (this.#isPolling || this.#listeners.size === 0) return;
     this.#isPolling = true;
-    try {
-      await this.#poll();
-    } catch {
-      // A store failure shows up in the health status of the next poll or request.
-    } finally {
-      this.#isPolling = false;
-    }
+    await this.#task.watch(this.#poll());
+    this.#isPolling = false;
+    if (this.#listeners.size === 0) this.#task.reset();
   }
 
   async #poll(): Promise<void> {
@@ -174,6 +165,7 @@ export class EventStreams implements BeforeApplicationShutdown {
     listener.response.end();
     if (this.#listeners.size > 0) return;
     clearInterval(this.#timer);
+    this.#task.reset();
     this.#timer = undefined;
   }
 }

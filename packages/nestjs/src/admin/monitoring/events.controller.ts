@@ -3,6 +3,7 @@ import { AdminAccess } from '../auth/admin-access.js';
 import { AdminReply } from '../http/admin-reply.js';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiController } from '../http/api-controller.decorator.js';
+import { WorksWithoutStore } from '../http/store-failure.interceptor.js';
 import { EventStreams } from './event-streams.js';
 
 @ApiController('events')
@@ -18,6 +19,7 @@ export class EventsController {
   }
 
   @Get()
+  @WorksWithoutStore()
   stream(@Req() request: AdminRequest, @Res() response: unknown): void {
     const { actor } = this.#access.identityOf(request);
     this.#streams.admit(actor);

@@ -1,29 +1,18 @@
-import type { HistogramName, JobStore, LatencyResponse } from '@holdfast/contract';
-import { Get, Inject, Req, Res } from '@nestjs/common';
-import { HOLDFAST_STORE } from '../../holdfast.tokens.js';
-import { AdminReply } from '../http/admin-reply.js';
+import type { HistogramName, LatencyResponse } from '@holdfast/contract';
+import { Get, Req, Res } from '@nestjs/common';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiController } from '../http/api-controller.decorator.js';
-import { unsupported } from '../http/api-error.js';
-import { LATENCY_QUERY, validate } from '../http/request-schema.js';
+import { OperatorController } from '../http/operator-controller.js';
+import { validate } from '../http/request-schema.js';
+import { LATENCY_RANGE_QUERY } from './history-schemas.js';
 
 @ApiController('latency')
-export class LatencyController {
-  readonly #store: JobStore;
-  readonly #reply: AdminReply;
-
-  constructor(@Inject(HOLDFAST_STORE) store: JobStore, reply: AdminReply) {
-    this.#store = store;
-    this.#reply = reply;
-  }
-
+export class LatencyController extends OperatorController {
   @Get()
   async show(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
-    const { measure, stepMs, fromMs } = validate(LATENCY_QUERY, request.query, 'query');
-    if (this.#store.histograms === undefined) throw unsupported('histograms');
-    const from = fromMs === undefined ? {} : { fromMs };
-    const series = await this.#store.histograms({ name: measure, stepMs, ...from });
-    this.#reply.json<LatencyResponse>(response, { measure, unit: unitOf(measure), ...series });
+    const { measure, ...range } = validate(LATENCY_RANGE_QUERY, request.query, 'query');
+    const series = await this.operator.views.history.latency({ name: measure, ...range });
+    this.reply.json<LatencyResponse>(response, { measure, unit: unitOf(measure), ...series });
   }
 }
 

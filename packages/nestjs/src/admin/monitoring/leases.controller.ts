@@ -1,32 +1,16 @@
-import type { JobStore, LeasesResponse } from '@holdfast/contract';
-import { isInternalQueue } from '@holdfast/contract/rules';
-import { Get, Inject, Res } from '@nestjs/common';
-import { HOLDFAST_STORE } from '../../holdfast.tokens.js';
-import { AdminReply } from '../http/admin-reply.js';
+import type { LeasesResponse } from '@holdfast/contract';
+import { Get, Req, Res } from '@nestjs/common';
+import type { AdminRequest } from '../http/admin-request.js';
 import { ApiController } from '../http/api-controller.decorator.js';
-import { Redaction } from '../redaction/redaction.js';
-
-const LEASES_SHOWN_MAX = 1000;
+import { OperatorController } from '../http/operator-controller.js';
+import { validate } from '../http/request-schema.js';
+import { LEASES_QUERY } from './history-schemas.js';
 
 @ApiController('leases')
-export class LeasesController {
-  readonly #store: JobStore;
-  readonly #redaction: Redaction;
-  readonly #reply: AdminReply;
-
-  constructor(@Inject(HOLDFAST_STORE) store: JobStore, redaction: Redaction, reply: AdminReply) {
-    this.#store = store;
-    this.#redaction = redaction;
-    this.#reply = reply;
-  }
-
+export class LeasesController extends OperatorController {
   @Get()
-  async show(@Res() response: unknown): Promise<void> {
-    const [leases, expiries] = await Promise.all([this.#store.leases(LEASES_SHOWN_MAX), this.#store.leaseExpiries()]);
-    const shown = ({ queue }: { readonly queue: string }) => !isInternalQueue(queue);
-    this.#reply.json<LeasesResponse>(response, {
-      leases: leases.filter(shown).map((lease) => this.#redaction.lease(lease)),
-      expiries: expiries.filter(shown),
-    });
+  async show(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
+    const range = validate(LEASES_QUERY, request.query, 'query');
+    this.reply.json<LeasesResponse>(response, await this.operator.views.jobs.leases(range));
   }
 }

@@ -1,22 +1,13 @@
-import type { JobStore, StorageResponse } from '@holdfast/contract';
-import { Get, Inject, Res } from '@nestjs/common';
-import { HOLDFAST_STORE } from '../../holdfast.tokens.js';
-import { AdminReply } from '../http/admin-reply.js';
+import type { StorageResponse } from '@holdfast/contract';
+import { Get, Res } from '@nestjs/common';
 import { ApiController } from '../http/api-controller.decorator.js';
+import { OperatorController } from '../http/operator-controller.js';
 
 @ApiController('storage')
-export class StorageController {
-  readonly #store: JobStore;
-  readonly #reply: AdminReply;
-
-  constructor(@Inject(HOLDFAST_STORE) store: JobStore, reply: AdminReply) {
-    this.#store = store;
-    this.#reply = reply;
-  }
-
+export class StorageController extends OperatorController {
   @Get()
   async show(@Res() response: unknown): Promise<void> {
-    const [report, metrics] = await Promise.all([this.#store.storage(), this.#store.metrics()]);
-    this.#reply.json<StorageResponse>(response, { health: this.#store.health(), report, metrics });
+    const [report, metrics] = await Promise.all([this.operator.store.storage(), this.operator.store.metrics()]);
+    this.reply.json<StorageResponse>(response, { health: this.operator.store.health(), report, metrics });
   }
 }

@@ -10,7 +10,6 @@ import {
   FLOWS_QUERY,
   JOB_ACTION_BODY,
   JOBS_QUERY,
-  LATENCY_QUERY,
   PAGE_QUERY,
   QUEUE_PAUSE_BODY,
   QUEUE_RESUME_BODY,
@@ -32,6 +31,13 @@ import {
   LIMITS_QUERY,
   SET_LIMITS_BODY,
 } from '../limits/limit-schemas.js';
+import { ALERTS_QUERY, SILENCE_ALERT_BODY } from '../monitoring/alert-schemas.js';
+import {
+  HISTORY_EVENTS_QUERY,
+  HISTORY_QUERY,
+  LATENCY_RANGE_QUERY,
+  LEASES_QUERY,
+} from '../monitoring/history-schemas.js';
 
 /** Describes one API route. `query` and `body` are the schemas that its controller validates with. */
 export interface ApiRoute {
@@ -121,16 +127,21 @@ export const API_ROUTES: readonly ApiRoute[] = [
   download('jobs/:id/result', "Download a job's result", FILE),
   get('dead/groups', 'List dead jobs grouped by error', 'DeadGroupsResponse', DEAD_GROUPS_QUERY),
   get('attention', 'List problems that need attention, most severe first', 'AttentionResponse'),
+  get('alerts', 'List firing and cleared alerts', 'AlertsResponse', ALERTS_QUERY),
+  operatorAction('alerts/silence', 'Silence an alert, or end its silence', 'SilenceAlertResponse', SILENCE_ALERT_BODY),
+  operatorAction('alerts/test', 'Send a test alert', 'TestAlertResponse', JOB_ACTION_BODY),
   get(
     'queues/statistics',
     "Get a queue's timings, job names and errors",
     'QueueStatisticsResponse',
     QUEUE_STATISTICS_QUERY,
   ),
-  get('leases', 'List current and recently expired leases', 'LeasesResponse'),
+  get('leases', 'List current and recently expired leases', 'LeasesResponse', LEASES_QUERY),
   get('workers', 'List recently active workers', 'WorkersResponse'),
   get('storage', 'Get storage usage and metrics', 'StorageResponse'),
-  get('latency', 'Get histograms of one measure over time', 'LatencyResponse', LATENCY_QUERY),
+  get('history', 'Get counts, backlog and durations over time', 'HistoryResponse', HISTORY_QUERY),
+  get('history/events', 'List incidents, alerts and actions', 'HistoryEventsResponse', HISTORY_EVENTS_QUERY),
+  get('latency', 'Get histograms of one measure over time', 'LatencyResponse', LATENCY_RANGE_QUERY),
   get('activity', 'List the audit trail, newest first', 'ActivityResponse', PAGE_QUERY),
   download('events', 'Stream changes; each event is a ServerSentEvent', { 'text/event-stream': TEXT }),
   download('openapi.json', 'Get this document', { 'application/json': { schema: { type: 'object' } } }),
@@ -163,7 +174,7 @@ export const API_ROUTES: readonly ApiRoute[] = [
   get('limits', "Get a queue's limits and their use", 'LimitsResponse', LIMITS_QUERY),
   operatorAction('limits/set', 'Override limits, or clear the override', 'LimitActionResponse', SET_LIMITS_BODY),
   operatorAction('limits/clearHold', 'End the hold of a RateLimited error', 'LimitActionResponse', CLEAR_HOLD_BODY),
-  get('groups', "List a queue's groups, largest backlog first", 'GroupsResponse', GROUPS_QUERY),
+  get('groups', "List a queue's held, paused and largest groups", 'GroupsResponse', GROUPS_QUERY),
   operatorAction('groups/pause', 'Pause a group', 'QueuePauseResponse', GROUP_PAUSE_BODY),
   operatorAction('groups/resume', 'Resume a group', 'QueueResumeResponse', GROUP_RESUME_BODY),
   get('schedules', 'List schedules in order of queue and key', 'SchedulesResponse', SCHEDULES_QUERY),
@@ -177,6 +188,10 @@ export const API_ROUTES: readonly ApiRoute[] = [
   get('flows/:id', 'Get a flow with its jobs, or a batch with its callback', 'FlowResponse'),
   operatorAction('flows/:id/actions/retry', "Retry a flow's dead jobs", 'FlowActionResponse', JOB_ACTION_BODY),
   operatorAction('flows/:id/actions/cancel', "Cancel a flow's unfinished jobs", 'FlowActionResponse', JOB_ACTION_BODY),
+  {
+    ...operatorAction('flows/:id/actions/remove', 'Delete a finished flow', 'FlowActionResponse', JOB_ACTION_BODY),
+    role: 'admin',
+  },
   {
     method: 'post',
     path: 'bulk/plans',

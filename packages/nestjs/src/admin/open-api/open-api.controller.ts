@@ -3,6 +3,7 @@ import { Get, Res } from '@nestjs/common';
 import { z } from 'zod';
 import { AdminReply } from '../http/admin-reply.js';
 import { ApiController } from '../http/api-controller.decorator.js';
+import { WorksWithoutStore } from '../http/store-failure.interceptor.js';
 import { PACKAGE_VERSION } from '../package-version.js';
 import { API_ROUTES, type ApiRoute } from './api-routes.js';
 
@@ -20,12 +21,13 @@ export class OpenApiController {
   }
 
   @Get()
+  @WorksWithoutStore()
   show(@Res() response: unknown): void {
     this.#reply.document(response, DOCUMENT);
   }
 }
 
-export function openApiDocument(): object {
+function openApiDocument(): object {
   const paths: Record<string, Record<string, object>> = {};
   for (const route of API_ROUTES) {
     const path = `/${route.path.replace(/:(\w+)/g, '{$1}')}`;

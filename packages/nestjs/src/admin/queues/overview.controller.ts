@@ -1,25 +1,12 @@
-import type { JobStore } from '@holdfast/contract';
-import { Get, Inject, Res } from '@nestjs/common';
-import { HOLDFAST_STORE } from '../../holdfast.tokens.js';
-import { AdminReply } from '../http/admin-reply.js';
+import { Get, Res } from '@nestjs/common';
 import { ApiController } from '../http/api-controller.decorator.js';
-import { QueueSnapshots } from './queue-snapshots.js';
+import { OperatorController } from '../http/operator-controller.js';
 
 @ApiController('overview')
-export class OverviewController {
-  readonly #store: JobStore;
-  readonly #snapshots: QueueSnapshots;
-  readonly #reply: AdminReply;
-
-  constructor(@Inject(HOLDFAST_STORE) store: JobStore, snapshots: QueueSnapshots, reply: AdminReply) {
-    this.#store = store;
-    this.#snapshots = snapshots;
-    this.#reply = reply;
-  }
-
+export class OverviewController extends OperatorController {
   @Get()
   async show(@Res() response: unknown): Promise<void> {
-    const { json } = await this.#snapshots.shared();
-    this.#reply.overview(response, this.#store.health(), json);
+    const { json } = await this.operator.views.queues.shared();
+    this.reply.overview(response, this.operator.store.health(), json);
   }
 }

@@ -230,6 +230,6 @@ describe.each(PLATFORMS)('access on %s', (platform) => {
 
   it.each(['/admin/:id', '/a b', '/a/../b', '/a/*', '/a?b'])('rejects the mount path %s', async (path) => {
     await start({});
-    expect(() => HoldfastAdminModule.forRoot({ path })).toThrow(/^path of HoldfastAdminModule is .* but must be/);
+    expect(() => HoldfastAdminModule.forRoot({ path })).toThrow(/^HoldfastAdminModule: path must be/);
   });
 });

@@ -4,7 +4,7 @@ import type { JobResponse, JobStore, JobsResponse, LeasesResponse } from '@holdf
 import type { FaultInjector } from '@holdfast/testing';
 import { PATH_METADATA } from '@nestjs/common/constants.js';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { API_CONTROLLERS } from '../../../src/admin/admin.module.js';
+import { API_CONTROLLERS } from '../../../src/admin/admin.providers.js';
 import { API_ROUTES } from '../../../src/admin/open-api/api-routes.js';
 import { type AdminApp, operator, PLATFORMS, startAdminApp, viewer } from '../admin-app.js';
 import { addDeadJob, addRunningJob, faultyStore } from '../test-store.js';

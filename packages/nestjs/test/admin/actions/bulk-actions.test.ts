@@ -69,7 +69,7 @@ describe.each(PLATFORMS)('bulk operations on %s', (platform) => {
     });
     const { operation } = await get<BulkOperationResponse>(path);
     expect(operation.done).toBe(await count('ready'));
-    await store.remove({ ids: ids.slice(0, 2) }, { actor: 'somebody else' });
+    await store.remove({ ids: ids.slice(-2) }, { actor: 'somebody else' });
     await posted(`${path}/resume`, {});
     await app.close();
     await start(admin);

@@ -73,6 +73,23 @@ it('lets an operator cancel a flow, but not a viewer', async () => {
   expect(await store.jobStates(Object.values(jobs))).toEqual(['cancelled', 'cancelled']);
 });
 
+it('lets only an admin delete a flow, and only once it has ended', async () => {
+  const { get, post, user, store, work, until, id, jobs } = await startWithFlow();
+  const remove = () => post(`flows/${id}/actions/remove`, {});
+  user.role = 'operator';
+  await remove().expect(403);
+  user.role = 'admin';
+  expect((await remove().expect(409)).body.code).toBe('FLOW_RUNNING');
+  work();
+  await until('dead');
+  await remove().expect(200);
+  await get(`flows/${id}`).expect(404);
+  expect(await store.jobStates(Object.values(jobs))).toEqual(['missing', 'missing']);
+  expect((await get('activity')).body.entries).toContainEqual(
+    expect.objectContaining({ act: 'removeFlow', status: 'done', target: { flow: id } }),
+  );
+});
+
 it('rejects unknown flows and invalid queries, and records nothing', async () => {
   const { get, post } = await start();
   for (const id of ['nothing', '%00', '%2F', 'x'.repeat(2000)]) {

@@ -149,3 +149,16 @@ it('rejects payload searches when a redact function is set', async () => {
   expect(await post('bulk/plans', { act: { kind: 'cancel' }, selection })).toMatchObject(rejected);
   expect((await get('jobs?name=send')).rows).toHaveLength(2);
 });
+
+it('rejects a plan from before a failover, unless its operation has survived', async () => {
+  const { store, get, post, plan, begin, done } = await createHarness();
+  const request = { planId: await plan('remove'), reason: 'old', requestId: 'first' };
+  const { operation } = await post('bulk/operations', request);
+  const maxPlanAgeMs = vi.fn(async () => 0);
+  Object.assign(store, { maxPlanAgeMs });
+  expect(await post('bulk/operations', { ...request, requestId: 'second' })).toMatchObject({ code: 'PLAN_EXPIRED' });
+  expect(await post('bulk/operations', request)).toMatchObject({ operation: { id: operation.id } });
+  expect((await get('bulk/operations')).operations).toHaveLength(1);
+  maxPlanAgeMs.mockResolvedValue(60_000);
+  expect(await done(await begin(await plan('cancel')))).toMatchObject({ done: 2 });
+});

@@ -1,7 +1,7 @@
 import { type BulkOperation, type JobId, type JobStore, StoreFailedError } from '@holdfast/contract';
 import { startWorker } from '@holdfast/core';
+import { RUNS_QUEUE } from '@holdfast/core/internal/operator';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { RUNS_QUEUE } from '../../../src/admin/bulk/bulk-operations.js';
 import { temporaryDirectory } from '../../temporary-directory.js';
 import { startRealApp } from '../real-app.js';
 

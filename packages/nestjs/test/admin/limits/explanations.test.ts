@@ -105,10 +105,10 @@ describe('attention', () => {
     await app.limits.pauseGroup('sync', 'a', BY);
     await app.add({ group: 'a' });
     await app.clock.advance(120_000);
-    expect(await attention(app)).toEqual([]);
+    expect(await attention(app)).toMatchObject([{ kind: 'pausedGroups' }]);
     await app.add(other);
     await app.clock.advance(120_000);
-    expect(await attention(app)).toMatchObject([{ kind: 'nobodyWorks' }]);
+    expect(await attention(app)).toMatchObject([{ kind: 'nobodyWorks' }, { kind: 'pausedGroups' }]);
   });
 
   it.each([

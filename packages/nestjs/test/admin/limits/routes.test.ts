@@ -64,7 +64,12 @@ it('rejects invalid requests without an audit entry', async () => {
   await add();
   const requests: [path: string, body: object, status: number, detail: string][] = [
     ['limits/set', { target: QUEUE }, 400, 'limits must be an object'],
-    ['limits/set', { target: QUEUE, limits: { concurrency: 0 } }, 400, 'limits.concurrency must be an integer'],
+    [
+      'limits/set',
+      { target: QUEUE, limits: { concurrency: 0 } },
+      400,
+      'limits.concurrency must be an integer from 1 to 4294967295, but received 0.',
+    ],
     ['limits/set', { target: QUEUE, limits: { rate: { max: 1 } } }, 400, 'limits.rate.perMs must be'],
     ['limits/set', { target: QUEUE, limits: { weight: 2 } }, 400, 'weight'],
     ['limits/set', { target: { kind: 'tenant' }, limits: null }, 400, 'queue, groups, group or limiter'],

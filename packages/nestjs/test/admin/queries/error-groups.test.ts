@@ -11,6 +11,16 @@ const SAME_ORIGIN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': 
 const UNAVAILABLE = { class: 'Error', message: 'HTTP 503 for order 17, token=hunter2\nbody' };
 const NOT_FOUND = { class: 'Error', message: 'HTTP 404 for order 18, token=hunter2' };
 
+/** A custom store may have no samples left for a group. */
+function withoutSamples(store: JobStore): JobStore {
+  const deadGroups = store.deadGroups!.bind(store);
+  store.deadGroups = async (...request) => {
+    const page = await deadGroups(...request);
+    return { ...page, groups: page.groups.map((group) => (group.count > 1 ? { ...group, samples: [] } : group)) };
+  };
+  return store;
+}
+
 /** An admin API over a log store with one dead job for each error. */
 async function startWithDead(errors: readonly JobError[], view = (store: JobStore) => store) {
   const store = await openLogStore({ directory: temporaryDirectory() });
@@ -39,13 +49,32 @@ async function startWithDead(errors: readonly JobError[], view = (store: JobStor
 }
 
 it('shows a real, redacted message for each group, also when its samples are gone', async () => {
-  const { store, ids, get } = await startWithDead([NOT_FOUND, ...Array<JobError>(7).fill(UNAVAILABLE)]);
+  const { store, ids, get } = await startWithDead([NOT_FOUND, ...Array<JobError>(7).fill(UNAVAILABLE)], withoutSamples);
   await store.remove({ ids: ids.slice(3) }, { actor: 'ada' });
   const { groups } = await get('dead/groups');
   expect(groups).toMatchObject([
     { samples: [], example: { message: 'HTTP 503 for order 17, token=[redacted]', representative: true } },
     { example: { id: ids[0], message: 'HTTP 404 for order 18, token=[redacted]' } },
   ]);
+});
+
+it('scans for an example again only after the group has changed', async () => {
+  const { store, ids, get } = await startWithDead(Array<JobError>(7).fill(UNAVAILABLE), withoutSamples);
+  await store.remove({ ids: ids.slice(2) }, { actor: 'ada' });
+  const exampleId = async () => (await get('dead/groups?text=order')).groups[0].example.id;
+  const first = await exampleId();
+  const browse = vi.spyOn(store, 'browse');
+  expect(await exampleId()).toBe(first);
+  expect(browse).not.toHaveBeenCalled();
+  await store.remove({ ids: [first] }, { actor: 'ada' });
+  expect(await exampleId()).not.toBe(first);
+});
+
+it('reads only the jobs of one page to filter by a class that no rule can hide', async () => {
+  const { store, get } = await startWithDead([NOT_FOUND, UNAVAILABLE]);
+  const read = vi.spyOn(store, 'job');
+  expect((await get('dead/groups?errorClass=Error&limit=1')).total.value).toBe(2);
+  expect(read).toHaveBeenCalledOnce();
 });
 
 it('retries one status code only, and names the error in the operation and the audit trail', async () => {

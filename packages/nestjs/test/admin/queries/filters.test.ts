@@ -6,6 +6,7 @@ import { operator, startAdminApp } from '../admin-app.js';
 
 const API = '/admin/queues/api/v1';
 const SAME_ORIGIN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
+const TICK = { queue: 'webhooks', name: 'report', payload: '{}', headers: { 'holdfast-schedule': '1000 nightly' } };
 
 async function start(payloads: readonly object[], settings: HoldfastAdminSettings = {}) {
   const store = memoryStore({ clock: new VirtualClock(), random: new SeededRandom(1) });
@@ -55,6 +56,34 @@ describe('GET jobs', () => {
   ])('rejects %j', async (query, code, detail) => {
     const { get } = await start([{}]);
     expect((await get(query).expect(400)).body).toMatchObject({ code, detail: expect.stringContaining(detail) });
+  });
+
+  it('lists and cancels only the jobs of a schedule', async () => {
+    const { store, list, post, run } = await start([{}]);
+    const [tick] = await store.enqueue([TICK]);
+    const listed = await list({ q: 'schedule:nightly text:report' });
+    expect(idsOf(listed)).toEqual([tick?.id]);
+    const { body } = await post('bulk/plans', {
+      act: { kind: 'cancel' },
+      selection: { filter: { schedule: 'nightly' } },
+    });
+    expect(await run(body.planId)).toMatchObject({ done: 1 });
+    expect(idsOf(await list({ state: 'cancelled' }))).toEqual([tick?.id]);
+  });
+
+  it('does not match a schedule that is redacted', async () => {
+    const { store, list } = await start([], { redact: (job) => ({ ...job, headers: {} }) });
+    await store.enqueue([TICK]);
+    expect(idsOf(await list({ schedule: 'nightly' }))).toEqual([]);
+  });
+
+  it.each(['flow', 'schedule', 'worker'])('rejects %s if the store would ignore it', async (field) => {
+    const { store, get, post } = await start([{}]);
+    Object.assign(store.capabilities, { filtersRelations: false });
+    const filter = { [field]: 'x' };
+    expect((await get(filter)).body.detail).toContain(`filtering by ${field}`);
+    const { body } = await post('bulk/plans', { act: { kind: 'cancel' }, selection: { filter } });
+    expect(body.detail).toContain(`filtering by ${field}`);
   });
 
   it('previews payloads, redacted and truncated', async () => {

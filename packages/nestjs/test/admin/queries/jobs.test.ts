@@ -33,6 +33,8 @@ describe.each(PLATFORMS)('GET jobs on %s', (platform) => {
         { state: 'dead', queue: 'a/b é', name: 'send' },
         { limit: 200, cursor: 'c+1' },
       ],
+      // Nothing matched, so this looks for a similar name.
+      [{ queue: 'a/b é' }, { limit: 200 }],
     ]);
   });
 

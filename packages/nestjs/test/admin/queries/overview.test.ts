@@ -1,7 +1,7 @@
 import type { AttentionResponse, NewJob, OverviewResponse } from '@holdfast/contract';
+import { SNAPSHOT_MAX_AGE_MS } from '@holdfast/core/internal/operator';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { SNAPSHOT_MAX_AGE_MS } from '../../../src/admin/queues/queue-snapshots.js';
 import { type AdminApp, operator, PLATFORMS, SERVER_TIME_MS, startAdminApp } from '../admin-app.js';
 
 const API = '/admin/queues/api/v1';
@@ -139,7 +139,7 @@ describe.each(PLATFORMS)('the overview and attention routes on %s', (platform) =
     const fifty = (kind: string) => Array.from({ length: 50 }, () => kind);
     const { items, total } = await attention();
     const kinds = items.map(({ kind }) => kind);
-    expect(kinds).toEqual([...fifty('newError'), 'deadJobs', ...fifty('silentWorker'), 'pausedQueue']);
-    expect(total).toBe(2 * NEW_ERRORS + 2);
+    expect(kinds).toEqual(['failureRate', ...fifty('newError'), 'deadJobs', ...fifty('silentWorker'), 'pausedQueue']);
+    expect(total).toBe(2 * NEW_ERRORS + 3);
   });
 });

@@ -1,5 +1,6 @@
 import type { ConnectionOptions } from 'node:tls';
 import { InvalidArgumentError } from '@holdfast/contract';
+import { oneOf } from '@holdfast/contract/internal';
 
 /** `ca` checks who signed the server's certificate, and `full` also checks its host name. */
 export type Verification = 'none' | 'ca' | 'full';
@@ -90,7 +91,7 @@ export function settingOf(name: string, value: string, known: TlsParameters): Tl
   if (setting !== undefined) return setting;
   const allowed =
     'verifyfull' in meanings ? 'disable, prefer, require, no-verify, verify-ca or verify-full' : undefined;
-  throw new InvalidArgumentError(name, value, allowed ?? `one of ${Object.keys(meanings).join(', ')}`);
+  throw new InvalidArgumentError(name, value, allowed ?? oneOf(Object.keys(meanings)));
 }
 
 /** `mysql2` takes its `ssl` object in the URL. */

@@ -55,20 +55,28 @@ it('verifies against a CA from the options even if the URL does not ask for it',
   }
 });
 
+it.each([
+  ['true', true],
+  ['false', false],
+  ['', ''],
+])('reads rejectUnauthorized: %j as %j', (given, read) => {
+  expect(request('', { rejectUnauthorized: given }).options(false).ssl.rejectUnauthorized).toBe(read);
+});
+
 it('keeps a key that pg has made non-enumerable', () => {
   const ssl = Object.defineProperty({ cert: 'cert', key: 'key' }, 'key', { enumerable: false });
   expect(request('', ssl).options(true).ssl).toEqual({ cert: 'cert', key: 'key' });
 });
 
 it.for([
-  ['sslmode=requir', /sslmode is "requir", but must be disable, prefer/],
-  ['sslmode=constructor', /sslmode is "constructor"/],
-  ['sslidentity=client.p12', /"sslidentity".*ssl option/],
-  ['enabledTLSProtocols=TLSv1.3', /"enabledTLSProtocols"/],
-  ['a=1&amp;sslmode=require', /"amp;sslmode"/],
+  ['sslmode=requir', /sslmode must be disable, prefer.* received 'requir'/],
+  ['sslmode=constructor', /sslmode must be .* received 'constructor'/],
+  ['sslidentity=client.p12', /'sslidentity'.*ssl option/],
+  ['enabledTLSProtocols=TLSv1.3', /'enabledTLSProtocols'/],
+  ['a=1&amp;sslmode=require', /'amp;sslmode'/],
   ['ssl={passphrase:secret}', /not valid JSON/],
   ['sslmode=disable&ssl=true', /turned off by sslmode in the URL and requested by ssl in the URL/],
-  ['sslrootcert=missing.pem', /sslrootcert in the URL is "missing.pem".*ENOENT/],
+  ['sslrootcert=missing.pem', /sslrootcert in the URL must be .* received 'missing.pem'.*ENOENT/],
 ] as const)('rejects ?%s', ([query, message]) => {
   const read = () => request(query).options(true);
   expect(read).toThrow(InvalidArgumentError);

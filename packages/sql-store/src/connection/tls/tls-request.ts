@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { unescape as decoded } from 'node:querystring';
 import type { ConnectionOptions } from 'node:tls';
 import { InvalidArgumentError } from '@holdfast/contract';
+import { readFlag } from '@holdfast/contract/internal';
 import { reasonOf } from '../call-failure.js';
 import {
   isTlsParameter,
@@ -105,7 +106,7 @@ export class TlsRequest {
     if (value === undefined || value === null) return;
     const isSsl = name === 'ssl';
     const profile = isSsl && typeof value === 'string' ? this.#dialect.profile?.(value) : undefined;
-    const ssl = isSsl && typeof value === 'object' ? value : profile;
+    const ssl = isSsl && typeof value === 'object' ? withBooleanFlag(value) : profile;
     const setting: TlsSetting = ssl ? { encryption: 'required', ssl } : settingOf(name, String(value), this.#known);
     this.parameters.set(normalized(name), String(ssl ? true : value));
     this.#settings.push({ ...setting, name: isOption ? `the option ${name}` : `${name} in the URL`, isOption });
@@ -157,4 +158,11 @@ function filesOf({ name, files = {} }: NamedSetting): ConnectionOptions {
     }
   };
   return Object.fromEntries(Object.entries(files).map(([option, path]) => [option, read(path)]));
+}
+
+/** Node verifies certificates unless the flag is exactly `false`, so an empty variable must not become that. */
+function withBooleanFlag(ssl: ConnectionOptions): ConnectionOptions {
+  const flag: unknown = ssl.rejectUnauthorized;
+  if (typeof flag !== 'string' || flag.trim() === '') return ssl;
+  return { ...defined(ssl), rejectUnauthorized: readFlag('ssl.rejectUnauthorized', flag) };
 }

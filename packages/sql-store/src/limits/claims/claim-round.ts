@@ -16,7 +16,7 @@ export interface LimitedClaim extends Pick<CheckedClaim, 'queues' | 'names' | 'l
   readonly before: QueueHeadRow | undefined;
 }
 
-export interface QueueOutcome {
+interface QueueOutcome {
   readonly id: number;
   readonly isInLine: boolean;
   /** When a waiting claim should try again, on the clock of `performance.now()`. Infinity if only a change helps. */

@@ -12,11 +12,13 @@ import { requestRules } from './enqueueing/request-ids.js';
 import { waitForEndRules } from './enqueueing/wait-for-end.js';
 import { commitJobRules } from './entries/commit-jobs.js';
 import { commitRules } from './entries/commits.js';
+import { deathNoticeRules } from './entries/death-notices.js';
 import { entryLimitRules } from './entries/limits.js';
 import { entryNotificationRules } from './entries/notifications.js';
 import { entryReadingRules } from './entries/reading.js';
 import { entryReopeningRules } from './entries/reopen.js';
 import { decisionRules, failedJobRules } from './flows/decisions.js';
+import { groupPositionRules } from './flows/group-positions.js';
 import { noticeRules } from './flows/notices.js';
 import { flowReopeningRules } from './flows/reopen.js';
 import { suspendedJobRules } from './flows/suspended-jobs.js';
@@ -45,6 +47,7 @@ import { browsingRules } from './queries/browse.js';
 import { deadGroupRules } from './queries/dead-groups.js';
 import { eventRules } from './queries/events.js';
 import { optionalSearchRules } from './queries/optional-search.js';
+import { relationRules } from './queries/relations.js';
 import { searchingRules } from './queries/search.js';
 import { statusRules } from './queries/status.js';
 import { closingRules } from './store/close.js';
@@ -81,6 +84,7 @@ export const groups: Readonly<Record<string, TestGroup>> = {
   browse: browsingRules,
   search: searchingRules,
   find: optionalSearchRules,
+  relations: relationRules,
   deadGroups: deadGroupRules,
   plan: planningRules,
   queries: statusRules,
@@ -112,6 +116,8 @@ export const groups: Readonly<Record<string, TestGroup>> = {
   'flows: a suspended job': suspendedJobRules,
   'flows: a decision': decisionRules,
   'flows: a job that a decision failed': failedJobRules,
+  'flows: a position in an ordered group': groupPositionRules,
   'flows: a notice': noticeRules,
   'flows after close': flowReopeningRules,
+  'a death notice': deathNoticeRules,
 };

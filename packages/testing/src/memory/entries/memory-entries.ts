@@ -1,4 +1,5 @@
 import type { Commit, CommitResult, EntryPage, EntryQuery, JobId, JobState, LeaseRef } from '@holdfast/contract';
+import { RETENTION_NAMESPACE } from '@holdfast/contract/internal';
 import {
   checkCommitInTransaction,
   checkedCommit,
@@ -10,6 +11,7 @@ import {
 } from '@holdfast/contract/rules';
 import { decide } from '../jobs/decisions.js';
 import { enqueueCommitted } from '../jobs/enqueueing.js';
+import { moveToBack } from '../jobs/job-action.js';
 import type { JobTable } from '../jobs/job-table.js';
 import type { Instant } from '../jobs/memory-job.js';
 import type { OperatorActions } from '../operator-actions.js';
@@ -71,17 +73,21 @@ export class MemoryEntries {
 
   clear(): void {
     this.#jobs.settings.clear();
+    this.#jobs.retention.observeAll(new Map());
     this.#notify(this.#entries.clear());
   }
 
-  #apply({ writes, cancel, decide: decisions = [] }: Commit, instant: Instant, cancelled: LeaseRef[]): CommitResult {
+  #apply(change: Commit, instant: Instant, cancelled: LeaseRef[]): CommitResult {
+    const { writes, cancel, decide: decisions = [] } = change;
     if (cancel) this.#actions.applyChecked({ kind: 'cancel' }, { ids: cancel.ids }, cancel.by, instant, cancelled);
     for (const decision of decisions) decide(this.#jobs, decision, instant);
     const written = writes.map((write) => {
       const jobIds = enqueueCommitted(this.#jobs, write.jobs ?? [], instant).map(({ id }) => id);
       if (write.namespace === LIMITS_NAMESPACE) this.#jobs.settings.observe(write.key, write.value);
+      if (write.namespace === RETENTION_NAMESPACE) this.#jobs.retention.observe(write.key, write.value);
       return this.#entries.write(write, jobIds);
     });
+    for (const id of change.moveToBack ?? []) moveToBack(this.#jobs, this.#jobs.find(id));
     return { outcome: 'committed', written };
   }
 

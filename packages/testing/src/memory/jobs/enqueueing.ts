@@ -52,7 +52,7 @@ function add(table: JobTable, job: MemoryJob, wallMs: number): Enqueued {
   return { id: job.id, state: job.state, outcome: 'created' };
 }
 
-/** Overwrites the job, keeping its id, number, position and suspension. */
+/** Overwrites the job, keeping its id, number and suspension. It moves to the back of its group. */
 function replace(table: JobTable, old: MemoryJob, newJob: NewJob, wallMs: number): Enqueued {
   const job = { ...createJob(table, newJob, wallMs, old), ...(old.suspended && SUSPENDED) };
   table.jobs = table.jobs.map((other) => (other === old ? job : other));
@@ -75,7 +75,7 @@ function createJob(table: JobTable, newJob: NewJob, wallMs: number, replaced?: M
     payload: copyOf(newJob.payload),
     extras: checkedExtras(newJob, 0) ?? {},
     ...(group === undefined ? {} : { group }),
-    position: replaced?.position ?? number,
+    position: replaced === undefined || group === undefined ? number : table.nextNumber(),
     cost,
     ...(dedupe && { dedupe: { key: dedupe.key, untilMs: dedupe.forMs === 0 ? 0 : wallMs + dedupe.forMs } }),
     holdsKey: false,

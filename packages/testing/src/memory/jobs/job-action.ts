@@ -42,7 +42,8 @@ function changesBy(
 function redrive(table: JobTable, job: MemoryJob, wallMs: number): void {
   table.emit({ kind: 'redriven', ...eventFields(job) });
   const { ordered, onDead } = table.settings.groupDefaults(job.shape.queue);
-  if (job.group !== undefined && ordered && onDead === 'continue') job.position = table.nextNumber();
+  // A job with a tag keeps its position, because later jobs may depend on it.
+  if (ordered && onDead === 'continue' && job.noticeTag === undefined) moveToBack(table, job);
   job.state = 'ready';
   delete job.endedNumber;
   job.attempts = 0;
@@ -51,6 +52,12 @@ function redrive(table: JobTable, job: MemoryJob, wallMs: number): void {
   job.waits = false;
   table.record(job, wallMs);
   table.notices.add(job, wallMs, { event: 'revived' });
+}
+
+/** Moves an unfinished or dead job to the back of its group, and skips any other. */
+export function moveToBack(table: JobTable, job: MemoryJob | undefined): void {
+  if (job?.group !== undefined && job.state !== 'completed' && job.state !== 'cancelled')
+    job.position = table.nextNumber();
 }
 
 /** A job whose rank lies in the future is ranked as if enqueued now. */

@@ -1,4 +1,5 @@
 import type { AttemptOutcome, CancelCause, JobError, Random, Retention, StoreEventData } from '@holdfast/contract';
+import { isFlowMemberTag, RetentionSettings } from '@holdfast/contract/internal';
 import { boundsOf, retentionOf } from '@holdfast/contract/rules';
 import { SettingsTable } from '../limits/settings-table.js';
 import { UsageTable } from '../limits/usage-table.js';
@@ -27,7 +28,7 @@ export class JobTable {
   readonly usage = new UsageTable(this.settings);
   readonly tag: string;
   readonly random: Random;
-  retention: Retention;
+  readonly retention: RetentionSettings;
   /** Receives every store event. */
   emit: (event: StoreEventData) => void = () => {};
   changes = 0;
@@ -40,7 +41,7 @@ export class JobTable {
   constructor(tag: string, random: Random, retention: Retention) {
     this.tag = tag;
     this.random = random;
-    this.retention = retention;
+    this.retention = new RetentionSettings(retention);
   }
 
   /** Makes due scheduled jobs ready. */
@@ -76,14 +77,18 @@ export class JobTable {
    * @returns the wall-clock time of the next check
    */
   forget({ wallMs }: Instant): number {
-    const deletable = this.jobs.filter((job) => !this.settings.isHoldingGroup(job));
-    const { forgotten, nextMs } = applyRetention(deletable, this.retention, wallMs);
+    const deletable = this.jobs.filter((job) => !this.#isSpared(job));
+    const { forgotten, nextMs } = applyRetention(deletable, this.retention.current, wallMs);
     if (forgotten.size > 0) this.jobs = this.jobs.filter((job) => !forgotten.has(job));
     return nextMs;
   }
 
   keptUntilMs(job: MemoryJob): number | undefined {
-    return this.settings.isHoldingGroup(job) ? undefined : keptUntilMsOf(job, this.retention);
+    return this.#isSpared(job) ? undefined : keptUntilMsOf(job, this.retention.current);
+  }
+
+  #isSpared(job: MemoryJob): boolean {
+    return this.settings.isHoldingGroup(job) || (job.state === 'dead' && isFlowMemberTag(job.noticeTag));
   }
 
   find(id: string): MemoryJob | undefined {
@@ -164,11 +169,11 @@ export class JobTable {
   forgetOldest(job: MemoryJob): void {
     job.endedNumber = this.nextEndedNumber();
     const { state, shape } = job;
-    const kept = boundsOf(retentionOf(this.retention, shape.queue), state)?.count ?? 0;
+    const kept = boundsOf(retentionOf(this.retention.current, shape.queue), state)?.count ?? 0;
     const ended = this.jobs.filter((other) => other.state === state && other.shape.queue === shape.queue);
+    if (ended.length <= kept) return;
     ended.sort((one, other) => (one.endedNumber ?? 0) - (other.endedNumber ?? 0));
-    const forgotten = ended.slice(0, Math.max(0, ended.length - kept));
-    this.jobs = this.jobs.filter((other) => !forgotten.includes(other));
+    for (const old of ended.slice(0, ended.length - kept)) this.jobs = this.jobs.toSpliced(this.jobs.indexOf(old), 1);
   }
 
   /** Ranks never decrease, even if the wall clock is set back. */

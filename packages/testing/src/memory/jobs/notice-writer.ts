@@ -1,11 +1,12 @@
-import type { EntryWrite } from '@holdfast/contract';
+import type { EntryWrite, JobError } from '@holdfast/contract';
+import { deathEntry } from '@holdfast/contract/internal';
 import { NOTICES_NAMESPACE, type Notice, noticeKey, noticeValue } from '@holdfast/contract/rules';
 import type { MemoryJob } from './memory-job.js';
 
 /** What a notice says about its job. */
 type NoticeBody<Kind = Notice> = Kind extends Notice ? Omit<Kind, 'tag' | 'atMs'> : never;
 
-/** Turns the ends and revivals of tagged jobs into entries, whose keys are in the order of the events. */
+/** Writes death notices, and the end notices of tagged jobs, whose keys are in the order of the events. */
 export class NoticeWriter {
   /** Stores the entry of each notice. */
   write: (entry: EntryWrite) => void = () => {};
@@ -16,5 +17,10 @@ export class NoticeWriter {
     if (tag === undefined) return;
     const value = noticeValue({ tag, atMs, ...body });
     this.write({ namespace: NOTICES_NAMESPACE, key: noticeKey(++this.#lastNumber), value });
+  }
+
+  addDeath({ id, shape, attempts, enqueuedAtMs, group }: MemoryJob, atMs: number, error: JobError): void {
+    const job = { ...shape, id, attempt: attempts, enqueuedAtMs, ...(group && { group }) };
+    this.write(deathEntry({ job, error }, atMs, noticeKey(++this.#lastNumber)));
   }
 }

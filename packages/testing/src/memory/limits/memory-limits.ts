@@ -36,7 +36,12 @@ export class MemoryLimits {
     const rows = run
       .read(() => [...groupMembers(this.#table, queue)].map(([group, members]) => toGroupRow(group, members)))
       .filter(({ group, head }) => group.startsWith(prefix) && (!heldByDeadJob || head?.state === 'dead'))
-      .sort((one, other) => other.waiting - one.waiting || compareKeys(one.group, other.group));
+      .sort(
+        (one, other) =>
+          Number(other.group === prefix) - Number(one.group === prefix) ||
+          other.waiting - one.waiting ||
+          compareKeys(one.group, other.group),
+      );
     return { groups: rows.slice(0, limit), total: { value: rows.length, relation: 'exact' } };
   }
 

@@ -53,8 +53,8 @@ function toGroup(kind: ErrorKind, jobs: readonly MemoryJob[]): DeadGroup {
     count: jobs.length,
     queues: tally(jobs, ({ shape }) => shape.queue).map(([queue, count]) => ({ queue, count })),
     names: tally(jobs, ({ shape }) => shape.name).map(([name, count]) => ({ name, count })),
-    firstDeadAtMs: Math.min(...jobs.map(({ updatedAtMs }) => updatedAtMs)),
-    lastDeadAtMs: Math.max(...jobs.map(({ updatedAtMs }) => updatedAtMs)),
+    firstDeadAtMs: latest.at(-1)!.updatedAtMs,
+    lastDeadAtMs: latest[0]!.updatedAtMs,
     samples: latest.slice(0, STORE_LIMITS.deadGroupSamples).map(({ id }) => id),
   };
 }

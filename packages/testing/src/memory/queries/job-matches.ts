@@ -1,4 +1,5 @@
 import type { JobError, JobFilter } from '@holdfast/contract';
+import { matchesRelations } from '@holdfast/contract/internal';
 import { errorKind, isInternalQueue, payloadHas, TextSearch } from '@holdfast/contract/rules';
 import type { MemoryJob } from '../jobs/memory-job.js';
 
@@ -45,10 +46,11 @@ function hasError(job: MemoryJob, { errorClass, errorText, errorFingerprint }: J
 }
 
 function hasContents(job: MemoryJob, filter: JobFilter): boolean {
-  const { id, attempts, payload, shape } = job;
+  const { id, attempts, payload, shape, noticeTag, extras, attemptLog } = job;
   return (
     (filter.id === undefined || id.startsWith(filter.id)) &&
     (filter.group === undefined || filter.group === job.group) &&
+    matchesRelations({ noticeTag, headers: extras.headers, lastWorker: attemptLog.at(-1)?.worker }, filter) &&
     attempts >= (filter.attemptsMin ?? 0) &&
     (filter.payload === undefined || payloadHas(payload, filter.payload)) &&
     (filter.text === undefined ||

@@ -26,4 +26,14 @@ export const flowActionText = {
     done: (jobs: number) => (jobs === 0 ? 'No job was cancelled' : `${formatNoun(jobs, 'job')} cancelled`),
     unavailable: 'All of its jobs have ended.',
   },
+  remove: {
+    label: (kind: Kind) => `Delete ${kind}`,
+    title: (kind: Kind, name: string) => `Delete the ${kind} ${name}?`,
+    description: {
+      flow: 'The flow, its results and all of its jobs are deleted, including dead ones. This cannot be undone.',
+      batch: 'The batch, its callback and all of its jobs are deleted, including dead ones. This cannot be undone.',
+    },
+    done: (jobs: number) => (jobs === 0 ? 'Deleted' : `Deleted with ${formatNoun(jobs, 'job')}`),
+    unavailable: 'It is still running. Cancel it first.',
+  },
 } as const;

@@ -1,5 +1,6 @@
 import type { FlowDetail } from '@holdfast/contract';
 import { useState } from 'react';
+import { useLocation } from 'wouter';
 import { type FlowActionKind, useFlowAction } from '../../../api/flows.js';
 import { showToast } from '../../../components/feedback/toasts.js';
 import { Dialog } from '../../../components/overlays/dialog.js';
@@ -11,18 +12,18 @@ import { actionText } from '../../actions/action-text.js';
 import { useSubmitAction } from '../../actions/use-submit-action.js';
 import { flowActionText } from './flow-action-text.js';
 
-/** The buttons that retry or cancel a whole flow or batch. Each opens a dialog. */
+/** The buttons that retry, cancel or delete a whole flow or batch. Each opens a dialog. */
 export function FlowActions({ flow }: { readonly flow: FlowDetail }) {
   const [open, setOpen] = useState<FlowActionKind>();
   // The counts of a batch leave out its callback.
   const hasDead = flow.counts.dead > 0 || flow.members.some(({ state }) => state === 'dead');
-  const available = { retry: hasDead, cancel: flow.state === 'running' };
+  const available = { retry: hasDead, cancel: flow.state === 'running', remove: flow.state !== 'running' };
   return (
     <>
-      {(['retry', 'cancel'] as const).map((kind) => (
+      {(['retry', 'cancel', 'remove'] as const).map((kind) => (
         <ActionButton
           key={kind}
-          requiredRole="operator"
+          requiredRole={kind === 'remove' ? 'admin' : 'operator'}
           variant={kind === 'retry' && hasDead ? 'primary' : 'plain'}
           disabledReason={available[kind] ? undefined : flowActionText[kind].unavailable}
           onAction={() => setOpen(kind)}
@@ -43,12 +44,13 @@ interface FlowActionDialogProps {
 
 function FlowActionDialog({ kind, flow, onClose }: FlowActionDialogProps) {
   const [reason, setReason] = useState('');
+  const [, navigate] = useLocation();
   const action = useFlowAction(flow.id, kind);
   const text = flowActionText[kind];
   const send = useSubmitAction({
     send: action.mutateAsync,
     onSuccess: ({ outcome }) => showToast({ tone: 'done', text: text.done(outcome.done) }),
-    onSuccessIfMounted: onClose,
+    onSuccessIfMounted: kind === 'remove' ? () => navigate('/flows', { replace: true }) : onClose,
   });
   return (
     <Dialog
@@ -61,7 +63,7 @@ function FlowActionDialog({ kind, flow, onClose }: FlowActionDialogProps) {
         error={action.error}
         busy={action.isPending}
         confirm={text.label(flow.kind)}
-        danger={kind === 'cancel'}
+        danger={kind !== 'retry'}
         onSubmit={() => send(reason.trim() === '' ? {} : { reason: reason.trim() })}
         onClose={onClose}
       >

@@ -4,6 +4,8 @@ import { lazy, Suspense, useState } from 'react';
 import { Link, useSearch } from 'wouter';
 import { flowQuery } from '../../../api/flows.js';
 import { isNotFound } from '../../../api/problem.js';
+import { Banner } from '../../../components/feedback/banner.js';
+import { EmptyState } from '../../../components/feedback/empty-state.js';
 import { Skeleton } from '../../../components/feedback/skeleton.js';
 import { PageHeader } from '../../../components/page-header.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
@@ -11,12 +13,13 @@ import { chunkLoadFailed } from '../../../errors/chunk-load-error.js';
 import { QueryBoundary } from '../../../errors/query-boundary.js';
 import { visibleText } from '../../../format/untrusted-text.js';
 import { FAST_REFRESH_MS, SLOW_REFRESH_MS, useRefresh } from '../../../live/refresh.js';
+import { DeadJobs } from '../../dead/dead-jobs.js';
 import { paramOf } from '../../search-params.js';
 import { ViewTabs } from '../../view-tabs.js';
 import { FlowActions } from '../actions/flow-actions.js';
 import { collapseFlow } from '../graph/collapse-flow.js';
 import styles from './flow.module.css';
-import { DeadJobsBanner, FailureBanner, FlowSummary } from './flow-summary.js';
+import { FailureBanner, FlowSummary } from './flow-summary.js';
 import { flowText as text } from './flow-text.js';
 import { MemberList } from './member-list.js';
 
@@ -62,8 +65,13 @@ function Flow({ flow }: { readonly flow: FlowDetail }) {
         <FlowActions flow={flow} />
       </PageHeader>
       <FailureBanner members={flow.members} />
-      {flow.kind === 'batch' && <DeadJobsBanner batch={flow} />}
       <FlowSummary flow={flow} />
+      {flow.kind === 'batch' && flow.counts.dead > 0 && (
+        <>
+          <Banner tone="danger" title={text.deadInBatch(flow.counts.dead)} />
+          <DeadJobs scope={{ flow: flow.id }} empty={<EmptyState title={text.noDeadJobs} />} />
+        </>
+      )}
       {flow.kind === 'flow' && <Members members={flow.members} />}
     </>
   );

@@ -32,22 +32,6 @@ export function FailureBanner({ members }: { readonly members: readonly FlowMemb
   );
 }
 
-/** A batch does not list its jobs, so this links to the dead letters of their queues. */
-export function DeadJobsBanner({ batch: { counts, queues = [] } }: { readonly batch: FlowDetail }) {
-  if (counts.dead === 0) return null;
-  return (
-    <Banner tone="danger" title={text.deadInBatch(counts.dead)}>
-      <span className={styles.inline}>
-        {queues.map((queue) => (
-          <Link key={queue} href={`/dead${withParams('', { queue })}`} className={styles.bannerLink}>
-            <VisibleText text={text.deadLetters(queue)} />
-          </Link>
-        ))}
-      </span>
-    </Banner>
-  );
-}
-
 export function FlowSummary({ flow }: { readonly flow: FlowDetail }) {
   const times = [
     [text.created, flow.createdAtMs],
@@ -83,7 +67,7 @@ export function FlowSummary({ flow }: { readonly flow: FlowDetail }) {
   );
 }
 
-function BatchProperties({ batch: { members, queues = [], sealByMs } }: { readonly batch: FlowDetail }) {
+function BatchProperties({ batch: { id, members, queues = [], sealByMs } }: { readonly batch: FlowDetail }) {
   const { hrefOf } = useOpenJob();
   const [callback] = members;
   return (
@@ -102,7 +86,7 @@ function BatchProperties({ batch: { members, queues = [], sealByMs } }: { readon
         <Property label={text.queues}>
           <span className={styles.inline}>
             {queues.map((queue) => (
-              <Link key={queue} href={`/jobs${withParams('', { queue })}`}>
+              <Link key={queue} href={`/jobs${withParams('', { queue, q: `flow:${id}` })}`}>
                 <VisibleText text={queue} />
               </Link>
             ))}

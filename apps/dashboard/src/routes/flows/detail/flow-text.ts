@@ -22,7 +22,7 @@ export const flowText = {
   failed: (key: string, others: number) =>
     others === 0 ? `The job ${key} is dead.` : `The job ${key} and ${formatNoun(others, 'other')} are dead.`,
   deadInBatch: (count: number) => `${formatNoun(count, 'job')} of this batch ${count === 1 ? 'is' : 'are'} dead.`,
-  deadLetters: (queue: string) => `Dead letters of ${queue}`,
+  noDeadJobs: 'These jobs have been retried or deleted',
   openJob: 'Open the job',
   views: 'Views of the flow',
   graphView: 'Graph',

@@ -1,16 +1,21 @@
-import type { FlowState } from '@holdfast/contract';
+import type { FlowState, FlowsQuery } from '@holdfast/contract';
+import { filterToken, parseFilter } from '@holdfast/contract/filter';
 import { useQuery } from '@tanstack/react-query';
 import { useSearch } from 'wouter';
 import { flowsQuery } from '../../../api/flows.js';
+import { serverClock } from '../../../api/server-clock.js';
 import table from '../../../components/data/table.module.css';
 import { EmptyState } from '../../../components/feedback/empty-state.js';
 import { Skeleton } from '../../../components/feedback/skeleton.js';
 import { PageHeader } from '../../../components/page-header.js';
 import { QueryBoundary } from '../../../errors/query-boundary.js';
-import { SLOW_REFRESH_MS, useRefresh } from '../../../live/refresh.js';
+import { visibleText } from '../../../format/untrusted-text.js';
+import { SEARCH_REFRESH_MS, SLOW_REFRESH_MS, useRefresh } from '../../../live/refresh.js';
+import { timeZoneSetting } from '../../../settings/time-zone.js';
 import { NextButton, PreviousButton, pagerText } from '../../pager.js';
 import pager from '../../pager.module.css';
 import { usePagination, withLoadingState } from '../../pagination.js';
+import { SearchField } from '../../search-field.js';
 import { paramOf } from '../../search-params.js';
 import { ViewTabs } from '../../view-tabs.js';
 import { FlowTable } from './flow-table.js';
@@ -21,47 +26,82 @@ const VIEWS = [{ view: undefined, label: text.all }, ...STATES.map((view) => ({ 
 
 /** Lists flows and batches, a page at a time. */
 export default function FlowsPage() {
-  const view = paramOf(useSearch(), 'view');
-  const state = STATES.find((known) => known === view);
-  const pagination = usePagination();
-  const list = useQuery(flowsQuery(state, pagination.cursor, useRefresh(SLOW_REFRESH_MS)));
-  const pages = withLoadingState(pagination, list.isPlaceholderData);
+  const search = useSearch();
+  const state = STATES.find((known) => known === paramOf(search, 'view'));
+  const [q, created] = [paramOf(search, 'q'), paramOf(search, 'created')];
+  const period = periodOf(created);
   return (
     <>
-      <PageHeader title={text.title} note={text.note} />
+      <PageHeader title={text.title} note={text.note}>
+        <SearchField text={q} label={text.search} placeholder={text.search} />
+        <SearchField
+          parameter="created"
+          text={created}
+          label={text.columns.created}
+          placeholder={text.createdExample}
+        />
+      </PageHeader>
       <ViewTabs label={text.views} views={VIEWS} current={state} />
-      <QueryBoundary key={state} query={list} loading={<Skeleton rows={12} label={text.loading} />}>
-        {({ flows, next }) => (
-          <>
-            <div className={table.frame}>
-              {flows.length === 0 ? (
-                <NoFlows state={state} isFirst={pages.number === 1} isLast={next === undefined} />
-              ) : (
-                <FlowTable listKey={`${state} ${pages.cursor} ${pages.isLoading}`} flows={flows} />
-              )}
-            </div>
-            {(pages.number !== 1 || next !== undefined) && (
-              <nav className={pager.pager} aria-label={pagerText.label}>
-                <PreviousButton pages={pages} label={text.newer} />
-                <NextButton pages={pages} next={next} label={text.older} />
-              </nav>
-            )}
-          </>
-        )}
-      </QueryBoundary>
+      {typeof period === 'string' ? (
+        <EmptyState title={visibleText(period)} />
+      ) : (
+        <FlowList filter={{ ...(state && { state }), ...(q?.trim() && { text: q.trim() }), ...period }} />
+      )}
     </>
   );
 }
 
+/** Reads a date or a range as the job filter does. @returns a message if it is invalid */
+function periodOf(created: string | undefined): FlowsQuery | string {
+  if (created === undefined) return {};
+  const timeZone = timeZoneSetting.get() === 'utc' ? 'UTC' : new Intl.DateTimeFormat().resolvedOptions().timeZone;
+  const { filter, problems } = parseFilter(filterToken('enqueued', created), { nowMs: serverClock.now(), timeZone });
+  if (problems[0] !== undefined) return problems[0].message;
+  return {
+    ...(filter.enqueuedFromMs !== undefined && { createdFromMs: filter.enqueuedFromMs }),
+    ...(filter.enqueuedBeforeMs !== undefined && { createdBeforeMs: filter.enqueuedBeforeMs }),
+  };
+}
+
+function FlowList({ filter }: { readonly filter: FlowsQuery }) {
+  const key = JSON.stringify(filter);
+  const refresh = useRefresh((filter.state ?? filter.text) === undefined ? SLOW_REFRESH_MS : SEARCH_REFRESH_MS);
+  const pagination = usePagination();
+  const list = useQuery(flowsQuery(filter, pagination.cursor, refresh));
+  const pages = withLoadingState(pagination, list.isPlaceholderData);
+  return (
+    <QueryBoundary key={key} query={list} loading={<Skeleton rows={12} label={text.loading} />}>
+      {({ flows, next }) => (
+        <>
+          <div className={table.frame}>
+            {flows.length === 0 ? (
+              <NoFlows filter={filter} isFirst={pages.number === 1} isLast={next === undefined} />
+            ) : (
+              <FlowTable listKey={`${key} ${pages.cursor} ${pages.isLoading}`} flows={flows} />
+            )}
+          </div>
+          {(pages.number !== 1 || next !== undefined) && (
+            <nav className={pager.pager} aria-label={pagerText.label}>
+              <PreviousButton pages={pages} label={text.newer} />
+              <NextButton pages={pages} next={next} label={text.older} />
+            </nav>
+          )}
+        </>
+      )}
+    </QueryBoundary>
+  );
+}
+
 interface NoFlowsProps {
-  readonly state: FlowState | undefined;
+  readonly filter: FlowsQuery;
   readonly isFirst: boolean;
   readonly isLast: boolean;
 }
 
-function NoFlows({ state, isFirst, isLast }: NoFlowsProps) {
+function NoFlows({ filter: { state, ...search }, isFirst, isLast }: NoFlowsProps) {
   if (!isLast) return <EmptyState title={text.noneSoFar}>{text.noneSoFarNote}</EmptyState>;
   if (!isFirst) return <EmptyState title={pagerText.emptyPage} />;
+  if (Object.keys(search).length > 0) return <EmptyState title={text.noMatch}>{text.retention}</EmptyState>;
   if (state !== undefined) return <EmptyState title={text.noneInState(state)}>{text.retention}</EmptyState>;
   return <EmptyState title={text.empty}>{text.emptyNote}</EmptyState>;
 }

@@ -5,6 +5,9 @@ export const flowsText = {
   note: 'Flows and batches, newest first',
   loading: 'Loading flows',
   views: 'States of the flows',
+  search: 'Name or id',
+  createdExample: 'Date or range',
+  noMatch: 'No flow matches',
   all: 'All',
   states: {
     running: 'Running',
@@ -22,7 +25,7 @@ export const flowsText = {
     'A flow is a set of jobs that wait for each other, and a batch runs a callback after its jobs. ' +
     'Create them with flows.enqueue() and flows.openBatch().',
   noneInState: (state: FlowState) => `No ${state} flows`,
-  retention: 'A flow is kept for 24 hours after its end, or for 14 days if it is dead.',
+  retention: 'The option retention.flows sets how long finished flows are kept.',
   noneSoFar: 'No matches so far',
   noneSoFarNote: 'Choose Older to continue the search.',
 } as const;

@@ -3,9 +3,12 @@ export { filterToken as token } from '@holdfast/contract/filter';
 /** The keys that the filter bar suggests, in order. */
 export const FILTER_KEYS: readonly (readonly [key: string, example: string, meaning: string])[] = [
   ['queue:', 'queue:receipts', 'In this queue'],
-  ['state:', 'state:dead', 'In this state'],
+  ['state:', 'state:retrying', 'In this state'],
   ['name:', 'name:send', 'With this job name'],
   ['group:', 'group:tenant-42', 'In this group'],
+  ['flow:', 'flow:<id>', 'In this flow or batch'],
+  ['schedule:', 'schedule:nightly', 'Enqueued by this schedule'],
+  ['worker:', 'worker:web-1', 'Running or last run on this worker'],
   ['id:', 'id:k7vqm-12', 'With this id'],
   ['text:', 'text:order-1042', 'Payload, error or name contains'],
   ['error:', 'error:ECONNREFUSED', 'Last error contains'],

@@ -65,7 +65,7 @@ function withIds(ids: ReadonlySet<string>, changed: readonly string[], selected:
 }
 
 /** The IDs in `order` between `from` and `to`, inclusive. Returns only `to` if `from` is on another page. */
-export function between(from: string, to: string, order: readonly string[]): readonly string[] {
+function between(from: string, to: string, order: readonly string[]): readonly string[] {
   const ends = [order.indexOf(from), order.indexOf(to)];
   return ends.includes(-1) ? [to] : order.slice(Math.min(...ends), Math.max(...ends) + 1);
 }

@@ -10,7 +10,7 @@ import { TwoLineText } from '../../../components/text/two-line-text.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
 import { formatBytes, formatCount } from '../../../format/number.js';
 import { visibleText } from '../../../format/untrusted-text.js';
-import { groupJobsHref } from '../group-href.js';
+import { groupJobsHref } from '../filter-hrefs.js';
 import { jobsText } from '../jobs-text.js';
 import type { JobColumn, OptionalColumn } from './job-columns.js';
 import styles from './job-table.module.css';

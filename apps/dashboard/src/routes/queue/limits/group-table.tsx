@@ -15,7 +15,7 @@ import { ActionButton } from '../../actions/action-button.js';
 import { useActionDialog } from '../../actions/action-dialog-provider.js';
 import { actionText } from '../../actions/action-text.js';
 import { useResume } from '../../actions/use-resume.js';
-import { groupJobsHref } from '../../jobs/group-href.js';
+import { groupJobsHref } from '../../jobs/filter-hrefs.js';
 import { overviewText } from '../../overview/overview-text.js';
 import { conditionOf, type GroupCondition } from './group-condition.js';
 import styles from './groups.module.css';

@@ -30,7 +30,12 @@ export function LimitDialog({ request: { kind, subject }, onClose }: LimitDialog
   const set = useSetLimits();
   const send = useSubmitAction({
     send: set.mutateAsync,
-    onSuccess: ({ changed }) => showToast({ tone: 'done', text: text.form.saved(changed, limits === null) }),
+    onSuccess: ({ changed, warnings }) =>
+      showToast({
+        tone: 'done',
+        text: text.form.saved(changed, limits === null),
+        ...(warnings && { detail: warnings.join(' ') }),
+      }),
     onSuccessIfMounted: onClose,
   });
   const title = kind === 'reset' ? text.resetOf(target) : text.changeOf(target);

@@ -57,8 +57,8 @@ export const groupsText = {
   loading: 'Loading groups',
   note: (listed: number, total: Total | undefined) =>
     total === undefined || (total.value <= listed && total.relation === 'exact')
-      ? 'Groups take turns. The largest backlog is listed first.'
-      : `The ${formatCount(listed)} largest of ${formatTotal(total)} groups. Search to find the others.`,
+      ? 'Groups take turns. Held and paused groups are listed first, then the largest backlogs.'
+      : `${formatCount(listed)} of ${formatTotal(total)} groups: held, paused, then largest. Search to find the others.`,
   search: 'Group key starts with',
   show: 'Groups to show',
   all: 'All groups',

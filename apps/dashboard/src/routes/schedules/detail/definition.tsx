@@ -8,6 +8,7 @@ import { JobHeaders } from '../../job-detail/job-headers.js';
 import panel from '../../job-detail/job-panel.module.css';
 import { Property, Timestamp } from '../../job-detail/job-properties.js';
 import { jobText } from '../../job-detail/job-text.js';
+import { scheduleJobsHref } from '../../jobs/filter-hrefs.js';
 import { Panel } from '../../queue/panel.js';
 import { schedulesHref } from '../schedule-href.js';
 import { ScheduleBadge } from '../schedule-status.js';
@@ -31,6 +32,9 @@ export function Definition({ schedule }: { readonly schedule: ShownSchedule }) {
           <Link href={schedulesHref(queue)}>
             <VisibleText text={queue} />
           </Link>
+        </Property>
+        <Property label={labels.jobs}>
+          <Link href={scheduleJobsHref(queue, schedule.key)}>{text.viewJobs}</Link>
         </Property>
         <Timing timing={timing} />
         <Property label={labels.missed}>{text.missed(policy)}</Property>

@@ -66,7 +66,7 @@ function OutcomeRow({ outcome, timing }: { readonly outcome: ShownTickOutcome; r
       </td>
       <td>{text.outcome(outcome)}</td>
       <td className={table.mono}>
-        {id !== undefined && outcome.jobState !== 'missing' ? (
+        {id !== undefined && !outcome.jobDeleted ? (
           <Link href={hrefOf(id)} className={styles.jobLink} data-row-target="">
             <VisibleText text={id} />
           </Link>

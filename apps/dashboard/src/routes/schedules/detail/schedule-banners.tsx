@@ -7,7 +7,7 @@ import { overviewText } from '../../overview/overview-text.js';
 import styles from './schedule.module.css';
 import { scheduleText as text } from './schedule-text.js';
 
-/** Explains why the schedule is not enqueuing jobs, and what to do about it. */
+/** Explains why the schedule is not enqueuing jobs as intended, and what to do about it. */
 export function ScheduleBanners({ schedule, nowMs }: { readonly schedule: ShownSchedule; readonly nowMs: number }) {
   const { paused, warnings, waitingFor } = schedule;
   const isOverdue = warnings.some(({ kind }) => kind === 'overdue');
@@ -32,6 +32,11 @@ export function ScheduleBanners({ schedule, nowMs }: { readonly schedule: ShownS
           <JobLink id={waitingFor} />
         </Banner>
       )}
+      {schedule.timingWarnings?.map(({ option, message }) => (
+        <Banner key={option} tone="caution" title={text.timingWarning}>
+          {message}
+        </Banner>
+      ))}
     </>
   );
 }

@@ -22,7 +22,7 @@ const SCHEDULE: ShownSchedule = {
   outcomes: [
     { kind: 'enqueued', tickAtMs: AT_MS + 2, atMs: AT_MS, jobId: 'job-2', jobState: 'dead' },
     { kind: 'missed', tickAtMs: AT_MS + 1, atMs: AT_MS, count: 1000, atLeast: true },
-    { kind: 'enqueued', tickAtMs: AT_MS, atMs: AT_MS, jobId: 'job-1', jobState: 'missing' },
+    { kind: 'enqueued', tickAtMs: AT_MS, atMs: AT_MS, jobId: 'job-1', jobState: 'missing', jobDeleted: true },
   ],
   actions: [],
   warnings: [],
@@ -67,6 +67,7 @@ it.each([
   [{ warnings: [{ kind: 'overdue', dueAtMs: AT_MS }], waitingFor: 'job-7' }, 'waiting for the previous job', 'job-7'],
   [{ warnings: [{ kind: 'skipping', ticks: 3, jobId: 'job-8' }] }, 'or cancel the job', 'job-8'],
   [{ warnings: [{ kind: 'undeclared' }] }, 'If its code was deleted, remove the schedule', undefined],
+  [{ timingWarnings: [{ option: 'zone', message: 'Write <b>this</b>.' }] }, 'Write <b>this</b>.', undefined],
 ] as const)('says what to do about %j', async (changes, advice, jobId) => {
   await show(changes);
   const banner = screen.getByRole('alert');

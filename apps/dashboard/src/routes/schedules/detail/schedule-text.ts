@@ -30,10 +30,12 @@ export const scheduleText = {
   allSchedules: 'All schedules',
   definition: 'Definition',
   declared: 'Declared in code. To change it, edit its declaration and deploy.',
+  viewJobs: 'View its jobs',
   definedByCall: 'Defined by a call to queue.schedule().',
   properties: {
     status: 'Status',
     queue: 'Queue',
+    jobs: 'Jobs',
     timing: 'Runs',
     zone: 'Time zone',
     starts: 'Starts',
@@ -52,6 +54,7 @@ export const scheduleText = {
     timeout: 'Time limit',
     expiry: 'Expiry',
   },
+  timingWarning: 'This schedule may not run when you expect',
   intervalNote: 'Counted from 1 January 1970, 00:00 UTC, so restarts do not shift the ticks.',
   runs: (enqueued: number, runsMax: number) => `${formatCount(enqueued)} of ${formatNoun(runsMax, 'job')} enqueued`,
   missed: ({ missed, lateMsMax = 60_000, missedMax = 100 }: Policy) =>

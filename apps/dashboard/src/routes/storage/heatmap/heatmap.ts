@@ -1,21 +1,11 @@
 import type { Histogram, HistogramPoint } from '@holdfast/contract';
+import type { Heatmap, Intervals, Period } from '../../../charts/series.js';
 import { bucketRange, mergeHistograms } from '../../../format/histogram.js';
 
-/** One time interval. `histogram` is `undefined` if it has no samples. */
-export interface HeatColumn {
-  readonly atMs: number;
-  readonly histogram: Histogram | undefined;
-  /** The number of samples in each row. */
-  readonly counts: readonly number[];
-}
-
-export interface Heatmap {
-  readonly columnMs: number;
-  readonly columns: readonly HeatColumn[];
-  /** Row boundaries, as powers of √2. Row `n` covers `edges[n]` to `edges[n + 1]`. */
-  readonly edges: readonly number[];
-  /** The highest count in any cell. */
-  readonly countMax: number;
+interface Distributions extends Intervals {
+  /** `undefined` for an interval without samples. */
+  readonly histograms: readonly (Histogram | undefined)[];
+  readonly heatmap: Heatmap;
 }
 
 const COLUMNS_MAX = 150;
@@ -23,23 +13,22 @@ const COLUMNS_MAX = 150;
 const ROWS_PER_DOUBLING = 2;
 
 /** Builds a grid of time by value. Adjacent intervals are merged to stay within `COLUMNS_MAX`. */
-export function heatmapOf(points: readonly HistogramPoint[], stepMs: number, fromMs: number, toMs: number): Heatmap {
+export function heatmapOf(points: readonly HistogramPoint[], stepMs: number, { fromMs, toMs }: Period): Distributions {
   const columnMs = stepMs * Math.max(1, Math.ceil((toMs - fromMs) / stepMs / COLUMNS_MAX));
   const first = Math.floor(fromMs / columnMs);
-  const last = Math.floor(toMs / columnMs);
+  const length = Math.ceil(toMs / columnMs) - first;
   const parts = new Map<number, HistogramPoint[]>();
   for (const point of points) {
     const column = Math.floor(point.atMs / columnMs);
     parts.set(column, [...(parts.get(column) ?? []), point]);
   }
   const edges = edgesOf(points);
-  const columns = Array.from({ length: Math.max(0, last - first + 1) }, (_, index) => {
+  const histograms = Array.from({ length }, (_, index) => {
     const found = parts.get(first + index);
-    const histogram = found === undefined ? undefined : mergeHistograms(found);
-    return { atMs: (first + index) * columnMs, histogram, counts: countsOf(histogram, edges) };
+    return found && mergeHistograms(found);
   });
-  const countMax = Math.max(0, ...columns.flatMap(({ counts }) => counts));
-  return { columnMs, columns, edges, countMax };
+  const counts = histograms.map((histogram) => countsOf(histogram, edges));
+  return { fromMs: first * columnMs, stepMs: columnMs, length, histograms, heatmap: { edges, counts } };
 }
 
 function edgesOf(points: readonly HistogramPoint[]): readonly number[] {

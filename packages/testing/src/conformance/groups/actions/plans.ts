@@ -150,6 +150,16 @@ export const planningRules: TestGroup = {
     expect(await fixture.store.cancel({ all: { state: 'leased' }, asOf, limit: 1 }, BY)).toMatchObject({ done: 1 });
   },
 
+  async 'does not treat a new priority as a change'(fixture) {
+    const ids = [await fixture.add(), await fixture.add()];
+    const all = { state: 'ready' } as const;
+    const { asOf } = await planned(fixture, { all });
+    for (const priority of [3, 4]) await fixture.store.reprioritise({ ids }, priority, BY);
+    expect(await fixture.store.cancel({ all, asOf, limit: 1 }, BY)).toMatchObject({ done: 1 });
+    await fixture.reopen('killed');
+    expect(await fixture.store.cancel({ all, asOf, limit: 1 }, BY)).toMatchObject({ done: 1 });
+  },
+
   async 'remains valid across a restart'(fixture) {
     const ids = await deadJobs(fixture, 3);
     const { asOf } = await planned(fixture, { all: { state: 'dead' } });
@@ -179,7 +189,7 @@ export const planningRules: TestGroup = {
       await expect(fixture.store.redrive({ all, asOf: wrong, limit: 1 }, BY)).rejects.toThrow(InvalidArgumentError);
     }
     await expect(fixture.store.redrive({ all, asOf, limit: 1, cursor: 'x' }, BY)).rejects.toThrow(CursorInvalidError);
-    await expect(fixture.store.redrive({ all, asOf, limit: 0 }, BY)).rejects.toThrow(/selection\.limit is 0/);
+    await expect(fixture.store.redrive({ all, asOf, limit: 0 }, BY)).rejects.toThrow(/selection\.limit .*\b0/);
     expect((await fixture.store.browse({ state: 'dead' }, { limit: 5 })).total.value).toBe(1);
   },
 };

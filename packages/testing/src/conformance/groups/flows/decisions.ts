@@ -204,6 +204,21 @@ export const failedJobRules = flowTests({
     expect(await fixture.claimedIds()).toEqual([id]);
   },
 
+  async 'is neither counted nor deleted by retention if it is a member of a flow'(flows, fixture) {
+    fixture.needsRetention();
+    const retention = await fixture.store.retentionInForce?.();
+    if (retention === undefined) fixture.skip('does not report its retention');
+    const [queue, flow] = ['keeps two', 'f'.repeat(24)];
+    expect(retention?.queues[queue]?.dead.count).toBe(2);
+    const ids: string[] = [];
+    for (const noticeTag of [`${flow}.0`, flow, flow, flow, `${flow}.1.key`]) {
+      ids.push(await flows.failed({ queue, noticeTag }));
+    }
+    const states = ['dead', 'missing', 'dead', 'dead', 'dead'];
+    await fixture.eventually(async () => expect(await flows.states(...ids)).toEqual(states));
+    expect((await fixture.store.browse({ queue }, { limit: 1 })).rows[0]).not.toHaveProperty('keptUntilMs');
+  },
+
   async 'is deleted by retention'(flows, fixture) {
     fixture.needsRetention();
     const job = { queue: 'keeps two' };

@@ -3,6 +3,7 @@ import type { Fixture } from '../../fixture.js';
 import { BY, groupScope, HOUR_MS, type LimitFixture, limitTests, PRINT } from './limit-fixture.js';
 
 const ORDERED = { ordered: true };
+const DEBOUNCED = { dedupe: { key: 'd', onConflict: 'debounce' } } as const;
 const CONTINUING = { ordered: true, onDead: 'continue' } as const;
 
 /** Claims the job, which must be the only one that can start, and makes it dead. */
@@ -125,15 +126,42 @@ export const orderedGroupRules = limitTests({
     expect(await limits.claim()).toBe('A4 A5 A2');
   },
 
-  async 'keeps the position of a job that is replaced or transferred to it'(limits) {
+  async 'keeps the position of a job that is transferred to it'(limits) {
     await limits.limitGroups(ORDERED, 'print');
-    const dedupe = { key: 'k', onConflict: 'replace' } as const;
     await limits.add('A1');
-    await limits.add('B2', { queue: 'print', dedupe });
-    await limits.add('A3', { queue: 'print' });
-    await limits.add('A2', { queue: 'print', dedupe });
+    await limits.add('A2', { queue: 'print' });
     await limits.transferToPrint(limits.select('A1'));
-    expect(await limits.drain(PRINT)).toBe('A1 A2 A3');
+    expect(await limits.drain(PRINT)).toBe('A1 A2');
+  },
+
+  async 'takes a replaced or debounced job at the back, also from another group'(limits) {
+    const replace = { dedupe: { key: 'r', onConflict: 'replace' } } as const;
+    await limits.add('A0', DEBOUNCED);
+    await limits.add('B0', replace);
+    await limits.add('A1');
+    await limits.add('A2', replace);
+    await limits.add('A3', DEBOUNCED);
+    await limits.add('A4');
+    await limits.limitGroups(ORDERED);
+    expect(await limits.drain()).toBe('A1 A2 A3 A4');
+  },
+
+  async 'orders the replacements and new jobs of one call as they are listed'(limits, fixture) {
+    await limits.limitGroups(ORDERED);
+    const jobs = [DEBOUNCED, {}, DEBOUNCED, {}].map((job, index) => ({ ...job, group: 'A', payload: `A${index}` }));
+    for (const stored of [0, 1]) {
+      if (stored > 0) await limits.add('A0', DEBOUNCED);
+      await fixture.enqueue(...jobs.slice(stored));
+      expect(await limits.drain()).toBe('A1 A2 A3');
+    }
+  },
+
+  async 'wakes a claim when its delayed head is replaced'(limits) {
+    await limits.limitGroups(ORDERED);
+    const save = () => limits.add('A2', { ...DEBOUNCED, delayMs: HOUR_MS });
+    await save();
+    await limits.add('A1');
+    expect(await limits.next({}, save)).toBe('A1');
   },
 
   async 'keeps its dead jobs from the count limit of retention'(limits, fixture) {

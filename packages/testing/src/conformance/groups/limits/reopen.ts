@@ -65,6 +65,17 @@ export const limitReopeningRules = limitTests({
     expect(await limits.claim()).toBe('A2');
   },
 
+  async 'keep a replaced job at the back of its ordered group'(limits, fixture) {
+    await limits.limitGroups({ ordered: true });
+    const dedupe = { key: 'k', onConflict: 'replace' } as const;
+    await limits.add('A0', { dedupe });
+    await limits.add('A1');
+    await limits.add('A2 A3', { dedupe });
+    for (const way of WAYS) await fixture.reopen(way);
+    await limits.add('A4');
+    expect(await limits.drain()).toBe('A1 A3 A4');
+  },
+
   async 'keep a hold, and its clearing'(limits, fixture) {
     for (const way of WAYS) {
       await limits.add('A1');

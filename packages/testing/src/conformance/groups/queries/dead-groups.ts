@@ -58,6 +58,21 @@ export const deadGroupRules: TestGroup = {
     );
   },
 
+  async 'takes samples and times from the matching jobs that are still dead'(fixture) {
+    const bounce = await dead(fixture, FULL, 'mail', 'bounce');
+    const ids: string[] = [];
+    while (ids.length < 9) ids.unshift(await dead(fixture, FULL));
+    expect((await groups(fixture, { name: 'bounce' })).groups).toMatchObject([{ samples: [bounce] }]);
+    await fixture.store.redrive({ ids: [bounce, ...ids.splice(0, 2), ...ids.splice(-1)] }, BY);
+    expect((await groups(fixture)).groups).toMatchObject([
+      {
+        samples: ids.slice(0, 5),
+        firstDeadAtMs: (await fixture.job(present(ids.at(-1)))).updatedAtMs,
+        lastDeadAtMs: (await fixture.job(present(ids[0]))).updatedAtMs,
+      },
+    ]);
+  },
+
   async 'separates errors by status code'(fixture) {
     const unavailable = await dead(fixture, { class: 'Error', message: 'HTTP 503 for order 1' });
     const notFound = { class: 'Error', message: 'HTTP 404 for order 2' };

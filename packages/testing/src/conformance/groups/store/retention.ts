@@ -1,4 +1,5 @@
-import type { NewJob } from '@holdfast/contract';
+import type { NewJob, RetentionOptions } from '@holdfast/contract';
+import { RETENTION_NAMESPACE, retentionKey } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
 import type { Fixture, TestGroup } from '../../fixture.js';
 
@@ -26,6 +27,11 @@ const ALL = Object.entries(ENDS) as [keyof typeof ENDS, End][];
 async function knownOf(fixture: Fixture, ids: readonly string[]): Promise<boolean[]> {
   const jobs = await Promise.all(ids.map((id) => fixture.store.job(id)));
   return jobs.map((job) => job !== undefined);
+}
+
+async function storeRetention(fixture: Fixture, queue: string | undefined, options: RetentionOptions | null) {
+  const value = options && JSON.stringify(options);
+  await fixture.store.commit!({ writes: [{ namespace: RETENTION_NAMESPACE, key: retentionKey(queue), value }] });
 }
 
 export const retentionRules: TestGroup = {
@@ -57,6 +63,33 @@ export const retentionRules: TestGroup = {
     await fixture.time.advance(1000 - fixture.time.graceMs * 2);
     expect(await knownOf(fixture, ids)).toEqual([true, true, true]);
     await fixture.eventually(async () => expect(await knownOf(fixture, ids)).toEqual([false, false, false]));
+  },
+
+  async 'applies the stored retention of a queue, across restarts and until it is deleted'(fixture) {
+    fixture.needsRetention();
+    fixture.needs('storedRetention');
+    const [queue, three] = ['keeps two', { count: 3 }];
+    await storeRetention(fixture, queue, { completed: three, cancelled: three, dead: three });
+    const ids: string[] = [];
+    for (const [, end] of ALL) for (let count = 0; count < 4; count++) ids.push(await end(fixture, { queue }));
+    const expectKnown = (...known: boolean[]) =>
+      fixture.eventually(async () => expect(await knownOf(fixture, ids)).toEqual(ALL.flatMap(() => known)));
+    await expectKnown(false, true, true, true);
+    await fixture.reopen('killed');
+    await expectKnown(false, true, true, true);
+    await storeRetention(fixture, queue, null);
+    await expectKnown(false, false, true, true);
+  },
+
+  async 'applies a newly stored retention of the store to jobs that have finished'(fixture) {
+    fixture.needs('storedRetention');
+    const ids: string[] = [];
+    for (const [, end] of ALL) for (const payload of ['older', 'newer']) ids.push(await end(fixture, { payload }));
+    await storeRetention(fixture, undefined, { completed: { count: 0 }, cancelled: { bytes: 5 }, dead: { count: 1 } });
+    await fixture.eventually(async () =>
+      expect(await knownOf(fixture, ids)).toEqual([false, false, false, true, false, true]),
+    );
+    await expect(storeRetention(fixture, undefined, { dead: { count: -1 } })).rejects.toThrow('dead.count');
   },
 
   async 'does not apply to unfinished jobs'(fixture) {

@@ -1,0 +1,177 @@
+// The import rules of ARCHITECTURE.md. Patterns are regular expressions for a path from the root or a module name.
+import { readFileSync } from 'node:fs';
+import { builtinModules } from 'node:module';
+import { join } from 'node:path';
+
+const tests = ['\\.(test|spec)\\.tsx?$', '^[^/]+/[^/]+/(test|src/test)/'];
+const node = `^(node:.*|${builtinModules.join('|')})$`;
+const contract = entry('@holdfast/(contract|contract/rules|contract/internal)');
+const core = '^packages/core/src/';
+const store = `${core}log-store/`;
+
+const entryPoints = [`${core}(index\\.ts|internal\\.ts|internal/)`, `${store}(records|log/index)\\.ts`];
+/** These files wire the layers together and choose the adapters. */
+const compositionRoots = [
+  `${core}[^/]+/start-[^/]+$`,
+  `${core}isolation/isolate-entry\\.ts`,
+  `${store}(open-[^/]+|connect-to-log-store|engine-thread|view-thread)\\.ts`,
+];
+/** The offline tools work on real directories, and may use all of the log store. */
+const tools = `${store}tools/`;
+const adapters = [`${core}system/system-`, `${store}log/node-file-system\\.ts`];
+const foundation = [`${core}foundation/`, `${store}(limits|identity)\\.ts`];
+const base = [contract, ...foundation];
+const engineCalls = `${store}engine/engine-calls\\.ts`;
+
+const packageRules = [
+  // node:crypto computes the request fingerprint that all stores share.
+  allowOnly('contract-has-no-dependencies', '^packages/contract/src/', ['^crypto$']),
+  ...['core', 'testing', 'sql-store'].map((name) => packageRule(name, [within('@holdfast/contract')])),
+  ...['store-postgres', 'store-mysql'].map((name) => packageRule(name, [within('@holdfast/(contract|sql-store)')])),
+  packageRule('store-tests', [within('@holdfast/(contract|core|nestjs|sql-store|testing)')]),
+  packageRule('cli', [within('@holdfast/(contract|core|store-mysql|store-postgres)'), entry('@holdfast/nestjs')]),
+  packageRule('nestjs', [
+    within('@holdfast/(contract|core/internal)'),
+    entry('@holdfast/(core|core/job-files|testing|dashboard/package.json|nestjs/package.json)'),
+  ]),
+  forbid('nestjs-has-no-sql-driver', '^packages/nestjs/src/', {
+    path: within('(pg|mysql2|mariadb|postgres|kysely|better-sqlite3|node:sqlite)'),
+  }),
+  forbid('memory-store-only-in-testing', '^packages/nestjs/src/(?!testing/)', { path: within('@holdfast/testing') }),
+  forbid('vitest-only-in-conformance', '^packages/testing/src/(?!conformance/)', { path: within('vitest') }),
+  forbid('nest-only-in-dashboard-command', '^packages/cli/src/(?!dashboard/)', {
+    path: within('(@nestjs|@holdfast/nestjs)'),
+  }),
+  forbid('cli-does-not-know-log-format', '^packages/cli/src/', { path: entry('@holdfast/core/(log|records)') }),
+  forbid('dashboard-imports-only-contract', '^apps/dashboard/src/', {
+    path: within('@holdfast'),
+    pathNot: entry('@holdfast/(contract|contract/filter)'),
+  }),
+  typesOnly('dashboard', '^apps/dashboard/src/', [entry('@holdfast/contract')]),
+];
+
+const coreRules = [
+  forbid('log-store-only-from-entry-points', core, { path: store }, [store, ...entryPoints]),
+  forbid('log-store-imports-no-feature', store, { path: `${core}(?!log-store/|foundation/|system/)` }, [
+    tools,
+    ...entryPoints,
+  ]),
+  allowOnly('log-tools-imports', tools, [
+    contract,
+    entry('@holdfast/contract/moving'),
+    node,
+    store,
+    `${core}(foundation|system|flows/storage)/`,
+  ]),
+  forbid('log-tools-only-from-entry-points', store, { path: tools }, [tools, ...entryPoints]),
+  forbid('adapters-only-in-composition-roots', core, { path: adapters }, [...compositionRoots, ...entryPoints, tools]),
+  forbid('entry-points-only-export-adapters', entryPoints, { path: adapters, dependencyTypesNot: ['export'] }),
+  forbid('foundation-imports-no-layer', foundation, {
+    pathNot: [...foundation, entry('@holdfast/contract/(rules|internal)')],
+  }),
+  // Every folder that is not named here is a feature. It works with any store and does no I/O of its own.
+  allowOnly(
+    'features-use-only-contract',
+    `${core}(?!log-store/|system/|isolation/|job-files/|internal/)[^/]+/`,
+    [
+      contract,
+      entry('(@holdfast/contract/filter|devalue|@standard-schema/spec|croner|util|crypto)'),
+      `${core}job-files/`,
+    ],
+    compositionRoots,
+  ),
+  // An application without a dashboard does not load the operator layer.
+  forbid('operator-is-the-top-layer', `${core}(?!operator/)`, { path: `${core}operator/` }),
+  allowOnly('isolation-imports', `${core}isolation/`, [contract, node, `${core}[^/]+/`]),
+  allowOnly('system-imports', `${core}system/`, [contract, node]),
+  allowOnly('job-files-imports', `${core}job-files/`, [contract, entry('(@holdfast/contract/filter|buffer|crypto)')]),
+  forbid('log-imports-no-layer', `${store}log/`, { path: `${store}(?!log/)`, pathNot: foundation }),
+  ...layer('state', base),
+  // node:perf_hooks provides histograms.
+  ...layer(
+    'engine',
+    [...base, `${store}state/`, `${store}log/(segmented-log|frozen-log|log-record)\\.ts`, '^perf_hooks$'],
+    [`${store}log/`],
+  ),
+  ...layer('protocol', [...base, '^(crypto|worker_threads)$'], [engineCalls]),
+  ...layer('host', [...base, node, `${store}(protocol|engine)/`]),
+  ...layer(
+    'client',
+    [...base, node, `${store}protocol/`, `${core}system/thread-entry\\.ts`],
+    [engineCalls, `${store}(engine|view)-thread\\.ts`],
+  ),
+  ...layer('processes', [node, `${store}log/(disk/system-error|locking/file-lock)\\.ts`]),
+];
+
+/** Unlike the rules above, these also apply to tests. */
+const workspaceRules = [
+  { name: 'no-cycles', from: {}, to: { circular: true } },
+  { name: 'cli-has-no-api', from: {}, to: { path: within('holdfast') } },
+  {
+    name: 'harnesses-are-not-imported',
+    from: { pathNot: '^(e2e|bench|tools)/' },
+    to: { path: within('@holdfast/(e2e|bench|tidy|test-run)') },
+  },
+  staysInPackage('^(?!packages/store-tests/test/)((?:packages|apps|examples)/[^/]+)/'),
+  // The log store's differential test runs on core's simulated disk, which core does not publish.
+  staysInPackage('^(packages/store-tests)/test/', '^packages/core/test/'),
+];
+
+export default {
+  forbidden: [...packageRules, ...coreRules, ...workspaceRules].map((rule) => ({ ...rule, severity: 'error' })),
+  options: {
+    // Type-only imports count, because they make code just as hard to follow.
+    tsPreCompilationDeps: true,
+    parser: 'tsc',
+    moduleSystems: ['es6'],
+    skipAnalysisNotInRules: true,
+    doNotFollow: { path: '(^|/)(node_modules|dist)/|^site/(reference|\\.vitepress/cache)/' },
+    webpackConfig: { fileName: join(import.meta.dirname, 'tools/tidy/import-resolution.mjs') },
+    // An unresolved import does not record whether it is type-only, which the dashboard's rule needs to know.
+    builtInModules: { add: ['@holdfast/contract'] },
+  },
+};
+
+/** Matches exactly this module name. */
+function entry(name) {
+  return `^${name}$`;
+}
+
+/** Matches a module name and its subpaths. */
+function within(name) {
+  return `^${name}($|/)`;
+}
+
+function forbid(name, path, to, exempt = []) {
+  return { name, from: { path, pathNot: [...tests, ...exempt] }, to };
+}
+
+/** The files in `folder` may import only each other and `allowed`. */
+function allowOnly(name, folder, allowed, exempt = []) {
+  return forbid(name, folder, { pathNot: [folder, ...allowed] }, exempt);
+}
+
+function typesOnly(name, folder, path, pathNot) {
+  const dependencyTypesNot = ['type-only', 'type-import'];
+  return forbid(`${name}-imports-only-types`, folder, { path, pathNot, dependencyTypesNot });
+}
+
+/** A layer of the log store may import anything from `values`, and only types from `types`. */
+function layer(name, values, types = []) {
+  const folder = `${store}${name}/`;
+  const imports = allowOnly(`${name}-imports`, folder, [...values, ...types]);
+  return types.length === 0 ? [imports] : [imports, typesOnly(name, folder, types, values)];
+}
+
+/** A package may import Node, the workspace packages in `below`, and the libraries that are installed with it. */
+function packageRule(name, below) {
+  const manifest = JSON.parse(readFileSync(join(import.meta.dirname, 'packages', name, 'package.json'), 'utf8'));
+  const installed = Object.keys({ ...manifest.dependencies, ...manifest.peerDependencies });
+  const libraries = installed.filter((dependency) => !dependency.startsWith('@holdfast/')).map(within);
+  return allowOnly(`${name}-dependencies`, `^packages/${name}/src/`, [node, ...below, ...libraries]);
+}
+
+function staysInPackage(path, ...allowed) {
+  const to = { dependencyTypes: ['local'], pathNot: ['^$1/', ...allowed] };
+  return { name: 'relative-imports-stay-in-package', from: { path }, to };
+}

@@ -1,0 +1,45 @@
+import type { ServerTime } from '@holdfast/contract';
+import type { UseQueryResult } from '@tanstack/react-query';
+import { lazy, Suspense } from 'react';
+import type { ChartFrameProps } from '../charts/chart-frame.js';
+import { Skeleton } from '../components/feedback/skeleton.js';
+import { chunkLoadFailed } from '../errors/chunk-load-error.js';
+import { QueryBoundary } from '../errors/query-boundary.js';
+import { markersOf } from './event-markers.js';
+import styles from './history.module.css';
+import { historyText } from './history-text.js';
+import { describeRange } from './time-range.js';
+import { useHistoryEvents } from './use-history.js';
+import { useTimeRange } from './use-time-range.js';
+
+const ChartFrame = lazy(() => import('../charts/chart-frame.js').catch(chunkLoadFailed));
+
+export type ChartContent = Omit<ChartFrameProps, 'markers' | 'onZoom'>;
+
+interface HistoryChartProps<Data> {
+  readonly query: UseQueryResult<Data>;
+  /** Omits the markers of other queues. */
+  readonly queue?: string | undefined;
+  readonly content: (response: Data, rangeName: string) => ChartContent;
+}
+
+/** A chart of the page's time range. It marks incidents, and zooming it changes the range of the whole page. */
+export function HistoryChart<Data extends ServerTime>({ query, queue, content }: HistoryChartProps<Data>) {
+  const { range, setRange } = useTimeRange();
+  const events = useHistoryEvents(queue);
+  const markers = events.isPlaceholderData || query.isPlaceholderData ? [] : markersOf(events.data?.events ?? []);
+  const loading = (
+    <div className={styles.placeholder}>
+      <Skeleton rows={6} label={historyText.loading} />
+    </div>
+  );
+  return (
+    <QueryBoundary query={query} loading={loading}>
+      {(response) => (
+        <Suspense fallback={loading}>
+          <ChartFrame {...content(response, describeRange(range))} markers={markers} onZoom={setRange} />
+        </Suspense>
+      )}
+    </QueryBoundary>
+  );
+}

@@ -1,0 +1,60 @@
+import type { Alert, AlertsResponse } from '@holdfast/contract';
+import { useSilenceAlert } from '../../api/alerts.js';
+import { classNames } from '../../components/class-names.js';
+import { showToast } from '../../components/feedback/toasts.js';
+import { PopoverButton } from '../../components/overlays/popover-button.js';
+import { VisibleText } from '../../components/text/visible-text.js';
+import { ActionButton } from '../actions/action-button.js';
+import styles from './alerts.module.css';
+import { alertsText as text } from './alerts-text.js';
+
+interface AlertItemProps {
+  readonly alert: Alert;
+  readonly silence: AlertsResponse['silences'][number] | undefined;
+}
+
+export function AlertItem({ alert, silence }: AlertItemProps) {
+  const isFiring = alert.clearedAtMs === undefined;
+  return (
+    <li className={styles.alert}>
+      <span className={classNames(styles.state, isFiring && styles.firing)}>
+        {isFiring ? text.firing : text.cleared}
+      </span>
+      <div className={styles.text}>
+        <VisibleText text={alert.text} />
+        <p className={styles.detail}>
+          {text.period(alert.firedAtMs, alert.clearedAtMs)}
+          {silence && <VisibleText text={text.silenced(silence.actor, silence.untilMs)} />}
+        </p>
+      </div>
+      <SilenceButton alert={alert} silence={silence} />
+    </li>
+  );
+}
+
+function SilenceButton({ alert: { key }, silence }: AlertItemProps) {
+  const { mutate } = useSilenceAlert();
+  const onError = ({ message }: Error) => showToast({ tone: 'failed', text: text.silenceFailed, detail: message });
+  const choices = [...text.durations, ...(silence ? [{ label: text.endSilence, durationMs: 0 }] : [])];
+  return (
+    <PopoverButton label={text.silence} title={text.silence}>
+      {(close) => (
+        <div className={styles.choices}>
+          {choices.map(({ label, durationMs }) => (
+            <ActionButton
+              key={label}
+              requiredRole="operator"
+              variant="quiet"
+              onAction={() => {
+                close();
+                mutate({ key, durationMs }, { onError });
+              }}
+            >
+              {label}
+            </ActionButton>
+          ))}
+        </div>
+      )}
+    </PopoverButton>
+  );
+}

@@ -1,0 +1,71 @@
+import type { AlertsResponse } from '@holdfast/contract';
+import { useQuery } from '@tanstack/react-query';
+import { alertsQuery, useTestAlert } from '../../api/alerts.js';
+import { Banner } from '../../components/feedback/banner.js';
+import { EmptyState } from '../../components/feedback/empty-state.js';
+import { Skeleton } from '../../components/feedback/skeleton.js';
+import { showToast } from '../../components/feedback/toasts.js';
+import { PageHeader } from '../../components/page-header.js';
+import { VisibleText } from '../../components/text/visible-text.js';
+import { QueryBoundary } from '../../errors/query-boundary.js';
+import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
+import { ActionButton } from '../actions/action-button.js';
+import { AlertItem } from './alert-item.js';
+import styles from './alerts.module.css';
+import { alertsText as text } from './alerts-text.js';
+
+export default function AlertsPage() {
+  const query = useQuery(alertsQuery(useRefresh(SLOW_REFRESH_MS)));
+  return (
+    <>
+      <PageHeader title={text.title} note={text.note}>
+        {query.data?.configured && <TestButton />}
+      </PageHeader>
+      <QueryBoundary query={query} loading={<Skeleton rows={6} label={text.loading} />}>
+        {(response) => <AlertList {...response} />}
+      </QueryBoundary>
+    </>
+  );
+}
+
+function TestButton() {
+  const { mutate, isPending } = useTestAlert();
+  const fail = (detail: string) => showToast({ tone: 'failed', text: text.testFailed, detail });
+  const send = () =>
+    mutate(undefined, {
+      onSuccess: ({ error }) => (error === undefined ? showToast({ tone: 'done', text: text.testSent }) : fail(error)),
+      onError: ({ message }) => fail(message),
+    });
+  return (
+    <ActionButton requiredRole="operator" onAction={() => isPending || send()}>
+      {isPending ? text.testing : text.test}
+    </ActionButton>
+  );
+}
+
+function AlertList({ configured, deliveryError, alerts, silences, more }: AlertsResponse) {
+  return (
+    <>
+      {!configured && (
+        <Banner tone="caution" title={text.notConfigured}>
+          {text.setUp}
+        </Banner>
+      )}
+      {deliveryError !== undefined && (
+        <Banner tone="danger" title={text.undelivered}>
+          <VisibleText text={deliveryError} />
+        </Banner>
+      )}
+      {alerts.length === 0 ? (
+        <EmptyState title={text.empty} />
+      ) : (
+        <ul className={styles.alerts} aria-label={text.title}>
+          {alerts.map((alert) => (
+            <AlertItem key={alert.id} alert={alert} silence={silences.find(({ key }) => key === alert.key)} />
+          ))}
+        </ul>
+      )}
+      {more && <p className={styles.detail}>{text.more}</p>}
+    </>
+  );
+}

@@ -1,0 +1,34 @@
+import { formatAge, formatDateTime } from '../../format/time.js';
+
+const HOUR_MS = 3_600_000;
+
+export const alertsText = {
+  title: 'Alerts',
+  note: 'The last 30 days',
+  loading: 'Loading alerts',
+  empty: 'No alerts',
+  more: 'Older alerts are not shown.',
+  notConfigured: 'No process sends alerts',
+  setUp: 'Add alerts: { webhook: url } to HoldfastModule.forRoot() to receive the warnings of the Overview.',
+  undelivered: 'A message could not be delivered, and is being retried',
+  test: 'Send a test',
+  testing: 'Sending…',
+  testSent: 'The test message was delivered',
+  testFailed: 'The test message was not delivered',
+  firing: 'Firing',
+  cleared: 'Cleared',
+  period: (firedAtMs: number, clearedAtMs: number | undefined) =>
+    clearedAtMs === undefined
+      ? `Since ${formatDateTime(firedAtMs)}`
+      : `${formatDateTime(firedAtMs)}, for ${formatAge(clearedAtMs - firedAtMs)}`,
+  silence: 'Silence',
+  silenceFailed: 'The silence was not changed',
+  silenced: (actor: string, untilMs: number) => ` · Silenced by ${actor} until ${formatDateTime(untilMs)}`,
+  endSilence: 'End silence',
+  durations: [
+    { label: 'For an hour', durationMs: HOUR_MS },
+    { label: 'For 8 hours', durationMs: 8 * HOUR_MS },
+    { label: 'For a day', durationMs: 24 * HOUR_MS },
+    { label: 'For a week', durationMs: 7 * 24 * HOUR_MS },
+  ],
+} as const;

@@ -1,0 +1,38 @@
+import type { HistoryResponse } from '@holdfast/contract';
+import { formatCount } from '../../format/number.js';
+import { type ChartContent, HistoryChart } from '../../history/history-chart.js';
+import { axisOf, byMinute, hasData, valuesOf } from '../../history/history-series.js';
+import { historyText } from '../../history/history-text.js';
+import { useHistory } from '../../history/use-history.js';
+import { ZoomLinks } from '../../history/zoom-links.js';
+import { leasesText } from './leases-text.js';
+
+const text = leasesText.chart;
+
+export function ExpiryChart() {
+  const query = useHistory();
+  return query.data?.recording === false ? null : <HistoryChart query={query} content={expiryChart} />;
+}
+
+function expiryChart(response: HistoryResponse, rangeName: string): ChartContent {
+  const history = byMinute(response);
+  const total = hasData(history) ? text.total(history.totals.leaseExpiries) : historyText.noData;
+  const values = valuesOf(history, (point) => point.leaseExpiries);
+  return {
+    title: text.title,
+    note: text.note(history.stepMs),
+    summary: `${text.title}, ${rangeName}: ${total}.`,
+    data: {
+      ...axisOf(history),
+      scale: 'linear',
+      format: formatCount,
+      series: [{ label: text.series, tone: 'danger', shape: 'bars', values }],
+    },
+    footer: (
+      <>
+        <p>{total}</p>
+        <ZoomLinks />
+      </>
+    ),
+  };
+}

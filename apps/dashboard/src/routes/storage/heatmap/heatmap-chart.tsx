@@ -1,0 +1,62 @@
+import type { Histogram, HistogramName, LatencyResponse } from '@holdfast/contract';
+import { serverClock } from '../../../api/server-clock.js';
+import { gapsOf, largestOf, type Series } from '../../../charts/series.js';
+import { percentile } from '../../../format/histogram.js';
+import { formatCount } from '../../../format/number.js';
+import { formatDuration } from '../../../format/time.js';
+import { type ChartContent, HistoryChart } from '../../../history/history-chart.js';
+import { periodAt } from '../../../history/time-range.js';
+import { useHistory, useRangeQuery } from '../../../history/use-history.js';
+import { useTimeRange } from '../../../history/use-time-range.js';
+import { ZoomLinks } from '../../../history/zoom-links.js';
+import { storageText } from '../storage-text.js';
+import { heatmapOf } from './heatmap.js';
+
+const text = storageText.latency;
+/** The resolutions at which the engine keeps its measurements in memory. */
+const FINE_STEPS = [
+  { stepMs: 1_000, keptMs: 300_000 },
+  { stepMs: 10_000, keptMs: 3_600_000 },
+];
+const COARSE_STEP = { stepMs: 60_000, keptMs: 86_400_000 };
+
+interface HeatmapChartProps {
+  readonly title: string;
+  readonly note: string;
+  readonly measure: HistogramName;
+  readonly openedAtMs: number;
+}
+
+/** A distribution over time. It reveals what percentiles hide, such as two peaks or a long tail. */
+export function HeatmapChart({ title, note, measure, openedAtMs }: HeatmapChartProps) {
+  const { range } = useTimeRange();
+  const history = useHistory().data;
+  const nowMs = Math.floor(serverClock.now());
+  const { fromMs } = periodAt(range, nowMs);
+  const { stepMs, keptMs } = FINE_STEPS.find((step) => nowMs - fromMs <= step.keptMs) ?? COARSE_STEP;
+  const query = useRangeQuery<LatencyResponse>(['latency'], { measure, stepMs });
+  const isStored = measure === 'sync' && history?.recording === true;
+  const gaps = isStored ? gapsOf(history, history.points) : [{ fromMs: 0, toMs: Math.max(openedAtMs, nowMs - keptMs) }];
+
+  const content = (response: LatencyResponse, rangeName: string): ChartContent => {
+    const { histograms, ...grid } = heatmapOf(response.points, response.stepMs, periodAt(range, response.serverTimeMs));
+    const format = response.unit === 'microseconds' ? (value: number) => formatDuration(value / 1_000) : formatCount;
+    const values = (read: (histogram: Histogram) => number | undefined) =>
+      histograms.map((histogram) => (histogram && read(histogram)) ?? null);
+    const max = { label: text.max, values: values((histogram) => histogram.max) };
+    const series: Series[] = [
+      { label: text.p50, tone: 'text', values: values((histogram) => percentile(histogram, 50)) },
+      { label: text.p99, tone: 'caution', values: values((histogram) => percentile(histogram, 99)) },
+      max,
+      { label: text.samples, format: formatCount, values: values(({ count }) => count) },
+    ];
+    return {
+      title,
+      note,
+      summary: text.summary(title, rangeName, response.points.length === 0 ? undefined : format(largestOf(max))),
+      data: { ...grid, scale: 'log', format, series, gaps },
+      footer: isStored ? <ZoomLinks /> : text.notStored,
+    };
+  };
+  return <HistoryChart query={query} content={content} />;
+}

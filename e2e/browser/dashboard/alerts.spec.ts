@@ -1,0 +1,39 @@
+import { Queue } from '@holdfast/core';
+import { expectAccessible } from '../fixtures/accessibility.js';
+import { expect, test } from '../fixtures/app.js';
+
+test('the page says how to set alerts up', async ({ page, app }) => {
+  await page.goto(`${app.url}alerts`);
+  await expect(page.getByRole('alert')).toContainText('HoldfastModule.forRoot()');
+});
+
+test.describe('with a destination', () => {
+  const received: string[] = [];
+  const thresholds = { queues: { mail: { minFailures: 3 } } };
+  test.use({ appOptions: { alerts: { notify: ({ text }) => received.push(text), thresholds } } });
+
+  test('an outage raises an alert, which an operator silences @postgres', async ({ page, app }) => {
+    await app.createDeadJobs('mail', Array(3).fill({ class: 'Error', message: 'The mail server is down' }));
+    await new Queue('sync', { store: app.store }).pauseGroup('acme');
+    const outage = '3 of 3 attempts in mail failed';
+    await page.goto(app.url);
+    await expect(page.getByRole('link', { name: outage })).toBeVisible();
+    await expect(page.getByRole('link', { name: 'sync has 1 paused group' })).toBeVisible();
+    await expect.poll(() => received.join(), { timeout: 60_000 }).toContain(outage);
+
+    await page.getByRole('link', { name: 'Alerts' }).click();
+    const alert = page.getByRole('list', { name: 'Alerts' }).getByRole('listitem').filter({ hasText: outage });
+    await alert.getByRole('button', { name: 'Silence' }).click();
+    await alert.getByRole('button', { name: 'For a day' }).click();
+    await expect(alert).toContainText('Silenced by');
+    await alert.getByRole('button', { name: 'Silence' }).click();
+    await expectAccessible(page, 'alerts');
+    await alert.getByRole('button', { name: 'End silence' }).click();
+    await expect(alert).not.toContainText('Silenced by');
+
+    await page.getByRole('button', { name: 'Send a test' }).click();
+    await expect(page.getByText('The test message was delivered')).toBeVisible();
+    await page.goto(`${app.url}activity`);
+    await expect(page.getByRole('row', { name: 'Silence alert' })).toBeVisible();
+  });
+});

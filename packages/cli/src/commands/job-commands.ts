@@ -1,0 +1,194 @@
+import { type Command, Option } from '@commander-js/extra-typings';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
+import type { ImportCommand } from '../jobs/import-file.js';
+import { expandHome } from '../source/store-place.js';
+import type { Runner } from './runner.js';
+import { LIMIT, READS, REASON, storeCommand, WRITES } from './shared.js';
+import { parseChoice, parseDuration, parseInteger, parseLimit, parsePayload, UsageError } from './values.js';
+
+const QUEUE = 'the name of the queue';
+const NEW_QUEUE = new Option('--new-queue', 'accepts a new queue whose name resembles an existing one').default(false);
+
+const FILTER_SYNTAX = `
+Filters use the dashboard syntax. Quote terms that contain < or >.
+  dead webhooks   state:dead queue:webhooks   name:send-receipt   group:acme
+  error:timeout   payload.orderId=o-1   'age:<5m'   enqueued:2026-12-26
+  state:retrying   flow:ID   schedule:nightly   worker:web-1
+Any other text is searched in payloads, errors and names.`;
+
+export const JOB_COMMANDS = [
+  defineStats,
+  defineJobs,
+  defineChanges,
+  defineLimits,
+  definePause,
+  defineResume,
+  defineEnqueue,
+  defineExport,
+  defineImport,
+];
+
+function defineStats(program: Command, runner: Runner): void {
+  storeCommand(program, 'stats')
+    .summary('Counts jobs by queue and state')
+    .description(`Also shows which queues are paused. ${READS}`)
+    .action(async (store, options) => {
+      const { stats } = await import('../jobs/stats.js');
+      await runner.onStore('read', stats, { name: 'stats', store, ...options });
+    });
+}
+
+function defineJobs(program: Command, runner: Runner): void {
+  filterCommand(program, 'jobs')
+    .summary('Lists jobs, newest first')
+    .description(READS)
+    .addOption(LIMIT)
+    .action(async (store, filter, { tz: timeZone, ...options }) => {
+      const limit = parseLimit(options.limit);
+      const { listJobs } = await import('../jobs/list-jobs.js');
+      await runner.onStore('read', listJobs, { name: 'jobs', store, filter, timeZone, ...options, limit });
+    });
+}
+
+function defineChanges(program: Command, runner: Runner): void {
+  const changes = [
+    ['retry', 'Makes dead jobs ready again', 'Their attempts are reset to 0.'],
+    ['cancel', 'Cancels waiting and running jobs', 'This cannot be undone.'],
+  ] as const;
+  for (const [name, summary, details] of changes) {
+    filterCommand(program, name)
+      .summary(summary)
+      .description(`${details} Give ids, a filter or --all. To select jobs by text, write text:<words>. ${WRITES}`)
+      .option('--all', 'selects the jobs of every queue', false)
+      .option('--dry-run', 'only counts the jobs; works while an application has the directory open', false)
+      .addOption(REASON)
+      .action(async (store, filter, { tz: timeZone, ...options }) => {
+        const access = options.dryRun ? 'read' : 'write';
+        const { changeJobs } = await import('../jobs/change-jobs.js');
+        await runner.onStore(access, changeJobs, { name, store, filter, timeZone, ...options });
+      });
+  }
+}
+
+function defineLimits(program: Command, runner: Runner): void {
+  const maxGroups = STORE_LIMITS.pageRowsMax;
+  storeCommand(program, 'limits')
+    .summary("Shows a queue's limits and their use")
+    .description(`Also lists up to ${maxGroups} of its groups: held and paused ones, then the largest. ${READS}`)
+    .argument('<queue>', QUEUE)
+    .option('--prefix <text>', 'lists only the groups whose keys start with this text')
+    .addOption(LIMIT)
+    .action(async (store, queue, options) => {
+      const limit = parseLimit(options.limit);
+      if (limit > maxGroups) {
+        throw new UsageError(`--limit must be at most ${maxGroups}. Use --prefix to find a small group.`);
+      }
+      const { showLimits } = await import('../jobs/show-limits.js');
+      await runner.onStore('read', showLimits, { name: 'limits', store, queue, ...options, limit });
+    });
+}
+
+function definePause(program: Command, runner: Runner): void {
+  storeCommand(program, 'pause')
+    .summary('Pauses a queue or a group')
+    .description(`Workers start none of its jobs, but running jobs continue. ${WRITES}`)
+    .argument('<queue>', QUEUE)
+    .option('--group <key>', 'pauses only this group of the queue')
+    .option('--for <duration>', 'resumes automatically after this time, such as 30m')
+    .addOption(REASON)
+    .addOption(NEW_QUEUE)
+    .option('--new-group', 'accepts a new group whose name resembles an existing one')
+    .action(async (store, queue, { for: duration, ...options }) => {
+      const forMs = duration === undefined ? undefined : parseDuration('--for', duration);
+      const { pause } = await import('../jobs/pause.js');
+      await runner.onStore('write', pause, { name: 'pause', store, queue, forMs, ...options });
+    });
+}
+
+function defineResume(program: Command, runner: Runner): void {
+  storeCommand(program, 'resume')
+    .summary('Resumes a queue or a group')
+    .description(WRITES)
+    .argument('<queue>', QUEUE)
+    .option('--group <key>', 'resumes this group instead of the queue')
+    .addOption(REASON)
+    .action(async (store, queue, options) => {
+      const { resume } = await import('../jobs/pause.js');
+      await runner.onStore('write', resume, { name: 'resume', store, queue, ...options });
+    });
+}
+
+function defineEnqueue(program: Command, runner: Runner): void {
+  storeCommand(program, 'enqueue')
+    .summary('Enqueues a job and prints its id')
+    .description(`The application's schemas and job defaults do not apply. ${WRITES}`)
+    .argument('<queue>', QUEUE)
+    .argument('<name>', 'the name of the job')
+    .argument('<payload>', `a JSON value, such as '{"id":1}'`, parsePayload)
+    .option('--delay <duration>', 'starts the job no earlier than this, such as 30s or 2h')
+    .option('--priority <n>', 'lower numbers run first (default: 0)')
+    .option('--attempts <n>', 'the maximum number of attempts (default: 5)')
+    .option('--key <key>', 'a dedupe key: enqueues nothing while a job with this key is waiting or running')
+    .option('--group <key>', "the job's group, such as a tenant's id")
+    .option('--cost <n>', 'how many starts the job counts as in rate limits (default: 1)')
+    .addOption(NEW_QUEUE)
+    .action(async (store, queue, name, payload, { delay, priority, attempts, key, group, cost, ...options }) => {
+      const job = {
+        name,
+        payload,
+        ...(delay !== undefined && { delayMs: parseDuration('--delay', delay) }),
+        ...(priority !== undefined && { priority: parseInteger('--priority', priority) }),
+        ...(attempts !== undefined && { maxAttempts: parseInteger('--attempts', attempts) }),
+        ...(key !== undefined && { dedupe: { key } }),
+        ...(group !== undefined && { group }),
+        ...(cost !== undefined && { cost: parseInteger('--cost', cost) }),
+      };
+      const { enqueue } = await import('../jobs/enqueue.js');
+      await runner.onStore('write', enqueue, { name: 'enqueue', store, queue, job, ...options });
+    });
+}
+
+function defineExport(program: Command, runner: Runner): void {
+  filterCommand(program, 'export')
+    .summary('Writes jobs as JSON Lines or CSV')
+    .description(`Jobs are written oldest first, with their payloads. Secrets are not redacted. ${READS}`)
+    .option('--format <format>', 'jsonl for importing, or csv (default: csv for a .csv file, otherwise jsonl)')
+    .option('-o, --output <file>', 'a file that does not exist yet, or - for standard output', '-')
+    .action(async (store, filter, { tz: timeZone, ...options }) => {
+      if (options.output === '') throw new UsageError('--output needs the name of a file.');
+      const output = options.output === '-' ? undefined : expandHome(options.output);
+      const defaultFormat = /\.csv$/i.test(options.output) ? 'csv' : 'jsonl';
+      const format = parseChoice('--format', options.format?.toLowerCase() ?? defaultFormat, ['jsonl', 'csv']);
+      if (options.json && format === 'csv' && output === undefined) {
+        throw new UsageError('--json with CSV needs --output.');
+      }
+      const { exportFile } = await import('../jobs/export-file.js');
+      await runner.onStore('read', exportFile, { name: 'export', store, filter, timeZone, ...options, format, output });
+    });
+}
+
+function defineImport(program: Command, runner: Runner): void {
+  storeCommand(program, 'import')
+    .summary('Enqueues the jobs of a file')
+    .description(`Each line is a job, such as {"queue":"mail","name":"welcome","payload":{"userId":7}}.
+      If any line is invalid, nothing is written. Jobs that were imported before are skipped. ${WRITES}`)
+    .argument('<file>', 'a JSON Lines file, or - for standard input', expandHome)
+    .option('--dry-run', 'only checks the file; works while an application has the directory open', false)
+    .addOption(NEW_QUEUE)
+    .action(async (store, file, options) => {
+      const { importFile, importSource } = await import('../jobs/import-file.js');
+      const source = await importSource(file, runner.context);
+      await runner.onStore<ImportCommand>(
+        options.dryRun ? 'read' : 'write',
+        (input, opened, context) => importFile(input, source, opened, context),
+        { name: 'import', store, file, ...options },
+      );
+    });
+}
+
+function filterCommand(program: Command, name: string) {
+  return storeCommand(program, name)
+    .argument('[filter...]', 'job ids, or terms that must all match')
+    .option('--tz <zone>', "the time zone of dates in the filter, such as UTC (default: this machine's)")
+    .addHelpText('after', FILTER_SYNTAX);
+}

@@ -1,0 +1,155 @@
+import type { Command } from '@commander-js/extra-typings';
+import { storePlace } from '../source/store-place.js';
+import type { Runner } from './runner.js';
+import { JSON_OUTPUT, READS, SCHEMA, STORE, storeCommand } from './shared.js';
+import { parseChoice, parseDirectory, parseInteger, parseStore, UsageError } from './values.js';
+
+const NEW_DIRECTORY = 'an empty directory, or one that does not exist yet';
+const ROLES = ['viewer', 'operator', 'admin'] as const;
+const MAX_PORT = 65_535;
+
+export const STORAGE_COMMANDS = [
+  defineVerify,
+  defineRepair,
+  defineSnapshot,
+  defineSkipIds,
+  defineMove,
+  defineDump,
+  defineDashboard,
+];
+
+function defineVerify(program: Command, runner: Runner): void {
+  logCommand(program, 'verify')
+    .summary('Checks a log for damage')
+    .description(`Checks headers, frames, record checksums and the history of every job. Reports whether the log is
+      valid, ends with an incomplete write, or is damaged, and where.
+
+      ${READS} A write in progress may then look incomplete. An incomplete write exits with 0: it was never
+      acknowledged, unless the disk damaged it afterwards.`)
+    .addOption(JSON_OUTPUT)
+    .action(async (directory, options) => {
+      const { verify } = await import('../verify/verify.js');
+      await runner.run(verify, { name: 'verify', directory, ...options });
+    });
+}
+
+function defineRepair(program: Command, runner: Runner): void {
+  logCommand(program, 'repair')
+    .summary('Copies intact records to a new log')
+    .usage('[options] <dir> --to <new-dir>')
+    .description(`Reports what was lost, and saves the report in <new-dir> as repair-report.json. <dir> is never
+      modified. Jobs keep their ids, and new lease tokens are higher than all earlier ones.
+
+      Stop every process that uses <dir> first. Jobs whose completion was lost will run again; the report lists them.`)
+    .option('--to <new-dir>', `${NEW_DIRECTORY} (required)`)
+    .option('--dry-run', 'reports what would be lost, and writes nothing', false)
+    .addOption(JSON_OUTPUT)
+    .action(async (directory, { to, ...options }) => {
+      if (!to) throw new UsageError('--to <new-dir> is required. Give a directory for the repaired copy.');
+      const { repair } = await import('../repair/repair.js');
+      await runner.run(repair, { name: 'repair', directory, target: parseDirectory(to), ...options });
+    });
+}
+
+function defineSnapshot(program: Command, runner: Runner): void {
+  logCommand(program, 'snapshot')
+    .summary('Makes a backup of a log')
+    .description(`The backup includes everything that was acknowledged before the command started. The log is
+      verified first, and a damaged log is not copied. ${READS}
+
+      The backup can be opened as a store. It will not reuse any id or token that the original store assigns in its
+      next 1,000 opens.`)
+    .argument('<target>', NEW_DIRECTORY, parseDirectory)
+    .addOption(JSON_OUTPUT)
+    .action(async (directory, target, options) => {
+      const { snapshot } = await import('../snapshot/snapshot.js');
+      await runner.run(snapshot, { name: 'snapshot', directory, target, ...options });
+    });
+}
+
+function defineSkipIds(program: Command, runner: Runner): void {
+  storeCommand(program, 'skip-ids')
+    .summary('Prevents id reuse after a restore')
+    .description(`Makes new job ids and tokens skip those that were issued after a backup was made. Run it after
+      restoring a store and before starting the application: no process may have a directory open. Existing jobs keep
+      their ids, and it is harmless if the store would have detected the restore.`)
+    .action(async (store, options) => {
+      const { skipIds } = await import('../skip-ids/skip-ids.js');
+      await runner.run(skipIds, { name: 'skip-ids', store, ...options });
+    });
+}
+
+function defineMove(program: Command, runner: Runner): void {
+  program
+    .command('move')
+    .summary('Copies a store into an empty one')
+    .description(`Copies all jobs, with their ids and full state, and all schedules, limits and flows: from a log to
+      a database, from a database to a log, or between databases, in which case --schema applies to both. The copy is
+      atomic, and is committed only after everything has been read back and compared.
+
+      The source must not be in use, and is not modified. Do not open <to> until the move has finished. If a move is
+      interrupted, run it again: it removes the partial copy and starts over.`)
+    .argument('<from>', STORE, parseStore)
+    .argument('<to>', 'the directory or URL of the empty store', parseStore)
+    .option('--keep <n>', 'copies only the last n completed and cancelled jobs of each queue from a log')
+    .addOption(SCHEMA)
+    .addOption(JSON_OUTPUT)
+    .action(async (from, to, options) => {
+      if (from === to) throw new UsageError('<from> and <to> must be different stores.');
+      const isFromLog = storePlace(from) === 'directory';
+      if (isFromLog && storePlace(to) === 'directory') {
+        throw new UsageError('<from> and <to> are both directories. To copy a log, use holdfast snapshot.');
+      }
+      const keep = options.keep === undefined ? undefined : parseInteger('--keep', options.keep);
+      if (keep !== undefined && !isFromLog) throw new UsageError('--keep applies only when <from> is a directory.');
+      const { move } = await import('../move/move.js');
+      await runner.run(move, { name: 'move', from, to, ...options, keep });
+    });
+}
+
+function defineDump(program: Command, runner: Runner): void {
+  logCommand(program, 'dump')
+    .summary('Prints a log as JSON Lines')
+    .description(`Prints one line per segment header, frame and record, in order, with invisible characters escaped.
+      Damage and incomplete writes are reported on stderr, and the dump continues after damage. ${READS}`)
+    .option('--segment <n>', 'prints only this segment')
+    .option('--from <seq>', 'prints only frames from this sequence number on', '0')
+    .option('--job <id>', "prints only this job's records; takes a job id or the job's number in the log")
+    .option('--no-payload', 'omits payloads, results, the values of entries, and bodies that cannot be decoded')
+    .action(async (directory, { from, ...options }) => {
+      const segment = options.segment === undefined ? undefined : parseInteger('--segment', options.segment);
+      const fromSeq = parseInteger('--from', from);
+      const { dump } = await import('../dump/dump.js');
+      await runner.run(dump, { name: 'dump', directory, ...options, segment, fromSeq });
+    });
+}
+
+function defineDashboard(program: Command, runner: Runner): void {
+  program
+    .command('dashboard')
+    .summary('Serves the dashboard locally')
+    .description(`Listens on 127.0.0.1 until you press Ctrl-C, and prints its URL. The URL contains a token that
+      gives access to anyone who has it.
+
+      If an application shares the directory, the dashboard connects to it and never takes the log over. While the
+      application is stopped, or if it has exclusive access, the dashboard is read-only: it checks the log for changes
+      every 5 seconds, rejects all actions and writes nothing.
+
+      If the directory is not in use, this command opens it, and hands it over when an application that shares it
+      starts. An application that needs exclusive access cannot open it meanwhile.`)
+    .argument('<store>', STORE, parseStore)
+    .option('--port <n>', 'the port to listen on, or 0 for any free port', '0')
+    .option('--role <role>', `the role of anyone who opens the URL: ${ROLES.join(', ')}`, 'admin')
+    .option('--read-only', 'only reads the files of a directory, even if changes are possible', false)
+    .addOption(SCHEMA)
+    .action(async (store, options) => {
+      const port = parseInteger('--port', options.port, MAX_PORT);
+      const role = parseChoice('--role', options.role, ROLES);
+      const { dashboard } = await import('../dashboard/dashboard.js');
+      await runner.run(dashboard, { name: 'dashboard', store, ...options, port, role });
+    });
+}
+
+function logCommand(program: Command, name: string) {
+  return program.command(name).argument('<dir>', 'the directory of the log', parseDirectory);
+}

@@ -1,0 +1,21 @@
+import type { JobStore } from '@holdfast/contract';
+import { checkedActor } from '@holdfast/contract/rules';
+import { type ActingPerson, actingPerson, Operator } from '@holdfast/core/internal/operator';
+import type { CommandContext } from './command-context.js';
+
+/** The operator actions on a store. Each is recorded in the audit trail. */
+export function actionsOn(store: JobStore, { err, now }: CommandContext): Operator['actions'] {
+  const clock = { now, monotonicMs: () => performance.now() };
+  // The application that owns the store may be of an older release than this command.
+  return new Operator({ store, clock, keepLogFormat: true, warn: (message) => err.line(message, 'warning') }).actions;
+}
+
+/**
+ * The person who runs a command. Whoever can open the store can do anything to it, and so counts as an admin.
+ * @throws InvalidArgumentError if the reason is too long to store
+ */
+export function commandUser({ user }: CommandContext, reason?: string): ActingPerson {
+  const person = actingPerson({ actor: user ? `cli:${user}` : 'cli', role: 'admin' }, reason);
+  checkedActor(person);
+  return person;
+}

@@ -1,0 +1,27 @@
+import { skipLogIds } from '@holdfast/core/internal/log-tools';
+import type { CommandContext } from '../command-context.js';
+import { EXIT, type ExitCode } from '../exit-code.js';
+import type { StoreCommand } from '../source/run-on-store.js';
+import { storePlace } from '../source/store-place.js';
+
+/** Keeps a restored store from reusing the ids and tokens that the original issued after the backup. */
+export async function skipIds(
+  { store, schema, json }: StoreCommand<'skip-ids'>,
+  { out }: CommandContext,
+): Promise<ExitCode> {
+  if (storePlace(store) === 'directory') skipLogIds(store);
+  else await skipInDatabase(store, schema);
+  if (json) out.jsonLines({ skipped: true });
+  else out.line('New job ids and tokens will skip those issued since the backup. You can start the application.');
+  await out.flush();
+  return EXIT.ok;
+}
+
+async function skipInDatabase(url: string, schema: string | undefined): Promise<void> {
+  const options = {
+    connectionString: url.replace(/^mariadb:/i, 'mysql:'),
+    ...(schema === undefined ? {} : { schema }),
+  };
+  if (storePlace(url) === 'postgres') await (await import('@holdfast/store-postgres/moving')).skipPostgresIds(options);
+  else await (await import('@holdfast/store-mysql/moving')).skipMysqlIds(options);
+}

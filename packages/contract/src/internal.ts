@@ -1,0 +1,30 @@
+// Internal: only for Holdfast's own packages. Any release can change these names.
+
+export { inWords, receivedValue, typeOnly } from './described-value.js';
+export { mustBe, oneOf, unknownOption } from './messages.js';
+export { type BackgroundTask, BackgroundTasks, backgroundTasksOf } from './rules/background/background-tasks.js';
+export { publishedFailures, publishFailures } from './rules/background/published-failures.js';
+export {
+  DEATH_NOTICE_KEPT_MS,
+  DEATHS_NAMESPACE,
+  type DeathNotice,
+  deathEntry,
+  deathValue,
+  lastDeathKey,
+  parseDeath,
+} from './rules/death-notices.js';
+export { HISTORY_NAMESPACE } from './rules/history.js';
+export { matchesRelations, relationIn } from './rules/job-relations.js';
+export { FLOW_ID_LENGTH, isFlowMemberTag } from './rules/notices.js';
+export { checkQueueRetention, flowBoundsOf } from './rules/retention.js';
+export {
+  RETENTION_NAMESPACE,
+  RetentionSettings,
+  retentionKey,
+  retentionText,
+  withSavedRetention,
+} from './rules/stored-retention.js';
+export { checkBoolean, checkOneOf } from './rules/validation/calls.js';
+export { type OptionKinds, readFlag, readOptions, warnUnknownOptions } from './rules/validation/options.js';
+export { invalidArgument, invalidValue, type NamedValue, optionOf, optionsOf } from './rules/validation/subject.js';
+export { payloadProblem, tooLarge } from './rules/validation/text.js';

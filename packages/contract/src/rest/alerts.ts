@@ -1,0 +1,57 @@
+import type { AttentionItem } from './attention.js';
+import type { ServerTime } from './shared.js';
+
+/** One occurrence of a warning, from when it fired until it cleared. */
+export interface Alert {
+  readonly id: string;
+  /** Identifies the condition. It is the same each time that the condition occurs. */
+  readonly key: string;
+  readonly kind: AttentionItem['kind'];
+  readonly tone: AttentionItem['tone'];
+  /** A redacted description of the condition when the alert fired. */
+  readonly text: string;
+  readonly queue?: string;
+  readonly firedAtMs: number;
+  /** Absent while the alert is firing. */
+  readonly clearedAtMs?: number;
+}
+
+/** The body of a webhook request, and the argument of `notify`. Its texts are escaped for Slack. */
+export interface AlertMessage {
+  /** The same for every attempt to deliver this message. */
+  readonly id: string;
+  readonly text: string;
+  /** The alerts that have fired or cleared since the previous message, oldest first. Empty in a test message. */
+  readonly alerts: readonly Alert[];
+}
+
+/** GET alerts?fromMs&toMs&queue&limit: the alerts that were firing at any time in the range. */
+export interface AlertsResponse extends ServerTime {
+  /** Whether a process that sends alerts has checked this store within the last 15 minutes. */
+  readonly configured: boolean;
+  /** Firing alerts and then cleared ones, each newest first. */
+  readonly alerts: readonly Alert[];
+  readonly more: boolean;
+  readonly silences: readonly { readonly key: string; readonly untilMs: number; readonly actor: string }[];
+  /** Why the latest message has not been delivered. It is being retried. */
+  readonly deliveryError?: string;
+}
+
+/** POST alerts/silence (operator): sends nothing about a condition for a time. */
+export interface SilenceAlertBody {
+  readonly key: string;
+  /** At most 30 days. 0 ends the silence. */
+  readonly durationMs: number;
+  readonly reason?: string;
+}
+
+export interface SilenceAlertResponse extends ServerTime {
+  readonly untilMs: number;
+}
+
+/** POST alerts/test (operator): sends a test message once, and waits up to 25 seconds for the outcome. */
+export interface TestAlertResponse extends ServerTime {
+  readonly delivered: boolean;
+  /** Present unless the message was delivered. */
+  readonly error?: string;
+}

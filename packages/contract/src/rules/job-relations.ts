@@ -1,0 +1,25 @@
+/** The filter fields that relate a job to a flow, a schedule or a worker. */
+import type { JobHeaders } from '../job.js';
+import type { JobFilter } from '../job-selection.js';
+import { scheduleOfHeaders } from './schedule-header.js';
+
+const RELATIONS = ['flow', 'schedule', 'worker'] as const;
+
+interface JobRelations {
+  readonly noticeTag?: string | null | undefined;
+  readonly headers?: JobHeaders | undefined;
+  readonly lastWorker?: string | null | undefined;
+}
+
+/** The first field of the filter that requires `capabilities.filtersRelations`. */
+export function relationIn(filter: JobFilter): (typeof RELATIONS)[number] | undefined {
+  return RELATIONS.find((field) => filter[field] !== undefined);
+}
+
+export function matchesRelations(job: JobRelations, { flow, schedule, worker }: JobFilter): boolean {
+  return (
+    (flow === undefined || job.noticeTag?.split('.', 1)[0] === flow) &&
+    (schedule === undefined || scheduleOfHeaders(job.headers)?.key === schedule) &&
+    (worker === undefined || job.lastWorker === worker)
+  );
+}

@@ -1,0 +1,69 @@
+/** Reads and changes the death notices of a store. */
+import type { Entry, EntryStore, EntryWrite } from '@holdfast/contract';
+import {
+  DEATH_NOTICE_KEPT_MS,
+  DEATHS_NAMESPACE,
+  type DeathNotice,
+  deathValue,
+  parseDeath,
+} from '@holdfast/contract/internal';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
+
+/** How long other workers leave a claimed notice alone. */
+export const CLAIM_MS = 60_000;
+
+export type StoredDeath = DeathNotice & Pick<Entry, 'key' | 'version'>;
+
+/** The time until a notice can be claimed. A clock that was set far back ends the claim instead of prolonging it. */
+export function claimedForMs({ claim }: DeathNotice, nowMs: number): number {
+  return claim === undefined || Math.abs(nowMs - claim.atMs) >= CLAIM_MS ? 0 : claim.atMs + CLAIM_MS - nowMs;
+}
+
+/** Claims all of the notices, or none if one has changed since it was read. */
+export async function claimDeaths(store: EntryStore, deaths: readonly StoredDeath[], nowMs: number): Promise<boolean> {
+  const writes = deaths.map((death) => {
+    const claim = { count: (death.claim?.count ?? 0) + 1, atMs: nowMs };
+    return renewal(death, deathValue({ ...death, claim }), nowMs);
+  });
+  return (await store.commit({ writes, essential: true })).outcome === 'committed';
+}
+
+export async function deleteDeaths(store: EntryStore, deaths: readonly StoredDeath[]): Promise<void> {
+  await store.commit({ writes: deaths.map(deletion), essential: true });
+}
+
+/**
+ * Deletes a batch of the due notices whose jobs are no longer dead, and keeps the others for another period. The
+ * retention of dead jobs therefore bounds the notices that no worker handles.
+ * @param isHandled whether a worker is going to report the notice, which is then kept
+ */
+export async function expireDeaths(
+  store: EntryStore,
+  isHandled: (notice: DeathNotice) => boolean,
+): Promise<{ expired: DeathNotice[]; more: boolean }> {
+  const query = { namespace: DEATHS_NAMESPACE, due: true, limit: STORE_LIMITS.entriesMax } as const;
+  const { entries, more, nowMs } = await store.entries(query);
+  if (entries.length === 0) return { expired: [], more };
+  const notices = entries.map(({ value }) => parseDeath(value));
+  const readable = notices.filter((notice) => notice !== undefined);
+  const states = await store.jobStates(readable.map(({ job }) => job.id));
+  const kept = new Set<DeathNotice | undefined>(
+    readable.filter((notice, index) => states[index] === 'dead' || isHandled(notice)),
+  );
+  const writes = entries.map((entry, index) =>
+    kept.has(notices[index]) ? renewal(entry, entry.value, nowMs) : { ...deletion(entry), ifVersion: entry.version },
+  );
+  // Renewals recur, so they must not use up the reserve of a full disk.
+  const { outcome } = await store.commit({ writes, essential: kept.size < entries.length });
+  if (outcome === 'conflict') return { expired: [], more: true };
+  return { expired: readable.filter((notice) => !kept.has(notice)), more };
+}
+
+function renewal({ key, version }: Pick<Entry, 'key' | 'version'>, value: string, nowMs: number): EntryWrite {
+  const dueAtMs = Math.ceil(nowMs) + DEATH_NOTICE_KEPT_MS;
+  return { namespace: DEATHS_NAMESPACE, key, value, dueAtMs, ifVersion: version };
+}
+
+function deletion({ key }: Pick<Entry, 'key'>): EntryWrite {
+  return { namespace: DEATHS_NAMESPACE, key, value: null };
+}

@@ -1,0 +1,140 @@
+import { type Clock, type EntryPage, type EntryStore, HoldfastError } from '@holdfast/contract';
+import {
+  type BackgroundTask,
+  backgroundTasksOf,
+  DEATHS_NAMESPACE,
+  type DeathNotice,
+  lastDeathKey,
+  parseDeath,
+} from '@holdfast/contract/internal';
+import { Alarm } from '../runtime/alarm.js';
+import { retryPauseMs } from '../runtime/delays.js';
+import { claimedForMs, expireDeaths, type StoredDeath } from './death-table.js';
+
+export interface DeathRecipient {
+  readonly isBusy: boolean;
+  handles(job: DeathNotice['job']): boolean;
+  /** Reports the first few of these deaths, and is busy until it is done. Never rejects. */
+  report(deaths: readonly StoredDeath[], nowMs: number): Promise<void>;
+}
+
+const PAGE_NOTICES = 100;
+/** The longest sleep, and the interval at which notices expire. New notices end the sleep. */
+const MAINTENANCE_MS = 3_600_000;
+
+/** Finds the death notices of a store and hands them to this process's workers, which share one watch. */
+export class DeathWatch {
+  readonly #store: EntryStore;
+  readonly #clock: Clock;
+  readonly #changes: Alarm;
+  readonly #task: BackgroundTask;
+  readonly #recipients = new Set<DeathRecipient>();
+  #unsubscribe: (() => void) | undefined;
+  #nextExpiryMs = Number.NEGATIVE_INFINITY;
+  #isStopped = false;
+
+  constructor(store: EntryStore, clock: Clock) {
+    this.#store = store;
+    this.#clock = clock;
+    this.#changes = new Alarm(clock, true);
+    this.#task = backgroundTasksOf(store).create('check for unreported dead jobs');
+  }
+
+  add(recipient: DeathRecipient): void {
+    this.#recipients.add(recipient);
+    this.#changes.ring();
+  }
+
+  remove(recipient: DeathRecipient): void {
+    this.#recipients.delete(recipient);
+  }
+
+  /** Resolves after `stop`. Never rejects. */
+  async start(): Promise<void> {
+    let failures = 0;
+    for (let sleepMs = MAINTENANCE_MS; ; ) {
+      await this.#changes.sleep(sleepMs);
+      if (this.#isStopped) return;
+      try {
+        this.#unsubscribe ??= this.#store.onEntriesChanged(DEATHS_NAMESPACE, () => this.#changes.ring());
+        sleepMs = await this.#scan();
+        failures = 0;
+        this.#task.succeeded();
+      } catch (error) {
+        if (error instanceof HoldfastError && error.code === 'STORE_CLOSED') this.stop();
+        if (!this.#isStopped) this.#task.failed(error);
+        sleepMs = retryPauseMs(++failures);
+      }
+    }
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#task.reset();
+    this.#unsubscribe?.();
+    this.#changes.ring();
+  }
+
+  /** Costs one query if there are no notices. @returns the time until the next scan */
+  async #scan(): Promise<number> {
+    // The end of a report starts the next scan.
+    if (this.#areAllBusy()) return MAINTENANCE_MS;
+    const query = { namespace: DEATHS_NAMESPACE, prefix: '', limit: PAGE_NOTICES };
+    let page = await this.#store.entries(query);
+    if (page.entries.length === 0) return MAINTENANCE_MS;
+    let sleepMs = this.#distribute(page);
+    while (page.more && !this.#isStopped && !this.#areAllBusy()) {
+      page = await this.#store.entries({ ...query, after: this.#cursorAfter(page) });
+      sleepMs = Math.min(sleepMs, this.#distribute(page));
+    }
+    if (!this.#isStopped && this.#clock.monotonicMs() >= this.#nextExpiryMs) await this.#expire();
+    return sleepMs;
+  }
+
+  /** @returns the time until the first claim of another worker lapses */
+  #distribute({ entries, nowMs }: EntryPage): number {
+    const batches = new Map<DeathRecipient, StoredDeath[]>();
+    let sleepMs = MAINTENANCE_MS;
+    for (const { key, version, value } of entries) {
+      const notice = parseDeath(value);
+      const recipient = notice && this.#recipientOf(notice);
+      if (notice === undefined || recipient === undefined) continue;
+      const waitMs = claimedForMs(notice, nowMs);
+      if (waitMs > 0) sleepMs = Math.min(sleepMs, waitMs);
+      else batches.set(recipient, [...(batches.get(recipient) ?? []), { ...notice, key, version }]);
+    }
+    for (const [recipient, deaths] of batches) void recipient.report(deaths, nowMs).then(() => this.#changes.ring());
+    return sleepMs;
+  }
+
+  /** Skips the rest of a job name that no worker here can take now, so that its backlog costs one page. */
+  #cursorAfter({ entries }: EntryPage): string {
+    const { key, value } = entries.at(-1)!;
+    const notice = parseDeath(value);
+    return notice !== undefined && this.#recipientOf(notice) === undefined ? lastDeathKey(notice) : key;
+  }
+
+  #areAllBusy(): boolean {
+    return [...this.#recipients].every(({ isBusy }) => isBusy);
+  }
+
+  #recipientOf({ job }: DeathNotice): DeathRecipient | undefined {
+    for (const recipient of this.#recipients) if (!recipient.isBusy && recipient.handles(job)) return recipient;
+    return undefined;
+  }
+
+  async #expire(): Promise<void> {
+    const isHandled = ({ job }: DeathNotice) =>
+      this.#isStopped || [...this.#recipients].some((one) => one.handles(job));
+    const { expired, more } = await expireDeaths(this.#store, isHandled);
+    if (more) this.#changes.ring();
+    else this.#nextExpiryMs = this.#clock.monotonicMs() + MAINTENANCE_MS;
+    if (expired[0] === undefined) return;
+    const { job, error } = expired[0];
+    const others = expired.length > 1 ? ` The same applies to ${expired.length - 1} more.` : '';
+    backgroundTasksOf(this.#store).logger.error(
+      `Job ${job.id} (${job.queue}/${job.name}) died of ${error.class} over a day ago, and no worker with a handler ` +
+        `for it has reported that. It has since been deleted or retried, so its dead event is dropped.${others}`,
+    );
+  }
+}

@@ -1,0 +1,142 @@
+import type { DependencyOutcome, FlowCounts, FlowId } from '@holdfast/contract';
+import type { Notice } from '@holdfast/contract/rules';
+import type { PayloadCodec } from '../codecs/payload-codec.js';
+import { warnOnce } from '../runtime/warn-once.js';
+import { countsOf } from './flow-view.js';
+import { checkStart, postponeOnStoreFailure, type StartCheckStore } from './start-check.js';
+import { EntryLoader } from './storage/entry-loader.js';
+import type { FlowTag } from './storage/flow-keys.js';
+import { CALLBACK_KEY } from './storage/flow-records.js';
+import { type Member, StoredFlow } from './storage/stored-flow.js';
+
+/** Results are at most 256 KiB, so a page holds at most 64 MiB. */
+const PAGE_DEPENDENCIES = 250;
+
+/** The flow or batch of a job. A job that was added to a batch has no key. */
+export interface JobFlowRef {
+  readonly id: FlowId;
+  readonly key?: string;
+}
+
+/** The methods with which a handler reads its job's flow or batch. */
+export interface FlowMethods {
+  /**
+   * Reads how the jobs in this job's `after` ended, by key. Results are decoded with the worker's codec, and are
+   * available even if those jobs are no longer retained. Empty for a job without dependencies.
+   * @typeParam Results Maps keys to result types. It is not checked.
+   */
+  dependencies<Results extends object = Record<string, unknown>>(): Promise<{
+    readonly [Key in keyof Results]: DependencyOutcome<Results[Key]>;
+  }>;
+
+  /** Yields what `dependencies` returns, in the order of `after`, without holding all results in memory. */
+  eachDependency<Result = unknown>(): AsyncIterable<readonly [key: string, outcome: DependencyOutcome<Result>]>;
+
+  /** Reads the counts of this job's batch, which do not include the callback. `undefined` outside a batch. */
+  batch(): Promise<FlowCounts | undefined>;
+}
+
+export interface DependencyPage {
+  readonly outcomes: readonly (readonly [string, DependencyOutcome])[];
+  readonly more: boolean;
+}
+
+/** The reads behind `FlowMethods`. An isolate forwards them to its worker. */
+export interface FlowReads {
+  dependencyPage(from: number): Promise<DependencyPage>;
+  batchCounts(): Promise<FlowCounts | undefined>;
+}
+
+export const NO_FLOW: FlowReads = {
+  dependencyPage: async () => ({ outcomes: [], more: false }),
+  batchCounts: async () => undefined,
+};
+
+export function flowMethods(reads: FlowReads): FlowMethods {
+  async function* eachDependency(): AsyncGenerator<readonly [string, DependencyOutcome]> {
+    for (let from = 0, more = true; more; ) {
+      const page = await reads.dependencyPage(from);
+      yield* page.outcomes;
+      from += page.outcomes.length;
+      more = page.more;
+    }
+  }
+  async function dependencies(): Promise<Record<string, DependencyOutcome>> {
+    const outcomes = [];
+    for await (const outcome of eachDependency()) outcomes.push(outcome);
+    return Object.fromEntries(outcomes);
+  }
+  return { dependencies, eachDependency, batch: () => reads.batchCounts() } as FlowMethods;
+}
+
+/** Reads the flow of one job from the store. The reads throw FlowNotFoundError if the flow is no longer kept. */
+export class MemberReads implements FlowReads {
+  readonly #store: StartCheckStore;
+  readonly #codec: PayloadCodec;
+  #tag: FlowTag;
+
+  constructor(store: StartCheckStore, codec: PayloadCodec, tag: FlowTag) {
+    this.#store = store;
+    this.#codec = codec;
+    this.#tag = tag;
+  }
+
+  get flow(): JobFlowRef {
+    const { id, key } = this.#tag;
+    return key === undefined ? { id } : { id, key };
+  }
+
+  /** Whether `prepare` must resolve before the handler is called. */
+  get needsPreparation(): boolean {
+    const { index, key } = this.#tag;
+    return index !== undefined && (key === undefined || key === CALLBACK_KEY);
+  }
+
+  /** Completes `flow` with the key, and checks that the job may start. @throws what `checkStart` throws */
+  prepare(log: (line: string) => void): Promise<void> {
+    return this.#prepare(log).catch((error) => postponeOnStoreFailure(error, log));
+  }
+
+  async #prepare(log: (line: string) => void): Promise<void> {
+    const { id, index } = this.#tag;
+    const flow = await StoredFlow.find(new EntryLoader(this.#store), id);
+    if (flow === undefined || index === undefined) return;
+    await flow.load([index]);
+    this.#tag = { id, index, key: flow.member(index).key };
+    await checkStart(this.#store, flow, flow.member(index), log);
+  }
+
+  async dependencyPage(from: number): Promise<DependencyPage> {
+    const { id, index } = this.#tag;
+    if (index === undefined) return NO_FLOW.dependencyPage(from);
+    const flow = await StoredFlow.require(new EntryLoader(this.#store), id);
+    await flow.load([index]);
+    const { after } = flow.member(index);
+    const indexes = after.slice(from, from + PAGE_DEPENDENCIES);
+    const outcomes = (await flow.endings(indexes)).map((ending, position) => {
+      const member = flow.member(indexes[position]!);
+      return [member.key, this.#outcomeOf(member, ending)] as const;
+    });
+    return { outcomes, more: from + indexes.length < after.length };
+  }
+
+  async batchCounts(): Promise<FlowCounts | undefined> {
+    const flow = await StoredFlow.require(new EntryLoader(this.#store), this.#tag.id);
+    return flow.head.kind === 'batch' ? countsOf(flow.head, flow.intake) : undefined;
+  }
+
+  #outcomeOf({ jobId, queue, name }: Member, ending: Notice | undefined): DependencyOutcome {
+    if (ending?.event === 'dead') return { jobId, state: 'dead', error: ending.error };
+    if (ending?.event !== 'completed') return { jobId, state: 'cancelled' };
+    if (ending.resultLost) {
+      const problem = `A job is running without the result of its dependency ${queue}/${name}, which was not stored.`;
+      warnOnce(this.#store, 'lost result', `${problem} Check resultLost before you use a dependency's result.`);
+      return { jobId, state: 'completed', resultLost: true };
+    }
+    return {
+      jobId,
+      state: 'completed',
+      ...(ending.result !== undefined && { result: this.#codec.decode(ending.result) }),
+    };
+  }
+}

@@ -1,0 +1,177 @@
+import type {
+  ActionOrigin,
+  ActionOutcome,
+  EntryStore,
+  FlowId,
+  JobDetail,
+  JobFilter,
+  JobId,
+  JobRow,
+  JobStore,
+  JobsInState,
+} from '@holdfast/contract';
+import { STORE_LIMITS as LIMITS, supportsFlows } from '@holdfast/contract/rules';
+import { readPrefix } from '../runtime/read-entries.js';
+import { chunksOf } from './chunks.js';
+import { reconcileDeletions } from './coordinator/reconcile.js';
+import { sortByDependencies } from './dependency-order.js';
+import { NO_OUTCOME, sumOfOutcomes } from './flow-actions.js';
+import { hasDependencies } from './flow-view.js';
+import { EntryLoader } from './storage/entry-loader.js';
+import { FLOWS_NAMESPACE, flowIdOfKey, HEAD_PREFIX, parseTag } from './storage/flow-keys.js';
+import { readableHead } from './storage/flow-records.js';
+import { StoredFlow } from './storage/stored-flow.js';
+
+/** A store changes this many jobs at once, and reading them costs less than searching the flows. */
+const FEW_JOBS = 100;
+const FLOWS_PER_READ = 100;
+
+type Store = Pick<JobStore, 'job' | 'redrive' | 'remove'> &
+  Partial<Pick<JobStore, 'capabilities' | 'browse'> & EntryStore>;
+type Jobs = { readonly ids: readonly JobId[] } | { readonly all: JobsInState };
+
+/** Lets tools that select jobs, rather than flows, respect dependencies. */
+export class JobDependencies {
+  readonly #store: Store;
+  /** Absent if the store does not support flows. */
+  readonly #entries: EntryStore | undefined;
+
+  constructor(store: Store) {
+    this.#store = store;
+    this.#entries = supportsFlows(store) ? store : undefined;
+  }
+
+  /**
+   * Whether the job has an `after` or is a batch's callback, unless it died after all its dependencies had completed.
+   * If its flow is damaged or no longer kept, only a job that has never started counts.
+   */
+  async isDependant(job: Pick<JobDetail, 'noticeTag' | 'state' | 'attempts'>): Promise<boolean> {
+    const { id, index } = parseTag(job.noticeTag) ?? {};
+    if (id === undefined || index === undefined || this.#entries === undefined) return false;
+    const loader = new EntryLoader(this.#entries);
+    const read = StoredFlow.require(loader, id).then(async (flow) => {
+      await flow.load([index]);
+      const member = flow.member(index);
+      const failedItself = job.state === 'dead' && job.attempts > 0 && member.ifFailed === 'stop';
+      return hasDependencies(flow, member) && !failedItself;
+    });
+    return (await loader.unlessDamaged(read)) ?? job.attempts === 0;
+  }
+
+  /**
+   * The order in which to retry jobs a few at a time: oldest first, for ordered groups, except that a job which runs
+   * despite dead dependencies comes after those.
+   */
+  async retryOrder(
+    jobs: { readonly ids: readonly JobId[] } | { readonly filters: readonly JobFilter[] },
+    signal?: AbortSignal,
+  ): Promise<JobId[]> {
+    // The ids of the included stores end in a counter.
+    const byNumber = new Intl.Collator('en', { numeric: true }).compare;
+    const ids = 'ids' in jobs ? jobs.ids.toSorted(byNumber) : await this.#oldestFirst(jobs.filters, signal);
+    return ids.length < 2 ? ids : movedToEnd(ids, await this.#runningInAnyCase());
+  }
+
+  /** Like `JobStore.redrive`, but no job is retried before its dependencies. */
+  async redrive(jobs: Jobs, by: ActionOrigin): Promise<ActionOutcome> {
+    const store = this.#store;
+    const needsOrder = 'ids' in jobs ? jobs.ids?.length > FEW_JOBS : store.browse !== undefined;
+    const last = needsOrder ? await this.#runningInAnyCase() : [];
+    if (last.length === 0) return store.redrive(jobs, by);
+    if ('ids' in jobs) return store.redrive({ ids: movedToEnd(jobs.ids, last) }, by);
+    let outcome = NO_OUTCOME;
+    for (const ids of chunksOf(movedToEnd(await this.#oldestFirst([jobs.all]), last), LIMITS.pieceJobsMax)) {
+      outcome = sumOfOutcomes(outcome, await store.redrive({ ids }, by));
+    }
+    return outcome;
+  }
+
+  /** Like `JobStore.remove`, followed by `afterRemoval`. */
+  async remove(jobs: Jobs, by: ActionOrigin): Promise<ActionOutcome> {
+    const areFew = 'ids' in jobs && Array.isArray(jobs.ids) && jobs.ids.length <= FEW_JOBS;
+    const flows = areFew ? await this.#flowsOfDead(jobs.ids) : undefined;
+    const outcome = await this.#store.remove(jobs, by);
+    if (outcome.done > 0) await this.afterRemoval(flows);
+    return outcome;
+  }
+
+  /** Has the dependants of deleted dead jobs cancelled, in these flows or in all. */
+  async afterRemoval(ids?: readonly FlowId[]): Promise<void> {
+    for await (const flows of this.#read(ids ?? (await this.#flowsWithDeadJobs()))) {
+      await Promise.all(flows.map((flow) => reconcileDeletions(this.#entries!, flow)));
+    }
+  }
+
+  async #oldestFirst(filters: readonly JobFilter[], signal?: AbortSignal): Promise<JobId[]> {
+    const jobs: Pick<JobRow, 'id' | 'enqueuedAtMs'>[] = [];
+    for (const filter of filters) {
+      let cursor: string | undefined;
+      do {
+        signal?.throwIfAborted();
+        const page = await this.#store.browse!(filter, { limit: LIMITS.pageRowsMax, ...(cursor && { cursor }) });
+        for (const { id, enqueuedAtMs } of page.rows) jobs.push({ id, enqueuedAtMs });
+        cursor = page.next;
+      } while (cursor !== undefined);
+    }
+    jobs.reverse().sort((one, other) => one.enqueuedAtMs - other.enqueuedAtMs);
+    return jobs.map(({ id }) => id);
+  }
+
+  /** The jobs that may have run despite a dead dependency, in dependency order. */
+  async #runningInAnyCase(): Promise<JobId[]> {
+    const ids: JobId[] = [];
+    for await (const flows of this.#read(await this.#flowsWithDeadJobs())) {
+      for (const flow of flows) {
+        const members = await flow.loadAll();
+        for (const index of sortByDependencies(members.map(({ after }) => after)).order ?? []) {
+          if (members[index]!.ifFailed === 'run') ids.push(members[index]!.jobId);
+        }
+      }
+    }
+    return ids;
+  }
+
+  /** Returns `undefined` if a job cannot be read, which must not prevent its removal. */
+  async #flowsOfDead(ids: readonly JobId[]): Promise<FlowId[] | undefined> {
+    const flows = new Set<FlowId>();
+    try {
+      for (const [position, state] of (await this.#entries?.jobStates(ids))?.entries() ?? []) {
+        const tag = state === 'dead' ? parseTag((await this.#store.job(ids[position]!))?.noticeTag) : undefined;
+        if (tag !== undefined) flows.add(tag.id);
+      }
+      return [...flows];
+    } catch {
+      return undefined;
+    }
+  }
+
+  async #flowsWithDeadJobs(): Promise<FlowId[]> {
+    const ids: FlowId[] = [];
+    for await (const { entries } of this.#entries ? readPrefix(this.#entries, FLOWS_NAMESPACE, HEAD_PREFIX) : []) {
+      for (const { key, value } of entries) if (readableHead(value)?.ended.dead) ids.push(flowIdOfKey(key));
+    }
+    return ids;
+  }
+
+  /** Leaves out the flows that are deleted meanwhile or cannot be decoded. The coordinator reports the latter. */
+  async *#read(ids: readonly FlowId[]): AsyncGenerator<StoredFlow[]> {
+    for (const chunk of chunksOf(ids, FLOWS_PER_READ)) {
+      const loader = new EntryLoader(this.#entries!);
+      const reads = await Promise.allSettled(
+        chunk.map(async (id) => {
+          const flow = await StoredFlow.require(loader, id);
+          await flow.loadAll();
+          return flow;
+        }),
+      );
+      if (loader.failure !== undefined) throw loader.failure.error;
+      yield reads.flatMap((read) => (read.status === 'fulfilled' ? [read.value] : []));
+    }
+  }
+}
+
+function movedToEnd(ids: readonly JobId[], last: readonly JobId[]): JobId[] {
+  const ordered = new Set(ids);
+  for (const id of last) if (ordered.delete(id)) ordered.add(id);
+  return [...ordered];
+}

@@ -1,0 +1,207 @@
+import { createHash, randomUUID } from 'node:crypto';
+import {
+  BatchSealedError,
+  type CommitResult,
+  type EntryWrite,
+  type FlowId,
+  FlowNotFoundError,
+  InvalidArgumentError,
+  type JobId,
+  type LeaseToken,
+  type NewJob,
+  RequestMismatchError,
+} from '@holdfast/contract';
+import {
+  checkedCommit,
+  checkNewJobs,
+  describedValue,
+  STORE_LIMITS as LIMITS,
+  requestFingerprint,
+} from '@holdfast/contract/rules';
+import { readPrefix } from '../../runtime/read-entries.js';
+import { chunksOf } from '../chunks.js';
+import type { CheckedFlowStore } from '../flow-support.js';
+import { FLOWS_NAMESPACE, flowKeys, isFlowId } from '../storage/flow-keys.js';
+import { AT_ONCE, guardedWrite, type Intake } from '../storage/flow-records.js';
+import { orderedQueues } from './ordered-queues.js';
+
+const QUEUES_LISTED = 100;
+
+export interface BatchAddOptions {
+  /** Makes the call safe to repeat, for as long as the batch is kept. */
+  readonly requestId?: string;
+  /**
+   * The running job of this batch whose handler makes the call. It may add jobs to the sealed batch while its attempt
+   * holds the lease.
+   */
+  readonly from?: { readonly id: JobId; readonly attempt: number; readonly token?: LeaseToken };
+}
+
+/** Numbers the successful `add` calls of one handle, so that a producer that starts again repeats their request ids. */
+export interface AddSequence {
+  next: number;
+  /** The latest failure. Calls that were queued behind it fail too, because they would take its number. */
+  failure?: { readonly error: unknown };
+}
+
+interface StoredIntake {
+  readonly intake: Intake;
+  readonly version: string;
+  readonly dueAtMs: number | undefined;
+  readonly nowMs: number;
+}
+
+/** Adds jobs to batches and seals them. Both compare the version of the intake, as does the release of the callback. */
+export class BatchWriter {
+  readonly store: CheckedFlowStore;
+  /** The latest call for each batch. Calls take turns, because concurrent ones would only conflict. */
+  readonly #latest = new Map<FlowId, Promise<unknown>>();
+
+  constructor(store: CheckedFlowStore) {
+    this.store = store;
+  }
+
+  /** Takes its turn before the payloads are encoded, so that a later `seal` cannot overtake it. */
+  add(id: FlowId, encoding: Promise<NewJob[]>, options: BatchAddOptions, sequence?: AddSequence): Promise<JobId[]> {
+    // The rejection is reported in its turn.
+    encoding.catch(() => {});
+    const knownFailure = sequence?.failure;
+    return this.#inTurn(id, async () => {
+      if (sequence === undefined || options.requestId !== undefined) return this.#add(id, await encoding, options);
+      const requestId = `add call ${sequence.next} of batch ${id}`;
+      if (sequence.failure !== knownFailure) throw sequence.failure!.error;
+      try {
+        const ids = await this.#add(id, await encoding, { ...options, requestId });
+        sequence.next++;
+        return ids;
+      } catch (error) {
+        sequence.failure = { error };
+        throw error;
+      }
+    });
+  }
+
+  /** Returns whether the batch was still open. */
+  seal(id: FlowId, marks: Pick<Intake, 'cancelled'> = {}): Promise<boolean> {
+    return this.#inTurn(id, async () => {
+      for (;;) {
+        const { intake, version } = await this.#read(id);
+        const wasOpen = intake.sealByMs !== undefined;
+        if (!wasOpen && !marks.cancelled) return false;
+        const write = guardedWrite(flowKeys.intake(id), { ...intake, ...marks, sealByMs: undefined }, version, AT_ONCE);
+        const { outcome } = await this.store.commit({ writes: [write], essential: true });
+        if (outcome === 'committed') return wasOpen;
+      }
+    });
+  }
+
+  async #add(id: FlowId, jobs: readonly NewJob[], { requestId, from }: BatchAddOptions): Promise<JobId[]> {
+    const call = requestId === undefined ? randomUUID() : createHash('sha256').update(requestId).digest('base64url');
+    const prefix = `${flowKeys.additions(id)}${call}/`;
+    if (requestId !== undefined) checkNewJobs(jobs);
+    const fingerprint = requestId === undefined ? '' : requestFingerprint(jobs);
+    const additions = chunksOf(jobs, LIMITS.entriesMax).map((chunk, number): EntryWrite => {
+      const tagged = chunk.map((job) => ({ ...job, noticeTag: id }));
+      return {
+        namespace: FLOWS_NAMESPACE,
+        key: `${prefix}${number}`,
+        value: fingerprint,
+        ifVersion: null,
+        jobs: tagged,
+      };
+    });
+    for (;;) {
+      // Read first: if the release follows the checks below, the commit conflicts.
+      const stored = await this.#read(id);
+      const earlier = requestId === undefined ? undefined : await this.#earlierIds(prefix, requestId, fingerprint);
+      if (earlier !== undefined) return earlier;
+      const { sealByMs, cancelled, callbackGroup } = stored.intake;
+      // An empty call leaves no entry by which its repetition could be recognized.
+      if (jobs.length === 0 && requestId !== undefined && sealByMs === undefined) return [];
+      if (cancelled || (sealByMs === undefined && !(await this.#isRunningMember(id, from))))
+        throw new BatchSealedError(id);
+      const writes = [intakeWrite(id, stored, jobs), ...additions];
+      const movesCallback = callbackGroup !== undefined && jobs.length > 0;
+      const result = await (movesCallback
+        ? this.#commitAheadOfCallback(id, writes, stored.intake)
+        : this.store.commit({ writes }));
+      if (result.outcome === 'committed') return result.written.flatMap(({ jobIds }) => jobIds);
+    }
+  }
+
+  async #read(id: FlowId): Promise<StoredIntake> {
+    if (!isFlowId(id)) throw new FlowNotFoundError(id, 'batch');
+    const { entries, nowMs } = await this.store.entries({ namespace: FLOWS_NAMESPACE, keys: [flowKeys.intake(id)] });
+    const [entry] = entries;
+    if (entry === undefined) throw new FlowNotFoundError(id, 'batch');
+    return { intake: JSON.parse(entry.value), version: entry.version, dueAtMs: entry.dueAtMs, nowMs };
+  }
+
+  async #earlierIds(prefix: string, requestId: string, fingerprint: string): Promise<JobId[] | undefined> {
+    const ids: JobId[] = [];
+    for await (const { entries } of readPrefix(this.store, FLOWS_NAMESPACE, prefix)) {
+      if (entries.some(({ value }) => value !== fingerprint)) throw new RequestMismatchError(requestId);
+      ids.push(...entries.flatMap(({ jobIds }) => jobIds));
+    }
+    return ids.length === 0 ? undefined : ids;
+  }
+
+  async #isRunningMember(id: FlowId, from: BatchAddOptions['from']): Promise<boolean> {
+    if (from === undefined) return false;
+    const job = await this.store.job(from.id);
+    if (job?.noticeTag !== id || job.lease === undefined) return false;
+    return from.token === undefined ? job.attempts === from.attempt : job.lease.token === from.token;
+  }
+
+  /** The callback will wait for the new jobs, so it must have a later position than they do. */
+  async #commitAheadOfCallback(id: FlowId, writes: readonly EntryWrite[], intake: Intake): Promise<CommitResult> {
+    const { entries } = await this.store.entries({ namespace: FLOWS_NAMESPACE, keys: [flowKeys.plan(id, 0)] });
+    try {
+      return await this.store.commit({ writes, moveToBack: entries.flatMap(({ jobIds }) => jobIds) });
+    } catch (error) {
+      if (!(error instanceof InvalidArgumentError)) throw error;
+      // If the rest is valid, a custom store or the owner of a shared log is from a release without `moveToBack`.
+      const withoutMove = checkedCommit({ writes });
+      const jobs = writes.flatMap((write) => write.jobs ?? []);
+      await this.#checkNotBehindCallback(id, jobs, intake);
+      return this.store.commit(withoutMove);
+    }
+  }
+
+  /** If the callback stays first in an ordered group, the later jobs would wait for it, and it for them. */
+  async #checkNotBehindCallback(id: FlowId, jobs: readonly NewJob[], { callbackGroup }: Intake): Promise<void> {
+    if (callbackGroup === undefined) return;
+    const { queue, group } = callbackGroup;
+    const index = jobs.findIndex((job) => job.queue === queue && job.group === group);
+    if (index < 0 || !(await orderedQueues(this.store, [queue])).has(queue)) return;
+    throw new InvalidArgumentError(
+      `drafts[${index}].group`,
+      `The batch ${id} would never finish, because drafts[${index}] would wait behind its callback in the ordered ` +
+        `group ${describedValue(group)}. Put the callback into another group or queue.`,
+    );
+  }
+
+  #inTurn<Result>(id: FlowId, call: () => Promise<Result>): Promise<Result> {
+    const result = this.#latest.get(id)?.then(call, call) ?? call();
+    const forget = (): void => {
+      if (this.#latest.get(id) === result) this.#latest.delete(id);
+    };
+    this.#latest.set(id, result);
+    result.then(forget, forget);
+    return result;
+  }
+}
+
+function intakeWrite(
+  id: FlowId,
+  { intake, version, dueAtMs, nowMs }: StoredIntake,
+  jobs: readonly NewJob[],
+): EntryWrite {
+  const queues = [...new Set([...intake.queues, ...jobs.map(({ queue }) => queue)])].slice(0, QUEUES_LISTED);
+  const grown = { ...intake, added: intake.added + jobs.length, queues };
+  if (intake.sealByMs === undefined) return guardedWrite(flowKeys.intake(id), grown, version, dueAtMs);
+  const sealByMs = nowMs + intake.sealWithinMs;
+  // After the deadline the callback may be dead, and a coordinator must revive it.
+  const isLate = intake.sealByMs <= nowMs || dueAtMs === AT_ONCE;
+  return guardedWrite(flowKeys.intake(id), { ...grown, sealByMs }, version, isLate ? AT_ONCE : sealByMs);
+}

@@ -1,0 +1,82 @@
+import { type IfFailed, InvalidArgumentError, InvalidJobError, type NewJob } from '@holdfast/contract';
+import { describedValue, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import { checkJobOptions, type JobOptions } from '../../producer/job-options.js';
+
+/** The options of `Queue.draft`. */
+export type DraftOptions<After extends string = string> = Omit<JobOptions, 'dedupe'> & {
+  /** The keys of the jobs of the same flow that this job waits for. */
+  readonly after?: readonly After[];
+  /** What this job does if one of those does not complete. Default: `stop`. */
+  readonly ifFailed?: IfFailed;
+};
+
+/**
+ * A job that has not been stored yet. Create one with `Queue.draft`.
+ * @typeParam After The keys of its dependencies.
+ */
+export interface JobDraft<After extends string = string> {
+  readonly queue: string;
+  readonly name: string;
+  readonly options: DraftOptions<After>;
+  /** The store of its queue. */
+  readonly store: object;
+  /** Validates and encodes the payload, and applies the queue's defaults. The arguments are for error messages. */
+  toJob(index: number, path: string): NewJob | Promise<NewJob>;
+}
+
+const FLOW_OPTIONS: ReadonlySet<string> = new Set(['after', 'ifFailed']);
+
+/**
+ * Checks everything but the payload.
+ * @param argument The name of the draft in error messages.
+ * @throws InvalidArgumentError, InvalidJobError
+ */
+export function checkDraft(argument: string, draft: JobDraft, index: number, store: object): void {
+  if (typeof draft?.toJob !== 'function') {
+    throw new InvalidArgumentError(argument, draft, 'the result of queue.draft()');
+  }
+  if (draft.store !== store) {
+    const problem = `${argument} is a draft of the queue ${describedValue(draft.queue)}, which uses another store.`;
+    throw new InvalidArgumentError(argument, `${problem} Create the queues and Flows with the same store.`);
+  }
+  checkJobOptions(draft.options, index, FLOW_OPTIONS, 'dedupe');
+  const { after = [], ifFailed = 'stop', dedupe }: DraftOptions & JobOptions = draft.options;
+  if (dedupe !== undefined) {
+    throw new InvalidJobError(index, 'dedupe', 'is not allowed in a flow or a batch; pass a requestId instead');
+  }
+  if (!Array.isArray(after)) throw new InvalidArgumentError(`${argument}.after`, after, 'an array of keys');
+  if (ifFailed !== 'stop' && ifFailed !== 'run') {
+    throw new InvalidArgumentError(`${argument}.ifFailed`, ifFailed, "'stop' or 'run'");
+  }
+}
+
+/** As `checkDraft`, for the callback and the jobs of a batch. */
+export function checkBatchDraft(argument: string, draft: JobDraft, index: number, store: object): void {
+  checkDraft(argument, draft, index, store);
+  const { after = [], ifFailed } = draft.options;
+  if (after.length === 0 && ifFailed !== 'stop') return;
+  const option = `${argument}.${after.length > 0 ? 'after' : 'ifFailed'}`;
+  throw new InvalidArgumentError(
+    option,
+    `${option} cannot be used in a batch. Its callback always runs after all of its other jobs, however they ended.`,
+  );
+}
+
+/** @throws InvalidArgumentError as soon as the payloads are too large together, or the errors of `Queue.enqueue` */
+export async function encodeDrafts(drafts: readonly JobDraft[], nameOf: (index: number) => string): Promise<NewJob[]> {
+  const jobs: NewJob[] = [];
+  let length = 0;
+  for (const [index, draft] of drafts.entries()) {
+    const encoding = draft.toJob(index, `${nameOf(index)}.payload`);
+    const job = encoding instanceof Promise ? await encoding : encoding;
+    jobs.push(job);
+    length += job.payload?.length ?? 0;
+    if (length <= LIMITS.enqueueBytesMax) continue;
+    throw new InvalidArgumentError(
+      'drafts',
+      `The payloads exceed ${LIMITS.enqueueBytesMax} bytes after ${jobs.length} jobs. ` +
+        'Store large data elsewhere, or add the jobs to a batch in several calls.',
+    );
+  }
+  return jobs;
+}

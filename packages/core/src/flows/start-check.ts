@@ -1,0 +1,68 @@
+/**
+ * A store releases a suspended job once, and forgets its expiry when it fails or is claimed. What can change after that
+ * is checked by the worker, before it calls the handler (docs/internals/flows.md).
+ */
+import { CancelJob, type EntryStore, type JobStore, Snooze, StoreFailedError } from '@holdfast/contract';
+import { pendingRevivals } from './storage/current-states.js';
+import { EntryLoader } from './storage/entry-loader.js';
+import { totalOf } from './storage/flow-records.js';
+import { type Member, StoredFlow } from './storage/stored-flow.js';
+
+/** Starts the log line that explains an attempt, and distinguishes it from one in which the handler ran. */
+const NOT_STARTED = 'The handler was not called, because';
+const STORE_FAILURE_WAIT_MS = 5000;
+const FIRST_WAIT_MS = 250;
+const WAIT_GROWTH = 1.5;
+const WAIT_MS_MAX = 300_000;
+
+export type StartCheckStore = EntryStore & Partial<Pick<JobStore, 'job'>>;
+
+/**
+ * @param log Adds a line to the job's attempt.
+ * @throws Snooze while a dependency is being retried
+ * @throws CancelJob if the job has expired before its first start
+ */
+export async function checkStart(
+  store: StartCheckStore,
+  flow: StoredFlow,
+  member: Member,
+  log: (line: string) => void,
+): Promise<void> {
+  const { jobId, ifFailed, expiresInMs = Number.POSITIVE_INFINITY } = member;
+  const mustWait = ifFailed === 'run' && (await awaitsRetry(store, flow, member));
+  if (!mustWait && member.expiresInMs === undefined) return;
+  const { attemptLog = [], enqueuedAtMs = 0 } = (await store.job?.(jobId)) ?? {};
+  const earlier = attemptLog.slice(0, -1);
+  const lastStart = earlier.findLastIndex(({ lines }) => !lines?.[0]?.text.startsWith(NOT_STARTED));
+  if (lastStart < 0 && (attemptLog.at(-1)?.startedAtMs ?? 0) >= enqueuedAtMs + expiresInMs) {
+    throw new CancelJob(`The job expired, because it did not start within ${expiresInMs} ms of its enqueue.`);
+  }
+  if (!mustWait) return;
+  log(`${NOT_STARTED} a job that this one depends on is being retried.`);
+  const waits = earlier.length - 1 - lastStart;
+  throw new Snooze(Math.min(WAIT_MS_MAX, Math.round(FIRST_WAIT_MS * WAIT_GROWTH ** waits)));
+}
+
+/** Rethrows an error of the check. A failure of the store is not the job's, so it does not use an attempt. */
+export function postponeOnStoreFailure(error: unknown, log: (line: string) => void): never {
+  if (!(error instanceof StoreFailedError)) throw error;
+  log(`${NOT_STARTED} the job's flow could not be read: ${error.message}`);
+  throw new Snooze(STORE_FAILURE_WAIT_MS);
+}
+
+async function awaitsRetry(store: EntryStore, flow: StoredFlow, member: Member): Promise<boolean> {
+  const { unfinished, dead } = await countDependencies(flow, member);
+  if (unfinished > 0 || dead === 0) return unfinished > 0;
+  if ((await pendingRevivals(store, flow.id)).length > 0) return true;
+  // A coordinator may have handled such a notice since the flow was read.
+  const latest = await StoredFlow.find(new EntryLoader(store), flow.id);
+  if (latest === undefined) return false;
+  return latest.head.undecided !== undefined || (await countDependencies(latest, member)).unfinished > 0;
+}
+
+async function countDependencies(flow: StoredFlow, member: Member): Promise<{ unfinished: number; dead: number }> {
+  await flow.load([member.index]);
+  const isBatch = flow.head.kind === 'batch';
+  const { ended = {} } = isBatch ? flow.head : flow.progress(member.index);
+  return { unfinished: (isBatch ? flow.intake.added : member.after.length) - totalOf(ended), dead: ended.dead ?? 0 };
+}

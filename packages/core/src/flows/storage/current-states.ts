@@ -1,0 +1,27 @@
+/** Reads what has happened to the jobs of a flow, which its stored progress may not show yet. */
+import type { EntryStore, FlowId, JobId, JobState } from '@holdfast/contract';
+import { STORE_LIMITS as LIMITS, NOTICES_NAMESPACE, parseNotice } from '@holdfast/contract/rules';
+import { readPrefix } from '../../runtime/read-entries.js';
+import { chunksOf } from '../chunks.js';
+import { type FlowTag, parseTag } from './flow-keys.js';
+
+export type FoundState = JobState | 'missing';
+
+export async function statesOf(store: EntryStore, ids: readonly JobId[]): Promise<FoundState[]> {
+  const states: FoundState[] = [];
+  for (const chunk of chunksOf(ids, LIMITS.entriesMax)) states.push(...(await store.jobStates(chunk)));
+  return states;
+}
+
+/** The jobs of a flow that have stopped being dead, and whose notices no coordinator has handled yet. */
+export async function pendingRevivals(store: EntryStore, id: FlowId): Promise<FlowTag[]> {
+  const tags: FlowTag[] = [];
+  for await (const { entries } of readPrefix(store, NOTICES_NAMESPACE, '')) {
+    for (const { value } of entries) {
+      const notice = value.startsWith(id) ? parseNotice(value) : undefined;
+      const tag = notice?.event === 'revived' ? parseTag(notice.tag) : undefined;
+      if (tag !== undefined) tags.push(tag);
+    }
+  }
+  return tags;
+}

@@ -1,0 +1,31 @@
+import type { EntryStore, FlowId, JobId, JobState } from '@holdfast/contract';
+import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import { readPrefix } from '../../runtime/read-entries.js';
+import { chunksOf } from '../chunks.js';
+import { FLOWS_NAMESPACE, flowKeys } from './flow-keys.js';
+
+/** Each entry lists up to 1,000 jobs. */
+const ENTRIES_PER_READ = 50;
+
+export interface StoredJob {
+  readonly id: JobId;
+  readonly state: JobState;
+}
+
+/** Yields the jobs of a flow that still exist, 1 to 1,000 at a time. */
+export async function* storedJobs(store: EntryStore, id: FlowId): AsyncGenerator<StoredJob[]> {
+  for (const prefix of [flowKeys.plans(id), flowKeys.additions(id)]) {
+    for await (const { entries } of readPrefix(store, FLOWS_NAMESPACE, prefix, ENTRIES_PER_READ)) {
+      const listed = entries.flatMap(({ jobIds }) => jobIds);
+      for (const ids of chunksOf(listed, LIMITS.entriesMax)) {
+        const states = await store.jobStates(ids);
+        const jobs = states.flatMap((state, index) => (state === 'missing' ? [] : [{ id: ids[index]!, state }]));
+        if (jobs.length > 0) yield jobs;
+      }
+    }
+  }
+}
+
+export function isUnfinished({ state }: StoredJob): boolean {
+  return state === 'scheduled' || state === 'ready' || state === 'leased';
+}

@@ -1,0 +1,74 @@
+/** Each incident is an entry with the key `kind/time/subject`, so storing it again changes nothing. */
+import type { EntryStore, EntryWrite, Incident, JobStore, LeaseExpiry } from '@holdfast/contract';
+import { isInternalQueue, STORE_LIMITS, supportsEntries } from '@holdfast/contract/rules';
+
+export const INCIDENTS_NAMESPACE = 'holdfast.history.incidents';
+export const INCIDENT_KINDS = ['started', 'stopped', 'crashed', 'takeover', 'diskFull', 'leaseExpired'] as const;
+
+/** The limit applies to each kind, so that a flood of one kind does not push out the others. */
+export const INCIDENTS_KEPT = STORE_LIMITS.entriesMax;
+
+export interface IncidentQuery {
+  readonly fromMs?: number | undefined;
+  /** Inclusive. */
+  readonly toMs?: number | undefined;
+  /** Default: all that are kept. */
+  readonly limit?: number;
+}
+
+/** Lists the stored incidents of one kind, newest first. A store without entries has none. */
+export async function readIncidents<Kind extends Incident['kind']>(
+  store: JobStore,
+  kind: Kind,
+  { fromMs = 0, toMs = Infinity, limit = INCIDENTS_KEPT }: IncidentQuery = {},
+): Promise<(Incident & { readonly kind: Kind })[]> {
+  if (!supportsEntries(store)) return [];
+  const query = { namespace: INCIDENTS_NAMESPACE, prefix: `${kind}/`, limit };
+  // An ascending read returns nothing older than the range, which makes polling for recent incidents cheap.
+  const since = await store.entries({ ...query, after: keyAt(kind, fromMs) });
+  const page = since.more ? await store.entries({ ...query, descending: true, after: keyAt(kind, toMs + 1) }) : since;
+  const incidents = page.entries.map(({ value }) => JSON.parse(value) as Incident & { readonly kind: Kind });
+  if (page === since) incidents.reverse();
+  return incidents.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs);
+}
+
+/** Lists the lease expiries of the application's queues, newest first, including those that are not stored yet. */
+export async function readLeaseExpiries(store: JobStore, query: IncidentQuery = {}): Promise<LeaseExpiry[]> {
+  const { fromMs = 0, toMs = Infinity, limit = INCIDENTS_KEPT } = query;
+  const [latest, stored] = await Promise.all([store.leaseExpiries(), readIncidents(store, 'leaseExpired', query)]);
+  const all = [...latest, ...stored.map(({ kind: _kind, ...expiry }) => expiry)];
+  const distinct = new Map(all.map((expiry) => [`${expiry.atMs}/${expiry.id}/${expiry.attempt}`, expiry]));
+  return [...distinct.values()]
+    .filter(({ queue, atMs }) => atMs >= fromMs && atMs <= toMs && !isInternalQueue(queue))
+    .sort((one, other) => other.atMs - one.atMs)
+    .slice(0, limit);
+}
+
+/** @param subject Distinguishes incidents of the same kind and time. */
+export function incidentWrite(incident: Incident, subject = ''): EntryWrite {
+  const key = `${keyAt(incident.kind, incident.atMs)}/${subject}`;
+  return { namespace: INCIDENTS_NAMESPACE, key, value: JSON.stringify(incident) };
+}
+
+/** Returns the deletions of the crashes that were recorded for a subject. */
+export async function crashRetractions(store: EntryStore, subject: string): Promise<EntryWrite[]> {
+  const namespace = INCIDENTS_NAMESPACE;
+  const { entries } = await store.entries({ namespace, prefix: 'crashed/', descending: true, limit: INCIDENTS_KEPT });
+  return entries.filter(({ key }) => key.endsWith(`/${subject}`)).map(({ key }) => ({ namespace, key, value: null }));
+}
+
+/** Deletes the incidents of a kind that are older than `beforeMs` or exceed `INCIDENTS_KEPT`. */
+export async function trimIncidents(store: EntryStore, kind: Incident['kind'], beforeMs: number): Promise<void> {
+  const namespace = INCIDENTS_NAMESPACE;
+  for (;;) {
+    const { entries, total = 0 } = await store.entries({ namespace, prefix: `${kind}/`, limit: 250, count: true });
+    const old = entries.filter(({ key }, index) => index < total - INCIDENTS_KEPT || key < keyAt(kind, beforeMs));
+    if (old.length === 0) return;
+    await store.commit({ writes: old.map(({ key }) => ({ namespace, key, value: null })) });
+  }
+}
+
+function keyAt(kind: Incident['kind'], atMs: number): string {
+  const time = Math.min(Math.max(0, Math.floor(atMs)), Number.MAX_SAFE_INTEGER);
+  return `${kind}/${String(time).padStart(16, '0')}`;
+}

@@ -1,0 +1,130 @@
+import type {
+  Clock,
+  HistogramSeries,
+  HistoryCounts,
+  HistoryDurations,
+  HistoryPoint,
+  HistoryQuery,
+  HistoryResponse,
+  JobStore,
+} from '@holdfast/contract';
+import { compareKeys, histogramPercentile } from '@holdfast/contract/rules';
+import { toHistogram } from './distribution.js';
+import { readSteps, type Steps } from './read-steps.js';
+import { SHORT_STEP_MS, splitMinute } from './short-steps.js';
+import {
+  ALL,
+  addFigures,
+  addSlot,
+  DURATIONS,
+  type Figures,
+  MINUTE_MS,
+  newSlot,
+  type Slot,
+  UNITS_PER_MS,
+} from './slots.js';
+
+const TREND_POINTS = 60;
+/** Ranges that begin within this time use the store's ten-second counts. */
+const RECENT_MS = 11 * MINUTE_MS;
+const NO_BACKLOG = { ready: 0, scheduled: 0, retrying: 0, leased: 0, dead: 0, oldestMs: 0 };
+
+export type History = Omit<HistoryResponse, 'serverTimeMs'>;
+type Durations = Pick<HistoryPoint, (typeof DURATIONS)[number]>;
+
+export async function readHistory(store: JobStore, query: HistoryQuery, clock: Pick<Clock, 'now'>): Promise<History> {
+  const { queue: series = ALL } = query;
+  const nowMs = clock.now();
+  const steps = await readSteps(store, query, nowMs);
+  const { fromMs, stepMs, slots } = steps;
+  const total = newSlot();
+  for (const slot of slots) if (slot !== null) addSlot(series, total, slot);
+  const points = slots.map((slot) => slot && pointOf(slot));
+  const { backlog: _backlog, ...totals } = pointOf(total);
+  return {
+    recording: steps.isRecording,
+    fromMs,
+    ...(query.fromMs >= nowMs - RECENT_MS ? inShortSteps(points, steps, series, nowMs) : { stepMs, points }),
+    totals,
+    queues: series === ALL ? queuesOf(total, slots) : [],
+    names: series === ALL ? [] : namesOf(total),
+  };
+}
+
+/** In microseconds, like `JobStore.histograms`. */
+export async function readSyncHistory(
+  store: JobStore,
+  query: Omit<HistoryQuery, 'queue'> & { readonly stepMs?: number },
+  clock: Pick<Clock, 'now'>,
+): Promise<HistogramSeries> {
+  const { fromMs, stepMs, slots } = await readSteps(store, query, clock.now());
+  const points = slots.flatMap((slot, index) =>
+    slot?.sync ? { atMs: fromMs + index * stepMs, ...toHistogram(slot.sync) } : [],
+  );
+  return { stepMs, points };
+}
+
+function inShortSteps(
+  minutes: History['points'],
+  steps: Steps,
+  series: string,
+  nowMs: number,
+): Pick<History, 'stepMs' | 'points'> {
+  const queues = steps.queues.filter(({ name }) => series === ALL || name === series);
+  const points = minutes.flatMap((point, minute) =>
+    splitMinute(steps.fromMs + minute * MINUTE_MS, point ?? {}, queues).map(
+      (counts, step) => point && { ...(step === 0 ? point : { dead: 0, leaseExpiries: 0 }), ...counts },
+    ),
+  );
+  return { stepMs: SHORT_STEP_MS, points: points.filter((_, step) => steps.fromMs + step * SHORT_STEP_MS <= nowMs) };
+}
+
+/** A queue's durations are stored only by job name. */
+function pointOf(slot: Slot): HistoryPoint {
+  const withParts: Figures = {};
+  for (const figures of [slot, ...slot.parts.values()]) if (figures.run ?? figures.sync) addFigures(withParts, figures);
+  const { dead = 0, leaseExpiries = 0, backlog } = slot;
+  return { ...countsOf(slot), dead, leaseExpiries, backlog: { ...NO_BACKLOG, ...backlog }, ...durationsOf(withParts) };
+}
+
+function queuesOf({ parts }: Slot, slots: Steps['slots']): History['queues'] {
+  const size = Math.max(1, Math.ceil(slots.length / TREND_POINTS));
+  const trend = Array.from({ length: Math.ceil(slots.length / size) }, (): Slot | null => null);
+  for (const [index, slot] of slots.entries()) {
+    if (slot === null) continue;
+    const at = Math.floor(index / size);
+    trend[at] ??= newSlot();
+    addSlot(ALL, trend[at], slot);
+  }
+  return [...parts]
+    .filter(([queue]) => queue !== '')
+    .sort(([one], [other]) => compareKeys(one, other))
+    .map(([queue, figures]) => ({
+      queue,
+      ...countsOf(figures),
+      trend: trend.map((slot) => slot && countsOf(slot.parts.get(queue) ?? {})),
+    }));
+}
+
+function namesOf({ parts }: Slot): History['names'] {
+  return [...parts]
+    .map(([name, { completed = 0, failed = 0, ...rest }]) => ({ name, completed, failed, ...durationsOf(rest) }))
+    .sort((one, other) => other.completed + other.failed - one.completed - one.failed);
+}
+
+function countsOf({ enqueued = 0, completed = 0, failed = 0 }: Figures): HistoryCounts {
+  return { enqueued, completed, failed };
+}
+
+function durationsOf(figures: Figures): Durations {
+  const durations: Partial<Record<keyof Durations, HistoryDurations>> = {};
+  for (const name of DURATIONS) {
+    const distribution = figures[name];
+    if (distribution === undefined) continue;
+    const histogram = toHistogram(distribution);
+    const at = (percentile: number) => (histogramPercentile(histogram, percentile) ?? 0) / UNITS_PER_MS[name];
+    const maxMs = histogram.max / UNITS_PER_MS[name];
+    durations[name] = { count: histogram.count, p50Ms: at(50), p95Ms: at(95), p99Ms: at(99), maxMs };
+  }
+  return durations;
+}

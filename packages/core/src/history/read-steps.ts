@@ -1,0 +1,87 @@
+import type { HistoryQuery, JobStore, QueueSummary } from '@holdfast/contract';
+import { supportsEntries } from '@holdfast/contract/rules';
+import { MINUTES_KEPT_MS, readCursor, readSlots, START } from './history-table.js';
+import { seriesRecorders } from './series-recorder.js';
+import { ALL, addSlot, type Changes, floorTo, HOUR_MS, MAX_AGE_MS, MINUTE_MS, newSlot, type Slot } from './slots.js';
+import { addBacklog, readStoreChanges } from './store-changes.js';
+
+const POINTS_MAX = 362;
+const STEP_MINUTES = [1, 2, 5, 60, 120, 360, 1440];
+const ATTEMPTS_MAX = 3;
+
+export interface Steps {
+  readonly fromMs: number;
+  readonly stepMs: number;
+  /** `null` where no process was recording. */
+  readonly slots: readonly (Slot | null)[];
+  readonly queues: readonly QueueSummary[];
+  readonly isRecording: boolean;
+}
+
+type StepsQuery = HistoryQuery & { readonly stepMs?: number };
+
+/** Reads one series in equal steps, including what has been measured but not stored yet. */
+export async function readSteps(store: JobStore, query: StepsQuery, nowMs: number): Promise<Steps> {
+  const { queue: series = ALL } = query;
+  const range = rangeOf(query, nowMs);
+  const { fromMs, stepMs, toMs } = range;
+  const { stored, recorded, unstored, ...rest } = await readSources(store, series, range, nowMs);
+  const slots = Array.from({ length: (toMs - fromMs) / stepMs }, (): Slot | null => null);
+  const add = (atMs: number, slot: Slot | undefined) => {
+    if (atMs < fromMs || atMs >= toMs) return;
+    const index = Math.floor((atMs - fromMs) / stepMs);
+    slots[index] ??= newSlot();
+    if (slot !== undefined) addSlot(series, slots[index], slot);
+  };
+  for (const atMs of recorded) add(atMs, stored.get(atMs));
+  for (const { minutes } of unstored) for (const [atMs, bySeries] of minutes) add(atMs, bySeries.get(series));
+  return { fromMs, stepMs, slots, ...rest };
+}
+
+interface Range {
+  readonly fromMs: number;
+  readonly toMs: number;
+  readonly stepMs: number;
+  readonly widthMs: number;
+}
+
+function rangeOf(query: StepsQuery, nowMs: number): Range {
+  const toMs = Math.min(query.toMs ?? Infinity, nowMs + 1);
+  const fromMs = Math.min(toMs, Math.max(query.fromMs, toMs - MAX_AGE_MS));
+  const shortestMs = Math.max((toMs - fromMs) / POINTS_MAX, fromMs < nowMs - MINUTES_KEPT_MS ? HOUR_MS : 0);
+  const fitting = STEP_MINUTES.find((minutes) => minutes * MINUTE_MS >= shortestMs) ?? STEP_MINUTES.at(-1)!;
+  const { stepMs = fitting * MINUTE_MS } = query;
+  const widthMs = stepMs < HOUR_MS ? MINUTE_MS : HOUR_MS;
+  return { fromMs: floorTo(stepMs, fromMs), toMs: Math.ceil(toMs / stepMs) * stepMs, stepMs, widthMs };
+}
+
+interface Sources extends Pick<Steps, 'queues' | 'isRecording'> {
+  readonly stored: ReadonlyMap<number, Slot>;
+  /** The starts of the slots in which some process was recording. */
+  readonly recorded: readonly number[];
+  readonly unstored: readonly Changes[];
+}
+
+async function readSources(store: JobStore, series: string, range: Range, nowMs: number): Promise<Sources> {
+  const entries = supportsEntries(store) ? store : undefined;
+  const recorder = seriesRecorders.get(store);
+  for (let attempt = 1; ; attempt++) {
+    const before = entries ? await readCursor(entries) : { cursor: START, version: null, nowMs };
+    const own = recorder?.unstored(before.cursor) ?? [];
+    const { changes, queues } = await readStoreChanges(store, before);
+    addBacklog(changes, queues, nowMs);
+    const totals = entries ? await readSlots(entries, ALL, range) : new Map<number, Slot>();
+    const stored = entries && series !== ALL ? await readSlots(entries, series, range) : totals;
+    // A commit in the meantime has added some of the changes to the slots.
+    const isConsistent = !entries || (await readCursor(entries)).version === before.version;
+    if (!isConsistent && attempt < ATTEMPTS_MAX) continue;
+    const isRecording = recorder !== undefined || before.version !== null;
+    return {
+      stored,
+      recorded: [...totals.keys()],
+      unstored: isConsistent ? [changes, ...own] : [],
+      queues,
+      isRecording,
+    };
+  }
+}

@@ -1,0 +1,29 @@
+import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks';
+
+/** An `AsyncResource`, declared here so that users do not need Node's types. */
+interface Context {
+  runInAsyncScope<Result>(work: () => Result): Result;
+}
+
+/** Node cannot create an empty context, so this one is captured on import, before any request or job exists. */
+const ROOT = new AsyncResource('HoldfastRoot');
+let tracksPromises = false;
+
+/**
+ * Calls `work` with the `AsyncLocalStorage` values of `parent` instead of the caller's. Values that it enters reach
+ * neither of them.
+ */
+export function runInFreshContext<Result>(work: () => Result, parent: Context = ROOT): Result {
+  if (!tracksPromises) trackPromises();
+  // Before Node 24, `enterWith` modifies the current resource, so each call needs its own.
+  return parent.runInAsyncScope(() => new AsyncResource('HoldfastCall')).runInAsyncScope(work);
+}
+
+/**
+ * Before Node 24, all promises share one context until some `AsyncLocalStorage` is used. If a handler were the first to
+ * use one, its value would reach the other running handlers.
+ */
+function trackPromises(): void {
+  tracksPromises = true;
+  new AsyncLocalStorage().run(true, () => {});
+}

@@ -1,0 +1,46 @@
+import type { GroupPage, GroupRow, GroupsRequest, LimitStore, ScopeUsage } from '@holdfast/contract';
+import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import type { LimitTable } from './limit-table.js';
+
+/**
+ * Up to `limit` groups that wait for an operator: those that a dead job holds, by backlog, then paused ones, by key.
+ * @param largest the store's page for the request, whose rows need not be read again
+ */
+export async function readStoppedGroups(
+  store: LimitStore,
+  table: LimitTable,
+  request: Required<GroupsRequest>,
+  largest: GroupPage,
+): Promise<GroupRow[]> {
+  const { queue, prefix, limit } = request;
+  const isComplete = largest.total.relation === 'exact' && largest.total.value === largest.groups.length;
+  const candidates = isComplete ? largest : await store.groups({ ...request, heldByDeadJob: true });
+  const rows = candidates.groups.filter(({ head }) => head?.state === 'dead');
+  const paused: string[] = [];
+  for await (const { group } of table.pausedGroups(queue, prefix)) {
+    if (rows.length + paused.length === limit) break;
+    if (!rows.some((row) => row.group === group)) paused.push(group);
+  }
+  if (paused.length === 0) return rows;
+  const { usage } = await store.limitUsage(paused.map((group) => ({ kind: 'group', queue, group })));
+  for (const [index, group] of paused.entries()) {
+    rows.push(largest.groups.find((row) => row.group === group) ?? (await readRow(store, queue, group, usage[index]!)));
+  }
+  return rows;
+}
+
+async function readRow(
+  store: LimitStore,
+  queue: string,
+  group: string,
+  { head, leased }: ScopeUsage,
+): Promise<GroupRow> {
+  if (head === undefined) return { group, waiting: 0, leased };
+  // The longer page is for a store that does not list an exact match first.
+  for (const limit of [1, LIMITS.pageRowsMax]) {
+    const row = (await store.groups({ queue, prefix: group, limit })).groups.find((found) => found.group === group);
+    if (row !== undefined) return row;
+  }
+  // Only the head is known, so `waiting` is a lower bound.
+  return { group, waiting: head.state === 'ready' || head.state === 'scheduled' ? 1 : 0, leased, head };
+}

@@ -1,0 +1,48 @@
+import { MessageChannel, Worker } from 'node:worker_threads';
+import { threadEntry } from '../../system/thread-entry.js';
+import type { EngineThreadData } from '../engine-thread.js';
+import { ThreadPort } from '../protocol/thread-port.js';
+import type { ViewThreadData } from '../view-thread.js';
+import type { EngineProcess } from './supervisor/engine-process.js';
+
+/** Starts an engine on its own thread. */
+export function startEngineThread(options: Omit<EngineThreadData, 'port'>): EngineProcess {
+  return startThread('log-store/engine-thread.js', options, 'holdfast-engine');
+}
+
+/** Starts a read-only view of a log on its own thread. */
+export function startViewThread(options: Omit<ViewThreadData, 'port'>): EngineProcess {
+  return startThread('log-store/view-thread.js', options, 'holdfast-view');
+}
+
+function startThread(path: string, options: object, name: string): EngineProcess {
+  const entry = threadEntry(path);
+  const { port1, port2 } = new MessageChannel();
+  const worker = new Worker(entry, {
+    workerData: { ...options, port: port2 },
+    transferList: [port2],
+    name,
+    // Do not inherit the application's preloads (tracers, transpilers). They would slow the engine or interfere with
+    // it.
+    execArgv: [],
+  });
+  // The port is unreferenced: while calls are pending, the worker itself keeps the process alive.
+  const port = new ThreadPort(port1, false);
+  return {
+    port,
+    gone: goneOf(worker),
+    kill: () => void worker.terminate(),
+    hold: (alive) => (alive ? worker.ref() : worker.unref()),
+  };
+}
+
+function goneOf(worker: Worker): Promise<string> {
+  return new Promise((resolve) => {
+    let how: string | undefined;
+    worker.once('error', (error) => {
+      how = `The engine thread failed: ${error instanceof Error ? error.message : String(error)}.`;
+    });
+    // After `exit` the thread's files are closed and its lock is free.
+    worker.once('exit', (code) => resolve(how ?? `The engine thread exited unexpectedly (code ${code}).`));
+  });
+}

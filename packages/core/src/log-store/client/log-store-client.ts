@@ -1,0 +1,395 @@
+import type {
+  AckItem,
+  AckOptions,
+  ActionOrigin,
+  ActionOutcome,
+  ClaimRequest,
+  Commit,
+  CommitOptions,
+  CommitResult,
+  DeadGroupFilter,
+  DeadGroupPage,
+  Enqueued,
+  EnqueueOptions,
+  EntryPage,
+  EntryQuery,
+  EventsRequest,
+  ExtendItem,
+  FailItem,
+  GroupPage,
+  GroupsRequest,
+  HistogramSeries,
+  HistogramsRequest,
+  JobDetail,
+  JobEnd,
+  JobFilter,
+  JobId,
+  JobRow,
+  JobState,
+  LeasedJob,
+  LeaseExpiry,
+  LeaseRef,
+  LeaseRow,
+  LimitScope,
+  NewJob,
+  NoteItem,
+  Page,
+  PageRequest,
+  PauseOptions,
+  Payload,
+  PlanRequest,
+  QueuePause,
+  QueueSummary,
+  ReleaseItem,
+  Retention,
+  Selection,
+  SelectionPlan,
+  SettleResult,
+  SnapshotReport,
+  StorageReport,
+  StoreCapabilities,
+  StoreEvent,
+  StoreHealth,
+  StoreMetrics,
+  UsageReport,
+  WorkerSummary,
+} from '@holdfast/contract';
+import { InvalidArgumentError } from '@holdfast/contract';
+import { BackgroundTasks } from '@holdfast/contract/internal';
+import {
+  checkEndWait,
+  checkedEvents,
+  checkedFilter,
+  checkedPage,
+  checkedPlanned,
+  checkedQueueNames,
+  checkedRequestId,
+  droppedIdsWarner,
+  emitDroppedIdsWarning,
+  Listeners,
+  rejectTransaction,
+} from '@holdfast/contract/rules';
+import { formatId } from '../identity.js';
+import { LIMITS } from '../limits.js';
+import type { CallName } from '../protocol/store-calls.js';
+import { listenForAbort } from './abort-listener.js';
+import { EnqueueBacklog } from './batching/enqueue-backlog.js';
+import { EnqueueBatching } from './batching/enqueue-batching.js';
+import { MergedCalls } from './batching/merged-calls.js';
+import {
+  AckBatching,
+  ExtendBatching,
+  FailBatching,
+  NoteBatching,
+  ReleaseBatching,
+} from './batching/settle-batching.js';
+import { ClaimCalls } from './claim-calls.js';
+import { CommitCalls } from './commit-calls.js';
+import { directoryPath } from './directory-path.js';
+import { EngineConnection, type EngineConnectionOptions, pendingCall } from './engine-connection.js';
+import type { LogStore } from './log-store.js';
+import { allQueues, namedQueues } from './queries/list-queues.js';
+import { Searches } from './queries/searches.js';
+import { StoreEvents } from './store-events.js';
+
+interface LogStoreClientOptions extends EngineConnectionOptions {
+  readonly beforeSnapshot?: (target: string) => void;
+}
+
+import type { HealthListener } from './supervisor/health-report.js';
+
+/** Every call needs a public method of the same name, except these, which other methods send. */
+type PublicCalls = Record<Exclude<CallName, 'act' | 'namedQueues'>, unknown>;
+
+/** The application's side of a log store. Each method sends one or more of the calls in `STORE_CALLS` to the engine. */
+export class LogStoreClient implements LogStore, PublicCalls {
+  readonly capabilities: StoreCapabilities = {
+    kind: 'log',
+    payloadBytesMax: LIMITS.payloadBytesMax,
+    enqueueJobsMax: LIMITS.enqueueJobsMax,
+    claimJobsMax: LIMITS.claimJobsMax,
+    fillsPages: true,
+    searchesText: true,
+    filtersRelations: true,
+    listsPayloads: true,
+    endNotices: true,
+    deathNotices: true,
+    storedRetention: true,
+  };
+  readonly backgroundTasks = new BackgroundTasks(() => this.#engine.supervisor.health.now);
+  readonly #engine: EngineConnection;
+  readonly #enqueues: MergedCalls<'enqueue', NewJob, Enqueued>;
+  readonly #warnings = new Listeners<string>();
+  readonly #acks: MergedCalls<'ack', AckItem, SettleResult>;
+  readonly #fails: MergedCalls<'fail', FailItem, SettleResult>;
+  readonly #releases: MergedCalls<'release', ReleaseItem, SettleResult>;
+  readonly #extends: MergedCalls<'extend', ExtendItem, SettleResult>;
+  readonly #notes: MergedCalls<'note', NoteItem, SettleResult>;
+  readonly #searches: Searches;
+  readonly #claims: ClaimCalls;
+  readonly #commits: CommitCalls;
+  readonly #beforeSnapshot: LogStoreClientOptions['beforeSnapshot'];
+
+  /** Resolves when the engine has replayed its log and is ready. */
+  static async open(options: LogStoreClientOptions): Promise<LogStoreClient> {
+    const client = new LogStoreClient(options);
+    await client.#engine.supervisor.open();
+    return client;
+  }
+
+  private constructor(options: LogStoreClientOptions) {
+    const engine = new EngineConnection(options);
+    const { calls } = engine;
+    const storeTag = () => engine.storeTag;
+    this.#engine = engine;
+    engine.problems.add((line) => this.backgroundTasks.logger.error(line));
+    this.#beforeSnapshot = options.beforeSnapshot;
+    // Batches are sent in this order, so calls that extend or end a lease precede everything that may be slow.
+    this.#extends = new MergedCalls(calls, 'extend', new ExtendBatching(storeTag));
+    // Notes must arrive before their leases end.
+    this.#notes = new MergedCalls(calls, 'note', new NoteBatching(storeTag));
+    this.#acks = new MergedCalls(calls, 'ack', new AckBatching(storeTag));
+    this.#fails = new MergedCalls(calls, 'fail', new FailBatching(storeTag));
+    this.#releases = new MergedCalls(calls, 'release', new ReleaseBatching(storeTag));
+    const warn = droppedIdsWarner((message) =>
+      this.#warnings.size === 0 ? emitDroppedIdsWarning(message) : this.#warnings.emit(message),
+    );
+    this.#enqueues = new MergedCalls(calls, 'enqueue', new EnqueueBatching(storeTag, warn), new EnqueueBacklog());
+    this.#claims = new ClaimCalls(engine, options.clock, this.#extends, this.#releases);
+    this.#commits = new CommitCalls(engine);
+    this.#searches = new Searches(engine, options.clock);
+  }
+
+  enqueue(jobs: readonly NewJob[], options?: EnqueueOptions): Promise<Enqueued[]> {
+    return options === undefined ? this.#merge(this.#enqueues, jobs) : this.#enqueueWith(jobs, options);
+  }
+
+  ack(items: readonly AckItem[], options?: AckOptions): Promise<SettleResult[]> {
+    return options === undefined ? this.#merge(this.#acks, items) : this.#ackWith(items, options);
+  }
+
+  fail(items: readonly FailItem[]): Promise<SettleResult[]> {
+    return this.#merge(this.#fails, items);
+  }
+
+  release(items: readonly ReleaseItem[]): Promise<SettleResult[]> {
+    return this.#merge(this.#releases, items);
+  }
+
+  extend(items: readonly ExtendItem[]): Promise<SettleResult[]> {
+    return this.#merge(this.#extends, items);
+  }
+
+  note(items: readonly NoteItem[]): Promise<SettleResult[]> {
+    return this.#merge(this.#notes, items);
+  }
+
+  claim(request: ClaimRequest): Promise<LeasedJob[]> {
+    return this.#claims.claim(request);
+  }
+
+  commit(change: Commit, options?: CommitOptions): Promise<CommitResult> {
+    return this.#commits.commit(change, options);
+  }
+
+  async entries(query: EntryQuery): Promise<EntryPage> {
+    return this.#engine.call('entries', query);
+  }
+
+  onEntriesChanged(namespace: string, listener: () => void): () => void {
+    return this.#engine.changedEntries.add(namespace, listener);
+  }
+
+  async jobStates(ids: readonly JobId[]): Promise<(JobState | 'missing')[]> {
+    return this.#engine.call('jobStates', ids);
+  }
+
+  async queues(names?: readonly string[]): Promise<QueueSummary[]> {
+    const wanted = checkedQueueNames(names);
+    return wanted === undefined ? allQueues(this.#engine) : namedQueues(this.#engine, wanted);
+  }
+
+  async job(id: string): Promise<JobDetail | undefined> {
+    return this.#engine.call('job', id);
+  }
+
+  async waitForEnd(queue: string, id: JobId, signal?: AbortSignal): Promise<JobEnd> {
+    checkEndWait(queue, id, signal);
+    this.#engine.assertAvailable();
+    const { calls } = this.#engine;
+    return new Promise((resolve, reject) => {
+      const pending = pendingCall('waitForEnd', (error, end) => {
+        stopListening();
+        if (error === undefined) resolve(end);
+        else reject(error);
+      });
+      // Sent before the merged calls, because a quick handler acks in the same turn in which the wait begins.
+      const call = calls.sendFirst('waitForEnd', [{ queue, id }], pending);
+      const stopListening = listenForAbort(signal, () => {
+        calls.cancel(call);
+        reject(signal?.reason);
+      });
+    });
+  }
+
+  async browse(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {
+    return this.#searches.page(checkedFilter(filter), checkedPage(page));
+  }
+
+  async deadGroups(filter: DeadGroupFilter, page: PageRequest): Promise<DeadGroupPage> {
+    return this.#engine.call('deadGroups', filter, page);
+  }
+
+  async plan(jobs: PlanRequest, options: { readonly scanMax?: number } = {}): Promise<SelectionPlan> {
+    return this.#searches.plan(checkedPlanned(jobs), options.scanMax);
+  }
+
+  async workers(): Promise<WorkerSummary[]> {
+    return this.#engine.call('workers');
+  }
+
+  async redrive(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
+    return this.#engine.call('act', { kind: 'redrive' }, selection, by);
+  }
+
+  async cancel(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
+    return this.#engine.call('act', { kind: 'cancel' }, selection, by);
+  }
+
+  onLeasesCancelled(listener: (leases: readonly LeaseRef[]) => void): () => void {
+    return this.#engine.cancelledLeases.add(listener);
+  }
+
+  async remove(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
+    return this.#engine.call('act', { kind: 'remove' }, selection, by);
+  }
+
+  async runNow(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
+    return this.#engine.call('act', { kind: 'runNow' }, selection, by);
+  }
+
+  async reprioritise(selection: Selection, priority: number, by: ActionOrigin): Promise<ActionOutcome> {
+    return this.#engine.call('act', { kind: 'reprioritise', priority }, selection, by);
+  }
+
+  async transfer(selection: Selection, queue: string, by: ActionOrigin): Promise<ActionOutcome> {
+    return this.#engine.call('act', { kind: 'transfer', queue }, selection, by);
+  }
+
+  async clone(id: JobId, by: ActionOrigin, changes?: { readonly payload?: Payload }): Promise<Enqueued | undefined> {
+    const cloned = await this.#engine.call('clone', { id, by, payload: changes?.payload });
+    return cloned.id === undefined
+      ? undefined
+      : { id: formatId(this.#engine.storeTag, cloned.id), state: 'ready', outcome: 'created' };
+  }
+
+  async pause(queue: string, by: ActionOrigin, { forMs }: PauseOptions = {}): Promise<QueuePause> {
+    return this.#engine.call('pause', { queue, by, forMs });
+  }
+
+  async resume(queue: string, by: ActionOrigin): Promise<boolean> {
+    return this.#engine.call('resume', { queue, by });
+  }
+
+  async limitUsage(scopes: readonly LimitScope[]): Promise<UsageReport> {
+    return this.#engine.call('limitUsage', scopes);
+  }
+
+  async groups(request: GroupsRequest): Promise<GroupPage> {
+    return this.#engine.call('groups', request);
+  }
+
+  async clearHold(scope: LimitScope): Promise<boolean> {
+    return this.#engine.call('clearHold', scope);
+  }
+
+  async leases(limit: number): Promise<LeaseRow[]> {
+    return this.#engine.call('leases', limit);
+  }
+
+  async retentionInForce(): Promise<Retention | undefined> {
+    return this.#engine.call('retentionInForce').catch((error) => {
+      // The owner of a shared log may be an earlier release, which rejects the call.
+      if (error instanceof InvalidArgumentError) return undefined;
+      throw error;
+    });
+  }
+
+  async leaseExpiries(): Promise<LeaseExpiry[]> {
+    return this.#engine.call('leaseExpiries');
+  }
+
+  events(request: EventsRequest = {}): AsyncIterable<StoreEvent> {
+    const checked = checkedEvents(request);
+    this.#engine.assertAvailable();
+    return new StoreEvents(checked, request.signal, (args, settled) => {
+      const rejection = this.#engine.supervisor.rejection();
+      if (rejection !== undefined) {
+        settled(rejection, undefined);
+        return () => {};
+      }
+      // Sent before the merged calls, because the subscription includes the events that they cause.
+      const call = this.#engine.calls.sendFirst('events', [args], pendingCall('events', settled));
+      return () => this.#engine.calls.cancel(call);
+    });
+  }
+
+  async metrics(): Promise<StoreMetrics> {
+    return this.#engine.call('metrics');
+  }
+
+  async histograms(request: HistogramsRequest): Promise<HistogramSeries> {
+    return this.#engine.call('histograms', request);
+  }
+
+  async storage(): Promise<StorageReport> {
+    return this.#engine.call('storage');
+  }
+
+  async snapshot(directory: string | URL): Promise<SnapshotReport> {
+    const target = directoryPath(directory);
+    this.#beforeSnapshot?.(target);
+    return this.#engine.call('snapshot', target);
+  }
+
+  health(): StoreHealth {
+    return this.backgroundTasks.addTo(this.#engine.supervisor.health.now);
+  }
+
+  onHealthChange(listener: HealthListener): () => void {
+    return this.#engine.supervisor.health.onChange(listener);
+  }
+
+  onWarning(listener: (message: string) => void): () => void {
+    return this.#warnings.add(listener);
+  }
+
+  close(): Promise<void> {
+    return this.#engine.supervisor.close();
+  }
+
+  #merge<Name extends CallName<'custom'>, Item, Result>(
+    calls: MergedCalls<Name, Item, Result>,
+    items: readonly Item[],
+    requestId?: string,
+  ): Promise<Result[]> {
+    const rejection = this.#engine.supervisor.rejection();
+    return rejection === undefined ? calls.add(items, requestId) : Promise.reject(rejection);
+  }
+
+  /** Not an async function, which would add a promise to every call. */
+  #enqueueWith(jobs: readonly NewJob[], options: EnqueueOptions): Promise<Enqueued[]> {
+    try {
+      const requestId = checkedRequestId(options);
+      rejectTransaction('enqueue', options);
+      return this.#merge(this.#enqueues, jobs, requestId);
+    } catch (error) {
+      return Promise.reject(error);
+    }
+  }
+
+  async #ackWith(items: readonly AckItem[], options: AckOptions): Promise<SettleResult[]> {
+    rejectTransaction('ack', options);
+    return this.#merge(this.#acks, items);
+  }
+}

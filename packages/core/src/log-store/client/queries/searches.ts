@@ -1,0 +1,78 @@
+import {
+  type Clock,
+  InvalidArgumentError,
+  type JobFilter,
+  type JobRow,
+  type Page,
+  type PageRequest,
+  type SelectionPlan,
+} from '@holdfast/contract';
+import { relationIn } from '@holdfast/contract/internal';
+import { isSearch } from '@holdfast/contract/rules';
+import type { EnginePlan } from '../../engine/engine-calls.js';
+import type { EngineConnection } from '../engine-connection.js';
+import { collectPlan, SAMPLES_MAX } from './collect-plan.js';
+import { listPage } from './list-page.js';
+import { searchPage } from './search-page.js';
+
+/**
+ * Assembles pages and plans from slices. Searches send one slice at a time between them, so an enqueue waits for at
+ * most one slice however many operators are searching.
+ */
+export class Searches {
+  readonly #engine: EngineConnection;
+  readonly #clock: Pick<Clock, 'monotonicMs'>;
+  readonly #waiting: (() => void)[] = [];
+  #isBusy = false;
+
+  constructor(engine: EngineConnection, clock: Pick<Clock, 'monotonicMs'>) {
+    this.#engine = engine;
+    this.#clock = clock;
+  }
+
+  page(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {
+    const slice = (part: PageRequest) => this.#slice(filter, () => this.#engine.call('browse', filter, part));
+    return isSearch(filter) ? searchPage(slice, page, this.#clock) : listPage(slice, page);
+  }
+
+  async plan(planned: EnginePlan['planned'], scanMax: number | undefined): Promise<SelectionPlan> {
+    const filter = 'all' in planned ? planned.all : undefined;
+    const plan = await collectPlan(
+      (part) => this.#slice(filter, () => this.#engine.call('plan', { planned, ...part })),
+      scanMax,
+    );
+    const hasSamples = plan.samples.length >= Math.min(SAMPLES_MAX, plan.matched.value);
+    if (hasSamples || 'ids' in planned) return plan;
+    // The totals came from the counters in one slice, which did not reach enough jobs for the samples.
+    const { rows } = await this.page(planned.all, { limit: SAMPLES_MAX });
+    return { ...plan, samples: rows.map(({ id }) => id) };
+  }
+
+  #slice<Result>(filter: JobFilter | undefined, request: () => Promise<Result>): Promise<Result> {
+    if (filter === undefined || !isSearch(filter)) return request();
+    return this.#inTurn(request).catch((error: unknown) => {
+      throw olderOwnerError(error, filter) ?? error;
+    });
+  }
+
+  async #inTurn<Result>(request: () => Promise<Result>): Promise<Result> {
+    if (this.#isBusy) await new Promise<void>((resolve) => this.#waiting.push(resolve));
+    this.#isBusy = true;
+    try {
+      return await request();
+    } finally {
+      const next = this.#waiting.shift();
+      if (next === undefined) this.#isBusy = false;
+      else next();
+    }
+  }
+}
+
+/** The client has validated the filter, so an owner that rejects one of its fields predates that field. */
+function olderOwnerError(error: unknown, filter: JobFilter): Error | undefined {
+  const field = relationIn(filter);
+  if (!(field && error instanceof InvalidArgumentError && /^(filter|plan\.all)\./.test(error.argument)))
+    return undefined;
+  const problem = `The process that owns this log runs an older version of Holdfast, which cannot filter by ${field}.`;
+  return new InvalidArgumentError(error.argument, `${problem} Upgrade that process, or use another filter.`);
+}

@@ -1,0 +1,55 @@
+import { StoreOpenError } from '@holdfast/contract';
+import { optionsOf } from '@holdfast/contract/internal';
+import { checkKeys } from '@holdfast/contract/rules';
+import { systemClock } from '../system/system-clock.js';
+import { directoryPath } from './client/directory-path.js';
+import type { LogStore } from './client/log-store.js';
+import { LogStoreClient } from './client/log-store-client.js';
+import { afterOverdueWork } from './client/port-client.js';
+import { prepareCopyDirectory } from './log/copy-directory.js';
+import { inheritOwner } from './log/file-ownership.js';
+import { NodeFileSystem } from './log/node-file-system.js';
+import { checkedOpenTimeout, type LogStoreOptions } from './open-log-store.js';
+import { ProcessDirectory } from './processes/process-directory.js';
+import { startSharedEngine } from './start-shared-engine.js';
+
+/**
+ * Connects a tool to the application that shares a log directory. Unlike `openLogStore`, it creates no store and never
+ * becomes the owner, so it cannot apply other options, such as a shorter retention, to the application's jobs.
+ *
+ * If the owner ends, the store continues with the next one. While no process shares the directory, `health()` reports
+ * `failed`, calls are rejected with `StoreFailedError`, and the store keeps trying to reconnect.
+ *
+ * @returns `undefined` if no running process shares the directory.
+ * @throws StoreOpenError if the directory cannot be read, or its owner does not respond within `openTimeoutMs`.
+ */
+export async function connectToLogStore(
+  options: Pick<LogStoreOptions, 'directory' | 'openTimeoutMs'>,
+): Promise<LogStore | undefined> {
+  checkKeys(optionsOf('connectToLogStore', 'connectToLogStore'), options, ['directory', 'openTimeoutMs']);
+  const directory = directoryPath(options.directory);
+  const openTimeoutMs = checkedOpenTimeout(options.openTimeoutMs);
+  if (!isShared(directory)) return undefined;
+  try {
+    return await LogStoreClient.open({
+      startEngine: (previousStoreTag) => startSharedEngine({ directory, previousStoreTag, openTimeoutMs }),
+      clock: systemClock,
+      afterOverdueWork,
+      location: directory,
+      beforeSnapshot: (target) => prepareCopyDirectory(new NodeFileSystem(), target, directory),
+      openTimeoutMs,
+    });
+  } catch (error) {
+    // The application may have stopped in the meantime.
+    if (isShared(directory)) throw error;
+    return undefined;
+  }
+}
+
+function isShared(directory: string): boolean {
+  try {
+    return new ProcessDirectory(directory, inheritOwner).isShared();
+  } catch (error) {
+    throw new StoreOpenError(directory, error instanceof Error ? error.message : String(error), { cause: error });
+  }
+}

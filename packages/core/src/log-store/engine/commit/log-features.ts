@@ -1,0 +1,40 @@
+import { DEATHS_NAMESPACE, HISTORY_NAMESPACE } from '@holdfast/contract/internal';
+import { LOG_FEATURE, SKIPPABLE } from '../../log/log-record.js';
+import type { SegmentedLog } from '../../log/segmented-log.js';
+import type { TableOptions } from '../../state/records/enqueue-options.js';
+import type { Commits } from './commits.js';
+
+export interface FeatureParts {
+  readonly log: Pick<SegmentedLog, 'hasFeature' | 'enableFeature' | 'syncing'>;
+  readonly commits: Pick<Commits, 'write'>;
+}
+
+/** The bits of `LOG_FEATURE` that a log must have before it gets a job record with these options. */
+export function featuresOfJob({ group, cost, dedupe, suspended, debounce, hasNoticeTag }: TableOptions): number {
+  let features = (group ?? cost) === undefined ? 0 : LOG_FEATURE.groups;
+  if (debounce !== undefined) features |= LOG_FEATURE.debounce;
+  if (suspended) features |= dedupe === undefined ? LOG_FEATURE.flows : LOG_FEATURE.debounce;
+  // The end of a job cannot wait for a new segment, so the bit for its notice is set now.
+  if (hasNoticeTag) features |= LOG_FEATURE.flows | LOG_FEATURE.entries;
+  return features;
+}
+
+/**
+ * Death notices need no feature bit, because a death cannot wait for the new segment that would set it. Nor does the
+ * history, which is recorded by default and must not prevent a downgrade.
+ */
+export function entryFlags(namespace: string): number {
+  return namespace === DEATHS_NAMESPACE || namespace.startsWith(HISTORY_NAMESPACE) ? SKIPPABLE : 0;
+}
+
+/** Whether `enableFeatures` must wait for the running sync to end. */
+export function featuresAwaitSync({ log }: FeatureParts, features: number): boolean {
+  return log.syncing && !log.hasFeature(features);
+}
+
+/** Sets the bits that the log lacks, which ends the current frame and segment. */
+export function enableFeatures({ log, commits }: FeatureParts, features: number): void {
+  if (log.hasFeature(features)) return;
+  commits.write();
+  log.enableFeature(features);
+}

@@ -1,0 +1,70 @@
+import { DEATHS_NAMESPACE, parseDeath } from '@holdfast/contract/internal';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { LogStoreHarness } from '../../../../test/conformance/log-store-harness.js';
+import { filesOf } from '../../../../test/log-store/log/golden-scenario.js';
+import { EngineHarness, SHAPE } from '../../../../test/log-store/model/engine-harness.js';
+import { allEntries, commit, put } from '../../../../test/log-store/model/entry-harness.js';
+import { featuresOf, retireSegments } from '../../../../test/log-store/model/segments.js';
+import { SimDisk } from '../../../../test/sim/sim-disk.js';
+
+const KIB = 1024;
+const ONE_ATTEMPT = { shape: { ...SHAPE, maxAttempts: 1 } };
+
+/** Claims and deletes each notice, as a worker does. */
+function consumeCauses(harness: EngineHarness) {
+  return allEntries(harness, DEATHS_NAMESPACE).map(({ key, value }) => {
+    for (const next of [value, null]) {
+      commit(harness, { writes: [put(key, next, { namespace: DEATHS_NAMESPACE })], essential: true });
+    }
+    return parseDeath(value)?.error.class;
+  });
+}
+
+it('is written for a corrupt payload', () => {
+  const harness = new EngineHarness();
+  harness.enqueue({ payload: '"first"' });
+  harness.reopen('closed');
+  harness.damage('"first"');
+  harness.claim();
+  expect(consumeCauses(harness)).toEqual(['PayloadUnreadable']);
+});
+
+it('survives compaction, and never sets a feature bit', () => {
+  const harness = new EngineHarness({ segmentBytes: 32 * KIB });
+  harness.enqueue(ONE_ATTEMPT);
+  harness.claim();
+  harness.reopen('killed');
+  retireSegments(harness);
+  harness.reopen('crashed');
+  expect(consumeCauses(harness)).toEqual(['ProcessEnded']);
+  expect(new Set(featuresOf(filesOf(harness)))).toEqual(new Set([0]));
+});
+
+it.each([10, 1000])('is written and consumed after a crash on a full disk with up to %i leases', (limit) => {
+  const harness = new EngineHarness({ segmentBytes: 64 * KIB, reserveBytes: 64 * KIB });
+  harness.disk.capacityBytes = 512 * KIB;
+  harness.advance(100);
+  expect(() => {
+    for (;;) harness.enqueue(...Array(10).fill(ONE_ATTEMPT));
+  }).toThrow(expect.objectContaining({ code: 'STORE_FULL' }));
+  const { length } = harness.claim({ limit });
+  expect(length).toBeGreaterThanOrEqual(10);
+  harness.reopen('killed');
+  expect([consumeCauses(harness).length, harness.fatal]).toEqual([length, []]);
+});
+
+it('is replaced by a log line if too little of the reserve is left', async () => {
+  const warnings = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  onTestFinished(() => warnings.mockRestore());
+  const disk = new SimDisk();
+  // The clock stands still, so the reserve is never allocated.
+  const harness = new LogStoreHarness({ disk, segmentBytes: 32 * KIB, diskReserveBytes: 8192 * KIB });
+  onTestFinished(() => harness.close());
+  const store = await harness.open();
+  await store.enqueue(Array(3).fill({ queue: 'mail', name: 'send', payload: '{}', maxAttempts: 1 }));
+  const [job] = await store.claim({ queues: ['mail'], limit: 3, leaseMs: 1000, worker: 'test' });
+  disk.capacityBytes = 1024 * KIB;
+  const reopened = await harness.reopen('killed');
+  expect(await reopened.job(job!.id)).toMatchObject({ state: 'dead' });
+  expect(warnings.mock.calls).toEqual([[expect.stringContaining('and 2 more died'), expect.anything()]]);
+});

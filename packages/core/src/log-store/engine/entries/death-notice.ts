@@ -1,0 +1,22 @@
+import type { JobError } from '@holdfast/contract';
+import type { DeathNotice } from '@holdfast/contract/internal';
+import { formatId } from '../../identity.js';
+import type { JobTable } from '../../state/jobs/job-table.js';
+
+/** Reads only the table, so it works for a corrupt job. Call it before the job dies: retention may then delete it. */
+export function deathNoticeOf(table: JobTable, slot: number, storeTag: string, error: JobError): DeathNotice {
+  const { columns } = table;
+  const { queue, name, maxAttempts } = table.shapeOf(slot);
+  const group = table.groups.keyOfJob(slot);
+  const job = {
+    id: formatId(storeTag, columns.id[slot]!),
+    queue,
+    name,
+    priority: columns.priority[slot]!,
+    attempt: columns.attemptsOf(slot),
+    maxAttempts,
+    enqueuedAtMs: columns.enqueuedAtMs[slot]!,
+    ...(group && { group }),
+  };
+  return { job, error };
+}

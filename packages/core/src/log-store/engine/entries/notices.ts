@@ -1,0 +1,143 @@
+import { type JobError, type JobId, LogCorruptError } from '@holdfast/contract';
+import { type DeathNotice, deathEntry } from '@holdfast/contract/internal';
+import { LOST_NOTICE_TAG, NOTICES_NAMESPACE, type Notice, noticeKey, noticeValue } from '@holdfast/contract/rules';
+import { RECORD_HEADER_BYTES } from '../../log/log-record.js';
+import type { SegmentedLog } from '../../log/segmented-log.js';
+import type { JobTable } from '../../state/jobs/job-table.js';
+import { type EntryFields, encodeEntry, entryBodyBytes } from '../../state/records/entry-record.js';
+import { RECORD } from '../../state/records/record-kinds.js';
+import type { Commits, DurableCall } from '../commit/commits.js';
+import { entryFlags } from '../commit/log-features.js';
+import type { DiskBudget } from '../disk-space/disk-budget.js';
+import type { Tokens } from '../leases/tokens.js';
+import type { Payloads } from '../payloads/payloads.js';
+import { deathNoticeOf } from './death-notice.js';
+
+export interface NoticeParts {
+  readonly table: JobTable;
+  readonly log: Pick<SegmentedLog, 'nextLocation'>;
+  readonly commits: Commits;
+  readonly payloads: Payloads;
+  readonly diskBudget: DiskBudget;
+  readonly storeTag: string;
+  /** The source of entry versions. */
+  readonly versions: Tokens;
+  onEntriesChanged(namespaces: readonly string[]): void;
+  onDeathUnreported(id: JobId): void;
+}
+
+interface NoticeSync extends DurableCall {
+  readonly namespaces: Set<string>;
+}
+
+type WithoutHead<Each> = Each extends unknown ? Omit<Each, 'tag' | 'atMs'> : never;
+
+/** What a notice reports about its job. */
+export type NoticeEvent = WithoutHead<Notice>;
+
+/**
+ * Writes end notices and death notices. Whatever ends or revives a job calls `prepare` before it reserves
+ * its own record, and `append` after it has filled it. Both records are then in one frame, so no crash keeps only one.
+ */
+export class Notices {
+  readonly #parts: NoticeParts;
+  #prepared: { readonly tag: string; readonly event: NoticeEvent }[] = [];
+  #death: DeathNotice | undefined;
+  #lastNumber: number;
+  /** Waits for the sync of the newest frame with notices. `undefined` once that frame is durable. */
+  #awaitedSync: NoticeSync | undefined;
+
+  constructor(parts: NoticeParts) {
+    this.#parts = parts;
+    this.#lastNumber = highestNoticeNumber(parts.table);
+  }
+
+  get areDurable(): boolean {
+    return this.#awaitedSync === undefined;
+  }
+
+  /** Does nothing for a job without a tag. An I/O error propagates, because the job must not end without its notice. */
+  prepare(slot: number, event: NoticeEvent): void {
+    const { table, payloads } = this.#parts;
+    if (!table.columns.tagged.has(slot)) return;
+    try {
+      this.#prepared.push({ tag: payloads.extrasOf(slot)!.noticeTag!, event });
+    } catch (error) {
+      if (!(error instanceof LogCorruptError)) throw error;
+      // The tag of a corrupt job is lost for good, so the coordinators must find out which flow it belongs to.
+      this.#prepared.push({ tag: LOST_NOTICE_TAG, event: { event: 'removed' } });
+    }
+  }
+
+  /** For a job that is about to die other than by a call of `fail`. */
+  prepareDeath(slot: number, error: JobError): void {
+    this.#death = deathNoticeOf(this.#parts.table, slot, this.#parts.storeTag, error);
+  }
+
+  /** An upper bound for what `prepareDeath` adds to the log. */
+  deathBytes(slot: number, error: JobError): number {
+    const notice = deathNoticeOf(this.#parts.table, slot, this.#parts.storeTag, error);
+    return RECORD_HEADER_BYTES + entryBodyBytes(deathEntry(notice, 0, Number.MAX_SAFE_INTEGER), 0);
+  }
+
+  /** Appends the prepared notices to the current frame, however full it is. */
+  append(atMs: number): void {
+    if (this.#death !== undefined) this.#appendDeath(this.#death, atMs);
+    if (this.#prepared.length === 0) return;
+    const { log, versions } = this.#parts;
+    for (const { tag, event } of this.#prepared) {
+      // Locations are also the end orders, which `holdfast move` carries over to other stores.
+      this.#lastNumber = Math.max(this.#lastNumber + 1, log.nextLocation);
+      const head = { namespace: NOTICES_NAMESPACE, key: noticeKey(this.#lastNumber), version: versions.next() };
+      this.#write({ ...head, dueAtMs: undefined, jobIds: [], value: noticeValue({ ...event, tag, atMs }) });
+    }
+    this.#prepared = [];
+  }
+
+  #appendDeath(notice: DeathNotice, atMs: number): void {
+    const { versions, diskBudget } = this.#parts;
+    this.#death = undefined;
+    const version = versions.next();
+    const entry = { ...deathEntry(notice, atMs, version), version, jobIds: [] };
+    // Space was set aside for the notice. If that is gone, being able to open the log and remove jobs matters more.
+    if (RECORD_HEADER_BYTES + entryBodyBytes(entry, 0) <= diskBudget.bytesFor('deathNotice')) this.#write(entry);
+    else this.#parts.onDeathUnreported(notice.job.id);
+  }
+
+  #write(entry: EntryFields): void {
+    const { table, commits } = this.#parts;
+    const record = commits.reserve(RECORD.entry, entryBodyBytes(entry, 0), entryFlags(entry.namespace));
+    encodeEntry(record, entry);
+    table.entries.apply(entry, record);
+    this.#awaitSync().namespaces.add(entry.namespace);
+  }
+
+  /** An ack does not wait for a sync, so the notices of a frame request one. */
+  #awaitSync(): NoticeSync {
+    const isFrameCovered = this.#awaitedSync?.seq === 0;
+    if (isFrameCovered) return this.#awaitedSync!;
+    const call: NoticeSync = {
+      namespaces: new Set(),
+      seq: 0,
+      bytes: 0,
+      durable: () => {
+        if (this.#awaitedSync === call) this.#awaitedSync = undefined;
+      },
+      finish: (error) => {
+        if (error === undefined) this.#parts.onEntriesChanged([...call.namespaces]);
+      },
+    };
+    this.#awaitedSync = call;
+    this.#parts.commits.completeWhenDurable(call);
+    return call;
+  }
+}
+
+/** 0 if there is no notice. In a repaired log, this can be above all locations. */
+export function highestNoticeNumber({ entries }: JobTable): number {
+  for (const slot of entries.namespace(NOTICES_NAMESPACE)?.withPrefix({ prefix: '', descending: true }) ?? []) {
+    const number = Number(entries.rows.key[slot]);
+    if (Number.isSafeInteger(number)) return number;
+  }
+  return 0;
+}

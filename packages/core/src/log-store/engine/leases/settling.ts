@@ -1,0 +1,323 @@
+import type { Clock, Hold, HoldfastError, JobError, Random, RecoveryReport, SettleResult } from '@holdfast/contract';
+import { backoffMs, processEndedError } from '@holdfast/contract/rules';
+import { LIMITS } from '../../limits.js';
+import { NONE } from '../../state/jobs/job-columns.js';
+import { STATE } from '../../state/jobs/job-state.js';
+import type { JobTable } from '../../state/jobs/job-table.js';
+import {
+  ACK_HEAD_BYTES,
+  ACK_ITEM_BYTES,
+  ackedResult,
+  ackItemBytes,
+  encodeAckHead,
+  encodeAckItem,
+} from '../../state/records/lease-records.js';
+import { CAUSE, type Cause, RECORD } from '../../state/records/record-kinds.js';
+import {
+  deadBodyBytes,
+  encodeDead,
+  encodeRelease,
+  encodeRetry,
+  errorBytes,
+  RELEASE_BODY_BYTES,
+  retryBodyBytes,
+} from '../../state/records/settle-records.js';
+import type { Lane } from '../../state/scheduling/lane.js';
+import type { Call, Commits } from '../commit/commits.js';
+import type { DiskBudget, FittingAck } from '../disk-space/disk-budget.js';
+import type { PostponedJobs } from '../disk-space/postponed-jobs.js';
+import type { EngineAck, EngineExtend, EngineFail, EngineRelease, SettleApplied, SettleDone } from '../engine-calls.js';
+import type { Notices } from '../entries/notices.js';
+import type { EndWaits } from '../events/end-waits.js';
+import type { Events } from '../events/events.js';
+import type { Holds } from '../limits/holds.js';
+import type { Metrics } from '../metrics/metrics.js';
+import type { WorkerRegistry } from './worker-registry.js';
+
+export interface SettlingParts {
+  readonly table: JobTable;
+  readonly commits: Commits;
+  readonly diskBudget: DiskBudget;
+  readonly postponed: PostponedJobs;
+  readonly holds: Holds;
+  readonly events: Events;
+  readonly ends: EndWaits;
+  readonly notices: Notices;
+  readonly metrics: Metrics;
+  readonly workers: WorkerRegistry;
+  readonly clock: Clock;
+  readonly random: Random;
+}
+
+/** An ack, fail, release, extend or note call. It completes when its records are written. */
+export class SettleCall implements Call {
+  readonly #results: readonly SettleResult[];
+  readonly #done: SettleDone;
+
+  constructor(results: readonly SettleResult[], done: SettleDone) {
+    this.#results = results;
+    this.#done = done;
+  }
+
+  finish(error: HoldfastError | undefined): void {
+    this.#done(error, error === undefined ? this.#results : undefined);
+  }
+}
+
+/** Acks with large results are split into records of about this size. */
+const ACK_RECORD_BYTES = 1024 * 1024;
+
+/** Acks, fails, releases and extends leases. An item whose token is not the current lease's changes nothing. */
+export class Settling {
+  readonly #parts: SettlingParts;
+  readonly #acked = new Uint32Array(LIMITS.settleItemsMax);
+
+  constructor(parts: SettlingParts) {
+    this.#parts = parts;
+  }
+
+  ack(given: readonly EngineAck[], done: SettleDone, applied?: SettleApplied): void {
+    const items = this.#parts.diskBudget.fittingAcks(given);
+    const postponed = items === given ? [] : this.#postponeFlowJobs(items);
+    const results: SettleResult[] = [];
+    for (let from = 0; from < items.length; from = results.length) this.#ackSome(items, results);
+    for (const index of postponed) results[index] = 'postponed';
+    applied?.(results);
+    this.#parts.commits.completeWhenWritten(new SettleCall(results, done));
+  }
+
+  fail(items: readonly EngineFail[], done: SettleDone, applied?: SettleApplied): void {
+    const { table, diskBudget } = this.#parts;
+    const results = diskBudget.fittingFails(items).map(({ id, token, error, then }) => {
+      const result = this.check(id, token);
+      if (result !== 'ok') return result;
+      const slot = table.ids.find(id);
+      if (then === 'cancel') this.#withdraw(slot, token, error);
+      else this.endAttempt(slot, token, CAUSE.failed, error, then, 'worker');
+      return result;
+    });
+    applied?.(results);
+    this.#parts.commits.completeWhenWritten(new SettleCall(results, done));
+  }
+
+  release(items: readonly EngineRelease[], done: SettleDone, applied?: SettleApplied): void {
+    const results = items.map(({ id, token, delayMs, hold }) => {
+      const result = this.check(id, token);
+      if (result === 'ok') this.#release(id, token, delayMs ?? 0, hold);
+      return result;
+    });
+    applied?.(results);
+    this.#parts.commits.completeWhenWritten(new SettleCall(results, done));
+  }
+
+  extend(items: readonly EngineExtend[], done: SettleDone): void {
+    const { table, clock } = this.#parts;
+    const nowMs = clock.monotonicMs();
+    const results = items.map(({ id, token, leaseMs }) => {
+      const result = this.check(id, token);
+      if (result === 'ok') this.#extend(table.ids.find(id), leaseMs, nowMs + leaseMs);
+      return result;
+    });
+    this.#parts.commits.completeWhenWritten(new SettleCall(results, done));
+  }
+
+  #extend(slot: number, leaseMs: number, deadlineMs: number): void {
+    const { table, workers } = this.#parts;
+    table.extend(slot, leaseMs, deadlineMs);
+    workers.extended(table.leases.worker[table.columns.position[slot]!]!);
+  }
+
+  /** Releases a job whose claim was cancelled before it completed. */
+  releaseUndelivered(id: number, token: number): void {
+    if (this.check(id, token) === 'ok') this.#release(id, token, 0);
+  }
+
+  /** Releases all leases of a process that closes its store, so that the jobs do not lose an attempt. */
+  releaseAll(holder: string): void {
+    const { leases, columns } = this.#parts.table;
+    for (const lease of leases.heldBy(holder)) this.#release(columns.id[leases.job[lease]!]!, leases.token[lease]!, 0);
+  }
+
+  /** Fails all leases of a process that has ended without closing its store. */
+  interruptAll(holder: string): RecoveryReport['leasesEnded'] {
+    const { leases } = this.#parts.table;
+    const ended = { retried: 0, dead: 0 };
+    for (const lease of leases.heldBy(holder)) {
+      const error = processEndedError(leases.worker[lease]!);
+      const then = this.endAttempt(leases.job[lease]!, leases.token[lease]!, CAUSE.processEnded, error, 'backoff');
+      if (then === 'dead') ended.dead++;
+      else ended.retried++;
+    }
+    return ended;
+  }
+
+  /** Ends the current lease as a failed attempt. The job is scheduled for a retry or becomes dead. */
+  endAttempt(
+    slot: number,
+    token: number,
+    cause: Cause,
+    error: JobError,
+    then: Exclude<EngineFail['then'], 'cancel'>,
+    endedBy: 'worker' | 'store' = 'store',
+  ): 'scheduled' | 'dead' {
+    const { table, commits, events, ends, notices, metrics, clock, random } = this.#parts;
+    const { columns } = table;
+    const { maxAttempts, backoff } = table.shapeOf(slot);
+    const attempt = columns.attemptsOf(slot);
+    const texts = errorBytes(error);
+    const atMs = clock.now();
+    const id = columns.id[slot]!;
+    const previous = columns.history[slot]!;
+    metrics.totals.failed++;
+    const isDead = then === 'dead' || (maxAttempts !== null && attempt >= maxAttempts);
+    if (events.isOn) events.attemptEnded(isDead ? 'dead' : 'retried', slot, error);
+    ends.attemptFailed(slot, error);
+    if (isDead) {
+      ends.failed(slot, 'dead');
+      notices.prepare(slot, { event: 'dead', error });
+      if (endedBy === 'store') notices.prepareDeath(slot, error);
+      const bodyBytes = deadBodyBytes(texts);
+      commits.ensureFits(bodyBytes);
+      const record = commits.reserve(RECORD.dead, bodyBytes);
+      encodeDead(record, { atMs, id, token, previous, cause }, texts);
+      table.kept.addError(slot, record.recordBytes, columns);
+      table.dead(slot, token, atMs, record.location, error);
+      notices.append(atMs);
+      metrics.totals.dead++;
+      return 'dead';
+    }
+    const delayMs = typeof then === 'object' ? Math.ceil(then.retryInMs) : backoffMs(backoff, attempt, random);
+    const runAtMs = atMs + delayMs;
+    const bodyBytes = retryBodyBytes(texts);
+    commits.ensureFits(bodyBytes);
+    const record = commits.reserve(RECORD.retry, bodyBytes);
+    encodeRetry(record, { atMs, id, token, previous, runAtMs, cause }, texts);
+    table.kept.addError(slot, record.recordBytes, columns);
+    table.retry(slot, token, runAtMs, atMs, record.location);
+    return 'scheduled';
+  }
+
+  /** Cancels a job at its handler's request. */
+  #withdraw(slot: number, token: number, error: JobError): void {
+    const { table, commits, events, ends, notices, clock } = this.#parts;
+    const { columns } = table;
+    if (events.isOn) events.job('cancelled', slot);
+    ends.attemptFailed(slot, error);
+    ends.failed(slot, 'cancelled');
+    notices.prepare(slot, { event: 'cancelled' });
+    const texts = errorBytes(error);
+    const atMs = clock.now();
+    const id = columns.id[slot]!;
+    const bodyBytes = deadBodyBytes(texts);
+    commits.ensureFits(bodyBytes);
+    const record = commits.reserve(RECORD.withdraw, bodyBytes);
+    encodeDead(record, { atMs, id, token, previous: columns.history[slot]!, cause: CAUSE.failed }, texts);
+    table.withdraw(slot, token, atMs, record.location);
+    notices.append(atMs);
+  }
+
+  /** Returns the result for a call with this token: `ok` only if it is the current lease's. */
+  check(id: number, token: number): SettleResult {
+    const { table } = this.#parts;
+    const slot = table.ids.find(id);
+    if (slot === NONE) return 'missing';
+    const state = table.columns.state[slot];
+    if (state === STATE.cancelled) return 'cancelled';
+    return state === STATE.leased && table.tokenOf(slot) === token ? 'ok' : 'stale';
+  }
+
+  /** Whether this token already completed the job, in which case a repeated ack is `ok` too. */
+  #isRepeated(id: number, token: number): boolean {
+    const { table } = this.#parts;
+    const slot = table.ids.find(id);
+    return slot !== NONE && table.columns.state[slot] === STATE.completed && table.tokenOf(slot) === token;
+  }
+
+  #release(id: number, token: number, delayMs: number, hold?: Hold): void {
+    const { table, commits, holds, clock } = this.#parts;
+    const slot = table.ids.find(id);
+    const atMs = clock.now();
+    const runAtMs = atMs + Math.ceil(delayMs);
+    // The hold comes first, so that no replay finds the job released without it.
+    if (hold !== undefined) holds.hold(slot, hold, atMs);
+    commits.ensureFits(RELEASE_BODY_BYTES);
+    const record = commits.reserve(RECORD.release, RELEASE_BODY_BYTES);
+    encodeRelease(record, { atMs, id, token, previous: table.columns.history[slot]!, runAtMs });
+    table.release(slot, token, runAtMs, atMs, record.location);
+  }
+
+  /** Releases the jobs that must not complete without their results. Returns the indexes of their acks. */
+  #postponeFlowJobs(items: readonly FittingAck[]): number[] {
+    const { table, postponed } = this.#parts;
+    const indexes: number[] = [];
+    const lanes = new Map<Lane, number>();
+    for (const [index, { id, token, droppedBytes }] of items.entries()) {
+      if (droppedBytes === undefined || this.check(id, token) !== 'ok') continue;
+      const slot = table.ids.find(id);
+      if (!postponed.needsResult(slot)) continue;
+      const { lane } = table.shapeOf(slot);
+      lanes.set(lane, Math.max(lanes.get(lane) ?? 0, droppedBytes));
+      this.#release(id, token, 0);
+      indexes.push(index);
+    }
+    if (lanes.size > 0) postponed.postpone(lanes);
+    return indexes;
+  }
+
+  /** Processes items from `results.length` on, as many as fit into one record. */
+  #ackSome(items: readonly FittingAck[], results: SettleResult[]): void {
+    const { table } = this.#parts;
+    let count = 0;
+    let bodyBytes = ACK_HEAD_BYTES;
+    const fits = () => bodyBytes < ACK_RECORD_BYTES && count < this.#acked.length;
+    for (let index = results.length; index < items.length && fits(); index++) {
+      const item = items[index]!;
+      const { id, token } = item;
+      let result = this.check(id, token);
+      // If a call acks the same lease twice, the second ack finds it marked and writes nothing.
+      if (result === 'ok' && table.leases.mark(table.columns.position[table.ids.find(id)]!)) {
+        this.#acked[count++] = index;
+        bodyBytes += ackItemBytes(ackedResult(item));
+        if (item.droppedBytes !== undefined) result = 'okWithoutResult';
+      } else if (result === 'stale' && this.#isRepeated(id, token)) {
+        result = 'ok';
+      }
+      results.push(result);
+    }
+    if (count > 0) this.#writeAcks(items, count, bodyBytes);
+  }
+
+  #writeAcks(items: readonly FittingAck[], count: number, bodyBytes: number): void {
+    const { table, commits, events, ends, notices, metrics, clock } = this.#parts;
+    const atMs = clock.now();
+    if (table.columns.tagged.count > 0) this.#prepareNotices(items, count);
+    commits.ensureFits(bodyBytes);
+    const record = commits.reserve(RECORD.ack, bodyBytes);
+    const { location } = record;
+    let at = encodeAckHead(record, atMs, count);
+    for (let index = 0; index < count; index++) {
+      const item = items[this.#acked[index]!]!;
+      const { id, token } = item;
+      const slot = table.ids.find(id);
+      const end = encodeAckItem(record, at, id, token, table.columns.history[slot]!, ackedResult(item));
+      metrics.took('run', atMs, atMs - table.leases.leasedAtMs[table.columns.position[slot]!]!);
+      if (events.isOn) events.job('completed', slot);
+      ends.completed(slot, item);
+      table.ack(slot, token, atMs, location, end - at - ACK_ITEM_BYTES);
+      at = end;
+    }
+    notices.append(atMs);
+    metrics.totals.completed += count;
+  }
+
+  #prepareNotices(items: readonly FittingAck[], count: number): void {
+    const { table, notices } = this.#parts;
+    for (const index of this.#acked.subarray(0, count)) {
+      const { id, result, resultLost } = items[index]!;
+      const slot = table.ids.find(id);
+      if (!table.columns.tagged.has(slot)) continue;
+      const kept = result === undefined ? resultLost && { resultLost } : { result };
+      notices.prepare(slot, { event: 'completed', ...kept });
+    }
+  }
+}

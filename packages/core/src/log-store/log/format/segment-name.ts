@@ -1,0 +1,42 @@
+import { invariant } from '../../../foundation/invariant.js';
+import { SEGMENT_NUMBER_MAX } from './segment-numbers.js';
+
+const PATTERN = /^([0-9]{10})\.segment$/;
+/** The maximum segment size: a location has 32 bits for the offset. */
+export const OFFSETS_END = 2 ** 32;
+
+/** Marks an incomplete file. Such files are ignored and removed when the log is opened. */
+export const TEMPORARY_SUFFIX = '.tmp';
+/**
+ * Marks a retired segment that awaits deletion. Recovery treats it as a temporary file, and the name is never reused.
+ */
+export const GONE_SUFFIX = `.gone${TEMPORARY_SUFFIX}`;
+/** Marks a segment that is being copied into a backup. */
+export const COPY_SUFFIX = `.copy${TEMPORARY_SUFFIX}`;
+
+export function segmentName(segmentNumber: number): string {
+  invariant(
+    segmentNumber > 0 && segmentNumber <= SEGMENT_NUMBER_MAX,
+    'a segment number must be positive and fit in 21 bits',
+  );
+  return `${String(segmentNumber).padStart(10, '0')}.segment`;
+}
+
+/** Returns the segment number in a file name, or `undefined` if it is not a segment name. */
+export function parseSegmentName(name: string): number | undefined {
+  const match = PATTERN.exec(name);
+  const segmentNumber = Number(match?.[1] ?? 0);
+  return segmentNumber > 0 && segmentNumber <= SEGMENT_NUMBER_MAX ? segmentNumber : undefined;
+}
+
+export function makeLocation(segmentNumber: number, offset: number): number {
+  return segmentNumber * OFFSETS_END + offset;
+}
+
+export function locationSegment(location: number): number {
+  return Math.floor(location / OFFSETS_END);
+}
+
+export function locationOffset(location: number): number {
+  return location >>> 0;
+}

@@ -1,0 +1,60 @@
+import { createRequire } from 'node:module';
+import process from 'node:process';
+import { codeOf } from './disk/system-error.js';
+
+// Native addons are loaded on first use, so a program that never opens a log runs on platforms that have none.
+
+export type NativeCrc32c = (bytes: Uint8Array, previous: number) => number;
+
+/** Locks a byte range without waiting; length 0 means "to the end". Returns `false` if another lock conflicts. */
+export type TryLock = (descriptor: number, offset: number, length: number, options: { shared: boolean }) => boolean;
+
+/** Returns `undefined` if the addon has no binary for this platform, or npm did not install it. */
+export function loadCrc32c(require: NodeJS.Require = createRequire(import.meta.url)): NativeCrc32c | undefined {
+  try {
+    return require('@node-rs/crc32').crc32c;
+  } catch {
+    return undefined;
+  }
+}
+
+/** @throws Error if the addon cannot be loaded. There is no fallback: two owners would corrupt the log. */
+export function loadTryLock(require: NodeJS.Require = createRequire(import.meta.url)): TryLock {
+  try {
+    return requireTryLock(require);
+  } catch (cause) {
+    const reason = (cause instanceof Error ? cause.message : String(cause)).split('\n', 1)[0];
+    const message =
+      `the file lock addon fs-native-extensions could not be loaded on ${process.platform}-${process.arch} ` +
+      `(${reason}). It supports Linux, macOS and Windows on x64 and arm64. Reinstall the dependencies, or use the ` +
+      'PostgreSQL or MySQL store.';
+    throw Object.assign(new Error(message, { cause }), { code: 'ENOTSUP' });
+  }
+}
+
+function requireTryLock(require: NodeJS.Require): TryLock {
+  try {
+    return require('fs-native-extensions').tryLock;
+  } catch (error) {
+    if (process.platform === 'linux' && codeOf(error) === 'ADDON_NOT_FOUND') return requireLinuxBinary(require);
+    throw error;
+  }
+}
+
+/**
+ * On Alpine the package looks for a musl binary, which it does not ship. Its glibc binary works there: musl's loader
+ * stands in for `libc.so.6`, and provides each of the few C functions that the binary imports. This bypasses the
+ * package's entry point, so its version is pinned and alpine.test.ts checks both the call and the imports.
+ */
+function requireLinuxBinary(require: NodeJS.Require): TryLock {
+  const binding = require(`fs-native-extensions/prebuilds/linux-${process.arch}/fs-native-extensions.node`);
+  return (descriptor, offset, length, { shared }) => {
+    try {
+      binding.tryLock(descriptor, offset, length, !shared);
+      return true;
+    } catch (error) {
+      if (codeOf(error) === 'EAGAIN') return false;
+      throw error;
+    }
+  };
+}

@@ -1,0 +1,33 @@
+import { availableParallelism } from 'node:os';
+import { Worker } from 'node:worker_threads';
+import { threadEntry } from '../../system/thread-entry.js';
+import { SEGMENT_HEADER_BYTES } from './format/segment-header.js';
+import { ChunkRing, ringMemory } from './prefetch/chunk-ring.js';
+import { Prefetch, type StartPrefetch } from './prefetch/prefetch.js';
+import type { PrefetchThreadData } from './prefetch-thread.js';
+
+const MIB = 1024 * 1024;
+/** For a smaller log, starting the thread costs more time than it saves. */
+const LOG_BYTES_MIN = 192 * MIB;
+const RING = { chunks: 8, chunkBytes: MIB };
+const CHUNK_TIMEOUT_MS = 2000;
+
+/** The thread exits when it is done. If it fails to start or dies, opening the log is merely slower. */
+export const startPrefetchThread: StartPrefetch = (segments) => {
+  const bytes = segments.reduce((sum, { size }) => sum + size, 0);
+  if (bytes < LOG_BYTES_MIN || availableParallelism() < 2) return undefined;
+  const memory = ringMemory(RING);
+  const files = segments.map(({ file }) => file);
+  const workerData: PrefetchThreadData = { memory, files, framesAt: SEGMENT_HEADER_BYTES };
+  try {
+    const thread = new Worker(threadEntry('log-store/log/prefetch-thread.js'), {
+      workerData,
+      execArgv: [],
+      name: 'holdfast-prefetch',
+    });
+    thread.on('error', () => {}).unref();
+    return new Prefetch(new ChunkRing(memory), CHUNK_TIMEOUT_MS, (views) => thread.postMessage(views));
+  } catch {
+    return undefined;
+  }
+};

@@ -1,0 +1,72 @@
+// Internal and frozen: do not add exports to this entry point. See docs/reference/api.md.
+
+import type { EntryStore, JobStore, RetentionOptions } from '@holdfast/contract';
+import { warnUnknownOptions } from '@holdfast/contract/internal';
+import { checkedRetention, checkInteger } from '@holdfast/contract/rules';
+import { systemClock } from '../system/system-clock.js';
+import { directoryPath } from './client/directory-path.js';
+import { startViewThread } from './client/engine-thread-process.js';
+import { LogStoreClient } from './client/log-store-client.js';
+import { LogViewStore } from './client/log-view-store.js';
+import { afterOverdueWork } from './client/port-client.js';
+import { NodeFileSystem } from './log/node-file-system.js';
+import { LogSnapshot } from './log/reading/log-snapshot.js';
+
+export interface LogViewOptions {
+  /** The log directory. It is never written to. */
+  readonly directory: string | URL;
+  /** A sentence for `StoreReadOnlyError` that says why the store is read-only and where to make changes instead. */
+  readonly because: string;
+  /** How often to check the log for changes. Default: 5000 ms. */
+  readonly everyMs?: number;
+  /** Which finished jobs to show. Default: as many as the store keeps, regardless of age. */
+  readonly retention?: RetentionOptions;
+}
+
+/** For a log that stores no retention. It has no age limits, because the owner may have settings of its own. */
+const SHOWN: RetentionOptions = { completed: { ageMs: null }, cancelled: { ageMs: null }, dead: { ageMs: null } };
+const EVERY_MS = 5000;
+const EVERY_MS_MIN = 10;
+const EVERY_MS_MAX = 3_600_000;
+const READ_TIMEOUT_MS = 24 * 3_600_000;
+
+/**
+ * Opens a read-only view of a log that another process may own. It takes no lock and writes nothing. Queries are served
+ * from the latest replay (see `health().asOfMs`), and writes fail with `StoreReadOnlyError`. Unstable: this may change
+ * in a patch release.
+ *
+ * Each replay reads the whole log on its own thread and holds all jobs in memory, so two copies exist during a refresh.
+ * A large log is refreshed less often, so that at most a tenth of the time goes to replays.
+ * @throws LogCorruptError, LogVersionError, StoreOpenError, or the system error if the directory does not exist
+ */
+export async function openLogView({
+  because,
+  everyMs = EVERY_MS,
+  ...given
+}: LogViewOptions): Promise<JobStore & EntryStore> {
+  warnUnknownOptions('openLogView', given, ['directory', 'because', 'everyMs', 'retention']);
+  const directory = directoryPath(given.directory);
+  checkInteger('everyMs', everyMs, EVERY_MS_MIN, EVERY_MS_MAX);
+  const retention = checkedRetention(given.retention ?? SHOWN);
+  const prefersOwnRetention = given.retention !== undefined;
+  const fileSystem = new NodeFileSystem();
+  return LogViewStore.open({
+    read: () =>
+      LogStoreClient.open({
+        startEngine: (previousStoreTag) =>
+          startViewThread({ directory, retention, prefersOwnRetention, previousStoreTag }),
+        clock: systemClock,
+        afterOverdueWork,
+        location: directory,
+        openTimeoutMs: READ_TIMEOUT_MS,
+      }),
+    fingerprint: () => {
+      const snapshot = LogSnapshot.take(fileSystem, directory);
+      snapshot.close();
+      return snapshot.fingerprint;
+    },
+    clock: systemClock,
+    everyMs,
+    because,
+  });
+}

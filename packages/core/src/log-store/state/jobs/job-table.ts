@@ -1,0 +1,381 @@
+import type { JobError } from '@holdfast/contract';
+import { NO_GROUP } from '../groups/group-table.js';
+import { type DecideFields, stateAfter } from '../records/decide-record.js';
+import type { EnqueueFields } from '../records/enqueue-record.js';
+import type { MovedHistoryFacts, MoveFields } from '../records/move-record.js';
+import type { NoteFields } from '../records/note-record.js';
+import { RecordError } from '../records/record-body.js';
+import { NONE } from './job-columns.js';
+import { JobIndexes } from './job-indexes.js';
+import { EVENT, STATE } from './job-state.js';
+import type { LeaseStart } from './lease-table.js';
+import type { Shape } from './shape-table.js';
+
+/** Maximum number of scheduled jobs that the timing wheel cascades ahead of time per call: about a millisecond. */
+const AHEAD_MOVES_MAX = 4000;
+
+/**
+ * All jobs in memory. Only `due` and the methods named after record kinds change a job. The engine calls them with what
+ * it has just written and replay with what it reads, so both reach the same state (EnqueueReplay is the one shortcut).
+ * A change that LIFECYCLE forbids, or that has a stale token, throws RecordError and changes nothing.
+ */
+export class JobTable extends JobIndexes {
+  /** Kept apart from `nextId` during a replay, because a release that skips POSITION can reuse its number as an id. */
+  #lastPosition = 0;
+
+  /** Every id and every position in a group is below this. */
+  get nextNumber(): number {
+    return Math.max(this.nextId, this.#lastPosition + 1);
+  }
+
+  /** Applies ENQUEUE. The job stays hidden until `publish`. */
+  enqueue(fields: EnqueueFields, shape: Shape, location: number, recordBytes: number): number {
+    const { id } = fields;
+    if (id < this.nextId) throw new RecordError(`enqueues job ${id}, but that id was already used`);
+    this.nextId = id + 1;
+    const slot = this.add(fields, shape, location, recordBytes);
+    this.#arrive(slot, fields, shape);
+    return slot;
+  }
+
+  /** Applies REPLACE. A hidden job stays hidden until `publish`. */
+  replace(slot: number, fields: EnqueueFields, shape: Shape, location: number, recordBytes: number): void {
+    const { columns } = this;
+    const isHidden = columns.state[slot] === STATE.hidden;
+    if (isHidden) {
+      this.expiries.takeBack(slot);
+    } else {
+      this.requireAllowed(slot, EVENT.replace);
+      this.hide(slot);
+    }
+    this.keys.free(slot);
+    columns.groupPosition.set(slot, 0);
+    this.refill(slot, fields, shape, location, recordBytes);
+    this.#arrive(slot, fields, shape);
+    if (!isHidden) this.#showNew(slot, shape);
+  }
+
+  /** Applies REPLACE to a job whose earlier records are gone. */
+  recreateReplaced(fields: EnqueueFields, shape: Shape, location: number, recordBytes: number): void {
+    this.nextId = Math.max(this.nextId, fields.id + 1);
+    const slot = this.add(fields, shape, location, recordBytes);
+    this.#arrive(slot, fields, shape);
+    this.#showNew(slot, shape);
+  }
+
+  /** Sets the rank and takes the dedupe key of a new or replaced job. */
+  #arrive(slot: number, fields: EnqueueFields, shape: Shape): void {
+    const { enqueuedAtMs, runAtMs, debounce } = fields;
+    const ranksByStart = runAtMs > enqueuedAtMs || debounce?.isCapped === true;
+    this.columns.rankAtMs[slot] = ranksByStart ? runAtMs : this.ranks.next(enqueuedAtMs);
+    if (fields.dedupe === undefined) return;
+    this.keys.take(slot, fields, shape.queue);
+    this.debounces.setSince(slot, debounce?.sinceMs);
+  }
+
+  /** Applies POSITION. `slot` is NONE if the job's earlier records are gone. */
+  position(slot: number, groupPosition: number): void {
+    this.#lastPosition = Math.max(this.#lastPosition, groupPosition);
+    const group = slot === NONE ? NO_GROUP : this.groups.of(slot);
+    if (group === NO_GROUP) return;
+    this.members.reposition(group, slot, groupPosition);
+    this.waiting.recheckGroup(group);
+  }
+
+  /** Applies MOVE to a known job, whose record is now at `location`. */
+  relocate(slot: number, location: number, recordBytes: number, actedAtMs: number): void {
+    const { columns } = this;
+    this.kept.leaveHome(slot, columns);
+    columns.relocate(slot, location, recordBytes, actedAtMs);
+    this.homes.add(location, recordBytes);
+    if (columns.state[slot] === STATE.leased) this.leases.moved(columns.position[slot]!, location);
+  }
+
+  /** Applies MOVE to a job whose earlier records are gone. A finished job is skipped if retention has passed it. */
+  recreate(
+    enqueued: EnqueueFields,
+    shape: Shape,
+    moved: MoveFields,
+    location: number,
+    recordBytes: number,
+    { actedAtMs = 0, resultBytes = 0, error }: MovedHistoryFacts = {},
+  ): void {
+    const ring = shape.lane.queue.ringOf(moved.state, enqueued.group !== undefined);
+    // A dead job without a stored end order is ordered by the location of this record.
+    const endedOrder = moved.endedOrder === 0 ? location : moved.endedOrder;
+    this.tokens.raise(moved.token);
+    if (ring?.isPast(endedOrder)) {
+      if (moved.takesKey) this.keys.restoreFrom(enqueued, shape.queue, location, NONE);
+      return;
+    }
+    const { columns } = this;
+    const { id } = enqueued;
+    this.nextId = Math.max(this.nextId, (moved.groupPosition ?? id) + 1);
+    const slot = this.add(enqueued, shape, location, recordBytes);
+    columns.restore(slot, moved, location, actedAtMs);
+    if (moved.takesKey) {
+      if (moved.state === STATE.completed) this.keys.restoreFrom(enqueued, shape.queue, 0, slot);
+      else this.keys.hold(slot, enqueued, shape.queue);
+    }
+    if (moved.isDebouncing) this.debounces.setSince(slot, enqueued.debounce?.sinceMs);
+    this.ranks.noteLead(moved.rankAtMs - moved.runAtMs);
+    this.show(slot, moved.state, shape);
+    if (moved.state === STATE.leased) {
+      const { token, worker, leasedAtMs, leaseMs } = moved;
+      columns.position[slot] = this.leases.open(slot, token, worker, leasedAtMs, leaseMs, Number.POSITIVE_INFINITY);
+    }
+    if (ring === undefined) return;
+    const tag = moved.state === STATE.dead ? this.#death(slot, error, endedOrder) : moved.token;
+    this.ended.keep(this.ringOf(slot)!, slot, tag, endedOrder, resultBytes);
+  }
+
+  /** Makes a scheduled job ready, because a MOVE shows that it had become due. */
+  proveDue(slot: number): void {
+    this.change(slot, EVENT.due, false);
+  }
+
+  /** Makes a job visible and claimable once its ENQUEUE is durable. */
+  publish(slot: number): void {
+    const { columns } = this;
+    if (columns.state[slot] !== STATE.hidden) throw new RecordError('publishes a job twice');
+    const shape = this.shapeOf(slot);
+    shape.lane.queue.throughput.countEnqueued(columns.enqueuedAtMs[slot]!);
+    this.#showNew(slot, shape);
+  }
+
+  #showNew(slot: number, shape: Shape): void {
+    this.show(slot, this.firstStateOf(slot), shape);
+  }
+
+  /** The state in which a hidden job becomes visible. */
+  firstStateOf(slot: number): number {
+    const { runAtMs, enqueuedAtMs, suspensions } = this.columns;
+    return runAtMs[slot]! > enqueuedAtMs[slot]! || suspensions.has(slot) ? STATE.scheduled : STATE.ready;
+  }
+
+  /** Makes up to `limit` due jobs ready. @returns how many */
+  due(nowMs: number, limit: number): number {
+    const { columns } = this;
+    const { scheduled } = this.waiting;
+    scheduled.advance(nowMs, AHEAD_MOVES_MAX);
+    let moved = 0;
+    for (; moved < limit; moved++) {
+      const slot = scheduled.firstDue(nowMs);
+      if (slot === undefined) break;
+      this.change(slot, EVENT.due, false);
+      // A replay leases a resumed job without making it due first, so it may have started since.
+      const isFirstRun = columns.suspensions.becameDue(slot, nowMs) && columns.attemptsOf(slot) === 0;
+      columns.setUpdatedAtMs(slot, isFirstRun ? columns.dueAtMsOf(slot) : columns.runAtMs[slot]!);
+    }
+    return moved;
+  }
+
+  /** Applies one item of ATTEMPT. For a scheduled job, the record also proves that it had become due. */
+  attempt(slot: number, token: number, attempt: number, location: number, lease: LeaseStart): void {
+    const { columns } = this;
+    if (!this.tokens.isNew(token))
+      throw new RecordError(`leases job ${columns.id[slot]} with a token that is not higher than all earlier tokens`);
+    if (attempt !== columns.attemptsOf(slot) + 1) {
+      throw new RecordError(
+        `starts attempt ${attempt} of job ${columns.id[slot]} after attempt ${columns.attemptsOf(slot)}`,
+      );
+    }
+    if (columns.state[slot] === STATE.scheduled) this.change(slot, EVENT.due, false);
+    this.change(slot, EVENT.claim, false);
+    this.expiries.drop(slot);
+    this.debounces.setSince(slot, undefined);
+    this.tokens.raise(token);
+    columns.setAttempts(slot, attempt);
+    columns.position[slot] = this.leases.open(slot, token, lease.worker, lease.atMs, lease.leaseMs, lease.deadlineMs);
+    this.#note(slot, lease.atMs, location);
+  }
+
+  /** Applies one item of ACK. @returns the id of the job that retention evicted as a result, or 0 */
+  ack(slot: number, token: number, atMs: number, location: number, resultBytes = 0): number {
+    this.#leaseEnds(slot, token, EVENT.ack, false);
+    this.#note(slot, atMs, location);
+    const { queue } = this.shapeOf(slot).lane;
+    queue.throughput.countCompleted(atMs);
+    this.debounces.releasingKey(slot);
+    this.keys.completed(slot, atMs);
+    if (resultBytes > 0) this.kept.addResult(slot, resultBytes);
+    return this.ended.keep(queue.completed, slot, token, this.ends.next(location), resultBytes);
+  }
+
+  retry(slot: number, token: number, runAtMs: number, atMs: number, location: number): void {
+    this.#leaseEnds(slot, token, EVENT.retry, false, runAtMs);
+    this.shapeOf(slot).lane.queue.throughput.countFailed(atMs);
+    this.#note(slot, atMs, location);
+  }
+
+  /** Applies DEAD. Without an `error`, the job is not added to DeadGroups. */
+  dead(slot: number, token: number, atMs: number, location: number, error?: JobError): void {
+    this.#leaseEnds(slot, token, EVENT.die, false);
+    this.#freeKey(slot);
+    const { queue } = this.shapeOf(slot).lane;
+    queue.throughput.countFailed(atMs);
+    this.#note(slot, atMs, location);
+    this.#keepDead(slot, location, error);
+  }
+
+  /** Applies NOTE. The job's state and update time do not change. */
+  note(slot: number, note: NoteFields, location: number): void {
+    this.#requireLease(slot, note.token);
+    this.leases.note(this.columns.position[slot]!, note, location);
+    this.kept.addLines(slot, note, this.columns);
+    this.columns.history[slot] = location;
+  }
+
+  withdraw(slot: number, token: number, atMs: number, location: number): void {
+    this.#requireLease(slot, token, EVENT.cancel);
+    this.cancel(slot, atMs, location);
+  }
+
+  /** Applies RELEASE. The job is scheduled if `runAtMs` is after `atMs`, and otherwise ready. */
+  release(slot: number, token: number, runAtMs: number, atMs: number, location: number): void {
+    this.#leaseEnds(slot, token, EVENT.release, runAtMs > atMs, runAtMs);
+    this.#note(slot, atMs, location);
+  }
+
+  /** Applies REDRIVE. The job gets a new rank, so that a large redrive does not delay jobs that are already waiting. */
+  redrive(slot: number, atMs: number, location: number, groupPosition?: number): void {
+    const { columns } = this;
+    this.requireAllowed(slot, EVENT.redrive);
+    columns.setAttempts(slot, 0);
+    columns.runAtMs[slot] = atMs;
+    columns.rankAtMs[slot] = this.ranks.next(atMs);
+    if (groupPosition !== undefined) {
+      columns.groupPosition.set(slot, groupPosition);
+      this.nextId = Math.max(this.nextId, groupPosition + 1);
+    }
+    this.change(slot, EVENT.redrive, false);
+    this.#note(slot, atMs, location);
+  }
+
+  /** Applies DECIDE. A job that becomes ready gets a new rank, as in `redrive`. */
+  decide(slot: number, decided: DecideFields, location: number): void {
+    const { columns } = this;
+    const { id, outcome, atMs } = decided;
+    if (!this.acceptsDecision(slot, decided)) throw new RecordError(`makes job ${id} ${outcome}, which is not allowed`);
+    if (outcome === 'cancelled') {
+      this.cancel(slot, atMs, location);
+      return;
+    }
+    this.enterState(slot, stateAfter(decided), () => {
+      columns.suspensions.set(slot, outcome === 'suspended');
+      if (outcome !== 'ready') return;
+      columns.runAtMs[slot] = atMs;
+      columns.rankAtMs[slot] = this.ranks.next(atMs);
+    });
+    if (outcome === 'dead') this.expiries.drop(slot);
+    this.#note(slot, atMs, location);
+    if (outcome === 'dead') this.#keepDead(slot, location, decided.error);
+  }
+
+  /** Applies one item of CANCEL, ending the job's lease if it has one. */
+  cancel(slot: number, atMs: number, location: number): void {
+    this.requireAllowed(slot, EVENT.cancel);
+    if (this.columns.state[slot] === STATE.leased) this.leases.close(this.columns.position[slot]!);
+    this.#cancelled(slot, EVENT.cancel, atMs, location);
+  }
+
+  /** Applies one item of EXPIRE. */
+  expire(slot: number, atMs: number, location: number): void {
+    this.requireAllowed(slot, EVENT.expire);
+    if (!this.expiries.has(slot)) throw new RecordError(`expires job ${this.columns.id[slot]}, which has no expiry`);
+    this.#cancelled(slot, EVENT.expire, atMs, location);
+  }
+
+  /** Applies one item of RUN_NOW. The job ranks as if enqueued now, unless its rank is already earlier. */
+  runNow(slot: number, atMs: number, location: number): void {
+    const { columns } = this;
+    this.requireAllowed(slot, EVENT.runNow);
+    const rankAtMs = Math.min(columns.rankAtMs[slot]!, this.ranks.next(atMs));
+    this.change(slot, EVENT.runNow, false, () => {
+      columns.runAtMs[slot] = atMs;
+      columns.rankAtMs[slot] = rankAtMs;
+    });
+    this.#note(slot, atMs, location);
+  }
+
+  /** Applies one item of REPRIORITISE. */
+  reprioritise(slot: number, priority: number, location: number): void {
+    this.requireAllowed(slot, EVENT.reprioritise);
+    this.columns.reprioritise(slot, priority, location);
+    if (this.columns.state[slot] === STATE.ready) this.waiting.reorder(slot, this.shapeOf(slot).lane);
+  }
+
+  /**
+   * Applies one item of TRANSFER. The job keeps its rank but releases its dedupe key, which belongs to the old queue.
+   * A follower therefore has nothing left to wait for.
+   */
+  transfer(slot: number, from: string, to: string, location: number): void {
+    const { columns } = this;
+    this.requireAllowed(slot, EVENT.transfer);
+    if (this.shapeOf(slot).queue !== from)
+      throw new RecordError(`transfers job ${columns.id[slot]} from a queue that it is not in`);
+    if (this.debounces.isFollower(slot)) this.resume(slot);
+    this.#freeKey(slot);
+    this.moveToQueue(slot, to);
+    columns.history[slot] = location;
+  }
+
+  remove(slot: number): void {
+    this.requireAllowed(slot, EVENT.remove);
+    const { lane } = this.shapeOf(slot);
+    this.#freeKey(slot);
+    this.leave(slot, this.columns.state[slot]!, lane);
+    this.forget(slot);
+  }
+
+  /** Extends a lease. No record is written, because leases do not outlive the process. */
+  extend(slot: number, leaseMs: number, deadlineMs: number): void {
+    this.leases.extend(this.columns.position[slot]!, leaseMs, deadlineMs);
+  }
+
+  #leaseEnds(slot: number, token: number, event: number, delayed: boolean, runAtMs?: number): void {
+    const { columns } = this;
+    this.#requireLease(slot, token, event);
+    this.leases.close(columns.position[slot]!);
+    if (event === EVENT.release) columns.setAttempts(slot, columns.attemptsOf(slot) - 1);
+    if (runAtMs !== undefined) columns.runAtMs[slot] = runAtMs;
+    this.ranks.noteLead(columns.rankAtMs[slot]! - columns.runAtMs[slot]!);
+    this.change(slot, event, delayed);
+  }
+
+  #requireLease(slot: number, token: number, event?: number): void {
+    const { columns } = this;
+    if (event !== undefined) this.requireAllowed(slot, event);
+    if (columns.state[slot] === STATE.leased && this.leases.token[columns.position[slot]!] === token) return;
+    throw new RecordError(`uses a stale lease token for job ${columns.id[slot]}`);
+  }
+
+  #freeKey(slot: number): void {
+    this.debounces.releasingKey(slot);
+    this.keys.free(slot);
+  }
+
+  #note(slot: number, atMs: number, location: number): void {
+    this.columns.setUpdatedAtMs(slot, atMs);
+    this.columns.history[slot] = location;
+  }
+
+  #cancelled(slot: number, event: number, atMs: number, location: number): void {
+    this.change(slot, event, false);
+    this.expiries.drop(slot);
+    this.#freeKey(slot);
+    this.#note(slot, atMs, location);
+    this.ended.keep(this.shapeOf(slot).lane.queue.cancelled, slot, 0, this.ends.next(location), 0);
+  }
+
+  #keepDead(slot: number, location: number, error: JobError | undefined): void {
+    const order = this.ends.next(location);
+    this.ended.keep(this.ringOf(slot)!, slot, this.#death(slot, error, order), order, 0);
+  }
+
+  #death(slot: number, error: JobError | undefined, order: number): number {
+    if (error === undefined) return 0;
+    const { queue, name } = this.shapeOf(slot);
+    return this.deaths.enter(queue, name, error, this.columns.id[slot]!, this.columns.updatedAtMs[slot]!, order);
+  }
+}

@@ -1,0 +1,15 @@
+/**
+ * Tools that work on the files of a log without running an engine. This entry point is for the Holdfast CLI, and may
+ * change in any release.
+ */
+
+export { isDiskFull } from '../log/disk/system-error.js';
+export { SegmentNumbersError } from '../log/format/segment-numbers.js';
+export { type DumpNotice, dumpLog } from './dump/dump.js';
+export { InvalidJobIdError, LogPathError, UnknownSegmentError } from './errors.js';
+export { LogDirectory } from './move/log-directory.js';
+export { repairLog } from './repair/repair.js';
+export type { RepairReport, RepairResult } from './repair/repair-report.js';
+export { skipLogIds, snapshotLog } from './snapshot.js';
+export { findLiveOwner, type LiveOwner, requireLog } from './source-log.js';
+export { type VerifyReport, type VerifyResult, verifyLog } from './verify/verify.js';

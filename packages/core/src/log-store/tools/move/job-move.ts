@@ -1,0 +1,80 @@
+import type { ExportedJob } from '@holdfast/contract/moving';
+import { stateNumber } from '../../state/jobs/job-state.js';
+import type { JobTable } from '../../state/jobs/job-table.js';
+import { actionBytes } from '../../state/records/action-records.js';
+import { encodeCloneOrigin, type RecordOptions } from '../../state/records/enqueue-options.js';
+import {
+  type EnqueueFields,
+  encodeEnqueue,
+  enqueueBodyBytes,
+  payloadLength,
+} from '../../state/records/enqueue-record.js';
+import type { MoveContents, MoveFields } from '../../state/records/move-record.js';
+import { newBody } from '../../state/records/record-body.js';
+import { endingDecision, jobHistory } from './job-history.js';
+
+const NO_LEASE = { token: 0, leasedAtMs: 0, leaseMs: 0, worker: '' };
+
+/** Converts an exported job to the contents of a MOVE. @param shapes caches the encoded shapes */
+export function jobMove(job: ExportedJob, shapes: JobTable['shapes']): MoveContents {
+  const { entries, cut } = jobHistory(job);
+  const lease = job.lease ?? NO_LEASE;
+  const fields: MoveFields = {
+    state: stateNumber(job.state),
+    attempts: job.attempts,
+    runAtMs: job.runAtMs,
+    rankAtMs: job.rankAtMs ?? job.runAtMs,
+    updatedAtMs: job.updatedAtMs,
+    priority: job.priority,
+    ...lease,
+    token: job.end?.token ?? lease.token,
+    endedOrder: job.end?.order ?? 0,
+    historyCut: cut,
+    mayExpire: job.expiresAtMs !== undefined,
+    takesKey: job.dedupe?.takenUntilMs !== undefined,
+    groupPosition: job.groupPosition,
+    suspended: job.suspended === true,
+    isDebouncing: job.dedupe?.debouncedSinceMs !== undefined,
+  };
+  return { fields, worker: Buffer.from(lease.worker, 'utf8'), enqueue: enqueueBody(job, shapes), history: entries };
+}
+
+function enqueueBody(job: ExportedJob, shapes: JobTable['shapes']): Uint8Array {
+  const { queue, name, maxAttempts, backoff, payload } = job;
+  const { template } = shapes.intern({ queue, name, maxAttempts, backoff });
+  const fields: EnqueueFields = {
+    id: job.number,
+    enqueuedAtMs: job.enqueuedAtMs,
+    runAtMs: Math.max(job.enqueuedAtMs, job.runAtMs),
+    priority: job.priority,
+    payloadBytes: payloadLength(payload),
+    expiresAtMs: job.expiresAtMs ?? 0,
+  };
+  const options = optionsOf(job);
+  const bodyBytes = enqueueBodyBytes(template, fields.payloadBytes, options);
+  return newBody(bodyBytes, (body) => encodeEnqueue(body, fields, template, payload, options));
+}
+
+function optionsOf(job: ExportedJob): RecordOptions {
+  const { timeoutMs, headers, noticeTag, dedupe, group, cost, enqueuedAtMs, expiresAtMs, clonedFrom } = job;
+  const extras = {
+    ...(timeoutMs === undefined ? {} : { timeoutMs }),
+    ...(headers === undefined ? {} : { headers }),
+    ...(noticeTag === undefined ? {} : { noticeTag }),
+  };
+  const clone = job.acts.find(({ act: action }) => action === 'clone');
+  const clonedBy = actionBytes(clone?.actor ?? '', clone?.reason);
+  const sinceMs = dedupe?.debouncedSinceMs;
+  return {
+    expiresAtMs,
+    extras,
+    group,
+    cost,
+    // A job that a decision ended was stored suspended. The option makes the log declare the feature.
+    suspended: endingDecision(job) === undefined ? job.suspended : true,
+    // The MOVE states the rank, so it does not matter whether the start time was capped.
+    debounce: sinceMs === undefined ? undefined : { sinceMs, isCapped: false },
+    dedupe: dedupe && { key: dedupe.key, forMs: Math.max(0, (dedupe.takenUntilMs ?? 0) - enqueuedAtMs) },
+    cloneOrigin: clonedFrom === undefined ? undefined : encodeCloneOrigin(clonedFrom, clonedBy),
+  };
+}

@@ -1,0 +1,100 @@
+import { randomUUID } from 'node:crypto';
+import {
+  type BulkOperation,
+  type BulkOperationBody,
+  type BulkPlanResponse,
+  type BulkTarget,
+  type Clock,
+  type JobStore,
+  StoreFullError,
+} from '@holdfast/contract';
+import type { ActingPerson } from '../audit/acting-person.js';
+import type { BulkOperations } from '../bulk/bulk-operations.js';
+import { filterOf, makePlan, missingIds, type Plan } from '../bulk/bulk-plan.js';
+import type { BulkRunner } from '../bulk/bulk-runner.js';
+import type { RequestedState } from '../bulk/operation-record.js';
+import type { JobFilters } from '../checks/job-filters.js';
+import { checkQueueName, rejectInternalTarget } from '../checks/queue-names.js';
+import { EmptyPlanError, OperatorError } from '../operator-error.js';
+
+const RATE_DEFAULT = 50;
+
+interface BulkOptions extends Pick<BulkOperationBody, 'ratePerSecond' | 'requestId'> {
+  /** How long a deletion waits before it starts. */
+  readonly undoWindowMs: number;
+}
+
+/** Bulk actions take two steps: a plan counts the jobs, then an operation processes them in the background. */
+export class BulkActions {
+  readonly #store: JobStore;
+  readonly #operations: BulkOperations;
+  readonly #runner: BulkRunner;
+  readonly #filters: JobFilters;
+  readonly #clock: Pick<Clock, 'now'>;
+
+  constructor(
+    store: JobStore,
+    operations: BulkOperations,
+    runner: BulkRunner,
+    filters: JobFilters,
+    clock: Pick<Clock, 'now'>,
+  ) {
+    this.#store = store;
+    this.#operations = operations;
+    this.#runner = runner;
+    this.#filters = filters;
+    this.#clock = clock;
+  }
+
+  /** Changes nothing. @throws OperatorError */
+  async plan(target: BulkTarget, allowNewQueue = false): Promise<{ plan: Plan; summary: BulkPlanResponse['plan'] }> {
+    await this.#rejectForbidden(target);
+    if (target.act.kind === 'transfer') {
+      await checkQueueName(this.#store, { queue: target.act.queue, allowNewQueue }, 'act.queue');
+    }
+    const nowMs = this.#clock.now();
+    const { plan, selection, ...eligibility } = await makePlan(this.#store, target, nowMs);
+    const { asOf: _asOf, ...counts } = selection;
+    return { plan, summary: { ...counts, ...eligibility, asOfMs: nowMs, expiresAtMs: plan.expiresAtMs } };
+  }
+
+  /** @throws OperatorError */
+  async start(plan: Plan, by: ActingPerson, options: BulkOptions): Promise<BulkOperation> {
+    const { ratePerSecond = RATE_DEFAULT, requestId = randomUUID(), undoWindowMs } = options;
+    if (plan.expiresAtMs < this.#clock.now()) {
+      throw new OperatorError('PLAN_EXPIRED', 'The plan has expired. Create a new plan. Nothing was changed.');
+    }
+    if (plan.planned === 0) throw new EmptyPlanError();
+    const removes = plan.target.act.kind === 'remove';
+    if (removes && by.reason === undefined) {
+      throw new OperatorError('INVALID_REQUEST', 'reason is required to delete jobs. Nothing was changed.', 'reason');
+    }
+    // In this order, so that a job created between the two checks is caught by one of them.
+    const missing = await missingIds(this.#store, plan.target);
+    await this.#rejectForbidden(plan.target);
+    const start = { ratePerSecond, waitMs: removes ? undoWindowMs : 0, requestId, missing };
+    const operation = await this.#operations.create(plan, by, start).catch(explainDiskFull);
+    this.#runner.wake();
+    return operation;
+  }
+
+  /** Pauses, resumes or aborts an operation. @throws OperatorError if it is unknown or has ended */
+  async requestState(id: string, requested: RequestedState, by: ActingPerson): Promise<BulkOperation> {
+    const operation = await this.#operations.requestState(id, requested, by);
+    this.#runner.wake();
+    return operation;
+  }
+
+  /** Also applied to a submitted plan, because it comes back from the client and can be forged. */
+  async #rejectForbidden(target: BulkTarget): Promise<void> {
+    this.#filters.check(filterOf(target) ?? {}, 'selection.filter.payload.path');
+    await rejectInternalTarget(this.#store, target);
+  }
+}
+
+/** Replaces the store's advice to delete jobs, because deleting jobs may be the very request that failed. */
+function explainDiskFull(error: unknown): never {
+  if (!(error instanceof StoreFullError)) throw error;
+  const problem = `The operation was not started: the disk at ${error.location} is too full to record it.`;
+  throw new OperatorError('STORE_FULL', `${problem} Free some space or enlarge the disk, then try again.`);
+}

@@ -1,0 +1,125 @@
+import { randomUUID } from 'node:crypto';
+import {
+  type Clock,
+  type EnqueueBody,
+  type Enqueued,
+  HoldfastError,
+  type ImportReport,
+  type JobId,
+  type JobStore,
+  type NewJob,
+} from '@holdfast/contract';
+import { checkNewJobs, checkText, STORE_LIMITS } from '@holdfast/contract/rules';
+import { type ImportOptions, prepareImport } from '../../job-files/import-jobs.js';
+import type { ImportSource } from '../../job-files/import-lines.js';
+import type { ActingPerson } from '../audit/acting-person.js';
+import type { ActivityLog } from '../audit/activity-log.js';
+import { createdOutcome } from '../audit/entry-parts.js';
+import { requestKey } from '../audit/request-key.js';
+import type { EnqueueTargets } from '../checks/enqueue-targets.js';
+import type { JobValidator } from '../checks/job-validator.js';
+import { checkQueueName, type NamedQueue, rejectInternalQueue } from '../checks/queue-names.js';
+import type { SimilarNames, TypedNames } from '../checks/similar-names.js';
+import { parseTypedPayload } from '../checks/typed-payload.js';
+
+/** The number of combinations of queue, name and group that an import checks for near misses. */
+const CHECKED_NAMES_MAX = 50;
+
+/** Enqueues jobs for a person. An invalid job is rejected before anything is written, even an audit entry. */
+export class EnqueueActions {
+  readonly #store: JobStore;
+  readonly #activity: ActivityLog;
+  readonly #targets: EnqueueTargets;
+  readonly #validator: JobValidator;
+  readonly #names: SimilarNames;
+  readonly #clock: Pick<Clock, 'now'>;
+
+  constructor(
+    store: JobStore,
+    activity: ActivityLog,
+    targets: EnqueueTargets,
+    validator: JobValidator,
+    names: SimilarNames,
+    clock: Pick<Clock, 'now'>,
+  ) {
+    this.#store = store;
+    this.#activity = activity;
+    this.#targets = targets;
+    this.#validator = validator;
+    this.#names = names;
+    this.#clock = clock;
+  }
+
+  /** Enqueues through the application's own `Queue`, with its schemas, codec and defaults. */
+  async throughApplication(request: Omit<EnqueueBody, 'reason'>, by: ActingPerson): Promise<JobId> {
+    const { requestId = randomUUID(), ...job } = request;
+    const { queue, name, payload, ...options } = job;
+    rejectInternalQueue(queue, 'queue');
+    checkText('name', name, STORE_LIMITS.jobNameBytesMax);
+    if (job.group !== undefined) checkText('group', job.group, STORE_LIMITS.groupBytesMax);
+    const target = this.#targets.queueFor(queue, name);
+    const value = parseTypedPayload(payload);
+    await this.#validator.encode(queue, name, value);
+
+    // The entry's key includes the job, so that reusing an id for another job cannot overwrite the first entry.
+    const entryKey = requestKey(by.actor, requestId, 'enqueue', JSON.stringify(job));
+    const { begun, before } = await this.#activity.beginOnce(by, 'enqueue', { queue }, entryKey);
+    const [earlierId] = before?.target.ids ?? [];
+    if (earlierId !== undefined) return earlierId;
+
+    const { id } = await target
+      .enqueue(name, value, { ...options, requestId: requestKey(by.actor, requestId, 'enqueue') })
+      .catch(async (error: unknown) => {
+        // After any other error the job may exist, which is what an entry that stays `begun` means.
+        if (error instanceof HoldfastError && error.outcome === 'rejected') {
+          await this.#activity.end(begun, undefined, error.code);
+        }
+        throw error;
+      });
+    await this.#activity.end({ ...begun, entry: { ...begun.entry, target: { queue, ids: [id] } } }, undefined);
+    return id;
+  }
+
+  /** Stores a job exactly as it is given, in any queue. @returns the store's result, and whether the queue is new */
+  async encoded(
+    { allowNewQueue, ...job }: NewJob & NamedQueue,
+    by: ActingPerson,
+  ): Promise<{ enqueued: Enqueued; isNew: boolean; warnings: string[] }> {
+    const { queue } = job;
+    const { isNew } = await checkQueueName(this.#store, { queue, allowNewQueue });
+    checkNewJobs([job]);
+    const warnings = await this.#names.warnings(job);
+    const run = async () => (await this.#store.enqueue([job]))[0]!;
+    const enqueued = await this.#activity.record(by, 'enqueue', { queue }, run, ({ id, outcome }) => ({
+      target: { queue, ids: [id] },
+      ...(outcome === 'duplicate' && { outcome: createdOutcome(0) }),
+    }));
+    return { enqueued, isNew, warnings };
+  }
+
+  /** Imports a JSON Lines file. The jobs of registered queues are validated by their schemas. */
+  async import(
+    source: ImportSource,
+    options: Pick<ImportOptions, 'preview' | 'allowSimilarQueues'>,
+    by: ActingPerson,
+  ): Promise<ImportReport> {
+    const typed = new Map<string, TypedNames>();
+    const { report, write } = await prepareImport(this.#store, source, {
+      ...options,
+      nowMs: this.#clock.now(),
+      validate: ({ queue, name, group, payload }) => {
+        if (typed.size < CHECKED_NAMES_MAX)
+          typed.set(JSON.stringify([queue, name, group]), { queue, name, ...(group && { group }) });
+        return this.#validator.checkEncoded(queue, name, payload);
+      },
+    });
+    const warnings: string[] = [];
+    for (const names of typed.values()) warnings.push(...(await this.#names.warnings(names)));
+    const suggestions = warnings.length === 0 ? {} : { warnings: [...new Set(warnings)] };
+    if (write === undefined) return { ...report, ...suggestions };
+    const [only] = report.queues.length === 1 ? report.queues : [];
+    const target = only === undefined ? {} : { queue: only.queue };
+    const detailsOf = ({ created }: ImportReport) => ({ outcome: createdOutcome(created) });
+    return { ...(await this.#activity.record(by, 'import', target, write, detailsOf)), ...suggestions };
+  }
+}

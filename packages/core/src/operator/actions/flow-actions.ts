@@ -1,0 +1,22 @@
+import type { ActionOutcome, FlowId, JobStore } from '@holdfast/contract';
+import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';
+import type { ActivityLog } from '../audit/activity-log.js';
+import { flowsOf } from '../checks/store-support.js';
+
+/** Actions on flows and batches. Each is also recorded in the history of the jobs that it changes. */
+export class FlowActions {
+  readonly #store: JobStore;
+  readonly #activity: ActivityLog;
+
+  constructor(store: JobStore, activity: ActivityLog) {
+    this.#store = store;
+    this.#activity = activity;
+  }
+
+  /** Does not read the flow first, so that a damaged one can be removed. @throws FlowNotFoundError */
+  async change(id: FlowId, action: 'retry' | 'cancel' | 'remove', by: ActingPerson): Promise<ActionOutcome> {
+    const flows = flowsOf(this.#store);
+    const run = () => flows[action](id, actionOrigin(by));
+    return this.#activity.record(by, `${action}Flow`, { flow: id }, run, (outcome) => ({ outcome }));
+  }
+}

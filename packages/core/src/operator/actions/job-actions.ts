@@ -1,0 +1,117 @@
+import {
+  type ActionOrigin,
+  type ActionOutcome,
+  type JobDetail,
+  type JobId,
+  type JobRow,
+  type JobState,
+  type JobStore,
+  LIFECYCLE,
+} from '@holdfast/contract';
+import { JobDependencies } from '../../flows/job-dependencies.js';
+import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';
+import type { ActivityLog } from '../audit/activity-log.js';
+import { checkQueueName, type NamedQueue, rejectInternalQueue } from '../checks/queue-names.js';
+import { noSuchJob, OperatorError, unsupported } from '../operator-error.js';
+import type { RedactedJobs } from '../redaction/redacted-jobs.js';
+import { type CloneRequest, JobCloner } from './job-cloner.js';
+
+/** Its kind is an event of `LIFECYCLE`. */
+export type JobChange =
+  | { readonly kind: 'redrive' | 'runNow' | 'cancel' | 'remove' }
+  | { readonly kind: 'reprioritise'; readonly priority: number }
+  | ({ readonly kind: 'transfer' } & NamedQueue);
+
+/** Actions on a single job. */
+export class JobActions {
+  readonly #store: JobStore;
+  readonly #activity: ActivityLog;
+  readonly #redacted: RedactedJobs;
+  readonly #cloner: JobCloner;
+
+  constructor(store: JobStore, activity: ActivityLog, redacted: RedactedJobs) {
+    this.#store = store;
+    this.#activity = activity;
+    this.#redacted = redacted;
+    this.#cloner = new JobCloner(store, activity);
+  }
+
+  /**
+   * @returns the redacted job after the change, unless it is gone
+   * @throws OperatorError if the job does not exist, or its state does not allow the change
+   */
+  async change(id: JobId, change: JobChange, by: ActingPerson): Promise<JobRow | undefined> {
+    const { kind } = change;
+    if (change.kind === 'transfer') {
+      await checkQueueName(this.#store, change);
+      if (this.#store.transfer === undefined) throw unsupported('moving jobs between queues');
+    }
+    const job = await this.#find(id);
+    if (LIFECYCLE[job.state][kind] === 'refused') throw stateConflict(kind, job.state);
+    if (job.suspended && kind === 'runNow') throw stateConflict(kind, 'waiting for another job to end');
+    if (kind === 'redrive' && job.attempts === 0) throw neverStarted();
+
+    const ids = [job.id];
+    const target = change.kind === 'transfer' ? { ids, toQueue: change.queue } : { ids };
+    const run = () => this.#apply(ids, change, actionOrigin(by));
+    const { done } = await this.#activity.record(by, kind, target, run, (outcome) => ({ outcome }));
+    const after = await this.#store.job(job.id);
+    if (done === 0) throw after === undefined ? noSuchJob() : stateConflict(kind, after.state);
+    return after && this.#redacted.row(rowOf(after));
+  }
+
+  /** @returns the id of the copy @throws OperatorError */
+  async clone(request: CloneRequest, by: ActingPerson): Promise<JobId> {
+    const { id } = await this.#find(request.id);
+    const copy = await this.#cloner.copy({ ...request, id }, by);
+    if (copy === undefined) throw noSuchJob();
+    return copy;
+  }
+
+  #apply(ids: readonly JobId[], change: JobChange, by: ActionOrigin): Promise<ActionOutcome> {
+    switch (change.kind) {
+      case 'remove':
+        return new JobDependencies(this.#store).remove({ ids }, by);
+      case 'reprioritise':
+        return this.#store.reprioritise({ ids }, change.priority, by);
+      case 'transfer':
+        return this.#store.transfer!({ ids }, change.queue, by);
+      default:
+        return this.#store[change.kind]({ ids }, by);
+    }
+  }
+
+  async #find(id: JobId): Promise<JobDetail> {
+    const job = await this.#store.job(id);
+    if (job === undefined) throw noSuchJob();
+    rejectInternalQueue(job.queue, 'id');
+    return job;
+  }
+}
+
+function stateConflict(action: JobChange['kind'], state: string): OperatorError {
+  if (action === 'transfer' && LIFECYCLE[state as JobState].transfer !== 'refused') {
+    return new OperatorError('JOB_STATE', 'The job is already in that queue. Nothing was changed.');
+  }
+  return new OperatorError('JOB_STATE', `The job is ${state}, so ${action} is not allowed. Nothing was changed.`);
+}
+
+function neverStarted(): OperatorError {
+  const detail = 'The job died while it waited for other jobs, so it cannot be retried alone. Retry its flow instead.';
+  return new OperatorError('JOB_STATE', `${detail} Nothing was changed.`);
+}
+
+/** Reduces a job to its list row, which has no payload, result or stack. */
+function rowOf(job: JobRow & object): JobRow {
+  const { id, queue, name, state, priority, attempts, maxAttempts, enqueuedAtMs, runAtMs, updatedAtMs } = job;
+  const { payloadBytes, expiresAtMs, keptUntilMs, lease, lastError, group, suspended } = job;
+  return {
+    ...{ id, queue, name, state, priority, attempts, maxAttempts, enqueuedAtMs, runAtMs, updatedAtMs, payloadBytes },
+    ...(expiresAtMs === undefined ? {} : { expiresAtMs }),
+    ...(keptUntilMs === undefined ? {} : { keptUntilMs }),
+    ...(group === undefined ? {} : { group }),
+    ...(suspended && { suspended }),
+    ...(lease === undefined ? {} : { lease }),
+    ...(lastError === undefined ? {} : { lastError }),
+  };
+}

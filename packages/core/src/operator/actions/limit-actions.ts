@@ -1,0 +1,44 @@
+import type { JobStore, LimitScope, SetLimitsBody } from '@holdfast/contract';
+import { checkedLimitScope, checkedLimitTarget, checkedOverride } from '@holdfast/contract/rules';
+import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';
+import type { ActivityLog } from '../audit/activity-log.js';
+import { checkQueueName, rejectInternalQueue } from '../checks/queue-names.js';
+import type { SimilarNames } from '../checks/similar-names.js';
+import { limitsOf } from '../checks/store-support.js';
+
+/** Overrides limits and ends holds. Each action returns whether it changed anything. */
+export class LimitActions {
+  readonly #store: JobStore;
+  readonly #activity: ActivityLog;
+  readonly #names: SimilarNames;
+
+  constructor(store: JobStore, activity: ActivityLog, names: SimilarNames) {
+    this.#store = store;
+    this.#activity = activity;
+    this.#names = names;
+  }
+
+  async set(
+    request: Omit<SetLimitsBody, 'reason'>,
+    by: ActingPerson,
+  ): Promise<{ changed: boolean; warnings?: string[] }> {
+    const { target, limits: override, allowNewQueue } = request;
+    const limits = limitsOf(this.#store);
+    const { kind, ...names } = checkedLimitTarget('target', target);
+    if (override !== null) checkedOverride('limits', kind, override);
+    if ('queue' in names) await checkQueueName(this.#store, { queue: names.queue, allowNewQueue }, 'target.queue');
+    const checksGroup = target.kind === 'group' && override !== null && !request.allowNewGroup;
+    const warnings = checksGroup ? await this.#names.checkGroup(target.queue, target.group, 'target.group') : [];
+    const action = kind === 'groups' ? 'setGroupDefaults' : 'setLimits';
+    const run = () => limits.set(target, override, actionOrigin(by));
+    const changed = await this.#activity.recordLimits(by, action, names, override, run);
+    return { changed, ...(warnings.length > 0 && { warnings }) };
+  }
+
+  async clearHold(scope: LimitScope, by: ActingPerson): Promise<boolean> {
+    const limits = limitsOf(this.#store);
+    const { kind: _kind, ...names } = checkedLimitScope('scope', scope);
+    if ('queue' in names) rejectInternalQueue(names.queue, 'scope.queue');
+    return this.#activity.record(by, 'clearHold', names, () => limits.clearHold(scope));
+  }
+}

@@ -1,0 +1,65 @@
+import type { JobStore, QueuePause } from '@holdfast/contract';
+import { checkedPause, checkText, STORE_LIMITS } from '@holdfast/contract/rules';
+import type { Limits } from '../../limits/limits.js';
+import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';
+import type { ActivityLog } from '../audit/activity-log.js';
+import { checkQueueName, type NamedQueue } from '../checks/queue-names.js';
+import type { SimilarNames } from '../checks/similar-names.js';
+import { limitsOf } from '../checks/store-support.js';
+
+/** A queue, or one of its groups. */
+interface PauseTarget extends NamedQueue {
+  readonly group?: string | undefined;
+}
+
+/** Pauses and resumes queues and their groups. */
+export class QueueActions {
+  readonly #store: JobStore;
+  readonly #activity: ActivityLog;
+  readonly #names: SimilarNames;
+
+  constructor(store: JobStore, activity: ActivityLog, names: SimilarNames) {
+    this.#store = store;
+    this.#activity = activity;
+    this.#names = names;
+  }
+
+  /** @returns the pause, and whether the queue did not exist before */
+  async pause(
+    request: PauseTarget & { readonly forMs?: number | undefined; readonly allowNewGroup?: boolean | undefined },
+    by: ActingPerson,
+  ): Promise<{ paused: QueuePause; isNew: boolean; warnings?: string[] }> {
+    const { queue, group, forMs } = request;
+    const options = forMs === undefined ? {} : { forMs };
+    const { isNew } = await checkQueueName(this.#store, request);
+    checkedPause(queue, actionOrigin(by), options);
+    if (group === undefined) {
+      const run = () => this.#store.pause(queue, actionOrigin(by), options);
+      return { paused: await this.#activity.record(by, 'pause', { queue }, run), isNew };
+    }
+    const limits = this.#limitsFor(group);
+    const warnings = request.allowNewGroup ? [] : await this.#names.checkGroup(queue, group, 'group');
+    const run = () => limits.pauseGroup(queue, group, actionOrigin(by), options);
+    const paused = await this.#activity.record(by, 'pauseGroup', { queue, group }, run);
+    return { paused, isNew, ...(warnings.length > 0 && { warnings }) };
+  }
+
+  /** @returns whether it was paused */
+  async resume(request: PauseTarget, by: ActingPerson): Promise<boolean> {
+    const { queue, group } = request;
+    await checkQueueName(this.#store, request);
+    if (group === undefined) {
+      return this.#activity.record(by, 'resume', { queue }, () => this.#store.resume(queue, actionOrigin(by)));
+    }
+    const limits = this.#limitsFor(group);
+    const run = () => limits.resumeGroup(queue, group, actionOrigin(by));
+    return this.#activity.record(by, 'resumeGroup', { queue, group }, run);
+  }
+
+  /** Rejects an invalid group before it gets an audit entry. */
+  #limitsFor(group: string): Limits {
+    const limits = limitsOf(this.#store);
+    checkText('group', group, STORE_LIMITS.groupBytesMax);
+    return limits;
+  }
+}

@@ -1,0 +1,115 @@
+import type {
+  ActionOrigin,
+  ActionOutcome,
+  BulkTarget,
+  JobId,
+  JobState,
+  JobStore,
+  SelectionPlan,
+} from '@holdfast/contract';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { JobDependencies } from '../../flows/job-dependencies.js';
+import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';
+import type { ActivityLog } from '../audit/activity-log.js';
+import { selectionTarget } from '../audit/entry-parts.js';
+import { eligibleStates, planRequest } from '../bulk/bulk-plan.js';
+import { rejectInternalJobs, rejectInternalQueue, rejectInternalTarget } from '../checks/queue-names.js';
+import { unsupported } from '../operator-error.js';
+import { REDACTED } from '../redaction/redact-json.js';
+
+type Selected = BulkTarget['selection'];
+
+/** The jobs that matched at one moment. */
+export interface PlannedSelection extends SelectionPlan {
+  readonly kind: 'redrive' | 'cancel';
+  readonly selection: Selected;
+  /** The states that allow the action and have matching jobs. */
+  readonly eligibleStates: readonly JobState[];
+  readonly eligible: number;
+}
+
+/** Retries or cancels many jobs while the caller waits. Unlike a bulk operation, this cannot be paused or resumed. */
+export class SelectionActions {
+  readonly #store: JobStore;
+  readonly #activity: ActivityLog;
+
+  constructor(store: JobStore, activity: ActivityLog) {
+    this.#store = store;
+    this.#activity = activity;
+  }
+
+  /** Retries the jobs with these ids, or all dead jobs. It works on stores that cannot plan. */
+  async redrive(
+    jobs: { readonly ids: readonly JobId[] } | { readonly allDead: { readonly queue?: string } },
+    by: ActingPerson,
+  ): Promise<ActionOutcome> {
+    if ('ids' in jobs) await rejectInternalJobs(this.#store, jobs.ids);
+    else rejectInternalQueue(jobs.allDead.queue ?? '', 'allDead.queue');
+    const selected = 'ids' in jobs ? jobs : { all: { state: 'dead' as const, ...jobs.allDead } };
+    const target = selectionTarget('ids' in selected ? selected : { filter: selected.all });
+    const run = () => new JobDependencies(this.#store).redrive(selected, actionOrigin(by));
+    return this.#activity.record(by, 'redrive', target, run, (outcome) => ({ outcome }));
+  }
+
+  /** Only counts. A filter also matches redacted values, so the caller must be allowed to read those. */
+  async plan(kind: PlannedSelection['kind'], selection: Selected): Promise<PlannedSelection> {
+    if (this.#store.plan === undefined) throw unsupported('plans');
+    const target = { act: { kind }, selection };
+    await rejectInternalTarget(this.#store, target);
+    const plan = await this.#store.plan(planRequest(target));
+    const states = eligibleStates(target).filter((state) => plan.states[state]);
+    const eligible = states.reduce((count, state) => count + (plan.states[state] ?? 0), 0);
+    return { ...plan, kind, selection, eligibleStates: states, eligible };
+  }
+
+  /** Jobs that began to match after the plan are left alone. @returns the number of jobs changed */
+  async apply(plan: PlannedSelection, by: ActingPerson): Promise<number> {
+    if (plan.eligible === 0) return 0;
+    const change = plan.kind === 'redrive' ? retryAll : cancelAll;
+    let done = 0;
+    const run = async () => {
+      for await (const outcome of change(this.#store, plan, actionOrigin(by))) done += outcome.done;
+      return done;
+    };
+    const details = () => ({ outcome: { matched: plan.eligible, done, skipped: {} } });
+    const begun = await this.#activity.begin(by, plan.kind, selectionTarget(withoutSearchTerms(plan.selection)));
+    return this.#activity.execute(begun, run, details, () => (done > 0 ? details() : undefined));
+  }
+}
+
+/** A search of unredacted data may name a secret, and viewers can read the audit trail. */
+function withoutSearchTerms(selection: Selected): Selected {
+  if ('ids' in selection) return selection;
+  const { text, errorText, payload } = selection.filter;
+  return {
+    filter: {
+      ...selection.filter,
+      ...(text !== undefined && { text: REDACTED }),
+      ...(errorText !== undefined && { errorText: REDACTED }),
+      ...(payload !== undefined && { payload: { ...payload, value: REDACTED } }),
+    },
+  };
+}
+
+async function* retryAll(store: JobStore, plan: PlannedSelection, by: ActionOrigin): AsyncGenerator<ActionOutcome> {
+  const { selection, asOf, eligibleStates: states } = plan;
+  const jobs = 'ids' in selection ? selection : { filters: states.map((state) => ({ ...selection.filter, state })) };
+  const ids = await new JobDependencies(store).retryOrder(jobs);
+  for (let from = 0; from < ids.length; from += STORE_LIMITS.pieceJobsMax) {
+    yield store.redrive({ ids: ids.slice(from, from + STORE_LIMITS.pieceJobsMax), asOf }, by);
+  }
+}
+
+async function* cancelAll(store: JobStore, plan: PlannedSelection, by: ActionOrigin): AsyncGenerator<ActionOutcome> {
+  const { selection, asOf, eligibleStates: states } = plan;
+  if ('ids' in selection) return yield store.cancel(selection, by);
+  for (const state of states) {
+    const batch = { all: { ...selection.filter, state }, asOf, limit: STORE_LIMITS.pieceJobsMax };
+    let cursor: string | undefined;
+    do {
+      const outcome = await store.cancel(cursor === undefined ? batch : { ...batch, cursor }, by);
+      yield outcome;
+      cursor = outcome.next;
+    } while (cursor !== undefined);
+  }
+}

@@ -1,0 +1,194 @@
+import { createHash } from 'node:crypto';
+import type { AttentionItem, Clock, EntryStore, JobStore } from '@holdfast/contract';
+import { type BackgroundTask, backgroundTasksOf } from '@holdfast/contract/internal';
+import { cutText } from '@holdfast/contract/rules';
+import { toJobError } from '../../errors/job-error.js';
+import { Alarm } from '../../runtime/alarm.js';
+import { endsWithin } from '../../runtime/delays.js';
+import type { Redaction } from '../redaction/redaction.js';
+import { alertOf } from '../warnings/alert-of.js';
+import { ITEMS_PER_KIND_MAX, type Warnings } from '../warnings/warnings.js';
+import { AlertSender, type Deliver } from './alert-sender.js';
+import { applyObservation, type Condition, type Observation } from './alert-state.js';
+import { ALERTS_NAMESPACE, MemoryAlerts, StoredAlerts } from './alert-storage.js';
+
+const CHECK_MS = 15_000;
+/** The result of a slower check is discarded. After a freeze, it could fire an alert that has cleared since. */
+const CHECK_MS_MAX = 25_000;
+export const HEARTBEAT_MS = 600_000;
+/** Outages are measured in probes instead of time, so that a pause of this process does not count as one. */
+const PROBE_MS = 5000;
+/** Outlasts a takeover or a reconnection. */
+const UNHEALTHY_PROBES_MIN = 4;
+const UNCHECKED_PROBES_MIN = 10;
+const STOP_WAIT_MS = 2000;
+const TEXT_BYTES_MAX = 500;
+const KEY_BYTES_MAX = 150;
+const DELIVERY_TASK = 'alert delivery';
+const CHECK_TASK = 'alert checks';
+export const STORE_ALERT_KEY = 'storeNotOpen';
+
+export interface MonitorOptions {
+  readonly store: JobStore & EntryStore;
+  readonly warnings: Pick<Warnings, 'list'>;
+  readonly redaction: Redaction;
+  readonly processName: string;
+  readonly deliver: Deliver;
+  readonly label: string;
+  readonly clock: Clock;
+}
+
+/**
+ * Turns warnings into alerts. One loop checks the warnings against the state that all processes share. A second loop
+ * never waits for the store, and reports from memory when the store is unhealthy or the first loop makes no progress.
+ */
+export class AlertMonitor {
+  readonly #options: MonitorOptions;
+  readonly #stored: StoredAlerts;
+  readonly #memory: MemoryAlerts;
+  readonly #checkAlarm: Alarm;
+  readonly #probeAlarm: Alarm;
+  readonly #loops: Promise<unknown>;
+  #isStopped = false;
+  #unhealthyProbes = 0;
+  #uncheckedProbes = 0;
+  #checkError: string | undefined;
+
+  /** Starts immediately. The pauses between checks do not keep the process alive. */
+  constructor(options: MonitorOptions) {
+    this.#options = options;
+    this.#stored = new StoredAlerts(options.store);
+    this.#memory = new MemoryAlerts(options.clock);
+    this.#checkAlarm = new Alarm(options.clock, true);
+    this.#probeAlarm = new Alarm(options.clock, true);
+    this.#loops = Promise.all([this.#runChecks(), this.#runProbes()]);
+  }
+
+  /** Waits briefly for a delivery in progress, which would otherwise be repeated after the restart. */
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    this.#checkAlarm.ring();
+    this.#probeAlarm.ring();
+    await endsWithin(this.#options.clock, STOP_WAIT_MS, this.#loops);
+  }
+
+  async #runChecks(): Promise<void> {
+    const { store, clock } = this.#options;
+    const task = this.#task(CHECK_TASK);
+    const sender = this.#sender(this.#stored);
+    // Picks up a test that an operator has requested through any process.
+    const unsubscribe = store.onEntriesChanged(ALERTS_NAMESPACE, () => this.#checkAlarm.ring());
+    let nextCheckMs = clock.monotonicMs();
+    while (!this.#isStopped) {
+      try {
+        const isDue = clock.monotonicMs() >= nextCheckMs;
+        if (isDue) {
+          nextCheckMs = clock.monotonicMs() + CHECK_MS;
+          await this.#check();
+        }
+        if (!this.#isStopped) await sender.sendDue();
+        if (isDue) {
+          this.#uncheckedProbes = 0;
+          this.#checkError = undefined;
+          task.succeeded();
+        }
+      } catch (error) {
+        this.#checkError = this.#describeError(error);
+        task.failed(error);
+      }
+      await this.#checkAlarm.sleep(nextCheckMs - clock.monotonicMs());
+    }
+    unsubscribe();
+  }
+
+  async #check(): Promise<void> {
+    const { warnings, clock } = this.#options;
+    const startMs = clock.monotonicMs();
+    const observation = this.#observationOf((await warnings.list()).items);
+    const outages = [...this.#memory.cleared];
+    const needsTrim = await this.#stored.update(({ state, nowMs, cleared }) => {
+      this.#memory.state.silences = state.silences;
+      if (clock.monotonicMs() - startMs > CHECK_MS_MAX) {
+        throw new Error(`Reading the warnings took more than ${CHECK_MS_MAX / 1000} seconds.`);
+      }
+      cleared.push(...outages, ...applyObservation(state, observation, nowMs));
+      if (Math.abs(nowMs - (state.heartbeatAtMs ?? 0)) >= HEARTBEAT_MS) state.heartbeatAtMs = nowMs;
+      return cleared.length > 0 || state.heartbeatAtMs === nowMs;
+    });
+    this.#memory.cleared.splice(0, outages.length);
+    if (needsTrim) await this.#stored.trim();
+  }
+
+  #observationOf(items: readonly AttentionItem[]): Observation {
+    const conditions = items.flatMap((item) => {
+      const described = isReportedOtherwise(item) ? undefined : alertOf(item, this.#options.clock.now());
+      return described === undefined ? [] : [this.#storable({ ...described, kind: item.kind, tone: item.tone })];
+    });
+    const kinds = [...new Set(items.map(({ kind }) => kind))];
+    const isTruncated = (kind: string) => items.filter((item) => item.kind === kind).length >= ITEMS_PER_KIND_MAX;
+    return { conditions, truncatedKinds: kinds.filter(isTruncated) };
+  }
+
+  async #runProbes(): Promise<void> {
+    const sender = this.#sender(this.#memory);
+    while (!this.#isStopped) {
+      const text = this.#probe();
+      const conditions =
+        text === undefined
+          ? []
+          : [this.#storable({ key: STORE_ALERT_KEY, kind: 'storeNotOpen', tone: 'danger', text })];
+      await this.#memory.update(({ state, nowMs, cleared }) => {
+        cleared.push(...applyObservation(state, { conditions }, nowMs));
+      });
+      await sender.sendDue();
+      await this.#probeAlarm.sleep(PROBE_MS);
+    }
+  }
+
+  /** @returns what is wrong with the store, if anything */
+  #probe(): string | undefined {
+    const { store, processName } = this.#options;
+    const { status, detail = '' } = store.health();
+    const subject = `The job store of process ${processName}`;
+    this.#unhealthyProbes = status === 'open' ? 0 : this.#unhealthyProbes + 1;
+    this.#uncheckedProbes++;
+    if (status === 'full') return `${subject} is full. ${detail}`;
+    if (this.#unhealthyProbes >= UNHEALTHY_PROBES_MIN) return `${subject} is unavailable. ${detail}`;
+    if (this.#uncheckedProbes < UNCHECKED_PROBES_MIN) return undefined;
+    if (this.#checkError === undefined) return `${subject} is not responding.`;
+    return `${subject} cannot be checked for alerts. ${this.#checkError}`;
+  }
+
+  #storable({ key, text, ...rest }: Condition): Condition {
+    return {
+      key: cutText(key, KEY_BYTES_MAX) === key ? key : `${rest.kind}:${createHash('sha256').update(key).digest('hex')}`,
+      ...rest,
+      text: this.#safeText(text),
+      ...(this.#options.redaction.needsWholeJob && { customRedaction: true }),
+    };
+  }
+
+  #safeText(text: string): string {
+    const redacted = this.#options.redaction.text(text);
+    return cutText(redacted.replace(/[\s\p{Cc}]+/gu, ' ').trim(), TEXT_BYTES_MAX);
+  }
+
+  #describeError(error: unknown): string {
+    return this.#safeText(toJobError(error).message);
+  }
+
+  #sender(storage: StoredAlerts | MemoryAlerts): AlertSender {
+    const describeError = (error: unknown) => this.#describeError(error);
+    return new AlertSender(storage, this.#task(DELIVERY_TASK, true), { ...this.#options, describeError });
+  }
+
+  #task(name: string, reportsOutages = false): BackgroundTask {
+    return backgroundTasksOf(this.#options.store).create(name, { reportsOutages });
+  }
+}
+
+/** The probes report the store and the checks. An alert about failing delivery would arrive only once it is over. */
+function isReportedOtherwise(item: AttentionItem): boolean {
+  if (item.kind === 'failingTask') return [DELIVERY_TASK, CHECK_TASK].includes(item.failure.task);
+  return item.kind === 'storeNotOpen';
+}

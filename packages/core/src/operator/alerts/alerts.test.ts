@@ -1,0 +1,203 @@
+import { type AlertMessage, type AttentionItem, StoreFailedError } from '@holdfast/contract';
+import { backgroundTasksOf } from '@holdfast/contract/internal';
+import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { expect, it, vi } from 'vitest';
+import { Redaction } from '../redaction/redaction.js';
+import { Operator } from '../start-operator.js';
+import type { Deliver } from './alert-sender.js';
+import { ALERTS_MAX, applyObservation, emptyState } from './alert-state.js';
+import { ALERTS_NAMESPACE, StoredAlerts } from './alert-storage.js';
+import { Alerts } from './alerts.js';
+
+const MINUTE_MS = 60_000;
+const DAY_MS = 86_400_000;
+const BY = { actor: 'test', role: 'operator' } as const;
+const ALL = { limit: 2000 };
+const CONDITION = { key: 'key', kind: 'newError', tone: 'danger', text: 'text' } as const;
+const never = () => new Promise<never>(() => {});
+
+function setUp(processes = 2) {
+  const clock = new VirtualClock();
+  const store = memoryStore({ clock, random: new SeededRandom(1) });
+  const tasks = backgroundTasksOf(store);
+  tasks.logger = { log: vi.fn(), error: vi.fn() };
+  const list = vi.fn(async () => ({ items: [] as AttentionItem[], total: 0 }));
+  const deliver = vi.fn<Deliver>();
+  const { activity } = new Operator({ store, clock, warn: expect.unreachable });
+  const parts = { warnings: { list }, activity, redaction: new Redaction({}), processName: 'web:1', clock };
+  const start = (own = {}) => new Alerts(store, { ...parts, ...own }).monitor({ deliver, label: 'shop' });
+  const messages = (): AlertMessage[] => deliver.mock.calls.map(([message]) => message);
+  return {
+    ...{ clock, store, tasks, list, deliver, start, messages },
+    alerts: new Alerts(store, parts),
+    monitors: Array.from({ length: processes }, () => start()),
+    /** `+` for firing and `-` for cleared, for each attempted delivery. */
+    changes: () =>
+      messages().map(({ alerts }) => alerts.map((a) => `${a.clearedAtMs ? '-' : '+'}${a.queue ?? a.key}`).join(' ')),
+    /** Lets time pass while these queues have no worker. */
+    async idle(queues: string[], ms = MINUTE_MS) {
+      const item = { kind: 'nobodyWorks', tone: 'danger', ready: 1, oldestReadyAtMs: clock.now() } as const;
+      list.mockResolvedValue({ items: queues.map((queue) => ({ ...item, queue })), total: queues.length });
+      await clock.advance(ms);
+    },
+  };
+}
+
+it('fires and clears within a minute, once across processes and restarts', async () => {
+  const { idle, changes, monitors, start, alerts, clock } = setUp();
+  await idle(['mail']);
+  expect(changes()).toEqual(['+mail']);
+  await Promise.all(monitors.map((monitor) => monitor.stop()));
+  start();
+  await idle(['mail']);
+  await idle([]);
+  expect(changes()).toEqual(['+mail', '-mail']);
+
+  const [alert] = (await alerts.list(ALL)).alerts;
+  const found = async (query: object) => (await alerts.list({ ...ALL, ...query })).alerts;
+  expect(await found({ fromMs: alert.firedAtMs + 1, toMs: alert.firedAtMs + 2, queue: 'mail' })).toEqual([alert]);
+  for (const query of [{ fromMs: clock.now() }, { toMs: alert.firedAtMs - 1 }, { queue: 'other' }]) {
+    expect(await found(query)).toEqual([]);
+  }
+});
+
+it('writes only a heartbeat while nothing changes', async () => {
+  const { idle, store } = setUp();
+  await idle(['mail']);
+  const commit = vi.spyOn(store, 'commit');
+  await idle(['mail'], 10 * MINUTE_MS);
+  expect(commit).toHaveBeenCalledOnce();
+});
+
+it('keeps a flapping alert firing until it has settled', async () => {
+  const { idle, changes } = setUp();
+  for (let round = 0; round < 4; round++) {
+    await idle(['mail']);
+    await idle([]);
+  }
+  expect(changes()).toEqual(['+mail', '-mail', '+mail']);
+  await idle([], 10 * MINUTE_MS);
+  expect(changes().slice(3)).toEqual(['-mail']);
+});
+
+it('keeps an alert that only one process observes', async () => {
+  const { idle, changes, start } = setUp(1);
+  start({ warnings: { list: async () => ({ items: [] }) } });
+  await idle(['mail'], 3 * MINUTE_MS);
+  expect(changes()).toEqual(['+mail']);
+});
+
+it('discards what a process observed before it froze', async () => {
+  const { idle, changes, start, clock, list } = setUp(1);
+  await idle(['mail']);
+  const stale = await list();
+  list.mockReturnValueOnce(new Promise((resolve) => clock.setTimer(2 * MINUTE_MS, () => resolve(stale))));
+  start();
+  await idle([], 3 * MINUTE_MS);
+  expect(changes().filter((change) => change.includes('mail'))).toEqual(['+mail', '-mail']);
+});
+
+it('groups a flood, and does not clear an alert that the flood pushes off the list', async () => {
+  const { idle, messages } = setUp();
+  await idle(['mail']);
+  await idle(Array.from({ length: 50 }, (_, index) => `queue-${index}`));
+  expect(messages().map(({ alerts }) => alerts.length)).toEqual([1, 50]);
+  expect(messages()[1].text.split('\n').slice(4)).toEqual(['… and 47 more of this kind.']);
+});
+
+it('retries a message unchanged and in order, and reports the failure meanwhile', async () => {
+  const { idle, changes, messages, deliver, tasks, alerts } = setUp(1);
+  deliver.mockImplementationOnce(never).mockRejectedValue(new Error('Rejected token=swordfish'));
+  await idle(['mail']);
+  await idle([], 2 * MINUTE_MS);
+  expect(deliver.mock.calls[0][1].aborted).toBe(true);
+  expect(tasks.failing).toMatchObject([{ task: 'alert delivery', message: 'Rejected token=[redacted]' }]);
+  expect(await alerts.list(ALL)).toMatchObject({ deliveryError: 'Rejected token=[redacted]' });
+  deliver.mockResolvedValue(undefined);
+  await idle([], 2 * MINUTE_MS);
+  expect(new Set(messages().map((message) => JSON.stringify(message))).size).toBe(2);
+  expect(changes().slice(-2)).toEqual(['+mail', '-mail']);
+  expect(tasks.failing).toEqual([]);
+});
+
+it('moves on from a message that has been rejected for a day', async () => {
+  const { idle, messages, deliver, clock } = setUp(1);
+  deliver.mockRejectedValue(new Error('Rejected'));
+  await idle(['mail']);
+  clock.stall(DAY_MS);
+  await idle(['mail', 'sms'], 2 * MINUTE_MS);
+  expect(messages().at(-1)).toMatchObject({ alerts: [{ queue: 'sms' }], text: expect.stringContaining('omitted: 1') });
+});
+
+it.each([
+  ['failed', 'is unavailable'],
+  ['full', 'is full'],
+  ['open', 'cannot be checked for alerts'],
+] as const)('reports a store that is %s and rejects reads, and clears nothing meanwhile', async (status, text) => {
+  const { idle, changes, messages, store, list, clock, alerts } = setUp(1);
+  await idle(['mail']);
+  const error = new StoreFailedError('rejected', 'Broken');
+  const health = vi.spyOn(store, 'health').mockReturnValue({ status, reopened: 0 });
+  const entries = vi.spyOn(store, 'entries').mockRejectedValue(error);
+  list.mockRejectedValue(error);
+  await clock.advance(MINUTE_MS);
+  expect(messages()[1].text).toContain(`web:1 ${text}`);
+  health.mockRestore();
+  entries.mockRestore();
+  await idle(['mail'], 2 * MINUTE_MS);
+  expect(changes()).toEqual(['+mail', '+storeNotOpen', '-storeNotOpen']);
+  expect((await alerts.list(ALL)).alerts.map(({ kind }) => kind)).toEqual(['nobodyWorks', 'storeNotOpen']);
+});
+
+it('reports a frozen store, and stops without it', async () => {
+  const { idle, messages, store, monitors, clock } = setUp(1);
+  await idle([]);
+  vi.spyOn(store, 'entries').mockImplementation(never);
+  await idle([]);
+  expect(messages()).toMatchObject([{ text: '[shop] Firing: The job store of process web:1 is not responding.' }]);
+  await Promise.all([monitors[0].stop(), clock.advance(2000)]);
+});
+
+it('does not report a short takeover', async () => {
+  const { idle, changes, store } = setUp(1);
+  const health = vi.spyOn(store, 'health').mockReturnValue({ status: 'opening', reopened: 0 });
+  await idle([], 10_000);
+  health.mockRestore();
+  await idle([]);
+  expect(changes()).toEqual([]);
+});
+
+it('sends nothing during a silence, and afterwards what is still firing', async () => {
+  const { idle, changes, messages, alerts } = setUp();
+  await idle(['mail']);
+  await alerts.silence(messages()[0].alerts[0].key, 3 * MINUTE_MS, BY);
+  await idle([]);
+  await idle(['mail', 'sms']);
+  expect(changes()).toEqual(['+mail', '+sms']);
+  await idle(['mail', 'sms'], 2 * MINUTE_MS);
+  expect(changes().slice(2)).toEqual(['+mail']);
+});
+
+it('bounds the state, but admits the first alert of each kind', () => {
+  const state = emptyState();
+  const flood = Array.from({ length: 1000 }, (_, index) => ({ ...CONDITION, key: String(index) }));
+  applyObservation(state, { conditions: [...flood, { ...CONDITION, kind: 'nobodyWorks' }] }, 0);
+  expect([state.firing.length, state.unsent.length, state.omitted]).toEqual([ALERTS_MAX + 1, ALERTS_MAX, 1]);
+});
+
+it('keeps 1,000 cleared alerts for 30 days', async () => {
+  const { store, clock, alerts, start, idle } = setUp(0);
+  const add = (count: number) =>
+    new StoredAlerts(store).update(({ cleared, nowMs }) => {
+      const alert = { ...CONDITION, firedAtMs: nowMs, clearedAtMs: nowMs };
+      cleared.push(...Array.from({ length: count }, () => ({ ...alert, id: crypto.randomUUID() })));
+    });
+  for (let batch = 0; batch < 8; batch++) await add(ALERTS_MAX);
+  start();
+  await idle([]);
+  expect((await alerts.list(ALL)).alerts).toHaveLength(1000);
+  clock.stall(30 * DAY_MS);
+  await idle([]);
+  const { entries } = await store.entries({ namespace: ALERTS_NAMESPACE, prefix: '', limit: 10 });
+  expect(entries).toMatchObject([{ key: 'state' }]);
+});

@@ -1,0 +1,133 @@
+import { randomUUID } from 'node:crypto';
+import type { Alert, AlertsResponse, Clock, JobStore } from '@holdfast/contract';
+import { supportsEntries } from '@holdfast/contract/rules';
+import { Alarm } from '../../runtime/alarm.js';
+import type { ActingPerson } from '../audit/acting-person.js';
+import type { ActivityLog } from '../audit/activity-log.js';
+import { OperatorError, unsupported } from '../operator-error.js';
+import type { Redaction } from '../redaction/redaction.js';
+import { AlertMonitor, HEARTBEAT_MS, type MonitorOptions, STORE_ALERT_KEY } from './alert-monitor.js';
+import { ALERTS_MAX, type AlertState, type StoredAlert, type TestOutcome } from './alert-state.js';
+import { StoredAlerts } from './alert-storage.js';
+
+/** Outlasts the interval between checks, in case the notification of the request is lost, and then a delivery. */
+const TEST_WAIT_MS = 25_000;
+const TEST_POLL_MS = 200;
+const NO_SENDER = 'No running process sends alerts. Set alerts.webhook or alerts.notify in HoldfastModule.forRoot().';
+const HIDDEN_TEXT = 'The details are hidden because the process that raised this alert has no alerts.redact function.';
+
+interface AlertsQuery {
+  readonly fromMs?: number | undefined;
+  readonly toMs?: number | undefined;
+  /** Omits the alerts about other queues. */
+  readonly queue?: string | undefined;
+  readonly limit: number;
+}
+
+type AlertsParts = Pick<MonitorOptions, 'warnings' | 'redaction' | 'processName' | 'clock'> & {
+  readonly activity: ActivityLog;
+};
+
+/** Lists, silences and tests alerts through the store, so this process need not be one that sends them. */
+export class Alerts {
+  readonly #store: JobStore;
+  readonly #parts: AlertsParts;
+
+  constructor(store: JobStore, parts: AlertsParts) {
+    this.#store = store;
+    this.#parts = parts;
+  }
+
+  /** Makes this process send alerts. Stop the monitor before the store is closed. */
+  monitor(options: Pick<MonitorOptions, 'deliver' | 'label'> & { readonly clock?: Clock }): AlertMonitor {
+    const store = this.#store;
+    if (!supportsEntries(store)) throw unsupported('alerts');
+    return new AlertMonitor({ ...this.#parts, ...options, store });
+  }
+
+  async list(query: AlertsQuery): Promise<Omit<AlertsResponse, 'serverTimeMs'>> {
+    if (!supportsEntries(this.#store)) return { configured: false, alerts: [], more: false, silences: [] };
+    const { state, nowMs } = await this.#storage.read();
+    const matching = (await this.#all(state)).filter((alert) => matches(alert, query));
+    const deliveryError = state.outgoing?.error;
+    return {
+      configured: hasSender(state, nowMs),
+      alerts: matching.slice(0, query.limit).map((alert) => shown(alert, this.#parts.redaction)),
+      more: matching.length > query.limit,
+      silences: state.silences.filter(({ untilMs }) => untilMs > nowMs),
+      ...(deliveryError !== undefined && { deliveryError }),
+    };
+  }
+
+  /** @returns when the silence ends */
+  async silence(key: string, durationMs: number, by: ActingPerson): Promise<number> {
+    const { state } = await this.#storage.read();
+    const known = [{ key: STORE_ALERT_KEY }, ...state.silences, ...(await this.#all(state))];
+    if (!known.some((other) => other.key === key)) {
+      throw new OperatorError('INVALID_REQUEST', 'key must be the key of an alert that GET alerts lists.', 'key');
+    }
+    const run = () =>
+      this.#storage.update(({ state, nowMs }) => {
+        const silence = { key, untilMs: nowMs + durationMs, actor: by.actor };
+        const others = state.silences.filter((other) => other.key !== key);
+        state.silences = [...others, silence].filter(({ untilMs }) => untilMs > nowMs);
+        if (state.silences.length <= ALERTS_MAX) return silence.untilMs;
+        throw new OperatorError(
+          'INVALID_REQUEST',
+          `At most ${ALERTS_MAX} alerts can be silenced. End a silence first.`,
+        );
+      });
+    return this.#parts.activity.record(by, durationMs === 0 ? 'unsilenceAlert' : 'silenceAlert', { alert: key }, run);
+  }
+
+  /** Has one of the processes that send alerts deliver a test message. Concurrent requests share one. */
+  async test(by: ActingPerson): Promise<TestOutcome> {
+    const storage = this.#storage;
+    return this.#parts.activity.record(by, 'testAlert', {}, async () => {
+      const isRequested = await storage.update(({ state, nowMs }) => {
+        if (!hasSender(state, nowMs)) return false;
+        const isPending = state.test !== undefined && state.test.outcome === undefined && state.test.untilMs > nowMs;
+        if (!isPending) state.test = { id: randomUUID(), untilMs: nowMs + TEST_WAIT_MS, isClaimed: false };
+        return true;
+      });
+      return (isRequested ? await this.#testOutcome() : undefined) ?? { delivered: false, error: NO_SENDER };
+    });
+  }
+
+  async #testOutcome(): Promise<TestOutcome | undefined> {
+    const alarm = new Alarm(this.#parts.clock, false);
+    for (let waitedMs = 0; waitedMs < TEST_WAIT_MS; waitedMs += TEST_POLL_MS) {
+      await alarm.sleep(TEST_POLL_MS);
+      const outcome = (await this.#storage.read()).state.test?.outcome;
+      if (outcome !== undefined) return outcome;
+    }
+    return undefined;
+  }
+
+  async #all({ firing }: AlertState): Promise<StoredAlert[]> {
+    const history = (await this.#storage.history()).sort((one, other) => other.firedAtMs - one.firedAtMs);
+    // An alert may have cleared since the state was read.
+    const cleared = new Set(history.map(({ id }) => id));
+    const current = firing.map(({ alert }) => alert).filter(({ id }) => !cleared.has(id));
+    return [...current.reverse(), ...history];
+  }
+
+  get #storage(): StoredAlerts {
+    if (!supportsEntries(this.#store)) throw unsupported('alerts');
+    return new StoredAlerts(this.#store, { essential: true });
+  }
+}
+
+function hasSender({ heartbeatAtMs }: AlertState, nowMs: number): boolean {
+  return heartbeatAtMs !== undefined && nowMs - heartbeatAtMs < 1.5 * HEARTBEAT_MS;
+}
+
+function matches(alert: Alert, { fromMs = 0, toMs = Number.POSITIVE_INFINITY, queue }: AlertsQuery): boolean {
+  if (queue !== undefined && alert.queue !== undefined && alert.queue !== queue) return false;
+  return alert.firedAtMs <= toMs && (alert.clearedAtMs === undefined || alert.clearedAtMs >= fromMs);
+}
+
+/** `redact` needs the job that a text came from, so it cannot be applied afterwards. */
+function shown({ customRedaction, ...alert }: StoredAlert, redaction: Redaction): Alert {
+  return redaction.needsWholeJob && !customRedaction ? { ...alert, text: HIDDEN_TEXT } : alert;
+}

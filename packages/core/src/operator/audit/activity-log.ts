@@ -1,0 +1,226 @@
+import { randomUUID } from 'node:crypto';
+import {
+  type ActionOutcome,
+  type ActivityEntry,
+  type ActivityResponse,
+  type Clock,
+  type GroupLimits,
+  HoldfastError,
+  type JobStore,
+} from '@holdfast/contract';
+import { type BackgroundTask, backgroundTasksOf } from '@holdfast/contract/internal';
+import { supportsEntries } from '@holdfast/contract/rules';
+import { EntryRecords } from '../records/entry-records.js';
+import { JobRecords } from '../records/job-records.js';
+import { newestOf, type Records } from '../records/records.js';
+import type { Redaction } from '../redaction/redaction.js';
+import type { ActingPerson } from './acting-person.js';
+import { cursorOf, positionsOf } from './activity-cursor.js';
+
+const ACTIVITY_RETENTION = { ageMs: 90 * 86_400_000, count: 10_000 } as const;
+
+/** The name of both the namespace and the queue. */
+const ACTIVITY = 'holdfast.activity';
+const TRIM_EVERY = 100;
+
+/** An entry whose action is in progress. Writing it again with the same key replaces it. */
+export interface PendingEntry {
+  readonly key: string;
+  readonly entry: StoredEntry;
+  /**
+   * Absent if the entry is stored as a job. A bulk operation stores this object, so it may come from another release.
+   */
+  readonly inEntries?: true;
+}
+
+export type StoredEntry = Omit<ActivityEntry, 'id'>;
+
+/** What the result of an action adds to its entry. */
+export type EntryDetails = Partial<Pick<ActivityEntry, 'target' | 'outcome' | 'cloned'>>;
+
+type Ended = EntryDetails & Pick<ActivityEntry, 'status' | 'error' | 'uncertain'>;
+
+interface ActivityLogOptions {
+  readonly clock: Pick<Clock, 'now'>;
+  readonly redaction: Redaction;
+  /**
+   * The first release cannot open a log that has had an entry. With this option, a log's audit trail is written as jobs
+   * until another writer has put some of it in entries.
+   */
+  readonly keepLogFormat: boolean;
+  readonly warn: (message: string) => void;
+  /** Called when an action ends, even with an error, because part of it may have been applied. */
+  readonly onChange: () => void;
+}
+
+/**
+ * The audit trail of operator actions. An entry is written before its action starts. New entries go to the store's
+ * entries if it has them. Those stored as jobs stay where they are, and are listed together with the others.
+ */
+export class ActivityLog {
+  readonly #entries: EntryRecords<StoredEntry> | undefined;
+  readonly #jobs: JobRecords<StoredEntry>;
+  readonly #collections: readonly Records<StoredEntry>[];
+  readonly #options: ActivityLogOptions;
+  readonly #keepsFormat: boolean;
+  readonly #trimming: BackgroundTask;
+  #written = 0;
+
+  constructor(store: JobStore, options: ActivityLogOptions) {
+    const retentionMs = ACTIVITY_RETENTION.ageMs;
+    this.#entries = supportsEntries(store) ? new EntryRecords(store, { namespace: ACTIVITY, retentionMs }) : undefined;
+    this.#jobs = new JobRecords<StoredEntry>(store, { queue: ACTIVITY, retentionMs, nameOf: ({ act }) => act });
+    this.#collections = this.#entries === undefined ? [this.#jobs] : [this.#entries, this.#jobs];
+    this.#options = options;
+    this.#keepsFormat = options.keepLogFormat && store.capabilities.kind === 'log';
+    this.#trimming = backgroundTasksOf(store).create('activity log retention');
+  }
+
+  /** Writes an entry, runs the action and records its outcome. Rethrows the action's error. */
+  async record<Result>(
+    by: ActingPerson,
+    act: string,
+    target: ActivityEntry['target'],
+    run: () => Promise<Result>,
+    detailsOf?: (result: Result) => EntryDetails,
+  ): Promise<Result> {
+    return this.execute(await this.begin(by, act, target), run, detailsOf);
+  }
+
+  /** Like `record`, for a change of limits. The entry names the override even if the action is interrupted. */
+  async recordLimits<Result>(
+    by: ActingPerson,
+    act: string,
+    target: ActivityEntry['target'],
+    limits: GroupLimits | null,
+    run: () => Promise<Result>,
+  ): Promise<Result> {
+    const pending = await this.#pending(by, act, target, randomUUID());
+    const begun = { ...pending, entry: { ...pending.entry, limits } };
+    await this.#create(begun);
+    return this.execute(begun, run);
+  }
+
+  /** Runs the action of a pending entry and records its outcome, or its `progress` if it fails midway. */
+  async execute<Result>(
+    begun: PendingEntry,
+    run: () => Promise<Result>,
+    detailsOf?: (result: Result) => EntryDetails,
+    progress?: () => EntryDetails | undefined,
+  ): Promise<Result> {
+    // A failure to record the outcome must not hide it from the caller, who might then repeat an action that succeeded.
+    // The entry stays `begun`, which means "outcome unknown".
+    const end = (ended: Ended) =>
+      this.#end(begun, ended).catch((error: unknown) => {
+        this.#options.warn(`Could not record the outcome of the ${begun.entry.act} action: ${String(error)}`);
+      });
+    const result = await run().catch(async (error: unknown) => {
+      const partial = progress?.();
+      await end({ ...failedWith(error), ...(partial && { ...partial, uncertain: true }) });
+      throw error;
+    });
+    await end({ status: 'done', ...detailsOf?.(result) });
+    return result;
+  }
+
+  /** Writes a pending entry, unless one with this key exists. */
+  async begin(
+    by: ActingPerson,
+    act: string,
+    target: ActivityEntry['target'],
+    key: string = randomUUID(),
+  ): Promise<PendingEntry> {
+    const begun = await this.#pending(by, act, target, key);
+    await this.#create(begun);
+    return begun;
+  }
+
+  /** Like `begin`, but also returns the existing entry with this key as `before`. That entry is not changed. */
+  async beginOnce(
+    by: ActingPerson,
+    act: string,
+    target: ActivityEntry['target'],
+    key: string,
+  ): Promise<{ begun: PendingEntry; before?: StoredEntry }> {
+    const begun = await this.#pending(by, act, target, key);
+    // The first attempt of the request may have reached a process of the first release.
+    const asJob = begun.inEntries ? await this.#jobs.findRecent(key, act) : undefined;
+    if (asJob !== undefined) return { begun: { key, entry: begun.entry }, before: asJob.value };
+    const before = await this.#create(begun);
+    return before === undefined ? { begun } : { begun, before };
+  }
+
+  async end(begun: PendingEntry, outcome: ActionOutcome | undefined, error?: string): Promise<void> {
+    const ended = error === undefined ? { status: 'done' as const } : { status: 'failed' as const, error };
+    await this.#end(begun, { ...ended, ...(outcome === undefined ? {} : { outcome }) });
+  }
+
+  /** Lists entries, newest first. @throws CursorInvalidError */
+  async list(limit: number, cursor: string | undefined): Promise<Omit<ActivityResponse, 'serverTimeMs'>> {
+    const after = cursor === undefined ? [] : positionsOf(cursor, this.#collections.length);
+    const { records, next } = await newestOf(this.#collections, ({ atMs }) => atMs, limit, after);
+    const { redaction } = this.#options;
+    const entries = records.map(({ id, value }) => ({ id, ...value, target: redaction.labelled(value.target) }));
+    return { entries, ...(next && { next: cursorOf(next) }), kept: ACTIVITY_RETENTION };
+  }
+
+  async #pending(by: ActingPerson, act: string, target: ActivityEntry['target'], key: string): Promise<PendingEntry> {
+    const entry = { atMs: this.#options.clock.now(), ...by, act, target, status: 'begun' as const };
+    const asJob = this.#entries === undefined || (this.#keepsFormat && (await this.#entries.isEmpty()));
+    return asJob ? { key, entry } : { key, entry, inEntries: true };
+  }
+
+  /** @returns the entry that already has the key, if any */
+  async #create(begun: PendingEntry): Promise<StoredEntry | undefined> {
+    const stored = await this.#write(begun, (records) => records.create(begun.key, begun.entry));
+    // Also trims on the first write, because a process may never reach `TRIM_EVERY` actions.
+    if (this.#written++ % TRIM_EVERY === 0) await this.#trim();
+    return stored?.isNew === false ? stored.value : undefined;
+  }
+
+  async #end(begun: PendingEntry, ended: Ended): Promise<void> {
+    this.#options.onChange();
+    await this.#write(begun, (records) => records.put(begun.key, { ...begun.entry, ...ended }));
+  }
+
+  /**
+   * A full disk must not stop operators from freeing space, so the action proceeds without an entry. The store still
+   * records the actor and the reason with the action itself.
+   */
+  async #write<Result>(
+    { entry, inEntries }: PendingEntry,
+    write: (records: Records<StoredEntry>) => Promise<Result>,
+  ): Promise<Result | undefined> {
+    try {
+      return await write((inEntries && this.#entries) ?? this.#jobs);
+    } catch (error) {
+      if (!(error instanceof HoldfastError) || error.code !== 'STORE_FULL') throw error;
+      this.#options.warn(
+        `The store is full, so the ${entry.act} action by ${JSON.stringify(entry.actor)} is missing from the activity log.`,
+      );
+      return undefined;
+    }
+  }
+
+  /**
+   * Deletes entries beyond the retention limit, beginning with those stored as jobs. A failure is not thrown, because
+   * the next trim catches up.
+   */
+  async #trim(): Promise<void> {
+    try {
+      let allowed: number = ACTIVITY_RETENTION.count;
+      for (const records of this.#collections) allowed -= await records.trim(allowed);
+      this.#trimming.succeeded();
+    } catch (error) {
+      this.#trimming.failed(error);
+      this.#options.warn(`Could not delete old activity log entries: ${String(error)}`);
+    }
+  }
+}
+
+/** Describes a failed action. Only a `HoldfastError` with the outcome `rejected` proves that nothing changed. */
+function failedWith(error: unknown): Ended {
+  const known = error instanceof HoldfastError ? error : undefined;
+  const failed = { status: 'failed', error: known?.code ?? 'INTERNAL' } as const;
+  return known?.outcome === 'rejected' ? failed : { ...failed, uncertain: true };
+}

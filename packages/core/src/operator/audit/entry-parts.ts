@@ -1,0 +1,14 @@
+import type { ActionOutcome, ActivityEntry, BulkTarget } from '@holdfast/contract';
+
+const IDS_LISTED_MAX = 100;
+
+/** The target of an action on many jobs. A long list of ids is truncated. */
+export function selectionTarget(selection: BulkTarget['selection']): ActivityEntry['target'] {
+  if ('filter' in selection) return { filter: selection.filter };
+  return { ids: selection.ids.slice(0, IDS_LISTED_MAX), idsCount: selection.ids.length };
+}
+
+/** The outcome of an action that enqueued this many jobs. */
+export function createdOutcome(jobs: number): ActionOutcome {
+  return { matched: jobs, done: jobs, skipped: {} };
+}

@@ -1,0 +1,112 @@
+import type { JobDetail, JobFilter, JobId, JobStore } from '@holdfast/contract';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { JobDependencies } from '../../flows/job-dependencies.js';
+import { refinedFingerprints } from '../redaction/error-groups.js';
+import { eligibleStates, eventOf, filterOf } from './bulk-plan.js';
+import { type OperationRecord, RECORD_FORMAT } from './operation-record.js';
+
+/** The jobs of one store call, and where the operation continues after it. */
+export interface Batch {
+  readonly ids: readonly JobId[];
+  readonly next: OperationRecord['at'];
+}
+
+/**
+ * Returns the function that yields an operation's batches. A retry by filter lists all its jobs first, because they
+ * must be retried in order. It stores no position: the next runner lists the jobs that are still dead.
+ */
+export async function batchSource(
+  store: JobStore,
+  operation: OperationRecord,
+  limit: number,
+  signal: AbortSignal,
+): Promise<(record: OperationRecord) => Promise<Batch | undefined>> {
+  const filter = eventOf(operation) === 'redrive' ? filterOf(operation) : undefined;
+  if (filter === undefined) return (record) => nextBatch(store, record, limit);
+  const left = (
+    await new JobDependencies(store).retryOrder({ filters: stepFilters(operation, filter) }, signal)
+  ).reverse();
+  return async ({ at }) => (left.length === 0 ? undefined : { ids: left.splice(-limit).reverse(), next: at });
+}
+
+/** Up to `limit` candidates. The store skips those that changed after the plan. `undefined` when none are left. */
+async function nextBatch(store: JobStore, record: OperationRecord, limit: number): Promise<Batch | undefined> {
+  const { selection } = record;
+  const batch =
+    'ids' in selection
+      ? batchOfIds(record, selection.ids, limit)
+      : await batchOfFilter(store, record, selection.filter, limit);
+  if (batch === undefined) return undefined;
+  const recovered = new Set(record.recovered);
+  return { ...batch, ids: batch.ids.filter((id) => !recovered.has(id)) };
+}
+
+/**
+ * Prepares a stored record for a new runner: counts what an interrupted batch changed, and upgrades an older format.
+ */
+export async function resumedRecord(store: JobStore, stored: OperationRecord): Promise<OperationRecord> {
+  const { inFlight = [], ...record } = stored.format === undefined ? await upgraded(store, stored) : stored;
+  const changed: JobId[] = [];
+  // One at a time, because each job comes with its payload.
+  for (const id of inFlight) if (wasChangedBy(record, await store.job(id))) changed.push(id);
+  return { ...record, done: record.done + changed.length, recovered: [...(record.recovered ?? []), ...changed] };
+}
+
+/** A job that has disappeared since the batch began was deleted by it, or has finished and was not retained. */
+function wasChangedBy(record: OperationRecord, job: JobDetail | undefined): boolean {
+  if (job === undefined) return true;
+  const event = eventOf(record);
+  return job.acts.some(
+    ({ act, atMs, actor, reason }) =>
+      act === event && atMs >= record.startsAtMs && actor === record.actor && reason === record.reason,
+  );
+}
+
+/**
+ * A record without a format has a cursor that `browse` does not accept, and a fingerprint that ignores error codes. The
+ * log store regroups its dead jobs when it opens, so the jobs of that plan may now be in several groups.
+ */
+async function upgraded(store: JobStore, record: OperationRecord): Promise<OperationRecord> {
+  const filter = filterOf(record);
+  if (filter === undefined) return { ...record, format: RECORD_FORMAT };
+  const base = filter.errorFingerprint;
+  const groups = base === undefined ? {} : { fingerprints: [base, ...(await refinedFingerprints(store, base))] };
+  return { ...record, ...groups, format: RECORD_FORMAT, at: { step: 0 } };
+}
+
+function batchOfIds(
+  { at: { step }, missing }: OperationRecord,
+  all: readonly JobId[],
+  limit: number,
+): Batch | undefined {
+  const unknown = new Set(missing);
+  const ids = [...new Set(all)].filter((id) => !unknown.has(id)).slice(step, step + limit);
+  return ids.length === 0 ? undefined : { ids, next: { step: step + ids.length } };
+}
+
+async function batchOfFilter(
+  store: JobStore,
+  record: OperationRecord,
+  planned: JobFilter,
+  limit: number,
+): Promise<Batch | undefined> {
+  const { step } = record.at;
+  const filter = stepFilters(record, planned)[step];
+  if (filter === undefined) return undefined;
+  const ids: JobId[] = [];
+  let { cursor } = record.at;
+  for (;;) {
+    const wanted = Math.min(limit - ids.length, STORE_LIMITS.pageRowsMax);
+    const page = await store.browse(filter, { limit: wanted, ...(cursor === undefined ? {} : { cursor }) });
+    ids.push(...page.rows.map(({ id }) => id));
+    cursor = page.next;
+    if (cursor === undefined) return { ids, next: { step: step + 1 } };
+    // A short page means a slow search. Ending the batch there lets the runner notice a pause or an abort.
+    if (ids.length === limit || page.rows.length < wanted) return { ids, next: { step, cursor } };
+  }
+}
+
+function stepFilters(record: OperationRecord, filter: JobFilter): JobFilter[] {
+  const groups = record.fingerprints?.map((errorFingerprint) => ({ ...filter, errorFingerprint })) ?? [filter];
+  return eligibleStates(record).flatMap((state) => groups.map((group) => ({ ...group, state })));
+}

@@ -1,0 +1,278 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { ActivityEntry, BulkOperation, Clock, JobId, JobStore } from '@holdfast/contract';
+import { supportsEntries } from '@holdfast/contract/rules';
+import { JobDependencies } from '../../flows/job-dependencies.js';
+import type { ActingPerson } from '../audit/acting-person.js';
+import type { ActivityLog } from '../audit/activity-log.js';
+import { selectionTarget } from '../audit/entry-parts.js';
+import { requestKey } from '../audit/request-key.js';
+import { OperatorError } from '../operator-error.js';
+import { enqueueInternal } from '../records/enqueue-internal.js';
+import { newestOf, type StoredRecord } from '../records/records.js';
+import type { ErrorGroups } from '../redaction/error-groups.js';
+import type { Redaction } from '../redaction/redaction.js';
+import { filterOf, type Plan, predatesFailover } from './bulk-plan.js';
+import {
+  isOver,
+  type OperationRecord,
+  RECORD_FORMAT,
+  type RequestedState,
+  type StoredOperation,
+  toResponse,
+} from './operation-record.js';
+import { EntryOperationStorage, JobOperationStorage, type OperationStorage } from './operation-storage.js';
+
+export const RUNS_QUEUE = 'holdfast.operation-runs';
+const LISTED_MAX = 100;
+
+/** The fields of a record that the request determines. */
+type Start = Pick<OperationRecord, 'act' | 'selection' | 'asOf' | 'planned' | 'ratePerSecond' | 'reason'>;
+
+/** Options for starting an operation. */
+export interface StartOptions {
+  readonly ratePerSecond: number;
+  /** The delay before the first job is changed. */
+  readonly waitMs: number;
+  /** Idempotency key: the same actor with the same id gets the same operation. */
+  readonly requestId: string;
+  /** Ids in the plan that match no job. */
+  readonly missing: readonly JobId[];
+}
+
+/**
+ * Stores bulk operations, so that they survive a restart. Each has a record (its progress), a requested state (run,
+ * pause or abort) and, while work remains, a run job that one process at a time leases. New operations go to the
+ * store's entries if it has them. One that is stored as jobs stays there, where the first release can also run it.
+ */
+export class BulkOperations {
+  readonly #store: JobStore;
+  readonly #clock: Pick<Clock, 'now'>;
+  readonly #activity: ActivityLog;
+  readonly #groups: ErrorGroups;
+  readonly #redaction: Redaction;
+  readonly #jobs: JobOperationStorage;
+  /** Where new operations are stored. */
+  readonly #primary: OperationStorage;
+  readonly #storages: readonly OperationStorage[];
+  #lastRequest: Promise<unknown> = Promise.resolve();
+
+  constructor(
+    store: JobStore,
+    clock: Pick<Clock, 'now'>,
+    activity: ActivityLog,
+    groups: ErrorGroups,
+    redaction: Redaction,
+  ) {
+    this.#store = store;
+    this.#clock = clock;
+    this.#activity = activity;
+    this.#groups = groups;
+    this.#redaction = redaction;
+    this.#jobs = new JobOperationStorage(store);
+    this.#primary = supportsEntries(store) ? new EntryOperationStorage(store) : this.#jobs;
+    this.#storages = [...new Set([this.#primary, this.#jobs])];
+  }
+
+  /**
+   * Every write is deduplicated by the request's key. A repeated request, whether concurrent or after a crash,
+   * therefore only creates the parts that are missing.
+   * @throws OperatorError if the request id was already used for a different operation, or the plan predates a failover
+   */
+  async create(
+    plan: Plan,
+    by: ActingPerson,
+    { ratePerSecond, waitMs, requestId, missing }: StartOptions,
+  ): Promise<BulkOperation> {
+    const { target } = plan;
+    const nowMs = this.#clock.now();
+    const key = requestKey(by.actor, requestId);
+    const start = { ...target, ...by, asOf: plan.asOf, planned: plan.planned, ratePerSecond };
+    // The first attempt of the request may have reached a process of the first release.
+    const asJob = this.#primary === this.#jobs ? undefined : await this.#jobs.records.findRecent(key);
+    if (asJob !== undefined) return this.#repeated(asJob, start);
+    // If an earlier attempt's record has survived, so has everything that its plan saw.
+    if ((await predatesFailover(this.#store, plan, nowMs)) && !(await this.#primary.has(key))) {
+      const problem = 'The database has restarted or failed over since the plan was made.';
+      throw new OperatorError('PLAN_EXPIRED', `${problem} Create a new plan. Nothing was changed.`);
+    }
+    const label = await this.#labelOf(plan);
+    const activity = await this.#activity.begin(
+      by,
+      `bulk ${target.act.kind}`,
+      { ...activityTarget(plan), ...label },
+      key,
+    );
+    const skipped = missing.length === 0 ? {} : { missing: new Set(missing).size };
+    const created = await this.#primary.create({
+      ...start,
+      selection: await this.#orderedSelection(plan),
+      ...label,
+      ...{ format: RECORD_FORMAT, key, activity, missing, done: 0, skipped, at: { step: 0 } },
+      ...{ status: 'waiting', createdAtMs: nowMs, updatedAtMs: nowMs, startsAtMs: nowMs + waitMs },
+    });
+    if (!created.isNew) return this.#repeated(created, start);
+    await this.enqueueRun(created.id, created.value);
+    return this.#shown({ id: created.id, record: created.value, requested: 'run' });
+  }
+
+  /** Runners take ids in their stored order. */
+  async #orderedSelection({ target: { act, selection } }: Plan): Promise<Start['selection']> {
+    if (act.kind !== 'redrive' || !('ids' in selection)) return selection;
+    return { ids: await new JobDependencies(this.#store).retryOrder(selection) };
+  }
+
+  /** Stored with the operation, because a group disappears with its last job. */
+  async #labelOf({ target }: Plan): Promise<Pick<BulkOperation, 'errorLabel'>> {
+    const fingerprint = filterOf(target)?.errorFingerprint;
+    const errorLabel = fingerprint === undefined ? undefined : await this.#groups.label(fingerprint);
+    return errorLabel === undefined ? {} : { errorLabel };
+  }
+
+  /** Handles a repeated request. The run job is missing if the server stopped right after it stored the record. */
+  async #repeated(known: StoredRecord<OperationRecord>, start: Start): Promise<BulkOperation> {
+    if (!isSameStart(known.value, start)) throw requestMismatch();
+    if (known.value.status === 'waiting') await this.enqueueRun(known.id, known.value);
+    return this.#shown(await this.#withRequestedState(known));
+  }
+
+  /** Lists recent operations and all older unfinished ones, newest first. */
+  async list(): Promise<BulkOperation[]> {
+    const unfinished = await Promise.all(this.#storages.map((storage) => storage.unfinishedIds()));
+    const collections = this.#storages.map(({ records }) => records);
+    const { records } = await newestOf(collections, ({ createdAtMs }) => createdAtMs, LISTED_MAX);
+    const older = unfinished.flat().filter((id) => !records.some((record) => record.id === id));
+    const known = await Promise.all([
+      ...records.map((record) => this.#withRequestedState(record)),
+      ...older.map((id) => this.find(id)),
+    ]);
+    return known.flatMap((operation) => (operation === undefined ? [] : [this.#shown(operation)]));
+  }
+
+  /** @throws OperatorError if the operation is unknown */
+  async get(id: string): Promise<BulkOperation> {
+    const operation = await this.find(id);
+    if (operation === undefined) throw noSuchOperation();
+    return this.#shown(operation);
+  }
+
+  #shown(operation: StoredOperation): BulkOperation {
+    return this.#redaction.labelled(toResponse(operation));
+  }
+
+  async find(id: string): Promise<StoredOperation | undefined> {
+    for (const { records } of this.#storages) {
+      const value = await records.get(id);
+      if (value !== undefined) return this.#withRequestedState({ id, value });
+    }
+    return undefined;
+  }
+
+  async #withRequestedState({ id, value: record }: StoredRecord<OperationRecord>): Promise<StoredOperation> {
+    return { id, record, requested: await this.#storageOf(record).requestedState(record) };
+  }
+
+  #storageOf({ wishId }: OperationRecord): OperationStorage {
+    return wishId === undefined ? this.#primary : this.#jobs;
+  }
+
+  /**
+   * Sets the requested state. Calls are serialized, so that a resume that follows an abort is rejected.
+   * @throws OperatorError if the operation is unknown or has ended
+   */
+  requestState(id: string, requested: RequestedState, by: ActingPerson): Promise<BulkOperation> {
+    const applied = this.#lastRequest.then(() => this.#applyState(id, requested, by));
+    this.#lastRequest = applied.catch(() => undefined);
+    return applied;
+  }
+
+  async #applyState(id: string, requested: RequestedState, by: ActingPerson): Promise<BulkOperation> {
+    const before = await this.find(id);
+    if (before === undefined) throw noSuchOperation();
+    const { status } = toResponse(before);
+    if (isOver({ status }))
+      throw new OperatorError('OPERATION_OVER', `The operation has already ended with the status "${status}".`);
+    if (before.requested === 'abort' && requested !== 'abort') {
+      throw new OperatorError(
+        'OPERATION_OVER',
+        'The operation is already being aborted. It stops after its current batch.',
+      );
+    }
+    const act = `bulk ${requested === 'run' ? 'resume' : requested}`;
+    const storeState = () => this.#storeState(before, requested);
+    return this.#activity.record(by, act, { operation: id }, storeState);
+  }
+
+  async #storeState(before: StoredOperation, requested: RequestedState): Promise<BulkOperation> {
+    const { id, record } = before;
+    await this.#storageOf(record).request(record, requested);
+    // The runner saves its status and then reads the requested state. This method does the reverse, so at least one of
+    // them sees the other's write.
+    const after = (await this.find(id)) ?? before;
+    if (after.record.status !== 'running') await this.enqueueRun(id, after.record);
+    return this.#shown(after);
+  }
+
+  async save(record: OperationRecord): Promise<OperationRecord> {
+    const saved = { ...record, updatedAtMs: this.#clock.now() };
+    await this.#storageOf(record).save(saved);
+    return saved;
+  }
+
+  /** Stores the final status, in the operation's record and in the activity log. */
+  async end(record: OperationRecord, status: 'done' | 'aborted' | 'failed', problem?: string): Promise<void> {
+    const counted = Object.values(record.skipped).reduce((sum, count) => sum + count, record.done);
+    const changed = status === 'done' ? Math.max(0, record.planned - counted) : 0;
+    const skipped = changed === 0 ? record.skipped : { ...record.skipped, changed };
+    const ended = { ...record, status, skipped, endedAtMs: this.#clock.now() };
+    const { changed: _changed, ...byState } = skipped;
+    await this.#activity.end(
+      record.activity,
+      { matched: record.planned, done: record.done, skipped: byState },
+      status === 'failed' ? 'OPERATION_FAILED' : undefined,
+    );
+    // Saved last, because no runner returns to an operation that is over to complete its audit entry.
+    await this.save(problem === undefined ? ended : { ...ended, problem });
+  }
+
+  /** Whether any operation is waiting for a runner or being run. */
+  async hasRuns(): Promise<boolean> {
+    const queues = await this.#store.queues([RUNS_QUEUE]);
+    return queues.some(({ counts }) => counts.ready + counts.scheduled + counts.leased > 0);
+  }
+
+  /**
+   * Enqueues the run job for the operation's start time. If it is already running it runs once more, because it may
+   * have read the previous requested state.
+   */
+  async enqueueRun(id: string, record: OperationRecord): Promise<void> {
+    const name = this.#storageOf(record).runName;
+    const job = { queue: RUNS_QUEUE, name, payload: JSON.stringify({ id }), maxAttempts: null };
+    const backoff = { kind: 'fixed', baseMs: 1000, jitter: 'none' } as const;
+    const dedupe = { key: id, onConflict: 'runOnceMore' } as const;
+    const delayMs = record.startsAtMs - this.#clock.now();
+    await enqueueInternal(this.#store, { ...job, backoff, dedupe, ...(delayMs > 0 ? { delayMs } : {}) });
+  }
+}
+
+function activityTarget({ target: { act, selection } }: Plan): ActivityEntry['target'] {
+  return { ...selectionTarget(selection), ...(act.kind === 'transfer' ? { toQueue: act.queue } : {}) };
+}
+
+function isSameStart(one: Start, other: Start): boolean {
+  const started = ({ act, selection, asOf, planned, ratePerSecond, reason }: Start) => ({
+    ...{ act, asOf, planned, ratePerSecond, reason },
+    selection: 'ids' in selection ? new Set(selection.ids) : selection,
+  });
+  return isDeepStrictEqual(started(one), started(other));
+}
+
+function requestMismatch(): OperatorError {
+  const detail =
+    'This requestId already started an operation with a different plan, rate or reason. GET bulk/operations lists it. ' +
+    'Use a new requestId for a new operation. Nothing was changed.';
+  return new OperatorError('REQUEST_MISMATCH', detail, 'requestId');
+}
+
+function noSuchOperation(): OperatorError {
+  return new OperatorError('OPERATION_NOT_FOUND', 'The operation does not exist or has expired.');
+}

@@ -1,0 +1,105 @@
+import {
+  type BulkTarget,
+  JOB_STATES,
+  type JobEvent,
+  type JobFilter,
+  type JobId,
+  type JobState,
+  type JobStore,
+  LIFECYCLE,
+  type PlanRequest,
+  type SelectionPlan,
+} from '@holdfast/contract';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { unsupported } from '../operator-error.js';
+
+const PLAN_VALID_MS = 15 * 60_000;
+/** Jobs that a plan scans where counters cannot give the number. Beyond it, the plan reports a lower bound. */
+const PLAN_SCAN_MAX = 1_000_000;
+const DRAINED: readonly JobState[] = ['ready', 'scheduled'];
+
+/** The jobs that an operation may change: those that matched `target` at the store's position `asOf`. */
+export interface Plan {
+  readonly target: BulkTarget;
+  readonly asOf: string;
+  readonly planned: number;
+  readonly expiresAtMs: number;
+}
+
+/** A plan and the counts that it is based on. */
+export interface PlanResult {
+  readonly plan: Plan;
+  readonly selection: SelectionPlan;
+  readonly eligible: number;
+  readonly ineligible: SelectionPlan['states'];
+  readonly suspendedMax?: number;
+}
+
+/** Counts the jobs that a bulk action would affect. Changes nothing. */
+export async function makePlan(store: JobStore, target: BulkTarget, nowMs: number): Promise<PlanResult> {
+  if (store.plan === undefined) throw unsupported('plans');
+  if (target.act.kind === 'transfer' && store.transfer === undefined) throw unsupported('moving jobs between queues');
+  const selection = await store.plan(planRequest(target), { scanMax: PLAN_SCAN_MAX });
+  const states = eligibleStates(target);
+  let eligible = 0;
+  const ineligible: Partial<Record<JobState | 'missing', number>> = {};
+  for (const [state, count] of Object.entries(selection.states)) {
+    if (states.some((fitting) => fitting === state)) eligible += count;
+    else ineligible[state as JobState] = count;
+  }
+  const plan = { target, asOf: selection.asOf, planned: eligible, expiresAtMs: nowMs + PLAN_VALID_MS };
+  const suspendedMax = target.act.kind === 'runNow' ? Math.min(eligible, await suspendedIn(store, selection)) : 0;
+  return { plan, selection, eligible, ineligible, ...(suspendedMax > 0 && { suspendedMax }) };
+}
+
+/** An upper bound on the suspended jobs of a selection. Stores count them by queue, but not by filter. */
+async function suspendedIn(store: JobStore, { queues }: SelectionPlan): Promise<number> {
+  const listsAllQueues = queues.length < STORE_LIMITS.planQueuesMax;
+  const summaries = await store.queues(listsAllQueues ? queues.map(({ queue }) => queue) : undefined);
+  return summaries.reduce((sum, { suspended = 0 }) => sum + suspended, 0);
+}
+
+/**
+ * The selected ids that match no job now. Ids are sequential, so they may later match any job, even an internal one.
+ */
+export async function missingIds(store: JobStore, { selection }: BulkTarget): Promise<JobId[]> {
+  if (!('ids' in selection)) return [];
+  const plan = await store.plan?.({ ids: selection.ids });
+  if (plan !== undefined && (plan.states.missing ?? 0) === 0) return [];
+  const missing: JobId[] = [];
+  // One at a time, because each comes with its payload.
+  for (const id of selection.ids) if ((await store.job(id)) === undefined) missing.push(id);
+  return missing;
+}
+
+/** The `LIFECYCLE` event that a bulk action triggers. */
+export function eventOf({
+  act,
+}: BulkTarget): Extract<JobEvent, 'redrive' | 'runNow' | 'cancel' | 'remove' | 'reprioritise' | 'transfer'> {
+  return act.kind === 'drain' ? 'cancel' : act.kind;
+}
+
+/** The states in which the action can change a job. */
+export function eligibleStates(target: BulkTarget): readonly JobState[] {
+  if (target.act.kind === 'drain') return DRAINED;
+  const event = eventOf(target);
+  const wanted = 'filter' in target.selection ? target.selection.filter.state : undefined;
+  return JOB_STATES.filter(
+    (state) => LIFECYCLE[state][event] !== 'refused' && (wanted === undefined || wanted === state),
+  );
+}
+
+export function filterOf({ selection }: BulkTarget): JobFilter | undefined {
+  return 'filter' in selection ? selection.filter : undefined;
+}
+
+/** Whether the store may have lost commits since the plan was made. */
+export async function predatesFailover(store: JobStore, plan: Plan, nowMs: number): Promise<boolean> {
+  const ageMs = nowMs - (plan.expiresAtMs - PLAN_VALID_MS);
+  return store.maxPlanAgeMs !== undefined && ageMs >= (await store.maxPlanAgeMs());
+}
+
+export function planRequest({ act, selection }: BulkTarget): PlanRequest {
+  if ('ids' in selection) return { ids: selection.ids };
+  return { all: act.kind === 'drain' ? { queue: selection.filter.queue ?? '' } : selection.filter };
+}

@@ -1,0 +1,217 @@
+import {
+  type ActionOrigin,
+  type ActionOutcome,
+  type Clock,
+  HoldfastError,
+  JobAbortedError,
+  type JobStore,
+  type Selection,
+  Snooze,
+  type TimerHandle,
+} from '@holdfast/contract';
+import { type BackgroundTask, backgroundTasksOf } from '@holdfast/contract/internal';
+import { JobDependencies } from '../../flows/job-dependencies.js';
+import { pause } from '../../runtime/delays.js';
+import type { JobContext } from '../../worker/handler.js';
+import { startWorker, type Worker } from '../../worker/start-worker.js';
+import { actingPerson, actionOrigin } from '../audit/acting-person.js';
+import { type Batch, batchSource, resumedRecord } from './bulk-batches.js';
+import { type BulkOperations, RUNS_QUEUE } from './bulk-operations.js';
+import { eventOf } from './bulk-plan.js';
+import { isOver, type OperationRecord } from './operation-record.js';
+import type { RunName } from './operation-storage.js';
+
+/** A batch contains as many jobs as the rate allows in this time. It also bounds the delay of a pause or an abort. */
+const BATCH_MS = 200;
+const BATCH_JOBS_MAX = 1000;
+const CONCURRENCY = 4;
+/** How often an idle process checks for operations abandoned by another process. Equals the default lease. */
+const POLL_MS = 30_000;
+/** A log directory releases the jobs of a process as soon as it ends, and the check is only a read from memory. */
+const LOG_POLL_MS = 1000;
+/** Errors that say nothing about the operation, which continues when the store is back or in another process. */
+const TRANSIENT_CODES: readonly string[] = ['STORE_CLOSED', 'STORE_FAILED'];
+const NOTHING: ActionOutcome = { matched: 0, done: 0, skipped: {} };
+
+interface BulkRunnerOptions {
+  readonly clock: Clock;
+  readonly warn: (message: string, subject: string) => void;
+  /** Called after each batch, even one that failed midway. */
+  readonly onChange: () => void;
+}
+
+/** Runs bulk operations, including those that another process or an earlier run left unfinished. */
+export class BulkRunner {
+  readonly #store: JobStore;
+  readonly #operations: BulkOperations;
+  readonly #options: BulkRunnerOptions;
+  readonly #task: BackgroundTask;
+  #worker: Worker | undefined;
+  #timer: TimerHandle | undefined;
+  #isPolling = false;
+  #closed = false;
+
+  constructor(store: JobStore, operations: BulkOperations, options: BulkRunnerOptions) {
+    this.#store = store;
+    this.#operations = operations;
+    this.#options = options;
+    this.#task = backgroundTasksOf(store).create('bulk operations');
+  }
+
+  async wakeIfNeeded(): Promise<void> {
+    if (this.#worker === undefined && (await this.#operations.hasRuns())) this.wake();
+  }
+
+  wake(): void {
+    // The operations of a read-only store are run by the process that owns it.
+    if (this.#closed || this.#store.capabilities.readOnly !== undefined) return;
+    this.#worker ??= this.#startWorker();
+  }
+
+  /** An unavailable store does not fail the boot: the next poll tries again. */
+  async start(): Promise<void> {
+    if (this.#closed || this.#store.capabilities.readOnly !== undefined) return;
+    if (this.#timer === undefined) this.#schedulePolls();
+    await this.#poll();
+  }
+
+  async stop(): Promise<void> {
+    this.#closed = true;
+    this.#stopPolling();
+    await this.#worker?.close({ graceMs: 0 });
+  }
+
+  #schedulePolls(): void {
+    const pollMs = this.#store.capabilities.kind === 'log' ? LOG_POLL_MS : POLL_MS;
+    const tick = () => {
+      this.#schedulePolls();
+      void this.#poll();
+    };
+    this.#timer = this.#options.clock.setTimer(pollMs, tick, true);
+  }
+
+  #stopPolling(): void {
+    if (this.#timer !== undefined) this.#options.clock.clearTimer(this.#timer);
+  }
+
+  /** Polls do not pile up behind a store that is not responding. */
+  async #poll(): Promise<void> {
+    if (this.#isPolling) return;
+    this.#isPolling = true;
+    await this.#task.watch(this.wakeIfNeeded());
+    this.#isPolling = false;
+  }
+
+  #startWorker(): Worker {
+    // The worker's claims replace polling.
+    this.#stopPolling();
+    const run = (job: { payload: { id: string } }, context: JobContext) => this.#run(job.payload.id, context);
+    const worker = startWorker<Record<RunName, { id: string }>>({
+      store: this.#store,
+      queue: RUNS_QUEUE,
+      concurrency: CONCURRENCY,
+      scheduler: false,
+      handlers: { run, runEntry: run },
+    });
+    const { warn } = this.#options;
+    worker.on('error', ({ error, during }) => warn(`Bulk operation worker error: ${String(error)}`, during));
+    worker.on('failed', ({ error }) => this.#task.failed(error));
+    for (const event of ['completed', 'released'] as const) worker.on(event, () => this.#task.succeeded());
+    return worker as unknown as Worker; // the job types are private to this method
+  }
+
+  async #run(id: string, context: JobContext): Promise<void> {
+    const known = await this.#operations.find(id);
+    if (known === undefined || isOver(known.record)) return;
+    try {
+      await this.#runBatches(id, known.record, context);
+    } catch (error) {
+      // Rethrowing retries the run job: the store may recover, or another server may take over.
+      if (context.signal.aborted || !(error instanceof HoldfastError) || error instanceof Snooze) throw error;
+      if (error.outcome === 'unknown' || TRANSIENT_CODES.includes(error.code)) throw error;
+      const record = (await this.#operations.find(id))?.record ?? known.record;
+      await this.#operations.end(record, 'failed', `${error.code}: ${error.message}`);
+    }
+  }
+
+  async #runBatches(id: string, stored: OperationRecord, { signal, token }: JobContext): Promise<void> {
+    const resumed = await resumedRecord(this.#store, stored);
+    let record = await this.#operations.save({ ...resumed, status: 'running', runner: token });
+    const limit = Math.min(BATCH_JOBS_MAX, Math.max(1, Math.floor((record.ratePerSecond * BATCH_MS) / 1000)));
+    const nextBatch = await batchSource(this.#store, record, limit, signal);
+    const { clock } = this.#options;
+    let dueAtMs = clock.monotonicMs();
+    for (;;) {
+      if (signal.aborted) throw await this.#release(id, record, signal.reason);
+      const known = await this.#operations.find(id);
+      if (known === undefined) return;
+      // Either this runner was replaced, or the one that it replaced saved late. Only the lease holder's snooze counts.
+      if (known.record.runner !== token) throw new Snooze(0);
+      if (known.requested === 'abort') return this.#end(record, 'aborted');
+      if (known.requested === 'pause') {
+        await this.#operations.save({ ...record, status: 'paused' });
+        // A resume may have arrived while the status was being saved.
+        if ((await this.#operations.find(id))?.requested === 'pause') return;
+        record = await this.#operations.save(record);
+        continue;
+      }
+      const batch = await nextBatch(record);
+      if (batch === undefined) return this.#end(record, 'done');
+      const next = await this.#apply(record, batch);
+      // Time lost to a slow store is not made up for.
+      dueAtMs = Math.max(
+        dueAtMs + ((next.done - record.done) * 1000) / record.ratePerSecond,
+        clock.monotonicMs() - BATCH_MS,
+      );
+      record = next;
+      await pause(clock, Math.max(0, dueAtMs - clock.monotonicMs()), signal);
+    }
+  }
+
+  async #end(record: OperationRecord, status: 'done' | 'aborted'): Promise<void> {
+    // Not after each batch: dependants that are cancelled meanwhile would drop out of the plan.
+    if (eventOf(record) === 'remove') await new JobDependencies(this.#store).afterRemoval();
+    await this.#operations.end(record, status);
+  }
+
+  /**
+   * At shutdown: saves the progress and releases the run job for another process. After a lost lease the record belongs
+   * to the next runner. A late save may have overwritten that runner's final status, so the operation runs once more.
+   */
+  async #release(id: string, record: OperationRecord, cause: unknown): Promise<Snooze> {
+    if (cause instanceof JobAbortedError && cause.reason === 'leaseLost') await this.#operations.enqueueRun(id, record);
+    else await this.#operations.save(record);
+    return new Snooze(0);
+  }
+
+  /** @returns the progress after the batch, which is saved with the next one */
+  async #apply(record: OperationRecord, { ids, next }: Batch): Promise<OperationRecord> {
+    if (ids.length === 0) return { ...record, at: next };
+    await this.#operations.save({ ...record, inFlight: ids });
+    const outcome = await this.#applyAction(record, { ids, asOf: record.asOf }).finally(this.#options.onChange);
+    // A filter also finds jobs outside the plan, so what was skipped of the plan is counted at the end.
+    const skipped = 'ids' in record.selection ? added(record.skipped, outcome.skipped) : record.skipped;
+    return { ...record, at: next, done: record.done + outcome.done, skipped };
+  }
+
+  #applyAction(record: OperationRecord, selection: Selection): Promise<ActionOutcome> {
+    const by: ActionOrigin = actionOrigin(actingPerson(record, record.reason));
+    if (record.act.kind === 'transfer') return this.#transfer(selection, record.act.queue, by);
+    if (record.act.kind === 'reprioritise') return this.#store.reprioritise(selection, record.act.priority, by);
+    const event = eventOf(record);
+    if (event === 'redrive') return this.#store.redrive(selection, by);
+    if (event === 'runNow') return this.#store.runNow(selection, by);
+    return event === 'cancel' ? this.#store.cancel(selection, by) : this.#store.remove(selection, by);
+  }
+
+  /** A transfer can only be planned on a store that supports it. */
+  async #transfer(selection: Selection, queue: string, by: ActionOrigin): Promise<ActionOutcome> {
+    return this.#store.transfer?.(selection, queue, by) ?? NOTHING;
+  }
+}
+
+function added(one: OperationRecord['skipped'], other: ActionOutcome['skipped']): OperationRecord['skipped'] {
+  const sum: Record<string, number> = { ...one };
+  for (const [why, count] of Object.entries(other)) sum[why] = (sum[why] ?? 0) + count;
+  return sum;
+}

@@ -1,0 +1,70 @@
+import type { BulkOperation, JobId } from '@holdfast/contract';
+import type { PendingEntry } from '../audit/activity-log.js';
+
+/** Records written by the first release have no `format`. */
+export const RECORD_FORMAT = 2;
+
+export type RequestedState = 'run' | 'pause' | 'abort';
+
+/**
+ * The stored progress of an operation, which only its runner updates. The field names are part of the stored format.
+ */
+export interface OperationRecord extends Omit<BulkOperation, 'id'> {
+  readonly format?: number;
+  readonly key: string;
+  readonly asOf: string;
+  /** Ids that matched no job when the operation was created. Jobs that later get these ids are not touched. */
+  readonly missing?: readonly JobId[];
+  /** In a record that is stored as an entry: what an operator last requested. */
+  readonly requested?: RequestedState;
+  /** In a record that is stored as a job: the key and the id of the job that holds the requested state. */
+  readonly wishKey?: string;
+  readonly wishId?: JobId;
+  /** Where the next batch begins: an index into the ids, or into the states together with a cursor of `browse`. */
+  readonly at: { readonly step: number; readonly cursor?: string };
+  readonly activity: PendingEntry;
+  /** The lease token of the current runner. A runner that finds another token here has been replaced. */
+  readonly runner?: string;
+  /** The batch being applied. It is saved first, so that the next runner can count what a killed one changed. */
+  readonly inFlight?: readonly JobId[];
+  /** Jobs of interrupted batches that are already counted in `done`. */
+  readonly recovered?: readonly JobId[];
+  /** In an upgraded record: the error groups to process instead of the filter's `errorFingerprint`. */
+  readonly fingerprints?: readonly string[];
+  /** A legacy field of records without a `format`. It is ignored. */
+  readonly resumed?: boolean;
+}
+
+export interface StoredOperation {
+  readonly id: string;
+  readonly record: OperationRecord;
+  readonly requested: RequestedState;
+}
+
+/** The operation as the API returns it. If no runner is active, a requested pause or abort shows immediately. */
+export function toResponse({ id, record, requested }: StoredOperation): BulkOperation {
+  const {
+    format: _format,
+    key: _key,
+    asOf: _asOf,
+    missing: _missing,
+    requested: _requested,
+    wishKey: _wishKey,
+    wishId: _wishId,
+    at: _at,
+    activity: _activity,
+    runner: _runner,
+    inFlight: _inFlight,
+    recovered: _recovered,
+    fingerprints: _fingerprints,
+    resumed: _resumed,
+    ...rest
+  } = record;
+  if (record.status !== 'waiting' && record.status !== 'paused') return { id, ...rest };
+  const wanted = { run: record.status, pause: 'paused', abort: 'aborted' } as const;
+  return { id, ...rest, status: wanted[requested] };
+}
+
+export function isOver({ status }: Pick<BulkOperation, 'status'>): boolean {
+  return status === 'done' || status === 'aborted' || status === 'failed';
+}

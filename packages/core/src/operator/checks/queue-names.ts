@@ -1,0 +1,55 @@
+import type { BulkTarget, JobId, JobStore } from '@holdfast/contract';
+import { nearMiss } from '@holdfast/contract/filter';
+import { checkText, isInternalQueue, STORE_LIMITS } from '@holdfast/contract/rules';
+import { InternalQueueError, MisspelledQueueError } from '../operator-error.js';
+
+export interface NamedQueue {
+  readonly queue: string;
+  /** Accepts a new queue whose name resembles an existing one. */
+  readonly allowNewQueue?: boolean | undefined;
+}
+
+/**
+ * Checks a queue that an action is about to write to. A store creates any queue that is named, so a typo would pause or
+ * fill a queue that no worker reads.
+ * @throws InternalQueueError, MisspelledQueueError
+ */
+export async function checkQueueName(
+  store: JobStore,
+  { queue, allowNewQueue }: NamedQueue,
+  field = 'queue',
+): Promise<{ isNew: boolean }> {
+  rejectInternalQueue(queue, field);
+  checkText(field, queue, STORE_LIMITS.queueNameBytesMax);
+  // Listing every queue is expensive, and only needed for a suggestion.
+  if ((await store.queues([queue]))[0]?.name === queue) return { isNew: false };
+  if (allowNewQueue === true) return { isNew: true };
+  const names = (await store.queues()).map(({ name }) => name).filter((name) => !isInternalQueue(name));
+  const similar = nearMiss(queue, names);
+  if (similar !== undefined) throw new MisspelledQueueError(queue, similar, field);
+  return { isNew: true };
+}
+
+/** Without this check, an admin could delete their own audit trail. @throws InternalQueueError */
+export function rejectInternalQueue(queue: string, field: string): void {
+  if (isInternalQueue(queue)) throw new InternalQueueError(queue, field);
+}
+
+export async function rejectInternalTarget(store: JobStore, { act, selection }: BulkTarget): Promise<void> {
+  if (act.kind === 'transfer') rejectInternalQueue(act.queue, 'act.queue');
+  if ('ids' in selection) return rejectInternalJobs(store, selection.ids);
+  if (selection.filter.queue !== undefined) rejectInternalQueue(selection.filter.queue, 'selection.filter.queue');
+}
+
+export async function rejectInternalJobs(store: JobStore, ids: readonly JobId[]): Promise<void> {
+  const plan = await store.plan?.({ ids });
+  const names = plan?.queues.map(({ queue }) => queue);
+  const isComplete = names !== undefined && names.length < STORE_LIMITS.planQueuesMax;
+  const queues = isComplete ? names : await queuesOf(store, ids);
+  for (const queue of queues) rejectInternalQueue(queue, 'ids');
+}
+
+async function queuesOf(store: JobStore, ids: readonly JobId[]): Promise<string[]> {
+  const jobs = await Promise.all(ids.map((id) => store.job(id)));
+  return jobs.flatMap((job) => (job === undefined ? [] : [job.queue]));
+}

@@ -1,0 +1,72 @@
+import type { JobFilter, JobStore } from '@holdfast/contract';
+import { knownName, nearMiss } from '@holdfast/contract/filter';
+import { cutText, STORE_LIMITS } from '@holdfast/contract/rules';
+import { MisspelledGroupError } from '../operator-error.js';
+import type { LimitReader } from '../views/limit-reader.js';
+import type { Application } from './application.js';
+import { hasLimits } from './store-support.js';
+
+const limit = STORE_LIMITS.pageRowsMax;
+
+export type TypedNames = Pick<JobFilter, 'queue' | 'name' | 'group'>;
+
+/** Finds the job name or group that a person probably meant. Its reads are bounded, so it can miss one. */
+export class SimilarNames {
+  readonly #store: JobStore;
+  readonly #limits: LimitReader;
+  readonly #application: Application;
+
+  constructor(store: JobStore, limits: LimitReader, application: Application) {
+    this.#store = store;
+    this.#limits = limits;
+    this.#application = application;
+  }
+
+  /** A suggestion for each unknown name that resembles a known one. */
+  async warnings({ queue, name, group }: TypedNames): Promise<string[]> {
+    return [
+      ...(name ? suggestion('job name', name, await this.#similarName(queue, name)) : []),
+      ...(queue && group ? suggestion('group', group, await this.#similarGroup(queue, group)) : []),
+    ];
+  }
+
+  /**
+   * For an action that would report success although the intended group keeps running.
+   * @returns a suggestion if the group is a less obvious near miss
+   * @throws MisspelledGroupError if it differs from a known group only in case, outer spaces or Unicode form
+   */
+  async checkGroup(queue: string, group: string, field: string): Promise<string[]> {
+    const similar = await this.#similarGroup(queue, group);
+    const warnings = suggestion('group', group, similar);
+    if (similar !== undefined && knownName(group, [similar])) throw new MisspelledGroupError(warnings[0]!, field);
+    return warnings;
+  }
+
+  async #similarName(queue: string | undefined, name: string): Promise<string | undefined> {
+    const scope = queue === undefined ? {} : { queue };
+    const { rows } = await this.#store.browse(scope, { limit });
+    const handled = queue === undefined ? [] : this.#application.handledNames(queue);
+    const similar = nearMiss(name, [...new Set([...handled, ...rows.map((row) => row.name)])]);
+    if (similar === undefined) return undefined;
+    return (await this.#store.browse({ ...scope, name }, { limit: 1 })).rows.length > 0 ? undefined : similar;
+  }
+
+  /** Compares with the largest groups and those that begin alike. Redacted keys are not among them. */
+  async #similarGroup(queue: string, group: string): Promise<string | undefined> {
+    if (!hasLimits(this.#store)) return undefined;
+    const known: string[] = [];
+    const lowerCase = cutText(group.trim().toLowerCase(), STORE_LIMITS.groupBytesMax);
+    for (const prefix of new Set([group, group.trim(), lowerCase, ''])) {
+      const { groups } = await this.#limits.groups({ queue, limit, ...(prefix && { prefix }) });
+      known.push(...groups.map((row) => row.group));
+      if (known.includes(group)) return undefined;
+    }
+    return nearMiss(group, known);
+  }
+}
+
+function suggestion(kind: string, typed: string, similar: string | undefined): string[] {
+  return similar === undefined
+    ? []
+    : [`Unknown ${kind} ${JSON.stringify(typed)}. Did you mean ${JSON.stringify(similar)}?`];
+}

@@ -1,0 +1,27 @@
+import type { EntryStore, JobStore, LimitStore } from '@holdfast/contract';
+import { supportsEntries, supportsFlows, supportsLimits } from '@holdfast/contract/rules';
+import { Flows } from '../../flows/start-flows.js';
+import { Limits } from '../../limits/limits.js';
+import { unsupported } from '../operator-error.js';
+
+export function hasLimits(store: JobStore): store is JobStore & EntryStore & LimitStore {
+  return supportsEntries(store) && supportsLimits(store);
+}
+
+/** @throws OperatorError if the store does not support limits */
+export function limitsOf(store: JobStore): Limits {
+  if (!hasLimits(store)) throw unsupported('limits and groups');
+  return new Limits(store);
+}
+
+/** @throws OperatorError if the store does not support flows */
+export function flowsOf(store: JobStore): Flows {
+  if (!supportsFlows(store)) throw unsupported('flows');
+  return new Flows({ store });
+}
+
+/** @throws OperatorError if the store cannot keep schedules */
+export function scheduleStore(store: JobStore): JobStore & EntryStore {
+  if (!supportsEntries(store)) throw unsupported('schedules');
+  return store;
+}

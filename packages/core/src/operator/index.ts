@@ -1,0 +1,22 @@
+// The operator layer, for Holdfast's own packages. It may change in any release.
+
+export type { JobChange } from './actions/job-actions.js';
+export type { AlertMonitor } from './alerts/alert-monitor.js';
+export { type ActingPerson, actingPerson } from './audit/acting-person.js';
+export { RUNS_QUEUE } from './bulk/bulk-operations.js';
+export type { Plan } from './bulk/bulk-plan.js';
+export { isOver, type RequestedState } from './bulk/operation-record.js';
+export { checkQueueName } from './checks/queue-names.js';
+export { hasLimits } from './checks/store-support.js';
+export {
+  EmptyPlanError,
+  InternalQueueError,
+  MisspelledQueueError,
+  OperatorError,
+  type OperatorErrorCode,
+  unsupported,
+} from './operator-error.js';
+export { Operator } from './start-operator.js';
+export { EVENT_KINDS } from './views/history-events.js';
+export { SNAPSHOT_MAX_AGE_MS } from './views/queue-snapshots.js';
+export { visibleWorkers } from './views/visible-queues.js';

@@ -1,0 +1,213 @@
+import {
+  CursorInvalidError,
+  type DeadGroup,
+  type DeadGroupFilter,
+  type DeadGroupPage,
+  type JobDetail,
+  type JobError,
+  type JobId,
+  type JobStore,
+  type PageRequest,
+  type ShownDeadGroup,
+} from '@holdfast/contract';
+import {
+  codesOfStack,
+  codesSuffix,
+  compareKeys,
+  containsText,
+  cutText,
+  type ErrorKind,
+  errorKind,
+  OTHER_ERRORS,
+  refinesFingerprint,
+  STORE_LIMITS,
+} from '@holdfast/contract/rules';
+import { flowsOf } from '../checks/store-support.js';
+import { mapInBatches } from './map-in-batches.js';
+import type { Redaction } from './redaction.js';
+import { searchableText } from './searchable-text.js';
+
+const EXAMPLE_BYTES_MAX = 500;
+const SEARCH_CURSOR = /^(\d{1,10})\.(.+)$/;
+
+type Texts = Omit<ErrorKind, 'fingerprint'> &
+  Required<Pick<ShownDeadGroup, 'example'>> &
+  Pick<ShownDeadGroup, 'causedBy'>;
+type Position = Pick<DeadGroup, 'count' | 'fingerprint'>;
+
+interface ShownPage extends DeadGroupPage {
+  readonly groups: readonly ShownDeadGroup[];
+}
+
+/**
+ * Lists groups of dead jobs. The texts of a group come from one of its jobs after redaction, because the placeholders
+ * in the stored message can make a secret unrecognizable to the rules while leaving it readable.
+ */
+export class ErrorGroups {
+  readonly #store: JobStore;
+  readonly #redaction: Redaction;
+  /** By fingerprint. Dashboards poll the groups, and reading a job also reads its payload. */
+  readonly #texts = new Map<string, { readonly texts: Texts; readonly version: string }>();
+
+  constructor(store: JobStore, redaction: Redaction) {
+    this.#store = store;
+    this.#redaction = redaction;
+  }
+
+  /** `undefined` if the store does not group dead jobs. @throws CursorInvalidError */
+  async list(filter: DeadGroupFilter, request: PageRequest): Promise<ShownPage | undefined> {
+    if (this.#store.deadGroups === undefined) return undefined;
+    if (this.#mayMatchHidden(filter)) return pageOf(await this.#search(filter), request);
+    const page = await this.#store.deadGroups(filter, request);
+    return { ...page, groups: await mapInBatches(page.groups, (group) => this.#shown(group, filter)) };
+  }
+
+  /** The class and message pattern of a group, or `undefined` if it has no jobs. */
+  async label(fingerprint: string): Promise<string | undefined> {
+    for await (const groups of groupPages(this.#store)) {
+      const group = groups.find((each) => each.fingerprint === fingerprint);
+      if (group === undefined) continue;
+      const { errorClass, message } = await this.#shown(group, {});
+      return message === '' ? errorClass : `${errorClass}: ${message}`;
+    }
+    return undefined;
+  }
+
+  #mayMatchHidden({ text, errorClass }: DeadGroupFilter): boolean {
+    if (text !== undefined) return this.#redaction.hidesAnything;
+    return errorClass !== undefined && this.#redaction.needsWholeJob;
+  }
+
+  /** Checks all hits, because the store's total and cursor would reveal those in hidden text. */
+  async #search(filter: DeadGroupFilter): Promise<ShownDeadGroup[]> {
+    const hits = await mapInBatches(await allGroups(this.#store, filter), async (stored) => {
+      const shown = await this.#shown(stored, filter);
+      const { errorClass = shown.errorClass, text = '' } = filter;
+      const isHit =
+        errorClass === shown.errorClass && containsText(searchableText(textOf(shown), textOf(stored)), text);
+      return isHit ? [shown] : [];
+    });
+    return hits.flat();
+  }
+
+  async #shown(group: DeadGroup, filter: DeadGroupFilter): Promise<ShownDeadGroup> {
+    const cached = this.#texts.get(group.fingerprint);
+    const isCurrent =
+      cached !== undefined &&
+      (group.samples.includes(cached.texts.example.id) || cached.version === versionOf(group, filter));
+    const texts = isCurrent ? cached.texts : await this.#readTexts(group, filter);
+    const { frame: _frame, ...rest } = group;
+    return texts === undefined ? this.#redaction.group(group) : { ...rest, ...texts };
+  }
+
+  async #readTexts(group: DeadGroup, filter: DeadGroupFilter): Promise<Texts | undefined> {
+    const { fingerprint, samples } = group;
+    const id = samples[0] ?? (await this.#anyJob(fingerprint, filter));
+    const job = id === undefined ? undefined : await this.#store.job(id);
+    // It may have been retried since the group was listed.
+    if (job?.state !== 'dead') return undefined;
+    const shown = this.#redaction.tryJob(job);
+    if (shown === undefined) return undefined;
+    const error = lastErrorOf(shown);
+    const kind = errorKind(error);
+    // The stored texts of a mixed group are safe: they are constant, or redaction did not change their hash.
+    const { errorClass, message, frame } = isMixed(group, kind) ? group : kind;
+    const line = cutText(error.message.trim().split('\n', 1)[0]!, EXAMPLE_BYTES_MAX);
+    const example = {
+      id: job.id,
+      message: line + codesSuffix(line, codesOfStack(error.stack ?? '')),
+      representative: !isMixed(group, errorKind(lastErrorOf(job))),
+    };
+    const causedBy = await this.#causeOf(job);
+    const texts = {
+      errorClass,
+      message,
+      ...(frame !== undefined && { frame }),
+      example,
+      ...(causedBy && { causedBy }),
+    };
+    if (this.#texts.size > STORE_LIMITS.deadGroupsMax) this.#texts.clear();
+    this.#texts.set(fingerprint, { texts, version: versionOf(group, filter) });
+    return texts;
+  }
+
+  async #causeOf(job: JobDetail): Promise<string | undefined> {
+    if (job.attempts > 0 || job.noticeTag === undefined) return undefined;
+    // A damaged flow must not fail the list. Its own page reports the error.
+    const place = await flowsOf(this.#store)
+      .ofJob(job)
+      .catch(() => undefined);
+    const cause = place?.cause && (await this.#store.job(place.cause.jobId));
+    return cause?.state === 'dead' ? errorKind(lastErrorOf(cause)).fingerprint : undefined;
+  }
+
+  /** Finds a job of a group whose sample jobs have all been deleted. */
+  async #anyJob(errorFingerprint: string, { queue, name }: DeadGroupFilter): Promise<JobId | undefined> {
+    const scope = { ...(queue === undefined ? {} : { queue }), ...(name === undefined ? {} : { name }) };
+    const page = await this.#store.browse({ ...scope, state: 'dead', errorFingerprint }, { limit: 1 });
+    return page.rows[0]?.id;
+  }
+}
+
+/** The fingerprints of the groups that differ from `base` only by their status and error codes. */
+export async function refinedFingerprints(store: JobStore, base: string): Promise<string[]> {
+  return (await allGroups(store))
+    .map(({ fingerprint }) => fingerprint)
+    .filter((each) => refinesFingerprint(each, base));
+}
+
+/** Whether the group has a more general message than this error, and so may contain others too. */
+function isMixed({ fingerprint }: DeadGroup, kind: ErrorKind): boolean {
+  return fingerprint === OTHER_ERRORS.fingerprint || refinesFingerprint(kind.fingerprint, fingerprint);
+}
+
+/** Changes when a job joins or leaves the group. It saves a scan per poll for each group without samples. */
+function versionOf({ count, lastDeadAtMs }: DeadGroup, { queue, name }: DeadGroupFilter): string {
+  return JSON.stringify([queue, name, count, lastDeadAtMs]);
+}
+
+function textOf({ errorClass, message, frame = '' }: DeadGroup): string {
+  return `${errorClass}: ${message} ${frame}`;
+}
+
+function pageOf(all: readonly ShownDeadGroup[], { limit, cursor }: PageRequest): ShownPage {
+  const after = cursor === undefined ? undefined : positionOf(cursor);
+  const rest = all.filter((group) => after === undefined || largestFirst(group, after) > 0).sort(largestFirst);
+  const last = rest.length > limit ? rest[limit - 1] : undefined;
+  return {
+    groups: rest.slice(0, limit),
+    ...(last && { next: `${last.count}.${last.fingerprint}` }),
+    total: { value: all.length, relation: 'exact' },
+  };
+}
+
+function positionOf(cursor: string): Position {
+  const [, count, fingerprint] = SEARCH_CURSOR.exec(cursor) ?? [];
+  if (fingerprint === undefined) throw new CursorInvalidError();
+  return { count: Number(count), fingerprint };
+}
+
+function largestFirst(one: Position, other: Position): number {
+  return other.count - one.count || compareKeys(one.fingerprint, other.fingerprint);
+}
+
+/** Prefers the last attempt, because only attempts have the full message and the stack. */
+function lastErrorOf({ attemptLog, lastError }: JobDetail): JobError {
+  return attemptLog.at(-1)?.error ?? lastError ?? { class: '', message: '' };
+}
+
+async function allGroups(store: JobStore, filter: DeadGroupFilter = {}): Promise<DeadGroup[]> {
+  const groups: DeadGroup[] = [];
+  for await (const page of groupPages(store, filter)) groups.push(...page);
+  return groups;
+}
+
+async function* groupPages(store: JobStore, filter: DeadGroupFilter = {}): AsyncGenerator<readonly DeadGroup[]> {
+  let cursor: string | undefined;
+  do {
+    const request = { limit: STORE_LIMITS.pageRowsMax, ...(cursor === undefined ? {} : { cursor }) };
+    const page = await store.deadGroups?.(filter, request);
+    yield page?.groups ?? [];
+    cursor = page?.next;
+  } while (cursor !== undefined);
+}

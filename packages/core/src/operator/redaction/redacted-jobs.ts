@@ -1,0 +1,150 @@
+import type {
+  FlowDetail,
+  GroupPage,
+  GroupRow,
+  GroupsRequest,
+  JobDetail,
+  JobId,
+  JobRow,
+  JobStore,
+  JobsResponse,
+  LeaseRow,
+  LimitReason,
+  RecentError,
+} from '@holdfast/contract';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { exampleJob } from './example-job.js';
+import { mapInBatches } from './map-in-batches.js';
+import { REDACTED } from './redact-json.js';
+import type { Redaction } from './redaction.js';
+
+const { pageRowsMax } = STORE_LIMITS;
+const PREVIEW_LENGTH_MAX = 200;
+/** A payload must be redacted in full before it is truncated, which is too slow for a page of large payloads. */
+const PREVIEWED_BYTES_MAX = 64 * 1024;
+const HIDDEN_ERROR = { class: REDACTED, message: REDACTED };
+
+type ListedError = NonNullable<JobRow['lastError']>;
+type ShownRow = JobsResponse['rows'][number];
+
+/**
+ * Redacts the parts of jobs that appear outside a job's own page. With a `redact` function, each part is taken from the
+ * whole redacted job, and is hidden if that job is gone or the function throws.
+ */
+export class RedactedJobs {
+  readonly #store: JobStore;
+  readonly #redaction: Redaction;
+
+  constructor(store: JobStore, redaction: Redaction) {
+    this.#store = store;
+    this.#redaction = redaction;
+  }
+
+  rows(rows: readonly JobRow[], withPreview: boolean): Promise<ShownRow[]> {
+    return mapInBatches(rows, (row) => this.row(row, withPreview));
+  }
+
+  /** A row as it is sent: without its payload, and with a preview of it if requested. */
+  async row(row: JobRow, withPreview = false): Promise<ShownRow> {
+    const { payload, lastError, group, ...rest } = row;
+    const isUnreadable = payload === undefined && this.#store.capabilities.listsPayloads === true;
+    const hasPreview = withPreview && !isUnreadable && row.payloadBytes <= PREVIEWED_BYTES_MAX;
+    if (!hasPreview && lastError === undefined && group === undefined) return rest;
+    const job =
+      this.#redaction.needsWholeJob || (hasPreview && payload === undefined)
+        ? await this.#read(row.id, row)
+        : this.#redaction.tryJob({ ...row, payload: (hasPreview && payload) || '', attemptLog: [], acts: [] });
+    return {
+      ...rest,
+      ...(lastError && { lastError: job?.lastError ?? HIDDEN_ERROR }),
+      ...(group !== undefined && { group: job?.group ?? REDACTED }),
+      ...(hasPreview && typeof job?.payload === 'string' && { payloadPreview: previewOf(job.payload) }),
+    };
+  }
+
+  leases(leases: readonly LeaseRow[]): Promise<LeaseRow[]> {
+    return mapInBatches(leases, async ({ progress, ...lease }) => {
+      if (progress === undefined) return lease;
+      const shown = this.#redaction.needsWholeJob
+        ? await this.#read(lease.id, { progress })
+        : this.#redaction.progress({ progress });
+      return shown?.progress === undefined ? lease : { ...lease, progress: shown.progress };
+    });
+  }
+
+  async flow(flow: FlowDetail): Promise<FlowDetail> {
+    const members = await mapInBatches(flow.members, async (member) =>
+      member.error ? { ...member, error: await this.#error(member.jobId, member.error) } : member,
+    );
+    return { ...flow, members };
+  }
+
+  recentErrors(errors: readonly RecentError[]): Promise<RecentError[]> {
+    return mapInBatches(errors, async (recent) => {
+      const lastError = { class: recent.errorClass, message: recent.message };
+      const error = await this.#error(recent.jobId, lastError, { lastError });
+      return { ...recent, errorClass: error.class, message: error.message };
+    });
+  }
+
+  /** Leaves out the groups whose keys are hidden, because an action on a group needs its key. */
+  async groups<Row extends GroupRow>(
+    request: GroupsRequest,
+    list: (request: GroupsRequest) => Promise<GroupPage<Row>>,
+  ): Promise<GroupPage<Row>> {
+    if (!this.#redaction.needsWholeJob) return list(request);
+    const { prefix, ...unfiltered } = request;
+    const { queue, limit } = request;
+    // Listings have no cursor, so hidden groups can be replaced only from the longest page.
+    const largest = await list({ ...unfiltered, limit: pageRowsMax });
+    if (prefix === undefined) return { ...largest, groups: await this.#visibleGroups(queue, largest.groups, limit) };
+    const matching = await list({ ...request, limit: pageRowsMax });
+    const groups = await this.#visibleGroups(queue, matching.groups, pageRowsMax);
+    // The total of `matching` would reveal that hidden keys have the prefix.
+    const relation = largest.total.value > pageRowsMax ? 'atLeast' : 'exact';
+    return { groups: groups.slice(0, limit), total: { value: groups.length, relation } };
+  }
+
+  async #visibleGroups<Row extends GroupRow>(queue: string, rows: readonly Row[], limit: number): Promise<Row[]> {
+    const unread = [...rows];
+    const visible: Row[] = [];
+    while (unread.length > 0 && visible.length < limit) {
+      const batch = unread.splice(0, limit - visible.length);
+      const keys = await mapInBatches(batch, (row) => this.groupKey(queue, row));
+      visible.push(...batch.filter(({ group }, index) => group === keys[index]));
+    }
+    return visible;
+  }
+
+  async groupKey(queue: string, { group, head }: GroupRow): Promise<string> {
+    if (!this.#redaction.needsWholeJob) return group;
+    const job = head
+      ? await this.#read(head.id)
+      : this.#redaction.tryJob(exampleJob({ queue, group, name: '', payload: '{}' }, 0));
+    return job?.group ?? REDACTED;
+  }
+
+  /** The limits that hold a job, with the group key that the redacted job shows. */
+  limitReasons(reasons: readonly LimitReason[], { group = REDACTED }: JobDetail): LimitReason[] {
+    return reasons.map((reason) =>
+      'group' in reason.scope ? { ...reason, scope: { ...reason.scope, group } } : reason,
+    );
+  }
+
+  async #error(id: JobId, error: ListedError, listed?: Partial<JobDetail>): Promise<ListedError> {
+    if (!this.#redaction.needsWholeJob) return this.#redaction.error(error);
+    return (await this.#read(id, listed))?.lastError ?? HIDDEN_ERROR;
+  }
+
+  /** @param listed fields as they were listed, in case the job has changed since */
+  async #read(id: JobId, listed: Partial<JobDetail> = {}): Promise<JobDetail | undefined> {
+    const job = await this.#store.job(id);
+    return job && this.#redaction.tryJob({ ...job, ...listed });
+  }
+}
+
+function previewOf(payload: string): string {
+  const line = payload.replaceAll(/[\r\n]\s*/g, ' ');
+  if (line.length <= PREVIEW_LENGTH_MAX) return line;
+  return `${line.slice(0, PREVIEW_LENGTH_MAX).replace(/[\ud800-\udbff]$/, '')}…`;
+}

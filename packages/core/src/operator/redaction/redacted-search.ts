@@ -1,0 +1,159 @@
+import type {
+  JobDetail,
+  JobError,
+  JobFilter,
+  JobRow,
+  JobState,
+  JobStore,
+  Page,
+  PageRequest,
+  SelectionPlan,
+} from '@holdfast/contract';
+import { matchesRelations, relationIn } from '@holdfast/contract/internal';
+import { SCHEDULE_HEADER, STORE_LIMITS, TextSearch } from '@holdfast/contract/rules';
+import { mapInBatches } from './map-in-batches.js';
+import type { Redaction } from './redaction.js';
+import { searchableText } from './searchable-text.js';
+
+const { pageRowsMax, pageScanDefault, planQueuesMax } = STORE_LIMITS;
+const PLAN_SAMPLES_MAX = 5;
+
+/** The store, except that `browse` and `plan` ignore matches in hidden values. */
+export function withRedactedSearch(store: JobStore, redaction: Redaction): JobStore {
+  const search = new RedactedSearch(store, redaction);
+  const overrides: Partial<JobStore> = {
+    browse: (filter, page) => search.browse(filter, page),
+    async plan(jobs, options) {
+      if ('ids' in jobs || !search.mayMatchHidden(jobs.all)) return store.plan!(jobs, options);
+      const { asOf } = await store.plan!(jobs, { scanMax: 1 });
+      return { asOf, ...(await search.count(jobs.all, options?.scanMax ?? Number.POSITIVE_INFINITY)) };
+    },
+  };
+  // A proxy, so that the optional methods of the contract stay present or absent as they are in the store.
+  return new Proxy(store, {
+    get(_, name) {
+      const member: unknown = Reflect.get(store, name);
+      if (typeof member !== 'function') return member;
+      return Object.hasOwn(overrides, name) ? Reflect.get(overrides, name) : member.bind(store);
+    },
+  });
+}
+
+/** Searches whose hits are checked again after redaction, so that a hidden value never decides a result. */
+class RedactedSearch {
+  readonly #store: JobStore;
+  readonly #redaction: Redaction;
+
+  constructor(store: JobStore, redaction: Redaction) {
+    this.#store = store;
+    this.#redaction = redaction;
+  }
+
+  /** Whether the store may match a job against this filter by a value that is redacted. */
+  mayMatchHidden({ text, errorText, errorClass, group, schedule, worker }: JobFilter): boolean {
+    if (schedule !== undefined && this.#redaction.hides(SCHEDULE_HEADER)) return true;
+    if ((text ?? errorText) !== undefined) return this.#redaction.hidesAnything;
+    return (errorClass ?? group ?? worker) !== undefined && this.#redaction.needsWholeJob;
+  }
+
+  /**
+   * A page ends at its last visible row or where the scan budget ends, never at a hidden hit. Otherwise the cursor
+   * and the number of scanned jobs would reveal that hit.
+   */
+  async browse(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {
+    if (!this.mayMatchHidden(filter)) return this.#store.browse(filter, page);
+    const { scanMax = pageScanDefault, withPayload = false } = page;
+    const needsPayload = withPayload || (filter.text !== undefined && this.#store.capabilities.listsPayloads === true);
+    const rows: JobRow[] = [];
+    let { limit, cursor } = page;
+    let scanned = 0;
+    for (;;) {
+      const request = { limit, scanMax: scanMax - scanned, ...(cursor === undefined ? {} : { cursor }) };
+      const batch = await this.#store.browse(filter, needsPayload ? { ...request, withPayload: true } : request);
+      const visible = await this.#visible(batch.rows, filter);
+      const last = visible[page.limit - rows.length - 1];
+      if (last !== undefined && batch.rows.indexOf(last) + 1 < limit) {
+        // The batch went past the row that fills the page. Read it again to get the cursor of that row.
+        limit = batch.rows.indexOf(last) + 1;
+        continue;
+      }
+      rows.push(...(withPayload ? visible : visible.map(({ payload: _payload, ...row }) => row)));
+      scanned += batch.scan?.scanned ?? batch.rows.length;
+      if (last !== undefined || batch.next === undefined || batch.rows.length < limit || scanned >= scanMax) {
+        const isComplete = page.cursor === undefined && batch.next === undefined;
+        const scan = { ...batch.scan, scanned, exhausted: batch.next === undefined };
+        return { ...batch, rows, total: { value: rows.length, relation: isComplete ? 'exact' : 'atLeast' }, scan };
+      }
+      cursor = batch.next;
+      limit = pageRowsMax;
+    }
+  }
+
+  /** Counts the jobs that `browse` lists. */
+  async count(filter: JobFilter, scanMax: number): Promise<Omit<SelectionPlan, 'asOf'>> {
+    const states: Partial<Record<JobState, number>> = {};
+    const queues = new Map<string, number>();
+    const samples: string[] = [];
+    let matched = 0;
+    let scanned = 0;
+    let cursor: string | undefined;
+    do {
+      const page = await this.browse(filter, { limit: pageRowsMax, ...(cursor === undefined ? {} : { cursor }) });
+      for (const { id, state, queue } of page.rows) {
+        states[state] = (states[state] ?? 0) + 1;
+        queues.set(queue, (queues.get(queue) ?? 0) + 1);
+        if (matched++ < PLAN_SAMPLES_MAX) samples.push(id);
+      }
+      scanned += page.scan?.scanned ?? 0;
+      cursor = page.next;
+    } while (cursor !== undefined && scanned < scanMax);
+    const largest = [...queues].map(([queue, count]) => ({ queue, count })).sort((a, b) => b.count - a.count);
+    const relation = cursor === undefined ? 'exact' : 'atLeast';
+    return { matched: { value: matched, relation }, states, queues: largest.slice(0, planQueuesMax), samples };
+  }
+
+  async #visible(rows: readonly JobRow[], filter: JobFilter): Promise<readonly JobRow[]> {
+    const matches = await mapInBatches(rows, (row) => this.#rowMatches(row, filter));
+    return rows.filter((_, index) => matches[index]);
+  }
+
+  async #rowMatches(row: JobRow, filter: JobFilter): Promise<boolean> {
+    if (!this.#redaction.needsWholeJob && relationIn(filter) === undefined) {
+      if (this.#jobMatches({ payload: '', ...row, attemptLog: [], acts: [] }, filter)) return true;
+      // A row has only the first line of its error.
+      if (row.payload !== undefined && row.lastError === undefined) return false;
+    }
+    const job = await this.#store.job(row.id);
+    return job !== undefined && this.#jobMatches(job, filter);
+  }
+
+  #jobMatches(stored: JobDetail, filter: JobFilter): boolean {
+    const { text, errorText, errorClass, group } = filter;
+    const job = this.#redaction.tryJob(stored);
+    if (job === undefined) return false;
+    // Comparing the texts is slow, and only a `redact` function inserts masks that are not known in advance.
+    const original = this.#redaction.needsWholeJob ? stored : job;
+    const lastError = searchableError(fullErrorOf(job), fullErrorOf(original));
+    const payload =
+      typeof job.payload === 'string' && typeof original.payload === 'string'
+        ? searchableText(job.payload, original.payload)
+        : '';
+    const relations = { noticeTag: stored.noticeTag, headers: job.headers, lastWorker: job.attemptLog.at(-1)?.worker };
+    return (
+      matchesRelations(relations, filter) &&
+      (group === undefined || group === job.group) &&
+      (errorClass === undefined || errorClass === job.lastError?.class) &&
+      (errorText === undefined || new TextSearch(errorText).inError(lastError)) &&
+      (text === undefined || new TextSearch(text).inJob({ name: job.name, payload, lastError }))
+    );
+  }
+}
+
+function fullErrorOf({ lastError, attemptLog }: JobDetail): JobError | undefined {
+  return lastError && (attemptLog.findLast(({ error }) => error !== undefined)?.error ?? lastError);
+}
+
+function searchableError(shown: JobError | undefined, stored: JobError | undefined): JobError | undefined {
+  if (shown === undefined || stored === undefined) return undefined;
+  return { class: searchableText(shown.class, stored.class), message: searchableText(shown.message, stored.message) };
+}

@@ -1,0 +1,235 @@
+import type { Attempt, DeadGroup, JobDetail, JobError, Payload } from '@holdfast/contract';
+import { endOfBracketed } from './bracketed-value.js';
+import { redactFlat } from './redact-flat.js';
+import { REDACTED, redactJson } from './redact-json.js';
+
+/** A key that contains one of these words is treated as a secret. */
+const SECRET_WORDS =
+  'pass(?:word|wd|phrase|code)|secret|token|(?:api|access|private)[-_]?key|authori[sz]ation|cookie|credential|session[-_]?id|card[-_]?number';
+/** These count only as a complete key. */
+const SECRET_NAMES = 'pass|pwd|auth|jwt|pin|cvv|cvc|ssn|iban';
+const SECRET_KEY = new RegExp(`${SECRET_WORDS}|^(?:${SECRET_NAMES})$`, 'i');
+/** Excludes error class names, such as `TokenExpiredError:` at the start of a stack trace. */
+const KEY_IN_TEXT = String.raw`(?:${SECRET_WORDS})[\w-]{0,40}(?<!Error|Exception)|(?<![a-z])(?:${SECRET_NAMES})`;
+/**
+ * A value that is quoted, quoted with escapes (nested JSON), preceded by an auth scheme, or bare. It may be truncated.
+ * For a bracketed value, only the opening bracket is matched.
+ */
+const VALUE_IN_TEXT =
+  /"[^"\\]*(?:\\[\s\S][^"\\]*)*"?|\\{1,8}"[^"]*"?|'[^']*'?|(?<bracket>[[{])|(?:Bearer|Basic|Token|Bot|ApiKey)\s[^\s,;&]+|[^\s,;&"']+/;
+/** Text that precedes a host name. It distinguishes the host `auth:8080` from the secret `pin:8080`. */
+const BEFORE_HOST = String.raw`:\/\/(?:[^\s/@]{1,300}@)?|\bE(?:CONNREFUSED|CONNRESET|NOTFOUND|TIMEDOUT|HOSTUNREACH|AI_AGAIN) `;
+/** A port number. If an `@` follows, the text is `user:password` instead. */
+const PORT = String.raw`:(?<=(?:${BEFORE_HOST})[\w.-]{1,100}:)\d{1,5}(?:[/?,;.)"'][^\s@]{0,200})?(?!\S)`;
+/** `password=`, `"token": `, `'token' => ` */
+const BEFORE_VALUE = String.raw`(?:${KEY_IN_TEXT})(?!${PORT})\\{0,8}["']?\s{0,3}(?:=>|[:=])\s{0,3}`;
+/** Matches chained keys, so that in `credentials: password='…'` the second key is not mistaken for the value. */
+const SECRET_IN_TEXT = new RegExp(
+  String.raw`(${BEFORE_VALUE})(?:["']?[\w.-]{0,40}?${BEFORE_VALUE})*(?:${VALUE_IN_TEXT.source})`,
+  'gi',
+);
+/** In `cookie: theme=dark; sid=…`, any of the cookies may be secret. */
+const COOKIES = /(cookie\s{0,3}:\s{0,3})[^\s,;"']+(?:;\s?[^\s,;"']+)*/gi;
+/** Allows `<` and `>`, because group messages replace digits with `<number>`. */
+const BEARER = /\b(Bearer|Basic)\s+[\w.~+/=<>-]{8,}/g;
+/** `https://user:password@host`, `redis://:password@host` */
+const URL_PASSWORD = /(\/\/[^\s:/@]{0,100}:)[^\s/@]{1,200}(?=@)/g;
+/**
+ * Group messages replace quoted strings with `<text>`, which can remove a key and leave its secret: if only the key is
+ * quoted, or if an apostrophe, an escaped quote or truncation pairs the wrong quotes. This matches what follows.
+ */
+const AFTER_LOST_KEY = /(?<=<text>)[^\s,.:;=)\]}].*|(?<=<text>\s?[:=]\s?)(?!<text>)\S.*/;
+
+const AFTER_ERROR_CLASS = /(?<=: ).*/s;
+const ARRAY_INDEX = /^\d+$/;
+
+/** The size of the cache of keys that have been tested against `SECRET_KEY`. */
+const NAMES_MAX = 10_000;
+const NAME_LENGTH_MAX = 100;
+
+type JobTexts = Pick<JobDetail, 'payload' | 'result' | 'headers' | 'progress' | 'attemptLog' | 'lastError'>;
+
+/** A redacted job, and whether its payload or result was changed. */
+export interface RedactedJob {
+  readonly job: JobDetail;
+  readonly payloadRedacted: boolean;
+  readonly resultRedacted: boolean;
+}
+
+/** See `HoldfastAdminSettings`. */
+export interface RedactionOptions {
+  readonly redactByDefault?: boolean;
+  readonly redactPaths?: readonly string[];
+  redact?(job: JobDetail): JobDetail;
+}
+
+/**
+ * Hides values that look like secrets, and those selected with `redactPaths` or `redact`. Only `job`
+ * and `tryJob` apply `redact`, so views that show parts of jobs use `RedactedJobs` or `ErrorGroups`.
+ */
+export class Redaction {
+  readonly #options: RedactionOptions;
+  readonly #paths: readonly (readonly string[])[];
+  /** The last literal key of each configured path, or '' for a path that has none. */
+  readonly #lastNames: ReadonlySet<string>;
+  readonly #names = new Map<string, boolean>();
+
+  constructor(options: RedactionOptions) {
+    this.#options = options;
+    this.#paths = (options.redactPaths ?? []).map((path) => path.split('.'));
+    this.#lastNames = new Set(
+      this.#paths.map((path) => path.findLast((name) => name !== '*' && !ARRAY_INDEX.test(name)) ?? ''),
+    );
+  }
+
+  /** Whether there is a `redact` function, which may hide any field depending on any other. */
+  get needsWholeJob(): boolean {
+    return this.#options.redact !== undefined;
+  }
+
+  get hidesAnything(): boolean {
+    return this.needsWholeJob || this.#options.redactByDefault !== false || this.#paths.length > 0;
+  }
+
+  /**
+   * Whether the value at a payload path may be hidden, and so must not be searchable. A `redact` function may hide any
+   * path.
+   */
+  hides(path: string): boolean {
+    if (this.needsWholeJob) return true;
+    const names = path.split('.');
+    // A numeric first key may be an index into `richCodec` output, where any value can be at any index.
+    if (ARRAY_INDEX.test(names[0] ?? '') && this.hidesAnything) return true;
+    return names.some((_, index) => this.#isSecret(names.slice(0, index + 1)));
+  }
+
+  job(given: JobDetail): RedactedJob {
+    const { redact } = this.#options;
+    const job = redact === undefined ? given : redact(copyOf(given));
+    const payload = this.#payload(job.payload);
+    const result = job.result === undefined ? undefined : this.#payload(job.result);
+    const texts: JobTexts = {
+      payload: payload.value,
+      ...(result === undefined ? {} : { result: result.value }),
+      ...(job.headers === undefined ? {} : { headers: this.#headers(job.headers) }),
+      ...(job.lastError === undefined ? {} : { lastError: this.error(job.lastError) }),
+      ...this.progress(job),
+      attemptLog: job.attemptLog.map((attempt) => this.#attempt(attempt)),
+    };
+    return {
+      job: { ...job, ...texts },
+      payloadRedacted: payload.redacted || job.payload !== given.payload,
+      resultRedacted: result?.redacted === true || job.result !== given.result,
+    };
+  }
+
+  /** `undefined` if `redact` throws, so that one job cannot fail a list. The job's own page reports the error. */
+  tryJob(job: JobDetail): JobDetail | undefined {
+    try {
+      return this.job(job).job;
+    } catch {
+      return undefined;
+    }
+  }
+
+  /** For a group that has no job to take its texts from. */
+  group(group: DeadGroup): DeadGroup {
+    const { frame: _frame, ...rest } = group;
+    if (this.needsWholeJob) return { ...rest, errorClass: REDACTED, message: REDACTED };
+    return { ...group, message: this.#pattern(group.message) };
+  }
+
+  /**
+   * Redacts the label of an audit target or a bulk operation, which a process with other rules may have written. With
+   * `redact`, the label is omitted: the function needs the job that had the error, which has been retried or deleted.
+   */
+  labelled<Stored extends { readonly errorLabel?: string }>(stored: Stored): Omit<Stored, 'errorLabel'> {
+    const { errorLabel, ...rest } = stored;
+    if (errorLabel === undefined || this.needsWholeJob) return rest;
+    return { ...rest, errorLabel: errorLabel.replace(AFTER_ERROR_CLASS, (message) => this.#pattern(message)) };
+  }
+
+  /** Redacts a message that has placeholders. */
+  #pattern(message: string): string {
+    return this.#options.redactByDefault === false ? message : this.text(message.replace(AFTER_LOST_KEY, REDACTED));
+  }
+
+  text(text: string): string {
+    if (this.#options.redactByDefault === false) return text;
+    return withoutKeyedValues(text)
+      .replace(COOKIES, `$1${REDACTED}`)
+      .replace(BEARER, `$1 ${REDACTED}`)
+      .replace(URL_PASSWORD, `$1${REDACTED}`);
+  }
+
+  #payload(payload: Payload): { readonly value: Payload; readonly redacted: boolean } {
+    if (typeof payload !== 'string') return { value: payload, redacted: false };
+    const flat = redactFlat(payload, (name) => this.#lastNames.has(name) || this.#isSecretByDefault(name));
+    const json = redactJson(flat, (path) => this.#isSecret(path));
+    if (json !== undefined) return { value: json.text, redacted: json.redacted || flat !== payload };
+    const value = this.text(payload);
+    return { value, redacted: value !== payload };
+  }
+
+  #headers(headers: Readonly<Record<string, string>>): Record<string, string> {
+    return Object.fromEntries(
+      Object.entries(headers).map(([name, value]) => [name, this.#isSecret([name]) ? REDACTED : value]),
+    );
+  }
+
+  #attempt(attempt: Attempt): Attempt {
+    const { error, lines } = attempt;
+    return {
+      ...attempt,
+      ...this.progress(attempt),
+      ...(error === undefined ? {} : { error: this.error(error) }),
+      ...(lines === undefined ? {} : { lines: lines.map((line) => ({ ...line, text: this.text(line.text) })) }),
+    };
+  }
+
+  /** Progress is JSON, so it is redacted like a payload. */
+  progress({ progress }: { readonly progress?: string }): { readonly progress?: string } {
+    return progress === undefined ? {} : { progress: String(this.#payload(progress).value) };
+  }
+
+  error<Kind extends Pick<JobError, 'message' | 'stack'>>(error: Kind): Kind {
+    const { message, stack } = error;
+    return { ...error, message: this.text(message), ...(stack === undefined ? {} : { stack: this.text(stack) }) };
+  }
+
+  #isSecret(path: readonly string[]): boolean {
+    if (this.#isSecretByDefault(path.at(-1) ?? '')) return true;
+    return this.#paths.some(
+      (hidden) => hidden.length === path.length && hidden.every((name, index) => name === '*' || name === path[index]),
+    );
+  }
+
+  /** Cached, because a large payload repeats the same few keys thousands of times. */
+  #isSecretByDefault(name: string): boolean {
+    if (this.#options.redactByDefault === false) return false;
+    const known = this.#names.get(name);
+    if (known !== undefined) return known;
+    const isSecret = SECRET_KEY.test(name);
+    if (this.#names.size === NAMES_MAX) this.#names.clear();
+    if (name.length <= NAME_LENGTH_MAX) this.#names.set(name, isSecret);
+    return isSecret;
+  }
+}
+
+function withoutKeyedValues(text: string): string {
+  let shown = '';
+  let from = 0;
+  SECRET_IN_TEXT.lastIndex = 0;
+  for (let found = SECRET_IN_TEXT.exec(text); found !== null; found = SECRET_IN_TEXT.exec(text)) {
+    shown += `${text.slice(from, found.index)}${found[1]}${REDACTED}`;
+    from = SECRET_IN_TEXT.lastIndex;
+    if (found.groups?.bracket !== undefined) from = endOfBracketed(text, from - 1);
+    SECRET_IN_TEXT.lastIndex = from;
+  }
+  return shown + text.slice(from);
+}
+
+/** `redact` may change its argument. Payloads are shared, because cloning would turn a Buffer into a Uint8Array. */
+function copyOf({ payload, result, ...rest }: JobDetail): JobDetail {
+  return { ...structuredClone(rest), payload, ...(result === undefined ? {} : { result }) };
+}

@@ -1,0 +1,136 @@
+import { hostname } from 'node:os';
+import type { AlertThresholds, Clock, JobStore } from '@holdfast/contract';
+import { systemClock } from '../system/system-clock.js';
+import { BulkActions } from './actions/bulk-actions.js';
+import { EnqueueActions } from './actions/enqueue-actions.js';
+import { FlowActions } from './actions/flow-actions.js';
+import { JobActions } from './actions/job-actions.js';
+import { LimitActions } from './actions/limit-actions.js';
+import { QueueActions } from './actions/queue-actions.js';
+import { ScheduleActions } from './actions/schedule-actions.js';
+import { SelectionActions } from './actions/selection-actions.js';
+import { Alerts } from './alerts/alerts.js';
+import { ActivityLog } from './audit/activity-log.js';
+import { BulkOperations } from './bulk/bulk-operations.js';
+import { BulkRunner } from './bulk/bulk-runner.js';
+import type { Application } from './checks/application.js';
+import { EnqueueTargets } from './checks/enqueue-targets.js';
+import { JobFilters } from './checks/job-filters.js';
+import { JobValidator } from './checks/job-validator.js';
+import { SimilarNames } from './checks/similar-names.js';
+import { ErrorGroups } from './redaction/error-groups.js';
+import { RedactedJobs } from './redaction/redacted-jobs.js';
+import { withRedactedSearch } from './redaction/redacted-search.js';
+import { Redaction, type RedactionOptions } from './redaction/redaction.js';
+import { FlowReader } from './views/flow-reader.js';
+import { HistoryEvents } from './views/history-events.js';
+import { HistoryReader } from './views/history-reader.js';
+import { JobReader } from './views/job-reader.js';
+import { LimitReader } from './views/limit-reader.js';
+import { QueueSnapshots } from './views/queue-snapshots.js';
+import { QueueStatistics } from './views/queue-statistics.js';
+import { ScheduleReader } from './views/schedule-reader.js';
+import { LimitWarnings } from './warnings/limit-warnings.js';
+import { Warnings } from './warnings/warnings.js';
+
+export interface OperatorOptions {
+  readonly store: JobStore;
+  /** Receives problems that do not fail an action. Messages with a `subject` may repeat throughout an outage. */
+  readonly warn: (message: string, subject?: string) => void;
+  /** For timestamps and cache lifetimes. Default: the system clock. */
+  readonly clock?: Pick<Clock, 'now' | 'monotonicMs'>;
+  readonly redaction?: RedactionOptions;
+  readonly thresholds?: AlertThresholds | undefined;
+  /** Default: no queue is registered. */
+  readonly application?: Application;
+  /** See `ActivityLogOptions`. Default: false. */
+  readonly keepLogFormat?: boolean;
+}
+
+const NO_APPLICATION: Application = { queues: () => new Map(), handledNames: () => [] };
+
+/**
+ * Everything that an operator can see and do, for any store. Views redact what they return, and actions are recorded in
+ * the audit trail. The caller authorizes the person and validates the shape of the arguments. Construction does no I/O.
+ */
+export class Operator {
+  readonly store: JobStore;
+  readonly clock: Pick<Clock, 'now' | 'monotonicMs'>;
+  readonly activity: ActivityLog;
+  readonly warnings: Warnings;
+  readonly alerts: Alerts;
+  readonly events: HistoryEvents;
+  readonly views: {
+    readonly jobs: JobReader;
+    readonly errors: ErrorGroups;
+    readonly queues: QueueSnapshots;
+    readonly statistics: QueueStatistics;
+    readonly limits: LimitReader;
+    readonly schedules: ScheduleReader;
+    readonly flows: FlowReader;
+    readonly history: HistoryReader;
+    readonly enqueueTargets: EnqueueTargets;
+  };
+  readonly actions: {
+    readonly job: JobActions;
+    readonly selection: SelectionActions;
+    readonly enqueue: EnqueueActions;
+    readonly queue: QueueActions;
+    readonly limit: LimitActions;
+    readonly schedule: ScheduleActions;
+    readonly flow: FlowActions;
+    readonly bulk: BulkActions;
+  };
+  readonly bulkOperations: BulkOperations;
+  /** A process that uses `actions.bulk` must start this, and stop it before the store is closed. */
+  readonly bulkRunner: BulkRunner;
+
+  constructor(options: OperatorOptions) {
+    const { store, warn, clock = systemClock, application = NO_APPLICATION, keepLogFormat = false } = options;
+    this.store = store;
+    this.clock = clock;
+
+    const redaction = new Redaction(options.redaction ?? {});
+    const redacted = new RedactedJobs(store, redaction);
+    const searchable = withRedactedSearch(store, redaction);
+    const enqueueTargets = new EnqueueTargets(application);
+    const filters = new JobFilters(store, redaction, enqueueTargets, clock);
+
+    const queues = new QueueSnapshots(store, clock);
+    const errors = new ErrorGroups(store, redaction);
+    const limits = new LimitReader(store, redacted, queues, clock);
+    const names = new SimilarNames(store, limits, application);
+    this.views = {
+      jobs: new JobReader({ store, searchable, filters, redaction, redacted, limits, names, clock }),
+      errors,
+      queues,
+      statistics: new QueueStatistics(store, redacted, clock),
+      limits,
+      schedules: new ScheduleReader(store, redaction),
+      history: new HistoryReader(store, clock),
+      flows: new FlowReader(store, redacted),
+      enqueueTargets,
+    };
+    const processName = `${hostname()}:${process.pid}`;
+    const sources = { ...this.views, processName, thresholds: options.thresholds };
+    this.warnings = new Warnings(store, sources, new LimitWarnings(store, limits, redacted, queues, clock), clock);
+
+    const onChange = () => queues.invalidate();
+    const activity = new ActivityLog(store, { clock, redaction, keepLogFormat, warn, onChange });
+    this.activity = activity;
+    this.alerts = new Alerts(store, { warnings: this.warnings, activity, redaction, processName, clock: systemClock });
+    this.events = new HistoryEvents(store, this.alerts, activity, clock);
+    this.bulkOperations = new BulkOperations(store, clock, activity, errors, redaction);
+    this.bulkRunner = new BulkRunner(searchable, this.bulkOperations, { clock: systemClock, warn, onChange });
+    this.actions = {
+      job: new JobActions(store, activity, redacted),
+      selection: new SelectionActions(store, activity),
+      enqueue: new EnqueueActions(store, activity, enqueueTargets, new JobValidator(application), names, clock),
+      queue: new QueueActions(store, activity, names),
+      limit: new LimitActions(store, activity, names),
+      schedule: new ScheduleActions(store, activity),
+      flow: new FlowActions(store, activity),
+      bulk: new BulkActions(searchable, this.bulkOperations, this.bulkRunner, filters, clock),
+    };
+  }
+}

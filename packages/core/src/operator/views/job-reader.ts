@@ -1,0 +1,126 @@
+import type {
+  Clock,
+  JobDetail,
+  JobId,
+  JobResponse,
+  JobStore,
+  JobsQuery,
+  JobsResponse,
+  LeasesResponse,
+} from '@holdfast/contract';
+import { isInternalQueue, STORE_LIMITS, scheduleOfHeaders } from '@holdfast/contract/rules';
+import { JobDependencies } from '../../flows/job-dependencies.js';
+import { type IncidentQuery, readLeaseExpiries } from '../../history/incidents/incident-table.js';
+import { exportJobs } from '../../job-files/export-jobs.js';
+import type { FilterQuery, JobFilters } from '../checks/job-filters.js';
+import type { SimilarNames } from '../checks/similar-names.js';
+import { flowsOf } from '../checks/store-support.js';
+import { noSuchJob } from '../operator-error.js';
+import type { RedactedJobs } from '../redaction/redacted-jobs.js';
+import type { RedactedJob, Redaction } from '../redaction/redaction.js';
+import { cancelledRunOf } from './cancelled-run.js';
+import type { LimitReader } from './limit-reader.js';
+import { payloadText } from './payload-text.js';
+import { whyFacts, whyNotRunning } from './why-not-running.js';
+
+const PAGE_ROWS_DEFAULT = 50;
+const LEASES_SHOWN_MAX = 1000;
+
+interface JobReaderParts {
+  readonly store: JobStore;
+  /** The store, as `withRedactedSearch` returns it. Every filter runs on this one. */
+  readonly searchable: JobStore;
+  readonly filters: JobFilters;
+  readonly redaction: Redaction;
+  readonly redacted: RedactedJobs;
+  readonly limits: LimitReader;
+  readonly names: SimilarNames;
+  readonly clock: Pick<Clock, 'now'>;
+}
+
+/** Lists, shows and exports redacted jobs. */
+export class JobReader {
+  readonly #parts: JobReaderParts;
+
+  constructor(parts: JobReaderParts) {
+    this.#parts = parts;
+  }
+
+  async list(query: JobsQuery): Promise<Omit<JobsResponse, 'serverTimeMs'>> {
+    const { searchable, filters, redacted } = this.#parts;
+    const { limit = PAGE_ROWS_DEFAULT, cursor, scanMax, preview = false, ...wanted } = query;
+    const filter = await filters.fromQuery(wanted);
+    const found = await searchable.browse(filter, {
+      limit,
+      ...(cursor === undefined ? {} : { cursor }),
+      ...(scanMax === undefined ? {} : { scanMax }),
+      ...(preview && searchable.capabilities.listsPayloads === true ? { withPayload: true } : {}),
+    });
+    const warnings =
+      found.rows.length === 0 && found.next === undefined ? await this.#parts.names.warnings(filter) : [];
+    const rows = await redacted.rows(found.rows, preview);
+    return { ...found, rows, filter, ...(warnings.length > 0 && { warnings }) };
+  }
+
+  /** The job with its whole payload and result. @throws OperatorError if it does not exist */
+  async get(id: JobId): Promise<JobDetail> {
+    return this.#parts.redaction.job(await this.#find(id)).job;
+  }
+
+  /** The job for display, with the reasons why it is not running. @throws OperatorError if it does not exist */
+  async show(id: JobId): Promise<Omit<JobResponse, 'serverTimeMs'>> {
+    const { store, redaction, redacted, limits, clock } = this.#parts;
+    const job = await this.#find(id);
+    const safe = redaction.job(job);
+    const [facts, flow] = await Promise.all([
+      whyFacts(store, limits, job, clock.now()),
+      job.noticeTag === undefined ? undefined : flowsOf(store).ofJob(job),
+    ]);
+    const limitReasons = redacted.limitReasons(facts.limits, safe.job);
+    const why = whyNotRunning(safe.job, { ...facts, limits: limitReasons, ...(flow && { flow }) });
+    const cancelledRun = cancelledRunOf(store, job, redaction);
+    return { job: shown(safe), why, ...(flow && { flow }), ...(cancelledRun && { cancelledRun }) };
+  }
+
+  /** The running jobs and recent lease expiries of the application's queues. */
+  async leases(range: IncidentQuery = {}): Promise<Omit<LeasesResponse, 'serverTimeMs'>> {
+    const { store, redacted } = this.#parts;
+    const [leases, expiries] = await Promise.all([
+      store.leases(LEASES_SHOWN_MAX),
+      readLeaseExpiries(store, { ...range, limit: STORE_LIMITS.leaseExpiriesKept }),
+    ]);
+    const isShown = ({ queue }: { readonly queue: string }) => !isInternalQueue(queue);
+    return { leases: await redacted.leases(leases.filter(isShown)), expiries };
+  }
+
+  /** @returns the records of the file */
+  async export(query: FilterQuery, format: 'jsonl' | 'csv', signal: AbortSignal): Promise<AsyncIterable<string>> {
+    const { searchable, filters, redaction } = this.#parts;
+    const redact = (job: JobDetail) => redaction.job(job).job;
+    const dependencies = new JobDependencies(searchable);
+    return exportJobs(searchable, await filters.fromQuery(query), { format, redact, signal, dependencies });
+  }
+
+  async #find(id: JobId): Promise<JobDetail> {
+    const job = await this.#parts.store.job(id);
+    if (job === undefined) throw noSuchJob();
+    return job;
+  }
+}
+
+function shown({ job, payloadRedacted, resultRedacted }: RedactedJob): JobResponse['job'] {
+  const { payload, result, ...rest } = job;
+  const mark = (isRedacted: boolean) => (isRedacted ? { redacted: true } : {});
+  return {
+    ...rest,
+    payload: { ...payloadText(payload), ...mark(payloadRedacted) },
+    ...(result === undefined ? {} : { result: { ...payloadText(result), ...mark(resultRedacted) } }),
+    ...scheduleOf(job),
+  };
+}
+
+function scheduleOf({ headers, acts, queue }: JobDetail): Pick<JobResponse['job'], 'schedule'> {
+  const schedule = scheduleOfHeaders(headers);
+  const firstQueue = acts.find(({ act }) => act === 'transfer')?.fromQueue ?? queue;
+  return schedule === undefined ? {} : { schedule: { queue: firstQueue, ...schedule } };
+}

@@ -1,0 +1,63 @@
+import type { Clock, DurationPercentiles, JobStore, QueueStatisticsResponse } from '@holdfast/contract';
+import { type History, readHistory } from '../../history/read-history.js';
+import { seriesRecorders } from '../../history/series-recorder.js';
+import { HOUR_MS } from '../../history/slots.js';
+import { OperatorError } from '../operator-error.js';
+import type { RedactedJobs } from '../redaction/redacted-jobs.js';
+import { sampleQueue } from './queue-sample.js';
+import { SharedQueries } from './shared-queries.js';
+import { summariseSample } from './summarise-sample.js';
+
+/** The minimum time for which a sample is reused. Stated in docs/reference/rest-api.md. */
+const SAMPLE_SHARED_MS = 5000;
+
+type Statistics = Omit<QueueStatisticsResponse, 'serverTimeMs'>;
+
+/** Estimates a queue's timings, job names and errors from its newest jobs. */
+export class QueueStatistics {
+  readonly #store: JobStore;
+  readonly #redacted: RedactedJobs;
+  readonly #clock: Pick<Clock, 'now'>;
+  readonly #samples: SharedQueries<Statistics>;
+
+  constructor(store: JobStore, redacted: RedactedJobs, clock: Pick<Clock, 'now' | 'monotonicMs'>) {
+    this.#store = store;
+    this.#redacted = redacted;
+    this.#clock = clock;
+    this.#samples = new SharedQueries(clock, SAMPLE_SHARED_MS);
+  }
+
+  /** @throws OperatorError if the queue does not exist */
+  of(queue: string): Promise<Statistics> {
+    return this.#samples.get(queue, () => this.#compute(queue));
+  }
+
+  async #compute(queue: string): Promise<Statistics> {
+    const sampledAtMs = this.#clock.now();
+    const [summary] = await this.#store.queues([queue]);
+    if (summary === undefined) {
+      const detail = `There is no queue named ${JSON.stringify(queue)}. Queue names are case-sensitive.`;
+      throw new OperatorError('QUEUE_NOT_FOUND', detail, 'queue');
+    }
+    const statistics = summariseSample(await sampleQueue(this.#store, summary));
+    const sampled = { queue, sampledAtMs, ...statistics, errors: await this.#redacted.recentErrors(statistics.errors) };
+    if (!seriesRecorders.has(this.#store)) return sampled;
+    return withRunTimes(sampled, await readHistory(this.#store, { queue, fromMs: sampledAtMs - HOUR_MS }, this.#clock));
+  }
+}
+
+/** A sample of the newest jobs misses the slow ones, so the recorded run times replace it if they cover more. */
+function withRunTimes(sampled: Statistics, { totals, names }: History): Statistics {
+  const { timings, sample } = sampled;
+  if (timings === undefined || totals.run === undefined || totals.run.count <= sample.completed) return sampled;
+  const byName = new Map(sampled.names.map((row) => [row.name, row]));
+  for (const { name, run } of names) {
+    if (name !== '' && run)
+      byName.set(name, { name, newest: 0, completed: 0, ...byName.get(name), run: percentiles(run) });
+  }
+  return { ...sampled, timings: { ...timings, run: percentiles(totals.run) }, names: [...byName.values()] };
+}
+
+function percentiles({ p50Ms, p95Ms, p99Ms, maxMs }: DurationPercentiles): DurationPercentiles {
+  return { p50Ms, p95Ms, p99Ms, maxMs };
+}

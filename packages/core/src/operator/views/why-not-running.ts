@@ -1,0 +1,127 @@
+import type {
+  JobDetail,
+  JobFlow,
+  JobStore,
+  LimitReason,
+  QueueSummary,
+  StoreHealth,
+  WhyReason,
+  WorkerSummary,
+} from '@holdfast/contract';
+import { handlesName, presentWorkers } from '../../worker/present-workers.js';
+import { hasLimits, limitsOf } from '../checks/store-support.js';
+import type { LimitReader } from './limit-reader.js';
+
+/** The state of the store, the queue and the workers that determines whether a job can run. */
+export interface WhyFacts {
+  readonly nowMs: number;
+  readonly health: StoreHealth;
+  readonly queue: QueueSummary | undefined;
+  /** `undefined` if the store does not track workers. */
+  readonly workers: readonly WorkerSummary[] | undefined;
+  readonly limits: readonly LimitReason[];
+  /** Whether the job or others in its queue have groups. Read only for a ready job. */
+  readonly hasGroups: boolean;
+  readonly flow?: JobFlow;
+}
+
+export async function whyFacts(store: JobStore, reader: LimitReader, job: JobDetail, nowMs: number): Promise<WhyFacts> {
+  const isWaiting = job.state === 'scheduled' || job.state === 'ready';
+  const [[queue], workers, limits = [], hasGroups = false] = isWaiting
+    ? await Promise.all([
+        store.queues([job.queue]),
+        store.workers?.(),
+        hasLimits(store) ? limitsOf(store).explain(job) : [],
+        hasLimits(store) && job.state === 'ready' && isAmongGroups(reader, job),
+      ])
+    : [[]];
+  return { nowMs, health: store.health(), queue, workers, limits, hasGroups };
+}
+
+async function isAmongGroups(reader: LimitReader, { queue, group }: JobDetail): Promise<boolean> {
+  return group !== undefined || ((await reader.unredactedGroups({ queue, limit: 1 })).groups[0]?.waiting ?? 0) > 0;
+}
+
+/** Lists the reasons why a job is not running, most important first. For a running job, describes its lease. */
+export function whyNotRunning(job: JobDetail, facts: WhyFacts): WhyReason[] {
+  switch (job.state) {
+    case 'leased':
+      return leased(job);
+    case 'scheduled':
+      return [...down(facts), ...paused(facts), ...waiting(job, facts), ...facts.limits];
+    case 'ready':
+      return ready(job, facts);
+    default:
+      return [];
+  }
+}
+
+function ready(job: JobDetail, facts: WhyFacts): WhyReason[] {
+  const reasons = [
+    ...down(facts),
+    ...paused(facts),
+    ...facts.limits,
+    ...workerReasons(job, facts),
+    ...place(job, facts),
+  ];
+  return reasons.length === 0 ? [{ kind: 'next' }] : reasons;
+}
+
+/** `ahead` ignores turns, so in a queue with groups it says nothing about when the job starts. */
+function place({ ahead }: JobDetail, { queue, limits, hasGroups }: WhyFacts): WhyReason[] {
+  if (!hasGroups) return ahead !== undefined && ahead.value > 0 ? [{ kind: 'behind', jobs: ahead }] : [];
+  return limits.length === 0 && queue?.counts.ready !== 1 ? [{ kind: 'awaitsTurn' }] : [];
+}
+
+function down({ health: { status, detail } }: WhyFacts): WhyReason[] {
+  if (status === 'open' || status === 'full') return [];
+  return [{ kind: 'storeDown', status, ...(detail === undefined ? {} : { detail }) }];
+}
+
+function paused({ queue }: WhyFacts): WhyReason[] {
+  return queue?.paused === undefined ? [] : [{ kind: 'queuePaused', ...queue.paused }];
+}
+
+function waiting(job: JobDetail, { nowMs, flow }: WhyFacts): WhyReason[] {
+  if (!job.suspended) return [due(job)];
+  return [...awaitedJobs(job, flow), ...(job.runAtMs > nowMs ? [due(job)] : [])];
+}
+
+function awaitedJobs({ follows }: JobDetail, place: JobFlow | undefined): WhyReason[] {
+  if (follows !== undefined) return [{ kind: 'followsJob', jobId: follows }];
+  if (place?.waitsFor === undefined) return [];
+  const { sealByMs } = place.flow;
+  return [{ kind: 'waitsForDependencies', ...place.waitsFor, ...(sealByMs === undefined ? {} : { sealByMs }) }];
+}
+
+function due({ attempts, maxAttempts, runAtMs, lastError }: JobDetail): WhyReason {
+  if (attempts === 0) return { kind: 'notDue', dueAtMs: runAtMs };
+  const error = lastError === undefined ? {} : { error: lastError };
+  return { kind: 'retry', attempts, maxAttempts, dueAtMs: runAtMs, ...error };
+}
+
+function workerReasons({ queue, name }: JobDetail, { workers, nowMs }: WhyFacts): WhyReason[] {
+  if (workers === undefined) return [];
+  const present = presentWorkers(workers, queue, nowMs);
+  const capable = present.filter((worker) => handlesName(worker, name));
+  if (capable.length === 0) return [{ kind: 'noHandler', queueWorkers: present.length }];
+  if (capable.some(({ waiting: waits }) => waits) || capable.some(({ busy }) => busy === 0)) return [];
+  return [{ kind: 'workersBusy', workers: capable.length, busy: capable.reduce((sum, { busy }) => sum + busy, 0) }];
+}
+
+function leased({ lease, attempts, maxAttempts }: JobDetail): WhyReason[] {
+  if (lease === undefined) return [];
+  const { worker, leasedAtMs, leaseMs, remainingMs } = lease;
+  return [
+    {
+      kind: 'leased',
+      worker,
+      sinceMs: leasedAtMs,
+      attempt: attempts,
+      heartbeatAgeMs: Math.max(0, leaseMs - remainingMs),
+      remainingMs,
+      // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
+      then: maxAttempts !== null && attempts >= maxAttempts ? 'dead' : 'scheduled',
+    },
+  ];
+}

@@ -1,0 +1,13 @@
+import { systemClock } from '../system/system-clock.js';
+import { OutboxRelay, type OutboxRelayOptions } from './outbox-relay.js';
+
+export type StartOutboxRelayOptions = Omit<OutboxRelayOptions, 'clock'> & Partial<Pick<OutboxRelayOptions, 'clock'>>;
+
+/**
+ * Starts moving jobs from an outbox table into a queue. The relay polls immediately, on `wake`, and every
+ * `pollIntervalMs`, until it is closed.
+ * @throws InvalidArgumentError if an option is invalid
+ */
+export function startOutboxRelay(options: StartOutboxRelayOptions): OutboxRelay {
+  return OutboxRelay.start({ clock: systemClock, ...options });
+}

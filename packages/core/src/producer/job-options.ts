@@ -1,0 +1,161 @@
+import { types } from 'node:util';
+import { type EnqueueOptions, InvalidDefaultsError, InvalidJobError, type NewJob } from '@holdfast/contract';
+import { mustBe, unknownOption } from '@holdfast/contract/internal';
+import {
+  checkedExtras,
+  checkedShape,
+  DEFAULT_BACKOFF,
+  DEFAULT_MAX_ATTEMPTS,
+  DEFAULT_PRIORITY,
+} from '@holdfast/contract/rules';
+import type { Writable } from '../foundation/writable.js';
+
+/** The default map of job names to payload types: any name, any payload. */
+export type JobMap = Record<string, unknown>;
+
+export type JobName<Jobs extends object> = Extract<keyof Jobs, string>;
+
+/** Options for one job: when it starts, and how it is retried and deduplicated. A negative `delayMs` means now. */
+export type JobOptions = Omit<NewJob, 'queue' | 'name' | 'payload'> & {
+  /** The earliest start time, as a `Date` or epoch milliseconds. Cannot be combined with `delayMs` or `runAtMs`. */
+  readonly runAt?: Date | number;
+};
+
+/** The job options that a queue can preset. Start times can only be set for each job. */
+export type JobDefaults = Pick<NewJob, 'priority' | 'maxAttempts' | 'backoff' | 'timeoutMs'>;
+
+/** One entry of `enqueueMany`. */
+export type JobToEnqueue<Jobs extends object> = {
+  [Name in JobName<Jobs>]: { readonly name: Name; readonly payload: Jobs[Name] } & JobOptions;
+}[JobName<Jobs>];
+
+/** An entry of `enqueueMany` with any name and payload. */
+export type AnyJobToEnqueue = { readonly name: string; readonly payload: unknown } & JobOptions;
+
+/** A record, so that the compiler checks that no option is missing. */
+const OPTIONS: Record<keyof JobOptions, true> = {
+  priority: true,
+  delayMs: true,
+  runAt: true,
+  runAtMs: true,
+  expiresInMs: true,
+  maxAttempts: true,
+  backoff: true,
+  timeoutMs: true,
+  headers: true,
+  dedupe: true,
+  group: true,
+  cost: true,
+};
+
+const PRESETS = ['priority', 'maxAttempts', 'backoff', 'timeoutMs'] as const;
+
+/**
+ * Adds the options to a job, falling back to the queue's defaults. An option that is `undefined` counts as absent, so
+ * `{ maxAttempts: order.maxAttempts }` keeps the default.
+ *
+ * Properties are copied one by one, because on Node 20 a spread costs as much as the rest of an enqueue.
+ */
+export function jobWith(job: JobHead, options: JobOptions = NOTHING, defaults: JobDefaults = NOTHING): NewJob {
+  const made: Writable<NewJob> = job;
+  const { priority = defaults.priority, maxAttempts = defaults.maxAttempts } = options;
+  const { backoff = defaults.backoff, timeoutMs = defaults.timeoutMs } = options;
+  if (priority !== undefined) made.priority = priority;
+  if (maxAttempts !== undefined) made.maxAttempts = maxAttempts;
+  if (backoff !== undefined) made.backoff = backoff;
+  if (timeoutMs !== undefined) made.timeoutMs = timeoutMs;
+  if (options === NOTHING) return made;
+  const { delayMs, runAt, runAtMs, expiresInMs, headers, dedupe, group, cost } = options;
+  if (delayMs !== undefined) made.delayMs = notNegative(delayMs);
+  if (runAt !== undefined) made.runAtMs = notNegative(Number(runAt));
+  if (runAtMs !== undefined) made.runAtMs = runAtMs;
+  if (expiresInMs !== undefined) made.expiresInMs = expiresInMs;
+  if (headers !== undefined) made.headers = headers;
+  if (dedupe !== undefined) made.dedupe = dedupe;
+  if (group !== undefined) made.group = group;
+  if (cost !== undefined) made.cost = cost;
+  return made;
+}
+
+/** A start in the past means now. Anything that is not a finite number is left for the store to reject. */
+function notNegative(ms: number): number {
+  return Number.isFinite(ms) && ms < 0 ? 0 : ms;
+}
+
+type JobHead = Pick<NewJob, 'queue' | 'name' | 'payload'>;
+
+const NOTHING: JobOptions & JobDefaults = {};
+
+/**
+ * Extracts the options that apply to the call rather than the job. Returns `undefined` in the common case that there
+ * are none.
+ */
+export function callOptionsOf<Transaction>(
+  options: EnqueueOptions<Transaction> | undefined,
+): EnqueueOptions<Transaction> | undefined {
+  if (options === undefined) return undefined;
+  const { requestId, transaction } = options;
+  if (requestId === undefined && transaction === undefined) return undefined;
+  const request = requestId === undefined ? {} : { requestId };
+  return { ...request, ...(transaction === undefined ? {} : { transaction }) };
+}
+
+/** The keys that are allowed besides job options: in the options of `enqueue`, and in an entry of `enqueueMany`. */
+export const CALL_KEYS: ReadonlySet<string> = new Set(['requestId', 'transaction']);
+export const ENTRY_KEYS: ReadonlySet<string> = new Set(['name', 'payload']);
+
+/**
+ * Checks what the store cannot: the names of the options, because a misspelled one would run a job now instead of
+ * tomorrow, and `runAt`, which reaches the store as `runAtMs`.
+ * @param unlisted An option that the caller rejects, and that the error must therefore not suggest.
+ * @throws InvalidJobError naming the option
+ */
+export function checkJobOptions(
+  options: JobOptions,
+  index: number,
+  extraKeys: ReadonlySet<string>,
+  unlisted?: keyof JobOptions,
+): void {
+  if (typeof options !== 'object' || options === null) {
+    throw new InvalidJobError(index, 'options', mustBe('an object', options));
+  }
+  for (const name in options) {
+    if (extraKeys.has(name) || Object.hasOwn(OPTIONS, name)) continue;
+    const valid = [...Object.keys(OPTIONS), ...extraKeys].filter((option) => option !== unlisted);
+    throw new InvalidJobError(index, `option ${name}`, unknownOption(name, valid));
+  }
+  if (options.runAt !== undefined) checkRunAt(options, index);
+}
+
+function checkRunAt({ runAt, runAtMs, delayMs }: JobOptions, index: number): void {
+  if (runAtMs !== undefined || delayMs !== undefined) {
+    const other = runAtMs === undefined ? 'delayMs' : 'runAtMs';
+    throw new InvalidJobError(index, 'runAt', `cannot be combined with ${other}; pass only one of them`);
+  }
+  if (Number.isFinite(types.isDate(runAt) ? runAt.getTime() : runAt)) return;
+  throw new InvalidJobError(index, 'runAt', mustBe('a valid Date or epoch milliseconds', runAt));
+}
+
+/**
+ * Validates a queue's defaults before any job uses them.
+ * @throws InvalidDefaultsError
+ */
+export function checkDefaults(queue: string, defaults: JobDefaults): void {
+  if (typeof defaults !== 'object' || defaults === null || Array.isArray(defaults)) {
+    throw new InvalidDefaultsError(queue, 'they', mustBe(`an object with any of ${PRESETS.join(', ')}`, defaults));
+  }
+  const unknown = Object.keys(defaults).find((name) => !PRESETS.some((preset) => preset === name));
+  if (unknown !== undefined) {
+    throw new InvalidDefaultsError(queue, unknown, unknownOption(unknown, PRESETS));
+  }
+  const { priority = DEFAULT_PRIORITY, maxAttempts = DEFAULT_MAX_ATTEMPTS, backoff = DEFAULT_BACKOFF } = defaults;
+  try {
+    checkedShape({ queue, name: 'any', priority, maxAttempts, backoff }, 0);
+    checkedExtras(defaults, 0);
+  } catch (error) {
+    if (error instanceof InvalidJobError && error.field !== 'queue') {
+      throw new InvalidDefaultsError(queue, error.field, error.problem);
+    }
+    throw error;
+  }
+}

@@ -1,0 +1,166 @@
+import {
+  type ActionOrigin,
+  type ActionOutcome,
+  type GroupLimits,
+  type GroupPage,
+  type GroupStatus,
+  type GroupsRequest,
+  InvalidArgumentError,
+  type JobId,
+  type JobState,
+  type LimitBounds,
+  type PauseOptions,
+  type QueueLimitStatus,
+  type QueuePause,
+  type Selection,
+} from '@holdfast/contract';
+import { optionsOf, warnUnknownOptions } from '@holdfast/contract/internal';
+import { checkKeys } from '@holdfast/contract/rules';
+import { JobDependencies } from '../flows/job-dependencies.js';
+import { Limits } from '../limits/limits.js';
+import type { QueueStore } from './queue-options.js';
+
+/** The options of `Queue.groups`. `limit` defaults to 50. */
+export type GroupsOptions = Partial<Omit<GroupsRequest, 'queue'>>;
+
+/**
+ * The methods of `Queue` that steer its jobs without reading their payloads: actions, pauses and limits. Each change is
+ * durable once it resolves, and is recorded with the actor and reason in `by`; the default actor is `application`. Ids
+ * may belong to any queue, while `'allDead'` and the like select jobs of this queue.
+ */
+export abstract class QueueControls<Transaction> {
+  readonly name: string;
+  readonly store: QueueStore<Transaction>;
+
+  constructor(name: string, store: QueueStore<Transaction>) {
+    this.name = name;
+    this.store = store;
+  }
+
+  /**
+   * Retries dead jobs: they become ready, and their attempts restart at 0. Takes job ids, or `'allDead'` for all dead
+   * jobs of this queue.
+   */
+  redrive(jobs: readonly JobId[] | 'allDead', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
+    return new JobDependencies(this.store).redrive(this.#dead(jobs), withDefaultActor(by));
+  }
+
+  /**
+   * Cancels scheduled, ready or running jobs, and aborts the signals of running handlers. Takes job ids, or all
+   * scheduled or ready jobs of this queue.
+   */
+  cancel(jobs: readonly JobId[] | 'allScheduled' | 'allReady', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
+    return this.store.cancel(this.#waiting(jobs), withDefaultActor(by));
+  }
+
+  /** Permanently deletes jobs. Running jobs are skipped, so cancel them first. */
+  remove(jobs: readonly JobId[] | 'allDead', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
+    return new JobDependencies(this.store).remove(this.#dead(jobs), withDefaultActor(by));
+  }
+
+  /** Makes scheduled jobs ready immediately, including those that are waiting for a retry. */
+  runNow(jobs: readonly JobId[] | 'allScheduled', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
+    return this.store.runNow(this.#waiting(jobs), withDefaultActor(by));
+  }
+
+  /** Changes the priority of scheduled or ready jobs. Lower numbers run first. */
+  reprioritise(
+    jobs: readonly JobId[] | 'allScheduled' | 'allReady',
+    priority: number,
+    by?: Partial<ActionOrigin>,
+  ): Promise<ActionOutcome> {
+    return this.store.reprioritise(this.#waiting(jobs), priority, withDefaultActor(by));
+  }
+
+  /**
+   * Moves scheduled or ready jobs to another queue. They keep their position in the order but release their dedupe
+   * keys.
+   */
+  async transfer(
+    jobs: readonly JobId[] | 'allScheduled' | 'allReady',
+    queue: string,
+    by?: Partial<ActionOrigin>,
+  ): Promise<ActionOutcome> {
+    const { store } = this;
+    if (store.transfer === undefined)
+      throw new InvalidArgumentError('store', 'Cannot transfer jobs: the store does not implement transfer.');
+    return store.transfer(this.#waiting(jobs), queue, withDefaultActor(by));
+  }
+
+  /**
+   * Stops jobs of this queue from starting, until `resume` is called or `forMs` milliseconds have passed. Running jobs
+   * continue. The pause survives restarts.
+   */
+  pause(by?: Partial<ActionOrigin> & PauseOptions, options?: PauseOptions): Promise<QueuePause> {
+    if (typeof by !== 'string') warnUnknownOptions('pause()', { ...by, ...options }, ['actor', 'reason', 'forMs']);
+    return this.store.pause(this.name, withDefaultActor(by), options ?? by);
+  }
+
+  /** Ends a pause. Returns whether the queue was paused. */
+  resume(by?: Partial<ActionOrigin>): Promise<boolean> {
+    return this.store.resume(this.name, withDefaultActor(by));
+  }
+
+  /** Like `pause`, for the jobs of one group. The group need not have jobs yet. */
+  async pauseGroup(
+    group: string,
+    by: Partial<ActionOrigin> & PauseOptions = {},
+    options?: PauseOptions,
+  ): Promise<QueuePause> {
+    checkKeys(optionsOf('pauseGroup'), by, ['actor', 'reason', 'forMs']);
+    const { actor: _actor, reason: _reason, ...duration } = by;
+    return this.#limits.pauseGroup(this.name, group, withDefaultActor(by), options ?? duration);
+  }
+
+  /** Ends the pause of a group. Returns whether it was paused. */
+  async resumeGroup(group: string, by?: Partial<ActionOrigin>): Promise<boolean> {
+    return this.#limits.resumeGroup(this.name, group, withDefaultActor(by));
+  }
+
+  /**
+   * Overrides the queue's declared `concurrency` or `rate`, in all processes and across restarts. Each call replaces
+   * the previous override, and `null` clears it. Returns whether anything changed.
+   */
+  async setLimits(limits: LimitBounds | null, by?: Partial<ActionOrigin>): Promise<boolean> {
+    return this.#limits.set({ kind: 'queue', queue: this.name }, limits, withDefaultActor(by));
+  }
+
+  /** Like `setLimits`, for one group. Fields that are omitted keep the values that the queue has for all groups. */
+  async setGroupLimits(group: string, limits: GroupLimits | null, by?: Partial<ActionOrigin>): Promise<boolean> {
+    return this.#limits.set({ kind: 'group', queue: this.name, group }, limits, withDefaultActor(by));
+  }
+
+  /** Returns the limits of this queue, of its groups and of its limiters, and how much of them is in use. */
+  async limits(): Promise<QueueLimitStatus> {
+    return this.#limits.ofQueue(this.name);
+  }
+
+  /** Lists the groups with the largest backlogs, followed by groups that have only a pause or limits of their own. */
+  async groups(options: GroupsOptions = {}): Promise<GroupPage<GroupStatus>> {
+    checkKeys(optionsOf('groups'), options, ['limit', 'prefix', 'heldByDeadJob']);
+    return this.#limits.groups({ ...options, limit: options.limit ?? 50, queue: this.name });
+  }
+
+  /** Created on use, because a store need not support limits. */
+  get #limits(): Limits {
+    return new Limits(this.store);
+  }
+
+  #waiting(jobs: readonly JobId[] | 'allScheduled' | 'allReady'): Selection {
+    if (jobs === 'allReady') return this.#all('ready');
+    return jobs === 'allScheduled' ? this.#all('scheduled') : { ids: jobs };
+  }
+
+  #dead(jobs: readonly JobId[] | 'allDead'): Selection {
+    return jobs === 'allDead' ? this.#all('dead') : { ids: jobs };
+  }
+
+  #all(state: JobState): Selection {
+    return { all: { state, queue: this.name } };
+  }
+}
+
+/** Anything that is not an object is left for the store to reject. */
+export function withDefaultActor(by: Partial<ActionOrigin> = {}): ActionOrigin {
+  return typeof by === 'object' && by?.actor === undefined ? { ...by, actor: 'application' } : (by as ActionOrigin);
+}

@@ -1,0 +1,274 @@
+import {
+  type ActionOrigin,
+  type Enqueued,
+  type EnqueueOptions,
+  JOB_STATES,
+  type JobId,
+  JobNotCompletedError,
+  type JobState,
+  type NewJob,
+  type Payload,
+  ResultLostError,
+  type ScheduleDefined,
+  type ScheduleDetail,
+  type SchedulePage,
+  type SchedulesRequest,
+} from '@holdfast/contract';
+import { optionsOf, warnUnknownOptions } from '@holdfast/contract/internal';
+import { checkKeys, checkLimitSupport } from '@holdfast/contract/rules';
+import { defaultCodec } from '../codecs/default-codec.js';
+import type { PayloadCodec } from '../codecs/payload-codec.js';
+import type { AnySchemas } from '../codecs/schemas.js';
+import type { DraftOptions, JobDraft } from '../flows/producer/draft.js';
+import { checkedStore } from '../runtime/checked-store.js';
+import { warnOnce } from '../runtime/warn-once.js';
+import { timingWarnings } from '../schedules/calendar/timing-warnings.js';
+import {
+  type AnyScheduleOptions,
+  checkedDraft,
+  checkOptionNames,
+  checkScheduleKey,
+  type ScheduleDraft,
+  type ScheduleOptions,
+} from '../schedules/schedule-options.js';
+import { type BackfillOptions, Schedules } from '../schedules/schedules.js';
+import { JobEndWaiter } from './job-end-waiter.js';
+import {
+  CALL_KEYS,
+  callOptionsOf,
+  checkJobOptions,
+  ENTRY_KEYS,
+  type JobDefaults,
+  type JobMap,
+  type JobName,
+  type JobOptions,
+  type JobToEnqueue,
+  jobWith,
+} from './job-options.js';
+import { PayloadEncoder } from './payload-encoder.js';
+import { QueueControls, withDefaultActor } from './queue-controls.js';
+import { checkQueue, type QueueOptions, rejectLimitOptions } from './queue-options.js';
+import { type StoredJob, toStoredJob, withDecodedPayload } from './stored-job.js';
+
+/**
+ * Adds jobs to a named queue and manages them. A `Queue` holds no resources, so you can create any number of them and
+ * never need to close one.
+ * @typeParam Jobs Maps job names to payload types, such as `{ send: Receipt }`. `Record<string, Receipt>` allows any
+ *   name.
+ * @typeParam Transaction The type of the `transaction` option, for stores that support it.
+ * @example
+ * const mail = new Queue<{ send: { to: string } }>('mail', { store });
+ * await mail.enqueue('send', { to: 'ada@example.org' }, { delayMs: 60_000 });
+ */
+export class Queue<Jobs extends object = JobMap, Transaction = never> extends QueueControls<Transaction> {
+  readonly codec: PayloadCodec;
+  readonly #defaults: JobDefaults | undefined;
+  readonly #payloads: PayloadEncoder;
+  readonly #ends: JobEndWaiter;
+  #allSchedules: Schedules | undefined;
+
+  /**
+   * @param name The queue name, of 1 to 100 bytes.
+   * @throws InvalidArgumentError if the name, the store, the codec or a schema is invalid
+   * @throws InvalidDefaultsError if the defaults are invalid
+   */
+  constructor(name: string, options: QueueOptions<Jobs, Transaction>) {
+    checkQueue(name, options as Omit<typeof options, 'schemas'> & { readonly schemas?: AnySchemas });
+    rejectLimitOptions(options);
+    warnUnknownOptions('new Queue()', options, ['store', 'defaults', 'codec', 'schemas']);
+    super(name, checkedStore(options.store, 'enqueue'));
+    this.codec = options.codec ?? defaultCodec;
+    this.#payloads = new PayloadEncoder(this.codec, options.schemas);
+    this.#ends = new JobEndWaiter(options.store, name);
+    this.#defaults = options.defaults;
+  }
+
+  /**
+   * Adds one job. Once the promise resolves, the job is durable and survives a crash or power loss. Pass a `requestId`
+   * to make the call safe to repeat.
+   * @throws InvalidJobError if the name, the payload size or an option is invalid
+   * @throws InvalidPayloadError if the payload does not match its schema
+   * @throws PayloadNotJsonError if encoding the payload would lose data
+   * @throws RequestMismatchError if the `requestId` was already used for a different job
+   * @throws StoreClosedError, StoreFullError
+   * @throws StoreFailedError if the store fails; when its `outcome` is `unknown`, the job may have been stored
+   */
+  enqueue<Name extends JobName<Jobs>>(
+    name: Name,
+    payload: Jobs[Name],
+    options?: JobOptions & EnqueueOptions<Transaction>,
+  ): Promise<Enqueued> {
+    // Not an async function, whose frame would be a fifth of the memory that an enqueue allocates on this thread.
+    try {
+      const encoded = this.#payloads.one(name, payload);
+      if (encoded instanceof Promise) return encoded.then((late) => this.#enqueueOne(name, late, options));
+      return this.#enqueueOne(name, encoded, options);
+    } catch (error) {
+      return Promise.reject(error);
+    }
+  }
+
+  /**
+   * Adds several jobs atomically: either all are stored or none. The results are in input order. Throws the same errors
+   * as `enqueue`.
+   */
+  async enqueueMany(jobs: readonly JobToEnqueue<Jobs>[], options?: EnqueueOptions<Transaction>): Promise<Enqueued[]> {
+    if (options !== undefined) checkKeys(optionsOf('enqueueMany'), options, [...CALL_KEYS]);
+    if (jobs.length === 0) return [];
+    const encoded = this.#payloads.many(jobs);
+    const payloads = encoded instanceof Promise ? await encoded : encoded;
+    return this.store.enqueue(
+      jobs.map((job, index) => {
+        checkJobOptions(job, index, ENTRY_KEYS);
+        return this.#newJob(job.name, payloads[index]!, job, index);
+      }),
+      options,
+    );
+  }
+
+  /**
+   * Describes a job for `Flows.enqueue` or a batch, with this queue's defaults, codec and schema. It stores nothing and
+   * never throws: the call that receives the draft validates it and encodes the payload.
+   */
+  draft<Name extends JobName<Jobs>, After extends string = never>(
+    name: Name,
+    payload: Jobs[Name],
+    options: DraftOptions<After> = {},
+  ): JobDraft<NoInfer<After>> {
+    const toJob = (index: number, path: string): NewJob | Promise<NewJob> => {
+      const encoded = this.#payloads.one(name, payload, index, path);
+      const finish = (stored: Payload): NewJob => this.#newJob(name, stored, options, index);
+      return encoded instanceof Promise ? encoded.then(finish) : finish(encoded);
+    };
+    return { queue: this.name, name, options, store: this.store, toJob };
+  }
+
+  /** Returns the number of jobs in each state. All counts are zero for a queue that has never held a job. */
+  async counts(): Promise<Readonly<Record<JobState, number>>> {
+    const [summary] = await this.store.queues([this.name]);
+    if (summary !== undefined) return summary.counts;
+    return Object.fromEntries(JOB_STATES.map((state) => [state, 0])) as Record<JobState, number>;
+  }
+
+  /**
+   * Returns a job with its payload, result and history, or `undefined` if it is unknown, was deleted or belongs to
+   * another queue.
+   */
+  async job(id: JobId): Promise<StoredJob<Jobs[JobName<Jobs>]> | undefined> {
+    const detail = await this.store.job(id);
+    return detail?.queue === this.name ? toStoredJob(detail, this.codec) : undefined;
+  }
+
+  /**
+   * Waits for a job to complete and returns its result. The wait continues through retries and store restarts, so pass
+   * a `signal` such as `AbortSignal.timeout(5000)` to limit it. A job that completes during the wait returns its result
+   * regardless of retention; one that completed earlier must still be in the store. A job is not followed into another
+   * queue.
+   * @throws JobNotCompletedError if the job is dead, cancelled or unknown
+   * @throws ResultLostError if the job completed but its result could not be stored
+   * @throws StoreClosedError, StoreFailedError, the signal's reason, or the codec's error for the result
+   */
+  async waitFor(id: JobId, options: { readonly signal?: AbortSignal } = {}): Promise<unknown> {
+    checkKeys(optionsOf('waitFor'), options, ['signal']);
+    options.signal?.throwIfAborted();
+    const end = await this.#ends.wait(id, options.signal);
+    if (end.state === 'missing') throw new JobNotCompletedError(id, 'missing');
+    if (end.state !== 'completed') throw new JobNotCompletedError(id, end.state, end.lastError);
+    if (end.resultLost) throw new ResultLostError(id);
+    return end.result === undefined ? undefined : this.codec.decode(end.result);
+  }
+
+  /**
+   * Creates or updates a durable schedule, which enqueues a job at each of its ticks. The same definition writes
+   * nothing, so it is safe to call at every start. Ticks are handled by any process that runs a worker or a scheduler.
+   * @param key Identifies the schedule within this queue. 1 to 200 bytes.
+   * @throws the errors of `draftSchedule`, or ScheduleDeclaredError if a running process declares the key
+   */
+  async schedule<Key extends string>(
+    key: Key,
+    options: ScheduleOptions<Jobs, Key>,
+    by?: Partial<ActionOrigin>,
+  ): Promise<ScheduleDefined> {
+    return this.#schedules.define(await this.draftSchedule(key, options), withDefaultActor(by));
+  }
+
+  /**
+   * Validates a schedule and applies this queue's defaults, codec and schema to it. Logs likely mistakes in its timing,
+   * and stores nothing.
+   * @throws InvalidArgumentError naming the option, or the errors of `enqueue` for the payload
+   */
+  async draftSchedule<Key extends string>(key: Key, options: ScheduleOptions<Jobs, Key>): Promise<ScheduleDraft> {
+    checkScheduleKey(key);
+    checkOptionNames(options);
+    const { name = key, payload = null, ...settings }: AnyScheduleOptions = options;
+    const draft = checkedDraft(key, settings, this.#newJob(name, await this.#payloads.one(name, payload), settings));
+    const subject = `Schedule ${JSON.stringify(key)} of the queue ${JSON.stringify(this.name)}`;
+    for (const { option, message } of timingWarnings(draft.timing)) {
+      warnOnce(this.store, option, `${subject}: ${message}`);
+    }
+    return draft;
+  }
+
+  /** Returns a schedule with its next ticks and recent outcomes, or `undefined` if it does not exist. */
+  async getSchedule(key: string): Promise<ScheduleDetail<Jobs[JobName<Jobs>]> | undefined> {
+    const detail = await this.#schedules.get(this.name, key);
+    return detail && withDecodedPayload(detail, this.codec);
+  }
+
+  /** Returns one page of this queue's schedules, ordered by key. */
+  async schedules(request: SchedulesRequest = {}): Promise<SchedulePage<Jobs[JobName<Jobs>]>> {
+    const page = await this.#schedules.list({ ...request, queue: this.name });
+    return { ...page, schedules: page.schedules.map((schedule) => withDecodedPayload(schedule, this.codec)) };
+  }
+
+  /** Stops a schedule's ticks until it is resumed. They are not made up for. Returns whether it was running. */
+  async pauseSchedule(key: string, by?: Partial<ActionOrigin>): Promise<boolean> {
+    return this.#schedules.pause(this.name, key, withDefaultActor(by));
+  }
+
+  /** Continues a schedule with its first tick from now. Returns whether it was paused. */
+  async resumeSchedule(key: string, by?: Partial<ActionOrigin>): Promise<boolean> {
+    return this.#schedules.resume(this.name, key, withDefaultActor(by));
+  }
+
+  /** Deletes a schedule, but not its jobs. Returns whether it existed. @throws ScheduleDeclaredError */
+  async removeSchedule(key: string, by?: Partial<ActionOrigin>): Promise<boolean> {
+    return this.#schedules.remove(this.name, key, withDefaultActor(by));
+  }
+
+  /** Enqueues a schedule's job now, regardless of a pause or the previous job. Its ticks are unchanged. */
+  async runScheduleNow(key: string, by?: Partial<ActionOrigin>): Promise<Enqueued> {
+    return this.#schedules.runNow(this.name, key, withDefaultActor(by));
+  }
+
+  /** Atomically enqueues a job for each past tick from `fromMs` up to but not including `toMs`, at most 10,000. */
+  async backfill(key: string, fromMs: number, toMs: number, options?: Partial<BackfillOptions>): Promise<Enqueued[]> {
+    return this.#schedules.backfill(this.name, key, fromMs, toMs, withDefaultActor(options));
+  }
+
+  /** Created on first use, because a store need not support schedules. */
+  get #schedules(): Schedules {
+    this.#allSchedules ??= new Schedules(this.store);
+    return this.#allSchedules;
+  }
+
+  #enqueueOne(
+    name: string,
+    payload: Payload,
+    options: (JobOptions & EnqueueOptions<Transaction>) | undefined,
+  ): Promise<Enqueued> {
+    if (options !== undefined) checkJobOptions(options, 0, CALL_KEYS);
+    const job = this.#newJob(name, payload, options);
+    return this.store.enqueue([job], callOptionsOf(options)).then(first);
+  }
+
+  #newJob(name: string, payload: Payload, options: JobOptions | undefined, index = 0): NewJob {
+    const job = jobWith({ queue: this.name, name, payload }, options, this.#defaults);
+    checkLimitSupport(this.store, job, index);
+    return job;
+  }
+}
+
+function first(enqueued: readonly Enqueued[]): Enqueued {
+  return enqueued[0]!;
+}

@@ -1,0 +1,132 @@
+/** How definitions and operator actions change a schedule. No I/O. */
+import { isDeepStrictEqual } from 'node:util';
+import type { ActionOrigin, ScheduleAction } from '@holdfast/contract';
+import { calendarOf, canEvaluate } from './calendar/calendar.js';
+import type { ScheduleDraft } from './schedule-options.js';
+import { definitionHash, NEW_JOB, type ScheduleRecord } from './storage/schedule-record.js';
+import {
+  type DueRecord,
+  handleDueTicks,
+  isDue,
+  jobFor,
+  keepDueTicks,
+  type LiveJob,
+  runsLeft,
+  type ScheduleChange,
+  withOutcomes,
+} from './ticks.js';
+
+/** A draft, and whether it comes from a declaration. */
+export type Definition = ScheduleDraft & Pick<ScheduleRecord, 'declared'>;
+
+/** Who changes a schedule, and when by the store's clock. */
+export type Origin = ActionOrigin & { readonly atMs: number };
+
+const ACTIONS_KEPT = 10;
+const NO_TICKS = { enqueued: 0, skipped: 0, missed: 0 } as const;
+
+export function hasDefinition(record: ScheduleRecord, definition: Definition): boolean {
+  return record.declared === definition.declared && definitionHash(record) === definitionHash(definition);
+}
+
+export function created(definition: Definition, origin: Origin): ScheduleChange {
+  const { atMs } = origin;
+  const history = { counts: NO_TICKS, skippedInRow: 0, outcomes: [], actions: [] };
+  const record = { ...definition, ...history, createdAtMs: atMs, plannedAtMs: atMs };
+  return { record: withAction(planned(record, atMs), { kind: 'create', ...origin }) };
+}
+
+/**
+ * New timing applies immediately, after any due tick was handled under the old definition. Other changes keep the next
+ * tick.
+ */
+export function redefined(
+  before: ScheduleRecord,
+  definition: Definition,
+  origin: Origin,
+  liveJob: LiveJob | undefined,
+): ScheduleChange {
+  const { atMs } = origin;
+  const keepsTiming = isDeepStrictEqual(before.timing, definition.timing);
+  const handled = keepsTiming ? { record: before } : endTiming(before, definition, atMs, liveJob);
+  const renamedAfter = before.job.name === definition.job.name ? before.renamedAfter : lastJobOf(handled);
+  const counts = startsOver(handled.record, definition, atMs) ? NO_TICKS : handled.record.counts;
+  const record = { ...handled.record, ...definition, counts, renamedAfter, delayed: undefined };
+  const keepsTick = runsLeft(record) > 0 && (keepsTiming ? record.nextAtMs !== undefined : isDue(record, atMs));
+  const next = keepsTick ? { ...record, plannedAtMs: keepsTiming ? record.plannedAtMs : atMs } : planned(record, atMs);
+  return { ...handled, record: withAction(next, { kind: 'update', ...origin }) };
+}
+
+/** Ticks that are already due count as missed. */
+export function paused(before: ScheduleRecord, origin: Origin): ScheduleChange {
+  const { atMs, ...by } = origin;
+  const record = hasDueTicks(before, atMs) ? keepDueTicks(before, atMs, 0) : before;
+  const next = planned({ ...record, paused: { ...by, sinceMs: atMs } }, atMs);
+  return { record: withAction(next, { kind: 'pause', ...origin }) };
+}
+
+export function resumed(record: ScheduleRecord, origin: Origin): ScheduleChange {
+  const next = planned({ ...record, paused: undefined, skippedInRow: 0 }, origin.atMs);
+  return { record: withAction(next, { kind: 'resume', ...origin }) };
+}
+
+/** Enqueues a job outside the ticks. Later ticks treat it as the previous job. */
+export function runNow(record: ScheduleRecord, origin: Origin): ScheduleChange {
+  const { atMs } = origin;
+  const next = withOutcomes(record, [{ kind: 'manual', tickAtMs: atMs, atMs, jobId: NEW_JOB }]);
+  return { record: withAction(next, { kind: 'runNow', ...origin }), jobs: [jobFor(record, atMs)] };
+}
+
+/** Forgets the ticks that were handled while the clock was wrong. */
+export function replanned(record: ScheduleRecord, origin: Origin): ScheduleChange {
+  const next = planned({ ...record, lastTickAtMs: undefined }, origin.atMs);
+  return { record: withAction(next, { kind: 'replan', ...origin }) };
+}
+
+export function withAction(record: ScheduleRecord, action: ScheduleAction): ScheduleRecord {
+  return { ...record, actions: [action, ...record.actions].slice(0, ACTIONS_KEPT) };
+}
+
+/**
+ * Whether `runsMax` counts from zero again: the timing is new, and the schedule has finished or would finish without a
+ * run. Moving only the end continues the same series of ticks.
+ */
+function startsOver(record: ScheduleRecord, { timing, policy }: Definition, nowMs: number): boolean {
+  if (policy.runsMax === undefined) return false;
+  if (isDeepStrictEqual({ ...record.timing, endAtMs: 0 }, { ...timing, endAtMs: 0 })) return false;
+  if (runsLeft(record) <= 0 || runsLeft({ ...record, policy }) <= 0) return true;
+  return canEvaluate(record.timing) && calendarOf(record.timing)(nowMs) === undefined;
+}
+
+function lastJobOf({ record, jobs }: ScheduleChange): ScheduleRecord['renamedAfter'] {
+  const jobId = jobs === undefined ? record.lastJobId : NEW_JOB;
+  const tickAtMs = record.outcomes.find((outcome) => 'jobId' in outcome)?.tickAtMs ?? record.lastTickAtMs;
+  return jobId === undefined || tickAtMs === undefined ? undefined : { jobId, tickAtMs };
+}
+
+/** Handles the due ticks of a timing that is being replaced. Those that must wait for their turn stay due. */
+function endTiming(
+  before: ScheduleRecord,
+  next: Definition,
+  nowMs: number,
+  liveJob: LiveJob | undefined,
+): ScheduleChange {
+  if (!hasDueTicks(before, nowMs)) return { record: before };
+  // A call replaces a declared schedule only if no process declares it, and such a schedule must not enqueue its job.
+  if (before.declared && !next.declared) return { record: keepDueTicks(before, nowMs, 0) };
+  const handled = handleDueTicks(before, nowMs, liveJob);
+  if (!isDue(handled.record, nowMs)) return handled;
+  return { ...handled, record: keepDueTicks(handled.record, nowMs, before.policy.missedMax ?? 1) };
+}
+
+/** A schedule that this process cannot evaluate can still be paused or redefined. */
+function hasDueTicks(record: ScheduleRecord, nowMs: number): record is DueRecord {
+  return isDue(record, nowMs) && canEvaluate(record.timing);
+}
+
+/** Makes the first tick after `nowMs` the next one. */
+function planned(record: ScheduleRecord, nowMs: number): ScheduleRecord {
+  const isRunning = record.paused === undefined && runsLeft(record) > 0;
+  const nextAtMs = isRunning ? calendarOf(record.timing)(Math.max(nowMs, record.lastTickAtMs ?? 0)) : undefined;
+  return { ...record, nextAtMs, carriedTicks: undefined, plannedAtMs: nowMs, delayed: undefined };
+}

@@ -1,0 +1,281 @@
+import { type Clock, type EntryStore, HoldfastError, type JobStore, type TickOutcome } from '@holdfast/contract';
+import { type BackgroundTask, backgroundTasksOf, type OptionKinds, readOptions } from '@holdfast/contract/internal';
+import { checkInteger, checkText, STORE_LIMITS } from '@holdfast/contract/rules';
+import type { Queue } from '../../producer/queue.js';
+import { Alarm } from '../../runtime/alarm.js';
+import { runInCurrentContext } from '../../runtime/context-runner.js';
+import { endsWithin, retryPauseMs } from '../../runtime/delays.js';
+import { Emitter, warn } from '../../runtime/emitter.js';
+import type { ScheduleOptions } from '../schedule-options.js';
+import { checkedEntryStore } from '../schedules.js';
+import { dueAtMsOf, withJobIds } from '../storage/schedule-record.js';
+import { ScheduleTable, type StoredPage, type StoredSchedule } from '../storage/schedule-table.js';
+import { isDue } from '../ticks.js';
+import { AwaitedJobs } from './awaited-jobs.js';
+import { replanAfterClockReset } from './clock-check.js';
+import { Declarations } from './declarations.js';
+import { BATCH_SCHEDULES, type DueSchedule, planBatch } from './tick-batch.js';
+
+/** The store methods that a scheduler uses. */
+export type SchedulerStore = Partial<EntryStore> & Pick<JobStore, 'waitForEnd'>;
+
+export interface SchedulerOptions {
+  /** An open store. Closing the scheduler does not close it. */
+  readonly store: SchedulerStore;
+  /** The source of timers. The store's own clock decides when a tick is due. */
+  readonly clock: Clock;
+  /** Unique among the running schedulers that declare schedules. At most 100 bytes. */
+  readonly id: string;
+  /** Lets the process exit while the scheduler is waiting for a tick. Default: false. */
+  readonly unref?: boolean;
+  /**
+   * The interval at which the scheduler renews its declarations and checks the clock. It is also the longest sleep,
+   * which bounds the effect of a clock change or a lost notification. From 1 second to 6 hours; default 60 seconds.
+   */
+  readonly maintenanceMs?: number;
+}
+
+export interface SchedulerEvents {
+  /** This scheduler has handled a tick, or counted missed ones. The outcome is durable. */
+  readonly tick: { readonly queue: string; readonly key: string; readonly outcome: TickOutcome };
+  /** The store's clock was set back by more than a day, so this many schedules were planned again. */
+  readonly clockReset: { readonly schedules: number };
+  /**
+   * Ticks could not be handled. They stay due, and the scheduler keeps trying. A failure of the store is emitted once
+   * until it recovers. `schedule` is set if only that schedule is affected.
+   */
+  readonly error: { readonly error: unknown; readonly schedule?: { readonly queue: string; readonly key: string } };
+}
+
+const OPTIONS: OptionKinds<SchedulerOptions> = {
+  store: 'other',
+  clock: 'other',
+  id: 'other',
+  unref: 'flag',
+  maintenanceMs: 'number',
+};
+const MAINTENANCE_MS = 60_000;
+/** Declarations must expire within a day, or they are taken for the result of a wrong clock. */
+const MAINTENANCE_MS_MAX = 6 * 3_600_000;
+/** Two batches, so that the store commits the first while the second is being planned. */
+const PASS_SCHEDULES = 2 * BATCH_SCHEDULES;
+/** How long `close` waits for the store, in case it is unavailable. */
+const CLOSE_MS = 2000;
+
+/**
+ * Turns the due ticks of a store's schedules into jobs. Any number of schedulers can run at once, without a leader:
+ * enqueueing a tick's job and advancing its schedule are one commit, which only one of them wins. Create one with
+ * `startScheduler` or `createScheduler`. Workers and the Nest module run one already.
+ */
+export class Scheduler {
+  readonly #clock: Clock;
+  readonly #maintenanceMs: number;
+  readonly #table: ScheduleTable;
+  readonly #declarations: Declarations;
+  readonly #awaited: AwaitedJobs;
+  readonly #alarm: Alarm;
+  readonly #task: BackgroundTask;
+  readonly #upkeep: BackgroundTask;
+  readonly #events: Emitter<SchedulerEvents>;
+  readonly #stopped = new AbortController();
+  #maintainedAtMs = Number.NEGATIVE_INFINITY;
+  #failures = 0;
+  #unsubscribe: (() => void) | undefined;
+  #started: Promise<unknown> | undefined;
+  #running: Promise<void> | undefined;
+  #closed: Promise<void> | undefined;
+
+  /** @throws InvalidArgumentError if the store does not support schedules */
+  constructor(options: SchedulerOptions, runInContext = runInCurrentContext) {
+    const {
+      store,
+      clock,
+      id,
+      unref = false,
+      maintenanceMs = MAINTENANCE_MS,
+    } = readOptions('a scheduler', options, OPTIONS);
+    checkText('id', id, STORE_LIMITS.workerNameBytesMax);
+    checkInteger('maintenanceMs', maintenanceMs, 1000, MAINTENANCE_MS_MAX);
+    this.#events = new Emitter(runInContext);
+    this.#clock = clock;
+    this.#maintenanceMs = maintenanceMs;
+    this.#table = new ScheduleTable(checkedEntryStore(store));
+    this.#declarations = new Declarations(this.#table, id, maintenanceMs);
+    this.#task = backgroundTasksOf(store).create('scheduler', { critical: true });
+    this.#upkeep = backgroundTasksOf(store).create('schedule maintenance');
+    this.#alarm = new Alarm(clock, unref);
+    this.#awaited = new AwaitedJobs(store, () => this.#alarm.ring());
+  }
+
+  /** Adds an event listener and returns a function that removes it. Unobserved errors become process warnings. */
+  on<Name extends keyof SchedulerEvents>(name: Name, listener: (event: SchedulerEvents[Name]) => void): () => void {
+    return this.#events.on(name, listener);
+  }
+
+  /**
+   * Declares a schedule that belongs to the application's code, as `@Scheduled` does. It ticks only while a running
+   * scheduler declares it. Resolves once the options are validated; the started scheduler then stores the schedule.
+   * @throws the errors of `Queue.draftSchedule`, or InvalidArgumentError if this scheduler already declares the key
+   */
+  async declare<Jobs extends object, Key extends string>(
+    queue: Pick<Queue<Jobs>, 'draftSchedule'>,
+    key: Key,
+    options: NoInfer<ScheduleOptions<Jobs, Key>>,
+  ): Promise<void> {
+    this.#declarations.add(await queue.draftSchedule(key, options));
+    this.#alarm.ring();
+  }
+
+  /**
+   * Starts handling ticks, unless it was already started or closed. Resolves after the first attempt to store the
+   * declared schedules, and never rejects: a failure is emitted as an `error` event and retried.
+   */
+  async start(): Promise<void> {
+    if (this.#started === undefined && !this.#stopped.signal.aborted) {
+      const first = this.#tryPass();
+      this.#started = first;
+      this.#running = this.#run(first);
+    }
+    await this.#started;
+  }
+
+  /** Stops handling ticks without waiting for the store. A commit that is already under way may still succeed. */
+  stop(): void {
+    this.#stopped.abort();
+    this.#task.reset();
+    this.#upkeep.reset();
+    this.#unsubscribe?.();
+    this.#awaited.stop();
+    this.#alarm.ring();
+  }
+
+  /** Stops, and withdraws this scheduler's declarations. Resolves within 2 seconds even if the store hangs. */
+  close(): Promise<void> {
+    this.stop();
+    // If the withdrawal fails, the declarations expire.
+    const withdraw = () => Promise.resolve(this.#running).then(() => this.#declarations.withdraw());
+    this.#closed ??= endsWithin(this.#clock, CLOSE_MS, withdraw()).then(() => undefined);
+    return this.#closed;
+  }
+
+  async #run(first: Promise<number>): Promise<void> {
+    let sleepMs = await first;
+    while (!this.#stopped.signal.aborted) {
+      await this.#alarm.sleep(sleepMs);
+      if (!this.#stopped.signal.aborted) sleepMs = await this.#tryPass();
+    }
+  }
+
+  /** @returns how long to sleep */
+  async #tryPass(): Promise<number> {
+    try {
+      this.#unsubscribe ??= this.#table.onChanged(() => this.#alarm.ring());
+      const sleepMs = await this.#pass();
+      this.#failures = 0;
+      this.#task.succeeded();
+      return sleepMs;
+    } catch (error) {
+      if (error instanceof HoldfastError && error.code === 'STORE_CLOSED') this.stop();
+      if (this.#failures++ === 0 && !this.#stopped.signal.aborted) this.#report({ error });
+      if (!this.#stopped.signal.aborted) this.#task.failed(error);
+      return retryPauseMs(this.#failures);
+    }
+  }
+
+  /** Does any maintenance that is due, then handles one batch of schedules. @returns how long to sleep */
+  async #pass(): Promise<number> {
+    let due = await this.#table.due(PASS_SCHEDULES);
+    if (!this.#stopped.signal.aborted && this.#needsMaintenance(due.nowMs)) {
+      await this.#maintain(due.nowMs);
+      if (!this.#stopped.signal.aborted) due = await this.#table.due(PASS_SCHEDULES);
+    }
+    if (this.#stopped.signal.aborted) return 0;
+    const { nowMs } = due;
+    const ended = new Set(this.#awaited.ended);
+    const schedules = await this.#withOwn(due, ended);
+    const ready = schedules.filter(
+      (schedule): schedule is DueSchedule =>
+        isDue(schedule.record, nowMs) && (ended.has(schedule.id) || dueAtMsOf(schedule.record)! <= nowMs),
+    );
+    const readyIds = new Set(ready.map(({ id }) => id));
+    for (const id of ended) if (!readyIds.has(id)) this.#awaited.ended.delete(id);
+    if (ready.length > 0) {
+      await this.#handleInBatches(ready, nowMs, ended);
+      return 0;
+    }
+    const wakeAtMs = schedules.reduce(
+      (earliestMs, { record }) => Math.min(earliestMs, dueAtMsOf(record) ?? earliestMs),
+      Math.min(
+        due.nextDueAtMs ?? Number.POSITIVE_INFINITY,
+        Math.min(this.#maintainedAtMs, nowMs) + this.#maintenanceMs,
+      ),
+    );
+    return wakeAtMs - nowMs;
+  }
+
+  #needsMaintenance(nowMs: number): boolean {
+    const elapsedMs = nowMs - this.#maintainedAtMs;
+    return elapsedMs >= this.#maintenanceMs || elapsedMs < 0 || this.#declarations.hasUnwritten;
+  }
+
+  async #maintain(nowMs: number): Promise<void> {
+    await this.#declarations.renew(nowMs, this.#stopped.signal);
+    // Set first, so that a failure below is not retried at the expense of ticks.
+    this.#maintainedAtMs = nowMs;
+    try {
+      const schedules = await replanAfterClockReset(this.#table, nowMs);
+      if (schedules > 0) this.#events.emit('clockReset', { schedules });
+      await this.#table.notes.deleteExpired();
+      this.#upkeep.succeeded();
+    } catch (error) {
+      if (!this.#stopped.signal.aborted) this.#upkeep.failed(error);
+      throw error;
+    }
+  }
+
+  /** Adds the schedules that the due list omits: those that this process declares, and those whose job has ended. */
+  async #withOwn(due: StoredPage, ended: ReadonlySet<string>): Promise<readonly StoredSchedule[]> {
+    const ids = new Set([...this.#declarations.ids, ...ended]);
+    if (ids.size === 0) return due.schedules;
+    const { schedules } = await this.#table.get([...ids]);
+    const own = schedules.filter(({ id, record }) => !record.declared || this.#declarations.has(id));
+    return [...own, ...due.schedules.filter(({ id }) => !ids.has(id))];
+  }
+
+  /** Waits for both batches even if one fails, so that no commit outlives its pass. */
+  async #handleInBatches(schedules: readonly DueSchedule[], nowMs: number, ended: ReadonlySet<string>): Promise<void> {
+    const batches = [schedules.slice(0, BATCH_SCHEDULES), schedules.slice(BATCH_SCHEDULES, PASS_SCHEDULES)];
+    const handled = batches.filter(({ length }) => length > 0).map((batch) => this.#handle(batch, nowMs, ended));
+    await Promise.allSettled(handled);
+    await Promise.all(handled);
+  }
+
+  /** After a conflict nothing was saved, and the next pass reads what the other process wrote. */
+  async #handle(schedules: readonly DueSchedule[], nowMs: number, ended: ReadonlySet<string>): Promise<void> {
+    const changes = planBatch(schedules, {
+      nowMs,
+      liveJobs: await this.#table.liveJobsOf(schedules.map(({ record }) => record)),
+      clock: this.#clock,
+      onError: (error, { record: { queue, key } }) => this.#report({ error, schedule: { queue, key } }),
+    });
+    const jobIds = this.#stopped.signal.aborted ? undefined : await this.#table.save(changes, nowMs);
+    if (jobIds === undefined) return;
+    for (const [index, { record, outcomes = [] }] of changes.entries()) {
+      const { id, record: before } = schedules[index]!;
+      const { queue, key } = record;
+      const jobId = record.delayed?.jobId;
+      // Waiting for a job that was moved to another queue ends at once, although it is live. Waiting again would spin.
+      const wasJustAwaited = ended.has(id) && before.delayed?.jobId === jobId;
+      if (ended.has(id)) this.#awaited.ended.delete(id);
+      if (jobId !== undefined && !wasJustAwaited && !this.#stopped.signal.aborted)
+        this.#awaited.watch(id, queue, jobId);
+      for (const outcome of withJobIds(outcomes, jobIds[index]!).reverse()) {
+        this.#events.emit('tick', { queue, key, outcome });
+      }
+    }
+  }
+
+  #report(event: SchedulerEvents['error']): void {
+    if (!this.#events.emit('error', event)) warn(event.error);
+  }
+}

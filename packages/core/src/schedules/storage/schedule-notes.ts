@@ -1,0 +1,163 @@
+import type { EntryStore, EntryWrite } from '@holdfast/contract';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { readKeys, readPrefix } from '../../runtime/read-entries.js';
+import { DAY_MS } from '../calendar/zone.js';
+import type { Origin } from '../changes.js';
+import { type ScheduleRecord, scheduleId } from './schedule-record.js';
+import type { ScheduleResults } from './schedule-results.js';
+
+interface StoredResults {
+  readonly results: ScheduleResults;
+  readonly version: string | null;
+}
+
+/** The hashes of the definitions that running processes declare, by schedule id. */
+export type LiveDeclarations = ReadonlyMap<string, ReadonlySet<string>>;
+
+const NAMESPACE = 'holdfast.schedule-notes';
+/** What one process declares. It expires unless the process renews it. */
+const PROCESS = 'process/';
+/** Who removed a schedule. */
+const REMOVED = 'removed/';
+/** Marks a schedule that may need attention but is not in the due list, so that finding those needs no scan. */
+const WATCHED = 'watched/';
+/** An hour in which schedules were written. One in the future reveals that the clock was wrong. */
+const HOUR = 'hour/';
+/** A schedule's `ScheduleResults`. */
+const RESULTS = 'results/';
+/** Marks a schedule whose results have `failing`. */
+const FAILING = 'failing/';
+
+export const HOUR_MS = 3_600_000;
+const REMOVAL_KEPT_MS = 30 * DAY_MS;
+/** Longer than a yearly schedule needs. Results expire because an older release removes a schedule without them. */
+const RESULTS_KEPT_MS = 400 * DAY_MS;
+
+/** The small entries that accompany the schedules. The due time of a note is its expiry. */
+export class ScheduleNotes {
+  readonly #store: EntryStore;
+
+  constructor(store: EntryStore) {
+    this.#store = store;
+  }
+
+  /** @param hashes The hash of each declared definition, by schedule id. */
+  async announce(process: string, hashes: ReadonlyMap<string, string>, untilMs: number): Promise<void> {
+    const write = note(PROCESS + process, JSON.stringify([...hashes]));
+    await this.#store.commit({ writes: [{ ...write, dueAtMs: untilMs }] });
+  }
+
+  async withdraw(process: string): Promise<void> {
+    await this.#store.commit({ writes: [note(PROCESS + process, null)] });
+  }
+
+  async liveDeclarations(): Promise<LiveDeclarations> {
+    const live = new Map<string, Set<string>>();
+    for await (const { entries, nowMs } of readPrefix(this.#store, NAMESPACE, PROCESS)) {
+      for (const { value, dueAtMs = 0 } of entries) {
+        // A note that expires far in the future was written while the clock was wrong.
+        if (dueAtMs <= nowMs || dueAtMs > nowMs + DAY_MS) continue;
+        for (const [id, hash] of JSON.parse(value) as [string, string][]) {
+          live.set(id, (live.get(id) ?? new Set<string>()).add(hash));
+        }
+      }
+    }
+    return live;
+  }
+
+  async removalOf(id: string): Promise<Origin | undefined> {
+    const [entry] = (await readKeys(this.#store, NAMESPACE, [REMOVED + id])).entries;
+    return entry && (JSON.parse(entry.value) as Origin);
+  }
+
+  /**
+   * Returns, by id, a write that conflicts if the schedule is removed from now on. It deletes the note of an earlier
+   * removal, so use it only for a schedule that is then found to exist.
+   */
+  async removalGuards(ids: readonly string[]): Promise<Map<string, EntryWrite>> {
+    const { entries } = await readKeys(
+      this.#store,
+      NAMESPACE,
+      ids.map((id) => REMOVED + id),
+    );
+    const versions = new Map(entries.map(({ key, version }) => [key, version]));
+    return new Map(
+      ids.map((id) => [id, { ...note(REMOVED + id, null), ifVersion: versions.get(REMOVED + id) ?? null }]),
+    );
+  }
+
+  /** Returns the ids of the first 1,000 watched schedules. */
+  watchedIds(): Promise<string[]> {
+    return this.#namesAfter(WATCHED);
+  }
+
+  /** Returns the ids of the first 1,000 failing schedules. */
+  failingIds(): Promise<string[]> {
+    return this.#namesAfter(FAILING);
+  }
+
+  /** Returns the results of each schedule, in input order. */
+  async resultsOf(
+    schedules: readonly Pick<ScheduleRecord, 'queue' | 'key' | 'createdAtMs'>[],
+  ): Promise<StoredResults[]> {
+    if (schedules.length === 0) return [];
+    const keys = schedules.map(({ queue, key }) => RESULTS + scheduleId(queue, key));
+    const { entries } = await readKeys(this.#store, NAMESPACE, keys);
+    const byKey = new Map(entries.map((entry) => [entry.key, entry]));
+    return schedules.map(({ createdAtMs }, index) => {
+      const entry = byKey.get(keys[index]!);
+      const stored = entry && (JSON.parse(entry.value) as ScheduleResults);
+      const results = stored?.createdAtMs === createdAtMs ? stored : { createdAtMs, byJob: {} };
+      return { results, version: entry?.version ?? null };
+    });
+  }
+
+  /** Returns the starts of the recorded hours, oldest first. */
+  async hours(): Promise<number[]> {
+    return (await this.#namesAfter(HOUR)).map(Number).sort((one, other) => one - other);
+  }
+
+  async deleteHours(hours: readonly number[]): Promise<void> {
+    if (hours.length > 0) await this.#store.commit({ writes: hours.map((hourMs) => note(HOUR + hourMs, null)) });
+  }
+
+  async deleteExpired(): Promise<void> {
+    for (;;) {
+      const page = await this.#store.entries({ namespace: NAMESPACE, due: true, limit: STORE_LIMITS.entriesMax });
+      if (page.entries.length === 0) return;
+      const writes = page.entries.map(({ key, version }) => ({ ...note(key, null), ifVersion: version }));
+      const { outcome } = await this.#store.commit({ writes });
+      if (outcome === 'conflict' || !page.more) return;
+    }
+  }
+
+  async #namesAfter(prefix: string): Promise<string[]> {
+    const page = await this.#store.entries({ namespace: NAMESPACE, prefix, limit: STORE_LIMITS.entriesMax });
+    return page.entries.map(({ key }) => key.slice(prefix.length));
+  }
+}
+
+export function resultNotes(id: string, before: StoredResults, results: ScheduleResults, nowMs: number): EntryWrite[] {
+  const dueAtMs = Math.floor(nowMs) + RESULTS_KEPT_MS;
+  const write = { ...note(RESULTS + id, JSON.stringify(results)), dueAtMs, ifVersion: before.version };
+  if (results.failing !== undefined) return [write, { ...note(FAILING + id, ''), dueAtMs }];
+  return before.results.failing === undefined ? [write] : [write, note(FAILING + id, null)];
+}
+
+/** Records who removed a schedule, and deletes its other notes. */
+export function removalNotes(id: string, origin: Origin): EntryWrite[] {
+  const removal = { ...note(REMOVED + id, JSON.stringify(origin)), dueAtMs: origin.atMs + REMOVAL_KEPT_MS };
+  return [...[WATCHED, RESULTS, FAILING].map((prefix) => note(prefix + id, null)), removal];
+}
+
+export function watchNote(id: string, isWatched: boolean): EntryWrite {
+  return note(WATCHED + id, isWatched ? '' : null);
+}
+
+export function hourNote(hourMs: number): EntryWrite {
+  return note(HOUR + hourMs, '');
+}
+
+function note(key: string, value: string | null): EntryWrite {
+  return { namespace: NAMESPACE, key, value };
+}

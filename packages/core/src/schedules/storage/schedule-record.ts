@@ -1,0 +1,79 @@
+/** The stored form of a schedule. Its field names are part of the storage format: add to them, but never rename one. */
+import { hash } from 'node:crypto';
+import type { Entry, JobId, Schedule, ScheduleDefinition, TickOutcome } from '@holdfast/contract';
+import type { ScheduleDraft } from '../schedule-options.js';
+
+export interface ScheduleRecord
+  extends ScheduleDraft,
+    Pick<Schedule, 'declared' | 'createdAtMs' | 'counts' | 'outcomes' | 'actions'> {
+  /** Stored rather than recalculated, because time zone data differs between versions of Node. */
+  readonly nextAtMs?: number | undefined;
+  /** The ticks after `nextAtMs` that were still due when their timing was replaced, oldest first. */
+  readonly carriedTicks?: readonly number[] | undefined;
+  /** When `timing` last began to apply. Its ticks count only if they are later than this. */
+  readonly plannedAtMs: number;
+  /** The newest tick that was handled. No earlier one is handled after it, even if the clock is set back. */
+  readonly lastTickAtMs?: number | undefined;
+  /** The previous job, whose state the overlap policy checks. */
+  readonly lastJobId?: JobId | undefined;
+  /** The job that was the previous one when the schedule's job name last changed, and its tick. */
+  readonly renamedAfter?: { readonly jobId: JobId; readonly tickAtMs: number } | undefined;
+  readonly skippedInRow: number;
+  readonly paused?: Schedule['paused'] | undefined;
+  /** Set while the due tick cannot be handled: when to try again, and the job that it waits for, if any. */
+  readonly delayed?: { readonly untilMs: number; readonly jobId?: JobId } | undefined;
+}
+
+/** Stands for the id of a job that is enqueued in the same commit as its outcome. `Entry.jobIds` supplies the id. */
+export const NEW_JOB: JobId = '';
+
+/** Quoting the queue keeps the schedules of one queue together, whatever characters its name contains. */
+export function scheduleId(queue: string, key: string): string {
+  return JSON.stringify(queue) + key;
+}
+
+/** When a scheduler must next check the schedule, if ever. */
+export function dueAtMsOf({ nextAtMs, delayed }: ScheduleRecord): number | undefined {
+  return delayed?.untilMs ?? nextAtMs;
+}
+
+export function definitionHash({ timing, policy, job }: ScheduleDefinition): string {
+  return hash('sha256', JSON.stringify([timing, policy, storedJob(job)]), 'base64url');
+}
+
+export function encodeRecord(record: ScheduleRecord): string {
+  return JSON.stringify({ ...record, job: storedJob(record.job) });
+}
+
+export function decodeRecord({ value, jobIds }: Entry): ScheduleRecord {
+  const stored = JSON.parse(value) as Omit<ScheduleRecord, 'job'> & { readonly job: StoredJob };
+  const { payload } = stored.job;
+  return {
+    ...stored,
+    job: {
+      ...stored.job,
+      payload: typeof payload === 'string' ? payload : new Uint8Array(Buffer.from(payload.base64, 'base64')),
+    },
+    outcomes: withJobIds(stored.outcomes, jobIds),
+    lastJobId: jobIds.at(-1) ?? stored.lastJobId,
+    ...(stored.renamedAfter?.jobId === NEW_JOB && { renamedAfter: { ...stored.renamedAfter, jobId: jobIds.at(-1)! } }),
+  };
+}
+
+/** Replaces each `NEW_JOB`. The outcomes are newest first, and the ids oldest first. */
+export function withJobIds(outcomes: readonly TickOutcome[], jobIds: readonly JobId[]): TickOutcome[] {
+  let unused = jobIds.length;
+  return outcomes.map((outcome) =>
+    'jobId' in outcome && outcome.jobId === NEW_JOB ? { ...outcome, jobId: jobIds[--unused]! } : outcome,
+  );
+}
+
+type StoredJob = ScheduleDefinition<string | { readonly base64: string }>['job'];
+
+function storedJob(job: ScheduleDefinition['job']): StoredJob {
+  const { payload } = job;
+  return {
+    ...job,
+    payload: typeof payload === 'string' ? payload : { base64: Buffer.from(payload).toString('base64') },
+  };
+}

@@ -1,0 +1,157 @@
+/** What a schedule does with its due ticks. No I/O: the result is committed as a whole or not at all. */
+import { hash } from 'node:crypto';
+import type { JobId, NewJob, TickOutcome } from '@holdfast/contract';
+import { SCHEDULE_HEADER, scheduleHeaderValue } from '@holdfast/contract/rules';
+import { calendarOf, firstTicks, lastTicks } from './calendar/calendar.js';
+import type { ScheduleDraft } from './schedule-options.js';
+import { NEW_JOB, type ScheduleRecord } from './storage/schedule-record.js';
+
+/** A schedule's next state, and what must happen in the same commit. */
+export interface ScheduleChange {
+  readonly record: ScheduleRecord;
+  readonly jobs?: readonly NewJob[];
+  readonly cancel?: JobId;
+  /** The outcomes that this change adds, newest first. */
+  readonly outcomes?: readonly TickOutcome[];
+}
+
+/** A schedule whose `nextAtMs` has passed. */
+export type DueRecord = ScheduleRecord & { readonly nextAtMs: number };
+
+/** A schedule's previous job, while it has not ended. */
+export interface LiveJob {
+  readonly id: JobId;
+  readonly isRunning: boolean;
+}
+
+const OUTCOMES_KEPT = 20;
+const MISSED_COUNT_MAX = 1000;
+/** Keeps the jobs of one change within the size limit of a commit. Further ticks stay due. */
+const JOBS_MAX = 100;
+/** A waiting tick is normally woken when the job ends. The recheck covers the death of the process that was waiting. */
+const RECHECK_MS = { min: 5000, max: 60_000 } as const;
+
+export function isDue(record: ScheduleRecord, nowMs: number): record is DueRecord {
+  return record.nextAtMs !== undefined && record.nextAtMs <= nowMs;
+}
+
+export function runsLeft({ policy, counts }: ScheduleRecord): number {
+  return (policy.runsMax ?? Number.POSITIVE_INFINITY) - counts.enqueued;
+}
+
+/** The job whose state `handleDueTicks` needs, if any. */
+export function previousJobOf({ policy, lastJobId }: ScheduleRecord): JobId | undefined {
+  return policy.overlap === 'allow' ? undefined : lastJobId;
+}
+
+/**
+ * Applies the `missed` policy, then the `overlap` policy. A job that waits under the schedule's former job name is
+ * replaced under every policy, because it may have no handler left and would then block the schedule forever.
+ */
+export function handleDueTicks(record: DueRecord, nowMs: number, liveJob: LiveJob | undefined): ScheduleChange {
+  const { missedMax = 1, lateMsMax = Number.POSITIVE_INFINITY } = record.policy;
+  const liveJobId = liveJob?.id;
+  const isStranded = liveJob?.isRunning === false && record.renamedAfter?.jobId === liveJobId;
+  if (isStranded && record.policy.overlap === 'wait') return underNewName(record, nowMs);
+  const overlap = isStranded ? 'cancel' : record.policy.overlap;
+  if (liveJobId !== undefined && overlap === 'wait') {
+    const recheckMs = Math.min(Math.max(nowMs - record.nextAtMs, RECHECK_MS.min), RECHECK_MS.max);
+    return { record: { ...record, delayed: { untilMs: nowMs + recheckMs, jobId: liveJobId } } };
+  }
+  const due = dueTicks(record, nowMs, missedMax);
+  const ticks = due.newest.slice(0, Math.min(overlap === 'wait' ? 1 : JOBS_MAX, runsLeft(record)));
+  const lastTickAtMs = ticks.at(-1)!;
+  const isTooLate = nowMs - lastTickAtMs > lateMsMax;
+  const outcomes = [
+    ...(isTooLate ? [] : ticks.map((tickAtMs) => outcomeOf(overlap, tickAtMs, nowMs, liveJobId)).reverse()),
+    ...missedOutcomes(record, { ...due, older: due.older + (isTooLate ? 1 : 0) }, nowMs),
+  ];
+  const handled = withOutcomes({ ...record, lastTickAtMs, delayed: undefined }, outcomes);
+  const [carriedAtMs, ...carried] = record.carriedTicks?.filter((tickMs) => tickMs > lastTickAtMs) ?? [];
+  const nextAtMs = carriedAtMs ?? calendarOf(record.timing)(Math.max(lastTickAtMs, record.plannedAtMs));
+  const next = {
+    ...handled,
+    nextAtMs: runsLeft(handled) > 0 ? nextAtMs : undefined,
+    carriedTicks: carried.length > 0 ? carried : undefined,
+  };
+  if (outcomes[0]?.kind !== 'enqueued') return { record: next, outcomes };
+  const jobs = ticks.map((tickAtMs) => withJitter(jobFor(record, tickAtMs), record, tickAtMs));
+  return { record: next, outcomes, jobs, ...(liveJobId === undefined ? {} : { cancel: liveJobId }) };
+}
+
+/**
+ * Counts all due ticks but the newest `keep` as missed. Those are stored, so that they stay due under another timing.
+ */
+export function keepDueTicks(record: DueRecord, nowMs: number, keep: number): ScheduleRecord {
+  const due = dueTicks(record, nowMs, keep);
+  const [nextAtMs, ...carriedTicks] = due.newest;
+  return withOutcomes({ ...record, nextAtMs, carriedTicks }, missedOutcomes(record, due, nowMs));
+}
+
+export function jobFor({ queue, key, job }: ScheduleDraft, tickAtMs: number): NewJob {
+  return { ...job, queue, headers: { ...job.headers, [SCHEDULE_HEADER]: scheduleHeaderValue({ key, tickAtMs }) } };
+}
+
+/** Adds outcomes, which are newest first, to the history and the counts. */
+export function withOutcomes(record: ScheduleRecord, outcomes: readonly TickOutcome[]): ScheduleRecord {
+  const counts = { ...record.counts };
+  let { skippedInRow } = record;
+  for (const outcome of outcomes) {
+    if (outcome.kind !== 'manual') counts[outcome.kind] += outcome.kind === 'missed' ? outcome.count : 1;
+    if (outcome.kind === 'skipped') skippedInRow++;
+    if (outcome.kind === 'enqueued') skippedInRow = 0;
+  }
+  return { ...record, counts, skippedInRow, outcomes: [...outcomes, ...record.outcomes].slice(0, OUTCOMES_KEPT) };
+}
+
+/** Replaces the previous job with one for the same tick, which has been counted already. The due ticks stay due. */
+function underNewName(record: DueRecord, nowMs: number): ScheduleChange {
+  const { jobId, tickAtMs } = record.renamedAfter!;
+  const next = withOutcomes(record, [outcomeOf('cancel', tickAtMs, nowMs, jobId)]);
+  return {
+    record: { ...next, counts: record.counts, delayed: undefined },
+    jobs: [jobFor(record, tickAtMs)],
+    cancel: jobId,
+  };
+}
+
+interface DueTicks {
+  /** The newest due ticks, as many as were asked for, oldest first. */
+  readonly newest: readonly number[];
+  /** The number of due ticks before those. */
+  readonly older: number;
+  readonly isLowerBound: boolean;
+}
+
+function dueTicks(record: DueRecord, nowMs: number, keep: number): DueTicks {
+  const { timing, nextAtMs, carriedTicks = [], plannedAtMs } = record;
+  const calendar = calendarOf(timing);
+  const stored = [nextAtMs, ...carriedTicks.filter((tickMs) => tickMs <= nowMs)];
+  const afterMs = Math.max(stored.at(-1)!, plannedAtMs);
+  const ticks = [...stored, ...firstTicks(calendar, afterMs, nowMs, MISSED_COUNT_MAX + keep)];
+  const older = Math.max(0, ticks.length - keep);
+  if (older <= MISSED_COUNT_MAX) return { newest: ticks.slice(older), older, isLowerBound: false };
+  return { newest: lastTicks(calendar, afterMs, nowMs, keep), older: MISSED_COUNT_MAX, isLowerBound: true };
+}
+
+function missedOutcomes({ nextAtMs }: DueRecord, { older, isLowerBound }: DueTicks, atMs: number): TickOutcome[] {
+  if (older === 0) return [];
+  return [{ kind: 'missed', tickAtMs: nextAtMs, atMs, count: older, ...(isLowerBound ? { atLeast: true } : {}) }];
+}
+
+function outcomeOf(
+  overlap: ScheduleRecord['policy']['overlap'],
+  tickAtMs: number,
+  atMs: number,
+  liveJobId: JobId | undefined,
+): TickOutcome {
+  if (liveJobId === undefined) return { kind: 'enqueued', tickAtMs, atMs, jobId: NEW_JOB };
+  if (overlap === 'skip') return { kind: 'skipped', tickAtMs, atMs, previousJobId: liveJobId };
+  return { kind: 'enqueued', tickAtMs, atMs, jobId: NEW_JOB, cancelledJobId: liveJobId };
+}
+
+function withJitter(job: NewJob, { queue, key, policy }: DueRecord, tickAtMs: number): NewJob {
+  if (policy.jitterMs === undefined) return job;
+  const spread = Number.parseInt(hash('sha256', JSON.stringify([queue, key, tickAtMs])).slice(0, 12), 16);
+  return { ...job, runAtMs: tickAtMs + (spread % policy.jitterMs) };
+}

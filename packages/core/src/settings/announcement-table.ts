@@ -1,0 +1,70 @@
+import { type Entry, type EntryStore, type EntryWrite, StoreFullError } from '@holdfast/contract';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { readPrefix } from '../runtime/read-entries.js';
+import type { Announcement, Announcements } from './announcements.js';
+
+const NAMESPACE = 'holdfast.announcements';
+export const RENEWAL_MS = 10_000;
+const KEPT_MS = 3 * RENEWAL_MS;
+
+/** The announcements of the other processes. */
+export interface OtherAnnouncements extends Announcements {
+  readonly nowMs: number;
+  /** The deletions of `ended`. They conflict if one was renewed after all. */
+  readonly deletions: readonly EntryWrite[];
+}
+
+/** Stores one process's announcement as an entry, whose due time is its expiry. */
+export class AnnouncementTable {
+  readonly #store: EntryStore;
+  readonly #id: string;
+  #readAtMs: number | undefined;
+  #wasFull = false;
+
+  constructor(store: EntryStore, id: string) {
+    this.#store = store;
+    this.#id = id;
+  }
+
+  /** After an outage or a full disk no process counts as ended at first, because the others could not renew either. */
+  async readOthers(): Promise<OtherAnnouncements> {
+    const others: Entry[] = [];
+    let nowMs = 0;
+    for await (const page of readPrefix(this.#store, NAMESPACE, '')) {
+      others.push(...page.entries.filter(({ key }) => key !== this.#id));
+      nowMs = page.nowMs;
+    }
+    const wasInterrupted = this.#wasFull || Math.abs(nowMs - (this.#readAtMs ?? nowMs)) >= KEPT_MS - RENEWAL_MS;
+    this.#readAtMs = nowMs;
+    // An expiry that is too far ahead was written before the clock was set back.
+    const isRunning = ({ dueAtMs = 0 }: Entry): boolean =>
+      wasInterrupted || (dueAtMs > nowMs && dueAtMs <= nowMs + 2 * KEPT_MS);
+    const ended = others.filter((entry) => !isRunning(entry));
+    const deletions = ended.map(({ key, version }) => ({ namespace: NAMESPACE, key, value: null, ifVersion: version }));
+    return { running: others.filter(isRunning).map(decode), ended: ended.map(decode), nowMs, deletions };
+  }
+
+  /** Tolerates a full disk, which must not keep the application from starting. */
+  async renew({ id, ...announcement }: Announcement, nowMs: number): Promise<void> {
+    const write = { namespace: NAMESPACE, key: id, value: JSON.stringify(announcement) };
+    try {
+      await this.#store.commit({ writes: [{ ...write, dueAtMs: Math.ceil(nowMs) + KEPT_MS }] });
+      this.#wasFull = false;
+    } catch (error) {
+      if (!(error instanceof StoreFullError)) throw error;
+      this.#wasFull = true;
+    }
+  }
+
+  async withdraw(): Promise<void> {
+    await this.#store.commit({ writes: [{ namespace: NAMESPACE, key: this.#id, value: null }] });
+  }
+
+  async deleteEnded({ deletions }: OtherAnnouncements): Promise<void> {
+    if (deletions.length > 0) await this.#store.commit({ writes: deletions.slice(0, STORE_LIMITS.entriesMax) });
+  }
+}
+
+function decode({ key, value }: Entry): Announcement {
+  return { ...(JSON.parse(value) as Omit<Announcement, 'id'>), id: key };
+}

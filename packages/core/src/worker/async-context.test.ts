@@ -1,0 +1,44 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { once } from 'node:events';
+import { memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
+import { expect, it, onTestFinished } from 'vitest';
+import { Queue } from '../producer/queue.js';
+import type { Handler } from './handler.js';
+import { Worker } from './start-worker.js';
+
+const tenant = new AsyncLocalStorage<string>();
+
+function start(handler: Handler<never>) {
+  const clock = new VirtualClock();
+  const store = memoryStore({ clock, random: new SeededRandom(1) });
+  const options = { store, clock, handler, queue: 'mail', name: 'tester', concurrency: 3 };
+  const worker = tenant.run('starter', () => new Worker(options).start());
+  onTestFinished(() => worker.close());
+  return { store, worker, queue: new Queue('mail', { store }) };
+}
+
+it('no handler or listener inherits the context of another, or of the code that started the worker', async () => {
+  const inherited: unknown[] = [];
+  const enter = (name: string) => {
+    inherited.push(tenant.getStore());
+    tenant.enterWith(name);
+  };
+  const { queue, worker } = start(({ id }) => enter(id));
+  for (const name of ['first', 'second']) worker.on('completed', () => enter(name));
+  await tenant.run('request', () => queue.enqueueMany(Array(5).fill({ name: 'send', payload: null })));
+  await settled();
+  expect(inherited).toEqual(Array(15).fill(undefined));
+});
+
+it('an abort listener does not run in the context of the code that cancelled the job', async () => {
+  const inherited: unknown[] = [];
+  const { queue, store } = start(async (_, { signal }) => {
+    signal.addEventListener('abort', () => inherited.push(tenant.getStore()));
+    await once(signal, 'abort');
+  });
+  const { id } = await queue.enqueue('send', null);
+  await settled();
+  await tenant.run('request', () => store.cancel({ ids: [id] }, { actor: 'ada' }));
+  await settled();
+  expect(inherited).toEqual([undefined]);
+});

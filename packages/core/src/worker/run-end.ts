@@ -1,0 +1,100 @@
+import { type Clock, HoldfastError, type LeasedJob, ResultLostError, type SettleResult } from '@holdfast/contract';
+import type { Emitter } from '../runtime/emitter.js';
+import type { ResultRecorder } from '../schedules/result-recorder.js';
+import type { CancelledRuns } from './cancelled-runs.js';
+import type { Outcome } from './outcome.js';
+import type { RunningJob } from './running-job.js';
+import type { SettleListener } from './settle-batch.js';
+import type { WorkerEvents, WorkerStep } from './worker-events.js';
+
+/** The parts of the worker that RunEnd uses. */
+export interface EndParts {
+  readonly clock: Clock;
+  readonly cancelledRuns: CancelledRuns;
+  readonly events: Emitter<WorkerEvents>;
+  readonly scheduleResults: ResultRecorder | undefined;
+  readonly reportError: (error: unknown, during: WorkerStep, job: LeasedJob) => void;
+  /** Called if the store accepted the outcome. `runMs` excludes the wait for that. */
+  readonly onAccepted: (job: LeasedJob, outcome: Outcome, runMs: number) => void;
+  /** Called when the outcome is stored, or when the worker has given up on storing it. */
+  readonly onEnded: (run: RunningJob) => void;
+}
+
+/** Receives the store's response to an attempt's outcome, and emits the matching worker event. */
+export class RunEnd implements SettleListener {
+  readonly #run: RunningJob;
+  readonly #outcome: Outcome;
+  readonly #parts: EndParts;
+  readonly #runMs: number;
+
+  constructor(run: RunningJob, outcome: Outcome, parts: EndParts) {
+    this.#run = run;
+    this.#outcome = outcome;
+    this.#parts = parts;
+    this.#runMs = parts.clock.monotonicMs() - run.startedAtMs;
+  }
+
+  onResult(result: SettleResult): void {
+    const run = this.#run;
+    const outcome = this.#outcome;
+    const { cancelledRuns, clock, onAccepted, onEnded, reportError } = this.#parts;
+    if (result === 'cancelled' && outcome.kind !== 'cancelled') cancelledRuns.recordEarlyEnd(run, outcome, clock);
+    if (result === 'postponed') reportError(postponedError(run.leased), 'settle', run.leased);
+    const isResultLost = result === 'okWithoutResult';
+    if (isResultLost) reportError(new ResultLostError(run.leased.id, 'diskFull'), 'result', run.leased);
+    if (result === 'ok' || isResultLost) onAccepted(run.leased, outcome, this.#runMs);
+    report(run.leased, outcome, isResultLost ? 'ok' : result, clock.monotonicMs() - run.startedAtMs, this.#parts);
+    onEnded(run);
+  }
+
+  onError(error: unknown): void {
+    this.#parts.reportError(error, 'settle', this.#run.leased);
+    this.#parts.onEnded(this.#run);
+  }
+}
+
+function postponedError({ id }: LeasedJob): HoldfastError {
+  return new HoldfastError(
+    'STORE_FULL',
+    'rejected',
+    `The disk is too full for the result of job ${id}, which its flow needs. Free some space, and the job runs ` +
+      'again. This attempt is not counted.',
+  );
+}
+
+function report(
+  job: LeasedJob,
+  outcome: Outcome,
+  result: SettleResult,
+  durationMs: number,
+  { events, scheduleResults }: EndParts,
+): void {
+  if (result !== 'ok') {
+    // If a handler's cancel is retried after a lost response, the store reports the job as already cancelled.
+    if (result === 'cancelled')
+      events.emit('cancelled', { job, by: outcome.kind === 'cancelled' ? 'handler' : 'operator' });
+    else if (result === 'postponed') events.emit('released', { job });
+    else events.emit('stale', { job, outcome: outcome.kind, answer: result });
+    return;
+  }
+  switch (outcome.kind) {
+    case 'completed':
+      scheduleResults?.add(job, 'completed');
+      events.emit('completed', { job, durationMs });
+      break;
+    case 'cancelled':
+      scheduleResults?.add(job, 'cancelled');
+      events.emit('cancelled', { job, by: 'handler' });
+      break;
+    case 'released': {
+      const { hold, delayMs = hold?.forMs } = outcome;
+      events.emit('released', { job, ...(delayMs !== undefined && { delayMs }), ...(hold && { hold }) });
+      break;
+    }
+    case 'failed': {
+      const last = outcome.next === 'dead' || (job.maxAttempts !== null && job.attempt >= job.maxAttempts);
+      if (last) scheduleResults?.add(job, 'dead');
+      events.emit(last ? 'dead' : 'failed', { job, durationMs, error: outcome.thrown });
+    }
+  }
+}

@@ -1,0 +1,156 @@
+import {
+  type InvalidArgumentError,
+  InvalidPayloadError,
+  type LeasedJob,
+  type Payload,
+  PayloadUnsupportedError,
+} from '@holdfast/contract';
+import { invalidArgument, payloadProblem, tooLarge } from '@holdfast/contract/internal';
+import { SCHEDULE_HEADER, STORE_LIMITS, scheduleOfHeaders } from '@holdfast/contract/rules';
+import type { PayloadCodec } from '../codecs/payload-codec.js';
+import { type AnySchemas, checkPayload, schemaOf } from '../codecs/schemas.js';
+import { encodeWithin, OVERSIZE_FACTOR, OVERSIZED } from '../codecs/size-limit.js';
+import type { Writable } from '../foundation/writable.js';
+import type { ContextRunner } from '../runtime/context-runner.js';
+import type { FlowHandler, Job } from './handler.js';
+import type { JobNotes } from './job-notes.js';
+import type { LeaseRenewer } from './lease-renewer.js';
+import { type Backoffs, namedDelay } from './named-backoff.js';
+import { LostResult, type Outcome, outcomeOfThrow, type Timeout } from './outcome.js';
+import type { RerunThrottle } from './rerun-throttle.js';
+import { type EndParts, RunEnd } from './run-end.js';
+import type { Runaways } from './runaways.js';
+import type { RunningJob } from './running-job.js';
+import type { Settlement } from './settlement.js';
+
+/** The parts of the worker that an attempt uses. */
+export interface RunParts extends EndParts {
+  readonly codec: PayloadCodec;
+  readonly schemas: AnySchemas | undefined;
+  readonly leases: LeaseRenewer;
+  readonly notes: JobNotes;
+  readonly settlement: Settlement;
+  readonly handlerOf: (name: string) => FlowHandler;
+  readonly runInContext: ContextRunner;
+  /** Applies to jobs without their own `timeoutMs`. Infinity means no limit. */
+  readonly timeoutMs: number;
+  readonly runaways: Runaways;
+  readonly backoffs: Backoffs;
+  readonly throttle: RerunThrottle;
+  /** Called when the handler has finished. The outcome may not be stored yet. */
+  readonly onHandled: (run: RunningJob, outcome: Outcome) => void;
+}
+
+/** Runs one attempt and sends its outcome to the store. RunEnd handles the store's response. Never throws. */
+export async function runJob(run: RunningJob, parts: RunParts): Promise<void> {
+  try {
+    parts.leases.watch();
+    const timeout = { job: run.leased, timeoutMs: run.leased.timeoutMs ?? parts.timeoutMs };
+    const working = work(run, timeout, parts);
+    run.work = working;
+    const isBounded = Number.isFinite(timeout.timeoutMs);
+    const ending = await (isBounded ? parts.runaways.enforceTimeout(run, timeout, working) : working);
+    const requested = run.leased.backoffName === undefined ? ending : withNamedDelay(run.leased, ending, parts);
+    const outcome = parts.throttle.apply(run.leased, requested, run.startedAtMs);
+    const ours = run.beginEnding();
+    parts.onHandled(run, outcome);
+    if (!ours) return parts.onEnded(run);
+    // Notes go first, because the store discards them once the lease has ended.
+    if (run.hasNotes) await parts.notes.flush([run]);
+    parts.settlement.settle(run.leased, outcome, new RunEnd(run, outcome, parts));
+  } catch (error) {
+    parts.reportError(error, 'settle', run.leased);
+    parts.onEnded(run);
+  }
+}
+
+/** Applies the job's named backoff function. If that fails, the error is reported and the store computes the delay. */
+function withNamedDelay(job: LeasedJob, outcome: Outcome, parts: RunParts): Outcome {
+  if (outcome.kind !== 'failed' || outcome.next !== 'backoff') return outcome;
+  try {
+    return { ...outcome, next: namedDelay(job, outcome.thrown, parts.backoffs) };
+  } catch (error) {
+    parts.reportError(error, 'backoff', job);
+    return outcome;
+  }
+}
+
+async function work(run: RunningJob, timeout: Timeout, parts: RunParts): Promise<Outcome> {
+  const { leased } = run;
+  let job: Job;
+  try {
+    job = toJob(leased, parts.codec.decode(leased.payload));
+  } catch (thrown) {
+    // A retry would fail to decode the same bytes.
+    return { kind: 'failed', thrown, next: 'dead' };
+  }
+  try {
+    const schema = schemaOf(parts.schemas, leased.name);
+    if (schema !== undefined)
+      job = { ...job, payload: await checkPayload(schema, leased.name, job.payload, 'payload') };
+  } catch (thrown) {
+    // An invalid payload stays invalid. An error in the schema itself may be temporary.
+    return { kind: 'failed', thrown, next: thrown instanceof InvalidPayloadError ? 'dead' : 'backoff' };
+  }
+  try {
+    if (run.flowReads?.needsPreparation) await run.flowReads.prepare(run.log);
+    // The attempt may have been aborted while waiting above, and the job may be running elsewhere.
+    if (run.aborted !== undefined) throw run.aborted;
+    const returned = await parts.runInContext(() => parts.handlerOf(leased.name)(job, run));
+    return returned === undefined ? { kind: 'completed' } : complete(leased, returned, parts);
+  } catch (thrown) {
+    return outcomeOfThrow(thrown, run.aborted, timeout);
+  }
+}
+
+/** The handler succeeded, so a result that cannot be stored is reported as an error but does not cause a retry. */
+function complete(leased: LeasedJob, returned: unknown, parts: RunParts): Outcome {
+  try {
+    if (returned instanceof LostResult) throw new PayloadUnsupportedError('result', returned.why.replace(/\.$/, ''));
+    const bytesMax = STORE_LIMITS.resultBytesMax;
+    // An isolated handler's result may already have been found too large.
+    const result = returned === OVERSIZED ? OVERSIZED : encodeWithin(parts.codec, returned, 'result', bytesMax);
+    if (result === OVERSIZED) throw resultTooLarge(`more than ${OVERSIZE_FACTOR * bytesMax}`);
+    checkResult(result);
+    // Copy the bytes: the ack is batched, and the codec may reuse or detach its buffer in the meantime.
+    return { kind: 'completed', result: typeof result === 'string' ? result : new Uint8Array(result) };
+  } catch (error) {
+    parts.reportError(error, 'result', leased);
+    return { kind: 'completed', resultLost: true };
+  }
+}
+
+/** Checked here because one invalid result would make the store reject the acks of the whole batch. */
+function checkResult(result: Payload): void {
+  const problem = payloadProblem(result, Number.POSITIVE_INFINITY);
+  if (problem !== undefined) throw invalidArgument({ argument: 'result', path: 'The encoded result' }, problem);
+  if (result.length * 3 > STORE_LIMITS.resultBytesMax && Buffer.byteLength(result) > STORE_LIMITS.resultBytesMax) {
+    throw resultTooLarge(Buffer.byteLength(result));
+  }
+}
+
+function resultTooLarge(bytes: number | string): InvalidArgumentError {
+  return invalidArgument(
+    'result',
+    tooLarge(STORE_LIMITS.resultBytesMax, bytes),
+    'Store it elsewhere and return a reference.',
+  );
+}
+
+function toJob(leased: LeasedJob, payload: unknown): Job {
+  const { id, queue, name, priority, attempt, maxAttempts, enqueuedAtMs, timeoutMs, headers, group } = leased;
+  const job: Writable<Job> = { id, queue, name, payload, priority, attempt, maxAttempts, enqueuedAtMs };
+  // A spread would be slow: see `jobWith`.
+  if (timeoutMs !== undefined) job.timeoutMs = timeoutMs;
+  if (group !== undefined) job.group = group;
+  if (headers === undefined) return job;
+  const schedule = scheduleOfHeaders(headers);
+  if (schedule === undefined) job.headers = headers;
+  else {
+    // Removed, so that a handler that forwards its headers does not mark other jobs as scheduled.
+    const { [SCHEDULE_HEADER]: _, ...own } = headers;
+    job.schedule = schedule;
+    if (Object.keys(own).length > 0) job.headers = own;
+  }
+  return job;
+}

@@ -1,0 +1,170 @@
+import { type AbortReason, JobAbortedError, type LeasedJob } from '@holdfast/contract';
+import { flowMethods, type MemberReads, NO_FLOW } from '../flows/flow-context.js';
+import { type ContextRunner, runInCurrentContext } from '../runtime/context-runner.js';
+import type { FlowContext } from './handler.js';
+import type { Outcome } from './outcome.js';
+
+/** Implemented by LeaseRenewer. */
+interface Leases {
+  extend(run: RunningJob, leaseMs?: number): Promise<void>;
+}
+
+/** Implemented by JobNotes. */
+interface Notes {
+  progress(run: RunningJob, value: unknown): void;
+  log(run: RunningJob, line: string): void;
+  countDroppedLines(run: RunningJob, count: number): void;
+  rejectProgress(run: RunningJob, error: unknown): void;
+}
+
+/**
+ * One attempt of a leased job. It is the context that the handler receives, and it decides whether this worker may
+ * still settle the attempt. The state goes from `working` to `ending` when the handler finishes, or to `gone` if the
+ * lease is lost or the job is released first.
+ */
+export class RunningJob implements FlowContext {
+  readonly leased: LeasedJob;
+  readonly worker: string;
+  /** Monotonic time. */
+  readonly startedAtMs: number;
+  /** The last known end of the lease, in monotonic time. */
+  leaseEndsAtMs: number;
+  /** The monotonic time until which the handler asked to keep the lease. */
+  keptUntilMs = Number.NEGATIVE_INFINITY;
+  /** The position in the RunList, which maintains it. */
+  index = -1;
+  #state: 'working' | 'ending' | 'gone' = 'working';
+  #aborted: JobAbortedError | undefined;
+  /** Created lazily, because most handlers never read `signal`. */
+  #controller: AbortController | undefined;
+  /** Whether the handler has reported progress or logged a line. */
+  hasNotes = false;
+  /** The handler's outcome, which is available even after the attempt was abandoned. Never rejects. */
+  work: Promise<Outcome> | undefined;
+  /** Present if the job belongs to a flow or a batch. */
+  flowReads: MemberReads | undefined;
+  readonly #leases: Leases;
+  readonly #notes: Notes;
+  readonly #runInContext: ContextRunner;
+
+  constructor(
+    leased: LeasedJob,
+    worker: string,
+    leases: Leases,
+    notes: Notes,
+    nowMs: number,
+    runInContext = runInCurrentContext,
+  ) {
+    this.leased = leased;
+    this.worker = worker;
+    this.startedAtMs = nowMs;
+    this.leaseEndsAtMs = nowMs + leased.leaseMs;
+    this.#leases = leases;
+    this.#notes = notes;
+    this.#runInContext = runInContext;
+  }
+
+  get token(): string {
+    return this.leased.token;
+  }
+
+  get attempt(): number {
+    return this.leased.attempt;
+  }
+
+  get signal(): AbortSignal {
+    if (this.#controller === undefined) {
+      this.#controller = new AbortController();
+      if (this.#aborted !== undefined) this.#controller.abort(this.#aborted);
+    }
+    return this.#controller.signal;
+  }
+
+  get aborted(): JobAbortedError | undefined {
+    return this.#aborted;
+  }
+
+  get working(): boolean {
+    return this.#state === 'working';
+  }
+
+  /** True until the worker learns otherwise. */
+  get holdsLease(): boolean {
+    return this.#state !== 'gone';
+  }
+
+  // The methods of the context are getters that return bound functions, so that handlers can destructure them.
+  get extend(): FlowContext['extend'] {
+    return async (leaseMs) => {
+      await this.#leases.extend(this, leaseMs);
+      if (!this.working && this.#aborted !== undefined) throw this.#aborted;
+    };
+  }
+
+  get progress(): FlowContext['progress'] {
+    return (value) => this.#notes.progress(this, value);
+  }
+
+  get log(): FlowContext['log'] {
+    return (line) => this.#notes.log(this, line);
+  }
+
+  get flow(): FlowContext['flow'] {
+    return this.flowReads?.flow;
+  }
+
+  get dependencies(): FlowContext['dependencies'] {
+    return flowMethods(this.flowReads ?? NO_FLOW).dependencies;
+  }
+
+  get eachDependency(): FlowContext['eachDependency'] {
+    return flowMethods(this.flowReads ?? NO_FLOW).eachDependency;
+  }
+
+  get batch(): FlowContext['batch'] {
+    return flowMethods(this.flowReads ?? NO_FLOW).batch;
+  }
+
+  /** Counts log lines that an isolated handler dropped before sending, because of the log limit. */
+  countDroppedLines(count: number): void {
+    this.#notes.countDroppedLines(this, count);
+  }
+
+  /** Reports a progress value that a handler in another thread or process could not encode. */
+  rejectProgress(error: unknown): void {
+    this.#notes.rejectProgress(this, error);
+  }
+
+  keepUntil(atMs: number): void {
+    this.keptUntilMs = Math.max(this.keptUntilMs, atMs);
+  }
+
+  /** Asks the handler to stop. Only the first reason is kept. */
+  abort(reason: AbortReason): void {
+    if (this.#aborted !== undefined || !this.working) return;
+    this.#aborted = new JobAbortedError(this.leased.id, reason);
+    // Abort listeners run synchronously, and the caller may be another job.
+    this.#runInContext(() => this.#controller?.abort(this.#aborted));
+  }
+
+  /** Marks the handler as finished. Returns false if this worker may no longer settle the attempt. */
+  beginEnding(): boolean {
+    if (!this.working) return false;
+    this.#state = 'ending';
+    return true;
+  }
+
+  /** Abandons the attempt while the handler is still running. Returns false if it had already ended. */
+  abandon(): boolean {
+    if (!this.working) return false;
+    this.#state = 'gone';
+    return true;
+  }
+
+  /** Aborts the handler and abandons the attempt. Returns false if it had already ended. */
+  loseLease(why: 'leaseLost' | 'cancelled'): boolean {
+    if (!this.working) return false;
+    this.abort(why);
+    return this.abandon();
+  }
+}

@@ -1,0 +1,43 @@
+import { hostname } from 'node:os';
+import { memoryStore } from '@holdfast/testing';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { Queue } from '../producer/queue.js';
+import { systemClock } from '../system/system-clock.js';
+import { systemRandom } from '../system/system-random.js';
+import { createWorker, startWorker } from './start-worker.js';
+
+it('names a worker after its host, process and queues, within the length limit', () => {
+  const store = memoryStore({ clock: systemClock, random: systemRandom });
+  const handler = () => undefined;
+  expect(createWorker({ store, queue: ['mail', 'fax'], handler }).name).toBe(`${hostname()}:${process.pid}/mail+fax`);
+  expect(Buffer.byteLength(createWorker({ store, queue: 'é'.repeat(50), handler }).name)).toBeLessThanOrEqual(100);
+  expect(createWorker({ store, queue: 'mail', handler, name: 'mine' }).name).toBe('mine');
+  // As with environment variables that are not set.
+  const unset: object = { name: undefined, clock: undefined };
+  expect(createWorker({ store, queue: 'mail', handler, ...unset }).name).toBe(`${hostname()}:${process.pid}/mail`);
+});
+
+it('starts a worker on the system clock', async () => {
+  const store = memoryStore({ clock: systemClock, random: systemRandom });
+  const queue = new Queue('mail', { store });
+  const worker = startWorker({ store, queue: 'mail', handlers: { send: (job) => job.payload } });
+  const completed = new Promise<string>((resolve) => worker.on('completed', ({ job }) => resolve(job.id)));
+  const { id } = await queue.enqueue('send', { to: 'ada' });
+  expect(await completed).toBe(id);
+  expect(await queue.job(id)).toMatchObject({ state: 'completed', result: { to: 'ada' } });
+  await worker.close();
+});
+
+it('warns once about each unknown option of a worker or a queue', () => {
+  const emitWarning = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  onTestFinished(() => emitWarning.mockRestore());
+  const store = memoryStore({ clock: systemClock, random: systemRandom });
+  for (const queue of ['mail', 'fax']) {
+    createWorker({ store, queue, handler: () => undefined, concurency: 5 });
+    new Queue(queue, { store, default: {} });
+  }
+  expect(emitWarning.mock.calls.map(([message]) => message)).toEqual([
+    'Unknown option "concurency" of a worker is ignored. Did you mean "concurrency"?',
+    'Unknown option "default" of new Queue() is ignored. Did you mean "defaults"?',
+  ]);
+});

@@ -1,0 +1,114 @@
+import { hostname } from 'node:os';
+import { InvalidArgumentError } from '@holdfast/contract';
+import { warnUnknownOptions } from '@holdfast/contract/internal';
+import { cutText, STORE_LIMITS } from '@holdfast/contract/rules';
+import { runInFreshContext } from '../isolation/async-context.js';
+import { callAwaited, stopWaitingForCaller } from '../isolation/awaited-listeners.js';
+import { type IsolationOptions, isolatedHandlers } from '../isolation/isolated-handlers.js';
+import type { JobMap } from '../producer/job-options.js';
+import { systemClock } from '../system/system-clock.js';
+import type { FlowHandlers, Handler } from './handler.js';
+import { Worker as BaseWorker } from './worker.js';
+import type { WorkerEvents } from './worker-events.js';
+import type { WorkerOptions } from './worker-options.js';
+
+/** Claims jobs and runs their handlers. Each attempt and listener starts in a fresh async context. */
+export class Worker<Jobs extends object = JobMap> extends BaseWorker<Jobs> {
+  /** @throws InvalidArgumentError if an option is invalid */
+  constructor(options: WorkerOptions<Jobs>) {
+    super(options, runInFreshContext);
+  }
+
+  override on<Name extends keyof WorkerEvents>(name: Name, listener: (event: WorkerEvents[Name]) => void): () => void {
+    // Closing waits for `dead` listeners, which may themselves close the worker.
+    return super.on(name, name === 'dead' ? (event) => callAwaited(this, () => listener(event)) : listener);
+  }
+
+  override close(options?: { readonly graceMs?: number }): Promise<void> {
+    stopWaitingForCaller(this);
+    return super.close(options);
+  }
+}
+
+export type StartWorkerOptions<Jobs extends object = JobMap> = Omit<WorkerOptions<Jobs>, 'clock' | 'name' | 'onClose'> &
+  Partial<Pick<WorkerOptions<Jobs>, 'clock' | 'name'>> &
+  IsolationOptions & {
+    /**
+     * Wraps the handler that forwards jobs to the thread or process of `file`, for example to add tracing. Called once.
+     */
+    readonly wrapIsolated?: (handler: Handler) => Handler;
+  };
+
+const OPTIONS: Record<keyof (StartWorkerOptions & WorkerOptions), true> = {
+  store: true,
+  queue: true,
+  handlers: true,
+  handler: true,
+  concurrency: true,
+  leaseMs: true,
+  timeoutMs: true,
+  backoffs: true,
+  graceMs: true,
+  name: true,
+  codec: true,
+  schemas: true,
+  scheduler: true,
+  coordinator: true,
+  reportDeaths: true,
+  clock: true,
+  onClose: true,
+  isolation: true,
+  file: true,
+  names: true,
+  wrapIsolated: true,
+};
+
+/**
+ * Creates a worker without starting it. By default it uses the system clock and is named `host:pid/queue`.
+ * @throws InvalidArgumentError if an option is invalid
+ */
+export function createWorker<Jobs extends object = JobMap>(options: StartWorkerOptions<Jobs>): Worker<Jobs> {
+  warnUnknownOptions('a worker', options, Object.keys(OPTIONS));
+  const { isolation, file, names, wrapIsolated, clock = systemClock, name, ...rest } = options;
+  const queues = [options.queue].flat().join('+');
+  const resolved = { ...rest, clock, name: name ?? defaultName(queues) };
+  const isolated = isolatedHandlers({ isolation, file, names }, resolved.clock, resolved.codec);
+  if (isolated === undefined) return new Worker<Jobs>(resolved);
+  const { onClose } = isolated;
+  const handler = wrapIsolated?.(unlessAborted(isolated.handler)) ?? isolated.handler;
+  if (names === undefined && resolved.handler !== undefined) {
+    throw new InvalidArgumentError(
+      'handler',
+      'handler and file are both set. Remove handler, or set names to the jobs that the file handles.',
+    );
+  }
+  const fileHandlers = Object.fromEntries((names ?? []).map((name) => [name, handler]));
+  const handlers = { ...resolved.handlers, ...fileHandlers } as FlowHandlers<Jobs>;
+  return new Worker<Jobs>({ ...resolved, onClose, handlers, ...(names === undefined ? { handler } : {}) });
+}
+
+/**
+ * Creates a worker and starts it. Listeners that you add synchronously afterwards miss no events.
+ * @throws InvalidArgumentError if an option is invalid
+ * @example
+ * const worker = startWorker({ store, queue: 'mail', handlers: { send: (job) => sendMail(job.payload) } });
+ * process.once('SIGTERM', () => worker.close());
+ */
+export function startWorker<Jobs extends object = JobMap>(options: StartWorkerOptions<Jobs>): Worker<Jobs> {
+  return createWorker(options).start();
+}
+
+/**
+ * A wrapper may delay the call. This check prevents starting an isolate after the attempt has ended or the worker has
+ * closed.
+ */
+function unlessAborted(handler: Handler): Handler {
+  return async (job, context) => {
+    context.signal.throwIfAborted();
+    return handler(job, context);
+  };
+}
+
+function defaultName(queues: string): string {
+  return cutText(`${hostname()}:${process.pid}/${queues}`, STORE_LIMITS.workerNameBytesMax);
+}

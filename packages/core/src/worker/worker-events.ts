@@ -1,0 +1,64 @@
+import type { Hold, LeasedJob, SettleResult } from '@holdfast/contract';
+import type { Outcome } from './outcome.js';
+
+/** A job as worker events describe it: everything except the payload. */
+export type JobFacts = Omit<LeasedJob, 'payload'>;
+
+/**
+ * The events of a worker. Events about a job's state are emitted after the store has recorded it. Listeners are called
+ * in order and never delay a job.
+ */
+export interface WorkerEvents {
+  /** The handler returned and the job is completed. */
+  completed: { readonly job: JobFacts; readonly durationMs: number };
+  /** A handler reported progress. Emitted with the latest value, about every 250 ms at most. */
+  progress: { readonly job: JobFacts; readonly progress: unknown };
+  /** An attempt failed and the job will be retried. `error` is what the handler threw. */
+  failed: { readonly job: JobFacts; readonly durationMs: number; readonly error: unknown };
+  /** The last attempt failed, the error was unrecoverable, or the job died outside a handler. */
+  dead: {
+    readonly job: JobFacts;
+    readonly durationMs: number;
+    readonly error: unknown;
+    /**
+     * Set if the job died without a handler's failure, for example in a crash or because a dependency did. One worker
+     * that handles the job emits this at least once, possibly much later. `error` is an `Error` whose `name` is the
+     * cause. There is no lease, so `job.token` is empty, and `job.leaseMs` and `durationMs` are 0.
+     */
+    readonly outsideHandler?: true;
+  };
+  /**
+   * The job was released without counting the attempt, because the worker is closing or the handler asked to wait
+   * for `delayMs`. `hold` is present if it threw `RateLimited`, and absent if it threw `Snooze`.
+   */
+  released: { readonly job: JobFacts; readonly delayMs?: number; readonly hold?: Hold };
+  /** The job was cancelled. If an operator cancelled it, the signal is aborted but the handler may still be running. */
+  cancelled: { readonly job: JobFacts; readonly by: 'handler' | 'operator' };
+  /** The attempt timed out but its handler is still running. Its slot has been freed. */
+  runaway: { readonly job: JobFacts; readonly timeoutMs: number };
+  /** A runaway handler has finished. */
+  runawayEnded: { readonly job: JobFacts; readonly durationMs: number };
+  /** The lease ended while the handler was running. The signal is aborted and the result will be discarded. */
+  leaseLost: { readonly job: JobFacts };
+  /**
+   * The event loop was blocked, or the process was suspended, for at least `blockedMs`. Emitted afterwards, if that is
+   * a third of `leaseMs` or more. The log store does not expire leases during such a pause. `job` is present if exactly
+   * one job is still running.
+   */
+  blocked: { readonly blockedMs: number; readonly job?: JobFacts };
+  /**
+   * The store rejected an attempt's outcome because the lease had already ended. The job will run again, or already
+   * has.
+   */
+  stale: { readonly job: JobFacts; readonly outcome: Outcome['kind']; readonly answer: SettleResult };
+  /** An error that is not a job failure, such as a store outage. The worker continues unless the store is closed. */
+  error: { readonly error: unknown; readonly during: WorkerStep; readonly job?: JobFacts };
+}
+
+/**
+ * What the worker was doing when an `error` event occurred. With `result`, the return value could not be stored and the
+ * job completed without it. With `note`, progress or log lines were lost. With `backoff`, the job's named backoff
+ * function is missing or failed, and exponential backoff is used. With `schedule`, due ticks could not be handled.
+ * With `flow`, flows could not be advanced.
+ */
+export type WorkerStep = 'claim' | 'settle' | 'extend' | 'result' | 'note' | 'backoff' | 'schedule' | 'flow';

@@ -1,0 +1,227 @@
+import {
+  type Clock,
+  type EntryStore,
+  InvalidArgumentError,
+  type JobStore,
+  type LimitStore,
+  type WorkerName,
+} from '@holdfast/contract';
+import { checkBoolean } from '@holdfast/contract/internal';
+import { checkInteger, checkKeys, checkText, STORE_LIMITS } from '@holdfast/contract/rules';
+import { defaultCodec } from '../codecs/default-codec.js';
+import { checkCodec, type PayloadCodec } from '../codecs/payload-codec.js';
+import { type AnySchemas, checkSchemas, type OutputSchemas } from '../codecs/schemas.js';
+import type { JobMap } from '../producer/job-options.js';
+import { checkedStore } from '../runtime/checked-store.js';
+import type { FlowHandler, FlowHandlers } from './handler.js';
+import type { Backoffs } from './named-backoff.js';
+
+/** The store methods that a worker uses. */
+export type WorkerStore = Pick<
+  JobStore,
+  'capabilities' | 'claim' | 'ack' | 'fail' | 'release' | 'extend' | 'note' | 'onLeasesCancelled'
+> &
+  Partial<Pick<JobStore, 'health' | 'job' | 'waitForEnd' | keyof EntryStore | keyof LimitStore>>;
+
+export interface WorkerOptions<Jobs extends object = JobMap> {
+  /** An open store. Closing the worker does not close it. */
+  readonly store: WorkerStore;
+  /** The name of the queue to process, or several names. */
+  readonly queue: string | readonly string[];
+  /** Handlers by job name. Unless `handler` is also set, jobs with other names are left for other workers. */
+  readonly handlers?: FlowHandlers<Jobs>;
+  /** The handler for all job names that are not in `handlers`. */
+  readonly handler?: FlowHandler<never>;
+  /** Maximum number of jobs that this worker runs at the same time. Default: 10. */
+  readonly concurrency?: number;
+  /**
+   * Lease duration in milliseconds, from 100 to 86,400,000. The worker renews leases automatically, so this is how long
+   * a job stays blocked after its worker dies. Default: 30,000.
+   */
+  readonly leaseMs?: number;
+  /**
+   * Time limit for each attempt in milliseconds, unless the job sets its own. When it passes, the signal is aborted
+   * with the reason `timeout`. If the handler is still running 500 ms later, the attempt fails with `JobTimeoutError`
+   * and its slot is freed. Default: no limit.
+   */
+  readonly timeoutMs?: number;
+  /** Custom backoff functions, for jobs with `backoff: { kind: 'named', name }`. */
+  readonly backoffs?: Backoffs;
+  /** How long `close` waits for running handlers before it aborts their signals, in milliseconds. Default: 10,000. */
+  readonly graceMs?: number;
+  /**
+   * Identifies this worker in the dashboard and in job history. At most 100 bytes. `createWorker` and `startWorker`
+   * default to `host:pid/queue`.
+   */
+  readonly name: WorkerName;
+  /** Decodes payloads and encodes results. It must match the queue's codec. Default: `defaultCodec`. */
+  readonly codec?: PayloadCodec;
+  /**
+   * Standard Schema validators by job name. Handlers receive the schema's output. A job with an invalid payload is dead
+   * without retries.
+   */
+  readonly schemas?: OutputSchemas<Jobs>;
+  /**
+   * Whether this process handles the ticks of the store's schedules while the worker runs. All workers of a store share
+   * one scheduler. Default: true.
+   */
+  readonly scheduler?: boolean;
+  /**
+   * Whether this process advances the store's flows and batches while the worker runs. All workers of a store share one
+   * coordinator. Default: true.
+   */
+  readonly coordinator?: boolean;
+  /** Whether to emit `dead` for jobs that died outside a handler, or leave that to other workers. Default: true. */
+  readonly reportDeaths?: boolean;
+  /** The source of time and timers. `createWorker` and `startWorker` default to the system clock. */
+  readonly clock: Clock;
+  /** Called during `close` to release resources such as isolates. It is awaited for at most 500 ms. */
+  readonly onClose?: () => Promise<void>;
+}
+
+/** Validated worker options, with defaults applied. */
+export interface WorkerPlan {
+  readonly store: WorkerStore;
+  /** Frozen, like `names`, so that a store need not read the list again for each claim. */
+  readonly queues: readonly string[];
+  /** `undefined` means all names. */
+  readonly names: readonly string[] | undefined;
+  readonly handlerOf: (name: string) => FlowHandler;
+  readonly concurrency: number;
+  /** Whether two claims and two settle calls of each kind may be pending at once. See `usesParallelClaims`. */
+  readonly parallelClaims: boolean;
+  readonly leaseMs: number;
+  /** Infinity means no limit. */
+  readonly timeoutMs: number;
+  readonly backoffs: Backoffs;
+  readonly graceMs: number;
+  readonly name: WorkerName;
+  readonly codec: PayloadCodec;
+  readonly schemas: AnySchemas | undefined;
+  readonly clock: Clock;
+  readonly runsScheduler: boolean;
+  readonly runsCoordinator: boolean;
+  readonly reportsDeaths: boolean;
+  readonly onClose: () => Promise<void>;
+}
+
+/**
+ * Below this concurrency, the store's thread would serve both half-sized claims in the same turn, so nothing would
+ * overlap.
+ */
+const PARALLEL_CLAIMS_FROM = 64;
+
+/** @throws InvalidArgumentError if an option is invalid */
+export function planWorker<Jobs extends object>(options: WorkerOptions<Jobs>): WorkerPlan {
+  const queues = checkedQueues(options.queue);
+  checkText('name', options.name, STORE_LIMITS.workerNameBytesMax);
+  const store = checkedStore(options.store, 'claim');
+  const { codec = defaultCodec, graceMs = 10_000, scheduler = true, coordinator = true, reportDeaths = true } = options;
+  for (const [option, value] of Object.entries({ scheduler, coordinator, reportDeaths })) {
+    checkBoolean(option, value);
+  }
+  checkCodec(codec);
+  const schemas = options.schemas as AnySchemas | undefined;
+  checkSchemas(schemas);
+  const run = checkedRun(options);
+  return {
+    ...planHandlers(options),
+    queues,
+    store,
+    name: options.name,
+    codec,
+    schemas,
+    clock: options.clock,
+    runsScheduler: scheduler && store.capabilities.readOnly === undefined,
+    runsCoordinator: coordinator && store.capabilities.readOnly === undefined,
+    reportsDeaths: reportDeaths && store.capabilities.readOnly === undefined,
+    onClose: options.onClose ?? (async () => {}),
+    ...run,
+    parallelClaims: usesParallelClaims(store, run.concurrency),
+    graceMs: checkedGrace(graceMs),
+  };
+}
+
+/**
+ * Validates the options that control how jobs run, and applies their defaults. Exported for callers that create the
+ * worker later.
+ * @throws InvalidArgumentError if an option is invalid
+ */
+export function checkedRun(
+  options: Pick<WorkerOptions, 'concurrency' | 'leaseMs' | 'timeoutMs' | 'backoffs'>,
+): Pick<WorkerPlan, 'concurrency' | 'leaseMs' | 'timeoutMs' | 'backoffs'> {
+  const { concurrency = 10, leaseMs = 30_000, timeoutMs, backoffs = {} } = options;
+  return {
+    concurrency: checkedInteger('concurrency', concurrency, 1, STORE_LIMITS.claimJobsMax),
+    leaseMs: checkedInteger('leaseMs', leaseMs, STORE_LIMITS.leaseMsMin, STORE_LIMITS.leaseMsMax),
+    timeoutMs:
+      timeoutMs === undefined
+        ? Number.POSITIVE_INFINITY
+        : checkedInteger('timeoutMs', timeoutMs, 1, STORE_LIMITS.timeoutMsMax),
+    backoffs: checkedBackoffs(backoffs),
+  };
+}
+
+/**
+ * The log store runs on its own thread. With one call at a time, the two threads would take turns sleeping; with two
+ * they work in parallel. In a database each call is a transaction, and two small ones cost more than one large one.
+ */
+function usesParallelClaims(store: WorkerStore, concurrency: number): boolean {
+  return store.capabilities.kind === 'log' && concurrency >= PARALLEL_CLAIMS_FROM;
+}
+
+/** @throws InvalidArgumentError */
+export function checkedGrace(graceMs: number): number {
+  return checkedInteger('graceMs', graceMs, 0, STORE_LIMITS.leaseMsMax);
+}
+
+function checkedBackoffs(backoffs: Backoffs): Backoffs {
+  checkKeys('backoffs', backoffs);
+  for (const [name, wait] of Object.entries(backoffs)) {
+    checkText('a key of backoffs', name, STORE_LIMITS.backoffNameBytesMax);
+    if (typeof wait !== 'function') throw new InvalidArgumentError(`backoffs.${name}`, wait, 'a function');
+  }
+  return backoffs;
+}
+
+/** Fails early, because the store would otherwise reject an invalid name on every claim. */
+function checkedQueues(given: string | readonly string[]): readonly string[] {
+  const queues = [given].flat();
+  if (queues.length === 0) throw new InvalidArgumentError('queue', given, 'a name or a non-empty array of names');
+  for (const queue of queues) checkText('queue', queue, STORE_LIMITS.queueNameBytesMax);
+  return Object.freeze(queues);
+}
+
+function planHandlers<Jobs extends object>(options: WorkerOptions<Jobs>): Pick<WorkerPlan, 'names' | 'handlerOf'> {
+  const byName = new Map(Object.entries(options.handlers ?? {}) as [string, FlowHandler][]);
+  for (const [name, handler] of byName) {
+    checkText('a key of handlers', name, STORE_LIMITS.jobNameBytesMax);
+    checkHandler(`handlers.${name}`, handler);
+  }
+  const fallback = options.handler as FlowHandler | undefined;
+  if (fallback !== undefined) checkHandler('handler', fallback);
+  if (byName.size === 0 && fallback === undefined) {
+    throw new InvalidArgumentError('handlers', 'handlers is empty. Add a handler, or set the handler option.');
+  }
+  return {
+    names: fallback === undefined ? Object.freeze([...byName.keys()]) : undefined,
+    handlerOf: (name) => byName.get(name) ?? fallback ?? unknownJobName,
+  };
+}
+
+/** Fails early, because the worker would otherwise claim the handler's jobs and fail them until they are dead. */
+function checkHandler(option: string, handler: unknown): void {
+  if (typeof handler === 'function') return;
+  const hint = 'Check that it is exported, and that there is no circular import.';
+  throw new InvalidArgumentError(option, handler, 'a function', hint);
+}
+
+/** Fails the attempt if a store returns a job name that the worker did not ask for. */
+function unknownJobName(job: { readonly name: string }): never {
+  throw new InvalidArgumentError('job name', job.name, 'one that this worker handles');
+}
+
+function checkedInteger(option: string, given: number, min: number, max: number): number {
+  checkInteger(option, given, min, max);
+  return given;
+}

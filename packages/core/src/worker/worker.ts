@@ -1,0 +1,283 @@
+import { type LeasedJob, type LeaseRef, type SettleResult, WorkerClosedError } from '@holdfast/contract';
+import { type BackgroundTask, backgroundTasksOf, warnUnknownOptions } from '@holdfast/contract/internal';
+import { supportsEntries } from '@holdfast/contract/rules';
+import { DeathReporter } from '../deaths/death-reporter.js';
+import { WorkerFlows } from '../flows/worker-flows.js';
+import { seriesRecorders } from '../history/series-recorder.js';
+import type { JobMap } from '../producer/job-options.js';
+import { type ContextRunner, runInCurrentContext } from '../runtime/context-runner.js';
+import { endsWithin } from '../runtime/delays.js';
+import { Emitter, warn } from '../runtime/emitter.js';
+import { ResultRecorder } from '../schedules/result-recorder.js';
+import { joinSharedScheduler } from '../schedules/scheduler/shared-scheduler.js';
+import { type CancelledRuns, cancelledRunsOf } from './cancelled-runs.js';
+import { claimUntilStopped } from './claim-loop.js';
+import { JobNotes } from './job-notes.js';
+import { LeaseRenewer } from './lease-renewer.js';
+import { RerunThrottle } from './rerun-throttle.js';
+import { type RunParts, runJob } from './run-job.js';
+import { ABORT_MS, type Runaway, Runaways } from './runaways.js';
+import { RunningJob } from './running-job.js';
+import { Settlement } from './settlement.js';
+import { Slots } from './slots.js';
+import type { WorkerEvents, WorkerStep } from './worker-events.js';
+import { checkedGrace, planWorker, type WorkerOptions, type WorkerPlan } from './worker-options.js';
+
+/** How long `close` waits for the final store calls, in case the store is unavailable. */
+const LAST_CALLS_MS = 2000;
+
+/**
+ * Claims jobs and runs their handlers, up to `concurrency` at a time. It renews leases while handlers run and records
+ * each outcome in the store. Store failures are emitted as `error` events and retried until the store recovers or is
+ * closed. Create one with `startWorker` or `createWorker`.
+ */
+export class Worker<Jobs extends object = JobMap> {
+  readonly #plan: WorkerPlan;
+  readonly #slots: Slots;
+  readonly #runInContext: ContextRunner;
+  readonly #events: Emitter<WorkerEvents>;
+  readonly #runaways: Runaways;
+  readonly #leases: LeaseRenewer;
+  readonly #notes: JobNotes;
+  readonly #settlement: Settlement;
+  readonly #cancelledRuns: CancelledRuns;
+  readonly #flows: WorkerFlows;
+  readonly #runParts: RunParts;
+  readonly #claims: BackgroundTask;
+  readonly #noMoreClaims = new AbortController();
+  readonly #noMoreRetries = new AbortController();
+  #claiming: Promise<void> | undefined;
+  #deaths: DeathReporter | undefined;
+  #unsubscribeCancels: (() => void) | undefined;
+  #unregister: (() => void) | undefined;
+  #leaveScheduler: (() => void) | undefined;
+  #closed: Promise<void> | undefined;
+
+  /** @throws InvalidArgumentError if an option is invalid */
+  constructor(options: WorkerOptions<Jobs>, runInContext = runInCurrentContext) {
+    this.#plan = planWorker(options);
+    this.#runInContext = runInContext;
+    this.#slots = new Slots(this.#plan.concurrency);
+    const { store, clock, leaseMs, name } = this.#plan;
+    this.#events = new Emitter(runInContext);
+    this.#claims = backgroundTasksOf(store).create(`claims on ${this.#plan.queues.join(', ')}`, { critical: true });
+    this.#runaways = new Runaways(clock, this.#events);
+    this.#cancelledRuns = cancelledRunsOf(store);
+    this.#leases = new LeaseRenewer({
+      store,
+      clock,
+      leaseMs,
+      runs: this.#slots.runs,
+      onLost: (run, why) => this.#lost(run, why),
+      onError: (error) => this.#reportError(error, 'extend'),
+      onBlocked: (blockedMs, [first, second]) => {
+        const only = first !== undefined && second === undefined ? { job: first.leased } : {};
+        this.#events.emit('blocked', { blockedMs, ...only });
+      },
+    });
+    this.#notes = new JobNotes({
+      store,
+      clock,
+      events: this.#events,
+      onLost: (run, result) => this.#leases.lost(run, result),
+      onError: (error, job) => this.#reportError(error, 'note', job),
+    });
+    this.#settlement = new Settlement({
+      store,
+      clock,
+      workerName: name,
+      callsMax: this.#plan.parallelClaims ? 2 : 1,
+      stopped: this.#noMoreRetries.signal,
+      onRetry: (error) => this.#reportError(error, 'settle'),
+    });
+    this.#flows = new WorkerFlows(this.#plan, (error) => this.#reportError(error, 'flow'));
+    this.#runParts = this.#createRunParts();
+  }
+
+  get name(): string {
+    return this.#plan.name;
+  }
+
+  /** Whether the latest claim failed. The worker keeps trying, at least every 5 seconds. */
+  get isFailing(): boolean {
+    return this.#claims.hasFailed;
+  }
+
+  /** The number of handlers that are running now. */
+  get running(): number {
+    return this.#slots.handling;
+  }
+
+  /**
+   * Lists the handlers that are still running although their attempts timed out. They hold neither a slot nor a lease.
+   */
+  runaways(): Runaway[] {
+    return this.#runaways.list();
+  }
+
+  /**
+   * Adds an event listener and returns a function that removes it. Without an `error` listener, errors become process
+   * warnings.
+   */
+  on<Name extends keyof WorkerEvents>(name: Name, listener: (event: WorkerEvents[Name]) => void): () => void {
+    return this.#events.on(name, listener);
+  }
+
+  /**
+   * Starts claiming jobs. Calling it again does nothing.
+   * @throws WorkerClosedError after `close`
+   */
+  start(): this {
+    if (this.#closed !== undefined) throw new WorkerClosedError(this.name);
+    this.#unsubscribeCancels ??= this.#plan.store.onLeasesCancelled?.((leases) => this.#cancelled(leases));
+    this.#unregister ??= this.#cancelledRuns.register(this.name, this.#plan.clock);
+    // Codecs, schemas and backoff functions run in the context of this loop.
+    this.#claiming ??= this.#runInContext(() =>
+      claimUntilStopped({
+        plan: this.#plan,
+        slots: this.#slots,
+        begin: (job) => this.#begin(job),
+        release: (jobs) => this.#release(jobs),
+        onError: (error) => this.#reportError(error, 'claim'),
+        task: this.#claims,
+        stopped: this.#noMoreClaims.signal,
+      }),
+    );
+    if (this.#plan.runsScheduler) {
+      const onError = (error: unknown) => this.#reportError(error, 'schedule');
+      this.#leaveScheduler ??= joinSharedScheduler(this.#plan.store, this.#plan.clock, onError);
+    }
+    if (this.#plan.runsCoordinator) this.#flows.start();
+    this.#deaths ??= this.#runInContext(() => DeathReporter.start(this.#plan, this.#runParts));
+    return this;
+  }
+
+  /**
+   * Shuts the worker down gracefully. It stops claiming and gives running handlers `graceMs` milliseconds to finish
+   * (default: the worker's `graceMs`). Then it aborts their signals and releases the unfinished jobs without counting
+   * the attempt.
+   *
+   * Resolves within `graceMs` plus 3 seconds even if handlers or the store hang, and leaves no timers. It does not wait
+   * for runaway handlers. Repeated calls return the same promise.
+   * @throws InvalidArgumentError if `graceMs` is invalid; the worker then keeps running
+   */
+  close(options: { readonly graceMs?: number } = {}): Promise<void> {
+    warnUnknownOptions('worker.close()', options, ['graceMs']);
+    const { graceMs = this.#plan.graceMs } = options;
+    try {
+      this.#closed ??= this.#shutDown(checkedGrace(graceMs));
+    } catch (error) {
+      return Promise.reject(error);
+    }
+    return this.#closed;
+  }
+
+  async #shutDown(graceMs: number): Promise<void> {
+    const { clock } = this.#plan;
+    this.#noMoreClaims.abort();
+    this.#leaveScheduler?.();
+    const allDone = Promise.all([this.#claiming, this.#slots.emptied(), this.#deaths?.close()]);
+    if (!(await endsWithin(clock, graceMs, allDone))) {
+      for (const run of [...this.#slots.runs]) run.abort('shutdown');
+      if (!(await endsWithin(clock, ABORT_MS, allDone))) {
+        const left = [...this.#slots.runs].filter((run) => run.abandon());
+        await endsWithin(clock, LAST_CALLS_MS, Promise.all([this.#releaseRuns(left), this.#slots.settled()]));
+      }
+    }
+    this.#unsubscribeCancels?.();
+    await endsWithin(
+      clock,
+      ABORT_MS,
+      Promise.allSettled([this.#plan.onClose(), this.#flows.finish(), this.#runParts.scheduleResults?.close()]),
+    );
+    this.#flows.stop();
+    this.#deaths?.stop();
+    this.#leases.stop();
+    this.#notes.stop();
+    this.#runaways.stop();
+    this.#noMoreRetries.abort();
+    this.#unregister?.();
+  }
+
+  #lost(run: RunningJob, why: 'leaseLost' | 'cancelled'): void {
+    if (why === 'leaseLost') this.#events.emit('leaseLost', { job: run.leased });
+    else {
+      this.#runParts.scheduleResults?.add(run.leased, 'cancelled');
+      this.#cancelledRuns.recordAbort(run, this.#plan.clock);
+      this.#events.emit('cancelled', { job: run.leased, by: 'operator' });
+    }
+  }
+
+  /** Receives the cancelled leases of all workers of the store, and aborts this worker's. */
+  #cancelled(leases: readonly LeaseRef[]): void {
+    const tokens = new Set(leases.map(({ token }) => token));
+    for (const run of [...this.#slots.runs]) {
+      if (tokens.has(run.token)) this.#leases.lost(run, 'cancelled');
+    }
+  }
+
+  async #releaseRuns(runs: readonly RunningJob[]): Promise<void> {
+    await this.#notes.flush(runs);
+    await this.#release(runs.map((run) => run.leased));
+  }
+
+  #begin(job: LeasedJob): void {
+    const run = new RunningJob(
+      job,
+      this.name,
+      this.#leases,
+      this.#notes,
+      this.#plan.clock.monotonicMs(),
+      this.#runInContext,
+    );
+    if (job.noticeTag !== undefined) run.flowReads = this.#flows.begin(job.noticeTag);
+    this.#slots.begin(run);
+    void runJob(run, this.#runParts);
+  }
+
+  #createRunParts(): RunParts {
+    const { store, codec, schemas, clock, handlerOf, timeoutMs, backoffs } = this.#plan;
+    return {
+      codec,
+      schemas,
+      clock,
+      handlerOf,
+      timeoutMs,
+      backoffs,
+      throttle: new RerunThrottle(store, clock),
+      runInContext: this.#runInContext,
+      runaways: this.#runaways,
+      leases: this.#leases,
+      notes: this.#notes,
+      settlement: this.#settlement,
+      cancelledRuns: this.#cancelledRuns,
+      events: this.#events,
+      scheduleResults: supportsEntries(store) ? new ResultRecorder(store, clock) : undefined,
+      reportError: (error, during, job) => this.#reportError(error, during, job),
+      onHandled: (run, outcome) => this.#slots.handled(run, outcome),
+      onAccepted: (job, outcome, runMs) => seriesRecorders.get(store)?.addAttempt(job, outcome, runMs),
+      onEnded: (run) => this.#slots.end(run),
+    };
+  }
+
+  async #release(jobs: readonly LeasedJob[]): Promise<void> {
+    await Promise.all(jobs.map((job) => this.#releaseOne(job)));
+  }
+
+  async #releaseOne(job: LeasedJob): Promise<void> {
+    try {
+      const result = await new Promise<SettleResult>((onResult, onError) =>
+        this.#settlement.settle(job, { kind: 'released' }, { onResult, onError }),
+      );
+      if (result === 'ok') this.#events.emit('released', { job });
+      else this.#events.emit('stale', { job, outcome: 'released', answer: result });
+    } catch (error) {
+      this.#reportError(error, 'settle', job);
+    }
+  }
+
+  #reportError(error: unknown, during: WorkerStep, job?: LeasedJob): void {
+    const hasListeners = this.#events.emit('error', job === undefined ? { error, during } : { error, during, job });
+    if (!hasListeners) warn(error);
+  }
+}

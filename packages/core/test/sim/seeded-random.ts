@@ -1,1 +1,0 @@
-export { chooseSeed, SeededRandom } from '@holdfast/testing';

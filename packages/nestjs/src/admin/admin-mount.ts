@@ -1,0 +1,91 @@
+import {
+  Controller,
+  type DynamicModule,
+  type FactoryProvider,
+  Module,
+  type NestModule,
+  type OnModuleInit,
+  type Type,
+  type ValueProvider,
+  VERSION_NEUTRAL,
+} from '@nestjs/common';
+import { HttpAdapterHost, ModuleRef, RouterModule } from '@nestjs/core';
+import { API_CONTROLLERS, PROVIDERS, SHARED_PROVIDERS } from './admin.providers.js';
+import { StaticAppController } from './dashboard/static-app.controller.js';
+import { AdminReply } from './http/admin-reply.js';
+import { BodyParserErrors } from './http/body-parser-errors.js';
+import { ProblemFilter } from './http/problem.filter.js';
+import { UnknownRouteController } from './http/unknown-route.controller.js';
+import { MountedStore } from './mounted-store.js';
+import { operatorProvider } from './operator.provider.js';
+import { mapRoutesQuietly } from './quiet-routes.js';
+
+/** Mounts the page and the API once for each store. The mounts share their options, files and login. */
+export function dashboardModule(
+  path: string,
+  connections: readonly string[],
+  imports: NonNullable<DynamicModule['imports']>,
+  options: ValueProvider | FactoryProvider,
+): DynamicModule {
+  const providers = [options, ...SHARED_PROVIDERS];
+  const shared = { module: class HoldfastAdminShared {}, imports, providers, exports: providers };
+  // The first store comes last, because its catch-all route covers the paths of the others.
+  const stores = connections.map((connection) => new MountedStore(connection, connections)).reverse();
+  return {
+    module: class HoldfastDashboard {},
+    imports: stores.map((store) => mountModule(path + store.path, store, [...imports, shared])),
+  };
+}
+
+/** Nest stores the path of a module or controller on its class, so each mount declares its own classes. */
+function mountModule(path: string, store: MountedStore, imports: NonNullable<DynamicModule['imports']>): DynamicModule {
+  class UnknownRoutes extends UnknownRouteController {}
+  class StaticApp extends StaticAppController {}
+
+  @Module({})
+  class HoldfastAdminMount implements NestModule, OnModuleInit {
+    readonly #adapterHost: HttpAdapterHost;
+    readonly #moduleRef: ModuleRef;
+    readonly #reply: AdminReply;
+    #bodyParserErrors: BodyParserErrors | undefined;
+
+    constructor(adapterHost: HttpAdapterHost, moduleRef: ModuleRef, reply: AdminReply) {
+      this.#adapterHost = adapterHost;
+      this.#moduleRef = moduleRef;
+      this.#reply = reply;
+    }
+
+    /** The last hook that Nest calls before it maps routes. */
+    configure(): void {
+      const { httpAdapter } = this.#adapterHost;
+      const framework = httpAdapter.getType();
+      placeCatchAll(UnknownRoutes, 'api', framework);
+      placeCatchAll(StaticApp, '', framework);
+      mapRoutesQuietly(this.#moduleRef, { controllers: API_CONTROLLERS, modulePath: path, before: 'api' });
+      this.#bodyParserErrors = new BodyParserErrors(httpAdapter, path, new ProblemFilter(this.#reply));
+      this.#bodyParserErrors.watchRoutes();
+    }
+
+    /** The first hook that Nest calls after it has mapped routes. */
+    onModuleInit(): void {
+      this.#bodyParserErrors?.handleErrors();
+    }
+  }
+
+  return {
+    module: HoldfastAdminMount,
+    imports: [...imports, RouterModule.register([{ path, module: HoldfastAdminMount }])],
+    // Express matches routes in this order, so the catch-all controllers come last.
+    controllers: [...API_CONTROLLERS, UnknownRoutes, StaticApp],
+    providers: [{ provide: MountedStore, useValue: store }, operatorProvider(store.connection), ...PROVIDERS],
+  };
+}
+
+/**
+ * Routes the path `below` and everything under it to a controller. Express and Fastify use different wildcards, and the
+ * framework is only known at startup: after modules are declared and before routes are mapped.
+ */
+function placeCatchAll(controller: Type, below: string, framework: string): void {
+  const everything = framework === 'fastify' ? '*' : '*path';
+  Controller({ path: [below, `${below}/${everything}`], version: VERSION_NEUTRAL })(controller);
+}

@@ -1,0 +1,157 @@
+import { InvalidArgumentError, type JobStore, type RetentionOptions } from '@holdfast/contract';
+import {
+  checkQueueRetention,
+  invalidValue,
+  oneOf,
+  optionOf,
+  RETENTION_NAMESPACE,
+  retentionKey,
+} from '@holdfast/contract/internal';
+import { checkedLimits, supportsEntries, supportsLimits } from '@holdfast/contract/rules';
+import { createDeclaredSettings, type DeclaredQueue, type DeclaredSettings, Limits } from '@holdfast/core';
+import { type Logger } from '@nestjs/common';
+import { type HoldfastOptions, type QueueSettings } from '../holdfast-options.js';
+import { queueOptions } from '../option-rules.js';
+
+const PARTS = ['limits', 'groups'] as const;
+
+/** Validates what needs no connection. @throws InvalidArgumentError naming the queue and the field */
+export function checkStoredSettings(name: string, { limits, groups, retention }: QueueSettings): void {
+  try {
+    if (limits !== undefined) checkedLimits('limits', 'queue', limits);
+    if (groups !== undefined) checkedLimits('groups', 'groups', groups);
+    if (retention !== undefined) checkQueueRetention('retention', retention);
+  } catch (error) {
+    if (!(error instanceof InvalidArgumentError)) throw error;
+    throw new InvalidArgumentError(error.argument, `Queue "${name}": ${error.message}`);
+  }
+}
+
+type QueueDeclaration = DeclaredQueue & { readonly retention: QueueSettings['retention'] };
+
+/** The limits and retention that an application declares on one connection. */
+export class ConnectionSettings {
+  readonly #store: JobStore;
+  readonly #limiters: NonNullable<HoldfastOptions['limiters']>;
+  readonly #retention: RetentionOptions | undefined;
+  readonly #logger: Logger;
+  readonly #declared: DeclaredSettings | undefined;
+  /** By their names in the store. */
+  readonly #storedQueues = new Map<string, QueueDeclaration>();
+  readonly #warnings = new Set<string>();
+  #hasStoredOwn = false;
+
+  constructor(
+    store: JobStore,
+    { limiters = {} }: HoldfastOptions,
+    retention: RetentionOptions | undefined,
+    logger: Logger,
+  ) {
+    this.#store = store;
+    this.#limiters = limiters;
+    this.#retention = retention;
+    this.#logger = logger;
+    const isWritable = supportsEntries(store) && store.capabilities.readOnly === undefined;
+    this.#declared = isWritable ? createDeclaredSettings({ store, logger }) : undefined;
+  }
+
+  /** @throws InvalidArgumentError if the store cannot enforce the limiters */
+  checkLimiters(): void {
+    if (!isEmpty(this.#limiters)) this.#requireSupport('limiters', 'HoldfastModule.forRoot');
+  }
+
+  /** @throws InvalidArgumentError if the queue lists an unknown limiter, or the store cannot enforce its settings */
+  checkQueue(name: string, settings: QueueSettings): void {
+    const known = Object.keys(this.#limiters);
+    for (const [index, limiter] of (settings.limits?.limiters ?? []).entries()) {
+      if (known.includes(limiter)) continue;
+      throw invalidValue(
+        optionOf(queueOptions(name), `limits.limiters[${index}]`),
+        limiter,
+        `a limiter declared in HoldfastModule.forRoot() (${oneOf(known) || 'it declares none'})`,
+      );
+    }
+    for (const part of PARTS) if (!isEmpty(settings[part] ?? {})) this.#requireSupport(part, `the queue "${name}"`);
+    if (isEmpty(settings.retention ?? {}) || this.#store.capabilities.storedRetention) return;
+    throw new InvalidArgumentError(
+      'retention',
+      `The store cannot apply the retention of the queue "${name}". Set it in the store's own options instead.`,
+    );
+  }
+
+  /**
+   * Declares what this process has not declared yet, so that loading a module lazily does not undo what a newer
+   * deployment has declared in the meantime.
+   */
+  async declare(queues: ReadonlyMap<string, { readonly settings: QueueSettings }>): Promise<void> {
+    const added = [...queues]
+      .filter(([name]) => !this.#storedQueues.has(name))
+      .map(([name, { settings }]) => [name, declarationOf(settings)] as const);
+    await this.#declared?.declare({ ...(!this.#hasStoredOwn && this.#own), queues: Object.fromEntries(added) });
+    this.#hasStoredOwn = true;
+    for (const [name, declared] of added) this.#storedQueues.set(name, declared);
+  }
+
+  /** Puts the settings in force, once the bootstrap hooks have succeeded. */
+  async start(): Promise<void> {
+    await this.#declared?.start();
+  }
+
+  async close(): Promise<void> {
+    await this.#declared?.close();
+  }
+
+  /** Stores everything again, after a test has emptied the store. */
+  async restore(): Promise<void> {
+    await this.#declared?.declare({ ...this.#own, queues: Object.fromEntries(this.#storedQueues) });
+  }
+
+  /**
+   * Deleting a setting from the code leaves it in force, because a process that only enqueues need not repeat it. Each
+   * value is reported once.
+   */
+  async warnOfUndeclared(queueName: string): Promise<void> {
+    const store = this.#store;
+    if (!supportsLimits(store) || !supportsEntries(store)) return;
+    const [retention] = (await store.entries({ namespace: RETENTION_NAMESPACE, keys: [retentionKey(queueName)] }))
+      .entries;
+    const stored = {
+      ...(await new Limits(store).declared(queueName)),
+      retention: retention && JSON.parse(retention.value),
+    };
+    for (const part of [...PARTS, 'retention'] as const) {
+      if (stored[part] === undefined || this.#storedQueues.get(queueName)?.[part] !== undefined) continue;
+      const warning =
+        `The store has ${part}: ${JSON.stringify(stored[part])} for the queue "${queueName}", which this application ` +
+        `does not declare. The setting still applies. Declare it in registerQueue, or pass ${part}: {} to clear it.`;
+      if (!this.#warnings.has(warning)) this.#logger.warn(warning);
+      this.#warnings.add(warning);
+    }
+  }
+
+  /** The settings of the connection itself. */
+  get #own() {
+    return { limiters: this.#limiters, retention: this.#retention };
+  }
+
+  get #isSupported(): boolean {
+    return supportsLimits(this.#store) && supportsEntries(this.#store);
+  }
+
+  #requireSupport(option: string, place: string): void {
+    if (this.#isSupported) return;
+    throw new InvalidArgumentError(
+      option,
+      `The store cannot enforce the ${option} of ${place}, because it does not implement LimitStore and EntryStore. ` +
+        'Use the log, PostgreSQL or MySQL store.',
+    );
+  }
+}
+
+function declarationOf({ limits, groups, retention }: QueueSettings): QueueDeclaration {
+  return { limits, groups, retention };
+}
+
+function isEmpty(settings: object): boolean {
+  return Object.keys(settings).length === 0;
+}

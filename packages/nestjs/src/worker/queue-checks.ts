@@ -1,0 +1,75 @@
+import type { JobStore, QueueSummary } from '@holdfast/contract';
+import { type BackgroundTask, backgroundTasksOf } from '@holdfast/contract/internal';
+import { isInternalQueue } from '@holdfast/contract/rules';
+import { isIdle, presentWorkers } from '@holdfast/core/internal';
+import type { Logger } from '@nestjs/common';
+import type { ConnectionSettings } from '../queue/connection-settings.js';
+
+const INTERVAL_MS = 60_000;
+const NAMES_MAX = 10;
+
+interface CheckedConnection {
+  readonly store: JobStore;
+  readonly logger: Logger;
+  readonly settings: ConnectionSettings;
+}
+
+/** Warns about what a deployment can leave behind: jobs that no process handles, and undeclared settings. */
+export class QueueChecks {
+  readonly #connection: CheckedConnection;
+  readonly #task: BackgroundTask;
+  readonly #processed = new Set<string>();
+  #reported: ReadonlySet<string> = new Set();
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(connection: CheckedConnection) {
+    this.#connection = connection;
+    this.#task = backgroundTasksOf(connection.store).create('queue checks');
+  }
+
+  /** Adds a queue for which this process has a worker. */
+  addProcessed(queueName: string): void {
+    this.#processed.add(queueName);
+    void this.#task.watch(this.#connection.settings.warnOfUndeclared(queueName));
+  }
+
+  /** A read-only view is not checked, because it does not know the workers. */
+  start(): void {
+    if (this.#connection.store.capabilities.readOnly !== undefined) return;
+    this.#timer ??= setInterval(() => void this.#task.watch(this.#check()), INTERVAL_MS).unref();
+  }
+
+  stop(): void {
+    clearInterval(this.#timer);
+  }
+
+  async #check(): Promise<void> {
+    const { logger, settings } = this.#connection;
+    const unhandled = await this.#findUnhandled(Date.now());
+    const added = unhandled.filter(({ name }) => !this.#reported.has(name));
+    this.#reported = new Set(unhandled.map(({ name }) => name));
+    if (added.length > 0) logger.warn(describeUnhandled(added));
+    for (const queueName of this.#processed) await settings.warnOfUndeclared(queueName);
+  }
+
+  async #findUnhandled(nowMs: number): Promise<QueueSummary[]> {
+    const { store } = this.#connection;
+    if (store.workers === undefined) return [];
+    const idle = (await store.queues()).filter(
+      (queue) => isIdle(queue, nowMs) && !isInternalQueue(queue.name) && !this.#processed.has(queue.name),
+    );
+    const workers = idle.length === 0 ? [] : await store.workers();
+    return idle.filter(({ name }) => presentWorkers(workers, name, nowMs).length === 0);
+  }
+}
+
+function describeUnhandled(queues: readonly QueueSummary[]): string {
+  const listed = queues
+    .slice(0, NAMES_MAX)
+    .map(({ name, counts }) => `${JSON.stringify(name)} (${counts.ready} ready)`);
+  if (queues.length > NAMES_MAX) listed.push(`and ${queues.length - NAMES_MAX} more`);
+  return (
+    `Jobs are waiting in queues that no running process handles: ${listed.join(', ')}. Start their processors or, ` +
+    'if a queue was renamed or removed, transfer or cancel its jobs.'
+  );
+}

@@ -1,0 +1,34 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { IdleTimeoutError } from './call-failure.js';
+import { CallProgress } from './call-progress.js';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+const LOST = new Error('connection closed');
+const failAfter = (ms: number) => async () => {
+  vi.advanceTimersByTime(ms);
+  throw LOST;
+};
+const OPTIONS = { idleMs: 5000, callTimeoutMs: 30_000, ping: failAfter(0), isLost: () => true };
+
+it.each([
+  { phase: 'open', stuckMs: 6000, tookMs: 0, isRepeated: true },
+  { phase: 'open', stuckMs: 0, tookMs: 6000, isRepeated: true },
+  { phase: 'open', stuckMs: 0, tookMs: 0, isRepeated: false },
+  { phase: 'open', stuckMs: 0, tookMs: 30_000, isRepeated: false },
+  { phase: 'committing', stuckMs: 0, tookMs: 6000, isRepeated: false },
+  { phase: 'sent', stuckMs: 0, tookMs: 6000, isRepeated: false },
+] as const)('classifies a lost connection: %o', async ({ phase, stuckMs, tookMs, isRepeated }) => {
+  const progress = new CallProgress(phase, OPTIONS);
+  vi.advanceTimersByTime(stuckMs);
+  await expect(progress.send(failAfter(tookMs))).rejects.toThrow(isRepeated ? IdleTimeoutError : LOST);
+});
+
+it('sends no commit on a connection that timed out, so the outcome stays known', async () => {
+  const progress = new CallProgress('committing', OPTIONS);
+  const commit = vi.fn();
+  vi.advanceTimersByTime(6000);
+  await expect(progress.send(commit)).rejects.toThrow(IdleTimeoutError);
+  expect(commit).not.toHaveBeenCalled();
+});

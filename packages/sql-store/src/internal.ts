@@ -1,0 +1,11 @@
+// Internal: only for Holdfast's own packages. Any release can change these names.
+
+export { isRetried } from './connection/call-failure.js';
+export { CallProgress, idleTimeoutMs } from './connection/call-progress.js';
+export { MIGRATION_TIMEOUT_MS, upgradeOnOpen, withProgress } from './opening/schema-upgrade.js';
+export { isOptional, pendingMigrations, recordedVersion, type SchemaMigration } from './opening/schema-versions.js';
+export { loggerOf, type StoreLogger } from './opening/store-logger.js';
+export { type SqlStoreSource, sqlStoreSource } from './opening/store-source.js';
+export { waitForDatabase } from './opening/wait-for-database.js';
+export { LOST_QUEUE } from './queue-registry.js';
+export { SQL_OPTION_KINDS } from './store-options.js';

@@ -1,0 +1,110 @@
+import { expect, onTestFinished, vi } from 'vitest';
+import { migratePostgresStore } from '../../src/index.js';
+import { movablePostgresStore, skipPostgresIds } from '../../src/moving.js';
+import { databaseTests, type PostgresHarness } from '../harness/test-database.js';
+
+const databaseTest = databaseTests();
+const JOB = { queue: 'mail', name: 'send', payload: '{}' };
+const SKIPPED = /lacks migrations \(8.*can be used.*publication.*migratePostgresStore/;
+
+async function createAtVersion(harness: PostgresHarness, version: number): Promise<void> {
+  const script = await migratePostgresStore({ connectionString: harness.url, schema: harness.schema, dryRun: true });
+  await harness.query(script.slice(0, script.indexOf(`\n-- ${version + 1}:`)));
+}
+
+/** Opens the store, checks that it works, and returns its warnings. */
+async function warningsOnOpen(harness: PostgresHarness, options = {}): Promise<string> {
+  const logger = { log: vi.fn(), warn: vi.fn() };
+  const store = await harness.open({ ...options, logger });
+  expect(await store.enqueue([JOB])).toHaveLength(1);
+  return logger.warn.mock.calls.join('\n');
+}
+
+databaseTest('a migration, and a process that waits for it, outlast callTimeoutMs', async (harness) => {
+  const { schema } = harness;
+  await createAtVersion(harness, 1);
+  await harness.query(`alter table ${schema}.migration add check (version <> 5 or pg_sleep(3) is not null)`);
+  const options = { callTimeoutMs: 2000, logger: { log: vi.fn(), warn: vi.fn() } };
+  await Promise.all([harness.open(options), harness.open(options)]);
+  expect(options.logger.log).toHaveBeenCalledWith(`Migrating schema ${schema} to version 5 (limits).`);
+});
+
+databaseTest('opens a schema with an unknown additive migration', async (harness) => {
+  await (await harness.open()).close();
+  await harness.query(`insert into ${harness.schema}.migration (version, what) values (-99, 'to come')`);
+  expect(await warningsOnOpen(harness, { migrate: false })).not.toContain('migrations');
+});
+
+databaseTest(
+  'with migrate: false, a store without its optional migrations opens, and a move finds it',
+  async (harness) => {
+    await createAtVersion(harness, 7);
+    expect(await warningsOnOpen(harness, { migrate: false })).toMatch(SKIPPED);
+    const source = movablePostgresStore({ connectionString: harness.url, schema: harness.schema });
+    onTestFinished(() => source.close());
+    expect(await source.storeId()).toBeDefined();
+  },
+);
+
+databaseTest(
+  'a role that cannot alter the tables skips optional migrations, unless it asks for them',
+  async (harness) => {
+    const { schema } = harness;
+    await createAtVersion(harness, 7);
+    await harness.query(`create role ${schema}; grant usage on schema ${schema} to ${schema};
+    grant select, insert, update, delete on all tables in schema ${schema} to ${schema};
+    grant usage on all sequences in schema ${schema} to ${schema}`);
+    onTestFinished(async () => void (await harness.query(`drop role ${schema}`)));
+    const url = new URL(harness.url);
+    url.searchParams.set('options', `-c role=${schema}`);
+    expect(await warningsOnOpen(harness, { connectionString: url.href })).toMatch(SKIPPED);
+    await expect(migratePostgresStore({ connectionString: url.href, schema })).rejects.toThrow('cannot alter them');
+  },
+);
+
+databaseTest('an open transaction postpones optional migrations to the next boot', async (harness) => {
+  await createAtVersion(harness, 7);
+  const { transaction, commit } = await harness.begin();
+  await transaction.run(`select from ${harness.schema}.ledger`, []);
+  expect(await warningsOnOpen(harness)).toContain('could not lock');
+  await commit();
+  expect(await warningsOnOpen(harness)).not.toMatch(SKIPPED);
+});
+
+databaseTest('retention works in a publication, and every table accepts deletes', async (harness) => {
+  const { schema } = harness;
+  const store = await harness.open({ retention: { completed: { count: 1 } } });
+  const rows = await harness.query<{ tablename: string }>('select * from pg_tables where schemaname = $1', [schema]);
+  const tables = rows.map(({ tablename }) => `${schema}.${tablename}`);
+  await harness.query(`create publication ${schema} for table ${tables.join(', ')}`);
+  onTestFinished(async () => void (await harness.query(`drop publication ${schema}`)));
+  await harness.query(tables.map((table) => `delete from ${table} where false;`).join(''));
+  await store.enqueue([JOB, JOB, JOB]);
+  const jobs = await store.claim({ queues: ['mail'], limit: 3, leaseMs: 60_000, worker: 'one' });
+  await store.ack(jobs.map(({ id, token }) => ({ id, token })));
+  await store.sweepNow();
+  expect((await store.queues())[0]?.counts.completed).toBe(1);
+});
+
+databaseTest('draws ids and tokens without the migration that protects them, and after it has run', async (harness) => {
+  const connection = { connectionString: harness.url, schema: harness.schema };
+  await createAtVersion(harness, 8);
+  const store = await harness.open({ migrate: false, logger: { log: vi.fn(), warn: vi.fn() } });
+  const runJobs = async (queue: string) => {
+    const job = { ...JOB, queue };
+    const [first] = await store.enqueue([job, job]);
+    await store.enqueue([job, { ...job, name: 'other' }]);
+    await store.clone(first!.id, { actor: 'ada' });
+    const { transaction, commit } = await harness.begin();
+    await store.enqueue([{ ...job, dedupe: { key: 'one', onConflict: 'replace' } }], { transaction });
+    await commit();
+    const leases = await store.claim({ queues: [queue], limit: 10, leaseMs: 60_000, worker: 'one' });
+    expect(await store.ack(leases)).toEqual(Array(6).fill('ok'));
+  };
+  await runJobs('before');
+  expect(await store.maxPlanAgeMs?.()).toBe(Number.POSITIVE_INFINITY);
+  await expect(skipPostgresIds(connection)).rejects.toThrow('lacks migrations');
+  await migratePostgresStore(connection);
+  await skipPostgresIds(connection);
+  await runJobs('after');
+});

@@ -1,0 +1,90 @@
+import assert from 'node:assert/strict';
+import { NOTICES_NAMESPACE } from '@holdfast/contract/rules';
+import { type FlowContext, Flows } from '@holdfast/core';
+import type { Cluster } from '../cluster.js';
+import type { Feature, Operation } from '../feature.js';
+import { describe, isDead, isUnfinished, type ModelJob } from '../model.js';
+import type { Process } from '../process.js';
+import { resultOf } from '../process.js';
+import { keyOf, type ModelFlow } from './flow-model.js';
+import { FlowOperations, unchanged } from './flow-operations.js';
+
+/** Flows and batches follow `ModelFlow`, and a handler starts after its dependencies and gets their results. */
+export function flows(cluster: Cluster): Feature {
+  const operations = new FlowOperations(cluster);
+  /** By lease token: the dependencies that have been unfinished ever since the claim. */
+  const awaited = new Map<string, () => ModelJob[]>();
+
+  return {
+    operations: weighted(operations, cluster),
+    onStored: (job) => operations.register(job),
+    onStatus(job, previous) {
+      const flow = operations.flowOf(job);
+      flow?.checkChange(job, previous);
+      if (flow && job.status === 'leased')
+        awaited.set(job.lease!.token, unchanged(flow.dependenciesOf(job), isUnfinished));
+    },
+    onCall({ method, args, result }) {
+      if (method !== 'commit' || result.outcome === 'conflict') return;
+      for (const { id, to } of args[0].decide ?? []) {
+        const job = cluster.model.job(id);
+        if (to === 'cancel' && !job.deletedBy) operations.flowOf(job)!.checkCancellation(job);
+      }
+    },
+    async onHandler(job, context) {
+      const unfinished = awaited.get(context.token)?.() ?? [];
+      assert(unfinished.length === 0, `${job.label} ran before ${describe(...unfinished)}.`);
+      const flow = operations.flowOf(job);
+      if (flow?.graph) await checkResults(job, flow.dependenciesOf(job), context);
+    },
+    checkIdle: () => checkIdle(cluster, operations.stored),
+    recover: async (process) => operations.recover(process),
+  };
+}
+
+function weighted(operations: FlowOperations, { random }: Cluster): Operation[] {
+  const on =
+    (action: 'add' | 'seal' | 'retry' | 'cancel' | 'remove', matches: (flow: ModelFlow) => boolean) =>
+    (process: Process) => {
+      const flow = random.pick<ModelFlow | undefined>(operations.stored.filter(matches));
+      if (flow !== undefined) operations[action](process, flow);
+    };
+  const isOpen = ({ graph, sealing }: ModelFlow) => graph === undefined && sealing !== 'confirmed';
+  return [
+    { weight: 4, run: (process) => operations.enqueue(process) },
+    { weight: 2, run: (process) => operations.openBatch(process) },
+    { weight: 5, run: on('add', isOpen) },
+    { weight: 2, run: on('seal', isOpen) },
+    { weight: 4, run: on('retry', ({ jobs }) => jobs.some(isDead)) },
+    { weight: 1, run: on('cancel', Boolean) },
+    { weight: 2, run: on('remove', ({ jobs }) => random.chance(0.2) || !jobs.some(isUnfinished)) },
+  ];
+}
+
+async function checkIdle({ store, clock, scenario }: Cluster, stored: readonly ModelFlow[]): Promise<void> {
+  const { entries } = await store.entries!({ namespace: NOTICES_NAMESPACE, prefix: '', limit: 5 });
+  assert(entries.length === 0, `These notices are not processed: ${JSON.stringify(entries)}.`);
+  const rows = new Map((await new Flows({ store }).list({ limit: 200 })).flows.map((row) => [row.id, row]));
+  for (const flow of stored) {
+    const row = rows.get(flow.id);
+    flow.checkIdle(row, clock.now());
+    assert(
+      row || flow.mayBeDeleted(scenario.retention, stored.length, clock.now()),
+      `${flow.label} was deleted early.`,
+    );
+  }
+}
+
+async function checkResults(job: ModelJob, dependencies: readonly ModelJob[], context: FlowContext): Promise<void> {
+  const completed = dependencies.filter(({ status }) => status === 'completed');
+  if (completed.length === 0) return;
+  const outcomes = await context.dependencies().catch((error) => {
+    // A handler that has lost its lease can outlive its flow.
+    if (job.status === 'leased' && job.lease?.token === context.token) throw error;
+  });
+  for (const dependency of outcomes ? completed : []) {
+    const outcome = outcomes?.[keyOf(dependency)];
+    const hasResult = outcome?.state === 'completed' && outcome.result === resultOf(dependency);
+    assert(hasResult, `${job.label} got ${JSON.stringify(outcome)} for ${describe(dependency)}.`);
+  }
+}

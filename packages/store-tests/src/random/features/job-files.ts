@@ -1,0 +1,34 @@
+import assert from 'node:assert/strict';
+import { exportJobs, importJobs, matchingJobs } from '@holdfast/core/job-files';
+import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import type { Cluster } from '../cluster.js';
+import type { Feature } from '../feature.js';
+import { describe } from '../model.js';
+
+/** An export that is imported into another store brings the independent jobs, and frees none from its dependencies. */
+export function jobFiles(cluster: Cluster): Feature {
+  async function exportAndImport(): Promise<void> {
+    const nowMs = cluster.clock.now();
+    const queue = cluster.scenario.queue();
+    const target = memoryStore({ clock: new VirtualClock({ wallMs: nowMs }), random: new SeededRandom(1) });
+    const file: Buffer[] = [];
+    for await (const line of await exportJobs(cluster.store, { queue }, { format: 'jsonl' }))
+      file.push(Buffer.from(line));
+    await importJobs(target, () => file, { nowMs, preview: false });
+    const runnable = new Set<unknown>();
+    for await (const { id, suspended } of matchingJobs(target, {})) {
+      if (!suspended) runnable.add((await target.job(id))?.payload);
+    }
+    await target.close();
+    for (const job of cluster.model.jobs.filter((job) => job.queue === queue)) {
+      const isRunnable = runnable.has(job.stored.payload);
+      if (job.status === 'suspended' || job.status === 'failed') {
+        assert(!isRunnable, `After an import, ${describe(job)} would run without its dependencies.`);
+      } else if (!job.stored.suspended && !job.stored.dedupe && job.expiresAtMs > nowMs) {
+        assert(isRunnable, `An export and import lost ${describe(job)}.`);
+      }
+    }
+  }
+
+  return { operations: [{ weight: 1, run: exportAndImport }] };
+}

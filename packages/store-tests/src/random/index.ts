@@ -1,0 +1,2 @@
+export { RANDOM_RUN_TIMEOUT_MS, randomSeeds, runAllFeatures } from './run.js';
+export { sqlStorage } from './storage.js';

@@ -1,0 +1,248 @@
+import assert from 'node:assert/strict';
+import type { Clock, CommitJob, Decision, FailItem, JobId, JobRow, LeasedJob, LeaseToken } from '@holdfast/contract';
+import { BY } from './scenario.js';
+import type { Shutdown } from './storage.js';
+import type { Call } from './store-calls.js';
+
+/** `suspended` waits for its flow. `waiting` is otherwise scheduled, or ready. `failed` is dead without an attempt. */
+export type Status = 'suspended' | 'waiting' | 'leased' | 'failed' | 'dead' | 'cancelled' | 'completed';
+
+export interface ModelJob {
+  readonly id: JobId;
+  /** The job's payload, which names it in the history. */
+  label: string;
+  stored: CommitJob;
+  queue: string;
+  status: Status;
+  changedAtMs: number;
+  expiresAtMs: number;
+  /** The number of counted attempts since the job was stored or retried. */
+  attempts: number;
+  /** How often the job has ended. */
+  ends: number;
+  firstClaimAtMs?: number | undefined;
+  lease?: { readonly token: LeaseToken; untilMs: number };
+  /** A deleted job keeps its last status. */
+  deletedBy?: 'remove' | 'retention';
+}
+
+export interface ModelListener {
+  onStored(job: ModelJob, call: Call): void;
+  onStatus(job: ModelJob, previous: Status): void;
+  onDeleted(job: ModelJob): void;
+}
+
+type CallOf<Method> = Extract<Call, { method: Method }>;
+
+const DECISIONS: Record<Decision['to'], Partial<Record<Status, Status>>> = {
+  resume: { suspended: 'waiting', failed: 'waiting' },
+  suspend: { failed: 'suspended' },
+  cancel: { suspended: 'cancelled' },
+  fail: { suspended: 'failed' },
+};
+
+export function isUnfinished({ status }: Pick<ModelJob, 'status'>): boolean {
+  return status === 'suspended' || status === 'waiting' || status === 'leased';
+}
+
+export function isDead({ status }: Pick<ModelJob, 'status'>): boolean {
+  return status === 'dead' || status === 'failed';
+}
+
+export function describe(...jobs: readonly ModelJob[]): string {
+  const facts = (job: ModelJob) => [
+    job.status,
+    job.deletedBy && `deleted by ${job.deletedBy}`,
+    job.queue,
+    job.stored.group,
+  ];
+  return jobs.map((job) => `${job.label} (${facts(job).filter(Boolean).join(', ')})`).join(', ');
+}
+
+/**
+ * The life of every job, derived from the store calls and compared with the store after each one. It knows nothing of
+ * flows or limits: features state their invariants in its terms.
+ */
+export class Model {
+  readonly #jobs = new Map<JobId, ModelJob>();
+  /** For the `asOf` of each plan, the jobs that have changed since. */
+  readonly #plans = new Map<string, Set<ModelJob>>();
+  readonly #clock: Clock;
+  readonly #listener: ModelListener;
+
+  constructor(clock: Clock, listener: ModelListener) {
+    this.#clock = clock;
+    this.#listener = listener;
+  }
+
+  /** The jobs that have not been deleted. */
+  get jobs(): ModelJob[] {
+    return [...this.#jobs.values()].filter(({ deletedBy }) => deletedBy === undefined);
+  }
+
+  job(id: JobId): ModelJob {
+    return this.#jobs.get(id) ?? assert.fail(`The job ${id} was never enqueued.`);
+  }
+
+  apply(call: Call): void {
+    switch (call.method) {
+      case 'enqueue':
+        for (const [index, { id, outcome }] of call.result.entries()) {
+          if (outcome !== 'duplicate') this.#store(id, call.args[0][index]!, call);
+        }
+        break;
+      case 'commit':
+        this.#commit(call);
+        break;
+      case 'plan':
+        if (!this.#plans.has(call.result.asOf)) this.#plans.set(call.result.asOf, new Set());
+        break;
+      case 'claim':
+        for (const lease of call.result) this.#claim(lease);
+        break;
+      case 'ack':
+      case 'fail':
+      case 'release':
+      case 'extend':
+        this.#settle(call);
+        break;
+      case 'redrive':
+      case 'cancel':
+      case 'remove':
+      case 'transfer':
+        this.#applyAction(call);
+    }
+  }
+
+  /** Adopts what time, retention or a restart may have done. Any other difference from `rows` is a fault. */
+  compare(rows: readonly JobRow[], shutdown?: Shutdown): void {
+    const byJob = new Map(rows.map((row) => [this.job(row.id), row]));
+    for (const job of byJob.keys()) assert(!job.deletedBy, `${describe(job)} is in the store again.`);
+    for (const job of this.jobs) this.#applyTime(job, byJob.get(job), shutdown);
+    for (const job of this.jobs) {
+      const row = byJob.get(job);
+      if (row === undefined) {
+        this.#delete(job, 'retention');
+        continue;
+      }
+      const actual = `${statusOf(row, job)} in ${row.queue} after ${row.attempts} attempts`;
+      const expected = `${job.status} in ${job.queue} after ${job.attempts} attempts`;
+      assert(actual === expected, `${job.label} is ${actual}, but must be ${expected}.`);
+    }
+  }
+
+  #applyTime(job: ModelJob, row: JobRow | undefined, shutdown?: Shutdown): void {
+    const nowMs = this.#clock.now();
+    if (job.status === 'leased') {
+      if (row?.state === 'leased') return;
+      if (shutdown === 'closed') this.#set(job, 'waiting', job.attempts - 1);
+      else if (shutdown === 'killed' || job.lease!.untilMs <= nowMs) this.#fail(job, 'backoff');
+    } else if (isUnfinished(job) && job.firstClaimAtMs === undefined && job.expiresAtMs <= nowMs) {
+      // The expiry of a job that was revived is left to the worker.
+      if (job.ends === 0) this.#set(job, 'cancelled');
+    }
+  }
+
+  #store(id: JobId, stored: CommitJob, call: Call): void {
+    const nowMs = this.#clock.now();
+    const replaced = this.#jobs.get(id);
+    if (replaced) assert(replaced.status === 'waiting', `${describe(replaced)} was replaced.`);
+    const job: ModelJob = Object.assign(replaced ?? { id, ends: 0 }, {
+      label: JSON.parse(stored.payload as string),
+      stored,
+      queue: stored.queue,
+      status: stored.suspended ? 'suspended' : 'waiting',
+      changedAtMs: nowMs,
+      expiresAtMs: nowMs + (stored.expiresInMs ?? Number.POSITIVE_INFINITY),
+      attempts: 0,
+      firstClaimAtMs: undefined,
+    } as const);
+    this.#jobs.set(id, job);
+    this.#listener.onStored(job, call);
+  }
+
+  #commit(call: CallOf<'commit'>): void {
+    if (call.result.outcome === 'conflict') return;
+    const { writes, cancel, decide = [] } = call.args[0];
+    const ids = call.result.written.flatMap(({ jobIds }) => jobIds);
+    for (const [index, job] of writes.flatMap(({ jobs = [] }) => jobs).entries()) this.#store(ids[index]!, job, call);
+    for (const id of cancel?.ids ?? []) if (isUnfinished(this.job(id))) this.#set(this.job(id), 'cancelled');
+    for (const { id, to } of decide) {
+      const job = this.job(id);
+      const status = DECISIONS[to][job.status];
+      if (status !== undefined && !job.deletedBy) this.#set(job, status);
+    }
+  }
+
+  #claim({ id, token, leaseMs, attempt, payload }: LeasedJob): void {
+    const job = this.job(id);
+    assert(job.status === 'waiting', `${describe(job)} was claimed.`);
+    assert(payload === job.stored.payload, `${job.label} was claimed with the payload ${payload}.`);
+    assert(attempt === ++job.attempts, `Attempt ${job.attempts} of ${job.label} has the number ${attempt}.`);
+    job.lease = { token, untilMs: this.#clock.now() + leaseMs };
+    job.firstClaimAtMs ??= this.#clock.now();
+    this.#set(job, 'leased');
+  }
+
+  #settle({ method, args, result }: CallOf<'ack' | 'fail' | 'release' | 'extend'>): void {
+    for (const [index, { id, token }] of args[0].entries()) {
+      const job = this.job(id);
+      const isCurrent = job.status === 'leased' && job.lease?.token === token;
+      assert(isCurrent === (result[index] === 'ok'), `${method} of ${describe(job)} returned ${result[index]}.`);
+      if (!isCurrent) continue;
+      if (method === 'ack') this.#set(job, 'completed');
+      else if (method === 'fail') this.#fail(job, args[0][index]!.then);
+      else if (method === 'extend') job.lease!.untilMs = this.#clock.now() + args[0][index]!.leaseMs;
+      else this.#set(job, 'waiting', job.attempts - 1);
+    }
+  }
+
+  #fail(job: ModelJob, then: FailItem['then']): void {
+    if (then === 'cancel') this.#set(job, 'cancelled');
+    else this.#set(job, then === 'dead' || job.attempts === job.stored.maxAttempts ? 'dead' : 'waiting');
+  }
+
+  #applyAction({ method, args, result }: CallOf<'redrive' | 'cancel' | 'remove' | 'transfer'>): void {
+    assert('ids' in args[0], 'The model supports only selections by id.');
+    const applies = {
+      redrive: (job: ModelJob) => job.status === 'dead',
+      cancel: isUnfinished,
+      remove: (job: ModelJob) => job.status !== 'leased',
+      transfer: (job: ModelJob) => isUnfinished(job) && job.status !== 'leased' && job.queue !== args[1],
+    }[method];
+    const selected = args[0].ids.map((id) => this.job(id));
+    const changed = this.#plans.get(args[0].asOf ?? '');
+    const jobs = selected.filter((job) => !job.deletedBy && !changed?.has(job) && applies(job));
+    assert(result.done === jobs.length, `${method} changed ${result.done} of ${describe(...selected)}.`);
+    for (const job of jobs) {
+      if (method === 'remove' && args[1].actor !== BY.actor) {
+        this.#delete(job, 'retention');
+        continue;
+      }
+      if (method === 'transfer') job.queue = args[1];
+      else if (method === 'redrive') this.#set(job, 'waiting', 0);
+      else if (isUnfinished(job)) this.#set(job, 'cancelled');
+      if (method === 'remove') this.#delete(job, 'remove');
+    }
+  }
+
+  #set(job: ModelJob, status: Status, attempts: number = job.attempts): void {
+    const previous = job.status;
+    Object.assign(job, { status, attempts, changedAtMs: this.#clock.now() });
+    if (!isUnfinished(job)) job.ends++;
+    for (const changed of this.#plans.values()) changed.add(job);
+    this.#listener.onStatus(job, previous);
+  }
+
+  #delete(job: ModelJob, by: 'remove' | 'retention'): void {
+    assert(!isUnfinished(job), `The store has lost ${describe(job)}.`);
+    job.deletedBy = by;
+    this.#listener.onDeleted(job);
+  }
+}
+
+function statusOf({ state, suspended, attempts }: JobRow, { stored }: ModelJob): Status {
+  if (state === 'dead') return attempts === 0 ? 'failed' : 'dead';
+  if (state !== 'scheduled' && state !== 'ready') return state;
+  return suspended && stored.dedupe === undefined ? 'suspended' : 'waiting';
+}

@@ -1,0 +1,88 @@
+import type { ClaimRequest, JobStore, LeasedJob } from '@holdfast/contract';
+import { createWorker, type FlowContext, Flows, type Job, Queue, type Worker } from '@holdfast/core';
+import { VirtualClock } from '@holdfast/testing';
+import { LEASE_MS, QUEUES } from './scenario.js';
+import { deferredStore, type PendingCall } from './store-calls.js';
+
+/** At least the longest randomized pause of a coordinator, so that its length has no effect on a run. */
+const WAKE_MS = 250;
+
+export interface ProcessParts {
+  readonly name: string;
+  readonly connection: JobStore;
+  readonly nowMs: number;
+  onHandler(job: Job, context: FlowContext): Promise<void>;
+  onError(error: unknown): void;
+}
+
+/**
+ * A simulated process with a real worker, coordinator and scheduler. Its store calls, timers, notifications and
+ * handlers all wait for the test, which can therefore freeze or kill it between any two calls.
+ */
+export class Process {
+  readonly name: string;
+  /** The real store, which executes `calls`. */
+  readonly connection: JobStore;
+  readonly store: JobStore;
+  readonly flows: Flows;
+  readonly clock: VirtualClock;
+  readonly worker: Worker;
+  readonly calls = new Set<PendingCall>();
+  /** Each function ends a running handler, with an error or successfully. */
+  readonly handlers: ((error?: Error) => void)[] = [];
+  isFrozen = false;
+  readonly #claims: PendingCall[] = [];
+  readonly #listeners = new Set<() => void>();
+  readonly #onError: (error: unknown) => void;
+
+  constructor({ name, connection, nowMs, onHandler, onError }: ProcessParts) {
+    const onCall = (call: PendingCall) => (call.method === 'claim' ? this.#claims.push(call) : this.calls.add(call));
+    const store = deferredStore(connection, onCall, this.#listeners);
+    const clock = new VirtualClock({ wallMs: nowMs });
+    const handler = async (job: Job, context: FlowContext) => {
+      await onHandler(job, context).catch(onError);
+      const error = await new Promise<Error | undefined>((end) => this.handlers.push(end));
+      if (error !== undefined) throw error;
+      return resultOf(job);
+    };
+    this.name = name;
+    this.connection = connection;
+    this.store = store;
+    this.clock = clock;
+    this.flows = new Flows({ store, clock });
+    this.worker = createWorker({ store, clock, name, queue: QUEUES, handler, concurrency: 100, leaseMs: LEASE_MS });
+    this.worker.on('error', ({ error }) => onError(error));
+    this.#onError = onError;
+  }
+
+  queue(name: string): Queue {
+    return new Queue(name, { store: this.store });
+  }
+
+  /** Starts a task that uses this process's store. It never ends if the process is killed first. */
+  spawn(task: () => Promise<unknown>): void {
+    task().catch(this.#onError);
+  }
+
+  /** Lets the worker's long poll try once. */
+  claim(narrowing: Partial<ClaimRequest> = {}): void {
+    const claim = this.#claims.shift();
+    if (claim === undefined) return;
+    this.calls.add({
+      method: 'claim',
+      args: [{ ...(claim.args[0] as ClaimRequest), ...narrowing, waitMs: 0 }],
+      respond: (jobs: LeasedJob[]) => (jobs.length > 0 ? claim.respond(jobs) : this.#claims.push(claim)),
+    });
+  }
+
+  /** Makes the timers up to `nowMs` due, and notifies the background loops that entries may have changed. */
+  wake(nowMs: number): void {
+    this.clock.stall(Math.max(WAKE_MS, nowMs - this.clock.now()));
+    this.clock.setWall(nowMs - this.clock.now());
+    for (const listener of this.#listeners) listener();
+  }
+}
+
+export function resultOf({ id }: Pick<Job, 'id'>): string {
+  return `the result of ${id}`;
+}

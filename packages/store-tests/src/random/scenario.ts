@@ -1,0 +1,58 @@
+import type { JobOptions } from '@holdfast/core';
+import type { SeededRandom } from '@holdfast/testing';
+import { COST_MAX } from '../limits/workload.js';
+
+export const HOUR_MS = 3_600_000;
+export const DAY_MS = 24 * HOUR_MS;
+export const LEASE_MS = 30_000;
+export const BY = { actor: 'operator' };
+export const JOB_NAMES = ['x', 'y'];
+/** The queues with ordered groups are named after their `onDead`. */
+export const ORDERED_QUEUES = ['hold', 'continue'];
+export const QUEUES = [...ORDERED_QUEUES, 'sync', 'export'];
+
+type BoundsOf<State extends string> = Readonly<Record<State, { readonly count: number; readonly ageMs: number }>>;
+
+/** What stays the same during a run. Some runs crowd their jobs into a few groups, where features meet most often. */
+export class Scenario {
+  readonly retention: BoundsOf<'completed' | 'cancelled' | 'dead'> & { readonly flows: BoundsOf<'completed' | 'dead'> };
+  readonly #random: SeededRandom;
+  readonly #queues: readonly string[];
+  readonly #groups: readonly string[];
+  #labels = 0;
+
+  constructor(random: SeededRandom) {
+    const counts = random.pick([[0, 1, 3], [1000]]);
+    const bounds = () => ({ count: random.pick(counts), ageMs: random.pick([HOUR_MS, DAY_MS, 20 * DAY_MS]) });
+    this.retention = {
+      completed: bounds(),
+      cancelled: bounds(),
+      dead: bounds(),
+      flows: { completed: bounds(), dead: bounds() },
+    };
+    this.#random = random;
+    this.#queues = random.pick([QUEUES, QUEUES, ORDERED_QUEUES, ['continue', 'sync'], ['sync', 'export']]);
+    this.#groups = ['a', 'b', 'c', 'd'].slice(random.below(4));
+  }
+
+  /** Returns a new name, by which a failure report finds the relevant part of the history. */
+  label(kind: string): string {
+    return `${kind}-${++this.#labels}`;
+  }
+
+  queue(): string {
+    return this.#random.pick(this.#queues);
+  }
+
+  jobOptions(): Pick<JobOptions, 'priority' | 'maxAttempts' | 'backoff' | 'group' | 'cost' | 'expiresInMs'> {
+    const random = this.#random;
+    return {
+      priority: random.pick([0, 0, 1]),
+      maxAttempts: random.pick([1, 2, 2, null]),
+      backoff: { kind: 'fixed', baseMs: 20, jitter: 'none' },
+      ...(random.chance(0.7) && { group: random.pick(this.#groups) }),
+      ...(random.chance(0.2) && { cost: 1 + random.below(COST_MAX) }),
+      ...(random.chance(0.15) && { expiresInMs: random.pick([1000, 20_000]) }),
+    };
+  }
+}

@@ -1,0 +1,30 @@
+import { memoryStore, SeededRandom } from '@holdfast/testing';
+import { describe, it } from 'vitest';
+import { LogStoreHarness } from '../../core/test/conformance/log-store-harness.js';
+import { RANDOM_RUN_TIMEOUT_MS, randomSeeds, runAllFeatures } from '../src/random/run.js';
+import type { Storage, StorageEnvironment } from '../src/random/storage.js';
+
+/** So small that the log is compacted during every run. */
+const SEGMENT_BYTES = [256, 1024, 8192];
+
+describe.each([
+  { kind: 'memory', createStorage: memoryStorage, runs: 20 },
+  { kind: 'log', createStorage: logStorage, runs: 12 },
+])('all features work together on the $kind store', { timeout: RANDOM_RUN_TIMEOUT_MS }, ({ createStorage, runs }) => {
+  it.each(randomSeeds(runs))('HOLDFAST_SEED=%i', (seed) => runAllFeatures(createStorage, seed));
+});
+
+async function memoryStorage({ clock, retention, seed }: StorageEnvironment): Promise<Storage> {
+  const store = memoryStore({ clock, retention, random: new SeededRandom(seed) });
+  return {
+    async open(previous) {
+      if (previous !== undefined) store.restart(previous);
+      return [store];
+    },
+  };
+}
+
+async function logStorage({ clock, retention, seed }: StorageEnvironment): Promise<Storage> {
+  const harness = new LogStoreHarness({ clock, retention, segmentBytes: SEGMENT_BYTES[seed % SEGMENT_BYTES.length]! });
+  return { open: async (previous) => [await (previous === undefined ? harness.open() : harness.reopen(previous))] };
+}

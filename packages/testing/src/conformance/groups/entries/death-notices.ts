@@ -1,0 +1,47 @@
+import { DEATH_NOTICE_KEPT_MS, DEATHS_NAMESPACE, type DeathNotice, parseDeath } from '@holdfast/contract/internal';
+import { expect } from 'vitest';
+import { type Fixture, present, type TestGroup } from '../../fixture.js';
+import { BY, DEPENDENCY_DEAD, FlowFixture } from '../flows/flow-fixture.js';
+import { EntryFixture } from './entry-fixture.js';
+
+async function deaths(fixture: Fixture): Promise<(DeathNotice & { dueAtMs: number | undefined })[]> {
+  const { entries } = await new EntryFixture(fixture).list({ namespace: DEATHS_NAMESPACE });
+  return entries.map(({ value, dueAtMs }) => ({ ...present(parseDeath(value)), dueAtMs }));
+}
+
+export const deathNoticeRules: TestGroup = {
+  async 'is written and announced when the last lease expires, but not for a retry or a call of fail'(fixture) {
+    fixture.needs('deathNotices');
+    let calls = 0;
+    new EntryFixture(fixture).store.onEntriesChanged(DEATHS_NAMESPACE, () => calls++);
+    await fixture.dead();
+    await fixture.leased({ maxAttempts: 2 }, { leaseMs: 100 });
+    const job = { queue: 'a/"é', name: "b:'\\😀", priority: 7, maxAttempts: 1, group: 'ü' };
+    const { id, enqueuedAtMs } = await fixture.leased(job, { leaseMs: 100 });
+    await fixture.eventually(async () => expect([await fixture.state(id), calls > 0]).toEqual(['dead', true]));
+    const { lastError: error, updatedAtMs } = await fixture.job(id);
+    const dueAtMs = updatedAtMs + DEATH_NOTICE_KEPT_MS;
+    expect(await deaths(fixture)).toEqual([{ job: { ...job, id, attempt: 1, enqueuedAtMs }, error, dueAtMs }]);
+  },
+
+  async 'is written once if a crash ends the last attempt'(fixture) {
+    fixture.needs('deathNotices');
+    const { id } = await fixture.leased({ maxAttempts: 1 }, { leaseMs: 2 * fixture.time.graceMs + 100 });
+    await fixture.reopen('killed');
+    await fixture.eventually(async () => expect(await deaths(fixture)).toHaveLength(1));
+    await fixture.reopen('killed');
+    expect(await deaths(fixture)).toMatchObject([{ job: { id } }]);
+  },
+
+  async 'is written each time that a decision fails a job, and outlasts the job'(fixture) {
+    fixture.needs('deathNotices');
+    fixture.needs('endNotices');
+    const flows = new FlowFixture(fixture);
+    await flows.decide('cancel', await flows.suspended());
+    const id = await flows.failed();
+    for (const to of ['fail', 'suspend', 'fail'] as const) await flows.decide(to, id);
+    await fixture.store.remove({ ids: [id] }, BY);
+    const notice = { job: { id, attempt: 0 }, error: DEPENDENCY_DEAD };
+    expect(await deaths(fixture)).toMatchObject([notice, notice]);
+  },
+};

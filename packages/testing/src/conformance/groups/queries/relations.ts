@@ -1,0 +1,65 @@
+import { SCHEDULE_HEADER, scheduleHeaderValue } from '@holdfast/contract/rules';
+import { expect } from 'vitest';
+import type { TestGroup } from '../../fixture.js';
+import { BY, FlowFixture } from '../flows/flow-fixture.js';
+import { found } from './search.js';
+
+function tickOf(key: string) {
+  return { headers: { [SCHEDULE_HEADER]: scheduleHeaderValue({ key, tickAtMs: 1000 }) } };
+}
+
+export const relationRules: TestGroup = {
+  async 'finds the members of a flow and the jobs added to it'(fixture) {
+    fixture.needs('filtersRelations');
+    fixture.needs('endNotices');
+    const flows = new FlowFixture(fixture);
+    const added = await flows.leased('f1');
+    await fixture.fail(added, 'dead');
+    const failed = await flows.failed({ noticeTag: 'f1.0' });
+    const member = await flows.add({ noticeTag: 'f1.1.resize' });
+    await flows.failed({ noticeTag: 'f10.0.f1' });
+    await fixture.add();
+    expect(await found(fixture, { flow: 'f1' })).toEqual([added.id, failed, member]);
+    expect(await found(fixture, { flow: 'f1', state: 'dead' })).toEqual([added.id, failed]);
+    expect(await found(fixture, { flow: 'f1', state: 'ready', queue: 'mail' })).toEqual([member]);
+    expect(await found(fixture, { flow: 'f%', state: 'dead' })).toEqual([]);
+  },
+
+  async 'finds the jobs of a schedule by its whole key'(fixture) {
+    fixture.needs('filtersRelations');
+    const report = await fixture.add(tickOf('report'));
+    const quoted = await fixture.add(tickOf('"née" report'));
+    await fixture.enqueue(tickOf('Report'), { headers: { other: '1000 report' } }, {});
+    expect(await found(fixture, { schedule: 'report' })).toEqual([report]);
+    expect(await found(fixture, { schedule: '"née" report', state: 'ready' })).toEqual([quoted]);
+  },
+
+  async 'finds jobs by the worker of their latest attempt'(fixture) {
+    fixture.needs('filtersRelations');
+    const worker = 'web:1';
+    const running = await fixture.leased({}, { worker });
+    const completed = await fixture.leased({}, { worker });
+    await fixture.ack(completed);
+    const dead = await fixture.leased({}, { worker });
+    await fixture.fail(dead, 'dead');
+    await fixture.fail(await fixture.leased({}, { worker }), 0);
+    const retried = await fixture.claimOne({ worker: 'web:10' });
+    await fixture.add();
+    expect(await found(fixture, { worker })).toEqual([running.id, completed.id, dead.id]);
+    expect(await found(fixture, { worker, state: 'leased' })).toEqual([running.id]);
+    await fixture.fail(retried, 60_000);
+    expect(await found(fixture, { worker: 'web:10', state: 'scheduled' })).toEqual([retried.id]);
+  },
+
+  async 'plans and acts on exactly the jobs of a schedule'(fixture) {
+    fixture.needs('filtersRelations');
+    const plan = fixture.store.plan?.bind(fixture.store) ?? fixture.skip('does not support plan');
+    const wanted = await fixture.add(tickOf('report'));
+    const other = await fixture.add();
+    const all = { state: 'ready', schedule: 'report' } as const;
+    const { asOf, samples } = await plan({ all });
+    expect(samples).toEqual([wanted]);
+    await fixture.store.cancel({ all, asOf, limit: 10 }, BY);
+    expect([await fixture.state(wanted), await fixture.state(other)]).toEqual(['cancelled', 'ready']);
+  },
+};

@@ -1,0 +1,89 @@
+// Packs the built packages into the application's vendor folder.
+import { createHash } from 'node:crypto';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { readCommand, userCommand } from '../command.mjs';
+import { copyPackage, publishedPackages, readManifest } from '../published-packages.mjs';
+import { InstallError } from './install-error.mjs';
+
+/** @import { Manifest, Package } from '../published-packages.mjs' */
+/** @import { Application } from './application.mjs' */
+
+export const VENDOR = 'vendor/holdfast';
+const TARBALL_NAME = /^holdfast-.*-[0-9a-f]{8}\.tgz$/;
+
+/**
+ * Each file name includes a hash of the contents. Two builds can have the same version, and under the same name a
+ * package manager would reuse the cached one.
+ *
+ * @param {Application} application
+ * @returns {Promise<Record<string, string>>} The dependencies that refer to the tarballs.
+ */
+export async function writeTarballs(application) {
+  const staging = mkdtempSync(join(tmpdir(), 'holdfast-pack-'));
+  try {
+    const packages = publishedPackages();
+    const copies = packages.map((published) => {
+      const copy = join(staging, published.manifest.name);
+      copyPackage(published.folder, copy);
+      writeFileSync(join(copy, 'package.json'), JSON.stringify(vendoredManifest(published, application), null, 2));
+      return copy;
+    });
+    const { code, output } = await readCommand(userCommand('npm', ['pack', '--loglevel=error', ...copies], staging));
+    if (code !== 0) throw new InstallError(`Cannot pack Holdfast:\n${output}`);
+
+    mkdirSync(join(application.folder, VENDOR), { recursive: true });
+    const dependencies = packages.map(({ manifest: { name, version } }) => {
+      const stem = `${name.replace('@', '').replace('/', '-')}-${version}`;
+      const bytes = readFileSync(join(staging, `${stem}.tgz`));
+      const path = `${VENDOR}/${stem}-${createHash('sha256').update(bytes).digest('hex').slice(0, 8)}.tgz`;
+      writeFileSync(join(application.folder, path), bytes);
+      return [name, `file:${path}`];
+    });
+    return Object.fromEntries(dependencies);
+  } finally {
+    rmSync(staging, { recursive: true, force: true });
+  }
+}
+
+/**
+ * @param {string} folder The application's folder.
+ * @param {Readonly<Record<string, string>>} dependencies The result of `writeTarballs`.
+ */
+export function removeOldTarballs(folder, dependencies) {
+  const current = Object.values(dependencies);
+  for (const file of readdirSync(join(folder, VENDOR))) {
+    if (TARBALL_NAME.test(file) && !current.includes(`file:${VENDOR}/${file}`)) rmSync(join(folder, VENDOR, file));
+  }
+}
+
+/**
+ * Holdfast's packages become optional peers of each other. Every package manager takes those from the application's
+ * dependencies, whereas it may download an ordinary dependency from the registry, where the names are not ours.
+ *
+ * @param {Package} published
+ * @param {Application} application
+ * @returns {Manifest}
+ */
+function vendoredManifest({ folder, manifest }, application) {
+  const { scripts, devDependencies, ...rest } = structuredClone(manifest);
+  const { dependencies = {}, peerDependencies = {}, peerDependenciesMeta = {} } = rest;
+  for (const [name, range] of Object.entries(dependencies)) {
+    // The CLI loads @holdfast/nestjs, so it needs the application's version of Nest and not the newest one.
+    const isNest = name.startsWith('@nestjs/');
+    if (range.startsWith('workspace:') || (isNest && name in application.dependencies)) {
+      delete dependencies[name];
+      peerDependencies[name] = '*';
+      peerDependenciesMeta[name] = { optional: true };
+    } else if (isNest && application.nestMajor !== undefined) {
+      dependencies[name] = `^${application.nestMajor}.0.0`;
+    } else if (range === 'catalog:') {
+      dependencies[name] = readManifest(join(folder, 'node_modules', name)).version;
+    }
+  }
+  // npm installs a peer even with --omit=dev. The conformance suite still finds the application's Vitest.
+  delete peerDependencies.vitest;
+  delete peerDependenciesMeta.vitest;
+  return { ...rest, dependencies, peerDependencies, peerDependenciesMeta };
+}
