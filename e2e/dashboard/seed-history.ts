@@ -23,7 +23,7 @@ export async function seedHistory(app: DashboardApp): Promise<(queue: string) =>
   for (let hourAgo = AGO.start; hourAgo > 0; hourAgo -= 60) {
     const changes = new Changes();
     for (let ago = hourAgo; ago > hourAgo - 60; ago--) shop.addMinute(changes, ago);
-    const writes = await slotWrites(store, [changes], 30 * DAY_MINUTES * MINUTE_MS);
+    const writes = await slotWrites(store, [...changes.minutes], 30 * DAY_MINUTES * MINUTE_MS);
     if (writes.length > 0) await store.commit({ writes });
   }
   const incidents = incidentsOf(shop).map((incident, index) => incidentWrite(incident, String(index)));

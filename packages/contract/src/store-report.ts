@@ -34,6 +34,8 @@ export interface StoreMetrics {
     readonly commits: number;
     readonly bytesWritten: number;
   };
+  /** The lease expiries before the store was opened, if it keeps that count. */
+  readonly earlierLeaseExpiries?: number;
   /**
    * Lease expiries by queue and worker since the store was opened. If there are very many combinations, only the first
    * are listed.

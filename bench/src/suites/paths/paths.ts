@@ -50,4 +50,11 @@ export const PATHS: readonly Path[] = [
     rate: { benchCase: logDrain, peer: 'holdfast' },
     baseline: { benchCase: logDrain, peer: 'sqlite' },
   },
+  {
+    name: 'history',
+    title: 'Log, drain with history',
+    baselineTitle: 'no history',
+    rate: { benchCase: logDrain, peer: 'holdfast-history' },
+    baseline: { benchCase: logDrain, peer: 'holdfast' },
+  },
 ];

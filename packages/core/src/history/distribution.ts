@@ -1,7 +1,7 @@
 import type { Histogram } from '@holdfast/contract';
 import { histogramBucket } from '@holdfast/contract/rules';
 
-/** A histogram in a form that is cheap to update and to store. */
+/** A histogram that is cheap to update and to store. A bucket joins two of `Histogram`, which halves the size. */
 export interface Distribution {
   sum: number;
   max: number;
@@ -18,7 +18,7 @@ export function addValue(into: Distribution, measured: number): Distribution {
   const value = Math.max(0, Math.round(measured));
   into.sum += value;
   into.max = Math.max(into.max, value);
-  addToBucket(into, histogramBucket(value), 1);
+  addToBucket(into, histogramBucket(value) >> 1, 1);
   return into;
 }
 
@@ -33,12 +33,16 @@ export function addDistribution(into: Distribution, { sum, max, first, counts }:
 export function gainOf({ sum, max, buckets }: Histogram, earlier: Histogram | undefined): Distribution {
   const gain = { ...newDistribution(), sum: Math.round(sum - (earlier?.sum ?? 0)), max };
   const before = new Map(earlier?.buckets);
-  for (const [bucket, count] of buckets) addToBucket(gain, bucket, count - (before.get(bucket) ?? 0));
+  for (const [bucket, count] of buckets) addToBucket(gain, bucket >> 1, count - (before.get(bucket) ?? 0));
   return gain;
 }
 
 export function toHistogram({ sum, max, first, counts }: Distribution): Histogram {
-  const buckets = counts.map((count, index) => [first + index, count] as const).filter(([, count]) => count > 0);
+  const buckets: [number, number][] = [];
+  for (const [index, count] of counts.entries()) {
+    if (count > 0) buckets.push([2 * (first + index), Math.ceil(count / 2)]);
+    if (count > 1) buckets.push([2 * (first + index) + 1, Math.floor(count / 2)]);
+  }
   return { count: counts.reduce((total, count) => total + count, 0), sum, max, buckets };
 }
 

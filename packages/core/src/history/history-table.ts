@@ -1,26 +1,27 @@
 /** The entries that hold the history. See docs/internals/operator-records.md. */
-import type { EntryStore, EntryWrite, HistogramPoint } from '@holdfast/contract';
+import type { EntryStore, EntryWrite, HistogramPoint, LeaseExpiry } from '@holdfast/contract';
 import { HISTORY_NAMESPACE as namespace } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { readKeys } from '../runtime/read-entries.js';
+import { formatSlot, parseSlot } from './slot-format.js';
 import {
-  ALL,
   addSlot,
-  type Changes,
-  type Figures,
   floorTo,
   getOrAdd,
   HOUR_MS,
   MINUTE_MS,
+  type Minute,
   newSlot,
+  QUEUES_MAX,
   type Slot,
 } from './slots.js';
 
 /** Somewhat more than a day, so that a chart of the last day has minutes throughout. */
 export const MINUTES_KEPT_MS = 25 * HOUR_MS;
 const CURSOR_KEY = 'cursor';
-/** Leaves space in a commit for the cursor. */
-const SLOT_BYTES_MAX = STORE_LIMITS.commitBytesMax - 2 ** 20;
+const WIDTHS_MS = [HOUR_MS, MINUTE_MS];
+/** Enough for the two minutes and hours that a pass can span, so that a backlog of minutes always shrinks. */
+const COMMIT_SLOTS_MAX = 4 * (QUEUES_MAX + 1);
 
 /** What has been counted. Every commit of slots also replaces it, on the condition that it is unchanged. */
 export interface Cursor {
@@ -29,7 +30,8 @@ export interface Cursor {
   readonly throughput: readonly (readonly [series: string, minutes: readonly (readonly number[])[]])[];
   /** The same for the syncs of a log, which start again with each epoch. */
   readonly syncs: { readonly epoch: number; readonly points: readonly HistogramPoint[] };
-  readonly lastExpiryAtMs: number;
+  /** The latest lease expiry, and the store's count of them, which also starts again with each epoch. */
+  readonly expiries: { readonly latest?: Pick<LeaseExpiry, 'id' | 'atMs'>; readonly count: number };
   /** The latest batch of each recent recorder, which tells it whether a commit with an unknown outcome was applied. */
   readonly batches: readonly (readonly [recorder: string, batch: number])[];
 }
@@ -44,7 +46,7 @@ export const START: Cursor = {
   atMs: 0,
   throughput: [],
   syncs: { epoch: 0, points: [] },
-  lastExpiryAtMs: 0,
+  expiries: { count: 0 },
   batches: [],
 };
 
@@ -71,52 +73,49 @@ export async function readSlots(
   return new Map(entries.map(({ key, value }) => [starts.get(key)!, parseSlot(value)]));
 }
 
-/**
- * Returns the writes that add the changes to their minutes and hours. If a commit cannot hold them all, as after a long
- * outage, the minutes of single queues are left out first.
- */
-export async function slotWrites(store: EntryStore, all: readonly Changes[], maxAgeMs: number): Promise<EntryWrite[]> {
-  const targets = new Map<string, { series: string; slot: Slot; dueAtMs: number; isDetail: boolean }>();
-  for (const [minuteAtMs, slots] of all.flatMap(({ minutes }) => [...minutes])) {
-    for (const widthMs of [HOUR_MS, MINUTE_MS]) {
+/** Separates what one commit can hold from the rest. */
+export function splitForCommit(minutes: readonly Minute[]): [first: Minute[], rest: Minute[]] {
+  const sorted = minutes.toSorted(([one], [other]) => one - other);
+  const keys = new Set<string>();
+  for (const [index, [atMs, slots]] of sorted.entries()) {
+    for (const series of slots.keys()) for (const widthMs of WIDTHS_MS) keys.add(slotKey(widthMs, atMs, series));
+    if (keys.size > COMMIT_SLOTS_MAX) return [sorted.slice(0, index), sorted.slice(index)];
+  }
+  return [sorted, []];
+}
+
+/** Returns the writes that add measurements to their minutes and hours. */
+export async function slotWrites(
+  store: EntryStore,
+  minutes: readonly Minute[],
+  maxAgeMs: number,
+): Promise<EntryWrite[]> {
+  const targets = new Map<string, { series: string; slot: Slot; dueAtMs: number }>();
+  for (const [minuteAtMs, slots] of minutes) {
+    for (const widthMs of WIDTHS_MS) {
       const atMs = floorTo(widthMs, minuteAtMs);
       const dueAtMs = atMs + widthMs + (widthMs === HOUR_MS ? maxAgeMs : Math.min(maxAgeMs, MINUTES_KEPT_MS));
       for (const [series, slot] of slots) {
-        const create = () => ({ series, slot: newSlot(), dueAtMs, isDetail: widthMs === MINUTE_MS && series !== ALL });
-        addSlot(series, getOrAdd(targets, slotKey(widthMs, atMs, series), create).slot, slot);
+        const target = getOrAdd(targets, slotKey(widthMs, atMs, series), () => ({ series, slot: newSlot(), dueAtMs }));
+        addSlot(series, target.slot, slot);
       }
     }
   }
-  const kept = [...targets]
-    .sort(([, one], [, other]) => Number(one.isDetail) - Number(other.isDetail))
-    .slice(0, STORE_LIMITS.entriesMax - 1);
-  const { entries } = await readKeys(
-    store,
-    namespace,
-    kept.map(([key]) => key),
-  );
+  const { entries } = await readKeys(store, namespace, [...targets.keys()]);
   const stored = new Map(entries.map(({ key, value }) => [key, parseSlot(value)]));
-  let bytes = 0;
-  return kept.flatMap(([key, { series, slot, dueAtMs }]) => {
+  return [...targets].map(([key, { series, slot, dueAtMs }]) => {
     const sum = stored.get(key) ?? newSlot();
     addSlot(series, sum, slot);
-    const value = JSON.stringify({ ...sum, parts: [...sum.parts] });
-    bytes += Buffer.byteLength(value);
-    return bytes > SLOT_BYTES_MAX ? [] : { namespace, key, dueAtMs, value };
+    return { namespace, key, dueAtMs, value: formatSlot(sum) };
   });
 }
 
-/** Deletes one batch, which is as much as one commit of slots can add. */
+/** Deletes one batch, which is more than one commit of slots can add. */
 export async function deleteExpiredSlots(store: EntryStore): Promise<void> {
   const { entries } = await store.entries({ namespace, due: true, limit: STORE_LIMITS.entriesMax });
   if (entries.length > 0) await store.commit({ writes: entries.map(({ key }) => ({ namespace, key, value: null })) });
 }
 
 function slotKey(widthMs: number, atMs: number, series: string): string {
-  return `${widthMs === MINUTE_MS ? 'm' : 'h'}/${atMs / widthMs}/${series}`;
-}
-
-function parseSlot(value: string): Slot {
-  const stored = JSON.parse(value) as Figures & { parts: [string, Figures][] };
-  return { ...stored, parts: new Map(stored.parts) };
+  return `${widthMs === MINUTE_MS ? 'm' : 'h'}/${Math.floor(atMs / widthMs)}/${series}`;
 }

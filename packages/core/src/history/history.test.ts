@@ -93,3 +93,34 @@ it('bounds the queues and names, but not the totals', async () => {
   const { names } = await read({ queue: 'mail' });
   expect([names.length, names[0].name, names[0].completed]).toEqual([21, '', 10]);
 });
+
+it('stores every minute of every queue after a long time without writes', async () => {
+  const { store, clock, recorder, read } = setUp();
+  const own = recorder('a');
+  const commit = store.commit.bind(store);
+  const failing = vi.spyOn(store, 'commit').mockRejectedValue(new StoreFullError('/data'));
+  for (let minute = 0; minute < 25; minute++) {
+    for (let index = 0; index < 50; index++) await runJob(store, own, { queue: `tenant ${index}` });
+    await expect(own.flush(false)).rejects.toThrow(StoreFullError);
+    await clock.advance(MINUTE_MS);
+  }
+  failing.mockImplementation(commit).mockImplementationOnce(async (change) => {
+    await commit(change);
+    throw new StoreFailedError('unknown', 'The response was lost.');
+  });
+  await expect(own.flush(false)).rejects.toThrow('lost');
+  await own.flush(false);
+  const { points } = await read({ queue: 'tenant 49' });
+  expect(points.slice(0, 25)).toMatchObject(Array(25).fill({ completed: 1, run: { count: 1 } }));
+});
+
+it('counts more lease expiries than the store lists', async () => {
+  const { store, clock, recorder, read } = setUp();
+  for (const limit of [700, 3]) {
+    await store.enqueue(Array(limit).fill({ queue: 'mail', name: 'send', payload: '', maxAttempts: 1 }));
+    await store.claim({ queues: ['mail'], worker: 'killed', limit, leaseMs: 1000 });
+    await clock.advance(5000);
+    for (const id of ['a', 'b']) await recorder(`${id}${limit}`).flush(true);
+  }
+  expect((await read({ queue: 'mail' })).totals).toMatchObject({ leaseExpiries: 703, dead: 703 });
+});

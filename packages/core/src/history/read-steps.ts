@@ -2,7 +2,7 @@ import type { HistoryQuery, JobStore, QueueSummary } from '@holdfast/contract';
 import { supportsEntries } from '@holdfast/contract/rules';
 import { MINUTES_KEPT_MS, readCursor, readSlots, START } from './history-table.js';
 import { seriesRecorders } from './series-recorder.js';
-import { ALL, addSlot, type Changes, floorTo, HOUR_MS, MAX_AGE_MS, MINUTE_MS, newSlot, type Slot } from './slots.js';
+import { ALL, addSlot, floorTo, HOUR_MS, MAX_AGE_MS, MINUTE_MS, type Minute, newSlot, type Slot } from './slots.js';
 import { addBacklog, readStoreChanges } from './store-changes.js';
 
 const POINTS_MAX = 362;
@@ -34,7 +34,7 @@ export async function readSteps(store: JobStore, query: StepsQuery, nowMs: numbe
     if (slot !== undefined) addSlot(series, slots[index], slot);
   };
   for (const atMs of recorded) add(atMs, stored.get(atMs));
-  for (const { minutes } of unstored) for (const [atMs, bySeries] of minutes) add(atMs, bySeries.get(series));
+  for (const [atMs, bySeries] of unstored) add(atMs, bySeries.get(series));
   return { fromMs, stepMs, slots, ...rest };
 }
 
@@ -59,7 +59,7 @@ interface Sources extends Pick<Steps, 'queues' | 'isRecording'> {
   readonly stored: ReadonlyMap<number, Slot>;
   /** The starts of the slots in which some process was recording. */
   readonly recorded: readonly number[];
-  readonly unstored: readonly Changes[];
+  readonly unstored: readonly Minute[];
 }
 
 async function readSources(store: JobStore, series: string, range: Range, nowMs: number): Promise<Sources> {
@@ -67,8 +67,8 @@ async function readSources(store: JobStore, series: string, range: Range, nowMs:
   const recorder = seriesRecorders.get(store);
   for (let attempt = 1; ; attempt++) {
     const before = entries ? await readCursor(entries) : { cursor: START, version: null, nowMs };
-    const own = recorder?.unstored(before.cursor) ?? [];
-    const { changes, queues } = await readStoreChanges(store, before);
+    const own = recorder?.unstored(before) ?? { minutes: [], cursor: before.cursor };
+    const { changes, queues } = await readStoreChanges(store, own.cursor, before.nowMs);
     addBacklog(changes, queues, nowMs);
     const totals = entries ? await readSlots(entries, ALL, range) : new Map<number, Slot>();
     const stored = entries && series !== ALL ? await readSlots(entries, series, range) : totals;
@@ -79,7 +79,7 @@ async function readSources(store: JobStore, series: string, range: Range, nowMs:
     return {
       stored,
       recorded: [...totals.keys()],
-      unstored: isConsistent ? [changes, ...own] : [],
+      unstored: isConsistent ? [...changes.minutes, ...own.minutes] : [],
       queues,
       isRecording,
     };

@@ -2,8 +2,26 @@ import type { Clock, EntryStore, JobStore, LeasedJob } from '@holdfast/contract'
 import { isInternalQueue } from '@holdfast/contract/rules';
 import type { Outcome } from '../worker/outcome.js';
 import { addValue, newDistribution } from './distribution.js';
-import { type Cursor, cursorWrite, deleteExpiredSlots, readCursor, slotWrites } from './history-table.js';
-import { ALL, addCount, Changes, type Figures, MINUTE_MS, partOf, QUEUES_MAX, UNITS_PER_MS } from './slots.js';
+import {
+  type Cursor,
+  cursorWrite,
+  deleteExpiredSlots,
+  readCursor,
+  type StoredCursor,
+  slotWrites,
+  splitForCommit,
+} from './history-table.js';
+import {
+  ALL,
+  addCount,
+  Changes,
+  type Figures,
+  MINUTE_MS,
+  type Minute,
+  partOf,
+  QUEUES_MAX,
+  UNITS_PER_MS,
+} from './slots.js';
 import { addBacklog, readStoreChanges } from './store-changes.js';
 
 const IDLE_WRITE_MS = 10 * MINUTE_MS;
@@ -23,12 +41,23 @@ interface RecorderOptions {
   readonly maxAgeMs: number;
 }
 
+/** What one commit added to those before it. It never changes, because that commit may have been applied. */
+interface Batch {
+  readonly number: number;
+  readonly own: readonly Minute[];
+  /** What the store's counters gained up to `next`. Void once the cursor has another version, which includes it. */
+  readonly gains: readonly Minute[];
+  readonly version: string | null;
+  readonly next: Cursor;
+  /** What remains to be stored, of this batch and the earlier ones, if the commit was applied. */
+  readonly rest: readonly Minute[];
+}
+
 /** Adds the attempts of this process, and the gains of the store's counters, to the stored slots exactly once. */
 export class SeriesRecorder {
   readonly #options: RecorderOptions;
   #open = new Changes();
-  /** Batches that were part of a commit. They never change, because that commit may have been applied. */
-  #sent: { readonly number: number; readonly changes: Changes }[] = [];
+  #sent: Batch[] = [];
   #lastBatch = 0;
   #hasAttempts = false;
   #writtenAtMs = Number.NEGATIVE_INFINITY;
@@ -55,14 +84,23 @@ export class SeriesRecorder {
     }
   }
 
-  /** The measurements of this process that the slots lack as of this cursor. */
-  unstored(cursor: Cursor): Changes[] {
-    return [...this.#unconfirmed(cursor), this.#open];
+  /** What this process holds that the slots lack, and the cursor from which to read the store's further gains. */
+  unstored({ cursor, version }: StoredCursor): { minutes: Minute[]; cursor: Cursor } {
+    const applied = new Map(cursor.batches).get(this.#options.id) ?? 0;
+    const minutes = this.#sent.flatMap((batch) => {
+      if (batch.number <= applied) return batch.number === applied ? batch.rest : [];
+      return batch.version === version ? [...batch.own, ...batch.gains] : batch.own;
+    });
+    const last = this.#sent.at(-1);
+    return { minutes: [...minutes, ...this.#open.minutes], cursor: last?.version === version ? last.next : cursor };
   }
 
   /** Writes unless nothing has happened. Calls must not overlap. */
   async flush(isFinal: boolean): Promise<void> {
-    for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) if (await this.#tryFlush(isFinal)) return;
+    for (let conflicts = 0; conflicts < ATTEMPTS_MAX; ) {
+      if (!(await this.#tryFlush(isFinal))) conflicts++;
+      else if (this.#sent.length === 0) return;
+    }
     throw new Error(`Other processes changed the history during each of ${ATTEMPTS_MAX} attempts to write it.`);
   }
 
@@ -70,24 +108,27 @@ export class SeriesRecorder {
   async #tryFlush(isFinal: boolean): Promise<boolean> {
     const { store, clock, id, maxAgeMs } = this.#options;
     const stored = await readCursor(store);
-    const { changes, next, isActive, queues } = await readStoreChanges(store, stored);
-    addBacklog(this.#open, queues, stored.nowMs);
+    const { version, nowMs } = stored;
+    const { changes, next, isActive, queues } = await readStoreChanges(store, this.unstored(stored).cursor, nowMs);
+    addBacklog(this.#open, queues, nowMs);
     if (!isFinal && !isActive && !this.#isDue()) return true;
 
-    const number = ++this.#lastBatch;
-    this.#sent = [...this.#sent, { number, changes: this.#open }].slice(-BATCHES_MAX);
+    const gains = [...changes.minutes];
+    const [minutes, rest] = splitForCommit([...this.unstored(stored).minutes, ...gains]);
+    const batch = { number: ++this.#lastBatch, own: [...this.#open.minutes], gains, version, next, rest };
+    this.#sent = [...this.#sent, batch].slice(-BATCHES_MAX);
     this.#open = new Changes();
     this.#hasAttempts = false;
-    const batches = [...next.batches.filter(([other]) => other !== id), [id, number] as const].slice(-RECORDERS_MAX);
-    const slots = await slotWrites(store, [changes, ...this.#unconfirmed(stored.cursor)], maxAgeMs);
+    const others = next.batches.filter(([other]) => other !== id);
+    const cursor = { ...next, batches: [...others, [id, batch.number] as const].slice(-RECORDERS_MAX) };
+    const writes = [cursorWrite(cursor, version), ...(await slotWrites(store, minutes, maxAgeMs))];
     const startMs = clock.monotonicMs();
-    const { outcome } = await store.commit({ writes: [cursorWrite({ ...next, batches }, stored.version), ...slots] });
-    if (outcome === 'conflict') return false;
+    if ((await store.commit({ writes })).outcome === 'conflict') return false;
 
-    this.#sent = [];
+    this.#sent = rest.length > 0 ? [batch] : [];
     this.#writtenAtMs = clock.monotonicMs();
     // A store that does not measure its syncs is sampled by these commits.
-    if (!store.histograms) addDuration(this.#open.slot(stored.nowMs, ALL), 'sync', this.#writtenAtMs - startMs);
+    if (!store.histograms) addDuration(this.#open.slot(nowMs, ALL), 'sync', this.#writtenAtMs - startMs);
     await deleteExpiredSlots(store);
     return true;
   }
@@ -96,11 +137,6 @@ export class SeriesRecorder {
     if (this.#hasAttempts || this.#sent.length > 0) return true;
     const slots = [...this.#open.minutes.values()].reduce((sum, { size }) => sum + size, 0);
     return slots > 2 * QUEUES_MAX || this.#options.clock.monotonicMs() - this.#writtenAtMs >= IDLE_WRITE_MS;
-  }
-
-  #unconfirmed({ batches }: Cursor): Changes[] {
-    const stored = new Map(batches).get(this.#options.id) ?? 0;
-    return this.#sent.filter(({ number }) => number > stored).map(({ changes }) => changes);
   }
 }
 

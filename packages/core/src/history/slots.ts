@@ -13,9 +13,11 @@ const NAMES_MAX = 20;
 
 /** Stored durations per millisecond. Wait and run times are coarser, so that their histograms reach five days. */
 export const UNITS_PER_MS = { wait: 10, run: 10, sync: 1000 } as const;
+// The order of these names is part of the stored format.
 export const DURATIONS = ['wait', 'run', 'sync'] as const;
 export const THROUGHPUT = ['enqueued', 'completed', 'failed'] as const;
-const COUNTERS = [...THROUGHPUT, 'dead', 'leaseExpiries'] as const;
+export const COUNTERS = [...THROUGHPUT, 'dead', 'leaseExpiries'] as const;
+export const BACKLOG = ['ready', 'scheduled', 'retrying', 'leased', 'dead', 'oldestMs'] as const;
 
 type Counter = (typeof COUNTERS)[number];
 
@@ -51,7 +53,8 @@ export function addFigures(into: Figures, figures: Figures): void {
     if (added !== undefined) into[name] = addDistribution(into[name] ?? newDistribution(), added);
   }
   if (figures.backlog === undefined) return;
-  for (const [name, value] of Object.entries(figures.backlog) as [keyof HistoryBacklog, number][]) {
+  for (const name of BACKLOG) {
+    const value = figures.backlog[name] ?? 0;
     if (value > (into.backlog?.[name] ?? 0)) into.backlog = { ...into.backlog, [name]: value };
   }
 }
@@ -73,6 +76,9 @@ export function getOrAdd<Key, Value>(map: Map<Key, Value>, key: Key, create: () 
   map.set(key, created);
   return created;
 }
+
+/** The slots of one minute, by series. */
+export type Minute = readonly [atMs: number, slots: ReadonlyMap<string, Slot>];
 
 /** Measurements that are not stored yet, by minute and series. */
 export class Changes {

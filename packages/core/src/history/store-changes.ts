@@ -2,7 +2,7 @@
 import type { JobStore, QueueSummary } from '@holdfast/contract';
 import { isInternalQueue } from '@holdfast/contract/rules';
 import { gainOf } from './distribution.js';
-import type { Cursor, StoredCursor } from './history-table.js';
+import { type Cursor, START } from './history-table.js';
 import { ALL, addFigures, Changes, floorTo, getOrAdd, MINUTE_MS, QUEUES_MAX, THROUGHPUT } from './slots.js';
 
 /** How far back counts can still grow. A transaction's jobs are counted at their time, but only once it commits. */
@@ -18,7 +18,7 @@ export interface StoreChanges {
 }
 
 /** The cursor must have been read first, so that these readings are at least as new as those in it. */
-export async function readStoreChanges(store: JobStore, { cursor, nowMs }: StoredCursor): Promise<StoreChanges> {
+export async function readStoreChanges(store: JobStore, cursor: Cursor, nowMs: number): Promise<StoreChanges> {
   const changes = new Changes();
   const fromMs = lookbackFrom(cursor.atMs);
   const keepFromMs = lookbackFrom(nowMs);
@@ -40,10 +40,11 @@ export async function readStoreChanges(store: JobStore, { cursor, nowMs }: Store
   const throughput = current
     .map(([series, minutes]) => [series, minutes.filter(([atMs = 0]) => atMs >= keepFromMs)] as const)
     .filter(([, minutes]) => minutes.length > 0);
-  const lastExpiryAtMs = await addExpiries(store, cursor, changes);
   const syncs = await addSyncs(store, cursor, changes, keepFromMs);
-  isActive ||= syncs.epoch !== cursor.syncs.epoch;
-  return { changes, next: { ...cursor, atMs: nowMs, throughput, lastExpiryAtMs, syncs }, isActive, queues };
+  const isNewEpoch = syncs.epoch !== cursor.syncs.epoch;
+  const expiries = await addExpiries(store, isNewEpoch ? START.expiries : cursor.expiries, changes);
+  isActive ||= isNewEpoch;
+  return { changes, next: { ...cursor, atMs: nowMs, throughput, expiries, syncs }, isActive, queues };
 }
 
 /** Also creates the minute's slot, which distinguishes an idle minute from one that nobody recorded. */
@@ -89,15 +90,22 @@ function throughputByMinute(
     .map(([series, minutes]) => [series, [...minutes.values()]]);
 }
 
-async function addExpiries(store: JobStore, { lastExpiryAtMs }: Cursor, changes: Changes): Promise<number> {
+/** The count is exact. If the store no longer lists all new expiries, the listed ones stand for the others. */
+async function addExpiries(store: JobStore, seen: Cursor['expiries'], changes: Changes): Promise<Cursor['expiries']> {
   const listed = await store.leaseExpiries();
-  const expiries = listed.filter(({ queue, atMs }) => atMs > lastExpiryAtMs && !isInternalQueue(queue));
-  for (const { queue, atMs, then } of expiries) {
-    for (const series of [ALL, queue]) {
-      addFigures(changes.slot(atMs, series), { leaseExpiries: 1, dead: then === 'dead' ? 1 : 0 });
+  const seenIndex = listed.findIndex(({ id, atMs }) => id === seen.latest?.id && atMs === seen.latest.atMs);
+  const added = seenIndex < 0 ? listed : listed.slice(0, seenIndex);
+  if (added[0] === undefined) return seen;
+  const { totals, earlierLeaseExpiries = 0 } = await store.metrics();
+  const count = earlierLeaseExpiries + totals.leaseExpiries;
+  const gain = count < seen.count ? added.length : Math.min(count - seen.count, totals.leaseExpiries);
+  for (const [index, { queue, atMs, then }] of added.entries()) {
+    const share = Math.ceil((gain - index) / added.length);
+    for (const series of isInternalQueue(queue) ? [] : [ALL, queue]) {
+      addFigures(changes.slot(atMs, series), { leaseExpiries: share, dead: then === 'dead' ? share : 0 });
     }
   }
-  return Math.max(lastExpiryAtMs, ...expiries.map(({ atMs }) => atMs));
+  return { latest: { id: added[0].id, atMs: added[0].atMs }, count };
 }
 
 async function addSyncs(

@@ -90,3 +90,15 @@ it('records how far a failed action got, but not the text that it searched for',
     { status: 'failed', uncertain: true, outcome: { matched: 2, done: 1 }, target: { filter: { text: '[redacted]' } } },
   ]);
 });
+
+it.each([
+  ['has no jobs', 'other', true],
+  ['may be its cause', 'acme', false],
+])('judges an old backlog beside a paused group that %s', async (_title, group, isReported) => {
+  const { store, harness, operator } = await open();
+  await store.enqueue([{ ...JOB, group: 'acme' }]);
+  await operator.actions.queue.pause({ ...MAIL, group }, ADA);
+  await harness.clock.advance(16 * 60_000);
+  await store.claim({ queues: ['mail'], worker: 'slow', limit: 1, leaseMs: 60_000 });
+  expect((await operator.warnings.list()).items.some(({ kind }) => kind === 'oldBacklog')).toBe(isReported);
+});

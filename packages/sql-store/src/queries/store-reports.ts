@@ -36,7 +36,8 @@ export class StoreReports {
       count - this.baseline.totals[name as keyof typeof now],
     ]);
     const totals = Object.fromEntries(since) as StoreMetrics['totals'];
-    return { stepMs: 10_000, syncLatency: [], commits: [], totals, engineStallMsMax: 0 };
+    const earlierLeaseExpiries = this.baseline.totals.leaseExpiries;
+    return { stepMs: 10_000, syncLatency: [], commits: [], totals, earlierLeaseExpiries, engineStallMsMax: 0 };
   }
 
   async storage(): Promise<StorageReport> {

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { openLogStore, Queue, startWorker } from '@holdfast/core';
+import { openLogStore, Queue, startHistory, startWorker } from '@holdfast/core';
 import type { Order } from '../../../load/order.js';
 import type { Peer } from '../../../load/peer.js';
 
@@ -7,8 +7,9 @@ import type { Peer } from '../../../load/peer.js';
 const DEFAULTS = { maxAttempts: 8, backoff: { kind: 'fixed', baseMs: 1000 } } as const;
 
 /** Uses `Queue` and `Worker` over the log store, as an application would. */
-export async function openHoldfast(directory: string): Promise<Peer> {
+export async function openHoldfast(directory: string, withHistory: boolean): Promise<Peer> {
   const store = await openLogStore({ directory: join(directory, 'log') });
+  const history = withHistory ? startHistory({ store }) : undefined;
   const queue = new Queue<Record<string, Order>>('orders', { store, defaults: DEFAULTS });
   return {
     // Not `async`: an extra promise would be a cost that the other peers do not have.
@@ -21,6 +22,9 @@ export async function openHoldfast(directory: string): Promise<Peer> {
         concurrency,
         handler: ({ payload }) => handler(payload as Order),
       }),
-    close: () => store.close(),
+    async close() {
+      await history?.close();
+      await store.close();
+    },
   };
 }

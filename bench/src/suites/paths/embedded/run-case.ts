@@ -13,7 +13,7 @@ const open =
   peerName === 'sqlite' ? (await import('./sqlite.js')).openSqlite : (await import('./holdfast.js')).openHoldfast;
 const directory = mkdtempSync(join(parent, 'holdfast-bench-'));
 try {
-  const peer = await open(directory);
+  const peer = await open(directory, peerName === 'holdfast-history');
   const elapsedMs = await benchCase.run(peer, Number(jobs));
   await peer.close();
   process.stdout.write(`${(Number(jobs) * 1000) / elapsedMs}\n`);

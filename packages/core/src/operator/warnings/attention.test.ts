@@ -168,7 +168,10 @@ it.each([
   ['a few failures', attempts([0], [9])],
   ['failures among many successes', attempts([1000], [50])],
   ['an outage that ended five minutes ago', attempts(steps(31, 0), [500, ...steps(30, 0)])],
-  ['the backlog of a recently paused group', { ...backlog(1), ...groupPause({ sinceMs: NOW }) }],
+  [
+    'the backlog of a recently paused group',
+    { ...backlog(1), ...groupPause({ sinceMs: NOW }), withPausedJobs: new Set(['mail']) },
+  ],
   ['a long pause with an end', groupPause({ sinceMs: 0, untilMs: NOW + 1 })],
   ['a worker between two claims', { queues: [{ ...attempts([5], [0]).queues[0], oldestReadyAtMs: NOW - 90_000 }] }],
   ['one slow sync', syncs(5000)],

@@ -28,6 +28,11 @@ import { holdsAllGroups, holdsWholeQueue } from './held-queue.js';
 /** A queue must be idle for a minute before it is reported, so a slightly older verdict is good enough. */
 const VERDICT_SHARED_MS = 10_000;
 
+/** Beyond this many paused groups in a queue, one of them is assumed to have jobs. */
+const PAUSES_CHECKED_MAX = 20;
+
+type GroupPauses = Map<string, (QueuePause & { readonly group: string })[]>;
+
 /** Reads what the attention list needs to know about limits. Queues are read one at a time, to spare the store. */
 export class LimitWarnings {
   readonly #store: JobStore;
@@ -36,7 +41,7 @@ export class LimitWarnings {
   readonly #snapshots: QueueSnapshots;
   readonly #clock: Pick<Clock, 'now'>;
   readonly #verdicts: SharedQueries<boolean>;
-  readonly #pauses: SharedQueries<Map<string, QueuePause[]>>;
+  readonly #pauses: SharedQueries<GroupPauses>;
 
   constructor(
     store: JobStore,
@@ -55,10 +60,24 @@ export class LimitWarnings {
   }
 
   /** The pauses of groups, by queue. */
-  async groupPauses(): Promise<Map<string, QueuePause[]>> {
+  async groupPauses(): Promise<GroupPauses> {
     const store = this.#store;
     if (!hasLimits(store)) return new Map();
     return this.#pauses.get(String(this.#snapshots.generation), () => readGroupPauses(store));
+  }
+
+  /** Those of the queues in which jobs wait in a paused group. */
+  async withPausedJobs(queues: readonly QueueSummary[], pauses: GroupPauses): Promise<Set<string>> {
+    const found = new Set<string>();
+    for (const { name: queue } of queues) {
+      for (const [index, { group }] of (pauses.get(queue) ?? []).entries()) {
+        const [row] = (await this.#limits.unredactedGroups({ queue, prefix: group, limit: 1 })).groups;
+        if (index < PAUSES_CHECKED_MAX && !(row?.group === group && row.waiting > 0)) continue;
+        found.add(queue);
+        break;
+      }
+    }
+    return found;
   }
 
   /** One item for each queue in which dead jobs hold ordered groups. */
@@ -114,14 +133,14 @@ export class LimitWarnings {
   }
 }
 
-async function readGroupPauses(store: EntryStore): Promise<Map<string, QueuePause[]>> {
-  const byQueue = new Map<string, QueuePause[]>();
+async function readGroupPauses(store: EntryStore): Promise<GroupPauses> {
+  const byQueue: GroupPauses = new Map();
   for await (const { entries, nowMs } of readPrefix(store, LIMITS_NAMESPACE, 'group/')) {
     for (const { target, settings } of entries.map(({ key, value }) => parseLimitEntry(key, value))) {
       const { paused } = settings;
       if (target.kind !== 'group' || paused === undefined || (paused.untilMs ?? Infinity) <= nowMs) continue;
       const pauses = byQueue.get(target.queue) ?? [];
-      pauses.push(paused);
+      pauses.push({ ...paused, group: target.group });
       byQueue.set(target.queue, pauses);
     }
   }

@@ -13,8 +13,10 @@ export const RECENT_CRASH_MS = 900_000;
 
 export interface ThresholdFacts extends RuleContext {
   readonly queues: readonly QueueSummary[];
-  /** By queue. Group keys are left out, because they may be redacted. */
+  /** By queue. No warning names a group, because its key may be redacted. */
   readonly groupPauses?: ReadonlyMap<string, readonly QueuePause[]>;
+  /** The queues whose backlog a paused group may explain. */
+  readonly withPausedJobs?: ReadonlySet<string>;
   readonly failingSchedules?: readonly FailingSchedule[];
   /** Those within `RECENT_CRASH_MS`, newest first. */
   readonly crashes?: readonly { readonly process: ProcessIdentity }[];
@@ -37,15 +39,19 @@ export function failureRates(facts: ThresholdFacts): AttentionFact[] {
 
 /** Only for queues that are running jobs. Other rules cover pauses and missing workers. */
 export function oldBacklogs(facts: ThresholdFacts): AttentionFact[] {
-  const { nowMs, queues, groupPauses } = facts;
-  return queues.flatMap((summary): AttentionFact[] => {
-    const { name: queue, counts, paused, oldestReadyAtMs } = summary;
-    if (oldestReadyAtMs === undefined || paused || groupPauses?.has(queue) || isStalled(summary, nowMs)) return [];
-    const waitedMs = nowMs - oldestReadyAtMs;
-    if (waitedMs < threshold(facts, 'backlogMs', queue)) return [];
-    const text = `The oldest of ${counted(counts.ready, 'ready job')} in ${queue} has waited ${duration(waitedMs)}.`;
-    return [{ kind: 'oldBacklog', queue, text }];
-  });
+  const { nowMs, queues, withPausedJobs } = facts;
+  return queues
+    .filter((queue) => hasOldBacklog(facts, queue) && !withPausedJobs?.has(queue.name))
+    .map(({ name: queue, counts, oldestReadyAtMs = nowMs }) => {
+      const waited = duration(nowMs - oldestReadyAtMs);
+      const text = `The oldest of ${counted(counts.ready, 'ready job')} in ${queue} has waited ${waited}.`;
+      return { kind: 'oldBacklog', queue, text };
+    });
+}
+
+export function hasOldBacklog(context: RuleContext, queue: QueueSummary): boolean {
+  if (queue.oldestReadyAtMs === undefined || queue.paused || isStalled(queue, context.nowMs)) return false;
+  return context.nowMs - queue.oldestReadyAtMs >= threshold(context, 'backlogMs', queue.name);
 }
 
 export function pausedGroups(facts: ThresholdFacts): AttentionFact[] {

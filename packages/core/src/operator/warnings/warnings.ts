@@ -8,7 +8,7 @@ import { visibleWorkers } from '../views/visible-queues.js';
 import { attentionOf, NEW_ERROR_MS, RECENT_EXPIRY_MS } from './attention.js';
 import { failingTasksOf } from './failing-tasks.js';
 import type { LimitWarnings } from './limit-warnings.js';
-import { RECENT_CRASH_MS } from './threshold-rules.js';
+import { hasOldBacklog, RECENT_CRASH_MS } from './threshold-rules.js';
 
 /**
  * Longer than the interval between server-sent events, so their snapshots are reused while a dashboard is open. The
@@ -64,6 +64,8 @@ export class Warnings {
       // A database does not report its free space, and measuring its tables is slow.
       store.capabilities.kind === 'log' ? store.storage() : undefined,
     ]);
+    const { thresholds } = this.#sources;
+    const backlogged = shown.queues.filter((queue) => hasOldBacklog({ nowMs, thresholds }, queue));
     const groups = errors?.groups ?? [];
     const notShown = (errors?.total.value ?? 0) - groups.length;
     const facts = {
@@ -73,11 +75,12 @@ export class Warnings {
       expiries,
       workers: visibleWorkers(workers),
       groups,
-      thresholds: this.#sources.thresholds,
+      thresholds,
       droppedRequestIds: metrics.droppedRequestIds,
       syncLatency: metrics.syncLatency,
       diskFreeBytes: storage?.diskFreeBytes,
       groupPauses,
+      withPausedJobs: await this.#limits.withPausedJobs(backlogged, groupPauses),
       failingSchedules,
       crashes,
       scheduleWarnings,
