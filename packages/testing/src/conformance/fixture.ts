@@ -23,7 +23,8 @@ export const JOB: NewJob = {
   backoff: { kind: 'fixed', baseMs: 1000, maxMs: 1000, jitter: 'none' },
 };
 
-export const CLAIM: ClaimRequest = { queues: ['mail'], limit: 10, leaseMs: 2000, worker: 'worker-1' };
+/** The lease outlasts a test, so that it cannot expire on a slow store. */
+export const CLAIM: ClaimRequest = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'worker-1' };
 
 export const FAILURE = { class: 'TypeError', message: 'no such thing' };
 

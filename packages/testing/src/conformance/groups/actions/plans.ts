@@ -113,11 +113,12 @@ export const planningRules: TestGroup = {
 
   async 'excludes jobs that were enqueued, became due or were replaced later'(fixture) {
     const before = await fixture.add();
-    const due = await fixture.add({ delayMs: 1000 });
+    const due = await fixture.add({ delayMs: 3000 });
     const replaced = await fixture.add({ dedupe: { key: 'k' } });
     const { asOf } = await planned(fixture, { all: { state: 'ready' } });
     const after = await fixture.add();
     await fixture.enqueue({ dedupe: { key: 'k', onConflict: 'replace' } });
+    await fixture.time.advance(3000);
     await fixture.eventually(async () => expect(await fixture.state(due)).toBe('ready'));
     const outcome = await fixture.store.cancel({ all: { state: 'ready' }, asOf, limit: 100 }, BY);
     expect(outcome).toEqual({ matched: 1, done: 1, skipped: {} });

@@ -3,10 +3,10 @@ import type { TestGroup } from '../../fixture.js';
 
 export const jobExpiryRules: TestGroup = {
   async 'automatically cancels a job that has not started in time'(fixture) {
-    const id = await fixture.add({ expiresInMs: 500.5 });
+    const id = await fixture.add({ expiresInMs: 2500.5 });
     const before = await fixture.job(id);
-    expect(before.expiresAtMs).toBe(before.enqueuedAtMs + 501);
-    await fixture.time.advance(501);
+    expect(before.expiresAtMs).toBe(before.enqueuedAtMs + 2501);
+    await fixture.time.advance(2501);
     await fixture.eventually(async () => expect(await fixture.state(id)).toBe('cancelled'));
     const job = await fixture.job(id);
     expect(job).toMatchObject({ cancelCause: 'expired', attempts: 0, acts: [] });
@@ -15,16 +15,16 @@ export const jobExpiryRules: TestGroup = {
   },
 
   async 'lets a job be claimed until its deadline'(fixture) {
-    const id = await fixture.add({ expiresInMs: 1000 });
-    await fixture.time.advance(1000 - fixture.time.graceMs);
+    const id = await fixture.add({ expiresInMs: 3000 });
+    await fixture.time.advance(3000 - fixture.time.marginMs);
     expect((await fixture.claimOne()).id).toBe(id);
   },
 
   async 'applies only to the first attempt'(fixture) {
-    const job = await fixture.leased({ expiresInMs: 500 });
+    const job = await fixture.leased({ expiresInMs: 2500 });
     expect(await fixture.job(job.id)).not.toHaveProperty('expiresAtMs');
-    await fixture.release(job, 600);
-    await fixture.time.advance(1000);
+    await fixture.release(job, 2600);
+    await fixture.time.advance(3000);
     await fixture.eventually(async () => expect(await fixture.state(job.id)).toBe('ready'));
     expect((await fixture.claimOne()).id).toBe(job.id);
   },

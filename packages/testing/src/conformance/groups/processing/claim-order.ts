@@ -24,9 +24,9 @@ export const orderRules: TestGroup = {
   },
 
   async 'is by due time within a priority'(fixture) {
-    await fixture.enqueue({ payload: '3', delayMs: 800 }, { payload: '2', delayMs: 400 });
+    await fixture.enqueue({ payload: '3', delayMs: 2800 }, { payload: '2', delayMs: 2400 });
     await fixture.enqueue({ payload: '1' });
-    await fixture.time.advance(1200);
+    await fixture.time.advance(3200);
     await fixture.enqueue({ payload: '4' });
     await fixture.eventually(async () => expect((await fixture.store.queues())[0]?.counts.ready).toBe(4));
     expect(await oneByOne(fixture)).toEqual(['1', '2', '3', '4']);

@@ -27,7 +27,7 @@ export const claimRules: TestGroup = {
     const { token } = await fixture.claimOne({ worker: 'worker-7' });
     const job = await fixture.job(id);
     expect(job).toMatchObject({ state: 'leased', attempts: 1 });
-    expect(job.lease).toMatchObject({ worker: 'worker-7', token, leaseMs: 2000, leasedAtMs: job.updatedAtMs });
+    expect(job.lease).toMatchObject({ worker: 'worker-7', token, leaseMs: 60_000, leasedAtMs: job.updatedAtMs });
     expect(job.attemptLog).toEqual([
       { attempt: 1, worker: 'worker-7', startedAtMs: job.updatedAtMs, outcome: 'running' },
     ]);
@@ -66,11 +66,11 @@ export const claimRules: TestGroup = {
   },
 
   async 'returns a scheduled job only once it is due'(fixture) {
-    const id = await fixture.add({ delayMs: 1000 });
-    await fixture.time.advance(1000 - fixture.time.graceMs);
+    const id = await fixture.add({ delayMs: 3000 });
+    await fixture.time.advance(3000 - fixture.time.marginMs);
     expect(await fixture.claim()).toEqual([]);
     expect(await fixture.state(id)).toBe('scheduled');
-    await fixture.time.advance(fixture.time.graceMs);
+    await fixture.time.advance(fixture.time.marginMs);
     await fixture.eventually(async () => expect(await fixture.state(id)).toBe('ready'));
     const job = await fixture.job(id);
     expect(job.updatedAtMs).toBe(job.runAtMs);

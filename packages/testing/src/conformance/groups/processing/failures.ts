@@ -79,20 +79,20 @@ export const failingRules: TestGroup = {
   },
 
   async 'cannot be claimed until its backoff has elapsed'(fixture) {
-    const job = await fixture.leased({ backoff: { kind: 'fixed', baseMs: 1000, maxMs: 1000, jitter: 'none' } });
+    const job = await fixture.leased({ backoff: { kind: 'fixed', baseMs: 3000, maxMs: 3000, jitter: 'none' } });
     await fixture.fail(job);
     expect(await fixture.state(job.id)).toBe('scheduled');
-    await fixture.time.advance(1000 - fixture.time.graceMs);
+    await fixture.time.advance(3000 - fixture.time.marginMs);
     expect(await fixture.claim()).toEqual([]);
-    await fixture.time.advance(fixture.time.graceMs);
+    await fixture.time.advance(fixture.time.marginMs);
     await fixture.eventually(async () => expect(await fixture.claim()).toMatchObject([{ id: job.id, attempt: 2 }]));
   },
 
   async 'uses retryInMs instead of its backoff'(fixture) {
     const job = await fixture.leased();
-    await fixture.fail(job, 300.5);
+    await fixture.fail(job, 30_000.5);
     const { runAtMs, updatedAtMs } = await fixture.job(job.id);
-    expect(runAtMs - updatedAtMs).toBe(301);
+    expect(runAtMs - updatedAtMs).toBe(30_001);
   },
 
   async 'can be retried immediately'(fixture) {

@@ -12,14 +12,15 @@ async function runOut(fixture: Fixture, id: string, leaseMs: number = LEASE_MS):
 
 export const expiryRules: TestGroup = {
   async 'does not happen before the deadline'(fixture) {
-    const job = await fixture.leased({}, { leaseMs: 1000 });
-    await fixture.time.advance(1000 - fixture.time.graceMs);
+    const job = await fixture.leased({}, { leaseMs: 3000 });
+    await fixture.time.advance(3000 - fixture.time.marginMs);
     expect(await fixture.state(job.id)).toBe('leased');
     expect(await fixture.store.leaseExpiries()).toEqual([]);
   },
 
   async 'happens automatically and counts the attempt'(fixture) {
-    const { id } = await fixture.leased({}, { leaseMs: LEASE_MS, worker: 'worker-7' });
+    const backoff = { kind: 'fixed', baseMs: 3000, jitter: 'none' } as const;
+    const { id } = await fixture.leased({ backoff }, { leaseMs: LEASE_MS, worker: 'worker-7' });
     await runOut(fixture, id);
     const job = await fixture.job(id);
     expect(job).toMatchObject({ state: 'scheduled', attempts: 1, lastError: { class: 'LeaseExpired' } });
@@ -29,13 +30,15 @@ export const expiryRules: TestGroup = {
     expect(job.lastError?.message).toContain('worker-7');
     expect(job).not.toHaveProperty('lease');
     // The job's backoff applies, as for any failure.
-    expect(job.runAtMs - job.updatedAtMs).toBe(1000);
-    await fixture.time.advance(1000);
+    expect(job.runAtMs - job.updatedAtMs).toBe(3000);
+    await fixture.time.advance(3000);
     await fixture.eventually(async () => expect(await fixture.claim()).toMatchObject([{ id, attempt: 2 }]));
   },
 
   async 'makes the token stale'(fixture) {
-    const ref = refOf(await fixture.leased({}, { leaseMs: LEASE_MS }));
+    const ref = refOf(
+      await fixture.leased({ backoff: { kind: 'fixed', baseMs: 60_000, jitter: 'none' } }, { leaseMs: LEASE_MS }),
+    );
     await runOut(fixture, ref.id);
     expect(await fixture.ack(ref)).toBe('stale');
     expect(await fixture.fail(ref)).toBe('stale');
@@ -70,7 +73,7 @@ export const expiryRules: TestGroup = {
   },
 
   async 'follows the deadline of each lease'(fixture) {
-    const [short, long] = [await fixture.leased({}, { leaseMs: 500 }), await fixture.leased({}, { leaseMs: 60_000 })];
+    const [long, short] = [await fixture.leased({}, { leaseMs: 60_000 }), await fixture.leased({}, { leaseMs: 500 })];
     await runOut(fixture, short.id);
     expect(await fixture.state(long.id)).toBe('leased');
     expect(await fixture.ack(long)).toBe('ok');

@@ -49,10 +49,10 @@ export const leaseRules: TestGroup = {
   },
 
   async 'last leaseMs from the time of an extension'(fixture) {
-    const job = await fixture.leased({}, { leaseMs: 1000 });
-    await fixture.time.advance(1000 - 2 * fixture.time.graceMs);
-    expect(await fixture.extend(job, 2000)).toBe('ok');
-    await fixture.time.advance(2000 - 2 * fixture.time.graceMs);
+    const job = await fixture.leased({}, { leaseMs: 3000 });
+    await fixture.time.advance(3000 - fixture.time.marginMs);
+    expect(await fixture.extend(job, 6000)).toBe('ok');
+    await fixture.time.advance(6000 - fixture.time.marginMs);
     expect(await fixture.ack(job)).toBe('ok');
   },
 

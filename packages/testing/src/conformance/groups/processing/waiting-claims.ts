@@ -35,11 +35,11 @@ export const waitingRules: TestGroup = {
   },
 
   async 'returns an empty list after waitMs, not before'(fixture) {
-    const waiting = await waitingClaim(fixture, { waitMs: 1000 });
-    await fixture.time.advance(1000 - fixture.time.graceMs);
+    const waiting = await waitingClaim(fixture, { waitMs: 3000 });
+    await fixture.time.advance(3000 - fixture.time.marginMs);
     expect(waiting.resolved).toBe(false);
-    await fixture.time.advance(fixture.time.graceMs);
-    await fixture.eventually(async () => expect(waiting.resolved).toBe(true), 500);
+    await fixture.time.advance(fixture.time.marginMs);
+    await fixture.eventually(async () => expect(waiting.resolved).toBe(true), 500 + fixture.time.marginMs);
     expect(await waiting.result).toEqual([]);
   },
 
@@ -49,8 +49,8 @@ export const waitingRules: TestGroup = {
   },
 
   async 'receives a job that becomes due'(fixture) {
-    await fixture.add({ delayMs: 800 });
-    await wokenBy(fixture, async () => {}, 800);
+    await fixture.add({ delayMs: 2500 });
+    await wokenBy(fixture, async () => {}, 2500);
   },
 
   async 'receives a released job'(fixture) {
@@ -65,8 +65,8 @@ export const waitingRules: TestGroup = {
 
   async 'receives a job whose lease expired'(fixture) {
     const backoff = { kind: 'fixed', baseMs: 0, maxMs: 0, jitter: 'none' } as const;
-    const leased = await fixture.leased({ backoff }, { leaseMs: 500 });
-    expect(await wokenBy(fixture, async () => {}, 500)).toMatchObject({ id: leased.id, attempt: 2 });
+    const leased = await fixture.leased({ backoff }, { leaseMs: 2500 });
+    expect(await wokenBy(fixture, async () => {}, 2500)).toMatchObject({ id: leased.id, attempt: 2 });
   },
 
   async 'receives a redriven job'(fixture) {

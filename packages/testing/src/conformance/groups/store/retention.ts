@@ -1,7 +1,7 @@
 import type { NewJob, RetentionOptions } from '@holdfast/contract';
 import { RETENTION_NAMESPACE, retentionKey } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
-import type { Fixture, TestGroup } from '../../fixture.js';
+import { type Fixture, SWEEP_MS, type TestGroup } from '../../fixture.js';
 
 const BY = { actor: 'olga' };
 
@@ -29,6 +29,12 @@ async function knownOf(fixture: Fixture, ids: readonly string[]): Promise<boolea
   return jobs.map((job) => job !== undefined);
 }
 
+async function expectKeptForASecond(fixture: Fixture, id: string, state: string): Promise<void> {
+  await fixture.time.advance(Math.max(0, 1000 - 2 * fixture.time.marginMs));
+  expect(await fixture.state(id)).toBe(state);
+  await fixture.eventually(async () => expect(await fixture.state(id)).toBeUndefined(), 1000 + SWEEP_MS);
+}
+
 async function storeRetention(fixture: Fixture, queue: string | undefined, options: RetentionOptions | null) {
   const value = options && JSON.stringify(options);
   await fixture.store.commit!({ writes: [{ namespace: RETENTION_NAMESPACE, key: retentionKey(queue), value }] });
@@ -52,17 +58,13 @@ export const retentionRules: TestGroup = {
 
   async 'reports keptUntilMs and deletes the job then'(fixture) {
     fixture.needsRetention();
-    const ids: string[] = [];
     for (const [state, end] of ALL) {
       const id = await end(fixture, { queue: 'keeps a second' });
       const { keptUntilMs = 0, updatedAtMs } = await fixture.job(id);
       expect(keptUntilMs - updatedAtMs, state).toBeGreaterThanOrEqual(1000);
       expect(keptUntilMs - updatedAtMs, state).toBeLessThanOrEqual(1010);
-      ids.push(id);
+      await expectKeptForASecond(fixture, id, state);
     }
-    await fixture.time.advance(1000 - fixture.time.graceMs * 2);
-    expect(await knownOf(fixture, ids)).toEqual([true, true, true]);
-    await fixture.eventually(async () => expect(await knownOf(fixture, ids)).toEqual([false, false, false]));
   },
 
   async 'applies the stored retention of a queue, across restarts and until it is deleted'(fixture) {
@@ -120,14 +122,12 @@ export const retentionRules: TestGroup = {
     fixture.needsRetention();
     const queue = 'keeps a second';
     const id = await fixture.dead({ queue });
-    await fixture.time.advance(500);
+    await fixture.time.advance(Math.max(0, 500 - fixture.time.marginMs));
     await fixture.store.redrive({ ids: [id] }, BY);
     await fixture.time.advance(1500);
     expect(await fixture.job(id)).not.toHaveProperty('keptUntilMs');
     await fixture.fail(await fixture.claimOne({ queues: [queue] }), 'dead');
-    await fixture.time.advance(1000 - fixture.time.graceMs * 2);
-    expect(await fixture.state(id)).toBe('dead');
-    await fixture.eventually(async () => expect(await fixture.state(id)).toBeUndefined());
+    await expectKeptForASecond(fixture, id, 'dead');
   },
 
   async 'keeps jobs deleted across a restart, and deletes those that aged out in between'(fixture) {
