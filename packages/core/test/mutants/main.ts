@@ -23,7 +23,7 @@ interface Outcome {
  * also executes them, with the same seed.
  */
 function isRunElsewhere({ file }: CatchingTest): boolean {
-  return process.env.HOLDFAST_SKIP_SLOW_BASELINES === 'true' && /\/test\/(log|model|sim)\//.test(file);
+  return process.env.HOLDFAST_SKIP_SLOW_BASELINES === 'true' && /\/test\/(log-store|sim)\//.test(file);
 }
 
 /** Returns the exit code: 0 if all mutants are caught, 1 if any is not, 2 for an unknown name. */
