@@ -14,6 +14,7 @@ import {
 import {
   ALL,
   addCount,
+  addFigures,
   Changes,
   type Figures,
   MINUTE_MS,
@@ -75,10 +76,8 @@ export class SeriesRecorder {
     const queue = this.#open.slot(nowMs, job.queue);
     const name = partOf(job.queue, queue, job.name);
     addCount(name, kind, 1);
-    for (const figures of [total, name]) {
-      addDuration(figures, 'run', runMs);
-      if (job.attempt === 1) addDuration(figures, 'wait', nowMs - runMs - job.enqueuedAtMs);
-    }
+    addDurations(total, job, nowMs, runMs);
+    addDurations(name, job, nowMs, runMs);
     if (outcome.kind === 'failed' && (outcome.next === 'dead' || job.attempt === job.maxAttempts)) {
       for (const figures of [total, queue]) addCount(figures, 'dead', 1);
     }
@@ -128,7 +127,10 @@ export class SeriesRecorder {
     this.#sent = rest.length > 0 ? [batch] : [];
     this.#writtenAtMs = clock.monotonicMs();
     // A store that does not measure its syncs is sampled by these commits.
-    if (!store.histograms) addDuration(this.#open.slot(nowMs, ALL), 'sync', this.#writtenAtMs - startMs);
+    if (!store.histograms) {
+      const sync = addValue(newDistribution(), (this.#writtenAtMs - startMs) * UNITS_PER_MS.sync);
+      addFigures(this.#open.slot(nowMs, ALL), { sync });
+    }
     await deleteExpiredSlots(store);
     return true;
   }
@@ -140,6 +142,8 @@ export class SeriesRecorder {
   }
 }
 
-function addDuration(into: Figures, name: keyof typeof UNITS_PER_MS, ms: number): void {
-  into[name] = addValue(into[name] ?? newDistribution(), ms * UNITS_PER_MS[name]);
+function addDurations(into: Figures, job: LeasedJob, nowMs: number, runMs: number): void {
+  into.run = addValue(into.run ?? newDistribution(), runMs * UNITS_PER_MS.run);
+  if (job.attempt > 1) return;
+  into.wait = addValue(into.wait ?? newDistribution(), (nowMs - runMs - job.enqueuedAtMs) * UNITS_PER_MS.wait);
 }

@@ -65,8 +65,8 @@ export function addSlot(series: string, into: Slot, slot: Slot): void {
 }
 
 export function partOf(series: string, { parts }: Slot, name: string): Figures {
-  const fits = parts.has(name) || parts.size < (series === ALL ? QUEUES_MAX : NAMES_MAX);
-  return getOrAdd(parts, fits ? name : '', () => ({}));
+  const fits = parts.size < (series === ALL ? QUEUES_MAX : NAMES_MAX);
+  return parts.get(name) ?? getOrAdd(parts, fits ? name : '', () => ({}));
 }
 
 export function getOrAdd<Key, Value>(map: Map<Key, Value>, key: Key, create: () => Value): Value {
@@ -87,7 +87,7 @@ export class Changes {
   /** Beyond `QUEUES_MAX`, returns a slot that is not kept. */
   slot(atMs: number, series: string): Slot {
     const slots = getOrAdd(this.minutes, floorTo(MINUTE_MS, atMs), () => new Map([[ALL, newSlot()]]));
-    return slots.has(series) || slots.size <= QUEUES_MAX ? getOrAdd(slots, series, newSlot) : newSlot();
+    return slots.get(series) ?? (slots.size <= QUEUES_MAX ? getOrAdd(slots, series, newSlot) : newSlot());
   }
 
   /** Counts for a queue, and for its part of `ALL`. The caller counts for `ALL` itself. */
