@@ -25,6 +25,8 @@ export {
   withSavedRetention,
 } from './rules/stored-retention.js';
 export { checkBoolean, checkOneOf } from './rules/validation/calls.js';
+export { UNTIL_DELETED_MS } from './rules/validation/jobs.js';
 export { type OptionKinds, readFlag, readOptions, warnUnknownOptions } from './rules/validation/options.js';
+export { checkedKeyLookup } from './rules/validation/selections.js';
 export { invalidArgument, invalidValue, type NamedValue, optionOf, optionsOf } from './rules/validation/subject.js';
 export { payloadProblem, tooLarge } from './rules/validation/text.js';

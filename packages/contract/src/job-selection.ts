@@ -11,7 +11,7 @@ export interface JobFilter {
   /** Pass it only to a `LimitStore`: others may ignore it and match more. */
   readonly group?: string;
   /**
-   * The id of a flow or batch, which is a job's `noticeTag` up to the first dot. Pass `flow`, `schedule` and `worker`
+   * The id of a flow or batch, which is a job's `noticeTag` up to the first dot. Pass this and the next three fields
    * only to a store that declares `capabilities.filtersRelations`: others may ignore them and match more.
    */
   readonly flow?: string;
@@ -19,6 +19,8 @@ export interface JobFilter {
   readonly schedule?: string;
   /** The name of the worker that is running the job, or that ran its latest attempt. */
   readonly worker?: string;
+  /** The dedupe key that the job was enqueued with, even if it no longer holds the key. */
+  readonly key?: string;
   /**
    * A job id or id prefix. With `capabilities.fillsPages`, the id of an existing job matches only that job. In plans
    * and selections, any well-formed id is matched exactly, so deleting a job never widens a selection.

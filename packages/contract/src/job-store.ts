@@ -101,6 +101,12 @@ export interface JobStore<Transaction = never> extends Partial<EntryStore<Transa
   job(id: JobId): Promise<JobDetail | undefined>;
 
   /**
+   * Returns the id of the job that holds a dedupe key, by direct lookup: the one that an enqueue would report as its
+   * duplicate. That job may have been deleted. A store with this method supports `Dedupe.until` and `Dedupe.windowMs`.
+   */
+  keyHolder?(queue: string, key: string): Promise<JobId | undefined>;
+
+  /**
    * Resolves when the job has ended, immediately if it already has. An end during the wait is reported even if the job
    * is not retained. Keeps the process alive. Without this method, `Queue.waitFor` uses `events` and `job`.
    * @throws StoreClosedError, StoreFailedError (safe to retry), or the signal's reason
@@ -274,7 +280,7 @@ export interface StoreCapabilities {
   readonly fillsPages?: boolean;
   /** The store supports `JobFilter.text`, and its `errorText` also matches the error class. */
   readonly searchesText?: boolean;
-  /** The store supports `JobFilter.flow`, `schedule` and `worker`. */
+  /** The store supports `JobFilter.flow`, `schedule`, `worker` and `key`. */
   readonly filtersRelations?: boolean;
   /** The store supports `PageRequest.withPayload`. */
   readonly listsPayloads?: boolean;

@@ -88,8 +88,8 @@ export interface NewJob {
 /** Deduplication options: the key that identifies duplicates, and how to handle one. */
 export interface Dedupe {
   /**
-   * 1 to 255 bytes, scoped to the queue. A job holds its key while it is scheduled, ready or leased. It releases the
-   * key when it ends or is removed, and does not take it again if redriven.
+   * 1 to 255 bytes, scoped to the queue. By default, a job holds its key while it is scheduled, ready or leased. It
+   * releases the key when it ends or is removed, and does not take it again if redriven.
    */
   readonly key: string;
   /**
@@ -113,6 +113,16 @@ export interface Dedupe {
    * deleted sooner. Not allowed with `debounce`. Default: only until the job ends.
    */
   readonly forMs?: number;
+  /**
+   * Holds the key through completion, death and retry, until the job is deleted, cancelled or moved to another queue.
+   * Meanwhile, every enqueue with the key is a duplicate. Cannot be combined with the other options.
+   */
+  readonly until?: 'deleted';
+  /**
+   * Holds the key for exactly this much wall-clock time, whatever happens to the job. Meanwhile, every enqueue with the
+   * key is a duplicate. Cannot be combined with the other options.
+   */
+  readonly windowMs?: number;
 }
 
 /** String metadata. Names must not be empty; values may be. */
@@ -126,7 +136,7 @@ export type JobHeaders = Readonly<Record<string, string>>;
  */
 export interface Enqueued {
   readonly id: JobId;
-  /** The state of the job with this id when the store processed the call. */
+  /** The state of the job with this id when the store processed the call, or `completed` if it was deleted. */
   readonly state: JobState;
   readonly outcome: 'created' | 'duplicate' | 'replaced';
 }

@@ -81,7 +81,10 @@ export interface ExportedJob {
 
 export interface ExportedKey {
   readonly key: string;
-  /** Present if the job holds the key: the end of its deduplication window, or 0 if it has no window. */
+  /**
+   * Present if the job holds the key: the end of its deduplication window, 0 if it has none, or the latest possible
+   * time for `until: 'deleted'`. A key with `windowMs` is exported on its own, like the window of a deleted job.
+   */
   readonly takenUntilMs?: number;
   /** The time of the first debounced call that the job stands for. Present until it starts or releases the key. */
   readonly debouncedSinceMs?: number;

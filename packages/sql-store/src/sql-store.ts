@@ -57,7 +57,7 @@ import {
   type UsageReport,
   type WorkerSummary,
 } from '@holdfast/contract';
-import { type BackgroundTasks, publishFailures } from '@holdfast/contract/internal';
+import { type BackgroundTasks, checkedKeyLookup, publishFailures } from '@holdfast/contract/internal';
 import {
   checkCommitInTransaction,
   checkEndWait,
@@ -201,21 +201,18 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
   }
 
   async clone(id: JobId, by: ActionOrigin, changes?: { readonly payload?: Payload }): Promise<Enqueued | undefined> {
-    this.#requireOpen();
     const checked = checkedClone(id, by, changes?.payload);
-    return this.#call(() => this.#runtime.clone(checked));
+    return this.#read(() => this.#runtime.clone(checked));
   }
 
   async pause(queue: string, by: ActionOrigin, options?: PauseOptions): Promise<QueuePause> {
-    this.#requireOpen();
     const checked = checkedPause(queue, by, options);
-    return this.#call(() => this.#runtime.pause(checked));
+    return this.#read(() => this.#runtime.pause(checked));
   }
 
   async resume(queue: string, by: ActionOrigin): Promise<boolean> {
-    this.#requireOpen();
     const checked = checkedPause(queue, by);
-    return this.#call(() => this.#runtime.resume(checked));
+    return this.#read(() => this.#runtime.resume(checked));
   }
 
   async queues(names?: readonly string[]): Promise<QueueSummary[]> {
@@ -282,9 +279,8 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
   }
 
   async entries(query: EntryQuery): Promise<EntryPage> {
-    this.#requireOpen();
     const checked = checkedEntryQuery(query);
-    return this.#call(() => this.#runtime.entries(checked));
+    return this.#read(() => this.#runtime.entries(checked));
   }
 
   async commit(change: Commit, options?: CommitOptions<Transaction>): Promise<CommitResult> {
@@ -297,10 +293,14 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
     return this.#call(() => this.#runtime.callers.commit(transaction, checked, jobs));
   }
 
+  async keyHolder(queue: string, key: string): Promise<JobId | undefined> {
+    checkedKeyLookup(queue, key);
+    return this.#read(() => this.#runtime.reader.keyHolder(queue, key));
+  }
+
   async jobStates(ids: readonly JobId[]): Promise<(JobState | 'missing')[]> {
-    this.#requireOpen();
     const checked = checkedJobIds('ids', ids);
-    return this.#call(() => this.#runtime.reader.jobStates(checked));
+    return this.#read(() => this.#runtime.reader.jobStates(checked));
   }
 
   onEntriesChanged(namespace: string, listener: () => void): () => void {
@@ -310,21 +310,18 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
   }
 
   async limitUsage(scopes: readonly LimitScope[]): Promise<UsageReport> {
-    this.#requireOpen();
     const checked = checkedLimitScopes(scopes);
-    return this.#call(() => this.#runtime.limits.reader.usage(checked));
+    return this.#read(() => this.#runtime.limits.reader.usage(checked));
   }
 
   async groups(request: GroupsRequest): Promise<GroupPage> {
-    this.#requireOpen();
     const checked = checkedGroupsRequest(request);
-    return this.#call(() => this.#runtime.limits.reader.groups(checked));
+    return this.#read(() => this.#runtime.limits.reader.groups(checked));
   }
 
   async clearHold(scope: LimitScope): Promise<boolean> {
-    this.#requireOpen();
     const checked = checkedLimitScope('scope', scope);
-    return this.#call(() => this.#runtime.limits.clearHold(checked));
+    return this.#read(() => this.#runtime.limits.clearHold(checked));
   }
 
   async metrics(): Promise<StoreMetrics> {

@@ -5,7 +5,7 @@ import type { FollowerStatements } from './followers/follower-statements.js';
 import type { LimitStatements } from './limits/limit-statements.js';
 import type { MaintenanceStatements } from './maintenance/maintenance-statements.js';
 import type { QueryStatements } from './queries/query-statements.js';
-import type { EnqueuedRow, KeyHolderRow, KeyRow, NewJobRow, NewRequestRow } from './rows/enqueue-rows.js';
+import type { EnqueuedRow, KeyHolderRow, KeyRow, KeyWindowRow, NewJobRow, NewRequestRow } from './rows/enqueue-rows.js';
 import type { EndRow } from './rows/job-rows.js';
 import type {
   CompletedLease,
@@ -68,8 +68,8 @@ export interface Statements
   tryLockNames: StatementSignature<[kind: NameKind, names: readonly string[]], { readonly index: number }>;
   /** The live jobs that hold these dedupe keys, ordered by number. */
   keyHolders: StatementSignature<[keys: readonly KeyRow[]], KeyHolderRow>;
-  /** The completed jobs whose dedupe window is still open. */
-  keyWindows: StatementSignature<[keys: readonly KeyRow[]], Omit<KeyHolderRow, 'state'>>;
+  /** The dedupe windows that are still open. */
+  keyWindows: StatementSignature<[keys: readonly KeyRow[]], KeyWindowRow>;
   findRequests: StatementSignature<[ids: readonly string[], keptMs: number], Omit<NewRequestRow, 'jobs'>>;
   /** Records requests with distinct ids, overwriting expired ones. The ids are already locked. */
   keepRequests: StatementSignature<[requests: readonly NewRequestRow[]], object>;

@@ -1,3 +1,4 @@
+import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
 /** Totals for a queue's completed jobs, read directly from the tables. */
 export interface StoreAccount {
   readonly completed: number;
@@ -90,6 +91,9 @@ export async function findInconsistencies(store: ReadableStore): Promise<string[
           where k.queue_id = s.queue_id and e.dedupe_key = j.dedupe_key and k.number < s.number)`,
     `select number as what, 'the group of a ready job has neither a lane nor a wake-up' as why from ${schema}.ready r
       where r.group_key is not null and ${['lane', 'wakeup'].map((table) => lacksGroup(`${schema}.${table}`)).join(' and ')}`,
+    `select w.number as what, 'a key outlasts its deleted job' as why from ${schema}.key_window w
+      where w.until_ms = ${UNTIL_DELETED_MS}
+        and not exists (select 1 from ${schema}.job j where j.queue_id = w.queue_id and j.number = w.number)`,
     ...strays,
     ...[...counts, ...partsOfScheduled].map((text) => `select * from (${text}) c where stored_count <> actual_count`),
   ];

@@ -13,7 +13,7 @@ const FILTER_SYNTAX = `
 Filters use the dashboard syntax. Quote terms that contain < or >.
   dead webhooks   state:dead queue:webhooks   name:send-receipt   group:acme
   error:timeout   payload.orderId=o-1   'age:<5m'   enqueued:2026-12-26
-  state:retrying   flow:ID   schedule:nightly   worker:web-1
+  state:retrying   flow:ID   schedule:nightly   worker:web-1   key:order-7
 Any other text is searched in payloads, errors and names.`;
 
 export const JOB_COMMANDS = [

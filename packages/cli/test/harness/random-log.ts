@@ -113,7 +113,14 @@ async function enqueue(
     name: 'n',
     payload: JSON.stringify({ at: rng.fraction(), text: 'x'.repeat(rng.below(300)) }),
     ...(rng.below(4) === 0 ? { group: `group ${rng.below(3)}`, cost: 1 + rng.below(3) } : {}),
-    ...(rng.below(6) === 0 ? { dedupe: { key: `key ${rng.below(3)}`, forMs: 5000 } } : {}),
+    ...(rng.below(6) === 0
+      ? {
+          dedupe: {
+            key: `key ${rng.below(3)}`,
+            ...[{ forMs: 5000 }, { windowMs: 5000 }, { until: 'deleted' }][rng.below(3)],
+          },
+        }
+      : {}),
   }));
   const requestId = `request ${rng.fraction()}`;
   const answers = await store.enqueue(jobs, rng.below(3) === 0 ? { requestId } : undefined);

@@ -1,14 +1,15 @@
-/** The filter fields that relate a job to a flow, a schedule or a worker. */
+/** The filter fields that relate a job to a flow, a schedule, a worker or a dedupe key. */
 import type { JobHeaders } from '../job.js';
 import type { JobFilter } from '../job-selection.js';
 import { scheduleOfHeaders } from './schedule-header.js';
 
-const RELATIONS = ['flow', 'schedule', 'worker'] as const;
+const RELATIONS = ['flow', 'schedule', 'worker', 'key'] as const;
 
 interface JobRelations {
   readonly noticeTag?: string | null | undefined;
   readonly headers?: JobHeaders | undefined;
   readonly lastWorker?: string | null | undefined;
+  readonly dedupeKey?: string | null | undefined;
 }
 
 /** The first field of the filter that requires `capabilities.filtersRelations`. */
@@ -16,10 +17,11 @@ export function relationIn(filter: JobFilter): (typeof RELATIONS)[number] | unde
   return RELATIONS.find((field) => filter[field] !== undefined);
 }
 
-export function matchesRelations(job: JobRelations, { flow, schedule, worker }: JobFilter): boolean {
+export function matchesRelations(job: JobRelations, { flow, schedule, worker, key }: JobFilter): boolean {
   return (
     (flow === undefined || job.noticeTag?.split('.', 1)[0] === flow) &&
     (schedule === undefined || scheduleOfHeaders(job.headers)?.key === schedule) &&
-    (worker === undefined || job.lastWorker === worker)
+    (worker === undefined || job.lastWorker === worker) &&
+    (key === undefined || job.dedupeKey === key)
   );
 }

@@ -1,6 +1,6 @@
 import type { Enqueued, JobState } from '@holdfast/contract';
 import type { CheckedDedupe } from '@holdfast/contract/rules';
-import type { KeyHolderRow, NewJobRow } from '../rows/enqueue-rows.js';
+import type { KeyHolderRow, KeyWindowRow, NewJobRow } from '../rows/enqueue-rows.js';
 import { isSuspended } from '../rows/suspension.js';
 import type { CheckedJob } from './new-jobs.js';
 
@@ -34,19 +34,18 @@ export class DedupePlan {
   readonly standIns = new Set<number>();
   readonly results: PlannedResult[] = [];
   readonly #holders = new Map<string, Holder[]>();
-  readonly #windows = new Map<string, number>();
+  readonly #windows = new Map<string, Omit<PlannedResult, 'outcome'>>();
   readonly #nowMs: number;
 
-  /**
-   * @param windows keys of completed jobs whose dedupe window is still open
-   * @param nowMs only used for jobs for which `needsTime` is true
-   */
-  constructor(holders: readonly KeyHolderRow[], windows: readonly Omit<KeyHolderRow, 'state'>[], nowMs: number) {
+  /** @param nowMs only used for jobs for which `needsTime` is true */
+  constructor(holders: readonly KeyHolderRow[], windows: readonly KeyWindowRow[], nowMs: number) {
     for (const row of holders) {
       const { number, state, debounced_since_ms: sinceMs = null } = row;
       this.#holdersOf(keyName(row.queue_id, row.key)).push({ number, state, suspended: isSuspended(row), sinceMs });
     }
-    for (const { queue_id, key, number } of windows) this.#windows.set(keyName(queue_id, key), number);
+    for (const { queue_id, key, number, state } of windows) {
+      this.#windows.set(keyName(queue_id, key), { number, state: state ?? 'completed' });
+    }
     this.#nowMs = nowMs;
   }
 
@@ -57,10 +56,11 @@ export class DedupePlan {
     }
     const name = keyName(queueId, job.dedupe.key);
     const holders = this.#holdersOf(name);
-    const holder = holders.findLast((other) => other.state !== 'leased') ?? holders.at(-1);
+    const holder = currentHolder(holders);
     const window = this.#windows.get(name);
     if (holder !== undefined) this.#conflict(job, job.dedupe.onConflict, holder, holders);
-    else if (window !== undefined) this.results.push({ number: window, state: 'completed', outcome: 'duplicate' });
+    else if (window !== undefined) this.results.push({ ...window, outcome: 'duplicate' });
+    else if (job.dedupe.until !== undefined) this.#windows.set(name, this.#create(job, false));
     else holders.push(this.#create(job, false));
   }
 
@@ -105,6 +105,11 @@ export class DedupePlan {
     this.#holders.set(name, holders);
     return holders;
   }
+}
+
+/** Of the live jobs with one key: the newest that is waiting, else the newest that is leased. */
+export function currentHolder<Job extends { readonly state: JobState }>(holders: readonly Job[]): Job | undefined {
+  return holders.findLast(({ state }) => state !== 'leased') ?? holders.at(-1);
 }
 
 export function keyName(queueId: number, key: string): string {

@@ -84,5 +84,6 @@ function checkedJob(job: NewJob, index: number): CheckedJob {
     suspended: false,
     notice_tag: null,
   };
+  if (dedupe?.until) return { queue: shape.queue, row: { ...row, key_until: dedupe.until }, dedupe };
   return { queue: shape.queue, row, ...(dedupe === undefined ? {} : { dedupe }) };
 }

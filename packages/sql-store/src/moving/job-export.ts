@@ -71,7 +71,7 @@ function backoffOf(row: ExportRow): Backoff {
 function keyOf(row: ExportRow): { dedupe?: ExportedKey } {
   const { dedupe_key, held_until_ms, window_until_ms, debounced_since_ms = null } = row;
   if (dedupe_key === null) return {};
-  const takenUntilMs = held_until_ms ?? window_until_ms;
+  const takenUntilMs = row.state === 'cancelled' ? null : (held_until_ms ?? window_until_ms);
   const since = debounced_since_ms === null ? {} : { debouncedSinceMs: debounced_since_ms };
   return { dedupe: { key: dedupe_key, ...(takenUntilMs === null ? {} : { takenUntilMs }), ...since } };
 }

@@ -1,4 +1,5 @@
 import type { OperatorAction } from '@holdfast/contract';
+import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
 import type { ExportedAttempt, ExportedJob } from '@holdfast/contract/moving';
 import { errorKind, payloadBytes } from '@holdfast/contract/rules';
 import { backoffColumns, payloadColumns, resultColumns } from '../rows/columns.js';
@@ -34,12 +35,16 @@ export function addJobRows(
   add('act', ...job.acts.map((action) => actionRow(job.number, action, queueId)));
   const { key, takenUntilMs } = job.dedupe ?? {};
   if (key === undefined || takenUntilMs === undefined) return;
-  add(job.end === undefined ? 'key_holder' : 'key_window', {
+  add(isKeyHolder(job) ? 'key_holder' : 'key_window', {
     number: job.number,
     queue_id,
     key,
     until_ms: takenUntilMs,
   });
+}
+
+function isKeyHolder({ end, dedupe }: ExportedJob): boolean {
+  return end === undefined && dedupe?.takenUntilMs !== undefined && dedupe.takenUntilMs !== UNTIL_DELETED_MS;
 }
 
 /** The fingerprint of a dead job's last error. */
@@ -78,7 +83,7 @@ function liveRow(job: ExportedJob, queue_id: number): TableRow {
     rank_ms: job.rankAtMs ?? job.runAtMs,
     attempts: job.attempts,
     run_at_ms: job.runAtMs,
-    keyed: job.dedupe?.takenUntilMs !== undefined,
+    keyed: isKeyHolder(job),
     ...commonColumns(job),
   };
 }

@@ -73,7 +73,12 @@ export class StoreExport implements StoreContents {
       const rows = await this.#rows.windows(after, BATCH_KEYS);
       const last = rows.at(-1);
       if (last === undefined) return;
-      yield rows.map(({ queue, key, number, until_ms }) => ({ queue, key, number, untilMs: until_ms }));
+      yield rows.map(({ queue, key, number, until_ms }) => ({
+        queue,
+        key,
+        number: Math.abs(number),
+        untilMs: until_ms,
+      }));
       after = last;
     }
   }

@@ -17,6 +17,7 @@ export async function importStore(contents: StoreContents, tables: TableWriter, 
     await tables.pause(id, { ...row, paused_reason: reason ?? null });
   }
   const tally = new Tally();
+  const keyedJobs = new Set<number>();
   for await (const jobs of contents.jobs()) {
     await queues.addAll(
       jobs.flatMap(({ queue, acts: actions }) => [
@@ -27,12 +28,13 @@ export async function importStore(contents: StoreContents, tables: TableWriter, 
     const rows: RowsByTable = { wakeup: wakeupRows(jobs, queues.id) };
     for (const job of jobs) {
       addJobRows(rows, job, queues.id, tables.atMs);
+      if (job.dedupe && job.dedupe.takenUntilMs === undefined) keyedJobs.add(job.number);
       tally.add(job, queues.id(job.queue));
     }
     await insertAll(tables, rows);
   }
   await insertAll(tables, tally.rows());
-  await importKeysAndRequests(contents, tables, queues);
+  await importKeysAndRequests(contents, tables, queues, keyedJobs);
   const limits = new LimitImport();
   if (contents.entries !== undefined) {
     await importEntries(limits.observe(contents.entries()), tables, new JobIds(contents.identity.storeId, location));
@@ -41,13 +43,19 @@ export async function importStore(contents: StoreContents, tables: TableWriter, 
   await tables.become(contents.identity);
 }
 
-async function importKeysAndRequests(contents: StoreContents, tables: TableWriter, queues: QueueIds): Promise<void> {
+/** @param keyedJobs The jobs that have a key without holding it. A window that names one comes from `windowMs`. */
+async function importKeysAndRequests(
+  contents: StoreContents,
+  tables: TableWriter,
+  queues: QueueIds,
+  keyedJobs: ReadonlySet<number>,
+): Promise<void> {
   for await (const keys of contents.keys()) {
     await queues.addAll(keys.map(({ queue }) => queue));
     const rows = keys.map(({ queue, key, number, untilMs }) => ({
       queue_id: queues.id(queue),
       key,
-      number,
+      number: keyedJobs.has(number) ? -number : number,
       until_ms: untilMs,
     }));
     await tables.insert('key_window', rows);

@@ -113,7 +113,7 @@ export class JobBrowser {
     const { database, jobIds } = this.#parts;
     const isListed = page?.withPayload === true;
     const withText = isListed || filter.payload !== undefined || filter.text !== undefined;
-    const withRelations = filter.schedule !== undefined || filter.worker !== undefined;
+    const withRelations = (filter.schedule ?? filter.worker ?? filter.key) !== undefined;
     const sliceOf =
       (where: JobScope): Slice =>
       (rows, below) =>

@@ -85,7 +85,10 @@ export function rowMatcher(filter: JobFilter, rows: RowReader): (row: SearchRow)
 
 function hasRelations(row: SearchRow, filter: JobFilter): boolean {
   const headers = row.headers ? headersOf(row.headers) : undefined;
-  return matchesRelations({ noticeTag: row.notice_tag, headers, lastWorker: row.last_worker }, filter);
+  return matchesRelations(
+    { noticeTag: row.notice_tag, headers, lastWorker: row.last_worker, dedupeKey: row.dedupe_key },
+    filter,
+  );
 }
 
 function textMatcher({ errorText, text, payload: field }: JobFilter): (row: SearchRow) => boolean {

@@ -64,9 +64,10 @@ export interface JobScope {
 export interface SearchRow extends StoredJobRow {
   readonly payload_text?: string | null;
   readonly payload_bytes?: Uint8Array | null;
-  /** This and `last_worker` are selected by `withRelations`. */
+  /** This and the next two are selected by `withRelations`. */
   readonly headers?: string | null;
   readonly last_worker?: string | null;
+  readonly dedupe_key?: string | null;
 }
 
 /** The dead jobs of one fingerprint, queue and name. */

@@ -14,6 +14,7 @@ import type {
   StoreMetrics,
 } from '@holdfast/contract';
 import { deadJobsHold, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import { currentHolder } from '../enqueue/dedupe-plan.js';
 import { locate } from '../leases/settlement.js';
 import type { RulesCache } from '../limits/rules-cache.js';
 import { THROUGHPUT_STEP_MS, THROUGHPUT_STEPS } from '../rows/counts.js';
@@ -35,6 +36,7 @@ export class StoreReader {
   readonly #database: Queries;
   readonly #jobIds: JobIds;
   readonly #rows: RowReader;
+  readonly #queues: JobBrowserParts['queues'];
   readonly #rules: RulesCache;
 
   constructor(parts: JobBrowserParts, rules: RulesCache) {
@@ -42,6 +44,7 @@ export class StoreReader {
     this.#database = parts.database;
     this.#jobIds = parts.jobIds;
     this.#rows = parts.rows;
+    this.#queues = parts.queues;
     this.#rules = rules;
   }
 
@@ -50,6 +53,15 @@ export class StoreReader {
     if (number === NO_MATCH) return undefined;
     const [row] = await this.#database.run('detail', [number]);
     return row === undefined ? undefined : (await this.#withRetention([this.#rows.detail(row)]))[0];
+  }
+
+  async keyHolder(queue: string, key: string): Promise<JobId | undefined> {
+    const queue_id = (await this.#queues.scopeOf({ queue }))?.queueId;
+    if (queue_id === undefined) return undefined;
+    const keys = [{ queue_id, key }];
+    const live = currentHolder(await this.#database.run('keyHolders', [keys]));
+    const holder = live ?? (await this.#database.run('keyWindows', [keys]))[0];
+    return holder && this.#jobIds.id(holder.number);
   }
 
   async jobStates(ids: readonly JobId[]): Promise<(JobState | 'missing')[]> {

@@ -1,4 +1,5 @@
 import type { JobState } from '@holdfast/contract';
+import type { CheckedDedupe } from '@holdfast/contract/rules';
 import type { SuspensionColumns } from './suspension.js';
 
 export interface NewJobRow {
@@ -22,6 +23,8 @@ export interface NewJobRow {
   readonly timeout_ms: number | null;
   readonly dedupe_key: string | null;
   readonly key_for_ms: number | null;
+  /** Opens the key's window at once, instead of making the job a holder. See `KeyWindowRow`. */
+  readonly key_until?: CheckedDedupe['until'];
   readonly group_key: string | null;
   /** Null for a cost of 1. */
   readonly cost: number | null;
@@ -49,6 +52,17 @@ export interface KeyHolderRow extends KeyRow, SuspensionColumns {
   readonly number: number;
   readonly state: JobState;
   readonly debounced_since_ms?: number | null;
+}
+
+/**
+ * In `key_window`, a key with `until: 'deleted'` ends at `UNTIL_DELETED_MS`, and is open while its job is in the queue
+ * and not cancelled. A key with `windowMs` has the negated job number, so that no change of the job affects it.
+ */
+export interface KeyWindowRow extends KeyRow {
+  /** Never negated. */
+  readonly number: number;
+  /** Null if the job was deleted. */
+  readonly state?: JobState | null;
 }
 
 export interface NewRequestRow {

@@ -281,22 +281,16 @@ export interface WindowKey {
 /**
  * Deletes dedupe windows. They are found without locks and deleted one by one: under REPEATABLE READ, the default for
  * an application's transaction, locking a missing key would lock its gap and block other inserts.
- * @param still rechecked on delete, because a later job may have taken over the window
- * @param lock a locking clause for the lookup, used only in the store's own transactions
  */
-export async function deleteWindows(
-  db: StepContext,
-  matches: readonly SqlText[],
-  { still = sql`true`, lock = sql`` }: { readonly still?: SqlText; readonly lock?: SqlText },
-): Promise<void> {
+export async function deleteWindows(db: StepContext, matches: readonly SqlText[]): Promise<void> {
   for (const slice of slices(matches, WINDOWS_MAX)) {
     const lookup = sql`select queue_id, dedupe_key from hf.key_window force index (primary) where ${anyOf(slice)}`;
-    const seen = await db.rows<WindowKey>(db.latest === undefined ? sql`${lookup} ${lock}` : lookup);
+    const seen = await db.rows<WindowKey>(db.latest === undefined ? sql`${lookup} for update skip locked` : lookup);
     const latest = (await db.latest?.rows<WindowKey>(lookup)) ?? [];
     const found = new Map([...seen, ...latest].map((key) => [`${key.queue_id} ${key.dedupe_key}`, key]));
     for (const { queue_id, dedupe_key } of found.values()) {
       await db.rows(
-        sql`delete from hf.key_window where queue_id = ${queue_id} and dedupe_key = ${dedupe_key} and ${still} and ${notRolledBack(db)}`,
+        sql`delete from hf.key_window where queue_id = ${queue_id} and dedupe_key = ${dedupe_key} and ${notRolledBack(db)}`,
       );
     }
   }

@@ -1,12 +1,13 @@
+import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
 import { type AffectedRow, isSuspended } from '@holdfast/sql-store';
 import { unchangedSince } from '../sql/change-snapshot.js';
 import { jobEvent, writeEvents } from '../sql/event-writer.js';
 import { insertRows } from '../sql/inserts.js';
 import { deleteEnds } from '../sql/job-ends.js';
 import {
+  anyOf,
   BY_TOKEN,
   deleteRows,
-  deleteWindows,
   type EndedRow,
   entryColumns,
   freeKeys,
@@ -19,6 +20,7 @@ import {
   recordAttempts,
   slices,
   type WaitingRow,
+  type WindowKey,
 } from '../sql/job-tables.js';
 import { LedgerEntry } from '../sql/ledger-entry.js';
 import { endJobs, writeNotices } from '../sql/notices.js';
@@ -256,6 +258,7 @@ export const transfer: Step<'transfer'> = {
     await deleteRows(db, 'ready', numbersOf(ready));
     await deleteRows(db, 'scheduled', numbersOf(scheduled));
     await insertWaiting(db, moved, ({ number }) => isReady.has(number));
+    await endWindowsOf(db, numbersOf(gone));
     for (const slice of slices(numbersOf(gone))) {
       await db.rows(sql`update hf.job force index (primary) set queue_id = ${queueId} where number in (${slice})`);
     }
@@ -319,17 +322,21 @@ export const remove: Step<'remove'> = {
   },
 };
 
-/** Deletes the dedupe windows that belong to these jobs. */
-async function endWindowsOf(db: StepContext, numbers: readonly number[]): Promise<void> {
-  for (const slice of slices(numbers, 200)) {
-    const keyed = await db.rows<{ number: number; queue_id: number; dedupe_key: string }>(sql`
-      select number, queue_id, dedupe_key from hf.job force index (primary)
-      where number in (${slice}) and dedupe_key is not null`);
-    const windows = keyed.map(
-      ({ number, queue_id, dedupe_key }) =>
-        sql`(queue_id = ${queue_id} and dedupe_key = ${dedupe_key} and number = ${number})`,
+/** Deletes the dedupe windows that belong to these jobs and last until `fromMs` or later. */
+async function endWindowsOf(db: StepContext, numbers: readonly number[], fromMs = 0): Promise<void> {
+  for (const slice of slices(numbers)) {
+    const owned = await db.rows<WindowKey>(sql`
+      select straight_join w.queue_id, w.dedupe_key from hf.job j force index (primary)
+      join hf.key_window w force index (primary) on w.queue_id = j.queue_id and w.dedupe_key = j.dedupe_key
+      where j.number in (${slice}) and w.number = j.number and w.until_ms >= ${fromMs}`);
+    if (owned.length === 0) continue;
+    const keys = owned.map(
+      ({ queue_id, dedupe_key }) => sql`(w.queue_id = ${queue_id} and w.dedupe_key = ${dedupe_key})`,
     );
-    await deleteWindows(db, windows, { still: sql`number in (${slice})` });
+    // A later job may have taken over a window.
+    await db.rows(
+      sql`delete w from hf.key_window w force index (primary) where ${anyOf(keys)} and w.number in (${slice})`,
+    );
   }
 }
 
@@ -348,6 +355,7 @@ export const forget: Step<'forget'> = {
     );
     if (gone.length === 0) return [];
     await deleteEnds(db, gone);
+    await endWindowsOf(db, numbersOf(gone), UNTIL_DELETED_MS);
     await forgetJobs(db, numbersOf(gone));
     const ledger = new LedgerEntry();
     for (const row of gone) ledger.add(row.queue_id, row.state, -1);

@@ -1,9 +1,10 @@
 import { StoreFailedError } from '@holdfast/contract';
+import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
 import { type EnqueuedRow, isSuspended, type NewJobRow, type Statements, startColumns } from '@holdfast/sql-store';
 import { LOST_QUEUE } from '@holdfast/sql-store/internal';
 import { type IncarnationRow, IS_NEW_INCARNATION, skipUsedValues } from '../sql/counters.js';
 import { writeEvents } from '../sql/event-writer.js';
-import { insertNumbered, insertRows } from '../sql/inserts.js';
+import { insertNumbered, insertRows, updating } from '../sql/inserts.js';
 import {
   deleteWindows,
   entryColumns,
@@ -50,6 +51,7 @@ async function enqueueJobs(db: StepContext, jobs: readonly NewJobRow[]): Promise
   const rows = jobs.map((job, index) => numbered(job, numbers[index] ?? 0, change));
   await insertWaiting(db, rows, isReady);
   await holdKeys(db, rows, change);
+  await openWindows(db, rows, change);
   await recordEnqueued(db, change, rows);
   return rows.map(({ number, queue_id, waits_ms }) => ({ number, queue_id, waits_ms }));
 }
@@ -81,6 +83,7 @@ function jobColumns(job: NewJobRow) {
     starts_at_ms,
     expires_in_ms,
     key_for_ms,
+    key_until,
     group_key,
     cost,
     debounce_ms,
@@ -110,7 +113,7 @@ function numbered(job: NewJobRow, number: number, change: Change, sinceMs = chan
     attempts: 0,
     ...start,
     debounced_since_ms: job.debounce_ms === null ? null : sinceMs,
-    keyed: job.dedupe_key === null ? 0 : 1,
+    keyed: job.dedupe_key === null || job.key_until ? 0 : 1,
     group_key: job.group_key,
     group_position: null,
     cost: job.cost,
@@ -126,8 +129,8 @@ function isReady(row: WaitingRow): boolean {
 }
 
 async function holdKeys(db: StepContext, rows: readonly NumberedRow[], { atMs }: Moment): Promise<void> {
-  const holders = rows.flatMap(({ number, queue_id, job: { dedupe_key, key_for_ms } }) =>
-    dedupe_key === null
+  const holders = rows.flatMap(({ number, queue_id, job: { dedupe_key, key_for_ms, key_until } }) =>
+    dedupe_key === null || key_until
       ? []
       : [{ number, queue_id, dedupe_key, until_ms: key_for_ms === null ? 0 : atMs + key_for_ms }],
   );
@@ -140,6 +143,15 @@ async function holdKeys(db: StepContext, rows: readonly NumberedRow[], { atMs }:
   );
 }
 
+async function openWindows(db: StepContext, rows: readonly NumberedRow[], { atMs }: Moment): Promise<void> {
+  const windows = rows.flatMap(({ number, queue_id, job: { dedupe_key, key_for_ms, key_until } }) => {
+    if (key_until === undefined) return [];
+    const until_ms = key_for_ms === null ? UNTIL_DELETED_MS : atMs + key_for_ms;
+    return { queue_id, dedupe_key, number: key_until === 'deleted' ? number : -number, until_ms };
+  });
+  await insertRows(db, 'hf.key_window', windows, updating(['number', 'until_ms']));
+}
+
 /**
  * Deletes the dedupe windows of keys that a live job now holds. A locked window is being written by an uncommitted ack,
  * or deleted by the sweep, so it is skipped.
@@ -148,7 +160,6 @@ function endWindows(db: StepContext, keys: readonly WindowKey[]): Promise<void> 
   return deleteWindows(
     db,
     keys.map(({ queue_id, dedupe_key }) => sql`(queue_id = ${queue_id} and dedupe_key = ${dedupe_key})`),
-    { lock: sql`for update skip locked` },
   );
 }
 

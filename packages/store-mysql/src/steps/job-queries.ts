@@ -144,7 +144,7 @@ export const page: Step<'page'> = {
     const from = below === null ? sql`` : sql`and ${number} < ${below}`;
     const payload = withPayload ? sql`, j.payload_text` : sql``;
     const bytes = withBytes ? sql`, j.payload_bytes` : sql``;
-    const relations = withRelations ? sql`, j.headers, ${lastWorker(scope.state)} as last_worker` : sql``;
+    const relations = withRelations ? sql`, j.headers, j.dedupe_key, ${lastWorker(scope.state)} as last_worker` : sql``;
     return db.rows<SearchRow>(sql`
       select straight_join ${rowColumns(db, scope.state)}${payload}${bytes}${relations} from ${joins(scope)}
       where ${wanted(scope)} ${from} order by ${number} desc limit ${new SqlText(String(limit))}`);

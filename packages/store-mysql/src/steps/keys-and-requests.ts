@@ -1,4 +1,6 @@
 import { hash } from 'node:crypto';
+import type { JobState } from '@holdfast/contract';
+import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
 import type { KeyHolderRow, KeyRow, NameKind, Statements } from '@holdfast/sql-store';
 import { forgetWhere } from '../sql/batch-deletes.js';
 import { insertRows, updating } from '../sql/inserts.js';
@@ -121,21 +123,55 @@ function newerOf(own: KeyHolderRow | undefined, latest: KeyHolderRow | undefined
 
 interface WindowRow extends KeyRow {
   readonly number: number;
+  readonly until_ms: number;
+}
+
+interface WindowJob {
+  readonly number: number;
+  readonly queue_id: number;
+  readonly state: JobState;
 }
 
 export const keyWindows: Step<'keyWindows'> = {
   scope: 'autocommit',
   async run(db, [keys]) {
-    const seen = await windowsOf(db, keys);
-    if (db.latest === undefined) return seen;
-    const nameOf = ({ queue_id, key }: KeyRow) => JSON.stringify([queue_id, key]);
-    const own = new Map(seen.map((row) => [nameOf(row), row]));
-    const latest = new Map((await windowsOf(db.latest, keys)).map((row) => [nameOf(row), row]));
-    const isUnsure = (key: KeyRow) => own.get(nameOf(key))?.number !== latest.get(nameOf(key))?.number;
-    const sure = seen.filter((row) => !isUnsure(row));
-    return [...sure, ...(await windowsOf(db, keys.filter(isUnsure), 'locked'))];
+    const windows = await currentWindows(db, keys);
+    // The committed state wins. Only the transaction's own jobs are missing from it.
+    const found = [...(await jobsOf(db, windows)), ...(db.latest ? await jobsOf(db.latest, windows) : [])];
+    const jobs = new Map(found.map((job) => [job.number, job]));
+    return windows.flatMap((window) => {
+      const job = jobs.get(window.number);
+      const isHeld = job?.queue_id === window.queue_id && job.state !== 'cancelled';
+      return isHeld || window.until_ms < UNTIL_DELETED_MS ? { ...window, state: job?.state ?? null } : [];
+    });
   },
 };
+
+async function currentWindows(db: StepContext, keys: readonly KeyRow[]): Promise<WindowRow[]> {
+  const seen = await windowsOf(db, keys);
+  if (db.latest === undefined) return seen;
+  const nameOf = ({ queue_id, key }: KeyRow) => JSON.stringify([queue_id, key]);
+  const own = new Map(seen.map((row) => [nameOf(row), row]));
+  const latest = new Map((await windowsOf(db.latest, keys)).map((row) => [nameOf(row), row]));
+  const isUnsure = (key: KeyRow) => own.get(nameOf(key))?.number !== latest.get(nameOf(key))?.number;
+  const sure = seen.filter((row) => !isUnsure(row));
+  return [...sure, ...(await windowsOf(db, keys.filter(isUnsure), 'locked'))];
+}
+
+async function jobsOf(db: StepContext, windows: readonly WindowRow[]): Promise<WindowJob[]> {
+  const jobs: WindowJob[] = [];
+  for (const slice of slices(windows.map(({ number }) => number))) {
+    jobs.push(
+      ...(await db.rows<WindowJob>(sql`
+        select j.number, j.queue_id, case when r.number is not null then 'ready' when s.number is not null then 'scheduled'
+          else coalesce(e.state, 'leased') end as state
+        from hf.job j force index (primary) left join hf.ready r on r.number = j.number
+          left join hf.scheduled s on s.number = j.number left join hf.ended e on e.number = j.number
+        where j.number in (${slice})`)),
+    );
+  }
+  return jobs;
+}
 
 async function windowsOf(
   db: StepContext,
@@ -147,7 +183,8 @@ async function windowsOf(
     const pairs = slice.map(({ queue_id, key }) => sql`(w.queue_id = ${queue_id} and w.dedupe_key = ${key})`);
     rows.push(
       ...(await db.rows<WindowRow>(sql`
-        select w.queue_id, w.dedupe_key as ${KEY}, w.number from hf.key_window w force index (primary)
+        select w.queue_id, w.dedupe_key as ${KEY}, abs(w.number) as number, w.until_ms
+        from hf.key_window w force index (primary)
         where w.until_ms > ${db.now} and ${anyOf(pairs)} ${how === 'locked' ? sql`lock in share mode` : sql``}`)),
     );
   }

@@ -1,3 +1,4 @@
+import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
 import { BATCH_ROWS } from '@holdfast/sql-store';
 import {
   appendLedger,
@@ -160,6 +161,19 @@ ${wakeGroups('gone')},
 ${recordAction('reprioritise', 'gone', '$5')}
 select number, queue_id from gone`;
 
+/**
+ * Deletes the windows that `jobs` held with `until: 'deleted'`. A locked one is being taken over by a new job.
+ * @param jobs has the columns `number`, `queue_id` and `dedupe_key`
+ */
+function endLastingKeys(jobs: string): string {
+  return `lasting as (
+  delete from hf.key_window where ctid = any(array(
+    select w.ctid from ${jobs} x cross join lateral (
+      select ctid from hf.key_window where queue_id = x.queue_id and key = x.dedupe_key and number = x.number
+        and until_ms + 0 = ${UNTIL_DELETED_MS} for update skip locked) w
+    where x.dedupe_key is not null)))`;
+}
+
 const TRANSFERRED = 'queue_id = $5::int4, keyed = false, debounced_since_ms = null, changed_in = default';
 
 /** $5 is the target queue. Jobs that are already in it are skipped. */
@@ -175,7 +189,10 @@ gone as materialized (select * from from_ready union all select * from from_sche
 came as materialized (select number, $5::int4 as queue_id, group_key, attempts, keyed, suspended, was from gone),
 in_ready as (update hf.ready r set ${TRANSFERRED} from gone x where r.number = x.number),
 in_scheduled as (update hf.scheduled s set ${TRANSFERRED} from gone x where s.number = x.number),
-in_job as (update hf.job j set queue_id = $5::int4 from gone x where j.queue_id = x.queue_id and j.number = x.number),
+in_job as (
+  update hf.job j set queue_id = $5::int4 from gone x where j.queue_id = x.queue_id and j.number = x.number
+  returning j.number, x.queue_id, j.dedupe_key),
+${endLastingKeys('in_job')},
 noted as (
   insert into hf.act (number, act, at_ms, actor, reason, from_queue_id, to_queue_id)
   select x.number, 'transfer', m.at_ms, $3, $4::text, x.queue_id, $5::int4 from gone x cross join moment m),
@@ -188,7 +205,9 @@ select number, queue_id, keyed and suspended as was_follower from came`;
 
 /** Deletes the jobs in `gone` and their history, but not their dedupe keys. */
 const DELETE_JOBS = `
-jobs as (delete from hf.job j using gone x where j.queue_id = x.queue_id and j.number = x.number),
+jobs as (
+  delete from hf.job j using gone x where j.queue_id = x.queue_id and j.number = x.number
+  returning j.number, j.queue_id, j.dedupe_key),
 attempts as (delete from hf.attempt where number = any(array(select number from gone))),
 acts as (delete from hf.act where number = any(array(select number from gone))),
 notes as (delete from hf.note where number = any(array(select number from gone)))`;
@@ -234,6 +253,7 @@ gone as (
     for update skip locked))
   returning number, queue_id, name, state, error_kind),
 ${DELETE_JOBS},
+${endLastingKeys('jobs')},
 ${leaveDeadGroups('gone')},
 ${appendLedger('gone', {
   completed: "-count(*) filter (where x.state = 'completed')",

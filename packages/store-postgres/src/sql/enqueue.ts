@@ -1,3 +1,4 @@
+import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
 import { NEVER_MS, THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
 import {
   ALL_JOBS,
@@ -35,6 +36,7 @@ const COLUMNS = [
   ['timeout_ms', 'int8'],
   ['dedupe_key', 'text'],
   ['key_for_ms', 'int8'],
+  ['key_until', 'text'],
   ['group_key', 'text'],
   ['cost', 'int8'],
   ['debounce_ms', 'int8'],
@@ -55,6 +57,7 @@ export const ABSENT_IF_UNIFORM: ReadonlySet<EnqueueColumn> = new Set([
   'starts_at_ms',
   'dedupe_key',
   'key_for_ms',
+  'key_until',
   'debounce_ms',
   'suspended',
   'notice_tag',
@@ -87,9 +90,11 @@ function startColumns(sinceMs: string, isSuspended: string): string {
     case when g.debounce_ms is not null then ${sinceMs} end as debounced_since_ms`;
 }
 
+const IS_HOLDER = 'n.dedupe_key is not null and n.key_until is null';
+
 const NEW_LIVE_COLUMNS = liveColumns('n', {
   attempts: '0',
-  keyed: 'n.dedupe_key is not null',
+  keyed: IS_HOLDER,
   group_position: 'null',
 });
 
@@ -107,12 +112,19 @@ const TO_STATE_TABLES = `
 const END_WINDOWS = `over as (
   delete from hf.key_window where ctid = any(array(
     select w.ctid from numbered n cross join lateral (
-      select ctid from hf.key_window where queue_id = n.queue_id and key = n.dedupe_key for update skip locked) w)))`;
+      select ctid from hf.key_window where queue_id = n.queue_id and key = n.dedupe_key for update skip locked) w
+    where ${IS_HOLDER})))`;
 
 const HELD = `
   held as (
     insert into hf.key_holder (number, queue_id, key, until_ms)
-    select number, queue_id, dedupe_key, coalesce(at_ms + key_for_ms, 0) from numbered where dedupe_key is not null),
+    select number, queue_id, dedupe_key, coalesce(at_ms + key_for_ms, 0) from numbered n where ${IS_HOLDER}),
+  opened as (
+    insert into hf.key_window (queue_id, key, number, until_ms)
+    select queue_id, dedupe_key, case key_until when 'deleted' then number else -number end,
+      coalesce(at_ms + key_for_ms, ${UNTIL_DELETED_MS})
+    from numbered where key_until is not null
+    on conflict (queue_id, key) do update set number = excluded.number, until_ms = excluded.until_ms),
   to_check as (
     insert into hf.key_check (queue_id, key)
     select queue_id, dedupe_key from numbered where suspended and dedupe_key is not null),

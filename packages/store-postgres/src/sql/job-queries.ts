@@ -105,7 +105,7 @@ export function pageText(scope: JobScope, bounds: PageBounds): BoundSql {
   const isDivided = scope.queueId !== undefined && stateOf(scope) !== undefined;
   const numbers = isDivided ? numbersInQueueState(scope, where, bounds) : numbersBelow(scope, where, bounds);
   const payload = `${bounds.withPayload ? ', j.payload_text' : ''}${bounds.withBytes ? ', j.payload_bytes' : ''}`;
-  const relations = bounds.withRelations ? `, j.headers, ${LAST_WORKER} as last_worker` : '';
+  const relations = bounds.withRelations ? `, j.headers, j.dedupe_key, ${LAST_WORKER} as last_worker` : '';
   const text = `
 with ${MOMENT},
 ${numbers}

@@ -1,3 +1,4 @@
+import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
 import { deleteBatch, MOMENT, STILL_OPEN } from './fragments.js';
 
 /** The lock that serializes large calls. It sorts before every hash. */
@@ -52,9 +53,15 @@ where ${STILL_OPEN}`;
 
 export const KEY_WINDOWS = `
 with ${MOMENT}
-select w.queue_id, w.key, w.number
+select w.queue_id, w.key, abs(w.number) as number, j.state
 from (select distinct * from unnest($1::int4[], $2::text[]) as g(queue_id, key)) g
-join hf.key_window w on w.queue_id = g.queue_id and w.key = g.key cross join moment m where w.until_ms > m.at_ms`;
+join hf.key_window w on w.queue_id = g.queue_id and w.key = g.key cross join moment m
+left join lateral (
+  select queue_id, 'ready' as state from hf.ready where number = abs(w.number)
+  union all select queue_id, 'scheduled' from hf.scheduled where number = abs(w.number)
+  union all select queue_id, 'leased' from hf.lease where number = abs(w.number)
+  union all select queue_id, state from hf.ended where number = abs(w.number) limit 1) j on true
+where w.until_ms > m.at_ms and (w.until_ms < ${UNTIL_DELETED_MS} or (j.queue_id = w.queue_id and j.state <> 'cancelled'))`;
 
 /** $1 request ids, $2 how long a request is remembered, in milliseconds. `offset 0` forces a lookup for each id. */
 export const FIND_REQUESTS = `

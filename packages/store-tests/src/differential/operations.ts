@@ -212,6 +212,8 @@ function enqueue(random: SeededRandom): Operation {
   return { type: 'enqueue', jobs, requestId: random.chance(0.45) ? `r${random.below(4)}` : undefined };
 }
 
+const LASTING = [{ until: 'deleted' }, { until: 'deleted' }, { windowMs: 2000 }, { windowMs: 20_000 }] as const;
+
 function newJob(random: SeededRandom): NewJob {
   const queue = random.pick(QUEUES);
   const dedupe = {
@@ -229,7 +231,9 @@ function newJob(random: SeededRandom): NewJob {
     backoff: backoff(random),
     ...(random.chance(0.25) ? { expiresInMs: 3500 } : {}),
     ...(random.chance(0.3) ? random.pick([{ headers: HEADERS, timeoutMs: 5 }, { timeoutMs: 70 }]) : {}),
-    ...(random.chance(0.4) ? { dedupe } : {}),
+    ...(random.chance(0.4)
+      ? { dedupe: random.chance(0.7) ? dedupe : { key: dedupe.key, ...random.pick(LASTING) } }
+      : {}),
   };
 }
 

@@ -127,17 +127,20 @@ export class StoreDriver {
   async readState(): Promise<unknown> {
     const { store } = this;
     const comparable = (queues: QueueSummary[]) => (this.#tolerances.compacts ? survivingCompaction(queues) : queues);
-    const [jobs, deadGroups, queues, namedQueues, leases, leaseExpiries, { totals }, details] = await Promise.all([
-      store.browse({}, { limit: 200 }),
-      store.deadGroups?.({}, { limit: 200 }),
-      store.queues().then(comparable),
-      store.queues(['b', 'none', 'b']).then(comparable),
-      store.leases(100).then(sortedByJob),
-      store.leaseExpiries().then(sortedByJob),
-      store.metrics(),
-      Promise.all(this.#ids.slice(-DETAILED_JOBS).map((id) => store.job(id))),
-    ]);
-    return { jobs, deadGroups, queues, namedQueues, leases, leaseExpiries, totals, details };
+    const [jobs, deadGroups, queues, namedQueues, leases, leaseExpiries, { totals }, details, keys] = await Promise.all(
+      [
+        store.browse({}, { limit: 200 }),
+        store.deadGroups?.({}, { limit: 200 }),
+        store.queues().then(comparable),
+        store.queues(['b', 'none', 'b']).then(comparable),
+        store.leases(100).then(sortedByJob),
+        store.leaseExpiries().then(sortedByJob),
+        store.metrics(),
+        Promise.all(this.#ids.slice(-DETAILED_JOBS).map((id) => store.job(id))),
+        Promise.all(['a', 'b'].map((queue) => store.keyHolder?.(queue, 'k'))),
+      ],
+    );
+    return { jobs, deadGroups, queues, namedQueues, leases, leaseExpiries, totals, details, keys };
   }
 
   readLimits(): Promise<unknown> {

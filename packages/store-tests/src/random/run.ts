@@ -10,6 +10,7 @@ import { flows } from './features/flows.js';
 import { history } from './features/history.js';
 import { jobFiles } from './features/job-files.js';
 import { jobs } from './features/jobs.js';
+import { lastingKeys } from './features/lasting-keys.js';
 import { limits } from './features/limits.js';
 import { operatorActions } from './features/operator-actions.js';
 import { orderedGroups } from './features/ordered-groups.js';
@@ -29,6 +30,7 @@ const FEATURES = [
   deaths,
   errorGroups,
   history,
+  lastingKeys,
   jobFiles,
   operatorActions,
   faults,

@@ -145,6 +145,23 @@ const movesEntries: Test = async (mover, source, target) => {
   expect(await copy.commit({ writes: [write] })).toMatchObject({ outcome: 'committed' });
 };
 
+const movesLastingKeys: Test = async (mover, source, target) => {
+  const before = await source.open();
+  const job = { queue: 'q', name: 'n', payload: '' };
+  const jobs = [
+    { ...job, dedupe: { key: 'a', until: 'deleted' as const } },
+    { ...job, dedupe: { key: 'b', windowMs: 3_600_000 } },
+  ];
+  const ids = (await before.enqueue(jobs)).map(({ id }) => id);
+  await before.close();
+  await mover.between(source, target, (from, to) => from.readWhole((all) => to.take(all, jobsOf)));
+  const after = await target.open();
+  await after.ack(await after.claim({ queues: ['q'], limit: 2, leaseMs: 60_000, worker: 'one' }));
+  expect(await after.enqueue(jobs)).toEqual(ids.map((id) => ({ id, state: 'completed', outcome: 'duplicate' })));
+  await after.remove({ ids }, { actor: 'olga' });
+  expect(await after.enqueue(jobs)).toMatchObject([{ outcome: 'created' }, { outcome: 'duplicate' }]);
+};
+
 const movesTaggedJobs: Test = async (mover, source, target) => {
   const before = await source.open();
   const write = { namespace: 'flows', key: 'one', value: '' };
@@ -350,6 +367,7 @@ const TESTS: readonly (readonly [name: string, test: Test])[] = [
   ['an export includes request ids that are older than the default age', readsAllRequests],
   ['a move copies all entries with their jobs and due times', movesEntries],
   ['a move keeps groups, costs, followers and the times of debounced calls', movesGroupsAndFollowers],
+  ['a move keeps keys with until and windowMs', movesLastingKeys],
   ['a move keeps notices, tags, suspended jobs and the errors of failed jobs', movesTaggedJobs],
   ['a target that has only entries is not empty', rejectsTargetWithEntries],
   ['discards a copy that fails verification and rethrows the error', discardsRejectedCopy],

@@ -55,6 +55,7 @@ import {
   type UsageReport,
   type WorkerSummary,
 } from '@holdfast/contract';
+import { checkedKeyLookup } from '@holdfast/contract/internal';
 import {
   checkEndWait,
   checkedClaim,
@@ -256,6 +257,11 @@ export class MemoryStore implements JobStore {
 
   async job(id: string): Promise<JobDetail | undefined> {
     return this.#queries.job(id);
+  }
+
+  async keyHolder(queue: string, key: string): Promise<JobId | undefined> {
+    checkedKeyLookup(queue, key);
+    return this.#openRun().read(({ wallMs }) => this.#table.keys.holder(this.#table.jobs, queue, key, wallMs));
   }
 
   async waitForEnd(queue: string, id: string, signal?: AbortSignal): Promise<JobEnd> {

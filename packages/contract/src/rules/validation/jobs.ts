@@ -25,12 +25,18 @@ export interface CheckedDedupe {
   readonly onConflict: NonNullable<Dedupe['onConflict']>;
   readonly forMs: number;
   readonly delayMsMax?: number;
+  /** Set if the key does not depend on the job's progress. `windowEnd` stands for a `windowMs` of `forMs`. */
+  readonly until?: 'deleted' | 'windowEnd';
 }
+
+/** The end of the window of a key that is held until its job is deleted. */
+export const UNTIL_DELETED_MS: number = LIMITS.runAtMsMax;
 
 const BACKOFF_KINDS: readonly Backoff['kind'][] = ['fixed', 'exponential', 'named'];
 const JITTERS: readonly Backoff['jitter'][] = ['none', 'full', 'decorrelated'];
 const BACKOFF_NAMES: readonly string[] = ['kind', 'baseMs', 'maxMs', 'jitter', 'name'] satisfies (keyof Backoff)[];
-const DEDUPE_NAMES: readonly string[] = ['key', 'onConflict', 'forMs', 'delayMsMax'] satisfies (keyof Dedupe)[];
+const DEDUPE_TERMS = ['until', 'windowMs', 'forMs', 'delayMsMax'] as const;
+const DEDUPE_NAMES: readonly string[] = ['key', 'onConflict', ...DEDUPE_TERMS] satisfies (keyof Dedupe)[];
 const CONFLICTS: readonly CheckedDedupe['onConflict'][] = ['keep', 'replace', 'runOnceMore', 'debounce'];
 
 /** Optional job fields that are passed on to the worker with the payload. */
@@ -139,6 +145,7 @@ export function checkedDedupe(dedupe: Dedupe, index: number): CheckedDedupe {
     const problem = mustBe(oneOf(CONFLICTS), onConflict);
     throw new InvalidJobError(index, 'dedupe.onConflict', problem);
   }
+  if (dedupe.until !== undefined || dedupe.windowMs !== undefined) return checkedLastingKey(dedupe, index);
   const unused = onConflict === 'debounce' ? 'forMs' : 'delayMsMax';
   if (dedupe[unused] !== undefined) {
     throw new InvalidJobError(index, `dedupe.${unused}`, `cannot be combined with onConflict '${onConflict}'`);
@@ -146,6 +153,23 @@ export function checkedDedupe(dedupe: Dedupe, index: number): CheckedDedupe {
   const checked = { key, onConflict, forMs: forMs === undefined ? 0 : checkedMs(index, 'dedupe.forMs', forMs) };
   if (delayMsMax === undefined) return checked;
   return { ...checked, delayMsMax: checkedMs(index, 'dedupe.delayMsMax', delayMsMax) };
+}
+
+function checkedLastingKey(dedupe: Dedupe, index: number): CheckedDedupe {
+  const { key, onConflict = 'keep', until, windowMs } = dedupe;
+  const [own, other] = DEDUPE_TERMS.filter((name) => dedupe[name] !== undefined);
+  if (other !== undefined || onConflict !== 'keep') {
+    throw new InvalidJobError(
+      index,
+      `dedupe.${own}`,
+      `cannot be combined with ${other ?? `onConflict '${onConflict}'`}`,
+    );
+  }
+  if (windowMs !== undefined) {
+    return { key, onConflict, forMs: checkedMs(index, 'dedupe.windowMs', windowMs), until: 'windowEnd' };
+  }
+  if (until !== 'deleted') throw new InvalidJobError(index, 'dedupe.until', mustBe("'deleted'", until));
+  return { key, onConflict, forMs: 0, until };
 }
 
 /** Validates `group` and `cost`. A store keeps a cost of 1 like an absent one. @throws InvalidJobError */

@@ -133,6 +133,7 @@ function ownTermsOf(job: NewJob, index: number): string {
     headers: pairs.length === 0 ? undefined : pairs,
     dedupe: dedupe === undefined ? undefined : [dedupe.key, dedupe.onConflict, dedupe.forMs],
     delayMsMax: dedupe?.delayMsMax,
+    until: dedupe?.until,
     group,
     cost: cost === DEFAULT_COST ? undefined : cost,
   });

@@ -25,6 +25,7 @@ const TEXTS = {
   flow: LIMITS.noticeTagBytesMax,
   schedule: LIMITS.scheduleKeyBytesMax,
   worker: LIMITS.workerNameBytesMax,
+  key: LIMITS.dedupeKeyBytesMax,
   id: LIMITS.searchTextBytesMax,
   errorClass: LIMITS.errorClassBytesMax,
   errorText: LIMITS.searchTextBytesMax,
@@ -151,4 +152,11 @@ export function checkedDeadGroupFilter(filter: DeadGroupFilter): DeadGroupFilter
     ...(text === undefined ? {} : { text }),
     ...(firstDeadFromMs === undefined ? {} : { firstDeadFromMs }),
   };
+}
+
+/** The arguments of `keyHolder`. */
+export function checkedKeyLookup(queue: string, key: string): [queue: string, key: string] {
+  checkText('queue', queue, TEXTS.queue);
+  checkText('key', key, TEXTS.key);
+  return [queue, key];
 }

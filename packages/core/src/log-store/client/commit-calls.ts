@@ -15,7 +15,7 @@ export class CommitCalls {
 
   constructor(engine: EngineConnection) {
     this.#engine = engine;
-    this.#jobs = new EnqueueBatching(() => engine.storeTag);
+    this.#jobs = new EnqueueBatching(engine);
   }
 
   async commit(change: Commit, options?: CommitOptions<unknown>): Promise<CommitResult> {

@@ -35,6 +35,8 @@ export class EngineConnection {
   readonly changedEntries = new EntryListeners();
   /** Notified of problems that no call reports, as lines for the application's log. */
   readonly problems = new Listeners<string>();
+  /** False while an earlier release owns the log. */
+  hasLastingKeys = true;
   #storeTag = '';
 
   constructor(options: EngineConnectionOptions) {
@@ -46,6 +48,7 @@ export class EngineConnection {
       onOpened: (greeting) => {
         const isReopen = this.#storeTag !== '';
         this.#storeTag = (greeting as EngineGreeting).storeTag;
+        this.hasLastingKeys = (greeting as EngineGreeting).hasLastingKeys === true;
         // A lost engine may not have reported its last commits. Deferred until the supervisor accepts calls again.
         if (isReopen) queueMicrotask(() => this.changedEntries.emit('all'));
       },
@@ -90,6 +93,7 @@ export class EngineConnection {
   /** The owner of a shared log may run a later release, so unknown notices are ignored. */
   #readNotice(notice: EngineNotice): Partial<EngineCondition> | undefined {
     if ('full' in notice || 'unresponsive' in notice) return notice;
+    if ('newOwner' in notice) this.hasLastingKeys = notice.newOwner.hasLastingKeys === true;
     if ('cancelled' in notice) this.cancelledLeases.emit(readLeases(notice.cancelled, this.#storeTag));
     if ('entriesChanged' in notice) this.changedEntries.emit(notice.entriesChanged);
     if ('unreportedDeaths' in notice) this.problems.emit(unreportedLine(notice.unreportedDeaths));

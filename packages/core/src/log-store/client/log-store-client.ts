@@ -154,7 +154,7 @@ export class LogStoreClient implements LogStore, PublicCalls {
     const warn = droppedIdsWarner((message) =>
       this.#warnings.size === 0 ? emitDroppedIdsWarning(message) : this.#warnings.emit(message),
     );
-    this.#enqueues = new MergedCalls(calls, 'enqueue', new EnqueueBatching(storeTag, warn), new EnqueueBacklog());
+    this.#enqueues = new MergedCalls(calls, 'enqueue', new EnqueueBatching(engine, warn), new EnqueueBacklog());
     this.#claims = new ClaimCalls(engine, options.clock, this.#extends, this.#releases);
     this.#commits = new CommitCalls(engine);
     this.#searches = new Searches(engine, options.clock);
@@ -211,6 +211,10 @@ export class LogStoreClient implements LogStore, PublicCalls {
 
   async job(id: string): Promise<JobDetail | undefined> {
     return this.#engine.call('job', id);
+  }
+
+  async keyHolder(queue: string, key: string): Promise<JobId | undefined> {
+    return this.#engine.call('keyHolder', queue, key);
   }
 
   async waitForEnd(queue: string, id: JobId, signal?: AbortSignal): Promise<JobEnd> {

@@ -102,6 +102,10 @@ export class LogViewStore implements JobStore, EntryStore, LimitStore {
     return this.#request((store) => store.job(id));
   }
 
+  keyHolder(queue: string, key: string): Promise<string | undefined> {
+    return this.#request((store) => store.keyHolder(queue, key));
+  }
+
   jobStates(ids: readonly string[]): Promise<(JobState | 'missing')[]> {
     return this.#request((store) => store.jobStates(ids));
   }

@@ -69,7 +69,7 @@ export class ClientConnection {
   /** Sends the greeting and starts to serve calls. */
   greet(sharing?: EngineGreeting['sharing']): void {
     const { storeTag, full } = this.#host.engine;
-    const greeting: EngineGreeting = sharing === undefined ? { storeTag } : { storeTag, sharing };
+    const greeting: EngineGreeting = { storeTag, hasLastingKeys: true, ...(sharing && { sharing }) };
     this.post({ kind: 'opened', greeting });
     if (full !== undefined) this.notify({ full });
     this.#server.listen();

@@ -195,9 +195,10 @@ function checkedGroupsAndCosts({ groups, costs }: EnqueueBatch, count: number): 
 }
 
 /** `forMs` is 0 in a validated dedupe without a window, but must be omitted in the input. */
-function recheckedDedupe({ key, onConflict, forMs, delayMsMax }: CheckedDedupe, index: number): CheckedDedupe {
+function recheckedDedupe({ key, onConflict, forMs, delayMsMax, until }: CheckedDedupe, index: number): CheckedDedupe {
+  if (until === 'windowEnd') return checkedDedupe({ key, onConflict, windowMs: forMs }, index);
   const durations = { ...(forMs !== 0 && { forMs }), ...(delayMsMax !== undefined && { delayMsMax }) };
-  return checkedDedupe({ key, onConflict, ...durations }, index);
+  return checkedDedupe({ key, onConflict, ...durations, ...(until && { until }) }, index);
 }
 
 function checkedRequests({ ids, fingerprints, ranges }: RequestColumn, jobs: number): RequestColumn {

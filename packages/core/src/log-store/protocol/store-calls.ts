@@ -38,6 +38,7 @@ import {
   type UsageReport,
   type WorkerSummary,
 } from '@holdfast/contract';
+import { checkedKeyLookup } from '@holdfast/contract/internal';
 import {
   checkEndWait,
   checkedActor,
@@ -197,6 +198,7 @@ export const STORE_CALLS = {
   ),
   job: query<[JobId], JobDetail | undefined>((id) => [checkedString('id', id, 'a job id')], withOwnBuffers),
   jobStates: query<[readonly JobId[]], (JobState | 'missing')[]>((ids) => [checkedJobIds('ids', ids)]),
+  keyHolder: query<[queue: string, key: string], JobId | undefined>(checkedKeyLookup),
   browse: query<[JobFilter, PageRequest], Page<JobRow>>((filter, page) => [checkedFilter(filter), checkedSlice(page)]),
   plan: query<[EnginePlan], PlanPart>((plan) => [checkedPlanSlice(plan)]),
   deadGroups: query<[DeadGroupFilter, PageRequest], DeadGroupPage>((filter, page) => [

@@ -16,6 +16,8 @@ import type { Welcome } from './socket/socket-messages.js';
 
 /** Notifications that the host sends without a request. */
 export type EngineNotice =
+  /** From this process's side of a shared log: the greeting of a new owner. */
+  | { readonly newOwner: EngineGreeting }
   /** Why new jobs are now rejected; `undefined` when they are accepted again. */
   | { readonly full: string | undefined }
   /** Why calls are waiting for the owner of a shared log; `undefined` when it responds again. Made by the client. */
@@ -30,6 +32,8 @@ export type EngineNotice =
 /** Sent to the client when the engine is ready. */
 export interface EngineGreeting {
   readonly storeTag: string;
+  /** Absent in earlier releases, which would ignore `CheckedDedupe.until`. */
+  readonly hasLastingKeys?: true;
   /** Present if the log is shared. */
   readonly sharing?: Welcome;
 }

@@ -50,10 +50,10 @@ class RedactedSearch {
   }
 
   /** Whether the store may match a job against this filter by a value that is redacted. */
-  mayMatchHidden({ text, errorText, errorClass, group, schedule, worker }: JobFilter): boolean {
+  mayMatchHidden({ text, errorText, errorClass, group, schedule, worker, key }: JobFilter): boolean {
     if (schedule !== undefined && this.#redaction.hides(SCHEDULE_HEADER)) return true;
     if ((text ?? errorText) !== undefined) return this.#redaction.hidesAnything;
-    return (errorClass ?? group ?? worker) !== undefined && this.#redaction.needsWholeJob;
+    return (errorClass ?? group ?? worker ?? key) !== undefined && this.#redaction.needsWholeJob;
   }
 
   /**
@@ -138,7 +138,7 @@ class RedactedSearch {
       typeof job.payload === 'string' && typeof original.payload === 'string'
         ? searchableText(job.payload, original.payload)
         : '';
-    const relations = { noticeTag: stored.noticeTag, headers: job.headers, lastWorker: job.attemptLog.at(-1)?.worker };
+    const relations = { ...job, noticeTag: stored.noticeTag, lastWorker: job.attemptLog.at(-1)?.worker };
     return (
       matchesRelations(relations, filter) &&
       (group === undefined || group === job.group) &&

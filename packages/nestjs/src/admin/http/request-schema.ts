@@ -67,6 +67,7 @@ const FILTER_TEXTS = {
   flow: text(STORE_LIMITS.noticeTagBytesMax).exactOptional(),
   schedule: text(STORE_LIMITS.scheduleKeyBytesMax).exactOptional(),
   worker: text(STORE_LIMITS.workerNameBytesMax).exactOptional(),
+  key: text(STORE_LIMITS.dedupeKeyBytesMax).exactOptional(),
   id: text(ID_LENGTH_MAX).exactOptional(),
   errorClass: text(NAME_LENGTH_MAX).exactOptional(),
   errorText: text(SEARCH_LENGTH_MAX).exactOptional(),

@@ -45,7 +45,7 @@ export function jobs(cluster: Cluster): Feature {
     ],
     onStored(job) {
       dueAtMs.set(job, clock.now() + (job.stored.delayMs ?? 0));
-      if (job.stored.dedupe) keyHolders.add(job);
+      if (job.stored.dedupe?.onConflict === 'debounce') keyHolders.add(job);
     },
     onCall() {
       for (const job of keyHolders) if (job.ends > 0 || job.queue !== job.stored.queue) keyHolders.delete(job);

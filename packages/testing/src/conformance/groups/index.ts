@@ -8,6 +8,7 @@ import { dedupeRules } from './enqueueing/dedupe.js';
 import { enqueueRules } from './enqueueing/enqueue.js';
 import { headerRules } from './enqueueing/headers.js';
 import { jobExpiryRules } from './enqueueing/job-expiry.js';
+import { lastingKeyRules } from './enqueueing/lasting-keys.js';
 import { requestRules } from './enqueueing/request-ids.js';
 import { waitForEndRules } from './enqueueing/wait-for-end.js';
 import { commitJobRules } from './entries/commit-jobs.js';
@@ -61,6 +62,7 @@ import { validationRules } from './store/validation.js';
 export const groups: Readonly<Record<string, TestGroup>> = {
   enqueue: enqueueRules,
   dedupe: dedupeRules,
+  'lasting keys': lastingKeyRules,
   'request ids': requestRules,
   validation: validationRules,
   claim: claimRules,

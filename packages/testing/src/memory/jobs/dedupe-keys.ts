@@ -1,3 +1,4 @@
+import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
 import type { CheckedDedupe } from '@holdfast/contract/rules';
 import type { MemoryJob } from './memory-job.js';
 
@@ -13,7 +14,7 @@ export type Conflict =
   | { readonly kind: 'replace'; readonly job: MemoryJob }
   | { readonly kind: 'follow' };
 
-/** Tracks dedupe keys, which are held by unfinished jobs and by completed jobs within their window. */
+/** Tracks dedupe keys, which are held by unfinished jobs or by a window. */
 export class DedupeKeys {
   readonly #windows = new Map<string, Window>();
 
@@ -21,7 +22,7 @@ export class DedupeKeys {
   conflict(
     jobs: readonly MemoryJob[],
     queue: string,
-    { key, onConflict }: CheckedDedupe,
+    { key, onConflict }: Pick<CheckedDedupe, 'key' | 'onConflict'>,
     wallMs: number,
   ): Conflict | undefined {
     const holders = holdersOf(jobs, queue, key);
@@ -29,7 +30,9 @@ export class DedupeKeys {
     if (holder === undefined) {
       const window = this.#windows.get(nameOf(queue, key));
       if (window === undefined || window.untilMs <= wallMs) return undefined;
-      return { kind: 'duplicate', id: window.id, state: 'completed' };
+      const job = jobs.find(({ id }) => id === window.id);
+      if (job === undefined && window.untilMs === UNTIL_DELETED_MS) return undefined;
+      return { kind: 'duplicate', id: window.id, state: job?.state ?? 'completed' };
     }
     if (onConflict === 'runOnceMore' && holder.state === 'leased') return undefined;
     if (onConflict === 'debounce' && holder.state === 'leased') return { kind: 'follow' };
@@ -38,11 +41,20 @@ export class DedupeKeys {
     return { kind: 'duplicate', id: holder.id, state: holder.state };
   }
 
-  /** Gives the job its key, which ends any window for that key. */
+  holder(jobs: readonly MemoryJob[], queue: string, key: string, wallMs: number): string | undefined {
+    const conflict = this.conflict(jobs, queue, { key, onConflict: 'keep' }, wallMs);
+    return conflict?.kind === 'duplicate' ? conflict.id : undefined;
+  }
+
+  /** Gives the job its key, which ends any earlier window for that key. */
   take(job: MemoryJob): void {
     if (job.dedupe === undefined) return;
-    job.holdsKey = true;
-    this.#windows.delete(nameOf(job.shape.queue, job.dedupe.key));
+    const { id, number, shape } = job;
+    const { key, until, untilMs } = job.dedupe;
+    const name = nameOf(shape.queue, key);
+    job.holdsKey = until === undefined;
+    if (job.holdsKey) this.#windows.delete(name);
+    else this.#windows.set(name, { id, number, untilMs: until === 'deleted' ? UNTIL_DELETED_MS : untilMs });
   }
 
   /** Starts the window of a completed job. Of two windows for one key, the later end wins, then the newer job. */
@@ -60,9 +72,13 @@ export class DedupeKeys {
     this.#windows.clear();
   }
 
-  /** Releases the key of a job that is dead, cancelled, removed or transferred. */
+  died(job: MemoryJob): void {
+    if (job.dedupe?.until === undefined) this.free(job);
+  }
+
+  /** Releases the key of a job that is cancelled, removed or transferred. */
   free(job: MemoryJob): void {
-    if (job.dedupe === undefined) return;
+    if (job.dedupe === undefined || job.dedupe.until === 'windowEnd') return;
     job.holdsKey = false;
     delete job.debouncedSinceMs;
     const name = nameOf(job.shape.queue, job.dedupe.key);

@@ -77,7 +77,9 @@ function createJob(table: JobTable, newJob: NewJob, wallMs: number, replaced?: M
     ...(group === undefined ? {} : { group }),
     position: replaced === undefined || group === undefined ? number : table.nextNumber(),
     cost,
-    ...(dedupe && { dedupe: { key: dedupe.key, untilMs: dedupe.forMs === 0 ? 0 : wallMs + dedupe.forMs } }),
+    ...(dedupe && {
+      dedupe: { key: dedupe.key, until: dedupe.until, untilMs: dedupe.forMs === 0 ? 0 : wallMs + dedupe.forMs },
+    }),
     holdsKey: false,
     ...(dedupe?.onConflict === 'debounce' ? { debouncedSinceMs: sinceMs } : {}),
     enqueuedAtMs: wallMs,

@@ -113,7 +113,7 @@ export function endAttempt(
   if (isDead) {
     job.state = 'dead';
     job.endedNumber = table.nextEndedNumber();
-    table.keys.free(job);
+    table.keys.died(job);
     table.totals.dead++;
     table.notices.add(job, wallMs, { event: 'dead', error });
     if (ending !== 'failed') table.notices.addDeath(job, wallMs, error);

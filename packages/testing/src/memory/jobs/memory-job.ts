@@ -8,7 +8,7 @@ import type {
   OperatorAction,
   Payload,
 } from '@holdfast/contract';
-import type { JobExtras, JobShape } from '@holdfast/contract/rules';
+import type { CheckedDedupe, JobExtras, JobShape } from '@holdfast/contract/rules';
 
 /** One instant on both clocks. */
 export interface Instant {
@@ -40,7 +40,7 @@ export interface MemoryJob {
   position: number;
   readonly cost: number;
   /** `untilMs` is the end of the key's window, or 0 if it has none. */
-  dedupe?: { readonly key: string; readonly untilMs: number };
+  dedupe?: { readonly key: string; readonly untilMs: number; readonly until?: CheckedDedupe['until'] };
   /** Whether the job currently holds its dedupe key. */
   holdsKey: boolean;
   /** The time of the first debounced call that the job stands for. Cleared when it is leased or releases its key. */

@@ -47,10 +47,11 @@ function hasError(job: MemoryJob, { errorClass, errorText, errorFingerprint }: J
 
 function hasContents(job: MemoryJob, filter: JobFilter): boolean {
   const { id, attempts, payload, shape, noticeTag, extras, attemptLog } = job;
+  const lastWorker = attemptLog.at(-1)?.worker;
   return (
     (filter.id === undefined || id.startsWith(filter.id)) &&
     (filter.group === undefined || filter.group === job.group) &&
-    matchesRelations({ noticeTag, headers: extras.headers, lastWorker: attemptLog.at(-1)?.worker }, filter) &&
+    matchesRelations({ noticeTag, headers: extras.headers, lastWorker, dedupeKey: job.dedupe?.key }, filter) &&
     attempts >= (filter.attemptsMin ?? 0) &&
     (filter.payload === undefined || payloadHas(payload, filter.payload)) &&
     (filter.text === undefined ||

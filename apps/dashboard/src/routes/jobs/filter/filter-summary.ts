@@ -12,6 +12,7 @@ const PHRASES: Phrases = {
   flow: (id) => `flow is ${id}`,
   schedule: (key) => `schedule is “${key}”`,
   worker: (name) => `latest worker is “${name}”`,
+  key: (key) => `dedupe key is “${key}”`,
   id: (id) => `id matches ${id}`,
   text: (text) => `payload, error or name contains “${text}”`,
   errorText: (text) => `last error contains “${text}”`,

@@ -9,6 +9,7 @@ export const FILTER_KEYS: readonly (readonly [key: string, example: string, mean
   ['flow:', 'flow:<id>', 'In this flow or batch'],
   ['schedule:', 'schedule:nightly', 'Enqueued by this schedule'],
   ['worker:', 'worker:web-1', 'Running or last run on this worker'],
+  ['key:', 'key:order-7', 'Enqueued with this dedupe key'],
   ['id:', 'id:k7vqm-12', 'With this id'],
   ['text:', 'text:order-1042', 'Payload, error or name contains'],
   ['error:', 'error:ECONNREFUSED', 'Last error contains'],

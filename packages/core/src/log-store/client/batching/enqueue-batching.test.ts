@@ -13,14 +13,14 @@ function untyped<Value>(value: unknown): Value {
 }
 
 function jobsOf(...jobs: NewJob[]) {
-  const batching = new EnqueueBatching(() => 'abcde');
+  const batching = new EnqueueBatching({ storeTag: 'abcde' });
   batching.begin(jobs);
   for (const [index, job] of jobs.entries()) batching.append(job, index);
   return listedJobs(batching.take().args);
 }
 
 it('does not count the weight of a rejected call', () => {
-  const batching = new EnqueueBatching(() => 'abcde');
+  const batching = new EnqueueBatching({ storeTag: 'abcde' });
   batching.append(JOB, 0);
   const { count, weight } = batching;
   batching.append({ ...JOB, payload: JSON.stringify('a'.repeat(5000)) }, 0);
@@ -33,7 +33,7 @@ it('does not count the weight of a rejected call', () => {
 it.each([{ headers: { ['n'.repeat(100)]: 'v'.repeat(100) } }, { dedupe: { key: 'k'.repeat(200) } }])(
   'counts headers and dedupe keys towards the weight (%#)',
   (beside) => {
-    const batching = new EnqueueBatching(() => 'abcde');
+    const batching = new EnqueueBatching({ storeTag: 'abcde' });
     batching.append(JOB, 0);
     const plain = batching.weight;
     batching.append({ ...JOB, ...beside }, 0);
@@ -61,7 +61,7 @@ describe('a job', () => {
 
   it('is not changed when the caller changes its objects afterwards', () => {
     const backoff = { ...BACKOFF, kind: 'fixed' as const, jitter: 'none' as const };
-    const batching = new EnqueueBatching(() => 'abcde');
+    const batching = new EnqueueBatching({ storeTag: 'abcde' });
     batching.append({ ...JOB, backoff }, 0);
     backoff.baseMs = 99;
     batching.append({ ...JOB, backoff }, 1);
@@ -77,7 +77,7 @@ describe('a job', () => {
         return untyped(payloads.shift());
       },
     };
-    const batching = new EnqueueBatching(() => 'abcde');
+    const batching = new EnqueueBatching({ storeTag: 'abcde' });
     batching.append(job, 0);
     expect(batching.weight).toBeGreaterThan(0);
     expect(listedJobs(batching.take().args)).toMatchObject([{ payload: '{}' }]);
@@ -143,7 +143,7 @@ describe('a job', () => {
 
 describe('a call', () => {
   it('is rejected if it has too many jobs or bytes, or is not an array', () => {
-    const batching = new EnqueueBatching(() => 'abcde');
+    const batching = new EnqueueBatching({ storeTag: 'abcde' });
     const many = new Array<NewJob>(LIMITS.enqueueJobsMax + 1).fill(JOB);
     expect(() => batching.begin(many)).toThrow(InvalidArgumentError);
     const large = new Array<NewJob>(17).fill({ ...JOB, payload: 'a'.repeat(1024 * 1024) });
@@ -152,7 +152,7 @@ describe('a call', () => {
   });
 
   it('returns the id and state of each job', () => {
-    const batching = new EnqueueBatching(() => 'abcde');
+    const batching = new EnqueueBatching({ storeTag: 'abcde' });
     const result = { firstId: 35, scheduled: Uint8Array.of(0, 1) };
     expect(batching.result(result, 0)).toEqual({ id: 'abcde-z', state: 'ready', outcome: 'created' });
     expect(batching.result(result, 1)).toEqual({ id: 'abcde-10', state: 'scheduled', outcome: 'created' });

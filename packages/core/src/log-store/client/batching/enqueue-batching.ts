@@ -1,4 +1,10 @@
-import type { DroppedRequestIds, Enqueued, HoldfastError, NewJob } from '@holdfast/contract';
+import {
+  type DroppedRequestIds,
+  type Enqueued,
+  type HoldfastError,
+  InvalidJobError,
+  type NewJob,
+} from '@holdfast/contract';
 import {
   checkEnqueue,
   checkExpiry,
@@ -18,17 +24,25 @@ import type { EnqueueBatch, EnqueuedBatch } from '../../protocol/store-messages.
 import { CheckedShapes } from './checked-shapes.js';
 import type { Batching } from './merged-calls.js';
 
+interface EngineFacts {
+  readonly storeTag: string;
+  readonly hasLastingKeys: boolean;
+}
+
+const OLDER_OWNER =
+  'cannot have until or windowMs while an older version of Holdfast owns this log; upgrade that process';
+
 /** Validates the jobs of a turn's enqueue calls and collects them into one batch. */
 export class EnqueueBatching implements Batching<NewJob, EnqueueBatch, EnqueuedBatch, Enqueued> {
   readonly #writer = new EnqueueBatchWriter();
   readonly #shapes = new CheckedShapes();
-  readonly #storeTag: () => string;
+  readonly #engine: EngineFacts;
   readonly #onDropped: ((dropped: DroppedRequestIds) => void) | undefined;
 
   /** @param onDropped Called when a batch has displaced request ids that had not expired. */
-  constructor(storeTag: () => string, onDropped?: (dropped: DroppedRequestIds) => void) {
+  constructor(engine: EngineFacts, onDropped?: (dropped: DroppedRequestIds) => void) {
     this.#onDropped = onDropped;
-    this.#storeTag = storeTag;
+    this.#engine = engine;
   }
 
   get count(): number {
@@ -53,17 +67,11 @@ export class EnqueueBatching implements Batching<NewJob, EnqueueBatch, EnqueuedB
     if (delayMs !== undefined || runAtMs !== undefined) checkStart(delayMs, runAtMs, index);
     if (expiresInMs !== undefined) checkExpiry(expiresInMs, delayMs, index);
     const extras = checkedExtras(job, index);
+    const dedupe = job.dedupe === undefined ? undefined : checkedDedupe(job.dedupe, index);
+    if (dedupe?.until && !this.#engine.hasLastingKeys) throw new InvalidJobError(index, 'dedupe', OLDER_OWNER);
     const hasGroupOrCost = group !== undefined || cost !== undefined;
     if (hasGroupOrCost) checkGroupAndCost({ group, cost }, index);
-    this.#writer.add(
-      shape,
-      payload,
-      wholeMs(delayMs),
-      wholeMs(runAtMs),
-      wholeMs(expiresInMs),
-      extras,
-      job.dedupe === undefined ? undefined : checkedDedupe(job.dedupe, index),
-    );
+    this.#writer.add(shape, payload, wholeMs(delayMs), wholeMs(runAtMs), wholeMs(expiresInMs), extras, dedupe);
     if (hasGroupOrCost) this.#writer.addGroupAndCost(group, cost);
   }
 
@@ -89,9 +97,9 @@ export class EnqueueBatching implements Batching<NewJob, EnqueueBatch, EnqueuedB
 
   result(result: EnqueuedBatch, index: number): Enqueued {
     const { each } = result;
-    if (each !== undefined) return eachAt(each, index, this.#storeTag());
+    if (each !== undefined) return eachAt(each, index, this.#engine.storeTag);
     return {
-      id: formatId(this.#storeTag(), result.firstId + index),
+      id: formatId(this.#engine.storeTag, result.firstId + index),
       state: result.scheduled?.[index] === 1 ? 'scheduled' : 'ready',
       outcome: 'created',
     };

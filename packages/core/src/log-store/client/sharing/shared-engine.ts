@@ -158,7 +158,7 @@ export class SharedEngine implements EngineProcess, Port {
     else this.#becomeOwner(link, welcome);
     this.#watchdog.heard();
     if (link.kind === 'thread') this.#watchdog.stop();
-    if (isFirst) this.#deliver({ kind: 'opened', greeting });
+    this.#deliver(isFirst ? { kind: 'opened', greeting } : { kind: 'notice', notice: { newOwner: greeting } });
     // The new owner sends its own notice if the disk is still full.
     if (this.#isFull) this.#takeRemote({ kind: 'notice', notice: { full: undefined } });
     this.#deliverResults(results);

@@ -13,6 +13,7 @@ export interface FeatureParts {
 export function featuresOfJob({ group, cost, dedupe, suspended, debounce, hasNoticeTag }: TableOptions): number {
   let features = (group ?? cost) === undefined ? 0 : LOG_FEATURE.groups;
   if (debounce !== undefined) features |= LOG_FEATURE.debounce;
+  if (dedupe?.until !== undefined) features |= LOG_FEATURE.lastingKeys;
   if (suspended) features |= dedupe === undefined ? LOG_FEATURE.flows : LOG_FEATURE.debounce;
   // The end of a job cannot wait for a new segment, so the bit for its notice is set now.
   if (hasNoticeTag) features |= LOG_FEATURE.flows | LOG_FEATURE.entries;

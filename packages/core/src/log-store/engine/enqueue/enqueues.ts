@@ -257,7 +257,7 @@ export class Enqueues {
     const dedupe = jobs.dedupes?.[index];
     const { queue } = shapeOf(jobs, index);
     const isOver = (slot: number) => table.expiries.isOver(slot, nowMs);
-    const taken = dedupe === undefined ? undefined : table.keys.taken(queue, dedupe.key, nowMs, isOver);
+    const taken = dedupe && table.keys.taken(queue, dedupe.key, nowMs, isOver, (id) => this.#slotOf(id));
     const outcome = outcomeOf(dedupe, taken);
     outcomes[index] = outcome;
     ids[index] = taken === undefined || outcome === OUTCOME.created ? table.nextId : taken.id;
@@ -329,6 +329,19 @@ export class Enqueues {
     const payloadAt = encodeEnqueueHead(record, fields, template, options, encodingOf(jobs, index));
     this.#encoded.copy(index, record, payloadAt);
     return record;
+  }
+
+  /** Also finds hidden jobs, which are in id order. */
+  #slotOf(id: number): number {
+    const { ids, columns } = this.#parts.table;
+    for (let low = 0, high = this.#hiddenCount; low < high; ) {
+      const middle = (low + high) >>> 1;
+      const slot = this.#hidden[(this.#hiddenFrom + middle) & (this.#hidden.length - 1)]!;
+      if (columns.id[slot] === id) return slot;
+      if (columns.id[slot]! < id) low = middle + 1;
+      else high = middle;
+    }
+    return ids.find(id);
   }
 
   #hide(slot: number): void {

@@ -15,7 +15,7 @@ export interface JobTerms {
 export function outcomeOf(dedupe: CheckedDedupe | undefined, holder: Taken | undefined): number {
   if (dedupe === undefined || holder === undefined) return OUTCOME.created;
   const { onConflict } = dedupe;
-  if (onConflict === 'keep' || holder.state === STATE.completed) return OUTCOME.duplicate;
+  if (onConflict === 'keep' || holder.isWindow || holder.state === STATE.completed) return OUTCOME.duplicate;
   if (holder.state === STATE.leased) return onConflict === 'replace' ? OUTCOME.duplicate : OUTCOME.created;
   return onConflict === 'runOnceMore' ? OUTCOME.duplicate : OUTCOME.replaced;
 }

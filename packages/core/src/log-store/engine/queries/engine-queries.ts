@@ -62,6 +62,10 @@ export abstract class EngineQueries {
     return this.sources().reads.job(id);
   }
 
+  keyHolder(queue: string, key: string): string | undefined {
+    return this.sources().reads.keyHolder(queue, key);
+  }
+
   retentionInForce(): Retention {
     return this.sources().table.shapes.retention;
   }

@@ -157,8 +157,9 @@ export class JobMatcher {
     const { reads, table } = this.#parts;
     const extras = (filter.flow ?? filter.schedule) === undefined ? undefined : reads.extras(slot);
     const lastWorker = filter.worker === undefined ? undefined : reads.lastWorker(slot);
-    this.#countRead(extras === undefined ? 0 : table.columns.payloadBytes.at(slot));
-    return matchesRelations({ ...extras, lastWorker }, filter);
+    const dedupeKey = filter.key === undefined ? undefined : reads.dedupeKey(slot);
+    this.#countRead((extras ?? filter.key) === undefined ? 0 : table.columns.payloadBytes.at(slot));
+    return matchesRelations({ ...extras, lastWorker, dedupeKey }, filter);
   }
 
   #hasField(slot: number, field: PayloadField): boolean {

@@ -219,6 +219,18 @@ export class JobReader {
     return ifReadable(() => this.#parts.payloads.extrasOf(slot));
   }
 
+  dedupeKey(slot: number): string | undefined {
+    return ifReadable(() => this.#parts.payloads.keyOf(slot));
+  }
+
+  keyHolder(queue: string, key: string): string | undefined {
+    const { table, clock, storeTag } = this.#parts;
+    const nowMs = clock.now();
+    const isAbsent = (slot: number) => table.columns.state[slot] === STATE.hidden || table.expiries.isOver(slot, nowMs);
+    const holder = table.keys.taken(queue, key, nowMs, isAbsent, (id) => table.ids.find(id));
+    return holder && formatId(storeTag, holder.id);
+  }
+
   /** Returns the worker of the job's current or latest attempt. */
   lastWorker(slot: number): string | undefined {
     const { table, log } = this.#parts;

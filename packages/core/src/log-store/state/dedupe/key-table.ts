@@ -1,3 +1,4 @@
+import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
 import { SparseColumn } from '../collections/sparse-column.js';
 import { type JobColumns, NONE } from '../jobs/job-columns.js';
 import { STATE } from '../jobs/job-state.js';
@@ -15,11 +16,12 @@ interface KeyedFields {
   readonly dedupe?: KeyFields | undefined;
 }
 
-/** The holder of a key: an unfinished job, or a completed job within its window, which may have left the table. */
+/** The holder of a key: an unfinished job, or the job of a window, which may have left the table. */
 export interface Taken {
   readonly id: number;
   readonly slot: number;
   readonly state: number;
+  readonly isWindow?: true;
 }
 
 const WORD = 2 ** 32;
@@ -37,6 +39,9 @@ const CLOCK_SET_MS_MAX = 60_000;
 /**
  * Tracks which jobs hold which dedupe keys. The state derives entirely from the records of jobs that have a key. A key
  * has one reference for its window and one per holder (an unfinished job, or a completed job still in the table).
+ *
+ * A key with `until` is a window from the start. With `deleted`, the job refers to it as a completed job does. With
+ * `windowEnd`, it is *detached*: it is stored like the window of a deleted job, and no change of the job ends it.
  */
 export class KeyTable {
   readonly #jobs: Pick<JobColumns, 'state' | 'id'>;
@@ -54,6 +59,7 @@ export class KeyTable {
   readonly #windowId = new SparseColumn('doubles');
   readonly #windowUntilMs = new SparseColumn('doubles');
   readonly #windowLocation = new SparseColumn('doubles');
+  readonly #isDetached = new SparseColumn('words');
   #windows = 0;
   /** During replay: ids of removed jobs whose windows, if any, have not been ended yet. */
   readonly #removed = new Set<number>();
@@ -76,7 +82,12 @@ export class KeyTable {
   /** Whether the job still holds its key. A completed job loses it when another job takes over the window. */
   takes(slot: number): boolean {
     const key = this.#keys.at(slot);
-    return key !== NO_KEY && (this.#jobs.state[slot] !== STATE.completed || this.#hasWindow(slot, key));
+    const needsWindow = this.#jobs.state[slot] === STATE.completed || this.lastsUntilDeleted(slot);
+    return key !== NO_KEY && (!needsWindow || this.#hasWindow(slot, key));
+  }
+
+  lastsUntilDeleted(slot: number): boolean {
+    return this.#keys.at(slot) !== NO_KEY && this.#untilMs.at(slot) === UNTIL_DELETED_MS;
   }
 
   keyOf(slot: number): string | undefined {
@@ -85,10 +96,16 @@ export class KeyTable {
   }
 
   /**
-   * Finds the key's holder: the newest waiting job, else the newest leased job, else a completed job within its window.
+   * Finds the key's holder: the newest waiting job, else the newest leased job, else the job of its window.
    * @param isOver whether a job has expired but has not been cancelled yet
    */
-  taken(queue: string, text: string, nowMs: number, isOver: (slot: number) => boolean): Taken | undefined {
+  taken(
+    queue: string,
+    text: string,
+    nowMs: number,
+    isOver: (slot: number) => boolean,
+    slotOf: (id: number) => number = () => NONE,
+  ): Taken | undefined {
     const key = this.#index.find(queue, text);
     if (key === NO_KEY) return undefined;
     let leased: Taken | undefined;
@@ -101,7 +118,10 @@ export class KeyTable {
     }
     const id = this.#windowId.at(key);
     if (leased !== undefined || id === 0 || this.#windowUntilMs.at(key) <= nowMs) return leased;
-    return { id, slot: NONE, state: STATE.completed };
+    const slot = slotOf(id);
+    if (slot === NONE) return { id, slot, state: STATE.completed };
+    if (isOver(slot) && this.lastsUntilDeleted(slot)) return undefined;
+    return { id, slot, state: this.#jobs.state[slot]!, isWindow: true };
   }
 
   /** The newest older job that holds the same key as this unfinished holder, or NONE. */
@@ -159,7 +179,7 @@ export class KeyTable {
   /** Starts the window of a completed job, unless the key already has a window that ends later. */
   completed(slot: number, atMs: number): void {
     const key = this.#keys.at(slot);
-    if (key === NO_KEY) return;
+    if (key === NO_KEY || this.lastsUntilDeleted(slot)) return;
     const untilMs = this.#untilMs.at(slot);
     const id = this.#jobs.id[slot]!;
     if (untilMs <= atMs || this.#hasLaterWindow(key, id, untilMs)) {
@@ -173,6 +193,7 @@ export class KeyTable {
 
   /** Called when the table deletes a job. If it has a window, the record at `location` now stands for that window. */
   forgotten(slot: number, location: number): void {
+    if (this.lastsUntilDeleted(slot)) this.free(slot);
     const key = this.#keys.at(slot);
     if (key === NO_KEY) return;
     if (this.#hasWindow(slot, key)) this.#locateWindow(key, location);
@@ -191,26 +212,29 @@ export class KeyTable {
   settle(): void {
     if (this.#removed.size === 0) return;
     for (let key = 1; key < this.#index.end; key++) {
-      if (this.#removed.has(this.#windowId.at(key))) this.#endWindow(key);
+      if (this.#isRemoved(key)) this.#endWindow(key);
     }
     this.#removed.clear();
   }
 
-  /**
-   * Restores a completed job's window from a record. `slot` is NONE if the job is not in the table. @throws RecordError
-   */
-  restore(window: Window, location: number, slot = NONE): void {
+  /** Starts a window from a record. `slot` is NONE if no job in the table refers to it. @throws RecordError */
+  restore(window: Window, location: number, slot = NONE, isDetached = slot === NONE): void {
     if (window.id === 0) throw new RecordError('assigns a dedupe key to the invalid job id 0');
     const key = this.#index.use(window.queue, window.key);
     this.#beginWindow(key, window.id, window.untilMs);
     this.#locateWindow(key, location);
-    if (slot === NONE) this.#index.release(key);
-    else this.#keys.set(slot, key);
+    if (isDetached) this.#isDetached.set(key, 1);
+    if (slot === NONE) {
+      this.#index.release(key);
+      return;
+    }
+    this.#keys.set(slot, key);
+    this.#untilMs.set(slot, window.untilMs);
   }
 
   /** Like `restore`, from the job's own record. @throws RecordError if the job has no key */
   restoreFrom(fields: KeyedFields, queue: string, location: number, slot: number): void {
-    this.restore(windowOf(fields, queue), location, slot);
+    this.restore(windowOf(fields, queue), location, slot, fields.dedupe?.until === 'windowEnd');
   }
 
   /**
@@ -268,8 +292,12 @@ export class KeyTable {
   /** On a tie the newer job wins, so the result does not depend on the order of completion. */
   #hasLaterWindow(key: number, id: number, untilMs: number): boolean {
     const otherId = this.#windowId.at(key);
-    if (otherId === 0 || this.#removed.has(otherId)) return false;
+    if (otherId === 0 || this.#isRemoved(key)) return false;
     return (this.#windowUntilMs.at(key) - untilMs || otherId - id) > 0;
+  }
+
+  #isRemoved(key: number): boolean {
+    return this.#removed.has(this.#windowId.at(key)) && this.#isDetached.at(key) === 0;
   }
 
   #window(key: number): Window {
@@ -303,6 +331,7 @@ export class KeyTable {
     if (this.#windowId.at(key) === 0) return;
     this.#locateWindow(key, 0);
     this.#windowId.set(key, 0);
+    this.#isDetached.set(key, 0);
     this.#windows--;
     this.#index.release(key);
   }
@@ -329,8 +358,8 @@ export class KeyTable {
 
 function windowOf({ id, enqueuedAtMs, dedupe }: KeyedFields, queue: string): Window {
   if (dedupe === undefined) throw new RecordError(`assigns a dedupe key to job ${id}, which has none`);
-  const { key, forMs } = dedupe;
-  return { queue, key, id, untilMs: windowEndMs(enqueuedAtMs, forMs) };
+  const { key, forMs, until } = dedupe;
+  return { queue, key, id, untilMs: until === 'deleted' ? UNTIL_DELETED_MS : windowEndMs(enqueuedAtMs, forMs) };
 }
 
 function windowEndMs(enqueuedAtMs: number, forMs: number): number {

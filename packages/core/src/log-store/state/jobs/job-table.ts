@@ -69,7 +69,10 @@ export class JobTable extends JobIndexes {
     const ranksByStart = runAtMs > enqueuedAtMs || debounce?.isCapped === true;
     this.columns.rankAtMs[slot] = ranksByStart ? runAtMs : this.ranks.next(enqueuedAtMs);
     if (fields.dedupe === undefined) return;
-    this.keys.take(slot, fields, shape.queue);
+    const { until } = fields.dedupe;
+    if (until === 'windowEnd') this.keys.restoreFrom(fields, shape.queue, this.columns.enqueueLocation[slot]!, NONE);
+    else if (until === 'deleted') this.keys.restoreFrom(fields, shape.queue, 0, slot);
+    else this.keys.take(slot, fields, shape.queue);
     this.debounces.setSince(slot, debounce?.sinceMs);
   }
 
@@ -104,8 +107,9 @@ export class JobTable extends JobIndexes {
     // A dead job without a stored end order is ordered by the location of this record.
     const endedOrder = moved.endedOrder === 0 ? location : moved.endedOrder;
     this.tokens.raise(moved.token);
+    const isUntilDeleted = enqueued.dedupe?.until === 'deleted';
     if (ring?.isPast(endedOrder)) {
-      if (moved.takesKey) this.keys.restoreFrom(enqueued, shape.queue, location, NONE);
+      if (moved.takesKey && !isUntilDeleted) this.keys.restoreFrom(enqueued, shape.queue, location, NONE);
       return;
     }
     const { columns } = this;
@@ -114,7 +118,7 @@ export class JobTable extends JobIndexes {
     const slot = this.add(enqueued, shape, location, recordBytes);
     columns.restore(slot, moved, location, actedAtMs);
     if (moved.takesKey) {
-      if (moved.state === STATE.completed) this.keys.restoreFrom(enqueued, shape.queue, 0, slot);
+      if (moved.state === STATE.completed || isUntilDeleted) this.keys.restoreFrom(enqueued, shape.queue, 0, slot);
       else this.keys.hold(slot, enqueued, shape.queue);
     }
     if (moved.isDebouncing) this.debounces.setSince(slot, enqueued.debounce?.sinceMs);
@@ -211,7 +215,7 @@ export class JobTable extends JobIndexes {
   /** Applies DEAD. Without an `error`, the job is not added to DeadGroups. */
   dead(slot: number, token: number, atMs: number, location: number, error?: JobError): void {
     this.#leaseEnds(slot, token, EVENT.die, false);
-    this.#freeKey(slot);
+    if (!this.keys.lastsUntilDeleted(slot)) this.#freeKey(slot);
     const { queue } = this.shapeOf(slot).lane;
     queue.throughput.countFailed(atMs);
     this.#note(slot, atMs, location);

@@ -15,6 +15,7 @@ export interface KeyFields {
   readonly key: string;
   /** The key is held for at least this long after the enqueue. 0: only while the job is unfinished. */
   readonly forMs: number;
+  readonly until?: (typeof KEY_ENDS)[number];
 }
 
 /** Like KeyFields, with the key as UTF-8 bytes between two buffer offsets. */
@@ -35,6 +36,7 @@ export interface WrittenKey extends Pick<KeyFields, 'forMs'> {
  *   8    suspended (no value)
  *   9    debounce: sinceMs u64 · isCapped u8
  *   10   notice tag (the whole value)
+ *   11   end of the dedupe key, after option 1: u8 (0 the job's deletion, 1 the end of forMs)
  *   129  clonedFrom: id u64 · actor str8 · reason str16
  */
 const OPTION = {
@@ -47,8 +49,10 @@ const OPTION = {
   suspended: 8,
   debounce: 9,
   noticeTag: 10,
+  keyEnd: 11,
   clonedFrom: 129,
 } as const;
+const KEY_ENDS = ['deleted', 'windowEnd'] as const;
 const KNOWN_TAGS: ReadonlySet<number> = new Set(Object.values(OPTION));
 const HEAD_BYTES = 3;
 const DEBOUNCE_BYTES = 9;
@@ -104,6 +108,7 @@ export function optionsBytes(options: RecordOptions): number {
   if (extras?.headers !== undefined) bytes += HEAD_BYTES + headersBytes(extras.headers);
   if (extras?.noticeTag !== undefined) bytes += HEAD_BYTES + extras.noticeTag.length;
   if (dedupe !== undefined) bytes += HEAD_BYTES + 8 + Buffer.byteLength(dedupe.key);
+  if (dedupe?.until !== undefined) bytes += HEAD_BYTES + 1;
   if (group !== undefined) bytes += HEAD_BYTES + Buffer.byteLength(group);
   if (cost !== undefined) bytes += HEAD_BYTES + 4;
   if (suspended) bytes += SUSPENDED_OPTION_BYTES;
@@ -197,6 +202,7 @@ export function readDedupe(body: RecordBody, from: number, to: number): KeyField
 export function readTableOptions(body: RecordBody, from: number, to: number, found: TableOptions): void {
   walk(body.view, from, to, (tag, at, bytes) => {
     if (tag === OPTION.dedupe) found.dedupe = dedupeAt(body, at);
+    else if (tag === OPTION.keyEnd) found.dedupe = withKeyEnd(found.dedupe, body, at, bytes);
     else if (tag === OPTION.group) found.group = groupAt(body, at, bytes);
     else if (tag === OPTION.cost) found.cost = costAt(body, at, bytes);
     else if (tag === OPTION.suspended) found.suspended = true;
@@ -206,6 +212,12 @@ export function readTableOptions(body: RecordBody, from: number, to: number, fou
       found.isFlowMember = isFlowMemberTag(asBuffer(body.buffer).toString('latin1', at, at + bytes));
     }
   });
+}
+
+function withKeyEnd(dedupe: KeyFields | undefined, { view }: RecordBody, at: number, bytes: number): KeyFields {
+  const until = bytes === 1 ? KEY_ENDS[view.getUint8(at)] : undefined;
+  if (dedupe === undefined || until === undefined) throw new RecordError('has an invalid end of its dedupe key');
+  return { ...dedupe, until };
 }
 
 function groupAt({ buffer }: RecordBody, at: number, bytes: number): string {
@@ -261,9 +273,10 @@ export function readCloneOrigin(body: RecordBody, from: number, to: number): Clo
   return origin;
 }
 
-function writeDedupe(writer: BodyWriter, { key, forMs }: KeyFields): void {
+function writeDedupe(writer: BodyWriter, { key, forMs, until }: KeyFields): void {
   const valueBytes = 8 + Buffer.byteLength(key);
   writer.u8(OPTION.dedupe).u16(valueBytes).u64(forMs).text(key);
+  if (until !== undefined) writer.u8(OPTION.keyEnd).u16(1).u8(KEY_ENDS.indexOf(until));
 }
 
 function writeDebounce(writer: BodyWriter, { sinceMs, isCapped }: DebounceFields): void {

@@ -1,3 +1,4 @@
+import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
 import type { ExportedAttempt, ExportedEnd, ExportedJob, ExportedKey } from '@holdfast/contract/moving';
 import { HistoryWalk } from '../../engine/history/history.js';
 import { STATE, stateName } from '../../state/jobs/job-state.js';
@@ -72,6 +73,7 @@ function keyOf(
   if (dedupe === undefined) return {};
   const { key, forMs } = dedupe;
   if (!takesKey) return { dedupe: { key } };
+  if (dedupe.until === 'deleted') return { dedupe: { key, takenUntilMs: UNTIL_DELETED_MS } };
   const since = isDebouncing && debounce !== undefined ? { debouncedSinceMs: debounce.sinceMs } : {};
   return { dedupe: { key, takenUntilMs: forMs === 0 ? 0 : enqueuedAtMs + forMs, ...since } };
 }

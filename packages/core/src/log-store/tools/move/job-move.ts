@@ -1,8 +1,9 @@
-import type { ExportedJob } from '@holdfast/contract/moving';
+import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
+import type { ExportedJob, ExportedKey } from '@holdfast/contract/moving';
 import { stateNumber } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import { actionBytes } from '../../state/records/action-records.js';
-import { encodeCloneOrigin, type RecordOptions } from '../../state/records/enqueue-options.js';
+import { encodeCloneOrigin, type KeyFields, type RecordOptions } from '../../state/records/enqueue-options.js';
 import {
   type EnqueueFields,
   encodeEnqueue,
@@ -74,7 +75,12 @@ function optionsOf(job: ExportedJob): RecordOptions {
     suspended: endingDecision(job) === undefined ? job.suspended : true,
     // The MOVE states the rank, so it does not matter whether the start time was capped.
     debounce: sinceMs === undefined ? undefined : { sinceMs, isCapped: false },
-    dedupe: dedupe && { key: dedupe.key, forMs: Math.max(0, (dedupe.takenUntilMs ?? 0) - enqueuedAtMs) },
+    dedupe: dedupe && keyFieldsOf(dedupe, enqueuedAtMs),
     cloneOrigin: clonedFrom === undefined ? undefined : encodeCloneOrigin(clonedFrom, clonedBy),
   };
+}
+
+function keyFieldsOf({ key, takenUntilMs = 0 }: ExportedKey, enqueuedAtMs: number): KeyFields {
+  if (takenUntilMs === UNTIL_DELETED_MS) return { key, forMs: 0, until: 'deleted' };
+  return { key, forMs: Math.max(0, takenUntilMs - enqueuedAtMs) };
 }
