@@ -67,6 +67,7 @@ export default defineConfig({
           text: 'Guides',
           items: [
             { text: 'Enqueueing jobs', link: '/docs/guides/enqueueing' },
+            { text: 'Typed queues', link: '/docs/guides/typed-queues' },
             { text: 'Payloads', link: '/docs/guides/payloads' },
             { text: 'Workers', link: '/docs/guides/workers' },
             { text: 'Isolating handlers', link: '/docs/guides/isolation' },
@@ -90,6 +91,7 @@ export default defineConfig({
             { text: 'Webhooks', link: '/docs/recipes/webhooks' },
             { text: 'One mail per order', link: '/docs/recipes/one-mail-per-order' },
             { text: 'Long jobs', link: '/docs/recipes/long-jobs' },
+            { text: 'Live progress', link: '/docs/recipes/live-progress' },
             { text: 'Examples', link: '/examples/' },
             { text: 'Demo', link: '/apps/demo/' },
           ],

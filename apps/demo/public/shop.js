@@ -10,6 +10,8 @@ const PRINTER_OFFLINE = { printerOfflineMs: 10_000 };
 const form = /** @type {HTMLFormElement} */ (element('order-form'));
 const customerSwitch = /** @type {HTMLButtonElement} */ (element('customer-switch'));
 const receiverSwitch = /** @type {HTMLButtonElement} */ (element('receiver-switch'));
+/** @type {EventSource | undefined} */
+let importUpdates;
 
 form.addEventListener('submit', (event) => {
   event.preventDefault();
@@ -19,7 +21,7 @@ customerSwitch.addEventListener('click', () => void postAction(customerSwitch));
 receiverSwitch.addEventListener('click', () => void postAction(receiverSwitch));
 element('ship').addEventListener('click', () => void startFlow('/shipments'));
 element('ship-offline').addEventListener('click', () => void startFlow('/shipments', PRINTER_OFFLINE));
-element('import').addEventListener('click', () => void startFlow('/catalog/imports'));
+element('import').addEventListener('click', () => void startFlow('/catalog/imports').then(showImportProgress));
 document.addEventListener('visibilitychange', () => void refresh());
 setInterval(() => void refresh(), REFRESH_MS);
 void refresh();
@@ -49,6 +51,22 @@ async function startFlow(path, options = {}) {
   status.classList.toggle('error', body?.flowId === undefined);
   if (body?.flowId === undefined) status.textContent = body?.detail ?? 'The shop did not respond.';
   else status.replaceChildren('Started. ', link('Watch it in the dashboard', flowAddress(body.flowId)));
+  return body?.flowId;
+}
+
+/** @param {string | undefined} id */
+function showImportProgress(id) {
+  if (id === undefined) return;
+  importUpdates?.close();
+  importUpdates = new EventSource(`/catalog/imports/${id}/progress`);
+  importUpdates.addEventListener('message', ({ data }) => {
+    const { state, counts } = JSON.parse(data);
+    if (state !== 'running') importUpdates?.close();
+    element('import-progress').hidden = false;
+    Object.assign(element('import-bar'), { max: counts.total, value: counts.completed + counts.dead + counts.cancelled });
+    const verb = state === 'running' ? 'Importing' : 'Finished';
+    element('import-counts').textContent = `${verb}: ${counts.completed} of ${counts.total} rows, ${counts.dead} failed`;
+  });
 }
 
 /** @param {string} id */

@@ -9,6 +9,7 @@ export * from './deprecated.js';
 export { innermostCause } from './errors/error-cause.js';
 export { toJobError } from './errors/job-error.js';
 export type { CoordinatorEvents, CoordinatorOptions } from './flows/coordinator/coordinator.js';
+export type { FlowUpdate } from './flows/flow-watcher.js';
 export type { BatchOptions, EnqueuedFlow, FlowDrafts, FlowOptions, FlowsOptions } from './flows/flows.js';
 export type { Batch, OpenedBatch } from './flows/producer/batch.js';
 export type { BatchAddOptions } from './flows/producer/batch-writer.js';
@@ -42,6 +43,7 @@ export { type PgOutboxClient, type PgOutboxPool, pgOutbox, pgOutboxTable } from 
 export { type StartOutboxRelayOptions, startOutboxRelay } from './outbox/start-outbox-relay.js';
 export type { OutboxStatement, TableOutbox, TableOutboxOptions } from './outbox/table-outbox.js';
 export type { JobDefaults, JobMap, JobName, JobOptions, JobToEnqueue } from './producer/job-options.js';
+export type { JobUpdate } from './producer/job-watcher.js';
 export { Queue } from './producer/queue.js';
 export type { GroupsOptions } from './producer/queue-controls.js';
 export { checkQueue, type QueueOptions } from './producer/queue-options.js';

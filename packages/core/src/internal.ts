@@ -1,5 +1,7 @@
 // Internal: only for Holdfast's own packages. Any release can change these names.
 
+export { flowMethods } from './flows/flow-context.js';
 export { JobDependencies } from './flows/job-dependencies.js';
+export { listenForAbort } from './foundation/abort-listener.js';
 export { runInFreshContext } from './isolation/async-context.js';
 export { isIdle, presentWorkers } from './worker/present-workers.js';

@@ -1,5 +1,7 @@
 import { type Flows, type Queue } from '@holdfast/core';
 import { type Type } from '@nestjs/common';
+import { isQueueDefinition, type QueueDefinition } from './queue/define-queue.js';
+import { type QueueOf } from './queue/defined-types.js';
 
 /** The name of the unnamed connection. */
 export const DEFAULT_CONNECTION = 'default';
@@ -40,13 +42,18 @@ export type QueueToken<Jobs extends object> = string & Type<Queue<Jobs>>;
  * Returns the injection token of a `Queue`, for `overrideProvider`, `inject` and `app.get`. In constructors, use
  * `@InjectQueue(name)`.
  */
+export function getQueueToken<Definition extends QueueDefinition>(
+  queue: Definition,
+): string & Type<QueueOf<Definition>>;
 export function getQueueToken<Jobs extends object = Record<string, unknown>>(
   queue: string,
   connection?: string,
-): QueueToken<Jobs> {
+): QueueToken<Jobs>;
+export function getQueueToken(queue: string | QueueDefinition, connection?: string): string {
+  if (isQueueDefinition(queue)) return getQueueToken(queue.name, queue.connection);
   const options = isDefault(connection) ? `name: '${queue}'` : `name: '${queue}', connection: '${connection}'`;
   // The token spells out the call that registers the queue, because Nest prints it if the provider is missing.
-  return `HoldfastModule.registerQueue({ ${options} })` as QueueToken<Jobs>;
+  return `HoldfastModule.registerQueue({ ${options} })`;
 }
 
 /** A string at run time. The class type lets `app.get(token)` infer `Flows`. */

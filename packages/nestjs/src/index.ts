@@ -28,8 +28,12 @@ export {
   InvalidJobError,
   InvalidPayloadError,
   JobAbortedError,
+  type JobDetail,
+  type JobFilter,
+  type JobId,
   JobNotCompletedError,
   type JobSchedule,
+  type JobState,
   type JobStore,
   JobTimeoutError,
   type LimitBounds,
@@ -43,6 +47,7 @@ export {
   type RateLimitedOptions,
   RequestMismatchError,
   ResultLostError,
+  type RetentionOptions,
   RetryAfter,
   type Schedule,
   ScheduleDeclaredError,
@@ -55,9 +60,11 @@ export {
   type ScheduleWarning,
   Snooze,
   StoreClosedError,
+  type StoreEvent,
   StoreFailedError,
   StoreFullError,
   StoreLockedError,
+  StoreOpenError,
   type TickOutcome,
   UnrecoverableError,
 } from '@holdfast/contract';
@@ -72,12 +79,14 @@ export {
   type FlowContext,
   type FlowOptions,
   Flows,
+  type FlowUpdate,
   type GroupsOptions,
   type InputsOf,
   type Job,
   type JobDefaults,
   type JobDraft,
   type JobOptions,
+  type JobUpdate,
   jsonCodec,
   Limits,
   type LogStore,
@@ -97,6 +106,7 @@ export {
   Queue,
   richCodec,
   type ScheduleOptions,
+  type StoredJob,
   startOutboxRelay,
   type TableOutbox,
   type WorkerEvents,
@@ -171,6 +181,8 @@ export type {
   UnhandledName,
 } from './processor/processor-metadata.js';
 export { WorkerHost } from './processor/worker-host.js';
+export { defineQueue, type QueueDefinition, typed } from './queue/define-queue.js';
+export type { ContextOf, JobOf, QueueOf } from './queue/defined-types.js';
 export { type ClassSchemaOptions, classSchema } from './schema/class-schema.js';
 export { HoldfastMetrics, type MetricsOptions, type MetricsRegistry } from './telemetry/holdfast-metrics.js';
 export { HoldfastWorkers } from './worker/holdfast-workers.js';

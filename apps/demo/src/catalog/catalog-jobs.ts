@@ -1,7 +1,6 @@
-export const CATALOG = 'catalog';
+import { defineQueue, typed } from '@holdfast/nestjs';
 
-/** Payload types by job name. */
-export type CatalogJobs = {
-  'import-row': { sku: string; priceCents: number };
-  'report-import': null;
-};
+export const CATALOG = defineQueue('catalog', {
+  'import-row': { payload: typed<{ sku: string; priceCents: number }>() },
+  'report-import': {},
+});

@@ -1,6 +1,7 @@
-import { Flows, InjectFlows, InjectQueue, Queue } from '@holdfast/nestjs';
-import { Controller, Post } from '@nestjs/common';
-import { CATALOG, type CatalogJobs } from './catalog-jobs.js';
+import { Flows, InjectFlows, InjectQueue, type QueueOf } from '@holdfast/nestjs';
+import { Controller, Param, Post, Sse } from '@nestjs/common';
+import { finalize, from, map } from 'rxjs';
+import { CATALOG } from './catalog-jobs.js';
 
 /** A supplier's price list, in which three rows lack a price. */
 const PRICE_LIST = Array.from({ length: 200 }, (_, index) => ({
@@ -12,7 +13,7 @@ const PRICE_LIST = Array.from({ length: 200 }, (_, index) => ({
 export class CatalogController {
   constructor(
     @InjectFlows() private readonly flows: Flows,
-    @InjectQueue(CATALOG) private readonly catalog: Queue<CatalogJobs>,
+    @InjectQueue(CATALOG) private readonly catalog: QueueOf<typeof CATALOG>,
   ) {}
 
   /** Returns 201 once the batch is sealed. */
@@ -23,5 +24,14 @@ export class CatalogController {
     await batch.add(PRICE_LIST.map((row) => this.catalog.draft('import-row', row)));
     await batch.seal();
     return { flowId: batch.id };
+  }
+
+  @Sse('imports/:id/progress')
+  progress(@Param('id') id: string) {
+    const stop = new AbortController();
+    return from(this.flows.watch(id, { signal: stop.signal })).pipe(
+      map((data) => ({ data })),
+      finalize(() => stop.abort()),
+    );
   }
 }

@@ -5,7 +5,7 @@ import { CatalogProcessor } from './catalog.processor.js';
 import { CATALOG } from './catalog-jobs.js';
 
 @Module({
-  imports: [HoldfastModule.registerQueue({ name: CATALOG })],
+  imports: [HoldfastModule.registerQueue(CATALOG)],
   controllers: [CatalogController],
   providers: [CatalogProcessor],
 })

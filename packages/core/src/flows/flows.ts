@@ -26,6 +26,7 @@ import { cancelFlow, retryFlow } from './flow-actions.js';
 import { listFlows } from './flow-list.js';
 import { type CheckedFlowStore, checkFlowSupport, type FlowStore } from './flow-support.js';
 import { toDetail, toJobFlow } from './flow-view.js';
+import { type FlowUpdate, FlowWatcher } from './flow-watcher.js';
 import { Batch, type OpenedBatch } from './producer/batch.js';
 import { BatchWriter } from './producer/batch-writer.js';
 import { checkBatchDraft, encodeDrafts, type JobDraft } from './producer/draft.js';
@@ -85,6 +86,7 @@ export class FlowClient<Transaction = never> {
   readonly #store: CheckedFlowStore<Transaction>;
   readonly #clock: Clock;
   readonly #batches: BatchWriter;
+  readonly #watcher: FlowWatcher;
 
   /** @throws InvalidArgumentError if the store does not support flows */
   constructor(store: FlowStore<Transaction>, clock: Clock) {
@@ -92,6 +94,7 @@ export class FlowClient<Transaction = never> {
     this.#store = store as CheckedFlowStore<Transaction>;
     this.#clock = clock;
     this.#batches = new BatchWriter(store);
+    this.#watcher = new FlowWatcher(store);
   }
 
   /**
@@ -161,6 +164,16 @@ export class FlowClient<Transaction = never> {
   async get(id: FlowId): Promise<FlowDetail | undefined> {
     const flow = await StoredFlow.find(new EntryLoader(this.#store), id);
     return flow && toDetail(flow, this.#store);
+  }
+
+  /**
+   * Yields the current state and counts of a flow or batch, then their changes, and ends after it does. It can skip
+   * intermediate counts, and continues through takeovers and outages of the store.
+   * @throws StoreClosedError, the signal's reason, or StoreFailedError at the start
+   */
+  async *watch(id: FlowId, options: { readonly signal?: AbortSignal } = {}): AsyncIterable<FlowUpdate> {
+    checkKeys(optionsOf('watch'), options, ['signal']);
+    yield* this.#watcher.watch(id, options.signal);
   }
 
   /** Returns one page of flows and batches, newest first. @throws InvalidArgumentError, CursorInvalidError */

@@ -11,8 +11,8 @@ import type {
   JobsInState,
 } from '@holdfast/contract';
 import { STORE_LIMITS as LIMITS, supportsFlows } from '@holdfast/contract/rules';
+import { chunksOf } from '../foundation/chunks.js';
 import { readPrefix } from '../runtime/read-entries.js';
-import { chunksOf } from './chunks.js';
 import { reconcileDeletions } from './coordinator/reconcile.js';
 import { sortByDependencies } from './dependency-order.js';
 import { NO_OUTCOME, sumOfOutcomes } from './flow-actions.js';

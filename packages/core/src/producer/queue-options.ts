@@ -10,6 +10,7 @@ export type QueueStore<Transaction = never> = Pick<
   | 'enqueue'
   | 'queues'
   | 'job'
+  | 'keyHolder'
   | 'redrive'
   | 'cancel'
   | 'remove'
@@ -22,7 +23,8 @@ export type QueueStore<Transaction = never> = Pick<
   | 'waitForEnd'
   | keyof EntryStore
   | keyof LimitStore
->;
+> &
+  Partial<Pick<JobStore, 'leases'>>;
 
 export interface QueueOptions<Jobs extends object = JobMap, Transaction = never> {
   /** An open store, such as the result of `await openLogStore(...)`. */

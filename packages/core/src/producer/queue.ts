@@ -2,6 +2,7 @@ import {
   type ActionOrigin,
   type Enqueued,
   type EnqueueOptions,
+  InvalidArgumentError,
   JOB_STATES,
   type JobId,
   JobNotCompletedError,
@@ -45,6 +46,7 @@ import {
   type JobToEnqueue,
   jobWith,
 } from './job-options.js';
+import { type JobUpdate, JobWatcher } from './job-watcher.js';
 import { PayloadEncoder } from './payload-encoder.js';
 import { QueueControls, withDefaultActor } from './queue-controls.js';
 import { checkQueue, type QueueOptions, rejectLimitOptions } from './queue-options.js';
@@ -65,6 +67,7 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
   readonly #defaults: JobDefaults | undefined;
   readonly #payloads: PayloadEncoder;
   readonly #ends: JobEndWaiter;
+  #watcher: JobWatcher | undefined;
   #allSchedules: Schedules | undefined;
 
   /**
@@ -157,6 +160,29 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
   async job(id: JobId): Promise<StoredJob<Jobs[JobName<Jobs>]> | undefined> {
     const detail = await this.store.job(id);
     return detail?.queue === this.name ? toStoredJob(detail, this.codec) : undefined;
+  }
+
+  /**
+   * Returns the job that holds a dedupe key, or `undefined` if none does or that job was deleted.
+   * @throws InvalidArgumentError if the key is invalid, or the store cannot look up keys
+   */
+  async jobByKey(key: string): Promise<StoredJob<Jobs[JobName<Jobs>]> | undefined> {
+    if (this.store.keyHolder === undefined) {
+      throw new InvalidArgumentError('store', 'Cannot find a job by key. Use a store that implements keyHolder.');
+    }
+    const id = await this.store.keyHolder(this.name, key);
+    return id === undefined ? undefined : this.job(id);
+  }
+
+  /**
+   * Yields a job's current state and progress, then their changes, and ends after the job does. It can skip
+   * intermediate values, but not the end, and continues through retries, takeovers and outages of the store.
+   * @throws StoreClosedError, the signal's reason, the codec's error for the result, or StoreFailedError at the start
+   */
+  async *watch(id: JobId, options: { readonly signal?: AbortSignal } = {}): AsyncIterable<JobUpdate> {
+    checkKeys(optionsOf('watch'), options, ['signal']);
+    this.#watcher ??= new JobWatcher(this.store, this.name, this.#ends, this.codec);
+    yield* this.#watcher.watch(id, options.signal);
   }
 
   /**

@@ -1,9 +1,15 @@
 import { Inject } from '@nestjs/common';
 import { getFlowsToken, getQueueToken, getStoreToken, HOLDFAST_JOB } from '../holdfast.tokens.js';
+import { isQueueDefinition, type QueueDefinition } from '../queue/define-queue.js';
 
-/** Injects the named `Queue`. The module must import `HoldfastModule.registerQueue({ name, connection })`. */
-export function InjectQueue(name: string, connection?: string): PropertyDecorator & ParameterDecorator {
-  return Inject(getQueueToken(name, connection));
+/** Injects a `Queue`, by name or by definition. The module must import `HoldfastModule.registerQueue` for it. */
+export function InjectQueue(queue: QueueDefinition): PropertyDecorator & ParameterDecorator;
+export function InjectQueue(name: string, connection?: string): PropertyDecorator & ParameterDecorator;
+export function InjectQueue(
+  queue: string | QueueDefinition,
+  connection?: string,
+): PropertyDecorator & ParameterDecorator {
+  return Inject(isQueueDefinition(queue) ? getQueueToken(queue) : getQueueToken(queue, connection));
 }
 
 /** Injects the `Flows` of the default connection, or of a named one. It needs no registration. */

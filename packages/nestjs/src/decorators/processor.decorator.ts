@@ -11,6 +11,7 @@ import {
   type ProcessorOptions,
   type ProcessorSettings,
 } from '../processor/processor-metadata.js';
+import { isQueueDefinition, type QueueDefinition } from '../queue/define-queue.js';
 
 /**
  * Marks a class as a processor of a queue. Declare its handlers with `@Process('name')` or by extending `WorkerHost`,
@@ -21,15 +22,22 @@ import {
  * [Config], useFactory: (config: Config) => ({ queue: config.queue }) })`.
  */
 export function Processor(queue: string, options?: ProcessorArguments<ProcessorOptions & OnConnection>): ClassDecorator;
+export function Processor(queue: QueueDefinition, options?: ProcessorArguments<ProcessorOptions>): ClassDecorator;
 export function Processor(settings: ProcessorArguments<ProcessorSettings>): ClassDecorator;
 export function Processor(
-  first: string | ProcessorArguments<ProcessorSettings>,
+  first: string | QueueDefinition | ProcessorArguments<ProcessorSettings>,
   second: ProcessorArguments<ProcessorOptions & OnConnection> = {},
 ): ClassDecorator {
-  const given: ProcessorArguments<Partial<ProcessorSettings>> = typeof first === 'string' ? second : first;
+  const definition = isQueueDefinition(first) ? first : undefined;
+  const given: ProcessorArguments<Partial<ProcessorSettings>> =
+    typeof first === 'string' || isQueueDefinition(first) ? second : first;
   checkKeys(optionsOf('@Processor'), given);
   const { scope, durable, ...settings } = given;
-  const metadata: ProcessorMetadata = { queue: typeof first === 'string' ? first : undefined, settings };
+  const metadata: ProcessorMetadata = {
+    queue: typeof first === 'string' ? first : definition?.name,
+    settings,
+    definition,
+  };
   return (target) => {
     makeInjectable(target, {
       ...(scope === undefined ? {} : { scope }),

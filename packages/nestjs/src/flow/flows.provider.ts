@@ -8,9 +8,12 @@ export function flowsProvider(connection: string | undefined): Provider {
   return { provide: getFlowsToken(connection), useFactory: flowsOf, inject: [connectionToken(connection)] };
 }
 
-function flowsOf({ applicationStore: store, overrides }: Connection): Flows {
+function flowsOf({ applicationStore: store, overrides, queues }: Connection): Flows {
   if (!supportsFlows(store)) return throwingOnUse({ store });
-  return overrides?.createFlows(store) ?? new Flows({ store });
+  const flows = overrides?.createFlows(store) ?? new Flows({ store });
+  const watch = flows.watch.bind(flows);
+  flows.watch = (id, options) => queues.waits.watch(options?.signal, (signal) => watch(id, { ...options, signal }));
+  return flows;
 }
 
 /**

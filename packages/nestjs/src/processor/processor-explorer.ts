@@ -1,14 +1,17 @@
 import { InvalidArgumentError } from '@holdfast/contract';
+import { oneOf } from '@holdfast/contract/internal';
 import { Injectable, type Type } from '@nestjs/common';
 import { MetadataScanner, Reflector } from '@nestjs/core';
 import { NoHandlerError, NoProcessorError, ScheduledOptionError } from '../holdfast.errors.js';
-import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
+import { DEFAULT_CONNECTION, getQueueToken } from '../holdfast.tokens.js';
 import { type NestModule } from '../lifecycle/nest-internals.js';
 import { hasPipes } from '../nest-metadata.js';
+import { type QueueDefinition } from '../queue/define-queue.js';
 import { restoreMethodMetadata, unreachableMethodOf } from './decorated-methods.js';
 import { type Methods, ProcessorClass, type Provider } from './processor-class.js';
 import {
   ANY_JOB,
+  DEFINITION_METADATA,
   type FoundProcessor,
   type HandlerMethod,
   JOB_EVENT_METADATA,
@@ -21,7 +24,7 @@ import {
   type ScheduledMethod,
   type ScheduledOptions,
 } from './processor-metadata.js';
-import { settingsOf } from './processor-settings.js';
+import { scheduledOptionsOf, settingsOf } from './processor-settings.js';
 import { WorkerHost } from './worker-host.js';
 
 /** Finds the processors among the providers of the application. */
@@ -95,7 +98,8 @@ export class ProcessorExplorer {
     const methods = this.#scanner.getAllMethodNames(processor.type.prototype);
     const handlers = methods.flatMap((name) => this.#handlersOf(processor, name));
     const listeners = methods.flatMap((name) => this.#listenersOf(processor, name));
-    const schedules = methods.flatMap((name) => this.#schedulesOf(processor, name, handlers));
+    const schedules = (await Promise.all(methods.map((name) => this.#schedulesOf(processor, name, handlers)))).flat();
+    for (const handler of handlers) checkDefined(handler, metadata, queue, connection);
     if (options.file !== undefined && handlers.length === 0) checkNoPipes(processor, queue);
     const isIsolated = options.isolation !== undefined;
     if (isIsolated || handlers.length + listeners.length > 0)
@@ -118,16 +122,43 @@ export class ProcessorExplorer {
     return events.map((event) => ({ event, processor, name }));
   }
 
-  /** @throws ScheduledOptionError if the method has a schedule but is not a handler */
-  #schedulesOf(processor: ProcessorClass, name: string, handlers: readonly HandlerMethod[]): ScheduledMethod[] {
+  /** @throws ScheduledOptionError if a factory fails, or the method has a schedule but is not a handler */
+  async #schedulesOf(
+    processor: ProcessorClass,
+    name: string,
+    handlers: readonly HandlerMethod[],
+  ): Promise<ScheduledMethod[]> {
     const method = processor.type.prototype[name];
     const all = this.#reflector.get<ScheduledOptions[] | undefined>(SCHEDULED_METADATA, method) ?? [];
-    if (all.length === 0 || handlers.some((handler) => handler.name === name)) {
-      return all.map((options) => ({ options, processor, name }));
+    try {
+      if (all.length > 0 && !handlers.some((handler) => handler.name === name)) {
+        throw new InvalidArgumentError('method', "The method handles no job. Add @Process('name') to it.");
+      }
+      const enabled = await Promise.all(all.map((given) => scheduledOptionsOf(given, processor.moduleRef)));
+      return enabled.flat().map((options) => ({ options, processor, name }));
+    } catch (error) {
+      throw new ScheduledOptionError(placeOf({ processor, name }), error);
     }
-    const cause = new InvalidArgumentError('method', "The method handles no job. Add @Process('name') to it.");
-    throw new ScheduledOptionError(placeOf({ processor, name }), cause);
   }
+}
+
+/** Checks what the compiler cannot, because it does not relate a method's decorators to those of its class. */
+function checkDefined(
+  handler: HandlerMethod,
+  { definition }: ProcessorMetadata,
+  queue: string,
+  connection: string,
+): void {
+  const { processor, name, job } = handler;
+  const own: QueueDefinition[] = Reflect.getMetadata(DEFINITION_METADATA, processor.type.prototype[name]) ?? [];
+  const foreign = own.find((each) => getQueueToken(each) !== getQueueToken(queue, connection));
+  if (foreign !== undefined) {
+    const problem = `${placeOf(handler)} handles a job of another queue, "${foreign.name}". Move it to a processor of that queue.`;
+    throw new NoHandlerError(processor.name, queue, problem);
+  }
+  if (definition === undefined || job === ANY_JOB || Object.hasOwn(definition.schemas, job)) return;
+  const problem = `${placeOf(handler)} handles "${job}", which is not defined. Use ${oneOf(Object.keys(definition.schemas))}.`;
+  throw new NoHandlerError(processor.name, queue, problem);
 }
 
 function checkReachable({ type, name }: ProcessorClass, queue: string): void {

@@ -1,11 +1,13 @@
 import { type IsolationOptions, type ScheduleSettings, type WorkerEvents, type WorkerOptions } from '@holdfast/core';
 import { type FactoryProvider, type InjectableOptions } from '@nestjs/common';
 import { type OnConnection } from '../holdfast-options.js';
+import { type QueueDefinition } from '../queue/define-queue.js';
 import { type Method, type ProcessorClass } from './processor-class.js';
 
 /** Strings rather than symbols, so that two copies of this package recognize each other's decorators. */
 export const PROCESSOR_METADATA = 'holdfast:processor';
 export const PROCESS_METADATA = 'holdfast:process';
+export const DEFINITION_METADATA = 'holdfast:definition';
 export const JOB_EVENT_METADATA = 'holdfast:job-event';
 export const SCHEDULED_METADATA = 'holdfast:scheduled';
 
@@ -42,6 +44,8 @@ export interface ScheduledOptions extends ScheduleSettings {
   readonly name?: string;
   /** The payload of every job, checked against the queue's schema. Default: `null`. */
   readonly payload?: unknown;
+  /** Leaves the schedule undeclared, as if the decorator were absent. Default: false. */
+  readonly disabled?: boolean;
 }
 
 /** The events available to `@OnJobEvent`: all worker events, plus `unhandled`. */
@@ -79,6 +83,7 @@ export type ProcessorArguments<Settings> = (Settings | ProcessorFactory<Settings
 export interface ProcessorMetadata {
   /** `undefined` if the settings or their factory name the queue. */
   readonly queue: string | undefined;
+  readonly definition?: QueueDefinition | undefined;
   readonly settings: Partial<ProcessorSettings> | ProcessorFactory<Partial<ProcessorSettings>>;
 }
 

@@ -1,5 +1,6 @@
 import { HoldfastError } from '@holdfast/contract';
 import { invalidValue, type NamedValue, optionOf } from '@holdfast/contract/internal';
+import { checkKeys } from '@holdfast/contract/rules';
 import { checkedRun } from '@holdfast/core';
 import { type FactoryProvider, Inject, Optional, type Type } from '@nestjs/common';
 import { type ModuleRef } from '@nestjs/core';
@@ -10,6 +11,7 @@ import {
   type ProcessorFactory,
   type ProcessorMetadata,
   type ProcessorSettings,
+  type ScheduledOptions,
 } from './processor-metadata.js';
 
 /** The remaining values are validated by `checkedRun` and when the worker is created. */
@@ -26,13 +28,15 @@ const SETTINGS: Record<keyof ProcessorSettings, OptionRule> = {
   autoStart: FLAG,
 };
 
+const FACTORY = { useFactory: FUNCTION, inject: LIST };
+
 /** Validates the static `@Processor` options of a class. @throws InvalidArgumentError, ProcessorOptionError */
 export function checkProcessorClass(type: { readonly name: string }): void {
   const metadata: ProcessorMetadata | undefined = Reflect.getMetadata(PROCESSOR_METADATA, type);
   if (metadata === undefined) return;
   const { queue, settings } = metadata;
   if ('useFactory' in settings) {
-    checkOptions(processorOptions(type.name), settings, { useFactory: FUNCTION, inject: LIST });
+    checkOptions(processorOptions(type.name), settings, FACTORY);
   } else {
     checkSettings(queue ?? settings.queue, settings, type.name);
   }
@@ -56,7 +60,7 @@ function checkSettings(queue: string | undefined, settings: Partial<ProcessorSet
  * @throws InvalidArgumentError if the queue is missing or an option is invalid; any error of the factory
  */
 export async function settingsOf(
-  { queue: named, settings }: ProcessorMetadata,
+  { queue: named, settings, definition }: ProcessorMetadata,
   place: string,
   moduleRef: ModuleRef,
 ): Promise<ProcessorSettings> {
@@ -64,15 +68,29 @@ export async function settingsOf(
   const queue = named ?? created?.queue;
   if (typeof queue === 'string') {
     checkSettings(queue, created ?? {}, place);
-    return { ...created, queue };
+    return { ...created, queue, ...(definition?.connection && { connection: definition.connection }) };
   }
   throw invalidValue(optionOf(processorOptions(place), 'queue'), queue, 'the name of a registered queue');
 }
 
-async function callFactory(
-  { useFactory, inject = [] }: ProcessorFactory<Partial<ProcessorSettings>>,
+/** Resolves the options of one `@Scheduled`. @returns none if it is disabled */
+export async function scheduledOptionsOf(
+  given: ScheduledOptions | ProcessorFactory<ScheduledOptions>,
   moduleRef: ModuleRef,
-): Promise<Partial<ProcessorSettings>> {
+): Promise<ScheduledOptions[]> {
+  checkKeys('options', given);
+  if ('useFactory' in given) checkOptions('@Scheduled', given, FACTORY);
+  const created = 'useFactory' in given ? await callFactory(given, moduleRef) : given;
+  checkKeys('the result of useFactory', created);
+  const { disabled, ...options } = created;
+  checkOptions('@Scheduled', { disabled }, { disabled: FLAG });
+  return disabled ? [] : [options];
+}
+
+async function callFactory<Settings>(
+  { useFactory, inject = [] }: ProcessorFactory<Settings>,
+  moduleRef: ModuleRef,
+): Promise<Settings> {
   return useFactory(...(await injected(inject, moduleRef)));
 }
 

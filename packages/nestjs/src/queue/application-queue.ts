@@ -1,13 +1,13 @@
 import { type JobId, StoreClosedError } from '@holdfast/contract';
-import { Queue, type QueueOptions } from '@holdfast/core';
+import { type JobUpdate, Queue, type QueueOptions } from '@holdfast/core';
 import { isUnfinished } from '../lifecycle/hook-waits.js';
 import { type JobWaits, SHUTTING_DOWN } from './job-waits.js';
 
 type WaitOptions = NonNullable<Parameters<Queue['waitFor']>[1]>;
 
 /**
- * The injected `Queue`. Its `waitFor` rejects at shutdown, and it reports lifecycle hooks that wait for a job to
- * `HookWaits`.
+ * The injected `Queue`. Its waits and watches reject at shutdown, and it reports lifecycle hooks that wait for a job
+ * to `HookWaits`.
  */
 export class ApplicationQueue extends Queue {
   readonly #waits: JobWaits;
@@ -37,6 +37,14 @@ export class ApplicationQueue extends Queue {
       ? super.waitFor(id, options)
       : this.#waitUntilShutdown(id, options);
     return hookWaits.during(waiting, this.name, id, options?.signal);
+  }
+
+  override watch(id: JobId, options: WaitOptions = {}): AsyncIterable<JobUpdate> {
+    return this.#waits.watch(options.signal, (signal) => {
+      // Starts the workers that a bootstrap hook depends on.
+      if (this.#waits.ofCallingHook) this.waitFor(id, { signal }).catch(() => {});
+      return super.watch(id, { ...options, signal });
+    });
   }
 
   async #waitUntilShutdown(id: JobId, options: WaitOptions): Promise<unknown> {

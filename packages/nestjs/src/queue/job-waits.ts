@@ -1,7 +1,9 @@
+import { StoreClosedError } from '@holdfast/contract';
+import { listenForAbort } from '@holdfast/core/internal';
 import { HookWaits } from '../lifecycle/hook-waits.js';
 
 /**
- * Tracks the pending `waitFor` calls on one store. Nest waits for open HTTP requests at shutdown, so a request that is
+ * Tracks the pending waits and watches on one store. Nest waits for open HTTP requests at shutdown, so a request that is
  * waiting for a job must be rejected before the store can close.
  */
 export class JobWaits {
@@ -22,19 +24,45 @@ export class JobWaits {
 
   /** Calls `wait` with a signal that aborts when the caller's signal does, or with `SHUTTING_DOWN` at shutdown. */
   async during(signal: AbortSignal | undefined, wait: (signal: AbortSignal) => Promise<unknown>): Promise<unknown> {
-    signal?.throwIfAborted();
-    // Avoids AbortSignal.any, which in Node 20 leaks memory on a long-lived source signal.
-    const own = new AbortController();
-    const abort = () => own.abort(signal?.reason);
-    if (this.#isOver) own.abort(SHUTTING_DOWN);
-    signal?.addEventListener('abort', abort);
-    this.#open.add(own);
+    const own = this.#begin(signal);
     try {
       return await wait(own.signal);
     } finally {
-      this.#open.delete(own);
-      signal?.removeEventListener('abort', abort);
+      own.end();
     }
+  }
+
+  /** Like `during`, for a watch. @throws StoreClosedError at shutdown */
+  async *watch<Update>(
+    signal: AbortSignal | undefined,
+    watch: (signal: AbortSignal) => AsyncIterable<Update>,
+  ): AsyncIterable<Update> {
+    const own = this.#begin(signal);
+    try {
+      yield* watch(own.signal);
+    } catch (error) {
+      if (error !== SHUTTING_DOWN) throw error;
+      throw new StoreClosedError('The application is shutting down. Watch again after the restart.');
+    } finally {
+      own.end();
+    }
+  }
+
+  #begin(signal: AbortSignal | undefined): { readonly signal: AbortSignal; end(): void } {
+    signal?.throwIfAborted();
+    // Avoids AbortSignal.any, which in Node 20 leaks memory on a long-lived source signal.
+    const own = new AbortController();
+    if (this.#isOver) own.abort(SHUTTING_DOWN);
+    const stopListening = listenForAbort(signal, () => own.abort(signal?.reason));
+    this.#open.add(own);
+    return {
+      signal: own.signal,
+      end: () => {
+        this.#open.delete(own);
+        stopListening();
+        own.abort(SHUTTING_DOWN);
+      },
+    };
   }
 
   /** Aborts all pending and future waits. */

@@ -2,12 +2,30 @@ import { InvalidArgumentError, JOB_STATES, type JobFilter, type JobStore } from 
 import { type AdvanceOptions, type DrainOptions, type EnqueuedJob, type ExpectedJob } from '@holdfast/testing';
 import { Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
+import { isQueueDefinition, type QueueDefinition } from '../queue/define-queue.js';
+import { type NameOf, type TypeOf } from '../queue/defined-types.js';
 import { WorkerRegistry } from '../worker/worker-registry.js';
 import { type JobRun, JobRuns, type WorkDone } from './job-runs.js';
 import { TestOverrides } from './test-overrides.js';
 
 const ACTOR = { actor: 'HoldfastTesting.reset' };
 const PAGE_JOBS = 200;
+
+/** A pattern whose name and payload the compiler checks. */
+type ExpectedOf<Definition extends QueueDefinition, Name extends NameOf<Definition>> = ExpectedJob & {
+  readonly name?: Name;
+  readonly payload?: PartOf<TypeOf<Definition, NoInfer<Name>, 'input'>>;
+};
+
+type PartOf<Value> = Value extends Date ? Value : { readonly [Key in keyof Value]?: PartOf<Value[Key]> };
+
+type EnqueuedOf<Definition extends QueueDefinition, Name extends NameOf<Definition>> = {
+  [Each in Name]: EnqueuedJob & { readonly name: Each; readonly payload: TypeOf<Definition, Each, 'input'> };
+}[Name];
+
+type Times = { readonly times?: number };
+type Pattern = [expected?: ExpectedJob | undefined, options?: Times | undefined];
+type Arguments = Pattern | [queue: QueueDefinition, ...Pattern];
 
 /** Runs jobs on demand in a test, and reports which jobs were enqueued and how their attempts ended. */
 @Injectable()
@@ -55,7 +73,13 @@ export class HoldfastTesting implements OnApplicationBootstrap {
   }
 
   /** The jobs that the application's queues, flows and schedules have enqueued, in order, optionally filtered. */
-  enqueued(expected?: ExpectedJob): EnqueuedJob[] {
+  enqueued<Definition extends QueueDefinition, Name extends NameOf<Definition>>(
+    queue: Definition,
+    expected?: ExpectedOf<Definition, Name>,
+  ): EnqueuedOf<Definition, Name>[];
+  enqueued(expected?: ExpectedJob): EnqueuedJob[];
+  enqueued(...args: Arguments): EnqueuedJob[] {
+    const [expected] = patternOf(args);
     return this.#overrides.enqueued.all(expected);
   }
 
@@ -63,12 +87,25 @@ export class HoldfastTesting implements OnApplicationBootstrap {
    * Asserts that at least one matching job was enqueued, or exactly `times`, and returns the matches.
    * @throws AssertionError that lists all enqueued jobs
    */
-  expectEnqueued(expected: ExpectedJob, { times }: { readonly times?: number } = {}): EnqueuedJob[] {
+  expectEnqueued<Definition extends QueueDefinition, Name extends NameOf<Definition>>(
+    queue: Definition,
+    expected?: ExpectedOf<Definition, Name>,
+    options?: Times,
+  ): EnqueuedOf<Definition, Name>[];
+  expectEnqueued(expected: ExpectedJob, options?: Times): EnqueuedJob[];
+  expectEnqueued(...args: Arguments): EnqueuedJob[] {
+    const [expected = {}, { times } = {}] = patternOf(args);
     return this.#overrides.enqueued.expect(expected, times);
   }
 
   /** Asserts that no matching job was enqueued. @throws AssertionError that lists all enqueued jobs */
-  expectNotEnqueued(expected: ExpectedJob = {}): void {
+  expectNotEnqueued<Definition extends QueueDefinition, Name extends NameOf<Definition>>(
+    queue: Definition,
+    expected?: ExpectedOf<Definition, Name>,
+  ): void;
+  expectNotEnqueued(expected?: ExpectedJob): void;
+  expectNotEnqueued(...args: Arguments): void {
+    const [expected = {}] = patternOf(args);
     this.#overrides.enqueued.expect(expected, 0);
   }
 
@@ -112,6 +149,14 @@ export class HoldfastTesting implements OnApplicationBootstrap {
     await work();
     return this.#runs.since(before);
   }
+}
+
+/** Also accepts a definition as the pattern's `queue`, where it would otherwise never match. */
+function patternOf(args: Arguments): Pattern {
+  const [first, ...rest] = args;
+  const [expected, options] = (isQueueDefinition(first) ? rest : args) as Pattern;
+  const queue = [first, expected?.queue].find(isQueueDefinition);
+  return [queue === undefined ? expected : { ...expected, queue: queue.name }, options];
 }
 
 async function empty(store: JobStore): Promise<void> {

@@ -6,6 +6,7 @@ export {
   type ExpectedJob,
   StillWorkingError,
 } from '@holdfast/testing';
+export { createJob, createJobContext } from './handler-arguments.js';
 export { HoldfastTesting } from './holdfast-testing.js';
 export { HoldfastTestingModule } from './holdfast-testing.module.js';
 export type { HoldfastTestingOptions } from './holdfast-testing-options.js';

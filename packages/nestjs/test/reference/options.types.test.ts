@@ -65,13 +65,13 @@ const SECTIONS = {
     'priority delayMs runAt runAtMs expiresInMs maxAttempts timeoutMs headers backoff dedupe group cost requestId transaction',
   ),
   Backoff: exactly<keyof contract.Backoff>()('kind baseMs maxMs jitter name'),
-  Dedupe: exactly<keyof contract.Dedupe>()('key onConflict forMs delayMsMax'),
+  Dedupe: exactly<keyof contract.Dedupe>()('key onConflict forMs delayMsMax until windowMs'),
   Limits: exactly<KeysOf<contract.LimitsByKind[keyof contract.LimitsByKind]>>()(
     'concurrency rate limiters weight ordered onDead perGroup',
   ),
   Rate: exactly<keyof contract.Rate>()('max perMs spread'),
   Schedule: exactly<Exclude<keyof nestjs.ScheduledOptions, keyof contract.ScheduledJobOptions>>()(
-    'key name payload cron zone everyMs offsetMs startAtMs endAtMs runsMax missed lateMsMax missedMax overlap jitterMs',
+    'key name payload cron zone everyMs offsetMs startAtMs endAtMs runsMax missed lateMsMax missedMax overlap jitterMs disabled',
   ),
   Draft: exactly<Exclude<keyof core.DraftOptions, keyof core.JobOptions>>()('after ifFailed'),
   Flow: exactly<KeysOf<core.FlowOptions | core.FlowsOptions>>()('name requestId transaction store clock'),
@@ -124,6 +124,7 @@ const NUMBERS: readonly (readonly [heading: keyof typeof SECTIONS, option: strin
   ['Backoff', 'name', LIMITS.backoffNameBytesMax],
   ['Dedupe', 'key', LIMITS.dedupeKeyBytesMax],
   ['Dedupe', 'forMs', 1, LIMITS.delayMsMax],
+  ['Dedupe', 'windowMs', 1, LIMITS.delayMsMax],
   ['Dedupe', 'delayMsMax', 1, LIMITS.delayMsMax],
   ['Limits', 'concurrency', 1, LIMITS.limitAmountMax],
   ['Limits', 'limiters', LIMITS.queueLimitersMax, LIMITS.limiterNameBytesMax],

@@ -137,7 +137,7 @@ export class StoreDriver {
         store.leaseExpiries().then(sortedByJob),
         store.metrics(),
         Promise.all(this.#ids.slice(-DETAILED_JOBS).map((id) => store.job(id))),
-        Promise.all(['a', 'b'].map((queue) => store.keyHolder?.(queue, 'k'))),
+        Promise.all(['a', 'b'].map(async (queue) => ({ id: await store.keyHolder?.(queue, 'k') }))),
       ],
     );
     return { jobs, deadGroups, queues, namedQueues, leases, leaseExpiries, totals, details, keys };

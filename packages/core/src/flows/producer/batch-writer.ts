@@ -18,8 +18,8 @@ import {
   STORE_LIMITS as LIMITS,
   requestFingerprint,
 } from '@holdfast/contract/rules';
+import { chunksOf } from '../../foundation/chunks.js';
 import { readPrefix } from '../../runtime/read-entries.js';
-import { chunksOf } from '../chunks.js';
 import type { CheckedFlowStore } from '../flow-support.js';
 import { FLOWS_NAMESPACE, flowKeys, isFlowId } from '../storage/flow-keys.js';
 import { AT_ONCE, guardedWrite, type Intake } from '../storage/flow-records.js';

@@ -1,8 +1,8 @@
 /** Reads what has happened to the jobs of a flow, which its stored progress may not show yet. */
 import type { EntryStore, FlowId, JobId, JobState } from '@holdfast/contract';
 import { STORE_LIMITS as LIMITS, NOTICES_NAMESPACE, parseNotice } from '@holdfast/contract/rules';
+import { chunksOf } from '../../foundation/chunks.js';
 import { readPrefix } from '../../runtime/read-entries.js';
-import { chunksOf } from '../chunks.js';
 import { type FlowTag, parseTag } from './flow-keys.js';
 
 export type FoundState = JobState | 'missing';

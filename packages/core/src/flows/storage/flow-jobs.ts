@@ -1,7 +1,7 @@
 import type { EntryStore, FlowId, JobId, JobState } from '@holdfast/contract';
 import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import { chunksOf } from '../../foundation/chunks.js';
 import { readPrefix } from '../../runtime/read-entries.js';
-import { chunksOf } from '../chunks.js';
 import { FLOWS_NAMESPACE, flowKeys } from './flow-keys.js';
 
 /** Each entry lists up to 1,000 jobs. */

@@ -9,10 +9,10 @@ import {
   StoreClosedError,
 } from '@holdfast/contract';
 import { checkedClaim } from '@holdfast/contract/rules';
+import { listenForAbort } from '../../foundation/abort-listener.js';
 import { type ClaimMessage, receiveWithinMs } from '../protocol/claim-message.js';
 import { readClaimed } from '../protocol/claimed-batch.js';
 import type { ClaimedBatch } from '../protocol/store-messages.js';
-import { listenForAbort } from './abort-listener.js';
 import type { MergedCalls } from './batching/merged-calls.js';
 import { type EngineConnection, pendingCall } from './engine-connection.js';
 import { ListDigests } from './list-digests.js';

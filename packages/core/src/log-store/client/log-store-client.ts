@@ -69,10 +69,10 @@ import {
   Listeners,
   rejectTransaction,
 } from '@holdfast/contract/rules';
+import { listenForAbort } from '../../foundation/abort-listener.js';
 import { formatId } from '../identity.js';
 import { LIMITS } from '../limits.js';
 import type { CallName } from '../protocol/store-calls.js';
-import { listenForAbort } from './abort-listener.js';
 import { EnqueueBacklog } from './batching/enqueue-backlog.js';
 import { EnqueueBatching } from './batching/enqueue-batching.js';
 import { MergedCalls } from './batching/merged-calls.js';

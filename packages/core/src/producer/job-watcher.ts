@@ -1,0 +1,137 @@
+import { type JobEnd, type JobId, type JobState, StoreFailedError } from '@holdfast/contract';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
+import type { PayloadCodec } from '../codecs/payload-codec.js';
+import { parseWithTypes } from '../codecs/typed-strings.js';
+import { listenForAbort } from '../foundation/abort-listener.js';
+import { chunksOf } from '../foundation/chunks.js';
+import { startPoll } from '../runtime/start-poll.js';
+import { orAborted } from './end-events.js';
+import type { JobEndWaiter } from './job-end-waiter.js';
+import type { QueueStore } from './queue-options.js';
+
+/** What `Queue.watch` yields. */
+export interface JobUpdate<Result = unknown, Progress = unknown> {
+  /** `missing`: the job is unknown, was deleted or is in another queue. */
+  readonly state: JobState | 'missing';
+  /** What the latest attempt has reported. */
+  readonly progress?: Progress;
+  readonly result?: Result;
+  /** The job completed, but its result could not be stored. */
+  readonly resultLost?: true;
+}
+
+type WatchedStore = Pick<QueueStore, 'job' | 'jobStates' | 'leases'>;
+
+interface Status {
+  readonly state: JobUpdate['state'];
+  readonly progress?: string | undefined;
+}
+
+const UNFINISHED: readonly unknown[] = ['scheduled', 'ready', 'leased'] satisfies JobState[];
+/** With more running jobs than this, listing all leases is cheaper than reading each job. */
+const SINGLE_READS_MAX = 5;
+const ENDED = Symbol('ended');
+
+/** Follows the jobs of one queue. Polls find their progress. Their ends come from `waitForEnd`, which misses none. */
+export class JobWatcher {
+  readonly #store: WatchedStore;
+  readonly #queue: string;
+  readonly #ends: JobEndWaiter;
+  readonly #codec: PayloadCodec;
+  readonly #poll = startPoll((ids) => readStatuses(this.#store, ids));
+
+  constructor(store: WatchedStore, queue: string, ends: JobEndWaiter, codec: PayloadCodec) {
+    this.#store = store;
+    this.#queue = queue;
+    this.#ends = ends;
+    this.#codec = codec;
+  }
+
+  async *watch(id: JobId, signal: AbortSignal | undefined): AsyncGenerator<JobUpdate> {
+    signal?.throwIfAborted();
+    const stop = new AbortController();
+    const stopListening = listenForAbort(signal, () => stop.abort(signal?.reason));
+    const ending = this.#waitForEnd(id, stop.signal);
+    ending.then(
+      () => stop.abort(ENDED),
+      (error) => stop.abort(error),
+    );
+    try {
+      const first = await orAborted(this.#read(id), signal);
+      let { progress } = first;
+      if (UNFINISHED.includes(first.state)) {
+        progress = yield* this.#follow(id, first, stop.signal);
+        // The end is known, so a failure to read the last progress must not hide it.
+        progress = (await this.#read(id).catch(() => undefined))?.progress ?? progress;
+      }
+      yield this.#lastUpdate(await ending, progress);
+    } finally {
+      stopListening();
+      stop.abort(ENDED);
+    }
+  }
+
+  async #read(id: JobId): Promise<Status> {
+    const job = await this.#store.job(id);
+    return job?.queue === this.#queue ? { state: job.state, progress: job.progress } : { state: 'missing' };
+  }
+
+  /** Yields until the job has ended. @returns the last progress */
+  async *#follow(id: JobId, first: Status, signal: AbortSignal): AsyncGenerator<JobUpdate, string | undefined> {
+    let last = first;
+    const isNew = (status: Status | undefined) =>
+      UNFINISHED.includes(status?.state) &&
+      (status?.state !== last.state || (status.state === 'leased' && status.progress !== last.progress));
+    try {
+      for (;;) {
+        yield toUpdate(last);
+        last = { ...last, ...(await this.#poll.next(id, isNew, signal)) };
+      }
+    } catch (error) {
+      if (error !== ENDED) throw error;
+      return last.progress;
+    }
+  }
+
+  async #waitForEnd(id: JobId, signal: AbortSignal): Promise<JobEnd> {
+    for (;;) {
+      try {
+        return await this.#ends.wait(id, signal);
+      } catch (error) {
+        if (!(error instanceof StoreFailedError)) throw error;
+      }
+      // Resolves when the store is available again.
+      await this.#poll.next(id, () => true, signal);
+    }
+  }
+
+  #lastUpdate(end: JobEnd, progress: string | undefined): JobUpdate {
+    if (end.state === 'missing') return { state: 'missing' };
+    const update = toUpdate({ state: end.state, progress });
+    if (end.state !== 'completed') return update;
+    if (end.resultLost) return { ...update, resultLost: true };
+    return end.result === undefined ? update : { ...update, result: this.#codec.decode(end.result) };
+  }
+}
+
+function toUpdate({ state, progress }: Status): JobUpdate {
+  return progress === undefined ? { state } : { state, progress: parseWithTypes(progress) };
+}
+
+/** Reads the progress of running jobs only, because that of the others cannot change. */
+async function readStatuses(store: WatchedStore, ids: readonly JobId[]): Promise<Map<JobId, Status>> {
+  const statuses = new Map<JobId, Status>();
+  for (const chunk of chunksOf(ids, STORE_LIMITS.entriesMax)) {
+    const states = (await store.jobStates?.(chunk)) ?? [];
+    for (const [index, state] of states.entries()) if (state !== 'leased') statuses.set(chunk[index]!, { state });
+  }
+  if (ids.length - statuses.size > SINGLE_READS_MAX) {
+    const leases = (await store.leases?.(STORE_LIMITS.settleItemsMax)) ?? [];
+    for (const { id, progress } of leases) statuses.set(id, { state: 'leased', progress });
+  }
+  for (const id of ids.filter((each) => !statuses.has(each))) {
+    const job = await store.job(id);
+    if (job !== undefined) statuses.set(id, { state: job.state, progress: job.progress });
+  }
+  return statuses;
+}

@@ -1,0 +1,85 @@
+import { InvalidArgumentError } from '@holdfast/contract';
+import { checkKeys } from '@holdfast/contract/rules';
+import { type AnySchemas, checkQueue } from '@holdfast/core';
+import { type RegisterQueueOptions } from '../holdfast-options.js';
+
+/** A type without a schema: the result of `typed()`. */
+export interface Typed<Value> {
+  readonly '~type': Value;
+}
+
+type Description = Typed<unknown> | NonNullable<AnySchemas[string]>;
+
+/** Each field is a Standard Schema or `typed<T>()`. Only the payload's schema is checked at run time. */
+export interface JobDescription {
+  /** Default: `null`. */
+  readonly payload?: Description;
+  readonly result?: Description;
+  readonly progress?: Description;
+}
+
+/** The types of one job name. `input` is what `enqueue` accepts, and `payload` what the schema makes of it. */
+export type JobTypes = Record<'input' | 'payload' | 'result' | 'progress', unknown>;
+
+/** The options of `registerQueue`, together with the types of the queue's jobs. */
+export interface QueueDefinition<Jobs extends Record<string, JobTypes> = Record<string, JobTypes>>
+  extends RegisterQueueOptions {
+  /** Has a key for every job name. */
+  readonly schemas: AnySchemas;
+  /** Exists only for the compiler. */
+  readonly '~jobs': Jobs;
+}
+
+type TypeIn<Job, Field extends keyof JobDescription, Side extends 'input' | 'output', Default> =
+  Job extends Record<Field, Typed<infer Value>>
+    ? Value
+    : Job extends Record<Field, { readonly '~standard': { readonly types?: Record<Side, infer Value> | undefined } }>
+      ? Value
+      : Default;
+
+const TYPED = Object.freeze({});
+
+/** Describes a payload, result or progress in `defineQueue` by its type alone. */
+export function typed<Value>(): Typed<Value> {
+  return TYPED as Typed<Value>;
+}
+
+/**
+ * Describes a queue and its jobs once, for producers, processors and tests.
+ * @param options Further options of `registerQueue`.
+ * @throws InvalidArgumentError
+ * @example
+ * const mail = defineQueue('mail', { send: { payload: typed<{ to: string }>(), result: typed<string>() } });
+ */
+export function defineQueue<Jobs extends Record<string, JobDescription>>(
+  name: string,
+  jobs: Jobs,
+  options: Omit<RegisterQueueOptions, 'name' | 'schemas'> = {},
+): QueueDefinition<{
+  [Name in keyof Jobs]: {
+    input: TypeIn<Jobs[Name], 'payload', 'input', null>;
+    payload: TypeIn<Jobs[Name], 'payload', 'output', null>;
+    result: TypeIn<Jobs[Name], 'result', 'input', unknown>;
+    progress: TypeIn<Jobs[Name], 'progress', 'input', unknown>;
+  };
+}> {
+  checkKeys('jobs', jobs);
+  const schemas = Object.fromEntries(
+    Object.entries(jobs).map(([job, description]) => {
+      if (description === TYPED || '~standard' in Object(description)) {
+        throw new InvalidArgumentError(
+          `jobs.${job}`,
+          `Describe the job "${job}" as { payload: schema }, not by the schema alone.`,
+        );
+      }
+      checkKeys(`jobs.${job}`, description, ['payload', 'result', 'progress']);
+      return [job, description.payload === TYPED ? undefined : description.payload];
+    }),
+  ) as AnySchemas;
+  checkQueue(name, { schemas });
+  return { ...options, name, schemas } as never;
+}
+
+export function isQueueDefinition(value: unknown): value is QueueDefinition {
+  return typeof value === 'object' && value !== null && 'name' in value && 'schemas' in value;
+}

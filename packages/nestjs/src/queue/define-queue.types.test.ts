@@ -1,0 +1,139 @@
+import 'reflect-metadata';
+import { Injectable } from '@nestjs/common';
+import { expect, expectTypeOf, it } from 'vitest';
+import { z } from 'zod';
+import { startApp } from '../../test/start-app.js';
+import {
+  type ContextOf,
+  defineQueue,
+  getQueueToken,
+  HoldfastModule,
+  InjectQueue,
+  type Job,
+  type JobContext,
+  type JobOf,
+  Process,
+  Processor,
+  type QueueOf,
+  typed,
+} from '../index.js';
+import { createJob, createJobContext, HoldfastTesting, HoldfastTestingModule } from '../testing/index.js';
+
+const Mail = defineQueue(
+  'mail',
+  {
+    send: {
+      payload: z.object({ to: z.string(), copies: z.number().default(1) }),
+      result: typed<number>(),
+      progress: z.number(),
+    },
+    purge: { payload: typed<{ id: string }>(), result: typed<string>() },
+    digest: {},
+  },
+  { defaults: { maxAttempts: 2 } },
+);
+const imports = [HoldfastModule.registerQueue(Mail), HoldfastTestingModule];
+
+@Injectable()
+class Mailer {
+  constructor(@InjectQueue(Mail) readonly mail: QueueOf<typeof Mail>) {}
+}
+
+@Processor(Mail, { concurrency: 2 })
+class MailProcessor {
+  @Process(Mail, 'send')
+  async send({ payload }: JobOf<typeof Mail, 'send'>, context: ContextOf<typeof Mail, 'send'>) {
+    context.progress(0.5);
+    return payload.copies;
+  }
+
+  @Process(Mail, 'purge')
+  purge(job: Job<{ id: string }>, _context: JobContext) {
+    return job.payload.id;
+  }
+
+  @Process(Mail, 'digest')
+  digest() {}
+}
+
+/** Only the compiler reads this class. */
+class Mistakes {
+  // @ts-expect-error: the name is misspelt.
+  @Process(Mail, 'sned')
+  name() {}
+
+  // @ts-expect-error: the payload has another type.
+  @Process(Mail, 'send')
+  payload(_job: Job<{ to: number }>) {
+    return 1;
+  }
+
+  // @ts-expect-error: it takes the payload instead of the job, which also has an id.
+  @Process(Mail, 'purge')
+  parameter({ id }: { id: string }) {
+    return id;
+  }
+
+  // @ts-expect-error: the result has another type.
+  @Process(Mail, 'send')
+  async result() {
+    return 'sent';
+  }
+
+  calls(mail: QueueOf<typeof Mail>, context: ContextOf<typeof Mail, 'send'>, testing: HoldfastTesting) {
+    // @ts-expect-error
+    void mail.enqueue('send', { id: '1' });
+    // @ts-expect-error
+    mail.draft('sned', { to: 'ada' });
+    // @ts-expect-error
+    context.progress('half');
+    // @ts-expect-error
+    testing.expectEnqueued(Mail, { name: 'send', payload: { to: 1 } });
+    // @ts-expect-error
+    createJob(Mail, 'purge', { id: 1 });
+  }
+}
+
+expectTypeOf(Mistakes).toBeConstructibleWith();
+
+it('types the producer, the processor and the test helpers', async () => {
+  const { app } = await startApp({ imports, providers: [Mailer, MailProcessor] });
+  const { mail } = app.get(Mailer);
+  const testing = app.get(HoldfastTesting);
+  await expect(mail.enqueue('send', {} as never)).rejects.toMatchObject({ code: 'INVALID_PAYLOAD' });
+  const { id } = await mail.enqueue('send', { to: 'ada' }, { dedupe: { key: 'ada', until: 'deleted' } });
+  expect(testing.expectEnqueued(Mail, { name: 'send' }, { times: 1 })[0]?.payload.to).toBe('ada');
+  expect(testing.enqueued({ queue: Mail })).toHaveLength(1);
+  testing.expectNotEnqueued(Mail, { name: 'purge' });
+  await testing.drain();
+
+  expectTypeOf(await mail.waitFor(id)).toEqualTypeOf<number>();
+  expectTypeOf(await mail.waitFor(String(id))).toBeUnknown();
+  for await (const { progress } of mail.watch(id)) expectTypeOf(progress).toEqualTypeOf<number | undefined>();
+  const job = await app.get(getQueueToken(Mail)).jobByKey('ada');
+  expect(job?.name === 'send' && [job.payload.to, job.result?.toFixed(), job.maxAttempts]).toEqual(['ada', '1', 2]);
+  expect(await mail.jobByKey('grace')).toBeUndefined();
+});
+
+it('builds the arguments of a handler', async () => {
+  const context = createJobContext({ dependencies: { render: { jobId: 'a', state: 'completed', result: 'pdf' } } });
+  const job = createJob(Mail, 'send', { to: 'ada', copies: 3 }, { attempt: 2 });
+  expect(await new MailProcessor().send(job, context)).toBe(3);
+  expect(job).toMatchObject({ queue: 'mail', name: 'send', attempt: 2, maxAttempts: 2 });
+  expect(context.reported.progress).toEqual([0.5]);
+  expect(await context.dependencies()).toMatchObject({ render: { result: 'pdf' } });
+});
+
+it('fails the boot for a handler that does not belong to the definition', async () => {
+  @Processor(Mail)
+  class Misspelt {
+    @Process('sned') send() {}
+  }
+  @Processor(Mail)
+  class Foreign {
+    @Process(defineQueue('print', { digest: {} }), 'digest') digest() {}
+  }
+  await expect(startApp({ imports, providers: [Misspelt] })).rejects.toThrow('"sned", which is not defined');
+  await expect(startApp({ imports, providers: [Foreign] })).rejects.toThrow('another queue, "print"');
+  expect(() => defineQueue('mail', { send: z.string() as never })).toThrow('{ payload: schema }');
+});

@@ -1,0 +1,63 @@
+/** The types that follow from a `QueueDefinition`. */
+import { type Enqueued, type EnqueueOptions, type JobId } from '@holdfast/contract';
+import {
+  type FlowContext,
+  type Job,
+  type JobOptions,
+  type JobUpdate,
+  type Queue,
+  type StoredJob,
+} from '@holdfast/core';
+import { type JobTypes, type QueueDefinition } from './define-queue.js';
+
+export type NameOf<Definition extends QueueDefinition> = Extract<keyof Definition['~jobs'], string>;
+
+export type TypeOf<
+  Definition extends QueueDefinition,
+  Name extends NameOf<Definition>,
+  Field extends keyof JobTypes,
+> = Definition['~jobs'][Name][Field];
+
+/** The job that a handler receives. Without `Name`, a union that narrows by `job.name`. */
+export type JobOf<Definition extends QueueDefinition, Name extends NameOf<Definition> = NameOf<Definition>> = {
+  [Each in Name]: Job<TypeOf<Definition, Each, 'payload'>> & { readonly name: Each };
+}[Name];
+
+/** A handler's context, which accepts only the job's type of progress. */
+export interface ContextOf<Definition extends QueueDefinition, Name extends NameOf<Definition>> extends FlowContext {
+  progress(value: TypeOf<Definition, Name, 'progress'>): void;
+}
+
+type Inputs<Definition extends QueueDefinition> = { [Name in NameOf<Definition>]: TypeOf<Definition, Name, 'input'> };
+
+type StoredJobOf<Definition extends QueueDefinition> = {
+  [Name in NameOf<Definition>]: StoredJob<TypeOf<Definition, Name, 'input'>> & {
+    readonly id: JobId & { readonly '~name'?: Name };
+    readonly name: Name;
+    readonly result?: TypeOf<Definition, Name, 'result'>;
+    readonly progress?: TypeOf<Definition, Name, 'progress'>;
+  };
+}[NameOf<Definition>];
+
+/**
+ * The injected `Queue` of a definition, with typed results and progress. An id that it returns remembers the job's name
+ * for the compiler. Any other string stands for a job of any name.
+ */
+export interface QueueOf<Definition extends QueueDefinition, Transaction = never>
+  extends Queue<Inputs<Definition>, Transaction> {
+  enqueue<Name extends NameOf<Definition>>(
+    name: Name,
+    payload: Inputs<Definition>[Name],
+    options?: JobOptions & EnqueueOptions<Transaction>,
+  ): Promise<Enqueued & { readonly id: JobId & { readonly '~name'?: Name } }>;
+  job(id: JobId): Promise<StoredJobOf<Definition> | undefined>;
+  jobByKey(key: string): Promise<StoredJobOf<Definition> | undefined>;
+  waitFor<Name extends NameOf<Definition>>(
+    id: JobId & { readonly '~name'?: Name },
+    options?: { readonly signal?: AbortSignal },
+  ): Promise<TypeOf<Definition, Name, 'result'>>;
+  watch<Name extends NameOf<Definition>>(
+    id: JobId & { readonly '~name'?: Name },
+    options?: { readonly signal?: AbortSignal },
+  ): AsyncIterable<JobUpdate<TypeOf<Definition, Name, 'result'>, TypeOf<Definition, Name, 'progress'>>>;
+}

@@ -1,0 +1,54 @@
+import { randomUUID } from 'node:crypto';
+import { type DependencyOutcome, type FlowCounts } from '@holdfast/contract';
+import { DEFAULT_MAX_ATTEMPTS, DEFAULT_PRIORITY } from '@holdfast/contract/rules';
+import { type FlowContext, type Job, type JobContext } from '@holdfast/core';
+import { flowMethods } from '@holdfast/core/internal';
+import { type QueueDefinition } from '../queue/define-queue.js';
+import { type JobOf, type NameOf, type TypeOf } from '../queue/defined-types.js';
+
+type JobFields = Partial<Omit<Job, 'queue' | 'name' | 'payload'>>;
+
+/** Builds the first attempt of a job, for calling a handler directly. No codec or schema is applied to the payload. */
+export function createJob<Payload>(queue: string, name: string, payload: Payload, fields?: JobFields): Job<Payload>;
+export function createJob<Definition extends QueueDefinition, Name extends NameOf<Definition>>(
+  queue: Definition,
+  name: Name,
+  payload: TypeOf<Definition, Name, 'payload'>,
+  fields?: JobFields,
+): JobOf<Definition, Name>;
+export function createJob(queue: string | QueueDefinition, name: string, payload: unknown, fields?: JobFields): Job {
+  const { queueName, defaults = {} } =
+    typeof queue === 'string' ? { queueName: queue } : { queueName: queue.name, ...queue };
+  const { priority = DEFAULT_PRIORITY, maxAttempts = DEFAULT_MAX_ATTEMPTS } = defaults;
+  const attempt = { id: randomUUID(), attempt: 1, enqueuedAtMs: Date.now() };
+  return { ...attempt, queue: queueName, name, payload, priority, maxAttempts, ...fields };
+}
+
+interface ContextFields extends Partial<JobContext> {
+  /** What `dependencies` and `eachDependency` return. */
+  readonly dependencies?: Readonly<Record<string, DependencyOutcome>>;
+  /** What `batch` returns. */
+  readonly batch?: FlowCounts;
+}
+
+/** Builds a context for calling a handler directly. `reported` collects the handler's progress and log lines. */
+export function createJobContext({ dependencies = {}, batch, ...fields }: ContextFields = {}): FlowContext & {
+  readonly reported: { readonly progress: readonly unknown[]; readonly lines: readonly string[] };
+} {
+  const reported = { progress: [] as unknown[], lines: [] as string[] };
+  return {
+    reported,
+    signal: new AbortController().signal,
+    token: '1',
+    attempt: 1,
+    worker: 'test',
+    extend: async () => {},
+    progress: (value) => void reported.progress.push(value),
+    log: (line) => void reported.lines.push(line),
+    ...flowMethods({
+      dependencyPage: async () => ({ outcomes: Object.entries(dependencies), more: false }),
+      batchCounts: async () => batch,
+    }),
+    ...fields,
+  };
+}
