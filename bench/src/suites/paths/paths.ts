@@ -57,4 +57,11 @@ export const PATHS: readonly Path[] = [
     rate: { benchCase: logDrain, peer: 'holdfast-history' },
     baseline: { benchCase: logDrain, peer: 'holdfast' },
   },
+  {
+    name: 'watchers',
+    title: 'Log, drain beside 1,000 watchers',
+    baselineTitle: 'no watchers',
+    rate: { benchCase: logDrain, peer: 'holdfast-watched' },
+    baseline: { benchCase: logDrain, peer: 'holdfast' },
+  },
 ];

@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import { StoreClosedError, StoreFailedError } from '@holdfast/contract';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { expect, it, vi } from 'vitest';
@@ -51,6 +52,7 @@ it('yields once for a job that has ended, is unknown or is in another queue', as
 it('shares its reads between all watchers, and stops with the signal or the store', async () => {
   const { store, queue, claim, watch } = setUp();
   const stop = new AbortController();
+  setMaxListeners(100, stop.signal);
   const jobs = await queue.enqueueMany(Array(50).fill({ name: 'send', payload: null }));
   const [last, ...others] = jobs.map(({ id }, index) => watch(id, index > 0 ? { signal: stop.signal } : {}));
   await Promise.all([last, ...others].map((next) => next()));

@@ -1,7 +1,7 @@
 import { addMethodMetadata } from '../processor/decorated-methods.js';
 import { ANY_JOB, DEFINITION_METADATA, PROCESS_METADATA } from '../processor/processor-metadata.js';
 import { isQueueDefinition, type QueueDefinition } from '../queue/define-queue.js';
-import { type ContextOf, type JobOf, type NameOf, type TypeOf } from '../queue/defined-types.js';
+import { type JobOf, type NameOf, type ProgressContext, type TypeOf } from '../queue/defined-types.js';
 
 /** A `Job` also fits a payload type such as `{ id: string }`, so the parameter must mention `payload`. */
 type TakesJob<Method> = Method extends (first: infer First, ...rest: never[]) => unknown
@@ -19,7 +19,7 @@ export function Process<Definition extends QueueDefinition, Name extends NameOf<
 ): <
   Method extends (
     job: JobOf<Definition, Name>,
-    context: ContextOf<Definition, Name>,
+    context: ProgressContext<TypeOf<Definition, Name, 'progress'>>,
   ) => TypeOf<Definition, Name, 'result'> | Promise<TypeOf<Definition, Name, 'result'>>,
 >(
   target: object,

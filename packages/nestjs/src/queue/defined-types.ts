@@ -24,8 +24,12 @@ export type JobOf<Definition extends QueueDefinition, Name extends NameOf<Defini
 }[Name];
 
 /** A handler's context, which accepts only the job's type of progress. */
-export interface ContextOf<Definition extends QueueDefinition, Name extends NameOf<Definition>> extends FlowContext {
-  progress(value: TypeOf<Definition, Name, 'progress'>): void;
+export type ContextOf<Definition extends QueueDefinition, Name extends NameOf<Definition>> = ProgressContext<
+  TypeOf<Definition, Name, 'progress'>
+>;
+
+export interface ProgressContext<Progress> extends FlowContext {
+  progress(value: Progress): void;
 }
 
 type Inputs<Definition extends QueueDefinition> = { [Name in NameOf<Definition>]: TypeOf<Definition, Name, 'input'> };

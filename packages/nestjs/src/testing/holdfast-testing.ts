@@ -73,11 +73,11 @@ export class HoldfastTesting implements OnApplicationBootstrap {
   }
 
   /** The jobs that the application's queues, flows and schedules have enqueued, in order, optionally filtered. */
+  enqueued(expected?: ExpectedJob): EnqueuedJob[];
   enqueued<Definition extends QueueDefinition, Name extends NameOf<Definition>>(
     queue: Definition,
     expected?: ExpectedOf<Definition, Name>,
   ): EnqueuedOf<Definition, Name>[];
-  enqueued(expected?: ExpectedJob): EnqueuedJob[];
   enqueued(...args: Arguments): EnqueuedJob[] {
     const [expected] = patternOf(args);
     return this.#overrides.enqueued.all(expected);
@@ -87,23 +87,23 @@ export class HoldfastTesting implements OnApplicationBootstrap {
    * Asserts that at least one matching job was enqueued, or exactly `times`, and returns the matches.
    * @throws AssertionError that lists all enqueued jobs
    */
+  expectEnqueued(expected: ExpectedJob, options?: Times): EnqueuedJob[];
   expectEnqueued<Definition extends QueueDefinition, Name extends NameOf<Definition>>(
     queue: Definition,
     expected?: ExpectedOf<Definition, Name>,
     options?: Times,
   ): EnqueuedOf<Definition, Name>[];
-  expectEnqueued(expected: ExpectedJob, options?: Times): EnqueuedJob[];
   expectEnqueued(...args: Arguments): EnqueuedJob[] {
     const [expected = {}, { times } = {}] = patternOf(args);
     return this.#overrides.enqueued.expect(expected, times);
   }
 
   /** Asserts that no matching job was enqueued. @throws AssertionError that lists all enqueued jobs */
+  expectNotEnqueued(expected?: ExpectedJob): void;
   expectNotEnqueued<Definition extends QueueDefinition, Name extends NameOf<Definition>>(
     queue: Definition,
     expected?: ExpectedOf<Definition, Name>,
   ): void;
-  expectNotEnqueued(expected?: ExpectedJob): void;
   expectNotEnqueued(...args: Arguments): void {
     const [expected = {}] = patternOf(args);
     this.#overrides.enqueued.expect(expected, 0);

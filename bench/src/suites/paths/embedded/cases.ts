@@ -4,7 +4,7 @@ import { makeOrder } from '../../../load/order.js';
 import type { Peer } from '../../../load/peer.js';
 import { timed } from '../../../runner/rounds.js';
 
-export type PeerName = 'holdfast' | 'holdfast-history' | 'sqlite';
+export type PeerName = 'holdfast' | 'holdfast-history' | 'holdfast-watched' | 'sqlite';
 
 export interface BenchCase {
   readonly name: string;
