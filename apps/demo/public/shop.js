@@ -63,9 +63,13 @@ function showImportProgress(id) {
     const { state, counts } = JSON.parse(data);
     if (state !== 'running') importUpdates?.close();
     element('import-progress').hidden = false;
-    Object.assign(element('import-bar'), { max: counts.total, value: counts.completed + counts.dead + counts.cancelled });
+    Object.assign(element('import-bar'), {
+      max: counts.total,
+      value: counts.completed + counts.dead + counts.cancelled,
+    });
     const verb = state === 'running' ? 'Importing' : 'Finished';
-    element('import-counts').textContent = `${verb}: ${counts.completed} of ${counts.total} rows, ${counts.dead} failed`;
+    element('import-counts').textContent =
+      `${verb}: ${counts.completed} of ${counts.total} rows, ${counts.dead} failed`;
   });
 }
 

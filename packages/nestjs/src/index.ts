@@ -181,8 +181,8 @@ export type {
   UnhandledName,
 } from './processor/processor-metadata.js';
 export { WorkerHost } from './processor/worker-host.js';
-export { defineQueue, type QueueDefinition, typed } from './queue/define-queue.js';
-export type { ContextOf, JobOf, QueueOf } from './queue/defined-types.js';
+export { defineQueue, type QueueDefinition, type Typed, typed } from './queue/define-queue.js';
+export type { ContextOf, JobOf, NameOf, ProgressContext, QueueOf, StoredJobOf, TypeOf } from './queue/defined-types.js';
 export { type ClassSchemaOptions, classSchema } from './schema/class-schema.js';
 export { HoldfastMetrics, type MetricsOptions, type MetricsRegistry } from './telemetry/holdfast-metrics.js';
 export { HoldfastWorkers } from './worker/holdfast-workers.js';

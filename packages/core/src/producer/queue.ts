@@ -176,7 +176,8 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
 
   /**
    * Yields a job's current state and progress, then their changes, and ends after the job does. It can skip
-   * intermediate values, but not the end, and continues through retries, takeovers and outages of the store.
+   * intermediate values, but not the end, and continues through retries, takeovers and outages of the store. To stop
+   * while it waits for a change, abort the signal.
    * @throws StoreClosedError, the signal's reason, the codec's error for the result, or StoreFailedError at the start
    */
   async *watch(id: JobId, options: { readonly signal?: AbortSignal } = {}): AsyncIterable<JobUpdate> {

@@ -34,7 +34,8 @@ export interface ProgressContext<Progress> extends FlowContext {
 
 type Inputs<Definition extends QueueDefinition> = { [Name in NameOf<Definition>]: TypeOf<Definition, Name, 'input'> };
 
-type StoredJobOf<Definition extends QueueDefinition> = {
+/** A stored job, as a union that narrows by `name`. */
+export type StoredJobOf<Definition extends QueueDefinition> = {
   [Name in NameOf<Definition>]: StoredJob<TypeOf<Definition, Name, 'input'>> & {
     readonly id: JobId & { readonly '~name'?: Name };
     readonly name: Name;

@@ -1,4 +1,5 @@
 import type { Enqueued, JobState } from '@holdfast/contract';
+import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
 import type {
   ExportedJob,
   JobCounts,
@@ -73,7 +74,9 @@ export class StoreExport implements StoreContents {
       const rows = await this.#rows.windows(after, BATCH_KEYS);
       const last = rows.at(-1);
       if (last === undefined) return;
-      yield rows.map(({ queue, key, number, until_ms }) => ({
+      // Retention can leave the row of a key that ended with its job.
+      const open = rows.filter(({ until_ms }) => until_ms < UNTIL_DELETED_MS);
+      yield open.map(({ queue, key, number, until_ms }) => ({
         queue,
         key,
         number: Math.abs(number),

@@ -60,7 +60,7 @@ export const actionLabels: Readonly<Record<ActionKind, ActionLabels>> = {
     doing: 'Moving',
     done: 'moved to another queue',
     can: 'be moved',
-    description: 'Scheduled and ready jobs move to another queue and keep their order. Their dedupe keys are released.',
+    description: 'Scheduled and ready jobs move to another queue and keep their order. Dedupe keys do not apply there.',
   },
   reprioritise: {
     verb: 'Change priority',
@@ -107,7 +107,7 @@ export const actionText = {
       'The job will not run again. If it is running, its handler is signalled to stop, and its result is discarded.',
     remove: 'The job is permanently deleted, with its payload and history.',
     reprioritise: 'Jobs with a lower number run first.',
-    transfer: 'The job keeps its priority and age in the new queue. Its dedupe key is released.',
+    transfer: 'The job keeps its priority and age in the new queue. Its dedupe key does not apply there.',
   } satisfies Record<JobActionKind, string>,
   jobDone: (action: JobActionKind) => `1 job ${actionLabels[action].done}`,
   busy: 'Working…',

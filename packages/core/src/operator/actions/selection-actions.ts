@@ -80,12 +80,13 @@ export class SelectionActions {
 /** A search of unredacted data may name a secret, and viewers can read the audit trail. */
 function withoutSearchTerms(selection: Selected): Selected {
   if ('ids' in selection) return selection;
-  const { text, errorText, payload } = selection.filter;
+  const { text, errorText, payload, key } = selection.filter;
   return {
     filter: {
       ...selection.filter,
       ...(text !== undefined && { text: REDACTED }),
       ...(errorText !== undefined && { errorText: REDACTED }),
+      ...(key !== undefined && { key: REDACTED }),
       ...(payload !== undefined && { payload: { ...payload, value: REDACTED } }),
     },
   };

@@ -79,10 +79,11 @@ export class LogJobs implements StoreContents {
   }
 
   async *keys(): AsyncGenerator<MovedKey[]> {
-    for (const windows of this.#table.keys.in(Number.POSITIVE_INFINITY, this.#nowMs, SCAN_BATCH)) {
-      // Jobs that are still in the table carry their own keys.
-      const forgotten = windows.filter(({ id }) => this.#table.ids.find(id) === NONE);
-      if (forgotten.length > 0) yield forgotten.map(({ id, ...window }) => ({ ...window, number: id }));
+    const { ids, keys } = this.#table;
+    for (const windows of keys.in(Number.POSITIVE_INFINITY, this.#nowMs, SCAN_BATCH)) {
+      // A job that holds its key is exported with it.
+      const detached = windows.filter(({ id }) => ids.find(id) === NONE || !keys.takes(ids.find(id)));
+      if (detached.length > 0) yield detached.map(({ id, ...window }) => ({ ...window, number: id }));
     }
   }
 

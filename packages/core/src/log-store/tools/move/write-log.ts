@@ -1,5 +1,4 @@
 import type {
-  ExportedJob,
   MovedEntry,
   MovedKey,
   MovedQueue,
@@ -42,17 +41,14 @@ export async function writeLog(contents: StoreContents, sink: RecordSink): Promi
   for (const queue of await contents.queues()) writeQueue(queue, sink);
   // This table holds no jobs. It is used only to encode shapes.
   const { shapes } = newJobTable(DEFAULT_RETENTION);
-  const windows: MovedKey[] = [];
   for await (const jobs of contents.jobs()) {
     for (const job of jobs) {
       const move = jobMove(job, shapes);
       sink.enable(featuresOfJob(readEnqueue(bodyOf(move.enqueue))));
       encodeMove(sink.reserve(RECORD.move, moveBodyBytes(move), 0), move);
-      windows.push(...windowOf(job));
     }
     sink.endFrame();
   }
-  writeKeys(windows, sink);
   const tag = storeTag(Buffer.from(contents.identity.storeId, 'hex'));
   await writeRemembered(contents, tag, sink);
   sink.endFrame();
@@ -75,14 +71,6 @@ function writeEntry({ namespace, key, value, dueAtMs, jobIds }: MovedEntry, tag:
   const numbers = jobIds.map((id) => parseId(tag, id) ?? 0);
   const fields = { namespace, key, value, dueAtMs, version: ENTRY_VERSION, jobIds: numbers };
   encodeEntry(sink.reserve(RECORD.entry, entryBodyBytes(fields, numbers.length), 0), fields);
-}
-
-/**
- * Windows are written again after all jobs, because replaying a newer unfinished job with the same key ends the window.
- */
-function windowOf({ state, queue, number, dedupe }: ExportedJob): MovedKey[] {
-  if (state !== 'completed' || dedupe?.takenUntilMs === undefined) return [];
-  return [{ queue, key: dedupe.key, number, untilMs: dedupe.takenUntilMs }];
 }
 
 function writeKeys(keys: readonly MovedKey[], sink: RecordSink): void {

@@ -132,7 +132,8 @@ export class GapAnalyzer {
     let jobs = 0;
     for (let slot = 0; slot < columns.slotsEnd; slot++) {
       const state = columns.state[slot];
-      if ((state === STATE.ready || state === STATE.scheduled) && keys.takes(slot)) jobs++;
+      if ((state === STATE.ready || state === STATE.scheduled) && keys.takes(slot) && !keys.lastsUntilDeleted(slot))
+        jobs++;
     }
     return jobs;
   }
