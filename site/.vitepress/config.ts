@@ -107,6 +107,7 @@ export default defineConfig({
             { text: 'Alerts', link: '/docs/operations/alerts' },
             { text: 'Backup and restore', link: '/docs/operations/backup' },
             { text: 'Moving to another store', link: '/docs/operations/moving-stores' },
+            { text: 'Importing from BullMQ', link: '/docs/operations/importing-from-bullmq' },
             { text: 'Export and import', link: '/docs/operations/export-import' },
             { text: 'Troubleshooting', link: '/docs/operations/troubleshooting' },
           ],

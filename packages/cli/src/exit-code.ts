@@ -2,7 +2,7 @@
 export const EXIT = {
   /** The log is valid, or the command succeeded without losing data. */
   ok: 0,
-  /** The log is damaged, or data was lost. */
+  /** The log is damaged, data was lost, or an import left jobs behind. */
   damaged: 1,
   /** The command line is invalid. */
   usage: 2,

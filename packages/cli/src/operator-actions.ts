@@ -4,10 +4,14 @@ import { type ActingPerson, actingPerson, Operator } from '@holdfast/core/intern
 import type { CommandContext } from './command-context.js';
 
 /** The operator actions on a store. Each is recorded in the audit trail. */
-export function actionsOn(store: JobStore, { err, now }: CommandContext): Operator['actions'] {
+export function actionsOn(store: JobStore, context: CommandContext): Operator['actions'] {
+  return operatorOn(store, context).actions;
+}
+
+export function operatorOn(store: JobStore, { err, now }: CommandContext): Operator {
   const clock = { now, monotonicMs: () => performance.now() };
   // The application that owns the store may be of an older release than this command.
-  return new Operator({ store, clock, keepLogFormat: true, warn: (message) => err.line(message, 'warning') }).actions;
+  return new Operator({ store, clock, keepLogFormat: true, warn: (message) => err.line(message, 'warning') });
 }
 
 /**

@@ -17,6 +17,10 @@ it.for([
   ['move', 'redis://:secret@db', 'data'],
   ['move', 'postgres:/app:secret@db/app', 'mysql://app@127.0.0.1:1/'],
   ['move', 'mysql://app@127.0.0.1:1/', 'postgres//app:secret@db/app'],
+  ['import-bullmq', 'data', 'redis:/:secret@db'],
+  ['import-bullmq', 'data', 'redis://app:1/secret@db'],
+  ['import-bullmq', 'data', 'redis://:secret%@db'],
+  ['import-bullmq', 'redis://:secret@db', 'data'],
   ['dashboard', 'redis://:secret@db'],
   ['dashboard', 'postgres:/app:secret@db/app'],
 ])('never prints the password in the invalid command line %s', async (words) => {

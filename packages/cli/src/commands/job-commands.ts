@@ -26,6 +26,7 @@ export const JOB_COMMANDS = [
   defineEnqueue,
   defineExport,
   defineImport,
+  defineImportBullmq,
 ];
 
 function defineStats(program: Command, runner: Runner): void {
@@ -183,6 +184,24 @@ function defineImport(program: Command, runner: Runner): void {
         (input, opened, context) => importFile(input, source, opened, context),
         { name: 'import', store, file, ...options },
       );
+    });
+}
+
+function defineImportBullmq(program: Command, runner: Runner): void {
+  storeCommand(program, 'import-bullmq')
+    .summary('Copies jobs from BullMQ')
+    .description(`Copies waiting, delayed and failed jobs, and never changes Redis. Stop the BullMQ workers first.
+      Jobs that were imported before are skipped. ${WRITES} Failed jobs need a queue without workers.`)
+    .argument('<redis-url>', 'a URL such as redis://localhost:6379/0')
+    .option('--prefix <prefix>', "BullMQ's key prefix", 'bull')
+    .option('--queue <name>', 'imports only this queue; can be repeated', (name, names: string[] = []) => [
+      ...names,
+      name,
+    ])
+    .option('--dry-run', 'only reports what would be imported', false)
+    .action(async (store, url, options) => {
+      const { importBullmq } = await import('../bullmq/import-bullmq.js');
+      await runner.run(importBullmq, { name: 'import-bullmq', store, url, ...options });
     });
 }
 

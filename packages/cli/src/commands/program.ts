@@ -23,8 +23,9 @@ Examples:
 
 const EXIT_CODES = `
 Exit codes:
-  0 success, 1 log damaged or data lost, 2 usage error, 3 read or write error,
-  4 unknown log format, 5 rejected without changes, 70 internal error`;
+  0 success, 1 log damaged, data lost or jobs left behind, 2 usage error,
+  3 read or write error, 4 unknown log format, 5 rejected without changes,
+  70 internal error`;
 
 const HELP_FORMAT: HelpConfiguration = {
   minWidthToWrap: 30,

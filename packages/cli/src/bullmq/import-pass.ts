@@ -1,0 +1,107 @@
+import type { JobStore } from '@holdfast/contract';
+import { isInternalQueue, STORE_LIMITS } from '@holdfast/contract/rules';
+import type { CommandContext } from '../command-context.js';
+import { actionsOn, commandUser } from '../operator-actions.js';
+import { type ConvertedJob, convertJob, digestOf, headersOf, isFromScheduler } from './convert-job.js';
+import { failedJobsProblem } from './failed-jobs.js';
+import { ImportJournal, keyHeldText } from './import-journal.js';
+import { type BullmqReport, emptyReport, type QueueReport } from './import-report.js';
+import { scheduledDecorator } from './scheduled-decorator.js';
+import { type SourceJob, type SourceQueue, type SourceState, UNFINISHED } from './source-queue.js';
+
+export const IMPORT_REASON = 'Imported from BullMQ';
+const LISTED_PER_QUEUE = 1000;
+const NO_JOBS = { ready: 0, scheduled: 0, dead: 0, importedBefore: 0, leftBehind: 0, fromSchedulers: 0 };
+
+/** Reads and validates every job once, and stores it unless this is a dry run. */
+export class ImportPass {
+  readonly report: BullmqReport;
+  readonly #store: JobStore;
+  readonly #context: CommandContext;
+  #read = 0;
+  #total = 0;
+
+  constructor(store: JobStore, context: CommandContext, { dryRun }: { readonly dryRun: boolean }) {
+    this.#store = store;
+    this.#context = context;
+    this.report = emptyReport(dryRun);
+  }
+
+  async run(sources: readonly SourceQueue[]): Promise<BullmqReport> {
+    for (const source of sources) this.#total += await source.count();
+    for (const source of sources) await this.#importQueue(source);
+    return this.report;
+  }
+
+  async #importQueue(source: SourceQueue): Promise<void> {
+    const queue = source.name;
+    const writes = !this.report.dryRun;
+    const by = commandUser(this.#context, IMPORT_REASON);
+    const row = { queue, ...NO_JOBS, completed: await source.count(['completed']), paused: false };
+    this.report.queues.push(row);
+    const journal = new ImportJournal(this.#store, source, { actor: by.actor, reason: IMPORT_REASON });
+    await journal.load(writes);
+
+    // Failed jobs cannot be claimed after the pause, and the others must not be ready before it.
+    await this.#importState(source, 'failed', journal, row);
+    if (!journal.pauseImported) {
+      const isValid = !isInternalQueue(queue) && Buffer.byteLength(queue) <= STORE_LIMITS.queueNameBytesMax;
+      row.paused = isValid && (await source.isPaused());
+      if (writes && row.paused)
+        await actionsOn(this.#store, this.#context).queue.pause({ queue, allowNewQueue: true }, by);
+      if (writes) await journal.markPauseImported();
+    }
+    for (const state of UNFINISHED) await this.#importState(source, state, journal, row);
+    for (const [key, fields] of await source.schedulers()) {
+      this.report.schedulers.push({ queue, key, decorator: scheduledDecorator(key, fields) });
+    }
+  }
+
+  async #importState(source: SourceQueue, state: SourceState, journal: ImportJournal, row: QueueReport): Promise<void> {
+    const failed = state === 'failed';
+    const waiting = state === 'delayed' ? 'scheduled' : 'ready';
+    for await (const jobs of source.batches(state)) {
+      let batch = jobs.flatMap((job) => this.#convert(job, journal, row) ?? []);
+      const leaveOut = (problems: readonly (string | undefined)[]) => {
+        for (const [index, problem] of problems.entries()) if (problem) this.#leave(batch[index]!.source, problem, row);
+        batch = batch.filter((_, index) => !problems[index]);
+      };
+      leaveOut(await Promise.all(batch.map((job) => this.#keyProblem(job))));
+      if (failed && batch.length > 0) {
+        const problem = await failedJobsProblem(this.#store, row.queue);
+        leaveOut(batch.map(() => problem));
+      }
+      if (!this.report.dryRun && batch.length > 0) leaveOut(await journal.store(batch, failed));
+      row[failed ? 'dead' : waiting] += batch.length;
+      this.report.imported += batch.length;
+    }
+  }
+
+  /** @returns `undefined` after counting a job that is not to be stored */
+  #convert(source: SourceJob, journal: ImportJournal, row: QueueReport): ConvertedJob | undefined {
+    const doing = this.report.dryRun ? 'Checking' : 'Importing';
+    this.#context.progress.reportJobs(doing, ++this.#read, Math.max(this.#read, this.#total));
+    const digest = digestOf(headersOf(source));
+    if (journal.digests.has(digest)) row.importedBefore++;
+    else if (source.state !== 'failed' && isFromScheduler(source)) row.fromSchedulers++;
+    else {
+      const job = convertJob(row.queue, source);
+      if (typeof job !== 'string') {
+        journal.digests.add(digest);
+        return { source, digest, job };
+      }
+      this.#leave(source, job, row);
+    }
+    return undefined;
+  }
+
+  async #keyProblem({ job }: ConvertedJob): Promise<string | undefined> {
+    const holder = job.dedupe && (await this.#store.keyHolder!(job.queue, job.dedupe.key));
+    return holder && keyHeldText(holder);
+  }
+
+  #leave({ id, state }: SourceJob, reason: string, row: QueueReport): void {
+    this.report.leftBehind++;
+    if (++row.leftBehind <= LISTED_PER_QUEUE) this.report.problems.push({ queue: row.queue, id, state, reason });
+  }
+}

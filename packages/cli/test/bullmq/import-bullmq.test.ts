@@ -1,0 +1,215 @@
+import type { JobStore } from '@holdfast/contract';
+import { defaultCodec, openLogStore, Queue, Worker } from '@holdfast/core';
+import { Operator } from '@holdfast/core/internal/operator';
+import * as bullmq6 from 'bullmq';
+import * as bullmq5 from 'bullmq5';
+import { describe, expect, it, onTestFinished, type TestContext } from 'vitest';
+import { ImportPass } from '../../src/bullmq/import-pass.js';
+import { RedisConnection } from '../../src/bullmq/redis-connection.js';
+import { findQueues } from '../../src/bullmq/source-queue.js';
+import { codeOf, start } from '../harness/child.js';
+import { holdfast, scratchDirectory, stateOf, until } from '../harness/cli.js';
+import { using } from '../harness/using-store.js';
+import { DATABASES, type DatabaseKind, viewOf } from '../move/move-harness.js';
+import { startRedis } from './redis-server.js';
+
+const BY = { actor: 'test' };
+const CLAIM = { queues: ['mail'], limit: 1000, leaseMs: 60_000, worker: 'test' };
+const jobsOf = async (store: JobStore) =>
+  [...(await viewOf(store)).jobs.values()].filter((job) => job.queue === 'mail');
+const countsOf = async (store: JobStore) => (await store.queues(['mail']))[0]?.counts;
+const numbered = (length: number) =>
+  Array.from({ length }, (_, n) => ({ name: 'send', data: { n }, opts: n % 10 ? {} : { jobId: `c${n}` } }));
+
+/** Opens a store as an application does. `target` names it on the command line. */
+async function openStore(context: TestContext, database?: DatabaseKind) {
+  const schema = database?.schemaFor(context);
+  const directory = scratchDirectory();
+  const store = await (schema?.open() ?? openLogStore({ directory, shared: true }));
+  onTestFinished(() => store.close());
+  const target: [string, ...string[]] = schema ? [schema.url, '--schema', schema.name] : [directory];
+  return { store, target };
+}
+
+describe.for([
+  [5, bullmq5],
+  [6, bullmq6],
+])('BullMQ %i', ([, bullmq]) => {
+  it('imports every state into a closed log, in running order', async (context) => {
+    const { queue, client, take, addFailed, importInto } = await startRedis(context, bullmq);
+    const directory = scratchDirectory();
+    await (await openLogStore({ directory })).close();
+    await addFailed('failed', { jobId: 'order-1', priority: 3 });
+    await addFailed('retrying', { attempts: 5, backoff: { type: 'exponential', delay: 7_200_000 }, timestamp: 1000 });
+    await queue.add('completed', {});
+    await (await take()).moveToCompleted(null, 'token', false);
+    await queue.add('active', {}, { priority: 9 });
+    const active = await take();
+    await queue.add('low', {}, { priority: 7 });
+    await (await queue.add('high', {}, { priority: 8 })).changePriority({ priority: 2 });
+    await queue.add('first', { at: new Date(0) });
+    await queue.add('', undefined);
+    await queue.add('lifo', {}, { lifo: true });
+    await queue.pause();
+
+    const before = stateOf(directory);
+    expect(await importInto(directory)).toMatchObject({ code: 5, err: expect.stringContaining('Stop the BullMQ') });
+    await client.del(`bull:mail:${active.id}:lock`);
+    const report = { code: 0, err: '', queues: [{ ready: 6, scheduled: 1, dead: 1, completed: 1, paused: true }] };
+    expect(await importInto(directory, '--dry-run')).toMatchObject(report);
+    expect(stateOf(directory)).toEqual(before);
+    expect(await importInto(directory)).toMatchObject(report);
+
+    await using(openLogStore({ directory }), async (store) => {
+      const jobs = Object.fromEntries((await jobsOf(store)).map((job) => [job.name, job]));
+      expect(jobs.failed).toMatchObject({ state: 'dead', priority: 3, headers: { 'bullmq-id': 'order-1' } });
+      expect(jobs.failed.lastError).toEqual({ class: 'TypeError', message: 'no such user' });
+      expect(await store.keyHolder('mail', 'order-1')).toBe(jobs.failed.id);
+      const [, score] = await client.zrange('bull:mail:delayed', 0, 0, 'WITHSCORES');
+      expect(jobs.retrying).toMatchObject({ maxAttempts: 4, runAtMs: Math.floor(score / 4096) });
+      expect(defaultCodec.decode(jobs.first.payload)).toEqual({ at: '1970-01-01T00:00:00.000Z' });
+      const { activity } = new Operator({ store, warn: () => {} });
+      expect(JSON.stringify(await activity.list(10, undefined))).toMatch(/"act":"import".*"done":8/);
+      expect(await store.resume('mail', BY)).toBe(true);
+    });
+    expect(await importInto(directory)).toMatchObject({ imported: 0, queues: [{ importedBefore: 8 }] });
+    const claimed = await using(openLogStore({ directory }), (store) => store.claim(CLAIM));
+    expect(claimed.map(({ name }) => name)).toEqual(['active', 'lifo', 'first', 'default', 'high', 'low']);
+  });
+
+  it('lists what it leaves behind, and prints schedules that work', async (context) => {
+    const { queue, flows, client, take, url } = await startRedis(context, bullmq);
+    const { store, target } = await openStore(context);
+    const flow = { name: 'parent', queueName: 'mail', children: [{ name: 'child', queueName: 'mail' }] };
+    await flows.add(flow);
+    await (await take()).moveToCompleted(1, 'token', false);
+    await flows.add(flow);
+    await queue.add('large', 'x'.repeat(2 ** 20), { jobId: '\u001b[2J' });
+    await queue.add('n'.repeat(101), {});
+    await client.hset(`bull:mail:${(await queue.add('broken', {})).id}`, 'data', '{');
+    await client.hset(`bull:mail:${(await queue.add('escaped', {})).id}`, 'data', '["4\\u0032","\\\\u0032"]');
+    await queue.upsertJobScheduler('id', { pattern: '0 3 * * *', tz: 'Asia/Tokyo' }, { opts: { attempts: 3 } });
+    await queue.upsertJobScheduler('poll', { every: 60_000, offset: 5000, limit: 4 }, { data: { a: 1 } });
+
+    const { code, out } = await holdfast(['import-bullmq', ...target, url]);
+    expect(code).toBe(1);
+    expect(out).toContain('Left 6 jobs behind');
+    expect(out.match(/belongs to a flow/g)).toHaveLength(3);
+    expect(out).toContain('\\u001b[2J (wait): its data has 1,048,578 bytes');
+    expect(out).toContain("cron: '0 3 * * *', zone: 'Asia/Tokyo'");
+    expect(out).toContain('everyMs: 60000, offsetMs: 5000, runsMax: 4, payload: { a: 1 }');
+    expect(out).not.toContain('mail:repeat');
+    expect((await jobsOf(store)).map(({ payload }) => defaultCodec.decode(payload))).toEqual([['42', '\\u0032']]);
+    for (const [, settings] of out.matchAll(/@Scheduled(.*)/g)) {
+      const { key, ...options } = new Function(`return ${settings}`)();
+      await new Queue('mail', { store }).schedule(key, options);
+    }
+  });
+});
+
+it('tells a reused id from the job that had it before', async (context) => {
+  const { queue, importInto } = await startRedis(context);
+  const { store, target } = await openStore(context);
+  await queue.addBulk(numbered(2));
+  await importInto(...target);
+  await queue.obliterate();
+  await queue.addBulk(numbered(2));
+  expect(await importInto(...target)).toMatchObject({ code: 1, imported: 1, problems: [{ id: 'c0' }] });
+  await store.remove({ all: { queue: 'mail', state: 'ready' } }, BY);
+  expect(await importInto(...target)).toMatchObject({ code: 0, imported: 1 });
+});
+
+it('selects queues, splits large batches and shows progress', async (context) => {
+  const { connection, url } = await startRedis(context);
+  const { target } = await openStore(context);
+  for (const name of ['mail', 'other']) {
+    const queue = new bullmq6.Queue(name, { connection, prefix: '[app]' });
+    await queue.addBulk(Array(70).fill({ name, data: 'x'.repeat(name === 'mail' ? 250_000 : 1) }));
+    await queue.close();
+  }
+  let ticks = 0;
+  const words = ['import-bullmq', ...target, url, '--prefix', '[app]', '--queue', 'mail'];
+  const { out, err } = await holdfast(words, { isTTY: true, monotonicMs: () => 2000 * ticks++ });
+  expect(out).toContain('Imported 70 jobs.');
+  expect(err).toMatch(/Checking: .*Importing: \d+ jobs of 70/s);
+});
+
+it('explains a wrong password, database, prefix or queue', async (context) => {
+  const { url } = await startRedis(context);
+  for (const [code, text, ...words] of [
+    [3, 'WRONGPASS', url.replace('secret', 'secret2')],
+    [3, 'NOPERM', `${url}/1`],
+    [2, 'prefix "app"', url, '--prefix', 'app'],
+    [2, 'Choose from: mail', url, '--queue', 'mial'],
+  ]) {
+    const ended = await holdfast(['import-bullmq', scratchDirectory(), ...words]);
+    expect(ended).toMatchObject({ code, err: expect.stringContaining(text) });
+    expect(ended.err).not.toContain('secret');
+  }
+});
+
+describe.for([['the log store'], ...DATABASES.map((database) => [database.kind, database])])('%s', ([, database]) => {
+  it('stores each job once after a kill, with two imports at once', async (context) => {
+    const { queue, url, importInto } = await startRedis(context);
+    const { store, target } = await openStore(context, database);
+    await queue.addBulk(numbered(4000));
+    const child = start('holdfast', ['import-bullmq', ...target, url]);
+    while (!(await countsOf(store))?.ready) expect(child.exitCode).toBeNull();
+    child.kill('SIGKILL');
+    expect(await codeOf(child)).toBeNull();
+    const { done } = await store.remove({ all: { queue: 'mail', state: 'ready' } }, BY);
+    for (const { err } of await Promise.all([importInto(...target), importInto(...target)])) {
+      expect(err).toMatch(/^$|Another import/);
+    }
+    expect(await importInto(...target)).toMatchObject({ code: 0 });
+    expect(await countsOf(store)).toMatchObject({ ready: 4000 - done });
+  });
+
+  it('recovers from an interruption before each write, without its request ids', async (context) => {
+    const { queue, url, addFailed, importInto } = await startRedis(context);
+    const { store, target } = await openStore(context, database);
+    const redis = new RedisConnection(url);
+    onTestFinished(() => redis.close());
+    for (let writes = 0, finished = false; !finished; writes++) {
+      await addFailed('failed', { jobId: `failed-${writes}` });
+      await queue.add('waiting', {});
+      let left = writes;
+      const interrupted = new Proxy(store, {
+        get: (_, method: string) => async (argument, options) => {
+          if (/commit|enqueue|claim|fail|remove/.test(method) && left-- <= 0) throw new Error('interrupted');
+          return store[method](argument, method === 'enqueue' ? {} : options);
+        },
+      });
+      const pass = new ImportPass(interrupted, { progress: { reportJobs() {} } }, { dryRun: false });
+      await pass.run(await findQueues(redis, 'bull')).catch(({ message }) => expect(message).toBe('interrupted'));
+      finished = left >= 0;
+      expect(await importInto(...target)).toMatchObject({ code: 0, problems: [] });
+      expect(await countsOf(store)).toMatchObject({ ready: writes + 1, dead: writes + 1, leased: 0, cancelled: 0 });
+      await queue.drain();
+    }
+    for (const job of await jobsOf(store))
+      expect(job.lastError?.class).toBe(job.name === 'failed' ? 'TypeError' : undefined);
+  });
+
+  it('gives a running worker no failed job until it is retried', async (context) => {
+    const { queue, addFailed, importInto } = await startRedis(context);
+    const { store, target } = await openStore(context, database);
+    await addFailed('early');
+    await importInto(...target);
+    const seen: string[] = [];
+    const worker = new Worker({ store, queue: 'mail', handler: (job) => void seen.push(job.name) });
+    worker.on('dead', () => seen.push('dead event'));
+    worker.start();
+    onTestFinished(() => worker.close());
+    await until(async () => (await store.workers()).some(({ name }) => !name.includes('import-bullmq')));
+    await addFailed('late');
+    await queue.add('waiting', {});
+    const problems = [{ state: 'failed', reason: expect.stringContaining('stop the application') }];
+    expect(await importInto(...target)).toMatchObject({ code: 1, imported: 1, problems });
+    await until(() => seen.length > 0);
+    expect(seen).toEqual(['waiting']);
+    expect(await holdfast(['retry', ...target, 'queue:mail'])).toMatchObject({ code: 0 });
+    await until(() => seen.length > 1);
+    expect(seen).toEqual(['waiting', 'early']);
+  });
+});
