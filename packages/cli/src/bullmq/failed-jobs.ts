@@ -1,30 +1,23 @@
 /**
  * Only a job that died in an attempt can be retried, so the import claims and fails each failed job itself. No store
- * can reserve a job for one worker, so this needs a queue without workers.
+ * can reserve a job for one worker, so this needs a queue without workers and without ready jobs.
  */
-import type { ActionOrigin, JobDetail, JobError, JobId, JobStore, NewJob } from '@holdfast/contract';
+import type { ActionOrigin, JobDetail, JobError, JobId, JobStore } from '@holdfast/contract';
 import { digestOf } from './convert-job.js';
 
 const WORKER = 'holdfast import-bullmq';
 const LEASE_MS = 60_000;
-const CLAIM_WITHIN_MS = 5000;
+
+/** If the import is killed, the jobs that it has not claimed expire, and the others die with their only attempt. */
+export const FAILED_JOB_OPTIONS = { maxAttempts: 1, expiresInMs: 5000 };
 
 /** @returns why the queue cannot take failed jobs now, if it cannot */
 export async function failedJobsProblem(store: JobStore, queue: string): Promise<string | undefined> {
   const worker = (await store.workers?.())?.find(({ name, queues }) => name !== WORKER && queues.includes(queue));
   if (worker) return `the worker ${worker.name} could run it; stop the application and import again`;
   const [summary] = await store.queues([queue]);
+  if (summary?.counts.ready) return 'the queue has ready jobs; let them finish, stop the workers and import again';
   return summary?.paused && 'the queue is paused; resume it and import again';
-}
-
-/**
- * Puts the jobs at the head of their queue. If the import is killed, those that it has not claimed expire, and the
- * others die with their only attempt.
- */
-export async function preparedToFail(store: JobStore, queue: string, jobs: readonly NewJob[]): Promise<NewJob[]> {
-  const [summary] = await store.queues([queue]);
-  const overtake = summary !== undefined && summary.counts.ready > 0 && { priority: 0, runAtMs: 0 };
-  return jobs.map((job) => ({ ...job, ...overtake, maxAttempts: 1, expiresInMs: CLAIM_WITHIN_MS }));
 }
 
 /** @returns the jobs that could not be claimed, which were removed again */

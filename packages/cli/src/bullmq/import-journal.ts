@@ -4,7 +4,7 @@ import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { CommandError } from '../command-error.js';
 import { EXIT } from '../exit-code.js';
 import { type ConvertedJob, errorOf } from './convert-job.js';
-import { failJobs, preparedToFail, recoverFailedJobs } from './failed-jobs.js';
+import { FAILED_JOB_OPTIONS, failJobs, recoverFailedJobs } from './failed-jobs.js';
 import type { SourceQueue } from './source-queue.js';
 
 const NAMESPACE = 'holdfast.bullmq-import';
@@ -72,8 +72,7 @@ export class ImportJournal {
     const digests = batch.map(({ digest }) => digest);
     const version = await this.#write(key, null, { digests, pending: { requestId, failed } });
 
-    let jobs = batch.map(({ job }) => job);
-    if (failed) jobs = await preparedToFail(this.#store, this.#queue, jobs);
+    const jobs = batch.map(({ job }) => (failed ? { ...job, ...FAILED_JOB_OPTIONS } : job));
     const receipt = { ...RECEIPT, dedupe: { key: requestId, windowMs: STORE_LIMITS.delayMsMax } };
     const results = (await this.#enqueue([...jobs, receipt], requestId))?.slice(0, -1);
     if (results === undefined) throw this.#conflict();

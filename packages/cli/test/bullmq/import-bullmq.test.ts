@@ -119,6 +119,22 @@ it('tells a reused id from the job that had it before', async (context) => {
   expect(await importInto(...target)).toMatchObject({ code: 0, imported: 1 });
 });
 
+it('leaves failed jobs behind while ready jobs or limits are in the way', async (context) => {
+  const { addFailed, importInto } = await startRedis(context);
+  const { store, target } = await openStore(context);
+  const mail = new Queue('mail', { store });
+  await addFailed('one');
+  await addFailed('two');
+  await mail.enqueue('ready', {});
+  expect(await importInto(...target)).toMatchObject({ code: 1, leftBehind: 2 });
+  await mail.cancel('allReady');
+  await mail.setLimits({ rate: { max: 1, perMs: 3_600_000 } });
+  expect(await importInto(...target)).toMatchObject({ code: 1, leftBehind: 1 });
+  expect(await countsOf(store)).toMatchObject({ ready: 0, dead: 1 });
+  await mail.setLimits({ concurrency: 1 });
+  expect(await importInto(...target)).toMatchObject({ code: 0, imported: 1 });
+});
+
 it('selects queues, splits large batches and shows progress', async (context) => {
   const { connection, url } = await startRedis(context);
   const { target } = await openStore(context);
@@ -184,8 +200,9 @@ describe.for([['the log store'], ...DATABASES.map((database) => [database.kind, 
       await pass.run(await findQueues(redis, 'bull')).catch(({ message }) => expect(message).toBe('interrupted'));
       finished = left >= 0;
       expect(await importInto(...target)).toMatchObject({ code: 0, problems: [] });
-      expect(await countsOf(store)).toMatchObject({ ready: writes + 1, dead: writes + 1, leased: 0, cancelled: 0 });
+      expect(await countsOf(store)).toMatchObject({ ready: 1, dead: writes + 1, leased: 0, cancelled: 0 });
       await queue.drain();
+      await store.remove({ all: { queue: 'mail', state: 'ready' } }, BY);
     }
     for (const job of await jobsOf(store))
       expect(job.lastError?.class).toBe(job.name === 'failed' ? 'TypeError' : undefined);
@@ -197,7 +214,7 @@ describe.for([['the log store'], ...DATABASES.map((database) => [database.kind, 
     await addFailed('early');
     await importInto(...target);
     const seen: string[] = [];
-    const worker = new Worker({ store, queue: 'mail', handler: (job) => void seen.push(job.name) });
+    const worker = new Worker({ store, name: 'app', queue: 'mail', handler: (job) => void seen.push(job.name) });
     worker.on('dead', () => seen.push('dead event'));
     worker.start();
     onTestFinished(() => worker.close());
