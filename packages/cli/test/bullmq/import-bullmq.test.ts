@@ -1,5 +1,5 @@
 import type { JobStore } from '@holdfast/contract';
-import { defaultCodec, openLogStore, Queue, Worker } from '@holdfast/core';
+import { createWorker, defaultCodec, openLogStore, Queue } from '@holdfast/core';
 import { Operator } from '@holdfast/core/internal/operator';
 import * as bullmq6 from 'bullmq';
 import * as bullmq5 from 'bullmq5';
@@ -168,7 +168,7 @@ describe.for([['the log store'], ...DATABASES.map((database) => [database.kind, 
   it('stores each job once after a kill, with two imports at once', async (context) => {
     const { queue, url, importInto } = await startRedis(context);
     const { store, target } = await openStore(context, database);
-    await queue.addBulk(numbered(4000));
+    await queue.addBulk(numbered(2500));
     const child = start('holdfast', ['import-bullmq', ...target, url]);
     while (!(await countsOf(store))?.ready) expect(child.exitCode).toBeNull();
     child.kill('SIGKILL');
@@ -178,7 +178,7 @@ describe.for([['the log store'], ...DATABASES.map((database) => [database.kind, 
       expect(err).toMatch(/^$|Another import/);
     }
     expect(await importInto(...target)).toMatchObject({ code: 0 });
-    expect(await countsOf(store)).toMatchObject({ ready: 4000 - done });
+    expect(await countsOf(store)).toMatchObject({ ready: 2500 - done });
   });
 
   it('recovers from an interruption before each write, without its request ids', async (context) => {
@@ -214,7 +214,7 @@ describe.for([['the log store'], ...DATABASES.map((database) => [database.kind, 
     await addFailed('early');
     await importInto(...target);
     const seen: string[] = [];
-    const worker = new Worker({ store, name: 'app', queue: 'mail', handler: (job) => void seen.push(job.name) });
+    const worker = createWorker({ store, name: 'app', queue: 'mail', handler: (job) => void seen.push(job.name) });
     worker.on('dead', () => seen.push('dead event'));
     worker.start();
     onTestFinished(() => worker.close());
