@@ -72,7 +72,8 @@ async function application() {
 it('covers every command', async () => {
   const listed = (await holdfast(['--help'])).out.match(/(?<=^ {2})(?!holdfast|help)[a-z][a-z-]+/gm);
   const changing = changes('').map(([[name]]) => name);
-  expect(new Set(listed)).toEqual(new Set([...READING, ...MAINTENANCE, ...changing]));
+  // The entry of import-bullmq is checked in bullmq/, which has a Redis server.
+  expect(new Set(listed)).toEqual(new Set([...READING, ...MAINTENANCE, ...changing, 'import-bullmq']));
 });
 
 it('records every change to a log', async () => {

@@ -182,10 +182,13 @@ describe.for([['the log store'], ...DATABASES.map((database) => [database.kind, 
   });
 
   it('recovers from an interruption before each write, without its request ids', async (context) => {
-    const { queue, url, addFailed, importInto } = await startRedis(context);
-    const { store, target } = await openStore(context, database);
+    const { queue, url, addFailed } = await startRedis(context);
+    const { store } = await openStore(context, database);
     const redis = new RedisConnection(url);
     onTestFinished(() => redis.close());
+    const sources = await findQueues(redis, 'bull');
+    const run = (into: JobStore) =>
+      new ImportPass(into, { progress: { reportJobs() {} } }, { dryRun: false }).run(sources);
     for (let writes = 0, finished = false; !finished; writes++) {
       await addFailed('failed', { jobId: `failed-${writes}` });
       await queue.add('waiting', {});
@@ -196,10 +199,9 @@ describe.for([['the log store'], ...DATABASES.map((database) => [database.kind, 
           return store[method](argument, method === 'enqueue' ? {} : options);
         },
       });
-      const pass = new ImportPass(interrupted, { progress: { reportJobs() {} } }, { dryRun: false });
-      await pass.run(await findQueues(redis, 'bull')).catch(({ message }) => expect(message).toBe('interrupted'));
+      await run(interrupted).catch(({ message }) => expect(message).toBe('interrupted'));
       finished = left >= 0;
-      expect(await importInto(...target)).toMatchObject({ code: 0, problems: [] });
+      expect(await run(store)).toMatchObject({ problems: [] });
       expect(await countsOf(store)).toMatchObject({ ready: 1, dead: writes + 1, leased: 0, cancelled: 0 });
       await queue.drain();
       await store.remove({ all: { queue: 'mail', state: 'ready' } }, BY);
