@@ -1,3 +1,5 @@
+import { realTime } from '@holdfast/contract/internal';
+
 const PERIOD_MINUTES = 10;
 const SUBJECTS_MAX = 10;
 
@@ -6,9 +8,9 @@ export function limited(write: (line: string, ...stack: string[]) => void) {
   const subjects = new Set<string>();
   let endsAtMs = 0;
   return (subject: string, line: string, ...stack: string[]): void => {
-    if (performance.now() >= endsAtMs) {
+    if (realTime.monotonicMs() >= endsAtMs) {
       subjects.clear();
-      endsAtMs = performance.now() + PERIOD_MINUTES * 60_000;
+      endsAtMs = realTime.monotonicMs() + PERIOD_MINUTES * 60_000;
     }
     if (subjects.has(subject) || subjects.size >= SUBJECTS_MAX) return;
     subjects.add(subject);

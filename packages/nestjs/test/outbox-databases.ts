@@ -9,6 +9,8 @@ const MYSQL = process.env.HOLDFAST_TEST_MYSQL_URL ?? 'mysql://root@127.0.0.1:330
 /** An outbox in a temporary schema, and the database operations that the tests need. */
 export interface OutboxDatabase {
   readonly outbox: Outbox;
+  /** The options of a job store in the same schema. */
+  readonly storeOptions: object;
   /** Writes jobs in a new transaction. */
   place(
     jobs: readonly { name: string; payload: unknown; options?: object }[],
@@ -46,6 +48,7 @@ export async function postgresOutbox(isolation = 'read\\ committed'): Promise<Ou
   const outbox = pgOutbox(pool, { table: `${schema}.outbox` });
   return {
     outbox,
+    storeOptions: { connectionString: POSTGRES, schema },
     async place(jobs, end) {
       const client = await pool.connect();
       await client.query('BEGIN');
@@ -86,6 +89,7 @@ export async function mysqlOutboxDatabase(): Promise<MysqlOutboxDatabase | strin
   const outbox = mysqlOutbox(pool, { table });
   return {
     outbox,
+    storeOptions: { connectionString: MYSQL, schema },
     unchosen: mysqlOutbox(unchosenPool, { table }),
     async place(jobs, end) {
       const connection = await pool.getConnection();

@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { ChildProgram } from './child-program.js';
 import { compileProgram } from './compile-program.js';
+import { mysqlOutboxDatabase, postgresOutbox } from './outbox-databases.js';
 import { sourcesOf } from './page-sources.js';
 import { temporaryDirectory } from './temporary-directory.js';
 
@@ -58,13 +59,20 @@ it('Vitest runs the example of the schedules guide', async () => {
 }, 120_000);
 
 /** Returns Jest's summary line. Runs without --forceExit, so that a leaked handle fails the test. */
-async function runJest(root: string): Promise<string> {
+async function runJest(root: string, environment = {}, options: string[] = []): Promise<string> {
   for (const name of readdirSync(root).filter((file) => file.endsWith('.test.js'))) {
     const source = readFileSync(join(root, name), 'utf8');
-    writeFileSync(join(root, name), source.replace("from 'vitest'", "from '@jest/globals'"));
+    writeFileSync(
+      join(root, name),
+      source.replace(' vi }', ' jest as vi }').replace("from 'vitest'", "from '@jest/globals'"),
+    );
   }
   const jest = binaryOf('jest', 'bin/jest.js');
-  const program = new ChildProgram(jest, { NODE_OPTIONS: '--experimental-vm-modules' }, ['--rootDir', root]);
+  const program = new ChildProgram(jest, { NODE_OPTIONS: '--experimental-vm-modules', ...environment }, [
+    '--rootDir',
+    root,
+    ...options,
+  ]);
   expect(await program.ended, program.lines.join('\n')).toBe(0);
   expect(program.lines.join('\n')).not.toMatch(/did not exit|open handle|failed to exit/i);
   return program.waitForOutput(/^Tests: /);
@@ -79,3 +87,49 @@ it('Jest exits after unusual application lifecycles on a log store', async () =>
   const root = await projectOf(new Map([['src/odd-lifecycles.test.ts', source]]));
   expect(await runJest(root)).toMatch(/ 6 passed, 6 total/);
 }, 120_000);
+
+/** The stores for programs/fake-timers.ts, and the reasons why any are missing. */
+async function realStores(root: string) {
+  const stores: unknown[] = [false, true].map((shared) => [
+    `a log with shared: ${shared}`,
+    '@holdfast/nestjs',
+    'logStore',
+    { directory: temporaryDirectory(), shared },
+  ]);
+  const missing: string[] = [];
+  for (const [name, database] of Object.entries({
+    postgres: await postgresOutbox(),
+    mysql: await mysqlOutboxDatabase(),
+  })) {
+    const from = `@holdfast/store-${name}`;
+    symlinkSync(join(PACKAGE, '..', `store-${name}`), join(root, 'node_modules', from), 'junction');
+    if (typeof database === 'string') missing.push(database);
+    else stores.push([name, from, `${name}Store`, database.storeOptions]);
+  }
+  return { stores, missing };
+}
+
+it.for(['Jest', 'Vitest'])(
+  '%s runs jobs under its default fake timers',
+  { timeout: 240_000 },
+  async (runner, { skip }) => {
+    const source = readFileSync(new URL('programs/fake-timers.ts', import.meta.url), 'utf8');
+    const root = await projectOf(new Map([['src/fake-timers.test.ts', source]]));
+    const { stores, missing } = await realStores(root);
+    const environment = { STORES: JSON.stringify(stores) };
+    const passed = new RegExp(`Tests:? +${3 * (2 + stores.length)} passed`);
+    const configure = (file: string, config: object) =>
+      writeFileSync(join(root, file), `export default ${JSON.stringify(config)};`);
+    if (runner === 'Jest') {
+      configure('jest.config.js', { fakeTimers: { enableGlobally: true }, testTimeout: 30_000, transform: {} });
+      expect(await runJest(root, environment, ['--config', join(root, 'jest.config.js')])).toMatch(passed);
+    } else {
+      writeFileSync(join(root, 'setup.js'), "import { vi } from 'vitest'; vi.useFakeTimers();");
+      configure('vitest.config.js', { test: { setupFiles: 'setup.js', testTimeout: 30_000 } });
+      const program = new ChildProgram(binaryOf('vitest', 'vitest.mjs'), environment, ['run', '--root', root]);
+      expect(await program.ended, program.lines.join('\n')).toBe(0);
+      await program.waitForOutput(passed);
+    }
+    skip(missing.length > 0, missing.join(' '));
+  },
+);

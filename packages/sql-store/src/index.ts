@@ -9,6 +9,7 @@ export {
   withRetries,
 } from './connection/call-failure.js';
 export { ConnectionHealth } from './connection/connection-health.js';
+export { withFakeTicksRunning } from './connection/fake-ticks.js';
 export { IdleConnections } from './connection/idle-connections.js';
 export { PoolSockets } from './connection/pool-sockets.js';
 export { SerialQueue, serializeInTransaction } from './connection/serial-queue.js';

@@ -1,6 +1,8 @@
 import type { JobStore } from '@holdfast/contract';
+import { realTime } from '@holdfast/contract/internal';
 import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { followFakeTimers } from '../../../scripts/follow-fake-timers.mjs';
 import { ConnectionHealth } from './connection/connection-health.js';
 import type { SessionConnection } from './connection/session-link.js';
 import { SqlStore } from './sql-store.js';
@@ -10,7 +12,7 @@ const META: MetaRow = { store_id: '0'.repeat(32), last_expiry: 0, at_ms: 1_700_0
 const SHUTDOWN_STEPS = ['session ended', 'pool ended'];
 
 beforeEach(() => {
-  vi.useFakeTimers();
+  followFakeTimers(realTime);
 });
 
 afterEach(() => {

@@ -14,7 +14,7 @@ import {
   type SettleResult,
   StoreOpenError,
 } from '@holdfast/contract';
-import { RETENTION_NAMESPACE } from '@holdfast/contract/internal';
+import { RETENTION_NAMESPACE, realTime } from '@holdfast/contract/internal';
 import {
   type CheckedClaim,
   type CheckedClone,
@@ -105,7 +105,7 @@ export class StoreRuntime<Transaction> {
 
   static async begin<Transaction>(parts: SqlStoreParts<Transaction>): Promise<StoreRuntime<Transaction>> {
     const { database } = parts;
-    const startedAtMs = performance.now();
+    const startedAtMs = realTime.monotonicMs();
     const [meta] = await database.run('meta', []);
     const incarnation = new IncarnationWatch(database);
     await incarnation.check();
@@ -124,7 +124,7 @@ export class StoreRuntime<Transaction> {
     const totals = await run.reader.totals();
     await run.#session?.connect();
     const opening = { meta, processId: process.id, totals, lostProcesses: run.#session?.lost ?? 0 };
-    run.reports = new StoreReports(parts, run.reader, { ...opening, tookMs: performance.now() - startedAtMs });
+    run.reports = new StoreReports(parts, run.reader, { ...opening, tookMs: realTime.monotonicMs() - startedAtMs });
     run.#scheduler.start();
     parts.condition.keepChecking(() => database.run('time', []));
     return run;
@@ -194,10 +194,10 @@ export class StoreRuntime<Transaction> {
 
   /** Claims jobs once, without waiting. */
   async take(request: CheckedClaim): Promise<LeasedJob[]> {
-    const startedAtMs = performance.now();
+    const startedAtMs = realTime.monotonicMs();
     const rows = await this.#claimer.claim(request);
     const jobs = rows.map((row) => leasedJobOf(row, this.#queues.name(row.queue_id), request.leaseMs, this.#jobIds));
-    const isLate = performance.now() - startedAtMs > Math.max(LATE_CLAIM_MS_MIN, request.leaseMs / 2);
+    const isLate = realTime.monotonicMs() - startedAtMs > Math.max(LATE_CLAIM_MS_MIN, request.leaseMs / 2);
     if (!isLate || jobs.length === 0) return jobs;
     // If this process was stuck, the leases may have expired, and the jobs may have run elsewhere.
     const results = await this.settle(this.checks.extend(jobs));

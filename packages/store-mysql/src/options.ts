@@ -11,6 +11,7 @@ import {
   PoolSockets,
   type SqlConnectionOptions,
   type SqlStoreOptions,
+  withFakeTicksRunning,
 } from '@holdfast/sql-store';
 import { loggerOf, SQL_OPTION_KINDS, type StoreLogger } from '@holdfast/sql-store/internal';
 import mysql from 'mysql2/promise';
@@ -93,7 +94,9 @@ export function checkedConnection(options: MysqlConnection): CheckedConnection {
     logger: loggerOf(options),
     isOwnPool: pool === undefined,
     pool: (connectionsMax) =>
-      pool === undefined ? ownPool(config, connectionsMax, checked) : providedPool(pool, checked.callTimeoutMs),
+      withFakeTicksRunning<MysqlPool>(
+        pool === undefined ? ownPool(config, connectionsMax, checked) : providedPool(pool, checked.callTimeoutMs),
+      ),
   };
 }
 

@@ -9,6 +9,7 @@ import {
   type SqlConnectionOptions,
   type SqlStoreOptions,
   URL_HINT,
+  withFakeTicksRunning,
 } from '@holdfast/sql-store';
 import { loggerOf, SQL_OPTION_KINDS, type StoreLogger } from '@holdfast/sql-store/internal';
 import pg from 'pg';
@@ -73,9 +74,11 @@ export function checkedConnection(options: PostgresConnection): CheckedConnectio
     logger: loggerOf(options),
     isOwnPool: pool === undefined,
     pool: (connectionsMax, isSession) =>
-      pool === undefined
-        ? ownPool(config, connectionsMax, { connectTimeoutMs, callTimeoutMs }, isSession)
-        : providedPool(pool, callTimeoutMs),
+      withFakeTicksRunning<PostgresPool>(
+        pool === undefined
+          ? ownPool(config, connectionsMax, { connectTimeoutMs, callTimeoutMs }, isSession)
+          : providedPool(pool, callTimeoutMs),
+      ),
   };
 }
 

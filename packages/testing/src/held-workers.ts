@@ -1,7 +1,7 @@
 import type { ClaimRequest, JobStore, LeasedJob, LeaseRow } from '@holdfast/contract';
-import { readOptions } from '@holdfast/contract/internal';
+import { readOptions, realTime } from '@holdfast/contract/internal';
 import { ClaimGate } from './claim-gate.js';
-import { realMs, realTurn } from './real-time.js';
+import { realTurn } from './real-time.js';
 import { StillWorkingError } from './still-working-error.js';
 import { settled, type VirtualClock } from './virtual-clock.js';
 
@@ -152,13 +152,13 @@ export class HeldWorkers {
 
   /** Waits until nothing is running. Returns what is still running after `timeoutMs` of real time, if anything. */
   async #untilQuiet(timeoutMs: number, ignored: ReadonlySet<string>): Promise<Work[]> {
-    const startedAtMs = realMs();
+    const startedAtMs = realTime.monotonicMs();
     for (let turn = 0, quiet = 0; ; turn++) {
       await realTurn(turn);
       const busy = await this.#busy(ignored);
       quiet = busy.length === 0 ? quiet + 1 : 0;
       if (quiet >= QUIET_TURNS) return [];
-      if (busy.length > 0 && realMs() - startedAtMs >= timeoutMs) return busy;
+      if (busy.length > 0 && realTime.monotonicMs() - startedAtMs >= timeoutMs) return busy;
     }
   }
 

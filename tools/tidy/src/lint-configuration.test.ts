@@ -89,6 +89,11 @@ const forbiddenCode: Example[] = [
   [`${core}/worker`, 'use(performance.now());'],
   [`${core}/worker`, 'use(Math.random);'],
   [`${store}/state`, 'use(new Date(nowMs));'],
+  [`${core}/worker`, 'use(realTime.now());'],
+  [`${core}/worker`, 'queueMicrotask(send);'],
+  ['packages/sql-store/src', 'process.nextTick(send);'],
+  ['packages/nestjs/src', 'setTimeout(wake, 5);'],
+  ['packages/nestjs/src', `import { setTimeout as pause } from 'node:timers/promises'; pause(1);`],
   [`${store}/state`, 'setTimeout(wake, 5);'],
   ['bench', `export class Worker { run() {\n${statements(59)}} }`],
   ['bench', `export function run(\n) {\n/*\n*/\n${statements(56)}}`],
@@ -100,7 +105,7 @@ const forbiddenCode: Example[] = [
 
 const allowedCode: Example[] = [
   [`${core}/system/system-clock.ts`, 'use(Date.now());'],
-  [`${store}/engine`, 'setTimeout(wake, 5, new Date(nowMs));'],
+  [`${store}/engine`, 'realTime.setTimeout(wake, 5, new Date(nowMs));'],
   [`${store}/state`, 'use(Math.max(1, 2));'],
   ['bench', `export class Worker {\n/** Runs. */\nrun() {\n${statements(58)}} }`],
   ['packages/core/test', `use(() => {\n${statements(59)}});`],

@@ -1,5 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { Listeners } from './listeners.js';
+import { realTime } from './real-time.js';
 
 afterEach(() => void vi.restoreAllMocks());
 
@@ -17,7 +18,7 @@ it('treats a function added twice as two independent listeners', () => {
 });
 
 it('calls the remaining listeners when one throws, and rethrows asynchronously', () => {
-  const nextTick = vi.spyOn(process, 'nextTick').mockReturnValue();
+  const nextTick = vi.spyOn(realTime, 'nextTick').mockReturnValue();
   const received: number[] = [];
   const listeners = new Listeners<number>();
   const error = new Error('listener failed');

@@ -1,3 +1,5 @@
+import { realTime } from './real-time.js';
+
 /** A set of event listeners. */
 export class Listeners<Event> {
   readonly #listeners = new Set<(event: Event) => void>();
@@ -21,7 +23,7 @@ export class Listeners<Event> {
       try {
         listener(event);
       } catch (error) {
-        process.nextTick(() => {
+        realTime.nextTick(() => {
           throw error;
         });
       }

@@ -1,6 +1,7 @@
 // Internal and frozen: do not add exports to this entry point. See docs/reference/api.md.
 
 import type { Clock, Random, RetentionOptions } from '@holdfast/contract';
+import { realTime } from '@holdfast/contract/internal';
 import { checkedRetention } from '@holdfast/contract/rules';
 import type { LogStore } from './client/log-store.js';
 import { LogStoreClient } from './client/log-store-client.js';
@@ -67,6 +68,6 @@ export function startEngineInThread(clock: Clock, openEngine: OpenEngine): Engin
     end = resolve;
   });
   const host = new EngineHost({ port: hostPort, clock, openEngine, onEnd: () => end('The engine stopped.') });
-  queueMicrotask(() => void host.start());
+  realTime.queueMicrotask(() => void host.start());
   return { port, gone, kill: () => end('The engine was killed.'), hold: () => {} };
 }

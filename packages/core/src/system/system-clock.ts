@@ -1,5 +1,5 @@
-import process from 'node:process';
 import type { Clock, TimerHandle } from '@holdfast/contract';
+import { realTime } from '@holdfast/contract/internal';
 
 /** The longest delay of `setTimeout`; a longer one would fire at once. */
 const TIMEOUT_MS_MAX = 2 ** 31 - 1;
@@ -12,20 +12,20 @@ class SystemTimer implements TimerHandle {
     const rest = ms - TIMEOUT_MS_MAX;
     const next = rest > 0 ? () => this.start(rest, call, unref) : call;
     // `setTimeout` truncates fractions, so it could fire up to a millisecond early.
-    this.#timeout = setTimeout(next, Math.ceil(Math.min(Math.max(ms, 0), TIMEOUT_MS_MAX)));
+    this.#timeout = realTime.setTimeout(next, Math.ceil(Math.min(Math.max(ms, 0), TIMEOUT_MS_MAX)));
     if (unref) this.#timeout.unref();
   }
 
   stop(): void {
-    clearTimeout(this.#timeout);
+    realTime.clearTimeout(this.#timeout);
   }
 }
 
 export const systemClock: Clock = {
-  now: () => Date.now(),
+  now: () => realTime.now(),
   monotonicMs() {
     // Unlike `performance.now()`, this counts from the same start in all threads of a process.
-    const [seconds, nanoseconds] = process.hrtime();
+    const [seconds, nanoseconds] = realTime.hrtime();
     return seconds * 1000 + nanoseconds / 1e6;
   },
   setTimer(ms, call, unref = false) {

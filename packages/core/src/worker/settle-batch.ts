@@ -1,5 +1,6 @@
 import { type Clock, type SettleResult, StoreFailedError, WorkerClosedError } from '@holdfast/contract';
 import type { BackgroundTask, BackgroundTasks } from '@holdfast/contract/internal';
+import { realTime } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { invariant } from '../foundation/invariant.js';
 import { pause, retryPauseMs } from '../runtime/delays.js';
@@ -49,7 +50,7 @@ export class SettleBatch<Item> {
     this.#listeners.push(listener);
     if (this.#senders === this.#options.callsMax) return;
     this.#senders++;
-    queueMicrotask(() => void this.#sendAll());
+    realTime.queueMicrotask(() => void this.#sendAll());
   }
 
   async #sendAll(): Promise<void> {

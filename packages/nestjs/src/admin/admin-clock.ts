@@ -1,4 +1,5 @@
 import type { Clock } from '@holdfast/contract';
+import { realTime } from '@holdfast/contract/internal';
 
 /**
  * Injection token of the clock for response timestamps and cache lifetimes. Tests replace it with `overrideProvider`.
@@ -6,6 +7,6 @@ import type { Clock } from '@holdfast/contract';
 export const ADMIN_CLOCK = 'HOLDFAST_ADMIN_CLOCK';
 
 export const adminClock: Pick<Clock, 'now' | 'monotonicMs'> = {
-  now: () => Date.now(),
-  monotonicMs: () => performance.now(),
+  now: () => realTime.now(),
+  monotonicMs: () => realTime.monotonicMs(),
 };

@@ -1,11 +1,11 @@
 import { type JobStore } from '@holdfast/contract';
 import { checkLimitDeclaration } from '@holdfast/core';
-import { type Provider } from '@nestjs/common';
+import { type FactoryProvider, type InjectionToken, type Provider } from '@nestjs/common';
 import { DiscoveryService, ModulesContainer } from '@nestjs/core';
 import { ASYNC_OPTION_RULES, providersOf } from '../async-options.js';
 import { flowsProvider } from '../flow/flows.provider.js';
 import { SeveralRootsError } from '../holdfast.errors.js';
-import { connectionToken, DEFAULT_CONNECTION, getStoreToken, optionsToken } from '../holdfast.tokens.js';
+import { connectionToken, DEFAULT_CONNECTION, getFlowsToken, getStoreToken, optionsToken } from '../holdfast.tokens.js';
 import { type HoldfastAsyncOptions, type HoldfastOptions } from '../holdfast-options.js';
 import { checkOptions, TEXT } from '../option-rules.js';
 import { checkProcessorClass } from '../processor/processor-settings.js';
@@ -20,8 +20,35 @@ import { StoreAnnouncer } from './store-announcer.js';
 import { StoreCloser } from './store-closer.js';
 import { StoreLocation } from './store-location.js';
 
-/** The providers of one `forRoot` call: the store, which opens first and closes last, its `Connection` and `Flows`. */
+/** The token of a connection's name, which each `forRoot` call provides as a value. */
+const ROOT_NAME = 'HoldfastRootName';
+
+/** The providers of one `forRoot` call. */
 export function connectionProviders(name: string | undefined): Provider[] {
+  return [
+    ...storeProviders(name),
+    { provide: ROOT_NAME, useValue: name ?? DEFAULT_CONNECTION },
+    {
+      provide: 'HoldfastRootCreated',
+      useFactory: (overrides: RuntimeOverrides | undefined, ...instances: unknown[]) =>
+        overrides?.afterRootCreated(name ?? DEFAULT_CONNECTION, instances),
+      inject: [{ token: RUNTIME_OVERRIDES, optional: true }, ...connectionTokens(name)],
+    },
+  ];
+}
+
+/** The tokens that `forRoot` exports. */
+export function connectionTokens(name?: string): InjectionToken[] {
+  return [getStoreToken(name), getFlowsToken(name), optionsToken(name), connectionToken(name)];
+}
+
+/** The connection name of each `forRoot` call in the application. */
+export function rootsOf(discovery: DiscoveryService): string[] {
+  return discovery.getProviders().flatMap(({ token, instance }) => (token === ROOT_NAME ? [instance] : []));
+}
+
+/** The store, which opens first and closes last, its `Connection` and `Flows`. */
+export function storeProviders(name: string | undefined): FactoryProvider[] {
   return [
     {
       provide: getStoreToken(name),
@@ -76,7 +103,7 @@ export function optionsProviders(options: HoldfastAsyncOptions): Provider[] {
 
 /** @throws SeveralRootsError if the connection is configured more than once */
 function checkOnly(name: string | undefined, discovery: DiscoveryService): void {
-  const roots = discovery.getProviders().filter(({ token }) => token === connectionToken(name)).length;
+  const roots = rootsOf(discovery).filter((root) => root === (name ?? DEFAULT_CONNECTION)).length;
   if (roots > 1) throw new SeveralRootsError(roots, name);
 }
 
@@ -120,7 +147,7 @@ async function prepareAlerts(connection: Connection, discovery: DiscoveryService
   connection.alerts = new ConnectionAlerts(connection, alerts, discovery);
 }
 
-function registrations(discovery: DiscoveryService, connection: string | undefined): QueueRegistration[] {
+export function registrations(discovery: DiscoveryService, connection: string | undefined): QueueRegistration[] {
   return allRegistrations(discovery).filter((registration) => registration.isOf(connection));
 }
 

@@ -1,5 +1,5 @@
 import { type Clock, type JobStore } from '@holdfast/contract';
-import { backgroundTasksOf } from '@holdfast/contract/internal';
+import { backgroundTasksOf, realTime } from '@holdfast/contract/internal';
 import { type Flows, type HistoryRecording, type SchedulerOptions, startHistory } from '@holdfast/core';
 import { Logger } from '@nestjs/common';
 import { commitThrough } from '../flow/flow-commits.js';
@@ -28,6 +28,8 @@ export interface RuntimeOverrides {
   openStore(connection: string): Promise<JobStore>;
   /** Called once for each connection, before any of its queues is created. */
   configure(connection: Connection): void;
+  /** Called for each `forRoot`, with the instances of its `connectionTokens`. */
+  afterRootCreated(connection: string, instances: readonly unknown[]): void;
   createFlows(store: JobStore): Flows;
   /** Wraps the store that is passed to workers. */
   storeForWorkers(store: JobStore): JobStore;
@@ -147,11 +149,11 @@ export class Connection {
   endWaits(spentMs: number): void {
     const { graceMs = GRACE_MS } = this.options;
     if (!this.isShared || spentMs >= graceMs) this.queues.waits.end();
-    else this.#waitsTimer ??= setTimeout(() => this.queues.waits.end(), graceMs - spentMs).unref();
+    else this.#waitsTimer ??= realTime.setTimeout(() => this.queues.waits.end(), graceMs - spentMs).unref();
   }
 
   async close(): Promise<void> {
-    clearTimeout(this.#waitsTimer);
+    realTime.clearTimeout(this.#waitsTimer);
     this.checks.stop();
     await Promise.all([this.alerts?.stop(), this.#history?.close(), this.settings.close()]);
     await this.store.close().finally(() => this.#bootStores.closed(this.store));

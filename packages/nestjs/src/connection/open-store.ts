@@ -1,5 +1,5 @@
 import { InvalidArgumentError, type JobStore, StoreOpenError } from '@holdfast/contract';
-import { invalidValue, optionOf, optionsOf } from '@holdfast/contract/internal';
+import { invalidValue, optionOf, optionsOf, realTime } from '@holdfast/contract/internal';
 import { checkInteger } from '@holdfast/contract/rules';
 import { type Logger } from '@nestjs/common';
 import { checkAlertOptions } from '../alerts/alert-options.js';
@@ -9,7 +9,7 @@ import { openWhenFree } from './open-when-free.js';
 import { type StoreLocation } from './store-location.js';
 import { type OpenOptions, type StoreSource } from './store-source.js';
 
-const OPTIONS: Record<keyof HoldfastOptions, OptionRule> = {
+export const HOLDFAST_OPTION_RULES: Record<keyof HoldfastOptions, OptionRule> = {
   store: CHECKED_ELSEWHERE,
   graceMs: CHECKED_ELSEWHERE,
   openTimeoutMs: CHECKED_ELSEWHERE,
@@ -59,7 +59,7 @@ export async function openStore(
   const shutdownMs = checkedMs('graceMs', graceMs, 0) + SHUTDOWN_EXTRA_MS;
   const { lockWaitMs = Math.min(shutdownMs, MS_MAX) } = options ?? {};
   checkedMs('lockWaitMs', lockWaitMs, 0);
-  checkOptions({ ...ROOT_OPTIONS, argument: 'the options of HoldfastModule' }, options ?? {}, OPTIONS);
+  checkOptions({ ...ROOT_OPTIONS, argument: 'the options of HoldfastModule' }, options ?? {}, HOLDFAST_OPTION_RULES);
   checkAlertOptions(options?.alerts);
   const expectsLock = options?.lockWaitMs !== undefined;
   const declaresRetention = source.retention !== undefined;
@@ -96,13 +96,13 @@ async function openWithin(source: StoreSource, options: OpenOptions): Promise<Jo
   const opening = source.open(options);
   let timer: NodeJS.Timeout | undefined;
   const timeout = new Promise<'timeout'>((resolve) => {
-    timer = setTimeout(resolve, timeoutMs, 'timeout');
+    timer = realTime.setTimeout(resolve, timeoutMs, 'timeout');
   });
   try {
     const opened = await Promise.race([opening, timeout]);
     if (opened !== 'timeout') return checkedStore(opened);
   } finally {
-    clearTimeout(timer);
+    realTime.clearTimeout(timer);
   }
   void opening.then((store) => store.close()).catch(() => undefined);
   throw new StoreOpenError(

@@ -1,5 +1,5 @@
-import { setTimeout as pause } from 'node:timers/promises';
 import { type JobStore, StoreLockedError } from '@holdfast/contract';
+import { realTime } from '@holdfast/contract/internal';
 import { type Logger } from '@nestjs/common';
 import { StoreTakenOverError } from '../holdfast.errors.js';
 import { type BootStores } from './boot-stores.js';
@@ -22,7 +22,7 @@ export async function openWhenFree(
   lockWaitMs: number,
   logger: Logger,
 ): Promise<JobStore> {
-  const giveUpAtMs = performance.now() + lockWaitMs;
+  const giveUpAtMs = realTime.monotonicMs() + lockWaitMs;
   const report = waitReporter(logger);
   for (;;) {
     // Read before opening, because the holder may release the location before the error is handled.
@@ -44,9 +44,9 @@ export async function openWhenFree(
         );
         continue;
       }
-      if (performance.now() >= giveUpAtMs) throw error;
+      if (realTime.monotonicMs() >= giveUpAtMs) throw error;
       report(describeWait(error, isOurs, lockWaitMs));
-      await pause(POLL_INTERVAL_MS);
+      await new Promise((resolve) => realTime.setTimeout(resolve, POLL_INTERVAL_MS));
     }
   }
 }
@@ -66,8 +66,8 @@ function waitReporter(logger: Logger): (message: string) => void {
   return (message) => {
     if (warnAtMs === undefined) {
       logger.warn(message);
-      warnAtMs = performance.now() + PROCESS_WARNING_AFTER_MS;
-    } else if (performance.now() >= warnAtMs) {
+      warnAtMs = realTime.monotonicMs() + PROCESS_WARNING_AFTER_MS;
+    } else if (realTime.monotonicMs() >= warnAtMs) {
       const detail = 'In tests, import HoldfastTestingModule or give each store its own directory.';
       process.emitWarning(message, { type: 'HoldfastWarning', code: 'STORE_LOCKED', detail });
       warnAtMs = Number.POSITIVE_INFINITY;

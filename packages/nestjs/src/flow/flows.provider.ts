@@ -1,10 +1,10 @@
 import { supportsFlows } from '@holdfast/contract/rules';
 import { Flows, type FlowsOptions } from '@holdfast/core';
-import { type Provider } from '@nestjs/common';
+import { type FactoryProvider } from '@nestjs/common';
 import { type Connection } from '../connection/connection.js';
 import { connectionToken, getFlowsToken } from '../holdfast.tokens.js';
 
-export function flowsProvider(connection: string | undefined): Provider {
+export function flowsProvider(connection: string | undefined): FactoryProvider {
   return { provide: getFlowsToken(connection), useFactory: flowsOf, inject: [connectionToken(connection)] };
 }
 

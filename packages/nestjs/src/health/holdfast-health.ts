@@ -1,5 +1,5 @@
 import { type QueueSummary, type StoreHealth } from '@holdfast/contract';
-import { backgroundTasksOf, readOptions } from '@holdfast/contract/internal';
+import { backgroundTasksOf, readOptions, realTime } from '@holdfast/contract/internal';
 import { isInternalQueue } from '@holdfast/contract/rules';
 import { Injectable } from '@nestjs/common';
 import { type Connection } from '../connection/connection.js';
@@ -80,7 +80,7 @@ async function problemsOf({ name, store, overrides }: Connection, oldestReadyMsM
   if (status !== 'open') return [`the store "${name}" is ${status}${detail === undefined ? '' : `: ${detail}`}`];
   if (oldestReadyMsMax === Number.POSITIVE_INFINITY) return [];
   try {
-    const nowMs = overrides?.clock.now() ?? Date.now();
+    const nowMs = overrides?.clock.now() ?? realTime.now();
     const queues = (await unlessFailed(store, () => store.queues())).filter(({ name }) => !isInternalQueue(name));
     return queues.flatMap((queue) => tooOld(queue, nowMs, oldestReadyMsMax));
   } catch (error) {

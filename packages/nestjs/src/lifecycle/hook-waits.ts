@@ -1,4 +1,5 @@
 import { type CommitJob, type JobId, type JobState, type JobStore } from '@holdfast/contract';
+import { realTime } from '@holdfast/contract/internal';
 import type { Logger } from '@nestjs/common';
 import { isFlowJob } from '../flow/flow-commits.js';
 import type { ShutdownHookContext } from './nest-internals.js';
@@ -70,7 +71,7 @@ export class HookWaits {
   /** Stops starting temporary workers. Running ones stop when their `QueueWorker` is started or closed. */
   end(): void {
     this.#workerOf = () => undefined;
-    for (const timer of this.#stallTimers.values()) clearTimeout(timer);
+    for (const timer of this.#stallTimers.values()) realTime.clearTimeout(timer);
   }
 
   /** Whether a wait may continue although the workers have closed: some process has to be able to run the job. */
@@ -132,7 +133,7 @@ export class HookWaits {
       );
       this.#run({ queue, name });
     };
-    this.#stallTimers.set(key, setTimeout(onStalled, STALLED_HOOK_MS).unref());
+    this.#stallTimers.set(key, realTime.setTimeout(onStalled, STALLED_HOOK_MS).unref());
   }
 
   #run({ queue, name }: Awaited): Release | undefined {

@@ -1,3 +1,5 @@
+import { realTime } from '@holdfast/contract/internal';
+import { followFakeTimers } from '../../../../scripts/follow-fake-timers.mjs';
 import 'reflect-metadata';
 import { setTimeout as pause } from 'node:timers/promises';
 import { type Job, openLogStore, Queue } from '@holdfast/core';
@@ -162,7 +164,7 @@ describe.each(['onApplicationBootstrap', 'onModuleDestroy', 'beforeApplicationSh
   it('can wait for an effect of a job that it enqueued', async () => {
     onTestFinished(() => void vi.useRealTimers());
     const during = await duringHook(async (mail, log) => {
-      vi.useFakeTimers({ toFake: ['setTimeout'] });
+      followFakeTimers(realTime, { toFake: ['setTimeout'] });
       const enqueued = mail.enqueue('echo', null);
       vi.advanceTimersByTime(STALLED_HOOK_MS);
       vi.useRealTimers();

@@ -1,5 +1,5 @@
 import { AsyncResource } from 'node:async_hooks';
-import { invalidValue } from '@holdfast/contract/internal';
+import { invalidValue, realTime } from '@holdfast/contract/internal';
 import { Injectable } from '@nestjs/common';
 import { LazyModuleLoader, ModulesContainer } from '@nestjs/core';
 import { type Connection } from '../connection/connection.js';
@@ -154,7 +154,7 @@ export class WorkerLifecycle {
   }
 
   async #closeWorkers(): Promise<void> {
-    const beganMs = performance.now();
+    const beganMs = realTime.monotonicMs();
     this.#phase = 'stopping';
     for (const { queues } of this.#registry.connections) queues.waits.endHooks();
     await Promise.all([
@@ -164,7 +164,7 @@ export class WorkerLifecycle {
       ...this.#registry.connections.map((connection) => connection.updateSharing()),
     ]);
     await this.#calls.runningHooks.ended(LAST_HOOKS_MS);
-    for (const connection of this.#registry.connections) connection.endWaits(performance.now() - beganMs);
+    for (const connection of this.#registry.connections) connection.endWaits(realTime.monotonicMs() - beganMs);
   }
 
   #serveHooks(connection: Connection): void {

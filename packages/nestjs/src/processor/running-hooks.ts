@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { realTime } from '@holdfast/contract/internal';
 
 /** Tracks asynchronous event hooks, so that shutdown can wait for the hooks of the last jobs. */
 export class RunningHooks {
@@ -15,9 +15,12 @@ export class RunningHooks {
 
   /** Resolves when the hooks that are running now have settled, or after `waitMsMax`. Leaves no timer behind. */
   async ended(waitMsMax: number): Promise<void> {
-    const waiting = new AbortController();
-    await Promise.race([Promise.allSettled(this.#running), pause(waitMsMax, undefined, { signal: waiting.signal })]);
-    waiting.abort();
+    let timer: NodeJS.Timeout | undefined;
+    const timeout = new Promise((resolve) => {
+      timer = realTime.setTimeout(resolve, waitMsMax);
+    });
+    await Promise.race([Promise.allSettled(this.#running), timeout]);
+    realTime.clearTimeout(timer);
     // A hook that hangs delays the shutdown only once.
     this.#running.clear();
   }

@@ -1,3 +1,5 @@
+import { realTime } from '@holdfast/contract/internal';
+import { followFakeTimers } from '../../../../scripts/follow-fake-timers.mjs';
 import 'reflect-metadata';
 import { type JobStore } from '@holdfast/contract';
 import { Limits } from '@holdfast/core';
@@ -90,7 +92,7 @@ it('a store that would ignore the retention of a queue fails the boot', async ()
 });
 
 it('warns once about jobs in a queue that no process handles', async () => {
-  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  followFakeTimers(realTime, { toFake: ['setInterval', 'clearInterval'] });
   const warn = vi.spyOn(Logger.prototype, 'warn');
   onTestFinished(() => {
     warn.mockRestore();

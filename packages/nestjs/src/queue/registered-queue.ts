@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { InvalidArgumentError, type JobStore } from '@holdfast/contract';
+import { realTime } from '@holdfast/contract/internal';
 import { type Queue } from '@holdfast/core';
 import { QueueConflictError } from '../holdfast.errors.js';
 import { type QueueSettings } from '../holdfast-options.js';
@@ -83,9 +84,9 @@ export class RegisteredQueue {
 
   #allResolved(): Promise<void> {
     return new Promise((resolve, reject) => {
-      const timer = setTimeout(() => reject(this.#timeoutError()), FACTORY_TIMEOUT_MS);
+      const timer = realTime.setTimeout(() => reject(this.#timeoutError()), FACTORY_TIMEOUT_MS);
       this.#waiting.push(() => {
-        clearTimeout(timer);
+        realTime.clearTimeout(timer);
         resolve();
       });
     });

@@ -1,3 +1,4 @@
+import { realTime } from '@holdfast/contract/internal';
 import { supportsEntries } from '@holdfast/contract/rules';
 import { createScheduler, type Scheduler, type SchedulerEvents } from '@holdfast/core';
 import { type Connection } from '../connection/connection.js';
@@ -41,10 +42,10 @@ export class ConnectionScheduler {
     if (this.#plans.length === 0) return;
     let timer: NodeJS.Timeout | undefined;
     const timeout = new Promise((resolve) => {
-      timer = setTimeout(resolve, START_MS);
+      timer = realTime.setTimeout(resolve, START_MS);
     });
     await Promise.race([started, timeout]);
-    clearTimeout(timer);
+    realTime.clearTimeout(timer);
   }
 
   close(): Promise<void> {

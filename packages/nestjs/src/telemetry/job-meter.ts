@@ -1,3 +1,4 @@
+import { realTime } from '@holdfast/contract/internal';
 import { type JobFacts } from '@holdfast/core';
 import { ENDS_ATTEMPT, WORKER_EVENTS } from '../worker/job-scopes.js';
 import { type QueueWorker } from '../worker/queue-worker.js';
@@ -35,7 +36,7 @@ export class JobMeter {
     if (durationMs === undefined) return;
     this.runs.observe({ ...labels, outcome }, durationMs / 1000);
     if (job.attempt > 1) return;
-    const startedAfterMs = Math.max(0, Date.now() - durationMs - job.enqueuedAtMs);
+    const startedAfterMs = Math.max(0, realTime.now() - durationMs - job.enqueuedAtMs);
     this.starts.observe(labels, startedAfterMs / 1000);
   }
 

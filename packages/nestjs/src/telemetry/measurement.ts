@@ -6,7 +6,7 @@ import {
   type StoreHealth,
   type StoreMetrics,
 } from '@holdfast/contract';
-import { backgroundTasksOf } from '@holdfast/contract/internal';
+import { backgroundTasksOf, realTime } from '@holdfast/contract/internal';
 import { isInternalQueue, supportsEntries } from '@holdfast/contract/rules';
 import { Schedules } from '@holdfast/core';
 import { type Connection } from '../connection/connection.js';
@@ -73,7 +73,7 @@ export class Instruments {
   }
 
   async #measure(): Promise<Measurement> {
-    const nowMs = Date.now();
+    const nowMs = realTime.now();
     const stores = await Promise.all(this.#registry.connections.map((connection) => this.#measureStore(connection)));
     return {
       nowMs,

@@ -1,3 +1,5 @@
+import { type HoldfastOptions } from '../holdfast-options.js';
+
 export const HOLDFAST_TESTING_OPTIONS = 'HOLDFAST_TESTING_OPTIONS';
 
 export interface HoldfastTestingOptions {
@@ -12,4 +14,9 @@ export interface HoldfastTestingOptions {
   readonly timeoutMs?: number;
   /** The initial time of the virtual clock. Default: the current time. */
   readonly now?: Date | number;
+  /**
+   * For a test without `HoldfastModule.forRoot`: the options of each connection by name, such as
+   * `{ default: { limiters }, reports: {} }`. The default connection always exists.
+   */
+  readonly connections?: Readonly<Record<string, Omit<HoldfastOptions, 'store'>>>;
 }

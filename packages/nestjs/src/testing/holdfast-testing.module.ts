@@ -1,12 +1,21 @@
-import { type OptionKinds, optionsOf, readOptions } from '@holdfast/contract/internal';
+import { type OptionKinds, optionOf, optionsOf, readOptions } from '@holdfast/contract/internal';
 import { checkKeys } from '@holdfast/contract/rules';
 import { type DynamicModule, Global, Module } from '@nestjs/common';
+import { DiscoveryModule } from '@nestjs/core';
 import { RUNTIME_OVERRIDES } from '../connection/connection.js';
+import { connectionTokens } from '../connection/connection.providers.js';
+import { HOLDFAST_OPTION_RULES } from '../connection/open-store.js';
+import { HoldfastModule } from '../holdfast.module.js';
+import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
+import { checkOptions } from '../option-rules.js';
+import { HoldfastWorkersModule } from '../worker/holdfast-workers.module.js';
+import { fallbackRootProviders, UNUSED_STORE } from './fallback-root.js';
 import { HoldfastTesting } from './holdfast-testing.js';
 import { HOLDFAST_TESTING_OPTIONS, type HoldfastTestingOptions } from './holdfast-testing-options.js';
 import { TestOverrides } from './test-overrides.js';
 
-const OPTIONS: OptionKinds<HoldfastTestingOptions> = {
+const SUBJECT = optionsOf('HoldfastTestingModule.forRoot', 'HoldfastTestingModule.forRoot');
+const OPTIONS: OptionKinds<Omit<HoldfastTestingOptions, 'connections'>> = {
   inline: 'flag',
   attemptsMax: 'number',
   timeoutMs: 'number',
@@ -16,25 +25,37 @@ const OPTIONS: OptionKinds<HoldfastTestingOptions> = {
 /**
  * Import it next to the application's modules in a test. It replaces the store of every connection with an in-memory
  * store on a virtual clock, and leaves everything else unchanged. Use `HoldfastTesting` to run jobs and to inspect
- * them.
+ * them. A feature module can be tested without `HoldfastModule.forRoot`.
  */
 @Global()
 @Module({
-  providers: [TestOverrides, HoldfastTesting, { provide: RUNTIME_OVERRIDES, useExisting: TestOverrides }],
-  exports: [HoldfastTesting, RUNTIME_OVERRIDES],
+  imports: [DiscoveryModule, HoldfastWorkersModule],
+  providers: [
+    TestOverrides,
+    HoldfastTesting,
+    { provide: RUNTIME_OVERRIDES, useExisting: TestOverrides },
+    ...fallbackRootProviders(),
+  ],
+  exports: [HoldfastTesting, RUNTIME_OVERRIDES, ...connectionTokens()],
 })
 export class HoldfastTestingModule {
-  static forRoot(options: HoldfastTestingOptions): DynamicModule {
-    checkKeys(
-      optionsOf('HoldfastTestingModule.forRoot', 'HoldfastTestingModule.forRoot'),
-      options,
-      Object.keys(OPTIONS),
-    );
+  static forRoot(given: HoldfastTestingOptions): DynamicModule {
+    checkKeys(SUBJECT, given, [...Object.keys(OPTIONS), 'connections']);
+    const { connections, ...options } = given;
     return {
       module: HoldfastTestingModule,
+      imports: connections === undefined ? [] : rootModules(connections),
       providers: [
         { provide: HOLDFAST_TESTING_OPTIONS, useValue: readOptions('HoldfastTestingModule', options, OPTIONS) },
       ],
     };
   }
+}
+
+function rootModules(connections: NonNullable<HoldfastTestingOptions['connections']>): DynamicModule[] {
+  checkKeys(optionOf(SUBJECT, 'connections'), connections);
+  return Object.entries({ [DEFAULT_CONNECTION]: {}, ...connections }).map(([connection, options]) => {
+    checkOptions(optionOf(SUBJECT, `connections.${connection}`), options, HOLDFAST_OPTION_RULES);
+    return HoldfastModule.forRoot({ ...options, connection, store: UNUSED_STORE });
+  });
 }

@@ -14,6 +14,7 @@ import {
 import { Inject, Injectable, Optional } from '@nestjs/common';
 import { type Connection, type RuntimeOverrides } from '../connection/connection.js';
 import { isFlowJob } from '../flow/flow-commits.js';
+import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
 import { HOLDFAST_TESTING_OPTIONS, type HoldfastTestingOptions } from './holdfast-testing-options.js';
 import { InlineFlows } from './inline-flows.js';
 
@@ -33,6 +34,11 @@ export class TestOverrides implements RuntimeOverrides {
   readonly inlineDrain: DrainOptions;
   /** Runs the ready jobs after an enqueue in inline mode. */
   afterEnqueue: (() => Promise<unknown>) | undefined;
+  #resolveDefaultRoot!: (instances: readonly unknown[]) => void;
+  /** The instances that the default connection's `forRoot` exports. Stays pending if there is no such call. */
+  readonly defaultRoot = new Promise<readonly unknown[]>((resolve) => {
+    this.#resolveDefaultRoot = resolve;
+  });
   readonly #inHandler = new AsyncLocalStorage<true>();
   /** Detects repeated requests, for which the memory store returns the same result objects. */
   readonly #noted = new WeakSet<object>();
@@ -64,6 +70,10 @@ export class TestOverrides implements RuntimeOverrides {
   /** After a conflict, a coordinator backs off on the virtual clock, which `drain` does not move. */
   async #advanceFlows(): Promise<boolean> {
     return (await Promise.all(this.#coordinators.map((coordinator) => coordinator.runUntilIdle()))).includes(true);
+  }
+
+  afterRootCreated(connection: string, instances: readonly unknown[]): void {
+    if (connection === DEFAULT_CONNECTION) this.#resolveDefaultRoot(instances);
   }
 
   createFlows(store: JobStore): Flows {

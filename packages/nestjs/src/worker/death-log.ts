@@ -1,3 +1,4 @@
+import { realTime } from '@holdfast/contract/internal';
 import { toJobError, type WorkerEvents } from '@holdfast/core';
 import { type LoggerService } from '@nestjs/common';
 
@@ -17,7 +18,7 @@ export class DeathLog {
   }
 
   add({ job: { id, queue, name, attempt }, error }: WorkerEvents['dead']): void {
-    this.#timer ??= setTimeout(() => this.flush(), PERIOD_MS).unref();
+    this.#timer ??= realTime.setTimeout(() => this.flush(), PERIOD_MS).unref();
     const { class: cause, message } = toJobError(error);
     if (++this.#deaths > LINES_MAX) this.#omitted.set(cause, (this.#omitted.get(cause) ?? 0) + 1);
     else {
@@ -30,7 +31,7 @@ export class DeathLog {
   flush(): void {
     const causes = [...this.#omitted].map(([cause, count]) => `${count} with ${cause}`);
     if (causes.length > 0) this.#logger.error(`More jobs are dead: ${causes.join(', ')}.`);
-    clearTimeout(this.#timer);
+    realTime.clearTimeout(this.#timer);
     this.#timer = undefined;
     this.#deaths = 0;
     this.#omitted.clear();

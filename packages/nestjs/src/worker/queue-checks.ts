@@ -1,5 +1,5 @@
 import type { JobStore, QueueSummary } from '@holdfast/contract';
-import { type BackgroundTask, backgroundTasksOf } from '@holdfast/contract/internal';
+import { type BackgroundTask, backgroundTasksOf, realTime } from '@holdfast/contract/internal';
 import { isInternalQueue } from '@holdfast/contract/rules';
 import { isIdle, presentWorkers } from '@holdfast/core/internal';
 import type { Logger } from '@nestjs/common';
@@ -36,16 +36,16 @@ export class QueueChecks {
   /** A read-only view is not checked, because it does not know the workers. */
   start(): void {
     if (this.#connection.store.capabilities.readOnly !== undefined) return;
-    this.#timer ??= setInterval(() => void this.#task.watch(this.#check()), INTERVAL_MS).unref();
+    this.#timer ??= realTime.setInterval(() => void this.#task.watch(this.#check()), INTERVAL_MS).unref();
   }
 
   stop(): void {
-    clearInterval(this.#timer);
+    realTime.clearInterval(this.#timer);
   }
 
   async #check(): Promise<void> {
     const { logger, settings } = this.#connection;
-    const unhandled = await this.#findUnhandled(Date.now());
+    const unhandled = await this.#findUnhandled(realTime.now());
     const added = unhandled.filter(({ name }) => !this.#reported.has(name));
     this.#reported = new Set(unhandled.map(({ name }) => name));
     if (added.length > 0) logger.warn(describeUnhandled(added));

@@ -1,4 +1,5 @@
 import { type JobId, WorkerClosedError } from '@holdfast/contract';
+import { realTime } from '@holdfast/contract/internal';
 import { type WorkerEvents } from '@holdfast/core';
 import { Logger } from '@nestjs/common';
 import { type Connection } from '../connection/connection.js';
@@ -63,7 +64,7 @@ export class QueueWorker {
       if (event.outsideHandler) this.#deathLog.add(event);
     });
     this.on('error', ({ during }) => {
-      if (during === 'claim') this.#claimFailedAtMs = performance.now();
+      if (during === 'claim') this.#claimFailedAtMs = realTime.monotonicMs();
     });
     this.on('released', ({ delayMs }) => {
       if (delayMs === undefined && this.#state === 'closed') plan.connection.countReleased();
@@ -96,7 +97,7 @@ export class QueueWorker {
   get problem(): string | undefined {
     if (this.#state !== 'working' || this.#claimFailedAtMs === undefined) return undefined;
     if (!this.#instances.all.some(({ isFailing }) => isFailing)) return undefined;
-    const agoMs = performance.now() - this.#claimFailedAtMs;
+    const agoMs = realTime.monotonicMs() - this.#claimFailedAtMs;
     return `the worker of the queue "${this.queueName}" cannot claim jobs: its last claim failed ${Math.round(agoMs / 1000)} s ago`;
   }
 

@@ -1,5 +1,5 @@
 import { type JobStore } from '@holdfast/contract';
-import { type BackgroundTask, backgroundTasksOf } from '@holdfast/contract/internal';
+import { type BackgroundTask, backgroundTasksOf, realTime } from '@holdfast/contract/internal';
 import { type UnhandledName } from '../processor/processor-metadata.js';
 
 /** Polling finds the jobs that other processes enqueued. */
@@ -40,12 +40,12 @@ export class UnhandledNames {
 
   start(): void {
     if (this.#timer !== undefined) return;
-    this.#timer = setInterval(() => void this.poll(), POLL_INTERVAL_MS).unref();
+    this.#timer = realTime.setInterval(() => void this.poll(), POLL_INTERVAL_MS).unref();
     void this.poll();
   }
 
   stop(): void {
-    clearInterval(this.#timer);
+    realTime.clearInterval(this.#timer);
     this.#task.reset();
   }
 

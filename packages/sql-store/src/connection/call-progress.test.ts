@@ -1,8 +1,10 @@
+import { realTime } from '@holdfast/contract/internal';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { followFakeTimers } from '../../../../scripts/follow-fake-timers.mjs';
 import { IdleTimeoutError } from './call-failure.js';
 import { CallProgress } from './call-progress.js';
 
-beforeEach(() => void vi.useFakeTimers());
+beforeEach(() => followFakeTimers(realTime));
 afterEach(() => void vi.useRealTimers());
 
 const LOST = new Error('connection closed');

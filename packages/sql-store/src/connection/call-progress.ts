@@ -1,3 +1,4 @@
+import { realTime } from '@holdfast/contract/internal';
 import { IdleTimeoutError, type Phase } from './call-failure.js';
 import { sessionTimeoutMs } from './session-link.js';
 
@@ -23,7 +24,7 @@ export interface CallProgressOptions {
 export class CallProgress {
   phase: Phase;
   /** When the latest statement was sent. A stuck process reads the response late, so idle time counts from here. */
-  sentAtMs = performance.now();
+  sentAtMs = realTime.monotonicMs();
   readonly #options: CallProgressOptions;
 
   constructor(phase: Phase, options: CallProgressOptions) {
@@ -36,24 +37,24 @@ export class CallProgress {
     if (this.phase === 'open') return this.#sendUncommitted(statement);
     // A statement that commits would have an unknown outcome if it found the connection closed.
     if (this.#mayHaveTimedOut(this.sentAtMs)) await this.#sendUncommitted(this.#options.ping);
-    this.sentAtMs = performance.now();
+    this.sentAtMs = realTime.monotonicMs();
     return statement();
   }
 
   async #sendUncommitted<Result>(statement: () => Promise<Result>): Promise<Result> {
     const { callTimeoutMs, isLost } = this.#options;
     const previousAtMs = this.sentAtMs;
-    this.sentAtMs = performance.now();
+    this.sentAtMs = realTime.monotonicMs();
     try {
       return await statement();
     } catch (error) {
-      const hasTimeLeft = performance.now() - this.sentAtMs < MARGIN * callTimeoutMs;
+      const hasTimeLeft = realTime.monotonicMs() - this.sentAtMs < MARGIN * callTimeoutMs;
       throw hasTimeLeft && isLost(error) && this.#mayHaveTimedOut(previousAtMs) ? new IdleTimeoutError(error) : error;
     }
   }
 
   #mayHaveTimedOut(sinceMs: number): boolean {
     const { idleMs } = this.#options;
-    return idleMs > 0 && performance.now() - sinceMs >= MARGIN * idleMs;
+    return idleMs > 0 && realTime.monotonicMs() - sinceMs >= MARGIN * idleMs;
   }
 }

@@ -1,5 +1,5 @@
 import type { StoreHealth } from '@holdfast/contract';
-import { BackgroundTasks } from '@holdfast/contract/internal';
+import { BackgroundTasks, realTime } from '@holdfast/contract/internal';
 import { Listeners } from '@holdfast/contract/rules';
 
 const PROBE_MS = 1000;
@@ -32,7 +32,7 @@ export class ConnectionHealth {
 
   /** Calls `checkAgain` every second until the store is closed. */
   keepChecking(call: () => Promise<unknown>): void {
-    this.#probing = setInterval(() => void this.checkAgain(call), PROBE_MS).unref();
+    this.#probing = realTime.setInterval(() => void this.checkAgain(call), PROBE_MS).unref();
   }
 
   /**
@@ -51,7 +51,7 @@ export class ConnectionHealth {
 
   closed(): void {
     this.#closed = true;
-    clearInterval(this.#probing);
+    realTime.clearInterval(this.#probing);
   }
 
   health(): StoreHealth {

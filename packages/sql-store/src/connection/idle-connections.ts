@@ -1,3 +1,4 @@
+import { realTime } from '@holdfast/contract/internal';
 import { withTimeout } from './timeouts.js';
 
 const PING_AFTER_MS = 10_000;
@@ -38,7 +39,7 @@ export class IdleConnections<Connection> {
   }
 
   /** Records that the connection has responded to a statement that was sent at this time. */
-  used(connection: Connection, atMs = performance.now()): void {
+  used(connection: Connection, atMs = realTime.monotonicMs()): void {
     this.#usedAtMs.set(this.#options.sameOf(connection), atMs);
   }
 
@@ -46,7 +47,7 @@ export class IdleConnections<Connection> {
   async #responds(connection: Connection): Promise<boolean> {
     const { sameOf, ask, pingAfterMs = PING_AFTER_MS } = this.#options;
     const usedAtMs = this.#usedAtMs.get(sameOf(connection));
-    if (usedAtMs === undefined || performance.now() - usedAtMs < pingAfterMs) return true;
+    if (usedAtMs === undefined || realTime.monotonicMs() - usedAtMs < pingAfterMs) return true;
     return withTimeout(PING_TIMEOUT_MS, ask(connection)).then(
       () => true,
       () => false,

@@ -1,3 +1,4 @@
+import { realTime } from '@holdfast/contract/internal';
 import { Listeners } from '@holdfast/contract/rules';
 import type { Queries } from '../statements.js';
 
@@ -19,9 +20,9 @@ export class IncarnationWatch {
 
   /** Also advances the counters of a new incarnation. Does nothing if the last successful check was recent. */
   async check(): Promise<void> {
-    if (performance.now() - this.#checkedAtMs < CHECK_MS) return;
+    if (realTime.monotonicMs() - this.#checkedAtMs < CHECK_MS) return;
     const [row] = await this.#database.run('protectIds', [false]);
-    this.#checkedAtMs = performance.now();
+    this.#checkedAtMs = realTime.monotonicMs();
     if (row?.incarnation === this.#incarnation) return;
     this.#incarnation = row?.incarnation;
     this.changes.emit();

@@ -1,5 +1,6 @@
-import { BackgroundTasks } from '@holdfast/contract/internal';
+import { BackgroundTasks, realTime } from '@holdfast/contract/internal';
 import { afterEach, expect, it, vi } from 'vitest';
+import { followFakeTimers } from '../../../../scripts/follow-fake-timers.mjs';
 
 const notifying = new BackgroundTasks().create('notifications');
 
@@ -107,7 +108,7 @@ class SilentLink implements SessionLink {
 }
 
 it('reports and replaces a connection that is unresponsive for 30 seconds', async () => {
-  vi.useFakeTimers();
+  followFakeTimers(realTime);
   const link = new SilentLink();
   const reached = vi.fn();
   const session = new Session({ notifying, link, heard: () => {}, cancelled: () => {}, reached }, 1);

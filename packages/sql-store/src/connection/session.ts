@@ -1,5 +1,6 @@
 import { StoreFailedError } from '@holdfast/contract';
 import type { BackgroundTask } from '@holdfast/contract/internal';
+import { realTime } from '@holdfast/contract/internal';
 import type { LeaseKey } from '../rows/lease-rows.js';
 import type { Queries } from '../statements.js';
 import type { SessionConnection, SessionLink } from './session-link.js';
@@ -92,8 +93,8 @@ export class Session {
   async leads(): Promise<boolean> {
     const connection = this.#connection;
     if (connection === undefined) return false;
-    if (this.#leads || performance.now() - this.#triedAtMs < LEADER_RETRY_MS) return this.#leads;
-    this.#triedAtMs = performance.now();
+    if (this.#leads || realTime.monotonicMs() - this.#triedAtMs < LEADER_RETRY_MS) return this.#leads;
+    this.#triedAtMs = realTime.monotonicMs();
     const leads = await connection.leads();
     this.#leads = this.#connection === connection && leads;
     return this.#leads;
@@ -104,10 +105,12 @@ export class Session {
     for (const id of queueIds) this.#announced.add(id);
     if (this.#announced.size === 0 || this.#closed || this.#announcing !== undefined) return;
     this.#send();
-    this.#announcing = setTimeout(() => {
-      this.#announcing = undefined;
-      this.announce([]);
-    }, ANNOUNCE_MS).unref();
+    this.#announcing = realTime
+      .setTimeout(() => {
+        this.#announcing = undefined;
+        this.announce([]);
+      }, ANNOUNCE_MS)
+      .unref();
   }
 
   /** Notifies other processes that entries have changed. */
@@ -125,9 +128,9 @@ export class Session {
 
   async close(): Promise<void> {
     this.#closed = true;
-    clearTimeout(this.#retry);
-    clearTimeout(this.#announcing);
-    clearInterval(this.#ping);
+    realTime.clearTimeout(this.#retry);
+    realTime.clearTimeout(this.#announcing);
+    realTime.clearInterval(this.#ping);
     if (this.#connection !== undefined && this.#announced.size > 0) await this.#broadcast(this.#takeAnnounced());
     await this.#connection?.leave().catch(() => {});
     this.abandon();
@@ -136,9 +139,9 @@ export class Session {
   /** Drops the connection without unregistering, as a killed process would. */
   abandon(): void {
     this.#closed = true;
-    clearTimeout(this.#retry);
-    clearTimeout(this.#announcing);
-    clearInterval(this.#ping);
+    realTime.clearTimeout(this.#retry);
+    realTime.clearTimeout(this.#announcing);
+    realTime.clearInterval(this.#ping);
     this.#connection?.end();
     this.#connection = undefined;
   }
@@ -147,7 +150,7 @@ export class Session {
   #pinging(connection: SessionConnection, lost: (error: unknown) => void): NodeJS.Timeout {
     const everyMs = this.#options.link.silenceMs / PINGS;
     const ping = () => void withTimeout((PINGS - 1) * everyMs, connection.ping()).catch(lost);
-    return setInterval(ping, everyMs).unref();
+    return realTime.setInterval(ping, everyMs).unref();
   }
 
   #send(): void {
@@ -187,7 +190,7 @@ export class Session {
   #lose(connection: SessionConnection, error: unknown): void {
     if (this.#connection !== connection || this.#closed) return;
     this.#connection = undefined;
-    clearInterval(this.#ping);
+    realTime.clearInterval(this.#ping);
     this.#leads = false;
     connection.end();
     this.#options.reached(error ?? lostConnection());
@@ -196,7 +199,7 @@ export class Session {
 
   #reconnect(afterMs: number): void {
     if (this.#closed) return;
-    this.#retry = setTimeout(() => {
+    this.#retry = realTime.setTimeout(() => {
       this.connect().then(
         () => {
           if (this.#closed) return this.abandon();

@@ -1,3 +1,5 @@
+import { realTime } from '@holdfast/contract/internal';
+
 /** The database or the pool did not respond in time. */
 export class TimeoutError extends Error {}
 
@@ -8,12 +10,12 @@ export class TimeoutError extends Error {}
 export async function withTimeout<Result>(ms: number, query: Promise<Result>, what = 'response'): Promise<Result> {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(new TimeoutError(`timed out after ${ms} ms waiting for a ${what}`)), ms);
+    timer = realTime.setTimeout(() => reject(new TimeoutError(`timed out after ${ms} ms waiting for a ${what}`)), ms);
   });
   try {
     return await Promise.race([query, late]);
   } finally {
-    clearTimeout(timer);
+    realTime.clearTimeout(timer);
   }
 }
 
@@ -34,11 +36,11 @@ export async function acquireWithTimeout<Connection extends { release(): void }>
 export async function within(ms: number, work: Promise<unknown> | undefined): Promise<void> {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<void>((resolve) => {
-    timer = setTimeout(resolve, ms);
+    timer = realTime.setTimeout(resolve, ms);
   });
   try {
     await Promise.race([late, work]);
   } finally {
-    clearTimeout(timer);
+    realTime.clearTimeout(timer);
   }
 }

@@ -1,8 +1,10 @@
+import { realTime } from '@holdfast/contract/internal';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { followFakeTimers } from '../../../../scripts/follow-fake-timers.mjs';
 import { CommitWatch } from './commit-watch.js';
 
 beforeEach(() => {
-  vi.useFakeTimers();
+  followFakeTimers(realTime);
 });
 
 afterEach(() => {

@@ -1,3 +1,5 @@
+import { realTime } from '@holdfast/contract/internal';
+
 const POLL_INTERVAL_MS_MIN = 10;
 const POLL_INTERVAL_MS_MAX = 500;
 /** By then, waiting claims find the jobs by polling anyway. */
@@ -26,7 +28,7 @@ export class CommitWatch {
   watch(check: CommitCheck, committed: () => void): void {
     const middle = this.#watches.size < WATCHES_MAX ? undefined : [...this.#watches][WATCHES_MAX / 2];
     if (middle !== undefined) this.#end(middle);
-    const watch = { check, committed, untilMs: performance.now() + WATCH_MS_MAX };
+    const watch = { check, committed, untilMs: realTime.monotonicMs() + WATCH_MS_MAX };
     this.#watches.add(watch);
     this.#checkIn(POLL_INTERVAL_MS_MIN, watch);
   }
@@ -36,17 +38,19 @@ export class CommitWatch {
   }
 
   #checkIn(ms: number, watch: Watch): void {
-    watch.timer = setTimeout(async () => {
-      const status = await watch.check().catch(() => undefined);
-      if (status === 'committed') watch.committed();
-      const goesOn = status === 'open' && this.#watches.has(watch) && performance.now() < watch.untilMs;
-      if (goesOn) this.#checkIn(Math.min(ms * 2, POLL_INTERVAL_MS_MAX), watch);
-      else this.#end(watch);
-    }, ms).unref();
+    watch.timer = realTime
+      .setTimeout(async () => {
+        const status = await watch.check().catch(() => undefined);
+        if (status === 'committed') watch.committed();
+        const goesOn = status === 'open' && this.#watches.has(watch) && realTime.monotonicMs() < watch.untilMs;
+        if (goesOn) this.#checkIn(Math.min(ms * 2, POLL_INTERVAL_MS_MAX), watch);
+        else this.#end(watch);
+      }, ms)
+      .unref();
   }
 
   #end(watch: Watch): void {
-    clearTimeout(watch.timer);
+    realTime.clearTimeout(watch.timer);
     this.#watches.delete(watch);
   }
 }

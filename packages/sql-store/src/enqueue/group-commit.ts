@@ -1,5 +1,5 @@
-import process from 'node:process';
 import { type Enqueued, StoreFailedError } from '@holdfast/contract';
+import { realTime } from '@holdfast/contract/internal';
 import { type CallOutcome, type EnqueueCall, namesOf } from './enqueue-call.js';
 import type { OnLocked } from './group-writer.js';
 
@@ -70,7 +70,7 @@ export class GroupCommit {
         call,
         names: namesOf(call),
         bytes: call.jobs.reduce((sum, { row }) => sum + row.payload_size + (row.headers?.length ?? 0), 0),
-        deadlineMs: performance.now() + this.#options.callTimeoutMs,
+        deadlineMs: realTime.monotonicMs() + this.#options.callTimeoutMs,
         resolve,
         reject,
         groupJobsMax: GROUP_LIMITS.jobs,
@@ -84,7 +84,7 @@ export class GroupCommit {
   #schedule(): void {
     if (this.#isScheduled || this.#queue.length === 0) return;
     this.#isScheduled = true;
-    process.nextTick(() => {
+    realTime.nextTick(() => {
       this.#isScheduled = false;
       while (this.#groups.size < GROUPS_MAX) {
         const group = this.#takeGroup();
@@ -125,10 +125,10 @@ export class GroupCommit {
       this.#schedule();
     };
     this.#groups.add(group);
-    const slow = setTimeout(release, SLOW_GROUP_MS).unref();
+    const slow = realTime.setTimeout(release, SLOW_GROUP_MS).unref();
     // A call with that many names would rarely find all of them free at once.
     await this.#write(group, group[0]!.names.length > GROUP_LIMITS.names ? 'wait' : 'defer');
-    clearTimeout(slow);
+    realTime.clearTimeout(slow);
     release();
   }
 
@@ -158,7 +158,7 @@ export class GroupCommit {
       const outcome = outcomes[index]!;
       if (Array.isArray(outcome)) pending.resolve(outcome);
       else if (outcome !== 'deferred') pending.reject(outcome);
-      else if (performance.now() < pending.deadlineMs) deferred.push(pending);
+      else if (realTime.monotonicMs() < pending.deadlineMs) deferred.push(pending);
       else pending.reject(lockTimeout(this.#options.callTimeoutMs));
     }
     return this.#retry(deferred);
@@ -188,10 +188,10 @@ export class GroupCommit {
     const resume = () => {
       pending.isPaused = false;
       // Calls that were deferred together resume together, so wait for the rest of their timers.
-      setImmediate(() => this.#schedule());
+      realTime.setImmediate(() => this.#schedule());
     };
     pending.isPaused = true;
-    setTimeout(resume, Math.min(2 ** pending.deferrals, RETRY_MS_MAX));
+    realTime.setTimeout(resume, Math.min(2 ** pending.deferrals, RETRY_MS_MAX));
   }
 
   /** @returns the calls to put back in the queue, where they form smaller groups */
@@ -201,7 +201,7 @@ export class GroupCommit {
     const again: Pending[] = [];
     for (const pending of group) {
       pending.groupJobsMax = Math.ceil(jobs / 2);
-      if (maySplit && performance.now() < pending.deadlineMs) again.push(pending);
+      if (maySplit && realTime.monotonicMs() < pending.deadlineMs) again.push(pending);
       else pending.reject(error);
     }
     return again;

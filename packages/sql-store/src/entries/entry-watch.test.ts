@@ -1,12 +1,13 @@
-import { BackgroundTasks } from '@holdfast/contract/internal';
+import { BackgroundTasks, realTime } from '@holdfast/contract/internal';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { followFakeTimers } from '../../../../scripts/follow-fake-timers.mjs';
 import type { Queries } from '../statements.js';
 import { EntryWatch } from './entry-watch.js';
 
 const POLL_MS = 1000;
 
 beforeEach(() => {
-  vi.useFakeTimers();
+  followFakeTimers(realTime);
 });
 
 afterEach(() => {

@@ -1,4 +1,5 @@
 import type { BackgroundTask } from '@holdfast/contract/internal';
+import { realTime } from '@holdfast/contract/internal';
 import { Listeners } from '@holdfast/contract/rules';
 import type { Queries } from '../statements.js';
 
@@ -61,14 +62,14 @@ export class EntryWatch {
 
   /** Checks now, and then at the polling interval for as long as there are listeners. */
   check(): void {
-    clearTimeout(this.#timer);
+    realTime.clearTimeout(this.#timer);
     if (this.#watched.size === 0) this.#options.task.reset();
     else if (this.#isChecking) this.#checksAgain = true;
     else void this.#check();
   }
 
   stop(): void {
-    clearTimeout(this.#timer);
+    realTime.clearTimeout(this.#timer);
     this.#watched.clear();
   }
 
@@ -80,7 +81,9 @@ export class EntryWatch {
     this.#isChecking = false;
     if (this.#checksAgain || this.#watched.size === 0) this.check();
     else {
-      this.#timer = setTimeout(() => this.check(), isNotified() ? pollMs * NOTIFIED_POLL_FACTOR : pollMs).unref();
+      this.#timer = realTime
+        .setTimeout(() => this.check(), isNotified() ? pollMs * NOTIFIED_POLL_FACTOR : pollMs)
+        .unref();
     }
   }
 

@@ -1,5 +1,6 @@
 import { type JobEnd, StoreClosedError } from '@holdfast/contract';
 import type { BackgroundTask } from '@holdfast/contract/internal';
+import { realTime } from '@holdfast/contract/internal';
 import { EndWaiters, endOfJob, type JobOutcome, MISSING } from '@holdfast/contract/rules';
 import { resultIn } from '../rows/columns.js';
 import type { EndRow } from '../rows/job-rows.js';
@@ -76,24 +77,25 @@ export class EndWaits {
   }
 
   #wake(): void {
-    clearTimeout(this.#timer);
+    realTime.clearTimeout(this.#timer);
     this.#running ??= this.#run();
   }
 
   async #run(): Promise<void> {
     // Lets the waits of one turn of the event loop share their statements.
-    await new Promise((resolve) => process.nextTick(resolve));
+    await new Promise((resolve) => realTime.nextTick(resolve));
     do await this.#round();
     while (this.#new.size + this.#settled.size + this.#unneeded.size > 0);
     this.#running = undefined;
-    if (this.#waiters.size > 0) this.#timer = setTimeout(() => this.#wake(), this.#pollAtMs - performance.now());
+    if (this.#waiters.size > 0)
+      this.#timer = realTime.setTimeout(() => this.#wake(), this.#pollAtMs - realTime.monotonicMs());
     else this.#task.reset();
   }
 
   /** A failure rejects only new waits. The others survive an outage and are checked by the next poll. */
   async #round(): Promise<void> {
     const [added, settled, unneeded] = [take(this.#new), take(this.#settled), take(this.#unneeded)];
-    const startedAtMs = performance.now();
+    const startedAtMs = realTime.monotonicMs();
     const isPoll = startedAtMs >= this.#pollAtMs;
     try {
       await this.#hold(added);
@@ -104,18 +106,18 @@ export class EndWaits {
       this.#task.failed(error);
       this.#waiters.reject(added, error);
     }
-    const nowMs = performance.now();
+    const nowMs = realTime.monotonicMs();
     if (isPoll) this.#pollAtMs = nowMs + Math.max(POLL_MS, Math.min(PAUSE_FACTOR * (nowMs - startedAtMs), RENEW_MS));
     // A hold that cannot be deleted expires.
     await this.#release(unneeded).catch(() => {});
   }
 
   async #hold(added: readonly number[]): Promise<void> {
-    const isRenewal = performance.now() >= this.#renewAtMs;
+    const isRenewal = realTime.monotonicMs() >= this.#renewAtMs;
     for (const numbers of batches(isRenewal ? this.#waiters.keys() : added, NUMBERS_MAX)) {
       await this.#database.run('holdAwaited', [numbers, this.#processId, HOLD_MS]);
     }
-    if (isRenewal) this.#renewAtMs = performance.now() + RENEW_MS;
+    if (isRenewal) this.#renewAtMs = realTime.monotonicMs() + RENEW_MS;
   }
 
   async #release(unneeded: readonly number[]): Promise<void> {

@@ -1,6 +1,7 @@
 import type { StoreEvent } from '@holdfast/contract';
-import { BackgroundTasks } from '@holdfast/contract/internal';
+import { BackgroundTasks, realTime } from '@holdfast/contract/internal';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { followFakeTimers } from '../../../../scripts/follow-fake-timers.mjs';
 import { JobIds } from '../rows/job-ids.js';
 import type { EventRow, SqlDatabase } from '../statements.js';
 import { EventFeed } from './event-feed.js';
@@ -9,7 +10,7 @@ const NAMES = new JobIds('0'.repeat(32), 'a test');
 const EVERYTHING = {};
 
 beforeEach(() => {
-  vi.useFakeTimers();
+  followFakeTimers(realTime);
 });
 
 afterEach(() => {

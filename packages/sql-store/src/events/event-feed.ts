@@ -1,5 +1,6 @@
 import type { StoreEvent, StoreEventData } from '@holdfast/contract';
 import type { BackgroundTask } from '@holdfast/contract/internal';
+import { realTime } from '@holdfast/contract/internal';
 import { type CheckedEvents, EventBuffer, Listening, STORE_LIMITS } from '@holdfast/contract/rules';
 import type { JobIds } from '../rows/job-ids.js';
 import type { EventRow, SqlDatabase } from '../statements.js';
@@ -66,7 +67,7 @@ export class EventFeed {
 
   end(): void {
     this.#ended = true;
-    clearInterval(this.#poll);
+    realTime.clearInterval(this.#poll);
     this.#wake();
   }
 
@@ -77,7 +78,7 @@ export class EventFeed {
       await this.#reading;
       await this.#read();
       for (let after = request.after; !this.#ended && !listening.isOver; ) {
-        const { events, cursor } = this.#buffer.read({ ...request, after: after! }, PAGE_EVENTS_MAX, Date.now());
+        const { events, cursor } = this.#buffer.read({ ...request, after: after! }, PAGE_EVENTS_MAX, realTime.now());
         after = cursor;
         for (const event of events) {
           if (listening.isOver) return;
@@ -92,12 +93,12 @@ export class EventFeed {
 
   #left(): void {
     this.#listeners--;
-    this.#lastLeftAtMs = performance.now();
+    this.#lastLeftAtMs = realTime.monotonicMs();
     this.#wake();
   }
 
   #start(): void {
-    this.#poll = setInterval(() => void this.#read(), POLL_MS);
+    this.#poll = realTime.setInterval(() => void this.#read(), POLL_MS);
     this.#hasBegun = false;
     this.#started = this.#task.watch(this.#begin());
     void this.#started.then(() => {
@@ -128,7 +129,7 @@ export class EventFeed {
   }
 
   async #readNew(): Promise<void> {
-    if (this.#listeners === 0 && performance.now() - this.#lastLeftAtMs > LINGER_MS) return this.#stop();
+    if (this.#listeners === 0 && realTime.monotonicMs() - this.#lastLeftAtMs > LINGER_MS) return this.#stop();
     await this.#started;
     if (!this.#hasBegun) await this.#beginLate();
     await this.#database.run('listenOn', [LISTENING_MS]);
@@ -142,13 +143,13 @@ export class EventFeed {
   }
 
   #record(row: EventRow): void {
-    this.#seen.set(row.id, performance.now());
+    this.#seen.set(row.id, realTime.monotonicMs());
     this.#buffer.record(this.#toEvent(row), row.at_ms);
   }
 
   #raiseFloor(): void {
     for (const [id, atMs] of this.#seen) {
-      if (performance.now() - atMs < LATE_MS) return;
+      if (realTime.monotonicMs() - atMs < LATE_MS) return;
       this.#seen.delete(id);
       this.#floor = Math.max(this.#floor, id);
     }
@@ -156,7 +157,7 @@ export class EventFeed {
 
   #stop(): void {
     this.#task.reset();
-    clearInterval(this.#poll);
+    realTime.clearInterval(this.#poll);
     this.#poll = undefined;
     this.#buffer.interrupt();
   }

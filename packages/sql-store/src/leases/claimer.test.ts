@@ -1,5 +1,7 @@
+import { realTime } from '@holdfast/contract/internal';
 import { checkedClaim } from '@holdfast/contract/rules';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { followFakeTimers } from '../../../../scripts/follow-fake-timers.mjs';
 import { QueueRegistry } from '../queue-registry.js';
 import type { Queries } from '../statements.js';
 import { Claimer } from './claimer.js';
@@ -9,7 +11,7 @@ const CLAIM = { queues: MANY, limit: 10, leaseMs: 1000, worker: 'one' };
 const STATEMENT_MS = 10;
 
 beforeEach(() => {
-  vi.useFakeTimers();
+  followFakeTimers(realTime);
 });
 
 afterEach(() => {

@@ -1,3 +1,4 @@
+import { realTime } from '@holdfast/contract/internal';
 import type { CheckedClaim } from '@holdfast/contract/rules';
 import type { LimitedClaimer } from '../limits/claims/limited-claimer.js';
 import type { QueueRegistry } from '../queue-registry.js';
@@ -98,7 +99,7 @@ export class Claimer {
       },
       readHeads: (ids) => this.#database.run('queueHeads', [ids, names ?? null]),
       changes: this.changes,
-      nowMs: () => performance.now(),
+      nowMs: () => realTime.monotonicMs(),
     });
   }
 }

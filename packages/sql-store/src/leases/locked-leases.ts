@@ -1,4 +1,5 @@
 import { StoreFailedError } from '@holdfast/contract';
+import { realTime } from '@holdfast/contract/internal';
 import type { LeaseKey, LeaseLockRow } from '../rows/lease-rows.js';
 import type { Queries } from '../statements.js';
 
@@ -37,7 +38,7 @@ export async function skippingLocks<Lease extends LeaseKey, Row extends LeaseLoc
     // Even the last round makes one more attempt, because a lease may have ended since the previous one.
     const isLast = waitedMs >= graceMs && (await queries.run('leasesToAwait', [locked])).length === 0;
     const pauseMs = Math.min(PAUSE_MS_MIN + waitedMs, PAUSE_MS_MAX);
-    if (!isLast) await new Promise((resolve) => setTimeout(resolve, pauseMs));
+    if (!isLast) await new Promise((resolve) => realTime.setTimeout(resolve, pauseMs));
     waitedMs += pauseMs;
     rows = [...rows.filter((row) => !row.is_locked), ...(await attempt(locked))];
     if (isLast) return rows;

@@ -1,7 +1,8 @@
 import type { LeasedJob } from '@holdfast/contract';
-import { BackgroundTasks } from '@holdfast/contract/internal';
+import { BackgroundTasks, realTime } from '@holdfast/contract/internal';
 import type { CheckedClaim } from '@holdfast/contract/rules';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { followFakeTimers } from '../../../../scripts/follow-fake-timers.mjs';
 import { WaitingClaims } from './waiting-claims.js';
 
 const CLAIM: CheckedClaim = {
@@ -17,7 +18,7 @@ const JOB = { id: 'a' } as LeasedJob;
 const later = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 beforeEach(() => {
-  vi.useFakeTimers();
+  followFakeTimers(realTime);
 });
 
 afterEach(() => {

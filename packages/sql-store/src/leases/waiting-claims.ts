@@ -1,5 +1,6 @@
 import type { LeasedJob, WorkerName } from '@holdfast/contract';
 import type { BackgroundTask, BackgroundTasks } from '@holdfast/contract/internal';
+import { realTime } from '@holdfast/contract/internal';
 import type { CheckedClaim } from '@holdfast/contract/rules';
 import { claimKey, setOf } from './claim-lists.js';
 
@@ -70,14 +71,14 @@ export class WaitingClaims {
   wait(request: CheckedClaim, signal: AbortSignal | undefined): Promise<LeasedJob[]> {
     return new Promise((resolve) => {
       const end = () => claim.finish([]);
-      const timer = setTimeout(end, request.waitMs);
+      const timer = realTime.setTimeout(end, request.waitMs);
       const claim: WaitingClaim = {
         request,
         isFinished: false,
         finish: (jobs) => {
           if (claim.isFinished) return;
           claim.isFinished = true;
-          clearTimeout(timer);
+          realTime.clearTimeout(timer);
           signal?.removeEventListener('abort', end);
           this.#leave(claim);
           resolve(jobs);
@@ -98,7 +99,7 @@ export class WaitingClaims {
   /** Resets the group's backoff, because more jobs are likely to follow. */
   found(request: CheckedClaim): void {
     if (this.#foundAtMs.size >= FOUND_MAX) this.#foundAtMs.clear();
-    this.#foundAtMs.set(claimKey(request), performance.now());
+    this.#foundAtMs.set(claimKey(request), realTime.monotonicMs());
   }
 
   /** Ends all claims. Resolves when the polls in flight have finished and their jobs have been released. */
@@ -121,9 +122,9 @@ export class WaitingClaims {
 
   #pollLater(group: WaitingGroup): void {
     const { pollMs, pollMsMin } = this.#options;
-    const idleMs = performance.now() - (this.#foundAtMs.get(group.name) ?? 0);
+    const idleMs = realTime.monotonicMs() - (this.#foundAtMs.get(group.name) ?? 0);
     const inMs = Math.min(pollMs, Math.max(pollMsMin, idleMs / POLLS));
-    group.poll = setTimeout(async () => {
+    group.poll = realTime.setTimeout(async () => {
       await this.#poll(group);
       if (this.#groups.get(group.name) === group) this.#pollLater(group);
     }, inMs);
@@ -135,7 +136,7 @@ export class WaitingClaims {
     if (group === undefined) return;
     group.claims = group.claims.filter((other) => other !== claim);
     if (group.claims.length > 0) return;
-    clearTimeout(group.poll);
+    realTime.clearTimeout(group.poll);
     this.#groups.delete(name);
     if (!group.isPolling) group.task.reset();
   }

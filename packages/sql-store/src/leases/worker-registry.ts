@@ -1,5 +1,6 @@
 import type { WorkerName, WorkerSummary } from '@holdfast/contract';
 import type { BackgroundTask } from '@holdfast/contract/internal';
+import { realTime } from '@holdfast/contract/internal';
 import { type CheckedClaim, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import type { BusyWorkerRow, SqlDatabase } from '../statements.js';
 
@@ -60,7 +61,7 @@ export class WorkerRegistry {
       known?.latest.queues === queues && known.latest.names === names
         ? known
         : { queues: joined(known?.queues, queues), names: takesAll ? undefined : joined(known?.names, names) };
-    this.#keep(worker, { ...lists, latest: { queues, names }, slots: concurrency, seenAtMs: performance.now() });
+    this.#keep(worker, { ...lists, latest: { queues, names }, slots: concurrency, seenAtMs: realTime.monotonicMs() });
     if (this.#seen.size > LIMITS.workersMax) this.#dropFirst();
     if (known === undefined && !this.#isNew) {
       this.#isNew = true;
@@ -70,12 +71,12 @@ export class WorkerRegistry {
 
   extended(worker: WorkerName): void {
     const known = this.#seen.get(worker);
-    if (known !== undefined) this.#keep(worker, { ...known, seenAtMs: performance.now() });
+    if (known !== undefined) this.#keep(worker, { ...known, seenAtMs: realTime.monotonicMs() });
   }
 
   stop(): void {
     this.#stopped = true;
-    clearTimeout(this.#timer);
+    realTime.clearTimeout(this.#timer);
   }
 
   /** Sorted by name. */
@@ -107,13 +108,15 @@ export class WorkerRegistry {
 
   /** Heartbeats are sent even without changes, because a silent process is considered gone. */
   #scheduleHeartbeat(ms: number): void {
-    clearTimeout(this.#timer);
+    realTime.clearTimeout(this.#timer);
     if (this.#stopped) return;
-    this.#timer = setTimeout(() => {
-      this.#isNew = false;
-      this.#scheduleHeartbeat(HEARTBEAT_MS);
-      void this.#sendHeartbeat();
-    }, ms).unref();
+    this.#timer = realTime
+      .setTimeout(() => {
+        this.#isNew = false;
+        this.#scheduleHeartbeat(HEARTBEAT_MS);
+        void this.#sendHeartbeat();
+      }, ms)
+      .unref();
   }
 
   async #sendHeartbeat(): Promise<void> {
@@ -123,7 +126,7 @@ export class WorkerRegistry {
 
   #own(): ReportedWorker[] {
     const waiting = this.#options.waiting();
-    const nowMs = performance.now();
+    const nowMs = realTime.monotonicMs();
     return [...this.#seen].map(([name, { queues, names, slots, seenAtMs }]) => ({
       name,
       queues,

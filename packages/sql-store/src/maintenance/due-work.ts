@@ -1,4 +1,4 @@
-import { DEATHS_NAMESPACE } from '@holdfast/contract/internal';
+import { DEATHS_NAMESPACE, realTime } from '@holdfast/contract/internal';
 import { leaseExpiredError, NOTICES_NAMESPACE } from '@holdfast/contract/rules';
 import { writeDeathNotices } from '../entries/death-notices.js';
 import { processKeyChecks } from '../followers/followers.js';
@@ -43,7 +43,7 @@ export class DueWork {
   async check(): Promise<DueWorkRow> {
     const [due] = await this.#options.database.run('look', []);
     if (due === undefined) throw new Error('The database returned no row for the due-work query.');
-    this.#checkedAtMs = performance.now();
+    this.#checkedAtMs = realTime.monotonicMs();
     this.nextInMs = nextOf(due);
     return due;
   }
@@ -61,7 +61,7 @@ export class DueWork {
 
   /** Call this between the batches of other maintenance, so that due work is not delayed. */
   async processIfDue(): Promise<void> {
-    if (performance.now() - this.#checkedAtMs >= RECHECK_MS) await this.process(await this.check());
+    if (realTime.monotonicMs() - this.#checkedAtMs >= RECHECK_MS) await this.process(await this.check());
   }
 
   #stepsOf(due: DueWorkRow): DueStep[] {
@@ -120,9 +120,9 @@ export class DueWork {
  * @returns whether all steps finished
  */
 async function roundRobin(steps: readonly DueStep[]): Promise<boolean> {
-  const untilMs = performance.now() + RECHECK_MS;
+  const untilMs = realTime.monotonicMs() + RECHECK_MS;
   let left = steps;
-  while (left.length > 0 && performance.now() < untilMs) {
+  while (left.length > 0 && realTime.monotonicMs() < untilMs) {
     const more: DueStep[] = [];
     for (const step of left) if ((await step()) >= BATCH_ROWS) more.push(step);
     left = more;

@@ -1,5 +1,5 @@
 import type { Retention } from '@holdfast/contract';
-import { RETENTION_NAMESPACE, RetentionSettings } from '@holdfast/contract/internal';
+import { RETENTION_NAMESPACE, RetentionSettings, realTime } from '@holdfast/contract/internal';
 import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
 import { readPrefix } from '../entries/entry-reader.js';
 import type { JobIds } from '../rows/job-ids.js';
@@ -35,7 +35,7 @@ export class RetentionCache {
   /** Includes every commit that resolved before the call. */
   async current(): Promise<Retention> {
     // Also counts if it fails, so that a failing read does not hold up every sweep.
-    this.#readAtMs = performance.now();
+    this.#readAtMs = realTime.monotonicMs();
     const entries = await readPrefix(this.#database, this.#jobIds, RETENTION_NAMESPACE, '');
     this.#settings.observeAll(new Map(entries.map(({ key, value }) => [key, value])));
     return this.cached;
@@ -47,6 +47,6 @@ export class RetentionCache {
   }
 
   async refreshIfStale(): Promise<void> {
-    if (performance.now() - this.#readAtMs >= MAX_AGE_MS) await this.current();
+    if (realTime.monotonicMs() - this.#readAtMs >= MAX_AGE_MS) await this.current();
   }
 }

@@ -1,11 +1,12 @@
-import { BackgroundTasks } from '@holdfast/contract/internal';
+import { BackgroundTasks, realTime } from '@holdfast/contract/internal';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { followFakeTimers } from '../../../../scripts/follow-fake-timers.mjs';
 import type { Sweep } from './sweep.js';
 import { SweepScheduler } from './sweep-scheduler.js';
 import { SweepSteps } from './sweep-steps.js';
 
 beforeEach(() => {
-  vi.useFakeTimers();
+  followFakeTimers(realTime);
 });
 
 afterEach(() => {

@@ -1,3 +1,4 @@
+import { realTime } from '@holdfast/contract/internal';
 import type { RetentionCache } from './retention-cache.js';
 import type { Sweep } from './sweep.js';
 import type { SweepSteps } from './sweep-steps.js';
@@ -25,7 +26,7 @@ export class SweepScheduler {
   #atMs = Number.POSITIVE_INFINITY;
   /** When the earliest job that this process scheduled is due. */
   #requestedAtMs = Number.POSITIVE_INFINITY;
-  #standbyAtMs = performance.now() + STANDBY_MS;
+  #standbyAtMs = realTime.monotonicMs() + STANDBY_MS;
   #running: Promise<void> | undefined;
   #stopped = false;
 
@@ -40,22 +41,22 @@ export class SweepScheduler {
   /** Requests a sweep in `inMs` milliseconds. */
   request(inMs: number): void {
     if (inMs > REQUEST_MS_MAX) return;
-    this.#requestedAtMs = Math.min(this.#requestedAtMs, performance.now() + inMs);
+    this.#requestedAtMs = Math.min(this.#requestedAtMs, realTime.monotonicMs() + inMs);
     this.#wakeIn(inMs);
   }
 
   async stop(): Promise<void> {
     this.#stopped = true;
-    clearTimeout(this.#timer);
+    realTime.clearTimeout(this.#timer);
     await this.#running;
   }
 
   #wakeIn(ms: number): void {
-    const atMs = performance.now() + Math.max(WAIT_MS_MIN, ms);
+    const atMs = realTime.monotonicMs() + Math.max(WAIT_MS_MIN, ms);
     if (this.#stopped || (this.#timer !== undefined && atMs >= this.#atMs)) return;
-    clearTimeout(this.#timer);
+    realTime.clearTimeout(this.#timer);
     this.#atMs = atMs;
-    this.#timer = setTimeout(() => this.#wake(), Math.max(WAIT_MS_MIN, ms)).unref();
+    this.#timer = realTime.setTimeout(() => this.#wake(), Math.max(WAIT_MS_MIN, ms)).unref();
   }
 
   #wake(): void {
@@ -73,19 +74,19 @@ export class SweepScheduler {
     const { sweepMs, steps } = this.#options;
     const dueInMs = await steps.run('maintenance', () => this.#sweep());
     // An earlier sweep must not postpone a requested one.
-    this.#wakeIn(Math.min(sweepMs, dueInMs ?? sweepMs, this.#requestedAtMs - performance.now()));
+    this.#wakeIn(Math.min(sweepMs, dueInMs ?? sweepMs, this.#requestedAtMs - realTime.monotonicMs()));
   }
 
   /** @returns milliseconds until the next item is due, if there was a sweep */
   async #sweep(): Promise<number | undefined> {
     const { sweep, steps, leads, retention } = this.#options;
     await retention.refreshIfStale();
-    const isRequested = this.#requestedAtMs <= performance.now();
+    const isRequested = this.#requestedAtMs <= realTime.monotonicMs();
     if (isRequested) this.#requestedAtMs = Number.POSITIVE_INFINITY;
     if (await leads()) return sweep.runAll();
     steps.reset();
-    if (!isRequested && performance.now() < this.#standbyAtMs) return undefined;
-    this.#standbyAtMs = performance.now() + STANDBY_MS;
+    if (!isRequested && realTime.monotonicMs() < this.#standbyAtMs) return undefined;
+    this.#standbyAtMs = realTime.monotonicMs() + STANDBY_MS;
     const dueInMs = await sweep.runDue();
     if (!isRequested) return undefined;
     // If nothing else is due, `dueInMs` is infinite and no sweep is requested.

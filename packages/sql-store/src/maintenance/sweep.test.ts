@@ -1,6 +1,7 @@
-import { BackgroundTasks } from '@holdfast/contract/internal';
+import { BackgroundTasks, realTime } from '@holdfast/contract/internal';
 import { checkedRetention, DEFAULT_RETENTION } from '@holdfast/contract/rules';
 import { afterEach, expect, it, vi } from 'vitest';
+import { followFakeTimers } from '../../../../scripts/follow-fake-timers.mjs';
 import { LimitRules } from '../limits/limit-rules.js';
 import { BATCH_ROWS } from '../rows/counts.js';
 import type { Queries, SqlDatabase } from '../statements.js';
@@ -155,7 +156,7 @@ class Backlog implements SqlDatabase {
 it.each(['forget', 'forgetEvents', 'forgetRequests', 'fold', 'catchUp', 'promote', 'expireJobs'])(
   'ends an overdue lease during a backlog of %s, and then finishes the backlog',
   async (kind) => {
-    vi.useFakeTimers();
+    followFakeTimers(realTime);
     const database = new Backlog(kind);
     await new Sweep({ database, ...OPTIONS }).runAll();
     expect(database.done.filter((name) => name === kind)).toHaveLength(BATCHES);

@@ -1,4 +1,5 @@
 import type { Retention, RetentionBounds } from '@holdfast/contract';
+import { realTime } from '@holdfast/contract/internal';
 import {
   boundsOf,
   deadJobsHold,
@@ -77,7 +78,7 @@ export class Sweep {
     await this.#handleWakeups(isChanged || this.#hadWakeups);
     const isRetentionDue = due.at_ms >= this.#retainAtMs || this.#retainedUnder !== this.#options.retention.cached;
     await this.#step('retention', isChanged || isRetentionDue, () => this.#retain(minAgeMs));
-    if (performance.now() - this.#cleanedAtMs >= SLOW_MS)
+    if (realTime.monotonicMs() - this.#cleanedAtMs >= SLOW_MS)
       await this.#options.steps.run('cleanup', () => this.#cleanUp());
     await this.#due.processIfDue();
     return this.#due.nextInMs;
@@ -110,8 +111,8 @@ export class Sweep {
     let nextMs = Number.POSITIVE_INFINITY;
     const heads = await database.run('endedHeads', []);
     const rules = heads.some(({ state }) => state === 'dead') ? await this.#options.rules.current() : undefined;
-    const countsDead = minAgeMs === null || performance.now() - this.#countedDeadAtMs >= SLOW_MS;
-    if (countsDead) this.#countedDeadAtMs = performance.now();
+    const countsDead = minAgeMs === null || realTime.monotonicMs() - this.#countedDeadAtMs >= SLOW_MS;
+    if (countsDead) this.#countedDeadAtMs = realTime.monotonicMs();
     for (const oldest of heads) {
       const bounds = boundsOf(retentionOf(retention, oldest.name), oldest.state);
       if (bounds === undefined) continue;
@@ -157,7 +158,7 @@ export class Sweep {
 
   /** @throws the first error, after all tables were tried */
   async #cleanUp(): Promise<void> {
-    this.#cleanedAtMs = performance.now();
+    this.#cleanedAtMs = realTime.monotonicMs();
     const errors: unknown[] = [];
     const keep = (error: unknown) => errors.push(error);
     await this.#finish('forgetEvents', [EVENTS_KEPT_MS]).catch(keep);

@@ -1,4 +1,5 @@
 import { StoreFailedError, StoreOpenError } from '@holdfast/contract';
+import { realTime } from '@holdfast/contract/internal';
 import { isOptional, type SchemaLocation, type SchemaMigration } from './schema-versions.js';
 import type { StoreLogger } from './store-logger.js';
 
@@ -47,12 +48,12 @@ export async function withProgress<Result>(
   logger: StoreLogger,
   work: (starting: (migration: SchemaMigration) => void) => Promise<Result>,
 ): Promise<Result> {
-  const startedAtMs = performance.now();
-  const elapsed = () => `${((performance.now() - startedAtMs) / 1000).toFixed(1)} s`;
+  const startedAtMs = realTime.monotonicMs();
+  const elapsed = () => `${((realTime.monotonicMs() - startedAtMs) / 1000).toFixed(1)} s`;
   let activity = `waiting for another process to migrate schema ${schema}`;
   let reached = 0;
   let isNew = false;
-  const timer = setInterval(() => logger.warn(`Still ${activity} after ${elapsed()}.`), PROGRESS_INTERVAL_MS);
+  const timer = realTime.setInterval(() => logger.warn(`Still ${activity} after ${elapsed()}.`), PROGRESS_INTERVAL_MS);
   try {
     const result = await work(({ version, what }) => {
       // After a lock conflict, `work` starts again from its first migration.
@@ -66,6 +67,6 @@ export async function withProgress<Result>(
     if (reached > 0) logger.log(`${isNew ? 'Created' : 'Migrated'} schema ${schema} in ${elapsed()}.`);
     return result;
   } finally {
-    clearInterval(timer);
+    realTime.clearInterval(timer);
   }
 }

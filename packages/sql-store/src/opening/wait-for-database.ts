@@ -1,4 +1,5 @@
 import { StoreOpenError } from '@holdfast/contract';
+import { realTime } from '@holdfast/contract/internal';
 import { IdleTimeoutError, reasonOf } from '../connection/call-failure.js';
 import { TimeoutError } from '../connection/timeouts.js';
 import type { StoreLogger } from './store-logger.js';
@@ -41,13 +42,13 @@ export async function waitForDatabase<Result>(
   { location, waitForDatabaseMs, logger }: WaitOptions,
   open: () => Promise<Result>,
 ): Promise<Result> {
-  const deadlineMs = performance.now() + waitForDatabaseMs;
+  const deadlineMs = realTime.monotonicMs() + waitForDatabaseMs;
   let warnAtMs = 0;
   for (;;) {
     try {
       return await open();
     } catch (error) {
-      const nowMs = performance.now();
+      const nowMs = realTime.monotonicMs();
       const leftMs = deadlineMs - nowMs;
       if (leftMs <= 0 || !(error instanceof StoreOpenError) || !isUnavailable(error.cause)) throw error;
       if (nowMs >= warnAtMs) {
@@ -56,7 +57,7 @@ export async function waitForDatabase<Result>(
         );
         warnAtMs = nowMs + WARNING_INTERVAL_MS;
       }
-      await new Promise((resolve) => setTimeout(resolve, Math.min(RETRY_INTERVAL_MS, leftMs)));
+      await new Promise((resolve) => realTime.setTimeout(resolve, Math.min(RETRY_INTERVAL_MS, leftMs)));
     }
   }
 }

@@ -1,5 +1,5 @@
 import type { JobFilter, JobRow } from '@holdfast/contract';
-import { matchesRelations } from '@holdfast/contract/internal';
+import { matchesRelations, realTime } from '@holdfast/contract/internal';
 import { type IdRange, isSearch, payloadHas, TextSearch } from '@holdfast/contract/rules';
 import { headersOf, type RowReader } from '../rows/job-rows.js';
 import type { SearchRow } from './query-statements.js';
@@ -37,7 +37,7 @@ export async function searchJobs(
   below: number | null,
   { limit, scanMax, longestMs }: SearchBounds,
 ): Promise<Searched> {
-  const untilMs = performance.now() + longestMs;
+  const untilMs = realTime.monotonicMs() + longestMs;
   let count = 0;
   let scanned = 0;
   let cursor = below;
@@ -54,7 +54,7 @@ export async function searchJobs(
       found(row);
     }
     if (scannedRows.length < wanted) return { scanned };
-    if (scanned >= scanMax || performance.now() > untilMs) return { scanned, ...nextOf(cursor) };
+    if (scanned >= scanMax || realTime.monotonicMs() > untilMs) return { scanned, ...nextOf(cursor) };
   }
 }
 

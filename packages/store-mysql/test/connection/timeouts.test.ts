@@ -1,4 +1,6 @@
+import { realTime } from '@holdfast/contract/internal';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { followFakeTimers } from '../../../../scripts/follow-fake-timers.mjs';
 import { Database } from '../../src/connection/database.js';
 import { MysqlLink } from '../../src/connection/session-link.js';
 import { REAL_ENVIRONMENT } from '../../src/open-mysql-store.js';
@@ -14,7 +16,7 @@ const COMMON = {
 };
 
 beforeEach(() => {
-  vi.useFakeTimers();
+  followFakeTimers(realTime);
 });
 
 afterEach(() => {

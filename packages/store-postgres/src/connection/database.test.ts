@@ -1,5 +1,7 @@
 import { RequestMismatchError, StoreFailedError } from '@holdfast/contract';
+import { realTime } from '@holdfast/contract/internal';
 import { afterEach, expect, it, vi } from 'vitest';
+import { followFakeTimers } from '../../../../scripts/follow-fake-timers.mjs';
 import { Database } from './database.js';
 import type { PostgresPoolClient } from './pool.js';
 
@@ -65,7 +67,7 @@ it('rolls back and keeps the connection if the callback throws', async () => {
 });
 
 it('replaces a connection that died while idle', async () => {
-  vi.useFakeTimers();
+  followFakeTimers(realTime);
   const released: unknown[] = [];
   const clients = [1, 2].map((name): PostgresPoolClient => {
     let sent = 0;

@@ -1,3 +1,4 @@
+import { realTime } from '@holdfast/contract/internal';
 import type { Queries, SqlDatabase, StatementName, Statements, TransactionOptions } from '@holdfast/sql-store';
 import type { Queries as Connection, Database } from '../connection/database.js';
 import { Diagnostics } from '../connection/diagnostics.js';
@@ -15,7 +16,7 @@ export class StoreDatabase implements SqlDatabase {
     this.#database = database;
     this.#calls = calls;
     this.#diagnostics = new Diagnostics(database);
-    this.#cursors = new ClaimCursors({ countDeadTuples: () => this.#goneReady(), nowMs: () => performance.now() });
+    this.#cursors = new ClaimCursors({ countDeadTuples: () => this.#goneReady(), nowMs: () => realTime.monotonicMs() });
   }
 
   run<Name extends StatementName>(name: Name, values: Statements[Name]['values']): Promise<Statements[Name]['row'][]> {

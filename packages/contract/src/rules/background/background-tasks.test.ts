@@ -1,7 +1,9 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { followFakeTimers } from '../../../../../scripts/follow-fake-timers.mjs';
+import { realTime } from '../real-time.js';
 import { BackgroundTasks } from './background-tasks.js';
 
-beforeEach(() => void vi.useFakeTimers({ now: 0 }));
+beforeEach(() => followFakeTimers(realTime, { now: 0 }));
 afterEach(() => void vi.useRealTimers());
 
 function setUp() {

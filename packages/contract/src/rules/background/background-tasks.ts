@@ -2,6 +2,7 @@ import { describedValue } from '../../described-value.js';
 import { StoreFailedError } from '../../errors.js';
 import type { FailingTask, StoreHealth } from '../../store-report.js';
 import { Listeners } from '../listeners.js';
+import { realTime } from '../real-time.js';
 
 /** Fewer failures in a row are transient. */
 const FAILURES_MIN = 3;
@@ -99,7 +100,7 @@ export class BackgroundTask {
    */
   failed(error: unknown): void {
     const { critical = false, reportsOutages = false } = this.#options;
-    const [nowMs, health] = [Date.now(), this.#tasks.storeHealth()];
+    const [nowMs, health] = [realTime.now(), this.#tasks.storeHealth()];
     this.#streak ??= { sinceMs: nowMs, count: 0, isLogged: false };
     const streak = this.#streak;
     if (health !== undefined && health.status !== 'open' && !reportsOutages) {

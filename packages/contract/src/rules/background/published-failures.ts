@@ -2,9 +2,11 @@
  * A process keeps one entry in the store while it has failing tasks, so that a dashboard in another process can show
  * them. The entry expires at its due time, in case the process ends first.
  */
+
 import type { EntryStore, EntryWrite } from '../../entries.js';
 import type { JobStore } from '../../job-store.js';
 import type { FailingTask } from '../../store-report.js';
+import { realTime } from '../real-time.js';
 import { backgroundTasksOf } from './background-tasks.js';
 
 const NAMESPACE = 'holdfast.failures';
@@ -26,8 +28,8 @@ export function publishFailures(store: EntryStore & Pick<JobStore, 'health'>, pr
     const failures = tasks.failing.map((failure) => ({ ...failure, process }));
     // The write often fails for the same reason as the tasks, which the log and this process's health already report.
     if (status === 'open') await write(store, key, failures).catch(() => {});
-    clearTimeout(timer);
-    if (status !== 'closed' && failures.length > 0) timer = setTimeout(request, RENEW_MS).unref();
+    realTime.clearTimeout(timer);
+    if (status !== 'closed' && failures.length > 0) timer = realTime.setTimeout(request, RENEW_MS).unref();
   };
   const request = (): void => {
     latest = latest.then(publish);

@@ -1,12 +1,13 @@
-import { backgroundTasksOf } from '@holdfast/contract/internal';
+import { backgroundTasksOf, realTime } from '@holdfast/contract/internal';
 import { afterEach, expect, it, vi } from 'vitest';
+import { followFakeTimers } from '../../../../../scripts/follow-fake-timers.mjs';
 import { systemClock } from '../../system/system-clock.js';
 import { watchCompaction } from './compaction-watch.js';
 
 afterEach(() => void vi.useRealTimers());
 
 it('reports compaction while it is stopped, and leaves no timer once the store is closed', async () => {
-  vi.useFakeTimers();
+  followFakeTimers(realTime);
   let compaction: object = { stoppedBy: { file: '1.log', problem: 'wrong checksum' } };
   const store = { health: () => ({ status: 'open' }), onHealthChange: vi.fn(), storage: async () => ({ compaction }) };
   const tasks = backgroundTasksOf(store);

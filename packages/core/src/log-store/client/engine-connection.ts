@@ -1,4 +1,5 @@
 import type { Clock, HoldfastError, LeaseRef } from '@holdfast/contract';
+import { realTime } from '@holdfast/contract/internal';
 import { Listeners } from '@holdfast/contract/rules';
 import { readLeases } from '../protocol/settle-batch.js';
 import { type CallName, checkedArgs, type MethodKind, STORE_CALLS, type StoreCalls } from '../protocol/store-calls.js';
@@ -50,7 +51,7 @@ export class EngineConnection {
         this.#storeTag = (greeting as EngineGreeting).storeTag;
         this.hasLastingKeys = (greeting as EngineGreeting).hasLastingKeys === true;
         // A lost engine may not have reported its last commits. Deferred until the supervisor accepts calls again.
-        if (isReopen) queueMicrotask(() => this.changedEntries.emit('all'));
+        if (isReopen) realTime.queueMicrotask(() => this.changedEntries.emit('all'));
       },
       readNotice: (notice) => this.#readNotice(notice as EngineNotice),
       requestClose: () => this.send('close', undefined),

@@ -1,4 +1,5 @@
 import { type CallOutcome, type HoldfastError, StoreFailedError } from '@holdfast/contract';
+import { realTime } from '@holdfast/contract/internal';
 import { fromErrorData } from '../protocol/error-data.js';
 import type { Call, CallNames, CallsMessage, CallTable, HostMessage } from '../protocol/messages.js';
 import { OpenCalls } from '../protocol/open-calls.js';
@@ -32,7 +33,7 @@ export type AfterOverdueWork = (call: () => void) => void;
 
 /** The timer set here is the last one due, and `setImmediate` runs after all timers and their microtasks. */
 export function afterOverdueWork(call: () => void): void {
-  setTimeout(() => setImmediate(call), 0);
+  realTime.setTimeout(() => realTime.setImmediate(call), 0);
 }
 
 interface WaitingCall<Calls extends CallTable> {
@@ -202,7 +203,7 @@ export class PortClient<Calls extends CallTable> {
   flushSoon(): void {
     if (this.#flushDue) return;
     this.#flushDue = true;
-    process.nextTick(() => {
+    realTime.nextTick(() => {
       this.#flushDue = false;
       this.flush();
     });

@@ -1,4 +1,5 @@
 import type { Clock } from '@holdfast/contract';
+import { realTime } from '@holdfast/contract/internal';
 import type { HostMessage } from '../protocol/messages.js';
 import type { Port } from '../protocol/port.js';
 import type { StoreCalls } from '../protocol/store-calls.js';
@@ -108,8 +109,8 @@ export class ClientConnection {
     const pingedAtMs = clock.monotonicMs();
     // If this thread was stalled itself, the timer can fire before it has polled for the client's messages.
     let hasPolled = false;
-    setImmediate(() =>
-      setImmediate(() => {
+    realTime.setImmediate(() =>
+      realTime.setImmediate(() => {
         hasPolled = true;
       }),
     );

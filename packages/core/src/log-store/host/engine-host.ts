@@ -1,4 +1,5 @@
 import type { Clock, JobId, SharingReport } from '@holdfast/contract';
+import { realTime } from '@holdfast/contract/internal';
 import type { EngineOptions } from '../engine/log-engine.js';
 import { toErrorData } from '../protocol/error-data.js';
 import type { Port } from '../protocol/port.js';
@@ -64,7 +65,7 @@ export class EngineHost<Engine extends HostedEngine = HostedEngine> {
         onLeasesCancelled: (leases) => this.#notify({ cancelled: writeLeases(leases) }),
         onEntriesChanged: (namespaces) => this.#notify({ entriesChanged: namespaces }),
         onDeathUnreported: (id) => {
-          if (this.#unreportedDeaths.push(id) === 1) queueMicrotask(() => this.#sendUnreportedDeaths());
+          if (this.#unreportedDeaths.push(id) === 1) realTime.queueMicrotask(() => this.#sendUnreportedDeaths());
         },
       });
       await this.#serve(engine);

@@ -1,4 +1,5 @@
 import { HoldfastError } from '@holdfast/contract';
+import { realTime } from '@holdfast/contract/internal';
 import { toErrorData } from '../protocol/error-data.js';
 import type { Call, CallNames, CallResult, CallsMessage, CallTable, HostMessage } from '../protocol/messages.js';
 import { OpenCalls } from '../protocol/open-calls.js';
@@ -129,7 +130,7 @@ export class PortServer<Calls extends CallTable> {
     this.#transfer.push(...transfer);
     if (this.#sendDue) return;
     this.#sendDue = true;
-    process.nextTick(() => this.flush());
+    realTime.nextTick(() => this.flush());
   }
 
   /** Sends the results produced so far. */

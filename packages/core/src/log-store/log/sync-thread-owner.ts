@@ -1,5 +1,6 @@
 import { fdatasyncSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
+import { realTime } from '@holdfast/contract/internal';
 import { invariant } from '../../foundation/invariant.js';
 import { threadEntry } from '../../system/thread-entry.js';
 
@@ -124,7 +125,7 @@ export class SyncThreadOwner {
     }
     const inline = { request, failure };
     this.#inlineSync = inline;
-    setImmediate(() => this.#reportInline(inline));
+    realTime.setImmediate(() => this.#reportInline(inline));
   }
 
   #reportInline(inline: InlineSync): void {

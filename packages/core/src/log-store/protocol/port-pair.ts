@@ -1,3 +1,4 @@
+import { realTime } from '@holdfast/contract/internal';
 import type { Port } from './port.js';
 
 /**
@@ -49,7 +50,7 @@ class PairedPort implements Port {
   #deliverSoon(): void {
     if (this.#deliveryDue || this.#onMessage === undefined || this.#arrived.length === 0) return;
     this.#deliveryDue = true;
-    queueMicrotask(() => this.#deliver());
+    realTime.queueMicrotask(() => this.#deliver());
   }
 
   #deliver(): void {

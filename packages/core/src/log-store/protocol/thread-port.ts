@@ -1,4 +1,5 @@
 import { type MessagePort, receiveMessageOnPort } from 'node:worker_threads';
+import { realTime } from '@holdfast/contract/internal';
 import type { Port } from './port.js';
 
 /** A port to another thread. */
@@ -26,7 +27,7 @@ export class ThreadPort implements Port {
   }
 
   yieldToEventLoop(then: () => void): void {
-    setImmediate(then);
+    realTime.setImmediate(then);
   }
 
   close(): void {

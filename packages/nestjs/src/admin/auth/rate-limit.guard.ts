@@ -1,3 +1,4 @@
+import { realTime } from '@holdfast/contract/internal';
 import { type CanActivate, type ExecutionContext, Injectable } from '@nestjs/common';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiError } from '../http/api-error.js';
@@ -21,7 +22,7 @@ export class RateLimitGuard implements CanActivate {
     const request = context.switchToHttp().getRequest<AdminRequest>();
     const { actor } = this.#access.identityOf(request);
     const buckets = request.method === 'GET' || request.method === 'HEAD' ? this.#reads : this.#writes;
-    const nowMs = performance.now();
+    const nowMs = realTime.monotonicMs();
     const waitMs = buckets.waitMs(actor, nowMs);
     if (waitMs > 0) {
       throw new ApiError(429, 'TOO_MANY_REQUESTS', 'Too many requests. Nothing was changed.', undefined, waitMs);

@@ -1,4 +1,5 @@
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
+import { realTime } from '@holdfast/contract/internal';
 import { type BeforeApplicationShutdown, Injectable, type OnModuleInit } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
 
@@ -40,5 +41,5 @@ export class IncompleteRequests implements OnModuleInit, BeforeApplicationShutdo
 
 /** A complete request is left alone, because its action may have started. */
 function destroyIfIncomplete(request: IncomingMessage): void {
-  setTimeout(() => request.complete || request.destroy(), BODY_TIMEOUT_MS).unref();
+  realTime.setTimeout(() => request.complete || request.destroy(), BODY_TIMEOUT_MS).unref();
 }

@@ -1,5 +1,5 @@
-import { setImmediate } from 'node:timers/promises';
 import type { ImportResponse } from '@holdfast/contract';
+import { realTime } from '@holdfast/contract/internal';
 import { Post, Req, Res } from '@nestjs/common';
 import { NeedsRole } from '../auth/admin-access.guard.js';
 import type { AdminRequest } from '../http/admin-request.js';
@@ -35,5 +35,5 @@ export class ImportsController extends OperatorController {
 
 /** Lets the application handle other events between the chunks of a large file. */
 async function* withPauses(chunks: readonly Uint8Array[]): AsyncGenerator<Uint8Array> {
-  for (const chunk of chunks) yield await setImmediate(chunk);
+  for (const chunk of chunks) yield await new Promise<typeof chunk>((resolve) => realTime.setImmediate(resolve, chunk));
 }

@@ -1,9 +1,11 @@
 import { EventEmitter } from 'node:events';
 import type { ServerResponse } from 'node:http';
+import { realTime } from '@holdfast/contract/internal';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { followFakeTimers } from '../../../../../scripts/follow-fake-timers.mjs';
 import { EventStreams } from './event-streams.js';
 
-beforeEach(() => void vi.useFakeTimers());
+beforeEach(() => followFakeTimers(realTime));
 afterEach(() => void vi.useRealTimers());
 
 /** The response to a client that has stopped reading. */

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { ServerResponse } from 'node:http';
 import type { BulkOperationResponse, Clock, JobStore, ServerSentEvent } from '@holdfast/contract';
-import { type BackgroundTask, backgroundTasksOf } from '@holdfast/contract/internal';
+import { type BackgroundTask, backgroundTasksOf, realTime } from '@holdfast/contract/internal';
 import { isOver, Operator } from '@holdfast/core/internal/operator';
 import { type BeforeApplicationShutdown, Injectable } from '@nestjs/common';
 import { ApiError } from '../http/api-error.js';
@@ -73,7 +73,7 @@ export class EventStreams implements BeforeApplicationShutdown {
     if (response.destroyed) return;
     // Shutdown can take minutes and clients reconnect within seconds. A new stream would keep the server open.
     if (this.#isShuttingDown) return void response.end();
-    const nowMs = performance.now();
+    const nowMs = realTime.monotonicMs();
     const listener = { actor, response, untilMs: nowMs + STREAM_MS_MAX, pingAtMs: nowMs + PING_MS };
     this.#listeners.add(listener);
     response.on('close', () => this.#drop(listener));
@@ -85,7 +85,7 @@ export class EventStreams implements BeforeApplicationShutdown {
       response.write(this.#text('resync', JSON.stringify({ serverTimeMs }), this.#number));
     }
     for (const { bytes } of missed ?? []) response.write(bytes);
-    this.#timer ??= setInterval(() => void this.#tick(), TICK_MS).unref();
+    this.#timer ??= realTime.setInterval(() => void this.#tick(), TICK_MS).unref();
   }
 
   beforeApplicationShutdown(): void {
@@ -102,7 +102,7 @@ export class EventStreams implements BeforeApplicationShutdown {
   }
 
   async #tick(): Promise<void> {
-    const nowMs = performance.now();
+    const nowMs = realTime.monotonicMs();
     for (const listener of [...this.#listeners]) this.#keepAlive(listener, nowMs);
     if (this.#isPolling || this.#listeners.size === 0) return;
     this.#isPolling = true;
@@ -164,7 +164,7 @@ export class EventStreams implements BeforeApplicationShutdown {
     if (!this.#listeners.delete(listener)) return;
     listener.response.end();
     if (this.#listeners.size > 0) return;
-    clearInterval(this.#timer);
+    realTime.clearInterval(this.#timer);
     this.#task.reset();
     this.#timer = undefined;
   }

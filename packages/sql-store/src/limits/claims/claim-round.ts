@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto';
+import { realTime } from '@holdfast/contract/internal';
 import { type CheckedClaim, namesKeyOf } from '@holdfast/contract/rules';
 import { inClaimOrder } from '../../leases/queue-heads.js';
 import type { LaneJobRow, NamedGroup } from '../../rows/limit-rows.js';
@@ -19,7 +20,7 @@ export interface LimitedClaim extends Pick<CheckedClaim, 'queues' | 'names' | 'l
 interface QueueOutcome {
   readonly id: number;
   readonly isInLine: boolean;
-  /** When a waiting claim should try again, on the clock of `performance.now()`. Infinity if only a change helps. */
+  /** When a waiting claim should try again, on the clock of `realTime.monotonicMs()`. Infinity if only a change helps. */
   readonly retryAtMs: number;
 }
 
@@ -64,7 +65,7 @@ export class ClaimRound {
 
   async run(): Promise<RoundOutcome> {
     const { leaseMs, worker } = this.#claim;
-    const readAtMs = performance.now();
+    const readAtMs = realTime.monotonicMs();
     await this.#reader.begin(this.#queues, expectedLanes(this.#claim, this.#rules));
     const { nowMs } = this.#scopes;
     const numbers = await this.#choose();

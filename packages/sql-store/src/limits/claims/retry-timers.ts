@@ -1,3 +1,5 @@
+import { realTime } from '@holdfast/contract/internal';
+
 /** Later times are left to polling, which reports them again. */
 const WAIT_MS_MAX = 3_600_000;
 
@@ -10,21 +12,21 @@ export class RetryTimers {
     this.#retry = retry;
   }
 
-  /** @param atMs on the clock of `performance.now()` */
+  /** @param atMs on the clock of `realTime.monotonicMs()` */
   request(queueId: number, atMs: number): void {
-    const inMs = atMs - performance.now();
+    const inMs = atMs - realTime.monotonicMs();
     const earlier = this.#timers.get(queueId);
     if (inMs > WAIT_MS_MAX || (earlier !== undefined && earlier.atMs <= atMs)) return;
-    clearTimeout(earlier?.timer);
+    realTime.clearTimeout(earlier?.timer);
     const fire = () => {
       this.#timers.delete(queueId);
       this.#retry(queueId);
     };
-    this.#timers.set(queueId, { atMs, timer: setTimeout(fire, Math.max(0, inMs)).unref() });
+    this.#timers.set(queueId, { atMs, timer: realTime.setTimeout(fire, Math.max(0, inMs)).unref() });
   }
 
   stop(): void {
-    for (const { timer } of this.#timers.values()) clearTimeout(timer);
+    for (const { timer } of this.#timers.values()) realTime.clearTimeout(timer);
     this.#timers.clear();
   }
 }

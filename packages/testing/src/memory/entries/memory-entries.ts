@@ -1,5 +1,5 @@
 import type { Commit, CommitResult, EntryPage, EntryQuery, JobId, JobState, LeaseRef } from '@holdfast/contract';
-import { RETENTION_NAMESPACE } from '@holdfast/contract/internal';
+import { RETENTION_NAMESPACE, realTime } from '@holdfast/contract/internal';
 import {
   checkCommitInTransaction,
   checkedCommit,
@@ -35,7 +35,7 @@ export class MemoryEntries {
     jobs.notices.write = (notice) => {
       this.#entries.write(notice, []);
       // A listener may call the store, so it must not run in the middle of the change that ends the job.
-      queueMicrotask(() => this.#changed.emit(notice.namespace));
+      realTime.queueMicrotask(() => this.#changed.emit(notice.namespace));
     };
   }
 

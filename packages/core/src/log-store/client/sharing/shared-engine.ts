@@ -1,4 +1,5 @@
 import { type Clock, type HoldfastError, StoreClosedError, StoreFailedError, StoreOpenError } from '@holdfast/contract';
+import { realTime } from '@holdfast/contract/internal';
 import { toErrorData } from '../../protocol/error-data.js';
 import type { CallResult, CallsMessage, HostMessage } from '../../protocol/messages.js';
 import type { Port } from '../../protocol/port.js';
@@ -76,7 +77,7 @@ export class SharedEngine implements EngineProcess, Port {
   }
 
   yieldToEventLoop(then: () => void): void {
-    setImmediate(then);
+    realTime.setImmediate(then);
   }
 
   close(): void {

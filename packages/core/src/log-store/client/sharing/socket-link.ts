@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
 import { StoreFailedError } from '@holdfast/contract';
+import { realTime } from '@holdfast/contract/internal';
 import { toErrorData } from '../../protocol/error-data.js';
 import type { Call, CallResult, HostMessage } from '../../protocol/messages.js';
 import { FrameSplitter } from '../../protocol/socket/frame-splitter.js';
@@ -59,7 +60,7 @@ export class SocketLink {
       `The ${call.method} call has ${bytes} bytes, but at most ${SOCKET_LIMITS.callBytesMax} can be sent to the ` +
       'owner of the log. Split it into smaller calls.';
     const error = toErrorData(new StoreFailedError('rejected', detail));
-    process.nextTick(() => this.#onMessage({ kind: 'results', results: [{ call: call.call, error }] }));
+    realTime.nextTick(() => this.#onMessage({ kind: 'results', results: [{ call: call.call, error }] }));
   }
 
   /** Consecutive results are delivered as one message, as they are between threads. */

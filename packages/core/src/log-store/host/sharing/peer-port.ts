@@ -1,4 +1,5 @@
 import { HoldfastError, InvalidArgumentError, StoreClosedError, StoreFailedError } from '@holdfast/contract';
+import { realTime } from '@holdfast/contract/internal';
 import { toErrorData } from '../../protocol/error-data.js';
 import type { Call, CallResult, CallsMessage, HostMessage } from '../../protocol/messages.js';
 import type { Port } from '../../protocol/port.js';
@@ -157,7 +158,7 @@ export class PeerPort implements Port {
     if (done === undefined || this.#open.size > 1) return;
     this.#onOnlyCloseLeft = undefined;
     // Results are also sent from inside the engine's callbacks, where it must not be called.
-    queueMicrotask(done);
+    realTime.queueMicrotask(done);
   }
 }
 

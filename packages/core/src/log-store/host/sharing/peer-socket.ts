@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
 import type { Clock, TimerHandle } from '@holdfast/contract';
+import { realTime } from '@holdfast/contract/internal';
 import { FrameSplitter } from '../../protocol/socket/frame-splitter.js';
 import { SOCKET_LIMITS } from '../../protocol/socket/socket-messages.js';
 import { decodeValue, ValueWriter } from '../../protocol/socket/value-codec.js';
@@ -111,7 +112,7 @@ export class PeerSocket {
   disconnect(): void {
     this.stopReading();
     this.#isDisconnecting = true;
-    queueMicrotask(() => {
+    realTime.queueMicrotask(() => {
       this.#closed();
       this.#socket.destroy();
     });
@@ -132,7 +133,7 @@ export class PeerSocket {
     if (this.#isStopped) return;
     if (!this.#isHeldBack) this.#socket.resume();
     else this.#socket.pause();
-    if (this.#isHeldBack && this.#congestionTimer === undefined) setImmediate(() => this.#serve());
+    if (this.#isHeldBack && this.#congestionTimer === undefined) realTime.setImmediate(() => this.#serve());
   }
 
   #congested(): void {

@@ -1,3 +1,4 @@
+import { realTime } from '@holdfast/contract/internal';
 import type { Port } from '../../protocol/port.js';
 
 /**
@@ -27,12 +28,12 @@ export class YieldingPort implements Port {
     const deliver = (): void => {
       if (this.#deferred.length > 0) onMessage(this.#deferred.shift());
       isDeliveryDue = this.#deferred.length > 0;
-      if (isDeliveryDue) setImmediate(deliver);
+      if (isDeliveryDue) realTime.setImmediate(deliver);
     };
     this.#port.listen((message) => {
       if (!isDeliveryDue && !this.#mustYield()) return onMessage(message);
       this.#deferred.push(message);
-      if (!isDeliveryDue) setImmediate(deliver);
+      if (!isDeliveryDue) realTime.setImmediate(deliver);
       isDeliveryDue = true;
     });
   }

@@ -1,0 +1,55 @@
+// Tests that run in a separate Jest or Vitest process, whose configuration installs fake timers before any import.
+import 'reflect-metadata';
+import { getFlowsToken, getQueueToken, HoldfastModule, Process, Processor } from '@holdfast/nestjs';
+import { HoldfastTesting, HoldfastTestingModule } from '@holdfast/nestjs/testing';
+import { type DynamicModule } from '@nestjs/common';
+import { Test } from '@nestjs/testing';
+import { describe, expect, it, vi } from 'vitest';
+
+const stores: [name: string, from: string, factory: string, options: object][] = JSON.parse(process.env.STORES!);
+
+@Processor('mail')
+class Mailer {
+  @Process('send')
+  send() {
+    return 'sent';
+  }
+}
+
+describe.each(['in the configuration', 'before the boot', 'after the boot'])('fake timers installed %s', (when) => {
+  async function start(root: DynamicModule) {
+    if (when !== 'in the configuration') vi.useRealTimers();
+    if (when === 'before the boot') vi.useFakeTimers();
+    const imports = [root, HoldfastModule.registerQueue({ name: 'mail' })];
+    const app = await (await Test.createTestingModule({ imports, providers: [Mailer] }).compile()).init();
+    if (when === 'after the boot') vi.useFakeTimers();
+    expect(setTimeout).toHaveProperty('clock');
+    return { app, queue: app.get(getQueueToken('mail')) };
+  }
+
+  it.each([false, true])('runs jobs and flows with inline: %s', async (inline) => {
+    const { app, queue } = await start(HoldfastTestingModule.forRoot({ inline }));
+    const jobs = app.get(HoldfastTesting);
+    await queue.enqueue('send', null, { delayMs: 60_000 });
+    await app.get(getFlowsToken()).enqueue({ a: queue.draft('send', 1), b: queue.draft('send', 2, { after: ['a'] }) });
+    if (!inline) await jobs.drain();
+    expect(jobs.runs).toHaveLength(2);
+    expect(await jobs.advance(60_000)).toMatchObject({ completed: 1 });
+    await app.close();
+  });
+
+  it.each(stores)('runs jobs on %s', async (_name, from, factory, options) => {
+    const source = (await import(from))[factory];
+    const first = await start(HoldfastModule.forRoot({ store: source(options) }));
+    // The second application on a shared log connects through a socket.
+    const second =
+      'shared' in options && options.shared && (await start(HoldfastModule.forRoot({ store: source(options) })));
+    const { queue } = second || first;
+    for (const delayMs of [0, 20]) {
+      const { id } = await queue.enqueue('send', null, { delayMs });
+      expect(await queue.waitFor(id)).toBe('sent');
+    }
+    if (second) await second.app.close();
+    await first.app.close();
+  });
+});
