@@ -26,6 +26,7 @@ class Mailer {
   send() {}
 
   @Scheduled({ cron: '0 * * * *', zone: 'UTC' })
+  @Process('digest')
   digest() {}
 }
 

@@ -6,7 +6,9 @@ import { type DynamicModule } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
 import { describe, expect, it, vi } from 'vitest';
 
-const stores: [name: string, from: string, factory: string, options: object][] = JSON.parse(process.env.STORES!);
+const stores: [name: string, from: string, factory: string, options: { shared?: boolean }][] = JSON.parse(
+  process.env.STORES!,
+);
 
 @Processor('mail')
 class Mailer {
@@ -42,8 +44,7 @@ describe.each(['in the configuration', 'before the boot', 'after the boot'])('fa
     const source = (await import(from))[factory];
     const first = await start(HoldfastModule.forRoot({ store: source(options) }));
     // The second application on a shared log connects through a socket.
-    const second =
-      'shared' in options && options.shared && (await start(HoldfastModule.forRoot({ store: source(options) })));
+    const second = options.shared && (await start(HoldfastModule.forRoot({ store: source(options) })));
     const { queue } = second || first;
     for (const delayMs of [0, 20]) {
       const { id } = await queue.enqueue('send', null, { delayMs });

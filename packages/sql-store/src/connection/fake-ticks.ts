@@ -14,6 +14,7 @@ export function withFakeTicksRunning<Pool>(opened: { readonly pool: Pool; end():
   const timer = realTime.setInterval(() => {
     // A clock that was uninstalled since the last run may still hold ticks.
     clock?.runMicrotasks();
+    // biome-ignore lint/plugin: this looks for the fake.
     clock = (process.nextTick as { clock?: FakeClock }).clock;
   }, 1);
   timer.unref();
