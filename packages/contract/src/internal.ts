@@ -16,7 +16,7 @@ export {
 export { HISTORY_NAMESPACE } from './rules/history.js';
 export { matchesRelations, relationIn } from './rules/job-relations.js';
 export { FLOW_ID_LENGTH, isFlowMemberTag } from './rules/notices.js';
-export { realTime } from './rules/real-time.js';
+export { followFakeTimers, realTime } from './rules/real-time.js';
 export { checkQueueRetention, flowBoundsOf } from './rules/retention.js';
 export {
   RETENTION_NAMESPACE,

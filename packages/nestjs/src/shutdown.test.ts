@@ -1,11 +1,10 @@
 import { type JobStore, StoreClosedError } from '@holdfast/contract';
-import { realTime } from '@holdfast/contract/internal';
+import { followFakeTimers } from '@holdfast/contract/internal';
 import { type Job, type JobContext, openLogStore, Queue } from '@holdfast/core';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { Injectable, type OnApplicationShutdown, Scope } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { followFakeTimers } from '../../../scripts/follow-fake-timers.mjs';
 import { EventLog } from '../test/event-log.js';
 import { startApp, type TestApp } from '../test/start-app.js';
 import { temporaryDirectory } from '../test/temporary-directory.js';
@@ -264,7 +263,8 @@ describe('waitFor', () => {
     const mail: Queue = app.get(getQueueToken('mail'));
     const [soon, never] = [await mail.enqueue('soon', null), await mail.enqueue('never', null)];
     const waits = Promise.allSettled([mail.waitFor(soon.id), mail.waitFor(never.id)]);
-    followFakeTimers(realTime, { toFake: ['setTimeout', 'clearTimeout'] });
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    onTestFinished(followFakeTimers());
     onTestFinished(() => void vi.useRealTimers());
     await endWorkers(app);
     await vi.advanceTimersByTimeAsync(5000);

@@ -1,8 +1,7 @@
 import type { JobStore } from '@holdfast/contract';
-import { realTime } from '@holdfast/contract/internal';
+import { followFakeTimers } from '@holdfast/contract/internal';
 import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { followFakeTimers } from '../../../scripts/follow-fake-timers.mjs';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { ConnectionHealth } from './connection/connection-health.js';
 import type { SessionConnection } from './connection/session-link.js';
 import { SqlStore } from './sql-store.js';
@@ -12,7 +11,8 @@ const META: MetaRow = { store_id: '0'.repeat(32), last_expiry: 0, at_ms: 1_700_0
 const SHUTDOWN_STEPS = ['session ended', 'pool ended'];
 
 beforeEach(() => {
-  followFakeTimers(realTime);
+  vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
 });
 
 afterEach(() => {

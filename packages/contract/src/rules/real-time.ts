@@ -23,3 +23,17 @@ export const realTime = {
   /** Milliseconds since the process started. */
   monotonicMs: (): number => process.uptime() * 1000,
 };
+
+/** For Holdfast's own tests: puts `realTime` on the installed fake timers, and returns a function that undoes it. */
+export function followFakeTimers(): () => void {
+  const originals = { ...realTime };
+  for (const name of ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'setImmediate'] as const) {
+    Reflect.set(realTime, name, (...args: unknown[]) => Reflect.apply(globalThis[name], undefined, args));
+  }
+  Object.assign(realTime, {
+    hrtime: () => globalThis.process.hrtime(),
+    now: () => Date.now(),
+    monotonicMs: () => globalThis.performance.now(),
+  });
+  return () => void Object.assign(realTime, originals);
+}

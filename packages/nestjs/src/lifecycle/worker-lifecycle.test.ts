@@ -1,5 +1,4 @@
-import { realTime } from '@holdfast/contract/internal';
-import { followFakeTimers } from '../../../../scripts/follow-fake-timers.mjs';
+import { followFakeTimers } from '@holdfast/contract/internal';
 import 'reflect-metadata';
 import { setTimeout as pause } from 'node:timers/promises';
 import { type Job, openLogStore, Queue } from '@holdfast/core';
@@ -164,7 +163,8 @@ describe.each(['onApplicationBootstrap', 'onModuleDestroy', 'beforeApplicationSh
   it('can wait for an effect of a job that it enqueued', async () => {
     onTestFinished(() => void vi.useRealTimers());
     const during = await duringHook(async (mail, log) => {
-      followFakeTimers(realTime, { toFake: ['setTimeout'] });
+      vi.useFakeTimers({ toFake: ['setTimeout'] });
+      onTestFinished(followFakeTimers());
       const enqueued = mail.enqueue('echo', null);
       vi.advanceTimersByTime(STALLED_HOOK_MS);
       vi.useRealTimers();

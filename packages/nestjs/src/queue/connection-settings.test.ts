@@ -1,5 +1,4 @@
-import { realTime } from '@holdfast/contract/internal';
-import { followFakeTimers } from '../../../../scripts/follow-fake-timers.mjs';
+import { followFakeTimers } from '@holdfast/contract/internal';
 import 'reflect-metadata';
 import { type JobStore } from '@holdfast/contract';
 import { Limits } from '@holdfast/core';
@@ -92,7 +91,8 @@ it('a store that would ignore the retention of a queue fails the boot', async ()
 });
 
 it('warns once about jobs in a queue that no process handles', async () => {
-  followFakeTimers(realTime, { toFake: ['setInterval', 'clearInterval'] });
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  onTestFinished(followFakeTimers());
   const warn = vi.spyOn(Logger.prototype, 'warn');
   onTestFinished(() => {
     warn.mockRestore();

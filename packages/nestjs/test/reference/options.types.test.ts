@@ -99,7 +99,7 @@ const SECTIONS = {
   ),
   classSchema: exactly<keyof nestjs.ClassSchemaOptions>()('whitelist forbidNonWhitelisted groups'),
   Testing: exactly<TestingKeys>()(
-    'inline now attemptsMax timeoutMs patienceMs clock random retention ignoresTransactions wallMs times when',
+    'inline now connections attemptsMax timeoutMs patienceMs clock random retention ignoresTransactions wallMs times when',
   ),
 };
 

@@ -1,10 +1,12 @@
-import { realTime } from '@holdfast/contract/internal';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { followFakeTimers } from '../../../../scripts/follow-fake-timers.mjs';
+import { followFakeTimers } from '@holdfast/contract/internal';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { IdleTimeoutError } from './call-failure.js';
 import { CallProgress } from './call-progress.js';
 
-beforeEach(() => followFakeTimers(realTime));
+beforeEach(() => {
+  vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
+});
 afterEach(() => void vi.useRealTimers());
 
 const LOST = new Error('connection closed');

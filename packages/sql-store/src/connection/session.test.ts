@@ -1,6 +1,5 @@
-import { BackgroundTasks, realTime } from '@holdfast/contract/internal';
-import { afterEach, expect, it, vi } from 'vitest';
-import { followFakeTimers } from '../../../../scripts/follow-fake-timers.mjs';
+import { BackgroundTasks, followFakeTimers } from '@holdfast/contract/internal';
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 
 const notifying = new BackgroundTasks().create('notifications');
 
@@ -108,7 +107,8 @@ class SilentLink implements SessionLink {
 }
 
 it('reports and replaces a connection that is unresponsive for 30 seconds', async () => {
-  followFakeTimers(realTime);
+  vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
   const link = new SilentLink();
   const reached = vi.fn();
   const session = new Session({ notifying, link, heard: () => {}, cancelled: () => {}, reached }, 1);

@@ -1,10 +1,10 @@
-import { realTime } from '@holdfast/contract/internal';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { followFakeTimers } from '../../../../scripts/follow-fake-timers.mjs';
+import { followFakeTimers } from '@holdfast/contract/internal';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { CommitWatch } from './commit-watch.js';
 
 beforeEach(() => {
-  followFakeTimers(realTime);
+  vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
 });
 
 afterEach(() => {

@@ -1,13 +1,13 @@
-import { realTime } from '@holdfast/contract/internal';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { followFakeTimers } from '../../../../scripts/follow-fake-timers.mjs';
+import { followFakeTimers } from '@holdfast/contract/internal';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { type CallOutcome, type EnqueueCall, enqueueCall } from './enqueue-call.js';
 import { GROUP_LIMITS, GROUPS_MAX, GroupCommit, SLOW_GROUP_MS } from './group-commit.js';
 import type { OnLocked } from './group-writer.js';
 import { checkedJobs } from './new-jobs.js';
 
 beforeEach(() => {
-  followFakeTimers(realTime);
+  vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
 });
 
 afterEach(() => {

@@ -1,7 +1,6 @@
 import type { StoreEvent } from '@holdfast/contract';
-import { BackgroundTasks, realTime } from '@holdfast/contract/internal';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { followFakeTimers } from '../../../../scripts/follow-fake-timers.mjs';
+import { BackgroundTasks, followFakeTimers } from '@holdfast/contract/internal';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { JobIds } from '../rows/job-ids.js';
 import type { EventRow, SqlDatabase } from '../statements.js';
 import { EventFeed } from './event-feed.js';
@@ -10,7 +9,8 @@ const NAMES = new JobIds('0'.repeat(32), 'a test');
 const EVERYTHING = {};
 
 beforeEach(() => {
-  followFakeTimers(realTime);
+  vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
 });
 
 afterEach(() => {

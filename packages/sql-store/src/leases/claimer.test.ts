@@ -1,7 +1,6 @@
-import { realTime } from '@holdfast/contract/internal';
+import { followFakeTimers } from '@holdfast/contract/internal';
 import { checkedClaim } from '@holdfast/contract/rules';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { followFakeTimers } from '../../../../scripts/follow-fake-timers.mjs';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { QueueRegistry } from '../queue-registry.js';
 import type { Queries } from '../statements.js';
 import { Claimer } from './claimer.js';
@@ -11,7 +10,8 @@ const CLAIM = { queues: MANY, limit: 10, leaseMs: 1000, worker: 'one' };
 const STATEMENT_MS = 10;
 
 beforeEach(() => {
-  followFakeTimers(realTime);
+  vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
 });
 
 afterEach(() => {

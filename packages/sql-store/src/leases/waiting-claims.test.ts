@@ -1,8 +1,7 @@
 import type { LeasedJob } from '@holdfast/contract';
-import { BackgroundTasks, realTime } from '@holdfast/contract/internal';
+import { BackgroundTasks, followFakeTimers } from '@holdfast/contract/internal';
 import type { CheckedClaim } from '@holdfast/contract/rules';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { followFakeTimers } from '../../../../scripts/follow-fake-timers.mjs';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { WaitingClaims } from './waiting-claims.js';
 
 const CLAIM: CheckedClaim = {
@@ -18,7 +17,8 @@ const JOB = { id: 'a' } as LeasedJob;
 const later = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 beforeEach(() => {
-  followFakeTimers(realTime);
+  vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
 });
 
 afterEach(() => {

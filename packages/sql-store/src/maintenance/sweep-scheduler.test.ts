@@ -1,12 +1,12 @@
-import { BackgroundTasks, realTime } from '@holdfast/contract/internal';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { followFakeTimers } from '../../../../scripts/follow-fake-timers.mjs';
+import { BackgroundTasks, followFakeTimers } from '@holdfast/contract/internal';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import type { Sweep } from './sweep.js';
 import { SweepScheduler } from './sweep-scheduler.js';
 import { SweepSteps } from './sweep-steps.js';
 
 beforeEach(() => {
-  followFakeTimers(realTime);
+  vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
 });
 
 afterEach(() => {

@@ -1,7 +1,6 @@
-import { BackgroundTasks, realTime } from '@holdfast/contract/internal';
+import { BackgroundTasks, followFakeTimers } from '@holdfast/contract/internal';
 import { checkedRetention, DEFAULT_RETENTION } from '@holdfast/contract/rules';
-import { afterEach, expect, it, vi } from 'vitest';
-import { followFakeTimers } from '../../../../scripts/follow-fake-timers.mjs';
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { LimitRules } from '../limits/limit-rules.js';
 import { BATCH_ROWS } from '../rows/counts.js';
 import type { Queries, SqlDatabase } from '../statements.js';
@@ -156,7 +155,8 @@ class Backlog implements SqlDatabase {
 it.each(['forget', 'forgetEvents', 'forgetRequests', 'fold', 'catchUp', 'promote', 'expireJobs'])(
   'ends an overdue lease during a backlog of %s, and then finishes the backlog',
   async (kind) => {
-    followFakeTimers(realTime);
+    vi.useFakeTimers();
+    onTestFinished(followFakeTimers());
     const database = new Backlog(kind);
     await new Sweep({ database, ...OPTIONS }).runAll();
     expect(database.done.filter((name) => name === kind)).toHaveLength(BATCHES);

@@ -1,10 +1,10 @@
-import { realTime } from '@holdfast/contract/internal';
+import { followFakeTimers } from '@holdfast/contract/internal';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { followFakeTimers } from '../../../../scripts/follow-fake-timers.mjs';
 import { withProgress } from './schema-upgrade.js';
 
 it('reports what a slow upgrade is doing, and each migration once', async () => {
-  followFakeTimers(realTime);
+  vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
   onTestFinished(() => void vi.useRealTimers());
   const lines: string[] = [];
   const record = (line: string) => lines.push(line);

@@ -1,6 +1,5 @@
-import { realTime } from '@holdfast/contract/internal';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { followFakeTimers } from '../../../../scripts/follow-fake-timers.mjs';
+import { followFakeTimers } from '@holdfast/contract/internal';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { Database } from '../../src/connection/database.js';
 import { MysqlLink } from '../../src/connection/session-link.js';
 import { REAL_ENVIRONMENT } from '../../src/open-mysql-store.js';
@@ -16,7 +15,8 @@ const COMMON = {
 };
 
 beforeEach(() => {
-  followFakeTimers(realTime);
+  vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
 });
 
 afterEach(() => {

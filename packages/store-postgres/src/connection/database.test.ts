@@ -1,7 +1,6 @@
 import { RequestMismatchError, StoreFailedError } from '@holdfast/contract';
-import { realTime } from '@holdfast/contract/internal';
-import { afterEach, expect, it, vi } from 'vitest';
-import { followFakeTimers } from '../../../../scripts/follow-fake-timers.mjs';
+import { followFakeTimers } from '@holdfast/contract/internal';
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { Database } from './database.js';
 import type { PostgresPoolClient } from './pool.js';
 
@@ -67,7 +66,8 @@ it('rolls back and keeps the connection if the callback throws', async () => {
 });
 
 it('replaces a connection that died while idle', async () => {
-  followFakeTimers(realTime);
+  vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
   const released: unknown[] = [];
   const clients = [1, 2].map((name): PostgresPoolClient => {
     let sent = 0;

@@ -1,9 +1,9 @@
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { followFakeTimers } from '../../../../../scripts/follow-fake-timers.mjs';
-import { realTime } from '../real-time.js';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { followFakeTimers } from '../real-time.js';
 import { BackgroundTasks } from './background-tasks.js';
 
-beforeEach(() => followFakeTimers(realTime, { now: 0 }));
+beforeEach(() => vi.useFakeTimers({ now: 0 }));
+onTestFinished(followFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 function setUp() {

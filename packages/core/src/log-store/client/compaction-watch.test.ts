@@ -1,13 +1,13 @@
-import { backgroundTasksOf, realTime } from '@holdfast/contract/internal';
-import { afterEach, expect, it, vi } from 'vitest';
-import { followFakeTimers } from '../../../../../scripts/follow-fake-timers.mjs';
+import { backgroundTasksOf, followFakeTimers } from '@holdfast/contract/internal';
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { systemClock } from '../../system/system-clock.js';
 import { watchCompaction } from './compaction-watch.js';
 
 afterEach(() => void vi.useRealTimers());
 
 it('reports compaction while it is stopped, and leaves no timer once the store is closed', async () => {
-  followFakeTimers(realTime);
+  vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
   let compaction: object = { stoppedBy: { file: '1.log', problem: 'wrong checksum' } };
   const store = { health: () => ({ status: 'open' }), onHealthChange: vi.fn(), storage: async () => ({ compaction }) };
   const tasks = backgroundTasksOf(store);

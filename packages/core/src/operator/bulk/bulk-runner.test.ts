@@ -1,12 +1,14 @@
-import { realTime } from '@holdfast/contract/internal';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { followFakeTimers } from '../../../../../scripts/follow-fake-timers.mjs';
+import { followFakeTimers } from '@holdfast/contract/internal';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { systemClock } from '../../system/system-clock.js';
 import { BulkRunner } from './bulk-runner.js';
 
 const POLL_MS = 30_000;
 
-beforeEach(() => followFakeTimers(realTime));
+beforeEach(() => {
+  vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
+});
 afterEach(() => void vi.useRealTimers());
 
 /** A runner that has not started its worker. `wake` is replaced with a spy. */

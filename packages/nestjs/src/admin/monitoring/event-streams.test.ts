@@ -1,11 +1,13 @@
 import { EventEmitter } from 'node:events';
 import type { ServerResponse } from 'node:http';
-import { realTime } from '@holdfast/contract/internal';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { followFakeTimers } from '../../../../../scripts/follow-fake-timers.mjs';
+import { followFakeTimers } from '@holdfast/contract/internal';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { EventStreams } from './event-streams.js';
 
-beforeEach(() => followFakeTimers(realTime));
+beforeEach(() => {
+  vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
+});
 afterEach(() => void vi.useRealTimers());
 
 /** The response to a client that has stopped reading. */
