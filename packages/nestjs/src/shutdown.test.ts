@@ -1,4 +1,5 @@
 import { type JobStore, StoreClosedError } from '@holdfast/contract';
+import { followFakeTimers } from '@holdfast/contract/internal';
 import { type Job, type JobContext, openLogStore, Queue } from '@holdfast/core';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { Injectable, type OnApplicationShutdown, Scope } from '@nestjs/common';
@@ -263,6 +264,7 @@ describe('waitFor', () => {
     const [soon, never] = [await mail.enqueue('soon', null), await mail.enqueue('never', null)];
     const waits = Promise.allSettled([mail.waitFor(soon.id), mail.waitFor(never.id)]);
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    onTestFinished(followFakeTimers());
     onTestFinished(() => void vi.useRealTimers());
     await endWorkers(app);
     await vi.advanceTimersByTimeAsync(5000);

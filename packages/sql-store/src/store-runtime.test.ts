@@ -1,6 +1,7 @@
 import type { JobStore } from '@holdfast/contract';
+import { followFakeTimers } from '@holdfast/contract/internal';
 import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { ConnectionHealth } from './connection/connection-health.js';
 import type { SessionConnection } from './connection/session-link.js';
 import { SqlStore } from './sql-store.js';
@@ -11,6 +12,7 @@ const SHUTDOWN_STEPS = ['session ended', 'pool ended'];
 
 beforeEach(() => {
   vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
 });
 
 afterEach(() => {

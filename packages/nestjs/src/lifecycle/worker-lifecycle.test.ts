@@ -1,3 +1,4 @@
+import { followFakeTimers } from '@holdfast/contract/internal';
 import 'reflect-metadata';
 import { setTimeout as pause } from 'node:timers/promises';
 import { type Job, openLogStore, Queue } from '@holdfast/core';
@@ -163,6 +164,7 @@ describe.each(['onApplicationBootstrap', 'onModuleDestroy', 'beforeApplicationSh
     onTestFinished(() => void vi.useRealTimers());
     const during = await duringHook(async (mail, log) => {
       vi.useFakeTimers({ toFake: ['setTimeout'] });
+      onTestFinished(followFakeTimers());
       const enqueued = mail.enqueue('echo', null);
       vi.advanceTimersByTime(STALLED_HOOK_MS);
       vi.useRealTimers();

@@ -1,3 +1,4 @@
+import { followFakeTimers } from '@holdfast/contract/internal';
 import 'reflect-metadata';
 import { type JobStore } from '@holdfast/contract';
 import { Limits } from '@holdfast/core';
@@ -91,6 +92,7 @@ it('a store that would ignore the retention of a queue fails the boot', async ()
 
 it('warns once about jobs in a queue that no process handles', async () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  onTestFinished(followFakeTimers());
   const warn = vi.spyOn(Logger.prototype, 'warn');
   onTestFinished(() => {
     warn.mockRestore();

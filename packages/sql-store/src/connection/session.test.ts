@@ -1,5 +1,5 @@
-import { BackgroundTasks } from '@holdfast/contract/internal';
-import { afterEach, expect, it, vi } from 'vitest';
+import { BackgroundTasks, followFakeTimers } from '@holdfast/contract/internal';
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 
 const notifying = new BackgroundTasks().create('notifications');
 
@@ -108,6 +108,7 @@ class SilentLink implements SessionLink {
 
 it('reports and replaces a connection that is unresponsive for 30 seconds', async () => {
   vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
   const link = new SilentLink();
   const reached = vi.fn();
   const session = new Session({ notifying, link, heard: () => {}, cancelled: () => {}, reached }, 1);

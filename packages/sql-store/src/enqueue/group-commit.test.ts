@@ -1,4 +1,5 @@
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { followFakeTimers } from '@holdfast/contract/internal';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { type CallOutcome, type EnqueueCall, enqueueCall } from './enqueue-call.js';
 import { GROUP_LIMITS, GROUPS_MAX, GroupCommit, SLOW_GROUP_MS } from './group-commit.js';
 import type { OnLocked } from './group-writer.js';
@@ -6,6 +7,7 @@ import { checkedJobs } from './new-jobs.js';
 
 beforeEach(() => {
   vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
 });
 
 afterEach(() => {

@@ -1,5 +1,5 @@
-import { BackgroundTasks } from '@holdfast/contract/internal';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { BackgroundTasks, followFakeTimers } from '@holdfast/contract/internal';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import type { Queries } from '../statements.js';
 import { EntryWatch } from './entry-watch.js';
 
@@ -7,6 +7,7 @@ const POLL_MS = 1000;
 
 beforeEach(() => {
   vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
 });
 
 afterEach(() => {

@@ -1,6 +1,6 @@
 import type { StoreEvent } from '@holdfast/contract';
-import { BackgroundTasks } from '@holdfast/contract/internal';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { BackgroundTasks, followFakeTimers } from '@holdfast/contract/internal';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { JobIds } from '../rows/job-ids.js';
 import type { EventRow, SqlDatabase } from '../statements.js';
 import { EventFeed } from './event-feed.js';
@@ -10,6 +10,7 @@ const EVERYTHING = {};
 
 beforeEach(() => {
   vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
 });
 
 afterEach(() => {

@@ -1,5 +1,6 @@
+import { followFakeTimers } from '@holdfast/contract/internal';
 import { checkedClaim } from '@holdfast/contract/rules';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { QueueRegistry } from '../queue-registry.js';
 import type { Queries } from '../statements.js';
 import { Claimer } from './claimer.js';
@@ -10,6 +11,7 @@ const STATEMENT_MS = 10;
 
 beforeEach(() => {
   vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
 });
 
 afterEach(() => {

@@ -1,7 +1,7 @@
 import type { LeasedJob } from '@holdfast/contract';
-import { BackgroundTasks } from '@holdfast/contract/internal';
+import { BackgroundTasks, followFakeTimers } from '@holdfast/contract/internal';
 import type { CheckedClaim } from '@holdfast/contract/rules';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { WaitingClaims } from './waiting-claims.js';
 
 const CLAIM: CheckedClaim = {
@@ -18,6 +18,7 @@ const later = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 beforeEach(() => {
   vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
 });
 
 afterEach(() => {

@@ -1,11 +1,12 @@
-import { BackgroundTasks } from '@holdfast/contract/internal';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { BackgroundTasks, followFakeTimers } from '@holdfast/contract/internal';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import type { Sweep } from './sweep.js';
 import { SweepScheduler } from './sweep-scheduler.js';
 import { SweepSteps } from './sweep-steps.js';
 
 beforeEach(() => {
   vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
 });
 
 afterEach(() => {

@@ -1,8 +1,10 @@
+import { followFakeTimers } from '@holdfast/contract/internal';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { withProgress } from './schema-upgrade.js';
 
 it('reports what a slow upgrade is doing, and each migration once', async () => {
   vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
   onTestFinished(() => void vi.useRealTimers());
   const lines: string[] = [];
   const record = (line: string) => lines.push(line);

@@ -1,4 +1,5 @@
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { followFakeTimers } from '@holdfast/contract/internal';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { Database } from '../../src/connection/database.js';
 import { MysqlLink } from '../../src/connection/session-link.js';
 import { REAL_ENVIRONMENT } from '../../src/open-mysql-store.js';
@@ -15,6 +16,7 @@ const COMMON = {
 
 beforeEach(() => {
   vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
 });
 
 afterEach(() => {

@@ -1,10 +1,14 @@
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { followFakeTimers } from '@holdfast/contract/internal';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { systemClock } from '../../system/system-clock.js';
 import { BulkRunner } from './bulk-runner.js';
 
 const POLL_MS = 30_000;
 
-beforeEach(() => void vi.useFakeTimers());
+beforeEach(() => {
+  vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
+});
 afterEach(() => void vi.useRealTimers());
 
 /** A runner that has not started its worker. `wake` is replaced with a spy. */
