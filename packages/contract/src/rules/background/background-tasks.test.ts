@@ -2,8 +2,10 @@ import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { followFakeTimers } from '../real-time.js';
 import { BackgroundTasks } from './background-tasks.js';
 
-beforeEach(() => vi.useFakeTimers({ now: 0 }));
-onTestFinished(followFakeTimers());
+beforeEach(() => {
+  vi.useFakeTimers({ now: 0 });
+  onTestFinished(followFakeTimers());
+});
 afterEach(() => void vi.useRealTimers());
 
 function setUp() {
