@@ -6,9 +6,21 @@ import { describe, expect, it } from 'vitest';
 
 const DIST = join(import.meta.dirname, '../dist');
 const index = readFileSync(join(DIST, 'index.html'), 'utf8');
-const assets = readdirSync(join(DIST, 'assets')).filter((name) => !/\.(br|gz)$/.test(name));
 const isFirst = (name: string) => index.includes(name);
 const readAsset = (name: string) => readFileSync(join(DIST, 'assets', name), 'utf8');
+
+const assets = reachableAssets();
+
+/** Restoring a build from the cache leaves the files of earlier builds in place, so the folder can hold more. */
+function reachableAssets(): string[] {
+  const all = readdirSync(join(DIST, 'assets'));
+  const found = new Set(all.filter(isFirst));
+  for (const name of found) {
+    const text = readAsset(name);
+    for (const other of all) if (text.includes(other)) found.add(other);
+  }
+  return [...found];
+}
 
 /** The total gzipped size in kilobytes. */
 function kilobytes(names: readonly string[]): number {
