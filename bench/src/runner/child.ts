@@ -1,6 +1,7 @@
 import { type ChildProcess, fork, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { basename } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 
 /** A child process that sends one reply to each message. */
@@ -16,9 +17,9 @@ export class Child<Message extends object | string, Reply> {
 
   /**
    * Sends the message, if any, and returns the next reply.
-   * @throws Error if the process exits first
+   * @throws Error if the process exits first, or takes longer than `secondsMax`
    */
-  async request(message?: Message): Promise<Reply> {
+  async request(message?: Message, secondsMax = 3600): Promise<Reply> {
     const controller = new AbortController();
     const { signal } = controller;
     const replied = once(this.#process, 'message', { signal });
@@ -26,12 +27,15 @@ export class Child<Message extends object | string, Reply> {
     const exited = once(this.#process, 'exit', { signal }).then(() => {
       throw new Error('A benchmark process exited without replying.');
     });
+    const late = pause(secondsMax * 1000, undefined, { signal }).then(() => {
+      throw new Error(`A benchmark process did not reply within ${secondsMax} s.`);
+    });
     try {
-      const [reply] = await Promise.race([replied, exited]);
+      const [reply] = await Promise.race([replied, exited, late]);
       return reply as Reply;
     } finally {
       controller.abort();
-      await Promise.allSettled([replied, exited]);
+      await Promise.allSettled([replied, exited, late]);
     }
   }
 

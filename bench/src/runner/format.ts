@@ -14,3 +14,10 @@ export function formatSpread(values: readonly number[], decimals = 2): string {
   const { median, min, max } = spreadOf(values);
   return `**${median.toFixed(decimals)}** (${min.toFixed(decimals)} – ${max.toFixed(decimals)})`;
 }
+
+/** Formats the median, followed by the range. */
+export function formatRange(values: readonly number[], format: (value: number) => string, unit = ''): string {
+  if (values.length === 0) return '–';
+  const { median, min, max } = spreadOf(values);
+  return `${format(median)}${unit} (${format(min)} – ${format(max)})`;
+}

@@ -7,9 +7,8 @@ import { packageVersion } from '../peers/queues/package-version.js';
 
 /* Each application is imported on demand, so that a process loads only the one that it measures. */
 
-export const nestOnLog: Entrant = {
+const nestOnLog: Entrant = {
   ...inNest(holdfastLog),
-  drainJobs: 60_000,
   async open({ directory }) {
     const { startHoldfastApp } = await import('./apps/holdfast-app.js');
     const { logStore } = await import('@holdfast/nestjs');
@@ -18,9 +17,8 @@ export const nestOnLog: Entrant = {
   },
 };
 
-export const nestOnPostgres: Entrant = {
+const nestOnPostgres: Entrant = {
   ...inNest(holdfastPostgres),
-  drainJobs: 15_000,
   async open({ server }) {
     const { startHoldfastApp } = await import('./apps/holdfast-app.js');
     const { postgresStore } = await import('@holdfast/store-postgres');
@@ -29,14 +27,12 @@ export const nestOnPostgres: Entrant = {
   },
 };
 
-export const nestOnBullmqAlways = onBullmq(bullmqAlways);
-
-export const NEST_ENTRANTS = [nestOnLog, nestOnPostgres, nestOnBullmqAlways, onBullmq(bullmqEverySecond)];
+export const ON_HOLDFAST = [nestOnLog, nestOnPostgres];
+export const NEST_ENTRANTS = [...ON_HOLDFAST, onBullmq(bullmqAlways), onBullmq(bullmqEverySecond)];
 
 function onBullmq(plain: Entrant): Entrant {
   return {
     ...inNest(plain),
-    drainJobs: 8000,
     async open({ server }) {
       const { startBullmqApp } = await import('./apps/bullmq-app.js');
       const app = await startBullmqApp(server!.port);

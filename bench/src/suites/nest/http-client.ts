@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { connect } from 'node:net';
+import { connect, type Socket } from 'node:net';
 import { makeOrder } from '../../load/order.js';
 
 /*
@@ -9,14 +9,22 @@ import { makeOrder } from '../../load/order.js';
 
 export interface LoadRequest {
   readonly port: number;
-  readonly forMs: number;
-  readonly ordersMax: number;
+  readonly path: string;
+  /** The number of the first order. */
+  readonly first: number;
+  readonly forMs?: number;
+  readonly ordersMax?: number;
 }
 
 export interface LoadReply {
-  /** Distinct orders since the process started. */
+  /** The number of distinct orders. */
   readonly orders: number;
   readonly lastJobId: string;
+}
+
+interface Connection {
+  readonly socket: Socket;
+  readonly chunks: AsyncIterator<string>;
 }
 
 const CONNECTIONS = 100;
@@ -25,22 +33,35 @@ const REPEAT_EVERY = 100;
 
 let orders = 0;
 let lastJobId = '';
+/** Opened in the warm-up, so that connecting is not timed. */
+let connections: Connection[] | undefined;
 
-process.on('message', async ({ port, forMs, ordersMax }: LoadRequest) => {
+process.on('disconnect', () => process.exit(1));
+process.on('message', async (request: LoadRequest) => {
+  const { forMs = Number.POSITIVE_INFINITY, ordersMax = Number.POSITIVE_INFINITY } = request;
+  orders = 0;
+  connections ??= await Promise.all(Array.from({ length: CONNECTIONS }, () => open(request.port)));
   const endMs = performance.now() + forMs;
   const isOver = () => orders >= ordersMax || performance.now() >= endMs;
-  await Promise.all(Array.from({ length: CONNECTIONS }, () => postOrders(port, isOver)));
+  await Promise.all(connections.map((connection) => postOrders(connection, request, isOver)));
   process.send?.({ orders, lastJobId } satisfies LoadReply);
 });
 
-async function postOrders(port: number, isOver: () => boolean): Promise<void> {
+async function open(port: number): Promise<Connection> {
   const socket = connect({ port, host: '127.0.0.1', noDelay: true }).setEncoding('latin1');
   await once(socket, 'connect');
-  const chunks: AsyncIterator<string> = socket[Symbol.asyncIterator]();
+  return { socket, chunks: socket[Symbol.asyncIterator]() };
+}
+
+async function postOrders(
+  { socket, chunks }: Connection,
+  { path, first }: LoadRequest,
+  isOver: () => boolean,
+): Promise<void> {
   const post = (number: number) => {
-    const body = JSON.stringify(makeOrder(number));
+    const body = JSON.stringify(makeOrder(first + number));
     const headers = `Host: localhost\r\nContent-Type: application/json\r\nContent-Length: ${body.length}`;
-    socket.write(`POST /orders HTTP/1.1\r\n${headers}\r\n\r\n${body}`);
+    socket.write(`POST ${path} HTTP/1.1\r\n${headers}\r\n\r\n${body}`);
     return readJobId(chunks);
   };
   while (!isOver()) {
@@ -48,10 +69,9 @@ async function postOrders(port: number, isOver: () => boolean): Promise<void> {
     const jobId = await post(number);
     if (number === orders - 1) lastJobId = jobId;
     if (number % REPEAT_EVERY === 0 && (await post(number)) !== jobId) {
-      throw new Error(`Repeating order ${number} returned another job than ${jobId}.`);
+      throw new Error(`Repeating order ${first + number} returned another job than ${jobId}.`);
     }
   }
-  socket.destroy();
 }
 
 /** Reads one response, whose body is a flat JSON object. */

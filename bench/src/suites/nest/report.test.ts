@@ -1,21 +1,27 @@
 import { expect, it } from 'vitest';
-import { resultsFixture } from '../peers/report/results-fixture.js';
+import type { Measured } from './measure.js';
 import { headline, nestTable } from './report.js';
 
 const unpadded = (lines: readonly string[]) => lines.map((line) => line.replaceAll(/ +/g, ' '));
 
-it('marks the best value of a row, whichever queue has it', () => {
-  const rowWith = (other: number) => unpadded(nestTable(resultsFixture(other)));
-  expect(rowWith(1000)).toContain('| Enqueue, one at a time, jobs/s | **12,345** | 1,000 |');
-  expect(rowWith(20_000)).toContain('| Enqueue, one at a time, jobs/s | 12,345 | **20,000** |');
+function measured(rates: number[], p50Ms: number): Measured {
+  const workloads = { enqueue: rates.map((jobsPerSecond) => ({ jobsPerSecond })), latency: [{ p50Ms }] };
+  return { name: 'queue', title: 'Queue', afterPowerCut: 'every job', version: '1.0', workloads };
+}
+
+const own = measured([1000, 3000, 2000], 1);
+const baseline = measured([2000, 1000, 2500], 2);
+
+it('gives the median and the range of each figure', () => {
+  expect(unpadded(nestTable([own]))).toContain('| Enqueue, one at a time, jobs/s | 2,000 (1,000 – 3,000) |');
 });
 
-it('lists failed runs below the table', () => {
-  expect(nestTable(resultsFixture(1000)).at(-1)).toContain('Order 7 was handled 2 times');
-});
-
-it('divides by the baseline in the headline, also where Holdfast is slower', () => {
-  const lines = unpadded(headline(resultsFixture(20_000), ['holdfast-log'], 'other'));
-  expect(lines).toContain('| Enqueue, one at a time | 0.62× |');
+it('takes ratios within each round, also where Holdfast is slower', () => {
+  const lines = unpadded(headline([own], baseline));
+  expect(lines).toContain('| Enqueue, one at a time | 0.80× (0.50 – 3.0) |');
   expect(lines).toContain('| Process a backlog | – |');
+});
+
+it('counts half the latency as twice the speed', () => {
+  expect(unpadded(headline([own], baseline))).toContain('| Enqueue to handler | 2.0× (2.0 – 2.0) |');
 });

@@ -1,19 +1,21 @@
-import { choose, namesOf } from '../../runner/options.js';
+import { choose, namesOf, UsageError } from '../../runner/options.js';
 import { BENCHMARK_PAGE, PUBLISH_OPTION, publish, README } from '../../runner/publish.js';
-import { runLine } from '../../runner/run-facts.js';
+import { reliabilityNote, runLine } from '../../runner/run-facts.js';
 import { defineSuite } from '../../runner/suite.js';
-import { compare } from '../peers/compare.js';
 import { POSTGRES_OPTION, withEntrants } from '../peers/with-entrants.js';
 import { compareBoots } from './boot.js';
-import { NEST_ENTRANTS, nestOnBullmqAlways, nestOnLog, nestOnPostgres } from './entrants.js';
+import { NEST_ENTRANTS, ON_HOLDFAST } from './entrants.js';
+import { measure } from './measure.js';
+import { WORKLOADS } from './plan.js';
 import { headline, nestTable } from './report.js';
-import { NEST_WORKLOADS } from './workloads.js';
+
+const PUBLISHED_ROUNDS_MIN = 5;
 
 export const suite = defineSuite({
   summary: 'One Nest application on Holdfast and on @nestjs/bullmq, with request ids, a schema and results.',
   options: {
-    rounds: { default: 3, help: 'runs of each workload and queue' },
-    only: { default: '', help: `workloads to run, separated by commas: ${namesOf(NEST_WORKLOADS)}` },
+    rounds: { default: PUBLISHED_ROUNDS_MIN, help: 'runs of each workload and queue' },
+    only: { default: '', help: `workloads to run, separated by commas: ${namesOf(WORKLOADS)}` },
     peers: { default: '', help: `queues to run, separated by commas: ${namesOf(NEST_ENTRANTS)}` },
     scale: { default: 1, help: 'multiplies durations and job counts' },
     boot: { default: false, help: 'measures the CPU time and memory of a boot instead of the workloads' },
@@ -26,19 +28,28 @@ export const suite = defineSuite({
       if (options.publish) publish(BENCHMARK_PAGE, 'boot', [runLine(context.facts), '', ...table]);
       return table;
     }
-    const workloads = choose(NEST_WORKLOADS, options.only);
+    const chosen = choose(WORKLOADS, options.only);
+    const workloads = WORKLOADS.filter((workload) => chosen.includes(workload)).map(({ name }) => name);
     const entrants = choose(NEST_ENTRANTS, options.peers);
-    const head = { ...context.facts, scale, roundsWanted: rounds };
-    const secondsMax = 45 * Math.max(1, scale);
+    const plan = { rounds: Math.ceil(rounds), scale };
+    const secondsMax = 90 * Math.max(1, scale);
     const request = { entrants, node: process.execPath, scale, secondsMax, postgres, mysql: 'none' };
-    const results = await withEntrants(request, context, (prepared) =>
-      compare({ ...prepared, workloads, rounds, head, onRound: context.save }),
-    );
-    const table = nestTable(results);
+    const measured = await withEntrants(request, context, (prepared) => {
+      const isComplete = prepared.entrants.length === NEST_ENTRANTS.length && workloads.length === WORKLOADS.length;
+      if (options.publish && (!isComplete || rounds < PUBLISHED_ROUNDS_MIN)) {
+        throw new UsageError(`--publish needs all workloads, all queues and at least ${PUBLISHED_ROUNDS_MIN} rounds.`);
+      }
+      return measure(prepared, workloads, plan, context);
+    });
+    const versions = [...new Set(measured.map(({ version }) => version))].join(', ');
+    const note = `${reliabilityNote(plan)} Ranges are in parentheses.`;
+    const table = [...nestTable(measured), '', `${note} Versions: ${versions}.`];
+    const own = measured.filter((each) => ON_HOLDFAST.some(({ name }) => name === each.name));
+    const ratios = measured.flatMap((each) => (own.includes(each) ? [] : [...headline(own, each), '']));
     if (options.publish) {
       publish(BENCHMARK_PAGE, 'nest', [runLine(context.facts), '', ...table]);
-      publish(README, 'nest', headline(results, [nestOnLog.name, nestOnPostgres.name], nestOnBullmqAlways.name));
+      publish(README, 'nest', [...ratios, note]);
     }
-    return table;
+    return [...ratios, ...table];
   },
 });

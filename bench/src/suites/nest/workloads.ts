@@ -1,51 +1,136 @@
 import { deepStrictEqual } from 'node:assert';
 import { setTimeout as pause } from 'node:timers/promises';
+import { latencyPercentiles } from '../../load/measure.js';
 import { makeOrder } from '../../load/order.js';
 import { Child } from '../../runner/child.js';
-import { Tally } from '../peers/tally.js';
-import { expectCounts, type Workload } from '../peers/workload.js';
-import { drain } from '../peers/workloads/drain.js';
-import { enqueueInFlight, enqueueSequentially } from '../peers/workloads/enqueue.js';
-import { lightLoad } from '../peers/workloads/light-load.js';
+import { timed } from '../../runner/rounds.js';
+import type { ComparedQueue } from '../peers/compared-queue.js';
+import type { Figures } from '../peers/figures.js';
+import { numberOf } from '../peers/tally.js';
+import { GatedWorker } from './gated-worker.js';
 import type { LoadReply, LoadRequest } from './http-client.js';
+import { type Plan, WARM_UP_ROUND, type WorkloadName } from './plan.js';
 
-const WARM_UP_MS = 3000;
-const MEASURED_MS = 2000;
-const ORDERS_MAX = 10_000_000;
-const CONCURRENCY = 100;
+const IN_FLIGHT = 1000;
+const DRAIN_JOBS_MIN = 5000;
+/** The JIT compiler needs about this many requests for the HTTP stack, however long they take. */
+const WARM_UP_REQUESTS = 8000;
+const PACED_PER_SECOND = 200;
 
-/** Another process posts orders while the worker runs. The time ends when the last order has been handled. */
-export const endToEnd: Workload = {
-  name: 'end-to-end',
-  title: 'HTTP request → handler, 100 connections',
-  compared: ['jobsPerSecond'],
-  async run({ queue, scale }) {
-    const port = queue.httpPort!;
-    const tally = new Tally(ORDERS_MAX);
-    const worker = queue.work(CONCURRENCY, async (order) => void tally.note(order));
-    const client = new Child<LoadRequest, LoadReply>(new URL('./http-client.js', import.meta.url));
-    const postAndHandle = async (forMs: number) => {
-      const reply = await client.request({ port, forMs, ordersMax: ORDERS_MAX });
-      while (tally.total < reply.orders) await pause(1);
-      return reply;
+/** Runs the rounds of all workloads on one application. */
+export class Workloads {
+  readonly #queue: ComparedQueue;
+  readonly #plan: Plan;
+  readonly #worker: GatedWorker;
+  readonly #client = new Child<LoadRequest, LoadReply>(new URL('./http-client.js', import.meta.url));
+  /** The number of orders enqueued so far, which is also the number of the next one. */
+  #orders = 0;
+
+  constructor(queue: ComparedQueue, plan: Plan) {
+    this.#queue = queue;
+    this.#plan = plan;
+    this.#worker = new GatedWorker(queue);
+  }
+
+  run(workload: WorkloadName, round: number): Promise<Figures> {
+    const { rounds, scale } = this.#plan;
+    const isWarmUp = round === WARM_UP_ROUND;
+    switch (workload) {
+      case 'enqueue':
+        return this.#enqueueFor((isWarmUp ? 4000 : 1000) * scale, 1);
+      case 'enqueue-in-flight':
+        return this.#enqueueFor(600 * scale, IN_FLIGHT);
+      case 'drain':
+        return this.#drain(rounds - round + 1);
+      case 'end-to-end':
+        return this.#endToEnd(isWarmUp ? { ordersMax: WARM_UP_REQUESTS * scale } : { forMs: 2500 * scale });
+      case 'http-only':
+        return this.#httpOnly(500 * scale);
+      case 'latency':
+        return this.#latency((isWarmUp ? 1 : 2) * PACED_PER_SECOND * scale);
+    }
+  }
+
+  /** @throws Error if a job was lost or duplicated */
+  async close(): Promise<void> {
+    await this.#client.end();
+    await this.#worker.verify(this.#orders);
+    await this.#queue.close();
+  }
+
+  async #enqueueFor(forMs: number, inFlight: number): Promise<Figures> {
+    const [first, endMs] = [this.#orders, performance.now() + forMs];
+    const ms = await timed(() => this.#enqueueWhile(() => performance.now() < endMs, inFlight));
+    return rate(this.#orders - first, ms);
+  }
+
+  async #enqueueWhile(condition: () => boolean, inFlight: number): Promise<void> {
+    const produce = async () => {
+      while (condition()) await this.#queue.enqueue(makeOrder(this.#orders++));
     };
-    const warmUp = await postAndHandle(WARM_UP_MS * scale);
+    await Promise.all(Array.from({ length: inFlight }, produce));
+  }
+
+  /** Processes an equal share of the backlog in each round. */
+  async #drain(roundsLeft: number): Promise<Figures> {
+    const { handled } = this.#worker;
+    await this.#enqueueWhile(() => this.#orders - handled < roundsLeft * DRAIN_JOBS_MIN * this.#plan.scale, IN_FLIGHT);
+    const jobs = Math.ceil((this.#orders - handled) / roundsLeft);
+    this.#worker.allow(handled + jobs);
+    return rate(jobs, await timed(() => this.#worker.until(handled + jobs)));
+  }
+
+  /** Another process posts orders while the worker runs. The time ends when the last order has been handled. */
+  async #endToEnd(bound: Pick<LoadRequest, 'forMs' | 'ordersMax'>): Promise<Figures> {
+    await this.#handleAll();
+    const port = this.#queue.httpPort!;
     const startMs = performance.now();
-    const { orders, lastJobId } = await postAndHandle(MEASURED_MS * scale);
-    const jobsPerSecond = ((orders - warmUp.orders) * 1000) / (performance.now() - startMs);
-    await client.end();
-    await worker.close();
-    tally.expect((number) => (number < orders ? 1 : 0));
-    await expectCounts(queue, 0);
-    await expectReceipt(port, lastJobId, orders - 1);
-    return { jobsPerSecond };
-  },
-};
+    const { orders, lastJobId } = await this.#client.request({ port, path: '/orders', first: this.#orders, ...bound });
+    this.#orders += orders;
+    await this.#handleAll();
+    const figures = rate(orders, performance.now() - startMs);
+    await this.#worker.settled();
+    const response = await fetch(`http://127.0.0.1:${port}/orders/${lastJobId}/receipt`);
+    const { orderId, totalCents } = makeOrder(this.#orders - 1);
+    deepStrictEqual(await response.json(), { orderId, chargedCents: totalCents });
+    return figures;
+  }
 
-export const NEST_WORKLOADS: readonly Workload[] = [endToEnd, enqueueSequentially, enqueueInFlight, drain, lightLoad];
+  /** The upper bound that Nest, Express and the load generator set for the end-to-end rate. */
+  async #httpOnly(forMs: number): Promise<Figures> {
+    const startMs = performance.now();
+    const { orders } = await this.#client.request({
+      port: this.#queue.httpPort!,
+      path: '/orders/check',
+      first: 0,
+      forMs,
+    });
+    return rate(orders, performance.now() - startMs);
+  }
 
-async function expectReceipt(port: number, jobId: string, number: number): Promise<void> {
-  const response = await fetch(`http://127.0.0.1:${port}/orders/${jobId}/receipt`);
-  const { orderId, totalCents } = makeOrder(number);
-  deepStrictEqual(await response.json(), { orderId, chargedCents: totalCents });
+  /** Like user requests, jobs arrive on schedule whether or not earlier calls have returned. */
+  async #latency(jobs: number): Promise<Figures> {
+    await this.#handleAll();
+    const [first, startMs] = [this.#orders, performance.now()];
+    const enqueuedAtMs: number[] = [];
+    const latenciesMs: number[] = [];
+    const replies: Promise<unknown>[] = [];
+    this.#worker.onOrder = (order) => latenciesMs.push(performance.now() - enqueuedAtMs[numberOf(order) - first]!);
+    while (replies.length < jobs) {
+      await pause(Math.max(0, startMs + (replies.length * 1000) / PACED_PER_SECOND - performance.now()));
+      enqueuedAtMs.push(performance.now());
+      replies.push(this.#queue.enqueue(makeOrder(this.#orders++)));
+    }
+    await Promise.all([...replies, this.#handleAll()]);
+    return latencyPercentiles(latenciesMs);
+  }
+
+  #handleAll(): Promise<void> {
+    this.#worker.allow(Number.POSITIVE_INFINITY);
+    return this.#worker.until(this.#orders);
+  }
+}
+
+function rate(jobs: number, ms: number): Figures {
+  return { jobsPerSecond: (jobs * 1000) / ms };
 }

@@ -48,7 +48,10 @@ interface OpenServer {
   end(): Promise<void>;
 }
 
-async function openServer({ entrant, postgres, mysql }: RunPlan, directory: string): Promise<OpenServer | undefined> {
+export async function openServer(
+  { entrant, postgres, mysql }: Omit<RunPlan, 'workload'>,
+  directory: string,
+): Promise<OpenServer | undefined> {
   switch (entrant.server?.kind) {
     case undefined:
       return undefined;

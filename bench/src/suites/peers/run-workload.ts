@@ -1,7 +1,5 @@
 import { writeSync } from 'node:fs';
 import process from 'node:process';
-import { NEST_ENTRANTS } from '../nest/entrants.js';
-import { endToEnd } from '../nest/workloads.js';
 import type { ServerAddress } from './compared-queue.js';
 import { ENTRANTS } from './entrants.js';
 import type { Figures } from './figures.js';
@@ -23,8 +21,8 @@ export interface RunResult {
 }
 
 const order = JSON.parse(process.argv[2] ?? '{}') as RunRequest;
-const entrant = [...ENTRANTS, ...NEST_ENTRANTS].find(({ name }) => name === order.entrant);
-const workload = [...WORKLOADS, endToEnd].find(({ name }) => name === order.workload);
+const entrant = ENTRANTS.find(({ name }) => name === order.entrant);
+const workload = WORKLOADS.find(({ name }) => name === order.workload);
 if (entrant === undefined || workload === undefined) throw new Error('Usage: run-workload <request as JSON>');
 
 const { directory, scale, server } = order;

@@ -26,6 +26,6 @@ export function nearestTurn<One extends Turn>(turns: readonly One[], turn: numbe
   return nearest;
 }
 
-function rotated(names: readonly string[], by: number): string[] {
-  return names.map((_, index) => names[(index + by) % names.length]!);
+export function rotated<Item>(items: readonly Item[], by: number): Item[] {
+  return items.map((_, index) => items[(index + by) % items.length]!);
 }

@@ -63,6 +63,12 @@ class OrdersController {
     return { jobId: await this.orders.place(order) };
   }
 
+  /** The same request and response without a queue. */
+  @Post('check')
+  async check(@Body() order: Order) {
+    return { jobId: orderSchema.parse(order).orderId };
+  }
+
   @Get(':jobId/receipt')
   receipt(@Param('jobId') jobId: string) {
     return this.orders.receipt(jobId);
@@ -74,6 +80,8 @@ export async function startApplication({ imports = [], providers = [] }: ModuleM
   class AppModule {}
 
   const app = await NestFactory.create(AppModule, { logger: ['error', 'warn'] });
+  // The load generator keeps its connections while the other applications take their turns.
+  app.getHttpServer().keepAliveTimeout = 0;
   await app.listen(0, '127.0.0.1');
   return app;
 }

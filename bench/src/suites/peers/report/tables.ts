@@ -26,7 +26,7 @@ export function comparisonTables(results: ComparisonResults): string[] {
 }
 
 /** Lists the unavailable queues and the failed runs, after an empty line. */
-export function gapNotes({ missing, problems }: ComparisonResults): string[] {
+function gapNotes({ missing, problems }: ComparisonResults): string[] {
   const lines = [
     ...missing.map(({ title, reason }) => `- Not measured: ${title}. ${reason}`),
     ...problems.map(({ entrant, workload, round, message }) => {

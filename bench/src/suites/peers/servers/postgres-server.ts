@@ -25,7 +25,10 @@ export function postgresCommand(): string | undefined {
   );
 }
 
-/** Starts a server with default settings. PostgreSQL cannot run as root, so root runs it as the user `postgres`. */
+/**
+ * Starts a server with default settings, except that it accepts the connections of 16 worker processes. PostgreSQL
+ * cannot run as root, so root runs it as the user `postgres`.
+ */
 export async function startPostgres(directory: string): Promise<PostgresServer> {
   const initdb = postgresCommand()!;
   const user = process.getuid?.() === 0 ? idsOf('postgres') : undefined;
@@ -46,6 +49,8 @@ export async function startPostgres(directory: string): Promise<PostgresServer> 
       String(port),
       '-c',
       'listen_addresses=127.0.0.1',
+      '-c',
+      'max_connections=500',
       '-c',
       `unix_socket_directories=${directory}`,
     ],

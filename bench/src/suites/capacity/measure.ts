@@ -1,0 +1,120 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import pg from 'pg';
+import { enqueueInBulk } from '../../load/measure.js';
+import { Child } from '../../runner/child.js';
+import { queryPostgres } from '../../runner/databases.js';
+import { serverMicroseconds } from '../../runner/process-usage.js';
+import { repeat, timed } from '../../runner/rounds.js';
+import { median, percentile } from '../../runner/statistics.js';
+import { progress } from '../../runner/suite.js';
+import type { ComparedQueue, ServerAddress } from '../peers/compared-queue.js';
+import type { Entrant } from '../peers/entrant.js';
+import type { Prepared } from '../peers/with-entrants.js';
+import { expectCounts } from '../peers/workload.js';
+import { type LatencyProxy, startLatencyProxy } from './latency-proxy.js';
+import type { Handled, WorkerRequest } from './worker-process.js';
+
+const PROGRAM = new URL('./worker-process.js', import.meta.url);
+const PROCESSES = [1, 4, 16];
+const LATENCY_MS = 1;
+const POLL_MS = 100;
+/** The fraction of jobs left unmeasured at each end, to exclude startup and the last, partial batches. */
+const MARGIN = 0.1;
+
+export interface Round {
+  readonly jobsPerSecond: number;
+  /** The most that the workers had open at once. */
+  readonly connections: number;
+  /** The database's CPU time per job. Unknown for an external server. */
+  readonly serverMicroseconds: number | undefined;
+  /** The time of `select 1` under load, which includes waiting for a core. */
+  readonly roundTripMs: number;
+}
+
+export interface Measured {
+  readonly title: string;
+  readonly version: string;
+  readonly idleRoundTripMs: number;
+  readonly steps: { readonly processes: number; readonly rounds: readonly Round[] }[];
+}
+
+interface Setup {
+  readonly server: ServerAddress;
+  readonly proxy: LatencyProxy;
+  /** Bypasses the proxy. */
+  readonly producer: ComparedQueue;
+  readonly workers: Child<WorkerRequest, Handled>[];
+  readonly secondsMax: number;
+  pingMs(): Promise<number>;
+}
+
+/** Drains backlogs with more and more worker processes. The first round of each number is a warm-up. */
+export async function measure(entrant: Entrant, shared: Prepared['shared'], rounds: number): Promise<Measured> {
+  const { postgres, scale, secondsMax } = shared;
+  const { drop, ...server } = await postgres!.createDatabase();
+  const producer = await entrant.open({ directory: '', server });
+  const proxy = await startLatencyProxy(server.url!, LATENCY_MS);
+  const probe = new pg.Client({ connectionString: proxy.url });
+  const pingMs = () => timed(() => probe.query('select 1'));
+  const workers: Setup['workers'] = [];
+  const setup = { server, proxy, producer, workers, secondsMax, pingMs };
+  const argument = JSON.stringify([entrant.name, { directory: '', server: { ...server, url: proxy.url } }]);
+  const jobs = Math.max(500, Math.round((entrant.drainJobs * scale) / 2));
+  try {
+    await probe.connect();
+    const idleRoundTripMs = median(await repeat(200, pingMs));
+    const steps: Measured['steps'] = [];
+    for (const processes of PROCESSES) {
+      progress(`${entrant.title} × ${processes}`);
+      const running = workers.length;
+      while (workers.length < processes) workers.push(new Child(PROGRAM, argument));
+      await Promise.all(workers.slice(running).map((worker) => worker.request(undefined, secondsMax)));
+      steps.push({ processes, rounds: (await repeat(rounds + 1, () => drainOnce(setup, jobs))).slice(1) });
+    }
+    return { title: entrant.title, version: producer.version, idleRoundTripMs, steps };
+  } finally {
+    await Promise.all([...workers.map((worker) => worker.end()), probe.end(), producer.close()]);
+    proxy.close();
+    await drop();
+  }
+}
+
+async function drainOnce(
+  { server, proxy, producer, workers, secondsMax, pingMs }: Setup,
+  jobs: number,
+): Promise<Round> {
+  await enqueueInBulk(producer, jobs);
+  // Otherwise the result would depend on when autovacuum last ran.
+  await queryPostgres(server.url!, 'vacuum (analyze)');
+  let handled: Handled = [];
+  const askAll = async (request: WorkerRequest) => {
+    handled = handled.concat(...(await Promise.all(workers.map((worker) => worker.request(request, secondsMax)))));
+  };
+  const serverTime = () => (server.pid === undefined ? undefined : serverMicroseconds(server.pid));
+  const [before, deadlineMs] = [serverTime(), performance.now() + secondsMax * 1000];
+  const pingsMs: number[] = [];
+  let connections = 0;
+  await askAll('start');
+  do {
+    pingsMs.push(await pingMs());
+    await pause(POLL_MS);
+    // The probe and each adapter's connection for counting jobs belong to the benchmark.
+    connections = Math.max(connections, proxy.connections() - 1 - workers.length);
+    await askAll('report');
+  } while (handled.length < jobs && performance.now() < deadlineMs);
+  const after = serverTime();
+  await askAll('stop');
+  const distinct = new Set(handled.map(([order]) => order)).size;
+  if (distinct !== jobs || handled.length !== jobs) {
+    throw new Error(`The workers handled ${distinct} of ${jobs} jobs, in ${handled.length} attempts.`);
+  }
+  await expectCounts(producer, 0);
+  const timesMs = handled.map(([, atMs]) => atMs);
+  const ms = Math.max(1, percentile(timesMs, 1 - MARGIN) - percentile(timesMs, MARGIN));
+  return {
+    jobsPerSecond: (jobs * (1 - 2 * MARGIN) * 1000) / ms,
+    connections,
+    serverMicroseconds: before === undefined || after === undefined ? undefined : (after - before) / jobs,
+    roundTripMs: median(pingsMs),
+  };
+}

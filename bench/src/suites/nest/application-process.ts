@@ -1,0 +1,25 @@
+import type { QueueStorage } from '../peers/compared-queue.js';
+import type { Figures } from '../peers/figures.js';
+import { NEST_ENTRANTS } from './entrants.js';
+import type { Plan, WorkloadName } from './plan.js';
+import { Workloads } from './workloads.js';
+
+export type ApplicationRequest = { readonly workload: WorkloadName; readonly round: number } | 'close';
+
+export interface ApplicationReply {
+  readonly version: string;
+  readonly figures: Figures;
+}
+
+const [entrant, storage, plan] = JSON.parse(process.argv[2]!) as [string, QueueStorage, Plan];
+const queue = await NEST_ENTRANTS.find(({ name }) => name === entrant)!.open(storage);
+const workloads = new Workloads(queue, plan);
+const reply = (figures: Figures = {}) => process.send?.({ version: queue.version, figures } satisfies ApplicationReply);
+
+process.on('disconnect', () => process.exit(1));
+process.on('message', async (request: ApplicationRequest) => {
+  if (request !== 'close') return reply(await workloads.run(request.workload, request.round));
+  await workloads.close();
+  return reply();
+});
+reply();

@@ -1,0 +1,59 @@
+import { Child } from '../../runner/child.js';
+import { progress, type SuiteContext } from '../../runner/suite.js';
+import type { Entrant } from '../peers/entrant.js';
+import type { Figures } from '../peers/figures.js';
+import { openServer } from '../peers/run-once.js';
+import { rotated } from '../peers/turns.js';
+import type { Prepared } from '../peers/with-entrants.js';
+import type { ApplicationReply, ApplicationRequest } from './application-process.js';
+import { type Plan, WARM_UP_ROUND, type WorkloadName } from './plan.js';
+
+const PROGRAM = new URL('./application-process.js', import.meta.url);
+
+export interface Measured extends Pick<Entrant, 'name' | 'title' | 'afterPowerCut'> {
+  readonly version: string;
+  /** The figures of each round. */
+  readonly workloads: Partial<Record<WorkloadName, Figures[]>>;
+}
+
+/**
+ * Starts each application once, and lets them take turns. A new process for each round would measure the JIT compiler,
+ * which competes with the application for its first several seconds under load.
+ */
+export async function measure(
+  { entrants, shared }: Prepared,
+  workloads: readonly WorkloadName[],
+  plan: Plan,
+  context: SuiteContext,
+): Promise<Measured[]> {
+  const running: { end(): Promise<void> }[] = [];
+  const applications: { child: Child<ApplicationRequest, ApplicationReply>; measured: Measured }[] = [];
+  const results = () => applications.map(({ measured }) => measured);
+  try {
+    for (const entrant of entrants) {
+      const { name, title, afterPowerCut } = entrant;
+      const directory = context.temporaryDirectory();
+      const server = await openServer({ ...shared, entrant }, directory);
+      const argument = JSON.stringify([name, { directory, server: server?.address }, plan]);
+      const child = new Child<ApplicationRequest, ApplicationReply>(PROGRAM, argument);
+      running.push(child, ...(server ? [server] : []));
+      const { version } = await child.request(undefined, shared.secondsMax);
+      applications.push({ child, measured: { name, title, afterPowerCut, version, workloads: {} } });
+    }
+    for (const workload of workloads) {
+      for (let round = WARM_UP_ROUND; round <= plan.rounds; round++) {
+        progress(`${workload}: ${round === WARM_UP_ROUND ? 'warm-up' : `round ${round} of ${plan.rounds}`}`);
+        for (const { child, measured } of rotated(applications, round)) {
+          const { figures } = await child.request({ workload, round }, shared.secondsMax);
+          if (round === WARM_UP_ROUND) measured.workloads[workload] = [];
+          else measured.workloads[workload]!.push(figures);
+        }
+        context.save({ ...plan, measured: results() });
+      }
+    }
+    await Promise.all(applications.map(({ child }) => child.request('close', shared.secondsMax)));
+    return results();
+  } finally {
+    for (const each of running) await each.end();
+  }
+}
