@@ -5,7 +5,7 @@ import { Child } from '../../runner/child.js';
 import { queryPostgres } from '../../runner/databases.js';
 import { serverMicroseconds } from '../../runner/process-usage.js';
 import { repeat, timed } from '../../runner/rounds.js';
-import { median, percentile } from '../../runner/statistics.js';
+import { median } from '../../runner/statistics.js';
 import { progress } from '../../runner/suite.js';
 import type { ComparedQueue, ServerAddress } from '../peers/compared-queue.js';
 import type { Entrant } from '../peers/entrant.js';
@@ -18,8 +18,6 @@ const PROGRAM = new URL('./worker-process.js', import.meta.url);
 const PROCESSES = [1, 4, 16];
 const LATENCY_MS = 1;
 const POLL_MS = 100;
-/** The fraction of jobs left unmeasured at each end, to exclude startup and the last, partial batches. */
-const MARGIN = 0.1;
 
 export interface Round {
   readonly jobsPerSecond: number;
@@ -109,10 +107,10 @@ async function drainOnce(
     throw new Error(`The workers handled ${distinct} of ${jobs} jobs, in ${handled.length} attempts.`);
   }
   await expectCounts(producer, 0);
-  const timesMs = handled.map(([, atMs]) => atMs);
-  const ms = Math.max(1, percentile(timesMs, 1 - MARGIN) - percentile(timesMs, MARGIN));
+  const timesMs = handled.map(([, atMs]) => atMs).sort((a, b) => a - b);
+  const ms = Math.max(1, timesMs.at(-1)! - timesMs[0]!);
   return {
-    jobsPerSecond: (jobs * (1 - 2 * MARGIN) * 1000) / ms,
+    jobsPerSecond: (jobs * 1000) / ms,
     connections,
     serverMicroseconds: before === undefined || after === undefined ? undefined : (after - before) / jobs,
     roundTripMs: median(pingsMs),

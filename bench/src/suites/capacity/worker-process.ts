@@ -1,6 +1,5 @@
 import type { PeerWorker } from '../../load/peer.js';
 import type { QueueStorage } from '../peers/compared-queue.js';
-import { ENTRANTS } from '../peers/entrants.js';
 import { numberOf } from '../peers/tally.js';
 
 export type WorkerRequest = 'start' | 'report' | 'stop';
@@ -8,9 +7,15 @@ export type WorkerRequest = 'start' | 'report' | 'stop';
 export type Handled = [order: number, atMs: number][];
 
 const CONCURRENCY = 100;
+/** Loading every library in every process would take longer than the measurement. */
+const LOADERS = {
+  'holdfast-postgres': async () => (await import('../peers/queues/holdfast.js')).holdfastPostgres,
+  'pg-boss': async () => (await import('../peers/queues/pg-boss.js')).pgBoss,
+  'graphile-worker': async () => (await import('../peers/queues/graphile-worker.js')).graphileWorker,
+};
 
-const [entrant, storage] = JSON.parse(process.argv[2]!) as [string, QueueStorage];
-const queue = await ENTRANTS.find(({ name }) => name === entrant)!.open(storage);
+const [entrant, storage] = JSON.parse(process.argv[2]!) as [keyof typeof LOADERS, QueueStorage];
+const queue = await (await LOADERS[entrant]()).open(storage);
 const handled: Handled = [];
 let worker: PeerWorker | undefined;
 
