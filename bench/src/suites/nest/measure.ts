@@ -1,12 +1,12 @@
 import { Child } from '../../runner/child.js';
 import { progress, type SuiteContext } from '../../runner/suite.js';
 import type { Entrant } from '../peers/entrant.js';
-import type { Figures } from '../peers/figures.js';
+import type { FigureName, Figures } from '../peers/figures.js';
 import { openServer } from '../peers/run-once.js';
 import { rotated } from '../peers/turns.js';
 import type { Prepared } from '../peers/with-entrants.js';
 import type { ApplicationReply, ApplicationRequest } from './application-process.js';
-import { type Plan, WARM_UP_ROUND, type WorkloadName } from './plan.js';
+import { type Plan, TURNS_PER_ROUND, WARM_UP_ROUND, type WorkloadName } from './plan.js';
 
 const PROGRAM = new URL('./application-process.js', import.meta.url);
 
@@ -14,6 +14,11 @@ export interface Measured extends Pick<Entrant, 'name' | 'title' | 'afterPowerCu
   readonly version: string;
   /** The figures of each round. */
   readonly workloads: Partial<Record<WorkloadName, Figures[]>>;
+}
+
+interface Application {
+  readonly child: Child<ApplicationRequest, ApplicationReply>;
+  readonly measured: Measured;
 }
 
 /**
@@ -27,7 +32,7 @@ export async function measure(
   context: SuiteContext,
 ): Promise<Measured[]> {
   const running: { end(): Promise<void> }[] = [];
-  const applications: { child: Child<ApplicationRequest, ApplicationReply>; measured: Measured }[] = [];
+  const applications: Application[] = [];
   const results = () => applications.map(({ measured }) => measured);
   try {
     for (const entrant of entrants) {
@@ -43,11 +48,7 @@ export async function measure(
     for (const workload of workloads) {
       for (let round = WARM_UP_ROUND; round <= plan.rounds; round++) {
         progress(`${workload}: ${round === WARM_UP_ROUND ? 'warm-up' : `round ${round} of ${plan.rounds}`}`);
-        for (const { child, measured } of rotated(applications, round)) {
-          const { figures } = await child.request({ workload, round }, shared.secondsMax);
-          if (round === WARM_UP_ROUND) measured.workloads[workload] = [];
-          else measured.workloads[workload]!.push(figures);
-        }
+        await runRound(applications, workload, round, shared.secondsMax);
         context.save({ ...plan, measured: results() });
       }
     }
@@ -56,4 +57,28 @@ export async function measure(
   } finally {
     for (const each of running) await each.end();
   }
+}
+
+async function runRound(
+  applications: readonly Application[],
+  workload: WorkloadName,
+  round: number,
+  secondsMax: number,
+): Promise<void> {
+  const turnCount = round === WARM_UP_ROUND ? 1 : (TURNS_PER_ROUND[workload] ?? 1);
+  const runs = applications.map((application) => ({ ...application, turns: [] as Figures[] }));
+  for (let turn = 0; turn < turnCount; turn++) {
+    for (const { child, turns } of rotated(runs, round + turn)) {
+      turns.push((await child.request({ workload, round }, secondsMax)).figures);
+    }
+  }
+  if (round === WARM_UP_ROUND) return;
+  for (const { measured, turns } of runs) {
+    measured.workloads[workload] = [...(measured.workloads[workload] ?? []), meanOf(turns)];
+  }
+}
+
+function meanOf(turns: readonly Figures[]): Figures {
+  const mean = (name: FigureName) => turns.reduce((sum, figures) => sum + figures[name]!, 0) / turns.length;
+  return Object.fromEntries(Object.keys(turns[0]!).map((name) => [name, mean(name as FigureName)]));
 }

@@ -10,6 +10,9 @@ export const WORKLOADS = [
 
 export type WorkloadName = (typeof WORKLOADS)[number]['name'];
 
+/** The speed of a disk or a virtual core drifts within seconds, so a round of these is the mean of short turns. */
+export const TURNS_PER_ROUND: Partial<Record<WorkloadName, number>> = { enqueue: 5, 'end-to-end': 3 };
+
 export const WARM_UP_ROUND = 0;
 
 export interface Plan {

@@ -37,13 +37,13 @@ export class Workloads {
     const isWarmUp = round === WARM_UP_ROUND;
     switch (workload) {
       case 'enqueue':
-        return this.#enqueueFor((isWarmUp ? 4000 : 1000) * scale, 1);
+        return this.#enqueueFor((isWarmUp ? 6000 : 200) * scale, 1);
       case 'enqueue-in-flight':
         return this.#enqueueFor(600 * scale, IN_FLIGHT);
       case 'drain':
         return this.#drain(rounds - round + 1);
       case 'end-to-end':
-        return this.#endToEnd(isWarmUp ? { ordersMax: WARM_UP_REQUESTS * scale } : { forMs: 2500 * scale });
+        return this.#endToEnd(isWarmUp ? { ordersMax: WARM_UP_REQUESTS * scale } : { forMs: 800 * scale });
       case 'http-only':
         return this.#httpOnly(500 * scale);
       case 'latency':
