@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 
 /** /proc reports CPU time in hundredths of a second, regardless of the kernel's timer frequency. */
 const TICK_MICROSECONDS = 10_000;
@@ -37,9 +37,14 @@ function childrenOf(pid: number): number[] {
 
 function threadMicroseconds(pid: number): number {
   let microseconds = 0;
-  for (const thread of readdirSync(`/proc/${pid}/task`)) {
-    const [nanoseconds] = readFileSync(`/proc/${pid}/task/${thread}/schedstat`, 'utf8').split(' ');
-    microseconds += Number(nanoseconds) / 1000;
+  try {
+    for (const thread of readdirSync(`/proc/${pid}/task`)) {
+      const [nanoseconds] = readFileSync(`/proc/${pid}/task/${thread}/schedstat`, 'utf8').split(' ');
+      microseconds += Number(nanoseconds) / 1000;
+    }
+  } catch (error) {
+    // The time of a process that has just exited is counted in its parent.
+    if (existsSync(`/proc/${pid}`)) throw error;
   }
   return microseconds;
 }

@@ -18,6 +18,8 @@ const PROGRAM = new URL('./worker-process.js', import.meta.url);
 const PROCESSES = [1, 4, 16];
 const LATENCY_MS = 1;
 const POLL_MS = 100;
+/** Of a queue's `drainJobs`. */
+const BACKLOG_SHARE = 0.4;
 
 export interface Round {
   readonly jobsPerSecond: number;
@@ -46,7 +48,7 @@ interface Setup {
   pingMs(): Promise<number>;
 }
 
-/** Drains backlogs with more and more worker processes. The first round of each number is a warm-up. */
+/** Drains backlogs with more and more worker processes. The first drain of each number is a warm-up. */
 export async function measure(entrant: Entrant, shared: Prepared['shared'], rounds: number): Promise<Measured> {
   const { postgres, scale, secondsMax } = shared;
   const { drop, ...server } = await postgres!.createDatabase();
@@ -57,7 +59,7 @@ export async function measure(entrant: Entrant, shared: Prepared['shared'], roun
   const workers: Setup['workers'] = [];
   const setup = { server, proxy, producer, workers, secondsMax, pingMs };
   const argument = JSON.stringify([entrant.name, { directory: '', server: { ...server, url: proxy.url } }]);
-  const jobs = Math.max(500, Math.round((entrant.drainJobs * scale) / 2));
+  const jobs = Math.max(500, Math.round(entrant.drainJobs * scale * BACKLOG_SHARE));
   try {
     await probe.connect();
     const idleRoundTripMs = median(await repeat(200, pingMs));
@@ -67,7 +69,8 @@ export async function measure(entrant: Entrant, shared: Prepared['shared'], roun
       const running = workers.length;
       while (workers.length < processes) workers.push(new Child(PROGRAM, argument));
       await Promise.all(workers.slice(running).map((worker) => worker.request(undefined, secondsMax)));
-      steps.push({ processes, rounds: (await repeat(rounds + 1, () => drainOnce(setup, jobs))).slice(1) });
+      await drainOnce(setup, Math.ceil(jobs / 2));
+      steps.push({ processes, rounds: await repeat(rounds, () => drainOnce(setup, jobs)) });
     }
     return { title: entrant.title, version: producer.version, idleRoundTripMs, steps };
   } finally {
@@ -82,8 +85,7 @@ async function drainOnce(
   jobs: number,
 ): Promise<Round> {
   await enqueueInBulk(producer, jobs);
-  // Otherwise the result would depend on when autovacuum last ran.
-  await queryPostgres(server.url!, 'vacuum (analyze)');
+  await vacuum(server.url!);
   let handled: Handled = [];
   const askAll = async (request: WorkerRequest) => {
     handled = handled.concat(...(await Promise.all(workers.map((worker) => worker.request(request, secondsMax)))));
@@ -115,4 +117,10 @@ async function drainOnce(
     serverMicroseconds: before === undefined || after === undefined ? undefined : (after - before) / jobs,
     roundTripMs: median(pingsMs),
   };
+}
+
+/** Keeps the result from depending on when autovacuum last ran. */
+async function vacuum(url: string): Promise<void> {
+  const tables = await queryPostgres(url, 'select relid::regclass::text as name from pg_stat_user_tables');
+  await queryPostgres(url, `vacuum (analyze, truncate false) ${tables.map(({ name }) => name).join(', ')}`);
 }
