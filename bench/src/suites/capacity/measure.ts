@@ -122,5 +122,5 @@ async function drainOnce(
 /** Keeps the result from depending on when autovacuum last ran. */
 async function vacuum(url: string): Promise<void> {
   const tables = await queryPostgres(url, 'select relid::regclass::text as name from pg_stat_user_tables');
-  await queryPostgres(url, `vacuum (analyze, truncate false) ${tables.map(({ name }) => name).join(', ')}`);
+  await queryPostgres(url, `vacuum (analyze) ${tables.map(({ name }) => name).join(', ')}`);
 }
