@@ -135,6 +135,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
     const { signal } = request;
     if (signal?.aborted) return [];
     this.#runtime.workers.claimed(checked);
+    const { wakeUps } = this.#runtime.waiting;
     const jobs = await this.#call(() => this.#runtime.take(checked));
     if (signal?.aborted) {
       await this.#call(() => this.#runtime.handBack(jobs));
@@ -142,7 +143,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
     }
     if (jobs.length > 0) this.#runtime.waiting.found(checked);
     if (jobs.length > 0 || checked.waitMs === 0 || this.#closing !== undefined) return jobs;
-    return this.#runtime.waiting.wait(checked, signal);
+    return this.#runtime.waiting.wait(checked, signal, wakeUps);
   }
 
   async ack(items: readonly AckItem[], options?: AckOptions<Transaction>): Promise<SettleResult[]> {

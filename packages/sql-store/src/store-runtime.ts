@@ -174,6 +174,7 @@ export class StoreRuntime<Transaction> {
       pollMs,
       pollMsMin,
       take: (request) => this.take(request),
+      activeQueues: (queues) => this.#claimer.activeQueues(queues),
       handBack: (jobs) => this.handBack(jobs),
     });
     this.#waker = this.#newWaker();

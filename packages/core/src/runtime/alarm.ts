@@ -17,6 +17,11 @@ export class Alarm {
     this.#wake?.();
   }
 
+  /** Forgets earlier rings. Call it before reading what they announced. */
+  reset(): void {
+    this.#hasRung = false;
+  }
+
   async sleep(ms: number): Promise<void> {
     if (!this.#hasRung && ms > 0) {
       await new Promise<void>((resolve) => {

@@ -43,6 +43,14 @@ export function namesOf({ request, keys }: EnqueueCall): string[] {
   return names;
 }
 
+export function sizeOf(call: EnqueueCall) {
+  return { rows: call.jobs.length, bytes: bytesOf(call.jobs), names: namesOf(call) };
+}
+
+export function bytesOf(jobs: readonly CheckedJob[]): number {
+  return jobs.reduce((sum, { row }) => sum + row.payload_size + (row.headers?.length ?? 0), 0);
+}
+
 /** Cannot equal a `keyName`, which starts with a bracket. */
 export function requestName(id: string): string {
   return `request ${id}`;

@@ -5,7 +5,7 @@ import type { QueueRegistry } from '../queue-registry.js';
 import type { EnqueuedRow } from '../rows/enqueue-rows.js';
 import type { JobIds } from '../rows/job-ids.js';
 import type { Queries, SqlDatabase } from '../statements.js';
-import { type CallOutcome, type EnqueueCall, type EnqueueRequest, enqueueCall } from './enqueue-call.js';
+import { type CallOutcome, type EnqueueCall, type EnqueueRequest, enqueueCall, sizeOf } from './enqueue-call.js';
 import { GroupCommit } from './group-commit.js';
 import { GroupWriter, type OnLocked } from './group-writer.js';
 import { JobWriter, type Stored } from './job-writer.js';
@@ -29,12 +29,13 @@ const LOCK_WAITS_MAX = 2;
 /** Stores jobs, either by group commit or inside the application's transaction. */
 export class Enqueuer {
   readonly #options: EnqueuerOptions;
-  readonly #groups: GroupCommit;
+  readonly #groups: GroupCommit<EnqueueCall, Enqueued[]>;
 
   constructor(options: EnqueuerOptions) {
     const { errors, connectionsMax, callTimeoutMs } = options;
     this.#options = options;
     this.#groups = new GroupCommit({
+      sizeOf,
       write: (calls, onLocked) => this.#commit(calls, onLocked),
       isStatementError: (error) =>
         error instanceof StoreFailedError && error.outcome === 'rejected' && errors.isRefusal(error.cause),

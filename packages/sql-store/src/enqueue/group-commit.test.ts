@@ -1,6 +1,6 @@
 import { followFakeTimers } from '@holdfast/contract/internal';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import { type CallOutcome, type EnqueueCall, enqueueCall } from './enqueue-call.js';
+import { type CallOutcome, type EnqueueCall, enqueueCall, sizeOf } from './enqueue-call.js';
 import { GROUP_LIMITS, GROUPS_MAX, GroupCommit, SLOW_GROUP_MS } from './group-commit.js';
 import type { OnLocked } from './group-writer.js';
 import { checkedJobs } from './new-jobs.js';
@@ -23,7 +23,7 @@ const hanging: Write = () => new Promise(() => {});
 function groupCommit(respond: Write) {
   const write = vi.fn(respond);
   const isStatementError = (error: unknown) => error === STATEMENT_ERROR;
-  const groups = new GroupCommit({ write, isStatementError, lockWaitsMax: 1, callTimeoutMs: 30_000 });
+  const groups = new GroupCommit({ sizeOf, write, isStatementError, lockWaitsMax: 1, callTimeoutMs: 30_000 });
   const enqueue = ({ payload = '', requestId }: { payload?: string; requestId?: string } = {}) => {
     const request = requestId === undefined ? undefined : { id: requestId, fingerprint: '' };
     return groups.enqueue(enqueueCall(checkedJobs([{ queue: 'mail', name: 'send', payload }]), new Map(), request));
@@ -40,7 +40,7 @@ it('writes a lone call without waiting for a timer', async () => {
 });
 
 it.each([
-  ['jobs', GROUP_LIMITS.jobs, () => ({})],
+  ['jobs', GROUP_LIMITS.rows, () => ({})],
   ['bytes', 4, () => ({ payload: 'x'.repeat(GROUP_LIMITS.bytes / 4) })],
   ['names', GROUP_LIMITS.names, (index: number) => ({ requestId: String(index) })],
 ])('limits the %s in a group', async (_, most, call) => {

@@ -1,13 +1,12 @@
-import { type Enqueued, StoreFailedError } from '@holdfast/contract';
+import { StoreFailedError } from '@holdfast/contract';
 import { realTime } from '@holdfast/contract/internal';
-import { type CallOutcome, type EnqueueCall, namesOf } from './enqueue-call.js';
 import type { OnLocked } from './group-writer.js';
 
 /**
  * The limits of one group. A call that exceeds one runs alone. Each name takes an entry in PostgreSQL's lock table,
  * which by default has 64 for each connection, so the groups in flight stay within the share of a pool of ten.
  */
-export const GROUP_LIMITS = { jobs: 500, bytes: 1024 * 1024, names: 200 } as const;
+export const GROUP_LIMITS = { rows: 500, bytes: 1024 * 1024, names: 200 } as const;
 /** With more than one group in flight, a few concurrent callers do not wait for each other's round trips. */
 export const GROUPS_MAX = 3;
 /** A group that takes longer stops counting towards `GROUPS_MAX`, so that a dead connection holds up only its calls. */
@@ -16,64 +15,77 @@ export const SLOW_GROUP_MS = 250;
 const RETRIES_BEFORE_WAITING = 3;
 const RETRY_MS_MAX = 100;
 
-export interface GroupCommitOptions {
+/** A call's share of `GROUP_LIMITS`. */
+export interface CallSize {
+  /** Jobs or entries. With infinity, the call runs alone. */
+  readonly rows: number;
+  readonly bytes: number;
+  readonly names: readonly string[];
+}
+
+type Outcome<Result> = Result | Error | 'deferred';
+
+export interface GroupCommitOptions<Call, Result> {
+  readonly sizeOf: (call: Call) => CallSize;
   /** Stores the calls in one commit. If it throws, the error applies to all of them. */
-  readonly write: (calls: readonly EnqueueCall[], onLocked: OnLocked) => Promise<readonly CallOutcome[]>;
+  readonly write: (calls: readonly Call[], onLocked: OnLocked) => Promise<readonly Outcome<Result>[]>;
   /** Whether the database rejected a statement and stored nothing, which a single call may have caused. */
   readonly isStatementError: (error: unknown) => boolean;
+  /** After such an error, retries each call alone instead of halving the group. For errors that take long. */
+  readonly retriesAlone?: boolean;
   /** How many calls may occupy a connection while they wait for a lock. The others poll. */
   readonly lockWaitsMax: number;
   /** A call is not retried after this time. */
   readonly callTimeoutMs: number;
 }
 
-interface Pending {
-  readonly call: EnqueueCall;
-  readonly names: readonly string[];
-  readonly bytes: number;
+interface Pending<Call, Result> extends CallSize {
+  readonly call: Call;
   readonly deadlineMs: number;
-  readonly resolve: (results: Enqueued[]) => void;
+  readonly resolve: (results: Result) => void;
   readonly reject: (error: unknown) => void;
-  /** The job limit of a group that starts with this call. It is halved after each statement error. */
-  groupJobsMax: number;
+  /** The row limit of a group that starts with this call. It is halved after each statement error. */
+  groupRowsMax: number;
   deferrals: number;
   /** Set while the call pauses before its next try. */
   isPaused: boolean;
 }
 
 /**
- * Combines concurrent enqueues into groups that share one commit. A group starts as soon as the current tick ends, and
+ * Combines concurrent calls into groups that share one commit. A group starts as soon as the current tick ends, and
  * calls accumulate only while `GROUPS_MAX` groups are in flight.
  *
  * - A group never waits for a request id or a dedupe key. A call that needs a locked one is deferred and retried.
- * - Calls that share a request id or a dedupe key take effect in call order.
+ * - Calls that share a name (a request id, a dedupe key or an entry's key) take effect in call order.
  * - A group that the database rejects is split until the call at fault is alone.
  */
-export class GroupCommit {
-  readonly #options: GroupCommitOptions;
+export class GroupCommit<Call, Result> {
+  readonly #options: GroupCommitOptions<Call, Result>;
   /** Of two calls that share a name, the earlier one comes first. */
-  #queue: Pending[] = [];
+  #queue: Pending<Call, Result>[] = [];
   /** The names of the calls in flight. No two groups share one. */
   readonly #namesInFlight = new Set<string>();
   /** The groups in flight that count towards `GROUPS_MAX`. */
-  readonly #groups = new Set<readonly Pending[]>();
+  readonly #groups = new Set<readonly Pending<Call, Result>[]>();
   #lockWaits = 0;
   #isScheduled = false;
 
-  constructor(options: GroupCommitOptions) {
+  constructor(options: GroupCommitOptions<Call, Result>) {
     this.#options = options;
   }
 
-  enqueue(call: EnqueueCall): Promise<Enqueued[]> {
+  enqueue(call: Call): Promise<Result> {
     return new Promise((resolve, reject) => {
+      const { rows, bytes, names } = this.#options.sizeOf(call);
       this.#queue.push({
         call,
-        names: namesOf(call),
-        bytes: call.jobs.reduce((sum, { row }) => sum + row.payload_size + (row.headers?.length ?? 0), 0),
+        rows,
+        bytes,
+        names,
         deadlineMs: realTime.monotonicMs() + this.#options.callTimeoutMs,
         resolve,
         reject,
-        groupJobsMax: GROUP_LIMITS.jobs,
+        groupRowsMax: GROUP_LIMITS.rows,
         deferrals: 0,
         isPaused: false,
       });
@@ -95,31 +107,31 @@ export class GroupCommit {
   }
 
   /** Removes the next group from the queue, passing over the calls that cannot run yet. */
-  #takeGroup(): Pending[] {
-    const group: Pending[] = [];
-    const passed: Pending[] = [];
+  #takeGroup(): Pending<Call, Result>[] {
+    const group: Pending<Call, Result>[] = [];
+    const passed: Pending<Call, Result>[] = [];
     const passedNames = new Set<string>();
     const isTaken = (name: string) => this.#namesInFlight.has(name) || passedNames.has(name);
-    const size = { jobs: 0, bytes: 0, names: 0 };
+    const size = { rows: 0, bytes: 0, names: 0 };
     for (const pending of this.#queue) {
       if (pending.isPaused || pending.names.some(isTaken)) {
         passed.push(pending);
         for (const name of pending.names) passedNames.add(name);
         continue;
       }
-      size.jobs += pending.call.jobs.length;
+      size.rows += pending.rows;
       size.bytes += pending.bytes;
       size.names += pending.names.length;
       const [first] = group;
       const fits = size.bytes <= GROUP_LIMITS.bytes && size.names <= GROUP_LIMITS.names;
-      if (first !== undefined && (!fits || size.jobs > first.groupJobsMax)) break;
+      if (first !== undefined && (!fits || size.rows > first.groupRowsMax)) break;
       group.push(pending);
     }
     this.#queue = passed.concat(this.#queue.slice(passed.length + group.length));
     return group;
   }
 
-  async #runGroup(group: readonly Pending[]): Promise<void> {
+  async #runGroup(group: readonly Pending<Call, Result>[]): Promise<void> {
     const release = () => {
       this.#groups.delete(group);
       this.#schedule();
@@ -133,7 +145,7 @@ export class GroupCommit {
   }
 
   /** Waits in the database's lock queue, where a call gets its turn even if the name is never free. */
-  async #runWaiting(pending: Pending): Promise<void> {
+  async #runWaiting(pending: Pending<Call, Result>): Promise<void> {
     this.#lockWaits++;
     await this.#write([pending], 'wait');
     this.#lockWaits--;
@@ -141,7 +153,7 @@ export class GroupCommit {
   }
 
   /** Settles each call or puts it back in the queue. Never rejects. */
-  async #write(group: readonly Pending[], onLocked: OnLocked): Promise<void> {
+  async #write(group: readonly Pending<Call, Result>[], onLocked: OnLocked): Promise<void> {
     for (const { names } of group) for (const name of names) this.#namesInFlight.add(name);
     const calls = group.map(({ call }) => call);
     const [written] = await Promise.allSettled([this.#options.write(calls, onLocked)]);
@@ -152,12 +164,12 @@ export class GroupCommit {
   }
 
   /** @returns the calls to put back in the queue */
-  #settle(group: readonly Pending[], outcomes: readonly CallOutcome[]): Pending[] {
-    const deferred: Pending[] = [];
+  #settle(group: readonly Pending<Call, Result>[], outcomes: readonly Outcome<Result>[]): Pending<Call, Result>[] {
+    const deferred: Pending<Call, Result>[] = [];
     for (const [index, pending] of group.entries()) {
       const outcome = outcomes[index]!;
-      if (Array.isArray(outcome)) pending.resolve(outcome);
-      else if (outcome !== 'deferred') pending.reject(outcome);
+      if (outcome instanceof Error) pending.reject(outcome);
+      else if (outcome !== 'deferred') pending.resolve(outcome);
       else if (realTime.monotonicMs() < pending.deadlineMs) deferred.push(pending);
       else pending.reject(lockTimeout(this.#options.callTimeoutMs));
     }
@@ -168,8 +180,8 @@ export class GroupCommit {
    * Only the first call for a name pauses or waits for the lock. The others queue behind it, and then form one group.
    * @returns the calls to put back in the queue
    */
-  #retry(deferred: readonly Pending[]): Pending[] {
-    const again: Pending[] = [];
+  #retry(deferred: readonly Pending<Call, Result>[]): Pending<Call, Result>[] {
+    const again: Pending<Call, Result>[] = [];
     const seen = new Set<string>();
     for (const pending of deferred) {
       const isFirst = !pending.names.some((name) => seen.has(name));
@@ -184,7 +196,7 @@ export class GroupCommit {
     return again;
   }
 
-  #pause(pending: Pending): void {
+  #pause(pending: Pending<Call, Result>): void {
     const resume = () => {
       pending.isPaused = false;
       // Calls that were deferred together resume together, so wait for the rest of their timers.
@@ -195,12 +207,12 @@ export class GroupCommit {
   }
 
   /** @returns the calls to put back in the queue, where they form smaller groups */
-  #fail(group: readonly Pending[], error: unknown): Pending[] {
+  #fail(group: readonly Pending<Call, Result>[], error: unknown): Pending<Call, Result>[] {
     const maySplit = group.length > 1 && this.#options.isStatementError(error);
-    const jobs = group.reduce((sum, { call }) => sum + call.jobs.length, 0);
-    const again: Pending[] = [];
+    const rows = group.reduce((sum, pending) => sum + pending.rows, 0);
+    const again: Pending<Call, Result>[] = [];
     for (const pending of group) {
-      pending.groupJobsMax = Math.ceil(jobs / 2);
+      pending.groupRowsMax = this.#options.retriesAlone ? 0 : Math.ceil(rows / 2);
       if (maySplit && realTime.monotonicMs() < pending.deadlineMs) again.push(pending);
       else pending.reject(error);
     }

@@ -34,6 +34,14 @@ export class Claimer {
     this.#limited = limited;
   }
 
+  /** Returns those of the queues that have ready jobs, or a place in a limiter's line that a claim must give up. */
+  async activeQueues(names: readonly string[]): Promise<string[]> {
+    const ids = await this.#queues.known(names);
+    const heads = ids.length === 0 ? [] : await this.#database.run('queueHeads', [ids, null]);
+    const inLine = ids.filter((id) => this.#limited.isInLine(id));
+    return [...heads.map(({ queue_id }) => queue_id), ...inLine].map((id) => this.#queues.name(id));
+  }
+
   async claim(request: CheckedClaim): Promise<readonly ClaimRow[]> {
     if (request.queues.length > DIRECT_QUEUES_MAX) {
       return this.#headsFor(request).claim(request.limit, request.waitMs > 0, (ids, next) =>

@@ -29,10 +29,12 @@ afterEach(() => {
 function waitingClaims(pollMsMin: number) {
   const pollsAtMs: number[] = [];
   const jobs: LeasedJob[] = [];
+  const activeQueues = vi.fn(async (): Promise<string[]> => []);
   const claims = new WaitingClaims({
     tasks: new BackgroundTasks(),
     pollMs: 1000,
     pollMsMin,
+    activeQueues,
     take: async () => {
       pollsAtMs.push(performance.now());
       return jobs.splice(0, 1);
@@ -47,7 +49,7 @@ function waitingClaims(pollMsMin: number) {
     await vi.advanceTimersByTimeAsync(ms);
     return pollsAtMs.slice(1).map((atMs, index) => Math.round(atMs - (pollsAtMs[index] ?? 0)));
   };
-  return { claims, jobs, pauses };
+  return { claims, jobs, pauses, pollsAtMs, activeQueues };
 }
 
 it('polls quickly after finding jobs, and backs off when idle', async () => {
@@ -87,12 +89,43 @@ it('polls at a fixed interval if the database has notifications', async () => {
   void claims.endAll();
 });
 
+it('polls on joining only if a wake-up may have been missed', async () => {
+  const { claims, pollsAtMs } = waitingClaims(1000);
+  const { wakeUps } = claims;
+  claims.wake(['mail']);
+  void claims.wait(CLAIM, undefined, claims.wakeUps);
+  expect(pollsAtMs).toHaveLength(0);
+  void claims.wait(CLAIM, undefined, wakeUps);
+  expect(pollsAtMs).toHaveLength(1);
+  await claims.endAll();
+});
+
+it('shares one query among idle claims, which poll separately if it fails or hangs', async () => {
+  const { claims, pauses, pollsAtMs, activeQueues } = waitingClaims(1000);
+  const pollsIn = (ms: number) => pauses(ms).then(() => pollsAtMs.length);
+  for (const queue of ['a', 'b', 'c']) {
+    void claims.wait({ ...CLAIM, queues: [queue] }, undefined);
+    await pauses(100);
+  }
+  expect(await pollsIn(5000)).toBe(0);
+  expect(activeQueues).toHaveBeenCalledTimes(5);
+  activeQueues.mockResolvedValueOnce(['b']);
+  expect(await pollsIn(1000)).toBe(1);
+  activeQueues.mockRejectedValueOnce(new Error('unreachable'));
+  expect(await pollsIn(1000)).toBe(3);
+  activeQueues.mockReturnValueOnce(new Promise(() => {}));
+  expect(await pollsIn(2000)).toBe(3);
+  await claims.endAll();
+  expect(vi.getTimerCount()).toBe(0);
+});
+
 it('resolves endAll() only after late jobs have been released', async () => {
   const given: LeasedJob[] = [];
   const claims = new WaitingClaims({
     tasks: new BackgroundTasks(),
     pollMs: 1000,
     pollMsMin: 1000,
+    activeQueues: async () => [],
     take: async () => {
       await later(20);
       return [JOB];

@@ -2,6 +2,7 @@ import type { LeasedJob, WorkerName } from '@holdfast/contract';
 import type { BackgroundTask, BackgroundTasks } from '@holdfast/contract/internal';
 import { realTime } from '@holdfast/contract/internal';
 import type { CheckedClaim } from '@holdfast/contract/rules';
+import { within } from '../connection/timeouts.js';
 import { claimKey, setOf } from './claim-lists.js';
 
 interface WaitingClaim {
@@ -33,6 +34,8 @@ class WaitingGroup {
 const POLLS = 8;
 /** The maximum number of groups whose last success is remembered. */
 const FOUND_MAX = 1000;
+/** A claim on more queues avoids reading all of them on each poll, so it does not join the shared poll. */
+const SHARED_QUEUES_MAX = 64;
 
 export interface WaitingClaimsOptions {
   /** The polling interval after a long idle time. */
@@ -41,6 +44,8 @@ export interface WaitingClaimsOptions {
   readonly pollMsMin: number;
   readonly tasks: BackgroundTasks;
   readonly take: (request: CheckedClaim) => Promise<LeasedJob[]>;
+  /** Returns those of the queues in which a claim may have something to do. */
+  readonly activeQueues: (queues: readonly string[]) => Promise<readonly string[]>;
   readonly handBack: (jobs: readonly LeasedJob[]) => Promise<void>;
 }
 
@@ -53,6 +58,10 @@ export class WaitingClaims {
   readonly #groups = new Map<string, WaitingGroup>();
   /** When each group last found jobs, or began to wait. */
   readonly #foundAtMs = new Map<string, number>();
+  /** The groups that wait for the next shared poll, because they have reached the longest interval. */
+  readonly #idle = new Set<WaitingGroup>();
+  #sharedPoll: NodeJS.Timeout | undefined;
+  #wakeUps = 0;
   #pollsInFlight = 0;
   /** Called when no poll is in flight any more. */
   readonly #ended: (() => void)[] = [];
@@ -68,7 +77,13 @@ export class WaitingClaims {
     return workers;
   }
 
-  wait(request: CheckedClaim, signal: AbortSignal | undefined): Promise<LeasedJob[]> {
+  /** The number of calls of `wake` so far. */
+  get wakeUps(): number {
+    return this.#wakeUps;
+  }
+
+  /** @param wakeUps the value of `wakeUps` before the query in which the claim found nothing */
+  wait(request: CheckedClaim, signal: AbortSignal | undefined, wakeUps?: number): Promise<LeasedJob[]> {
     return new Promise((resolve) => {
       const end = () => claim.finish([]);
       const timer = realTime.setTimeout(end, request.waitMs);
@@ -85,12 +100,15 @@ export class WaitingClaims {
         },
       };
       signal?.addEventListener('abort', end, { once: true });
-      this.#join(claim);
+      const group = this.#join(claim);
+      // A job that became ready after the claim's own query, but before it joined, has woken nobody.
+      if (wakeUps !== this.#wakeUps) void this.#poll(group);
     });
   }
 
   /** Polls for the claims on these queues, or for all claims if `queues` is undefined. */
   wake(queues?: readonly string[]): void {
+    this.#wakeUps++;
     for (const group of this.#groups.values()) {
       if (queues === undefined || queues.some((queue) => group.queues.has(queue))) void this.#poll(group);
     }
@@ -108,26 +126,48 @@ export class WaitingClaims {
     if (this.#pollsInFlight > 0) await new Promise<void>((resolve) => this.#ended.push(resolve));
   }
 
-  #join(claim: WaitingClaim): void {
+  #join(claim: WaitingClaim): WaitingGroup {
     const { queues } = claim.request;
     const name = claimKey(claim.request);
     const group = this.#groups.get(name) ?? new WaitingGroup(name, queues, this.#options.tasks);
     this.#groups.set(name, group);
     group.claims.push(claim);
     if (!this.#foundAtMs.has(name)) this.found(claim.request);
-    if (group.poll === undefined) this.#pollLater(group);
-    // A job that became ready after the claim's own query, but before it joined, has woken nobody.
-    void this.#poll(group);
+    if (group.claims.length === 1) this.#pollLater(group);
+    return group;
   }
 
   #pollLater(group: WaitingGroup): void {
+    if (this.#groups.get(group.name) !== group) return;
     const { pollMs, pollMsMin } = this.#options;
     const idleMs = realTime.monotonicMs() - (this.#foundAtMs.get(group.name) ?? 0);
     const inMs = Math.min(pollMs, Math.max(pollMsMin, idleMs / POLLS));
-    group.poll = realTime.setTimeout(async () => {
-      await this.#poll(group);
-      if (this.#groups.get(group.name) === group) this.#pollLater(group);
-    }, inMs);
+    if (inMs < pollMs || group.queues.size > SHARED_QUEUES_MAX) {
+      group.poll = realTime.setTimeout(() => this.#pollAndRepeat(group), inMs);
+      return;
+    }
+    if (this.#idle.size === 0) this.#sharedPoll = realTime.setTimeout(() => void this.#pollIdle(), pollMs);
+    this.#idle.add(group);
+  }
+
+  #pollAndRepeat(group: WaitingGroup): void {
+    void this.#poll(group).then(() => this.#pollLater(group));
+  }
+
+  /** One query finds the idle groups that need to poll. If it fails or hangs, all do, and report their own errors. */
+  async #pollIdle(): Promise<void> {
+    const { activeQueues, pollMs } = this.#options;
+    const groups = [...this.#idle];
+    this.#idle.clear();
+    let active = new Set(groups.flatMap(({ queues }) => [...queues]));
+    const narrow = async () => {
+      active = new Set(await activeQueues([...active]));
+    };
+    if (groups.length > 1) await within(pollMs, narrow()).catch(() => {});
+    for (const group of groups) {
+      if (group.task.hasFailed || [...group.queues].some((queue) => active.has(queue))) this.#pollAndRepeat(group);
+      else this.#pollLater(group);
+    }
   }
 
   #leave(claim: WaitingClaim): void {
@@ -137,6 +177,8 @@ export class WaitingClaims {
     group.claims = group.claims.filter((other) => other !== claim);
     if (group.claims.length > 0) return;
     realTime.clearTimeout(group.poll);
+    this.#idle.delete(group);
+    if (this.#idle.size === 0) realTime.clearTimeout(this.#sharedPoll);
     this.#groups.delete(name);
     if (!group.isPolling) group.task.reset();
   }

@@ -1,16 +1,31 @@
 import { STORE_LIMITS } from '@holdfast/contract/rules';
-import type { EntryKeyRow, EntryPageRow, EntryRow, KeyRange, NewEntryRow, StripeRow } from '@holdfast/sql-store';
+import type { EntryKeyRow, EntryPageRow, EntryRow, KeyRange, NewEntryRow, Statements, StripeRow } from '@holdfast/sql-store';
 import { isDuplicateKey } from '../connection/database-errors.js';
 import { countCommits } from '../sql/entry-ledger.js';
 import { insertRows, type NewRow, updating } from '../sql/inserts.js';
-import { SqlText, sql } from '../sql/sql-text.js';
-import { momentOf, notRolledBack, type StepContext, unlessRolledBack } from '../sql/step-context.js';
+import { atMost, type SqlText, sql } from '../sql/sql-text.js';
+import { notRolledBack, type StepContext, unlessRolledBack } from '../sql/step-context.js';
 import type { Step } from './step.js';
 
 /** The driver returns binary columns as buffers. */
-type SizeRow = { readonly entry_key: Buffer; readonly value_size: number };
+interface MatchRow extends Omit<EntryRow, 'entry_key' | 'value'> {
+  readonly entry_key: Buffer;
+  readonly value: string | null;
+  readonly value_size: number;
+  readonly ord: number;
+}
 
-const SIZES = sql`select entry_key, value_size`;
+interface PageQuery {
+  /** The `from` clause and what follows it. */
+  readonly matches: SqlText;
+  readonly limit: number;
+  /** Matches are ordered by this number, and then by key. */
+  readonly ord: SqlText;
+  readonly descending?: boolean;
+  readonly total?: SqlText;
+  readonly nextDue?: SqlText;
+}
+
 const BY_KEY = sql`from hf.entry force index (primary)`;
 const BY_DUE_TIME = sql`from hf.entry force index (entry_due)`;
 
@@ -27,23 +42,51 @@ function entriesOf(keys: readonly EntryKeyRow[]): SqlText {
       on hf.entry.namespace = unhex(g.namespace_hex) and hf.entry.entry_key = unhex(g.key_hex)`;
 }
 
-/** Loads the values of those matches that fit into a page. */
-async function pageOf(db: StepContext, namespace: string, matches: readonly SizeRow[]) {
-  const keys: EntryKeyRow[] = [];
-  let bytes = 0;
-  for (const { entry_key, value_size } of matches) {
-    bytes += value_size;
-    if (bytes > STORE_LIMITS.entryPageBytesMax) break;
-    keys.push({ namespace, entry_key: entry_key.toString() });
-  }
-  const entries: EntryRow[] = [];
-  if (keys.length === 0) return { entries, matched: matches.length };
+/** Reads a page in one statement, without the values that exceed an equal share of its size limit. */
+async function readPage(db: StepContext, query: PageQuery) {
+  const { limit, ord, descending, total = sql`null`, nextDue = sql`null` } = query;
+  const share = Math.floor(STORE_LIMITS.entryPageBytesMax / Math.max(1, limit));
+  const rows = await db.rows<MatchRow & Required<Omit<EntryPageRow, 'entries' | 'matched'>>>(sql`
+    (select entry_key, if(value_size <= ${share}, value, null) as value, value_size, version, due_at_ms, job_numbers,
+      ${ord} as ord, null as at_ms, null as total, null as next_due_at_ms ${query.matches})
+    union all select null, null, null, null, null, null, null, ${db.now}, ${total}, ${nextDue}`);
   // The rows are put in order here, because the server would copy the values to sort them.
-  const rows = await db.rows<Omit<EntryRow, 'entry_key'> & { readonly ord: number }>(
-    sql`select g.ord, value, version, due_at_ms, job_numbers ${entriesOf(keys)}`,
-  );
-  for (const { ord, ...row } of rows) entries[ord - 1] = { ...row, entry_key: keys[ord - 1]!.entry_key };
-  return { entries, matched: matches.length };
+  const matches = rows
+    .filter(({ entry_key }) => entry_key !== null)
+    .sort((one, other) => one.ord - other.ord || one.entry_key.compare(other.entry_key));
+  const entries = [];
+  let bytes = 0;
+  for (const match of descending ? matches.reverse() : matches) {
+    bytes += match.value_size;
+    if (bytes > STORE_LIMITS.entryPageBytesMax) break;
+    entries.push({ ...match, entry_key: match.entry_key.toString() });
+  }
+  return { ...rows.find(({ entry_key }) => entry_key === null)!, entries, matched: matches.length };
+}
+
+/** A page with large values needs a second statement, so it is read again in a snapshot. */
+function pageStep<Name extends 'entriesByKey' | 'entriesInRange' | 'dueEntries'>(
+  queryOf: (db: StepContext, values: Statements[Name]['values']) => PageQuery,
+): Step<Name> {
+  const run: Step<Name>['run'] = async (db, values) => {
+    const page = await readPage(db, queryOf(db, values));
+    const large = page.entries.filter(({ value }) => value === null);
+    if (large.length > 0) {
+      const wanted = entriesOf(large.map(({ entry_key }) => ({ namespace: values[0], entry_key })));
+      const rows = await db.rows<{ ord: number; value: string }>(sql`select g.ord, value ${wanted}`);
+      for (const { ord, value } of rows) large[ord - 1]!.value = value;
+    }
+    return [page as EntryPageRow];
+  };
+  return {
+    scope: 'snapshot',
+    run,
+    async prepare(db, values) {
+      const page = await readPage(db, queryOf(db, values));
+      const isComplete = page.entries.every(({ value }) => value !== null);
+      return isComplete ? [page as EntryPageRow] : (snapshot) => run(snapshot, values);
+    },
+  };
 }
 
 function inRange(namespace: string, { from, before }: KeyRange): SqlText {
@@ -51,42 +94,29 @@ function inRange(namespace: string, { from, before }: KeyRange): SqlText {
     and entry_key >= ${Buffer.from(from)} and entry_key < ${Buffer.from(before)}`;
 }
 
-export const entriesByKey: Step<'entriesByKey'> = {
-  scope: 'snapshot',
-  async run(db, [namespace, keys]) {
-    const { atMs } = await momentOf(db);
-    const wanted = entriesOf(keys.map((entry_key) => ({ namespace, entry_key })));
-    const matches = await db.rows<SizeRow>(sql`${SIZES} ${wanted} order by g.ord`);
-    return [{ ...(await pageOf(db, namespace, matches)), at_ms: atMs }];
-  },
-};
+export const entriesByKey = pageStep<'entriesByKey'>((_, [namespace, keys]) => ({
+  matches: entriesOf(keys.map((entry_key) => ({ namespace, entry_key }))),
+  limit: keys.length,
+  ord: sql`g.ord`,
+}));
 
-export const entriesInRange: Step<'entriesInRange'> = {
-  scope: 'snapshot',
-  async run(db, [namespace, range, descending, limit, counted]) {
-    const total = counted === null ? sql`null` : sql`(select count(*) ${inRange(namespace, counted)})`;
-    const [summary] = await db.rows<Pick<EntryPageRow, 'at_ms' | 'total'>>(
-      sql`select ${db.now} as at_ms, ${total} as total`,
-    );
-    const order = new SqlText(`order by entry_key ${descending ? 'desc' : 'asc'} limit ${limit}`);
-    const matches = await db.rows<SizeRow>(sql`${SIZES} ${inRange(namespace, range)} ${order}`);
-    return [{ ...(await pageOf(db, namespace, matches)), ...summary! }];
-  },
-};
+export const entriesInRange = pageStep<'entriesInRange'>((_, [namespace, range, descending, limit, counted]) => ({
+  matches: sql`${inRange(namespace, range)} order by entry_key ${descending ? sql`desc` : sql`asc`} ${atMost(limit)}`,
+  limit,
+  ord: sql`0`,
+  descending,
+  ...(counted && { total: sql`(select count(*) ${inRange(namespace, counted)})` }),
+}));
 
-export const dueEntries: Step<'dueEntries'> = {
-  scope: 'snapshot',
-  async run(db, [namespace, limit]) {
-    const { atMs } = await momentOf(db);
-    const inNamespace = sql`${BY_DUE_TIME} where namespace = ${Buffer.from(namespace)}`;
-    const matches = await db.rows<SizeRow>(sql`
-      ${SIZES} ${inNamespace} and due_at_ms <= ${atMs} order by due_at_ms, entry_key limit ${new SqlText(String(limit))}`);
-    const [next] = await db.rows<{ due_at_ms: number }>(
-      sql`select due_at_ms ${inNamespace} and due_at_ms > ${atMs} order by due_at_ms limit 1`,
-    );
-    return [{ ...(await pageOf(db, namespace, matches)), at_ms: atMs, next_due_at_ms: next?.due_at_ms ?? null }];
-  },
-};
+export const dueEntries = pageStep<'dueEntries'>(({ now }, [namespace, limit]) => {
+  const inNamespace = sql`${BY_DUE_TIME} where namespace = ${Buffer.from(namespace)}`;
+  return {
+    matches: sql`${inNamespace} and due_at_ms <= ${now} order by due_at_ms, entry_key ${atMost(limit)}`,
+    limit,
+    ord: sql`due_at_ms`,
+    nextDue: sql`(select due_at_ms ${inNamespace} and due_at_ms > ${now} order by due_at_ms limit 1)`,
+  };
+});
 
 /** An upsert takes exclusive locks at once. `insert ignore` would take shared ones, and two commits could deadlock. */
 function addToStripes(db: StepContext, stripes: readonly StripeRow[], commits: 0 | 1): Promise<void> {

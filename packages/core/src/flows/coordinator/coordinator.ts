@@ -152,6 +152,7 @@ export class Coordinator {
         );
         // Not awaited, so that a long sweep does not delay any job.
         if (this.#sweeper.dueInMs <= 0) void this.#sweeper.run().then(() => this.#changes.ring());
+        this.#changes.reset();
         const result = await this.#pass();
         failures = 0;
         this.#task.succeeded();
