@@ -2,6 +2,7 @@
 
 export { isRetried } from './connection/call-failure.js';
 export { CallProgress, idleTimeoutMs } from './connection/call-progress.js';
+export { Pipeline, type PipelineDriver, together } from './connection/pipeline.js';
 export { MIGRATION_TIMEOUT_MS, upgradeOnOpen, withProgress } from './opening/schema-upgrade.js';
 export { isOptional, pendingMigrations, recordedVersion, type SchemaMigration } from './opening/schema-versions.js';
 export { loggerOf, type StoreLogger } from './opening/store-logger.js';

@@ -140,7 +140,7 @@ function driverPool(
   { connectTimeoutMs, callTimeoutMs }: TimeLimits,
 ) {
   const own = { connectionLimit, charset: 'utf8mb4_unicode_ci', enableKeepAlive: true };
-  const pool = mysql.createPool({ connectTimeout: connectTimeoutMs, ...config, ...own });
+  const pool = mysql.createPool({ connectTimeout: connectTimeoutMs, multipleStatements: true, ...config, ...own });
   const sockets = new PoolSockets();
   pool.pool.on('connection', (connection) => {
     // The pool listens only for the first error of a connection. A second one without a listener would end the process.

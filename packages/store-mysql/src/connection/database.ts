@@ -10,16 +10,16 @@ import {
   withRetries,
   withTimeout,
 } from '@holdfast/sql-store';
-import { CallProgress, idleTimeoutMs, isRetried } from '@holdfast/sql-store/internal';
+import { CallProgress, idleTimeoutMs, isRetried, Pipeline, type PipelineDriver } from '@holdfast/sql-store/internal';
 import type { Schema } from '../schema/schema.js';
-import { type SqlText, sql } from '../sql/sql-text.js';
+import { bytesOf, joined, SqlText, sql } from '../sql/sql-text.js';
 import { type Environment, insertionIn, type StepContext } from '../sql/step-context.js';
 import { boundValues, castNumbers } from '../sql/values.js';
 import { STEPS } from '../statements.js';
 import type { Scope } from '../steps/step.js';
 import { isReadOnly, mysqlErrors } from './database-errors.js';
 import { lowerTimeouts, RESTORE_TIMEOUTS } from './idle-timeouts.js';
-import type { MysqlPool, MysqlPoolConnection } from './pool.js';
+import { IN_TRANSACTION, type MysqlPool, type MysqlPoolConnection } from './pool.js';
 
 export interface DatabaseOptions {
   readonly pool: MysqlPool;
@@ -40,6 +40,11 @@ interface Checkout {
   readonly connection: MysqlPoolConnection;
   readonly progress: CallProgress;
 }
+
+type Work<Result> = (pipeline: Pipeline<SqlText>) => Promise<Result>;
+
+/** The protocol flag that the driver's `multipleStatements` option sets. */
+const MULTI_STATEMENTS = 0x10000;
 
 /**
  * A lost connection both fails the pending call and emits `error`, which would crash the process without a listener.
@@ -97,28 +102,33 @@ export class Database implements SqlDatabase {
       this.#connected(scope === 'autocommit' ? 'sent' : 'open', async (checkout) => {
         const db = this.#contextOn(checkout);
         if ((await hasWork?.(db, values)) === false) return [];
-        const work = (await prepare?.(db, values)) ?? (() => run(db, values));
+        const work = (await prepare?.(db, values)) ?? ((on: StepContext) => run(on, values));
         if (typeof work !== 'function') return work;
         if (scope === 'autocommit') return work(db);
-        return this.#inScope(checkout, scope, () => work(db));
+        return this.#inScope(checkout, scope, (pipeline) => work(this.#contextIn(pipeline, true)));
       }),
     );
   }
 
   transaction<Result>(work: (queries: Queries) => Promise<Result>): Promise<Result> {
     return this.#withRetries(() =>
-      this.#connected('open', (checkout) => {
-        const own = this.#contextOn(checkout);
-        const queries: Queries = { run: (name, values) => STEPS[name].run(own, values) };
-        return this.#inScope(checkout, 'transaction', () => work(queries));
-      }),
+      this.#connected('open', (checkout) =>
+        this.#inScope(checkout, 'transaction', (pipeline) => {
+          const runner =
+            (isLast: boolean): Queries['run'] =>
+            (name, values) =>
+              STEPS[name].run(this.#contextIn(pipeline, isLast), values);
+          // Every step defers the writes whose results it does not need.
+          return work({ run: runner(false), defer: runner(false), runAndCommit: runner(true) });
+        }),
+      ),
     );
   }
 
   /** Runs `work` in a transaction that is started by the statements in `begin`, which also set its timeouts. */
   begun<Result>(begin: readonly string[], work: (runSql: StepContext['rows']) => Promise<Result>): Promise<Result> {
     const run = (checkout: Checkout) =>
-      this.#inTransaction(checkout, begin, () => work(this.#contextOn(checkout).rows));
+      this.#inTransaction(checkout, begin, (pipeline) => work((query) => pipeline.run(query)));
     return this.#withRetries(() => this.#connected('open', run, 0));
   }
 
@@ -139,21 +149,15 @@ export class Database implements SqlDatabase {
   }
 
   /** The store's own connections already have READ COMMITTED, and on MariaDB the idle timeout. */
-  #inScope<Result>(checkout: Checkout, scope: Scope, work: () => Promise<Result>): Promise<Result> {
+  async #inScope<Result>(checkout: Checkout, scope: Scope, work: Work<Result>): Promise<Result> {
     const { isOwnPool, isMariaDb } = this.#options;
     const begin = scope === 'transaction' && isOwnPool ? BEGIN[scope].slice(1) : BEGIN[scope];
-    const run = () => this.#inTransaction(checkout, begin, work);
-    const hasTimeout = isOwnPool && isMariaDb;
     // A snapshot locks no rows.
-    return hasTimeout || scope === 'snapshot' ? run() : this.#withIdleTimeout(checkout, run);
-  }
-
-  async #withIdleTimeout<Result>({ connection, progress }: Checkout, work: () => Promise<Result>): Promise<Result> {
-    await progress.send(() => this.#send(connection, lowerTimeouts(this.#idleMs)));
+    if ((isOwnPool && isMariaDb) || scope === 'snapshot') return this.#inTransaction(checkout, begin, work);
     // If this fails, the connection is lost. That must not change the outcome of the transaction.
-    const restore = () => this.#send(connection, RESTORE_TIMEOUTS).catch(ignore);
+    const restore = () => this.#send(checkout.connection, RESTORE_TIMEOUTS).catch(ignore);
     try {
-      const result = await work();
+      const result = await this.#inTransaction(checkout, [lowerTimeouts(this.#idleMs), ...begin], work);
       await restore();
       return result;
     } catch (error) {
@@ -165,14 +169,20 @@ export class Database implements SqlDatabase {
   async #inTransaction<Result>(
     { connection, progress }: Checkout,
     begin: readonly string[],
-    work: () => Promise<Result>,
+    work: Work<Result>,
   ): Promise<Result> {
-    for (const text of begin) await progress.send(() => this.#send(connection, text));
+    const driver: PipelineDriver<SqlText> = {
+      begin: begin.map((text) => new SqlText(text)),
+      commit: sql`commit`,
+      bytesOf: canBatch(connection) ? bytesOf : () => Number.POSITIVE_INFINITY,
+      send: (queries) => this.#sendAll(connection, queries),
+      // The driver does not report which statement failed, and an error of the commit itself proves nothing.
+      isUncommitted: (error) =>
+        mysqlErrors.isRefusal(error) && this.#send(connection, 'do 0').then(isInTransaction, () => false),
+    };
+    const pipeline = new Pipeline(driver, progress);
     try {
-      const result = await work();
-      progress.phase = 'committing';
-      await progress.send(() => this.#send(connection, 'commit'));
-      return result;
+      return await pipeline.complete(() => work(pipeline));
     } catch (error) {
       // A lost connection is closed instead, which makes the server roll back.
       if (!isLost(error)) await this.#send(connection, 'rollback').catch(ignore);
@@ -181,14 +191,27 @@ export class Database implements SqlDatabase {
   }
 
   #contextOn({ connection, progress }: Checkout): StepContext {
-    const { environment, schema } = this.#options;
-    const { now, random } = environment;
-    const rows = async <Row>(query: SqlText): Promise<readonly Row[]> => {
-      const text = schema?.qualify(query.text) ?? query.text;
-      const [result] = await progress.send(() => this.#send(connection, text, boundValues(query)));
-      return (Array.isArray(result) ? result : insertionIn(result)) as Row[];
+    const rows = async <Row>(query: SqlText) =>
+      (await progress.send(() => this.#sendAll(connection, [query])))[0] as Row[];
+    return { ...this.#options.environment, rows };
+  }
+
+  #contextIn(pipeline: Pipeline<SqlText>, isLastStep: boolean): StepContext {
+    return {
+      ...this.#options.environment,
+      rows: (query) => pipeline.run(query),
+      defer: (query) => pipeline.defer(query),
+      ...(isLastStep && { commit: () => pipeline.commit() }),
     };
-    return { now, random, rows };
+  }
+
+  /** Sends the statements as one message, and returns the rows of each. */
+  async #sendAll(connection: MysqlPoolConnection, queries: readonly SqlText[]): Promise<unknown[][]> {
+    const message = queries.length === 1 ? queries[0]! : joined(queries, ';\n');
+    const text = this.#options.schema?.qualify(message.text) ?? message.text;
+    const [response] = await this.#send(connection, text, boundValues(message));
+    const results = queries.length === 1 ? [response] : (response as unknown[]);
+    return results.map((result) => (Array.isArray(result) ? result : insertionIn(result)));
   }
 
   #send(connection: MysqlPoolConnection, text: string, values: (string | number | Buffer | null)[] = []) {
@@ -238,6 +261,15 @@ function isLost(error: unknown): boolean {
   // After a failover only a new connection finds the new primary.
   if (isReadOnly(error)) return true;
   return !(error instanceof HoldfastError || mysqlErrors.isRepeatable(error) || mysqlErrors.isRefusal(error));
+}
+
+function canBatch({ connection }: MysqlPoolConnection): boolean {
+  const { config } = (connection ?? {}) as { readonly config?: { readonly clientFlags?: number } };
+  return ((config?.clientFlags ?? 0) & MULTI_STATEMENTS) !== 0;
+}
+
+function isInTransaction([header]: readonly unknown[]): boolean {
+  return ((header as { readonly serverStatus: number }).serverStatus & IN_TRANSACTION) !== 0;
 }
 
 async function taken(pool: MysqlPool): Promise<MysqlPoolConnection> {

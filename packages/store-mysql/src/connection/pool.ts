@@ -30,3 +30,6 @@ export interface MysqlQuery {
   readonly rowsAsArray?: boolean;
   readonly nestTables?: boolean;
 }
+
+/** A flag in the `serverStatus` of a result header. */
+export const IN_TRANSACTION = 1;

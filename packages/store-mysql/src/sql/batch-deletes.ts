@@ -2,7 +2,7 @@ import { DELETE_BATCH_ROWS } from '@holdfast/sql-store';
 import { givenRows, TEXT } from './given-rows.js';
 import { slices } from './job-tables.js';
 import { SqlText, sql } from './sql-text.js';
-import type { StepContext } from './step-context.js';
+import { execute, type StepContext } from './step-context.js';
 
 /** The columns of each primary key, with their types. */
 const KEYS = {
@@ -47,8 +47,11 @@ export async function deleteKeys(db: StepContext, table: Table, keys: readonly o
   const name = new SqlText(`hf.${table}`);
   const isSame = Object.keys(KEYS[table]).map((column) => `hf.${table}.${column} = g.${column}`);
   for (const slice of slices(keys)) {
-    await db.rows(sql`
+    await execute(
+      db,
+      sql`
       delete ${name} from ${givenRows(slice, KEYS[table])}
-      straight_join ${name} force index (primary) on ${new SqlText(isSame.join(' and '))}`);
+      straight_join ${name} force index (primary) on ${new SqlText(isSame.join(' and '))}`,
+    );
   }
 }

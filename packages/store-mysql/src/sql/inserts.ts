@@ -1,6 +1,6 @@
 import { StoreFailedError } from '@holdfast/contract';
-import { type SqlText, type SqlValue, sql, SqlText as Text } from './sql-text.js';
-import { insert, LAST_INSERTED, type StepContext, unlessRolledBack } from './step-context.js';
+import { type SqlText, type SqlValue, sizeOf, sql, SqlText as Text } from './sql-text.js';
+import { execute, insert, LAST_INSERTED, type StepContext, unlessRolledBack } from './step-context.js';
 
 /** The limits of one INSERT. They stay far below `max_allowed_packet`, even if every byte is escaped. */
 const ROWS_MAX = 500;
@@ -15,7 +15,7 @@ export type NewRow = Readonly<Record<string, SqlValue>>;
  * @param suffix a clause to append, such as `on duplicate key update`
  */
 export async function insertRows(db: StepContext, table: string, rows: readonly NewRow[], suffix = ''): Promise<void> {
-  for (const slice of slicesOf(rows)) await db.rows(insertion(db, table, slice, suffix));
+  for (const slice of slicesOf(rows)) await execute(db, insertion(db, table, slice, suffix));
 }
 
 /**
@@ -30,6 +30,7 @@ export async function insertNumbered(
   rows: readonly NewRow[],
   isOwn = sql`true`,
 ): Promise<number[]> {
+  if (db.defer !== undefined) return insertTogether(db, table, rows);
   const numbers: number[] = [];
   for (const slice of slicesOf(rows)) {
     const { inserted } = await insert(db, insertion(db, table, slice, ''));
@@ -47,6 +48,23 @@ export async function insertNumbered(
     numbers.push(...slice.map((_, index) => first.number + index * first.step));
   }
   return numbers;
+}
+
+/** Like `insertNumbered`, as the last statement of a step. */
+export function insertLast(db: StepContext, table: string, rows: readonly NewRow[]): Promise<number[]> {
+  return db.commit === undefined ? insertNumbered(db, table, rows) : insertTogether(db, table, rows, db.commit);
+}
+
+/** The store's own connections report every `insertId`, so no statement has to wait for another's result. */
+async function insertTogether(db: StepContext, table: string, rows: readonly NewRow[], commit?: () => void) {
+  const slices = [...slicesOf(rows)];
+  const results = Promise.all([
+    rows.length > 1 ? db.rows<{ step: number }>(sql`select @@auto_increment_increment as step`) : [{ step: 1 }],
+    ...slices.map((slice) => insert(db, insertion(db, table, slice, ''))),
+  ]);
+  commit?.();
+  const [[server], ...firsts] = await results;
+  return slices.flatMap((slice, at) => slice.map((_, index) => firsts[at]!.inserted! + index * server!.step));
 }
 
 /** An upsert clause for `insertRows`. It uses `values()` because MariaDB does not support row aliases. */
@@ -79,8 +97,4 @@ function* slicesOf(rows: readonly NewRow[]): Generator<NewRow[]> {
     bytes += rowBytes;
   }
   if (slice.length > 0) yield slice;
-}
-
-function sizeOf(value: SqlValue): number {
-  return typeof value === 'string' || value instanceof Uint8Array ? value.length : 8;
 }

@@ -1,7 +1,7 @@
 import type { SuspensionColumns } from '@holdfast/sql-store';
 import { insertRows, type NewRow } from './inserts.js';
 import { joined, SqlText, sql } from './sql-text.js';
-import { type Change, notRolledBack, type StepContext } from './step-context.js';
+import { type Change, execute, notRolledBack, type StepContext } from './step-context.js';
 
 /** The optional columns that all state tables share. */
 interface CommonColumns {
@@ -112,7 +112,7 @@ export async function deleteRows(
   by: { readonly column: string; readonly index: string } = byNumber(table),
 ): Promise<void> {
   for (const slice of slices(keys)) {
-    await db.rows(sql`${byIndex(table, by, slice)} where ${notRolledBack(db)}`);
+    await execute(db, sql`${byIndex(table, by, slice)} where ${notRolledBack(db)}`);
   }
 }
 
@@ -289,7 +289,8 @@ export async function deleteWindows(db: StepContext, matches: readonly SqlText[]
     const latest = (await db.latest?.rows<WindowKey>(lookup)) ?? [];
     const found = new Map([...seen, ...latest].map((key) => [`${key.queue_id} ${key.dedupe_key}`, key]));
     for (const { queue_id, dedupe_key } of found.values()) {
-      await db.rows(
+      await execute(
+        db,
         sql`delete from hf.key_window where queue_id = ${queue_id} and dedupe_key = ${dedupe_key} and ${notRolledBack(db)}`,
       );
     }

@@ -37,6 +37,15 @@ export function atMost(limit: number): SqlText {
   return new SqlText(`limit ${limit}`);
 }
 
+/** The approximate size of a statement, before its values are escaped. */
+export function bytesOf({ text, values }: SqlText): number {
+  return values.reduce<number>((sum, value) => sum + sizeOf(value), text.length);
+}
+
+export function sizeOf(value: SqlValue): number {
+  return typeof value === 'string' || value instanceof Uint8Array ? value.length : 8;
+}
+
 function fragmentOf(hole: SqlValue | SqlText | readonly SqlValue[]): SqlText {
   if (hole instanceof SqlText) return hole;
   if (Array.isArray(hole)) return new SqlText(hole.map(() => '?').join(', '), hole);

@@ -11,6 +11,10 @@ export interface Environment {
 /** The connection on which the steps of one store call run. */
 export interface StepContext extends Environment {
   rows<Row>(query: SqlText): Promise<readonly Row[]>;
+  /** Set in the store's own transactions: sends a statement along with the next query or the commit. */
+  readonly defer?: ((query: SqlText) => void) | undefined;
+  /** Set for the last step of such a transaction: sends the commit along with the queries that were just started. */
+  readonly commit?: () => void;
   /**
    * Set in an application's transaction: reads the latest committed data. Under REPEATABLE READ, the MySQL default, the
    * transaction's own plain reads see an older snapshot.
@@ -22,6 +26,12 @@ export interface StepContext extends Environment {
    * every write of an enqueue or an ack is conditional on it.
    */
   readonly mark?: number | undefined;
+}
+
+/** Runs a statement whose result is not needed. In the store's own transactions, that takes no round trip. */
+export async function execute(db: StepContext, statement: SqlText): Promise<void> {
+  if (db.defer === undefined) await db.rows(statement);
+  else db.defer(statement);
 }
 
 /** A condition for updates and deletes: the call's mark still exists. */
@@ -80,6 +90,7 @@ export async function changeWith<Row>(db: StepContext, columns: SqlText): Promis
 
 /** Inserts the `job_change` row, for a call that reads its id along with other data. */
 export async function beginChange(db: StepContext): Promise<Insertion> {
+  if (db.defer !== undefined) return execute(db, NEW_CHANGE).then(() => ({}));
   return db.mark === undefined ? insert(db, NEW_CHANGE) : { inserted: db.mark };
 }
 

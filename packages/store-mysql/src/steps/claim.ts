@@ -1,7 +1,7 @@
 import { LIMITS_NAMESPACE } from '@holdfast/contract/rules';
 import { type ClaimRow, type DeferredRow, inClaimOrder, type QueueHeadRow } from '@holdfast/sql-store';
 import { type IncarnationRow, IS_NEW_INCARNATION, skipUsedValues } from '../sql/counters.js';
-import { insertNumbered } from '../sql/inserts.js';
+import { insertLast } from '../sql/inserts.js';
 import { deleteRows, inOrderOf, liveColumns, type WaitingRow } from '../sql/job-tables.js';
 import { LedgerEntry } from '../sql/ledger-entry.js';
 import { atMost, type SqlText, sql } from '../sql/sql-text.js';
@@ -167,7 +167,6 @@ async function lease(
     deadline_ms: change.atMs + leaseMs,
   }));
   if (storedRows[0]?.is_new_incarnation) await skipUsedValues(db, 'lease');
-  const tokens = await insertNumbered(db, 'hf.lease', leases);
   const numbers = jobs.map(({ number }) => number);
   await deleteRows(db, 'ready', numbers);
   const ledger = new LedgerEntry();
@@ -177,6 +176,7 @@ async function lease(
     ledger.add(queue_id, 'leased');
   }
   await ledger.write(db, change);
+  const tokens = await insertLast(db, 'hf.lease', leases);
   const stored = new Map(storedRows.map((row) => [row.number, row]));
   return leases.flatMap(({ number, queue_id, priority, attempts, group_key, notice_tag }, index) => {
     const job = stored.get(number);

@@ -115,7 +115,8 @@ export const writeEntries: Step<'writeEntries'> = {
   scope: 'transaction',
   async run(db, [puts, deletes, stripes]) {
     try {
-      await insertRows(db, 'hf.entry', puts.filter(({ is_new }) => is_new).map(storedRow));
+      // A deferred insert would report its error elsewhere.
+      await insertRows({ ...db, defer: undefined }, 'hf.entry', puts.filter(({ is_new }) => is_new).map(storedRow));
     } catch (error) {
       if (isDuplicateKey(error)) return [{ is_conflict: true }];
       throw error;

@@ -1,5 +1,6 @@
 import { InvalidArgumentError, StoreFailedError } from '@holdfast/contract';
 import type { Queries, StatementName, Statements } from '@holdfast/sql-store';
+import { IN_TRANSACTION } from '../connection/pool.js';
 import type { Schema } from '../schema/schema.js';
 import { type SqlText, sql } from '../sql/sql-text.js';
 import { insertionIn, NEW_CHANGE, type StepContext } from '../sql/step-context.js';
@@ -26,8 +27,6 @@ export interface MysqlTransaction {
 /** The result of an insert, as far as the library passes it on. */
 type Inserted = { readonly serverStatus?: number } | null | undefined;
 
-/** A flag in `serverStatus`. */
-const IN_TRANSACTION = 1;
 /** The server error that `unlessRolledBack` provokes. */
 const SUBQUERY_OF_TWO_ROWS = 1242;
 const ROLLED_BACK = 'The transaction was rolled back while this call was running. Nothing was stored.';

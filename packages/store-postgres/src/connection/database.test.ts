@@ -57,11 +57,13 @@ it.each([
 
 it('rolls back and keeps the connection if the callback throws', async () => {
   const { sent, released, database } = silentAfter(SILENT);
-  const rejected = database.transaction(async () => {
+  const rejected = database.transaction(async (queries) => {
+    await queries.run({ text: 'read' });
+    queries.defer({ text: 'write' });
     throw new RequestMismatchError('one');
   });
   await expect(rejected).rejects.toBeInstanceOf(RequestMismatchError);
-  expect(sent).toEqual([BEGIN, 'rollback']);
+  expect(sent).toEqual([BEGIN, 'read', 'rollback']);
   expect(released).toEqual([false]);
 });
 

@@ -1,14 +1,26 @@
 import { HoldfastError } from '@holdfast/contract';
 import { callFailure, IdleConnections, type Phase, type TransactionOptions, withRetries } from '@holdfast/sql-store';
-import { CallProgress, idleTimeoutMs, isRetried } from '@holdfast/sql-store/internal';
+import { CallProgress, idleTimeoutMs, isRetried, Pipeline, type PipelineDriver } from '@holdfast/sql-store/internal';
 import { boundValues, types } from '../encoding/bound-values.js';
 import type { Statement } from '../sql/schema.js';
 import { isReadOnly, postgresErrors } from './database-errors.js';
-import type { PostgresPool, PostgresPoolClient } from './pool.js';
+import type { PostgresPool, PostgresPoolClient, PostgresQuery } from './pool.js';
+import { canBatch, sendBatch } from './query-batch.js';
 
 /** Runs SQL, either in autocommit mode or inside one transaction. */
 export interface Queries {
   run<Row>(statement: Statement | { readonly text: string }, values?: readonly unknown[]): Promise<Row[]>;
+}
+
+/** See `Pipeline`. */
+export interface TransactionQueries extends Queries {
+  defer(...call: Parameters<Queries['run']>): void;
+  commit(): void;
+}
+
+interface PipelinedQuery extends PostgresQuery {
+  /** The text may consist of several statements, which a batch cannot carry. */
+  readonly isScript?: boolean;
 }
 
 export interface DatabaseOptions {
@@ -49,42 +61,61 @@ export class Database implements Queries {
 
   /** Runs one statement in autocommit mode. */
   run<Row>(statement: Statement | { readonly text: string }, values: readonly unknown[] = []): Promise<Row[]> {
-    return this.#withRetries(() => this.#connected('sent', 0, (client) => this.#send<Row>(client, statement, values)));
+    return this.#withRetries(() =>
+      this.#connected('sent', 0, (client) => this.#send<Row>(client, this.#queryOf(statement, values))),
+    );
   }
 
   /** Runs `work` in a transaction, which is rolled back if it throws. An `idleMsMax` of 0 means no limit. */
-  transaction<Result>(work: (queries: Queries) => Promise<Result>, options?: TransactionOptions): Promise<Result> {
+  transaction<Result>(
+    work: (queries: TransactionQueries) => Promise<Result>,
+    options?: TransactionOptions,
+  ): Promise<Result> {
     const idleMs = options?.idleMsMax ?? idleTimeoutMs(this.#options.callTimeoutMs);
     return this.#withRetries(() =>
       this.#connected('open', idleMs, async (client, progress) => {
-        // A provided pool may have no query timeout.
-        const send = (text: string) => client.query({ text, query_timeout: this.#options.callTimeoutMs });
-        await progress.send(() => send(beginWith(idleMs)));
+        const pipeline = new Pipeline(this.#driverOn(client, idleMs), progress);
+        const queries: TransactionQueries = {
+          run: (statement, values) => pipeline.run(this.#queryOf(statement, values)),
+          defer: (statement, values) => pipeline.defer(this.#queryOf(statement, values)),
+          commit: () => pipeline.commit(),
+        };
         try {
-          const result = await work({
-            run: (statement, values = []) => progress.send(() => this.#send(client, statement, values)),
-          });
-          progress.phase = 'committing';
-          await progress.send(() => send('commit'));
-          return result;
+          return await pipeline.complete(() => work(queries));
         } catch (error) {
           // A lost connection is closed instead, which makes the server roll back.
-          if (!isLost(error)) await send('rollback');
+          if (!isLost(error)) await this.#send(client, { text: 'rollback' });
           throw error;
         }
       }),
     );
   }
 
-  async #send<Row>(
-    client: PostgresPoolClient,
-    statement: Statement | { readonly text: string },
-    values: readonly unknown[],
-  ): Promise<Row[]> {
-    const { prepare, callTimeoutMs } = this.#options;
-    const named = 'name' in statement && prepare ? { name: statement.name } : {};
-    const query = { text: statement.text, values: boundValues(values), types, query_timeout: callTimeoutMs };
-    const { rows } = await client.query({ ...query, ...named });
+  #driverOn(client: PostgresPoolClient, idleMs: number): PipelineDriver<PipelinedQuery> {
+    const isBatching = canBatch(client);
+    const begin = beginWith(idleMs);
+    return {
+      begin: (isBatching ? begin : [begin.join('; ')]).map((text) => ({ text })),
+      commit: { text: 'commit' },
+      // The protocol does not limit the size of a batch.
+      bytesOf: ({ isScript }) => (isBatching && !isScript ? 0 : Number.POSITIVE_INFINITY),
+      send: async (queries) =>
+        queries.length === 1
+          ? [await this.#send(client, queries[0]!)]
+          : sendBatch(client, queries, this.#options.callTimeoutMs),
+      isUncommitted: postgresErrors.isRefusal,
+    };
+  }
+
+  #queryOf(statement: Statement | { readonly text: string }, values: readonly unknown[] = []): PipelinedQuery {
+    const query = { text: statement.text, values: boundValues(values) };
+    if (!('name' in statement)) return { ...query, isScript: values.length === 0 };
+    return this.#options.prepare ? { ...query, name: statement.name } : query;
+  }
+
+  async #send<Row>(client: PostgresPoolClient, query: PostgresQuery): Promise<Row[]> {
+    // A provided pool may have no query timeout.
+    const { rows } = await client.query({ ...query, types, query_timeout: this.#options.callTimeoutMs });
     return rows as Row[];
   }
 
@@ -101,7 +132,7 @@ export class Database implements Queries {
       reached(error);
       throw callFailure(error, 'unsent', location, postgresErrors);
     }
-    const ping = () => this.#send(client, { text: 'select 1' }, []);
+    const ping = () => this.#send(client, { text: 'select 1' });
     const progress = new CallProgress(phase, { idleMs, callTimeoutMs, ping, isLost });
     try {
       const result = await work(client, progress);
@@ -128,11 +159,11 @@ export class Database implements Queries {
 }
 
 /** The settings are local to the transaction, so they pass through a pooler and never affect the application. */
-function beginWith(idleMs: number): string {
-  const begin = `begin isolation level read committed; set local idle_in_transaction_session_timeout = ${idleMs}`;
+function beginWith(idleMs: number): string[] {
+  const begin = ['begin isolation level read committed', `set local idle_in_transaction_session_timeout = ${idleMs}`];
   // A server that waits to send a large result is not idle. Systems other than Linux would log an error each time.
   const whileSending = `select set_config('tcp_user_timeout', '${idleMs}', true) where version() like '%linux%'`;
-  return idleMs === 0 ? begin : `${begin}; ${whileSending}`;
+  return idleMs === 0 ? begin : [...begin, whileSending];
 }
 
 async function taken(pool: PostgresPool): Promise<PostgresPoolClient> {

@@ -1,6 +1,6 @@
 import { realTime } from '@holdfast/contract/internal';
 import type { Queries, SqlDatabase, StatementName, Statements, TransactionOptions } from '@holdfast/sql-store';
-import type { Queries as Connection, Database } from '../connection/database.js';
+import type { Queries as Connection, Database, TransactionQueries } from '../connection/database.js';
 import { Diagnostics } from '../connection/diagnostics.js';
 import type { Call, Calls } from './calls.js';
 import { ClaimCursors, type ClaimPosition } from './claim-cursors.js';
@@ -26,14 +26,23 @@ export class StoreDatabase implements SqlDatabase {
   }
 
   transaction<Result>(work: (queries: Queries) => Promise<Result>, options?: TransactionOptions): Promise<Result> {
-    return this.#database.transaction(
-      (queries) =>
-        work({
-          run: <Name extends StatementName>(name: Name, values: Statements[Name]['values']) =>
-            runCall<Statements[Name]['row']>(queries, this.#calls.onOwnPool(name, values)),
-        }),
-      options,
-    );
+    return this.#database.transaction((queries) => work(this.#queriesIn(queries)), options);
+  }
+
+  #queriesIn(transaction: TransactionQueries): Queries {
+    const run: Queries['run'] = (name, values) => runCall(transaction, this.#calls.onOwnPool(name, values));
+    return {
+      run,
+      defer: async (name, values) => {
+        const call = this.#calls.onOwnPool(name, values);
+        transaction.defer(call.statement, call.values);
+      },
+      runAndCommit(name, values) {
+        const rows = run(name, values);
+        transaction.commit();
+        return rows;
+      },
+    };
   }
 
   #claim(values: Statements['claim']['values']): Promise<(Statements['claim']['row'] & ClaimPosition)[]> {
@@ -55,7 +64,7 @@ export class StoreDatabase implements SqlDatabase {
   }
 }
 
-async function runCall<Row>(connection: Connection, { statement, values, read }: Call): Promise<Row[]> {
-  const rows = await connection.run<object>(statement, values);
-  return (read === undefined ? rows : read(rows)) as Row[];
+/** Not `async`: if the values cannot be encoded, it must throw before a commit is sent. */
+function runCall<Row>(connection: Connection, { statement, values, read }: Call): Promise<Row[]> {
+  return connection.run<object>(statement, values).then(read) as Promise<Row[]>;
 }

@@ -15,6 +15,7 @@ export interface Cut {
 interface Ends {
   readonly client: net.Socket;
   readonly server: net.Socket;
+  lastDirection?: Direction;
 }
 
 /** A proxy between a store and its database that simulates restarts, failovers and network failures. */
@@ -27,6 +28,7 @@ export class TcpProxy {
   #carried = { toServer: 0, toClient: 0 };
   #cut: Cut | undefined;
   #packetsLeft = 0;
+  #roundTrips = 0;
   #trigger: { readonly text: string; readonly reached: () => void } | undefined;
   #serverLeft: Promise<unknown> | undefined;
 
@@ -117,6 +119,13 @@ export class TcpProxy {
     return { settled, wasCut, carried: { ...carried } };
   }
 
+  /** Counts the requests during `work`, on all connections. Packets with no response between them are one request. */
+  async roundTrips(work: () => Promise<unknown>): Promise<number> {
+    const before = this.#roundTrips;
+    await work();
+    return this.#roundTrips - before;
+  }
+
   async close(): Promise<void> {
     this.down();
     await new Promise((resolve) => this.#server.close(resolve));
@@ -146,6 +155,8 @@ export class TcpProxy {
 
   #pass(ends: Ends, direction: Direction, bytes: Buffer): void {
     if (ends.server.writableEnded) return;
+    if (direction === 'toServer' && ends.lastDirection !== direction) this.#roundTrips++;
+    ends.lastDirection = direction;
     if (direction === 'toServer' && this.#trigger !== undefined && bytes.includes(this.#trigger.text)) {
       this.swallow();
       this.#trigger.reached();

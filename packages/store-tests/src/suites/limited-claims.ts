@@ -186,7 +186,7 @@ const narrowsManyQueues: Test = async (harness) => {
 
 const outlastsFrozenProcess: Test = async (harness, { port }) => {
   const store = await harness.open(MANUAL);
-  await declare(store, MAIL, { concurrency: 1 });
+  await declare(store, MAIL, { concurrency: 1, rate: { max: 10, perMs: 1000 } });
   await store.enqueue(jobsOf('j1'));
   /** Returns the result of `call` in a healthy process, and in one that was stuck in it at a statement with `text`. */
   const race = async <Result>(text: string, call: (on: Store) => Promise<Result>) => {
@@ -207,8 +207,8 @@ const outlastsFrozenProcess: Test = async (harness, { port }) => {
     jobs: jobsOf('once', { queue: 'other' }),
   };
   const [claims, commits] = await Promise.all([
-    // A claim reads this table first after taking its locks.
-    race('lane_turns', async (on) => labelsOf(await claim(on))),
+    // A claim counts the leases in the round trip after the one that takes its locks.
+    race(' g.ord, ', async (on) => labelsOf(await claim(on))),
     race('payload_', async (on) => (await on.commit({ writes: [write] })).outcome),
   ]);
   expect(claims.sort()).toEqual(['', 'j1']);
