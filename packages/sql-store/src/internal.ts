@@ -1,6 +1,6 @@
 // Internal: only for Holdfast's own packages. Any release can change these names.
 
-export { isRetried } from './connection/call-failure.js';
+export { isRetried, LockTimeoutError } from './connection/call-failure.js';
 export { CallProgress, idleTimeoutMs } from './connection/call-progress.js';
 export { Pipeline, type PipelineDriver, together } from './connection/pipeline.js';
 export { MIGRATION_TIMEOUT_MS, upgradeOnOpen, withProgress } from './opening/schema-upgrade.js';

@@ -281,7 +281,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
 
   async entries(query: EntryQuery): Promise<EntryPage> {
     const checked = checkedEntryQuery(query);
-    return this.#read(() => this.#runtime.entries(checked));
+    return this.#read(() => this.#runtime.entryReads.read(checked));
   }
 
   async commit(change: Commit, options?: CommitOptions<Transaction>): Promise<CommitResult> {

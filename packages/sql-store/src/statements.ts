@@ -202,9 +202,16 @@ export interface Queries {
   defer?<Name extends StatementName>(name: Name, values: Statements[Name]['values']): Promise<unknown>;
   /** Only in the store's own transactions: runs their last statement, and may commit in the same round trip. */
   readonly runAndCommit?: Queries['run'];
+  /**
+   * Only in the store's own transactions: from now on, a longer wait for a lock ends the transaction with a
+   * `LockTimeoutError`. MySQL rounds up to whole seconds. Call it at most once.
+   */
+  limitLockWaits?(ms: number): void;
 }
 
 export interface SqlDatabase extends Queries {
+  /** Sends the statements of `work`, which must start all of them synchronously, in one round trip. */
+  batch?<Result>(work: (queries: Queries) => Promise<Result>): Promise<Result>;
   /** Runs `work` in a transaction, which is rolled back if it throws. After a rollback by the server, it runs again. */
   transaction<Result>(work: (queries: Queries) => Promise<Result>, options?: TransactionOptions): Promise<Result>;
 }

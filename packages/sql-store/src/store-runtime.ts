@@ -2,8 +2,6 @@ import {
   type DeadGroupFilter,
   type DeadGroupPage,
   type Enqueued,
-  type EntryPage,
-  type EntryQuery,
   type JobEnd,
   type JobId,
   type LeasedJob,
@@ -36,9 +34,9 @@ import { within } from './connection/timeouts.js';
 import type { EnqueueRequest } from './enqueue/enqueue-call.js';
 import { Enqueuer } from './enqueue/enqueuer.js';
 import type { CheckedJob } from './enqueue/new-jobs.js';
-import { readEntries } from './entries/entry-reader.js';
 import { EntryWatch } from './entries/entry-watch.js';
 import { type CommitEffects, EntryWriter } from './entries/entry-writer.js';
+import { GroupedReads } from './entries/grouped-reads.js';
 import { EndWaits } from './events/end-waits.js';
 import { EventFeed } from './events/event-feed.js';
 import { resumeFollowers } from './followers/followers.js';
@@ -80,6 +78,7 @@ export class StoreRuntime<Transaction> {
   readonly reader: StoreReader;
   readonly planner: SelectionPlanner;
   readonly actions: ActionRunner;
+  readonly entryReads: GroupedReads;
   readonly entryWriter: EntryWriter;
   readonly callers: CallerCalls<Transaction>;
   readonly entryWatch: EntryWatch;
@@ -131,7 +130,7 @@ export class StoreRuntime<Transaction> {
   }
 
   private constructor(parts: SqlStoreParts<Transaction>, meta: MetaRow, processId: number, watch: IncarnationWatch) {
-    const { database, condition, link, pollMs, pollMsMin, sweepMs } = parts;
+    const { database, condition, link, pollMs, sweepMs } = parts;
     const { tasks } = condition;
     this.#parts = parts;
     this.condition = condition;
@@ -157,7 +156,9 @@ export class StoreRuntime<Transaction> {
         keysReleased: () => resumeFollowers(database, (jobs) => this.#waker.starting(jobs)),
       },
     );
-    this.entryWriter = new EntryWriter({ ...common, actions: this.actions, committed: (all) => this.#committed(all) });
+    const committed = (effects: CommitEffects) => this.#committed(effects);
+    this.entryWriter = new EntryWriter({ ...parts, ...common, actions: this.actions, committed });
+    this.entryReads = new GroupedReads(parts, this.#jobIds);
     const isNotified = () => this.#session?.isNotified ?? false;
     this.entryWatch = new EntryWatch({ database, pollMs, isNotified, task: tasks.create('entry watch') });
     this.#enqueuer = new Enqueuer({
@@ -169,14 +170,7 @@ export class StoreRuntime<Transaction> {
     this.#claimer = new Claimer(database, this.#queues, this.limits.claimer);
     this.#ends = new EndWaits(database, processId, tasks.create('waiting for results'));
     this.events = new EventFeed(database, this.#jobIds, processId, tasks.create('event feed'));
-    this.waiting = new WaitingClaims({
-      tasks,
-      pollMs,
-      pollMsMin,
-      take: (request) => this.take(request),
-      activeQueues: (queues) => this.#claimer.activeQueues(queues),
-      handBack: (jobs) => this.handBack(jobs),
-    });
+    this.waiting = this.#newWaitingClaims();
     this.#waker = this.#newWaker();
     const waiting = () => this.waiting.workers;
     this.workers = new WorkerRegistry({ database, processId, waiting, task: tasks.create('worker heartbeat') });
@@ -203,10 +197,6 @@ export class StoreRuntime<Transaction> {
     // If this process was stuck, the leases may have expired, and the jobs may have run elsewhere.
     const results = await this.settle(this.checks.extend(jobs));
     return jobs.filter((_, index) => results[index] === 'ok');
-  }
-
-  entries(query: EntryQuery): Promise<EntryPage> {
-    return readEntries(this.#parts.database, this.#jobIds, query);
   }
 
   waitForEnd(queue: string, id: JobId, signal: AbortSignal | undefined): Promise<JobEnd> {
@@ -324,6 +314,16 @@ export class StoreRuntime<Transaction> {
       session: this.#session,
       committed: (effects) => this.#committed(effects),
       noticed: () => this.#noticed(),
+    });
+  }
+
+  #newWaitingClaims(): WaitingClaims {
+    return new WaitingClaims({
+      ...this.#parts,
+      tasks: this.condition.tasks,
+      take: (request) => this.take(request),
+      activeQueues: (queues) => this.#claimer.activeQueues(queues),
+      handBack: (jobs) => this.handBack(jobs),
     });
   }
 

@@ -24,6 +24,19 @@ export class IdleTimeoutError extends Error {
   }
 }
 
+/** A transaction was rolled back, because it waited longer than `Queries.limitLockWaits` allows. */
+export class LockTimeoutError extends StoreFailedError {
+  constructor(cause: unknown) {
+    const problem = 'Another transaction kept an entry, job or queue of this call locked for too long.';
+    super('rejected', `${problem} Retry after that transaction has ended.`, { cause });
+  }
+}
+
+/** Whether the database rejected a statement and stored nothing. */
+export function isStatementError(error: unknown, errors: Pick<DriverErrors, 'isRefusal'>): boolean {
+  return error instanceof StoreFailedError && error.outcome === 'rejected' && errors.isRefusal(error.cause);
+}
+
 /** Whether `withRetries` repeats a call after this error. */
 export function isRetried(error: unknown, errors: DriverErrors): boolean {
   return error instanceof IdleTimeoutError || errors.isRepeatable(error);

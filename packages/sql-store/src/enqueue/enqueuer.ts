@@ -1,6 +1,6 @@
-import { type Enqueued, RequestMismatchError, type Retention, StoreFailedError } from '@holdfast/contract';
+import { type Enqueued, RequestMismatchError, type Retention } from '@holdfast/contract';
 import { requestIdBoundsOf } from '@holdfast/contract/rules';
-import { type DriverErrors, failBeforeWrite } from '../connection/call-failure.js';
+import { type DriverErrors, failBeforeWrite, isStatementError } from '../connection/call-failure.js';
 import type { QueueRegistry } from '../queue-registry.js';
 import type { EnqueuedRow } from '../rows/enqueue-rows.js';
 import type { JobIds } from '../rows/job-ids.js';
@@ -37,8 +37,7 @@ export class Enqueuer {
     this.#groups = new GroupCommit({
       sizeOf,
       write: (calls, onLocked) => this.#commit(calls, onLocked),
-      isStatementError: (error) =>
-        error instanceof StoreFailedError && error.outcome === 'rejected' && errors.isRefusal(error.cause),
+      isStatementError: (error) => isStatementError(error, errors),
       lockWaitsMax: Math.min(LOCK_WAITS_MAX, Math.floor(connectionsMax / 2)),
       callTimeoutMs,
     });

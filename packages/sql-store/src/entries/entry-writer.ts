@@ -5,12 +5,14 @@ import {
   StoreFailedError,
   type WrittenEntry,
 } from '@holdfast/contract';
-import { DEATHS_NAMESPACE } from '@holdfast/contract/internal';
-import { matchesVersion, NOTICES_NAMESPACE } from '@holdfast/contract/rules';
+import { DEATHS_NAMESPACE, realTime } from '@holdfast/contract/internal';
+import { NOTICES_NAMESPACE } from '@holdfast/contract/rules';
 import type { ActionRunner } from '../actions/action-runner.js';
-import { failBeforeWrite } from '../connection/call-failure.js';
+import { type DriverErrors, failBeforeWrite, isStatementError, LockTimeoutError } from '../connection/call-failure.js';
 import { LockQueue } from '../connection/lock-queue.js';
+import { runDeferred, together } from '../connection/pipeline.js';
 import { decide } from '../decisions/decisions.js';
+import { GroupCommit } from '../enqueue/group-commit.js';
 import type { CheckedJob } from '../enqueue/new-jobs.js';
 import type { Start } from '../leases/claim-waker.js';
 import { isLimitWrite, noteSettingsChange } from '../limits/settings-changes.js';
@@ -20,6 +22,7 @@ import { newVersion, type StripeRow } from '../rows/entry-rows.js';
 import type { JobIds } from '../rows/job-ids.js';
 import { hasNotices, type LeaseKey } from '../rows/lease-rows.js';
 import type { Queries, SqlDatabase } from '../statements.js';
+import { type CommitCall, groupRows, runsAlone, sizeOf, withoutConflicts } from './commit-group.js';
 import { commitRows, keyOf } from './commit-rows.js';
 import { writeDeathNotices } from './death-notices.js';
 import { moveToBack } from './move-to-back.js';
@@ -42,40 +45,47 @@ export interface EntryWriterParts {
   readonly queues: QueueRegistry;
   readonly jobIds: JobIds;
   readonly actions: ActionRunner;
+  readonly errors: Pick<DriverErrors, 'isRefusal'>;
+  readonly callTimeoutMs: number;
   readonly committed: (effects: CommitEffects) => void;
 }
 
 /** How long a commit waits in memory for earlier commits of this process that share a stripe with it. */
 const QUEUE_MS_MAX = 1000;
+/** How long a transaction may hold its stripes while it waits for another lock, which an application may have. */
+const LOCK_WAIT_MS = 100;
+/** Locks that workers compete for may never be free, so the second and then every fourth attempt queues for longer. */
+const LONG_LOCK_WAIT_MS = 1000;
+const LONG_WAIT_EVERY = 4;
+const PAUSE_MS_MAX = 2000;
 
 /**
- * Applies each commit in one transaction. The transaction first locks the stripes of its keys, because a row lock
- * cannot protect an entry that does not exist. Entries are only changed under these locks, so the versions that it then
- * reads stay valid, and a conflict is found before anything is written. The exception is an entry that an application's
- * transaction creates: that conflict is found by the primary key, and rolls the commit back.
+ * Applies each group of concurrent commits in one transaction. It first locks the stripes of their keys, because a row
+ * lock cannot protect an entry that does not exist. Entries are only changed under these locks, so the versions that it
+ * then reads stay valid. The exception is an entry that an application's transaction creates: that conflict is found by
+ * the primary key, and rolls the group back. After a rollback, each commit is retried alone.
  */
 export class EntryWriter {
   readonly #parts: EntryWriterParts;
   readonly #queue = new LockQueue(QUEUE_MS_MAX);
+  readonly #groups: GroupCommit<CommitCall, CommitResult>;
 
   constructor(parts: EntryWriterParts) {
     this.#parts = parts;
+    this.#groups = new GroupCommit({
+      sizeOf,
+      write: (calls) => (calls.length === 1 ? this.#writeAlone(calls[0]!) : this.#write(calls, LOCK_WAIT_MS)),
+      isStatementError: (error) => error instanceof Conflict || isStatementError(error, parts.errors),
+      retriesAlone: true,
+      lockWaitsMax: 0,
+      callTimeoutMs: parts.callTimeoutMs,
+    });
   }
 
   /** @param jobs the jobs of all writes, in order */
-  async commit(change: Commit, jobs: readonly CheckedJob[]): Promise<CommitResult> {
-    const { database, queues, committed } = this.#parts;
-    await queues.known(queueNamesOf(jobs)).catch(failBeforeWrite);
-    const stripes = stripesOf(change.writes.map(keyOf));
-    const locks = stripes.map(({ namespace, stripe }) => `${stripe} ${namespace}`);
-    const applied = await this.#queue
-      .run(locks, () => database.transaction((queries) => this.#apply(queries, stripes, change, jobs)))
-      .catch((error: unknown) => {
-        if (!(error instanceof LateConflict)) throw error;
-      });
-    if (applied === undefined) return { outcome: 'conflict' };
-    committed(applied);
-    return { outcome: 'committed', written: applied.written };
+  commit(change: Commit, jobs: readonly CheckedJob[]): Promise<CommitResult> {
+    const deadlineMs = realTime.monotonicMs() + this.#parts.callTimeoutMs;
+    return this.#groups.enqueue({ ...change, jobs, version: newVersion(), deadlineMs });
   }
 
   /**
@@ -100,30 +110,74 @@ export class EntryWriter {
     return { written, enqueued, starts: enqueued, cancelled: [], namespaces: namespacesOf(writes) };
   }
 
-  async #apply(
-    queries: Queries,
-    stripes: readonly StripeRow[],
-    change: Commit,
-    jobs: readonly CheckedJob[],
-  ): Promise<AppliedCommit | undefined> {
+  /** While another transaction blocks the commit, it pauses between attempts without stripes or a connection. */
+  async #writeAlone(call: CommitCall): Promise<CommitResult[]> {
+    for (let attempt = 0; realTime.monotonicMs() < call.deadlineMs; attempt++) {
+      const startedAtMs = realTime.monotonicMs();
+      const waitsLong = runsAlone(call) && attempt % LONG_WAIT_EVERY === 1;
+      try {
+        return await this.#write([call], waitsLong ? LONG_LOCK_WAIT_MS : LOCK_WAIT_MS);
+      } catch (error) {
+        if (error instanceof Conflict) return [{ outcome: 'conflict' }];
+        if (!(error instanceof LockTimeoutError)) throw error;
+      }
+      const nowMs = realTime.monotonicMs();
+      const pauseMs = Math.min(2 * (nowMs - startedAtMs), PAUSE_MS_MAX, call.deadlineMs - nowMs);
+      await new Promise((resolve) => realTime.setTimeout(resolve, Math.max(0, pauseMs)));
+    }
+    const problem = `The commit waited for another transaction for ${this.#parts.callTimeoutMs} ms (callTimeoutMs).`;
+    throw new StoreFailedError('rejected', `${problem} Retry after that transaction has ended.`);
+  }
+
+  async #write(calls: readonly CommitCall[], lockWaitMs: number): Promise<CommitResult[]> {
+    const { database, queues, committed } = this.#parts;
+    await queues.known(queueNamesOf(calls.flatMap(({ jobs }) => jobs))).catch(failBeforeWrite);
+    const stripes = stripesOf(calls.flatMap(({ writes }) => writes.map(keyOf)));
+    const locks = stripes.map(({ namespace, stripe }) => `${stripe} ${namespace}`);
+    const applied = await this.#queue.run(locks, () =>
+      database.transaction(async (queries) => {
+        await runDeferred(queries, 'lockStripes', [stripes]);
+        queries.limitLockWaits?.(lockWaitMs);
+        return this.#apply(queries, stripes, calls);
+      }),
+    );
+    if (applied !== undefined) committed(applied);
+    return calls.map((call) => {
+      const written = applied?.written.get(call);
+      return written === undefined ? { outcome: 'conflict' } : { outcome: 'committed', written };
+    });
+  }
+
+  async #apply(queries: Queries, stripes: readonly StripeRow[], calls: readonly CommitCall[]) {
     const { actions, jobIds } = this.#parts;
-    const { writes, cancel } = change;
-    await queries.run('lockStripes', [stripes]);
-    if (!(await versionsMatch(queries, writes))) return undefined;
+    // A commit with any of these is alone in its group.
+    const { cancel, decide: decisions = [], moveToBack: moving = [] } = calls[0]!;
+    const compare = async () => {
+      const accepted = await withoutConflicts(queries, calls);
+      if (accepted.length === 0 && calls.length === 1) throw new Conflict();
+      return accepted;
+    };
+    // Unless they must follow a cancellation, decisions share the first round trip, and a conflict rolls them back.
+    const [accepted, early] = await together(queries, compare, () => decide(queries, jobIds, cancel ? [] : decisions));
+    if (accepted.length === 0) return undefined;
     const cancelled = cancel && (await actions.cancelIn(queries, cancel.ids, cancel.by));
-    const decided = await decide(queries, jobIds, change.decide ?? []);
+    const decided = cancel ? await decide(queries, jobIds, decisions) : early;
+    const [jobs, writes] = [accepted.flatMap((call) => call.jobs), accepted.flatMap((call) => call.writes)];
     const enqueued = await this.#enqueue(queries, undefined, jobs);
-    const moved = await moveToBack(queries, change.moveToBack?.map((id) => jobIds.number(id)) ?? []);
-    const { puts, deletes, written } = commitRows(writes, enqueued, jobIds);
-    const [outcome] = await queries.run('writeEntries', [puts, deletes, stripes]);
-    if (outcome?.is_conflict) throw new LateConflict();
-    if (writes.some(isLimitWrite)) await noteSettingsChange(queries, writes);
+    const moved = await moveToBack(
+      queries,
+      moving.map((id) => jobIds.number(id)),
+    );
+    const { puts, deletes, written } = groupRows(accepted, enqueued, jobIds);
     const namespaces = namespacesOf(writes);
+    const counted = stripes.filter(({ namespace }) => namespaces.has(namespace));
+    if (!puts.some(({ is_new }) => is_new)) await runDeferred(queries, 'writeEntries', [puts, deletes, counted]);
+    else if ((await queries.run('writeEntries', [puts, deletes, counted]))[0]?.is_conflict) throw new Conflict();
+    if (writes.some(isLimitWrite)) await noteSettingsChange(queries, writes);
     if (cancelled?.hasNotices || hasNotices(decided)) namespaces.add(NOTICES_NAMESPACE);
     if (await writeDeathNotices(queries, jobIds, decided)) namespaces.add(DEATHS_NAMESPACE);
     // A job that ends or moves can unblock the next one in its ordered group.
-    const starts = [...enqueued, ...decided, ...moved];
-    return { written, enqueued, starts, cancelled: cancelled?.leases ?? [], namespaces };
+    return { written, starts: [...enqueued, ...decided, ...moved], cancelled: cancelled?.leases ?? [], namespaces };
   }
 
   /** Without a session, new queues are created in the transaction, so that a rollback leaves none behind. */
@@ -142,19 +196,11 @@ export class EntryWriter {
   }
 }
 
-/** Rolls back a commit that has already changed jobs. As a `HoldfastError`, it passes through the dialect unchanged. */
-class LateConflict extends StoreFailedError {
+/** Rolls back what a transaction has changed. As a `HoldfastError`, it passes through the dialect unchanged. */
+class Conflict extends StoreFailedError {
   constructor() {
-    super('rejected', 'Another transaction created the entry first.');
+    super('rejected', 'Another transaction wrote an entry first.');
   }
-}
-
-async function versionsMatch(queries: Queries, writes: readonly EntryWrite[]): Promise<boolean> {
-  const conditional = writes.filter(({ ifVersion }) => ifVersion !== undefined);
-  if (conditional.length === 0) return true;
-  const rows = await queries.run('entryVersions', [conditional.map(keyOf)]);
-  const versions = new Map(rows.map(({ position, version }) => [position, version]));
-  return conditional.every((write, position) => matchesVersion(write, versions.get(position)));
 }
 
 /** Sorted, so that commits that create the same queues cannot deadlock. */

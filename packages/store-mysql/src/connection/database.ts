@@ -10,15 +10,22 @@ import {
   withRetries,
   withTimeout,
 } from '@holdfast/sql-store';
-import { CallProgress, idleTimeoutMs, isRetried, Pipeline, type PipelineDriver } from '@holdfast/sql-store/internal';
+import {
+  CallProgress,
+  idleTimeoutMs,
+  isRetried,
+  LockTimeoutError,
+  Pipeline,
+  type PipelineDriver,
+} from '@holdfast/sql-store/internal';
 import type { Schema } from '../schema/schema.js';
 import { bytesOf, joined, SqlText, sql } from '../sql/sql-text.js';
 import { type Environment, insertionIn, type StepContext } from '../sql/step-context.js';
 import { boundValues, castNumbers } from '../sql/values.js';
 import { STEPS } from '../statements.js';
 import type { Scope } from '../steps/step.js';
-import { isReadOnly, mysqlErrors } from './database-errors.js';
-import { lowerTimeouts, RESTORE_TIMEOUTS } from './idle-timeouts.js';
+import { isLockTimeout, isReadOnly, mysqlErrors } from './database-errors.js';
+import { lowerLockWait, lowerTimeouts, RESTORE_LOCK_WAIT, RESTORE_TIMEOUTS } from './idle-timeouts.js';
 import { IN_TRANSACTION, type MysqlPool, type MysqlPoolConnection } from './pool.js';
 
 export interface DatabaseOptions {
@@ -111,18 +118,34 @@ export class Database implements SqlDatabase {
   }
 
   transaction<Result>(work: (queries: Queries) => Promise<Result>): Promise<Result> {
-    return this.#withRetries(() =>
-      this.#connected('open', (checkout) =>
-        this.#inScope(checkout, 'transaction', (pipeline) => {
-          const runner =
-            (isLast: boolean): Queries['run'] =>
-            (name, values) =>
-              STEPS[name].run(this.#contextIn(pipeline, isLast), values);
-          // Every step defers the writes whose results it does not need.
-          return work({ run: runner(false), defer: runner(false), runAndCommit: runner(true) });
-        }),
-      ),
-    );
+    return this.#withRetries(() => this.#connected('open', (checkout) => this.#transactionOn(checkout, work)));
+  }
+
+  #transactionOn<Result>(checkout: Checkout, work: (queries: Queries) => Promise<Result>): Promise<Result> {
+    let isLimited = false;
+    return this.#inScope(checkout, 'transaction', async (pipeline) => {
+      const runner =
+        (isLast: boolean): Queries['run'] =>
+        (name, values) =>
+          STEPS[name].run(this.#contextIn(pipeline, isLast && !isLimited), values);
+      const limitLockWaits = (ms: number) => {
+        isLimited = true;
+        pipeline.defer(new SqlText(lowerLockWait(ms)));
+      };
+      // Every step defers the writes whose results it does not need.
+      const result = await work({
+        run: runner(false),
+        defer: runner(false),
+        runAndCommit: runner(true),
+        limitLockWaits,
+      });
+      if (isLimited) pipeline.defer(new SqlText(RESTORE_LOCK_WAIT));
+      return result;
+    }).catch(async (error: unknown) => {
+      if (!isLimited || isLost(error)) throw error;
+      await this.#send(checkout.connection, RESTORE_LOCK_WAIT).catch(ignore);
+      throw isLockTimeout(error) ? new LockTimeoutError(error) : error;
+    });
   }
 
   /** Runs `work` in a transaction that is started by the statements in `begin`, which also set its timeouts. */

@@ -18,6 +18,15 @@ export function lowerTimeouts(idleMs: number): string {
 
 export const RESTORE_TIMEOUTS = `set ${eachTimeout((name) => `session ${name} = @holdfast_${name}`)}`;
 
+/** For one transaction. `RESTORE_LOCK_WAIT` must follow. */
+export function lowerLockWait(ms: number): string {
+  return `set @holdfast_row_wait = @@innodb_lock_wait_timeout, session innodb_lock_wait_timeout = ${seconds(ms)}`;
+}
+
+/** Changes nothing if the transaction failed before it had lowered the timeout. */
+export const RESTORE_LOCK_WAIT = `set session innodb_lock_wait_timeout =
+  cast(coalesce(@holdfast_row_wait, @@innodb_lock_wait_timeout) as unsigned), @holdfast_row_wait = null`;
+
 function eachTimeout(assignment: (name: string) => string): string {
   return TIMEOUTS.map(assignment).join(', ');
 }

@@ -1,10 +1,18 @@
 import { STORE_LIMITS } from '@holdfast/contract/rules';
-import type { EntryKeyRow, EntryPageRow, EntryRow, KeyRange, NewEntryRow, Statements, StripeRow } from '@holdfast/sql-store';
+import type {
+  EntryKeyRow,
+  EntryPageRow,
+  EntryRow,
+  KeyRange,
+  NewEntryRow,
+  Statements,
+  StripeRow,
+} from '@holdfast/sql-store';
 import { isDuplicateKey } from '../connection/database-errors.js';
 import { countCommits } from '../sql/entry-ledger.js';
 import { insertRows, type NewRow, updating } from '../sql/inserts.js';
 import { atMost, type SqlText, sql } from '../sql/sql-text.js';
-import { notRolledBack, type StepContext, unlessRolledBack } from '../sql/step-context.js';
+import { execute, notRolledBack, type StepContext, unlessRolledBack } from '../sql/step-context.js';
 import type { Step } from './step.js';
 
 /** The driver returns binary columns as buffers. */
@@ -153,7 +161,7 @@ export const writeEntries: Step<'writeEntries'> = {
     }
     const others = puts.filter(({ is_new }) => !is_new).map(storedRow);
     await insertRows(db, 'hf.entry', others, updating(['value', 'value_size', 'version', 'due_at_ms', 'job_numbers']));
-    if (deletes.length > 0) await db.rows(sql`delete hf.entry ${entriesOf(deletes)}`);
+    if (deletes.length > 0) await execute(db, sql`delete hf.entry ${entriesOf(deletes)}`);
     await addToStripes(db, stripes, 1);
     return [];
   },

@@ -2,6 +2,7 @@ import { connectionFailure, type DriverErrors } from '@holdfast/sql-store';
 
 const DISK_FULL = '53100';
 const READ_ONLY = '25006';
+const LOCK_TIMEOUT = '55P03';
 const DENIED = '42501';
 /** Permission denied, no such function, feature not supported, and what Aurora reports for WAL functions. */
 const UNSUPPORTED: readonly unknown[] = [DENIED, '42883', '0A000', '55000'];
@@ -26,6 +27,10 @@ export function isDenied(error: unknown): boolean {
 /** Whether the server would reject the same statement again. */
 export function isUnsupported(error: unknown): boolean {
   return isServerError(error) && UNSUPPORTED.includes(error.code);
+}
+
+export function isLockTimeout(error: unknown): boolean {
+  return isServerError(error) && error.code === LOCK_TIMEOUT;
 }
 
 export function isReadOnly(error: unknown): boolean {

@@ -1,6 +1,8 @@
 import { realTime } from '@holdfast/contract/internal';
 import type { Queries, SqlDatabase, StatementName, Statements, TransactionOptions } from '@holdfast/sql-store';
+import { LockTimeoutError } from '@holdfast/sql-store/internal';
 import type { Queries as Connection, Database, TransactionQueries } from '../connection/database.js';
+import { isLockTimeout } from '../connection/database-errors.js';
 import { Diagnostics } from '../connection/diagnostics.js';
 import type { Call, Calls } from './calls.js';
 import { ClaimCursors, type ClaimPosition } from './claim-cursors.js';
@@ -26,7 +28,20 @@ export class StoreDatabase implements SqlDatabase {
   }
 
   transaction<Result>(work: (queries: Queries) => Promise<Result>, options?: TransactionOptions): Promise<Result> {
-    return this.#database.transaction((queries) => work(this.#queriesIn(queries)), options);
+    return this.#database
+      .transaction((queries) => work(this.#queriesIn(queries)), options)
+      .catch((error: unknown) => {
+        throw error instanceof Error && isLockTimeout(error.cause) ? new LockTimeoutError(error.cause) : error;
+      });
+  }
+
+  batch<Result>(work: (queries: Queries) => Promise<Result>): Promise<Result> {
+    const send = (transaction: TransactionQueries) => {
+      const result = work(this.#queriesIn(transaction));
+      transaction.commit();
+      return result;
+    };
+    return this.#database.transaction(send);
   }
 
   #queriesIn(transaction: TransactionQueries): Queries {
@@ -37,6 +52,7 @@ export class StoreDatabase implements SqlDatabase {
         const call = this.#calls.onOwnPool(name, values);
         transaction.defer(call.statement, call.values);
       },
+      limitLockWaits: (ms) => transaction.defer({ text: "select set_config('lock_timeout', $1, true)" }, [`${ms}`]),
       runAndCommit(name, values) {
         const rows = run(name, values);
         transaction.commit();

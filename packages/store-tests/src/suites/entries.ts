@@ -1,5 +1,6 @@
-import type { Commit, EntriesByPrefix, EntryStore, EntryWrite, LeaseRef } from '@holdfast/contract';
-import { compareKeys, STORE_LIMITS } from '@holdfast/contract/rules';
+import { randomUUID } from 'node:crypto';
+import type { Commit, EntriesByPrefix, Entry, EntryStore, EntryWrite, LeaseRef } from '@holdfast/contract';
+import { compareKeys, matchesVersion, STORE_LIMITS } from '@holdfast/contract/rules';
 import { chooseSeed, SeededRandom } from '@holdfast/testing';
 import { expect, vi } from 'vitest';
 import { TcpProxy } from '../network/tcp-proxy.js';
@@ -20,6 +21,7 @@ export interface EntriesSuite {
   readonly notifies: boolean;
   /** The default port, for URLs without one. */
   readonly port: number;
+  readonly roundTrips: Readonly<Record<'twoListings' | 'creation' | 'decision', number>>;
 }
 
 type Test = (harness: SqlStoreHarness<unknown>, suite: EntriesSuite) => Promise<void>;
@@ -131,6 +133,104 @@ const TESTS: Readonly<Record<string, Test>> = {
       await vi.waitFor(() => expect(store.health().status).toBe('failed'), WITHIN);
       proxy.up();
       await called();
+      await store.close();
+    } finally {
+      await proxy.close();
+    }
+  },
+
+  async [`concurrent commits and reads get the results of consecutive ones (HOLDFAST_SEED=${SEED})`](harness) {
+    const random = new SeededRandom(SEED);
+    const store = await harness.open();
+    const keys = ['a', 'b', 'c', 'd', 'e'];
+    const model = new Map<string, Entry>();
+    const payloads = new Map<string, unknown>();
+    const randomWrite = (key: string): EntryWrite => {
+      const ifVersion = [undefined, undefined, null, model.get(key)?.version][random.below(4)];
+      const value = random.below(3) === 0 ? null : `${random.below(1_000_000)}`;
+      const jobs = value === null ? {} : { jobs: [{ ...JOB, payload: value }] };
+      return { namespace, key, value, ...jobs, ...(ifVersion !== undefined && { ifVersion }) };
+    };
+    for (let round = 0; round < 30; round++) {
+      const firsts = Array.from({ length: 12 }, () => random.below(keys.length));
+      const commits = firsts.map((first) => keys.slice(first, first + 1 + random.below(2)).map(randomWrite));
+      const results = await Promise.all(commits.map((writes) => store.commit({ writes })));
+      for (const writes of commits) {
+        const result = results.shift()!;
+        const matches = writes.every((write) => matchesVersion(write, model.get(write.key)?.version));
+        expect(result.outcome).toBe(matches ? 'committed' : 'conflict');
+        if (result.outcome === 'conflict') continue;
+        writes.forEach(({ key, value }, index) => {
+          const { version = '', jobIds } = result.written[index]!;
+          if (value === null) model.delete(key);
+          else model.set(key, { key, value, version, jobIds });
+          for (const id of jobIds) payloads.set(id, value);
+        });
+      }
+      const lists = firsts.map((first) => keys.slice(first).reverse());
+      const queries = [{ prefix: '', limit: 10 }, ...lists.map((list) => ({ keys: list }))];
+      const pages = await Promise.all(queries.map((query) => store.entries({ namespace, ...query })));
+      const expected = [keys, ...lists].map((list) => list.flatMap((key) => model.get(key) ?? []));
+      expect(pages.map(({ entries }) => entries)).toEqual(expected);
+    }
+    const jobs = await store.claim({ ...CLAIM, limit: 1000 });
+    expect(new Map(jobs.map(({ id, payload }) => [id, payload]))).toEqual(payloads);
+  },
+
+  async 'concurrent reads do not share the size limit of a page'(harness) {
+    const store = await harness.open();
+    const keys = [...'abcdefghi'];
+    const value = 'x'.repeat(STORE_LIMITS.entryValueBytesMax);
+    await store.commit({ writes: keys.map((key) => ({ namespace, key, value })) });
+    const pages = await Promise.all([keys, ['a'], ['i']].map((list) => store.entries({ namespace, keys: list })));
+    expect(pages.map(({ entries, more }) => `${entries.length} ${more}`)).toEqual(['8 true', '1 false', '1 false']);
+  },
+
+  async 'a commit that waits for a transaction blocks neither its group nor its stripe'(harness) {
+    const store = await harness.open();
+    const { transaction, commit } = await harness.begin();
+    const creation = put('taken', { ifVersion: null });
+    await store.commit(creation, { transaction });
+    const waiting = store.commit(creation);
+    // This many keys cover every stripe.
+    const writes = Array.from({ length: 150 }, (_, index) => ({ namespace, key: `${index}`, value: '' }));
+    expect(await store.commit({ writes })).toMatchObject({ outcome: 'committed' });
+    await commit();
+    expect(await waiting).toEqual({ outcome: 'conflict' });
+  },
+
+  async 'a commit that waits for a transaction beyond callTimeoutMs is rejected'(harness) {
+    const store = await harness.open();
+    const impatient = await harness.open({ callTimeoutMs: 2500 });
+    const { transaction, rollback } = await harness.begin();
+    const creation = put('taken', { ifVersion: null });
+    await store.commit(creation, { transaction });
+    await expect(impatient.commit(creation)).rejects.toMatchObject({ outcome: 'rejected' });
+    await rollback();
+    expect(await keysOf(store, { prefix: '' })).toEqual([]);
+  },
+
+  async 'concurrent calls take the round trips of one'(harness, { port, roundTrips }) {
+    const { proxy, url } = await TcpProxy.before(harness.url, port);
+    try {
+      const store = await harness.open({ connectionString: url, session: false });
+      await store.sweepNow();
+      const count = async (calls: number, call: (key: string) => Promise<unknown>) => {
+        const run = () => Promise.all(Array.from({ length: calls }, (_, index) => call(`${index}`)));
+        // A run may also have to open or check a connection.
+        return Math.min(await proxy.roundTrips(run), await proxy.roundTrips(run));
+      };
+      expect(await count(100, (key) => store.entries({ namespace, keys: [key] }))).toBe(1);
+      expect(await count(2, () => store.entries({ namespace, due: true, limit: 1 }))).toBe(roundTrips.twoListings);
+      const create = () => store.commit(put(randomUUID(), { ifVersion: null }));
+      const alone = await count(1, create);
+      expect(alone).toBeLessThanOrEqual(roundTrips.creation);
+      expect(await count(100, create)).toBe(alone);
+      await store.commit(put('flow', { jobs: [1, 2].map(() => ({ ...JOB, suspended: true })) }));
+      const ids = [...(await store.entries({ namespace, keys: ['flow'] })).entries[0]!.jobIds];
+      const check = put('absent', { value: null, ifVersion: null });
+      const resume = () => store.commit({ ...check, decide: [{ id: ids.pop()!, to: 'resume' }] });
+      expect(await count(1, resume)).toBeLessThanOrEqual(roundTrips.decision);
       await store.close();
     } finally {
       await proxy.close();
