@@ -5,7 +5,15 @@ import type { FollowerStatements } from './followers/follower-statements.js';
 import type { LimitStatements } from './limits/limit-statements.js';
 import type { MaintenanceStatements } from './maintenance/maintenance-statements.js';
 import type { QueryStatements } from './queries/query-statements.js';
-import type { EnqueuedRow, KeyHolderRow, KeyRow, KeyWindowRow, NewJobRow, NewRequestRow } from './rows/enqueue-rows.js';
+import type {
+  EnqueuedRow,
+  KeyHolderRow,
+  KeyRow,
+  KeyWindowRow,
+  NewGroup,
+  NewJobRow,
+  NewRequestRow,
+} from './rows/enqueue-rows.js';
 import type { EndRow } from './rows/job-rows.js';
 import type {
   CompletedLease,
@@ -17,6 +25,7 @@ import type {
   ReleasedLease,
   SettledRow,
 } from './rows/lease-rows.js';
+import type { ConcurrencyLimits } from './rows/limit-rows.js';
 import type { AttemptNoteRow, NoteRow } from './rows/note-rows.js';
 import type { PauseRow, QueueHeadRow } from './rows/queue-rows.js';
 import type { SuspensionColumns } from './rows/suspension.js';
@@ -207,6 +216,16 @@ export interface Queries {
 export interface SqlDatabase extends Queries {
   /** Runs `work` in a transaction, which is rolled back if it throws. After a rollback by the server, it runs again. */
   transaction<Result>(work: (queries: Queries) => Promise<Result>, options?: TransactionOptions): Promise<Result>;
+  /** An optional shortcut. Stores nothing and returns no rows if a request id or dedupe key is locked or in use. */
+  enqueueIfNew?(group: NewGroup): Promise<readonly EnqueuedRow[]>;
+  /**
+   * An optional shortcut: `claim` for queues whose only limit is their concurrency. It must hold no lock while it waits
+   * for this process. Settings defer a queue only if their revision has changed.
+   */
+  claimWithin?(
+    limits: ConcurrencyLimits,
+    values: Statements['claim']['values'],
+  ): Promise<readonly Statements['claim']['row'][]>;
 }
 
 export interface TransactionOptions {

@@ -8,6 +8,7 @@ import { mysqlErrors } from './connection/database-errors.js';
 import { privilegeAdvice } from './connection/missing-privileges.js';
 import { checkServer } from './connection/server-checks.js';
 import { MysqlLink } from './connection/session-link.js';
+import { NAMES } from './migrations/0007-names.js';
 import {
   type CheckedConnection,
   type CheckedOptions,
@@ -124,7 +125,9 @@ async function openChecked(options: CheckedOptions, environment: Environment): P
           run: () => migrate(plan, options.logger),
         },
       );
-      const { database, schema } = plan;
+      const { schema } = plan;
+      const lacksNames = (await missingMigrations(plan)).some(({ statements }) => statements === NAMES);
+      const database = lacksNames ? plan.database : plan.database.withNameIndexes();
       const { callTimeoutMs } = options;
       const link =
         sessionPool && new MysqlLink({ pool: sessionPool.pool, schema, location, callTimeoutMs, environment });

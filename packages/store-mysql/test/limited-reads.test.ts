@@ -65,3 +65,27 @@ databaseTest('the check for limits reads few rows of a plain queue', (harness) =
     expect((await reads()) - before).toBeLessThan(READS_MAX);
   }),
 );
+
+for (const [layout, fields] of Object.entries({
+  'without groups': () => ({}),
+  'in one group': () => ({ group: 'A' }),
+  'in many groups': (index: number) => ({ group: `${index}` }),
+})) {
+  databaseTest(`claims and pages by name read few rows of a backlog ${layout}`, (harness) =>
+    withCountedStore(harness, async (store, reads) => {
+      const names = [...Array(BACKLOG).fill('other'), 'rare', ...Array(BACKLOG).fill('send')];
+      await store.enqueue(names.map((name, index) => ({ ...JOB, name, ...fields(Math.min(index, BACKLOG)) })));
+      await store.sweepNow();
+      for (const call of [
+        async () => (await store.browse({ name: 'rare' }, { limit: 10 })).rows,
+        async () => (await store.browse({ name: 'rare', queue: 'mail', state: 'ready' }, { limit: 10 })).rows,
+        () => store.claim({ ...CLAIM, names: ['send'] }),
+        () => store.claim({ ...CLAIM, names: ['send', 'rare'] }),
+      ]) {
+        const before = await reads();
+        expect(await call()).toHaveLength(1);
+        expect.soft((await reads()) - before, String(call)).toBeLessThan(3 * READS_MAX);
+      }
+    }),
+  );
+}

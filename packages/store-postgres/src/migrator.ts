@@ -1,3 +1,4 @@
+import { realTime } from '@holdfast/contract/internal';
 import { foreignTablesError } from '@holdfast/sql-store';
 import {
   MIGRATION_TIMEOUT_MS,
@@ -16,6 +17,8 @@ export interface Upgrade {
   /** An existing schema is not created again, because the role may lack that privilege. */
   readonly hasSchema: boolean;
   readonly missing: readonly Migration[];
+  /** Those of the missing migrations that would block the store for long if they ran in a transaction. */
+  readonly concurrent: readonly Migration[];
 }
 
 const CREATE_MIGRATION =
@@ -32,6 +35,10 @@ select c.relname::text as name, (
 from pg_class c join pg_namespace n on n.oid = c.relnamespace
 where n.nspname = $1 and c.relname = any($2::text[]) order by c.relname`;
 const LOCK = 'select pg_advisory_xact_lock(hashtextextended($1, 0))';
+const TRY_LOCK = 'select where pg_try_advisory_xact_lock(hashtextextended($1, 0))';
+const LOCK_POLL_MS = 500;
+/** Indexing fewer jobs takes a fraction of a second. */
+const IS_LARGE = 'select from hf.job offset 50000 limit 1';
 const HAS_SCHEMA = 'select 1 from pg_namespace where nspname = $1';
 
 export interface MigrationTarget {
@@ -44,9 +51,30 @@ export interface MigrationTarget {
 /** Returns the SQL of the upgrade, or an empty string if the schema is up to date. */
 export function upgradeText(upgrade: Upgrade, target: MigrationTarget): string {
   if (upgrade.missing.length === 0) return '';
-  return [setupText(upgrade, target), ...upgrade.missing.map((migration) => migrationText(migration, target))].join(
-    '\n\n',
+  const concurrent = upgrade.concurrent.map((migration) =>
+    [
+      `-- ${migration.version}: ${migration.what} (run each statement outside a transaction)`,
+      ...concurrentSteps(migration, target),
+    ].join('\n'),
   );
+  const texts = transactional(upgrade).map((migration) => migrationText(migration, target));
+  return [setupText(upgrade, target), ...texts, ...concurrent].join('\n\n');
+}
+
+export function transactional({ missing, concurrent }: Upgrade): Migration[] {
+  return missing.filter((migration) => !concurrent.includes(migration));
+}
+
+function concurrentSteps(migration: Migration, { schema }: MigrationTarget): string[] {
+  const steps = Object.entries(migration.indexes ?? {}).flatMap(([name, on]) => [
+    `drop index concurrently if exists hf.${name};`,
+    `create index concurrently ${name} on ${on};`,
+  ]);
+  return [...steps, recordText(migration)].map((text) => inSchema(text, schema));
+}
+
+function recordText(migration: Migration): string {
+  return `insert into hf.migration (version, what) values (${recordedVersion(migration)}, '${migration.what}');`;
 }
 
 function setupText({ hasSchema }: Upgrade, { schema }: MigrationTarget): string {
@@ -56,8 +84,7 @@ function setupText({ hasSchema }: Upgrade, { schema }: MigrationTarget): string 
 
 function migrationText(migration: Migration, { schema, systemId }: MigrationTarget): string {
   const { version, what, sql } = migration;
-  const record = `insert into hf.migration (version, what) values (${recordedVersion(migration)}, '${what}');`;
-  const text = inSchema(`-- ${version}: ${what}\n${sql.trim()}\n${record}`, schema);
+  const text = inSchema(`-- ${version}: ${what}\n${sql.trim()}\n${recordText(migration)}`, schema);
   // The first open replaces this placeholder, as it would the identifier of another server.
   return systemId === null ? text.replace(SYSTEM_ID, "'0'") : text;
 }
@@ -68,7 +95,10 @@ export async function neededUpgrade(queries: Queries, schema: string, location: 
   const isOwn = found.some(({ name, has_versions }) => name === 'migration' && has_versions);
   if (isOwn) {
     const rows = await queries.run<{ version: number }>({ text: `select version from ${quoted(schema)}.migration` });
-    return { hasSchema: true, missing: pendingMigrations(MIGRATIONS, rows, { schema, location }) };
+    const missing = pendingMigrations(MIGRATIONS, rows, { schema, location });
+    const indexing = rows.length === 0 ? [] : missing.filter(({ indexes }) => indexes);
+    const isLarge = indexing.length > 0 && (await queries.run({ text: inSchema(IS_LARGE, schema) })).length > 0;
+    return { hasSchema: true, missing, concurrent: isLarge ? indexing : [] };
   }
   if (found.length > 0)
     throw foreignTablesError(
@@ -76,14 +106,18 @@ export async function neededUpgrade(queries: Queries, schema: string, location: 
       schema,
       found.map(({ name }) => name),
     );
-  return { hasSchema: (await queries.run({ text: HAS_SCHEMA }, [schema])).length > 0, missing: MIGRATIONS };
+  return {
+    hasSchema: (await queries.run({ text: HAS_SCHEMA }, [schema])).length > 0,
+    missing: MIGRATIONS,
+    concurrent: [],
+  };
 }
 
 /**
  * Upgrades the schema in one transaction. An advisory lock makes concurrent processes wait for the first.
- * @returns the SQL that ran
+ * @returns the upgrade, whose `concurrent` migrations are left to `buildIndexes`
  */
-export function migrate(database: Database, target: MigrationTarget, logger: StoreLogger): Promise<string> {
+export function migrate(database: Database, target: MigrationTarget, logger: StoreLogger): Promise<Upgrade> {
   const { schema, location } = target;
   return withProgress(schema, logger, (starting) =>
     database.withCallTimeout(MIGRATION_TIMEOUT_MS).transaction(async (queries) => {
@@ -91,11 +125,35 @@ export function migrate(database: Database, target: MigrationTarget, logger: Sto
       await queries.run({ text: LOCK }, [`holdfast migrates ${schema}`]);
       const upgrade = await neededUpgrade(queries, schema, location);
       if (upgrade.missing.length > 0) await queries.run({ text: setupText(upgrade, target) });
-      for (const migration of upgrade.missing) {
+      for (const migration of transactional(upgrade)) {
         starting(migration);
         await queries.run({ text: migrationText(migration, target) });
       }
-      return upgradeText(upgrade, target);
+      return upgrade;
     }),
+  );
+}
+
+/**
+ * Runs the `concurrent` migrations, while a transaction on a second connection excludes other processes. A build waits
+ * for every older snapshot, so that transaction must hold none, and polls for its lock.
+ */
+export function buildIndexes(database: Database, target: MigrationTarget, logger: StoreLogger): Promise<void> {
+  const { schema, location } = target;
+  const builder = database.withCallTimeout(MIGRATION_TIMEOUT_MS);
+  const build = async (guard: Queries, starting: (migration: Migration) => void) => {
+    while ((await guard.run({ text: TRY_LOCK }, [`holdfast indexes ${schema}`])).length === 0) {
+      await new Promise<void>((resolve) => realTime.setTimeout(resolve, LOCK_POLL_MS));
+    }
+    // A statement with parameters keeps its snapshot until the next statement.
+    await guard.run({ text: 'select' });
+    const { missing } = await neededUpgrade(builder, schema, location);
+    for (const migration of missing.filter(({ indexes }) => indexes)) {
+      starting(migration);
+      for (const text of concurrentSteps(migration, target)) await builder.run({ text });
+    }
+  };
+  return withProgress(schema, logger, (starting) =>
+    database.transaction((guard) => build(guard, starting), { idleMsMax: 0 }),
   );
 }

@@ -12,7 +12,7 @@ import { checkServer } from './connection/server-checks.js';
 import { PostgresLink } from './connection/session-link.js';
 import { Calls } from './execution/calls.js';
 import { StoreDatabase } from './execution/store-database.js';
-import { migrate, neededUpgrade, upgradeText } from './migrator.js';
+import { buildIndexes, migrate, neededUpgrade, transactional, upgradeText } from './migrator.js';
 import {
   type CheckedConnection,
   type CheckedOptions,
@@ -23,6 +23,7 @@ import {
   readMigrateOptions,
 } from './options.js';
 import { HAS_ID_PROTECTION } from './sql/id-protection.js';
+import { HAS_NAME_INDEXES } from './sql/name-indexes.js';
 import { inSchema } from './sql/schema.js';
 import type { PostgresTransaction } from './transactions/adapters.js';
 import { PostgresTransactions } from './transactions/adapters.js';
@@ -81,14 +82,17 @@ export async function migratePostgresStore(given: MigrateOptions): Promise<strin
 
 async function migrateChecked(connection: CheckedConnection, dryRun: boolean): Promise<string> {
   const { schema, location, logger } = connection;
-  const { pool, end } = connection.pool(1, false);
+  const { pool, end } = connection.pool(2, false);
   const database = new Database({ ...connection, pool, prepare: false, reached: () => {} });
   try {
     return await withOpenAdvice(database, connection, async () => {
       const upgrade = await neededUpgrade(database, schema, location);
       if (upgrade.missing.length === 0) return '';
       const target = { schema, location, systemId: await new Diagnostics(database).systemId() };
-      return dryRun ? upgradeText(upgrade, target) : migrate(database, target, logger);
+      if (dryRun) return upgradeText(upgrade, target);
+      const done = await migrate(database, target, logger);
+      if (done.concurrent.length > 0) await buildIndexes(database, target, logger);
+      return upgradeText(done, target);
     });
   } finally {
     await end();
@@ -96,7 +100,7 @@ async function migrateChecked(connection: CheckedConnection, dryRun: boolean): P
 }
 
 async function openChecked(options: CheckedOptions): Promise<PostgresStore> {
-  const { schema, location, logger } = options;
+  const { location, logger } = options;
   await withOpenErrors(options, () => checkConnections(options));
   const condition = new ConnectionHealth((error) => postgresErrors.detailOf(error, location));
   const own = options.pool(options.connectionsMax, options.session);
@@ -109,17 +113,22 @@ async function openChecked(options: CheckedOptions): Promise<PostgresStore> {
     return await withOpenAdvice(database, options, async () => {
       await checkServer(database, location, options.acceptDataLoss, logger);
       const systemId = await new Diagnostics(database).systemId();
-      await upgradeOnOpen(options, {
-        missing: (await neededUpgrade(database, schema, location)).missing,
-        command: 'migratePostgresStore',
-        run: () => migrate(database, { schema, location, systemId }, logger),
-      });
+      await migrateOnOpen(database, options, systemId);
       return begin(options, { database, systemId, condition, sessionPool: session?.pool, ends });
     });
   } catch (error) {
     await ends();
     throw error;
   }
+}
+
+/** A concurrent index build waits for every transaction in the database, so an application's boot does not start one. */
+async function migrateOnOpen(database: Database, options: CheckedOptions, systemId: string | null): Promise<void> {
+  const { schema, location, logger } = options;
+  const upgrade = await neededUpgrade(database, schema, location);
+  const how = { command: 'migratePostgresStore', run: () => migrate(database, { schema, location, systemId }, logger) };
+  await upgradeOnOpen(options, { ...how, missing: transactional(upgrade) });
+  await upgradeOnOpen({ ...options, migrate: false }, { ...how, missing: upgrade.concurrent });
 }
 
 interface Opened {
@@ -136,7 +145,8 @@ async function begin(
 ): Promise<PostgresStore> {
   const { schema, location, callTimeoutMs, retention, pollMs, sweepMs } = options;
   const protection = await database.run({ text: inSchema(HAS_ID_PROTECTION, schema) });
-  const calls = new Calls(schema, protection.length > 0);
+  const nameIndexes = await database.run({ text: inSchema(HAS_NAME_INDEXES, schema) });
+  const calls = new Calls(schema, protection.length > 0, nameIndexes.length > 0);
   await database.run(calls.statements.adopt, [systemId]);
   return SqlStore.begin({
     kind: 'postgres',

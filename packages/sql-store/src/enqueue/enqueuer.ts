@@ -9,6 +9,7 @@ import { type CallOutcome, type EnqueueCall, type EnqueueRequest, enqueueCall } 
 import { GroupCommit } from './group-commit.js';
 import { GroupWriter, type OnLocked } from './group-writer.js';
 import { JobWriter, type Stored } from './job-writer.js';
+import { writeIfNew } from './new-group.js';
 import type { CheckedJob } from './new-jobs.js';
 
 export interface EnqueuerOptions {
@@ -102,7 +103,8 @@ export class Enqueuer {
     const { database, committed } = this.#options;
     const write = (queries: Queries) => this.#writer(queries, 'store', onLocked).write(calls);
     const isPlain = calls.every(({ request, keys }) => request === undefined && keys.size === 0);
-    const { outcomes, starts } = await (isPlain ? write(database) : database.transaction(write));
+    const written = await (isPlain ? write(database) : writeIfNew(this.#options, calls, this.#requestKeptMs));
+    const { outcomes, starts } = written ?? (await database.transaction(write));
     committed(starts);
     return outcomes;
   }

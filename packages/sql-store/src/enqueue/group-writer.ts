@@ -1,6 +1,8 @@
 import { type Enqueued, RequestMismatchError } from '@holdfast/contract';
+import { runDeferred, together } from '../connection/pipeline.js';
 import type { EnqueuedRow, KeyRow } from '../rows/enqueue-rows.js';
 import type { NameKind, Queries } from '../statements.js';
+import type { DedupePlan } from './dedupe-plan.js';
 import { type CallOutcome, type EnqueueCall, type EnqueueRequest, namesOf, requestName } from './enqueue-call.js';
 import type { JobWriter } from './job-writer.js';
 
@@ -44,10 +46,10 @@ export class GroupWriter {
   async write(calls: readonly EnqueueCall[]): Promise<WrittenGroup> {
     await this.#readRequests(calls);
     const candidates = calls.filter(({ request }) => request === undefined || !this.#requests.has(request.id));
-    for (const name of await this.#lock('key', [...keysOf(candidates).keys()])) this.#unavailable.add(name);
+    const plan = await this.#readKeys(candidates);
     const storing = this.#callsToStore(candidates);
     const jobs = storing.flatMap((call) => call.jobs);
-    const { results, starts } = await this.#options.jobs.write(jobs, [...keysOf(storing).values()]);
+    const { results, starts } = await this.#options.jobs.write(jobs, [...keysOf(storing).values()], plan);
     const stored = new Map<EnqueueCall, Enqueued[]>();
     let from = 0;
     for (const call of storing) {
@@ -62,15 +64,33 @@ export class GroupWriter {
     const { queries, requestKeptMs } = this.#options;
     const ids = [...new Set(calls.flatMap(({ request }) => request?.id ?? []))];
     if (ids.length === 0) return;
-    for (const id of await this.#lock('request', ids)) this.#unavailable.add(requestName(id));
+    const [locked, rows] = await together(
+      queries,
+      () => this.#lock('request', ids),
+      () => queries.run('findRequests', [ids, requestKeptMs]),
+    );
+    for (const id of locked) this.#unavailable.add(requestName(id));
     // A recorded request does not change until it expires, so it is valid even without its lock.
-    for (const row of await queries.run('findRequests', [ids, requestKeptMs])) this.#requests.set(row.id, row);
+    for (const row of rows) this.#requests.set(row.id, row);
+  }
+
+  async #readKeys(calls: readonly EnqueueCall[]): Promise<DedupePlan | undefined> {
+    const { queries, jobs: writer } = this.#options;
+    const keys = keysOf(calls);
+    if (keys.size === 0) return undefined;
+    const jobs = calls.flatMap((call) => call.jobs);
+    const [locked, plan] = await together(
+      queries,
+      () => this.#lock('key', [...keys.keys()]),
+      () => writer.readKeys(jobs, [...keys.values()]),
+    );
+    for (const name of locked) this.#unavailable.add(name);
+    return plan;
   }
 
   /** @returns the names that could not be locked */
   async #lock(kind: NameKind, names: readonly string[]): Promise<string[]> {
     const { queries, onLocked } = this.#options;
-    if (names.length === 0) return [];
     if (onLocked === 'wait') return queries.run('lockNames', [kind, names]).then(() => []);
     return (await queries.run('tryLockNames', [kind, names])).map(({ index }) => names[index]!);
   }
@@ -100,7 +120,7 @@ export class GroupWriter {
       this.#requests.set(id, row);
       rows.push(row);
     }
-    if (rows.length > 0) await this.#options.queries.run('keepRequests', [rows]);
+    if (rows.length > 0) await runDeferred(this.#options.queries, 'keepRequests', [rows]);
   }
 
   /** The outcome of a call that stored nothing. */

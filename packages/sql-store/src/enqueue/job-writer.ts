@@ -1,4 +1,5 @@
 import type { Enqueued } from '@holdfast/contract';
+import { together } from '../connection/pipeline.js';
 import type { EnqueuedRow, KeyRow } from '../rows/enqueue-rows.js';
 import type { JobIds } from '../rows/job-ids.js';
 import type { Queries } from '../statements.js';
@@ -15,6 +16,10 @@ export interface Stored {
 /** A job can be claimed just before it is replaced. The plan is then rebuilt, up to this many times. */
 const PLANS_MAX = 50;
 
+export function createdJob({ number, waits_ms }: EnqueuedRow, jobIds: JobIds): Enqueued {
+  return { id: jobIds.id(number), state: waits_ms > 0 ? 'scheduled' : 'ready', outcome: 'created' };
+}
+
 /** Inserts, replaces or skips jobs, as their dedupe keys require. */
 export class JobWriter {
   readonly #queries: Queries;
@@ -28,22 +33,22 @@ export class JobWriter {
     this.#jobIds = jobIds;
   }
 
-  /** @param keys the distinct dedupe keys of the jobs, which the transaction must have locked */
-  async write(jobs: readonly CheckedJob[], keys: readonly KeyRow[]): Promise<Stored> {
+  /**
+   * @param keys the distinct dedupe keys of the jobs, which the transaction must have locked
+   * @param read a result of `readKeys` that covers the jobs
+   */
+  async write(jobs: readonly CheckedJob[], keys: readonly KeyRow[], read?: DedupePlan): Promise<Stored> {
     if (jobs.length === 0) return { results: [], starts: [] };
-    return keys.length === 0 ? this.#plain(jobs) : this.#keyed(jobs, keys);
+    return keys.length === 0 ? this.#plain(jobs) : this.#keyed(jobs, keys, read);
   }
 
   async #plain(jobs: readonly CheckedJob[]): Promise<Stored> {
     const rows = await this.#queries.run('enqueue', [jobs.map(({ row }) => row)]);
-    const results = rows.map(({ number, waits_ms }): Enqueued => {
-      return { id: this.#jobIds.id(number), state: waits_ms > 0 ? 'scheduled' : 'ready', outcome: 'created' };
-    });
-    return { results, starts: rows };
+    return { results: rows.map((row) => createdJob(row, this.#jobIds)), starts: rows };
   }
 
-  async #keyed(jobs: readonly CheckedJob[], keys: readonly KeyRow[]): Promise<Stored> {
-    const { plan, taken } = await this.#lockedPlan(jobs, keys);
+  async #keyed(jobs: readonly CheckedJob[], keys: readonly KeyRow[], read?: DedupePlan): Promise<Stored> {
+    const { plan, taken } = await this.#lockedPlan(jobs, keys, read);
     const inserted = plan.inserts.length === 0 ? [] : await this.#queries.run('enqueueKeyed', [plan.inserts]);
     const numbers = plan.results.map(({ number, insertIndex }) => number ?? inserted[insertIndex ?? 0]?.number ?? 0);
     const results = plan.results.map(({ state, outcome }, index): Enqueued => {
@@ -61,11 +66,12 @@ export class JobWriter {
    * Builds a plan, then locks and replaces its waiting jobs. A round continues past a job that was claimed: if it
    * restarted at once, workers could take another job during every new plan.
    */
-  async #lockedPlan(jobs: readonly CheckedJob[], keys: readonly KeyRow[]) {
+  async #lockedPlan(jobs: readonly CheckedJob[], keys: readonly KeyRow[], read?: DedupePlan) {
     const replaced = new Map<number, CheckedJob>();
     const taken: EnqueuedRow[] = [];
     for (let plans = 0; plans < PLANS_MAX; plans++) {
-      const plan = await this.#plan(jobs, keys);
+      const plan = (plans === 0 && read) || (await this.readKeys(jobs, keys));
+      for (const job of jobs) plan.add(job, job.row.queue_id);
       const replaces = [...plan.replaces].filter(([number, { job }]) => replaced.get(number) !== job);
       // Lock the waiting jobs that satisfy a `runOnceMore` request, so that they cannot start before the caller's
       // transaction commits and miss its data.
@@ -85,13 +91,16 @@ export class JobWriter {
     );
   }
 
-  async #plan(jobs: readonly CheckedJob[], keys: readonly KeyRow[]): Promise<DedupePlan> {
-    const holders = await this.#queries.run('keyHolders', [keys]);
-    const windows = await this.#queries.run('keyWindows', [keys]);
-    const [now] = jobs.some(needsTime) ? await this.#queries.run('time', []) : [];
-    const plan = new DedupePlan(holders, windows, now?.at_ms ?? 0);
-    for (const job of jobs) plan.add(job, job.row.queue_id);
-    return plan;
+  /** Returns a plan without jobs. Holders are read before windows, because an ack turns one into the other. */
+  async readKeys(jobs: readonly CheckedJob[], keys: readonly KeyRow[]): Promise<DedupePlan> {
+    const queries = this.#queries;
+    const [holders, windows, [now]] = await together(
+      queries,
+      () => queries.run('keyHolders', [keys]),
+      () => queries.run('keyWindows', [keys]),
+      async () => (jobs.some(needsTime) ? queries.run('time', []) : []),
+    );
+    return new DedupePlan(holders, windows, now?.at_ms ?? 0);
   }
 }
 

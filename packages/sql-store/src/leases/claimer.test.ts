@@ -44,7 +44,12 @@ class CountingDatabase implements Queries {
 
 async function warmClaimer() {
   const database = new CountingDatabase();
-  const limited = { isInLine: () => false, claim: () => expect.unreachable('No queue is limited.') };
+  const limited = {
+    isInLine: () => false,
+    isBusy: () => false,
+    claimWithin: () => undefined,
+    claim: () => expect.unreachable('No queue is limited.'),
+  };
   const claimer = new Claimer(database, new QueueRegistry(database), limited);
   const claim = async (changes = {}) =>
     (await claimer.claim(checkedClaim({ ...CLAIM, ...changes }))).map(({ number }) => number);

@@ -16,6 +16,8 @@ const CACHES_MAX = 64;
 const STATEMENT_COST = 500;
 const ROW_COST = 4;
 
+type Limited = Pick<LimitedClaimer, 'claim' | 'claimWithin' | 'isBusy' | 'isInLine'>;
+
 /**
  * Runs claims, and narrows long lists of queues and job names to those that the next jobs have. The database decides
  * whether a claim is one statement or must go to the `LimitedClaimer`.
@@ -24,11 +26,11 @@ export class Claimer {
   readonly changes = new QueueChanges();
   readonly #database: Queries;
   readonly #queues: QueueRegistry;
-  readonly #limited: Pick<LimitedClaimer, 'claim' | 'isInLine'>;
+  readonly #limited: Limited;
   /** By `claimKey`, from least to most recently used. */
   readonly #heads = new Map<string, QueueHeads>();
 
-  constructor(database: Queries, queues: QueueRegistry, limited: Pick<LimitedClaimer, 'claim' | 'isInLine'>) {
+  constructor(database: Queries, queues: QueueRegistry, limited: Limited) {
     this.#database = database;
     this.#queues = queues;
     this.#limited = limited;
@@ -48,7 +50,12 @@ export class Claimer {
     const takeLimited = (ids: readonly number[]) =>
       this.#limited.claim({ ...request, queues: [...new Set(ids)].map((id) => this.#queues.name(id)), before });
     if (queueIds.some((id) => this.#limited.isInLine(id))) return takeLimited(queueIds);
-    const rows = await this.#takePlain(queueIds, request);
+    const queues = queueIds.map((id) => this.#queues.name(id));
+    if (queues.every((queue) => this.#limited.isBusy(queue))) return takeLimited(queueIds);
+    const { names = null, limit, leaseMs, worker } = request;
+    // A queue at its limit leaves space for jobs that sort after `before`.
+    const within = before ? undefined : this.#limited.claimWithin(queues, [queueIds, names, limit, leaseMs, worker]);
+    const rows = await (within ?? this.#takePlain(queueIds, request));
     return rows.every((row) => row.token !== null) ? rows : takeLimited(rows.map(({ queue_id }) => queue_id));
   }
 

@@ -1,6 +1,7 @@
 import type { LeaseKey } from '../rows/lease-rows.js';
 import type {
   GroupCountRow,
+  LaneFilter,
   LaneJobRow,
   LaneJobsRequest,
   LanePageRequest,
@@ -32,12 +33,15 @@ export interface LimitStatements {
     LaneStateRow
   >;
   /** The lanes of each queue are in order. */
-  openLanes: StatementSignature<[pages: readonly LanePageRequest[]], LaneRow>;
+  openLanes: StatementSignature<[pages: readonly LanePageRequest[], filter?: LaneFilter | undefined], LaneRow>;
   /** Makes all lanes of the queues due. */
   resetLanes: StatementSignature<[queueIds: readonly number[]], object>;
   /** The members of each group are read from one snapshot. */
   limitFacts: StatementSignature<[request: LimitFactsRequest], LimitFactsRow>;
-  /** Locks the first ready jobs of groups, in any order. Skips jobs that are locked, expired or have other names. */
+  /**
+   * Locks the first ready jobs of groups, and possibly later ones, in any order. Skips jobs that are locked, expired or
+   * have other names.
+   */
   lockLaneJobs: StatementSignature<[lanes: readonly LaneJobsRequest[], names: readonly string[] | null], LaneJobRow>;
   saveLimits: StatementSignature<[changes: LimitChanges], object>;
   /** The queues that have wake-ups. */

@@ -2,6 +2,7 @@ import { hash } from 'node:crypto';
 import type { LimitScope } from '@holdfast/contract';
 import { limitKey } from '@holdfast/contract/rules';
 import { LockQueue } from '../connection/lock-queue.js';
+import { runDeferred } from '../connection/pipeline.js';
 import type { Queries, SqlDatabase } from '../statements.js';
 
 /**
@@ -19,7 +20,7 @@ export function lockOf(scope: LimitScope): string {
 
 /** Call at most once per transaction, and wait for no row lock afterwards that an application may hold. */
 export async function lockScopes(queries: Queries, scopes: readonly LimitScope[]): Promise<void> {
-  await queries.run('lockNames', ['scope', [...new Set(scopes.map(lockOf))]]);
+  await runDeferred(queries, 'lockNames', ['scope', [...new Set(scopes.map(lockOf))]]);
 }
 
 /** Runs transactions that begin by locking scopes. */
@@ -29,6 +30,11 @@ export class ScopeTransactions {
 
   constructor(database: SqlDatabase) {
     this.#database = database;
+  }
+
+  /** Runs a call that takes these locks itself. */
+  inTurn<Result>(locks: readonly string[], call: () => Promise<Result>): Promise<Result> {
+    return this.#queue.run(locks, call);
   }
 
   run<Result>(scopes: readonly LimitScope[], work: (queries: Queries) => Promise<Result>): Promise<Result> {

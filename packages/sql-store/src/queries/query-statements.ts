@@ -60,6 +60,9 @@ export interface JobScope {
   readonly flow?: string;
 }
 
+/** If at most this many jobs have a name, a page looks up all of them instead of scanning for them. */
+export const RARE_NAME_JOBS_MAX = 5000;
+
 /** A row of the `page` statement. */
 export interface SearchRow extends StoredJobRow {
   readonly payload_text?: string | null;

@@ -72,3 +72,15 @@ export interface NewRequestRow {
   /** The results of the call, as JSON. */
   readonly answer: string;
 }
+
+/** Enqueue calls in which no request id or dedupe key occurs twice. */
+export interface NewGroup {
+  readonly jobs: readonly NewJobRow[];
+  /** The lock names of the dedupe keys. */
+  readonly keyNames: readonly string[];
+  /** `first` is the index of the request's first job. */
+  readonly requests: readonly (Omit<NewRequestRow, 'answer'> & { readonly first: number })[];
+  readonly requestKeptMs: number;
+  /** A job's id is this, followed by its number in base 36. */
+  readonly idPrefix: string;
+}

@@ -36,6 +36,11 @@ export class JobIds {
     this.#tag = storeTag(Buffer.from(storeId, 'hex'));
   }
 
+  /** What precedes the digits of every id. */
+  get prefix(): string {
+    return this.id(0).slice(0, -1);
+  }
+
   id(number: number): JobId {
     return formatId(this.#tag, number);
   }

@@ -81,6 +81,21 @@ export interface LanePageRequest extends Pick<LaneRow, 'queue_id' | 'priority' |
   readonly count: number;
 }
 
+/** Lets a page omit the lanes without a ready job of these names. That pays if few groups have such a job. */
+export interface LaneFilter {
+  readonly names: readonly string[];
+  readonly groupsMax: number;
+}
+
+export interface ConcurrencyLimits {
+  /** The names of the scope locks. */
+  readonly locks: readonly string[];
+  /** For each queue of the claim, or null if it has no limit. */
+  readonly concurrencies: readonly (number | null)[];
+  /** The revision of the settings from which these come. */
+  readonly revision: string | null;
+}
+
 export interface LaneJobsRequest {
   readonly queue_id: number;
   readonly group_key: string | null;

@@ -93,6 +93,11 @@ export class Database implements SqlDatabase {
     return new Database({ ...this.#options, schema, isMariaDb });
   }
 
+  /** Returns a database on the same pool whose statements use the indexes of job names. */
+  withNameIndexes(): Database {
+    return new Database({ ...this.#options, environment: { ...this.#options.environment, hasNameIndexes: true } });
+  }
+
   run<Name extends StatementName>(
     name: Name,
     values: Statements[Name]['values'],

@@ -5,6 +5,7 @@ import { ENTRIES } from './0003-entries.js';
 import { GROUPS } from './0004-groups.js';
 import { LIMITS } from './0005-limits.js';
 import { NOTICES } from './0006-notices.js';
+import { NAMES } from './0007-names.js';
 
 export interface Migration extends SchemaMigration {
   /**
@@ -22,6 +23,13 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 4, what: 'groups and suspended jobs', statements: GROUPS },
   { version: 5, what: 'limits', statements: LIMITS },
   { version: 6, what: 'end notices', statements: NOTICES },
+  {
+    version: 7,
+    what: 'indexes of job names',
+    statements: NAMES,
+    additive: true,
+    ifSkipped: 'Claims and lists by job name will be slow behind a backlog of other names.',
+  },
 ];
 
 /** The tables that the store creates, for detecting name conflicts. */

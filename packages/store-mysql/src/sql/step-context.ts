@@ -6,6 +6,8 @@ export interface Environment {
   /** An SQL expression for the current time in epoch milliseconds. */
   readonly now: SqlText;
   readonly random: Random;
+  /** Whether the optional migration that indexes job names has run. */
+  readonly hasNameIndexes?: boolean;
 }
 
 /** The connection on which the steps of one store call run. */

@@ -1,15 +1,17 @@
 import { LIMITS_NAMESPACE } from '@holdfast/contract/rules';
 import { type ClaimRow, type DeferredRow, inClaimOrder, type QueueHeadRow } from '@holdfast/sql-store';
 import { type IncarnationRow, IS_NEW_INCARNATION, skipUsedValues } from '../sql/counters.js';
+import { givenRows, TEXT } from '../sql/given-rows.js';
 import { insertLast } from '../sql/inserts.js';
 import { deleteRows, inOrderOf, liveColumns, type WaitingRow } from '../sql/job-tables.js';
 import { LedgerEntry } from '../sql/ledger-entry.js';
-import { atMost, type SqlText, sql } from '../sql/sql-text.js';
+import { canReadByName, otherNamesBacklog, READY_BY_NAME } from '../sql/name-indexes.js';
+import { atMost, joined, type SqlText, sql } from '../sql/sql-text.js';
 import { beginChange, type Change, LAST_INSERTED, type StepContext } from '../sql/step-context.js';
 import type { Step } from './step.js';
 
 type Values = Parameters<Step<'claim'>['run']>[1];
-type ClaimHeadRow = QueueHeadRow & { readonly is_limited: number };
+type ClaimHeadRow = QueueHeadRow & { readonly is_limited: number; readonly is_by_name: number | null };
 /** A locked job, with the time of the read and the transaction's `job_change` id. */
 type PickedRow = WaitingRow & { readonly at_ms: number; readonly change_id: number };
 
@@ -40,13 +42,25 @@ function heads(db: StepContext, queueIds: Values[0], names: Values[1], columns =
   const first = (condition: SqlText) => sql`(
     select r.number from hf.ready r force index (primary) where r.queue_id = q.id and ${condition}
     order by r.queue_id, r.priority, r.rank_ms, r.number limit 1)`;
-  const wanted = first(isWanted(names, db.now));
+  const wanted = canReadByName(db, names) ? firstByName(db, names) : first(isWanted(names, db.now));
   // The blocked backlog of a limited queue is not searched for names.
   const head = names === null ? wanted : sql`if(${isLimited(db)}, ${first(sql`true`)}, ${wanted})`;
   return sql`
     select h.queue_id, h.priority, h.rank_ms, h.number ${columns}
     from hf.queue q straight_join hf.ready h force index (ready_number) on h.number = ${head}
     where q.id in (${queueIds}) and (q.paused_since_ms is null or q.paused_until_ms <= ${db.now})`;
+}
+
+/** The first job of queue `q` if it is wanted, or else the earliest of the first jobs of each name. Assumes no groups. */
+function firstByName(db: StepContext, names: readonly string[]): SqlText {
+  const rows = names.map((name) => ({ name }));
+  return sql`coalesce((
+    select if(${isWanted(names, db.now)}, r.number, null) from hf.ready r force index (primary) where r.queue_id = q.id
+    order by r.queue_id, r.priority, r.rank_ms, r.number limit 1), (
+    select n.number from ${givenRows(rows, { name: TEXT })} straight_join hf.ready n force index (ready_number) on n.number = (
+      select r.number ${READY_BY_NAME} where r.queue_id = q.id and r.name = g.name and ${isWanted(null, db.now)}
+      order by r.queue_id, r.name, r.group_key, r.priority, r.rank_ms, r.number limit 1)
+    order by n.priority, n.rank_ms, n.number limit 1))`;
 }
 
 export const queueHeads: Step<'queueHeads'> = {
@@ -81,7 +95,9 @@ export const claim: Step<'claim'> = {
 
 async function prepareClaim(db: StepContext, values: Values) {
   const [queueIds, names] = values;
-  const queues = await db.rows<ClaimHeadRow>(heads(db, queueIds, names, sql`, ${isLimited(db)} as is_limited`));
+  const isByName = canReadByName(db, names) ? otherNamesBacklog(queueIds, names, 1) : sql`null`;
+  const columns = sql`, ${isLimited(db)} as is_limited, (${isByName}) as is_by_name`;
+  const queues = await db.rows<ClaimHeadRow>(heads(db, queueIds, names, columns));
   if (queues.length === 0 || queues.some(({ is_limited }) => is_limited)) return deferred(queues);
   return (transaction: StepContext) => claimFrom(transaction, queues, values);
 }
@@ -89,7 +105,7 @@ async function prepareClaim(db: StepContext, values: Values) {
 /** The heads only decide in which order the queues are visited, so it does not matter if they were claimed since. */
 async function claimFrom(
   db: StepContext,
-  queues: readonly QueueHeadRow[],
+  queues: readonly ClaimHeadRow[],
   values: Values,
 ): Promise<(ClaimRow | DeferredRow)[]> {
   const [, , , leaseMs, worker] = values;
@@ -131,14 +147,21 @@ export const leaseJobs: Step<'leaseJobs'> = {
  * Locks the next jobs, skipping those that a concurrent claim has locked. The queues are visited in the order of their
  * heads, until the remaining ones cannot have an earlier job.
  */
-async function pick(db: StepContext, queues: readonly QueueHeadRow[], [, names, limit]: Values): Promise<PickedRow[]> {
+async function pick(db: StepContext, queues: readonly ClaimHeadRow[], [, names, limit]: Values): Promise<PickedRow[]> {
   const columns = sql`r.*, ${db.now} as at_ms, ${LAST_INSERTED} as change_id`;
   let picked: PickedRow[] = [];
   for (const head of queues.toSorted(inClaimOrder)) {
     const most = limit - picked.filter((job) => inClaimOrder(job, head) < 0).length;
     if (most === 0) break;
-    const next = nextJobs(db, columns, head.queue_id, names, most);
-    const rows = await db.rows<PickedRow>(sql`${next} for update skip locked`);
+    const ofName = (name: string) => sql`(
+      select ${columns} ${READY_BY_NAME}
+      where r.queue_id = ${head.queue_id} and r.group_key <=> null and ${isWanted([name], db.now)}
+      order by r.priority, r.rank_ms, r.number ${atMost(most)} for update skip locked)`;
+    const rows = await db.rows<PickedRow>(
+      head.is_by_name
+        ? joined([...new Set(names)].map(ofName), ' union all ')
+        : sql`${nextJobs(db, columns, head.queue_id, names, most)} for update skip locked`,
+    );
     picked = [...picked, ...rows].sort(inClaimOrder).slice(0, limit);
   }
   return picked;

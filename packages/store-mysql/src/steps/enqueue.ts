@@ -1,7 +1,7 @@
 import { StoreFailedError } from '@holdfast/contract';
 import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
 import { type EnqueuedRow, isSuspended, type NewJobRow, type Statements, startColumns } from '@holdfast/sql-store';
-import { LOST_QUEUE } from '@holdfast/sql-store/internal';
+import { LOST_QUEUE, together } from '@holdfast/sql-store/internal';
 import { type IncarnationRow, IS_NEW_INCARNATION, skipUsedValues } from '../sql/counters.js';
 import { writeEvents } from '../sql/event-writer.js';
 import { insertNumbered, insertRows, updating } from '../sql/inserts.js';
@@ -42,12 +42,17 @@ export const enqueueKeyed: Step<'enqueueKeyed'> = {
 
 async function enqueueJobs(db: StepContext, jobs: readonly NewJobRow[]): Promise<EnqueuedRow[]> {
   const change = await changeForNewJobs(db, jobs);
-  const numbers = await insertNumbered(
-    db,
-    'hf.job',
-    jobs.map((job) => ({ ...jobColumns(job), enqueued_at_ms: change.atMs, cloned_from: null })),
-    sql`(select enqueued_at_ms from hf.job where number = ${LAST_INSERTED}) = ${change.atMs}`,
+  const insertJobs = () =>
+    insertNumbered(
+      db,
+      'hf.job',
+      jobs.map((job) => ({ ...jobColumns(job), enqueued_at_ms: change.atMs, cloned_from: null })),
+      sql`(select enqueued_at_ms from hf.job where number = ${LAST_INSERTED}) = ${change.atMs}`,
+    );
+  const keys = jobs.flatMap(({ queue_id, dedupe_key, key_until }) =>
+    dedupe_key === null || key_until ? [] : { queue_id, dedupe_key },
   );
+  const [numbers] = await together(db, insertJobs, () => endWindows(db, keys));
   const rows = jobs.map((job, index) => numbered(job, numbers[index] ?? 0, change));
   await insertWaiting(db, rows, isReady);
   await holdKeys(db, rows, change);
@@ -135,7 +140,6 @@ async function holdKeys(db: StepContext, rows: readonly NumberedRow[], { atMs }:
       : [{ number, queue_id, dedupe_key, until_ms: key_for_ms === null ? 0 : atMs + key_for_ms }],
   );
   await insertRows(db, 'hf.key_holder', holders);
-  await endWindows(db, holders);
   const followers = new Set(rows.filter(isSuspended).map(({ number }) => number));
   await insertKeyChecks(
     db,

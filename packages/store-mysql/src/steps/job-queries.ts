@@ -10,7 +10,8 @@ import type {
   StoredLeaseRow,
 } from '@holdfast/sql-store';
 import { unchangedSince } from '../sql/change-snapshot.js';
-import { joined, SqlText, sql } from '../sql/sql-text.js';
+import { isRareName } from '../sql/name-indexes.js';
+import { atMost, joined, SqlText, sql } from '../sql/sql-text.js';
 import type { Environment, StepContext } from '../sql/step-context.js';
 import { FOLLOWS } from './keys-and-requests.js';
 import { NOTE_COLUMNS } from './notes.js';
@@ -51,8 +52,17 @@ function joins({ state, queueId }: JobScope): SqlText {
       `hf.${table} ${alias} join hf.job j on j.number = ${alias}.number join hf.queue q on q.id = j.queue_id`,
     );
   }
-  const order = new SqlText(queueId === undefined ? 'primary' : 'job_of_queue');
-  return sql`hf.job j force index (${order}) join hf.queue q force index (primary) on q.id = j.queue_id
+  return allJoins(queueId === undefined ? sql`primary` : sql`job_of_queue`);
+}
+
+/** The `from` and `where` clauses for the jobs in scope. Those of a rare name are found through its index. */
+async function matching(db: StepContext, scope: JobScope, usualTables: SqlText): Promise<SqlText> {
+  if (!(await isRareName(db, scope.name))) return sql`from ${usualTables} where ${wanted(scope)}`;
+  return sql`from ${allJoins(sql`job_name`)} where j.name = ${scope.name!} and ${wanted(scope)}`;
+}
+
+function allJoins(index: SqlText): SqlText {
+  return sql`hf.job j force index (${index}) join hf.queue q force index (primary) on q.id = j.queue_id
     left join hf.ready r force index (ready_number) on r.number = j.number
     left join hf.scheduled s force index (primary) on s.number = j.number
     left join hf.lease l force index (lease_number) on l.number = j.number
@@ -139,26 +149,26 @@ export const deadJobs: Step<'deadJobs'> = {
 /** `straight_join` reads the state's own table first, so a page is fast even if few jobs are in that state. */
 export const page: Step<'page'> = {
   scope: 'autocommit',
-  run(db, [scope, below, limit, withPayload, withBytes, withRelations]) {
+  async run(db, [scope, below, limit, withPayload, withBytes, withRelations]) {
     const number = new SqlText(`${scope.state === undefined ? 'j' : STATE_TABLES[scope.state].alias}.number`);
     const from = below === null ? sql`` : sql`and ${number} < ${below}`;
     const payload = withPayload ? sql`, j.payload_text` : sql``;
     const bytes = withBytes ? sql`, j.payload_bytes` : sql``;
     const relations = withRelations ? sql`, j.headers, j.dedupe_key, ${lastWorker(scope.state)} as last_worker` : sql``;
     return db.rows<SearchRow>(sql`
-      select straight_join ${rowColumns(db, scope.state)}${payload}${bytes}${relations} from ${joins(scope)}
-      where ${wanted(scope)} ${from} order by ${number} desc limit ${new SqlText(String(limit))}`);
+      select straight_join ${rowColumns(db, scope.state)}${payload}${bytes}${relations}
+      ${await matching(db, scope, joins(scope))} ${from} order by ${number} desc limit ${new SqlText(String(limit))}`);
   },
 };
 
 export const count: Step<'count'> = {
   scope: 'autocommit',
-  run(db, [scope, limit]) {
+  async run(db, [scope, limit]) {
     const from =
       scope.state === undefined ? 'job j' : `${STATE_TABLES[scope.state].table} ${STATE_TABLES[scope.state].alias}`;
     return db.rows<{ count: number }>(sql`
       select count(*) as count from (
-        select 1 from ${new SqlText(`hf.${from}`)} where ${wanted(scope)} limit ${new SqlText(String(limit))}) x`);
+        select straight_join 1 ${await matching(db, scope, new SqlText(`hf.${from}`))} ${atMost(limit)}) x`);
   },
 };
 

@@ -2,11 +2,12 @@ import { hash } from 'node:crypto';
 import type { JobState } from '@holdfast/contract';
 import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
 import type { KeyHolderRow, KeyRow, NameKind, Statements } from '@holdfast/sql-store';
+import { together } from '@holdfast/sql-store/internal';
 import { forgetWhere } from '../sql/batch-deletes.js';
-import { insertRows, updating } from '../sql/inserts.js';
+import { updating } from '../sql/inserts.js';
 import { anyOf, slices } from '../sql/job-tables.js';
-import { SqlText, sql } from '../sql/sql-text.js';
-import type { StepContext } from '../sql/step-context.js';
+import { joined, SqlText, sql } from '../sql/sql-text.js';
+import { execute, type StepContext, unlessRolledBack } from '../sql/step-context.js';
 import type { Step } from './step.js';
 
 /**
@@ -24,7 +25,7 @@ const KEY = new SqlText('`key`');
 export const lockNames: Step<'lockNames'> = {
   scope: 'transaction',
   async run(db, [kind, names]) {
-    await lockSlots(db, slotsOf(kind, names), sql`for update`);
+    await together(db, ...lockingReads(slotsOf(kind, names), sql`for update`).map((read) => () => execute(db, read)));
     return [];
   },
 };
@@ -33,7 +34,8 @@ export const tryLockNames: Step<'tryLockNames'> = {
   scope: 'transaction',
   async run(db, [kind, names]) {
     const slots = slotsOf(kind, names);
-    const locked = await lockSlots(db, slots, sql`for update skip locked`);
+    const reads = lockingReads(slots, sql`for update skip locked`).map((read) => () => db.rows<{ slot: number }>(read));
+    const locked = new Set((await together(db, ...reads)).flat().map(({ slot }) => slot));
     return slots.flatMap((slot, index) => (locked.has(slot) ? [] : [{ index }]));
   },
 };
@@ -43,16 +45,11 @@ function slotsOf(kind: NameKind, names: readonly string[]): number[] {
   return names.map((name) => Number.parseInt(hash('sha256', `${kind} ${name}`).slice(0, 4), 16) % SLOTS);
 }
 
-/** @returns the slots that were locked */
-async function lockSlots(db: StepContext, slots: readonly number[], lock: SqlText): Promise<ReadonlySet<number>> {
-  const locked = new Set<number>();
-  for (const slice of slices([...new Set(slots)].sort((one, other) => one - other))) {
-    const rows = await db.rows<{ slot: number }>(
-      sql`select slot from hf.name_lock force index (primary) where slot in (${slice}) order by slot ${lock}`,
-    );
-    for (const { slot } of rows) locked.add(slot);
-  }
-  return locked;
+/** They must be started together, so that no statement of a concurrent step comes between them. */
+function lockingReads(slots: readonly number[], lock: SqlText): SqlText[] {
+  return [...slices([...new Set(slots)].sort((one, other) => one - other))].map(
+    (slice) => sql`select slot from hf.name_lock force index (primary) where slot in (${slice}) order by slot ${lock}`,
+  );
 }
 
 /**
@@ -207,9 +204,15 @@ export const findRequests: Step<'findRequests'> = {
 export const keepRequests: Step<'keepRequests'> = {
   scope: 'transaction',
   async run(db, [requests]) {
-    const [now] = await db.rows<{ at_ms: number }>(sql`select ${db.now} as at_ms`);
-    const rows = requests.map((request) => ({ ...request, at_ms: now?.at_ms ?? 0 }));
-    await insertRows(db, 'hf.request', rows, updating(['fingerprint', 'at_ms', 'jobs', 'answer']));
+    const rows = requests.map(
+      ({ id, fingerprint, jobs, answer }) =>
+        sql`(${unlessRolledBack(db, id)}, ${fingerprint}, ${db.now}, ${jobs}, ${answer})`,
+    );
+    const overwrite = new SqlText(updating(['fingerprint', 'at_ms', 'jobs', 'answer']));
+    await execute(
+      db,
+      sql`insert into hf.request (id, fingerprint, at_ms, jobs, answer) values ${joined(rows, ', ')}${overwrite}`,
+    );
     return [];
   },
 };

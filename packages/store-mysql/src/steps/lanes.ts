@@ -8,7 +8,9 @@ import {
   type TurnsRow,
   type WokenRow,
 } from '@holdfast/sql-store';
+import { together } from '@holdfast/sql-store/internal';
 import { slices } from '../sql/job-tables.js';
+import { canReadByName, groupsWithNames, otherNamesBacklog, READY_BY_NAME } from '../sql/name-indexes.js';
 import { atMost, joined, type SqlText, sql } from '../sql/sql-text.js';
 import type { StepContext } from '../sql/step-context.js';
 import { isWanted } from './claim.js';
@@ -38,9 +40,8 @@ const FIRST_UNGROUPED = sql`(
   select if(r.group_key is null, concat(r.priority, ' ', r.number), null) ${READY} where r.queue_id = q.id ${FIRST_IN_LANE})`;
 
 async function unionOf<Row>(db: StepContext, branches: readonly SqlText[], most = BRANCHES_MAX): Promise<Row[]> {
-  const rows: Row[] = [];
-  for (const slice of slices(branches, most)) rows.push(...(await db.rows<Row>(joined(slice, ' union all '))));
-  return rows;
+  const reads = [...slices(branches, most)].map((slice) => () => db.rows<Row>(joined(slice, ' union all ')));
+  return (await together(db, ...reads)).flat();
 }
 
 interface QueueRow extends Omit<TurnsRow, 'queue_id'> {
@@ -64,22 +65,17 @@ export const laneState: Step<'laneState'> = {
     if (queues[0] === undefined) return [];
     const { at_ms, revision } = queues[0];
     const idsOf = (matches: (queue: QueueRow) => unknown) => queues.filter(matches).map(({ id }) => id);
-    const wakeups = await readWakeups(
+    const [withWakeups, withLanes] = [idsOf(({ has_wakeups }) => has_wakeups), idsOf(({ has_lanes }) => has_lanes)];
+    const [wakeups, firsts] = await together(
       db,
-      idsOf(({ has_wakeups }) => has_wakeups),
-      wakeupsMax,
+      () => readWakeups(db, withWakeups, wakeupsMax),
+      () => readFirstLanes(db, withLanes, at_ms, openMax),
     );
     const linkedNames = new Set(linked);
     const peers = await readPeers(
       db,
       wakeups,
       idsOf(({ name }) => linkedNames.has(name)),
-    );
-    const firsts = await readFirstLanes(
-      db,
-      idsOf(({ has_lanes }) => has_lanes),
-      at_ms,
-      openMax,
     );
     const dueIds = firsts
       .filter(({ due_at_ms }) => due_at_ms !== LANE_OPEN && due_at_ms <= at_ms)
@@ -172,9 +168,9 @@ function readFirstLanes(db: StepContext, queueIds: readonly number[], atMs: numb
   return readLanes(db, branches);
 }
 
-function lanesOf(queueId: number, condition: SqlText, limit: number): SqlText {
+function lanesOf(queueId: number, condition: SqlText, limit: number, index = sql`lane_order`): SqlText {
   return sql`(
-    select * from hf.lane force index (lane_order) where queue_id = ${queueId} and ${condition}
+    select * from hf.lane force index (${index}) where queue_id = ${queueId} and ${condition}
     order by queue_id, due_at_ms, priority, turn ${atMost(limit)})`;
 }
 
@@ -185,10 +181,15 @@ async function readLanes(db: StepContext, branches: readonly SqlText[]): Promise
 
 export const openLanes: Step<'openLanes'> = {
   scope: 'autocommit',
-  run(db, [pages]) {
+  async run(db, [pages, filter]) {
+    const queueIds = pages.map(({ queue_id }) => queue_id);
+    const groups = filter && (await groupsWithNames(db, queueIds, filter.names, filter.groupsMax));
     const branches = pages.map(({ queue_id, priority, turn, count }) => {
       const follows = sql`(priority > ${priority} or (priority = ${priority} and turn > ${turn}))`;
-      return lanesOf(queue_id, sql`due_at_ms = ${LANE_OPEN} and ${follows}`, count);
+      const isNext = sql`due_at_ms = ${LANE_OPEN} and ${follows}`;
+      if (groups === undefined) return lanesOf(queue_id, isNext, count);
+      // No key is empty, and `in` needs at least one.
+      return lanesOf(queue_id, sql`group_key in (${['', ...groups]}) and ${isNext}`, count, sql`primary`);
     });
     return readLanes(db, branches);
   },
@@ -202,22 +203,33 @@ export const resetLanes: Step<'resetLanes'> = {
 
 export const lockLaneJobs: Step<'lockLaneJobs'> = {
   scope: 'transaction',
-  run(db, [lanes, names]) {
-    const branch = ({ queue_id, group_key, number, count }: LaneJobsRequest) => {
+  async run(db, [lanes, names]) {
+    const isByName = await readsLanesByName(db, lanes, names);
+    const branch = ({ queue_id, group_key, number, count }: LaneJobsRequest, wanted = names) => {
       const from =
         number === null
-          ? sql`${READY} where`
+          ? sql`${isByName ? READY_BY_NAME : READY} where`
           : sql`from hf.ready r force index (ready_number) where r.number = ${number} and`;
       // With constants, only this shorter order avoids a sort, which would lock the whole group.
       return sql`(
         select r.queue_id, r.group_key, r.priority, r.rank_ms, r.number, r.cost
-        ${from} r.queue_id = ${queue_id} and r.group_key <=> ${group_key} and ${isWanted(names, db.now)}
+        ${from} r.queue_id = ${queue_id} and r.group_key <=> ${group_key} and ${isWanted(wanted, db.now)}
         order by r.priority, r.rank_ms, r.number ${atMost(count)} for update skip locked)`;
     };
     const most = Math.min(BRANCHES_MAX, Math.ceil(NAMES_MAX / (names?.length || 1)));
-    return unionOf<LaneJobRow>(db, lanes.map(branch), most);
+    const branches = lanes.flatMap((lane) =>
+      isByName && lane.number === null ? [...new Set(names)].map((name) => branch(lane, [name])) : branch(lane),
+    );
+    return unionOf<LaneJobRow>(db, branches, most);
   },
 };
+
+async function readsLanesByName(db: StepContext, lanes: readonly LaneJobsRequest[], names: readonly string[] | null) {
+  if (!canReadByName(db, names)) return false;
+  if (names.length === 1) return true;
+  const queueIds = [...new Set(lanes.map(({ queue_id }) => queue_id))];
+  return (await db.rows(otherNamesBacklog(queueIds, names, lanes.length))).length > 0;
+}
 
 export const wokenQueues: Step<'wokenQueues'> = {
   scope: 'autocommit',

@@ -9,6 +9,7 @@ import type {
   NamedGroup,
   ScopeRow,
 } from '@holdfast/sql-store';
+import { together } from '@holdfast/sql-store/internal';
 import { deleteKeys, forgetWhere } from '../sql/batch-deletes.js';
 import { givenRows, TEXT } from '../sql/given-rows.js';
 import { insertRows, updating } from '../sql/inserts.js';
@@ -35,9 +36,13 @@ function namedGroups(rows: readonly LeasesRequest[], columns = {}): SqlText {
 export const limitFacts: Step<'limitFacts'> = {
   scope: 'autocommit',
   async run(db, [{ leases, groups, scopeKeys, entryKeys }]) {
-    const counts = await countLeases(db, leases);
-    const facts = await readGroups(db, groups);
-    return [{ leases: counts, groups: facts, ...(await readKeys(db, scopeKeys, entryKeys)) }];
+    const [counts, facts, keys] = await together(
+      db,
+      () => countLeases(db, leases),
+      () => readGroups(db, groups),
+      () => readKeys(db, scopeKeys, entryKeys),
+    );
+    return [{ leases: counts, groups: facts, ...keys }];
   },
 };
 

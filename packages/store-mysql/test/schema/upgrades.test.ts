@@ -77,3 +77,21 @@ upgradeTest('every table has the primary key that clusters and sql_require_prima
     group by table_name having sum(column_key = 'PRI') = 0`;
   expect(await harness.query(withoutKey, [harness.schema])).toEqual([]);
 });
+
+upgradeTest('claims and lists by name without the optional indexes of names', async (harness) => {
+  const { schema } = harness;
+  await migrateMysqlStore({ connectionString: harness.url, schema });
+  await harness.query(`drop index ready_name on ${schema}.ready`);
+  await harness.query(`drop index job_name on ${schema}.job`);
+  await harness.query(`delete from ${schema}.migration where version = -7`);
+  const logger = { log: vi.fn(), warn: vi.fn() };
+  const store = await harness.open({ migrate: false, logger });
+  expect(logger.warn.mock.calls.join()).toContain('lacks migrations (7), but can be used');
+  for (const fields of [{}, { group: 'A' }]) {
+    await store.enqueue([{ queue: 'mail', name: 'send', payload: '{}', ...fields }]);
+    expect(
+      await store.claim({ queues: ['mail'], names: ['send'], limit: 1, leaseMs: 60_000, worker: 'one' }),
+    ).toHaveLength(1);
+  }
+  expect((await store.browse({ name: 'send' }, { limit: 5 })).rows).toHaveLength(2);
+});

@@ -17,10 +17,13 @@ const INT8 = 20;
 const TEXT = 25;
 const JSON_OF = 114;
 
+/** Visiting every value makes parsing several times slower. */
+const unescapePart = (_: string, part: unknown) => (typeof part === 'string' ? unescapeText(part) : part);
+
 const parsers = new Map<number, Parser>([
   [INT8, Number],
   [TEXT, unescapeText],
-  [JSON_OF, (value) => JSON.parse(value, (_, part: unknown) => (typeof part === 'string' ? unescapeText(part) : part))],
+  [JSON_OF, (value) => JSON.parse(value, value.includes('\\u0001') ? unescapePart : undefined)],
 ]);
 
 /** Type parsers that return int8 as numbers and unescape strings. */

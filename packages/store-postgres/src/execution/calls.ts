@@ -1,4 +1,5 @@
 import type { NameKind, StatementName, Statements } from '@holdfast/sql-store';
+import type { NewGroup } from '@holdfast/sql-store/internal';
 import { ENQUEUE_COLUMNS } from '../sql/enqueue.js';
 import { ENTRY_COLUMNS } from '../sql/entries.js';
 import { countByQueueText, countText, numbersText, pageText } from '../sql/job-queries.js';
@@ -102,8 +103,10 @@ type DynamicName = keyof typeof DYNAMIC;
 export class Calls {
   readonly statements: StoreStatements;
   readonly schema: string;
+  readonly hasNameIndexes: boolean;
 
-  constructor(schema: string, hasIdProtection = true) {
+  constructor(schema: string, hasIdProtection = true, hasNameIndexes = true) {
+    this.hasNameIndexes = hasNameIndexes;
     this.schema = schema;
     this.statements = storeStatements(schema, hasIdProtection);
   }
@@ -133,8 +136,37 @@ export class Calls {
     const statement = this.statements[name as Exclude<StatementName, DynamicName | 'storage'>];
     const call = { statement, values: parameters === undefined ? values : parameters(values, this.schema) };
     if (name === 'entriesByKey' || name === 'dueEntries') return { ...call, read: entryPageOf };
+    if (name === 'queueHeads' || name === 'lockLaneJobs')
+      return { ...call, statement: this.forNames(name, (values as Values<'queueHeads'>)[1]) };
+    if (name === 'openLanes') return this.#openLanes(call, values as Values<'openLanes'>);
     if (isBeyond(name)) return { ...call, read: (rows) => beyondOf(rows as { readonly numbers: string }[]) };
     return name === 'ack' ? this.#ack(call, values as Values<'ack'>) : call;
+  }
+
+  /** Chooses the variant of a statement that uses the index of names, if there are any names. */
+  forNames(name: 'claim' | 'claimWithin' | 'queueHeads' | 'lockLaneJobs', names: readonly string[] | null): Statement {
+    return this.statements[names !== null && this.hasNameIndexes ? (`${name}ByName` as const) : name];
+  }
+
+  enqueueIfNew({ jobs, keyNames, requests, requestKeptMs, idPrefix }: NewGroup): [lock: Call, write: Call] {
+    const ids = requests.map(({ id }) => id);
+    const locks = [...lockValues(['request', ids], this.schema), ...lockValues(['key', keyNames], this.schema)];
+    const values = [
+      ...jobColumns(jobs),
+      ...columns(requests, ['id', 'fingerprint', 'first', 'jobs']),
+      ...columns(jobs, ['queue_id', 'dedupe_key']),
+      requestKeptMs,
+      idPrefix,
+    ];
+    return [
+      { statement: this.statements.tryLockAll, values: locks },
+      { statement: this.statements.enqueueIfNew, values },
+    ];
+  }
+
+  #openLanes(call: Call, [, filter]: Values<'openLanes'>): Call {
+    if (filter === undefined || !this.hasNameIndexes) return call;
+    return { statement: this.statements.openLanesByName, values: [...call.values, filter.names, filter.groupsMax] };
   }
 
   #queues([names]: Values<'queues'>): Call {

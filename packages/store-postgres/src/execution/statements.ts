@@ -1,10 +1,21 @@
 import * as actions from '../sql/actions.js';
 import * as awaited from '../sql/awaited-jobs.js';
 import { CATCH_UP } from '../sql/catch-up.js';
-import { CLAIM, DEAD_READY_TUPLES, LEASE_JOBS, NEXT_NAMES, QUEUE_HEADS } from '../sql/claim.js';
+import {
+  CLAIM,
+  CLAIM_BY_NAME,
+  CLAIM_WITHIN,
+  CLAIM_WITHIN_BY_NAME,
+  DEAD_READY_TUPLES,
+  LEASE_JOBS,
+  NEXT_NAMES,
+  QUEUE_HEADS,
+  QUEUE_HEADS_BY_NAME,
+} from '../sql/claim.js';
 import * as deaths from '../sql/dead-groups.js';
 import { DECIDE } from '../sql/decisions.js';
 import { CLONE, ENQUEUE, ENQUEUE_KEYED, ENQUEUE_UNIFORM, REPLACE } from '../sql/enqueue.js';
+import { ENQUEUE_IF_NEW, TRY_LOCK_ALL } from '../sql/enqueue-if-new.js';
 import * as entries from '../sql/entries.js';
 import { EVENTS, LAST_EVENT, LISTEN_ON } from '../sql/events.js';
 import { ADD_KEY_CHECKS, RESUME_JOBS, TAKE_KEY_CHECKS } from '../sql/followers.js';
@@ -14,6 +25,7 @@ import { DEAD_JOBS, DETAIL, LEASE_EXPIRIES, LEASES } from '../sql/job-queries.js
 import * as keys from '../sql/keys-and-requests.js';
 import * as lanes from '../sql/lanes.js';
 import * as limits from '../sql/limits.js';
+import { IS_COMMON_NAME } from '../sql/name-indexes.js';
 import { HOLD_LEASES, KEEP_NOTES, LEASES_TO_AWAIT, NOTED_LEASES } from '../sql/notes.js';
 import * as plans from '../sql/plans.js';
 import * as queues from '../sql/queues.js';
@@ -51,7 +63,14 @@ const TEXTS = {
   resumeJobs: RESUME_JOBS,
   findRequests: keys.FIND_REQUESTS,
   keepRequests: keys.KEEP_REQUESTS,
+  tryLockAll: TRY_LOCK_ALL,
+  enqueueIfNew: ENQUEUE_IF_NEW,
   claim: CLAIM,
+  claimByName: CLAIM_BY_NAME,
+  claimWithin: CLAIM_WITHIN,
+  claimWithinByName: CLAIM_WITHIN_BY_NAME,
+  queueHeadsByName: QUEUE_HEADS_BY_NAME,
+  isCommonName: IS_COMMON_NAME,
   queueHeads: QUEUE_HEADS,
   nextNames: NEXT_NAMES,
   goneReady: DEAD_READY_TUPLES,
@@ -144,6 +163,8 @@ const TEXTS = {
   openLanes: lanes.OPEN_LANES,
   resetLanes: lanes.RESET_LANES,
   lockLaneJobs: lanes.LOCK_LANE_JOBS,
+  openLanesByName: lanes.OPEN_LANES_BY_NAME,
+  lockLaneJobsByName: lanes.LOCK_LANE_JOBS_BY_NAME,
   wokenQueues: lanes.WOKEN_QUEUES,
   leaseJobs: LEASE_JOBS,
   limitRevision: limits.LIMIT_REVISION,

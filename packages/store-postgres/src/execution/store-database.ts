@@ -1,9 +1,21 @@
 import { realTime } from '@holdfast/contract/internal';
-import type { Queries, SqlDatabase, StatementName, Statements, TransactionOptions } from '@holdfast/sql-store';
+import type {
+  EnqueuedRow,
+  Queries,
+  SqlDatabase,
+  StatementName,
+  Statements,
+  TransactionOptions,
+} from '@holdfast/sql-store';
+import type { ConcurrencyLimits, NewGroup } from '@holdfast/sql-store/internal';
 import type { Queries as Connection, Database, TransactionQueries } from '../connection/database.js';
 import { Diagnostics } from '../connection/diagnostics.js';
+import type { JobScope } from '../sql/job-queries.js';
 import type { Call, Calls } from './calls.js';
 import { ClaimCursors, type ClaimPosition } from './claim-cursors.js';
+
+type ClaimValues = Statements['claim']['values'];
+type ClaimedRow = Statements['claim']['row'] & ClaimPosition;
 
 /** Implements the store's operations on PostgreSQL. */
 export class StoreDatabase implements SqlDatabase {
@@ -20,7 +32,8 @@ export class StoreDatabase implements SqlDatabase {
   }
 
   run<Name extends StatementName>(name: Name, values: Statements[Name]['values']): Promise<Statements[Name]['row'][]> {
-    if (name === 'claim') return this.#claim(values as Statements['claim']['values']);
+    if (name === 'claim') return this.#claim(values as ClaimValues);
+    if (name === 'page' || name === 'count') return this.#list(name, values as Statements['page' | 'count']['values']);
     if (name === 'storage') return this.#storage();
     return runCall(this.#database, this.#calls.onOwnPool(name, values));
   }
@@ -29,28 +42,57 @@ export class StoreDatabase implements SqlDatabase {
     return this.#database.transaction((queries) => work(this.#queriesIn(queries)), options);
   }
 
+  enqueueIfNew(group: NewGroup): Promise<EnqueuedRow[]> {
+    return this.#runLocked(...this.#calls.enqueueIfNew(group));
+  }
+
+  claimWithin({ locks, concurrencies, revision }: ConcurrencyLimits, values: ClaimValues): Promise<ClaimedRow[]> {
+    const lock = this.#calls.of('lockNames', ['scope', locks]);
+    const statement = this.#calls.forNames('claimWithin', values[1]);
+    return this.#fromCursor(values, (all) =>
+      this.#runLocked(lock, { statement, values: [...all, concurrencies, revision] }),
+    );
+  }
+
+  /** Sends a whole transaction as one message, so that its locks never wait for this process. */
+  #runLocked<Row>(lock: Call, call: Call): Promise<Row[]> {
+    return this.#database.transaction((transaction) => {
+      transaction.defer(lock.statement, lock.values);
+      return commitWith(transaction, call);
+    });
+  }
+
   #queriesIn(transaction: TransactionQueries): Queries {
-    const run: Queries['run'] = (name, values) => runCall(transaction, this.#calls.onOwnPool(name, values));
     return {
-      run,
+      run: (name, values) => runCall(transaction, this.#calls.onOwnPool(name, values)),
       defer: async (name, values) => {
         const call = this.#calls.onOwnPool(name, values);
         transaction.defer(call.statement, call.values);
       },
-      runAndCommit(name, values) {
-        const rows = run(name, values);
-        transaction.commit();
-        return rows;
-      },
+      runAndCommit: (name, values) => commitWith(transaction, this.#calls.onOwnPool(name, values)),
     };
   }
 
-  #claim(values: Statements['claim']['values']): Promise<(Statements['claim']['row'] & ClaimPosition)[]> {
+  #claim(values: ClaimValues): Promise<ClaimedRow[]> {
+    return this.#fromCursor(values, (all) => this.#database.run(this.#calls.forNames('claim', values[1]), all));
+  }
+
+  #fromCursor(values: ClaimValues, take: (values: readonly unknown[]) => Promise<ClaimedRow[]>) {
     const [queueIds, names, limit] = values;
-    const { claim } = this.#calls.statements;
     return this.#cursors.take(JSON.stringify([queueIds, names]), limit, ({ priority, rank_ms, number }) =>
-      this.#database.run(claim, [...values, priority, rank_ms, number]),
+      take([...values, priority, rank_ms, number]),
     );
+  }
+
+  async #list<Row>(name: 'page' | 'count', values: Statements[typeof name]['values']): Promise<Row[]> {
+    const [given, ...rest] = values;
+    const { hasNameIndexes, statements } = this.#calls;
+    const isRareName =
+      hasNameIndexes &&
+      given.name !== undefined &&
+      (await this.#database.run(statements.isCommonName, [given.name])).length === 0;
+    const scope: JobScope = { ...given, isRareName };
+    return runCall(this.#database, this.#calls.of(name, [scope, ...rest] as typeof values));
   }
 
   async #goneReady(): Promise<number> {
@@ -62,6 +104,12 @@ export class StoreDatabase implements SqlDatabase {
     const bytes = await this.#diagnostics.read<number>(storedBytes);
     return [{ bytes, log_place: await this.#diagnostics.read<string>(walPosition) }];
   }
+}
+
+function commitWith<Row>(transaction: TransactionQueries, call: Call): Promise<Row[]> {
+  const rows = runCall<Row>(transaction, call);
+  transaction.commit();
+  return rows;
 }
 
 /** Not `async`: if the values cannot be encoded, it must throw before a commit is sent. */

@@ -8,9 +8,12 @@ import { NOTICES } from './0006-notices.js';
 import { DUE_ENTRIES } from './0007-due-entries.js';
 import { REPLICA_IDENTITY } from './0008-replica-identity.js';
 import { ID_PROTECTION } from './0009-id-protection.js';
+import { NAME_INDEXES, NAMES } from './0010-names.js';
 
 export interface Migration extends SchemaMigration {
   readonly sql: string;
+  /** Set if `sql` only creates these indexes. In a large store they are built concurrently instead, and on request. */
+  readonly indexes?: Readonly<Record<string, string>>;
 }
 
 /** In order. Never edit a released migration; add a new one, and make it `additive` if possible. */
@@ -35,6 +38,14 @@ export const MIGRATIONS: readonly Migration[] = [
     sql: ID_PROTECTION,
     additive: true,
     ifSkipped: 'Job ids and tokens can be reused after a failover or a restore.',
+  },
+  {
+    version: 10,
+    what: 'indexes of job names',
+    sql: NAMES,
+    indexes: NAME_INDEXES,
+    additive: true,
+    ifSkipped: 'Claims and lists by job name will be slow behind a backlog of other names.',
   },
 ];
 

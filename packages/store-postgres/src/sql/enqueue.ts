@@ -131,7 +131,7 @@ const HELD = `
   ${END_WINDOWS}`;
 
 /** Job numbers and result rows follow the input order. */
-function enqueueText(keyed: boolean): string {
+export function enqueueText(keyed: boolean, moreWrites = ''): string {
   return `
 with ${MOMENT}, ${GIVEN},
 numbered as materialized (
@@ -141,7 +141,7 @@ stored as (
   insert into hf.job (number, ${JOB_COLUMNS}, enqueued_at_ms)
   select number, ${JOB_COLUMNS}, at_ms from numbered),
 ${TO_STATE_TABLES},
-${keyed ? `${HELD},` : ''}
+${keyed ? `${HELD},` : ''}${moreWrites}
 ${wakeGroups('numbered')},
 ${appendLedger('numbered', {
   total_enqueued: 'count(*)',

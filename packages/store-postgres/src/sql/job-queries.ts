@@ -1,7 +1,13 @@
 import type { JobState } from '@holdfast/contract';
-import type { JobScope } from '@holdfast/sql-store';
+import type { JobScope as SharedScope } from '@holdfast/sql-store';
 import { FOLLOWS } from './followers.js';
 import { ALL_JOBS, fromAnyState, MOMENT, unchangedSince } from './fragments.js';
+import { JOBS_OF_NAME } from './name-indexes.js';
+
+export interface JobScope extends SharedScope {
+  /** The jobs are found through the index of names. */
+  readonly isRareName?: boolean;
+}
 
 /** The table of each state, and its alias in the statements below. */
 const STATE_TABLES: Readonly<Record<JobState, { readonly table: string; readonly alias: string }>> = {
@@ -102,7 +108,7 @@ const FEW = 2000;
  */
 export function pageText(scope: JobScope, bounds: PageBounds): BoundSql {
   const { where, values } = wanted(scope);
-  const isDivided = scope.queueId !== undefined && stateOf(scope) !== undefined;
+  const isDivided = !scope.isRareName && scope.queueId !== undefined && stateOf(scope) !== undefined;
   const numbers = isDivided ? numbersInQueueState(scope, where, bounds) : numbersBelow(scope, where, bounds);
   const payload = `${bounds.withPayload ? ', j.payload_text' : ''}${bounds.withBytes ? ', j.payload_bytes' : ''}`;
   const relations = bounds.withRelations ? `, j.headers, j.dedupe_key, ${LAST_WORKER} as last_worker` : '';
@@ -170,6 +176,11 @@ type JobInState = JobScope & { readonly state: JobState };
 /** The narrowest `from` clause that contains the jobs in scope. */
 function source(scope: JobScope): { readonly alias: string; readonly from: string } {
   const state = stateOf(scope);
+  if (scope.isRareName) {
+    const { table, alias = 'p' } = state === undefined ? {} : STATE_TABLES[state];
+    const job = `select * from ${table ? `hf.${table}` : ALL_JOBS} o where number = n.number offset 0`;
+    return { alias, from: `from (select number ${JOBS_OF_NAME}) n cross join lateral (${job}) ${alias}` };
+  }
   if (state !== undefined) {
     const { table, alias } = STATE_TABLES[state];
     return { alias, from: `from hf.${table} ${alias}` };
@@ -191,6 +202,8 @@ function wanted(scope: JobScope) {
   const values: unknown[] = [];
   const add = (value: unknown) => `$${values.push(value)}`;
   const { alias: at } = source(scope);
+  // `JOBS_OF_NAME` expects the name first.
+  if (name !== undefined) conditions.push(`${at}.name = ${add(name)}`);
   // Inlined, because a generic plan could not use a partial index.
   if (at === 'e') conditions.push(`e.state = '${state}'`);
   if (errorFingerprint !== undefined)
@@ -200,7 +213,6 @@ function wanted(scope: JobScope) {
   if (queueId === undefined)
     conditions.push(`${at}.queue_id <> all(array(select id from hf.queue where name like 'holdfast.%'))`);
   else conditions.push(`${at}.queue_id = ${add(queueId)}::int4`);
-  if (name !== undefined) conditions.push(`${at}.name = ${add(name)}`);
   if (flow !== undefined && state !== undefined) conditions.push(`split_part(${at}.notice_tag, '.', 1) = ${add(flow)}`);
   // Inlined, so that the planner sees how narrow the range is.
   if (numbers !== undefined) conditions.push(`${at}.number between ${numbers.from} and ${numbers.below - 1}`);

@@ -70,14 +70,16 @@ select r.id, r.fingerprint, r.answer from unnest($1::text[]) as g(id)
 cross join lateral (select * from hf.request where id = g.id offset 0) r cross join moment m
 where r.at_ms > m.at_ms - $2::int8`;
 
+export const OVERWRITE_REQUEST = `on conflict (id) do update
+  set fingerprint = excluded.fingerprint, at_ms = excluded.at_ms, jobs = excluded.jobs, answer = excluded.answer`;
+
 export const KEEP_REQUESTS = `
 with ${MOMENT}
 insert into hf.request (id, fingerprint, at_ms, jobs, answer)
 select g.id, g.fingerprint, m.at_ms, g.jobs, g.answer
 from unnest($1::text[], $2::text[], $3::int4[], $4::text[]) as g(id, fingerprint, jobs, answer) cross join moment m
 where ${STILL_OPEN}
-on conflict (id) do update set fingerprint = excluded.fingerprint, at_ms = excluded.at_ms, jobs = excluded.jobs,
-  answer = excluded.answer returning jobs`;
+${OVERWRITE_REQUEST} returning jobs`;
 
 /**
  * A condition that all given jobs exist. It takes three array parameters, starting at `first`: queue ids, job numbers

@@ -1,6 +1,7 @@
 import { LANE_DUE, LANE_OPEN } from '@holdfast/sql-store';
 import { MOMENT } from './fragments.js';
 import { QUEUE_BY_LANE } from './index-keys.js';
+import { firstOfNames, groupsOfNames } from './name-indexes.js';
 
 const NOW = '(select at_ms from moment)';
 const JOB = 'queue_id, group_key, priority, rank_ms, number, cost';
@@ -18,12 +19,12 @@ export function readyInLane(queueId: string, group: string, condition = 'true'):
 }
 
 /** Selects the first ready jobs without a group. It visits their ranks in order, and reads each from `ready_order`. */
-function firstUngrouped(queueId: string, count: string, condition = 'true', lock = ''): string {
+function firstUngrouped(queueId: string, count: string, condition = 'true', lock = '', columns = JOB): string {
   return `select r.* from (
       select distinct on (1, 2) priority, rank_ms from hf.ready
       where ${QUEUE_BY_LANE} = ${queueId} and group_key is null order by 1, 2) k
     cross join lateral (
-      select ${JOB} from hf.ready
+      select ${columns} from hf.ready
       where queue_id = ${queueId} and priority = k.priority and rank_ms between k.rank_ms and k.rank_ms
         and (group_key is null and ${condition}) is true
       order by rank_ms, number limit ${count} ${lock}) r
@@ -84,13 +85,23 @@ select at_ms, (select revision from hf.limit_revision where one) as revision, ${
   )} as open
 from moment`;
 
+const NEXT_OPEN = `due_at_ms = ${LANE_OPEN} and (priority, turn) > (g.priority, g.turn) order by priority, turn limit g.count`;
+
 /** $1 queues, $2 and $3 the priority and turn to start after, $4 the number of lanes. */
 export const OPEN_LANES = `
 select l.* from unnest($1::int4[], $2::int8[], $3::int8[], $4::int4[]) as g(queue_id, priority, turn, count)
-cross join lateral (
-  select ${LANE} from hf.lane
-  where queue_id = g.queue_id and due_at_ms = ${LANE_OPEN} and (priority, turn) > (g.priority, g.turn)
-  order by priority, turn limit g.count) l
+cross join lateral (select ${LANE} from hf.lane where queue_id = g.queue_id and ${NEXT_OPEN}) l
+order by l.priority, l.turn`;
+
+/** Like `OPEN_LANES`. If fewer than $6 groups have a job with one of the names $5, it returns only their lanes. */
+export const OPEN_LANES_BY_NAME = `
+select l.* from unnest($1::int4[], $2::int8[], $3::int8[], $4::int4[]) as g(queue_id, priority, turn, count)
+cross join lateral (select array(${groupsOfNames('g.queue_id', '$5::text[]')} limit $6::int8) as keys offset 0) named
+cross join lateral ((
+  select l.* from (select distinct g.queue_id, unnest(named.keys) as group_key) k
+  cross join lateral (select ${LANE} from hf.lane where ${isLaneOf('k')} offset 0) l
+  where cardinality(named.keys) < $6 and ${NEXT_OPEN})
+  union all (select ${LANE} from hf.lane where cardinality(named.keys) = $6 and queue_id = g.queue_id and ${NEXT_OPEN})) l
 order by l.priority, l.turn`;
 
 export const RESET_LANES = `update hf.lane set due_at_ms = ${LANE_DUE} where queue_id = any($1::int4[])`;
@@ -98,16 +109,16 @@ export const RESET_LANES = `update hf.lane set due_at_ms = ${LANE_DUE} where que
 const IS_WANTED = `($5::text[] is null or name in (select unnest($5))) and (expires_at_ms is null or expires_at_ms > ${NOW})`;
 
 /** $1 queues, $2 groups, $3 job numbers or nulls, $4 the number of jobs, $5 names or null. */
-export const LOCK_LANE_JOBS = `
+function lockLaneJobs(ofGroup: string, withoutGroup: string): string {
+  return `
 with ${MOMENT},
 given as materialized (
   select * from unnest($1::int4[], $2::text[], $3::int8[], $4::int4[]) as g(queue_id, group_key, number, count)),
 firsts as materialized (
-  select r.* from given g cross join lateral (
-    select ${JOB} ${readyInLane('g.queue_id', 'g.group_key', IS_WANTED)} limit g.count for update skip locked) r
+  select r.* from given g cross join lateral (${ofGroup}) r
   where g.number is null and g.group_key is not null),
 ungrouped as materialized (
-  select r.* from given g cross join lateral (${firstUngrouped('g.queue_id', 'g.count', IS_WANTED, 'for update skip locked')}) r
+  select r.* from given g cross join lateral (${withoutGroup}) r
   where g.group_key is null),
 heads as materialized (
   select r.* from given g cross join lateral (
@@ -116,6 +127,33 @@ heads as materialized (
     for update skip locked) r
   where g.number is not null)
 select * from firsts union all select * from ungrouped union all select * from heads`;
+}
+
+const LOCK = 'for update skip locked';
+
+export const LOCK_LANE_JOBS = lockLaneJobs(
+  `select ${JOB} ${readyInLane('g.queue_id', 'g.group_key', IS_WANTED)} limit g.count ${LOCK}`,
+  firstUngrouped('g.queue_id', 'g.count', IS_WANTED, LOCK),
+);
+
+const FRONT = 'ctid, name, priority, rank_ms, number';
+
+function lockByName(group: string, firstJobs: (count: string) => string): string {
+  return firstOfNames({
+    firstJobs,
+    queueId: 'g.queue_id',
+    group,
+    names: '$5::text[]',
+    count: 'g.count',
+    columns: JOB,
+    lock: LOCK,
+  });
+}
+
+export const LOCK_LANE_JOBS_BY_NAME = lockLaneJobs(
+  lockByName('g.group_key', (count) => `select ${FRONT} ${readyInLane('g.queue_id', 'g.group_key')} limit ${count}`),
+  lockByName("''", (count) => firstUngrouped('g.queue_id', count, 'true', '', FRONT)),
+);
 
 export const WOKEN_QUEUES = `
 select (select name from hf.queue where id = w.queue_id) as name from (select distinct queue_id from hf.wakeup) w`;

@@ -108,3 +108,32 @@ databaseTest('draws ids and tokens without the migration that protects them, and
   await skipPostgresIds(connection);
   await runJobs('after');
 });
+
+databaseTest(
+  'a large store works without the indexes of names, and builds them on request without blocking',
+  async (harness) => {
+    const { schema } = harness;
+    const connection = { connectionString: harness.url, schema };
+    await createAtVersion(harness, 8);
+    await harness.query(`insert into ${schema}.job (number, queue_id, name, enqueued_at_ms, backoff_base_ms, backoff_max_ms,
+    payload_size, backoff_doubles, backoff_jitter) select generate_series(0, 50000), 0, 'old', 0, 0, 0, 0, false, ''`);
+    expect(await warningsOnOpen(harness)).toMatch(/lacks migrations \(10\).*migratePostgresStore/);
+    const store = await harness.open({ logger: { log: vi.fn(), warn: vi.fn() } });
+    const { transaction, commit } = await harness.begin();
+    await store.enqueue([JOB], { transaction });
+    const planned = await migratePostgresStore({ ...connection, dryRun: true });
+    const migrations = Promise.all([migratePostgresStore(connection), migratePostgresStore(connection)]);
+    const indexes = () =>
+      harness.query(`select indisvalid from pg_index where indexrelid::regclass::text ~ '^${schema}.*_name$'`);
+    await vi.waitFor(async () => expect(await indexes()).toEqual([{ indisvalid: false }]), 15_000);
+    const claim = { queues: ['mail'], names: ['send'], limit: 5, leaseMs: 60_000, worker: 'one' };
+    expect(await store.claim(claim)).toHaveLength(1);
+    await store.enqueue([{ ...JOB, group: 'A' }]);
+    expect(await store.claim(claim)).toHaveLength(1);
+    await commit();
+    expect(await migrations).toContain(planned);
+    expect(await indexes()).toEqual([{ indisvalid: true }, { indisvalid: true }]);
+    expect(await warningsOnOpen(harness)).not.toContain('migrations');
+  },
+  120_000,
+);

@@ -25,6 +25,7 @@ export { exercisePlans } from './plans.js';
 export { exercisePools } from './pools.js';
 export { NO_PRISMA, type PrismaApplication, prismaLibrary } from './prisma.js';
 export { exerciseReplacing } from './replace-races.js';
+export { countRoundTrips, exerciseOtherNames } from './round-trips.js';
 export { exerciseStoredSettings } from './stored-settings.js';
 export { exerciseTransactions, type InTransaction, type Library, type TransactionSuite } from './transactions.js';
 export { exerciseWaits } from './wait-for.js';

@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto';
 import { realTime } from '@holdfast/contract/internal';
 import { type CheckedClaim, namesKeyOf } from '@holdfast/contract/rules';
+import { runLast } from '../../connection/pipeline.js';
 import { inClaimOrder } from '../../leases/queue-heads.js';
 import type { LaneJobRow, NamedGroup } from '../../rows/limit-rows.js';
 import type { QueueHeadRow } from '../../rows/queue-rows.js';
@@ -63,16 +64,18 @@ export class ClaimRound {
       .map((queue) => new QueueOffers(queue, rules, this.#scopes, namesKey));
   }
 
-  async run(): Promise<RoundOutcome> {
+  /** Must be the last use of the transaction. */
+  async run(expectsJobs: boolean): Promise<RoundOutcome> {
     const { leaseMs, worker } = this.#claim;
     const readAtMs = realTime.monotonicMs();
-    await this.#reader.begin(this.#queues, expectedLanes(this.#claim, this.#rules));
+    await this.#reader.begin(this.#queues, expectedLanes(this.#claim, this.#rules), expectsJobs);
     const { nowMs } = this.#scopes;
     const numbers = await this.#choose();
     for (const queue of this.#queues) queue.places.endClaim(nowMs);
-    const rows = numbers.length === 0 ? [] : await this.#queries.run('leaseJobs', [numbers, nowMs, leaseMs, worker]);
     const moved = this.#scopes.all.filter(hasMovedLine);
     await this.#lanes.save(this.#queries, { scopes: this.#scopes.changedRows(), wakeups: moved.flatMap(groupsInLine) });
+    const rows =
+      numbers.length === 0 ? [] : await runLast(this.#queries, 'leaseJobs', [numbers, nowMs, leaseMs, worker]);
     const queues = this.#queues.map(({ lanes, isInLine, retryAtMs }) => {
       return { id: lanes.queue.id, isInLine, retryAtMs: readAtMs + retryAtMs - nowMs };
     });

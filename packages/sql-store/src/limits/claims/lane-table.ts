@@ -1,3 +1,4 @@
+import { runDeferred } from '../../connection/pipeline.js';
 import type { LaneStateRow, LimitChanges } from '../../rows/limit-rows.js';
 import type { Queries } from '../../statements.js';
 import type { LimitRules } from '../limit-rules.js';
@@ -49,7 +50,7 @@ export class LaneTable {
         turns !== null && (turns.rules_version !== rules.laneVersion(name) || turns.saved_at_ms > state.at_ms),
     );
     if (outdated.length === 0) return new LaneTable(rules, state, openMax);
-    await queries.run('resetLanes', [outdated.map(({ id }) => id)]);
+    await runDeferred(queries, 'resetLanes', [outdated.map(({ id }) => id)]);
     return new LaneTable(rules, await read(), openMax);
   }
 
@@ -82,7 +83,7 @@ export class LaneTable {
       turns: this.queues.flatMap((lanes) => lanes.turnsRow(this.#rules.laneVersion(lanes.queue.name), at_ms) ?? []),
       handledWakeups: wakeups,
     };
-    if (Object.values(changes).some((rows) => rows.length > 0)) await queries.run('saveLimits', [changes]);
+    if (Object.values(changes).some((rows) => rows.length > 0)) await runDeferred(queries, 'saveLimits', [changes]);
   }
 }
 

@@ -1,8 +1,8 @@
 import type { LimitScope } from '@holdfast/contract';
-import type { ClaimRow, SqlDatabase } from '../../statements.js';
+import type { ClaimRow, SqlDatabase, Statements } from '../../statements.js';
 import type { LimitRules } from '../limit-rules.js';
 import type { RulesCache } from '../rules-cache.js';
-import { ScopeTransactions } from '../scope-locks.js';
+import { lockOf, ScopeTransactions } from '../scope-locks.js';
 import { ClaimRound, expectedLanes, type LimitedClaim, type RoundOutcome } from './claim-round.js';
 import { LaneTable } from './lane-table.js';
 import { RetryTimers } from './retry-timers.js';
@@ -28,6 +28,8 @@ export class LimitedClaimer {
   readonly #timers: RetryTimers;
   readonly #claimed = new Set<number>();
   readonly #inLine = new Set<number>();
+  /** See `isBusy`. */
+  readonly #busy = new Set<string>();
 
   constructor(parts: LimitedClaimerParts) {
     this.#parts = parts;
@@ -45,6 +47,28 @@ export class LimitedClaimer {
     return this.#inLine.has(queueId);
   }
 
+  /** Whether the latest claim got all the jobs that it asked for, and had to come here. The next one probably will too. */
+  isBusy(queue: string): boolean {
+    return this.#busy.has(queue);
+  }
+
+  /** Uses `SqlDatabase.claimWithin`. Returns `undefined` if that does not apply to the queues, as far as is known. */
+  claimWithin(queues: readonly string[], values: Statements['claim']['values']) {
+    const {
+      database,
+      rules: { cached: rules },
+    } = this.#parts;
+    if (rules.revision === null || queues.some((queue) => this.#needsRound(queue, rules))) return undefined;
+    const concurrencies = queues.map((queue) => rules.queue(queue).concurrency ?? null);
+    const isLimited = (_: unknown, index: number) => concurrencies[index] !== null;
+    const locks = queues.filter(isLimited).map((queue) => lockOf({ kind: 'queue', queue }));
+    if (locks.length === 0) return undefined;
+    for (const id of values[0].filter(isLimited)) this.#claimed.add(id);
+    return this.#transactions.inTurn(locks, () =>
+      database.claimWithin!({ locks, concurrencies, revision: rules.revision }, values),
+    );
+  }
+
   async claim(claim: LimitedClaim): Promise<readonly ClaimRow[]> {
     let rules = this.#parts.rules.cached;
     for (let round = 0, mayRepeat = true; ; round++) {
@@ -52,6 +76,7 @@ export class LimitedClaimer {
       if (outcome === 'outdated') rules = await this.#parts.rules.current();
       if (outcome === 'outdated' || outcome === 'behind') continue;
       this.#report(outcome);
+      this.#noteBusy(claim, rules, outcome.rows);
       if (outcome.rows.length > 0 || !(outcome.hasMovedLines && mayRepeat)) return outcome.rows;
       // The line of a `perGroup` limiter may have moved after another of the claim's queues had closed its lane.
       mayRepeat = false;
@@ -60,6 +85,20 @@ export class LimitedClaimer {
 
   stop(): void {
     this.#timers.stop();
+  }
+
+  #needsRound(queue: string, rules: LimitRules): boolean {
+    const { concurrency, rate, limiters } = rules.queue(queue);
+    return Boolean(rate || limiters?.length || (concurrency && !this.#parts.database.claimWithin));
+  }
+
+  #noteBusy({ queues, limit }: LimitedClaim, rules: LimitRules, rows: readonly ClaimRow[]): void {
+    const hasGroups = rows.some(({ group_key }) => group_key);
+    const isBusy = rows.length === limit && (hasGroups || queues.some((queue) => this.#needsRound(queue, rules)));
+    for (const queue of queues) {
+      if (isBusy) this.#busy.add(queue);
+      else this.#busy.delete(queue);
+    }
   }
 
   #round(claim: LimitedClaim, rules: LimitRules, mayCatchUp: boolean): Promise<RoundOutcome | 'outdated' | 'behind'> {
@@ -76,7 +115,8 @@ export class LimitedClaimer {
         await lanes.save(queries);
         return 'behind';
       }
-      const outcome = await new ClaimRound(queries, rules, lanes, claim).run();
+      const expectsJobs = claim.queues.every((queue) => this.isBusy(queue));
+      const outcome = await new ClaimRound(queries, rules, lanes, claim).run(expectsJobs);
       return lanes.isBehind && outcome.rows.length === 0 ? 'behind' : outcome;
     });
   }

@@ -23,6 +23,8 @@ export class QueueOffers {
   readonly name: string;
   readonly isOrdered: boolean;
   readonly places: QueuePlaces;
+  /** A lane had no job for this claim. */
+  hasPassedLane = false;
   readonly #rules: LimitRules;
   readonly #table: ScopeTable;
   /** The queue's own scope, then those of the limiters that count it as a whole. */
@@ -74,6 +76,7 @@ export class QueueOffers {
         if (view.hasMore) return 'unread';
         this.#stop(view.scopes);
         this.lanes.skip(lane);
+        this.hasPassedLane ||= view.taken.size === 0;
       } else if (job.priority !== lane.claimPriority) this.lanes.setClaimPriority(lane, job.priority);
       else if (!this.#closeIfBlocked(lane, view, job)) {
         return this.#isStopped(job) ? this.#stop(view.scopes) : job;
@@ -146,10 +149,26 @@ export class QueueOffers {
     return new Map(requests);
   }
 
-  addJobs(lane: Lane, jobs: readonly LaneJobRow[], hasMore: boolean): void {
+  /** Like `jobRequests`, before the groups have been read. It assumes that they are idle and have the default limits. */
+  likelyRequests(lanes: readonly Lane[], count: number): Map<Lane, LaneJobsRequest> {
+    const perGroup = this.isOrdered ? 1 : (this.#rules.groups(this.name).concurrency ?? count);
+    const share = Math.ceil(count / lanes.length);
+    const requestOf = ({ group }: Lane) => ({
+      queue_id: this.lanes.queue.id,
+      group_key: group ?? null,
+      number: null,
+      count: group === undefined ? share : Math.min(share, perGroup),
+    });
+    return new Map(lanes.map((lane) => [lane, requestOf(lane)]));
+  }
+
+  /** @param jobs the result of the request, in claim order */
+  addJobs(lane: Lane, request: LaneJobsRequest, jobs: readonly LaneJobRow[]): void {
     const view = this.#views.get(lane)!;
-    view.jobs = jobs.filter(({ number }) => !view.taken.has(number));
-    view.hasMore = hasMore;
+    // A request from before the head was known may have found another job.
+    if (request.number !== view.head && jobs[0]?.number !== view.head) return;
+    view.jobs = jobs.slice(0, request.count).filter(({ number }) => !view.taken.has(number));
+    view.hasMore = jobs.length >= request.count;
   }
 
   #closeIfBlocked(lane: Lane, { scopes }: LaneView, job: LaneJobRow | undefined): boolean {

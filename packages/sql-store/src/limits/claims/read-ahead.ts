@@ -1,5 +1,6 @@
+import { together } from '../../connection/pipeline.js';
 import { inClaimOrder } from '../../leases/queue-heads.js';
-import type { GroupRequest, LaneJobRow } from '../../rows/limit-rows.js';
+import type { GroupRequest, LaneJobRow, LaneJobsRequest } from '../../rows/limit-rows.js';
 import type { Queries } from '../../statements.js';
 import { headRequest } from '../limit-reader.js';
 import type { LimitRules } from '../limit-rules.js';
@@ -10,6 +11,8 @@ import type { QueueOffers } from './queue-offers.js';
 
 /** Per queue and read. */
 const READ_MAX = 1000;
+/** Finding this many groups by job name costs about as much as examining a small page of lanes. */
+const NAMED_GROUPS = 250;
 
 type Wanted = readonly (readonly [queue: QueueOffers, lanes: readonly Lane[]])[];
 
@@ -31,10 +34,19 @@ export class ReadAhead {
     this.#names = names;
   }
 
-  /** Reads the scopes of the queues, and with them those of the first `count` lanes of each. */
-  async begin(queues: readonly QueueOffers[], count: number): Promise<void> {
-    await this.#readGroups(queues.map((queue) => [queue, queue.lanesToRead(count)]));
+  /**
+   * Reads the scopes of the queues, and with them those of the first `count` lanes of each.
+   * @param expectsJobs also locks jobs in the same round trip, which is a wasted write if the limits allow none
+   */
+  async begin(queues: readonly QueueOffers[], count: number, expectsJobs: boolean): Promise<void> {
+    const wanted: Wanted = queues.map((queue) => [queue, queue.lanesToRead(count)]);
+    const [, addJobs] = await together(
+      this.#queries,
+      () => this.#readGroups(wanted),
+      () => this.#lockJobs(expectsJobs ? wanted : [], (queue, lanes) => queue.likelyRequests(lanes, count)),
+    );
     for (const queue of queues) queue.begin();
+    addJobs();
   }
 
   /** @param share the number of jobs that each queue is expected to give */
@@ -43,7 +55,8 @@ export class ReadAhead {
     await this.#readLanes(counts);
     const wanted: Wanted = queues.map((queue) => [queue, queue.lanesToRead(counts.get(queue)!)]);
     await this.#readGroups(wanted);
-    await this.#readJobs(wanted, counts);
+    const addJobs = await this.#lockJobs(wanted, (queue, lanes) => queue.jobRequests(lanes, counts.get(queue)!));
+    addJobs();
   }
 
   #nextCount(queue: QueueOffers, share: number): number {
@@ -56,7 +69,10 @@ export class ReadAhead {
     const unread = [...counts].filter(([{ lanes }]) => lanes.first() === 'unread');
     if (unread.length === 0) return;
     const pages = unread.map(([{ lanes }, count]) => lanes.nextPage(count));
-    const rows = byQueue(await this.#queries.run('openLanes', [pages]));
+    const reads = Math.max(...unread.map(([queue]) => (queue.hasPassedLane ? this.#reads.get(queue)! : 0)));
+    const filter =
+      this.#names !== null && reads > 0 ? { names: this.#names, groupsMax: NAMED_GROUPS * reads ** 2 } : undefined;
+    const rows = byQueue(await this.#queries.run('openLanes', [pages, filter]));
     for (const [{ lanes }, count] of unread) lanes.addPage(rows.get(lanes.queue.id) ?? [], count);
   }
 
@@ -76,18 +92,21 @@ export class ReadAhead {
     for (const { queue, lane, group } of unknown) queue.learn(lane, group === undefined ? undefined : facts.shift());
   }
 
-  async #readJobs(wanted: Wanted, counts: ReadonlyMap<QueueOffers, number>): Promise<void> {
+  /** @returns a function that passes the jobs to their queues, which must know the lanes by then */
+  async #lockJobs(
+    wanted: Wanted,
+    requestsOf: (queue: QueueOffers, lanes: readonly Lane[]) => Map<Lane, LaneJobsRequest>,
+  ): Promise<() => void> {
     const reads = wanted.flatMap(([queue, lanes]) =>
-      [...queue.jobRequests(lanes, counts.get(queue)!)].map(([lane, request]) => ({ queue, lane, request })),
+      [...requestsOf(queue, lanes)].map(([lane, request]) => ({ queue, lane, request })),
     );
-    if (reads.length === 0) return;
+    if (reads.length === 0) return () => {};
     const rows = await this.#queries.run('lockLaneJobs', [reads.map(({ request }) => request), this.#names]);
     const jobs = new Map(reads.map(({ request }): [string, LaneJobRow[]] => [laneName(request), []]));
     for (const row of rows.toSorted(inClaimOrder)) jobs.get(laneName(row))!.push(row);
-    for (const { queue, lane, request } of reads) {
-      const found = jobs.get(laneName(request))!;
-      queue.addJobs(lane, found, found.length === request.count);
-    }
+    return () => {
+      for (const { queue, lane, request } of reads) queue.addJobs(lane, request, jobs.get(laneName(request))!);
+    };
   }
 }
 

@@ -1,0 +1,44 @@
+import { RARE_NAME_JOBS_MAX } from '@holdfast/sql-store/internal';
+import { atMost, SqlText, sql } from './sql-text.js';
+import type { StepContext } from './step-context.js';
+
+/** Each name needs its own branch of a `union`. */
+const NAMES_MAX = 100;
+/** A branch costs about as much as passing over this many jobs. */
+const BRANCH_COST = 50;
+
+export const READY_BY_NAME = sql`from hf.ready r force index (ready_name)`;
+
+export function canReadByName(db: StepContext, names: readonly string[] | null): names is readonly string[] {
+  return db.hasNameIndexes === true && names !== null && names.length <= NAMES_MAX;
+}
+
+/** Selects a row if so many ready jobs have other names that `scans` scans are cheaper with a branch for each name. */
+export function otherNamesBacklog(queueIds: readonly number[], names: readonly string[], scans: number): SqlText {
+  return sql`select 1 ${READY_BY_NAME} where r.queue_id in (${queueIds}) and r.name not in (${names})
+    ${rowAfter(BRANCH_COST * scans * names.length)}`;
+}
+
+/** Returns the groups with a ready job of these names, or `undefined` if there are too many. */
+export async function groupsWithNames(
+  db: StepContext,
+  queueIds: readonly number[],
+  names: readonly string[],
+  most: number,
+): Promise<string[] | undefined> {
+  if (!canReadByName(db, names)) return undefined;
+  const rows = await db.rows<{ group_key: string | null }>(sql`
+    select r.group_key ${READY_BY_NAME} where r.queue_id in (${queueIds}) and r.name in (${names})
+    group by r.queue_id, r.name, r.group_key ${atMost(most)}`);
+  return rows.length < most ? rows.flatMap(({ group_key }) => group_key ?? []) : undefined;
+}
+
+export async function isRareName(db: StepContext, name: string | undefined): Promise<boolean> {
+  if (!db.hasNameIndexes || name === undefined) return false;
+  const beyond = sql`select 1 from hf.job force index (job_name) where name = ${name} ${rowAfter(RARE_NAME_JOBS_MAX)}`;
+  return (await db.rows(beyond)).length === 0;
+}
+
+function rowAfter(rows: number): SqlText {
+  return new SqlText(`limit 1 offset ${rows}`);
+}

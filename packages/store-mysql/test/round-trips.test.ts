@@ -1,0 +1,25 @@
+import { countRoundTrips, exerciseOtherNames } from '@holdfast/store-tests/suites';
+import { expect } from 'vitest';
+import { databaseTests, findTestDatabase } from './harness/test-database.js';
+
+const databaseTest = databaseTests();
+
+exerciseOtherNames(databaseTest, 3306);
+
+databaseTest('enqueues and claims take few round trips', async (harness) => {
+  const onMariaDb = {
+    enqueue: 3,
+    requestId: 4,
+    dedupeKey: 4,
+    duplicate: 2,
+    claim: 4,
+    concurrency: 4,
+    rate: 4,
+    groups: 5,
+    ordered: 5,
+  };
+  // MySQL has no timeout for idle transactions, so the store restores the session's timeouts after each commit.
+  const extra = (await findTestDatabase())?.kind === 'MySQL' ? 1 : 0;
+  const expected = Object.entries(onMariaDb).map(([call, trips]) => [call, trips + extra]);
+  expect(await countRoundTrips(harness, 3306)).toEqual(Object.fromEntries(expected));
+});
