@@ -1,11 +1,15 @@
 // Internal: only for Holdfast's own packages. Any release can change these names.
 
-export { isRetried } from './connection/call-failure.js';
+export { isRetried, LockTimeoutError } from './connection/call-failure.js';
 export { CallProgress, idleTimeoutMs } from './connection/call-progress.js';
+export { Pipeline, type PipelineDriver, together } from './connection/pipeline.js';
 export { MIGRATION_TIMEOUT_MS, upgradeOnOpen, withProgress } from './opening/schema-upgrade.js';
 export { isOptional, pendingMigrations, recordedVersion, type SchemaMigration } from './opening/schema-versions.js';
 export { loggerOf, type StoreLogger } from './opening/store-logger.js';
 export { type SqlStoreSource, sqlStoreSource } from './opening/store-source.js';
 export { waitForDatabase } from './opening/wait-for-database.js';
+export { RARE_NAME_JOBS_MAX } from './queries/query-statements.js';
 export { LOST_QUEUE } from './queue-registry.js';
+export type { NewGroup } from './rows/enqueue-rows.js';
+export type { ConcurrencyLimits } from './rows/limit-rows.js';
 export { SQL_OPTION_KINDS } from './store-options.js';

@@ -1,14 +1,15 @@
-import { type Enqueued, RequestMismatchError, type Retention, StoreFailedError } from '@holdfast/contract';
+import { type Enqueued, RequestMismatchError, type Retention } from '@holdfast/contract';
 import { requestIdBoundsOf } from '@holdfast/contract/rules';
-import { type DriverErrors, failBeforeWrite } from '../connection/call-failure.js';
+import { type DriverErrors, failBeforeWrite, isStatementError } from '../connection/call-failure.js';
 import type { QueueRegistry } from '../queue-registry.js';
 import type { EnqueuedRow } from '../rows/enqueue-rows.js';
 import type { JobIds } from '../rows/job-ids.js';
 import type { Queries, SqlDatabase } from '../statements.js';
-import { type CallOutcome, type EnqueueCall, type EnqueueRequest, enqueueCall } from './enqueue-call.js';
+import { type CallOutcome, type EnqueueCall, type EnqueueRequest, enqueueCall, sizeOf } from './enqueue-call.js';
 import { GroupCommit } from './group-commit.js';
 import { GroupWriter, type OnLocked } from './group-writer.js';
 import { JobWriter, type Stored } from './job-writer.js';
+import { writeIfNew } from './new-group.js';
 import type { CheckedJob } from './new-jobs.js';
 
 export interface EnqueuerOptions {
@@ -29,15 +30,15 @@ const LOCK_WAITS_MAX = 2;
 /** Stores jobs, either by group commit or inside the application's transaction. */
 export class Enqueuer {
   readonly #options: EnqueuerOptions;
-  readonly #groups: GroupCommit;
+  readonly #groups: GroupCommit<EnqueueCall, Enqueued[]>;
 
   constructor(options: EnqueuerOptions) {
     const { errors, connectionsMax, callTimeoutMs } = options;
     this.#options = options;
     this.#groups = new GroupCommit({
+      sizeOf,
       write: (calls, onLocked) => this.#commit(calls, onLocked),
-      isStatementError: (error) =>
-        error instanceof StoreFailedError && error.outcome === 'rejected' && errors.isRefusal(error.cause),
+      isStatementError: (error) => isStatementError(error, errors),
       lockWaitsMax: Math.min(LOCK_WAITS_MAX, Math.floor(connectionsMax / 2)),
       callTimeoutMs,
     });
@@ -102,7 +103,8 @@ export class Enqueuer {
     const { database, committed } = this.#options;
     const write = (queries: Queries) => this.#writer(queries, 'store', onLocked).write(calls);
     const isPlain = calls.every(({ request, keys }) => request === undefined && keys.size === 0);
-    const { outcomes, starts } = await (isPlain ? write(database) : database.transaction(write));
+    const written = await (isPlain ? write(database) : writeIfNew(this.#options, calls, this.#requestKeptMs));
+    const { outcomes, starts } = written ?? (await database.transaction(write));
     committed(starts);
     return outcomes;
   }
