@@ -23,3 +23,16 @@ databaseTest('enqueues and claims take few round trips', async (harness) => {
   const expected = Object.entries(onMariaDb).map(([call, trips]) => [call, trips + extra]);
   expect(await countRoundTrips(harness, 3306)).toEqual(Object.fromEntries(expected));
 });
+
+databaseTest('a deferred write that fails rejects its call, with or without multiple statements', async (harness) => {
+  const url = new URL(harness.url);
+  url.searchParams.set('flags', '-MULTI_STATEMENTS');
+  const stores = [await harness.open(), await harness.open({ connectionString: url.href })];
+  await harness.query(`alter table ${harness.schema}.ready add constraint no_bad check (name <> 'bad')`);
+  const calls = stores.map((store) => store.enqueue([{ queue: 'mail', name: 'bad', payload: '{}' }]));
+  const settled = await Promise.allSettled(calls);
+  await harness.query(`alter table ${harness.schema}.ready drop constraint no_bad`);
+  const reason = { outcome: 'rejected', message: expect.stringContaining('no_bad') };
+  expect(settled).toMatchObject([{ reason }, { reason }]);
+  expect(await harness.query(`select number from ${harness.schema}.job`)).toEqual([]);
+});

@@ -1,6 +1,8 @@
 import { LIMITS_NAMESPACE } from '@holdfast/contract/rules';
 import { countRoundTrips, exerciseOtherNames } from '@holdfast/store-tests/suites';
+import pg from 'pg';
 import { expect } from 'vitest';
+import { openPostgresStore } from '../src/index.js';
 import { databaseTests } from './harness/test-database.js';
 
 const databaseTest = databaseTests();
@@ -40,3 +42,19 @@ databaseTest('concurrent claims of one round trip stay within the concurrency', 
     expect(await stores[0]!.ack((await Promise.all(claims)).flat())).toEqual(['ok', 'ok', 'ok']);
   }
 });
+
+for (const pipeline of [false, true]) {
+  databaseTest(`transactions work on a provided pool with pipeline: ${pipeline}`, async ({ url, schema }) => {
+    const pool = new pg.Pool({ connectionString: url, pipeline });
+    const store = await openPostgresStore({ pool, schema });
+    try {
+      const enqueue = () =>
+        store.enqueue([{ queue: 'mail', name: 'send', payload: '{}', group: 'A' }], { requestId: 'one' });
+      expect(await enqueue()).toEqual(await enqueue());
+      expect(await store.claim({ queues: ['mail'], limit: 2, leaseMs: 60_000, worker: 'one' })).toHaveLength(1);
+    } finally {
+      await store.close();
+      await pool.end();
+    }
+  });
+}
