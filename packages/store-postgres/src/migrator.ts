@@ -136,15 +136,13 @@ export function migrate(database: Database, target: MigrationTarget, logger: Sto
 
 /**
  * Runs the `concurrent` migrations, while a transaction on a second connection excludes other processes. A build waits
- * for every older snapshot, so that transaction must hold none, and polls for its lock.
+ * for every older snapshot, so that transaction must hold none, and must end at once if it does not get its lock.
  */
 export function buildIndexes(database: Database, target: MigrationTarget, logger: StoreLogger): Promise<void> {
   const { schema, location } = target;
   const builder = database.withCallTimeout(MIGRATION_TIMEOUT_MS);
   const build = async (guard: Queries, starting: (migration: Migration) => void) => {
-    while ((await guard.run({ text: TRY_LOCK }, [`holdfast indexes ${schema}`])).length === 0) {
-      await new Promise<void>((resolve) => realTime.setTimeout(resolve, LOCK_POLL_MS));
-    }
+    if ((await guard.run({ text: TRY_LOCK }, [`holdfast indexes ${schema}`])).length === 0) return false;
     // A statement with parameters keeps its snapshot until the next statement.
     await guard.run({ text: 'select' });
     const { missing } = await neededUpgrade(builder, schema, location);
@@ -152,8 +150,11 @@ export function buildIndexes(database: Database, target: MigrationTarget, logger
       starting(migration);
       for (const text of concurrentSteps(migration, target)) await builder.run({ text });
     }
+    return true;
   };
-  return withProgress(schema, logger, (starting) =>
-    database.transaction((guard) => build(guard, starting), { idleMsMax: 0 }),
-  );
+  return withProgress(schema, logger, async (starting) => {
+    while (!(await database.transaction((guard) => build(guard, starting), { idleMsMax: 0 }))) {
+      await new Promise<void>((resolve) => realTime.setTimeout(resolve, LOCK_POLL_MS));
+    }
+  });
 }
