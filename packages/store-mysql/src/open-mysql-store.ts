@@ -19,7 +19,7 @@ import {
   readMigrateOptions,
 } from './options.js';
 import { claimDefaultSchema, findSchema } from './schema/discovery.js';
-import { type MigrationPlan, migrate, migrationText, missingMigrations } from './schema/migrator.js';
+import { type MigrationPlan, migrate, migrationText, missingMigrations, slowMigrations } from './schema/migrator.js';
 import { Schema } from './schema/schema.js';
 import type { Environment } from './sql/step-context.js';
 import type { MysqlTransaction } from './transactions/adapters.js';
@@ -117,14 +117,7 @@ async function openChecked(options: CheckedOptions, environment: Environment): P
   const server = new Database({ ...options, pool: own.pool, environment, reached: condition.reached });
   try {
     return await withOpenErrors(options, server, { acceptDataLoss, mayCreate }, async (plan) => {
-      await upgradeOnOpen(
-        { ...options, schema: plan.schema.name },
-        {
-          missing: await missingMigrations(plan),
-          command: 'migrateMysqlStore',
-          run: () => migrate(plan, options.logger),
-        },
-      );
+      await migrateOnOpen(plan, options);
       const { schema } = plan;
       const lacksNames = (await missingMigrations(plan)).some(({ statements }) => statements === NAMES);
       const database = lacksNames ? plan.database : plan.database.withNameIndexes();
@@ -183,4 +176,13 @@ async function withOpenErrors<Result>(
     const detail = mysqlErrors.detailOf(cause, location);
     throw new StoreOpenError(location, advice === undefined ? detail : `${detail} ${advice}`, { cause });
   }
+}
+
+async function migrateOnOpen(plan: MigrationPlan, options: CheckedOptions): Promise<void> {
+  const missing = await missingMigrations(plan);
+  const slow = await slowMigrations(plan, missing);
+  const where = { ...options, schema: plan.schema.name };
+  const how = { command: 'migrateMysqlStore', run: () => migrate(plan, options.logger, slow) };
+  await upgradeOnOpen(where, { ...how, missing: missing.filter((migration) => !slow.includes(migration)) });
+  await upgradeOnOpen({ ...where, migrate: false }, { ...how, missing: slow });
 }

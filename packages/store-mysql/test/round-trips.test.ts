@@ -1,5 +1,6 @@
 import { countRoundTrips, exerciseOtherNames } from '@holdfast/store-tests/suites';
-import { expect } from 'vitest';
+import { expect, vi } from 'vitest';
+import { migrateMysqlStore } from '../src/index.js';
 import { databaseTests, findTestDatabase } from './harness/test-database.js';
 
 const databaseTest = databaseTests();
@@ -36,3 +37,19 @@ databaseTest('a deferred write that fails rejects its call, with or without mult
   expect(settled).toMatchObject([{ reason }, { reason }]);
   expect(await harness.query(`select number from ${harness.schema}.job`)).toEqual([]);
 });
+
+databaseTest(
+  'a large store opens without building the indexes of job names',
+  async (harness) => {
+    const { schema, url: connectionString } = harness;
+    const store = await harness.open();
+    for (let batch = 0; batch < 6; batch++)
+      await store.enqueue(Array(8400).fill({ queue: 'mail', name: 'x', payload: '' }));
+    await harness.query(`delete from ${schema}.migration where version = -7`);
+    const logger = { log: vi.fn(), warn: vi.fn(), error: vi.fn() };
+    await harness.open({ logger });
+    expect(logger.warn).toHaveBeenCalledWith(expect.stringContaining('lacks migrations (7)'));
+    expect(await migrateMysqlStore({ connectionString, schema, logger })).toContain('ready_name');
+  },
+  120_000,
+);

@@ -1,3 +1,4 @@
+import { StoreFailedError } from '@holdfast/contract';
 import { realTime } from '@holdfast/contract/internal';
 import { foreignTablesError } from '@holdfast/sql-store';
 import {
@@ -36,6 +37,7 @@ from pg_class c join pg_namespace n on n.oid = c.relnamespace
 where n.nspname = $1 and c.relname = any($2::text[]) order by c.relname`;
 const LOCK = 'select pg_advisory_xact_lock(hashtextextended($1, 0))';
 const TRY_LOCK = 'select where pg_try_advisory_xact_lock(hashtextextended($1, 0))';
+const QUERY_CANCELED = '57014';
 const LOCK_POLL_MS = 500;
 /** Indexing fewer jobs takes a fraction of a second. */
 const IS_LARGE = 'select from hf.job offset 50000 limit 1';
@@ -148,7 +150,7 @@ export function buildIndexes(database: Database, target: MigrationTarget, logger
     const { missing } = await neededUpgrade(builder, schema, location);
     for (const migration of missing.filter(({ indexes }) => indexes)) {
       starting(migration);
-      for (const text of concurrentSteps(migration, target)) await builder.run({ text });
+      for (const text of concurrentSteps(migration, target)) await builder.run({ text }).catch(explainTimeout);
     }
     return true;
   };
@@ -157,4 +159,11 @@ export function buildIndexes(database: Database, target: MigrationTarget, logger
       await new Promise<void>((resolve) => realTime.setTimeout(resolve, LOCK_POLL_MS));
     }
   });
+}
+
+/** The store does not change the timeout itself, because behind a pooler that would affect other clients. */
+function explainTimeout(error: unknown): never {
+  if (!(error instanceof StoreFailedError) || Object(error.cause).code !== QUERY_CANCELED) throw error;
+  const advice = 'Migrate again with options=-c%20statement_timeout%3D0 in the connection string.';
+  throw new StoreFailedError('rejected', `An index build was cancelled. ${error.detail} ${advice}`);
 }

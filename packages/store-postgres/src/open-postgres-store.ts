@@ -90,6 +90,12 @@ async function migrateChecked(connection: CheckedConnection, dryRun: boolean): P
       if (upgrade.missing.length === 0) return '';
       const target = { schema, location, systemId: await new Diagnostics(database).systemId() };
       if (dryRun) return upgradeText(upgrade, target);
+      if (upgrade.concurrent.length > 0 && (pool as { options?: { max?: number } }).options?.max === 1) {
+        throw new StoreOpenError(
+          location,
+          'building its indexes needs two connections, but the pool has max: 1. Raise it.',
+        );
+      }
       const done = await migrate(database, target, logger);
       if (done.concurrent.length > 0) await buildIndexes(database, target, logger);
       return upgradeText(done, target);

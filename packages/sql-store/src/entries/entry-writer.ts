@@ -121,6 +121,9 @@ export class EntryWriter {
         if (error instanceof Conflict) return [{ outcome: 'conflict' }];
         if (!(error instanceof LockTimeoutError)) throw error;
       }
+      // The timeout has discarded the comparison of the versions, and an outdated commit need not wait.
+      const accepted = await withoutConflicts(this.#parts.database, [call]).catch(failBeforeWrite);
+      if (accepted.length === 0) return [{ outcome: 'conflict' }];
       const nowMs = realTime.monotonicMs();
       const pauseMs = Math.min(2 * (nowMs - startedAtMs), PAUSE_MS_MAX, call.deadlineMs - nowMs);
       await new Promise((resolve) => realTime.setTimeout(resolve, Math.max(0, pauseMs)));

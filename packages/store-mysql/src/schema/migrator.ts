@@ -9,6 +9,7 @@ import {
 import { type Database, SERVER_NOW } from '../connection/database.js';
 import { isDuplicateName } from '../connection/database-errors.js';
 import type { Server } from '../connection/server-checks.js';
+import { NAMES } from '../migrations/0007-names.js';
 import { MIGRATIONS, type Migration, OBJECT_NAMES } from '../migrations/index.js';
 import { SqlText, sql } from '../sql/sql-text.js';
 import type { StepContext } from '../sql/step-context.js';
@@ -35,17 +36,32 @@ export function missingMigrations(plan: MigrationPlan): Promise<Migration[]> {
   return missing((query) => plan.database.runSql(query), plan);
 }
 
+/** Those of the missing migrations that are optional and would delay the boot, because the store is large. */
+export async function slowMigrations(
+  { database, schema }: MigrationPlan,
+  migrations: readonly Migration[],
+): Promise<Migration[]> {
+  const indexing = migrations[0]?.version === 1 ? [] : migrations.filter(({ statements }) => statements === NAMES);
+  if (indexing.length === 0) return [];
+  const beyond = await database.runSql(new SqlText(schema.qualify('select 1 from hf.job limit 1 offset 50000')));
+  return beyond.length === 0 ? [] : indexing;
+}
+
 /**
  * Upgrades the schema. A named lock makes concurrent processes wait for the first. DDL commits implicitly, so every
  * statement is idempotent, and an interrupted upgrade runs again from its start.
  * @returns the migrations that ran
  */
-export function migrate(plan: MigrationPlan, logger: StoreLogger): Promise<readonly Migration[]> {
+export function migrate(
+  plan: MigrationPlan,
+  logger: StoreLogger,
+  skipped: readonly Migration[] = [],
+): Promise<readonly Migration[]> {
   const { database, schema } = plan;
   return withProgress(schema.name, logger, (starting) =>
     database.withCallTimeout(MIGRATION_TIMEOUT_MS).connected((runSql) =>
       withNamedLock(runSql, schema.lock('migrate'), database.location, async () => {
-        const migrations = await missing(runSql, plan);
+        const migrations = (await missing(runSql, plan)).filter((migration) => !skipped.includes(migration));
         if (migrations.length > 0) await withShortWaits(runSql, () => apply(runSql, migrations, plan, starting));
         return migrations;
       }),

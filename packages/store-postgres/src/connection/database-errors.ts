@@ -39,7 +39,8 @@ export function isReadOnly(error: unknown): boolean {
 
 export const postgresErrors: DriverErrors = {
   isRepeatable: (error) => isServerError(error) && REPEATABLE.includes(error.code),
-  isRefusal: (error) => isServerError(error) && error.severity === 'ERROR',
+  // A pooler can report a lost server connection as an error of class 08, after which the outcome is unknown.
+  isRefusal: (error) => isServerError(error) && error.severity === 'ERROR' && !error.code.startsWith('08'),
   isDiskFull: (error) => isServerError(error) && error.code === DISK_FULL,
   detailOf(error, location) {
     if (isServerError(error)) return `The database ${location} returned error ${error.code}: ${error.message}.`;

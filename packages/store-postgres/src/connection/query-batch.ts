@@ -46,11 +46,11 @@ function write(connection: Connection, queries: readonly PostgresQuery[]): () =>
   for (const { name = '', text, values = [] } of queries) {
     if (name === '' || !(name in connection.parsedStatements || parsing.some((other) => other.name === name))) {
       parsing.push({ name, text });
-      connection.parse({ name, text, types: [] }, true);
+      connection.parse({ name, text, types: [] }, false);
     }
-    connection.bind({ statement: name, values: values.map(parameterOf) }, true);
-    connection.describe({ type: 'P' }, true);
-    connection.execute({}, true);
+    connection.bind({ statement: name, values: values.map(parameterOf) }, false);
+    connection.describe({ type: 'P' }, false);
+    connection.execute({}, false);
   }
   connection.sync();
   connection.stream.uncork?.();
