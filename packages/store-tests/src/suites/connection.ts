@@ -96,7 +96,8 @@ async function expectNothingLeft(
   await store.enqueue([JOB]);
   const { waiting, release } = await hold();
   try {
-    const call = store.enqueue([JOB], { requestId: 'one' });
+    // A lone call would send its commit in its first message. A repeated request id needs a longer transaction.
+    const call = Promise.all([1, 2].map(() => store.enqueue([JOB], { requestId: 'one' })));
     const failed = expect(call).rejects.toMatchObject({ name: 'StoreFailedError', outcome: 'rejected' });
     await vi.waitFor(async () => expect(await waiting()).toBe(1), SELDOM);
     proxy.down();
