@@ -203,10 +203,14 @@ came_${wakeGroups('came')},
 came_${appendLedger('came', WAITING)}
 select number, queue_id, keyed and suspended as was_follower from came`;
 
-/** Deletes the jobs in `gone` and their history, but not their dedupe keys. */
+/**
+ * Deletes the jobs in `gone` and their history, but not their dedupe keys. Each job is looked up, because a join would
+ * scan all jobs if the table was empty at its last vacuum.
+ */
 const DELETE_JOBS = `
 jobs as (
-  delete from hf.job j using gone x where j.queue_id = x.queue_id and j.number = x.number
+  delete from hf.job j where ctid = any(array(
+    select (select ctid from hf.job where queue_id = x.queue_id and number = x.number) from gone x))
   returning j.number, j.queue_id, j.dedupe_key),
 attempts as (delete from hf.attempt where number = any(array(select number from gone))),
 acts as (delete from hf.act where number = any(array(select number from gone))),
@@ -228,8 +232,7 @@ gone as materialized (
 ${DELETE_JOBS},
 ${releaseKeys('gone')},
 windows as (
-  delete from hf.key_window w using gone x join hf.job j on j.queue_id = x.queue_id and j.number = x.number
-  where w.queue_id = x.queue_id and w.key = j.dedupe_key and w.number = x.number),
+  delete from hf.key_window w using jobs j where w.queue_id = j.queue_id and w.key = j.dedupe_key and w.number = j.number),
 ${leaveDeadGroups('gone')},
 ${wakeGroups('gone')},
 ${appendLedger('gone', {

@@ -86,7 +86,7 @@ export const EVENT_COLUMNS = { queue_id: 'x.queue_id', number: 'x.number', name:
 /** Releases the dedupe keys of jobs that are no longer live, and has the keys checked for followers. */
 export function releaseKeys(from: string): string {
   return `freed as (
-    delete from hf.key_holder k using ${from} x where x.keyed and k.number = x.number returning k.*),
+    delete from hf.key_holder where number = any(array(select number from ${from} where keyed)) returning *),
 to_check as (insert into hf.key_check (queue_id, key) select queue_id, key from freed)`;
 }
 

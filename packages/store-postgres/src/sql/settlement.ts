@@ -19,17 +19,18 @@ const RESULTS = 'result_text, result_bytes, result_size';
 
 /**
  * The settle statements take distinct pairs of job number and token. A pair that is not a live lease matches no row.
+ * An ack looks up each lease, because a join would compare every pair if the table was empty at its last vacuum.
  */
 function ackText(withResults: boolean): string {
   const [parameters, columns] = withResults ? [`, ${RESULT_PARAMETERS}`, `${RESULTS}, `] : ['', ''];
   return `
 with ${MOMENT},
-gone as (
-  delete from hf.lease l
-  using unnest($1::int8[], $2::int8[]${parameters}) with ordinality as g(number, token, ${columns}ord)
-  where l.number = g.number and l.token = g.token and ${STILL_OPEN}
-  returning l.number, l.queue_id, l.name, l.priority, l.attempts, l.run_at_ms, l.keyed, l.token, l.worker, l.leased_at_ms,
-    ${CARRIED_COLUMNS}, ${columns}g.ord),
+gone as materialized (
+  select l.*, ${columns}g.ord
+  from unnest($1::int8[], $2::int8[]${parameters}) with ordinality as g(number, token, ${columns}ord)
+  cross join lateral (select * from hf.lease where number = g.number and token = g.token for update) l
+  where ${STILL_OPEN}),
+unleased as (delete from hf.lease where number = any(array(select number from gone))),
 done as (
   insert into hf.ended (number, queue_id, name, priority, attempts, run_at_ms, state, ended_at_ms, end_number,
     ${CARRIED_COLUMNS}, ${columns}token, worker, leased_at_ms)
