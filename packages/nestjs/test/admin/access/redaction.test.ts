@@ -79,10 +79,11 @@ async function call(app: App, { method, path, query, body }: ApiRoute): Promise<
   if (path === 'import') return [await app.post(path, `{"queue":"mail","name":"send","payload":${app.json}}`)];
   const target = { act: { kind: 'remove' }, selection: { filter: { errorFingerprint: app.errorFingerprint } } };
   const inputs = {
-    ...{ queue: path.endsWith('transfer') ? 'other' : queue, key: 'nightly', reason: 'test', preview: 'true' },
+    ...{ queue: path.endsWith('transfer') ? 'other' : queue, reason: 'test', preview: 'true' },
     ...{ measure: 'run', stepMs: '1000', fromMs: Date.now() - 86_400_000, toMs: Date.now() },
     ...{ name: 'send', payload: app.json, priority: 1, allDead: {}, allowNewQueue: true, ...target },
     ...{ target: { kind: 'queue', queue }, scope: { kind: 'queue', queue }, limits: { concurrency: 9 } },
+    ...(path.startsWith('schedules') && { key: 'nightly' }),
     ...(path === 'alerts/silence' && { key: 'storeNotOpen', durationMs: 1000 }),
     ...(path.startsWith('groups/') && { group: 'other' }),
     planId: (await app.post('bulk/plans', target)).body.planId,
@@ -155,7 +156,7 @@ async function leakingRoutes(app: App): Promise<string[]> {
 async function search(app: App, guess: string) {
   const results: Record<string, unknown> = {};
   const paths = ['dead/groups?text', 'dead/groups?errorClass', 'groups?queue=mail&prefix', 'jobs?q'];
-  for (const name of ['text', 'errorText', 'errorClass', 'group']) {
+  for (const name of ['text', 'errorText', 'errorClass', 'group', 'key']) {
     paths.push(`jobs?${name}`, `jobs?limit=1&scanMax=2&${name}`, `jobs?queue=mail&${name}`);
     results[`export ${name}`] = await read(app, `export?${name}=${guess}`);
     const target = { act: { kind: 'remove' }, selection: { filter: { [name]: guess } } };
