@@ -4,8 +4,9 @@ import type { Subject, SubjectEnvironment } from '../src/differential/compare-st
 
 const SEGMENT_BYTES = [256, 1024, 4096];
 
+/** Compaction is off, because even a small log frees the segment that ends with the first use of a feature. */
 export async function openLogSubject(environment: SubjectEnvironment): Promise<Subject> {
-  const harness = new LogStoreHarness(environment);
+  const harness = new LogStoreHarness({ ...environment, compactionStepJobs: 0 });
   return {
     store: await harness.open(),
     restart: (how) => harness.reopen(how === 'closed' ? how : 'killed'),

@@ -22,6 +22,8 @@ export interface InThreadStoreOptions {
   readonly segmentBytes?: number;
   /** Default: none. */
   readonly diskReserveBytes?: number;
+  /** 0 disables compaction. */
+  readonly compactionStepJobs?: number;
   /** Applies if the log stores no retention. It is not saved. */
   readonly retention?: RetentionOptions;
   /** Runs a callback once the application has caught up. Default: after Node's overdue timers. */
@@ -33,7 +35,7 @@ export interface InThreadStoreOptions {
  * and random source, which makes it deterministic. Meant for tests: a slow handler also stalls the engine.
  */
 export function openInThreadStore(options: InThreadStoreOptions): Promise<LogStore> {
-  const { directory, fileSystem, clock, random } = options;
+  const { directory, fileSystem, clock, random, compactionStepJobs } = options;
   return LogStoreClient.open({
     startEngine: (previousStoreTag) =>
       startEngineInThread(clock, (hooks) =>
@@ -48,6 +50,7 @@ export function openInThreadStore(options: InThreadStoreOptions): Promise<LogSto
           random,
           retention: checkedRetention(options.retention),
           previousStoreTag,
+          ...(compactionStepJobs !== undefined && { compactionStepJobs }),
           ...hooks,
         }),
       ),

@@ -12,6 +12,7 @@ export interface LogStoreHarnessOptions {
   readonly retention?: RetentionOptions;
   readonly segmentBytes?: number;
   readonly diskReserveBytes?: number;
+  readonly compactionStepJobs?: number;
   /** Default: an empty disk. */
   readonly disk?: SimDisk;
   /** Called at each I/O event. */
@@ -36,7 +37,7 @@ export class LogStoreHarness {
   }
 
   async open(): Promise<JobStore> {
-    const { retention, segmentBytes, diskReserveBytes, watch } = this.#options;
+    const { retention, segmentBytes, diskReserveBytes, compactionStepJobs, watch } = this.#options;
     const fileSystem = new PromptFileSystem(this.#disk, this.#diskRandom);
     fileSystem.watch = watch;
     this.#store = await openInThreadStore({
@@ -48,6 +49,7 @@ export class LogStoreHarness {
       ...(retention === undefined ? {} : { retention }),
       ...(segmentBytes === undefined ? {} : { segmentBytes }),
       ...(diskReserveBytes === undefined ? {} : { diskReserveBytes }),
+      ...(compactionStepJobs === undefined ? {} : { compactionStepJobs }),
     });
     return this.#store;
   }
