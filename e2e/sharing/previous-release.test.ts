@@ -34,6 +34,21 @@ beforeEach((context) => {
   if (unbuildable !== undefined) context.skip(unbuildable);
 });
 
+it('rejects a key that an owner of 185cc95f would release early, until that owner has stopped', async () => {
+  const { path, remove } = await temporaryDirectory();
+  onTestFinished(remove);
+  buildRelease(RELEASES.find(({ name }) => name === '185cc95f')!, path, ['contract', 'core']);
+  const released = await import(pathToFileURL(join(path, 'packages/core/dist/index.js')).href);
+  const options = { directory: join(path, 'queue'), shared: true };
+  const [owner, connected] = [await released.openLogStore(options), await openLogStore(options)];
+  for (const store of [owner, connected]) onTestFinished(() => store.close());
+  const jobs = [{ queue: 'mail', name: 'send', payload: '', dedupe: { key: 'k', until: 'deleted' } }] as const;
+  await expect(connected.enqueue(jobs)).rejects.toThrow('older version');
+  await owner.close();
+  await connected.queues();
+  expect(await connected.enqueue(jobs)).toMatchObject([{ outcome: 'created' }]);
+});
+
 describe(`with release ${release.name}`, () => {
   it('new applications wait for a released owner, and share the directory once it has stopped', async () => {
     const site = await ShopSite.create();
