@@ -205,8 +205,8 @@ export interface Queries {
     values: Statements[Name]['values'],
   ): Promise<readonly Statements[Name]['row'][]>;
   /**
-   * Only in the store's own transactions: like `run`, but may resolve before the statement is sent. It then travels with
-   * the next statement or the commit, which reports its error.
+   * Only in the store's own transactions: like `run`, but may resolve before the statement is sent. It then travels
+   * with the next statement or the commit, which reports its error.
    */
   defer?<Name extends StatementName>(name: Name, values: Statements[Name]['values']): Promise<unknown>;
   /** Only in the store's own transactions: runs their last statement, and may commit in the same round trip. */

@@ -128,7 +128,7 @@ async function openChecked(options: CheckedOptions): Promise<PostgresStore> {
   }
 }
 
-/** A concurrent index build waits for every transaction in the database, so an application's boot does not start one. */
+/** A concurrent index build waits for every transaction in the database, so opening a store does not start one. */
 async function migrateOnOpen(database: Database, options: CheckedOptions, systemId: string | null): Promise<void> {
   const { schema, location, logger } = options;
   const upgrade = await neededUpgrade(database, schema, location);

@@ -24,7 +24,7 @@ export function headersOf({ id, fields }: SourceJob): JobHeaders {
   return { 'bullmq-id': id, 'bullmq-timestamp': fields.timestamp ?? '' };
 }
 
-/** Identifies a job within its queue. The id alone does not, because Redis reuses it after a removal or `obliterate`. */
+/** Identifies a job within its queue. The id alone does not: BullMQ reuses it after a removal or `obliterate`. */
 export function digestOf(headers: JobHeaders = {}): string {
   const identity = `${headers['bullmq-timestamp']}:${headers['bullmq-id']}`;
   return createHash('sha256').update(identity).digest().toString('base64', 0, 12);
@@ -34,7 +34,7 @@ export function isFromScheduler({ id, fields }: SourceJob): boolean {
   return fields.rjk !== undefined || id.startsWith('repeat:');
 }
 
-/** @returns a job that every store accepts, or the reason why there is none */
+/** @returns a job that every store accepts, or the reason why it cannot be imported */
 export function convertJob(queue: string, source: SourceJob): NewJob | string {
   const { state, fields, dataBytes } = source;
   if (isInternalQueue(queue)) return 'the name of its queue is reserved';

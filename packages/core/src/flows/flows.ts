@@ -61,8 +61,8 @@ export interface BatchOptions {
   /** The callback dies if the batch is neither sealed nor added to for this many milliseconds. Default: one hour. */
   readonly sealWithinMs?: number;
   /**
-   * Makes the whole sequence of `openBatch`, `add` and `seal` safe to repeat. The call returns the batch that was opened
-   * with this id, even if it is sealed, and each `add` without its own `requestId` is identified by its position.
+   * Makes the whole sequence of `openBatch`, `add` and `seal` safe to repeat. The call returns the batch that was
+   * opened with this id, even if it is sealed. Each `add` without its own `requestId` is identified by its position.
    */
   readonly requestId?: string;
 }

@@ -42,8 +42,8 @@ export async function exportJobs(
 }
 
 /**
- * A job that was replaced keeps its place in lists, but has moved to the back of its group. Only such jobs are placed by
- * their enqueue time, so that a clock that was set back does not reorder the others.
+ * A job that was replaced keeps its place in lists, but has moved to the back of its group. Only such jobs are placed
+ * by their enqueue time, so that a clock that was set back does not reorder the others.
  */
 async function oldestFirst(store: JobStore, filter: JobFilter, signal: AbortSignal | undefined): Promise<JobId[]> {
   const jobs: { readonly id: JobId; readonly atMs: number }[] = [];

@@ -3,8 +3,8 @@ import { listenForAbort } from '@holdfast/core/internal';
 import { HookWaits } from '../lifecycle/hook-waits.js';
 
 /**
- * Tracks the pending waits and watches on one store. Nest waits for open HTTP requests at shutdown, so a request that is
- * waiting for a job must be rejected before the store can close.
+ * Tracks the pending waits and watches on one store. Nest waits for open HTTP requests at shutdown, so a request that
+ * is waiting for a job must be rejected before the store can close.
  */
 export class JobWaits {
   /** Present during the boot and while shutdown hooks run. */

@@ -24,7 +24,7 @@ interface Queued<Statement> {
 
 /**
  * Sends the statements of one transaction in order, in as few round trips as possible. A message carries the statements
- * that were run in one tick, after those that were deferred. The first error ends the transaction, even if it is caught.
+ * that were run in one tick, after the deferred ones. The first error ends the transaction, even if it is caught.
  */
 export class Pipeline<Statement> {
   readonly #driver: PipelineDriver<Statement>;

@@ -51,7 +51,7 @@ function heads(db: StepContext, queueIds: Values[0], names: Values[1], columns =
     where q.id in (${queueIds}) and (q.paused_since_ms is null or q.paused_until_ms <= ${db.now})`;
 }
 
-/** The first job of queue `q` if it is wanted, or else the earliest of the first jobs of each name. Assumes no groups. */
+/** The first job of queue `q` if it is wanted, or else the earliest job with one of the names. Assumes no groups. */
 function firstByName(db: StepContext, names: readonly string[]): SqlText {
   const rows = names.map((name) => ({ name }));
   return sql`coalesce((

@@ -21,7 +21,7 @@ export interface LimitedClaim extends Pick<CheckedClaim, 'queues' | 'names' | 'l
 interface QueueOutcome {
   readonly id: number;
   readonly isInLine: boolean;
-  /** When a waiting claim should try again, on the clock of `realTime.monotonicMs()`. Infinity if only a change helps. */
+  /** When a waiting claim should retry, on the clock of `realTime.monotonicMs()`. Infinity if only a change helps. */
   readonly retryAtMs: number;
 }
 

@@ -47,7 +47,7 @@ export class LimitedClaimer {
     return this.#inLine.has(queueId);
   }
 
-  /** Whether the latest claim got all the jobs that it asked for, and had to come here. The next one probably will too. */
+  /** Whether the queue's latest claim was limited and got all the jobs that it asked for, as the next one may. */
   isBusy(queue: string): boolean {
     return this.#busy.has(queue);
   }

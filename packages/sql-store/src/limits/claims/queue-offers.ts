@@ -149,7 +149,7 @@ export class QueueOffers {
     return new Map(requests);
   }
 
-  /** Like `jobRequests`, before the groups have been read. It assumes that they are idle and have the default limits. */
+  /** Like `jobRequests`, before the groups are read. It assumes that they are idle and have the default limits. */
   likelyRequests(lanes: readonly Lane[], count: number): Map<Lane, LaneJobsRequest> {
     const perGroup = this.isOrdered ? 1 : (this.#rules.groups(this.name).concurrency ?? count);
     const share = Math.ceil(count / lanes.length);
