@@ -1,7 +1,8 @@
 import 'reflect-metadata';
+import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { type ModuleMetadata } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
-import { expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import {
   Flows,
   getFlowsToken,
@@ -81,4 +82,34 @@ it('adds no default connection to an application that has only named ones', asyn
   const root = HoldfastModule.forRoot({ store, connection: 'reports' });
   expect((await start(root, HoldfastTestingModule)).get(TestOverrides).stores).toHaveLength(1);
   await expect(start(root, feature, HoldfastTestingModule)).rejects.toThrow('"mail" uses the default connection');
+});
+
+describe.each([
+  ['forRoot first', () => [HoldfastModule.forRoot({ store }), HoldfastTestingModule]],
+  ['forRoot last', () => [HoldfastTestingModule.forRoot({}), HoldfastModule.forRoot({ store })]],
+  ['no forRoot', () => [HoldfastTestingModule]],
+])('with %s', (_, imports) => {
+  it.each([
+    ['flows', 'useClass', getFlowsToken(), () => ({})],
+    ['flows', 'useFactory', getFlowsToken(), () => ({})],
+    ['options', 'useFactory', HOLDFAST_OPTIONS, () => ({ store })],
+    [
+      'store',
+      'useFactory',
+      getStoreToken(),
+      () => memoryStore({ clock: new VirtualClock(), random: new SeededRandom(1) }),
+    ],
+  ])('overriding the %s through %s creates one instance', async (_name, way, token, create) => {
+    const factory = vi.fn(create);
+    class Stub {
+      readonly created = factory();
+    }
+    const providers = [{ provide: 'service', inject: [token], useFactory: (injected) => ({ injected }) }];
+    const override = Test.createTestingModule({ imports: imports(), providers }).overrideProvider(token);
+    const app = await override[way](way === 'useClass' ? Stub : { factory }).compile();
+    onTestFinished(() => app.close());
+    await app.init();
+    expect(app.get('service').injected).toBe(app.get(token));
+    expect(factory).toHaveBeenCalledOnce();
+  });
 });

@@ -1,8 +1,9 @@
 import { InvalidArgumentError } from '@holdfast/contract';
-import { type FactoryProvider } from '@nestjs/common';
-import { DiscoveryService } from '@nestjs/core';
+import { type FactoryProvider, type Type } from '@nestjs/common';
+import { DiscoveryService, NestContainer } from '@nestjs/core';
 import { connectionTokens, registrations, rootsOf, storeProviders } from '../connection/connection.providers.js';
 import { type StoreSource } from '../connection/store-source.js';
+import { HoldfastModule } from '../holdfast.module.js';
 import { connectionToken, DEFAULT_CONNECTION, optionsToken } from '../holdfast.tokens.js';
 import { type HoldfastOptions } from '../holdfast-options.js';
 import { TestOverrides } from './test-overrides.js';
@@ -28,6 +29,22 @@ export function fallbackRootProviders(): FactoryProvider[] {
       return (await overrides.defaultRoot)[connectionTokens().indexOf(provide)];
     },
   }));
+}
+
+/**
+ * Applies `overrideProvider` to the providers of `forRoot` only, and lets the fallbacks resolve to them as usual. Nest
+ * would replace both, so a factory or class would create two instances. It has no hook between scanning the modules and
+ * creating their providers, so this wraps the method that applies overrides, which only testing modules call.
+ */
+export function spareFallbacksFromOverrides(testingModule: Type): void {
+  const { replace } = NestContainer.prototype;
+  NestContainer.prototype.replace = function (this: NestContainer, token, options) {
+    const modules = connectionTokens().includes(token) ? [...this.getModules().values()] : [];
+    if (!modules.some((module) => module.metatype === HoldfastModule && module.hasProvider(token))) {
+      return replace.call(this, token, options);
+    }
+    for (const module of modules) if (module.metatype !== testingModule) module.replace(token, options);
+  };
 }
 
 /** Declares the limiters that the queues list, without any limits. */

@@ -9,7 +9,7 @@ import { HoldfastModule } from '../holdfast.module.js';
 import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
 import { checkOptions } from '../option-rules.js';
 import { HoldfastWorkersModule } from '../worker/holdfast-workers.module.js';
-import { fallbackRootProviders, UNUSED_STORE } from './fallback-root.js';
+import { fallbackRootProviders, spareFallbacksFromOverrides, UNUSED_STORE } from './fallback-root.js';
 import { HoldfastTesting } from './holdfast-testing.js';
 import { HOLDFAST_TESTING_OPTIONS, type HoldfastTestingOptions } from './holdfast-testing-options.js';
 import { TestOverrides } from './test-overrides.js';
@@ -51,6 +51,8 @@ export class HoldfastTestingModule {
     };
   }
 }
+
+spareFallbacksFromOverrides(HoldfastTestingModule);
 
 function rootModules(connections: NonNullable<HoldfastTestingOptions['connections']>): DynamicModule[] {
   checkKeys(optionOf(SUBJECT, 'connections'), connections);
