@@ -126,6 +126,7 @@ export class RequestMismatchError extends HoldfastError {
 export class InvalidDefaultsError extends HoldfastError {
   readonly queue: string;
   readonly field: string;
+  readonly problem: string;
 
   constructor(queue: string, field: string, problem: string) {
     super(
@@ -135,6 +136,7 @@ export class InvalidDefaultsError extends HoldfastError {
     );
     this.queue = queue;
     this.field = field;
+    this.problem = problem;
   }
 }
 

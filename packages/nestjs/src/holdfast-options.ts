@@ -24,6 +24,8 @@ export interface HoldfastOptions {
    * in scripts. `workers: false` alone does not stop them. Default: true.
    */
   readonly scheduler?: boolean;
+  /** Default job options for every queue of this connection. A queue's `defaults` override them one by one. */
+  readonly defaults?: JobDefaults;
   /** Limits that several queues share, by name. A queue counts against those that it lists in `limits.limiters`. */
   readonly limiters?: Readonly<Record<string, LimiterLimits>>;
   /** How long shutdown waits for running handlers before it aborts their signals, in milliseconds. Default: 10,000. */

@@ -11,7 +11,7 @@ import { checkOptions, TEXT } from '../option-rules.js';
 import { checkProcessorClass } from '../processor/processor-settings.js';
 import { importingModules } from '../queue/importing-modules.js';
 import { QueueRegistration } from '../queue/queue-registration.js';
-import { checkSettings } from '../queue/queue-settings.js';
+import { checkRootDefaults, checkSettings } from '../queue/queue-settings.js';
 import { startTracing } from '../telemetry/tracing.js';
 import { BootStores } from './boot-stores.js';
 import { Connection, connectionLogger, RUNTIME_OVERRIDES, type RuntimeOverrides } from './connection.js';
@@ -61,6 +61,7 @@ export function storeProviders(name: string | undefined): FactoryProvider[] {
         checkOnly(name, discovery);
         checkBeforeOpening(discovery);
         checkLimitDeclaration({ limiters: options?.limiters });
+        checkRootDefaults(options?.defaults);
         const stores = BootStores.of(modules);
         if (overrides !== undefined) return stores.add(overrides.openStore(name ?? DEFAULT_CONNECTION));
         const location = new StoreLocation(options?.store?.location, stores);

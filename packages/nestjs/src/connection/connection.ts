@@ -92,7 +92,7 @@ export class Connection {
     this.checks = new QueueChecks(this);
     this.applicationStore = intercepted(store, this.#intercept);
     for (const view of [store, this.applicationStore]) backgroundTasksOf(view).logger = this.logger;
-    this.queues = new QueueRegistry(this.applicationStore, placeOf, this.settings);
+    this.queues = new QueueRegistry(this.applicationStore, placeOf, this.settings, options.defaults);
   }
 
   /** Whether other processes may run the jobs of this store, as of the last `updateSharing`. */

@@ -14,6 +14,7 @@ export const HOLDFAST_OPTION_RULES: Record<keyof HoldfastOptions, OptionRule> = 
   graceMs: CHECKED_ELSEWHERE,
   openTimeoutMs: CHECKED_ELSEWHERE,
   lockWaitMs: CHECKED_ELSEWHERE,
+  defaults: CHECKED_ELSEWHERE,
   limiters: CHECKED_ELSEWHERE,
   alerts: CHECKED_ELSEWHERE,
   history: FLAG,

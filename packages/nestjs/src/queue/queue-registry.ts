@@ -1,6 +1,6 @@
 import { type JobStore } from '@holdfast/contract';
 import { invalidValue, optionOf } from '@holdfast/contract/internal';
-import { type Queue } from '@holdfast/core';
+import { type JobDefaults, type Queue } from '@holdfast/core';
 import { type QueueSettings } from '../holdfast-options.js';
 import { queueOptions } from '../option-rules.js';
 import { type ConnectionSettings } from './connection-settings.js';
@@ -15,12 +15,14 @@ export class QueueRegistry {
   readonly #store: JobStore;
   readonly #placeOf: DescribeRegistration;
   readonly #stored: ConnectionSettings;
+  readonly #defaults: JobDefaults | undefined;
   readonly #queues = new Map<string, RegisteredQueue>();
 
-  constructor(store: JobStore, placeOf: DescribeRegistration, stored: ConnectionSettings) {
+  constructor(store: JobStore, placeOf: DescribeRegistration, stored: ConnectionSettings, defaults?: JobDefaults) {
     this.#store = store;
     this.#placeOf = placeOf;
     this.#stored = stored;
+    this.#defaults = defaults;
   }
 
   get names(): string[] {
@@ -82,7 +84,7 @@ export class QueueRegistry {
   #registered(name: string): RegisteredQueue {
     const known = this.#queues.get(name);
     if (known !== undefined) return known;
-    const queue = new RegisteredQueue(name, this.#store, this.#placeOf, this.waits);
+    const queue = new RegisteredQueue(name, this.#store, this.#placeOf, this.waits, this.#defaults);
     this.#queues.set(name, queue);
     return queue;
   }

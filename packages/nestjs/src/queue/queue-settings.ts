@@ -1,4 +1,7 @@
-import { checkQueue } from '@holdfast/core';
+import { InvalidDefaultsError } from '@holdfast/contract';
+import { invalidArgument, optionOf } from '@holdfast/contract/internal';
+import { checkKeys } from '@holdfast/contract/rules';
+import { checkQueue, type JobDefaults } from '@holdfast/core';
 import { ASYNC_OPTION_RULES } from '../async-options.js';
 import {
   type NamedQueue,
@@ -6,7 +9,15 @@ import {
   type RegisterQueueAsyncOptions,
   type RegisterQueueOptions,
 } from '../holdfast-options.js';
-import { CHECKED_ELSEWHERE, checkOptions, FLAG, type OptionRule, queueOptions, TEXT } from '../option-rules.js';
+import {
+  CHECKED_ELSEWHERE,
+  checkOptions,
+  FLAG,
+  type OptionRule,
+  queueOptions,
+  ROOT_OPTIONS,
+  TEXT,
+} from '../option-rules.js';
 import { checkStoredSettings } from './connection-settings.js';
 
 const NAMED: Record<keyof NamedQueue, OptionRule> = { name: CHECKED_ELSEWHERE, connection: TEXT, isGlobal: FLAG };
@@ -38,4 +49,15 @@ export function checkSettings(name: string, settings: QueueSettings): void {
   const { queueName = name, ...rest } = settings;
   checkQueue(queueName, rest);
   checkStoredSettings(name, settings);
+}
+
+/** Validates the `defaults` of `forRoot` like those of a queue. @throws InvalidArgumentError */
+export function checkRootDefaults(defaults: JobDefaults = {}): void {
+  checkKeys(optionOf(ROOT_OPTIONS, 'defaults'), defaults);
+  try {
+    checkQueue('any', { defaults });
+  } catch (error) {
+    if (!(error instanceof InvalidDefaultsError)) throw error;
+    throw invalidArgument(optionOf(ROOT_OPTIONS, `defaults.${error.field}`), error.problem);
+  }
 }

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { InvalidArgumentError, type JobStore } from '@holdfast/contract';
 import { realTime } from '@holdfast/contract/internal';
-import { type Queue } from '@holdfast/core';
+import { type JobDefaults, type Queue } from '@holdfast/core';
 import { QueueConflictError } from '../holdfast.errors.js';
 import { type QueueSettings } from '../holdfast-options.js';
 import { ApplicationQueue } from './application-queue.js';
@@ -20,21 +20,32 @@ export class RegisteredQueue {
   readonly #store: JobStore;
   readonly #placeOf: DescribeRegistration;
   readonly #waits: JobWaits;
+  readonly #rootDefaults: JobDefaults | undefined;
   readonly #pending = new Set<QueueRegistration>();
   readonly #merged = new Set<QueueRegistration>();
   readonly #values = new Map<keyof QueueSettings, { readonly value: unknown; readonly by: QueueRegistration }>();
   #waiting: (() => void)[] = [];
   #queue: Queue | undefined;
 
-  constructor(name: string, store: JobStore, placeOf: DescribeRegistration, waits: JobWaits) {
+  constructor(
+    name: string,
+    store: JobStore,
+    placeOf: DescribeRegistration,
+    waits: JobWaits,
+    rootDefaults?: JobDefaults,
+  ) {
     this.#name = name;
     this.#store = store;
     this.#placeOf = placeOf;
     this.#waits = waits;
+    this.#rootDefaults = rootDefaults;
   }
 
   get settings(): QueueSettings {
-    return Object.fromEntries([...this.#values].map(([setting, { value }]) => [setting, value]));
+    const own: QueueSettings = Object.fromEntries([...this.#values].map(([setting, { value }]) => [setting, value]));
+    if (this.#rootDefaults === undefined) return own;
+    const overrides = Object.entries(own.defaults ?? {}).filter(([, value]) => value !== undefined);
+    return { ...own, defaults: { ...this.#rootDefaults, ...Object.fromEntries(overrides) } };
   }
 
   /** Announces a registration before any queue is created. @throws QueueConflictError */

@@ -48,7 +48,7 @@ type TestingKeys = KeysOf<
 /** The options under each heading. A section leaves out those for which it refers to another section. */
 const SECTIONS = {
   forRoot: exactly<KeysOf<nestjs.HoldfastOptions | nestjs.OnConnection>>()(
-    'store connection limiters workers scheduler graceMs openTimeoutMs lockWaitMs globalEnhancers around tracing alerts history historyMaxAgeMs',
+    'store connection defaults limiters workers scheduler graceMs openTimeoutMs lockWaitMs globalEnhancers around tracing alerts history historyMaxAgeMs',
   ),
   Alerts: exactly<keyof nestjs.AlertOptions>()('webhook notify label thresholds redact'),
   registerQueue: exactly<Exclude<keyof nestjs.RegisterQueueOptions, keyof core.QueueOptions>>()(
