@@ -3,12 +3,12 @@ import {
   HoldfastModule,
   InjectQueue,
   type Job,
+  type JobEvent,
   logStore,
   OnJobEvent,
   Process,
   Processor,
   Queue,
-  type WorkerEvents,
 } from '@holdfast/nestjs';
 import { Body, Controller, Injectable, Logger, Module, type OnApplicationShutdown, Post } from '@nestjs/common';
 import { createTransport } from 'nodemailer';
@@ -73,8 +73,8 @@ class ReceiptsProcessor {
   }
 
   @OnJobEvent('failed')
-  logFailure({ job, error }: WorkerEvents['failed']) {
-    this.#logger.warn(`${job.id}, attempt ${job.attempt}: ${error instanceof Error ? error.message : error}`);
+  logFailure({ job, failure }: JobEvent<'failed'>) {
+    this.#logger.warn(`${job.id}, attempt ${job.attempt}: ${failure.message}`);
   }
 }
 

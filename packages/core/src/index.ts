@@ -72,5 +72,5 @@ export type { BackoffFunction, Backoffs } from './worker/named-backoff.js';
 export { isCausedByAbort } from './worker/outcome.js';
 export type { Runaway } from './worker/runaways.js';
 export { createWorker, type StartWorkerOptions, startWorker, Worker } from './worker/start-worker.js';
-export type { JobFacts, WorkerEvents, WorkerStep } from './worker/worker-events.js';
+export type { JobFacts, WorkerEvent, WorkerEvents, WorkerStep } from './worker/worker-events.js';
 export { checkedRun, type WorkerOptions } from './worker/worker-options.js';

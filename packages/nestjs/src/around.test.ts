@@ -45,6 +45,11 @@ class Mailer {
     this.log.add(`completed ${job.name} ${this.deep.where()}`);
   }
 
+  @OnJobEvent('started')
+  onStarted() {
+    this.log.add(`started ${this.deep.where()}`);
+  }
+
   @OnJobEvent('dead')
   onDead() {
     this.log.add(`dead ${this.deep.where()}`);
@@ -72,9 +77,16 @@ it('context entered in around reaches the handler and hooks of that job only', a
   const mail = app.get(getQueueToken('mail'));
   const tenants = Array.from({ length: 20 }, (_, index) => `t${index}`);
   await mail.enqueueMany([...tenants, 'failing'].map((tenant) => ({ name: 'job', payload: tenant })));
-  const expected = tenants.flatMap((tenant) => [`handled ${tenant}`, `completed job ${tenant}`, `scoped ${tenant}`]);
-  await Promise.all([...expected, 'handled failing', 'dead failing'].map((entry) => log.seen(entry)));
-  expect(log.entries).toHaveLength(expected.length + 2);
+  const expected = tenants.flatMap((tenant) => [
+    `started ${tenant}`,
+    `handled ${tenant}`,
+    `completed job ${tenant}`,
+    `scoped ${tenant}`,
+  ]);
+  await Promise.all(
+    [...expected, 'started failing', 'handled failing', 'dead failing'].map((entry) => log.seen(entry)),
+  );
+  expect(log.entries).toHaveLength(expected.length + 3);
 });
 
 it('the return value of around is the result, and its error fails the attempt without running the handler', async () => {

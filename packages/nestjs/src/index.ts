@@ -193,7 +193,16 @@ export type {
 } from './processor/processor-metadata.js';
 export { WorkerHost } from './processor/worker-host.js';
 export { defineQueue, type QueueDefinition, type Typed, typed } from './queue/define-queue.js';
-export type { ContextOf, JobOf, NameOf, ProgressContext, QueueOf, StoredJobOf, TypeOf } from './queue/defined-types.js';
+export type {
+  ContextOf,
+  JobEvent,
+  JobOf,
+  NameOf,
+  ProgressContext,
+  QueueOf,
+  StoredJobOf,
+  TypeOf,
+} from './queue/defined-types.js';
 export { type ClassSchemaOptions, classSchema } from './schema/class-schema.js';
 export { HoldfastMetrics, type MetricsOptions, type MetricsRegistry } from './telemetry/holdfast-metrics.js';
 export { HoldfastWorkers } from './worker/holdfast-workers.js';

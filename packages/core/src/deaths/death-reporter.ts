@@ -1,10 +1,11 @@
 import { type EntryStore, type JobDetail, StoreFailedError } from '@holdfast/contract';
 import { type BackgroundTask, backgroundTasksOf, type DeathNotice } from '@holdfast/contract/internal';
 import { supportsEntries } from '@holdfast/contract/rules';
+import { readPayload } from '../codecs/read-payload.js';
 import { endsWithin, pause, retryPauseMs } from '../runtime/delays.js';
 import { type Membership, SharedServices } from '../runtime/shared-services.js';
 import type { EndParts } from '../worker/run-end.js';
-import type { WorkerEvents } from '../worker/worker-events.js';
+import type { WorkerEvent } from '../worker/worker-events.js';
 import type { WorkerPlan } from '../worker/worker-options.js';
 import { CLAIM_MS, claimDeaths, deleteDeaths, type StoredDeath } from './death-table.js';
 import { type DeathRecipient, DeathWatch } from './death-watch.js';
@@ -15,7 +16,8 @@ const LISTENERS_MS = CLAIM_MS / 2;
 const CLAIMS_MAX = 10;
 const SUMMARY_MS = 10_000;
 
-type Plan = Pick<WorkerPlan, 'store' | 'clock' | 'queues' | 'names' | 'concurrency' | 'reportsDeaths'> & {
+type Plan = Pick<WorkerPlan, 'store' | 'clock' | 'queues' | 'names' | 'concurrency' | 'reportsDeaths' | 'codec'> & {
+  readonly schemas?: WorkerPlan['schemas'];
   readonly isFallback?: true;
 };
 type Recipients = Pick<EndParts, 'events' | 'scheduleResults'>;
@@ -96,9 +98,10 @@ export class DeathReporter implements DeathRecipient {
 
   async #deliver(deaths: readonly StoredDeath[], nowMs: number): Promise<void> {
     if (!(await claimDeaths(this.#store, deaths, nowMs))) return;
-    const events: WorkerEvents['dead'][] = [];
+    const events: WorkerEvent<'dead'>[] = [];
     for (const death of deaths) {
-      if ((death.claim?.count ?? 0) < CLAIMS_MAX) events.push(eventOf(death, await this.#readJob(death)));
+      if ((death.claim?.count ?? 0) < CLAIMS_MAX)
+        events.push(await eventOf(death, await this.#readJob(death), this.#plan));
       else backgroundTasksOf(this.#store).logger.error(abandonedLine(death));
     }
     if (!this.#isStopped) await this.#emit(events);
@@ -115,7 +118,7 @@ export class DeathReporter implements DeathRecipient {
     });
   }
 
-  async #emit(events: readonly WorkerEvents['dead'][]): Promise<void> {
+  async #emit(events: readonly WorkerEvent<'dead'>[]): Promise<void> {
     const stopped = new Promise<void>((resolve) => {
       this.#stopWaiting = resolve;
     });
@@ -128,7 +131,7 @@ export class DeathReporter implements DeathRecipient {
   }
 
   /** Logs the first death of a period, and counts the others. */
-  #log({ job, error }: WorkerEvents['dead']): void {
+  #log({ job, error }: WorkerEvent<'dead'>): void {
     if (this.#deathsWithoutListener++ > 0) return;
     const { logger } = backgroundTasksOf(this.#store);
     logger.error(`Job ${job.id} (${job.queue}/${job.name}) died of ${String(error)}`);
@@ -146,13 +149,21 @@ export class DeathReporter implements DeathRecipient {
   }
 }
 
-function eventOf({ job, error }: DeathNotice, stored: JobDetail | undefined): WorkerEvents['dead'] {
+async function eventOf(
+  { job, error }: DeathNotice,
+  stored: JobDetail | undefined,
+  plan: Plan,
+): Promise<WorkerEvent<'dead'>> {
   const { headers, timeoutMs } = stored ?? {};
+  const payload = stored && (await readPayload(stored, plan));
+  // The frames of this function would say nothing about the job.
+  const stack = `${error.class}: ${error.message}`;
+  const failure = Object.assign(new Error(error.message), { name: error.class, stack });
   return {
-    job: { ...job, token: '', leaseMs: 0, ...(headers && { headers }), ...(timeoutMs && { timeoutMs }) },
+    job: { ...job, payload, token: '', leaseMs: 0, ...(headers && { headers }), ...(timeoutMs && { timeoutMs }) },
     durationMs: 0,
-    // The frames of this function would say nothing about the job.
-    error: Object.assign(new Error(error.message), { name: error.class, stack: `${error.class}: ${error.message}` }),
+    error: failure,
+    failure,
     outsideHandler: true,
   };
 }

@@ -121,3 +121,8 @@ function withCode(error: Error): string {
 function oneLine(text: string): string {
   return cutText(text.split('\n', 1)[0]!, CAUSE_BYTES_MAX);
 }
+
+/** Wraps a thrown value that is not an error. */
+export function asError(thrown: unknown): Error {
+  return isError(thrown) ? thrown : new Error(describeValue(thrown), { cause: thrown });
+}

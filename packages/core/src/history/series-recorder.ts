@@ -68,7 +68,7 @@ export class SeriesRecorder {
     this.#options = options;
   }
 
-  addAttempt(job: LeasedJob, outcome: Outcome, runMs: number): void {
+  addAttempt(job: Omit<LeasedJob, 'payload'>, outcome: Outcome, runMs: number): void {
     const { kind } = outcome;
     if ((kind !== 'completed' && kind !== 'failed') || isInternalQueue(job.queue)) return;
     this.#hasAttempts = true;
@@ -143,7 +143,7 @@ export class SeriesRecorder {
   }
 }
 
-function addDurations(into: Figures, job: LeasedJob, nowMs: number, runMs: number): void {
+function addDurations(into: Figures, job: Omit<LeasedJob, 'payload'>, nowMs: number, runMs: number): void {
   into.run = addValue(into.run ?? newDistribution(), runMs * UNITS_PER_MS.run);
   if (job.attempt > 1 || resumedJobs.has(job)) return;
   into.wait = addValue(into.wait ?? newDistribution(), (nowMs - runMs - job.enqueuedAtMs) * UNITS_PER_MS.wait);

@@ -7,6 +7,11 @@ const TIMEOUT_MS_MAX = 2 ** 31 - 1;
 class SystemTimer implements TimerHandle {
   readonly brand = 'timer';
   #timeout: NodeJS.Timeout | undefined;
+  readonly #onStop: (() => void) | undefined;
+
+  constructor(onStop?: () => void) {
+    this.#onStop = onStop;
+  }
 
   start(ms: number, call: () => void, unref: boolean): void {
     const rest = ms - TIMEOUT_MS_MAX;
@@ -18,6 +23,7 @@ class SystemTimer implements TimerHandle {
 
   stop(): void {
     realTime.clearTimeout(this.#timeout);
+    this.#onStop?.();
   }
 }
 
@@ -35,5 +41,22 @@ export const systemClock: Clock = {
   },
   clearTimer(timer) {
     if (timer instanceof SystemTimer) timer.stop();
+  },
+};
+
+/** The system clock, except that a test can also fire its timers by advancing fake ones. */
+export const applicationClock: Clock = {
+  ...systemClock,
+  setTimer(ms, call, unref) {
+    const { setTimeout: set, clearTimeout: clear } = globalThis;
+    if (set === realTime.setTimeout || ms > TIMEOUT_MS_MAX) return systemClock.setTimer(ms, call, unref);
+    const timer = new SystemTimer(() => clear(fake));
+    const fire = (): void => {
+      timer.stop();
+      call();
+    };
+    const fake = set(fire, Math.ceil(ms));
+    timer.start(ms, fire, unref ?? false);
+    return timer;
   },
 };

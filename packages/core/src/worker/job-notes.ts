@@ -1,7 +1,6 @@
 import {
   type Clock,
   type JobStore,
-  type LeasedJob,
   type LogLine,
   type NoteItem,
   type SettleResult,
@@ -9,10 +8,9 @@ import {
   type TimerHandle,
 } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
-import type { Emitter } from '../runtime/emitter.js';
 import { logLineText, progressJson } from './note-text.js';
 import type { RunningJob } from './running-job.js';
-import type { WorkerEvents } from './worker-events.js';
+import type { EventJob, WorkerEmitter } from './worker-events.js';
 
 /** Progress and log lines are buffered for this long and then sent in one call. */
 export const NOTE_EVERY_MS = 250;
@@ -20,10 +18,10 @@ export const NOTE_EVERY_MS = 250;
 export interface JobNotesOptions {
   readonly store: Pick<JobStore, 'note'>;
   readonly clock: Clock;
-  readonly events: Emitter<WorkerEvents>;
+  readonly events: WorkerEmitter;
   /** Called when the store reports that the lease has ended. */
   readonly onLost: (run: RunningJob, result: SettleResult) => void;
-  readonly onError: (error: unknown, job?: LeasedJob) => void;
+  readonly onError: (error: unknown, job?: EventJob) => void;
 }
 
 /** Notes that have not been sent yet. */
@@ -61,7 +59,7 @@ export class JobNotes {
   rejectProgress(run: RunningJob, error: unknown): void {
     if (this.#rejected.has(run)) return;
     this.#rejected.add(run);
-    this.#options.onError(error, run.leased);
+    this.#options.onError(error, run.eventJob);
   }
 
   log(run: RunningJob, line: string): void {
@@ -138,7 +136,7 @@ export class JobNotes {
         const result = results?.[index] ?? 'ok';
         if (result !== 'ok') onLost(run, result);
         else if (pending.progress !== undefined) {
-          events.emit('progress', { job: run.leased, progress: pending.progress.value });
+          events.emit('progress', { job: run.eventJob, progress: pending.progress.value });
         }
       }
     } catch (error) {

@@ -3,8 +3,8 @@ import {
   type FailItem,
   type Hold,
   type JobAbortedError,
+  type JobId,
   JobTimeoutError,
-  type LeasedJob,
   type Payload,
   RateLimited,
   RetryAfter,
@@ -30,7 +30,7 @@ export function outcomeOfThrow(thrown: unknown, aborted: JobAbortedError | undef
 }
 
 export interface Timeout {
-  readonly job: LeasedJob;
+  readonly job: { readonly id: JobId };
   /** Infinity means no limit. */
   readonly timeoutMs: number;
 }

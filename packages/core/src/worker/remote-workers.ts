@@ -22,7 +22,7 @@ import { Emitter } from '../runtime/emitter.js';
 import { ResultRecorder } from '../schedules/result-recorder.js';
 import { joinSharedScheduler } from '../schedules/scheduler/shared-scheduler.js';
 import { type Outcome, outcomeOfThrow } from './outcome.js';
-import type { WorkerEvents } from './worker-events.js';
+import type { WorkerEmitter } from './worker-events.js';
 
 /** Clients need not settle their leases, so the oldest are forgotten. Those are missing only from the history. */
 const LEASES_MAX = 10_000;
@@ -156,8 +156,9 @@ export class RemoteWorkers {
   #reportDeaths(queue: string, names: readonly string[] | undefined): void {
     const { store, clock } = this.#options;
     const plan = { store, clock, queues: [queue], names, concurrency: DEATHS_AT_ONCE, reportsDeaths: true };
-    const recipients = { events: new Emitter<WorkerEvents>(), scheduleResults: this.#scheduleResults };
-    this.#deaths.set(queue, DeathReporter.start({ ...plan, isFallback: true }, recipients));
+    const events: WorkerEmitter = new Emitter();
+    const recipients = { events, scheduleResults: this.#scheduleResults };
+    this.#deaths.set(queue, DeathReporter.start({ ...plan, codec: defaultCodec, isFallback: true }, recipients));
   }
 }
 

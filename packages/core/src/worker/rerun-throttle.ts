@@ -1,7 +1,8 @@
-import type { Clock, Hold, JobId, LeasedJob } from '@holdfast/contract';
+import type { Clock, Hold, JobId } from '@holdfast/contract';
 import { LruMap } from '../foundation/lru-map.js';
 import { warnOnce } from '../runtime/warn-once.js';
 import type { Outcome } from './outcome.js';
+import type { JobFacts } from './worker-events.js';
 
 const HOLD_MS_MIN = 250;
 /** Replaces a hold of 0, which usually means that the provider gave no duration. */
@@ -33,7 +34,7 @@ export class RerunThrottle {
   }
 
   /** Returns the outcome, with a longer hold or delay if it needs one. */
-  apply(job: LeasedJob, outcome: Outcome, startedAtMs: number): Outcome {
+  apply(job: JobFacts, outcome: Outcome, startedAtMs: number): Outcome {
     if (outcome.kind === 'released') {
       if (outcome.hold !== undefined) return { ...outcome, hold: this.#hold(job, outcome.hold) };
       if (outcome.delayMs !== undefined) return { ...outcome, delayMs: this.#delayMs(job, outcome.delayMs) };
@@ -50,7 +51,7 @@ export class RerunThrottle {
    * Only the store knows a built-in backoff, so its length is inferred from how soon the job runs again.
    * @returns 0 to leave the delay to the store
    */
-  #backoffOverrideMs(job: LeasedJob, startedAtMs: number): number {
+  #backoffOverrideMs(job: JobFacts, startedAtMs: number): number {
     const { id, attempt } = job;
     const last = this.#failures.get(id);
     if (last?.immediateRetries === IMMEDIATE_RETRIES_MAX) return this.#delayMs(job, 0);
@@ -61,7 +62,7 @@ export class RerunThrottle {
     return 0;
   }
 
-  #hold(job: LeasedJob, hold: Hold): Hold {
+  #hold(job: JobFacts, hold: Hold): Hold {
     if (hold.forMs > 0) return { ...hold, forMs: Math.max(hold.forMs, HOLD_MS_MIN) };
     this.#warn(
       job,
@@ -71,7 +72,7 @@ export class RerunThrottle {
     return { ...hold, forMs: DEFAULT_HOLD_MS };
   }
 
-  #delayMs(job: LeasedJob, requestedMs: number): number {
+  #delayMs(job: JobFacts, requestedMs: number): number {
     if (requestedMs >= DELAY_MS_MIN) return requestedMs;
     const nowMs = this.#clock.monotonicMs();
     const known = this.#windows.get(job.id);
@@ -86,7 +87,7 @@ export class RerunThrottle {
     return Math.max(requestedMs, Math.ceil(window.endsAtMs - nowMs));
   }
 
-  #warn({ queue, name }: LeasedJob, problem: string): void {
+  #warn({ queue, name }: JobFacts, problem: string): void {
     warnOnce(this.#store, 'rerun', `A job ${JSON.stringify(name)} of the queue ${JSON.stringify(queue)} ${problem}`);
   }
 }

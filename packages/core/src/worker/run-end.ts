@@ -1,21 +1,21 @@
-import { type Clock, HoldfastError, type LeasedJob, ResultLostError, type SettleResult } from '@holdfast/contract';
-import type { Emitter } from '../runtime/emitter.js';
+import { type Clock, HoldfastError, ResultLostError, type SettleResult } from '@holdfast/contract';
+import { asError } from '../errors/error-cause.js';
 import type { ResultRecorder } from '../schedules/result-recorder.js';
 import type { CancelledRuns } from './cancelled-runs.js';
 import type { Outcome } from './outcome.js';
 import type { RunningJob } from './running-job.js';
 import type { SettleListener } from './settle-batch.js';
-import type { WorkerEvents, WorkerStep } from './worker-events.js';
+import type { EventJob, WorkerEmitter, WorkerStep } from './worker-events.js';
 
 /** The parts of the worker that RunEnd uses. */
 export interface EndParts {
   readonly clock: Clock;
   readonly cancelledRuns: CancelledRuns;
-  readonly events: Emitter<WorkerEvents>;
+  readonly events: WorkerEmitter;
   readonly scheduleResults: ResultRecorder | undefined;
-  readonly reportError: (error: unknown, during: WorkerStep, job: LeasedJob) => void;
+  readonly reportError: (error: unknown, during: WorkerStep, job: EventJob) => void;
   /** Called if the store accepted the outcome. `runMs` excludes the wait for that. */
-  readonly onAccepted: (job: LeasedJob, outcome: Outcome, runMs: number) => void;
+  readonly onAccepted: (job: EventJob, outcome: Outcome, runMs: number) => void;
   /** Called when the outcome is stored, or when the worker has given up on storing it. */
   readonly onEnded: (run: RunningJob) => void;
 }
@@ -39,21 +39,21 @@ export class RunEnd implements SettleListener {
     const outcome = this.#outcome;
     const { cancelledRuns, clock, onAccepted, onEnded, reportError } = this.#parts;
     if (result === 'cancelled' && outcome.kind !== 'cancelled') cancelledRuns.recordEarlyEnd(run, outcome, clock);
-    if (result === 'postponed') reportError(postponedError(run.leased), 'settle', run.leased);
+    if (result === 'postponed') reportError(postponedError(run.eventJob), 'settle', run.eventJob);
     const isResultLost = result === 'okWithoutResult';
-    if (isResultLost) reportError(new ResultLostError(run.leased.id, 'diskFull'), 'result', run.leased);
-    if (result === 'ok' || isResultLost) onAccepted(run.leased, outcome, this.#runMs);
-    report(run.leased, outcome, isResultLost ? 'ok' : result, clock.monotonicMs() - run.startedAtMs, this.#parts);
+    if (isResultLost) reportError(new ResultLostError(run.leased.id, 'diskFull'), 'result', run.eventJob);
+    if (result === 'ok' || isResultLost) onAccepted(run.eventJob, outcome, this.#runMs);
+    report(run.eventJob, outcome, isResultLost ? 'ok' : result, clock.monotonicMs() - run.startedAtMs, this.#parts);
     onEnded(run);
   }
 
   onError(error: unknown): void {
-    this.#parts.reportError(error, 'settle', this.#run.leased);
+    this.#parts.reportError(error, 'settle', this.#run.eventJob);
     this.#parts.onEnded(this.#run);
   }
 }
 
-function postponedError({ id }: LeasedJob): HoldfastError {
+function postponedError({ id }: EventJob): HoldfastError {
   return new HoldfastError(
     'STORE_FULL',
     'rejected',
@@ -63,7 +63,7 @@ function postponedError({ id }: LeasedJob): HoldfastError {
 }
 
 function report(
-  job: LeasedJob,
+  job: EventJob,
   outcome: Outcome,
   result: SettleResult,
   durationMs: number,
@@ -94,7 +94,12 @@ function report(
     case 'failed': {
       const last = outcome.next === 'dead' || (job.maxAttempts !== null && job.attempt >= job.maxAttempts);
       if (last) scheduleResults?.add(job, 'dead');
-      events.emit(last ? 'dead' : 'failed', { job, durationMs, error: outcome.thrown });
+      events.emit(last ? 'dead' : 'failed', {
+        job,
+        durationMs,
+        error: outcome.thrown,
+        failure: asError(outcome.thrown),
+      });
     }
   }
 }

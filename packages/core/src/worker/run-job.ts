@@ -23,6 +23,7 @@ import { type EndParts, RunEnd } from './run-end.js';
 import type { Runaways } from './runaways.js';
 import type { RunningJob } from './running-job.js';
 import type { Settlement } from './settlement.js';
+import type { EventJob } from './worker-events.js';
 
 /** The parts of the worker that an attempt uses. */
 export interface RunParts extends EndParts, Pick<StepParts, 'store'> {
@@ -46,27 +47,27 @@ export interface RunParts extends EndParts, Pick<StepParts, 'store'> {
 export async function runJob(run: RunningJob, parts: RunParts): Promise<void> {
   try {
     parts.leases.watch();
-    const timeout = { job: run.leased, timeoutMs: run.leased.timeoutMs ?? parts.timeoutMs };
+    const timeout = { job: run.eventJob, timeoutMs: run.leased.timeoutMs ?? parts.timeoutMs };
     const working = work(run, timeout, parts);
     run.work = working;
     const isBounded = Number.isFinite(timeout.timeoutMs);
     const ending = await (isBounded ? parts.runaways.enforceTimeout(run, timeout, working) : working);
-    const requested = run.leased.backoffName === undefined ? ending : withNamedDelay(run.leased, ending, parts);
-    const outcome = parts.throttle.apply(run.leased, requested, run.startedAtMs);
+    const requested = run.leased.backoffName === undefined ? ending : withNamedDelay(run.eventJob, ending, parts);
+    const outcome = parts.throttle.apply(run.eventJob, requested, run.startedAtMs);
     const ours = run.beginEnding();
     parts.onHandled(run, outcome);
     if (!ours) return parts.onEnded(run);
     // Notes go first, because the store discards them once the lease has ended.
     if (run.hasNotes) await parts.notes.flush([run]);
-    parts.settlement.settle(run.leased, outcome, new RunEnd(run, outcome, parts));
+    parts.settlement.settle(run.eventJob, outcome, new RunEnd(run, outcome, parts));
   } catch (error) {
-    parts.reportError(error, 'settle', run.leased);
+    parts.reportError(error, 'settle', run.eventJob);
     parts.onEnded(run);
   }
 }
 
 /** Applies the job's named backoff function. If that fails, the error is reported and the store computes the delay. */
-function withNamedDelay(job: LeasedJob, outcome: Outcome, parts: RunParts): Outcome {
+function withNamedDelay(job: EventJob, outcome: Outcome, parts: RunParts): Outcome {
   if (outcome.kind !== 'failed' || outcome.next !== 'backoff') return outcome;
   try {
     return { ...outcome, next: namedDelay(job, outcome.thrown, parts.backoffs) };
@@ -82,6 +83,7 @@ function work(run: RunningJob, timeout: Timeout, parts: RunParts): Promise<Outco
   let job: Job;
   try {
     job = toJob(leased, parts.codec.decode(leased.payload));
+    if (parts.schemas === undefined) run.eventJob.payload = job.payload;
   } catch (thrown) {
     // A retry would fail to decode the same bytes.
     return Promise.resolve({ kind: 'failed', thrown, next: 'dead' });
@@ -97,6 +99,7 @@ async function prepareAndCall(decoded: Job, run: RunningJob, timeout: Timeout, p
     const schema = schemaOf(parts.schemas, leased.name);
     if (schema !== undefined)
       job = { ...job, payload: await checkPayload(schema, leased.name, job.payload, 'payload') };
+    run.eventJob.payload = job.payload;
   } catch (thrown) {
     // An invalid payload stays invalid. An error in the schema itself may be temporary.
     return { kind: 'failed', thrown, next: thrown instanceof InvalidPayloadError ? 'dead' : 'backoff' };
@@ -114,17 +117,18 @@ function callHandler(job: Job, run: RunningJob, timeout: Timeout, parts: RunPart
     () => {
       // The attempt may have been aborted while it was prepared, and the job may be running elsewhere.
       if (run.aborted !== undefined) throw run.aborted;
+      parts.events.emit('started', { job: run.eventJob });
       return parts.runInContext(() => parts.handlerOf(job.name)(job, run));
     },
     (hasThrown, value): Outcome => {
       if (hasThrown) return outcomeOfThrow(value, run.aborted, timeout);
-      return value === undefined ? { kind: 'completed' } : complete(run.leased, value, parts);
+      return value === undefined ? { kind: 'completed' } : complete(run.eventJob, value, parts);
     },
   );
 }
 
 /** The handler succeeded, so a result that cannot be stored is reported as an error but does not cause a retry. */
-function complete(leased: LeasedJob, returned: unknown, parts: RunParts): Outcome {
+function complete(job: EventJob, returned: unknown, parts: RunParts): Outcome {
   try {
     if (returned instanceof LostResult) throw new PayloadUnsupportedError('result', returned.why.replace(/\.$/, ''));
     const bytesMax = STORE_LIMITS.resultBytesMax;
@@ -135,7 +139,7 @@ function complete(leased: LeasedJob, returned: unknown, parts: RunParts): Outcom
     // Copy the bytes: the ack is batched, and the codec may reuse or detach its buffer in the meantime.
     return { kind: 'completed', result: typeof result === 'string' ? result : new Uint8Array(result) };
   } catch (error) {
-    parts.reportError(error, 'result', leased);
+    parts.reportError(error, 'result', job);
     return { kind: 'completed', resultLost: true };
   }
 }

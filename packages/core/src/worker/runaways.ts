@@ -1,8 +1,7 @@
 import type { Clock, TimerHandle } from '@holdfast/contract';
-import type { Emitter } from '../runtime/emitter.js';
-import { type Outcome, type Timeout, timedOut } from './outcome.js';
+import { type Outcome, timedOut } from './outcome.js';
 import type { RunningJob } from './running-job.js';
-import type { JobFacts, WorkerEvents } from './worker-events.js';
+import type { JobFacts, WorkerEmitter, WorkerEvent } from './worker-events.js';
 
 /** How long a handler has to react to an abort before its attempt ends without it. */
 export const ABORT_MS = 500;
@@ -17,12 +16,12 @@ export interface Runaway {
 /** Enforces time limits, and tracks the handlers that keep running past them. */
 export class Runaways {
   readonly #clock: Clock;
-  readonly #events: Emitter<WorkerEvents>;
-  readonly #startedAtMs = new Map<Timeout, number>();
+  readonly #events: WorkerEmitter;
+  readonly #startedAtMs = new Map<WorkerEvent<'runaway'>, number>();
   /** The timers of attempts that have not timed out yet. */
   readonly #limits = new Set<TimerHandle>();
 
-  constructor(clock: Clock, events: Emitter<WorkerEvents>) {
+  constructor(clock: Clock, events: WorkerEmitter) {
     this.#clock = clock;
     this.#events = events;
   }
@@ -35,7 +34,7 @@ export class Runaways {
   }
 
   /** Returns the outcome of `work`, or a timeout failure if it takes too long. `work` must never reject. */
-  async enforceTimeout(run: RunningJob, timeout: Timeout, work: Promise<Outcome>): Promise<Outcome> {
+  async enforceTimeout(run: RunningJob, timeout: WorkerEvent<'runaway'>, work: Promise<Outcome>): Promise<Outcome> {
     const startedAtMs = this.#clock.monotonicMs();
     if (await this.#endsWithin(timeout.timeoutMs, work)) return work;
     run.abort('timeout');
@@ -67,7 +66,7 @@ export class Runaways {
     });
   }
 
-  #ended(timeout: Timeout, startedAtMs: number): void {
+  #ended(timeout: WorkerEvent<'runaway'>, startedAtMs: number): void {
     this.#startedAtMs.delete(timeout);
     this.#events.emit('runawayEnded', { job: timeout.job, durationMs: this.#clock.monotonicMs() - startedAtMs });
   }

@@ -1,11 +1,13 @@
 import { type AbortReason, JobAbortedError, type LeasedJob } from '@holdfast/contract';
 import { flowMethods, type MemberReads, NO_FLOW } from '../flows/flow-context.js';
+import type { Writable } from '../foundation/writable.js';
 import { type ContextRunner, runInCurrentContext } from '../runtime/context-runner.js';
 import { HandlerCall } from '../steps/handler/handler-call.js';
 import { createStep } from '../steps/handler/step-runner.js';
 import { type StepParts, StepRecorder } from '../steps/recording/step-recorder.js';
 import type { StepContext } from './handler.js';
 import type { Outcome } from './outcome.js';
+import type { EventJob } from './worker-events.js';
 
 /** Implemented by LeaseRenewer. */
 interface Leases {
@@ -27,6 +29,7 @@ interface Notes {
  */
 export class RunningJob implements StepContext {
   readonly leased: LeasedJob;
+  readonly eventJob: Writable<EventJob>;
   readonly worker: string;
   /** Monotonic time. */
   readonly startedAtMs: number;
@@ -63,6 +66,7 @@ export class RunningJob implements StepContext {
     runInContext = runInCurrentContext,
   ) {
     this.leased = leased;
+    this.eventJob = { ...leased, payload: undefined };
     this.worker = worker;
     this.startedAtMs = nowMs;
     this.leaseEndsAtMs = nowMs + leased.leaseMs;

@@ -1,18 +1,10 @@
-import type {
-  AckItem,
-  Clock,
-  FailItem,
-  JobStore,
-  LeasedJob,
-  LimitStore,
-  ReleaseItem,
-  SettleResult,
-} from '@holdfast/contract';
+import type { AckItem, Clock, FailItem, JobStore, LimitStore, ReleaseItem, SettleResult } from '@holdfast/contract';
 import { backgroundTasksOf } from '@holdfast/contract/internal';
 import { supportsLimits } from '@holdfast/contract/rules';
 import { toJobError } from '../errors/job-error.js';
 import type { Outcome } from './outcome.js';
 import { SettleBatch, type SettleListener } from './settle-batch.js';
+import type { JobFacts } from './worker-events.js';
 
 export interface SettlementOptions {
   readonly store: Pick<JobStore, 'ack' | 'fail' | 'release' | keyof LimitStore> & Partial<Pick<JobStore, 'job'>>;
@@ -39,7 +31,7 @@ export class Settlement {
     this.#canHold = supportsLimits(store);
   }
 
-  settle({ id, token }: LeasedJob, outcome: Outcome, listener: SettleListener): void {
+  settle({ id, token }: JobFacts, outcome: Outcome, listener: SettleListener): void {
     if (outcome.kind === 'completed') {
       const { result, resultLost } = outcome;
       if (resultLost) this.#acks.settle({ id, token, resultLost }, listener);

@@ -41,3 +41,20 @@ it('warns once about each unknown option of a worker or a queue', () => {
     'Unknown option "default" of new Queue() is ignored. Did you mean "defaults"?',
   ]);
 });
+
+it.each([
+  ['advances them', 60_000, () => vi.advanceTimersByTimeAsync(60_500)],
+  ['waits in real time', 5, () => {}],
+])('times a handler out if a test with fake timers %s', async (_, timeoutMs, passTime) => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const store = memoryStore({ clock: systemClock, random: systemRandom });
+  const worker = startWorker({ store, queue: 'mail', timeoutMs, handler: () => new Promise(() => {}) });
+  const [started, failed] = ['started', 'failed'].map((name) => new Promise((resolve) => worker.on(name, resolve)));
+  await new Queue('mail', { store }).enqueue('send', null);
+  await started;
+  await passTime();
+  expect(await failed).toMatchObject({ error: { name: 'JobTimeoutError' } });
+  await worker.close();
+  expect(vi.getTimerCount()).toBe(0);
+});

@@ -6,20 +6,20 @@ import { runInFreshContext } from '../isolation/async-context.js';
 import { callAwaited, stopWaitingForCaller } from '../isolation/awaited-listeners.js';
 import { type IsolationOptions, isolatedHandlers } from '../isolation/isolated-handlers.js';
 import type { JobMap } from '../producer/job-options.js';
-import { systemClock } from '../system/system-clock.js';
+import { applicationClock, systemClock } from '../system/system-clock.js';
 import type { Handler, StepHandlers } from './handler.js';
 import { Worker as BaseWorker } from './worker.js';
-import type { WorkerEvents } from './worker-events.js';
+import type { WorkerEvent, WorkerEvents } from './worker-events.js';
 import type { WorkerOptions } from './worker-options.js';
 
 /** Claims jobs and runs their handlers. Each attempt and listener starts in a fresh async context. */
 export class Worker<Jobs extends object = JobMap> extends BaseWorker<Jobs> {
   /** @throws InvalidArgumentError if an option is invalid */
   constructor(options: WorkerOptions<Jobs>) {
-    super(options, runInFreshContext);
+    super(options, runInFreshContext, options.clock === systemClock ? applicationClock : options.clock);
   }
 
-  override on<Name extends keyof WorkerEvents>(name: Name, listener: (event: WorkerEvents[Name]) => void): () => void {
+  override on<Name extends keyof WorkerEvents>(name: Name, listener: (event: WorkerEvent<Name>) => void): () => void {
     // Closing waits for `dead` listeners, which may themselves close the worker.
     return super.on(name, name === 'dead' ? (event) => callAwaited(this, () => listener(event)) : listener);
   }

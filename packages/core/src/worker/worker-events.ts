@@ -1,14 +1,43 @@
 import type { Hold, LeasedJob, SettleResult } from '@holdfast/contract';
+import type { JobMap, JobName } from '../producer/job-options.js';
+import type { Emitter } from '../runtime/emitter.js';
 import type { Outcome } from './outcome.js';
 
-/** A job as worker events describe it: everything except the payload. */
+/** A leased job without its payload. */
 export type JobFacts = Omit<LeasedJob, 'payload'>;
+
+/** The job of an event. Its payload is `undefined` until it has been decoded and validated, or if that fails. */
+export type EventJob = JobFacts & { readonly payload: unknown };
+
+/**
+ * What a listener receives: the fields in `WorkerEvents`, the job's payload as its handler gets it, and `failure` if
+ * there is an `error`. `Jobs` maps job names to payload types, and `job.name` narrows the payload.
+ */
+export type WorkerEvent<Name extends keyof WorkerEvents, Jobs extends object = JobMap> = WorkerEvents[Name] & {
+  readonly [Key in keyof Pick<WorkerEvents[Name], 'job'>]: NamedPayload<Jobs, MissingPayload<Name>>;
+} & (WorkerEvents[Name] extends { readonly error: unknown } ? Failure : unknown);
+
+type NamedPayload<Jobs extends object, Missing> = {
+  [Name in JobName<Jobs>]: { readonly name: Name; readonly payload: Jobs[Name] | Missing };
+}[JobName<Jobs>];
+
+/** The other events can also concern a job whose payload is invalid. */
+type MissingPayload<Name> = Name extends 'started' | 'progress' | 'completed' ? never : undefined;
+
+interface Failure {
+  /** `error` if that is an `Error`. Otherwise an `Error` that describes it, and has it as its `cause`. */
+  readonly failure: Error;
+}
+
+export type WorkerEmitter = Emitter<{ [Name in keyof WorkerEvents]: WorkerEvent<Name> }>;
 
 /**
  * The events of a worker. Events about a job's state are emitted after the store has recorded it. Listeners are called
  * in order and never delay a job.
  */
 export interface WorkerEvents {
+  /** An attempt begins, or continues after a wait. Emitted just before the handler is called. */
+  started: { readonly job: JobFacts };
   /** The handler returned and the job is completed. */
   completed: { readonly job: JobFacts; readonly durationMs: number };
   /** A handler reported progress. Emitted with the latest value, about every 250 ms at most. */

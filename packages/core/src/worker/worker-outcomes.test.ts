@@ -143,7 +143,8 @@ describe('a time limit', () => {
     await clock.advance(2000);
     expect(await harness.job(0)).toMatchObject({ state: 'dead', attempts: 1 });
     expect((await harness.job(0)).attemptLog[0]?.error).toMatchObject({ class: JobTimeoutError.name });
-    expect(reported).toEqual([['dead', { durationMs: 2000, error: expect.any(JobTimeoutError) }]]);
+    const error = expect.any(JobTimeoutError);
+    expect(reported).toEqual([['dead', { durationMs: 2000, error, failure: error }]]);
   });
 
   it('stores the result of a handler that returns after the abort', async () => {

@@ -1,7 +1,9 @@
 import { type LeasedJob, type LeaseRef, type SettleResult, WorkerClosedError } from '@holdfast/contract';
 import { type BackgroundTask, backgroundTasksOf, warnUnknownOptions } from '@holdfast/contract/internal';
 import { supportsEntries } from '@holdfast/contract/rules';
+import { readPayload } from '../codecs/read-payload.js';
 import { DeathReporter } from '../deaths/death-reporter.js';
+import { asError } from '../errors/error-cause.js';
 import { WorkerFlows } from '../flows/worker-flows.js';
 import { seriesRecorders } from '../history/series-recorder.js';
 import type { JobMap } from '../producer/job-options.js';
@@ -20,7 +22,7 @@ import { ABORT_MS, type Runaway, Runaways } from './runaways.js';
 import { RunningJob } from './running-job.js';
 import { Settlement } from './settlement.js';
 import { Slots } from './slots.js';
-import type { WorkerEvents, WorkerStep } from './worker-events.js';
+import type { EventJob, WorkerEmitter, WorkerEvent, WorkerEvents, WorkerStep } from './worker-events.js';
 import { checkedGrace, planWorker, type WorkerOptions, type WorkerPlan } from './worker-options.js';
 
 /** How long `close` waits for the final store calls, in case the store is unavailable. */
@@ -35,7 +37,7 @@ export class Worker<Jobs extends object = JobMap> {
   readonly #plan: WorkerPlan;
   readonly #slots: Slots;
   readonly #runInContext: ContextRunner;
-  readonly #events: Emitter<WorkerEvents>;
+  readonly #events: WorkerEmitter;
   readonly #runaways: Runaways;
   readonly #leases: LeaseRenewer;
   readonly #notes: JobNotes;
@@ -53,15 +55,18 @@ export class Worker<Jobs extends object = JobMap> {
   #leaveScheduler: (() => void) | undefined;
   #closed: Promise<void> | undefined;
 
-  /** @throws InvalidArgumentError if an option is invalid */
-  constructor(options: WorkerOptions<Jobs>, runInContext = runInCurrentContext) {
+  /**
+   * @param timeoutClock measures the `timeoutMs` of handlers
+   * @throws InvalidArgumentError if an option is invalid
+   */
+  constructor(options: WorkerOptions<Jobs>, runInContext = runInCurrentContext, timeoutClock = options.clock) {
     this.#plan = planWorker(options);
     this.#runInContext = runInContext;
     this.#slots = new Slots(this.#plan.concurrency);
     const { store, clock, leaseMs, name } = this.#plan;
     this.#events = new Emitter(runInContext);
     this.#claims = backgroundTasksOf(store).create(`claims on ${this.#plan.queues.join(', ')}`, { critical: true });
-    this.#runaways = new Runaways(clock, this.#events);
+    this.#runaways = new Runaways(timeoutClock, this.#events);
     this.#cancelledRuns = cancelledRunsOf(store);
     this.#leases = new LeaseRenewer({
       store,
@@ -71,7 +76,7 @@ export class Worker<Jobs extends object = JobMap> {
       onLost: (run, why) => this.#lost(run, why),
       onError: (error) => this.#reportError(error, 'extend'),
       onBlocked: (blockedMs, [first, second]) => {
-        const only = first !== undefined && second === undefined ? { job: first.leased } : {};
+        const only = first !== undefined && second === undefined ? { job: first.eventJob } : {};
         this.#events.emit('blocked', { blockedMs, ...only });
       },
     });
@@ -119,7 +124,7 @@ export class Worker<Jobs extends object = JobMap> {
    * Adds an event listener and returns a function that removes it. Without an `error` listener, errors become process
    * warnings.
    */
-  on<Name extends keyof WorkerEvents>(name: Name, listener: (event: WorkerEvents[Name]) => void): () => void {
+  on<Name extends keyof WorkerEvents>(name: Name, listener: (event: WorkerEvent<Name>) => void): () => void {
     return this.#events.on(name, listener);
   }
 
@@ -137,7 +142,7 @@ export class Worker<Jobs extends object = JobMap> {
         plan: this.#plan,
         slots: this.#slots,
         begin: (job) => this.#begin(job),
-        release: (jobs) => this.#release(jobs),
+        release: (jobs) => this.#releaseUnstarted(jobs),
         onError: (error) => this.#reportError(error, 'claim'),
         task: this.#claims,
         stopped: this.#noMoreClaims.signal,
@@ -200,11 +205,11 @@ export class Worker<Jobs extends object = JobMap> {
   }
 
   #lost(run: RunningJob, why: 'leaseLost' | 'cancelled'): void {
-    if (why === 'leaseLost') this.#events.emit('leaseLost', { job: run.leased });
+    if (why === 'leaseLost') this.#events.emit('leaseLost', { job: run.eventJob });
     else {
-      this.#runParts.scheduleResults?.add(run.leased, 'cancelled');
+      this.#runParts.scheduleResults?.add(run.eventJob, 'cancelled');
       this.#cancelledRuns.recordAbort(run, this.#plan.clock);
-      this.#events.emit('cancelled', { job: run.leased, by: 'operator' });
+      this.#events.emit('cancelled', { job: run.eventJob, by: 'operator' });
     }
   }
 
@@ -218,7 +223,7 @@ export class Worker<Jobs extends object = JobMap> {
 
   async #releaseRuns(runs: readonly RunningJob[]): Promise<void> {
     await this.#notes.flush(runs);
-    await this.#release(runs.map((run) => run.leased));
+    await Promise.all(runs.map((run) => this.#release(run.eventJob)));
   }
 
   #begin(job: LeasedJob): void {
@@ -262,11 +267,11 @@ export class Worker<Jobs extends object = JobMap> {
     };
   }
 
-  async #release(jobs: readonly LeasedJob[]): Promise<void> {
-    await Promise.all(jobs.map((job) => this.#releaseOne(job)));
+  async #releaseUnstarted(jobs: readonly LeasedJob[]): Promise<void> {
+    await Promise.all(jobs.map(async (job) => this.#release({ ...job, payload: await readPayload(job, this.#plan) })));
   }
 
-  async #releaseOne(job: LeasedJob): Promise<void> {
+  async #release(job: EventJob): Promise<void> {
     try {
       const result = await new Promise<SettleResult>((onResult, onError) =>
         this.#settlement.settle(job, { kind: 'released' }, { onResult, onError }),
@@ -278,8 +283,8 @@ export class Worker<Jobs extends object = JobMap> {
     }
   }
 
-  #reportError(error: unknown, during: WorkerStep, job?: LeasedJob): void {
-    const hasListeners = this.#events.emit('error', job === undefined ? { error, during } : { error, during, job });
+  #reportError(error: unknown, during: WorkerStep, job?: EventJob): void {
+    const hasListeners = this.#events.emit('error', { error, failure: asError(error), during, ...(job && { job }) });
     if (!hasListeners) warn(error);
   }
 }

@@ -1,16 +1,21 @@
 import { addMethodMetadata } from '../processor/decorated-methods.js';
 import { JOB_EVENT_METADATA, type JobEvents } from '../processor/processor-metadata.js';
 
+/** What `JobEvent` adds to an event. With `never`, the method may declare any job name and payload. */
+type Additions<Event> = {
+  readonly [Key in keyof Event as Extract<Key, 'job'>]: { readonly name: never; readonly payload: never };
+} & (Event extends { readonly error: unknown } ? { readonly failure: Error } : unknown);
+
 /**
  * Calls a processor method on an event of its queue's worker in this process. Can be applied more than once. An error
- * thrown by the method becomes a process warning and does not affect the job.
+ * thrown by the method becomes a process warning and does not affect the job. Type its argument with `JobEvent`.
  *
- * The events are `completed`, `progress`, `failed` (the job will be retried), `dead`, `cancelled`, `released`,
+ * The events are `started`, `completed`, `progress`, `failed` (the job will be retried), `dead`, `cancelled`, `released`,
  * `runaway`, `runawayEnded`, `leaseLost`, `blocked`, `stale`, `error` and `unhandled` (a waiting job has no handler
  * here). A job that dies outside a handler, as in a crash, causes `dead` at least once, in one process that handles it.
  */
 export function OnJobEvent<Name extends keyof JobEvents>(name: Name) {
-  return <Method extends (event: JobEvents[Name]) => unknown>(
+  return <Method extends (event: JobEvents[Name] & Additions<JobEvents[Name]>) => unknown>(
     target: object,
     key: string | symbol,
     descriptor: TypedPropertyDescriptor<Method>,

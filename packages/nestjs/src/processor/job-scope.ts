@@ -7,7 +7,7 @@ import { type ContextId, ContextIdFactory, type ModuleRef } from '@nestjs/core';
 /** The value of `@Inject(REQUEST)` during a job, and the request that a `ContextIdStrategy` receives. */
 export class JobRequest {
   readonly type = 'holdfast';
-  /** Has no payload in a hook for a job whose handler never ran. Absent for events without a job. */
+  /** Absent for events without a job. */
   readonly job?: Job | JobFacts;
   /** Absent in a hook for a job whose handler never ran. */
   readonly context?: JobContext;

@@ -11,11 +11,14 @@ import {
   InjectQueue,
   type Job,
   type JobContext,
+  type JobEvent,
   type JobOf,
+  OnJobEvent,
   Process,
   Processor,
   type QueueOf,
   typed,
+  type WorkerEvents,
 } from '../index.js';
 import { createJob, createJobContext, HoldfastTesting, HoldfastTestingModule } from '../testing/index.js';
 
@@ -136,4 +139,43 @@ it('fails the boot for a handler that does not belong to the definition', async 
   await expect(startApp({ imports, providers: [Misspelt] })).rejects.toThrow('"sned", which is not defined');
   await expect(startApp({ imports, providers: [Foreign] })).rejects.toThrow('another queue, "print"');
   expect(() => defineQueue('mail', { send: z.string() as never })).toThrow('{ payload: schema }');
+});
+
+it('types the payload and the error of a hook', async () => {
+  const seen: unknown[] = [];
+  @Processor(Mail)
+  class Hooks {
+    @OnJobEvent('started')
+    onStarted({ job }: JobEvent<'started', typeof Mail>) {
+      if (job.name === 'send') seen.push(job.payload.copies);
+    }
+
+    @OnJobEvent('completed')
+    onCompleted({ job }: JobEvent<'completed', { to: string }>) {
+      seen.push(job.payload.to);
+    }
+
+    @OnJobEvent('failed')
+    @OnJobEvent('dead')
+    onFailure({ job, failure }: JobEvent<'failed' | 'dead', { to: string }>) {
+      expectTypeOf(job.payload).toEqualTypeOf<{ to: string } | undefined>();
+      expectTypeOf(failure).toEqualTypeOf<Error>();
+    }
+
+    @OnJobEvent('error')
+    onError({ job, failure }: JobEvent<'error'>) {
+      seen.push(job?.payload, failure.message);
+    }
+
+    @OnJobEvent('dead')
+    withoutPayload(_event: WorkerEvents['dead']) {}
+
+    // @ts-expect-error: a completed job has no error.
+    @OnJobEvent('completed')
+    wrongEvent(_event: JobEvent<'dead'>) {}
+  }
+  const { app } = await startApp({ imports, providers: [Mailer, MailProcessor, Hooks] });
+  await app.get(Mailer).mail.enqueue('send', { to: 'ada' });
+  await app.get(HoldfastTesting).drain();
+  expect(seen).toEqual([1, 'ada']);
 });

@@ -7,6 +7,8 @@ import {
   type Queue,
   type StepContext,
   type StoredJob,
+  type WorkerEvent,
+  type WorkerEvents,
 } from '@holdfast/core';
 import { type JobTypes, type QueueDefinition } from './define-queue.js';
 
@@ -22,6 +24,19 @@ export type TypeOf<
 export type JobOf<Definition extends QueueDefinition, Name extends NameOf<Definition> = NameOf<Definition>> = {
   [Each in Name]: Job<TypeOf<Definition, Each, 'payload'>> & { readonly name: Each };
 }[Name];
+
+/**
+ * The argument of an `@OnJobEvent` method. `Source` is the type of the payload, or `typeof` a queue's definition, with
+ * which `job.name` narrows the payload.
+ * @example
+ * onCompleted({ job }: JobEvent<'completed', { uploadId: string }>) {}
+ */
+export type JobEvent<Name extends keyof WorkerEvents, Source = unknown> = WorkerEvent<
+  Name,
+  [Source] extends [QueueDefinition]
+    ? { [Each in NameOf<Source>]: TypeOf<Source, Each, 'payload'> }
+    : Record<string, Source>
+>;
 
 /** A handler's context, which accepts only the job's type of progress. */
 export type ContextOf<Definition extends QueueDefinition, Name extends NameOf<Definition>> = ProgressContext<

@@ -6,6 +6,7 @@ import { JobScope } from '../processor/job-scope.js';
  * The table is exhaustive, because a missing final event would leak the attempt's scope.
  */
 export const ENDS_ATTEMPT: Record<keyof WorkerEvents, (event: never) => boolean> = {
+  started: () => false,
   completed: () => true,
   failed: () => true,
   dead: ({ outsideHandler }: WorkerEvents['dead']) => !outsideHandler,
@@ -28,6 +29,9 @@ export class JobScopes {
   /** Attempts that timed out while their handlers keep running. Their scopes are needed for `runawayEnded`. */
   readonly #runaways = new Set<string>();
 
+  /** The `started` hooks of attempts that have not entered their scope yet. */
+  readonly #starting = new Map<string, (() => void)[]>();
+
   get size(): number {
     return this.#open.size;
   }
@@ -38,9 +42,19 @@ export class JobScopes {
     return scope;
   }
 
+  /** Defers a `started` hook, because the worker emits that event before the attempt's scope exists. */
+  onEnter({ token }: JobFacts, hook: () => void): void {
+    this.#starting.set(token, [...(this.#starting.get(token) ?? []), hook]);
+  }
+
+  entered({ token }: JobContext): void {
+    for (const hook of this.#starting.get(token) ?? []) hook();
+    this.#starting.delete(token);
+  }
+
   /** Creates a scope if there is none: a job with an unreadable payload skips its handler but still triggers hooks. */
   of(job: JobFacts): JobScope {
-    return this.#open.get(job.token) ?? new JobScope(factsOf(job));
+    return this.#open.get(job.token) ?? new JobScope(job);
   }
 
   /** Drops each scope after its attempt's last event. Call it after all other listeners have been added. */
@@ -48,8 +62,9 @@ export class JobScopes {
     for (const name of WORKER_EVENTS) {
       worker.on(name, (event) => {
         const token = event.job?.token;
-        if (token !== undefined && ENDS_ATTEMPT[name](event as never) && !this.#runaways.has(token))
-          this.#open.delete(token);
+        if (token === undefined || !ENDS_ATTEMPT[name](event as never)) return;
+        this.#starting.delete(token);
+        if (!this.#runaways.has(token)) this.#open.delete(token);
       });
     }
     worker.on('runaway', ({ job }) => void this.#runaways.add(job.token));
@@ -58,10 +73,4 @@ export class JobScopes {
       this.#open.delete(job.token);
     });
   }
-}
-
-/** Removes the payload, which on an event may still be encoded. */
-function factsOf(job: JobFacts & { readonly payload?: unknown }): JobFacts {
-  const { payload: _, ...facts } = job;
-  return facts;
 }

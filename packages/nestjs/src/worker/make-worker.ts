@@ -8,6 +8,7 @@ import { JobScope } from '../processor/job-scope.js';
 import { type JobScopeMaker, type ProcessorCalls } from '../processor/processor-calls.js';
 import { type Method } from '../processor/processor-class.js';
 import { ANY_JOB, type ListenerMethod } from '../processor/processor-metadata.js';
+import { callHook } from '../processor/running-hooks.js';
 import { logWorker } from './job-log.js';
 import { JobScopes } from './job-scopes.js';
 import { type QueueWorkerPlan } from './worker-plans.js';
@@ -77,10 +78,14 @@ function scopeMaker({ around }: Connection, scopes: JobScopes | undefined): JobS
   if (around === undefined && scopes === undefined) return undefined;
   return (job, context, work) => {
     const scope = scopes?.begin(job, context) ?? new JobScope(job, context);
-    if (around === undefined) return work(scope);
+    const run = (): unknown => {
+      scopes?.entered(context);
+      return work(scope);
+    };
+    if (around === undefined) return run();
     return around(job, context, async () => {
       if (scopes !== undefined) scope.enter();
-      return interruptible(context, () => work(scope));
+      return interruptible(context, run);
     });
   };
 }
@@ -89,6 +94,10 @@ function listen(worker: Worker, listener: ListenerMethod, calls: ProcessorCalls,
   const { event: name } = listener;
   if (name === 'unhandled') return;
   const hook = calls.hook(listener);
+  if (name === 'started' && scopes !== undefined) {
+    worker.on(name, (event) => scopes.onEnter(event.job, () => callHook(() => hook(event, scopes.of(event.job)))));
+    return;
+  }
   worker.on(name, (event: { readonly job?: JobFacts }) => {
     const scope = scopes === undefined || event.job === undefined ? new JobScope() : scopes.of(event.job);
     return hook(event, scope);

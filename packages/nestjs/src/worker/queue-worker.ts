@@ -8,6 +8,7 @@ import type { Release } from '../lifecycle/hook-waits.js';
 import { JobScope } from '../processor/job-scope.js';
 import { type ProcessorCalls } from '../processor/processor-calls.js';
 import { ANY_JOB, type UnhandledName } from '../processor/processor-metadata.js';
+import { callHook } from '../processor/running-hooks.js';
 import { DeathLog } from './death-log.js';
 import { logUnhandled } from './job-log.js';
 import { UnhandledNames } from './unhandled-names.js';
@@ -181,13 +182,4 @@ function watchFor(plan: QueueWorkerPlan, calls: ProcessorCalls): UnhandledNames 
     for (const hook of hooks) void callHook(() => hook(found, new JobScope()));
   };
   return new UnhandledNames(queue, handled, connection.store, report, (name) => connection.gateways.lists(queue, name));
-}
-
-/** An error from the hook becomes a process warning, as for other worker events. */
-async function callHook(hook: () => unknown): Promise<void> {
-  try {
-    await hook();
-  } catch (error) {
-    process.emitWarning(error instanceof Error ? error : String(error));
-  }
 }

@@ -39,12 +39,13 @@ export interface StepParts {
   readonly store: Partial<JobStore>;
   readonly clock: Clock;
   readonly codec: PayloadCodec;
-  readonly reportError: (error: unknown, during: 'step', job: LeasedJob) => void;
+  readonly reportError: (error: unknown, during: 'step', job: Attempt['eventJob']) => void;
 }
 
 /** Implemented by RunningJob. */
 interface Attempt {
   readonly leased: LeasedJob;
+  readonly eventJob: Omit<LeasedJob, 'payload'> & { readonly payload: unknown };
   readonly call: HandlerCall;
   readonly signal: AbortSignal;
   readonly aborted: Error | undefined;
@@ -223,7 +224,7 @@ export class StepRecorder implements StepBackend {
       } catch (error) {
         if (codeOf(error) !== 'STORE_FULL') throw error;
         // Nothing would be repeated, and the slot is needed for the jobs that free space.
-        this.#parts.reportError(error, 'step', job);
+        this.#parts.reportError(error, 'step', this.#attempt.eventJob);
         return { step: this.#current(name), waitMs: FULL_STORE_WAIT_MS };
       }
     });
@@ -279,7 +280,7 @@ export class StepRecorder implements StepBackend {
         return await call();
       } catch (error) {
         if (codeOf(error) !== 'STORE_FAILED' && codeOf(error) !== 'STORE_FULL') throw asMisuse(name, error);
-        if (failures === 1) this.#parts.reportError(error, 'step', this.#attempt.leased);
+        if (failures === 1) this.#parts.reportError(error, 'step', this.#attempt.eventJob);
         this.#attempt.signal.throwIfAborted();
         await pause(this.#parts.clock, retryPauseMs(failures), this.#attempt.signal);
       }
