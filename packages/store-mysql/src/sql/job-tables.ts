@@ -283,7 +283,7 @@ export interface WindowKey {
  * an application's transaction, locking a missing key would lock its gap and block other inserts.
  */
 export async function deleteWindows(db: StepContext, matches: readonly SqlText[]): Promise<void> {
-  for (const slice of slices(matches, WINDOWS_MAX)) {
+  for (const slice of slices(matches, ANY_OF_MAX)) {
     const lookup = sql`select queue_id, dedupe_key from hf.key_window force index (primary) where ${anyOf(slice)}`;
     const seen = await db.rows<WindowKey>(db.latest === undefined ? sql`${lookup} for update skip locked` : lookup);
     const latest = (await db.latest?.rows<WindowKey>(lookup)) ?? [];
@@ -297,7 +297,8 @@ export async function deleteWindows(db: StepContext, matches: readonly SqlText[]
   }
 }
 
-const WINDOWS_MAX = 200;
+/** With too many conditions, the server scans the index instead of looking each one up. */
+export const ANY_OF_MAX = 200;
 
 /** Joins conditions with `or`. */
 export function anyOf(pairs: readonly SqlText[]): SqlText {

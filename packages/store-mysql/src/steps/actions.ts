@@ -3,10 +3,11 @@ import { type AffectedRow, isSuspended } from '@holdfast/sql-store';
 import { deleteKeys } from '../sql/batch-deletes.js';
 import { unchangedSince } from '../sql/change-snapshot.js';
 import { jobEvent, writeEvents } from '../sql/event-writer.js';
-import { givenRows, TEXT } from '../sql/given-rows.js';
 import { insertRows } from '../sql/inserts.js';
 import { deleteEnds } from '../sql/job-ends.js';
 import {
+  ANY_OF_MAX,
+  anyOf,
   BY_TOKEN,
   deleteRows,
   type EndedRow,
@@ -330,13 +331,17 @@ async function endWindowsOf(db: StepContext, numbers: readonly number[], fromMs 
       select straight_join w.queue_id, w.dedupe_key from hf.job j force index (primary)
       join hf.key_window w force index (primary) on w.queue_id = j.queue_id and w.dedupe_key = j.dedupe_key
       where j.number in (${slice}) and w.number = j.number and w.until_ms >= ${fromMs}`);
-    if (owned.length === 0) continue;
-    // A later job may have taken over a window, or be doing so in a transaction that has locked it.
-    const locked = await db.rows<WindowKey>(sql`
-      select straight_join w.queue_id, w.dedupe_key from ${givenRows(owned, { queue_id: 'int', dedupe_key: TEXT })}
-      join hf.key_window w force index (primary) on w.queue_id = g.queue_id and w.dedupe_key = g.dedupe_key
-      where w.number in (${slice}) for update ${fromMs === UNTIL_DELETED_MS ? sql`skip locked` : sql``}`);
-    await deleteKeys(db, 'key_window', locked);
+    for (const keys of slices(owned, ANY_OF_MAX)) {
+      const matches = keys.map(
+        ({ queue_id, dedupe_key }) => sql`(queue_id = ${queue_id} and dedupe_key = ${dedupe_key})`,
+      );
+      // A later job may have taken over a window, or be doing so in a transaction that has locked it.
+      const locked = await db.rows<WindowKey>(sql`
+        select queue_id, dedupe_key from hf.key_window force index (primary)
+        where ${anyOf(matches)} and number in (${slice})
+        for update ${fromMs === UNTIL_DELETED_MS ? sql`skip locked` : sql``}`);
+      await deleteKeys(db, 'key_window', locked);
+    }
   }
 }
 

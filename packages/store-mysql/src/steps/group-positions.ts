@@ -1,6 +1,16 @@
 import { insertNumbered } from '../sql/inserts.js';
-import { deleteRows, type EndedRow, inOrderOf, type LiveRow, lockJobs, NO_JOB, slices } from '../sql/job-tables.js';
-import { SqlText, sql } from '../sql/sql-text.js';
+import {
+  ANY_OF_MAX,
+  anyOf,
+  deleteRows,
+  type EndedRow,
+  inOrderOf,
+  type LiveRow,
+  lockJobs,
+  NO_JOB,
+  slices,
+} from '../sql/job-tables.js';
+import { joined, SqlText, sql } from '../sql/sql-text.js';
 import { LAST_INSERTED, notRolledBack, type StepContext } from '../sql/step-context.js';
 import { wakeGroups } from '../sql/wakeups.js';
 import type { Step } from './step.js';
@@ -15,6 +25,7 @@ const PRIMARY_KEYS = {
 } as const;
 
 type Table = keyof typeof PRIMARY_KEYS;
+type KeyColumn = (typeof PRIMARY_KEYS)[Table][number];
 type FoundJob = (LiveRow | EndedRow) & { readonly table: Table };
 
 export const moveToBack: Step<'moveToBack'> = {
@@ -26,7 +37,7 @@ export const moveToBack: Step<'moveToBack'> = {
     const moved = jobs.map((job) => ({ ...job, group_position: positions.get(job.number)! }));
     for (const table of Object.keys(PRIMARY_KEYS) as Table[]) {
       const rows = moved.filter((job) => job.table === (table === 'death' ? 'ended' : table));
-      for (const slice of slices(rows)) await storePositions(db, table, slice);
+      for (const slice of slices(rows, ANY_OF_MAX)) await storePositions(db, table, slice);
     }
     await wakeGroups(db, moved);
     return found.map(({ number, queue_id }) => ({ number, queue_id }));
@@ -51,13 +62,16 @@ async function findJobs(db: StepContext, numbers: readonly number[]): Promise<Fo
 }
 
 async function storePositions(db: StepContext, table: Table, jobs: readonly FoundJob[]): Promise<void> {
-  const names = [...PRIMARY_KEYS[table], 'group_position'];
-  const columns = new SqlText(names.map((name) => `${name} bigint path '$.${name}'`).join(', '));
-  const matches = new SqlText(PRIMARY_KEYS[table].map((name) => `x.${name} = k.${name}`).join(' and '));
+  const keyOf = (job: Partial<Record<KeyColumn, number>>) =>
+    joined(
+      PRIMARY_KEYS[table].map((name) => sql`${new SqlText(name)} = ${job[name]!}`),
+      ' and ',
+    );
+  const positions = jobs.map(({ number, group_position }) => sql`when ${number} then ${group_position}`);
   await db.rows(sql`
-    update json_table(${JSON.stringify(jobs, names)}, '$[*]' columns (${columns})) k
-    straight_join ${new SqlText(`hf.${table}`)} x force index (primary) on ${matches}
-    set x.group_position = k.group_position where ${notRolledBack(db)}`);
+    update ${new SqlText(`hf.${table}`)} force index (primary)
+    set group_position = case number ${joined(positions, ' ')} end
+    where ${anyOf(jobs.map(keyOf))} and ${notRolledBack(db)}`);
 }
 
 /**

@@ -5,7 +5,7 @@ import type { KeyHolderRow, KeyRow, NameKind, Statements } from '@holdfast/sql-s
 import { together } from '@holdfast/sql-store/internal';
 import { forgetWhere } from '../sql/batch-deletes.js';
 import { updating } from '../sql/inserts.js';
-import { anyOf, slices } from '../sql/job-tables.js';
+import { ANY_OF_MAX, anyOf, slices } from '../sql/job-tables.js';
 import { joined, SqlText, sql } from '../sql/sql-text.js';
 import { execute, type StepContext, unlessRolledBack } from '../sql/step-context.js';
 import type { Step } from './step.js';
@@ -14,7 +14,6 @@ import type { Step } from './step.js';
  * The rows of `name_lock` for keys and request ids. Those for scopes follow them. A hash collision only causes a wait.
  */
 const SLOTS = 4096;
-const PAIRS_MAX = 200;
 /** `key` is a reserved word. */
 const KEY = new SqlText('`key`');
 
@@ -87,7 +86,7 @@ export const FOLLOWS = sql`case when s.keyed = 1 and s.suspended_run_at_ms is no
 
 export async function holdersOf(db: StepContext, keys: readonly KeyRow[]): Promise<KeyHolderRow[]> {
   const rows: KeyHolderRow[] = [];
-  for (const slice of slices(keys, PAIRS_MAX)) {
+  for (const slice of slices(keys, ANY_OF_MAX)) {
     const pairs = slice.map(({ queue_id, key }) => sql`(k.queue_id = ${queue_id} and k.dedupe_key = ${key})`);
     rows.push(
       ...(await db.rows<KeyHolderRow>(sql`
@@ -176,7 +175,7 @@ async function windowsOf(
   how: 'plain' | 'locked' = 'plain',
 ): Promise<WindowRow[]> {
   const rows: WindowRow[] = [];
-  for (const slice of slices(keys, PAIRS_MAX)) {
+  for (const slice of slices(keys, ANY_OF_MAX)) {
     const pairs = slice.map(({ queue_id, key }) => sql`(w.queue_id = ${queue_id} and w.dedupe_key = ${key})`);
     rows.push(
       ...(await db.rows<WindowRow>(sql`
