@@ -62,8 +62,9 @@ export class JobActions {
 
   /** @returns the id of the copy @throws OperatorError */
   async clone(request: CloneRequest, by: ActingPerson): Promise<JobId> {
-    const { id } = await this.#find(request.id);
-    const copy = await this.#cloner.copy({ ...request, id }, by);
+    const job = await this.#find(request.id);
+    if (request.payload !== undefined && this.#redacted.hasPlaceholder(job, request.payload)) throw stillRedacted();
+    const copy = await this.#cloner.copy({ ...request, id: job.id }, by);
     if (copy === undefined) throw noSuchJob();
     return copy;
   }
@@ -99,6 +100,12 @@ function stateConflict(action: JobChange['kind'], state: string): OperatorError 
 function neverStarted(): OperatorError {
   const detail = 'The job died while it waited for other jobs, so it cannot be retried alone. Retry its flow instead.';
   return new OperatorError('JOB_STATE', `${detail} Nothing was changed.`);
+}
+
+function stillRedacted(): OperatorError {
+  const detail =
+    'payload contains "[redacted]" in place of a hidden value. Enter the value, or omit payload to copy the original.';
+  return new OperatorError('INVALID_REQUEST', `${detail} Nothing was changed.`, 'payload');
 }
 
 /** Reduces a job to its list row, which has no payload, result or stack. */

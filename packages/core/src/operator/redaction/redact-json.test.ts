@@ -12,23 +12,24 @@ describe('redactJson', () => {
     ['{"p\\u0061ss":"a\\"b"}', '{"p\\u0061ss":"[redacted]"}'],
     ['{"pass":1,"pass":2}', '{"pass":"[redacted]","pass":"[redacted]"}'],
   ])('redacts %s to %s', (text, shown) => {
-    expect(redactJson(text, isSecret)).toEqual({ text: shown, redacted: true });
+    expect(redactJson(text, isSecret, String)).toEqual({ text: shown, redacted: true });
   });
 
   it.each(['{}', '[]', ' 1970670598291982290 ', '{"a":[1e400,-0,{"b":"\\\\"}],"a":""}', '"pass"', 'null'])(
     'leaves JSON without secrets unchanged: %s',
     (text) => {
-      expect(redactJson(text, isSecret)).toEqual({ text, redacted: false });
+      expect(redactJson(text, isSecret, String)).toEqual({ text, redacted: false });
     },
   );
 
   it('returns undefined for text that is not JSON', () => {
-    for (const text of ['', 'pass', '{"pass":"a"', "{'pass':1}"]) expect(redactJson(text, isSecret)).toBeUndefined();
+    for (const text of ['', 'pass', '{"pass":"a"', "{'pass':1}"])
+      expect(redactJson(text, isSecret, String)).toBeUndefined();
   });
 
   it('hides values that are nested too deeply, and terminates', () => {
     const deep = `${'{"a":'.repeat(5000)}{"pass":"x"}${'}'.repeat(5000)}`;
-    const shown = redactJson(deep, isSecret);
+    const shown = redactJson(deep, isSecret, String);
     expect(shown?.text).not.toContain('pass');
     expect(shown?.redacted).toBe(true);
   });

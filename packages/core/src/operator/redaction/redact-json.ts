@@ -16,16 +16,21 @@ export interface RedactedText {
 }
 
 /**
- * Replaces the values at secret paths and preserves all other text, including large numbers and duplicate keys.
- * Anything nested deeper than 200 levels is hidden too. Returns `undefined` if the text is not JSON.
+ * Replaces the values at secret paths, and passes the other strings and the keys through `redactString`. Preserves all
+ * other text, including large numbers and duplicate keys. Anything nested deeper than 200 levels is hidden too.
+ * Returns `undefined` if the text is not JSON.
  */
-export function redactJson(text: string, isSecret: (path: readonly string[]) => boolean): RedactedText | undefined {
+export function redactJson(
+  text: string,
+  isSecret: (path: readonly string[]) => boolean,
+  redactString: (text: string) => string,
+): RedactedText | undefined {
   try {
     JSON.parse(text);
   } catch {
     return undefined;
   }
-  return new JsonRedaction(text, isSecret).run();
+  return new JsonRedaction(text, isSecret, redactString).run();
 }
 
 /**
@@ -35,15 +40,17 @@ export function redactJson(text: string, isSecret: (path: readonly string[]) => 
 class JsonRedaction {
   readonly #text: string;
   readonly #isSecret: (path: readonly string[]) => boolean;
+  readonly #redactString: (text: string) => string;
   /** The keys and array indexes that lead to the current position. */
   readonly #path: string[] = [];
   #at = 0;
   #copiedTo = 0;
   #out = '';
 
-  constructor(text: string, isSecret: (path: readonly string[]) => boolean) {
+  constructor(text: string, isSecret: (path: readonly string[]) => boolean, redactString: (text: string) => string) {
     this.#text = text;
     this.#isSecret = isSecret;
+    this.#redactString = redactString;
   }
 
   run(): RedactedText {
@@ -53,7 +60,7 @@ class JsonRedaction {
 
   #value(): void {
     const first = this.#firstOfNext();
-    if (first === QUOTE) this.#skipString();
+    if (first === QUOTE) this.#string();
     else if (first !== BRACE && first !== BRACKET) this.#skipLiteral();
     else if (this.#path.length === DEPTH_MAX) this.#replace(() => this.#skipNested());
     else if (first === BRACE) this.#members();
@@ -63,7 +70,7 @@ class JsonRedaction {
   #members(): void {
     this.#at++;
     while (this.#firstOfNext() !== BRACE_END) {
-      this.#path.push(this.#key());
+      this.#path.push(this.#string());
       this.#firstOfNext();
       this.#at++;
       this.#inside();
@@ -90,8 +97,14 @@ class JsonRedaction {
   }
 
   #replace(skip: () => void): void {
-    this.#out += `${this.#text.slice(this.#copiedTo, this.#at)}"${REDACTED}"`;
+    const from = this.#at;
     skip();
+    this.#write(from, REDACTED);
+  }
+
+  /** Outputs a string in place of the text between `from` and the current position. */
+  #write(from: number, value: string): void {
+    this.#out += this.#text.slice(this.#copiedTo, from) + JSON.stringify(value);
     this.#copiedTo = this.#at;
   }
 
@@ -134,11 +147,15 @@ class JsonRedaction {
     return isEscaped;
   }
 
-  #key(): string {
+  /** Consumes and redacts a string, and returns its original value. */
+  #string(): string {
     const from = this.#at;
     const isEscaped = this.#skipString();
-    const key = this.#text.slice(from + 1, this.#at - 1);
-    return isEscaped ? String(JSON.parse(`"${key}"`)) : key;
+    const source = this.#text.slice(from + 1, this.#at - 1);
+    const value = isEscaped ? String(JSON.parse(`"${source}"`)) : source;
+    const shown = this.#redactString(value);
+    if (shown !== value) this.#write(from, shown);
+    return value;
   }
 
   /** Skips whitespace and returns the code of the next character. */

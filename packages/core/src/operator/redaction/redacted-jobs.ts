@@ -62,6 +62,11 @@ export class RedactedJobs {
     };
   }
 
+  /** Whether an edited payload still has a placeholder that stands for a hidden value of the job. */
+  hasPlaceholder(job: JobDetail, edited: string): boolean {
+    return edited.includes(REDACTED) && this.#redaction.tryJob(job)?.payload !== job.payload;
+  }
+
   leases(leases: readonly LeaseRow[]): Promise<LeaseRow[]> {
     return mapInBatches(leases, async ({ progress, ...lease }) => {
       if (progress === undefined) return lease;

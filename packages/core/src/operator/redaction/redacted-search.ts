@@ -10,7 +10,7 @@ import type {
   SelectionPlan,
 } from '@holdfast/contract';
 import { matchesRelations, relationIn } from '@holdfast/contract/internal';
-import { SCHEDULE_HEADER, STORE_LIMITS, TextSearch } from '@holdfast/contract/rules';
+import { payloadHas, SCHEDULE_HEADER, STORE_LIMITS, TextSearch } from '@holdfast/contract/rules';
 import { mapInBatches } from './map-in-batches.js';
 import type { Redaction } from './redaction.js';
 import { searchableText } from './searchable-text.js';
@@ -50,7 +50,9 @@ class RedactedSearch {
   }
 
   /** Whether the store may match a job against this filter by a value that is redacted. */
-  mayMatchHidden({ text, errorText, errorClass, group, schedule, worker, key }: JobFilter): boolean {
+  mayMatchHidden({ text, errorText, errorClass, group, schedule, worker, key, payload }: JobFilter): boolean {
+    // A field must equal the whole value, so it has a hidden part only if the filter does.
+    if (payload && [payload.path, payload.value].some((part) => this.#redaction.content(part) !== part)) return true;
     if (schedule !== undefined && this.#redaction.hides(SCHEDULE_HEADER)) return true;
     if ((text ?? errorText) !== undefined) return this.#redaction.hidesAnything;
     return (errorClass ?? group ?? worker ?? key) !== undefined && this.#redaction.needsWholeJob;
@@ -141,6 +143,7 @@ class RedactedSearch {
     const relations = { ...job, noticeTag: stored.noticeTag, lastWorker: job.attemptLog.at(-1)?.worker };
     return (
       matchesRelations(relations, filter) &&
+      (filter.payload === undefined || payloadHas(job.payload, filter.payload)) &&
       (group === undefined || group === job.group) &&
       (errorClass === undefined || errorClass === job.lastError?.class) &&
       (errorText === undefined || new TextSearch(errorText).inError(lastError)) &&

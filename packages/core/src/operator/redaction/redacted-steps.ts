@@ -84,7 +84,7 @@ export class RedactedSteps {
 
   #hidesAnyValue(): boolean {
     const { payload, headers = {} } = this.#shownJob;
-    if (payload !== this.#job.payload || Object.values(headers).includes(REDACTED)) return true;
+    if (payload !== this.#job.payload || Object.values(headers).some((value) => value.includes(REDACTED))) return true;
     return this.#steps.some(({ name, result, outcomes = [] }) =>
       [result, ...outcomes.map((outcome) => ('result' in outcome ? outcome.result : undefined))].some(
         (value) => value !== undefined && this.#redaction.stepValue(this.#job, name, value) !== value,

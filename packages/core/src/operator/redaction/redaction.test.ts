@@ -75,6 +75,9 @@ function messageOfGroup(message: string): string {
 it.each([
   ['an apostrophe', "can't log in with password='abc-secret'"],
   ['a quoted key', 'rejected "password": abc-secret'],
+  ['a number in a query', 'GET /login?code=x1abc-secret failed'],
+  ['a number in a path', 'GET https://example.org/reset/X1abc-secret-Yz2Qw failed'],
+  ['a JSON Web Token', 'rejected eyJhbGciOiJIUzI1NiJ9.e30.x1y-abc-secret'],
   ['a number', 'refused Bearer x1abc-secret'],
   ['JSON within JSON', `Sent ${JSON.stringify({ body: inside })}`],
   ['truncation', JSON.stringify({ token: 'abc-secret'.repeat(60) })],

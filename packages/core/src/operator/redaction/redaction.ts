@@ -1,39 +1,8 @@
 import type { Attempt, DeadGroup, JobDetail, JobError, Payload } from '@holdfast/contract';
-import { endOfBracketed } from './bracketed-value.js';
 import { redactFlat } from './redact-flat.js';
 import { REDACTED, redactJson } from './redact-json.js';
+import { redactText, SECRET_KEY } from './redact-text.js';
 
-/** A key that contains one of these words is treated as a secret. */
-const SECRET_WORDS =
-  'pass(?:word|wd|phrase|code)|secret|token|(?:api|access|private)[-_]?key|authori[sz]ation|cookie|credential|session[-_]?id|card[-_]?number';
-/** These count only as a complete key. */
-const SECRET_NAMES = 'pass|pwd|auth|jwt|pin|cvv|cvc|ssn|iban';
-const SECRET_KEY = new RegExp(`${SECRET_WORDS}|^(?:${SECRET_NAMES})$`, 'i');
-/** Excludes error class names, such as `TokenExpiredError:` at the start of a stack trace. */
-const KEY_IN_TEXT = String.raw`(?:${SECRET_WORDS})[\w-]{0,40}(?<!Error|Exception)|(?<![a-z])(?:${SECRET_NAMES})`;
-/**
- * A value that is quoted, quoted with escapes (nested JSON), preceded by an auth scheme, or bare. It may be truncated.
- * For a bracketed value, only the opening bracket is matched.
- */
-const VALUE_IN_TEXT =
-  /"[^"\\]*(?:\\[\s\S][^"\\]*)*"?|\\{1,8}"[^"]*"?|'[^']*'?|(?<bracket>[[{])|(?:Bearer|Basic|Token|Bot|ApiKey)\s[^\s,;&]+|[^\s,;&"']+/;
-/** Text that precedes a host name. It distinguishes the host `auth:8080` from the secret `pin:8080`. */
-const BEFORE_HOST = String.raw`:\/\/(?:[^\s/@]{1,300}@)?|\bE(?:CONNREFUSED|CONNRESET|NOTFOUND|TIMEDOUT|HOSTUNREACH|AI_AGAIN) `;
-/** A port number. If an `@` follows, the text is `user:password` instead. */
-const PORT = String.raw`:(?<=(?:${BEFORE_HOST})[\w.-]{1,100}:)\d{1,5}(?:[/?,;.)"'][^\s@]{0,200})?(?!\S)`;
-/** `password=`, `"token": `, `'token' => ` */
-const BEFORE_VALUE = String.raw`(?:${KEY_IN_TEXT})(?!${PORT})\\{0,8}["']?\s{0,3}(?:=>|[:=])\s{0,3}`;
-/** Matches chained keys, so that in `credentials: password='…'` the second key is not mistaken for the value. */
-const SECRET_IN_TEXT = new RegExp(
-  String.raw`(${BEFORE_VALUE})(?:["']?[\w.-]{0,40}?${BEFORE_VALUE})*(?:${VALUE_IN_TEXT.source})`,
-  'gi',
-);
-/** In `cookie: theme=dark; sid=…`, any of the cookies may be secret. */
-const COOKIES = /(cookie\s{0,3}:\s{0,3})[^\s,;"']+(?:;\s?[^\s,;"']+)*/gi;
-/** Allows `<` and `>`, because group messages replace digits with `<number>`. */
-const BEARER = /\b(Bearer|Basic)\s+[\w.~+/=<>-]{8,}/g;
-/** `https://user:password@host`, `redis://:password@host` */
-const URL_PASSWORD = /(\/\/[^\s:/@]{0,100}:)[^\s/@]{1,200}(?=@)/g;
 /**
  * Group messages replace quoted strings with `<text>`, which can remove a key and leave its secret: if only the key is
  * quoted, or if an apostrophe, an escaped quote or truncation pairs the wrong quotes. This matches what follows.
@@ -177,17 +146,22 @@ export class Redaction {
   }
 
   text(text: string): string {
-    if (this.#options.redactByDefault === false) return text;
-    return withoutKeyedValues(text)
-      .replace(COOKIES, `$1${REDACTED}`)
-      .replace(BEARER, `$1 ${REDACTED}`)
-      .replace(URL_PASSWORD, `$1${REDACTED}`);
+    return this.#options.redactByDefault === false ? text : redactText(text, 'diagnostic');
+  }
+
+  /** Redacts a string inside a payload, a result or a header. */
+  content(text: string): string {
+    return this.#options.redactByDefault === false ? text : redactText(text, 'content');
   }
 
   #payload(payload: Payload): { readonly value: Payload; readonly redacted: boolean } {
     if (typeof payload !== 'string') return { value: payload, redacted: false };
     const flat = redactFlat(payload, (name) => this.#lastNames.has(name) || this.#isSecretByDefault(name));
-    const json = redactJson(flat, (path) => this.#isSecret(path));
+    const json = redactJson(
+      flat,
+      (path) => this.#isSecret(path),
+      (text) => this.content(text),
+    );
     if (json !== undefined) return { value: json.text, redacted: json.redacted || flat !== payload };
     const value = this.text(payload);
     return { value, redacted: value !== payload };
@@ -195,7 +169,7 @@ export class Redaction {
 
   #headers(headers: Readonly<Record<string, string>>): Record<string, string> {
     return Object.fromEntries(
-      Object.entries(headers).map(([name, value]) => [name, this.#isSecret([name]) ? REDACTED : value]),
+      Object.entries(headers).map(([name, value]) => [name, this.#isSecret([name]) ? REDACTED : this.content(value)]),
     );
   }
 
@@ -236,19 +210,6 @@ export class Redaction {
     if (name.length <= NAME_LENGTH_MAX) this.#names.set(name, isSecret);
     return isSecret;
   }
-}
-
-function withoutKeyedValues(text: string): string {
-  let shown = '';
-  let from = 0;
-  SECRET_IN_TEXT.lastIndex = 0;
-  for (let found = SECRET_IN_TEXT.exec(text); found !== null; found = SECRET_IN_TEXT.exec(text)) {
-    shown += `${text.slice(from, found.index)}${found[1]}${REDACTED}`;
-    from = SECRET_IN_TEXT.lastIndex;
-    if (found.groups?.bracket !== undefined) from = endOfBracketed(text, from - 1);
-    SECRET_IN_TEXT.lastIndex = from;
-  }
-  return shown + text.slice(from);
 }
 
 /** `redact` may change its argument. Payloads are shared, because cloning would turn a Buffer into a Uint8Array. */

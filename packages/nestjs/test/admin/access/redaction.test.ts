@@ -16,6 +16,8 @@ const queue = 'mail';
 interface Policy {
   readonly settings: HoldfastAdminSettings;
   readonly field: string;
+  /** The value of `field`. Default: the secret alone. */
+  readonly value?: string;
   readonly text: string;
   readonly key: string;
 }
@@ -27,11 +29,13 @@ function hidePatient(job: JobDetail): JobDetail {
 }
 
 const BUILT_IN: Policy = { settings: {}, field: 'password', text: `Rejected "password": ${SECRET}`, key: 'public' };
+const LINK = `https://example.org/reset?token=${SECRET}`;
+const IN_LINK: Policy = { ...BUILT_IN, field: 'link', value: LINK, text: `Rejected /login?code=${SECRET}` };
 const CUSTOM: Policy = { settings: { redact: hidePatient }, field: 'patient', text: `Rejected ${SECRET}`, key: SECRET };
 
 /** Creates a job in each state, a flow, a schedule and groups, with the secret in every field that can be hidden. */
-async function plant(store: JobStore, { field, text, key }: Policy) {
-  const data = { [field]: SECRET };
+async function plant(store: JobStore, { field, value = SECRET, text, key }: Policy) {
+  const data = { [field]: value };
   const json = JSON.stringify(data);
   const error = { class: key, message: `${text}\n${text}`, stack: `${text}\n    at ${key} (/app/mail.js:1:1)` };
   const options = (label: string) => ({ headers: data, group: `${key}-${label}` });
@@ -61,8 +65,8 @@ async function plant(store: JobStore, { field, text, key }: Policy) {
 }
 
 /** Creates a job that waits in a step, with the secret in every recorded value. */
-async function plantSteps(store: JobStore, { field, text }: Policy): Promise<string> {
-  const data = { [field]: SECRET };
+async function plantSteps(store: JobStore, { field, value = SECRET, text }: Policy): Promise<string> {
+  const data = { [field]: value };
   const orders = new Queue('orders', { store });
   const order = async (_: unknown, { step }: StepContext) => {
     await step.run('charge', () => data);
@@ -192,6 +196,7 @@ async function search(app: App, guess: string) {
 
 describe.each([
   ['the built-in rules', BUILT_IN],
+  ['the rules for links', IN_LINK],
   ['a redact function', CUSTOM],
 ])('a secret hidden by %s', { timeout: 60_000 }, (_, policy) => {
   it('appears on no route', async () => {
@@ -277,4 +282,22 @@ it('lists still respond, without any text of a job, if redact throws', async () 
 it('marks a payload that redact changed, so that the dashboard does not offer to edit it', async () => {
   const { get, ids } = await start(CUSTOM);
   expect((await get(`jobs/${ids[0]}`)).body.job.payload.redacted).toBe(true);
+});
+
+it('a search by payload field does not confirm a link with a secret', async () => {
+  const { get, store } = await start(IN_LINK);
+  await addDeadJob(store, { payload: '{"link":"https://example.org/?page=2"}' });
+  const find = async (link: string) =>
+    (await get(`jobs?payloadPath=link&payloadValue=${encodeURIComponent(link)}`)).body;
+  expect(await find(LINK)).toMatchObject({ rows: [], total: { value: 0 } });
+  expect((await find('https://example.org/?page=2')).rows).toHaveLength(1);
+});
+
+it('a clone never stores the mask in place of a secret', async () => {
+  const { get, post, store, ids, json } = await start(IN_LINK);
+  const clone = (body: object) => post(`jobs/${ids[1]}/actions/clone`, { reason: 'test', ...body });
+  const { payload } = (await get(`jobs/${ids[1]}`)).body.job;
+  expect(payload.redacted).toBe(true);
+  expect((await clone({ payload: payload.text }).expect(400)).body.field).toBe('payload');
+  expect(await store.job((await clone({})).body.id)).toMatchObject({ payload: json });
 });
