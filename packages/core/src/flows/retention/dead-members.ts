@@ -118,7 +118,7 @@ async function anyHoldsGroup(store: SparingStore, ids: readonly JobId[], queues:
 }
 
 /** Returns those of the queues in which dead jobs hold their groups. */
-async function holdingQueues(store: EntryStore, queues: readonly string[]): Promise<Set<string>> {
+export async function holdingQueues(store: EntryStore, queues: readonly string[]): Promise<Set<string>> {
   const targets = queues.map((queue) => ({ kind: 'groups', queue }) as const);
   const stored = await new LimitTable(store).read(targets);
   return new Set(targets.filter((target) => deadJobsHold(limitsInForce(stored.of(target)))).map(({ queue }) => queue));

@@ -12,7 +12,7 @@ export const AT_ONCE = 0;
 export const CALLBACK_KEY = 'callback';
 
 /** The deadline of what has no age limit. JSON cannot store Infinity. */
-const NEVER_MS = Number.MAX_SAFE_INTEGER;
+export const NEVER_MS = Number.MAX_SAFE_INTEGER;
 
 export type Outcome = Exclude<FlowState, 'running'>;
 

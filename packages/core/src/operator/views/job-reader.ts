@@ -23,6 +23,7 @@ import type { RedactedJob, Redaction } from '../redaction/redaction.js';
 import { cancelledRunOf } from './cancelled-run.js';
 import { storedSteps, summariseSteps } from './job-steps.js';
 import type { LimitReader } from './limit-reader.js';
+import { withMemberRetention } from './member-retention.js';
 import { payloadText } from './payload-text.js';
 import { whyFacts, whyNotRunning } from './why-not-running.js';
 
@@ -50,7 +51,7 @@ export class JobReader {
   }
 
   async list(query: JobsQuery): Promise<Omit<JobsResponse, 'serverTimeMs'>> {
-    const { searchable, filters, redacted } = this.#parts;
+    const { store, searchable, filters, redacted, clock } = this.#parts;
     const { limit = PAGE_ROWS_DEFAULT, cursor, scanMax, preview = false, ...wanted } = query;
     const filter = await filters.fromQuery(wanted);
     const found = await searchable.browse(filter, {
@@ -61,7 +62,7 @@ export class JobReader {
     });
     const warnings =
       found.rows.length === 0 && found.next === undefined ? await this.#parts.names.warnings(filter) : [];
-    const rows = await redacted.rows(found.rows, preview);
+    const rows = await redacted.rows(await withMemberRetention(store, found.rows, clock.now()), preview);
     return { ...found, rows, filter, ...(warnings.length > 0 && { warnings }) };
   }
 
@@ -122,9 +123,10 @@ export class JobReader {
   }
 
   async #find(id: JobId): Promise<JobDetail> {
-    const job = await this.#parts.store.job(id);
+    const { store, clock } = this.#parts;
+    const job = await store.job(id);
     if (job === undefined) throw noSuchJob();
-    return job;
+    return (await withMemberRetention(store, [job], clock.now()))[0]!;
   }
 }
 

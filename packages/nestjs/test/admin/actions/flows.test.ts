@@ -1,5 +1,6 @@
 import { type FlowDetail, type JobResponse, type JobStore, UnrecoverableError } from '@holdfast/contract';
-import { Flows, Queue, startWorker } from '@holdfast/core';
+import { retentionOf } from '@holdfast/contract/rules';
+import { Flows, Queue, startCoordinator, startWorker } from '@holdfast/core';
 import { expect, it, onTestFinished } from 'vitest';
 import { start } from '../limits/limits-fixture.js';
 
@@ -109,4 +110,24 @@ it('has no flows on a store without end notices', async () => {
   const { get } = await start('express', withoutNotices);
   expect((await get('meta')).body.features.flows).toBe(false);
   expect((await get('flows').expect(501)).body.code).toBe('NOT_SUPPORTED');
+});
+
+it('reports when the dead members of a flow are deleted, counting from its end', async () => {
+  const { store, flows, clock, get, job, killNext } = await startWithFlow();
+  const sync = new Queue('sync', { store });
+  const { jobs } = await flows.enqueue({ first: sync.draft('push', {}), second: sync.draft('push', {}) });
+  const { ageMs } = retentionOf(await store.retentionInForce(), 'sync').dead;
+  const listed = async () => (await get('jobs?state=dead')).body.rows.map((row) => row.keptUntilMs);
+  await killNext();
+  expect(await listed()).toEqual([clock.now() + ageMs]);
+  await clock.advance(ageMs + 1);
+  expect(await listed()).toEqual([undefined]);
+
+  await killNext();
+  const coordinator = startCoordinator({ store, clock });
+  await coordinator.runUntilIdle();
+  await coordinator.close();
+  const keptUntilMs = clock.now() + ageMs;
+  expect(await listed()).toEqual([keptUntilMs, keptUntilMs]);
+  expect((await job(jobs.first)).job).toMatchObject({ keptUntilMs });
 });
