@@ -7,6 +7,7 @@ import {
   type OnModuleInit,
 } from '@nestjs/common';
 import { ModuleRef, ModulesContainer } from '@nestjs/core';
+import { KeepAliveConnections } from './keep-alive-connections.js';
 import { modulesOf, runHooksOutermost } from './nest-internals.js';
 import { WorkerLifecycle } from './worker-lifecycle.js';
 
@@ -37,5 +38,5 @@ class OutermostHooks implements OnModuleInit, OnApplicationBootstrap, OnModuleDe
 }
 
 /** A separate module, because Nest orders hooks by module: these run last at startup and first at shutdown. */
-@Module({ providers: [OutermostHooks] })
+@Module({ providers: [OutermostHooks, KeepAliveConnections] })
 export class OutermostHooksModule {}

@@ -1,4 +1,5 @@
 import { pipeline } from 'node:stream/promises';
+import { StoreClosedError } from '@holdfast/contract';
 import { type BeforeApplicationShutdown, Get, Logger, Req, Res } from '@nestjs/common';
 import { rawResponse } from '../http/admin-reply.js';
 import type { AdminRequest } from '../http/admin-request.js';
@@ -17,6 +18,7 @@ const CONTENT_TYPES = { jsonl: 'application/jsonl; charset=utf-8', csv: 'text/cs
 export class ExportsController extends OperatorController implements BeforeApplicationShutdown {
   readonly #running = new Set<AbortController>();
   readonly #logger = new Logger('HoldfastAdmin');
+  #isShuttingDown = false;
 
   @Get()
   async export(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
@@ -36,11 +38,14 @@ export class ExportsController extends OperatorController implements BeforeAppli
 
   /** The HTTP server waits for open responses, and a paused download never ends. */
   beforeApplicationShutdown(): void {
+    this.#isShuttingDown = true;
     for (const running of this.#running) running.abort();
   }
 
   /** @returns a signal that aborts when the response is closed or the application shuts down */
   #begin(response: unknown): AbortSignal {
+    if (this.#isShuttingDown)
+      throw new StoreClosedError('The application is shutting down. Export again after the restart.');
     if (this.#running.size >= EXPORTS_MAX) {
       throw new ApiError(
         429,
