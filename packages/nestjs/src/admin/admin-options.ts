@@ -1,7 +1,7 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { type AdminRole, type JobDetail, type MetaResponse } from '@holdfast/contract';
 import { invalidArgument, invalidValue, optionOf } from '@holdfast/contract/internal';
-import type { InjectionToken, ModuleMetadata, OptionalFactoryDependency } from '@nestjs/common';
+import type { CanActivate, InjectionToken, ModuleMetadata, OptionalFactoryDependency, Type } from '@nestjs/common';
 import {
   ADMIN_MODULE,
   CHECKED_ELSEWHERE,
@@ -34,16 +34,21 @@ export interface AdminIdentity {
 
 export type AdminEnvironment = NonNullable<MetaResponse['environment']>;
 
-/** All options except `path` and `connections`. The factory of `forRootAsync` returns these. */
+/** All options except `path`, `connections` and `imports`. The factory of `forRootAsync` returns these. */
 export interface HoldfastAdminSettings {
   /**
+   * The application's guards, as classes or instances. They run in order for every request, before `authorize` or the
+   * login of `users`. Without either, a request that passes them has the viewer role.
+   */
+  readonly guards?: readonly (CanActivate | Type<CanActivate>)[];
+  /**
    * Called for every request to the page, its files and the API. Return `null` to reject with 403, or throw a Nest
-   * `HttpException` for another status. Without `authorize` or `users`, every request gets 403.
+   * `HttpException` for another status. Without `guards`, `authorize` or `users`, every request gets 403.
    */
   authorize?(context: AdminContext): AdminIdentity | null | Promise<AdminIdentity | null>;
   /** The built-in login, instead of `authorize`: the browser asks for a name and a password. Use it over HTTPS only. */
   readonly users?: readonly AdminUser[];
-  /** Without `authorize` or `users`: admits requests from this machine as admin. Ignored with NODE_ENV=production. */
+  /** Without other access control: admits requests from this machine as admin. Ignored with NODE_ENV=production. */
   readonly allowLoopbackInDevelopment?: boolean;
   /** Shown as a badge in the dashboard, so that users can tell production from staging. */
   readonly environment?: AdminEnvironment;
@@ -62,8 +67,8 @@ export interface HoldfastAdminSettings {
    */
   readonly undoWindowMs?: number;
   /**
-   * Hides values whose keys look like secrets (`password`, `token`, `authorization`, …). Applies to JSON payloads and
-   * results, to headers, and to `key=value` pairs in error messages. Default: true.
+   * Hides values whose keys look like secrets (`password`, `token`, `authorization`, …), and secrets in links and
+   * texts (`?token=…`, `Bearer …`). Applies to payloads, results, headers, errors, logs and steps. Default: true.
    */
   readonly redactByDefault?: boolean;
   /** Additional paths to hide in payloads and results, such as `user.email` or `lines.*.card`. */
@@ -83,6 +88,8 @@ export interface HoldfastAdminOptions extends HoldfastAdminSettings {
    * Default: `['default']`.
    */
   readonly connections?: readonly string[];
+  /** The modules that export the dependencies of `guards`. */
+  readonly imports?: NonNullable<ModuleMetadata['imports']>;
 }
 
 export interface HoldfastAdminAsyncOptions<Injected extends unknown[] = unknown[]> {
@@ -90,6 +97,8 @@ export interface HoldfastAdminAsyncOptions<Injected extends unknown[] = unknown[
   readonly path: string;
   readonly connections?: readonly string[];
   readonly imports?: NonNullable<ModuleMetadata['imports']>;
+  /** These run before any guards that the factory returns. */
+  readonly guards?: NonNullable<HoldfastAdminSettings['guards']>;
   readonly inject?: (InjectionToken | OptionalFactoryDependency)[];
   /** Receives the providers listed in `inject`, in the same order. */
   useFactory(...injected: Injected): HoldfastAdminSettings | Promise<HoldfastAdminSettings>;
@@ -105,9 +114,18 @@ const CONNECTIONS: OptionRule = {
     new Set(names.map((name: string) => name.toLowerCase())).size === names.length,
 };
 
+const GUARDS: OptionRule = {
+  allowed: 'an array of guard classes or objects with a canActivate method',
+  accepts: (guards) =>
+    Array.isArray(guards) &&
+    guards.every((guard) => guard?.prototype !== undefined || typeof guard?.canActivate === 'function'),
+};
+
 const RULES: Record<keyof HoldfastAdminOptions, OptionRule> = {
   path: CHECKED_ELSEWHERE,
   connections: CONNECTIONS,
+  imports: LIST,
+  guards: GUARDS,
   authorize: CHECKED_ELSEWHERE,
   users: CHECKED_ELSEWHERE,
   allowLoopbackInDevelopment: FLAG,
@@ -124,6 +142,7 @@ const ASYNC_RULES: Record<keyof HoldfastAdminAsyncOptions, OptionRule> = {
   path: CHECKED_ELSEWHERE,
   connections: CONNECTIONS,
   imports: LIST,
+  guards: GUARDS,
   inject: LIST,
   useFactory: FUNCTION,
 };

@@ -13,8 +13,8 @@ import {
 } from './admin-options.js';
 
 /**
- * Serves the dashboard and its REST API. Requires `HoldfastModule`. Every request is rejected until `users` or
- * `authorize` is set. See docs/reference/rest-api.md.
+ * Serves the dashboard and its REST API. Requires `HoldfastModule`. Every request is rejected until `guards`,
+ * `users` or `authorize` is set. See docs/reference/rest-api.md.
  */
 @Module({})
 export class HoldfastAdminModule {
@@ -25,7 +25,7 @@ export class HoldfastAdminModule {
   }
 
   /**
-   * Like `forRoot`, but a factory provides all options except `path` and `connections`.
+   * Like `forRoot`, but a factory provides all options except `path`, `connections` and `imports`.
    * @throws InvalidArgumentError if an option is unknown or invalid
    */
   static forRootAsync<Injected extends unknown[]>(options: HoldfastAdminAsyncOptions<Injected>): DynamicModule {
@@ -36,15 +36,17 @@ export class HoldfastAdminModule {
       inject: options.inject ?? [],
       useFactory: async (...injected: Injected): Promise<HoldfastAdminOptions> => {
         const settings: HoldfastAdminSettings = await options.useFactory(...injected);
-        if ('connections' in settings) {
+        const misplaced = ['connections', 'imports'].find((option) => option in settings);
+        if (misplaced !== undefined) {
           throw invalidArgument(
-            optionOf(ADMIN_MODULE, 'connections'),
+            optionOf(ADMIN_MODULE, misplaced),
             'cannot come from useFactory',
             'Pass it beside path.',
           );
         }
-        const { connections } = options;
-        return checkedAdminOptions({ ...settings, path: options.path, ...(connections && { connections }) });
+        const { connections, guards = [] } = options;
+        const checked = checkedAdminOptions({ ...settings, path: options.path, ...(connections && { connections }) });
+        return { ...checked, guards: [...guards, ...(checked.guards ?? [])] };
       },
     });
   }

@@ -1,7 +1,9 @@
 import type { Provider } from '@nestjs/common';
+import { KeepAliveConnections } from '../lifecycle/keep-alive-connections.js';
 import { ActivityController } from './activity/activity.controller.js';
 import { ADMIN_CLOCK, adminClock } from './admin-clock.js';
 import { AdminAccess } from './auth/admin-access.js';
+import { ApplicationGuards } from './auth/application-guards.js';
 import { PasswordLogin } from './auth/password-login.js';
 import { RateLimitGuard } from './auth/rate-limit.guard.js';
 import { BulkController } from './bulk/bulk.controller.js';
@@ -10,7 +12,7 @@ import { DashboardFiles } from './dashboard/dashboard-files.js';
 import { EnqueueController } from './enqueue/enqueue.controller.js';
 import { FlowsController } from './flows/flows.controller.js';
 import { AdminReply } from './http/admin-reply.js';
-import { IncompleteRequests } from './http/incomplete-requests.js';
+import { StalledClients } from './http/stalled-clients.js';
 import { ExportsController } from './job-files/exports.controller.js';
 import { ImportsController } from './job-files/imports.controller.js';
 import { UploadParser } from './job-files/uploaded-file.js';
@@ -72,14 +74,10 @@ export const SHARED_PROVIDERS: Provider[] = [
   { provide: DashboardFiles, useFactory: () => DashboardFiles.readInstalled() },
   { provide: ADMIN_CLOCK, useValue: adminClock },
   AdminAccess,
+  ApplicationGuards,
   PasswordLogin,
+  KeepAliveConnections,
+  StalledClients,
 ];
 
-export const PROVIDERS: Provider[] = [
-  AdminReply,
-  BulkLifecycle,
-  EventStreams,
-  IncompleteRequests,
-  UploadParser,
-  RateLimitGuard,
-];
+export const PROVIDERS: Provider[] = [AdminReply, BulkLifecycle, EventStreams, UploadParser, RateLimitGuard];

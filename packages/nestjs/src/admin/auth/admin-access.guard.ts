@@ -2,7 +2,9 @@ import { type AdminRole, type JobStore, StoreReadOnlyError } from '@holdfast/con
 import { Operator } from '@holdfast/core/internal/operator';
 import { type CanActivate, type ExecutionContext, Injectable } from '@nestjs/common';
 import { Reflector } from '@nestjs/core';
+import { rawResponse } from '../http/admin-reply.js';
 import type { AdminRequest } from '../http/admin-request.js';
+import { StalledClients } from '../http/stalled-clients.js';
 import { MountedStore } from '../mounted-store.js';
 import { AdminAccess } from './admin-access.js';
 import { requireSameOrigin } from './same-origin.js';
@@ -19,19 +21,28 @@ export class AdminAccessGuard implements CanActivate {
   readonly #reflector: Reflector;
   readonly #store: JobStore;
   readonly #connection: string;
+  readonly #stalledClients: StalledClients;
 
-  constructor(access: AdminAccess, reflector: Reflector, { store }: Operator, { connection }: MountedStore) {
+  constructor(
+    access: AdminAccess,
+    reflector: Reflector,
+    { store }: Operator,
+    { connection }: MountedStore,
+    stalledClients: StalledClients,
+  ) {
     this.#access = access;
     this.#reflector = reflector;
     this.#store = store;
     this.#connection = connection;
+    this.#stalledClients = stalledClients;
   }
 
   async canActivate(context: ExecutionContext): Promise<boolean> {
     const http = context.switchToHttp();
     const request = http.getRequest<AdminRequest>();
     const needed = this.#reflector.get(NeedsRole, context.getHandler()) ?? 'viewer';
-    await this.#access.admit(request, http.getResponse(), needed, this.#connection);
+    this.#stalledClients.watch(rawResponse(http.getResponse()));
+    await this.#access.admit(context, needed, this.#connection);
     if (!READING_METHODS.has(request.method)) requireSameOrigin(request.headers);
     const { readOnly } = this.#store.capabilities;
     if (readOnly !== undefined && needed !== 'viewer') throw new StoreReadOnlyError(readOnly.because);

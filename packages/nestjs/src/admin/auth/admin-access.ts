@@ -1,11 +1,12 @@
 import { type AdminRole, HoldfastError } from '@holdfast/contract';
 import { invalidValue, optionOf, typeOnly } from '@holdfast/contract/internal';
-import { Inject, Injectable, Logger, type OnModuleInit } from '@nestjs/common';
+import { type ExecutionContext, Inject, Injectable, Logger, type OnModuleInit } from '@nestjs/common';
 import { ADMIN_MODULE } from '../../option-rules.js';
 import { ADMIN_OPTIONS, type AdminIdentity, type HoldfastAdminOptions } from '../admin-options.js';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiError } from '../http/api-error.js';
 import { ROLES } from './admin-users.js';
+import { ApplicationGuards } from './application-guards.js';
 import { isLocalRequest } from './loopback.js';
 import { PasswordLogin } from './password-login.js';
 
@@ -17,12 +18,14 @@ const LOCAL_DEVELOPER: AdminIdentity = { role: 'admin', actor: 'local developer'
 export class AdminAccess implements OnModuleInit {
   readonly #options: HoldfastAdminOptions;
   readonly #login: PasswordLogin;
+  readonly #guards: ApplicationGuards;
   readonly #logger = new Logger('HoldfastAdmin');
   readonly #admitted = new WeakMap<AdminRequest, AdminIdentity>();
 
-  constructor(@Inject(ADMIN_OPTIONS) options: HoldfastAdminOptions, login: PasswordLogin) {
+  constructor(@Inject(ADMIN_OPTIONS) options: HoldfastAdminOptions, login: PasswordLogin, guards: ApplicationGuards) {
     this.#options = options;
     this.#login = login;
+    this.#guards = guards;
   }
 
   /** @throws InvalidArgumentError */
@@ -33,6 +36,7 @@ export class AdminAccess implements OnModuleInit {
       const wanted = 'a function, or omitted to keep the dashboard closed';
       throw invalidValue(optionOf(ADMIN_MODULE, 'authorize'), typeOnly(authorize), wanted);
     }
+    if (!this.#guards.isEmpty) return;
     const opened = allowLoopbackInDevelopment === true && !inProduction();
     this.#logger.warn(
       opened
@@ -41,9 +45,9 @@ export class AdminAccess implements OnModuleInit {
     );
   }
 
-  /** Checks the role of the sender and remembers their identity. @throws ApiError, or whatever `authorize` throws */
-  async admit(request: AdminRequest, response: unknown, needed: AdminRole, connection: string): Promise<void> {
-    const identity = await this.#identify(request, response, connection);
+  /** Checks the sender's role and remembers their identity. @throws ApiError, or what a guard or `authorize` throws */
+  async admit(context: ExecutionContext, needed: AdminRole, connection: string): Promise<void> {
+    const identity = await this.#identify(context, connection);
     if (ROLES.indexOf(identity.role) < ROLES.indexOf(needed)) {
       throw new ApiError(
         403,
@@ -51,7 +55,7 @@ export class AdminAccess implements OnModuleInit {
         `This request requires the ${needed} role, but you have the ${identity.role} role.`,
       );
     }
-    this.#admitted.set(request, identity);
+    this.#admitted.set(context.switchToHttp().getRequest(), identity);
   }
 
   /** The identity of a request that has passed `admit`. */
@@ -61,23 +65,20 @@ export class AdminAccess implements OnModuleInit {
     return identity;
   }
 
-  async #identify(request: AdminRequest, response: unknown, connection: string): Promise<AdminIdentity> {
-    if (this.#options.users !== undefined) return this.#login.identify(request, response);
-    if (this.#options.authorize === undefined) return this.#identifyLocally(request);
+  async #identify(context: ExecutionContext, connection: string): Promise<AdminIdentity> {
+    if (!(await callApplication('A guard', () => this.#guards.allow(context)))) throw accessDenied();
+    const http = context.switchToHttp();
+    const request = http.getRequest<AdminRequest>();
     const { headers, ip } = request;
-    let identity: AdminIdentity | null;
-    try {
-      identity = await this.#options.authorize({
-        request,
-        headers,
-        ip,
-        ...(this.#options.connections && { connection }),
-      });
-    } catch (cause) {
-      // The message of a HoldfastError would be sent to the client, who is not authenticated yet.
-      throw cause instanceof HoldfastError ? new Error('authorize failed.', { cause }) : cause;
+    if (this.#options.users !== undefined) return this.#login.identify(request, http.getResponse());
+    if (this.#options.authorize === undefined) {
+      // Rate limits apply to each actor, so viewers must not all have the same name.
+      return this.#guards.isEmpty ? this.#identifyLocally(request) : { role: 'viewer', actor: ip ?? 'viewer' };
     }
-    if (identity === null) throw new ApiError(403, 'ACCESS_DENIED', 'You are not authorized to use this dashboard.');
+    const identity = await callApplication('authorize', () =>
+      this.#options.authorize!({ request, headers, ip, ...(this.#options.connections && { connection }) }),
+    );
+    if (identity === null) throw accessDenied();
     return checked(identity);
   }
 
@@ -86,6 +87,19 @@ export class AdminAccess implements OnModuleInit {
     if (allowLoopbackInDevelopment === true && !inProduction() && isLocalRequest(request)) return LOCAL_DEVELOPER;
     throw new ApiError(403, 'ACCESS_CLOSED', closedBecause(this.#options));
   }
+}
+
+async function callApplication<Result>(name: string, call: () => Result | Promise<Result>): Promise<Result> {
+  try {
+    return await call();
+  } catch (cause) {
+    // The message of a HoldfastError would be sent to the client, who is not authenticated yet.
+    throw cause instanceof HoldfastError ? new Error(`${name} failed.`, { cause }) : cause;
+  }
+}
+
+function accessDenied(): ApiError {
+  return new ApiError(403, 'ACCESS_DENIED', 'You are not authorized to use this dashboard.');
 }
 
 /** Validates what `authorize` returned. An unknown role must not be treated as the lowest one. */
