@@ -8,6 +8,8 @@ import { redactText, SECRET_KEY } from './redact-text.js';
  * quoted, or if an apostrophe, an escaped quote or truncation pairs the wrong quotes. This matches what follows.
  */
 const AFTER_LOST_KEY = /(?<=<text>)[^\s,.:;=)\]}].*|(?<=<text>\s?[:=]\s?)(?!<text>)\S.*/;
+/** A JSON Web Token in a group message, where placeholders have replaced its digits and some of its dots. */
+const ALTERED_WEB_TOKEN = /\beyJ\S+/g;
 
 const AFTER_ERROR_CLASS = /(?<=: ).*/s;
 const ARRAY_INDEX = /^\d+$/;
@@ -142,7 +144,8 @@ export class Redaction {
 
   /** Redacts a message that has placeholders. */
   #pattern(message: string): string {
-    return this.#options.redactByDefault === false ? message : this.text(message.replace(AFTER_LOST_KEY, REDACTED));
+    if (this.#options.redactByDefault === false) return message;
+    return this.text(message.replace(AFTER_LOST_KEY, REDACTED).replace(ALTERED_WEB_TOKEN, REDACTED));
   }
 
   text(text: string): string {
