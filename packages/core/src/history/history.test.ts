@@ -1,6 +1,7 @@
 import { type JobStore, StoreFailedError, StoreFullError } from '@holdfast/contract';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { expect, it, vi } from 'vitest';
+import { startWorker } from '../worker/start-worker.js';
 import { readHistory } from './read-history.js';
 import { SeriesRecorder } from './series-recorder.js';
 import { HOUR_MS, MINUTE_MS } from './slots.js';
@@ -123,4 +124,16 @@ it('counts more lease expiries than the store lists', async () => {
     for (const id of ['a', 'b']) await recorder(`${id}${limit}`).flush(true);
   }
   expect((await read({ queue: 'mail' })).totals).toMatchObject({ leaseExpiries: 703, dead: 703 });
+});
+
+it('does not count the sleep of a step as a wait for a worker', async () => {
+  const { store, clock, read } = setUp();
+  const history = startHistory({ store, clock });
+  startWorker({ store, clock, queue: 'mail', handler: (_, { step }) => step.sleep('rest', 2 * MINUTE_MS) });
+  await store.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }]);
+  await clock.advance(3 * MINUTE_MS);
+  await history.close();
+  const { totals } = await read();
+  expect(totals).toMatchObject({ completed: 1, run: { count: 1 } });
+  expect(totals.wait?.maxMs ?? 0).toBe(0);
 });

@@ -157,7 +157,7 @@ export class StepRecorder implements StepBackend {
     checkedStepStore(this.#store);
     await this.#journal.load();
     const { steps } = this.#journal;
-    if (steps.length > 0) resumedJobs.add(this.#attempt.leased);
+    if (steps.length > 0) resumedJobs.add(this.#attempt.eventJob);
     this.#count = steps.length;
     this.#order = Math.max(0, ...steps.map(({ order }) => order));
   }
