@@ -1,9 +1,15 @@
-import pg from 'pg';
+import type pg from 'pg';
 import { types } from '../encoding/bound-values.js';
 import type { PostgresPoolClient, PostgresQuery } from './pool.js';
 
 /** The driver records the prepared statements of each connection by name. */
 type Connection = pg.Connection & { readonly parsedStatements: Record<string, string> };
+
+/** The response to one statement, with its values still as text. */
+interface RawResult {
+  fields: readonly pg.FieldDef[];
+  readonly rows: (string | null)[][];
+}
 
 /** A provided pool may wrap its clients, or use the driver's pipeline mode, which rejects custom queries. */
 export function canBatch(client: PostgresPoolClient): boolean {
@@ -16,26 +22,72 @@ export function canBatch(client: PostgresPoolClient): boolean {
  * after an error.
  * @returns the rows of each statement
  */
-export function sendBatch(
+export async function sendBatch(
   client: PostgresPoolClient,
   queries: readonly PostgresQuery[],
   timeoutMs: number,
 ): Promise<unknown[][]> {
-  return new Promise((resolve, reject) => {
-    let stopListening = () => {};
+  const results = await new Promise<readonly RawResult[]>((resolve, reject) => {
+    const batch = submittable(queries, (error, received = []) => (error ? reject(error) : resolve(received)));
+    Promise.resolve(client.query({ ...batch, query_timeout: timeoutMs })).catch(reject);
+  });
+  return results.map(parseRows);
+}
+
+/**
+ * Implements the driver's interface for custom queries. Tracing tools pass on a shallow copy of a query, so this is a
+ * plain object with its state in the closure. They and the driver also replace `callback`, so it is read from `this`.
+ */
+function submittable(
+  queries: readonly PostgresQuery[],
+  callback: (error: Error | null, results?: readonly RawResult[]) => void,
+) {
+  const results: RawResult[] = [];
+  let current: RawResult = { fields: [], rows: [] };
+  let stopListening = () => {};
+  const endStatement = () => {
+    results.push(current);
+    current = { fields: [], rows: [] };
+  };
+  return {
     // The text is only for tracing tools.
-    const config = { text: queries.map(({ text }) => text).join(';\n'), types, query_timeout: timeoutMs };
-    const batch = Object.assign(new pg.Query(config), config, {
-      submit(connection: Connection) {
-        stopListening = write(connection, queries);
-      },
-      callback(error: Error | null, results: readonly pg.QueryResult[]) {
-        stopListening();
-        if (error) reject(error);
-        else resolve(results.map(({ rows }) => rows));
-      },
-    });
-    Promise.resolve(client.query(batch)).catch(reject);
+    text: queries.map(({ text }) => text).join(';\n'),
+    callback,
+    submit(connection: Connection) {
+      stopListening = write(connection, queries);
+    },
+    handleRowDescription({ fields }: Pick<RawResult, 'fields'>) {
+      current.fields = fields;
+    },
+    handleDataRow({ fields }: { readonly fields: (string | null)[] }) {
+      current.rows.push(fields);
+    },
+    handleCommandComplete: endStatement,
+    handleEmptyQuery: endStatement,
+    handleError(error: Error) {
+      stopListening();
+      this.callback(error);
+    },
+    handleReadyForQuery() {
+      stopListening();
+      this.callback(null, results);
+    },
+  };
+}
+
+function parseRows({ fields, rows }: RawResult): unknown[] {
+  const columns = fields.map(({ name, dataTypeID }, index) => ({
+    name,
+    index,
+    parse: types.getTypeParser(dataTypeID),
+  }));
+  return rows.map((values) => {
+    const row: Record<string, unknown> = {};
+    for (const { name, index, parse } of columns) {
+      const value = values[index];
+      row[name] = typeof value === 'string' ? parse(value) : null;
+    }
+    return row;
   });
 }
 
