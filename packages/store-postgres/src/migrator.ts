@@ -12,6 +12,7 @@ import type { Database, Queries } from './connection/database.js';
 import { SYSTEM_ID } from './connection/diagnostics.js';
 import { MIGRATIONS, type Migration, OBJECT_NAMES } from './migrations/index.js';
 import { inSchema, quoted } from './sql/schema.js';
+import { lockForUpgrade } from './sql/upgrade-locks.js';
 
 /** What it takes to bring a schema up to date. */
 export interface Upgrade {
@@ -39,6 +40,8 @@ const LOCK = 'select pg_advisory_xact_lock(hashtextextended($1, 0))';
 const TRY_LOCK = 'select where pg_try_advisory_xact_lock(hashtextextended($1, 0))';
 const QUERY_CANCELED = '57014';
 const LOCK_POLL_MS = 500;
+/** A store can open without its optional migrations, so they delay the boot less. */
+const TABLE_LOCK_TIMEOUT_MS = { required: 20_000, optional: 5000 };
 /** Indexing fewer jobs takes a fraction of a second. */
 const IS_LARGE = 'select from hf.job offset 50000 limit 1';
 const HAS_SCHEMA = 'select 1 from pg_namespace where nspname = $1';
@@ -79,9 +82,21 @@ function recordText(migration: Migration): string {
   return `insert into hf.migration (version, what) values (${recordedVersion(migration)}, '${migration.what}');`;
 }
 
-function setupText({ hasSchema }: Upgrade, { schema }: MigrationTarget): string {
-  const table = inSchema(CREATE_MIGRATION, schema);
-  return hasSchema ? table : `create schema if not exists ${quoted(schema)};\n${table}`;
+function setupText(upgrade: Upgrade, { schema }: MigrationTarget): string {
+  const text = inSchema([CREATE_MIGRATION, ...lockSteps(transactional(upgrade))].join('\n'), schema);
+  return upgrade.hasSchema ? text : `create schema if not exists ${quoted(schema)};\n${text}`;
+}
+
+/**
+ * Takes the locks of all migrations together. A migration that took its own could wait for a call that is itself
+ * waiting for the locks of an earlier migration, which are held until the commit.
+ */
+function lockSteps(migrations: readonly Migration[]): string[] {
+  const tables = new Set(migrations.flatMap(({ locks = [] }) => locks));
+  const isNewStore = migrations[0] === MIGRATIONS[0];
+  if (isNewStore || tables.size === 0) return [];
+  const kind = migrations.every(({ ifSkipped }) => ifSkipped) ? 'optional' : 'required';
+  return [lockForUpgrade([...tables], TABLE_LOCK_TIMEOUT_MS[kind])];
 }
 
 function migrationText(migration: Migration, { schema, systemId }: MigrationTarget): string {

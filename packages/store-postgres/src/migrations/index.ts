@@ -12,23 +12,28 @@ import { NAME_INDEXES, NAMES } from './0010-names.js';
 
 export interface Migration extends SchemaMigration {
   readonly sql: string;
+  /** The existing tables that `sql` alters or indexes. The migrator locks them before the upgrade's first migration. */
+  readonly locks?: readonly string[];
   /** Set if `sql` only creates these indexes. In a large store they are built concurrently instead, and on request. */
   readonly indexes?: Readonly<Record<string, string>>;
 }
+
+const STATE_TABLES = ['ready', 'scheduled', 'lease', 'ended'];
 
 /** In order. Never edit a released migration; add a new one, and make it `additive` if possible. */
 export const MIGRATIONS: readonly Migration[] = [
   { version: 1, what: 'jobs and their places', sql: JOBS },
   { version: 2, what: 'awaited jobs', sql: AWAITED },
   { version: 3, what: 'entries', sql: ENTRIES },
-  { version: 4, what: 'groups and suspended jobs', sql: GROUPS },
-  { version: 5, what: 'limits', sql: LIMITS },
-  { version: 6, what: 'end notices', sql: NOTICES },
-  { version: 7, what: 'the index of due entries', sql: DUE_ENTRIES },
+  { version: 4, what: 'groups and suspended jobs', sql: GROUPS, locks: [...STATE_TABLES, 'queue_count', 'ledger'] },
+  { version: 5, what: 'limits', sql: LIMITS, locks: STATE_TABLES },
+  { version: 6, what: 'end notices', sql: NOTICES, locks: STATE_TABLES },
+  { version: 7, what: 'the index of due entries', sql: DUE_ENTRIES, locks: ['entry'] },
   {
     version: 8,
     what: 'replica identities',
     sql: REPLICA_IDENTITY,
+    locks: ['ledger', 'death_ledger', 'entry_ledger'],
     additive: true,
     ifSkipped: 'Retention will fail if its tables are in a publication.',
   },
@@ -43,6 +48,7 @@ export const MIGRATIONS: readonly Migration[] = [
     version: 10,
     what: 'indexes of job names',
     sql: NAMES,
+    locks: ['job', 'ready'],
     indexes: NAME_INDEXES,
     additive: true,
     ifSkipped: 'Claims and lists by job name will be slow behind a backlog of other names.',

@@ -1,7 +1,6 @@
 /**
- * Locks tables that running processes use, before a migration alters them. Their statements lock the same tables in
- * various orders, and an application's transaction can hold a lock for long. The migration therefore backs off after a
- * short wait, instead of causing a deadlock or blocking every call behind it.
+ * Part of the SQL of released migrations, so it must not change. The migrator already holds these locks when it runs.
+ * A new migration only lists its tables in `Migration.locks`.
  */
 export function lockTables(tables: readonly string[], attempts = 100): string {
   return `do $$

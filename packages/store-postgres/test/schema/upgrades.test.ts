@@ -71,6 +71,24 @@ databaseTest('an open transaction postpones optional migrations to the next boot
   expect(await warningsOnOpen(harness)).not.toMatch(SKIPPED);
 });
 
+for (const [held, next] of [
+  ['job', 'ledger'],
+  ['ledger', 'job'],
+]) {
+  databaseTest(`an upgrade gives way to a transaction that locks ${held} and then ${next}`, async (harness) => {
+    const { schema } = harness;
+    await createAtVersion(harness, 6);
+    const { transaction, commit } = await harness.begin();
+    await transaction.run(`select from ${schema}.${held}`, []);
+    const warnings = warningsOnOpen(harness);
+    const waiting = `select from pg_locks where relation = '${schema}.${held}'::regclass and not granted`;
+    await vi.waitFor(async () => expect(await harness.query(waiting)).not.toEqual([]), 15_000);
+    await transaction.run(`select from ${schema}.${next}`, []);
+    await commit();
+    expect(await warnings).not.toContain('migrations');
+  });
+}
+
 databaseTest('retention works in a publication, and every table accepts deletes', async (harness) => {
   const { schema } = harness;
   const store = await harness.open({ retention: { completed: { count: 1 } } });
