@@ -537,6 +537,9 @@ importers:
       '@holdfast/demo':
         specifier: workspace:^
         version: link:../apps/demo
+      '@holdfast/gateway':
+        specifier: workspace:^
+        version: link:../packages/gateway
       '@holdfast/nestjs':
         specifier: workspace:^
         version: link:../packages/nestjs

@@ -4,7 +4,7 @@ import { defineConfig } from 'vitest/config';
 export default defineConfig({
   test: {
     name: 'crash',
-    include: ['compatibility/*.test.ts', '{crash,examples,packages,sharing}/**/*.test.ts'],
+    include: ['{compatibility,crash,examples,packages,sharing,upgrades}/**/*.test.ts'],
     fileParallelism: false,
     // Node loads the built packages itself, as it does in an application.
     server: { deps: { external: [/\/packages\/[^/]+\/dist\//] } },

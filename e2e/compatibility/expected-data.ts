@@ -1,10 +1,24 @@
 import type { Enqueued, JobDetail, LeaseRef, NewJob, QueueSummary, RetentionOptions } from '@holdfast/contract';
 
+/** Each feature was stored twice: before the log was compacted, and after. The age is the prefix of its queue. */
+export const AGES = ['old', 'new'] as const;
+export type Age = (typeof AGES)[number];
+/** The payload and result of the recorded jobs that use the default codec's types. */
+export const TYPED = {
+  at: new Date('2026-01-31T12:00:00.123Z'),
+  text: '2026-01-31T12:00:00.123Z',
+  list: [new Date(0)],
+  big: 2n ** 70n,
+  bytes: Buffer.from([0, 255]),
+};
+
 /** The contents of `<store>.expected.json`. Jobs and queues list only the fields that are compared. */
 export interface ExpectedData {
   readonly writtenAtMs: number;
   readonly holdsUntilMs: number;
   readonly retention: RetentionOptions;
+  /** Present if the release saved its retention in the store. */
+  readonly storedRetention?: object;
   readonly queues: readonly QueueSummary[];
   /** By label, which is also what `claimOrder` lists. */
   readonly jobs: Readonly<Record<string, JobDetail>>;
@@ -34,6 +48,30 @@ interface RecordedFeatures {
   readonly declared: { readonly everyMs: number; readonly startAtMs: number; readonly endAtMs: number };
   /** The ticks that were left unhandled. */
   readonly ticks: readonly number[];
+}
+
+/** The expected data of a release that has durable steps and lasting dedupe keys. */
+export interface ExpectedSteps extends ExpectedData {
+  readonly durable: Readonly<Record<Age, RecordedSteps>>;
+  /** What `steps()` and `jobByKey()` return before any worker starts. */
+  readonly oldSteps: Readonly<Record<string, unknown>>;
+  readonly newSteps: Readonly<Record<string, unknown>>;
+}
+
+interface RecordedSteps {
+  /** Job ids by job name. */
+  readonly steps: Readonly<Record<string, string>>;
+  /** Job ids by dedupe key. */
+  readonly keys: Readonly<Record<string, string>>;
+  /** The completed jobs of a queue that keeps two. */
+  readonly kept: readonly [string, string];
+  /** By job name and step name. */
+  readonly idempotencyKeys: Readonly<Record<string, string>>;
+}
+
+/** The options with which to open a copy. A saved retention must apply without being passed again. */
+export function retentionOf({ retention, storedRetention }: ExpectedData): { retention?: RetentionOptions } {
+  return storedRetention === undefined ? { retention } : {};
 }
 
 /**

@@ -15,6 +15,8 @@ import {
   startWorker,
   Worker,
 } from '@holdfast/core';
+import { HoldfastGatewayModule } from '@holdfast/gateway';
+import { HoldfastAdminModule, HoldfastModule } from '@holdfast/nestjs';
 import { SqlStore } from '@holdfast/sql-store';
 import { MemoryStore } from '@holdfast/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -32,7 +34,7 @@ interface ReleasedError {
 const require = createRequire(import.meta.url);
 const HERE = fileURLToPath(new URL('.', import.meta.url));
 
-/** An object that must have the members of each list in api.json. */
+/** An object that must have the members of a list in api.json. The other lists are checked against their types. */
 const OWNERS: Readonly<Record<string, () => object | Promise<object>>> = {
   Queue: async () => new Queue('mail', { store: await logStore() }),
   Worker: () => Worker.prototype,
@@ -50,9 +52,15 @@ const OWNERS: Readonly<Record<string, () => object | Promise<object>>> = {
     const store = await logStore();
     return new Flows({ store }).openBatch({ callback: new Queue('mail', { store }).draft('report', null) });
   },
+  HoldfastModule: () => HoldfastModule,
+  HoldfastAdminModule: () => HoldfastAdminModule,
+  HoldfastGatewayModule: () => HoldfastGatewayModule,
   MemoryStore: () => MemoryStore.prototype,
   'SqlStore (PostgreSQL, MySQL)': () => SqlStore.prototype,
 };
+
+/** Optional members of `JobStore` that the log store has never had. */
+const SQL_MEMBERS = ['maxPlanAgeMs'];
 
 describe.each(RELEASES)('the packages of $name', (release) => {
   const errors = release.json<ReleasedError[]>('errors.json');
@@ -68,10 +76,15 @@ describe.each(RELEASES)('the packages of $name', (release) => {
     expect(names.filter((name) => exported[name] === undefined)).toEqual([]);
   });
 
-  it.each(release.names('members'))('%s keeps its members', async (name, members) => {
-    const owner = await OWNERS[name]!();
-    expect(members.filter((member) => !(member in owner))).toEqual([]);
-  });
+  it.each(release.names('members').filter(([name]) => name in OWNERS))(
+    '%s keeps its members',
+    async (name, members) => {
+      const owner = await OWNERS[name]!();
+      const ownerOf = (member: string) =>
+        name === 'JobStore' && SQL_MEMBERS.includes(member) ? SqlStore.prototype : owner;
+      expect(members.filter((member) => !(member in ownerOf(member)))).toEqual([]);
+    },
+  );
 
   it('keep the code of each error class', async () => {
     for (const { code, from, name, args } of errors) {
@@ -87,21 +100,33 @@ describe.each(RELEASES)('the packages of $name', (release) => {
         ([from, names], index) =>
           `import type { ${names.map((name) => `${name} as ${name}${index}`)} } from '${from}';`,
       );
+    const members = release
+      .names('members')
+      .filter(([name]) => !(name in OWNERS))
+      .map(([name, keys]) => {
+        const [from] = release.names('types').find(([, names]) => names.includes(name))!;
+        return `${JSON.stringify(keys)} satisfies (keyof import('${from}').${name})[];`;
+      });
     const codes = JSON.stringify(errors.map(({ code }) => code));
-    const source = [...imports, `${codes} satisfies import('@holdfast/contract').HoldfastErrorCode[];`].join('\n');
+    const source = [
+      ...imports,
+      ...members,
+      `${codes} satisfies import('@holdfast/contract').HoldfastErrorCode[];`,
+    ].join('\n');
     expect(await typeCheck(source)).toEqual({ code: 0, output: '' });
   });
+});
 
-  it('keep the commands and flags of the CLI', async () => {
-    const cli = binOf('holdfast', 'holdfast');
-    const usages = release.names('cli').flatMap(([, names]) => names.map((name) => name.split(' ')));
-    for (const command of new Set(usages.map(([first]) => first!))) {
-      // The parser rejects an unknown flag even with --help. The 1 is for the flags that take a value.
-      const flags = usages.flatMap(([first, flag]) => (first === command && flag !== undefined ? [flag, '1'] : []));
-      const args = command.startsWith('--') ? [command] : [command, ...flags, '--help'];
-      expect(await run(cli, args, { cwd: HERE }), command).toMatchObject({ code: 0 });
-    }
-  });
+it('the CLI keeps the commands and flags of every release', async () => {
+  const cli = binOf('holdfast', 'holdfast');
+  const lines = RELEASES.flatMap((release) => release.names('cli')).flatMap(([, names]) => names);
+  const usages = [...new Set(lines)].map((line) => line.split(' '));
+  for (const command of new Set(usages.map(([first]) => first!))) {
+    // The parser rejects an unknown flag even with --help. The 1 is for the flags that take a value.
+    const flags = usages.flatMap(([first, flag]) => (first === command && flag !== undefined ? [flag, '1'] : []));
+    const args = command.startsWith('--') ? [command] : [command, ...flags, '--help'];
+    expect(await run(cli, args, { cwd: HERE }), command).toMatchObject({ code: 0 });
+  }
 });
 
 async function logStore(): Promise<LogStore> {

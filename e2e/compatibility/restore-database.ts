@@ -4,7 +4,7 @@ import { openMysqlStore } from '@holdfast/store-mysql';
 import { openPostgresStore } from '@holdfast/store-postgres';
 import mysql from 'mysql2/promise';
 import pg from 'pg';
-import type { ExpectedData } from './expected-data.js';
+import { type ExpectedData, retentionOf } from './expected-data.js';
 import type { Release } from './release.js';
 import { AGE_MS, type RestoredStore } from './restored-store.js';
 
@@ -21,7 +21,7 @@ export interface Database {
   readonly localUrl: string;
   run(url: string, script: string): Promise<void>;
   drop(schema: string): string;
-  open(options: { connectionString: string; schema: string; retention: RetentionOptions }): Promise<JobStore>;
+  open(options: { connectionString: string; schema: string; retention?: RetentionOptions }): Promise<JobStore>;
 }
 
 export const POSTGRES: Database = {
@@ -86,7 +86,7 @@ export async function restoreDatabase(database: Database, release: Release): Pro
   return {
     expected,
     remove,
-    open: () => database.open({ connectionString: url, schema, retention: expected.retention }),
+    open: () => database.open({ connectionString: url, schema, ...retentionOf(expected) }),
   };
 }
 
@@ -94,7 +94,10 @@ export async function restoreDatabase(database: Database, release: Release): Pro
  * Returns a function that moves the timestamps in a text so that the data was written `AGE_MS` ago. Numbers outside the
  * recorded period, such as durations and the fixed dates that the caller chose, stay as they are.
  */
-function timeShift({ writtenAtMs, holdsUntilMs }: ExpectedData): (text: string) => string {
+function timeShift(expected: ExpectedData): (text: string) => string {
+  // Steps belong to a job by a hash of its enqueue time. Such data was recorded to stay valid for ten years instead.
+  if ('durable' in expected) return (text) => text;
+  const { writtenAtMs, holdsUntilMs } = expected;
   const shiftMs = Math.round((Date.now() - AGE_MS - writtenAtMs) / STEP_MS) * STEP_MS;
   const isRecorded = (ms: number) => ms >= writtenAtMs - STEP_MS && ms <= holdsUntilMs + MARGIN_MS;
   return (text) =>

@@ -6,7 +6,7 @@ import { NodeFileSystem } from '@holdfast/core/log';
 import { SeededRandom } from '@holdfast/testing';
 import { parseTar } from 'nanotar';
 import { temporaryDirectory } from '../demo/temporary-directory.js';
-import type { ExpectedData } from './expected-data.js';
+import { type ExpectedData, retentionOf } from './expected-data.js';
 import type { Release } from './release.js';
 import { AGE_MS, type RestoredStore } from './restored-store.js';
 
@@ -21,7 +21,7 @@ export async function restoreLog(release: Release): Promise<RestoredStore & { re
   const directory = join(path, 'log');
   const options = {
     directory,
-    retention: expected.retention,
+    ...retentionOf(expected),
     clock: clockStartingAt(expected.writtenAtMs + AGE_MS),
     random: new SeededRandom(1),
   };

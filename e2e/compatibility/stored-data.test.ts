@@ -2,7 +2,7 @@ import type { JobDetail, JobStore } from '@holdfast/contract';
 import { openLogStore, Queue } from '@holdfast/core';
 import { beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../demo/eventually.js';
-import { type ExpectedData, recorded } from './expected-data.js';
+import { type ExpectedData, recorded, retentionOf } from './expected-data.js';
 import { RELEASES } from './release.js';
 import { MARIADB, POSTGRES, restoreDatabase, skipReason } from './restore-database.js';
 import { restoreLog } from './restore-log.js';
@@ -20,7 +20,7 @@ for (const release of RELEASES) {
     it('opens on the engine thread with the real clock, and keeps the finished jobs', async () => {
       const { directory, expected, remove } = await restoreLog(release);
       onTestFinished(remove);
-      const store = await openLogStore({ directory, retention: expected.retention });
+      const store = await openLogStore({ directory, ...retentionOf(expected) });
       onTestFinished(() => store.close());
       const finished = Object.values(expected.jobs).filter(({ state }) => state !== 'ready' && state !== 'scheduled');
       await expectJobs(store, finished);

@@ -1,36 +1,12 @@
 import type { JobStore, LeasedJob } from '@holdfast/contract';
 import { createScheduler, Flows, Limits, Queue, startWorker } from '@holdfast/core';
 import { beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { type ExpectedFeatures, recorded } from './expected-data.js';
-import { RELEASES } from './release.js';
-import { MARIADB, POSTGRES, restoreDatabase, skipReason } from './restore-database.js';
-import { restoreLog } from './restore-log.js';
+import { AGES, type Age, type ExpectedFeatures, recorded, TYPED } from './expected-data.js';
 import type { RestoredStore } from './restored-store.js';
+import { sourcesWith } from './sources.js';
 
 const WAIT_MS = 30_000;
-/** Each feature was stored twice: before the log was compacted, and after. The age is the prefix of its queue. */
-const AGES = ['old', 'new'] as const;
-type Age = (typeof AGES)[number];
-/** The payload and result of the recorded jobs that use the default codec's types. */
-const TYPED = {
-  at: new Date('2026-01-31T12:00:00.123Z'),
-  text: '2026-01-31T12:00:00.123Z',
-  list: [new Date(0)],
-  big: 2n ** 70n,
-  bytes: Buffer.from([0, 255]),
-};
-
-const releases = RELEASES.filter((release) => 'features' in release.json<object>('log.expected.json'));
-const sources = await Promise.all(
-  releases.flatMap((release) => [
-    { name: `log data of ${release.name}`, unavailable: undefined, restore: () => restoreLog(release) },
-    ...[POSTGRES, MARIADB].map(async (database) => ({
-      name: `${database.name} data of ${release.name}`,
-      unavailable: await skipReason(database),
-      restore: () => restoreDatabase(database, release),
-    })),
-  ]),
-);
+const sources = await sourcesWith('features');
 
 let copy: RestoredStore;
 let expected: ExpectedFeatures;

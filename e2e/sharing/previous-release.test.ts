@@ -1,13 +1,13 @@
-import { cpSync } from 'node:fs';
+import { cpSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import type { JobStore } from '@holdfast/contract';
+import type * as core from '@holdfast/core';
 import { openLogStore } from '@holdfast/core';
 import { examineLog, NodeFileSystem } from '@holdfast/core/log';
 import { beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { buildRelease, whyNotBuildable } from '../compatibility/build-release.js';
 import { RELEASES } from '../compatibility/release.js';
 import { temporaryDirectory } from '../demo/temporary-directory.js';
+import { buildRelease, loadRelease, whyNotBuildable } from '../upgrades/build-release.js';
 import { OrderLoad, send } from './order-load.js';
 import { SHOP, ShopSite, sharingAmong, urlOf } from './shop-site.js';
 
@@ -23,10 +23,10 @@ let openReleasedStore: typeof openLogStore;
 beforeAll(async () => {
   if (unbuildable !== undefined) return undefined;
   const { path, remove } = await temporaryDirectory();
-  buildRelease(release, path);
+  symlinkSync(join(buildRelease(release), 'node_modules'), join(path, 'node_modules'), 'junction');
   cpSync(SHOP, join(path, 'shop'), { recursive: true });
   releasedServer = join(path, 'shop', 'server.mjs');
-  openReleasedStore = (await import(pathToFileURL(join(path, 'packages/core/dist/index.js')).href)).openLogStore;
+  openReleasedStore = loadRelease<typeof core>(release, 'core').openLogStore;
   return remove;
 });
 
@@ -37,8 +37,7 @@ beforeEach((context) => {
 it('rejects a key that an owner of 185cc95f would release early, until that owner has stopped', async () => {
   const { path, remove } = await temporaryDirectory();
   onTestFinished(remove);
-  buildRelease(RELEASES.find(({ name }) => name === '185cc95f')!, path, ['contract', 'core']);
-  const released = await import(pathToFileURL(join(path, 'packages/core/dist/index.js')).href);
+  const released = loadRelease<typeof core>(RELEASES.find(({ name }) => name === '185cc95f')!, 'core');
   const options = { directory: join(path, 'queue'), shared: true };
   const [owner, connected] = [await released.openLogStore(options), await openLogStore(options)];
   for (const store of [owner, connected]) onTestFinished(() => store.close());

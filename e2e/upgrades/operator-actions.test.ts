@@ -1,13 +1,12 @@
 import 'reflect-metadata';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import type { ActivityEntry, BulkOperation, JobStore } from '@holdfast/contract';
 import * as current from '@holdfast/nestjs';
 import { NestFactory } from '@nestjs/core';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { RELEASES } from '../compatibility/release.js';
 import { temporaryDirectory } from '../demo/temporary-directory.js';
-import { buildRelease, whyNotBuildable } from './build-release.js';
-import { RELEASES } from './release.js';
+import { loadRelease, whyNotBuildable } from './build-release.js';
 
 /** The last release that kept the audit trail and bulk operations as jobs. */
 const release = RELEASES.find(({ name }) => name === '6f373f23')!;
@@ -62,8 +61,7 @@ it(`continues the audit trail and the bulk operations of ${release.name}`, async
   if (unbuildable !== undefined) skip(unbuildable);
   const { path, remove } = await temporaryDirectory();
   onTestFinished(remove);
-  buildRelease(release, path);
-  const released: typeof current = await import(pathToFileURL(join(path, 'packages/nestjs/dist/index.js')).href);
+  const released = loadRelease<typeof current>(release, 'nestjs');
   const directory = join(path, 'log');
 
   let app = await startApp(released, directory);

@@ -1,11 +1,10 @@
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import * as current from '@holdfast/core';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { startWaitingJob } from '../../packages/store-tests/src/steps/waiting-job.js';
+import { Release } from '../compatibility/release.js';
 import { temporaryDirectory } from '../demo/temporary-directory.js';
-import { buildRelease, whyNotBuildable } from './build-release.js';
-import { Release } from './release.js';
+import { loadRelease, whyNotBuildable } from './build-release.js';
 
 /** The last release without steps. */
 const release = new Release('185cc95f');
@@ -15,8 +14,7 @@ it(`steps work while ${release.name} owns the log, runs the spawned jobs and end
   if (unbuildable !== undefined) skip(unbuildable);
   const { path, remove } = await temporaryDirectory();
   onTestFinished(remove);
-  buildRelease(release, path, ['contract', 'core']);
-  const released: typeof current = await import(pathToFileURL(join(path, 'packages/core/dist/index.js')).href);
+  const released = loadRelease<typeof current>(release, 'core');
   const options = { directory: join(path, 'log'), shared: true };
   const [owner, connected] = [await released.openLogStore(options), await current.openLogStore(options)];
   for (const store of [owner, connected]) onTestFinished(() => store.close());
