@@ -98,6 +98,7 @@ const complete: Manifest = {
     },
     './package.json': './package.json',
   },
+  types: './dist/index.d.ts',
   scripts: { prepack: 'node ../../scripts/check-pack.mjs' },
   publishConfig: { access: 'public' },
 };
@@ -121,6 +122,7 @@ describe('published manifests', () => {
     'sideEffects',
     'engines',
     'files',
+    'types',
     'scripts',
     'publishConfig',
   ] as const)('requires %s', (field) => {

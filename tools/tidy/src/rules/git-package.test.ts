@@ -27,6 +27,8 @@ it.each([
   [{ dependencies: { zod: '3.0.0' } }, '"zod": "4.0.0" in dependencies'],
   [{ dependencies: { zod: '4.0.0', pg: '8.0.0' } }, 'pg, which no published package needs'],
   [{ dependencies: { zod: '4.0.0' }, devDependencies: { zod: 'catalog:' } }, '"zod": "4.0.0" in devDependencies'],
+  [{ dependencies: { zod: '4.0.0' }, exports: { './log': { types: './log.d.ts' } } }, '{"*":{"log":["./log.d.ts"]}}'],
+  [{ dependencies: { zod: '4.0.0' }, typesVersions: { '*': { log: ['./log.d.ts'] } } }, '"typesVersions": {"*":{}}'],
 ])('rejects %j', (root, message) => {
   expect(messages(root)).toEqual([expect.stringContaining(message)]);
 });

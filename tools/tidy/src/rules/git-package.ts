@@ -1,5 +1,6 @@
 import type { Finding } from '../finding.js';
 import { isPublished, type Manifest, type Member } from '../manifest.js';
+import { typeFallbackProblems } from './published-manifests.js';
 
 /**
  * An installation from git is the root package with all published packages inside. So the root must declare their
@@ -20,6 +21,7 @@ export function gitPackageFindings(
       .map(([name, range]) => [name, range === 'catalog:' ? catalog.get(name) : range]),
   );
   const problems = [
+    ...typeFallbackProblems(root),
     ...[...needed]
       .filter(([name, version]) => root.dependencies?.[name] !== version)
       .map(([name, version]) => `must have "${name}": "${version}" in dependencies, as a published package does`),

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Finding } from '../finding.js';
 import { isPublished, type Manifest, type Member } from '../manifest.js';
 
@@ -54,6 +55,7 @@ function problemsOf(
   return [
     ...rules.filter(([kept]) => !kept).map(([, problem]) => problem),
     ...exportProblems(manifest),
+    ...typeFallbackProblems(manifest),
     ...dependencyProblems(manifest, published),
   ];
 }
@@ -73,6 +75,21 @@ function hasConditions(path: string, target: string | Readonly<Record<string, st
   // It imports Vitest, which cannot be required.
   if (path === './conformance') return conditions === 'types, default';
   return conditions === CONDITIONS && target.module === target.default && target['module-sync'] === target.default;
+}
+
+/** With `"module": "commonjs"`, TypeScript 5 ignores `exports`, so `types` and `typesVersions` must repeat it. */
+export function typeFallbackProblems({ exports = {}, types, typesVersions }: Manifest): string[] {
+  const problems: string[] = [];
+  const subpaths: Record<string, string[]> = {};
+  for (const [path, target] of Object.entries(exports)) {
+    if (typeof target === 'string' || target.types === undefined) continue;
+    if (path !== '.') subpaths[path.slice('./'.length)] = [target.types];
+    else if (types !== target.types) problems.push(`must set "types": "${target.types}"`);
+  }
+  if (!isDeepStrictEqual(typesVersions?.['*'] ?? {}, subpaths)) {
+    problems.push(`must set "typesVersions": ${JSON.stringify({ '*': subpaths })}`);
+  }
+  return problems;
 }
 
 function dependencyProblems(manifest: Manifest, published: ReadonlySet<string>): string[] {
