@@ -3,6 +3,7 @@ import { existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { root } from '../command.mjs';
 import { InstallError } from './install-error.mjs';
+import { isVendored } from './tarballs.mjs';
 
 const OLDEST_NEST = 11;
 
@@ -18,6 +19,7 @@ const OLDEST_NEST = 11;
  * @typedef {object} Application
  * @property {string} folder
  * @property {Readonly<Record<string, string>>} dependencies
+ * @property {Readonly<Record<string, string>>} devDependencies
  * @property {number | undefined} nestMajor
  */
 
@@ -35,12 +37,12 @@ export function readApplication(path) {
   if (`${folder}${sep}`.startsWith(`${root}${sep}`)) {
     throw new InstallError(`${path} is part of the Holdfast clone. Pass the folder of an application outside it.`);
   }
-  const { dependencies = {} } = readApplicationManifest(folder);
+  const { dependencies = {}, devDependencies = {} } = readApplicationManifest(folder);
   const major = dependencies['@nestjs/core']?.match(/^[~^]?(\d+)\S*$/)?.[1];
   if (Number(major) < OLDEST_NEST) {
     throw new InstallError(`${path} uses NestJS ${major}. Upgrade it to NestJS ${OLDEST_NEST} or newer first.`);
   }
-  return { folder, dependencies, nestMajor: major === undefined ? undefined : Number(major) };
+  return { folder, dependencies, devDependencies, nestMajor: major === undefined ? undefined : Number(major) };
 }
 
 /**
@@ -59,14 +61,17 @@ export function readApplicationManifest(folder) {
 }
 
 /**
- * Adds or replaces production dependencies. The file keeps its indentation and line endings.
+ * Replaces the tarballs of an earlier installation with these production dependencies. The file keeps its indentation
+ * and line endings.
  *
  * @param {string} folder
  * @param {Readonly<Record<string, string>>} added
  */
 export function saveDependencies(folder, added) {
   const manifest = readApplicationManifest(folder);
-  for (const name of Object.keys(added)) delete manifest.devDependencies?.[name];
+  for (const section of [manifest.dependencies ?? {}, manifest.devDependencies ?? {}]) {
+    for (const [name, range] of Object.entries(section)) if (name in added || isVendored(range)) delete section[name];
+  }
   const entries = Object.entries({ ...manifest.dependencies, ...added });
   manifest.dependencies = Object.fromEntries(entries.sort(([a], [b]) => a.localeCompare(b, 'en')));
   const file = join(folder, 'package.json');

@@ -37,6 +37,16 @@ export function packageManagerOf(folder) {
 }
 
 /**
+ * The folder that has the application's lockfile: its own, or the root of its workspace.
+ *
+ * @param {string} folder
+ */
+export function lockfileFolderOf(folder) {
+  const isStandalone = Object.values(MARKERS).some((files) => files.some((file) => existsSync(join(folder, file))));
+  return isStandalone ? folder : (workspaceAbove(folder) ?? folder);
+}
+
+/**
  * @param {string} folder
  * @returns {string | undefined}
  */

@@ -2,9 +2,9 @@
 import { createHash } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, relative, sep } from 'node:path';
 import { readCommand, userCommand } from '../command.mjs';
-import { copyPackage, publishedPackages, readManifest } from '../published-packages.mjs';
+import { copyPackage, readManifest } from '../published-packages.mjs';
 import { InstallError } from './install-error.mjs';
 
 /** @import { Manifest, Package } from '../published-packages.mjs' */
@@ -13,21 +13,38 @@ import { InstallError } from './install-error.mjs';
 export const VENDOR = 'vendor/holdfast';
 const TARBALL_NAME = /^holdfast-.*-[0-9a-f]{8}\.tgz$/;
 
+/** @param {string} range The version range of a dependency. */
+export function isVendored(range) {
+  return range.startsWith(`file:${VENDOR}/`);
+}
+
+/**
+ * The Dockerfile instruction that copies the tarballs to where the lockfile expects them.
+ *
+ * @param {string} context The folder from which the image is built.
+ * @param {string} folder The application's folder.
+ */
+export function copyInstruction(context, folder) {
+  const path = relative(context, join(folder, VENDOR)).replaceAll(sep, '/');
+  return /\s/.test(path) ? `COPY ${JSON.stringify([path, path])}` : `COPY ${path} ${path}`;
+}
+
 /**
  * Each file name includes a hash of the contents. Two builds can have the same version, and under the same name a
  * package manager would reuse the cached one.
  *
  * @param {Application} application
+ * @param {readonly Package[]} packages
  * @returns {Promise<Record<string, string>>} The dependencies that refer to the tarballs.
  */
-export async function writeTarballs(application) {
+export async function writeTarballs(application, packages) {
   const staging = mkdtempSync(join(tmpdir(), 'holdfast-pack-'));
   try {
-    const packages = publishedPackages();
     const copies = packages.map((published) => {
       const copy = join(staging, published.manifest.name);
       copyPackage(published.folder, copy);
-      writeFileSync(join(copy, 'package.json'), JSON.stringify(vendoredManifest(published, application), null, 2));
+      const manifest = vendoredManifest(published, application, packages);
+      writeFileSync(join(copy, 'package.json'), JSON.stringify(manifest, null, 2));
       return copy;
     });
     const { code, output } = await readCommand(userCommand('npm', ['pack', '--loglevel=error', ...copies], staging));
@@ -64,15 +81,20 @@ export function removeOldTarballs(folder, dependencies) {
  *
  * @param {Package} published
  * @param {Application} application
+ * @param {readonly Package[]} packages All that the application gets.
  * @returns {Manifest}
  */
-function vendoredManifest({ folder, manifest }, application) {
+function vendoredManifest({ folder, manifest }, application, packages) {
   const { scripts, devDependencies, ...rest } = structuredClone(manifest);
   const { dependencies = {}, peerDependencies = {}, peerDependenciesMeta = {} } = rest;
   for (const [name, range] of Object.entries(dependencies)) {
     // The CLI loads @holdfast/nestjs, so it needs the application's version of Nest and not the newest one.
     const isNest = name.startsWith('@nestjs/');
-    if (range.startsWith('workspace:') || (isNest && name in application.dependencies)) {
+    const isHoldfast = range.startsWith('workspace:');
+    if (isHoldfast && !packages.some((other) => other.manifest.name === name)) {
+      // As an optional peer, an omitted package could stay in the lockfile after its tarball is deleted.
+      delete dependencies[name];
+    } else if (isHoldfast || (isNest && name in application.dependencies)) {
       delete dependencies[name];
       peerDependencies[name] = '*';
       peerDependenciesMeta[name] = { optional: true };

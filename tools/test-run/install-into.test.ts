@@ -5,7 +5,11 @@ import { dirname, join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { root } from '../../scripts/command.mjs';
 import { saveDependencies } from '../../scripts/install-into/application.mjs';
-import { packageManagerOf } from '../../scripts/install-into/package-manager.mjs';
+import { lockfileFolderOf, packageManagerOf } from '../../scripts/install-into/package-manager.mjs';
+import { omittedParts, packagesWithout } from '../../scripts/install-into/selection.mjs';
+import { copyInstruction } from '../../scripts/install-into/tarballs.mjs';
+
+const TARBALL = 'file:vendor/holdfast/holdfast-0.0.0-0123abcd.tgz';
 
 type Files = Record<string, string>;
 
@@ -23,6 +27,8 @@ describe('install-into', () => {
   it.each<[string, string[], Files]>([
     ['Usage:', [], {}],
     ['Usage:', ['my', 'app'], {}],
+    ['Usage:', ['.', '--omit'], {}],
+    ["Cannot omit 'core'", ['.', '--omit', 'cli,core'], { 'package.json': '{}' }],
     ['missing does not exist', ['missing'], {}],
     ['is not a folder with a package.json', ['.'], {}],
     ['is not a folder with a package.json', ['package.json'], { 'package.json': '{}' }],
@@ -53,9 +59,42 @@ describe('install-into', () => {
     expect(packageManagerOf(join(folderWith({ 'apps/api/package.json': '{}', ...files }), 'apps', 'api'))).toBe(name);
   });
 
+  it.each<[string, string, Files]>([
+    ['api', 'COPY vendor/holdfast vendor/holdfast', {}],
+    ['api', 'COPY vendor/holdfast vendor/holdfast', { 'pnpm-workspace.yaml': '', 'api/package-lock.json': '' }],
+    ['apps/api', 'COPY apps/api/vendor/holdfast apps/api/vendor/holdfast', { 'pnpm-workspace.yaml': '' }],
+    ['my api', 'COPY ["my api/vendor/holdfast","my api/vendor/holdfast"]', { 'package.json': '{"workspaces":["*"]}' }],
+  ])('gives %s the Dockerfile line %s given %j', (path, line, files) => {
+    const folder = join(folderWith(files), path);
+    expect(copyInstruction(lockfileFolderOf(folder), folder)).toBe(line);
+  });
+
+  it.each<[string[] | undefined, Record<string, string>, string[]]>([
+    [undefined, {}, []],
+    [undefined, { '@holdfast/nestjs': 'git+file:///holdfast' }, []],
+    [undefined, { '@holdfast/nestjs': TARBALL, holdfast: TARBALL }, ['postgres', 'mysql', 'gateway']],
+    [['none'], { '@holdfast/nestjs': TARBALL }, []],
+    [['mysql,cli', 'gateway'], {}, ['mysql', 'cli', 'gateway']],
+  ])('with --omit %j and the dependencies %j, omits %j', (omit, installed, parts) => {
+    expect(omittedParts(omit, installed)).toEqual(parts);
+  });
+
+  it('omits a shared package only with the last part that needs it', () => {
+    const stores = (...omitted: string[]) =>
+      packagesWithout(omitted)
+        .map(({ manifest }) => manifest.name)
+        .filter((name) => name.includes('store'));
+    expect(stores('mysql')).toEqual(['@holdfast/sql-store', '@holdfast/store-postgres']);
+    expect(stores('mysql', 'postgres')).toEqual([]);
+  });
+
   it('replaces earlier dependencies, and keeps the rest of package.json and its format', () => {
     const format = (manifest: object) => `${JSON.stringify(manifest, null, '\t')}\n`.replaceAll('\n', '\r\n');
-    const before = { dependencies: { b: 'old', c: '1' }, devDependencies: { a: 'old', d: '1' }, jest: {} };
+    const before = {
+      dependencies: { b: 'old', c: '1', omitted: TARBALL },
+      devDependencies: { a: 'old', d: '1' },
+      jest: {},
+    };
     const folder = folderWith({ 'package.json': format(before) });
     saveDependencies(folder, { a: 'new', b: 'new' });
     expect(readFileSync(join(folder, 'package.json'), 'utf8')).toBe(

@@ -113,7 +113,7 @@ export function toCommandError(thrown: unknown): CommandError | undefined {
   }
   if (hasCode(thrown, 'STORE_OPEN_FAILED'))
     return new CommandError(EXIT.unreadable, thrown.message, 'Nothing was changed.', cause);
-  return systemError(thrown);
+  return omittedPackage(thrown) ?? systemError(thrown);
 }
 
 /** A rejection handler for a write that is not safe to repeat. Gives `nextStep` if it may have been applied. */
@@ -140,6 +140,15 @@ function rejectedAction(cause: OperatorError): CommandError {
     return new CommandError(EXIT.usage, message, 'Nothing was changed.', { cause });
   }
   return new CommandError(EXIT.rejected, cause.message, 'Nothing was changed.', { cause });
+}
+
+/** An application can be installed without the SQL stores and the gateway, which commands load on demand. */
+function omittedPackage(thrown: unknown): CommandError | undefined {
+  const name = thrown instanceof Error && /^Cannot find package '(@holdfast\/[^']+)'/.exec(thrown.message)?.[1];
+  if (!name) return undefined;
+  const message = `This command needs ${name}, which is not installed.`;
+  const nextStep = 'In a clone of Holdfast, run: npm run install-into -- <application folder> --omit none';
+  return new CommandError(EXIT.rejected, message, nextStep, { cause: thrown });
 }
 
 function systemError(thrown: unknown): CommandError | undefined {
