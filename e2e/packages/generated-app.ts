@@ -24,8 +24,25 @@ const ENVIRONMENT = {
 };
 const INSTALL_TIMEOUT_MS = 480_000;
 
+/** Keep in sync with docs/guides/nestjs.md. */
+const OLDEST_TYPESCRIPT = '5.7.3';
+/** Typical of an application that began on Nest 10. Its module resolution ignores `exports` in package.json. */
+const OLDER_COMPILER_OPTIONS = {
+  module: 'commonjs',
+  target: 'ES2021',
+  declaration: true,
+  emitDecoratorMetadata: true,
+  experimentalDecorators: true,
+  allowSyntheticDefaultImports: true,
+  skipLibCheck: true,
+  baseUrl: './',
+  outDir: './dist',
+};
+
 /** An application made by the real `nest new`, to which the README's quick start is applied. */
 export class GeneratedApp {
+  #hasInterop = true;
+
   constructor(
     readonly folder: string,
     readonly nest: 11 | 12,
@@ -40,6 +57,25 @@ export class GeneratedApp {
     return registryProblem(await runProgram(pnpm, ['dlx', ...NEST_NEW[this.nest], ...options], settings));
   }
 
+  /** Call this before the dependencies are installed. */
+  useOlderTypeScript(): void {
+    this.#edit('tsconfig.json', () => JSON.stringify({ compilerOptions: OLDER_COMPILER_OPTIONS }));
+    this.#edit('package.json', (text) => text.replace(/(?<="typescript": ")[^"]+/, OLDEST_TYPESCRIPT));
+    this.#hasInterop = false;
+  }
+
+  /** Makes the quick start use a database instead of the log if POSTGRES_OPTIONS or MYSQL_OPTIONS is set. */
+  addDatabaseStores(): void {
+    const header = `
+      import { mysqlStore } from '@holdfast/store-mysql';
+      import { postgresStore } from '@holdfast/store-postgres';
+      function databaseStore({ POSTGRES_OPTIONS, MYSQL_OPTIONS } = process.env) {
+        if (POSTGRES_OPTIONS) return postgresStore(JSON.parse(POSTGRES_OPTIONS));
+        if (MYSQL_OPTIONS) return mysqlStore(JSON.parse(MYSQL_OPTIONS));
+      }`;
+    this.#edit('src/orders/orders.module.ts', (text) => header + text.replace('logStore(', 'databaseStore() ?? $&'));
+  }
+
   /** Installs a package manager that later commands use instead of the machine's. */
   async useTool(specifier: string): Promise<void> {
     await this.shell(`npm install --global --prefix .. ${specifier}`);
@@ -52,8 +88,9 @@ export class GeneratedApp {
   }
 
   /** Runs the README's first command in the clone. */
-  installFrom(clone: string): Promise<string> {
-    return this.shell(readmeCommand('npm run install-into').replace('../my-app', relative(clone, this.folder)), clone);
+  installFrom(clone: string, options = ''): Promise<string> {
+    const command = readmeCommand('npm run install-into').replace('../my-app', relative(clone, this.folder));
+    return this.shell(`${command} ${options}`, clone);
   }
 
   /** Adds a line to the application's .npmrc. */
@@ -75,6 +112,11 @@ export class GeneratedApp {
     // Jest does not resolve the .js extensions that Nest 12 needs.
     for (const path of readdirSync(ADDITIONS, { recursive: true, encoding: 'utf8' })) {
       if (path.endsWith('.ts')) this.#edit(path, (text) => text.replaceAll(".js';", "';"));
+    }
+    if (this.#hasInterop) return;
+    // Without esModuleInterop, a CommonJS module has no default export.
+    for (const file of readdirSync(join(this.folder, 'test'))) {
+      this.#edit(join('test', file), (text) => text.replace('import request from', 'import * as request from'));
     }
   }
 

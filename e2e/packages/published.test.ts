@@ -8,14 +8,13 @@ import { APP_KINDS, dependenciesOf } from './matrix.js';
 import { compile, copyExample, install, writeApps } from './small-apps.js';
 import { PACKAGES, type Published, packAll } from './tarballs.js';
 
-/** Keep in sync with docs/guides/nestjs.md. */
+/** Keep in sync with docs/guides/nestjs.md. quick-start.test.ts covers TypeScript 5. */
 const COMMONJS_SETTINGS: readonly { readonly options: string; readonly errors: readonly string[] }[] = [
   { options: '--module nodenext', errors: [] },
   { options: '--module node20', errors: [] },
   { options: '--module commonjs --moduleResolution bundler', errors: [] },
   { options: '--module node16', errors: ['TS1479'] },
   { options: '--module node18', errors: ['TS1479'] },
-  { options: '--module commonjs --moduleResolution node10', errors: ['TS5108'] },
 ];
 const PUBLISHED_FILE =
   /^package\/(package\.json|LICENSE|(README|CHANGELOG)\.md|dist\/.+\.(c?js|d\.ts|css|html|svg|txt|br|gz))$/;

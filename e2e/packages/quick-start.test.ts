@@ -1,9 +1,11 @@
+import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import { appendFileSync, existsSync, readdirSync, readFileSync } from 'node:fs';
+import { appendFileSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { MARIADB, POSTGRES, skipReason } from '../compatibility/restore-database.js';
 import { temporaryDirectory } from '../demo/temporary-directory.js';
 import { NodeProcess, post } from '../examples/node-process.js';
 import { commitCheckout } from './clone.js';
@@ -16,6 +18,8 @@ interface Setup {
   readonly source: 'git' | 'tarballs';
   /** Without a version, the one that is already installed. */
   readonly tool: string;
+  /** Whether it has an older compiler and tsconfig.json. This application also runs on every store and Node version. */
+  readonly older?: boolean;
 }
 
 /** npm 12 does not support Node 20 or early versions of 22 and 24. CI covers both cases. */
@@ -27,7 +31,7 @@ const MORE_SETUPS: readonly Setup[] = [
 ];
 const SETUPS: readonly Setup[] = [
   { nest: 12, source: 'tarballs', tool: NPM },
-  { nest: 11, source: 'tarballs', tool: 'pnpm' },
+  { nest: 11, source: 'tarballs', tool: 'pnpm', older: true },
   { nest: 11, source: 'git', tool: NPM },
   ...(process.env.HOLDFAST_TEST_ALL_INSTALLS === '1' ? MORE_SETUPS : []),
 ];
@@ -36,6 +40,25 @@ const PRODUCTION_INSTALL: Readonly<Record<string, string>> = {
   pnpm: 'pnpm install --frozen-lockfile --prod',
   yarn: 'yarn install --frozen-lockfile --production',
 };
+
+const OTHER_NODES = process.env.HOLDFAST_TEST_NODES?.split(delimiter).filter(Boolean) ?? [];
+const MYSQL8_URL = process.env.HOLDFAST_TEST_MYSQL8_URL;
+const DATABASES = [
+  {
+    ...POSTGRES,
+    name: 'PostgreSQL',
+    variable: 'POSTGRES_OPTIONS',
+    url: process.env[POSTGRES.urlVariable] ?? POSTGRES.localUrl,
+    unavailable: await skipReason(POSTGRES),
+  },
+  {
+    ...MARIADB,
+    name: 'MySQL 8',
+    variable: 'MYSQL_OPTIONS',
+    url: MYSQL8_URL!,
+    unavailable: MYSQL8_URL ? undefined : 'HOLDFAST_TEST_MYSQL8_URL is not set',
+  },
+];
 
 let clone: string;
 /** The applications' registry for the @holdfast scope. It should receive no request. */
@@ -58,6 +81,23 @@ beforeAll(async () => {
   registryUrl = `http://127.0.0.1:${(registry.address() as AddressInfo).port}/`;
   return () => registry.close();
 });
+
+async function expectQuickStartToRun(app: GeneratedApp, environment = {}, node?: string): Promise<void> {
+  // The log of an earlier run would recognise the order's request id.
+  rmSync(join(app.folder, 'data'), { recursive: true, force: true });
+  const server = new NodeProcess(join(app.folder, 'dist', 'main.js'), app.folder, environment, node);
+  onTestFinished(() => server.kill());
+  const host = `127.0.0.1:${await server.waitForLine(/^listening on .*:(\d+)$/)}`;
+  expect(await app.shell(readmeCommand('curl').replace('localhost:3000', host))).toContain('{"jobId":');
+  expect(await server.waitForLine(/^Receipt for .*/)).toContain('ada@example.org, ordered on 2026-01-15T09:30:00.000Z');
+  expect((await fetch(`http://${host}/admin/queues`)).status).toBe(200);
+
+  await post(`http://${host}/invoices`, {});
+  await server.waitForLine(/^pool: acquired/);
+  expect(await server.stop(), server.output).toBe('SIGTERM');
+  expect(server.output.match(/(?<=^pool: ).*/gm)).toEqual(['acquired', 'released', 'closed']);
+  expect(server.output).not.toContain('ERROR');
+}
 
 describe('a fresh clone', () => {
   it.each([
@@ -88,6 +128,7 @@ describe.each(SETUPS)('the quick start in a new Nest $nest application, from $so
     unreachable = await app.generate();
     if (unreachable !== undefined) return;
     if (version !== undefined) await app.useTool(setup.tool);
+    if (setup.older) app.useOlderTypeScript();
     app.configure(`@holdfast:registry=${registryUrl}`);
     if (setup.source === 'git') {
       await app.installFromGit(clone);
@@ -97,28 +138,46 @@ describe.each(SETUPS)('the quick start in a new Nest $nest application, from $so
       expect(await app.installFrom(clone)).toContain(`with ${packageManager}.`);
     }
     await app.addQuickStart();
+    if (setup.older) app.addDatabaseStores();
     await app.shell('npm run build');
   }, 600_000);
 
   beforeEach((context) => context.skip(unreachable !== undefined, unreachable));
 
   it('runs a job, serves the dashboard, and lets a handler finish on SIGTERM before its pool closes', async () => {
-    const server = new NodeProcess(join(app.folder, 'dist', 'main.js'), app.folder);
-    onTestFinished(() => server.kill());
-    const host = `127.0.0.1:${await server.waitForLine(/^listening on .*:(\d+)$/)}`;
-    expect(await app.shell(readmeCommand('curl').replace('localhost:3000', host))).toContain('{"jobId":');
-    expect(await server.waitForLine(/^Receipt for .*/)).toContain(
-      'ada@example.org, ordered on 2026-01-15T09:30:00.000Z',
-    );
-    expect((await fetch(`http://${host}/admin/queues`)).status).toBe(200);
-
-    await post(`http://${host}/invoices`, {});
-    await server.waitForLine(/^pool: acquired/);
-    expect(await server.stop(), server.output).toBe('SIGTERM');
-    expect(server.output.match(/(?<=^pool: ).*/gm)).toEqual(['acquired', 'released', 'closed']);
-    expect(server.output).not.toContain('ERROR');
+    await expectQuickStartToRun(app);
     expect(await app.shell('npx --no-install holdfast verify data/queue')).toMatch(/^Clean: /m);
   });
+
+  if (setup.older) {
+    describe.each([process.execPath, ...OTHER_NODES])('with %s', (node) => {
+      it.for(DATABASES)('runs on $name', async ({ variable, url, unavailable, run, drop }, context) => {
+        context.skip(unavailable !== undefined, unavailable);
+        const schema = `holdfast_quick_start_${randomUUID().slice(0, 8)}`;
+        onTestFinished(() => run(url, drop(schema)));
+        await expectQuickStartToRun(app, { [variable]: JSON.stringify({ connectionString: url, schema }) }, node);
+        expect(existsSync(join(app.folder, 'data'))).toBe(false);
+      });
+    });
+
+    it('runs on the log with other versions of Node', async (context) => {
+      context.skip(OTHER_NODES.length === 0, 'HOLDFAST_TEST_NODES is not set');
+      for (const node of OTHER_NODES) await expectQuickStartToRun(app, {}, node);
+    });
+  }
+
+  if (setup.nest === 11) {
+    it('has valid types for every entry point with "module": "commonjs" on TypeScript 5', async () => {
+      const prefix = setup.source === 'git' ? '@holdfast/nestjs/packages/' : '@holdfast/';
+      const lines = PACKAGES.flatMap(({ entryPoints }) => entryPoints)
+        .filter((name) => setup.source !== 'git' || name !== '@holdfast/nestjs/internal')
+        .map((name, index) => `export * as entry${index} from '${name.replace(/@holdfast\/(?!nestjs)/, prefix)}';`);
+      writeFileSync(join(app.folder, 'entry-points.ts'), lines.join('\n'));
+      // No --skipLibCheck: with it, a type that does not resolve inside a package silently becomes `any`.
+      const options = '--noEmit --strict --module commonjs --target es2021 --allowSyntheticDefaultImports --types node';
+      expect(await app.shell(`node_modules/.bin/tsc ${options} entry-points.ts`)).toBe('');
+    });
+  }
 
   it('passes the generated unit test and one with the in-memory store', async () => {
     expect(await app.shell('npm test')).toMatch(/Tests:? +3 passed/);
@@ -138,17 +197,6 @@ describe.each(SETUPS)('the quick start in a new Nest $nest application, from $so
 
   if (setup.source === 'git') return;
 
-  it('upgrades to another build of the same version, and removes the old tarballs', async () => {
-    // Every tarball contains the licence, and changing it needs no rebuild.
-    const change = `Upgraded with ${setup.tool}`;
-    appendFileSync(join(clone, 'LICENSE'), change);
-    await app.installFrom(clone);
-    for (const { name } of PACKAGES) {
-      expect(readFileSync(join(app.folder, 'node_modules', name, 'LICENSE'), 'utf8'), name).toContain(change);
-    }
-    expect(readdirSync(join(app.folder, 'vendor', 'holdfast'))).toHaveLength(PACKAGES.length);
-  });
-
   it('installs for production without scripts, and resolves every import of the manual', async () => {
     await app.shell('mkdir ../deployed && cp -r package.json *lock* .npmrc vendor ../deployed');
     const deployed = join(app.folder, '..', 'deployed');
@@ -161,6 +209,21 @@ describe.each(SETUPS)('the quick start in a new Nest $nest application, from $so
     // The conformance suite loads only in Vitest.
     const source = specifiers.map((name) => `${name.includes('conformance') ? 'require.resolve' : 'import'}(${name});`);
     await app.shell(`node -e "${source.join('')}"`, deployed);
+  });
+
+  it('upgrades to another build of the same version, and removes old tarballs and omitted parts', async () => {
+    // Every tarball contains the licence, and changing it needs no rebuild.
+    const change = `Upgraded with ${setup.tool}`;
+    appendFileSync(join(clone, 'LICENSE'), change);
+    expect(await app.installFrom(clone, '--omit mysql,gateway')).toContain('COPY vendor/holdfast vendor/holdfast');
+    const kept = PACKAGES.filter(({ name }) => !/mysql|gateway/.test(name));
+    for (const { name } of kept) {
+      expect(readFileSync(join(app.folder, 'node_modules', name, 'LICENSE'), 'utf8'), name).toContain(change);
+    }
+    expect(readdirSync(join(app.folder, 'vendor', 'holdfast'))).toHaveLength(kept.length);
+    expect(await app.shell('cat *lock*')).not.toContain('store-mysql');
+    expect(await app.shell('npx --no-install holdfast verify data/queue')).toMatch(/^Clean: /m);
+    await expect(app.shell('npx --no-install holdfast serve data/queue')).rejects.toThrow('needs @holdfast/gateway');
   });
 
   it('has not asked the registry for a Holdfast package', () => {

@@ -1,5 +1,5 @@
 import { mkdirSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { publishedPackages } from '../../scripts/published-packages.mjs';
 import { run } from './command.js';
@@ -16,7 +16,10 @@ export const PNPM = join(ROOT, 'scripts', 'pnpm.mjs');
 
 /** The workspace's public packages. `hasTypes` is false for those with only a command or static files. */
 export const PACKAGES = publishedPackages().map(({ folder, manifest }) => {
-  return { name: manifest.name, folder, hasTypes: typeof manifest.exports['.'] === 'object' };
+  const entryPoints = Object.entries(manifest.exports)
+    .filter(([, target]) => typeof target === 'object')
+    .map(([subpath]) => posix.join(manifest.name, subpath));
+  return { name: manifest.name, folder, entryPoints, hasTypes: entryPoints.length > 0 };
 });
 
 /** Packs every public package into `directory`. */
