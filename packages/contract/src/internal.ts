@@ -5,6 +5,15 @@ export { mustBe, oneOf, unknownOption } from './messages.js';
 export { type BackgroundTask, BackgroundTasks, backgroundTasksOf } from './rules/background/background-tasks.js';
 export { publishedFailures, publishFailures } from './rules/background/published-failures.js';
 export {
+  AFTER_DEATH_COPIES,
+  DEATH_COPIES_BYTES_MAX,
+  type DeathCopy,
+  deathCopyEntries,
+  deathCopyKeys,
+  needsDeathCopies,
+  readDeathCopy,
+} from './rules/death-copies.js';
+export {
   DEATH_NOTICE_KEPT_MS,
   DEATHS_NAMESPACE,
   type DeathNotice,

@@ -157,7 +157,7 @@ export class StoreRuntime<Transaction> {
       },
     );
     const committed = (effects: CommitEffects) => this.#committed(effects);
-    this.entryWriter = new EntryWriter({ ...parts, ...common, actions: this.actions, committed });
+    this.entryWriter = new EntryWriter({ ...parts, ...common, retention, actions: this.actions, committed });
     this.entryReads = new GroupedReads(parts, this.#jobIds);
     const isNotified = () => this.#session?.isNotified ?? false;
     this.entryWatch = new EntryWatch({ database, pollMs, isNotified, task: tasks.create('entry watch') });

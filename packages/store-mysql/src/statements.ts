@@ -81,6 +81,7 @@ export const STEPS: { readonly [Name in StatementName]: Step<Name> } = {
   numbers: jobs.numbers,
   leases: jobs.leases,
   deadJobs: jobs.deadJobs,
+  endedContents: jobs.endedContents,
   leaseExpiries: jobs.leaseExpiries,
   queues: queues.queues,
   totals: queues.totals,

@@ -10,7 +10,7 @@ export const DEATHS_NAMESPACE = 'holdfast.deaths';
 export const DEATH_NOTICE_KEPT_MS = 86_400_000;
 const MESSAGE_BYTES_MAX = 1024;
 
-/** It can outlast its job, so it has neither the payload nor the headers. */
+/** The payload and the headers are read from the job, or from a `DeathCopy`. */
 export interface DeathNotice {
   readonly job: Pick<
     LeasedJob,
@@ -21,7 +21,7 @@ export interface DeathNotice {
   readonly claim?: { readonly count: number; readonly atMs: number };
 }
 
-interface DeathEntry {
+export interface DeathEntry {
   readonly namespace: string;
   readonly key: string;
   readonly value: string;

@@ -6,7 +6,12 @@ import {
   type RetentionOptions,
   StoreFailedError,
 } from '@holdfast/contract';
-import { backgroundTasksOf, DEATH_NOTICE_KEPT_MS, DEATHS_NAMESPACE } from '@holdfast/contract/internal';
+import {
+  AFTER_DEATH_COPIES,
+  backgroundTasksOf,
+  DEATH_NOTICE_KEPT_MS,
+  DEATHS_NAMESPACE,
+} from '@holdfast/contract/internal';
 import { FaultInjector, memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { startWorker } from '../worker/start-worker.js';
@@ -53,9 +58,11 @@ function setUp(retention: RetentionOptions = {}) {
     return { view, worker, events, close, ids: () => events.map(({ job }) => job.id) };
   }
 
-  const notices = async () =>
-    (await store.entries({ namespace: DEATHS_NAMESPACE, prefix: '', limit: 1, count: true })).total;
-  return { clock, store, logged, expireLeases, die, start, notices };
+  const keys = async () =>
+    (await store.entries({ namespace: DEATHS_NAMESPACE, prefix: '', limit: 1000 })).entries.map(({ key }) => key);
+  const notices = async () => (await keys()).filter((key) => key > AFTER_DEATH_COPIES).length;
+  const copies = async () => (await keys()).filter((key) => key < AFTER_DEATH_COPIES).length;
+  return { clock, store, logged, expireLeases, die, start, keys, notices, copies };
 }
 
 it('reports a death to a worker that starts later, in a fresh async context', async () => {
@@ -71,6 +78,43 @@ it('reports a death to a worker that starts later, in a fresh async context', as
   expect(listener).toHaveReturnedWith(undefined);
   expect(await notices()).toBe(0);
 });
+
+it.each([{ count: 0 }, { ageMs: 1 }, { bytes: 1 }])(
+  'reports the payload after a crash with retention %o',
+  async (dead) => {
+    const { clock, store, start, keys } = setUp({ dead });
+    const fields = { queue: 'mail', name: 'send', maxAttempts: 1, headers: { tenant: 'a' }, timeoutMs: 5000 };
+    await store.enqueue([{ ...fields, payload: '{"order":7}' }]);
+    const [job] = await store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'lost' });
+    store.restart('killed');
+    await clock.advance(1000);
+    expect(await store.job(job!.id)).toBeUndefined();
+    const { events } = start();
+    await settled();
+    expect(events).toMatchObject([{ job: { ...fields, payload: { order: 7 } }, failure: { name: 'ProcessEnded' } }]);
+    expect(await keys()).toEqual([]);
+  },
+);
+
+it('needs no copy under the default retention', async () => {
+  const { die, copies } = setUp();
+  await die();
+  expect(await copies()).toBe(0);
+});
+
+it.each([true, false])(
+  'expires a copy that nobody reads (an earlier release deleted its notice: %s)',
+  async (isAlone) => {
+    const { clock, store, die, start, keys } = setUp({ dead: { count: 0 } });
+    await die(1, { queue: 'other' });
+    const [, key] = await keys();
+    if (isAlone) await store.commit({ writes: [{ namespace: DEATHS_NAMESPACE, key: key!, value: null }] });
+    await clock.advance(15 * DEATH_NOTICE_KEPT_MS);
+    start();
+    await settled();
+    expect(await keys()).toEqual([]);
+  },
+);
 
 it('reports each job of a flood once, to a worker for its name, although none is retained', async () => {
   const { die, start, notices } = setUp({ dead: { count: 0 } });
@@ -202,14 +246,14 @@ it('reports a death in a handler although the response of the store is lost', as
 });
 
 it('keeps the notices that nobody handles for as long as their jobs, and at least a day', async () => {
-  const { clock, logged, die, start, notices } = setUp({ dead: { count: 2 } });
+  const { clock, logged, die, start, notices, copies } = setUp({ dead: { count: 2 } });
   await die(5, { queue: 'other' });
   for (const left of [5, 2]) {
     await clock.advance(0.75 * DEATH_NOTICE_KEPT_MS);
     const { close } = start();
     await settled();
     await close();
-    expect(await notices()).toBe(left);
+    expect([await notices(), await copies()]).toEqual([left, left]);
   }
   expect(logged).toEqual([expect.stringContaining('The same applies to 2 more.')]);
 });

@@ -1,5 +1,11 @@
-import { type EntryStore, type JobDetail, StoreFailedError } from '@holdfast/contract';
-import { type BackgroundTask, backgroundTasksOf, type DeathNotice } from '@holdfast/contract/internal';
+import { type EntryStore, StoreFailedError } from '@holdfast/contract';
+import {
+  type BackgroundTask,
+  backgroundTasksOf,
+  type DeathCopy,
+  type DeathNotice,
+  readDeathCopy,
+} from '@holdfast/contract/internal';
 import { supportsEntries } from '@holdfast/contract/rules';
 import { readPayload } from '../codecs/read-payload.js';
 import { endsWithin, pause, retryPauseMs } from '../runtime/delays.js';
@@ -111,11 +117,13 @@ export class DeathReporter implements DeathRecipient {
   }
 
   /** A job that is corrupt, or still unreadable on the second claim, is reported from its notice alone. */
-  async #readJob({ job, claim }: DeathNotice): Promise<JobDetail | undefined> {
-    return this.#plan.store.job?.(job.id).catch((error: unknown) => {
+  async #readJob({ key, job, claim }: StoredDeath): Promise<DeathCopy | undefined> {
+    try {
+      return (await this.#plan.store.job?.(job.id)) ?? (await readDeathCopy(this.#store, key));
+    } catch (error) {
       if (error instanceof StoreFailedError && claim === undefined) throw error;
       return undefined;
-    });
+    }
   }
 
   async #emit(events: readonly WorkerEvent<'dead'>[]): Promise<void> {
@@ -151,11 +159,11 @@ export class DeathReporter implements DeathRecipient {
 
 async function eventOf(
   { job, error }: DeathNotice,
-  stored: JobDetail | undefined,
+  stored: DeathCopy | undefined,
   plan: Plan,
 ): Promise<WorkerEvent<'dead'>> {
   const { headers, timeoutMs } = stored ?? {};
-  const payload = stored && (await readPayload(stored, plan));
+  const payload = stored && (await readPayload({ name: job.name, payload: stored.payload }, plan));
   // The frames of this function would say nothing about the job.
   const stack = `${error.class}: ${error.message}`;
   const failure = Object.assign(new Error(error.message), { name: error.class, stack });

@@ -4,6 +4,7 @@ import {
   DEATH_NOTICE_KEPT_MS,
   DEATHS_NAMESPACE,
   type DeathNotice,
+  deathCopyKeys,
   deathValue,
   parseDeath,
 } from '@holdfast/contract/internal';
@@ -11,6 +12,8 @@ import { STORE_LIMITS } from '@holdfast/contract/rules';
 
 /** How long other workers leave a claimed notice alone. */
 export const CLAIM_MS = 60_000;
+/** Deleting a notice with its copy takes three writes. */
+const EXPIRY_BATCH = Math.floor(STORE_LIMITS.entriesMax / 3);
 
 export type StoredDeath = DeathNotice & Pick<Entry, 'key' | 'version'>;
 
@@ -29,7 +32,10 @@ export async function claimDeaths(store: EntryStore, deaths: readonly StoredDeat
 }
 
 export async function deleteDeaths(store: EntryStore, deaths: readonly StoredDeath[]): Promise<void> {
-  await store.commit({ writes: deaths.map(deletion), essential: true });
+  await store.commit({
+    writes: deaths.flatMap((death) => [deletion(death), ...copyDeletions(death)]),
+    essential: true,
+  });
 }
 
 /**
@@ -41,7 +47,7 @@ export async function expireDeaths(
   store: EntryStore,
   isHandled: (notice: DeathNotice) => boolean,
 ): Promise<{ expired: DeathNotice[]; more: boolean }> {
-  const query = { namespace: DEATHS_NAMESPACE, due: true, limit: STORE_LIMITS.entriesMax } as const;
+  const query = { namespace: DEATHS_NAMESPACE, due: true, limit: EXPIRY_BATCH } as const;
   const { entries, more, nowMs } = await store.entries(query);
   if (entries.length === 0) return { expired: [], more };
   const notices = entries.map(({ value }) => parseDeath(value));
@@ -53,6 +59,9 @@ export async function expireDeaths(
   const writes = entries.map((entry, index) =>
     kept.has(notices[index]) ? renewal(entry, entry.value, nowMs) : { ...deletion(entry), ifVersion: entry.version },
   );
+  const dueKeys = new Set(entries.map(({ key }) => key));
+  const dropped = entries.filter((_, index) => notices[index] !== undefined && !kept.has(notices[index]));
+  writes.push(...dropped.flatMap(copyDeletions).filter(({ key }) => !dueKeys.has(key)));
   // Renewals recur, so they must not use up the reserve of a full disk.
   const { outcome } = await store.commit({ writes, essential: kept.size < entries.length });
   if (outcome === 'conflict') return { expired: [], more: true };
@@ -62,6 +71,10 @@ export async function expireDeaths(
 function renewal({ key, version }: Pick<Entry, 'key' | 'version'>, value: string, nowMs: number): EntryWrite {
   const dueAtMs = Math.ceil(nowMs) + DEATH_NOTICE_KEPT_MS;
   return { namespace: DEATHS_NAMESPACE, key, value, dueAtMs, ifVersion: version };
+}
+
+function copyDeletions(notice: Pick<Entry, 'key'>): EntryWrite[] {
+  return deathCopyKeys(notice.key).map((key) => deletion({ key }));
 }
 
 function deletion({ key }: Pick<Entry, 'key'>): EntryWrite {

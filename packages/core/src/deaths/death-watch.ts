@@ -1,5 +1,6 @@
 import { type Clock, type EntryPage, type EntryStore, HoldfastError } from '@holdfast/contract';
 import {
+  AFTER_DEATH_COPIES,
   type BackgroundTask,
   backgroundTasksOf,
   DEATH_NOTICE_KEPT_MS,
@@ -84,14 +85,16 @@ export class DeathWatch {
     // The end of a report starts the next scan.
     if (this.#areAllBusy()) return MAINTENANCE_MS;
     const query = { namespace: DEATHS_NAMESPACE, prefix: '', limit: PAGE_NOTICES };
-    let page = await this.#store.entries(query);
-    if (page.entries.length === 0) return MAINTENANCE_MS;
+    const isExpiryDue = this.#clock.monotonicMs() >= this.#nextExpiryMs;
+    // A copy can be left without its notice, and must expire too.
+    if (isExpiryDue && (await this.#store.entries({ ...query, limit: 1 })).entries.length === 0) return MAINTENANCE_MS;
+    let page = await this.#store.entries({ ...query, after: AFTER_DEATH_COPIES });
     let sleepMs = this.#distribute(page);
     while (page.more && !this.#isStopped && !this.#areAllBusy()) {
       page = await this.#store.entries({ ...query, after: this.#cursorAfter(page) });
       sleepMs = Math.min(sleepMs, this.#distribute(page));
     }
-    if (!this.#isStopped && this.#clock.monotonicMs() >= this.#nextExpiryMs) await this.#expire();
+    if (!this.#isStopped && isExpiryDue) await this.#expire();
     return sleepMs;
   }
 

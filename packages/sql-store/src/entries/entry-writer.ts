@@ -19,12 +19,11 @@ import { isLimitWrite, noteSettingsChange } from '../limits/settings-changes.js'
 import type { QueueRegistry } from '../queue-registry.js';
 import type { EnqueuedRow } from '../rows/enqueue-rows.js';
 import { newVersion, type StripeRow } from '../rows/entry-rows.js';
-import type { JobIds } from '../rows/job-ids.js';
 import { hasNotices, type LeaseKey } from '../rows/lease-rows.js';
 import type { Queries, SqlDatabase } from '../statements.js';
 import { type CommitCall, groupRows, runsAlone, sizeOf, withoutConflicts } from './commit-group.js';
 import { commitRows, keyOf } from './commit-rows.js';
-import { writeDeathNotices } from './death-notices.js';
+import { type DeathNoticeParts, writeDeathNotices } from './death-notices.js';
 import { moveToBack } from './move-to-back.js';
 import { stripesOf } from './stripes.js';
 
@@ -40,10 +39,9 @@ export interface AppliedCommit extends CommitEffects {
   readonly enqueued: readonly EnqueuedRow[];
 }
 
-export interface EntryWriterParts {
+export interface EntryWriterParts extends DeathNoticeParts {
   readonly database: SqlDatabase;
   readonly queues: QueueRegistry;
-  readonly jobIds: JobIds;
   readonly actions: ActionRunner;
   readonly errors: Pick<DriverErrors, 'isRefusal'>;
   readonly callTimeoutMs: number;
@@ -178,7 +176,7 @@ export class EntryWriter {
     else if ((await queries.run('writeEntries', [puts, deletes, counted]))[0]?.is_conflict) throw new Conflict();
     if (writes.some(isLimitWrite)) await noteSettingsChange(queries, writes);
     if (cancelled?.hasNotices || hasNotices(decided)) namespaces.add(NOTICES_NAMESPACE);
-    if (await writeDeathNotices(queries, jobIds, decided)) namespaces.add(DEATHS_NAMESPACE);
+    if (await writeDeathNotices(queries, this.#parts, decided)) namespaces.add(DEATHS_NAMESPACE);
     // A job that ends or moves can unblock the next one in its ordered group.
     return { written, starts: [...enqueued, ...decided, ...moved], cancelled: cancelled?.leases ?? [], namespaces };
   }

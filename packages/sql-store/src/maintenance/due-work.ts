@@ -1,10 +1,9 @@
 import { DEATHS_NAMESPACE, realTime } from '@holdfast/contract/internal';
 import { leaseExpiredError, NOTICES_NAMESPACE } from '@holdfast/contract/rules';
-import { writeDeathNotices } from '../entries/death-notices.js';
+import { type DeathNoticeParts, writeDeathNotices } from '../entries/death-notices.js';
 import { processKeyChecks } from '../followers/followers.js';
 import { errorColumns } from '../leases/settlement.js';
 import { BATCH_ROWS } from '../rows/counts.js';
-import type { JobIds } from '../rows/job-ids.js';
 import { type FailedLease, hasNotices } from '../rows/lease-rows.js';
 import type { SqlDatabase } from '../statements.js';
 import type { DueWorkRow, OverdueRow } from './maintenance-statements.js';
@@ -13,9 +12,8 @@ import type { StepName, SweepSteps } from './sweep-steps.js';
 /** Due work is checked at least this often during other maintenance. */
 const RECHECK_MS = 100;
 
-export interface DueWorkOptions {
+export interface DueWorkOptions extends DeathNoticeParts {
   readonly database: SqlDatabase;
-  readonly jobIds: JobIds;
   readonly steps: SweepSteps;
   /** Called with the queues in which jobs may have become claimable. */
   readonly ready: (queueIds: readonly number[]) => void;
@@ -87,7 +85,7 @@ export class DueWork {
     const { rows, hasDeaths } = await this.#options.database.transaction(async (queries) => {
       const overdue = await queries.run('overdueLeases', [BATCH_ROWS]);
       const ended = overdue.length === 0 ? [] : await queries.run('fail', [overdue.map(endOf), 'leaseExpired']);
-      return { rows: ended, hasDeaths: await writeDeathNotices(queries, this.#options.jobIds, ended) };
+      return { rows: ended, hasDeaths: await writeDeathNotices(queries, this.#options, ended) };
     });
     // Even a job that is not ready again frees its slot.
     this.#options.ready(rows.map(({ queue_id }) => queue_id));

@@ -1,7 +1,7 @@
 import type { JobState } from '@holdfast/contract';
 import type { IdRange } from '@holdfast/contract/rules';
 import type { Count } from '../rows/counts.js';
-import type { ExpiryRow, JobDetailRow, StoredJobRow, StoredLeaseRow } from '../rows/job-rows.js';
+import type { ContentRow, ExpiryRow, JobDetailRow, StoredJobRow, StoredLeaseRow } from '../rows/job-rows.js';
 import type { QueueRow } from '../rows/queue-rows.js';
 import type { StatementSignature } from '../statement-signature.js';
 
@@ -10,6 +10,8 @@ export interface QueryStatements {
   detail: StatementSignature<[number: number], JobDetailRow>;
   /** Those of the jobs that are dead. */
   deadJobs: StatementSignature<[numbers: readonly number[]], StoredJobRow>;
+  /** The payloads, headers and timeouts of finished jobs. */
+  endedContents: StatementSignature<[numbers: readonly number[]], ContentRow>;
   /** A page of the jobs numbered below `below`, newest first, optionally with the columns of `SearchRow`. */
   page: StatementSignature<
     [

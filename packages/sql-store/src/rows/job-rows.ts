@@ -64,11 +64,14 @@ export interface ActionRow {
   readonly to_queue?: string | null;
 }
 
-export interface JobDetailRow extends StoredJobRow {
+export interface ContentRow extends Pick<StoredJobRow, 'number' | 'updated_at_ms'> {
   readonly payload_text: string | null;
   readonly payload_bytes: Uint8Array | null;
   readonly headers: string | null;
   readonly timeout_ms: number | null;
+}
+
+export interface JobDetailRow extends StoredJobRow, ContentRow {
   readonly dedupe_key: string | null;
   readonly cost?: number | null;
   /** For a follower: the latest earlier holder of its key. */

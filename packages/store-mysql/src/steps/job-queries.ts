@@ -146,6 +146,16 @@ export const deadJobs: Step<'deadJobs'> = {
   },
 };
 
+export const endedContents: Step<'endedContents'> = {
+  scope: 'autocommit',
+  run(db, [numbers]) {
+    return db.rows(sql`
+      select straight_join j.number, e.ended_at_ms as updated_at_ms, j.payload_text, j.payload_bytes, j.headers,
+        j.timeout_ms
+      from hf.job j join hf.ended e on e.number = j.number where j.number in (${numbers})`);
+  },
+};
+
 /** `straight_join` reads the state's own table first, so a page is fast even if few jobs are in that state. */
 export const page: Step<'page'> = {
   scope: 'autocommit',

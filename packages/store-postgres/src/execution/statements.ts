@@ -21,7 +21,7 @@ import { EVENTS, LAST_EVENT, LISTEN_ON } from '../sql/events.js';
 import { ADD_KEY_CHECKS, RESUME_JOBS, TAKE_KEY_CHECKS } from '../sql/followers.js';
 import { MOVE_TO_BACK } from '../sql/group-positions.js';
 import { PROTECT_IDS, SINCE_SKIP, withoutIdProtection } from '../sql/id-protection.js';
-import { DEAD_JOBS, DETAIL, LEASE_EXPIRIES, LEASES } from '../sql/job-queries.js';
+import { DEAD_JOBS, DETAIL, ENDED_CONTENTS, LEASE_EXPIRIES, LEASES } from '../sql/job-queries.js';
 import * as keys from '../sql/keys-and-requests.js';
 import * as lanes from '../sql/lanes.js';
 import * as limits from '../sql/limits.js';
@@ -112,6 +112,7 @@ const TEXTS = {
   detail: DETAIL,
   leases: LEASES,
   deadJobs: DEAD_JOBS,
+  endedContents: ENDED_CONTENTS,
   leaseExpiries: LEASE_EXPIRIES,
   queues: queues.QUEUES,
   queuesNamed: queues.QUEUES_NAMED,

@@ -86,6 +86,13 @@ select ${ROW} from unnest($1::int8[]) as g(number)
   cross join lateral (select number, queue_id, state from hf.ended where number = g.number offset 0) p
   ${EACH_OF} ${LAST_ERROR} cross join moment m where p.state = 'dead'`;
 
+/** $1 job numbers. */
+export const ENDED_CONTENTS = `
+select j.number, e.ended_at_ms as updated_at_ms, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms
+from unnest($1::int8[]) as g(number)
+  cross join lateral (select queue_id, ended_at_ms from hf.ended where number = g.number offset 0) e
+  cross join lateral (select * from hf.job where queue_id = e.queue_id and number = g.number offset 0) j`;
+
 interface BoundSql {
   readonly text: string;
   readonly values: unknown[];

@@ -38,7 +38,7 @@ function fail(table: JobTable, job: MemoryJob, error: JobError, wallMs: number):
   table.totals.dead++;
   table.record(job, wallMs);
   table.notices.add(job, wallMs, { event: 'dead', error: summary });
-  table.notices.addDeath(job, wallMs, error);
+  table.notices.addDeath(job, wallMs, error, table.retention.current);
 }
 
 /** Suspends a failed job again. Unlike a redriven job, it keeps its position in its group. */

@@ -116,7 +116,7 @@ export function endAttempt(
     table.keys.died(job);
     table.totals.dead++;
     table.notices.add(job, wallMs, { event: 'dead', error });
-    if (ending !== 'failed') table.notices.addDeath(job, wallMs, error);
+    if (ending !== 'failed') table.notices.addDeath(job, wallMs, error, table.retention.current);
   } else {
     const delayMs = typeof then === 'object' ? then.retryInMs : backoffMs(backoff, job.attempts, table.random);
     job.state = 'scheduled';

@@ -1,5 +1,5 @@
-import type { EntryWrite, JobError } from '@holdfast/contract';
-import { deathEntry } from '@holdfast/contract/internal';
+import type { EntryWrite, JobError, Retention } from '@holdfast/contract';
+import { deathCopyEntries, deathEntry, needsDeathCopies } from '@holdfast/contract/internal';
 import { NOTICES_NAMESPACE, type Notice, noticeKey, noticeValue } from '@holdfast/contract/rules';
 import type { MemoryJob } from './memory-job.js';
 
@@ -19,8 +19,12 @@ export class NoticeWriter {
     this.write({ namespace: NOTICES_NAMESPACE, key: noticeKey(++this.#lastNumber), value });
   }
 
-  addDeath({ id, shape, attempts, enqueuedAtMs, group }: MemoryJob, atMs: number, error: JobError): void {
+  addDeath(dead: MemoryJob, atMs: number, error: JobError, retention: Retention): void {
+    const { id, shape, attempts, enqueuedAtMs, group, payload, extras } = dead;
     const job = { ...shape, id, attempt: attempts, enqueuedAtMs, ...(group && { group }) };
-    this.write(deathEntry({ job, error }, atMs, noticeKey(++this.#lastNumber)));
+    const notice = deathEntry({ job, error }, atMs, noticeKey(++this.#lastNumber));
+    this.write(notice);
+    if (!needsDeathCopies(retention, shape.queue)) return;
+    for (const entry of deathCopyEntries(notice.key, { ...extras, payload }, atMs)) this.write(entry);
   }
 }

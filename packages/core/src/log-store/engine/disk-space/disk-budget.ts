@@ -95,6 +95,11 @@ export class DiskBudget {
     return (this.bytesFor('result') - bytesForEnds(this.#table)) / TAGGED_COPIES;
   }
 
+  /** Whether new records fit without the reserve, and leave the space for finishing all jobs. */
+  admitsRecords(recordBytes: number): boolean {
+    return this.#log.space.admits(recordBytes, this.#log.pendingBytes + recordBytes);
+  }
+
   /** Whether there is space to enqueue these jobs, whose records take `recordBytes`. */
   admits(jobs: EngineJobs, recordBytes: number, taggedJobs = 0): boolean {
     const bytes = recordBytes + countOf(jobs) * JOB_END_BYTES + taggedJobs * TAGGED_END_BYTES;
@@ -107,7 +112,7 @@ export class DiskBudget {
     const { jobs, flowOptions, essential } = change;
     const taggedJobs = flowOptions?.filter(({ noticeTag }) => noticeTag !== undefined).length;
     if (jobs !== undefined) return this.admits(jobs, recordBytes, taggedJobs);
-    if (this.#log.space.admits(recordBytes, this.#log.pendingBytes + recordBytes)) return true;
+    if (this.admitsRecords(recordBytes)) return true;
     return essential === true && recordBytes <= this.bytesFor(purposeOf(change));
   }
 

@@ -1,18 +1,28 @@
-import { DEATHS_NAMESPACE, parseDeath } from '@holdfast/contract/internal';
+import {
+  AFTER_DEATH_COPIES,
+  DEATH_COPIES_BYTES_MAX,
+  DEATHS_NAMESPACE,
+  parseDeath,
+  readDeathCopy,
+} from '@holdfast/contract/internal';
+import { openLogStore } from '@holdfast/core';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { LogStoreHarness } from '../../../../test/conformance/log-store-harness.js';
 import { filesOf } from '../../../../test/log-store/log/golden-scenario.js';
 import { EngineHarness, SHAPE } from '../../../../test/log-store/model/engine-harness.js';
-import { allEntries, commit, put } from '../../../../test/log-store/model/entry-harness.js';
+import { commit, put, read } from '../../../../test/log-store/model/entry-harness.js';
 import { featuresOf, retireSegments } from '../../../../test/log-store/model/segments.js';
+import { scratchDirectory } from '../../../../test/log-store/thread/scratch-directory.js';
 import { SimDisk } from '../../../../test/sim/sim-disk.js';
 
 const KIB = 1024;
 const ONE_ATTEMPT = { shape: { ...SHAPE, maxAttempts: 1 } };
+const KEEPS_NONE = { dead: { count: 0 } };
+const NOTICES = { namespace: DEATHS_NAMESPACE, prefix: '', after: AFTER_DEATH_COPIES, limit: 1000 };
 
 /** Claims and deletes each notice, as a worker does. */
 function consumeCauses(harness: EngineHarness) {
-  return allEntries(harness, DEATHS_NAMESPACE).map(({ key, value }) => {
+  return read(harness, NOTICES).entries.map(({ key, value }) => {
     for (const next of [value, null]) {
       commit(harness, { writes: [put(key, next, { namespace: DEATHS_NAMESPACE })], essential: true });
     }
@@ -21,7 +31,7 @@ function consumeCauses(harness: EngineHarness) {
 }
 
 it('is written for a corrupt payload', () => {
-  const harness = new EngineHarness();
+  const harness = new EngineHarness({ retention: KEEPS_NONE });
   harness.enqueue({ payload: '"first"' });
   harness.reopen('closed');
   harness.damage('"first"');
@@ -30,7 +40,7 @@ it('is written for a corrupt payload', () => {
 });
 
 it('survives compaction, and never sets a feature bit', () => {
-  const harness = new EngineHarness({ segmentBytes: 32 * KIB });
+  const harness = new EngineHarness({ segmentBytes: 32 * KIB, retention: KEEPS_NONE });
   harness.enqueue(ONE_ATTEMPT);
   harness.claim();
   harness.reopen('killed');
@@ -51,6 +61,38 @@ it.each([10, 1000])('is written and consumed after a crash on a full disk with u
   expect(length).toBeGreaterThanOrEqual(10);
   harness.reopen('killed');
   expect([consumeCauses(harness).length, harness.fatal]).toEqual([length, []]);
+});
+
+it('leaves out the copies that a full disk has no space for, so that the log opens and drains', () => {
+  const harness = new EngineHarness({ segmentBytes: 64 * KIB, reserveBytes: 64 * KIB, retention: KEEPS_NONE });
+  harness.disk.capacityBytes = 512 * KIB;
+  harness.advance(100);
+  const job = { ...ONE_ATTEMPT, payload: 'x'.repeat(8 * KIB) };
+  expect(() => {
+    for (;;) harness.enqueue(job);
+  }).toThrow(expect.objectContaining({ code: 'STORE_FULL' }));
+  const { length } = harness.claim({ limit: 1000 });
+  harness.reopen('killed');
+  expect([consumeCauses(harness).length, harness.fatal]).toEqual([length, []]);
+  harness.advance(60_000);
+  expect(() => harness.enqueue(job)).not.toThrow();
+});
+
+it('copies a limited size of payloads at once, even if that exceeds a frame', async () => {
+  const store = await openLogStore({ directory: scratchDirectory(), retention: KEEPS_NONE });
+  onTestFinished(() => store.close());
+  const job = { queue: 'mail', name: 'send', payload: 'x'.repeat(KIB * KIB), suspended: true } as const;
+  const write = { namespace: 'app', key: 'jobs', value: '' };
+  const copiesMax = DEATH_COPIES_BYTES_MAX / job.payload.length;
+  for (let count = 0; count <= copiesMax; count++)
+    await store.commit({ writes: [{ ...write, key: `${count}`, jobs: [job] }] });
+  const { entries } = await store.entries({ namespace: 'app', prefix: '', limit: 1000 });
+  const error = { class: 'DependencyDead', message: '' };
+  await store.commit({ writes: [write], decide: entries.map(({ jobIds }) => ({ id: jobIds[0]!, to: 'fail', error })) });
+  const notices = (await store.entries(NOTICES)).entries;
+  let copies = 0;
+  for (const { key } of notices) if ((await readDeathCopy(store, key))?.payload === job.payload) copies++;
+  expect([notices.length, copies]).toEqual([copiesMax + 1, copiesMax]);
 });
 
 it('is replaced by a log line if too little of the reserve is left', async () => {

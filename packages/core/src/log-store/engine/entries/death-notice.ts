@@ -1,7 +1,8 @@
-import type { JobError } from '@holdfast/contract';
-import type { DeathNotice } from '@holdfast/contract/internal';
+import { type JobError, LogCorruptError } from '@holdfast/contract';
+import type { DeathCopy, DeathNotice } from '@holdfast/contract/internal';
 import { formatId } from '../../identity.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
+import { extrasIn, type Payloads, payloadIn } from '../payloads/payloads.js';
 
 /** Reads only the table, so it works for a corrupt job. Call it before the job dies: retention may then delete it. */
 export function deathNoticeOf(table: JobTable, slot: number, storeTag: string, error: JobError): DeathNotice {
@@ -19,4 +20,15 @@ export function deathNoticeOf(table: JobTable, slot: number, storeTag: string, e
     ...(group && { group }),
   };
   return { job, error };
+}
+
+/** Returns `undefined` for a corrupt job. */
+export function deathCopyOf(payloads: Payloads, slot: number): DeathCopy | undefined {
+  try {
+    const stored = payloads.of(slot);
+    return { ...extrasIn(stored), payload: payloadIn(stored) };
+  } catch (error) {
+    if (error instanceof LogCorruptError) return undefined;
+    throw error;
+  }
 }

@@ -106,6 +106,7 @@ export class Entries {
       applied?.(outcome);
       this.#completeWhenDurable(change, plan, bytes, (error) => done(error, error === undefined ? outcome : undefined));
     });
+    this.#parts.notices.copyDeadJobs(nowMs);
     return true;
   }
 

@@ -1,5 +1,11 @@
 import { type JobError, type JobId, LogCorruptError } from '@holdfast/contract';
-import { type DeathNotice, deathEntry } from '@holdfast/contract/internal';
+import {
+  DEATH_COPIES_BYTES_MAX,
+  type DeathNotice,
+  deathCopyEntries,
+  deathEntry,
+  needsDeathCopies,
+} from '@holdfast/contract/internal';
 import { LOST_NOTICE_TAG, NOTICES_NAMESPACE, type Notice, noticeKey, noticeValue } from '@holdfast/contract/rules';
 import { RECORD_HEADER_BYTES } from '../../log/log-record.js';
 import type { SegmentedLog } from '../../log/segmented-log.js';
@@ -11,7 +17,7 @@ import { entryFlags } from '../commit/log-features.js';
 import type { DiskBudget } from '../disk-space/disk-budget.js';
 import type { Tokens } from '../leases/tokens.js';
 import type { Payloads } from '../payloads/payloads.js';
-import { deathNoticeOf } from './death-notice.js';
+import { deathCopyOf, deathNoticeOf } from './death-notice.js';
 
 export interface NoticeParts {
   readonly table: JobTable;
@@ -30,6 +36,11 @@ interface NoticeSync extends DurableCall {
   readonly namespaces: Set<string>;
 }
 
+interface Death {
+  readonly slot: number;
+  readonly notice: DeathNotice;
+}
+
 type WithoutHead<Each> = Each extends unknown ? Omit<Each, 'tag' | 'atMs'> : never;
 
 /** What a notice reports about its job. */
@@ -42,7 +53,10 @@ export type NoticeEvent = WithoutHead<Notice>;
 export class Notices {
   readonly #parts: NoticeParts;
   #prepared: { readonly tag: string; readonly event: NoticeEvent }[] = [];
-  #death: DeathNotice | undefined;
+  #death: Death | undefined;
+  #uncopied: { readonly slot: number; readonly noticeKey: string }[] = [];
+  /** The size of the payloads that were copied since notices were last synced. */
+  #copiedBytes = 0;
   #lastNumber: number;
   /** Waits for the sync of the newest frame with notices. `undefined` once that frame is durable. */
   #awaitedSync: NoticeSync | undefined;
@@ -71,7 +85,7 @@ export class Notices {
 
   /** For a job that is about to die other than by a call of `fail`. */
   prepareDeath(slot: number, error: JobError): void {
-    this.#death = deathNoticeOf(this.#parts.table, slot, this.#parts.storeTag, error);
+    this.#death = { slot, notice: deathNoticeOf(this.#parts.table, slot, this.#parts.storeTag, error) };
   }
 
   /** An upper bound for what `prepareDeath` adds to the log. */
@@ -94,14 +108,38 @@ export class Notices {
     this.#prepared = [];
   }
 
-  #appendDeath(notice: DeathNotice, atMs: number): void {
-    const { versions, diskBudget } = this.#parts;
+  /**
+   * Writes the copies for the death notices just appended, as far as the disk has space to spare. Call it in the same
+   * turn, before retention runs, but outside `inOneFrame`, because the copies of one commit can exceed a frame.
+   */
+  copyDeadJobs(atMs: number): void {
+    const { table, payloads, commits, diskBudget, versions } = this.#parts;
+    for (const { slot, noticeKey } of this.#uncopied.splice(0)) {
+      const copiedBytes = this.#copiedBytes + table.columns.payloadBytes.at(slot);
+      const copy = copiedBytes <= DEATH_COPIES_BYTES_MAX ? deathCopyOf(payloads, slot) : undefined;
+      if (copy === undefined) continue;
+      this.#copiedBytes = copiedBytes;
+      const entries = deathCopyEntries(noticeKey, copy, atMs);
+      const bytes = entries.reduce((sum, entry) => sum + RECORD_HEADER_BYTES + entryBodyBytes(entry, 0), 0);
+      if (!diskBudget.admitsRecords(bytes)) continue;
+      // The copy shares the frame of its notice, unless that is full already.
+      commits.ensureFits(0);
+      for (const entry of entries) this.#write({ ...entry, version: versions.next(), jobIds: [] });
+    }
+  }
+
+  #appendDeath({ slot, notice }: Death, atMs: number): void {
+    const { table, versions, diskBudget } = this.#parts;
     this.#death = undefined;
     const version = versions.next();
     const entry = { ...deathEntry(notice, atMs, version), version, jobIds: [] };
     // Space was set aside for the notice. If that is gone, being able to open the log and remove jobs matters more.
-    if (RECORD_HEADER_BYTES + entryBodyBytes(entry, 0) <= diskBudget.bytesFor('deathNotice')) this.#write(entry);
-    else this.#parts.onDeathUnreported(notice.job.id);
+    if (RECORD_HEADER_BYTES + entryBodyBytes(entry, 0) > diskBudget.bytesFor('deathNotice')) {
+      this.#parts.onDeathUnreported(notice.job.id);
+      return;
+    }
+    this.#write(entry);
+    if (needsDeathCopies(table.shapes.retention, notice.job.queue)) this.#uncopied.push({ slot, noticeKey: entry.key });
   }
 
   #write(entry: EntryFields): void {
@@ -121,6 +159,7 @@ export class Notices {
       seq: 0,
       bytes: 0,
       durable: () => {
+        this.#copiedBytes = 0;
         if (this.#awaitedSync === call) this.#awaitedSync = undefined;
       },
       finish: (error) => {

@@ -183,6 +183,7 @@ export class Settling {
       table.kept.addError(slot, record.recordBytes, columns);
       table.dead(slot, token, atMs, record.location, error);
       notices.append(atMs);
+      notices.copyDeadJobs(atMs);
       metrics.totals.dead++;
       return 'dead';
     }

@@ -1,12 +1,27 @@
-import { DEATH_NOTICE_KEPT_MS, DEATHS_NAMESPACE, type DeathNotice, parseDeath } from '@holdfast/contract/internal';
+import {
+  AFTER_DEATH_COPIES,
+  DEATH_NOTICE_KEPT_MS,
+  DEATHS_NAMESPACE,
+  type DeathCopy,
+  type DeathNotice,
+  parseDeath,
+  readDeathCopy,
+} from '@holdfast/contract/internal';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { expect } from 'vitest';
-import { type Fixture, present, type TestGroup } from '../../fixture.js';
+import { type Fixture, present, SWEEP_MS, type TestGroup } from '../../fixture.js';
 import { BY, DEPENDENCY_DEAD, FlowFixture } from '../flows/flow-fixture.js';
 import { EntryFixture } from './entry-fixture.js';
 
 async function deaths(fixture: Fixture): Promise<(DeathNotice & { dueAtMs: number | undefined })[]> {
-  const { entries } = await new EntryFixture(fixture).list({ namespace: DEATHS_NAMESPACE });
+  const { entries } = await new EntryFixture(fixture).list({ namespace: DEATHS_NAMESPACE, after: AFTER_DEATH_COPIES });
   return entries.map(({ value, dueAtMs }) => ({ ...present(parseDeath(value)), dueAtMs }));
+}
+
+async function copies(fixture: Fixture): Promise<(DeathCopy | undefined)[]> {
+  const entries = new EntryFixture(fixture);
+  const notices = await entries.list({ namespace: DEATHS_NAMESPACE, after: AFTER_DEATH_COPIES });
+  return Promise.all(notices.entries.map(({ key }) => readDeathCopy(entries.store, key)));
 }
 
 export const deathNoticeRules: TestGroup = {
@@ -43,5 +58,31 @@ export const deathNoticeRules: TestGroup = {
     await fixture.store.remove({ ids: [id] }, BY);
     const notice = { job: { id, attempt: 0 }, error: DEPENDENCY_DEAD };
     expect(await deaths(fixture)).toMatchObject([notice, notice]);
+  },
+
+  async 'has a copy of the payload, headers and timeout of a job that retention then deletes'(fixture) {
+    fixture.needs('deathNotices');
+    fixture.needs('endNotices');
+    fixture.needsRetention();
+    const queue = 'keeps a second';
+    const text = { payload: '"é😀"', headers: { tenant: 'ü' }, timeoutMs: 5000 };
+    const binary = { payload: Uint8Array.of(0, 255, 128) };
+    const largest = { payload: '"'.repeat(STORE_LIMITS.payloadBytesMax), headers: { long: '€'.repeat(2700) } };
+    await fixture.leased({ ...text, queue, name: 'a', maxAttempts: 1 }, { leaseMs: 100 });
+    await new FlowFixture(fixture).failed({ ...binary, queue, name: 'b' });
+    const { id } = await fixture.leased({ ...largest, queue, name: 'c', maxAttempts: 1 }, { leaseMs: 100 });
+    await fixture.eventually(async () => expect(await fixture.state(id)).toBeUndefined(), 2000 + SWEEP_MS);
+    expect(await copies(fixture)).toEqual([text, binary, largest]);
+  },
+
+  async 'has a copy if a crash ends the last attempt of a job that retention then deletes'(fixture) {
+    fixture.needs('deathNotices');
+    fixture.needsRetention();
+    const leaseMs = 2 * fixture.time.graceMs + 100;
+    const { id, payload } = await fixture.leased({ queue: 'keeps a second', maxAttempts: 1 }, { leaseMs });
+    await fixture.reopen('killed');
+    await fixture.eventually(async () => expect(await fixture.state(id)).toBeUndefined(), leaseMs + 2000 + SWEEP_MS);
+    await fixture.reopen('killed');
+    expect(await copies(fixture)).toEqual([{ payload }]);
   },
 };
