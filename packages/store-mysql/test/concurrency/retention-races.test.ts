@@ -28,7 +28,7 @@ it('removing a job keeps the dedupe window that a later job has just taken over'
   };
   const [first, later] = [await started(), await started()];
   await other.ack(first);
-  const pool = interceptedPool(harness.url, (text) => /key_window w .*for update/s.test(text) && other.ack(later));
+  const pool = interceptedPool(harness.url, (text) => /key_window .*for update/s.test(text) && other.ack(later));
   await (await harness.open({ pool })).remove({ ids: first.map(({ id }) => id) }, { actor: 'olga' });
   expect(await other.enqueue([job])).toEqual([{ id: later[0]?.id, state: 'completed', outcome: 'duplicate' }]);
 });
