@@ -28,6 +28,7 @@ const NAMES = [
   'autocommit',
   'character_set_connection',
   'innodb_doublewrite',
+  'wsrep_on',
 ] as const;
 
 /** MySQL: SKIP LOCKED came with 8.0.1, the collation with 8.0.17. MariaDB: SKIP LOCKED came with 10.6. */
@@ -49,6 +50,12 @@ export async function checkServer(database: Database, acceptDataLoss: boolean, l
   if (settings.innodb_doublewrite === 'OFF') {
     const warning = `The database ${location} has innodb_doublewrite = OFF. An operating system crash can lose committed jobs or corrupt the database.`;
     logger.warn(warning);
+  }
+  if (settings.wsrep_on === 'ON') {
+    logger.warn(
+      `The database ${location} is a node of a Galera cluster, whose nodes do not share locks. Connect all processes to ` +
+        'the same node. Otherwise, jobs with the same dedupe key can be duplicated and limits can be exceeded.',
+    );
   }
   return server;
 }
