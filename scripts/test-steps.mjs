@@ -21,6 +21,9 @@ import { build, install, installOptional } from './workspace.mjs';
 /** CPU-bound steps run at low priority, so that they use only the time that other tests spend waiting. */
 const LOW_PRIORITY = 10;
 const SIMULATION = 'packages/core/test/sim/simulation.test.ts';
+const MYSQL8_URL = 'HOLDFAST_TEST_MYSQL8_URL';
+/** These tests start MariaDB servers of their own. */
+const NOT_ON_MYSQL8 = '**/{failover,galera,tls}.test.ts';
 
 /**
  * @param {TestRun} run
@@ -55,6 +58,7 @@ export function testSteps(run) {
       after: ['servers', 'prisma'],
       run: async (context) => runVitest('unit', await vitestArguments(run, 'unit', []), run, context),
     },
+    { name: 'mysql8', needs, after: ['prisma'], run: (context) => runOnMysql8(run, context) },
     // Browser tests time out when they have to compete for the CPU.
     { name: 'browser', needs, after: ['servers', 'crash', 'unit'], run: () => runPlaywright(run) },
   ];
@@ -117,9 +121,23 @@ async function vitestArguments({ suite, testArguments }, name, options) {
 }
 
 /**
+ * Repeats the MySQL store's tests on MySQL 8, because it rejects some SQL that MariaDB accepts.
+ *
+ * @param {TestRun} run
+ * @param {StepContext} context
+ * @returns {Promise<StepOutcome>}
+ */
+async function runOnMysql8({ testArguments }, context) {
+  const url = process.env[MYSQL8_URL];
+  if (!url) return { passed: true, note: `skipped, because ${MYSQL8_URL} is not set` };
+  const options = ['--project=store-mysql', `--exclude=${NOT_ON_MYSQL8}`, ...testArguments];
+  return runVitest('mysql8', options, { servers: { environment: { HOLDFAST_TEST_MYSQL_URL: url } } }, context);
+}
+
+/**
  * @param {string} name
  * @param {readonly string[]} options
- * @param {TestRun} run
+ * @param {{ servers: Pick<TestRun['servers'], 'environment'> }} run
  * @param {StepContext} context
  */
 async function runVitest(name, options, { servers }, context, niceness = 0) {

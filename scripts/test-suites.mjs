@@ -5,7 +5,7 @@
 /** @type {Readonly<Record<Suite, readonly string[]>>} */
 export const SUITE_STEPS = {
   quick: ['install', 'servers', 'lint', 'build', 'typecheck', 'crash', 'unit', 'browser'],
-  long: ['install', 'servers', 'prisma', 'build', 'mutants', 'simulation', 'crash', 'unit', 'browser'],
+  long: ['install', 'servers', 'prisma', 'build', 'mutants', 'simulation', 'crash', 'unit', 'mysql8', 'browser'],
 };
 
 /** Playwright matches this against the project, file, titles and tags of a test. */

@@ -19,7 +19,7 @@ permissions:
 jobs:
   publish:
     runs-on: ubuntu-latest
-    timeout-minutes: 70
+    timeout-minutes: 100
     # The environment can require approval.
     environment: npm
     permissions:
