@@ -154,6 +154,8 @@ export interface StorageReport {
   readonly diskFreeBytes?: number;
   /** Absent if the store has no reserve. */
   readonly diskReserve?: DiskReserveReport;
+  /** Present in production if a log's file system can lose jobs, unless the log's owner sets `acceptDataLoss`. */
+  readonly fileSystemWarning?: string;
   /** The sequence number of the latest durable commit. */
   readonly durableSeq: string;
   /** The fields that the database did not report, which hold a meaningless zero. Absent if all are known. */

@@ -5,7 +5,7 @@ import { openLogView } from '@holdfast/core/view';
 import { CommandError } from '../command-error.js';
 import { EXIT } from '../exit-code.js';
 import { connectToApplication } from '../source/application-store.js';
-import { GUEST_RETENTION } from '../source/guest-store.js';
+import { GUEST_OPTIONS } from '../source/guest-store.js';
 import type { DashboardCommand } from './dashboard-command.js';
 import { type DirectoryStores, followApplication } from './following-store.js';
 
@@ -56,7 +56,7 @@ async function openInitial(directory: string): Promise<DirectoryStores> {
   const owner = findLiveOwner(directory);
   if (owner?.certainty === 'sure') return { view: await openView(directory, heldBy(owner.pid)) };
   try {
-    return { owned: await openLogStore({ directory, shared: true, ...GUEST_RETENTION }) };
+    return { owned: await openLogStore({ directory, shared: true, ...GUEST_OPTIONS }) };
   } catch (error) {
     if (error instanceof StoreLockedError) return { view: await openView(directory, heldBy(error.holderPid)) };
     throw error instanceof StoreOpenError ? cannotOwn(error) : error;

@@ -42,8 +42,8 @@ export async function serve(command: ServeCommand, context: CommandContext): Pro
 /** Unlike other commands, this one opens the store as an application does, so the stored retention applies. */
 async function openStore({ store, schema }: ServeCommand, settings: DatabaseSettings): Promise<JobStore> {
   if (storePlace(store) !== 'directory') return (await databaseSource(store, schema, settings)).open();
-  const { retention } = settings;
-  return openLogStore({ directory: store, shared: true, ...(retention && { retention }) });
+  const { retention, acceptDataLoss = false } = settings;
+  return openLogStore({ directory: store, shared: true, acceptDataLoss, ...(retention && { retention }) });
 }
 
 function logProblems(store: JobStore, { err }: CommandContext): void {

@@ -13,10 +13,8 @@ const ALL_REQUEST_IDS = { count: STORE_LIMITS.requestIdCountMax, ageMs: STORE_LI
 /** Retention is the application's decision: a command must not delete anything that the application would keep. */
 export const KEEP_ALL: RetentionOptions = { completed: KEEP, cancelled: KEEP, dead: KEEP, requestIds: ALL_REQUEST_IDS };
 
-export const GUEST_RETENTION = { retention: KEEP_ALL, saveRetention: false } as const;
-
-/** The application owns the tables, and has decided whether the database's durability settings are acceptable. */
-const GUEST_OPTIONS = { migrate: false, acceptDataLoss: true, ...GUEST_RETENTION } as const;
+/** The application has decided whether the file system, or the database's durability settings, are acceptable. */
+export const GUEST_OPTIONS = { retention: KEEP_ALL, saveRetention: false, acceptDataLoss: true } as const;
 
 export interface DatabaseSettings extends StoreRetentionOptions {
   readonly migrate?: boolean;
@@ -36,7 +34,7 @@ interface DatabaseSource {
 export async function databaseSource(
   url: string,
   schema: string | undefined,
-  settings: DatabaseSettings = GUEST_OPTIONS,
+  settings: DatabaseSettings = { ...GUEST_OPTIONS, migrate: false },
 ): Promise<DatabaseSource> {
   const options = { ...settings, ...(schema === undefined ? {} : { schema }) };
   if (storePlace(url) === 'postgres') {

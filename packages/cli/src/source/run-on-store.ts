@@ -7,7 +7,7 @@ import { CommandError } from '../command-error.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
 import { ownerText } from '../terminal/format.js';
 import { connectToApplication } from './application-store.js';
-import { databaseSource, GUEST_RETENTION, KEEP_ALL } from './guest-store.js';
+import { databaseSource, GUEST_OPTIONS, KEEP_ALL } from './guest-store.js';
 import { storePlace } from './store-place.js';
 
 export interface StoreCommand<Name extends string> {
@@ -58,7 +58,7 @@ async function openForReading(directory: string): Promise<JobStore> {
 
 async function openForWriting(directory: string): Promise<JobStore> {
   try {
-    return (await connectToApplication(directory)) ?? (await openLogStore({ directory, ...GUEST_RETENTION }));
+    return (await connectToApplication(directory)) ?? (await openLogStore({ directory, ...GUEST_OPTIONS }));
   } catch (cause) {
     if (!(cause instanceof StoreLockedError)) throw cause;
     // The application may have started between the two attempts.

@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { HISTORY_NAMESPACE } from '@holdfast/contract/internal';
 import { Queue } from '@holdfast/core';
@@ -71,4 +71,18 @@ it('loads neither Nest nor a database driver for a log', async () => {
   expect(new Set((await errors).match(/(?<=packages\/)(gateway|nestjs|sql-store)\b|@nestjs/g))).toEqual(
     new Set(['gateway']),
   );
+});
+
+it('warns of a log on tmpfs in production, unless the file sets acceptDataLoss', async (context) => {
+  context.skip(process.platform !== 'linux', 'file systems are recognized only on Linux');
+  const directory = mkdtempSync('/dev/shm/holdfast-');
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const config = join(scratchDirectory(), 'gateway.json');
+  writeFileSync(config, '{"acceptDataLoss":true}');
+  const owner = await serve([directory, '--config', config], { NODE_ENV: 'production' });
+  const peer = await serve([directory], { NODE_ENV: 'production' });
+  peer.child.kill('SIGTERM');
+  expect(await peer.errors).toContain(`${directory} is on tmpfs`);
+  owner.child.kill('SIGTERM');
+  expect(await owner.errors).toBe('');
 });

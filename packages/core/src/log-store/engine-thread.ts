@@ -22,6 +22,7 @@ export interface EngineThreadData {
   readonly segmentBytes: number;
   readonly reserveBytes: number;
   readonly strictTail: boolean;
+  readonly fileSystemWarning?: string | undefined;
   readonly retention: Retention;
   readonly prefersOwnRetention?: boolean;
   readonly previousStoreTag: string | undefined;
@@ -60,6 +61,7 @@ void new EngineHost<LogEngine>({
         segmentBytes: data.segmentBytes,
         reserveBytes: data.reserveBytes,
         strictTail: data.strictTail,
+        fileSystemWarning: data.fileSystemWarning,
         startPrefetch: startPrefetchThread,
       },
       fileSystem: new NodeFileSystem(),

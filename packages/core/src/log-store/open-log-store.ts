@@ -9,6 +9,7 @@ import { startEngineThread } from './client/engine-thread-process.js';
 import type { LogStore } from './client/log-store.js';
 import { LogStoreClient } from './client/log-store-client.js';
 import { afterOverdueWork } from './client/port-client.js';
+import { fileSystemWarningFor } from './file-system-warning.js';
 import { LIMITS } from './limits.js';
 import { prepareCopyDirectory } from './log/copy-directory.js';
 import { NodeFileSystem } from './log/node-file-system.js';
@@ -43,6 +44,13 @@ export interface LogStoreOptions extends StoreRetentionOptions {
   readonly strictTail?: boolean;
   /** Time limit for opening or taking over the log, which reads all of it. Default: 300,000 ms (5 minutes). */
   readonly openTimeoutMs?: number;
+  /**
+   * Accepts a directory on tmpfs, a container's overlay or a network file system. Otherwise, such a directory causes a
+   * warning on Linux if `NODE_ENV` is `production`. Default: false.
+   */
+  readonly acceptDataLoss?: boolean;
+  /** Receives warnings about the file system and the retention. Default: Nest's logger, or else process warnings. */
+  readonly logger?: { warn(message: string): void } | undefined;
 }
 
 /** The known option names, so that a misspelt one is rejected. The type keeps the list complete. */
@@ -55,6 +63,8 @@ const OPTIONS: Record<keyof LogStoreOptions, true> = {
   saveRetention: true,
   strictTail: true,
   openTimeoutMs: true,
+  acceptDataLoss: true,
+  logger: true,
 };
 
 const OPEN_TIMEOUT_MS = 300_000;
@@ -95,8 +105,8 @@ export async function openLogStore(options: LogStoreOptions): Promise<LogStore> 
   const { segmentBytes = LIMITS.segmentBytesDefault, diskReserveBytes: reserveBytes = LIMITS.diskReserveBytesDefault } =
     options;
   const retention = checkedRetention(options.retention);
-  const { shared = false, strictTail = false, saveRetention = true } = options;
-  for (const [name, flag] of Object.entries({ shared, strictTail, saveRetention })) {
+  const { shared = false, strictTail = false, saveRetention = true, acceptDataLoss = false } = options;
+  for (const [name, flag] of Object.entries({ shared, strictTail, saveRetention, acceptDataLoss })) {
     if (typeof flag !== 'boolean') throw new InvalidArgumentError(name, flag, 'a boolean');
   }
   checkInteger('segmentBytes', segmentBytes, LIMITS.segmentBytesMin, LIMITS.segmentBytesMax);
@@ -104,10 +114,16 @@ export async function openLogStore(options: LogStoreOptions): Promise<LogStore> 
     checkInteger('diskReserveBytes', reserveBytes, LIMITS.diskReserveBytesMin, LIMITS.diskReserveBytesMax);
   }
   const openTimeoutMs = checkedOpenTimeout(options.openTimeoutMs);
+  const warn = warningEmitter(options);
+  const needsSafeDirectory = process.env.NODE_ENV === 'production' && !acceptDataLoss;
+  const fileSystemWarning = needsSafeDirectory ? fileSystemWarningFor(directory) : undefined;
+  // Before opening, because the file system may be the reason that opening fails.
+  if (fileSystemWarning !== undefined) warn('UNSAFE_FILE_SYSTEM', fileSystemWarning);
   const engine = {
     segmentBytes,
     reserveBytes,
     strictTail,
+    fileSystemWarning,
     retention,
     prefersOwnRetention: options.retention !== undefined,
   };
@@ -124,9 +140,14 @@ export async function openLogStore(options: LogStoreOptions): Promise<LogStore> 
   });
   watchCompaction(store, systemClock);
   if (shared) publishFailures(store, `${hostname()}:${process.pid}`);
-  return withSavedRetention(store, options, (message) =>
-    process.emitWarning(message, { type: 'HoldfastWarning', code: 'RETENTION' }),
-  );
+  return withSavedRetention(store, options, (message) => warn('RETENTION', message));
+}
+
+function warningEmitter({ logger }: LogStoreOptions): (code: string, message: string) => void {
+  if (logger === undefined) return (code, message) => process.emitWarning(message, { type: 'HoldfastWarning', code });
+  if (typeof logger?.warn !== 'function')
+    throw new InvalidArgumentError('logger', logger, 'an object with a warn method');
+  return (_code, message) => logger.warn(message);
 }
 
 export function checkedOpenTimeout(openTimeoutMs = OPEN_TIMEOUT_MS): number {

@@ -12,10 +12,11 @@ export function logStore(options: LogStoreOptions): StoreSource {
   return {
     location: String(options.directory),
     retention: options.saveRetention === false ? undefined : options.retention,
-    open: ({ timeoutMs, expectsLock = false, declaresRetention }) => {
+    open: ({ timeoutMs, expectsLock = false, declaresRetention, logger }) => {
       const { shared = !expectsLock } = options;
       return openLogStore({
         openTimeoutMs: timeoutMs,
+        logger,
         ...options,
         shared,
         ...(declaresRetention && { saveRetention: false }),

@@ -58,7 +58,7 @@ const SECTIONS = {
     'useFactory inject useClass useExisting imports extraProviders',
   ),
   'Log store': exactly<keyof core.LogStoreOptions>()(
-    'directory shared segmentBytes diskReserveBytes strictTail openTimeoutMs retention saveRetention',
+    'directory shared segmentBytes diskReserveBytes strictTail acceptDataLoss logger openTimeoutMs retention saveRetention',
   ),
   Queue: exactly<keyof core.QueueOptions>()('store defaults codec schemas'),
   Job: exactly<KeysOf<core.JobOptions | contract.EnqueueOptions>>()(

@@ -3,8 +3,10 @@ import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { useFeature, useReadOnly } from '../../api/meta.js';
 import { storageQuery } from '../../api/storage.js';
+import { Banner } from '../../components/feedback/banner.js';
 import { Skeleton } from '../../components/feedback/skeleton.js';
 import { PageHeader } from '../../components/page-header.js';
+import { VisibleText } from '../../components/text/visible-text.js';
 import { QueryBoundary } from '../../errors/query-boundary.js';
 import { IncidentList } from '../../history/incident-list.js';
 import { RangeNotice, RangePicker } from '../../history/range-picker.js';
@@ -69,9 +71,14 @@ function LogStorage({ response }: { readonly response: StorageResponse }) {
       </>
     );
   }
-  const { sharing } = response.report;
+  const { sharing, fileSystemWarning } = response.report;
   return (
     <>
+      {fileSystemWarning !== undefined && (
+        <Banner tone="caution" title={storageText.unsafeFileSystem}>
+          <VisibleText text={fileSystemWarning} />
+        </Banner>
+      )}
       {sharing !== undefined && <UnresponsiveBanner report={sharing} />}
       <StorageStats response={response} />
       <Timeline>{latency ? <Heatmaps openedAtMs={response.report.recovery.atMs} /> : <SyncChart />}</Timeline>

@@ -5,6 +5,7 @@ import { formatAge, formatDateTime, formatDuration } from '../../format/time.js'
 export const storageText = {
   title: 'Storage',
   loading: 'Loading storage details',
+  unsafeFileSystem: 'Jobs can be lost on this file system',
   stats: {
     kind: 'Store type',
     health: 'Status',

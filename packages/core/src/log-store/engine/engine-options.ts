@@ -10,6 +10,8 @@ export interface EngineOptions {
     /** Disk space reserved for finishing jobs when the disk is full. Default: none. */
     readonly reserveBytes?: number;
     readonly strictTail?: boolean;
+    /** Included in the storage report, so that every connected process and tool sees it. */
+    readonly fileSystemWarning?: string | undefined;
     readonly startPrefetch?: StartPrefetch;
   };
   readonly fileSystem: FileSystem;

@@ -219,8 +219,7 @@ export class LogEngine extends EngineQueries {
   storage(): StorageReport {
     this.#assertReadable();
     const { kept } = this.#table;
-    const location = this.#options.log.directory;
-    return storageReport(this.#log, location, kept, this.#recovery, this.#parts.compaction.report());
+    return storageReport(this.#log, this.#options.log, kept, this.#recovery, this.#parts.compaction.report());
   }
 
   /** Why new jobs are being rejected, constantly or intermittently, for lack of space; `undefined` if they are not. */

@@ -3,6 +3,7 @@ import type { SegmentedLog } from '../../log/segmented-log.js';
 import { OWNER } from '../../state/jobs/lease-table.js';
 import type { RetainedBytes } from '../../state/retention/segment-bytes.js';
 import type { Commits } from '../commit/commits.js';
+import type { EngineOptions } from '../engine-options.js';
 import type { Settling } from '../leases/settling.js';
 
 /**
@@ -37,7 +38,7 @@ export function recoveryReport(
 
 export function storageReport(
   log: SegmentedLog,
-  location: string,
+  { directory: location, fileSystemWarning }: EngineOptions['log'],
   kept: RetainedBytes,
   recovery: RecoveryReport,
   compaction: CompactionReport,
@@ -52,6 +53,7 @@ export function storageReport(
     bytes: log.bytes,
     ...(diskFreeBytes === undefined ? {} : { diskFreeBytes }),
     ...(diskReserve === undefined ? {} : { diskReserve }),
+    ...(fileSystemWarning === undefined ? {} : { fileSystemWarning }),
     durableSeq: String(log.durableSeq),
     recovery,
     compaction,

@@ -1,0 +1,23 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { DashboardApp } from '../../dashboard/dashboard-app.js';
+import { expectLoaded } from '../fixtures/page-load.js';
+import { expect, test } from '../fixtures/scenario.js';
+
+test('the storage page warns of a production log on tmpfs', async ({ page }) => {
+  const directory = mkdtempSync('/dev/shm/holdfast-');
+  const { env } = process;
+  process.env = { ...env, NODE_ENV: 'production' };
+  const app = await DashboardApp.start({ directory }).finally(() => {
+    process.env = env;
+  });
+  try {
+    await page.goto(`${app.url}storage`);
+    await expectLoaded(page);
+    await expect(page.getByText('Jobs can be lost on this file system')).toBeVisible();
+    await expect(page.getByText(`${directory} is on tmpfs`)).toBeVisible();
+  } finally {
+    await page.close();
+    await app.stop();
+    rmSync(directory, { recursive: true });
+  }
+});

@@ -1,0 +1,70 @@
+import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { connectToLogStore, type LogStoreOptions, openLogStore } from '@holdfast/core';
+import { Logger } from '@nestjs/common';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { startApp } from './start-app.js';
+import { temporaryDirectory } from './temporary-directory.js';
+
+const ON_TMPFS = expect.stringMatching(/is on tmpfs.*acceptDataLoss/);
+let directory: string;
+
+beforeEach((context) => {
+  context.skip(process.platform !== 'linux', 'file systems are recognized only on Linux');
+  vi.stubEnv('NODE_ENV', 'production');
+  directory = mkdtempSync('/dev/shm/holdfast-');
+  context.onTestFinished(() => rmSync(directory, { recursive: true }));
+});
+
+afterEach(() => {
+  vi.unstubAllEnvs();
+  vi.restoreAllMocks();
+});
+
+async function open(options: Partial<LogStoreOptions> = {}) {
+  const logged: string[] = [];
+  const store = await openLogStore({
+    directory,
+    shared: true,
+    logger: { warn: (line) => logged.push(line) },
+    ...options,
+  });
+  onTestFinished(() => store.close());
+  return { store, logged, reported: (await store.storage()).fileSystemWarning };
+}
+
+it("warns once in the application's log, and reports to a connected tool", async () => {
+  const warn = vi.spyOn(Logger.prototype, 'warn');
+  await startApp({}, { directory });
+  expect(warn.mock.calls).toEqual([[ON_TMPFS]]);
+  const tool = await connectToLogStore({ directory });
+  onTestFinished(() => tool?.close());
+  expect(await tool?.storage()).toMatchObject({ fileSystemWarning: ON_TMPFS });
+});
+
+it('warns in every store that shares the log, and still reports after a takeover', async () => {
+  const [owner, peer] = [await open(), await open()];
+  expect([owner.logged, peer.logged, peer.reported]).toEqual([[ON_TMPFS], [ON_TMPFS], ON_TMPFS]);
+  await owner.store.close();
+  expect(await peer.store.storage()).toMatchObject({ fileSystemWarning: ON_TMPFS });
+});
+
+it('checks a new directory behind a symbolic link', async () => {
+  const link = join(temporaryDirectory(), 'data');
+  symlinkSync(directory, link);
+  const { logged, reported } = await open({ directory: join(link, 'new', 'queue'), shared: false });
+  expect([logged, reported]).toEqual([[ON_TMPFS], ON_TMPFS]);
+});
+
+it.for([
+  ['production', true],
+  ['development', false],
+] as const)('is silent in %s with acceptDataLoss: %s', async ([environment, acceptDataLoss]) => {
+  vi.stubEnv('NODE_ENV', environment);
+  const { logged, reported } = await open({ acceptDataLoss });
+  expect([logged, reported]).toEqual([[], undefined]);
+});
+
+it.for(['acceptDataLoss', 'logger'])('rejects an invalid %s', async (argument) => {
+  await expect(open({ [argument]: 'yes' })).rejects.toMatchObject({ code: 'INVALID_ARGUMENT', argument });
+});
