@@ -4,9 +4,14 @@ import { checkNewJobs, isInternalQueue, STORE_LIMITS } from '@holdfast/contract/
 import { counted } from '../terminal/format.js';
 import type { SourceJob } from './source-queue.js';
 
+/** A number is a count of jobs to keep. */
+type Removal = boolean | number | { readonly count?: number; readonly age?: number } | null;
+
 /** The options of a BullMQ job that matter here. None of them is stored abbreviated. */
 export interface SourceOptions {
   readonly jobId?: string | number;
+  readonly removeOnComplete?: Removal;
+  readonly removeOnFail?: Removal;
   readonly attempts?: number;
   readonly priority?: number;
   readonly backoff?: number | { readonly type: string; readonly delay?: number; readonly jitter?: number };
@@ -55,7 +60,7 @@ export function convertJob(queue: string, source: SourceJob): NewJob | string {
     ...retryOptions(attemptsLeft, options),
     headers: headersOf(source),
     ...(state === 'delayed' && { runAtMs: Math.floor(source.score / DELAY_SCORE_PER_MS) }),
-    ...(options.jobId && !isFromScheduler(source) ? { dedupe: { key: source.id, until: 'deleted' } } : {}),
+    ...(options.jobId && !isFromScheduler(source) ? { dedupe: dedupeOf(source, options) } : {}),
   };
   try {
     checkNewJobs([job]);
@@ -64,6 +69,18 @@ export function convertJob(queue: string, source: SourceJob): NewJob | string {
     if (!(error instanceof InvalidJobError)) throw error;
     return `${error.field} ${error.problem}`;
   }
+}
+
+/**
+ * BullMQ frees a custom id when it removes the job. If either ending removes it at once, a key that outlived the job
+ * would drop later jobs that BullMQ accepts.
+ */
+function dedupeOf({ id }: SourceJob, { removeOnComplete, removeOnFail }: SourceOptions): NonNullable<NewJob['dedupe']> {
+  return [removeOnComplete, removeOnFail].some(keepsNothing) ? { key: id } : { key: id, until: 'deleted' };
+}
+
+function keepsNothing(removal: Removal | undefined): boolean {
+  return typeof removal === 'object' ? removal?.count === 0 || removal?.age === 0 : removal === true || removal === 0;
 }
 
 export function jobName(name: string | undefined): string {

@@ -77,6 +77,26 @@ describe.for([
     expect(claimed.map(({ name }) => name)).toEqual(['active', 'lifo', 'first', 'default', 'high', 'low']);
   });
 
+  it('frees a custom id when its job ends, if BullMQ would remove the job', async (context) => {
+    const { queue, importInto } = await startRedis(context, bullmq);
+    const { store, target } = await openStore(context);
+    const removed = [true, 0, { count: 0 }, { age: 0 }];
+    const removals = [...removed, undefined, null, false, 5, { age: 60 }];
+    for (const [n, removeOnComplete] of removals.entries())
+      await queue.add('send', {}, { jobId: `c${n}`, removeOnComplete });
+    await queue.add('send', {}, { jobId: 'failing', removeOnFail: true });
+    expect(await importInto(...target)).toMatchObject({ code: 0 });
+    const areFree = () => Promise.all(removals.map(async (_, n) => !(await store.keyHolder('mail', `c${n}`))));
+    expect(await areFree()).not.toContain(true);
+
+    const jobs = await store.claim(CLAIM);
+    const then = 'dead';
+    await store.fail([{ ...jobs.pop(), error: { class: 'Error', message: 'boom' }, then }]);
+    await store.ack(jobs);
+    expect(await areFree()).toEqual(removals.map((removal) => removed.includes(removal)));
+    expect(await store.keyHolder('mail', 'failing')).toBeUndefined();
+  });
+
   it('lists what it leaves behind, and prints schedules that work', async (context) => {
     const { queue, flows, client, take, url } = await startRedis(context, bullmq);
     const { store, target } = await openStore(context);
