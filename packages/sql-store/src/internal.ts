@@ -10,6 +10,6 @@ export { type SqlStoreSource, sqlStoreSource } from './opening/store-source.js';
 export { waitForDatabase } from './opening/wait-for-database.js';
 export { RARE_NAME_JOBS_MAX } from './queries/query-statements.js';
 export { LOST_QUEUE } from './queue-registry.js';
-export type { NewGroup } from './rows/enqueue-rows.js';
+export type { EndedHolderColumns, NewGroup } from './rows/enqueue-rows.js';
 export type { ConcurrencyLimits } from './rows/limit-rows.js';
 export { SQL_OPTION_KINDS } from './store-options.js';

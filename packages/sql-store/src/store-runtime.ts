@@ -33,6 +33,7 @@ import type { SessionLink } from './connection/session-link.js';
 import { within } from './connection/timeouts.js';
 import type { EnqueueRequest } from './enqueue/enqueue-call.js';
 import { Enqueuer } from './enqueue/enqueuer.js';
+import { HeldKeys } from './enqueue/held-keys.js';
 import type { CheckedJob } from './enqueue/new-jobs.js';
 import { EntryWatch } from './entries/entry-watch.js';
 import { type CommitEffects, EntryWriter } from './entries/entry-writer.js';
@@ -143,7 +144,8 @@ export class StoreRuntime<Transaction> {
     const common = { database, queues: this.#queues, jobIds: this.#jobIds };
     this.limits = new StoreLimits(common, () => this.#waker);
     const { rules } = this.limits;
-    this.reader = new StoreReader({ ...common, rows }, rules);
+    const heldKeys = new HeldKeys(retention, rules);
+    this.reader = new StoreReader({ ...common, rows }, rules, heldKeys);
     const { browser } = this.reader;
     this.planner = new SelectionPlanner({ ...common, browser, prefix: asOfPrefix(meta) });
     const noticed = (namespace = NOTICES_NAMESPACE) => this.#entriesChanged([namespace]);
@@ -165,6 +167,7 @@ export class StoreRuntime<Transaction> {
       ...parts,
       ...common,
       retention,
+      heldKeys,
       committed: (starts) => this.#waker.starting(starts),
     });
     this.#claimer = new Claimer(database, this.#queues, this.limits.claimer);

@@ -8,6 +8,7 @@ import type { Queries, SqlDatabase } from '../statements.js';
 import { type CallOutcome, type EnqueueCall, type EnqueueRequest, enqueueCall, sizeOf } from './enqueue-call.js';
 import { GroupCommit } from './group-commit.js';
 import { GroupWriter, type OnLocked } from './group-writer.js';
+import type { HeldKeys } from './held-keys.js';
 import { JobWriter, type Stored } from './job-writer.js';
 import { writeIfNew } from './new-group.js';
 import type { CheckedJob } from './new-jobs.js';
@@ -17,6 +18,7 @@ export interface EnqueuerOptions {
   readonly errors: Pick<DriverErrors, 'isRefusal'>;
   readonly queues: QueueRegistry;
   readonly jobIds: JobIds;
+  readonly heldKeys: HeldKeys;
   readonly connectionsMax: number;
   readonly callTimeoutMs: number;
   readonly retention: { readonly cached: Retention };
@@ -110,7 +112,7 @@ export class Enqueuer {
   }
 
   #writer(queries: Queries, owner: 'store' | 'caller', onLocked: OnLocked): GroupWriter {
-    const jobs = new JobWriter(queries, owner, this.#options.jobIds);
+    const jobs = new JobWriter(queries, owner, this.#options.jobIds, this.#options.heldKeys);
     return new GroupWriter({ queries, jobs, onLocked, requestKeptMs: this.#requestKeptMs });
   }
 }

@@ -4,6 +4,7 @@ import type { EnqueuedRow, KeyRow } from '../rows/enqueue-rows.js';
 import type { JobIds } from '../rows/job-ids.js';
 import type { Queries } from '../statements.js';
 import { DedupePlan, needsTime } from './dedupe-plan.js';
+import type { HeldKeys } from './held-keys.js';
 import type { CheckedJob } from './new-jobs.js';
 
 export interface Stored {
@@ -25,12 +26,14 @@ export class JobWriter {
   readonly #queries: Queries;
   readonly #owner: 'store' | 'caller';
   readonly #jobIds: JobIds;
+  readonly #heldKeys: HeldKeys;
 
   /** @param owner who commits the transaction in which `queries` run */
-  constructor(queries: Queries, owner: 'store' | 'caller', jobIds: JobIds) {
+  constructor(queries: Queries, owner: 'store' | 'caller', jobIds: JobIds, heldKeys: HeldKeys) {
     this.#queries = queries;
     this.#owner = owner;
     this.#jobIds = jobIds;
+    this.#heldKeys = heldKeys;
   }
 
   /**
@@ -91,13 +94,12 @@ export class JobWriter {
     );
   }
 
-  /** Returns a plan without jobs. Holders are read before windows, because an ack turns one into the other. */
+  /** Returns a plan without jobs. */
   async readKeys(jobs: readonly CheckedJob[], keys: readonly KeyRow[]): Promise<DedupePlan> {
     const queries = this.#queries;
-    const [holders, windows, [now]] = await together(
+    const [{ holders, windows }, [now]] = await together(
       queries,
-      () => queries.run('keyHolders', [keys]),
-      () => queries.run('keyWindows', [keys]),
+      () => this.#heldKeys.read(queries, keys),
       async () => (jobs.some(needsTime) ? queries.run('time', []) : []),
     );
     return new DedupePlan(holders, windows, now?.at_ms ?? 0);

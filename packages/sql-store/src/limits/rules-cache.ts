@@ -25,14 +25,13 @@ export class RulesCache {
   }
 
   /** Includes every commit that resolved before the call. */
-  async current(): Promise<LimitRules> {
-    const [row] = await this.#database.run('limitRevision', []);
+  async current(queries: Queries = this.#database): Promise<LimitRules> {
+    const [row] = await queries.run('limitRevision', []);
     const revision = row?.revision ?? null;
     if (revision === this.#rules.revision) return this.#rules;
     // A commit between these reads changes the revision again, so the next check finds the result out of date.
     const entries: Entry[] = [];
-    for (const prefix of PREFIXES)
-      entries.push(...(await readPrefix(this.#database, this.#jobIds, LIMITS_NAMESPACE, prefix)));
+    for (const prefix of PREFIXES) entries.push(...(await readPrefix(queries, this.#jobIds, LIMITS_NAMESPACE, prefix)));
     this.#rules = new LimitRules(revision, entries);
     return this.#rules;
   }

@@ -33,10 +33,10 @@ export class RetentionCache {
   }
 
   /** Includes every commit that resolved before the call. */
-  async current(): Promise<Retention> {
+  async current(queries: Queries = this.#database): Promise<Retention> {
     // Also counts if it fails, so that a failing read does not hold up every sweep.
     this.#readAtMs = realTime.monotonicMs();
-    const entries = await readPrefix(this.#database, this.#jobIds, RETENTION_NAMESPACE, '');
+    const entries = await readPrefix(queries, this.#jobIds, RETENTION_NAMESPACE, '');
     this.#settings.observeAll(new Map(entries.map(({ key, value }) => [key, value])));
     return this.cached;
   }

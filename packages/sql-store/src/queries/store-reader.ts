@@ -15,6 +15,7 @@ import type {
 } from '@holdfast/contract';
 import { deadJobsHold, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import { currentHolder } from '../enqueue/dedupe-plan.js';
+import type { HeldKeys } from '../enqueue/held-keys.js';
 import { locate } from '../leases/settlement.js';
 import type { RulesCache } from '../limits/rules-cache.js';
 import { THROUGHPUT_STEP_MS, THROUGHPUT_STEPS } from '../rows/counts.js';
@@ -38,14 +39,16 @@ export class StoreReader {
   readonly #rows: RowReader;
   readonly #queues: JobBrowserParts['queues'];
   readonly #rules: RulesCache;
+  readonly #heldKeys: HeldKeys;
 
-  constructor(parts: JobBrowserParts, rules: RulesCache) {
+  constructor(parts: JobBrowserParts, rules: RulesCache, heldKeys: HeldKeys) {
     this.browser = new JobBrowser(parts);
     this.#database = parts.database;
     this.#jobIds = parts.jobIds;
     this.#rows = parts.rows;
     this.#queues = parts.queues;
     this.#rules = rules;
+    this.#heldKeys = heldKeys;
   }
 
   async job(id: string): Promise<JobDetail | undefined> {
@@ -58,9 +61,8 @@ export class StoreReader {
   async keyHolder(queue: string, key: string): Promise<JobId | undefined> {
     const queue_id = (await this.#queues.scopeOf({ queue }))?.queueId;
     if (queue_id === undefined) return undefined;
-    const keys = [{ queue_id, key }];
-    const live = currentHolder(await this.#database.run('keyHolders', [keys]));
-    const holder = live ?? (await this.#database.run('keyWindows', [keys]))[0];
+    const { holders, windows } = await this.#heldKeys.read(this.#database, [{ queue_id, key }]);
+    const holder = currentHolder(holders) ?? windows[0];
     return holder && this.#jobIds.id(holder.number);
   }
 

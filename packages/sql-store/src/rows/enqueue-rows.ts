@@ -52,17 +52,30 @@ export interface KeyHolderRow extends KeyRow, SuspensionColumns {
   readonly number: number;
   readonly state: JobState;
   readonly debounced_since_ms?: number | null;
+  /** The job is past its expiry, and the next sweep will cancel it. */
+  readonly is_expired?: boolean;
 }
 
 /**
  * In `key_window`, a key with `until: 'deleted'` ends at `UNTIL_DELETED_MS`, and is open while its job is in the queue
  * and not cancelled. A key with `windowMs` has the negated job number, so that no change of the job affects it.
  */
-export interface KeyWindowRow extends KeyRow {
+export interface KeyWindowRow extends KeyRow, Partial<EndedHolderColumns> {
   /** Never negated. */
   readonly number: number;
-  /** Null if the job was deleted. */
+  /** Null if the job was deleted. A job that is past its expiry counts as cancelled. */
   readonly state?: JobState | null;
+  readonly is_until_deleted?: boolean;
+}
+
+/** What retention needs to know about the job of a window. Only valid if that job has ended. */
+export interface EndedHolderColumns {
+  readonly queue: string;
+  readonly group_key: string | null;
+  /** The bytes of its payload and result. */
+  readonly size: number;
+  readonly ended_at_ms: number;
+  readonly at_ms: number;
 }
 
 export interface NewRequestRow {

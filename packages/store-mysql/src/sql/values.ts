@@ -38,18 +38,23 @@ const NUMBERS: ReadonlySet<string> = new Set([
   'is_new_incarnation',
   'keyed',
   'number',
+  'ord',
   'priority',
   'queue_id',
   'queues_found',
+  'size',
   'slot',
   'step',
   'token',
+  'value_size',
 ]);
 
 /** Like `castNumbers`, for rows that the application's library has already converted. */
 export function plainRow(row: object): object {
   return Object.fromEntries(
     Object.entries(row).map(([column, value]) => {
+      // Prisma returns binary columns as plain byte arrays.
+      if (value instanceof Uint8Array) return [column, Buffer.from(value)];
       const isNumber = (NUMBERS.has(column) || column.endsWith('_ms')) && value !== null;
       return [column, isNumber ? Number(value) : value];
     }),

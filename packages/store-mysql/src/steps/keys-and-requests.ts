@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import type { JobState } from '@holdfast/contract';
 import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
 import type { KeyHolderRow, KeyRow, NameKind, Statements } from '@holdfast/sql-store';
-import { together } from '@holdfast/sql-store/internal';
+import { type EndedHolderColumns, together } from '@holdfast/sql-store/internal';
 import { forgetWhere } from '../sql/batch-deletes.js';
 import { updating } from '../sql/inserts.js';
 import { ANY_OF_MAX, anyOf, slices } from '../sql/job-tables.js';
@@ -84,20 +84,25 @@ export const FOLLOWS = sql`case when s.keyed = 1 and s.suspended_run_at_ms is no
   select max(h.number) from hf.key_holder h force index (holder_of_key)
   where h.queue_id = j.queue_id and h.dedupe_key = j.dedupe_key and h.number < j.number) end`;
 
+/** Whether the job with ready row `r` or scheduled row `s` is past its expiry. */
+function isExpired({ now }: StepContext): SqlText {
+  return sql`coalesce(r.expires_at_ms, s.expires_at_ms) <= ${now}`;
+}
+
 export async function holdersOf(db: StepContext, keys: readonly KeyRow[]): Promise<KeyHolderRow[]> {
   const rows: KeyHolderRow[] = [];
   for (const slice of slices(keys, ANY_OF_MAX)) {
     const pairs = slice.map(({ queue_id, key }) => sql`(k.queue_id = ${queue_id} and k.dedupe_key = ${key})`);
     rows.push(
       ...(await db.rows<KeyHolderRow>(sql`
-        select k.queue_id, k.dedupe_key as ${KEY}, k.number, s.suspended_run_at_ms,
+        select k.queue_id, k.dedupe_key as ${KEY}, k.number, s.suspended_run_at_ms, ${isExpired(db)} as is_expired,
           coalesce(r.debounced_since_ms, s.debounced_since_ms) as debounced_since_ms,
           case when r.number is not null then 'ready' when s.number is not null then 'scheduled' else 'leased' end as state
         from hf.key_holder k left join hf.ready r on r.number = k.number left join hf.scheduled s on s.number = k.number
         where ${anyOf(pairs)} and ${IS_LIVE} order by k.number`)),
     );
   }
-  return rows;
+  return rows.map((row) => ({ ...row, is_expired: Number(row.is_expired) === 1 }));
 }
 
 /** A locking read, which sees both the latest commits and the transaction's own changes. */
@@ -112,9 +117,10 @@ async function liveOf(db: StepContext, numbers: readonly number[]): Promise<numb
 function newerOf(own: KeyHolderRow | undefined, latest: KeyHolderRow | undefined): KeyHolderRow {
   const one = own ?? latest;
   if (one === undefined) throw new Error('A dedupe key is held by an unknown job.');
-  return own !== undefined && latest !== undefined && (own.state === 'leased' || latest.state === 'leased')
-    ? latest
-    : one;
+  if (own === undefined || latest === undefined) return one;
+  if (own.state === 'leased' || latest.state === 'leased') return latest;
+  // Either view can miss a replacement that has put off the expiry.
+  return own.is_expired ? latest : own;
 }
 
 interface WindowRow extends KeyRow {
@@ -122,7 +128,7 @@ interface WindowRow extends KeyRow {
   readonly until_ms: number;
 }
 
-interface WindowJob {
+interface WindowJob extends EndedHolderColumns {
   readonly number: number;
   readonly queue_id: number;
   readonly state: JobState;
@@ -138,7 +144,8 @@ export const keyWindows: Step<'keyWindows'> = {
     return windows.flatMap((window) => {
       const job = jobs.get(window.number);
       const isHeld = job?.queue_id === window.queue_id && job.state !== 'cancelled';
-      return isHeld || window.until_ms < UNTIL_DELETED_MS ? { ...window, state: job?.state ?? null } : [];
+      const is_until_deleted = window.until_ms === UNTIL_DELETED_MS;
+      return isHeld || !is_until_deleted ? { state: null, ...job, ...window, is_until_deleted } : [];
     });
   },
 };
@@ -159,7 +166,10 @@ async function jobsOf(db: StepContext, windows: readonly WindowRow[]): Promise<W
   for (const slice of slices(windows.map(({ number }) => number))) {
     jobs.push(
       ...(await db.rows<WindowJob>(sql`
-        select j.number, j.queue_id, case when r.number is not null then 'ready' when s.number is not null then 'scheduled'
+        select j.number, j.queue_id, (select name from hf.queue where id = j.queue_id) as queue, e.group_key,
+          e.result_size + j.payload_size as size, e.ended_at_ms, ${db.now} as at_ms,
+          case when ${isExpired(db)} then 'cancelled'
+          when r.number is not null then 'ready' when s.number is not null then 'scheduled'
           else coalesce(e.state, 'leased') end as state
         from hf.job j force index (primary) left join hf.ready r on r.number = j.number
           left join hf.scheduled s on s.number = j.number left join hf.ended e on e.number = j.number

@@ -38,6 +38,7 @@ where not pg_try_advisory_xact_lock(hashtextextended(name, $1::int8))`;
 export const KEY_HOLDERS = `
 select k.queue_id, k.key, k.number, s.suspended_run_at_ms,
   coalesce(r.debounced_since_ms, s.debounced_since_ms) as debounced_since_ms,
+  (coalesce(r.expires_at_ms, s.expires_at_ms) <= (select hf.now_ms())) is true as is_expired,
   case when r.number is not null then 'ready' when s.number is not null then 'scheduled' else 'leased' end as state
 from (select distinct * from unnest($1::int4[], $2::text[]) as g(queue_id, key)) g
 join hf.key_holder k on k.queue_id = g.queue_id and k.key = g.key
@@ -51,16 +52,24 @@ s as (select number, queue_id, run_at_ms from hf.scheduled where number = any($1
 select number, queue_id, run_at_ms - m.at_ms as waits_ms from (select * from r union all select * from s) x cross join moment m
 where ${STILL_OPEN}`;
 
+function unlessExpired(state: 'ready' | 'scheduled'): string {
+  return `case when expires_at_ms <= m.at_ms then 'cancelled' else '${state}' end`;
+}
+
 export const KEY_WINDOWS = `
 with ${MOMENT}
-select w.queue_id, w.key, abs(w.number) as number, j.state
+select w.queue_id, w.key, abs(w.number) as number, j.state, w.until_ms = ${UNTIL_DELETED_MS} as is_until_deleted,
+  (select name from hf.queue where id = w.queue_id) as queue, j.group_key, j.size, j.ended_at_ms, m.at_ms
 from (select distinct * from unnest($1::int4[], $2::text[]) as g(queue_id, key)) g
 join hf.key_window w on w.queue_id = g.queue_id and w.key = g.key cross join moment m
 left join lateral (
-  select queue_id, 'ready' as state from hf.ready where number = abs(w.number)
-  union all select queue_id, 'scheduled' from hf.scheduled where number = abs(w.number)
-  union all select queue_id, 'leased' from hf.lease where number = abs(w.number)
-  union all select queue_id, state from hf.ended where number = abs(w.number) limit 1) j on true
+  select queue_id, ${unlessExpired('ready')} as state, null::text as group_key, 0 as size, 0 as ended_at_ms
+  from hf.ready where number = abs(w.number)
+  union all select queue_id, ${unlessExpired('scheduled')}, null, 0, 0 from hf.scheduled where number = abs(w.number)
+  union all select queue_id, 'leased', null, 0, 0 from hf.lease where number = abs(w.number)
+  union all select queue_id, state, group_key,
+    result_size + (select payload_size from hf.job where queue_id = e.queue_id and number = e.number), ended_at_ms
+  from hf.ended e where number = abs(w.number) limit 1) j on true
 where w.until_ms > m.at_ms and (w.until_ms < ${UNTIL_DELETED_MS} or (j.queue_id = w.queue_id and j.state <> 'cancelled'))`;
 
 /** $1 request ids, $2 how long a request is remembered, in milliseconds. `offset 0` forces a lookup for each id. */

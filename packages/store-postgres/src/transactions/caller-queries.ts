@@ -46,6 +46,7 @@ const NUMBERS: ReadonlySet<string> = new Set([
   'queue_id',
   'waits_ms',
   'at_ms',
+  'ended_at_ms',
   'suspended_run_at_ms',
   'debounced_since_ms',
 ]);

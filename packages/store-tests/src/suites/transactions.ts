@@ -1,11 +1,14 @@
+import { setTimeout } from 'node:timers/promises';
 import { type LeasedJob, RequestMismatchError } from '@holdfast/contract';
+import { RETENTION_NAMESPACE, retentionKey } from '@holdfast/contract/internal';
 import type { SqlStore } from '@holdfast/sql-store';
 import { expect } from 'vitest';
-import type { DatabaseTest } from './harness.js';
+import type { DatabaseTest, SqlStoreHarness } from './harness.js';
 
 /** The payload contains sequences that libraries may mistake for parameters. */
 const JOB = { queue: 'mail', name: 'send', payload: '{"a":"it\'s ?$1 ?? :a"}' };
 const KEYED = { ...JOB, dedupe: { key: 'once' } };
+const UNTIL_DELETED = { key: 'lasting', until: 'deleted' } as const;
 const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'one' };
 
 class Undone extends Error {}
@@ -54,6 +57,7 @@ export function exerciseTransactions<Transaction>(
         await expectAck(processes, run);
         await expectCallsAtOnce(processes, run);
         await expectRunAfterCommit(processes, run);
+        await expectRetentionOfKeys(processes, run);
       } finally {
         await end();
       }
@@ -75,10 +79,57 @@ export function exerciseTransactions<Transaction>(
     await other.commit();
   });
 
+  databaseTest('takes the keys of expired jobs that no sweep has cancelled', expectExpiredKeysFree);
+
   databaseTest('rejects an invalid transaction', async (harness) => {
     const store = await harness.open();
     const enqueued = store.enqueue([JOB], { transaction: {} as Transaction });
     await expect(enqueued).rejects.toThrow(new RegExp(`enqueue\\.transaction.*${adapter}`));
+  });
+}
+
+async function expectExpiredKeysFree<Transaction>(harness: SqlStoreHarness<Transaction>): Promise<void> {
+  const store = await harness.open();
+  const modes = ['keep', 'replace', 'runOnceMore', 'debounce'] as const;
+  const dedupes = [...modes.map((onConflict) => ({ key: onConflict, onConflict })), UNTIL_DELETED];
+  const jobs = dedupes.map((dedupe) => ({ ...JOB, dedupe }));
+  const open = await harness.begin();
+  const { transaction } = open;
+  // A sweep cannot see these jobs before the commit.
+  await store.enqueue(
+    jobs.map((job) => ({ ...job, expiresInMs: 1 })),
+    { transaction },
+  );
+  await setTimeout(5);
+  const results = await store.enqueue(jobs, { transaction });
+  await open.commit();
+  expect(results).toMatchObject(jobs.map(() => ({ outcome: 'created', state: 'ready' })));
+  await expect.poll(async () => (await store.queues())[0]?.counts.cancelled, { timeout: 20_000 }).toBe(jobs.length);
+  expect(await Promise.all(dedupes.map(({ key }) => store.keyHolder('mail', key)))).toEqual(
+    results.map(({ id }) => id),
+  );
+}
+
+/** The producer has no retention options, and follows those that the worker has just stored. */
+async function expectRetentionOfKeys<Transaction>(
+  { producer, worker }: Processes<Transaction>,
+  run: InTransaction<Transaction>,
+): Promise<void> {
+  const retentions = { unkept: { count: 0 }, aged: { ageMs: 1 }, kept: { bytes: 1000 } };
+  const queues = Object.keys(retentions);
+  const jobs = queues.map((queue) => ({ ...JOB, queue, dedupe: UNTIL_DELETED }));
+  await producer.enqueue(jobs);
+  const writes = Object.entries(retentions).map(([queue, completed]) => ({
+    namespace: RETENTION_NAMESPACE,
+    key: retentionKey(queue),
+    value: JSON.stringify({ completed }),
+  }));
+  await worker.commit({ writes });
+  await worker.ack(await worker.claim({ ...CLAIM, queues }));
+  await setTimeout(5);
+  await run(async (transaction) => {
+    const results = await producer.enqueue(jobs, { transaction });
+    expect(results.map(({ outcome }) => outcome)).toEqual(['created', 'created', 'duplicate']);
   });
 }
 

@@ -9,6 +9,7 @@ import { enqueueRules } from './enqueueing/enqueue.js';
 import { headerRules } from './enqueueing/headers.js';
 import { jobExpiryRules } from './enqueueing/job-expiry.js';
 import { lastingKeyRules } from './enqueueing/lasting-keys.js';
+import { releasedKeyRules } from './enqueueing/released-keys.js';
 import { requestRules } from './enqueueing/request-ids.js';
 import { waitForEndRules } from './enqueueing/wait-for-end.js';
 import { commitJobRules } from './entries/commit-jobs.js';
@@ -63,6 +64,7 @@ export const groups: Readonly<Record<string, TestGroup>> = {
   enqueue: enqueueRules,
   dedupe: dedupeRules,
   'lasting keys': lastingKeyRules,
+  'released keys': releasedKeyRules,
   'request ids': requestRules,
   validation: validationRules,
   claim: claimRules,

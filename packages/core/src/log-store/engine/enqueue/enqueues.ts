@@ -256,7 +256,7 @@ export class Enqueues {
     const { table } = this.#parts;
     const dedupe = jobs.dedupes?.[index];
     const { queue } = shapeOf(jobs, index);
-    const isOver = (slot: number) => table.expiries.isOver(slot, nowMs);
+    const isOver = (slot: number) => table.isOver(slot, nowMs);
     const taken = dedupe && table.keys.taken(queue, dedupe.key, nowMs, isOver, (id) => this.#slotOf(id));
     const outcome = outcomeOf(dedupe, taken);
     outcomes[index] = outcome;

@@ -226,7 +226,7 @@ export class JobReader {
   keyHolder(queue: string, key: string): string | undefined {
     const { table, clock, storeTag } = this.#parts;
     const nowMs = clock.now();
-    const isAbsent = (slot: number) => table.columns.state[slot] === STATE.hidden || table.expiries.isOver(slot, nowMs);
+    const isAbsent = (slot: number) => table.columns.state[slot] === STATE.hidden || table.isOver(slot, nowMs);
     const holder = table.keys.taken(queue, key, nowMs, isAbsent, (id) => table.ids.find(id));
     return holder && formatId(storeTag, holder.id);
   }

@@ -97,7 +97,7 @@ export class KeyTable {
 
   /**
    * Finds the key's holder: the newest waiting job, else the newest leased job, else the job of its window.
-   * @param isOver whether a job has expired but has not been cancelled yet
+   * @param isOver whether a job only waits to be cancelled as expired, or deleted by retention
    */
   taken(
     queue: string,

@@ -161,6 +161,13 @@ export abstract class JobIndexes {
     return queue.ringOf(state, this.groups.of(slot) !== NO_GROUP);
   }
 
+  /** Whether the job has expired or is beyond its retention, and only waits to be cancelled or deleted. */
+  isOver(slot: number, nowMs: number): boolean {
+    const ring = this.ringOf(slot);
+    if (ring === undefined) return this.expiries.isOver(slot, nowMs);
+    return ring.isBeyondBounds(this.columns.position[slot]!, this.columns.updatedAtMsOf(slot), nowMs);
+  }
+
   /** The token of the job's lease, or of the ack that completed it. Otherwise 0. */
   tokenOf(slot: number): number {
     const { state, position } = this.columns;

@@ -192,6 +192,12 @@ export class RetentionRing {
     return ageMs === null ? undefined : keptUntilMs(endedAtMs, ageMs);
   }
 
+  /** Whether a job exceeds a limit regardless of the other jobs. */
+  isBeyondBounds(position: number, endedAtMs: number, nowMs: number): boolean {
+    const untilMs = this.keptUntilMs(endedAtMs) ?? Number.POSITIVE_INFINITY;
+    return untilMs <= nowMs || this.#exceeds(1, this.#sizes[position]!);
+  }
+
   /** The earliest time at which the job just pushed, which finished at `endedAtMs`, can cause an eviction. */
   nextDueMs(endedAtMs: number): number {
     if (this.#exceeds(this.#size, this.#bytes)) return 0;
