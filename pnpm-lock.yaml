@@ -470,6 +470,9 @@ importers:
       '@dbos-inc/dbos-sdk':
         specifier: 5.3.0
         version: 5.3.0
+      '@holdfast/testing':
+        specifier: workspace:^
+        version: link:../packages/testing
       '@nestjs/bullmq':
         specifier: 12.0.0
         version: 12.0.0(@nestjs/common@12.5.1(class-transformer@0.5.1)(class-validator@0.15.1)(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@8.1.1))(@nestjs/core@12.5.1)(bullmq@6.7.0(ioredis@6.0.0(supports-color@8.1.1))(pg@8.23.1))

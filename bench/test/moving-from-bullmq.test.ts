@@ -1,11 +1,16 @@
-// Runs the equivalents in docs/guides/moving-from-bullmq.md on both libraries. In every pair, BullMQ comes first.
+// Runs the equivalents in docs/guides/moving-from-bullmq.md on BullMQ and on every store.
+// In every pair, BullMQ comes first.
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { RateLimited, Snooze, UnrecoverableError } from '@holdfast/contract';
+import { type JobStore, RateLimited, Snooze, UnrecoverableError } from '@holdfast/contract';
+import { openLogStore } from '@holdfast/core';
+import { systemClock } from '@holdfast/core/internal';
+import { memoryStore, SeededRandom } from '@holdfast/testing';
 import { DelayedError, RateLimitError } from 'bullmq';
-import { beforeAll, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { DATABASE_OPTIONS, database } from '../src/runner/databases.js';
 import { redisCommand, startRedis } from '../src/suites/peers/servers/redis-server.js';
 import { bullmqDriver, holdfastDriver, until } from './queue-drivers.js';
 
@@ -19,6 +24,7 @@ const delayed = ([old, mapped] = []) => [
   { ...mapped, delayMs: HOUR },
 ];
 const JOB_ID = [{ jobId: 'k' }, { dedupe: { key: 'k', until: 'deleted' } }];
+const REMOVED_ID = [{ jobId: 'k', removeOnComplete: true }, { dedupe: { key: 'k' } }];
 const TTL = dedupe({ ttl: HOUR }, { windowMs: HOUR });
 const REPLACE = dedupe({ replace: true }, { onConflict: 'replace' });
 const KEEP_LAST = dedupe({ keepLastIfActive: true }, { onConflict: 'debounce' });
@@ -80,6 +86,9 @@ const twice = (options, ...steps) =>
     (q) => q.add(...options, 2),
     (q) => q.payloads(),
   );
+
+/** Adds a job, takes the step, and returns the state of the job that adding it again reports. */
+const addAgain = (options, step) => job(options, step, async (q) => q.state(await q.add(...options)));
 
 /** Returns the first two retry delays, in hours. */
 const backoff = (old, mapped) => async (q) => {
@@ -272,8 +281,8 @@ const accepted = (promise) =>
     () => true,
     () => false,
   );
-const NO_HISTORY = { completed: { count: 0 } };
-const deleted = (q, id) => q.reach(id, 'unknown');
+const WITHOUT_HISTORY = 'removeOnComplete as retention';
+const retention = { queues: { [WITHOUT_HISTORY]: { completed: { count: 0 } } } };
 const delay = read(
   (job) => job.delay,
   (job) => job.runAtMs - job.enqueuedAtMs,
@@ -289,20 +298,18 @@ const byKey = async (q, id) =>
     (h) => h.store.keyHolder(h.name, 'k'),
   ));
 
-/** Name, scenario, BullMQ's result, Holdfast's result if it differs, and Holdfast's retention. */
+/** Name, scenario, BullMQ's result, and Holdfast's result if it differs. Each runs in a queue of that name. */
 const SCENARIOS = [
   ['jobId, waiting', twice(JOB_ID), [1]],
   ['jobId, completed', twice(JOB_ID, complete), [1]],
   ['jobId, failed and retried', twice(JOB_ID, die, retry), [1]],
   ['jobId, removed', twice(JOB_ID, complete, remove), [2]],
   ['jobId, drained', twice(JOB_ID, drain), [2], [1, 2]],
-  [
-    'removeOnComplete',
-    twice([{ jobId: 'k', removeOnComplete: true }, JOB_ID[1]], complete, deleted),
-    [2],
-    [2],
-    NO_HISTORY,
-  ],
+  ['jobId with removeOnComplete, waiting', twice(REMOVED_ID), [1]],
+  ['jobId with removeOnComplete, completed', addAgain(REMOVED_ID, complete), 'ready'],
+  ['jobId with removeOnComplete, failed', addAgain(REMOVED_ID, die), 'dead', 'ready'],
+  ['jobId with removeOnFail', addAgain([{ jobId: 'k', removeOnFail: true }, REMOVED_ID[1]], die), 'ready'],
+  [WITHOUT_HISTORY, addAgain([REMOVED_ID[0], JOB_ID[1]], complete), 'ready'],
   ['getJob by jobId', job(JOB_ID, complete, byKey), true],
   ['deduplication, waiting', twice(dedupe()), [1]],
   ['deduplication, completed', twice(dedupe(), complete), [1, 2]],
@@ -368,21 +375,48 @@ const SCENARIOS = [
   ['removeDependencyOnFailure', failedChild({ removeDependencyOnFailure: true }, { ifFailed: 'run' }), 'completed'],
 ];
 
+const TIMEOUT_MS = 60_000;
 let directory: string;
-let port: number | undefined;
 
-beforeAll(async () => {
-  if (redisCommand() === undefined) return;
+beforeAll(() => {
   directory = mkdtempSync(join(tmpdir(), 'holdfast-bullmq-'));
-  const redis = await startRedis(directory, 'everysec');
-  port = redis.port;
-  return () => redis.end().then(() => rmSync(directory, { recursive: true, force: true }));
-}, 60_000);
+  return () => rmSync(directory, { recursive: true, force: true });
+});
 
-it.for(SCENARIOS)('%s', { timeout: 60_000 }, async ([name, run, bullmq, holdfast = bullmq, retention], context) => {
-  context.skip(port === undefined, 'redis-server is not installed');
-  expect({
-    bullmq: await run(bullmqDriver(name, port)),
-    holdfast: await run(await holdfastDriver(join(directory, name), retention)),
-  }).toEqual({ bullmq, holdfast });
+describe('BullMQ', () => {
+  let port: number | undefined;
+
+  beforeAll(async () => {
+    if (redisCommand() === undefined) return;
+    const redis = await startRedis(directory, 'everysec');
+    port = redis.port;
+    return () => redis.end();
+  }, TIMEOUT_MS);
+
+  it.for(SCENARIOS)('%s', { timeout: TIMEOUT_MS }, async ([name, run, expected], context) => {
+    context.skip(port === undefined, 'redis-server is not installed');
+    expect(await run(bullmqDriver(name, port))).toEqual(expected);
+  });
+});
+
+const LOCAL_STORES = {
+  memory: () => memoryStore({ clock: systemClock, random: new SeededRandom(1), retention }),
+  log: () => openLogStore({ directory: join(directory, 'log'), retention, segmentBytes: 65_536, diskReserveBytes: 0 }),
+};
+
+describe.for(['memory', 'log', 'postgres', 'mysql'])('the %s store', (kind) => {
+  let store: JobStore | undefined;
+
+  beforeAll(async () => {
+    const server = kind in LOCAL_STORES ? undefined : database(kind, DATABASE_OPTIONS[kind].default);
+    if (server && !(await accepted(server.version()))) return;
+    const schema = `holdfast_bullmq_guide_${process.pid}`;
+    store = await (server?.open(schema, { retention }) ?? LOCAL_STORES[kind]());
+    return () => store.close().finally(() => server?.drop(schema));
+  }, TIMEOUT_MS);
+
+  it.for(SCENARIOS)('%s', { timeout: TIMEOUT_MS }, async ([name, run, bullmq, expected = bullmq], context) => {
+    context.skip(store === undefined, `no ${kind} server is available`);
+    expect(await run(holdfastDriver(name, store))).toEqual(expected);
+  });
 });

@@ -1,5 +1,6 @@
 // The steps that scenarios share, on each library. A step that takes a pair uses BullMQ's half or Holdfast's.
-import { Flows, openLogStore, Queue, startWorker } from '@holdfast/core';
+import type { JobStore } from '@holdfast/contract';
+import { Flows, Queue, startWorker } from '@holdfast/core';
 import * as bullmq from 'bullmq';
 import { onTestFinished, vi } from 'vitest';
 
@@ -41,21 +42,20 @@ export function bullmqDriver(name: string, port: number) {
   });
 }
 
-export async function holdfastDriver(directory: string, retention) {
-  const store = closeAfterTest(await openLogStore({ directory, retention, segmentBytes: 65_536, diskReserveBytes: 0 }));
-  const queue = new Queue('queue', { store, defaults: { maxAttempts: 1 } });
+export function holdfastDriver(name: string, store: JobStore) {
+  const queue = new Queue(name, { store, defaults: { maxAttempts: 1 } });
   return withSharedSteps({
     pick: (_other, value) => value,
     call: async (_other, action, id) => action(queue, id && (await queue.job(id))),
     add: async (_other, options, payload = 1) => (await queue.enqueue('job', payload, options)).id,
     state: async (id) => (await queue.job(id))?.state ?? 'unknown',
     async payloads() {
-      const { rows } = await store.browse({ queue: 'queue' }, { limit: 10, withPayload: true });
+      const { rows } = await store.browse({ queue: name }, { limit: 10, withPayload: true });
       return rows.map((row) => JSON.parse(row.payload)).sort();
     },
     remove: (id) => queue.remove([id]),
     work: (handler, _other, options) =>
-      closeAfterTest(startWorker({ store, queue: 'queue', handler, concurrency: 1, graceMs: 0, ...options })),
+      closeAfterTest(startWorker({ store, queue: name, handler, concurrency: 1, graceMs: 0, ...options })),
     async retryDelay(id, attempts) {
       const endedAtMs = await until(async () => (await queue.job(id)).attemptLog[attempts - 1]?.endedAtMs);
       return (await queue.job(id)).runAtMs - endedAtMs;

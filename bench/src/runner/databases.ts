@@ -1,4 +1,4 @@
-import type { JobStore } from '@holdfast/contract';
+import type { JobStore, StoreRetentionOptions } from '@holdfast/contract';
 import { openMysqlStore } from '@holdfast/store-mysql';
 import { openPostgresStore } from '@holdfast/store-postgres';
 import mysql from 'mysql2/promise';
@@ -8,7 +8,7 @@ import pg from 'pg';
 export interface Database {
   readonly kind: 'postgres' | 'mysql';
   readonly url: string;
-  open(schema: string): Promise<JobStore>;
+  open(schema: string, options?: StoreRetentionOptions): Promise<JobStore>;
   /** Returns the product name and version. */
   version(): Promise<string>;
   /** Refreshes the query planner's statistics. */
@@ -63,7 +63,7 @@ function postgresDatabase(url: string): Database {
   return {
     kind: 'postgres',
     url,
-    open: (schema) => openPostgresStore({ connectionString: url, schema }),
+    open: (schema, options) => openPostgresStore({ connectionString: url, schema, ...options }),
     async version() {
       const [row] = await queryPostgres(url, 'show server_version');
       return `PostgreSQL ${row?.server_version?.split(' ')[0]}`;
@@ -80,7 +80,7 @@ function mysqlDatabase(url: string): Database {
   return {
     kind: 'mysql',
     url,
-    open: (schema) => openMysqlStore({ connectionString: url, schema }),
+    open: (schema, options) => openMysqlStore({ connectionString: url, schema, ...options }),
     async version() {
       const [{ version = '' } = {}] = await queryMysql(url, 'select version() as version');
       return `${version.includes('MariaDB') ? 'MariaDB' : 'MySQL'} ${version.split('-')[0]}`;
