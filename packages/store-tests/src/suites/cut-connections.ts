@@ -106,10 +106,13 @@ class CutSeries {
    * @returns the byte counts of an uninterrupted call
    */
   async #loseLastAnswer(): Promise<Record<Direction, number>> {
+    let lostBytes = 1;
     for (let aims = 0; aims < AIMS_MAX; aims++) {
       const { carried } = await this.#make();
-      const { ending } = await this.#make(this.#cutAt('toClient', carried.toClient - 1));
+      const { ending, wasCut } = await this.#make(this.#cutAt('toClient', carried.toClient - lostBytes));
       if (ending === 'unknown, done') return carried;
+      // On MySQL, a statement that restores the session's timeouts follows the commit, so the cut must come earlier.
+      if (wasCut && ending === 'resolved') lostBytes += 8;
     }
     throw new Error(`No cut of ${this.#parts.queue} fell between its commit and its response.`);
   }

@@ -93,6 +93,13 @@ async function failAlone(harness: Harness, call: (name: string) => Call): Promis
   expect(await countOf(harness)).toBe(19);
 }
 
+/** Where to cut responses of a given total length. */
+const CUT_POSITIONS = [
+  ...[0, 0.3, 0.6, 0.9].map((fraction) => (bytes: number) => Math.floor(fraction * bytes)),
+  // The response to the commit comes last, except on MySQL, where one more response of 11 bytes follows it.
+  ...[5, 16].map((lostBytes) => (bytes: number) => bytes - lostBytes),
+];
+
 async function cutGroup(harness: Harness, call: (name: string) => Call, port: number): Promise<void> {
   const { proxy, url } = await TcpProxy.before(harness.url, port);
   const store = await opened(harness, { connectionString: url, session: false, connectionsMax: 1 });
@@ -104,16 +111,16 @@ async function cutGroup(harness: Harness, call: (name: string) => Call, port: nu
   };
   const seen = new Set<string>();
   try {
-    for (const fraction of [0, 0.3, 0.6, 0.9, 1]) {
+    for (const cutOf of CUT_POSITIONS) {
       // The first group after a cut also connects, so its byte count is not typical.
       for (let warm = 0; warm < 2; warm++) await outcomes();
       const { carried } = await proxy.during(outcomes);
       const before = await countOf(harness);
-      const afterBytes = Math.floor(fraction * (carried.toClient - 5));
+      const afterBytes = cutOf(carried.toClient);
       const { settled } = await proxy.during(outcomes, { direction: 'toClient', afterBytes, resets: false });
       const outcome = settled.status === 'fulfilled' ? settled.value : '';
       const allowed = { rejected: [0], unknown: [0, 10], stored: [10] }[outcome] ?? [];
-      expect(allowed, `${outcome} at ${fraction}`).toContain((await countOf(harness)) - before);
+      expect(allowed, `${outcome} at byte ${afterBytes} of ${carried.toClient}`).toContain((await countOf(harness)) - before);
       seen.add(outcome);
     }
     expect(seen).toContain('unknown');
