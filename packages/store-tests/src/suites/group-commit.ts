@@ -120,7 +120,7 @@ async function cutGroup(harness: Harness, call: (name: string) => Call, port: nu
       const { settled } = await proxy.during(outcomes, { direction: 'toClient', afterBytes, resets: false });
       const outcome = settled.status === 'fulfilled' ? settled.value : '';
       const allowed = { rejected: [0], unknown: [0, 10], stored: [10] }[outcome] ?? [];
-      expect(allowed, `${outcome} at byte ${afterBytes} of ${carried.toClient}`).toContain((await countOf(harness)) - before);
+      expect(allowed, `${outcome} at byte ${afterBytes}`).toContain((await countOf(harness)) - before);
       seen.add(outcome);
     }
     expect(seen).toContain('unknown');
