@@ -43,7 +43,7 @@ export class RetentionSettings {
 
   /** Returns the same object until something changes. */
   get current(): Retention {
-    this.#current ??= this.#resolve();
+    this.#current ??= this.resolve(this.#entries);
     return this.#current;
   }
 
@@ -71,10 +71,12 @@ export class RetentionSettings {
     for (const key of [...this.#entries.keys(), ...entries.keys()]) this.observe(key, entries.get(key) ?? null);
   }
 
-  #resolve(): Retention {
-    const stored = this.#prefersOwn ? undefined : this.#entries.get(STORE_KEY);
+  /** The retention under these entries, which are not remembered. */
+  resolve(entries: ReadonlyMap<string, string>): Retention {
+    const prefersOwn = this.#prefersOwn && entries.get(STORE_KEY) === this.#entries.get(STORE_KEY);
+    const stored = prefersOwn ? undefined : entries.get(STORE_KEY);
     const base = stored === undefined ? this.#own : withDefaults(JSON.parse(stored));
-    const queues = [...this.#entries]
+    const queues = [...entries]
       .filter(([key]) => key.startsWith(QUEUE_PREFIX))
       .map(([key, value]): QueueOptions => [key.slice(QUEUE_PREFIX.length), JSON.parse(value)]);
     return withQueues(base, queues);

@@ -38,7 +38,7 @@ export class HeldKeys {
    */
   async #beyondRetention(queries: Queries, ended: readonly EndedWindow[]): Promise<EndedWindow[]> {
     if (ended.length === 0) return [];
-    const retention = await this.#retention.current(queries);
+    const retention = await this.#retention.seenBy(queries);
     const beyond = ended.filter(({ queue, state, size, ended_at_ms, at_ms }) => {
       const { count, ageMs, bytes } = boundsOf(retentionOf(retention, queue), state)!;
       return count === 0 || size > (bytes ?? size) || (ageMs !== null && keptUntilMs(ended_at_ms, ageMs) <= at_ms);

@@ -33,12 +33,16 @@ export class RetentionCache {
   }
 
   /** Includes every commit that resolved before the call. */
-  async current(queries: Queries = this.#database): Promise<Retention> {
+  async current(): Promise<Retention> {
     // Also counts if it fails, so that a failing read does not hold up every sweep.
     this.#readAtMs = realTime.monotonicMs();
-    const entries = await readPrefix(queries, this.#jobIds, RETENTION_NAMESPACE, '');
-    this.#settings.observeAll(new Map(entries.map(({ key, value }) => [key, value])));
+    this.#settings.observeAll(await this.#read(this.#database));
     return this.cached;
+  }
+
+  /** Leaves the cache alone, because a transaction may read from an old snapshot. */
+  async seenBy(transaction: Queries): Promise<Retention> {
+    return this.#settings.resolve(await this.#read(transaction));
   }
 
   /** Makes the next `refreshIfStale` read. */
@@ -48,5 +52,10 @@ export class RetentionCache {
 
   async refreshIfStale(): Promise<void> {
     if (realTime.monotonicMs() - this.#readAtMs >= MAX_AGE_MS) await this.current();
+  }
+
+  async #read(queries: Queries): Promise<Map<string, string>> {
+    const entries = await readPrefix(queries, this.#jobIds, RETENTION_NAMESPACE, '');
+    return new Map(entries.map(({ key, value }) => [key, value]));
   }
 }
