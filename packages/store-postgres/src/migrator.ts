@@ -107,14 +107,25 @@ function migrationText(migration: Migration, { schema, systemId }: MigrationTarg
 }
 
 /** @throws StoreOpenError if the schema requires a newer version, or has foreign objects with the store's names */
-export async function neededUpgrade(queries: Queries, schema: string, location: string): Promise<Upgrade> {
+export function neededUpgrade(database: Database, schema: string, location: string): Promise<Upgrade> {
+  // The table of jobs stays locked for as long as another process migrates it.
+  const runOnJobs = (text: string) => longTransaction(database, (queries) => queries.run({ text }));
+  return readUpgrade(database, schema, location, runOnJobs);
+}
+
+async function readUpgrade(
+  queries: Queries,
+  schema: string,
+  location: string,
+  runOnJobs = (text: string) => queries.run({ text }),
+): Promise<Upgrade> {
   const found = await queries.run<{ name: string; has_versions: boolean }>({ text: FOUND }, [schema, OBJECT_NAMES]);
   const isOwn = found.some(({ name, has_versions }) => name === 'migration' && has_versions);
   if (isOwn) {
     const rows = await queries.run<{ version: number }>({ text: `select version from ${quoted(schema)}.migration` });
     const missing = pendingMigrations(MIGRATIONS, rows, { schema, location });
     const indexing = rows.length === 0 ? [] : missing.filter(({ indexes }) => indexes);
-    const isLarge = indexing.length > 0 && (await queries.run({ text: inSchema(IS_LARGE, schema) })).length > 0;
+    const isLarge = indexing.length > 0 && (await runOnJobs(inSchema(IS_LARGE, schema))).length > 0;
     return { hasSchema: true, missing, concurrent: isLarge ? indexing : [] };
   }
   if (found.length > 0)
@@ -137,10 +148,9 @@ export async function neededUpgrade(queries: Queries, schema: string, location: 
 export function migrate(database: Database, target: MigrationTarget, logger: StoreLogger): Promise<Upgrade> {
   const { schema, location } = target;
   return withProgress(schema, logger, (starting) =>
-    database.withCallTimeout(MIGRATION_TIMEOUT_MS).transaction(async (queries) => {
-      await queries.run({ text: `set local statement_timeout = ${MIGRATION_TIMEOUT_MS}` });
+    longTransaction(database, async (queries) => {
       await queries.run({ text: LOCK }, [`holdfast migrates ${schema}`]);
-      const upgrade = await neededUpgrade(queries, schema, location);
+      const upgrade = await readUpgrade(queries, schema, location);
       if (upgrade.missing.length > 0) await queries.run({ text: setupText(upgrade, target) });
       for (const migration of transactional(upgrade)) {
         starting(migration);
@@ -149,6 +159,13 @@ export function migrate(database: Database, target: MigrationTarget, logger: Sto
       return upgrade;
     }),
   );
+}
+
+function longTransaction<Result>(database: Database, work: (queries: Queries) => Promise<Result>): Promise<Result> {
+  return database.withCallTimeout(MIGRATION_TIMEOUT_MS).transaction(async (queries) => {
+    await queries.run({ text: `set local statement_timeout = ${MIGRATION_TIMEOUT_MS}` });
+    return work(queries);
+  });
 }
 
 /**

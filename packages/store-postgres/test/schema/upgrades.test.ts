@@ -25,8 +25,9 @@ databaseTest('a migration, and a process that waits for it, outlast callTimeoutM
   await createAtVersion(harness, 1);
   await harness.query(`alter table ${schema}.migration add check (version <> 5 or pg_sleep(3) is not null)`);
   const options = { callTimeoutMs: 2000, logger: { log: vi.fn(), warn: vi.fn() } };
-  await Promise.all([harness.open(options), harness.open(options)]);
-  expect(options.logger.log).toHaveBeenCalledWith(`Migrating schema ${schema} to version 5 (limits).`);
+  const migrating = `Migrating schema ${schema} to version 5 (limits).`;
+  const locked = vi.waitFor(() => expect(options.logger.log).toHaveBeenCalledWith(migrating), { timeout: 30_000 });
+  await Promise.all([harness.open(options), harness.open(options), locked.then(() => harness.open(options))]);
 });
 
 databaseTest('opens a schema with an unknown additive migration', async (harness) => {
