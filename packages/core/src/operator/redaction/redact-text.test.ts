@@ -16,6 +16,12 @@ it.each([
   'https://example.org/a.pdf?X-Amz-Expires=60&X-Amz-Signature=§',
   'https://example.org/login?next=%2Freset%3Ftoken%3D§&lang=de',
   'https://example.org/reset-password/§?lang=de',
+  'https://example.org/reset-password?t=§',
+  'https://example.org/lo/reset?lang=de&ticket=§&a=1',
+  'https://example.org/password_resets/§/edit',
+  'https://example.org/forgot-password/§',
+  'https://example.org/set-password/§',
+  'https://example.org/password-change?hash=§',
   'https://hooks.example.org/services/T01/B02/§',
   'postgres://app:§@db/shop',
   'Send Bearer § with it',
@@ -47,6 +53,7 @@ it.each([
   'Secretary: Ada',
   'https://example.org/search?q=token&code=DE&key=name&zipcode=1234567',
   'https://example.org/reset/how-to-start-again-in-2026',
+  'https://example.org/forgot-password?utm_campaign=winter_newsletter_2026',
   `https://example.org/orders/${SECRET}`,
 ])('leaves %j unchanged', (text) => expect(shown(JSON.stringify({ text }))).toBe(JSON.stringify({ text })));
 

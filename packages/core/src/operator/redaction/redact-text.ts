@@ -44,11 +44,12 @@ const ENCODED_PARAMETER = new RegExp(
   String.raw`((?:${SECRET_WORDS}|signature|%(?:3F|26)(?:${SECRET_NAMES}|sig|otp|code|key))%3D)[^\s&"']+`,
   'gi',
 );
-const LINK_WITHOUT_QUERY = /https?:\/\/[^\s?"'<>]+/gi;
-/** Links such as `/reset-password/…` and `hooks.slack.com/…` have their secret in the path. */
-const AFTER_LINK_PURPOSE = /(\b(?:reset|verif|confirm|activat|invit|magic|token|(?:web)?hooks\b)[^/]{0,40}\/)(.+)/i;
-/** A long path segment, unless it consists of lowercase words and small numbers, like the slug of an article. */
-const RANDOM_SEGMENT = /(?<![^/])(?!(?:(?:[a-z]{1,15}|\d{1,4})(?:-|\b)){1,20}(?![\w-]))[\w=%-]{16}[^/)\],]*/g;
+const LINK = /https?:\/\/[^\s"'<>]+/gi;
+/** In links such as `/reset-password/…` and `hooks.slack.com/…`, any later segment or parameter may be the secret. */
+const AFTER_LINK_PURPOSE =
+  /((?<![a-z])(?:reset|password|recover|verif|confirm|activat|invit|magic|token|(?:web)?hooks\b)[^/?#]{0,40}[/?#])(.+)/i;
+/** A long segment or value, unless it consists of lowercase words and small numbers, like the slug of an article. */
+const RANDOM_PART = /(?<![^/=])(?!(?:(?:[a-z]{1,15}|\d{1,4})(?:[-_]|\b)){1,20}(?![\w-]))[\w%-]{16}[^/?&#)\],]*/g;
 const JSON_WEB_TOKEN = /(?<![\w-])eyJ[\w-]+\.[\w-]*\.[\w.-]*[\w-]/g;
 const PRIVATE_KEY = /(-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----).*?(?=-----END|$)/gs;
 
@@ -78,7 +79,7 @@ export function redactText(text: string, kind: TextKind): string {
     .replace(LINK_PARAMETER, masked)
     .replace(ENCODED_PARAMETER, masked)
     .replace(JSON_WEB_TOKEN, REDACTED)
-    .replace(LINK_WITHOUT_QUERY, withoutPathSecrets);
+    .replace(LINK, withoutLinkSecrets);
 }
 
 function withoutKeyedValues(text: string, kind: TextKind): string {
@@ -97,10 +98,10 @@ function withoutKeyedValues(text: string, kind: TextKind): string {
   return shown + text.slice(from);
 }
 
-function withoutPathSecrets(link: string): string {
+function withoutLinkSecrets(link: string): string {
   return link.replace(
     AFTER_LINK_PURPOSE,
-    (_, purpose: string, path: string) => purpose + path.replace(RANDOM_SEGMENT, REDACTED),
+    (_, purpose: string, rest: string) => purpose + rest.replace(RANDOM_PART, REDACTED),
   );
 }
 
