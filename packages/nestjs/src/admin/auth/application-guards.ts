@@ -72,6 +72,11 @@ export class ApplicationGuards implements OnModuleInit {
   }
 
   async #resolverOf(type: Type<CanActivate & Partial<OnModuleInit>>): Promise<GuardResolver> {
+    // `overrideGuard` replaces the guards that Nest has found on the application's own routes.
+    const overridden = [...this.#modules.values()]
+      .flatMap(({ injectables }) => injectables.get(type) ?? [])
+      .find((wrapper) => wrapper.metatype !== type && wrapper.isDependencyTreeStatic());
+    if (overridden !== undefined) return () => overridden.instance as CanActivate;
     const [owner, ...others] = [...this.#modules.values()].filter(({ providers }) => providers.has(type));
     // Several providers of one class may check different credentials, so none of them is chosen.
     if (owner !== undefined && others.length === 0) {

@@ -1,9 +1,11 @@
-import { Inject, Injectable, Module, UnauthorizedException } from '@nestjs/common';
+import { Controller, Inject, Injectable, Module, UnauthorizedException, UseGuards } from '@nestjs/common';
 import { REQUEST } from '@nestjs/core';
+import { Test } from '@nestjs/testing';
 import { of } from 'rxjs';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { HoldfastAdminModule } from '../../../src/admin/admin.module.js';
 import { API_ROUTES } from '../../../src/admin/open-api/api-routes.js';
+import { HoldfastTestingModule } from '../../../src/testing/index.js';
 import { type AdminAppSetup, PLATFORMS, startAdminApp } from '../admin-app.js';
 
 const path = '/admin/queues';
@@ -125,4 +127,22 @@ it.each([
   [StaffGuard, 'cannot create the guard StaffGuard'],
 ])('fails the boot with the guard %o', async (guard, message) => {
   await expect(startAdminApp('express', { settings: { guards: [guard] } })).rejects.toThrow(message);
+});
+
+it.each([
+  [true, 200],
+  [false, 401],
+])('follows overrideGuard like the routes of the application (overridden: %s)', async (isOverridden, status) => {
+  @Controller()
+  @UseGuards(StaffGuard)
+  class Orders {}
+  const builder = Test.createTestingModule({
+    imports: [AuthModule, HoldfastTestingModule, withImports(StaffGuard).module],
+    controllers: [Orders],
+  });
+  if (isOverridden) builder.overrideGuard(StaffGuard).useValue({ canActivate: () => true });
+  const app = (await builder.compile()).createNestApplication({ logger: false });
+  onTestFinished(() => app.close());
+  await app.listen(0, '127.0.0.1');
+  expect((await fetch(`${await app.getUrl()}${META}`)).status).toBe(status);
 });
