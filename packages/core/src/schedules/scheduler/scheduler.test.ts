@@ -69,7 +69,7 @@ it('reports through the worker that ticks fail while claims succeed', async () =
   const reported = [];
   worker.on('error', (event) => reported.push(event));
   await clock.advance(HOUR_MS + MINUTE_MS);
-  expect(reported).toEqual([{ error, during: 'schedule' }]);
+  expect(reported).toEqual([{ error, failure: error, during: 'schedule' }]);
 });
 
 it('commits two batches at once, and retries a failed one only after the other has ended', async () => {
