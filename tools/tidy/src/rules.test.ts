@@ -98,7 +98,7 @@ const complete: Manifest = {
     },
     './package.json': './package.json',
   },
-  types: './dist/index.d.ts',
+  typesVersions: { '*': { index: ['./dist/index.d.ts'] } },
   scripts: { prepack: 'node ../../scripts/check-pack.mjs' },
   publishConfig: { access: 'public' },
 };
@@ -122,7 +122,7 @@ describe('published manifests', () => {
     'sideEffects',
     'engines',
     'files',
-    'types',
+    'typesVersions',
     'scripts',
     'publishConfig',
   ] as const)('requires %s', (field) => {

@@ -77,19 +77,15 @@ function hasConditions(path: string, target: string | Readonly<Record<string, st
   return conditions === CONDITIONS && target.module === target.default && target['module-sync'] === target.default;
 }
 
-/** With `"module": "commonjs"`, TypeScript 5 ignores `exports`, so `types` and `typesVersions` must repeat it. */
-export function typeFallbackProblems({ exports = {}, types, typesVersions }: Manifest): string[] {
-  const problems: string[] = [];
-  const subpaths: Record<string, string[]> = {};
+/** With `"module": "commonjs"`, TypeScript 5 ignores `exports`, so `typesVersions` must repeat it. */
+export function typeFallbackProblems({ exports = {}, typesVersions }: Manifest): string[] {
+  const paths: Record<string, string[]> = {};
   for (const [path, target] of Object.entries(exports)) {
     if (typeof target === 'string' || target.types === undefined) continue;
-    if (path !== '.') subpaths[path.slice('./'.length)] = [target.types];
-    else if (types !== target.types) problems.push(`must set "types": "${target.types}"`);
+    paths[path === '.' ? 'index' : path.slice('./'.length)] = [target.types];
   }
-  if (!isDeepStrictEqual(typesVersions?.['*'] ?? {}, subpaths)) {
-    problems.push(`must set "typesVersions": ${JSON.stringify({ '*': subpaths })}`);
-  }
-  return problems;
+  if (isDeepStrictEqual(typesVersions?.['*'] ?? {}, paths)) return [];
+  return [`must set "typesVersions": ${JSON.stringify({ '*': paths })}`];
 }
 
 function dependencyProblems(manifest: Manifest, published: ReadonlySet<string>): string[] {
