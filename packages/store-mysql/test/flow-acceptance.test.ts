@@ -20,7 +20,7 @@ exerciseFlows((title, run) =>
 exerciseFlowTransactions(databaseTest);
 
 databaseTest(
-  `F7: each job is released once although processes are killed (seed ${seed})`,
+  `each job is released once although processes are killed (seed ${seed})`,
   (harness) => {
     const { worker } = proofHarness(harness);
     const opening = { ...worker, options: { ...worker.options, retention: KEEPS_ALL } };

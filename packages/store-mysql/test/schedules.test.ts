@@ -15,12 +15,12 @@ const seed = chooseSeed();
 
 exerciseSchedules((title, run) => databaseTest(title, (harness) => run((clock) => timed(harness, clock))));
 
-databaseTest('S10: a tick makes one job if its connection is cut at any step', (harness) =>
+databaseTest('a tick makes one job if its connection is cut at any step', (harness) =>
   cutAtEachStep((clock) => timed(harness, clock)),
 );
 
 databaseTest(
-  `S9: each tick makes one job when two of four processes are killed (seed ${seed})`,
+  `each tick makes one job when two of four processes are killed (seed ${seed})`,
   async (harness) => {
     await (await harness.open()).close();
     await killSchedulers(proofHarness(harness).worker, () => harness.open(), seed);

@@ -21,13 +21,13 @@ exerciseSteps((title, run) =>
 exerciseStepTransactions(databaseTest);
 
 databaseTest(
-  `S4, S5, S8: steps survive killed processes (seed ${seed})`,
+  `steps survive killed processes (seed ${seed})`,
   (harness) => killStepWorkers(proofHarness(harness).worker, () => harness.open(), seed),
   FLOW_TEST_TIMEOUT_MS,
 );
 
 databaseTest(
-  'S10: a transaction step inserts one row although processes are killed before and after the commit',
+  'a transaction step inserts one row although processes are killed before and after the commit',
   (harness) => killInTransaction(proofHarness(harness), harness.url, CONNECT),
   FLOW_TEST_TIMEOUT_MS,
 );

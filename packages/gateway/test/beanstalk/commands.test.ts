@@ -4,7 +4,7 @@ import { openStore, STORE_KINDS } from '../harness.js';
 import { eventually, numberOf, put, reserved, serveClients } from './client.js';
 
 describe.for(STORE_KINDS)('on %s', (kind) => {
-  it('G9: hides unlisted queues and names from every command', async (context) => {
+  it('hides unlisted queues and names from every command', async (context) => {
     const store = await openStore(context, kind);
     const { client, errors } = await serveClients(context, { store }, { mail: { names: ['send'] } });
     const tubes = ['secret', 'default', 'mail'];
@@ -31,7 +31,7 @@ describe.for(STORE_KINDS)('on %s', (kind) => {
     expect(await client.stats()).toMatchObject({ 'current-jobs-ready': '1', 'current-jobs-delayed': '0' });
   });
 
-  it('G12: keeps every byte of bodies up to 1 MiB', async (context) => {
+  it('keeps every byte of bodies up to 1 MiB', async (context) => {
     const store = await openStore(context, kind);
     const { client } = await serveClients(context, { store });
     const allBytes = String.fromCharCode(...Array(256).keys());

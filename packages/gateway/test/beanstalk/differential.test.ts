@@ -127,7 +127,7 @@ async function startBeanstalkd(context: TestContext): Promise<number> {
 }
 
 it.for(STORE_KINDS)(
-  `G11: replies on %s equal beanstalkd's (HOLDFAST_SEED=${SEED})`,
+  `replies on %s equal beanstalkd's (HOLDFAST_SEED=${SEED})`,
   { timeout: 300_000 },
   async (kind, context) => {
     const referencePort = await startBeanstalkd(context);

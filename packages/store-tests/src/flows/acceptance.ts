@@ -1,4 +1,4 @@
-/** The acceptance cases of flows and batches. `killFlowWorkers` adds the killed processes of F7. */
+/** The acceptance cases of flows and batches. `killFlowWorkers` adds killed processes. */
 import process from 'node:process';
 import { type FlowCounts, InvalidArgumentError, UnrecoverableError } from '@holdfast/contract';
 import { createCoordinator, type Queue } from '@holdfast/core';
@@ -21,17 +21,17 @@ export type FlowTest = (title: string, run: (createStorage: CreateFlowStorage) =
 export function exerciseFlows(test: FlowTest): void {
   const add = (title: string, run: (deployment: Deployment) => Promise<void>, retention = {}) =>
     test(title, (createStorage) => Deployment.run(createStorage, run, retention));
-  add('F1: each job of a diamond runs once, with the results of its dependencies', completeDiamond);
-  add('F2: a cycle, an unknown key and too many jobs are rejected, and store nothing', rejectFlows);
-  add('F3, F4: a dead job ends its dependant, and its redrive resumes the flow', redriveCause);
+  add('each job of a diamond runs once, with the results of its dependencies', completeDiamond);
+  add('a cycle, an unknown key and too many jobs are rejected, and store nothing', rejectFlows);
+  add('a dead job ends its dependant, and its redrive resumes the flow', redriveCause);
   add('a retried callback waits for the retried jobs, and an expired job stays expired', checkStarts);
-  add('F5: removing a dependency cancels its dependant, unless that runs in any case', removeDependency);
+  add('removing a dependency cancels its dependant, unless that runs in any case', removeDependency);
   add('a flow ends when a dependency of a failed job is cancelled', cancelAfterFailure);
   add('a batch ends when it is sealed after its dead callback was removed', sealWithoutCallback);
-  add(`F6: a job reads ${FAN_IN} results although no completed job is kept`, fanIn, { completed: { count: 0 } });
-  add(`F7: in ${DIAMONDS} diamonds, D is released once when B and C are acked at once`, ackSiblingsAtOnce);
-  add('F8: the callback of a batch runs once, after the seal, with the counts', sealBatch);
-  add('F9: an empty batch runs its callback, and one that is never sealed dies', neverSeal);
+  add(`a job reads ${FAN_IN} results although no completed job is kept`, fanIn, { completed: { count: 0 } });
+  add(`in ${DIAMONDS} diamonds, D is released once when B and C are acked at once`, ackSiblingsAtOnce);
+  add('the callback of a batch runs once, after the seal, with the counts', sealBatch);
+  add('an empty batch runs its callback, and one that is never sealed dies', neverSeal);
   add('retention keeps what a retry needs, and then deletes everything', retryUnderRetention, {
     completed: { count: 0 },
     dead: { count: 1, ageMs: 30 * DAY_MS },

@@ -46,7 +46,7 @@ interface Expectation {
 }
 
 /**
- * F7: two processes at a time run diamonds, random flows and a batch. They are killed in the middle of their
+ * Two processes at a time run diamonds, random flows and a batch. They are killed in the middle of their
  * coordinators' commits, with jobs running, and replaced. The first victim opened the store first, so it owns the log
  * or leads the sweeps.
  * @param open Opens the same store as `opening`, in this process.

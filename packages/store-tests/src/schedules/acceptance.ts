@@ -38,7 +38,7 @@ async function nextTick(app: Application): Promise<string> {
 
 function outageCase(policy: SchedulePolicy, ticks: readonly string[], missed: number): AcceptanceCase {
   return {
-    title: `S6: after an outage, missed: ${policy.missed} runs ${ticks.length} of 5 ticks`,
+    title: `after an outage, missed: ${policy.missed} runs ${ticks.length} of 5 ticks`,
     async run(app) {
       await startWith(app, { ...HOURLY, ...policy });
       await app.runUntil('00:30');
@@ -66,7 +66,7 @@ const TWO_TO_FIVE = { ...HOURLY, startAtMs: at('02:00'), endAtMs: at('05:00') };
 
 const CASES: readonly AcceptanceCase[] = [
   {
-    title: 'S1: a tick comes at its time in its zone, and not a millisecond earlier',
+    title: 'a tick comes at its time in its zone, and not a millisecond earlier',
     async run(app) {
       await startWith(app, { cron: '0 3 * * *', zone: 'Europe/Berlin' });
       await app.runUntil('01:59:59.999');
@@ -77,7 +77,7 @@ const CASES: readonly AcceptanceCase[] = [
     },
   },
   {
-    title: 'S2: a time that the change to summer time skips runs when the gap ends',
+    title: 'a time that the change to summer time skips runs when the gap ends',
     from: '03-27 00:00',
     async run(app) {
       await startWith(app, BERLIN_NIGHTLY);
@@ -86,7 +86,7 @@ const CASES: readonly AcceptanceCase[] = [
     },
   },
   {
-    title: 'S3: a time that the change to winter time repeats runs once, despite a restart in between',
+    title: 'a time that the change to winter time repeats runs once, despite a restart in between',
     from: '10-30 12:00',
     async run(app) {
       await startWith(app, BERLIN_NIGHTLY);
@@ -99,7 +99,7 @@ const CASES: readonly AcceptanceCase[] = [
     },
   },
   {
-    title: 'S5: defining an interval again does not shift its ticks',
+    title: 'defining an interval again does not shift its ticks',
     from: '00:05',
     async run(app) {
       const interval = { everyMs: 900_000, offsetMs: 180_000 };
@@ -114,7 +114,7 @@ const CASES: readonly AcceptanceCase[] = [
   outageCase({ missed: 'skip' }, [], 5),
   outageCase({ missed: 'all', missedMax: 3 }, ['03:00', '04:00', '05:00'], 2),
   {
-    title: 'S7: overlap: skip enqueues nothing while the previous job runs',
+    title: 'overlap: skip enqueues nothing while the previous job runs',
     async run(app) {
       await runSlowHandler(app, 'skip');
       expectOnTime(app, ['00:01', '00:04', '00:07']);
@@ -122,7 +122,7 @@ const CASES: readonly AcceptanceCase[] = [
     },
   },
   {
-    title: 'S7: overlap: allow runs every tick',
+    title: 'overlap: allow runs every tick',
     async run(app) {
       await runSlowHandler(app, 'allow');
       expectOnTime(app, EVERY_MINUTE);
@@ -130,7 +130,7 @@ const CASES: readonly AcceptanceCase[] = [
     },
   },
   {
-    title: 'S7: overlap: cancel replaces the previous job',
+    title: 'overlap: cancel replaces the previous job',
     async run(app) {
       await runSlowHandler(app, 'cancel');
       expectOnTime(app, EVERY_MINUTE);
@@ -138,7 +138,7 @@ const CASES: readonly AcceptanceCase[] = [
     },
   },
   {
-    title: 'S8: overlap: wait runs the latest tick as soon as the previous job ends',
+    title: 'overlap: wait runs the latest tick as soon as the previous job ends',
     async run(app) {
       await runSlowHandler(app, 'wait');
       expect(app.runs).toMatchObject([
@@ -149,7 +149,7 @@ const CASES: readonly AcceptanceCase[] = [
     },
   },
   {
-    title: 'S11: a new payload keeps the next tick, and new timing holds at once',
+    title: 'a new payload keeps the next tick, and new timing holds at once',
     from: '10:10',
     async run(app) {
       await startWith(app, HOURLY);
@@ -162,7 +162,7 @@ const CASES: readonly AcceptanceCase[] = [
     },
   },
   {
-    title: 'S12: a pause survives a redefinition, and its ticks are not made up for',
+    title: 'a pause survives a redefinition, and its ticks are not made up for',
     async run(app) {
       await startWith(app, HOURLY);
       await app.runUntil('00:30');
@@ -176,7 +176,7 @@ const CASES: readonly AcceptanceCase[] = [
     },
   },
   {
-    title: 'S13: startAtMs is inclusive, and endAtMs exclusive',
+    title: 'startAtMs is inclusive, and endAtMs exclusive',
     async run(app) {
       await startWith(app, TWO_TO_FIVE);
       await app.runUntil('06:10');
@@ -185,7 +185,7 @@ const CASES: readonly AcceptanceCase[] = [
     },
   },
   {
-    title: 'S13: runsMax still ends a schedule that is defined again',
+    title: 'runsMax still ends a schedule that is defined again',
     async run(app) {
       const limited = { ...TWO_TO_FIVE, runsMax: 2 };
       await startWith(app, limited);
@@ -198,7 +198,7 @@ const CASES: readonly AcceptanceCase[] = [
     },
   },
   {
-    title: 'S14: a tick is not repeated when the clock is set back',
+    title: 'a tick is not repeated when the clock is set back',
     from: '02:30',
     async run(app) {
       await startWith(app, HOURLY);
@@ -212,7 +212,7 @@ const CASES: readonly AcceptanceCase[] = [
     },
   },
   {
-    title: 'S15: a declared schedule fires only while a process declares it',
+    title: 'a declared schedule fires only while a process declares it',
     async run(app) {
       await app.start({ ...JOB, ...HOURLY });
       await app.runUntil('00:30');
@@ -248,6 +248,6 @@ export function exerciseSchedules(
       }
     });
   }
-  test('S10: a tick makes one job if its scheduler freezes at any call, and another takes over', freezeAtEachCall);
-  test('S10: a tick makes one job if any of its calls fails', failEachCall);
+  test('a tick makes one job if its scheduler freezes at any call, and another takes over', freezeAtEachCall);
+  test('a tick makes one job if any of its calls fails', failEachCall);
 }

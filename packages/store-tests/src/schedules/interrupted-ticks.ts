@@ -60,7 +60,7 @@ class Series {
   }
 }
 
-/** S10 for any store: a process freezes at each call of a tick, another takes over, and then the first resumes. */
+/** A process freezes at each call of a tick, another takes over, and then the first resumes. */
 export function freezeAtEachCall(createStorage: CreateStorage): Promise<void> {
   return Series.use(createStorage, async (series) => {
     for (const { method, when } of STEPS) {
@@ -79,7 +79,7 @@ export function freezeAtEachCall(createStorage: CreateStorage): Promise<void> {
 }
 
 /**
- * S10 for any store: each call of a tick fails, with or without having been applied, and the same scheduler retries.
+ * Each call of a tick fails, with or without having been applied, and the same scheduler retries.
  */
 export function failEachCall(createStorage: CreateStorage): Promise<void> {
   return Series.use(createStorage, async (series) => {
@@ -114,7 +114,7 @@ export interface TimedDatabase extends TimedStorage {
   openQuiet(url: string): Promise<JobStore>;
 }
 
-/** S10 for SQL stores: the connection loses each request and each response of a tick in turn. */
+/** For SQL stores: the connection loses each request and each response of a tick in turn. */
 export async function cutAtEachStep(createDatabase: (clock: VirtualClock) => Promise<TimedDatabase>): Promise<void> {
   let database!: TimedDatabase;
   const createStorage = async (clock: VirtualClock) => {

@@ -62,7 +62,7 @@ class SchedulerProcess {
 }
 
 /**
- * S9: four processes define and run the same schedules, and two of them are killed in the middle of a commit. The first
+ * Four processes define and run the same schedules, and two of them are killed in the middle of a commit. The first
  * victim is the process that opened the store first, so it owns the log or leads the sweeps.
  * @param open Opens the same store as `opening`, in this process.
  */

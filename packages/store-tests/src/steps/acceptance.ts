@@ -1,4 +1,4 @@
-/** The acceptance cases of steps. killed-workers.ts repeats S4, S5 and S8 with killed processes, and adds S10. */
+/** The acceptance cases of steps. killed-workers.ts repeats some of them with killed processes. */
 
 import { EventEmitter, once } from 'node:events';
 import { type JobId, StepFailedError } from '@holdfast/contract';
@@ -24,20 +24,20 @@ const LARGE = 'x'.repeat(5000);
 export function exerciseSteps(test: FlowTest): void {
   const add = (title: string, run: (deployment: Deployment) => Promise<void>, retention = {}) =>
     test(title, (createStorage) => Deployment.run(createStorage, run, retention));
-  add('S1: a retry repeats only the step that threw', retryJob);
-  add('S2: a sleep uses no lease or attempt, and survives a restart', (it) => sleep(it, { handler: sleeper }));
-  add('S2: an isolated handler sleeps likewise', (it) => sleep(it, { isolation: 'thread', file: SLEEPER }));
-  add('S3: early messages are received in order, and then a receive times out', receiveEarly);
-  add(`S4: ${SENDS} repeated sends race receives, and each is received once`, raceSends);
-  add('S5: a job with the only slot spawns once, and gets the outcomes in input order', spawnWithOneSlot);
-  add('S6: cancelling a waiting job cancels the jobs that it spawned', cancelParent);
-  add('S7: a worker that has lost its lease neither overwrites a step nor runs the next', loseLease);
-  add('S8: a step resumes after its last checkpoint', resumeLoop);
-  add('S9: a step that has used up its attempts is compensated once', compensate);
-  add('S11: a sleeping job blocks only its ordered group', blockGroup);
-  add('S12: a replacement starts without steps, and with new idempotency keys', replaceSleeper);
+  add('a retry repeats only the step that threw', retryJob);
+  add('a sleep uses no lease or attempt, and survives a restart', (it) => sleep(it, { handler: sleeper }));
+  add('an isolated handler sleeps likewise', (it) => sleep(it, { isolation: 'thread', file: SLEEPER }));
+  add('early messages are received in order, and then a receive times out', receiveEarly);
+  add(`${SENDS} repeated sends race receives, and each is received once`, raceSends);
+  add('a job with the only slot spawns once, and gets the outcomes in input order', spawnWithOneSlot);
+  add('cancelling a waiting job cancels the jobs that it spawned', cancelParent);
+  add('a worker that has lost its lease neither overwrites a step nor runs the next', loseLease);
+  add('a step resumes after its last checkpoint', resumeLoop);
+  add('a step that has used up its attempts is compensated once', compensate);
+  add('a sleeping job blocks only its ordered group', blockGroup);
+  add('a replacement starts without steps, and with new idempotency keys', replaceSleeper);
   add('a wake-up starts a replaceable job, but does not cut the delay of its replacement short', replaceWhileWaking);
-  add(`S13: the entries of ${FINISHED_JOBS} deleted jobs are deleted`, deleteEntries, KEEPS_NONE);
+  add(`the entries of ${FINISHED_JOBS} deleted jobs are deleted`, deleteEntries, KEEPS_NONE);
 }
 
 async function enqueue(deployment: Deployment, options?: JobOptions, payload: unknown = null): Promise<JobId> {

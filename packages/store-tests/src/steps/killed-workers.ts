@@ -40,7 +40,7 @@ export interface Application {
 }
 
 /**
- * S4, S5 and S8. Each victim opens the store first, so it owns the log or leads the sweeps.
+ * Each victim opens the store first, so it owns the log or leads the sweeps.
  * @param open Opens the same store as `opening`, in this process.
  */
 export async function killStepWorkers(opening: WorkerOpening, open: () => Promise<JobStore>, seed: number) {
@@ -93,7 +93,7 @@ export async function killStepWorkers(opening: WorkerOpening, open: () => Promis
   for (const [step, values] of Object.entries(steps)) expect([...new Set(values)], step).toHaveLength(1);
 }
 
-/** S10. The row and the step's result both identify the process that wrote them. */
+/** The row and the step's result both identify the process that wrote them. */
 export async function killInTransaction(harness: ProofHarness, url: string, module: URL): Promise<void> {
   const store = await harness.open();
   const table = `${harness.schema}.charge`;

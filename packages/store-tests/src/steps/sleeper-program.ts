@@ -1,6 +1,6 @@
 import type { Job, StepContext } from '@holdfast/core';
 
-/** The handler of S2, in its own file so that it can be isolated. */
+/** A handler that sleeps, in its own file so that it can be isolated. */
 export default async function sleeper({ payload }: Job<number>, { step }: StepContext): Promise<number | string> {
   const value = await step.run('before', Math.random);
   try {

@@ -9,7 +9,7 @@ import { KEEPS_ALL, killFlowWorkers } from '../../src/flows/killed-workers.js';
 
 const seed = chooseSeed();
 
-it(`F7: each job is released once although processes that share a directory are killed (seed ${seed})`, {
+it(`each job is released once although processes that share a directory are killed (seed ${seed})`, {
   timeout: FLOW_TEST_TIMEOUT_MS,
 }, async () => {
   const root = mkdtempSync(join(tmpdir(), 'holdfast-flows-'));

@@ -8,7 +8,7 @@ import { KILLED_SCHEDULERS_TIMEOUT_MS, killSchedulers } from '../../src/schedule
 
 const seed = chooseSeed();
 
-it(`S9: each tick makes one job when two of four processes that share a directory are killed (seed ${seed})`, {
+it(`each tick makes one job when two of four processes that share a directory are killed (seed ${seed})`, {
   timeout: KILLED_SCHEDULERS_TIMEOUT_MS,
 }, async () => {
   const root = mkdtempSync(join(tmpdir(), 'holdfast-schedules-'));

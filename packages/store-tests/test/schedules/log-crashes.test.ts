@@ -31,7 +31,7 @@ async function recover(disk: SimDisk, tick: number, random: SeededRandom): Promi
   return handled === tick;
 }
 
-it(`S10: a tick makes one job after a kill or a power failure at any write (seed ${seed})`, {
+it(`a tick makes one job after a kill or a power failure at any write (seed ${seed})`, {
   timeout: 120_000,
 }, async () => {
   const random = new SeededRandom(seed);

@@ -16,7 +16,7 @@ function logOptions() {
   return { directory: join(root, 'log'), shared: true, diskReserveBytes: 0, segmentBytes: 64 * 1024 };
 }
 
-it(`S4, S5, S8: steps survive kills of the processes that share a directory (seed ${seed})`, { timeout }, async () => {
+it(`steps survive kills of the processes that share a directory (seed ${seed})`, { timeout }, async () => {
   const options = logOptions();
   await killStepWorkers({ module: '@holdfast/core', open: 'openLogStore', options }, () => openLogStore(options), seed);
 });
