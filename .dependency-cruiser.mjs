@@ -12,16 +12,30 @@ const store = `${core}log-store/`;
 const entryPoints = [`${core}(index\\.ts|internal\\.ts|internal/)`, `${store}(records|log/index)\\.ts`];
 /** These files wire the layers together and choose the adapters. */
 const compositionRoots = [
-  `${core}[^/]+/start-[^/]+$`,
+  `${core}(start-|[^/]+/start-)`,
   `${core}isolation/isolate-entry\\.ts`,
   `${store}(open-[^/]+|connect-to-log-store|engine-thread|view-thread)\\.ts`,
 ];
 /** The offline tools work on real directories, and may use all of the log store. */
 const tools = `${store}tools/`;
-const adapters = [`${core}system/system-`, `${store}log/node-file-system\\.ts`];
-const foundation = [`${core}foundation/`, `${store}(limits|identity)\\.ts`];
+const adapters = [`${core}runtime/(system-|async-context|awaited-listeners)`, `${store}log/node-file-system\\.ts`];
+const runtime = `${core}runtime/`;
+const foundation = [runtime, `${store}(limits|identity)\\.ts`];
 const base = [contract, ...foundation];
 const engineCalls = `${store}engine/engine-calls\\.ts`;
+
+/** The features of core, lowest first. Each may import only those in earlier rows. */
+const FEATURE_LAYERS = [
+  ['runtime', 'errors', 'job-files'],
+  ['codecs', 'options', 'limits', 'deaths'],
+  ['settings', 'schedules', 'flows'],
+  ['steps'],
+  ['producer', 'coordinator'],
+  ['worker', 'outbox'],
+  ['isolation', 'history'],
+  ['start-worker'],
+  ['operator'],
+];
 
 const packageRules = [
   // node:crypto computes the request fingerprint that all stores share.
@@ -64,38 +78,40 @@ const packageRules = [
 
 const coreRules = [
   forbid('log-store-only-from-entry-points', core, { path: store }, [store, ...entryPoints]),
-  forbid('log-store-imports-no-feature', store, { path: `${core}(?!log-store/|foundation/|system/)` }, [
-    tools,
-    ...entryPoints,
-  ]),
+  forbid('log-store-imports-no-feature', store, { path: `${core}(?!log-store/|runtime/)` }, [tools, ...entryPoints]),
   allowOnly('log-tools-imports', tools, [
     contract,
     entry('@holdfast/contract/moving'),
     node,
     store,
-    `${core}(foundation|system|flows/storage)/`,
+    `${core}(runtime|flows/storage)/`,
   ]),
   forbid('log-tools-only-from-entry-points', store, { path: tools }, [tools, ...entryPoints]),
   forbid('adapters-only-in-composition-roots', core, { path: adapters }, [...compositionRoots, ...entryPoints, tools]),
   forbid('entry-points-only-export-adapters', entryPoints, { path: adapters, dependencyTypesNot: ['export'] }),
-  forbid('foundation-imports-no-layer', foundation, {
+  forbid('log-store-limits-import-no-layer', `${store}(limits|identity)\\.ts`, {
     pathNot: [...foundation, entry('@holdfast/contract/(rules|internal)')],
   }),
   // Every folder that is not named here is a feature. It works with any store and does no I/O of its own.
   allowOnly(
     'features-use-only-contract',
-    `${core}(?!log-store/|system/|isolation/|job-files/|internal/)[^/]+/`,
+    `${core}(?!log-store/|runtime/|isolation/|job-files/|internal/)[^/]+/`,
     [
       contract,
       entry('(@holdfast/contract/filter|devalue|@standard-schema/spec|croner|util|crypto)'),
-      `${core}job-files/`,
+      `${core}(runtime/|job-files/|start-worker)`,
     ],
     compositionRoots,
   ),
-  // An application without a dashboard does not load the operator layer.
-  forbid('operator-is-the-top-layer', `${core}(?!operator/)`, { path: `${core}operator/` }),
+  ...FEATURE_LAYERS.flatMap((features, index) => features.map((name) => featureRule(name, index))),
+  forbid('every-feature-has-a-layer', core, {}, [
+    store,
+    ...entryPoints,
+    `${core}deprecated`,
+    ...FEATURE_LAYERS.flat().map(feature),
+  ]),
   allowOnly('isolation-imports', `${core}isolation/`, [contract, node, `${core}[^/]+/`]),
-  allowOnly('system-imports', `${core}system/`, [contract, node]),
+  allowOnly('runtime-imports', runtime, [contract, node]),
   allowOnly('job-files-imports', `${core}job-files/`, [contract, entry('(@holdfast/contract/filter|buffer|crypto)')]),
   forbid('log-imports-no-layer', `${store}log/`, { path: `${store}(?!log/)`, pathNot: foundation }),
   ...layer('state', base),
@@ -107,11 +123,7 @@ const coreRules = [
   ),
   ...layer('protocol', [...base, '^(crypto|worker_threads)$'], [engineCalls]),
   ...layer('host', [...base, node, `${store}(protocol|engine)/`]),
-  ...layer(
-    'client',
-    [...base, node, `${store}protocol/`, `${core}system/thread-entry\\.ts`],
-    [engineCalls, `${store}(engine|view)-thread\\.ts`],
-  ),
+  ...layer('client', [...base, node, `${store}protocol/`], [engineCalls, `${store}(engine|view)-thread\\.ts`]),
   ...layer('processes', [node, `${store}log/(disk/system-error|locking/file-lock)\\.ts`]),
 ];
 
@@ -166,6 +178,15 @@ function allowOnly(name, folder, allowed, exempt = []) {
 function typesOnly(name, folder, path, pathNot) {
   const dependencyTypesNot = ['type-only', 'type-import'];
   return forbid(`${name}-imports-only-types`, folder, { path, pathNot, dependencyTypesNot });
+}
+
+function feature(name) {
+  return `${core}${name}[/.]`;
+}
+
+function featureRule(name, layerIndex) {
+  const allowed = [name, ...FEATURE_LAYERS.slice(0, layerIndex).flat()];
+  return forbid(`${name}-imports-only-lower-layers`, feature(name), { path: core, pathNot: allowed.map(feature) });
 }
 
 /** A layer of the log store may import anything from `values`, and only types from `types`. */

@@ -13,7 +13,7 @@ const CORE_ENTRIES = [
   // Runs the application's handlers, which may import the package.
   './dist/isolation/isolate-entry.js',
   // Finds other files relative to itself.
-  './dist/system/thread-entry.js',
+  './dist/runtime/thread-entry.js',
 ];
 
 const files = [

@@ -3,6 +3,7 @@
 export { inWords, receivedValue, typeOnly } from './described-value.js';
 export { mustBe, oneOf, unknownOption } from './messages.js';
 export { type BackgroundTask, BackgroundTasks, backgroundTasksOf } from './rules/background/background-tasks.js';
+export { HEARTBEATS, isAlive, isRenewed } from './rules/background/heartbeats.js';
 export { publishedFailures, publishFailures } from './rules/background/published-failures.js';
 export {
   AFTER_DEATH_COPIES,
@@ -22,14 +23,15 @@ export {
   lastDeathKey,
   parseDeath,
 } from './rules/death-notices.js';
+export { expireEntries, guardedDeletion } from './rules/expire-entries.js';
 export { HISTORY_NAMESPACE } from './rules/history.js';
 export { matchesRelations, relationIn } from './rules/job-relations.js';
 export { FLOW_ID_LENGTH, isFlowMemberTag } from './rules/notices.js';
 export { readKeys, readPrefix, storeTime } from './rules/read-entries.js';
 export { followFakeTimers, realTime } from './rules/real-time.js';
 export { checkQueueRetention, flowBoundsOf } from './rules/retention.js';
+export { SerialQueue } from './rules/serial-queue.js';
 export {
-  guardedDeletion,
   hashOf,
   identityOf,
   SPAWNS_NAMESPACE,
@@ -41,6 +43,7 @@ export {
   type WakeRequest,
   wakeWrite,
 } from './rules/step-keys.js';
+export { perStore, storeView, underlyingStore } from './rules/store-views.js';
 export {
   RETENTION_NAMESPACE,
   RetentionSettings,

@@ -8,3 +8,7 @@ export {
   /** @deprecated Use `OutboxRowRejectedError`. */
   OutboxRowRejectedError as OutboxRowRefusedError,
 } from './outbox/outbox-errors.js';
+export type {
+  /** @deprecated Use `WorkerActivity`. */
+  WorkerActivity as WorkerStep,
+} from './worker/worker-events.js';

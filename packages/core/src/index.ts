@@ -6,22 +6,23 @@ export { rawCodec } from './codecs/raw-codec.js';
 export { richCodec } from './codecs/rich-codec.js';
 export type { AnySchemas, InputSchemas, InputsOf, OutputSchemas, OutputsOf } from './codecs/schemas.js';
 export { checkPayload, schemaOf } from './codecs/schemas.js';
+export type { CoordinatorEvents, CoordinatorOptions } from './coordinator/coordinator.js';
+export {
+  Coordinator,
+  createCoordinator,
+  type StartCoordinatorOptions,
+  startCoordinator,
+} from './coordinator/start-coordinator.js';
 export * from './deprecated.js';
 export { innermostCause } from './errors/error-cause.js';
+export { isCausedByAbort } from './errors/handler-errors.js';
 export { toJobError } from './errors/job-error.js';
-export type { CoordinatorEvents, CoordinatorOptions } from './flows/coordinator/coordinator.js';
 export type { FlowUpdate } from './flows/flow-watcher.js';
 export type { BatchOptions, EnqueuedFlow, FlowDrafts, FlowOptions, FlowsOptions } from './flows/flows.js';
 export type { Batch, OpenedBatch } from './flows/producer/batch.js';
 export type { BatchAddOptions } from './flows/producer/batch-writer.js';
 export type { DraftOptions, JobDraft } from './flows/producer/draft.js';
-export {
-  Coordinator,
-  createCoordinator,
-  Flows,
-  type StartCoordinatorOptions,
-  startCoordinator,
-} from './flows/start-flows.js';
+export { Flows } from './flows/start-flows.js';
 export { type HistoryOptions, type HistoryRecording, startHistory } from './history/start-history.js';
 export { IsolateEndedError } from './isolation/isolate-ended-error.js';
 export type { IsolationOptions } from './isolation/isolated-handlers.js';
@@ -31,6 +32,7 @@ export type { LogStore } from './log-store/client/log-store.js';
 export type { HealthListener } from './log-store/client/supervisor/health-report.js';
 export { connectToLogStore } from './log-store/connect-to-log-store.js';
 export { type LogStoreOptions, openLogStore } from './log-store/open-log-store.js';
+export type { JobDefaults, JobMap, JobName, JobOptions, JobToEnqueue } from './options/job-options.js';
 export {
   type MysqlOutboxConnection,
   type MysqlOutboxPool,
@@ -43,7 +45,6 @@ export type { OutboxQueue, OutboxRelay, OutboxRelayOptions } from './outbox/outb
 export { type PgOutboxClient, type PgOutboxPool, pgOutbox, pgOutboxTable } from './outbox/pg-outbox.js';
 export { type StartOutboxRelayOptions, startOutboxRelay } from './outbox/start-outbox-relay.js';
 export type { OutboxStatement, TableOutbox, TableOutboxOptions } from './outbox/table-outbox.js';
-export type { JobDefaults, JobMap, JobName, JobOptions, JobToEnqueue } from './producer/job-options.js';
 export type { JobUpdate } from './producer/job-watcher.js';
 export { Queue } from './producer/queue.js';
 export type { GroupsOptions } from './producer/queue-controls.js';
@@ -55,6 +56,7 @@ export { type BackfillOptions, Schedules } from './schedules/schedules.js';
 export { createScheduler, Scheduler, type StartSchedulerOptions, startScheduler } from './schedules/start-scheduler.js';
 export type { DeclaredSettings } from './settings/declared-settings.js';
 export { createDeclaredSettings } from './settings/start-settings.js';
+export { createWorker, type StartWorkerOptions, startWorker, Worker } from './start-worker.js';
 export type { Step, StepOptions, StepRun, StepTransaction } from './steps/step.js';
 export { cancelledRunsOf } from './worker/cancelled-runs.js';
 export type {
@@ -69,8 +71,6 @@ export type {
   StepHandler,
 } from './worker/handler.js';
 export type { BackoffFunction, Backoffs } from './worker/named-backoff.js';
-export { isCausedByAbort } from './worker/outcome.js';
 export type { Runaway } from './worker/runaways.js';
-export { createWorker, type StartWorkerOptions, startWorker, Worker } from './worker/start-worker.js';
-export type { JobFacts, WorkerEvent, WorkerEvents, WorkerStep } from './worker/worker-events.js';
+export type { JobFacts, WorkerActivity, WorkerEvent, WorkerEvents } from './worker/worker-events.js';
 export { checkedRun, type WorkerOptions } from './worker/worker-options.js';

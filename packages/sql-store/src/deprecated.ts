@@ -1,6 +1,10 @@
 // Released names that have a plainer replacement.
 
 export {
+  /** @deprecated Use `SerialQueue`. */
+  SerialQueue as Turns,
+} from '@holdfast/contract/internal';
+export {
   /** @deprecated Use `withRetries`. */
   withRetries as repeated,
 } from './connection/call-failure.js';
@@ -8,12 +12,6 @@ export {
   /** @deprecated Use `ConnectionHealth`. */
   ConnectionHealth as StoreCondition,
 } from './connection/connection-health.js';
-export {
-  /** @deprecated Use `SerialQueue`. */
-  SerialQueue as Turns,
-  /** @deprecated Use `serializeInTransaction`. */
-  serializeInTransaction as inTurnOf,
-} from './connection/serial-queue.js';
 export {
   /** @deprecated Use `sessionTimeoutMs`. */
   sessionTimeoutMs as silenceMsOf,
@@ -24,6 +22,10 @@ export {
   /** @deprecated Use `withTimeout`. */
   withTimeout as answeredIn,
 } from './connection/timeouts.js';
+export {
+  /** @deprecated Use `serializeInTransaction`. */
+  serializeInTransaction as inTurnOf,
+} from './connection/transaction-calls.js';
 export type {
   /** @deprecated Use `CommitCheck`. */
   CommitCheck as CommitLook,

@@ -1,5 +1,6 @@
 // Internal and frozen: do not add exports to this entry point. See docs/reference/api.md.
 
+export { SerialQueue } from '@holdfast/contract/internal';
 export {
   callFailure,
   connectionFailure,
@@ -12,12 +13,12 @@ export { ConnectionHealth } from './connection/connection-health.js';
 export { withFakeTicksRunning } from './connection/fake-ticks.js';
 export { IdleConnections } from './connection/idle-connections.js';
 export { PoolSockets } from './connection/pool-sockets.js';
-export { SerialQueue, serializeInTransaction } from './connection/serial-queue.js';
 export type { SessionConnection, SessionLink, SessionListener } from './connection/session-link.js';
 export { sessionTimeoutMs } from './connection/session-link.js';
 export { acquireWithTimeout, withTimeout } from './connection/timeouts.js';
 export type { TlsParameters } from './connection/tls/tls-parameters.js';
 export { TlsRequest } from './connection/tls/tls-request.js';
+export { serializeInTransaction } from './connection/transaction-calls.js';
 export type { DecidedRow, DecisionRow } from './decisions/decision-statements.js';
 export * from './deprecated.js';
 export type { CallerTransactions } from './enqueue/caller-transactions.js';

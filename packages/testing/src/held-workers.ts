@@ -1,5 +1,5 @@
-import type { ClaimRequest, JobStore, LeasedJob, LeaseRow } from '@holdfast/contract';
-import { readOptions, realTime } from '@holdfast/contract/internal';
+import type { JobStore, LeaseRow } from '@holdfast/contract';
+import { readOptions, realTime, storeView } from '@holdfast/contract/internal';
 import { ClaimGate } from './claim-gate.js';
 import { realTurn } from './real-time.js';
 import { StillWorkingError } from './still-working-error.js';
@@ -60,20 +60,9 @@ export class HeldWorkers {
 
   /** Wraps a store for use by workers. All other code should use the original store. */
   hold(store: JobStore): JobStore {
-    const view = this.#views.get(store) ?? this.#viewOf(store);
+    const view = this.#views.get(store) ?? storeView(store, { claim: (request) => this.#gate.claim(store, request) });
     this.#views.set(store, view);
     return view;
-  }
-
-  #viewOf(store: JobStore): JobStore {
-    const claim = (request: ClaimRequest): Promise<LeasedJob[]> => this.#gate.claim(store, request);
-    return new Proxy(store, {
-      get(target, key) {
-        if (key === 'claim') return claim;
-        const value: unknown = Reflect.get(target, key);
-        return typeof value === 'function' ? value.bind(target) : value;
-      },
-    });
   }
 
   /**

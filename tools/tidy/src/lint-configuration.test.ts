@@ -54,23 +54,26 @@ const forbiddenImports: Example[] = [
   [`${store}/open-log-view.ts`, `import '../producer/queue.js';`],
   [`${store}/view-thread.ts`, `import './tools/repair.js';`],
   [`${store}/limits.ts`, `import '@holdfast/contract';`],
-  [`${core}/index.ts`, `import { systemClock } from './system/system-clock.js';`],
+  [`${core}/index.ts`, `import { systemClock } from './runtime/system-clock.js';`],
   [`${core}/worker`, `await import('../log-store/log/segmented-log.js');`],
-  [`${core}/worker`, `import '../system/system-clock.js';`],
-  [`${core}/worker`, `import '../isolation/async-context.js';`],
+  [`${core}/worker`, `import '../runtime/system-clock.js';`],
+  [`${core}/worker`, `import '../runtime/async-context.js';`],
   [`${core}/flows/start-flows.ts`, `import type { Limits } from '../log-store/identity.js';`],
-  [`${core}/foundation`, `import '../producer/queue.js';`],
+  [`${core}/runtime`, `import '../producer/queue.js';`],
   [`${core}/job-files`, `import 'node:fs';`],
-  [`${core}/new-feature`, `import 'node:fs';`],
-  [`${core}/new-feature`, `import '@nestjs/common';`],
+  [`${core}/flows`, `import type { Step } from '../steps/step.js';`],
+  [`${core}/worker`, `import '../history/series-recorder.js';`],
+  [`${core}/new-feature`, `import '../producer/queue.js';`],
+  [`${core}/steps`, `import 'node:fs';`],
+  [`${core}/steps`, `import '@nestjs/common';`],
   ['bench/cycle.ts', `import type { A } from './cycle.js';`],
 ];
 
 const allowedImports: Example[] = [
-  ['packages/core/src', `import { tryLock } from 'fs-native-extensions';`],
-  ['packages/core/src', `import { readFile } from 'node:fs';`],
+  [`${store}/log`, `import { tryLock } from 'fs-native-extensions';`],
+  [`${store}/log`, `import { readFile } from 'node:fs';`],
   ['packages/core/test/log-store/model', `import fastCheck from 'fast-check';`],
-  ['packages/core/src/foundation', `import { STORE_LIMITS } from '@holdfast/contract/rules';`],
+  ['packages/core/src/runtime', `import { STORE_LIMITS } from '@holdfast/contract/rules';`],
   ['packages/testing/src/conformance', `import { expect } from 'vitest';`],
   ['packages/nestjs/src/testing', `import { memoryStore } from '@holdfast/testing';`],
   ['packages/contract', `import { defineConfig } from 'vitest/config';`],
@@ -80,11 +83,11 @@ const allowedImports: Example[] = [
   [`${store}/engine`, `import type { FileSystem } from '../log/file-system.js';`],
   [`${store}/engine`, `import '../state/job-table.js';`],
   [`${store}/tools`, `import '../log/node-file-system.js';`],
-  [`${store}/open-log-store.ts`, `import '../system/system-clock.js';`],
+  [`${store}/open-log-store.ts`, `import '../runtime/system-clock.js';`],
   [`${store}/engine-thread.ts`, `import './log/node-file-system.js';`],
   [`${store}/log/index.ts`, `export { NodeFileSystem } from './node-file-system.js';`],
   [`${core}/worker/worker.test.ts`, `import '../log-store/open-log-store.js';`],
-  [`${core}/new-feature`, `import '../producer/queue.js';`],
+  [`${core}/outbox`, `import '../producer/queue.js';`],
 ];
 
 const statements = (count: number) => 'step();\n'.repeat(count);
@@ -110,7 +113,7 @@ const forbiddenCode: Example[] = [
 ];
 
 const allowedCode: Example[] = [
-  [`${core}/system/system-clock.ts`, 'use(Date.now());'],
+  [`${core}/runtime/system-clock.ts`, 'use(Date.now());'],
   [`${store}/engine`, 'realTime.setTimeout(wake, 5, new Date(nowMs));'],
   [`${store}/state`, 'use(Math.max(1, 2));'],
   ['bench', `export class Worker {\n/** Runs. */\nrun() {\n${statements(58)}} }`],

@@ -1,6 +1,6 @@
 /** The namespaces and entry keys of steps, which flows and exports also use (docs/internals/steps.md). */
 import { createHash } from 'node:crypto';
-import type { Entry, EntryWrite } from '../entries.js';
+import type { EntryWrite } from '../entries.js';
 import type { JobId, LeasedJob } from '../job.js';
 import type { JobStep } from '../step.js';
 
@@ -31,11 +31,6 @@ export interface WakeRequest {
 
 export function wakeWrite(key: string, request: WakeRequest): EntryWrite {
   return { namespace: WAKES_NAMESPACE, key, value: JSON.stringify(request) };
-}
-
-/** Deletes an entry, and conflicts if it has changed since it was read. */
-export function guardedDeletion(namespace: string, { key, version }: Entry): EntryWrite {
-  return { namespace, key, value: null, ifVersion: version };
 }
 
 /** Distinguishes a job from its replacement, which has the same id. */

@@ -1,7 +1,6 @@
-import { type Clock, type EntryPage, type EntryStore, HoldfastError } from '@holdfast/contract';
+import type { Clock, EntryPage, EntryStore } from '@holdfast/contract';
 import {
   AFTER_DEATH_COPIES,
-  type BackgroundTask,
   backgroundTasksOf,
   DEATH_NOTICE_KEPT_MS,
   DEATHS_NAMESPACE,
@@ -9,8 +8,7 @@ import {
   lastDeathKey,
   parseDeath,
 } from '@holdfast/contract/internal';
-import { Alarm } from '../runtime/alarm.js';
-import { retryPauseMs } from '../runtime/delays.js';
+import { idleFor, PassLoop } from '../runtime/pass-loop.js';
 import { claimedForMs, expireDeaths, type StoredDeath } from './death-table.js';
 
 export interface DeathRecipient {
@@ -31,53 +29,35 @@ const MAINTENANCE_MS = 3_600_000;
 export class DeathWatch {
   readonly #store: EntryStore;
   readonly #clock: Clock;
-  readonly #changes: Alarm;
-  readonly #task: BackgroundTask;
+  readonly #loop: PassLoop;
   readonly #recipients = new Set<DeathRecipient>();
-  #unsubscribe: (() => void) | undefined;
   #nextExpiryMs = Number.NEGATIVE_INFINITY;
-  #isStopped = false;
 
   constructor(store: EntryStore, clock: Clock) {
     this.#store = store;
     this.#clock = clock;
-    this.#changes = new Alarm(clock, true);
-    this.#task = backgroundTasksOf(store).create('check for unreported dead jobs');
+    this.#loop = new PassLoop(
+      { task: 'check for unreported dead jobs', namespaces: [DEATHS_NAMESPACE], run: () => this.#scan().then(idleFor) },
+      { store, clock, onStoreClosed: () => this.stop() },
+    );
   }
 
   add(recipient: DeathRecipient): void {
     this.#recipients.add(recipient);
-    this.#changes.ring();
+    this.#loop.wake();
   }
 
   remove(recipient: DeathRecipient): void {
     this.#recipients.delete(recipient);
   }
 
-  /** Resolves after `stop`. Never rejects. */
-  async start(): Promise<void> {
-    let failures = 0;
-    for (let sleepMs = MAINTENANCE_MS; ; ) {
-      await this.#changes.sleep(sleepMs);
-      if (this.#isStopped) return;
-      try {
-        this.#unsubscribe ??= this.#store.onEntriesChanged(DEATHS_NAMESPACE, () => this.#changes.ring());
-        sleepMs = await this.#scan();
-        failures = 0;
-        this.#task.succeeded();
-      } catch (error) {
-        if (error instanceof HoldfastError && error.code === 'STORE_CLOSED') this.stop();
-        if (!this.#isStopped) this.#task.failed(error);
-        sleepMs = retryPauseMs(++failures);
-      }
-    }
+  /** The first recipient starts the first scan. */
+  start(): void {
+    void this.#loop.start(MAINTENANCE_MS);
   }
 
   stop(): void {
-    this.#isStopped = true;
-    this.#task.reset();
-    this.#unsubscribe?.();
-    this.#changes.ring();
+    this.#loop.stop();
   }
 
   /** Costs one query if there are no notices. @returns the time until the next scan */
@@ -90,11 +70,11 @@ export class DeathWatch {
     if (isExpiryDue && (await this.#store.entries({ ...query, limit: 1 })).entries.length === 0) return MAINTENANCE_MS;
     let page = await this.#store.entries({ ...query, after: AFTER_DEATH_COPIES });
     let sleepMs = this.#distribute(page);
-    while (page.more && !this.#isStopped && !this.#areAllBusy()) {
+    while (page.more && !this.#loop.isStopped && !this.#areAllBusy()) {
       page = await this.#store.entries({ ...query, after: this.#cursorAfter(page) });
       sleepMs = Math.min(sleepMs, this.#distribute(page));
     }
-    if (!this.#isStopped && isExpiryDue) await this.#expire();
+    if (!this.#loop.isStopped && isExpiryDue) await this.#expire();
     return sleepMs;
   }
 
@@ -111,7 +91,7 @@ export class DeathWatch {
       if (waitMs > 0) sleepMs = Math.min(sleepMs, waitMs);
       else batches.set(recipient, [...(batches.get(recipient) ?? []), { ...notice, key, version }]);
     }
-    for (const [recipient, deaths] of batches) void recipient.report(deaths, nowMs).then(() => this.#changes.ring());
+    for (const [recipient, deaths] of batches) void recipient.report(deaths, nowMs).then(() => this.#loop.wake());
     return sleepMs;
   }
 
@@ -134,9 +114,9 @@ export class DeathWatch {
 
   async #expire(): Promise<void> {
     const isHandled = ({ job }: DeathNotice) =>
-      this.#isStopped || [...this.#recipients].some((one) => one.handles(job));
+      this.#loop.isStopped || [...this.#recipients].some((one) => one.handles(job));
     const { expired, more } = await expireDeaths(this.#store, isHandled);
-    if (more) this.#changes.ring();
+    if (more) this.#loop.wake();
     else this.#nextExpiryMs = this.#clock.monotonicMs() + MAINTENANCE_MS;
     if (expired[0] === undefined) return;
     const { job, error } = expired[0];

@@ -1,7 +1,7 @@
 import type { ActionOrigin, ActionOutcome, FlowId, JobId, JobState } from '@holdfast/contract';
 import { readPrefix } from '@holdfast/contract/internal';
 import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
-import { chunksOf } from '../foundation/chunks.js';
+import { chunksOf } from '../runtime/chunks.js';
 import { reconcileDeletions } from './coordinator/reconcile.js';
 import { sortByDependencies } from './dependency-order.js';
 import type { CheckedFlowStore } from './flow-support.js';

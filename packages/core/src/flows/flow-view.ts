@@ -10,7 +10,7 @@ import type {
   JobState,
 } from '@holdfast/contract';
 import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
-import { chunksOf } from '../foundation/chunks.js';
+import { chunksOf } from '../runtime/chunks.js';
 import { sortByDependencies } from './dependency-order.js';
 import { type FlowHead, type Intake, keptUntil, totalOf } from './storage/flow-records.js';
 import { inKeyOrder, type Member, type StoredFlow } from './storage/stored-flow.js';

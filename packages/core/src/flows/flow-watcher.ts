@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { EntryStore, FlowCounts, FlowId, FlowState } from '@holdfast/contract';
 import { readKeys } from '@holdfast/contract/internal';
-import { orAborted } from '../producer/end-events.js';
+import { orAborted } from '../runtime/abort-listener.js';
 import { startPoll } from '../runtime/start-poll.js';
 import { toRow } from './flow-view.js';
 import { FLOWS_NAMESPACE, flowKeys, isFlowId } from './storage/flow-keys.js';

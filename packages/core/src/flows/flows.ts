@@ -21,7 +21,7 @@ import {
   checkText,
   STORE_LIMITS as LIMITS,
 } from '@holdfast/contract/rules';
-import { withDefaultActor } from '../producer/queue-controls.js';
+import { withDefaultActor } from '../options/default-actor.js';
 import { cancelFlow, retryFlow } from './flow-actions.js';
 import { listFlows } from './flow-list.js';
 import { type CheckedFlowStore, checkFlowSupport, type FlowStore } from './flow-support.js';

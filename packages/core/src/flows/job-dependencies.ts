@@ -12,7 +12,7 @@ import type {
 } from '@holdfast/contract';
 import { readPrefix } from '@holdfast/contract/internal';
 import { STORE_LIMITS as LIMITS, supportsFlows } from '@holdfast/contract/rules';
-import { chunksOf } from '../foundation/chunks.js';
+import { chunksOf } from '../runtime/chunks.js';
 import { reconcileDeletions } from './coordinator/reconcile.js';
 import { sortByDependencies } from './dependency-order.js';
 import { NO_OUTCOME, sumOfOutcomes } from './flow-actions.js';

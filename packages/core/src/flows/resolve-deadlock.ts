@@ -1,7 +1,7 @@
 /** Frees a flow whose jobs are behind their own dependants, where earlier releases could put them. */
 import type { JobDetail, JobId, LimitStore } from '@holdfast/contract';
 import { STORE_LIMITS as LIMITS, supportsLimits } from '@holdfast/contract/rules';
-import { chunksOf } from '../foundation/chunks.js';
+import { chunksOf } from '../runtime/chunks.js';
 import { sortByDependencies } from './dependency-order.js';
 import type { CheckedFlowStore } from './flow-support.js';
 import { isHeldBack } from './flow-view.js';

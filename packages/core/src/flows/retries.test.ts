@@ -1,7 +1,7 @@
 import { BatchSealedError, RequestMismatchError, Snooze, StoreFailedError } from '@holdfast/contract';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { BY, FlowFixture, numbered } from '../../test/flows/flow-fixture.js';
-import { startWorker } from '../worker/start-worker.js';
+import { startWorker } from '../start-worker.js';
 import { JobDependencies } from './job-dependencies.js';
 
 /** Runs a worker for the jobs with one name. @returns what each run saw of its dependencies or batch */

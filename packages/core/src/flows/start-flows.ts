@@ -1,7 +1,5 @@
 import { warnUnknownOptions } from '@holdfast/contract/internal';
-import { runInFreshContext } from '../isolation/async-context.js';
-import { systemClock } from '../system/system-clock.js';
-import { Coordinator as BaseCoordinator, type CoordinatorOptions } from './coordinator/coordinator.js';
+import { systemClock } from '../runtime/system-clock.js';
 import { FlowClient, type FlowsOptions } from './flows.js';
 
 /**
@@ -21,31 +19,4 @@ export class Flows<Transaction = never> extends FlowClient<Transaction> {
     const { store, clock = systemClock } = options;
     super(store, clock);
   }
-}
-
-/** Advances the flows and batches of a store. Each listener starts in a fresh async context. */
-export class Coordinator extends BaseCoordinator {
-  /** @throws InvalidArgumentError if the store does not support flows */
-  constructor(options: CoordinatorOptions) {
-    super(options, runInFreshContext);
-  }
-}
-
-export type StartCoordinatorOptions = Omit<CoordinatorOptions, 'clock'> & Partial<Pick<CoordinatorOptions, 'clock'>>;
-
-/**
- * Creates a coordinator without starting it. You need one only to advance flows in a process that has no worker, or
- * step by step in a test.
- * @throws InvalidArgumentError if the store does not support flows
- */
-export function createCoordinator(options: StartCoordinatorOptions): Coordinator {
-  return new Coordinator({ ...options, clock: options.clock ?? systemClock });
-}
-
-/**
- * Creates a coordinator and starts it. Listeners that you add synchronously afterwards miss no events.
- * @throws InvalidArgumentError if the store does not support flows
- */
-export function startCoordinator(options: StartCoordinatorOptions): Coordinator {
-  return createCoordinator(options).start();
 }

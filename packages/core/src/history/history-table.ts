@@ -1,7 +1,6 @@
 /** The entries that hold the history. See docs/internals/operator-records.md. */
 import type { EntryStore, EntryWrite, HistogramPoint, LeaseExpiry } from '@holdfast/contract';
 import { HISTORY_NAMESPACE as namespace, readKeys } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { formatSlot, parseSlot } from './slot-format.js';
 import {
   addSlot,
@@ -107,12 +106,6 @@ export async function slotWrites(
     addSlot(series, sum, slot);
     return { namespace, key, dueAtMs, value: formatSlot(sum) };
   });
-}
-
-/** Deletes one batch, which is more than one commit of slots can add. */
-export async function deleteExpiredSlots(store: EntryStore): Promise<void> {
-  const { entries } = await store.entries({ namespace, due: true, limit: STORE_LIMITS.entriesMax });
-  if (entries.length > 0) await store.commit({ writes: entries.map(({ key }) => ({ namespace, key, value: null })) });
 }
 
 function slotKey(widthMs: number, atMs: number, series: string): string {

@@ -1,11 +1,11 @@
 import { type JobStore, StoreFailedError, StoreFullError } from '@holdfast/contract';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { expect, it, vi } from 'vitest';
-import { startWorker } from '../worker/start-worker.js';
+import { startWorker } from '../start-worker.js';
 import { readHistory } from './read-history.js';
 import { SeriesRecorder } from './series-recorder.js';
 import { HOUR_MS, MINUTE_MS } from './slots.js';
-import { startHistory } from './start-history.js';
+import { localHistoryOf, startHistory } from './start-history.js';
 
 function setUp() {
   const clock = new VirtualClock();
@@ -15,7 +15,7 @@ function setUp() {
     clock,
     store,
     recorder: (id: string) => new SeriesRecorder({ store, clock, id, maxAgeMs: 48 * HOUR_MS }),
-    read: (query = {}) => readHistory(store, { fromMs: startMs, ...query }, clock),
+    read: (query = {}) => readHistory({ store, local: localHistoryOf(store) }, { fromMs: startMs, ...query }, clock),
   };
 }
 

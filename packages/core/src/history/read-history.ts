@@ -6,12 +6,11 @@ import type {
   HistoryPoint,
   HistoryQuery,
   HistoryResponse,
-  JobStore,
 } from '@holdfast/contract';
 import { compareKeys, histogramPercentile } from '@holdfast/contract/rules';
 import { toHistogram } from './distribution.js';
-import { readSteps, type Steps } from './read-steps.js';
-import { SHORT_STEP_MS, splitMinute } from './short-steps.js';
+import { type HistorySource, type Intervals, readIntervals } from './read-intervals.js';
+import { SHORT_INTERVAL_MS, splitMinute } from './short-intervals.js';
 import {
   ALL,
   addFigures,
@@ -32,19 +31,23 @@ const NO_BACKLOG = { ready: 0, scheduled: 0, retrying: 0, leased: 0, dead: 0, ol
 export type History = Omit<HistoryResponse, 'serverTimeMs'>;
 type Durations = Pick<HistoryPoint, (typeof DURATIONS)[number]>;
 
-export async function readHistory(store: JobStore, query: HistoryQuery, clock: Pick<Clock, 'now'>): Promise<History> {
+export async function readHistory(
+  source: HistorySource,
+  query: HistoryQuery,
+  clock: Pick<Clock, 'now'>,
+): Promise<History> {
   const { queue: series = ALL } = query;
   const nowMs = clock.now();
-  const steps = await readSteps(store, query, nowMs);
-  const { fromMs, stepMs, slots } = steps;
+  const intervals = await readIntervals(source, query, nowMs);
+  const { fromMs, stepMs, slots } = intervals;
   const total = newSlot();
   for (const slot of slots) if (slot !== null) addSlot(series, total, slot);
   const points = slots.map((slot) => slot && pointOf(slot));
   const { backlog: _backlog, ...totals } = pointOf(total);
   return {
-    recording: steps.isRecording,
+    recording: intervals.isRecording,
     fromMs,
-    ...(query.fromMs >= nowMs - RECENT_MS ? inShortSteps(points, steps, series, nowMs) : { stepMs, points }),
+    ...(query.fromMs >= nowMs - RECENT_MS ? inShortIntervals(points, intervals, series, nowMs) : { stepMs, points }),
     totals,
     queues: series === ALL ? queuesOf(total, slots) : [],
     names: series === ALL ? [] : namesOf(total),
@@ -53,30 +56,33 @@ export async function readHistory(store: JobStore, query: HistoryQuery, clock: P
 
 /** In microseconds, like `JobStore.histograms`. */
 export async function readSyncHistory(
-  store: JobStore,
+  source: HistorySource,
   query: Omit<HistoryQuery, 'queue'> & { readonly stepMs?: number },
   clock: Pick<Clock, 'now'>,
 ): Promise<HistogramSeries> {
-  const { fromMs, stepMs, slots } = await readSteps(store, query, clock.now());
+  const { fromMs, stepMs, slots } = await readIntervals(source, query, clock.now());
   const points = slots.flatMap((slot, index) =>
     slot?.sync ? { atMs: fromMs + index * stepMs, ...toHistogram(slot.sync) } : [],
   );
   return { stepMs, points };
 }
 
-function inShortSteps(
+function inShortIntervals(
   minutes: History['points'],
-  steps: Steps,
+  intervals: Intervals,
   series: string,
   nowMs: number,
 ): Pick<History, 'stepMs' | 'points'> {
-  const queues = steps.queues.filter(({ name }) => series === ALL || name === series);
+  const queues = intervals.queues.filter(({ name }) => series === ALL || name === series);
   const points = minutes.flatMap((point, minute) =>
-    splitMinute(steps.fromMs + minute * MINUTE_MS, point ?? {}, queues).map(
-      (counts, step) => point && { ...(step === 0 ? point : { dead: 0, leaseExpiries: 0 }), ...counts },
+    splitMinute(intervals.fromMs + minute * MINUTE_MS, point ?? {}, queues).map(
+      (counts, interval) => point && { ...(interval === 0 ? point : { dead: 0, leaseExpiries: 0 }), ...counts },
     ),
   );
-  return { stepMs: SHORT_STEP_MS, points: points.filter((_, step) => steps.fromMs + step * SHORT_STEP_MS <= nowMs) };
+  return {
+    stepMs: SHORT_INTERVAL_MS,
+    points: points.filter((_, interval) => intervals.fromMs + interval * SHORT_INTERVAL_MS <= nowMs),
+  };
 }
 
 /** A queue's durations are stored only by job name. */
@@ -87,7 +93,7 @@ function pointOf(slot: Slot): HistoryPoint {
   return { ...countsOf(slot), dead, leaseExpiries, backlog: { ...NO_BACKLOG, ...backlog }, ...durationsOf(withParts) };
 }
 
-function queuesOf({ parts }: Slot, slots: Steps['slots']): History['queues'] {
+function queuesOf({ parts }: Slot, slots: Intervals['slots']): History['queues'] {
   const size = Math.max(1, Math.ceil(slots.length / TREND_POINTS));
   const trend = Array.from({ length: Math.ceil(slots.length / size) }, (): Slot | null => null);
   for (const [index, slot] of slots.entries()) {

@@ -1,4 +1,5 @@
 import type { Clock, EntryStore, JobStore, LeasedJob } from '@holdfast/contract';
+import { expireEntries, HISTORY_NAMESPACE } from '@holdfast/contract/internal';
 import { isInternalQueue } from '@holdfast/contract/rules';
 import { resumedJobs } from '../steps/resumed-jobs.js';
 import type { Outcome } from '../worker/outcome.js';
@@ -6,7 +7,6 @@ import { addValue, newDistribution } from './distribution.js';
 import {
   type Cursor,
   cursorWrite,
-  deleteExpiredSlots,
   readCursor,
   type StoredCursor,
   slotWrites,
@@ -33,9 +33,6 @@ const RECORDERS_MAX = 200;
 /** Each conflict means that another process has written, so this many processes can stop at the same moment. */
 const ATTEMPTS_MAX = 50;
 
-/** The recorder of each store, for its workers and readers. */
-export const seriesRecorders: WeakMap<object, SeriesRecorder> = new WeakMap();
-
 interface RecorderOptions {
   readonly store: JobStore & EntryStore;
   readonly clock: Pick<Clock, 'now' | 'monotonicMs'>;
@@ -47,7 +44,7 @@ interface RecorderOptions {
 interface Batch {
   readonly number: number;
   readonly own: readonly Minute[];
-  /** What the store's counters gained up to `next`. Void once the cursor has another version, which includes it. */
+  /** What the store's counters gained up to `next`. A later version of the cursor has counted these already. */
   readonly gains: readonly Minute[];
   readonly version: string | null;
   readonly next: Cursor;
@@ -132,7 +129,7 @@ export class SeriesRecorder {
       const sync = addValue(newDistribution(), (this.#writtenAtMs - startMs) * UNITS_PER_MS.sync);
       addFigures(this.#open.slot(nowMs, ALL), { sync });
     }
-    await deleteExpiredSlots(store);
+    await expireEntries(store, HISTORY_NAMESPACE);
     return true;
   }
 

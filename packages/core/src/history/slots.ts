@@ -37,8 +37,8 @@ export function newSlot(): Slot {
   return { parts: new Map() };
 }
 
-export function floorTo(stepMs: number, atMs: number): number {
-  return Math.floor(atMs / stepMs) * stepMs;
+export function floorTo(widthMs: number, atMs: number): number {
+  return Math.floor(atMs / widthMs) * widthMs;
 }
 
 export function addCount(into: Figures, counter: Counter, count = 0): void {

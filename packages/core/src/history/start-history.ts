@@ -1,16 +1,17 @@
 import { randomUUID } from 'node:crypto';
 import { hostname } from 'node:os';
 import { type Clock, type JobStore, StoreFullError } from '@holdfast/contract';
-import { backgroundTasksOf, optionsOf } from '@holdfast/contract/internal';
+import { HEARTBEATS, optionsOf, perStore } from '@holdfast/contract/internal';
 import { checkInteger, checkKeys, supportsEntries } from '@holdfast/contract/rules';
-import { Alarm } from '../runtime/alarm.js';
 import { endsWithin } from '../runtime/delays.js';
-import { systemClock } from '../system/system-clock.js';
+import { PassLoop, periodicPass } from '../runtime/pass-loop.js';
+import { systemClock } from '../runtime/system-clock.js';
+import { endedAttemptsOf } from '../worker/ended-attempts.js';
 import { IncidentRecorder } from './incidents/incident-recorder.js';
-import { SeriesRecorder, seriesRecorders } from './series-recorder.js';
+import type { LocalHistory } from './read-intervals.js';
+import { SeriesRecorder } from './series-recorder.js';
 import { HOUR_MS, MAX_AGE_MS } from './slots.js';
 
-const PASS_MS = 15_000;
 /** How long `close` waits for the store, in case it is unavailable. */
 const CLOSE_MS = 5000;
 
@@ -27,6 +28,8 @@ export interface HistoryRecording {
   close(): Promise<void>;
 }
 
+export const localHistoryOf: (store: object) => LocalHistory = perStore(() => ({ recorder: undefined }));
+
 /**
  * Records the history that the dashboard shows, including the attempts of this process's workers on the store. It does
  * nothing if the store is read-only, has no entries or is already being recorded. It never keeps the process alive.
@@ -36,39 +39,33 @@ export function startHistory(options: HistoryOptions): HistoryRecording {
   checkKeys(optionsOf('startHistory', 'startHistory'), options, ['store', 'maxAgeMs', 'clock']);
   const { store, maxAgeMs = 30 * 24 * HOUR_MS, clock = systemClock } = options;
   checkHistoryAge('maxAgeMs', maxAgeMs);
-  if (!supportsEntries(store) || store.capabilities.readOnly || seriesRecorders.has(store))
+  const local = localHistoryOf(store);
+  if (!supportsEntries(store) || store.capabilities.readOnly || local.recorder !== undefined)
     return { close: async () => {} };
 
   const parts = { store, clock, maxAgeMs, id: randomUUID() };
   const series = new SeriesRecorder(parts);
   const incidents = new IncidentRecorder({ ...parts, process: { pid: process.pid, host: hostname() } });
-  const task = backgroundTasksOf(store).create('history');
-  const alarm = new Alarm(clock, true);
-  let isClosing = false;
-
   const record = (isFinal: boolean) =>
-    task.watch(incidents.record(isFinal).finally(() => series.flush(isFinal).catch(ignoreFullStore)));
+    incidents.record(isFinal).finally(() => series.flush(isFinal).catch(ignoreFullStore));
+  const pass = periodicPass('history', HEARTBEATS.history.renewalMs, () => record(false));
+  const loop = new PassLoop(pass, { store, clock, onStoreClosed: () => void close() });
+  const unsubscribe = endedAttemptsOf(store).add(({ job, outcome, runMs }) => series.addAttempt(job, outcome, runMs));
+  let closed: Promise<void> | undefined;
 
-  async function run(): Promise<void> {
-    const isOpen = () => store.health().status !== 'closed';
-    while (!isClosing && isOpen()) {
-      await record(false);
-      await alarm.sleep(PASS_MS);
-    }
-    if (isOpen()) await record(true);
-    task.reset();
-    seriesRecorders.delete(store);
+  async function close(): Promise<void> {
+    closed ??= loop.close(async () => {
+      // Nothing is left to retry a failure.
+      if (store.health().status !== 'closed') await record(true).catch(() => {});
+      unsubscribe();
+      local.recorder = undefined;
+    });
+    if (store.health().status !== 'failed') await endsWithin(clock, CLOSE_MS, closed);
   }
 
-  seriesRecorders.set(store, series);
-  const running = run();
-  return {
-    async close() {
-      isClosing = true;
-      alarm.ring();
-      if (store.health().status !== 'failed') await endsWithin(clock, CLOSE_MS, running);
-    },
-  };
+  local.recorder = series;
+  void loop.start();
+  return { close };
 }
 
 export function checkHistoryAge(option: string, ageMs: number): void {

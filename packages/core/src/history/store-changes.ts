@@ -74,8 +74,8 @@ function throughputByMinute(
   const bySeries = new Map<string, Map<number, number[]>>();
   for (const { name, throughput } of queues) {
     for (const [index, counter] of THROUGHPUT.entries()) {
-      for (const [step, count] of throughput[counter].entries()) {
-        const atMs = floorTo(MINUTE_MS, throughput.fromMs + step * throughput.stepMs);
+      for (const [interval, count] of throughput[counter].entries()) {
+        const atMs = floorTo(MINUTE_MS, throughput.fromMs + interval * throughput.stepMs);
         if (count === 0 || atMs < fromMs) continue;
         for (const series of [ALL, name]) {
           const minutes = getOrAdd(bySeries, series, () => new Map<number, number[]>());

@@ -1,6 +1,6 @@
 import { serialize } from 'node:v8';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
-import { systemClock } from '../system/system-clock.js';
+import { systemClock } from '../runtime/system-clock.js';
 import { serveHandlers } from './handler-server.js';
 import type { FromIsolate, IsolateStart, ToIsolate } from './isolate-messages.js';
 import { toThrown } from './thrown-errors.js';

@@ -3,7 +3,7 @@ import { pathToFileURL } from 'node:url';
 import { type Clock, InvalidArgumentError } from '@holdfast/contract';
 import { defaultCodec } from '../codecs/default-codec.js';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
-import { threadEntry } from '../system/thread-entry.js';
+import { threadEntry } from '../runtime/thread-entry.js';
 import type { Handler } from '../worker/handler.js';
 import { IsolatePool } from './isolate-pool.js';
 import { processIsolates } from './process-isolate.js';

@@ -8,8 +8,9 @@ import {
   UnrecoverableError,
 } from '@holdfast/contract';
 import { readOr } from '../errors/error-cause.js';
+import { isCausedByAbort, isUnrecoverable } from '../errors/handler-errors.js';
 import { toJobError } from '../errors/job-error.js';
-import { holdOf, isCausedByAbort, isUnrecoverable } from '../worker/outcome.js';
+import { holdOf } from '../worker/outcome.js';
 import type { Thrown } from './isolate-messages.js';
 
 /** Converts any thrown value to plain data. Never throws. */

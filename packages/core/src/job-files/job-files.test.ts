@@ -6,8 +6,8 @@ import { FlowFixture } from '../../test/flows/flow-fixture.js';
 import { stepFixture } from '../../test/steps/step-fixture.js';
 import { defaultCodec } from '../codecs/default-codec.js';
 import { JobDependencies } from '../flows/job-dependencies.js';
-import { systemClock } from '../system/system-clock.js';
-import { systemRandom } from '../system/system-random.js';
+import { systemClock } from '../runtime/system-clock.js';
+import { systemRandom } from '../runtime/system-random.js';
 import { type ExportOptions, exportJobs, type ImportOptions, importJobs } from './index.js';
 
 const BY = { actor: 'test' };

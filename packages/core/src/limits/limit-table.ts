@@ -8,12 +8,11 @@ import type {
   QueueLimits,
   QueuePause,
 } from '@holdfast/contract';
-import { readKeys, readPrefix } from '@holdfast/contract/internal';
+import { expireEntries, readKeys, readPrefix } from '@holdfast/contract/internal';
 import { LIMITS_NAMESPACE, limitKey, parseLimitEntry, pauseEndMs } from '@holdfast/contract/rules';
 
-/** Together they stay below the number of writes that a commit allows. */
+/** Below the number of writes that a commit allows. */
 const CHANGES_PER_COMMIT = 500;
-const DELETIONS_PER_COMMIT = 100;
 
 /** The settings of some targets, as they were read. Pauses that had ended are left out. */
 export class StoredLimits {
@@ -103,18 +102,12 @@ export class LimitTable {
       const stored = await this.read(changes.map(({ target }) => target));
       const writes = changes.flatMap((change) => writesOf(change, stored));
       if (writes.length === 0) return false;
-      const deletions = (await this.#endedPauses()).filter(({ key }) => !writes.some((write) => write.key === key));
+      // An entry is due if it holds nothing but a pause that has ended.
+      await expireEntries(this.#store, LIMITS_NAMESPACE, { essential: true });
       // A full disk must keep neither an operator from acting nor the application from starting.
-      const { outcome } = await this.#store.commit({ writes: [...writes, ...deletions], essential: true });
+      const { outcome } = await this.#store.commit({ writes, essential: true });
       if (outcome === 'committed') return true;
     }
-  }
-
-  /** Deletions for the entries that hold nothing but a pause that has ended. */
-  async #endedPauses(): Promise<EntryWrite[]> {
-    const namespace = LIMITS_NAMESPACE;
-    const { entries } = await this.#store.entries({ namespace, due: true, limit: DELETIONS_PER_COMMIT });
-    return entries.map(({ key, version }) => ({ namespace, key, value: null, ifVersion: version }));
   }
 }
 

@@ -1,7 +1,7 @@
 import { StoreOpenError } from '@holdfast/contract';
 import { optionsOf } from '@holdfast/contract/internal';
 import { checkKeys } from '@holdfast/contract/rules';
-import { systemClock } from '../system/system-clock.js';
+import { systemClock } from '../runtime/system-clock.js';
 import { directoryPath } from './client/directory-path.js';
 import type { LogStore } from './client/log-store.js';
 import { LogStoreClient } from './client/log-store-client.js';

@@ -1,7 +1,7 @@
 import { type MessagePort, workerData } from 'node:worker_threads';
 import type { Retention } from '@holdfast/contract';
-import { systemClock } from '../system/system-clock.js';
-import { newKeySeed, systemRandom } from '../system/system-random.js';
+import { systemClock } from '../runtime/system-clock.js';
+import { newKeySeed, systemRandom } from '../runtime/system-random.js';
 import { LogEngine } from './engine/log-engine.js';
 import type { ConnectionHost } from './host/client-connection.js';
 import { EngineHost } from './host/engine-host.js';

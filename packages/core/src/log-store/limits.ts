@@ -1,5 +1,5 @@
 import { STORE_LIMITS } from '@holdfast/contract/rules';
-import { invariant } from '../foundation/invariant.js';
+import { invariant } from '../runtime/invariant.js';
 
 /** The limits of the log store. Options can lower some of them, but never raise them. */
 export const LIMITS = {

@@ -2,7 +2,7 @@ import { hostname } from 'node:os';
 import { InvalidArgumentError, type StoreRetentionOptions } from '@holdfast/contract';
 import { optionsOf, publishFailures, withSavedRetention } from '@holdfast/contract/internal';
 import { checkedRetention, checkInteger, checkKeys } from '@holdfast/contract/rules';
-import { systemClock } from '../system/system-clock.js';
+import { systemClock } from '../runtime/system-clock.js';
 import { watchCompaction } from './client/compaction-watch.js';
 import { directoryPath } from './client/directory-path.js';
 import { startEngineThread } from './client/engine-thread-process.js';

@@ -3,7 +3,7 @@
 import type { EntryStore, JobStore, RetentionOptions } from '@holdfast/contract';
 import { warnUnknownOptions } from '@holdfast/contract/internal';
 import { checkedRetention, checkInteger } from '@holdfast/contract/rules';
-import { systemClock } from '../system/system-clock.js';
+import { systemClock } from '../runtime/system-clock.js';
 import { directoryPath } from './client/directory-path.js';
 import { startViewThread } from './client/engine-thread-process.js';
 import { LogStoreClient } from './client/log-store-client.js';

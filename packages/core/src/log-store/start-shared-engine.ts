@@ -1,8 +1,8 @@
 import { hostname } from 'node:os';
 import process from 'node:process';
 import { StoreOpenError } from '@holdfast/contract';
-import { invariant } from '../foundation/invariant.js';
-import { systemClock } from '../system/system-clock.js';
+import { invariant } from '../runtime/invariant.js';
+import { systemClock } from '../runtime/system-clock.js';
 import { startEngineThread } from './client/engine-thread-process.js';
 import type { SharedDirectory } from './client/sharing/election.js';
 import { SharedEngine } from './client/sharing/shared-engine.js';

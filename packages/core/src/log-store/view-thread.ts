@@ -1,7 +1,7 @@
 import { type MessagePort, workerData } from 'node:worker_threads';
 import type { Retention } from '@holdfast/contract';
-import { systemClock } from '../system/system-clock.js';
-import { newKeySeed } from '../system/system-random.js';
+import { systemClock } from '../runtime/system-clock.js';
+import { newKeySeed } from '../runtime/system-random.js';
 import { LogView } from './engine/log-view.js';
 import { EngineHost } from './host/engine-host.js';
 import { NodeFileSystem } from './log/node-file-system.js';

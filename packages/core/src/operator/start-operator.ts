@@ -1,6 +1,7 @@
 import { hostname } from 'node:os';
 import type { AlertThresholds, Clock, JobStore } from '@holdfast/contract';
-import { systemClock } from '../system/system-clock.js';
+import { localHistoryOf } from '../history/start-history.js';
+import { systemClock } from '../runtime/system-clock.js';
 import { BulkActions } from './actions/bulk-actions.js';
 import { EnqueueActions } from './actions/enqueue-actions.js';
 import { FlowActions } from './actions/flow-actions.js';
@@ -98,7 +99,8 @@ export class Operator {
     const enqueueTargets = new EnqueueTargets(application);
     const filters = new JobFilters(store, redaction, enqueueTargets, clock);
 
-    const queues = new QueueSnapshots(store, clock);
+    const history = { store, local: localHistoryOf(store) };
+    const queues = new QueueSnapshots(history, clock);
     const errors = new ErrorGroups(store, redaction);
     const limits = new LimitReader(store, redacted, queues, clock);
     const names = new SimilarNames(store, limits, application);
@@ -106,10 +108,10 @@ export class Operator {
       jobs: new JobReader({ store, searchable, filters, redaction, redacted, limits, names, clock }),
       errors,
       queues,
-      statistics: new QueueStatistics(store, redacted, clock),
+      statistics: new QueueStatistics(history, redacted, clock),
       limits,
       schedules: new ScheduleReader(store, redaction),
-      history: new HistoryReader(store, clock),
+      history: new HistoryReader(history, clock),
       flows: new FlowReader(store, redacted),
       enqueueTargets,
     };

@@ -12,7 +12,7 @@ import {
   DEFAULT_PRIORITY,
 } from '@holdfast/contract/rules';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
-import { checkJobOptions, type JobOptions, jobWith } from '../producer/job-options.js';
+import { checkJobOptions, type JobOptions, jobWith } from '../options/job-options.js';
 import { encodePayload } from '../producer/payload-encoder.js';
 
 /** The column values of a new outbox row. */

@@ -1,17 +1,10 @@
 import { type Clock, HoldfastError, InvalidArgumentError } from '@holdfast/contract';
-import {
-  type BackgroundTask,
-  BackgroundTasks,
-  backgroundTasksOf,
-  type OptionKinds,
-  readOptions,
-  typeOnly,
-} from '@holdfast/contract/internal';
+import { type OptionKinds, readOptions, typeOnly } from '@holdfast/contract/internal';
 import { checkedMs, checkInteger } from '@holdfast/contract/rules';
-import type { JobOptions } from '../producer/job-options.js';
+import type { JobOptions } from '../options/job-options.js';
 import { Queue } from '../producer/queue.js';
-import { pause, retryPauseMs } from '../runtime/delays.js';
 import { warn } from '../runtime/emitter.js';
+import { idleFor, PassLoop, type PassResult } from '../runtime/pass-loop.js';
 import type { Outbox, OutboxRejections, OutboxRow } from './outbox.js';
 import { OutboxFailedError, OutboxRowRejectedError } from './outbox-errors.js';
 
@@ -79,24 +72,18 @@ export class OutboxRelay {
   readonly #retryRejectedEveryMs: number;
   readonly #onError: OutboxRelayOptions['onError'];
   readonly #clock: Clock;
-  readonly #task: BackgroundTask;
+  readonly #loop: PassLoop;
   #retryRejectedAtMs = 0;
-  /** Consecutive failures. */
-  #failures = 0;
-  #woken = false;
-  #closed = false;
-  #sleeping = new AbortController();
-  #work: Promise<void> = Promise.resolve();
 
   /** @throws InvalidArgumentError if an option is invalid */
   static start(options: OutboxRelayOptions): OutboxRelay {
     const relay = new OutboxRelay(readOptions('an outbox relay', options, OPTIONS));
-    relay.#work = relay.#run();
+    void relay.#loop.start();
     return relay;
   }
 
   private constructor(options: OutboxRelayOptions) {
-    const { rowsMax = ROWS } = options;
+    const { queue, clock, rowsMax = ROWS } = options;
     if (typeof options.onError !== 'function') {
       throw new InvalidArgumentError(
         'onError',
@@ -110,12 +97,19 @@ export class OutboxRelay {
     this.#retryRejectedEveryMs =
       intervalOf(options, 'retryRejectedEveryMs', 'retryRefusedEveryMs') ?? RETRY_REJECTED_EVERY_MS;
     this.#rowsMax = rowsMax;
-    this.#queue = options.queue;
-    const tasks = options.queue instanceof Queue ? backgroundTasksOf(options.queue.store) : new BackgroundTasks();
-    this.#task = tasks.create(`outbox relay for ${options.queue.name}`, { critical: true });
+    this.#queue = queue;
+    this.#loop = new PassLoop(
+      { task: `outbox relay for ${queue.name}`, critical: true, run: () => this.#pass() },
+      {
+        store: queue instanceof Queue ? queue.store : {},
+        clock,
+        unref: false,
+        onError: (error) => this.#report(new OutboxFailedError(queue.name, error)),
+      },
+    );
     this.#outbox = options.outbox;
     this.#onError = options.onError;
-    this.#clock = options.clock;
+    this.#clock = clock;
     this.#retryRejectedAtMs = this.#clock.monotonicMs();
   }
 
@@ -124,8 +118,7 @@ export class OutboxRelay {
    * backoff after a failure is not shortened. Never throws.
    */
   wake(): void {
-    this.#woken = true;
-    if (this.#failures === 0) this.#sleeping.abort();
+    this.#loop.wake();
   }
 
   /**
@@ -133,32 +126,16 @@ export class OutboxRelay {
    * resolves.
    */
   close(): Promise<void> {
-    this.#closed = true;
-    this.#sleeping.abort();
-    return this.#work;
+    return this.#loop.close();
   }
 
-  async #run(): Promise<void> {
-    while (!this.#closed) {
-      this.#woken = false;
-      await this.#carryAll().then(
-        () => {
-          this.#failures = 0;
-          this.#task.succeeded();
-        },
-        (error: unknown) => this.#failed(error),
-      );
-      await this.#sleep();
-    }
-    this.#task.reset();
-  }
-
-  async #carryAll(): Promise<void> {
+  async #pass(): Promise<PassResult> {
     if (this.#clock.monotonicMs() >= this.#retryRejectedAtMs) {
       await this.#outbox.retryRefused();
       this.#retryRejectedAtMs = this.#clock.monotonicMs() + this.#retryRejectedEveryMs;
     }
-    while (!this.#closed && (await this.#carry()) === this.#rowsMax);
+    while (!this.#loop.isStopped && (await this.#carry()) === this.#rowsMax);
+    return idleFor(this.#pollIntervalMs);
   }
 
   async #carry(): Promise<number> {
@@ -198,19 +175,6 @@ export class OutboxRelay {
   async #enqueue({ requestId, name, payload, options }: OutboxRow): Promise<void> {
     const value = this.#outbox.codec.decode(payload);
     await this.#queue.enqueue(name, value, { ...parseJobOptions(options), requestId });
-  }
-
-  async #sleep(): Promise<void> {
-    if (this.#closed || (this.#woken && this.#failures === 0)) return;
-    this.#sleeping = new AbortController();
-    const ms = this.#failures === 0 ? this.#pollIntervalMs : retryPauseMs(this.#failures);
-    await pause(this.#clock, ms, this.#sleeping.signal);
-  }
-
-  #failed(error: unknown): void {
-    this.#failures++;
-    this.#task.failed(error);
-    if (this.#failures === 1) this.#report(new OutboxFailedError(this.#queue.name, error));
   }
 
   #report(error: OutboxFailedError | OutboxRowRejectedError): void {

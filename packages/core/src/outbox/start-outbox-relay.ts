@@ -1,4 +1,4 @@
-import { systemClock } from '../system/system-clock.js';
+import { systemClock } from '../runtime/system-clock.js';
 import { OutboxRelay, type OutboxRelayOptions } from './outbox-relay.js';
 
 export type StartOutboxRelayOptions = Omit<OutboxRelayOptions, 'clock'> & Partial<Pick<OutboxRelayOptions, 'clock'>>;

@@ -3,7 +3,7 @@ import { warnUnknownOptions } from '@holdfast/contract/internal';
 import { cutText } from '@holdfast/contract/rules';
 import { defaultCodec } from '../codecs/default-codec.js';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
-import type { JobMap, JobName, JobOptions } from '../producer/job-options.js';
+import type { JobMap, JobName, JobOptions } from '../options/job-options.js';
 import { newRow } from './new-row.js';
 import type { Outbox, OutboxRejections, OutboxRow } from './outbox.js';
 

@@ -109,15 +109,3 @@ class Waiter {
     });
   }
 }
-
-/** Settles like `work`, but rejects with the signal's reason if that is aborted first. */
-export function orAborted<Value>(work: Promise<Value>, signal: AbortSignal | undefined): Promise<Value> {
-  if (signal === undefined) return work;
-  return new Promise((resolve, reject) => {
-    const abort = () => reject(signal.reason);
-    if (signal.aborted) abort();
-    else signal.addEventListener('abort', abort);
-    const done = () => signal.removeEventListener('abort', abort);
-    work.then(resolve, reject).then(done);
-  });
-}

@@ -1,6 +1,7 @@
 import { InvalidArgumentError, type JobEnd, type JobId, type JobStore, StoreFailedError } from '@holdfast/contract';
 import { endOfJob } from '@holdfast/contract/rules';
-import { EndEvents, orAborted } from './end-events.js';
+import { orAborted } from '../runtime/abort-listener.js';
+import { EndEvents } from './end-events.js';
 
 type EndStore = Pick<JobStore, 'waitForEnd' | 'events' | 'job'>;
 

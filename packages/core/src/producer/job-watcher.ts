@@ -2,10 +2,9 @@ import { type JobEnd, type JobId, type JobState, StoreFailedError } from '@holdf
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { parseWithTypes } from '../codecs/typed-strings.js';
-import { listenForAbort } from '../foundation/abort-listener.js';
-import { chunksOf } from '../foundation/chunks.js';
+import { listenForAbort, orAborted } from '../runtime/abort-listener.js';
+import { chunksOf } from '../runtime/chunks.js';
 import { startPoll } from '../runtime/start-poll.js';
-import { orAborted } from './end-events.js';
 import type { JobEndWaiter } from './job-end-waiter.js';
 import type { QueueStore } from './queue-options.js';
 

@@ -18,6 +18,7 @@ import { optionsOf, warnUnknownOptions } from '@holdfast/contract/internal';
 import { checkKeys } from '@holdfast/contract/rules';
 import { JobDependencies } from '../flows/job-dependencies.js';
 import { Limits } from '../limits/limits.js';
+import { withDefaultActor } from '../options/default-actor.js';
 import type { QueueStore } from './queue-options.js';
 
 /** The options of `Queue.groups`. `limit` defaults to 50. */
@@ -158,9 +159,4 @@ export abstract class QueueControls<Transaction> {
   #all(state: JobState): Selection {
     return { all: { state, queue: this.name } };
   }
-}
-
-/** Anything that is not an object is left for the store to reject. */
-export function withDefaultActor(by: Partial<ActionOrigin> = {}): ActionOrigin {
-  return typeof by === 'object' && by?.actor === undefined ? { ...by, actor: 'application' } : (by as ActionOrigin);
 }

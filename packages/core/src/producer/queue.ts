@@ -24,6 +24,19 @@ import type { PayloadCodec } from '../codecs/payload-codec.js';
 import type { AnySchemas } from '../codecs/schemas.js';
 import { readOr } from '../errors/error-cause.js';
 import type { DraftOptions, JobDraft } from '../flows/producer/draft.js';
+import { withDefaultActor } from '../options/default-actor.js';
+import {
+  CALL_KEYS,
+  callOptionsOf,
+  checkJobOptions,
+  ENTRY_KEYS,
+  type JobDefaults,
+  type JobMap,
+  type JobName,
+  type JobOptions,
+  type JobToEnqueue,
+  jobWith,
+} from '../options/job-options.js';
 import { checkedStore } from '../runtime/checked-store.js';
 import { warnOnce } from '../runtime/warn-once.js';
 import { timingWarnings } from '../schedules/calendar/timing-warnings.js';
@@ -40,21 +53,9 @@ import type { Mailboxes, Recipient } from '../steps/mailboxes.js';
 import { createMailboxes } from '../steps/start-mailboxes.js';
 import { readSteps } from '../steps/storage/read-steps.js';
 import { JobEndWaiter } from './job-end-waiter.js';
-import {
-  CALL_KEYS,
-  callOptionsOf,
-  checkJobOptions,
-  ENTRY_KEYS,
-  type JobDefaults,
-  type JobMap,
-  type JobName,
-  type JobOptions,
-  type JobToEnqueue,
-  jobWith,
-} from './job-options.js';
 import { type JobUpdate, JobWatcher } from './job-watcher.js';
 import { PayloadEncoder } from './payload-encoder.js';
-import { QueueControls, withDefaultActor } from './queue-controls.js';
+import { QueueControls } from './queue-controls.js';
 import { checkQueue, type QueueOptions, rejectLimitOptions } from './queue-options.js';
 import { type StoredJob, toStoredJob, withDecodedPayload } from './stored-job.js';
 

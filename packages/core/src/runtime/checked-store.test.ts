@@ -1,7 +1,7 @@
 import { InvalidArgumentError } from '@holdfast/contract';
 import { expect, it } from 'vitest';
 import { Queue } from '../producer/queue.js';
-import { createWorker } from '../worker/start-worker.js';
+import { createWorker } from '../start-worker.js';
 
 it.each([undefined, null, 'data/queue', {}, Promise.resolve({})])(
   'Queue and Worker reject a store that is not open, and suggest await: %s',

@@ -1,5 +1,5 @@
 import { type Clock, StoreFailedError } from '@holdfast/contract';
-import { listenForAbort } from '../foundation/abort-listener.js';
+import { listenForAbort } from './abort-listener.js';
 
 const PAUSE_MS_MIN = 250;
 const PAUSE_MS_MAX = 5000;

@@ -1,5 +1,5 @@
-import { systemClock } from '../system/system-clock.js';
 import { SharedPoll } from './shared-poll.js';
+import { systemClock } from './system-clock.js';
 
 /** Polls in real time even on a virtual clock, so that a test can await an update without advancing time. */
 export function startPoll<Value>(

@@ -4,7 +4,7 @@ import { afterEach, expect, it } from 'vitest';
 import { closeRunning, MINUTE_MS, running, START_MS, withCommit } from '../../test/schedules/schedule-fixture.js';
 import { Operator } from '../operator/start-operator.js';
 import { Queue } from '../producer/queue.js';
-import { startWorker } from '../worker/start-worker.js';
+import { startWorker } from '../start-worker.js';
 
 afterEach(closeRunning);
 

@@ -15,7 +15,7 @@ import {
   withCommit,
 } from '../../test/schedules/schedule-fixture.js';
 import { Queue } from '../producer/queue.js';
-import { startWorker } from '../worker/start-worker.js';
+import { startWorker } from '../start-worker.js';
 
 afterEach(closeRunning);
 

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import { runInFreshContext } from '../isolation/async-context.js';
-import { systemClock } from '../system/system-clock.js';
+import { runInFreshContext } from '../runtime/async-context.js';
+import { systemClock } from '../runtime/system-clock.js';
 import { Scheduler as BaseScheduler, type SchedulerOptions } from './scheduler/scheduler.js';
 
 /** Turns the due ticks of a store's schedules into jobs. Each listener starts in a fresh async context. */

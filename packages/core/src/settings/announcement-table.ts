@@ -1,11 +1,10 @@
 import { type Entry, type EntryStore, type EntryWrite, StoreFullError } from '@holdfast/contract';
-import { readPrefix } from '@holdfast/contract/internal';
+import { guardedDeletion, HEARTBEATS, isRenewed, readPrefix } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import type { Announcement, Announcements } from './announcements.js';
 
 const NAMESPACE = 'holdfast.announcements';
-export const RENEWAL_MS = 10_000;
-const KEPT_MS = 3 * RENEWAL_MS;
+const { renewalMs, timeoutMs } = HEARTBEATS.process;
 
 /** The announcements of the other processes. */
 export interface OtherAnnouncements extends Announcements {
@@ -34,13 +33,11 @@ export class AnnouncementTable {
       others.push(...page.entries.filter(({ key }) => key !== this.#id));
       nowMs = page.nowMs;
     }
-    const wasInterrupted = this.#wasFull || Math.abs(nowMs - (this.#readAtMs ?? nowMs)) >= KEPT_MS - RENEWAL_MS;
+    const wasInterrupted = this.#wasFull || Math.abs(nowMs - (this.#readAtMs ?? nowMs)) >= timeoutMs - renewalMs;
     this.#readAtMs = nowMs;
-    // An expiry that is too far ahead was written before the clock was set back.
-    const isRunning = ({ dueAtMs = 0 }: Entry): boolean =>
-      wasInterrupted || (dueAtMs > nowMs && dueAtMs <= nowMs + 2 * KEPT_MS);
+    const isRunning = (entry: Entry): boolean => wasInterrupted || isRenewed(HEARTBEATS.process, entry, nowMs);
     const ended = others.filter((entry) => !isRunning(entry));
-    const deletions = ended.map(({ key, version }) => ({ namespace: NAMESPACE, key, value: null, ifVersion: version }));
+    const deletions = ended.map((entry) => guardedDeletion(NAMESPACE, entry));
     return { running: others.filter(isRunning).map(decode), ended: ended.map(decode), nowMs, deletions };
   }
 
@@ -48,7 +45,7 @@ export class AnnouncementTable {
   async renew({ id, ...announcement }: Announcement, nowMs: number): Promise<void> {
     const write = { namespace: NAMESPACE, key: id, value: JSON.stringify(announcement) };
     try {
-      await this.#store.commit({ writes: [{ ...write, dueAtMs: Math.ceil(nowMs) + KEPT_MS }] });
+      await this.#store.commit({ writes: [{ ...write, dueAtMs: Math.ceil(nowMs) + timeoutMs }] });
       this.#wasFull = false;
     } catch (error) {
       if (!(error instanceof StoreFullError)) throw error;

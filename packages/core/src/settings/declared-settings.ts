@@ -1,12 +1,15 @@
-import type { Clock, EntryStore, JobStore, TimerHandle } from '@holdfast/contract';
-import { type BackgroundTask, backgroundTasksOf } from '@holdfast/contract/internal';
-import { AnnouncementTable, RENEWAL_MS } from './announcement-table.js';
+import type { Clock, EntryStore, JobStore } from '@holdfast/contract';
+import { HEARTBEATS } from '@holdfast/contract/internal';
+import { endsWithin } from '../runtime/delays.js';
+import { PassLoop, periodicPass } from '../runtime/pass-loop.js';
+import { AnnouncementTable } from './announcement-table.js';
 import { type Announcement, type Announcements, settledValue, valueBeforeStartup, winnerOf } from './announcements.js';
 import { describeSetting, isRetention, SettingTable, type SettingValue, type SettingValues } from './setting-table.js';
 import { declaredValues, type SettingsDeclaration } from './settings-declaration.js';
 
 /** How long `close` waits for the store. After that, the announcement is left to expire. */
 const CLOSE_MS = 2000;
+const { renewalMs } = HEARTBEATS.process;
 
 export interface DeclaredSettingsOptions extends Pick<Announcement, 'id' | 'process'> {
   readonly store: EntryStore & Pick<JobStore, 'workers' | 'health'>;
@@ -23,7 +26,7 @@ export class DeclaredSettings {
   readonly #options: DeclaredSettingsOptions;
   readonly #announcements: AnnouncementTable;
   readonly #table: SettingTable;
-  readonly #task: BackgroundTask;
+  readonly #loop: PassLoop;
   #own: Announcement;
   /** The settings that this process has yet to store for the first time. */
   readonly #unwritten = new Set<string>();
@@ -31,15 +34,14 @@ export class DeclaredSettings {
   readonly #disagreements = new Map<string, string>();
   #isStarted = false;
   #closed: Promise<void> | undefined;
-  #latestStep: Promise<unknown> = Promise.resolve();
-  #timer: TimerHandle | undefined;
 
   constructor(options: DeclaredSettingsOptions) {
-    const { store, id, process } = options;
+    const { store, clock, id, process } = options;
     this.#options = options;
     this.#announcements = new AnnouncementTable(store, id);
     this.#table = new SettingTable(store);
-    this.#task = backgroundTasksOf(store).create('declared settings');
+    const pass = periodicPass('declared settings', renewalMs, () => this.#renew());
+    this.#loop = new PassLoop(pass, { store, clock, onStoreClosed: () => this.#loop.stop() });
     this.#own = { id, process, rank: 0, declared: {}, replaced: {} };
   }
 
@@ -51,7 +53,7 @@ export class DeclaredSettings {
   async declare(declaration: SettingsDeclaration): Promise<void> {
     const added = declaredValues(declaration);
     if (Object.keys(added).length === 0) return;
-    await this.#inTurn(() => {
+    await this.#loop.betweenPasses(() => {
       this.#own = { ...this.#own, declared: { ...this.#own.declared, ...added } };
       for (const setting of Object.keys(added)) this.#unwritten.add(setting);
       return this.#renew();
@@ -61,22 +63,14 @@ export class DeclaredSettings {
   /** Puts the declaration in force. Call it once the startup has succeeded, before starting workers. Idempotent. */
   async start(): Promise<void> {
     this.#isStarted = true;
-    this.#renewLater();
-    if (this.#unwritten.size > 0) await this.#inTurn(() => this.#renew());
+    void this.#loop.start(renewalMs);
+    if (this.#unwritten.size > 0) await this.#loop.betweenPasses(() => this.#renew());
   }
 
   /** Hands each setting over to the processes that remain. Never rejects. */
   close(): Promise<void> {
-    const { clock } = this.#options;
-    if (this.#timer !== undefined) clock.clearTimer(this.#timer);
-    this.#closed ??= new Promise((resolve) => {
-      const timer = clock.setTimer(CLOSE_MS, resolve);
-      void this.#task.watch(this.#inTurn(() => this.#withdraw())).then(() => {
-        this.#task.reset();
-        clock.clearTimer(timer);
-        resolve();
-      });
-    });
+    const withdraw = () => this.#loop.close(() => this.#withdraw());
+    this.#closed ??= endsWithin(this.#options.clock, CLOSE_MS, withdraw()).then(() => undefined);
     return this.#closed;
   }
 
@@ -84,26 +78,10 @@ export class DeclaredSettings {
     return Object.keys(this.#own.declared).length > 0;
   }
 
-  #inTurn(step: () => Promise<void>): Promise<void> {
-    const result = this.#latestStep.then(step, step);
-    this.#latestStep = result;
-    return result;
-  }
-
-  #renewLater(): void {
-    const { clock, store } = this.#options;
-    if (this.#closed !== undefined || store.health().status === 'closed') return;
-    const renew = (): void => {
-      this.#timer = undefined;
-      void this.#task.watch(this.#inTurn(() => this.#renew()));
-    };
-    this.#timer ??= clock.setTimer(RENEWAL_MS, renew, true);
-  }
-
   /** Announces before it writes, so that the others can undo the write if this process ends in between. */
   async #renew(): Promise<void> {
     if (this.#closed !== undefined) return;
-    this.#renewLater();
+    void this.#loop.start(renewalMs);
     const others = await this.#announcements.readOthers();
     const stored = await this.#table.read(settingsOf([this.#own, ...others.ended]));
     const isStarted = this.#isStarted;

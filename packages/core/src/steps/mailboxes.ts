@@ -15,6 +15,7 @@ import {
   STEPS_NAMESPACE as namespace,
   optionsOf,
   readPrefix,
+  SerialQueue,
   sortable,
   stepKeys,
   storeTime,
@@ -47,7 +48,7 @@ export class Mailboxes {
   readonly #codec: PayloadCodec;
   readonly #clock: Clock;
   /** Sends to one mailbox take turns, which keeps them in order and within its limit. */
-  readonly #lastSends = new Map<string, Promise<unknown>>();
+  readonly #sends = new SerialQueue();
   #position = 0;
 
   constructor(store: StepStore, queue: string, codec: PayloadCodec, clock: Clock) {
@@ -72,14 +73,7 @@ export class Mailboxes {
       requestKey: requestId === undefined ? undefined : stepKeys.request(mailbox, requestId),
     };
     if (options.transaction !== undefined) return this.#sendIn(options.transaction, message);
-    const send = (): Promise<SendResult> => this.#send(message);
-    const sending = this.#lastSends.get(mailbox)?.then(send, send) ?? send();
-    this.#lastSends.set(mailbox, sending);
-    try {
-      return await sending;
-    } finally {
-      if (this.#lastSends.get(mailbox) === sending) this.#lastSends.delete(mailbox);
-    }
+    return this.#sends.take(() => this.#send(message), mailbox);
   }
 
   async #send(message: Outgoing): Promise<SendResult> {

@@ -1,6 +1,6 @@
 import type { JobStore } from '@holdfast/contract';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
-import { systemClock } from '../system/system-clock.js';
+import { systemClock } from '../runtime/system-clock.js';
 import { Mailboxes } from './mailboxes.js';
 import { checkedStepStore } from './storage/step-store.js';
 

@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
 import { expect, it, onTestFinished } from 'vitest';
 import { Queue } from '../producer/queue.js';
+import { Worker } from '../start-worker.js';
 import type { Handler } from './handler.js';
-import { Worker } from './start-worker.js';
 
 const tenant = new AsyncLocalStorage<string>();
 

@@ -1,6 +1,8 @@
 import { type Attempt, type Clock, type HandlerAfterCancel, type JobId, JobTimeoutError } from '@holdfast/contract';
+import { perStore } from '@holdfast/contract/internal';
+import { isCausedByAbort } from '../errors/handler-errors.js';
 import { toJobError } from '../errors/job-error.js';
-import { isCausedByAbort, type Outcome } from './outcome.js';
+import type { Outcome } from './outcome.js';
 import type { RunningJob } from './running-job.js';
 
 /** How many finished handlers are remembered for each store. Running handlers are always tracked. */
@@ -87,17 +89,8 @@ function endOf({ aborted }: RunningJob, outcome: Outcome, endedAtMs: number): Om
   return { endedAtMs, ended: 'failed', error: toJobError(outcome.thrown) };
 }
 
-const RUNS = new WeakMap<object, CancelledRuns>();
-
 /**
  * Returns the record of cancelled handlers for a store. It lets the admin API report on them without knowing the
  * workers.
  */
-export function cancelledRunsOf(store: object): CancelledRuns {
-  let runs = RUNS.get(store);
-  if (runs === undefined) {
-    runs = new CancelledRuns();
-    RUNS.set(store, runs);
-  }
-  return runs;
-}
+export const cancelledRunsOf: (store: object) => CancelledRuns = perStore(() => new CancelledRuns());

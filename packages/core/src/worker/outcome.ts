@@ -9,9 +9,9 @@ import {
   RateLimited,
   RetryAfter,
   Snooze,
-  UnrecoverableError,
 } from '@holdfast/contract';
-import { causesOf, isError, readOr } from '../errors/error-cause.js';
+import { readOr } from '../errors/error-cause.js';
+import { isCausedByAbort, isUnrecoverable } from '../errors/handler-errors.js';
 
 /** The outcome of an attempt, before it is sent to the store. */
 export type Outcome =
@@ -50,36 +50,6 @@ function outcomeOfClass(thrown: unknown): Outcome {
 export function holdOf({ retryAfterMs: forMs, limiter }: RateLimited): Hold {
   return limiter === undefined ? { forMs } : { forMs, limiter };
 }
-
-/** Also matches by name, which covers BullMQ's class of that name and a second copy of this package. */
-export function isUnrecoverable(thrown: unknown): boolean {
-  if (typeof thrown !== 'object' || thrown === null) return false;
-  return readOr(
-    false,
-    () => thrown instanceof UnrecoverableError || ('name' in thrown && thrown.name === 'UnrecoverableError'),
-  );
-}
-
-/**
- * `fetch` rejects with the signal's reason. Timers and streams reject with an AbortError, and Axios with its own error
- * code.
- */
-function isAbortError(thrown: unknown, aborted: JobAbortedError): boolean {
-  if (thrown === aborted) return true;
-  return isError(thrown) && (thrown.name === 'AbortError' || ('code' in thrown && thrown.code === 'ERR_CANCELED'));
-}
-
-/** Whether a handler threw because its signal was aborted. */
-export function isCausedByAbort(thrown: unknown, aborted: JobAbortedError | undefined): boolean {
-  if (aborted === undefined) return false;
-  return readOr(false, () => {
-    // An explicit request not to run the job again wins, even if the abort caused it.
-    if (isUnrecoverable(thrown) || thrown instanceof CancelJob) return false;
-    return [thrown, ...causesOf(thrown, CAUSES_MAX)].some((error) => isAbortError(error, aborted));
-  });
-}
-
-const CAUSES_MAX = 3;
 
 /** Stands in for the result of an isolated handler that could not be transferred to the worker's thread. */
 export class LostResult {

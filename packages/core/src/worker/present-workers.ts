@@ -1,19 +1,23 @@
 import type { QueueSummary, WorkerSummary } from '@holdfast/contract';
+import { HEARTBEATS, isAlive } from '@holdfast/contract/internal';
 
-/** A worker counts as gone if it has no jobs, no pending claim, and has not been seen for this long. */
-const ABSENT_MS = 60_000;
+const IDLE_MS = 60_000;
 
-/** The workers that still claim from a queue. */
+/** Whether a worker has neither a pending claim nor a recent call. */
+export function isSilent({ waiting, busy, lastSeenAtMs }: WorkerSummary, nowMs: number): boolean {
+  const heartbeat = busy > 0 ? HEARTBEATS.busyWorker : HEARTBEATS.idleWorker;
+  // The store's clock may be ahead of this process's.
+  return !waiting && !isAlive(heartbeat, Math.min(lastSeenAtMs, nowMs), nowMs);
+}
+
+/** The workers that still claim from a queue, or hold its leases. */
 export function presentWorkers(workers: readonly WorkerSummary[], queue: string, nowMs: number): WorkerSummary[] {
-  return workers.filter(
-    ({ queues, waiting, busy, lastSeenAtMs }) =>
-      queues.includes(queue) && (waiting || busy > 0 || nowMs - lastSeenAtMs < ABSENT_MS),
-  );
+  return workers.filter((worker) => worker.queues.includes(queue) && (worker.busy > 0 || !isSilent(worker, nowMs)));
 }
 
 /** Whether the queue's oldest ready job has waited over a minute while none of its jobs is running. */
 export function isIdle({ counts, paused, oldestReadyAtMs }: QueueSummary, nowMs: number): boolean {
-  return paused === undefined && counts.leased === 0 && nowMs - (oldestReadyAtMs ?? nowMs) > ABSENT_MS;
+  return paused === undefined && counts.leased === 0 && nowMs - (oldestReadyAtMs ?? nowMs) > IDLE_MS;
 }
 
 export function handlesName({ names }: WorkerSummary, name: string): boolean {

@@ -1,7 +1,7 @@
 import { type JobStore, RateLimited } from '@holdfast/contract';
 import { expect, it, onTestFinished } from 'vitest';
 import { setUp, withoutLimits } from '../../test/limits/limit-fixture.js';
-import { startWorker } from './start-worker.js';
+import { startWorker } from '../start-worker.js';
 import type { WorkerEvents } from './worker-events.js';
 
 /** Runs the jobs of groups a, a and b one at a time. The first attempt throws `error`. */

@@ -3,8 +3,8 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { FlowFixture } from '../../test/flows/flow-fixture.js';
 import { startHistory } from '../history/start-history.js';
 import { Operator } from '../operator/start-operator.js';
+import { startWorker } from '../start-worker.js';
 import { RemoteWorkers } from './remote-workers.js';
-import { startWorker } from './start-worker.js';
 
 function start() {
   const { store, clock, queue, flows } = new FlowFixture();

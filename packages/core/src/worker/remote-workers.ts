@@ -11,18 +11,18 @@ import type {
 } from '@holdfast/contract';
 import { STORE_LIMITS, supportsEntries } from '@holdfast/contract/rules';
 import { defaultCodec } from '../codecs/default-codec.js';
-import { DeathReporter } from '../deaths/death-reporter.js';
 import { toJobError } from '../errors/job-error.js';
-import { WorkerFlows } from '../flows/worker-flows.js';
-import { LruMap } from '../foundation/lru-map.js';
-import { seriesRecorders } from '../history/series-recorder.js';
 import { batched } from '../runtime/batched.js';
 import { endsWithin } from '../runtime/delays.js';
 import { Emitter } from '../runtime/emitter.js';
+import { LruMap } from '../runtime/lru-map.js';
 import { ResultRecorder } from '../schedules/result-recorder.js';
 import { joinSharedScheduler } from '../schedules/scheduler/shared-scheduler.js';
+import { DeathReporter } from './death-reporter.js';
+import { endedAttemptsOf } from './ended-attempts.js';
 import { type Outcome, outcomeOfThrow } from './outcome.js';
 import type { WorkerEmitter } from './worker-events.js';
+import { WorkerFlows } from './worker-flows.js';
 
 /** Clients need not settle their leases, so the oldest are forgotten. Those are missing only from the history. */
 const LEASES_MAX = 10_000;
@@ -146,7 +146,7 @@ export class RemoteWorkers {
     if (lease === undefined || result !== 'ok') return result;
     const { store, clock } = this.#options;
     const { job, startedAtMs } = lease;
-    seriesRecorders.get(store)?.addAttempt(job, outcome, clock.monotonicMs() - startedAtMs);
+    endedAttemptsOf(store).emit({ job, outcome, runMs: clock.monotonicMs() - startedAtMs });
     if (outcome.kind !== 'failed') this.#scheduleResults?.add(job, 'completed');
     else if (outcome.next === 'dead' || job.attempt === job.maxAttempts) this.#scheduleResults?.add(job, 'dead');
     return result;

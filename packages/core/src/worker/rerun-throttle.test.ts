@@ -3,7 +3,7 @@ import { backgroundTasksOf } from '@holdfast/contract/internal';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { setUp } from '../../test/limits/limit-fixture.js';
 import { fromThrown, toThrown } from '../isolation/thrown-errors.js';
-import { startWorker } from './start-worker.js';
+import { startWorker } from '../start-worker.js';
 
 const UNLIMITED = { maxAttempts: null };
 const NAMED = { ...UNLIMITED, backoff: { kind: 'named', name: 'none', jitter: 'none' } };

@@ -1,5 +1,5 @@
 import type { Clock, Hold, JobId } from '@holdfast/contract';
-import { LruMap } from '../foundation/lru-map.js';
+import { LruMap } from '../runtime/lru-map.js';
 import { warnOnce } from '../runtime/warn-once.js';
 import type { Outcome } from './outcome.js';
 import type { JobFacts } from './worker-events.js';

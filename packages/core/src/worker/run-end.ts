@@ -5,7 +5,7 @@ import type { CancelledRuns } from './cancelled-runs.js';
 import type { Outcome } from './outcome.js';
 import type { RunningJob } from './running-job.js';
 import type { SettleListener } from './settle-batch.js';
-import type { EventJob, WorkerEmitter, WorkerStep } from './worker-events.js';
+import type { EventJob, WorkerActivity, WorkerEmitter } from './worker-events.js';
 
 /** The parts of the worker that RunEnd uses. */
 export interface EndParts {
@@ -13,7 +13,7 @@ export interface EndParts {
   readonly cancelledRuns: CancelledRuns;
   readonly events: WorkerEmitter;
   readonly scheduleResults: ResultRecorder | undefined;
-  readonly reportError: (error: unknown, during: WorkerStep, job: EventJob) => void;
+  readonly reportError: (error: unknown, during: WorkerActivity, job: EventJob) => void;
   /** Called if the store accepted the outcome. `runMs` excludes the wait for that. */
   readonly onAccepted: (job: EventJob, outcome: Outcome, runMs: number) => void;
   /** Called when the outcome is stored, or when the worker has given up on storing it. */

@@ -10,8 +10,8 @@ import { SCHEDULE_HEADER, STORE_LIMITS, scheduleOfHeaders } from '@holdfast/cont
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { type AnySchemas, checkPayload, schemaOf } from '../codecs/schemas.js';
 import { encodeWithin, OVERSIZE_FACTOR, OVERSIZED } from '../codecs/size-limit.js';
-import type { Writable } from '../foundation/writable.js';
 import type { ContextRunner } from '../runtime/context-runner.js';
+import type { Writable } from '../runtime/writable.js';
 import type { StepParts } from '../steps/recording/step-recorder.js';
 import type { Job, StepHandler } from './handler.js';
 import type { JobNotes } from './job-notes.js';

@@ -1,7 +1,7 @@
 import { type AbortReason, JobAbortedError, type LeasedJob } from '@holdfast/contract';
 import { flowMethods, type MemberReads, NO_FLOW } from '../flows/flow-context.js';
-import type { Writable } from '../foundation/writable.js';
 import { type ContextRunner, runInCurrentContext } from '../runtime/context-runner.js';
+import type { Writable } from '../runtime/writable.js';
 import { HandlerCall } from '../steps/handler/handler-call.js';
 import { createStep } from '../steps/handler/step-runner.js';
 import { type StepParts, StepRecorder } from '../steps/recording/step-recorder.js';

@@ -2,8 +2,8 @@ import { type Clock, type SettleResult, StoreFailedError, WorkerClosedError } fr
 import type { BackgroundTask, BackgroundTasks } from '@holdfast/contract/internal';
 import { realTime } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
-import { invariant } from '../foundation/invariant.js';
 import { pause, retryPauseMs } from '../runtime/delays.js';
+import { invariant } from '../runtime/invariant.js';
 
 export interface SettleBatchOptions<Item> {
   readonly settle: (items: readonly Item[]) => Promise<SettleResult[]>;

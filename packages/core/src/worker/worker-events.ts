@@ -1,5 +1,5 @@
 import type { Hold, LeasedJob, SettleResult } from '@holdfast/contract';
-import type { JobMap, JobName } from '../producer/job-options.js';
+import type { JobMap, JobName } from '../options/job-options.js';
 import type { Emitter } from '../runtime/emitter.js';
 import type { Outcome } from './outcome.js';
 
@@ -81,7 +81,7 @@ export interface WorkerEvents {
    */
   stale: { readonly job: JobFacts; readonly outcome: Outcome['kind']; readonly answer: SettleResult };
   /** An error that is not a job failure, such as a store outage. The worker continues unless the store is closed. */
-  error: { readonly error: unknown; readonly during: WorkerStep; readonly job?: JobFacts };
+  error: { readonly error: unknown; readonly during: WorkerActivity; readonly job?: JobFacts };
 }
 
 /**
@@ -91,4 +91,13 @@ export interface WorkerEvents {
  * With `flow`, flows could not be advanced. With `step`, a step could not be read or recorded, and is waiting for the
  * store.
  */
-export type WorkerStep = 'claim' | 'settle' | 'extend' | 'result' | 'note' | 'backoff' | 'schedule' | 'flow' | 'step';
+export type WorkerActivity =
+  | 'claim'
+  | 'settle'
+  | 'extend'
+  | 'result'
+  | 'note'
+  | 'backoff'
+  | 'schedule'
+  | 'flow'
+  | 'step';

@@ -11,7 +11,7 @@ import { checkInteger, checkKeys, checkText, STORE_LIMITS } from '@holdfast/cont
 import { defaultCodec } from '../codecs/default-codec.js';
 import { checkCodec, type PayloadCodec } from '../codecs/payload-codec.js';
 import { type AnySchemas, checkSchemas, type OutputSchemas } from '../codecs/schemas.js';
-import type { JobMap } from '../producer/job-options.js';
+import type { JobMap } from '../options/job-options.js';
 import { checkedStore } from '../runtime/checked-store.js';
 import type { StepHandler, StepHandlers } from './handler.js';
 import type { Backoffs } from './named-backoff.js';

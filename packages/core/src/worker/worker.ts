@@ -2,11 +2,8 @@ import { type LeasedJob, type LeaseRef, type SettleResult, WorkerClosedError } f
 import { type BackgroundTask, backgroundTasksOf, warnUnknownOptions } from '@holdfast/contract/internal';
 import { supportsEntries } from '@holdfast/contract/rules';
 import { readPayload } from '../codecs/read-payload.js';
-import { DeathReporter } from '../deaths/death-reporter.js';
 import { asError } from '../errors/error-cause.js';
-import { WorkerFlows } from '../flows/worker-flows.js';
-import { seriesRecorders } from '../history/series-recorder.js';
-import type { JobMap } from '../producer/job-options.js';
+import type { JobMap } from '../options/job-options.js';
 import { type ContextRunner, runInCurrentContext } from '../runtime/context-runner.js';
 import { endsWithin } from '../runtime/delays.js';
 import { Emitter, warn } from '../runtime/emitter.js';
@@ -14,6 +11,8 @@ import { ResultRecorder } from '../schedules/result-recorder.js';
 import { joinSharedScheduler } from '../schedules/scheduler/shared-scheduler.js';
 import { type CancelledRuns, cancelledRunsOf } from './cancelled-runs.js';
 import { claimUntilStopped } from './claim-loop.js';
+import { DeathReporter } from './death-reporter.js';
+import { endedAttemptsOf } from './ended-attempts.js';
 import { JobNotes } from './job-notes.js';
 import { LeaseRenewer } from './lease-renewer.js';
 import { RerunThrottle } from './rerun-throttle.js';
@@ -22,7 +21,8 @@ import { ABORT_MS, type Runaway, Runaways } from './runaways.js';
 import { RunningJob } from './running-job.js';
 import { Settlement } from './settlement.js';
 import { Slots } from './slots.js';
-import type { EventJob, WorkerEmitter, WorkerEvent, WorkerEvents, WorkerStep } from './worker-events.js';
+import type { EventJob, WorkerActivity, WorkerEmitter, WorkerEvent, WorkerEvents } from './worker-events.js';
+import { WorkerFlows } from './worker-flows.js';
 import { checkedGrace, planWorker, type WorkerOptions, type WorkerPlan } from './worker-options.js';
 
 /** How long `close` waits for the final store calls, in case the store is unavailable. */
@@ -243,6 +243,7 @@ export class Worker<Jobs extends object = JobMap> {
 
   #createRunParts(): RunParts {
     const { store, codec, schemas, clock, handlerOf, timeoutMs, backoffs } = this.#plan;
+    const endedAttempts = endedAttemptsOf(store);
     return {
       store,
       codec,
@@ -262,7 +263,7 @@ export class Worker<Jobs extends object = JobMap> {
       scheduleResults: supportsEntries(store) ? new ResultRecorder(store, clock) : undefined,
       reportError: (error, during, job) => this.#reportError(error, during, job),
       onHandled: (run, outcome) => this.#slots.handled(run, outcome),
-      onAccepted: (job, outcome, runMs) => seriesRecorders.get(store)?.addAttempt(job, outcome, runMs),
+      onAccepted: (job, outcome, runMs) => endedAttempts.emit({ job, outcome, runMs }),
       onEnded: (run) => this.#slots.end(run),
     };
   }
@@ -283,7 +284,7 @@ export class Worker<Jobs extends object = JobMap> {
     }
   }
 
-  #reportError(error: unknown, during: WorkerStep, job?: EventJob): void {
+  #reportError(error: unknown, during: WorkerActivity, job?: EventJob): void {
     const hasListeners = this.#events.emit('error', { error, failure: asError(error), during, ...(job && { job }) });
     if (!hasListeners) warn(error);
   }

@@ -1,11 +1,12 @@
 import type { JobId, LeasedJob } from '@holdfast/contract';
 import { memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
 import { onTestFinished } from 'vitest';
-import type { Coordinator } from '../../src/flows/coordinator/coordinator.js';
-import { createCoordinator, Flows } from '../../src/flows/start-flows.js';
+import type { Coordinator } from '../../src/coordinator/coordinator.js';
+import { createCoordinator } from '../../src/coordinator/start-coordinator.js';
+import { Flows } from '../../src/flows/start-flows.js';
 import { Queue } from '../../src/producer/queue.js';
+import { startWorker } from '../../src/start-worker.js';
 import type { FlowHandler } from '../../src/worker/handler.js';
-import { startWorker } from '../../src/worker/start-worker.js';
 
 export const BY = { actor: 'olga' };
 export const HOUR_MS = 3_600_000;

@@ -1,7 +1,8 @@
 import { StoreFullError } from '@holdfast/contract';
 import { RETENTION_NAMESPACE, retentionKey } from '@holdfast/contract/internal';
 import { expect, it, onTestFinished } from 'vitest';
-import { createCoordinator, Flows } from '../../src/flows/start-flows.js';
+import { createCoordinator } from '../../src/coordinator/start-coordinator.js';
+import { Flows } from '../../src/flows/start-flows.js';
 import { Limits } from '../../src/limits/limits.js';
 import { Queue } from '../../src/producer/queue.js';
 import { Worker } from '../../src/worker/worker.js';

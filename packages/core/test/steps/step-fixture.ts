@@ -2,11 +2,11 @@ import type { JobId, RetentionOptions } from '@holdfast/contract';
 import { SPAWNS_NAMESPACE, STEPS_NAMESPACE, WAKES_NAMESPACE } from '@holdfast/contract/internal';
 import { FaultInjector, memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
 import { onTestFinished } from 'vitest';
-import type { JobOptions } from '../../src/producer/job-options.js';
+import type { JobOptions } from '../../src/options/job-options.js';
 import { Queue } from '../../src/producer/queue.js';
+import { type StartWorkerOptions, startWorker } from '../../src/start-worker.js';
 import type { Step } from '../../src/steps/step.js';
 import type { Job, StepContext } from '../../src/worker/handler.js';
-import { type StartWorkerOptions, startWorker } from '../../src/worker/start-worker.js';
 
 export type Script = (step: Step, job: Job, context: StepContext) => unknown;
 

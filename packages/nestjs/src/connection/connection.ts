@@ -1,5 +1,5 @@
 import { type Clock, type JobStore } from '@holdfast/contract';
-import { backgroundTasksOf, realTime } from '@holdfast/contract/internal';
+import { backgroundTasksOf, realTime, storeView } from '@holdfast/contract/internal';
 import { type Flows, type HistoryRecording, type SchedulerOptions, startHistory } from '@holdfast/core';
 import { Logger } from '@nestjs/common';
 import { commitThrough } from '../flow/flow-commits.js';
@@ -91,7 +91,7 @@ export class Connection {
     this.settings = new ConnectionSettings(store, options, retention, this.logger);
     this.checks = new QueueChecks(this);
     this.applicationStore = intercepted(store, this.#intercept);
-    for (const view of [store, this.applicationStore]) backgroundTasksOf(view).logger = this.logger;
+    backgroundTasksOf(store).logger = this.logger;
     this.queues = new QueueRegistry(this.applicationStore, placeOf, this.settings, options.defaults);
   }
 
@@ -201,15 +201,8 @@ function inside(outer: Around, inner: Around): Around {
 
 /** A view of the store that passes new jobs through `intercept`. */
 function intercepted(store: JobStore, intercept: EnqueueInterceptor): JobStore {
-  const enqueue: JobStore['enqueue'] = (jobs, ...rest) => intercept(jobs, (changed) => store.enqueue(changed, ...rest));
-  const commit: JobStore['commit'] = (change, ...rest) =>
-    commitThrough(intercept, change, (changed) => store.commit!(changed, ...rest));
-  return new Proxy(store, {
-    get(target, key) {
-      if (key === 'enqueue') return enqueue;
-      if (key === 'commit' && target.commit !== undefined) return commit;
-      const value: unknown = Reflect.get(target, key);
-      return typeof value === 'function' ? value.bind(target) : value;
-    },
+  return storeView(store, {
+    enqueue: (jobs, ...rest) => intercept(jobs, (changed) => store.enqueue(changed, ...rest)),
+    commit: (change, ...rest) => commitThrough(intercept, change, (changed) => store.commit!(changed, ...rest)),
   });
 }

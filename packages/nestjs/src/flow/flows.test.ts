@@ -10,6 +10,7 @@ import {
   Flows,
   getFlowsToken,
   getQueueToken,
+  getStoreToken,
   HoldfastModule,
   InjectFlows,
   InjectQueue,
@@ -128,4 +129,11 @@ it('boots on a store without flows, and rejects their use', async () => {
   Object.defineProperty(store, 'capabilities', { value: capabilities });
   const calculator = (await startApp(APP, sourceOf(store))).app.get(Calculator);
   await expect(calculator.add(2, 3)).rejects.toThrow('This store cannot run flows');
+});
+
+it('accepts the drafts of injected queues in Flows that were created with the injected store', async () => {
+  const { app } = await startApp(APP, sourceOf(inMemory()));
+  const { numbers } = app.get(Calculator);
+  const { jobs } = await new Flows({ store: app.get(getStoreToken()) }).enqueue({ a: numbers.draft('value', 3) });
+  expect(await numbers.waitFor(jobs.a)).toBe(3);
 });

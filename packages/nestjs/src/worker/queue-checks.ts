@@ -1,7 +1,7 @@
 import type { JobStore, QueueSummary } from '@holdfast/contract';
-import { type BackgroundTask, backgroundTasksOf, realTime } from '@holdfast/contract/internal';
+import { realTime } from '@holdfast/contract/internal';
 import { isInternalQueue } from '@holdfast/contract/rules';
-import { isIdle, presentWorkers } from '@holdfast/core/internal';
+import { isIdle, PassLoop, periodicPass, presentWorkers, systemClock } from '@holdfast/core/internal';
 import type { Logger } from '@nestjs/common';
 import type { ConnectionSettings } from '../queue/connection-settings.js';
 
@@ -17,30 +17,31 @@ interface CheckedConnection {
 /** Warns about what a deployment can leave behind: jobs that no process handles, and undeclared settings. */
 export class QueueChecks {
   readonly #connection: CheckedConnection;
-  readonly #task: BackgroundTask;
+  readonly #loop: PassLoop;
   readonly #processed = new Set<string>();
   #reported: ReadonlySet<string> = new Set();
-  #timer: NodeJS.Timeout | undefined;
 
   constructor(connection: CheckedConnection) {
     this.#connection = connection;
-    this.#task = backgroundTasksOf(connection.store).create('queue checks');
+    const pass = periodicPass('queue checks', INTERVAL_MS, () => this.#check());
+    this.#loop = new PassLoop(pass, { store: connection.store, clock: systemClock });
   }
 
   /** Adds a queue for which this process has a worker. */
   addProcessed(queueName: string): void {
     this.#processed.add(queueName);
-    void this.#task.watch(this.#connection.settings.warnOfUndeclared(queueName));
+    // The next check repeats this, and reports a failure.
+    this.#connection.settings.warnOfUndeclared(queueName).catch(() => {});
   }
 
   /** A read-only view is not checked, because it does not know the workers. */
   start(): void {
     if (this.#connection.store.capabilities.readOnly !== undefined) return;
-    this.#timer ??= realTime.setInterval(() => void this.#task.watch(this.#check()), INTERVAL_MS).unref();
+    void this.#loop.start(INTERVAL_MS);
   }
 
   stop(): void {
-    realTime.clearInterval(this.#timer);
+    this.#loop.stop();
   }
 
   async #check(): Promise<void> {

@@ -94,7 +94,7 @@ it('reports at most 100 names, and polls again after a store error', async () =>
     return { rows: [{ name: 'late' }] as never, total: { value: 1, relation: 'exact' } as const };
   };
   const names = new UnhandledNames('mail', ['send'], { browse }, ({ name }) => reported.push(name));
-  await names.poll();
+  await expect(names.poll()).rejects.toThrow('down');
   fails = false;
   await names.poll();
   for (let index = 0; index < 500; index++) names.note(`name ${index}`);

@@ -1,5 +1,5 @@
 import { type JobStore } from '@holdfast/contract';
-import { type BackgroundTask, backgroundTasksOf, realTime } from '@holdfast/contract/internal';
+import { PassLoop, periodicPass, systemClock } from '@holdfast/core/internal';
 import { type UnhandledName } from '../processor/processor-metadata.js';
 
 /** Polling finds the jobs that other processes enqueued. */
@@ -19,8 +19,7 @@ export class UnhandledNames {
   readonly #report: (found: UnhandledName) => void;
   readonly #isRemote: (name: string) => boolean;
   readonly #seen = new Set<string>();
-  readonly #task: BackgroundTask;
-  #timer: NodeJS.Timeout | undefined;
+  readonly #loop: PassLoop;
 
   constructor(
     queue: string,
@@ -32,7 +31,8 @@ export class UnhandledNames {
     this.#queue = queue;
     this.#handled = new Set(handled);
     this.#store = store;
-    this.#task = backgroundTasksOf(store).create(`check for unhandled jobs in ${queue}`);
+    const pass = periodicPass(`check for unhandled jobs in ${queue}`, POLL_INTERVAL_MS, () => this.poll());
+    this.#loop = new PassLoop(pass, { store, clock: systemClock });
     this.#report = report;
     this.#isRemote = isRemote;
   }
@@ -42,14 +42,11 @@ export class UnhandledNames {
   }
 
   start(): void {
-    if (this.#timer !== undefined) return;
-    this.#timer = realTime.setInterval(() => void this.poll(), POLL_INTERVAL_MS).unref();
-    void this.poll();
+    void this.#loop.start();
   }
 
   stop(): void {
-    realTime.clearInterval(this.#timer);
-    this.#task.reset();
+    this.#loop.stop();
   }
 
   /** Reports a job name, unless it has a handler, belongs to a gateway's clients, or was already reported. */
@@ -59,14 +56,8 @@ export class UnhandledNames {
     this.#report({ queue: this.#queue, name, handled: [...this.#handled] });
   }
 
-  /** Never rejects. */
   async poll(): Promise<void> {
-    try {
-      const { rows } = await this.#store.browse({ queue: this.#queue, state: 'ready' }, { limit: POLL_JOBS_MAX });
-      for (const { name } of rows) this.note(name);
-      this.#task.succeeded();
-    } catch (error) {
-      this.#task.failed(error);
-    }
+    const { rows } = await this.#store.browse({ queue: this.#queue, state: 'ready' }, { limit: POLL_JOBS_MAX });
+    for (const { name } of rows) this.note(name);
   }
 }

@@ -1,4 +1,4 @@
-import { SerialQueue } from '../connection/serial-queue.js';
+import { SerialQueue } from '@holdfast/contract/internal';
 import type { QueueHeadRow } from '../rows/queue-rows.js';
 import type { QueueChanges } from './queue-changes.js';
 

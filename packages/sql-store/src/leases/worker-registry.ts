@@ -1,14 +1,10 @@
 import type { WorkerName, WorkerSummary } from '@holdfast/contract';
-import type { BackgroundTask } from '@holdfast/contract/internal';
-import { realTime } from '@holdfast/contract/internal';
+import { type BackgroundTask, HEARTBEATS, isAlive, realTime } from '@holdfast/contract/internal';
 import { type CheckedClaim, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import type { BusyWorkerRow, SqlDatabase } from '../statements.js';
 
 /** The heartbeat interval, and the delay of the extra heartbeat for a new worker. */
-const HEARTBEAT_MS = 10_000;
 const NEW_WORKER_HEARTBEAT_MS = 500;
-/** After this long without a heartbeat, the workers of a process no longer count as waiting. */
-const SILENT_MS = 3 * HEARTBEAT_MS;
 
 interface SeenWorker {
   readonly queues: readonly string[];
@@ -90,7 +86,7 @@ export class WorkerRegistry {
     const busy = new Map(busyRows.map((row) => [row.worker ?? '', row.busy]));
     const shown = new Map<WorkerName, Shown>();
     for (const { workers, told_at_ms } of heartbeats) {
-      const isSilent = told_at_ms < nowMs - SILENT_MS;
+      const isSilent = !isAlive(HEARTBEATS.process, told_at_ms, nowMs);
       for (const worker of JSON.parse(workers) as ReportedWorker[]) {
         add(shown, summary(worker, told_at_ms, worker.waiting && !isSilent));
       }
@@ -113,7 +109,7 @@ export class WorkerRegistry {
     this.#timer = realTime
       .setTimeout(() => {
         this.#isNew = false;
-        this.#scheduleHeartbeat(HEARTBEAT_MS);
+        this.#scheduleHeartbeat(HEARTBEATS.process.renewalMs);
         void this.#sendHeartbeat();
       }, ms)
       .unref();

@@ -1,3 +1,4 @@
+import { HEARTBEATS } from '@holdfast/contract/internal';
 import { type MovableStore, MoveRejectedError, type StoreContents } from '@holdfast/contract/moving';
 import type { MoveFailures } from './move-failures.js';
 import {
@@ -12,9 +13,7 @@ import {
 import { StoreExport } from './store-export.js';
 import { importStore } from './store-import.js';
 
-/** A process sends a worker heartbeat every 10 seconds, and counts as gone after 30. */
-const HEARTBEAT_TTL_MS = 30_000;
-const NEXT_HEARTBEAT_MS = 11_000;
+const NEXT_HEARTBEAT_MS = HEARTBEATS.process.renewalMs + 1000;
 
 const STOP_FIRST = 'Stop all processes of the application first.';
 const OVERTAKEN =
@@ -95,11 +94,11 @@ export class MovableSqlStore implements MovableStore {
   /** A process without a session holds no lock, so it is detected by waiting for its next worker heartbeat. */
   async #requireNoHeartbeats(): Promise<void> {
     const { looks: checks } = this.#database;
-    const first = await checks.tellers(HEARTBEAT_TTL_MS);
+    const first = await checks.tellers(HEARTBEATS.process.timeoutMs);
     for (
       let heartbeats = first;
       heartbeats.some(({ ago_ms }) => ago_ms < NEXT_HEARTBEAT_MS);
-      heartbeats = await checks.tellers(HEARTBEAT_TTL_MS)
+      heartbeats = await checks.tellers(HEARTBEATS.process.timeoutMs)
     ) {
       if (heartbeats.some((heartbeat) => !first.some((other) => isSame(heartbeat, other))))
         throw this.#rejection('has workers', STOP_FIRST);

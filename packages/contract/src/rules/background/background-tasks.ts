@@ -3,6 +3,7 @@ import { StoreFailedError } from '../../errors.js';
 import type { FailingTask, StoreHealth } from '../../store-report.js';
 import { Listeners } from '../listeners.js';
 import { realTime } from '../real-time.js';
+import { perStore } from '../store-views.js';
 
 /** Fewer failures in a row are transient. */
 const FAILURES_MIN = 3;
@@ -136,12 +137,10 @@ function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : describedValue(error);
 }
 
-const ofOtherStores = new WeakMap<object, BackgroundTasks>();
-
-/** Stores with background work of their own have a `backgroundTasks` property, which their proxies share. */
+/** Stores with background work of their own have a `backgroundTasks` property, which any proxy of theirs shares. */
 export function backgroundTasksOf(store: object): BackgroundTasks {
   const known: TaskStore = store;
-  const tasks = known.backgroundTasks ?? ofOtherStores.get(store) ?? new BackgroundTasks(() => known.health?.());
-  ofOtherStores.set(store, tasks);
-  return tasks;
+  return known.backgroundTasks ?? tasksOfOtherStore(store);
 }
+
+const tasksOfOtherStore = perStore((store: TaskStore) => new BackgroundTasks(() => store.health?.()));

@@ -11,7 +11,7 @@ import {
   type NewJob,
   RequestMismatchError,
 } from '@holdfast/contract';
-import { readPrefix } from '@holdfast/contract/internal';
+import { readPrefix, SerialQueue } from '@holdfast/contract/internal';
 import {
   checkedCommit,
   checkNewJobs,
@@ -19,7 +19,7 @@ import {
   STORE_LIMITS as LIMITS,
   requestFingerprint,
 } from '@holdfast/contract/rules';
-import { chunksOf } from '../../foundation/chunks.js';
+import { chunksOf } from '../../runtime/chunks.js';
 import type { CheckedFlowStore } from '../flow-support.js';
 import { FLOWS_NAMESPACE, flowKeys, isFlowId } from '../storage/flow-keys.js';
 import { AT_ONCE, guardedWrite, type Intake } from '../storage/flow-records.js';
@@ -55,7 +55,7 @@ interface StoredIntake {
 export class BatchWriter {
   readonly store: CheckedFlowStore;
   /** The latest call for each batch. Calls take turns, because concurrent ones would only conflict. */
-  readonly #latest = new Map<FlowId, Promise<unknown>>();
+  readonly #calls = new SerialQueue();
 
   constructor(store: CheckedFlowStore) {
     this.store = store;
@@ -66,7 +66,7 @@ export class BatchWriter {
     // The rejection is reported in its turn.
     encoding.catch(() => {});
     const knownFailure = sequence?.failure;
-    return this.#inTurn(id, async () => {
+    return this.#calls.take(async () => {
       if (sequence === undefined || options.requestId !== undefined) return this.#add(id, await encoding, options);
       const requestId = `add call ${sequence.next} of batch ${id}`;
       if (sequence.failure !== knownFailure) throw sequence.failure!.error;
@@ -78,12 +78,12 @@ export class BatchWriter {
         sequence.failure = { error };
         throw error;
       }
-    });
+    }, id);
   }
 
   /** Returns whether the batch was still open. */
   seal(id: FlowId, marks: Pick<Intake, 'cancelled'> = {}): Promise<boolean> {
-    return this.#inTurn(id, async () => {
+    return this.#calls.take(async () => {
       for (;;) {
         const { intake, version } = await this.#read(id);
         const wasOpen = intake.sealByMs !== undefined;
@@ -92,7 +92,7 @@ export class BatchWriter {
         const { outcome } = await this.store.commit({ writes: [write], essential: true });
         if (outcome === 'committed') return wasOpen;
       }
-    });
+    }, id);
   }
 
   async #add(id: FlowId, jobs: readonly NewJob[], { requestId, from }: BatchAddOptions): Promise<JobId[]> {
@@ -179,16 +179,6 @@ export class BatchWriter {
       `The batch ${id} would never finish, because drafts[${index}] would wait behind its callback in the ordered ` +
         `group ${describedValue(group)}. Put the callback into another group or queue.`,
     );
-  }
-
-  #inTurn<Result>(id: FlowId, call: () => Promise<Result>): Promise<Result> {
-    const result = this.#latest.get(id)?.then(call, call) ?? call();
-    const forget = (): void => {
-      if (this.#latest.get(id) === result) this.#latest.delete(id);
-    };
-    this.#latest.set(id, result);
-    result.then(forget, forget);
-    return result;
   }
 }
 

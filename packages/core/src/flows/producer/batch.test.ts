@@ -2,9 +2,10 @@ import { InvalidArgumentError } from '@holdfast/contract';
 import { expect, it } from 'vitest';
 import { DAY_MS, FlowFixture, HOUR_MS } from '../../../test/flows/flow-fixture.js';
 import { withCommit } from '../../../test/schedules/schedule-fixture.js';
+import { createCoordinator } from '../../coordinator/start-coordinator.js';
 import { Limits } from '../../limits/limits.js';
 import { Queue } from '../../producer/queue.js';
-import { createCoordinator, Flows } from '../start-flows.js';
+import { Flows } from '../start-flows.js';
 
 async function setUp(callbackOptions = {}) {
   const f = new FlowFixture();

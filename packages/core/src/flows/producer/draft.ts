@@ -1,7 +1,8 @@
 import { type IfFailed, InvalidArgumentError, InvalidJobError, type NewJob } from '@holdfast/contract';
+import { underlyingStore } from '@holdfast/contract/internal';
 import { describedValue, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
-import { checkJobOptions, type JobOptions } from '../../producer/job-options.js';
+import { checkJobOptions, type JobOptions } from '../../options/job-options.js';
 
 /** The options of `Queue.draft`. */
 export type DraftOptions<After extends string = string> = Omit<JobOptions, 'dedupe'> & {
@@ -38,7 +39,7 @@ export function checkDraft(argument: string, draft: JobDraft, index: number, sto
   if (typeof draft?.toJob !== 'function') {
     throw new InvalidArgumentError(argument, draft, 'the result of queue.draft()');
   }
-  if (draft.store !== store) {
+  if (underlyingStore(draft.store) !== underlyingStore(store)) {
     const problem = `${argument} is a draft of the queue ${describedValue(draft.queue)}, which uses another store.`;
     throw new InvalidArgumentError(argument, `${problem} Create the queues and Flows with the same store.`);
   }

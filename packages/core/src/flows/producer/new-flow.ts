@@ -10,7 +10,7 @@ import {
   RequestMismatchError,
 } from '@holdfast/contract';
 import { checkNewJobs, describedValue, requestFingerprint } from '@holdfast/contract/rules';
-import { chunksOf } from '../../foundation/chunks.js';
+import { chunksOf } from '../../runtime/chunks.js';
 import { EntryLoader } from '../storage/entry-loader.js';
 import { FLOWS_NAMESPACE, flowKeys, memberTag, newFlowId } from '../storage/flow-keys.js';
 import {

@@ -2,8 +2,8 @@
 import type { EntryStore, JobId, JobStore, Retention } from '@holdfast/contract';
 import { isFlowMemberTag } from '@holdfast/contract/internal';
 import { deadJobsHold, STORE_LIMITS as LIMITS, limitsInForce, retentionOf } from '@holdfast/contract/rules';
-import { chunksOf } from '../../foundation/chunks.js';
 import { LimitTable } from '../../limits/limit-table.js';
+import { chunksOf } from '../../runtime/chunks.js';
 import { isQuiet } from '../coordinator/reconcile.js';
 import { isHeldBack } from '../flow-view.js';
 import { statesOf } from '../storage/current-states.js';

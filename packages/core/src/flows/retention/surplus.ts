@@ -2,7 +2,7 @@
 import type { EntryStore, FlowId, RetentionBounds } from '@holdfast/contract';
 import { flowBoundsOf, readPrefix } from '@holdfast/contract/internal';
 import { STORE_LIMITS as LIMITS, retentionOf } from '@holdfast/contract/rules';
-import { chunksOf } from '../../foundation/chunks.js';
+import { chunksOf } from '../../runtime/chunks.js';
 import { EntryLoader } from '../storage/entry-loader.js';
 import { FLOWS_NAMESPACE, flowKeys } from '../storage/flow-keys.js';
 import type { FlowEnd } from '../storage/flow-records.js';

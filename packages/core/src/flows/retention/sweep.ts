@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { EntryStore, FlowId } from '@holdfast/contract';
 import { flowBoundsOf, readPrefix } from '@holdfast/contract/internal';
 import { DEFAULT_RETENTION, parseNotice } from '@holdfast/contract/rules';
-import { chunksOf } from '../../foundation/chunks.js';
+import { chunksOf } from '../../runtime/chunks.js';
 import { commitAll } from '../coordinator/flow-change.js';
 import { EntryLoader } from '../storage/entry-loader.js';
 import { FLOWS_NAMESPACE, flowIdOfKey, HEAD_PREFIX, UNREADABLE_NAMESPACE } from '../storage/flow-keys.js';

@@ -3,8 +3,8 @@
 import type { EntryStore, FlowId, JobId, JobState } from '@holdfast/contract';
 import { readPrefix } from '@holdfast/contract/internal';
 import { STORE_LIMITS as LIMITS, NOTICES_NAMESPACE, parseNotice } from '@holdfast/contract/rules';
-import { chunksOf } from '../../foundation/chunks.js';
 import { batched } from '../../runtime/batched.js';
+import { chunksOf } from '../../runtime/chunks.js';
 import { type FlowTag, parseTag } from './flow-keys.js';
 
 export type FoundState = JobState | 'missing';

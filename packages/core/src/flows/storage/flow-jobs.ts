@@ -1,7 +1,7 @@
 import type { EntryStore, FlowId, JobId, JobState } from '@holdfast/contract';
 import { readPrefix, SPAWNS_NAMESPACE } from '@holdfast/contract/internal';
 import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
-import { chunksOf } from '../../foundation/chunks.js';
+import { chunksOf } from '../../runtime/chunks.js';
 import { FLOWS_NAMESPACE, flowKeys } from './flow-keys.js';
 
 /** Each entry lists up to 1,000 jobs. */

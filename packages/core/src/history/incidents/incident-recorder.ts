@@ -9,7 +9,7 @@ import {
   type StorageReport,
   StoreFullError,
 } from '@holdfast/contract';
-import { readKeys } from '@holdfast/contract/internal';
+import { HEARTBEATS, isAlive, readKeys } from '@holdfast/contract/internal';
 import { isInternalQueue, STORE_LIMITS } from '@holdfast/contract/rules';
 import {
   crashRetractions,
@@ -18,7 +18,7 @@ import {
   incidentWrite,
   trimIncidents,
 } from './incident-table.js';
-import { endOnLog, type Presence, presenceOf, RENEWAL_MS, SILENCE_MS } from './presence.js';
+import { endOnLog, LOG_RENEWAL_MS, type Presence, presenceOf } from './presence.js';
 
 export interface IncidentRecorderOptions {
   readonly store: JobStore & EntryStore;
@@ -111,7 +111,7 @@ export class IncidentRecorder {
     for (const { key, value, version } of others) {
       const presence = JSON.parse(value) as Presence;
       const { process, seenAtMs } = presence;
-      const isSilent = trustsSilence && Math.abs(nowMs - seenAtMs) > SILENCE_MS;
+      const isSilent = trustsSilence && !isAlive(HEARTBEATS.history, seenAtMs, nowMs);
       const kind = log === undefined ? isSilent && 'crashed' : endOnLog(presence, log, nowMs);
       if (!kind) continue;
       const incident: Incident =
@@ -124,8 +124,8 @@ export class IncidentRecorder {
   /** False for a while after an outage of the store, during which the others could not renew their presence either. */
   #trustsSilence(): boolean {
     const atMs = this.#options.clock.monotonicMs();
-    if (atMs - this.#succeededAtMs > SILENCE_MS / 2) this.#interruptedAtMs = atMs;
-    return atMs - this.#interruptedAtMs > SILENCE_MS;
+    if (atMs - this.#succeededAtMs > HEARTBEATS.history.timeoutMs / 2) this.#interruptedAtMs = atMs;
+    return atMs - this.#interruptedAtMs > HEARTBEATS.history.timeoutMs;
   }
 
   /** Stores the lease expiries and takeovers, of which the store reports only the latest, and only until it closes. */
@@ -174,6 +174,6 @@ export class IncidentRecorder {
 }
 
 function isCurrent(stored: Presence, { seenAtMs, log }: Presence): boolean {
-  const renewalMs = log === undefined ? RENEWAL_MS.other : RENEWAL_MS.log;
+  const renewalMs = log === undefined ? HEARTBEATS.history.renewalMs : LOG_RENEWAL_MS;
   return Math.abs(seenAtMs - stored.seenAtMs) < renewalMs && stored.log?.epoch === log?.epoch;
 }

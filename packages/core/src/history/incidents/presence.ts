@@ -1,5 +1,6 @@
 /** The entry that a process keeps while it runs, and how the others conclude that it has ended. No I/O. */
 import type { ProcessIdentity, StorageReport } from '@holdfast/contract';
+import { HEARTBEATS } from '@holdfast/contract/internal';
 
 export interface Presence {
   readonly process: ProcessIdentity;
@@ -9,10 +10,7 @@ export interface Presence {
 }
 
 /** A log knows which processes have it open, so there a renewal only narrows down the time of a crash. */
-export const RENEWAL_MS = { log: 600_000, other: 15_000 } as const;
-
-/** How long a running process may take to renew its presence, or to reconnect after a takeover. */
-export const SILENCE_MS = 50_000;
+export const LOG_RENEWAL_MS = 600_000;
 
 export function presenceOf(process: ProcessIdentity, seenAtMs: number, log: StorageReport | undefined): Presence {
   if (log === undefined) return { process, seenAtMs };
@@ -31,5 +29,5 @@ export function endOnLog(
   if (log?.epoch === recovery.epoch) return sharing === undefined ? undefined : 'crashed';
   // An owner can close the log without recording its stop, for example on a full disk. Only the next open knows.
   if (log?.isOwner) return recovery.kind === 'clean' && recovery.epoch === log.epoch + 1 ? 'stopped' : 'crashed';
-  return nowMs - recovery.atMs > SILENCE_MS ? 'crashed' : undefined;
+  return nowMs - recovery.atMs > HEARTBEATS.history.timeoutMs ? 'crashed' : undefined;
 }

@@ -9,7 +9,7 @@ import {
   StoreClosedError,
 } from '@holdfast/contract';
 import { checkedClaim } from '@holdfast/contract/rules';
-import { listenForAbort } from '../../foundation/abort-listener.js';
+import { listenForAbort } from '../../runtime/abort-listener.js';
 import { type ClaimMessage, receiveWithinMs } from '../protocol/claim-message.js';
 import { readClaimed } from '../protocol/claimed-batch.js';
 import type { ClaimedBatch } from '../protocol/store-messages.js';

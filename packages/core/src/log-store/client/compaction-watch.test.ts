@@ -1,6 +1,6 @@
 import { backgroundTasksOf, followFakeTimers } from '@holdfast/contract/internal';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
-import { systemClock } from '../../system/system-clock.js';
+import { systemClock } from '../../runtime/system-clock.js';
 import { watchCompaction } from './compaction-watch.js';
 
 afterEach(() => void vi.useRealTimers());

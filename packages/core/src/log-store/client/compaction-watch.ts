@@ -1,5 +1,5 @@
-import type { Clock } from '@holdfast/contract';
-import { backgroundTasksOf } from '@holdfast/contract/internal';
+import type { Clock, StorageReport } from '@holdfast/contract';
+import { PassLoop, periodicPass } from '../../runtime/pass-loop.js';
 import type { LogStore } from './log-store.js';
 
 const CHECK_MS = 10_000;
@@ -9,17 +9,14 @@ const CHECK_MS = 10_000;
  * with an owner in another process and of any version.
  */
 export function watchCompaction(store: Pick<LogStore, 'health' | 'onHealthChange' | 'storage'>, clock: Clock): void {
-  const task = backgroundTasksOf(store).create('compaction');
+  let stop: NonNullable<StorageReport['compaction']>['stoppedBy'];
   const check = async (): Promise<void> => {
-    const stop = (await store.storage()).compaction?.stoppedBy;
+    if (store.health().status === 'open') stop = (await store.storage()).compaction?.stoppedBy;
     if (stop !== undefined) throw new Error(`The log keeps growing, because of ${stop.file}: ${stop.problem}`);
   };
-  const tick = async (): Promise<void> => {
-    if (store.health().status === 'open') await task.watch(check());
-    if (store.health().status !== 'closed') timer = clock.setTimer(CHECK_MS, tick, true);
-  };
-  let timer = clock.setTimer(CHECK_MS, tick, true);
+  const loop = new PassLoop(periodicPass('compaction', CHECK_MS, check), { store, clock });
+  void loop.start(CHECK_MS);
   store.onHealthChange(({ status }) => {
-    if (status === 'closed') clock.clearTimer(timer);
+    if (status === 'closed') loop.stop();
   });
 }

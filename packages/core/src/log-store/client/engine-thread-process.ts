@@ -1,5 +1,5 @@
 import { MessageChannel, Worker } from 'node:worker_threads';
-import { threadEntry } from '../../system/thread-entry.js';
+import { threadEntry } from '../../runtime/thread-entry.js';
 import type { EngineThreadData } from '../engine-thread.js';
 import { ThreadPort } from '../protocol/thread-port.js';
 import type { ViewThreadData } from '../view-thread.js';

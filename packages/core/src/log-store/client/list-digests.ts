@@ -1,5 +1,5 @@
 import type { CheckedClaim } from '@holdfast/contract/rules';
-import { LruMap } from '../../foundation/lru-map.js';
+import { LruMap } from '../../runtime/lru-map.js';
 import {
   type ClaimMessage,
   digestOf,

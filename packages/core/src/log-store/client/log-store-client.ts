@@ -69,7 +69,7 @@ import {
   Listeners,
   rejectTransaction,
 } from '@holdfast/contract/rules';
-import { listenForAbort } from '../../foundation/abort-listener.js';
+import { listenForAbort } from '../../runtime/abort-listener.js';
 import { formatId } from '../identity.js';
 import { LIMITS } from '../limits.js';
 import type { CallName } from '../protocol/store-calls.js';

@@ -1,5 +1,5 @@
 import { HoldfastError, StoreFailedError } from '@holdfast/contract';
-import { InvariantError } from '../../foundation/invariant.js';
+import { InvariantError } from '../../runtime/invariant.js';
 import type { Done } from './engine-calls.js';
 
 /** Returns the error that stops the engine, and the error for pending calls that may have been applied. */

@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from '@holdfast/contract';
-import { LruMap } from '../../foundation/lru-map.js';
+import { LruMap } from '../../runtime/lru-map.js';
 import type { EngineClaim } from '../engine/engine-calls.js';
 import {
   type ClaimMessage,

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { SegmentReport, StoreFailedError } from '@holdfast/contract';
-import { invariant } from '../../foundation/invariant.js';
+import { invariant } from '../../runtime/invariant.js';
 import type { DiskSpace } from './disk/disk-space.js';
 import type { FileLock } from './disk/file-system.js';
 import { encodeFrameHeader, FRAME_HEADER_BYTES, FRAME_TYPE } from './format/frame-codec.js';

@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
-import { threadEntry } from '../../system/thread-entry.js';
+import { threadEntry } from '../../runtime/thread-entry.js';
 import { SEGMENT_HEADER_BYTES } from './format/segment-header.js';
 import { ChunkRing, ringMemory } from './prefetch/chunk-ring.js';
 import { Prefetch, type StartPrefetch } from './prefetch/prefetch.js';

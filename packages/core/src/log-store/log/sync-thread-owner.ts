@@ -1,8 +1,8 @@
 import { fdatasyncSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
 import { realTime } from '@holdfast/contract/internal';
-import { invariant } from '../../foundation/invariant.js';
-import { threadEntry } from '../../system/thread-entry.js';
+import { invariant } from '../../runtime/invariant.js';
+import { threadEntry } from '../../runtime/thread-entry.js';
 
 const NO_REQUEST = -1;
 const DESCRIPTOR = 0;

@@ -1,5 +1,5 @@
 import type { LeasedJob } from '@holdfast/contract';
-import type { Writable } from '../../foundation/writable.js';
+import type { Writable } from '../../runtime/writable.js';
 import type { ClaimedJob } from '../engine/engine-calls.js';
 import { formatId, formatToken } from '../identity.js';
 import { PayloadColumnReader, PayloadColumnWriter } from './payload-column.js';

@@ -1,5 +1,5 @@
 import { type Enqueued, JOB_STATES, type Payload } from '@holdfast/contract';
-import { invariant } from '../../foundation/invariant.js';
+import { invariant } from '../../runtime/invariant.js';
 import type {
   CheckedDedupe,
   EngineJobs,

@@ -1,5 +1,5 @@
 import type { Payload } from '@holdfast/contract';
-import { invariant } from '../../foundation/invariant.js';
+import { invariant } from '../../runtime/invariant.js';
 import type { PayloadColumn } from '../engine/engine-calls.js';
 import { Uint32Column } from './number-columns.js';
 

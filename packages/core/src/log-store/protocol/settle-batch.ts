@@ -1,6 +1,6 @@
 import type { Hold, JobError, LeaseRef, Payload, SettleResult } from '@holdfast/contract';
 import type { CheckedNote } from '@holdfast/contract/rules';
-import { invariant } from '../../foundation/invariant.js';
+import { invariant } from '../../runtime/invariant.js';
 import type {
   EngineAck,
   EngineExtend,

@@ -1,5 +1,5 @@
 import { JOB_STATES, type JobState, type Retention } from '@holdfast/contract';
-import { newKeySeed } from '../../system/system-random.js';
+import { newKeySeed } from '../../runtime/system-random.js';
 import { Replay } from '../engine/recovery/replay.js';
 import { LIMITS } from '../limits.js';
 import type { LogReplay } from '../log/log-record.js';

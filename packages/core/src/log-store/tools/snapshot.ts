@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { SnapshotReport } from '@holdfast/contract';
 import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
-import { systemRandom } from '../../system/system-random.js';
+import { systemRandom } from '../../runtime/system-random.js';
 import { prepareCopyDirectory } from '../log/copy-directory.js';
 import type { SegmentHeader } from '../log/format/segment-header.js';
 import { requireSegmentNumber } from '../log/format/segment-numbers.js';

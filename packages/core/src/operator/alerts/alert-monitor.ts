@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import type { AttentionItem, Clock, EntryStore, JobStore } from '@holdfast/contract';
-import { type BackgroundTask, backgroundTasksOf } from '@holdfast/contract/internal';
+import { backgroundTasksOf, HEARTBEATS } from '@holdfast/contract/internal';
 import { cutText } from '@holdfast/contract/rules';
 import { toJobError } from '../../errors/job-error.js';
-import { Alarm } from '../../runtime/alarm.js';
 import { endsWithin } from '../../runtime/delays.js';
+import { idleFor, PassLoop, type PassResult, periodicPass } from '../../runtime/pass-loop.js';
 import type { Redaction } from '../redaction/redaction.js';
 import { alertOf } from '../warnings/alert-of.js';
 import { ITEMS_PER_KIND_MAX, type Warnings } from '../warnings/warnings.js';
@@ -15,7 +15,6 @@ import { ALERTS_NAMESPACE, MemoryAlerts, StoredAlerts } from './alert-storage.js
 const CHECK_MS = 15_000;
 /** The result of a slower check is discarded. After a freeze, it could fire an alert that has cleared since. */
 const CHECK_MS_MAX = 25_000;
-export const HEARTBEAT_MS = 600_000;
 /** Outages are measured in probes instead of time, so that a pause of this process does not count as one. */
 const PROBE_MS = 5000;
 /** Outlasts a takeover or a reconnection. */
@@ -46,59 +45,53 @@ export class AlertMonitor {
   readonly #options: MonitorOptions;
   readonly #stored: StoredAlerts;
   readonly #memory: MemoryAlerts;
-  readonly #checkAlarm: Alarm;
-  readonly #probeAlarm: Alarm;
-  readonly #loops: Promise<unknown>;
-  #isStopped = false;
+  readonly #checks: PassLoop;
+  readonly #probes: PassLoop;
+  #nextCheckMs = Number.NEGATIVE_INFINITY;
   #unhealthyProbes = 0;
   #uncheckedProbes = 0;
-  #checkError: string | undefined;
+  #checkError: unknown;
 
   /** Starts immediately. The pauses between checks do not keep the process alive. */
   constructor(options: MonitorOptions) {
     this.#options = options;
     this.#stored = new StoredAlerts(options.store);
     this.#memory = new MemoryAlerts(options.clock);
-    this.#checkAlarm = new Alarm(options.clock, true);
-    this.#probeAlarm = new Alarm(options.clock, true);
-    this.#loops = Promise.all([this.#runChecks(), this.#runProbes()]);
+    const [stored, memory] = [this.#sender(this.#stored), this.#sender(this.#memory)];
+    // A change may be a test alert that an operator has requested through any process.
+    const namespaces = [ALERTS_NAMESPACE];
+    const checkPass = { task: CHECK_TASK, namespaces, retryMs: CHECK_MS, run: () => this.#checkAndSend(stored) };
+    const probePass = periodicPass('store probes', PROBE_MS, () => this.#probeAndSend(memory));
+    this.#checks = new PassLoop(checkPass, options);
+    this.#probes = new PassLoop(probePass, options);
+    void this.#checks.start();
+    void this.#probes.start();
   }
 
   /** Waits briefly for a delivery in progress, which would otherwise be repeated after the restart. */
   async stop(): Promise<void> {
-    this.#isStopped = true;
-    this.#checkAlarm.ring();
-    this.#probeAlarm.ring();
-    await endsWithin(this.#options.clock, STOP_WAIT_MS, this.#loops);
+    await endsWithin(this.#options.clock, STOP_WAIT_MS, Promise.all([this.#checks.close(), this.#probes.close()]));
   }
 
-  async #runChecks(): Promise<void> {
-    const { store, clock } = this.#options;
-    const task = this.#task(CHECK_TASK);
-    const sender = this.#sender(this.#stored);
-    // Picks up a test that an operator has requested through any process.
-    const unsubscribe = store.onEntriesChanged(ALERTS_NAMESPACE, () => this.#checkAlarm.ring());
-    let nextCheckMs = clock.monotonicMs();
-    while (!this.#isStopped) {
-      try {
-        const isDue = clock.monotonicMs() >= nextCheckMs;
-        if (isDue) {
-          nextCheckMs = clock.monotonicMs() + CHECK_MS;
-          await this.#check();
-        }
-        if (!this.#isStopped) await sender.sendDue();
-        if (isDue) {
-          this.#uncheckedProbes = 0;
-          this.#checkError = undefined;
-          task.succeeded();
-        }
-      } catch (error) {
-        this.#checkError = this.#describeError(error);
-        task.failed(error);
+  async #checkAndSend(sender: AlertSender): Promise<PassResult> {
+    const { clock } = this.#options;
+    const isDue = clock.monotonicMs() >= this.#nextCheckMs;
+    try {
+      if (isDue) {
+        this.#nextCheckMs = clock.monotonicMs() + CHECK_MS;
+        await this.#check();
       }
-      await this.#checkAlarm.sleep(nextCheckMs - clock.monotonicMs());
+      if (!this.#checks.isStopped) await sender.sendDue();
+      if (isDue) {
+        this.#uncheckedProbes = 0;
+        this.#checkError = undefined;
+      }
+    } catch (error) {
+      this.#checkError = error;
     }
-    unsubscribe();
+    // Only a check that succeeds counts as a recovery.
+    if (this.#checkError !== undefined) throw this.#checkError;
+    return idleFor(this.#nextCheckMs - clock.monotonicMs());
   }
 
   async #check(): Promise<void> {
@@ -112,7 +105,7 @@ export class AlertMonitor {
         throw new Error(`Reading the warnings took more than ${CHECK_MS_MAX / 1000} seconds.`);
       }
       cleared.push(...outages, ...applyObservation(state, observation, nowMs));
-      if (Math.abs(nowMs - (state.heartbeatAtMs ?? 0)) >= HEARTBEAT_MS) state.heartbeatAtMs = nowMs;
+      if (Math.abs(nowMs - (state.heartbeatAtMs ?? 0)) >= HEARTBEATS.alerts.renewalMs) state.heartbeatAtMs = nowMs;
       return cleared.length > 0 || state.heartbeatAtMs === nowMs;
     });
     this.#memory.cleared.splice(0, outages.length);
@@ -129,20 +122,14 @@ export class AlertMonitor {
     return { conditions, truncatedKinds: kinds.filter(isTruncated) };
   }
 
-  async #runProbes(): Promise<void> {
-    const sender = this.#sender(this.#memory);
-    while (!this.#isStopped) {
-      const text = this.#probe();
-      const conditions =
-        text === undefined
-          ? []
-          : [this.#storable({ key: STORE_ALERT_KEY, kind: 'storeNotOpen', tone: 'danger', text })];
-      await this.#memory.update(({ state, nowMs, cleared }) => {
-        cleared.push(...applyObservation(state, { conditions }, nowMs));
-      });
-      await sender.sendDue();
-      await this.#probeAlarm.sleep(PROBE_MS);
-    }
+  async #probeAndSend(sender: AlertSender): Promise<void> {
+    const text = this.#probe();
+    const conditions =
+      text === undefined ? [] : [this.#storable({ key: STORE_ALERT_KEY, kind: 'storeNotOpen', tone: 'danger', text })];
+    await this.#memory.update(({ state, nowMs, cleared }) => {
+      cleared.push(...applyObservation(state, { conditions }, nowMs));
+    });
+    await sender.sendDue();
   }
 
   /** @returns what is wrong with the store, if anything */
@@ -156,7 +143,7 @@ export class AlertMonitor {
     if (this.#unhealthyProbes >= UNHEALTHY_PROBES_MIN) return `${subject} is unavailable. ${detail}`;
     if (this.#uncheckedProbes < UNCHECKED_PROBES_MIN) return undefined;
     if (this.#checkError === undefined) return `${subject} is not responding.`;
-    return `${subject} cannot be checked for alerts. ${this.#checkError}`;
+    return `${subject} cannot be checked for alerts. ${this.#describeError(this.#checkError)}`;
   }
 
   #storable({ key, text, ...rest }: Condition): Condition {
@@ -179,11 +166,8 @@ export class AlertMonitor {
 
   #sender(storage: StoredAlerts | MemoryAlerts): AlertSender {
     const describeError = (error: unknown) => this.#describeError(error);
-    return new AlertSender(storage, this.#task(DELIVERY_TASK, true), { ...this.#options, describeError });
-  }
-
-  #task(name: string, reportsOutages = false): BackgroundTask {
-    return backgroundTasksOf(this.#options.store).create(name, { reportsOutages });
+    const task = backgroundTasksOf(this.#options.store).create(DELIVERY_TASK, { reportsOutages: true });
+    return new AlertSender(storage, task, { ...this.#options, describeError });
   }
 }
 

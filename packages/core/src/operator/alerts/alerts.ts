@@ -1,12 +1,13 @@
 import { randomUUID } from 'node:crypto';
 import type { Alert, AlertsResponse, Clock, JobStore } from '@holdfast/contract';
+import { HEARTBEATS, isAlive } from '@holdfast/contract/internal';
 import { supportsEntries } from '@holdfast/contract/rules';
 import { Alarm } from '../../runtime/alarm.js';
 import type { ActingPerson } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
 import { OperatorError, unsupported } from '../operator-error.js';
 import type { Redaction } from '../redaction/redaction.js';
-import { AlertMonitor, HEARTBEAT_MS, type MonitorOptions, STORE_ALERT_KEY } from './alert-monitor.js';
+import { AlertMonitor, type MonitorOptions, STORE_ALERT_KEY } from './alert-monitor.js';
 import { ALERTS_MAX, type AlertState, type StoredAlert, type TestOutcome } from './alert-state.js';
 import { StoredAlerts } from './alert-storage.js';
 
@@ -119,7 +120,7 @@ export class Alerts {
 }
 
 function hasSender({ heartbeatAtMs }: AlertState, nowMs: number): boolean {
-  return heartbeatAtMs !== undefined && nowMs - heartbeatAtMs < 1.5 * HEARTBEAT_MS;
+  return heartbeatAtMs !== undefined && isAlive(HEARTBEATS.alerts, heartbeatAtMs, nowMs);
 }
 
 function matches(alert: Alert, { fromMs = 0, toMs = Number.POSITIVE_INFINITY, queue }: AlertsQuery): boolean {

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { ActivityEntry, BulkOperation, Clock, JobId, JobStore } from '@holdfast/contract';
+import { SerialQueue } from '@holdfast/contract/internal';
 import { supportsEntries } from '@holdfast/contract/rules';
 import { JobDependencies } from '../../flows/job-dependencies.js';
 import type { ActingPerson } from '../audit/acting-person.js';
@@ -54,7 +55,7 @@ export class BulkOperations {
   /** Where new operations are stored. */
   readonly #primary: OperationStorage;
   readonly #storages: readonly OperationStorage[];
-  #lastRequest: Promise<unknown> = Promise.resolve();
+  readonly #requests = new SerialQueue();
 
   constructor(
     store: JobStore,
@@ -180,9 +181,7 @@ export class BulkOperations {
    * @throws OperatorError if the operation is unknown or has ended
    */
   requestState(id: string, requested: RequestedState, by: ActingPerson): Promise<BulkOperation> {
-    const applied = this.#lastRequest.then(() => this.#applyState(id, requested, by));
-    this.#lastRequest = applied.catch(() => undefined);
-    return applied;
+    return this.#requests.take(() => this.#applyState(id, requested, by));
   }
 
   async #applyState(id: string, requested: RequestedState, by: ActingPerson): Promise<BulkOperation> {

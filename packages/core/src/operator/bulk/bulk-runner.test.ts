@@ -1,6 +1,6 @@
 import { followFakeTimers } from '@holdfast/contract/internal';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import { systemClock } from '../../system/system-clock.js';
+import { systemClock } from '../../runtime/system-clock.js';
 import { BulkRunner } from './bulk-runner.js';
 
 const POLL_MS = 30_000;

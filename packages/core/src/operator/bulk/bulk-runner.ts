@@ -7,13 +7,13 @@ import {
   type JobStore,
   type Selection,
   Snooze,
-  type TimerHandle,
 } from '@holdfast/contract';
 import { type BackgroundTask, backgroundTasksOf } from '@holdfast/contract/internal';
 import { JobDependencies } from '../../flows/job-dependencies.js';
 import { pause } from '../../runtime/delays.js';
+import { PassLoop, periodicPass } from '../../runtime/pass-loop.js';
+import { startWorker, type Worker } from '../../start-worker.js';
 import type { JobContext } from '../../worker/handler.js';
-import { startWorker, type Worker } from '../../worker/start-worker.js';
 import { actingPerson, actionOrigin } from '../audit/acting-person.js';
 import { type Batch, batchSource, resumedRecord } from './bulk-batches.js';
 import { type BulkOperations, RUNS_QUEUE } from './bulk-operations.js';
@@ -24,6 +24,7 @@ import type { RunName } from './operation-storage.js';
 /** A batch contains as many jobs as the rate allows in this time. It also bounds the delay of a pause or an abort. */
 const BATCH_MS = 200;
 const BATCH_JOBS_MAX = 1000;
+const TASK = 'bulk operations';
 const CONCURRENCY = 4;
 /** How often an idle process checks for operations abandoned by another process. Equals the default lease. */
 const POLL_MS = 30_000;
@@ -46,16 +47,18 @@ export class BulkRunner {
   readonly #operations: BulkOperations;
   readonly #options: BulkRunnerOptions;
   readonly #task: BackgroundTask;
+  readonly #polls: PassLoop;
   #worker: Worker | undefined;
-  #timer: TimerHandle | undefined;
-  #isPolling = false;
   #closed = false;
 
   constructor(store: JobStore, operations: BulkOperations, options: BulkRunnerOptions) {
     this.#store = store;
     this.#operations = operations;
     this.#options = options;
-    this.#task = backgroundTasksOf(store).create('bulk operations');
+    this.#task = backgroundTasksOf(store).create(TASK);
+    const pollMs = store.capabilities.kind === 'log' ? LOG_POLL_MS : POLL_MS;
+    const poll = periodicPass(TASK, pollMs, () => this.wakeIfNeeded());
+    this.#polls = new PassLoop(poll, { store, clock: options.clock });
   }
 
   async wakeIfNeeded(): Promise<void> {
@@ -71,40 +74,18 @@ export class BulkRunner {
   /** An unavailable store does not fail the boot: the next poll tries again. */
   async start(): Promise<void> {
     if (this.#closed || this.#store.capabilities.readOnly !== undefined) return;
-    if (this.#timer === undefined) this.#schedulePolls();
-    await this.#poll();
+    await this.#polls.start();
   }
 
   async stop(): Promise<void> {
     this.#closed = true;
-    this.#stopPolling();
+    this.#polls.stop();
     await this.#worker?.close({ graceMs: 0 });
-  }
-
-  #schedulePolls(): void {
-    const pollMs = this.#store.capabilities.kind === 'log' ? LOG_POLL_MS : POLL_MS;
-    const tick = () => {
-      this.#schedulePolls();
-      void this.#poll();
-    };
-    this.#timer = this.#options.clock.setTimer(pollMs, tick, true);
-  }
-
-  #stopPolling(): void {
-    if (this.#timer !== undefined) this.#options.clock.clearTimer(this.#timer);
-  }
-
-  /** Polls do not pile up behind a store that is not responding. */
-  async #poll(): Promise<void> {
-    if (this.#isPolling) return;
-    this.#isPolling = true;
-    await this.#task.watch(this.wakeIfNeeded());
-    this.#isPolling = false;
   }
 
   #startWorker(): Worker {
     // The worker's claims replace polling.
-    this.#stopPolling();
+    this.#polls.stop();
     const run = (job: { payload: { id: string } }, context: JobContext) => this.#run(job.payload.id, context);
     const worker = startWorker<Record<RunName, { id: string }>>({
       store: this.#store,

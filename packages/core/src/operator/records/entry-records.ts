@@ -6,6 +6,7 @@ import {
   type EntryStore,
   type EntryWrite,
 } from '@holdfast/contract';
+import { expireEntries } from '@holdfast/contract/internal';
 import type { CreatedRecord, ListedRecord, Records } from './records.js';
 
 /** `record/<id>` holds a record's key and value, and is due when the record expires. */
@@ -132,12 +133,8 @@ export class EntryRecords<Value> implements Records<Value> {
     return timeMs.toString(16).padStart(TIME_DIGITS, '0') + randomBytes(4).toString('hex');
   }
 
-  async #deleteExpired(): Promise<void> {
-    for (;;) {
-      const { entries } = await this.#store.entries({ namespace: this.#namespace, due: true, limit: BATCH });
-      if (entries.length === 0) return;
-      await this.#delete(entries);
-    }
+  #deleteExpired(): Promise<void> {
+    return expireEntries(this.#store, this.#namespace, { limit: BATCH, essential: true, companionsOf });
   }
 
   /** Deletes nothing if one of the records has changed since it was read. */
@@ -145,8 +142,7 @@ export class EntryRecords<Value> implements Records<Value> {
     await this.#commit(
       records.flatMap((entry) => [
         { key: entry.key, value: null, ifVersion: entry.version },
-        { key: KEY + contents(entry).key, value: null },
-        { key: UNFINISHED + idOf(entry), value: null },
+        ...companionsOf(entry).map((key) => ({ key, value: null })),
       ]),
     );
   }
@@ -176,6 +172,10 @@ export class EntryRecords<Value> implements Records<Value> {
 
 function idOf({ key }: Entry): string {
   return key.slice(RECORD.length);
+}
+
+function companionsOf(record: Entry): string[] {
+  return [KEY + contents(record).key, UNFINISHED + idOf(record)];
 }
 
 function isExpired({ dueAtMs }: Entry, nowMs: number): boolean {

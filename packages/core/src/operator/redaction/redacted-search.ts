@@ -9,7 +9,7 @@ import type {
   PageRequest,
   SelectionPlan,
 } from '@holdfast/contract';
-import { matchesRelations, relationIn } from '@holdfast/contract/internal';
+import { matchesRelations, relationIn, storeView } from '@holdfast/contract/internal';
 import { payloadHas, SCHEDULE_HEADER, STORE_LIMITS, TextSearch } from '@holdfast/contract/rules';
 import { mapInBatches } from './map-in-batches.js';
 import type { Redaction } from './redaction.js';
@@ -21,20 +21,12 @@ const PLAN_SAMPLES_MAX = 5;
 /** The store, except that `browse` and `plan` ignore matches in hidden values. */
 export function withRedactedSearch(store: JobStore, redaction: Redaction): JobStore {
   const search = new RedactedSearch(store, redaction);
-  const overrides: Partial<JobStore> = {
+  return storeView(store, {
     browse: (filter, page) => search.browse(filter, page),
     async plan(jobs, options) {
       if ('ids' in jobs || !search.mayMatchHidden(jobs.all)) return store.plan!(jobs, options);
       const { asOf } = await store.plan!(jobs, { scanMax: 1 });
       return { asOf, ...(await search.count(jobs.all, options?.scanMax ?? Number.POSITIVE_INFINITY)) };
-    },
-  };
-  // A proxy, so that the optional methods of the contract stay present or absent as they are in the store.
-  return new Proxy(store, {
-    get(_, name) {
-      const member: unknown = Reflect.get(store, name);
-      if (typeof member !== 'function') return member;
-      return Object.hasOwn(overrides, name) ? Reflect.get(overrides, name) : member.bind(store);
     },
   });
 }

@@ -1,5 +1,6 @@
-import type { Clock, JobStore, OverviewResponse } from '@holdfast/contract';
-import { withRecordedThroughput } from '../../history/short-steps.js';
+import type { Clock, OverviewResponse } from '@holdfast/contract';
+import type { HistorySource } from '../../history/read-intervals.js';
+import { withRecordedThroughput } from '../../history/short-intervals.js';
 import { visibleQueues } from './visible-queues.js';
 
 /** How long a snapshot is reused. Stated in docs/reference/rest-api.md. */
@@ -22,13 +23,13 @@ interface CachedSnapshot {
  * server invalidates the cache, so the operator sees its effect immediately.
  */
 export class QueueSnapshots {
-  readonly #store: JobStore;
+  readonly #source: HistorySource;
   readonly #clock: Pick<Clock, 'monotonicMs'>;
   #last: CachedSnapshot | undefined;
   #generation = 0;
 
-  constructor(store: JobStore, clock: Pick<Clock, 'monotonicMs'>) {
-    this.#store = store;
+  constructor(source: HistorySource, clock: Pick<Clock, 'monotonicMs'>) {
+    this.#source = source;
     this.#clock = clock;
   }
 
@@ -69,7 +70,7 @@ export class QueueSnapshots {
   }
 
   async #query(): Promise<QueueSnapshot> {
-    const shown = visibleQueues(await withRecordedThroughput(this.#store, await this.#store.queues()));
+    const shown = visibleQueues(await withRecordedThroughput(this.#source, await this.#source.store.queues()));
     return { shown, json: JSON.stringify(shown) };
   }
 }

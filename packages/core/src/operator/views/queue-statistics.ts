@@ -1,6 +1,6 @@
-import type { Clock, DurationPercentiles, JobStore, QueueStatisticsResponse } from '@holdfast/contract';
+import type { Clock, DurationPercentiles, QueueStatisticsResponse } from '@holdfast/contract';
 import { type History, readHistory } from '../../history/read-history.js';
-import { seriesRecorders } from '../../history/series-recorder.js';
+import type { HistorySource } from '../../history/read-intervals.js';
 import { HOUR_MS } from '../../history/slots.js';
 import { OperatorError } from '../operator-error.js';
 import type { RedactedJobs } from '../redaction/redacted-jobs.js';
@@ -15,13 +15,13 @@ type Statistics = Omit<QueueStatisticsResponse, 'serverTimeMs'>;
 
 /** Estimates a queue's timings, job names and errors from its newest jobs. */
 export class QueueStatistics {
-  readonly #store: JobStore;
+  readonly #source: HistorySource;
   readonly #redacted: RedactedJobs;
   readonly #clock: Pick<Clock, 'now'>;
   readonly #samples: SharedQueries<Statistics>;
 
-  constructor(store: JobStore, redacted: RedactedJobs, clock: Pick<Clock, 'now' | 'monotonicMs'>) {
-    this.#store = store;
+  constructor(source: HistorySource, redacted: RedactedJobs, clock: Pick<Clock, 'now' | 'monotonicMs'>) {
+    this.#source = source;
     this.#redacted = redacted;
     this.#clock = clock;
     this.#samples = new SharedQueries(clock, SAMPLE_SHARED_MS);
@@ -34,15 +34,18 @@ export class QueueStatistics {
 
   async #compute(queue: string): Promise<Statistics> {
     const sampledAtMs = this.#clock.now();
-    const [summary] = await this.#store.queues([queue]);
+    const [summary] = await this.#source.store.queues([queue]);
     if (summary === undefined) {
       const detail = `There is no queue named ${JSON.stringify(queue)}. Queue names are case-sensitive.`;
       throw new OperatorError('QUEUE_NOT_FOUND', detail, 'queue');
     }
-    const statistics = summariseSample(await sampleQueue(this.#store, summary));
+    const statistics = summariseSample(await sampleQueue(this.#source.store, summary));
     const sampled = { queue, sampledAtMs, ...statistics, errors: await this.#redacted.recentErrors(statistics.errors) };
-    if (!seriesRecorders.has(this.#store)) return sampled;
-    return withRunTimes(sampled, await readHistory(this.#store, { queue, fromMs: sampledAtMs - HOUR_MS }, this.#clock));
+    if (this.#source.local.recorder === undefined) return sampled;
+    return withRunTimes(
+      sampled,
+      await readHistory(this.#source, { queue, fromMs: sampledAtMs - HOUR_MS }, this.#clock),
+    );
   }
 }
 

@@ -9,6 +9,7 @@ import type {
   WorkerSummary,
 } from '@holdfast/contract';
 import { isInternalQueue } from '@holdfast/contract/rules';
+import { isSilent } from '../../worker/present-workers.js';
 import type { ScheduleWarnings } from '../views/schedule-reader.js';
 import {
   failingSchedules,
@@ -42,8 +43,6 @@ export interface AttentionFacts extends ThresholdFacts {
 /** An error counts as new for this long after the first job died from it. */
 export const NEW_ERROR_MS = 900_000;
 export const RECENT_EXPIRY_MS = 3_600_000;
-/** A worker that has been silent this long is not extending its leases either. */
-const SILENT_MS = 90_000;
 
 /** Lists the problems that need attention, most severe first. */
 export function attentionOf(facts: AttentionFacts): AttentionItem[] {
@@ -103,7 +102,7 @@ function deadJobs({ queues }: AttentionFacts): AttentionFact[] {
 /** Only workers that hold jobs, because a worker that shut down cleanly holds none. */
 function silentWorkers({ workers, nowMs }: AttentionFacts): AttentionFact[] {
   return workers
-    .filter(({ waiting, busy, lastSeenAtMs }) => !waiting && busy > 0 && nowMs - lastSeenAtMs > SILENT_MS)
+    .filter((worker) => worker.busy > 0 && isSilent(worker, nowMs))
     .map(({ name, busy, lastSeenAtMs }) => ({ kind: 'silentWorker', worker: name, busy, lastSeenAtMs }));
 }
 

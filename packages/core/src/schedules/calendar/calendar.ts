@@ -1,5 +1,5 @@
 import type { ScheduleTiming } from '@holdfast/contract';
-import { LruMap } from '../../foundation/lru-map.js';
+import { LruMap } from '../../runtime/lru-map.js';
 import { nextCronTick, parseCron } from './cron.js';
 import { zoneNamed } from './zone.js';
 

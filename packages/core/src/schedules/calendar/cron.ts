@@ -1,6 +1,6 @@
 import { InvalidArgumentError } from '@holdfast/contract';
 import { Cron, CronPattern } from 'croner';
-import { LruMap } from '../../foundation/lru-map.js';
+import { LruMap } from '../../runtime/lru-map.js';
 import { DAY_MS, firstChange, type Zone } from './zone.js';
 
 /** A cron expression as a calendar of wall times, which are written as if they were UTC. It knows no time zones. */

@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from '@holdfast/contract';
-import { LruMap } from '../../foundation/lru-map.js';
+import { LruMap } from '../../runtime/lru-map.js';
 
 export const DAY_MS = 86_400_000;
 

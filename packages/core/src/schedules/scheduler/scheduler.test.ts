@@ -11,7 +11,7 @@ import {
   withCommit,
   withMethods,
 } from '../../../test/schedules/schedule-fixture.js';
-import { startWorker } from '../../worker/start-worker.js';
+import { startWorker } from '../../start-worker.js';
 
 afterEach(closeRunning);
 

@@ -1,15 +1,14 @@
-import { type Clock, type EntryStore, HoldfastError, type JobStore, type TickOutcome } from '@holdfast/contract';
+import type { Clock, EntryStore, JobStore, TickOutcome } from '@holdfast/contract';
 import { type BackgroundTask, backgroundTasksOf, type OptionKinds, readOptions } from '@holdfast/contract/internal';
 import { checkInteger, checkText, STORE_LIMITS } from '@holdfast/contract/rules';
-import type { Queue } from '../../producer/queue.js';
-import { Alarm } from '../../runtime/alarm.js';
 import { runInCurrentContext } from '../../runtime/context-runner.js';
-import { endsWithin, retryPauseMs } from '../../runtime/delays.js';
+import { endsWithin } from '../../runtime/delays.js';
 import { Emitter, warn } from '../../runtime/emitter.js';
-import type { ScheduleOptions } from '../schedule-options.js';
+import { idleFor, PassLoop } from '../../runtime/pass-loop.js';
+import type { ScheduleDraft, ScheduleOptions } from '../schedule-options.js';
 import { checkedEntryStore } from '../schedules.js';
 import { dueAtMsOf, withJobIds } from '../storage/schedule-record.js';
-import { ScheduleTable, type StoredPage, type StoredSchedule } from '../storage/schedule-table.js';
+import { SCHEDULES_NAMESPACE, ScheduleTable, type StoredPage, type StoredSchedule } from '../storage/schedule-table.js';
 import { isDue } from '../ticks.js';
 import { AwaitedJobs } from './awaited-jobs.js';
 import { replanAfterClockReset } from './clock-check.js';
@@ -18,6 +17,11 @@ import { BATCH_SCHEDULES, type DueSchedule, planBatch } from './tick-batch.js';
 
 /** The store methods that a scheduler uses. */
 export type SchedulerStore = Partial<EntryStore> & Pick<JobStore, 'waitForEnd'>;
+
+/** The part of `Queue` that a scheduler uses. */
+interface ScheduledQueue<Jobs extends object> {
+  draftSchedule<Key extends string>(key: Key, options: ScheduleOptions<Jobs, Key>): Promise<ScheduleDraft>;
+}
 
 export interface SchedulerOptions {
   /** An open store. Closing the scheduler does not close it. */
@@ -73,16 +77,11 @@ export class Scheduler {
   readonly #table: ScheduleTable;
   readonly #declarations: Declarations;
   readonly #awaited: AwaitedJobs;
-  readonly #alarm: Alarm;
-  readonly #task: BackgroundTask;
+  readonly #loop: PassLoop;
   readonly #upkeep: BackgroundTask;
   readonly #events: Emitter<SchedulerEvents>;
   readonly #stopped = new AbortController();
   #maintainedAtMs = Number.NEGATIVE_INFINITY;
-  #failures = 0;
-  #unsubscribe: (() => void) | undefined;
-  #started: Promise<unknown> | undefined;
-  #running: Promise<void> | undefined;
   #closed: Promise<void> | undefined;
 
   /** @throws InvalidArgumentError if the store does not support schedules */
@@ -101,10 +100,12 @@ export class Scheduler {
     this.#maintenanceMs = maintenanceMs;
     this.#table = new ScheduleTable(checkedEntryStore(store));
     this.#declarations = new Declarations(this.#table, id, maintenanceMs);
-    this.#task = backgroundTasksOf(store).create('scheduler', { critical: true });
     this.#upkeep = backgroundTasksOf(store).create('schedule maintenance');
-    this.#alarm = new Alarm(clock, unref);
-    this.#awaited = new AwaitedJobs(store, () => this.#alarm.ring());
+    this.#loop = new PassLoop(
+      { task: 'scheduler', critical: true, namespaces: [SCHEDULES_NAMESPACE], run: () => this.#pass().then(idleFor) },
+      { store, clock, unref, onError: (error) => this.#report({ error }), onStoreClosed: () => this.stop() },
+    );
+    this.#awaited = new AwaitedJobs(store, () => this.#loop.wake());
   }
 
   /** Adds an event listener and returns a function that removes it. Unobserved errors become process warnings. */
@@ -118,68 +119,37 @@ export class Scheduler {
    * @throws the errors of `Queue.draftSchedule`, or InvalidArgumentError if this scheduler already declares the key
    */
   async declare<Jobs extends object, Key extends string>(
-    queue: Pick<Queue<Jobs>, 'draftSchedule'>,
+    queue: ScheduledQueue<Jobs>,
     key: Key,
     options: NoInfer<ScheduleOptions<Jobs, Key>>,
   ): Promise<void> {
     this.#declarations.add(await queue.draftSchedule(key, options));
-    this.#alarm.ring();
+    this.#loop.wake();
   }
 
   /**
    * Starts handling ticks, unless it was already started or closed. Resolves after the first attempt to store the
    * declared schedules, and never rejects: a failure is emitted as an `error` event and retried.
    */
-  async start(): Promise<void> {
-    if (this.#started === undefined && !this.#stopped.signal.aborted) {
-      const first = this.#tryPass();
-      this.#started = first;
-      this.#running = this.#run(first);
-    }
-    await this.#started;
+  start(): Promise<void> {
+    return this.#loop.start();
   }
 
   /** Stops handling ticks without waiting for the store. A commit that is already under way may still succeed. */
   stop(): void {
     this.#stopped.abort();
-    this.#task.reset();
+    this.#loop.stop();
     this.#upkeep.reset();
-    this.#unsubscribe?.();
     this.#awaited.stop();
-    this.#alarm.ring();
   }
 
   /** Stops, and withdraws this scheduler's declarations. Resolves within 2 seconds even if the store hangs. */
   close(): Promise<void> {
     this.stop();
     // If the withdrawal fails, the declarations expire.
-    const withdraw = () => Promise.resolve(this.#running).then(() => this.#declarations.withdraw());
+    const withdraw = () => this.#loop.close(() => this.#declarations.withdraw());
     this.#closed ??= endsWithin(this.#clock, CLOSE_MS, withdraw()).then(() => undefined);
     return this.#closed;
-  }
-
-  async #run(first: Promise<number>): Promise<void> {
-    let sleepMs = await first;
-    while (!this.#stopped.signal.aborted) {
-      await this.#alarm.sleep(sleepMs);
-      if (!this.#stopped.signal.aborted) sleepMs = await this.#tryPass();
-    }
-  }
-
-  /** @returns how long to sleep */
-  async #tryPass(): Promise<number> {
-    try {
-      this.#unsubscribe ??= this.#table.onChanged(() => this.#alarm.ring());
-      const sleepMs = await this.#pass();
-      this.#failures = 0;
-      this.#task.succeeded();
-      return sleepMs;
-    } catch (error) {
-      if (error instanceof HoldfastError && error.code === 'STORE_CLOSED') this.stop();
-      if (this.#failures++ === 0 && !this.#stopped.signal.aborted) this.#report({ error });
-      if (!this.#stopped.signal.aborted) this.#task.failed(error);
-      return retryPauseMs(this.#failures);
-    }
   }
 
   /** Does any maintenance that is due, then handles one batch of schedules. @returns how long to sleep */

@@ -1,5 +1,5 @@
 import type { EntryStore, EntryWrite } from '@holdfast/contract';
-import { readKeys, readPrefix } from '@holdfast/contract/internal';
+import { expireEntries, isRenewed, readKeys, readPrefix } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { DAY_MS } from '../calendar/zone.js';
 import type { Origin } from '../changes.js';
@@ -29,6 +29,8 @@ const RESULTS = 'results/';
 const FAILING = 'failing/';
 
 export const HOUR_MS = 3_600_000;
+/** Each scheduler chooses its own timeout. This accepts every expiry within the next day. */
+const LONGEST_HEARTBEAT = { timeoutMs: DAY_MS / 2 };
 const REMOVAL_KEPT_MS = 30 * DAY_MS;
 /** Longer than a yearly schedule needs. Results expire because an older release removes a schedule without them. */
 const RESULTS_KEPT_MS = 400 * DAY_MS;
@@ -54,9 +56,7 @@ export class ScheduleNotes {
   async liveDeclarations(): Promise<LiveDeclarations> {
     const live = new Map<string, Set<string>>();
     for await (const { entries, nowMs } of readPrefix(this.#store, NAMESPACE, PROCESS)) {
-      for (const { value, dueAtMs = 0 } of entries) {
-        // A note that expires far in the future was written while the clock was wrong.
-        if (dueAtMs <= nowMs || dueAtMs > nowMs + DAY_MS) continue;
+      for (const { value } of entries.filter((entry) => isRenewed(LONGEST_HEARTBEAT, entry, nowMs))) {
         for (const [id, hash] of JSON.parse(value) as [string, string][]) {
           live.set(id, (live.get(id) ?? new Set<string>()).add(hash));
         }
@@ -121,14 +121,8 @@ export class ScheduleNotes {
     if (hours.length > 0) await this.#store.commit({ writes: hours.map((hourMs) => note(HOUR + hourMs, null)) });
   }
 
-  async deleteExpired(): Promise<void> {
-    for (;;) {
-      const page = await this.#store.entries({ namespace: NAMESPACE, due: true, limit: STORE_LIMITS.entriesMax });
-      if (page.entries.length === 0) return;
-      const writes = page.entries.map(({ key, version }) => ({ ...note(key, null), ifVersion: version }));
-      const { outcome } = await this.#store.commit({ writes });
-      if (outcome === 'conflict' || !page.more) return;
-    }
+  deleteExpired(): Promise<void> {
+    return expireEntries(this.#store, NAMESPACE);
   }
 
   async #namesAfter(prefix: string): Promise<string[]> {

@@ -6,7 +6,7 @@ import { type LiveJob, previousJobOf, type ScheduleChange } from '../ticks.js';
 import { HOUR_MS, hourNote, removalNotes, ScheduleNotes, watchNote } from './schedule-notes.js';
 import { decodeRecord, dueAtMsOf, encodeRecord, type ScheduleRecord, scheduleId } from './schedule-record.js';
 
-const NAMESPACE = 'holdfast.schedules';
+export const SCHEDULES_NAMESPACE = 'holdfast.schedules';
 const CANCELLED_BY = { actor: 'holdfast', reason: 'The next tick of its schedule replaced it.' } as const;
 
 /** A schedule as it was read. */
@@ -52,26 +52,22 @@ export class ScheduleTable {
   }
 
   async get(ids: readonly string[]): Promise<Pick<StoredPage, 'schedules' | 'nowMs'>> {
-    const { entries, nowMs } = await readKeys(this.#store, NAMESPACE, ids);
+    const { entries, nowMs } = await readKeys(this.#store, SCHEDULES_NAMESPACE, ids);
     return { schedules: entries.map(toStored), nowMs };
   }
 
   /** Declared schedules are never listed here, because only the processes that declare them may handle their ticks. */
   async due(limit: number): Promise<StoredPage> {
-    return toPage(await this.#store.entries({ namespace: NAMESPACE, due: true, limit }));
+    return toPage(await this.#store.entries({ namespace: SCHEDULES_NAMESPACE, due: true, limit }));
   }
 
   async list(prefix: string, limit: number, after: string | undefined): Promise<StoredPage> {
     const from = after === undefined ? {} : { after };
-    return toPage(await this.#store.entries({ namespace: NAMESPACE, prefix, limit, count: true, ...from }));
+    return toPage(await this.#store.entries({ namespace: SCHEDULES_NAMESPACE, prefix, limit, count: true, ...from }));
   }
 
   async *all(limit: number): AsyncGenerator<StoredPage> {
-    for await (const page of readPrefix(this.#store, NAMESPACE, '', limit)) yield toPage(page);
-  }
-
-  onChanged(listener: () => void): () => void {
-    return this.#store.onEntriesChanged(NAMESPACE, listener);
+    for await (const page of readPrefix(this.#store, SCHEDULES_NAMESPACE, '', limit)) yield toPage(page);
   }
 
   /** Returns, for each schedule, its previous job if that has not ended and the overlap policy needs to know. */
@@ -136,7 +132,7 @@ export class ScheduleTable {
 
   /** @returns false if the schedule has changed and was not removed */
   async remove({ id, version }: StoredSchedule, origin: Origin): Promise<boolean> {
-    const deletion = { namespace: NAMESPACE, key: id, value: null, ifVersion: version };
+    const deletion = { namespace: SCHEDULES_NAMESPACE, key: id, value: null, ifVersion: version };
     const writes = [deletion, ...removalNotes(id, origin)];
     return (await this.#store.commit({ writes, essential: true })).outcome === 'committed';
   }
@@ -153,7 +149,7 @@ function toPage({ entries, ...rest }: EntryPage): StoredPage {
 function toWrite({ before, record, jobs }: PendingChange): EntryWrite {
   const dueAtMs = record.declared ? undefined : dueAtMsOf(record);
   return {
-    namespace: NAMESPACE,
+    namespace: SCHEDULES_NAMESPACE,
     key: scheduleId(record.queue, record.key),
     value: encodeRecord(record),
     ifVersion: before?.version ?? null,

@@ -2,7 +2,7 @@ import type { Entry, EntryPage, EntryWrite, JobId } from '@holdfast/contract';
 import { guardedDeletion, identityOf, STEPS_ACTOR } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { type FoundState, statesOf } from '../../flows/storage/current-states.js';
-import { chunksOf } from '../../foundation/chunks.js';
+import { chunksOf } from '../../runtime/chunks.js';
 import type { Waiter } from '../storage/step-records.js';
 import type { StepStore } from '../storage/step-store.js';
 

@@ -9,7 +9,7 @@ import {
   type WakeRequest,
 } from '@holdfast/contract/internal';
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
-import { chunksOf } from '../../foundation/chunks.js';
+import { chunksOf } from '../../runtime/chunks.js';
 import type { PassResult } from '../../runtime/pass-loop.js';
 import { unreadMessages } from '../mailboxes.js';
 import type { StepStore } from '../storage/step-store.js';

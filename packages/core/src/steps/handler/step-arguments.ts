@@ -11,7 +11,7 @@ import {
   shapeOfJob,
 } from '@holdfast/contract/rules';
 import { encodeDrafts, type JobDraft } from '../../flows/producer/draft.js';
-import { checkJobOptions, jobWith } from '../../producer/job-options.js';
+import { checkJobOptions, jobWith } from '../../options/job-options.js';
 import type { PlainDraft, ReceiveOptions, StepOptions } from '../step.js';
 import { fromStored, STEP_LIMITS } from '../storage/step-records.js';
 import type { StepBackend } from './step-backend.js';

@@ -11,9 +11,9 @@ import {
 } from '@holdfast/contract';
 import { hashOf } from '@holdfast/contract/internal';
 import { backoffMs, checkText, describedValue } from '@holdfast/contract/rules';
+import { isCausedByAbort, isUnrecoverable } from '../../errors/handler-errors.js';
 import { toJobError } from '../../errors/job-error.js';
 import type { JobDraft } from '../../flows/producer/draft.js';
-import { isCausedByAbort, isUnrecoverable } from '../../worker/outcome.js';
 import type { PlainDraft, ReceiveOptions, Step, StepOptions, StepRun, StepTransaction } from '../step.js';
 import { fromStored, hasEnded, STEP_LIMITS, type StepRecord, type StoredValue } from '../storage/step-records.js';
 import type { HandlerCall } from './handler-call.js';

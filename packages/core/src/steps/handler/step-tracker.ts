@@ -1,7 +1,7 @@
 import { type Clock, type JobStep, Snooze, StepUsageError, type TimerHandle } from '@holdfast/contract';
 import { realTime } from '@holdfast/contract/internal';
 import { describedValue, STORE_LIMITS } from '@holdfast/contract/rules';
-import { listenForAbort } from '../../foundation/abort-listener.js';
+import { listenForAbort } from '../../runtime/abort-listener.js';
 import { afterMicrotasks } from '../../runtime/delays.js';
 import type { HandlerCall } from './handler-call.js';
 

@@ -6,7 +6,7 @@ import { orderedQueues } from '../../flows/producer/ordered-queues.js';
 import { EntryLoader } from '../../flows/storage/entry-loader.js';
 import { newFlowId } from '../../flows/storage/flow-keys.js';
 import { type Member, StoredFlow } from '../../flows/storage/stored-flow.js';
-import { chunksOf } from '../../foundation/chunks.js';
+import { chunksOf } from '../../runtime/chunks.js';
 import type { StepChange } from '../storage/journal.js';
 import { STEP_LIMITS, type StepRecord, type StoredValue, toStored } from '../storage/step-records.js';
 import { type StepStore, supportsSteps } from '../storage/step-store.js';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { StoreFailedError } from '@holdfast/contract';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { NodeFileSystem, SegmentedLog } from '../../../src/log-store/log/index.js';
-import { systemRandom } from '../../../src/system/system-random.js';
+import { systemRandom } from '../../../src/runtime/system-random.js';
 
 const KIND = 1;
 const FIRST = '0000000001.segment';

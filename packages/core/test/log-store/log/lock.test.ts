@@ -8,8 +8,8 @@ import { fileURLToPath } from 'node:url';
 import { StoreLockedError } from '@holdfast/contract';
 import { afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
 import { NodeFileSystem, SegmentedLog } from '../../../src/log-store/log/index.js';
-import { systemClock } from '../../../src/system/system-clock.js';
-import { systemRandom } from '../../../src/system/system-random.js';
+import { systemClock } from '../../../src/runtime/system-clock.js';
+import { systemRandom } from '../../../src/runtime/system-random.js';
 
 let directory: string;
 const children: ChildProcess[] = [];

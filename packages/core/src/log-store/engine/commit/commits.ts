@@ -1,5 +1,5 @@
 import type { Clock, HoldfastError } from '@holdfast/contract';
-import { invariant } from '../../../foundation/invariant.js';
+import { invariant } from '../../../runtime/invariant.js';
 import { LIMITS } from '../../limits.js';
 import type { LogRecord } from '../../log/log-record.js';
 import type { SegmentedLog } from '../../log/segmented-log.js';

@@ -1,5 +1,5 @@
 import { type Clock, HoldfastError } from '@holdfast/contract';
-import type { Writable } from '../../../foundation/writable.js';
+import type { Writable } from '../../../runtime/writable.js';
 import type { LogRecord } from '../../log/log-record.js';
 import { RECORD_HEADER_BYTES } from '../../log/log-record.js';
 import type { Taken } from '../../state/dedupe/key-table.js';

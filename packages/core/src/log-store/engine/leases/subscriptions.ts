@@ -1,4 +1,4 @@
-import { LruMap } from '../../../foundation/lru-map.js';
+import { LruMap } from '../../../runtime/lru-map.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import type { Lane, QueueLanes } from '../../state/scheduling/lane.js';
 import type { ReadyListener } from '../../state/scheduling/waiting-jobs.js';

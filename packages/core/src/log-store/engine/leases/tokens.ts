@@ -1,4 +1,4 @@
-import { invariant } from '../../../foundation/invariant.js';
+import { invariant } from '../../../runtime/invariant.js';
 import { makeToken } from '../../identity.js';
 import { LIMITS } from '../../limits.js';
 

@@ -1,4 +1,4 @@
-import { invariant } from '../../../foundation/invariant.js';
+import { invariant } from '../../../runtime/invariant.js';
 import type { JobExtras } from '../../state/records/enqueue-options.js';
 import { PAYLOAD_BYTES, PAYLOAD_TEXT } from '../../state/records/enqueue-record.js';
 

@@ -1,4 +1,4 @@
-import { invariant } from '../../../foundation/invariant.js';
+import { invariant } from '../../../runtime/invariant.js';
 import { SEGMENT_NUMBER_MAX } from './segment-numbers.js';
 
 const PATTERN = /^([0-9]{10})\.segment$/;

@@ -1,5 +1,5 @@
 import { HoldfastError, StoreOpenError } from '@holdfast/contract';
-import { InvariantError } from '../../../foundation/invariant.js';
+import { InvariantError } from '../../../runtime/invariant.js';
 import { LIMITS } from '../../limits.js';
 import { DiskSpace } from '../disk/disk-space.js';
 import type { FileLock } from '../disk/file-system.js';

@@ -1,4 +1,4 @@
-import { invariant } from '../../../foundation/invariant.js';
+import { invariant } from '../../../runtime/invariant.js';
 import { LIMITS } from '../../limits.js';
 import { crc32c } from '../format/crc32c.js';
 import {

@@ -1,4 +1,4 @@
-import { invariant } from '../../../foundation/invariant.js';
+import { invariant } from '../../../runtime/invariant.js';
 import { grownCapacity, grownHalves, grownWords } from './column-growth.js';
 
 /** Cells per chunk. Each bucket in use wastes half a chunk on average. */

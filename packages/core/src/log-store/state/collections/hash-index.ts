@@ -1,4 +1,4 @@
-import { invariant } from '../../../foundation/invariant.js';
+import { invariant } from '../../../runtime/invariant.js';
 
 /** Marks an empty entry or a failed lookup. */
 export const NO_NUMBER = 0;

@@ -1,4 +1,4 @@
-import { invariant } from '../../../foundation/invariant.js';
+import { invariant } from '../../../runtime/invariant.js';
 
 const BLOCK_BITS = 13;
 /** Slots per block. At 32 KiB per block, the runtime's overhead for each typed array is negligible. */

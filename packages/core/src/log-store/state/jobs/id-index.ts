@@ -1,4 +1,4 @@
-import { invariant } from '../../../foundation/invariant.js';
+import { invariant } from '../../../runtime/invariant.js';
 import { grownDoubles, grownWords } from '../collections/column-growth.js';
 import { type NewRows, NONE } from './job-columns.js';
 import { STATE_STRIDE } from './job-state.js';

@@ -1,5 +1,5 @@
 import { DEFAULT_COST } from '@holdfast/contract/rules';
-import { invariant } from '../../../foundation/invariant.js';
+import { invariant } from '../../../runtime/invariant.js';
 import { BitColumn } from '../collections/bit-column.js';
 import { grownBytes, grownCapacity, grownDoubles, grownWords } from '../collections/column-growth.js';
 import { SizeColumn } from '../collections/size-column.js';

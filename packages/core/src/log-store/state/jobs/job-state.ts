@@ -1,5 +1,5 @@
 import { JOB_EVENTS, JOB_STATES, type JobEvent, type JobState, LIFECYCLE } from '@holdfast/contract';
-import { invariant } from '../../../foundation/invariant.js';
+import { invariant } from '../../../runtime/invariant.js';
 
 /**
  * Job states as numbers that fit in a byte column: each is its index in JOB_STATES. `hidden` and `free` are internal. A

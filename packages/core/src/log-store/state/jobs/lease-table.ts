@@ -1,4 +1,4 @@
-import { invariant } from '../../../foundation/invariant.js';
+import { invariant } from '../../../runtime/invariant.js';
 import { grownBytes, grownDoubles, grownWords } from '../collections/column-growth.js';
 import type { NoteFields } from '../records/note-record.js';
 import { NONE } from './job-columns.js';

@@ -1,4 +1,4 @@
-import { LruMap } from '../../../foundation/lru-map.js';
+import { LruMap } from '../../../runtime/lru-map.js';
 import { SparseColumn } from '../collections/sparse-column.js';
 
 const PLANS_MAX = 10_000;

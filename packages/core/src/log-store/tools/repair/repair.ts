@@ -1,4 +1,4 @@
-import { systemRandom } from '../../../system/system-random.js';
+import { systemRandom } from '../../../runtime/system-random.js';
 import { storeTag } from '../../identity.js';
 import { areSegmentNumbersScarce } from '../../log/format/segment-numbers.js';
 import type { LogSnapshot } from '../../log/reading/log-snapshot.js';

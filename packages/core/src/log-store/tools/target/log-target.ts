@@ -1,8 +1,8 @@
 import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { StoreLockedError } from '@holdfast/contract';
-import { systemClock } from '../../../system/system-clock.js';
-import { systemRandom } from '../../../system/system-random.js';
+import { systemClock } from '../../../runtime/system-clock.js';
+import { systemRandom } from '../../../runtime/system-random.js';
 import { LIMITS } from '../../limits.js';
 import { prepareCopyDirectory } from '../../log/copy-directory.js';
 import type { FileLock, FileSystem } from '../../log/disk/file-system.js';

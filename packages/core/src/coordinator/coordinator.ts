@@ -1,16 +1,16 @@
 import type { Clock, EntryStore, FlowId } from '@holdfast/contract';
 import { type OptionKinds, RETENTION_NAMESPACE, readOptions } from '@holdfast/contract/internal';
 import { checkInteger, NOTICES_NAMESPACE } from '@holdfast/contract/rules';
-import { runInCurrentContext } from '../../runtime/context-runner.js';
-import { endsWithin } from '../../runtime/delays.js';
-import { Emitter, warn } from '../../runtime/emitter.js';
-import { type Pass, PassLoop } from '../../runtime/pass-loop.js';
-import { stepPasses } from '../../steps/coordinator/step-passes.js';
-import { supportsSteps } from '../../steps/storage/step-store.js';
-import { type CoordinatorStore, checkFlowSupport } from '../flow-support.js';
-import { Sweeper } from '../retention/sweeper.js';
-import { FLOWS_NAMESPACE } from '../storage/flow-keys.js';
-import { runPass } from './pass.js';
+import { runPass } from '../flows/coordinator/pass.js';
+import { type CoordinatorStore, checkFlowSupport } from '../flows/flow-support.js';
+import { Sweeper } from '../flows/retention/sweeper.js';
+import { FLOWS_NAMESPACE } from '../flows/storage/flow-keys.js';
+import { runInCurrentContext } from '../runtime/context-runner.js';
+import { endsWithin } from '../runtime/delays.js';
+import { Emitter, warn } from '../runtime/emitter.js';
+import { type Pass, PassLoop } from '../runtime/pass-loop.js';
+import { stepPasses } from '../steps/coordinator/step-passes.js';
+import { supportsSteps } from '../steps/storage/step-store.js';
 
 export interface CoordinatorOptions {
   /** An open store. Closing the coordinator does not close it. */
@@ -56,7 +56,6 @@ export class Coordinator {
   readonly #events: Emitter<CoordinatorEvents>;
   /** The loop of flows comes first, because the end of a flow can wake a job. */
   readonly #loops: readonly PassLoop[];
-  #isStarted = false;
   #closed: Promise<void> | undefined;
 
   /** @throws InvalidArgumentError if the store does not support flows */
@@ -87,8 +86,7 @@ export class Coordinator {
 
   /** Starts advancing flows in the background, unless it was already started or stopped. */
   start(): this {
-    if (!this.#isStarted) for (const loop of this.#loops) void loop.run();
-    this.#isStarted = true;
+    for (const loop of this.#loops) void loop.start();
     return this;
   }
 

@@ -14,9 +14,9 @@ import {
 } from '@holdfast/contract/internal';
 import { FaultInjector, memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { startWorker } from '../worker/start-worker.js';
-import type { WorkerEvents } from '../worker/worker-events.js';
-import { CLAIM_MS } from './death-table.js';
+import { CLAIM_MS } from '../deaths/death-table.js';
+import { startWorker } from '../start-worker.js';
+import type { WorkerEvents } from './worker-events.js';
 
 const BY = { actor: 'olga' };
 const hang = () => new Promise(() => {});

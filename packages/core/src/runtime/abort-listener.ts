@@ -14,3 +14,15 @@ export function listenForAbort(signal: AbortSignal | undefined, onAbort: () => v
     signal?.removeEventListener('abort', listener);
   };
 }
+
+/** Settles like `work`, but rejects with the signal's reason if that is aborted first. */
+export function orAborted<Value>(work: Promise<Value>, signal: AbortSignal | undefined): Promise<Value> {
+  if (signal === undefined) return work;
+  return new Promise((resolve, reject) => {
+    const abort = () => reject(signal.reason);
+    if (signal.aborted) abort();
+    else signal.addEventListener('abort', abort);
+    const done = () => signal.removeEventListener('abort', abort);
+    work.then(resolve, reject).then(done);
+  });
+}

@@ -8,7 +8,7 @@ import {
   DEFAULT_MAX_ATTEMPTS,
   DEFAULT_PRIORITY,
 } from '@holdfast/contract/rules';
-import type { Writable } from '../foundation/writable.js';
+import type { Writable } from '../runtime/writable.js';
 
 /** The default map of job names to payload types: any name, any payload. */
 export type JobMap = Record<string, unknown>;

@@ -1,11 +1,11 @@
 import type { Clock } from '@holdfast/contract';
 import { supportsFlows } from '@holdfast/contract/rules';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
+import { Coordinator } from '../coordinator/coordinator.js';
+import { MemberReads } from '../flows/flow-context.js';
+import type { CoordinatorStore } from '../flows/flow-support.js';
+import { parseTag } from '../flows/storage/flow-keys.js';
 import { type Membership, SharedServices } from '../runtime/shared-services.js';
-import { Coordinator } from './coordinator/coordinator.js';
-import { MemberReads } from './flow-context.js';
-import type { CoordinatorStore } from './flow-support.js';
-import { parseTag } from './storage/flow-keys.js';
 
 interface WorkerParts {
   readonly store: CoordinatorStore;

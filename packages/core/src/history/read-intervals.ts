@@ -1,15 +1,25 @@
 import type { HistoryQuery, JobStore, QueueSummary } from '@holdfast/contract';
 import { supportsEntries } from '@holdfast/contract/rules';
 import { MINUTES_KEPT_MS, readCursor, readSlots, START } from './history-table.js';
-import { seriesRecorders } from './series-recorder.js';
+import type { SeriesRecorder } from './series-recorder.js';
 import { ALL, addSlot, floorTo, HOUR_MS, MAX_AGE_MS, MINUTE_MS, type Minute, newSlot, type Slot } from './slots.js';
 import { addBacklog, readStoreChanges } from './store-changes.js';
 
 const POINTS_MAX = 362;
-const STEP_MINUTES = [1, 2, 5, 60, 120, 360, 1440];
+const INTERVAL_MINUTES = [1, 2, 5, 60, 120, 360, 1440];
 const ATTEMPTS_MAX = 3;
 
-export interface Steps {
+/** The recorder that this process runs on a store, if any. It holds the measurements that are not stored yet. */
+export interface LocalHistory {
+  recorder: SeriesRecorder | undefined;
+}
+
+export interface HistorySource {
+  readonly store: JobStore;
+  readonly local: Readonly<LocalHistory>;
+}
+
+export interface Intervals {
   readonly fromMs: number;
   readonly stepMs: number;
   /** `null` where no process was recording. */
@@ -18,14 +28,14 @@ export interface Steps {
   readonly isRecording: boolean;
 }
 
-type StepsQuery = HistoryQuery & { readonly stepMs?: number };
+type IntervalsQuery = HistoryQuery & { readonly stepMs?: number };
 
-/** Reads one series in equal steps, including what has been measured but not stored yet. */
-export async function readSteps(store: JobStore, query: StepsQuery, nowMs: number): Promise<Steps> {
+/** Reads one series in equal intervals, including what has been measured but not stored yet. */
+export async function readIntervals(source: HistorySource, query: IntervalsQuery, nowMs: number): Promise<Intervals> {
   const { queue: series = ALL } = query;
   const range = rangeOf(query, nowMs);
   const { fromMs, stepMs, toMs } = range;
-  const { stored, recorded, unstored, ...rest } = await readSources(store, series, range, nowMs);
+  const { stored, recorded, unstored, ...rest } = await readSources(source, series, range, nowMs);
   const slots = Array.from({ length: (toMs - fromMs) / stepMs }, (): Slot | null => null);
   const add = (atMs: number, slot: Slot | undefined) => {
     if (atMs < fromMs || atMs >= toMs) return;
@@ -45,26 +55,31 @@ interface Range {
   readonly widthMs: number;
 }
 
-function rangeOf(query: StepsQuery, nowMs: number): Range {
+function rangeOf(query: IntervalsQuery, nowMs: number): Range {
   const toMs = Math.min(query.toMs ?? Infinity, nowMs + 1);
   const fromMs = Math.min(toMs, Math.max(query.fromMs, toMs - MAX_AGE_MS));
   const shortestMs = Math.max((toMs - fromMs) / POINTS_MAX, fromMs < nowMs - MINUTES_KEPT_MS ? HOUR_MS : 0);
-  const fitting = STEP_MINUTES.find((minutes) => minutes * MINUTE_MS >= shortestMs) ?? STEP_MINUTES.at(-1)!;
+  const fitting = INTERVAL_MINUTES.find((minutes) => minutes * MINUTE_MS >= shortestMs) ?? INTERVAL_MINUTES.at(-1)!;
   const { stepMs = fitting * MINUTE_MS } = query;
   const widthMs = stepMs < HOUR_MS ? MINUTE_MS : HOUR_MS;
   return { fromMs: floorTo(stepMs, fromMs), toMs: Math.ceil(toMs / stepMs) * stepMs, stepMs, widthMs };
 }
 
-interface Sources extends Pick<Steps, 'queues' | 'isRecording'> {
+interface Sources extends Pick<Intervals, 'queues' | 'isRecording'> {
   readonly stored: ReadonlyMap<number, Slot>;
   /** The starts of the slots in which some process was recording. */
   readonly recorded: readonly number[];
   readonly unstored: readonly Minute[];
 }
 
-async function readSources(store: JobStore, series: string, range: Range, nowMs: number): Promise<Sources> {
+async function readSources(
+  { store, local }: HistorySource,
+  series: string,
+  range: Range,
+  nowMs: number,
+): Promise<Sources> {
   const entries = supportsEntries(store) ? store : undefined;
-  const recorder = seriesRecorders.get(store);
+  const { recorder } = local;
   for (let attempt = 1; ; attempt++) {
     const before = entries ? await readCursor(entries) : { cursor: START, version: null, nowMs };
     const own = recorder?.unstored(before) ?? { minutes: [], cursor: before.cursor };

@@ -1,5 +1,5 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { warn } from '../runtime/emitter.js';
+import { warn } from './emitter.js';
 
 const currentCall = new AsyncLocalStorage<{ readonly owner: object; readonly stopWaiting: () => void }>();
 

@@ -1,9 +1,9 @@
 import { hostname } from 'node:os';
 import { memoryStore } from '@holdfast/testing';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { Queue } from '../producer/queue.js';
-import { systemClock } from '../system/system-clock.js';
-import { systemRandom } from '../system/system-random.js';
+import { Queue } from './producer/queue.js';
+import { systemClock } from './runtime/system-clock.js';
+import { systemRandom } from './runtime/system-random.js';
 import { createWorker, startWorker } from './start-worker.js';
 
 it('names a worker after its host, process and queues, within the length limit', () => {

@@ -8,13 +8,13 @@ import {
 } from '@holdfast/contract/internal';
 import { supportsEntries } from '@holdfast/contract/rules';
 import { readPayload } from '../codecs/read-payload.js';
+import { CLAIM_MS, claimDeaths, deleteDeaths, type StoredDeath } from '../deaths/death-table.js';
+import { type DeathRecipient, DeathWatch } from '../deaths/death-watch.js';
 import { endsWithin, pause, retryPauseMs } from '../runtime/delays.js';
 import { type Membership, SharedServices } from '../runtime/shared-services.js';
-import type { EndParts } from '../worker/run-end.js';
-import type { WorkerEvent } from '../worker/worker-events.js';
-import type { WorkerPlan } from '../worker/worker-options.js';
-import { CLAIM_MS, claimDeaths, deleteDeaths, type StoredDeath } from './death-table.js';
-import { type DeathRecipient, DeathWatch } from './death-watch.js';
+import type { EndParts } from './run-end.js';
+import type { WorkerEvent } from './worker-events.js';
+import type { WorkerPlan } from './worker-options.js';
 
 /** A death whose listeners take longer counts as reported. The rest of the claim is left for the store calls. */
 const LISTENERS_MS = CLAIM_MS / 2;

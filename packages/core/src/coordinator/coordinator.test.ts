@@ -2,10 +2,10 @@ import { type Commit, StoreFailedError } from '@holdfast/contract';
 import { NOTICES_NAMESPACE } from '@holdfast/contract/rules';
 import { FaultInjector, settled } from '@holdfast/testing';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { DAY_MS, FlowFixture, HOUR_MS, numbered } from '../../../test/flows/flow-fixture.js';
-import { withCommit } from '../../../test/schedules/schedule-fixture.js';
-import { startWorker } from '../../worker/start-worker.js';
-import { createCoordinator, startCoordinator } from '../start-flows.js';
+import { DAY_MS, FlowFixture, HOUR_MS, numbered } from '../../test/flows/flow-fixture.js';
+import { withCommit } from '../../test/schedules/schedule-fixture.js';
+import { startWorker } from '../start-worker.js';
+import { createCoordinator, startCoordinator } from './start-coordinator.js';
 
 it('does not backdate the end of a flow if it was frozen between its reads', async () => {
   const f = new FlowFixture();

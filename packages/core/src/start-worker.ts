@@ -2,15 +2,15 @@ import { hostname } from 'node:os';
 import { InvalidArgumentError } from '@holdfast/contract';
 import { warnUnknownOptions } from '@holdfast/contract/internal';
 import { cutText, STORE_LIMITS } from '@holdfast/contract/rules';
-import { runInFreshContext } from '../isolation/async-context.js';
-import { callAwaited, stopWaitingForCaller } from '../isolation/awaited-listeners.js';
-import { type IsolationOptions, isolatedHandlers } from '../isolation/isolated-handlers.js';
-import type { JobMap } from '../producer/job-options.js';
-import { applicationClock, systemClock } from '../system/system-clock.js';
-import type { Handler, StepHandlers } from './handler.js';
-import { Worker as BaseWorker } from './worker.js';
-import type { WorkerEvent, WorkerEvents } from './worker-events.js';
-import type { WorkerOptions } from './worker-options.js';
+import { type IsolationOptions, isolatedHandlers } from './isolation/isolated-handlers.js';
+import type { JobMap } from './options/job-options.js';
+import { runInFreshContext } from './runtime/async-context.js';
+import { callAwaited, stopWaitingForCaller } from './runtime/awaited-listeners.js';
+import { applicationClock, systemClock } from './runtime/system-clock.js';
+import type { Handler, StepHandlers } from './worker/handler.js';
+import { Worker as BaseWorker } from './worker/worker.js';
+import type { WorkerEvent, WorkerEvents } from './worker/worker-events.js';
+import type { WorkerOptions } from './worker/worker-options.js';
 
 /** Claims jobs and runs their handlers. Each attempt and listener starts in a fresh async context. */
 export class Worker<Jobs extends object = JobMap> extends BaseWorker<Jobs> {

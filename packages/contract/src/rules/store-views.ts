@@ -1,0 +1,30 @@
+/** Registered, so that two copies of this package recognize each other's views. */
+const UNDERLYING = Symbol.for('holdfast.underlyingStore');
+
+/** The same store with some of its methods replaced. Optional methods that the store lacks stay absent. */
+export function storeView<Store extends object>(store: Store, overrides: Partial<Store>): Store {
+  return new Proxy(store, {
+    get(_, name) {
+      if (name === UNDERLYING) return underlyingStore(store);
+      const member: unknown = Reflect.get(store, name);
+      if (typeof member !== 'function') return member;
+      return Object.hasOwn(overrides, name) ? Reflect.get(overrides, name) : member.bind(store);
+    },
+  });
+}
+
+/** Compare stores only by this, because a view is a different object from its store. */
+export function underlyingStore(store: object): object {
+  return Reflect.get(store, UNDERLYING) ?? store;
+}
+
+/** Returns an accessor for state that this process keeps once for each store, and that its views share. */
+export function perStore<State extends object>(create: (store: object) => State): (store: object) => State {
+  const states = new WeakMap<object, State>();
+  return (view) => {
+    const store = underlyingStore(view);
+    const state = states.get(store) ?? create(store);
+    states.set(store, state);
+    return state;
+  };
+}
