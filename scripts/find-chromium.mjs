@@ -1,10 +1,9 @@
-// Finds the browser for the browser tests. `node scripts/find-chromium.mjs` prints its path.
+// Finds the browser for the browser tests.
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, posix, win32 } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { localCommand, root, runCommand } from './command.mjs';
+import { root } from './command.mjs';
 
 /**
  * @typedef {object} Machine
@@ -32,18 +31,12 @@ export function installedChromium(machine = thisMachine) {
 }
 
 /**
- * Like `installedChromium`, but installs a browser if there is none.
+ * Like `installedChromium`, but also finds a browser that Playwright has downloaded.
  *
- * @returns {Promise<string>}
+ * @returns {string | undefined}
  */
-export async function findChromium() {
-  return (
-    installedChromium() ??
-    playwrightChromium() ??
-    (await downloadChromium()) ??
-    (await installDebianChromium()) ??
-    noBrowser()
-  );
+export function findChromium() {
+  return installedChromium() ?? playwrightChromium();
 }
 
 /**
@@ -75,25 +68,6 @@ function playwrightChromium() {
   return existsSync(path) && starts(path) ? path : undefined;
 }
 
-async function downloadChromium() {
-  console.log('No Chromium found. Downloading one with Playwright.');
-  await runCommand({
-    ...localCommand('playwright', ['install', 'chromium'], 'e2e'),
-    env: { PLAYWRIGHT_DOWNLOAD_CONNECTION_TIMEOUT: '10000' },
-  });
-  return playwrightChromium();
-}
-
-async function installDebianChromium() {
-  if (process.getuid?.() !== 0 || !existsSync('/usr/bin/apt-get')) return undefined;
-  console.log('Installing the Debian package chromium-headless-shell.');
-  const quietly = { DEBIAN_FRONTEND: 'noninteractive' };
-  await runCommand({ file: '/usr/bin/apt-get', args: ['update', '-qq'], env: quietly });
-  const packages = ['install', '-y', '-qq', '--no-install-recommends', 'chromium-headless-shell'];
-  await runCommand({ file: '/usr/bin/apt-get', args: packages, env: quietly });
-  return installedChromium();
-}
-
 /**
  * On Linux, a downloaded browser may lack system libraries. Other systems are not checked, because `--version` opens a
  * window on Windows.
@@ -102,15 +76,4 @@ async function installDebianChromium() {
  */
 function starts(path) {
   return process.platform !== 'linux' || spawnSync(path, ['--version'], { timeout: 20_000 }).status === 0;
-}
-
-/** @returns {never} */
-function noBrowser() {
-  throw new Error(
-    'Cannot find or install Chromium. Install Chromium or Google Chrome, or set CHROMIUM to the browser executable.',
-  );
-}
-
-if (process.argv[1] !== undefined && import.meta.url === pathToFileURL(process.argv[1]).href) {
-  console.log(await findChromium());
 }

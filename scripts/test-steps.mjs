@@ -1,10 +1,10 @@
 // The steps of a test run.
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
-import { fromPlaywright } from '../tools/test-run/test-results.mjs';
-import { localCommand, readCommand, root, runCommand, runStepCommand } from './command.mjs';
+import { fromPlaywright, skipped } from '../tools/test-run/test-results.mjs';
+import { localCommand, pnpmCommand, readCommand, root, runCommand, runStepCommand } from './command.mjs';
 import { findChromium } from './find-chromium.mjs';
-import { BROWSER_FILTERS, suiteOf } from './test-suites.mjs';
+import { SUITES, suiteOf } from './test-suites.mjs';
 import { build, install, installOptional } from './workspace.mjs';
 
 /** @typedef {import('../tools/test-run/plan.mjs').StepOutcome} StepOutcome */
@@ -21,11 +21,16 @@ import { build, install, installOptional } from './workspace.mjs';
 /** CPU-bound steps run at low priority, so that they use only the time that other tests spend waiting. */
 const LOW_PRIORITY = 10;
 const SIMULATION = 'packages/core/test/sim/simulation.test.ts';
+const INSTALL_MATRIX = 'packages/quick-start.test.ts';
 const MYSQL8_URL = 'HOLDFAST_TEST_MYSQL8_URL';
 /** These tests start MariaDB servers of their own. */
 const NOT_ON_MYSQL8 = '**/{failover,galera,tls}.test.ts';
+const NO_BROWSER = 'no browser found; install Chromium or Google Chrome, or set CHROMIUM to its executable';
 
 /**
+ * At most three steps run at once after the build: one that has a worker per core, the crash tests, which run one file
+ * at a time, and one low-priority step. With more, tests that measure time become unreliable.
+ *
  * @param {TestRun} run
  * @returns {import('../tools/test-run/plan.mjs').Step[]}
  */
@@ -35,16 +40,17 @@ export function testSteps(run) {
     { name: 'install', needs: [], run: () => passes(install) },
     { name: 'servers', needs: ['install'], inBackground: true, run: () => run.servers.find() },
     { name: 'prisma', needs: ['install'], after: ['servers'], inBackground: true, run: installPrisma },
-    { name: 'lint', needs: ['install'], inBackground: true, run: lint },
     { name: 'build', needs: ['install'], run: () => passes(() => build()) },
-    { name: 'typecheck', needs, after: ['lint'], run: () => passes(typecheck) },
-    { name: 'mutants', needs, inBackground: true, run: (context) => runMutants(run, context) },
+    { name: 'lint', needs: ['install'], inBackground: true, run: lint },
+    { name: 'typecheck', needs, after: ['lint'], inBackground: true, run: typecheck },
     {
       name: 'simulation',
       needs,
+      after: ['typecheck'],
       inBackground: true,
       run: (context) => runVitest('simulation', [SIMULATION], run, context, LOW_PRIORITY),
     },
+    { name: 'site', needs, after: ['simulation'], inBackground: true, run: buildSite },
     {
       name: 'crash',
       needs,
@@ -59,15 +65,23 @@ export function testSteps(run) {
       run: async (context) => runVitest('unit', await vitestArguments(run, 'unit', []), run, context),
     },
     { name: 'mysql8', needs, after: ['prisma'], run: (context) => runOnMysql8(run, context) },
+    { name: 'mutants', needs, run: runMutants },
     // Browser tests time out when they have to compete for the CPU.
     { name: 'browser', needs, after: ['servers', 'crash', 'unit'], run: () => runPlaywright(run) },
   ];
 }
 
-function typecheck() {
-  return runCommand(
-    localCommand('turbo', ['run', 'typecheck', '--continue=dependencies-successful', '--output-logs=errors-only']),
-  );
+/** @param {StepContext} context */
+function typecheck(context) {
+  const options = ['--concurrency=100%', '--continue=dependencies-successful', '--output-logs=errors-only'];
+  const command = localCommand('turbo', ['run', 'typecheck', ...options]);
+  return passes(() => runStepCommand({ ...command, niceness: LOW_PRIORITY }, context));
+}
+
+/** @param {StepContext} context */
+function buildSite(context) {
+  const command = pnpmCommand(['--filter', '@holdfast/site', 'run', 'build:site']);
+  return passes(() => runStepCommand({ ...command, niceness: LOW_PRIORITY }, context));
 }
 
 /**
@@ -82,7 +96,7 @@ async function lint(context) {
   };
   const failed = [];
   for (const [name, command] of Object.entries(linters)) {
-    if ((await runStepCommand(command, context)) !== 0) failed.push(name);
+    if ((await runStepCommand({ ...command, niceness: LOW_PRIORITY }, context)) !== 0) failed.push(name);
   }
   return failed.length === 0 ? { passed: true } : { passed: false, note: failed.join(' and ') };
 }
@@ -106,6 +120,7 @@ async function installPrisma() {
  */
 async function vitestArguments({ suite, testArguments }, name, options) {
   if (suite === undefined) return [...options, ...testArguments];
+  if (suite === 'release') return [...options, INSTALL_MATRIX, ...testArguments];
   const listing = emptyResultsFile(`${name}-files`);
   const { code, output } = await readCommand(
     localCommand('vitest', ['list', ...options, '--filesOnly', `--json=${listing}`]),
@@ -137,39 +152,35 @@ async function runOnMysql8({ testArguments }, context) {
 /**
  * @param {string} name
  * @param {readonly string[]} options
- * @param {{ servers: Pick<TestRun['servers'], 'environment'> }} run
+ * @param {Pick<TestRun, 'suite'> & { servers: Pick<TestRun['servers'], 'environment'> }} run
  * @param {StepContext} context
  */
-async function runVitest(name, options, { servers }, context, niceness = 0) {
+async function runVitest(name, options, { suite, servers }, context, niceness = 0) {
   const reporter = join(root, 'tools', 'test-run', 'vitest-reporter.mjs');
   const file = emptyResultsFile(name);
   const command = localCommand('vitest', ['run', '--reporter=default', `--reporter=${reporter}`, ...options]);
-  const env = { ...servers.environment, TEST_RESULTS_FILE: file };
+  const env = { ...(suite && SUITES[suite].env), ...servers.environment, TEST_RESULTS_FILE: file };
   return testOutcome(file, await runStepCommand({ ...command, env, niceness }, context));
 }
 
-/**
- * @param {TestRun} run
- * @param {StepContext} context
- */
-async function runMutants({ suite }, context) {
+async function runMutants() {
   const file = emptyResultsFile('mutants');
   const args = ['--enable-source-maps', join(root, 'packages', 'core', 'test', 'mutants', 'run.mjs')];
-  // With a fixed seed, the long suite's unit step already shows that the slow tests pass without a mutant.
-  const skipBaselines = suite === 'long' && 'HOLDFAST_SEED' in process.env;
-  const env = { TEST_RESULTS_FILE: file, HOLDFAST_SKIP_SLOW_BASELINES: String(skipBaselines) };
-  return testOutcome(
-    file,
-    await runStepCommand({ file: process.execPath, args, env, niceness: LOW_PRIORITY }, context),
-  );
+  return testOutcome(file, await runCommand({ file: process.execPath, args, env: { TEST_RESULTS_FILE: file } }));
 }
 
 /** @param {TestRun} run */
 async function runPlaywright({ suite, servers, testArguments }) {
+  const chromium = findChromium();
+  if (chromium === undefined) {
+    return suite === 'quick'
+      ? { passed: true, tests: [skipped('browser › all tests', NO_BROWSER)] }
+      : { passed: false, note: NO_BROWSER };
+  }
   const file = emptyResultsFile('browser');
-  const filter = suite === undefined ? [] : BROWSER_FILTERS[suite];
+  const filter = (suite && SUITES[suite].browserFilter) ?? [];
   const args = ['test', '--config', join('e2e', 'playwright.config.ts'), ...filter, ...testArguments];
-  const env = { ...servers.environment, CHROMIUM: await findChromium(), PLAYWRIGHT_JSON_OUTPUT_FILE: file };
+  const env = { ...servers.environment, CHROMIUM: chromium, PLAYWRIGHT_JSON_OUTPUT_FILE: file };
   return testOutcome(file, await runCommand({ ...localCommand('playwright', args, 'e2e'), env }), fromPlaywright);
 }
 

@@ -1,24 +1,33 @@
-// Divides the tests between `npm test` and `npm run test:long`.
+// Divides the tests between `npm test`, `npm run test:long` and `npm run test:release`.
 
-/** @typedef {'quick' | 'long'} Suite */
-
-/** @type {Readonly<Record<Suite, readonly string[]>>} */
-export const SUITE_STEPS = {
-  quick: ['install', 'servers', 'lint', 'build', 'typecheck', 'crash', 'unit', 'browser'],
-  long: ['install', 'servers', 'prisma', 'build', 'mutants', 'simulation', 'crash', 'unit', 'mysql8', 'browser'],
-};
+/**
+ * @typedef {'quick' | 'long' | 'release'} Suite
+ *
+ * @typedef {object} SuiteDefinition
+ * @property {readonly string[]} steps
+ * @property {readonly string[]} [browserFilter] Options for Playwright.
+ * @property {Readonly<Record<string, string>>} [env] Environment variables for Vitest.
+ */
 
 /** Playwright matches this against the project, file, titles and tags of a test. */
 const QUICK_BROWSER_TESTS = '^ *log .*@quick';
+const SETUP = ['install', 'servers', 'build'];
 
-/**
- * `npm test` runs the browser tests tagged `@quick` on the log store. `npm run test:long` runs all others.
- *
- * @type {Readonly<Record<Suite, readonly string[]>>}
- */
-export const BROWSER_FILTERS = {
-  quick: ['--grep', QUICK_BROWSER_TESTS],
-  long: ['--grep-invert', QUICK_BROWSER_TESTS],
+/** @type {Readonly<Record<Suite, SuiteDefinition>>} */
+export const SUITES = {
+  quick: {
+    steps: [...SETUP, 'crash', 'unit', 'browser'],
+    browserFilter: ['--grep', QUICK_BROWSER_TESTS],
+  },
+  long: {
+    steps: [...SETUP, 'prisma', 'lint', 'typecheck', 'simulation', 'site', 'crash', 'unit', 'mysql8', 'browser'],
+    browserFilter: ['--grep-invert', QUICK_BROWSER_TESTS],
+    env: { HOLDFAST_STATES: '5000' },
+  },
+  release: {
+    steps: [...SETUP, 'simulation', 'crash', 'mutants'],
+    env: { HOLDFAST_STATES: '50000', HOLDFAST_TEST_ALL_INSTALLS: '1' },
+  },
 };
 
 /**

@@ -14,7 +14,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
@@ -22,10 +22,13 @@ jobs:
     steps:
       # Pinned to commits, because tags can be moved.
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+        with:
+          # The upgrade tests build earlier releases from their commits.
+          fetch-depth: 0
       - uses: actions/setup-node@49933ea5288caeca8642d1e84afbd3f7d6820020 # v4.4.0
         with:
           node-version: ${{ matrix.node }}
-      # Installs MySQL 8.4 and the other Node versions with the runner's conda.
+      # Installs MySQL 8.4, Python and the other Node versions with the runner's conda.
       - run: .ci/run
         env:
           # Uses the runner's PostgreSQL programs, and fails instead of skipping tests if they are missing.

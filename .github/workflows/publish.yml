@@ -30,6 +30,8 @@ jobs:
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
         with:
           persist-credentials: false
+          # The upgrade tests build earlier releases from their commits.
+          fetch-depth: 0
       - uses: actions/setup-node@49933ea5288caeca8642d1e84afbd3f7d6820020 # v4.4.0
         with:
           node-version: 24
@@ -40,5 +42,6 @@ jobs:
         env:
           # Uses the runner's PostgreSQL programs, and fails instead of skipping tests if they are missing.
           HOLDFAST_TEST_POSTGRES: throwaway
+      - run: npm run test:release
       # pnpm publishes in dependency order and skips versions that are already on npm, so a failed run can be repeated.
       - run: node scripts/pnpm.mjs publish --recursive --access public --provenance --no-git-checks

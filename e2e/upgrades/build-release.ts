@@ -26,10 +26,16 @@ const BUILD_ID = createHash('sha256')
   .digest('hex')
   .slice(0, 8);
 
-/** Why the release cannot be built, or `undefined` if it can. A release is named after its commit. */
+/**
+ * Why the release cannot be built, or `undefined` if it can. A release is named after its commit.
+ * @throws Error on GitHub Actions, whose default shallow checkout would otherwise skip these tests unnoticed
+ */
 export function whyNotBuildable({ name }: Release): string | undefined {
   const { status } = spawnSync('git', ['cat-file', '-e', `${name}^{commit}`], { cwd: ROOT });
-  return status === 0 ? undefined : `The commit ${name} is not in this checkout. Run git fetch --unshallow.`;
+  if (status === 0) return undefined;
+  const problem = `The commit ${name} is not in this checkout.`;
+  if (process.env.GITHUB_ACTIONS === 'true') throw new Error(`${problem} Set fetch-depth: 0 for actions/checkout.`);
+  return `${problem} Run git fetch --unshallow.`;
 }
 
 /** Loads the main entry point of one of the release's packages. */

@@ -43,7 +43,7 @@ export function formatSummary(results) {
     '',
     ...table(results),
     ...section('Slowest files:', slowest(results.flatMap(filesOf), SLOWEST_FILES)),
-    ...section('Skipped:', skippedTests.map(withReason)),
+    ...section('Skipped:', groupByReason(skippedTests)),
     ...section('Failed:', failed),
     ...(ranTests || failed.length > 0
       ? ['', `${passed} passed, ${failed.length} failed, ${skippedTests.length} skipped`]
@@ -54,6 +54,18 @@ export function formatSummary(results) {
 /** @param {TestResult} test */
 function withReason({ name, reason }) {
   return reason === undefined ? name : `${name}: ${reason}`;
+}
+
+/**
+ * One line per reason, because a missing database skips hundreds of tests.
+ *
+ * @param {readonly TestResult[]} tests
+ */
+function groupByReason(tests) {
+  return [...new Set(tests.map(({ reason }) => reason))].flatMap((reason) => {
+    const group = tests.filter((test) => test.reason === reason);
+    return group.length === 1 ? group.map(withReason) : `${group.length} tests: ${reason}`;
+  });
 }
 
 /** @param {StepResult} result */

@@ -40,6 +40,14 @@ unit  passed      1.0  1 passed, 0 failed, 0 skipped
 1 passed, 0 failed, 0 skipped`);
   });
 
+  it('groups the skips of all steps by reason', () => {
+    const summary = formatSummary([
+      { name: 'unit', status: 'passed', seconds: 1, tests: [skipped('claim', 'no MySQL'), skipped('lock', 'no musl')] },
+      { name: 'crash', status: 'passed', seconds: 1, tests: [skipped('upgrade', 'no MySQL')] },
+    ]);
+    expect(summary).toContain('Skipped:\n  2 tests: no MySQL\n  lock: no musl\n\n0 passed, 0 failed, 3 skipped');
+  });
+
   it('lists the ten slowest files of all steps', () => {
     const files = Array.from({ length: 12 }, (_, index) => ({ name: `${index}.test.ts`, seconds: index }));
     const summary = formatSummary([

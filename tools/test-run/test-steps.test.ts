@@ -1,10 +1,12 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { root } from '../../scripts/command.mjs';
 import { testSteps } from '../../scripts/test-steps.mjs';
-import { QUICK_INTEGRATION_TESTS, SUITE_STEPS, suiteOf } from '../../scripts/test-suites.mjs';
+import { QUICK_INTEGRATION_TESTS, SUITES, suiteOf } from '../../scripts/test-suites.mjs';
 import { TestServers } from './test-servers.mjs';
+
+vi.mock('../../scripts/find-chromium.mjs', () => ({ findChromium: () => undefined }));
 
 const steps = testSteps({ servers: new TestServers(), testArguments: [] });
 const names = steps.map(({ name }) => name);
@@ -22,7 +24,7 @@ it('installs Prisma before the unit tests', () => {
 });
 
 it('runs every step in at least one suite', () => {
-  expect(new Set([...SUITE_STEPS.quick, ...SUITE_STEPS.long])).toEqual(new Set(names));
+  expect(new Set(Object.values(SUITES).flatMap((suite) => suite.steps))).toEqual(new Set(names));
 });
 
 it('puts unit tests and the listed integration tests in the quick suite, and all others in the long suite', () => {
@@ -33,4 +35,12 @@ it('puts unit tests and the listed integration tests in the quick suite, and all
 
 it('lists only integration tests that exist', () => {
   expect(QUICK_INTEGRATION_TESTS.filter((path) => !existsSync(join(root, path)))).toEqual([]);
+});
+
+it.each([
+  ['quick', { passed: true, tests: [{ outcome: 'skipped', reason: expect.stringContaining('install Chromium') }] }],
+  ['long', { passed: false, note: expect.stringContaining('install Chromium') }],
+] as const)('reports a missing browser in the %s suite', async (suite, outcome) => {
+  const all = testSteps({ servers: new TestServers(), testArguments: [], suite });
+  expect(await all.find(({ name }) => name === 'browser')?.run({ inBackground: false })).toMatchObject(outcome);
 });

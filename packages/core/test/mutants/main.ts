@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, resolve } from 'node:path';
 import { MUTANTS } from './all-mutants.js';
-import type { CatchingTest, Mutant } from './mutant.js';
+import type { Mutant } from './mutant.js';
 import { MutantRunner } from './mutant-runner.js';
 import { cleanProblem, survival } from './verdict.js';
 
@@ -16,14 +16,6 @@ interface Outcome {
   readonly seconds: number;
   /** `undefined` if the mutant was caught. */
   readonly problem: string | undefined;
-}
-
-/**
- * These tests take much longer to pass than to catch a mutant. Their baseline run is skipped when the same test run
- * also executes them, with the same seed.
- */
-function isRunElsewhere({ file }: CatchingTest): boolean {
-  return process.env.HOLDFAST_SKIP_SLOW_BASELINES === 'true' && /\/test\/(log-store|sim)\//.test(file);
 }
 
 /** Returns the exit code: 0 if all mutants are caught, 1 if any is not, 2 for an unknown name. */
@@ -76,7 +68,7 @@ async function runFile(
   onOutcome: (outcome: Outcome) => void,
 ): Promise<Outcome[]> {
   const tests = [...new Map(mutants.map(({ caughtBy }) => [JSON.stringify(caughtBy), caughtBy])).values()];
-  const clean = tests.every(isRunElsewhere) ? [] : await runner.runClean(tests);
+  const clean = await runner.runClean(tests);
   const broken = new Map([...clean].map(([test, result]) => [JSON.stringify(test), cleanProblem(result)]));
   const outcomes: Outcome[] = [];
   for (const mutant of mutants) {

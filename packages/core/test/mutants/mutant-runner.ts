@@ -7,7 +7,7 @@ import { NOT_LOADED, type Problem, type RunResult } from './verdict.js';
 
 /** Stops a mutant that loops forever from exhausting the machine's memory. */
 const HEAP_MIB_MAX = 1024;
-/** Generous, because mutants run at low priority beside other tests. */
+/** Generous, because a timeout does not count as catching the mutant. */
 const TEST_MS_MAX = 600_000;
 
 /** Runs individual tests, with or without a mutant. */

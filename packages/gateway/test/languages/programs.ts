@@ -23,7 +23,7 @@ const isInstalled: Partial<Record<Client, boolean>> = {};
 export function skipWithout(context: TestContext, client: Client): void {
   const { command, probe } = CLIENTS[client];
   isInstalled[client] ??= spawnSync(command, probe).status === 0;
-  context.skip(!isInstalled[client], `${command} cannot load ${client}; see .ci/install-clients`);
+  context.skip(!isInstalled[client], `${command} cannot load ${client}; see .ci/install-programs`);
 }
 
 /** Starts a client's program. `output` resolves with the JSON lines that it printed, or rejects if it fails. */
