@@ -1,21 +1,48 @@
+import { readdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { defineConfig } from 'vitest/config';
+import { basename, join } from 'node:path';
+import process from 'node:process';
+import { defineConfig, mergeConfig, type ViteUserConfig } from 'vitest/config';
+import { constantImports } from './packages/core/test/constant-imports.js';
+import { MUTANTS } from './packages/core/test/mutants/all-mutants.js';
+import { mutantPlugin } from './packages/core/test/mutants/mutant-plugin.js';
+import { TEST_DEFAULTS } from './tools/test-run/vitest-defaults.mjs';
 
-// The crash tests have their own configuration, e2e/vitest.config.ts.
-// Most projects set `isolate: false` to load their modules once per worker, so a test must restore any timers,
-// environment variables and globals that it changes.
+const root = import.meta.dirname;
+
+/** HOLDFAST_MUTANT=name runs the tests against that mutant, to show which of them catch it. */
+const mutant = MUTANTS.find(({ name }) => name === process.env.HOLDFAST_MUTANT);
+
+const OVERRIDES: Readonly<Record<string, ViteUserConfig>> = {
+  'apps/dashboard': { test: { environment: 'happy-dom', setupFiles: ['src/testing/block-fetch.ts'] } },
+  'packages/core': {
+    plugins: [mutantPlugin(() => mutant), constantImports()],
+    test: { setupFiles: ['test/seed-properties.ts'] },
+  },
+  'packages/gateway': { test: { env: { AWS_EC2_METADATA_DISABLED: 'true' } } },
+  // These tests mock a module.
+  'tools/test-run': { test: { include: ['*.test.ts'], isolate: true } },
+};
+
+function project(folder: string): ViteUserConfig {
+  const test = { ...TEST_DEFAULTS, name: basename(folder), include: ['{src,test}/**/*.test.{ts,tsx}'] };
+  return mergeConfig({ root: join(root, folder), test }, OVERRIDES[folder] ?? {});
+}
+
+function foldersIn(parent: string): string[] {
+  return readdirSync(join(root, parent), { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => `${parent}/${name}`);
+}
+
+// The tests in e2e have their own configuration.
 export default defineConfig({
   test: {
-    globalSetup: 'scripts/test-seed.mjs',
+    globalSetup: join(root, 'tools/test-run/setup/test-seed.mjs'),
     // By default Vitest leaves one core unused, which is half of a two-core machine.
     maxWorkers: availableParallelism(),
     // Concurrent tests mostly wait for a database.
     maxConcurrency: 10,
-    projects: [
-      'packages/*/vitest.config.ts',
-      'apps/*/vitest.config.ts',
-      'tools/*/vitest.config.ts',
-      'bench/vitest.config.ts',
-    ],
+    projects: [...['packages', 'apps', 'tools'].flatMap(foldersIn), 'bench'].map(project),
   },
 });

@@ -1,13 +1,13 @@
 import { defineConfig } from 'vitest/config';
+import { TEST_DEFAULTS } from '../tools/test-run/vitest-defaults.mjs';
 
 // These tests start, kill and restart real processes. Files run one at a time, so that they do not compete for CPU.
 export default defineConfig({
   test: {
+    ...TEST_DEFAULTS,
     name: 'crash',
     include: ['{compatibility,crash,examples,packages,sharing,upgrades}/**/*.test.ts'],
     fileParallelism: false,
-    // Node loads the built packages itself, as it does in an application.
-    server: { deps: { external: [/\/packages\/[^/]+\/dist\//] } },
     testTimeout: 120_000,
     hookTimeout: 120_000,
   },

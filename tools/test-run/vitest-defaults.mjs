@@ -1,0 +1,16 @@
+import { join } from 'node:path';
+
+/** The default timeout of `expect.poll` and `vi.waitFor`. Vitest's one second is too short on a busy machine. */
+export const WAIT_TIMEOUT_MS = 10_000;
+
+/** The settings that all Vitest projects share. */
+export const TEST_DEFAULTS = {
+  // Modules load once per worker, so a test must restore any timers, environment variables and globals that it changes.
+  isolate: false,
+  // Node loads the built packages itself, as it does in an application. That is also faster than Vite's transform.
+  server: { deps: { external: [/\/packages\/[^/]+\/dist\//] } },
+  setupFiles: ['reset-last-stat.mjs', 'wait-for-timeout.mjs'].map((file) => join(import.meta.dirname, 'setup', file)),
+  expect: { poll: { timeout: WAIT_TIMEOUT_MS } },
+  testTimeout: 60_000,
+  hookTimeout: 60_000,
+};
