@@ -2,10 +2,9 @@ import { readdirSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { type JobStore, StoreLockedError } from '@holdfast/contract';
 import { openLogStore } from '@holdfast/core';
-import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { Controller, Injectable, Module } from '@nestjs/common';
-import { describe, expect, it, onTestFinished } from 'vitest';
-import { startApp, startAppWith } from '../test/start-app.js';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { startApp, startAppWith, storeIn } from '../test/start-app.js';
 import { temporaryDirectory } from '../test/temporary-directory.js';
 import { logStore } from './connection/log-store.js';
 import { InjectQueue } from './decorators/inject.decorators.js';
@@ -79,10 +78,6 @@ class Uncountable {
 class InThread {}
 
 /** For boots that fail while the store is opening: a log store would create its directory after the test ends. */
-const rootInMemory = () =>
-  HoldfastModule.forRoot({
-    store: { open: async () => memoryStore({ clock: new VirtualClock(), random: new SeededRandom(1) }) },
-  });
 
 type ProviderClass = new (...args: never[]) => unknown;
 
@@ -125,11 +120,13 @@ describe('the boot fails with an actionable error when', () => {
   ];
 
   it.each(mistakes)('%s', async (_, providers, code, message) => {
-    const directory = temporaryDirectory();
-    const boot = startApp({ imports: [HoldfastModule.registerQueue({ name: 'mail' })], providers }, { directory });
+    const store = storeIn();
+    const open = vi.spyOn(store, 'open');
+    const imports = [HoldfastModule.registerQueue({ name: 'mail' })];
+    const boot = startApp({ imports, providers }, { store });
     await expect(boot).rejects.toThrow(expect.objectContaining({ code, message: expect.stringMatching(message) }));
-    // The failed boot closed the store, so the directory is free.
-    await (await openLogStore({ directory })).close();
+    // Some mistakes are found before the store is opened.
+    expect(open.mock.settledResults.filter(({ value }) => value.health().status !== 'closed')).toEqual([]);
   });
 
   it('a processor is listed among the controllers', async () => {
@@ -166,12 +163,12 @@ describe('the boot fails with an actionable error when', () => {
 
   it('a module injects a queue that it does not register', async () => {
     const queue = HoldfastModule.registerQueue({ name: 'fax' });
-    const boot = startAppWith(rootInMemory(), { imports: [queue], providers: [Producer] }, '');
+    const boot = startApp({ imports: [queue], providers: [Producer] });
     await expect(boot).rejects.toThrow(/Producer \(\?\).*"HoldfastModule\.registerQueue\({ name: 'mail' }\)"/);
   });
 
   it('forRoot is missing', async () => {
-    const boot = startAppWith(HoldfastModule.registerQueue({ name: 'mail' }), {}, temporaryDirectory());
+    const boot = startAppWith(HoldfastModule.registerQueue({ name: 'mail' }), {});
     await expect(boot).rejects.toThrow(/"HoldfastModule\.forRoot\({ store }\)"/);
   });
 
@@ -181,24 +178,21 @@ describe('the boot fails with an actionable error when', () => {
   ])('forRoot is given %s', async (_, options) => {
     // Plain JavaScript can pass this.
     const root = HoldfastModule.forRoot(options as HoldfastOptions);
-    await expect(startAppWith(root, {}, temporaryDirectory())).rejects.toThrow(
-      /HoldfastModule\.forRoot\(\): store.*logStore/,
-    );
+    await expect(startAppWith(root, {})).rejects.toThrow(/HoldfastModule\.forRoot\(\): store.*logStore/);
   });
 
   it('forRoot is called twice, and neither directory is touched', async () => {
     const [first, second] = [temporaryDirectory(), temporaryDirectory()];
     const root = HoldfastModule.forRoot({ store: logStore({ directory: first }) });
     const other = HoldfastModule.forRoot({ store: logStore({ directory: second }) });
-    const boot = startAppWith(root, { imports: [other] }, first);
+    const boot = startAppWith(root, { imports: [other] });
     await expect(boot).rejects.toThrow(expect.objectContaining({ code: 'SEVERAL_ROOTS' }));
     expect([readdirSync(first), readdirSync(second)]).toEqual([[], []]);
   });
 
   it('forRoot is called twice with the same connection name', async () => {
-    const named = () =>
-      HoldfastModule.forRoot({ connection: 'reports', store: logStore({ directory: temporaryDirectory() }) });
-    const boot = startAppWith(rootInMemory(), { imports: [named(), named()] }, '');
+    const named = () => HoldfastModule.forRoot({ connection: 'reports', store: storeIn() });
+    const boot = startApp({ imports: [named(), named()] });
     await expect(boot).rejects.toThrow(/2 times for the connection "reports"/);
   });
 
@@ -217,7 +211,7 @@ describe('the boot fails with an actionable error when', () => {
       open = resolve;
     });
     const store = { location: 'db.example:5432', open: () => opening };
-    const boot = startAppWith(HoldfastModule.forRoot({ store, openTimeoutMs: 20 }), {}, directory);
+    const boot = startAppWith(HoldfastModule.forRoot({ store, openTimeoutMs: 20 }), {});
     await expect(boot).rejects.toThrow(/^db\.example:5432 could not be opened: .* within 20 ms.*openTimeoutMs/);
     const late = await openLogStore({ directory });
     open(late);
@@ -225,19 +219,19 @@ describe('the boot fails with an actionable error when', () => {
   });
 
   it('openTimeoutMs is out of range', async () => {
-    const root = HoldfastModule.forRoot({ store: logStore({ directory: temporaryDirectory() }), openTimeoutMs: 0 });
-    await expect(startAppWith(root, {}, '')).rejects.toThrow(/openTimeoutMs must be .* received 0/);
+    const root = HoldfastModule.forRoot({ store: storeIn(), openTimeoutMs: 0 });
+    await expect(startAppWith(root, {})).rejects.toThrow(/openTimeoutMs must be .* received 0/);
   });
 
   it('lockWaitMs is out of range', async () => {
-    const root = HoldfastModule.forRoot({ store: logStore({ directory: temporaryDirectory() }), lockWaitMs: -1 });
-    await expect(startAppWith(root, {}, '')).rejects.toThrow(/lockWaitMs must be .* received -1/);
+    const root = HoldfastModule.forRoot({ store: storeIn(), lockWaitMs: -1 });
+    await expect(startAppWith(root, {})).rejects.toThrow(/lockWaitMs must be .* received -1/);
   });
 
   it('graceMs is invalid, even without processors', async () => {
     for (const graceMs of [-6000, Number.NaN, 24 * 3_600_000 + 1]) {
-      const root = HoldfastModule.forRoot({ store: logStore({ directory: temporaryDirectory() }), graceMs });
-      await expect(startAppWith(root, {}, '')).rejects.toThrow(
+      const root = HoldfastModule.forRoot({ store: storeIn(), graceMs });
+      await expect(startAppWith(root, {})).rejects.toThrow(
         new RegExp(`: graceMs must be .*, but received '?${graceMs}`),
       );
     }
@@ -271,7 +265,7 @@ describe('the boot fails with an actionable error when', () => {
           return opened;
         },
       };
-      const boot = startAppWith(HoldfastModule.forRoot({ store }), { imports: [reports] }, directory);
+      const boot = startAppWith(HoldfastModule.forRoot({ store }), { imports: [reports] });
       await expect(boot).rejects.toThrow(StoreLockedError);
       const late = await opened;
       await expect.poll(() => late?.health().status).toBe('closed');
@@ -282,11 +276,9 @@ describe('the boot fails with an actionable error when', () => {
     const [directory, other] = [temporaryDirectory(), temporaryDirectory()];
     const reports = HoldfastModule.forRoot({ connection: 'reports', store: logStore({ directory: other }) });
     const queue = HoldfastModule.registerQueue({ name: 'sums', connection: 'reports', defaults: { maxAttempts: -1 } });
-    const boot = startAppWith(
-      HoldfastModule.forRoot({ store: logStore({ directory }) }),
-      { imports: [reports, queue] },
-      '',
-    );
+    const boot = startAppWith(HoldfastModule.forRoot({ store: logStore({ directory }) }), {
+      imports: [reports, queue],
+    });
     await expect(boot).rejects.toThrow(/maxAttempts/);
     for (const free of [directory, other]) await (await openLogStore({ directory: free })).close();
   });

@@ -64,10 +64,11 @@ it('an attempt times out while its handler keeps running, which frees its slot a
   const { id } = await mail.enqueue('unresponsive', null);
   await mail.enqueue('next', null);
   await log.seen('next ran');
+  await expect.poll(() => app.get(HoldfastWorkers).list()[0]?.running, { timeout: 20_000 }).toBe(0);
   expect(await mail.job(id)).toMatchObject({ state: 'dead' });
   expect(log.entries[0]).toMatch(/^dead with unresponsive things: .*100 ms/);
   expect(app.get(HoldfastWorkers).list()).toMatchObject([
-    { running: 0, runaways: [{ id, name: 'unresponsive', attempt: 1, timeoutMs: 100 }] },
+    { runaways: [{ id, name: 'unresponsive', attempt: 1, timeoutMs: 100 }] },
   ]);
   app.get(Wall).fall();
   await log.seen('ended with unresponsive things');

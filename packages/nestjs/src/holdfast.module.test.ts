@@ -220,7 +220,7 @@ describe('forRootAsync', () => {
   };
 
   it.each(Object.entries(ways))('opens the store with options from %s', async (_, root) => {
-    const { app, log } = await startAppWith(root(), { imports: [OfficeModule, MailerModule] }, '');
+    const { app, log } = await startAppWith(root(), { imports: [OfficeModule, MailerModule] });
     await app.get(Office).mail.enqueue('send', { to: 'ada' });
     await log.seen('completed send');
   });

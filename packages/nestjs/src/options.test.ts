@@ -1,8 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { openLogStore } from '@holdfast/core';
 import { describe, expect, it } from 'vitest';
-import { startAppWith } from '../test/start-app.js';
+import { startAppWith, storeIn } from '../test/start-app.js';
 import { temporaryDirectory } from '../test/temporary-directory.js';
 import { logStore } from './connection/log-store.js';
 import { Process } from './decorators/process.decorator.js';
@@ -23,7 +22,7 @@ function start({ root = {}, log = {}, queue = {}, processor = {} }: Readonly<Rec
     Processor('mail', processor)(Mailer);
     const holdfast = HoldfastModule.forRoot({ store: logStore({ directory, ...log }), ...root });
     const mail = HoldfastModule.registerQueue({ name: 'mail', ...queue });
-    return startAppWith(holdfast, { imports: [mail], providers: [Mailer] }, directory);
+    return startAppWith(holdfast, { imports: [mail], providers: [Mailer] });
   };
   return { directory, booting: boot() };
 }
@@ -103,7 +102,7 @@ describe('options from a factory are validated too', () => {
     const directory = join(temporaryDirectory(), 'queue');
     const useFactory = () =>
       (options === undefined ? options : { store: logStore({ directory }), ...options }) as never;
-    const boot = startAppWith(HoldfastModule.forRootAsync({ useFactory }), { imports: [registered] }, directory);
+    const boot = startAppWith(HoldfastModule.forRootAsync({ useFactory }), { imports: [registered] });
     await expect(boot).rejects.toThrow(message);
     expect(existsSync(directory)).toBe(false);
   });
@@ -114,11 +113,11 @@ describe('options from a factory are validated too', () => {
     ['misspells', { default: {} }, /option default is unknown.*defaults/],
     ['returns a name', { name: 'post' }, /option name is unknown.*queueName/],
   ])('registerQueueAsync: the factory %s, and the store is closed again', async (_, options, message) => {
-    const directory = temporaryDirectory();
-    const root = HoldfastModule.forRoot({ store: logStore({ directory }) });
+    const store = await storeIn().open({ timeoutMs: 60_000 });
+    const root = HoldfastModule.forRoot({ store: { open: async () => store } });
     const queue = HoldfastModule.registerQueueAsync({ name: 'mail', useFactory: () => options as never });
-    await expect(startAppWith(root, { imports: [queue] }, directory)).rejects.toThrow(message);
-    await (await openLogStore({ directory })).close();
+    await expect(startAppWith(root, { imports: [queue] })).rejects.toThrow(message);
+    expect(store.health().status).toBe('closed');
   });
 
   it('@Processor: the factory misspells an option', async () => {
@@ -127,15 +126,15 @@ describe('options from a factory are validated too', () => {
       @Process('send')
       send() {}
     }
-    const root = HoldfastModule.forRoot({ store: logStore({ directory: temporaryDirectory() }) });
-    const boot = startAppWith(root, { imports: [registered], providers: [Mailer] }, '');
+    const root = HoldfastModule.forRoot({ store: storeIn() });
+    const boot = startAppWith(root, { imports: [registered], providers: [Mailer] });
     await expect(boot).rejects.toThrow(/@Processor\(\) on Mailer: option concurency is unknown.*concurrency/);
   });
 
   it('the useClass class lacks the factory method', async () => {
     class Nothing {}
     const root = HoldfastModule.forRootAsync({ useClass: Nothing as never });
-    await expect(startAppWith(root, { imports: [registered] }, '')).rejects.toThrow(
+    await expect(startAppWith(root, { imports: [registered] })).rejects.toThrow(
       /forRootAsync.*createHoldfastOptions must be a method/,
     );
   });
@@ -193,8 +192,6 @@ describe('an invalid call throws immediately', () => {
 
   it.each([[undefined], [null], [{}]])('rejects a store source that opens %s', async (opened) => {
     const root = HoldfastModule.forRoot({ store: { open: async () => opened as never } });
-    await expect(startAppWith(root, {}, '')).rejects.toThrow(
-      /result of store\.open\(\) in HoldfastModule .*open JobStore/,
-    );
+    await expect(startAppWith(root, {})).rejects.toThrow(/result of store\.open\(\) in HoldfastModule .*open JobStore/);
   });
 });

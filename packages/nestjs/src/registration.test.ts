@@ -5,7 +5,7 @@ import { LazyModuleLoader } from '@nestjs/core';
 import { Test } from '@nestjs/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { EventLog } from '../test/event-log.js';
-import { startApp, startAppWith } from '../test/start-app.js';
+import { startApp, startAppWith, storeIn } from '../test/start-app.js';
 import { temporaryDirectory } from '../test/temporary-directory.js';
 import { logStore } from './connection/log-store.js';
 import { InjectQueue, InjectStore } from './decorators/inject.decorators.js';
@@ -239,7 +239,7 @@ it('the factory of forRootAsync can inject extraProviders', async () => {
     inject: ['DIRECTORY'],
     useFactory: (given: string) => ({ store: logStore({ directory: given }) }),
   });
-  const { app } = await startAppWith(root, { imports: [HoldfastModule.registerQueue({ name: 'mail' })] }, directory);
+  const { app } = await startAppWith(root, { imports: [HoldfastModule.registerQueue({ name: 'mail' })] });
   expect((await app.get<JobStore>(getStoreToken()).storage()).location).toBe(directory);
 });
 
@@ -250,9 +250,9 @@ it('the options of forRoot and forRootAsync are injectable in every module', asy
   }
   @Module({ providers: [Office] })
   class OfficeModule {}
-  const options = () => ({ store: logStore({ directory: temporaryDirectory() }), graceMs: 1234 });
+  const options = () => ({ store: storeIn(), graceMs: 1234 });
   for (const root of [HoldfastModule.forRoot(options()), HoldfastModule.forRootAsync({ useFactory: options })]) {
-    const { app } = await startAppWith(root, { imports: [OfficeModule] }, '');
+    const { app } = await startAppWith(root, { imports: [OfficeModule] });
     expect(app.get(Office).options.graceMs).toBe(1234);
   }
 });
@@ -372,7 +372,7 @@ it('the worker of an overridden queue still uses the codec and queueName from th
     name: 'mail',
     useFactory: () => ({ codec, queueName: 'eu-mail' }),
   });
-  const root = HoldfastModule.forRoot({ store: logStore({ directory: temporaryDirectory() }) });
+  const root = HoldfastModule.forRoot({ store: storeIn() });
   const builder = Test.createTestingModule({ imports: [root, registered], providers: [Mailer, EventLog] });
   const module = await builder
     .overrideProvider(getQueueToken('mail'))

@@ -124,7 +124,7 @@ describe('an application can start in a process where', () => {
         throw error;
       });
     const root = HoldfastModule.forRoot({ store: { location: directory, open }, lockWaitMs: 3_600_000 });
-    const next = await startAppWith(root, { imports: [registerMail()] }, directory);
+    const next = await startAppWith(root, { imports: [registerMail()] });
     const mail: Queue = next.app.get(getQueueToken('mail'));
     expect(await mail.job(id)).toMatchObject({ payload: 'kept' });
     await closing;

@@ -41,7 +41,7 @@ describe('logStore', () => {
   ])('with %j in a module with %j shares the directory: %s', async (ofStore, ofModule, isShared) => {
     const directory = temporaryDirectory();
     const root = HoldfastModule.forRoot({ store: logStore({ directory, ...ofStore }), ...ofModule });
-    const { app } = await startAppWith(root, {}, directory);
+    const { app } = await startAppWith(root, {});
     const { sharing } = await app.get<JobStore>(HOLDFAST_STORE).storage();
     expect(sharing !== undefined).toBe(isShared);
   });
@@ -49,7 +49,8 @@ describe('logStore', () => {
   it('waits for an application that does not share, and then shares', async () => {
     const warn = vi.spyOn(Logger.prototype, 'warn');
     onTestFinished(() => warn.mockRestore());
-    const { app, directory } = await startApp({}, { lockWaitMs: 0 });
+    const directory = temporaryDirectory();
+    const { app } = await startApp({}, { directory, lockWaitMs: 0 });
     const booting = startApp({}, { directory });
     await vi.waitFor(() => expect(warn).toHaveBeenCalledWith(expect.stringContaining('Waiting up to 15000')), 10_000);
     await app.close();
@@ -61,8 +62,8 @@ describe('logStore', () => {
 });
 
 it('a job keeps running and waitFor keeps waiting while the owner hands over', async () => {
-  const owner = await startApp({});
-  const { directory } = owner;
+  const directory = temporaryDirectory();
+  const owner = await startApp({}, { directory });
   const [working, waiting] = [await startApp(worker(), { directory }), await startApp(producer(), { directory })];
   const { id } = await mailOf(waiting).enqueue('send', null);
   const result = mailOf(waiting).waitFor(id);
@@ -78,15 +79,16 @@ it('a job keeps running and waitFor keeps waiting while the owner hands over', a
 
 describe('at shutdown, waitFor', () => {
   it('is rejected at once in an application that is alone in the directory', async () => {
-    const alone = await startApp(producer(), { graceMs: HOUR_MS });
+    const alone = await startApp(producer(), { directory: temporaryDirectory(), graceMs: HOUR_MS });
     const { id } = await mailOf(alone).enqueue('send', null);
     const result = mailOf(alone).waitFor(id);
     await Promise.all([expect(result).rejects.toThrow(), closeAfter(alone, result)]);
   });
 
   it('waits for a job that another application is running', async () => {
-    const working = await startApp(worker());
-    const waiting = await startApp(producer(), { directory: working.directory, graceMs: HOUR_MS });
+    const directory = temporaryDirectory();
+    const working = await startApp(worker(), { directory });
+    const waiting = await startApp(producer(), { directory, graceMs: HOUR_MS });
     const { id } = await mailOf(waiting).enqueue('send', null);
     const result = mailOf(waiting).waitFor(id);
     await working.log.seen('began');
@@ -106,7 +108,7 @@ describe('at shutdown, waitFor', () => {
 });
 
 it('a health check and a scrape report an owner that stops responding, instead of waiting for it', async () => {
-  const { app } = await startApp({});
+  const { app } = await startApp({}, { directory: temporaryDirectory() });
   const store = app.get<LogStore>(HOLDFAST_STORE);
   const spies = (['queues', 'metrics', 'histograms', 'storage'] as const).map((call) =>
     vi.spyOn(store, call).mockReturnValue(new Promise<never>(() => {})),

@@ -1,7 +1,7 @@
 import { type JobStore, StoreClosedError } from '@holdfast/contract';
 import { followFakeTimers } from '@holdfast/contract/internal';
 import { type Job, type JobContext, openLogStore, Queue } from '@holdfast/core';
-import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
 import { Injectable, type OnApplicationShutdown, Scope } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -67,7 +67,8 @@ class EnqueueAtShutdown implements OnApplicationShutdown {
 const metadata = { imports: [HoldfastModule.registerQueue({ name: 'mail' })], providers: [Mailer, EnqueueAtShutdown] };
 
 it('lets running jobs finish, extends their leases, and accepts enqueues until the last hook', async () => {
-  const { app, log, directory } = await startApp(metadata);
+  const directory = temporaryDirectory();
+  const { app, log } = await startApp(metadata, { directory });
   const mail: Queue = app.get(getQueueToken('mail'));
   const { id } = await mail.enqueue('long', null);
   await log.seen('long began');
@@ -85,7 +86,8 @@ it('lets running jobs finish, extends their leases, and accepts enqueues until t
 });
 
 it('releases unfinished jobs without counting the attempt, so they are immediately claimable', async () => {
-  const { app, log, directory } = await startApp(metadata, { graceMs: 50 });
+  const directory = temporaryDirectory();
+  const { app, log } = await startApp(metadata, { directory, graceMs: 50 });
   const mail: Queue = app.get(getQueueToken('mail'));
   const unresponsive = await mail.enqueue('unresponsive', null);
   const abortable = await mail.enqueue('abortable', null);
@@ -105,7 +107,8 @@ it('releases unfinished jobs without counting the attempt, so they are immediate
 
 it('can be closed twice', async () => {
   // Without `EnqueueAtShutdown`, whose hook Nest would call again after the store has closed.
-  const { app, log, directory } = await startApp({ ...metadata, providers: [Mailer] });
+  const directory = temporaryDirectory();
+  const { app, log } = await startApp({ ...metadata, providers: [Mailer] }, { directory });
   const { id } = await app.get(getQueueToken('mail')).enqueue('long', null);
   await log.seen('long began');
   const closed = Promise.all([app.close(), app.close()]);
@@ -117,13 +120,42 @@ it('can be closed twice', async () => {
   await store.close();
 });
 
-it('can be closed before it has started, and starts no worker afterwards', async () => {
+it('can be closed before it has started, which frees the directory', async () => {
   const directory = temporaryDirectory();
   const root = HoldfastModule.forRoot({ store: logStore({ directory }) });
   const builder = Test.createTestingModule({ imports: [root, ...metadata.imports] });
   const app = (await builder.compile()).createNestApplication({ logger: false });
   await app.close();
   await (await openLogStore({ directory })).close();
+});
+
+it('starts no worker if it is closed while a bootstrap hook is running', async () => {
+  const log = new EventLog();
+  const store = memoryStore({ clock: new VirtualClock(), random: new SeededRandom(1) });
+  const claim = vi.spyOn(store, 'claim');
+  const hooks = {
+    async onApplicationBootstrap() {
+      log.add('booting');
+      await log.seen('closing');
+    },
+    // Keeps the store open until the boot has ended.
+    async onModuleDestroy() {
+      log.add('closing');
+      await booted;
+      await settled();
+    },
+  };
+  const builder = Test.createTestingModule({
+    imports: [HoldfastModule.forRoot({ store: { open: async () => store } }), ...metadata.imports],
+    providers: [Mailer, { provide: EventLog, useValue: log }, { provide: 'hooks', useValue: hooks }],
+  });
+  const app = (await builder.compile()).createNestApplication({ logger: false });
+  const booted = app.init();
+  await log.seen('booting');
+  await app.close();
+  await booted;
+  expect(app.get(HoldfastWorkers).list()).toMatchObject([{ state: 'closed' }]);
+  expect(claim).not.toHaveBeenCalled();
 });
 
 it('rejects starting a worker after shutdown', async () => {

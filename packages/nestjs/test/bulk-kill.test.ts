@@ -30,7 +30,8 @@ const removals: (() => void)[] = [];
 
 beforeAll(async () => {
   const source = readFileSync(new URL('programs/bulk-app.ts', import.meta.url), 'utf8');
-  script = join(await compileProgram(new Map([['src/main.ts', source]]), (remove) => removals.push(remove)), 'main.js');
+  const removeLater = (remove: () => void) => removals.push(remove);
+  script = join(await compileProgram(new Map([['src/main.ts', source]]), { removeLater }), 'main.js');
   return () => {
     for (const remove of removals) remove();
   };

@@ -19,10 +19,15 @@ const COMPILER_OPTIONS = {
   verbatimModuleSyntax: true,
   experimentalDecorators: true,
   emitDecoratorMetadata: true,
-  skipLibCheck: false,
   rootDir: 'src',
   outDir: 'dist',
 };
+
+interface CompileOptions {
+  removeLater?(remove: () => void): void;
+  /** Default: true. Checking the packages' declarations is slow, and gives the same result for every program. */
+  readonly skipLibCheck?: boolean;
+}
 
 /**
  * Compiles sources (`src/…` → text) as an application that depends on this package, and returns the output directory.
@@ -31,7 +36,7 @@ const COMPILER_OPTIONS = {
  */
 export async function compileProgram(
   sources: ReadonlyMap<string, string>,
-  removeLater: (remove: () => void) => void = onTestFinished,
+  { removeLater = onTestFinished, skipLibCheck = true }: CompileOptions = {},
 ): Promise<string> {
   const root = mkdtempSync(join(PACKAGE, 'node_modules', '.program-'));
   removeLater(() => rmSync(root, { recursive: true, force: true }));
@@ -40,7 +45,7 @@ export async function compileProgram(
   symlinkSync(PACKAGE, join(root, 'node_modules', '@holdfast', 'nestjs'), 'junction');
   writeFileSync(
     join(root, 'tsconfig.json'),
-    JSON.stringify({ compilerOptions: COMPILER_OPTIONS, files: [...sources.keys()] }),
+    JSON.stringify({ compilerOptions: { ...COMPILER_OPTIONS, skipLibCheck }, files: [...sources.keys()] }),
   );
   for (const [path, text] of sources) {
     mkdirSync(dirname(join(root, path)), { recursive: true });

@@ -66,5 +66,5 @@ it('compiles the examples in the guides, the operations pages and the package RE
       ([path, source]) => [path.replace('src', `src/${page}`), withPackagePaths(source)] as const,
     ),
   );
-  await compileProgram(new Map(sources));
+  await compileProgram(new Map(sources), { skipLibCheck: false });
 }, 120_000);

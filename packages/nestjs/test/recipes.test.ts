@@ -27,8 +27,10 @@ beforeAll(async () => {
     const program = readFileSync(new URL(`programs/recipe-${name}.ts`, import.meta.url), 'utf8');
     sources.set(`src/run-${name}.ts`, program);
   }
-  built = await compileProgram(sources, (remove) => {
-    removeBuilt = remove;
+  built = await compileProgram(sources, {
+    removeLater(remove) {
+      removeBuilt = remove;
+    },
   });
   noServer = await new pg.Pool({ connectionString: SERVER, connectionTimeoutMillis: 3000 })
     .query('SELECT 1')

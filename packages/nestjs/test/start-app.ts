@@ -1,31 +1,37 @@
 import 'reflect-metadata';
+import { systemClock } from '@holdfast/core/internal';
+import { memoryStore, SeededRandom } from '@holdfast/testing';
 import { type INestApplication, type ModuleMetadata } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
 import { onTestFinished } from 'vitest';
 import { logStore } from '../src/connection/log-store.js';
+import { type StoreSource } from '../src/connection/store-source.js';
 import { HoldfastModule } from '../src/holdfast.module.js';
 import { type HoldfastOptions } from '../src/holdfast-options.js';
 import { EventLog } from './event-log.js';
-import { temporaryDirectory } from './temporary-directory.js';
 
 export interface TestApp {
   readonly app: INestApplication;
   readonly log: EventLog;
-  readonly directory: string;
 }
 
-/** Starts an application on a temporary log store and closes it when the test ends. `EventLog` is injectable. */
+/** The log store in `directory`. Without one, a memory store on the real clock, which is much faster to open. */
+export function storeIn(directory?: string): StoreSource {
+  if (directory !== undefined) return logStore({ directory });
+  return { open: async () => memoryStore({ clock: systemClock, random: new SeededRandom(1) }) };
+}
+
+/** Starts an application on `storeIn(directory)` and closes it when the test ends. `EventLog` is injectable. */
 export async function startApp(
   metadata: ModuleMetadata,
-  { directory = temporaryDirectory(), ...options }: { directory?: string } & Partial<HoldfastOptions> = {},
+  { directory, ...options }: { directory?: string } & Partial<HoldfastOptions> = {},
 ): Promise<TestApp> {
-  return startAppWith(HoldfastModule.forRoot({ store: logStore({ directory }), ...options }), metadata, directory);
+  return startAppWith(HoldfastModule.forRoot({ store: storeIn(directory), ...options }), metadata);
 }
 
 export async function startAppWith(
   root: NonNullable<ModuleMetadata['imports']>[number],
   { imports = [], providers = [] }: ModuleMetadata,
-  directory: string,
 ): Promise<TestApp> {
   const log = new EventLog();
   let isClosed = false;
@@ -46,5 +52,5 @@ export async function startAppWith(
   // A second `close` calls all hooks again, and one that enqueues then throws. Nest 12 logs that; Nest 11 rejects.
   onTestFinished(() => (isClosed ? undefined : app.close()));
   await app.init();
-  return { app, log, directory };
+  return { app, log };
 }

@@ -104,7 +104,8 @@ it("reports a test's outcome without the webhook's URL", async () => {
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => void server.close());
   const webhook = `http://user:p%40ss@127.0.0.1:${(server.address() as AddressInfo).port}/swordfish?a=1`;
-  const { directory } = await startApp({}, { alerts: { webhook } });
+  const directory = temporaryDirectory();
+  await startApp({}, { directory, alerts: { webhook } });
   const { get, post } = await startRealApp('express', { authorize }, [], directory);
   await expect.poll(async () => (await get('alerts')).body.configured, WITHIN).toBe(true);
   const test = async () => (await post('alerts/test').expect(200)).body;

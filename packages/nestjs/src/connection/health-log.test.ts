@@ -20,7 +20,7 @@ async function linesFor(atBoot: StoreHealth, ...later: StoreHealth[]): Promise<s
   const store: LogStore = await openLogStore({ directory: temporaryDirectory() });
   vi.spyOn(store, 'health').mockReturnValue(atBoot);
   const listening = vi.spyOn(store, 'onHealthChange');
-  await startAppWith(HoldfastModule.forRoot({ store: { open: async () => store } }), {}, '');
+  await startAppWith(HoldfastModule.forRoot({ store: { open: async () => store } }), {});
   for (const health of later) for (const [listener] of listening.mock.calls) listener(health);
   return lines.filter((line) => line.includes('The store '));
 }
@@ -55,7 +55,7 @@ it('logs that request ids are being dropped', async () => {
   const warned = vi.spyOn(Logger.prototype, 'warn').mockImplementation(() => {});
   onTestFinished(() => warned.mockRestore());
   const store = await openLogStore({ directory: temporaryDirectory(), retention: { requestIds: { count: 1 } } });
-  await startAppWith(HoldfastModule.forRoot({ store: { open: async () => store } }), {}, '');
+  await startAppWith(HoldfastModule.forRoot({ store: { open: async () => store } }), {});
   for (const requestId of ['a', 'b']) await store.enqueue([{ queue: 'q', name: 'n', payload: '1' }], { requestId });
   expect(warned).toHaveBeenCalledWith(expect.stringContaining('Raise retention.requestIds.count'));
 });

@@ -3,7 +3,7 @@ import { FaultInjector, memoryStore, SeededRandom, VirtualClock } from '@holdfas
 import { Injectable, Logger } from '@nestjs/common';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { z } from 'zod';
-import { startApp } from '../../test/start-app.js';
+import { startApp, storeIn } from '../../test/start-app.js';
 import { temporaryDirectory } from '../../test/temporary-directory.js';
 import {
   type FlowContext,
@@ -17,7 +17,6 @@ import {
   InvalidPayloadError,
   type Job,
   type JobStore,
-  logStore,
   Process,
   Processor,
   Queue,
@@ -83,7 +82,7 @@ it("runs a flow across queues, with each queue's settings", async () => {
 it('gives each connection its own Flows', async () => {
   const imports = [
     QUEUES,
-    HoldfastModule.forRoot({ connection: 'reports', store: logStore({ directory: temporaryDirectory() }) }),
+    HoldfastModule.forRoot({ connection: 'reports', store: storeIn() }),
     HoldfastModule.registerQueue({ name: 'reports', connection: 'reports' }),
   ];
   const { app } = await startApp({ imports });
@@ -94,10 +93,11 @@ it('gives each connection its own Flows', async () => {
 });
 
 it('leaves a flow to the next application if this one has no workers', async () => {
-  const producer = await startApp(APP, { workers: false });
+  const directory = temporaryDirectory();
+  const producer = await startApp(APP, { directory, workers: false });
   const { jobs } = await producer.app.get(Calculator).enqueue(2, 3);
   await producer.app.close();
-  const { app } = await startApp(APP, { directory: producer.directory });
+  const { app } = await startApp(APP, { directory });
   expect(await app.get(Calculator).sums.waitFor(jobs.sum)).toBe(5);
 });
 

@@ -51,7 +51,7 @@ it('is up while stores are open and workers claim', async () => {
 
 it("is down while a store is not open, and includes the store's detail", async () => {
   const { faults, root } = await faultyStore();
-  const { app } = await startAppWith(root, metadata, '');
+  const { app } = await startAppWith(root, metadata);
   faults.health = { status: 'failed', detail: 'the disk is gone', reopened: 0 };
   expect(await app.get(HoldfastHealth).check()).toMatchObject({
     status: 'down',
@@ -64,7 +64,7 @@ it("is down while a store is not open, and includes the store's detail", async (
 it('is down when a worker cannot claim, even if the store reports open', async () => {
   const { faults, root } = await faultyStore();
   faults.claim = new Error('refused');
-  const { app } = await startAppWith(root, metadata, '');
+  const { app } = await startAppWith(root, metadata);
   const health = app.get(HoldfastHealth);
   await expect.poll(() => health.check()).toMatchObject({ status: 'down', workers: { mail: 'failing' } });
   expect((await health.check()).problems[0]).toMatch(/worker of the queue "mail" cannot claim/);
@@ -77,7 +77,7 @@ it('is down when a worker cannot claim, even if the store reports open', async (
 it('is down while the scheduler and the flow coordinator keep failing', async () => {
   const { faults, root } = await faultyStore();
   faults.entries = new Error('denied');
-  const { app } = await startAppWith(root, metadata, '');
+  const { app } = await startAppWith(root, metadata);
   const problems = async () => (await app.get(HoldfastHealth).check()).problems.toSorted();
   await expect
     .poll(problems, { timeout: 10_000 })

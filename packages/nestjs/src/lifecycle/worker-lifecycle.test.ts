@@ -1,15 +1,15 @@
 import { followFakeTimers } from '@holdfast/contract/internal';
 import 'reflect-metadata';
 import { setTimeout as pause } from 'node:timers/promises';
-import { type Job, openLogStore, Queue } from '@holdfast/core';
+import { type Job, Queue } from '@holdfast/core';
 import { type DynamicModule, type INestApplicationContext, Inject, type Provider } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { Test } from '@nestjs/testing';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { EventLog } from '../../test/event-log.js';
-import { startApp } from '../../test/start-app.js';
+import { startApp, storeIn } from '../../test/start-app.js';
 import { temporaryDirectory } from '../../test/temporary-directory.js';
-import { logStore } from '../connection/log-store.js';
+import { type StoreSource } from '../connection/store-source.js';
 import { InjectQueue } from '../decorators/inject.decorators.js';
 import { Process } from '../decorators/process.decorator.js';
 import { Processor } from '../decorators/processor.decorator.js';
@@ -62,12 +62,10 @@ function moduleWith(metadata: Omit<DynamicModule, 'module'>): DynamicModule {
   return { module: class Feature {}, ...metadata };
 }
 
-async function directoryWithBacklog(): Promise<string> {
-  const directory = temporaryDirectory();
-  const store = await openLogStore({ directory });
+async function storeWithBacklog(directory?: string): Promise<StoreSource> {
+  const store = await storeIn(directory).open({ timeoutMs: 60_000 });
   await new Queue('mail', { store }).enqueueMany(Array.from({ length: 500 }, () => ({ name: 'backlog', payload: 0 })));
-  await store.close();
-  return directory;
+  return { open: async () => store };
 }
 
 const mail = () => HoldfastModule.registerQueue({ name: 'mail', isGlobal: true });
@@ -94,7 +92,7 @@ describe.each<[string, (root: DynamicModule) => Promise<INestApplicationContext>
             exports: [EventLog],
           }),
           moduleWith({ providers: providers(), imports: [moduleWith({ providers: providers() })] }),
-          HoldfastModule.forRoot({ store: logStore({ directory: await directoryWithBacklog() }) }),
+          HoldfastModule.forRoot({ store: await storeWithBacklog(temporaryDirectory()) }),
           mail(),
           moduleWith({ global: true, providers: providers() }),
         ],
@@ -120,8 +118,8 @@ describe.each(['onApplicationBootstrap', 'onModuleDestroy', 'beforeApplicationSh
       const result = await run(mail, log);
       during = [...log.entries.slice(start), String(result)];
     });
-    const directory = await directoryWithBacklog();
-    const { app } = await startApp({ imports: [mail()], providers: [Mailer, waiting] }, { directory });
+    const store = await storeWithBacklog();
+    const { app } = await startApp({ imports: [mail()], providers: [Mailer, waiting] }, { store });
     await app.close();
     return during;
   }
@@ -231,7 +229,7 @@ describe('workers: false', () => {
   it('applies to one connection, and may come from a factory', async () => {
     @Processor('mail', { connection: 'reports' })
     class Reporter extends Mailer {}
-    const useFactory = () => ({ store: logStore({ directory: temporaryDirectory() }), workers: false });
+    const useFactory = () => ({ store: storeIn(), workers: false });
     const imports = [
       mail(),
       HoldfastModule.forRootAsync({ connection: 'reports', useFactory }),

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { startApp } from '../../test/start-app.js';
+import { temporaryDirectory } from '../../test/temporary-directory.js';
 import { getFlowsToken, getQueueToken, HoldfastModule, Process, Processor, StoreClosedError } from '../index.js';
 
 const imports = [HoldfastModule.registerQueue({ name: 'mail' })];
@@ -21,7 +22,7 @@ async function lastOf(updates) {
 
 /** Begins to watch a batch and its callback, in an application without workers. */
 async function watchBatch(options = {}) {
-  const { app, directory } = await startApp({ imports }, { graceMs: 0, ...options });
+  const { app } = await startApp({ imports }, { graceMs: 0, ...options });
   const [mail, flows] = [app.get(getQueueToken('mail')), app.get(getFlowsToken())];
   const batch = await flows.openBatch({ callback: mail.draft('send', null) });
   await batch.add([mail.draft('send', null)]);
@@ -30,12 +31,13 @@ async function watchBatch(options = {}) {
     { value: { state: 'scheduled' } },
     { value: { state: 'running', counts: { total: 1, completed: 0 } } },
   ]);
-  return { app, directory, flows, batch, ends: Promise.allSettled(watches.map(lastOf)) };
+  return { app, flows, batch, ends: Promise.allSettled(watches.map(lastOf)) };
 }
 
 it("follows another application's work through a takeover", async () => {
-  const owner = await startApp({ imports });
-  const { directory, flows, batch, ends } = await watchBatch({ directory: owner.directory });
+  const directory = temporaryDirectory();
+  const owner = await startApp({ imports }, { directory });
+  const { flows, batch, ends } = await watchBatch({ directory });
   await owner.app.close();
   await startApp({ imports, providers: [Mail] }, { directory });
   await batch.seal();

@@ -8,6 +8,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { z } from 'zod';
 import { EventLog } from '../../test/event-log.js';
 import { startApp } from '../../test/start-app.js';
+import { temporaryDirectory } from '../../test/temporary-directory.js';
 import { Process } from '../decorators/process.decorator.js';
 import { Processor } from '../decorators/processor.decorator.js';
 import { Scheduled } from '../decorators/scheduled.decorator.js';
@@ -79,7 +80,8 @@ describe('@Scheduled', () => {
       }
     }
     const metadata = () => ({ imports: [HoldfastModule.registerQueue({ name: 'reports' })], providers: [Reports] });
-    const { directory } = await startApp(metadata());
+    const directory = temporaryDirectory();
+    await startApp(metadata(), { directory });
     await startApp(metadata(), { directory });
     await expect.poll(() => ticks.length, { timeout: 15_000 }).toBeGreaterThanOrEqual(3);
     expect(new Set(ticks).size).toBe(ticks.length);

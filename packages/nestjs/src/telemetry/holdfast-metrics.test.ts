@@ -8,6 +8,7 @@ import { AggregatorRegistry, Registry } from 'prom-client';
 import { expect, it, vi } from 'vitest';
 import { EventLog } from '../../test/event-log.js';
 import { startApp } from '../../test/start-app.js';
+import { temporaryDirectory } from '../../test/temporary-directory.js';
 import { OnJobEvent } from '../decorators/on-job-event.decorator.js';
 import { Process } from '../decorators/process.decorator.js';
 import { Processor } from '../decorators/processor.decorator.js';
@@ -49,12 +50,12 @@ const registerMail = () =>
 const CONVENTIONAL = { includeDeprecated: false };
 
 async function startMail(options: Parameters<typeof startApp>[1] = {}) {
-  const { app, log, directory } = await startApp({ imports: [registerMail()], providers: [Mailer] }, options);
-  return { app, log, directory, mail: app.get(getQueueToken('mail')), metrics: app.get(HoldfastMetrics) };
+  const { app, log } = await startApp({ imports: [registerMail()], providers: [Mailer] }, options);
+  return { app, log, mail: app.get(getQueueToken('mail')), metrics: app.get(HoldfastMetrics) };
 }
 
-async function startMailAndSend() {
-  const started = await startMail();
+async function startMailAndSend(directory = temporaryDirectory()) {
+  const started = await startMail({ directory });
   await started.metrics.text();
   await started.mail.enqueue('send', null);
   await started.log.seen('completed');
@@ -80,7 +81,7 @@ function samplesIn(text: string): Map<string, number> {
 }
 
 it('counts jobs by state and attempts by outcome, and records durations', async () => {
-  const { log, mail, metrics } = await startMail();
+  const { log, mail, metrics } = await startMail({ directory: temporaryDirectory() });
   await metrics.text();
   await mail.enqueue('send', null);
   await mail.enqueue('fail', null);
@@ -159,8 +160,9 @@ it('adds up the separate log stores of cluster workers, and reports a store as d
 });
 
 it('reports a shared log directory once for the cluster, and keeps measuring after a takeover', async () => {
-  const owner = await startMailAndSend();
-  const connected = await startMail({ directory: owner.directory });
+  const directory = temporaryDirectory();
+  const owner = await startMailAndSend(directory);
+  const connected = await startMail({ directory });
   const store = '{connection="default"}';
   const completed = 'holdfast_jobs{connection="default",queue="mail",state="completed"}';
   const syncs = `holdfast_store_sync_duration_seconds_count${store}`;

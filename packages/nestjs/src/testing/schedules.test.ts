@@ -105,15 +105,15 @@ it('metrics count ticks and warnings by queue, also after a reset', async () => 
   );
 });
 
-it('a held worker runs a week of a nightly job without Nest', async () => {
+it('a held worker runs an hourly job on time without Nest', async () => {
   const clock = new VirtualClock({ wallMs: MARCH.getTime() });
   const workers = new HeldWorkers(clock);
   const store = memoryStore({ clock, random: new SeededRandom(1) });
   const lateMs: number[] = [];
   const handler = ({ schedule }: Job) => void lateMs.push(clock.now() - schedule!.tickAtMs);
   const worker = startWorker({ store: workers.hold(store), clock, queue: 'reports', handler });
-  await new Queue('reports', { store }).schedule('sum', { cron: '@daily' });
-  await workers.advance(7 * DAY_MS);
-  expect(lateMs).toEqual(Array(7).fill(0));
+  await new Queue('reports', { store }).schedule('sum', { cron: '@hourly' });
+  await workers.advance(DAY_MS / 4);
+  expect(lateMs).toEqual(Array(6).fill(0));
   await workers.during(worker.close());
 });

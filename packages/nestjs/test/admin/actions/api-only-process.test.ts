@@ -6,6 +6,7 @@ import { expect, it, vi } from 'vitest';
 import { HoldfastAdminModule } from '../../../src/admin/admin.module.js';
 import { HOLDFAST_STORE } from '../../../src/holdfast.tokens.js';
 import { startApp } from '../../start-app.js';
+import { temporaryDirectory } from '../../temporary-directory.js';
 import { operator } from '../admin-app.js';
 
 const SAME_ORIGIN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
@@ -28,7 +29,8 @@ it('runs bulk operations with workers: false, but not during lifecycle hooks', a
     ],
   });
 
-  const first = await startApp(hooks('onModuleDestroy'), { workers: false });
+  const directory = temporaryDirectory();
+  const first = await startApp(hooks('onModuleDestroy'), { workers: false, directory });
   const store = first.app.get<JobStore>(HOLDFAST_STORE);
   await store.enqueue(Array.from({ length: JOBS }, () => ({ queue: 'mail', name: 'send', payload: '{}' })));
   const post = async (path: string, body: object) =>
@@ -38,7 +40,7 @@ it('runs bulk operations with workers: false, but not during lifecycle hooks', a
   await vi.waitFor(async () => expect(await cancelled(store)).toBeGreaterThan(0), 20_000);
   await first.app.close();
 
-  const { app } = await startApp(hooks('onApplicationBootstrap'), { workers: false, directory: first.directory });
+  const { app } = await startApp(hooks('onApplicationBootstrap'), { workers: false, directory });
   await vi.waitFor(async () => expect(await cancelled(app.get(HOLDFAST_STORE))).toBe(JOBS), 20_000);
   expect(cancelledDuringHooks).toEqual([0, 0]);
 });
