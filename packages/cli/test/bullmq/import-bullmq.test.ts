@@ -7,7 +7,7 @@ import { describe, expect, it, onTestFinished, type TestContext } from 'vitest';
 import { ImportPass } from '../../src/bullmq/import-pass.js';
 import { RedisConnection } from '../../src/bullmq/redis-connection.js';
 import { findQueues } from '../../src/bullmq/source-queue.js';
-import { codeOf, start } from '../harness/child.js';
+import { codeOf, pausedAt } from '../harness/child.js';
 import { holdfast, scratchDirectory, stateOf, until } from '../harness/cli.js';
 import { using } from '../harness/using-store.js';
 import { DATABASES, type DatabaseKind, viewOf } from '../move/move-harness.js';
@@ -188,17 +188,18 @@ describe.for([['the log store'], ...DATABASES.map((database) => [database.kind, 
   it('stores each job once after a kill, with two imports at once', async (context) => {
     const { queue, url, importInto } = await startRedis(context);
     const { store, target } = await openStore(context, database);
-    await queue.addBulk(numbered(2500));
-    const child = start('holdfast', ['import-bullmq', ...target, url]);
-    while (!(await countsOf(store))?.ready) expect(child.exitCode).toBeNull();
+    await queue.addBulk(numbered(1100));
+    // At 700 to 799 jobs, the first of three batches is stored.
+    const child = await pausedAt('Importing: 7', ['import-bullmq', ...target, url]);
     child.kill('SIGKILL');
     expect(await codeOf(child)).toBeNull();
     const { done } = await store.remove({ all: { queue: 'mail', state: 'ready' } }, BY);
+    expect(done).toBe(500);
     for (const { err } of await Promise.all([importInto(...target), importInto(...target)])) {
       expect(err).toMatch(/^$|Another import/);
     }
     expect(await importInto(...target)).toMatchObject({ code: 0 });
-    expect(await countsOf(store)).toMatchObject({ ready: 2500 - done });
+    expect(await countsOf(store)).toMatchObject({ ready: 1100 - done });
   });
 
   it('recovers from an interruption before each write, without its request ids', async (context) => {

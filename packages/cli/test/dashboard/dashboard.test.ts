@@ -27,13 +27,12 @@ async function freeDirectory() {
   return { directory, id: job?.id ?? '' };
 }
 
-/** A store that a child process has open, and a function that makes the child enqueue a job. */
+/** A store that a child process has open. */
 async function heldDirectory() {
   const directory = scratchDirectory();
   const owner = start('own-store', [directory]);
   await linesOf(owner, 1);
-  const write = () => owner.stdin?.write('\n');
-  return { directory, owner, write };
+  return { directory, owner };
 }
 
 function readyOf({ queues }: OverviewResponse): number {
@@ -41,7 +40,7 @@ function readyOf({ queues }: OverviewResponse): number {
 }
 
 describe('with a directory that no process has open', () => {
-  it('opens the store, applies actions and closes it cleanly', async () => {
+  it('opens the store and applies actions', async () => {
     const { directory, id } = await freeDirectory();
     const served = await ServedDashboard.start(directory);
     await served.enter();
@@ -56,7 +55,15 @@ describe('with a directory that no process has open', () => {
       acts: [{ act: 'cancel', reason: 'not needed', actor: meta.actor }],
     });
     expect(served.err).toContain('owns the log');
-    expect(await served.stop('SIGINT')).toBe(0);
+    expect(await served.stop()).toBe(0);
+  });
+
+  it('closes the store cleanly and exits on SIGINT', async () => {
+    const { directory } = await freeDirectory();
+    const child = start('holdfast', ['dashboard', directory]);
+    await linesOf(child, 1);
+    child.kill('SIGINT');
+    expect(await codeOf(child)).toBe(0);
     expect(JSON.parse((await holdfast(['verify', directory, '--json'])).out)).toMatchObject({
       verdict: { kind: 'clean' },
       owner: null,
@@ -134,28 +141,20 @@ describe('with a directory that another process has open', () => {
     expect(owner.exitCode).toBeNull();
   });
 
-  it('shows what the owner writes later', async () => {
-    const { directory, write } = await heldDirectory();
+  it('does not take over the log when the owner is killed, and shows what the next owner writes', async () => {
+    const { directory, owner } = await heldDirectory();
     const served = await ServedDashboard.start(directory);
     await served.enter();
     const first = await served.json<OverviewResponse>('overview');
     expect(readyOf(first)).toBe(2);
-    write();
-    await until(async () => readyOf(await served.json('overview')) === 3);
-    const { health } = await served.json<OverviewResponse>('overview');
-    expect(health.asOfMs).toBeGreaterThan(first.health.asOfMs ?? Number.POSITIVE_INFINITY);
-  });
-
-  it('keeps working when the owner is killed, and does not take over the log', async () => {
-    const { directory, owner } = await heldDirectory();
-    const served = await ServedDashboard.start(directory);
-    await served.enter();
     owner.kill('SIGKILL');
     await codeOf(owner);
     const next = await openLogStore({ directory });
     onTestFinished(() => next.close());
     await next.enqueue([JOB]);
     await until(async () => readyOf(await served.json('overview')) >= 3);
+    const { health } = await served.json<OverviewResponse>('overview');
+    expect(health.asOfMs).toBeGreaterThan(first.health.asOfMs ?? Number.POSITIVE_INFINITY);
     expect((await served.post('queues/pause', { queue: 'mail' })).status).toBe(403);
   });
 });

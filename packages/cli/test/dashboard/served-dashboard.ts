@@ -1,7 +1,5 @@
-import type { ChildProcess } from 'node:child_process';
 import { type IncomingHttpHeaders, request } from 'node:http';
-import { createInterface } from 'node:readline';
-import { codeOf, start } from '../harness/child.js';
+import { type RunningCommand, startCommand } from '../harness/cli.js';
 
 /** The headers that the dashboard sends with an action. */
 const OWN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
@@ -12,35 +10,25 @@ interface HttpResponse {
   readonly text: string;
 }
 
-/** Runs `holdfast dashboard` in a child process, with a minimal HTTP client that keeps the session cookie. */
+/** Runs `holdfast dashboard` in this process, with a minimal HTTP client that keeps the session cookie. */
 export class ServedDashboard {
   /** The URL that the command printed. */
   readonly address: string;
-  readonly #child: ChildProcess;
-  readonly #err: () => string;
+  readonly #command: RunningCommand;
   #cookie = '';
 
-  private constructor(child: ChildProcess, address: string, err: () => string) {
-    this.#child = child;
-    this.address = address;
-    this.#err = err;
+  private constructor(command: RunningCommand) {
+    this.#command = command;
+    this.address = command.firstLine;
   }
 
   /** Resolves once the command has printed its URL. */
   static async start(...words: readonly string[]): Promise<ServedDashboard> {
-    const child = start('holdfast', ['dashboard', ...words]);
-    let err = '';
-    child.stderr?.setEncoding('utf8').on('data', (chunk: string) => {
-      err += chunk;
-    });
-    for await (const line of createInterface({ input: child.stdout })) {
-      return new ServedDashboard(child, line, () => err);
-    }
-    throw new Error(`The dashboard exited with code ${await codeOf(child)}: ${err}`);
+    return new ServedDashboard(await startCommand(['dashboard', ...words]));
   }
 
   get err(): string {
-    return this.#err();
+    return this.#command.stderr.text;
   }
 
   /** Opens the URL and stores the cookie. */
@@ -65,10 +53,9 @@ export class ServedDashboard {
     return this.#send('POST', `/api/v1/${path}`, OWN, JSON.stringify(body));
   }
 
-  /** Sends a termination signal. @returns the exit code */
-  async stop(signal: 'SIGINT' | 'SIGTERM' | 'SIGHUP' = 'SIGTERM'): Promise<number | null> {
-    this.#child.kill(signal);
-    return codeOf(this.#child);
+  /** @returns the exit code */
+  stop(): Promise<number> {
+    return this.#command.stop();
   }
 
   #send(method: string, path: string, headers: Record<string, string>, body?: string): Promise<HttpResponse> {

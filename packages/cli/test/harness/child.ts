@@ -7,6 +7,7 @@ import { onTestFinished } from 'vitest';
 const PATHS = {
   'keep-writing': '../children/keep-writing.mjs',
   'own-store': '../children/own-store.mjs',
+  'pause-at-progress': '../children/pause-at-progress.mjs',
   holdfast: '../../dist/bin.js',
 };
 
@@ -15,6 +16,13 @@ export function start(program: keyof typeof PATHS, words: readonly string[], env
   const path = fileURLToPath(new URL(PATHS[program], import.meta.url));
   const child = spawn(process.execPath, [path, ...words], { stdio: 'pipe', env: { ...process.env, ...env } });
   onTestFinished(() => void child.kill('SIGKILL'));
+  return child;
+}
+
+/** Runs a command in a child process until its progress line shows `progress`. Ending its input resumes it. */
+export async function pausedAt(progress: string, words: readonly string[]) {
+  const child = start('pause-at-progress', [progress, ...words]);
+  await linesOf(child, 1);
   return child;
 }
 

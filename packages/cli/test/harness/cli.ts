@@ -45,6 +45,8 @@ interface Surroundings {
   readonly isTTY?: boolean;
   readonly env?: Record<string, string>;
   readonly input?: string;
+  readonly stdout?: Sink;
+  readonly stderr?: Sink;
   monotonicMs?(): number;
   now?(): number;
   stopped?(): Promise<void>;
@@ -55,13 +57,40 @@ export async function holdfast(words: readonly string[], surroundings: Surroundi
   const { isTTY = false, env = {}, monotonicMs = () => 0, now = () => 1_790_000_000_000 } = surroundings;
   const { stopped = async () => {}, input = '' } = surroundings;
   const stdin = () => Readable.from([Buffer.from(input)]);
-  const stdout = new Sink(isTTY);
-  const stderr = new Sink(isTTY);
+  const { stdout = new Sink(isTTY), stderr = new Sink(isTTY) } = surroundings;
   // If the last file that Node.js examined is a socket, `realpathSync` stops following symbolic links, and a command's
   // dynamic import then cannot find the dependencies of a linked package. Examining another file resets that.
   statSync(tmpdir());
   const code = await run(words, { stdin, stdout, stderr, env, now, monotonicMs, stopped });
   return { code, out: stdout.text, err: stderr.text };
+}
+
+export interface RunningCommand {
+  readonly firstLine: string;
+  readonly stderr: Sink;
+  /** Has the effect of a termination signal. @returns the exit code */
+  stop(): Promise<number>;
+}
+
+/** Starts a server command in this process, and resolves once it has printed a line. It stops when the test ends. */
+export async function startCommand(words: readonly string[]): Promise<RunningCommand> {
+  const [stdout, stderr] = [new Sink(), new Sink()];
+  let signal: () => void;
+  const stopped = new Promise<void>((resolve) => {
+    signal = resolve;
+  });
+  let hasEnded = false;
+  const ended = holdfast(words, { stdout, stderr, now: Date.now, stopped: () => stopped }).finally(() => {
+    hasEnded = true;
+  });
+  const stop = async () => {
+    signal();
+    return (await ended).code;
+  };
+  onTestFinished(async () => void (await stop()));
+  await until(() => hasEnded || stdout.text.includes('\n'));
+  if (hasEnded) throw new Error(`The command exited with code ${await stop()}: ${stderr.text}`);
+  return { firstLine: stdout.text.split('\n')[0]!, stderr, stop };
 }
 
 /** The parsed lines of a dump. */

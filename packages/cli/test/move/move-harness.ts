@@ -39,19 +39,12 @@ async function connectMysql(uri: string): Promise<Connection> {
   };
 }
 
-/** Quotes around names are ignored. */
-function anyIn(column: string, texts: readonly string[]): string {
-  const unquoted = `replace(replace(${column}, '"', ''), '\`', '')`;
-  return texts.map((text) => `position('${text}' in ${unquoted}) > 0`).join(' or ');
-}
-
 let schemas = 0;
 
 /** A database schema that is dropped when the current test ends. */
 export abstract class Schema {
   readonly name: string;
   readonly url: string;
-  /** Reused, because connecting for each query would poll too slowly to catch another process mid-statement. */
   #connection: Promise<Connection> | undefined;
 
   /** @param name the name of a schema on another server, for moving a store between the two */
@@ -69,8 +62,6 @@ export abstract class Schema {
   abstract open(options?: OpenOptions): Promise<JobStore>;
   protected abstract connect(): Promise<Connection>;
   abstract drop(): Promise<void>;
-  /** Counts the connections that are running a query with one of these texts, or ran it last in an open transaction. */
-  abstract countQueries(...texts: readonly string[]): Promise<number>;
   /** Resolves when no transaction holds a lock in the schema. */
   abstract isFree(): Promise<void>;
   /** Interferes with a move in progress from this schema. @returns the exit code that the move should end with */
@@ -120,15 +111,11 @@ class PostgresSchema extends Schema {
     await this.query(`drop schema if exists ${this.name} cascade`);
   }
 
-  /** Counts only client backends, since autovacuum may also work on these tables. */
-  async countQueries(...texts: readonly string[]): Promise<number> {
-    const query = `select 1 from pg_stat_activity where pid <> pg_backend_pid() and backend_type = 'client backend'
-      and (${anyIn('query', texts)}) and xact_start is not null`;
-    return (await this.query(query)).length;
-  }
-
+  /** Considers only client backends, since autovacuum may also work on these tables. */
   async isFree(): Promise<void> {
-    await until(async () => (await this.countQueries(this.name)) === 0);
+    const query = `select 1 from pg_stat_activity where pid <> pg_backend_pid() and backend_type = 'client backend'
+      and position('${this.name}' in query) > 0 and xact_start is not null`;
+    await until(async () => (await this.query(query)).length === 0);
   }
 
   /** Sequences cannot be locked, so this works during a move. */
@@ -153,12 +140,6 @@ class MysqlSchema extends Schema {
 
   async drop(): Promise<void> {
     await this.query(`drop database if exists ${this.name}`);
-  }
-
-  /** MySQL does not report the last query of an idle connection. */
-  async countQueries(...texts: readonly string[]): Promise<number> {
-    const query = `select 1 from information_schema.processlist where id <> connection_id() and (${anyIn('info', texts)})`;
-    return (await this.query(query)).length;
   }
 
   async isFree(): Promise<void> {

@@ -1,17 +1,19 @@
-import { existsSync, mkdirSync, readdirSync, renameSync, statSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, renameSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { NewJob } from '@holdfast/contract';
 import { openLogStore } from '@holdfast/core';
 import { expect, it } from 'vitest';
-import { codeOf, start } from '../harness/child.js';
-import { holdfast, scratchDirectory, segmentsOf, stateOf, until } from '../harness/cli.js';
+import { codeOf, pausedAt } from '../harness/child.js';
+import { holdfast, scratchDirectory, segmentsOf, stateOf } from '../harness/cli.js';
 import { DATABASES, move } from './move-harness.js';
 
-const JOBS = 20_000;
-const JOBS_A_CALL = 10_000;
+/** A move copies 500 jobs at a time. */
+const JOBS = 1200;
+/** The start of the progress line at 900 to 999 jobs, when two of the three batches are written. */
+const WHILE_COPYING = 'Copying: 9';
 
 function jobs(): NewJob[] {
-  return Array.from({ length: JOBS_A_CALL }, (_, index) => ({
+  return Array.from({ length: JOBS }, (_, index) => ({
     queue: `q${index % 3}`,
     name: 'n',
     payload: JSON.stringify({ index, text: 'x'.repeat(200) }),
@@ -22,30 +24,24 @@ function jobs(): NewJob[] {
 async function makeLog(): Promise<string> {
   const directory = join(scratchDirectory(), 'log');
   const store = await openLogStore({ directory });
-  for (let done = 0; done < JOBS; done += JOBS_A_CALL) await store.enqueue(jobs());
+  await store.enqueue(jobs());
   await store.close();
   return directory;
 }
 
-const MOMENTS = [
-  ['while jobs are written', ['insert into %s.ready', 'insert into %s.job']],
-  ['while jobs are verified', ['payload_size from %s.job', 'from %s.job j', 'join %s.job j', 'from %s.act a']],
-] as const;
-const SIGNALS = ['SIGKILL', 'SIGINT'] as const;
-const WAYS = DATABASES.flatMap((database) =>
-  MOMENTS.map(([when, texts], index) => ({ ...database, when, texts, signal: SIGNALS[index] ?? 'SIGKILL' })),
-);
+const WAYS = DATABASES.flatMap((database) => [
+  { ...database, signal: 'SIGKILL', when: 'while jobs are written', progress: WHILE_COPYING },
+  { ...database, signal: 'SIGINT', when: 'while jobs are verified', progress: 'Comparing' },
+]);
 
 it.for(WAYS)(
   'a move to $kind that gets $signal $when leaves nothing behind and can be repeated',
-  async ({ schemaFor, texts, signal }, context) => {
+  async ({ schemaFor, progress, signal }, context) => {
     const schema = schemaFor(context);
     const directory = await makeLog();
     const before = stateOf(directory);
     const words = [directory, schema.url, '--schema', schema.name];
-    const child = start('holdfast', ['move', ...words]);
-    const asked = texts.map((text) => text.replace('%s', schema.name));
-    while (child.exitCode === null && (await schema.countQueries(...asked)) === 0);
+    const child = await pausedAt(progress, ['move', ...words]);
     child.kill(signal);
     expect(await codeOf(child)).toBeNull();
     await schema.isFree();
@@ -59,24 +55,20 @@ it.for(WAYS)(
 
 it.for(DATABASES)(
   'a move from $kind that is disturbed or killed leaves no usable log and can be repeated',
-  { timeout: 180_000 },
   async ({ schemaFor }, context) => {
     const schema = schemaFor(context);
     const store = await schema.open();
-    for (let done = 0; done < JOBS; done += JOBS_A_CALL) await store.enqueue(jobs());
+    await store.enqueue(jobs());
     await store.close();
     const directory = join(scratchDirectory(), 'moved');
     const words = [schema.url, directory, '--schema', schema.name];
-    const unfinished = join(directory, 'unfinished-move');
-    const written = () =>
-      existsSync(unfinished) && segmentsOf(unfinished).some((file) => statSync(file).size > 100_000);
-    const disturbed = start('holdfast', ['move', ...words]);
-    await until(written);
+    const disturbed = await pausedAt(WHILE_COPYING, ['move', ...words]);
     const code = await schema.disturb();
+    disturbed.stdin.end();
     expect(await codeOf(disturbed)).toBe(code);
     expect(readdirSync(directory)).toEqual([]);
-    const child = start('holdfast', ['move', ...words]);
-    await until(written);
+    const child = await pausedAt(WHILE_COPYING, ['move', ...words]);
+    expect(segmentsOf(join(directory, 'unfinished-move'))).not.toEqual([]);
     child.kill('SIGKILL');
     expect(await codeOf(child)).toBeNull();
     expect(readdirSync(directory)).toEqual(['lock', 'unfinished-move']);

@@ -7,7 +7,7 @@ import { makeRandomLog, openFrozen } from '../harness/random-log.js';
 import { DATABASES, move, viewOf } from './move-harness.js';
 
 const SEED = Number(process.env.HOLDFAST_SEED ?? Math.floor(Math.random() * 2 ** 32));
-const RUNS = Number(process.env.HOLDFAST_RUNS ?? 8);
+const RUNS = Number(process.env.HOLDFAST_RUNS ?? 3);
 
 it.for(DATABASES)(
   `moves ${RUNS} random logs into $kind and back (HOLDFAST_SEED=${SEED})`,

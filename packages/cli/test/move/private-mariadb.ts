@@ -5,6 +5,7 @@ import net from 'node:net';
 import { userInfo } from 'node:os';
 import { delimiter, join } from 'node:path';
 import process from 'node:process';
+import { setTimeout as delay } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import mysql from 'mysql2/promise';
 import { onTestFinished } from 'vitest';
@@ -54,9 +55,8 @@ async function freePort(): Promise<number> {
 async function isUp(uri: string, child: ChildProcess): Promise<void> {
   while (child.exitCode === null) {
     const connection = await mysql.createConnection({ uri }).catch(() => undefined);
-    if (connection === undefined) continue;
-    await connection.end();
-    return;
+    if (connection !== undefined) return connection.end();
+    await delay(20);
   }
   throw new Error(`The server ended with code ${child.exitCode}.`);
 }

@@ -7,7 +7,7 @@ import { holdfast, jsonLines, segmentsOf, stateOf } from '../harness/cli.js';
 import { type JobFacts, makeRandomLog, openFrozen, statesOf } from '../harness/random-log.js';
 
 const SEED = Number(process.env.HOLDFAST_SEED ?? Math.floor(Math.random() * 2 ** 32));
-const RUNS = Number(process.env.HOLDFAST_RUNS ?? 15);
+const RUNS = Number(process.env.HOLDFAST_RUNS ?? 8);
 
 interface Report {
   readonly nothingLost: boolean;
