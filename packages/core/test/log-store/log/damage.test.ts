@@ -2,7 +2,7 @@ import { LogCorruptError } from '@holdfast/contract';
 import { SeededRandom } from '@holdfast/testing';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { FRAME_HEADER_BYTES } from '../../../src/log-store/log/format/frame-codec.js';
-import { SegmentedLog } from '../../../src/log-store/log/index.js';
+import { SEGMENT_HEADER_BYTES, SegmentedLog } from '../../../src/log-store/log/index.js';
 import { SimDisk } from '../../sim/sim-disk.js';
 import { SimFileSystem } from '../../sim/sim-file-system.js';
 import {
@@ -12,18 +12,22 @@ import {
   describeLog,
   diskOf,
   type Expected,
+  type FileFacts,
   type LogSample,
   tailOf,
 } from './log-sample.js';
 
 const KIND = 1;
 
-// Flips every bit of the first log, but only about one bit per byte of the others to keep the test short.
+/** Flips about one bit per byte, at a position that changes from byte to byte. */
+const STEP_BITS = 9;
+
+// Headers are interpreted as well as checksummed, so every bit of them is flipped in the first log.
 describe.each([
   ['killed with commits not yet proven durable', makeSample('killed'), 1],
-  ['closed cleanly', makeSample('closed'), 9],
-  ['killed right after a rotation', makeSample('rotated'), 9],
-])('a log that was %s', (name, sample, stepBits) => {
+  ['closed cleanly', makeSample('closed'), STEP_BITS],
+  ['killed right after a rotation', makeSample('rotated'), STEP_BITS],
+])('a log that was %s', (name, sample, headerStepBits) => {
   const tail = tailOf(sample);
 
   beforeAll(() => {
@@ -36,7 +40,8 @@ describe.each([
   it('rejects a flipped bit, or truncates the commit if nothing proves it durable', { timeout: 300_000 }, () => {
     const results = { rejected: 0, cut: 0 };
     for (const file of sample.files) {
-      for (let bit = 0; bit < file.bytes.length * 8; bit += stepBits) {
+      for (let bit = 0; bit < file.bytes.length * 8; bit++) {
+        if (bit % (isInHeader(file, bit >> 3) ? headerStepBits : STEP_BITS) !== 0) continue;
         const damaged = file.bytes.slice();
         damaged[bit >> 3]! ^= 1 << (bit & 7);
         const expected = file === tail ? afterFlip(sample, tail, bit >> 3) : 'rejected';
@@ -45,7 +50,7 @@ describe.each([
         results[found === 'rejected' ? 'rejected' : 'cut']++;
       }
     }
-    console.log(`bits of a log ${name}, every ${stepBits}: ${JSON.stringify(results)}`);
+    console.log(`bits of a log ${name}: ${JSON.stringify(results)}`);
     expect(results.rejected).toBeGreaterThan(results.cut);
     expect(results.cut).toBeGreaterThan(0);
   });
@@ -124,6 +129,11 @@ function open(
     if (system.steps > 0) throw new Error('a rejected open wrote to the disk');
     return 'rejected';
   }
+}
+
+function isInHeader({ frames }: FileFacts, byte: number): boolean {
+  if (byte < SEGMENT_HEADER_BYTES) return true;
+  return frames.some(({ header }) => header.offset <= byte && byte < header.offset + FRAME_HEADER_BYTES);
 }
 
 function isSame(one: Expected, other: Expected): boolean {

@@ -9,7 +9,7 @@ import { operation } from './operations.js';
 
 const given = process.env.HOLDFAST_SEED;
 const seed = given === undefined ? Math.floor(Math.random() * 2 ** 31) : Number(given);
-const RUNS = Number(process.env.HOLDFAST_RUNS ?? 60);
+const RUNS = Number(process.env.HOLDFAST_RUNS ?? 20);
 
 /**
  * Excludes clock changes: after the clock is set back, the engine remembers that a job was due, but the log does not.

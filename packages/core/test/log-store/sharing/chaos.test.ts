@@ -8,7 +8,8 @@ import { scratchDirectory } from '../thread/scratch-directory.js';
 import { sharing } from './chaos/scenario.js';
 
 const seed = chooseSeed();
-const ROUNDS = 20;
+/** Seven rounds include every kind of fault. */
+const ROUNDS = Number(process.env.HOLDFAST_RUNS ?? 7);
 
 it(`keeps its guarantees while processes are killed, stopped and closed (seed ${seed}, ${ROUNDS} rounds)`, {
   timeout: 300_000,

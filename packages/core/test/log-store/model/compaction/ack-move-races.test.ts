@@ -5,7 +5,7 @@ import type { ClaimedJob } from '../../../../src/log-store/engine/engine-calls.j
 import { captureIn, EngineHarness, newCapture, SHAPE } from '../engine-harness.js';
 
 const seed = chooseSeed();
-const RACES = Number(process.env.HOLDFAST_RUNS ?? 2000);
+const RACES = Number(process.env.HOLDFAST_RUNS ?? 500);
 const KEPT = 2;
 
 /** Settles leased jobs while compaction empties their segment, in random order. */

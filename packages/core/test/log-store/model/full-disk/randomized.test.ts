@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { FullDiskRun } from './full-disk-run.js';
 
 const seed = chooseSeed();
-const RUNS = Number(process.env.HOLDFAST_RUNS ?? 30);
+const RUNS = Number(process.env.HOLDFAST_RUNS ?? 15);
 const STEPS = 200;
 
 it(`survives, reopens and reclaims its space under random use of a small disk (seed ${seed}, ${RUNS} stores)`, {

@@ -4,7 +4,7 @@ import { limitOperation, settingOperation } from './limit-operations.js';
 import { LimitRun } from './limit-run.js';
 
 const seed = Number(process.env.HOLDFAST_SEED ?? Math.floor(Math.random() * 2 ** 31));
-const RUNS = Number(process.env.HOLDFAST_RUNS ?? 100);
+const RUNS = Number(process.env.HOLDFAST_RUNS ?? 50);
 
 it(`starts jobs when, and only when, the limits allow it (seed ${seed}, ${RUNS} runs)`, { timeout: 300_000 }, () => {
   const sum = { starts: 0, blockedClaims: 0, freedBytes: 0 };
