@@ -9,8 +9,10 @@
  * @property {Readonly<Record<string, string>>} [env] Environment variables for Vitest.
  */
 
-/** Playwright matches this against the project, file, titles and tags of a test. */
+/** Playwright matches these against the project, file, titles and tags of a test. */
 const QUICK_BROWSER_TESTS = '^ *log .*@quick';
+/** The long suite runs the same tests on the log store. */
+const RELEASE_BROWSER_TESTS = '^ *postgres (?!.*@quick)';
 const SETUP = ['install', 'servers', 'build'];
 
 /** @type {Readonly<Record<Suite, SuiteDefinition>>} */
@@ -21,36 +23,32 @@ export const SUITES = {
   },
   long: {
     steps: [...SETUP, 'prisma', 'lint', 'typecheck', 'simulation', 'site', 'crash', 'unit', 'mysql8', 'browser'],
-    browserFilter: ['--grep-invert', QUICK_BROWSER_TESTS],
+    browserFilter: ['--grep-invert', `${QUICK_BROWSER_TESTS}|${RELEASE_BROWSER_TESTS}`],
     env: { HOLDFAST_STATES: '5000' },
   },
   release: {
-    steps: [...SETUP, 'simulation', 'crash', 'mutants'],
+    steps: [...SETUP, 'simulation', 'crash', 'mutants', 'browser'],
+    browserFilter: ['--grep', RELEASE_BROWSER_TESTS],
     env: { HOLDFAST_STATES: '50000', HOLDFAST_TEST_ALL_INSTALLS: '1' },
   },
 };
 
 /**
- * `npm test` runs the unit tests beside the source, plus these integration tests. Each entry is the start of a path.
+ * `npm test` runs the packages' unit tests, plus these integration tests. Each entry is the start of a path.
  * Every other test is in the long suite.
  */
 export const QUICK_INTEGRATION_TESTS = [
-  'apps/dashboard/test/',
-  'e2e/compatibility/',
+  'e2e/compatibility/stored-data.test.ts',
   'e2e/crash/poison-order.test.ts',
   'packages/cli/test/golden.test.ts',
-  'packages/cli/test/verify.test.ts',
   'packages/core/test/conformance/log-store.test.ts',
   'packages/core/test/mutants/',
   'packages/gateway/test/beanstalk/clients.test.ts',
   'packages/gateway/test/sqs/clients.test.ts',
   'packages/nestjs/test/admin/access/access.test.ts',
   'packages/nestjs/test/admin/queries/jobs.test.ts',
-  'packages/nestjs/test/admin/queries/log-store.test.ts',
-  'packages/nestjs/test/reference/',
   'packages/store-mysql/test/conformance.test.ts',
   'packages/store-postgres/test/conformance.test.ts',
-  'packages/store-tests/test/schedules/acceptance.test.ts',
   'packages/testing/test/',
 ];
 
@@ -59,5 +57,6 @@ export const QUICK_INTEGRATION_TESTS = [
  * @returns {Suite}
  */
 export function suiteOf(path) {
-  return path.includes('/src/') || QUICK_INTEGRATION_TESTS.some((start) => path.startsWith(start)) ? 'quick' : 'long';
+  const isUnitTest = /^packages\/[^/]+\/src\//.test(path);
+  return isUnitTest || QUICK_INTEGRATION_TESTS.some((start) => path.startsWith(start)) ? 'quick' : 'long';
 }

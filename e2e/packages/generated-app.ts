@@ -17,6 +17,8 @@ const NEST_NEW = {
 
 const ENVIRONMENT = {
   npm_config_prefer_offline: 'true',
+  npm_config_audit: 'false',
+  npm_config_update_notifier: 'false',
   pnpm_config_prefer_offline: 'true',
   pnpm_config_strict_dep_builds: 'false',
   // The clone has the same sources as this checkout, so it can reuse the checkout's build.

@@ -24,15 +24,15 @@ interface Setup {
 
 /** npm 12 does not support Node 20 or early versions of 22 and 24. CI covers both cases. */
 const NPM = process.versions.node.localeCompare('24.15', 'en', { numeric: true }) >= 0 ? 'npm@12.2.3' : 'npm';
-/** Every setup installs a whole application, so these run only with HOLDFAST_TEST_ALL_INSTALLS=1. */
+/** Every setup installs a whole application, so only the release suite runs these. */
 const MORE_SETUPS: readonly Setup[] = [
+  { nest: 11, source: 'git', tool: NPM },
   { nest: 12, source: 'git', tool: 'npm' },
   { nest: 11, source: 'tarballs', tool: 'yarn@1.22.22' },
 ];
 const SETUPS: readonly Setup[] = [
   { nest: 12, source: 'tarballs', tool: NPM },
   { nest: 11, source: 'tarballs', tool: 'pnpm', older: true },
-  { nest: 11, source: 'git', tool: NPM },
   ...(process.env.HOLDFAST_TEST_ALL_INSTALLS === '1' ? MORE_SETUPS : []),
 ];
 const PRODUCTION_INSTALL: Readonly<Record<string, string>> = {

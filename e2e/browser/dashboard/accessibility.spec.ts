@@ -50,14 +50,14 @@ for (const [name, scenario, role, pages] of SITUATIONS) {
   test.describe(name, () => {
     test.use({ scenario, expectedErrors: scenario === 'closed-store' || scenario === 'failed-store' ? [/503/] : [] });
 
-    for (const path of pages) {
-      test(`/${path} has no accessibility violations or overflow`, async ({ page, dashboard }) => {
-        dashboard.role = role;
+    test('no page has accessibility violations or overflow', async ({ page, dashboard }) => {
+      dashboard.role = role;
+      for (const path of pages) {
         await page.goto(`${dashboard.url}${path}`);
         await expectLoaded(page);
-        await expectAccessible(page, path);
-      });
-    }
+        await expectAccessible(page, `/${path}`);
+      }
+    });
   });
 }
 

@@ -33,7 +33,7 @@ async function confirm(page: Page, name: string): Promise<void> {
   await expect(dialog).toBeHidden();
 }
 
-test('an operator traces a failure through a flow and retries it', { tag: '@quick' }, async ({ page, app, media }) => {
+test('an operator traces a failure through a flow and retries it', async ({ page, app, media }) => {
   const { flows, queue, broken } = media;
   const parts = Array.from({ length: 60 }, (_, index) => `part-${index}`);
   await flows.enqueue(
@@ -74,7 +74,7 @@ test('an operator traces a failure through a flow and retries it', { tag: '@quic
   await expectAccessible(page, 'the table of a flow on a narrow screen');
 });
 
-test('an operator watches a batch and cancels it', { tag: '@quick' }, async ({ page, app, media }) => {
+test('an operator watches a batch and cancels it', async ({ page, app, media }) => {
   const { flows, queue } = media;
   await app.createDeadJobs('mail', [{ class: 'Error', message: 'Not in the batch' }]);
   const batch = await flows.openBatch({ name: 'Import', callback: queue.draft('report', null) });

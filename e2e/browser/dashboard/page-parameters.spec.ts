@@ -1,7 +1,7 @@
 import { expectAccessible } from '../fixtures/accessibility.js';
 import { expect, test } from '../fixtures/app.js';
 
-test('every filter in a link is applied or reported @quick', async ({ page, app }) => {
+test('every filter in a link is applied or reported', async ({ page, app }) => {
   await app.createDeadJobs('webhooks', Array(3).fill({ class: 'Error', message: 'refused' }));
   await app.createDeadJobs('webhooks', [{ class: 'Error', message: 'timed out' }], { group: 'globex' });
   await app.enqueue('webhooks', [{ group: 'globex' }]);

@@ -5,7 +5,7 @@ import { expect, test } from '../fixtures/app.js';
 /** Decoding it twice, or treating it as a path, gives another name. */
 const QUEUE = '../eu/mail.v2 %41+&#';
 
-test('a queue has a page with its statistics and actions', { tag: ['@quick', '@postgres'] }, async ({ page, app }) => {
+test('a queue has a page with its statistics and actions', { tag: '@postgres' }, async ({ page, app }) => {
   await app.enqueue(QUEUE, [{ name: 'receipt' }, { name: 'receipt' }]);
   const worker = startWorker({ store: app.store, queue: QUEUE, name: 'mailer:1', handler: async () => {} });
   await expect.poll(async () => (await app.store.queues())[0]?.counts.completed).toBe(2);

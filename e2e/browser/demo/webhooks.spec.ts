@@ -4,10 +4,7 @@ import type { Shop } from '../../demo/shop-pool.js';
 import { DASHBOARD, expect, test } from '../fixtures/base.js';
 import { expectLoaded } from '../fixtures/page-load.js';
 
-test('a webhook dies, is retried when the receiver recovers, and completes', { tag: '@quick' }, async ({
-  page,
-  shop,
-}) => {
+test('a webhook dies, is retried when the receiver recovers, and completes', async ({ page, shop }) => {
   const id = await deadWebhook(shop);
   await page.goto(`${shop.url}${DASHBOARD}/dead?view=jobs`);
   const row = page.getByRole('row').filter({ hasText: id });
@@ -29,7 +26,7 @@ test('a webhook dies, is retried when the receiver recovers, and completes', { t
   await expect(detail).toContainText('local visitor');
 });
 
-test('all dead webhooks are retried at once', { tag: '@quick' }, async ({ page, shop }) => {
+test('all dead webhooks are retried at once', async ({ page, shop }) => {
   const ids = [await deadWebhook(shop), await deadWebhook(shop), await deadWebhook(shop)];
   await postControl(shop.url, '/receiver/fix');
   await page.goto(`${shop.url}${DASHBOARD}/dead`);
