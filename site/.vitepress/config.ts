@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitepress';
 import { linksToPages } from './links-to-pages.js';
 
@@ -25,12 +24,15 @@ export default defineConfig({
   },
   // The pages are outside this package, where Vue cannot be resolved.
   vite: {
-    resolve: {
-      alias: ['vue/server-renderer', 'vue'].map((find) => ({
-        find: new RegExp(`^${find}$`),
-        replacement: fileURLToPath(import.meta.resolve(find)),
-      })),
-    },
+    plugins: [
+      {
+        name: 'resolve-vue',
+        enforce: 'pre',
+        resolveId(id) {
+          return /^vue($|\/)/.test(id) ? this.resolve(id, join(root, 'site/package.json')) : undefined;
+        },
+      },
+    ],
   },
   themeConfig: {
     search: { provider: 'local' },
