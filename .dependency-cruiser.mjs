@@ -13,7 +13,7 @@ const entryPoints = [`${core}(index\\.ts|internal\\.ts|internal/)`, `${store}(re
 /** These files wire the layers together and choose the adapters. */
 const compositionRoots = [
   `${core}(start-|[^/]+/start-)`,
-  `${core}isolation/isolate-entry\\.ts`,
+  `${core}isolation/(isolate-entry|handler-server)\\.ts`,
   `${store}(open-[^/]+|connect-to-log-store|engine-thread|view-thread)\\.ts`,
 ];
 /** The offline tools work on real directories, and may use all of the log store. */
