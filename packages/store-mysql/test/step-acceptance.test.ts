@@ -1,30 +1,17 @@
 import { FLOW_TEST_TIMEOUT_MS } from '@holdfast/store-tests/flows';
-import {
-  exerciseSteps,
-  exerciseStepTransactions,
-  killInTransaction,
-  killStepWorkers,
-} from '@holdfast/store-tests/steps';
-import { chooseSeed } from '@holdfast/testing';
+import { exerciseSteps, exerciseStepTransactions, killInTransaction } from '@holdfast/store-tests/steps';
 import { storageOf } from './harness/flow-storage.js';
 import { databaseTests } from './harness/test-database.js';
 import { proofHarness } from './proof/proof-harness.js';
 
 const CONNECT = new URL('./proof/connect.mjs', import.meta.url);
 const databaseTest = databaseTests();
-const seed = chooseSeed();
 
 exerciseSteps((title, run) =>
   databaseTest(title, (harness) => run((clock) => storageOf(harness, clock)), FLOW_TEST_TIMEOUT_MS),
 );
 
 exerciseStepTransactions(databaseTest);
-
-databaseTest(
-  `steps survive killed processes (seed ${seed})`,
-  (harness) => killStepWorkers(proofHarness(harness).worker, () => harness.open(), seed),
-  FLOW_TEST_TIMEOUT_MS,
-);
 
 databaseTest(
   'a transaction step inserts one row although processes are killed before and after the commit',

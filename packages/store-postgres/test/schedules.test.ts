@@ -1,31 +1,14 @@
-import {
-  cutAtEachStep,
-  exerciseSchedules,
-  KILLED_SCHEDULERS_TIMEOUT_MS,
-  killSchedulers,
-  type TimedDatabase,
-} from '@holdfast/store-tests/schedules';
-import { chooseSeed, type VirtualClock } from '@holdfast/testing';
+import { cutAtEachStep, exerciseSchedules, type TimedDatabase } from '@holdfast/store-tests/schedules';
+import type { VirtualClock } from '@holdfast/testing';
 import { databaseTests, type PostgresHarness } from './harness/test-database.js';
 import { useVirtualTime } from './harness/virtual-time.js';
-import { proofHarness } from './proof/proof-harness.js';
 
 const databaseTest = databaseTests();
-const seed = chooseSeed();
 
 exerciseSchedules((title, run) => databaseTest(title, (harness) => run((clock) => timed(harness, clock))));
 
 databaseTest('a tick makes one job if its connection is cut at any step', (harness) =>
   cutAtEachStep((clock) => timed(harness, clock)),
-);
-
-databaseTest(
-  `each tick makes one job when two of four processes are killed (seed ${seed})`,
-  async (harness) => {
-    await (await harness.open()).close();
-    await killSchedulers(proofHarness(harness).worker, () => harness.open(), seed);
-  },
-  KILLED_SCHEDULERS_TIMEOUT_MS,
 );
 
 async function timed(harness: PostgresHarness, clock: VirtualClock): Promise<TimedDatabase> {

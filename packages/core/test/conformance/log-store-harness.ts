@@ -17,6 +17,8 @@ export interface LogStoreHarnessOptions {
   readonly disk?: SimDisk;
   /** Called at each I/O event. */
   readonly watch?: Watch;
+  /** Default: `openInThreadStore`. */
+  readonly openStore?: typeof openInThreadStore;
 }
 
 /** Runs a log store in this thread, on a simulated disk and a virtual clock, and can reopen it. */
@@ -40,7 +42,7 @@ export class LogStoreHarness {
     const { retention, segmentBytes, diskReserveBytes, compactionStepJobs, watch } = this.#options;
     const fileSystem = new PromptFileSystem(this.#disk, this.#diskRandom);
     fileSystem.watch = watch;
-    this.#store = await openInThreadStore({
+    this.#store = await (this.#options.openStore ?? openInThreadStore)({
       directory: this.#directory,
       fileSystem,
       clock: this.clock,

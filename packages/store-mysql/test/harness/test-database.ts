@@ -8,6 +8,7 @@ import {
   type MysqlStore,
   type MysqlStoreOptions,
   type MysqlTransaction,
+  migrateMysqlStore,
   mysqlStore,
   mysqlTransaction,
   openMysqlStore,
@@ -19,6 +20,7 @@ import type { Environment } from '../../src/sql/step-context.js';
 const CONNECT_TIMEOUT_MS = 2000;
 const URL_NAME = 'HOLDFAST_TEST_MYSQL_URL';
 const LOCAL = 'mysql://root@127.0.0.1:3306/';
+const KEPT_TABLES = ['migration', 'meta', 'listening', 'name_lock', 'settled_changes', 'virtual_clock'];
 
 /** The server under test: the one named in the environment, or else a local one. */
 export interface TestDatabase extends Server {
@@ -33,8 +35,15 @@ export function untestedKind({ kind, version }: TestDatabase): string {
   return `this run uses ${kind} ${version}; set ${URL_NAME} to test ${other}`;
 }
 
+let found: Promise<TestDatabase | undefined> | undefined;
+
 /** @throws Error if the environment names an unreachable server */
-export async function findTestDatabase(): Promise<TestDatabase | undefined> {
+export function findTestDatabase(): Promise<TestDatabase | undefined> {
+  found ??= probeServer();
+  return found;
+}
+
+async function probeServer(): Promise<TestDatabase | undefined> {
   const url = process.env[URL_NAME] ?? LOCAL;
   try {
     const connection = await mysql.createConnection({ uri: url, connectTimeout: CONNECT_TIMEOUT_MS });
@@ -119,6 +128,7 @@ export class MysqlHarness implements SqlStoreHarness<MysqlTransaction> {
   #stores: MysqlStore[] = [];
   /** The connections of transactions, which a failed test may have left open. */
   #begun: mysql.Connection[] = [];
+  #control: mysql.Pool | undefined;
 
   constructor(url: string, options: Partial<MysqlStoreOptions> = {}, layout: Layout = 'dedicated') {
     this.#tables = Schema[layout](this.schema);
@@ -128,12 +138,17 @@ export class MysqlHarness implements SqlStoreHarness<MysqlTransaction> {
 
   /** Opens another store, as a separate process would. */
   async open(options: Partial<MysqlStoreOptions> = {}, environment?: Environment): Promise<MysqlStore> {
-    if (this.#tables.prefix !== '') await this.#beginSharedStore();
+    await this.#chooseLayout();
     const own = this.#options.pool === undefined && options.pool === undefined ? { connectionString: this.url } : {};
     const all = { ...own, schema: this.schema, connectionsMax: 4, ...this.#options, ...options };
     const store = environment === undefined ? await openMysqlStore(all) : await openMysqlStoreIn(all, environment);
     this.#stores.push(store);
     return store;
+  }
+
+  async migrate(): Promise<void> {
+    await this.#chooseLayout();
+    await migrateMysqlStore({ connectionString: this.url, schema: this.schema });
   }
 
   source(connectionString = this.url) {
@@ -163,29 +178,43 @@ export class MysqlHarness implements SqlStoreHarness<MysqlTransaction> {
   async reopen(how: 'closed' | 'killed'): Promise<JobStore> {
     for (const store of this.#stores) await (how === 'closed' ? store.close() : store.abandon());
     this.#stores = [];
-    if (how === 'killed') await this.#locksAreFree();
+    if (how === 'killed') await this.locksAreFree();
     return this.open();
   }
 
   /** Closes all stores and empties the tables, which is faster than recreating them. */
   async empty(): Promise<void> {
     await this.#endAll();
-    await this.connected(async (runSql) => {
-      const tables = await runSql<{ name: string }>(
-        `select table_name as name from information_schema.tables where table_schema = '${this.schema}'`,
-      );
-      const kept = ['migration', 'meta', 'listening', 'name_lock', 'settled_changes'].map(
-        (name) => this.#tables.prefix + name,
-      );
-      for (const { name } of tables) if (!kept.includes(name)) await runSql(`delete from ${this.schema}.${name}`);
-      await runSql(this.#tables.qualify('update hf.meta set opened = 0'));
-      await runSql(this.#tables.qualify('update hf.listening set until_ms = 0'));
-    });
+    const tables = await this.control<{ name: string }>(
+      `select table_name as name from information_schema.tables where table_schema = '${this.schema}'`,
+    );
+    const kept = KEPT_TABLES.map((name) => this.#tables.prefix + name);
+    const deletes = tables
+      .filter(({ name }) => !kept.includes(name))
+      .map(({ name }) => `delete from ${this.schema}.${name};`);
+    await this.control(
+      `begin; ${deletes.join(' ')} update hf.meta set opened = 0; update hf.listening set until_ms = 0; commit`,
+    );
   }
 
   async close(): Promise<void> {
     await this.#endAll();
+    await this.#control?.end();
+    this.#control = undefined;
     await this.query(`drop database if exists ${this.schema}`);
+  }
+
+  async locksAreFree(): Promise<void> {
+    const text = `select 1 from hf.process where is_used_lock(concat('${this.#tables.lock('of:')}', id)) is not null
+      union all select 1 from dual where is_used_lock('${this.#tables.lock('lead')}') is not null`;
+    while ((await this.control(text)).length > 0);
+  }
+
+  /** Runs frequent statements on a connection that stays open. `hf.job` stands for the store's job table. */
+  async control<Row>(text: string): Promise<Row[]> {
+    this.#control ??= mysql.createPool({ uri: this.url, connectionLimit: 1, multipleStatements: true });
+    const [rows] = await this.#control.query(this.#tables.qualify(text));
+    return rows as Row[];
   }
 
   query<Row>(text: string, values: readonly (string | number)[] = []): Promise<Row[]> {
@@ -207,9 +236,10 @@ export class MysqlHarness implements SqlStoreHarness<MysqlTransaction> {
     }
   }
 
-  /** Creates the prefixed migration table, so that the store chooses the shared layout. */
-  #beginSharedStore(): Promise<void> {
-    return this.connected(async (runSql) => {
+  /** The store chooses the shared layout if it finds a prefixed migration table. */
+  async #chooseLayout(): Promise<void> {
+    if (this.#tables.prefix === '') return;
+    await this.connected(async (runSql) => {
       await runSql(`create database if not exists ${this.schema}`);
       const columns = 'version int primary key, what text, ran_at_ms bigint';
       await runSql(this.#tables.qualify(`create table if not exists hf.migration (${columns})`));
@@ -221,13 +251,5 @@ export class MysqlHarness implements SqlStoreHarness<MysqlTransaction> {
     this.#begun = [];
     for (const store of this.#stores) await store.close();
     this.#stores = [];
-  }
-
-  async #locksAreFree(): Promise<void> {
-    await this.connected(async (runSql) => {
-      const text = `select 1 from hf.process where is_used_lock(concat('${this.#tables.lock('of:')}', id)) is not null
-        union all select 1 from dual where is_used_lock('${this.#tables.lock('lead')}') is not null`;
-      while ((await runSql(this.#tables.qualify(text))).length > 0);
-    });
   }
 }

@@ -1,4 +1,3 @@
-import { migrateMysqlStore } from '../../src/index.js';
 import { SqlText } from '../../src/sql/sql-text.js';
 import type { MysqlHarness } from './test-database.js';
 
@@ -10,9 +9,10 @@ export const VIRTUAL_NOW = new SqlText('(select v.at_ms from hf.virtual_clock v)
  * @returns a function that sets the time
  */
 export async function useVirtualTime(harness: MysqlHarness, startMs: number) {
-  const { schema } = harness;
-  await migrateMysqlStore({ connectionString: harness.url, schema });
-  await harness.query(`create table if not exists ${schema}.virtual_clock (at_ms bigint not null)`);
-  await harness.query(`insert into ${schema}.virtual_clock values (${startMs})`);
-  return (nowMs: number) => harness.query(`update ${schema}.virtual_clock set at_ms = ?`, [nowMs]);
+  await harness.migrate();
+  await harness.control(`
+    create table if not exists hf.virtual_clock (at_ms bigint not null);
+    delete from hf.virtual_clock;
+    insert into hf.virtual_clock values (${startMs})`);
+  return (nowMs: number) => harness.control(`update hf.virtual_clock set at_ms = ${nowMs}`);
 }

@@ -24,8 +24,15 @@ export interface TestDatabase {
 
 export const NO_DATABASE = `no PostgreSQL server at ${LOCAL}, and ${URL_NAME} is not set`;
 
+let found: Promise<TestDatabase | undefined> | undefined;
+
 /** @throws Error if the environment names an unreachable server */
-export async function findTestDatabase(): Promise<TestDatabase | undefined> {
+export function findTestDatabase(): Promise<TestDatabase | undefined> {
+  found ??= probeServer();
+  return found;
+}
+
+async function probeServer(): Promise<TestDatabase | undefined> {
   const url = process.env[URL_NAME] ?? LOCAL;
   const client = new pg.Client({ connectionString: url, connectionTimeoutMillis: CONNECT_TIMEOUT_MS });
   try {
@@ -66,10 +73,12 @@ export class PostgresHarness implements SqlStoreHarness<PostgresTransaction> {
   #stores: PostgresStore[] = [];
   /** The connections of transactions, which a failed test may have left open. */
   #begun: pg.Client[] = [];
+  readonly #control: pg.Pool;
 
   constructor(url: string, options: Partial<PostgresStoreOptions> = {}) {
     this.url = url;
     this.#options = options;
+    this.#control = new pg.Pool({ connectionString: url, max: 1, options: '-c synchronous_commit=off' });
   }
 
   /** Opens another store, as a separate process would. */
@@ -114,29 +123,42 @@ export class PostgresHarness implements SqlStoreHarness<PostgresTransaction> {
   async reopen(how: 'closed' | 'killed'): Promise<JobStore> {
     for (const store of this.#stores) await (how === 'closed' ? store.close() : store.abandon());
     this.#stores = [];
-    if (how === 'killed') await this.#locksAreFree();
+    if (how === 'killed') await this.locksAreFree();
     return this.open();
   }
 
   /** Closes all stores and empties the tables, which is faster than recreating them. */
   async empty(): Promise<void> {
     await this.#endAll();
-    const tables = await this.query<{ name: string }>(
+    const tables = await this.control<{ name: string }>(
       "select relname as name from pg_class where relkind = 'r' and relnamespace = $1::regnamespace",
       [this.schema],
     );
-    const kept = ['migration', 'meta', 'listening'];
+    const kept = ['migration', 'meta', 'listening', 'virtual_clock'];
     const texts = tables
       .filter(({ name }) => !kept.includes(name))
       .map(({ name }) => `delete from ${this.schema}.${name};`);
-    await this.query(`${texts.join(' ')} update ${this.schema}.meta set opened = false;`);
+    await this.control(`${texts.join(' ')} update ${this.schema}.meta set opened = false;`);
   }
 
   async close(): Promise<void> {
     await this.#endAll();
+    if (!this.#control.ending) await this.#control.end();
     await this.query(`drop schema if exists ${this.schema} cascade`);
   }
 
+  async locksAreFree(): Promise<void> {
+    const text = `select 1 from pg_locks where locktype = 'advisory' and classid in (
+      '${this.schema}.process'::regclass::oid, '${this.schema}.queue'::regclass::oid)`;
+    while ((await this.control(text)).length > 0);
+  }
+
+  /** Runs a frequent statement that never blocks, on a connection that stays open. */
+  async control<Row>(text: string, values: unknown[] = []): Promise<Row[]> {
+    return (await this.#control.query(text, values)).rows as Row[];
+  }
+
+  /** Runs a statement on a new connection. */
   async query<Row>(text: string, values: unknown[] = []): Promise<Row[]> {
     const client = new pg.Client({ connectionString: this.url });
     // As in `begin`.
@@ -155,11 +177,5 @@ export class PostgresHarness implements SqlStoreHarness<PostgresTransaction> {
     this.#begun = [];
     for (const store of this.#stores) await store.close();
     this.#stores = [];
-  }
-
-  async #locksAreFree(): Promise<void> {
-    const text = `select 1 from pg_locks where locktype = 'advisory' and classid in (
-      '${this.schema}.process'::regclass::oid, '${this.schema}.queue'::regclass::oid)`;
-    while ((await this.query(text)).length > 0);
   }
 }

@@ -13,5 +13,5 @@ export async function useVirtualTime(harness: PostgresHarness, startMs: number) 
     insert into ${schema}.virtual_clock values (${startMs});
     create or replace function ${schema}.now_ms() returns int8 language sql volatile
       as 'select at_ms from ${schema}.virtual_clock';`);
-  return (nowMs: number) => harness.query(`update ${schema}.virtual_clock set at_ms = $1`, [nowMs]);
+  return (nowMs: number) => harness.control(`update ${schema}.virtual_clock set at_ms = $1`, [nowMs]);
 }

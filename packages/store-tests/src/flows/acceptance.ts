@@ -1,4 +1,4 @@
-/** The acceptance cases of flows and batches. `killFlowWorkers` adds killed processes. */
+/** The acceptance cases of flows and batches. */
 import process from 'node:process';
 import { type FlowCounts, InvalidArgumentError, UnrecoverableError } from '@holdfast/contract';
 import { createCoordinator, type Queue } from '@holdfast/core';

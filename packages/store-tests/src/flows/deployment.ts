@@ -1,8 +1,9 @@
-import type { FlowDetail, FlowId, FlowState, JobStore, RetentionOptions } from '@holdfast/contract';
+import type { Clock, FlowDetail, FlowId, FlowState, JobStore, RetentionOptions } from '@holdfast/contract';
 import { NOTICES_NAMESPACE } from '@holdfast/contract/rules';
 import { Flows, Queue, type StartWorkerOptions, type StepHandler, startWorker } from '@holdfast/core';
 import { FaultInjector, VirtualClock } from '@holdfast/testing';
 import { expect, vi } from 'vitest';
+import { systemClock } from '@holdfast/core/internal';
 
 export const BY = { actor: 'olga' };
 /** Longer than any test advances the clock. */
@@ -24,11 +25,13 @@ export interface FlowStorage {
 export type CreateFlowStorage = (clock: VirtualClock) => Promise<FlowStorage>;
 
 /**
- * Two processes that use one store, each with its own coordinator. Workers and coordinators run in real time, but the
- * store's clock moves only on request.
+ * Two processes that use one store, each with its own coordinator. Time moves only on request, but the timers of
+ * workers and coordinators fire in real time.
  */
 export class Deployment {
   readonly clock: VirtualClock;
+  /** A worker subtracts the time that it has measured from a wait, so it must read the same time as the store. */
+  readonly #workerClock: Clock;
   readonly #storage: FlowStorage;
   readonly #retention: RetentionOptions;
   readonly #workers: { close(): Promise<unknown> }[] = [];
@@ -37,6 +40,12 @@ export class Deployment {
 
   private constructor(clock: VirtualClock, storage: FlowStorage, retention: RetentionOptions) {
     this.clock = clock;
+    this.#workerClock = {
+      now: () => clock.now(),
+      monotonicMs: () => clock.monotonicMs(),
+      setTimer: (...timer) => systemClock.setTimer(...timer),
+      clearTimer: (timer) => systemClock.clearTimer(timer),
+    };
     this.#storage = storage;
     this.#retention = retention;
   }
@@ -78,7 +87,7 @@ export class Deployment {
 
   startWorkers(options: Omit<StartWorkerOptions, 'store'>, stores: readonly JobStore[] = this.#stores): void {
     for (const store of stores) {
-      const worker = startWorker({ store, leaseMs: LEASE_MS, ...options });
+      const worker = startWorker({ store, clock: this.#workerClock, leaseMs: LEASE_MS, ...options });
       worker.on('error', (error) => this.#errors.push(error));
       this.#workers.push(worker);
     }
@@ -99,9 +108,10 @@ export class Deployment {
     await this.#open();
   }
 
+  /** The database's time moves last, so that a job that it makes due never sees the virtual clock at the old time. */
   async advance(ms: number): Promise<void> {
-    await this.#storage.setTime?.(this.clock.now() + ms);
     await this.clock.advance(ms);
+    await this.#storage.setTime?.(this.clock.now());
   }
 
   /** Repeats `check` until it does not throw. */

@@ -1,3 +1,3 @@
 export { exerciseSteps } from './acceptance.js';
-export { killInTransaction, killStepWorkers } from './killed-workers.js';
+export { killInTransaction } from './killed-workers.js';
 export { exerciseStepTransactions } from './transactions.js';

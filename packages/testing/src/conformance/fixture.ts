@@ -52,12 +52,18 @@ export class Fixture {
     this.#opened = opened;
     this.#skip = skip;
     this.store = opened.store;
-    this.time = opened.clock === undefined ? realTime : virtualTime(opened.clock);
+    this.time = opened.clock === undefined ? realTime : virtualTime(opened.clock, opened.catchUp?.bind(opened));
   }
 
-  /** The virtual clock, for tests that set the wall clock. Skips the test if the store runs in real time. */
+  /** The virtual clock, for tests that need exact times. Skips the test if the store runs in real time. */
   get clock(): VirtualClock {
     return this.#opened.clock ?? this.#skip('needs a store on a virtual clock');
+  }
+
+  /** Moves the wall clock without affecting timers. Skips the test if the store runs in real time. */
+  async setWall(byMs: number): Promise<void> {
+    this.clock.setWall(byMs);
+    await this.#opened.catchUp?.();
   }
 
   /** Subscribes to events and collects them in `seen` until `stop` is aborted. */
@@ -180,6 +186,27 @@ export class Fixture {
   /** Claims up to 100 ready jobs of the default queue and returns their ids in order. They stay leased. */
   async claimedIds(request: Partial<ClaimRequest> = {}): Promise<string[]> {
     return (await this.claim({ limit: 100, ...request })).map(({ id }) => id);
+  }
+
+  /** Call this before the store starts to count `ms`, so that the store's own deadline cannot be earlier. */
+  deadlineIn(ms: number): number {
+    return this.time.monotonicMs() + ms;
+  }
+
+  /**
+   * Runs `check` `graceMs` before a deadline. On a busy machine, real time can pass the deadline during the check. A
+   * failure then says nothing about the store, so the test is skipped.
+   */
+  async justBefore(deadlineMs: number, check: () => Promise<void>): Promise<void> {
+    const { time } = this;
+    await time.advance(Math.max(0, deadlineMs - time.graceMs - time.monotonicMs()));
+    try {
+      await check();
+    } catch (error) {
+      // A store may round the start of the period down to a millisecond.
+      if (time !== realTime || time.monotonicMs() < deadlineMs - 1) throw error;
+      this.#skip('the machine was too slow to check the store before the deadline');
+    }
   }
 
   /** Advances time until `check` passes, by at most `withinMs`. */

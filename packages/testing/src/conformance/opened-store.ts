@@ -7,6 +7,11 @@ export interface OpenedStore {
   /** The store's virtual clock. Without one, the suite waits in real time. */
   readonly clock?: VirtualClock;
   /**
+   * For a store that follows `clock` but performs real I/O: passes the clock's time on to it, and waits until it is
+   * idle. Called after the clock has moved, and when pending calls must have reached the store.
+   */
+  catchUp?(): Promise<void>;
+  /**
    * Set if the store applies the retention options that it was opened with. Otherwise the retention tests are skipped.
    */
   readonly heedsRetention?: true;

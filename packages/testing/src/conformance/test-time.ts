@@ -4,25 +4,31 @@ import { settled, type VirtualClock } from '../virtual-clock.js';
 export interface TestTime {
   /** The timing tolerance: events closer together than this may be observed in either order. */
   readonly graceMs: number;
-  /** How long before a deadline a test checks that it has not passed. The calls in between may take this long. */
-  readonly marginMs: number;
+  monotonicMs(): number;
   /** Advances time and runs whatever becomes due. */
   advance(ms: number): Promise<void>;
   /** Waits until pending calls have reached the store. */
   settle(): Promise<void>;
 }
 
-export function virtualTime(clock: VirtualClock): TestTime {
-  return { graceMs: 1, marginMs: 1, advance: (ms) => clock.advance(ms), settle: settled };
+export function virtualTime(clock: VirtualClock, catchUp?: () => Promise<void>): TestTime {
+  return {
+    graceMs: 1,
+    monotonicMs: () => clock.monotonicMs(),
+    async advance(ms) {
+      await clock.advance(ms);
+      await catchUp?.();
+    },
+    settle: catchUp ?? settled,
+  };
 }
 
 const REAL_GRACE_MS = 250;
-const REAL_MARGIN_MS = 2500;
 const REAL_SETTLE_MS = 50;
 
 export const realTime: TestTime = {
   graceMs: REAL_GRACE_MS,
-  marginMs: REAL_MARGIN_MS,
+  monotonicMs: () => performance.now(),
   advance: pause,
   settle: () => pause(REAL_SETTLE_MS),
 };

@@ -1,9 +1,9 @@
 /** What flows and batches promise, written without the coordinator's counters or notices. */
 import assert from 'node:assert/strict';
 import type { FlowId, FlowRow, FlowState } from '@holdfast/contract';
-import type { GraphNode } from '../../flows/random-graph.js';
 import { describe, isDead, isUnfinished, type ModelJob, type Status } from '../model.js';
 import type { Scenario } from '../scenario.js';
+import type { GraphNode } from './random-graph.js';
 
 export const CALLBACK = 'callback';
 

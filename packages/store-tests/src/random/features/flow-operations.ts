@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { BatchSealedError, FlowNotFoundError, FlowRunningError } from '@holdfast/contract';
 import type { DraftOptions, JobDraft } from '@holdfast/core';
-import { randomGraph } from '../../flows/random-graph.js';
 import type { Cluster } from '../cluster.js';
 import { describe, isDead, isUnfinished, type ModelJob } from '../model.js';
 import type { Process } from '../process.js';
 import { BY, DAY_MS, JOB_NAMES } from '../scenario.js';
 import { CALLBACK, keyOf, ModelFlow } from './flow-model.js';
+import { randomGraph } from './random-graph.js';
 
 type Request = (process: Process) => Promise<unknown>;
 

@@ -41,13 +41,13 @@ export const pausingRules: TestGroup = {
   },
 
   async 'resumes automatically after forMs'(fixture) {
+    const deadlineMs = fixture.deadlineIn(3000);
     const id = await fixture.add();
     const pause = await fixture.store.pause('mail', BY, { forMs: 3000 });
     expect(present(pause.untilMs) - pause.sinceMs).toBe(3000);
     const waiting = fixture.claim({ waitMs: 60_000 });
-    await fixture.time.advance(3000 - fixture.time.marginMs);
-    expect((await fixture.store.queues())[0]?.paused).toEqual(pause);
-    await fixture.time.advance(fixture.time.marginMs);
+    await fixture.justBefore(deadlineMs, async () => expect((await fixture.store.queues())[0]?.paused).toEqual(pause));
+    await fixture.time.advance(fixture.time.graceMs);
     await fixture.eventually(async () => expect((await fixture.store.queues())[0]).not.toHaveProperty('paused'));
     expect(await waiting).toMatchObject([{ id }]);
     expect(await fixture.store.resume('mail', BY)).toBe(false);

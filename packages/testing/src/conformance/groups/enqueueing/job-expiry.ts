@@ -15,9 +15,9 @@ export const jobExpiryRules: TestGroup = {
   },
 
   async 'lets a job be claimed until its deadline'(fixture) {
+    const deadlineMs = fixture.deadlineIn(3000);
     const id = await fixture.add({ expiresInMs: 3000 });
-    await fixture.time.advance(3000 - fixture.time.marginMs);
-    expect((await fixture.claimOne()).id).toBe(id);
+    await fixture.justBefore(deadlineMs, async () => expect((await fixture.claimOne()).id).toBe(id));
   },
 
   async 'applies only to the first attempt'(fixture) {

@@ -64,7 +64,7 @@ export const releasedKeyRules: TestGroup = {
   async 'the age limit releases a key before any timer has fired'(fixture) {
     await retain(fixture, { ageMs: HOUR_MS });
     await fixture.dead(untilDeleted('k'));
-    fixture.clock.setWall(2 * HOUR_MS);
+    await fixture.setWall(2 * HOUR_MS);
     const second = await fixture.add(untilDeleted('k'));
     await fixture.reopen('killed');
     expect(await holder(fixture, 'k')).toBe(second);

@@ -117,11 +117,10 @@ export const requestRules: TestGroup = {
   },
 
   async 'an id can be reused after a day'(fixture) {
-    const { clock } = fixture;
     const [first] = await fixture.store.enqueue([JOB], { requestId: 'one' });
-    clock.setWall(STORE_LIMITS.requestKeptMs - 1);
+    await fixture.setWall(STORE_LIMITS.requestKeptMs - 1);
     expect(await fixture.store.enqueue([JOB], { requestId: 'one' })).toEqual([first]);
-    clock.setWall(1);
+    await fixture.setWall(1);
     const [second] = await fixture.store.enqueue([{ ...JOB, payload: 'new' }], { requestId: 'one' });
     expect(second).not.toEqual(first);
     expect(await fixture.store.enqueue([{ ...JOB, payload: 'new' }], { requestId: 'one' })).toEqual([second]);

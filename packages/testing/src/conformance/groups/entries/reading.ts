@@ -188,11 +188,11 @@ export const entryReadingRules = entryTests({
     ]);
   },
 
-  async 'follows the wall clock when it is set back'(entries, { clock }) {
-    const dueAtMs = clock.now();
+  async 'follows the wall clock when it is set back'(entries, fixture) {
+    const dueAtMs = fixture.clock.now();
     await entries.put({ key: 'a', dueAtMs });
     expect(keysOf(await entries.due())).toEqual(['a']);
-    clock.setWall(-1);
+    await fixture.setWall(-1);
     expect(await entries.due()).toEqual({ entries: [], more: false, nowMs: dueAtMs - 1, nextDueAtMs: dueAtMs });
   },
 });

@@ -100,12 +100,11 @@ export const rateLimitRules = limitTests({
   },
 
   async 'treats starts in the future as made now after the clock is set back'(limits, fixture) {
-    const { clock } = fixture;
     await limits.limitQueue({ rate: { max: 1, perMs: 1000 } });
     await limits.add('j1 j2');
     expect(await limits.claim()).toBe('j1');
-    clock.setWall(-HOUR_MS);
-    const setBackMs = clock.now();
+    await fixture.setWall(-HOUR_MS);
+    const setBackMs = fixture.clock.now();
     expect(await limits.claim()).toBe('');
     await limits.expectStarts(await limits.start(1), [1000], setBackMs);
   },

@@ -72,9 +72,8 @@ export const orderRules: TestGroup = {
   },
 
   async 'is the enqueue order even if the wall clock is set back'(fixture) {
-    const { clock } = fixture;
     await fixture.add({ payload: '1' });
-    clock.setWall(-60_000);
+    await fixture.setWall(-60_000);
     await fixture.add({ payload: '2' });
     expect(await oneByOne(fixture)).toEqual(['1', '2']);
   },

@@ -66,11 +66,13 @@ export const claimRules: TestGroup = {
   },
 
   async 'returns a scheduled job only once it is due'(fixture) {
+    const deadlineMs = fixture.deadlineIn(3000);
     const id = await fixture.add({ delayMs: 3000 });
-    await fixture.time.advance(3000 - fixture.time.marginMs);
-    expect(await fixture.claim()).toEqual([]);
-    expect(await fixture.state(id)).toBe('scheduled');
-    await fixture.time.advance(fixture.time.marginMs);
+    await fixture.justBefore(deadlineMs, async () => {
+      expect(await fixture.claim()).toEqual([]);
+      expect(await fixture.state(id)).toBe('scheduled');
+    });
+    await fixture.time.advance(fixture.time.graceMs);
     await fixture.eventually(async () => expect(await fixture.state(id)).toBe('ready'));
     const job = await fixture.job(id);
     expect(job.updatedAtMs).toBe(job.runAtMs);

@@ -79,12 +79,12 @@ export const failingRules: TestGroup = {
   },
 
   async 'cannot be claimed until its backoff has elapsed'(fixture) {
+    const deadlineMs = fixture.deadlineIn(3000);
     const job = await fixture.leased({ backoff: { kind: 'fixed', baseMs: 3000, maxMs: 3000, jitter: 'none' } });
     await fixture.fail(job);
     expect(await fixture.state(job.id)).toBe('scheduled');
-    await fixture.time.advance(3000 - fixture.time.marginMs);
-    expect(await fixture.claim()).toEqual([]);
-    await fixture.time.advance(fixture.time.marginMs);
+    await fixture.justBefore(deadlineMs, async () => expect(await fixture.claim()).toEqual([]));
+    await fixture.time.advance(fixture.time.graceMs);
     await fixture.eventually(async () => expect(await fixture.claim()).toMatchObject([{ id: job.id, attempt: 2 }]));
   },
 

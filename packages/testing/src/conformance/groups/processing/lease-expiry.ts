@@ -12,10 +12,12 @@ async function runOut(fixture: Fixture, id: string, leaseMs: number = LEASE_MS):
 
 export const expiryRules: TestGroup = {
   async 'does not happen before the deadline'(fixture) {
+    const deadlineMs = fixture.deadlineIn(3000);
     const job = await fixture.leased({}, { leaseMs: 3000 });
-    await fixture.time.advance(3000 - fixture.time.marginMs);
-    expect(await fixture.state(job.id)).toBe('leased');
-    expect(await fixture.store.leaseExpiries()).toEqual([]);
+    await fixture.justBefore(deadlineMs, async () => {
+      expect(await fixture.state(job.id)).toBe('leased');
+      expect(await fixture.store.leaseExpiries()).toEqual([]);
+    });
   },
 
   async 'happens automatically and counts the attempt'(fixture) {
@@ -90,11 +92,10 @@ export const expiryRules: TestGroup = {
   },
 
   async 'is unaffected by changes to the wall clock'(fixture) {
-    const { clock } = fixture;
     const job = await fixture.leased({}, { leaseMs: 10_000 });
-    clock.setWall(86_400_000);
+    await fixture.setWall(86_400_000);
     await fixture.time.advance(5000);
-    clock.setWall(-2 * 86_400_000);
+    await fixture.setWall(-2 * 86_400_000);
     await fixture.time.advance(4999);
     expect(await fixture.state(job.id)).toBe('leased');
     await fixture.time.advance(1);

@@ -49,11 +49,13 @@ export const leaseRules: TestGroup = {
   },
 
   async 'last leaseMs from the time of an extension'(fixture) {
+    let deadlineMs = fixture.deadlineIn(3000);
     const job = await fixture.leased({}, { leaseMs: 3000 });
-    await fixture.time.advance(3000 - fixture.time.marginMs);
-    expect(await fixture.extend(job, 6000)).toBe('ok');
-    await fixture.time.advance(6000 - fixture.time.marginMs);
-    expect(await fixture.ack(job)).toBe('ok');
+    await fixture.justBefore(deadlineMs, async () => {
+      deadlineMs = fixture.deadlineIn(6000);
+      expect(await fixture.extend(job, 6000)).toBe('ok');
+    });
+    await fixture.justBefore(deadlineMs, async () => expect(await fixture.ack(job)).toBe('ok'));
   },
 
   async 'can be shortened by an extension'(fixture) {

@@ -21,14 +21,14 @@ export const releasingRules: TestGroup = {
   },
 
   async 'schedules the job if delayMs is given'(fixture) {
+    const deadlineMs = fixture.deadlineIn(3001);
     const job = await fixture.leased();
     await fixture.release(job, 3000.5);
     const { state, runAtMs, updatedAtMs } = await fixture.job(job.id);
     expect([state, runAtMs - updatedAtMs]).toEqual(['scheduled', 3001]);
     expect((await fixture.store.queues())[0]).toMatchObject({ retrying: 0, counts: { scheduled: 1 } });
-    await fixture.time.advance(3001 - fixture.time.marginMs);
-    expect(await fixture.claim()).toEqual([]);
-    await fixture.time.advance(fixture.time.marginMs);
+    await fixture.justBefore(deadlineMs, async () => expect(await fixture.claim()).toEqual([]));
+    await fixture.time.advance(fixture.time.graceMs);
     await fixture.eventually(async () => expect(await fixture.claim()).toMatchObject([{ id: job.id, attempt: 1 }]));
   },
 

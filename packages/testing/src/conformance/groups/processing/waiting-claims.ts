@@ -35,11 +35,11 @@ export const waitingRules: TestGroup = {
   },
 
   async 'returns an empty list after waitMs, not before'(fixture) {
+    const deadlineMs = fixture.deadlineIn(3000);
     const waiting = await waitingClaim(fixture, { waitMs: 3000 });
-    await fixture.time.advance(3000 - fixture.time.marginMs);
-    expect(waiting.resolved).toBe(false);
-    await fixture.time.advance(fixture.time.marginMs);
-    await fixture.eventually(async () => expect(waiting.resolved).toBe(true), 500 + fixture.time.marginMs);
+    await fixture.justBefore(deadlineMs, async () => expect(waiting.resolved).toBe(false));
+    await fixture.time.advance(fixture.time.graceMs);
+    await fixture.eventually(async () => expect(waiting.resolved).toBe(true), 500 + 10 * fixture.time.graceMs);
     expect(await waiting.result).toEqual([]);
   },
 

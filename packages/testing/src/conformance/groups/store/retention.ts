@@ -29,9 +29,8 @@ async function knownOf(fixture: Fixture, ids: readonly string[]): Promise<boolea
   return jobs.map((job) => job !== undefined);
 }
 
-async function expectKeptForASecond(fixture: Fixture, id: string, state: string): Promise<void> {
-  await fixture.time.advance(Math.max(0, 1000 - 2 * fixture.time.marginMs));
-  expect(await fixture.state(id)).toBe(state);
+async function expectKeptUntil(fixture: Fixture, deadlineMs: number, id: string, state: string): Promise<void> {
+  await fixture.justBefore(deadlineMs, async () => expect(await fixture.state(id)).toBe(state));
   await fixture.eventually(async () => expect(await fixture.state(id)).toBeUndefined(), 1000 + SWEEP_MS);
 }
 
@@ -59,11 +58,12 @@ export const retentionRules: TestGroup = {
   async 'reports keptUntilMs and deletes the job then'(fixture) {
     fixture.needsRetention();
     for (const [state, end] of ALL) {
+      const deadlineMs = fixture.deadlineIn(1000);
       const id = await end(fixture, { queue: 'keeps a second' });
       const { keptUntilMs = 0, updatedAtMs } = await fixture.job(id);
       expect(keptUntilMs - updatedAtMs, state).toBeGreaterThanOrEqual(1000);
       expect(keptUntilMs - updatedAtMs, state).toBeLessThanOrEqual(1010);
-      await expectKeptForASecond(fixture, id, state);
+      await expectKeptUntil(fixture, deadlineMs, id, state);
     }
   },
 
@@ -121,13 +121,17 @@ export const retentionRules: TestGroup = {
   async 'retains a redriven job, and restarts its age if it dies again'(fixture) {
     fixture.needsRetention();
     const queue = 'keeps a second';
+    const firstDeadlineMs = fixture.deadlineIn(1000);
     const id = await fixture.dead({ queue });
-    await fixture.time.advance(Math.max(0, 500 - fixture.time.marginMs));
-    await fixture.store.redrive({ ids: [id] }, BY);
+    await fixture.justBefore(firstDeadlineMs, async () => {
+      await fixture.store.redrive({ ids: [id] }, BY);
+      expect(await fixture.state(id)).toBe('ready');
+    });
     await fixture.time.advance(1500);
     expect(await fixture.job(id)).not.toHaveProperty('keptUntilMs');
+    const deadlineMs = fixture.deadlineIn(1000);
     await fixture.fail(await fixture.claimOne({ queues: [queue] }), 'dead');
-    await expectKeptForASecond(fixture, id, 'dead');
+    await expectKeptUntil(fixture, deadlineMs, id, 'dead');
   },
 
   async 'keeps jobs deleted across a restart, and deletes those that aged out in between'(fixture) {

@@ -1,0 +1,1 @@
+export { exerciseSqlStore } from './sql-conformance.js';

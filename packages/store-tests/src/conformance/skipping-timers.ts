@@ -1,0 +1,55 @@
+import { realTime } from '@holdfast/contract/internal';
+
+interface Timer {
+  readonly dueAtMs: number;
+  readonly fire: () => void;
+}
+
+/**
+ * Lets a test skip time on the timers of every SQL store in this thread. The timers also fire in real time, so a call
+ * that pauses before a retry needs no help from the test.
+ */
+export class SkippingTimers {
+  readonly #real = { ...realTime };
+  readonly #pending = new Map<NodeJS.Timeout, Timer>();
+  #skippedMs = 0;
+
+  install(): void {
+    Object.assign(realTime, {
+      setTimeout: (call: () => void, ms: number) => this.#set(call, ms, false),
+      setInterval: (call: () => void, ms: number) => this.#set(call, ms, true),
+      clearTimeout: (handle: NodeJS.Timeout) => this.#clear(handle),
+      clearInterval: (handle: NodeJS.Timeout) => this.#clear(handle),
+      monotonicMs: () => this.#real.monotonicMs() + this.#skippedMs,
+    });
+  }
+
+  uninstall(): void {
+    Object.assign(realTime, this.#real);
+  }
+
+  /** Fires each timer that becomes due once, as if the process had been suspended for `ms`. */
+  skip(ms: number): void {
+    this.#skippedMs += ms;
+    const due = [...this.#pending].filter(([, { dueAtMs }]) => dueAtMs <= this.#skippedMs);
+    due.sort(([, one], [, other]) => one.dueAtMs - other.dueAtMs);
+    for (const [handle] of due) this.#pending.get(handle)?.fire();
+  }
+
+  #set(call: () => void, ms: number, repeats: boolean): NodeJS.Timeout {
+    const arm = () => this.#pending.set(handle, { dueAtMs: this.#skippedMs + ms, fire });
+    const fire = (): void => {
+      if (repeats) arm();
+      else this.#clear(handle);
+      call();
+    };
+    const handle = this.#real.setInterval(fire, ms);
+    arm();
+    return handle;
+  }
+
+  #clear(handle: NodeJS.Timeout): void {
+    this.#pending.delete(handle);
+    this.#real.clearInterval(handle);
+  }
+}
