@@ -150,21 +150,28 @@ export function randomOperations(
     // Reached only through rounding errors.
     return enqueue(random);
   });
-  if (!limits) return operations;
+  const comparable = (all: Operation[]) =>
+    virtualTimers ? all.flatMap((one) => withoutRacingClaims(one, limits)) : all;
+  if (!limits) return comparable(operations);
   const settings = Array.from({ length: between(random, 0, 10) }, () => limitCalls.setLimits());
   const limited = operations.flatMap((operation) => withLimits(random, operation));
-  return [...settings, ...(virtualTimers ? limited.flatMap(withoutRacingClaims) : limited)];
+  return [...settings, ...comparable(limited)];
 }
 
 /**
- * Ends the waiting claims before a job is replaced by one that can be ready at once. Removing the old job can unblock
- * its group, and a store may serve a waiting claim before the new job is durable.
+ * Ends the waiting claims before a call that both adds a ready job and may let an existing one start. The contract lets
+ * a store serve a waiting claim with the existing job before the new one is durable, so there are two correct results.
+ * With limits, removing a job can unblock its group.
  */
-function withoutRacingClaims(operation: Operation): Operation[] {
-  const races = ({ dedupe, delayMs }: NewJob) =>
-    (dedupe?.onConflict === 'replace' || dedupe?.onConflict === 'debounce') &&
-    (!delayMs || dedupe.delayMsMax !== undefined);
-  return 'jobs' in operation && operation.jobs.some(races) ? [{ type: 'abortAllClaims' }, operation] : [operation];
+function withoutRacingClaims(operation: Operation, limits: boolean): Operation[] {
+  if (!('jobs' in operation)) return [operation];
+  const isReady = (job: NewJob) => !('suspended' in job) && (!job.delayMs || job.dedupe?.delayMsMax !== undefined);
+  const replaces = ({ dedupe }: NewJob) => dedupe?.onConflict === 'replace' || dedupe?.onConflict === 'debounce';
+  const unblocks =
+    operation.type === 'flowCommit'
+      ? operation.decide.some(({ to }) => limits || to === 'resume') || (limits && operation.cancel.length > 0)
+      : limits && operation.jobs.some(replaces);
+  return unblocks && operation.jobs.some(isReady) ? [{ type: 'abortAllClaims' }, operation] : [operation];
 }
 
 /** Adapts an operation to a run with limits. */
