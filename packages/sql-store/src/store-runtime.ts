@@ -52,7 +52,7 @@ import { StoreLimits } from './limits/store-limits.js';
 import { RetentionCache } from './maintenance/retention-cache.js';
 import { Sweep } from './maintenance/sweep.js';
 import { SweepScheduler } from './maintenance/sweep-scheduler.js';
-import { SweepSteps } from './maintenance/sweep-steps.js';
+import { SweepStages } from './maintenance/sweep-stages.js';
 import { deadGroupList } from './queries/dead-groups.js';
 import { pauseOf, StoreReader } from './queries/store-reader.js';
 import { StoreReports } from './queries/store-reports.js';
@@ -99,7 +99,7 @@ export class StoreRuntime<Transaction> {
   readonly #waker: ClaimWaker;
   readonly #session: Session | undefined;
   readonly #scheduler: SweepScheduler;
-  readonly #steps: SweepSteps;
+  readonly #stages: SweepStages;
   readonly #ends: EndWaits;
   readonly #cancelled = new Listeners<readonly LeaseRef[]>();
 
@@ -177,13 +177,13 @@ export class StoreRuntime<Transaction> {
     this.#waker = this.#newWaker();
     const waiting = () => this.waiting.workers;
     this.workers = new WorkerRegistry({ database, processId, waiting, task: tasks.create('worker heartbeat') });
-    this.#steps = new SweepSteps(tasks);
+    this.#stages = new SweepStages(tasks);
     const ready = (queueIds: readonly number[]) => this.#waker.ready(queueIds);
-    this.sweep = new Sweep({ ...common, retention, rules, noticed, ready, steps: this.#steps });
+    this.sweep = new Sweep({ ...common, retention, rules, noticed, ready, stages: this.#stages });
     this.#session = link && this.#sessionOn(link, processId);
     this.callers = this.#newCallers();
     const leads = () => watch.check().then(() => this.#session?.leads() ?? true);
-    this.#scheduler = new SweepScheduler({ sweepMs, sweep: this.sweep, retention, steps: this.#steps, leads });
+    this.#scheduler = new SweepScheduler({ sweepMs, sweep: this.sweep, retention, stages: this.#stages, leads });
   }
 
   enqueue(jobs: readonly CheckedJob[], request: EnqueueRequest | undefined): Promise<Enqueued[]> {
@@ -268,9 +268,9 @@ export class StoreRuntime<Transaction> {
 
   async sweepManually(): Promise<number> {
     await this.#scheduler.stop();
-    this.#steps.reset();
+    this.#stages.reset();
     const dueInMs = await this.sweep.runAll(null);
-    this.#steps.throwIfFailed();
+    this.#stages.throwIfFailed();
     return dueInMs;
   }
 

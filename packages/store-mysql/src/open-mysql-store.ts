@@ -21,7 +21,7 @@ import {
 import { claimDefaultSchema, findSchema } from './schema/discovery.js';
 import { type MigrationPlan, migrate, migrationText, missingMigrations, slowMigrations } from './schema/migrator.js';
 import { Schema } from './schema/schema.js';
-import type { Environment } from './sql/step-context.js';
+import type { Environment } from './sql/statement-context.js';
 import type { MysqlTransaction } from './transactions/adapters.js';
 import { MysqlTransactions } from './transactions/adapters.js';
 

@@ -12,7 +12,6 @@ import { checkServer } from './connection/server-checks.js';
 import { PostgresLink } from './connection/session-link.js';
 import { Calls } from './execution/calls.js';
 import { StoreDatabase } from './execution/store-database.js';
-import { buildIndexes, migrate, neededUpgrade, transactional, upgradeText } from './migrator.js';
 import {
   type CheckedConnection,
   type CheckedOptions,
@@ -22,9 +21,10 @@ import {
   type PostgresStoreOptions,
   readMigrateOptions,
 } from './options.js';
-import { HAS_ID_PROTECTION } from './sql/id-protection.js';
+import { buildIndexes, migrate, neededUpgrade, transactional, upgradeText } from './schema/migrator.js';
+import { inSchema } from './schema/schema.js';
 import { HAS_NAME_INDEXES } from './sql/name-indexes.js';
-import { inSchema } from './sql/schema.js';
+import { HAS_ID_PROTECTION } from './statements/id-protection.js';
 import type { PostgresTransaction } from './transactions/adapters.js';
 import { PostgresTransactions } from './transactions/adapters.js';
 

@@ -13,9 +13,9 @@ import {
 } from '@holdfast/sql-store';
 import { loggerOf, SQL_OPTION_KINDS, type StoreLogger } from '@holdfast/sql-store/internal';
 import pg from 'pg';
-import { clientConfig } from './connection/client-config.js';
 import { ignoreErrorEvents } from './connection/error-events.js';
 import type { PostgresPool } from './connection/pool.js';
+import { poolConfig } from './connection/pool-config.js';
 
 /** How to reach the database: a URL, `pg` options or an existing pool. */
 export type PostgresConnection = SqlConnectionOptions<PostgresPool>;
@@ -64,7 +64,7 @@ export function checkedOptions(
 export function checkedConnection(options: PostgresConnection): CheckedConnection {
   const { pool } = options;
   const { schema, connectTimeoutMs, callTimeoutMs, waitForDatabaseMs } = checkedSqlConnection(options);
-  const config = clientConfig(options);
+  const config = poolConfig(options);
   return {
     schema,
     location: pool === undefined ? locationOf(config()) : '(provided pool)',

@@ -7,14 +7,14 @@ import { BATCH_ROWS } from '../rows/counts.js';
 import { type FailedLease, hasNotices } from '../rows/lease-rows.js';
 import type { SqlDatabase } from '../statements.js';
 import type { DueWorkRow, OverdueRow } from './maintenance-statements.js';
-import type { StepName, SweepSteps } from './sweep-steps.js';
+import type { StageName, SweepStages } from './sweep-stages.js';
 
 /** Due work is checked at least this often during other maintenance. */
 const RECHECK_MS = 100;
 
 export interface DueWorkOptions extends DeathNoticeParts {
   readonly database: SqlDatabase;
-  readonly steps: SweepSteps;
+  readonly stages: SweepStages;
   /** Called with the queues in which jobs may have become claimable. */
   readonly ready: (queueIds: readonly number[]) => void;
   /** Called after end notices or death notices were written. */
@@ -22,7 +22,7 @@ export interface DueWorkOptions extends DeathNoticeParts {
 }
 
 /** Processes one batch and returns its size. Fewer than `BATCH_ROWS` means that nothing is left. */
-type DueStep = () => Promise<number>;
+type DueStage = () => Promise<number>;
 
 /**
  * Ends overdue leases, expires jobs, resumes followers and promotes scheduled jobs. Each batch skips rows that others
@@ -48,12 +48,12 @@ export class DueWork {
 
   /** Processes the work that `due` reports, and any that becomes due in the meantime. */
   async process(due: DueWorkRow): Promise<void> {
-    for (let steps = this.#stepsOf(due); steps.length > 0; ) {
-      const isDone = await roundRobin(steps);
+    for (let stages = this.#stagesOf(due); stages.length > 0; ) {
+      const isDone = await roundRobin(stages);
       // A check only sees the earliest item of each kind, so the next one is visible only now.
       const nextDue = await this.check();
       // Anything still due is locked by another transaction, and is left to the next sweep.
-      steps = isDone ? [] : this.#stepsOf(nextDue);
+      stages = isDone ? [] : this.#stagesOf(nextDue);
     }
   }
 
@@ -62,22 +62,22 @@ export class DueWork {
     if (realTime.monotonicMs() - this.#checkedAtMs >= RECHECK_MS) await this.process(await this.check());
   }
 
-  #stepsOf(due: DueWorkRow): DueStep[] {
+  #stagesOf(due: DueWorkRow): DueStage[] {
     const [endsLeases, expiresJobs] = [isOver(due.lease_ends_in_ms), isOver(due.job_expires_in_ms)];
-    const all: readonly (readonly [StepName, boolean, DueStep])[] = [
+    const all: readonly (readonly [StageName, boolean, DueStage])[] = [
       ['lease expiry', endsLeases, () => this.#endLeases()],
       ['job expiry', expiresJobs, () => this.#expireJobs()],
-      // The first two steps can release keys.
+      // The first two stages can release keys.
       ['release of deduplicated jobs', due.has_key_checks || endsLeases || expiresJobs, () => this.#resumeFollowers()],
       ['release of delayed jobs', isOver(due.due_in_ms), () => this.#promote()],
     ];
-    const { steps } = this.#options;
+    const { stages } = this.#options;
     return all
-      .filter(([name, isDue]) => isDue || steps.hasFailed(name))
+      .filter(([name, isDue]) => isDue || stages.hasFailed(name))
       .map(
-        ([name, , step]) =>
+        ([name, , stage]) =>
           async () =>
-            (await steps.run(name, step)) ?? 0,
+            (await stages.run(name, stage)) ?? 0,
       );
   }
 
@@ -114,15 +114,15 @@ export class DueWork {
 }
 
 /**
- * Runs the steps round-robin for a limited time, so that a backlog of one kind cannot starve the others.
- * @returns whether all steps finished
+ * Runs the stages round-robin for a limited time, so that a backlog of one kind cannot starve the others.
+ * @returns whether all stages finished
  */
-async function roundRobin(steps: readonly DueStep[]): Promise<boolean> {
+async function roundRobin(stages: readonly DueStage[]): Promise<boolean> {
   const untilMs = realTime.monotonicMs() + RECHECK_MS;
-  let left = steps;
+  let left = stages;
   while (left.length > 0 && realTime.monotonicMs() < untilMs) {
-    const more: DueStep[] = [];
-    for (const step of left) if ((await step()) >= BATCH_ROWS) more.push(step);
+    const more: DueStage[] = [];
+    for (const stage of left) if ((await stage()) >= BATCH_ROWS) more.push(stage);
     left = more;
   }
   return left.length === 0;

@@ -2,7 +2,7 @@ import { BackgroundTasks, followFakeTimers } from '@holdfast/contract/internal';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import type { Sweep } from './sweep.js';
 import { SweepScheduler } from './sweep-scheduler.js';
-import { SweepSteps } from './sweep-steps.js';
+import { SweepStages } from './sweep-stages.js';
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -30,7 +30,7 @@ function follower(dueInMs: number[]) {
     sweepMs: 1000,
     sweep,
     retention: { refreshIfStale: async () => {} },
-    steps: new SweepSteps(new BackgroundTasks()),
+    stages: new SweepStages(new BackgroundTasks()),
     leads: async () => false,
   });
   scheduler.start();

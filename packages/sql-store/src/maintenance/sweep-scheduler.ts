@@ -1,7 +1,7 @@
 import { realTime } from '@holdfast/contract/internal';
 import type { RetentionCache } from './retention-cache.js';
 import type { Sweep } from './sweep.js';
-import type { SweepSteps } from './sweep-steps.js';
+import type { SweepStages } from './sweep-stages.js';
 
 /** Prevents a busy loop when due work is locked by another transaction. */
 const WAIT_MS_MIN = 5;
@@ -13,7 +13,7 @@ const STANDBY_MS = 4000;
 export interface SweepSchedulerOptions {
   readonly sweepMs: number;
   readonly sweep: Sweep;
-  readonly steps: SweepSteps;
+  readonly stages: SweepStages;
   readonly retention: Pick<RetentionCache, 'refreshIfStale'>;
   /** Whether this process is the leader. */
   readonly leads: () => Promise<boolean>;
@@ -71,20 +71,20 @@ export class SweepScheduler {
   }
 
   async #run(): Promise<void> {
-    const { sweepMs, steps } = this.#options;
-    const dueInMs = await steps.run('maintenance', () => this.#sweep());
+    const { sweepMs, stages } = this.#options;
+    const dueInMs = await stages.run('maintenance', () => this.#sweep());
     // An earlier sweep must not postpone a requested one.
     this.#wakeIn(Math.min(sweepMs, dueInMs ?? sweepMs, this.#requestedAtMs - realTime.monotonicMs()));
   }
 
   /** @returns milliseconds until the next item is due, if there was a sweep */
   async #sweep(): Promise<number | undefined> {
-    const { sweep, steps, leads, retention } = this.#options;
+    const { sweep, stages, leads, retention } = this.#options;
     await retention.refreshIfStale();
     const isRequested = this.#requestedAtMs <= realTime.monotonicMs();
     if (isRequested) this.#requestedAtMs = Number.POSITIVE_INFINITY;
     if (await leads()) return sweep.runAll();
-    steps.reset();
+    stages.reset();
     if (!isRequested && realTime.monotonicMs() < this.#standbyAtMs) return undefined;
     this.#standbyAtMs = realTime.monotonicMs() + STANDBY_MS;
     const dueInMs = await sweep.runDue();

@@ -6,14 +6,14 @@ import { BATCH_ROWS } from '../rows/counts.js';
 import type { Queries, SqlDatabase } from '../statements.js';
 import type { DueWorkRow, OldestEndedRow } from './maintenance-statements.js';
 import { Sweep } from './sweep.js';
-import { SweepSteps } from './sweep-steps.js';
+import { SweepStages } from './sweep-stages.js';
 
 afterEach(() => {
   vi.useRealTimers();
 });
 
 const OPTIONS = {
-  steps: new SweepSteps(new BackgroundTasks()),
+  stages: new SweepStages(new BackgroundTasks()),
   retention: { cached: DEFAULT_RETENTION, current: async () => DEFAULT_RETENTION },
   rules: { current: async () => new LimitRules(null, []) },
   ready: () => {},
@@ -63,7 +63,7 @@ it('retries retention on the next sweep after a failure, even if nothing has cha
   const sweep = new Sweep({ database, ...OPTIONS });
   database.isDown = true;
   await sweep.runAll();
-  expect(() => OPTIONS.steps.throwIfFailed()).toThrow('connection is lost');
+  expect(() => OPTIONS.stages.throwIfFailed()).toThrow('connection is lost');
   database.isDown = false;
   await sweep.runAll();
   expect(database.isKept).toBe(false);

@@ -15,7 +15,7 @@ import type { StatementName, Statements } from '../statements.js';
 import { DueWork, type DueWorkOptions, isOver } from './due-work.js';
 import type { BatchRow, OldestEndedRow } from './maintenance-statements.js';
 import type { RetentionCache } from './retention-cache.js';
-import type { StepName } from './sweep-steps.js';
+import type { StageName } from './sweep-stages.js';
 
 /** Events are kept long enough for slow readers. */
 const EVENTS_KEPT_MS = 120_000;
@@ -72,21 +72,21 @@ export class Sweep {
     const due = await this.#due.check();
     await this.#due.process(due);
     const isChanged = due.to_fold || [due.job_expires_in_ms, due.due_in_ms, due.lease_ends_in_ms].some(isOver);
-    await this.#step('job counting', isChanged, () => this.#finish('fold', []));
-    await this.#step('bookkeeping', isChanged || due.to_catch_up === true, () => this.#finish('catchUp', []));
+    await this.#stage('job counting', isChanged, () => this.#finish('fold', []));
+    await this.#stage('bookkeeping', isChanged || due.to_catch_up === true, () => this.#finish('catchUp', []));
     // A wake-up normally comes with a ledger row. Cleanup finds the others.
     await this.#handleWakeups(isChanged || this.#hadWakeups);
     const isRetentionDue = due.at_ms >= this.#retainAtMs || this.#retainedUnder !== this.#options.retention.cached;
-    await this.#step('retention', isChanged || isRetentionDue, () => this.#retain(minAgeMs));
+    await this.#stage('retention', isChanged || isRetentionDue, () => this.#retain(minAgeMs));
     if (realTime.monotonicMs() - this.#cleanedAtMs >= SLOW_MS)
-      await this.#options.steps.run('cleanup', () => this.#cleanUp());
+      await this.#options.stages.run('cleanup', () => this.#cleanUp());
     await this.#due.processIfDue();
     return this.#due.nextInMs;
   }
 
-  async #step(name: StepName, hasWork: boolean, step: () => Promise<void>): Promise<void> {
-    const { steps } = this.#options;
-    if (hasWork || steps.hasFailed(name)) await steps.run(name, step);
+  async #stage(name: StageName, hasWork: boolean, stage: () => Promise<void>): Promise<void> {
+    const { stages } = this.#options;
+    if (hasWork || stages.hasFailed(name)) await stages.run(name, stage);
   }
 
   /**
@@ -97,7 +97,7 @@ export class Sweep {
   }
 
   #handleWakeups(hasWork: boolean): Promise<void> {
-    return this.#step('release of limited jobs', hasWork, async () => {
+    return this.#stage('release of limited jobs', hasWork, async () => {
       this.#hadWakeups = await sweepWakeups(this.#options, (batch) => this.#inBatches(batch));
     });
   }

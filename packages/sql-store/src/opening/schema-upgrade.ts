@@ -60,9 +60,9 @@ export async function withProgress<Result>(
       if (version <= reached) return;
       reached = version;
       isNew ||= version === 1;
-      const step = `schema ${schema} to version ${version} (${what})`;
-      activity = `migrating ${step}`;
-      if (!isNew) logger.log(`Migrating ${step}.`);
+      const target = `schema ${schema} to version ${version} (${what})`;
+      activity = `migrating ${target}`;
+      if (!isNew) logger.log(`Migrating ${target}.`);
     });
     if (reached > 0) logger.log(`${isNew ? 'Created' : 'Migrated'} schema ${schema} in ${elapsed()}.`);
     return result;

@@ -20,10 +20,10 @@ import {
 } from '@holdfast/sql-store/internal';
 import type { Schema } from '../schema/schema.js';
 import { bytesOf, joined, SqlText, sql } from '../sql/sql-text.js';
-import { type Environment, insertionIn, type StepContext } from '../sql/step-context.js';
+import type { Scope } from '../sql/statement.js';
+import { type Environment, insertionIn, type StatementContext } from '../sql/statement-context.js';
 import { boundValues, castNumbers } from '../sql/values.js';
-import { STEPS } from '../statements.js';
-import type { Scope } from '../steps/step.js';
+import { STATEMENTS } from '../statements/index.js';
 import { isLockTimeout, isReadOnly, mysqlErrors } from './database-errors.js';
 import { lowerLockWait, lowerTimeouts, RESTORE_LOCK_WAIT, RESTORE_TIMEOUTS } from './idle-timeouts.js';
 import { IN_TRANSACTION, type MysqlPool, type MysqlPoolConnection } from './pool.js';
@@ -109,12 +109,12 @@ export class Database implements SqlDatabase {
     name: Name,
     values: Statements[Name]['values'],
   ): Promise<readonly Statements[Name]['row'][]> {
-    const { scope, run, hasWork, prepare } = STEPS[name];
+    const { scope, run, hasWork, prepare } = STATEMENTS[name];
     return this.#withRetries(() =>
       this.#connected(scope === 'autocommit' ? 'sent' : 'open', async (checkout) => {
         const db = this.#contextOn(checkout);
         if ((await hasWork?.(db, values)) === false) return [];
-        const work = (await prepare?.(db, values)) ?? ((on: StepContext) => run(on, values));
+        const work = (await prepare?.(db, values)) ?? ((on: StatementContext) => run(on, values));
         if (typeof work !== 'function') return work;
         if (scope === 'autocommit') return work(db);
         return this.#inScope(checkout, scope, (pipeline) => work(this.#contextIn(pipeline, true)));
@@ -132,12 +132,12 @@ export class Database implements SqlDatabase {
       const runner =
         (isLast: boolean): Queries['run'] =>
         (name, values) =>
-          STEPS[name].run(this.#contextIn(pipeline, isLast && !isLimited), values);
+          STATEMENTS[name].run(this.#contextIn(pipeline, isLast && !isLimited), values);
       const limitLockWaits = (ms: number) => {
         isLimited = true;
         pipeline.defer(new SqlText(lowerLockWait(ms)));
       };
-      // Every step defers the writes whose results it does not need.
+      // Every statement defers the writes whose results it does not need.
       const result = await work({
         run: runner(false),
         defer: runner(false),
@@ -154,14 +154,17 @@ export class Database implements SqlDatabase {
   }
 
   /** Runs `work` in a transaction that is started by the statements in `begin`, which also set its timeouts. */
-  begun<Result>(begin: readonly string[], work: (runSql: StepContext['rows']) => Promise<Result>): Promise<Result> {
+  begun<Result>(
+    begin: readonly string[],
+    work: (runSql: StatementContext['rows']) => Promise<Result>,
+  ): Promise<Result> {
     const run = (checkout: Checkout) =>
       this.#inTransaction(checkout, begin, (pipeline) => work((query) => pipeline.run(query)));
     return this.#withRetries(() => this.#connected('open', run, 0));
   }
 
   /** Reads the latest committed data on a pool connection, outside any transaction's snapshot. */
-  get latest(): StepContext {
+  get latest(): StatementContext {
     const { now, random } = this.#options.environment;
     return { now, random, rows: (query) => this.runSql(query) };
   }
@@ -172,7 +175,7 @@ export class Database implements SqlDatabase {
   }
 
   /** Runs `work` on a single connection, in autocommit mode. */
-  connected<Result>(work: (runSql: StepContext['rows']) => Promise<Result>): Promise<Result> {
+  connected<Result>(work: (runSql: StatementContext['rows']) => Promise<Result>): Promise<Result> {
     return this.#withRetries(() => this.#connected('sent', (checkout) => work(this.#contextOn(checkout).rows)));
   }
 
@@ -218,18 +221,18 @@ export class Database implements SqlDatabase {
     }
   }
 
-  #contextOn({ connection, progress }: Checkout): StepContext {
+  #contextOn({ connection, progress }: Checkout): StatementContext {
     const rows = async <Row>(query: SqlText) =>
       (await progress.send(() => this.#sendAll(connection, [query])))[0] as Row[];
     return { ...this.#options.environment, rows };
   }
 
-  #contextIn(pipeline: Pipeline<SqlText>, isLastStep: boolean): StepContext {
+  #contextIn(pipeline: Pipeline<SqlText>, isLastStatement: boolean): StatementContext {
     return {
       ...this.#options.environment,
       rows: (query) => pipeline.run(query),
       defer: (query) => pipeline.defer(query),
-      ...(isLastStep && { commit: () => pipeline.commit() }),
+      ...(isLastStatement && { commit: () => pipeline.commit() }),
     };
   }
 

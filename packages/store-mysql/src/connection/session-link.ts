@@ -11,9 +11,9 @@ import {
 } from '@holdfast/sql-store';
 import type { Schema } from '../schema/schema.js';
 import { type SqlText, sql } from '../sql/sql-text.js';
-import type { Environment, StepContext } from '../sql/step-context.js';
+import type { Environment, StatementContext } from '../sql/statement-context.js';
 import { boundValues, castNumbers } from '../sql/values.js';
-import { STEPS } from '../statements.js';
+import { STATEMENTS } from '../statements/index.js';
 import { mysqlErrors } from './database-errors.js';
 import type { MysqlPool, MysqlPoolConnection } from './pool.js';
 
@@ -52,7 +52,7 @@ export class MysqlLink implements SessionLink {
   }
 
   /** For queries that must not wait for a pool connection. `undefined` while disconnected. */
-  get work(): StepContext | undefined {
+  get work(): StatementContext | undefined {
     return this.#session && this.#contextOn(this.#session);
   }
 
@@ -96,7 +96,7 @@ export class MysqlLink implements SessionLink {
     return {
       lostProcesses: affectedRows,
       queries: {
-        run: (name, values) => STEPS[name].run(this.#contextOn(session), values),
+        run: (name, values) => STATEMENTS[name].run(this.#contextOn(session), values),
       },
       leads: async () => Number((await runSql<{ leads: unknown }[]>(lead))[0]?.leads) === 1,
       ping: async () => {
@@ -111,7 +111,7 @@ export class MysqlLink implements SessionLink {
     };
   }
 
-  #contextOn(session: SessionHandle): StepContext {
+  #contextOn(session: SessionHandle): StatementContext {
     const { location, environment } = this.#options;
     const rows = async <Row>(query: SqlText) => {
       try {

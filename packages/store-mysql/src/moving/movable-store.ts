@@ -2,7 +2,7 @@ import type { MovableStore } from '@holdfast/contract/moving';
 import { MovableSqlStore, MoveFailures } from '@holdfast/sql-store';
 import { mysqlErrors } from '../connection/database-errors.js';
 import { checkedConnection, type MysqlConnection } from '../options.js';
-import { MysqlMoving } from './mysql-moving.js';
+import { MysqlMoving } from './moving-database.js';
 
 /** Counting all jobs is a single statement, which can take long. */
 const CALL_TIMEOUT_MS = 3_600_000;

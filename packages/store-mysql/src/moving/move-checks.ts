@@ -3,12 +3,12 @@ import { type HeartbeatRow, MISSING_STORE_ID, type MoveChecks, type StoreCounter
 import { SERVER_NOW } from '../connection/database.js';
 import type { Schema } from '../schema/schema.js';
 import { SqlText, sql } from '../sql/sql-text.js';
-import type { StepContext } from '../sql/step-context.js';
+import type { StatementContext } from '../sql/statement-context.js';
 
 /** Identifies the server, whichever address was used. MySQL has `server_uuid`, and MariaDB has `server_uid`. */
 const SERVER = ['server_uuid', 'server_uid', 'hostname', 'port', 'datadir'];
 
-export async function serverName(runSql: StepContext['rows']): Promise<string> {
+export async function serverName(runSql: StatementContext['rows']): Promise<string> {
   const rows = await runSql<{ Variable_name: string; Value: string }>(
     sql`show global variables where Variable_name in (${SERVER})`,
   );
@@ -23,7 +23,7 @@ function nextOf(schema: Schema, table: string, column: string): SqlText {
 }
 
 export function moveChecks(
-  runSql: StepContext['rows'],
+  runSql: StatementContext['rows'],
   findSchema: () => Promise<Schema>,
   location: string,
 ): MoveChecks {

@@ -11,10 +11,10 @@ import type {
   WindowRow,
 } from '@holdfast/sql-store';
 import { atMost, SqlText, sql } from '../sql/sql-text.js';
-import type { StepContext } from '../sql/step-context.js';
-import { NOTICE_TAG } from '../steps/job-queries.js';
-import { FOLLOWS } from '../steps/keys-and-requests.js';
-import { NOTE_COLUMNS } from '../steps/notes.js';
+import type { StatementContext } from '../sql/statement-context.js';
+import { NOTICE_TAG } from '../statements/job-queries.js';
+import { FOLLOWS } from '../statements/keys-and-requests.js';
+import { NOTE_COLUMNS } from '../statements/notes.js';
 
 /**
  * Indexes are forced because freshly filled tables have no statistics, and the server would scan them for every batch.
@@ -63,7 +63,7 @@ function nextEntries(after: EntryKeyRow, limit: number): SqlText {
     order by e.namespace, e.entry_key ${atMost(limit)}`;
 }
 
-export function tableReader(runSql: StepContext['rows']): TableReader {
+export function tableReader(runSql: StatementContext['rows']): TableReader {
   return {
     counts: () => runSql(COUNTS),
     queues: () => runSql<Partial<PauseRow> & { readonly name: string }>(sql`select * from hf.queue order by id`),

@@ -4,12 +4,12 @@ import { insertRows, type NewRow } from '../sql/inserts.js';
 import { NO_END } from '../sql/job-ends.js';
 import { NO_JOB, NO_LEASE } from '../sql/job-tables.js';
 import { SqlText, sql } from '../sql/sql-text.js';
-import type { StepContext } from '../sql/step-context.js';
+import type { StatementContext } from '../sql/statement-context.js';
 
 type Rows = readonly TableRow[];
 
 /** The tables whose layout differs from the shared one. Imported jobs get change 0, so every snapshot includes them. */
-const INSERTS: Partial<Record<TableName, (db: StepContext, rows: Rows) => Promise<void>>> = {
+const INSERTS: Partial<Record<TableName, (db: StatementContext, rows: Rows) => Promise<void>>> = {
   ready: (db, rows) => insertRows(db, 'hf.ready', rows.map(placed)),
   scheduled: (db, rows) => insertRows(db, 'hf.scheduled', rows.map(placed)),
   lease: (db, rows) => insertRows(db, 'hf.lease', rows.map(placed)),
@@ -82,7 +82,7 @@ function deathKinds(rows: Rows): NewRow[] {
   return [...kinds.values()];
 }
 
-export function tableWriter(db: StepContext, atMs: number): TableWriter {
+export function tableWriter(db: StatementContext, atMs: number): TableWriter {
   return {
     atMs,
     async addQueues(names) {
@@ -119,7 +119,7 @@ export function tableWriter(db: StepContext, atMs: number): TableWriter {
  * server never reuses a lower value, even after a restart.
  */
 async function advanceCounter(
-  db: StepContext,
+  db: StatementContext,
   table: string,
   column: string,
   next: number,

@@ -4,12 +4,12 @@ import type { Database } from '../connection/database.js';
 import { isDenied, isUnknownDatabase } from '../connection/database-errors.js';
 import type { Server } from '../connection/server-checks.js';
 import { SqlText, sql } from '../sql/sql-text.js';
-import type { StepContext } from '../sql/step-context.js';
+import type { StatementContext } from '../sql/statement-context.js';
 import { createMigrationTable, hasMigrationTable } from './migrator.js';
 import { withNamedLock } from './named-lock.js';
 import { Schema, TABLE_PREFIX } from './schema.js';
 
-type RunSql = StepContext['rows'];
+type RunSql = StatementContext['rows'];
 
 const DEDICATED = Schema.dedicated(DEFAULT_SCHEMA);
 /**

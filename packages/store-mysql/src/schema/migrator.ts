@@ -12,7 +12,7 @@ import type { Server } from '../connection/server-checks.js';
 import { NAMES } from '../migrations/0007-names.js';
 import { MIGRATIONS, type Migration, OBJECT_NAMES } from '../migrations/index.js';
 import { SqlText, sql } from '../sql/sql-text.js';
-import type { StepContext } from '../sql/step-context.js';
+import type { StatementContext } from '../sql/statement-context.js';
 import { withNamedLock } from './named-lock.js';
 import { checkPrivileges } from './privilege-check.js';
 import type { Schema } from './schema.js';
@@ -25,11 +25,11 @@ export interface MigrationPlan {
 
 /** Returns the SQL of these migrations as one script. */
 export function migrationText(migrations: readonly Migration[], plan: MigrationPlan): string {
-  const steps = withRecords(migrations).map(({ version, what, statements }) => {
+  const scripts = withRecords(migrations).map(({ version, what, statements }) => {
     const texts = statements.map((text) => `${filledIn(text, plan).trim()};`);
     return [`-- ${version}: ${what}`, ...texts].join('\n');
   });
-  return [...createTexts(plan).map((text) => `${text};`), ...steps].join('\n\n');
+  return [...createTexts(plan).map((text) => `${text};`), ...scripts].join('\n\n');
 }
 
 export function missingMigrations(plan: MigrationPlan): Promise<Migration[]> {
@@ -70,20 +70,20 @@ export function migrate(
 }
 
 async function apply(
-  runSql: StepContext['rows'],
+  runSql: StatementContext['rows'],
   migrations: readonly Migration[],
   plan: MigrationPlan,
   starting: (migration: Migration) => void,
 ): Promise<void> {
-  const steps = withRecords(migrations);
+  const recorded = withRecords(migrations);
   await checkPrivileges(
     runSql,
-    steps.flatMap(({ statements }) => statements),
+    recorded.flatMap(({ statements }) => statements),
   );
   for (const text of createTexts(plan)) await runSql(new SqlText(text));
-  for (const step of steps) {
-    starting(step);
-    for (const text of step.statements) await runSql(new SqlText(filledIn(text, plan))).catch(throwUnlessApplied);
+  for (const migration of recorded) {
+    starting(migration);
+    for (const text of migration.statements) await runSql(new SqlText(filledIn(text, plan))).catch(throwUnlessApplied);
   }
 }
 
@@ -91,7 +91,7 @@ async function apply(
  * An ALTER TABLE waits for the open transactions that use its table, and all other statements wait behind it. It
  * therefore gives up after a second, and the migration is retried like any call that timed out on a lock.
  */
-async function withShortWaits(runSql: StepContext['rows'], work: () => Promise<void>): Promise<void> {
+async function withShortWaits(runSql: StatementContext['rows'], work: () => Promise<void>): Promise<void> {
   await runSql(sql`set @holdfast_lock_wait = @@session.lock_wait_timeout, session lock_wait_timeout = 1`);
   try {
     await work();
@@ -105,7 +105,7 @@ function throwUnlessApplied(error: unknown): void {
 }
 
 /** Creates the table by which other processes recognize a store. @throws StoreOpenError as a migration would */
-export async function createMigrationTable(runSql: StepContext['rows'], plan: MigrationPlan): Promise<void> {
+export async function createMigrationTable(runSql: StatementContext['rows'], plan: MigrationPlan): Promise<void> {
   if (await hasMigrationTable(runSql, plan.schema)) return;
   await missing(runSql, plan);
   for (const text of createTexts(plan)) await runSql(new SqlText(text));
@@ -129,14 +129,16 @@ engine = InnoDB default character set utf8mb4 collate %collation`,
  * release still opens the schema if the upgrade stops halfway. A new schema has no previous release.
  */
 function withRecords(migrations: readonly Migration[]): Migration[] {
-  if (migrations[0]?.version === 1) return migrations.map((step) => recording(step, [step]));
-  return migrations.map((step) => (step === migrations.at(-1) ? recording(step, migrations) : step));
+  if (migrations[0]?.version === 1) return migrations.map((migration) => recording(migration, [migration]));
+  return migrations.map((migration) =>
+    migration === migrations.at(-1) ? recording(migration, migrations) : migration,
+  );
 }
 
-function recording(step: Migration, done: readonly Migration[]): Migration {
+function recording(migration: Migration, done: readonly Migration[]): Migration {
   const rows = done.map((migration) => `(${recordedVersion(migration)}, '${migration.what}', %now)`);
   const record = `insert ignore into hf.migration (version, what, ran_at_ms) values ${rows.join(', ')}`;
-  return { ...step, statements: [...step.statements, record] };
+  return { ...migration, statements: [...migration.statements, record] };
 }
 
 function filledIn(text: string, { schema, server }: MigrationPlan): string {
@@ -144,7 +146,7 @@ function filledIn(text: string, { schema, server }: MigrationPlan): string {
 }
 
 /** @throws StoreOpenError if the schema requires a newer version, or has foreign tables with the store's names */
-async function missing(runSql: StepContext['rows'], { schema, database }: MigrationPlan): Promise<Migration[]> {
+async function missing(runSql: StatementContext['rows'], { schema, database }: MigrationPlan): Promise<Migration[]> {
   const tables = OBJECT_NAMES.map((name) => schema.prefix + name);
   const found = await runSql<{ name: string }>(sql`
     select table_name as name from information_schema.tables
@@ -157,7 +159,10 @@ async function missing(runSql: StepContext['rows'], { schema, database }: Migrat
 }
 
 /** The query names both the database and the table, because otherwise the server opens every table. */
-export async function hasMigrationTable(runSql: StepContext['rows'], { database, prefix }: Schema): Promise<boolean> {
+export async function hasMigrationTable(
+  runSql: StatementContext['rows'],
+  { database, prefix }: Schema,
+): Promise<boolean> {
   const columns = await runSql(sql`
     select 1 from information_schema.columns where table_schema = ${database} and table_name = ${`${prefix}migration`}
       and column_name in ('version', 'what', 'ran_at_ms')`);

@@ -1,14 +1,14 @@
 import { StoreOpenError } from '@holdfast/contract';
 import { MIGRATION_TIMEOUT_MS } from '@holdfast/sql-store/internal';
 import { sql } from '../sql/sql-text.js';
-import type { StepContext } from '../sql/step-context.js';
+import type { StatementContext } from '../sql/statement-context.js';
 
 /**
  * Lets processes that start together change the schema one at a time.
  * @param runSql must run every statement on the same connection; its timeout limits the wait
  */
 export async function withNamedLock<Result>(
-  runSql: StepContext['rows'],
+  runSql: StatementContext['rows'],
   name: string,
   location: string,
   work: () => Promise<Result>,

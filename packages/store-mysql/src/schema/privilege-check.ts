@@ -1,6 +1,6 @@
 import { isDenied, mysqlErrors } from '../connection/database-errors.js';
 import { SqlText } from '../sql/sql-text.js';
-import type { StepContext } from '../sql/step-context.js';
+import type { StatementContext } from '../sql/statement-context.js';
 
 /**
  * For each kind of statement in a migration, an invalid one that needs the same privilege on the same table. The server
@@ -14,7 +14,7 @@ const PROBES: readonly (readonly [statement: RegExp, probe: string])[] = [
 ];
 
 /** @throws the server's error if the user may not run one of the statements */
-export async function checkPrivileges(runSql: StepContext['rows'], statements: readonly string[]): Promise<void> {
+export async function checkPrivileges(runSql: StatementContext['rows'], statements: readonly string[]): Promise<void> {
   for (const probe of new Set(statements.map(probeFor))) {
     await runSql(new SqlText(probe)).catch((error: unknown) => {
       if (isDenied(error) || !mysqlErrors.isRefusal(error)) throw error;

@@ -2,7 +2,7 @@ import { DELETE_BATCH_ROWS } from '@holdfast/sql-store';
 import { givenRows, TEXT } from './given-rows.js';
 import { slices } from './job-tables.js';
 import { SqlText, sql } from './sql-text.js';
-import { execute, type StepContext } from './step-context.js';
+import { execute, type StatementContext } from './statement-context.js';
 
 /** The columns of each primary key, with their types. */
 const KEYS = {
@@ -20,7 +20,7 @@ type Table = keyof typeof KEYS;
 /**
  * Deletes a batch of matching rows, skipping locked ones. A plain `delete` would wait for every locked row it scans.
  */
-export async function deleteBatch(db: StepContext, table: Table, condition: SqlText) {
+export async function deleteBatch(db: StatementContext, table: Table, condition: SqlText) {
   const keys = await db.rows<object>(
     sql`${keysOf(table, condition)} limit ${new SqlText(String(DELETE_BATCH_ROWS))} for update skip locked`,
   );
@@ -28,13 +28,13 @@ export async function deleteBatch(db: StepContext, table: Table, condition: SqlT
   return [{ more: keys.length === DELETE_BATCH_ROWS }];
 }
 
-/** Builds a step that deletes old rows. It starts no transaction if there are none. */
-export function forgetWhere<Values>(table: Table, isOld: (db: StepContext, values: Values) => SqlText) {
+/** Builds a statement that deletes old rows. It starts no transaction if there are none. */
+export function forgetWhere<Values>(table: Table, isOld: (db: StatementContext, values: Values) => SqlText) {
   return {
     scope: 'transaction',
-    hasWork: async (db: StepContext, values: Values) =>
+    hasWork: async (db: StatementContext, values: Values) =>
       (await db.rows(sql`${keysOf(table, isOld(db, values))} limit 1`)).length > 0,
-    run: (db: StepContext, values: Values) => deleteBatch(db, table, isOld(db, values)),
+    run: (db: StatementContext, values: Values) => deleteBatch(db, table, isOld(db, values)),
   } as const;
 }
 
@@ -43,7 +43,7 @@ function keysOf(table: Table, condition: SqlText): SqlText {
 }
 
 /** The keys are joined, as in `deleteRows`, so that no other row is read. */
-export async function deleteKeys(db: StepContext, table: Table, keys: readonly object[]): Promise<void> {
+export async function deleteKeys(db: StatementContext, table: Table, keys: readonly object[]): Promise<void> {
   const name = new SqlText(`hf.${table}`);
   const isSame = Object.keys(KEYS[table]).map((column) => `hf.${table}.${column} = g.${column}`);
   for (const slice of slices(keys)) {

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { snapshotText, unchangedSince } from './change-snapshot.js';
 
-function rowsOf(below: number, stillOpen: string, shown: readonly number[], step = 1) {
-  const changes = shown.map((id) => ({ id, still_open: null, is_bound: 0, step: 0 }));
-  return [...changes, { id: below, still_open: stillOpen, is_bound: 1, step }];
+function rowsOf(below: number, stillOpen: string, shown: readonly number[], increment = 1) {
+  const changes = shown.map((id) => ({ id, still_open: null, is_bound: 0, increment: 0 }));
+  return [...changes, { id: below, still_open: stillOpen, is_bound: 1, increment }];
 }
 
 it.each([

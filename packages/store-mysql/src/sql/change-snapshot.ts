@@ -6,7 +6,7 @@ export interface VisibleChangeRow {
   readonly still_open: string | null;
   readonly is_bound: number;
   /** The server's `auto_increment_increment`. */
-  readonly step: number;
+  readonly increment: number;
 }
 
 /** An `asOf` token holds only about a hundred numbers, so more open changes than this are not listed. */
@@ -32,14 +32,14 @@ export function snapshotText(rows: readonly VisibleChangeRow[]): string {
 }
 
 /** Yields the gaps between the visible ids at or above the bound. */
-function* missing(shown: readonly number[], { id: below, step: apart }: VisibleChangeRow): Generator<number> {
+function* missing(shown: readonly number[], { id: below, increment: apart }: VisibleChangeRow): Generator<number> {
   const recent = shown.filter((number) => number >= below);
   const isOfOneServer = recent.every((number) => (number - (recent[0] ?? 0)) % apart === 0);
-  const step = isOfOneServer ? apart : 1;
+  const increment = isOfOneServer ? apart : 1;
   let last = below - 1;
   for (const number of recent) {
-    const first = number - step * Math.floor((number - last - 1) / step);
-    for (let between = first; between < number; between += step) yield between;
+    const first = number - increment * Math.floor((number - last - 1) / increment);
+    for (let between = first; between < number; between += increment) yield between;
     last = number;
   }
 }

@@ -1,7 +1,7 @@
 import { insertNumbered, insertRows } from './inserts.js';
 import { NO_JOB, NO_LEASE } from './job-tables.js';
 import { SqlText, sql } from './sql-text.js';
-import type { StepContext } from './step-context.js';
+import type { StatementContext } from './statement-context.js';
 
 /** Identifies this run of this server. The upper bits of `uuid_short()` are the time at which the server started. */
 const INCARNATION = sql`crc32(concat_ws(' ', @@server_id, @@hostname, @@port, uuid_short() >> 24))`;
@@ -48,7 +48,7 @@ const COUNTERS = {
  * Advances a table's auto-increment counter past all values that an earlier incarnation can have issued, by inserting
  * and deleting placeholder rows. Counters never decrease and ignore rollbacks, so calls need no coordination.
  */
-export async function skipUsedValues(db: StepContext, name: keyof typeof COUNTERS): Promise<void> {
+export async function skipUsedValues(db: StatementContext, name: keyof typeof COUNTERS): Promise<void> {
   const { column, placeholder, after } = COUNTERS[name];
   const table = `hf.${name}`;
   const row = { ...placeholder, name: Buffer.from(db.random.bytes(16)).toString('hex') };
@@ -62,7 +62,9 @@ export async function skipUsedValues(db: StepContext, name: keyof typeof COUNTER
   await remove(next!.number);
 }
 
-export async function readIncarnation(db: StepContext): Promise<IncarnationRow & { readonly incarnation: number }> {
+export async function readIncarnation(
+  db: StatementContext,
+): Promise<IncarnationRow & { readonly incarnation: number }> {
   const [row] = await db.rows<IncarnationRow & { incarnation: number }>(
     sql`select ${INCARNATION} as incarnation, ${IS_NEW_INCARNATION}`,
   );

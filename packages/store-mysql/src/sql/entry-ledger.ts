@@ -4,13 +4,13 @@ import { DELETE_BATCH_ROWS } from '@holdfast/sql-store';
 import { insertRows } from './inserts.js';
 import { BY_ID, deleteRows } from './job-tables.js';
 import { atMost, sql } from './sql-text.js';
-import type { StepContext } from './step-context.js';
+import type { StatementContext } from './statement-context.js';
 
 /** No key maps to this stripe, so folding never waits for a commit. */
 const FOLDED_STRIPE = -1;
 
 /** Appends a row for each namespace among the entries. */
-export function countCommits(db: StepContext, entries: readonly { readonly namespace: string }[]): Promise<void> {
+export function countCommits(db: StatementContext, entries: readonly { readonly namespace: string }[]): Promise<void> {
   const namespaces = new Set(entries.map(({ namespace }) => namespace));
   const rows = [...namespaces].map((namespace) => ({ namespace }));
   return insertRows(db, 'hf.entry_ledger', rows);
@@ -20,7 +20,7 @@ export function countCommits(db: StepContext, entries: readonly { readonly names
  * Moves a batch of rows to the counts in `entry_stripe`.
  * @returns whether more rows may remain
  */
-export async function foldEntryLedger(db: StepContext): Promise<boolean> {
+export async function foldEntryLedger(db: StatementContext): Promise<boolean> {
   const lines = await db.rows<{ id: number; namespace: Buffer }>(
     sql`select id, namespace from hf.entry_ledger order by id ${atMost(DELETE_BATCH_ROWS)} for update skip locked`,
   );

@@ -1,6 +1,6 @@
 import { insertRows } from './inserts.js';
 import type { SqlValue } from './sql-text.js';
-import type { Moment, StepContext } from './step-context.js';
+import type { Moment, StatementContext } from './statement-context.js';
 
 export interface NewEvent {
   readonly kind: string;
@@ -18,7 +18,7 @@ export interface NewEvent {
 const COLUMNS = ['number', 'name', 'attempt', 'worker', 'error_class', 'error_message', 'actor', 'count'] as const;
 
 /** Writes events, if any process is listening. */
-export async function writeEvents(db: StepContext, moment: Moment, events: readonly NewEvent[]): Promise<void> {
+export async function writeEvents(db: StatementContext, moment: Moment, events: readonly NewEvent[]): Promise<void> {
   if (!moment.hasListeners) return;
   const rows = events.map((event) => ({
     at_ms: moment.atMs,

@@ -1,6 +1,6 @@
 import { StoreFailedError } from '@holdfast/contract';
 import { type SqlText, type SqlValue, sizeOf, sql, SqlText as Text } from './sql-text.js';
-import { execute, insert, LAST_INSERTED, type StepContext, unlessRolledBack } from './step-context.js';
+import { execute, insert, LAST_INSERTED, type StatementContext, unlessRolledBack } from './statement-context.js';
 
 /** The limits of one INSERT. They stay far below `max_allowed_packet`, even if every byte is escaped. */
 const ROWS_MAX = 500;
@@ -14,7 +14,12 @@ export type NewRow = Readonly<Record<string, SqlValue>>;
  * Inserts rows in order. All rows must have the columns of the first, and at least one value that is not null.
  * @param suffix a clause to append, such as `on duplicate key update`
  */
-export async function insertRows(db: StepContext, table: string, rows: readonly NewRow[], suffix = ''): Promise<void> {
+export async function insertRows(
+  db: StatementContext,
+  table: string,
+  rows: readonly NewRow[],
+  suffix = '',
+): Promise<void> {
   for (const slice of slicesOf(rows)) await execute(db, insertion(db, table, slice, suffix));
 }
 
@@ -25,7 +30,7 @@ export async function insertRows(db: StepContext, table: string, rows: readonly 
  * @returns the generated numbers
  */
 export async function insertNumbered(
-  db: StepContext,
+  db: StatementContext,
   table: string,
   rows: readonly NewRow[],
   isOwn = sql`true`,
@@ -41,30 +46,32 @@ export async function insertNumbered(
     const check = inserted === undefined && db.latest !== undefined ? sql` from dual where ${isOwn}` : sql``;
     // An insert with a known row count gets evenly spaced numbers in every `innodb_autoinc_lock_mode`. The manual only
     // promises this for values without subqueries, so test/transactions/early-rollback.test.ts verifies it.
-    const [first] = await db.rows<{ number: number; step: number }>(
-      sql`select ${inserted ?? LAST_INSERTED} as number, @@auto_increment_increment as step${check}`,
+    const [first] = await db.rows<{ number: number; increment: number }>(
+      sql`select ${inserted ?? LAST_INSERTED} as number, @@auto_increment_increment as increment${check}`,
     );
     if (first === undefined) throw new StoreFailedError('rejected', INTERLEAVED_INSERT);
-    numbers.push(...slice.map((_, index) => first.number + index * first.step));
+    numbers.push(...slice.map((_, index) => first.number + index * first.increment));
   }
   return numbers;
 }
 
-/** Like `insertNumbered`, as the last statement of a step. */
-export function insertLast(db: StepContext, table: string, rows: readonly NewRow[]): Promise<number[]> {
+/** Like `insertNumbered`, as the last query of a statement. */
+export function insertLast(db: StatementContext, table: string, rows: readonly NewRow[]): Promise<number[]> {
   return db.commit === undefined ? insertNumbered(db, table, rows) : insertTogether(db, table, rows, db.commit);
 }
 
 /** The store's own connections report every `insertId`, so no statement has to wait for another's result. */
-async function insertTogether(db: StepContext, table: string, rows: readonly NewRow[], commit?: () => void) {
+async function insertTogether(db: StatementContext, table: string, rows: readonly NewRow[], commit?: () => void) {
   const slices = [...slicesOf(rows)];
   const results = Promise.all([
-    rows.length > 1 ? db.rows<{ step: number }>(sql`select @@auto_increment_increment as step`) : [{ step: 1 }],
+    rows.length > 1
+      ? db.rows<{ increment: number }>(sql`select @@auto_increment_increment as increment`)
+      : [{ increment: 1 }],
     ...slices.map((slice) => insert(db, insertion(db, table, slice, ''))),
   ]);
   commit?.();
   const [[server], ...firsts] = await results;
-  return slices.flatMap((slice, at) => slice.map((_, index) => firsts[at]!.inserted! + index * server!.step));
+  return slices.flatMap((slice, at) => slice.map((_, index) => firsts[at]!.inserted! + index * server!.increment));
 }
 
 /** An upsert clause for `insertRows`. It uses `values()` because MariaDB does not support row aliases. */
@@ -75,7 +82,7 @@ export function updating(columns: readonly string[]): string {
 /**
  * Omits the columns that are null in every row. Most optional columns are, and each value has to be sent and parsed.
  */
-function insertion(db: StepContext, table: string, rows: readonly NewRow[], suffix: string): SqlText {
+function insertion(db: StatementContext, table: string, rows: readonly NewRow[], suffix: string): SqlText {
   const columns = Object.keys(rows[0] ?? {}).filter((column) => rows.some((row) => (row[column] ?? null) !== null));
   const [first = null, ...others] = rows.flatMap((row) => columns.map((column) => row[column] ?? null));
   const restOfRow = `${', ?'.repeat(columns.length - 1)})`;

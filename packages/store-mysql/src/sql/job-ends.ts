@@ -3,7 +3,7 @@ import { type CompletedLease, type FailedLease, runAtOf } from '@holdfast/sql-st
 import { insertNumbered, insertRows, type NewRow } from './inserts.js';
 import { BY_END, commonColumns, deleteRows, type EndedRow, type LeaseRow, type LiveRow } from './job-tables.js';
 import { sql } from './sql-text.js';
-import { type Change, LAST_INSERTED, type StepContext } from './step-context.js';
+import { type Change, LAST_INSERTED, type StatementContext } from './statement-context.js';
 
 export type Failure = Pick<FailedLease, 'error_class' | 'error_message' | 'kind' | 'kind_message' | 'kind_frame'>;
 
@@ -17,7 +17,7 @@ export type JobEnd =
  * Inserts jobs into `ended` in order, and the dead ones into their dead groups.
  * @returns the end numbers, or none if no job is dead or has a notice tag, because reading them costs a statement
  */
-export async function insertEnds(db: StepContext, change: Change, ends: readonly JobEnd[]): Promise<number[]> {
+export async function insertEnds(db: StatementContext, change: Change, ends: readonly JobEnd[]): Promise<number[]> {
   const rows = ends.map((end) => endedRow(end, change));
   if (!ends.some(({ state, job }) => state === 'dead' || job.notice_tag !== null)) {
     await insertRows(db, 'hf.ended', rows);
@@ -58,7 +58,7 @@ function endedRow(end: JobEnd, { atMs, changedIn }: Change): NewRow {
 
 /** Fingerprints are locked in a fixed order, so that two calls cannot deadlock on them. */
 async function joinDeadGroups(
-  db: StepContext,
+  db: StatementContext,
   dead: readonly { readonly job: LiveRow; readonly error: Failure; readonly endNumber: number }[],
   atMs: number,
 ): Promise<void> {
@@ -84,7 +84,7 @@ async function joinDeadGroups(
 }
 
 /** Deletes jobs from `ended` and from their dead groups. */
-export async function deleteEnds(db: StepContext, rows: readonly EndedRow[]): Promise<void> {
+export async function deleteEnds(db: StatementContext, rows: readonly EndedRow[]): Promise<void> {
   const endNumbers = rows.map(({ end_number }) => end_number);
   await deleteRows(db, 'ended', endNumbers, BY_END);
   const dead = rows.filter(({ state }) => state === 'dead').map(({ number }) => number);
@@ -105,7 +105,7 @@ export const NO_END = {
 };
 
 /** Draws increasing end numbers. Only an insert advances the counter. */
-export async function drawEndNumbers(db: StepContext, count: number): Promise<number[]> {
+export async function drawEndNumbers(db: StatementContext, count: number): Promise<number[]> {
   const endNumbers = await insertNumbered(db, 'hf.ended', new Array<NewRow>(count).fill(NO_END));
   await deleteRows(db, 'ended', endNumbers, BY_END);
   return endNumbers;

@@ -1,7 +1,7 @@
 import type { SuspensionColumns } from '@holdfast/sql-store';
 import { insertRows, type NewRow } from './inserts.js';
 import { joined, SqlText, sql } from './sql-text.js';
-import { type Change, execute, notRolledBack, type StepContext } from './step-context.js';
+import { type Change, execute, notRolledBack, type StatementContext } from './statement-context.js';
 
 /** The optional columns that all state tables share. */
 interface CommonColumns {
@@ -71,7 +71,7 @@ const NUMBERS_MAX = 1000;
 
 /** Locks and returns the rows of these jobs, in job order. */
 export async function lockJobs<Row>(
-  db: StepContext,
+  db: StatementContext,
   table: Table,
   numbers: readonly number[],
   where = sql`true`,
@@ -94,7 +94,7 @@ export async function lockJobs<Row>(
  * table, waiting for unrelated locks, so the keys are joined instead. A table alias would need a default database.
  */
 export async function deleteRows(
-  db: StepContext,
+  db: StatementContext,
   table:
     | Table
     | 'job'
@@ -151,7 +151,7 @@ export function entryColumns({ atMs, changedIn }: Change) {
 
 /** Inserts each job into `ready` or `scheduled`, as `isReady` decides. */
 export async function insertWaiting(
-  db: StepContext,
+  db: StatementContext,
   rows: readonly WaitingRow[],
   isReady: (row: WaitingRow) => boolean,
 ): Promise<void> {
@@ -176,7 +176,7 @@ export interface FreedRow {
  * @returns the released keys, in job order
  */
 export async function freeKeys(
-  db: StepContext,
+  db: StatementContext,
   rows: readonly Pick<LiveRow, 'number' | 'keyed'>[],
 ): Promise<readonly FreedRow[]> {
   // A library may return the column as a boolean.
@@ -199,7 +199,7 @@ export async function freeKeys(
   return freed;
 }
 
-export function insertKeyChecks(db: StepContext, keys: readonly WindowKey[]): Promise<void> {
+export function insertKeyChecks(db: StatementContext, keys: readonly WindowKey[]): Promise<void> {
   return insertRows(
     db,
     'hf.key_check',
@@ -209,7 +209,7 @@ export function insertKeyChecks(db: StepContext, keys: readonly WindowKey[]): Pr
 
 /** Records attempts that ended without completing their job. */
 export async function recordAttempts(
-  db: StepContext,
+  db: StatementContext,
   rows: readonly LeaseRow[],
   endedAtMs: number,
   endOf: (row: LeaseRow) => { readonly outcome: string } & NewRow,
@@ -282,7 +282,7 @@ export interface WindowKey {
  * Deletes dedupe windows. They are found without locks and deleted one by one: under REPEATABLE READ, the default for
  * an application's transaction, locking a missing key would lock its gap and block other inserts.
  */
-export async function deleteWindows(db: StepContext, matches: readonly SqlText[]): Promise<void> {
+export async function deleteWindows(db: StatementContext, matches: readonly SqlText[]): Promise<void> {
   for (const slice of slices(matches, ANY_OF_MAX)) {
     const lookup = sql`select queue_id, dedupe_key from hf.key_window force index (primary) where ${anyOf(slice)}`;
     const seen = await db.rows<WindowKey>(db.latest === undefined ? sql`${lookup} for update skip locked` : lookup);

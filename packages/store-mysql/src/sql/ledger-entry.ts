@@ -1,7 +1,7 @@
 import type { JobState } from '@holdfast/contract';
 import { COUNTS, type Count, isSuspended, type SuspensionColumns, THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
 import { insertRows } from './inserts.js';
-import type { Moment, StepContext } from './step-context.js';
+import type { Moment, StatementContext } from './statement-context.js';
 import { type GroupedJob, wakeGroups } from './wakeups.js';
 
 interface CountedJob extends SuspensionColumns, GroupedJob {
@@ -29,7 +29,7 @@ export class LedgerEntry {
   }
 
   /** Appends one ledger row per queue, and one wake-up per group. */
-  async write(db: StepContext, { atMs }: Pick<Moment, 'atMs'>): Promise<void> {
+  async write(db: StatementContext, { atMs }: Pick<Moment, 'atMs'>): Promise<void> {
     const step = Math.floor(atMs / THROUGHPUT_STEP_MS);
     const rows = [...this.#queues].map(([queue_id, counts]) => ({
       queue_id,

@@ -1,6 +1,6 @@
 import { RARE_NAME_JOBS_MAX } from '@holdfast/sql-store/internal';
 import { atMost, SqlText, sql } from './sql-text.js';
-import type { StepContext } from './step-context.js';
+import type { StatementContext } from './statement-context.js';
 
 /** Each name needs its own branch of a `union`. */
 const NAMES_MAX = 100;
@@ -9,7 +9,7 @@ const BRANCH_COST = 50;
 
 export const READY_BY_NAME = sql`from hf.ready r force index (ready_name)`;
 
-export function canReadByName(db: StepContext, names: readonly string[] | null): names is readonly string[] {
+export function canReadByName(db: StatementContext, names: readonly string[] | null): names is readonly string[] {
   return db.hasNameIndexes === true && names !== null && names.length <= NAMES_MAX;
 }
 
@@ -21,7 +21,7 @@ export function otherNamesBacklog(queueIds: readonly number[], names: readonly s
 
 /** Returns the groups with a ready job of these names, or `undefined` if there are too many. */
 export async function groupsWithNames(
-  db: StepContext,
+  db: StatementContext,
   queueIds: readonly number[],
   names: readonly string[],
   most: number,
@@ -33,7 +33,7 @@ export async function groupsWithNames(
   return rows.length < most ? rows.flatMap(({ group_key }) => group_key ?? []) : undefined;
 }
 
-export async function isRareName(db: StepContext, name: string | undefined): Promise<boolean> {
+export async function isRareName(db: StatementContext, name: string | undefined): Promise<boolean> {
   if (!db.hasNameIndexes || name === undefined) return false;
   const beyond = sql`select 1 from hf.job force index (job_name) where name = ${name} ${rowAfter(RARE_NAME_JOBS_MAX)}`;
   return (await db.rows(beyond)).length === 0;

@@ -4,7 +4,7 @@ import { countCommits } from './entry-ledger.js';
 import { insertRows } from './inserts.js';
 import { drawEndNumbers, insertEnds, type JobEnd } from './job-ends.js';
 import type { LiveRow } from './job-tables.js';
-import type { Change, Moment, StepContext } from './step-context.js';
+import type { Change, Moment, StatementContext } from './statement-context.js';
 
 /** A change that is reported if the job has a notice tag. */
 export type NoticedChange =
@@ -12,18 +12,22 @@ export type NoticedChange =
   | { readonly state: 'removed' | 'revived'; readonly job: Pick<LiveRow, 'notice_tag'> };
 
 /** Like `insertEnds`, and writes the notices of the jobs under their end numbers. */
-export async function endJobs(db: StepContext, change: Change, ends: readonly JobEnd[]): Promise<void> {
+export async function endJobs(db: StatementContext, change: Change, ends: readonly JobEnd[]): Promise<void> {
   await insertNotices(db, change, ends, await insertEnds(db, change, ends));
 }
 
 /** Writes notices under new end numbers, in order. The jobs must be locked, so that each job's notices sort by time. */
-export async function writeNotices(db: StepContext, moment: Moment, changes: readonly NoticedChange[]): Promise<void> {
+export async function writeNotices(
+  db: StatementContext,
+  moment: Moment,
+  changes: readonly NoticedChange[],
+): Promise<void> {
   const tagged = changes.filter(({ job }) => job.notice_tag !== null);
   await insertNotices(db, moment, tagged, await drawEndNumbers(db, tagged.length));
 }
 
 async function insertNotices(
-  db: StepContext,
+  db: StatementContext,
   { atMs }: Moment,
   changes: readonly NoticedChange[],
   endNumbers: readonly number[],

@@ -35,6 +35,7 @@ const NUMBERS: ReadonlySet<string> = new Set([
   'cost',
   'extensions',
   'group_position',
+  'increment',
   'is_new_incarnation',
   'keyed',
   'number',
@@ -44,7 +45,6 @@ const NUMBERS: ReadonlySet<string> = new Set([
   'queues_found',
   'size',
   'slot',
-  'step',
   'token',
   'value_size',
 ]);

@@ -1,5 +1,5 @@
 import { insertRows } from './inserts.js';
-import type { StepContext } from './step-context.js';
+import type { StatementContext } from './statement-context.js';
 
 export interface GroupedJob {
   readonly queue_id: number;
@@ -7,7 +7,7 @@ export interface GroupedJob {
 }
 
 /** Appends a wake-up for each group among the jobs, in the order of their first jobs. */
-export async function wakeGroups(db: StepContext, jobs: readonly GroupedJob[]): Promise<void> {
+export async function wakeGroups(db: StatementContext, jobs: readonly GroupedJob[]): Promise<void> {
   const groups = new Map<string, { readonly queue_id: number; readonly group_key: string }>();
   for (const { queue_id, group_key } of jobs) {
     if (group_key !== null) groups.set(`${queue_id} ${group_key}`, { queue_id, group_key });

@@ -4,7 +4,7 @@ import type { Database } from '../connection/database.js';
 import type { MysqlLink } from '../connection/session-link.js';
 import type { Schema } from '../schema/schema.js';
 import { sql } from '../sql/sql-text.js';
-import type { Environment, StepContext } from '../sql/step-context.js';
+import type { Environment, StatementContext } from '../sql/statement-context.js';
 import { CallerQueries, type MysqlTransaction, type MysqlValue } from './caller-queries.js';
 
 export type { MysqlTransaction, MysqlValue };
@@ -158,7 +158,7 @@ export class MysqlTransactions implements CallerTransactions<MysqlTransaction> {
    * Reads the latest committed data. It prefers the session connection, because every pool connection may be in an
    * application's transaction.
    */
-  get #latest(): StepContext {
+  get #latest(): StatementContext {
     return this.#link?.work ?? this.#database.latest;
   }
 

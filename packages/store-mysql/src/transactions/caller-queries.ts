@@ -3,9 +3,9 @@ import type { Queries, StatementName, Statements } from '@holdfast/sql-store';
 import { IN_TRANSACTION } from '../connection/pool.js';
 import type { Schema } from '../schema/schema.js';
 import { type SqlText, sql } from '../sql/sql-text.js';
-import { insertionIn, NEW_CHANGE, type StepContext } from '../sql/step-context.js';
+import { insertionIn, NEW_CHANGE, type StatementContext } from '../sql/statement-context.js';
 import { boundValues, plainRow } from '../sql/values.js';
-import { STEPS } from '../statements.js';
+import { STATEMENTS } from '../statements/index.js';
 
 /** A value for a `?` placeholder. */
 export type MysqlValue = string | number | Buffer | null;
@@ -39,24 +39,24 @@ const unnumbered = new WeakSet<object>();
 
 /** Runs one store call in the application's transaction. */
 export class CallerQueries implements Queries {
-  /** See `StepContext.mark`. It is inserted before the call awaits anything, so that it is ahead of any rollback. */
+  /** See `StatementContext.mark`. It is inserted before the call awaits anything, so that it is ahead of any rollback. */
   readonly mark: Promise<number | undefined>;
   readonly #transaction: MysqlTransaction;
   readonly #schema: Schema;
-  readonly #context: StepContext;
+  readonly #context: StatementContext;
 
   /** @param session the store's session connection, if it has one */
   constructor(
     transaction: MysqlTransaction,
     schema: Schema,
-    context: Omit<StepContext, 'rows'>,
-    session: StepContext | undefined,
+    context: Omit<StatementContext, 'rows'>,
+    session: StatementContext | undefined,
   ) {
     this.#transaction = transaction;
     this.#schema = schema;
     this.#context = { ...context, rows: (query) => this.#rows(query) };
     this.mark = this.#setMark(session);
-    // Avoids an unhandled rejection. The first step reports the error.
+    // Avoids an unhandled rejection. The first statement reports the error.
     this.mark.catch(() => {});
   }
 
@@ -64,10 +64,10 @@ export class CallerQueries implements Queries {
     name: Name,
     values: Statements[Name]['values'],
   ): Promise<readonly Statements[Name]['row'][]> {
-    return STEPS[name].run({ ...this.#context, mark: await this.mark }, values);
+    return STATEMENTS[name].run({ ...this.#context, mark: await this.mark }, values);
   }
 
-  async #setMark(session: StepContext | undefined): Promise<number | undefined> {
+  async #setMark(session: StatementContext | undefined): Promise<number | undefined> {
     const source = this.#transaction.source ?? this.#transaction;
     if (unnumbered.has(source)) return undefined;
     const result = (await this.#send(NEW_CHANGE)) as Inserted;
@@ -100,7 +100,7 @@ export class CallerQueries implements Queries {
 async function isCommitted(
   mark: number,
   status: number | undefined,
-  session: StepContext | undefined,
+  session: StatementContext | undefined,
 ): Promise<boolean> {
   if (status !== undefined) return (status & IN_TRANSACTION) === 0;
   return session !== undefined && (await session.rows(sql`select id from hf.job_change where id = ${mark}`)).length > 0;

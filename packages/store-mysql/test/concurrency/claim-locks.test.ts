@@ -4,7 +4,7 @@ import { SERVER_NOW } from '../../src/connection/database.js';
 import { Schema } from '../../src/schema/schema.js';
 import type { SqlText } from '../../src/sql/sql-text.js';
 import { boundValues } from '../../src/sql/values.js';
-import { claim } from '../../src/steps/claim.js';
+import { claim } from '../../src/statements/claim.js';
 import { findTestDatabase, MysqlHarness, NO_DATABASE } from '../harness/test-database.js';
 
 const JOBS = 2000;

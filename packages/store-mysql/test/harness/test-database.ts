@@ -15,7 +15,7 @@ import {
 } from '../../src/index.js';
 import { openMysqlStoreIn } from '../../src/open-mysql-store.js';
 import { Schema } from '../../src/schema/schema.js';
-import type { Environment } from '../../src/sql/step-context.js';
+import type { Environment } from '../../src/sql/statement-context.js';
 
 const CONNECT_TIMEOUT_MS = 2000;
 const URL_NAME = 'HOLDFAST_TEST_MYSQL_URL';

@@ -1,5 +1,5 @@
 import type pg from 'pg';
-import { types } from '../encoding/bound-values.js';
+import { types } from '../sql/bound-values.js';
 import type { PostgresPoolClient, PostgresQuery } from './pool.js';
 
 /** The driver records the prepared statements of each connection by name. */

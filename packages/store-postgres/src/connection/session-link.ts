@@ -8,8 +8,8 @@ import {
   type SessionListener,
   sessionTimeoutMs,
 } from '@holdfast/sql-store';
-import { boundValues, types } from '../encoding/bound-values.js';
 import type { Calls } from '../execution/calls.js';
+import { boundValues, types } from '../sql/bound-values.js';
 import { postgresErrors } from './database-errors.js';
 import type { PostgresPool, PostgresPoolClient } from './pool.js';
 

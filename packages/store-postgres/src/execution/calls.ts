@@ -1,13 +1,13 @@
 import type { NameKind, StatementName, Statements } from '@holdfast/sql-store';
 import type { NewGroup } from '@holdfast/sql-store/internal';
-import { ENQUEUE_COLUMNS } from '../sql/enqueue.js';
-import { ENTRY_COLUMNS } from '../sql/entries.js';
-import { countByQueueText, countText, numbersText, pageText } from '../sql/job-queries.js';
-import { LANE_COLUMNS, SCOPE_COLUMNS, TURNS_COLUMNS } from '../sql/limits.js';
-import type { Statement } from '../sql/schema.js';
-import { inSchema } from '../sql/schema.js';
+import type { Statement } from '../schema/schema.js';
+import { inSchema } from '../schema/schema.js';
+import { ENQUEUE_COLUMNS } from '../statements/enqueue.js';
+import { ENTRY_COLUMNS } from '../statements/entries.js';
+import { type StoreStatements, storeStatements } from '../statements/index.js';
+import { countByQueueText, countText, numbersText, pageText } from '../statements/job-queries.js';
+import { LANE_COLUMNS, SCOPE_COLUMNS, TURNS_COLUMNS } from '../statements/limits.js';
 import { entryPageOf } from './entry-pages.js';
-import { type StoreStatements, storeStatements } from './statements.js';
 import { numbersOf, uniformRows, uniformValues } from './uniform-jobs.js';
 
 /** A statement with its parameter values. */

@@ -1,6 +1,6 @@
 import type { EntryPageRow, EntryRow } from '@holdfast/sql-store';
 
-/** A row of a statement that reads a page. See `page` in sql/entries.ts. */
+/** A row of a statement that reads a page. See `page` in statements/entries.ts. */
 type MatchRow = Omit<EntryPageRow, 'entries' | 'matched'> & {
   readonly [Column in keyof EntryRow]: EntryRow[Column] | null;
 };

@@ -11,7 +11,7 @@ import { type ConcurrencyLimits, LockTimeoutError, type NewGroup } from '@holdfa
 import type { Queries as Connection, Database, TransactionQueries } from '../connection/database.js';
 import { isLockTimeout } from '../connection/database-errors.js';
 import { Diagnostics } from '../connection/diagnostics.js';
-import type { JobScope } from '../sql/job-queries.js';
+import type { JobScope } from '../statements/job-queries.js';
 import type { Call, Calls } from './calls.js';
 import { ClaimCursors, type ClaimPosition } from './claim-cursors.js';
 

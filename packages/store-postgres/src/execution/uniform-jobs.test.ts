@@ -1,7 +1,7 @@
 import type { NewJobRow } from '@holdfast/sql-store';
 import { expect, it } from 'vitest';
-import { textArray } from '../encoding/text-array.js';
-import { UNIFORM_COLUMNS } from '../sql/enqueue.js';
+import { textArray } from '../sql/text-array.js';
+import { UNIFORM_COLUMNS } from '../statements/enqueue.js';
 import { numbersOf, uniformRows, uniformValues } from './uniform-jobs.js';
 
 const JOB: NewJobRow = {

@@ -1,7 +1,7 @@
 import type { EnqueuedRow, NewJobRow } from '@holdfast/sql-store';
-import { isUnescaped } from '../encoding/stored-text.js';
-import { textArray } from '../encoding/text-array.js';
-import { ABSENT_IF_UNIFORM, UNIFORM_COLUMNS } from '../sql/enqueue.js';
+import { isUnescaped } from '../sql/stored-text.js';
+import { textArray } from '../sql/text-array.js';
+import { ABSENT_IF_UNIFORM, UNIFORM_COLUMNS } from '../statements/enqueue.js';
 
 const ABSENT = [...ABSENT_IF_UNIFORM];
 

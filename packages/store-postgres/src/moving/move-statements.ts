@@ -1,5 +1,5 @@
-import { FOLLOWS } from '../sql/followers.js';
 import { ALL_JOBS, fromAnyState } from '../sql/fragments.js';
+import { FOLLOWS } from '../statements/followers.js';
 
 const STATE = `case when r.number is not null then 'ready' when s.number is not null then 'scheduled'
   when l.number is not null then 'leased' else e.state end`;

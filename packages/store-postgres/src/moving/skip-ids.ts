@@ -1,8 +1,8 @@
 import { StoreOpenError } from '@holdfast/contract';
 import { Database } from '../connection/database.js';
 import { checkedConnection, type PostgresConnection } from '../options.js';
-import { HAS_ID_PROTECTION, PROTECT_IDS } from '../sql/id-protection.js';
-import { inSchema } from '../sql/schema.js';
+import { inSchema } from '../schema/schema.js';
+import { HAS_ID_PROTECTION, PROTECT_IDS } from '../statements/id-protection.js';
 
 /** Advances the store's counters as after a failover. */
 export async function skipPostgresIds(options: PostgresConnection): Promise<void> {

@@ -1,6 +1,6 @@
 import type { StoreIdentity } from '@holdfast/contract/moving';
 import type { TableRow, TableWriter } from '@holdfast/sql-store';
-import { escapeText } from '../encoding/stored-text.js';
+import { escapeText } from '../sql/stored-text.js';
 import type { RunSql } from './table-reader.js';
 
 const ADD_QUEUES = `

@@ -2,7 +2,7 @@ import { InvalidArgumentError } from '@holdfast/contract';
 import { type CallerTransactions, type CommitCheck, serializeInTransaction } from '@holdfast/sql-store';
 import type { Database } from '../connection/database.js';
 import type { Calls } from '../execution/calls.js';
-import { TRANSACTION } from '../sql/session.js';
+import { TRANSACTION } from '../statements/session.js';
 import { CallerQueries, type PostgresTransaction } from './caller-queries.js';
 
 export type { PostgresTransaction };

@@ -1,12 +1,12 @@
 import { StoreFailedError } from '@holdfast/contract';
 import type { Queries, StatementName, Statements } from '@holdfast/sql-store';
-import { boundValues } from '../encoding/bound-values.js';
-import { unescapeText } from '../encoding/stored-text.js';
 import type { Calls } from '../execution/calls.js';
+import { inSchema } from '../schema/schema.js';
+import { boundValues } from '../sql/bound-values.js';
 import { STILL_OPEN } from '../sql/fragments.js';
-import { areStored, LOCK_NAMES_OF_CALLER } from '../sql/keys-and-requests.js';
-import { inSchema } from '../sql/schema.js';
-import { CALL_STATUS, isMarked, TRANSACTION } from '../sql/session.js';
+import { unescapeText } from '../sql/stored-text.js';
+import { areStored, LOCK_NAMES_OF_CALLER } from '../statements/keys-and-requests.js';
+import { CALL_STATUS, isMarked, TRANSACTION } from '../statements/session.js';
 
 /**
  * An application's transaction in which the store can run statements. It must be in the store's database; table names

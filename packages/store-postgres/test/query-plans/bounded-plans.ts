@@ -1,8 +1,8 @@
 import pg from 'pg';
 import { expect, onTestFinished } from 'vitest';
-import { boundValues } from '../../src/encoding/bound-values.js';
 import type { Call } from '../../src/execution/calls.js';
 import { PLANNER } from '../../src/options.js';
+import { boundValues } from '../../src/sql/bound-values.js';
 import type { PostgresHarness } from '../harness/test-database.js';
 import { mostRows, type PlanNode } from './plan-rows.js';
 

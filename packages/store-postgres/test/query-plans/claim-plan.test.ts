@@ -2,10 +2,10 @@ import { BATCH_ROWS } from '@holdfast/sql-store';
 import pg from 'pg';
 import { expect, it } from 'vitest';
 import { PLANNER } from '../../src/options.js';
-import { EXPIRE_JOBS } from '../../src/sql/actions.js';
-import { CLAIM } from '../../src/sql/claim.js';
-import { inSchema } from '../../src/sql/schema.js';
-import { PROMOTE } from '../../src/sql/sweep.js';
+import { inSchema } from '../../src/schema/schema.js';
+import { EXPIRE_JOBS } from '../../src/statements/actions.js';
+import { CLAIM } from '../../src/statements/claim.js';
+import { PROMOTE } from '../../src/statements/sweep.js';
 import { findTestDatabase, NO_DATABASE, PostgresHarness } from '../harness/test-database.js';
 
 const database = await findTestDatabase();

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { storeStatements } from '../../src/execution/statements.js';
+import { storeStatements } from '../../src/statements/index.js';
 import { databaseTests } from '../harness/test-database.js';
 
 const it = databaseTests();

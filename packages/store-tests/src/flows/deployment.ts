@@ -1,9 +1,9 @@
 import type { Clock, FlowDetail, FlowId, FlowState, JobStore, RetentionOptions } from '@holdfast/contract';
 import { NOTICES_NAMESPACE } from '@holdfast/contract/rules';
 import { Flows, Queue, type StartWorkerOptions, type StepHandler, startWorker } from '@holdfast/core';
+import { systemClock } from '@holdfast/core/internal';
 import { FaultInjector, VirtualClock } from '@holdfast/testing';
 import { expect, vi } from 'vitest';
-import { systemClock } from '@holdfast/core/internal';
 
 export const BY = { actor: 'olga' };
 /** Longer than any test advances the clock. */

@@ -1,0 +1,83 @@
+import { isSuspended, type KeyRow, runAtOf, startColumns } from '@holdfast/sql-store';
+import {
+  BY_ID,
+  deleteRows,
+  entryColumns,
+  insertKeyChecks,
+  insertWaiting,
+  lockJobs,
+  type WaitingRow,
+  type WindowKey,
+} from '../sql/job-tables.js';
+import { LedgerEntry } from '../sql/ledger-entry.js';
+import { SqlText, sql } from '../sql/sql-text.js';
+import type { Statement } from '../sql/statement.js';
+import { changeOf, type StatementContext } from '../sql/statement-context.js';
+import { holdersOf } from './keys-and-requests.js';
+
+export const resumeJobs: Statement<'resumeJobs'> = {
+  scope: 'transaction',
+  async run(db, [numbers]) {
+    const where = sql`x.suspended_run_at_ms is not null`;
+    const gone = await lockJobs<WaitingRow>(db, 'scheduled', numbers, where, sql`for update skip locked`);
+    if (gone.length === 0) return [];
+    const change = await changeOf(db);
+    const resumed = gone.map((row) => ({
+      ...row,
+      ...entryColumns(change),
+      ...startColumns(runAtOf(row), false),
+      // As for any job that becomes due, the update time is its start time.
+      updated_at_ms: Math.max(row.updated_at_ms, runAtOf(row) <= change.atMs ? runAtOf(row) : 0),
+    }));
+    const isReady = ({ run_at_ms }: WaitingRow) => run_at_ms <= change.atMs;
+    await deleteRows(
+      db,
+      'scheduled',
+      gone.map(({ number }) => number),
+    );
+    await insertWaiting(db, resumed, isReady);
+    const ledger = new LedgerEntry();
+    for (const row of gone) ledger.addJob(row, 'scheduled', -1);
+    for (const row of resumed) ledger.addJob(row, isReady(row) ? 'ready' : 'scheduled');
+    await ledger.write(db, change);
+    return resumed.map(({ number, queue_id, run_at_ms }) => ({ number, queue_id, waits_ms: run_at_ms - change.atMs }));
+  },
+};
+
+export const takeKeyChecks: Statement<'takeKeyChecks'> = {
+  scope: 'transaction',
+  async run(db, [limit]) {
+    const rows = await db.rows<WindowKey & { readonly id: number }>(
+      sql`select * from hf.key_check order by id limit ${new SqlText(String(limit))} for update skip locked`,
+    );
+    await deleteRows(
+      db,
+      'key_check',
+      rows.map(({ id }) => id),
+      BY_ID,
+    );
+    return rows.map(keyOf);
+  },
+};
+
+export const addKeyChecks: Statement<'addKeyChecks'> = {
+  scope: 'transaction',
+  async run(db, [keys]) {
+    await insertKeyChecks(
+      db,
+      keys.map(({ queue_id, key }) => ({ queue_id, dedupe_key: key })),
+    );
+    return [];
+  },
+};
+
+/**
+ * Whether one of these released keys has a follower. An application's transaction leaves its followers to the sweep.
+ */
+export async function isFollowed(db: StatementContext, freed: readonly WindowKey[]): Promise<boolean> {
+  return db.latest === undefined && (await holdersOf(db, freed.map(keyOf))).some(isSuspended);
+}
+
+function keyOf({ queue_id, dedupe_key }: WindowKey): KeyRow {
+  return { queue_id, key: dedupe_key };
+}

@@ -1,0 +1,108 @@
+import { insertNumbered } from '../sql/inserts.js';
+import {
+  ANY_OF_MAX,
+  anyOf,
+  deleteRows,
+  type EndedRow,
+  inOrderOf,
+  type LiveRow,
+  lockJobs,
+  NO_JOB,
+  slices,
+} from '../sql/job-tables.js';
+import { joined, SqlText, sql } from '../sql/sql-text.js';
+import type { Statement } from '../sql/statement.js';
+import { LAST_INSERTED, notRolledBack, type StatementContext } from '../sql/statement-context.js';
+import { wakeGroups } from '../sql/wakeups.js';
+
+/** Rows are updated by their full primary key, which locks no gap in an application's transaction. */
+const PRIMARY_KEYS = {
+  ready: ['queue_id', 'priority', 'rank_ms', 'number'],
+  scheduled: ['number'],
+  lease: ['token'],
+  ended: ['end_number'],
+  death: ['number'],
+} as const;
+
+type Table = keyof typeof PRIMARY_KEYS;
+type KeyColumn = (typeof PRIMARY_KEYS)[Table][number];
+type FoundJob = (LiveRow | EndedRow) & { readonly table: Table };
+
+export const moveToBack: Statement<'moveToBack'> = {
+  scope: 'transaction',
+  async run(db, [numbers]) {
+    const found = await findJobs(db, numbers);
+    const jobs = inOrderOf(numbers, found).filter(({ group_key }) => group_key !== null);
+    const positions = await drawPositions(db, jobs);
+    const moved = jobs.map((job) => ({ ...job, group_position: positions.get(job.number)! }));
+    for (const table of Object.keys(PRIMARY_KEYS) as Table[]) {
+      const rows = moved.filter((job) => job.table === (table === 'death' ? 'ended' : table));
+      for (const slice of slices(rows, ANY_OF_MAX)) await storePositions(db, table, slice);
+    }
+    await wakeGroups(db, moved);
+    return found.map(({ number, queue_id }) => ({ number, queue_id }));
+  },
+};
+
+/**
+ * Finds the jobs that are live or dead. An application's transaction moves only jobs that it has just written, so it
+ * needs no locks. Its snapshot can also show an outdated row of such a job, so the latest one counts.
+ */
+async function findJobs(db: StatementContext, numbers: readonly number[]): Promise<FoundJob[]> {
+  const lock = db.latest === undefined ? sql`for update` : sql``;
+  const live = new Map<number, LiveRow & FoundJob>();
+  for (const table of ['ready', 'scheduled', 'lease'] as const) {
+    for (const row of await lockJobs<LiveRow>(db, table, numbers, sql`true`, lock)) {
+      if (row.changed_in >= (live.get(row.number)?.changed_in ?? 0)) live.set(row.number, { ...row, table });
+    }
+  }
+  const others = numbers.filter((number) => !live.has(number));
+  const dead = await lockJobs<EndedRow>(db, 'ended', others, sql`x.state = 'dead'`, lock);
+  return [...live.values(), ...dead.map((row) => ({ ...row, table: 'ended' as const }))];
+}
+
+async function storePositions(db: StatementContext, table: Table, jobs: readonly FoundJob[]): Promise<void> {
+  const keyOf = (job: Partial<Record<KeyColumn, number>>) =>
+    joined(
+      PRIMARY_KEYS[table].map((name) => sql`${new SqlText(name)} = ${job[name]!}`),
+      ' and ',
+    );
+  const positions = jobs.map(({ number, group_position }) => sql`when ${number} then ${group_position}`);
+  await db.rows(sql`
+    update ${new SqlText(`hf.${table}`)} force index (primary)
+    set group_position = case number ${joined(positions, ' ')} end
+    where ${anyOf(jobs.map(keyOf))} and ${notRolledBack(db)}`);
+}
+
+/**
+ * Draws a position for each redriven job that has a group and no tag, and is in one of the queues.
+ * @returns the positions by job number
+ */
+export async function newPositions(
+  db: StatementContext,
+  jobs: readonly EndedRow[],
+  queues: readonly string[],
+): Promise<ReadonlyMap<number, number>> {
+  const grouped = jobs.filter(({ group_key, notice_tag }) => group_key !== null && notice_tag === null);
+  if (grouped.length === 0 || queues.length === 0) return new Map();
+  const rows = await db.rows<{ id: number }>(sql`select id from hf.queue where name in (${queues})`);
+  const queueIds = new Set(rows.map(({ id }) => id));
+  const moved = grouped.filter(({ queue_id }) => queueIds.has(queue_id));
+  return drawPositions(db, moved);
+}
+
+/** Returns positions behind all existing jobs, by job number. */
+async function drawPositions(
+  db: StatementContext,
+  moved: readonly { readonly number: number }[],
+): Promise<ReadonlyMap<number, number>> {
+  // Only an insert advances the counter of job numbers.
+  const positions = await insertNumbered(
+    db,
+    'hf.job',
+    moved.map(() => NO_JOB),
+    sql`(select queue_id from hf.job where number = ${LAST_INSERTED}) = ${NO_JOB.queue_id}`,
+  );
+  await deleteRows(db, 'job', positions);
+  return new Map(moved.map(({ number }, index) => [number, positions[index]!]));
+}

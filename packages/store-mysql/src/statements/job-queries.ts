@@ -1,0 +1,260 @@
+import type { JobState } from '@holdfast/contract';
+import type {
+  ActionRow,
+  AttemptNoteRow,
+  AttemptRow,
+  ExpiryRow,
+  JobDetailRow,
+  JobScope,
+  SearchRow,
+  StoredLeaseRow,
+} from '@holdfast/sql-store';
+import { unchangedSince } from '../sql/change-snapshot.js';
+import { isRareName } from '../sql/name-indexes.js';
+import { atMost, joined, SqlText, sql } from '../sql/sql-text.js';
+import type { Statement } from '../sql/statement.js';
+import type { Environment, StatementContext } from '../sql/statement-context.js';
+import { FOLLOWS } from './keys-and-requests.js';
+import { NOTE_COLUMNS } from './notes.js';
+
+type Alias = 'r' | 's' | 'l' | 'e';
+
+/** The table of each state, and its alias. */
+const STATE_TABLES: Readonly<Record<JobState, { readonly table: string; readonly alias: Alias }>> = {
+  scheduled: { table: 'scheduled', alias: 's' },
+  ready: { table: 'ready', alias: 'r' },
+  leased: { table: 'lease', alias: 'l' },
+  completed: { table: 'ended', alias: 'e' },
+  dead: { table: 'ended', alias: 'e' },
+  cancelled: { table: 'ended', alias: 'e' },
+};
+
+/** The columns whose source depends on the state table. */
+const COLUMNS_BY_TABLE: Readonly<Record<string, Readonly<Partial<Record<Alias, string>>>>> = {
+  updated_at_ms: { r: 'r.updated_at_ms', s: 's.updated_at_ms', l: 'l.leased_at_ms', e: 'e.ended_at_ms' },
+  expires_at_ms: { r: 'r.expires_at_ms', s: 's.expires_at_ms' },
+  suspended_run_at_ms: { s: 's.suspended_run_at_ms' },
+};
+const IN_ALL = ['priority', 'attempts', 'run_at_ms', 'group_key', 'cost', 'notice_tag'] as const;
+const OF_LEASE = ['token', 'worker', 'leased_at_ms', 'lease_ms'] as const;
+const ALL: readonly Alias[] = ['r', 's', 'l', 'e'];
+/** The change that moved the job to its current state. */
+const CHANGED_IN = `coalesce(${ALL.map((alias) => `${alias}.changed_in`).join(', ')})`;
+
+/**
+ * Joins the table of one state, or all of them. Indexes are forced because the server would start with a scan of any
+ * table that it believes to be empty, and then sort all jobs.
+ */
+function joins({ state, queueId }: JobScope): SqlText {
+  if (state !== undefined) {
+    const { table, alias } = STATE_TABLES[state];
+    return new SqlText(
+      `hf.${table} ${alias} join hf.job j on j.number = ${alias}.number join hf.queue q on q.id = j.queue_id`,
+    );
+  }
+  return allJoins(queueId === undefined ? sql`primary` : sql`job_of_queue`);
+}
+
+/** The `from` and `where` clauses for the jobs in scope. Those of a rare name are found through its index. */
+async function matching(db: StatementContext, scope: JobScope, usualTables: SqlText): Promise<SqlText> {
+  if (!(await isRareName(db, scope.name))) return sql`from ${usualTables} where ${wanted(scope)}`;
+  return sql`from ${allJoins(sql`job_name`)} where j.name = ${scope.name!} and ${wanted(scope)}`;
+}
+
+function allJoins(index: SqlText): SqlText {
+  return sql`hf.job j force index (${index}) join hf.queue q force index (primary) on q.id = j.queue_id
+    left join hf.ready r force index (ready_number) on r.number = j.number
+    left join hf.scheduled s force index (primary) on s.number = j.number
+    left join hf.lease l force index (lease_number) on l.number = j.number
+    left join hf.ended e force index (ended_number) on e.number = j.number`;
+}
+
+function aliasesOf(state: JobState | undefined): readonly Alias[] {
+  return state === undefined ? ALL : [STATE_TABLES[state].alias];
+}
+
+function rowColumns({ now }: Environment, state: JobState | undefined): SqlText {
+  const aliases = aliasesOf(state);
+  const first = (columns: readonly string[]) => (columns.length === 0 ? 'null' : `coalesce(${columns.join(', ')})`);
+  const common = IN_ALL.map((column) => `${first(aliases.map((alias) => `${alias}.${column}`))} as ${column}`);
+  const others = Object.entries(COLUMNS_BY_TABLE).map(
+    ([column, sources]) => `${first(aliases.flatMap((alias) => sources[alias] ?? []))} as ${column}`,
+  );
+  const isLeased = aliases.includes('l');
+  const lease = OF_LEASE.map((column) => (isLeased ? `l.${column}` : `null as ${column}`));
+  const error = (column: string) => errorText(column, aliases);
+  const texts = [...common, ...others, ...lease, error('error_class'), error('error_message')];
+  const remaining = isLeased ? sql`l.deadline_ms - ${now} as remaining_ms` : sql`null as remaining_ms`;
+  return sql`j.number, q.name as queue, j.name, j.max_attempts, j.enqueued_at_ms, j.payload_size,
+    ${stateText(state)} as state, ${new SqlText(texts.join(', '))}, ${remaining}`;
+}
+
+function stateText(state: JobState | undefined): SqlText {
+  if (state !== undefined) return sql`${state}`;
+  return sql`case when r.number is not null then 'ready' when s.number is not null then 'scheduled'
+    when l.number is not null then 'leased' else e.state end`;
+}
+
+/** A column of the last failed attempt, for dead and retrying jobs. MariaDB has no lateral join, hence a subquery. */
+function errorText(column: string, aliases: readonly Alias[]): string {
+  const reasons = [
+    ...(aliases.includes('e') ? ["e.state = 'dead'"] : []),
+    ...(aliases.includes('s') ? ['s.attempts > 0'] : []),
+  ];
+  if (reasons.length === 0) return `null as ${column}`;
+  return `(select a.${column} from hf.attempt a
+    where a.number = j.number and a.error_class is not null and (${reasons.join(' or ')})
+    order by a.token desc limit 1) as ${column}`;
+}
+
+/** A running or completed attempt is recorded in the table of its state, and any other in `attempt`. */
+function lastWorker(state: JobState | undefined): SqlText {
+  const current = aliasesOf(state).filter((alias) => alias === 'l' || alias === 'e');
+  const earlier = `(select a.worker from hf.attempt a
+    where a.number = j.number and a.attempt > 0 order by a.token desc limit 1)`;
+  return new SqlText(`coalesce(${[...current.map((alias) => `${alias}.worker`), earlier].join(', ')})`);
+}
+
+/** Builds the `where` condition. Internal queues are listed only by name. */
+function wanted({ state, queueId, name, errorFingerprint, since, numbers, flow }: JobScope): SqlText {
+  const at = state === undefined ? 'j' : STATE_TABLES[state].alias;
+  const column = (of: string) => new SqlText(`${at}.${of}`);
+  return joined(
+    [
+      queueId === undefined
+        ? sql`${column('queue_id')} not in (select id from hf.queue where name like 'holdfast.%')`
+        : sql`${column('queue_id')} = ${queueId}`,
+      ...(at === 'e' && state !== undefined ? [sql`e.state = ${state}`] : []),
+      ...(name === undefined ? [] : [sql`${column('name')} = ${name}`]),
+      ...(flow === undefined || at === 'j' ? [] : [sql`substring_index(${column('notice_tag')}, '.', 1) = ${flow}`]),
+      ...(numbers === undefined ? [] : [sql`${column('number')} between ${numbers.from} and ${numbers.below - 1}`]),
+      ...(since === undefined ? [] : [unchangedSince(at === 'j' ? CHANGED_IN : `${at}.changed_in`, since)]),
+      ...(errorFingerprint === undefined
+        ? []
+        : [sql`${column('number')} in (select number from hf.death where kind = ${errorFingerprint})`]),
+    ],
+    ' and ',
+  );
+}
+
+export const deadJobs: Statement<'deadJobs'> = {
+  scope: 'autocommit',
+  run(db, [numbers]) {
+    return db.rows<SearchRow>(sql`
+      select straight_join ${rowColumns(db, 'dead')} from ${joins({})}
+      where j.number in (${numbers}) and e.state = 'dead'`);
+  },
+};
+
+export const endedContents: Statement<'endedContents'> = {
+  scope: 'autocommit',
+  run(db, [numbers]) {
+    return db.rows(sql`
+      select straight_join j.number, e.ended_at_ms as updated_at_ms, j.payload_text, j.payload_bytes, j.headers,
+        j.timeout_ms
+      from hf.job j join hf.ended e on e.number = j.number where j.number in (${numbers})`);
+  },
+};
+
+/** `straight_join` reads the state's own table first, so a page is fast even if few jobs are in that state. */
+export const page: Statement<'page'> = {
+  scope: 'autocommit',
+  async run(db, [scope, below, limit, withPayload, withBytes, withRelations]) {
+    const number = new SqlText(`${scope.state === undefined ? 'j' : STATE_TABLES[scope.state].alias}.number`);
+    const from = below === null ? sql`` : sql`and ${number} < ${below}`;
+    const payload = withPayload ? sql`, j.payload_text` : sql``;
+    const bytes = withBytes ? sql`, j.payload_bytes` : sql``;
+    const relations = withRelations ? sql`, j.headers, j.dedupe_key, ${lastWorker(scope.state)} as last_worker` : sql``;
+    return db.rows<SearchRow>(sql`
+      select straight_join ${rowColumns(db, scope.state)}${payload}${bytes}${relations}
+      ${await matching(db, scope, joins(scope))} ${from} order by ${number} desc limit ${new SqlText(String(limit))}`);
+  },
+};
+
+export const count: Statement<'count'> = {
+  scope: 'autocommit',
+  async run(db, [scope, limit]) {
+    const from =
+      scope.state === undefined ? 'job j' : `${STATE_TABLES[scope.state].table} ${STATE_TABLES[scope.state].alias}`;
+    return db.rows<{ count: number }>(sql`
+      select count(*) as count from (
+        select straight_join 1 ${await matching(db, scope, new SqlText(`hf.${from}`))} ${atMost(limit)}) x`);
+  },
+};
+
+export const countByQueue: Statement<'countByQueue'> = {
+  scope: 'autocommit',
+  run(db, [scope]) {
+    const { table, alias } = STATE_TABLES[scope.state];
+    const from = new SqlText(`hf.${table} ${alias} join hf.queue q on q.id = ${alias}.queue_id`);
+    return db.rows<{ queue: string; count: number }>(sql`
+      select q.name as queue, count(*) as count from ${from} where ${wanted(scope)} group by q.name`);
+  },
+};
+
+export const numbers: Statement<'numbers'> = {
+  scope: 'autocommit',
+  run(db, [scope]) {
+    const { table, alias } = STATE_TABLES[scope.state];
+    const from = new SqlText(`${alias}.number from hf.${table} ${alias}`);
+    return db.rows<{ number: number }>(sql`
+      select ${from} where ${wanted(scope)} order by ${new SqlText(`${alias}.number`)}`);
+  },
+};
+
+/** Selects the notice tag from a join of all state tables. */
+export const NOTICE_TAG = sql`coalesce(r.notice_tag, s.notice_tag, l.notice_tag, e.notice_tag) as notice_tag`;
+
+type DetailRow = Omit<JobDetailRow, 'attempt_log' | 'notes' | 'acts'>;
+
+/** One job with its payload, result and history. */
+export const detail: Statement<'detail'> = {
+  scope: 'snapshot',
+  async run(db, [number]) {
+    const [row] = await db.rows<DetailRow>(sql`
+      select ${rowColumns(db, undefined)}, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedupe_key, j.cloned_from,
+        e.result_text, e.result_bytes, e.result_size, e.cancel_cause, e.token as acked_token, e.worker as acked_worker,
+        e.leased_at_ms as acked_leased_at_ms, ${FOLLOWS} as follows
+      from ${joins({})} where j.number = ${number}`);
+    if (row === undefined) return [];
+    return [{ ...row, ...(await historyOf(db, number)) }];
+  },
+};
+
+async function historyOf(
+  db: StatementContext,
+  number: number,
+): Promise<Pick<JobDetailRow, 'attempt_log' | 'notes' | 'acts'>> {
+  return {
+    attempt_log: await db.rows<AttemptRow>(sql`select * from hf.attempt where number = ${number} order by token`),
+    notes: await db.rows<AttemptNoteRow>(
+      sql`select ${NOTE_COLUMNS} from hf.note where number = ${number} order by token`,
+    ),
+    acts: await db.rows<ActionRow>(sql`
+      select a.*, f.name as from_queue, t.name as to_queue from hf.act a
+        left join hf.queue f on f.id = a.from_queue_id left join hf.queue t on t.id = a.to_queue_id
+      where a.number = ${number} order by a.id`),
+  };
+}
+
+export const leases: Statement<'leases'> = {
+  scope: 'autocommit',
+  run(db, [limit]) {
+    return db.rows<StoredLeaseRow>(sql`
+      select l.number, q.name as queue, l.name, l.worker, l.attempts, j.max_attempts, l.token, l.leased_at_ms, l.lease_ms,
+        l.deadline_ms - ${db.now} as remaining_ms, l.extensions, n.progress
+      from hf.lease l join hf.job j on j.number = l.number join hf.queue q on q.id = l.queue_id
+        left join hf.note n on n.number = l.number and n.token = l.token
+      order by l.deadline_ms, l.token limit ${new SqlText(String(limit))}`);
+  },
+};
+
+export const leaseExpiries: Statement<'leaseExpiries'> = {
+  scope: 'autocommit',
+  run(db, [after, limit]) {
+    return db.rows<ExpiryRow>(sql`
+      select x.number, q.name as queue, x.name, x.worker, x.attempt, x.at_ms, x.late_ms, x.then_state
+      from hf.lease_expiry x join hf.queue q on q.id = x.queue_id
+      where x.id > ${after} order by x.id desc limit ${new SqlText(String(limit))}`);
+  },
+};

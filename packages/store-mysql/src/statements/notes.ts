@@ -1,0 +1,33 @@
+import type { AttemptNoteRow, LeaseKey } from '@holdfast/sql-store';
+import { insertRows, updating } from '../sql/inserts.js';
+import { slices } from '../sql/job-tables.js';
+import { SqlText, sql } from '../sql/sql-text.js';
+import type { Statement } from '../sql/statement.js';
+
+/** `lines` is a reserved word, so the column is named `log_lines`. */
+export const NOTE_COLUMNS = new SqlText('number, token, progress, log_lines as `lines`, dropped_lines');
+
+export const notedLeases: Statement<'notedLeases'> = {
+  scope: 'autocommit',
+  async run(db, [leases]) {
+    const notes = new Map<number, AttemptNoteRow[]>();
+    for (const slice of slices(leases.map(({ number }) => number))) {
+      const rows = await db.rows<AttemptNoteRow & LeaseKey>(
+        sql`select ${NOTE_COLUMNS} from hf.note where number in (${slice}) order by number, token`,
+      );
+      for (const row of rows) notes.set(row.number, [...(notes.get(row.number) ?? []), row]);
+    }
+    return leases.map((lease) => ({ ...lease, notes: notes.get(lease.number) ?? null }));
+  },
+};
+
+export const keepNotes: Statement<'keepNotes'> = {
+  scope: 'transaction',
+  async run(db, [notes]) {
+    const rows = notes.map(({ number, token, progress, lines, dropped_lines }) => {
+      return { number, token, progress, log_lines: lines, dropped_lines };
+    });
+    await insertRows(db, 'hf.note', rows, updating(['progress', 'log_lines', 'dropped_lines']));
+    return [];
+  },
+};

@@ -1,0 +1,108 @@
+import { mysqlErrors } from '../connection/database-errors.js';
+import { OWN_TABLES } from '../schema/schema.js';
+import {
+  INCARNATION_STRIPE,
+  readIncarnation,
+  SKIP_TIME_STRIPE,
+  skipUsedValues,
+  smallIdAfter,
+} from '../sql/counters.js';
+import { insertRows, updating } from '../sql/inserts.js';
+import { SqlText, sql } from '../sql/sql-text.js';
+import type { Statement } from '../sql/statement.js';
+import { momentOf, type StatementContext } from '../sql/statement-context.js';
+
+export const nextProcess: Statement<'nextProcess'> = {
+  scope: 'transaction',
+  async run(db) {
+    await db.rows(sql`update hf.meta set processes = processes + 1`);
+    return db.rows<{ id: number }>(sql`select processes as id from hf.meta`);
+  },
+};
+
+export const protectIds: Statement<'protectIds'> = {
+  scope: 'transaction',
+  async prepare(db, [isForced]) {
+    const row = await readIncarnation(db);
+    return isForced || row.is_new_incarnation ? (transaction) => protectIds.run(transaction, [isForced]) : [row];
+  },
+  async run(db, [isForced]) {
+    await db.rows(sql`select 1 from hf.meta for update`);
+    const row = await readIncarnation(db);
+    if (!isForced && !row.is_new_incarnation) return [row];
+    for (const table of ['job', 'lease', 'queue'] as const) await skipUsedValues(db, table);
+    await db.rows(sql`update hf.meta set processes = ${smallIdAfter(sql`processes`)}`);
+    await insertRows(
+      db,
+      'hf.entry_stripe',
+      [
+        { ...INCARNATION_STRIPE, commits: row.incarnation },
+        { ...SKIP_TIME_STRIPE, commits: (await momentOf(db)).atMs },
+      ],
+      updating(['commits']),
+    );
+    return [row];
+  },
+};
+
+export const sinceSkip: Statement<'sinceSkip'> = {
+  scope: 'autocommit',
+  run: (db) =>
+    db.rows<{ elapsed_ms: number }>(sql`
+      select ${db.now} - commits as elapsed_ms from hf.entry_stripe
+      where namespace = ${SKIP_TIME_STRIPE.namespace} and stripe = ${SKIP_TIME_STRIPE.stripe}`),
+};
+
+interface StoredMetaRow {
+  readonly store_id: string;
+  readonly opened: number;
+  readonly at_ms: number;
+  readonly last_expiry: number;
+}
+
+export const meta: Statement<'meta'> = {
+  scope: 'transaction',
+  async run(db) {
+    const [row] = await db.rows<StoredMetaRow>(sql`
+      select m.store_id, m.opened, ${db.now} as at_ms,
+        (select coalesce(max(id), 0) from hf.lease_expiry) as last_expiry from hf.meta m for update`);
+    if (row === undefined) return [];
+    if (row.opened === 0) await db.rows(sql`update hf.meta set opened = 1`);
+    await recordFirstIncarnation(db);
+    const { store_id, last_expiry, at_ms } = row;
+    return [{ store_id, last_expiry, at_ms, is_new: row.opened === 0 }];
+  },
+};
+
+/** A store that has never recorded an incarnation keeps its counters. */
+async function recordFirstIncarnation(db: StatementContext): Promise<void> {
+  const { incarnation, is_new_incarnation } = await readIncarnation(db);
+  if (!is_new_incarnation) return;
+  const stripe = { ...INCARNATION_STRIPE, commits: incarnation };
+  await insertRows(db, 'hf.entry_stripe', [stripe], ' on duplicate key update commits = commits');
+}
+
+export const time: Statement<'time'> = {
+  scope: 'autocommit',
+  run: (db) => db.rows<{ at_ms: number }>(sql`select ${db.now} as at_ms`),
+};
+
+/**
+ * The size is the server's estimate. The hint bypasses MySQL's day-old statistics cache, and MariaDB ignores it. The
+ * log position is visible only to administrators.
+ */
+export const storage: Statement<'storage'> = {
+  scope: 'autocommit',
+  async run(db) {
+    try {
+      return await db.rows<{ bytes: number | null; log_place: null }>(sql`
+        select ${FRESH} cast(sum(data_length + index_length) as signed) as bytes, null as log_place
+        from information_schema.tables where ${new SqlText(OWN_TABLES)}`);
+    } catch (error) {
+      if (!mysqlErrors.isRefusal(error)) throw error;
+      return [{ bytes: null, log_place: null }];
+    }
+  },
+};
+
+const FRESH = new SqlText('/*+ set_var(information_schema_stats_expiry = 0) */');

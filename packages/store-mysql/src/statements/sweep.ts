@@ -1,0 +1,189 @@
+import type { JobState } from '@holdfast/contract';
+import { FLOW_ID_LENGTH } from '@holdfast/contract/internal';
+import { keptUntilMs } from '@holdfast/contract/rules';
+import { NEVER_MS, type OldestEndedRow, type OverdueRow } from '@holdfast/sql-store';
+import { deleteBatch, forgetWhere } from '../sql/batch-deletes.js';
+import { deleteRows, insertWaiting, type WaitingRow } from '../sql/job-tables.js';
+import { LedgerEntry } from '../sql/ledger-entry.js';
+import { atMost, SqlText, sql } from '../sql/sql-text.js';
+import type { Statement } from '../sql/statement.js';
+import { changeOf, momentOf, type StatementContext } from '../sql/statement-context.js';
+
+interface FirstTimes {
+  readonly at_ms: number;
+  readonly due_at_ms: number | null;
+  readonly lease_ends_at_ms: number | null;
+  readonly ready_expires_at_ms: number | null;
+  readonly scheduled_expires_at_ms: number | null;
+  readonly to_fold: number;
+  readonly to_catch_up: number;
+  readonly has_key_checks: number;
+}
+
+/** The leader runs this on every sweep, so it reads only indexes and small tables. */
+export const look: Statement<'look'> = {
+  scope: 'autocommit',
+  async run(db) {
+    const rows = await db.rows<FirstTimes>(sql`
+      select ${db.now} as at_ms, (select min(run_at_ms) from hf.scheduled where run_at_ms < ${NEVER_MS}) as due_at_ms,
+        (select min(deadline_ms) from hf.lease) as lease_ends_at_ms,
+        (select min(expires_at_ms) from hf.ready where expires_at_ms is not null) as ready_expires_at_ms,
+        (select min(expires_at_ms) from hf.scheduled where expires_at_ms is not null) as scheduled_expires_at_ms,
+        exists (select 1 from hf.ledger) or exists (select 1 from hf.entry_ledger) as to_fold,
+        exists (select 1 from hf.job_change) as to_catch_up, exists (select 1 from hf.key_check) as has_key_checks`);
+    return rows.map((row) => {
+      const inMs = (...times: readonly (number | null)[]) => {
+        const known = times.filter((time) => time !== null);
+        return known.length === 0 ? null : Math.min(...known) - row.at_ms;
+      };
+      return {
+        at_ms: row.at_ms,
+        due_in_ms: inMs(row.due_at_ms),
+        lease_ends_in_ms: inMs(row.lease_ends_at_ms),
+        job_expires_in_ms: inMs(row.ready_expires_at_ms, row.scheduled_expires_at_ms),
+        to_fold: Number(row.to_fold) === 1,
+        to_catch_up: Number(row.to_catch_up) === 1,
+        has_key_checks: Number(row.has_key_checks) === 1,
+      };
+    });
+  },
+};
+
+/** Makes a batch of due jobs ready. Expired jobs are left to `expireJobs`. */
+export const promote: Statement<'promote'> = {
+  scope: 'transaction',
+  async run(db, [limit]) {
+    const change = await changeOf(db);
+    const due = await db.rows<WaitingRow>(sql`
+      select s.* from hf.scheduled s force index (scheduled_due)
+      where s.run_at_ms <= ${change.atMs} and (s.expires_at_ms is null or s.expires_at_ms > ${change.atMs})
+      order by s.run_at_ms, s.number ${atMost(limit)} for update skip locked`);
+    if (due.length === 0) return [];
+    const moved = due.map((row) => ({ ...row, updated_at_ms: row.run_at_ms, changed_in: change.changedIn }));
+    await insertWaiting(db, moved, () => true);
+    await deleteRows(
+      db,
+      'scheduled',
+      due.map(({ number }) => number),
+    );
+    const ledger = new LedgerEntry();
+    const counts = new Map<number, number>();
+    for (const row of due) {
+      ledger.addJob(row, 'scheduled', -1);
+      ledger.addJob(row, 'ready');
+      counts.set(row.queue_id, (counts.get(row.queue_id) ?? 0) + 1);
+    }
+    await ledger.write(db, change);
+    return [...counts].map(([queue_id, count]) => ({ queue_id, count }));
+  },
+};
+
+/** Finds the leases without locks first. Deadlines are not indexed, so a locking scan would block every lease. */
+export const overdueLeases: Statement<'overdueLeases'> = {
+  scope: 'transaction',
+  async run(db, [limit]) {
+    const { atMs } = await momentOf(db);
+    const found = await db.rows<{ token: number }>(
+      sql`select token from hf.lease where deadline_ms <= ${atMs} order by deadline_ms, token ${atMost(limit)}`,
+    );
+    if (found.length === 0) return [];
+    const tokens = found.map(({ token }) => token);
+    const rows = await db.rows<OverdueRow>(sql`
+      select l.number, l.token, l.worker, l.lease_ms, ${atMs} - l.deadline_ms as late_ms from hf.lease l force index (primary)
+      where l.token in (${tokens}) and l.deadline_ms <= ${atMs} order by l.token for update skip locked`);
+    const positions = new Map(tokens.map((token, index) => [token, index]));
+    return rows.toSorted((one, other) => (positions.get(one.token) ?? 0) - (positions.get(other.token) ?? 0));
+  },
+};
+
+export const endedHeads: Statement<'endedHeads'> = {
+  scope: 'autocommit',
+  async run(db) {
+    const rows = await db.rows<OldestEndedRow & { readonly ended_at_ms: number | null }>(sql`
+      select q.id as queue_id, q.name, x.state, ${db.now} as at_ms,
+        (select e.ended_at_ms from hf.ended e force index (ended_order)
+          where e.queue_id = q.id and e.state = x.state order by e.end_number limit 1) as ended_at_ms
+      from hf.queue q cross join (select 'completed' as state union all select 'cancelled' union all select 'dead') x`);
+    return rows.filter(({ ended_at_ms }) => ended_at_ms !== null);
+  },
+};
+
+async function endedCount(db: StatementContext, queueId: number, state: JobState): Promise<number> {
+  const column = new SqlText(state);
+  const [counted] = await db.rows<{ count: number }>(sql`
+    select cast(coalesce(sum(${column}), 0) as signed) as count from (
+      select ${column} from hf.queue_count where queue_id = ${queueId}
+      union all select ${column} from hf.ledger where queue_id = ${queueId}) c`);
+  return counted?.count ?? 0;
+}
+
+async function sparedCount(db: StatementContext, queueId: number, sparesGroups: boolean): Promise<number> {
+  const [counted] = await db.rows<{ count: number }>(sql`
+    select count(*) as count from hf.ended force index (ended_order)
+    where queue_id = ${queueId} and state = 'dead' and not (${isDeletable('dead', sparesGroups)})`);
+  return counted?.count ?? 0;
+}
+
+function isDeletable(state: JobState, sparesGroups: boolean): SqlText {
+  if (state !== 'dead') return sql`true`;
+  const isNoMember = new SqlText(`(substr(notice_tag, ${FLOW_ID_LENGTH + 1}, 1) = '.') is not true`);
+  return sparesGroups ? sql`group_key is null and ${isNoMember}` : isNoMember;
+}
+
+/** Counts and selects in one snapshot. Otherwise a concurrent sweep could cause too many jobs to be deleted. */
+export const beyondCount: Statement<'beyondCount'> = {
+  scope: 'snapshot',
+  hasWork: async (db, [queueId, state, kept]) => (await endedCount(db, queueId, state)) > kept,
+  async run(db, [queueId, state, kept, limit, sparesGroups]) {
+    const spared = state === 'dead' ? await sparedCount(db, queueId, sparesGroups) : 0;
+    const beyond = Math.min(limit, (await endedCount(db, queueId, state)) - spared - kept);
+    if (beyond <= 0) return [];
+    return db.rows<{ number: number }>(sql`
+      select number from hf.ended force index (ended_order) where queue_id = ${queueId} and state = ${state}
+        and ${isDeletable(state, sparesGroups)} order by end_number ${atMost(beyond)}`);
+  },
+};
+
+/** Every job that ended before an expired one is included. */
+export const beyondAge: Statement<'beyondAge'> = {
+  scope: 'autocommit',
+  async run(db, [queueId, state, ageMs, , limit, sparesGroups]) {
+    const rows = await db.rows<{ number: number; ended_at_ms: number; at_ms: number }>(sql`
+      select number, ended_at_ms, ${db.now} as at_ms from hf.ended force index (ended_order)
+      where queue_id = ${queueId} and state = ${state} and ${isDeletable(state, sparesGroups)} order by end_number ${atMost(limit)}`);
+    const last = rows.findLastIndex(({ ended_at_ms, at_ms }) => keptUntilMs(ended_at_ms, ageMs) <= at_ms);
+    return rows.slice(0, last + 1).map(({ number }) => ({ number }));
+  },
+};
+
+/** Counts the bytes of payloads and results. */
+export const beyondBytes: Statement<'beyondBytes'> = {
+  scope: 'autocommit',
+  run: (db, [queueId, state, bytes, limit, sparesGroups]) =>
+    db.rows<{ number: number }>(sql`
+      select number from (
+        select e.number, e.end_number, sum(e.result_size + j.payload_size) over (order by e.end_number desc) as bytes
+        from hf.ended e join hf.job j on j.number = e.number
+        where e.queue_id = ${queueId} and e.state = ${state} and ${isDeletable(state, sparesGroups)}) x
+      where bytes > ${bytes} order by end_number ${atMost(limit)}`),
+};
+
+export const forgetEvents: Statement<'forgetEvents'> = forgetWhere(
+  'event',
+  ({ now }, [keptMs]) => sql`at_ms < ${now} - ${keptMs}`,
+);
+
+export const forgetLeaseExpiries: Statement<'forgetLeaseExpiries'> = {
+  scope: 'transaction',
+  hasWork: async (db, [kept]) => (await newestOldExpiry(db, kept)).length > 0,
+  async run(db, [kept]) {
+    const [last] = await newestOldExpiry(db, kept);
+    return last === undefined ? [] : deleteBatch(db, 'lease_expiry', sql`id <= ${last.id}`);
+  },
+};
+
+function newestOldExpiry(db: StatementContext, kept: number) {
+  return db.rows<{ id: number }>(
+    sql`select id from hf.lease_expiry order by id desc limit 1 offset ${new SqlText(String(kept))}`,
+  );
+}

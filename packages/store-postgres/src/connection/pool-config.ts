@@ -1,0 +1,36 @@
+import { type SqlConnectionOptions, type TlsParameters, TlsRequest } from '@holdfast/sql-store';
+import type pg from 'pg';
+
+const PARAMETERS: TlsParameters = {
+  uselibpqcompat: { true: {}, false: {} },
+  sslnegotiation: { postgres: {}, direct: { encryption: 'required' } },
+  channelbinding: { disable: {}, prefer: {}, require: { encryption: 'required' } },
+  // Node.js always sends the host name and never compresses.
+  sslsni: { 0: {}, 1: {} },
+  sslcompression: { 0: {}, 1: {} },
+};
+
+/**
+ * Returns a function that builds the `pg` options. It reads the certificate files on each call, so that new connections
+ * use renewed certificates.
+ * @throws InvalidArgumentError
+ */
+export function poolConfig(options: SqlConnectionOptions<unknown>): () => pg.ClientConfig {
+  const { connectionString = options.connectionString, ...connection }: pg.ClientConfig = options.connection ?? {};
+  const tls = new TlsRequest({ url: connectionString, connection, ssl: options.ssl }, { parameters: PARAMETERS });
+  const config = { ...tls.connection, ...(tls.url === undefined ? {} : { connectionString: tls.url }) };
+  return () => ({ ...config, ...tlsConfig(tls) });
+}
+
+function tlsConfig(tls: TlsRequest): pg.ClientConfig {
+  // Leaves PGSSLMODE in effect.
+  if (tls.encryption === undefined) return {};
+  if (tls.encryption === 'off') return { ssl: false };
+  const { parameters } = tls;
+  const { ssl, verification } = tls.options(parameters.get('uselibpqcompat') !== 'true');
+  return {
+    ssl: verification === 'ca' ? { checkServerIdentity: () => undefined, ...ssl } : ssl,
+    ...(parameters.get('sslnegotiation') === 'direct' ? { sslnegotiation: 'direct' } : {}),
+    ...((parameters.get('channelbinding') ?? 'disable') === 'disable' ? {} : { enableChannelBinding: true }),
+  };
+}

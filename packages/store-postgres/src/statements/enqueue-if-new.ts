@@ -1,0 +1,54 @@
+import { STILL_OPEN } from '../sql/fragments.js';
+import { ENQUEUE_COLUMNS, enqueueText } from './enqueue.js';
+import { OVERWRITE_REQUEST } from './keys-and-requests.js';
+
+/**
+ * Tries to lock names, and leaves the result for `ENQUEUE_IF_NEW`. That statement cannot take the locks itself, because
+ * its snapshot would be older than they are. $1 and $3 namespaces, $2 and $4 their names.
+ */
+export const TRY_LOCK_ALL = `
+select set_config('holdfast.locked', bool_and(pg_try_advisory_xact_lock(h))::text, true) from (
+  select hashtextextended(unnest($2::text[]), $1::int8) as h
+  union all select hashtextextended(unnest($4::text[]), $3::int8)) x`;
+
+/** The parameters that follow the columns of the jobs. */
+const [IDS, FINGERPRINTS, FIRSTS, COUNTS, QUEUES, KEYS, KEPT_MS, ID_PREFIX] = [
+  'text[]',
+  'text[]',
+  'int4[]',
+  'int4[]',
+  'int4[]',
+  'text[]',
+  'int8',
+  'text',
+].map((type, index) => `$${ENQUEUE_COLUMNS.length + index + 1}::${type}`);
+
+/** `offset 0` forces a lookup for each id and key. */
+const ARE_NEW = `current_setting('holdfast.locked')::boolean and not exists (
+  select from unnest(${IDS}) as u(id) cross join lateral (select at_ms from hf.request where id = u.id offset 0) r
+  where r.at_ms > (select at_ms from moment) - ${KEPT_MS}
+  union all select from unnest(${QUEUES}, ${KEYS}) as u(queue_id, key) cross join lateral (
+    select null::int8 as until_ms from hf.key_holder where queue_id = u.queue_id and key = u.key
+    union all select until_ms from hf.key_window where queue_id = u.queue_id and key = u.key offset 0) k
+  where k.until_ms is null or k.until_ms > (select at_ms from moment))`;
+
+/** Eleven digits in base 36 hold every safe integer. */
+const DIGITS = Array.from(
+  { length: 11 },
+  (_, index) =>
+    `substr('0123456789abcdefghijklmnopqrstuvwxyz', (n.number / ${36n ** BigInt(10 - index)} % 36)::int4 + 1, 1)`,
+);
+
+const RESULT = `format('{"id":"%s%s","state":"%s","outcome":"created"}', ${ID_PREFIX}, ltrim(concat(${DIGITS}), '0'),
+  case when n.run_at_ms > n.at_ms then 'scheduled' else 'ready' end)`;
+
+const KEEP_REQUESTS = `
+kept as (
+  insert into hf.request (id, fingerprint, at_ms, jobs, answer)
+  select r.id, r.fingerprint, min(n.at_ms), count(*), '[' || string_agg(${RESULT}, ',' order by n.ord) || ']'
+  from unnest(${IDS}, ${FINGERPRINTS}, ${FIRSTS}, ${COUNTS}) as r(id, fingerprint, first, jobs)
+  join numbered n on n.ord > r.first and n.ord <= r.first + r.jobs group by r.id, r.fingerprint
+  ${OVERWRITE_REQUEST}),`;
+
+/** Stores jobs and records their requests, unless a lock was taken or a request id or dedupe key is in use. */
+export const ENQUEUE_IF_NEW = enqueueText(true, KEEP_REQUESTS).replace(STILL_OPEN, () => ARE_NEW);

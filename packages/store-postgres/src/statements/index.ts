@@ -1,0 +1,186 @@
+import { statementsIn } from '../schema/schema.js';
+import { IS_COMMON_NAME } from '../sql/name-indexes.js';
+import * as actions from './actions.js';
+import * as awaited from './awaited-jobs.js';
+import { CATCH_UP } from './catch-up.js';
+import {
+  CLAIM,
+  CLAIM_BY_NAME,
+  CLAIM_WITHIN,
+  CLAIM_WITHIN_BY_NAME,
+  DEAD_READY_TUPLES,
+  LEASE_JOBS,
+  NEXT_NAMES,
+  QUEUE_HEADS,
+  QUEUE_HEADS_BY_NAME,
+} from './claim.js';
+import * as deaths from './dead-groups.js';
+import { DECIDE } from './decisions.js';
+import { CLONE, ENQUEUE, ENQUEUE_KEYED, ENQUEUE_UNIFORM, REPLACE } from './enqueue.js';
+import { ENQUEUE_IF_NEW, TRY_LOCK_ALL } from './enqueue-if-new.js';
+import * as entries from './entries.js';
+import { EVENTS, LAST_EVENT, LISTEN_ON } from './events.js';
+import { ADD_KEY_CHECKS, RESUME_JOBS, TAKE_KEY_CHECKS } from './followers.js';
+import { MOVE_TO_BACK } from './group-positions.js';
+import { PROTECT_IDS, SINCE_SKIP, withoutIdProtection } from './id-protection.js';
+import { DEAD_JOBS, DETAIL, ENDED_CONTENTS, LEASE_EXPIRIES, LEASES } from './job-queries.js';
+import * as keys from './keys-and-requests.js';
+import * as lanes from './lanes.js';
+import * as limits from './limits.js';
+import { HOLD_LEASES, KEEP_NOTES, LEASES_TO_AWAIT, NOTED_LEASES } from './notes.js';
+import * as plans from './plans.js';
+import * as queues from './queues.js';
+import {
+  CLOSED,
+  END_WHEN_SILENT,
+  HOLD_PROCESS,
+  LEAD,
+  META,
+  NEXT_PROCESS,
+  OPENED,
+  STORED_BYTES,
+  TIME,
+  TRANSACTION_STATUS,
+  WAL_POSITION,
+} from './session.js';
+import { ACK, ACK_WITH_RESULTS, EXTEND, FAIL, LOCATE, RELEASE } from './settlement.js';
+import * as sweep from './sweep.js';
+import { BUSY_WORKERS, HEARTBEATS, WRITE_HEARTBEAT } from './workers.js';
+
+const TEXTS = {
+  enqueue: ENQUEUE,
+  enqueueUniform: ENQUEUE_UNIFORM,
+  enqueueKeyed: ENQUEUE_KEYED,
+  replace: REPLACE,
+  clone: CLONE,
+  lockNames: keys.LOCK_NAMES,
+  tryLockNames: keys.TRY_LOCK_NAMES,
+  keyHolders: keys.KEY_HOLDERS,
+  holdWaiting: keys.HOLD_WAITING,
+  keyWindows: keys.KEY_WINDOWS,
+  takeKeyChecks: TAKE_KEY_CHECKS,
+  addKeyChecks: ADD_KEY_CHECKS,
+  resumeJobs: RESUME_JOBS,
+  findRequests: keys.FIND_REQUESTS,
+  keepRequests: keys.KEEP_REQUESTS,
+  tryLockAll: TRY_LOCK_ALL,
+  enqueueIfNew: ENQUEUE_IF_NEW,
+  claim: CLAIM,
+  claimByName: CLAIM_BY_NAME,
+  claimWithin: CLAIM_WITHIN,
+  claimWithinByName: CLAIM_WITHIN_BY_NAME,
+  queueHeadsByName: QUEUE_HEADS_BY_NAME,
+  isCommonName: IS_COMMON_NAME,
+  queueHeads: QUEUE_HEADS,
+  nextNames: NEXT_NAMES,
+  goneReady: DEAD_READY_TUPLES,
+  ack: ACK,
+  ackWithResults: ACK_WITH_RESULTS,
+  fail: FAIL,
+  release: RELEASE,
+  extend: EXTEND,
+  locate: LOCATE,
+  holdLeases: HOLD_LEASES,
+  leasesToAwait: LEASES_TO_AWAIT,
+  notedLeases: NOTED_LEASES,
+  keepNotes: KEEP_NOTES,
+  cancel: actions.CANCEL,
+  redrive: actions.REDRIVE,
+  runNow: actions.RUN_NOW,
+  reprioritise: actions.REPRIORITISE,
+  transfer: actions.TRANSFER,
+  remove: actions.REMOVE,
+  decide: DECIDE,
+  moveToBack: MOVE_TO_BACK,
+  forget: actions.FORGET,
+  holdAwaited: awaited.HOLD_AWAITED,
+  releaseAwaited: awaited.RELEASE_AWAITED,
+  forgetAwaited: awaited.FORGET_AWAITED,
+  ends: awaited.ENDS,
+  expireJobs: actions.EXPIRE_JOBS,
+  snapshot: plans.SNAPSHOT,
+  sinceSkip: SINCE_SKIP,
+  hasBeen: plans.SNAPSHOT_REACHED,
+  plannedCounts: plans.PLANNED_COUNTS,
+  adopt: plans.ADOPT,
+  deaths: deaths.DEATHS,
+  deathSamples: deaths.DEATH_SAMPLES,
+  forgetDeaths: deaths.FORGET_DEATHS,
+  tellWorkers: WRITE_HEARTBEAT,
+  crews: HEARTBEATS,
+  busyWorkers: BUSY_WORKERS,
+  detail: DETAIL,
+  leases: LEASES,
+  deadJobs: DEAD_JOBS,
+  endedContents: ENDED_CONTENTS,
+  leaseExpiries: LEASE_EXPIRIES,
+  queues: queues.QUEUES,
+  queuesNamed: queues.QUEUES_NAMED,
+  totals: queues.TOTALS,
+  fold: queues.FOLD,
+  catchUp: CATCH_UP,
+  forgetThroughput: queues.FORGET_THROUGHPUT,
+  queueIds: queues.QUEUE_IDS,
+  addQueues: queues.ADD_QUEUES,
+  pause: queues.PAUSE,
+  resume: queues.RESUME,
+  look: sweep.DUE_WORK,
+  promote: sweep.PROMOTE,
+  overdueLeases: sweep.OVERDUE_LEASES,
+  endedHeads: sweep.ENDED_HEADS,
+  beyondCount: sweep.BEYOND_COUNT,
+  beyondAge: sweep.BEYOND_AGE,
+  beyondBytes: sweep.BEYOND_BYTES,
+  forgetEvents: sweep.FORGET_EVENTS,
+  forgetLeaseExpiries: sweep.FORGET_LEASE_EXPIRIES,
+  forgetRequests: keys.FORGET_REQUESTS,
+  forgetWindows: keys.FORGET_WINDOWS,
+  protectIds: PROTECT_IDS,
+  nextProcess: NEXT_PROCESS,
+  opened: OPENED,
+  endWhenSilent: END_WHEN_SILENT,
+  holdProcess: HOLD_PROCESS,
+  lead: LEAD,
+  closed: CLOSED,
+  meta: META,
+  time: TIME,
+  transactionStatus: TRANSACTION_STATUS,
+  storedBytes: STORED_BYTES,
+  walPosition: WAL_POSITION,
+  listenOn: LISTEN_ON,
+  lastEvent: LAST_EVENT,
+  events: EVENTS,
+  entriesByKey: entries.ENTRIES_BY_KEY,
+  entriesInRange: entries.ENTRIES_ASCENDING,
+  entriesDescending: entries.ENTRIES_DESCENDING,
+  dueEntries: entries.DUE_ENTRIES,
+  lockStripes: entries.LOCK_STRIPES,
+  entryVersions: entries.ENTRY_VERSIONS,
+  writeEntries: entries.WRITE_ENTRIES,
+  reserveEntry: entries.RESERVE_ENTRY,
+  createEntries: entries.CREATE_ENTRIES,
+  entryCommits: entries.ENTRY_COMMITS,
+  laneState: lanes.LANE_STATE,
+  openLanes: lanes.OPEN_LANES,
+  resetLanes: lanes.RESET_LANES,
+  lockLaneJobs: lanes.LOCK_LANE_JOBS,
+  openLanesByName: lanes.OPEN_LANES_BY_NAME,
+  lockLaneJobsByName: lanes.LOCK_LANE_JOBS_BY_NAME,
+  wokenQueues: lanes.WOKEN_QUEUES,
+  leaseJobs: LEASE_JOBS,
+  limitRevision: limits.LIMIT_REVISION,
+  limitFacts: limits.LIMIT_FACTS,
+  saveLimits: limits.SAVE_LIMITS,
+  forgetScopes: limits.FORGET_SCOPES,
+  leaseGroups: limits.LEASE_GROUPS,
+  groupCounts: limits.GROUP_COUNTS,
+} as const;
+
+/** All statements whose SQL is fixed. */
+export function storeStatements(schema: string, hasIdProtection = true) {
+  if (hasIdProtection) return statementsIn(TEXTS, schema);
+  const texts = Object.entries(TEXTS).map(([name, text]) => [name, withoutIdProtection(text)]);
+  return statementsIn(Object.fromEntries(texts) as Record<keyof typeof TEXTS, string>, schema, '-');
+}
+
+export type StoreStatements = ReturnType<typeof storeStatements>;

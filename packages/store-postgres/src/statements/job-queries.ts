@@ -1,0 +1,240 @@
+import type { JobState } from '@holdfast/contract';
+import type { JobScope as SharedScope } from '@holdfast/sql-store';
+import { ALL_JOBS, fromAnyState, MOMENT, unchangedSince } from '../sql/fragments.js';
+import { JOBS_OF_NAME } from '../sql/name-indexes.js';
+import { FOLLOWS } from './followers.js';
+
+export interface JobScope extends SharedScope {
+  /** The jobs are found through the index of names. */
+  readonly isRareName?: boolean;
+}
+
+/** The table of each state, and its alias in the statements below. */
+const STATE_TABLES: Readonly<Record<JobState, { readonly table: string; readonly alias: string }>> = {
+  scheduled: { table: 'scheduled', alias: 's' },
+  ready: { table: 'ready', alias: 'r' },
+  leased: { table: 'lease', alias: 'l' },
+  completed: { table: 'ended', alias: 'e' },
+  dead: { table: 'ended', alias: 'e' },
+  cancelled: { table: 'ended', alias: 'e' },
+};
+
+const JOINS = `
+join hf.queue q on q.id = j.queue_id
+  left join hf.ready r on r.number = j.number left join hf.scheduled s on s.number = j.number
+  left join hf.lease l on l.number = j.number left join hf.ended e on e.number = j.number`;
+
+/** Joins the tables of the jobs whose numbers and queues are in `p`. */
+const JOBS_OF = `join hf.job j on j.queue_id = p.queue_id and j.number = p.number ${JOINS}`;
+
+/** Like `JOBS_OF`, but forces a key lookup per job. The planner would scan any table that it believes to be small. */
+const EACH_OF = `
+  cross join lateral (select * from hf.job o where o.queue_id = p.queue_id and o.number = p.number offset 0) j
+  cross join lateral (select name from hf.queue o where o.id = p.queue_id offset 0) q
+  ${[
+    ['ready', 'r'],
+    ['scheduled', 's'],
+    ['lease', 'l'],
+    ['ended', 'e'],
+  ]
+    .map(
+      ([table, alias]) =>
+        `left join lateral (select * from hf.${table} o where o.number = p.number offset 0) ${alias} on true`,
+    )
+    .join(' ')}`;
+
+const LAST_ERROR = `
+  left join lateral (
+    select a.error_class, a.error_message from hf.attempt a
+    where a.number = j.number and a.error_class is not null and (e.state = 'dead' or s.attempts > 0)
+    order by a.token desc limit 1) f on true`;
+
+const LAST_WORKER = `coalesce(l.worker, e.worker, (
+  select a.worker from hf.attempt a where a.number = j.number and a.attempt > 0 order by a.token desc limit 1))`;
+
+/** The transaction that moved the job to its current state. */
+const CHANGED_IN = 'coalesce(r.changed_in, s.changed_in, l.changed_in, e.changed_in)';
+
+const ROW = `
+  j.number, j.queue_id, q.name as queue, j.name, j.max_attempts, j.enqueued_at_ms, j.payload_size,
+  case when r.number is not null then 'ready' when s.number is not null then 'scheduled'
+    when l.number is not null then 'leased' else e.state end as state,
+  ${fromAnyState('priority', 'attempts', 'run_at_ms', 'group_key', 'notice_tag')}, s.suspended_run_at_ms,
+  coalesce(r.updated_at_ms, s.updated_at_ms, l.leased_at_ms, e.ended_at_ms) as updated_at_ms,
+  coalesce(r.expires_at_ms, s.expires_at_ms) as expires_at_ms,
+  l.token, l.worker, l.leased_at_ms, l.lease_ms, l.deadline_ms - m.at_ms as remaining_ms, f.error_class, f.error_message`;
+
+/** Job $1 with its payload, result and history. */
+export const DETAIL = `
+with ${MOMENT}
+select ${ROW}, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedupe_key, j.cloned_from,
+  ${fromAnyState('cost')}, ${FOLLOWS} as follows,
+  e.result_text, e.result_bytes, e.result_size, e.cancel_cause, e.token as acked_token, e.worker as acked_worker,
+  e.leased_at_ms as acked_leased_at_ms,
+  (select json_agg(a order by a.token) from hf.attempt a where a.number = j.number) as attempt_log,
+  (select json_agg(n order by n.token) from hf.note n where n.number = j.number) as notes,
+  (select json_agg(t order by t.id) from (
+    select a.*, f.name as from_queue, o.name as to_queue from hf.act a
+    left join hf.queue f on f.id = a.from_queue_id left join hf.queue o on o.id = a.to_queue_id
+    where a.number = j.number) t) as acts
+from ${ALL_JOBS} p ${JOBS_OF} ${LAST_ERROR} cross join moment m where p.number = $1`;
+
+/** $1 job numbers. `offset 0` forces a lookup for each. */
+export const DEAD_JOBS = `
+with ${MOMENT}
+select ${ROW} from unnest($1::int8[]) as g(number)
+  cross join lateral (select number, queue_id, state from hf.ended where number = g.number offset 0) p
+  ${EACH_OF} ${LAST_ERROR} cross join moment m where p.state = 'dead'`;
+
+/** $1 job numbers. */
+export const ENDED_CONTENTS = `
+select j.number, e.ended_at_ms as updated_at_ms, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms
+from unnest($1::int8[]) as g(number)
+  cross join lateral (select queue_id, ended_at_ms from hf.ended where number = g.number offset 0) e
+  cross join lateral (select * from hf.job where queue_id = e.queue_id and number = g.number offset 0) j`;
+
+interface BoundSql {
+  readonly text: string;
+  readonly values: unknown[];
+}
+
+interface PageBounds {
+  readonly below: number | null;
+  readonly limit: number;
+  readonly withPayload: boolean;
+  readonly withBytes?: boolean | undefined;
+  readonly withRelations?: boolean | undefined;
+}
+
+/** Up to this many jobs of one queue and state are sorted in memory. */
+const FEW = 2000;
+
+/**
+ * A page of jobs, newest first. The numbers come from the state's own table, and the other tables are read only for the
+ * jobs on the page. The cursor and the limit are inlined, because a generic plan would sort all matches.
+ */
+export function pageText(scope: JobScope, bounds: PageBounds): BoundSql {
+  const { where, values } = wanted(scope);
+  const isDivided = !scope.isRareName && scope.queueId !== undefined && stateOf(scope) !== undefined;
+  const numbers = isDivided ? numbersInQueueState(scope, where, bounds) : numbersBelow(scope, where, bounds);
+  const payload = `${bounds.withPayload ? ', j.payload_text' : ''}${bounds.withBytes ? ', j.payload_bytes' : ''}`;
+  const relations = bounds.withRelations ? `, j.headers, j.dedupe_key, ${LAST_WORKER} as last_worker` : '';
+  const text = `
+with ${MOMENT},
+${numbers}
+select ${ROW}${payload}${relations} from p ${EACH_OF} ${LAST_ERROR} cross join moment m order by p.number desc`;
+  return { text, values };
+}
+
+function numbersBelow(scope: JobScope, where: string, { below, limit }: PageBounds): string {
+  const { alias, from } = source(scope);
+  const isBelow = below === null ? '' : ` and ${alias}.number < ${below}`;
+  return `
+p as materialized (
+  select ${alias}.number, ${alias}.queue_id ${from} where ${where}${isBelow} order by ${alias}.number desc limit ${limit})`;
+}
+
+/**
+ * No index orders the jobs of one queue and state by number. If there are few, they are read through the queue index
+ * and sorted; if there are many, the number index soon finds enough. The statement counts them itself because the
+ * statistics may be stale, and `queue_id + 0` keeps the second branch off the queue index.
+ */
+function numbersInQueueState(scope: JobScope, where: string, { below, limit }: PageBounds): string {
+  const { alias, from } = source(scope);
+  const ordered = `order by number desc limit ${limit}`;
+  const isBelow = below === null ? 'true' : `number < ${below}`;
+  const columns = `${alias}.number, ${alias}.queue_id`;
+  return `
+few as materialized (select ${columns} ${from} where ${where} limit ${FEW + 1}),
+are_few as materialized (select count(*) <= ${FEW} as yes from few),
+p as materialized (
+  select * from (
+    (select * from few where (select yes from are_few) and ${isBelow} ${ordered})
+    union all
+    (select ${columns} ${from} where not (select yes from are_few) and ${where.replace(`${alias}.queue_id =`, `${alias}.queue_id + 0 =`)}
+      and ${alias}.${isBelow === 'true' ? 'number is not null' : isBelow} order by ${alias}.number desc limit ${limit})) x ${ordered})`;
+}
+
+/** Counts the matches, up to `limit`. */
+export function countText(scope: JobScope, limit: number): BoundSql {
+  const { where, values } = wanted(scope);
+  return {
+    text: `select count(*) as count from (select 1 ${source(scope).from} where ${where} limit ${limit}) x`,
+    values,
+  };
+}
+
+export function countByQueueText(scope: JobInState): BoundSql {
+  const { where, values } = wanted(scope);
+  const { alias, from } = source(scope);
+  const text = `select q.name as queue, count(*) as count ${from} join hf.queue q on q.id = ${alias}.queue_id where ${where} group by q.name`;
+  return { text, values };
+}
+
+/** All matching job numbers, in enqueue order. */
+export function numbersText(scope: JobInState): BoundSql {
+  const { where, values } = wanted(scope);
+  const { alias, from } = source(scope);
+  return { text: `select ${alias}.number ${from} where ${where} order by ${alias}.number`, values };
+}
+
+type JobInState = JobScope & { readonly state: JobState };
+
+/** The narrowest `from` clause that contains the jobs in scope. */
+function source(scope: JobScope): { readonly alias: string; readonly from: string } {
+  const state = stateOf(scope);
+  if (scope.isRareName) {
+    const { table, alias = 'p' } = state === undefined ? {} : STATE_TABLES[state];
+    const job = `select * from ${table ? `hf.${table}` : ALL_JOBS} o where number = n.number offset 0`;
+    return { alias, from: `from (select number ${JOBS_OF_NAME}) n cross join lateral (${job}) ${alias}` };
+  }
+  if (state !== undefined) {
+    const { table, alias } = STATE_TABLES[state];
+    return { alias, from: `from hf.${table} ${alias}` };
+  }
+  return scope.queueId === undefined
+    ? { alias: 'p', from: `from ${ALL_JOBS} p` }
+    : { alias: 'j', from: `from hf.job j ${JOINS}` };
+}
+
+/** Only dead jobs have an error fingerprint. */
+function stateOf({ state, errorFingerprint }: JobScope): JobState | undefined {
+  return errorFingerprint === undefined ? state : (state ?? 'dead');
+}
+
+function wanted(scope: JobScope) {
+  const { queueId, name, errorFingerprint, since, numbers, flow } = scope;
+  const state = stateOf(scope);
+  const conditions: string[] = [];
+  const values: unknown[] = [];
+  const add = (value: unknown) => `$${values.push(value)}`;
+  const { alias: at } = source(scope);
+  // `JOBS_OF_NAME` expects the name first.
+  if (name !== undefined) conditions.push(`${at}.name = ${add(name)}`);
+  // Inlined, because a generic plan could not use a partial index.
+  if (at === 'e') conditions.push(`e.state = '${state}'`);
+  if (errorFingerprint !== undefined)
+    conditions.push(state === 'dead' ? `e.error_kind = ${add(errorFingerprint)}` : 'false');
+  if (since !== undefined) conditions.push(unchangedSince(add(since), at === 'j' ? CHANGED_IN : `${at}.changed_in`));
+  // Internal queues are listed only by name. A join instead of the array could make the planner sort all jobs.
+  if (queueId === undefined)
+    conditions.push(`${at}.queue_id <> all(array(select id from hf.queue where name like 'holdfast.%'))`);
+  else conditions.push(`${at}.queue_id = ${add(queueId)}::int4`);
+  if (flow !== undefined && state !== undefined) conditions.push(`split_part(${at}.notice_tag, '.', 1) = ${add(flow)}`);
+  // Inlined, so that the planner sees how narrow the range is.
+  if (numbers !== undefined) conditions.push(`${at}.number between ${numbers.from} and ${numbers.below - 1}`);
+  return { where: conditions.join(' and '), values };
+}
+
+export const LEASES = `
+with ${MOMENT}
+select l.number, q.name as queue, l.name, l.worker, l.attempts, j.max_attempts, l.token, l.leased_at_ms, l.lease_ms,
+  l.deadline_ms - m.at_ms as remaining_ms, l.extensions, n.progress
+from hf.lease l join hf.job j using (queue_id, number) join hf.queue q on q.id = l.queue_id
+  left join hf.note n on n.number = l.number and n.token = l.token cross join moment m
+order by l.deadline_ms, l.token limit $1`;
+
+/** The latest $2 lease expiries with an id above $1. */
+export const LEASE_EXPIRIES = `
+select x.number, q.name as queue, x.name, x.worker, x.attempt, x.at_ms, x.late_ms, x.then_state
+from hf.lease_expiry x join hf.queue q on q.id = x.queue_id where x.id > $1 order by x.id desc limit $2`;
