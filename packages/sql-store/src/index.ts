@@ -10,7 +10,6 @@ export {
   withRetries,
 } from './connection/call-failure.js';
 export { ConnectionHealth } from './connection/connection-health.js';
-export { withFakeTicksRunning } from './connection/fake-ticks.js';
 export { IdleConnections } from './connection/idle-connections.js';
 export { PoolSockets } from './connection/pool-sockets.js';
 export type { SessionConnection, SessionLink, SessionListener } from './connection/session-link.js';
@@ -23,6 +22,7 @@ export type { DecidedRow, DecisionRow } from './decisions/decision-statements.js
 export * from './deprecated.js';
 export type { CallerTransactions } from './enqueue/caller-transactions.js';
 export type { CommitCheck } from './enqueue/commit-watch.js';
+export { withFakeTicksRunning } from './jest/with-fake-ticks.js';
 export { inClaimOrder } from './leases/queue-heads.js';
 export type { BatchRow, DueWorkRow, OldestEndedRow, OverdueRow } from './maintenance/maintenance-statements.js';
 export type {
