@@ -1,6 +1,6 @@
 import type { BackgroundTask } from '@holdfast/contract/internal';
-import { realTime } from '@holdfast/contract/internal';
 import { Listeners } from '@holdfast/contract/rules';
+import { PollLoop } from '../connection/poll-loop.js';
 import type { Queries } from '../statements.js';
 
 /** With notifications, polling only covers writers that have no session or died before they could notify. */
@@ -26,10 +26,7 @@ interface Watched {
 export class EntryWatch {
   readonly #options: EntryWatchOptions;
   readonly #watched = new Map<string, Watched>();
-  #timer: NodeJS.Timeout | undefined;
-  #isChecking = false;
-  /** A check was requested during another, which may have read too early. */
-  #checksAgain = false;
+  readonly #loop = new PollLoop({ round: () => this.#poll() });
 
   constructor(options: EntryWatchOptions) {
     this.#options = options;
@@ -62,29 +59,20 @@ export class EntryWatch {
 
   /** Checks now, and then at the polling interval for as long as there are listeners. */
   check(): void {
-    realTime.clearTimeout(this.#timer);
-    if (this.#watched.size === 0) this.#options.task.reset();
-    else if (this.#isChecking) this.#checksAgain = true;
-    else void this.#check();
+    this.#loop.wake();
   }
 
   stop(): void {
-    realTime.clearTimeout(this.#timer);
+    this.#loop.stop();
     this.#watched.clear();
   }
 
-  async #check(): Promise<void> {
+  async #poll(): Promise<number | undefined> {
     const { pollMs, isNotified, task } = this.#options;
-    this.#isChecking = true;
-    this.#checksAgain = false;
-    await task.watch(this.#compare());
-    this.#isChecking = false;
-    if (this.#checksAgain || this.#watched.size === 0) this.check();
-    else {
-      this.#timer = realTime
-        .setTimeout(() => this.check(), isNotified() ? pollMs * NOTIFIED_POLL_FACTOR : pollMs)
-        .unref();
-    }
+    if (this.#watched.size > 0) await task.watch(this.#compare());
+    if (this.#watched.size > 0) return isNotified() ? pollMs * NOTIFIED_POLL_FACTOR : pollMs;
+    task.reset();
+    return undefined;
   }
 
   async #compare(): Promise<void> {

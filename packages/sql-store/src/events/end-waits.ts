@@ -2,6 +2,7 @@ import { type JobEnd, StoreClosedError } from '@holdfast/contract';
 import type { BackgroundTask } from '@holdfast/contract/internal';
 import { realTime } from '@holdfast/contract/internal';
 import { EndWaiters, endOfJob, type JobOutcome, MISSING } from '@holdfast/contract/rules';
+import { PollLoop } from '../connection/poll-loop.js';
 import { resultIn } from '../rows/columns.js';
 import type { EndRow } from '../rows/job-rows.js';
 import type { LocatedRow, SqlDatabase } from '../statements.js';
@@ -32,10 +33,9 @@ export class EndWaits {
   readonly #settled = new Set<number>();
   /** Holds to delete. */
   readonly #unneeded = new Set<number>();
+  readonly #loop = new PollLoop({ round: () => this.#run(), keepsProcessAlive: true });
   #pollAtMs = 0;
   #renewAtMs = 0;
-  #timer: NodeJS.Timeout | undefined;
-  #running: Promise<void> | undefined;
 
   constructor(database: SqlDatabase, processId: number, task: BackgroundTask) {
     this.#task = task;
@@ -47,7 +47,7 @@ export class EndWaits {
     const end = this.#waiters.add(number, queue, signal);
     this.#unneeded.delete(number);
     this.#new.add(number);
-    this.#wake();
+    this.#loop.wake();
     return end;
   }
 
@@ -55,15 +55,15 @@ export class EndWaits {
   settled(leases: readonly { readonly number: number }[]): void {
     if (this.#waiters.size === 0) return;
     for (const { number } of leases) if (this.#waiters.has(number)) this.#settled.add(number);
-    if (this.#settled.size > 0) this.#wake();
+    if (this.#settled.size > 0) this.#loop.wake();
   }
 
   /** Reports the jobs that have ended, rejects the other waits, and deletes their holds. Never rejects. */
   async close(): Promise<void> {
     this.settled(this.#waiters.keys().map((number) => ({ number })));
-    await this.#running;
+    await this.#loop.idle();
     this.abandon();
-    await this.#running;
+    await this.#loop.idle();
   }
 
   abandon(): void {
@@ -73,23 +73,16 @@ export class EndWaits {
   #unwaited(number: number): void {
     this.#new.delete(number);
     this.#unneeded.add(number);
-    this.#wake();
+    this.#loop.wake();
   }
 
-  #wake(): void {
-    realTime.clearTimeout(this.#timer);
-    this.#running ??= this.#run();
-  }
-
-  async #run(): Promise<void> {
+  async #run(): Promise<number | undefined> {
     // Lets the waits of one turn of the event loop share their statements.
     await new Promise((resolve) => realTime.nextTick(resolve));
-    do await this.#round();
-    while (this.#new.size + this.#settled.size + this.#unneeded.size > 0);
-    this.#running = undefined;
-    if (this.#waiters.size > 0)
-      this.#timer = realTime.setTimeout(() => this.#wake(), this.#pollAtMs - realTime.monotonicMs());
-    else this.#task.reset();
+    await this.#round();
+    if (this.#waiters.size > 0) return this.#pollAtMs - realTime.monotonicMs();
+    this.#task.reset();
+    return undefined;
   }
 
   /** A failure rejects only new waits. The others survive an outage and are checked by the next poll. */

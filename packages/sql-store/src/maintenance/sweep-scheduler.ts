@@ -1,4 +1,5 @@
 import { realTime } from '@holdfast/contract/internal';
+import { PollLoop } from '../connection/poll-loop.js';
 import type { RetentionCache } from './retention-cache.js';
 import type { Sweep } from './sweep.js';
 import type { SweepStages } from './sweep-stages.js';
@@ -22,59 +23,36 @@ export interface SweepSchedulerOptions {
 /** Schedules sweeps. The leader runs all maintenance; other processes handle only due jobs and overdue leases. */
 export class SweepScheduler {
   readonly #options: SweepSchedulerOptions;
-  #timer: NodeJS.Timeout | undefined;
-  #atMs = Number.POSITIVE_INFINITY;
+  readonly #loop = new PollLoop({ round: () => this.#run(), waitMsMin: WAIT_MS_MIN });
   /** When the earliest job that this process scheduled is due. */
   #requestedAtMs = Number.POSITIVE_INFINITY;
   #standbyAtMs = realTime.monotonicMs() + STANDBY_MS;
-  #running: Promise<void> | undefined;
-  #stopped = false;
 
   constructor(options: SweepSchedulerOptions) {
     this.#options = options;
   }
 
   start(): void {
-    this.#wakeIn(0);
+    this.#loop.wakeIn(0);
   }
 
   /** Requests a sweep in `inMs` milliseconds. */
   request(inMs: number): void {
     if (inMs > REQUEST_MS_MAX) return;
     this.#requestedAtMs = Math.min(this.#requestedAtMs, realTime.monotonicMs() + inMs);
-    this.#wakeIn(inMs);
+    this.#loop.wakeIn(inMs);
   }
 
-  async stop(): Promise<void> {
-    this.#stopped = true;
-    realTime.clearTimeout(this.#timer);
-    await this.#running;
+  stop(): Promise<void> {
+    this.#loop.stop();
+    return this.#loop.idle();
   }
 
-  #wakeIn(ms: number): void {
-    const atMs = realTime.monotonicMs() + Math.max(WAIT_MS_MIN, ms);
-    if (this.#stopped || (this.#timer !== undefined && atMs >= this.#atMs)) return;
-    realTime.clearTimeout(this.#timer);
-    this.#atMs = atMs;
-    this.#timer = realTime.setTimeout(() => this.#wake(), Math.max(WAIT_MS_MIN, ms)).unref();
-  }
-
-  #wake(): void {
-    this.#timer = undefined;
-    if (this.#running !== undefined) {
-      this.#wakeIn(WAIT_MS_MIN);
-      return;
-    }
-    this.#running = this.#run().finally(() => {
-      this.#running = undefined;
-    });
-  }
-
-  async #run(): Promise<void> {
+  async #run(): Promise<number> {
     const { sweepMs, stages } = this.#options;
     const dueInMs = await stages.run('maintenance', () => this.#sweep());
     // An earlier sweep must not postpone a requested one.
-    this.#wakeIn(Math.min(sweepMs, dueInMs ?? sweepMs, this.#requestedAtMs - realTime.monotonicMs()));
+    return Math.min(sweepMs, dueInMs ?? sweepMs, this.#requestedAtMs - realTime.monotonicMs());
   }
 
   /** @returns milliseconds until the next item is due, if there was a sweep */

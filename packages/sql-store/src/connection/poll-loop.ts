@@ -1,0 +1,72 @@
+import { realTime } from '@holdfast/contract/internal';
+
+interface PollLoopOptions {
+  /** Never rejects. Returns the milliseconds until the next round, or `undefined` to wait for a wake-up. */
+  readonly round: () => Promise<number | undefined>;
+  /** The shortest delay of the timer. Default 0. */
+  readonly waitMsMin?: number;
+  readonly keepsProcessAlive?: boolean;
+}
+
+/** Runs rounds of background queries, one at a time. */
+export class PollLoop {
+  readonly #options: PollLoopOptions;
+  #timer: NodeJS.Timeout | undefined;
+  #timerAtMs = Number.POSITIVE_INFINITY;
+  #running: Promise<void> | undefined;
+  #isWoken = false;
+  #isStopped = false;
+
+  constructor(options: PollLoopOptions) {
+    this.#options = options;
+  }
+
+  /** Starts a round now, or right after the current one, which may have read too early. */
+  wake(): void {
+    if (this.#isStopped) return;
+    this.#clearTimer();
+    this.#isWoken = true;
+    this.#running ??= this.#run();
+  }
+
+  /** Starts a round in `ms`, unless one is due sooner. */
+  wakeIn(ms: number): void {
+    const { waitMsMin = 0, keepsProcessAlive = false } = this.#options;
+    const waitMs = Math.max(waitMsMin, ms);
+    const atMs = realTime.monotonicMs() + waitMs;
+    if (this.#isStopped || atMs >= this.#timerAtMs) return;
+    this.#clearTimer();
+    this.#timerAtMs = atMs;
+    this.#timer = realTime.setTimeout(() => {
+      this.#clearTimer();
+      if (this.#running === undefined) this.wake();
+      else this.wakeIn(0);
+    }, waitMs);
+    if (!keepsProcessAlive) this.#timer.unref();
+  }
+
+  /** Resolves when no round is running. */
+  async idle(): Promise<void> {
+    await this.#running;
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#clearTimer();
+  }
+
+  async #run(): Promise<void> {
+    let nextInMs: number | undefined;
+    while (this.#isWoken && !this.#isStopped) {
+      this.#isWoken = false;
+      nextInMs = await this.#options.round();
+    }
+    this.#running = undefined;
+    if (nextInMs !== undefined) this.wakeIn(nextInMs);
+  }
+
+  #clearTimer(): void {
+    realTime.clearTimeout(this.#timer);
+    this.#timerAtMs = Number.POSITIVE_INFINITY;
+  }
+}
