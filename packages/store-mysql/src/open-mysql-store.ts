@@ -20,7 +20,7 @@ import {
 } from './options.js';
 import { claimDefaultSchema, findSchema } from './schema/discovery.js';
 import { type MigrationPlan, migrate, migrationText, missingMigrations, slowMigrations } from './schema/migrator.js';
-import { Schema } from './schema/schema.js';
+import { Schema } from './sql/schema.js';
 import type { Environment } from './sql/statement-context.js';
 import type { MysqlTransaction } from './transactions/adapters.js';
 import { MysqlTransactions } from './transactions/adapters.js';

@@ -1,7 +1,7 @@
 import { formatToken } from '@holdfast/contract/rules';
 import { expect } from 'vitest';
-import { Schema } from '../src/schema/schema.js';
 import { insertNumbered } from '../src/sql/inserts.js';
+import { Schema } from '../src/sql/schema.js';
 import { sql } from '../src/sql/sql-text.js';
 import { databaseTests } from './harness/test-database.js';
 

@@ -22,8 +22,8 @@ import {
   readMigrateOptions,
 } from './options.js';
 import { buildIndexes, migrate, neededUpgrade, transactional, upgradeText } from './schema/migrator.js';
-import { inSchema } from './schema/schema.js';
 import { HAS_NAME_INDEXES } from './sql/name-indexes.js';
+import { inSchema } from './sql/schema.js';
 import { HAS_ID_PROTECTION } from './statements/id-protection.js';
 import type { PostgresTransaction } from './transactions/adapters.js';
 import { PostgresTransactions } from './transactions/adapters.js';

@@ -18,7 +18,7 @@ import {
   Pipeline,
   type PipelineDriver,
 } from '@holdfast/sql-store/internal';
-import type { Schema } from '../schema/schema.js';
+import type { Schema } from '../sql/schema.js';
 import { bytesOf, joined, SqlText, sql } from '../sql/sql-text.js';
 import type { Scope } from '../sql/statement.js';
 import { type Environment, insertionIn, type StatementContext } from '../sql/statement-context.js';

@@ -1,4 +1,4 @@
-import type { Schema } from '../schema/schema.js';
+import type { Schema } from '../sql/schema.js';
 import { sql } from '../sql/sql-text.js';
 import type { Database } from './database.js';
 import { isDenied } from './database-errors.js';

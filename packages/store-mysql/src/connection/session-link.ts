@@ -9,7 +9,7 @@ import {
   sessionTimeoutMs,
   withTimeout,
 } from '@holdfast/sql-store';
-import type { Schema } from '../schema/schema.js';
+import type { Schema } from '../sql/schema.js';
 import { type SqlText, sql } from '../sql/sql-text.js';
 import type { Environment, StatementContext } from '../sql/statement-context.js';
 import { boundValues, castNumbers } from '../sql/values.js';

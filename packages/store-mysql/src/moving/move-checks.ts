@@ -1,7 +1,7 @@
 import { StoreOpenError } from '@holdfast/contract';
 import { type HeartbeatRow, MISSING_STORE_ID, type MoveChecks, type StoreCounters } from '@holdfast/sql-store';
 import { SERVER_NOW } from '../connection/database.js';
-import type { Schema } from '../schema/schema.js';
+import type { Schema } from '../sql/schema.js';
 import { SqlText, sql } from '../sql/sql-text.js';
 import type { StatementContext } from '../sql/statement-context.js';
 

@@ -3,11 +3,11 @@ import { DEFAULT_SCHEMA, isSystemSchema } from '@holdfast/sql-store';
 import type { Database } from '../connection/database.js';
 import { isDenied, isUnknownDatabase } from '../connection/database-errors.js';
 import type { Server } from '../connection/server-checks.js';
+import { Schema, TABLE_PREFIX } from '../sql/schema.js';
 import { SqlText, sql } from '../sql/sql-text.js';
 import type { StatementContext } from '../sql/statement-context.js';
 import { createMigrationTable, hasMigrationTable } from './migrator.js';
 import { withNamedLock } from './named-lock.js';
-import { Schema, TABLE_PREFIX } from './schema.js';
 
 type RunSql = StatementContext['rows'];
 

@@ -11,11 +11,11 @@ import { isDuplicateName } from '../connection/database-errors.js';
 import type { Server } from '../connection/server-checks.js';
 import { NAMES } from '../migrations/0007-names.js';
 import { MIGRATIONS, type Migration, OBJECT_NAMES } from '../migrations/index.js';
+import type { Schema } from '../sql/schema.js';
 import { SqlText, sql } from '../sql/sql-text.js';
 import type { StatementContext } from '../sql/statement-context.js';
 import { withNamedLock } from './named-lock.js';
 import { checkPrivileges } from './privilege-check.js';
-import type { Schema } from './schema.js';
 
 export interface MigrationPlan {
   readonly database: Database;

@@ -13,9 +13,9 @@ export interface Environment {
 /** The connection on which the statements of one store call run. */
 export interface StatementContext extends Environment {
   rows<Row>(query: SqlText): Promise<readonly Row[]>;
-  /** Set in the store's own transactions: sends a statement along with the next query or the commit. */
+  /** Set in the store's own transactions: sends a write along with the next query or the commit. */
   readonly defer?: ((query: SqlText) => void) | undefined;
-  /** Set for the last statement of such a transaction: sends the commit along with the queries that were just started. */
+  /** Set for the last statement of such a transaction: sends the commit with the queries that were just started. */
   readonly commit?: () => void;
   /**
    * Set in an application's transaction: reads the latest committed data. Under REPEATABLE READ, the MySQL default, the

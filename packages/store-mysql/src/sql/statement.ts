@@ -2,8 +2,8 @@ import type { StatementName, Statements } from '@holdfast/sql-store';
 import type { StatementContext } from './statement-context.js';
 
 /**
- * How a statement runs when it is not part of a larger transaction. `autocommit`: without a transaction. `transaction`: in
- * READ COMMITTED. `snapshot`: read-only, from one snapshot. `readUncommitted`: in READ UNCOMMITTED.
+ * How a statement runs when it is not part of a larger transaction. `autocommit`: without a transaction.
+ * `transaction`: in READ COMMITTED. `snapshot`: read-only, from one snapshot. `readUncommitted`: in READ UNCOMMITTED.
  */
 export type Scope = 'autocommit' | 'transaction' | 'snapshot' | 'readUncommitted';
 
@@ -19,7 +19,7 @@ export interface Statement<Name extends StatementName> {
   /** A cheap check before the transaction starts. If it returns false, the statement is skipped and returns no rows. */
   readonly hasWork?: (db: StatementContext, values: Statements[Name]['values']) => Promise<boolean>;
   /**
-   * Runs before the transaction starts. Returns the statement's rows, or work that replaces `run` and reuses what was read.
+   * Runs before the transaction starts. Returns the rows, or work that replaces `run` and reuses what was read.
    */
   readonly prepare?: (
     db: StatementContext,

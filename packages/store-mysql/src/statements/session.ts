@@ -1,5 +1,4 @@
 import { mysqlErrors } from '../connection/database-errors.js';
-import { OWN_TABLES } from '../schema/schema.js';
 import {
   INCARNATION_STRIPE,
   readIncarnation,
@@ -8,6 +7,7 @@ import {
   smallIdAfter,
 } from '../sql/counters.js';
 import { insertRows, updating } from '../sql/inserts.js';
+import { OWN_TABLES } from '../sql/schema.js';
 import { SqlText, sql } from '../sql/sql-text.js';
 import type { Statement } from '../sql/statement.js';
 import { momentOf, type StatementContext } from '../sql/statement-context.js';

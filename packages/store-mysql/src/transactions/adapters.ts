@@ -2,7 +2,7 @@ import { InvalidArgumentError } from '@holdfast/contract';
 import { type CallerTransactions, type CommitCheck, serializeInTransaction } from '@holdfast/sql-store';
 import type { Database } from '../connection/database.js';
 import type { MysqlLink } from '../connection/session-link.js';
-import type { Schema } from '../schema/schema.js';
+import type { Schema } from '../sql/schema.js';
 import { sql } from '../sql/sql-text.js';
 import type { Environment, StatementContext } from '../sql/statement-context.js';
 import { CallerQueries, type MysqlTransaction, type MysqlValue } from './caller-queries.js';

@@ -1,7 +1,7 @@
 import { InvalidArgumentError, StoreFailedError } from '@holdfast/contract';
 import type { Queries, StatementName, Statements } from '@holdfast/sql-store';
 import { IN_TRANSACTION } from '../connection/pool.js';
-import type { Schema } from '../schema/schema.js';
+import type { Schema } from '../sql/schema.js';
 import { type SqlText, sql } from '../sql/sql-text.js';
 import { insertionIn, NEW_CHANGE, type StatementContext } from '../sql/statement-context.js';
 import { boundValues, plainRow } from '../sql/values.js';

@@ -1,7 +1,7 @@
 import mysql from 'mysql2/promise';
 import { expect, it } from 'vitest';
 import { SERVER_NOW } from '../../src/connection/database.js';
-import { Schema } from '../../src/schema/schema.js';
+import { Schema } from '../../src/sql/schema.js';
 import type { SqlText } from '../../src/sql/sql-text.js';
 import { boundValues } from '../../src/sql/values.js';
 import { claim } from '../../src/statements/claim.js';

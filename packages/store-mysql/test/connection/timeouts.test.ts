@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { Database } from '../../src/connection/database.js';
 import { MysqlLink } from '../../src/connection/session-link.js';
 import { REAL_ENVIRONMENT } from '../../src/open-mysql-store.js';
-import { Schema } from '../../src/schema/schema.js';
+import { Schema } from '../../src/sql/schema.js';
 import { SilentServer } from '../harness/silent-server.js';
 
 const CALL_TIMEOUT_MS = 500;

@@ -14,7 +14,7 @@ import {
   openMysqlStore,
 } from '../../src/index.js';
 import { openMysqlStoreIn } from '../../src/open-mysql-store.js';
-import { Schema } from '../../src/schema/schema.js';
+import { Schema } from '../../src/sql/schema.js';
 import type { Environment } from '../../src/sql/statement-context.js';
 
 const CONNECT_TIMEOUT_MS = 2000;

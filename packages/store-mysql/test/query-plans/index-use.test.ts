@@ -1,7 +1,7 @@
 import mysql from 'mysql2/promise';
 import { expect, onTestFinished } from 'vitest';
 import { REAL_ENVIRONMENT } from '../../src/open-mysql-store.js';
-import { Schema } from '../../src/schema/schema.js';
+import { Schema } from '../../src/sql/schema.js';
 import { type SqlText, sql } from '../../src/sql/sql-text.js';
 import { boundValues } from '../../src/sql/values.js';
 import { STATEMENTS } from '../../src/statements/index.js';

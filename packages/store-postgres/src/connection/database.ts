@@ -1,8 +1,8 @@
 import { HoldfastError } from '@holdfast/contract';
 import { callFailure, IdleConnections, type Phase, type TransactionOptions, withRetries } from '@holdfast/sql-store';
 import { CallProgress, idleTimeoutMs, isRetried, Pipeline, type PipelineDriver } from '@holdfast/sql-store/internal';
-import type { Statement } from '../schema/schema.js';
 import { boundValues, types } from '../sql/bound-values.js';
+import type { Statement } from '../sql/schema.js';
 import { isReadOnly, postgresErrors } from './database-errors.js';
 import type { PostgresPool, PostgresPoolClient, PostgresQuery } from './pool.js';
 import { canBatch, sendBatch } from './query-batch.js';

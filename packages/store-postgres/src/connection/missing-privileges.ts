@@ -1,5 +1,5 @@
 import { OBJECT_NAMES } from '../migrations/index.js';
-import { quoted } from '../schema/schema.js';
+import { quoted } from '../sql/schema.js';
 import type { Database } from './database.js';
 import { isDenied } from './database-errors.js';
 

@@ -1,7 +1,7 @@
 import type { NameKind, StatementName, Statements } from '@holdfast/sql-store';
 import type { NewGroup } from '@holdfast/sql-store/internal';
-import type { Statement } from '../schema/schema.js';
-import { inSchema } from '../schema/schema.js';
+import type { Statement } from '../sql/schema.js';
+import { inSchema } from '../sql/schema.js';
 import { ENQUEUE_COLUMNS } from '../statements/enqueue.js';
 import { ENTRY_COLUMNS } from '../statements/entries.js';
 import { type StoreStatements, storeStatements } from '../statements/index.js';

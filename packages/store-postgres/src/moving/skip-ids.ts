@@ -1,7 +1,7 @@
 import { StoreOpenError } from '@holdfast/contract';
 import { Database } from '../connection/database.js';
 import { checkedConnection, type PostgresConnection } from '../options.js';
-import { inSchema } from '../schema/schema.js';
+import { inSchema } from '../sql/schema.js';
 import { HAS_ID_PROTECTION, PROTECT_IDS } from '../statements/id-protection.js';
 
 /** Advances the store's counters as after a failover. */

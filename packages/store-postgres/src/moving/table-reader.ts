@@ -11,7 +11,7 @@ import {
   type WindowRow,
 } from '@holdfast/sql-store';
 import type { Queries } from '../connection/database.js';
-import { inSchema } from '../schema/schema.js';
+import { inSchema } from '../sql/schema.js';
 import * as text from './move-statements.js';
 
 /** Runs SQL in which `hf.` stands for the schema. */

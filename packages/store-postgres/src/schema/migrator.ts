@@ -11,7 +11,7 @@ import {
 import type { Database, Queries } from '../connection/database.js';
 import { SYSTEM_ID } from '../connection/diagnostics.js';
 import { MIGRATIONS, type Migration, OBJECT_NAMES } from '../migrations/index.js';
-import { inSchema, quoted } from './schema.js';
+import { inSchema, quoted } from '../sql/schema.js';
 import { lockForUpgrade } from './upgrade-locks.js';
 
 /** What it takes to bring a schema up to date. */

@@ -1,5 +1,5 @@
-import { statementsIn } from '../schema/schema.js';
 import { IS_COMMON_NAME } from '../sql/name-indexes.js';
+import { statementsIn } from '../sql/schema.js';
 import * as actions from './actions.js';
 import * as awaited from './awaited-jobs.js';
 import { CATCH_UP } from './catch-up.js';

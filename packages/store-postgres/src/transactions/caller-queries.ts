@@ -1,9 +1,9 @@
 import { StoreFailedError } from '@holdfast/contract';
 import type { Queries, StatementName, Statements } from '@holdfast/sql-store';
 import type { Calls } from '../execution/calls.js';
-import { inSchema } from '../schema/schema.js';
 import { boundValues } from '../sql/bound-values.js';
 import { STILL_OPEN } from '../sql/fragments.js';
+import { inSchema } from '../sql/schema.js';
 import { unescapeText } from '../sql/stored-text.js';
 import { areStored, LOCK_NAMES_OF_CALLER } from '../statements/keys-and-requests.js';
 import { CALL_STATUS, isMarked, TRANSACTION } from '../statements/session.js';

@@ -2,7 +2,7 @@ import { BATCH_ROWS } from '@holdfast/sql-store';
 import pg from 'pg';
 import { expect, it } from 'vitest';
 import { PLANNER } from '../../src/options.js';
-import { inSchema } from '../../src/schema/schema.js';
+import { inSchema } from '../../src/sql/schema.js';
 import { EXPIRE_JOBS } from '../../src/statements/actions.js';
 import { CLAIM } from '../../src/statements/claim.js';
 import { PROMOTE } from '../../src/statements/sweep.js';

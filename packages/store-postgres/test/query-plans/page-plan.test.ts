@@ -1,7 +1,7 @@
 import pg from 'pg';
 import { expect, it } from 'vitest';
 import { PLANNER } from '../../src/options.js';
-import { inSchema } from '../../src/schema/schema.js';
+import { inSchema } from '../../src/sql/schema.js';
 import { pageText } from '../../src/statements/job-queries.js';
 import { findTestDatabase, NO_DATABASE, PostgresHarness } from '../harness/test-database.js';
 import { mostRows, type PlanNode } from './plan-rows.js';

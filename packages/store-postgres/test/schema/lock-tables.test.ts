@@ -1,7 +1,7 @@
 import { expect, vi } from 'vitest';
 import { MIGRATIONS } from '../../src/migrations/index.js';
-import { inSchema } from '../../src/schema/schema.js';
 import { lockForUpgrade } from '../../src/schema/upgrade-locks.js';
+import { inSchema } from '../../src/sql/schema.js';
 import { databaseTests } from '../harness/test-database.js';
 
 const databaseTest = databaseTests();
