@@ -1,4 +1,4 @@
 import { exerciseDashboard } from '@holdfast/store-tests/suites';
-import { databaseTests } from './harness/test-database.js';
+import { reusedSchemaTests } from './harness/test-database.js';
 
-exerciseDashboard(databaseTests(), 'postgres');
+exerciseDashboard(reusedSchemaTests(), 'postgres');

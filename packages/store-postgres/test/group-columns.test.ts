@@ -1,4 +1,4 @@
 import { exerciseGroupColumns } from '@holdfast/store-tests/suites';
-import { databaseTests } from './harness/test-database.js';
+import { reusedSchemaTests } from './harness/test-database.js';
 
-exerciseGroupColumns(databaseTests());
+exerciseGroupColumns(reusedSchemaTests());

@@ -1,4 +1,4 @@
 import { exerciseLongClaimLists } from '@holdfast/store-tests/suites';
-import { databaseTests } from './harness/test-database.js';
+import { reusedSchemaTests } from './harness/test-database.js';
 
-exerciseLongClaimLists(databaseTests());
+exerciseLongClaimLists(reusedSchemaTests());

@@ -1,8 +1,8 @@
 import { RANDOM_RUN_TIMEOUT_MS, randomSeeds, runAllFeatures, sqlStorage } from '@holdfast/store-tests/random';
-import { databaseTests } from './harness/test-database.js';
+import { reusedSchemaTests } from './harness/test-database.js';
 import { useVirtualTime } from './harness/virtual-time.js';
 
-const databaseTest = databaseTests();
+const databaseTest = reusedSchemaTests();
 
 for (const seed of randomSeeds(2)) {
   databaseTest(

@@ -1,9 +1,9 @@
 import { cutAtEachStep, exerciseSchedules, type TimedDatabase } from '@holdfast/store-tests/schedules';
 import type { VirtualClock } from '@holdfast/testing';
-import { databaseTests, type PostgresHarness } from './harness/test-database.js';
+import { type PostgresHarness, reusedSchemaTests } from './harness/test-database.js';
 import { useVirtualTime } from './harness/virtual-time.js';
 
-const databaseTest = databaseTests();
+const databaseTest = reusedSchemaTests();
 
 exerciseSchedules((title, run) => databaseTest(title, (harness) => run((clock) => timed(harness, clock))));
 

@@ -1,4 +1,4 @@
 import { exerciseWaits } from '@holdfast/store-tests/suites';
-import { databaseTests } from './harness/test-database.js';
+import { reusedSchemaTests } from './harness/test-database.js';
 
-exerciseWaits(databaseTests());
+exerciseWaits(reusedSchemaTests());

@@ -1,7 +1,7 @@
 import { exerciseEntries } from '@holdfast/store-tests/suites';
-import { databaseTests } from '../harness/test-database.js';
+import { reusedSchemaTests } from '../harness/test-database.js';
 
-exerciseEntries(databaseTests(), {
+exerciseEntries(reusedSchemaTests(), {
   notifies: true,
   port: 5432,
   roundTrips: { twoListings: 1, creation: 3, decision: 2 },

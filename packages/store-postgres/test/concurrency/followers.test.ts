@@ -1,4 +1,4 @@
 import { exerciseFollowers } from '@holdfast/store-tests/suites';
-import { databaseTests } from '../harness/test-database.js';
+import { reusedSchemaTests } from '../harness/test-database.js';
 
-exerciseFollowers(databaseTests());
+exerciseFollowers(reusedSchemaTests());

@@ -1,4 +1,4 @@
 import { exerciseGroupCommit } from '@holdfast/store-tests/suites';
-import { databaseTests } from '../harness/test-database.js';
+import { reusedSchemaTests } from '../harness/test-database.js';
 
-exerciseGroupCommit(databaseTests(), 5432);
+exerciseGroupCommit(reusedSchemaTests(), 5432);

@@ -1,4 +1,4 @@
 import { exerciseLimitedClaims } from '@holdfast/store-tests/suites';
-import { databaseTests } from '../harness/test-database.js';
+import { reusedSchemaTests } from '../harness/test-database.js';
 
-exerciseLimitedClaims(databaseTests(), { notifies: true, port: 5432 });
+exerciseLimitedClaims(reusedSchemaTests(), { notifies: true, port: 5432 });

@@ -1,4 +1,4 @@
 import { exerciseManyProcesses } from '@holdfast/store-tests/suites';
-import { databaseTests } from '../harness/test-database.js';
+import { reusedSchemaTests } from '../harness/test-database.js';
 
-exerciseManyProcesses(databaseTests(), { notifies: true });
+exerciseManyProcesses(reusedSchemaTests(), { notifies: true });

@@ -2,7 +2,7 @@ import process from 'node:process';
 import type { JobStore } from '@holdfast/contract';
 import type { OpenTransaction, SqlStoreHarness } from '@holdfast/store-tests/suites';
 import pg from 'pg';
-import { it } from 'vitest';
+import { afterAll, it } from 'vitest';
 import {
   openPostgresStore,
   type PostgresStore,
@@ -48,18 +48,32 @@ async function probeServer(): Promise<TestDatabase | undefined> {
   }
 }
 
+type Test = (harness: PostgresHarness) => Promise<void>;
+
 /** Returns a function that registers tests, each with its own schema. */
 export function databaseTests(options: Partial<PostgresStoreOptions> = {}) {
-  return (name: string, test: (harness: PostgresHarness) => Promise<void>, timeoutMs?: number): void =>
+  return testsThrough((test, url) => {
+    const harness = new PostgresHarness(url, options);
+    return test(harness).finally(() => harness.close());
+  });
+}
+
+/** Like `databaseTests`, but with one schema that is emptied after each test. The tests must not alter its tables. */
+export function reusedSchemaTests(options: Partial<PostgresStoreOptions> = {}) {
+  let harness: PostgresHarness | undefined;
+  afterAll(() => harness?.close());
+  return testsThrough((test, url) => {
+    harness ??= new PostgresHarness(url, options);
+    return test(harness).finally(() => harness?.empty());
+  });
+}
+
+function testsThrough(run: (test: Test, url: string) => Promise<void>) {
+  return (name: string, test: Test, timeoutMs?: number): void =>
     it(name, { ...(timeoutMs === undefined ? {} : { timeout: timeoutMs }) }, async (context) => {
       const database = await findTestDatabase();
       if (database === undefined) return context.skip(NO_DATABASE);
-      const harness = new PostgresHarness(database.url, options);
-      try {
-        await test(harness);
-      } finally {
-        await harness.close();
-      }
+      await run(test, database.url);
     });
 }
 

@@ -9,7 +9,8 @@ export async function useVirtualTime(harness: PostgresHarness, startMs: number) 
   const { schema } = harness;
   await migratePostgresStore({ connectionString: harness.url, schema });
   await harness.query(`
-    create table ${schema}.virtual_clock (at_ms int8 not null);
+    create table if not exists ${schema}.virtual_clock (at_ms int8 not null);
+    delete from ${schema}.virtual_clock;
     insert into ${schema}.virtual_clock values (${startMs});
     create or replace function ${schema}.now_ms() returns int8 language sql volatile
       as 'select at_ms from ${schema}.virtual_clock';`);

@@ -37,7 +37,10 @@ export function exerciseSqlStore(name: string, createSchema: () => Promise<Virtu
     skip: [
       {
         reason: "the database's wall clock is the only clock that the processes share",
-        tests: ['lease expiry: is unaffected by changes to the wall clock'],
+        tests: [
+          'lease expiry: is unaffected by changes to the wall clock',
+          'the order of jobs: is the enqueue order even if the wall clock is set back',
+        ],
       },
     ],
   });
@@ -86,7 +89,7 @@ class VirtualStores {
     await this.#schema.harness.close();
   }
 
-  /** Time moves only between statements. Otherwise a call would time out, or see a time after the one it was made at. */
+  /** Time moves only between statements. Otherwise a call could time out, or see a later time than its caller. */
   #follow(clock: VirtualClock): () => Promise<void> {
     let followedMs = clock.monotonicMs();
     return async () => {
