@@ -4,9 +4,9 @@ import { ConnectionHealth, SqlStore, type SqlStoreParts } from '@holdfast/sql-st
 import { VirtualClock } from '@holdfast/testing';
 import { exerciseJobStore, type OpenedStore } from '@holdfast/testing/conformance';
 import { afterAll, beforeAll, expect, vi } from 'vitest';
+import { SkippingTimers } from '../skipping-timers.js';
 import type { HarnessOpenOptions } from '../suites/harness.js';
 import { PendingCalls } from './pending-calls.js';
-import { SkippingTimers } from './skipping-timers.js';
 
 /** A migrated schema whose SQL reads the time that `setTime` sets. */
 export interface VirtualSchema {

@@ -21,7 +21,7 @@ export function exerciseBackgroundFailures<Harness extends SqlStoreHarness<unkno
   databaseTest: (name: string, test: (harness: Harness) => Promise<void>) => void,
   { port, blockDeletes }: BackgroundSuite<Harness>,
 ): void {
-  databaseTest('a failing step of maintenance is reported everywhere and stops no other step', async (harness) => {
+  databaseTest('a failing stage of maintenance is reported everywhere and stops no other stage', async (harness) => {
     const store = await harness.open({ sweepMs: 20, retention: { completed: { count: 0 } } });
     const logger = { log: vi.fn(), error: vi.fn() };
     store.backgroundTasks.logger = logger;

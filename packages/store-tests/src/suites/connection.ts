@@ -1,6 +1,7 @@
 import { StoreFailedError } from '@holdfast/contract';
 import { expect, vi } from 'vitest';
 import { TcpProxy } from '../network/tcp-proxy.js';
+import { closeUnresponsive } from '../skipping-timers.js';
 import type { ReadableHarness } from './concurrent-calls.js';
 import type { SqlStoreHarness } from './harness.js';
 
@@ -183,5 +184,5 @@ async function expectNotHeldUp(
   } finally {
     await release();
   }
-  await store.close();
+  await closeUnresponsive(store);
 }

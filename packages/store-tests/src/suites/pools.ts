@@ -1,6 +1,7 @@
 import net from 'node:net';
 import { expect, vi } from 'vitest';
 import { TcpProxy } from '../network/tcp-proxy.js';
+import { closeUnresponsive } from '../skipping-timers.js';
 import type { DatabaseTest, SqlStoreHarness } from './harness.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
@@ -74,7 +75,7 @@ async function expectNoSockets(
     const sockets = (connect.mock.contexts as net.Socket[]).filter(({ remotePort }) => remotePort === port);
     expect(sockets.length).toBeGreaterThan(1);
     proxy.swallow();
-    await store.close();
+    await closeUnresponsive(store);
     expect(sockets.filter(({ destroyed }) => !destroyed).length).toBe(0);
   } finally {
     connect.mockRestore();

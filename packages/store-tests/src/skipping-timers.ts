@@ -53,3 +53,16 @@ export class SkippingTimers {
     this.#real.clearInterval(handle);
   }
 }
+
+/** Closes a store whose server is unresponsive, with its time limits running about twenty times as fast. */
+export async function closeUnresponsive(store: { close(): Promise<void> }): Promise<void> {
+  const timers = new SkippingTimers();
+  timers.install();
+  const skipping = setInterval(() => timers.skip(100), 5);
+  try {
+    await store.close();
+  } finally {
+    clearInterval(skipping);
+    timers.uninstall();
+  }
+}
