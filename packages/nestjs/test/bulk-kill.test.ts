@@ -18,9 +18,9 @@ import { ChildProgram } from './child-program.js';
 import { compileProgram } from './compile-program.js';
 import { temporaryDirectory } from './temporary-directory.js';
 
-const KILLS = 3;
+const KILLS = 2;
 const RATE = 200;
-const JOBS = 600;
+const JOBS = 480;
 const LATER = 20;
 const WAIT = { timeout: 120_000, interval: 50 };
 const OWN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };

@@ -112,7 +112,9 @@ describe('a handler that blocks the event loop', () => {
         this.log.add(blockedMs >= 3 * leaseMs ? 'blocked event' : `blocked for ${blockedMs} ms`);
       }
     }
-    const { app, log } = await startApp({ imports: [registerMail()], providers: [Blocking] });
+    // Only the log store keeps the leases of a blocked application.
+    const directory = temporaryDirectory();
+    const { app, log } = await startApp({ imports: [registerMail()], providers: [Blocking] }, { directory });
     const mail = app.get(getQueueToken('mail'));
     const { id } = await mail.enqueue('spin', null);
     await mail.waitFor(id);

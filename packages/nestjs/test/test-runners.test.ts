@@ -69,6 +69,8 @@ async function runJest(root: string, environment = {}, options: string[] = []): 
   }
   const jest = binaryOf('jest', 'bin/jest.js');
   const program = new ChildProgram(jest, { NODE_OPTIONS: '--experimental-vm-modules', ...environment }, [
+    // Linked packages are outside node_modules, so Jest would run Babel on them, unlike on installed ones.
+    '--transformIgnorePatterns=/(node_modules|dist)/',
     '--rootDir',
     root,
     ...options,
