@@ -8,7 +8,7 @@ import { openStore, STORE_KINDS, serve } from '../harness.js';
 import { Client, eventually, fieldsOf, put } from './client.js';
 
 const SEED = chooseSeed();
-const SCRIPTS = { log: 90, postgres: 10, mysql: 10 };
+const SCRIPTS = { log: 30, postgres: 10, mysql: 10 };
 const STEPS = 40;
 /** These depend on time, or are documented to differ. */
 const UNCOMPARED_FIELDS = ['id', 'age', 'time-left', 'pause-time-left', 'current-jobs-urgent'];

@@ -5,7 +5,7 @@ import { Module } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { describe, expect, it, type TestContext } from 'vitest';
 import { HoldfastGatewayModule } from '../../src/index.js';
-import { openStore, STORE_KINDS, serve } from '../harness.js';
+import { openStore, serve } from '../harness.js';
 import { awsEnvironment, CREDENTIALS, skipWithout, start } from './programs.js';
 
 const JOBS = 100;
@@ -13,11 +13,12 @@ const NUMBERS = Array.from({ length: JOBS }, (_, number) => number);
 const SIGNED = { port: 0, credentials: CREDENTIALS };
 const WAIT = { timeout: 90_000, interval: 100 };
 
-describe.each(STORE_KINDS)('on the %s store', { timeout: 120_000 }, (kind) => {
+// A client sees only the protocol, which the tests in sqs/ and beanstalk/ check on every store.
+describe('clients in other languages', { timeout: 120_000 }, () => {
   it('a Nest application exchanges jobs with boto3 and beaneater', async (context) => {
     skipWithout(context, 'boto3');
     skipWithout(context, 'beaneater');
-    const { images, resized, endpoint, beanstalk } = await startApplication(context, await openStore(context, kind));
+    const { images, resized, endpoint, beanstalk } = await startApplication(context, await openStore(context));
     const { id } = await images.enqueue('resize', { width: 200 });
 
     const python = start(context, 'boto3', [], await awsEnvironment(context, endpoint));
@@ -31,7 +32,7 @@ describe.each(STORE_KINDS)('on the %s store', { timeout: 120_000 }, (kind) => {
 
   it('Celery runs each of its tasks once', async (context) => {
     skipWithout(context, 'Celery');
-    const store = await openStore(context, kind);
+    const store = await openStore(context);
     const { endpoint, errors } = await serve(context, { store }, { sqs: SIGNED, queues: { celery: {} } });
     const queue = new Queue('celery', { store });
 
@@ -45,7 +46,7 @@ describe.each(STORE_KINDS)('on the %s store', { timeout: 120_000 }, (kind) => {
 
   it('Laravel runs its jobs, and retries the one that fails', async (context) => {
     skipWithout(context, 'Laravel');
-    const store = await openStore(context, kind);
+    const store = await openStore(context);
     const { beanstalkPort, errors } = await serve(context, { store }, { queues: { laravel: {} } });
 
     const [size, error, ...runs] = await start(context, 'Laravel', [String(beanstalkPort), String(JOBS)]).output;
