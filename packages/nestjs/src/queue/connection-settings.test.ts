@@ -91,7 +91,7 @@ it('a store that would ignore the retention of a queue fails the boot', async ()
 });
 
 it('warns once about jobs in a queue that no process handles', async () => {
-  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   onTestFinished(followFakeTimers());
   const warn = vi.spyOn(Logger.prototype, 'warn');
   onTestFinished(() => {
