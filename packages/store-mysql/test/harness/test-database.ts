@@ -63,57 +63,18 @@ async function probeServer(): Promise<TestDatabase | undefined> {
 /** Whether the tables have a database of their own, or a prefix. */
 type Layout = 'dedicated' | 'shared';
 
-/** Reuses emptied databases, because creating one takes longer than most tests. */
-export class HarnessPool {
-  readonly #url: string | undefined;
-  readonly #options: Partial<MysqlStoreOptions>;
-  readonly #layout: Layout;
-  readonly #free: MysqlHarness[] = [];
-
-  /** @param database `undefined` if the tests are skipped */
-  constructor(
-    database: TestDatabase | undefined,
-    options: Partial<MysqlStoreOptions> = {},
-    layout: Layout = 'dedicated',
-  ) {
-    this.#layout = layout;
-    this.#url = database?.url;
-    this.#options = options;
-  }
-
-  take(): MysqlHarness {
-    return this.#free.pop() ?? new MysqlHarness(this.#url ?? '', this.#options, this.#layout);
-  }
-
-  async giveBack(harness: MysqlHarness): Promise<void> {
-    await harness.empty();
-    this.#free.push(harness);
-  }
-
-  async use(test: (harness: MysqlHarness) => Promise<void>): Promise<void> {
-    const harness = this.take();
-    try {
-      await test(harness);
-    } finally {
-      await this.giveBack(harness);
-    }
-  }
-
-  async close(): Promise<void> {
-    for (const harness of this.#free) await harness.close();
-  }
-}
-
-/** Returns a function that registers sequential tests, each with an empty database. */
+/** Returns a function that registers tests, each with an empty database. Emptied databases are reused. */
 export function databaseTests(options: Partial<MysqlStoreOptions> = {}) {
-  let harnesses: HarnessPool | undefined;
-  afterAll(() => harnesses?.close());
+  const free: MysqlHarness[] = [];
+  afterAll(async () => {
+    for (const harness of free) await harness.close();
+  });
   return (name: string, test: (harness: MysqlHarness) => Promise<void>, timeoutMs?: number): void =>
     it(name, { ...(timeoutMs === undefined ? {} : { timeout: timeoutMs }) }, async (context) => {
       const database = await findTestDatabase();
       if (database === undefined) return context.skip(NO_DATABASE);
-      harnesses ??= new HarnessPool(database, options);
-      await harnesses.use(test);
+      const harness = free.pop() ?? new MysqlHarness(database.url, options);
+      await test(harness).finally(() => harness.empty().then(() => free.push(harness)));
     });
 }
 
@@ -172,13 +133,9 @@ export class MysqlHarness implements SqlStoreHarness<MysqlTransaction> {
     return { transaction: mysqlTransaction(connection), commit: () => end('commit'), rollback: () => end('rollback') };
   }
 
-  /**
-   * Closes or kills all open stores, and opens a new one. After a kill, it waits for the server to release the locks.
-   */
-  async reopen(how: 'closed' | 'killed'): Promise<JobStore> {
-    for (const store of this.#stores) await (how === 'closed' ? store.close() : store.abandon());
-    this.#stores = [];
-    if (how === 'killed') await this.locksAreFree();
+  /** Closes all stores, and opens a new one. */
+  async reopen(): Promise<JobStore> {
+    await this.#endAll();
     return this.open();
   }
 

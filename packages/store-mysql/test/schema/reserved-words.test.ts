@@ -28,7 +28,7 @@ it.for(['order', 'key'])('keeps jobs in a schema named %s', async (schema, conte
   await commit();
   await store.ack(await store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one' }));
   await store.sweepNow();
-  const again = await harness.reopen('closed');
+  const again = await harness.reopen();
   expect((await again.queues())[0]?.counts.completed).toBe(1);
   expect((await again.storage()).bytes).toBeGreaterThan(0);
 });

@@ -131,13 +131,9 @@ export class PostgresHarness implements SqlStoreHarness<PostgresTransaction> {
     return { transaction: pgTransaction(client), commit: () => end('commit'), rollback: () => end('rollback') };
   }
 
-  /**
-   * Closes or kills all open stores, and opens a new one. After a kill, it waits for the server to release the locks.
-   */
-  async reopen(how: 'closed' | 'killed'): Promise<JobStore> {
-    for (const store of this.#stores) await (how === 'closed' ? store.close() : store.abandon());
-    this.#stores = [];
-    if (how === 'killed') await this.locksAreFree();
+  /** Closes all stores, and opens a new one. */
+  async reopen(): Promise<JobStore> {
+    await this.#endAll();
     return this.open();
   }
 
