@@ -38,7 +38,7 @@ export const SUITES = {
  * Every other test is in the long suite.
  */
 export const QUICK_INTEGRATION_TESTS = [
-  'e2e/compatibility/stored-data.test.ts',
+  'e2e/compatibility/stored-steps.test.ts',
   'e2e/crash/poison-order.test.ts',
   'packages/cli/test/golden.test.ts',
   'packages/core/test/conformance/log-store.test.ts',
@@ -47,8 +47,10 @@ export const QUICK_INTEGRATION_TESTS = [
   'packages/gateway/test/sqs/clients.test.ts',
   'packages/nestjs/test/admin/access/access.test.ts',
   'packages/nestjs/test/admin/queries/jobs.test.ts',
-  'packages/store-mysql/test/conformance.test.ts',
-  'packages/store-postgres/test/conformance.test.ts',
+  'packages/store-mysql/test/differential.test.ts',
+  'packages/store-mysql/test/server-clock.test.ts',
+  'packages/store-postgres/test/differential.test.ts',
+  'packages/store-postgres/test/server-clock.test.ts',
   'packages/testing/test/',
 ];
 
