@@ -2,7 +2,7 @@
  * Entries are versioned key-value pairs that a store keeps beside its jobs. Features such as schedules and the audit
  * trail are built on them once, for all stores. The store interprets only those that hold limits or retention.
  */
-import type { JobError, JobId, JobState, NewJob } from './job.js';
+import type { JobError, JobId, JobState, LeaseToken, NewJob } from './job.js';
 import type { ActionOrigin } from './job-selection.js';
 
 /** The methods of a store that keeps entries. A store implements all of them or none. */
@@ -122,6 +122,18 @@ export type Decision =
   | { readonly id: JobId; readonly to: 'resume' | 'suspend' | 'cancel' }
   | { readonly id: JobId; readonly to: 'fail'; readonly error: JobError };
 
+/**
+ * Tells a store that a leased job has done part of its work. Ending, replacing or transferring the job clears its mark.
+ * While a marked job is not leased, no other job of its ordered group starts, and `runOnceMore` adds a job that starts
+ * after it has ended. So does `debounce`, unless the job is `waiting`.
+ */
+export interface JobMark {
+  readonly id: JobId;
+  /** The mark is skipped, and the rest of its commit applies, unless this is the job's current lease. */
+  readonly token: LeaseToken;
+  readonly state: 'working' | 'waiting';
+}
+
 /** @typeParam Transaction See `EnqueueOptions`. */
 export interface CommitOptions<Transaction = never> {
   /**
@@ -144,6 +156,8 @@ export interface Commit {
    * that have no group, or are completed, cancelled or unknown, are skipped. Needs `capabilities.endNotices`.
    */
   readonly moveToBack?: readonly JobId[];
+  /** Needs `capabilities.jobMarks`. */
+  readonly mark?: JobMark;
   /**
    * Lets a commit without jobs use the space that a full log store reserves for operators. Set it for their actions
    * and for writes that let existing jobs finish, but not for writes that recur on their own.

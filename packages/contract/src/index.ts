@@ -15,6 +15,7 @@ export type {
   EntryQuery,
   EntryStore,
   EntryWrite,
+  JobMark,
   WrittenEntry,
 } from './entries.js';
 export {

@@ -288,6 +288,8 @@ export interface StoreCapabilities {
   readonly endNotices?: boolean;
   /** The store writes a `deathEntry` when a job dies other than by `fail`, so that a worker can report it. */
   readonly deathNotices?: boolean;
+  /** The store applies the `mark` of a commit, so that it does not mistake a job between steps for an unstarted one. */
+  readonly jobMarks?: boolean;
   /** The store applies the entries in `RETENTION_NAMESPACE`, which `retention` in `registerQueue` needs. */
   readonly storedRetention?: boolean;
   /** Present if the store is read-only. Calls that would change data are rejected with StoreReadOnlyError. */
