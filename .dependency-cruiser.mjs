@@ -98,7 +98,7 @@ const coreRules = [
     `${core}(?!log-store/|runtime/|isolation/|job-files/|internal/)[^/]+/`,
     [
       contract,
-      entry('(@holdfast/contract/filter|devalue|@standard-schema/spec|croner|util|crypto)'),
+      entry('(@holdfast/contract/filter|devalue|@standard-schema/spec|croner|util|crypto|async_hooks)'),
       `${core}(runtime/|job-files/|start-worker)`,
     ],
     compositionRoots,

@@ -45,6 +45,7 @@ export type HoldfastErrorCode =
   | 'FLOW_RUNNING'
   | 'BATCH_SEALED'
   | 'STEP_FAILED'
+  | 'STEP_TIMEOUT'
   | 'STEP_USAGE'
   | 'MAILBOX_FULL'
   | 'OUTBOX_FAILED'

@@ -294,7 +294,14 @@ export type {
 } from './schedule.js';
 export { ScheduleDeclaredError, ScheduleNotFoundError } from './schedule-errors.js';
 export type { ProcessIdentity, SharingProcess, SharingReport, Takeover } from './sharing-report.js';
-export { type JobStep, MailboxFullError, type SendResult, StepFailedError, StepUsageError } from './step.js';
+export {
+  type JobStep,
+  MailboxFullError,
+  type SendResult,
+  StepFailedError,
+  StepTimeoutError,
+  StepUsageError,
+} from './step.js';
 export type { EventsRequest, StoreEvent, StoreEventData, StoreEventKind } from './store-event.js';
 export type {
   CommitPoint,

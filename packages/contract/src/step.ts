@@ -47,7 +47,7 @@ export interface JobStep<Value = unknown> {
  */
 export type SendResult = 'stored' | 'duplicate' | 'ended' | 'missing';
 
-/** A step has failed permanently. `cause` has the name and message of its last error. */
+/** A step has failed permanently. `cause` has the name, message and primitive properties of its last error. */
 export class StepFailedError extends UnrecoverableError {
   override readonly code = 'STEP_FAILED';
   declare readonly cause: Error;
@@ -56,6 +56,13 @@ export class StepFailedError extends UnrecoverableError {
   constructor(step: string, cause: Error) {
     super(`The step ${describedValue(step)} failed.`, { cause });
     this.step = step;
+  }
+}
+
+/** A step's callback did not finish within the step's `timeoutMs`. */
+export class StepTimeoutError extends HoldfastError {
+  constructor(step: string, timeoutMs: number) {
+    super('STEP_TIMEOUT', 'unknown', `The step ${describedValue(step)} did not finish within ${timeoutMs} ms.`);
   }
 }
 

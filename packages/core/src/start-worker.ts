@@ -48,6 +48,7 @@ const OPTIONS: Record<keyof (StartWorkerOptions & WorkerOptions), true> = {
   leaseMs: true,
   timeoutMs: true,
   backoffs: true,
+  steps: true,
   graceMs: true,
   name: true,
   codec: true,

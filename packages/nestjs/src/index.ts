@@ -63,6 +63,7 @@ export {
   type SendResult,
   Snooze,
   StepFailedError,
+  StepTimeoutError,
   StepUsageError,
   StoreClosedError,
   type StoreEvent,

@@ -5,7 +5,7 @@ import { ORDERS } from '../orders/queues.js';
 import { warehouseOf } from '../orders/warehouse.js';
 import { APPROVAL_CENTS_MIN, APPROVAL_TIMEOUT_MS, DECISIONS } from './approval.js';
 
-@Processor(ORDERS.queue)
+@Processor(ORDERS.queue, { steps: { maxAttempts: 5, timeoutMs: 30_000 } })
 export class FulfillmentProcessor {
   /**
    * Runs from the top after a wait or a crash, and finished steps return their recorded results. Payments are

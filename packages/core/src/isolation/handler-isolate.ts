@@ -138,7 +138,7 @@ export class HandlerIsolate {
         break;
       case 'interrupted': {
         const error = fromThrown(message.thrown, run.context.signal.reason);
-        if (run.context instanceof RunningJob) run.context.call.interruption = { error };
+        if (run.context instanceof RunningJob) run.context.call.interruption ??= { error };
         run.reject(error);
         break;
       }

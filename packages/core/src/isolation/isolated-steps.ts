@@ -16,6 +16,9 @@ export function remoteBackend(callWorker: CallWorker, signal: AbortSignal, hasDe
       callWorker({ method, args });
   return {
     open: forward('open'),
+    pin: forward('pin'),
+    unpin: forward('unpin'),
+    warn: forward('warn'),
     finalize: forward('finalize'),
     checkpoint: forward('checkpoint'),
     complete: forward('complete'),

@@ -102,8 +102,13 @@ describe('step.run', () => {
     expect(work).toHaveBeenCalledOnce();
   });
 
-  it('frees its slot at a checkpoint while the disk is full', async () => {
-    const f = stepFixture(({ run }) => run('loop', ({ cursor, checkpoint }) => cursor ?? checkpoint(7).then(fail)));
+  it('frees its slot at a checkpoint once it has written 64 KiB to a full disk', async () => {
+    const f = stepFixture(({ run }) =>
+      run('loop', async ({ cursor, checkpoint }) => {
+        for (let page = 1; cursor === undefined; page++) await checkpoint({ page, text: 'x'.repeat(10_000) });
+        return cursor.page;
+      }),
+    );
     f.faults.inner.health = () => ({ status: 'full', reopened: 0 });
     const id = await f.start();
     expect(await f.queue.job(id)).toMatchObject({ state: 'scheduled', attempts: 0 });

@@ -10,9 +10,15 @@ import type { JobOptions } from '../options/job-options.js';
  * neither `catch` nor `finally` runs. These three cannot overlap with any other step.
  */
 export interface Step {
+  /** Subscribes to the Observable that `callback` returns, and records its last value. */
+  run<Result = never, Cursor = unknown>(
+    name: string,
+    callback: (run: StepRun<Cursor>) => ObservableOf<Result> | Promise<ObservableOf<Result>>,
+    options?: StepOptions,
+  ): Promise<Result>;
   /**
    * Calls `callback` unless the step is recorded, and makes the result durable before returning it.
-   * @throws what `callback` throws or, with `options`, StepFailedError after the last attempt
+   * @throws what `callback` throws or, if the step has its own attempts, StepFailedError after the last
    */
   run<Result, Cursor = unknown>(
     name: string,
@@ -24,8 +30,16 @@ export interface Step {
    * Records a step atomically with the application's writes to the store's database. `callback` opens a transaction,
    * and awaits `record` inside it. Return what `record` returns to have the type inferred.
    */
-  transaction<Result>(name: string, callback: (run: StepTransaction) => Promise<Recorded<Result>>): Promise<Result>;
-  transaction<Result = unknown>(name: string, callback: (run: StepTransaction<Result>) => unknown): Promise<Result>;
+  transaction<Result>(
+    name: string,
+    callback: (run: StepTransaction) => Promise<Recorded<Result>>,
+    options?: StepOptions,
+  ): Promise<Result>;
+  transaction<Result = unknown>(
+    name: string,
+    callback: (run: StepTransaction<Result>) => unknown,
+    options?: StepOptions,
+  ): Promise<Result>;
 
   /** Waits for a number of milliseconds, counted from the first call, or until a date. */
   sleep(name: string, msOrDate: number | Date): Promise<void>;
@@ -52,23 +66,33 @@ export interface Step {
 export interface StepRun<Cursor = unknown> {
   /** An idempotency key for the step's side effects, which a crash can repeat. It survives retries and redrives. */
   readonly key: string;
+  /** Aborted with the job's signal, and when the step's `timeoutMs` has passed. */
+  readonly signal: AbortSignal;
   /** The value of the last checkpoint before this call. */
   readonly cursor: Cursor | undefined;
   /** Durably replaces the cursor, and then throws if the job's signal is aborted. */
   checkpoint(cursor: Cursor): Promise<void>;
 }
 
-/** With either option, the step counts its own attempts instead of failing the job's. */
+/** With `maxAttempts` or `backoff`, the step counts its own attempts instead of failing the job's. */
 export interface StepOptions {
   /** `null` means no limit. Default 5. */
   readonly maxAttempts?: number | null;
   /** Fixed or exponential. Default: exponential from 1 s to 1 h with full jitter. */
   readonly backoff?: BackoffOptions;
+  /** The time limit of each call of the callback, which then fails with `StepTimeoutError`. `null` means no limit. */
+  readonly timeoutMs?: number | null;
 }
 
-export interface StepTransaction<Result = unknown> extends Pick<StepRun, 'key'> {
+export interface StepTransaction<Result = unknown> extends Pick<StepRun, 'key' | 'signal'> {
   /** Stores the result within the transaction. If this throws, the transaction must roll back. */
   record<Value extends Result>(value: Value, options: { readonly transaction: unknown }): Promise<Recorded<Value>>;
+}
+
+/** An RxJS Observable. */
+interface ObservableOf<Value> {
+  readonly lift: unknown;
+  forEach(next: (value: Value) => void, ...rest: never[]): unknown;
 }
 
 interface Recorded<Result> {

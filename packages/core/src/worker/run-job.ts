@@ -1,6 +1,7 @@
 import {
   type InvalidArgumentError,
   InvalidPayloadError,
+  JobTimeoutError,
   type LeasedJob,
   type Payload,
   PayloadUnsupportedError,
@@ -26,7 +27,7 @@ import type { Settlement } from './settlement.js';
 import type { EventJob } from './worker-events.js';
 
 /** The parts of the worker that an attempt uses. */
-export interface RunParts extends EndParts, Pick<StepParts, 'store'> {
+export interface RunParts extends EndParts, Pick<StepParts, 'store' | 'steps'> {
   readonly codec: PayloadCodec;
   readonly schemas: AnySchemas | undefined;
   readonly leases: LeaseRenewer;
@@ -52,6 +53,8 @@ export async function runJob(run: RunningJob, parts: RunParts): Promise<void> {
     run.work = working;
     const isBounded = Number.isFinite(timeout.timeoutMs);
     const ending = await (isBounded ? parts.runaways.enforceTimeout(run, timeout, working) : working);
+    if (run.aborted?.reason === 'timeout')
+      await run.stepRecorder.recordTimeout(new JobTimeoutError(run.leased.id, timeout.timeoutMs));
     const requested = run.leased.backoffName === undefined ? ending : withNamedDelay(run.eventJob, ending, parts);
     const outcome = parts.throttle.apply(run.eventJob, requested, run.startedAtMs);
     const ours = run.beginEnding();
@@ -121,6 +124,7 @@ function callHandler(job: Job, run: RunningJob, timeout: Timeout, parts: RunPart
       return parts.runInContext(() => parts.handlerOf(job.name)(job, run));
     },
     (hasThrown, value): Outcome => {
+      if (hasThrown && value !== undefined && value === run.handover) return { kind: 'released' };
       if (hasThrown) return outcomeOfThrow(value, run.aborted, timeout);
       return value === undefined ? { kind: 'completed' } : complete(run.eventJob, value, parts);
     },

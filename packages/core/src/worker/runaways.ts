@@ -37,6 +37,12 @@ export class Runaways {
   async enforceTimeout(run: RunningJob, timeout: WorkerEvent<'runaway'>, work: Promise<Outcome>): Promise<Outcome> {
     const startedAtMs = this.#clock.monotonicMs();
     if (await this.#endsWithin(timeout.timeoutMs, work)) return work;
+    // Time spent waiting for the store does not count, or a step whose result is still unwritten would be repeated.
+    for (let addedMs = 0; run.stepRecorder.blockedMs > addedMs; ) {
+      const ms = Math.max(ABORT_MS, run.stepRecorder.blockedMs - addedMs);
+      addedMs = run.stepRecorder.blockedMs;
+      if (await this.#endsWithin(ms, work)) return work;
+    }
     run.abort('timeout');
     if (await this.#endsWithin(ABORT_MS, work)) return work;
     this.#startedAtMs.set(timeout, startedAtMs);

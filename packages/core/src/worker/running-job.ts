@@ -49,6 +49,8 @@ export class RunningJob implements StepContext {
   work: Promise<Outcome> | undefined;
   /** Present if the job belongs to a flow or a batch. */
   flowReads: MemberReads | undefined;
+  /** Set while the worker is closing. The next step throws it, because that step might not end in time. */
+  handover: JobAbortedError | undefined;
   readonly call = new HandlerCall();
   #stepParts!: StepParts;
   #stepRecorder: StepRecorder | undefined;

@@ -13,6 +13,8 @@ import { checkCodec, type PayloadCodec } from '../codecs/payload-codec.js';
 import { type AnySchemas, checkSchemas, type OutputSchemas } from '../codecs/schemas.js';
 import type { JobMap } from '../options/job-options.js';
 import { checkedStore } from '../runtime/checked-store.js';
+import { checkStepDefaults } from '../steps/handler/step-arguments.js';
+import type { StepOptions } from '../steps/step.js';
 import type { StepHandler, StepHandlers } from './handler.js';
 import type { Backoffs } from './named-backoff.js';
 
@@ -47,6 +49,11 @@ export interface WorkerOptions<Jobs extends object = JobMap> {
   readonly timeoutMs?: number;
   /** Custom backoff functions, for jobs with `backoff: { kind: 'named', name }`. */
   readonly backoffs?: Backoffs;
+  /**
+   * Gives every `step.run` and `step.transaction` its own attempts, with these defaults, so that a `catch` sees only
+   * final failures. Default: the error of a step fails the job's attempt.
+   */
+  readonly steps?: StepOptions;
   /** How long `close` waits for running handlers before it aborts their signals, in milliseconds. Default: 10,000. */
   readonly graceMs?: number;
   /**
@@ -94,6 +101,7 @@ export interface WorkerPlan {
   /** Infinity means no limit. */
   readonly timeoutMs: number;
   readonly backoffs: Backoffs;
+  readonly steps: StepOptions | undefined;
   readonly graceMs: number;
   readonly name: WorkerName;
   readonly codec: PayloadCodec;
@@ -137,6 +145,7 @@ export function planWorker<Jobs extends object>(options: WorkerOptions<Jobs>): W
     reportsDeaths: reportDeaths && store.capabilities.readOnly === undefined,
     onClose: options.onClose ?? (async () => {}),
     ...run,
+    steps: options.steps,
     parallelClaims: usesParallelClaims(store, run.concurrency),
     graceMs: checkedGrace(graceMs),
   };
@@ -148,9 +157,10 @@ export function planWorker<Jobs extends object>(options: WorkerOptions<Jobs>): W
  * @throws InvalidArgumentError if an option is invalid
  */
 export function checkedRun(
-  options: Pick<WorkerOptions, 'concurrency' | 'leaseMs' | 'timeoutMs' | 'backoffs'>,
+  options: Pick<WorkerOptions, 'concurrency' | 'leaseMs' | 'timeoutMs' | 'backoffs' | 'steps'>,
 ): Pick<WorkerPlan, 'concurrency' | 'leaseMs' | 'timeoutMs' | 'backoffs'> {
-  const { concurrency = 10, leaseMs = 30_000, timeoutMs, backoffs = {} } = options;
+  const { concurrency = 10, leaseMs = 30_000, timeoutMs, backoffs = {}, steps } = options;
+  if (steps !== undefined) checkStepDefaults(steps);
   return {
     concurrency: checkedInteger('concurrency', concurrency, 1, STORE_LIMITS.claimJobsMax),
     leaseMs: checkedInteger('leaseMs', leaseMs, STORE_LIMITS.leaseMsMin, STORE_LIMITS.leaseMsMax),

@@ -1,4 +1,10 @@
-import { type LeasedJob, type LeaseRef, type SettleResult, WorkerClosedError } from '@holdfast/contract';
+import {
+  JobAbortedError,
+  type LeasedJob,
+  type LeaseRef,
+  type SettleResult,
+  WorkerClosedError,
+} from '@holdfast/contract';
 import { type BackgroundTask, backgroundTasksOf, warnUnknownOptions } from '@holdfast/contract/internal';
 import { supportsEntries } from '@holdfast/contract/rules';
 import { readPayload } from '../codecs/read-payload.js';
@@ -160,7 +166,7 @@ export class Worker<Jobs extends object = JobMap> {
   /**
    * Shuts the worker down gracefully. It stops claiming and gives running handlers `graceMs` milliseconds to finish
    * (default: the worker's `graceMs`). Then it aborts their signals and releases the unfinished jobs without counting
-   * the attempt.
+   * the attempt. After half of that time, a job with steps is released before its next step.
    *
    * Resolves within `graceMs` plus 3 seconds even if handlers or the store hang, and leaves no timers. It does not wait
    * for runaway handlers. Repeated calls return the same promise.
@@ -182,7 +188,12 @@ export class Worker<Jobs extends object = JobMap> {
     this.#noMoreClaims.abort();
     this.#leaveScheduler?.();
     const allDone = Promise.all([this.#claiming, this.#slots.emptied(), this.#deaths?.close()]);
-    if (!(await endsWithin(clock, graceMs, allDone))) {
+    const handover = clock.setTimer(graceMs / 2, () => {
+      for (const run of this.#slots.runs) run.handover = new JobAbortedError(run.leased.id, 'shutdown');
+    });
+    const isDone = await endsWithin(clock, graceMs, allDone);
+    clock.clearTimer(handover);
+    if (!isDone) {
       for (const run of [...this.#slots.runs]) run.abort('shutdown');
       if (!(await endsWithin(clock, ABORT_MS, allDone))) {
         const left = [...this.#slots.runs].filter((run) => run.abandon());
@@ -242,7 +253,7 @@ export class Worker<Jobs extends object = JobMap> {
   }
 
   #createRunParts(): RunParts {
-    const { store, codec, schemas, clock, handlerOf, timeoutMs, backoffs } = this.#plan;
+    const { store, codec, schemas, clock, handlerOf, timeoutMs, backoffs, steps } = this.#plan;
     const endedAttempts = endedAttemptsOf(store);
     return {
       store,
@@ -252,6 +263,7 @@ export class Worker<Jobs extends object = JobMap> {
       handlerOf,
       timeoutMs,
       backoffs,
+      steps,
       throttle: new RerunThrottle(store, clock),
       runInContext: this.#runInContext,
       runaways: this.#runaways,

@@ -22,6 +22,7 @@ const SETTINGS: Record<keyof ProcessorSettings, OptionRule> = {
   leaseMs: CHECKED_ELSEWHERE,
   timeoutMs: CHECKED_ELSEWHERE,
   backoffs: CHECKED_ELSEWHERE,
+  steps: CHECKED_ELSEWHERE,
   isolation: CHECKED_ELSEWHERE,
   file: CHECKED_ELSEWHERE,
   names: { allowed: 'an array of job names', accepts: (value) => Array.isArray(value) && value.every(TEXT.accepts) },

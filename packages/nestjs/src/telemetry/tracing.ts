@@ -149,6 +149,7 @@ function recordFailure(api: typeof OpenTelemetry, span: OpenTelemetry.Span, erro
 /** `undefined` if the attempt did not fail: the job was snoozed, rate limited, cancelled, or released at shutdown. */
 function attemptErrorType(thrown: unknown, { reason: abort }: AbortSignal): string | undefined {
   if (thrown instanceof Snooze || thrown instanceof RateLimited || thrown instanceof CancelJob) return undefined;
+  if (thrown instanceof JobAbortedError && thrown.reason === 'shutdown') return undefined;
   if (!(abort instanceof JobAbortedError) || !isCausedByAbort(thrown, abort)) return errorType(thrown);
   if (abort.reason === 'timeout') return JobTimeoutError.name;
   return abort.reason === 'leaseLost' ? JobAbortedError.name : undefined;

@@ -1,3 +1,4 @@
+import { inspect, isDeepStrictEqual } from 'node:util';
 import { invalidValue, inWords, optionOf } from '@holdfast/contract/internal';
 import { type Connection } from '../connection/connection.js';
 import {
@@ -133,13 +134,17 @@ function checkFileNames(
 function oneValueOf(option: keyof ProcessorOptions, processors: readonly FoundProcessor[]): ProcessorOptions {
   const given = processors.filter(({ options }) => options[option] !== undefined);
   const [first] = given;
-  const other = given.find(({ options }) => !Object.is(options[option], first?.options[option]));
+  const other = given.find(({ options }) => !isDeepStrictEqual(options[option], first?.options[option]));
   if (first === undefined) return {};
   if (other === undefined) return { [option]: first.options[option] };
   throw invalidValue(
     optionOf(queueOptions(first.queue), option),
-    inWords(`${first.options[option]} in ${first.place} and ${other.options[option]} in ${other.place}`),
+    inWords(`${shown(first.options[option])} in ${first.place} and ${shown(other.options[option])} in ${other.place}`),
     'the same in all of its processors',
     'They share one worker.',
   );
+}
+
+function shown(value: unknown): string {
+  return value?.constructor === Object ? inspect(value, { breakLength: Number.POSITIVE_INFINITY }) : String(value);
 }

@@ -78,7 +78,7 @@ const SECTIONS = {
   Batch: exactly<KeysOf<core.BatchOptions | core.BatchAddOptions>>()('callback name sealWithinMs requestId from'),
   Actions: exactly<KeysOf<contract.ActionOrigin | contract.PauseOptions>>()('actor reason forMs'),
   Processor: exactly<keyof nestjs.ProcessorSettings>()(
-    'queue connection autoStart concurrency leaseMs timeoutMs backoffs isolation file names',
+    'queue connection autoStart concurrency leaseMs timeoutMs backoffs steps isolation file names',
   ),
   Worker: exactly<Exclude<keyof core.StartWorkerOptions, keyof nestjs.ProcessorOptions>>()(
     'store queue handlers handler graceMs name codec schemas wrapIsolated scheduler coordinator reportDeaths clock',

@@ -8,7 +8,7 @@ export class HandlerCall {
   /** Decides the attempt, even if the handler, an interceptor or a filter catches it. */
   interruption: { readonly error: unknown } | undefined;
   /** Set by the first step. Resolves when no step is running. */
-  awaitSteps: ((hasThrown: boolean) => Promise<void>) | undefined;
+  awaitSteps: ((hasThrown: boolean, value: unknown) => Promise<void>) | undefined;
   aroundStep: AroundStep | undefined;
   hasReturned = false;
   #fail: ((error: unknown) => void) | undefined;
@@ -40,7 +40,7 @@ export class HandlerCall {
         if (hasEnded) return;
         hasEnded = true;
         if (this.awaitSteps === undefined) settle(hasThrown, value);
-        else void this.awaitSteps(hasThrown).then(() => settle(hasThrown, value));
+        else void this.awaitSteps(hasThrown, value).then(() => settle(hasThrown, value));
       };
       const fail = (error: unknown): void => end(true, error);
       this.#fail = fail;

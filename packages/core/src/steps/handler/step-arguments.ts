@@ -17,17 +17,44 @@ import { fromStored, STEP_LIMITS } from '../storage/step-records.js';
 import type { StepBackend } from './step-backend.js';
 
 const NO_KEYS: ReadonlySet<string> = new Set();
+const STEP_OPTIONS = ['maxAttempts', 'backoff', 'timeoutMs'];
 
 export type RetryPolicy = Pick<JobShape, 'maxAttempts' | 'backoff'>;
+
+type RetryOptions = Omit<StepOptions, 'timeoutMs'>;
+
+export interface StepPolicy {
+  readonly retries: RetryPolicy | undefined;
+  readonly timeoutMs: number | undefined;
+}
 
 export function checkCallback(callback: unknown): void {
   if (typeof callback !== 'function') throw new InvalidArgumentError('callback', callback, 'a function');
 }
 
-/** Returns `undefined` if the step leaves retries to its job. */
-export function checkedPolicy(options: StepOptions = {}): RetryPolicy | undefined {
-  checkKeys('options', options, ['maxAttempts', 'backoff']);
-  if (options.maxAttempts === undefined && options.backoff === undefined) return undefined;
+/** Applies the worker's defaults. `retries` is `undefined` if the step leaves retries to its job. */
+export function checkedPolicy(options: StepOptions = {}, defaults?: StepOptions): StepPolicy {
+  checkKeys('options', options, STEP_OPTIONS);
+  const { maxAttempts = defaults?.maxAttempts, backoff = defaults?.backoff, timeoutMs = defaults?.timeoutMs } = options;
+  if (timeoutMs !== undefined && timeoutMs !== null) checkInteger('timeoutMs', timeoutMs, 1, STORE_LIMITS.timeoutMsMax);
+  const hasOwnAttempts = defaults !== undefined || maxAttempts !== undefined || backoff !== undefined;
+  const retries = hasOwnAttempts ? checkedRetries({ maxAttempts, backoff } as RetryOptions) : undefined;
+  return { retries, timeoutMs: timeoutMs ?? undefined };
+}
+
+/** @throws InvalidArgumentError if the `steps` option of a worker is invalid */
+export function checkStepDefaults(steps: StepOptions): void {
+  checkKeys('steps', steps, STEP_OPTIONS);
+  try {
+    checkedPolicy(steps);
+  } catch (error) {
+    throw error instanceof InvalidArgumentError
+      ? new InvalidArgumentError(`steps.${error.argument}`, `steps.${error.message}`)
+      : error;
+  }
+}
+
+function checkedRetries(options: RetryOptions): RetryPolicy {
   if (options.backoff?.kind === 'named')
     throw new InvalidArgumentError('backoff.kind', 'named', "'fixed' or 'exponential'");
   try {

@@ -1,5 +1,5 @@
 import type { JobError, JobStep, NewJob } from '@holdfast/contract';
-import type { ReceiveOptions } from '../step.js';
+import type { ReceiveOptions, StepOptions } from '../step.js';
 import type { StepRecord, StoredValue } from '../storage/step-records.js';
 
 /** A step after a call. The record is authoritative: an earlier attempt may have written it first. */
@@ -9,9 +9,25 @@ export interface StepStatus {
   readonly waitMs?: number;
 }
 
+export interface OpenedStep extends StepStatus {
+  /** The idempotency key. */
+  readonly key: string;
+  /** The worker's `steps` option. */
+  readonly defaults: StepOptions | undefined;
+}
+
+export interface LiftedPin {
+  readonly name: string;
+  /** Whether this run called any step after it had caught the error, and the first of those that completed. */
+  readonly hasLaterSteps: boolean;
+  readonly completedStep: string | undefined;
+}
+
 export interface StepFailure {
   readonly failures: number;
   readonly error: JobError;
+  /** See `errorProperties`. Default: those of the recorded error. */
+  readonly properties?: string;
   /** `rethrow` leaves the retry to the job, and `fail` ends the step. */
   readonly next: 'rethrow' | 'fail' | { readonly retryInMs: number };
 }
@@ -24,8 +40,13 @@ export type AroundStep = <Result>(step: Pick<JobStep, 'name' | 'kind'>, work: ()
  * plain data. They wait through outages of the store, and any error that they throw ends the attempt.
  */
 export interface StepBackend {
-  /** Precedes the other calls for a step, and returns its idempotency key. */
-  open(name: string, kind: JobStep['kind']): Promise<StepStatus & { readonly key: string }>;
+  /** Precedes the other calls for a step. */
+  open(name: string, kind: JobStep['kind'], isNested: boolean): Promise<OpenedStep>;
+  /** Makes later runs replay the errors of these steps. @param next The step that follows from them, if that is known. */
+  pin(names: readonly string[], next: string | undefined): Promise<void>;
+  unpin(pins: readonly LiftedPin[]): Promise<void>;
+  /** Logs a likely mistake. @param problem Follows the words "The step <name> of <job>". */
+  warn(name: string, problem: string): void;
   /** Makes the failures of these steps permanent, because the handler is about to act on them. */
   finalize(names: readonly string[]): Promise<void>;
   checkpoint(name: string, cursor: StoredValue | undefined): Promise<void>;

@@ -1,45 +1,30 @@
-import {
-  CancelJob,
-  type Clock,
-  type JobError,
-  type JobStep,
-  RateLimited,
-  RetryAfter,
-  Snooze,
-  StepFailedError,
-  StepUsageError,
-} from '@holdfast/contract';
-import { hashOf } from '@holdfast/contract/internal';
-import { backoffMs, checkText, describedValue } from '@holdfast/contract/rules';
-import { isCausedByAbort, isUnrecoverable } from '../../errors/handler-errors.js';
+import type { JobStep } from '@holdfast/contract';
+import { checkText } from '@holdfast/contract/rules';
 import { toJobError } from '../../errors/job-error.js';
 import type { JobDraft } from '../../flows/producer/draft.js';
 import type { PlainDraft, ReceiveOptions, Step, StepOptions, StepRun, StepTransaction } from '../step.js';
-import { fromStored, hasEnded, STEP_LIMITS, type StepRecord, type StoredValue } from '../storage/step-records.js';
-import type { HandlerCall } from './handler-call.js';
 import {
-  checkCallback,
-  checkedPolicy,
-  checkReceive,
-  checkSleep,
-  encodeSpawned,
-  type RetryPolicy,
-} from './step-arguments.js';
-import type { StepBackend, StepFailure, StepStatus } from './step-backend.js';
-import { StepTracker } from './step-tracker.js';
+  fromStored,
+  hasEnded,
+  isReplayed,
+  positionOf,
+  STEP_LIMITS,
+  type StepRecord,
+  type StoredValue,
+} from '../storage/step-records.js';
+import { CallbackAttempts, type CallbackStep } from './callback-attempts.js';
+import { replayedError } from './error-copies.js';
+import { checkCallback, checkedPolicy, checkReceive, checkSleep, encodeSpawned } from './step-arguments.js';
+import type { OpenedStep, StepBackend, StepStatus } from './step-backend.js';
+import { StepOrder } from './step-order.js';
+import type { CalledStep, SeenFailure } from './step-scope.js';
+import { StepTracker, type TrackerParts } from './step-tracker.js';
 
 type Drafts = readonly (JobDraft | PlainDraft)[];
-type Opened = Awaited<ReturnType<StepBackend['open']>>;
-
-interface RunnerParts {
-  readonly backend: StepBackend;
-  readonly call: HandlerCall;
-  readonly clock: Clock;
-  readonly context: { readonly signal: AbortSignal };
-}
+type Work = (called: CalledStep, opened: OpenedStep) => Promise<StepStatus>;
 
 /** Returns the `step` of a handler's context. Its methods can be destructured. */
-export function createStep(parts: RunnerParts): Step {
+export function createStep(parts: TrackerParts): Step {
   const runner = new StepRunner(parts);
   return {
     run: runner.run.bind(runner),
@@ -53,127 +38,129 @@ export function createStep(parts: RunnerParts): Step {
 /** Runs the steps of one attempt where its handler runs, which may be an isolate. */
 class StepRunner {
   readonly #backend: StepBackend;
-  readonly #context: RunnerParts['context'];
   readonly #tracker: StepTracker;
-  /** The steps that have thrown `StepFailedError` in this attempt. */
-  readonly #failed: string[] = [];
-  /** The steps that have thrown their callback's error. Waiting makes those final: a resumption is not a retry. */
-  readonly #rethrown: string[] = [];
-  /** Stacks are not recorded, so only the attempt in which a step fails can show one. */
-  readonly #stacks = new Map<string, string | undefined>();
+  readonly #attempts: CallbackAttempts;
+  readonly #order = new StepOrder();
 
-  constructor({ backend, call, clock, context }: RunnerParts) {
-    this.#backend = backend;
-    this.#context = context;
-    this.#tracker = new StepTracker(call, clock, context);
+  constructor(parts: TrackerParts) {
+    this.#backend = parts.backend;
+    this.#tracker = new StepTracker(parts);
+    this.#attempts = new CallbackAttempts(parts, this.#tracker);
   }
 
   run(name: string, callback: (run: StepRun) => unknown, options?: StepOptions): Promise<unknown> {
-    const caught = [...this.#rethrown];
-    return this.#step(name, 'run', async ({ key, ...opened }) => {
-      const policy = await this.#checked(name, 'is invalid', () => {
-        checkCallback(callback);
-        return checkedPolicy(options);
-      });
-      let status: StepStatus = opened;
-      while (!hasEnded(status.step)) {
-        if (status.waitMs !== undefined) {
-          await this.#finalize(caught);
-          await this.#tracker.pause(name, status.waitMs);
-        }
-        const allowReplays = this.#tracker.mark();
-        status = await this.#attempt(status.step, key, callback, policy);
-        if (!hasEnded(status.step)) allowReplays();
-      }
-      return status;
-    });
+    const work = this.#withRetries(callback, options, async (target, step) =>
+      this.#attempts.run(target, step, callback, step.cursor && (await this.#decode(name, step.cursor))),
+    );
+    return this.#step(name, 'run', work);
   }
 
-  transaction(name: string, callback: (run: StepTransaction) => unknown): Promise<unknown> {
-    return this.#step(name, 'transaction', async ({ key, step }) => {
-      await this.#checked(name, 'is invalid', () => checkCallback(callback));
-      const transactions =
-        this.#backend.transactions ??
-        this.#misused(name, 'needs the PostgreSQL or MySQL store, and a handler that is not isolated. Use step.run.');
-      const earlier = await transactions.check(name).catch(this.#tracker.interrupt);
-      if (hasEnded(earlier.step)) return earlier;
-      let isRecorded = false;
-      const record: StepTransaction['record'] = async (value, options) => {
-        const transaction = options?.transaction ?? this.#misused(name, 'must call record(value, { transaction }).');
-        isRecorded = true;
-        await transactions.record(name, await this.#encode(name, value, 'result'), transaction).catch((error) => {
-          if (error instanceof StepUsageError) this.#tracker.interrupt(error);
-          throw error;
-        });
-        return { recorded: value };
-      };
-      const [ending] = await Promise.allSettled([this.#backend.around(step, async () => callback({ key, record }))]);
-      // A commit can succeed although its caller gets an error, so the store decides.
-      const status = await transactions.check(name).catch(this.#tracker.interrupt);
-      if (hasEnded(status.step)) return status;
-      if (ending.status === 'rejected') return this.#fail(step, key, ending.reason);
-      if (!isRecorded) this.#misused(name, 'returned without calling record(). Await it inside the transaction.');
-      return this.#fail(step, key, new Error(`The transaction of the step ${describedValue(name)} was not committed.`));
-    });
+  transaction(name: string, callback: (run: StepTransaction) => unknown, options?: StepOptions): Promise<unknown> {
+    const work = this.#withRetries(callback, options, (target, step) =>
+      this.#attempts.transaction(target, step, callback),
+    );
+    return this.#step(name, 'transaction', work);
   }
 
   sleep(name: string, msOrDate: number | Date): Promise<unknown> {
-    return this.#step(name, 'sleep', async ({ step }) => {
-      await this.#checked(name, 'is invalid', () => checkSleep(msOrDate));
-      return this.#wait(step, () => this.#backend.sleep(name, msOrDate));
+    return this.#step(name, 'sleep', (called, { step }) => {
+      this.#validated(name, () => checkSleep(msOrDate));
+      return this.#wait(called, step, () => this.#backend.sleep(name, msOrDate));
     });
   }
 
   receive(name: string, options: ReceiveOptions): Promise<unknown> {
-    return this.#step(name, 'receive', async ({ step }) => {
-      await this.#checked(name, 'is invalid', () => checkReceive(options));
-      return this.#wait(step, () => this.#backend.receive(name, options));
+    return this.#step(name, 'receive', (called, { step }) => {
+      this.#validated(name, () => checkReceive(options));
+      return this.#wait(called, step, () => this.#backend.receive(name, options));
     });
   }
 
   spawn(name: string, drafts: Drafts): Promise<unknown> {
-    const work = async ({ step }: Opened): Promise<StepStatus> => {
-      if (step.flowId !== undefined) return this.#wait(step, () => this.#backend.spawn(name, []));
-      const jobs = await this.#checked(name, 'is invalid', () => encodeSpawned(drafts, this.#backend));
+    const work: Work = async (called, { step }) => {
+      if (step.flowId !== undefined) return this.#wait(called, step, () => this.#backend.spawn(name, []));
+      const jobs = await this.#tracker.checked(name, 'is invalid', () => encodeSpawned(drafts, this.#backend));
       const stores = new Set(drafts.flatMap((draft) => ('store' in draft ? [draft.store] : [])));
-      return this.#wait(step, () => this.#backend.spawn(name, jobs, [...stores]));
+      return this.#wait(called, step, () => this.#backend.spawn(name, jobs, [...stores]));
     };
     return this.#step(name, 'spawn', work, drafts);
   }
 
-  /** Replays a step that has ended, and otherwise calls `work` to end it. */
-  #step(
-    name: string,
-    kind: JobStep['kind'],
-    work: (opened: Opened) => Promise<StepStatus>,
-    drafts?: Drafts,
-  ): Promise<unknown> {
-    const failed = [...this.#failed];
-    return this.#tracker.track(name, kind, async () => {
-      await this.#checked(name, 'is invalid', () => checkText('name', name, STEP_LIMITS.nameBytesMax));
-      const opened = await this.#backend.open(name, kind).catch(this.#tracker.interrupt);
+  /** Replays a step that has ended or whose error is pinned, and otherwise calls `work`. */
+  #step(name: string, kind: JobStep['kind'], work: Work, drafts?: Drafts): Promise<unknown> {
+    return this.#tracker.track(name, kind, async (called) => {
+      this.#validated(name, () => checkText('name', name, STEP_LIMITS.nameBytesMax));
+      const opening = this.#backend.open(name, kind, called.scope.owner !== undefined);
+      const opened = await this.#order.whileReading(opening).catch(this.#tracker.interrupt);
       this.#tracker.throwIfInterrupted();
-      if (hasEnded(opened.step)) return this.#resultOf(opened.step, drafts);
-      await this.#finalize(failed);
-      return this.#resultOf((await work(opened)).step, drafts);
+      const mustRun = !isReplayed(opened.step);
+      // A replayed step counts too, because a step that was retried before it may have failed again.
+      if (called.caught.length > 0) await this.#order.whileReading(this.#keepCaught(called, mustRun));
+      const { step } = mustRun ? await work(called, opened) : opened;
+      const outcome = (): Promise<unknown> => this.#outcomeOf(called, step, drafts);
+      return await (this.#tracker.hasParallelSteps ? this.#order.inTurn(positionOf(step), outcome) : outcome());
     });
   }
 
-  /** An error that has ended the handler was not caught. */
-  async #finalize(names: readonly string[]): Promise<void> {
-    if (names.length > 0 && !this.#tracker.hasThrown)
-      await this.#backend.finalize(names).catch(this.#tracker.interrupt);
+  /** Repeats `attempt` until the step has ended, or has left its retry to the job. */
+  #withRetries(
+    callback: unknown,
+    options: StepOptions | undefined,
+    attempt: (target: CallbackStep, step: StepRecord) => Promise<StepStatus>,
+  ): Work {
+    return async (called, opened) => {
+      const policy = this.#validated(called.name, () => {
+        checkCallback(callback);
+        return checkedPolicy(options, opened.defaults);
+      });
+      const { name, jobTimedOut, failures = 0, error } = opened.step;
+      if (jobTimedOut && error && failures >= (policy.retries?.maxAttempts ?? Number.POSITIVE_INFINITY)) {
+        return this.#backend.fail(name, { error, failures, next: 'fail' }).catch(this.#tracker.interrupt);
+      }
+      let status: StepStatus = opened;
+      do {
+        if (status.waitMs !== undefined) {
+          await this.#finalize(called.caught);
+          await this.#tracker.pause(called, status.waitMs);
+        }
+        status = await attempt({ called, key: opened.key, policy }, status.step);
+      } while (status.step.state === 'waiting');
+      return status;
+    };
   }
 
-  async #resultOf(
-    { name, kind, state, error, result, message, outcomes }: StepRecord,
-    drafts?: Drafts,
-  ): Promise<unknown> {
-    if (state === 'failed') {
-      this.#failed.push(name);
-      throw new StepFailedError(name, fromJobError(error!, this.#stacks.get(name)));
+  /** Waiting makes the caught errors final, because a resumption is not a retry. */
+  async #wait({ caught }: CalledStep, step: StepRecord, wait: () => Promise<StepStatus>): Promise<StepStatus> {
+    await this.#finalize(caught);
+    const status = await this.#backend.around(step, wait).catch(this.#tracker.interrupt);
+    return status.waitMs === undefined ? status : this.#tracker.suspend(step.name, status.waitMs);
+  }
+
+  /** Makes later runs see the failures that led to a step, before that step has any effect. */
+  async #keepCaught({ name, caught, isConcurrent }: CalledStep, mustRun: boolean): Promise<void> {
+    if (mustRun) await this.#finalize(caught.filter(({ state }) => state === 'failed'));
+    const unpinned = caught.filter(({ state }) => state === 'retry');
+    if (unpinned.length === 0) return;
+    await this.#backend.pin(namesOf(unpinned), isConcurrent ? undefined : name).catch(this.#tracker.interrupt);
+    for (const failure of unpinned) failure.state = 'pinned';
+  }
+
+  async #finalize(failures: readonly SeenFailure[]): Promise<void> {
+    const open = failures.filter(({ state }) => state !== 'final');
+    if (open.length > 0) await this.#backend.finalize(namesOf(open)).catch(this.#tracker.interrupt);
+    for (const failure of open) failure.state = 'final';
+  }
+
+  async #outcomeOf(called: CalledStep, step: StepRecord, drafts?: Drafts): Promise<unknown> {
+    const { name, kind, result, message, outcomes } = step;
+    if (step.state !== 'completed') {
+      called.failure = { step: called, error: await this.#errorOf(called, step), state: failureStateOf(step) };
+      throw called.failure.error;
     }
+    for (let outer: CalledStep | undefined = called; outer; outer = outer.scope.owner) outer.hasEffects = true;
     if (outcomes !== undefined) {
+      if (outcomes.some(({ state }) => state !== 'completed'))
+        called.failure = { step: called, state: failureStateOf(step) };
       return Promise.all(
         outcomes.map(async (one, index) =>
           'result' in one ? { ...one, result: await this.#decode(name, one.result, drafts?.[index]) } : { ...one },
@@ -184,82 +171,38 @@ class StepRunner {
     return kind === 'receive' && message !== undefined ? { name: message, payload: value } : value;
   }
 
-  async #wait(step: StepRecord, wait: () => Promise<StepStatus>): Promise<StepStatus> {
-    await this.#finalize(this.#rethrown);
-    const status = await this.#backend.around(step, wait).catch(this.#tracker.interrupt);
-    return status.waitMs === undefined ? status : this.#tracker.suspend(step.name, status.waitMs);
-  }
-
-  async #attempt(
-    step: StepRecord,
-    key: string,
-    callback: (run: StepRun) => unknown,
-    policy?: RetryPolicy,
-  ): Promise<StepStatus> {
-    const { name } = step;
-    const cursor = await this.#decode(name, step.cursor);
-    const checkpoint = async (value: unknown): Promise<void> => {
-      await this.#backend.checkpoint(name, await this.#encode(name, value, 'cursor')).catch(this.#tracker.interrupt);
-      this.#tracker.throwIfAborted();
-    };
-    let result: unknown;
+  async #errorOf({ thrown }: CalledStep, step: StepRecord): Promise<unknown> {
+    if (thrown !== undefined && step.state !== 'failed') return thrown.error;
+    let properties: unknown = {};
     try {
-      result = await this.#backend.around(step, async () => callback({ key, cursor, checkpoint }));
-    } catch (thrown) {
-      return this.#fail(step, key, thrown, policy);
+      if (step.errorProperties) properties = JSON.parse(String(await this.#backend.decode(step.errorProperties)));
+    } catch {
+      // A codec that does not preserve text leaves the name and the message.
     }
-    return this.#backend.complete(name, await this.#encode(name, result, 'result')).catch(this.#tracker.interrupt);
-  }
-
-  /** Records an error of a callback. @throws that error, unless the step handles it itself */
-  async #fail(step: StepRecord, key: string, thrown: unknown, policy?: RetryPolicy): Promise<StepStatus> {
-    this.#tracker.throwIfInterrupted();
-    if (isCausedByAbort(thrown, this.#context.signal.reason)) this.#tracker.interrupt(thrown);
-    if ([Snooze, RateLimited, CancelJob].some((control) => thrown instanceof control)) throw thrown;
-    const [error, failures] = [toJobError(thrown), (step.failures ?? 0) + 1];
-    const next = policy === undefined ? 'rethrow' : nextAfter(thrown, failures, policy, key);
-    this.#stacks.set(step.name, error.stack);
-    const status = await this.#backend.fail(step.name, { error, failures, next }).catch(this.#tracker.interrupt);
-    if (next !== 'rethrow' || hasEnded(status.step)) return status;
-    this.#rethrown.push(step.name);
-    throw thrown;
-  }
-
-  #encode(name: string, value: unknown, path: string): Promise<StoredValue> | undefined {
-    if (value === undefined) return undefined;
-    return this.#checked(name, 'has a value that cannot be stored', () => this.#backend.encode(value, path));
+    return replayedError(step, properties, thrown && toJobError(thrown.error).stack);
   }
 
   #decode(name: string, value: StoredValue | undefined, draft?: Drafts[number]): Promise<unknown> | undefined {
     if (value === undefined) return undefined;
     const codec = draft !== undefined && 'codec' in draft ? draft.codec : undefined;
     const decode = (): unknown => (codec ? codec.decode(fromStored(value)) : this.#backend.decode(value));
-    return this.#checked(name, 'has a value that cannot be decoded', decode);
+    return this.#tracker.checked(name, 'has a value that cannot be decoded', decode);
   }
 
-  /** Treats any error of `check` as misuse. */
-  async #checked<Result>(name: string, problem: string, check: () => Result | Promise<Result>): Promise<Result> {
+  #validated<Result>(name: string, check: () => Result): Result {
     try {
-      return await check();
+      return check();
     } catch (error) {
-      return this.#misused(name, `${problem}: ${toJobError(error).message}`);
+      return this.#tracker.misused(name, `is invalid: ${toJobError(error).message}`);
     }
   }
-
-  #misused(name: string, problem: string): never {
-    return this.#tracker.interrupt(new StepUsageError(name, problem));
-  }
 }
 
-function nextAfter(thrown: unknown, failures: number, policy: RetryPolicy, key: string): StepFailure['next'] {
-  if (isUnrecoverable(thrown) || failures >= (policy.maxAttempts ?? Number.POSITIVE_INFINITY)) return 'fail';
-  if (thrown instanceof RetryAfter) return { retryInMs: thrown.delayMs };
-  // Jitter that derives from the key differs between jobs, but is repeatable in tests.
-  let draws = 0;
-  const fraction = (): number => Number.parseInt(hashOf(key, failures, draws++).slice(0, 8), 16) / 2 ** 32;
-  return { retryInMs: backoffMs(policy.backoff, failures, { fraction }) };
+function failureStateOf(step: StepRecord): SeenFailure['state'] {
+  if (hasEnded(step)) return step.isFinal ? 'final' : 'failed';
+  return step.pin === undefined ? 'retry' : 'pinned';
 }
 
-function fromJobError({ class: name, message }: JobError, stack = `${name}: ${message}`): Error {
-  return Object.assign(new Error(message), { name, stack });
+function namesOf(failures: readonly SeenFailure[]): string[] {
+  return failures.map(({ step }) => step.name);
 }

@@ -1,14 +1,27 @@
 import { type Clock, type JobStep, Snooze, StepUsageError, type TimerHandle } from '@holdfast/contract';
 import { realTime } from '@holdfast/contract/internal';
 import { describedValue, STORE_LIMITS } from '@holdfast/contract/rules';
+import { toJobError } from '../../errors/job-error.js';
 import { listenForAbort } from '../../runtime/abort-listener.js';
 import { afterMicrotasks } from '../../runtime/delays.js';
+import { hasCallback } from '../storage/step-records.js';
+import { CallbackCall } from './callback-call.js';
 import type { HandlerCall } from './handler-call.js';
+import type { StepBackend } from './step-backend.js';
+import { StepPromise } from './step-promise.js';
+import { type CalledStep, StepScope, scopesAround } from './step-scope.js';
 
-const WAITING_KINDS: readonly JobStep['kind'][] = ['sleep', 'receive', 'spawn'];
+export interface TrackerParts {
+  readonly backend: StepBackend;
+  readonly call: HandlerCall;
+  readonly clock: Clock;
+  readonly context: { readonly signal: AbortSignal };
+}
+
+type Work = (step: CalledStep) => Promise<unknown>;
 
 interface Pause {
-  readonly name: string;
+  readonly step: CalledStep;
   /** Monotonic time. */
   readonly endsAtMs: number;
   cancel(): void;
@@ -17,29 +30,28 @@ interface Pause {
 
 /** Tracks the unfinished steps of one attempt, and suspends the job when all of them are waiting. */
 export class StepTracker {
+  readonly #backend: StepBackend;
   readonly #call: HandlerCall;
   readonly #clock: Clock;
-  readonly #context: { readonly signal: AbortSignal };
-  readonly #names = new Set<string>();
+  readonly #context: TrackerParts['context'];
+  readonly #handler = new StepScope();
+  readonly #called = new Map<string, CalledStep>();
   readonly #unfinished = new Map<string, JobStep['kind']>();
   readonly #pauses = new Set<Pause>();
-  readonly #idleListeners: (() => void)[] = [];
-  #hasThrown = false;
+  /** Each is called once no step of its scope is running. */
+  readonly #idleListeners = new Map<() => void, StepScope>();
+  #hasParallelFailure = false;
 
-  constructor(call: HandlerCall, clock: Clock, context: { readonly signal: AbortSignal }) {
+  constructor({ backend, call, clock, context }: TrackerParts) {
+    this.#backend = backend;
     this.#call = call;
     this.#clock = clock;
     this.#context = context;
-    call.awaitSteps = (hasThrown) => {
-      this.#hasThrown = hasThrown;
-      void this.#checkIdle();
-      return new Promise((resolve) => this.#idleListeners.push(resolve));
-    };
+    call.awaitSteps = (hasThrown, value) => (hasThrown ? this.#afterThrow(value) : this.#afterReturn());
   }
 
-  /** Whether the handler has ended with an error. Parallel steps may still be running. */
-  get hasThrown(): boolean {
-    return this.#hasThrown;
+  get hasParallelSteps(): boolean {
+    return this.#unfinished.size > 1;
   }
 
   get #isIdle(): boolean {
@@ -47,33 +59,63 @@ export class StepTracker {
   }
 
   /** Runs a step, unless it is misused or the attempt has been decided. */
-  track<Result>(name: string, kind: JobStep['kind'], work: () => Promise<Result>): Promise<Result> {
-    const tracked = this.#track(name, kind, work).catch((error) => {
-      // An interruption rejects all steps, including those that the handler has not awaited yet.
-      if (this.#call.interruption !== undefined) tracked.catch(() => {});
-      throw error;
+  track(name: string, kind: JobStep['kind'], work: Work): Promise<unknown> {
+    const promise: StepPromise<unknown> = new StepPromise((resolve, reject) => {
+      this.#track(name, kind, work, () => promise.isAwaited).then(resolve, reject);
     });
-    return tracked;
+    return promise;
   }
 
-  /** Returns a function that lets the steps since this call be called again, for code that is about to be retried. */
-  mark(): () => void {
-    const { size } = this.#names;
-    return () => {
-      for (const name of [...this.#names].slice(size)) if (!this.#unfinished.has(name)) this.#names.delete(name);
-    };
-  }
-
-  async #track<Result>(name: string, kind: JobStep['kind'], work: () => Promise<Result>): Promise<Result> {
+  async #track(name: string, kind: JobStep['kind'], work: Work, isAwaited: () => boolean): Promise<unknown> {
+    const outer = CallbackCall.current(this.#context);
+    // The delay keeps a loop around the step from blocking the event loop.
+    if (outer?.timeout !== undefined) await nextTurn().then(() => outer.throwIfTimedOut());
+    if (outer === undefined && this.#hasParallelFailure && !hasCallback({ kind })) {
+      // The `catch` around a `Promise.all` has no way to await the other steps.
+      if (this.#unfinished.size > 0) await this.#untilIdle(this.#handler);
+      this.#hasParallelFailure = false;
+    }
     if (this.#call.isOver || this.#call.interruption !== undefined) return this.#skip(name);
     this.#checkStart(name, kind);
-    this.#names.add(name);
+    const step = (outer ?? this.#handler).start(name, isAwaited);
+    this.#called.set(name, step);
     this.#unfinished.set(name, kind);
     try {
-      return await work();
+      return await work(step);
     } finally {
       this.#unfinished.delete(name);
-      if (this.#pauses.size > 0 || this.#idleListeners.length > 0) void this.#checkIdle();
+      step.scope.end(step);
+      if (step.failure !== undefined && step.scope.running > 0) this.#hasParallelFailure = true;
+      if (this.#pauses.size > 0 || this.#idleListeners.size > 0) void this.#checkIdle();
+    }
+  }
+
+  /** Prepares the retry of a handler or callback that has thrown, once the steps that it started have ended. */
+  async failScope(scope: StepScope, error: unknown, keepsPins = false): Promise<void> {
+    scope.thrown = { error };
+    if (scope !== this.#handler && scope.steps.length === 0) return;
+    for (const pause of [...this.#pauses]) if (failureAround(pause.step) !== undefined) pause.end();
+    await this.#untilIdle(scope);
+    const isInterrupted = this.#call.interruption !== undefined || this.#context.signal.aborted;
+    const lifted = keepsPins || isInterrupted ? [] : scope.liftPins();
+    if (lifted.length > 0) {
+      await this.#backend.unpin(lifted).catch(this.interrupt);
+      await this.#untilIdle(scope);
+    }
+    for (const [name, step] of this.#called) if (scopesAround(step).includes(scope)) this.#called.delete(name);
+  }
+
+  async #afterThrow(error: unknown): Promise<void> {
+    // An error has become the attempt's interruption.
+    await this.failScope(this.#handler, error).catch(() => {});
+    this.#handler.reopen();
+  }
+
+  async #afterReturn(): Promise<void> {
+    await this.#untilIdle(this.#handler);
+    for (const { name, failure, isAwaited } of this.#called.values()) {
+      if (failure !== undefined && !isAwaited())
+        this.#backend.warn(name, 'failed, but was never awaited. Await every step.');
     }
   }
 
@@ -83,6 +125,19 @@ export class StepTracker {
     for (const pause of [...this.#pauses]) pause.end();
     throw error;
   };
+
+  misused(name: string, problem: string): never {
+    return this.interrupt(new StepUsageError(name, problem));
+  }
+
+  /** Treats any error of `check` as misuse. */
+  async checked<Result>(name: string, problem: string, check: () => Result | Promise<Result>): Promise<Result> {
+    try {
+      return await check();
+    } catch (error) {
+      return this.misused(name, `${problem}: ${toJobError(error).message}`);
+    }
+  }
 
   throwIfInterrupted(): void {
     if (this.#call.interruption !== undefined) throw this.#call.interruption.error;
@@ -96,9 +151,8 @@ export class StepTracker {
    * Resolves after `ms` if other steps keep running for that long, since one of them may be awaiting this one.
    * Otherwise the job is suspended, and the promise never settles.
    */
-  async pause(name: string, ms: number): Promise<void> {
-    this.throwIfInterrupted();
-    this.throwIfAborted();
+  async pause(step: CalledStep, ms: number): Promise<void> {
+    this.#checkPause(step);
     await new Promise<void>((resolve) => {
       const end = (): void => {
         cancel();
@@ -111,12 +165,18 @@ export class StepTracker {
         this.#clock.clearTimer(timer);
         stopListening();
       };
-      const pause: Pause = { name, endsAtMs: this.#clock.monotonicMs() + ms, cancel, end };
+      const pause: Pause = { step, endsAtMs: this.#clock.monotonicMs() + ms, cancel, end };
       this.#pauses.add(pause);
       void this.#checkIdle();
     });
+    this.#checkPause(step);
+  }
+
+  #checkPause(step: CalledStep): void {
     this.throwIfInterrupted();
     this.throwIfAborted();
+    const thrown = failureAround(step);
+    if (thrown !== undefined) throw thrown.error;
   }
 
   /** Abandons the waiting steps. If the handler has failed meanwhile, its error stands. */
@@ -124,7 +184,7 @@ export class StepTracker {
     for (const pause of this.#pauses) pause.cancel();
     this.#pauses.clear();
     this.#unfinished.clear();
-    if (!this.#hasThrown) {
+    if (this.#handler.thrown === undefined) {
       const delayMs = Math.min(Math.ceil(ms), STORE_LIMITS.delayMsMax);
       this.#call.interruption ??= { error: new Snooze(delayMs, `The step ${describedValue(name)} is waiting.`) };
     }
@@ -133,29 +193,34 @@ export class StepTracker {
     return new Promise(() => {});
   }
 
+  #untilIdle(scope: StepScope): Promise<void> {
+    void this.#checkIdle();
+    return new Promise((resolve) => this.#idleListeners.set(resolve, scope));
+  }
+
   async #checkIdle(): Promise<void> {
     // The code that awaited the last step may be about to start another.
     await afterMicrotasks();
-    if (!this.#isIdle) return;
-    const [first] = [...this.#pauses].sort((one, other) => one.endsAtMs - other.endsAtMs);
-    if (first !== undefined) return void this.suspend(first.name, first.endsAtMs - this.#clock.monotonicMs());
-    // An interceptor may call the handler again.
-    if (this.#hasThrown) this.#names.clear();
-    this.#hasThrown = false;
-    for (const listener of this.#idleListeners.splice(0)) listener();
+    const [first] = this.#isIdle ? [...this.#pauses].sort((one, other) => one.endsAtMs - other.endsAtMs) : [];
+    if (first !== undefined) return void this.suspend(first.step.name, first.endsAtMs - this.#clock.monotonicMs());
+    for (const [listener, scope] of this.#idleListeners) {
+      if (scope === this.#handler ? !this.#isIdle : scope.running > 0) continue;
+      this.#idleListeners.delete(listener);
+      listener();
+    }
   }
 
   #checkStart(name: string, kind: JobStep['kind']): void {
-    if (this.#names.has(name)) {
+    if (this.#called.has(name)) {
       const hint = 'Give each step its own name; in a loop, include the index or an id.';
-      this.interrupt(new StepUsageError(name, `was called twice in one run. ${hint}`));
+      this.misused(name, `was called twice in one run. ${hint}`);
     }
     // A waiting step is always the only unfinished one.
     const [[other, otherKind] = []] = this.#unfinished;
-    const waiting = otherKind && [kind, otherKind].find((one) => WAITING_KINDS.includes(one));
+    const waiting = otherKind && [kind, otherKind].find((one) => !hasCallback({ kind: one }));
     if (waiting === undefined) return;
     const problem = `was called while ${describedValue(other)} was unfinished, but ${waiting} cannot overlap with a step.`;
-    this.interrupt(new StepUsageError(name, `${problem} Await each step before it, and then the ${waiting} itself.`));
+    this.misused(name, `${problem} Await each step before it, and then the ${waiting} itself.`);
   }
 
   async #skip(name: string): Promise<never> {
@@ -167,7 +232,16 @@ export class StepTracker {
       return new Promise(() => {});
     }
     // A running step may be awaiting this one. The delay keeps a loop around it from blocking the event loop.
-    await new Promise((resolve) => realTime.setImmediate(resolve));
+    await nextTurn();
     throw this.#call.interruption?.error;
   }
+}
+
+/** The error of a callback that the step is nested in. Nothing waits for the step's next attempt then. */
+function failureAround(step: CalledStep): StepScope['thrown'] {
+  return scopesAround(step).find(({ owner, thrown }) => owner !== undefined && thrown !== undefined)?.thrown;
+}
+
+function nextTurn(): Promise<void> {
+  return new Promise((resolve) => realTime.setImmediate(resolve));
 }

@@ -1,27 +1,40 @@
 import {
   type Clock,
-  HoldfastError,
   type JobStep,
   type JobStore,
+  type JobTimeoutError,
   type LeasedJob,
   type NewJob,
   Snooze,
   StepUsageError,
 } from '@holdfast/contract';
 import { hashOf, STEPS_NAMESPACE, stepKeys, storeTime } from '@holdfast/contract/internal';
-import { cutText, describedValue } from '@holdfast/contract/rules';
+import { describedValue } from '@holdfast/contract/rules';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
-import { pause, retryPauseMs } from '../../runtime/delays.js';
+import { toJobError } from '../../errors/job-error.js';
+import { warnOnce } from '../../runtime/warn-once.js';
+import { errorProperties } from '../handler/error-copies.js';
 import type { HandlerCall } from '../handler/handler-call.js';
-import type { AroundStep, StepBackend, StepFailure, StepStatus, StepTransactions } from '../handler/step-backend.js';
+import type {
+  AroundStep,
+  LiftedPin,
+  OpenedStep,
+  StepBackend,
+  StepFailure,
+  StepStatus,
+  StepTransactions,
+} from '../handler/step-backend.js';
 import { resumedJobs } from '../resumed-jobs.js';
-import type { ReceiveOptions } from '../step.js';
+import type { ReceiveOptions, StepOptions } from '../step.js';
 import { Journal, type StepChange } from '../storage/journal.js';
 import {
   DAY_MS,
   encodeValue,
   fromStored,
+  hasCallback,
   hasEnded,
+  isReplayed,
+  positionOf,
   recordWrite,
   STEP_LIMITS,
   type StepRecord,
@@ -29,16 +42,21 @@ import {
   type Waiter,
 } from '../storage/step-records.js';
 import { checkedStepStore, type StepStore } from '../storage/step-store.js';
+import { failureFields, planFinal, planUnpin } from './failures.js';
 import { planSpawn } from './spawn.js';
+import { asMisuse, codeOf, StoreCalls } from './store-calls.js';
 import { planReceive, planSleep, type WaitContext } from './waits.js';
 
 const FULL_STORE_WAIT_MS = 30_000;
+/** On a full disk, a loop gives up its worker after this much, so that it does not use up the reserve. */
+const FULL_STORE_BYTES_MAX = 64 * 1024;
 
 /** The parts of the worker that steps use. */
 export interface StepParts {
   readonly store: Partial<JobStore>;
   readonly clock: Clock;
   readonly codec: PayloadCodec;
+  readonly steps: StepOptions | undefined;
   readonly reportError: (error: unknown, during: 'step', job: Attempt['eventJob']) => void;
 }
 
@@ -49,6 +67,7 @@ interface Attempt {
   readonly call: HandlerCall;
   readonly signal: AbortSignal;
   readonly aborted: Error | undefined;
+  readonly handover: Error | undefined;
   readonly leaseEndsAtMs: number;
   extend(): Promise<void>;
 }
@@ -56,7 +75,7 @@ interface Attempt {
 type Plan<Args extends unknown[] = []> = (
   step: StepRecord,
   ...args: Args
-) => Promise<StepChange | undefined> | StepChange;
+) => Promise<StepChange | undefined> | StepChange | undefined;
 
 /** Reads and records the steps of one attempt, on the worker's thread. */
 export class StepRecorder implements StepBackend {
@@ -64,12 +83,16 @@ export class StepRecorder implements StepBackend {
   readonly #parts: StepParts;
   readonly #store: StepStore;
   readonly #journal: Journal;
+  readonly #calls: StoreCalls;
+  /** The steps whose callbacks have started, and have no outcome yet. */
+  readonly #running = new Set<string>();
   /** The initial records of the steps that this attempt has started. */
   readonly #started = new Map<string, StepRecord>();
   #loaded: Promise<void> | undefined;
   #isReplaceable: boolean | undefined;
   #count = 0;
   #order = 0;
+  #position = 0;
 
   constructor(attempt: Attempt, parts: StepParts) {
     this.#attempt = attempt;
@@ -77,9 +100,17 @@ export class StepRecorder implements StepBackend {
     // Checked by the first step, so that merely reading `step` works on any store.
     this.#store = parts.store as StepStore;
     this.#journal = new Journal(this.#store, parts.clock, attempt.leased);
+    this.#calls = new StoreCalls(parts.clock, attempt, (error) => parts.reportError(error, 'step', attempt.eventJob));
   }
 
-  readonly around: AroundStep = (step, work) => this.#attempt.call.aroundStep?.(step, work) ?? work();
+  readonly around: AroundStep = (step, work) => {
+    if (hasCallback(step)) this.#running.add(step.name);
+    return this.#attempt.call.aroundStep?.(step, work) ?? work();
+  };
+
+  get blockedMs(): number {
+    return this.#calls.blockedMs;
+  }
 
   get transactions(): StepTransactions | undefined {
     if (this.#store.capabilities.kind === 'log') return undefined;
@@ -94,45 +125,80 @@ export class StepRecorder implements StepBackend {
     return this.#parts.codec.decode(fromStored(value));
   }
 
-  async open(name: string, kind: JobStep['kind']): ReturnType<StepBackend['open']> {
-    this.#loaded ??= this.#retrying(name, () => this.#load());
+  async open(name: string, kind: JobStep['kind'], isNested: boolean): Promise<OpenedStep> {
+    this.#loaded ??= this.#calls.retrying(name, () => this.#load());
     await this.#loaded;
-    const { kind: recordedKind, state, isFinal } = this.#journal.get(name) ?? this.#start(name, kind);
+    const { kind: recordedKind, state, isFinal, jobTimedOut } = this.#journal.get(name) ?? this.#start(name, kind);
     if (recordedKind !== kind) {
       throw new StepUsageError(name, `was recorded as step.${recordedKind}, but is now step.${kind}. Rename it.`);
     }
-    if (state === 'failed' && !isFinal) await this.#retrying(name, () => this.#resetIfRedriven(name));
-    if (!hasEnded(this.#current(name))) await this.#retrying(name, () => this.#confirmLease());
-    return { key: this.#keyOf(name), ...this.#status(name) };
+    if ((state === 'failed' && !isFinal) || jobTimedOut)
+      await this.#calls.retrying(name, () => this.#resetIfRedriven(name));
+    if (!isReplayed(this.#current(name))) {
+      await this.#calls.retrying(name, () => this.#confirmLease());
+      if (hasCallback({ kind }) && !isNested) this.#checkHandover();
+    }
+    return { key: this.#keyOf(name), defaults: this.#parts.steps, ...this.#status(name) };
   }
 
   async checkpoint(name: string, cursor: StoredValue | undefined): Promise<void> {
     await this.#record(name, { state: 'started', cursor });
-    // A loop would use up the reserve of a full disk.
-    if (this.#store.health?.().status === 'full') throw new Snooze(FULL_STORE_WAIT_MS, 'The disk is full.');
+    if (this.#journal.writtenBytes >= FULL_STORE_BYTES_MAX && this.#store.health?.().status === 'full')
+      throw new Snooze(FULL_STORE_WAIT_MS, 'The disk is full.');
+  }
+
+  async pin(names: readonly string[], next: string | undefined): Promise<void> {
+    await Promise.all(
+      names.map((name) => this.#change(name, (step) => (step.pin ? undefined : { step: { ...step, pin: { next } } }))),
+    );
+  }
+
+  async unpin(pins: readonly LiftedPin[]): Promise<void> {
+    const lift = (pin: LiftedPin) =>
+      this.#change(pin.name, (step) => planUnpin(step, pin, this.#journal, (problem) => this.warn(pin.name, problem)));
+    await Promise.all(pins.map(lift));
   }
 
   async finalize(names: readonly string[]): Promise<void> {
-    const plan = (step: StepRecord | undefined): StepChange | undefined => {
-      if (step === undefined || step.state === 'completed' || step.isFinal) return undefined;
-      return { step: { endedAtMs: this.#journal.nowMs, ...step, state: 'failed', isFinal: true } };
-    };
-    await Promise.all(names.map((name) => this.#retrying(name, () => this.#journal.update(name, plan))));
+    const plan = (step: StepRecord | undefined) => planFinal(step, this.#journal.nowMs);
+    await Promise.all(names.map((name) => this.#calls.retrying(name, () => this.#journal.update(name, plan))));
+  }
+
+  warn(name: string, problem: string): void {
+    const job = this.#attempt.leased;
+    warnOnce(this.#store, 'steps', `The step ${describedValue(name)} of ${job.queue}/${job.name} ${problem}`);
   }
 
   complete(name: string, result: StoredValue | undefined): Promise<StepStatus> {
-    return this.#record(name, { state: 'completed', endedAtMs: this.#journal.nowMs, result, cursor: undefined });
+    this.#running.delete(name);
+    const endedAtMs = this.#journal.nowMs;
+    return this.#record(name, { state: 'completed', endedAtMs, result, cursor: undefined, errorProperties: undefined });
   }
 
-  async fail(name: string, { failures, error, next }: StepFailure): Promise<StepStatus> {
-    const failure = {
-      failures,
-      error: { class: error.class, message: cutText(error.message, STEP_LIMITS.errorBytesMax) },
-    };
-    if (next === 'rethrow') return this.#record(name, { ...failure, state: 'started' });
-    if (next === 'fail') return this.#record(name, { ...failure, state: 'failed', endedAtMs: this.#journal.nowMs });
-    const untilMs = Math.ceil((await this.#retrying(name, () => storeTime(this.#store))) + next.retryInMs);
-    return { ...(await this.#record(name, { ...failure, state: 'waiting', untilMs })), waitMs: next.retryInMs };
+  fail(name: string, { next, ...failure }: StepFailure): Promise<StepStatus> {
+    this.#running.delete(name);
+    const fields = failureFields(failure, this.#parts.codec);
+    if (next === 'rethrow') return this.#record(name, { ...fields, state: 'started' });
+    if (next === 'fail') return this.#record(name, { ...fields, state: 'failed', endedAtMs: this.#journal.nowMs });
+    return this.#calls
+      .retrying(name, () => storeTime(this.#store))
+      .then(async (nowMs) => {
+        const untilMs = Math.ceil(nowMs + next.retryInMs);
+        return { ...(await this.#record(name, { ...fields, state: 'waiting', untilMs })), waitMs: next.retryInMs };
+      });
+  }
+
+  /** Counts the job's timeout as a failure of each callback that it interrupted. Never rejects. */
+  async recordTimeout(timeout: JobTimeoutError): Promise<void> {
+    const failure = { error: toJobError(timeout), properties: errorProperties(timeout) };
+    const writes = [...this.#running].map((name) => {
+      const fields = failureFields(
+        { ...failure, failures: (this.#current(name).failures ?? 0) + 1 },
+        this.#parts.codec,
+      );
+      return this.#record(name, { ...fields, state: 'started', jobTimedOut: true });
+    });
+    await Promise.allSettled(writes);
   }
 
   sleep(name: string, msOrDate: number | Date): Promise<StepStatus> {
@@ -160,6 +226,7 @@ export class StepRecorder implements StepBackend {
     if (steps.length > 0) resumedJobs.add(this.#attempt.eventJob);
     this.#count = steps.length;
     this.#order = Math.max(0, ...steps.map(({ order }) => order));
+    this.#position = Math.max(0, ...steps.map(positionOf));
   }
 
   #start(name: string, kind: JobStep['kind']): StepRecord {
@@ -195,26 +262,40 @@ export class StepRecorder implements StepBackend {
     if (attempt.aborted !== undefined) throw attempt.aborted;
   }
 
+  /** The interruption is set here, because an isolate would return a copy of the error. */
+  #checkHandover(): void {
+    const { handover, call } = this.#attempt;
+    if (handover === undefined) return;
+    call.interruption ??= { error: handover };
+    throw handover;
+  }
+
   /** Changes a step unless it has ended. */
   #update(name: string, plan: Plan): Promise<void> {
     return this.#journal.update(name, async (step = this.#started.get(name)!) => {
       const change = hasEnded(step) ? undefined : await plan(step);
-      if (change?.step.state !== 'failed') return change;
+      if (change?.step.state !== 'failed' && !change?.step.jobTimedOut) return change;
       return { ...change, step: { ...change.step, redrive: await this.#lastRedrive() } };
     });
   }
 
-  async #record(name: string, fields: Partial<StepRecord>): Promise<StepStatus> {
-    // On Node 20, an object literal that starts with a spread and adds properties is much slower than Object.assign.
-    await this.#retrying(name, () =>
-      this.#update(name, (step) => ({ step: Object.assign({}, step, { untilMs: undefined }, fields) })),
-    );
+  async #change(name: string, plan: Plan): Promise<StepStatus> {
+    await this.#calls.retrying(name, () => this.#update(name, plan));
     return this.#status(name);
+  }
+
+  #record(name: string, fields: Partial<StepRecord>): Promise<StepStatus> {
+    return this.#change(name, (step) => {
+      this.#position = Math.max(this.#position + 1, this.#journal.nowMs);
+      const renewed = { position: this.#position, untilMs: undefined, jobTimedOut: undefined };
+      // On Node 20, an object literal that starts with a spread and adds properties is much slower than Object.assign.
+      return { step: Object.assign({}, step, renewed, fields) };
+    });
   }
 
   #wait(name: string, plan: Plan<[WaitContext]>): Promise<StepStatus> {
     const [store, job] = [this.#store, this.#attempt.leased];
-    return this.#retrying(name, async () => {
+    return this.#calls.retrying(name, async () => {
       const nowMs = await storeTime(store);
       try {
         await this.#update(name, (step) =>
@@ -247,7 +328,12 @@ export class StepRecorder implements StepBackend {
   async #resetIfRedriven(name: string): Promise<void> {
     const redrive = await this.#lastRedrive();
     await this.#journal.update(name, (step) => {
-      if (step?.state !== 'failed' || step.isFinal || redrive === undefined || redrive === step.redrive)
+      if (
+        (step?.state !== 'failed' && !step?.jobTimedOut) ||
+        step.isFinal ||
+        redrive === undefined ||
+        redrive === step.redrive
+      )
         return undefined;
       const { kind, order, startedAtMs, cursor } = step;
       return { step: { name, kind, state: 'started', order, startedAtMs, cursor } };
@@ -257,6 +343,8 @@ export class StepRecorder implements StepBackend {
   /** The entry outlasts the step, so that a late transaction of an earlier lease still conflicts with it. */
   async #recordIn(name: string, result: StoredValue | undefined, transaction: unknown): Promise<void> {
     await this.#confirmLease();
+    // The transaction may commit even after the job has timed out.
+    this.#running.delete(name);
     const record = { jobId: this.#attempt.leased.id, atMs: this.#journal.nowMs, result };
     const write = { ...recordWrite(stepKeys.transaction(this.#keyOf(name)), record), ifVersion: null };
     const { outcome } = await this.#store.commit({ writes: [write] }, { transaction }).catch((error) => {
@@ -268,32 +356,8 @@ export class StepRecorder implements StepBackend {
   /** The step is stored before its callback runs, so that a job with a committed transaction always has a head. */
   async #checkTransaction(name: string): Promise<StepStatus> {
     const query = { namespace: STEPS_NAMESPACE, keys: [stepKeys.transaction(this.#keyOf(name))] };
-    const [entry] = (await this.#retrying(name, () => this.#store.entries(query))).entries;
+    const [entry] = (await this.#calls.retrying(name, () => this.#store.entries(query))).entries;
     if (entry !== undefined) return this.complete(name, JSON.parse(entry.value).result);
     return this.#journal.get(name) === undefined ? this.#record(name, {}) : this.#status(name);
   }
-
-  /** Repeats a call until the store accepts it or the attempt is aborted. Giving up would repeat a step's effects. */
-  async #retrying<Result>(name: string, call: () => Promise<Result>): Promise<Result> {
-    for (let failures = 1; ; failures++) {
-      try {
-        return await call();
-      } catch (error) {
-        if (codeOf(error) !== 'STORE_FAILED' && codeOf(error) !== 'STORE_FULL') throw asMisuse(name, error);
-        if (failures === 1) this.#parts.reportError(error, 'step', this.#attempt.eventJob);
-        this.#attempt.signal.throwIfAborted();
-        await pause(this.#parts.clock, retryPauseMs(failures), this.#attempt.signal);
-      }
-    }
-  }
-}
-
-function codeOf(error: unknown): HoldfastError['code'] | undefined {
-  return error instanceof HoldfastError ? error.code : undefined;
-}
-
-/** A retry would not make invalid input valid. Other errors are returned unchanged. */
-function asMisuse(name: string, error: unknown): unknown {
-  const isInvalid = codeOf(error) === 'INVALID_ARGUMENT' || codeOf(error) === 'INVALID_JOB';
-  return isInvalid ? new StepUsageError(name, `is invalid: ${(error as Error).message}`) : error;
 }

@@ -3,6 +3,7 @@ import {
   type EntryStore,
   type EntryWrite,
   JobAbortedError,
+  type JobMark,
   type LeasedJob,
   StepUsageError,
 } from '@holdfast/contract';
@@ -10,7 +11,8 @@ import { identityOf, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/intern
 import { cutText } from '@holdfast/contract/rules';
 import { stateOf } from '../../flows/storage/current-states.js';
 import { pageDeletions, readStored } from './read-steps.js';
-import { CHECK_MS_MIN, type Head, recordWrite, STEP_LIMITS, type StepRecord } from './step-records.js';
+import { CHECK_MS_MIN, type Head, hasCallback, recordWrite, STEP_LIMITS, type StepRecord } from './step-records.js';
+import type { StepStore } from './step-store.js';
 
 /**
  * Completed steps move from the head to a page at this size, so that a write does not grow with the job. All pages of
@@ -41,7 +43,9 @@ interface Update {
 /** The recorded steps of one job, as one attempt sees and changes them. Concurrent updates share a commit. */
 export class Journal {
   readonly identity: string;
-  readonly #store: EntryStore;
+  /** About how many bytes this attempt has written. */
+  writtenBytes = 0;
+  readonly #store: StepStore;
   readonly #clock: Clock;
   readonly #job: LeasedJob;
   readonly #pending: Update[] = [];
@@ -52,11 +56,13 @@ export class Journal {
   #version: string | null = null;
   /** The store's time minus the monotonic time. */
   #offsetMs = 0;
+  /** The mark that this attempt has stored. */
+  #mark: JobMark['state'] | undefined;
   #isWriting = false;
   /** Set from the start of a commit until its effect is known. */
   #isStale = false;
 
-  constructor(store: EntryStore, clock: Clock, job: LeasedJob) {
+  constructor(store: StepStore, clock: Clock, job: LeasedJob) {
     this.identity = identityOf(job);
     this.#store = store;
     this.#clock = clock;
@@ -158,17 +164,29 @@ export class Journal {
       ...pages.map((page, index) => this.#pageWrite(this.#pages + index, page)),
       ...changes.flatMap((change) => change.writes ?? []),
     ];
+    const mark = this.#markAfter(changes);
     this.#isStale = true;
-    const result = await (latest.store ?? this.#store).commit({ writes, essential: true });
+    const result = await (latest.store ?? this.#store).commit({ writes, essential: true, ...(mark && { mark }) });
     if (result.outcome === 'conflict') return;
     this.#isStale = false;
     this.#version = result.written[0]!.version!;
+    this.#mark = mark?.state ?? this.#mark;
+    for (const { value } of writes) this.writtenBytes += value?.length ?? 0;
     this.#inHead = steps;
     this.#pages += pages.length;
     for (const step of moved) {
       this.#paged.set(step.name, step);
       this.#pagedBytes += bytesOf(step);
     }
+  }
+
+  /** Returns `undefined` if the stored mark is still right. A job that has only waited has not started. */
+  #markAfter(changes: readonly StepChange[]): JobMark | undefined {
+    const changed = changes.map(({ step }) => step);
+    const state = changed.some((step) => step.state === 'waiting' && !hasCallback(step)) ? 'waiting' : 'working';
+    if (state === this.#mark || !this.#store.capabilities.jobMarks) return undefined;
+    const isWork = (step: StepRecord): boolean => hasCallback(step) || (step.flowId ?? step.message) !== undefined;
+    return [...changed, ...this.steps].some(isWork) ? { id: this.#job.id, token: this.#job.token, state } : undefined;
   }
 
   #checkSize(step: StepRecord, inHead: ReadonlyMap<string, StepRecord>): void {

@@ -10,7 +10,7 @@ import {
 } from '@holdfast/contract';
 import { identityOf, readKeys, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
-import { fromStored, type Head, type StepRecord, type StoredValue } from './step-records.js';
+import { fromStored, type Head, hasCallback, type StepRecord, type StoredValue } from './step-records.js';
 import { supportsSteps } from './step-store.js';
 
 export interface StoredSteps {
@@ -61,19 +61,32 @@ export async function readSteps<Value>(
   const converted = (field: string, value: StoredValue | undefined): object =>
     value === undefined ? {} : { [field]: convert(fromStored(value)) };
   const records = [...paged, ...head.steps].sort((one, other) => one.order - other.order);
-  return records.map(({ order: _order, redrive: _redrive, result, cursor, outcomes, ...step }) => {
-    // A deployment may have removed a wait, or moved another step in front of it.
-    const canWait = isUnfinished(job) && (step.kind === 'run' || step.name === head.latest);
-    return {
-      ...step,
-      ...(step.state === 'waiting' && !canWait && { state: 'started' }),
-      ...converted('result', result),
-      ...converted('cursor', cursor),
-      ...(outcomes && {
-        outcomes: outcomes.map((one) => ({ ...one, ...('result' in one && converted('result', one.result)) })),
-      }),
-    } as JobStep<Value>;
-  });
+  return records.map(
+    ({
+      order: _order,
+      redrive: _redrive,
+      position: _position,
+      errorProperties: _properties,
+      pin: _pin,
+      jobTimedOut: _timedOut,
+      result,
+      cursor,
+      outcomes,
+      ...step
+    }) => {
+      // A deployment may have removed a wait, or moved another step in front of it.
+      const canWait = isUnfinished(job) && (hasCallback(step) || step.name === head.latest);
+      return {
+        ...step,
+        ...(step.state === 'waiting' && !canWait && { state: 'started' }),
+        ...converted('result', result),
+        ...converted('cursor', cursor),
+        ...(outcomes && {
+          outcomes: outcomes.map((one) => ({ ...one, ...('result' in one && converted('result', one.result)) })),
+        }),
+      } as JobStep<Value>;
+    },
+  );
 }
 
 export function pageDeletions(head: Head): EntryWrite[] {

@@ -29,6 +29,14 @@ export interface StepRecord extends JobStep<StoredValue> {
   readonly order: number;
   /** Identifies the job's last redrive before the step failed. */
   readonly redrive?: string | undefined;
+  /** Sorts steps by the end of their last attempt. It is a time, raised where that would not follow the previous one. */
+  readonly position?: number | undefined;
+  /** The encoded result of `errorProperties` for `error`. */
+  readonly errorProperties?: StoredValue | undefined;
+  /** Present if the handler caught `error` and went on to the step `next`. Later runs get a copy of the error. */
+  readonly pin?: { readonly next?: string | undefined } | undefined;
+  /** The job's timeout ended the last attempt, so the next run decides whether the step has any left. */
+  readonly jobTimedOut?: true | undefined;
 }
 
 /** An entry is deleted when its job is gone or it has expired, whichever comes first. */
@@ -101,4 +109,17 @@ export function fromStored(value: StoredValue): Payload {
 
 export function hasEnded(step: Pick<JobStep, 'state'>): boolean {
   return step.state === 'completed' || step.state === 'failed';
+}
+
+export function isReplayed(step: StepRecord): boolean {
+  return hasEnded(step) || step.pin !== undefined;
+}
+
+/** Earlier releases recorded only the time. */
+export function positionOf({ position, endedAtMs = 0 }: StepRecord): number {
+  return position ?? endedAtMs;
+}
+
+export function hasCallback({ kind }: Pick<JobStep, 'kind'>): boolean {
+  return kind === 'run' || kind === 'transaction';
 }

@@ -79,6 +79,7 @@ const STATUS_OF: Record<OperatorErrorCode | HoldfastErrorCode, number> = {
   LOG_VERSION: 503,
   WORKER_CLOSED: 503,
   STEP_FAILED: 500,
+  STEP_TIMEOUT: 500,
   STEP_USAGE: 500,
   UNRECOVERABLE: 500,
   RETRY_AFTER: 500,

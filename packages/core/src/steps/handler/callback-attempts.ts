@@ -1,0 +1,166 @@
+import { CancelJob, RateLimited, RetryAfter, Snooze, StepUsageError } from '@holdfast/contract';
+import { hashOf } from '@holdfast/contract/internal';
+import { backoffMs, describedValue } from '@holdfast/contract/rules';
+import { isCausedByAbort, isUnrecoverable } from '../../errors/handler-errors.js';
+import { toJobError } from '../../errors/job-error.js';
+import type { StepRun, StepTransaction } from '../step.js';
+import { hasEnded, type StepRecord, type StoredValue } from '../storage/step-records.js';
+import { CallbackCall } from './callback-call.js';
+import { errorProperties } from './error-copies.js';
+import type { RetryPolicy, StepPolicy } from './step-arguments.js';
+import type { StepBackend, StepFailure, StepStatus } from './step-backend.js';
+import type { CalledStep } from './step-scope.js';
+import type { StepTracker, TrackerParts } from './step-tracker.js';
+
+/** Failed steps share one entry, so after this many their errors keep only their codes. */
+const DETAILED_ERRORS_MAX = 100;
+const SHORT_ERROR_LENGTH = 120;
+const UNSTORABLE = 'has a value that cannot be stored';
+
+export interface CallbackStep {
+  readonly called: CalledStep;
+  readonly key: string;
+  readonly policy: StepPolicy;
+}
+
+/** Makes one attempt of a `run` or a `transaction`, and records how it ended. */
+export class CallbackAttempts {
+  readonly #parts: TrackerParts;
+  readonly #backend: StepBackend;
+  readonly #tracker: StepTracker;
+
+  constructor(parts: TrackerParts, tracker: StepTracker) {
+    this.#parts = parts;
+    this.#backend = parts.backend;
+    this.#tracker = tracker;
+  }
+
+  async run(
+    target: CallbackStep,
+    step: StepRecord,
+    callback: (run: StepRun) => unknown,
+    cursor: unknown,
+  ): Promise<StepStatus> {
+    const { name } = step;
+    const call = new CallbackCall(target.called, this.#parts.context);
+    const run: StepRun = {
+      key: target.key,
+      cursor,
+      checkpoint: async (value) => {
+        const encoded = await this.#encode(name, value, 'cursor');
+        call.throwIfTimedOut();
+        await this.#backend.checkpoint(name, encoded).catch(this.#tracker.interrupt);
+        this.#tracker.throwIfAborted();
+      },
+      get signal() {
+        return call.signal;
+      },
+    };
+    let result: unknown;
+    try {
+      result = await this.#call(target, step, call, () => callback(run));
+    } catch (thrown) {
+      return this.#fail(target, step, call, thrown);
+    }
+    let encoded: StoredValue | undefined;
+    try {
+      encoded = result === undefined ? undefined : await this.#backend.encode(result, 'result');
+    } catch (error) {
+      return this.#rejectResult(step, new StepUsageError(name, `${UNSTORABLE}: ${toJobError(error).message}`));
+    }
+    return await this.#backend.complete(name, encoded).catch((error) =>
+      // An isolate gets a copy of the error.
+      error?.name === StepUsageError.name ? this.#rejectResult(step, error) : this.#tracker.interrupt(error),
+    );
+  }
+
+  async transaction(
+    target: CallbackStep,
+    step: StepRecord,
+    callback: (run: StepTransaction) => unknown,
+  ): Promise<StepStatus> {
+    const { name } = step;
+    const tracker = this.#tracker;
+    const transactions =
+      this.#backend.transactions ??
+      tracker.misused(name, 'needs the PostgreSQL or MySQL store, and a handler that is not isolated. Use step.run.');
+    const earlier = await transactions.check(name).catch(tracker.interrupt);
+    if (hasEnded(earlier.step)) return earlier;
+    const call = new CallbackCall(target.called, this.#parts.context);
+    const record: StepTransaction['record'] = async (value, options) => {
+      call.throwIfTimedOut();
+      const transaction = options?.transaction ?? tracker.misused(name, 'must call record(value, { transaction }).');
+      call.isCommitting = true;
+      await transactions.record(name, await this.#encode(name, value, 'result'), transaction).catch((error) => {
+        if (error instanceof StepUsageError) tracker.interrupt(error);
+        throw error;
+      });
+      return { recorded: value };
+    };
+    const run = { key: target.key, signal: call.signal, record };
+    const [ending] = await Promise.allSettled([this.#call(target, step, call, () => callback(run))]);
+    // A commit can succeed although its caller gets an error, so the store decides.
+    const status = await transactions.check(name).catch(tracker.interrupt);
+    if (hasEnded(status.step)) return status;
+    if (ending.status === 'rejected') return this.#fail(target, step, call, ending.reason);
+    if (!call.isCommitting)
+      tracker.misused(name, 'returned without calling record(). Await it inside the transaction.');
+    return this.#fail(
+      target,
+      step,
+      call,
+      new Error(`The transaction of the step ${describedValue(name)} was not committed.`),
+    );
+  }
+
+  #call({ policy }: CallbackStep, step: StepRecord, call: CallbackCall, callback: () => unknown): Promise<unknown> {
+    return this.#backend.around(step, () => call.run(callback, this.#parts.clock, policy.timeoutMs));
+  }
+
+  async #fail(
+    { called, key, policy: { retries } }: CallbackStep,
+    step: StepRecord,
+    call: CallbackCall,
+    thrown: unknown,
+  ): Promise<StepStatus> {
+    const tracker = this.#tracker;
+    await tracker.failScope(call, thrown, call.timeout !== undefined);
+    tracker.throwIfInterrupted();
+    if (isCausedByAbort(thrown, this.#parts.context.signal.reason)) tracker.interrupt(thrown);
+    const isPostponement = thrown instanceof Snooze || thrown instanceof RateLimited;
+    // The `catch` around such a step expects a final failure.
+    if (isPostponement && retries !== undefined) tracker.interrupt(thrown);
+    const isFailure = !isPostponement && !(thrown instanceof CancelJob);
+    const failures = (step.failures ?? 0) + Number(isFailure);
+    const next = isFailure && retries !== undefined ? nextAfter(thrown, failures, retries, key) : 'rethrow';
+    const isDetailed = called.scope.failures.length + called.scope.running <= DETAILED_ERRORS_MAX;
+    const properties = errorProperties(thrown, isDetailed ? undefined : SHORT_ERROR_LENGTH);
+    called.thrown = { error: thrown };
+    return this.#backend
+      .fail(step.name, { error: toJobError(thrown), properties, failures, next })
+      .catch(tracker.interrupt);
+  }
+
+  /** The step is listed, so that an operator knows what a retry of the dead job repeats. */
+  async #rejectResult({ name, failures = 0 }: StepRecord, error: Error): Promise<never> {
+    error.message +=
+      ' Its callback succeeded, and retrying the job repeats it. Return only the data that later steps need.';
+    await this.#backend.fail(name, { error: toJobError(error), failures, next: 'rethrow' }).catch(() => {});
+    return this.#tracker.interrupt(error);
+  }
+
+  #encode(name: string, value: unknown, path: string): Promise<StoredValue> | undefined {
+    return value === undefined
+      ? undefined
+      : this.#tracker.checked(name, UNSTORABLE, () => this.#backend.encode(value, path));
+  }
+}
+
+function nextAfter(thrown: unknown, failures: number, policy: RetryPolicy, key: string): StepFailure['next'] {
+  if (isUnrecoverable(thrown) || failures >= (policy.maxAttempts ?? Number.POSITIVE_INFINITY)) return 'fail';
+  if (thrown instanceof RetryAfter) return { retryInMs: thrown.delayMs };
+  // Jitter that derives from the key differs between jobs, but is repeatable in tests.
+  let draws = 0;
+  const fraction = (): number => Number.parseInt(hashOf(key, failures, draws++).slice(0, 8), 16) / 2 ** 32;
+  return { retryInMs: backoffMs(policy.backoff, failures, { fraction }) };
+}

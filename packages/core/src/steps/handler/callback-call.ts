@@ -1,0 +1,102 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { type Clock, StepTimeoutError } from '@holdfast/contract';
+import { type CalledStep, StepScope } from './step-scope.js';
+
+interface JobContext {
+  readonly signal: AbortSignal;
+}
+
+/** What RxJS itself checks to recognize an Observable. */
+interface Observable {
+  lift(): unknown;
+  subscribe(observer: Record<'next' | 'error' | 'complete', (value: unknown) => void>): { unsubscribe(): void };
+}
+
+const currentCall = new AsyncLocalStorage<CallbackCall>();
+
+/** One call of a step's callback, with its time limit and the steps that are nested in it. */
+export class CallbackCall extends StepScope {
+  /** Set once a transaction may commit at any moment, after which it must not be reported as timed out. */
+  isCommitting = false;
+  timeout: StepTimeoutError | undefined;
+  readonly #name: string;
+  readonly #context: JobContext;
+  readonly #outer: CallbackCall | undefined;
+  readonly #onTimeout: ((error: StepTimeoutError) => void)[] = [];
+  #signal: AbortSignal | undefined;
+  #hasReturned = false;
+
+  /** The call of the given job that the running code belongs to, if any. */
+  static current(context: JobContext): CallbackCall | undefined {
+    let call = currentCall.getStore();
+    while (call instanceof CallbackCall && call.#hasReturned) call = call.#outer;
+    return call !== undefined && call.#context === context ? call : undefined;
+  }
+
+  constructor(step: CalledStep, context: JobContext) {
+    super(step);
+    this.#name = step.name;
+    this.#context = context;
+    if (!(step.scope instanceof CallbackCall)) return;
+    this.#outer = step.scope;
+    step.scope.throwIfTimedOut();
+    step.scope.#onTimeout.push((error) => this.#timeOut(error));
+  }
+
+  /** Created on demand, because most callbacks never read it. */
+  get signal(): AbortSignal {
+    if (this.#signal !== undefined) return this.#signal;
+    const controller = new AbortController();
+    if (this.timeout === undefined) this.#onTimeout.push((error) => controller.abort(error));
+    else controller.abort(this.timeout);
+    this.#signal = AbortSignal.any([this.#context.signal, controller.signal]);
+    return this.#signal;
+  }
+
+  /** Rejects at the time limit, even if the callback ignores its signal. */
+  run(callback: () => unknown, clock: Clock, timeoutMs: number | undefined): Promise<unknown> {
+    return new Promise((resolve, reject) => {
+      this.#onTimeout.push(reject);
+      const timer =
+        timeoutMs && clock.setTimer(timeoutMs, () => this.#timeOut(new StepTimeoutError(this.#name, timeoutMs)), true);
+      void currentCall.run(this, async () => {
+        try {
+          const result = await callback();
+          resolve(isObservable(result) ? await this.#lastValueOf(result) : result);
+          this.#hasReturned = this.timeout === undefined;
+        } catch (error) {
+          reject(error);
+        }
+        if (timer) clock.clearTimer(timer);
+      });
+    });
+  }
+
+  /** A callback that outlives its time limit must not record anything beside its retry. */
+  throwIfTimedOut(): void {
+    if (this.timeout !== undefined) throw this.timeout;
+  }
+
+  #timeOut(error: StepTimeoutError): void {
+    if (this.isCommitting || this.#hasReturned) return;
+    this.timeout ??= error;
+    for (const listener of this.#onTimeout.splice(0)) listener(error);
+  }
+
+  #lastValueOf(observable: Observable): Promise<unknown> {
+    this.throwIfTimedOut();
+    return new Promise((resolve, reject) => {
+      let last: unknown;
+      const next = (value: unknown): void => {
+        last = value;
+      };
+      const subscription = observable.subscribe({ next, error: reject, complete: () => resolve(last) });
+      this.#onTimeout.push(() => subscription.unsubscribe());
+    });
+  }
+}
+
+function isObservable(value: unknown): value is Observable {
+  const { lift, subscribe } = (value ?? {}) as Partial<Observable>;
+  return typeof lift === 'function' && typeof subscribe === 'function';
+}

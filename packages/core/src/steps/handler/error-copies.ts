@@ -1,0 +1,83 @@
+/** Keeps the parts of an error that a `catch` decides by, so that it decides the same way in a replay. */
+import {
+  CancelJob,
+  RateLimited,
+  RetryAfter,
+  Snooze,
+  StepFailedError,
+  StepTimeoutError,
+  UnrecoverableError,
+} from '@holdfast/contract';
+import { readOr } from '../../errors/error-cause.js';
+import type { StepRecord } from '../storage/step-records.js';
+
+type Properties = Record<string, unknown>;
+
+const LENGTH_MAX = 1000;
+/** These come first, so that they always fit. They may also be inherited. */
+const MAIN_PROPERTIES = ['code', 'name', 'status', 'statusCode'];
+/** Where `fetch`, Axios, Nest and the AWS SDK keep their codes. */
+const NESTED_OBJECTS = ['cause', 'response', 'data', '$metadata'];
+const DEPTH_MAX = 2;
+/** The worker acts on these classes if a handler throws a copy. */
+const CLASSES_BY_CODE = new Map<unknown, { readonly prototype: Error }>([
+  ['SNOOZE', Snooze],
+  ['RATE_LIMITED', RateLimited],
+  ['RETRY_AFTER', RetryAfter],
+  ['CANCEL_JOB', CancelJob],
+  ['UNRECOVERABLE', UnrecoverableError],
+  ['STEP_FAILED', StepFailedError],
+  ['STEP_TIMEOUT', StepTimeoutError],
+]);
+
+/** Returns the primitive properties that fit into about `lengthMax` characters, as JSON. Never throws. */
+export function errorProperties(thrown: unknown, lengthMax = LENGTH_MAX): string {
+  let length = 0;
+  const fits = (name: string, value: unknown): boolean => {
+    if (value !== null && !['string', 'number', 'boolean'].includes(typeof value)) return false;
+    const total = length + JSON.stringify([name, value]).length;
+    if (total <= lengthMax) length = total;
+    return total <= lengthMax;
+  };
+  if (!isObject(thrown)) return JSON.stringify(fits('', thrown) ? thrown : {});
+  const kept: Properties = {};
+  const copy = (from: Properties, to: Properties, namesOf: (from: Properties) => string[], depth = 0): void => {
+    for (const name of namesOf(from))
+      if (!(name in to) && name !== 'stack' && fits(name, from[name])) to[name] = from[name];
+    for (const name of depth < DEPTH_MAX ? NESTED_OBJECTS : []) {
+      const nested = from[name];
+      if (!isObject(nested)) continue;
+      to[name] ??= {};
+      copy(nested, to[name] as Properties, namesOf, depth + 1);
+    }
+  };
+  readOr(undefined, () => copy(thrown, kept, () => MAIN_PROPERTIES));
+  readOr(undefined, () => copy(thrown, kept, (from) => ['message', ...Object.keys(from)]));
+  return JSON.stringify(kept);
+}
+
+/**
+ * What a step throws in place of its recorded error.
+ * @param properties The parsed result of `errorProperties`.
+ * @param stack Stacks are not recorded, so only the run in which the step failed has one.
+ */
+export function replayedError({ name, state, error, pin }: StepRecord, properties: unknown, stack?: string): unknown {
+  const listed = { name: error?.class, message: error?.message };
+  if (state !== 'failed') return isObject(properties) ? toError({ ...listed, ...properties }) : properties;
+  const kept = isObject(properties) ? properties : {};
+  const cause = toError({ ...kept, ...listed }, stack);
+  const failure = new StepFailedError(name, cause);
+  // The first run caught the original error, so this one must pass the same tests.
+  return pin === undefined ? failure : Object.assign(failure, kept, { cause, step: name });
+}
+
+function toError({ cause, message = '', ...properties }: Properties, stack?: string): Error {
+  const error = Object.assign(new Error(String(message)), properties);
+  if (cause !== undefined) error.cause = isObject(cause) ? toError(cause) : cause;
+  error.stack = stack ?? `${error.name}: ${error.message}`;
+  return Object.setPrototypeOf(error, (CLASSES_BY_CODE.get(properties.code) ?? Error).prototype);
+}
+
+function isObject(value: unknown): value is Properties {
+  return typeof value === 'object' && value !== null && !Array.isArray(value) && !ArrayBuffer.isView(value);
+}

@@ -1,0 +1,113 @@
+import { aggregatedErrors, causesOf } from '../../errors/error-cause.js';
+import type { LiftedPin } from './step-backend.js';
+
+const CAUSES_MAX = 10;
+
+/** One call of a step. */
+export interface CalledStep {
+  readonly name: string;
+  readonly scope: StepScope;
+  /** The failures that the calling code had seen, and that may be the reason for this call. */
+  readonly caught: readonly SeenFailure[];
+  /** Whether other steps of the scope were running, or the scope had thrown. */
+  readonly isConcurrent: boolean;
+  isAwaited(): boolean;
+  /** Whether this step or one inside it has completed. */
+  hasEffects?: true;
+  /** What its callback last threw in this run. */
+  thrown?: { readonly error: unknown };
+  failure?: SeenFailure;
+}
+
+/** An error that a step has thrown at its caller, or the unsuccessful outcomes that a `spawn` has returned. */
+export interface SeenFailure {
+  readonly step: CalledStep;
+  readonly error?: unknown;
+  /**
+   * What the next run would do with the step.
+   * - `retry`: call it again.
+   * - `pinned`: replay the error, until the pin is lifted.
+   * - `failed`: replay the failure, unless an operator has retried the job.
+   * - `final`: always replay the failure.
+   */
+  state: 'retry' | 'pinned' | 'failed' | 'final';
+}
+
+/** The steps that a handler, or one call of a callback, has called directly. It decides what their errors lead to. */
+export class StepScope {
+  /** The step whose callback this is. */
+  readonly owner: CalledStep | undefined;
+  steps: CalledStep[] = [];
+  failures: SeenFailure[] = [];
+  running = 0;
+  /** Set once the code has ended with an error. Parallel steps may still be running, and may start others. */
+  thrown: { readonly error: unknown } | undefined;
+  #lastEnded: CalledStep | undefined;
+  #earlierNames: ReadonlySet<string> | undefined;
+
+  constructor(owner?: CalledStep) {
+    this.owner = owner;
+  }
+
+  start(name: string, isAwaited: () => boolean): CalledStep {
+    if (this.#earlierNames?.has(name)) {
+      // An interceptor is calling the handler again.
+      this.#earlierNames = undefined;
+      this.failures = [];
+    }
+    const isConcurrent = this.running++ > 0 || this.thrown !== undefined;
+    const step = { name, scope: this, caught: this.#caught(), isConcurrent, isAwaited };
+    this.steps.push(step);
+    return step;
+  }
+
+  end(step: CalledStep): void {
+    this.running--;
+    this.#lastEnded = step;
+    if (step.failure !== undefined) this.failures.push(step.failure);
+  }
+
+  /**
+   * Decides which pins the scope's error lifts, so that "catch, report, throw" retries the step. A pin stays if the
+   * code recovered from its error: a later step completed, and a still later step caused this error.
+   */
+  liftPins(): LiftedPin[] {
+    const sources = this.#sources();
+    const lifted: LiftedPin[] = [];
+    for (const failure of this.failures.filter(({ state }) => state === 'pinned')) {
+      const later = this.steps.filter(({ caught }) => caught.includes(failure));
+      const completed = later.filter(({ hasEffects }) => hasEffects);
+      if (sources.length > 0 && completed.some(({ caught }) => !sources.some((one) => caught.includes(one)))) continue;
+      failure.state = 'retry';
+      lifted.push({ name: failure.step.name, hasLaterSteps: later.length > 0, completedStep: completed[0]?.name });
+    }
+    return lifted;
+  }
+
+  /** Continues with the interceptors and filters around a handler that has thrown, which may call steps too. */
+  reopen(): void {
+    if (this.steps.length > 0) this.#earlierNames = new Set(this.steps.map(({ name }) => name));
+    this.failures = this.failures.filter(({ state }) => state !== 'pinned');
+    this.steps = [];
+    this.thrown = undefined;
+  }
+
+  /** After `Promise.all` has rejected, only a branch that continues directly from an error has caught it. */
+  #caught(): SeenFailure[] {
+    if (this.thrown === undefined) return this.failures.filter(({ step }) => step.isAwaited());
+    const failure = this.#lastEnded?.failure;
+    return failure === undefined || this.#sources().includes(failure) ? [] : [failure];
+  }
+
+  /** The failures that the scope's error is, or wraps. Steps can throw the same object, and then the last counts. */
+  #sources(): SeenFailure[] {
+    const thrown = this.thrown?.error;
+    const chain = [thrown, ...causesOf(thrown, CAUSES_MAX)].flatMap((error) => [error, ...aggregatedErrors(error)]);
+    return chain.flatMap((error) => this.failures.findLast((failure) => failure.error === error) ?? []);
+  }
+}
+
+/** From the innermost callback to the handler. */
+export function scopesAround({ scope }: CalledStep): StepScope[] {
+  return scope.owner === undefined ? [scope] : [scope, ...scopesAround(scope.owner)];
+}

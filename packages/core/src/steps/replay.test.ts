@@ -1,0 +1,225 @@
+import { RateLimited, Snooze, StepFailedError } from '@holdfast/contract';
+import { backgroundTasksOf } from '@holdfast/contract/internal';
+import { describe, expect, it, vi } from 'vitest';
+import { fail, stepFixture } from '../../test/steps/step-fixture.js';
+
+const RETRIES = { maxAttempts: 3, backoff: { kind: 'fixed', baseMs: 1000, jitter: 'none' } } as const;
+
+class Declined extends Error {
+  code = 'declined';
+  response = { status: 402, data: { reason: 'funds' }, socket: new Map() };
+}
+
+const failsOnce = (error: unknown = new Declined('No.')) => vi.fn(async () => 'done').mockRejectedValueOnce(error);
+
+async function finish(f: ReturnType<typeof stepFixture>, options = {}) {
+  const warn = vi.fn();
+  backgroundTasksOf(f.faults.store).logger = { log() {}, warn, error() {} };
+  const id = await f.start({ ...RETRIES, ...options });
+  for (let second = 0; second < 8; second++) await f.advance(1000);
+  return { ...(await f.queue.job(id)), warnings: warn.mock.calls.flat() };
+}
+
+describe('a step whose error led to a fallback', () => {
+  it.each([
+    ['a later step fails', ({ run }, pay, flaky) => pay().then(() => run('mail', flaky))],
+    [
+      'the later error is reported and wrapped',
+      async ({ run }, pay, flaky) => {
+        await pay();
+        await run('mail', flaky).catch(async (cause) => {
+          await run('report', () => {});
+          throw new Error('No receipt.', { cause });
+        });
+      },
+    ],
+    ['a parallel step failed first', ({ run }, pay, flaky) => Promise.all([run('mail', flaky), pay()])],
+    ['a parallel step fails', ({ run }, pay, flaky) => Promise.all([pay(), run('mail', flaky)])],
+    [
+      'the step around both is retried',
+      ({ run }, pay, flaky) => run('all', () => pay().then(() => run('mail', flaky)), RETRIES),
+    ],
+    [
+      'the job times out',
+      (_, pay, flaky) =>
+        pay()
+          .then(flaky)
+          .catch(() => new Promise(() => {})),
+    ],
+    [
+      'a later step is rate limited',
+      ({ run }, pay, flaky) =>
+        pay().then(() => run('mail', () => flaky().catch(() => Promise.reject(new RateLimited(500))))),
+    ],
+    ['the job sleeps', ({ sleep }, pay) => pay().then(() => sleep('nap', 100))],
+  ])('does not run again if %s', async (_, script) => {
+    const [primary, fallback, flaky, seen] = [failsOnce(), vi.fn(), failsOnce(), []];
+    const f = stepFixture((step) => {
+      const pay = () =>
+        step.run('primary', primary).catch(({ name, message, code, response }) => {
+          seen.push([name, message, code, response.status, response.data.reason]);
+          return step.run('fallback', fallback);
+        });
+      return script(step, pay, flaky);
+    });
+    expect(await finish(f, { timeoutMs: 500 })).toMatchObject({ state: 'completed' });
+    expect([primary.mock.calls.length, fallback.mock.calls.length]).toEqual([1, 1]);
+    expect(seen).toEqual(Array(2).fill(['Error', 'No.', 'declined', 402, 'funds']));
+  });
+
+  it('does not run again if the fallback failed after one of its inner steps', async () => {
+    const [primary, mail] = [failsOnce(), failsOnce()];
+    const f = stepFixture(({ run }) =>
+      run('primary', primary).catch(() => run('fallback', () => run('charge', () => {}).then(mail))),
+    );
+    expect(await finish(f)).toMatchObject({ state: 'completed' });
+    expect(primary).toHaveBeenCalledOnce();
+  });
+
+  it('does not run again if the handler fails to recognize the copy of its error', async () => {
+    const [primary, mail] = [failsOnce(), failsOnce()];
+    const f = stepFixture(async ({ run }) => {
+      await run('primary', primary).catch((error) =>
+        error instanceof Declined ? run('fallback', () => {}) : Promise.reject(error),
+      );
+      await run('mail', mail);
+    });
+    expect(await finish(f)).toMatchObject({
+      state: 'dead',
+      warnings: [expect.stringContaining('instead of its class')],
+    });
+    expect(primary).toHaveBeenCalledOnce();
+  });
+
+  it.each([new RateLimited(500, { limiter: 'api' }), new Snooze(500), 'text'])(
+    'replays %s as what it was',
+    async (thrown) => {
+      const [primary, mail, seen] = [failsOnce(thrown), failsOnce(), []];
+      const f = stepFixture(async ({ run }) => {
+        await run('primary', primary).catch((error) => seen.push(error) && run('fallback', () => {}));
+        await run('mail', mail);
+      });
+      await finish(f);
+      expect(seen).toEqual([thrown, thrown]);
+    },
+  );
+
+  it('stores the properties of the error through the codec, and does not list them', async () => {
+    const codec = {
+      encode: (value) => Buffer.from(JSON.stringify(value)).toString('hex'),
+      decode: (text) => JSON.parse(Buffer.from(text, 'hex').toString()),
+    };
+    const f = stepFixture(({ run }) => run('a', failsOnce(), { maxAttempts: 1 }).catch(({ cause }) => cause.response), {
+      codec,
+    });
+    const { id, result } = await finish(f);
+    expect(result).toEqual({ status: 402, data: { reason: 'funds' } });
+    expect(JSON.stringify(f.faults.callsTo('commit'))).not.toContain('funds');
+    expect((await f.queue.steps(id))[0]).not.toHaveProperty('errorProperties');
+  });
+});
+
+describe('a handler that throws', () => {
+  it('retries a step that it has reported, with a warning that names both', async () => {
+    const charge = failsOnce();
+    const f = stepFixture(({ run }) =>
+      run('charge', charge).catch((error) => run('report', () => {}).then(() => Promise.reject(error))),
+    );
+    expect(await finish(f)).toMatchObject({
+      result: 'done',
+      attempts: 2,
+      warnings: [expect.stringMatching(/"charge".*"report"/)],
+    });
+  });
+
+  it.each(['all', 'allSettled'])('retries all failed branches of Promise.%s in one attempt', async (combine) => {
+    const callbacks = Array.from({ length: 10 }, (_, index) => (index % 2 ? failsOnce() : vi.fn()));
+    const f = stepFixture(async ({ run }) => {
+      const branches = callbacks.map((callback, index) =>
+        run(`a${index}`, callback).then(() => run(`b${index}`, () => {})),
+      );
+      await Promise[combine](branches);
+      await Promise.all(branches);
+    });
+    expect(await finish(f)).toMatchObject({ state: 'completed', attempts: 2 });
+  });
+});
+
+describe('parallel steps', () => {
+  it.each([
+    [50, 'chain'],
+    [150, 'single'],
+  ])('keep the winner of a race (%i ms)', async (ms, winner) => {
+    const seen = [];
+    const f = stepFixture(async ({ run, sleep }) => {
+      const quotes = [
+        run('c', f.slowly(200, 'single')),
+        run('a', f.slowly(ms)).then(() => run('b', f.slowly(ms, 'chain'))),
+      ];
+      seen.push(await Promise.race(quotes));
+      await Promise.all(quotes);
+      await sleep('nap', 100);
+    });
+    await finish(f);
+    expect(seen).toEqual([winner, winner]);
+  });
+
+  it('end before the wait that follows a failure', async () => {
+    const confirm = vi.fn();
+    const f = stepFixture(({ run, sleep }) =>
+      Promise.all([run('hotel', f.slowly(500)).then(() => run('confirm', confirm)), run('flight', fail)]).catch(() =>
+        sleep('nap', 100),
+      ),
+    );
+    expect(await finish(f)).toMatchObject({ state: 'completed', attempts: 1 });
+    expect(confirm).toHaveBeenCalledOnce();
+  });
+
+  it('can be awaited late, and count as caught only from then on', async () => {
+    const book = failsOnce();
+    const f = stepFixture(async ({ run, sleep }) => {
+      const flight = run('flight', book);
+      await run('hotel', f.slowly(500));
+      await run('car', f.slowly(500));
+      await flight;
+      await sleep('nap', 100);
+    });
+    expect(await finish(f)).toMatchObject({ state: 'completed', attempts: 2, warnings: [] });
+  });
+
+  it('log a failure that is never awaited', async () => {
+    const f = stepFixture(({ run }) => void run('mail', fail));
+    expect((await finish(f)).warnings).toEqual([expect.stringContaining('"mail" of work/main failed')]);
+  });
+});
+
+describe('the steps option', () => {
+  it.each([new Declined(), new RateLimited(500), new Snooze(500)])(
+    'keeps a catch from acting on %s',
+    async (thrown) => {
+      const [ship, refund] = [failsOnce(thrown), vi.fn()];
+      const f = stepFixture(({ run }) => run('ship', ship).catch(() => run('refund', refund)), { steps: RETRIES });
+      expect(await finish(f)).toMatchObject({ result: 'done', attempts: 1 });
+      expect(refund).not.toHaveBeenCalled();
+    },
+  );
+
+  it.each(['run', 'transaction'])('is overridden by the options of a step.%s', async (kind) => {
+    const ship = vi.fn(fail);
+    const f = stepFixture(
+      (step) => step[kind]('ship', ship, { maxAttempts: 2 }).catch((error) => error instanceof StepFailedError),
+      { steps: RETRIES },
+    );
+    expect(await finish(f)).toMatchObject({ result: true });
+    expect(ship).toHaveBeenCalledTimes(2);
+  });
+
+  it.each([
+    [{ maxAttempts: 0 }, 'steps.maxAttempts'],
+    [{ timeoutMs: '5s' }, 'steps.timeoutMs'],
+    [{ attempts: 3 }, 'attempts'],
+    [true, 'steps'],
+  ])('rejects %j', (steps, message) => {
+    expect(() => stepFixture(fail, { steps })).toThrow(message);
+  });
+});
