@@ -23,6 +23,25 @@ export interface CallbackStep {
   readonly policy: StepPolicy;
 }
 
+/** A class, because an object literal with a getter is slow to create. */
+class CallbackArgument implements StepRun {
+  readonly key: string;
+  readonly cursor: unknown;
+  readonly checkpoint: StepRun['checkpoint'];
+  readonly #call: CallbackCall;
+
+  constructor(call: CallbackCall, key: string, cursor: unknown, checkpoint: StepRun['checkpoint']) {
+    this.#call = call;
+    this.key = key;
+    this.cursor = cursor;
+    this.checkpoint = checkpoint;
+  }
+
+  get signal(): AbortSignal {
+    return this.#call.signal;
+  }
+}
+
 /** Makes one attempt of a `run` or a `transaction`, and records how it ended. */
 export class CallbackAttempts {
   readonly #parts: TrackerParts;
@@ -43,19 +62,13 @@ export class CallbackAttempts {
   ): Promise<StepStatus> {
     const { name } = step;
     const call = new CallbackCall(target.called, this.#parts.context);
-    const run: StepRun = {
-      key: target.key,
-      cursor,
-      checkpoint: async (value) => {
-        const encoded = await this.#encode(name, value, 'cursor');
-        call.throwIfTimedOut();
-        await this.#backend.checkpoint(name, encoded).catch(this.#tracker.interrupt);
-        this.#tracker.throwIfAborted();
-      },
-      get signal() {
-        return call.signal;
-      },
+    const checkpoint = async (value: unknown): Promise<void> => {
+      const encoded = await this.#encode(name, value, 'cursor');
+      call.throwIfTimedOut();
+      await this.#backend.checkpoint(name, encoded).catch(this.#tracker.interrupt);
+      this.#tracker.throwIfAborted();
     };
+    const run = new CallbackArgument(call, target.key, cursor, checkpoint);
     let result: unknown;
     try {
       result = await this.#call(target, step, call, () => callback(run));
@@ -64,7 +77,8 @@ export class CallbackAttempts {
     }
     let encoded: StoredValue | undefined;
     try {
-      encoded = result === undefined ? undefined : await this.#backend.encode(result, 'result');
+      const encoding = result === undefined ? undefined : this.#backend.encode(result, 'result');
+      encoded = encoding instanceof Promise ? await encoding : encoding;
     } catch (error) {
       return this.#rejectResult(step, new StepUsageError(name, `${UNSTORABLE}: ${toJobError(error).message}`));
     }

@@ -10,14 +10,14 @@ export class StepOrder {
   #isDelivering = false;
 
   /** Delivers nothing until a step's record has been read, because that step may be the next. */
-  async whileReading<Result>(read: Promise<Result>): Promise<Result> {
-    this.#reads++;
-    try {
-      return await read;
-    } finally {
+  whileReading<Result>(read: Promise<Result>): Promise<Result> {
+    const end = (): void => {
       this.#reads--;
       if (this.#ended.length > 0) void this.#deliver();
-    }
+    };
+    this.#reads++;
+    read.then(end, end);
+    return read;
   }
 
   inTurn<Result>(position: number, outcome: () => Promise<Result>): Promise<Result> {

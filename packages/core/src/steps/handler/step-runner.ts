@@ -49,9 +49,10 @@ class StepRunner {
   }
 
   run(name: string, callback: (run: StepRun) => unknown, options?: StepOptions): Promise<unknown> {
-    const work = this.#withRetries(callback, options, async (target, step) =>
-      this.#attempts.run(target, step, callback, step.cursor && (await this.#decode(name, step.cursor))),
-    );
+    const work = this.#withRetries(callback, options, (target, step) => {
+      const attempt = (cursor?: unknown) => this.#attempts.run(target, step, callback, cursor);
+      return this.#decode(name, step.cursor)?.then(attempt) ?? attempt();
+    });
     return this.#step(name, 'run', work);
   }
 

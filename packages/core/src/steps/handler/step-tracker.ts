@@ -133,7 +133,8 @@ export class StepTracker {
   /** Treats any error of `check` as misuse. */
   async checked<Result>(name: string, problem: string, check: () => Result | Promise<Result>): Promise<Result> {
     try {
-      return await check();
+      const result = check();
+      return result instanceof Promise ? await result : result;
     } catch (error) {
       return this.misused(name, `${problem}: ${toJobError(error).message}`);
     }

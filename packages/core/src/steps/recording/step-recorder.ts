@@ -135,7 +135,7 @@ export class StepRecorder implements StepBackend {
     if ((state === 'failed' && !isFinal) || jobTimedOut)
       await this.#calls.retrying(name, () => this.#resetIfRedriven(name));
     if (!isReplayed(this.#current(name))) {
-      await this.#calls.retrying(name, () => this.#confirmLease());
+      if (this.#mayHaveLostLease) await this.#calls.retrying(name, () => this.#confirmLease());
       if (hasCallback({ kind }) && !isNested) this.#checkHandover();
     }
     return { key: this.#keyOf(name), defaults: this.#parts.steps, ...this.#status(name) };
@@ -255,10 +255,13 @@ export class StepRecorder implements StepBackend {
   }
 
   /** A process that was frozen may not know yet that another one has taken the job over. */
+  get #mayHaveLostLease(): boolean {
+    return this.#attempt.aborted !== undefined || this.#attempt.leaseEndsAtMs <= this.#parts.clock.monotonicMs();
+  }
+
   async #confirmLease(): Promise<void> {
     const attempt = this.#attempt;
-    if (attempt.aborted === undefined && attempt.leaseEndsAtMs <= this.#parts.clock.monotonicMs())
-      await attempt.extend();
+    if (attempt.aborted === undefined && this.#mayHaveLostLease) await attempt.extend();
     if (attempt.aborted !== undefined) throw attempt.aborted;
   }
 
@@ -272,22 +275,28 @@ export class StepRecorder implements StepBackend {
 
   /** Changes a step unless it has ended. */
   #update(name: string, plan: Plan): Promise<void> {
-    return this.#journal.update(name, async (step = this.#started.get(name)!) => {
-      const change = hasEnded(step) ? undefined : await plan(step);
-      if (change?.step.state !== 'failed' && !change?.step.jobTimedOut) return change;
-      return { ...change, step: { ...change.step, redrive: await this.#lastRedrive() } };
+    return this.#journal.update(name, (step = this.#started.get(name)!) => {
+      const change = hasEnded(step) ? undefined : plan(step);
+      return change instanceof Promise || change?.step.error ? this.#withRedrive(change) : change;
     });
   }
 
-  async #change(name: string, plan: Plan): Promise<StepStatus> {
-    await this.#calls.retrying(name, () => this.#update(name, plan));
-    return this.#status(name);
+  /** Notes the job's last redrive in a failed step, which the next redrive resets. */
+  async #withRedrive(planned: ReturnType<Plan>): Promise<StepChange | undefined> {
+    const change = await planned;
+    if (change?.step.state !== 'failed' && !change?.step.jobTimedOut) return change;
+    return { ...change, step: { ...change.step, redrive: await this.#lastRedrive() } };
+  }
+
+  #change(name: string, plan: Plan): Promise<StepStatus> {
+    return this.#calls.retrying(name, () => this.#update(name, plan)).then(() => this.#status(name));
   }
 
   #record(name: string, fields: Partial<StepRecord>): Promise<StepStatus> {
     return this.#change(name, (step) => {
-      this.#position = Math.max(this.#position + 1, this.#journal.nowMs);
-      const renewed = { position: this.#position, untilMs: undefined, jobTimedOut: undefined };
+      this.#position = Math.max(this.#position + 1, fields.endedAtMs ?? this.#journal.nowMs);
+      const position = this.#position === fields.endedAtMs ? undefined : this.#position;
+      const renewed = { position, untilMs: undefined, jobTimedOut: undefined };
       // On Node 20, an object literal that starts with a spread and adds properties is much slower than Object.assign.
       return { step: Object.assign({}, step, renewed, fields) };
     });

@@ -145,7 +145,9 @@ export class Journal {
     const changes: StepChange[] = [];
     for (const update of updates) {
       try {
-        const change = await update.plan(steps.get(update.name) ?? this.#paged.get(update.name));
+        const planned = update.plan(steps.get(update.name) ?? this.#paged.get(update.name));
+        // Async context tracking makes every needless `await` costly.
+        const change = planned instanceof Promise ? await planned : planned;
         if (change === undefined) continue;
         this.#checkSize(change.step, steps);
         steps.set(update.name, change.step);

@@ -115,7 +115,7 @@ export function isReplayed(step: StepRecord): boolean {
   return hasEnded(step) || step.pin !== undefined;
 }
 
-/** Earlier releases recorded only the time. */
+/** The position is left out if it equals the time, and earlier releases recorded none. */
 export function positionOf({ position, endedAtMs = 0 }: StepRecord): number {
   return position ?? endedAtMs;
 }
