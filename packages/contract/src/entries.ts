@@ -124,8 +124,9 @@ export type Decision =
 
 /**
  * Tells a store that a leased job has done part of its work. Ending, replacing or transferring the job clears its mark.
- * While a marked job is not leased, no other job of its ordered group starts, and `runOnceMore` adds a job that starts
- * after it has ended. So does `debounce`, unless the job is `waiting`.
+ * - Marked jobs come before all others in their group, and keep their order among themselves.
+ * - While a marked job is not leased, `runOnceMore` adds a follower, which starts after the job has ended. So does
+ *   `debounce`, unless the job is `waiting`.
  */
 export interface JobMark {
   readonly id: JobId;

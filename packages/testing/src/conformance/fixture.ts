@@ -106,6 +106,7 @@ export class Fixture {
       | 'listsPayloads'
       | 'endNotices'
       | 'deathNotices'
+      | 'jobMarks'
       | 'storedRetention',
   ): void {
     if (!this.store.capabilities[capability]) this.#skip(`does not declare capabilities.${capability}`);

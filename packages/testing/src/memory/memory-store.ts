@@ -106,6 +106,7 @@ export class MemoryStore implements JobStore {
     listsPayloads: true,
     endNotices: true,
     deathNotices: true,
+    jobMarks: true,
     storedRetention: true,
   };
   readonly #clock: Clock;

@@ -1,4 +1,4 @@
-import type { Commit, CommitJob, Decision, EntryQuery, EntryWrite } from '../../entries.js';
+import type { Commit, CommitJob, Decision, EntryQuery, EntryWrite, JobMark } from '../../entries.js';
 import { InvalidArgumentError, InvalidJobError } from '../../errors.js';
 import type { JobId } from '../../job.js';
 import { mustBe } from '../../messages.js';
@@ -26,6 +26,7 @@ const WRITE_KEYS = ['namespace', 'key', 'value', 'dueAtMs', 'ifVersion', 'jobs']
 const VERSION_BYTES_MAX = 100;
 const NOTICE_TAG = new RegExp(`^[!-~]{1,${LIMITS.noticeTagBytesMax}}$`);
 const DECISIONS: readonly Decision['to'][] = ['resume', 'suspend', 'cancel', 'fail'];
+const MARK_STATES: readonly JobMark['state'][] = ['working', 'waiting'];
 
 export function checkNamespace(argument: string, namespace: string): void {
   checkText(argument, namespace, LIMITS.entryNamespaceBytesMax);
@@ -59,7 +60,7 @@ export function checkedEntryQuery(query: EntryQuery): EntryQuery {
  * @throws InvalidJobError with the job's index among all jobs of the commit
  */
 export function checkedCommit(change: Commit): Commit {
-  checkKeys('commit', change, ['writes', 'cancel', 'decide', 'moveToBack', 'essential']);
+  checkKeys('commit', change, ['writes', 'cancel', 'decide', 'moveToBack', 'mark', 'essential']);
   checkList('commit.writes', change.writes, 1);
   const writes = Array.from(change.writes, (write, index) => checkedWrite(`commit.writes[${index}]`, write));
   checkDistinct(writes);
@@ -70,11 +71,12 @@ export function checkedCommit(change: Commit): Commit {
   const jobs = jobsOfCommit({ writes });
   checkNewJobs(jobs);
   for (const [index, job] of jobs.entries()) checkCommitJob(job, index);
-  const { cancel, decide, moveToBack, essential } = change;
+  const { cancel, decide, moveToBack, mark, essential } = change;
   checkBoolean('commit.essential', essential);
   const checked = {
     writes,
     ...(essential && { essential }),
+    ...(mark !== undefined && { mark: checkedMark(mark) }),
     ...(decide !== undefined && { decide: checkedDecisions(decide) }),
     ...(moveToBack !== undefined && { moveToBack: [...new Set(checkedJobIds('commit.moveToBack', moveToBack))] }),
   };
@@ -85,9 +87,9 @@ export function checkedCommit(change: Commit): Commit {
 }
 
 /** Checks the additional rules for a validated commit within the application's transaction. */
-export function checkCommitInTransaction({ writes, cancel, decide, moveToBack }: Commit): void {
+export function checkCommitInTransaction({ writes, cancel, decide, moveToBack, mark }: Commit): void {
   const onlyCreates = writes.every(({ ifVersion, value }) => ifVersion === null && value !== null);
-  if (onlyCreates && (cancel ?? decide ?? moveToBack) === undefined) return;
+  if (onlyCreates && (cancel ?? decide ?? moveToBack ?? mark) === undefined) return;
   throw new InvalidArgumentError(
     'commit.transaction',
     'A commit within a transaction can only create entries. Set ifVersion to null, and pass only writes.',
@@ -132,6 +134,15 @@ function checkedDecisions(decisions: readonly Decision[]): Decision[] {
     checkOneOf(`${argument}.to`, to, DECISIONS);
     return to === 'fail' ? { id, to, error: shortened(decision.error) } : { id, to };
   });
+}
+
+function checkedMark(mark: JobMark): JobMark {
+  checkKeys('commit.mark', mark, ['id', 'token', 'state']);
+  const { id, token, state } = mark;
+  if (typeof id !== 'string') throw new InvalidArgumentError('commit.mark.id', id, 'a job id');
+  if (typeof token !== 'string') throw new InvalidArgumentError('commit.mark.token', token, 'a lease token');
+  checkOneOf('commit.mark.state', state, MARK_STATES);
+  return { id, token, state };
 }
 
 /** A store could not open with an entry that it cannot parse. */

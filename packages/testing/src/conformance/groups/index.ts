@@ -28,6 +28,7 @@ import { concurrencyLimitRules } from './limits/concurrency.js';
 import { debounceRules, followerRules } from './limits/debounce.js';
 import { holdRules } from './limits/holds.js';
 import { limiterRules } from './limits/limiters.js';
+import { markedGroupRules, markedKeyRules, markRules } from './limits/marks.js';
 import { orderedGroupRules } from './limits/ordered-groups.js';
 import { groupFieldRules, groupListRules, limitUsageRules } from './limits/queries.js';
 import { rateLimitRules } from './limits/rates.js';
@@ -124,4 +125,7 @@ export const groups: Readonly<Record<string, TestGroup>> = {
   'flows: a notice': noticeRules,
   'flows after close': flowReopeningRules,
   'a death notice': deathNoticeRules,
+  'marks: a mark': markRules,
+  'marks: an ordered group': markedGroupRules,
+  'marks: a dedupe key': markedKeyRules,
 };

@@ -13,6 +13,7 @@ import { decide } from '../jobs/decisions.js';
 import { enqueueCommitted } from '../jobs/enqueueing.js';
 import { moveToBack } from '../jobs/job-action.js';
 import type { JobTable } from '../jobs/job-table.js';
+import { mark } from '../jobs/leasing.js';
 import type { Instant } from '../jobs/memory-job.js';
 import type { OperatorActions } from '../operator-actions.js';
 import type { StoreRun } from '../store-run.js';
@@ -88,6 +89,7 @@ export class MemoryEntries {
       return this.#entries.write(write, jobIds);
     });
     for (const id of change.moveToBack ?? []) moveToBack(this.#jobs, this.#jobs.find(id));
+    if (change.mark) mark(this.#jobs, change.mark);
     return { outcome: 'committed', written };
   }
 

@@ -35,7 +35,9 @@ export class DedupeKeys {
       return { kind: 'duplicate', id: window.id, state: job?.state ?? 'completed' };
     }
     if (onConflict === 'runOnceMore' && holder.state === 'leased') return undefined;
-    if (onConflict === 'debounce' && holder.state === 'leased') return { kind: 'follow' };
+    if (onConflict === 'runOnceMore' && holder.mark !== undefined) return { kind: 'follow' };
+    if (onConflict === 'debounce' && (holder.state === 'leased' || holder.mark === 'working'))
+      return { kind: 'follow' };
     const replaces = onConflict === 'replace' || onConflict === 'debounce';
     if (replaces && holder.state !== 'leased') return { kind: 'replace', job: holder };
     return { kind: 'duplicate', id: holder.id, state: holder.state };

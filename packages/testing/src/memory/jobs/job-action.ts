@@ -72,6 +72,7 @@ function runNow(table: JobTable, job: MemoryJob, wallMs: number): void {
 /** Dedupe keys are scoped to a queue, so the job releases its key. */
 function transfer(table: JobTable, job: MemoryJob, queue: string): void {
   table.keys.free(job);
+  delete job.mark;
   job.shape = { ...job.shape, queue };
   job.changeNumber = ++table.changes;
   table.throughputOf(queue);

@@ -144,6 +144,7 @@ export class JobTable {
     this.keys.free(job);
     job.cancelCause = cause;
     delete job.expiresAtMs;
+    delete job.mark;
     delete job.suspended;
     if (isLeased(job)) this.endLease(job, 'cancelled', wallMs, error);
     this.record(job, wallMs);

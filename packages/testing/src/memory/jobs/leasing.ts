@@ -4,6 +4,7 @@ import type {
   AttemptOutcome,
   FailItem,
   JobError,
+  JobMark,
   LeasedJob,
   LeaseRef,
   ReleaseItem,
@@ -94,6 +95,12 @@ export function note(table: JobTable, ref: LeaseRef, checked: CheckedNote): Sett
   });
 }
 
+export function mark(table: JobTable, { state, ...ref }: JobMark): void {
+  settle(table, ref, (job) => {
+    job.mark = state;
+  });
+}
+
 /** Ends a failed attempt. The job is scheduled for a retry or becomes dead. */
 export function endAttempt(
   table: JobTable,
@@ -112,6 +119,7 @@ export function endAttempt(
   table.emit({ kind, ...eventFields(job), attempt: job.attempts, error: { class: name, message } });
   if (isDead) {
     job.state = 'dead';
+    delete job.mark;
     job.endedNumber = table.nextEndedNumber();
     table.keys.died(job);
     table.totals.dead++;
@@ -132,6 +140,7 @@ function complete(table: JobTable, job: LiveJob, { result, resultLost }: AckItem
   if (result !== undefined) job.result = copyOf(result);
   if (resultLost) job.resultLost = true;
   job.state = 'completed';
+  delete job.mark;
   table.keys.completed(job, atMs);
   table.endLease(job, 'completed', atMs);
   table.totals.completed++;

@@ -3,6 +3,7 @@ import type {
   CancelCause,
   JobError,
   JobId,
+  JobMark,
   JobState,
   LeaseToken,
   OperatorAction,
@@ -49,6 +50,8 @@ export interface MemoryJob {
   state: JobState;
   /** Keeps a scheduled job from becoming ready. */
   suspended?: true;
+  /** Cleared when the job ends or is transferred. */
+  mark?: JobMark['state'];
   readonly noticeTag?: string;
   attempts: number;
   runAtMs: number;

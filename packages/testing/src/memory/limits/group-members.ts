@@ -5,12 +5,15 @@ import type { MemoryJob } from '../jobs/memory-job.js';
 /** Jobs by group. Jobs without a group are under `undefined`. */
 export type JobsByGroup = Map<string | undefined, MemoryJob[]>;
 
-/** Returns the unfinished jobs of each group of a queue, by position. */
+/** Returns the unfinished jobs of each group of a queue: marked jobs first, and then by position. */
 export function groupMembers({ jobs, settings }: JobTable, queue: string): Map<string, MemoryJob[]> {
   const members = jobs
     .filter(({ shape, group }) => shape.queue === queue && group !== undefined)
     .filter((job) => job.endedNumber === undefined || settings.isHoldingGroup(job))
-    .sort((one, other) => one.position - other.position);
+    .sort(
+      (one, other) =>
+        Number(one.mark === undefined) - Number(other.mark === undefined) || one.position - other.position,
+    );
   return groupBy(members, ({ group }) => group!);
 }
 
