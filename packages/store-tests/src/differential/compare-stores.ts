@@ -139,6 +139,7 @@ class StorePair {
 
   async step(operation: Operation): Promise<void> {
     if (operation.type === 'flowCommit' && !this.#comparesFlows) return;
+    if (operation.type === 'mark' && !this.#actual.store.capabilities.jobMarks) return;
     await this.#apply(operation);
     await (this.#subject.advance?.(0) ?? settled());
     await this.#compare('waitingClaims', (driver) => driver.takeClaimResults());

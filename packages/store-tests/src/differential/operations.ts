@@ -6,6 +6,7 @@ import {
   JOB_STATES,
   type JobError,
   type JobFilter,
+  type JobMark,
   type JobState,
   type LeaseRef,
   type NewJob,
@@ -50,6 +51,13 @@ export type StoreCall =
       readonly target: readonly number[] | JobState;
       readonly priority: number;
       readonly queue: string;
+    }
+  /** Marks a lease, counted from the newest, and with `releaseMs` releases it with that delay. */
+  | {
+      readonly type: 'mark';
+      readonly pick: number;
+      readonly state: JobMark['state'];
+      readonly releaseMs: number | undefined;
     }
   | { readonly type: 'plan'; readonly filter: PlannedFilter }
   | { readonly type: 'plannedBatch'; readonly action: PlainAction; readonly limit: number }
@@ -111,6 +119,7 @@ const COMMON: readonly Weighted[] = [
   [3, (random) => ({ type: 'release', picks: picks(random), delayMs: random.pick([0, 0, 400]) })],
   [3, (random) => ({ type: 'extend', picks: picks(random), leaseMs: between(random, 100, 4000) })],
   [3, (random) => ({ type: 'note', picks: picks(random), note: note(random) })],
+  [4, mark],
   [5, action],
   [3, (random) => ({ type: 'plan', filter: { state: random.pick(JOB_STATES), ...random.pick(PLAN_FILTERS) } })],
   [4, (random) => ({ type: 'plannedBatch', action: random.pick(PLAIN_ACTIONS), limit: between(random, 1, 4) })],
@@ -211,6 +220,7 @@ function debouncedRun(random: SeededRandom, request: ClaimRequest): Operation[] 
   };
   const wait: Operation = { type: 'advance', ms: between(random, 0, 500) };
   const during = random.chance(0.5) ? [call({}), wait] : [call({}), wait, call({})];
+  if (random.chance(0.4)) during.unshift(mark(random));
   return [call({ priority: 0, delayMs: 0, name: 'x' }), { type: 'claim', request }, ...during];
 }
 
@@ -293,6 +303,15 @@ function note(random: SeededRandom): Note {
     ...(random.chance(0.5) ? { progress: random.pick(['0.5', '"half"', '7']) } : {}),
     ...(random.chance(0.8) ? { lines } : {}),
     ...(random.chance(0.3) ? { droppedLines: random.pick([1, 1000]) } : {}),
+  };
+}
+
+function mark(random: SeededRandom): Operation {
+  return {
+    type: 'mark',
+    pick: random.pick([0, 0, 1, 2, pick(random)]),
+    state: random.pick(['working', 'waiting'] as const),
+    releaseMs: random.pick([undefined, 0, 400, 5000]),
   };
 }
 

@@ -85,6 +85,8 @@ export class StoreDriver {
         return store.extend(this.#items(call.picks, { leaseMs: call.leaseMs }));
       case 'note':
         return store.note?.(this.#items(call.picks, call.note));
+      case 'mark':
+        return this.#mark(call);
       case 'action':
         return this.#action(call);
       case 'plan':
@@ -209,6 +211,12 @@ export class StoreDriver {
     return this.store.ack(
       picks.map((pick) => ({ ...this.#lease(pick), ...(result === undefined ? lostOrNone(pick) : { result }) })),
     );
+  }
+
+  async #mark({ pick, state, releaseMs }: CallOf<'mark'>): Promise<unknown> {
+    const lease = picked(this.#leases.toReversed(), pick) ?? UNKNOWN_LEASE;
+    await this.store.commit?.({ writes: [{ namespace: 'steps', key: 'job', value: '' }], mark: { ...lease, state } });
+    return releaseMs === undefined ? undefined : this.store.release([{ ...lease, delayMs: releaseMs }]);
   }
 
   async #action({ action, target, priority, queue }: CallOf<'action'>): Promise<unknown> {

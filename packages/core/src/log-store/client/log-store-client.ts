@@ -114,6 +114,7 @@ export class LogStoreClient implements LogStore, PublicCalls {
     listsPayloads: true,
     endNotices: true,
     deathNotices: true,
+    jobMarks: true,
     storedRetention: true,
   };
   readonly backgroundTasks = new BackgroundTasks(() => this.#engine.supervisor.health.now);

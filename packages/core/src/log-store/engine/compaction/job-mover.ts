@@ -108,6 +108,7 @@ export class JobMover {
       suspended: columns.suspensions.has(slot),
       isDebouncing: table.debounces.sinceMsOf(slot) !== undefined,
       groupPosition: columns.groupPosition.at(slot) || undefined,
+      mark: columns.marks.at(slot),
       historyCut: cut,
     };
   }

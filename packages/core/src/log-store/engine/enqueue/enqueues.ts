@@ -38,7 +38,7 @@ import {
 } from './engine-jobs.js';
 import { EnqueueCall, type NewCall, type NewEnqueue, RejectedEnqueue } from './enqueue-calls.js';
 import { moveToBack, POSITION_RECORD_BYTES } from './group-positions.js';
-import { type JobTerms, outcomeOf, reportedState, termsAfter } from './key-conflicts.js';
+import { featuresOfConflicts, type JobTerms, outcomeOf, reportedState, termsAfter } from './key-conflicts.js';
 import { RequestIds, requestRecordsBytes } from './request-ids.js';
 import type { ShapeCache } from './shape-cache.js';
 
@@ -169,7 +169,7 @@ export class Enqueues {
     const nowMs = clock.now();
     const { requests } = jobs;
     const bytes = this.measure(jobs, nowMs) + (requests === undefined ? 0 : requestRecordsBytes(requests));
-    const features = this.measuredFeatures;
+    const features = this.measuredFeatures | featuresOfConflicts(table, jobs);
     if (featuresAwaitSync(this.#parts, features)) return false;
     if (commits.hasUndurableJobs && diskBudget.shouldAwaitSync(bytes)) return false;
     if (!diskBudget.admits(jobs, bytes)) {
@@ -258,7 +258,7 @@ export class Enqueues {
     const { queue } = shapeOf(jobs, index);
     const isOver = (slot: number) => table.isOver(slot, nowMs);
     const taken = dedupe && table.keys.taken(queue, dedupe.key, nowMs, isOver, (id) => this.#slotOf(id));
-    const outcome = outcomeOf(dedupe, taken);
+    const outcome = outcomeOf(table, dedupe, taken);
     outcomes[index] = outcome;
     ids[index] = taken === undefined || outcome === OUTCOME.created ? table.nextId : taken.id;
     if (taken !== undefined && outcome === OUTCOME.duplicate) {

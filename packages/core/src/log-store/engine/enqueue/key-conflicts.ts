@@ -1,9 +1,10 @@
+import { LOG_FEATURE } from '../../log/log-record.js';
 import type { Taken } from '../../state/dedupe/key-table.js';
 import { STATE } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import type { RecordOptions } from '../../state/records/enqueue-options.js';
 import { OUTCOME } from '../../state/records/enqueue-result.js';
-import type { CheckedDedupe } from '../engine-calls.js';
+import type { CheckedDedupe, EngineJobs } from '../engine-calls.js';
 
 /** The parts of a job's record that depend on the holder of its dedupe key. */
 export interface JobTerms {
@@ -12,12 +13,25 @@ export interface JobTerms {
 }
 
 /** @param holder the job that holds the dedupe key, if any */
-export function outcomeOf(dedupe: CheckedDedupe | undefined, holder: Taken | undefined): number {
+export function outcomeOf(table: JobTable, dedupe: CheckedDedupe | undefined, holder: Taken | undefined): number {
   if (dedupe === undefined || holder === undefined) return OUTCOME.created;
   const { onConflict } = dedupe;
   if (onConflict === 'keep' || holder.isWindow || holder.state === STATE.completed) return OUTCOME.duplicate;
+  if (addsFollower(table, dedupe, holder)) return OUTCOME.created;
   if (holder.state === STATE.leased) return onConflict === 'replace' ? OUTCOME.duplicate : OUTCOME.created;
   return onConflict === 'runOnceMore' ? OUTCOME.duplicate : OUTCOME.replaced;
+}
+
+/** Whether the new job must wait until the unfinished `holder` has ended. */
+function addsFollower({ columns }: JobTable, { onConflict }: CheckedDedupe, { slot, state }: Taken): boolean {
+  if (onConflict === 'debounce') return state === STATE.leased || columns.marks.at(slot) === 'working';
+  return onConflict === 'runOnceMore' && state !== STATE.leased && columns.marks.has(slot);
+}
+
+/** The bits of `LOG_FEATURE` for the followers that `runOnceMore` may add, which the jobs' options do not show. */
+export function featuresOfConflicts({ columns }: JobTable, { dedupes }: EngineJobs): number {
+  const mayFollow = columns.marks.count > 0 && dedupes?.some((dedupe) => dedupe?.onConflict === 'runOnceMore');
+  return mayFollow ? LOG_FEATURE.debounce : 0;
 }
 
 /**
@@ -27,18 +41,16 @@ export function outcomeOf(dedupe: CheckedDedupe | undefined, holder: Taken | und
 export function termsAfter(
   table: JobTable,
   holder: Taken | undefined,
-  { delayMsMax = Number.POSITIVE_INFINITY }: CheckedDedupe,
+  dedupe: CheckedDedupe,
   asked: JobTerms,
 ): JobTerms {
   const debounce = asked.options?.debounce;
-  const replaced = holder === undefined || holder.state === STATE.leased ? undefined : holder.slot;
-  const staysSuspended = replaced !== undefined && table.columns.suspensions.has(replaced);
-  if (debounce === undefined) {
-    return staysSuspended ? { ...asked, options: { ...asked.options, suspended: true } } : asked;
-  }
+  const follows = holder !== undefined && addsFollower(table, dedupe, holder);
+  const replaced = follows || holder?.state === STATE.leased ? undefined : holder?.slot;
+  const suspended = follows || (replaced !== undefined && table.columns.suspensions.has(replaced)) ? true : undefined;
+  if (debounce === undefined) return suspended ? { ...asked, options: { ...asked.options, suspended } } : asked;
   const sinceMs = (replaced === undefined ? undefined : table.debounces.sinceMsOf(replaced)) ?? debounce.sinceMs;
-  const runAtMs = Math.min(asked.runAtMs, sinceMs + delayMsMax);
-  const suspended = staysSuspended || holder?.state === STATE.leased ? true : undefined;
+  const runAtMs = Math.min(asked.runAtMs, sinceMs + (dedupe.delayMsMax ?? Number.POSITIVE_INFINITY));
   return {
     runAtMs,
     options: { ...asked.options, suspended, debounce: { sinceMs, isCapped: runAtMs < asked.runAtMs } },

@@ -1,12 +1,14 @@
 import { type EntryPage, type EntryQuery, type HoldfastError, InvalidArgumentError } from '@holdfast/contract';
 import { LIMITS_NAMESPACE, matchesVersion } from '@holdfast/contract/rules';
-import { formatToken, parseId } from '../../identity.js';
+import { formatToken, parseId, parseToken } from '../../identity.js';
 import { LOG_FEATURE, RECORD_HEADER_BYTES, SKIPPABLE } from '../../log/log-record.js';
 import type { SegmentedLog } from '../../log/segmented-log.js';
+import { NO_GROUP } from '../../state/groups/group-table.js';
 import { NONE } from '../../state/jobs/job-columns.js';
-import { EVENT, rejectsEvent } from '../../state/jobs/job-state.js';
+import { EVENT, rejectsEvent, STATE } from '../../state/jobs/job-state.js';
 import { type ActionBytes, actionBytes } from '../../state/records/action-records.js';
 import { DELETED, encodeEntry, entryBodyBytes } from '../../state/records/entry-record.js';
+import { encodeMark, MARK_BODY_BYTES, type MarkFields } from '../../state/records/mark-record.js';
 import { RECORD } from '../../state/records/record-kinds.js';
 import type { ActionWriter } from '../actions/action-writer.js';
 import { CALL_BYTES_MAX, type Commits } from '../commit/commits.js';
@@ -42,6 +44,7 @@ interface CommitPlan {
   readonly writes: readonly EngineWrite[];
   readonly cancel: { readonly slots: Uint32Array; readonly by: ActionBytes } | undefined;
   readonly decide: readonly PlannedDecision[];
+  readonly mark: MarkFields | undefined;
   readonly bytes: number;
 }
 
@@ -128,7 +131,21 @@ export class Entries {
     const decide = decisions.plan(change.decide ?? [], cancel?.slots ?? [], nowMs);
     for (const decision of decide) bytes += decisions.bytesOf(decision);
     for (const id of change.moveToBack ?? []) if (isMovable(table, this.#slotOf(id))) bytes += POSITION_RECORD_BYTES;
-    return { writes, cancel, decide, bytes };
+    const mark = this.#markToWrite(change);
+    if (mark !== undefined) bytes += RECORD_HEADER_BYTES + MARK_BODY_BYTES;
+    return { writes, cancel, decide, mark, bytes };
+  }
+
+  /** A mark needs no record if it is unchanged, or if the job has neither a key nor a group for it to affect. */
+  #markToWrite({ mark }: EngineCommit): MarkFields | undefined {
+    if (mark === undefined) return undefined;
+    const { table } = this.#parts;
+    const { state, marks, id } = table.columns;
+    const slot = this.#slotOf(mark.id);
+    if (slot === NONE || state[slot] !== STATE.leased || table.tokenOf(slot) !== parseToken(mark.token))
+      return undefined;
+    const hasEffect = table.keys.takes(slot) || table.groups.of(slot) !== NO_GROUP;
+    return hasEffect && marks.at(slot) !== mark.state ? { id: id[slot]!, mark: mark.state } : undefined;
   }
 
   #cancellation({ cancel }: EngineCommit): CommitPlan['cancel'] {
@@ -145,7 +162,7 @@ export class Entries {
     return this.#parts.table.ids.find(parseId(this.#parts.storeTag, id) ?? 0);
   }
 
-  #append(change: EngineCommit, { writes, cancel, decide }: CommitPlan, nowMs: number): CommitOutcome {
+  #append(change: EngineCommit, { writes, cancel, decide, mark }: CommitPlan, nowMs: number): CommitOutcome {
     const { table, commits, enqueues, actionWriter, decisions, versions } = this.#parts;
     const firstId = table.nextId;
     if (change.jobs !== undefined) enqueues.appendMeasured(change.jobs, nowMs);
@@ -163,6 +180,10 @@ export class Entries {
       table.settingsIn(namespace)?.observe(key, value);
     }
     table.setRetention(table.storedRetention.current);
+    if (mark !== undefined) {
+      encodeMark(commits.reserve(RECORD.mark, MARK_BODY_BYTES, SKIPPABLE), mark);
+      table.mark(mark);
+    }
     if (cancel !== undefined) actionWriter.apply({ kind: 'cancel' }, cancel.by, cancel.slots);
     for (const decision of decide) decisions.apply(decision, nowMs);
     for (const id of change.moveToBack ?? []) moveToBack(table, commits, this.#slotOf(id));

@@ -23,6 +23,7 @@ import {
   decodeAttemptHead,
   decodeAttemptItem,
 } from '../../state/records/lease-records.js';
+import { decodeMark } from '../../state/records/mark-record.js';
 import { type DecodedMove, decodeMove, lastActionAtMs } from '../../state/records/move-record.js';
 import { decodeNote } from '../../state/records/note-record.js';
 import { decodePause, decodeResume } from '../../state/records/pause-records.js';
@@ -187,6 +188,7 @@ export class Replay implements LogReplay {
       const { id, groupPosition } = decodePosition(record);
       this.#table.position(this.#table.ids.find(id), groupPosition);
     },
+    [RECORD.mark]: (record) => this.#table.mark(decodeMark(record)),
     [RECORD.decide]: (record) => {
       const decided = decodeDecide(record);
       const slot = decided.outcome === 'dead' ? this.#failedSlot(decided.id, record) : this.#slot(decided.id);

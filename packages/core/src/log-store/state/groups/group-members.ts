@@ -6,8 +6,8 @@ import { STATE } from '../jobs/job-state.js';
 const NO_HEAP = -1;
 
 /**
- * Orders the unfinished jobs of each group by position, whether or not its queue is ordered. Dead jobs have a heap of
- * their own, because it depends on the current settings whether they count.
+ * Orders the unfinished jobs of each group, whether or not its queue is ordered: marked jobs first, and then by
+ * position. Dead jobs have a heap of their own, because it depends on the current settings whether they count.
  */
 export class GroupMembers {
   readonly #columns: JobColumns;
@@ -40,17 +40,18 @@ export class GroupMembers {
     if (entered !== NO_HEAP) this.#heaps.add(entered, slot);
   }
 
-  /** Changes the position of a job of the group. */
-  reposition(group: number, slot: number, position: number): void {
+  /** Runs `change`, which may alter the job's position or mark, while the job is in no heap. */
+  reorder(group: number, slot: number, change: () => void): void {
     const state = this.#columns.state[slot]!;
     this.move(group, slot, state, STATE.free);
-    this.#columns.groupPosition.set(slot, position);
+    change();
     this.move(group, slot, STATE.free, state);
   }
 
   /** Positions can be equal only after a release that skips POSITION has written to the log. */
   #isBefore(first: number, second: number): boolean {
-    const { groupPosition, id } = this.#columns;
+    const { groupPosition, id, marks } = this.#columns;
+    if (marks.has(first) !== marks.has(second)) return marks.has(first);
     const distance = (groupPosition.at(first) || id[first]!) - (groupPosition.at(second) || id[second]!);
     return (distance || id[first]! - id[second]!) < 0;
   }

@@ -7,6 +7,7 @@ import { SparseColumn } from '../collections/sparse-column.js';
 import type { EnqueueFields } from '../records/enqueue-record.js';
 import type { MoveFields } from '../records/move-record.js';
 import { STATE } from './job-state.js';
+import { Marks } from './marks.js';
 import { Suspensions } from './suspensions.js';
 
 /** Means no slot or no position. It is the largest integer that V8 passes without boxing. */
@@ -75,6 +76,7 @@ export class JobColumns {
   /** The job's position in its group, or 0 if that is its id. See `RedriveFields`. */
   readonly groupPosition = new SparseColumn('doubles');
   readonly suspensions = new Suspensions();
+  readonly marks = new Marks();
   /** The jobs that have a notice tag. The tag stays on disk. */
   readonly tagged = new BitColumn();
   readonly flowMembers = new BitColumn();
@@ -310,6 +312,7 @@ export class JobColumns {
     else this.suspensions.set(slot, moved.suspended);
     this.priority[slot] = moved.priority;
     this.groupPosition.set(slot, moved.groupPosition ?? 0);
+    this.marks.set(slot, moved.mark);
     if (moved.attempts > 0) this.clearExpiry(slot);
     if (moved.attempts > 0) this.#attempts[slot] = moved.attempts;
     this.runAtMs[slot] = moved.runAtMs;

@@ -256,6 +256,14 @@ export abstract class JobIndexes {
     this.expiries.drop(slot);
   }
 
+  /** Runs `change`, which may alter the job's order in its group. */
+  protected reorderInGroup(slot: number, change: () => void): void {
+    const group = this.groups.of(slot);
+    if (group === NO_GROUP) change();
+    else this.members.reorder(group, slot, change);
+    this.waiting.recheckGroup(group);
+  }
+
   /** Ends a job's suspension. It stays scheduled until it is due, and keeps its rank. */
   protected resume(slot: number): void {
     const state = this.columns.state[slot]!;
@@ -313,6 +321,8 @@ export abstract class JobIndexes {
   /** Counts a job's move between two states in its lane and group. `STATE.free` stands for outside them. */
   #count(slot: number, lane: Lane, from: number, to: number): void {
     this.plans.jobChanged(slot);
+    // A job loses its mark when it ends or leaves its lane, as it does to be replaced or transferred.
+    if (to > STATE.leased && this.columns.marks.has(slot)) this.columns.marks.set(slot, undefined);
     if (from !== STATE.free) lane.count(from, -1);
     if (to !== STATE.free) lane.count(to, 1);
     const group = this.groups.of(slot);

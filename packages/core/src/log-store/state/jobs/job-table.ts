@@ -2,6 +2,7 @@ import type { JobError } from '@holdfast/contract';
 import { NO_GROUP } from '../groups/group-table.js';
 import { type DecideFields, stateAfter } from '../records/decide-record.js';
 import type { EnqueueFields } from '../records/enqueue-record.js';
+import type { MarkFields } from '../records/mark-record.js';
 import type { MovedHistoryFacts, MoveFields } from '../records/move-record.js';
 import type { NoteFields } from '../records/note-record.js';
 import { RecordError } from '../records/record-body.js';
@@ -79,10 +80,15 @@ export class JobTable extends JobIndexes {
   /** Applies POSITION. `slot` is NONE if the job's earlier records are gone. */
   position(slot: number, groupPosition: number): void {
     this.#lastPosition = Math.max(this.#lastPosition, groupPosition);
-    const group = slot === NONE ? NO_GROUP : this.groups.of(slot);
-    if (group === NO_GROUP) return;
-    this.members.reposition(group, slot, groupPosition);
-    this.waiting.recheckGroup(group);
+    if (slot === NONE || this.groups.of(slot) === NO_GROUP) return;
+    this.reorderInGroup(slot, () => this.columns.groupPosition.set(slot, groupPosition));
+  }
+
+  /** Applies MARK. It is skipped if the job is unknown or has ended, which compaction or a repair can cause. */
+  mark({ id, mark }: MarkFields): void {
+    const slot = this.ids.find(id);
+    if (slot === NONE || this.columns.state[slot]! > STATE.leased) return;
+    this.reorderInGroup(slot, () => this.columns.marks.set(slot, mark));
   }
 
   /** Applies MOVE to a known job, whose record is now at `location`. */

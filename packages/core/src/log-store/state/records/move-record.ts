@@ -1,4 +1,5 @@
 import type { JobError } from '@holdfast/contract';
+import { MARKS, type Mark } from './mark-record.js';
 import { BodyReader, BodyWriter, type RecordBody, RecordError, writeU64 } from './record-body.js';
 import { RECORD } from './record-kinds.js';
 
@@ -18,6 +19,8 @@ const TAKES_KEY = 4;
 const SUSPENDED = 8;
 const IS_DEBOUNCING = 16;
 const HAS_GROUP_POSITION = 32;
+/** The two highest flags hold the job's mark. */
+const MARK_SHIFT = 6;
 
 /** The maximum number of history entries in a MOVE. The newest are kept. */
 export const HISTORY_ENTRIES_MAX = 100;
@@ -51,6 +54,7 @@ export interface MoveFields {
   readonly isDebouncing: boolean;
   /** The job's position in its group, if that is not its id. */
   readonly groupPosition?: number | undefined;
+  readonly mark?: Mark | undefined;
 }
 
 /** One history record of one job, without its header. */
@@ -118,14 +122,16 @@ export function encodeMove(body: RecordBody, { fields, worker, enqueue, history 
   for (const { kind, body: entry } of history) writer.u8(kind).u32(entry.length).bytes(entry);
 }
 
-function flagsOf({ historyCut, mayExpire, takesKey, suspended, isDebouncing, groupPosition }: MoveFields): number {
+function flagsOf(fields: MoveFields): number {
+  const { historyCut, mayExpire, takesKey, suspended, isDebouncing, groupPosition, mark } = fields;
   return (
     (historyCut ? HISTORY_CUT : 0) |
     (mayExpire ? MAY_EXPIRE : 0) |
     (takesKey ? TAKES_KEY : 0) |
     (suspended ? SUSPENDED : 0) |
     (isDebouncing ? IS_DEBOUNCING : 0) |
-    (groupPosition === undefined ? 0 : HAS_GROUP_POSITION)
+    (groupPosition === undefined ? 0 : HAS_GROUP_POSITION) |
+    (MARKS.indexOf(mark) << MARK_SHIFT)
   );
 }
 
@@ -167,6 +173,7 @@ export function decodeMove(body: RecordBody): DecodedMove {
     priority,
     endedOrder,
     groupPosition,
+    mark: MARKS[flags >>> MARK_SHIFT],
     worker,
     leaseMs,
     token,

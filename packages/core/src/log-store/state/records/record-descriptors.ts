@@ -32,6 +32,7 @@ import {
   extractAck,
   extractAttempt,
 } from './lease-records.js';
+import { decodeMark } from './mark-record.js';
 import { decodeMove, type HistoryEntry } from './move-record.js';
 import { decodeNote, encodeNote, type NoteFields, noteBodyBytes, notedJob } from './note-record.js';
 import { decodePause, decodeResume } from './pause-records.js';
@@ -135,6 +136,7 @@ const TABLE = {
   entry: metadataRecord(decodeEntry),
   usage: metadataRecord(decodeUsage),
   position: metadataRecord(decodePosition),
+  mark: metadataRecord(decodeMark),
   remembered: {
     // A request that compaction has not rewritten decodes with order 0, which stands for the record's location.
     ...metadataRecord((body) => decodeRemembered(body, 0)),

@@ -27,6 +27,7 @@ export const RECORD = {
   usage: 25,
   decide: 26,
   position: 27,
+  mark: 28,
 } as const;
 
 export type RecordName = keyof typeof RECORD;

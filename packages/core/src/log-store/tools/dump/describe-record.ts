@@ -68,6 +68,7 @@ const DESCRIBERS: Describers = {
   note: describeNote,
   redrive: (view, { id, ...rest }) => ({ id, job: formatId(view.tag, id), ...rest }),
   position: (view, { id, groupPosition }) => ({ id, job: formatId(view.tag, id), groupPosition }),
+  mark: (view, { id, mark }) => ({ id, job: formatId(view.tag, id), mark }),
   decide: (view, { id, ...rest }) => ({ id, job: formatId(view.tag, id), ...rest }),
   cancel: describeAction,
   runNow: describeAction,

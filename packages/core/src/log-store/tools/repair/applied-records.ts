@@ -156,6 +156,11 @@ export class AppliedRecords {
     this.#table.position(this.#table.ids.find(id), groupPosition);
   }
 
+  mark(record: LogRecord): void {
+    this.#table.mark(RECORD_DESCRIPTORS.mark.decode(record));
+    copyRecord(this.#sink, record);
+  }
+
   /** For ENTRY and USAGE. No other record depends on them, so they are not applied to the table. */
   unchanged(record: LogRecord): void {
     copyRecord(this.#sink, record);
