@@ -160,8 +160,8 @@ export interface Commit {
   /** Needs `capabilities.jobMarks`. */
   readonly mark?: JobMark;
   /**
-   * Lets a commit without jobs use the space that a full log store reserves for operators. Set it for their actions
-   * and for writes that let existing jobs finish, but not for writes that recur on their own.
+   * Lets the commit use part of the space that a full log store reserves. Set it for the actions of operators and for
+   * writes that let existing jobs finish, but not for writes that recur on their own.
    */
   readonly essential?: boolean;
 }

@@ -9,6 +9,7 @@ import {
   type JobId,
   MailboxFullError,
   type SendResult,
+  StoreFullError,
 } from '@holdfast/contract';
 import {
   identityOf,
@@ -92,8 +93,19 @@ export class Mailboxes {
       throw new MailboxFullError(typeof to === 'string' ? `job ${to}` : `the key ${describedValue(to.key)}`, total);
     }
     this.#position = Math.max(this.#position, Number.parseInt(entries[0]?.key.slice(prefix.length) ?? '0', 36));
-    const { outcome } = await this.#store.commit({ writes: this.#writes(message, nowMs, job && identityOf(job)) });
+    const writes = this.#writes(message, nowMs, job && identityOf(job));
+    const { outcome } = await this.#store.commit({ writes }).catch(async (error) => {
+      // A message that lets an existing job finish may use the reserve.
+      if (!(error instanceof StoreFullError)) throw error;
+      const isAwaited = job === undefined ? await this.#hasWaiters(mailbox) : job.state !== 'dead';
+      if (!isAwaited) throw error;
+      return this.#store.commit({ writes, essential: true });
+    });
     return outcome === 'committed' ? 'stored' : 'duplicate';
+  }
+
+  async #hasWaiters(mailbox: string): Promise<boolean> {
+    return (await this.#store.entries({ namespace, prefix: stepKeys.waiters(mailbox), limit: 1 })).entries.length > 0;
   }
 
   /** Does not read from a database, because open transactions may be holding all connections. */

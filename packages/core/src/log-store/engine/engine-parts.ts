@@ -62,7 +62,7 @@ export function makeEngineParts(
   const entryParts = { table, log, commits, versions: new Tokens(log.epoch), ...entryListeners };
   const ending = makeEndingParts({ ...entryParts, payloads, diskBudget, clock, storeTag: tag }, log.epoch, metrics);
   const { events } = ending;
-  const postponed = new PostponedJobs({ table, payloads, diskBudget, clock });
+  const postponed = new PostponedJobs({ table, payloads, diskBudget, clock, storeTag: tag });
   const settling = new Settling({ ...ending, diskBudget, postponed, holds, workers, random });
   const reads = new JobReader({ table, log, payloads, clock, storeTag: tag });
   const search = new JobSearch({ table, log, reads, clock, storeTag: tag });
@@ -86,7 +86,7 @@ export function makeEngineParts(
     receipts,
     notes: new Notes({ table, commits, settling, clock, log }),
     enqueues,
-    entries: new Entries({ ...writing, ...entryParts, enqueues, decisions: new Decisions(ending) }),
+    entries: new Entries({ ...writing, ...entryParts, enqueues, postponed, decisions: new Decisions(ending) }),
     workers,
     search,
     actions: new Actions({ ...writing, search }),
@@ -94,7 +94,7 @@ export function makeEngineParts(
     expiries: new LeaseExpirer({ table, settling, events, metrics, clock, storeTag: tag, onLeasesDue }),
     retained: new RetainedJobs({ table, commits, clock }),
     reads,
-    compaction: new Compaction({ table, log, commits, receipts, usageWriter, clock, stepJobs }),
+    compaction: new Compaction({ table, log, commits, receipts, usageWriter, postponed, clock, stepJobs }),
     snapshots: new Snapshots({ log, commits, diskBudget, clock }),
   };
 }

@@ -9,7 +9,10 @@ function isWorthIt(segmentBytes: number, liveBytes: number) {
   const sealed = { needed, neededInAll: { bytes, count: 10 } };
   const log = { sealed, bytes, appendedBytes: 0, activeSegment: 11, space: { segmentBytes, isShort: true } };
   const kept = { total: 10 * liveBytes, of: (segment: number) => (segment === 11 ? 0 : liveBytes) };
-  return new CompactionForecast({ log, table: { kept }, clock: new VirtualClock() } as never, () => 0).isWorthIt();
+  return new CompactionForecast(
+    { log, table: { kept }, postponed: { isStalled: false }, clock: new VirtualClock() } as never,
+    () => 0,
+  ).isWorthIt();
 }
 
 it('compacts early when space is short, but not for headers that the copies would have too', () => {

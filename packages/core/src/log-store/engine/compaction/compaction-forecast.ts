@@ -1,10 +1,12 @@
 import type { Clock } from '@holdfast/contract';
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
+import type { PostponedJobs } from '../disk-space/postponed-jobs.js';
 
 interface ForecastParts {
   readonly table: JobTable;
   readonly log: SegmentedLog;
+  readonly postponed: Pick<PostponedJobs, 'isStalled'>;
   readonly clock: Clock;
 }
 
@@ -25,6 +27,9 @@ const START_URGENCY_MIN = 2;
 const START_URGENCY_MAX = 64;
 /** A segment's header, seal and first frame headers. Compacting for these would never end, as the copy has them too. */
 const SEGMENT_OVERHEAD_BYTES = 512;
+/** While jobs wait for space, compaction starts at this much garbage. The fraction is that of the live bytes. */
+const STALLED_GARBAGE_FRACTION = 1 / 32;
+const STALLED_GARBAGE_BYTES_MIN = 4096;
 /** This many small or emptied segments are tolerated before compaction acts on their number alone. */
 export const SMALL_SEGMENTS = 16;
 
@@ -84,12 +89,28 @@ export class CompactionForecast {
       count--;
     }
     const deadBytes = bytes - alsoLiveBytes - (kept.total - kept.of(log.activeSegment));
+    if (this.#mayEndStall(deadBytes - count * SEGMENT_OVERHEAD_BYTES)) return true;
     // Tolerate less garbage when disk space is short.
     const shortBytes = kept.total / 4 + count * SEGMENT_OVERHEAD_BYTES;
     const toleratedBytes = log.space.isShort ? Math.min(shortBytes, kept.total) : kept.total;
     if (deadBytes > toleratedBytes + segmentBytes / 2) return true;
     if (deadBytes > Math.max(toleratedBytes, segmentBytes) / 2 && this.#mustStart()) return true;
     return count > SMALL_SEGMENTS + 2 * Math.ceil(bytes / segmentBytes);
+  }
+
+  /** Whether to seal the active segment early, so that its garbage can be collected. */
+  get isWorthSealing(): boolean {
+    const { log, table, postponed } = this.#parts;
+    return postponed.isStalled && this.#mayEndStall(log.bytes - log.sealed.bytes - table.kept.of(log.activeSegment));
+  }
+
+  /** Postponed jobs produce no garbage, so the usual amount would never accumulate. */
+  #mayEndStall(deadBytes: number): boolean {
+    const { table, postponed } = this.#parts;
+    return (
+      postponed.isStalled &&
+      deadBytes > Math.max(table.kept.total * STALLED_GARBAGE_FRACTION, STALLED_GARBAGE_BYTES_MIN)
+    );
   }
 
   /** How far the log exceeds twice its live bytes plus one segment, in segments. */

@@ -5,6 +5,7 @@ import { STATE } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import { type MoveContents, moveBodyBytes } from '../../state/records/move-record.js';
 import type { Commits } from '../commit/commits.js';
+import type { PostponedJobs } from '../disk-space/postponed-jobs.js';
 import type { UsageWriter } from '../limits/usage-writer.js';
 import type { Receipts } from '../sessions/receipts.js';
 import { CompactionForecast, SMALL_SEGMENTS } from './compaction-forecast.js';
@@ -20,6 +21,7 @@ export interface CompactionParts {
   readonly commits: Commits;
   readonly receipts: Receipts;
   readonly usageWriter: UsageWriter;
+  readonly postponed: Pick<PostponedJobs, 'isStalled'>;
   readonly clock: Clock;
   /** Maximum number of jobs moved per step; 0 disables compaction. */
   readonly stepJobs: number;
@@ -157,6 +159,7 @@ export class Compaction {
     if (stepJobs === 0) return undefined;
     if (sealed.retired > (this.#stuck?.count ?? 0) && !sealed.isHeld) return 'remove';
     if (sealed.waiting.count > 0 && !log.rotationWanted && this.#mustRotate()) return 'rotate';
+    if (!log.rotationWanted && this.#forecast.isWorthSealing) return 'rotate';
     const first = this.#emptied[0];
     if (first !== undefined && log.durableSeq >= first.seq) return 'release';
     const oldest = this.#oldestFull();

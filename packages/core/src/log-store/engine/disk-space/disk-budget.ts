@@ -1,5 +1,5 @@
 import type { JobError, Payload, StoreFullError } from '@holdfast/contract';
-import { DEATHS_NAMESPACE } from '@holdfast/contract/internal';
+import { DEATHS_NAMESPACE, WAKES_NAMESPACE } from '@holdfast/contract/internal';
 import { cutText, isInternalQueue, NOTICES_NAMESPACE } from '@holdfast/contract/rules';
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import { NONE } from '../../state/jobs/job-columns.js';
@@ -11,6 +11,7 @@ import { countOf } from '../enqueue/engine-jobs.js';
 import {
   bytesForEnds,
   bytesForLeases,
+  bytesForParents,
   bytesPerLease,
   JOB_END_BYTES,
   LEASE_END_BYTES,
@@ -24,7 +25,11 @@ import {
 const RESERVE_FRACTION_LEFT = {
   /** Actions that do not reduce the number of jobs. */
   change: 1,
-  /** Essential commits, and jobs in Holdfast's internal queues. They leave enough space for jobs to be started. */
+  /** The jobs of essential commits. They stop first, so that a backlog of spawns cannot keep out a message. */
+  spawn: 3 / 4,
+  /** Messages that jobs may be waiting for. They leave space for the steps that receive them. */
+  message: 5 / 8,
+  /** Other essential commits, and jobs in Holdfast's internal queues. They leave enough space to start jobs. */
   own: 1 / 2,
   /** Full error texts, reasons and results. They are stored for as long as jobs are being started. */
   text: 1 / 3,
@@ -51,6 +56,8 @@ const TRUNCATION_MARK = ' [cut: disk full]';
 const ALWAYS_KEPT_BYTES = 128;
 /** A tagged job's result or error is also in its notice and in the consumer's entry, in base64 if it is binary. */
 const TAGGED_COPIES = 4;
+/** What a job adds to the log by spawning one small job, until both have ended. */
+const TYPICAL_SPAWN_BYTES = 4096;
 
 /** Truncates a text for which the disk has no space. */
 export function truncateForSpace(text: string): string {
@@ -101,9 +108,10 @@ export class DiskBudget {
   }
 
   /** Whether there is space to enqueue these jobs, whose records take `recordBytes`. */
-  admits(jobs: EngineJobs, recordBytes: number, taggedJobs = 0): boolean {
+  admits(jobs: EngineJobs, recordBytes: number, taggedJobs = 0, essential = false): boolean {
     const bytes = recordBytes + countOf(jobs) * JOB_END_BYTES + taggedJobs * TAGGED_END_BYTES;
     if (this.#log.space.admits(bytes, this.#log.pendingBytes + recordBytes)) return true;
+    if (essential && bytes <= this.bytesForSpawns()) return true;
     return jobs.shapes.shapes.every(({ queue }) => isInternalQueue(queue)) && bytes <= this.bytesFor('own');
   }
 
@@ -111,9 +119,32 @@ export class DiskBudget {
   admitsCommit(change: EngineCommit, recordBytes: number): boolean {
     const { jobs, flowOptions, essential } = change;
     const taggedJobs = flowOptions?.filter(({ noticeTag }) => noticeTag !== undefined).length;
-    if (jobs !== undefined) return this.admits(jobs, recordBytes, taggedJobs);
+    if (jobs !== undefined) return this.admits(jobs, recordBytes, taggedJobs, essential);
     if (this.admitsRecords(recordBytes)) return true;
-    return essential === true && recordBytes <= this.bytesFor(purposeOf(change));
+    if (!essential) return false;
+    const purpose = purposeOf(change);
+    return (
+      recordBytes <=
+      (purpose === 'message' ? this.#bytesLeaving(bytesForEnds(this.#table), purpose) : this.bytesFor(purpose))
+    );
+  }
+
+  /**
+   * Bytes that jobs may use to spawn others. Unless every job could spawn without it, compaction must remain able to
+   * copy the oldest segment. It returns that space, which can therefore overlap with half of that for ending jobs.
+   */
+  bytesForSpawns(): number {
+    const table = this.#table;
+    const oldest = this.#log.sealed.needed(0)?.segmentNumber ?? this.#log.activeSegment;
+    const forCopies = Math.min(table.kept.of(oldest), table.columns.live * TYPICAL_SPAWN_BYTES);
+    const forEnds = bytesForEnds(table);
+    return this.#bytesLeaving(Math.max(forEnds, forEnds / 2 + forCopies) + bytesForParents(table), 'spawn');
+  }
+
+  /** Like `bytesFor`, but also leaves `neededBytes`. */
+  #bytesLeaving(neededBytes: number, use: WritePurpose): number {
+    const { space, pendingBytes } = this.#log;
+    return Math.min(this.bytesFor(use), space.beyond(RESERVE_FRACTION_LEFT[use]) - neededBytes - pendingBytes);
   }
 
   /**
@@ -202,7 +233,9 @@ function purposeOf({ writes, decide = [] }: EngineCommit): WritePurpose {
   if (decide.length === 0 && writes.every(({ value }) => value === null)) return 'removal';
   if (writes.every(({ namespace }) => namespace === DEATHS_NAMESPACE)) return 'deathNotice';
   const consumesNotices = writes.some(({ namespace, value }) => namespace === NOTICES_NAMESPACE && value === null);
-  return consumesNotices || decide.length > 0 ? 'upkeep' : 'own';
+  if (consumesNotices || decide.length > 0) return 'upkeep';
+  const isMessage = writes.some(({ namespace, ifVersion }) => namespace === WAKES_NAMESPACE && ifVersion === null);
+  return isMessage ? 'message' : 'own';
 }
 
 function resultBytes(result: Payload | undefined): number {

@@ -1,4 +1,5 @@
 import { StoreFullError } from '@holdfast/contract';
+import { SPAWNS_NAMESPACE } from '@holdfast/contract/internal';
 import { NOTICES_NAMESPACE } from '@holdfast/contract/rules';
 import { RECORD_HEADER_BYTES } from '../../log/log-record.js';
 import type { SegmentedLog } from '../../log/segmented-log.js';
@@ -20,6 +21,8 @@ export const NOTICE_BYTES = 200;
  * that consumes the notice.
  */
 export const TAGGED_END_BYTES = 768;
+/** What it takes to wake a job whose spawned jobs have ended, and to record their outcomes. */
+export const PARENT_BYTES = 2048;
 const NO_STARTS =
   'So little space is left that no jobs are started, long errors are truncated and large results are dropped.';
 
@@ -35,6 +38,11 @@ export function bytesToDrain(table: JobTable, segmentBytes: number): number {
 export function bytesForEnds({ columns, entries }: JobTable): number {
   const noticeBytes = entries.namespace(NOTICES_NAMESPACE)?.recordBytes ?? 0;
   return columns.live * JOB_END_BYTES + columns.tagged.count * TAGGED_END_BYTES + noticeBytes;
+}
+
+/** The space to resume the jobs that wait for jobs that they spawned. */
+export function bytesForParents({ entries }: JobTable): number {
+  return (entries.namespace(SPAWNS_NAMESPACE)?.countWithPrefix('') ?? 0) * PARENT_BYTES;
 }
 
 /** The USAGE records that the waiting jobs of queues with rates will write. */

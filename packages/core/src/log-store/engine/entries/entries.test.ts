@@ -1,3 +1,5 @@
+import { StoreFullError } from '@holdfast/contract';
+import { WAKES_NAMESPACE } from '@holdfast/contract/internal';
 import { describe, expect, it, vi } from 'vitest';
 import { filesOf, openFiles } from '../../../../test/log-store/log/golden-scenario.js';
 import { EngineHarness, SHAPE } from '../../../../test/log-store/model/engine-harness.js';
@@ -215,12 +217,17 @@ describe('on a full disk', () => {
     return { harness, keys: fill(harness, 'regular', false) };
   }
 
-  it('only an essential commit without jobs is accepted', () => {
+  it('essential commits with jobs stop first, then messages, and then the others', () => {
     const { harness } = fullStore();
-    const withJob = { writes: [put('a', VALUE, { jobCount: 1 })], jobs: ONE_JOB, essential: true };
-    expect(() => commit(harness, withJob)).toThrow(expect.objectContaining({ code: 'STORE_FULL' }));
-    expect(read(harness, KEY_A).entries).toEqual([]);
-    expect(commit(harness, { writes: [put('a', VALUE)], essential: true })).toMatchObject({ outcome: 'committed' });
+    const spawn = () => ({ writes: [put('a', VALUE, { jobCount: 1 })], jobs: ONE_JOB });
+    const message = (key: string) => ({ writes: [put(key, VALUE, { namespace: WAKES_NAMESPACE, ifVersion: null })] });
+    for (const change of [spawn, message, (key: string) => ({ writes: [put(key, VALUE)] })]) {
+      expect(() => commit(harness, change('first'))).toThrow(StoreFullError);
+      expect(commit(harness, { ...change('first'), essential: true })).toMatchObject({ outcome: 'committed' });
+      expect(() => {
+        for (let key = 0; key < 1000; key++) commit(harness, { ...change(String(key)), essential: true });
+      }).toThrow(StoreFullError);
+    }
   });
 
   it('essential deletions go furthest, and free the space', () => {

@@ -14,6 +14,7 @@ import type { ActionWriter } from '../actions/action-writer.js';
 import { CALL_BYTES_MAX, type Commits } from '../commit/commits.js';
 import { enableFeatures, entryFlags, featuresAwaitSync } from '../commit/log-features.js';
 import type { DiskBudget } from '../disk-space/disk-budget.js';
+import type { PostponedJobs } from '../disk-space/postponed-jobs.js';
 import type { Applied, CommitOutcome, Done, EngineCommit, EngineWrite } from '../engine-calls.js';
 import { notApplied } from '../engine-failure.js';
 import { countOf } from '../enqueue/engine-jobs.js';
@@ -30,6 +31,7 @@ export interface EntryParts extends EntrySources {
   readonly enqueues: Enqueues;
   readonly actionWriter: ActionWriter;
   readonly diskBudget: DiskBudget;
+  readonly postponed: PostponedJobs;
   readonly decisions: Decisions;
   readonly notices: Notices;
   /** Every open starts a new epoch, so versions never repeat, even if no record of them remains. */
@@ -100,6 +102,8 @@ export class Entries {
     if (featuresAwaitSync(this.#parts, features)) return false;
     if (commits.hasUndurableJobs && diskBudget.shouldAwaitSync(bytes)) return false;
     if (!diskBudget.admitsCommit(change, bytes)) {
+      const parent = this.#leasedSlot(change);
+      if (jobs !== undefined && parent !== NONE) this.#parts.postponed.postponeSpawns(parent, bytes, countOf(jobs));
       this.#completeUnchanged(done, diskBudget.rejection(), undefined);
       return true;
     }
@@ -137,15 +141,23 @@ export class Entries {
   }
 
   /** A mark needs no record if it is unchanged, or if the job has neither a key nor a group for it to affect. */
-  #markToWrite({ mark }: EngineCommit): MarkFields | undefined {
-    if (mark === undefined) return undefined;
+  #markToWrite(change: EngineCommit): MarkFields | undefined {
+    const { mark } = change;
+    const slot = this.#leasedSlot(change);
+    if (mark === undefined || slot === NONE) return undefined;
     const { table } = this.#parts;
-    const { state, marks, id } = table.columns;
-    const slot = this.#slotOf(mark.id);
-    if (slot === NONE || state[slot] !== STATE.leased || table.tokenOf(slot) !== parseToken(mark.token))
-      return undefined;
+    const { marks, id } = table.columns;
     const hasEffect = table.keys.takes(slot) || table.groups.of(slot) !== NO_GROUP;
     return hasEffect && marks.at(slot) !== mark.state ? { id: id[slot]!, mark: mark.state } : undefined;
+  }
+
+  /** The job that the commit marks. NONE unless the mark has the job's current lease. */
+  #leasedSlot({ mark }: EngineCommit): number {
+    if (mark === undefined) return NONE;
+    const { table } = this.#parts;
+    const slot = this.#slotOf(mark.id);
+    const isLeased = slot !== NONE && table.columns.state[slot] === STATE.leased;
+    return isLeased && table.tokenOf(slot) === parseToken(mark.token) ? slot : NONE;
   }
 
   #cancellation({ cancel }: EngineCommit): CommitPlan['cancel'] {
