@@ -1,0 +1,46 @@
+import type { JobStore, NewJob } from '@holdfast/contract';
+import { openLogStore } from '@holdfast/core';
+import { expect, it } from 'vitest';
+import { holdfast, jsonLines, scratchDirectory } from './harness/cli.js';
+import { using } from './harness/using-store.js';
+
+const CLAIM = { queues: ['q'], limit: 10, leaseMs: 60_000, worker: 'w' };
+
+function job(key: string, onConflict: 'runOnceMore' | 'debounce' = 'runOnceMore'): NewJob {
+  return { queue: 'q', name: 'n', payload: key, dedupe: { key, onConflict } };
+}
+
+/** A log with three marked jobs, of which one has a follower. */
+async function sampleLog(): Promise<string> {
+  const directory = scratchDirectory();
+  await using(openLogStore({ directory }), async (store) => {
+    await store.enqueue([job('followed'), job('working'), job('waiting')]);
+    for (const { id, token, payload } of await store.claim(CLAIM)) {
+      const state = payload === 'waiting' ? 'waiting' : 'working';
+      await store.commit({ writes: [{ namespace: 'steps', key: id, value: '' }], mark: { id, token, state } });
+      await store.release([{ id, token, delayMs: 3_600_000 }]);
+    }
+    await store.enqueue([job('followed')]);
+  });
+  return directory;
+}
+
+async function expectSampleWorks(store: JobStore): Promise<void> {
+  const results = await store.enqueue([job('followed'), job('working', 'debounce'), job('waiting')]);
+  expect(results.map(({ outcome }) => outcome)).toEqual(['duplicate', 'created', 'created']);
+  expect(await store.claim(CLAIM)).toEqual([]);
+  const follower = (await store.job(results[0]!.id))!;
+  await store.cancel({ ids: [follower.follows!] }, { actor: 'olga' });
+  expect(await store.claim({ ...CLAIM, waitMs: 10_000 })).toMatchObject([{ id: follower.id }]);
+}
+
+it('verify accepts marks, dump prints them, and repair keeps them', async () => {
+  const [directory, target] = [await sampleLog(), scratchDirectory()];
+  expect(await holdfast(['repair', directory, '--to', target])).toMatchObject({ code: 0, err: '' });
+  for (const log of [directory, target]) {
+    expect(await holdfast(['verify', log])).toMatchObject({ code: 0, err: '' });
+    const marks = jsonLines((await holdfast(['dump', log])).out).filter(({ name }) => name === 'MARK');
+    expect(marks).toMatchObject(['working', 'working', 'waiting'].map((mark) => ({ mark, skippable: true })));
+  }
+  await using(openLogStore({ directory: target }), expectSampleWorks);
+});
