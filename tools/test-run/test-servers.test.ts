@@ -83,7 +83,7 @@ describe('a throwaway server', () => {
       const results = conformance({ ...servers.environment }, '(dedupe|the order of jobs|redrive) ');
       expect(results.length).toBeGreaterThan(10);
       expect(results.filter(({ outcome }) => outcome === 'failed')).toEqual([]);
-      expect(results[0]?.name).toContain(`PostgreSQL ${await query(url, 'show server_version')}`);
+      expect(results[0]?.name).toContain(`the PostgreSQL store on ${await query(url, 'show server_version')}`);
 
       const directory = await directoryOf(url);
       await servers.close();

@@ -29,7 +29,7 @@ it('runs every step in at least one suite', () => {
 
 it('puts unit tests and the listed integration tests in the quick suite, and all others in the long suite', () => {
   expect(suiteOf('packages/core/src/log-store/log/segmented-log.test.ts')).toBe('quick');
-  expect(suiteOf('packages/store-postgres/test/conformance.test.ts')).toBe('quick');
+  expect(suiteOf('packages/store-postgres/test/differential.test.ts')).toBe('quick');
   expect(suiteOf('packages/core/test/torture/kill.test.ts')).toBe('long');
 });
 

@@ -182,7 +182,8 @@ describe.each([
     );
     await database.query(`INSERT INTO outbox (id, name, payload, refused) ${own} VALUES ${rows.join(', ')}`);
     const { reported } = relayOf(database, queue, { rowsMax: 2 });
-    await vi.waitUntil(async () => (await rowsOf(database)) === 1, PATIENCE_MS);
+    // A rejection is reported only after its transaction has committed.
+    await vi.waitUntil(async () => reported.length > 0 && (await rowsOf(database)) === 1, PATIENCE_MS);
     expect((await jobs()).map(({ payload }) => payload).sort()).toEqual([0, 2, 3]);
     const kept = await database.query('SELECT payload FROM outbox WHERE refused IS NOT NULL');
     expect([kept, reported.length]).toEqual([[{ payload: 'no JSON' }], 1]);

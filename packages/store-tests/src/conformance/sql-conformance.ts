@@ -9,7 +9,7 @@ import type { HarnessOpenOptions } from '../suites/harness.js';
 import { PendingCalls } from './pending-calls.js';
 
 /** A migrated schema whose SQL reads the time that `setTime` sets. */
-export interface VirtualSchema {
+interface VirtualSchema {
   readonly harness: {
     /** Waits until the server has released the locks of all stores. */
     locksAreFree(): Promise<void>;
