@@ -3,6 +3,7 @@ import { type DependencyOutcome, type FlowCounts } from '@holdfast/contract';
 import { DEFAULT_MAX_ATTEMPTS, DEFAULT_PRIORITY } from '@holdfast/contract/rules';
 import { type Job, type JobContext, type Step, type StepContext } from '@holdfast/core';
 import { flowMethods } from '@holdfast/core/internal';
+import { lastValueOf } from '../processor/last-value.js';
 import { type QueueDefinition } from '../queue/define-queue.js';
 import { type JobOf, type NameOf, type TypeOf } from '../queue/defined-types.js';
 
@@ -38,6 +39,7 @@ export function createJobContext({
   dependencies = {},
   batch,
   steps = {},
+  signal = new AbortController().signal,
   ...fields
 }: ContextFields = {}): StepContext & {
   readonly reported: { readonly progress: readonly unknown[]; readonly lines: readonly string[] };
@@ -45,14 +47,14 @@ export function createJobContext({
   const reported = { progress: [] as unknown[], lines: [] as string[] };
   return {
     reported,
-    signal: new AbortController().signal,
+    signal,
     token: '1',
     attempt: 1,
     worker: 'test',
     extend: async () => {},
     progress: (value) => void reported.progress.push(value),
     log: (line) => void reported.lines.push(line),
-    step: directSteps(steps),
+    step: directSteps(steps, signal),
     ...flowMethods({
       dependencyPage: async () => ({ outcomes: Object.entries(dependencies), more: false }),
       batchCounts: async () => batch,
@@ -61,16 +63,18 @@ export function createJobContext({
   };
 }
 
-function directSteps(results: Readonly<Record<string, unknown>>): Step {
+function directSteps(results: Readonly<Record<string, unknown>>, signal: AbortSignal): Step {
   const unlessRecorded =
     (work: (name: string, callback: (run: object) => unknown) => unknown) =>
     async (name: string, callback: never): Promise<unknown> =>
       Object.hasOwn(results, name) ? results[name] : work(name, callback);
   return {
-    run: unlessRecorded((key, callback) => callback({ key, cursor: undefined, checkpoint: async () => {} })),
+    run: unlessRecorded(async (key, callback) =>
+      lastValueOf(await callback({ key, signal, cursor: undefined, checkpoint: async () => {} })),
+    ),
     transaction: unlessRecorded(async (key, callback) => {
       const receipt: { recorded?: unknown } = {};
-      await callback({ key, record: async (recorded: unknown) => Object.assign(receipt, { recorded }) });
+      await callback({ key, signal, record: async (recorded: unknown) => Object.assign(receipt, { recorded }) });
       return receipt.recorded;
     }),
     sleep: unlessRecorded(() => {}),

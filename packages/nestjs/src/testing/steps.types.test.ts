@@ -1,7 +1,7 @@
 import 'reflect-metadata';
 import { type CallHandler, type Type, UseFilters, UseInterceptors } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
-import { tap } from 'rxjs';
+import { of, tap } from 'rxjs';
 import { expect, expectTypeOf, it, onTestFinished, vi } from 'vitest';
 import {
   getQueueToken,
@@ -14,6 +14,7 @@ import {
   Queue,
   Snooze,
   type StepContext,
+  type StepRun,
 } from '../index.js';
 import { createJob, createJobContext, HoldfastTesting, HoldfastTestingModule } from './index.js';
 
@@ -26,6 +27,14 @@ class Orders {
   @Process('order')
   async order(_job: Job, { step }: StepContext) {
     const charge = await step.run('charge', async () => ({ cents: 5 }));
+    const last = await step.run('observe', () => of(1, 2));
+    expectTypeOf(last).toEqualTypeOf<number>();
+    expect(last).toBe(2);
+    expectTypeOf(await step.run('parse', () => JSON.parse('1'))).toBeAny();
+    expectTypeOf(await step.run('fetch', async () => JSON.parse('1'))).toBeAny();
+    expectTypeOf(await step.run('count', async ({ cursor }: StepRun<number>) => [cursor ?? 0])).toEqualTypeOf<
+      number[]
+    >();
     const row = await step.transaction('insert', ({ record }) => record({ id: 7 }, { transaction: {} }));
     const review = await step.receive('review', { key: 'o-1', messages: ['yes', 'no'], timeoutMs: WEEK_MS });
     expectTypeOf({ charge, row }).toEqualTypeOf<{ charge: { cents: number }; row: { id: number } }>();

@@ -75,6 +75,9 @@ export class BatchWriter {
         sequence.next++;
         return ids;
       } catch (error) {
+        if (error instanceof RequestMismatchError) {
+          error.message += ' If the job resumes from a step or checkpoint, give each add() its own requestId.';
+        }
         sequence.failure = { error };
         throw error;
       }
