@@ -33,6 +33,7 @@ export { checkQueueRetention, flowBoundsOf } from './rules/retention.js';
 export { SerialQueue } from './rules/serial-queue.js';
 export {
   hashOf,
+  hasRecordedSteps,
   identityOf,
   SPAWNS_NAMESPACE,
   STEPS_ACTOR,

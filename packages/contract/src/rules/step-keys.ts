@@ -1,6 +1,6 @@
 /** The namespaces and entry keys of steps, which flows and exports also use (docs/internals/steps.md). */
 import { createHash } from 'node:crypto';
-import type { EntryWrite } from '../entries.js';
+import type { EntryStore, EntryWrite } from '../entries.js';
 import type { JobId, LeasedJob } from '../job.js';
 import type { JobStep } from '../step.js';
 
@@ -31,6 +31,11 @@ export interface WakeRequest {
 
 export function wakeWrite(key: string, request: WakeRequest): EntryWrite {
   return { namespace: WAKES_NAMESPACE, key, value: JSON.stringify(request) };
+}
+
+/** Only for jobs without a dedupe key, because a replacement can still have the head of its predecessor. */
+export async function hasRecordedSteps(store: EntryStore, id: JobId): Promise<boolean> {
+  return (await store.entries({ namespace: STEPS_NAMESPACE, keys: [stepKeys.head(id)] })).entries.length > 0;
 }
 
 /** Distinguishes a job from its replacement, which has the same id. */

@@ -3,6 +3,7 @@
  * is checked by the worker, before it calls the handler (docs/internals/flows.md).
  */
 import { CancelJob, type EntryStore, type JobStore, Snooze, StoreFailedError } from '@holdfast/contract';
+import { hasRecordedSteps } from '@holdfast/contract/internal';
 import { pendingRevivals } from './storage/current-states.js';
 import { EntryLoader } from './storage/entry-loader.js';
 import { totalOf } from './storage/flow-records.js';
@@ -29,7 +30,9 @@ export async function checkStart(
   log: (line: string) => void,
 ): Promise<void> {
   const { jobId, ifFailed, expiresInMs = Number.POSITIVE_INFINITY } = member;
-  const mustWait = ifFailed === 'run' && (await awaitsRetry(store, flow, member));
+  // A job with steps has acted on the failure already, and could be blocking the retried job in an ordered group.
+  const mustWait =
+    ifFailed === 'run' && (await awaitsRetry(store, flow, member)) && !(await hasRecordedSteps(store, jobId));
   if (!mustWait && member.expiresInMs === undefined) return;
   const { attemptLog = [], enqueuedAtMs = 0 } = (await store.job?.(jobId)) ?? {};
   const earlier = attemptLog.slice(0, -1);

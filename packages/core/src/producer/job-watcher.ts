@@ -1,4 +1,4 @@
-import { type JobEnd, type JobId, type JobState, StoreFailedError } from '@holdfast/contract';
+import { type JobDetail, type JobEnd, type JobId, type JobState, StoreFailedError } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { parseWithTypes } from '../codecs/typed-strings.js';
@@ -12,7 +12,7 @@ import type { QueueStore } from './queue-options.js';
 export interface JobUpdate<Result = unknown, Progress = unknown> {
   /** `missing`: the job is unknown, was deleted or is in another queue. */
   readonly state: JobState | 'missing';
-  /** What the latest attempt has reported. */
+  /** The latest progress since the last failed attempt. */
   readonly progress?: Progress;
   readonly result?: Result;
   /** The job completed, but its result could not be stored. */
@@ -24,6 +24,7 @@ type WatchedStore = Pick<QueueStore, 'job' | 'jobStates' | 'leases'>;
 interface Status {
   readonly state: JobUpdate['state'];
   readonly progress?: string | undefined;
+  readonly attempt?: number | undefined;
 }
 
 const UNFINISHED: readonly unknown[] = ['scheduled', 'ready', 'leased'] satisfies JobState[];
@@ -72,7 +73,7 @@ export class JobWatcher {
 
   async #read(id: JobId): Promise<Status> {
     const job = await this.#store.job(id);
-    return job?.queue === this.#queue ? { state: job.state, progress: job.progress } : { state: 'missing' };
+    return job?.queue === this.#queue ? statusOf(job) : { state: 'missing' };
   }
 
   /** Yields until the job has ended. @returns the last progress */
@@ -80,11 +81,11 @@ export class JobWatcher {
     let last = first;
     const isNew = (status: Status | undefined) =>
       UNFINISHED.includes(status?.state) &&
-      (status?.state !== last.state || (status.state === 'leased' && status.progress !== last.progress));
+      (status?.state !== last.state || (status.state === 'leased' && merged(last, status).progress !== last.progress));
     try {
       for (;;) {
         yield toUpdate(last);
-        last = { ...last, ...(await this.#poll.next(id, isNew, signal)) };
+        last = merged(last, await this.#poll.next(id, isNew, signal));
       }
     } catch (error) {
       if (error !== ENDED) throw error;
@@ -113,6 +114,19 @@ export class JobWatcher {
   }
 }
 
+/** A run that was released, as for a wait, is continued by the next. */
+function statusOf({ state, progress, attemptLog }: JobDetail): Status {
+  const earlier = attemptLog.slice(0, -1).findLast((run) => run.outcome !== 'released' || run.progress !== undefined);
+  const kept = earlier?.outcome === 'released' ? earlier.progress : undefined;
+  return { state, progress: progress ?? kept, attempt: attemptLog.at(-1)?.attempt };
+}
+
+/** A list of leases has only the progress of the current run. */
+function merged(last: Status, next: Status | undefined): Status {
+  const status = { ...last, ...next };
+  return status.attempt === last.attempt ? { ...status, progress: status.progress ?? last.progress } : status;
+}
+
 function toUpdate({ state, progress }: Status): JobUpdate {
   return progress === undefined ? { state } : { state, progress: parseWithTypes(progress) };
 }
@@ -126,11 +140,11 @@ async function readStatuses(store: WatchedStore, ids: readonly JobId[]): Promise
   }
   if (ids.length - statuses.size > SINGLE_READS_MAX) {
     const leases = (await store.leases?.(STORE_LIMITS.settleItemsMax)) ?? [];
-    for (const { id, progress } of leases) statuses.set(id, { state: 'leased', progress });
+    for (const { id, progress, attempt } of leases) statuses.set(id, { state: 'leased', progress, attempt });
   }
   for (const id of ids.filter((each) => !statuses.has(each))) {
     const job = await store.job(id);
-    if (job !== undefined) statuses.set(id, { state: job.state, progress: job.progress });
+    if (job !== undefined) statuses.set(id, statusOf(job));
   }
   return statuses;
 }

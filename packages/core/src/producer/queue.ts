@@ -192,7 +192,8 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
 
   /**
    * Durably sends a message to one `step.receive`, which may start later. A message to a job's id is kept as long as
-   * the job, and one to `{ key }` for 7 days. In a transaction, the result is always `stored`.
+   * the job, and one to `{ key }` for 7 days, or up to 90 for the jobs that already exist. In a transaction, the result
+   * is always `stored`.
    * @throws MailboxFullError if the recipient has 100 unread messages
    * @throws InvalidArgumentError, the codec's error, or the store's errors as for `enqueue`
    */

@@ -21,7 +21,8 @@ export type DueRecord = ScheduleRecord & { readonly nextAtMs: number };
 /** A schedule's previous job, while it has not ended. */
 export interface LiveJob {
   readonly id: JobId;
-  readonly isRunning: boolean;
+  /** It has the schedule's former job name, and is neither running nor between steps. */
+  readonly isStranded: boolean;
 }
 
 const OUTCOMES_KEPT = 20;
@@ -51,7 +52,7 @@ export function previousJobOf({ policy, lastJobId }: ScheduleRecord): JobId | un
 export function handleDueTicks(record: DueRecord, nowMs: number, liveJob: LiveJob | undefined): ScheduleChange {
   const { missedMax = 1, lateMsMax = Number.POSITIVE_INFINITY } = record.policy;
   const liveJobId = liveJob?.id;
-  const isStranded = liveJob?.isRunning === false && record.renamedAfter?.jobId === liveJobId;
+  const isStranded = liveJob?.isStranded;
   if (isStranded && record.policy.overlap === 'wait') return underNewName(record, nowMs);
   const overlap = isStranded ? 'cancel' : record.policy.overlap;
   if (liveJobId !== undefined && overlap === 'wait') {

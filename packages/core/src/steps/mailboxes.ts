@@ -86,11 +86,13 @@ export class Mailboxes {
     ]);
     if (jobId !== undefined && job?.queue !== this.#queue) return 'missing';
     const hasEnded = job?.state === 'completed' || job?.state === 'cancelled';
-    if (hasEnded || total >= STEP_LIMITS.unreadMessagesMax) {
+    const unread =
+      total < STEP_LIMITS.unreadMessagesMax ? total : (await currentMessages(this.#store, mailbox, nowMs)).length;
+    if (hasEnded || unread >= STEP_LIMITS.unreadMessagesMax) {
       const earlier = requestKey && (await this.#store.entries({ namespace, keys: [requestKey] })).entries[0];
       if (earlier) return 'duplicate';
       if (hasEnded) return 'ended';
-      throw new MailboxFullError(typeof to === 'string' ? `job ${to}` : `the key ${describedValue(to.key)}`, total);
+      throw new MailboxFullError(typeof to === 'string' ? `job ${to}` : `the key ${describedValue(to.key)}`, unread);
     }
     this.#position = Math.max(this.#position, Number.parseInt(entries[0]?.key.slice(prefix.length) ?? '0', 36));
     const writes = this.#writes(message, nowMs, job && identityOf(job));
@@ -135,6 +137,20 @@ export async function* unreadMessages(store: EntryStore, mailbox: string): Async
   for await (const { entries } of readPrefix(store, namespace, stepKeys.messages(mailbox), MESSAGES_PER_READ)) {
     for (const entry of entries) yield { ...JSON.parse(entry.value), entry };
   }
+}
+
+/** An old message to a key is kept only for the jobs that were enqueued before it. */
+export function isOldMessage({ jobId, atMs }: Message, nowMs: number): boolean {
+  return jobId === undefined && nowMs - atMs >= UNREAD_KEPT_MS;
+}
+
+/** Lists the unread messages that are not old, without their payloads. */
+export async function currentMessages(store: EntryStore, mailbox: string, nowMs: number): Promise<Message[]> {
+  const messages: Message[] = [];
+  for await (const message of unreadMessages(store, mailbox)) {
+    if (!isOldMessage(message, nowMs)) messages.push({ name: message.name, atMs: message.atMs });
+  }
+  return messages;
 }
 
 function checkRecipient(to: Recipient): void {

@@ -25,6 +25,28 @@ describe('step.sleep', () => {
     expect(await f.queue.steps(id)).toMatchObject([{ state: 'started' }]);
   });
 
+  it('keeps the progress that watchers see', async () => {
+    const f = stepFixture(async ({ run, sleep }, _, { progress }) => {
+      await run('first half', () => progress(0.5));
+      await sleep('nap', 100);
+      await run('second half', f.slowly(1000));
+    });
+    const id = await f.start();
+    await f.advance(100);
+    const updates = f.queue.watch(id)[Symbol.asyncIterator]();
+    expect((await updates.next()).value).toEqual({ state: 'leased', progress: 0.5 });
+    await updates.return();
+  });
+
+  it('keeps the job of a renamed schedule from being replaced', async () => {
+    const f = stepFixture(({ sleep }) => sleep('nap', 25_000), { scheduler: true });
+    for (const name of ['old', 'new', 'new', 'new']) {
+      await f.queue.schedule('bill', { everyMs: 10_000, offsetMs: 0, overlap: 'wait', name });
+      await f.advance(10_000);
+    }
+    expect(await f.queue.counts()).toMatchObject({ completed: 1, cancelled: 0 });
+  });
+
   it('does not wait for a date in the past', async () => {
     const f = stepFixture(({ sleep }) => sleep('nap', new Date(0)));
     expect((await f.queue.job(await f.start()))?.attemptLog).toMatchObject([{ outcome: 'completed' }]);
@@ -116,6 +138,47 @@ describe('messages', () => {
     await f.advance(4999);
     expect(await f.queue.job(id)).toMatchObject({ state: 'scheduled' });
     expect(await f.queue.steps(id)).toEqual([]);
+  });
+
+  it('to a key outlast 7 days for the jobs that already existed, and leave the limit to newer ones', async () => {
+    const f = stepFixture(receiveByKey);
+    const older = await f.start({ delayMs: 14 * DAY_MS });
+    for (let index = 0; index < 100; index++) await f.queue.send(KEY, 'yes', index);
+    f.clock.advanceNow(8 * DAY_MS);
+    await f.advance(10_000);
+    const newer = await f.start();
+    await f.queue.send(KEY, 'yes', 'new');
+    expect(await f.queue.waitFor(newer)).toBe('new');
+    f.clock.advanceNow(6 * DAY_MS);
+    expect(await f.queue.waitFor(older)).toBe(0);
+    await f.advance(10_000);
+    f.clock.advanceNow(4 * DAY_MS);
+    await f.advance(10_000);
+    expect((await f.keys()).filter((key) => key.startsWith('m/'))).toEqual([]);
+  });
+
+  it.each(['work', 'urgent'])('to a key in the queue %s reach a transferred job', async (name) => {
+    const f = stepFixture((step, ...rest) => step.sleep('nap', 100).then(() => receiveByKey(step, ...rest)), {
+      queue: ['work', 'urgent'],
+    });
+    const id = await f.start();
+    await f.queue.transfer([id], 'urgent');
+    await f.advance(100);
+    await new Queue(name, { store: f.store }).send(KEY, 'yes', 1);
+    await f.advance();
+    expect(await f.store.job(id)).toMatchObject({ result: '1' });
+    expect(await f.keys()).toEqual([`j/${id}`]);
+  });
+
+  it('with an unknown name wake a job once, because a deployment may have added the name', async () => {
+    const f = stepFixture(({ receive }) => receive('review', WAIT));
+    const id = await f.start();
+    f.script = vi.fn(({ receive }) => receive('review', { ...WAIT, messages: ['yes', 'withdrawn'] }));
+    await f.advance(1000);
+    await f.queue.send(id, 'other');
+    await f.advance(20_000);
+    expect(f.script).toHaveBeenCalledOnce();
+    expect(await f.queue.steps(id)).toMatchObject([{ messages: ['yes', 'withdrawn'] }]);
   });
 
   it('report duplicates, and jobs that cannot receive', async () => {

@@ -1,5 +1,5 @@
 import type { Entry, EntryPage, EntryStore, EntryWrite, JobId } from '@holdfast/contract';
-import { readKeys, readPrefix } from '@holdfast/contract/internal';
+import { hasRecordedSteps, readKeys, readPrefix } from '@holdfast/contract/internal';
 import { created, type Definition, hasDefinition, type Origin, redefined } from '../changes.js';
 import { mayNeedAttention } from '../schedule-view.js';
 import { type LiveJob, previousJobOf, type ScheduleChange } from '../ticks.js';
@@ -76,10 +76,15 @@ export class ScheduleTable {
     const ids = previous.filter((id) => id !== undefined);
     const states = ids.length === 0 ? [] : await this.#store.jobStates(ids);
     const stateOf = new Map(ids.map((id, index) => [id, states[index]!]));
-    return previous.map((id) => {
+    const live = previous.map(async (id, index) => {
       if (id === undefined || !['scheduled', 'ready', 'leased'].includes(stateOf.get(id)!)) return undefined;
-      return { id, isRunning: stateOf.get(id) === 'leased' };
+      const hasOldName = records[index]?.renamedAfter?.jobId === id;
+      return {
+        id,
+        isStranded: hasOldName && stateOf.get(id) !== 'leased' && !(await hasRecordedSteps(this.#store, id)),
+      };
     });
+    return Promise.all(live);
   }
 
   /**

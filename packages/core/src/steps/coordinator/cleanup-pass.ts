@@ -4,11 +4,17 @@ import { commitAll } from '../../flows/coordinator/flow-change.js';
 import { statesOf } from '../../flows/storage/current-states.js';
 import type { PassResult } from '../../runtime/pass-loop.js';
 import { pageDeletions } from '../storage/read-steps.js';
-import { type Head, type Lifetime, recordWrite } from '../storage/step-records.js';
+import { DAY_MS, type Head, type Lifetime, type Message, recordWrite } from '../storage/step-records.js';
 import type { StepStore } from '../storage/step-store.js';
 
 /** Few enough that a job which resumes meanwhile seldom makes the commit conflict. */
 const ENTRIES_PER_PASS = 250;
+const MESSAGE_AGE_MS_MAX = 90 * DAY_MS;
+const MESSAGE_EXTENSION_MS = 3 * DAY_MS;
+/** In the order of a job's life, and twice, so that a job which changes its state between two reads is still found. */
+const READER_STATES = ['scheduled', 'ready', 'leased', 'dead', 'scheduled', 'ready', 'leased'] as const;
+
+type StoredRecord = Lifetime | Head | Message;
 
 /** Checks the entries that are due, because no notice reports that a job was deleted. */
 export async function runCleanupPass(store: StepStore): Promise<PassResult> {
@@ -39,7 +45,8 @@ async function deleteExpired(
 ): Promise<{ isComplete: boolean; postponements: EntryWrite[] }> {
   // Pages have no due time, and are deleted with their heads.
   const owners = entries.filter(({ dueAtMs }) => dueAtMs !== undefined);
-  const records = owners.map(({ value }): Lifetime | Head => JSON.parse(value));
+  const stored = owners.map(({ value }): StoredRecord => JSON.parse(value));
+  const records = await withExtendedMessages(store, stored, nowMs);
   const ids = records.flatMap(({ jobId }) => jobId ?? []);
   const states = await statesOf(store, ids);
   const missing = new Set<string | undefined>(ids.filter((_, index) => states[index] === 'missing'));
@@ -58,4 +65,25 @@ async function deleteExpired(
     ),
     postponements,
   };
+}
+
+/** Keeps expired messages to keys while a job that is older than they are may still read them. */
+async function withExtendedMessages(store: StepStore, records: StoredRecord[], nowMs: number): Promise<StoredRecord[]> {
+  const expired = records.filter(
+    (record) => 'name' in record && (record.expiresAtMs ?? Number.POSITIVE_INFINITY) <= nowMs,
+  );
+  if (expired.length === 0 || !(await hasReaders(store, Math.max(...expired.map(({ atMs }) => atMs))))) return records;
+  return records.map((record) => {
+    const expiresAtMs = Math.min(nowMs + MESSAGE_EXTENSION_MS, record.atMs + MESSAGE_AGE_MS_MAX);
+    return expired.includes(record) ? { ...record, expiresAtMs } : record;
+  });
+}
+
+/** Searches all queues, because a job can be transferred. An incomplete search counts as a match. */
+async function hasReaders(store: StepStore, sentAtMs: number): Promise<boolean> {
+  for (const state of READER_STATES) {
+    const page = await store.browse?.({ state, enqueuedBeforeMs: Math.floor(sentAtMs) + 1 }, { limit: 1 });
+    if (page === undefined || page.rows.length > 0 || page.next !== undefined) return true;
+  }
+  return false;
 }

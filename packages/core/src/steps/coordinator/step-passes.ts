@@ -2,6 +2,7 @@ import { SPAWNS_NAMESPACE, STEPS_NAMESPACE, WAKES_NAMESPACE } from '@holdfast/co
 import type { Pass } from '../../runtime/pass-loop.js';
 import type { StepStore } from '../storage/step-store.js';
 import { runCleanupPass } from './cleanup-pass.js';
+import { DeadlockChecks } from './deadlock-checks.js';
 import { runSpawnPass } from './spawn-pass.js';
 import { runWakePass } from './wake-pass.js';
 
@@ -11,9 +12,16 @@ const POLLS_PER_MAINTENANCE = 12;
 /** What a coordinator does for steps. */
 export function stepPasses(store: StepStore, maintenanceMs: number): Pass[] {
   const pauseMs = Math.ceil(maintenanceMs / POLLS_PER_MAINTENANCE);
+  const deadlocks = new DeadlockChecks(store);
   return [
     { task: 'step wake-ups', critical: true, namespaces: [WAKES_NAMESPACE], run: () => runWakePass(store, pauseMs) },
-    { task: 'spawned jobs', critical: false, namespaces: [SPAWNS_NAMESPACE], pauseMs, run: () => runSpawnPass(store) },
+    {
+      task: 'spawned jobs',
+      critical: false,
+      namespaces: [SPAWNS_NAMESPACE],
+      pauseMs,
+      run: () => runSpawnPass(store, deadlocks),
+    },
     {
       task: 'step retention',
       critical: false,

@@ -43,7 +43,7 @@ import {
 } from '../storage/step-records.js';
 import { checkedStepStore, type StepStore } from '../storage/step-store.js';
 import { failureFields, planFinal, planUnpin } from './failures.js';
-import { planSpawn } from './spawn.js';
+import { planRetry, planSpawn } from './spawn.js';
 import { asMisuse, codeOf, StoreCalls } from './store-calls.js';
 import { planReceive, planSleep, type WaitContext } from './waits.js';
 
@@ -134,6 +134,7 @@ export class StepRecorder implements StepBackend {
     }
     if ((state === 'failed' && !isFinal) || jobTimedOut)
       await this.#calls.retrying(name, () => this.#resetIfRedriven(name));
+    if (kind === 'spawn') await this.#calls.retrying(name, () => this.#reopenIfRedriven(name));
     if (!isReplayed(this.#current(name))) {
       if (this.#mayHaveLostLease) await this.#calls.retrying(name, () => this.#confirmLease());
       if (hasCallback({ kind }) && !isNested) this.#checkHandover();
@@ -162,6 +163,10 @@ export class StepRecorder implements StepBackend {
   async finalize(names: readonly string[]): Promise<void> {
     const plan = (step: StepRecord | undefined) => planFinal(step, this.#journal.nowMs);
     await Promise.all(names.map((name) => this.#calls.retrying(name, () => this.#journal.update(name, plan))));
+    // A spawn can be too large to write again, so the start of the step after it is recorded instead.
+    if (!names.some((name) => this.#current(name).outcomes)) return;
+    const unrecorded = [...this.#started.keys()].filter((name) => this.#journal.get(name) === undefined);
+    await Promise.all(unrecorded.map((name) => this.#change(name, (step) => ({ step }))));
   }
 
   warn(name: string, problem: string): void {
@@ -304,11 +309,12 @@ export class StepRecorder implements StepBackend {
 
   #wait(name: string, plan: Plan<[WaitContext]>): Promise<StepStatus> {
     const [store, job] = [this.#store, this.#attempt.leased];
+    const { identity, firstQueue } = this.#journal;
     return this.#calls.retrying(name, async () => {
       const nowMs = await storeTime(store);
       try {
         await this.#update(name, (step) =>
-          plan(step, { store, job, identity: this.#journal.identity, nowMs, waiter: () => this.#waiter(nowMs) }),
+          plan(step, { store, job, identity, firstQueue, nowMs, waiter: () => this.#waiter(nowMs) }),
         );
         return this.#status(name, nowMs);
       } catch (error) {
@@ -347,6 +353,15 @@ export class StepRecorder implements StepBackend {
       const { kind, order, startedAtMs, cursor } = step;
       return { step: { name, kind, state: 'started', order, startedAtMs, cursor } };
     });
+  }
+
+  /** The outcomes of a spawn are final once a later step is recorded. */
+  async #reopenIfRedriven(name: string): Promise<void> {
+    const { order, outcomes = [] } = this.#current(name);
+    if (!outcomes.some(({ state }) => state === 'dead') || this.#journal.steps.some((step) => step.order > order))
+      return;
+    if ((await this.#lastRedrive()) !== undefined)
+      await this.#journal.update(name, (step) => planRetry(step, this.#store));
   }
 
   /** The entry outlasts the step, so that a late transaction of an earlier lease still conflicts with it. */

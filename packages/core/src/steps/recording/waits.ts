@@ -1,16 +1,18 @@
 /** Plans the changes of `sleep` and `receive`. A wait is written again on every run, which fences earlier leases. */
-import type { EntryWrite, LeasedJob } from '@holdfast/contract';
+import type { Entry, LeasedJob } from '@holdfast/contract';
 import { guardedDeletion, STEPS_NAMESPACE, sortable, stepKeys } from '@holdfast/contract/internal';
-import { unreadMessages } from '../mailboxes.js';
+import { isOldMessage, unreadMessages } from '../mailboxes.js';
 import type { ReceiveOptions } from '../step.js';
 import type { StepChange } from '../storage/journal.js';
-import { recordWrite, type StepRecord, type Waiter } from '../storage/step-records.js';
+import { type Message, recordWrite, type StepRecord, type Waiter } from '../storage/step-records.js';
 import type { StepStore } from '../storage/step-store.js';
 
 export interface WaitContext {
   readonly store: StepStore;
   readonly job: LeasedJob;
   readonly identity: string;
+  /** The job's queue at its first step. */
+  readonly firstQueue: string;
   /** The store's time, read before anything else. */
   readonly nowMs: number;
   waiter(): Promise<Waiter>;
@@ -28,23 +30,39 @@ export async function planReceive(
   options: ReceiveOptions,
   context: WaitContext,
 ): Promise<StepChange> {
-  const { store, job, nowMs } = context;
+  const { job, firstQueue, nowMs } = context;
   const { key, timeoutMs } = options;
   const messages = [...options.messages];
   const { untilMs = Math.ceil(nowMs + Math.max(0, timeoutMs)) } = current;
-  // A job that is moved to another queue keeps waiting where its senders expect it.
-  const mailbox = key === undefined ? undefined : { queue: current.mailbox?.queue ?? job.queue, key };
-  const step = { ...current, untilMs, messages, mailbox };
-  const prefix = stepKeys.mailbox(mailbox ?? job.id);
-  const waiterKey = `${stepKeys.waiters(prefix)}${sortable(step.startedAtMs)}.${job.id}`;
+  // A job that was transferred also keeps reading where its senders expect it.
+  const queues = new Set([current.mailbox?.queue ?? firstQueue, firstQueue, job.queue]);
+  const keyed = key === undefined ? undefined : [...queues].map((queue) => ({ queue, key }));
+  const step = { ...current, untilMs, messages, mailbox: keyed?.[0] };
+  const mailboxes = (keyed ?? [job.id]).map(stepKeys.mailbox);
+  const waiterKeys = mailboxes.map((mailbox) => `${stepKeys.waiters(mailbox)}${sortable(step.startedAtMs)}.${job.id}`);
   const completed = { ...step, state: 'completed', endedAtMs: nowMs } as const;
-  const leave: EntryWrite = { namespace: STEPS_NAMESPACE, key: waiterKey, value: null };
-  for await (const { name, payload, atMs, identity = context.identity, entry } of unreadMessages(store, prefix)) {
-    if (atMs > untilMs || !messages.includes(name) || identity !== context.identity) continue;
-    const writes = [leave, guardedDeletion(STEPS_NAMESPACE, entry)];
-    return { step: { ...completed, message: name, result: payload }, writes };
+  const leave = waiterKeys.map((waiterKey) => ({ namespace: STEPS_NAMESPACE, key: waiterKey, value: null }));
+  const found = await Promise.all(mailboxes.map((mailbox) => firstMessage(mailbox, step, context)));
+  const [message] = found.filter((one) => one !== undefined).sort((one, other) => one.atMs - other.atMs);
+  if (message !== undefined) {
+    const writes = [...leave, guardedDeletion(STEPS_NAMESPACE, message.entry)];
+    return { step: { ...completed, message: message.name, result: message.payload }, writes };
   }
-  if (untilMs <= nowMs) return { step: completed, writes: [leave] };
+  if (untilMs <= nowMs) return { step: completed, writes: leave };
   const waiter: Waiter = { ...(await context.waiter()), messages, expiresAtMs: untilMs };
-  return { step: { ...step, state: 'waiting' }, writes: [recordWrite(waiterKey, waiter)] };
+  return { step: { ...step, state: 'waiting' }, writes: waiterKeys.map((waiterKey) => recordWrite(waiterKey, waiter)) };
+}
+
+async function firstMessage(
+  mailbox: string,
+  { untilMs, messages }: { readonly untilMs: number; readonly messages: readonly string[] },
+  { store, job, identity, nowMs }: WaitContext,
+): Promise<(Message & { readonly entry: Entry }) | undefined> {
+  for await (const message of unreadMessages(store, mailbox)) {
+    const isForJob = isOldMessage(message, nowMs)
+      ? job.enqueuedAtMs <= message.atMs
+      : (message.identity ?? identity) === identity;
+    if (isForJob && message.atMs <= untilMs && messages.includes(message.name)) return message;
+  }
+  return undefined;
 }

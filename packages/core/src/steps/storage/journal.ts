@@ -45,6 +45,7 @@ export class Journal {
   readonly identity: string;
   /** About how many bytes this attempt has written. */
   writtenBytes = 0;
+  firstQueue: string;
   readonly #store: StepStore;
   readonly #clock: Clock;
   readonly #job: LeasedJob;
@@ -64,6 +65,7 @@ export class Journal {
 
   constructor(store: StepStore, clock: Clock, job: LeasedJob) {
     this.identity = identityOf(job);
+    this.firstQueue = job.queue;
     this.#store = store;
     this.#clock = clock;
     this.#job = job;
@@ -96,6 +98,7 @@ export class Journal {
       await this.#store.commit({ writes: [this.#headWrite(0, []), ...pageDeletions(head)], essential: true });
       return this.load();
     }
+    this.firstQueue = head.queue ?? this.firstQueue;
     this.#inHead = byName(head.steps);
     this.#paged = byName(paged);
     this.#pagedBytes = totalBytes(paged);
@@ -204,7 +207,16 @@ export class Journal {
 
   #headWrite(pages: number, steps: readonly StepRecord[], latest?: string): EntryWrite {
     const { id: jobId, token } = this.#job;
-    const head: Head = { jobId, identity: this.identity, token, atMs: this.nowMs, pages, steps, latest };
+    const head: Head = {
+      jobId,
+      identity: this.identity,
+      queue: this.firstQueue,
+      token,
+      atMs: this.nowMs,
+      pages,
+      steps,
+      latest,
+    };
     return { ifVersion: this.#version, ...recordWrite(stepKeys.head(jobId), head) };
   }
 

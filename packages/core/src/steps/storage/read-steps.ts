@@ -60,7 +60,9 @@ export async function readSteps<Value>(
   if (head?.identity !== identity) return [];
   const converted = (field: string, value: StoredValue | undefined): object =>
     value === undefined ? {} : { [field]: convert(fromStored(value)) };
-  const records = [...paged, ...head.steps].sort((one, other) => one.order - other.order);
+  // A spawn whose outcomes were read again has a later record.
+  const byName = new Map([...paged, ...head.steps].map((step) => [step.name, step]));
+  const records = [...byName.values()].sort((one, other) => one.order - other.order);
   return records.map(
     ({
       order: _order,

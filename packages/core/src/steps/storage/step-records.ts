@@ -50,6 +50,8 @@ export interface Lifetime {
 export interface Head extends Lifetime {
   readonly jobId: JobId;
   readonly identity: string;
+  /** The job's queue at its first step. */
+  readonly queue?: string;
   /** The lease of the last writer, which fences earlier ones. */
   readonly token: LeaseToken;
   /** The number of pages, which hold the completed steps that are not in `steps`. */
@@ -72,6 +74,8 @@ export interface Waiter extends Lifetime {
   /** Present only if the job can be replaced, because checking it takes a read of the job. */
   readonly identity?: string | undefined;
   readonly messages?: readonly string[];
+  /** The queues in which spawned jobs may have groups, and so could deadlock. */
+  readonly queues?: readonly string[];
   readonly wokenAtMs?: number;
 }
 

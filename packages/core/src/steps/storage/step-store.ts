@@ -1,10 +1,10 @@
-import { type EntryStore, InvalidArgumentError, type JobStore } from '@holdfast/contract';
+import { type EntryStore, InvalidArgumentError, type JobStore, type LimitStore } from '@holdfast/contract';
 import { supportsFlows } from '@holdfast/contract/rules';
 
 /** The store members that steps use. */
 export type StepStore = EntryStore<unknown> &
   Pick<JobStore, 'capabilities' | 'job' | 'runNow' | 'cancel'> &
-  Partial<Pick<JobStore, 'health' | 'plan'>>;
+  Partial<Pick<JobStore, 'health' | 'plan' | 'browse' | 'remove'> & LimitStore>;
 
 export function supportsSteps(store: Partial<JobStore>): store is StepStore {
   return supportsFlows(store) && [store.job, store.runNow, store.cancel].every((call) => typeof call === 'function');
