@@ -27,6 +27,7 @@ it('continues through a retry and an outage, and reports an end that nobody was 
   await store.note([{ ...first, progress: '0.5' }]);
   expect(await next()).toEqual({ state: 'leased', progress: 0.5 });
   waitForEnd.mockRestore();
+  // biome-ignore lint/suspicious/noThenProperty: the contract's name for this field
   await store.fail([{ ...first, error: { class: 'Error', message: 'Failed.' }, then: { retryInMs: 0 } }]);
   expect(await next()).toEqual({ state: 'ready', progress: 0.5 });
   const [second] = await claim();
