@@ -3,6 +3,7 @@ import { openLogStore } from '@holdfast/core';
 import { expect, it } from 'vitest';
 import { holdfast, jsonLines, scratchDirectory } from './harness/cli.js';
 import { using } from './harness/using-store.js';
+import { DATABASES, move } from './move/move-harness.js';
 
 const CLAIM = { queues: ['q'], limit: 10, leaseMs: 60_000, worker: 'w' };
 
@@ -43,4 +44,13 @@ it('verify accepts marks, dump prints them, and repair keeps them', async () => 
     expect(marks).toMatchObject(['working', 'working', 'waiting'].map((mark) => ({ mark, skippable: true })));
   }
   await using(openLogStore({ directory: target }), expectSampleWorks);
+});
+
+it.for(DATABASES)('a move to $kind and back keeps marks and followers', async (database, context) => {
+  const schema = database.schemaFor(context);
+  const back = scratchDirectory();
+  expect(await move([await sampleLog(), schema.url, '--schema', schema.name])).toMatchObject({ code: 0, err: '' });
+  expect(await move([schema.url, back, '--schema', schema.name])).toMatchObject({ code: 0, err: '' });
+  await using(openLogStore({ directory: back }), expectSampleWorks);
+  await using(schema.open(), expectSampleWorks);
 });

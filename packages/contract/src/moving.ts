@@ -4,7 +4,7 @@
  * The interface for moving all data from one store to another (docs/operations/moving-stores.md). Not for applications:
  * it exposes the stores' internal representation and changes with it.
  */
-import type { Entry } from './entries.js';
+import type { Entry, JobMark } from './entries.js';
 import { HoldfastError } from './errors.js';
 import type {
   Attempt,
@@ -52,6 +52,7 @@ export interface ExportedJob {
   /** Absent if it is 1. */
   readonly cost?: number;
   readonly suspended?: true;
+  readonly mark?: JobMark['state'];
   readonly noticeTag?: string;
   readonly enqueuedAtMs: number;
   readonly runAtMs: number;

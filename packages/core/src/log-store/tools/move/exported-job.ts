@@ -36,7 +36,7 @@ export function toExportedJob({ fields, enqueue, history }: MoveContents, takesK
     actor: origin.actor,
     ...(origin.reason === '' ? {} : { reason: origin.reason }),
   };
-  const { state, groupPosition } = fields;
+  const { state, groupPosition, mark } = fields;
   const { group, cost } = enqueued;
   return {
     number: enqueued.id,
@@ -49,6 +49,7 @@ export function toExportedJob({ fields, enqueue, history }: MoveContents, takesK
     ...(group === undefined ? {} : { group }),
     ...(groupPosition === undefined ? {} : { groupPosition }),
     ...(cost === undefined ? {} : { cost }),
+    ...(mark === undefined ? {} : { mark }),
     ...(fields.suspended ? { suspended: true } : {}),
     enqueuedAtMs: enqueued.enqueuedAtMs,
     runAtMs: fields.runAtMs,

@@ -34,6 +34,7 @@ export function jobMove(job: ExportedJob, shapes: JobTable['shapes']): MoveConte
     mayExpire: job.expiresAtMs !== undefined,
     takesKey: job.dedupe?.takenUntilMs !== undefined,
     groupPosition: job.groupPosition,
+    mark: job.mark,
     suspended: job.suspended === true,
     isDebouncing: job.dedupe?.debouncedSinceMs !== undefined,
   };
