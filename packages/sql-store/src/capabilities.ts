@@ -8,6 +8,7 @@ export const SQL_CAPABILITIES: Omit<StoreCapabilities, 'kind'> = {
   claimJobsMax: STORE_LIMITS.claimJobsMax,
   endNotices: true,
   deathNotices: true,
+  jobMarks: true,
   storedRetention: true,
   fillsPages: true,
   searchesText: true,

@@ -12,4 +12,5 @@ export { RARE_NAME_JOBS_MAX } from './queries/query-statements.js';
 export { LOST_QUEUE } from './queue-registry.js';
 export type { EndedHolderColumns, NewGroup } from './rows/enqueue-rows.js';
 export type { ConcurrencyLimits } from './rows/limit-rows.js';
+export { markOf, withMark, withMarkSql, withoutMark, withoutMarkSql } from './rows/marks.js';
 export { SQL_OPTION_KINDS } from './store-options.js';

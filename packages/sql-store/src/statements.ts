@@ -26,6 +26,7 @@ import type {
   SettledRow,
 } from './rows/lease-rows.js';
 import type { ConcurrencyLimits } from './rows/limit-rows.js';
+import type { MarkedLease } from './rows/marks.js';
 import type { AttemptNoteRow, NoteRow } from './rows/note-rows.js';
 import type { PauseRow, QueueHeadRow } from './rows/queue-rows.js';
 import type { SuspensionColumns } from './rows/suspension.js';
@@ -59,6 +60,8 @@ export interface Statements
    * without a group. It may miss a job that moves to another table meanwhile.
    */
   moveToBack: StatementSignature<[numbers: readonly number[]], Pick<EnqueuedRow, 'number' | 'queue_id'>>;
+  /** Marks those of the leases that are current, if their jobs have a key or a group. */
+  mark: StatementSignature<[leases: readonly MarkedLease[]], never>;
   /** Copies a job. If `payloadSize` is not null, the copy gets the given payload. */
   clone: StatementSignature<
     [

@@ -1,6 +1,7 @@
-import type { Enqueued, JobState } from '@holdfast/contract';
+import type { Enqueued, JobMark, JobState } from '@holdfast/contract';
 import type { CheckedDedupe } from '@holdfast/contract/rules';
 import type { KeyHolderRow, KeyWindowRow, NewJobRow } from '../rows/enqueue-rows.js';
+import { markOf } from '../rows/marks.js';
 import { isSuspended } from '../rows/suspension.js';
 import type { CheckedJob } from './new-jobs.js';
 
@@ -10,6 +11,7 @@ interface Holder {
   readonly insertIndex?: number;
   readonly suspended: boolean;
   state: JobState;
+  mark?: JobMark['state'] | undefined;
   /** The time of the first debounced call, if that was before this plan. */
   sinceMs: number | null;
 }
@@ -41,7 +43,13 @@ export class DedupePlan {
   constructor(holders: readonly KeyHolderRow[], windows: readonly KeyWindowRow[], nowMs: number) {
     for (const row of holders) {
       const { number, state, debounced_since_ms: sinceMs = null } = row;
-      this.#holdersOf(keyName(row.queue_id, row.key)).push({ number, state, suspended: isSuspended(row), sinceMs });
+      this.#holdersOf(keyName(row.queue_id, row.key)).push({
+        number,
+        state,
+        mark: markOf(row.group_position),
+        suspended: isSuspended(row),
+        sinceMs,
+      });
     }
     for (const { queue_id, key, number, state } of windows) {
       this.#windows.set(keyName(queue_id, key), { number, state: state ?? 'completed' });
@@ -67,7 +75,7 @@ export class DedupePlan {
   #conflict(job: CheckedJob, onConflict: CheckedDedupe['onConflict'], holder: Holder, holders: Holder[]): void {
     const isLeased = holder.state === 'leased';
     if (isLeased && onConflict === 'runOnceMore') holders.push(this.#create(job, false));
-    else if (isLeased && onConflict === 'debounce') holders.push(this.#create(job, true));
+    else if (mustFollow(onConflict, holder)) holders.push(this.#create(job, true));
     else if (!isLeased && (onConflict === 'replace' || onConflict === 'debounce')) this.#replace(job, holder);
     else {
       if (onConflict === 'runOnceMore' && holder.number !== undefined) this.standIns.add(holder.number);
@@ -90,6 +98,7 @@ export class DedupePlan {
       const keepsSince = job.row.debounce_ms !== null && (this.replaces.get(number)?.keepsSince ?? true);
       this.replaces.set(number, { job, keepsSince });
     }
+    holder.mark = undefined;
     holder.state = this.#stateOf(job.row, suspended, holder.sinceMs);
     this.results.push({ ...holder, outcome: 'replaced' });
   }
@@ -105,6 +114,11 @@ export class DedupePlan {
     this.#holders.set(name, holders);
     return holders;
   }
+}
+
+function mustFollow(onConflict: CheckedDedupe['onConflict'], { state, mark }: Holder): boolean {
+  if (onConflict === 'runOnceMore') return mark !== undefined;
+  return onConflict === 'debounce' && (state === 'leased' || mark === 'working');
 }
 
 /** Of the live jobs with one key: the newest that is waiting, else the newest that is leased. */

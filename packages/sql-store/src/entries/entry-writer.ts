@@ -19,7 +19,9 @@ import { isLimitWrite, noteSettingsChange } from '../limits/settings-changes.js'
 import type { QueueRegistry } from '../queue-registry.js';
 import type { EnqueuedRow } from '../rows/enqueue-rows.js';
 import { newVersion, type StripeRow } from '../rows/entry-rows.js';
+import { type JobIds, tokenNumber } from '../rows/job-ids.js';
 import { hasNotices, type LeaseKey } from '../rows/lease-rows.js';
+import type { MarkedLease } from '../rows/marks.js';
 import type { Queries, SqlDatabase } from '../statements.js';
 import { type CommitCall, groupRows, runsAlone, sizeOf, withoutConflicts } from './commit-group.js';
 import { commitRows, keyOf } from './commit-rows.js';
@@ -169,6 +171,8 @@ export class EntryWriter {
       queries,
       moving.map((id) => jobIds.number(id)),
     );
+    const marks = markedLeases(accepted, jobIds);
+    if (marks.length > 0) await runDeferred(queries, 'mark', [marks]);
     const { puts, deletes, written } = groupRows(accepted, enqueued, jobIds);
     const namespaces = namespacesOf(writes);
     const counted = stripes.filter(({ namespace }) => namespaces.has(namespace));
@@ -202,6 +206,16 @@ class Conflict extends StoreFailedError {
   constructor() {
     super('rejected', 'Another transaction wrote an entry first.');
   }
+}
+
+/** Of several marks for one lease, the last applies. */
+function markedLeases(calls: readonly CommitCall[], jobIds: JobIds): MarkedLease[] {
+  const marks = new Map(calls.flatMap(({ mark }) => (mark ? [[`${mark.id} ${mark.token}`, mark] as const] : [])));
+  return [...marks.values()].map(({ id, token, state }) => ({
+    number: jobIds.number(id),
+    token: tokenNumber(token),
+    is_waiting: state === 'waiting' ? 1 : 0,
+  }));
 }
 
 /** Sorted, so that commits that create the same queues cannot deadlock. */

@@ -2,6 +2,7 @@ import type { Backoff } from '@holdfast/contract';
 import type { ExportedAttempt, ExportedEnd, ExportedJob, ExportedKey } from '@holdfast/contract/moving';
 import { payloadOf, resultIn } from '../rows/columns.js';
 import { type ActionRow, type AttemptRow, actionOf, attemptOf, headersOf, isRealAttempt } from '../rows/job-rows.js';
+import { markOf, withoutMark } from '../rows/marks.js';
 import type { AttemptNoteRow } from '../rows/note-rows.js';
 import { noteFields } from '../rows/note-rows.js';
 import { hasFailed, isSuspended, runAtOf } from '../rows/suspension.js';
@@ -45,10 +46,14 @@ export function toExportedJob(
   };
 }
 
-function groupOf({ number, group_key = null, group_position = null, cost = null }: ExportRow) {
+function groupOf({ number, state, group_key = null, group_position = null, cost = null }: ExportRow) {
+  const position = withoutMark(group_position);
+  // The row of a finished job may still hold its mark.
+  const mark = ['ready', 'scheduled', 'leased'].includes(state) ? markOf(group_position) : undefined;
   return {
     ...(group_key === null ? {} : { group: group_key }),
-    ...(group_position === null || group_position === number ? {} : { groupPosition: group_position }),
+    ...(position === null || position === number ? {} : { groupPosition: position }),
+    ...(mark && { mark }),
     ...(cost === null ? {} : { cost }),
   };
 }

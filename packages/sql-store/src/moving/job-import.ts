@@ -3,6 +3,7 @@ import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
 import type { ExportedAttempt, ExportedJob } from '@holdfast/contract/moving';
 import { errorKind, payloadBytes } from '@holdfast/contract/rules';
 import { backoffColumns, payloadColumns, resultColumns } from '../rows/columns.js';
+import { withMark } from '../rows/marks.js';
 import { NO_ATTEMPT, startColumns } from '../rows/suspension.js';
 import type { TableName, TableRow } from './movable-rows.js';
 
@@ -89,10 +90,10 @@ function liveRow(job: ExportedJob, queue_id: number): TableRow {
 }
 
 /** The optional columns that all state tables have. */
-function commonColumns({ group, groupPosition, cost, noticeTag }: ExportedJob): TableRow {
+function commonColumns({ number, mark, group, groupPosition, cost, noticeTag }: ExportedJob): TableRow {
   return {
     group_key: group ?? null,
-    group_position: groupPosition ?? null,
+    group_position: mark ? withMark(groupPosition ?? number, mark) : (groupPosition ?? null),
     cost: cost ?? null,
     notice_tag: noticeTag ?? null,
   };

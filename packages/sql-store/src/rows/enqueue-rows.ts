@@ -51,6 +51,8 @@ export interface KeyRow {
 export interface KeyHolderRow extends KeyRow, SuspensionColumns {
   readonly number: number;
   readonly state: JobState;
+  /** Holds the mark of a job that is not leased. */
+  readonly group_position?: number | null;
   readonly debounced_since_ms?: number | null;
   /** The job is past its expiry, and the next sweep will cancel it. */
   readonly is_expired?: boolean;

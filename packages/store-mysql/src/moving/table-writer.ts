@@ -40,7 +40,7 @@ const INSERTS: Partial<Record<TableName, (db: StatementContext, rows: Rows) => P
 };
 
 function placed(row: TableRow): NewRow {
-  const group_position = row.group_key === null ? null : (row.group_position ?? row.number ?? null);
+  const group_position = row.group_position ?? (row.group_key === null ? null : (row.number ?? null));
   return { ...row, group_position, changed_in: 0 };
 }
 

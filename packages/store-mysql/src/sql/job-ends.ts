@@ -1,5 +1,6 @@
 import type { JobDetail } from '@holdfast/contract';
 import { type CompletedLease, type FailedLease, runAtOf } from '@holdfast/sql-store';
+import { withoutMark } from '@holdfast/sql-store/internal';
 import { insertNumbered, insertRows, type NewRow } from './inserts.js';
 import { BY_END, commonColumns, deleteRows, type EndedRow, type LeaseRow, type LiveRow } from './job-tables.js';
 import { sql } from './sql-text.js';
@@ -41,7 +42,7 @@ function endedRow(end: JobEnd, { atMs, changedIn }: Change): NewRow {
     name,
     priority,
     attempts,
-    ...commonColumns(end.job),
+    ...commonColumns({ ...end.job, group_position: withoutMark(end.job.group_position) }),
     run_at_ms: runAtOf(end.job),
     ended_at_ms: atMs,
     changed_in: changedIn,
@@ -76,7 +77,7 @@ async function joinDeadGroups(
     queue_id,
     name,
     group_key,
-    group_position,
+    group_position: withoutMark(group_position),
     end_number: endNumber,
     died_at_ms: atMs,
   }));

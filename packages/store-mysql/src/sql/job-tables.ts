@@ -136,7 +136,7 @@ function byNumber(table: string): { readonly column: string; readonly index: str
 }
 
 export function commonColumns({ number, group_key, group_position, cost, notice_tag }: LiveRow) {
-  return { group_key, group_position: group_key === null ? null : (group_position ?? number), cost, notice_tag };
+  return { group_key, group_position: group_position ?? (group_key === null ? null : number), cost, notice_tag };
 }
 
 export function liveColumns(row: LiveRow) {

@@ -1,5 +1,6 @@
 import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
 import { type AffectedRow, isSuspended } from '@holdfast/sql-store';
+import { withoutMark } from '@holdfast/sql-store/internal';
 import { deleteKeys } from '../sql/batch-deletes.js';
 import { unchangedSince } from '../sql/change-snapshot.js';
 import { jobEvent, writeEvents } from '../sql/event-writer.js';
@@ -256,7 +257,7 @@ export const transfer: Statement<'transfer'> = {
     const change = await changeOf(db);
     const isReady = new Set(numbersOf(ready));
     const transferred = { queue_id: queueId, keyed: 0, debounced_since_ms: null, changed_in: change.changedIn };
-    const moved = gone.map((row) => ({ ...row, ...transferred }));
+    const moved = gone.map((row) => ({ ...row, ...transferred, group_position: withoutMark(row.group_position) }));
     await deleteRows(db, 'ready', numbersOf(ready));
     await deleteRows(db, 'scheduled', numbersOf(scheduled));
     await insertWaiting(db, moved, ({ number }) => isReady.has(number));

@@ -1,3 +1,4 @@
+import { markOf, withMark, withMarkSql, withoutMarkSql } from '@holdfast/sql-store/internal';
 import { insertNumbered } from '../sql/inserts.js';
 import {
   ANY_OF_MAX,
@@ -12,7 +13,7 @@ import {
 } from '../sql/job-tables.js';
 import { joined, SqlText, sql } from '../sql/sql-text.js';
 import type { Statement } from '../sql/statement.js';
-import { LAST_INSERTED, notRolledBack, type StatementContext } from '../sql/statement-context.js';
+import { execute, LAST_INSERTED, notRolledBack, type StatementContext } from '../sql/statement-context.js';
 import { wakeGroups } from '../sql/wakeups.js';
 
 /** Rows are updated by their full primary key, which locks no gap in an application's transaction. */
@@ -34,13 +35,39 @@ export const moveToBack: Statement<'moveToBack'> = {
     const found = await findJobs(db, numbers);
     const jobs = inOrderOf(numbers, found).filter(({ group_key }) => group_key !== null);
     const positions = await drawPositions(db, jobs);
-    const moved = jobs.map((job) => ({ ...job, group_position: positions.get(job.number)! }));
+    const moved = jobs.map((job) => ({
+      ...job,
+      group_position: withMark(positions.get(job.number)!, markOf(job.group_position)),
+    }));
     for (const table of Object.keys(PRIMARY_KEYS) as Table[]) {
       const rows = moved.filter((job) => job.table === (table === 'death' ? 'ended' : table));
       for (const slice of slices(rows, ANY_OF_MAX)) await storePositions(db, table, slice);
     }
     await wakeGroups(db, moved);
     return found.map(({ number, queue_id }) => ({ number, queue_id }));
+  },
+};
+
+/** A shift yields an unsigned number, from which nothing larger can be subtracted. */
+const POSITION = `cast(coalesce(${withoutMarkSql('group_position')}, number) as signed)`;
+
+export const mark: Statement<'mark'> = {
+  scope: 'transaction',
+  async run(db, [leases]) {
+    for (const isWaiting of [0, 1]) {
+      const keys = leases
+        .filter(({ is_waiting }) => is_waiting === isWaiting)
+        .map(({ token, number }) => sql`(token = ${token} and number = ${number})`);
+      for (const slice of slices(keys, ANY_OF_MAX)) {
+        await execute(
+          db,
+          sql`
+          update hf.lease force index (primary) set group_position = ${new SqlText(withMarkSql(POSITION, String(isWaiting)))}
+          where (${anyOf(slice)}) and (keyed = 1 or group_key is not null)`,
+        );
+      }
+    }
+    return [];
   },
 };
 

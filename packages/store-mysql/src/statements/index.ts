@@ -9,7 +9,7 @@ import * as enqueue from './enqueue.js';
 import * as entries from './entries.js';
 import * as events from './events.js';
 import * as followers from './followers.js';
-import { moveToBack } from './group-positions.js';
+import { mark, moveToBack } from './group-positions.js';
 import * as jobs from './job-queries.js';
 import * as keys from './keys-and-requests.js';
 import * as lanes from './lanes.js';
@@ -59,6 +59,7 @@ export const STATEMENTS: { readonly [Name in StatementName]: Statement<Name> } =
   remove: actions.remove,
   forget: actions.forget,
   decide,
+  mark,
   moveToBack,
   holdAwaited: awaited.holdAwaited,
   releaseAwaited: awaited.releaseAwaited,

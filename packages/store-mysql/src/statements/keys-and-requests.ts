@@ -97,6 +97,7 @@ export async function holdersOf(db: StatementContext, keys: readonly KeyRow[]): 
       ...(await db.rows<KeyHolderRow>(sql`
         select k.queue_id, k.dedupe_key as ${KEY}, k.number, s.suspended_run_at_ms, ${isExpired(db)} as is_expired,
           coalesce(r.debounced_since_ms, s.debounced_since_ms) as debounced_since_ms,
+          coalesce(r.group_position, s.group_position) as group_position,
           case when r.number is not null then 'ready' when s.number is not null then 'scheduled' else 'leased' end as state
         from hf.key_holder k left join hf.ready r on r.number = k.number left join hf.scheduled s on s.number = k.number
         where ${anyOf(pairs)} and ${IS_LIVE} order by k.number`)),
@@ -119,8 +120,8 @@ function newerOf(own: KeyHolderRow | undefined, latest: KeyHolderRow | undefined
   if (one === undefined) throw new Error('A dedupe key is held by an unknown job.');
   if (own === undefined || latest === undefined) return one;
   if (own.state === 'leased' || latest.state === 'leased') return latest;
-  // Either view can miss a replacement that has put off the expiry.
-  return own.is_expired ? latest : own;
+  // Either view can miss a replacement that has put off the expiry. The job may have been marked since the snapshot.
+  return own.is_expired ? latest : { ...own, group_position: latest.group_position ?? null };
 }
 
 interface WindowRow extends KeyRow {

@@ -48,6 +48,7 @@ const PARAMETERS: { readonly [Name in StatementName]?: (values: Values<Name>, sc
     ack: ([leases]) => columns(leases, leases.some(hasResult) ? [...LEASE, ...RESULT] : LEASE),
     fail: ([leases, outcome]) => [...columns(leases, [...LEASE, ...ENDING]), outcome, ...columns(leases, ERROR)],
     release: ([leases]) => columns(leases, [...LEASE, 'delay_ms']),
+    mark: ([leases]) => columns(leases, [...LEASE, 'is_waiting']),
     extend: ([leases]) => columns(leases, [...LEASE, 'lease_ms', 'times']),
     holdLeases: ([leases]) => columns(leases, LEASE),
     leasesToAwait: ([leases]) => columns(leases, LEASE),

@@ -1,5 +1,6 @@
 import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
 import { BATCH_ROWS } from '@holdfast/sql-store';
+import { withoutMarkSql } from '@holdfast/sql-store/internal';
 import {
   appendLedger,
   CARRIED_COLUMNS,
@@ -174,7 +175,8 @@ function endLastingKeys(jobs: string): string {
     where x.dedupe_key is not null)))`;
 }
 
-const TRANSFERRED = 'queue_id = $5::int4, keyed = false, debounced_since_ms = null, changed_in = default';
+const TRANSFERRED = `queue_id = $5::int4, keyed = false, debounced_since_ms = null, changed_in = default,
+  group_position = ${withoutMarkSql('group_position')}`;
 
 /** $5 is the target queue. Jobs that are already in it are skipped. */
 export const TRANSFER = `

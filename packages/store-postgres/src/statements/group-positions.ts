@@ -1,11 +1,15 @@
+import { withMarkSql, withoutMarkSql } from '@holdfast/sql-store/internal';
 import { STILL_OPEN, wakeGroups } from '../sql/fragments.js';
 import { nextNumber } from './id-protection.js';
+
+const DRAWN = '((select positions from drawn) ->> number::text)::int8';
 
 /** `is true` keeps the planner on the index of job numbers. */
 function moveIn(table: string, condition = 'true'): string {
   return `in_${table} as (
   update hf.${table}
-  set group_position = case when group_key is not null then ((select positions from drawn) ->> number::text)::int8 end
+  set group_position = case when group_key is null then group_position
+    when group_position < 0 then ${withMarkSql(DRAWN, '(group_position & 1)')} else ${DRAWN} end
   where number = any($1::int8[]) and (${condition}) is true and ${STILL_OPEN}
   returning number, queue_id, group_key)`;
 }
@@ -21,3 +25,10 @@ ${moveIn('ended', "state = 'dead'")},
 moved as (table in_ready union all table in_scheduled union all table in_lease union all table in_ended),
 ${wakeGroups('moved')}
 select number, queue_id from moved`;
+
+/** $1 job numbers, $2 tokens, $3 whether each job is waiting. */
+export const MARK = `
+update hf.lease l
+set group_position = ${withMarkSql(`coalesce(${withoutMarkSql('l.group_position')}, l.number)`, 'g.is_waiting')}
+from unnest($1::int8[], $2::int8[], $3::int4[]) as g(number, token, is_waiting)
+where l.number = any($1::int8[]) and l.number = g.number and l.token = g.token and (l.keyed or l.group_key is not null)`;

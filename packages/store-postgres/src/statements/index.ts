@@ -21,7 +21,7 @@ import { ENQUEUE_IF_NEW, TRY_LOCK_ALL } from './enqueue-if-new.js';
 import * as entries from './entries.js';
 import { EVENTS, LAST_EVENT, LISTEN_ON } from './events.js';
 import { ADD_KEY_CHECKS, RESUME_JOBS, TAKE_KEY_CHECKS } from './followers.js';
-import { MOVE_TO_BACK } from './group-positions.js';
+import { MARK, MOVE_TO_BACK } from './group-positions.js';
 import { PROTECT_IDS, SINCE_SKIP, withoutIdProtection } from './id-protection.js';
 import { DEAD_JOBS, DETAIL, ENDED_CONTENTS, LEASE_EXPIRIES, LEASES } from './job-queries.js';
 import * as keys from './keys-and-requests.js';
@@ -91,6 +91,7 @@ const TEXTS = {
   transfer: actions.TRANSFER,
   remove: actions.REMOVE,
   decide: DECIDE,
+  mark: MARK,
   moveToBack: MOVE_TO_BACK,
   forget: actions.FORGET,
   holdAwaited: awaited.HOLD_AWAITED,

@@ -1,6 +1,7 @@
 import {
   appendLedger,
   CARRIED_COLUMNS,
+  CARRIED_WITHOUT_MARK,
   EVENT_COLUMNS,
   joinDeadGroups,
   LIVE_COLUMNS,
@@ -95,7 +96,7 @@ done as (
   insert into hf.ended (number, queue_id, name, priority, attempts, run_at_ms, state, ended_at_ms, end_number,
     ${CARRIED_COLUMNS}, cancel_cause, error_kind)
   select number, queue_id, name, priority, attempts, run_at_ms, state, at_ms, nextval('hf.end_number'),
-    ${CARRIED_COLUMNS}, case when state = 'cancelled' then 'handler' end, case when state = 'dead' then kind end
+    ${CARRIED_WITHOUT_MARK}, case when state = 'cancelled' then 'handler' end, case when state = 'dead' then kind end
   from (select * from over order by ord) x),
 ${joinDeadGroups('over')},
 ${releaseKeys('over')},

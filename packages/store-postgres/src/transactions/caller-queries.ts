@@ -49,6 +49,7 @@ const NUMBERS: ReadonlySet<string> = new Set([
   'ended_at_ms',
   'suspended_run_at_ms',
   'debounced_since_ms',
+  'group_position',
 ]);
 const STORING: ReadonlySet<StatementName> = new Set(['enqueue', 'enqueueKeyed', 'replace']);
 const STORED_COLUMNS = ['queue_id', 'number', 'at_ms'] as const;
