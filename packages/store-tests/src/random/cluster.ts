@@ -88,10 +88,12 @@ export class Cluster {
       name: `process ${index}`,
       connection: this.#stores[index] ?? this.store,
       nowMs: this.clock.now(),
+      options: this.scenario.worker,
       onHandler: async ({ id }, context) => {
         await Promise.all(this.features.map(async (feature) => feature.onHandler?.(this.model.job(id), context)));
       },
-      handle: (context) => Promise.all(this.features.map((feature) => feature.handle?.(context, process))),
+      handle: (context) =>
+        this.features.map((feature) => feature.handle?.(context, process)).find(Boolean) ?? process.work(),
       onError: (error) => this.#errors.push(error),
     });
     this.processes[index] = process;

@@ -26,8 +26,8 @@ export interface Feature {
   onEvicted?(job: ModelJob): void;
   /** Runs at the start of the job's handler. */
   onHandler?(job: ModelJob, context: FlowContext): unknown;
-  /** Runs next, as part of the handler. Its errors fail the attempt, and only a failed assertion fails the run. */
-  handle?(context: StepContext, process: Process): unknown;
+  /** May replace the rest of the handler. Its errors fail the attempt, and only a failed assertion fails the run. */
+  handle?(context: StepContext, process: Process): Promise<void> | undefined;
   /** Runs when the background work of all processes that are not frozen has caught up. */
   checkIdle?(): unknown;
   /** Does what an operator would do to let all jobs end. Runs repeatedly once the faults have stopped. */

@@ -1,5 +1,16 @@
 import assert from 'node:assert/strict';
-import type { Clock, CommitJob, Decision, FailItem, JobId, JobRow, LeasedJob, LeaseToken } from '@holdfast/contract';
+import type {
+  Clock,
+  CommitJob,
+  Decision,
+  FailItem,
+  JobId,
+  JobMark,
+  JobRow,
+  LeasedJob,
+  LeaseToken,
+} from '@holdfast/contract';
+import { STEPS_ACTOR } from '@holdfast/contract/internal';
 import { BY } from './scenario.js';
 import type { Shutdown } from './storage.js';
 import type { Call } from './store-calls.js';
@@ -14,6 +25,7 @@ export interface ModelJob {
   stored: CommitJob;
   queue: string;
   status: Status;
+  storedAtMs: number;
   changedAtMs: number;
   expiresAtMs: number;
   /** The number of counted attempts since the job was stored or retried. */
@@ -24,6 +36,10 @@ export interface ModelJob {
   lease?: { readonly token: LeaseToken; untilMs: number };
   /** The job, or one that it replaced, may have steps or messages. */
   usesSteps?: true;
+  /** What the store knows of the job's steps. */
+  mark?: JobMark['state'] | undefined;
+  /** Its handler has completed a step since the job was stored, retried or transferred. */
+  isHalfFinished?: boolean;
   /** A deleted job keeps its last status. */
   deletedBy?: 'remove' | 'retention';
 }
@@ -42,6 +58,8 @@ const DECISIONS: Record<Decision['to'], Partial<Record<Status, Status>>> = {
   cancel: { suspended: 'cancelled' },
   fail: { suspended: 'failed' },
 };
+
+const UNSTARTED = { mark: undefined, isHalfFinished: false };
 
 export function isUnfinished({ status }: Pick<ModelJob, 'status'>): boolean {
   return status === 'suspended' || status === 'waiting' || status === 'leased';
@@ -148,16 +166,19 @@ export class Model {
   #store(id: JobId, stored: CommitJob, call: Call): void {
     const nowMs = this.#clock.now();
     const replaced = this.#jobs.get(id);
-    if (replaced) assert(replaced.status === 'waiting', `${describe(replaced)} was replaced.`);
+    if (replaced)
+      assert(replaced.status === 'waiting' && replaced.mark !== 'working', `${describe(replaced)} was replaced.`);
     const job: ModelJob = Object.assign(replaced ?? { id, ends: 0 }, {
       label: JSON.parse(stored.payload as string),
       stored,
       queue: stored.queue,
       status: stored.suspended ? 'suspended' : 'waiting',
+      storedAtMs: nowMs,
       changedAtMs: nowMs,
       expiresAtMs: nowMs + (stored.expiresInMs ?? Number.POSITIVE_INFINITY),
       attempts: 0,
       firstClaimAtMs: undefined,
+      ...UNSTARTED,
     } as const);
     this.#jobs.set(id, job);
     this.#listener.onStored(job, call);
@@ -165,7 +186,9 @@ export class Model {
 
   #commit(call: CallOf<'commit'>): void {
     if (call.result.outcome === 'conflict') return;
-    const { writes, cancel, decide = [] } = call.args[0];
+    const { writes, cancel, decide = [], mark } = call.args[0];
+    const marked = mark && this.job(mark.id);
+    if (marked?.status === 'leased' && marked.lease?.token === mark?.token) marked.mark = mark?.state;
     const ids = call.result.written.flatMap(({ jobIds }) => jobIds);
     for (const [index, job] of writes.flatMap(({ jobs = [] }) => jobs).entries()) this.#store(ids[index]!, job, call);
     for (const id of cancel?.ids ?? []) if (isUnfinished(this.job(id))) this.#set(this.job(id), 'cancelled');
@@ -217,11 +240,11 @@ export class Model {
     const jobs = selected.filter((job) => !job.deletedBy && !changed?.has(job) && applies(job));
     assert(result.done === jobs.length, `${method} changed ${result.done} of ${describe(...selected)}.`);
     for (const job of jobs) {
-      if (method === 'remove' && args[1].actor !== BY.actor) {
+      if (method === 'remove' && args[1].actor !== BY.actor && args[1].actor !== STEPS_ACTOR) {
         this.#delete(job, 'retention');
         continue;
       }
-      if (method === 'transfer') job.queue = args[1];
+      if (method === 'transfer') Object.assign(job, UNSTARTED, { queue: args[1] });
       else if (method === 'redrive') this.#set(job, 'waiting', 0);
       else if (isUnfinished(job)) this.#set(job, 'cancelled');
       if (method === 'remove') this.#delete(job, 'remove');
@@ -231,7 +254,7 @@ export class Model {
   #set(job: ModelJob, status: Status, attempts: number = job.attempts): void {
     const previous = job.status;
     Object.assign(job, { status, attempts, changedAtMs: this.#clock.now() });
-    if (!isUnfinished(job)) job.ends++;
+    if (!isUnfinished(job)) Object.assign(job, UNSTARTED, { ends: job.ends + 1 });
     for (const changed of this.#plans.values()) changed.add(job);
     this.#listener.onStatus(job, previous);
   }

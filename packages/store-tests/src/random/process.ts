@@ -1,8 +1,9 @@
 import { AssertionError } from 'node:assert';
-import type { ClaimRequest, JobStore, LeasedJob } from '@holdfast/contract';
+import { type ClaimRequest, type JobStore, type LeasedJob, StoreFullError } from '@holdfast/contract';
+import { backgroundTasksOf } from '@holdfast/contract/internal';
 import { createWorker, type FlowContext, Flows, type Job, Queue, type StepContext, type Worker } from '@holdfast/core';
 import { VirtualClock } from '@holdfast/testing';
-import { LEASE_MS, QUEUES } from './scenario.js';
+import { LEASE_MS, QUEUES, type Scenario } from './scenario.js';
 import { deferredStore, type PendingCall } from './store-calls.js';
 
 /** At least the longest randomized pause of a coordinator, so that its length has no effect on a run. */
@@ -12,6 +13,7 @@ export interface ProcessParts {
   readonly name: string;
   readonly connection: JobStore;
   readonly nowMs: number;
+  readonly options: Scenario['worker'];
   onHandler(job: Job, context: FlowContext): Promise<void>;
   handle(context: StepContext): Promise<unknown>;
   onError(error: unknown): void;
@@ -37,7 +39,7 @@ export class Process {
   readonly #listeners = new Set<() => void>();
   readonly #onError: (error: unknown) => void;
 
-  constructor({ name, connection, nowMs, onHandler, handle, onError }: ProcessParts) {
+  constructor({ name, connection, nowMs, options, onHandler, handle, onError }: ProcessParts) {
     const onCall = (call: PendingCall) => (isLongPoll(call) ? this.#claims.push(call) : this.calls.add(call));
     const store = deferredStore(connection, onCall, this.#listeners);
     const clock = new VirtualClock({ wallMs: nowMs });
@@ -47,7 +49,6 @@ export class Process {
         if (error instanceof AssertionError) onError(error);
         throw error;
       });
-      await this.work();
       return resultOf(job);
     };
     this.name = name;
@@ -55,8 +56,19 @@ export class Process {
     this.store = store;
     this.clock = clock;
     this.flows = new Flows({ store, clock });
-    this.worker = createWorker({ store, clock, name, queue: QUEUES, handler, concurrency: 100, leaseMs: LEASE_MS });
-    this.worker.on('error', ({ error }) => onError(error));
+    this.worker = createWorker({
+      store,
+      clock,
+      name,
+      queue: QUEUES,
+      handler,
+      concurrency: 100,
+      leaseMs: LEASE_MS,
+      ...options,
+    });
+    this.worker.on('error', ({ error }) => error instanceof StoreFullError || onError(error));
+    // Generated handlers make the mistakes that these warnings are about.
+    Object.assign(backgroundTasksOf(store).logger, { warn() {} });
     this.#onError = onError;
   }
 

@@ -16,6 +16,7 @@ import { operatorActions } from './features/operator-actions.js';
 import { orderedGroups } from './features/ordered-groups.js';
 import { remoteClients } from './features/remote-clients.js';
 import { retention } from './features/retention.js';
+import { runOnceMore } from './features/run-once-more.js';
 import { schedules } from './features/schedules.js';
 import { steps } from './features/steps.js';
 import { describe, isDead, isUnfinished } from './model.js';
@@ -35,6 +36,7 @@ const FEATURES = [
   errorGroups,
   history,
   lastingKeys,
+  runOnceMore,
   jobFiles,
   operatorActions,
   faults,
@@ -42,10 +44,10 @@ const FEATURES = [
 ];
 const STEPS = 100;
 /**
- * The waits after consecutive rounds in which no job ended. The long ones outlast every delay, hold and lease. The
- * short ones outlast only a rate's window, so that a job that keeps snoozing does not get every start.
+ * The waits after consecutive rounds in which no job ended. The long ones outlast every delay, hold, lease and
+ * deadlock check. The short ones outlast only a rate's window, so that a snoozing job does not get every start.
  */
-const DRAIN_WAITS_MS = [2500, 2500, LEASE_MS, LEASE_MS, 300_000, ...Array<number>(30).fill(1000)];
+const DRAIN_WAITS_MS = [2500, 2500, LEASE_MS, LEASE_MS, 600_000, ...Array<number>(30).fill(1000)];
 const LABELS = /\b[a-z]+-\d+\b/g;
 
 /** Reached only if a store call hangs. Nothing else in a run depends on real time. */

@@ -1,4 +1,5 @@
-import type { JobOptions } from '@holdfast/core';
+import { deserialize, serialize } from 'node:v8';
+import type { JobOptions, PayloadCodec, StepOptions, WorkerOptions } from '@holdfast/core';
 import type { SeededRandom } from '@holdfast/testing';
 import { COST_MAX } from '../limits/workload.js';
 
@@ -10,12 +11,20 @@ export const JOB_NAMES = ['x', 'y'];
 /** The queues with ordered groups are named after their `onDead`. */
 export const ORDERED_QUEUES = ['hold', 'continue'];
 export const QUEUES = [...ORDERED_QUEUES, 'sync', 'export'];
+export const STEP_RETRIES: StepOptions = { maxAttempts: 2, backoff: { kind: 'fixed', baseMs: 100, jitter: 'none' } };
+
+/** Strings stay JSON, because the model reads labels from the store. */
+const BINARY_CODEC: PayloadCodec = {
+  encode: (value) => (typeof value === 'string' ? JSON.stringify(value) : serialize(value)),
+  decode: (payload) => (typeof payload === 'string' ? JSON.parse(payload) : deserialize(payload)),
+};
 
 type BoundsOf<State extends string> = Readonly<Record<State, { readonly count: number; readonly ageMs: number }>>;
 
 /** What stays the same during a run. Some runs crowd their jobs into a few groups, where features meet most often. */
 export class Scenario {
   readonly retention: BoundsOf<'completed' | 'cancelled' | 'dead'> & { readonly flows: BoundsOf<'completed' | 'dead'> };
+  readonly worker: Pick<WorkerOptions, 'steps' | 'codec' | 'timeoutMs'>;
   readonly #random: SeededRandom;
   readonly #queues: readonly string[];
   readonly #groups: readonly string[];
@@ -29,6 +38,11 @@ export class Scenario {
       cancelled: bounds(),
       dead: bounds(),
       flows: { completed: bounds(), dead: bounds() },
+    };
+    this.worker = {
+      ...(random.chance(0.4) && { steps: { ...STEP_RETRIES, timeoutMs: 5000 } }),
+      ...(random.chance(0.5) && { codec: BINARY_CODEC }),
+      ...(random.chance(0.3) && { timeoutMs: 3000 }),
     };
     this.#random = random;
     this.#queues = random.pick([QUEUES, QUEUES, ORDERED_QUEUES, ['continue', 'sync'], ['sync', 'export']]);

@@ -30,8 +30,13 @@ export function mayOverlap(call: PendingCall): boolean {
   return isRead(call) || ['ack', 'fail', 'release'].includes(call.method);
 }
 
+/** A commit within an application's transaction takes effect at once, as if that transaction ended with it. */
 export async function execute(store: JobStore, { method, args }: PendingCall): Promise<Call> {
-  return { method, args, result: await Reflect.apply(store[method]!, store, args) } as Call;
+  return {
+    method,
+    args,
+    result: await Reflect.apply(store[method]!, store, method === 'commit' ? [args[0]] : args),
+  } as Call;
 }
 
 /**

@@ -1,9 +1,10 @@
+import { type Commit, StoreFullError } from '@holdfast/contract';
 import type { Cluster } from '../cluster.js';
 import type { Feature } from '../feature.js';
 import type { Process } from '../process.js';
 import { DAY_MS, HOUR_MS, LEASE_MS } from '../scenario.js';
 
-/** Lets time pass, freezes and kills processes, and restarts the store. */
+/** Lets time pass, freezes and kills processes, restarts the store and fills its disk. */
 export function faults(cluster: Cluster): Feature {
   const { random, processes } = cluster;
 
@@ -27,6 +28,17 @@ export function faults(cluster: Cluster): Feature {
     return cluster.start(how);
   }
 
+  /** Only the commits that record steps find the disk full. */
+  function fillDisk({ name, calls }: Process): void {
+    for (const call of calls) {
+      const head = call.method === 'commit' ? (call.args[0] as Commit).writes[0] : undefined;
+      if (!head?.key.startsWith('j/') || !head.value) continue;
+      cluster.log(`${name} finds the disk full`);
+      calls.delete(call);
+      call.respond(Promise.reject(new StoreFullError('the test', 0)));
+    }
+  }
+
   return {
     operations: [
       { weight: 12, run: () => cluster.advance(1 + random.below(random.pick([100, 600, 3000]))) },
@@ -35,6 +47,7 @@ export function faults(cluster: Cluster): Feature {
         run: () => cluster.advance(random.pick([LEASE_MS, LEASE_MS, LEASE_MS, HOUR_MS, DAY_MS, 15 * DAY_MS])),
       },
       { weight: 3, run: freezeOrThaw },
+      { weight: 6, run: fillDisk },
       { weight: 2, run: kill },
       { weight: 1, run: restart },
     ],

@@ -16,6 +16,8 @@ export function flows(cluster: Cluster): Feature {
   const awaited = new Map<string, () => ModelJob[]>();
   /** The commits that created the flows of `step.spawn`, which count towards `retention.flows` too. */
   const spawns = new Set<object>();
+  /** A job that has begun its steps continues even if a dependency is retried. */
+  const begun = new Set<ModelJob>();
 
   return {
     operations: weighted(operations, cluster),
@@ -38,7 +40,8 @@ export function flows(cluster: Cluster): Feature {
     },
     async onHandler(job, context) {
       const unfinished = awaited.get(context.token)?.() ?? [];
-      assert(unfinished.length === 0, `${job.label} ran before ${describe(...unfinished)}.`);
+      assert(unfinished.length === 0 || begun.has(job), `${job.label} ran before ${describe(...unfinished)}.`);
+      if (job.usesSteps) begun.add(job);
       const flow = operations.flowOf(job);
       if (flow?.graph) await checkResults(job, flow.dependenciesOf(job), context);
     },

@@ -53,7 +53,9 @@ export function jobs(cluster: Cluster): Feature {
     onStatus(job) {
       if (job.status !== 'leased') return;
       assert(dueAtMs.get(job)! <= clock.now(), `${job.label} started before its delay had passed.`);
-      const running = model.jobs.filter((other) => other.status === 'leased' && keyHolders.has(other));
+      const running = model.jobs.filter(
+        (other) => (other.status === 'leased' || other.isHalfFinished) && keyHolders.has(other),
+      );
       const keys = new Set(running.map(({ queue, stored }) => `${queue} ${stored.dedupe?.key}`));
       assert(keys.size === running.length, `Debounced jobs with one key overlap: ${describe(...running)}.`);
     },

@@ -23,6 +23,9 @@ export function orderedGroups(cluster: Cluster): Feature {
 
   function isAhead(other: ModelJob, job: ModelJob): boolean {
     if (other.queue !== job.queue || other.stored.group !== job.stored.group) return false;
+    // A retried job can return to an earlier position, but must not interleave with a job that has started.
+    if (other !== job && other.isHalfFinished) return true;
+    if (job.mark !== undefined) return false;
     if (!isUnfinished(other) && !holdsGroup(other)) return false;
     const [first, second] = [positions.get(other)!, positions.get(job)!];
     // Calls that overlap can take either order.

@@ -50,9 +50,11 @@ export class StepMessages {
     }
   }
 
-  unread(mailbox: Mailbox, names: readonly string[]): string[] {
+  /** A message that is older than a week is only for the jobs that existed when it was sent. */
+  unread(job: ModelJob, names: readonly string[], mailbox: Mailbox = job): string[] {
     return [...this.#unread.values()]
       .filter(({ recipient, name }) => recipient === labelOf(mailbox) && names.includes(name))
+      .filter((message) => job.storedAtMs <= message.sentAtMs || !this.#hasExpired(message, 7 * DAY_MS))
       .map(({ label }) => label);
   }
 

@@ -5,6 +5,7 @@ import type { Cluster } from '../cluster.js';
 import type { Feature, Operation } from '../feature.js';
 import { describe, isUnfinished, type ModelJob } from '../model.js';
 import type { Process } from '../process.js';
+import { BY } from '../scenario.js';
 import type { Call } from '../store-calls.js';
 import { MESSAGE_NAMES, StepMessages } from './step-messages.js';
 import { SHARED_KEY, StepScript } from './step-script.js';
@@ -56,7 +57,7 @@ class Steps implements Feature {
   onStatus(job: ModelJob): void {
     this.#suspended.delete(job);
     const script = job.status === 'leased' && this.#unfinished.find((one) => one.job === job);
-    if (script) this.#claims.set(job.lease!.token, { script, recorded: new Set(script.results.keys()) });
+    if (script) this.#claims.set(job.lease!.token, { script, recorded: new Set(script.results.byName.keys()) });
   }
 
   onCall({ method, args, result }: Call): void {
@@ -74,9 +75,9 @@ class Steps implements Feature {
     }
   }
 
-  async handle(context: StepContext, process: Process): Promise<void> {
+  handle(context: StepContext, process: Process): Promise<void> | undefined {
     const claim = this.#claims.get(context.token);
-    await claim?.script.run({ step: context.step, process, recorded: claim.recorded }).catch((error) => {
+    return claim?.script.run({ context, process, recorded: claim.recorded }).catch((error) => {
       assert(!(error instanceof StepUsageError || error instanceof TypeError), error.stack);
       throw error;
     });
@@ -88,12 +89,16 @@ class Steps implements Feature {
     for (const job of this.#suspended) {
       const step = await waitingReceive(new Queue(job.queue, { store: this.#cluster.store }), job);
       if (step === undefined || step.untilMs! <= this.#cluster.clock.now()) continue;
-      const unread = this.#messages.unread(step.mailbox ?? job, step.messages!);
+      const unread = this.#messages.unread(job, step.messages!, step.mailbox);
       assert(unread.length <= (step.mailbox ? rivals.length : 0), `${describe(job)} is not woken by ${unread}.`);
     }
   }
 
   async recover(process: Process): Promise<void> {
+    for (const script of this.#scripts.filter(({ isDeadlocked }) => isDeadlocked)) {
+      script.isDeadlocked = false;
+      await process.store.cancel({ ids: [...script.children.values()].flatMap((child) => child?.id ?? []) }, BY);
+    }
     const jobs = this.#unfinished.map(({ job }) => job).filter(({ status }) => status === 'waiting');
     const states = jobs.length === 0 ? [] : await process.store.jobStates!(jobs.map(({ id }) => id));
     for (const job of jobs.filter((_, index) => states[index] === 'scheduled')) {
