@@ -107,6 +107,15 @@ export interface JobStore<Transaction = never> extends Partial<EntryStore<Transa
   keyHolder?(queue: string, key: string): Promise<JobId | undefined>;
 
   /**
+   * Reads a job as the application's transaction sees it, on that transaction's connection. Absent if unsupported: a
+   * message that is sent in a transaction then also reaches a replacement of its job.
+   */
+  jobInTransaction?(
+    id: JobId,
+    transaction: Transaction,
+  ): Promise<Pick<JobDetail, 'enqueuedAtMs' | 'name' | 'payload'> | undefined>;
+
+  /**
    * Resolves when the job has ended, immediately if it already has. An end during the wait is reported even if the job
    * is not retained. Keeps the process alive. Without this method, `Queue.waitFor` uses `events` and `job`.
    * @throws StoreClosedError, StoreFailedError (safe to retry), or the signal's reason

@@ -3,8 +3,11 @@ import {
   type CommitResult,
   type Enqueued,
   InvalidArgumentError,
+  type JobDetail,
+  type JobId,
   type SettleResult,
 } from '@holdfast/contract';
+import { WAKES_NAMESPACE } from '@holdfast/contract/internal';
 import type { Session } from './connection/session.js';
 import type { CallerTransactions } from './enqueue/caller-transactions.js';
 import { CommitWatch } from './enqueue/commit-watch.js';
@@ -16,9 +19,12 @@ import type { ClaimWaker } from './leases/claim-waker.js';
 import { type SettleCall, settle } from './leases/settlement.js';
 import { isLimitWrite } from './limits/settings-changes.js';
 import type { StoreLimits } from './limits/store-limits.js';
+import { payloadOf } from './rows/columns.js';
+import type { JobIds } from './rows/job-ids.js';
 
 export interface CallerCallsParts<Transaction> {
   readonly transactions: CallerTransactions<Transaction>;
+  readonly jobIds: JobIds;
   readonly enqueuer: Enqueuer;
   readonly entryWriter: EntryWriter;
   readonly limits: StoreLimits;
@@ -70,7 +76,19 @@ export class CallerCalls<Transaction> {
     return settled.results;
   }
 
-  /** A commit without jobs is not watched. Listeners learn of it from their next poll. */
+  async job(
+    transaction: Transaction,
+    id: JobId,
+  ): Promise<Pick<JobDetail, 'enqueuedAtMs' | 'name' | 'payload'> | undefined> {
+    const { transactions, jobIds } = this.#parts;
+    const queries = transactions.queriesIn('commit', transaction);
+    const [row] = await transactions.inTurn(transaction, queries, () =>
+      queries.run('jobIdentity', [jobIds.number(id)]),
+    );
+    return row && { enqueuedAtMs: row.at_ms, name: row.name, payload: payloadOf(row.payload_text, row.payload_bytes) };
+  }
+
+  /** Only a commit that enqueues or wakes jobs is watched. Listeners learn of the others from their next poll. */
   async commit(transaction: Transaction, { writes }: Commit, jobs: readonly CheckedJob[]): Promise<CommitResult> {
     const { transactions, entryWriter, session, committed } = this.#parts;
     // Changing limits takes locks that claims wait for.
@@ -84,7 +102,8 @@ export class CallerCalls<Transaction> {
     );
     if (applied === undefined) return { outcome: 'conflict' };
     const last = applied.enqueued.at(-1);
-    if (last !== undefined) this.#commits.watch(await transactions.look(queries, last), () => committed(applied));
+    if (last !== undefined || applied.namespaces.has(WAKES_NAMESPACE))
+      this.#commits.watch(await transactions.look(queries, last), () => committed(applied));
     return { outcome: 'committed', written: applied.written };
   }
 

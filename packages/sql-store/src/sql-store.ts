@@ -294,6 +294,10 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
     return this.#call(() => this.#runtime.callers.commit(transaction, checked, jobs));
   }
 
+  async jobInTransaction(id: JobId, transaction: Transaction): ReturnType<Required<JobStore>['jobInTransaction']> {
+    return this.#read(() => this.#runtime.callers.job(transaction, id));
+  }
+
   async keyHolder(queue: string, key: string): Promise<JobId | undefined> {
     checkedKeyLookup(queue, key);
     return this.#read(() => this.#runtime.reader.keyHolder(queue, key));
@@ -345,10 +349,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
     await this.#closing;
   }
 
-  /**
-   * Simulates a crash by dropping the connections without unregistering. For tests.
-   * @internal
-   */
+  /** Simulates a crash by dropping the connections without unregistering. For tests. @internal */
   async abandon(): Promise<void> {
     this.#closing ??= this.#runtime.abandon();
     await this.#closing;

@@ -60,6 +60,11 @@ export interface Statements
    * without a group. It may miss a job that moves to another table meanwhile.
    */
   moveToBack: StatementSignature<[numbers: readonly number[]], Pick<EnqueuedRow, 'number' | 'queue_id'>>;
+  /** What distinguishes a job from its replacement. It runs in the application's transaction. */
+  jobIdentity: StatementSignature<
+    [number: number],
+    Pick<NewJobRow, 'name' | 'payload_text' | 'payload_bytes'> & { readonly at_ms: number }
+  >;
   /** Marks those of the leases that are current, if their jobs have a key or a group. */
   mark: StatementSignature<[leases: readonly MarkedLease[]], never>;
   /** Copies a job. If `payloadSize` is not null, the copy gets the given payload. */

@@ -314,6 +314,7 @@ export class StoreRuntime<Transaction> {
       entryWriter: this.entryWriter,
       limits: this.limits,
       waker: this.#waker,
+      jobIds: this.#jobIds,
       session: this.#session,
       committed: (effects) => this.#committed(effects),
       noticed: () => this.#noticed(),

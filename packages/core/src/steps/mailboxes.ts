@@ -110,12 +110,13 @@ export class Mailboxes {
     return (await this.#store.entries({ namespace, prefix: stepKeys.waiters(mailbox), limit: 1 })).entries.length > 0;
   }
 
-  /** Does not read from a database, because open transactions may be holding all connections. */
+  /** Reads only through the transaction, because open transactions may be holding all connections. */
   async #sendIn(transaction: unknown, message: Outgoing): Promise<SendResult> {
     const store = this.#store;
     const mayHaveVirtualTime = store.capabilities.kind === 'memory';
     const nowMs = mayHaveVirtualTime ? await storeTime(store) : this.#clock.now();
-    await store.commit({ writes: this.#writes(message, nowMs) }, { transaction });
+    const job = message.jobId === undefined ? undefined : await store.jobInTransaction?.(message.jobId, transaction);
+    await store.commit({ writes: this.#writes(message, nowMs, job && identityOf(job)) }, { transaction });
     return 'stored';
   }
 

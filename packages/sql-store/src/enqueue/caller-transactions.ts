@@ -9,7 +9,7 @@ export interface CallerTransactions<Transaction> {
   inTurn<Result>(transaction: Transaction, queries: Queries, call: () => Promise<Result>): Promise<Result>;
   /**
    * Returns a function that checks whether the transaction has committed. Called inside the transaction, with the last
-   * job that it stored.
+   * job that it stored, if any.
    */
-  look(queries: Queries, job: { readonly number: number }): Promise<CommitCheck>;
+  look(queries: Queries, job?: { readonly number: number }): Promise<CommitCheck>;
 }

@@ -59,6 +59,7 @@ export const STATEMENTS: { readonly [Name in StatementName]: Statement<Name> } =
   remove: actions.remove,
   forget: actions.forget,
   decide,
+  jobIdentity: keys.jobIdentity,
   mark,
   moveToBack,
   holdAwaited: awaited.holdAwaited,

@@ -236,3 +236,11 @@ export const forgetWindows: Statement<'forgetWindows'> = forgetWhere(
   'key_window',
   ({ now }) => sql`until_ms <= ${now}`,
 );
+
+export const jobIdentity: Statement<'jobIdentity'> = {
+  scope: 'autocommit',
+  run: (db, [number]) =>
+    db.rows(sql`
+      select enqueued_at_ms as at_ms, name, payload_text, payload_bytes from hf.job
+      where number = ${unlessRolledBack(db, number)}`),
+};

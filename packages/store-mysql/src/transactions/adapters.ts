@@ -163,10 +163,12 @@ export class MysqlTransactions implements CallerTransactions<MysqlTransaction> {
   }
 
   /** MySQL hides the status of a transaction, so this polls for a row that it inserted. Rollbacks go undetected. */
-  async look(queries: CallerQueries, { number }: { readonly number: number }): Promise<CommitCheck> {
+  async look(queries: CallerQueries, job?: { readonly number: number }): Promise<CommitCheck> {
     const mark = await queries.mark;
+    if (mark === undefined && job === undefined) return async () => 'ended';
     // The mark is preferred, because a job that was only locked or replaced is already visible before the commit.
-    const stored = mark === undefined ? sql`hf.job where number = ${number}` : sql`hf.job_change where id = ${mark}`;
+    const stored =
+      mark === undefined ? sql`hf.job where number = ${job!.number}` : sql`hf.job_change where id = ${mark}`;
     return async () => {
       const rows = await this.#database.runSql(sql`select 1 from ${stored}`);
       return rows.length > 0 ? 'committed' : 'open';

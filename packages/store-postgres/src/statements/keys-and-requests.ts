@@ -1,5 +1,5 @@
 import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
-import { deleteBatch, MOMENT, STILL_OPEN } from '../sql/fragments.js';
+import { ALL_JOBS, deleteBatch, MOMENT, STILL_OPEN } from '../sql/fragments.js';
 
 /** The lock that serializes large calls. It sorts before every hash. */
 const LARGE_CALL_LOCK = "'-9223372036854775808'::int8";
@@ -105,3 +105,9 @@ export function areStored(first: number): string {
 export const FORGET_REQUESTS = deleteBatch('hf.request', 'at_ms <= (select hf.now_ms()) - $1::int8');
 
 export const FORGET_WINDOWS = deleteBatch('hf.key_window', 'until_ms <= (select hf.now_ms())');
+
+/** $1 job number. */
+export const JOB_IDENTITY = `
+select j.enqueued_at_ms as at_ms, j.name, j.payload_text, j.payload_bytes
+from ${ALL_JOBS} p join hf.job j on j.queue_id = p.queue_id and j.number = p.number
+where p.number = $1::int8 and ${STILL_OPEN}`;

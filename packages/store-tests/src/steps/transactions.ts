@@ -1,3 +1,4 @@
+import { WAKES_NAMESPACE } from '@holdfast/contract/internal';
 import { type Job, Queue, type StepContext, type StepHandler, startWorker } from '@holdfast/core';
 import { expect, vi } from 'vitest';
 import { countJobs } from '../flows/deployment.js';
@@ -9,6 +10,8 @@ const RETRY_AT_ONCE = { maxAttempts: 3, backoff: { kind: 'fixed', baseMs: 0 } } 
 
 export function exerciseStepTransactions<Transaction>(databaseTest: DatabaseTest<Transaction>): void {
   databaseTest('a message in a transaction wakes its job only after the commit', commitAndRollBack);
+  databaseTest('a message in a transaction does not reach a replacement of its job', sendAndReplace);
+  databaseTest('the commit of a message is reported without polling', reportCommit);
   databaseTest('a repeated message is dropped, and leaves the transaction usable', repeatRequest);
   databaseTest('a transaction step runs again after a rollback, but not after a commit that threw', recordStep);
 }
@@ -44,6 +47,30 @@ async function commitAndRollBack<Transaction>(harness: SqlStoreHarness<Transacti
     await kept.commit();
     expect(await queue.waitFor(id)).toEqual(['kept']);
   });
+}
+
+async function sendAndReplace<Transaction>(harness: SqlStoreHarness<Transaction>): Promise<void> {
+  const queue = new Queue(QUEUE, { store: await harness.open({ pollMs: 20 }) });
+  const { transaction, commit } = await harness.begin();
+  let id = '';
+  for (const payload of ['old', 'new 😀']) {
+    ({ id } = await queue.enqueue('order', payload, { dedupe: { key: 'k', onConflict: 'replace' }, transaction }));
+    await queue.send(id, 'yes', payload, { transaction });
+  }
+  expect(await queue.send('unknown', 'yes', null, { transaction })).toBe('stored');
+  await commit();
+  await working(harness, receiveAll, async () => expect(await queue.waitFor(id)).toEqual(['new 😀']));
+}
+
+async function reportCommit<Transaction>(harness: SqlStoreHarness<Transaction>): Promise<void> {
+  const store = await harness.open({ pollMs: 60_000 });
+  const listener = vi.fn();
+  store.onEntriesChanged(WAKES_NAMESPACE, listener);
+  const { transaction, commit } = await harness.begin();
+  await new Queue(QUEUE, { store }).send({ key: 'k' }, 'yes', null, { transaction });
+  listener.mockClear();
+  await commit();
+  await vi.waitFor(() => expect(listener).toHaveBeenCalled(), WITHIN);
 }
 
 async function repeatRequest<Transaction>(harness: SqlStoreHarness<Transaction>): Promise<void> {

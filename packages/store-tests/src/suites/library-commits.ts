@@ -57,6 +57,8 @@ async function expectEntries<Transaction>(
   const claimed = await waiting;
   expect(claimed).toMatchObject([{ noticeTag: job.noticeTag }]);
   await run(async (transaction) => {
+    const { id, enqueuedAtMs, name, payload } = claimed[0]!;
+    expect(await store.jobInTransaction(id, transaction)).toEqual({ enqueuedAtMs, name, payload });
     await store.ack([{ ...claimed[0]!, result: JOB.payload }], { transaction });
   });
   const { entries } = await store.entries({ namespace: NOTICES_NAMESPACE, prefix: '', limit: 10 });

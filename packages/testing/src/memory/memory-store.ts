@@ -260,6 +260,10 @@ export class MemoryStore implements JobStore {
     return this.#queries.job(id);
   }
 
+  jobInTransaction(id: JobId): Promise<JobDetail | undefined> {
+    return this.job(id);
+  }
+
   async keyHolder(queue: string, key: string): Promise<JobId | undefined> {
     checkedKeyLookup(queue, key);
     return this.#openRun().read(({ wallMs }) => this.#table.keys.holder(this.#table.jobs, queue, key, wallMs));
