@@ -22,6 +22,8 @@ import type { StoreLimits } from './limits/store-limits.js';
 import { payloadOf } from './rows/columns.js';
 import type { JobIds } from './rows/job-ids.js';
 
+export type JobIdentity = Pick<JobDetail, 'enqueuedAtMs' | 'name' | 'payload'>;
+
 export interface CallerCallsParts<Transaction> {
   readonly transactions: CallerTransactions<Transaction>;
   readonly jobIds: JobIds;
@@ -76,10 +78,7 @@ export class CallerCalls<Transaction> {
     return settled.results;
   }
 
-  async job(
-    transaction: Transaction,
-    id: JobId,
-  ): Promise<Pick<JobDetail, 'enqueuedAtMs' | 'name' | 'payload'> | undefined> {
+  async job(transaction: Transaction, id: JobId): Promise<JobIdentity | undefined> {
     const { transactions, jobIds } = this.#parts;
     const queries = transactions.queriesIn('commit', transaction);
     const [row] = await transactions.inTurn(transaction, queries, () =>

@@ -88,6 +88,7 @@ import {
   STORE_LIMITS,
 } from '@holdfast/contract/rules';
 import type { Action } from './actions/action-runner.js';
+import type { JobIdentity } from './caller-calls.js';
 import { SQL_CAPABILITIES } from './capabilities.js';
 import { checkedCommitJobs, checkedJobs } from './enqueue/new-jobs.js';
 import type { SettleCall } from './leases/settlement.js';
@@ -294,7 +295,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
     return this.#call(() => this.#runtime.callers.commit(transaction, checked, jobs));
   }
 
-  async jobInTransaction(id: JobId, transaction: Transaction): ReturnType<Required<JobStore>['jobInTransaction']> {
+  async jobInTransaction(id: JobId, transaction: Transaction): Promise<JobIdentity | undefined> {
     return this.#read(() => this.#runtime.callers.job(transaction, id));
   }
 
