@@ -158,6 +158,20 @@ describe('a caught error', () => {
 });
 
 describe('a step with its own attempts', () => {
+  it('does not start its fallback because the step around it has failed', async () => {
+    const [charge, mail] = [vi.fn().mockImplementationOnce(fail), vi.fn().mockImplementationOnce(fail)];
+    const invoice = vi.fn();
+    const f = stepFixture(({ run }) => {
+      const pay = () => run('charge', charge, TWICE).catch(() => run('invoice', invoice));
+      return run('order', () => Promise.all([pay(), run('mail', mail)]).then(() => 'done'), TWICE);
+    });
+    const id = await f.start();
+    await f.advance(5000);
+    expect(await f.queue.job(id)).toMatchObject({ result: 'done' });
+    expect(charge).toHaveBeenCalledTimes(2);
+    expect(invoice).not.toHaveBeenCalled();
+  });
+
   it('replays its inner steps when it is retried in place', async () => {
     const [inner, flaky] = [vi.fn(), vi.fn(() => 2).mockImplementationOnce(fail)];
     const f = stepFixture(({ run }) =>

@@ -42,6 +42,8 @@ export class StepScope {
   running = 0;
   /** Set once the code has ended with an error. Parallel steps may still be running, and may start others. */
   thrown: { readonly error: unknown } | undefined;
+  /** What a step threw although it has attempts left. No further step starts, because it could be a fallback. */
+  interruption: StepScope['thrown'];
   #lastEnded: CalledStep | undefined;
   #earlierNames: ReadonlySet<string> | undefined;
 

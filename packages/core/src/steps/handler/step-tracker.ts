@@ -70,6 +70,7 @@ export class StepTracker {
     const outer = CallbackCall.current(this.#context);
     // The delay keeps a loop around the step from blocking the event loop.
     if (outer?.timeout !== undefined) await nextTurn().then(() => outer.throwIfTimedOut());
+    if (outer?.interruption !== undefined) await nextTurn().then(() => Promise.reject(outer.interruption?.error));
     if (outer === undefined && this.#hasParallelFailure && !hasCallback({ kind })) {
       // The `catch` around a `Promise.all` has no way to await the other steps.
       if (this.#unfinished.size > 0) await this.#untilIdle(this.#handler);
@@ -177,7 +178,9 @@ export class StepTracker {
     this.throwIfInterrupted();
     this.throwIfAborted();
     const thrown = failureAround(step);
-    if (thrown !== undefined) throw thrown.error;
+    if (thrown === undefined) return;
+    step.scope.interruption = thrown;
+    throw thrown.error;
   }
 
   /** Abandons the waiting steps. If the handler has failed meanwhile, its error stands. */
