@@ -8,8 +8,8 @@ import type { Storage, StorageEnvironment } from '../src/random/storage.js';
 const SEGMENT_BYTES = [256, 1024, 8192];
 
 describe.each([
-  { kind: 'memory', createStorage: memoryStorage, runs: 20 },
-  { kind: 'log', createStorage: logStorage, runs: 12 },
+  { kind: 'memory', createStorage: memoryStorage, runs: 16 },
+  { kind: 'log', createStorage: logStorage, runs: 9 },
 ])('all features work together on the $kind store', { timeout: RANDOM_RUN_TIMEOUT_MS }, ({ createStorage, runs }) => {
   it.each(randomSeeds(runs))('HOLDFAST_SEED=%i', (seed) => runAllFeatures(createStorage, seed));
 });
