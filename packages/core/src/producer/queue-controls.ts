@@ -19,6 +19,7 @@ import { checkKeys } from '@holdfast/contract/rules';
 import { JobDependencies } from '../flows/job-dependencies.js';
 import { Limits } from '../limits/limits.js';
 import { withDefaultActor } from '../options/default-actor.js';
+import { transferJobs } from '../steps/transfer-jobs.js';
 import type { QueueStore } from './queue-options.js';
 
 /** The options of `Queue.groups`. `limit` defaults to 50. */
@@ -85,7 +86,7 @@ export abstract class QueueControls<Transaction> {
     const { store } = this;
     if (store.transfer === undefined)
       throw new InvalidArgumentError('store', 'Cannot transfer jobs: the store does not implement transfer.');
-    return store.transfer(this.#waiting(jobs), queue, withDefaultActor(by));
+    return transferJobs(store, this.#waiting(jobs), queue, withDefaultActor(by));
   }
 
   /**

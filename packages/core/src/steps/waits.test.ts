@@ -47,6 +47,19 @@ describe('step.sleep', () => {
     expect(await f.queue.counts()).toMatchObject({ completed: 1, cancelled: 0 });
   });
 
+  it('is not prolonged when a failed dependency of its job is retried', async () => {
+    const first = vi.fn(() => f.slowly(60_000)()).mockImplementationOnce(fail);
+    const f = stepFixture(({ sleep }, { name }) => (name === 'first' ? first() : sleep('nap', 1000)));
+    const { jobs } = await new Flows({ store: f.store }).enqueue({
+      first: f.queue.draft('first', null),
+      second: f.queue.draft('second', null, { after: ['first'], ifFailed: 'run' }),
+    });
+    await f.advance();
+    await f.redrive(jobs.first);
+    await f.advance(1000);
+    expect(await f.store.jobStates([jobs.first, jobs.second])).toEqual(['leased', 'completed']);
+  });
+
   it('does not wait for a date in the past', async () => {
     const f = stepFixture(({ sleep }) => sleep('nap', new Date(0)));
     expect((await f.queue.job(await f.start()))?.attemptLog).toMatchObject([{ outcome: 'completed' }]);
@@ -169,6 +182,19 @@ describe('messages', () => {
     expect(await f.store.job(id)).toMatchObject({ result: '1' });
     expect(await f.keys()).toEqual([`j/${id}`]);
   });
+
+  it.each(['by id', 'allScheduled'])(
+    'reach a job in its new queue if it is transferred %s while it waits',
+    async (how) => {
+      const f = stepFixture(receiveByKey, { queue: ['work', 'urgent'] });
+      const id = await f.start();
+      await f.queue.transfer(how === 'by id' ? [id, 'x'.repeat(2000)] : how, 'urgent');
+      await f.advance();
+      await new Queue('urgent', { store: f.store }).send(KEY, 'yes', 1);
+      await f.advance();
+      expect(await f.store.job(id)).toMatchObject({ result: '1' });
+    },
+  );
 
   it('with an unknown name wake a job once, because a deployment may have added the name', async () => {
     const f = stepFixture(({ receive }) => receive('review', WAIT));

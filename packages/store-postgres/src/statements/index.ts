@@ -25,7 +25,6 @@ import { MARK, MOVE_TO_BACK } from './group-positions.js';
 import { PROTECT_IDS, SINCE_SKIP, withoutIdProtection } from './id-protection.js';
 import { DEAD_JOBS, DETAIL, ENDED_CONTENTS, LEASE_EXPIRIES, LEASES } from './job-queries.js';
 import * as keys from './keys-and-requests.js';
-import { JOB_IDENTITY } from './keys-and-requests.js';
 import * as lanes from './lanes.js';
 import * as limits from './limits.js';
 import { HOLD_LEASES, KEEP_NOTES, LEASES_TO_AWAIT, NOTED_LEASES } from './notes.js';
@@ -92,7 +91,7 @@ const TEXTS = {
   transfer: actions.TRANSFER,
   remove: actions.REMOVE,
   decide: DECIDE,
-  jobIdentity: JOB_IDENTITY,
+  jobIdentity: keys.JOB_IDENTITY,
   mark: MARK,
   moveToBack: MOVE_TO_BACK,
   forget: actions.FORGET,

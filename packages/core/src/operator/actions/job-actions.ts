@@ -9,6 +9,7 @@ import {
   LIFECYCLE,
 } from '@holdfast/contract';
 import { JobDependencies } from '../../flows/job-dependencies.js';
+import { transferJobs } from '../../steps/transfer-jobs.js';
 import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
 import { checkQueueName, type NamedQueue, rejectInternalQueue } from '../checks/queue-names.js';
@@ -76,7 +77,7 @@ export class JobActions {
       case 'reprioritise':
         return this.#store.reprioritise({ ids }, change.priority, by);
       case 'transfer':
-        return this.#store.transfer!({ ids }, change.queue, by);
+        return transferJobs(this.#store, { ids }, change.queue, by);
       default:
         return this.#store[change.kind]({ ids }, by);
     }

@@ -13,6 +13,7 @@ import { JobDependencies } from '../../flows/job-dependencies.js';
 import { pause } from '../../runtime/delays.js';
 import { PassLoop, periodicPass } from '../../runtime/pass-loop.js';
 import { startWorker, type Worker } from '../../start-worker.js';
+import { transferJobs } from '../../steps/transfer-jobs.js';
 import type { JobContext } from '../../worker/handler.js';
 import { actingPerson, actionOrigin } from '../audit/acting-person.js';
 import { type Batch, batchSource, resumedRecord } from './bulk-batches.js';
@@ -187,7 +188,7 @@ export class BulkRunner {
 
   /** A transfer can only be planned on a store that supports it. */
   async #transfer(selection: Selection, queue: string, by: ActionOrigin): Promise<ActionOutcome> {
-    return this.#store.transfer?.(selection, queue, by) ?? NOTHING;
+    return this.#store.transfer ? transferJobs(this.#store, selection, queue, by) : NOTHING;
   }
 }
 
