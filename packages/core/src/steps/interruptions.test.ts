@@ -50,6 +50,27 @@ it('ends and retries the inner steps of a step that has timed out', async () => 
   expect(await f.queue.job(id)).toMatchObject({ result: 'done' });
 });
 
+it('applies the default timeout to a step only while it has no inner steps running', async () => {
+  const inner = vi.fn(() => f.slowly(200)());
+  const f = stepFixture(
+    ({ run }) =>
+      run('outer', async () => {
+        for (const name of 'abc') await run(name, inner);
+        await hang();
+      }),
+    { steps: { maxAttempts: 1, timeoutMs: 300 } },
+  );
+  const id = await f.start();
+  await f.advance(2000);
+  expect((await f.queue.steps(id)).map(({ state }) => state)).toEqual([
+    'failed',
+    'completed',
+    'completed',
+    'completed',
+  ]);
+  expect(inner).toHaveBeenCalledTimes(3);
+});
+
 it('gives a step new attempts when a job that died of timeouts is retried', async () => {
   const ship = vi.fn(() => 'shipped').mockImplementationOnce(hang);
   const f = stepFixture(({ run }) => run('ship', ship, { maxAttempts: 1 }));

@@ -33,6 +33,7 @@ describe('a step whose error led to a fallback', () => {
         });
       },
     ],
+    ['the later error is replaced', ({ run }, pay, flaky) => pay().then(() => run('mail', flaky).catch(fail))],
     ['a parallel step failed first', ({ run }, pay, flaky) => Promise.all([run('mail', flaky), pay()])],
     ['a parallel step fails', ({ run }, pay, flaky) => Promise.all([pay(), run('mail', flaky)])],
     [
@@ -157,11 +158,19 @@ describe('parallel steps', () => {
         run('a', f.slowly(ms)).then(() => run('b', f.slowly(ms, 'chain'))),
       ];
       seen.push(await Promise.race(quotes));
-      await Promise.all(quotes);
       await sleep('nap', 100);
     });
     await finish(f);
     expect(seen).toEqual([winner, winner]);
+  });
+
+  it('keep the failures that Promise.any has passed over', async () => {
+    const [first, mail] = [failsOnce(), failsOnce()];
+    const f = stepFixture(({ run }) =>
+      Promise.any([run('a', first), run('b', f.slowly(100))]).then(() => run('mail', mail)),
+    );
+    expect(await finish(f)).toMatchObject({ state: 'completed' });
+    expect(first).toHaveBeenCalledOnce();
   });
 
   it('end before the wait that follows a failure', async () => {

@@ -128,7 +128,7 @@ export class CallbackAttempts {
   }
 
   #call({ policy }: CallbackStep, step: StepRecord, call: CallbackCall, callback: () => unknown): Promise<unknown> {
-    return this.#backend.around(step, () => call.run(callback, this.#parts.clock, policy.timeoutMs));
+    return this.#backend.around(step, () => call.run(callback, this.#parts.clock, policy));
   }
 
   async #fail(

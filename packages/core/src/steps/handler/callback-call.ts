@@ -1,5 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { type Clock, StepTimeoutError } from '@holdfast/contract';
+import { type Clock, StepTimeoutError, type TimerHandle } from '@holdfast/contract';
+import type { StepPolicy } from './step-arguments.js';
 import { type CalledStep, StepScope } from './step-scope.js';
 
 interface JobContext {
@@ -24,6 +25,7 @@ export class CallbackCall extends StepScope {
   readonly #outer: CallbackCall | undefined;
   readonly #onTimeout: ((error: StepTimeoutError) => void)[] = [];
   #signal: AbortSignal | undefined;
+  #timer: TimerHandle | undefined;
   #hasReturned = false;
 
   /** The call of the given job that the running code belongs to, if any. */
@@ -54,11 +56,10 @@ export class CallbackCall extends StepScope {
   }
 
   /** Rejects at the time limit, even if the callback ignores its signal. */
-  run(callback: () => unknown, clock: Clock, timeoutMs: number | undefined): Promise<unknown> {
+  run(callback: () => unknown, clock: Clock, policy: StepPolicy): Promise<unknown> {
     return new Promise((resolve, reject) => {
       this.#onTimeout.push(reject);
-      const timer =
-        timeoutMs && clock.setTimer(timeoutMs, () => this.#timeOut(new StepTimeoutError(this.#name, timeoutMs)), true);
+      this.#setTimer(clock, policy);
       void currentCall.run(this, async () => {
         try {
           const result = await callback();
@@ -67,7 +68,7 @@ export class CallbackCall extends StepScope {
         } catch (error) {
           reject(error);
         }
-        if (timer) clock.clearTimer(timer);
+        if (this.#timer) clock.clearTimer(this.#timer);
       });
     });
   }
@@ -75,6 +76,18 @@ export class CallbackCall extends StepScope {
   /** A callback that outlives its time limit must not record anything beside its retry. */
   throwIfTimedOut(): void {
     if (this.timeout !== undefined) throw this.timeout;
+  }
+
+  /** The worker's default is meant for one call, so it starts again if there were inner steps, which have it too. */
+  #setTimer(clock: Clock, policy: StepPolicy): void {
+    const { timeoutMs, isDefaultTimeout } = policy;
+    if (timeoutMs === undefined) return;
+    const endedSteps = this.steps.length - this.running;
+    const onDue = (): void => {
+      if (isDefaultTimeout && this.steps.length > endedSteps) this.#setTimer(clock, policy);
+      else this.#timeOut(new StepTimeoutError(this.#name, timeoutMs));
+    };
+    this.#timer = clock.setTimer(timeoutMs, onDue, true);
   }
 
   #timeOut(error: StepTimeoutError): void {

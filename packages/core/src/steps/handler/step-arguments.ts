@@ -26,6 +26,7 @@ type RetryOptions = Omit<StepOptions, 'timeoutMs'>;
 export interface StepPolicy {
   readonly retries: RetryPolicy | undefined;
   readonly timeoutMs: number | undefined;
+  readonly isDefaultTimeout: boolean;
 }
 
 export function checkCallback(callback: unknown): void {
@@ -39,7 +40,7 @@ export function checkedPolicy(options: StepOptions = {}, defaults?: StepOptions)
   if (timeoutMs !== undefined && timeoutMs !== null) checkInteger('timeoutMs', timeoutMs, 1, STORE_LIMITS.timeoutMsMax);
   const hasOwnAttempts = defaults !== undefined || maxAttempts !== undefined || backoff !== undefined;
   const retries = hasOwnAttempts ? checkedRetries({ maxAttempts, backoff } as RetryOptions) : undefined;
-  return { retries, timeoutMs: timeoutMs ?? undefined };
+  return { retries, timeoutMs: timeoutMs ?? undefined, isDefaultTimeout: options.timeoutMs === undefined };
 }
 
 /** @throws InvalidArgumentError if the `steps` option of a worker is invalid */

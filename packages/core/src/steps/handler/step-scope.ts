@@ -31,6 +31,8 @@ export interface SeenFailure {
    * - `final`: always replay the failure.
    */
   state: 'retry' | 'pinned' | 'failed' | 'final';
+  /** How many steps had been called when another step first completed after this failure. */
+  recoveredAt?: number;
 }
 
 /** The steps that a handler, or one call of a callback, has called directly. It decides what their errors lead to. */
@@ -45,6 +47,8 @@ export class StepScope {
   /** What a step threw although it has attempts left. No further step starts, because it could be a fallback. */
   interruption: StepScope['thrown'];
   #lastEnded: CalledStep | undefined;
+  /** The failures that caused `thrown`. */
+  #sources: SeenFailure[] = [];
   #earlierNames: ReadonlySet<string> | undefined;
 
   constructor(owner?: CalledStep) {
@@ -67,6 +71,17 @@ export class StepScope {
     this.running--;
     this.#lastEnded = step;
     if (step.failure !== undefined) this.failures.push(step.failure);
+    else if (step.hasEffects) for (const failure of this.failures) failure.recoveredAt ??= this.steps.length;
+  }
+
+  /** An error that wraps no step's error is attributed to the step that has just failed, if there is one. */
+  fail(error: unknown): void {
+    this.thrown = { error };
+    const chain = [error, ...causesOf(error, CAUSES_MAX)].flatMap((link) => [link, ...aggregatedErrors(link)]);
+    // Steps can throw the same object, and then the last counts.
+    this.#sources = chain.flatMap((link) => this.failures.findLast((failure) => failure.error === link) ?? []);
+    const { thrown, failure } = this.#lastEnded ?? {};
+    if (this.#sources.length === 0 && thrown && failure) this.#sources = [failure];
   }
 
   /**
@@ -74,12 +89,11 @@ export class StepScope {
    * code recovered from its error: a later step completed, and a still later step caused this error.
    */
   liftPins(): LiftedPin[] {
-    const sources = this.#sources();
     const lifted: LiftedPin[] = [];
     for (const failure of this.failures.filter(({ state }) => state === 'pinned')) {
       const later = this.steps.filter(({ caught }) => caught.includes(failure));
       const completed = later.filter(({ hasEffects }) => hasEffects);
-      if (sources.length > 0 && completed.some(({ caught }) => !sources.some((one) => caught.includes(one)))) continue;
+      if (this.#hasRecovered(failure, completed)) continue;
       failure.state = 'retry';
       lifted.push({ name: failure.step.name, hasLaterSteps: later.length > 0, completedStep: completed[0]?.name });
     }
@@ -91,6 +105,7 @@ export class StepScope {
     if (this.steps.length > 0) this.#earlierNames = new Set(this.steps.map(({ name }) => name));
     this.failures = this.failures.filter(({ state }) => state !== 'pinned');
     this.steps = [];
+    this.#lastEnded = undefined;
     this.thrown = undefined;
   }
 
@@ -98,14 +113,15 @@ export class StepScope {
   #caught(): SeenFailure[] {
     if (this.thrown === undefined) return this.failures.filter(({ step }) => step.isAwaited());
     const failure = this.#lastEnded?.failure;
-    return failure === undefined || this.#sources().includes(failure) ? [] : [failure];
+    return failure === undefined || this.#sources.includes(failure) ? [] : [failure];
   }
 
-  /** The failures that the scope's error is, or wraps. Steps can throw the same object, and then the last counts. */
-  #sources(): SeenFailure[] {
-    const thrown = this.thrown?.error;
-    const chain = [thrown, ...causesOf(thrown, CAUSES_MAX)].flatMap((error) => [error, ...aggregatedErrors(error)]);
-    return chain.flatMap((error) => this.failures.findLast((failure) => failure.error === error) ?? []);
+  /** @param completed The completed steps that were called after the failure. In `Promise.any`, one is called before. */
+  #hasRecovered({ recoveredAt = Number.POSITIVE_INFINITY }: SeenFailure, completed: readonly CalledStep[]): boolean {
+    const sources = this.#sources;
+    if (sources.length === 0) return false;
+    if (sources.every(({ step }) => this.steps.indexOf(step) >= recoveredAt)) return true;
+    return completed.some(({ caught }) => !sources.some((source) => caught.includes(source)));
   }
 }
 

@@ -41,6 +41,8 @@ export class StepTracker {
   /** Each is called once no step of its scope is running. */
   readonly #idleListeners = new Map<() => void, StepScope>();
   #hasParallelFailure = false;
+  /** Whether the latest top-level step to end left others running. */
+  #hasRaceLosers = false;
 
   constructor({ backend, call, clock, context }: TrackerParts) {
     this.#backend = backend;
@@ -71,8 +73,8 @@ export class StepTracker {
     // The delay keeps a loop around the step from blocking the event loop.
     if (outer?.timeout !== undefined) await nextTurn().then(() => outer.throwIfTimedOut());
     if (outer?.interruption !== undefined) await nextTurn().then(() => Promise.reject(outer.interruption?.error));
-    if (outer === undefined && this.#hasParallelFailure && !hasCallback({ kind })) {
-      // The `catch` around a `Promise.all` has no way to await the other steps.
+    if (outer === undefined && (this.#hasParallelFailure || this.#hasRaceLosers) && !hasCallback({ kind })) {
+      // The code after a `Promise.race` or a rejected `Promise.all` has no way to await the other steps.
       if (this.#unfinished.size > 0) await this.#untilIdle(this.#handler);
       this.#hasParallelFailure = false;
     }
@@ -87,13 +89,14 @@ export class StepTracker {
       this.#unfinished.delete(name);
       step.scope.end(step);
       if (step.failure !== undefined && step.scope.running > 0) this.#hasParallelFailure = true;
+      if (outer === undefined) this.#hasRaceLosers = step.scope.running > 0;
       if (this.#pauses.size > 0 || this.#idleListeners.size > 0) void this.#checkIdle();
     }
   }
 
   /** Prepares the retry of a handler or callback that has thrown, once the steps that it started have ended. */
   async failScope(scope: StepScope, error: unknown, keepsPins = false): Promise<void> {
-    scope.thrown = { error };
+    scope.fail(error);
     if (scope !== this.#handler && scope.steps.length === 0) return;
     for (const pause of [...this.#pauses]) if (failureAround(pause.step) !== undefined) pause.end();
     await this.#untilIdle(scope);
