@@ -8,7 +8,9 @@ import { StoredFlow } from './storage/stored-flow.js';
 
 type Store = EntryStore & LimitStore & Pick<JobStore, 'job'>;
 
-/** Which jobs wait for which, through ordered groups and dependencies. It reads each job once, so use it only briefly. */
+/**
+ * Which jobs wait for which, through ordered groups and dependencies. It reads each job once, so use it only briefly.
+ */
 export class WaitGraph {
   readonly #store: Store;
   readonly #loader: EntryLoader;

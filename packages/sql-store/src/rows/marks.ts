@@ -1,6 +1,7 @@
 /**
  * A job's mark is stored in `group_position`, as a negative number. The indexes by position then put marked jobs first,
- * and every release carries the column from state to state and resets it when it replaces a job. This is a stored format.
+ * and every release carries the column from state to state and resets it when it replaces a job. This is a stored
+ * format.
  */
 import type { JobMark } from '@holdfast/contract';
 import type { LeaseKey } from './lease-rows.js';

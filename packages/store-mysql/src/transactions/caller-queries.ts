@@ -39,7 +39,9 @@ const unnumbered = new WeakSet<object>();
 
 /** Runs one store call in the application's transaction. */
 export class CallerQueries implements Queries {
-  /** See `StatementContext.mark`. It is inserted before the call awaits anything, so that it is ahead of any rollback. */
+  /**
+   * See `StatementContext.mark`. It is inserted before the call awaits anything, so that it is ahead of any rollback.
+   */
   readonly mark: Promise<number | undefined>;
   readonly #transaction: MysqlTransaction;
   readonly #schema: Schema;

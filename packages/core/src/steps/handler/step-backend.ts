@@ -42,7 +42,10 @@ export type AroundStep = <Result>(step: Pick<JobStep, 'name' | 'kind'>, work: ()
 export interface StepBackend {
   /** Precedes the other calls for a step. */
   open(name: string, kind: JobStep['kind'], isNested: boolean): Promise<OpenedStep>;
-  /** Makes later runs replay the errors of these steps. @param next The step that follows from them, if that is known. */
+  /**
+   * Makes later runs replay the errors of these steps.
+   * @param next The step that follows from them, if that is known.
+   */
   pin(names: readonly string[], next: string | undefined): Promise<void>;
   unpin(pins: readonly LiftedPin[]): Promise<void>;
   /** Logs a likely mistake. @param problem Follows the words "The step <name> of <job>". */

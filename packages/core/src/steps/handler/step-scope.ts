@@ -116,7 +116,9 @@ export class StepScope {
     return failure === undefined || this.#sources.includes(failure) ? [] : [failure];
   }
 
-  /** @param completed The completed steps that were called after the failure. In `Promise.any`, one is called before. */
+  /**
+   * @param completed The completed steps that were called after the failure. In `Promise.any`, one is called before.
+   */
   #hasRecovered({ recoveredAt = Number.POSITIVE_INFINITY }: SeenFailure, completed: readonly CalledStep[]): boolean {
     const sources = this.#sources;
     if (sources.length === 0) return false;

@@ -1,7 +1,9 @@
 import { type Clock, HoldfastError, StepUsageError } from '@holdfast/contract';
 import { pause, retryPauseMs } from '../../runtime/delays.js';
 
-/** The store calls of one attempt's steps. They wait through outages, because giving up would repeat a step's effects. */
+/**
+ * The store calls of one attempt's steps. They wait through outages, because giving up would repeat a step's effects.
+ */
 export class StoreCalls {
   readonly #clock: Clock;
   readonly #attempt: { readonly signal: AbortSignal };

@@ -29,7 +29,9 @@ export interface StepRecord extends JobStep<StoredValue> {
   readonly order: number;
   /** Identifies the job's last redrive before the step failed. */
   readonly redrive?: string | undefined;
-  /** Sorts steps by the end of their last attempt. It is a time, raised where that would not follow the previous one. */
+  /**
+   * Sorts steps by the end of their last attempt. It is a time, raised where that would not follow the previous one.
+   */
   readonly position?: number | undefined;
   /** The encoded result of `errorProperties` for `error`. */
   readonly errorProperties?: StoredValue | undefined;
