@@ -18,6 +18,8 @@ const compositionRoots = [
 ];
 /** The offline tools work on real directories, and may use all of the log store. */
 const tools = `${store}tools/`;
+/** The continuous backup reads a real directory too, beside the engine. */
+const backup = `${store}backup/`;
 const adapters = [`${core}runtime/(system-|async-context|awaited-listeners)`, `${store}log/node-file-system\\.ts`];
 const runtime = `${core}runtime/`;
 const foundation = [runtime, `${store}(limits|identity)\\.ts`];
@@ -26,9 +28,10 @@ const engineCalls = `${store}engine/engine-calls\\.ts`;
 
 /** The features of core, lowest first. Each may import only those in earlier rows. */
 const FEATURE_LAYERS = [
-  ['runtime', 'errors', 'job-files'],
+  ['runtime', 'errors'],
   ['codecs', 'options', 'limits', 'deaths'],
-  ['settings', 'schedules', 'flows'],
+  ['queue-rules'],
+  ['settings', 'schedules', 'flows', 'job-files'],
   ['steps'],
   ['producer', 'coordinator'],
   ['worker', 'outbox'],
@@ -87,7 +90,13 @@ const coreRules = [
     `${core}(runtime|flows/storage)/`,
   ]),
   forbid('log-tools-only-from-entry-points', store, { path: tools }, [tools, ...entryPoints]),
-  forbid('adapters-only-in-composition-roots', core, { path: adapters }, [...compositionRoots, ...entryPoints, tools]),
+  forbid('adapters-only-in-composition-roots', core, { path: adapters }, [
+    ...compositionRoots,
+    ...entryPoints,
+    tools,
+    backup,
+  ]),
+  forbid('backup-uses-no-engine', backup, { path: `${store}(engine|host)/` }),
   forbid('entry-points-only-export-adapters', entryPoints, { path: adapters, dependencyTypesNot: ['export'] }),
   forbid('log-store-limits-import-no-layer', `${store}(limits|identity)\\.ts`, {
     pathNot: [...foundation, entry('@holdfast/contract/(rules|internal)')],

@@ -42,6 +42,7 @@ export const QUICK_INTEGRATION_TESTS = [
   'e2e/crash/poison-order.test.ts',
   'packages/cli/test/golden.test.ts',
   'packages/core/test/conformance/log-store.test.ts',
+  'packages/core/test/log-store/backup/restoring.test.ts',
   'packages/core/test/mutants/',
   'packages/gateway/test/beanstalk/clients.test.ts',
   'packages/gateway/test/sqs/clients.test.ts',

@@ -21,6 +21,8 @@ export interface DashboardAppOptions {
   readonly namedStores?: boolean;
   /** An existing log to share, instead of a new store. */
   readonly directory?: string;
+  /** The backup of `directory`. */
+  readonly backup?: { to: string; intervalMs: number };
   readonly alerts?: AlertOptions;
   /** Default: any free port. */
   readonly port?: number;
@@ -52,11 +54,11 @@ export class DashboardApp {
 
   static async start(options: DashboardAppOptions = {}): Promise<DashboardApp> {
     const { globalPrefix, closed = false, store = 'log', environmentLabel = 'staging' } = options;
-    const { directory, alerts, history } = options;
+    const { directory, backup, alerts, history } = options;
     const { source, remove } =
       directory === undefined
         ? await temporaryStore(store)
-        : { source: logStore({ directory }), remove: async () => {} };
+        : { source: logStore({ directory, backup }), remove: async () => {} };
     const access: { role: () => AdminRole } = { role: () => 'viewer' };
     const admin = HoldfastAdminModule.forRoot({
       path: '/admin/queues',

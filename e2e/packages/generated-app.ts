@@ -25,6 +25,8 @@ const ENVIRONMENT = {
   TURBO_CACHE_DIR: process.env.TURBO_CACHE_DIR ?? join(ROOT, '.turbo', 'cache'),
 };
 const INSTALL_TIMEOUT_MS = 480_000;
+/** The optional peers of `classSchema`. */
+export const VALIDATION_PACKAGES = 'class-validator class-transformer';
 
 /** Keep in sync with docs/guides/nestjs.md. */
 const OLDEST_TYPESCRIPT = '5.7.3';
@@ -86,10 +88,10 @@ export class GeneratedApp {
   /** Installs from the clone's git URL, with the setting that the guide gives for npm 12. */
   async installFromGit(clone: string): Promise<void> {
     this.configure(GUIDE.match(/`(allow-git=\w+)`/)![1]!);
-    await this.shell(`${readmeCommand('npm install')} git+${pathToFileURL(clone)}`);
+    await this.shell(`npm install ${VALIDATION_PACKAGES} git+${pathToFileURL(clone)}`);
   }
 
-  /** Runs the README's first command in the clone. */
+  /** Runs the README's installation command in the clone. */
   installFrom(clone: string, options = ''): Promise<string> {
     const command = readmeCommand('npm run install-into').replace('../my-app', relative(clone, this.folder));
     return this.shell(`${command} ${options}`, clone);
@@ -140,5 +142,5 @@ export class GeneratedApp {
 export function readmeCommand(start: string): string {
   const line = README.split('\n').find((text) => text.startsWith(start));
   if (line === undefined) throw new Error(`README.md has no command that starts with "${start}".`);
-  return line;
+  return line.replace(/ +#.*/, '');
 }

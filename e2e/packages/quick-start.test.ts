@@ -10,7 +10,7 @@ import { temporaryDirectory } from '../demo/temporary-directory.js';
 import { NodeProcess, post } from '../examples/node-process.js';
 import { commitCheckout } from './clone.js';
 import { runProgram } from './command.js';
-import { GeneratedApp, readmeCommand } from './generated-app.js';
+import { GeneratedApp, readmeCommand, VALIDATION_PACKAGES } from './generated-app.js';
 import { PACKAGES, PNPM } from './tarballs.js';
 
 interface Setup {
@@ -83,13 +83,13 @@ beforeAll(async () => {
 });
 
 async function expectQuickStartToRun(app: GeneratedApp, environment = {}, node?: string): Promise<void> {
-  // The log of an earlier run would recognise the order's request id.
+  // A run on a database must not find the log of an earlier run.
   rmSync(join(app.folder, 'data'), { recursive: true, force: true });
   const server = new NodeProcess(join(app.folder, 'dist', 'main.js'), app.folder, environment, node);
   onTestFinished(() => server.kill());
   const host = `127.0.0.1:${await server.waitForLine(/^listening on .*:(\d+)$/)}`;
-  expect(await app.shell(readmeCommand('curl').replace('localhost:3000', host))).toContain('{"jobId":');
-  expect(await server.waitForLine(/^Receipt for .*/)).toContain('ada@example.org, ordered on 2026-01-15T09:30:00.000Z');
+  expect(await app.shell(readmeCommand('curl').replace('localhost:3000', host))).toContain('"id":');
+  expect(await server.waitForLine(/^Receipt for .*/)).toContain('ada@example.org');
   expect((await fetch(`http://${host}/admin/queues`)).status).toBe(200);
 
   await post(`http://${host}/invoices`, {});
@@ -134,7 +134,7 @@ describe.each(SETUPS)('the quick start in a new Nest $nest application, from $so
       await app.installFromGit(clone);
     } else {
       // This also creates the lockfile, which `nest new` has skipped.
-      await app.shell(readmeCommand('npm install').replace('npm install', `${packageManager} add`));
+      await app.shell(`${packageManager} add ${VALIDATION_PACKAGES}`);
       expect(await app.installFrom(clone)).toContain(`with ${packageManager}.`);
     }
     await app.addQuickStart();

@@ -5,6 +5,7 @@ import { defineConfig } from 'rolldown';
 const THREAD_ENTRIES = [
   'dist/log-store/engine-thread.js',
   'dist/log-store/view-thread.js',
+  'dist/log-store/backup/backup-thread.js',
   'dist/log-store/log/prefetch-thread.js',
 ];
 
@@ -12,8 +13,8 @@ export default defineConfig(
   THREAD_ENTRIES.map((file) => ({
     input: file,
     platform: 'node',
-    // Both threads must have the same version of it.
-    external: [/^@holdfast\/contract/],
+    // Both threads must have the same version of the contract.
+    external: [/^@holdfast\/contract/, 'aws4fetch', /^@aws-sdk/],
     output: { file, format: 'esm', comments: false, keepNames: true },
   })),
 );

@@ -15,7 +15,7 @@ import { mountPath } from './mount.js';
 import { ActionDialogProvider } from './routes/actions/action-dialog-provider.js';
 import { OperationCards } from './routes/bulk/operation-cards.js';
 import { CheckedParameters } from './routes/checked-parameters.js';
-import { DeadPage } from './routes/dead/dead-page.js';
+
 import { JobSplitView } from './routes/job-detail/job-split-view.js';
 import { JobsPage } from './routes/jobs/jobs-page.js';
 import { OverviewPage } from './routes/overview/overview-page.js';
@@ -27,6 +27,7 @@ import { timeZoneSetting } from './settings/time-zone.js';
 
 const ActivityPage = lazy(() => import('./routes/activity/activity-page.js').catch(chunkLoadFailed));
 const AlertsPage = lazy(() => import('./routes/alerts/alerts-page.js').catch(chunkLoadFailed));
+const DeadPage = lazy(() => import('./routes/dead/dead-page.js').catch(chunkLoadFailed));
 const QueuePage = lazy(() => import('./routes/queue/queue-page.js').catch(chunkLoadFailed));
 const FlowsPage = lazy(() => import('./routes/flows/list/flows-page.js').catch(chunkLoadFailed));
 const FlowPage = lazy(() => import('./routes/flows/detail/flow-page.js').catch(chunkLoadFailed));

@@ -11,6 +11,8 @@ import { ProblemFilter } from './http/problem.filter.js';
 import { OrdersModule } from './orders/orders.module.js';
 import { queueOptions } from './queue-options.js';
 import { ReceiptsModule } from './receipts/receipts.module.js';
+import { Receiver } from './receiver/receiver.js';
+import { ReceiverModule } from './receiver/receiver.module.js';
 import { ReportsModule } from './reports/reports.module.js';
 import { ShippingModule } from './shipping/shipping.module.js';
 import { ShopPageModule } from './shop-page/shop-page.module.js';
@@ -27,9 +29,13 @@ export class AppModule {
         DemoConfigModule.with(config),
         HoldfastModule.forRootAsync({
           // Opens the queue after the worker processes, if there are any, so that one of them owns the log.
-          imports: [WorkerProcessesModule],
-          inject: [WorkerProcesses],
-          useFactory: () => ({ ...queueOptions(config), workers: config.processes === 1 }),
+          imports: [WorkerProcessesModule, ReceiverModule],
+          inject: [Receiver, WorkerProcesses],
+          useFactory: (receiver: Receiver) => ({
+            ...queueOptions(config),
+            workers: config.processes === 1,
+            alerts: { label: 'demo shop', webhook: receiver.alertsUrl },
+          }),
         }),
         HoldfastAdminModule.forRoot({
           path: DASHBOARD_PATH,

@@ -91,7 +91,7 @@ test('an operator watches a batch and cancels it', async ({ page, app, media }) 
   await expect(page.locator('tbody tr')).toHaveText([/encode.*No such codec/]);
 
   await confirm(page, 'Cancel batch');
-  await expect(progress).toHaveAttribute('aria-valuetext', '2 of 4 jobs completed, 1 dead, 1 cancelled');
+  await expect(progress).toHaveAttribute('aria-valuetext', '2 of 4 jobs completed, 2 cancelled');
 
   app.role = 'viewer';
   await page.goto(`${app.url}activity`);
@@ -101,7 +101,7 @@ test('an operator watches a batch and cancels it', async ({ page, app, media }) 
     .click();
   await expect(page.getByRole('button', { name: 'Retry batch' })).toBeDisabled();
   await page.getByRole('link', { name: 'Flows' }).click();
-  await expect(page.getByRole('row')).toHaveText([/^State/, /^deadImportbatch/]);
+  await expect(page.getByRole('row')).toHaveText([/^State/, /^cancelledImportbatch/]);
   await expectAccessible(page, 'the list of flows');
 });
 

@@ -34,6 +34,8 @@ test("last night's outage is on every page, over one time range", { tag: '@postg
   await page.keyboard.type('gs');
   await expect(page.getByRole('img', { name: /latency, last 7 days: at most/ })).toBeVisible();
 
+  await expect(region(page, 'Incidents')).toHaveCount(0);
+  await page.getByRole('link', { name: 'Overview' }).click();
   await region(page, 'Incidents').getByRole('listitem').filter({ hasText: 'crashed' }).getByRole('link').click();
   expect(zoomedMs(page)).toBe(HOUR_MS);
   await expect(region(page, 'Incidents')).toContainText('crashed');
@@ -65,9 +67,9 @@ test('dragging zooms, Back undoes it, and a link lists the jobs that failed then
 
 test('the keyboard zooms without losing focus', async ({ page, app }) => {
   await app.enqueue('mail', [{}]);
-  await page.goto(app.url);
+  await page.goto(`${app.url}?range=10m`);
   for (const key of ['Home', 'Shift+ArrowRight', 'Shift+ArrowRight', 'Enter']) await throughput(page).press(key);
-  expect(zoomedMs(page)).toBe(3 * 60_000);
+  expect(zoomedMs(page)).toBe(30_000);
   await expect(region(page, 'Throughput')).toContainText('Nothing was recorded');
   await expect(throughput(page)).toBeFocused();
 });

@@ -100,7 +100,13 @@ test('every page renders its data', { tag: ['@quick', '@postgres'] }, async ({ p
     await expectLoaded(page);
     await expect(page.getByRole('alert')).toHaveCount(0);
   };
-  await expectPage('', 'New error', 'TypeError: no mailbox', '1 dead job in mail', 'quiet was paused by ada: too loud');
+  await expectPage(
+    '',
+    '1 job died',
+    'TypeError: no mailbox',
+    '1 dead job in mail',
+    'quiet was paused by ada: too loud',
+  );
   await expectPage('jobs', leased?.id ?? '', '1–3 of 3');
   await expectPage('dead', 'TypeError', 'no mailbox');
   await expectPage('leases', 'shop-a:4100', leased?.id ?? '');

@@ -144,7 +144,7 @@ function scrollPositions(page: Page): Promise<number[]> {
 appTest('an alert in the overview keeps focus while its text changes', async ({ page, app }) => {
   await app.createDeadJobs('mail', [{ class: 'Error', message: 'refused', stack: '' }]);
   await page.goto(app.url);
-  const line = page.getByRole('link', { name: /^New error/ });
+  const line = page.getByRole('link', { name: /^1 job died/ });
   await line.focus();
   await expect(line).not.toHaveText(await line.allTextContents());
   await expect(line).toBeFocused();

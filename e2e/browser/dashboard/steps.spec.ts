@@ -22,12 +22,31 @@ test('an admin approves a waiting job, and sees where its retry resumes', async 
     await expect(steps.getByRole('link', { name: 'View flow' })).toBeVisible();
     await expectAccessible(page, 'a waiting job');
 
+    await page.goto(`${url}queue?name=orders`);
+    await page.getByRole('region', { name: 'Jobs by step' }).getByRole('link', { name: 'review' }).click();
+    const row = page.getByRole('row').filter({ hasText: id });
+    await expect(row).toContainText(/waiting.*review/i);
+    await queue.send(id, 'maybe', null);
+    await row.getByRole('link').first().click();
+    await expect(panel.getByRole('region', { name: 'Unread messages' })).toContainText('maybe');
+
     await steps.getByRole('button', { name: 'Send message' }).click();
     await dialog.getByRole('combobox').selectOption('yes');
     await dialog.getByRole('button', { name: 'Send message' }).click();
     await expect(panel).toContainText(/received yes.*No carrier.*Woken up/s);
     await panel.getByRole('button', { name: 'Retry', exact: true }).click();
     await expect(dialog).toContainText('It resumes at the step “ship”.');
+    await page.keyboard.press('Escape');
+
+    await steps
+      .getByRole('listitem')
+      .filter({ hasText: 'review' })
+      .getByRole('button', { name: /^Retry from/ })
+      .click();
+    await expect(dialog.getByRole('listitem')).toHaveText([/^review/, /^ship/]);
+    await expectAccessible(page, 'the retry from a step');
+    await dialog.getByRole('button', { name: /^Retry/ }).click();
+    await expect(panel).toContainText('The step “review” is waiting for a message');
   } finally {
     await worker.close();
   }

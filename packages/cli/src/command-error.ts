@@ -1,5 +1,6 @@
 import { inspect } from 'node:util';
 import {
+  BackupError,
   type HoldfastErrorCode,
   LogCorruptError,
   LogVersionError,
@@ -42,6 +43,11 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
   EFTYPE: 'A segment must be a regular file. Move anything else with a segment name out of the directory.',
 };
 
+const BACKUP_EXIT_CODES: Partial<Record<HoldfastErrorCode, ExitCode>> = {
+  BACKUP_DAMAGED: EXIT.damaged,
+  BACKUP_CONFLICT: EXIT.rejected,
+};
+
 const FREE_SPACE = 'Free some disk space or raise the disk quota, or choose a target on another disk.';
 const ANOTHER_PORT = 'Choose another port, or leave --port out.';
 
@@ -58,7 +64,19 @@ export function internalError(thrown: unknown): CommandError {
 export function toCommandError(thrown: unknown): CommandError | undefined {
   if (thrown instanceof CommandError) return thrown;
   if (thrown instanceof OperatorError) return rejectedAction(thrown);
+  return logError(thrown) ?? storeError(thrown) ?? omittedPackage(thrown) ?? systemError(thrown);
+}
+
+function logError(thrown: unknown): CommandError | undefined {
   const cause = { cause: thrown };
+  if (thrown instanceof BackupError) {
+    return new CommandError(
+      BACKUP_EXIT_CODES[thrown.code] ?? EXIT.unreadable,
+      thrown.message,
+      'No log was opened.',
+      cause,
+    );
+  }
   if (thrown instanceof LogPathError) {
     const exitCode = thrown.role === 'source' ? EXIT.unreadable : EXIT.rejected;
     return new CommandError(exitCode, thrown.message, thrown.nextStep, cause);
@@ -86,6 +104,11 @@ export function toCommandError(thrown: unknown): CommandError | undefined {
       cause,
     );
   }
+  return undefined;
+}
+
+function storeError(thrown: unknown): CommandError | undefined {
+  const cause = { cause: thrown };
   if (hasCode<MoveRejectedError>(thrown, 'MOVE_REFUSED')) {
     return new CommandError(EXIT.rejected, `${thrown.location} ${thrown.problem}.`, thrown.nextStep, cause);
   }
@@ -113,7 +136,7 @@ export function toCommandError(thrown: unknown): CommandError | undefined {
   }
   if (hasCode(thrown, 'STORE_OPEN_FAILED'))
     return new CommandError(EXIT.unreadable, thrown.message, 'Nothing was changed.', cause);
-  return omittedPackage(thrown) ?? systemError(thrown);
+  return undefined;
 }
 
 /** A rejection handler for a write that is not safe to repeat. Gives `nextStep` if it may have been applied. */

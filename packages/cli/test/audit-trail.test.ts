@@ -1,5 +1,5 @@
 import type { JobStore } from '@holdfast/contract';
-import { Flows, openLogStore, Queue } from '@holdfast/core';
+import { Flows, openLogStore, Queue, startWorker } from '@holdfast/core';
 import { Operator } from '@holdfast/core/internal/operator';
 import { expect, it, onTestFinished } from 'vitest';
 import { holdfast, scratchDirectory } from './harness/cli.js';
@@ -8,14 +8,14 @@ import { DATABASES } from './move/move-harness.js';
 
 const READING = ['steps', 'stats', 'jobs', 'limits', 'export', 'schedules', 'show-schedule', 'flows', 'show-flow'];
 /** These copy, check or serve a store as a whole. */
-const MAINTENANCE = ['verify', 'dump', 'repair', 'snapshot', 'move', 'skip-ids', 'dashboard', 'serve'];
+const MAINTENANCE = ['verify', 'dump', 'repair', 'snapshot', 'restore', 'move', 'skip-ids', 'dashboard', 'serve'];
 
 const queue = 'mail';
 const SCHEDULE = { queue, schedule: 'nightly' };
 const LINE = '{"queue":"mail","name":"imported","payload":1}';
 
 /** Each command that changes a store, with the entry that it must leave. */
-function changes({ flow = '', job = '' }): [words: string[], entry: object][] {
+function changes({ flow = '', job = '', stepped = '' }): [words: string[], entry: object][] {
   return [
     [['retry', 'queue:mail'], { act: 'redrive', target: { filter: { queue } }, outcome: { done: 1 } }],
     [['cancel', 'queue:mail', '--reason=Cleanup'], { act: 'cancel', reason: 'Cleanup', outcome: { done: 3 } }],
@@ -31,6 +31,7 @@ function changes({ flow = '', job = '' }): [words: string[], entry: object][] {
     [['backfill', queue, 'nightly', '2025-03-01', '2025-03-03'], { act: 'backfill', outcome: { done: 2 } }],
     [['remove-schedule', queue, 'nightly'], { act: 'removeSchedule', target: SCHEDULE }],
     [['send', job, 'yes'], { act: 'sendMessage', target: { ids: [job], message: 'yes' } }],
+    [['retry-from', stepped, 'check'], { act: 'retryFromStep', target: { ids: [stepped], step: 'check' } }],
     [['retry-flow', flow], { act: 'retryFlow', target: { flow } }],
     [['cancel-flow', flow], { act: 'cancelFlow', target: { flow }, outcome: { done: 1 } }],
     [['remove-flow', flow], { act: 'removeFlow', target: { flow } }],
@@ -48,6 +49,15 @@ async function addSamples(store: JobStore): Promise<{ flow: string; job: string 
   return { flow: id, job: jobs.only };
 }
 
+async function addDeadStep(store: JobStore): Promise<string> {
+  const { id } = await new Queue('orders', { store }).enqueue('order', null, { maxAttempts: 1 });
+  const handler = (_, { step }) => step.run('check', () => 1).then(() => Promise.reject(new Error('no')));
+  const worker = startWorker({ store, queue: 'orders', handler });
+  await expect.poll(() => store.job(id)).toMatchObject({ state: 'dead' });
+  await worker.close();
+  return id;
+}
+
 function run(place: readonly string[], [name, ...words]: readonly string[]) {
   return holdfast([name!, ...place, ...words], { env: { USER: 'ada' }, now: Date.now, input: LINE });
 }
@@ -57,7 +67,7 @@ async function auditTrail(store: JobStore) {
 }
 
 async function expectEveryChangeAudited(place: readonly string[], open: () => Promise<JobStore>): Promise<void> {
-  const commands = changes(await using(open(), addSamples));
+  const commands = changes({ ...(await using(open(), addSamples)), stepped: await using(open(), addDeadStep) });
   for (const [words] of commands) expect(await run(place, words), words[0]).toMatchObject({ code: 0, err: '' });
   const expected = commands.map(([, entry]) => ({ actor: 'cli:ada', status: 'done', ...entry }));
   expect(await using(open(), auditTrail)).toMatchObject(expected);

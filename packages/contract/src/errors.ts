@@ -19,6 +19,9 @@ export type HoldfastErrorCode =
   | 'LOG_CORRUPT'
   | 'SNAPSHOT_FAILED'
   | 'LOG_VERSION'
+  | 'BACKUP_UNREACHABLE'
+  | 'BACKUP_CONFLICT'
+  | 'BACKUP_DAMAGED'
   | 'MOVE_REFUSED'
   | 'MOVE_INTERRUPTED'
   | 'CURSOR_INVALID'
@@ -59,7 +62,11 @@ export type HoldfastErrorCode =
  */
 export type CallOutcome = 'rejected' | 'unknown';
 
-/** The base class of Holdfast's errors. Details are available as fields, so callers never need to parse a message. */
+/**
+ * The base class of Holdfast's errors. Details are available as fields, so callers never need to parse a message.
+ * @example
+ * if (error instanceof HoldfastError && error.code === 'STORE_FULL') throw new ServiceUnavailableException();
+ */
 export class HoldfastError extends Error {
   readonly code: HoldfastErrorCode;
   readonly outcome: CallOutcome;
@@ -277,6 +284,13 @@ export class LogVersionError extends HoldfastError {
     super('LOG_VERSION', 'rejected', `${file} cannot be read: ${problem}. Nothing was changed.`);
     this.file = file;
     this.problem = problem;
+  }
+}
+
+/** A log's continuous backup cannot be reached, belongs to another copy of the log, or is damaged. */
+export class BackupError extends HoldfastError {
+  constructor(code: Extract<HoldfastErrorCode, `BACKUP_${string}`>, message: string) {
+    super(code, 'rejected', message);
   }
 }
 

@@ -3,14 +3,22 @@ import { STORE_LIMITS as LIMITS } from './rules/limits.js';
 import { checkKeys, checkText } from './rules/validation/calls.js';
 import { optionsOf } from './rules/validation/subject.js';
 
-/** Throw this from a handler to mark the job dead immediately, without further attempts. */
+/**
+ * Throw this from a handler to mark the job dead immediately, without further attempts.
+ * @example
+ * if (response.status === 404) throw new UnrecoverableError('The address does not exist');
+ */
 export class UnrecoverableError extends HoldfastError {
   constructor(message: string, options?: { cause?: unknown }) {
     super('UNRECOVERABLE', 'rejected', message, options);
   }
 }
 
-/** Throw this from a handler to retry after `delayMs` instead of the job's backoff. The attempt counts as failed. */
+/**
+ * Throw this from a handler to retry after `delayMs` instead of the job's backoff. The attempt counts as failed.
+ * @example
+ * if (response.status === 503) throw new RetryAfter(60_000);
+ */
 export class RetryAfter extends HoldfastError {
   readonly delayMs: number;
 
@@ -24,7 +32,11 @@ export class RetryAfter extends HoldfastError {
   }
 }
 
-/** Throw this from a handler to run the job again after `delayMs` without counting this attempt. */
+/**
+ * Throw this from a handler to run the job again after `delayMs` without counting this attempt.
+ * @example
+ * if (!report.isReady) throw new Snooze(30_000);
+ */
 export class Snooze extends HoldfastError {
   readonly delayMs: number;
 
@@ -47,6 +59,8 @@ export interface RateLimitedOptions {
 /**
  * Throw this from a handler when a provider asks it to slow down. The attempt is not counted, and for `retryAfterMs` no
  * process starts a job of the same group, or of the same queue if the job has no group.
+ * @example
+ * if (response.status === 429) throw new RateLimited(10_000);
  */
 export class RateLimited extends HoldfastError {
   readonly retryAfterMs: number;
@@ -68,6 +82,8 @@ export class RateLimited extends HoldfastError {
 
 /**
  * Throw this from a handler to cancel the job. This does not count as a failure. The message is stored with the job.
+ * @example
+ * if (user.hasUnsubscribed) throw new CancelJob('The user has unsubscribed');
  */
 export class CancelJob extends HoldfastError {
   constructor(message = 'Not needed any more.', options?: { cause?: unknown }) {

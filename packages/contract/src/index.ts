@@ -20,6 +20,7 @@ export type {
 } from './entries.js';
 export {
   type AbortReason,
+  BackupError,
   type CallOutcome,
   CursorInvalidError,
   HoldfastError,
@@ -101,6 +102,7 @@ export { JOB_EVENTS, type JobEvent, LIFECYCLE } from './job-lifecycle.js';
 export type {
   ActionOrigin,
   ActionOutcome,
+  JobEnding,
   JobFilter,
   JobsInState,
   NamedJobs,
@@ -127,8 +129,6 @@ export type {
   PauseOptions,
   ReleaseItem,
   SettleResult,
-  StoreCapabilities,
-  StoreReadOnly,
 } from './job-store.js';
 export type {
   GroupHead,
@@ -176,6 +176,7 @@ export type {
 export type {
   Alert,
   AlertMessage,
+  AlertNotification,
   AlertsResponse,
   SilenceAlertBody,
   SilenceAlertResponse,
@@ -236,7 +237,6 @@ export type {
   LeasesResponse,
   MetaResponse,
   OverviewResponse,
-  PayloadText,
   QueuePauseBody,
   QueuePauseResponse,
   QueueRates,
@@ -264,8 +264,17 @@ export type {
   ShownSchedule,
   ShownTickOutcome,
 } from './rest/schedules.js';
-export type { AdminRole, Problem, ServerTime } from './rest/shared.js';
-export type { SendMessageBody, SendMessageResponse, ShownStep, StepsResponse } from './rest/steps.js';
+export type { AdminRole, PayloadText, Problem, ServerTime } from './rest/shared.js';
+export type {
+  CurrentStep,
+  QueueStepsResponse,
+  RetryFromBody,
+  RetryFromResponse,
+  SendMessageBody,
+  SendMessageResponse,
+  ShownStep,
+  StepsResponse,
+} from './rest/steps.js';
 export type { WhyReason } from './rest/why.js';
 export type {
   QueueRetention,
@@ -302,8 +311,10 @@ export {
   StepTimeoutError,
   StepUsageError,
 } from './step.js';
+export type { StoreCapabilities, StoreReadOnly } from './store-capabilities.js';
 export type { EventsRequest, StoreEvent, StoreEventData, StoreEventKind } from './store-event.js';
 export type {
+  BackupHealth,
   CommitPoint,
   CompactionReport,
   DiskReserveReport,

@@ -3,7 +3,7 @@
 export { inWords, receivedValue, typeOnly } from './described-value.js';
 export { mustBe, oneOf, unknownOption } from './messages.js';
 export { type BackgroundTask, BackgroundTasks, backgroundTasksOf } from './rules/background/background-tasks.js';
-export { HEARTBEATS, isAlive, isRenewed } from './rules/background/heartbeats.js';
+export { ANNOUNCEMENTS_NAMESPACE, HEARTBEATS, isAlive, isRenewed } from './rules/background/heartbeats.js';
 export { publishedFailures, publishFailures } from './rules/background/published-failures.js';
 export {
   AFTER_DEATH_COPIES,
@@ -24,9 +24,11 @@ export {
   parseDeath,
 } from './rules/death-notices.js';
 export { expireEntries, guardedDeletion } from './rules/expire-entries.js';
+export { isGatewayClient, outlivesProcess } from './rules/gateway-workers.js';
 export { HISTORY_NAMESPACE } from './rules/history.js';
 export { matchesRelations, relationIn } from './rules/job-relations.js';
 export { FLOW_ID_LENGTH, isFlowMemberTag } from './rules/notices.js';
+export { QUEUE_RULES_NAMESPACE } from './rules/queue-rules.js';
 export { readKeys, readPrefix, storeTime } from './rules/read-entries.js';
 export { followFakeTimers, realTime } from './rules/real-time.js';
 export { checkQueueRetention, flowBoundsOf } from './rules/retention.js';
@@ -53,6 +55,7 @@ export {
   withSavedRetention,
 } from './rules/stored-retention.js';
 export { checkBoolean, checkOneOf } from './rules/validation/calls.js';
+export { checkedEnding } from './rules/validation/endings.js';
 export { UNTIL_DELETED_MS } from './rules/validation/jobs.js';
 export { type OptionKinds, readFlag, readOptions, warnUnknownOptions } from './rules/validation/options.js';
 export { checkedKeyLookup } from './rules/validation/selections.js';

@@ -1,4 +1,4 @@
-import type { JobId, JobState, Total } from './job.js';
+import type { JobError, JobId, JobState, Total } from './job.js';
 
 /**
  * Selects the jobs that match all given fields. Queues named `holdfast.*` are internal: their jobs match only if the
@@ -21,6 +21,8 @@ export interface JobFilter {
   readonly worker?: string;
   /** The dedupe key that the job was enqueued with, even if it no longer holds the key. */
   readonly key?: string;
+  /** The current step of an unfinished or dead job. The admin API and the CLI apply it; a store rejects it. */
+  readonly step?: string;
   /**
    * A job id or id prefix. With `capabilities.fillsPages`, the id of an existing job matches only that job. In plans
    * and selections, any well-formed id is matched exactly, so deleting a job never widens a selection.
@@ -115,6 +117,11 @@ export interface NamedJobs {
    */
   readonly asOf?: string;
 }
+
+/** How `JobStore.endJobs` ends its jobs. `errors` has an error for each of their ids. */
+export type JobEnding =
+  | { readonly state: 'completed' | 'cancelled' }
+  | { readonly state: 'dead'; readonly errors: Readonly<Record<JobId, JobError>> };
 
 export interface JobsInState {
   readonly state: JobState;

@@ -18,7 +18,9 @@ import type {
 import type {
   ActionOrigin,
   ActionOutcome,
+  JobEnding,
   JobFilter,
+  NamedJobs,
   Page,
   PageRequest,
   PlanRequest,
@@ -28,6 +30,7 @@ import type {
 import type { LimitStore } from './limit-store.js';
 import type { LeaseExpiry, LeaseRow, QueuePause, QueueSummary, WorkerSummary } from './queue-status.js';
 import type { Retention } from './retention.js';
+import type { StoreCapabilities } from './store-capabilities.js';
 import type { EventsRequest, StoreEvent } from './store-event.js';
 import type { StorageReport, StoreHealth, StoreMetrics } from './store-report.js';
 
@@ -157,6 +160,9 @@ export interface JobStore<Transaction = never> extends Partial<EntryStore<Transa
   /**
    * Makes dead jobs ready again. Their attempts restart at 0, and they are ordered as if enqueued now. Skips jobs that
    * died without any attempt, because a dependency of theirs did.
+   *
+   * A debounced job takes its key again. It is skipped if it is *superseded*: its queue has a newer debounced job with
+   * the same key, which is not cancelled. That does not apply to a job that holds its ordered group, and so runs first.
    */
   redrive(selection: Selection, by: ActionOrigin): Promise<ActionOutcome>;
 
@@ -189,6 +195,13 @@ export interface JobStore<Transaction = never> extends Partial<EntryStore<Transa
    * attempts and history, but release their dedupe keys. Jobs already in that queue are skipped. Absent if unsupported.
    */
   transfer?(selection: Selection, queue: string, by: ActionOrigin): Promise<ActionOutcome>;
+
+  /**
+   * Ends up to 1,000 scheduled, ready or dead jobs without running them, regardless of pauses and limits. Each job is
+   * atomically made ready and then cancelled, or given one attempt by the actor that has this ending. Skips
+   * suspended jobs, and those that died without an attempt. Absent if unsupported.
+   */
+  endJobs?(jobs: NamedJobs, ending: JobEnding, by: ActionOrigin): Promise<ActionOutcome>;
 
   /**
    * Durably enqueues a copy of a job in any state, optionally with a new payload. The copy is ready immediately, starts
@@ -273,42 +286,6 @@ export interface AckOptions<Transaction = never> {
    * writes. The results are provisional until the commit. Roll back if one is not `ok`: that lease was lost.
    */
   readonly transaction?: Transaction;
-}
-
-export interface StoreCapabilities {
-  /** `log`, `memory`, `postgres`, … */
-  readonly kind: string;
-  readonly payloadBytesMax: number;
-  /** The maximum number of jobs in one enqueue. */
-  readonly enqueueJobsMax: number;
-  /** The maximum number of jobs in one claim. */
-  readonly claimJobsMax: number;
-  /**
-   * A filter on state, queue, name and id always fills the page if enough jobs match. A complete id is a direct lookup.
-   */
-  readonly fillsPages?: boolean;
-  /** The store supports `JobFilter.text`, and its `errorText` also matches the error class. */
-  readonly searchesText?: boolean;
-  /** The store supports `JobFilter.flow`, `schedule`, `worker` and `key`. */
-  readonly filtersRelations?: boolean;
-  /** The store supports `PageRequest.withPayload`. */
-  readonly listsPayloads?: boolean;
-  /** The store supports suspended jobs, decisions and end notices in commits, which flows need. */
-  readonly endNotices?: boolean;
-  /** The store writes a `deathEntry` when a job dies other than by `fail`, so that a worker can report it. */
-  readonly deathNotices?: boolean;
-  /** The store applies the `mark` of a commit, so that it does not mistake a job between steps for an unstarted one. */
-  readonly jobMarks?: boolean;
-  /** The store applies the entries in `RETENTION_NAMESPACE`, which `retention` in `registerQueue` needs. */
-  readonly storedRetention?: boolean;
-  /** Present if the store is read-only. Calls that would change data are rejected with StoreReadOnlyError. */
-  readonly readOnly?: StoreReadOnly;
-}
-
-/** Describes a read-only store. `StoreHealth.asOfMs` gives the time of its data. */
-export interface StoreReadOnly {
-  /** A human-readable explanation of why the store is read-only and where to make changes instead. */
-  readonly because: string;
 }
 
 /** If `queues` or `names` is long, freeze it and pass the same array to every claim, so that it is validated once. */

@@ -89,7 +89,7 @@ export interface NewJob {
 export interface Dedupe {
   /**
    * 1 to 255 bytes, scoped to the queue. By default, a job holds its key while it is scheduled, ready or leased. It
-   * releases the key when it ends or is removed, and does not take it again if redriven.
+   * releases the key when it ends or is removed, and only a debounced job takes it again if redriven.
    */
   readonly key: string;
   /**
@@ -277,6 +277,8 @@ export interface JobDetail extends JobRow {
   readonly headers?: JobHeaders;
   /** The dedupe key that the job was enqueued with, even if it no longer holds the key. */
   readonly dedupeKey?: string;
+  /** Set while the job holds that key with `until: 'deleted'`. */
+  readonly hasBusinessKey?: true;
   /** See `CommitJob.noticeTag`. */
   readonly noticeTag?: string;
   /** For a suspended follower: the earlier job with the same dedupe key, whose end it waits for. */

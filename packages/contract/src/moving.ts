@@ -89,6 +89,7 @@ export interface ExportedKey {
   readonly takenUntilMs?: number;
   /** The time of the first debounced call that the job stands for. Present until it starts or releases the key. */
   readonly debouncedSinceMs?: number;
+  readonly isDebounced?: true;
 }
 
 export interface ExportedEnd {

@@ -66,6 +66,8 @@ export interface LeaseExpiry {
   /** How long after its deadline the store expired the lease. */
   readonly lateMs: number;
   readonly then: 'scheduled' | 'dead';
+  /** Present if the lease did not run out, but ended with its process. Only the log store can tell. */
+  readonly cause?: 'processEnded';
 }
 
 /** A worker that recently claimed jobs or holds leases. */

@@ -47,7 +47,16 @@ export interface JobStep<Value = unknown> {
  */
 export type SendResult = 'stored' | 'duplicate' | 'ended' | 'missing';
 
-/** A step has failed permanently. `cause` has the name, message and primitive properties of its last error. */
+/**
+ * A step has failed permanently. `cause` has the name, message and primitive properties of its last error.
+ * @example
+ * try {
+ *   await step.run('ship', () => shop.ship(order));
+ * } catch (error) {
+ *   if (error instanceof StepFailedError) await step.run('refund', () => shop.refund(order));
+ *   throw error;
+ * }
+ */
 export class StepFailedError extends UnrecoverableError {
   override readonly code = 'STEP_FAILED';
   declare readonly cause: Error;

@@ -1,3 +1,4 @@
+import type { LeaseExpiry } from './queue-status.js';
 import type { RequestIdBounds } from './retention.js';
 import type { SharingReport } from './sharing-report.js';
 /** Latency statistics for one interval, in fractional milliseconds. */
@@ -146,6 +147,8 @@ export interface DiskReserveReport {
 }
 
 export interface StorageReport {
+  /** The last 1,000 leases that ended with their process since a log was opened. Absent if there are none. */
+  readonly interruptedLeases?: readonly LeaseExpiry[];
   readonly kind: string;
   readonly location: string;
   readonly storeId: string;
@@ -190,4 +193,14 @@ export interface StoreHealth {
   readonly asOfMs?: number;
   /** This process's background work on the store that keeps failing. Absent if there is none. */
   readonly failingTasks?: readonly FailingTask[];
+  /** Present if this process opened a log with the `backup` option. */
+  readonly backup?: BackupHealth;
+}
+
+export interface BackupHealth {
+  readonly to: string;
+  /** The backup has everything that was confirmed before this time. It is 0 until the first copy is complete. */
+  readonly copiedAtMs: number;
+  /** The earliest time that can be restored. */
+  readonly oldestAtMs?: number;
 }

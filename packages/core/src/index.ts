@@ -28,6 +28,7 @@ export { IsolateEndedError } from './isolation/isolate-ended-error.js';
 export type { IsolationOptions } from './isolation/isolated-handlers.js';
 export { checkLimitDeclaration, type DeclaredQueue, type LimitDeclaration } from './limits/limit-declaration.js';
 export { Limits } from './limits/limits.js';
+export type { BackupOptions } from './log-store/backup/backup-options.js';
 export type { LogStore } from './log-store/client/log-store.js';
 export type { HealthListener } from './log-store/client/supervisor/health-report.js';
 export { connectToLogStore } from './log-store/connect-to-log-store.js';

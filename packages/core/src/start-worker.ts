@@ -2,8 +2,10 @@ import { hostname } from 'node:os';
 import { InvalidArgumentError } from '@holdfast/contract';
 import { warnUnknownOptions } from '@holdfast/contract/internal';
 import { cutText, STORE_LIMITS } from '@holdfast/contract/rules';
+import { defaultCodec } from './codecs/default-codec.js';
 import { type IsolationOptions, isolatedHandlers } from './isolation/isolated-handlers.js';
 import type { JobMap } from './options/job-options.js';
+import { declareRules, publishRules } from './queue-rules/rule-table.js';
 import { runInFreshContext } from './runtime/async-context.js';
 import { callAwaited, stopWaitingForCaller } from './runtime/awaited-listeners.js';
 import { applicationClock, systemClock } from './runtime/system-clock.js';
@@ -14,9 +16,23 @@ import type { WorkerOptions } from './worker/worker-options.js';
 
 /** Claims jobs and runs their handlers. Each attempt and listener starts in a fresh async context. */
 export class Worker<Jobs extends object = JobMap> extends BaseWorker<Jobs> {
+  readonly #options: WorkerOptions<Jobs>;
+  #published: Promise<unknown> | undefined;
+
   /** @throws InvalidArgumentError if an option is invalid */
   constructor(options: WorkerOptions<Jobs>) {
     super(options, runInFreshContext, options.clock === systemClock ? applicationClock : options.clock);
+    this.#options = options;
+  }
+
+  override start(): this {
+    super.start();
+    const { store, queue, codec = defaultCodec } = this.#options;
+    const queues = [queue].flat();
+    for (const name of queues) declareRules(store, name, { codec });
+    // Claims report an unavailable store, and the next worker publishes the codec again.
+    this.#published ??= Promise.allSettled(queues.map((name) => publishRules(store, name, { codec })));
+    return this;
   }
 
   override on<Name extends keyof WorkerEvents>(name: Name, listener: (event: WorkerEvent<Name>) => void): () => void {

@@ -41,12 +41,15 @@ export interface GatewayQueueOptions {
   readonly envelope?: boolean;
   /** The job names that clients receive. They can send any name. Default: all. */
   readonly names?: readonly string[];
-  /** Overrides those of `registerQueue`. An unregistered queue defaults to unlimited attempts without backoff. */
+  /** How long an SQS client has for a message, unless it sets that itself. At most 12 hours. Default: 30 seconds. */
+  readonly visibilityTimeoutMs?: number;
+  /** Overrides those of `registerQueue`. An unregistered queue defaults to unlimited attempts. */
   readonly defaults?: JobDefaults;
 }
 
 export const DEFAULT_HOST = '127.0.0.1';
 const HOST_BYTES_MAX = 255;
+const VISIBILITY_MS_MAX = 12 * 3_600_000;
 
 const loopback = new BlockList();
 loopback.addSubnet('127.0.0.0', 8);
@@ -82,7 +85,7 @@ function checkSqs(sqs: SqsOptions, host: string): void {
   }
   for (const field of ['accessKeyId', 'secretAccessKey'] as const) {
     const value = sqs.credentials?.[field];
-    if (typeof value === 'string' && value !== '') continue;
+    if (typeof value === 'string' && value.trim() !== '') continue;
     // The value is not shown, because it may be a secret.
     throw new InvalidArgumentError(`sqs.credentials.${field}`, `sqs.credentials.${field} must be a non-empty string.`);
   }
@@ -103,10 +106,12 @@ function requireLoopback(host: string, option: string): void {
 
 function checkQueueOptions(queue: string, options: GatewayQueueOptions): void {
   const path = `queues.${queue}`;
-  checkKeys(path, options, ['name', 'envelope', 'names', 'defaults']);
+  checkKeys(path, options, ['name', 'envelope', 'names', 'visibilityTimeoutMs', 'defaults']);
   checkQueue(queue, options);
   if (isInternalQueue(queue)) throw new InvalidArgumentError(path, `${path} is reserved for Holdfast. Remove it.`);
-  const { name, envelope, names } = options;
+  const { name, envelope, names, visibilityTimeoutMs } = options;
+  if (visibilityTimeoutMs !== undefined)
+    checkInteger(`${path}.visibilityTimeoutMs`, visibilityTimeoutMs, 1000, VISIBILITY_MS_MAX);
   if (name !== undefined) checkText(`${path}.name`, name, STORE_LIMITS.jobNameBytesMax);
   checkBoolean(`${path}.envelope`, envelope);
   if (names === undefined) return;

@@ -4,7 +4,7 @@ import { type Clock, type EntryStore, InvalidArgumentError, type JobStore } from
 import { backgroundTasksOf } from '@holdfast/contract/internal';
 import { supportsEntries } from '@holdfast/contract/rules';
 import { toJobError } from '@holdfast/core';
-import { RemoteWorkers, systemClock } from '@holdfast/core/internal';
+import { RemoteWorkers, type RuleReader, ruleReader, systemClock } from '@holdfast/core/internal';
 import { createBeanstalkServer } from './beanstalk/beanstalk-server.js';
 import { checkGatewayOptions, DEFAULT_HOST, type GatewayOptions } from './gateway-options.js';
 import type { GatewayParts, ProtocolServer } from './protocol-server.js';
@@ -12,6 +12,7 @@ import { GatewayQueues, type Registration } from './queues/gateway-queues.js';
 import { createSqsServer } from './sqs/sqs-server.js';
 
 const CONNECTIONS_MAX = 1000;
+const RULES_CACHE_MS = 1000;
 const LOG_PERIOD_MS = 10_000;
 const LINES_PER_PERIOD = 10;
 
@@ -71,7 +72,22 @@ function createParts({ queues }: GatewayOptions, host: GatewayHost): GatewayPart
   checkStore(store);
   const reportError = errorLog(store, clock);
   const workers = new RemoteWorkers({ store, clock, scheduler, onError: reportError });
-  return { store, clock, workers, reportError, queues: new GatewayQueues(queues, registrationOf) };
+  return {
+    store,
+    clock,
+    workers,
+    reportError,
+    queues: new GatewayQueues(queues, registrationOf, cachedRules(store, clock)),
+  };
+}
+
+function cachedRules(store: JobStore, clock: Clock): RuleReader {
+  let cache = { read: ruleReader(store), atMs: clock.monotonicMs() };
+  return (queue) => {
+    if (clock.monotonicMs() - cache.atMs > RULES_CACHE_MS)
+      cache = { read: ruleReader(store), atMs: clock.monotonicMs() };
+    return cache.read(queue);
+  };
 }
 
 function checkStore(store: JobStore): asserts store is JobStore & EntryStore {

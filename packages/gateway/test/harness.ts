@@ -59,11 +59,21 @@ export async function openStore(context: TestContext, kind: (typeof STORE_KINDS)
 /** Serves both protocols on free loopback ports until the test ends. */
 export async function serve(context: TestContext, host: GatewayHost, options: Partial<GatewayOptions> = {}) {
   const errors: string[] = [];
-  backgroundTasksOf(host.store).logger = { log() {}, error: (line) => errors.push(line) };
+  const deaths: string[] = [];
+  backgroundTasksOf(host.store).logger = {
+    log() {},
+    error: (line) => (line.includes(' died of ') ? deaths : errors).push(line),
+  };
   const { addresses, close } = await startGateway(
     { queues: '*', sqs: { port: 0 }, beanstalk: { port: 0 }, ...options },
     host,
   );
   context.onTestFinished(close);
-  return { endpoint: addresses.sqs!, beanstalkPort: Number(addresses.beanstalk?.split(':').at(-1)), errors, close };
+  return {
+    endpoint: addresses.sqs!,
+    beanstalkPort: Number(addresses.beanstalk?.split(':').at(-1)),
+    errors,
+    deaths,
+    close,
+  };
 }

@@ -1,5 +1,5 @@
 import {
-  type AlertMessage,
+  type AlertNotification,
   type AlertThresholds,
   type GroupDefaults,
   type JobDetail,
@@ -70,7 +70,11 @@ export interface AlertOptions {
   /** The URL that receives messages as JSON. An explicit `undefined`, as from an unset variable, fails the boot. */
   readonly webhook?: string | undefined;
   /** Delivers a message. It is called again if it throws, rejects or takes more than 10 seconds. */
-  readonly notify?: (alert: AlertMessage) => unknown;
+  readonly notify?: (alert: AlertNotification) => unknown;
+  /** The address of the dashboard, such as `https://example.com/admin/queues`. Alerts then link to its pages. */
+  readonly dashboardUrl?: string;
+  /** Requested with GET every 15 seconds while the store works, so that a monitor notices a dead application. */
+  readonly heartbeatUrl?: string | undefined;
   /** Begins each message, to identify the application. Default: `Holdfast` and the connection's name. */
   readonly label?: string;
   /** They also apply to the warnings on the dashboard, with or without a destination. */

@@ -20,6 +20,16 @@ type Imports = NonNullable<DynamicModule['imports']>;
 /**
  * Provides durable job queues. Import `forRoot` or `forRootAsync` in the root module, once per store, and
  * `registerQueue` or `registerQueueAsync` in each module that uses a queue.
+ * @example
+ * ```ts
+ * @Module({
+ *   imports: [
+ *     HoldfastModule.forRoot({ store: logStore({ directory: 'data/queue' }) }),
+ *     HoldfastModule.registerQueue({ name: 'mail', defaults: { maxAttempts: 8 } }),
+ *   ],
+ * })
+ * export class AppModule {}
+ * ```
  */
 @Module({})
 export class HoldfastModule {

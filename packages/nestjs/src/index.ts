@@ -2,7 +2,9 @@
 export {
   type Alert,
   type AlertMessage,
+  type AlertNotification,
   type Backoff,
+  BackupError,
   BatchSealedError,
   CancelJob,
   type DependencyOutcome,

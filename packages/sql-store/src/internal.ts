@@ -3,6 +3,7 @@
 export { isRetried, LockTimeoutError } from './connection/call-failure.js';
 export { CallProgress, idleTimeoutMs } from './connection/call-progress.js';
 export { Pipeline, type PipelineDriver, together } from './connection/pipeline.js';
+export type { EntrySwap } from './entries/entry-statements.js';
 export { MIGRATION_TIMEOUT_MS, upgradeOnOpen, withProgress } from './opening/schema-upgrade.js';
 export { isOptional, pendingMigrations, recordedVersion, type SchemaMigration } from './opening/schema-versions.js';
 export { loggerOf, type StoreLogger } from './opening/store-logger.js';
@@ -10,6 +11,8 @@ export { type SqlStoreSource, sqlStoreSource } from './opening/store-source.js';
 export { waitForDatabase } from './opening/wait-for-database.js';
 export { RARE_NAME_JOBS_MAX } from './queries/query-statements.js';
 export { LOST_QUEUE } from './queue-registry.js';
+export { ATTEMPTS_KEPT } from './rows/counts.js';
+export { DEBOUNCED } from './rows/debounced.js';
 export type { EndedHolderColumns, NewGroup } from './rows/enqueue-rows.js';
 export type { ConcurrencyLimits } from './rows/limit-rows.js';
 export { markOf, withMark, withMarkSql, withoutMark, withoutMarkSql } from './rows/marks.js';

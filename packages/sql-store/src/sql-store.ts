@@ -23,6 +23,7 @@ import {
   InvalidArgumentError,
   type JobDetail,
   type JobEnd,
+  type JobEnding,
   type JobFilter,
   type JobId,
   type JobRow,
@@ -34,6 +35,7 @@ import {
   type LeaseRow,
   type LimitScope,
   type LimitStore,
+  type NamedJobs,
   type NewJob,
   type NoteItem,
   type Page,
@@ -57,7 +59,7 @@ import {
   type UsageReport,
   type WorkerSummary,
 } from '@holdfast/contract';
-import { type BackgroundTasks, checkedKeyLookup, publishFailures } from '@holdfast/contract/internal';
+import { type BackgroundTasks, checkedEnding, checkedKeyLookup, publishFailures } from '@holdfast/contract/internal';
 import {
   checkCommitInTransaction,
   checkEndWait,
@@ -202,6 +204,10 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
     return this.#action(() => ({ kind: 'transfer', queue: checkedTarget(queue) }), selection, by);
   }
 
+  async endJobs(jobs: NamedJobs, ending: JobEnding, by: ActionOrigin): Promise<ActionOutcome> {
+    return this.#action(() => ({ kind: 'end', ending: checkedEnding(jobs, ending) }), jobs, by);
+  }
+
   async clone(id: JobId, by: ActionOrigin, changes?: { readonly payload?: Payload }): Promise<Enqueued | undefined> {
     const checked = checkedClone(id, by, changes?.payload);
     return this.#read(() => this.#runtime.clone(checked));
@@ -316,18 +322,15 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
   }
 
   async limitUsage(scopes: readonly LimitScope[]): Promise<UsageReport> {
-    const checked = checkedLimitScopes(scopes);
-    return this.#read(() => this.#runtime.limits.reader.usage(checked));
+    return this.#read(() => this.#runtime.limits.reader.usage(checkedLimitScopes(scopes)));
   }
 
   async groups(request: GroupsRequest): Promise<GroupPage> {
-    const checked = checkedGroupsRequest(request);
-    return this.#read(() => this.#runtime.limits.reader.groups(checked));
+    return this.#read(() => this.#runtime.limits.reader.groups(checkedGroupsRequest(request)));
   }
 
   async clearHold(scope: LimitScope): Promise<boolean> {
-    const checked = checkedLimitScope('scope', scope);
-    return this.#read(() => this.#runtime.limits.clearHold(checked));
+    return this.#read(() => this.#runtime.limits.clearHold(checkedLimitScope('scope', scope)));
   }
 
   async metrics(): Promise<StoreMetrics> {
@@ -356,11 +359,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
     await this.#closing;
   }
 
-  /**
-   * Runs one sweep and turns automatic sweeps off. For tests.
-   * @returns milliseconds until the next item is due
-   * @internal
-   */
+  /** Runs one sweep, turns automatic ones off, and returns the time until the next is due. For tests. @internal */
   sweepNow(): Promise<number> {
     return this.#runtime.sweepManually();
   }

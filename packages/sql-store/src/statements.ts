@@ -1,6 +1,6 @@
 import type { JobState } from '@holdfast/contract';
 import type { DecisionStatements } from './decisions/decision-statements.js';
-import type { EntryStatements } from './entries/entry-statements.js';
+import type { EntryStatements, EntrySwap } from './entries/entry-statements.js';
 import type { FollowerStatements } from './followers/follower-statements.js';
 import type { LimitStatements } from './limits/limit-statements.js';
 import type { MaintenanceStatements } from './maintenance/maintenance-statements.js';
@@ -135,6 +135,8 @@ export interface Statements
    */
   redrive: StatementSignature<[...ActionValues, continuing: readonly string[]], AffectedRow>;
   runNow: StatementSignature<ActionValues, AffectedRow>;
+  /** Locks those of these jobs that are ready, and unchanged since the snapshot if there is one. */
+  lockUnchanged: StatementSignature<[numbers: readonly number[], snapshot: string | null], AffectedRow>;
   reprioritise: StatementSignature<[...ActionValues, priority: number], AffectedRow>;
   /** Moves jobs to another queue, skipping those that are already in it. Suspended jobs stay suspended. */
   transfer: StatementSignature<[...ActionValues, queueId: number], AffectedRow & { readonly was_follower?: boolean }>;
@@ -233,6 +235,10 @@ export interface SqlDatabase extends Queries {
   transaction<Result>(work: (queries: Queries) => Promise<Result>, options?: TransactionOptions): Promise<Result>;
   /** An optional shortcut. Stores nothing and returns no rows if a request id or dedupe key is locked or in use. */
   enqueueIfNew?(group: NewGroup): Promise<readonly EnqueuedRow[]>;
+  /** An optional shortcut: a whole commit. Resolves to false on a conflict, and returns `undefined` if unavailable. */
+  swapEntry?(swap: EntrySwap): Promise<boolean> | undefined;
+  /** Rejects with the cause if the database is kept from removing so many old row versions that claims slow down. */
+  checkVacuum?(): Promise<void>;
   /**
    * An optional shortcut: `claim` for queues whose only limit is their concurrency. It must hold no lock while it waits
    * for this process. Settings defer a queue only if their revision has changed.

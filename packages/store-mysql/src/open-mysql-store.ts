@@ -38,6 +38,8 @@ export const REAL_ENVIRONMENT: Environment = {
  * Opens a store in a MySQL or MariaDB database, creating or upgrading its tables if needed.
  * @throws InvalidArgumentError if an option is invalid
  * @throws StoreOpenError if the database is unreachable or unsuitable
+ * @example
+ * const store = await openMysqlStore({ connectionString: process.env.DATABASE_URL });
  */
 export async function openMysqlStore(options: MysqlStoreOptions): Promise<MysqlStore> {
   return openMysqlStoreIn(options, REAL_ENVIRONMENT);
@@ -62,6 +64,8 @@ export type MysqlStoreSource = SqlStoreSource<MysqlStore>;
 /**
  * Describes a store without connecting. It never throws, so tests that replace the store need no database. Errors are
  * thrown when the application starts.
+ * @example
+ * HoldfastModule.forRoot({ store: mysqlStore({ connectionString: process.env.DATABASE_URL }) });
  */
 export function mysqlStore(options: MysqlStoreOptions): MysqlStoreSource {
   return sqlStoreSource(describeLocation(options), options, openMysqlStore);
@@ -84,6 +88,8 @@ export interface MigrateOptions extends MysqlConnection {
 /**
  * Creates or upgrades the store's tables.
  * @returns the SQL that ran (or would run, with `dryRun`); empty if the schema is up to date
+ * @example
+ * await migrateMysqlStore({ connectionString: process.env.DATABASE_URL });
  */
 export async function migrateMysqlStore(given: MigrateOptions): Promise<string> {
   const options = readMigrateOptions(given);

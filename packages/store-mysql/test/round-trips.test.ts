@@ -1,4 +1,4 @@
-import { countRoundTrips, exerciseOtherNames } from '@holdfast/store-tests/suites';
+import { countRoundTrips, exerciseAging, exerciseOtherNames } from '@holdfast/store-tests/suites';
 import { expect, vi } from 'vitest';
 import { migrateMysqlStore } from '../src/index.js';
 import { databaseTests, findTestDatabase } from './harness/test-database.js';
@@ -6,6 +6,7 @@ import { databaseTests, findTestDatabase } from './harness/test-database.js';
 const databaseTest = databaseTests();
 
 exerciseOtherNames(databaseTest, 3306);
+exerciseAging(databaseTest, 3306);
 
 databaseTest('enqueues and claims take few round trips', async (harness) => {
   const onMariaDb = {

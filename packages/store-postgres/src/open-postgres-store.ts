@@ -25,6 +25,7 @@ import { buildIndexes, migrate, neededUpgrade, transactional, upgradeText } from
 import { HAS_NAME_INDEXES } from './sql/name-indexes.js';
 import { inSchema } from './sql/schema.js';
 import { HAS_ID_PROTECTION } from './statements/id-protection.js';
+import { HAS_SHORTCUTS } from './statements/shortcuts.js';
 import type { PostgresTransaction } from './transactions/adapters.js';
 import { PostgresTransactions } from './transactions/adapters.js';
 
@@ -35,6 +36,8 @@ export type PostgresStore = SqlStore<PostgresTransaction>;
  * Opens a store in a PostgreSQL database, creating or upgrading its schema if needed.
  * @throws InvalidArgumentError if an option is invalid
  * @throws StoreOpenError if the database is unreachable or unsuitable
+ * @example
+ * const store = await openPostgresStore({ connectionString: process.env.DATABASE_URL });
  */
 export async function openPostgresStore(options: PostgresStoreOptions): Promise<PostgresStore> {
   const checked = checkedOptions(options);
@@ -51,6 +54,8 @@ export type PostgresStoreSource = SqlStoreSource<PostgresStore>;
 /**
  * Describes a store without connecting. It never throws, so tests that replace the store need no database. Errors are
  * thrown when the application starts.
+ * @example
+ * HoldfastModule.forRoot({ store: postgresStore({ connectionString: process.env.DATABASE_URL }) });
  */
 export function postgresStore(options: PostgresStoreOptions): PostgresStoreSource {
   return sqlStoreSource(describeLocation(options), options, openPostgresStore);
@@ -73,6 +78,8 @@ export interface MigrateOptions extends PostgresConnection {
 /**
  * Creates or upgrades the store's schema.
  * @returns the SQL that ran (or would run, with `dryRun`); empty if the schema is up to date
+ * @example
+ * await migratePostgresStore({ connectionString: process.env.DATABASE_URL });
  */
 export async function migratePostgresStore(given: MigrateOptions): Promise<string> {
   const options = readMigrateOptions(given);
@@ -150,9 +157,9 @@ async function begin(
   { database, systemId, condition, sessionPool, ends }: Opened,
 ): Promise<PostgresStore> {
   const { schema, location, callTimeoutMs, retention, pollMs, sweepMs } = options;
-  const protection = await database.run({ text: inSchema(HAS_ID_PROTECTION, schema) });
-  const nameIndexes = await database.run({ text: inSchema(HAS_NAME_INDEXES, schema) });
-  const calls = new Calls(schema, protection.length > 0, nameIndexes.length > 0);
+  const has = async (text: string): Promise<boolean> =>
+    (await database.run({ text: inSchema(text, schema) })).length > 0;
+  const calls = new Calls(schema, await has(HAS_ID_PROTECTION), await has(HAS_NAME_INDEXES), await has(HAS_SHORTCUTS));
   await database.run(calls.statements.adopt, [systemId]);
   return SqlStore.begin({
     kind: 'postgres',

@@ -1,5 +1,5 @@
 import { LIMITS_NAMESPACE } from '@holdfast/contract/rules';
-import { countRoundTrips, exerciseOtherNames } from '@holdfast/store-tests/suites';
+import { countRoundTrips, exerciseAging, exerciseOtherNames } from '@holdfast/store-tests/suites';
 import pg from 'pg';
 import { expect } from 'vitest';
 import { openPostgresStore } from '../src/index.js';
@@ -8,6 +8,7 @@ import { databaseTests } from './harness/test-database.js';
 const databaseTest = databaseTests();
 
 exerciseOtherNames(databaseTest, 5432);
+exerciseAging(databaseTest, 5432);
 
 databaseTest('enqueues and claims take few round trips', async (harness) => {
   expect(await countRoundTrips(harness, 5432)).toEqual({
@@ -30,6 +31,8 @@ databaseTest('a repeated request gets the same ids, even if they have the most d
   const jobs = [0, 60_000, 0].map((delayMs) => ({ queue: 'mail', name: 'send', payload: '{}', delayMs }));
   const enqueueAll = () => Promise.all(['one', "t'wo"].map((requestId) => store.enqueue(jobs, { requestId })));
   expect(await enqueueAll()).toEqual(await enqueueAll());
+  const enqueueOne = () => store.enqueue(jobs.slice(0, 1), { requestId: 'three' });
+  expect(await enqueueOne()).toEqual(await enqueueOne());
 });
 
 databaseTest('concurrent claims of one round trip stay within the concurrency', async (harness) => {

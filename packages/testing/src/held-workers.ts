@@ -43,6 +43,10 @@ const QUIET_TURNS = 3;
 /**
  * Lets a test control when workers run. Workers claim from the store that `hold` returns, which hands out jobs only
  * during `drain` and `advance`.
+ * @example
+ * const workers = new HeldWorkers(clock);
+ * startWorker({ store: workers.hold(store), clock, queue: 'mail', handlers });
+ * await workers.drain();
  */
 export class HeldWorkers {
   readonly #clock: VirtualClock;

@@ -20,6 +20,9 @@ const WALL_MS_DEFAULT = 1_700_000_000_000;
 /**
  * A clock that moves only when the test advances it. Timers fire by due time, then in the order in which they were set.
  * The wall clock can be changed independently of monotonic time.
+ * @example
+ * const clock = new VirtualClock();
+ * await clock.advance(60_000);
  */
 export class VirtualClock implements Clock {
   #monotonicMs = 0;

@@ -51,6 +51,7 @@ const forbiddenImports: Example[] = [
   [`${store}/client`, `import '../engine/log-engine.js';`],
   [`${store}/processes`, `import '../state/job-table.js';`],
   [`${store}/tools`, `import '../../producer/queue.js';`],
+  [`${store}/backup`, `import '../engine/log-engine.js';`],
   [`${store}/open-log-view.ts`, `import '../producer/queue.js';`],
   [`${store}/view-thread.ts`, `import './tools/repair.js';`],
   [`${store}/limits.ts`, `import '@holdfast/contract';`],

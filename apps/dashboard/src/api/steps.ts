@@ -1,4 +1,11 @@
-import type { SendMessageBody, SendMessageResponse, StepsResponse } from '@holdfast/contract';
+import type {
+  QueueStepsResponse,
+  RetryFromBody,
+  RetryFromResponse,
+  SendMessageBody,
+  SendMessageResponse,
+  StepsResponse,
+} from '@holdfast/contract';
 import { keepPreviousData, queryOptions, useMutation, useQueryClient } from '@tanstack/react-query';
 import type { RefreshOptions } from '../live/refresh.js';
 import { invalidateAfterAction } from './actions.js';
@@ -12,6 +19,32 @@ export function stepsQuery(id: string, offset: number, refresh: RefreshOptions) 
     queryFn: ({ signal }) => getJson<StepsResponse>(['jobs', id, 'steps'], { offset, limit: PAGE_STEPS }, signal),
     placeholderData: keepPreviousData,
     ...refresh,
+  });
+}
+
+export function queueStepsQuery(queue: string, refresh: RefreshOptions) {
+  return queryOptions({
+    queryKey: ['queue-steps', queue],
+    queryFn: ({ signal }) => getJson<QueueStepsResponse>(['queues', 'steps'], { queue }, signal),
+    ...refresh,
+  });
+}
+
+/** Read once for each dialog, because the job is no longer dead after the retry. */
+export function retryPreviewQuery(id: string, step: string) {
+  return queryOptions({
+    queryKey: ['retry-preview', id, step],
+    queryFn: () => postJson<RetryFromResponse>(['jobs', id, 'retry-from'], { step, preview: true }),
+    staleTime: 'static',
+    gcTime: 0,
+  });
+}
+
+export function useRetryFrom(id: string) {
+  const client = useQueryClient();
+  return useMutation({
+    mutationFn: (body: RetryFromBody) => postJson<RetryFromResponse>(['jobs', id, 'retry-from'], body),
+    onSettled: () => invalidateAfterAction(client),
   });
 }
 

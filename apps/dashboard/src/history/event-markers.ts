@@ -1,6 +1,6 @@
 import type { ActivityEntry, HistoryEvent, ProcessIdentity } from '@holdfast/contract';
 import type { Marker } from '../charts/markers.js';
-import { formatDayAndMinute, formatDuration } from '../format/time.js';
+import { formatDuration } from '../format/time.js';
 import { visibleText } from '../format/untrusted-text.js';
 import { activityText } from '../routes/activity/activity-text.js';
 
@@ -31,7 +31,7 @@ function describe(event: HistoryEvent): Description {
       return {
         kind: 'failure',
         title: `Process ${nameOf(event.process)} crashed`,
-        detail: `Last seen ${formatDayAndMinute(event.lastSeenAtMs)}`,
+        detail: event.downMs === undefined ? undefined : `Nothing ran for ${formatDuration(event.downMs)}`,
       };
     case 'takeover':
       return {
@@ -46,6 +46,7 @@ function describe(event: HistoryEvent): Description {
         detail: `New jobs were rejected for ${formatDuration(event.untilMs - event.atMs)}`,
       };
     case 'leaseExpired':
+    case 'leaseInterrupted':
       return { kind: 'failure', title: `The lease of job ${event.id} expired`, detail: event.worker };
     case 'alert': {
       const { text, firedAtMs, clearedAtMs } = event.alert;

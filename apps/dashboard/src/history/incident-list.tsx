@@ -17,9 +17,9 @@ const MINUTE_MS = 60_000;
 const CONTEXT_MS = 30 * MINUTE_MS;
 
 /** The events that the charts mark, newest first. */
-export function IncidentList({ queue }: { readonly queue?: string }) {
+export function IncidentList() {
   return (
-    <QueryBoundary query={useHistoryEvents(queue)} loading={<Skeleton rows={2} label={text.loading} />}>
+    <QueryBoundary query={useHistoryEvents()} loading={<Skeleton rows={2} label={text.loading} />}>
       {(response) => <Incidents response={response} />}
     </QueryBoundary>
   );

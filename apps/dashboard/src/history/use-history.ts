@@ -4,7 +4,7 @@ import { getJson } from '../api/http.js';
 import { useIsMetaLoading } from '../api/meta.js';
 import { serverClock } from '../api/server-clock.js';
 import { type RefreshOptions, SLOW_REFRESH_MS, useRefresh } from '../live/refresh.js';
-import { isZoomed, periodAt } from './time-range.js';
+import { DEFAULT_RANGE, isZoomed, periodAt } from './time-range.js';
 import { useTimeRange } from './use-time-range.js';
 
 /** Longer ranges and fixed periods hardly change, so they are polled rarely and never make the page stale. */
@@ -24,11 +24,13 @@ const EVENT_KINDS: readonly HistoryEvent['kind'][] = [
 /**
  * Reads a route for the page's time range. The previous range stays visible until the new one has loaded.
  * @param refresh Default: depends on the range.
+ * @param startOfData Where the data begins, if the start of the range has none. The default range shrinks to that.
  */
 export function useRangeQuery<Data extends ServerTime>(
   route: readonly string[],
   params: Readonly<Record<string, string | number | undefined>>,
   refresh?: RefreshOptions,
+  startOfData?: (data: Data) => number | undefined,
 ) {
   const { range } = useTimeRange();
   const isLive = !isZoomed(range) && range.lengthMs <= MAX_LIVE_RANGE_MS;
@@ -36,7 +38,11 @@ export function useRangeQuery<Data extends ServerTime>(
   const bounds = () => periodAt(range, Math.ceil(serverClock.now()));
   return useQuery({
     queryKey: [...route, params, range],
-    queryFn: ({ signal }) => getJson<Data>(route, { ...params, ...bounds() }, signal),
+    async queryFn({ signal }) {
+      const data = await getJson<Data>(route, { ...params, ...bounds() }, signal);
+      const fromMs = range === DEFAULT_RANGE ? startOfData?.(data) : undefined;
+      return fromMs === undefined ? data : getJson<Data>(route, { ...params, ...bounds(), fromMs }, signal);
+    },
     // The server's clock is unknown until its first response.
     enabled: !useIsMetaLoading(),
     placeholderData: keepPreviousData,
@@ -46,7 +52,14 @@ export function useRangeQuery<Data extends ServerTime>(
 
 /** @param queue Default: all queues. */
 export function useHistory(queue?: string) {
-  return useRangeQuery<HistoryResponse>(['history'], { queue });
+  return useRangeQuery<HistoryResponse>(['history'], { queue }, undefined, ({ points, fromMs, stepMs }) => {
+    // A line needs two points.
+    const first = Math.min(
+      points.findIndex((point) => point !== null),
+      points.length - 2,
+    );
+    return first > 0 ? fromMs + first * stepMs : undefined;
+  });
 }
 
 export function useHistoryEvents(queue?: string) {

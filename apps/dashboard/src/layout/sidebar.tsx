@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link, useLocation } from 'wouter';
+import { metaQuery } from '../api/meta.js';
 import { overviewQuery } from '../api/overview.js';
 import { classNames } from '../components/class-names.js';
 import { Icon } from '../components/icon.js';
@@ -13,6 +14,7 @@ import styles from './sidebar.module.css';
 export function Sidebar() {
   const [location] = useLocation();
   const pages = usePages();
+  const version = useQuery(metaQuery).data?.version;
   const keepRange = useKeepRange();
   const overview = useQuery(overviewQuery(useRefresh(SLOW_REFRESH_MS)));
   const dead = overview.data?.queues.reduce((sum, queue) => sum + queue.counts.dead, 0) ?? 0;
@@ -21,6 +23,7 @@ export function Sidebar() {
       <div className={styles.product}>
         <Mark />
         <span className={styles.word}>{layoutText.product}</span>
+        <span className={classNames(styles.word, styles.version)}>{version}</span>
       </div>
       <ul className={styles.pages}>
         {pages.map((page) => (

@@ -17,6 +17,8 @@ export interface ReceiverReport {
  */
 export class Receiver implements OnApplicationShutdown {
   readonly url: string;
+  /** Stands in for a chat service, and accepts every message. */
+  readonly alertsUrl: string;
   readonly #server: Server;
   readonly #random: SeededRandom;
   readonly #counts: Record<ResponseKind, number> = { ok: 0, error: 0, hang: 0, gone: 0, busy: 0 };
@@ -26,6 +28,7 @@ export class Receiver implements OnApplicationShutdown {
     this.#server = server;
     this.#random = random;
     this.url = `http://${LOOPBACK}:${portOf(server)}/hooks/orders`;
+    this.alertsUrl = new URL('/alerts', this.url).href;
     server.on('request', (request: IncomingMessage, response: ServerResponse) => this.#respond(request, response));
   }
 
@@ -54,6 +57,10 @@ export class Receiver implements OnApplicationShutdown {
 
   #respond(request: IncomingMessage, response: ServerResponse): void {
     request.resume();
+    if (request.url === '/alerts') {
+      response.end();
+      return;
+    }
     const kind = nextResponse(this.#mode, this.#random);
     this.#counts[kind] += 1;
     if (kind === 'hang') return;

@@ -17,11 +17,11 @@ it('gives the median and the range of each figure', () => {
 });
 
 it('takes ratios within each round, also where Holdfast is slower', () => {
-  const lines = unpadded(headline([own], baseline));
+  const lines = unpadded(headline([own], [baseline]));
   expect(lines).toContain('| Enqueue, one at a time | 0.80× (0.50 – 3.0) |');
   expect(lines).toContain('| Process a backlog | – |');
 });
 
 it('counts half the latency as twice the speed', () => {
-  expect(unpadded(headline([own], baseline))).toContain('| Enqueue to handler | 2.0× (2.0 – 2.0) |');
+  expect(unpadded(headline([own], [baseline]))).toContain('| Enqueue to handler | 2.0× (2.0 – 2.0) |');
 });

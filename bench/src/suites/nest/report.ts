@@ -32,16 +32,21 @@ export function nestTable(measured: readonly Measured[]): string[] {
   return markdownTable(['', ...measured.map(({ title }) => title)], [...rows, durability]);
 }
 
-/** Formats how many times as fast as the baseline each queue is. Ratios are taken within each round. */
-export function headline(queues: readonly Measured[], baseline: Measured): string[] {
+/** Formats how many times as fast as each baseline each queue is. Ratios are taken within each round. */
+export function headline(queues: readonly Measured[], baselines: readonly Measured[]): string[] {
+  const pairs = queues.flatMap((queue) => baselines.map((baseline) => ({ queue, baseline })));
   const rows = HEADLINE_ROWS.map(([title, workload, figure]) => [
     title,
-    ...queues.map(({ workloads }) => {
-      const ratios = (workloads[workload] ?? []).flatMap(
+    ...pairs.map(({ queue, baseline }) => {
+      const ratios = (queue.workloads[workload] ?? []).flatMap(
         (figures, round) => timesBetter(figure, figures, baseline.workloads[workload]?.[round] ?? {}) ?? [],
       );
       return formatRange(ratios, formatRatio, '×');
     }),
   ]);
-  return markdownTable([`Speed relative to ${baseline.title}`, ...queues.map(({ title }) => title)], rows);
+  const storeOf = ({ title }: Measured) => title.split(', ').at(-1);
+  return markdownTable(
+    ['Holdfast ÷ BullMQ', ...pairs.map(({ queue, baseline }) => `${storeOf(queue)} ÷ ${storeOf(baseline)}`)],
+    rows,
+  );
 }

@@ -45,7 +45,8 @@ export const suite = defineSuite({
     const note = `${reliabilityNote(plan)} Ranges are in parentheses.`;
     const table = [...nestTable(measured), '', `${note} Versions: ${versions}.`];
     const own = measured.filter((each) => ON_HOLDFAST.some(({ name }) => name === each.name));
-    const ratios = measured.flatMap((each) => (own.includes(each) ? [] : [...headline(own, each), '']));
+    const baselines = measured.filter((each) => !own.includes(each));
+    const ratios = baselines.length === 0 ? [] : [...headline(own, baselines), ''];
     if (options.publish) {
       publish(BENCHMARK_PAGE, 'nest', [runLine(context.facts), '', ...table]);
       publish(README, 'nest', [...ratios, note]);

@@ -1,7 +1,10 @@
+import { bullmqAlways } from '../peers/queues/bullmq.js';
 import { graphileWorker } from '../peers/queues/graphile-worker.js';
 import { holdfastMysql, holdfastPostgres } from '../peers/queues/holdfast.js';
+import { POSTGRES_ENQUEUES } from '../peers/queues/holdfast-enqueues.js';
+import { pgBoss } from '../peers/queues/pg-boss.js';
 import { drain } from '../peers/workloads/drain.js';
-import { enqueueInBulk, enqueueInFlight } from '../peers/workloads/enqueue.js';
+import { enqueueInBulk, enqueueInFlight, enqueueSequentially } from '../peers/workloads/enqueue.js';
 import { drain as logDrain, sequentialEnqueue } from './embedded/cases.js';
 import type { Run } from './rate.js';
 
@@ -29,6 +32,20 @@ export const PATHS: readonly Path[] = [
     rate: { workload: drain, entrant: holdfastPostgres },
     baseline: { workload: drain, entrant: graphileWorker },
   },
+  {
+    name: 'postgres-drain-boss',
+    title: 'PostgreSQL, drain',
+    baselineTitle: 'pg-boss',
+    rate: { workload: drain, entrant: holdfastPostgres },
+    baseline: { workload: drain, entrant: pgBoss },
+  },
+  ...Object.entries(POSTGRES_ENQUEUES).map(([title, entrant]) => ({
+    name: entrant.name,
+    title: `PostgreSQL, lone enqueue ${title}`,
+    baselineTitle: 'BullMQ',
+    rate: { workload: enqueueSequentially, entrant },
+    baseline: { workload: enqueueSequentially, entrant: bullmqAlways },
+  })),
   {
     name: 'mysql-enqueue',
     title: 'MySQL store, 1,000 enqueues in flight',

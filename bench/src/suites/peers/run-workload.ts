@@ -3,6 +3,7 @@ import process from 'node:process';
 import type { ServerAddress } from './compared-queue.js';
 import { ENTRANTS } from './entrants.js';
 import type { Figures } from './figures.js';
+import { POSTGRES_ENQUEUES } from './queues/holdfast-enqueues.js';
 import { WORKLOADS } from './workloads.js';
 
 /** The process's only argument, as JSON. */
@@ -21,7 +22,7 @@ export interface RunResult {
 }
 
 const order = JSON.parse(process.argv[2] ?? '{}') as RunRequest;
-const entrant = ENTRANTS.find(({ name }) => name === order.entrant);
+const entrant = [...ENTRANTS, ...Object.values(POSTGRES_ENQUEUES)].find(({ name }) => name === order.entrant);
 const workload = WORKLOADS.find(({ name }) => name === order.workload);
 if (entrant === undefined || workload === undefined) throw new Error('Usage: run-workload <request as JSON>');
 

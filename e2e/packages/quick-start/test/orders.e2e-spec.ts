@@ -12,12 +12,17 @@ async function start(): Promise<INestApplication> {
   return module.createNestApplication().init();
 }
 
-it('takes a validated DTO and stores the entity that the handler returns', async () => {
+it('runs the job of a request, and stores a class instance with a date', async () => {
+  class Order {
+    email = 'ada@example.org';
+    placedAt = new Date(0);
+  }
   const app = await start();
-  const order = { id: 'e2e', email: 'ada@example.org', placedAt: '2026-01-15T09:30:00Z' };
-  const { body } = await request(app.getHttpServer()).post('/orders').send(order).expect(201);
-  const result = await app.get<Queue>(getQueueToken('receipts')).waitFor(body.jobId);
-  expect(result).toEqual({ orderId: 'e2e', sentAt: expect.any(Date) });
+  const queue = app.get<Queue>(getQueueToken('receipts'));
+  const { body } = await request(app.getHttpServer()).post('/orders').send(new Order()).expect(201);
+  await queue.waitFor(body.id);
+  const { id } = await queue.enqueue('send', new Order(), { delayMs: 60_000 });
+  expect(await queue.job(id)).toMatchObject({ payload: { placedAt: new Date(0) } });
   await app.close();
 }, 30_000);
 

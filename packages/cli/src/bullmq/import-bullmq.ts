@@ -1,4 +1,3 @@
-import { setTimeout as delay } from 'node:timers/promises';
 import type { JobStore } from '@holdfast/contract';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
@@ -9,9 +8,6 @@ import { IMPORT_REASON, ImportPass } from './import-pass.js';
 import { type BullmqReport, reportLines } from './import-report.js';
 import { RedisConnection } from './redis-connection.js';
 import { findQueues, type SourceQueue } from './source-queue.js';
-
-/** Failed jobs need a queue without workers, and a database lists a worker only 500 ms after its first claim. */
-const WORKERS_LISTED_MS = 1500;
 
 interface ImportBullmqCommand extends StoreCommand<'import-bullmq'> {
   readonly url: string;
@@ -40,8 +36,6 @@ export async function importBullmq(command: ImportBullmqCommand, context: Comman
 }
 
 async function write(sources: SourceQueue[], store: JobStore, context: CommandContext): Promise<BullmqReport> {
-  const failed = await Promise.all(sources.map((source) => source.count(['failed'])));
-  if (store.capabilities.kind !== 'log' && failed.some((count) => count > 0)) await delay(WORKERS_LISTED_MS);
   // A BullMQ worker that was idle at first may have taken a job since.
   await requireNoLocks(sources);
   const { activity } = operatorOn(store, context);

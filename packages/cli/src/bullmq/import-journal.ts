@@ -80,11 +80,8 @@ export class ImportJournal {
     const errors = results.flatMap(({ id, outcome }, index) =>
       failed && outcome === 'created' ? [[id, errorOf(batch[index]!.source)] as const] : [],
     );
-    const unclaimed = await failJobs(this.#store, this.#queue, new Map(errors), this.#by);
-    const problems = results.map(({ id, outcome }) => {
-      if (outcome !== 'created') return keyHeldText(id);
-      return unclaimed.has(id) ? "the queue's limits, workers or other jobs kept it from being marked dead" : undefined;
-    });
+    await failJobs(this.#store, Object.fromEntries(errors), this.#by);
+    const problems = results.map(({ id, outcome }) => (outcome === 'created' ? undefined : keyHeldText(id)));
     await this.#finish(
       key,
       version,

@@ -1,9 +1,9 @@
-import type { JobStore } from '@holdfast/contract';
-import { isInternalQueue, STORE_LIMITS } from '@holdfast/contract/rules';
+import type { JobStore, NewJob } from '@holdfast/contract';
+import { checkNewJobs, isInternalQueue, STORE_LIMITS } from '@holdfast/contract/rules';
+import { type QueueRules, readRules } from '@holdfast/core/internal';
 import type { CommandContext } from '../command-context.js';
 import { actionsOn, commandUser } from '../operator-actions.js';
 import { type ConvertedJob, convertJob, digestOf, headersOf, isFromScheduler } from './convert-job.js';
-import { failedJobsProblem } from './failed-jobs.js';
 import { ImportJournal, keyHeldText } from './import-journal.js';
 import { type BullmqReport, emptyReport, type QueueReport } from './import-report.js';
 import { scheduledDecorator } from './scheduled-decorator.js';
@@ -42,8 +42,8 @@ export class ImportPass {
     const journal = new ImportJournal(this.#store, source, { actor: by.actor, reason: IMPORT_REASON });
     await journal.load(writes);
 
-    // Failed jobs cannot be claimed after the pause, and the others must not be ready before it.
     await this.#importState(source, 'failed', journal, row);
+    // No job may be ready before the pause.
     if (!journal.pauseImported) {
       const isValid = !isInternalQueue(queue) && Buffer.byteLength(queue) <= STORE_LIMITS.queueNameBytesMax;
       row.paused = isValid && (await source.isPaused());
@@ -59,6 +59,7 @@ export class ImportPass {
 
   async #importState(source: SourceQueue, state: SourceState, journal: ImportJournal, row: QueueReport): Promise<void> {
     const failed = state === 'failed';
+    const rules = await readRules(this.#store, row.queue);
     const waiting = state === 'delayed' ? 'scheduled' : 'ready';
     for await (const jobs of source.batches(state)) {
       let batch = jobs.flatMap((job) => this.#convert(job, journal, row) ?? []);
@@ -67,10 +68,9 @@ export class ImportPass {
         batch = batch.filter((_, index) => !problems[index]);
       };
       leaveOut(await Promise.all(batch.map((job) => this.#keyProblem(job))));
-      if (failed && batch.length > 0) {
-        const problem = await failedJobsProblem(this.#store, row.queue);
-        leaveOut(batch.map(() => problem));
-      }
+      const stored = await Promise.all(batch.map(({ job }) => withRules(rules, job)));
+      batch = batch.map((one, index) => (typeof stored[index] === 'object' ? { ...one, job: stored[index] } : one));
+      leaveOut(stored.map((job) => (typeof job === 'string' ? job : undefined)));
       if (!this.report.dryRun && batch.length > 0) leaveOut(await journal.store(batch, failed));
       row[failed ? 'dead' : waiting] += batch.length;
       this.report.imported += batch.length;
@@ -103,5 +103,16 @@ export class ImportPass {
   #leave({ id, state }: SourceJob, reason: string, row: QueueReport): void {
     this.report.leftBehind++;
     if (++row.leftBehind <= LISTED_PER_QUEUE) this.report.problems.push({ queue: row.queue, id, state, reason });
+  }
+}
+
+/** @returns the job as its queue stores it, or why it cannot */
+async function withRules(rules: QueueRules, job: NewJob): Promise<NewJob | string> {
+  try {
+    const stored = await rules.apply(job);
+    checkNewJobs([stored]);
+    return stored;
+  } catch {
+    return "this command cannot encode its data with the queue's codec";
   }
 }

@@ -27,6 +27,7 @@ export const JOB_COMMANDS = [
   defineEnqueue,
   defineSteps,
   defineSend,
+  defineRetryFrom,
   defineExport,
   defineImport,
   defineImportBullmq,
@@ -125,13 +126,13 @@ function defineResume(program: Command, runner: Runner): void {
 function defineEnqueue(program: Command, runner: Runner): void {
   storeCommand(program, 'enqueue')
     .summary('Enqueues a job and prints its id')
-    .description(`The application's schemas and job defaults do not apply. ${WRITES}`)
+    .description(`The queue's codec and job defaults apply, but not its schemas. ${WRITES}`)
     .argument('<queue>', QUEUE)
     .argument('<name>', 'the name of the job')
     .argument('<payload>', `a JSON value, such as '{"id":1}'`, parsePayload)
     .option('--delay <duration>', 'starts the job no earlier than this, such as 30s or 2h')
-    .option('--priority <n>', 'lower numbers run first (default: 0)')
-    .option('--attempts <n>', 'the maximum number of attempts (default: 5)')
+    .option('--priority <n>', 'lower numbers run first (default: that of the queue, or 0)')
+    .option('--attempts <n>', 'the maximum number of attempts (default: that of the queue, or 5)')
     .option('--key <key>', 'a dedupe key: enqueues nothing while a job with this key is waiting or running')
     .option('--group <key>', "the job's group, such as a tenant's id")
     .option('--cost <n>', 'how many starts the job counts as in rate limits (default: 1)')
@@ -166,7 +167,7 @@ function defineSteps(program: Command, runner: Runner): void {
 function defineSend(program: Command, runner: Runner): void {
   storeCommand(program, 'send')
     .summary('Sends a message to a job')
-    .description(`The payload is stored as JSON. For a queue with another codec, use the REST API. ${WRITES}`)
+    .description(`For a payload in a queue with a custom codec, use the REST API. ${WRITES}`)
     .argument('<id>', JOB)
     .argument('<name>', 'the name of the message')
     .argument('[payload]', `a JSON value, such as '{"by":"ada"}'`, parsePayload)
@@ -176,6 +177,26 @@ function defineSend(program: Command, runner: Runner): void {
       const message = { name, ...(payload !== undefined && { payload }), ...(step !== undefined && { step }) };
       const { sendMessage } = await import('../jobs/steps.js');
       await runner.onStore('write', sendMessage, { name: 'send', store, id, message, ...options });
+    });
+}
+
+function defineRetryFrom(program: Command, runner: Runner): void {
+  storeCommand(program, 'retry-from')
+    .summary('Retries a dead job from a step')
+    .description(`That step and all later ones run again, even if they had completed. ${WRITES}`)
+    .argument('<id>', JOB)
+    .argument('<step>', 'the name of a recorded step')
+    .option('--dry-run', 'only lists the steps that would run again', false)
+    .addOption(REASON)
+    .action(async (store, id, step, options) => {
+      const { retryFrom } = await import('../jobs/steps.js');
+      await runner.onStore(options.dryRun ? 'read' : 'write', retryFrom, {
+        name: 'retry-from',
+        store,
+        id,
+        step,
+        ...options,
+      });
     });
 }
 
@@ -205,6 +226,7 @@ function defineImport(program: Command, runner: Runner): void {
       If any line is invalid, nothing is written. Jobs that were imported before are skipped. ${WRITES}`)
     .argument('<file>', 'a JSON Lines file, or - for standard input', expandHome)
     .option('--dry-run', 'only checks the file; works while an application has the directory open', false)
+    .option('--keep-keys', 'gives the jobs their business keys', false)
     .addOption(NEW_QUEUE)
     .action(async (store, file, options) => {
       const { importFile, importSource } = await import('../jobs/import-file.js');
@@ -221,7 +243,7 @@ function defineImportBullmq(program: Command, runner: Runner): void {
   storeCommand(program, 'import-bullmq')
     .summary('Copies jobs from BullMQ')
     .description(`Copies waiting, delayed and failed jobs, and never changes Redis. Stop the BullMQ workers first.
-      Jobs that were imported before are skipped. ${WRITES} Failed jobs need a queue without workers.`)
+      Jobs that were imported before are skipped. ${WRITES}`)
     .argument('<redis-url>', 'a URL such as redis://localhost:6379/0')
     .option('--prefix <prefix>', "BullMQ's key prefix", 'bull')
     .option('--queue <name>', 'imports only this queue; can be repeated', (name, names: string[] = []) => [

@@ -12,6 +12,7 @@ export const STORAGE_COMMANDS = [
   defineVerify,
   defineRepair,
   defineSnapshot,
+  defineRestore,
   defineSkipIds,
   defineMove,
   defineDump,
@@ -65,6 +66,22 @@ function defineSnapshot(program: Command, runner: Runner): void {
     .action(async (directory, target, options) => {
       const { snapshot } = await import('../snapshot/snapshot.js');
       await runner.run(snapshot, { name: 'snapshot', directory, target, ...options });
+    });
+}
+
+function defineRestore(program: Command, runner: Runner): void {
+  program
+    .command('restore')
+    .summary('Creates a log from a continuous backup')
+    .description(`Downloads and validates the latest state of the log, or an earlier one. The backup is only read.
+      Credentials for a bucket come from AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.`)
+    .argument('<from>', "the application's backup.to: an s3:// URL or a directory")
+    .argument('<dir>', 'a directory that has no log', parseDirectory)
+    .option('--at <time>', 'restores the last state up to this time, such as 2027-01-15T09:30Z')
+    .addOption(JSON_OUTPUT)
+    .action(async (from, directory, options) => {
+      const { restore } = await import('../restore/restore.js');
+      await runner.run(restore, { name: 'restore', from, directory, ...options });
     });
 }
 

@@ -1,5 +1,6 @@
 import { type BulkTarget, JOB_STATES, type JobFilter, type JobStore } from '@holdfast/contract';
 import { jobIdOf } from '@holdfast/contract/filter';
+import { withStepSearch } from '@holdfast/core/internal/operator';
 import { matchingJobs } from '@holdfast/core/job-files';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
@@ -19,7 +20,12 @@ interface ChangeCommand extends StoreCommand<'retry' | 'cancel'>, FilterWords {
 const CHANGED = 'changed state meanwhile';
 
 const ACTIONS = {
-  retry: { method: 'redrive', past: 'Retried', states: 'dead', missed: `${CHANGED}, or died because a dependency did` },
+  retry: {
+    method: 'redrive',
+    past: 'Retried',
+    states: 'dead',
+    missed: `${CHANGED}, died because a dependency did, or had a newer debounced job`,
+  },
   cancel: { method: 'cancel', past: 'Cancelled', states: 'scheduled, ready or running', missed: CHANGED },
 } as const;
 
@@ -29,16 +35,25 @@ export async function changeJobs(command: ChangeCommand, store: JobStore, contex
   const selection = await selectionOf(command, store, context.now());
   const actions = actionsOn(store, context).selection;
   const plan = await actions.plan(method, selection);
-  const { eligible, eligibleStates: states } = plan;
+  const { eligible, halfDone, eligibleStates: states } = plan;
   const done = command.dryRun ? 0 : await actions.apply(plan, commandUser(context, command.reason));
 
   const { out } = context;
   const matched = plan.matched.value;
-  if (command.json) out.jsonLines({ dryRun: command.dryRun, matched, eligible, done, states: plan.states });
+  if (command.json)
+    out.jsonLines({
+      dryRun: command.dryRun,
+      matched,
+      eligible,
+      done,
+      states: plan.states,
+      ...(halfDone && { halfDone }),
+    });
   else {
     out.line(
       command.dryRun ? `Would ${command.name} ${counted(eligible, 'job')}.` : `${past} ${counted(done, 'job')}.`,
     );
+    if (halfDone) out.line(`${countText(halfDone.value)} of them had done some steps, which are not undone.`);
     const others = JOB_STATES.filter((state) => plan.states[state] && !states.includes(state));
     const skipped = others.map((state) => `${countText(plan.states[state] ?? 0)} ${stateText(state)}`).join(', ');
     if (skipped !== '') out.line(`Skipped ${skipped}: ${command.name} applies to ${stateNames} jobs.`);
@@ -57,7 +72,7 @@ async function selectionOf(command: ChangeCommand, store: JobStore, nowMs: numbe
   requireDeliberate(filter, command);
   if (filter.id === undefined) return { filter };
   // A filter matches the start of an id, but "abcde-1" must not change "abcde-10".
-  for await (const { id } of matchingJobs(store, filter)) if (id === filter.id) return { ids: [id] };
+  for await (const { id } of matchingJobs(withStepSearch(store), filter)) if (id === filter.id) return { ids: [id] };
   throw noSuchJob(filter.id);
 }
 

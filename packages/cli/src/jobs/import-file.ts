@@ -13,6 +13,7 @@ export interface ImportCommand extends StoreCommand<'import'> {
   readonly file: string;
   readonly dryRun: boolean;
   readonly newQueue: boolean;
+  readonly keepKeys: boolean;
 }
 
 /** Call this before opening the store, so that a slow pipe does not keep the store locked. */
@@ -34,7 +35,7 @@ export async function importFile(
   context: CommandContext,
 ): Promise<ExitCode> {
   const { out, err } = context;
-  const options = { preview: command.dryRun, allowSimilarQueues: command.newQueue };
+  const options = { preview: command.dryRun, allowSimilarQueues: command.newQueue, keepKeys: command.keepKeys };
   const report = await actionsOn(store, context).enqueue.import(source, options, commandUser(context));
   const isValid = report.status !== 'invalid';
   if (command.json) out.jsonLines(report);

@@ -1,4 +1,5 @@
-import type { JobRow, JobStore } from '@holdfast/contract';
+import type { CurrentStep, JobRow, JobStore } from '@holdfast/contract';
+import { readProgress, shownStep, withStepSearch } from '@holdfast/core/internal/operator';
 import { matchingJobs } from '@holdfast/core/job-files';
 import type { CommandContext } from '../command-context.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
@@ -12,14 +13,16 @@ interface JobsCommand extends StoreCommand<'jobs'>, FilterWords {
   readonly limit: number;
 }
 
-const GROUP: Column<JobRow> = { title: 'GROUP', text: ({ group = '' }) => group };
+type Row = JobRow & { step?: CurrentStep };
 
-const COLUMNS: readonly Column<JobRow>[] = [
+const GROUP: Column<Row> = { title: 'GROUP', text: ({ group = '' }) => group };
+
+const COLUMNS: readonly Column<Row>[] = [
   { title: 'ID', text: ({ id }) => id },
   { title: 'QUEUE', text: ({ queue }) => queue },
   { title: 'NAME', text: ({ name }) => name },
   GROUP,
-  { title: 'STATE', text: jobStateText },
+  { title: 'STATE', text: (job) => jobStateText(job) + (job.step ? ` (step ${job.step.name})` : '') },
   { title: 'ATTEMPTS', alignRight: true, text: ({ attempts, maxAttempts }) => `${attempts}/${maxAttempts ?? '∞'}` },
   { title: 'ENQUEUED', text: ({ enqueuedAtMs }) => timeText(enqueuedAtMs) },
   { title: 'LAST ERROR', text: ({ lastError }) => errorText(lastError) },
@@ -28,12 +31,17 @@ const COLUMNS: readonly Column<JobRow>[] = [
 /** Prints the newest jobs that match. The search runs until it has enough jobs or has read them all. */
 export async function listJobs(command: JobsCommand, store: JobStore, context: CommandContext): Promise<ExitCode> {
   const { out, err } = context;
-  const jobs: JobRow[] = [];
+  const jobs: Row[] = [];
   let hasMore = false;
-  for await (const job of matchingJobs(store, await jobFilter(command, store, context.now()))) {
+  for await (const job of matchingJobs(withStepSearch(store), await jobFilter(command, store, context.now()))) {
     hasMore = jobs.length === command.limit;
     if (hasMore) break;
     jobs.push(job);
+  }
+  const progress = await readProgress(store, jobs);
+  for (const job of jobs) {
+    const step = progress.get(job.id)?.current;
+    if (step !== undefined) job.step = shownStep(step);
   }
   const columns = COLUMNS.filter((column) => column !== GROUP || jobs.some(({ group }) => group !== undefined));
   if (command.json) out.jsonLines({ jobs, hasMore });

@@ -17,6 +17,13 @@ interface SendCommand extends StoreCommand<'send'> {
   readonly reason?: string;
 }
 
+interface RetryFromCommand extends StoreCommand<'retry-from'> {
+  readonly id: JobId;
+  readonly step: string;
+  readonly dryRun: boolean;
+  readonly reason?: string;
+}
+
 const VALUE_BYTES_MAX = 80;
 
 const COLUMNS: readonly Column<ShownStep>[] = [
@@ -47,6 +54,14 @@ export async function sendMessage(command: SendCommand, store: JobStore, context
   if (command.json) context.out.jsonLines(sent);
   else if (sent.isAwaited) context.out.line('Sent the message.');
   else context.out.line('Stored the message. No step is waiting for this name yet.');
+}
+
+export async function retryFrom(command: RetryFromCommand, store: JobStore, context: CommandContext): Promise<void> {
+  const { id, step, dryRun: preview, reason } = command;
+  const result = await actionsOn(store, context).job.retryFrom(id, { step, preview }, commandUser(context, reason));
+  if (command.json) return context.out.jsonLines(result);
+  context.out.line(preview ? 'These steps would run again:' : 'Retried the job. These steps run again:');
+  for (const { name, state } of result.repeated) context.out.line(`  ${name} (${state})`);
 }
 
 function detailsOf(step: ShownStep): (string | false | undefined)[] {

@@ -1,6 +1,7 @@
 import { InvalidArgumentError, InvalidDefaultsError } from '@holdfast/contract';
 import { checkBoolean } from '@holdfast/contract/internal';
 import { checkedRetention, checkKeys } from '@holdfast/contract/rules';
+import type { BackupOptions } from '@holdfast/core';
 import { checkHistoryAge } from '@holdfast/core/internal';
 import { checkGatewayOptions, type GatewayOptions } from '@holdfast/gateway/internal';
 import type { CommandContext } from '../command-context.js';
@@ -19,14 +20,25 @@ export interface ServeFlags {
 
 interface ServeOptions {
   readonly gateway: GatewayOptions;
-  readonly store: DatabaseSettings;
+  readonly store: StoreSettings;
   readonly historyMaxAgeMs: number | undefined;
 }
 
-type Config = Partial<GatewayOptions> & DatabaseSettings & { readonly historyMaxAgeMs?: number };
+export type StoreSettings = DatabaseSettings & { readonly backup?: BackupOptions };
+type Config = Partial<GatewayOptions> & StoreSettings & { readonly historyMaxAgeMs?: number };
 type Environment = CommandContext['env'];
 
-const CONFIG_KEYS = ['queues', 'sqs', 'beanstalk', 'host', 'retention', 'historyMaxAgeMs', 'migrate', 'acceptDataLoss'];
+const CONFIG_KEYS = [
+  'queues',
+  'sqs',
+  'beanstalk',
+  'host',
+  'retention',
+  'historyMaxAgeMs',
+  'migrate',
+  'acceptDataLoss',
+  'backup',
+];
 const VARIABLES = ['HOLDFAST_SQS_KEY', 'HOLDFAST_SQS_SECRET'];
 
 /** How each option is set without a file. */

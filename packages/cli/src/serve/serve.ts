@@ -4,9 +4,9 @@ import { openLogStore, startHistory } from '@holdfast/core';
 import { logHealth } from '@holdfast/core/internal';
 import { describeAddresses, startGateway } from '@holdfast/gateway/internal';
 import type { CommandContext } from '../command-context.js';
-import { type DatabaseSettings, databaseSource } from '../source/guest-store.js';
+import { databaseSource } from '../source/guest-store.js';
 import { storePlace, withoutPasswords } from '../source/store-place.js';
-import { optionError, type ServeFlags, serveOptions } from './serve-options.js';
+import { optionError, type ServeFlags, type StoreSettings, serveOptions } from './serve-options.js';
 
 interface ServeCommand extends ServeFlags {
   /** A directory or a database URL. */
@@ -40,10 +40,10 @@ export async function serve(command: ServeCommand, context: CommandContext): Pro
 }
 
 /** Unlike other commands, this one opens the store as an application does, so the stored retention applies. */
-async function openStore({ store, schema }: ServeCommand, settings: DatabaseSettings): Promise<JobStore> {
+async function openStore({ store, schema }: ServeCommand, settings: StoreSettings): Promise<JobStore> {
   if (storePlace(store) !== 'directory') return (await databaseSource(store, schema, settings)).open();
-  const { retention, acceptDataLoss = false } = settings;
-  return openLogStore({ directory: store, shared: true, acceptDataLoss, ...(retention && { retention }) });
+  const { retention, backup, acceptDataLoss = false } = settings;
+  return openLogStore({ directory: store, shared: true, backup, acceptDataLoss, ...(retention && { retention }) });
 }
 
 function logProblems(store: JobStore, { err }: CommandContext): void {
@@ -52,6 +52,6 @@ function logProblems(store: JobStore, { err }: CommandContext): void {
     // An unwritable terminal must not stop the server.
     err.flush().catch(() => {});
   };
-  backgroundTasksOf(store).logger = { log, error: log };
+  backgroundTasksOf(store).logger = { log, warn: log, error: log };
   logHealth(store, { log, warn: log, error: log });
 }

@@ -139,20 +139,17 @@ it('tells a reused id from the job that had it before', async (context) => {
   expect(await importInto(...target)).toMatchObject({ code: 0, imported: 1 });
 });
 
-it('leaves failed jobs behind while ready jobs or limits are in the way', async (context) => {
+it('stores failed jobs beside ready jobs, limits and a pause', async (context) => {
   const { addFailed, importInto } = await startRedis(context);
   const { store, target } = await openStore(context);
   const mail = new Queue('mail', { store });
   await addFailed('one');
   await addFailed('two');
   await mail.enqueue('ready', {});
-  expect(await importInto(...target)).toMatchObject({ code: 1, leftBehind: 2 });
-  await mail.cancel('allReady');
   await mail.setLimits({ rate: { max: 1, perMs: 3_600_000 } });
-  expect(await importInto(...target)).toMatchObject({ code: 1, leftBehind: 1 });
-  expect(await countsOf(store)).toMatchObject({ ready: 0, dead: 1 });
-  await mail.setLimits({ concurrency: 1 });
-  expect(await importInto(...target)).toMatchObject({ code: 0, imported: 1 });
+  await mail.pause();
+  expect(await importInto(...target)).toMatchObject({ code: 0, imported: 2 });
+  expect(await countsOf(store)).toMatchObject({ ready: 1, dead: 2 });
 });
 
 it('selects queues, splits large batches and shows progress', async (context) => {
@@ -215,15 +212,21 @@ describe.for([['the log store'], ...DATABASES.map((database) => [database.kind, 
       await queue.add('waiting', {});
       let left = writes;
       const interrupted = new Proxy(store, {
-        get: (_, method: string) => async (argument, options) => {
-          if (/commit|enqueue|claim|fail|remove/.test(method) && left-- <= 0) throw new Error('interrupted');
-          return store[method](argument, method === 'enqueue' ? {} : options);
+        get: (_, method: string) => async (argument, options, by) => {
+          if (/commit|enqueue|endJobs|remove/.test(method) && left-- <= 0) throw new Error('interrupted');
+          return store[method](argument, method === 'enqueue' ? {} : options, by);
         },
       });
       await run(interrupted).catch(({ message }) => expect(message).toBe('interrupted'));
       finished = left >= 0;
       expect(await run(store)).toMatchObject({ problems: [] });
-      expect(await countsOf(store)).toMatchObject({ ready: 1, dead: writes + 1, leased: 0, cancelled: 0 });
+      expect(await countsOf(store)).toMatchObject({
+        ready: 1,
+        scheduled: 0,
+        dead: writes + 1,
+        leased: 0,
+        cancelled: 0,
+      });
       await queue.drain();
       await store.remove({ all: { queue: 'mail', state: 'ready' } }, BY);
     }
@@ -244,12 +247,12 @@ describe.for([['the log store'], ...DATABASES.map((database) => [database.kind, 
     await until(async () => (await store.workers()).some(({ name }) => !name.includes('import-bullmq')));
     await addFailed('late');
     await queue.add('waiting', {});
-    const problems = [{ state: 'failed', reason: expect.stringContaining('stop the application') }];
-    expect(await importInto(...target)).toMatchObject({ code: 1, imported: 1, problems });
+
+    expect(await importInto(...target)).toMatchObject({ code: 0, imported: 2 });
     await until(() => seen.length > 0);
     expect(seen).toEqual(['waiting']);
     expect(await holdfast(['retry', ...target, 'queue:mail'])).toMatchObject({ code: 0 });
-    await until(() => seen.length > 1);
-    expect(seen).toEqual(['waiting', 'early']);
+    await until(() => seen.length > 2);
+    expect(seen).toEqual(['waiting', 'early', 'late']);
   });
 });

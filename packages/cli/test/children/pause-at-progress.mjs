@@ -18,6 +18,8 @@ function hasInputEnded() {
 const [text, ...words] = process.argv.slice(2);
 const terminal = new Writable({
   write(chunk, _encoding, done) {
+    // Only the progress line has no line break. Other output explains why a command ended early.
+    if (chunk.includes('\n')) writeSync(2, chunk);
     if (String(chunk).includes(text)) {
       writeSync(1, 'paused\n');
       while (!hasInputEnded()) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);

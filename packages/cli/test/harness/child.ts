@@ -28,10 +28,13 @@ export async function pausedAt(progress: string, words: readonly string[]) {
 
 /** Resolves once the process has printed `count` lines. */
 export async function linesOf(child: ChildProcess, count: number): Promise<void> {
-  if (child.stdout === null) throw new Error('The process has no stdout.');
+  if (child.stdout === null || child.stderr === null) throw new Error('The output of the process is not piped.');
   let lines = 0;
+  // Node discards the unread output of a process that has exited, unless the stream has a reader.
+  child.stderr.on('readable', () => {});
   for await (const _ of createInterface({ input: child.stdout })) if (++lines === count) return;
-  throw new Error(`The process ended after ${lines} lines.`);
+  const errors = (await textOf(child.stderr)).replaceAll('\n', ' ');
+  throw new Error(`The process ended (${(await codeOf(child)) ?? child.signalCode}) after ${lines} lines: ${errors}`);
 }
 
 /** Reads a stream to its end. */

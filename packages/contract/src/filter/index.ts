@@ -9,3 +9,4 @@ export { filterContextOf } from './store-context.js';
 export { filterToken, type Term, termsOf } from './terms.js';
 export { isTimeZone, periodOf } from './times.js';
 export { durationMs, jobIdOf, knownName, stateOf } from './values.js';
+export { warningPath } from './warning-path.js';

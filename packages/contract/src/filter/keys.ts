@@ -36,6 +36,7 @@ const KEYS: Readonly<Record<string, Key>> = {
   schedule: { read: (schedule) => ({ schedule }) },
   worker: { read: (worker) => ({ worker }) },
   key: { read: (key) => ({ key }) },
+  step: { read: (step) => ({ step }) },
   id: { read: (id) => (jobIdOf(id) === '' ? 'Add a job id after "#".' : { id: jobIdOf(id) }) },
   text: { spans: 'phrase', read: (text) => ({ text: text.normalize() }) },
   error: { spans: 'phrase', read: (text) => ({ errorText: text.normalize() }) },

@@ -8,21 +8,29 @@ export interface Alert {
   readonly key: string;
   readonly kind: AttentionItem['kind'];
   readonly tone: AttentionItem['tone'];
-  /** A redacted description of the condition when the alert fired. */
+  /** A redacted description of the condition when the alert was last sent. */
   readonly text: string;
   readonly queue?: string;
+  /** The dashboard page for the condition. Present in messages if `alerts.dashboardUrl` is set. */
+  readonly url?: string;
   readonly firedAtMs: number;
   /** Absent while the alert is firing. */
   readonly clearedAtMs?: number;
 }
 
-/** The body of a webhook request, and the argument of `notify`. Its texts are escaped for Slack. */
+/** The body of a webhook request. Its texts are escaped for Slack. */
 export interface AlertMessage {
   /** The same for every attempt to deliver this message. */
   readonly id: string;
   readonly text: string;
   /** The alerts that have fired or cleared since the previous message, oldest first. Empty in a test message. */
   readonly alerts: readonly Alert[];
+}
+
+/** The argument of `notify`. `plainText` is redacted but not escaped, and can quote the errors of jobs. */
+export interface AlertNotification extends AlertMessage {
+  readonly plainText: string;
+  readonly alerts: readonly (Alert & { readonly plainText: string })[];
 }
 
 /** GET alerts?fromMs&toMs&queue&limit: the alerts that were firing at any time in the range. */
@@ -39,6 +47,7 @@ export interface AlertsResponse extends ServerTime {
 
 /** POST alerts/silence (operator): sends nothing about a condition for a time. */
 export interface SilenceAlertBody {
+  /** The key of an alert, `queue:` and a name for all alerts of that queue, or `*` for all alerts. */
   readonly key: string;
   /** At most 30 days. 0 ends the silence. */
   readonly durationMs: number;

@@ -29,9 +29,11 @@ interface QueueThresholds {
   readonly failureRate?: number;
   /** The number of failures from which `failureRate` applies. Default: 10. */
   readonly minFailures?: number;
-  /** How long the oldest ready job has waited. Default: 15 minutes. */
+  /** How long a job has been ready or failing, or has blocked its schedule. Default: 15 minutes. */
   readonly backlogMs?: number;
-  /** The same while no job is running. At least a minute, which is the default. */
+  /** How long a job without a `timeoutMs` has been running. Default: one hour. */
+  readonly runningMs?: number;
+  /** How long a job has been ready while none is running. At least a minute, which is the default. */
   readonly idleMs?: number;
   /** After this time, a pause without an end counts as forgotten. Default: one hour. */
   readonly pausedMs?: number;
@@ -43,10 +45,16 @@ interface QueueThresholds {
 
 /** The kinds that come with a sentence for display. */
 type DescribedFact =
-  | { readonly kind: 'failureRate' | 'oldBacklog'; readonly queue: string }
+  | {
+      readonly kind: 'failureRate' | 'oldBacklog' | 'failingJobs' | 'failingSteps' | 'longRunning';
+      readonly queue: string;
+      /** One of the affected jobs. */
+      readonly jobId?: JobId;
+    }
+  | { readonly kind: 'deletedDeadJobs'; readonly queue: string }
   | { readonly kind: 'pausedGroups'; readonly queue: string; readonly forgotten?: true }
-  | { readonly kind: 'failingSchedule'; readonly queue: string; readonly key: string }
-  | { readonly kind: 'crash' | 'slowSync' | 'lowDisk' };
+  | { readonly kind: 'failingSchedule' | 'blockedSchedule'; readonly queue: string; readonly key: string }
+  | { readonly kind: 'crash' | 'slowSync' | 'lowDisk' | 'stalledCoordinator' };
 
 export type AttentionFact =
   /** The store is not fully operational, for example `full`. A failed store usually cannot respond at all. */
@@ -57,10 +65,11 @@ export type AttentionFact =
     }
   /** Background work keeps failing. `processes` lists where, as `host:pid`; `failure` is the one that began first. */
   | { readonly kind: 'failingTask'; readonly failure: FailingTask; readonly processes: readonly string[] }
-  /** An error that first caused a dead job within the last 15 minutes. */
+  /** An error that caused a dead job within the last 15 minutes. */
   | {
       readonly kind: 'newError';
-      readonly error: Pick<DeadGroup, 'fingerprint' | 'errorClass' | 'message' | 'count' | 'firstDeadAtMs'>;
+      readonly error: Pick<DeadGroup, 'fingerprint' | 'errorClass' | 'message' | 'count' | 'firstDeadAtMs'> &
+        Partial<Pick<DeadGroup, 'queues' | 'names' | 'lastDeadAtMs'>>;
     }
   /** `queue` is set if all dead jobs are in one queue. */
   | { readonly kind: 'deadJobs'; readonly jobs: number; readonly queues: number; readonly queue?: string }

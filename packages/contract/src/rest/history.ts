@@ -31,7 +31,7 @@ export interface HistoryResponse extends ServerTime {
 export interface HistoryCounts {
   readonly enqueued: number;
   readonly completed: number;
-  /** Attempts that failed, lost their lease or were interrupted by a crash. */
+  /** Attempts that failed, lost their lease or were interrupted by a crash, and failed attempts of steps. */
   readonly failed: number;
 }
 
@@ -40,6 +40,8 @@ export interface HistoryPoint extends HistoryCounts {
   /** Jobs whose last attempt failed in a handler or lost its lease. */
   readonly dead: number;
   readonly leaseExpiries: number;
+  /** Leases on a log that ended with their process, of the last 1,000. Absent if there are none. */
+  readonly interruptedLeases?: number;
   /** The highest sampled values. */
   readonly backlog?: HistoryBacklog;
   /** From a job's enqueue to its first attempt, including any delay. */

@@ -23,7 +23,7 @@ export interface ImportReport {
   /** The first 100 errors. Lines are numbered from 1. */
   readonly errors: readonly { readonly line: number; readonly message: string }[];
   readonly errorCount: number;
-  /** Suggestions for unknown names that resemble known ones. */
+  /** Names that resemble others, business keys that are dropped, and jobs that overtake a skipped one. */
   readonly warnings?: readonly string[];
 }
 

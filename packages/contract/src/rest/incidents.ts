@@ -7,17 +7,19 @@ import type { ServerTime } from './shared.js';
 /** Something that happened to a process, the store or a lease. */
 export type Incident =
   | { readonly kind: 'started' | 'stopped'; readonly atMs: number; readonly process: ProcessIdentity }
-  /** The process ended without shutting down, after `lastSeenAtMs`. Another process noticed it at `atMs`. */
+  /** The process ended without shutting down, after `lastSeenAtMs`, which is also its `atMs` in the admin API. */
   | {
       readonly kind: 'crashed';
       readonly atMs: number;
       readonly process: ProcessIdentity;
       readonly lastSeenAtMs: number;
+      /** How long no process was running. Absent if another one carried on. */
+      readonly downMs?: number;
     }
   | ({ readonly kind: 'takeover' } & Takeover)
   /** The store rejected new jobs from `atMs` until `untilMs`. */
   | { readonly kind: 'diskFull'; readonly atMs: number; readonly untilMs: number }
-  | ({ readonly kind: 'leaseExpired' } & LeaseExpiry);
+  | ({ readonly kind: 'leaseExpired' | 'leaseInterrupted' } & LeaseExpiry);
 
 export type HistoryEvent =
   | Incident

@@ -8,15 +8,16 @@ import type { FlowId, JobFlow } from '../flow.js';
 import type { HistogramName, HistogramPoint } from '../histograms.js';
 import type { JobDetail, JobId, JobRow, JobState, Total } from '../job.js';
 import type { ActionOutcome, JobFilter, PageScan, SelectionPlan } from '../job-selection.js';
-import type { StoreReadOnly } from '../job-store.js';
 import type { GroupLimits } from '../limits.js';
 import type { LeaseExpiry, LeaseRow, QueuePause, QueueSummary, WorkerSummary } from '../queue-status.js';
 import type { JobSchedule } from '../schedule.js';
+import type { StoreReadOnly } from '../store-capabilities.js';
 import type { StorageReport, StoreHealth, StoreMetrics } from '../store-report.js';
 import type { AttentionItem } from './attention.js';
 import type { BulkOperation, BulkTarget } from './bulk.js';
 import type { CancelledRun } from './cancelled-run.js';
-import type { AdminRole, ServerTime } from './shared.js';
+import type { AdminRole, PayloadText, ServerTime } from './shared.js';
+import type { CurrentStep } from './steps.js';
 import type { WhyReason } from './why.js';
 
 /** GET meta */
@@ -96,7 +97,7 @@ export interface JobsQuery extends Omit<JobFilter, 'payload'> {
 
 export interface JobsResponse extends ServerTime {
   /** `payloadPreview` is the start of the redacted payload. Binary payloads and those above 64 KiB have none. */
-  readonly rows: readonly (JobRow & { readonly payloadPreview?: string })[];
+  readonly rows: readonly (JobRow & { readonly payloadPreview?: string; readonly step?: CurrentStep })[];
   /** Suggestions for unknown names that resemble known ones. */
   readonly warnings?: readonly string[];
   /** The parsed query, with absolute times. Can be passed to a bulk plan as `selection.filter`. */
@@ -105,17 +106,6 @@ export interface JobsResponse extends ServerTime {
   readonly total: Total;
   /** The progress of the search. Present if the filter uses more than state, queue and name. */
   readonly scan?: PageScan;
-}
-
-/** A payload or result as text. Binary data is base64-encoded. */
-export interface PayloadText {
-  readonly encoding: 'text' | 'base64';
-  readonly text: string;
-  /** The size of the complete payload, even if `text` is truncated. */
-  readonly bytes: number;
-  readonly truncated: boolean;
-  /** Whether part of the text was replaced by `[redacted]`. */
-  readonly redacted?: boolean;
 }
 
 /** GET jobs/:id. To download the complete payload or result, use GET jobs/:id/payload or GET jobs/:id/result. */
@@ -132,6 +122,8 @@ export interface JobResponse extends ServerTime {
   readonly flow?: JobFlow;
   /** Present if an operator cancelled the job while it was running. */
   readonly cancelledRun?: CancelledRun;
+  /** Sent to the job, or to a key that it waits on, and not received by any step. Oldest first. */
+  readonly unreadMessages?: readonly { readonly name: string; readonly atMs: number }[];
   /** Present if the job has recorded steps, which GET jobs/:id/steps lists, or if they could not be read. */
   readonly steps?: {
     readonly total: number;
@@ -287,6 +279,8 @@ export interface BulkPlanResponse extends ServerTime {
     readonly eligible: number;
     /** For `runNow`: at most this many eligible jobs are suspended, and will be skipped. Absent if none is. */
     readonly suspendedMax?: number;
+    /** The jobs to cancel or delete that have done part of their steps. Absent if there are none. */
+    readonly halfDone?: Total;
     readonly ineligible: Readonly<Partial<Record<JobState | 'missing', number>>>;
     readonly asOfMs: number;
     /** The plan is rejected after this time. */
@@ -342,6 +336,8 @@ export interface ActivityEntry {
     readonly flow?: FlowId;
     /** The name of a message that was sent to the job. */
     readonly message?: string;
+    /** The step from which the job was retried. */
+    readonly step?: string;
     /** The key of an alert. */
     readonly alert?: string;
     readonly operation?: string;

@@ -1,8 +1,7 @@
 /** The queue and key are in the query or body, because they may contain characters that proxies rewrite in a path. */
 import type { JobId, JobState, Total } from '../job.js';
 import type { Schedule, ScheduleDetail, ScheduledJobOptions, SchedulesRequest, TickOutcome } from '../schedule.js';
-import type { PayloadText } from './routes.js';
-import type { ServerTime } from './shared.js';
+import type { PayloadText, ServerTime } from './shared.js';
 
 /** GET schedules. `keyPrefix` requires `queue`. */
 export interface SchedulesQuery extends SchedulesRequest {

@@ -22,3 +22,14 @@ export interface Problem {
   /** How long to wait before retrying, in a 429 response. */
   readonly retryAfterMs?: number;
 }
+
+/** A payload or result as text. Binary data is base64-encoded. */
+export interface PayloadText {
+  readonly encoding: 'text' | 'base64';
+  readonly text: string;
+  /** The size of the complete payload, even if `text` is truncated. */
+  readonly bytes: number;
+  readonly truncated: boolean;
+  /** Whether part of the text was replaced by `[redacted]`. */
+  readonly redacted?: boolean;
+}

@@ -1,7 +1,6 @@
 import type { JobId } from '../job.js';
 import type { JobStep } from '../step.js';
-import type { PayloadText } from './routes.js';
-import type { ServerTime } from './shared.js';
+import type { PayloadText, ServerTime } from './shared.js';
 
 /** A step with its values, its errors and its mailbox key redacted. */
 export interface ShownStep extends Omit<JobStep<PayloadText>, 'outcomes'> {
@@ -39,4 +38,36 @@ export interface SendMessageResponse extends ServerTime {
   readonly result: 'stored' | 'duplicate';
   /** Whether a step was waiting for this name. If not, the message is kept for a later one. */
   readonly isAwaited: boolean;
+}
+
+/** The step that an unfinished or dead job has reached. */
+export interface CurrentStep
+  extends Pick<JobStep, 'name' | 'kind' | 'state' | 'startedAtMs' | 'messages' | 'failures'> {}
+
+/** GET queues/steps?queue: the queue's unfinished jobs by their current step, most jobs first */
+export interface QueueStepsResponse extends ServerTime {
+  readonly steps: readonly {
+    readonly name: string;
+    readonly jobs: number;
+    /** Those whose step has failed at least once. */
+    readonly failing: number;
+    readonly oldest: { readonly jobId: JobId; readonly sinceMs: number };
+  }[];
+  /** False if the queue has too many jobs or step names, so that only some were counted. */
+  readonly isComplete: boolean;
+}
+
+/** POST jobs/:id/retry-from (admin): retries a dead job, and runs a recorded step and all later ones again */
+export interface RetryFromBody {
+  readonly step: string;
+  /** Changes nothing. */
+  readonly preview?: boolean;
+  readonly reason?: string;
+}
+
+export interface RetryFromResponse extends ServerTime {
+  /** The steps whose records are discarded, in order. A step that contains the chosen one is among them. */
+  readonly repeated: readonly Pick<JobStep, 'name' | 'kind' | 'state'>[];
+  /** The number of steps that keep their results. */
+  readonly kept: number;
 }

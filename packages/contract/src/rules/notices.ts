@@ -1,7 +1,7 @@
 /** End notices: the entries that a store writes when a job with a `noticeTag` ends, or stops being dead. */
 import type { EntryStore } from '../entries.js';
 import type { JobError, Payload } from '../job.js';
-import type { StoreCapabilities } from '../job-store.js';
+import type { StoreCapabilities } from '../store-capabilities.js';
 import { supportsEntries } from './entries.js';
 
 export const NOTICES_NAMESPACE = 'holdfast.notices';

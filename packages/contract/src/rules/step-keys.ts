@@ -1,5 +1,5 @@
 /** The namespaces and entry keys of steps, which flows and exports also use (docs/internals/steps.md). */
-import { createHash } from 'node:crypto';
+import { createHash, hash } from 'node:crypto';
 import type { EntryStore, EntryWrite } from '../entries.js';
 import type { JobId, LeasedJob } from '../job.js';
 import type { JobStep } from '../step.js';
@@ -15,6 +15,7 @@ export const stepKeys = {
   head: (id: JobId): string => `j/${id}`,
   page: (id: JobId, identity: string, page: number): string => `p/${id}/${identity}/${page}`,
   transaction: (idempotencyKey: string): string => `t/${idempotencyKey}`,
+  failure: (idempotencyKey: string): string => `f/${idempotencyKey}`,
   /** The prefix of the keys below. */
   mailbox: (to: JobId | NonNullable<JobStep['mailbox']>): string =>
     `m/${typeof to === 'string' ? hashOf(to) : hashOf(to.queue, to.key)}/`,
@@ -48,7 +49,7 @@ export function identityOf(job: Pick<LeasedJob, 'enqueuedAtMs' | 'name' | 'paylo
 }
 
 export function hashOf(...parts: readonly unknown[]): string {
-  return createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 32);
+  return hash('sha256', JSON.stringify(parts)).slice(0, 32);
 }
 
 /** Formats a whole number so that keys sort by it. */

@@ -8,6 +8,8 @@ import { limitable, SizeBudget } from './size-limit.js';
  * Strict JSON. Anything that would not come back unchanged is rejected with a `PayloadNotJsonError` that names its
  * path: class instances, dates, BigInts, bytes, maps, sets, NaN, infinities, functions, symbols, circular references,
  * and `undefined` alone or in an array. A property that is `undefined` is omitted, and -0 becomes 0.
+ * @example
+ * new Queue('events', { store, codec: jsonCodec });
  */
 export const jsonCodec: PayloadCodec = {
   encode: limitable((value, path, budget) => {

@@ -9,6 +9,8 @@ import { limitable, type SizeBudget } from './size-limit.js';
  * infinities, -0, and repeated or circular references. Functions, symbols, promises and other class instances are
  * rejected with a `PayloadUnsupportedError` that names their path. A Buffer is decoded as a Uint8Array. It cannot read
  * payloads that another codec wrote.
+ * @example
+ * new Queue('events', { store, codec: richCodec });
  */
 export const richCodec: PayloadCodec = {
   encode: limitable((value, path, budget) => {

@@ -24,6 +24,8 @@ export function createCoordinator(options: StartCoordinatorOptions): Coordinator
 /**
  * Creates a coordinator and starts it. Listeners that you add synchronously afterwards miss no events.
  * @throws InvalidArgumentError if the store does not support flows
+ * @example
+ * const coordinator = startCoordinator({ store });
  */
 export function startCoordinator(options: StartCoordinatorOptions): Coordinator {
   return createCoordinator(options).start();

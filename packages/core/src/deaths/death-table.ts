@@ -1,12 +1,15 @@
 /** Reads and changes the death notices of a store. */
-import type { Entry, EntryStore, EntryWrite } from '@holdfast/contract';
+import type { Entry, EntryStore, EntryWrite, JobDetail, JobError } from '@holdfast/contract';
 import {
   DEATH_NOTICE_KEPT_MS,
   DEATHS_NAMESPACE,
   type DeathNotice,
+  deathCopyEntries,
   deathCopyKeys,
+  deathEntry,
   deathValue,
   parseDeath,
+  storeTime,
 } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 
@@ -20,6 +23,13 @@ export type StoredDeath = DeathNotice & Pick<Entry, 'key' | 'version'>;
 /** The time until a notice can be claimed. A clock that was set far back ends the claim instead of prolonging it. */
 export function claimedForMs({ claim }: DeathNotice, nowMs: number): number {
   return claim === undefined || Math.abs(nowMs - claim.atMs) >= CLAIM_MS ? 0 : claim.atMs + CLAIM_MS - nowMs;
+}
+
+/** Writes the notice that a store omits after `fail`, for a caller that has no `dead` listeners of its own. */
+export async function addDeath(store: EntryStore, job: JobDetail, error: JobError): Promise<void> {
+  const nowMs = await storeTime(store);
+  const notice = deathEntry({ job: { ...job, attempt: job.attempts }, error }, nowMs, `failed-${Math.floor(nowMs)}`);
+  await store.commit({ writes: [notice, ...deathCopyEntries(notice.key, job, nowMs)], essential: true });
 }
 
 /** Claims all of the notices, or none if one has changed since it was read. */

@@ -47,7 +47,16 @@ export async function cancelFlow(batches: BatchWriter, id: FlowId, by: ActionOri
     await batches.seal(id, { cancelled: true });
     await action.applyToAdded(id);
   }
-  return action.outcome;
+  // Otherwise a retry of all dead jobs would continue the flow. The coordinator then cancels their dependants.
+  const ofDead = new Action(
+    store,
+    ['dead'],
+    async (ids) => (await store.endJobs?.({ ids }, { state: 'cancelled' }, by)) ?? NO_OUTCOME,
+  );
+  await ofDead.apply(order.map((index) => members[index]!.jobId));
+  if (flow.head.kind === 'batch') await ofDead.applyToAdded(id);
+  const { done } = ofDead.outcome;
+  return sumOfOutcomes(action.outcome, { matched: done, done, skipped: {} });
 }
 
 /** Applies an operator action to those of any number of jobs that are in certain states, and sums the outcomes. */

@@ -1,6 +1,7 @@
 import type { DependencyOutcome, FlowCounts, FlowId } from '@holdfast/contract';
 import type { Notice } from '@holdfast/contract/rules';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
+import { type RuleReader, ruleReader } from '../queue-rules/rule-table.js';
 import { warnOnce } from '../runtime/warn-once.js';
 import { countsOf } from './flow-view.js';
 import { checkStart, postponeOnStoreFailure, type StartCheckStore } from './start-check.js';
@@ -21,7 +22,7 @@ export interface JobFlowRef {
 /** The methods with which a handler reads its job's flow or batch. */
 export interface FlowMethods {
   /**
-   * Reads how the jobs in this job's `after` ended, by key. Results are decoded with the worker's codec, and are
+   * Reads how the jobs in this job's `after` ended, by key. Results are decoded with their queue's codec, and are
    * available even if those jobs are no longer retained. Empty for a job without dependencies.
    * @typeParam Results Maps keys to result types. It is not checked.
    */
@@ -113,10 +114,12 @@ export class MemberReads implements FlowReads {
     await flow.load([index]);
     const { after } = flow.member(index);
     const indexes = after.slice(from, from + PAGE_DEPENDENCIES);
-    const outcomes = (await flow.endings(indexes)).map((ending, position) => {
+    const rulesOf = ruleReader(this.#store);
+    const outcomes: [string, DependencyOutcome][] = [];
+    for (const [position, ending] of (await flow.endings(indexes)).entries()) {
       const member = flow.member(indexes[position]!);
-      return [member.key, this.#outcomeOf(member, ending)] as const;
-    });
+      outcomes.push([member.key, await this.#outcomeOf(member, ending, rulesOf)]);
+    }
     return { outcomes, more: from + indexes.length < after.length };
   }
 
@@ -125,7 +128,11 @@ export class MemberReads implements FlowReads {
     return flow.head.kind === 'batch' ? countsOf(flow.head, flow.intake) : undefined;
   }
 
-  #outcomeOf({ jobId, queue, name }: Member, ending: Notice | undefined): DependencyOutcome {
+  async #outcomeOf(
+    { jobId, queue, name }: Member,
+    ending: Notice | undefined,
+    rulesOf: RuleReader,
+  ): Promise<DependencyOutcome> {
     if (ending?.event === 'dead') return { jobId, state: 'dead', error: ending.error };
     if (ending?.event !== 'completed') return { jobId, state: 'cancelled' };
     if (ending.resultLost) {
@@ -136,7 +143,7 @@ export class MemberReads implements FlowReads {
     return {
       jobId,
       state: 'completed',
-      ...(ending.result !== undefined && { result: this.#codec.decode(ending.result) }),
+      ...(ending.result !== undefined && { result: (await rulesOf(queue)).codec(this.#codec).decode(ending.result) }),
     };
   }
 }

@@ -9,7 +9,7 @@ export type CoordinatorStore = Partial<EntryStore> & Pick<JobStore, 'capabilitie
 export type FlowStore<Transaction = never> = Partial<EntryStore<Transaction>> &
   Partial<LimitStore> &
   Pick<JobStore, 'capabilities' | 'job' | 'cancel' | 'redrive'> &
-  Partial<Pick<JobStore, 'remove'>>;
+  Partial<Pick<JobStore, 'remove' | 'endJobs'>>;
 
 /** A store that has passed `checkFlowSupport`. */
 export type CheckedFlowStore<Transaction = never> = FlowStore<Transaction> & EntryStore<Transaction>;

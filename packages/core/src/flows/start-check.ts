@@ -2,10 +2,19 @@
  * A store releases a suspended job once, and forgets its expiry when it fails or is claimed. What can change after that
  * is checked by the worker, before it calls the handler (docs/internals/flows.md).
  */
-import { CancelJob, type EntryStore, type JobStore, Snooze, StoreFailedError } from '@holdfast/contract';
+
+import {
+  CancelJob,
+  type EntryStore,
+  type JobDetail,
+  type JobStore,
+  Snooze,
+  StoreFailedError,
+} from '@holdfast/contract';
 import { hasRecordedSteps } from '@holdfast/contract/internal';
 import { pendingRevivals } from './storage/current-states.js';
 import { EntryLoader } from './storage/entry-loader.js';
+import { isUnfinished } from './storage/flow-jobs.js';
 import { totalOf } from './storage/flow-records.js';
 import { type Member, StoredFlow } from './storage/stored-flow.js';
 
@@ -44,6 +53,12 @@ export async function checkStart(
   log(`${NOT_STARTED} a job that this one depends on is being retried.`);
   const waits = earlier.length - 1 - lastStart;
   throw new Snooze(Math.min(WAIT_MS_MAX, Math.round(FIRST_WAIT_MS * WAIT_GROWTH ** waits)));
+}
+
+/** Whether the job's last run ended in this check, so that it still waits for its dependencies. */
+export function isPostponed(job: JobDetail): boolean {
+  const last = job.attemptLog.findLast(({ outcome }) => outcome !== 'running');
+  return isUnfinished(job) && last?.lines?.[0]?.text.startsWith(NOT_STARTED) === true;
 }
 
 /** Rethrows an error of the check. A failure of the store is not the job's, so it does not use an attempt. */

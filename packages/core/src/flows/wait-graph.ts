@@ -1,6 +1,7 @@
 import type { EntryStore, JobDetail, JobId, JobStore, LimitStore } from '@holdfast/contract';
 import { sortByDependencies } from './dependency-order.js';
 import { orderedQueues } from './producer/ordered-queues.js';
+import { isPostponed } from './start-check.js';
 import { EntryLoader } from './storage/entry-loader.js';
 import { isUnfinished, storedJobs } from './storage/flow-jobs.js';
 import { parseTag } from './storage/flow-keys.js';
@@ -42,9 +43,10 @@ export class WaitGraph {
     const job = await this.#store.job(id);
     if (job === undefined) return [];
     const head = await headOfGroup(this.#store, job);
-    const awaited = job.suspended
-      ? await dependenciesOf(this.#store, this.#loader, job)
-      : await this.#otherWaitsOf?.(job);
+    const awaited =
+      job.suspended || isPostponed(job)
+        ? await dependenciesOf(this.#store, this.#loader, job)
+        : await this.#otherWaitsOf?.(job);
     return [head, job.follows, ...(awaited ?? [])].flatMap((other) =>
       other === undefined || other === id ? [] : other,
     );

@@ -17,6 +17,7 @@ import {
 /** Somewhat more than a day, so that a chart of the last day has minutes throughout. */
 export const MINUTES_KEPT_MS = 25 * HOUR_MS;
 const CURSOR_KEY = 'cursor';
+const MAX_AGE_KEY = 'max-age';
 const WIDTHS_MS = [HOUR_MS, MINUTE_MS];
 /** Enough for the two minutes and hours that a pass can span, so that a backlog of minutes always shrinks. */
 const COMMIT_SLOTS_MAX = 4 * (QUEUES_MAX + 1);
@@ -52,6 +53,16 @@ export async function readCursor(store: EntryStore): Promise<StoredCursor> {
   const { entries, nowMs } = await store.entries({ namespace, keys: [CURSOR_KEY] });
   const [entry] = entries;
   return { cursor: entry ? (JSON.parse(entry.value) as Cursor) : START, version: entry?.version ?? null, nowMs };
+}
+
+/** The age limit for a process that sets none, so that it does not delete what the application keeps. */
+export async function readMaxAge(store: EntryStore): Promise<number> {
+  const [entry] = (await store.entries({ namespace, keys: [MAX_AGE_KEY] })).entries;
+  return Number(entry?.value ?? 30 * 24 * HOUR_MS);
+}
+
+export async function publishMaxAge(store: EntryStore, maxAgeMs: number): Promise<void> {
+  await store.commit({ writes: [{ namespace, key: MAX_AGE_KEY, value: String(maxAgeMs) }] });
 }
 
 export function cursorWrite(cursor: Cursor, ifVersion: string | null): EntryWrite {

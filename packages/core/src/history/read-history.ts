@@ -9,6 +9,7 @@ import type {
 } from '@holdfast/contract';
 import { compareKeys, histogramPercentile } from '@holdfast/contract/rules';
 import { toHistogram } from './distribution.js';
+import { readLeaseExpiries } from './incidents/incident-table.js';
 import { type HistorySource, type Intervals, readIntervals } from './read-intervals.js';
 import { SHORT_INTERVAL_MS, splitMinute } from './short-intervals.js';
 import {
@@ -44,11 +45,20 @@ export async function readHistory(
   for (const slot of slots) if (slot !== null) addSlot(series, total, slot);
   const points = slots.map((slot) => slot && pointOf(slot));
   const { backlog: _backlog, ...totals } = pointOf(total);
+  const period = { fromMs, toMs: fromMs + slots.length * stepMs - 1 };
+  const interrupted = (await readLeaseExpiries(source.store, period, 'leaseInterrupted')).filter(
+    ({ queue }) => series === ALL || queue === series,
+  );
+  for (const { atMs } of interrupted) {
+    const index = Math.floor((atMs - fromMs) / stepMs);
+    const point = points[index] ?? pointOf(newSlot());
+    points[index] = { ...point, interruptedLeases: (point.interruptedLeases ?? 0) + 1 };
+  }
   return {
     recording: intervals.isRecording,
     fromMs,
     ...(query.fromMs >= nowMs - RECENT_MS ? inShortIntervals(points, intervals, series, nowMs) : { stepMs, points }),
-    totals,
+    totals: { ...totals, ...(interrupted.length > 0 && { interruptedLeases: interrupted.length }) },
     queues: series === ALL ? queuesOf(total, slots) : [],
     names: series === ALL ? [] : namesOf(total),
   };

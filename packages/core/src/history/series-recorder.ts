@@ -1,7 +1,7 @@
 import type { Clock, EntryStore, JobStore, LeasedJob } from '@holdfast/contract';
 import { expireEntries, HISTORY_NAMESPACE } from '@holdfast/contract/internal';
 import { isInternalQueue } from '@holdfast/contract/rules';
-import { resumedJobs } from '../steps/resumed-jobs.js';
+import { stepRuns } from '../steps/step-runs.js';
 import type { Outcome } from '../worker/outcome.js';
 import { addValue, newDistribution } from './distribution.js';
 import {
@@ -67,15 +67,24 @@ export class SeriesRecorder {
 
   addAttempt(job: Omit<LeasedJob, 'payload'>, outcome: Outcome, runMs: number): void {
     const { kind } = outcome;
-    if ((kind !== 'completed' && kind !== 'failed') || isInternalQueue(job.queue)) return;
+    const hasEnded = kind === 'completed' || kind === 'failed';
+    const steps = stepRuns.get(job);
+    if ((!hasEnded && steps === undefined) || isInternalQueue(job.queue)) return;
     this.#hasAttempts = true;
     const nowMs = this.#options.clock.now();
     const total = this.#open.slot(nowMs, ALL);
     const queue = this.#open.slot(nowMs, job.queue);
     const name = partOf(job.queue, queue, job.name);
+    if (job.attempt === 1 && !steps?.isResumed) addDuration(total, name, 'wait', nowMs - runMs - job.enqueuedAtMs);
+    if (steps !== undefined) {
+      // The store counts the failure that ends an attempt.
+      const failures = steps.retriedFailures + Math.max(0, steps.thrownFailures - Number(kind === 'failed'));
+      for (const figures of [total, name]) addCount(figures, 'failed', failures);
+      this.#open.count(nowMs, job.queue, 'failed', failures);
+    }
+    if (!hasEnded) return;
     addCount(name, kind, 1);
-    addDurations(total, job, nowMs, runMs);
-    addDurations(name, job, nowMs, runMs);
+    addDuration(total, name, 'run', runMs + (steps?.earlierRunMs ?? 0));
     if (outcome.kind === 'failed' && (outcome.next === 'dead' || job.attempt === job.maxAttempts)) {
       for (const figures of [total, queue]) addCount(figures, 'dead', 1);
     }
@@ -140,8 +149,7 @@ export class SeriesRecorder {
   }
 }
 
-function addDurations(into: Figures, job: Omit<LeasedJob, 'payload'>, nowMs: number, runMs: number): void {
-  into.run = addValue(into.run ?? newDistribution(), runMs * UNITS_PER_MS.run);
-  if (job.attempt > 1 || resumedJobs.has(job)) return;
-  into.wait = addValue(into.wait ?? newDistribution(), (nowMs - runMs - job.enqueuedAtMs) * UNITS_PER_MS.wait);
+function addDuration(total: Figures, part: Figures, name: 'wait' | 'run', ms: number): void {
+  total[name] = addValue(total[name] ?? newDistribution(), ms * UNITS_PER_MS[name]);
+  part[name] = addValue(part[name] ?? newDistribution(), ms * UNITS_PER_MS[name]);
 }

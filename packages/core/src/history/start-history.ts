@@ -7,6 +7,7 @@ import { endsWithin } from '../runtime/delays.js';
 import { PassLoop, periodicPass } from '../runtime/pass-loop.js';
 import { systemClock } from '../runtime/system-clock.js';
 import { endedAttemptsOf } from '../worker/ended-attempts.js';
+import { publishMaxAge, readMaxAge } from './history-table.js';
 import { IncidentRecorder } from './incidents/incident-recorder.js';
 import type { LocalHistory } from './read-intervals.js';
 import { SeriesRecorder } from './series-recorder.js';
@@ -18,7 +19,7 @@ const CLOSE_MS = 5000;
 export interface HistoryOptions {
   /** An open store. Closing the history does not close it. */
   readonly store: JobStore;
-  /** From an hour to a year. Default: 30 days. */
+  /** From an hour to a year. Default: the last value that any process has set, or 30 days. */
   readonly maxAgeMs?: number;
   readonly clock?: Clock;
 }
@@ -34,20 +35,36 @@ export const localHistoryOf: (store: object) => LocalHistory = perStore(() => ({
  * Records the history that the dashboard shows, including the attempts of this process's workers on the store. It does
  * nothing if the store is read-only, has no entries or is already being recorded. It never keeps the process alive.
  * @throws InvalidArgumentError
+ * @example
+ * const history = startHistory({ store });
  */
 export function startHistory(options: HistoryOptions): HistoryRecording {
   checkKeys(optionsOf('startHistory', 'startHistory'), options, ['store', 'maxAgeMs', 'clock']);
-  const { store, maxAgeMs = 30 * 24 * HOUR_MS, clock = systemClock } = options;
-  checkHistoryAge('maxAgeMs', maxAgeMs);
+  const { store, maxAgeMs, clock = systemClock } = options;
+  if (maxAgeMs !== undefined) checkHistoryAge('maxAgeMs', maxAgeMs);
   const local = localHistoryOf(store);
   if (!supportsEntries(store) || store.capabilities.readOnly || local.recorder !== undefined)
     return { close: async () => {} };
 
-  const parts = { store, clock, maxAgeMs, id: randomUUID() };
+  const parts = {
+    store,
+    clock,
+    maxAgeMs: MAX_AGE_MS,
+    id: randomUUID(),
+    process: { pid: process.pid, host: hostname() },
+  };
   const series = new SeriesRecorder(parts);
-  const incidents = new IncidentRecorder({ ...parts, process: { pid: process.pid, host: hostname() } });
-  const record = (isFinal: boolean) =>
-    incidents.record(isFinal).finally(() => series.flush(isFinal).catch(ignoreFullStore));
+  const incidents = new IncidentRecorder(parts);
+  let unpublishedMs = maxAgeMs;
+  const record = async (isFinal: boolean): Promise<void> => {
+    parts.maxAgeMs = maxAgeMs ?? (await readMaxAge(store));
+    await incidents.record(isFinal).finally(() => series.flush(isFinal).catch(ignoreFullStore));
+    if (unpublishedMs !== undefined)
+      unpublishedMs = await publishMaxAge(store, unpublishedMs).then(
+        () => undefined,
+        () => maxAgeMs,
+      );
+  };
   const pass = periodicPass('history', HEARTBEATS.history.renewalMs, () => record(false));
   const loop = new PassLoop(pass, { store, clock, onStoreClosed: () => void close() });
   const unsubscribe = endedAttemptsOf(store).add(({ job, outcome, runMs }) => series.addAttempt(job, outcome, runMs));

@@ -1,6 +1,8 @@
 /** Carries the calls of steps from an isolate, which runs the callbacks, to its worker, which records the results. */
+
 import type { JobStep } from '@holdfast/contract';
 import { defaultCodec } from '../codecs/default-codec.js';
+import { readOr } from '../errors/error-cause.js';
 import type { StepBackend } from '../steps/handler/step-backend.js';
 import { encodeValue, fromStored } from '../steps/storage/step-records.js';
 import type { StepCall, Thrown } from './isolate-messages.js';
@@ -28,7 +30,12 @@ export function remoteBackend(callWorker: CallWorker, signal: AbortSignal, hasDe
     spawn: (name, jobs) => forward('spawn')(name, jobs),
     // A structured clone ignores `toJSON`, and turns a Buffer into a plain array of bytes.
     encode: hasDefaultCodec ? (...args) => encodeValue(defaultCodec, ...args) : forward('encode'),
-    decode: hasDefaultCodec ? (value) => defaultCodec.decode(fromStored(value)) : forward('decode'),
+    encodeJob: (job, payload, path) => forward('encodeJob')(job, hasDefaultCodec ? reduced(payload) : payload, path),
+    async decode(value, queue) {
+      if (hasDefaultCodec && queue === undefined) return defaultCodec.decode(fromStored(value));
+      const decoded = await forward('decode')(value, queue);
+      return hasDefaultCodec ? reduced(decoded) : decoded;
+    },
     around({ name, kind }, work) {
       void forward('enter')(name, kind);
       const working = work();
@@ -39,6 +46,11 @@ export function remoteBackend(callWorker: CallWorker, signal: AbortSignal, hasDe
       return working;
     },
   };
+}
+
+/** The value as the default codec returns it. One that it rejects may be meant for the codec of another queue. */
+function reduced(value: unknown): unknown {
+  return readOr(value, () => defaultCodec.decode(defaultCodec.encode(value, 'payload')));
 }
 
 /** The worker's side. */

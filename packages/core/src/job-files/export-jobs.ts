@@ -74,6 +74,11 @@ async function* records(
 
 function jsonLine(stored: JobDetail, shown: JobDetail, hasSteps: boolean, isDependant = false): string {
   const isRedacted = shown !== stored && contentHash(shown) !== contentHash(stored);
-  const fields = { ...exportedJob(shown, isRedacted, isDependant), ...(hasSteps && { hasSteps }) };
+  const hasKey = stored.hasBusinessKey && shown.dedupeKey === stored.dedupeKey;
+  const fields = {
+    ...exportedJob(shown, isRedacted, isDependant),
+    ...(hasSteps && { hasSteps }),
+    ...(hasKey && { businessKey: stored.dedupeKey }),
+  };
   return `${printable(JSON.stringify(fields))}\n`;
 }

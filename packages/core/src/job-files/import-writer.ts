@@ -9,37 +9,48 @@ const DEDUPE_MS = 30 * 86_400_000;
 const BATCH_JOBS_MAX = 250;
 const BATCH_BYTES_MAX = 4 * 1024 * 1024;
 
+/** Holds the import's key for a job that has its business key instead. The key outlasts the receipt. */
+const RECEIPT: NewJob = { queue: 'holdfast.import', name: 'receipt', payload: 'null' };
+
 /** Narrows the search for jobs that were imported before. */
 interface FileOutline {
   readonly queues: readonly string[];
   readonly payloadSizes: ReadonlySet<number>;
 }
 
+interface WriterOptions {
+  readonly nowMs: number;
+  readonly keepKeys?: boolean;
+}
+
 /** Enqueues checked lines in batches, and skips those that were imported before. */
 export class ImportWriter {
   readonly #store: JobStore;
   readonly #releasedKeys: ReadonlySet<string>;
-  readonly #nowMs: number;
+  readonly #options: WriterOptions;
   readonly #counts = { created: 0, duplicates: 0 };
   #batch: NewJob[] = [];
+  #receipts: NewJob[] = [];
   #batchBytes = 0;
 
-  static async open(store: JobStore, file: FileOutline, nowMs: number): Promise<ImportWriter> {
-    return new ImportWriter(store, await releasedKeys(store, file), nowMs);
+  static async open(store: JobStore, file: FileOutline, options: WriterOptions): Promise<ImportWriter> {
+    return new ImportWriter(store, await releasedKeys(store, file), options);
   }
 
-  private constructor(store: JobStore, released: ReadonlySet<string>, nowMs: number) {
+  private constructor(store: JobStore, released: ReadonlySet<string>, options: WriterOptions) {
     this.#store = store;
     this.#releasedKeys = released;
-    this.#nowMs = nowMs;
+    this.#options = options;
   }
 
   async add(line: ValidLine): Promise<void> {
-    if (this.#releasedKeys.has(line.key)) {
+    if (await this.#wasImported(line)) {
       this.#counts.duplicates++;
       return;
     }
-    this.#batch.push(newJob(line, this.#nowMs));
+    const job = newJob(line, this.#options);
+    this.#batch.push(job);
+    if (job.dedupe?.until) this.#receipts.push({ ...RECEIPT, dedupe: { key: line.key, windowMs: DEDUPE_MS } });
     this.#batchBytes += Buffer.byteLength(line.job.payload);
     if (this.#batch.length >= BATCH_JOBS_MAX || this.#batchBytes >= BATCH_BYTES_MAX) await this.#flush();
   }
@@ -49,21 +60,36 @@ export class ImportWriter {
     return this.#counts;
   }
 
+  /** An earlier import may have had either value of `keepKeys`. */
+  async #wasImported({ job, key, businessKey }: ValidLine): Promise<boolean> {
+    if (this.#releasedKeys.has(key)) return true;
+    if (businessKey === undefined) return false;
+    const holders = await Promise.all([job.queue, RECEIPT.queue].map((queue) => this.#store.keyHolder?.(queue, key)));
+    return holders.some((id) => id !== undefined);
+  }
+
   async #flush(): Promise<void> {
-    const results = await this.#store.enqueue(this.#batch);
-    for (const { outcome } of results) this.#counts[outcome === 'created' ? 'created' : 'duplicates']++;
+    const results = await this.#store.enqueue([...this.#batch, ...this.#receipts]);
+    for (const { outcome } of results.slice(0, this.#batch.length))
+      this.#counts[outcome === 'created' ? 'created' : 'duplicates']++;
+    if (this.#receipts.length > 0)
+      await this.#store.remove({ all: { queue: RECEIPT.queue, state: 'ready' } }, { actor: RECEIPT.queue });
+    this.#receipts = [];
     this.#batch = [];
     this.#batchBytes = 0;
   }
 }
 
-function newJob({ job: { runAtMs, ...job }, key, expiresAtMs }: ValidLine, nowMs: number): NewJob {
+function newJob(
+  { job: { runAtMs, ...job }, key, businessKey, expiresAtMs }: ValidLine,
+  { nowMs, keepKeys }: WriterOptions,
+): NewJob {
   return {
     ...job,
     // A time in the past would put the job ahead of those that are already waiting.
     ...(runAtMs !== undefined && runAtMs > nowMs && { runAtMs }),
     ...(expiresAtMs !== undefined && { expiresInMs: Math.min(expiresAtMs - nowMs, STORE_LIMITS.delayMsMax) }),
-    dedupe: { key, forMs: DEDUPE_MS },
+    dedupe: keepKeys && businessKey !== undefined ? { key: businessKey, until: 'deleted' } : { key, forMs: DEDUPE_MS },
   };
 }
 
@@ -80,6 +106,8 @@ async function releasedKeys(store: JobStore, { queues, payloadSizes }: FileOutli
     }
   }
   const keys = new Set<string>();
-  for await (const { dedupeKey } of jobDetails(store, ids)) if (dedupeKey !== undefined) keys.add(dedupeKey);
+  for await (const job of jobDetails(store, ids)) {
+    if (job.dedupeKey !== undefined) keys.add(job.dedupeKey);
+  }
   return keys;
 }

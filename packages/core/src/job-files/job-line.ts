@@ -23,6 +23,8 @@ export interface JobLineFields {
   readonly headers?: JobHeaders;
   readonly group?: string;
   readonly cost?: number;
+  /** The dedupe key that the job holds with `until: 'deleted'`. */
+  readonly businessKey?: string;
   readonly lastError?: JobRow['lastError'];
   /** The payload as a JSON value. Set only if `JSON.stringify` of it equals the stored text. */
   readonly payload?: unknown;

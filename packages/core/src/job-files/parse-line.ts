@@ -10,13 +10,15 @@ import {
   DEFAULT_MAX_ATTEMPTS,
   DEFAULT_PRIORITY,
   isInternalQueue,
+  STORE_LIMITS,
+  textProblem,
 } from '@holdfast/contract/rules';
 import type { JobLineFields } from './job-line.js';
 
 const PAYLOAD_FIELDS = ['payload', 'payloadText', 'payloadBase64'] as const;
 const FIELDS: readonly string[] = [
   ...(['queue', 'name', ...PAYLOAD_FIELDS, 'priority', 'maxAttempts', 'runAt', 'expiresAt', 'timeoutMs'] as const),
-  ...(['headers', 'group', 'cost', 'hasDependencies', 'hasSteps'] as const),
+  ...(['headers', 'group', 'cost', 'businessKey', 'hasDependencies', 'hasSteps'] as const),
   ...(['id', 'state', 'redacted', 'attempts', 'enqueuedAt', 'updatedAt', 'lastError'] as const),
 ] satisfies (keyof JobLineFields)[];
 
@@ -36,6 +38,7 @@ export interface ParsedLine {
   readonly expiresAtMs: number | undefined;
   readonly hasDependencies: boolean;
   readonly hasSteps: boolean;
+  readonly businessKey: string | undefined;
 }
 
 /** Reads one line and applies the checks that every store applies at enqueue. @throws LineError */
@@ -58,6 +61,7 @@ export function parseLine(text: string): ParsedLine {
   return {
     job,
     id: fields.id ?? undefined,
+    businessKey: businessKeyOf(fields),
     state,
     expiresAtMs: timeOf(fields, 'expiresAt'),
     hasDependencies,
@@ -69,6 +73,13 @@ export function parseLine(text: string): ParsedLine {
 function wasHeldBack({ state, attempts, enqueuedAt, runAt }: Fields): boolean {
   if (attempts !== 0 || enqueuedAt == null) return false;
   return state === 'dead' || (state === 'scheduled' && runAt === enqueuedAt);
+}
+
+function businessKeyOf({ businessKey }: Fields): string | undefined {
+  if (businessKey == null) return undefined;
+  const bytesMax = STORE_LIMITS.dedupeKeyBytesMax;
+  if (typeof businessKey === 'string' && businessKey !== '' && !textProblem(businessKey, bytesMax)) return businessKey;
+  throw invalidField('businessKey', businessKey, `a string of 1 to ${bytesMax} bytes`);
 }
 
 function parseObject(text: string): Fields {
@@ -135,10 +146,12 @@ function checkedJob(fields: Fields, payload: Payload): NewJob {
     checkGroupAndCost(given, 0);
     const extras = {
       ...checkedExtras(given, 0),
+      ...(given.priority !== undefined && { priority }),
+      ...(given.maxAttempts !== undefined && { maxAttempts }),
       ...(group !== undefined && { group }),
       ...(cost !== undefined && { cost }),
     };
-    return { queue, name, payload, priority, maxAttempts, ...extras, ...(runAtMs !== undefined && { runAtMs }) };
+    return { queue, name, payload, ...extras, ...(runAtMs !== undefined && { runAtMs }) };
   } catch (error) {
     throw error instanceof InvalidJobError ? new LineError(`${error.field} ${error.problem}.`) : error;
   }

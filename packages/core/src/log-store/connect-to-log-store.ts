@@ -22,6 +22,8 @@ import { startSharedEngine } from './start-shared-engine.js';
  *
  * @returns `undefined` if no running process shares the directory.
  * @throws StoreOpenError if the directory cannot be read, or its owner does not respond within `openTimeoutMs`.
+ * @example
+ * const store = await connectToLogStore({ directory: 'data/queue' });
  */
 export async function connectToLogStore(
   options: Pick<LogStoreOptions, 'directory' | 'openTimeoutMs'>,

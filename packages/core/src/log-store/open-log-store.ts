@@ -1,8 +1,11 @@
+import { readdirSync } from 'node:fs';
 import { hostname } from 'node:os';
+import { join } from 'node:path';
 import { InvalidArgumentError, type StoreRetentionOptions } from '@holdfast/contract';
 import { optionsOf, publishFailures, withSavedRetention } from '@holdfast/contract/internal';
 import { checkedRetention, checkInteger, checkKeys } from '@holdfast/contract/rules';
 import { systemClock } from '../runtime/system-clock.js';
+import type { BackupOptions } from './backup/backup-options.js';
 import { watchCompaction } from './client/compaction-watch.js';
 import { directoryPath } from './client/directory-path.js';
 import { startEngineThread } from './client/engine-thread-process.js';
@@ -24,6 +27,8 @@ export interface LogStoreOptions extends StoreRetentionOptions {
    * continue. Apart from `retention`, the log's options are those of its current owner. Default: false.
    */
   readonly shared?: boolean;
+  /** Copies the log continuously to a bucket or another disk, from which `holdfast restore` brings it back. */
+  readonly backup?: BackupOptions | undefined;
   /**
    * Size at which the log starts a new segment file: 64 KiB to 1 GiB, default 64 MiB. A log has 2,097,151 segment
    * numbers, and every open uses one. That limits the total ever written to 128 TiB by default (128 GiB with 64 KiB
@@ -49,7 +54,7 @@ export interface LogStoreOptions extends StoreRetentionOptions {
    * warning on Linux if `NODE_ENV` is `production`. Default: false.
    */
   readonly acceptDataLoss?: boolean;
-  /** Receives warnings about the file system and the retention. Default: Nest's logger, or else process warnings. */
+  /** Receives warnings about the file system, retention and backup. Default: Nest's logger, or else process warnings. */
   readonly logger?: { warn(message: string): void } | undefined;
 }
 
@@ -57,6 +62,7 @@ export interface LogStoreOptions extends StoreRetentionOptions {
 const OPTIONS: Record<keyof LogStoreOptions, true> = {
   directory: true,
   shared: true,
+  backup: true,
   segmentBytes: true,
   diskReserveBytes: true,
   retention: true,
@@ -97,7 +103,10 @@ const OPEN_TIMEOUT_MS_MAX = 24 * 3_600_000;
  * @throws LogCorruptError if the log has damage that a crash cannot explain, or `strictTail` rejects it. Nothing is
  *   modified.
  * @throws LogVersionError if the log was written by a newer Holdfast, or is not a Holdfast log.
+ * @throws BackupError if this directory must not continue the backup, or needs it and cannot reach it.
  * @throws StoreOpenError if the directory is unusable, or opening takes longer than `openTimeoutMs`.
+ * @example
+ * const store = await openLogStore({ directory: 'data/queue' });
  */
 export async function openLogStore(options: LogStoreOptions): Promise<LogStore> {
   checkKeys(optionsOf('openLogStore', 'openLogStore'), options, Object.keys(OPTIONS));
@@ -127,20 +136,39 @@ export async function openLogStore(options: LogStoreOptions): Promise<LogStore> 
     retention,
     prefersOwnRetention: options.retention !== undefined,
   };
-  const store = await LogStoreClient.open({
-    startEngine: (previousStoreTag) =>
-      shared
-        ? startSharedEngine({ directory, previousStoreTag, openTimeoutMs, engine })
-        : startEngineThread({ ...engine, directory, previousStoreTag }),
-    clock: systemClock,
-    afterOverdueWork,
-    location: directory,
-    beforeSnapshot: (target) => prepareCopyDirectory(new NodeFileSystem(), target, directory),
-    openTimeoutMs,
-  });
+  const open = (): Promise<LogStoreClient> =>
+    LogStoreClient.open({
+      startEngine: (previousStoreTag) =>
+        shared
+          ? startSharedEngine({ directory, previousStoreTag, openTimeoutMs, engine })
+          : startEngineThread({ ...engine, directory, previousStoreTag }),
+      clock: systemClock,
+      afterOverdueWork,
+      location: directory,
+      beforeSnapshot: (target) => prepareCopyDirectory(new NodeFileSystem(), target, directory),
+      openTimeoutMs,
+    });
+  const store = await (options.backup === undefined
+    ? open()
+    : (await import('./backup/continuous-backup.js')).openWithBackup(directory, options.backup, warn, open));
+  if (options.backup === undefined) warnOfOmittedBackup(directory, warn);
   watchCompaction(store, systemClock);
   if (shared) publishFailures(store, `${hostname()}:${process.pid}`);
   return withSavedRetention(store, options, (message) => warn('RETENTION', message));
+}
+
+/** The backup's own code is not loaded in this case. It keeps an `.ids` file for each location that it has written. */
+function warnOfOmittedBackup(directory: string, warn: (code: string, message: string) => void): void {
+  const folder = join(directory, 'backup');
+  let names: string[] = [];
+  try {
+    names = readdirSync(folder);
+  } catch {
+    // Most logs have no such folder.
+  }
+  if (!names.some((name) => name.endsWith('.ids'))) return;
+  const problem = 'Changes by this process are not backed up unless a process with the backup option is running.';
+  warn('BACKUP_OMITTED', `${problem} If you no longer want a backup, delete ${folder}.`);
 }
 
 function warningEmitter({ logger }: LogStoreOptions): (code: string, message: string) => void {

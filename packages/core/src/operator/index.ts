@@ -17,6 +17,9 @@ export {
   unsupported,
 } from './operator-error.js';
 export { Operator } from './start-operator.js';
+export { readProgress, shownStep } from './steps/step-progress.js';
+export { withStepSearch } from './steps/step-search.js';
 export { EVENT_KINDS } from './views/history-events.js';
 export { SNAPSHOT_MAX_AGE_MS } from './views/queue-snapshots.js';
 export { visibleWorkers } from './views/visible-queues.js';
+export { findStalledJob } from './warnings/stalled-jobs.js';

@@ -92,13 +92,15 @@ it('records how far a failed action got, but not the text that it searched for',
 });
 
 it.each([
-  ['has no jobs', 'other', true],
-  ['may be its cause', 'acme', false],
-])('judges an old backlog beside a paused group that %s', async (_title, group, isReported) => {
-  const { store, harness, operator } = await open();
+  ['a job outside the paused group waits too', 1, {}, true],
+  ['only the paused group waits', 2, {}, false],
+  ["the queue's backlogMs is higher", 1, { queues: { mail: { backlogMs: Infinity } } }, false],
+])('judges an old backlog when %s', async (_title, limit, thresholds, isReported) => {
+  const { store, harness, warn } = await open();
+  const operator = new Operator({ store, warn, thresholds, clock: harness.clock });
   await store.enqueue([{ ...JOB, group: 'acme' }]);
-  await operator.actions.queue.pause({ ...MAIL, group }, ADA);
+  await operator.actions.queue.pause({ ...MAIL, group: 'acme' }, ADA);
   await harness.clock.advance(16 * 60_000);
-  await store.claim({ queues: ['mail'], worker: 'slow', limit: 1, leaseMs: 60_000 });
+  await store.claim({ queues: ['mail'], worker: 'slow', limit, leaseMs: 60_000 });
   expect((await operator.warnings.list()).items.some(({ kind }) => kind === 'oldBacklog')).toBe(isReported);
 });

@@ -18,12 +18,12 @@ import { BulkRunner } from './bulk/bulk-runner.js';
 import type { Application } from './checks/application.js';
 import { EnqueueTargets } from './checks/enqueue-targets.js';
 import { JobFilters } from './checks/job-filters.js';
-import { JobValidator } from './checks/job-validator.js';
 import { SimilarNames } from './checks/similar-names.js';
 import { ErrorGroups } from './redaction/error-groups.js';
 import { RedactedJobs } from './redaction/redacted-jobs.js';
 import { withRedactedSearch } from './redaction/redacted-search.js';
 import { Redaction, type RedactionOptions } from './redaction/redaction.js';
+import { withStepSearch } from './steps/step-search.js';
 import { FlowReader } from './views/flow-reader.js';
 import { HistoryEvents } from './views/history-events.js';
 import { HistoryReader } from './views/history-reader.js';
@@ -95,7 +95,7 @@ export class Operator {
 
     const redaction = new Redaction(options.redaction ?? {});
     const redacted = new RedactedJobs(store, redaction);
-    const searchable = withRedactedSearch(store, redaction);
+    const searchable = withStepSearch(withRedactedSearch(store, redaction), redaction);
     const enqueueTargets = new EnqueueTargets(application);
     const filters = new JobFilters(store, redaction, enqueueTargets, clock);
 
@@ -116,7 +116,7 @@ export class Operator {
       enqueueTargets,
     };
     const processName = `${hostname()}:${process.pid}`;
-    const sources = { ...this.views, processName, thresholds: options.thresholds };
+    const sources = { ...this.views, processName, redaction, thresholds: options.thresholds };
     this.warnings = new Warnings(store, sources, new LimitWarnings(store, limits, redacted, queues, clock), clock);
 
     const onChange = () => queues.invalidate();
@@ -128,8 +128,8 @@ export class Operator {
     this.bulkRunner = new BulkRunner(searchable, this.bulkOperations, { clock: systemClock, warn, onChange });
     this.actions = {
       job: new JobActions(store, activity, redacted),
-      selection: new SelectionActions(store, activity),
-      enqueue: new EnqueueActions(store, activity, enqueueTargets, new JobValidator(application), names, clock),
+      selection: new SelectionActions(withStepSearch(store), activity),
+      enqueue: new EnqueueActions(store, activity, enqueueTargets, names, clock),
       queue: new QueueActions(store, activity, names),
       limit: new LimitActions(store, activity, names),
       schedule: new ScheduleActions(store, activity),

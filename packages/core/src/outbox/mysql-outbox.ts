@@ -22,6 +22,8 @@ export interface MysqlOutboxPool {
  * Creates an outbox on a table in MySQL 8.0.13+ or MariaDB 10.6+. See docs/recipes/outbox.md.
  * @param pool The application's pool. The outbox never closes it.
  * @throws InvalidArgumentError if the table name is invalid
+ * @example
+ * const outbox = mysqlOutbox<{ send: { to: string } }>(pool, { table: 'outbox' });
  */
 export function mysqlOutbox<Jobs extends object = JobMap>(
   pool: MysqlOutboxPool,

@@ -23,6 +23,8 @@ export interface PgOutboxPool {
  * Creates an outbox on a table in PostgreSQL 13+. See docs/recipes/outbox.md.
  * @param pool The application's pool. The outbox never closes it.
  * @throws InvalidArgumentError if the table name is invalid
+ * @example
+ * const outbox = pgOutbox<{ send: { to: string } }>(pool, { table: 'outbox' });
  */
 export function pgOutbox<Jobs extends object = JobMap>(
   pool: PgOutboxPool,

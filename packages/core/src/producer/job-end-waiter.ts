@@ -21,10 +21,10 @@ export class JobEndWaiter {
   }
 
   /** @throws InvalidArgumentError if the store has neither `waitForEnd` nor `events`. */
-  wait(id: JobId, signal: AbortSignal | undefined): Promise<JobEnd> {
+  wait(id: JobId, signal: AbortSignal | undefined, queue = this.#queue): Promise<JobEnd> {
     const store = this.#store;
-    if (store.waitForEnd !== undefined) return retried(() => store.waitForEnd!(this.#queue, id, signal));
-    if (store.events !== undefined) return this.#waitByEvents(id, signal);
+    if (store.waitForEnd !== undefined) return retried(() => store.waitForEnd!(queue, id, signal));
+    if (store.events !== undefined) return this.#waitByEvents(queue, id, signal);
     throw new InvalidArgumentError(
       'store',
       'Cannot wait for the job: the store implements neither waitForEnd nor events. Use a store that implements one.',
@@ -32,13 +32,13 @@ export class JobEndWaiter {
   }
 
   /** Reads the job after each event, so it misses a job that retention deletes in between. */
-  async #waitByEvents(id: JobId, signal: AbortSignal | undefined): Promise<JobEnd> {
+  async #waitByEvents(queue: string, id: JobId, signal: AbortSignal | undefined): Promise<JobEnd> {
     // Subscribe before the first read, so that an end between the two is not missed.
     const waiter = this.#events.listen(id);
     try {
       for (;;) {
         const job = retried(() => this.#store.job(id));
-        const end = endOfJob(this.#queue, await orAborted(job, signal));
+        const end = endOfJob(queue, await orAborted(job, signal));
         if (end !== undefined) return end;
         await waiter.next(signal);
       }

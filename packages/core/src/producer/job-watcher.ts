@@ -10,7 +10,7 @@ import type { QueueStore } from './queue-options.js';
 
 /** What `Queue.watch` yields. */
 export interface JobUpdate<Result = unknown, Progress = unknown> {
-  /** `missing`: the job is unknown, was deleted or is in another queue. */
+  /** `missing`: the job is unknown, was deleted or has never been in this queue. */
   readonly state: JobState | 'missing';
   /** The latest progress since the last failed attempt. */
   readonly progress?: Progress;
@@ -73,7 +73,13 @@ export class JobWatcher {
 
   async #read(id: JobId): Promise<Status> {
     const job = await this.#store.job(id);
-    return job?.queue === this.#queue ? statusOf(job) : { state: 'missing' };
+    return this.#isOwn(job) ? statusOf(job) : { state: 'missing' };
+  }
+
+  #isOwn(job: JobDetail | undefined): job is JobDetail {
+    return (
+      job !== undefined && (job.queue === this.#queue || job.acts.some(({ fromQueue }) => fromQueue === this.#queue))
+    );
   }
 
   /** Yields until the job has ended. @returns the last progress */
@@ -94,9 +100,13 @@ export class JobWatcher {
   }
 
   async #waitForEnd(id: JobId, signal: AbortSignal): Promise<JobEnd> {
-    for (;;) {
+    for (let queue = this.#queue; ; ) {
       try {
-        return await this.#ends.wait(id, signal);
+        const end = await this.#ends.wait(id, signal, queue);
+        const moved = end.state === 'missing' ? await this.#store.job(id) : undefined;
+        if (!this.#isOwn(moved)) return end;
+        queue = moved.queue;
+        continue;
       } catch (error) {
         if (!(error instanceof StoreFailedError)) throw error;
       }

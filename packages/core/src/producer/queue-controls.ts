@@ -19,6 +19,7 @@ import { checkKeys } from '@holdfast/contract/rules';
 import { JobDependencies } from '../flows/job-dependencies.js';
 import { Limits } from '../limits/limits.js';
 import { withDefaultActor } from '../options/default-actor.js';
+import { checkTransfer } from '../queue-rules/rule-table.js';
 import { transferJobs } from '../steps/transfer-jobs.js';
 import type { QueueStore } from './queue-options.js';
 
@@ -86,6 +87,7 @@ export abstract class QueueControls<Transaction> {
     const { store } = this;
     if (store.transfer === undefined)
       throw new InvalidArgumentError('store', 'Cannot transfer jobs: the store does not implement transfer.');
+    await checkTransfer(store, this.#waiting(jobs), queue);
     return transferJobs(store, this.#waiting(jobs), queue, withDefaultActor(by));
   }
 

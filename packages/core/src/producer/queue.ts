@@ -37,6 +37,7 @@ import {
   type JobToEnqueue,
   jobWith,
 } from '../options/job-options.js';
+import { declareProducerCodec } from '../queue-rules/rule-table.js';
 import { checkedStore } from '../runtime/checked-store.js';
 import { warnOnce } from '../runtime/warn-once.js';
 import { timingWarnings } from '../schedules/calendar/timing-warnings.js';
@@ -92,6 +93,8 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
     this.#payloads = new PayloadEncoder(this.codec, options.schemas);
     this.#ends = new JobEndWaiter(options.store, name);
     this.#defaults = options.defaults;
+    // Enqueues report an unavailable store, and the first worker publishes the codec again.
+    if (options.codec !== undefined) declareProducerCodec(this.store, name, options.codec).catch(() => {});
   }
 
   /**
@@ -209,7 +212,7 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
 
   /**
    * Yields a job's current state and progress, then their changes, and ends after the job does. It can skip
-   * intermediate values, but not the end, and continues through retries, takeovers and outages of the store. To stop
+   * intermediate values, but not the end, and continues through retries, transfers, takeovers and outages. To stop
    * while it waits for a change, abort the signal.
    * @throws StoreClosedError, the signal's reason, the codec's error for the result, or StoreFailedError at the start
    */

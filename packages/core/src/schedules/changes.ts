@@ -23,6 +23,7 @@ export type Definition = ScheduleDraft & Pick<ScheduleRecord, 'declared'>;
 export type Origin = ActionOrigin & { readonly atMs: number };
 
 const ACTIONS_KEPT = 10;
+const EARLIER_JOBS_MAX = 100;
 const NO_TICKS = { enqueued: 0, skipped: 0, missed: 0 } as const;
 
 export function hasDefinition(record: ScheduleRecord, definition: Definition): boolean {
@@ -70,10 +71,11 @@ export function resumed(record: ScheduleRecord, origin: Origin): ScheduleChange 
   return { record: withAction(next, { kind: 'resume', ...origin }) };
 }
 
-/** Enqueues a job outside the ticks. Later ticks treat it as the previous job. */
-export function runNow(record: ScheduleRecord, origin: Origin): ScheduleChange {
+/** Enqueues a job outside the ticks. Later ticks treat it as a previous job. */
+export function runNow(record: ScheduleRecord, origin: Origin, liveJob?: LiveJob): ScheduleChange {
+  const earlierJobIds = liveJob && [liveJob.id, ...(liveJob.others ?? [])].slice(-EARLIER_JOBS_MAX);
   const { atMs } = origin;
-  const next = withOutcomes(record, [{ kind: 'manual', tickAtMs: atMs, atMs, jobId: NEW_JOB }]);
+  const next = withOutcomes({ ...record, earlierJobIds }, [{ kind: 'manual', tickAtMs: atMs, atMs, jobId: NEW_JOB }]);
   return { record: withAction(next, { kind: 'runNow', ...origin }), jobs: [jobFor(record, atMs)] };
 }
 

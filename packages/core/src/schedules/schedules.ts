@@ -117,7 +117,9 @@ export class Schedules {
 
   /** @throws ScheduleNotFoundError */
   async runNow(queue: string, key: string, by: ActionOrigin): Promise<Enqueued> {
-    const { jobIds } = await this.#act(queue, key, by, runNow);
+    const { jobIds } = await this.#act(queue, key, by, async (record, origin) =>
+      runNow(record, origin, (await this.#table.liveJobsOf([record]))[0]),
+    );
     return { id: jobIds[0]!, state: 'ready', outcome: 'created' };
   }
 
@@ -154,7 +156,7 @@ export class Schedules {
     queue: string,
     key: string,
     by: ActionOrigin,
-    change: (record: ScheduleRecord, origin: Origin) => ScheduleChange,
+    change: (record: ScheduleRecord, origin: Origin) => ScheduleChange | Promise<ScheduleChange>,
     essential = false,
   ): Promise<Updated> {
     const origin = checkedActor(by);

@@ -27,6 +27,8 @@ export function createScheduler(options: StartSchedulerOptions): Scheduler {
 /**
  * Creates a scheduler and starts it. Listeners that you add synchronously afterwards miss no events.
  * @throws InvalidArgumentError if the store does not support schedules
+ * @example
+ * const scheduler = startScheduler({ store });
  */
 export function startScheduler(options: StartSchedulerOptions): Scheduler {
   const scheduler = createScheduler(options);

@@ -10,7 +10,7 @@ import { NEW_JOB, type ScheduleRecord } from './storage/schedule-record.js';
 export interface ScheduleChange {
   readonly record: ScheduleRecord;
   readonly jobs?: readonly NewJob[];
-  readonly cancel?: JobId;
+  readonly cancel?: readonly JobId[];
   /** The outcomes that this change adds, newest first. */
   readonly outcomes?: readonly TickOutcome[];
 }
@@ -21,6 +21,8 @@ export type DueRecord = ScheduleRecord & { readonly nextAtMs: number };
 /** A schedule's previous job, while it has not ended. */
 export interface LiveJob {
   readonly id: JobId;
+  /** Older jobs that have not ended either, because a manual run does not wait for them. */
+  readonly others?: readonly JobId[];
   /** It has the schedule's former job name, and is neither running nor between steps. */
   readonly isStranded: boolean;
 }
@@ -40,9 +42,9 @@ export function runsLeft({ policy, counts }: ScheduleRecord): number {
   return (policy.runsMax ?? Number.POSITIVE_INFINITY) - counts.enqueued;
 }
 
-/** The job whose state `handleDueTicks` needs, if any. */
-export function previousJobOf({ policy, lastJobId }: ScheduleRecord): JobId | undefined {
-  return policy.overlap === 'allow' ? undefined : lastJobId;
+/** The jobs whose states `handleDueTicks` needs, newest first. */
+export function previousJobsOf({ policy, lastJobId, earlierJobIds = [] }: ScheduleRecord): JobId[] {
+  return policy.overlap === 'allow' || lastJobId === undefined ? [] : [lastJobId, ...earlierJobIds];
 }
 
 /**
@@ -77,7 +79,8 @@ export function handleDueTicks(record: DueRecord, nowMs: number, liveJob: LiveJo
   };
   if (outcomes[0]?.kind !== 'enqueued') return { record: next, outcomes };
   const jobs = ticks.map((tickAtMs) => withJitter(jobFor(record, tickAtMs), record, tickAtMs));
-  return { record: next, outcomes, jobs, ...(liveJobId === undefined ? {} : { cancel: liveJobId }) };
+  const cancel = liveJob && [liveJob.id, ...(liveJob.others ?? [])];
+  return { record: { ...next, earlierJobIds: undefined }, outcomes, jobs, ...(cancel && { cancel }) };
 }
 
 /**
@@ -112,7 +115,7 @@ function underNewName(record: DueRecord, nowMs: number): ScheduleChange {
   return {
     record: { ...next, counts: record.counts, delayed: undefined },
     jobs: [jobFor(record, tickAtMs)],
-    cancel: jobId,
+    cancel: [jobId],
   };
 }
 

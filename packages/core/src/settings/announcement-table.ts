@@ -1,9 +1,14 @@
 import { type Entry, type EntryStore, type EntryWrite, StoreFullError } from '@holdfast/contract';
-import { guardedDeletion, HEARTBEATS, isRenewed, readPrefix } from '@holdfast/contract/internal';
+import {
+  ANNOUNCEMENTS_NAMESPACE,
+  guardedDeletion,
+  HEARTBEATS,
+  isRenewed,
+  readPrefix,
+} from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import type { Announcement, Announcements } from './announcements.js';
 
-const NAMESPACE = 'holdfast.announcements';
 const { renewalMs, timeoutMs } = HEARTBEATS.process;
 
 /** The announcements of the other processes. */
@@ -29,7 +34,7 @@ export class AnnouncementTable {
   async readOthers(): Promise<OtherAnnouncements> {
     const others: Entry[] = [];
     let nowMs = 0;
-    for await (const page of readPrefix(this.#store, NAMESPACE, '')) {
+    for await (const page of readPrefix(this.#store, ANNOUNCEMENTS_NAMESPACE, '')) {
       others.push(...page.entries.filter(({ key }) => key !== this.#id));
       nowMs = page.nowMs;
     }
@@ -37,13 +42,13 @@ export class AnnouncementTable {
     this.#readAtMs = nowMs;
     const isRunning = (entry: Entry): boolean => wasInterrupted || isRenewed(HEARTBEATS.process, entry, nowMs);
     const ended = others.filter((entry) => !isRunning(entry));
-    const deletions = ended.map((entry) => guardedDeletion(NAMESPACE, entry));
+    const deletions = ended.map((entry) => guardedDeletion(ANNOUNCEMENTS_NAMESPACE, entry));
     return { running: others.filter(isRunning).map(decode), ended: ended.map(decode), nowMs, deletions };
   }
 
   /** Tolerates a full disk, which must not keep the application from starting. */
   async renew({ id, ...announcement }: Announcement, nowMs: number): Promise<void> {
-    const write = { namespace: NAMESPACE, key: id, value: JSON.stringify(announcement) };
+    const write = { namespace: ANNOUNCEMENTS_NAMESPACE, key: id, value: JSON.stringify(announcement) };
     try {
       await this.#store.commit({ writes: [{ ...write, dueAtMs: Math.ceil(nowMs) + timeoutMs }] });
       this.#wasFull = false;
@@ -54,7 +59,7 @@ export class AnnouncementTable {
   }
 
   async withdraw(): Promise<void> {
-    await this.#store.commit({ writes: [{ namespace: NAMESPACE, key: this.#id, value: null }] });
+    await this.#store.commit({ writes: [{ namespace: ANNOUNCEMENTS_NAMESPACE, key: this.#id, value: null }] });
   }
 
   async deleteEnded({ deletions }: OtherAnnouncements): Promise<void> {

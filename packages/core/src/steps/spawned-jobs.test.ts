@@ -13,6 +13,19 @@ it('removes the dead children of a cancelled parent', async () => {
   expect(await f.queue.counts()).toMatchObject({ dead: 0, cancelled: 2 });
 });
 
+it('seldom checks many idle parents, but notices a cancellation as soon', async () => {
+  const f = stepFixture(({ spawn }) => spawn('pack', [{ ...CHILD, queue: 'unserved' }]), { concurrency: 100 });
+  const [{ id }] = await f.store.enqueue(Array(600).fill({ queue: 'work', name: 'main', payload: 'null' }));
+  await f.advance(30_000);
+  f.faults.calls.length = 0;
+  await f.advance(60_000);
+  const checks = f.faults.callsTo('entries').filter(([{ namespace, after }]) => /spawns/.test(namespace) && !after);
+  expect([1, 2]).toContain(checks.length);
+  await f.queue.cancel([id]);
+  await f.advance(5000);
+  expect(await f.store.queues(['unserved'])).toMatchObject([{ counts: { cancelled: 1 } }]);
+});
+
 it.each([
   ['b', 'a', 1],
   ['b', 'c', 0],

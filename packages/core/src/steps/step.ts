@@ -8,6 +8,10 @@ import type { JobOptions } from '../options/job-options.js';
  *
  * While `sleep`, `receive` or `spawn` waits, the job uses no worker and no attempt. The promise never settles, so
  * neither `catch` nor `finally` runs. These three cannot overlap with any other step.
+ * @example
+ * await step.run('welcome', () => mailer.welcome(user));
+ * await step.sleep('trial', 14 * 86_400_000);
+ * await step.run('charge', ({ key }) => billing.charge(user, key));
  */
 export interface Step {
   /** Subscribes to the Observable that `callback` returns, and records its last value. */
@@ -108,7 +112,7 @@ export interface ReceiveOptions<Name extends string = string> {
   readonly key?: string;
 }
 
-/** A job for handlers that have no `Queue`. It is encoded with the worker's codec, and gets no defaults or schema. */
+/** A job for handlers that have no `Queue`. It gets the codec, defaults and schema that are declared for its queue. */
 export interface PlainDraft extends Omit<JobOptions, 'dedupe'> {
   readonly queue: string;
   readonly name: string;

@@ -81,6 +81,7 @@ describe('messages', () => {
 
   it('are not missed if the response to their consumption is lost', async () => {
     const f = stepFixture(receiveByKey, { coordinator: false });
+    await f.advance(0);
     const held = f.faults.hold('commit', { times: 1, when: 'after' });
     const id = await f.start();
     await f.queue.send(KEY, 'yes', 1);
@@ -294,6 +295,7 @@ describe('step.spawn', () => {
 
   it('frees its slot while the disk is full', async () => {
     const f = stepFixture(parent);
+    await f.advance(0);
     f.faults.fail('commit', new StoreFullError('data', 0), { times: 1 });
     const id = await f.start();
     expect(await f.queue.counts()).toMatchObject({ scheduled: 1, leased: 0 });

@@ -271,7 +271,8 @@ it('does not poll while it is idle', async () => {
   const { clock, start } = setUp();
   const { view } = start();
   await clock.advance(600_000);
-  expect(view.callsTo('entries')).toHaveLength(1);
+  // One read is for the queue's published codec.
+  expect(view.callsTo('entries')).toHaveLength(2);
 });
 
 it('logs the deaths that have no listener, and summarizes a flood', async () => {

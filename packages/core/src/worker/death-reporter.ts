@@ -24,7 +24,8 @@ const SUMMARY_MS = 10_000;
 
 type Plan = Pick<WorkerPlan, 'store' | 'clock' | 'queues' | 'names' | 'concurrency' | 'reportsDeaths' | 'codec'> & {
   readonly schemas?: WorkerPlan['schemas'];
-  readonly isFallback?: true;
+  /** Makes this a fallback recipient of these jobs, instead of those in `queues`. */
+  readonly fallbackFor?: DeathRecipient['handles'];
 };
 type Recipients = Pick<EndParts, 'events' | 'scheduleResults'>;
 
@@ -68,12 +69,17 @@ export class DeathReporter implements DeathRecipient {
   }
 
   get isFallback(): boolean {
-    return this.#plan.isFallback === true;
+    return this.#plan.fallbackFor !== undefined;
   }
 
-  handles({ queue, name }: DeathNotice['job']): boolean {
-    const { queues, names } = this.#plan;
-    return queues.includes(queue) && (names?.includes(name) ?? true);
+  handles(job: DeathNotice['job']): boolean {
+    const { queues, names, fallbackFor } = this.#plan;
+    return fallbackFor?.(job) ?? (queues.includes(job.queue) && (names?.includes(job.name) ?? true));
+  }
+
+  /** Call when `fallbackFor` accepts more jobs than before. */
+  rescan(): void {
+    this.#membership.service.add(this);
   }
 
   report(deaths: readonly StoredDeath[], nowMs: number): Promise<void> {

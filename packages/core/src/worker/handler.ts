@@ -3,7 +3,11 @@ import type { FlowMethods, JobFlowRef } from '../flows/flow-context.js';
 import type { JobName } from '../options/job-options.js';
 import type { Step } from '../steps/step.js';
 
-/** A job as its handler receives it. */
+/**
+ * A job as its handler receives it.
+ * @example
+ * send({ id, attempt, payload }: Job<{ to: string }>) {}
+ */
 export interface Job<T = unknown> {
   /** Stays the same across attempts. Use it as the idempotency key for side effects. */
   readonly id: JobId;
@@ -26,7 +30,13 @@ export interface Job<T = unknown> {
   readonly schedule?: JobSchedule;
 }
 
-/** The second argument of a handler: its abort signal, and methods for the current attempt. */
+/**
+ * The second argument of a handler: its abort signal, and methods for the current attempt.
+ * @example
+ * async ping({ payload: url }: Job<string>, context: JobContext) {
+ *   await fetch(url, { signal: context.signal });
+ * }
+ */
 export interface JobContext {
   /**
    * Aborted with a `JobAbortedError` when the attempt times out, the job is cancelled, the lease is lost, or the
@@ -68,10 +78,20 @@ export interface JobContext {
 /**
  * Declare this context instead of `JobContext` to read the job's flow or batch. The types are separate so that a test
  * can build a `JobContext` without these methods.
+ * @example
+ * async publish(job: Job, context: FlowContext) {
+ *   const { resize } = await context.dependencies<{ resize: string }>();
+ * }
  */
 export interface FlowContext extends JobContext, FlowMethods {}
 
-/** Every handler receives this context. Declare it to use durable steps. */
+/**
+ * Every handler receives this context. Declare it to use durable steps.
+ * @example
+ * async fulfil({ payload }: Job<Order>, { step }: StepContext) {
+ *   await step.run('charge', ({ key }) => this.shop.charge(payload, key));
+ * }
+ */
 export interface StepContext extends FlowContext {
   readonly step: Step;
 }

@@ -1,6 +1,6 @@
 import type { FailItem } from '@holdfast/contract';
 import { invalidValue, oneOf } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { DEFAULT_BACKOFF, STORE_LIMITS } from '@holdfast/contract/rules';
 import type { JobFacts } from './worker-events.js';
 
 /**
@@ -13,12 +13,17 @@ export type BackoffFunction = (attempt: number, error: unknown, job: JobFacts) =
 /** Backoff functions by name. A job selects one with `backoff: { kind: 'named', name }`. */
 export type Backoffs = Readonly<Record<string, BackoffFunction>>;
 
+/** Clients of a gateway choose their own delays, so a lost lease has none. A worker's handler still backs off. */
+export const GATEWAY_BACKOFF = { kind: 'named', name: 'holdfast.gateway', baseMs: 0, jitter: 'none' } as const;
+
 /**
  * Computes the retry delay of a job with a named backoff.
  * @throws InvalidArgumentError, or whatever the function throws
  */
 export function namedDelay(job: JobFacts, error: unknown, backoffs: Backoffs): FailItem['then'] & object {
   const name = String(job.backoffName);
+  if (name === GATEWAY_BACKOFF.name)
+    return { retryInMs: Math.min(DEFAULT_BACKOFF.baseMs * 2 ** (job.attempt - 1), DEFAULT_BACKOFF.maxMs) };
   const wait = Object.hasOwn(backoffs, name) ? backoffs[name] : undefined;
   if (wait === undefined) {
     const known = Object.keys(backoffs);

@@ -3,14 +3,18 @@ import type {
   Clock,
   ExtendItem,
   FailItem,
+  JobDetail,
+  JobId,
   JobStore,
   LeasedJob,
   LeaseRef,
   LeaseToken,
   SettleResult,
 } from '@holdfast/contract';
+import { isGatewayClient } from '@holdfast/contract/internal';
 import { STORE_LIMITS, supportsEntries } from '@holdfast/contract/rules';
 import { defaultCodec } from '../codecs/default-codec.js';
+import { addDeath } from '../deaths/death-table.js';
 import { toJobError } from '../errors/job-error.js';
 import { batched } from '../runtime/batched.js';
 import { endsWithin } from '../runtime/delays.js';
@@ -26,8 +30,11 @@ import { WorkerFlows } from './worker-flows.js';
 
 /** Clients need not settle their leases, so the oldest are forgotten. Those are missing only from the history. */
 const LEASES_MAX = 10_000;
+const QUEUES_MAX = 1000;
 const DEATHS_AT_ONCE = 100;
 const CLOSE_MS = 2000;
+/** A commit needs a write, and this entry never exists. */
+const EMPTY_WRITE = { namespace: 'holdfast.gateway', key: 'mark', value: null };
 
 export interface RemoteWorkersOptions {
   readonly store: JobStore;
@@ -46,11 +53,13 @@ export class RemoteWorkers {
   readonly #flows: WorkerFlows;
   readonly #scheduleResults: ResultRecorder | undefined;
   readonly #leaveScheduler: (() => void) | undefined;
-  readonly #deaths = new Map<string, DeathReporter | undefined>();
+  /** The queues that clients have processed most recently. */
+  readonly #queues = new LruMap<string, { readonly names: readonly string[] | undefined }>(QUEUES_MAX);
   readonly #leases = new LruMap<LeaseToken, { readonly job: LeasedJob; readonly startedAtMs: number }>(LEASES_MAX);
   readonly #ack = batched((items: LeaseRef[]) => this.#options.store.ack(items));
   readonly #fail = batched((items: FailItem[]) => this.#options.store.fail(items));
   readonly #extend = batched((items: ExtendItem[]) => this.#options.store.extend(items));
+  #deaths: DeathReporter | undefined;
   #isClosed = false;
 
   constructor(options: RemoteWorkersOptions) {
@@ -75,7 +84,7 @@ export class RemoteWorkers {
     }
     for (const job of jobs) {
       this.#leases.set(job.token, { job: { ...job, payload: '' }, startedAtMs }, 1);
-      if (!this.#deaths.has(job.queue) && !this.#isClosed) this.#reportDeaths(job.queue, request.names);
+      if (this.#queues.get(job.queue) === undefined && !this.#isClosed) this.#reportDeaths(job.queue, request.names);
     }
     return jobs;
   }
@@ -90,11 +99,51 @@ export class RemoteWorkers {
     error: FailItem['error'],
     then: Exclude<FailItem['then'], 'cancel'>,
   ): Promise<SettleResult> {
-    return this.#settled(token, await this.#fail({ id, token, error, then }), {
-      kind: 'failed',
-      thrown: error,
-      next: then,
-    });
+    const { store, onError } = this.#options;
+    const known = this.#leases.get(token)?.job;
+    const mayDie = then === 'dead' || known === undefined || known.attempt === known.maxAttempts;
+    // Read first, because retention can delete a dead job immediately.
+    const job = mayDie ? await store.job(id) : undefined;
+    const result = await this.#fail({ id, token, error, then });
+    if (result === 'ok' && job !== undefined && (then === 'dead' || job.attempts === job.maxAttempts)) {
+      onError(new Error(`Job ${id} (${job.queue}/${job.name}) died of ${error.class}: ${error.message}`));
+      if (supportsEntries(store)) await addDeath(store, job, error).catch(onError);
+    }
+    return this.#settled(token, result, { kind: 'failed', thrown: error, next: then });
+  }
+
+  /**
+   * Call this before ending a lease whose client may still be working. The job may then complete without another
+   * attempt, so it must not stand in for a `runOnceMore`. Never rejects.
+   */
+  async expectLateAck({ id, token }: LeaseRef): Promise<void> {
+    const { store, onError } = this.#options;
+    try {
+      if (!store.capabilities.jobMarks || (await store.job(id))?.dedupeKey === undefined) return;
+      await store.commit?.({ writes: [EMPTY_WRITE], mark: { id, token, state: 'waiting' }, essential: true });
+    } catch (error) {
+      onError(error);
+    }
+  }
+
+  /**
+   * Completes a job for a client that reports success after its lease has ended.
+   * @param isOwn Whether that client made the job's latest attempt.
+   * @returns the job, if it was completed
+   */
+  async ackLate(id: JobId, isOwn: (job: JobDetail) => boolean): Promise<JobDetail | undefined> {
+    const { store } = this.#options;
+    // The plan makes the store skip a job that changes after it was read.
+    const plan = await store.plan?.({ ids: [id] });
+    const job = await store.job(id);
+    const last = job?.attemptLog.at(-1);
+    // A worker's attempt that was released is not counted, but may have left the job between its steps.
+    if (job === undefined || last === undefined || !isGatewayClient(last.worker) || !isOwn(job)) return undefined;
+    const by = { actor: last.worker, reason: 'The client finished after its lease had ended' };
+    const outcome = await store.endJobs?.({ ids: [id], ...(plan && { asOf: plan.asOf }) }, { state: 'completed' }, by);
+    if (!outcome?.done) return undefined;
+    this.#scheduleResults?.add(job, 'completed');
+    return job;
   }
 
   extend({ id, token }: LeaseRef, leaseMs: number): Promise<SettleResult> {
@@ -110,10 +159,10 @@ export class RemoteWorkers {
   async close(): Promise<void> {
     this.#isClosed = true;
     this.#leaveScheduler?.();
-    const deaths = [...this.#deaths.values()];
-    const closing = [this.#flows.finish(), this.#scheduleResults?.close(), ...deaths.map((one) => one?.close())];
+
+    const closing = [this.#flows.finish(), this.#scheduleResults?.close(), this.#deaths?.close()];
     await endsWithin(this.#options.clock, CLOSE_MS, Promise.allSettled(closing));
-    for (const service of [this.#flows, ...deaths]) service?.stop();
+    for (const service of [this.#flows, this.#deaths]) service?.stop();
   }
 
   async #startable(jobs: readonly LeasedJob[]): Promise<LeasedJob[]> {
@@ -155,10 +204,16 @@ export class RemoteWorkers {
   /** Only for queues that clients process. Other deaths belong to the `dead` listeners of their workers. */
   #reportDeaths(queue: string, names: readonly string[] | undefined): void {
     const { store, clock } = this.#options;
-    const plan = { store, clock, queues: [queue], names, concurrency: DEATHS_AT_ONCE, reportsDeaths: true };
+    this.#queues.set(queue, { names }, 1);
+    const fallbackFor = (job: Pick<LeasedJob, 'queue' | 'name'>): boolean => {
+      const processed = this.#queues.get(job.queue);
+      return processed !== undefined && (processed.names?.includes(job.name) ?? true);
+    };
+    const plan = { store, clock, queues: ['the gateway'], names, concurrency: DEATHS_AT_ONCE, reportsDeaths: true };
     const events: WorkerEmitter = new Emitter();
     const recipients = { events, scheduleResults: this.#scheduleResults };
-    this.#deaths.set(queue, DeathReporter.start({ ...plan, codec: defaultCodec, isFallback: true }, recipients));
+    this.#deaths ??= DeathReporter.start({ ...plan, codec: defaultCodec, fallbackFor }, recipients);
+    this.#deaths?.rescan();
   }
 }
 

@@ -12,6 +12,8 @@ export interface EndParts {
   readonly clock: Clock;
   readonly cancelledRuns: CancelledRuns;
   readonly events: WorkerEmitter;
+  /** The `dead` listeners that are still running. A closing worker waits for them. */
+  readonly deadListeners: Set<Promise<unknown>>;
   readonly scheduleResults: ResultRecorder | undefined;
   readonly reportError: (error: unknown, during: WorkerActivity, job: EventJob) => void;
   /** Called if the store accepted the outcome. `runMs` excludes the wait for that. */
@@ -67,7 +69,7 @@ function report(
   outcome: Outcome,
   result: SettleResult,
   durationMs: number,
-  { events, scheduleResults }: EndParts,
+  { events, scheduleResults, deadListeners }: EndParts,
 ): void {
   if (result !== 'ok') {
     // If a handler's cancel is retried after a lost response, the store reports the job as already cancelled.
@@ -94,12 +96,13 @@ function report(
     case 'failed': {
       const last = outcome.next === 'dead' || (job.maxAttempts !== null && job.attempt >= job.maxAttempts);
       if (last) scheduleResults?.add(job, 'dead');
-      events.emit(last ? 'dead' : 'failed', {
-        job,
-        durationMs,
-        error: outcome.thrown,
-        failure: asError(outcome.thrown),
-      });
+      const listeners: Promise<unknown>[] = [];
+      const event = { job, durationMs, error: outcome.thrown, failure: asError(outcome.thrown) };
+      events.emit(last ? 'dead' : 'failed', event, listeners);
+      for (const listener of last ? listeners : []) {
+        deadListeners.add(listener);
+        void listener.then(() => deadListeners.delete(listener));
+      }
     }
   }
 }

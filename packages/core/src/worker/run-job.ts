@@ -13,7 +13,7 @@ import { type AnySchemas, checkPayload, schemaOf } from '../codecs/schemas.js';
 import { encodeWithin, OVERSIZE_FACTOR, OVERSIZED } from '../codecs/size-limit.js';
 import type { ContextRunner } from '../runtime/context-runner.js';
 import type { Writable } from '../runtime/writable.js';
-import type { StepParts } from '../steps/recording/step-recorder.js';
+import type { StepParts } from '../steps/recording/step-parts.js';
 import type { Job, StepHandler } from './handler.js';
 import type { JobNotes } from './job-notes.js';
 import type { LeaseRenewer } from './lease-renewer.js';
@@ -27,7 +27,7 @@ import type { Settlement } from './settlement.js';
 import type { EventJob } from './worker-events.js';
 
 /** The parts of the worker that an attempt uses. */
-export interface RunParts extends EndParts, Pick<StepParts, 'store' | 'steps'> {
+export interface RunParts extends EndParts, Pick<StepParts, 'store' | 'steps' | 'onStepFailed'> {
   readonly codec: PayloadCodec;
   readonly schemas: AnySchemas | undefined;
   readonly leases: LeaseRenewer;

@@ -4,7 +4,8 @@ import { type ContextRunner, runInCurrentContext } from '../runtime/context-runn
 import type { Writable } from '../runtime/writable.js';
 import { HandlerCall } from '../steps/handler/handler-call.js';
 import { createStep } from '../steps/handler/step-runner.js';
-import { type StepParts, StepRecorder } from '../steps/recording/step-recorder.js';
+import type { StepParts } from '../steps/recording/step-parts.js';
+import { StepRecorder } from '../steps/recording/step-recorder.js';
 import type { StepContext } from './handler.js';
 import type { Outcome } from './outcome.js';
 import type { EventJob } from './worker-events.js';

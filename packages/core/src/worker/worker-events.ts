@@ -44,6 +44,14 @@ export interface WorkerEvents {
   progress: { readonly job: JobFacts; readonly progress: unknown };
   /** An attempt failed and the job will be retried. `error` is what the handler threw. */
   failed: { readonly job: JobFacts; readonly durationMs: number; readonly error: unknown };
+  /** A step's callback threw. `error` is a copy. Without `retryInMs`, the step passes the failure to the handler. */
+  stepFailed: {
+    readonly job: JobFacts;
+    readonly step: string;
+    readonly failures: number;
+    readonly error: unknown;
+    readonly retryInMs?: number;
+  };
   /** The last attempt failed, the error was unrecoverable, or the job died outside a handler. */
   dead: {
     readonly job: JobFacts;

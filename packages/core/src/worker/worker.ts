@@ -54,6 +54,7 @@ export class Worker<Jobs extends object = JobMap> {
   readonly #claims: BackgroundTask;
   readonly #noMoreClaims = new AbortController();
   readonly #noMoreRetries = new AbortController();
+  readonly #deadListeners = new Set<Promise<unknown>>();
   #claiming: Promise<void> | undefined;
   #deaths: DeathReporter | undefined;
   #unsubscribeCancels: (() => void) | undefined;
@@ -187,7 +188,8 @@ export class Worker<Jobs extends object = JobMap> {
     const { clock } = this.#plan;
     this.#noMoreClaims.abort();
     this.#leaveScheduler?.();
-    const allDone = Promise.all([this.#claiming, this.#slots.emptied(), this.#deaths?.close()]);
+    const reported = this.#slots.emptied().then(() => Promise.all(this.#deadListeners));
+    const allDone = Promise.all([this.#claiming, reported, this.#deaths?.close()]);
     const handover = clock.setTimer(graceMs / 2, () => {
       for (const run of this.#slots.runs) run.handover = new JobAbortedError(run.leased.id, 'shutdown');
     });
@@ -276,7 +278,19 @@ export class Worker<Jobs extends object = JobMap> {
       reportError: (error, during, job) => this.#reportError(error, during, job),
       onHandled: (run, outcome) => this.#slots.handled(run, outcome),
       onAccepted: (job, outcome, runMs) => endedAttempts.emit({ job, outcome, runMs }),
+      onStepFailed: (job, step, { error: stored, failures, next }) => {
+        const error = Object.assign(new Error(stored.message), { name: stored.class, stack: stored.stack });
+        this.#events.emit('stepFailed', {
+          job,
+          step,
+          failures,
+          error,
+          failure: error,
+          ...(typeof next === 'object' && next),
+        });
+      },
       onEnded: (run) => this.#slots.end(run),
+      deadListeners: this.#deadListeners,
     };
   }
 

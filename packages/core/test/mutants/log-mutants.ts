@@ -185,7 +185,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   {
     name: 'retired-read-again',
     mistake: 'Retired segments that reappear after a crash are replayed.',
-    file: 'packages/core/src/log-store/log/recovery/log-examination.ts',
+    file: 'packages/core/src/log-store/log/recovery/segment-chain.ts',
     text: 'found.header.segmentNumber >= minSegment',
     replacement: 'minSegment >= 0',
     caughtBy: {

@@ -2,10 +2,10 @@ import type { Socket } from 'node:net';
 import type { JobError, LeasedJob } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import type { BeanstalkParts } from './beanstalk-parts.js';
-import { DEFAULT_TTR_MS, delayMsOf, ORIGIN, ttrMsOf } from './jobs.js';
+import { DEFAULT_TTR_MS, DISCONNECTED, delayMsOf, ORIGIN, ttrMsOf } from './jobs.js';
 import type { Claimant } from './ready-claims.js';
 import type { Reply } from './replies.js';
-import { BURIED, type ClientStatus, DISCONNECTED, RELEASED } from './statistics.js';
+import { BURIED, type ClientStatus, RELEASED } from './statistics.js';
 import type { WatchList } from './watch-list.js';
 
 const RESERVATIONS_MAX = 1000;
@@ -13,7 +13,6 @@ const RESERVATIONS_MAX = 1000;
 const SAFETY_MARGIN_MS = 1000;
 
 interface Reservation extends Pick<LeasedJob, 'id' | 'token' | 'queue' | 'priority'> {
-  readonly isInFlow: boolean;
   readonly ttrMs: number;
   deadlineMs: number;
 }
@@ -69,7 +68,7 @@ export class Consumer {
     const result = reservation && (await this.#parts.workers.ack(reservation));
     this.#reservations.delete(number);
     if (result === 'ok') return reservation?.queue;
-    return reservation?.isInFlow ? undefined : this.#parts.jobs.remove(number, reservation !== undefined);
+    return this.#parts.jobs.delete(number, reservation !== undefined);
   }
 
   async release(number: number, priority: number, delay: number): Promise<Reply> {
@@ -109,6 +108,8 @@ export class Consumer {
     const { workers, reportError } = this.#parts;
     if (this.#status.isWorker) this.#countWorker(-1);
     const leases = [...this.#reservations.values()];
+    // One at a time, because each call reads a payload.
+    for (const lease of leases) await workers.expectLateAck(lease);
     const returned = this.#isDraining
       ? workers.release(leases)
       : Promise.all(leases.map((lease) => workers.fail(lease, DISCONNECTED, { retryInMs: 0 })));
@@ -141,11 +142,11 @@ export class Consumer {
 
   /** Leases a claimed job for its TTR. Returns false if the lease or the client is gone. */
   async #hold(job: LeasedJob): Promise<boolean> {
-    const { id, token, queue, priority, leaseMs, noticeTag } = job;
+    const { id, token, queue, priority, leaseMs } = job;
     const { workers, jobs, clock, reportError } = this.#parts;
     const ttrMs = ttrMsOf(job);
     const deadlineMs = clock.monotonicMs() + ttrMs;
-    const reservation = { id, token, queue, priority, isInFlow: noticeTag !== undefined, ttrMs, deadlineMs };
+    const reservation = { id, token, queue, priority, ttrMs, deadlineMs };
     this.#expectedTtrMs = ttrMs;
     let isHeld = false;
     try {

@@ -2,11 +2,13 @@ import {
   type ActionOrigin,
   InvalidArgumentError,
   type JobDetail,
+  type JobError,
   type JobId,
   type JobRow,
   type JobState,
   type NewJob,
 } from '@holdfast/contract';
+import { isGatewayClient } from '@holdfast/contract/internal';
 import { describedValue, formatId, parseId, STORE_LIMITS } from '@holdfast/contract/rules';
 import { JobDependencies } from '@holdfast/core/internal';
 import { nextTurn } from '../next-turn.js';
@@ -17,6 +19,7 @@ import { type Reply, withBody } from './replies.js';
 
 export const DEFAULT_TUBE = 'default';
 export const DEFAULT_TTR_MS = 60_000;
+export const DISCONNECTED: JobError = { class: 'Disconnected', message: 'The beanstalkd client disconnected.' };
 export const ORIGIN: ActionOrigin = { actor: 'beanstalk' };
 /** Jobs in other states do not exist for clients. */
 export const STATE_NAMES = { ready: 'ready', leased: 'reserved', scheduled: 'delayed', dead: 'buried' } as const;
@@ -109,13 +112,15 @@ export class Jobs {
     return 'NOT_FOUND';
   }
 
-  /** Returns the job's tube if it was removed. */
-  async remove(number: number, wasReserved: boolean): Promise<string | undefined> {
+  /** Completes a job whose reservation was lost, and removes any other. Returns its tube on success. */
+  async delete(number: number, wasReserved: boolean): Promise<string | undefined> {
     const job = await this.find(number);
     // A job that was reserved but has no attempt has been replaced or retried since.
     if (job === undefined || (wasReserved && job.attempts === 0)) return undefined;
-    // This may be a worker that reports success too late, and removing its job would cancel the dependants.
-    if (job.noticeTag !== undefined && job.attempts > 0 && job.state !== 'dead') return undefined;
+    if (wasInterrupted(job) && (wasReserved || job.state !== 'dead'))
+      return (await this.#parts.workers.ackLate(job.id, wasInterrupted))?.queue;
+    // Removing a job that has started would cancel its dependants.
+    if (job.noticeTag !== undefined && job.attempts > 0 && (wasReserved || job.state !== 'dead')) return undefined;
     return (await this.#dependencies.remove({ ids: [job.id] }, ORIGIN)).done > 0 ? job.queue : undefined;
   }
 
@@ -172,6 +177,16 @@ export class Jobs {
       } while (cursor !== undefined && ++pages < PAGES_MAX);
     }
   }
+}
+
+/** Whether a client lost its reservation through a timeout, a disconnect or a restart, and may still be working. */
+function wasInterrupted({ attempts, attemptLog }: JobDetail): boolean {
+  const last = attemptLog.at(-1);
+  if (last === undefined || !isGatewayClient(last.worker) || last.outcome === 'running') return false;
+  return (
+    last.outcome === 'released' ||
+    (attempts > 0 && (last.outcome !== 'failed' || last.error?.class === DISCONNECTED.class))
+  );
 }
 
 /** A job that waits for a dependency, or died with it, follows that dependency. */

@@ -1,5 +1,6 @@
 import type { ClaimRequest, LeasedJob } from '@holdfast/contract';
 import { afterMicrotasks, type RemoteWorkers } from '@holdfast/core/internal';
+import { ClaimSizes } from '../claim-sizes.js';
 
 /** Also bounds the payloads that are being read for equal requests. */
 const JOBS_PER_CLAIM = 64;
@@ -15,6 +16,7 @@ interface Caller {
 /** Claims single jobs without waiting. Equal requests of several connections share one call to the store. */
 export class ReadyClaims {
   readonly #workers: RemoteWorkers;
+  readonly #sizes = new ClaimSizes();
   readonly #callers = new Map<string, Caller[]>();
 
   constructor(workers: RemoteWorkers) {
@@ -37,7 +39,11 @@ export class ReadyClaims {
     while (callers.length > 0) {
       const count = callers.length;
       try {
-        const jobs = await this.#workers.claim({ ...request, limit: Math.min(count, JOBS_PER_CLAIM) });
+        const jobs = await this.#workers.claim({
+          ...request,
+          limit: this.#sizes.limit(key, Math.min(count, JOBS_PER_CLAIM)),
+        });
+        this.#sizes.record(key, jobs);
         // Only an empty result proves that no job is ready, and only to those who asked before the call.
         for (const [index, { resolve }] of callers.splice(0, jobs.length || count).entries()) resolve(jobs[index]);
       } catch (error) {

@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { hostname, machine, type } from 'node:os';
 import type { JobError, QueuePause, QueueSummary } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { LruMap } from '@holdfast/core/internal';
 import type { GatewayParts } from '../protocol-server.js';
 import { COMMAND_NAMES, type CommandName, TUBE_NAME } from './command-reader.js';
 import { DEFAULT_TUBE, STATE_NAMES, ttrMsOf, type VisibleJob, type VisibleState } from './jobs.js';
@@ -10,10 +11,10 @@ import type { Fields } from './replies.js';
 /** The errors of failed attempts. `stats-job` counts them in the job's history. */
 export const RELEASED: JobError = { class: 'Released', message: 'A beanstalkd client released the job.' };
 export const BURIED: JobError = { class: 'Buried', message: 'A beanstalkd client buried the job.' };
-export const DISCONNECTED: JobError = { class: 'Disconnected', message: 'The beanstalkd client disconnected.' };
 
 const STATES = Object.keys(STATE_NAMES) as VisibleState[];
 const NO_JOBS = { ready: 0, leased: 0, scheduled: 0, dead: 0 };
+const COUNTED_TUBES_MAX = 10_000;
 const NO_COMMANDS = { 'total-jobs': 0, 'cmd-delete': 0, 'cmd-pause-tube': 0 };
 const BINLOG_FIELDS = ['oldest-index', 'current-index', 'records-migrated', 'records-written', 'max-size'];
 
@@ -39,7 +40,8 @@ export class Statistics {
   readonly #clients = new Set<ClientStatus>();
   readonly #commands = new Map<CommandName, number>();
   /** Only for queues that exist in the store. */
-  readonly #tubeCounters = new Map<string, typeof NO_COMMANDS>();
+  readonly #tubeCounters = new LruMap<string, typeof NO_COMMANDS>(COUNTED_TUBES_MAX);
+  #totalJobs = 0;
   #totalConnections = 0;
 
   constructor(parts: GatewayParts) {
@@ -61,8 +63,9 @@ export class Statistics {
   }
 
   countInTube(tube: string, counter: keyof typeof NO_COMMANDS): void {
-    if (!this.#tubeCounters.has(tube)) this.#tubeCounters.set(tube, { ...NO_COMMANDS });
+    if (!this.#tubeCounters.get(tube)) this.#tubeCounters.set(tube, { ...NO_COMMANDS }, 1);
     this.#tubeCounters.get(tube)![counter]++;
+    if (counter === 'total-jobs') this.#totalJobs++;
   }
 
   /** An allowed tube exists while it has jobs, or is paused, configured, used or watched. */
@@ -127,7 +130,7 @@ export class Statistics {
       ...jobCounts(tubes),
       ...Object.fromEntries(commands.map((name) => [`cmd-${name}`, this.#commands.get(name) ?? 0])),
       'job-timeouts': 0,
-      'total-jobs': sum(this.#tubeCounters.values(), (counters) => counters['total-jobs']),
+      'total-jobs': this.#totalJobs,
       'max-job-size': STORE_LIMITS.payloadBytesMax,
       'current-tubes': tubes.length,
       'current-connections': this.#clients.size,

@@ -26,6 +26,8 @@ export type GatewayAsyncOptions = OnConnection & AsyncImports & FromProviders<Ga
 /**
  * Lets SQS and beanstalkd clients use the queues of a `HoldfastModule`, with the defaults and schemas from
  * `registerQueue`. Clients address a queue by its `queueName`, if it has one.
+ * @example
+ * HoldfastGatewayModule.forRoot({ sqs: { port: 9324 }, queues: { images: { visibilityTimeoutMs: 300_000 } } });
  */
 @Module({})
 export class HoldfastGatewayModule {

@@ -1,9 +1,12 @@
 import { rawCodec } from '@holdfast/core';
+import { QueueRules } from '@holdfast/core/internal';
 import { expect, it } from 'vitest';
 import { GatewayQueues } from './gateway-queues.js';
 
-const queues = new GatewayQueues({ '*': { defaults: { priority: 5 } }, mail: { envelope: true } }, (name) =>
-  name === 'registered' ? {} : undefined,
+const queues = new GatewayQueues(
+  { '*': { defaults: { priority: 5 } }, mail: { envelope: true } },
+  (name) => (name === 'registered' ? {} : undefined),
+  async (name) => new QueueRules(name, {}),
 );
 const mail = queues.get('mail')!;
 

@@ -1,36 +1,30 @@
 import { isUtf8 } from 'node:buffer';
-import { InvalidArgumentError, type NewJob, type Payload } from '@holdfast/contract';
-import { checkNewJobs, describedValue, isInternalQueue, STORE_LIMITS, textProblem } from '@holdfast/contract/rules';
-import {
-  type AnySchemas,
-  checkPayload,
-  defaultCodec,
-  type JobDefaults,
-  type JobOptions,
-  type PayloadCodec,
-  schemaOf,
-} from '@holdfast/core';
-import { jobWith } from '@holdfast/core/internal';
+import type { NewJob, Payload } from '@holdfast/contract';
+import { checkNewJobs, isInternalQueue, STORE_LIMITS, textProblem } from '@holdfast/contract/rules';
+import type { JobDefaults, JobOptions } from '@holdfast/core';
+import { type DeclaredRules, GATEWAY_BACKOFF, jobWith, QueueRules, type RuleReader } from '@holdfast/core/internal';
 import type { GatewayOptions, GatewayQueueOptions } from '../gateway-options.js';
 import { openEnvelope, toEnvelope } from './envelope.js';
 
 export const DEFAULT_JOB_NAME = 'message';
 /** SQS and beanstalkd clients count attempts and choose delays themselves. */
-const BROKER_DEFAULTS: JobDefaults = { maxAttempts: null, backoff: { kind: 'fixed', baseMs: 0, jitter: 'none' } };
+const BROKER_DEFAULTS: JobDefaults = { maxAttempts: null, backoff: GATEWAY_BACKOFF };
 
 /** What the application that hosts the gateway has registered for a queue. */
-export interface Registration {
-  readonly defaults?: JobDefaults | undefined;
-  readonly codec?: PayloadCodec | undefined;
-  readonly schemas?: AnySchemas | undefined;
-}
+export type Registration = DeclaredRules;
 
 /** The allow-list. Every name or job id from a client must pass through it. */
 export class GatewayQueues {
   readonly #options: ReadonlyMap<string, GatewayQueueOptions>;
   readonly #registrationOf: (queue: string) => Registration | undefined;
+  readonly #publishedRulesOf: RuleReader;
 
-  constructor(queues: GatewayOptions['queues'], registrationOf: (queue: string) => Registration | undefined) {
+  constructor(
+    queues: GatewayOptions['queues'],
+    registrationOf: (queue: string) => Registration | undefined,
+    publishedRulesOf: RuleReader,
+  ) {
+    this.#publishedRulesOf = publishedRulesOf;
     this.#options = new Map(Object.entries(queues === '*' ? { '*': {} } : queues));
     this.#registrationOf = registrationOf;
   }
@@ -50,7 +44,7 @@ export class GatewayQueues {
       isInternalQueue(name)
     )
       return undefined;
-    return new GatewayQueue(name, options, this.#registrationOf(name));
+    return new GatewayQueue(name, options, this.#registrationOf(name), this.#publishedRulesOf);
   }
 }
 
@@ -58,15 +52,19 @@ export class GatewayQueues {
 export class GatewayQueue {
   readonly name: string;
   readonly options: GatewayQueueOptions;
-  readonly #registration: Registration;
-  readonly #defaults: JobDefaults;
+  readonly #registration: Registration | undefined;
+  readonly #publishedRulesOf: RuleReader;
 
-  constructor(name: string, options: GatewayQueueOptions, registration: Registration | undefined) {
+  constructor(
+    name: string,
+    options: GatewayQueueOptions,
+    registration: Registration | undefined,
+    publishedRulesOf: RuleReader,
+  ) {
     this.name = name;
     this.options = options;
-    this.#registration = registration ?? {};
-    // The handlers of a registered queue rely on its attempt limit.
-    this.#defaults = { ...(registration ? registration.defaults : BROKER_DEFAULTS), ...options.defaults };
+    this.#registration = registration;
+    this.#publishedRulesOf = publishedRulesOf;
   }
 
   /** Whether clients may read and settle a job of this queue. */
@@ -83,23 +81,20 @@ export class GatewayQueue {
     const { name, payload } = this.options.envelope
       ? openEnvelope(stored)
       : { name: jobName ?? this.options.name ?? DEFAULT_JOB_NAME, payload: stored };
-    const job = jobWith({ queue: this.name, name, payload }, options, this.#defaults);
+    const registration = this.#registration;
+    const rules = registration ? new QueueRules(this.name, registration) : await this.#publishedRulesOf(this.name);
+    // The handlers of a registered queue rely on its attempt limit.
+    const defaults = { ...(registration ? {} : BROKER_DEFAULTS), ...rules.defaults, ...this.options.defaults };
+    const job = jobWith(
+      { queue: this.name, name, payload: await rules.storedPayload(name, payload) },
+      options,
+      defaults,
+    );
     checkNewJobs([job]);
-    const schema = schemaOf(this.#registration.schemas, name);
-    if (schema !== undefined) await checkPayload(schema, name, this.#decode(job), 'payload');
     return job;
   }
 
   toBody(job: Pick<NewJob, 'name' | 'payload'>): Payload {
     return this.options.envelope ? toEnvelope(job) : job.payload;
-  }
-
-  #decode({ name, payload }: NewJob): unknown {
-    try {
-      return (this.#registration.codec ?? defaultCodec).decode(payload);
-    } catch {
-      const problem = `The body of a job named ${describedValue(name)} cannot be decoded.`;
-      throw new InvalidArgumentError('body', `${problem} Send JSON, or the format of the queue's codec.`);
-    }
   }
 }

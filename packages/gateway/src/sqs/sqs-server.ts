@@ -60,6 +60,7 @@ class SqsServer implements ProtocolServer {
     this.#access = new Access(credentials, parts.clock);
     this.#connections = new Connections(this.server, parts);
     this.#registry = new QueueRegistry(parts);
+    this.#registry.warnOfDefaultVisibility().catch(parts.reportError);
     this.#actions = createActions(parts, this.#registry);
     this.server.on('request', (request, response) => this.#serve(request, response).catch(parts.reportError));
     // `Server.close` calls this, and would cut off responses that are still being sent. `drain` lets them finish.

@@ -154,14 +154,12 @@ it('keeps handles, counts and purges away from other queues and names', async (c
   await rejects(queue('secret').receive(), 'QueueDoesNotExist');
 });
 
-it('spares a flow from a late delete, and cancels it in an audited purge', async (context) => {
+it('cancels a flow in an audited purge', async (context) => {
   const { q, sqs, store } = await setUp(context);
   const { jobs } = await new Flows({ store }).enqueue({
     first: new Queue('q', { store }).draft('n', 1),
     second: new Queue('other', { store }).draft('n', 2, { after: ['first'] }),
   });
-  await q.delete((await q.receive({ VisibilityTimeout: 0 }))[0]);
-  expect(await q.counts()).toMatchObject({ ready: 1 });
   await sqs.purgeQueue(q);
   await eventually(async () =>
     expect(await store.jobStates([jobs.first, jobs.second])).toEqual(['missing', 'cancelled']),

@@ -13,14 +13,18 @@ const times = <Result>(length: number, run: () => Result) => Promise.all(Array.f
 
 async function setUp(context: TestContext) {
   const faults = new FaultInjector(await openStore(context));
-  const gateway = await serveSqs(context, { store: faults.store }, { ...UNSIGNED, queues: { q: {} } });
+  const gateway = await serveSqs(
+    context,
+    { store: faults.store },
+    { ...UNSIGNED, queues: { q: { visibilityTimeoutMs: 30_000 }, '*': {} } },
+  );
   const claims = () =>
     faults
       .callsTo('claim')
       .flat()
       .filter(({ queues }) => queues.includes('q'));
-  const fill = () =>
-    faults.inner.enqueue(Array(4).fill({ queue: 'q', name: 'n', maxAttempts: null, payload: '"'.repeat(MIB) }));
+  const fill = (queue = 'q') =>
+    faults.inner.enqueue(Array(4).fill({ queue, name: 'n', maxAttempts: null, payload: '"'.repeat(MIB) }));
   return { ...gateway, faults, claims, fill, q: gateway.queue('q') };
 }
 
@@ -69,12 +73,12 @@ it('disconnects the oldest unfinished uploads beyond 128 MiB', async (context) =
 
 it('disconnects the oldest client that does not read, and finishes other responses at shutdown', async (context) => {
   const { open, fill, close } = await setUp(context);
-  await fill();
   const sockets = [];
-  // Each response has a little over 8 MiB.
+  // The first response from each queue has a little over 8 MiB.
   while (sockets.length < 16) {
+    await fill(`q${sockets.length}`);
     const socket = await open(
-      rawRequest('ReceiveMessage', '{"QueueUrl":"q","MaxNumberOfMessages":10,"VisibilityTimeout":0}'),
+      rawRequest('ReceiveMessage', `{"QueueUrl":"q${sockets.length}","MaxNumberOfMessages":10}`),
     );
     await once(socket, 'readable');
     expect(String(socket.read(200))).toMatch(/content-length: 83\d{5}\r/);

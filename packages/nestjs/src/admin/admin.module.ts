@@ -15,6 +15,8 @@ import {
 /**
  * Serves the dashboard and its REST API. Requires `HoldfastModule`. Every request is rejected until `guards`,
  * `users` or `authorize` is set. See docs/reference/rest-api.md.
+ * @example
+ * HoldfastAdminModule.forRoot({ path: '/admin/queues', guards: [StaffGuard] });
  */
 @Module({})
 export class HoldfastAdminModule {

@@ -7,6 +7,8 @@ const OPTIONS: Record<keyof AlertOptions, OptionRule> = {
   webhook: CHECKED_ELSEWHERE,
   notify: CHECKED_ELSEWHERE,
   label: TEXT,
+  dashboardUrl: CHECKED_ELSEWHERE,
+  heartbeatUrl: CHECKED_ELSEWHERE,
   thresholds: CHECKED_ELSEWHERE,
   redact: FUNCTION,
 };
@@ -24,6 +26,7 @@ const QUEUE_THRESHOLDS = {
   minFailures: atLeast(1),
   backlogMs: atLeast(1000),
   idleMs: atLeast(60_000),
+  runningMs: atLeast(1000),
   pausedMs: atLeast(0),
   scheduleFailures: atLeast(1),
   leaseExpiries: atLeast(1),
@@ -55,17 +58,19 @@ export function checkAlertOptions(alerts: AlertOptions | undefined): void {
     if (typeof notify !== 'function') throw invalid('alerts.notify', 'must be a function');
     if (webhook !== undefined) throw invalid('alerts', 'must have either webhook or notify, but has both');
   } else if ('webhook' in alerts) {
-    checkWebhook(webhook);
+    checkUrl('alerts.webhook', webhook);
   }
+  if ('heartbeatUrl' in alerts) checkUrl('alerts.heartbeatUrl', alerts.heartbeatUrl);
+  if (alerts.dashboardUrl !== undefined) checkUrl('alerts.dashboardUrl', alerts.dashboardUrl);
 }
 
-function checkWebhook(webhook: unknown): void {
-  if (webhook === undefined || webhook === '') {
-    const hint = 'Is its environment variable set? To send no alerts, omit the option.';
-    throw invalid('alerts.webhook', `is ${webhook === '' ? 'empty' : 'undefined'}`, hint);
+function checkUrl(option: string, url: unknown): void {
+  if (url === undefined || url === '') {
+    const hint = 'Is its environment variable set? If you do not need it, omit the option.';
+    throw invalid(option, `is ${url === '' ? 'empty' : 'undefined'}`, hint);
   }
-  if (typeof webhook !== 'string' || !URL.canParse(webhook) || !/^https?:$/.test(new URL(webhook).protocol)) {
-    throw invalid('alerts.webhook', 'must be a string with an http or https URL');
+  if (typeof url !== 'string' || !URL.canParse(url) || !/^https?:$/.test(new URL(url).protocol)) {
+    throw invalid(option, 'must be a string with an http or https URL');
   }
 }
 

@@ -65,7 +65,8 @@ it("applies the default rules, the dashboard's redact and its own, on a named co
   await startApp({ imports });
   await expect.poll(() => notify.mock.calls, WITHIN).toHaveLength(1);
   expect(notify.mock.calls[0][0].text).toMatch(/^\[Holdfast billing\] Firing: .*&lt;!channel&gt; hidden and hidden/);
-  expect(JSON.stringify(notify.mock.calls)).not.toMatch(/tuna|marlin|swordfish|<!/);
+  expect(JSON.stringify(notify.mock.calls)).not.toMatch(/tuna|marlin|swordfish/);
+  expect(notify.mock.calls[0][0].plainText).toContain('<!channel> hidden');
 });
 
 it('lists and silences alerts from a dashboard that sends none and hides more', async () => {
@@ -116,4 +117,13 @@ it("reports a test's outcome without the webhook's URL", async () => {
   expect((await test()).error).toBe('The webhook responded with HTTP status 302.');
   expect((await test()).error).toBe('The webhook responded with HTTP status 404.');
   expect((await test()).error).toMatch(/^The webhook could not be reached \(\w+\)\.$/);
+});
+
+it('calls the heartbeat URL, even without a receiver for alerts', async () => {
+  const server = createServer((_request, response) => response.end()).listen(0, '127.0.0.1');
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  const called = once(server, 'request');
+  await startApp({}, { alerts: { heartbeatUrl: `http://127.0.0.1:${(server.address() as AddressInfo).port}/ping` } });
+  expect((await called)[0].url).toBe('/ping');
 });

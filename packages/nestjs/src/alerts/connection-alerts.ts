@@ -1,30 +1,34 @@
 import type { JobDetail } from '@holdfast/contract';
 import { supportsEntries } from '@holdfast/contract/rules';
+import { PassLoop } from '@holdfast/core/internal';
 import { type AlertMonitor, Operator, unsupported } from '@holdfast/core/internal/operator';
 import type { DiscoveryService } from '@nestjs/core';
 import { ADMIN_OPTIONS, type HoldfastAdminOptions } from '../admin/admin-options.js';
 import type { Connection } from '../connection/connection.js';
 import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
 import type { AlertOptions } from '../holdfast-options.js';
+import { startHeartbeat } from './heartbeat.js';
 import { postToWebhook } from './webhook.js';
 
 type RedactionOptions = Pick<HoldfastAdminOptions, 'redact' | 'redactPaths'>;
 
 /** Sends the alerts of one connection. It starts after the boot, when the options of any dashboard are known. */
 export class ConnectionAlerts {
-  readonly #startMonitor: () => AlertMonitor;
+  readonly start: () => void;
   #monitor: AlertMonitor | undefined;
+  #heartbeat: PassLoop | undefined;
 
   constructor(connection: Connection, alerts: AlertOptions, discovery: DiscoveryService) {
-    if (!supportsEntries(connection.store)) throw unsupported('alerts');
-    this.#startMonitor = () => startMonitor(connection, alerts, discovery);
-  }
-
-  start(): void {
-    this.#monitor ??= this.#startMonitor();
+    const { store } = connection;
+    if (!supportsEntries(store)) throw unsupported('alerts');
+    this.start = () => {
+      if (alerts.webhook ?? alerts.notify) this.#monitor ??= startMonitor(connection, alerts, discovery);
+      if (alerts.heartbeatUrl) this.#heartbeat ??= startHeartbeat(store, alerts.heartbeatUrl);
+    };
   }
 
   async stop(): Promise<void> {
+    this.#heartbeat?.stop();
     await this.#monitor?.stop();
   }
 }
@@ -44,8 +48,9 @@ function startMonitor(connection: Connection, alerts: AlertOptions, discovery: D
   });
   return operator.alerts.monitor({
     label,
-    deliver: (message, signal) =>
-      webhook === undefined ? alerts.notify?.(message) : postToWebhook(webhook, message, signal),
+    dashboardUrl: alerts.dashboardUrl,
+    deliver: (message, signal, notification) =>
+      webhook === undefined ? alerts.notify?.(notification) : postToWebhook(webhook, message, signal),
   });
 }
 

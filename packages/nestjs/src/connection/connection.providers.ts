@@ -143,7 +143,8 @@ async function trace(connection: Connection): Promise<void> {
 /** Loads the operator layer only if there is a destination. Under `HoldfastTestingModule`, nothing is sent. */
 async function prepareAlerts(connection: Connection, discovery: DiscoveryService): Promise<void> {
   const { alerts = {} } = connection.options;
-  if (connection.overrides !== undefined || (alerts.webhook ?? alerts.notify) === undefined) return;
+  if (connection.overrides !== undefined || (alerts.webhook ?? alerts.notify ?? alerts.heartbeatUrl) === undefined)
+    return;
   const { ConnectionAlerts } = await import('../alerts/connection-alerts.js');
   connection.alerts = new ConnectionAlerts(connection, alerts, discovery);
 }

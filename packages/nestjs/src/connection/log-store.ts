@@ -7,6 +7,8 @@ import { type StoreSource } from './store-source.js';
  *
  * Unlike in `openLogStore`, `shared` defaults to true, unless the module has `lockWaitMs`. The boot fails if the
  * directory stays locked by a process that does not share it, is corrupt or is not writable.
+ * @example
+ * HoldfastModule.forRoot({ store: logStore({ directory: 'data/queue' }) });
  */
 export function logStore(options: LogStoreOptions): StoreSource {
   return {

@@ -11,8 +11,15 @@ type Additions<Event> = {
  * thrown by the method becomes a process warning and does not affect the job. Type its argument with `JobEvent`.
  *
  * The events are `started`, `completed`, `progress`, `failed` (the job will be retried), `dead`, `cancelled`, `released`,
- * `runaway`, `runawayEnded`, `leaseLost`, `blocked`, `stale`, `error` and `unhandled` (a waiting job has no handler
+ * `stepFailed`, `runaway`, `runawayEnded`, `leaseLost`, `blocked`, `stale`, `error` and `unhandled` (a waiting job has no handler
  * here). A job that dies outside a handler, as in a crash, causes `dead` at least once, in one process that handles it.
+ * @example
+ * ```ts
+ * @OnJobEvent('dead')
+ * onDead({ job, failure }: JobEvent<'dead'>) {
+ *   this.logger.error(`Job ${job.id} is dead: ${failure.message}`);
+ * }
+ * ```
  */
 export function OnJobEvent<Name extends keyof JobEvents>(name: Name) {
   return <Method extends (event: JobEvents[Name] & Additions<JobEvents[Name]>) => unknown>(

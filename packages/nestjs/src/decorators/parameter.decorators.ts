@@ -18,6 +18,12 @@ export function Payload(first?: string | Pipe, ...pipes: Pipe[]): ParameterDecor
 /** Injects the `Job` into a handler parameter. A handler without parameter decorators gets it as its first argument. */
 export const CurrentJob = createParamDecorator((_, host): Job | undefined => jobArguments(host)?.job);
 
-/** Injects the `JobContext`. A handler without parameter decorators gets it as its second argument. */
+/**
+ * Injects the `JobContext`. A handler without parameter decorators gets it as its second argument.
+ * @example
+ * ```ts
+ * send(@Payload() mail: MailDto, @JobContext() context: JobContext) {}
+ * ```
+ */
 export const JobContext = createParamDecorator((_, host): Context | undefined => jobArguments(host)?.context);
 export type JobContext = Context;

@@ -12,7 +12,14 @@ type TakesJob<Method> = Method extends (first: infer First, ...rest: never[]) =>
       : "A handler's first parameter is the job, not its payload"
   : never;
 
-/** Marks a method as the handler of a defined job. The compiler checks the name, `(job, context)` and the result. */
+/**
+ * Marks a method as the handler of a defined job. The compiler checks the name, `(job, context)` and the result.
+ * @example
+ * ```ts
+ * @Process(Mail, 'send')
+ * send({ payload }: JobOf<typeof Mail, 'send'>) {}
+ * ```
+ */
 export function Process<Definition extends QueueDefinition, Name extends NameOf<Definition>>(
   queue: Definition,
   name: Name,

@@ -20,6 +20,14 @@ import { isQueueDefinition, type QueueDefinition } from '../queue/define-queue.j
  *
  * To read the options, and optionally the queue name, from configuration, pass a factory: `@Processor({ inject:
  * [Config], useFactory: (config: Config) => ({ queue: config.queue }) })`.
+ * @example
+ * ```ts
+ * @Processor('mail', { concurrency: 4 })
+ * export class MailProcessor {
+ *   @Process('send')
+ *   send(job: Job<{ to: string }>) {}
+ * }
+ * ```
  */
 export function Processor(queue: string, options?: ProcessorArguments<ProcessorOptions & OnConnection>): ClassDecorator;
 export function Processor(queue: QueueDefinition, options?: ProcessorArguments<ProcessorOptions>): ClassDecorator;

@@ -8,6 +8,12 @@ import { type ProcessorFactory, SCHEDULED_METADATA, type ScheduledOptions } from
  *
  * `zone` defaults to UTC, not to the machine's time zone. To read the options from configuration, pass
  * `{ inject, useFactory }`.
+ * @example
+ * ```ts
+ * @Process('report')
+ * @Scheduled({ cron: '0 3 * * *', zone: 'Europe/Berlin' })
+ * report() {}
+ * ```
  */
 export function Scheduled(options: ScheduledOptions | ProcessorFactory<ScheduledOptions>) {
   return <Method extends (...args: never[]) => unknown>(

@@ -8,7 +8,7 @@ import { type QueueWorker } from '../worker/queue-worker.js';
 import { WorkerRegistry } from '../worker/worker-registry.js';
 
 export interface HealthLimits {
-  /** Reports `down` if a ready job in an unpaused queue has waited longer, in milliseconds. Default: no limit. */
+  /** Reports `down` if a ready job has waited longer, unless a pause or a step's wait intends that. Default: no limit. */
   readonly oldestReadyMsMax?: number;
 }
 
@@ -28,6 +28,8 @@ export type HealthIndicator<Key extends string> = Readonly<Record<Key, HealthRep
 /**
  * Checks that all stores are open, that started workers can claim jobs, that no critical background task keeps failing,
  * and optionally that no job has waited too long. The checks never reject.
+ * @example
+ * const report = await app.get(HoldfastHealth).check();
  */
 @Injectable()
 export class HoldfastHealth {
@@ -82,7 +84,15 @@ async function problemsOf({ name, store, overrides }: Connection, oldestReadyMsM
   try {
     const nowMs = overrides?.clock.now() ?? realTime.now();
     const queues = (await unlessFailed(store, () => store.queues())).filter(({ name }) => !isInternalQueue(name));
-    return queues.flatMap((queue) => tooOld(queue, nowMs, oldestReadyMsMax));
+    const problems: string[] = [];
+    for (const queue of queues) {
+      for (const problem of tooOld(queue, nowMs, oldestReadyMsMax)) {
+        const { findStalledJob } = await import('@holdfast/core/internal/operator');
+        if (await unlessFailed(store, () => findStalledJob(store, queue, nowMs - oldestReadyMsMax)))
+          problems.push(problem);
+      }
+    }
+    return problems;
   } catch (error) {
     return [`could not list the queues of the store "${name}": ${String(error)}`];
   }

@@ -122,7 +122,7 @@ it('each connection has limiters of its own', async () => {
   expect([...main.callsTo('commit'), ...other.callsTo('commit')]).toEqual([]);
   await start(main.store, imports(['erp']), { history: false });
   expect((await new Limits(other.store).ofQueue('sync')).limiters).toMatchObject([{ limits: { concurrency: 1 } }]);
-  expect(main.callsTo('commit')).toEqual([]);
+  expect(JSON.stringify(main.callsTo('commit'))).not.toContain('holdfast.limits');
 });
 
 it('a lazily loaded module stores its own limits, and leaves newer ones alone', async () => {

@@ -8,7 +8,14 @@ import {
   retentionKey,
 } from '@holdfast/contract/internal';
 import { checkedLimits, supportsEntries, supportsLimits } from '@holdfast/contract/rules';
-import { createDeclaredSettings, type DeclaredQueue, type DeclaredSettings, Limits } from '@holdfast/core';
+import {
+  createDeclaredSettings,
+  type DeclaredQueue,
+  type DeclaredSettings,
+  defaultCodec,
+  Limits,
+} from '@holdfast/core';
+import { declareRules, publishRules, readRules } from '@holdfast/core/internal';
 import { type Logger } from '@nestjs/common';
 import { type HoldfastOptions, type QueueSettings } from '../holdfast-options.js';
 import { queueOptions } from '../option-rules.js';
@@ -84,12 +91,25 @@ export class ConnectionSettings {
    * deployment has declared in the meantime.
    */
   async declare(queues: ReadonlyMap<string, { readonly settings: QueueSettings }>): Promise<void> {
+    for (const [name, { settings }] of queues) {
+      if (this.#storedQueues.has(name)) continue;
+      const { codec = defaultCodec, defaults = {}, schemas } = settings;
+      declareRules(this.#store, name, { codec, defaults, schemas });
+      // A full disk must not prevent the boot. `publishProcessed` tries again.
+      void publishRules(this.#store, name, settings).catch(() => {});
+    }
     const added = [...queues]
       .filter(([name]) => !this.#storedQueues.has(name))
       .map(([name, { settings }]) => [name, declarationOf(settings)] as const);
     await this.#declared?.declare({ ...(!this.#hasStoredOwn && this.#own), queues: Object.fromEntries(added) });
     this.#hasStoredOwn = true;
     for (const [name, declared] of added) this.#storedQueues.set(name, declared);
+  }
+
+  /** The process that runs a queue's jobs also replaces the published rules that it leaves at their defaults. */
+  async publishProcessed(queueName: string): Promise<void> {
+    const rules = await readRules(this.#store, queueName);
+    await publishRules(this.#store, queueName, { codec: rules.codec(), defaults: rules.defaults });
   }
 
   /** Puts the settings in force, once the bootstrap hooks have succeeded. */

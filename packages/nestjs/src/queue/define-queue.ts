@@ -39,7 +39,11 @@ type TypeIn<Job, Field extends keyof JobDescription, Side extends 'input' | 'out
 
 const TYPED = Object.freeze({});
 
-/** Describes a payload, result or progress in `defineQueue` by its type alone. */
+/**
+ * Describes a payload, result or progress in `defineQueue` by its type alone.
+ * @example
+ * const Mail = defineQueue('mail', { send: { payload: typed<{ to: string }>() } });
+ */
 export function typed<Value>(): Typed<Value> {
   return TYPED as Typed<Value>;
 }

@@ -20,7 +20,11 @@ export type TypeOf<
   Field extends keyof JobTypes,
 > = Definition['~jobs'][Name][Field];
 
-/** The job that a handler receives. Without `Name`, a union that narrows by `job.name`. */
+/**
+ * The job that a handler receives. Without `Name`, a union that narrows by `job.name`.
+ * @example
+ * send({ payload }: JobOf<typeof Mail, 'send'>) {}
+ */
 export type JobOf<Definition extends QueueDefinition, Name extends NameOf<Definition> = NameOf<Definition>> = {
   [Each in Name]: Job<TypeOf<Definition, Each, 'payload'>> & { readonly name: Each };
 }[Name];
@@ -38,7 +42,11 @@ export type JobEvent<Name extends keyof WorkerEvents, Source = unknown> = Worker
     : Record<string, Source>
 >;
 
-/** A handler's context, which accepts only the job's type of progress. */
+/**
+ * A handler's context, which accepts only the job's type of progress.
+ * @example
+ * send(job: JobOf<typeof Mail, 'send'>, context: ContextOf<typeof Mail, 'send'>) {}
+ */
 export type ContextOf<Definition extends QueueDefinition, Name extends NameOf<Definition>> = ProgressContext<
   TypeOf<Definition, Name, 'progress'>
 >;
@@ -62,6 +70,10 @@ export type StoredJobOf<Definition extends QueueDefinition> = {
 /**
  * The injected `Queue` of a definition, with typed results and progress. An id that it returns remembers the job's name
  * for the compiler. Any other string stands for a job of any name.
+ * @example
+ * ```ts
+ * constructor(@InjectQueue(Mail) private readonly mail: QueueOf<typeof Mail>) {}
+ * ```
  */
 export interface QueueOf<Definition extends QueueDefinition, Transaction = never>
   extends Queue<Inputs<Definition>, Transaction> {

@@ -43,6 +43,13 @@ function lastingStore(): JobStore {
   return Object.assign(store, { close: async () => {} });
 }
 
+/** A store that already has the queue's rules, so that a start does not write them. */
+async function usedStore(): Promise<JobStore> {
+  const store = lastingStore();
+  await (await start([processorWith(DAILY)], { store, scheduler: false })).app.close();
+  return store;
+}
+
 async function start(
   providers: NonNullable<Parameters<typeof startApp>[0]['providers']>,
   { store = lastingStore(), ...options }: { store?: JobStore } & Omit<HoldfastOptions, 'store'> = {},
@@ -216,7 +223,7 @@ describe('the scheduler', () => {
     ['scheduler: false', { scheduler: false }, {}],
     ['a read-only store', { workers: false }, { readOnly: { reason: 'A snapshot.' } }],
   ])('does not run with %s', async (_, options, capabilities) => {
-    const faults = new FaultInjector(lastingStore());
+    const faults = new FaultInjector(await usedStore());
     Object.assign(faults.store.capabilities, capabilities);
     const { app } = await start([processorWith(DAILY)], { store: faults.store, ...options });
     await app.close();
@@ -227,7 +234,7 @@ describe('the scheduler', () => {
   it('logs the first failure of its store and that it repeats, and stores the schedule when it recovers', async () => {
     const logged = vi.spyOn(Logger.prototype, 'error').mockImplementation(() => {});
     onTestFinished(() => logged.mockRestore());
-    const faults = new FaultInjector(lastingStore());
+    const faults = new FaultInjector(await usedStore());
     faults.fail('commit', new StoreFailedError('rejected', 'No connection.'), { times: 3 });
     const { names } = await start([processorWith(DAILY)], { store: faults.store });
     await expect.poll(names, { timeout: 5000 }).toEqual(['sum: sum']);
@@ -239,7 +246,7 @@ describe('the scheduler', () => {
 
   it('lets the application start and stop while the store does not respond', async () => {
     const commit = vi.fn(() => new Promise<never>(() => {}));
-    const { app } = await start([processorWith(DAILY)], { store: Object.assign(lastingStore(), { commit }) });
+    const { app } = await start([processorWith(DAILY)], { store: Object.assign(await usedStore(), { commit }) });
     await app.close();
     expect(commit).toHaveBeenCalledOnce();
   }, 15_000);

@@ -15,6 +15,8 @@ export interface ClassSchemaOptions {
  * Creates a payload schema from a class with class-validator and class-transformer decorators, like those used with
  * `ValidationPipe`. Handlers receive an instance of the class. Both libraries must be installed, and are loaded on
  * first use.
+ * @example
+ * const Mail = defineQueue('mail', { send: { payload: classSchema(MailDto) } });
  */
 export function classSchema<Instance extends object>(
   type: Type<Instance>,

@@ -21,6 +21,8 @@ export interface MetricsOptions {
 /**
  * Prometheus metrics for queues, jobs, workers and stores. Counting starts with the first call of either method, so
  * make that call during startup, for example in a constructor.
+ * @example
+ * const text = await app.get(HoldfastMetrics).text();
  */
 @Injectable()
 export class HoldfastMetrics implements OnApplicationShutdown {

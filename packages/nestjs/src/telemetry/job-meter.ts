@@ -1,6 +1,6 @@
 import { realTime } from '@holdfast/contract/internal';
 import { type JobFacts } from '@holdfast/core';
-import { resumedJobs } from '@holdfast/core/internal';
+import { stepRuns } from '@holdfast/core/internal';
 import { ENDS_ATTEMPT, WORKER_EVENTS } from '../worker/job-scopes.js';
 import { type QueueWorker } from '../worker/queue-worker.js';
 import { Counters, Histograms } from './series.js';
@@ -14,6 +14,7 @@ const NAMES_MAX = 100;
 /** Counts the attempts and errors of each worker passed to `listen`. */
 export class JobMeter {
   readonly attempts = new Counters();
+  readonly stepFailures = new Counters();
   readonly errors = new Counters();
   readonly runs = new Histograms(RUN_BOUNDS);
   readonly starts = new Histograms(START_BOUNDS);
@@ -27,6 +28,9 @@ export class JobMeter {
           this.#count(worker, 'hold' in event ? 'rateLimited' : outcome, event);
       });
     }
+    worker.on('stepFailed', ({ job }) =>
+      this.stepFailures.add({ ...labelsOf(worker), job_name: this.#nameOf(worker, job.name) }),
+    );
     worker.on('error', ({ during }) => this.errors.add({ ...labelsOf(worker), during }));
   }
 
@@ -35,8 +39,9 @@ export class JobMeter {
     const labels = { ...labelsOf(worker), job_name: this.#nameOf(worker, job.name) };
     this.attempts.add({ ...labels, outcome });
     if (durationMs === undefined) return;
-    this.runs.observe({ ...labels, outcome }, durationMs / 1000);
-    if (job.attempt > 1 || resumedJobs.has(job)) return;
+    const { earlierRunMs = 0, isResumed = false } = stepRuns.get(job) ?? {};
+    this.runs.observe({ ...labels, outcome }, (earlierRunMs + durationMs) / 1000);
+    if (job.attempt > 1 || isResumed) return;
     const startedAfterMs = Math.max(0, realTime.now() - durationMs - job.enqueuedAtMs);
     this.starts.observe(labels, startedAfterMs / 1000);
   }

@@ -1,3 +1,4 @@
+import { realTime } from '@holdfast/contract/internal';
 import {
   type Measurement,
   ofQueues,
@@ -60,6 +61,14 @@ export const METRICS: readonly Metric[] = [
     labels: [...QUEUE, 'job_name', 'outcome'],
     aggregation: 'sum',
     read: ({ meter }) => meter.attempts.samples,
+  },
+  {
+    name: 'holdfast_step_failures_total',
+    help: 'Calls of step callbacks that threw.',
+    type: 'counter',
+    labels: [...QUEUE, 'job_name'],
+    aggregation: 'sum',
+    read: ({ meter }) => meter.stepFailures.samples,
   },
   {
     name: 'holdfast_job_run_seconds',
@@ -132,6 +141,15 @@ export const METRICS: readonly Metric[] = [
     labels: STORE,
     aggregation: 'min',
     read: (measurement) => ofStores(measurement, ({ health }) => (health.status === 'open' ? 1 : 0)),
+  },
+  {
+    name: 'holdfast_backup_age_seconds',
+    help: "Age of the log's continuous backup.",
+    type: 'gauge',
+    labels: STORE,
+    aggregation: 'max',
+    read: (measurement) =>
+      ofStores(measurement, ({ health: { backup } }) => backup && (realTime.now() - backup.copiedAtMs) / 1000),
   },
   {
     name: 'holdfast_store_failing_tasks',

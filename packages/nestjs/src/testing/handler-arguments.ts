@@ -9,7 +9,13 @@ import { type JobOf, type NameOf, type TypeOf } from '../queue/defined-types.js'
 
 type JobFields = Partial<Omit<Job, 'queue' | 'name' | 'payload'>>;
 
-/** Builds the first attempt of a job, for calling a handler directly. No codec or schema is applied to the payload. */
+/**
+ * Builds the first attempt of a job, for calling a handler directly. No codec or schema is applied to the payload.
+ * @example
+ * ```ts
+ * await processor.send(createJob('mail', 'send', { to: 'ada@example.org' }));
+ * ```
+ */
 export function createJob<Payload>(queue: string, name: string, payload: Payload, fields?: JobFields): Job<Payload>;
 export function createJob<Definition extends QueueDefinition, Name extends NameOf<Definition>>(
   queue: Definition,
@@ -34,7 +40,13 @@ interface ContextFields extends Partial<JobContext> {
   readonly steps?: Readonly<Record<string, unknown>>;
 }
 
-/** Builds a context for calling a handler directly. `reported` collects the handler's progress and log lines. */
+/**
+ * Builds a context for calling a handler directly. `reported` collects the handler's progress and log lines.
+ * @example
+ * const context = createJobContext();
+ * await processor.render(job, context);
+ * expect(context.reported.progress).toEqual([0.5]);
+ */
 export function createJobContext({
   dependencies = {},
   batch,

@@ -26,6 +26,8 @@ const OPTIONS: OptionKinds<Omit<HoldfastTestingOptions, 'connections'>> = {
  * Import it next to the application's modules in a test. It replaces the store of every connection with an in-memory
  * store on a virtual clock, and leaves everything else unchanged. Use `HoldfastTesting` to run jobs and to inspect
  * them. A feature module can be tested without `HoldfastModule.forRoot`.
+ * @example
+ * const app = await Test.createTestingModule({ imports: [MailModule, HoldfastTestingModule] }).compile();
  */
 @Global()
 @Module({

@@ -27,7 +27,13 @@ type Times = { readonly times?: number };
 type Pattern = [expected?: ExpectedJob | undefined, options?: Times | undefined];
 type Arguments = Pattern | [queue: QueueDefinition, ...Pattern];
 
-/** Runs jobs on demand in a test, and reports which jobs were enqueued and how their attempts ended. */
+/**
+ * Runs jobs on demand in a test, and reports which jobs were enqueued and how their attempts ended.
+ * @example
+ * const jobs = app.get(HoldfastTesting);
+ * jobs.expectEnqueued({ name: 'send' });
+ * await jobs.drain();
+ */
 @Injectable()
 export class HoldfastTesting implements OnApplicationBootstrap {
   readonly #overrides: TestOverrides;

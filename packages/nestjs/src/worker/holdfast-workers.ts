@@ -11,6 +11,8 @@ import { WorkerRegistry } from './worker-registry.js';
 /**
  * The workers of the application, one for each queue that has processors. They start after the last
  * `onApplicationBootstrap` hook, unless `autoStart` is false, and stop before the first `onModuleDestroy` hook.
+ * @example
+ * app.get(HoldfastWorkers).start('mail');
  */
 @Injectable()
 export class HoldfastWorkers implements OnModuleInit, OnApplicationBootstrap, BeforeApplicationShutdown {

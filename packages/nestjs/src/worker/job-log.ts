@@ -7,6 +7,7 @@ import { type UnhandledName } from '../processor/processor-metadata.js';
 /** Logs a worker's failures and warnings. Each line about a job names the queue, the job and the attempt. */
 export function logWorker(worker: Worker, logger: Logger): void {
   worker.on('failed', (event) => logger.warn(retryLine(event)));
+  worker.on('stepFailed', (event) => logger.warn(stepLine(event)));
   worker.on('dead', ({ job, error, durationMs, outsideHandler }) => {
     // Those go to the `DeathLog`.
     if (outsideHandler) return;
@@ -94,6 +95,11 @@ function summaryOf(error: unknown): string {
 export function retryLine({ job, error, durationMs }: WorkerEvents['failed']): string {
   const what = `${summaryOf(error)}${placeOf(error)}`;
   return `${nameOf(job)} failed after ${Math.round(durationMs)} ms and will be retried: ${what}`;
+}
+
+function stepLine({ job, step, error, retryInMs }: WorkerEvents['stepFailed']): string {
+  const retry = retryInMs === undefined ? '' : `, which will be retried in ${retryInMs} ms`;
+  return `${nameOf(job)} failed in the step ${JSON.stringify(step)}${retry}: ${summaryOf(error)}${placeOf(error)}`;
 }
 
 /** The top stack frame outside Node. It locates the bug without logging a full stack for every attempt. */

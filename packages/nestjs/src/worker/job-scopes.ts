@@ -11,6 +11,7 @@ export const ENDS_ATTEMPT: Record<keyof WorkerEvents, (event: never) => boolean>
   failed: () => true,
   dead: ({ outsideHandler }: WorkerEvents['dead']) => !outsideHandler,
   progress: () => false,
+  stepFailed: () => false,
   cancelled: () => true,
   released: () => true,
   runaway: () => false,

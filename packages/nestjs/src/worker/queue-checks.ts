@@ -31,7 +31,7 @@ export class QueueChecks {
   addProcessed(queueName: string): void {
     this.#processed.add(queueName);
     // The next check repeats this, and reports a failure.
-    this.#connection.settings.warnOfUndeclared(queueName).catch(() => {});
+    this.#checkSettings(queueName).catch(() => {});
   }
 
   /** A read-only view is not checked, because it does not know the workers. */
@@ -45,12 +45,17 @@ export class QueueChecks {
   }
 
   async #check(): Promise<void> {
-    const { logger, settings } = this.#connection;
+    const { logger } = this.#connection;
     const unhandled = await this.#findUnhandled(realTime.now());
     const added = unhandled.filter(({ name }) => !this.#reported.has(name));
     this.#reported = new Set(unhandled.map(({ name }) => name));
     if (added.length > 0) logger.warn(describeUnhandled(added));
-    for (const queueName of this.#processed) await settings.warnOfUndeclared(queueName);
+    for (const queueName of this.#processed) await this.#checkSettings(queueName);
+  }
+
+  async #checkSettings(queueName: string): Promise<void> {
+    await this.#connection.settings.warnOfUndeclared(queueName);
+    await this.#connection.settings.publishProcessed(queueName);
   }
 
   async #findUnhandled(nowMs: number): Promise<QueueSummary[]> {

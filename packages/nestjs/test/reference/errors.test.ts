@@ -35,7 +35,11 @@ describe('docs/reference/errors.md', () => {
       .filter((value) => typeof value === 'function')
       .filter((type) => type.prototype instanceof contract.HoldfastError);
     // The constructors have different parameters, so the code is read from their source.
-    const actual = classes.map((type) => `${type.name} ${/(?:super\(|code =)\s*['"](\w+)/.exec(String(type))?.[1]}`);
+    const codesOf = (type) =>
+      type === contract.BackupError
+        ? CODES.filter((code) => code.startsWith('BACKUP_'))
+        : [/(?:super\(|code =)\s*['"](\w+)/.exec(String(type))?.[1]];
+    const actual = classes.flatMap((type) => codesOf(type).map((code) => `${type.name} ${code}`));
     const documented = [...codes].flatMap(([code, [names]]) => namesIn(names!).map((name) => `${name} ${code}`));
     expect(new Set(documented)).toEqual(new Set(actual));
   });

@@ -50,15 +50,16 @@ const SECTIONS = {
   forRoot: exactly<KeysOf<nestjs.HoldfastOptions | nestjs.OnConnection>>()(
     'store connection defaults limiters workers scheduler graceMs openTimeoutMs lockWaitMs globalEnhancers around tracing alerts history historyMaxAgeMs',
   ),
-  Alerts: exactly<keyof nestjs.AlertOptions>()('webhook notify label thresholds redact'),
+  Alerts: exactly<keyof nestjs.AlertOptions>()('webhook notify label dashboardUrl heartbeatUrl thresholds redact'),
   registerQueue: exactly<Exclude<keyof nestjs.RegisterQueueOptions, keyof core.QueueOptions>>()(
     'name queueName connection isGlobal limits groups retention',
   ),
   'Async registration': exactly<Exclude<AsyncKeys, keyof nestjs.NamedQueue>>()(
     'useFactory inject useClass useExisting imports extraProviders',
   ),
+  Backup: exactly<keyof core.BackupOptions>()('to intervalMs keepMs restoreIfEmpty'),
   'Log store': exactly<keyof core.LogStoreOptions>()(
-    'directory shared segmentBytes diskReserveBytes strictTail acceptDataLoss logger openTimeoutMs retention saveRetention',
+    'directory shared backup segmentBytes diskReserveBytes strictTail acceptDataLoss logger openTimeoutMs retention saveRetention',
   ),
   Queue: exactly<keyof core.QueueOptions>()('store defaults codec schemas'),
   Job: exactly<KeysOf<core.JobOptions | contract.EnqueueOptions>>()(

@@ -1,6 +1,7 @@
 import {
   type ActionOrigin,
   type ActionOutcome,
+  type JobEnding,
   type JobId,
   type JobState,
   LIFECYCLE,
@@ -15,12 +16,16 @@ import { type JobIds, NO_MATCH } from '../rows/job-ids.js';
 import { hasNotices, type LeaseKey } from '../rows/lease-rows.js';
 import { hasFailed, isSuspended } from '../rows/suspension.js';
 import type { ActionValues, AffectedRow, LocatedRow, Queries, SqlDatabase } from '../statements.js';
+import { endJobs } from './end-jobs.js';
+import { redrive } from './redrive.js';
 import type { Batch, SelectionPlanner } from './selection-planner.js';
 
 export type Action =
-  | { readonly kind: 'redrive' | 'cancel' | 'remove' | 'runNow' }
+  | { readonly kind: 'redrive' }
+  | { readonly kind: 'cancel' | 'remove' | 'runNow' }
   | { readonly kind: 'reprioritise'; readonly priority: number }
-  | { readonly kind: 'transfer'; readonly queue: string };
+  | { readonly kind: 'transfer'; readonly queue: string }
+  | { readonly kind: 'end'; readonly ending: JobEnding };
 
 /** Jobs per statement. Short statements let claims run between batches. */
 const SLICE = 500;
@@ -35,7 +40,7 @@ type Selected = Omit<Batch, 'snapshot'> & { readonly snapshot: string | null };
 /** No queue has this id, so a transfer to it moves nothing. */
 const NO_QUEUE = 0;
 
-const RELEASING_KEYS: readonly Action['kind'][] = ['cancel', 'remove', 'transfer'];
+const RELEASING_KEYS: readonly Action['kind'][] = ['cancel', 'remove', 'transfer', 'end'];
 
 type Skipped = Partial<Record<JobState | 'missing', number>>;
 
@@ -115,7 +120,9 @@ export class ActionRunner {
     let done = 0;
     const queueId = action.kind === 'transfer' ? await this.#target(action.queue, numbers) : NO_QUEUE;
     for (let attempt = 1; left.length > 0; attempt++) {
-      const rows = await this.#run(action, [left, snapshot, by.actor, by.reason ?? null], queueId);
+      const values: ActionValues = [left, snapshot, by.actor, by.reason ?? null];
+      const { rows, superseded } =
+        action.kind === 'redrive' ? await this.#redrive(values) : { rows: await this.#run(action, values, queueId) };
       this.#listeners.changed(rows.map(({ queue_id }) => queue_id));
       this.#listeners.ended(
         rows.flatMap(({ number, token }) => (typeof token === 'number' ? [{ number, token }] : [])),
@@ -130,7 +137,8 @@ export class ActionRunner {
       );
       left = left.filter((number) => {
         const job = located.get(number);
-        if (job !== undefined && appliesTo(action, job) && attempt < attemptsMax) return true;
+        if (job !== undefined && appliesTo(action, job) && !superseded?.has(number) && attempt < attemptsMax)
+          return true;
         const state = job?.state ?? 'missing';
         skipped[state] = (skipped[state] ?? 0) + 1;
         return false;
@@ -139,14 +147,23 @@ export class ActionRunner {
     return done;
   }
 
-  async #run(action: Action, values: ActionValues, queueId: number): Promise<readonly AffectedRow[]> {
+  async #redrive(values: ActionValues): ReturnType<typeof redrive> {
+    const rules = await this.#parts.rules.current();
+    return this.#parts.database.transaction((queries) => redrive(queries, values, rules));
+  }
+
+  async #run(
+    action: Exclude<Action, { kind: 'redrive' }>,
+    values: ActionValues,
+    queueId: number,
+  ): Promise<readonly AffectedRow[]> {
     const { database } = this.#parts;
     const [numbers, snapshot] = values;
     if (action.kind === 'remove') return database.run('remove', [numbers, snapshot]);
     if (action.kind === 'reprioritise') return database.run('reprioritise', [...values, action.priority]);
     if (action.kind === 'transfer') return transferAndResume(database, [...values, queueId]);
-    if (action.kind !== 'redrive') return database.run(action.kind, values);
-    return database.run('redrive', [...values, (await this.#parts.rules.current()).continuingQueues]);
+    if (action.kind !== 'end') return database.run(action.kind, values);
+    return database.transaction((queries) => endJobs(queries, values, action.ending, this.#parts.jobIds));
   }
 
   /** Returns the id of the target queue. Creates the queue only if at least one job can be transferred. */
@@ -176,6 +193,7 @@ export class ActionRunner {
 }
 
 function appliesTo(action: Action, job: LocatedRow): boolean {
+  if (action.kind === 'end') return job.state === 'ready' || appliesTo({ kind: 'runNow' }, job);
   if (action.kind === 'transfer' && job.queue === action.queue) return false;
   if (action.kind === 'runNow' && isSuspended(job)) return false;
   if (action.kind === 'redrive' && hasFailed(job)) return false;

@@ -20,6 +20,8 @@ interface Holder {
 export interface PlannedResult extends Pick<Enqueued, 'state' | 'outcome'> {
   readonly number?: number;
   readonly insertIndex?: number;
+  /** A replacement that is past its `delayMsMax`. In its group, it has the position of its first call. */
+  readonly isOverdue?: boolean;
 }
 
 export interface Replacement {
@@ -100,7 +102,8 @@ export class DedupePlan {
     }
     holder.mark = undefined;
     holder.state = this.#stateOf(job.row, suspended, holder.sinceMs);
-    this.results.push({ ...holder, outcome: 'replaced' });
+    const isOverdue = holder.sinceMs !== null && holder.sinceMs + job.row.debounce_ms! < this.#nowMs;
+    this.results.push({ ...holder, outcome: 'replaced', isOverdue });
   }
 
   #stateOf({ starts_at_ms, delay_ms, debounce_ms }: NewJobRow, suspended: boolean, sinceMs: number | null): JobState {

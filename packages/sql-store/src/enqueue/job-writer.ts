@@ -3,7 +3,7 @@ import { together } from '../connection/pipeline.js';
 import type { EnqueuedRow, KeyRow } from '../rows/enqueue-rows.js';
 import type { JobIds } from '../rows/job-ids.js';
 import type { Queries } from '../statements.js';
-import { DedupePlan, needsTime } from './dedupe-plan.js';
+import { DedupePlan, needsTime, type PlannedResult } from './dedupe-plan.js';
 import type { HeldKeys } from './held-keys.js';
 import type { CheckedJob } from './new-jobs.js';
 
@@ -57,7 +57,7 @@ export class JobWriter {
     const results = plan.results.map(({ state, outcome }, index): Enqueued => {
       return { id: this.#jobIds.id(numbers[index]!), state, outcome };
     });
-    const moving = jobsToMoveBack(jobs, results, numbers);
+    const moving = jobsToMoveBack(jobs, plan.results, numbers);
     const moved = moving.length === 0 ? [] : await this.#queries.run('moveToBack', [moving]);
     // Even if a moved job is delayed, the next one of its group can start now.
     const unblocked = moved.map((row) => ({ ...row, waits_ms: 0 }));
@@ -112,14 +112,14 @@ export class JobWriter {
  */
 function jobsToMoveBack(
   jobs: readonly CheckedJob[],
-  results: readonly Enqueued[],
+  results: readonly PlannedResult[],
   numbers: readonly number[],
 ): number[] {
   const groups = new Set<string>();
   const moving = new Set<number>();
-  for (const [index, { outcome }] of results.entries()) {
+  for (const [index, { outcome, isOverdue }] of results.entries()) {
     const group = jobs[index]!.row.group_key;
-    if (group === null || outcome === 'duplicate') continue;
+    if (group === null || outcome === 'duplicate' || isOverdue) continue;
     if (outcome === 'replaced') groups.add(group);
     moving.delete(numbers[index]!);
     if (groups.has(group)) moving.add(numbers[index]!);

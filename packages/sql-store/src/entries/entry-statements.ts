@@ -1,4 +1,5 @@
 import type { EntryKeyRow, EntryPageRow, KeyRange, NewEntryRow, StripeRow } from '../rows/entry-rows.js';
+import type { MarkedLease } from '../rows/marks.js';
 import type { StatementSignature } from '../statement-signature.js';
 
 /** The part of `Statements` that reads and writes entries. */
@@ -42,4 +43,14 @@ export interface EntryStatements {
     [namespaces: readonly string[]],
     { readonly namespace: string; readonly commits: number }
   >;
+}
+
+/** A commit that writes one entry if it has the expected version. */
+export interface EntrySwap {
+  readonly entry: NewEntryRow;
+  readonly ifVersion: string | null;
+  readonly stripe: number;
+  /** See `Queries.limitLockWaits`. It applies once the stripe is locked. */
+  readonly lockWaitMs: number;
+  readonly mark: MarkedLease | undefined;
 }

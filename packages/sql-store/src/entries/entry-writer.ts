@@ -41,6 +41,10 @@ export interface AppliedCommit extends CommitEffects {
   readonly enqueued: readonly EnqueuedRow[];
 }
 
+interface AppliedGroup extends CommitEffects {
+  readonly written: ReadonlyMap<CommitCall, readonly WrittenEntry[]>;
+}
+
 export interface EntryWriterParts extends DeathNoticeParts {
   readonly database: SqlDatabase;
   readonly queues: QueueRegistry;
@@ -137,12 +141,15 @@ export class EntryWriter {
     await queues.known(queueNamesOf(calls.flatMap(({ jobs }) => jobs))).catch(failBeforeWrite);
     const stripes = stripesOf(calls.flatMap(({ writes }) => writes.map(keyOf)));
     const locks = stripes.map(({ namespace, stripe }) => `${stripe} ${namespace}`);
-    const applied = await this.#queue.run(locks, () =>
-      database.transaction(async (queries) => {
-        await runDeferred(queries, 'lockStripes', [stripes]);
-        queries.limitLockWaits?.(lockWaitMs);
-        return this.#apply(queries, stripes, calls);
-      }),
+    const applied = await this.#queue.run(
+      locks,
+      () =>
+        this.#swap(calls, stripes, lockWaitMs) ??
+        database.transaction(async (queries) => {
+          await runDeferred(queries, 'lockStripes', [stripes]);
+          queries.limitLockWaits?.(lockWaitMs);
+          return this.#apply(queries, stripes, calls);
+        }),
     );
     if (applied !== undefined) committed(applied);
     return calls.map((call) => {
@@ -151,7 +158,31 @@ export class EntryWriter {
     });
   }
 
-  async #apply(queries: Queries, stripes: readonly StripeRow[], calls: readonly CommitCall[]) {
+  /** Applies a lone commit of one entry, as most steps are, in one statement if the database can. */
+  #swap(
+    calls: readonly CommitCall[],
+    stripes: readonly StripeRow[],
+    lockWaitMs: number,
+  ): Promise<AppliedGroup | undefined> | undefined {
+    const { database, jobIds } = this.#parts;
+    const call = calls[0]!;
+    const [write] = call.writes;
+    if (calls.length > 1 || sizeOf(call).rows > 1 || write?.ifVersion === undefined || write.value === null)
+      return undefined;
+    const { puts, written } = groupRows(calls, [], jobIds);
+    const [mark] = markedLeases(calls, jobIds);
+    return database
+      .swapEntry?.({ entry: puts[0]!, ifVersion: write.ifVersion, stripe: stripes[0]!.stripe, lockWaitMs, mark })
+      ?.then((isWritten) =>
+        isWritten ? { written, starts: [], cancelled: [], namespaces: namespacesOf([write]) } : undefined,
+      );
+  }
+
+  async #apply(
+    queries: Queries,
+    stripes: readonly StripeRow[],
+    calls: readonly CommitCall[],
+  ): Promise<AppliedGroup | undefined> {
     const { actions, jobIds } = this.#parts;
     // A commit with any of these is alone in its group.
     const { cancel, decide: decisions = [], moveToBack: moving = [] } = calls[0]!;

@@ -8,4 +8,16 @@ export interface FollowerStatements {
   /** Deletes and returns the oldest key checks, skipping locked ones. A key can appear several times. */
   takeKeyChecks: StatementSignature<[limit: number], KeyRow>;
   addKeyChecks: StatementSignature<[keys: readonly KeyRow[]], object>;
+  /** Those of these jobs that are dead and debounced. */
+  deadDebounced: StatementSignature<
+    [numbers: readonly number[]],
+    KeyRow & { readonly number: number; readonly queue: string; readonly group_key: string | null }
+  >;
+  /** For each key, the newest debounced job after the job `after` that is not cancelled. It reads all newer jobs. */
+  newestDebounced: StatementSignature<
+    [queueId: number, after: number, keys: readonly string[]],
+    { readonly key: string; readonly number: number }
+  >;
+  /** Makes these jobs, which this transaction has made ready, holders of their dedupe keys. */
+  retakeKeys: StatementSignature<[numbers: readonly number[]], object>;
 }

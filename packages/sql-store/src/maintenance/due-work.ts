@@ -1,4 +1,4 @@
-import { DEATHS_NAMESPACE, realTime } from '@holdfast/contract/internal';
+import { DEATHS_NAMESPACE, isGatewayClient, realTime } from '@holdfast/contract/internal';
 import { leaseExpiredError, NOTICES_NAMESPACE } from '@holdfast/contract/rules';
 import { type DeathNoticeParts, writeDeathNotices } from '../entries/death-notices.js';
 import { processKeyChecks } from '../followers/followers.js';
@@ -84,6 +84,10 @@ export class DueWork {
   async #endLeases(): Promise<number> {
     const { rows, hasDeaths } = await this.#options.database.transaction(async (queries) => {
       const overdue = await queries.run('overdueLeases', [BATCH_ROWS]);
+      const marks = overdue
+        .filter(({ worker }) => isGatewayClient(worker))
+        .map((lease) => ({ ...lease, is_waiting: 1 as const }));
+      if (marks.length > 0) await queries.run('mark', [marks]);
       const ended = overdue.length === 0 ? [] : await queries.run('fail', [overdue.map(endOf), 'leaseExpired']);
       return { rows: ended, hasDeaths: await writeDeathNotices(queries, this.#options, ended) };
     });

@@ -76,5 +76,8 @@ export interface OldestEndedRow {
   readonly name: string;
   readonly state: 'completed' | 'cancelled' | 'dead';
   readonly ended_at_ms: number;
+  /** With these, retention skips the queues that are within their count, or have not changed. */
+  readonly count?: number;
+  readonly last_end?: number;
   readonly at_ms: number;
 }

@@ -12,6 +12,7 @@ const IS_CRITICAL = {
   bookkeeping: false,
   retention: false,
   cleanup: false,
+  vacuum: false,
 } as const;
 
 export type StageName = keyof typeof IS_CRITICAL;

@@ -24,6 +24,7 @@ const SLOW_MS = 30_000;
 /** An ended job is kept this long in any case, so that a `waitFor` that has just begun has time to hold it. */
 const MIN_AGE_MS = 1000;
 const GRAIN_MS_MAX = 60_000;
+const UNLIMITED = { count: Number.MAX_SAFE_INTEGER, bytes: null };
 /** Counting the dead jobs that are not spared reads all of them, so a higher limit is checked only every `SLOW_MS`. */
 const PROMPT_DEAD_COUNT_MAX = 10_000;
 
@@ -52,6 +53,8 @@ export class Sweep {
   #retainAtMs = Number.NEGATIVE_INFINITY;
   /** The settings from which `#retainAtMs` was calculated. */
   #retainedUnder: Retention | undefined;
+  /** Identifies the sets of ended jobs that were within their count and size at the last sweep. */
+  #withinBounds = new Set<string>();
 
   constructor(options: SweepOptions) {
     this.#options = options;
@@ -78,6 +81,7 @@ export class Sweep {
     await this.#handleWakeups(isChanged || this.#hadWakeups);
     const isRetentionDue = due.at_ms >= this.#retainAtMs || this.#retainedUnder !== this.#options.retention.cached;
     await this.#stage('retention', isChanged || isRetentionDue, () => this.#retain(minAgeMs));
+    await this.#stage('vacuum', isChanged, async () => this.#options.database.checkVacuum?.());
     if (realTime.monotonicMs() - this.#cleanedAtMs >= SLOW_MS)
       await this.#options.stages.run('cleanup', () => this.#cleanUp());
     await this.#due.processIfDue();
@@ -113,19 +117,28 @@ export class Sweep {
     const rules = heads.some(({ state }) => state === 'dead') ? await this.#options.rules.current() : undefined;
     const countsDead = minAgeMs === null || realTime.monotonicMs() - this.#countedDeadAtMs >= SLOW_MS;
     if (countsDead) this.#countedDeadAtMs = realTime.monotonicMs();
+    const withinBounds = new Set<string>();
     for (const oldest of heads) {
       const bounds = boundsOf(retentionOf(retention, oldest.name), oldest.state);
       if (bounds === undefined) continue;
       const sparesGroups = oldest.state === 'dead' && deadJobsHold(rules!.groups(oldest.name));
       const defersCount = oldest.state === 'dead' && bounds.count > PROMPT_DEAD_COUNT_MAX && !countsDead;
       if (defersCount) nextMs = Math.min(nextMs, oldest.at_ms + SLOW_MS);
-      const applied = defersCount ? { ...bounds, count: Number.MAX_SAFE_INTEGER } : bounds;
-      const isComplete = await this.#retainQueue(oldest, applied, minAgeMs, sparesGroups);
+      const applied = defersCount ? { ...bounds, count: UNLIMITED.count } : bounds;
+      const state = JSON.stringify([oldest.last_end, oldest.count, applied, sparesGroups]);
+      const isComplete = await this.#retainQueue(
+        oldest,
+        this.#withinBounds.has(state) ? { ...applied, ...UNLIMITED } : applied,
+        minAgeMs,
+        sparesGroups,
+      );
+      if (isComplete && oldest.last_end !== undefined) withinBounds.add(state);
       // The next sweep tries again if a job was skipped, or is spared by a setting that can change at any time.
       if (!isComplete || sparesGroups) nextMs = Number.NEGATIVE_INFINITY;
       if (bounds.ageMs !== null) nextMs = Math.min(nextMs, nextExpiryMs(oldest, bounds.ageMs));
     }
     this.#retainAtMs = nextMs;
+    this.#withinBounds = withinBounds;
   }
 
   /** @returns whether every job beyond the bounds was deleted */
@@ -147,7 +160,8 @@ export class Sweep {
         // Skipped jobs would be found again and again.
         return numbers.length >= BATCH_ROWS && deleted > 0;
       });
-    await forget(() => database.run('beyondCount', [...of, count, BATCH_ROWS, sparesGroups]));
+    if ((oldest.count ?? Number.POSITIVE_INFINITY) > count)
+      await forget(() => database.run('beyondCount', [...of, count, BATCH_ROWS, sparesGroups]));
     if (ageMs !== null && keptUntilMs(oldest.ended_at_ms, ageMs) <= oldest.at_ms) {
       const grainMs = Math.max(1, Math.min(GRAIN_MS_MAX, Math.floor(ageMs / 100)));
       await forget(() => database.run('beyondAge', [...of, ageMs, grainMs, BATCH_ROWS, sparesGroups]));

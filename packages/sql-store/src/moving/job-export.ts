@@ -1,6 +1,7 @@
 import type { Backoff } from '@holdfast/contract';
 import type { ExportedAttempt, ExportedEnd, ExportedJob, ExportedKey } from '@holdfast/contract/moving';
 import { payloadOf, resultIn } from '../rows/columns.js';
+import { DEBOUNCED } from '../rows/debounced.js';
 import { type ActionRow, type AttemptRow, actionOf, attemptOf, headersOf, isRealAttempt } from '../rows/job-rows.js';
 import { markOf, withoutMark } from '../rows/marks.js';
 import type { AttemptNoteRow } from '../rows/note-rows.js';
@@ -39,7 +40,7 @@ export function toExportedJob(
     ...keyOf(row),
     ...(row.state === 'leased' ? { lease: leaseOf(row) } : {}),
     ...(isLive ? {} : { end: endOf(row, attempts) }),
-    ...(row.cloned_from === null ? {} : { clonedFrom: row.cloned_from }),
+    ...(row.cloned_from === null || row.cloned_from === DEBOUNCED ? {} : { clonedFrom: row.cloned_from }),
     attemptLog: attemptLog(row, attempts.filter(isRealAttempt), notes),
     acts: actions.map(actionOf),
     historyCut: false,
@@ -78,7 +79,8 @@ function keyOf(row: ExportRow): { dedupe?: ExportedKey } {
   if (dedupe_key === null) return {};
   const takenUntilMs = row.state === 'cancelled' ? null : (held_until_ms ?? window_until_ms);
   const since = debounced_since_ms === null ? {} : { debouncedSinceMs: debounced_since_ms };
-  return { dedupe: { key: dedupe_key, ...(takenUntilMs === null ? {} : { takenUntilMs }), ...since } };
+  const flag = (row.cloned_from === DEBOUNCED || debounced_since_ms !== null) && ({ isDebounced: true } as const);
+  return { dedupe: { key: dedupe_key, ...(takenUntilMs === null ? {} : { takenUntilMs }), ...since, ...flag } };
 }
 
 function leaseOf({ token, worker, leased_at_ms, lease_ms }: ExportRow): NonNullable<ExportedJob['lease']> {

@@ -3,6 +3,7 @@ import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
 import type { ExportedAttempt, ExportedJob } from '@holdfast/contract/moving';
 import { errorKind, payloadBytes } from '@holdfast/contract/rules';
 import { backoffColumns, payloadColumns, resultColumns } from '../rows/columns.js';
+import { DEBOUNCED } from '../rows/debounced.js';
 import { withMark } from '../rows/marks.js';
 import { NO_ATTEMPT, startColumns } from '../rows/suspension.js';
 import type { TableName, TableRow } from './movable-rows.js';
@@ -71,7 +72,7 @@ function jobRow(job: ExportedJob, queue_id: number): TableRow {
     timeout_ms: job.timeoutMs ?? null,
     dedupe_key: job.dedupe?.key ?? null,
     enqueued_at_ms: job.enqueuedAtMs,
-    cloned_from: job.clonedFrom ?? null,
+    cloned_from: job.dedupe?.isDebounced ? DEBOUNCED : (job.clonedFrom ?? null),
   };
 }
 

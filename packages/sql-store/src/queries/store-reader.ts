@@ -55,7 +55,13 @@ export class StoreReader {
     const number = this.#jobIds.number(id);
     if (number === NO_MATCH) return undefined;
     const [row] = await this.#database.run('detail', [number]);
-    return row === undefined ? undefined : (await this.#withRetention([this.#rows.detail(row)]))[0];
+    if (row === undefined) return undefined;
+    const job = (await this.#withRetention([this.#rows.detail(row)]))[0]!;
+    if (job.dedupeKey === undefined) return job;
+    const queue_id = (await this.#queues.scopeOf({ queue: job.queue }))?.queueId;
+    const [window] =
+      queue_id === undefined ? [] : await this.#database.run('keyWindows', [[{ queue_id, key: job.dedupeKey }]]);
+    return window?.number === number && window.is_until_deleted ? { ...job, hasBusinessKey: true } : job;
   }
 
   async keyHolder(queue: string, key: string): Promise<JobId | undefined> {

@@ -27,3 +27,6 @@ export const COUNTS = [
 ] as const;
 
 export type Count = (typeof COUNTS)[number];
+
+/** How many unsuccessful attempts of a job are stored. The newest are kept. */
+export const ATTEMPTS_KEPT = 100;

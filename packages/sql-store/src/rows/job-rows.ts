@@ -12,6 +12,7 @@ import type {
 import { isFlowMemberTag } from '@holdfast/contract/internal';
 import { boundsOf, keptUntilMs, retentionOf } from '@holdfast/contract/rules';
 import { payloadOf, type ResultColumns, resultIn } from './columns.js';
+import { clonedFromOf } from './debounced.js';
 import { type JobIds, NO_MATCH, tokenText } from './job-ids.js';
 import type { AttemptNoteRow } from './note-rows.js';
 import { noteFields } from './note-rows.js';
@@ -195,7 +196,7 @@ export class RowReader {
       ...progress,
       attemptLog,
       acts: (row.acts ?? []).map(actionOf),
-      ...given('clonedFrom', row.cloned_from, (number) => this.#jobIds.id(number)),
+      ...given('clonedFrom', clonedFromOf(row), (number) => this.#jobIds.id(number)),
       ...given('cancelCause', row.cancel_cause, (cause) => cause as NonNullable<JobDetail['cancelCause']>),
     };
   }

@@ -3,8 +3,15 @@ import { NO_JOB, NO_LEASE } from './job-tables.js';
 import { SqlText, sql } from './sql-text.js';
 import type { StatementContext } from './statement-context.js';
 
-/** Identifies this run of this server. The upper bits of `uuid_short()` are the time at which the server started. */
-const INCARNATION = sql`crc32(concat_ws(' ', @@server_id, @@hostname, @@port, uuid_short() >> 24))`;
+/** The upper bits of `uuid_short()` start as the time at which the server started, and grow every 16.7 million calls. */
+function incarnationBefore(carries: 0 | 1): SqlText {
+  return sql`crc32(concat_ws(' ', @@server_id, @@hostname, @@port, (uuid_short() >> 24) - ${carries}))`;
+}
+
+/** Identifies this run of this server. */
+const INCARNATION = incarnationBefore(0);
+/** The same run before the latest carry. In a server's first seconds, that value can only be from an earlier run. */
+const BEFORE_CARRY = sql`if(unix_timestamp() > (uuid_short() >> 24 & 4294967295) + 10, ${incarnationBefore(1)}, -1)`;
 
 /**
  * The incarnation whose counters were last advanced is the `commits` of this stripe, in a namespace without entries. A
@@ -15,9 +22,12 @@ export const INCARNATION_STRIPE = { namespace: Buffer.from('holdfast.incarnation
 /** Its `commits` is the time at which the counters were last advanced. */
 export const SKIP_TIME_STRIPE = { ...INCARNATION_STRIPE, stripe: 1 };
 
+function recorded({ namespace, stripe }: typeof INCARNATION_STRIPE): SqlText {
+  return sql`(select commits from hf.entry_stripe where namespace = ${namespace} and stripe = ${stripe})`;
+}
+
 /** Selected along with other data, before a call draws job numbers or tokens. */
-export const IS_NEW_INCARNATION = sql`not (${INCARNATION} <=> (
-  select commits from hf.entry_stripe where namespace = ${INCARNATION_STRIPE.namespace} and stripe = 0)) as is_new_incarnation`;
+export const IS_NEW_INCARNATION = sql`(${recorded(INCARNATION_STRIPE)} in (${INCARNATION}, ${BEFORE_CARRY})) is not true as is_new_incarnation`;
 
 export interface IncarnationRow {
   readonly is_new_incarnation: number;
@@ -62,11 +72,15 @@ export async function skipUsedValues(db: StatementContext, name: keyof typeof CO
   await remove(next!.number);
 }
 
-export async function readIncarnation(
-  db: StatementContext,
-): Promise<IncarnationRow & { readonly incarnation: number }> {
-  const [row] = await db.rows<IncarnationRow & { incarnation: number }>(
-    sql`select ${INCARNATION} as incarnation, ${IS_NEW_INCARNATION}`,
-  );
+interface IncarnationFacts extends IncarnationRow {
+  readonly incarnation: number;
+  readonly recorded: number | null;
+  readonly skipped_at_ms: number | null;
+}
+
+export async function readIncarnation(db: StatementContext): Promise<IncarnationFacts> {
+  const [row] = await db.rows<IncarnationFacts>(sql`
+    select ${INCARNATION} as incarnation, ${IS_NEW_INCARNATION}, ${recorded(INCARNATION_STRIPE)} as recorded,
+      ${recorded(SKIP_TIME_STRIPE)} as skipped_at_ms`);
   return row!;
 }

@@ -1,4 +1,5 @@
-import type { SuspensionColumns } from '@holdfast/sql-store';
+import type { LeaseKey, SuspensionColumns } from '@holdfast/sql-store';
+import { ATTEMPTS_KEPT } from '@holdfast/sql-store/internal';
 import { insertRows, type NewRow } from './inserts.js';
 import { joined, SqlText, sql } from './sql-text.js';
 import { type Change, execute, notRolledBack, type StatementContext } from './statement-context.js';
@@ -224,6 +225,19 @@ export async function recordAttempts(
     ...endOf(row),
   }));
   await insertRows(db, 'hf.attempt', attempts);
+  if (rows.length > 0) await trimAttempts(db, numbersOf(rows));
+}
+
+async function trimAttempts(db: StatementContext, numbers: readonly number[]): Promise<void> {
+  const outdated = await db.rows<LeaseKey>(sql`
+    select number, token from (
+      select number, token, row_number() over (partition by number order by token desc) as age
+      from hf.attempt force index (primary) where number in (${numbers})) a
+    where age = ${ATTEMPTS_KEPT + 1}`);
+  for (const { number, token } of outdated) {
+    await execute(db, sql`delete from hf.attempt where number = ${number} and token <= ${token}`);
+    await execute(db, sql`delete from hf.note where number = ${number} and token <= ${token}`);
+  }
 }
 
 export function numbersOf(rows: readonly { readonly number: number }[]): number[] {
@@ -304,3 +318,10 @@ export const ANY_OF_MAX = 200;
 export function anyOf(pairs: readonly SqlText[]): SqlText {
   return sql`(${joined(pairs, ' or ')})`;
 }
+
+/** Joins the state tables to job `j`. Without the hints, the server scans any table that it believes to be empty. */
+export const STATE_ROWS = sql`
+  left join hf.ready r force index (ready_number) on r.number = j.number
+  left join hf.scheduled s force index (primary) on s.number = j.number
+  left join hf.lease l force index (lease_number) on l.number = j.number
+  left join hf.ended e force index (ended_number) on e.number = j.number`;

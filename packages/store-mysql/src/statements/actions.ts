@@ -223,6 +223,12 @@ export const runNow: Statement<'runNow'> = {
   },
 };
 
+export const lockUnchanged: Statement<'lockUnchanged'> = {
+  scope: 'transaction',
+  run: async (db, [numbers, snapshot]) =>
+    affectedRows(await lockJobs<WaitingRow>(db, 'ready', numbers, planned(snapshot))),
+};
+
 /** Ready jobs are reinserted, because priority is part of their primary key. For plans, the job is unchanged. */
 export const reprioritise: Statement<'reprioritise'> = {
   scope: 'transaction',

@@ -34,7 +34,7 @@ export const ends: Statement<'ends'> = {
     db.rows<EndRow>(sql`
       select e.number, q.name as queue, e.state, e.result_text, e.result_bytes, e.result_size,
         a.error_class, a.error_message, a.error_stack
-      from hf.ended e join hf.queue q on q.id = e.queue_id
+      from hf.ended e force index (ended_number) straight_join hf.queue q on q.id = e.queue_id
       left join hf.attempt a on e.state <> 'completed' and a.number = e.number
         and a.token = (select max(x.token) from hf.attempt x where x.number = e.number)
       where e.number in (${numbers})`),

@@ -1,7 +1,7 @@
 import { StoreFailedError } from '@holdfast/contract';
 import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
 import { type EnqueuedRow, isSuspended, type NewJobRow, type Statements, startColumns } from '@holdfast/sql-store';
-import { LOST_QUEUE, together } from '@holdfast/sql-store/internal';
+import { DEBOUNCED, LOST_QUEUE, together } from '@holdfast/sql-store/internal';
 import { type IncarnationRow, IS_NEW_INCARNATION, skipUsedValues } from '../sql/counters.js';
 import { writeEvents } from '../sql/event-writer.js';
 import { insertNumbered, insertRows, updating } from '../sql/inserts.js';
@@ -10,6 +10,7 @@ import {
   entryColumns,
   insertKeyChecks,
   insertWaiting,
+  STATE_ROWS,
   type WaitingRow,
   type WindowKey,
 } from '../sql/job-tables.js';
@@ -46,7 +47,7 @@ async function enqueueJobs(db: StatementContext, jobs: readonly NewJobRow[]): Pr
     insertNumbered(
       db,
       'hf.job',
-      jobs.map((job) => ({ ...jobColumns(job), enqueued_at_ms: change.atMs, cloned_from: null })),
+      jobs.map((job) => ({ ...jobColumns(job), enqueued_at_ms: change.atMs, cloned_from: clonedFrom(job) })),
       sql`(select enqueued_at_ms from hf.job where number = ${LAST_INSERTED}) = ${change.atMs}`,
     );
   const keys = jobs.flatMap(({ queue_id, dedupe_key, key_until }) =>
@@ -217,6 +218,10 @@ export const replace: Statement<'replace'> = {
   },
 };
 
+function clonedFrom({ debounce_ms }: NewJobRow): number | null {
+  return debounce_ms === null ? null : DEBOUNCED;
+}
+
 /** Overwrites the job and deletes its history. */
 async function rewriteJob(db: StatementContext, { number, job }: NumberedRow, { atMs }: Moment): Promise<void> {
   const j = { ...jobColumns(job), enqueued_at_ms: atMs };
@@ -225,7 +230,7 @@ async function rewriteJob(db: StatementContext, { number, job }: NumberedRow, { 
       backoff_base_ms = ${j.backoff_base_ms}, backoff_max_ms = ${j.backoff_max_ms}, backoff_doubles = ${j.backoff_doubles},
       backoff_jitter = ${j.backoff_jitter}, backoff_name = ${j.backoff_name}, payload_text = ${j.payload_text},
       payload_bytes = ${j.payload_bytes}, payload_size = ${j.payload_size}, headers = ${j.headers},
-      timeout_ms = ${j.timeout_ms}, dedupe_key = ${j.dedupe_key}, enqueued_at_ms = ${j.enqueued_at_ms}, cloned_from = null
+      timeout_ms = ${j.timeout_ms}, dedupe_key = ${j.dedupe_key}, enqueued_at_ms = ${j.enqueued_at_ms}, cloned_from = ${clonedFrom(job)}
     where number = ${number} and ${notRolledBack(db)}`);
   const untilMs = job.key_for_ms === null ? 0 : atMs + job.key_for_ms;
   await db.rows(sql`update hf.key_holder set until_ms = ${untilMs} where number = ${number} and ${notRolledBack(db)}`);
@@ -248,8 +253,7 @@ export const clone: Statement<'clone'> = {
     const [origin] = await db.rows<OriginRow>(sql`
       select j.*, coalesce(r.priority, s.priority, l.priority, e.priority) as priority,
         coalesce(r.group_key, s.group_key, l.group_key, e.group_key) as group_key, coalesce(r.cost, s.cost, l.cost, e.cost) as cost
-      from hf.job j left join hf.ready r on r.number = j.number left join hf.scheduled s on s.number = j.number
-        left join hf.lease l on l.number = j.number left join hf.ended e on e.number = j.number where j.number = ${number}`);
+      from hf.job j ${STATE_ROWS} where j.number = ${number}`);
     if (origin === undefined) return [];
     const payload = size === null ? {} : { payload_text: text, payload_bytes: bytes, payload_size: size };
     const { number: cloned_from, ...like } = origin;

@@ -22,7 +22,7 @@ export const events: Statement<'events'> = {
   run(db, [after, seen, limit]) {
     const isNew = seen.length === 0 ? sql`` : sql`and e.id not in (${seen})`;
     return db.rows<EventRow>(sql`
-      select e.*, q.name as queue from hf.event e join hf.queue q on q.id = e.queue_id
+      select e.*, q.name as queue from hf.event e force index (primary) straight_join hf.queue q on q.id = e.queue_id
       where e.id > ${after} ${isNew} order by e.id limit ${new SqlText(String(limit))}`);
   },
 };

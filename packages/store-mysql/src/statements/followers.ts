@@ -1,4 +1,5 @@
 import { isSuspended, type KeyRow, runAtOf, startColumns } from '@holdfast/sql-store';
+import { DEBOUNCED } from '@holdfast/sql-store/internal';
 import {
   BY_ID,
   deleteRows,
@@ -67,6 +68,37 @@ export const addKeyChecks: Statement<'addKeyChecks'> = {
       db,
       keys.map(({ queue_id, key }) => ({ queue_id, dedupe_key: key })),
     );
+    return [];
+  },
+};
+
+export const deadDebounced: Statement<'deadDebounced'> = {
+  scope: 'transaction',
+  run: (db, [numbers]) =>
+    db.rows(sql`
+      select j.number, j.queue_id, j.dedupe_key as \`key\`, e.group_key, q.name as queue
+      from hf.job j force index (primary) straight_join hf.ended e on e.number = j.number
+      straight_join hf.queue q on q.id = j.queue_id
+      where j.number in (${numbers}) and j.cloned_from = ${DEBOUNCED} and e.state = 'dead'`),
+};
+
+export const newestDebounced: Statement<'newestDebounced'> = {
+  scope: 'transaction',
+  run: (db, [queueId, after, keys]) =>
+    db.rows(sql`
+      select j.dedupe_key as \`key\`, max(j.number) as number from hf.job j force index (job_of_queue)
+      where j.queue_id = ${queueId} and j.number > ${after} and j.cloned_from = ${DEBOUNCED} and j.dedupe_key in (${keys})
+        and not ((select state from hf.ended where number = j.number) <=> 'cancelled')
+      group by j.dedupe_key`),
+};
+
+export const retakeKeys: Statement<'retakeKeys'> = {
+  scope: 'transaction',
+  async run(db, [numbers]) {
+    await db.rows(sql`update hf.ready force index (ready_number) set keyed = 1 where number in (${numbers})`);
+    await db.rows(sql`
+      insert into hf.key_holder (number, queue_id, dedupe_key, until_ms)
+      select number, queue_id, dedupe_key, 0 from hf.job force index (primary) where number in (${numbers})`);
     return [];
   },
 };

@@ -10,6 +10,7 @@ import type {
   StoredLeaseRow,
 } from '@holdfast/sql-store';
 import { unchangedSince } from '../sql/change-snapshot.js';
+import { STATE_ROWS } from '../sql/job-tables.js';
 import { isRareName } from '../sql/name-indexes.js';
 import { atMost, joined, SqlText, sql } from '../sql/sql-text.js';
 import type { Statement } from '../sql/statement.js';
@@ -29,6 +30,9 @@ const STATE_TABLES: Readonly<Record<JobState, { readonly table: string; readonly
   cancelled: { table: 'ended', alias: 'e' },
 };
 
+const QUEUE_INDEXES = { r: 'primary', s: 'scheduled_position', l: 'lease_group', e: 'ended_order' } as const;
+const NUMBER_INDEXES = { r: 'ready_number', s: 'primary', l: 'lease_number', e: 'ended_state' } as const;
+
 /** The columns whose source depends on the state table. */
 const COLUMNS_BY_TABLE: Readonly<Record<string, Readonly<Partial<Record<Alias, string>>>>> = {
   updated_at_ms: { r: 'r.updated_at_ms', s: 's.updated_at_ms', l: 'l.leased_at_ms', e: 'e.ended_at_ms' },
@@ -45,28 +49,40 @@ const CHANGED_IN = `coalesce(${ALL.map((alias) => `${alias}.changed_in`).join(',
  * Joins the table of one state, or all of them. Indexes are forced because the server would start with a scan of any
  * table that it believes to be empty, and then sort all jobs.
  */
-function joins({ state, queueId }: JobScope): SqlText {
+function joins({ state, queueId }: JobScope, isByQueue = false): SqlText {
   if (state !== undefined) {
-    const { table, alias } = STATE_TABLES[state];
-    return new SqlText(
-      `hf.${table} ${alias} join hf.job j on j.number = ${alias}.number join hf.queue q on q.id = j.queue_id`,
-    );
+    const number = new SqlText(`${STATE_TABLES[state].alias}.number`);
+    return sql`${stateTable(state, isByQueue)} join hf.job j force index (primary) on j.number = ${number}
+      join hf.queue q force index (primary) on q.id = j.queue_id`;
   }
   return allJoins(queueId === undefined ? sql`primary` : sql`job_of_queue`);
 }
 
+function stateTable(state: JobState, isByQueue: boolean): SqlText {
+  const { table, alias } = STATE_TABLES[state];
+  return new SqlText(`hf.${table} ${alias} force index (${(isByQueue ? QUEUE_INDEXES : NUMBER_INDEXES)[alias]})`);
+}
+
+/** No index orders the jobs of one queue and state by number. A few are sorted, and many are soon found by number. */
+async function areFewInQueue(db: StatementContext, { state, queueId }: JobScope): Promise<boolean> {
+  if (state === undefined || queueId === undefined) return false;
+  const beyond = sql`select 1 from ${stateTable(state, true)} where ${wanted({ state, queueId })} limit 1 offset 2000`;
+  return (await db.rows(beyond)).length === 0;
+}
+
 /** The `from` and `where` clauses for the jobs in scope. Those of a rare name are found through its index. */
-async function matching(db: StatementContext, scope: JobScope, usualTables: SqlText): Promise<SqlText> {
-  if (!(await isRareName(db, scope.name))) return sql`from ${usualTables} where ${wanted(scope)}`;
+async function matching(
+  db: StatementContext,
+  scope: JobScope,
+  usualTables: () => SqlText | Promise<SqlText>,
+): Promise<SqlText> {
+  if (!(await isRareName(db, scope.name))) return sql`from ${await usualTables()} where ${wanted(scope)}`;
   return sql`from ${allJoins(sql`job_name`)} where j.name = ${scope.name!} and ${wanted(scope)}`;
 }
 
 function allJoins(index: SqlText): SqlText {
   return sql`hf.job j force index (${index}) join hf.queue q force index (primary) on q.id = j.queue_id
-    left join hf.ready r force index (ready_number) on r.number = j.number
-    left join hf.scheduled s force index (primary) on s.number = j.number
-    left join hf.lease l force index (lease_number) on l.number = j.number
-    left join hf.ended e force index (ended_number) on e.number = j.number`;
+    ${STATE_ROWS}`;
 }
 
 function aliasesOf(state: JobState | undefined): readonly Alias[] {
@@ -152,7 +168,7 @@ export const endedContents: Statement<'endedContents'> = {
     return db.rows(sql`
       select straight_join j.number, e.ended_at_ms as updated_at_ms, j.payload_text, j.payload_bytes, j.headers,
         j.timeout_ms
-      from hf.job j join hf.ended e on e.number = j.number where j.number in (${numbers})`);
+      from hf.job j force index (primary) straight_join hf.ended e force index (ended_number) on e.number = j.number where j.number in (${numbers})`);
   },
 };
 
@@ -164,10 +180,11 @@ export const page: Statement<'page'> = {
     const from = below === null ? sql`` : sql`and ${number} < ${below}`;
     const payload = withPayload ? sql`, j.payload_text` : sql``;
     const bytes = withBytes ? sql`, j.payload_bytes` : sql``;
+    const tables = async (): Promise<SqlText> => joins(scope, await areFewInQueue(db, scope));
     const relations = withRelations ? sql`, j.headers, j.dedupe_key, ${lastWorker(scope.state)} as last_worker` : sql``;
     return db.rows<SearchRow>(sql`
       select straight_join ${rowColumns(db, scope.state)}${payload}${bytes}${relations}
-      ${await matching(db, scope, joins(scope))} ${from} order by ${number} desc limit ${new SqlText(String(limit))}`);
+      ${await matching(db, scope, tables)} ${from} order by ${number} desc limit ${new SqlText(String(limit))}`);
   },
 };
 
@@ -178,7 +195,7 @@ export const count: Statement<'count'> = {
       scope.state === undefined ? 'job j' : `${STATE_TABLES[scope.state].table} ${STATE_TABLES[scope.state].alias}`;
     return db.rows<{ count: number }>(sql`
       select count(*) as count from (
-        select straight_join 1 ${await matching(db, scope, new SqlText(`hf.${from}`))} ${atMost(limit)}) x`);
+        select straight_join 1 ${await matching(db, scope, () => new SqlText(`hf.${from}`))} ${atMost(limit)}) x`);
   },
 };
 

@@ -5,7 +5,7 @@ import type { KeyHolderRow, KeyRow, NameKind, Statements } from '@holdfast/sql-s
 import { type EndedHolderColumns, together } from '@holdfast/sql-store/internal';
 import { forgetWhere } from '../sql/batch-deletes.js';
 import { updating } from '../sql/inserts.js';
-import { ANY_OF_MAX, anyOf, slices } from '../sql/job-tables.js';
+import { ANY_OF_MAX, anyOf, STATE_ROWS, slices } from '../sql/job-tables.js';
 import { joined, SqlText, sql } from '../sql/sql-text.js';
 import type { Statement } from '../sql/statement.js';
 import { execute, type StatementContext, unlessRolledBack } from '../sql/statement-context.js';
@@ -99,7 +99,8 @@ export async function holdersOf(db: StatementContext, keys: readonly KeyRow[]): 
           coalesce(r.debounced_since_ms, s.debounced_since_ms) as debounced_since_ms,
           coalesce(r.group_position, s.group_position) as group_position,
           case when r.number is not null then 'ready' when s.number is not null then 'scheduled' else 'leased' end as state
-        from hf.key_holder k left join hf.ready r on r.number = k.number left join hf.scheduled s on s.number = k.number
+        from hf.key_holder k force index (holder_of_key) left join hf.ready r force index (ready_number) on r.number = k.number
+          left join hf.scheduled s force index (primary) on s.number = k.number
         where ${anyOf(pairs)} and ${IS_LIVE} order by k.number`)),
     );
   }
@@ -172,8 +173,7 @@ async function jobsOf(db: StatementContext, windows: readonly WindowRow[]): Prom
           case when ${isExpired(db)} then 'cancelled'
           when r.number is not null then 'ready' when s.number is not null then 'scheduled'
           else coalesce(e.state, 'leased') end as state
-        from hf.job j force index (primary) left join hf.ready r on r.number = j.number
-          left join hf.scheduled s on s.number = j.number left join hf.ended e on e.number = j.number
+        from hf.job j force index (primary) ${STATE_ROWS}
         where j.number in (${slice})`)),
     );
   }

@@ -20,28 +20,26 @@ export const nextProcess: Statement<'nextProcess'> = {
   },
 };
 
+/** Reports the time of the last skip as the incarnation, because that does not change within one run of the server. */
 export const protectIds: Statement<'protectIds'> = {
   scope: 'transaction',
   async prepare(db, [isForced]) {
-    const row = await readIncarnation(db);
-    return isForced || row.is_new_incarnation ? (transaction) => protectIds.run(transaction, [isForced]) : [row];
+    const { incarnation, recorded, skipped_at_ms } = await readIncarnation(db);
+    if (!isForced && incarnation === recorded) return [{ incarnation: skipped_at_ms }];
+    return (transaction) => protectIds.run(transaction, [isForced]);
   },
   async run(db, [isForced]) {
+    const record = (stripe: typeof INCARNATION_STRIPE, commits: number): Promise<void> =>
+      insertRows(db, 'hf.entry_stripe', [{ ...stripe, commits }], updating(['commits']));
     await db.rows(sql`select 1 from hf.meta for update`);
     const row = await readIncarnation(db);
-    if (!isForced && !row.is_new_incarnation) return [row];
+    await record(INCARNATION_STRIPE, row.incarnation);
+    if (!isForced && !row.is_new_incarnation) return [{ incarnation: row.skipped_at_ms }];
     for (const table of ['job', 'lease', 'queue'] as const) await skipUsedValues(db, table);
     await db.rows(sql`update hf.meta set processes = ${smallIdAfter(sql`processes`)}`);
-    await insertRows(
-      db,
-      'hf.entry_stripe',
-      [
-        { ...INCARNATION_STRIPE, commits: row.incarnation },
-        { ...SKIP_TIME_STRIPE, commits: (await momentOf(db)).atMs },
-      ],
-      updating(['commits']),
-    );
-    return [row];
+    const { atMs } = await momentOf(db);
+    await record(SKIP_TIME_STRIPE, atMs);
+    return [{ incarnation: atMs }];
   },
 };
 

@@ -13,6 +13,7 @@ import {
   insertWaiting,
   type LeaseRow,
   recordAttempts,
+  STATE_ROWS,
   slices,
   type WaitingRow,
 } from '../sql/job-tables.js';
@@ -339,9 +340,7 @@ async function locateIn(db: StatementContext, numbers: readonly number[]): Promi
         select j.number, q.name as queue, e.token, e.attempts, s.suspended_run_at_ms, s.keyed,
           case when r.number is not null then 'ready' when s.number is not null then 'scheduled'
             when l.number is not null then 'leased' else e.state end as state
-        from hf.job j join hf.queue q on q.id = j.queue_id
-          left join hf.ready r on r.number = j.number left join hf.scheduled s on s.number = j.number
-          left join hf.lease l on l.number = j.number left join hf.ended e on e.number = j.number
+        from hf.job j force index (primary) straight_join hf.queue q on q.id = j.queue_id ${STATE_ROWS}
         where j.number in (${slice})`)),
     );
   }

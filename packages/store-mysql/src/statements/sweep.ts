@@ -99,11 +99,22 @@ export const overdueLeases: Statement<'overdueLeases'> = {
 export const endedHeads: Statement<'endedHeads'> = {
   scope: 'autocommit',
   async run(db) {
+    // MySQL sorts the rows of a dependent subquery unless its order names every column of the index. MariaDB sorts
+    // them if it does, and ignores the commented text.
+    const first = (direction: SqlText): SqlText => sql`from hf.ended e force index (ended_order)
+      where e.queue_id = q.id and e.state = x.state
+      order by /*!80000 e.queue_id ${direction}, e.state ${direction}, */ e.end_number ${direction} limit 1`;
     const rows = await db.rows<OldestEndedRow & { readonly ended_at_ms: number | null }>(sql`
       select q.id as queue_id, q.name, x.state, ${db.now} as at_ms,
-        (select e.ended_at_ms from hf.ended e force index (ended_order)
-          where e.queue_id = q.id and e.state = x.state order by e.end_number limit 1) as ended_at_ms
-      from hf.queue q cross join (select 'completed' as state union all select 'cancelled' union all select 'dead') x`);
+        cast(case x.state when 'completed' then c.completed when 'dead' then c.dead else c.cancelled end as signed) as count,
+        (select e.ended_at_ms ${first(sql`asc`)}) as ended_at_ms,
+        (select e.end_number ${first(sql`desc`)}) as last_end
+      from (
+        select queue_id, sum(completed) as completed, sum(dead) as dead, sum(cancelled) as cancelled from (
+          select queue_id, completed, dead, cancelled from hf.queue_count
+          union all select queue_id, completed, dead, cancelled from hf.ledger) parts group by queue_id) c
+      join hf.queue q on q.id = c.queue_id
+      cross join (select 'completed' as state union all select 'cancelled' union all select 'dead') x`);
     return rows.filter(({ ended_at_ms }) => ended_at_ms !== null);
   },
 };
@@ -163,7 +174,7 @@ export const beyondBytes: Statement<'beyondBytes'> = {
     db.rows<{ number: number }>(sql`
       select number from (
         select e.number, e.end_number, sum(e.result_size + j.payload_size) over (order by e.end_number desc) as bytes
-        from hf.ended e join hf.job j on j.number = e.number
+        from hf.ended e force index (ended_order) straight_join hf.job j force index (primary) on j.number = e.number
         where e.queue_id = ${queueId} and e.state = ${state} and ${isDeletable(state, sparesGroups)}) x
       where bytes > ${bytes} order by end_number ${atMost(limit)}`),
 };

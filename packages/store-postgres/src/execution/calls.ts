@@ -8,7 +8,7 @@ import { type StoreStatements, storeStatements } from '../statements/index.js';
 import { countByQueueText, countText, numbersText, pageText } from '../statements/job-queries.js';
 import { LANE_COLUMNS, SCOPE_COLUMNS, TURNS_COLUMNS } from '../statements/limits.js';
 import { entryPageOf } from './entry-pages.js';
-import { numbersOf, uniformRows, uniformValues } from './uniform-jobs.js';
+import { numbersOf, singleValues, uniformRows, uniformValues } from './uniform-jobs.js';
 
 /** A statement with its parameter values. */
 export interface Call {
@@ -105,8 +105,10 @@ export class Calls {
   readonly statements: StoreStatements;
   readonly schema: string;
   readonly hasNameIndexes: boolean;
+  readonly hasShortcuts: boolean;
 
-  constructor(schema: string, hasIdProtection = true, hasNameIndexes = true) {
+  constructor(schema: string, hasIdProtection = true, hasNameIndexes = true, hasShortcuts = true) {
+    this.hasShortcuts = hasShortcuts;
     this.hasNameIndexes = hasNameIndexes;
     this.schema = schema;
     this.statements = storeStatements(schema, hasIdProtection);
@@ -119,7 +121,7 @@ export class Calls {
   onOwnPool<Name extends StatementName>(name: Name, values: Values<Name>): Call {
     if (name !== 'enqueue') return this.of(name, values);
     const [jobs] = values as Values<'enqueue'>;
-    const uniform = uniformValues(jobs);
+    const uniform = jobs.length === 1 && this.hasShortcuts ? undefined : uniformValues(jobs);
     if (uniform === undefined) return this.of(name, values);
     const read = (rows: readonly object[]) => uniformRows(rows[0] as Parameters<typeof uniformRows>[0], jobs);
     return { statement: this.statements.enqueueUniform, values: uniform, read };
@@ -131,6 +133,8 @@ export class Calls {
       const written = write(values);
       return { statement: { text: inSchema(written.text, this.schema) }, values: written.values };
     }
+    const single = name === 'enqueue' && this.hasShortcuts && singleValues((values as Values<'enqueue'>)[0]);
+    if (single) return { statement: this.statements.enqueueOne, values: single };
     if (name === 'queues') return this.#queues(values as Values<'queues'>);
     if (name === 'entriesInRange') return this.#entriesInRange(values as Values<'entriesInRange'>);
     const parameters = PARAMETERS[name] as ((values: Values<Name>, schema: string) => readonly unknown[]) | undefined;
@@ -147,6 +151,16 @@ export class Calls {
   /** Chooses the variant of a statement that uses the index of names, if there are any names. */
   forNames(name: 'claim' | 'claimWithin' | 'queueHeads' | 'lockLaneJobs', names: readonly string[] | null): Statement {
     return this.statements[names !== null && this.hasNameIndexes ? (`${name}ByName` as const) : name];
+  }
+
+  enqueueOneIfNew({ jobs, requests: [request], idPrefix }: NewGroup): Call | undefined {
+    const single = this.hasShortcuts && singleValues(jobs);
+    if (!single || request === undefined) return undefined;
+    return {
+      statement: this.statements.enqueueOneIfNew,
+      values: [...single, request.id, lockName(request.id, this.schema), request.fingerprint, idPrefix],
+      read: (rows) => (rows as { readonly number: number | null }[]).filter(({ number }) => number !== null),
+    };
   }
 
   enqueueIfNew({ jobs, keyNames, requests, requestKeptMs, idPrefix }: NewGroup): [lock: Call, write: Call] {
@@ -195,8 +209,12 @@ export class Calls {
 }
 
 /** The schema keeps the locks of different stores in one database apart. */
+function lockName(name: string, schema: string): string {
+  return `${schema} ${name}`;
+}
+
 function lockValues([kind, names]: Values<'lockNames'>, schema: string): unknown[] {
-  return [NAME_KINDS[kind], names.map((name) => `${schema} ${name}`)];
+  return [NAME_KINDS[kind], names.map((name) => lockName(name, schema))];
 }
 
 function hasResult({ result_text, result_bytes, result_size }: Values<'ack'>[0][number]): boolean {

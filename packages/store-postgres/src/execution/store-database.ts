@@ -7,13 +7,15 @@ import type {
   Statements,
   TransactionOptions,
 } from '@holdfast/sql-store';
-import { type ConcurrencyLimits, LockTimeoutError, type NewGroup } from '@holdfast/sql-store/internal';
+import { type ConcurrencyLimits, type EntrySwap, LockTimeoutError, type NewGroup } from '@holdfast/sql-store/internal';
 import type { Queries as Connection, Database, TransactionQueries } from '../connection/database.js';
 import { isLockTimeout } from '../connection/database-errors.js';
 import { Diagnostics } from '../connection/diagnostics.js';
+import { ENTRY_COLUMNS } from '../statements/entries.js';
 import type { JobScope } from '../statements/job-queries.js';
 import type { Call, Calls } from './calls.js';
 import { ClaimCursors, type ClaimPosition } from './claim-cursors.js';
+import { type Horizon, VacuumWatch } from './vacuum-watch.js';
 
 type ClaimValues = Statements['claim']['values'];
 type ClaimedRow = Statements['claim']['row'] & ClaimPosition;
@@ -24,6 +26,7 @@ export class StoreDatabase implements SqlDatabase {
   readonly #calls: Calls;
   readonly #diagnostics: Diagnostics;
   readonly #cursors: ClaimCursors;
+  readonly #vacuum = new VacuumWatch();
 
   constructor(database: Database, calls: Calls) {
     this.#database = database;
@@ -40,11 +43,7 @@ export class StoreDatabase implements SqlDatabase {
   }
 
   transaction<Result>(work: (queries: Queries) => Promise<Result>, options?: TransactionOptions): Promise<Result> {
-    return this.#database
-      .transaction((queries) => work(this.#queriesIn(queries)), options)
-      .catch((error: unknown) => {
-        throw error instanceof Error && isLockTimeout(error.cause) ? new LockTimeoutError(error.cause) : error;
-      });
+    return this.#database.transaction((queries) => work(this.#queriesIn(queries)), options).catch(rethrowLockTimeout);
   }
 
   batch<Result>(work: (queries: Queries) => Promise<Result>): Promise<Result> {
@@ -57,7 +56,24 @@ export class StoreDatabase implements SqlDatabase {
   }
 
   enqueueIfNew(group: NewGroup): Promise<EnqueuedRow[]> {
-    return this.#runLocked(...this.#calls.enqueueIfNew(group));
+    const single = this.#calls.enqueueOneIfNew(group);
+    return single ? runCall(this.#database, single) : this.#runLocked(...this.#calls.enqueueIfNew(group));
+  }
+
+  swapEntry({ entry, ifVersion, stripe, lockWaitMs, mark }: EntrySwap): Promise<boolean> | undefined {
+    if (!this.#calls.hasShortcuts) return undefined;
+    const lease = mark ? [mark.number, mark.token, mark.is_waiting] : [null, null, null];
+    const values = [...ENTRY_COLUMNS.map((column) => entry[column]), ifVersion, stripe, lockWaitMs, ...lease];
+    return this.#database
+      .run<{ is_written: boolean }>(this.#calls.statements.swapEntry, values)
+      .then(([row]) => row!.is_written, rethrowLockTimeout);
+  }
+
+  async checkVacuum(): Promise<void> {
+    this.#vacuum.check(
+      await this.#diagnostics.read<Horizon>(this.#calls.statements.vacuumHorizon),
+      realTime.monotonicMs(),
+    );
   }
 
   claimWithin({ locks, concurrencies, revision }: ConcurrencyLimits, values: ClaimValues): Promise<ClaimedRow[]> {
@@ -119,6 +135,10 @@ export class StoreDatabase implements SqlDatabase {
     const bytes = await this.#diagnostics.read<number>(storedBytes);
     return [{ bytes, log_place: await this.#diagnostics.read<string>(walPosition) }];
   }
+}
+
+function rethrowLockTimeout(error: unknown): never {
+  throw error instanceof Error && isLockTimeout(error.cause) ? new LockTimeoutError(error.cause) : error;
 }
 
 function commitWith<Row>(transaction: TransactionQueries, call: Call): Promise<Row[]> {

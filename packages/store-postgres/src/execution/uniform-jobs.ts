@@ -19,6 +19,13 @@ export function uniformValues(jobs: readonly NewJobRow[]): readonly unknown[] | 
   return [textArray(texts), ...UNIFORM_COLUMNS.map((column) => first[column])];
 }
 
+/** Returns the parameters of `ENQUEUE_ONE` if there is only one job, and it has a text payload and can start at once. */
+export function singleValues(jobs: readonly NewJobRow[]): readonly unknown[] | undefined {
+  const [job] = jobs;
+  if (job === undefined || jobs.length > 1 || ABSENT.some((column) => job[column])) return undefined;
+  return [job.payload_text, ...UNIFORM_COLUMNS.map((column) => job[column]?.toString() ?? null), `${job.payload_size}`];
+}
+
 function isUniform(job: NewJobRow, first: NewJobRow): boolean {
   return UNIFORM_COLUMNS.every((column) => job[column] === first[column]) && ABSENT.every((column) => !job[column]);
 }

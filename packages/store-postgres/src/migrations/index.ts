@@ -9,6 +9,8 @@ import { DUE_ENTRIES } from './0007-due-entries.js';
 import { REPLICA_IDENTITY } from './0008-replica-identity.js';
 import { ID_PROTECTION } from './0009-id-protection.js';
 import { NAME_INDEXES, NAMES } from './0010-names.js';
+import { SHORTCUTS } from './0011-shortcuts.js';
+import { SCHEDULED_INDEXES, SCHEDULED_QUEUE } from './0012-scheduled-queue.js';
 
 export interface Migration extends SchemaMigration {
   readonly sql: string;
@@ -52,6 +54,22 @@ export const MIGRATIONS: readonly Migration[] = [
     indexes: NAME_INDEXES,
     additive: true,
     ifSkipped: 'Claims and lists by job name will be slow behind a backlog of other names.',
+  },
+  {
+    version: 11,
+    what: 'functions for single writes',
+    sql: SHORTCUTS,
+    additive: true,
+    ifSkipped: 'Single enqueues and steps will be slower.',
+  },
+  {
+    version: 12,
+    what: 'the index of delayed jobs by queue',
+    sql: SCHEDULED_QUEUE,
+    locks: ['scheduled'],
+    indexes: SCHEDULED_INDEXES,
+    additive: true,
+    ifSkipped: "Listing a queue's delayed jobs will read those of all queues.",
   },
 ];
 

@@ -4,6 +4,9 @@ import { withoutMarkSql } from '@holdfast/sql-store/internal';
 /** One clock reading for the whole statement, however long it waits for locks. */
 export const MOMENT = 'moment as materialized (select hf.now_ms() as at_ms)';
 
+/** The time of `MOMENT` in a form that can bound an index scan, which a join to it cannot. */
+export const NOW = '(select at_ms from moment)';
+
 /**
  * A placeholder. In an application's transaction it becomes the condition that the (possibly nested) transaction of the
  * call is still open. If that is false, the statement must change nothing and return no rows. It must not raise an
@@ -128,4 +131,40 @@ with gone as (
   delete from ${table} where ctid = any(array(
     select ctid from ${table} where ${condition} limit ${DELETE_BATCH_ROWS} for update skip locked)) returning 1)
 select count(*) = ${DELETE_BATCH_ROWS} as more from gone`;
+}
+
+/**
+ * Joins the matching rows of a table through an index lookup for each outer row. With the statistics of a drained
+ * table, an ordinary join can scan all of it for each. `offset 0` keeps the planner from flattening the subquery.
+ */
+export function lookUp(table: string, alias: string, condition: string, lock = ''): string {
+  return `join lateral (select * from ${table} o where ${condition} offset 0 ${lock}) ${alias} on true`;
+}
+
+/** Joins the lease of each `g` as `l`. */
+export function leaseOfGiven(lock = ''): string {
+  return lookUp('hf.lease', 'l', 'number = g.number and token = g.token', lock);
+}
+
+/** Joins the `job` row of each `from` as `j`. */
+export function jobOf(from: string): string {
+  return lookUp('hf.job', 'j', `queue_id = ${from}.queue_id and number = ${from}.number`);
+}
+
+/** Joins the row of each job `p` in the state tables, for `fromAnyState`. */
+export const STATE_ROWS = ['ready', 'scheduled', 'lease', 'ended']
+  .map((table) => `left ${lookUp(`hf.${table}`, table[0]!, 'number = p.number')}`)
+  .join(' ');
+
+/** Job $1 as `p`. */
+export const GIVEN_JOB = `(select * from ${ALL_JOBS} o where number = $1::int8 offset 0) p`;
+
+/** An index condition for the rows of the jobs in `from`, where an update or a delete would otherwise need a join. */
+export function isAmong(from: string): string {
+  return `number = any(array(select number from ${from}))`;
+}
+
+/** Like `isAmong`, for the table `job`. The jobs must be locked in their state table. */
+export function isJobAmong(from: string): string {
+  return `ctid = any(array(select (select ctid from hf.job where queue_id = x.queue_id and number = x.number) from ${from} x))`;
 }

@@ -15,3 +15,6 @@ export const DEAD_BY_POSITION = "(state = 'dead') is true";
 
 /** The namespace in `entry_due`. */
 export const NAMESPACE_BY_DUE_TIME = "namespace || ''";
+
+/** The queue id in `scheduled_queue`. On other tables, it leaves only the index of job numbers. */
+export const QUEUE_BY_NUMBER = 'queue_id / 1';

@@ -5,11 +5,15 @@ import {
   appendLedger,
   CARRIED_COLUMNS,
   EVENT_COLUMNS,
+  isAmong,
+  isJobAmong,
   isSameVersion,
+  jobOf,
   LIVE_COLUMNS,
   leaveDeadGroups,
   liveColumns,
   MOMENT,
+  NOW,
   releaseKeys,
   unchangedSince,
   wakeGroups,
@@ -93,15 +97,15 @@ select number, queue_id, token, ${CANCELLED_NOTICES} from gone`;
 export const EXPIRE_JOBS = `
 with ${MOMENT},
 late_ready as (
-  select r.number from hf.ready r cross join moment m where r.expires_at_ms <= m.at_ms
+  select r.number from hf.ready r where r.expires_at_ms <= ${NOW}
   order by r.expires_at_ms, r.number limit ${BATCH_ROWS} for update of r skip locked),
 late_scheduled as (
-  select s.number from hf.scheduled s cross join moment m where s.expires_at_ms <= m.at_ms
+  select s.number from hf.scheduled s where s.expires_at_ms <= ${NOW}
   order by s.expires_at_ms, s.number limit ${BATCH_ROWS} for update of s skip locked),
 from_ready as (
-  delete from hf.ready where number = any(array(select number from late_ready)) returning *, expires_at_ms as first),
+  delete from hf.ready where ${isAmong('late_ready')} returning *, expires_at_ms as first),
 from_scheduled as (
-  delete from hf.scheduled where number = any(array(select number from late_scheduled))
+  delete from hf.scheduled where ${isAmong('late_scheduled')}
   returning *, expires_at_ms as first),
 from_lease as (select *, 0::int8 as first from hf.lease where false),
 ${cancelled('expired')}
@@ -150,6 +154,8 @@ ${appendLedger('gone', {
 })}
 select number, queue_id from gone`;
 
+export const LOCK_UNCHANGED = `select number, queue_id from hf.ready where ${CHOSEN} for update`;
+
 /** $5 is the new priority. */
 export const REPRIORITISE = `
 with ${MOMENT},
@@ -189,12 +195,10 @@ from_scheduled as materialized (
   where ${CHOSEN} and queue_id <> $5::int4 and $5::int4 > 0 and ${isSameVersion('scheduled')} for update),
 gone as materialized (select * from from_ready union all select * from from_scheduled),
 came as materialized (select number, $5::int4 as queue_id, group_key, attempts, keyed, suspended, was from gone),
-in_ready as (update hf.ready r set ${TRANSFERRED} from gone x where r.number = x.number),
-in_scheduled as (update hf.scheduled s set ${TRANSFERRED} from gone x where s.number = x.number),
-in_job as (
-  update hf.job j set queue_id = $5::int4 from gone x where j.queue_id = x.queue_id and j.number = x.number
-  returning j.number, x.queue_id, j.dedupe_key),
-${endLastingKeys('in_job')},
+in_ready as (update hf.ready set ${TRANSFERRED} where ${isAmong('from_ready')}),
+in_scheduled as (update hf.scheduled set ${TRANSFERRED} where ${isAmong('from_scheduled')}),
+in_job as (update hf.job set queue_id = $5::int4 where ${isJobAmong('gone')}),
+${endLastingKeys(`(select j.* from gone ${jobOf('gone')})`)},
 noted as (
   insert into hf.act (number, act, at_ms, actor, reason, from_queue_id, to_queue_id)
   select x.number, 'transfer', m.at_ms, $3, $4::text, x.queue_id, $5::int4 from gone x cross join moment m),
@@ -205,18 +209,14 @@ came_${wakeGroups('came')},
 came_${appendLedger('came', WAITING)}
 select number, queue_id, keyed and suspended as was_follower from came`;
 
-/**
- * Deletes the jobs in `gone` and their history, but not their dedupe keys. Each job is looked up, because a join would
- * scan all jobs if the table was empty at its last vacuum.
- */
+/** Deletes the jobs in `gone` and their history, but not their dedupe keys. */
 const DELETE_JOBS = `
 jobs as (
-  delete from hf.job j where ctid = any(array(
-    select (select ctid from hf.job where queue_id = x.queue_id and number = x.number) from gone x))
+  delete from hf.job j where ${isJobAmong('gone')}
   returning j.number, j.queue_id, j.dedupe_key),
-attempts as (delete from hf.attempt where number = any(array(select number from gone))),
-acts as (delete from hf.act where number = any(array(select number from gone))),
-notes as (delete from hf.note where number = any(array(select number from gone)))`;
+attempts as (delete from hf.attempt where ${isAmong('gone')}),
+acts as (delete from hf.act where ${isAmong('gone')}),
+notes as (delete from hf.note where ${isAmong('gone')})`;
 
 /** Removes jobs in any state but `leased`. The actor is not recorded. */
 export const REMOVE = `
@@ -234,7 +234,9 @@ gone as materialized (
 ${DELETE_JOBS},
 ${releaseKeys('gone')},
 windows as (
-  delete from hf.key_window w using jobs j where w.queue_id = j.queue_id and w.key = j.dedupe_key and w.number = j.number),
+  delete from hf.key_window where ctid = any(array(
+    select (select ctid from hf.key_window where queue_id = j.queue_id and key = j.dedupe_key and number = j.number) from jobs j))
+    and ${isAmong('jobs')}),
 ${leaveDeadGroups('gone')},
 ${wakeGroups('gone')},
 ${appendLedger('gone', {

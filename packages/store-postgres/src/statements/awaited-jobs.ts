@@ -1,4 +1,4 @@
-import { deleteBatch, MOMENT } from '../sql/fragments.js';
+import { deleteBatch, lookUp, MOMENT } from '../sql/fragments.js';
 
 /** $1 job numbers, $2 process id, $3 duration in milliseconds. */
 export const HOLD_AWAITED = `
@@ -14,6 +14,6 @@ export const FORGET_AWAITED = deleteBatch('hf.awaited', 'until_ms < (select hf.n
 export const ENDS = `
 select e.number, q.name as queue, e.state, e.result_text, e.result_bytes, e.result_size,
   a.error_class, a.error_message, a.error_stack
-from hf.ended e join hf.queue q on q.id = e.queue_id left join lateral (
+from hf.ended e ${lookUp('hf.queue', 'q', 'id = e.queue_id')} left join lateral (
   select * from hf.attempt where number = e.number and e.state <> 'completed' order by token desc limit 1) a on true
 where e.number = any($1::int8[])`;

@@ -3,6 +3,7 @@ import {
   appendLedger,
   CARRIED_COLUMNS,
   EVENT_COLUMNS,
+  isAmong,
   joinDeadGroups,
   LIVE_COLUMNS,
   leaveDeadGroups,
@@ -66,7 +67,7 @@ errors as (
   insert into hf.attempt (number, token, attempt, worker, started_at_ms, ended_at_ms, outcome, error_class, error_message, error_stack)
   select number, ${NO_ATTEMPT}, ${NO_ATTEMPT}, '', at_ms, at_ms, 'failed', error_class, error_message, error_stack
   from gone where state = 'dead'),
-no_errors as (delete from hf.attempt where number = any(array(select number from from_ended))),
+no_errors as (delete from hf.attempt where ${isAmong('from_ended')}),
 ${joinDeadGroups('gone')},
 ${leaveDeadGroups('gone')},
 ${wakeGroups('gone')},

@@ -1,15 +1,21 @@
 import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
 import { NEVER_MS, THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
+import { DEBOUNCED } from '@holdfast/sql-store/internal';
 import {
-  ALL_JOBS,
   appendLedger,
   EVENT_COLUMNS,
   fromAnyState,
+  GIVEN_JOB,
   HAS_LISTENERS,
+  isAmong,
+  isJobAmong,
   isSameVersion,
+  jobOf,
   LIVE_COLUMNS,
   liveColumns,
   MOMENT,
+  NOW,
+  STATE_ROWS,
   STILL_OPEN,
   wakeGroups,
   writeEvents,
@@ -65,6 +71,7 @@ export const ABSENT_IF_UNIFORM: ReadonlySet<EnqueueColumn> = new Set([
 
 const JOB_COLUMNS = `queue_id, name, max_attempts, backoff_base_ms, backoff_max_ms, backoff_doubles, backoff_jitter,
   backoff_name, payload_text, payload_bytes, payload_size, headers, timeout_ms, dedupe_key`;
+const CLONED_FROM = `case when debounce_ms is not null then ${DEBOUNCED} end`;
 const PARAMETERS = COLUMNS.map(([, type], index) => `$${index + 1}::${type}[]`).join(', ');
 /** An array of one element applies to all jobs, which saves most of the parsing. */
 const GIVEN_COLUMNS = COLUMNS.map(([name, type], index) => {
@@ -138,8 +145,8 @@ numbered as materialized (
   select ${nextJobNumberIn('$1::int4[]')} as number, g.*, ${startColumns('g.at_ms', 'g.suspended')}
   from (select * from given order by ord) g),
 stored as (
-  insert into hf.job (number, ${JOB_COLUMNS}, enqueued_at_ms)
-  select number, ${JOB_COLUMNS}, at_ms from numbered),
+  insert into hf.job (number, ${JOB_COLUMNS}, enqueued_at_ms, cloned_from)
+  select number, ${JOB_COLUMNS}, at_ms, ${CLONED_FROM} from numbered),
 ${TO_STATE_TABLES},
 ${keyed ? `${HELD},` : ''}${moreWrites}
 ${wakeGroups('numbered')},
@@ -158,9 +165,9 @@ export const ENQUEUE = enqueueText(false);
 export const ENQUEUE_KEYED = enqueueText(true);
 
 /** The columns that uniform jobs share, in the parameter order of `ENQUEUE_UNIFORM`. */
-const UNIFORM = COLUMNS.filter(([name]) => !PER_JOB.has(name) && !ABSENT_IF_UNIFORM.has(name));
+export const UNIFORM = COLUMNS.filter(([name]) => !PER_JOB.has(name) && !ABSENT_IF_UNIFORM.has(name));
 export const UNIFORM_COLUMNS = UNIFORM.map(([name]) => name);
-const AT = '(select at_ms from moment)';
+
 const OF_STATE_TABLE: readonly EnqueueColumn[] = ['priority', 'expires_in_ms', 'group_key', 'cost'];
 const JOB_OWN = UNIFORM_COLUMNS.filter((name) => !OF_STATE_TABLE.includes(name));
 
@@ -172,7 +179,7 @@ function uniform(name: EnqueueColumn): string {
 
 const UNIFORM_LIVE_COLUMNS = {
   ...{ number: 'number', queue_id: uniform('queue_id'), name: uniform('name'), priority: uniform('priority') },
-  ...{ rank_ms: AT, attempts: '0', run_at_ms: AT, keyed: 'false' },
+  ...{ rank_ms: NOW, attempts: '0', run_at_ms: NOW, keyed: 'false' },
   ...{ group_key: uniform('group_key'), group_position: 'null', cost: uniform('cost'), notice_tag: 'null' },
 };
 
@@ -184,12 +191,12 @@ export const ENQUEUE_UNIFORM = `
 with ${MOMENT},
 stored as (
   insert into hf.job (number, payload_text, payload_size, ${JOB_OWN.join(', ')}, enqueued_at_ms)
-  select ${nextJobNumberIn(`array[${uniform('queue_id')}]`)}, text, octet_length(text), ${JOB_OWN.map(uniform).join(', ')}, ${AT}
+  select ${nextJobNumberIn(`array[${uniform('queue_id')}]`)}, text, octet_length(text), ${JOB_OWN.map(uniform).join(', ')}, ${NOW}
   from unnest($1::text[]) text
   returning number),
 to_ready as (
   insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms)
-  select ${liveColumns('', UNIFORM_LIVE_COLUMNS)}, ${AT}, ${AT} + ${uniform('expires_in_ms')} from stored),
+  select ${liveColumns('', UNIFORM_LIVE_COLUMNS)}, ${NOW}, ${NOW} + ${uniform('expires_in_ms')} from stored),
 woken as (
   insert into hf.wakeup (queue_id, group_key)
   select ${uniform('queue_id')}, ${uniform('group_key')} where ${uniform('group_key')} is not null),
@@ -223,15 +230,15 @@ numbered as materialized (
   from given g cross join gone),
 stored as (
   update hf.job j set (${JOB_COLUMNS}, enqueued_at_ms, cloned_from) =
-    (select ${JOB_COLUMNS}, at_ms, null::int8 from numbered)
-  from numbered n where j.queue_id = n.queue_id and j.number = n.number),
+    (select ${JOB_COLUMNS}, at_ms, ${CLONED_FROM} from numbered)
+  where ${isJobAmong('numbered')}),
 ${TO_STATE_TABLES},
 holds as (
-  update hf.key_holder k set until_ms = coalesce(n.at_ms + n.key_for_ms, 0) from numbered n where k.number = n.number),
+  update hf.key_holder set until_ms = (select coalesce(at_ms + key_for_ms, 0) from numbered) where ${isAmong('numbered')}),
 ${END_WINDOWS},
-no_attempts as (delete from hf.attempt a using numbered n where a.number = n.number),
-no_acts as (delete from hf.act a using numbered n where a.number = n.number),
-no_notes as (delete from hf.note t using numbered n where t.number = n.number),
+no_attempts as (delete from hf.attempt where ${isAmong('numbered')}),
+no_acts as (delete from hf.act where ${isAmong('numbered')}),
+no_notes as (delete from hf.note where ${isAmong('numbered')}),
 groups as (select n.number, n.queue_id, unnest(array[g.group_key, n.group_key]) as group_key from numbered n cross join gone g),
 ${wakeGroups('groups')},
 ${appendLedger('numbered', {
@@ -255,9 +262,7 @@ export const CLONE = `
 with ${MOMENT},
 origin as (
   select j.*, ${fromAnyState('priority', 'group_key', 'cost')}
-  from ${ALL_JOBS} p join hf.job j on j.queue_id = p.queue_id and j.number = p.number
-  left join hf.ready r on r.number = p.number left join hf.scheduled s on s.number = p.number
-  left join hf.lease l on l.number = p.number left join hf.ended e on e.number = p.number where p.number = $1),
+  from ${GIVEN_JOB} ${jobOf('p')} ${STATE_ROWS}),
 numbered as materialized (
   select ${nextNumber('job_number')} as number, o.queue_id, o.name, o.priority, o.group_key, o.cost, m.at_ms
   from origin o cross join moment m),

@@ -1,11 +1,9 @@
 import { STORE_LIMITS } from '@holdfast/contract/rules';
-import { MOMENT, STILL_OPEN } from '../sql/fragments.js';
+import { MOMENT, NOW, STILL_OPEN } from '../sql/fragments.js';
 import { NAMESPACE_BY_DUE_TIME } from '../sql/index-keys.js';
 
-const NOW = '(select at_ms from moment)';
-
 /** Joins the entry of each row of `g`. `offset 0` forces an index lookup for each, whatever the statistics. */
-function lookUp(namespace: string): string {
+function entryOf(namespace: string): string {
   return `cross join lateral (
     select ctid, * from hf.entry where namespace = ${namespace} and entry_key = g.entry_key offset 0) e`;
 }
@@ -26,7 +24,7 @@ from summary s left join (${matches}) x on true order by ${order}`;
 
 /** $1 namespace, $2 keys. */
 export const ENTRIES_BY_KEY = page(
-  `select e.*, g.ord from unnest($2::text[]) with ordinality as g(entry_key, ord) ${lookUp('$1')}`,
+  `select e.*, g.ord from unnest($2::text[]) with ordinality as g(entry_key, ord) ${entryOf('$1')}`,
   'ord',
 );
 
@@ -61,7 +59,7 @@ on conflict (namespace, stripe) do update set commits = 0 where false`;
 /** $1 namespaces, $2 keys. */
 export const ENTRY_VERSIONS = `
 select g.ord - 1 as position, e.version
-from unnest($1::text[], $2::text[]) with ordinality as g(namespace, entry_key, ord) ${lookUp('g.namespace')}`;
+from unnest($1::text[], $2::text[]) with ordinality as g(namespace, entry_key, ord) ${entryOf('g.namespace')}`;
 
 export const ENTRY_COLUMNS = [
   'namespace',
@@ -90,7 +88,7 @@ put as (
     version = excluded.version, due_at_ms = excluded.due_at_ms, job_numbers = excluded.job_numbers),
 gone as (
   delete from hf.entry where ctid = any(array(
-    select e.ctid from unnest($9::text[], $10::text[]) as g(namespace, entry_key) ${lookUp('g.namespace')}))),
+    select e.ctid from unnest($9::text[], $10::text[]) as g(namespace, entry_key) ${entryOf('g.namespace')}))),
 counted as (
   insert into hf.entry_stripe as s (namespace, stripe, commits) select *, 1 from unnest($11::text[], $12::int4[])
   on conflict (namespace, stripe) do update set commits = s.commits + 1)

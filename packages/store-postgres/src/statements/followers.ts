@@ -1,4 +1,5 @@
 import { BATCH_ROWS } from '@holdfast/sql-store';
+import { DEBOUNCED } from '@holdfast/sql-store/internal';
 import { appendLedger, LIVE_COLUMNS, liveColumns, MOMENT, wakeGroups } from '../sql/fragments.js';
 
 /** $1 job numbers. */
@@ -42,3 +43,25 @@ export const IS_FOLLOWED = `exists (
 export const FOLLOWS = `case when s.keyed and s.suspended_run_at_ms is not null then (
   select max(h.number + 0) from hf.key_holder h
   where h.queue_id = j.queue_id and h.key = j.dedupe_key collate "C" and h.number + 0 < j.number) end`;
+
+/** $1 job numbers. */
+export const DEAD_DEBOUNCED = `
+select g.number, j.queue_id, j.dedupe_key as key, e.group_key, (select name from hf.queue where id = j.queue_id) as queue
+from unnest($1::int8[]) as g(number)
+cross join lateral (select queue_id, state, group_key from hf.ended where number = g.number offset 0) e
+cross join lateral (select * from hf.job where queue_id = e.queue_id and number = g.number offset 0) j
+where e.state = 'dead' and j.cloned_from = ${DEBOUNCED}`;
+
+/** $1 queue, $2 the job after which to search, $3 keys. */
+export const NEWEST_DEBOUNCED = `
+select dedupe_key as key, max(number) as number from hf.job j
+where queue_id = $1::int4 and number > $2::int8 and cloned_from = ${DEBOUNCED} and dedupe_key = any($3::text[])
+  and (select state from hf.ended where number = j.number) is distinct from 'cancelled'
+group by dedupe_key`;
+
+/** $1 job numbers. */
+export const RETAKE_KEYS = `
+with holders as (update hf.ready set keyed = true where number = any($1::int8[]) returning number, queue_id)
+insert into hf.key_holder (number, queue_id, key, until_ms)
+select number, queue_id, (select dedupe_key from hf.job where queue_id = x.queue_id and number = x.number), 0
+from holders x`;

@@ -26,9 +26,16 @@ moved as (table in_ready union all table in_scheduled union all table in_lease u
 ${wakeGroups('moved')}
 select number, queue_id from moved`;
 
+export const NEEDS_MARK = '(l.keyed or l.group_key is not null)';
+
+/** The assignment that marks lease `l`. */
+export function markText(isWaiting: string): string {
+  return `group_position = ${withMarkSql(`coalesce(${withoutMarkSql('l.group_position')}, l.number)`, isWaiting)}`;
+}
+
 /** $1 job numbers, $2 tokens, $3 whether each job is waiting. */
 export const MARK = `
 update hf.lease l
-set group_position = ${withMarkSql(`coalesce(${withoutMarkSql('l.group_position')}, l.number)`, 'g.is_waiting')}
+set ${markText('g.is_waiting')}
 from unnest($1::int8[], $2::int8[], $3::int4[]) as g(number, token, is_waiting)
-where l.number = any($1::int8[]) and l.number = g.number and l.token = g.token and (l.keyed or l.group_key is not null)`;
+where l.number = any($1::int8[]) and l.number = g.number and l.token = g.token and ${NEEDS_MARK}`;

@@ -20,7 +20,14 @@ import { CLONE, ENQUEUE, ENQUEUE_KEYED, ENQUEUE_UNIFORM, REPLACE } from './enque
 import { ENQUEUE_IF_NEW, TRY_LOCK_ALL } from './enqueue-if-new.js';
 import * as entries from './entries.js';
 import { EVENTS, LAST_EVENT, LISTEN_ON } from './events.js';
-import { ADD_KEY_CHECKS, RESUME_JOBS, TAKE_KEY_CHECKS } from './followers.js';
+import {
+  ADD_KEY_CHECKS,
+  DEAD_DEBOUNCED,
+  NEWEST_DEBOUNCED,
+  RESUME_JOBS,
+  RETAKE_KEYS,
+  TAKE_KEY_CHECKS,
+} from './followers.js';
 import { MARK, MOVE_TO_BACK } from './group-positions.js';
 import { PROTECT_IDS, SINCE_SKIP, withoutIdProtection } from './id-protection.js';
 import { DEAD_JOBS, DETAIL, ENDED_CONTENTS, LEASE_EXPIRIES, LEASES } from './job-queries.js';
@@ -44,7 +51,9 @@ import {
   WAL_POSITION,
 } from './session.js';
 import { ACK, ACK_WITH_RESULTS, EXTEND, FAIL, LOCATE, RELEASE } from './settlement.js';
+import { ENQUEUE_ONE, ENQUEUE_ONE_IF_NEW, SWAP_ENTRY } from './shortcuts.js';
 import * as sweep from './sweep.js';
+import { VACUUM_HORIZON } from './vacuum.js';
 import { BUSY_WORKERS, HEARTBEATS, WRITE_HEARTBEAT } from './workers.js';
 
 const TEXTS = {
@@ -61,10 +70,17 @@ const TEXTS = {
   takeKeyChecks: TAKE_KEY_CHECKS,
   addKeyChecks: ADD_KEY_CHECKS,
   resumeJobs: RESUME_JOBS,
+  deadDebounced: DEAD_DEBOUNCED,
+  newestDebounced: NEWEST_DEBOUNCED,
+  retakeKeys: RETAKE_KEYS,
   findRequests: keys.FIND_REQUESTS,
   keepRequests: keys.KEEP_REQUESTS,
   tryLockAll: TRY_LOCK_ALL,
   enqueueIfNew: ENQUEUE_IF_NEW,
+  enqueueOne: ENQUEUE_ONE,
+  enqueueOneIfNew: ENQUEUE_ONE_IF_NEW,
+  swapEntry: SWAP_ENTRY,
+  vacuumHorizon: VACUUM_HORIZON,
   claim: CLAIM,
   claimByName: CLAIM_BY_NAME,
   claimWithin: CLAIM_WITHIN,
@@ -87,6 +103,7 @@ const TEXTS = {
   cancel: actions.CANCEL,
   redrive: actions.REDRIVE,
   runNow: actions.RUN_NOW,
+  lockUnchanged: actions.LOCK_UNCHANGED,
   reprioritise: actions.REPRIORITISE,
   transfer: actions.TRANSFER,
   remove: actions.REMOVE,

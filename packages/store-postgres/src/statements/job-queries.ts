@@ -1,6 +1,16 @@
 import type { JobState } from '@holdfast/contract';
 import type { JobScope as SharedScope } from '@holdfast/sql-store';
-import { ALL_JOBS, fromAnyState, MOMENT, unchangedSince } from '../sql/fragments.js';
+import {
+  ALL_JOBS,
+  fromAnyState,
+  GIVEN_JOB,
+  jobOf,
+  lookUp,
+  MOMENT,
+  STATE_ROWS,
+  unchangedSince,
+} from '../sql/fragments.js';
+import { QUEUE_BY_NUMBER } from '../sql/index-keys.js';
 import { JOBS_OF_NAME } from '../sql/name-indexes.js';
 import { FOLLOWS } from './followers.js';
 
@@ -19,29 +29,10 @@ const STATE_TABLES: Readonly<Record<JobState, { readonly table: string; readonly
   cancelled: { table: 'ended', alias: 'e' },
 };
 
-const JOINS = `
-join hf.queue q on q.id = j.queue_id
-  left join hf.ready r on r.number = j.number left join hf.scheduled s on s.number = j.number
-  left join hf.lease l on l.number = j.number left join hf.ended e on e.number = j.number`;
-
 /** Joins the tables of the jobs whose numbers and queues are in `p`. */
-const JOBS_OF = `join hf.job j on j.queue_id = p.queue_id and j.number = p.number ${JOINS}`;
+const EACH_OF = `${jobOf('p')} ${lookUp('hf.queue', 'q', 'id = p.queue_id')} ${STATE_ROWS}`;
 
-/** Like `JOBS_OF`, but forces a key lookup per job. The planner would scan any table that it believes to be small. */
-const EACH_OF = `
-  cross join lateral (select * from hf.job o where o.queue_id = p.queue_id and o.number = p.number offset 0) j
-  cross join lateral (select name from hf.queue o where o.id = p.queue_id offset 0) q
-  ${[
-    ['ready', 'r'],
-    ['scheduled', 's'],
-    ['lease', 'l'],
-    ['ended', 'e'],
-  ]
-    .map(
-      ([table, alias]) =>
-        `left join lateral (select * from hf.${table} o where o.number = p.number offset 0) ${alias} on true`,
-    )
-    .join(' ')}`;
+const FROM_ALL = `from ${ALL_JOBS} p`;
 
 const LAST_ERROR = `
   left join lateral (
@@ -53,7 +44,7 @@ const LAST_WORKER = `coalesce(l.worker, e.worker, (
   select a.worker from hf.attempt a where a.number = j.number and a.attempt > 0 order by a.token desc limit 1))`;
 
 /** The transaction that moved the job to its current state. */
-const CHANGED_IN = 'coalesce(r.changed_in, s.changed_in, l.changed_in, e.changed_in)';
+const CHANGED_IN = `(select changed_in from ${ALL_JOBS} o where number = j.number)`;
 
 const ROW = `
   j.number, j.queue_id, q.name as queue, j.name, j.max_attempts, j.enqueued_at_ms, j.payload_size,
@@ -77,7 +68,7 @@ select ${ROW}, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedup
     select a.*, f.name as from_queue, o.name as to_queue from hf.act a
     left join hf.queue f on f.id = a.from_queue_id left join hf.queue o on o.id = a.to_queue_id
     where a.number = j.number) t) as acts
-from ${ALL_JOBS} p ${JOBS_OF} ${LAST_ERROR} cross join moment m where p.number = $1`;
+from ${GIVEN_JOB} ${EACH_OF} ${LAST_ERROR} cross join moment m`;
 
 /** $1 job numbers. `offset 0` forces a lookup for each. */
 export const DEAD_JOBS = `
@@ -129,15 +120,20 @@ select ${ROW}${payload}${relations} from p ${EACH_OF} ${LAST_ERROR} cross join m
 function numbersBelow(scope: JobScope, where: string, { below, limit }: PageBounds): string {
   const { alias, from } = source(scope);
   const isBelow = below === null ? '' : ` and ${alias}.number < ${below}`;
-  return `
-p as materialized (
-  select ${alias}.number, ${alias}.queue_id ${from} where ${where}${isBelow} order by ${alias}.number desc limit ${limit})`;
+  // With the statistics of drained tables, the planner would sort the whole union.
+  const parts =
+    from === FROM_ALL ? ['ready', 'scheduled', 'lease', 'ended'].map((table) => `from hf.${table} p`) : [from];
+  const newest = parts.map(
+    (part) =>
+      `(select ${alias}.number, ${alias}.queue_id ${part} where ${where}${isBelow} order by ${alias}.number desc limit ${limit})`,
+  );
+  return `p as materialized (select * from (${newest.join(' union all ')}) x order by number desc limit ${limit})`;
 }
 
 /**
  * No index orders the jobs of one queue and state by number. If there are few, they are read through the queue index
  * and sorted; if there are many, the number index soon finds enough. The statement counts them itself because the
- * statistics may be stale, and `queue_id + 0` keeps the second branch off the queue index.
+ * statistics may be stale.
  */
 function numbersInQueueState(scope: JobScope, where: string, { below, limit }: PageBounds): string {
   const { alias, from } = source(scope);
@@ -151,7 +147,7 @@ p as materialized (
   select * from (
     (select * from few where (select yes from are_few) and ${isBelow} ${ordered})
     union all
-    (select ${columns} ${from} where not (select yes from are_few) and ${where.replace(`${alias}.queue_id =`, `${alias}.queue_id + 0 =`)}
+    (select ${columns} ${from} where not (select yes from are_few) and ${wanted(scope, true).where}
       and ${alias}.${isBelow === 'true' ? 'number is not null' : isBelow} order by ${alias}.number desc limit ${limit})) x ${ordered})`;
 }
 
@@ -175,7 +171,7 @@ export function countByQueueText(scope: JobInState): BoundSql {
 export function numbersText(scope: JobInState): BoundSql {
   const { where, values } = wanted(scope);
   const { alias, from } = source(scope);
-  return { text: `select ${alias}.number ${from} where ${where} order by ${alias}.number`, values };
+  return { text: `select ${alias}.number ${from} where ${where} order by ${alias}.number + 0`, values };
 }
 
 type JobInState = JobScope & { readonly state: JobState };
@@ -192,9 +188,7 @@ function source(scope: JobScope): { readonly alias: string; readonly from: strin
     const { table, alias } = STATE_TABLES[state];
     return { alias, from: `from hf.${table} ${alias}` };
   }
-  return scope.queueId === undefined
-    ? { alias: 'p', from: `from ${ALL_JOBS} p` }
-    : { alias: 'j', from: `from hf.job j ${JOINS}` };
+  return scope.queueId === undefined ? { alias: 'p', from: FROM_ALL } : { alias: 'j', from: 'from hf.job j' };
 }
 
 /** Only dead jobs have an error fingerprint. */
@@ -202,7 +196,8 @@ function stateOf({ state, errorFingerprint }: JobScope): JobState | undefined {
   return errorFingerprint === undefined ? state : (state ?? 'dead');
 }
 
-function wanted(scope: JobScope) {
+/** @param avoidsQueueIndex makes the planner read the jobs in the order of their numbers */
+function wanted(scope: JobScope, avoidsQueueIndex = false) {
   const { queueId, name, errorFingerprint, since, numbers, flow } = scope;
   const state = stateOf(scope);
   const conditions: string[] = [];
@@ -211,15 +206,17 @@ function wanted(scope: JobScope) {
   const { alias: at } = source(scope);
   // `JOBS_OF_NAME` expects the name first.
   if (name !== undefined) conditions.push(`${at}.name = ${add(name)}`);
-  // Inlined, because a generic plan could not use a partial index.
-  if (at === 'e') conditions.push(`e.state = '${state}'`);
+  const isByQueue = queueId !== undefined && errorFingerprint === undefined && !avoidsQueueIndex;
+  // A constant allows the partial indexes, which span all queues, and a subquery rules them out.
+  if (at === 'e') conditions.push(isByQueue ? `e.state = (select '${state}')` : `e.state = '${state}'`);
   if (errorFingerprint !== undefined)
     conditions.push(state === 'dead' ? `e.error_kind = ${add(errorFingerprint)}` : 'false');
   if (since !== undefined) conditions.push(unchangedSince(add(since), at === 'j' ? CHANGED_IN : `${at}.changed_in`));
-  // Internal queues are listed only by name. A join instead of the array could make the planner sort all jobs.
+  // Internal queues are listed only by name. With a join or an array, the planner could sort all jobs.
   if (queueId === undefined)
-    conditions.push(`${at}.queue_id <> all(array(select id from hf.queue where name like 'holdfast.%'))`);
-  else conditions.push(`${at}.queue_id = ${add(queueId)}::int4`);
+    conditions.push(`${at}.queue_id not in (select id from hf.queue where name like 'holdfast.%')`);
+  else
+    conditions.push(`${at}.${at === 's' || avoidsQueueIndex ? QUEUE_BY_NUMBER : 'queue_id'} = ${add(queueId)}::int4`);
   if (flow !== undefined && state !== undefined) conditions.push(`split_part(${at}.notice_tag, '.', 1) = ${add(flow)}`);
   // Inlined, so that the planner sees how narrow the range is.
   if (numbers !== undefined) conditions.push(`${at}.number between ${numbers.from} and ${numbers.below - 1}`);
@@ -230,9 +227,9 @@ export const LEASES = `
 with ${MOMENT}
 select l.number, q.name as queue, l.name, l.worker, l.attempts, j.max_attempts, l.token, l.leased_at_ms, l.lease_ms,
   l.deadline_ms - m.at_ms as remaining_ms, l.extensions, n.progress
-from hf.lease l join hf.job j using (queue_id, number) join hf.queue q on q.id = l.queue_id
-  left join hf.note n on n.number = l.number and n.token = l.token cross join moment m
-order by l.deadline_ms, l.token limit $1`;
+from (select * from hf.lease order by deadline_ms, token limit $1) l ${jobOf('l')} ${lookUp('hf.queue', 'q', 'id = l.queue_id')}
+left ${lookUp('hf.note', 'n', 'number = l.number and token = l.token')} cross join moment m
+order by l.deadline_ms, l.token`;
 
 /** The latest $2 lease expiries with an id above $1. */
 export const LEASE_EXPIRIES = `

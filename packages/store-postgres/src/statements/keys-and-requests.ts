@@ -1,5 +1,5 @@
 import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
-import { ALL_JOBS, deleteBatch, MOMENT, STILL_OPEN } from '../sql/fragments.js';
+import { deleteBatch, GIVEN_JOB, jobOf, lookUp, MOMENT, STILL_OPEN } from '../sql/fragments.js';
 
 /** The lock that serializes large calls. It sorts before every hash. */
 const LARGE_CALL_LOCK = "'-9223372036854775808'::int8";
@@ -42,8 +42,8 @@ select k.queue_id, k.key, k.number, s.suspended_run_at_ms,
   (coalesce(r.expires_at_ms, s.expires_at_ms) <= (select hf.now_ms())) is true as is_expired,
   case when r.number is not null then 'ready' when s.number is not null then 'scheduled' else 'leased' end as state
 from (select distinct * from unnest($1::int4[], $2::text[]) as g(queue_id, key)) g
-join hf.key_holder k on k.queue_id = g.queue_id and k.key = g.key
-left join hf.ready r using (number) left join hf.scheduled s using (number)
+${lookUp('hf.key_holder', 'k', 'queue_id = g.queue_id and key = g.key')}
+left ${lookUp('hf.ready', 'r', 'number = k.number')} left ${lookUp('hf.scheduled', 's', 'number = k.number')}
 order by k.number`;
 
 export const HOLD_WAITING = `
@@ -62,7 +62,7 @@ with ${MOMENT}
 select w.queue_id, w.key, abs(w.number) as number, j.state, w.until_ms = ${UNTIL_DELETED_MS} as is_until_deleted,
   (select name from hf.queue where id = w.queue_id) as queue, j.group_key, j.size, j.ended_at_ms, m.at_ms
 from (select distinct * from unnest($1::int4[], $2::text[]) as g(queue_id, key)) g
-join hf.key_window w on w.queue_id = g.queue_id and w.key = g.key cross join moment m
+${lookUp('hf.key_window', 'w', 'queue_id = g.queue_id and key = g.key')} cross join moment m
 left join lateral (
   select queue_id, ${unlessExpired('ready')} as state, null::text as group_key, 0 as size, 0 as ended_at_ms
   from hf.ready where number = abs(w.number)
@@ -98,7 +98,7 @@ ${OVERWRITE_REQUEST} returning jobs`;
 export function areStored(first: number): string {
   return `not exists (
   select from unnest($${first}::int4[], $${first + 1}::int8[], $${first + 2}::int8[]) as g(queue_id, number, at_ms)
-  where not exists (select from hf.job j where j.queue_id = g.queue_id and j.number = g.number and j.enqueued_at_ms >= g.at_ms))`;
+  left ${jobOf('g')} where (j.enqueued_at_ms >= g.at_ms) is not true)`;
 }
 
 /** Deletes requests that are older than $1 ms. */
@@ -109,5 +109,4 @@ export const FORGET_WINDOWS = deleteBatch('hf.key_window', 'until_ms <= (select 
 /** $1 job number. */
 export const JOB_IDENTITY = `
 select j.enqueued_at_ms as at_ms, j.name, j.payload_text, j.payload_bytes
-from ${ALL_JOBS} p join hf.job j on j.queue_id = p.queue_id and j.number = p.number
-where p.number = $1::int8 and ${STILL_OPEN}`;
+from ${GIVEN_JOB} ${jobOf('p')} where ${STILL_OPEN}`;

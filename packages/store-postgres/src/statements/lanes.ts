@@ -1,9 +1,8 @@
 import { LANE_DUE, LANE_OPEN } from '@holdfast/sql-store';
-import { MOMENT } from '../sql/fragments.js';
+import { MOMENT, NOW } from '../sql/fragments.js';
 import { QUEUE_BY_LANE } from '../sql/index-keys.js';
 import { firstOfNames, groupsOfNames } from '../sql/name-indexes.js';
 
-const NOW = '(select at_ms from moment)';
 const JOB = 'queue_id, group_key, priority, rank_ms, number, cost';
 const LANE = 'queue_id, group_key, priority, turn, started, due_at_ms';
 

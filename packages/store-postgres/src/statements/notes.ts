@@ -1,19 +1,21 @@
+import { leaseOfGiven } from '../sql/fragments.js';
 import { ENDING_OVERDUE } from './sweep.js';
 
-const LIVE =
-  'hf.lease l join unnest($1::int8[], $2::int8[]) as g(number, token) on l.number = g.number and l.token = g.token';
+function live(lock = ''): string {
+  return `unnest($1::int8[], $2::int8[]) as g(number, token) ${leaseOfGiven(lock)}`;
+}
 
 export const HOLD_LEASES = `
-with held as materialized (select l.number from ${LIVE} for no key update of l skip locked)
-select l.number, l.token, l.number not in (select number from held) as is_locked from ${LIVE}`;
+with held as materialized (select l.number from ${live('for no key update skip locked')})
+select l.number, l.token, l.number not in (select number from held) as is_locked from ${live()}`;
 
 /**
  * `for key share` conflicts with a delete, but not with a note or an extension. The deleting transaction cannot be
  * identified, so an advisory lock shows whether a sweep is running.
  */
 export const LEASES_TO_AWAIT = `
-with kept as materialized (select l.number from ${LIVE} for key share of l skip locked)
-select l.number, l.token from ${LIVE}
+with kept as materialized (select l.number from ${live('for key share skip locked')})
+select l.number, l.token from ${live()}
 where l.number in (select number from kept)
   or (l.deadline_ms <= hf.now_ms() and not pg_try_advisory_xact_lock(${ENDING_OVERDUE}))`;
 

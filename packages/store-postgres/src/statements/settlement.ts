@@ -1,10 +1,14 @@
+import { ATTEMPTS_KEPT } from '@holdfast/sql-store/internal';
 import {
   appendLedger,
   CARRIED_COLUMNS,
   CARRIED_WITHOUT_MARK,
   EVENT_COLUMNS,
+  isAmong,
+  jobOf,
   joinDeadGroups,
   LIVE_COLUMNS,
+  leaseOfGiven,
   liveColumns,
   MOMENT,
   releaseKeys,
@@ -15,12 +19,22 @@ import {
 import { DEAD_NOTICE, plainNotice, RESULT_NOTICE, writeNotices } from '../sql/notices.js';
 import { IS_FOLLOWED } from './followers.js';
 
+const UNLEASED = `unleased as (delete from hf.lease where ${isAmong('gone')})`;
+
+/** Makes space for the attempts of the jobs in `gone` that this statement records. */
+const TRIM_HISTORY = `outdated as materialized (
+  select a.* from gone x cross join lateral (
+    select ctid as at, number, token from hf.attempt where number = x.number order by token desc offset ${ATTEMPTS_KEPT - 1}) a),
+no_attempts as (delete from hf.attempt where ctid = any(array(select at from outdated))),
+no_notes as (
+  delete from hf.note where ctid = any(array(
+    select (select ctid from hf.note where number = x.number and token = x.token) from outdated x)))`;
+
 const RESULT_PARAMETERS = '$3::text[], $4::bytea[], $5::int4[]';
 const RESULTS = 'result_text, result_bytes, result_size';
 
 /**
  * The settle statements take distinct pairs of job number and token. A pair that is not a live lease matches no row.
- * An ack looks up each lease, because a join would compare every pair if the table was empty at its last vacuum.
  */
 function ackText(withResults: boolean): string {
   const [parameters, columns] = withResults ? [`, ${RESULT_PARAMETERS}`, `${RESULTS}, `] : ['', ''];
@@ -29,9 +43,9 @@ with ${MOMENT},
 gone as materialized (
   select l.*, ${columns}g.ord
   from unnest($1::int8[], $2::int8[]${parameters}) with ordinality as g(number, token, ${columns}ord)
-  cross join lateral (select * from hf.lease where number = g.number and token = g.token for update) l
+  ${leaseOfGiven('for update')}
   where ${STILL_OPEN}),
-unleased as (delete from hf.lease where number = any(array(select number from gone))),
+${UNLEASED},
 done as (
   insert into hf.ended (number, queue_id, name, priority, attempts, run_at_ms, state, ended_at_ms, end_number,
     ${CARRIED_COLUMNS}, ${columns}token, worker, leased_at_ms)
@@ -63,14 +77,15 @@ const FAIL_NOTICE = `case when x.state = 'dead' then ${DEAD_NOTICE} else ${plain
 /** Ends unsuccessful attempts. $6 is the outcome: `failed` or `leaseExpired`. */
 export const FAIL = `
 with ${MOMENT},
-gone as (
-  delete from hf.lease l
-  using unnest($1::int8[], $2::int8[], $3::text[], $4::int8[], $5::int8[], $7::text[], $8::text[], $9::text[],
+gone as materialized (
+  select l.*, g.ending, g.retry_ms, g.late_ms, g.error_class, g.error_message, g.error_stack, g.kind, g.kind_message,
+    g.kind_frame, g.ord
+  from unnest($1::int8[], $2::int8[], $3::text[], $4::int8[], $5::int8[], $7::text[], $8::text[], $9::text[],
     $10::text[], $11::text[], $12::text[]) with ordinality
     as g(number, token, ending, retry_ms, late_ms, error_class, error_message, error_stack, kind, kind_message, kind_frame, ord)
-  where l.number = g.number and l.token = g.token
-  returning l.*, g.ending, g.retry_ms, g.late_ms, g.error_class, g.error_message, g.error_stack,
-    g.kind, g.kind_message, g.kind_frame, g.ord),
+  ${leaseOfGiven('for update')}),
+${UNLEASED},
+${TRIM_HISTORY},
 judged as materialized (
   select g.*, m.at_ms,
     case when g.ending = 'cancel' then 'cancelled'
@@ -78,7 +93,7 @@ judged as materialized (
     m.at_ms + case when g.ending = 'delay' then g.retry_ms
       else hf.backoff_ms(j.backoff_base_ms, j.backoff_max_ms, j.backoff_doubles, j.backoff_jitter, g.attempts)
       end as retry_at_ms
-  from (select * from gone order by ord) g join hf.job j on j.queue_id = g.queue_id and j.number = g.number cross join moment m),
+  from (select * from gone order by ord) g ${jobOf('g')} cross join moment m),
 history as (
   insert into hf.attempt (number, token, attempt, worker, started_at_ms, ended_at_ms, outcome, error_class, error_message, error_stack)
   select number, token, attempts, worker, leased_at_ms, at_ms, case when state = 'cancelled' then 'cancelled' else $6 end,
@@ -137,9 +152,11 @@ from judged`;
 /** Returns jobs to their queue without counting the attempt. */
 export const RELEASE = `
 with ${MOMENT},
-gone as (
-  delete from hf.lease l using unnest($1::int8[], $2::int8[], $3::int8[]) as g(number, token, delay_ms)
-  where l.number = g.number and l.token = g.token returning l.*, g.delay_ms),
+gone as materialized (
+  select l.*, g.delay_ms from unnest($1::int8[], $2::int8[], $3::int8[]) as g(number, token, delay_ms)
+  ${leaseOfGiven('for update')}),
+${UNLEASED},
+${TRIM_HISTORY},
 history as (
   insert into hf.attempt (number, token, attempt, worker, started_at_ms, ended_at_ms, outcome)
   select x.number, x.token, x.attempts, x.worker, x.leased_at_ms, m.at_ms, 'released' from gone x cross join moment m),
@@ -160,17 +177,16 @@ ${appendLedger('gone', {
 })}
 select number, token, queue_id, delay_ms as waits_ms, at_ms from gone cross join moment`;
 
-const TO_EXTEND = `unnest($1::int8[], $2::int8[], $3::int8[], $4::int4[]) as g(number, token, lease_ms, times)
-  join hf.lease l on l.number = g.number and l.token = g.token`;
+const TO_EXTEND = `unnest($1::int8[], $2::int8[], $3::int8[], $4::int4[]) as g(number, token, lease_ms, times)`;
 
 /** The new deadline counts from now. Deadlines are not indexed, so the update touches no index. */
 export const EXTEND = `
 with ${MOMENT},
-held as materialized (select g.* from ${TO_EXTEND} for no key update of l skip locked),
+held as materialized (select g.* from ${TO_EXTEND} ${leaseOfGiven('for no key update skip locked')}),
 extended as (
   update hf.lease l set lease_ms = g.lease_ms, deadline_ms = m.at_ms + g.lease_ms, extensions = l.extensions + g.times
-  from held g cross join moment m where l.number = g.number returning l.number)
-select l.number, l.token, l.worker, l.number not in (select number from extended) as is_locked from ${TO_EXTEND}`;
+  from held g cross join moment m where l.${isAmong('held')} and l.number = g.number returning l.number)
+select l.number, l.token, l.worker, l.number not in (select number from extended) as is_locked from ${TO_EXTEND} ${leaseOfGiven()}`;
 
 /** The queue and state of each job. `offset 0` forces a lookup for each, where a join could scan a state table. */
 export const LOCATE = `

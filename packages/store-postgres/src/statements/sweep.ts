@@ -1,6 +1,17 @@
 import { FLOW_ID_LENGTH } from '@holdfast/contract/internal';
 import { BATCH_ROWS, NEVER_MS } from '@holdfast/sql-store';
-import { appendLedger, deleteBatch, LIVE_COLUMNS, liveColumns, MOMENT, wakeGroups } from '../sql/fragments.js';
+import {
+  appendLedger,
+  deleteBatch,
+  isAmong,
+  jobOf,
+  LIVE_COLUMNS,
+  liveColumns,
+  MOMENT,
+  NOW,
+  wakeGroups,
+} from '../sql/fragments.js';
+import { SUMS } from './queues.js';
 
 /** The leader runs this on every sweep, so it reads only indexes and small tables. */
 export const DUE_WORK = `
@@ -19,10 +30,10 @@ from moment m`;
 export const PROMOTE = `
 with ${MOMENT},
 due as (
-  select s.number from hf.scheduled s cross join moment m
-  where s.run_at_ms <= m.at_ms and (s.expires_at_ms is null or s.expires_at_ms > m.at_ms)
+  select s.number from hf.scheduled s
+  where s.run_at_ms <= ${NOW} and (s.expires_at_ms is null or s.expires_at_ms > ${NOW})
   order by s.run_at_ms, s.number limit ${BATCH_ROWS} for update of s skip locked),
-gone as (delete from hf.scheduled where number = any(array(select number from due)) returning *),
+gone as (delete from hf.scheduled where ${isAmong('due')} returning *),
 moved as (
   insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms, debounced_since_ms)
   select ${liveColumns('x')}, x.run_at_ms, x.expires_at_ms, x.debounced_since_ms from gone x),
@@ -43,18 +54,24 @@ select l.number, l.token, l.worker, l.lease_ms, m.at_ms - l.deadline_ms as late_
 from hf.lease l cross join (select hf.now_ms() as at_ms, pg_advisory_xact_lock_shared(${ENDING_OVERDUE})) m
 where l.deadline_ms <= m.at_ms order by l.deadline_ms, l.token limit ${BATCH_ROWS} for update of l skip locked`;
 
-/** The end time of the oldest ended job, by queue and state. */
+function endedJob(column: string, order: 'asc' | 'desc'): string {
+  return `select ${column} from hf.ended where queue_id = s.queue_id and state = x.state order by end_number ${order} limit 1`;
+}
+
 export const ENDED_HEADS = `
-with ${MOMENT}
-select q.id as queue_id, q.name, x.state, h.ended_at_ms, m.at_ms
-from hf.queue q cross join (values ('completed'), ('cancelled'), ('dead')) x(state) cross join moment m
-cross join lateral (
-  select ended_at_ms from hf.ended e where e.queue_id = q.id and e.state = x.state order by end_number limit 1) h`;
+with ${MOMENT}, ${SUMS}
+select s.queue_id, (select name from hf.queue where id = s.queue_id), x.*, h.ended_at_ms, ${NOW},
+  (${endedJob('end_number', 'desc')}) as last_end
+from sums s cross join lateral (values ('completed', completed), ('cancelled', cancelled), ('dead', dead)) x(state, count)
+cross join lateral (${endedJob('ended_at_ms', 'asc')}) h where x.count > 0`;
 
 /** Returns the numbers as one array, because a row for each would cost more than the search itself. */
 function allOf(text: string): string {
   return `select array(${text})::text as numbers`;
 }
+
+/** As a constant, the state would allow the partial indexes, which span all queues. */
+const STATE = '(select $2::text)';
 
 function isSpared(sparesGroups: string): string {
   return `((${sparesGroups} and e.group_key is not null)
@@ -65,10 +82,10 @@ function isSpared(sparesGroups: string): string {
  * $1 queue, $2 state, $3 the number of jobs to keep, $4 limit. The last parameter of these statements spares groups.
  */
 export const BEYOND_COUNT = allOf(`
-select number from hf.ended e where queue_id = $1 and state = $2 and not ${isSpared('$5')} order by end_number
+select number from hf.ended e where queue_id = $1 and state = ${STATE} and not ${isSpared('$5')} order by end_number
 limit least($4::int8, greatest(0, (
   select case when excess <= 0 or $2 <> 'dead' then excess
-    else excess - (select count(*) from hf.ended e where queue_id = $1 and state = $2 and ${isSpared('$5')}) end
+    else excess - (select count(*) from hf.ended e where queue_id = $1 and state = ${STATE} and ${isSpared('$5')}) end
   from (
     select coalesce(sum(case $2 when 'completed' then completed when 'dead' then dead else cancelled end), 0)
       - $3::int8 as excess
@@ -83,15 +100,15 @@ select number from (
     where ceil((ended_at_ms + $3::int8)::numeric / $4::int8) * $4::int8 <= hf.now_ms()) over () as last, end_number
   from (
     select number, ended_at_ms, end_number from hf.ended e
-    where queue_id = $1 and state = $2 and not ${isSpared('$6')} order by end_number limit $5) h) x
+    where queue_id = $1 and state = ${STATE} and not ${isSpared('$6')} order by end_number limit $5) h) x
 where end_number <= last order by end_number`);
 
 /** $3 is the maximum size of payloads and results, in bytes. */
 export const BEYOND_BYTES = allOf(`
 select number from (
   select e.number, e.end_number, sum(e.result_size + j.payload_size) over (order by e.end_number desc) as bytes
-  from hf.ended e join hf.job j using (queue_id, number)
-  where e.queue_id = $1 and e.state = $2 and not ${isSpared('$5')}) x
+  from hf.ended e ${jobOf('e')}
+  where e.queue_id = $1 and e.state = ${STATE} and not ${isSpared('$5')}) x
 where bytes > $3::int8 order by end_number limit $4`);
 
 export const FORGET_EVENTS = deleteBatch('hf.event', 'at_ms < (select hf.now_ms()) - $1::int8');

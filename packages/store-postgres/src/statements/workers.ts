@@ -9,6 +9,7 @@ export const HEARTBEATS = 'select workers, told_at_ms from hf.crew where process
 
 /** Lease counts by worker, plus one row that carries the time. */
 export const BUSY_WORKERS = `
-select l.worker, count(*) as busy, json_agg(distinct q.name) as queues, max(l.leased_at_ms) as leased_at_ms, hf.now_ms() as at_ms
-from hf.lease l join hf.queue q on q.id = l.queue_id group by l.worker
+select l.worker, sum(l.count)::int8 as busy, json_agg(distinct q.name) as queues, max(l.leased_at_ms) as leased_at_ms, hf.now_ms() as at_ms
+from (select worker, queue_id, count(*), max(leased_at_ms) as leased_at_ms from hf.lease group by 1, 2) l
+join hf.queue q on q.id = l.queue_id group by l.worker
 union all select null, 0, '[]', 0, hf.now_ms()`;

@@ -136,7 +136,7 @@ databaseTest(
     await createAtVersion(harness, 8);
     await harness.query(`insert into ${schema}.job (number, queue_id, name, enqueued_at_ms, backoff_base_ms, backoff_max_ms,
     payload_size, backoff_doubles, backoff_jitter) select generate_series(0, 50000), 0, 'old', 0, 0, 0, 0, false, ''`);
-    expect(await warningsOnOpen(harness)).toMatch(/lacks migrations \(10\).*migratePostgresStore/);
+    expect(await warningsOnOpen(harness)).toMatch(/lacks migrations \(10, 12\).*migratePostgresStore/);
     const store = await harness.open({ logger: { log: vi.fn(), warn: vi.fn() } });
     const { transaction, commit } = await harness.begin();
     await store.enqueue([JOB], { transaction });

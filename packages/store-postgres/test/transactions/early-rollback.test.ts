@@ -121,7 +121,7 @@ for (const [what, job] of [
       await client.query('begin; savepoint nested');
       const cut = endedBefore(client, ending, (text) => /insert into \S+request/.test(text));
       const run: PostgresTransaction['run'] = async (text, values) => {
-        if (/insert into \S+ready/.test(text)) await client.query('savepoint beside');
+        if (/insert into \S+ready|enqueue_one/.test(text)) await client.query('savepoint beside');
         return cut.run(text, values);
       };
       const result = await store.enqueue([job], { requestId, transaction: { run } }).catch((error: unknown) => error);

@@ -69,6 +69,10 @@ export function isDead({ status }: Pick<ModelJob, 'status'>): boolean {
   return status === 'dead' || status === 'failed';
 }
 
+export function holdsGroup(job: ModelJob): boolean {
+  return isDead(job) && job.queue === 'hold' && job.stored.group !== undefined;
+}
+
 export function describe(...jobs: readonly ModelJob[]): string {
   const facts = (job: ModelJob) => [
     job.status,
@@ -104,6 +108,14 @@ export class Model {
     return this.#jobs.get(id) ?? assert.fail(`The job ${id} was never enqueued.`);
   }
 
+  /** Whether a retry would apply an older change after a newer one. */
+  isSuperseded(job: ModelJob): boolean {
+    const keyOf = ({ queue, stored: { dedupe } }: ModelJob) =>
+      dedupe?.onConflict === 'debounce' && `${queue} ${dedupe.key}`;
+    const newer = this.jobs.slice(this.jobs.indexOf(job) + 1).filter(({ status }) => status !== 'cancelled');
+    return keyOf(job) !== false && !holdsGroup(job) && newer.some((other) => keyOf(other) === keyOf(job));
+  }
+
   apply(call: Call): void {
     switch (call.method) {
       case 'enqueue':
@@ -125,6 +137,9 @@ export class Model {
       case 'release':
       case 'extend':
         this.#settle(call);
+        break;
+      case 'endJobs':
+        this.#end(call);
         break;
       case 'redrive':
       case 'cancel':
@@ -168,7 +183,8 @@ export class Model {
     const replaced = this.#jobs.get(id);
     if (replaced)
       assert(replaced.status === 'waiting' && replaced.mark !== 'working', `${describe(replaced)} was replaced.`);
-    const job: ModelJob = Object.assign(replaced ?? { id, ends: 0 }, {
+    const job: ModelJob = Object.assign(replaced ?? { id }, {
+      ends: 0,
       label: JSON.parse(stored.payload as string),
       stored,
       queue: stored.queue,
@@ -230,7 +246,7 @@ export class Model {
   #applyAction({ method, args, result }: CallOf<'redrive' | 'cancel' | 'remove' | 'transfer'>): void {
     assert('ids' in args[0], 'The model supports only selections by id.');
     const applies = {
-      redrive: (job: ModelJob) => job.status === 'dead',
+      redrive: (job: ModelJob) => job.status === 'dead' && !this.isSuperseded(job),
       cancel: isUnfinished,
       remove: (job: ModelJob) => job.status !== 'leased',
       transfer: (job: ModelJob) => isUnfinished(job) && job.status !== 'leased' && job.queue !== args[1],
@@ -248,6 +264,18 @@ export class Model {
       else if (method === 'redrive') this.#set(job, 'waiting', 0);
       else if (isUnfinished(job)) this.#set(job, 'cancelled');
       if (method === 'remove') this.#delete(job, 'remove');
+    }
+  }
+
+  /** Only the cancellation of a flow calls it. */
+  #end({ args: [{ ids }], result }: CallOf<'endJobs'>): void {
+    const jobs = ids
+      .map((id) => this.job(id))
+      .filter(({ status, deletedBy }) => !deletedBy && (status === 'dead' || status === 'waiting'));
+    assert(result.done === jobs.length, `endJobs changed ${result.done} of ${describe(...jobs)}.`);
+    for (const job of jobs) {
+      if (job.status === 'dead') this.#set(job, 'waiting', 0);
+      this.#set(job, 'cancelled');
     }
   }
 

@@ -210,7 +210,7 @@ const TESTS: Readonly<Record<string, Test>> = {
     expect(await keysOf(store, { prefix: '' })).toEqual([]);
   },
 
-  async 'concurrent calls take the round trips of one'(harness, { port, roundTrips }) {
+  async 'concurrent calls share their round trips'(harness, { port, roundTrips }) {
     const { proxy, url } = await TcpProxy.before(harness.url, port);
     try {
       const store = await harness.open({ connectionString: url, session: false });
@@ -223,9 +223,10 @@ const TESTS: Readonly<Record<string, Test>> = {
       expect(await count(100, (key) => store.entries({ namespace, keys: [key] }))).toBe(1);
       expect(await count(2, () => store.entries({ namespace, due: true, limit: 1 }))).toBe(roundTrips.twoListings);
       const create = () => store.commit(put(randomUUID(), { ifVersion: null }));
-      const alone = await count(1, create);
-      expect(alone).toBeLessThanOrEqual(roundTrips.creation);
-      expect(await count(100, create)).toBe(alone);
+      const few = await count(2, create);
+      expect(few).toBeLessThanOrEqual(roundTrips.creation);
+      expect(await count(1, create)).toBeLessThanOrEqual(few);
+      expect(await count(100, create)).toBe(few);
       await store.commit(put('flow', { jobs: [1, 2].map(() => ({ ...JOB, suspended: true })) }));
       const ids = [...(await store.entries({ namespace, keys: ['flow'] })).entries[0]!.jobIds];
       const check = put('absent', { value: null, ifVersion: null });

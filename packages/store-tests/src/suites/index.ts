@@ -1,4 +1,5 @@
 export { FUZZ_TEST, fuzzAdminApi } from './admin-fuzz.js';
+export { exerciseAging } from './aging.js';
 export { checkAlertsAcrossApplications } from './alerts.js';
 export { exerciseBackgroundFailures } from './background-failures.js';
 export { type ConcurrentCallsSuite, exerciseConcurrentCalls, type ReadableHarness } from './concurrent-calls.js';
@@ -7,6 +8,7 @@ export { exerciseCuts } from './cut-connections.js';
 export { exerciseDashboard } from './dashboard.js';
 export { exerciseEndNotices } from './end-notices.js';
 export { type EntriesSuite, exerciseEntries } from './entries.js';
+export { addUnrelatedRows, makeEveryCall, UNRELATED_ROWS, WORKLOAD_RETENTION } from './every-call.js';
 export { checkFailover, checkFailoverOfWorker, type Rewind } from './failover.js';
 export { exerciseFollowers } from './followers.js';
 export { exerciseGroupColumns } from './group-columns.js';

@@ -209,7 +209,7 @@ const outlastsFrozenProcess: Test = async (harness, { port }) => {
   const [claims, commits] = await Promise.all([
     // A claim counts the leases in the round trip after the one that takes its locks.
     race(' g.ord, ', async (on) => labelsOf(await claim(on))),
-    race('payload_', async (on) => (await on.commit({ writes: [write] })).outcome),
+    race('once', async (on) => (await on.commit({ writes: [write] })).outcome),
   ]);
   expect(claims.sort()).toEqual(['', 'j1']);
   expect(commits.sort()).toEqual(['committed', 'conflict']);

@@ -20,10 +20,10 @@ function jobsOf(count: number, fields: (index: number) => Partial<NewJob>): NewJ
 }
 
 /** Opens a store that sends nothing unasked. */
-async function openCounted<Transaction>(harness: SqlStoreHarness<Transaction>, port: number) {
+export async function openCounted<Transaction>(harness: SqlStoreHarness<Transaction>, port: number, options = {}) {
   const { proxy, url } = await TcpProxy.before(harness.url, port);
   onTestFinished(() => proxy.close());
-  const store = await harness.open({ connectionString: url, session: false, connectionsMax: 1 });
+  const store = await harness.open({ connectionString: url, session: false, connectionsMax: 1, ...options });
   await store.sweepNow();
   /** The first calls also look up their queue and its settings. */
   const fewestTrips = async (call: (round: number) => Promise<unknown>) => {

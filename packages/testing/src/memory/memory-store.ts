@@ -21,6 +21,7 @@ import {
   type GroupsRequest,
   type JobDetail,
   type JobEnd,
+  type JobEnding,
   type JobFilter,
   type JobId,
   type JobRow,
@@ -31,6 +32,7 @@ import {
   type LeaseRef,
   type LeaseRow,
   type LimitScope,
+  type NamedJobs,
   type NewJob,
   type NoteItem,
   type Page,
@@ -55,7 +57,7 @@ import {
   type UsageReport,
   type WorkerSummary,
 } from '@holdfast/contract';
-import { checkedKeyLookup } from '@holdfast/contract/internal';
+import { checkedEnding, checkedKeyLookup } from '@holdfast/contract/internal';
 import {
   checkEndWait,
   checkedClaim,
@@ -63,6 +65,7 @@ import {
   checkedPriority,
   checkedRequestId,
   checkedRetention,
+  checkedSelection,
   checkedTarget,
   checkNewJobs,
   rejectTransaction,
@@ -89,6 +92,8 @@ const TAG_BYTES = 4;
 /**
  * Creates an in-memory `JobStore`, for tests and as the reference implementation of the contract. Every call scans
  * lists, so it suits thousands of jobs, not millions.
+ * @example
+ * const store = memoryStore({ clock: new VirtualClock(), random: new SeededRandom(1) });
  */
 export function memoryStore(options: MemoryStoreOptions): MemoryStore {
   return new MemoryStore(options);
@@ -208,6 +213,10 @@ export class MemoryStore implements JobStore {
 
   async transfer(selection: Selection, queue: string, by: ActionOrigin): Promise<ActionOutcome> {
     return this.#actions.apply({ kind: 'transfer', queue: checkedTarget(queue) }, selection, by);
+  }
+
+  async endJobs(jobs: NamedJobs, ending: JobEnding, by: ActionOrigin): Promise<ActionOutcome> {
+    return this.#actions.apply({ kind: 'end', ending: checkedEnding(checkedSelection(jobs), ending) }, jobs, by);
   }
 
   async clone(id: JobId, by: ActionOrigin, changes?: { readonly payload?: Payload }): Promise<Enqueued | undefined> {

@@ -48,7 +48,7 @@ export class OperatorActions {
     instant: Instant,
     cancelled: LeaseRef[],
   ): ActionOutcome {
-    return applyToSelected(selectedJobs(this.#table, selection, this.#table.tag), action, (job) => {
+    return applyToSelected(this.#table, selectedJobs(this.#table, selection, this.#table.tag), action, (job) => {
       if (action.kind === 'cancel' && job.lease !== undefined) cancelled.push({ id: job.id, token: job.lease.token });
       act(this.#table, job, action, by, instant);
     });

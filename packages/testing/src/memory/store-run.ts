@@ -8,6 +8,7 @@ import type {
   TimerHandle,
   WorkerSummary,
 } from '@holdfast/contract';
+import { outlivesProcess } from '@holdfast/contract/internal';
 import { type CheckedClaim, leaseExpiredError, processEndedError, STORE_LIMITS } from '@holdfast/contract/rules';
 import { VirtualClock } from '../virtual-clock.js';
 import { EndWaits } from './end-waits.js';
@@ -120,7 +121,9 @@ export class StoreRun {
     this.#catchUp();
     this.#waiting.endAll();
     const instant = this.#instant();
-    for (const { id, lease } of this.#table.leased()) release(this.#table, { id, token: lease.token }, instant);
+    for (const { id, lease } of this.#table.leased()) {
+      if (!outlivesProcess(lease.worker)) release(this.#table, { id, token: lease.token }, instant);
+    }
     this.abandon();
     this.events.end();
     this.ends.close();
@@ -174,6 +177,7 @@ export class StoreRun {
   #failInterruptedLeases(instant: Instant): RecoveryReport['leasesEnded'] {
     const ended = { retried: 0, dead: 0 };
     for (const job of this.#table.leasedInOrder()) {
+      if (outlivesProcess(job.lease.worker)) continue;
       endAttempt(this.#table, job, 'processEnded', processEndedError(job.lease.worker), 'backoff', instant);
       if (job.state === 'dead') ended.dead++;
       else ended.retried++;

@@ -1,14 +1,17 @@
-import type { JobRow, JobState } from '@holdfast/contract';
+import type { CurrentStep, JobRow, JobState } from '@holdfast/contract';
 import { stateLabel } from '../../format/state-label.js';
 import { classNames } from '../class-names.js';
 import { Icon } from '../icon.js';
 import styles from './state-badge.module.css';
 
-/** A job state, plus two kinds of scheduled job: `retrying` after an attempt, and `suspended` until other jobs end. */
-export type DisplayState = JobState | 'retrying' | 'suspended';
+/** A job state, plus kinds of scheduled job: `retrying`, `waiting` in a step, and `suspended` until other jobs end. */
+export type DisplayState = JobState | 'retrying' | 'waiting' | 'suspended';
 
-export function displayState(job: Pick<JobRow, 'state' | 'suspended'> & { readonly attempts?: number }): DisplayState {
+export function displayState(
+  job: Pick<JobRow, 'state' | 'suspended'> & { readonly attempts?: number; readonly step?: CurrentStep },
+): DisplayState {
   if (job.suspended) return 'suspended';
+  if (job.state === 'scheduled' && job.step?.state === 'waiting') return job.step.failures ? 'retrying' : 'waiting';
   return job.state === 'scheduled' && (job.attempts ?? 0) > 0 ? 'retrying' : job.state;
 }
 
@@ -17,9 +20,10 @@ export function displayState(job: Pick<JobRow, 'state' | 'suspended'> & { readon
  * align.
  */
 export function StateBadge({ state }: { readonly state: DisplayState }) {
+  const look = state === 'waiting' ? 'suspended' : state;
   return (
-    <span className={classNames(styles.badge, styles[state])}>
-      <Icon name={state} size={13} />
+    <span className={classNames(styles.badge, styles[look])}>
+      <Icon name={look} size={13} />
       {stateLabel(state)}
     </span>
   );

@@ -18,6 +18,7 @@ const actionLabels: Readonly<Record<string, string>> = {
   import: 'Import',
   enqueue: 'Enqueue',
   sendMessage: 'Send message',
+  retryFromStep: 'Retry from step',
   pauseSchedule: 'Pause schedule',
   resumeSchedule: 'Resume schedule',
   runScheduleNow: 'Run schedule',

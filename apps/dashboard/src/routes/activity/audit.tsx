@@ -149,6 +149,7 @@ function EntryTarget({ target }: Pick<ActivityEntry, 'target'>) {
         <Link href={`/jobs?job=${encodeURIComponent(only)}`} className={styles.id}>
           <VisibleText text={only} />
         </Link>
+        {target.step !== undefined && ` · ${visibleText(target.step)}`}
         {target.message !== undefined && ` · ${visibleText(target.message)}`}
         {toQueue !== undefined && ` ${activityText.toQueue(visibleText(toQueue))}`}
       </>

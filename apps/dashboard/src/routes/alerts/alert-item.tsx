@@ -27,17 +27,22 @@ export function AlertItem({ alert, silence }: AlertItemProps) {
           {silence && <VisibleText text={text.silenced(silence.actor, silence.untilMs)} />}
         </p>
       </div>
-      <SilenceButton alert={alert} silence={silence} />
+      <SilenceButton label={text.silence} alertKey={alert.key} silence={silence} />
     </li>
   );
 }
 
-function SilenceButton({ alert: { key }, silence }: AlertItemProps) {
+interface SilenceButtonProps extends Pick<AlertItemProps, 'silence'> {
+  readonly label: string;
+  readonly alertKey: string;
+}
+
+export function SilenceButton({ label: title, alertKey: key, silence }: SilenceButtonProps) {
   const { mutate } = useSilenceAlert();
   const onError = ({ message }: Error) => showToast({ tone: 'failed', text: text.silenceFailed, detail: message });
   const choices = [...text.durations, ...(silence ? [{ label: text.endSilence, durationMs: 0 }] : [])];
   return (
-    <PopoverButton label={text.silence} title={text.silence}>
+    <PopoverButton label={title} title={title}>
       {(close) => (
         <div className={styles.choices}>
           {choices.map(({ label, durationMs }) => (

@@ -8,9 +8,10 @@ import { showToast } from '../../components/feedback/toasts.js';
 import { PageHeader } from '../../components/page-header.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { QueryBoundary } from '../../errors/query-boundary.js';
+import { visibleText } from '../../format/untrusted-text.js';
 import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { ActionButton } from '../actions/action-button.js';
-import { AlertItem } from './alert-item.js';
+import { AlertItem, SilenceButton } from './alert-item.js';
 import styles from './alerts.module.css';
 import { alertsText as text } from './alerts-text.js';
 
@@ -19,6 +20,13 @@ export default function AlertsPage() {
   return (
     <>
       <PageHeader title={text.title} note={text.note}>
+        {query.data?.configured && (
+          <SilenceButton
+            label={text.silenceAll}
+            alertKey="*"
+            silence={query.data.silences.find(({ key }) => key === '*')}
+          />
+        )}
         {query.data?.configured && <TestButton />}
       </PageHeader>
       <QueryBoundary query={query} loading={<Skeleton rows={6} label={text.loading} />}>
@@ -56,6 +64,13 @@ function AlertList({ configured, deliveryError, alerts, silences, more }: Alerts
           <VisibleText text={deliveryError} />
         </Banner>
       )}
+      {silences
+        .filter(({ key }) => key === '*' || key.startsWith('queue:'))
+        .map(({ key, actor, untilMs }) => (
+          <Banner key={key} tone="caution" title={visibleText(text.silencedScope(key))}>
+            <VisibleText text={text.silencedBy(actor, untilMs)} />
+          </Banner>
+        ))}
       {alerts.length === 0 ? (
         <EmptyState title={text.empty} />
       ) : (

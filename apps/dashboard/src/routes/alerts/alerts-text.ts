@@ -22,6 +22,10 @@ export const alertsText = {
       ? `Since ${formatDateTime(firedAtMs)}`
       : `${formatDateTime(firedAtMs)}, for ${formatAge(clearedAtMs - firedAtMs)}`,
   silence: 'Silence',
+  silenceAll: 'Silence all',
+  silencedScope: (key: string) =>
+    `${key === '*' ? 'All alerts' : `The alerts of ${key.slice('queue:'.length)}`} are silenced`,
+  silencedBy: (actor: string, untilMs: number) => `By ${actor}, until ${formatDateTime(untilMs)}.`,
   silenceFailed: 'The silence was not changed',
   silenced: (actor: string, untilMs: number) => ` · Silenced by ${actor} until ${formatDateTime(untilMs)}`,
   endSilence: 'End silence',

@@ -1,4 +1,4 @@
-import type { BulkOperation, BulkPlanResponse, JobFilter } from '@holdfast/contract';
+import type { BulkOperation, BulkPlanResponse, JobFilter, Total } from '@holdfast/contract';
 import { formatCount, formatNoun, formatTotal } from '../../format/number.js';
 import { stateLabel } from '../../format/state-label.js';
 import { formatClock, formatDateTime, formatDuration } from '../../format/time.js';
@@ -15,6 +15,9 @@ const titles: Readonly<Record<string, string>> = {
 };
 
 export const bulkText = {
+  halfDone: ({ value, relation }: Total) =>
+    `${relation === 'atLeast' ? 'At least ' : ''}${formatNoun(value, 'job')} ${value === 1 ? 'is' : 'are'} half done`,
+  halfDoneNote: 'Completed steps are not undone, and the remaining steps will never run.',
   title: ({ kind }: Pick<BulkOperation['act'], 'kind'>) => titles[kind] ?? `${actionLabels[kind].verb} jobs`,
   counting: 'Counting the affected jobs…',
   filter: 'Jobs',

@@ -1,4 +1,5 @@
 import type { BulkAction, BulkPlanResponse, BulkTarget, JobFilter } from '@holdfast/contract';
+import { Banner } from '../../components/feedback/banner.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { formatCount } from '../../format/number.js';
 import { bulkText, filterConditions } from './bulk-text.js';
@@ -44,6 +45,11 @@ export function PlanView({ plan, action }: { readonly plan: BulkPlanResponse['pl
         <strong>{bulkText.eligible(plan, action)}</strong>
         {ineligible !== undefined && <span>{ineligible}</span>}
       </p>
+      {plan.halfDone && (
+        <Banner tone="caution" title={bulkText.halfDone(plan.halfDone)}>
+          {bulkText.halfDoneNote}
+        </Banner>
+      )}
       {plan.suspendedMax !== undefined && <p className={styles.note}>{bulkText.suspended(plan.suspendedMax)}</p>}
       {plan.matched.relation === 'atLeast' && <p className={styles.note}>{bulkText.atLeast}</p>}
       <dl className={styles.properties}>

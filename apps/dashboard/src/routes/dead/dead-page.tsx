@@ -20,7 +20,7 @@ import { NoDeadJobs, NoMatchingErrors } from './empty-states.js';
 const REDRIVE_ALL_KEY = 'R';
 
 /** Lists dead jobs, either grouped by error or individually. */
-export function DeadPage() {
+export default function DeadPage() {
   const search = useSearch();
   const filter = { queue: paramOf(search, 'queue'), text: paramOf(search, 'q') };
   const grouped = useFeature('deadGroups') && paramOf(search, 'view') !== 'jobs';

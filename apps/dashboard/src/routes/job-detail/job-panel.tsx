@@ -25,6 +25,7 @@ import { JobProperties } from './job-properties.js';
 import { jobText } from './job-text.js';
 import { JobTimeline } from './job-timeline.js';
 import { StatusExplanation } from './status-explanation.js';
+import { UnreadMessages } from './unread-messages.js';
 
 const JobSteps = lazy(() => import('./steps/job-steps.js').catch(chunkLoadFailed));
 
@@ -101,6 +102,7 @@ function JobDetails({ response }: { readonly response: JobResponse }) {
       <FailureCause job={job} place={response.flow} />
       <JobProperties job={job} flow={response.flow} why={response.why} nowMs={response.serverTimeMs} />
       <Suspense>{response.steps && <JobSteps job={job} total={response.steps.total} />}</Suspense>
+      {response.unreadMessages && <UnreadMessages messages={response.unreadMessages} />}
       <JobTimeline job={job} hasSteps={response.steps !== undefined} cancelledRun={response.cancelledRun} />
       <div className={styles.section}>
         <PayloadView

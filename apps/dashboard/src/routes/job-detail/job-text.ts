@@ -93,6 +93,8 @@ export const jobText = {
   attempt: (number: number) => `Attempt ${formatCount(number)}`,
   outcomes,
   paused: 'paused',
+  unread: 'Unread messages',
+  unreadNote: 'A message stays here until a step asks for its name.',
   took: (ms: number) => `after ${formatDuration(ms)}`,
   stack: 'Stack trace',
   stackOf: (attempt: number) => `Stack trace of attempt ${attempt}`,

@@ -25,7 +25,7 @@ interface JobTimelineProps {
 /** The job's attempts and operator actions, newest first. */
 export function JobTimeline({ job, hasSteps, cancelledRun }: JobTimelineProps) {
   const [all, setAll] = useState(false);
-  const entries = entriesOf(job);
+  const entries = entriesOf(job, hasSteps);
   const shown = all ? entries : entries.slice(0, SHOWN_FIRST);
   return (
     <div className={styles.section}>
@@ -60,8 +60,11 @@ export function JobTimeline({ job, hasSteps, cancelledRun }: JobTimelineProps) {
   );
 }
 
-function entriesOf(job: JobResponse['job']): readonly Entry[] {
-  const attempts = job.attemptLog.map((attempt) => ({ atMs: attempt.startedAtMs, attempt }));
+function entriesOf(job: JobResponse['job'], hasSteps: boolean): readonly Entry[] {
+  // Each wait or retry of a step ends a run. The list of steps explains those, so only runs with a log remain.
+  const isShown = ({ outcome, lines }: Attempt, index: number) =>
+    !hasSteps || outcome !== 'released' || lines !== undefined || index === job.attemptLog.length - 1;
+  const attempts = job.attemptLog.filter(isShown).map((attempt) => ({ atMs: attempt.startedAtMs, attempt }));
   const actions = job.acts.map((action) => ({ atMs: action.atMs, action }));
   // A job often starts in the millisecond in which it is woken.
   const rank = (entry: Entry) => ('action' in entry && entry.action.act === 'runNow' ? 0 : 1);

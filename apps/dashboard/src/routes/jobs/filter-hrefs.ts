@@ -13,3 +13,7 @@ export function scheduleJobsHref(queue: string, key: string): string {
 export function workerJobsHref(worker: string): string {
   return `/jobs${formatJobsView({ q: token('worker', worker) })}`;
 }
+
+export function stepJobsHref(queue: string, step: string): string {
+  return `/jobs${formatJobsView({ queue, q: token('step', step) })}`;
+}

@@ -1,3 +1,4 @@
+import type { CurrentStep, JobState } from '@holdfast/contract';
 import type { JobActionKind } from '../../api/actions.js';
 import { formatCount, formatNoun } from '../../format/number.js';
 import { actionLabels } from '../actions/action-text.js';
@@ -5,6 +6,17 @@ import { actionLabels } from '../actions/action-text.js';
 const matchingJobs = (total?: number) => `${total === undefined ? '' : `${formatCount(total)} `}matching jobs`;
 
 export const jobsText = {
+  atStep({ name, kind, state, messages = [] }: CurrentStep, jobState: JobState): string {
+    if (state !== 'waiting' || jobState !== 'scheduled') return `${name}:`;
+    const waits = {
+      sleep: ' sleeping',
+      receive: ` waits for ${messages.join(' or ')}`,
+      spawn: ' waits for its jobs',
+      run: '',
+      transaction: '',
+    };
+    return `${name}:${waits[kind]}`;
+  },
   title: 'Jobs',
   loading: 'Loading jobs',
   tabs: 'States',
@@ -50,7 +62,7 @@ export const jobsText = {
     size: 'Size',
     preview: 'Payload',
     worker: 'Worker',
-    error: 'Last error',
+    error: 'Step or last error',
   },
   columnsButton: 'Columns',
   columnsTitle: 'Visible columns',

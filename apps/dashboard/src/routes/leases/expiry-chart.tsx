@@ -16,8 +16,14 @@ export function ExpiryChart() {
 
 function expiryChart(response: HistoryResponse, rangeName: string): ChartContent {
   const history = byMinute(response);
-  const total = hasData(history) ? text.total(history.totals.leaseExpiries) : historyText.noData;
+  const total = hasData(history) ? text.total(history.totals) : historyText.noData;
   const values = valuesOf(history, (point) => point.leaseExpiries);
+  const interrupted = {
+    label: text.interrupted,
+    tone: 'caution',
+    shape: 'bars',
+    values: valuesOf(history, (point) => point.interruptedLeases ?? 0),
+  } as const;
   return {
     title: text.title,
     note: text.note(history.stepMs),
@@ -26,7 +32,10 @@ function expiryChart(response: HistoryResponse, rangeName: string): ChartContent
       ...axisOf(history),
       scale: 'linear',
       format: formatCount,
-      series: [{ label: text.series, tone: 'danger', shape: 'bars', values }],
+      series: [
+        { label: text.series, tone: 'danger', shape: 'bars', values },
+        ...(history.totals.interruptedLeases ? [interrupted] : []),
+      ],
     },
     footer: (
       <>

@@ -65,7 +65,9 @@ function ExpiryRow({ expiry }: { readonly expiry: LeaseExpiry }) {
         <MiddleEllipsis text={expiry.worker} />
       </td>
       <td className={classNames(styles.optional, table.number)}>{expiry.attempt}</td>
-      <td className={classNames(styles.optional, table.number)}>{leasesText.late(formatDuration(expiry.lateMs))}</td>
+      <td className={classNames(styles.optional, table.number)}>
+        {expiry.cause ? leasesText.crashed : leasesText.late(formatDuration(expiry.lateMs))}
+      </td>
       <td className={styles.then}>
         <StateBadge state={leasesText.next[expiry.then]} />
       </td>

@@ -9,7 +9,6 @@ import { EmptyState } from '../../components/feedback/empty-state.js';
 import { Skeleton } from '../../components/feedback/skeleton.js';
 import { PageHeader } from '../../components/page-header.js';
 import { QueryBoundary } from '../../errors/query-boundary.js';
-import { IncidentList } from '../../history/incident-list.js';
 import { RangeNotice, RangePicker } from '../../history/range-picker.js';
 import { useRangeQuery } from '../../history/use-history.js';
 import { rowFocus } from '../../keyboard/row-focus.js';
@@ -70,10 +69,7 @@ function Expiries({ expiries }: Pick<LeasesResponse, 'expiries'>) {
       <h2>{leasesText.expiries}</h2>
       <p className={styles.note}>{leasesText.expiriesNote}</p>
       <div className={styles.sections}>
-        <div className={styles.overview}>
-          {expiries.length > 0 && <ExpiriesByWorker expiries={expiries} />}
-          <IncidentList />
-        </div>
+        {expiries.length > 0 && <ExpiriesByWorker expiries={expiries} />}
         <div className={table.frame}>
           {expiries.length === 0 ? <EmptyState title={leasesText.noExpiries} /> : <ExpiryTable expiries={expiries} />}
         </div>

@@ -1,3 +1,4 @@
+import type { HistoryResponse } from '@holdfast/contract';
 import { formatCount, formatNoun } from '../../format/number.js';
 import { formatDuration } from '../../format/time.js';
 
@@ -24,14 +25,14 @@ export const leasesText = {
     `${formatNoun(ready, 'job')} could start. Check that a worker is running for each queue.`,
   expiries: 'Lease expiries',
   expiriesNote:
-    'A lease expires when its worker does not renew it in time. The job is then retried or becomes a dead letter.',
+    'A lease expires when its worker does not renew it in time, or its process crashes. The job is then retried or becomes a dead letter.',
   expiryColumns: {
     when: 'When',
     job: 'Job',
     queue: 'Queue',
     worker: 'Worker',
     attempt: 'Attempt',
-    late: 'Detected',
+    late: 'Cause',
     next: 'Outcome',
   },
   workers: 'Workers',
@@ -52,12 +53,15 @@ export const leasesText = {
     title: 'Expiries over time',
     note: (stepMs: number) => `In intervals of ${formatDuration(stepMs)}.`,
     series: 'Expired',
-    total: (count: number) => `${formatNoun(count, 'lease')} expired`,
+    interrupted: 'Ended by a crash',
+    total: ({ leaseExpiries, interruptedLeases }: HistoryResponse['totals']) =>
+      `${formatNoun(leaseExpiries, 'lease')} expired${interruptedLeases ? `, and ${formatCount(interruptedLeases)} ended by a crash` : ''}`,
   },
   by: 'Expiries by worker',
   byNote: (count: number) => `Based on the ${formatNoun(count, 'expired lease')} listed below.`,
   byColumns: { worker: 'Worker', queue: 'Queue', count: 'Expired' },
   late: (duration: string) => `${duration} late`,
+  crashed: 'crash',
   next: { scheduled: 'retrying', dead: 'dead' },
   noExpiries: 'No lease expiries were recorded in this time range',
   ago: 'ago',

@@ -25,7 +25,7 @@ it.each<[AttentionItem, string, string]>([
         firstDeadAtMs: NOW - 120_000,
       },
     },
-    'New error 2 min ago (12 dead jobs): ConnectionError: connect ECONNREFUSED <ip>',
+    '12 jobs died, the last 2 min ago: ConnectionError: connect ECONNREFUSED <ip>',
     '/jobs?state=dead&q=cause%3A1-abc',
   ],
   [{ tone: 'danger', kind: 'deadJobs', jobs: 3, queues: 2 }, '3 dead jobs in 2 queues', '/dead'],

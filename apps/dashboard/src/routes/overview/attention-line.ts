@@ -1,4 +1,5 @@
 import type { AttentionItem } from '@holdfast/contract';
+import { warningPath } from '@holdfast/contract/filter';
 import { layoutText } from '../../layout/layout-text.js';
 import { token } from '../jobs/filter/filter-tokens.js';
 import { heldGroupsHref, queueHref } from '../queue/queue-href.js';
@@ -13,7 +14,7 @@ export interface AttentionLine {
 }
 
 export function attentionLine(item: AttentionItem, nowMs: number): AttentionLine {
-  return { tone: item.tone, ...('text' in item ? { text: item.text, href: hrefOf(item) } : wordsOf(item, nowMs)) };
+  return { tone: item.tone, ...('text' in item ? { text: item.text, href: warningPath(item) } : wordsOf(item, nowMs)) };
 }
 
 /** The React key of an alert. It excludes ages and counts, so the link keeps focus when those change. */
@@ -26,9 +27,14 @@ export function attentionKey(item: AttentionItem): string {
     case 'silentWorker':
       return `${item.kind} ${item.worker}`;
     case 'failingSchedule':
+    case 'blockedSchedule':
       return JSON.stringify([item.kind, item.queue, item.key]);
     case 'failureRate':
     case 'oldBacklog':
+    case 'failingJobs':
+    case 'failingSteps':
+    case 'longRunning':
+    case 'deletedDeadJobs':
     case 'pausedGroups':
     case 'nobodyWorks':
     case 'groupsHeldByDeadJobs':
@@ -44,6 +50,7 @@ export function attentionKey(item: AttentionItem): string {
     case 'crash':
     case 'slowSync':
     case 'lowDisk':
+    case 'stalledCoordinator':
     case 'reopened':
       return item.kind;
   }
@@ -51,11 +58,6 @@ export function attentionKey(item: AttentionItem): string {
 
 /** The items whose text comes from the server. */
 type Described = Extract<AttentionItem, { text: string }>;
-
-function hrefOf(item: Described): string {
-  if (item.kind === 'failingSchedule') return scheduleHref(item);
-  return 'queue' in item ? queueHref(item.queue) : '/storage';
-}
 
 function wordsOf(item: Exclude<AttentionItem, Described>, nowMs: number): Omit<AttentionLine, 'tone'> {
   switch (item.kind) {
@@ -65,9 +67,9 @@ function wordsOf(item: Exclude<AttentionItem, Described>, nowMs: number): Omit<A
     case 'failingTask':
       return { text: overviewText.failingTask(item, nowMs), href: '/storage' };
     case 'newError': {
-      const { errorClass, message, count, firstDeadAtMs, fingerprint } = item.error;
+      const { errorClass, message, count, firstDeadAtMs, lastDeadAtMs = firstDeadAtMs, fingerprint } = item.error;
       return {
-        text: overviewText.newError(errorClass, message, count, nowMs - firstDeadAtMs),
+        text: overviewText.newError(errorClass, message, count, nowMs - lastDeadAtMs),
         href: `/jobs?state=dead&q=${encodeURIComponent(token('cause', fingerprint))}`,
       };
     }

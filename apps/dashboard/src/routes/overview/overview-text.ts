@@ -51,7 +51,7 @@ export const overviewText = {
   expiries: (count: number, agoMs: number) =>
     `${formatNoun(count, 'lease')} expired in the last hour, the latest ${formatAge(agoMs)} ago`,
   newError: (errorClass: string, message: string, count: number, agoMs: number) =>
-    `New error ${formatAge(agoMs)} ago (${formatNoun(count, 'dead job')}): ${errorClass}${message === '' ? '' : `: ${message}`}`,
+    `${formatNoun(count, 'job')} died, the last ${formatAge(agoMs)} ago: ${errorClass}${message === '' ? '' : `: ${message}`}`,
   failingTask: ({ failure, processes }: Extract<AttentionFact, { kind: 'failingTask' }>, nowMs: number) => {
     const where = processes.length === 1 ? `process ${processes[0]}` : `${formatCount(processes.length)} processes`;
     const age = formatAge(nowMs - failure.sinceMs);

@@ -9,7 +9,6 @@ import { PageHeader } from '../../components/page-header.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { QueryBoundary } from '../../errors/query-boundary.js';
 import { visibleText } from '../../format/untrusted-text.js';
-import { IncidentList } from '../../history/incident-list.js';
 import { RangeNotice, RangePicker } from '../../history/range-picker.js';
 import { ThroughputChart } from '../../history/throughput-chart.js';
 import { FAST_REFRESH_MS, SEARCH_REFRESH_MS, useRefresh } from '../../live/refresh.js';
@@ -21,6 +20,7 @@ import { useQueueLimits } from './limits/use-queue-limits.js';
 import styles from './queue.module.css';
 import { QueueCharts } from './queue-charts.js';
 import { QueueStats } from './queue-stats.js';
+import { QueueSteps } from './queue-steps.js';
 import { queueText } from './queue-text.js';
 import { QueueWorkers } from './queue-workers.js';
 import { RecentErrors } from './recent-errors.js';
@@ -70,6 +70,7 @@ function Queue({ queue, nowMs }: { readonly queue: QueueSummary; readonly nowMs:
       )}
       <QueueStats queue={queue} />
       <div className={styles.sections}>
+        <QueueSteps queue={queue.name} />
         {limits.panels}
         <ThroughputChart queue={queue.name} />
         <QueueCharts queue={queue.name} />
@@ -84,7 +85,7 @@ function Queue({ queue, nowMs }: { readonly queue: QueueSummary; readonly nowMs:
             </>
           )}
         </QueryBoundary>
-        <IncidentList queue={queue.name} />
+
         <QueueWorkers queue={queue.name} />
       </div>
     </>

@@ -3,6 +3,13 @@ import { formatCount, formatNoun } from '../../format/number.js';
 import { formatDuration, formatMoment } from '../../format/time.js';
 
 export const queueText = {
+  steps: {
+    title: 'Jobs by step',
+    note: 'The unfinished jobs that are in a step.',
+    partialNote: 'There are too many jobs or steps, so only some are counted.',
+    step: 'Step',
+    figures: ['Jobs', 'Failing', 'Oldest'],
+  },
   title: 'Queue',
   loading: 'Loading the queue',
   loadingStatistics: 'Loading statistics',

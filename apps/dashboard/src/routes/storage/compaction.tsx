@@ -41,7 +41,7 @@ export function Compaction({ report }: { readonly report: CompactionReport }) {
   );
 }
 
-function Property({ label, value }: { readonly label: string; readonly value: ReactNode }) {
+export function Property({ label, value }: { readonly label: string; readonly value: ReactNode }) {
   return (
     <div className={styles.property}>
       <dt>{label}</dt>

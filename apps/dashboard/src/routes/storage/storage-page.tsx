@@ -8,9 +8,9 @@ import { Skeleton } from '../../components/feedback/skeleton.js';
 import { PageHeader } from '../../components/page-header.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { QueryBoundary } from '../../errors/query-boundary.js';
-import { IncidentList } from '../../history/incident-list.js';
 import { RangeNotice, RangePicker } from '../../history/range-picker.js';
 import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
+import { Backup } from './backup.js';
 import { Compaction } from './compaction.js';
 import { DatabaseStats } from './database-stats.js';
 import { Heatmaps } from './heatmap/heatmaps.js';
@@ -50,12 +50,7 @@ function Storage({ response }: { readonly response: StorageResponse }) {
 
 /** Charts, followed by the incidents that they mark. */
 function Timeline({ children }: { readonly children: ReactNode }) {
-  return (
-    <div className={styles.sections}>
-      {children}
-      <IncidentList />
-    </div>
-  );
+  return <div className={styles.sections}>{children}</div>;
 }
 
 function LogStorage({ response }: { readonly response: StorageResponse }) {
@@ -81,6 +76,7 @@ function LogStorage({ response }: { readonly response: StorageResponse }) {
       )}
       {sharing !== undefined && <UnresponsiveBanner report={sharing} />}
       <StorageStats response={response} />
+      <Backup health={response.health} />
       <Timeline>{latency ? <Heatmaps openedAtMs={response.report.recovery.atMs} /> : <SyncChart />}</Timeline>
       {sharing !== undefined && <Sharing report={sharing} />}
       <Segments report={response.report} />

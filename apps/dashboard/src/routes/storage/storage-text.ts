@@ -5,6 +5,14 @@ import { formatAge, formatDateTime, formatDuration } from '../../format/time.js'
 export const storageText = {
   title: 'Storage',
   loading: 'Loading storage details',
+  backup: {
+    title: 'Backup',
+    failing: 'The backup is failing',
+    to: 'Location',
+    latest: 'Up to date as of',
+    oldest: 'Can be restored back to',
+    notYet: 'No copy yet',
+  },
   unsafeFileSystem: 'Jobs can be lost on this file system',
   stats: {
     kind: 'Store type',

@@ -2,9 +2,14 @@
 import { classSchema } from '@holdfast/nestjs';
 import { HoldfastTesting, HoldfastTestingModule } from '@holdfast/nestjs/testing';
 import { Test } from '@nestjs/testing';
-import { OrderDto, OrdersController, OrdersModule } from './orders.module.js';
+import { IsEmail } from 'class-validator';
+import { OrdersController, OrdersModule } from './orders.module.js';
 
-const order = { id: 'o-1', email: 'ada@example.org', placedAt: new Date(0) };
+class OrderDto {
+  @IsEmail() email: string;
+}
+
+const order = { email: 'ada@example.org', placedAt: new Date(0) };
 
 it('runs a job on the in-memory store', async () => {
   const app = await Test.createTestingModule({ imports: [OrdersModule, HoldfastTestingModule] }).compile();

@@ -19,6 +19,9 @@ export const HEARTBEATS = {
   busyWorker: { timeoutMs: 90_000 },
 } as const;
 
+/** The entries with which processes declare their settings. They are renewed even while nothing else happens. */
+export const ANNOUNCEMENTS_NAMESPACE = 'holdfast.announcements';
+
 interface Heartbeat {
   readonly timeoutMs: number;
 }

@@ -90,6 +90,14 @@ it('bounds incidents by number and age, and keeps a crash through a flood of exp
   expect(await all()).toEqual([]);
 });
 
+it('dates a crash by when the process was last seen, and says how long nothing ran', async () => {
+  const { clock, store, recorder, run } = setUp();
+  await recorder(1).record();
+  await clock.advance(3_590_000);
+  await run(120, recorder(2));
+  expect(await readIncidents(store, 'crashed')).toMatchObject([{ lastSeenAtMs: START_MS, downMs: 3_600_000 }]);
+});
+
 it('omits the expiries of internal queues', async () => {
   const { store, recorder, run, abandon } = setUp();
   await abandon(1, 'holdfast.operation-runs');

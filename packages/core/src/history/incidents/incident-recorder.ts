@@ -11,6 +11,7 @@ import {
 } from '@holdfast/contract';
 import { HEARTBEATS, isAlive, readKeys } from '@holdfast/contract/internal';
 import { isInternalQueue, STORE_LIMITS } from '@holdfast/contract/rules';
+import { chunksOf } from '../../runtime/chunks.js';
 import {
   crashRetractions,
   INCIDENT_KINDS,
@@ -52,6 +53,7 @@ export class IncidentRecorder {
   #storedKeys = new Set<string>();
   #startedAtMs: number | undefined;
   #wasPresent = false;
+  #claimed = 0;
   #fullSinceMs: number | undefined;
   // These are monotonic times.
   #succeededAtMs: number;
@@ -69,7 +71,8 @@ export class IncidentRecorder {
     const seen = await this.#observe();
     this.#startedAtMs ??= seen.nowMs;
     this.#fullSinceMs ??= seen.log?.diskReserve?.fullSinceMs;
-    if (seen.log?.diskReserve?.fullSinceMs !== undefined) return;
+    // A stop is recorded even on a full disk, because the others would take it for a crash.
+    if (seen.log?.diskReserve?.fullSinceMs !== undefined && !isStopping) return;
     try {
       await this.#recordOwnProcess(seen, this.#startedAtMs, isStopping);
       await this.#recordEndedProcesses(seen);
@@ -95,19 +98,30 @@ export class IncidentRecorder {
   async #recordOwnProcess({ nowMs, own, log }: Observation, startedAtMs: number, isStopping: boolean): Promise<void> {
     const { id, process } = this.#options;
     const presence = presenceOf(process, nowMs, log);
-    if (own !== undefined && !isStopping && isCurrent(JSON.parse(own.value) as Presence, presence)) return;
+    const isIdleLog = log !== undefined && !(await this.#isLogBusy());
+    if (own !== undefined && !isStopping && isCurrent(JSON.parse(own.value) as Presence, presence, isIdleLog)) return;
     const value = isStopping ? null : JSON.stringify(presence);
     const writes: EntryWrite[] = [{ namespace, key: PRESENCE + id, value, ifVersion: own?.version ?? null }];
     if (!this.#wasPresent) writes.push(incidentWrite({ kind: 'started', atMs: startedAtMs, process }, id));
     // This process was only frozen or disconnected, for so long that another took it for crashed.
     else if (own === undefined) writes.push(...(await crashRetractions(this.#store, id)));
     if (isStopping) writes.push(incidentWrite({ kind: 'stopped', atMs: nowMs, process }, id));
-    await this.#store.commit({ writes });
+    await this.#store.commit({ writes, ...(isStopping && { essential: true }) });
     this.#wasPresent = true;
+  }
+
+  /** Whether jobs have run since the last pass. A crash must then be dated precisely. */
+  async #isLogBusy(): Promise<boolean> {
+    const earlier = this.#claimed;
+    this.#claimed = (await this.#store.metrics()).totals.claimed;
+    return this.#claimed !== earlier || (await this.#store.leases(1)).length > 0;
   }
 
   async #recordEndedProcesses({ nowMs, others, log }: Observation): Promise<void> {
     const trustsSilence = this.#trustsSilence();
+    const lastSeenMs = Math.max(...others.map(({ value }) => (JSON.parse(value) as Presence).seenAtMs));
+    const downMs =
+      log?.sharing?.takeovers.length || (log?.sharing?.processes.length ?? 1) > 1 ? 0 : this.#startedAtMs! - lastSeenMs;
     for (const { key, value, version } of others) {
       const presence = JSON.parse(value) as Presence;
       const { process, seenAtMs } = presence;
@@ -115,7 +129,9 @@ export class IncidentRecorder {
       const kind = log === undefined ? isSilent && 'crashed' : endOnLog(presence, log, nowMs);
       if (!kind) continue;
       const incident: Incident =
-        kind === 'crashed' ? { kind, atMs: nowMs, process, lastSeenAtMs: seenAtMs } : { kind, atMs: seenAtMs, process };
+        kind === 'crashed'
+          ? { kind, atMs: nowMs, process, lastSeenAtMs: seenAtMs, ...(downMs > 0 && { downMs }) }
+          : { kind, atMs: seenAtMs, process };
       const deletion = { namespace, key, value: null, ifVersion: version };
       await this.#store.commit({ writes: [deletion, incidentWrite(incident, key.slice(PRESENCE.length))] });
     }
@@ -132,12 +148,17 @@ export class IncidentRecorder {
   async #recordReported({ nowMs, log }: Observation): Promise<void> {
     const store = this.#store;
     const oldestMs = nowMs - this.#options.maxAgeMs;
-    const expiries = (await store.leaseExpiries()).filter(
+    const expiries = [...(await store.leaseExpiries()), ...(log?.interruptedLeases ?? [])].filter(
       ({ queue, atMs }) => atMs >= oldestMs && !isInternalQueue(queue),
     );
     const takeovers = log?.sharing?.takeovers.filter(({ atMs }) => atMs >= oldestMs) ?? [];
     const reported = [
-      ...expiries.map((expiry) => incidentWrite({ kind: 'leaseExpired', ...expiry }, `${expiry.id}/${expiry.attempt}`)),
+      ...expiries.map((expiry) =>
+        incidentWrite(
+          { kind: expiry.cause ? 'leaseInterrupted' : 'leaseExpired', ...expiry },
+          `${expiry.id}/${expiry.attempt}`,
+        ),
+      ),
       ...takeovers.map((takeover) => incidentWrite({ kind: 'takeover', ...takeover })),
     ];
     const unstored = new Map(
@@ -146,7 +167,7 @@ export class IncidentRecorder {
     if (unstored.size === 0) return;
     for (const { key } of (await readKeys(store, namespace, [...unstored.keys()])).entries) unstored.delete(key);
     if (unstored.size > 0) {
-      await store.commit({ writes: [...unstored.values()] });
+      for (const writes of chunksOf([...unstored.values()], STORE_LIMITS.entriesMax)) await store.commit({ writes });
       await trimIncidents(store, 'leaseExpired', oldestMs);
     }
     this.#storedKeys = new Set(reported.map(({ key }) => key));
@@ -173,7 +194,7 @@ export class IncidentRecorder {
   }
 }
 
-function isCurrent(stored: Presence, { seenAtMs, log }: Presence): boolean {
-  const renewalMs = log === undefined ? HEARTBEATS.history.renewalMs : LOG_RENEWAL_MS;
+function isCurrent(stored: Presence, { seenAtMs, log }: Presence, isIdleLog: boolean): boolean {
+  const renewalMs = isIdleLog ? LOG_RENEWAL_MS : HEARTBEATS.history.renewalMs;
   return Math.abs(seenAtMs - stored.seenAtMs) < renewalMs && stored.log?.epoch === log?.epoch;
 }

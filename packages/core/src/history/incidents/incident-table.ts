@@ -3,7 +3,15 @@ import type { EntryStore, EntryWrite, Incident, JobStore, LeaseExpiry } from '@h
 import { isInternalQueue, STORE_LIMITS, supportsEntries } from '@holdfast/contract/rules';
 
 export const INCIDENTS_NAMESPACE = 'holdfast.history.incidents';
-export const INCIDENT_KINDS = ['started', 'stopped', 'crashed', 'takeover', 'diskFull', 'leaseExpired'] as const;
+export const INCIDENT_KINDS = [
+  'started',
+  'stopped',
+  'crashed',
+  'takeover',
+  'diskFull',
+  'leaseExpired',
+  'leaseInterrupted',
+] as const;
 
 /** The limit applies to each kind, so that a flood of one kind does not push out the others. */
 export const INCIDENTS_KEPT = STORE_LIMITS.entriesMax;
@@ -33,9 +41,14 @@ export async function readIncidents<Kind extends Incident['kind']>(
 }
 
 /** Lists the lease expiries of the application's queues, newest first, including those that are not stored yet. */
-export async function readLeaseExpiries(store: JobStore, query: IncidentQuery = {}): Promise<LeaseExpiry[]> {
+export async function readLeaseExpiries(
+  store: JobStore,
+  query: IncidentQuery = {},
+  kind: 'leaseExpired' | 'leaseInterrupted' = 'leaseExpired',
+): Promise<LeaseExpiry[]> {
   const { fromMs = 0, toMs = Infinity, limit = INCIDENTS_KEPT } = query;
-  const [latest, stored] = await Promise.all([store.leaseExpiries(), readIncidents(store, 'leaseExpired', query)]);
+  const reported = kind === 'leaseExpired' ? store.leaseExpiries() : interruptedLeases(store);
+  const [latest, stored] = await Promise.all([reported, readIncidents(store, kind, query)]);
   const all = [...latest, ...stored.map(({ kind: _kind, ...expiry }) => expiry)];
   const distinct = new Map(all.map((expiry) => [`${expiry.atMs}/${expiry.id}/${expiry.attempt}`, expiry]));
   return [...distinct.values()]
@@ -66,6 +79,10 @@ export async function trimIncidents(store: EntryStore, kind: Incident['kind'], b
     if (old.length === 0) return;
     await store.commit({ writes: old.map(({ key }) => ({ namespace, key, value: null })) });
   }
+}
+
+async function interruptedLeases(store: JobStore): Promise<readonly LeaseExpiry[]> {
+  return store.capabilities.kind === 'log' ? ((await store.storage()).interruptedLeases ?? []) : [];
 }
 
 function keyAt(kind: Incident['kind'], atMs: number): string {

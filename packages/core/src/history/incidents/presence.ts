@@ -9,7 +9,7 @@ export interface Presence {
   readonly log?: { readonly sessions: readonly string[]; readonly isOwner: boolean; readonly epoch: number };
 }
 
-/** A log knows which processes have it open, so there a renewal only narrows down the time of a crash. */
+/** A log knows which processes have it open, so an idle process renews its presence rarely. */
 export const LOG_RENEWAL_MS = 600_000;
 
 export function presenceOf(process: ProcessIdentity, seenAtMs: number, log: StorageReport | undefined): Presence {

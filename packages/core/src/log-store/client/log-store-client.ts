@@ -1,60 +1,63 @@
-import type {
-  AckItem,
-  AckOptions,
-  ActionOrigin,
-  ActionOutcome,
-  ClaimRequest,
-  Commit,
-  CommitOptions,
-  CommitResult,
-  DeadGroupFilter,
-  DeadGroupPage,
-  Enqueued,
-  EnqueueOptions,
-  EntryPage,
-  EntryQuery,
-  EventsRequest,
-  ExtendItem,
-  FailItem,
-  GroupPage,
-  GroupsRequest,
-  HistogramSeries,
-  HistogramsRequest,
-  JobDetail,
-  JobEnd,
-  JobFilter,
-  JobId,
-  JobRow,
-  JobState,
-  LeasedJob,
-  LeaseExpiry,
-  LeaseRef,
-  LeaseRow,
-  LimitScope,
-  NewJob,
-  NoteItem,
-  Page,
-  PageRequest,
-  PauseOptions,
-  Payload,
-  PlanRequest,
-  QueuePause,
-  QueueSummary,
-  ReleaseItem,
-  Retention,
-  Selection,
-  SelectionPlan,
-  SettleResult,
-  SnapshotReport,
-  StorageReport,
-  StoreCapabilities,
-  StoreEvent,
-  StoreHealth,
-  StoreMetrics,
-  UsageReport,
-  WorkerSummary,
+import {
+  type AckItem,
+  type AckOptions,
+  type ActionOrigin,
+  type ActionOutcome,
+  type BackupHealth,
+  type ClaimRequest,
+  type Commit,
+  type CommitOptions,
+  type CommitResult,
+  type DeadGroupFilter,
+  type DeadGroupPage,
+  type Enqueued,
+  type EnqueueOptions,
+  type EntryPage,
+  type EntryQuery,
+  type EventsRequest,
+  type ExtendItem,
+  type FailItem,
+  type GroupPage,
+  type GroupsRequest,
+  type HistogramSeries,
+  type HistogramsRequest,
+  InvalidArgumentError,
+  type JobDetail,
+  type JobEnd,
+  type JobEnding,
+  type JobFilter,
+  type JobId,
+  type JobRow,
+  type JobState,
+  type LeasedJob,
+  type LeaseExpiry,
+  type LeaseRef,
+  type LeaseRow,
+  type LimitScope,
+  type NamedJobs,
+  type NewJob,
+  type NoteItem,
+  type Page,
+  type PageRequest,
+  type PauseOptions,
+  type Payload,
+  type PlanRequest,
+  type QueuePause,
+  type QueueSummary,
+  type ReleaseItem,
+  type Retention,
+  type Selection,
+  type SelectionPlan,
+  type SettleResult,
+  type SnapshotReport,
+  type StorageReport,
+  type StoreCapabilities,
+  type StoreEvent,
+  type StoreHealth,
+  type StoreMetrics,
+  type UsageReport,
+  type WorkerSummary,
 } from '@holdfast/contract';
-import { InvalidArgumentError } from '@holdfast/contract';
 import { BackgroundTasks } from '@holdfast/contract/internal';
 import {
   checkEndWait,
@@ -71,7 +74,6 @@ import {
 } from '@holdfast/contract/rules';
 import { listenForAbort } from '../../runtime/abort-listener.js';
 import { formatId } from '../identity.js';
-import { LIMITS } from '../limits.js';
 import type { CallName } from '../protocol/store-calls.js';
 import { EnqueueBacklog } from './batching/enqueue-backlog.js';
 import { EnqueueBatching } from './batching/enqueue-batching.js';
@@ -83,6 +85,7 @@ import {
   NoteBatching,
   ReleaseBatching,
 } from './batching/settle-batching.js';
+import { LOG_CAPABILITIES } from './capabilities.js';
 import { ClaimCalls } from './claim-calls.js';
 import { CommitCalls } from './commit-calls.js';
 import { directoryPath } from './directory-path.js';
@@ -103,21 +106,9 @@ type PublicCalls = Record<Exclude<CallName, 'act' | 'namedQueues'>, unknown>;
 
 /** The application's side of a log store. Each method sends one or more of the calls in `STORE_CALLS` to the engine. */
 export class LogStoreClient implements LogStore, PublicCalls {
-  readonly capabilities: StoreCapabilities = {
-    kind: 'log',
-    payloadBytesMax: LIMITS.payloadBytesMax,
-    enqueueJobsMax: LIMITS.enqueueJobsMax,
-    claimJobsMax: LIMITS.claimJobsMax,
-    fillsPages: true,
-    searchesText: true,
-    filtersRelations: true,
-    listsPayloads: true,
-    endNotices: true,
-    deathNotices: true,
-    jobMarks: true,
-    storedRetention: true,
-  };
+  readonly capabilities: StoreCapabilities = { ...LOG_CAPABILITIES };
   readonly backgroundTasks = new BackgroundTasks(() => this.#engine.supervisor.health.now);
+  backup: { readonly health: BackupHealth; close(): Promise<void> } | undefined;
   readonly #engine: EngineConnection;
   readonly #enqueues: MergedCalls<'enqueue', NewJob, Enqueued>;
   readonly #warnings = new Listeners<string>();
@@ -281,6 +272,10 @@ export class LogStoreClient implements LogStore, PublicCalls {
     return this.#engine.call('act', { kind: 'transfer', queue }, selection, by);
   }
 
+  async endJobs(jobs: NamedJobs, ending: JobEnding, by: ActionOrigin): Promise<ActionOutcome> {
+    return this.#engine.call('act', { kind: 'end', ending }, jobs, by);
+  }
+
   async clone(id: JobId, by: ActionOrigin, changes?: { readonly payload?: Payload }): Promise<Enqueued | undefined> {
     const cloned = await this.#engine.call('clone', { id, by, payload: changes?.payload });
     return cloned.id === undefined
@@ -358,7 +353,8 @@ export class LogStoreClient implements LogStore, PublicCalls {
   }
 
   health(): StoreHealth {
-    return this.backgroundTasks.addTo(this.#engine.supervisor.health.now);
+    const health = this.backgroundTasks.addTo(this.#engine.supervisor.health.now);
+    return this.backup === undefined ? health : { ...health, backup: this.backup.health };
   }
 
   onHealthChange(listener: HealthListener): () => void {
@@ -370,7 +366,8 @@ export class LogStoreClient implements LogStore, PublicCalls {
   }
 
   close(): Promise<void> {
-    return this.#engine.supervisor.close();
+    const closed = this.#engine.supervisor.close();
+    return this.backup === undefined ? closed : closed.finally(() => this.backup?.close());
   }
 
   #merge<Name extends CallName<'custom'>, Item, Result>(

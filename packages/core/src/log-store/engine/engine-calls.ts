@@ -7,6 +7,7 @@ import type {
   FailItem,
   Hold,
   HoldfastError,
+  JobEnding,
   JobError,
   Payload,
   PlanRequest,
@@ -183,7 +184,10 @@ export type SettleDone = Done<readonly SettleResult[]>;
 export type SettleApplied = Applied<readonly SettleResult[]>;
 
 /** An operator action on a selection of jobs. The kinds are named after the events in `LIFECYCLE`. */
-export type JobAction =
+export type JobAction = RecordedAction | { readonly kind: 'end'; readonly ending: JobEnding };
+
+/** An action that has a record kind of its own. */
+export type RecordedAction =
   | { readonly kind: 'redrive' }
   | { readonly kind: 'cancel' | 'remove' | 'runNow' }
   | { readonly kind: 'reprioritise'; readonly priority: number }

@@ -6,6 +6,7 @@ import type { JobTable } from '../state/jobs/job-table.js';
 import type { SessionTable } from '../state/sessions/session-table.js';
 import { ActionWriter } from './actions/action-writer.js';
 import { Actions } from './actions/actions.js';
+import { EndWriter } from './actions/end-writer.js';
 import { Pauses } from './actions/pauses.js';
 import { type CommitOptions, Commits } from './commit/commits.js';
 import { Compaction, STEP_JOBS } from './compaction/compaction.js';
@@ -89,9 +90,9 @@ export function makeEngineParts(
     entries: new Entries({ ...writing, ...entryParts, enqueues, postponed, decisions: new Decisions(ending) }),
     workers,
     search,
-    actions: new Actions({ ...writing, search }),
+    actions: new Actions({ ...writing, search, endWriter: new EndWriter({ ...writing, ...leasing, settling }) }),
     claims: new Claims({ table, commits, payloads, shapes, settling, metrics, clock, diskBudget, ...leasing }),
-    expiries: new LeaseExpirer({ table, settling, events, metrics, clock, storeTag: tag, onLeasesDue }),
+    expiries: new LeaseExpirer({ ...ending, settling, onLeasesDue }),
     retained: new RetainedJobs({ table, commits, clock }),
     reads,
     compaction: new Compaction({ table, log, commits, receipts, usageWriter, postponed, clock, stepJobs }),

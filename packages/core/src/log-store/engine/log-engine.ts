@@ -219,7 +219,9 @@ export class LogEngine extends EngineQueries {
   storage(): StorageReport {
     this.#assertReadable();
     const { kept } = this.#table;
-    return storageReport(this.#log, this.#options.log, kept, this.#recovery, this.#parts.compaction.report());
+    const { compaction, settling } = this.#parts;
+    const report = storageReport(this.#log, this.#options.log, kept, this.#recovery, compaction.report());
+    return settling.interrupted.length === 0 ? report : { ...report, interruptedLeases: [...settling.interrupted] };
   }
 
   /** Why new jobs are being rejected, constantly or intermittently, for lack of space; `undefined` if they are not. */

@@ -6,10 +6,13 @@ import { isWithin } from './disk/is-within.js';
 import { codeOf } from './disk/system-error.js';
 import type { SegmentHeader } from './format/segment-header.js';
 import { COPY_SUFFIX, segmentName, TEMPORARY_SUFFIX } from './format/segment-name.js';
+import { requireSegmentNumber } from './format/segment-numbers.js';
 import type { LogOptions } from './log-options.js';
+import type { LogExamination } from './recovery/log-examination.js';
 import type { SealedSegment } from './recovery/recovery.js';
 import { randomSalt } from './recovery/recovery.js';
 import { EPOCHS_SKIPPED } from './recovery/restored-backup.js';
+import type { ReadSegment } from './recovery/segment-chain.js';
 import { createSegment, writeFully } from './writing/segment-writer.js';
 
 /** The sealed segments to copy, oldest first, and the header of the empty segment that will follow them. */
@@ -30,7 +33,7 @@ export interface BackupPlace {
  * A restored backup must not reuse tokens or IDs that the original log issues after the backup. The backup therefore
  * skips `EPOCHS_SKIPPED` epochs and this many IDs, and `restoredFloors` skips more when it is opened.
  */
-const IDS_SKIPPED = 2 ** 30;
+export const IDS_SKIPPED = 2 ** 30;
 
 const CHUNK_BYTES = 1024 * 1024;
 /** The maximum number of hard links created per step. */
@@ -45,6 +48,27 @@ const NO_LINK = ['EXDEV', 'EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'EMLINK', 'ENOSYS', 
 export function forkSegmentHeader(next: Omit<SegmentHeader, 'salt'>, minSegment: number): Omit<SegmentHeader, 'salt'> {
   const epoch = Math.max(next.epoch, Math.min(next.epoch + EPOCHS_SKIPPED, LIMITS.epochMax - 2));
   return { ...next, epoch, idFloor: next.idFloor + IDS_SKIPPED, tokenFloor: epoch * 2 ** 32, minSegment };
+}
+
+/** The header of an empty segment that follows the log. */
+export function successorHeader({ segments, unused }: LogExamination): SegmentHeader {
+  const tail = segments.at(-1);
+  const newest = unused?.header ?? tail?.header;
+  if (newest === undefined) throw new Error('The log has no segments.');
+  const next = tail === undefined ? newest : { ...newest, ...successorFields(tail) };
+  requireSegmentNumber(next.segmentNumber);
+  return { ...next, minSegment: segments[0]?.header.segmentNumber ?? next.segmentNumber };
+}
+
+function successorFields({ header, end, lastSeq, lastCrc }: ReadSegment): Partial<SegmentHeader> {
+  return {
+    segmentNumber: header.segmentNumber + 1,
+    firstSeq: lastSeq + 1,
+    previousSegment: header.segmentNumber,
+    previousEnd: end,
+    previousLastSeq: lastSeq,
+    previousCrc: lastCrc,
+  };
 }
 
 /**

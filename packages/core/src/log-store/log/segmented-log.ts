@@ -27,6 +27,8 @@ import type { SegmentWriter } from './writing/segment-writer.js';
  * throw StoreFailedError from then on. Reads still work. The owner must call `abandon` and reopen.
  */
 export class SegmentedLog {
+  /** The number of records since the log was opened, including the pending ones. */
+  appendedRecords = 0;
   /**
    * Takes the lock, replays the log and starts a new segment (see docs/internals/log-format.md).
    * @throws StoreLockedError, LogCorruptError, LogVersionError or StoreOpenError, after releasing the lock
@@ -86,6 +88,7 @@ export class SegmentedLog {
   /** Adds a record to the pending frame at its final location. Fill the whole body before calling the log again. */
   reserve(kind: number, bodyBytes: number, flags = 0): LogRecord {
     this.#requireUsable();
+    this.appendedRecords++;
     return this.#frame.reserve(kind, flags, bodyBytes, this.#endLocation());
   }
 

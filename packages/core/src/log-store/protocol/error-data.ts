@@ -1,4 +1,5 @@
 import {
+  BackupError,
   type CallOutcome,
   CursorInvalidError,
   HoldfastError,
@@ -30,6 +31,7 @@ export interface ErrorData {
 
 const CLASSES = new Map(
   [
+    BackupError,
     CursorInvalidError,
     HoldfastError,
     InvalidArgumentError,

@@ -38,7 +38,7 @@ import {
   type UsageReport,
   type WorkerSummary,
 } from '@holdfast/contract';
-import { checkedKeyLookup } from '@holdfast/contract/internal';
+import { checkedEnding, checkedKeyLookup } from '@holdfast/contract/internal';
 import {
   checkEndWait,
   checkedActor,
@@ -175,7 +175,7 @@ export const STORE_CALLS = {
   close: customWrite<undefined, undefined>(() => undefined),
 
   act: command<[JobAction, Selection, ActionOrigin], ActionOutcome>((action, selection, by) => [
-    checkedAction(action),
+    checkedAction(action, selection),
     checkedSelection(selection),
     checkedActor(by),
   ]),
@@ -279,12 +279,14 @@ function checkedLimit(limit: number, max: number): number {
   return limit;
 }
 
-function checkedAction(action: JobAction): JobAction {
+function checkedAction(action: JobAction, selection: Selection): JobAction {
   switch (action.kind) {
     case 'reprioritise':
       return { kind: action.kind, priority: checkedPriority(action.priority) };
     case 'transfer':
       return { kind: action.kind, queue: checkedTarget(action.queue) };
+    case 'end':
+      return { kind: action.kind, ending: checkedEnding(checkedSelection(selection), action.ending) };
     case 'redrive':
     case 'cancel':
     case 'remove':

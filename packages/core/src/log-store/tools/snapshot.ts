@@ -3,15 +3,12 @@ import type { SnapshotReport } from '@holdfast/contract';
 import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
 import { systemRandom } from '../../runtime/system-random.js';
 import { prepareCopyDirectory } from '../log/copy-directory.js';
-import type { SegmentHeader } from '../log/format/segment-header.js';
-import { requireSegmentNumber } from '../log/format/segment-numbers.js';
 import { lockDirectory } from '../log/locking/directory-lock.js';
-import { type BackupPlan, forkSegmentHeader, LogBackup } from '../log/log-backup.js';
+import { type BackupPlan, forkSegmentHeader, LogBackup, successorHeader } from '../log/log-backup.js';
 import { NodeFileSystem } from '../log/node-file-system.js';
 import type { LogSnapshot } from '../log/reading/log-snapshot.js';
 import { examineAndReplay, examineLog, type LogExamination } from '../log/recovery/log-examination.js';
 import { randomSalt } from '../log/recovery/recovery.js';
-import type { ReadSegment } from '../log/recovery/segment-chain.js';
 import { createSegment } from '../log/writing/segment-writer.js';
 import { newJobTable, replayInto } from './job-tables.js';
 import { openSource, requireLog } from './source-log.js';
@@ -74,23 +71,7 @@ function planOf(found: LogExamination, nowMs: number): BackupPlan {
 }
 
 /** The header of an empty segment that follows the log, and skips ids and tokens. */
-function forkedHeader({ segments, unused }: LogExamination): BackupPlan['next'] {
-  const tail = segments.at(-1);
-  const newest = unused?.header ?? tail?.header;
-  if (newest === undefined) throw new Error('The log has no segments.');
-  const next = tail === undefined ? newest : { ...newest, ...successorFields(tail) };
-  requireSegmentNumber(next.segmentNumber);
-  const minSegment = segments[0]?.header.segmentNumber ?? next.segmentNumber;
-  return forkSegmentHeader(next, minSegment);
-}
-
-function successorFields({ header, end, lastSeq, lastCrc }: ReadSegment): Partial<SegmentHeader> {
-  return {
-    segmentNumber: header.segmentNumber + 1,
-    firstSeq: lastSeq + 1,
-    previousSegment: header.segmentNumber,
-    previousEnd: end,
-    previousLastSeq: lastSeq,
-    previousCrc: lastCrc,
-  };
+function forkedHeader(found: LogExamination): BackupPlan['next'] {
+  const next = successorHeader(found);
+  return forkSegmentHeader(next, next.minSegment);
 }

@@ -8,9 +8,10 @@ import {
   type JobStore,
   StoreFullError,
 } from '@holdfast/contract';
+import { checkTransfer } from '../../queue-rules/rule-table.js';
 import type { ActingPerson } from '../audit/acting-person.js';
 import type { BulkOperations } from '../bulk/bulk-operations.js';
-import { filterOf, makePlan, missingIds, type Plan } from '../bulk/bulk-plan.js';
+import { filterOf, makePlan, missingIds, type Plan, planRequest } from '../bulk/bulk-plan.js';
 import type { BulkRunner } from '../bulk/bulk-runner.js';
 import type { RequestedState } from '../bulk/operation-record.js';
 import type { JobFilters } from '../checks/job-filters.js';
@@ -51,6 +52,7 @@ export class BulkActions {
     await this.#rejectForbidden(target);
     if (target.act.kind === 'transfer') {
       await checkQueueName(this.#store, { queue: target.act.queue, allowNewQueue }, 'act.queue');
+      await checkTransfer(this.#store, planRequest(target), target.act.queue);
     }
     const nowMs = this.#clock.now();
     const { plan, selection, ...eligibility } = await makePlan(this.#store, target, nowMs);

@@ -10,17 +10,17 @@ import {
   type NewJob,
 } from '@holdfast/contract';
 import { checkNewJobs, checkText, STORE_LIMITS } from '@holdfast/contract/rules';
-import { type ImportOptions, prepareImport } from '../../job-files/import-jobs.js';
 import type { ImportSource } from '../../job-files/import-lines.js';
+import { readRules } from '../../queue-rules/rule-table.js';
 import type { ActingPerson } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
 import { createdOutcome } from '../audit/entry-parts.js';
 import { requestKey } from '../audit/request-key.js';
 import type { EnqueueTargets } from '../checks/enqueue-targets.js';
-import type { JobValidator } from '../checks/job-validator.js';
 import { checkQueueName, type NamedQueue, rejectInternalQueue } from '../checks/queue-names.js';
 import type { SimilarNames, TypedNames } from '../checks/similar-names.js';
 import { parseTypedPayload } from '../checks/typed-payload.js';
+import { type ImportOptions, prepareImport } from '../importing/import-jobs.js';
 
 /** The number of combinations of queue, name and group that an import checks for near misses. */
 const CHECKED_NAMES_MAX = 50;
@@ -30,7 +30,7 @@ export class EnqueueActions {
   readonly #store: JobStore;
   readonly #activity: ActivityLog;
   readonly #targets: EnqueueTargets;
-  readonly #validator: JobValidator;
+
   readonly #names: SimilarNames;
   readonly #clock: Pick<Clock, 'now'>;
 
@@ -38,14 +38,14 @@ export class EnqueueActions {
     store: JobStore,
     activity: ActivityLog,
     targets: EnqueueTargets,
-    validator: JobValidator,
+
     names: SimilarNames,
     clock: Pick<Clock, 'now'>,
   ) {
     this.#store = store;
     this.#activity = activity;
     this.#targets = targets;
-    this.#validator = validator;
+
     this.#names = names;
     this.#clock = clock;
   }
@@ -59,7 +59,7 @@ export class EnqueueActions {
     if (job.group !== undefined) checkText('group', job.group, STORE_LIMITS.groupBytesMax);
     const target = this.#targets.queueFor(queue, name);
     const value = parseTypedPayload(payload);
-    await this.#validator.encode(queue, name, value);
+    await target.draft(name, value).toJob(0, 'payload');
 
     // The entry's key includes the job, so that reusing an id for another job cannot overwrite the first entry.
     const entryKey = requestKey(by.actor, requestId, 'enqueue', JSON.stringify(job));
@@ -80,7 +80,7 @@ export class EnqueueActions {
     return id;
   }
 
-  /** Stores a job exactly as it is given, in any queue. @returns the store's result, and whether the queue is new */
+  /** Stores a job in any queue, with the rules that are known for it. @returns the store's result, and whether the queue is new */
   async encoded(
     { allowNewQueue, ...job }: NewJob & NamedQueue,
     by: ActingPerson,
@@ -89,7 +89,8 @@ export class EnqueueActions {
     const { isNew } = await checkQueueName(this.#store, { queue, allowNewQueue });
     checkNewJobs([job]);
     const warnings = await this.#names.warnings(job);
-    const run = async () => (await this.#store.enqueue([job]))[0]!;
+    const stored = await (await readRules(this.#store, queue)).apply(job);
+    const run = async () => (await this.#store.enqueue([stored]))[0]!;
     const enqueued = await this.#activity.record(by, 'enqueue', { queue }, run, ({ id, outcome }) => ({
       target: { queue, ids: [id] },
       ...(outcome === 'duplicate' && { outcome: createdOutcome(0) }),
@@ -100,20 +101,19 @@ export class EnqueueActions {
   /** Imports a JSON Lines file. The jobs of registered queues are validated by their schemas. */
   async import(
     source: ImportSource,
-    options: Pick<ImportOptions, 'preview' | 'allowSimilarQueues'>,
+    options: Pick<ImportOptions, 'preview' | 'allowSimilarQueues' | 'keepKeys'>,
     by: ActingPerson,
   ): Promise<ImportReport> {
     const typed = new Map<string, TypedNames>();
     const { report, write } = await prepareImport(this.#store, source, {
       ...options,
       nowMs: this.#clock.now(),
-      validate: ({ queue, name, group, payload }) => {
+      validate: async ({ queue, name, group }) => {
         if (typed.size < CHECKED_NAMES_MAX)
           typed.set(JSON.stringify([queue, name, group]), { queue, name, ...(group && { group }) });
-        return this.#validator.checkEncoded(queue, name, payload);
       },
     });
-    const warnings: string[] = [];
+    const warnings = [...(report.warnings ?? [])];
     for (const names of typed.values()) warnings.push(...(await this.#names.warnings(names)));
     const suggestions = warnings.length === 0 ? {} : { warnings: [...new Set(warnings)] };
     if (write === undefined) return { ...report, ...suggestions };

@@ -7,14 +7,17 @@ import {
   type JobState,
   type JobStore,
   LIFECYCLE,
+  type RetryFromBody,
 } from '@holdfast/contract';
 import { JobDependencies } from '../../flows/job-dependencies.js';
+import { checkTransfer, readRules } from '../../queue-rules/rule-table.js';
 import { transferJobs } from '../../steps/transfer-jobs.js';
 import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
 import { checkQueueName, type NamedQueue, rejectInternalQueue } from '../checks/queue-names.js';
 import { noSuchJob, OperatorError, unsupported } from '../operator-error.js';
 import type { RedactedJobs } from '../redaction/redacted-jobs.js';
+import { retryFromStep } from '../steps/retry-from-step.js';
 import { type CloneRequest, JobCloner } from './job-cloner.js';
 
 /** Its kind is an event of `LIFECYCLE`. */
@@ -46,6 +49,7 @@ export class JobActions {
     if (change.kind === 'transfer') {
       await checkQueueName(this.#store, change);
       if (this.#store.transfer === undefined) throw unsupported('moving jobs between queues');
+      await checkTransfer(this.#store, { ids: [id] }, change.queue);
     }
     const job = await this.#find(id);
     if (LIFECYCLE[job.state][kind] === 'refused') throw stateConflict(kind, job.state);
@@ -57,15 +61,25 @@ export class JobActions {
     const run = () => this.#apply(ids, change, actionOrigin(by));
     const { done } = await this.#activity.record(by, kind, target, run, (outcome) => ({ outcome }));
     const after = await this.#store.job(job.id);
+    if (done === 0 && kind === 'redrive' && after?.state === 'dead') throw superseded();
     if (done === 0) throw after === undefined ? noSuchJob() : stateConflict(kind, after.state);
     return after && this.#redacted.row(rowOf(after));
+  }
+
+  /** @throws OperatorError */
+  async retryFrom(id: JobId, request: RetryFromBody, by: ActingPerson): ReturnType<typeof retryFromStep> {
+    return retryFromStep(this.#store, this.#activity, await this.#find(id), request, by);
   }
 
   /** @returns the id of the copy @throws OperatorError */
   async clone(request: CloneRequest, by: ActingPerson): Promise<JobId> {
     const job = await this.#find(request.id);
     if (request.payload !== undefined && this.#redacted.hasPlaceholder(job, request.payload)) throw stillRedacted();
-    const copy = await this.#cloner.copy({ ...request, id: job.id }, by);
+    const rules = await readRules(this.#store, job.queue);
+    const payload =
+      request.payload === undefined ? undefined : await rules.storedPayload(job.name, request.payload, true);
+    if (payload !== undefined) rules.checkReadable(payload);
+    const copy = await this.#cloner.copy({ ...request, id: job.id }, payload, by);
     if (copy === undefined) throw noSuchJob();
     return copy;
   }
@@ -100,6 +114,12 @@ function stateConflict(action: JobChange['kind'], state: string): OperatorError 
 
 function neverStarted(): OperatorError {
   const detail = 'The job died while it waited for other jobs, so it cannot be retried alone. Retry its flow instead.';
+  return new OperatorError('JOB_STATE', `${detail} Nothing was changed.`);
+}
+
+function superseded(): OperatorError {
+  const detail =
+    'A newer job has the same debounce key, so a retry would apply outdated data. Delete this job, or clone it.';
   return new OperatorError('JOB_STATE', `${detail} Nothing was changed.`);
 }
 

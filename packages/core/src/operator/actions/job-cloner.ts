@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import type { JobId, JobStore } from '@holdfast/contract';
+import type { JobId, JobStore, Payload } from '@holdfast/contract';
 import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';
 import type { ActivityLog, StoredEntry } from '../audit/activity-log.js';
 import { requestKey } from '../audit/request-key.js';
@@ -27,16 +27,19 @@ export class JobCloner {
     this.#activity = activity;
   }
 
-  /** @returns the id of the copy, or `undefined` if the job does not exist */
-  copy(request: CloneRequest, by: ActingPerson): Promise<JobId | undefined> {
+  /**
+   * @param payload That of the request, in its stored form.
+   * @returns the id of the copy, or `undefined` if the job does not exist
+   */
+  copy(request: CloneRequest, payload: Payload | undefined, by: ActingPerson): Promise<JobId | undefined> {
     const key = keyOf(request, by);
     const inProgress =
-      this.#inProgress.get(key) ?? this.#copy(request, by, key).finally(() => this.#inProgress.delete(key));
+      this.#inProgress.get(key) ?? this.#copy(request.id, payload, by, key).finally(() => this.#inProgress.delete(key));
     this.#inProgress.set(key, inProgress);
     return inProgress;
   }
 
-  async #copy({ id, payload }: CloneRequest, by: ActingPerson, key: string): Promise<JobId | undefined> {
+  async #copy(id: JobId, payload: Payload | undefined, by: ActingPerson, key: string): Promise<JobId | undefined> {
     const { begun, before } = await this.#activity.beginOnce(by, 'clone', { ids: [id] }, key);
     if (before?.cloned !== undefined) return before.cloned;
     if (before !== undefined && mayHaveCopied(before)) throw unfinished();

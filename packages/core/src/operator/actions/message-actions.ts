@@ -4,6 +4,7 @@ import { MailboxFullError } from '@holdfast/contract';
 import { checkText, describedValue } from '@holdfast/contract/rules';
 import { defaultCodec } from '../../codecs/default-codec.js';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
+import { readRules } from '../../queue-rules/rule-table.js';
 import { createMailboxes } from '../../steps/start-mailboxes.js';
 import { encodeValue, hasEnded, STEP_LIMITS } from '../../steps/storage/step-records.js';
 import { supportsSteps } from '../../steps/storage/step-store.js';
@@ -17,7 +18,7 @@ import { noSuchJob, OperatorError, unsupported } from '../operator-error.js';
 import { storedSteps } from '../views/job-steps.js';
 
 interface MessageRequest extends Omit<SendMessageBody, 'reason'> {
-  /** Uses the default codec if the application does not register the queue. */
+  /** Uses the default codec if no process has declared that of the queue. */
   readonly assumeDefaultCodec?: boolean;
 }
 
@@ -43,7 +44,7 @@ export class MessageActions {
     rejectInternalQueue(job.queue, 'id');
     if (job.state === 'completed' || job.state === 'cancelled') throw jobHasEnded();
     const receiver = receiverOf(await storedSteps(this.#store, job), request);
-    const codec = this.#codecOf(job.queue, request);
+    const codec = await this.#codecOf(job.queue, request);
     const value = payload === undefined ? undefined : parseTypedPayload(payload);
     if (value !== undefined) encodeValue(codec, value, 'payload');
 
@@ -63,9 +64,11 @@ export class MessageActions {
     return { result, isAwaited };
   }
 
-  #codecOf(queue: string, { payload, assumeDefaultCodec }: MessageRequest): PayloadCodec {
+  async #codecOf(queue: string, { payload, assumeDefaultCodec }: MessageRequest): Promise<PayloadCodec> {
     const settings = this.#application.queues().get(queue)?.settings;
-    if (settings || payload === undefined || assumeDefaultCodec) return settings?.codec ?? defaultCodec;
+    if (settings || payload === undefined) return settings?.codec ?? defaultCodec;
+    const rules = await readRules(this.#store, queue);
+    if (rules.format !== undefined || assumeDefaultCodec) return rules.codec();
     const problem = `payload cannot be encoded: this application does not register the queue ${describedValue(queue)}.`;
     throw new OperatorError('INVALID_REQUEST', `${problem} Register it, or use "holdfast send".`, 'payload');
   }
@@ -78,7 +81,11 @@ function receiverOf(steps: readonly JobStep[], { name, step }: MessageRequest): 
     const found = receivers.findLast(({ messages }) => messages?.includes(name));
     if (found?.mailbox === undefined) return found;
     const problem = `The step ${describedValue(found.name)} reads a key, and would not get a message sent to the job.`;
-    throw new OperatorError('INVALID_REQUEST', `${problem} Name that step to send to its key.`, 'step');
+    throw new OperatorError(
+      'INVALID_REQUEST',
+      `${problem} Name that step to send to its key, with --step in the CLI.`,
+      'step',
+    );
   }
   const found = receivers.find((one) => one.name === step);
   if (found === undefined) {

@@ -6,6 +6,7 @@ import type {
   JobState,
   JobStore,
   SelectionPlan,
+  Total,
 } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { JobDependencies } from '../../flows/job-dependencies.js';
@@ -16,6 +17,7 @@ import { eligibleStates, planRequest } from '../bulk/bulk-plan.js';
 import { rejectInternalJobs, rejectInternalQueue, rejectInternalTarget } from '../checks/queue-names.js';
 import { unsupported } from '../operator-error.js';
 import { REDACTED } from '../redaction/redact-json.js';
+import { countHalfDone } from '../steps/step-counts.js';
 
 type Selected = BulkTarget['selection'];
 
@@ -26,6 +28,7 @@ export interface PlannedSelection extends SelectionPlan {
   /** The states that allow the action and have matching jobs. */
   readonly eligibleStates: readonly JobState[];
   readonly eligible: number;
+  readonly halfDone?: Total;
 }
 
 /** Retries or cancels many jobs while the caller waits. Unlike a bulk operation, this cannot be paused or resumed. */
@@ -59,7 +62,8 @@ export class SelectionActions {
     const plan = await this.#store.plan(planRequest(target));
     const states = eligibleStates(target).filter((state) => plan.states[state]);
     const eligible = states.reduce((count, state) => count + (plan.states[state] ?? 0), 0);
-    return { ...plan, kind, selection, eligibleStates: states, eligible };
+    const halfDone = kind === 'cancel' ? await countHalfDone(this.#store, planRequest(target), states) : {};
+    return { ...plan, kind, ...halfDone, selection, eligibleStates: states, eligible };
   }
 
   /** Jobs that began to match after the plan are left alone. @returns the number of jobs changed */
@@ -105,12 +109,14 @@ async function* cancelAll(store: JobStore, plan: PlannedSelection, by: ActionOri
   const { selection, asOf, eligibleStates: states } = plan;
   if ('ids' in selection) return yield store.cancel(selection, by);
   for (const state of states) {
-    const batch = { all: { ...selection.filter, state }, asOf, limit: STORE_LIMITS.pieceJobsMax };
     let cursor: string | undefined;
     do {
-      const outcome = await store.cancel(cursor === undefined ? batch : { ...batch, cursor }, by);
-      yield outcome;
-      cursor = outcome.next;
+      const page = await store.browse(
+        { ...selection.filter, state },
+        { limit: STORE_LIMITS.pageRowsMax, ...(cursor && { cursor }) },
+      );
+      if (page.rows.length > 0) yield store.cancel({ ids: page.rows.map(({ id }) => id), asOf }, by);
+      cursor = page.next;
     } while (cursor !== undefined);
   }
 }

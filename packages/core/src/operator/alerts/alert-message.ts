@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import type { Alert, AlertMessage } from '@holdfast/contract';
-import type { StoredAlert } from './alert-state.js';
+import type { Alert, AlertMessage, AlertNotification } from '@holdfast/contract';
+import { publicAlert, type StoredAlert, type StoredMessage } from './alert-state.js';
 
 const LINES_PER_KIND_MAX = 3;
 
@@ -19,9 +19,38 @@ export function escapeForSlack(text: string): string {
     .replaceAll('>', '&gt;');
 }
 
-/** @param label comes from the application, and is not escaped */
-export function messageOf(label: string, changes: readonly StoredAlert[], omitted: number): AlertMessage {
-  const alerts = changes.map(({ customRedaction: _, ...alert }) => ({ ...alert, text: escapeForSlack(alert.text) }));
+/** `label` and `dashboardUrl` come from the application, and are not escaped. */
+export function messageOf(
+  label: string,
+  changes: readonly StoredAlert[],
+  omitted: number,
+  dashboardUrl?: string,
+): StoredMessage {
+  const root = dashboardUrl?.replace(/\/+$/, '');
+  const plain = changes.map((change) => ({
+    ...publicAlert(change),
+    ...(root && { url: root + (change.path ?? '/storage') }),
+  }));
+  const alerts = plain.map((alert) => ({ ...alert, text: escapeForSlack(alert.text) }));
+  return {
+    id: randomUUID(),
+    text: summaryOf(label, alerts, omitted),
+    alerts,
+    plainText: summaryOf(label, plain, omitted),
+    plainTexts: plain.map(({ text }) => text),
+  };
+}
+
+export function toNotification({ id, text, alerts, plainText = text, plainTexts }: StoredMessage): AlertNotification {
+  return {
+    id,
+    text,
+    plainText,
+    alerts: alerts.map((alert, index) => ({ ...alert, plainText: plainTexts?.[index] ?? alert.text })),
+  };
+}
+
+function summaryOf(label: string, alerts: readonly Alert[], omitted: number): string {
   // Only the latest change of a condition, because grouping reorders the lines.
   const latest = new Map(alerts.map((alert) => [alert.key, alert]));
   const groups = new Map<string, Alert[]>();
@@ -31,7 +60,7 @@ export function messageOf(label: string, changes: readonly StoredAlert[], omitte
   }
   const lines = [...groups.values()].flatMap(linesOf);
   if (omitted > 0) lines.push(`Earlier changes that were omitted: ${omitted}.`);
-  return { id: randomUUID(), text: [`[${label}]`, ...lines].join(lines.length === 1 ? ' ' : '\n'), alerts };
+  return [`[${label}]`, ...lines].join(lines.length === 1 ? ' ' : '\n');
 }
 
 export function testMessage(label: string, id: string): AlertMessage {
@@ -39,7 +68,9 @@ export function testMessage(label: string, id: string): AlertMessage {
 }
 
 function linesOf(group: readonly Alert[]): string[] {
-  const lines = group.slice(0, LINES_PER_KIND_MAX).map((alert) => `${statusOf(alert)}: ${alert.text}`);
+  const lines = group
+    .slice(0, LINES_PER_KIND_MAX)
+    .map((alert) => `${statusOf(alert)}: ${alert.text}${alert.url ? ` ${alert.url}` : ''}`);
   return lines.length === group.length ? lines : [...lines, `… and ${group.length - lines.length} more of this kind.`];
 }
 

@@ -7,7 +7,9 @@ import { endsWithin } from '../../runtime/delays.js';
 import { idleFor, PassLoop, type PassResult, periodicPass } from '../../runtime/pass-loop.js';
 import type { Redaction } from '../redaction/redaction.js';
 import { alertOf } from '../warnings/alert-of.js';
-import { ITEMS_PER_KIND_MAX, type Warnings } from '../warnings/warnings.js';
+import { hasRecovered } from '../warnings/recovery.js';
+import { ITEMS_PER_KIND_MAX } from '../warnings/thresholds.js';
+import type { Warnings } from '../warnings/warnings.js';
 import { AlertSender, type Deliver } from './alert-sender.js';
 import { applyObservation, type Condition, type Observation } from './alert-state.js';
 import { ALERTS_NAMESPACE, MemoryAlerts, StoredAlerts } from './alert-storage.js';
@@ -34,6 +36,7 @@ export interface MonitorOptions {
   readonly processName: string;
   readonly deliver: Deliver;
   readonly label: string;
+  readonly dashboardUrl?: string | undefined;
   readonly clock: Clock;
 }
 
@@ -97,7 +100,8 @@ export class AlertMonitor {
   async #check(): Promise<void> {
     const { warnings, clock } = this.#options;
     const startMs = clock.monotonicMs();
-    const observation = this.#observationOf((await warnings.list()).items);
+    const observed = this.#observationOf((await warnings.list()).items);
+    const observation = { ...observed, unrecovered: await this.#unrecovered(observed) };
     const outages = [...this.#memory.cleared];
     const needsTrim = await this.#stored.update(({ state, nowMs, cleared }) => {
       this.#memory.state.silences = state.silences;
@@ -110,6 +114,16 @@ export class AlertMonitor {
     });
     this.#memory.cleared.splice(0, outages.length);
     if (needsTrim) await this.#stored.trim();
+  }
+
+  async #unrecovered({ conditions }: Observation): Promise<string[]> {
+    const { store, clock } = this.#options;
+    const keys: string[] = [];
+    for (const { alert, absentSinceMs } of (await this.#stored.read()).state.firing) {
+      if (absentSinceMs !== undefined || conditions.some(({ key }) => key === alert.key)) continue;
+      if (!(await hasRecovered(store, alert, alert.evidence ?? {}, clock.now()))) keys.push(alert.key);
+    }
+    return keys;
   }
 
   #observationOf(items: readonly AttentionItem[]): Observation {

@@ -1,7 +1,8 @@
-import type { AlertMessage, Clock } from '@holdfast/contract';
+import type { AlertMessage, AlertNotification, Clock } from '@holdfast/contract';
 import type { BackgroundTask } from '@holdfast/contract/internal';
 import { endsWithin } from '../../runtime/delays.js';
-import { messageOf, testMessage } from './alert-message.js';
+import { messageOf, testMessage, toNotification } from './alert-message.js';
+import { trimUnsent } from './alert-state.js';
 import type { AlertStorage, Draft } from './alert-storage.js';
 
 const TIMEOUT_MS = 10_000;
@@ -11,13 +12,16 @@ const RETRY_STEP_MS = 10_000;
 const RETRY_MS_MAX = 60_000;
 /** A message that the receiver always rejects must not block the later ones forever. */
 const GIVE_UP_MS = 86_400_000;
+/** Age alone proves nothing, because the application may have been stopped. */
+const GIVE_UP_ATTEMPTS_MIN = 100;
 
 /** Delivers a message, or throws. The signal is aborted when nobody waits for the outcome any more. */
-export type Deliver = (message: AlertMessage, signal: AbortSignal) => unknown;
+export type Deliver = (message: AlertMessage, signal: AbortSignal, notification: AlertNotification) => unknown;
 
 export interface SenderOptions {
   readonly deliver: Deliver;
   readonly label: string;
+  readonly dashboardUrl?: string | undefined;
   readonly clock: Clock;
   /** Returns a text that is safe to store and to log. */
   readonly describeError: (error: unknown) => string;
@@ -51,10 +55,22 @@ export class AlertSender {
     // A longer wait means that the clock was set back.
     if (state.nextSendAtMs > nowMs && state.nextSendAtMs <= nowMs + RETRY_MS_MAX) return undefined;
     const { outgoing, unsent } = state;
-    const isAbandoned = outgoing?.error !== undefined && nowMs - outgoing.createdAtMs > GIVE_UP_MS;
+    const isAbandoned =
+      outgoing?.error !== undefined &&
+      nowMs - outgoing.createdAtMs > GIVE_UP_MS &&
+      outgoing.attempts >= GIVE_UP_ATTEMPTS_MIN;
     if (unsent.length > 0 && (outgoing === undefined || isAbandoned)) {
-      const omitted = state.omitted + (outgoing?.message.alerts.length ?? 0);
-      state.outgoing = { message: messageOf(this.#options.label, unsent, omitted), createdAtMs: nowMs, attempts: 0 };
+      const abandoned = outgoing ? toNotification(outgoing.message).alerts : [];
+      // The receiver still has to learn which alerts have ended.
+      const ended = abandoned.filter(({ clearedAtMs }) => clearedAtMs !== undefined);
+      unsent.unshift(...ended.map(({ plainText, ...alert }) => ({ ...alert, text: plainText })));
+      trimUnsent(state);
+      const omitted = state.omitted + abandoned.length - ended.length;
+      state.outgoing = {
+        message: messageOf(this.#options.label, unsent, omitted, this.#options.dashboardUrl),
+        createdAtMs: nowMs,
+        attempts: 0,
+      };
       state.unsent = [];
       state.omitted = 0;
     }
@@ -68,7 +84,10 @@ export class AlertSender {
   async #attempt(message: AlertMessage): Promise<string | undefined> {
     const { deliver, clock, describeError } = this.#options;
     const timeout = new AbortController();
-    const delivery = Promise.resolve().then(() => deliver(structuredClone(message), timeout.signal));
+    const { id, text, alerts } = structuredClone(message);
+    const delivery = Promise.resolve().then(() =>
+      deliver({ id, text, alerts }, timeout.signal, toNotification(message)),
+    );
     if (await endsWithin(clock, TIMEOUT_MS, delivery)) return delivery.then(() => undefined, describeError);
     timeout.abort();
     return `The delivery did not finish within ${TIMEOUT_MS / 1000} seconds.`;

@@ -120,10 +120,22 @@ it('retries a message unchanged and in order, and reports the failure meanwhile'
   expect(tasks.failing).toEqual([]);
 });
 
+it('does not give up on a message because the application was stopped for a day', async () => {
+  const { idle, deliver, monitors, start, messages, clock } = setUp(1);
+  deliver.mockRejectedValue(new Error('Unavailable'));
+  await idle(['mail']);
+  await monitors[0].stop();
+  await idle(['mail', 'print'], 2 * DAY_MS);
+  deliver.mockReset();
+  start();
+  await clock.advance(MINUTE_MS);
+  expect(messages().flatMap(({ alerts }) => alerts.map(({ queue }) => queue))).toEqual(['mail', 'print']);
+});
+
 it('moves on from a message that has been rejected for a day', async () => {
   const { idle, messages, deliver, clock } = setUp(1);
   deliver.mockRejectedValue(new Error('Rejected'));
-  await idle(['mail']);
+  await idle(['mail'], 120 * MINUTE_MS);
   clock.stall(DAY_MS);
   await idle(['mail', 'sms'], 2 * MINUTE_MS);
   expect(messages().at(-1)).toMatchObject({ alerts: [{ queue: 'sms' }], text: expect.stringContaining('omitted: 1') });
@@ -167,22 +179,22 @@ it('does not report a short takeover', async () => {
   expect(changes()).toEqual([]);
 });
 
-it('sends nothing during a silence, and afterwards what is still firing', async () => {
+it('sends only the ends of alerts during a silence, and afterwards what is still firing', async () => {
   const { idle, changes, messages, alerts } = setUp();
   await idle(['mail']);
   await alerts.silence(messages()[0].alerts[0].key, 3 * MINUTE_MS, BY);
   await idle([]);
   await idle(['mail', 'sms']);
-  expect(changes()).toEqual(['+mail', '+sms']);
+  expect(changes()).toEqual(['+mail', '-mail', '+sms']);
   await idle(['mail', 'sms'], 2 * MINUTE_MS);
-  expect(changes().slice(2)).toEqual(['+mail']);
+  expect(changes().slice(3)).toEqual(['+mail']);
 });
 
 it('bounds the state, but admits the first alert of each kind', () => {
   const state = emptyState();
   const flood = Array.from({ length: 1000 }, (_, index) => ({ ...CONDITION, key: String(index) }));
   applyObservation(state, { conditions: [...flood, { ...CONDITION, kind: 'nobodyWorks' }] }, 0);
-  expect([state.firing.length, state.unsent.length, state.omitted]).toEqual([ALERTS_MAX + 1, ALERTS_MAX, 1]);
+  expect([state.firing.length, state.unsent.length, state.omitted]).toEqual([ALERTS_MAX + 1, ALERTS_MAX + 1, 0]);
 });
 
 it('keeps 1,000 cleared alerts for 30 days', async () => {

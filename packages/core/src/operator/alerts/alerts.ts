@@ -8,7 +8,7 @@ import type { ActivityLog } from '../audit/activity-log.js';
 import { OperatorError, unsupported } from '../operator-error.js';
 import type { Redaction } from '../redaction/redaction.js';
 import { AlertMonitor, type MonitorOptions, STORE_ALERT_KEY } from './alert-monitor.js';
-import { ALERTS_MAX, type AlertState, type StoredAlert, type TestOutcome } from './alert-state.js';
+import { ALERTS_MAX, type AlertState, publicAlert, type StoredAlert, type TestOutcome } from './alert-state.js';
 import { StoredAlerts } from './alert-storage.js';
 
 /** Outlasts the interval between checks, in case the notification of the request is lost, and then a delivery. */
@@ -40,7 +40,9 @@ export class Alerts {
   }
 
   /** Makes this process send alerts. Stop the monitor before the store is closed. */
-  monitor(options: Pick<MonitorOptions, 'deliver' | 'label'> & { readonly clock?: Clock }): AlertMonitor {
+  monitor(
+    options: Pick<MonitorOptions, 'deliver' | 'label' | 'dashboardUrl'> & { readonly clock?: Clock },
+  ): AlertMonitor {
     const store = this.#store;
     if (!supportsEntries(store)) throw unsupported('alerts');
     return new AlertMonitor({ ...this.#parts, ...options, store });
@@ -63,9 +65,14 @@ export class Alerts {
   /** @returns when the silence ends */
   async silence(key: string, durationMs: number, by: ActingPerson): Promise<number> {
     const { state } = await this.#storage.read();
-    const known = [{ key: STORE_ALERT_KEY }, ...state.silences, ...(await this.#all(state))];
+    const queues = (await this.#store.queues()).map(({ name }) => ({ key: `queue:${name}` }));
+    const known = [{ key: STORE_ALERT_KEY }, { key: '*' }, ...queues, ...state.silences, ...(await this.#all(state))];
     if (!known.some((other) => other.key === key)) {
-      throw new OperatorError('INVALID_REQUEST', 'key must be the key of an alert that GET alerts lists.', 'key');
+      throw new OperatorError(
+        'INVALID_REQUEST',
+        'key must be the key of an alert that GET alerts lists, "queue:" and the name of a queue, or "*".',
+        'key',
+      );
     }
     const run = () =>
       this.#storage.update(({ state, nowMs }) => {
@@ -129,6 +136,7 @@ function matches(alert: Alert, { fromMs = 0, toMs = Number.POSITIVE_INFINITY, qu
 }
 
 /** `redact` needs the job that a text came from, so it cannot be applied afterwards. */
-function shown({ customRedaction, ...alert }: StoredAlert, redaction: Redaction): Alert {
-  return redaction.needsWholeJob && !customRedaction ? { ...alert, text: HIDDEN_TEXT } : alert;
+function shown(stored: StoredAlert, redaction: Redaction): Alert {
+  const alert = publicAlert(stored);
+  return redaction.needsWholeJob && !stored.customRedaction ? { ...alert, text: HIDDEN_TEXT } : alert;
 }

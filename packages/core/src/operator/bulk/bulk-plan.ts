@@ -9,9 +9,11 @@ import {
   LIFECYCLE,
   type PlanRequest,
   type SelectionPlan,
+  type Total,
 } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { unsupported } from '../operator-error.js';
+import { countHalfDone } from '../steps/step-counts.js';
 
 const PLAN_VALID_MS = 15 * 60_000;
 /** Jobs that a plan scans where counters cannot give the number. Beyond it, the plan reports a lower bound. */
@@ -33,6 +35,7 @@ export interface PlanResult {
   readonly eligible: number;
   readonly ineligible: SelectionPlan['states'];
   readonly suspendedMax?: number;
+  readonly halfDone?: Total;
 }
 
 /** Counts the jobs that a bulk action would affect. Changes nothing. */
@@ -49,7 +52,9 @@ export async function makePlan(store: JobStore, target: BulkTarget, nowMs: numbe
   }
   const plan = { target, asOf: selection.asOf, planned: eligible, expiresAtMs: nowMs + PLAN_VALID_MS };
   const suspendedMax = target.act.kind === 'runNow' ? Math.min(eligible, await suspendedIn(store, selection)) : 0;
-  return { plan, selection, eligible, ineligible, ...(suspendedMax > 0 && { suspendedMax }) };
+  const endsJobs = eventOf(target) === 'cancel' || eventOf(target) === 'remove';
+  const halfDone = endsJobs ? await countHalfDone(store, planRequest(target), states) : {};
+  return { plan, selection, eligible, ineligible, ...halfDone, ...(suspendedMax > 0 && { suspendedMax }) };
 }
 
 /** An upper bound on the suspended jobs of a selection. Stores count them by queue, but not by filter. */

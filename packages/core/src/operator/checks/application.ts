@@ -10,7 +10,7 @@ export interface Application {
   handledNames(queue: string): readonly string[];
 }
 
-export interface PayloadSettings {
+interface PayloadSettings {
   readonly schemas?: AnySchemas | undefined;
   readonly codec?: PayloadCodec | undefined;
 }

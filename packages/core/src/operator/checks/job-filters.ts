@@ -36,7 +36,8 @@ export class JobFilters {
       throw new OperatorError('FILTER_INVALID', problems.map(({ message }) => message).join(' '), field);
     }
     this.check(filter, parameters.payloadPath === undefined ? `payload.${filter.payload?.path}` : 'payloadPath');
-    return checkedFilter(filter);
+    const { step, ...ofStore } = filter;
+    return { ...checkedFilter(ofStore), ...(step !== undefined && { step }) };
   }
 
   /**

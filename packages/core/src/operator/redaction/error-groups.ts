@@ -62,6 +62,15 @@ export class ErrorGroups {
     return { ...page, groups: await mapInBatches(page.groups, (group) => this.#shown(group, filter)) };
   }
 
+  /** The largest groups in which a job has died since `fromMs`, and the number of all such groups. */
+  async recent(fromMs: number, limit: number): Promise<{ groups: ShownDeadGroup[]; total: number }> {
+    const recent = (await allGroups(this.#store)).filter(({ lastDeadAtMs }) => lastDeadAtMs >= fromMs);
+    return {
+      groups: await mapInBatches(recent.slice(0, limit), (group) => this.#shown(group, {})),
+      total: recent.length,
+    };
+  }
+
   /** The class and message pattern of a group, or `undefined` if it has no jobs. */
   async label(fingerprint: string): Promise<string | undefined> {
     for await (const groups of groupPages(this.#store)) {
@@ -196,7 +205,7 @@ function lastErrorOf({ attemptLog, lastError }: JobDetail): JobError {
   return attemptLog.at(-1)?.error ?? lastError ?? { class: '', message: '' };
 }
 
-async function allGroups(store: JobStore, filter: DeadGroupFilter = {}): Promise<DeadGroup[]> {
+export async function allGroups(store: JobStore, filter: DeadGroupFilter = {}): Promise<DeadGroup[]> {
   const groups: DeadGroup[] = [];
   for await (const page of groupPages(store, filter)) groups.push(...page);
   return groups;

@@ -33,6 +33,17 @@ export function redactJson(
   return new JsonRedaction(text, isSecret, redactString).run();
 }
 
+/** Returns no values if the text is not JSON, or is nested too deeply. */
+export function stringValues(text: string): Set<string> {
+  const values = new Set<string>();
+  try {
+    JSON.parse(text, (_key, value) => typeof value === 'string' && values.add(value));
+  } catch {
+    values.clear();
+  }
+  return values;
+}
+
 /**
  * Scans valid JSON in a single pass over its characters, because payloads can be large and the scan blocks the event
  * loop.

@@ -22,6 +22,7 @@ const { pageRowsMax } = STORE_LIMITS;
 const PREVIEW_LENGTH_MAX = 200;
 /** A payload must be redacted in full before it is truncated, which is too slow for a page of large payloads. */
 const PREVIEWED_BYTES_MAX = 64 * 1024;
+const CACHED_ERRORS_MAX = 2000;
 const HIDDEN_ERROR = { class: REDACTED, message: REDACTED };
 
 type ListedError = NonNullable<JobRow['lastError']>;
@@ -34,6 +35,8 @@ type ShownRow = JobsResponse['rows'][number];
 export class RedactedJobs {
   readonly #store: JobStore;
   readonly #redaction: Redaction;
+  /** By job id and stored message. Dashboards poll their lists, and reading a job also reads its payload. */
+  readonly #messages = new Map<string, string>();
 
   constructor(store: JobStore, redaction: Redaction) {
     this.#store = store;
@@ -54,9 +57,10 @@ export class RedactedJobs {
       this.#redaction.needsWholeJob || (hasPreview && payload === undefined)
         ? await this.#read(row.id, row)
         : this.#redaction.tryJob({ ...row, payload: (hasPreview && payload) || '', attemptLog: [], acts: [] });
+    const error = this.#redaction.needsWholeJob ? job?.lastError : lastError && (await this.error(row.id, lastError));
     return {
       ...rest,
-      ...(lastError && { lastError: job?.lastError ?? HIDDEN_ERROR }),
+      ...(lastError && { lastError: error ?? HIDDEN_ERROR }),
       ...(group !== undefined && { group: job?.group ?? REDACTED }),
       ...(hasPreview && typeof job?.payload === 'string' && { payloadPreview: previewOf(job.payload) }),
     };
@@ -79,7 +83,7 @@ export class RedactedJobs {
 
   async flow(flow: FlowDetail): Promise<FlowDetail> {
     const members = await mapInBatches(flow.members, async (member) =>
-      member.error ? { ...member, error: await this.#error(member.jobId, member.error) } : member,
+      member.error ? { ...member, error: await this.#lastError(member.jobId, member.error) } : member,
     );
     return { ...flow, members };
   }
@@ -87,7 +91,7 @@ export class RedactedJobs {
   recentErrors(errors: readonly RecentError[]): Promise<RecentError[]> {
     return mapInBatches(errors, async (recent) => {
       const lastError = { class: recent.errorClass, message: recent.message };
-      const error = await this.#error(recent.jobId, lastError, { lastError });
+      const error = await this.#lastError(recent.jobId, lastError, { lastError });
       return { ...recent, errorClass: error.class, message: error.message };
     });
   }
@@ -136,8 +140,20 @@ export class RedactedJobs {
     );
   }
 
-  async #error(id: JobId, error: ListedError, listed?: Partial<JobDetail>): Promise<ListedError> {
-    if (!this.#redaction.needsWholeJob) return this.#redaction.error(error);
+  /** Redacts an error of a job or of its step. The job is read because the error may quote a secret of its payload. */
+  async error(id: JobId, error: ListedError): Promise<ListedError> {
+    if (!this.#redaction.hidesAnything) return error;
+    const redact = async (): Promise<ListedError> => this.#redaction.stepError(await this.#store.job(id), error);
+    if (this.#redaction.needsWholeJob) return redact();
+    const key = `${id} ${error.message}`;
+    const message = this.#messages.get(key) ?? (await redact()).message;
+    if (this.#messages.size >= CACHED_ERRORS_MAX) this.#messages.clear();
+    this.#messages.set(key, message);
+    return { class: error.class, message };
+  }
+
+  async #lastError(id: JobId, error: ListedError, listed?: Partial<JobDetail>): Promise<ListedError> {
+    if (!this.#redaction.needsWholeJob) return this.error(id, error);
     return (await this.#read(id, listed))?.lastError ?? HIDDEN_ERROR;
   }
 

@@ -26,7 +26,7 @@ export function withRedactedSearch(store: JobStore, redaction: Redaction): JobSt
     async plan(jobs, options) {
       if ('ids' in jobs || !search.mayMatchHidden(jobs.all)) return store.plan!(jobs, options);
       const { asOf } = await store.plan!(jobs, { scanMax: 1 });
-      return { asOf, ...(await search.count(jobs.all, options?.scanMax ?? Number.POSITIVE_INFINITY)) };
+      return { asOf, ...(await countListed(search.browse.bind(search), jobs.all, options?.scanMax)) };
     },
   });
 }
@@ -57,7 +57,8 @@ class RedactedSearch {
   async browse(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {
     if (!this.mayMatchHidden(filter)) return this.#store.browse(filter, page);
     const { scanMax = pageScanDefault, withPayload = false } = page;
-    const needsPayload = withPayload || (filter.text !== undefined && this.#store.capabilities.listsPayloads === true);
+    const searchesText = (filter.text ?? filter.errorText) !== undefined;
+    const needsPayload = withPayload || (searchesText && this.#store.capabilities.listsPayloads === true);
     const rows: JobRow[] = [];
     let { limit, cursor } = page;
     let scanned = 0;
@@ -83,36 +84,15 @@ class RedactedSearch {
     }
   }
 
-  /** Counts the jobs that `browse` lists. */
-  async count(filter: JobFilter, scanMax: number): Promise<Omit<SelectionPlan, 'asOf'>> {
-    const states: Partial<Record<JobState, number>> = {};
-    const queues = new Map<string, number>();
-    const samples: string[] = [];
-    let matched = 0;
-    let scanned = 0;
-    let cursor: string | undefined;
-    do {
-      const page = await this.browse(filter, { limit: pageRowsMax, ...(cursor === undefined ? {} : { cursor }) });
-      for (const { id, state, queue } of page.rows) {
-        states[state] = (states[state] ?? 0) + 1;
-        queues.set(queue, (queues.get(queue) ?? 0) + 1);
-        if (matched++ < PLAN_SAMPLES_MAX) samples.push(id);
-      }
-      scanned += page.scan?.scanned ?? 0;
-      cursor = page.next;
-    } while (cursor !== undefined && scanned < scanMax);
-    const largest = [...queues].map(([queue, count]) => ({ queue, count })).sort((a, b) => b.count - a.count);
-    const relation = cursor === undefined ? 'exact' : 'atLeast';
-    return { matched: { value: matched, relation }, states, queues: largest.slice(0, planQueuesMax), samples };
-  }
-
   async #visible(rows: readonly JobRow[], filter: JobFilter): Promise<readonly JobRow[]> {
     const matches = await mapInBatches(rows, (row) => this.#rowMatches(row, filter));
     return rows.filter((_, index) => matches[index]);
   }
 
   async #rowMatches(row: JobRow, filter: JobFilter): Promise<boolean> {
-    if (!this.#redaction.needsWholeJob && relationIn(filter) === undefined) {
+    // An error may quote a secret of the payload.
+    const canRedactError = row.payload !== undefined || row.lastError === undefined;
+    if (canRedactError && !this.#redaction.needsWholeJob && relationIn(filter) === undefined) {
       if (this.#jobMatches({ payload: '', ...row, attemptLog: [], acts: [] }, filter)) return true;
       // A row has only the first line of its error.
       if (row.payload !== undefined && row.lastError === undefined) return false;
@@ -151,4 +131,31 @@ function fullErrorOf({ lastError, attemptLog }: JobDetail): JobError | undefined
 function searchableError(shown: JobError | undefined, stored: JobError | undefined): JobError | undefined {
   if (shown === undefined || stored === undefined) return undefined;
   return { class: searchableText(shown.class, stored.class), message: searchableText(shown.message, stored.message) };
+}
+
+/** Counts the jobs that `browse` lists. */
+export async function countListed(
+  browse: JobStore['browse'],
+  filter: JobFilter,
+  scanMax = Number.POSITIVE_INFINITY,
+): Promise<Omit<SelectionPlan, 'asOf'>> {
+  const states: Partial<Record<JobState, number>> = {};
+  const queues = new Map<string, number>();
+  const samples: string[] = [];
+  let matched = 0;
+  let scanned = 0;
+  let cursor: string | undefined;
+  do {
+    const page = await browse(filter, { limit: pageRowsMax, ...(cursor === undefined ? {} : { cursor }) });
+    for (const { id, state, queue } of page.rows) {
+      states[state] = (states[state] ?? 0) + 1;
+      queues.set(queue, (queues.get(queue) ?? 0) + 1);
+      if (matched++ < PLAN_SAMPLES_MAX) samples.push(id);
+    }
+    scanned += page.scan?.scanned ?? 0;
+    cursor = page.next;
+  } while (cursor !== undefined && scanned < scanMax);
+  const largest = [...queues].map(([queue, count]) => ({ queue, count })).sort((a, b) => b.count - a.count);
+  const relation = cursor === undefined ? 'exact' : 'atLeast';
+  return { matched: { value: matched, relation }, states, queues: largest.slice(0, planQueuesMax), samples };
 }

@@ -55,8 +55,9 @@ export class RedactedSteps {
     const completed = all.filter(({ state }) => state === 'completed');
     const listed = [...all.filter(({ state }) => state !== 'completed'), ...completed].slice(0, OUTCOMES_SHOWN_MAX);
     const outcomes = await mapInBatches(listed, async (outcome) => {
-      // A `redact` function may have other rules for the queue of the spawned job.
-      const job = this.#redaction.needsWholeJob ? await this.#store.job(outcome.jobId) : undefined;
+      // A `redact` function may have other rules for the queue of the spawned job, and an error may quote its payload.
+      const needsJob = this.#redaction.needsWholeJob || outcome.state !== 'completed';
+      const job = needsJob ? await this.#store.job(outcome.jobId) : undefined;
       if (outcome.state !== 'completed') {
         return { ...outcome, ...(outcome.error && { error: this.#redaction.stepError(job, outcome.error) }) };
       }

@@ -96,3 +96,18 @@ it('stays fast on text with many near matches', () => {
   texts.push(`token:{${'\n    at f (/token:{.js:1:1)'.repeat(10_000)}`);
   for (const text of texts) expect(typeof redaction.text(text)).toBe('string');
 }, 2000);
+
+it('hides in the attempts what a function hides in lastError', () => {
+  const error = { class: 'Error', message: 'No account for Ada', stack: 'Error: No account for Ada' };
+  const redact = (job) => (job.lastError ? { ...job, lastError: { ...job.lastError, message: 'hidden' } } : job);
+  const { job } = new Redaction({ redact }).job({ payload: '{}', attemptLog: [{ error }] });
+  expect(job.attemptLog).toEqual([{ error: { class: 'Error', message: 'hidden' } }]);
+});
+
+it('hides a secret of the payload that an error or a log line quotes without its key', () => {
+  const error = { class: 'Error', message: 'ada@example.org cannot use horse"battery', stack: 'Error: horse"battery' };
+  const payload = JSON.stringify({ to: 'ada@example.org', password: 'horse"battery', pin: 'use' });
+  const job = { payload, lastError: error, attemptLog: [{ error, lines: [{ text: error.message }] }] };
+  expect(JSON.stringify(redaction.job(job))).not.toContain('battery');
+  expect(redaction.stepError(job, error).message).toBe('ada@example.org cannot use [redacted]');
+});

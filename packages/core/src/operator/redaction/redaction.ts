@@ -1,6 +1,6 @@
 import type { Attempt, DeadGroup, JobDetail, JobError, Payload } from '@holdfast/contract';
 import { redactFlat } from './redact-flat.js';
-import { REDACTED, redactJson } from './redact-json.js';
+import { REDACTED, redactJson, stringValues } from './redact-json.js';
 import { redactText, SECRET_KEY } from './redact-text.js';
 
 /**
@@ -17,6 +17,9 @@ const ARRAY_INDEX = /^\d+$/;
 /** The size of the cache of keys that have been tested against `SECRET_KEY`. */
 const NAMES_MAX = 10_000;
 const NAME_LENGTH_MAX = 100;
+/** A shorter secret would often match ordinary words. */
+const QUOTABLE_LENGTH_MIN = 6;
+const QUOTABLE_MAX = 20;
 
 type JobTexts = Pick<JobDetail, 'payload' | 'result' | 'headers' | 'progress' | 'attemptLog' | 'lastError'>;
 
@@ -79,13 +82,14 @@ export class Redaction {
     const job = redact === undefined ? given : redact(copyOf(given));
     const payload = this.#payload(job.payload);
     const result = job.result === undefined ? undefined : this.#payload(job.result);
+    const quotable = this.#hiddenStrings(job.payload, payload.value);
     const texts: JobTexts = {
       payload: payload.value,
       ...(result === undefined ? {} : { result: result.value }),
       ...(job.headers === undefined ? {} : { headers: this.#headers(job.headers) }),
-      ...(job.lastError === undefined ? {} : { lastError: this.error(job.lastError) }),
+      ...(job.lastError === undefined ? {} : { lastError: this.error(job.lastError, quotable) }),
       ...this.progress(job),
-      attemptLog: job.attemptLog.map((attempt) => this.#attempt(attempt)),
+      attemptLog: this.#withErrorsAsLast(given, job.attemptLog).map((attempt) => this.#attempt(attempt, quotable)),
     };
     return {
       job: { ...job, ...texts },
@@ -111,7 +115,28 @@ export class Redaction {
 
   /** Redacts an error as if it were the job's last one. */
   stepError(job: JobDetail | undefined, lastError: JobError): JobError {
-    return this.error(this.#asPartOf(job, { lastError }).lastError ?? { class: REDACTED, message: REDACTED });
+    const shown = this.#asLastError(job, lastError);
+    if (job !== undefined) return this.error(shown, this.#hiddenStrings(job.payload, this.#payload(job.payload).value));
+    // Without the payload, the values at the configured paths cannot be recognized in the message.
+    return this.#paths.length > 0 ? { class: shown.class, message: REDACTED } : this.error(shown);
+  }
+
+  /** What `redact` hides in `lastError` is also hidden in the attempts whose errors it has left alone. */
+  #withErrorsAsLast(given: JobDetail, attempts: readonly Attempt[]): readonly Attempt[] {
+    if (!this.needsWholeJob) return attempts;
+    const unchanged = new Set(given.attemptLog.map(({ error }) => error?.message));
+    return attempts.map((attempt) =>
+      attempt.error !== undefined && unchanged.has(attempt.error.message)
+        ? { ...attempt, error: this.#asLastError({ ...given, attemptLog: [attempt] }, attempt.error) }
+        : attempt,
+    );
+  }
+
+  /** A stack repeats the message, so it is left out if only the message was changed. */
+  #asLastError(job: JobDetail | undefined, lastError: JobError): JobError {
+    const shown: JobError = this.#asPartOf(job, { lastError }).lastError ?? { class: REDACTED, message: REDACTED };
+    const { stack, ...rest } = shown;
+    return shown.message !== lastError.message && stack === lastError.stack ? rest : shown;
   }
 
   /** Applies `redact` to the job with these fields. Returns no fields if the job is gone or the function throws. */
@@ -148,8 +173,20 @@ export class Redaction {
     return this.text(message.replace(AFTER_LOST_KEY, REDACTED).replace(ALTERED_WEB_TOKEN, REDACTED));
   }
 
-  text(text: string): string {
-    return this.#options.redactByDefault === false ? text : redactText(text, 'diagnostic');
+  /** @param quotable known secrets, which the text may contain without a key */
+  text(text: string, quotable: readonly string[] = []): string {
+    const shown = this.#options.redactByDefault === false ? text : redactText(text, 'diagnostic');
+    return quotable.reduce((rest, secret) => rest.replaceAll(secret, REDACTED), shown);
+  }
+
+  /** The string values of a payload that were hidden because of their keys. */
+  #hiddenStrings(payload: Payload, shown: Payload): string[] {
+    if (payload === shown) return [];
+    const visible = stringValues(String(shown));
+    return [...stringValues(String(payload))]
+      .filter((value) => value.length >= QUOTABLE_LENGTH_MIN && !visible.has(value) && this.content(value) === value)
+      .sort((one, other) => other.length - one.length)
+      .slice(0, QUOTABLE_MAX);
   }
 
   /** Redacts a string inside a payload, a result or a header. */
@@ -176,13 +213,15 @@ export class Redaction {
     );
   }
 
-  #attempt(attempt: Attempt): Attempt {
+  #attempt(attempt: Attempt, quotable: readonly string[]): Attempt {
     const { error, lines } = attempt;
     return {
       ...attempt,
       ...this.progress(attempt),
-      ...(error === undefined ? {} : { error: this.error(error) }),
-      ...(lines === undefined ? {} : { lines: lines.map((line) => ({ ...line, text: this.text(line.text) })) }),
+      ...(error === undefined ? {} : { error: this.error(error, quotable) }),
+      ...(lines === undefined
+        ? {}
+        : { lines: lines.map((line) => ({ ...line, text: this.text(line.text, quotable) })) }),
     };
   }
 
@@ -191,9 +230,13 @@ export class Redaction {
     return progress === undefined ? {} : { progress: String(this.#payload(progress).value) };
   }
 
-  error<Kind extends Pick<JobError, 'message' | 'stack'>>(error: Kind): Kind {
+  error<Kind extends Pick<JobError, 'message' | 'stack'>>(error: Kind, quotable?: readonly string[]): Kind {
     const { message, stack } = error;
-    return { ...error, message: this.text(message), ...(stack === undefined ? {} : { stack: this.text(stack) }) };
+    return {
+      ...error,
+      message: this.text(message, quotable),
+      ...(stack === undefined ? {} : { stack: this.text(stack, quotable) }),
+    };
   }
 
   #isSecret(path: readonly string[]): boolean {

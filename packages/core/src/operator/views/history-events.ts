@@ -53,8 +53,14 @@ export class HistoryEvents {
         const { alerts } = await this.#alerts.list({ ...range, limit });
         return alerts.map((alert) => ({ kind, atMs: alert.firedAtMs, alert }));
       }
+      case 'crashed': {
+        // A crash is stored under the time at which it was noticed, which can be long after the range.
+        const crashes = await readIncidents(this.#store, kind, { fromMs: range.fromMs });
+        return crashes.map((crash) => ({ ...crash, atMs: crash.lastSeenAtMs }));
+      }
       case 'leaseExpired':
-        return (await readLeaseExpiries(this.#store, { ...range, limit })).map((expiry) => ({ kind, ...expiry }));
+      case 'leaseInterrupted':
+        return (await readLeaseExpiries(this.#store, { ...range, limit }, kind)).map((expiry) => ({ kind, ...expiry }));
       default:
         return readIncidents(this.#store, kind, { ...range, limit });
     }
@@ -78,7 +84,7 @@ function matches(event: HistoryEvent, { fromMs = 0, toMs = Infinity, queue }: Ev
 
 /** An event that names no queue concerns all of them. */
 function concerns(event: HistoryEvent, queue: string): boolean {
-  if (event.kind === 'leaseExpired') return event.queue === queue;
+  if (event.kind === 'leaseExpired' || event.kind === 'leaseInterrupted') return event.queue === queue;
   if (event.kind === 'alert') return (event.alert.queue ?? queue) === queue;
   if (event.kind !== 'action') return true;
   const { target } = event.action;

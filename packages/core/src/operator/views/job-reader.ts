@@ -17,14 +17,18 @@ import type { FilterQuery, JobFilters } from '../checks/job-filters.js';
 import type { SimilarNames } from '../checks/similar-names.js';
 import { flowsOf } from '../checks/store-support.js';
 import { noSuchJob } from '../operator-error.js';
+import { mapInBatches } from '../redaction/map-in-batches.js';
 import type { RedactedJobs } from '../redaction/redacted-jobs.js';
 import { RedactedSteps } from '../redaction/redacted-steps.js';
 import type { RedactedJob, Redaction } from '../redaction/redaction.js';
+import { countByStep, type StepCounts } from '../steps/step-counts.js';
+import { readProgress, shownStep } from '../steps/step-progress.js';
 import { cancelledRunOf } from './cancelled-run.js';
-import { storedSteps, summariseSteps } from './job-steps.js';
+import { storedSteps, summariseSteps, unreadMessagesOf } from './job-steps.js';
 import type { LimitReader } from './limit-reader.js';
 import { withMemberRetention } from './member-retention.js';
 import { payloadText } from './payload-text.js';
+import { SharedQueries } from './shared-queries.js';
 import { whyFacts, whyNotRunning } from './why-not-running.js';
 
 const PAGE_ROWS_DEFAULT = 50;
@@ -39,15 +43,17 @@ interface JobReaderParts {
   readonly redacted: RedactedJobs;
   readonly limits: LimitReader;
   readonly names: SimilarNames;
-  readonly clock: Pick<Clock, 'now'>;
+  readonly clock: Pick<Clock, 'now' | 'monotonicMs'>;
 }
 
 /** Lists, shows and exports redacted jobs. */
 export class JobReader {
   readonly #parts: JobReaderParts;
+  readonly #stepCounts: SharedQueries<StepCounts>;
 
   constructor(parts: JobReaderParts) {
     this.#parts = parts;
+    this.#stepCounts = new SharedQueries(parts.clock, 0);
   }
 
   async list(query: JobsQuery): Promise<Omit<JobsResponse, 'serverTimeMs'>> {
@@ -63,7 +69,7 @@ export class JobReader {
     const warnings =
       found.rows.length === 0 && found.next === undefined ? await this.#parts.names.warnings(filter) : [];
     const rows = await redacted.rows(await withMemberRetention(store, found.rows, clock.now()), preview);
-    return { ...found, rows, filter, ...(warnings.length > 0 && { warnings }) };
+    return { ...found, rows: await this.#withSteps(rows), filter, ...(warnings.length > 0 && { warnings }) };
   }
 
   /** The job with its whole payload and result. @throws OperatorError if it does not exist */
@@ -84,6 +90,7 @@ export class JobReader {
     ]);
     const limitReasons = redacted.limitReasons(facts.limits, safe.job);
     const why = whyNotRunning(safe.job, { ...facts, limits: limitReasons, steps, ...(flow && { flow }) });
+    const unreadMessages = await unreadMessagesOf(store, job, steps ?? []);
     const cancelledRun = cancelledRunOf(store, job, redaction);
     return {
       job: shown(safe),
@@ -91,6 +98,7 @@ export class JobReader {
       ...(flow && { flow }),
       ...(cancelledRun && { cancelledRun }),
       ...summariseSteps(steps),
+      ...(unreadMessages.length > 0 && { unreadMessages }),
     };
   }
 
@@ -103,13 +111,19 @@ export class JobReader {
     return { steps: await new RedactedSteps(store, redaction, job, steps).page(offset, limit), total: steps.length };
   }
 
+  countByStep(queue: string): Promise<StepCounts> {
+    return this.#stepCounts.get(queue, () => countByStep(this.#parts.store, queue));
+  }
+
   /** The running jobs and recent lease expiries of the application's queues. */
   async leases(range: IncidentQuery = {}): Promise<Omit<LeasesResponse, 'serverTimeMs'>> {
     const { store, redacted } = this.#parts;
-    const [leases, expiries] = await Promise.all([
+    const [leases, expired, interrupted] = await Promise.all([
       store.leases(LEASES_SHOWN_MAX),
       readLeaseExpiries(store, { ...range, limit: STORE_LIMITS.leaseExpiriesKept }),
+      readLeaseExpiries(store, range, 'leaseInterrupted'),
     ]);
+    const expiries = [...expired, ...interrupted].sort((one, other) => other.atMs - one.atMs);
     const isShown = ({ queue }: { readonly queue: string }) => !isInternalQueue(queue);
     return { leases: await redacted.leases(leases.filter(isShown)), expiries };
   }
@@ -120,6 +134,18 @@ export class JobReader {
     const redact = (job: JobDetail) => redaction.job(job).job;
     const dependencies = new JobDependencies(searchable);
     return exportJobs(searchable, await filters.fromQuery(query), { format, redact, signal, dependencies });
+  }
+
+  /** The error of a step that is being retried is shown as the job's own. */
+  async #withSteps(rows: JobsResponse['rows']): Promise<JobsResponse['rows']> {
+    const { store, redacted } = this.#parts;
+    const progress = await readProgress(store, rows);
+    return mapInBatches(rows, async (row) => {
+      const step = progress.get(row.id)?.current;
+      if (step === undefined) return row;
+      const error = step.state === 'waiting' && row.state !== 'dead' && step.error;
+      return { ...row, step: shownStep(step), ...(error && { lastError: await redacted.error(row.id, error) }) };
+    });
   }
 
   async #find(id: JobId): Promise<JobDetail> {

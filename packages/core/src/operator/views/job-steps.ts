@@ -6,7 +6,11 @@ import {
   type Payload,
   UnrecoverableError,
 } from '@holdfast/contract';
+import { identityOf, stepKeys } from '@holdfast/contract/internal';
+import { supportsEntries } from '@holdfast/contract/rules';
+import { unreadMessages } from '../../steps/mailboxes.js';
 import { readSteps } from '../../steps/storage/read-steps.js';
+import { hasEnded } from '../../steps/storage/step-records.js';
 import { OperatorError } from '../operator-error.js';
 
 /** A job's steps, with their values encoded and not redacted. @throws OperatorError if they are damaged */
@@ -34,4 +38,20 @@ export function summariseSteps(steps: readonly JobStep[] | undefined): Pick<JobR
       ...(final && { finalFailure: final.name }),
     },
   };
+}
+
+export async function unreadMessagesOf(
+  store: JobStore,
+  job: JobDetail,
+  steps: readonly JobStep[],
+): Promise<NonNullable<JobResponse['unreadMessages']>> {
+  const found: { name: string; atMs: number }[] = [];
+  if (!supportsEntries(store)) return found;
+  const keyed = steps.flatMap((step) => (hasEnded(step) ? [] : (step.mailbox ?? [])));
+  for (const mailbox of new Set([job.id, ...keyed].map(stepKeys.mailbox))) {
+    for await (const { name, atMs, identity } of unreadMessages(store, mailbox)) {
+      if (identity === undefined || identity === identityOf(job)) found.push({ name, atMs });
+    }
+  }
+  return found.sort((one, other) => one.atMs - other.atMs);
 }

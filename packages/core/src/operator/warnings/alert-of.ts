@@ -1,28 +1,43 @@
 import type { Alert, AttentionItem } from '@holdfast/contract';
-import { counted, duration } from './phrases.js';
+import { warningPath } from '@holdfast/contract/filter';
+import { counted, duration, firstFew } from './phrases.js';
+import type { Evidence } from './recovery.js';
+
+export interface DescribedAlert extends Pick<Alert, 'key' | 'text' | 'queue'> {
+  readonly path: string;
+  readonly evidence: Evidence;
+  /** The number of dead jobs, if the alert is about those. */
+  readonly count?: number;
+}
 
 /** The alert that a warning raises, if any. Its key stays the same for as long as the condition lasts. */
-export function alertOf(item: AttentionItem, nowMs: number): Pick<Alert, 'key' | 'text' | 'queue'> | undefined {
+export function alertOf(item: AttentionItem, nowMs: number): DescribedAlert | undefined {
   const text = textOf(item, nowMs);
   if (text === undefined) return undefined;
   const queue = 'queue' in item ? item.queue : undefined;
   const key = [item.kind, queue, subjectOf(item)].filter((part) => part !== undefined).join(':');
-  return { key, text, ...(queue !== undefined && { queue }) };
+  const alert = { key, text, path: warningPath(item), evidence: { jobId: 'jobId' in item ? item.jobId : undefined } };
+  if (item.kind !== 'newError') return { ...alert, ...(queue !== undefined && { queue }) };
+  const { fingerprint, count, queues = [] } = item.error;
+  return { ...alert, evidence: { fingerprint }, count, ...(queues.length === 1 && { queue: queues[0]!.queue }) };
 }
 
 function subjectOf(item: AttentionItem): string | undefined {
   if (item.kind === 'newError') return item.error.fingerprint;
   if (item.kind === 'failingTask') return item.failure.task;
   if (item.kind === 'silentWorker') return item.worker;
-  return item.kind === 'failingSchedule' ? item.key : undefined;
+  return 'key' in item ? item.key : undefined;
 }
 
 function textOf(item: AttentionItem, nowMs: number): string | undefined {
   switch (item.kind) {
-    case 'newError':
-      return `Jobs are dying from a new error, ${item.error.errorClass}: ${item.error.message}`;
+    case 'newError': {
+      const { count, names = [], queues = [], errorClass, message } = item.error;
+      const place = `(${firstFew(names.map(({ name }) => name))}) in ${firstFew(queues.map(({ queue }) => queue))}`;
+      return `${counted(count, 'job')} ${place} died of ${errorClass}: ${message}`;
+    }
     case 'nobodyWorks':
-      return `No worker has run the jobs of ${item.queue} for ${duration(nowMs - item.oldestReadyAtMs)}.`;
+      return `No worker has run the ${counted(item.ready, 'ready job')} of ${item.queue} for ${duration(nowMs - item.oldestReadyAtMs)}.`;
     case 'failingTask':
       return `Background task "${item.failure.task}" keeps failing: ${item.failure.message}`;
     case 'silentWorker':

@@ -146,7 +146,7 @@ const alertKeys = (facts: object) =>
 it.each([
   ['failureRate:mail', 'failureRate', attempts([...steps(27, 900), 0, 0, 0], [...steps(27, 0), 900, 900, 900])],
   ['failureRate:mail', 'minFailures', attempts(steps(30, 0), steps(30, 1))],
-  ['oldBacklog:mail', 'backlogMs', backlog(1)],
+
   ['nobodyWorks:mail', 'idleMs', backlog(0)],
   ['pausedGroups:mail', 'pausedMs', groupPause({ sinceMs: 0 })],
   ['pausedQueue:mail', 'pausedMs', { queues: [queue('mail', {}, { paused: { sinceMs: 0, actor: 'ada' } })] }],

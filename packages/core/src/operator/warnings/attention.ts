@@ -16,7 +16,6 @@ import {
   failureRates,
   isStalled,
   lowDisk,
-  oldBacklogs,
   pausedGroups,
   recentCrashes,
   slowSyncs,
@@ -29,10 +28,11 @@ export interface AttentionFacts extends ThresholdFacts {
   readonly health: StoreHealth;
   readonly expiries: readonly LeaseExpiry[];
   readonly workers: readonly WorkerSummary[];
-  /** Only groups whose first job died within `NEW_ERROR_MS`. */
+  /** Only groups whose last job died within `NEW_ERROR_MS`. */
   readonly groups: readonly DeadGroup[];
   readonly droppedRequestIds?: DroppedRequestIds | undefined;
   readonly scheduleWarnings?: ScheduleWarnings;
+  readonly progress?: readonly AttentionFact[];
   readonly failingTasks?: readonly AttentionFact[];
   /** The items for ordered groups that dead jobs hold. */
   readonly heldGroups?: readonly AttentionFact[];
@@ -40,7 +40,7 @@ export interface AttentionFacts extends ThresholdFacts {
   readonly heldQueues?: ReadonlySet<string>;
 }
 
-/** An error counts as new for this long after the first job died from it. */
+/** An error is a warning for this long after a job died from it. */
 export const NEW_ERROR_MS = 900_000;
 export const RECENT_EXPIRY_MS = 3_600_000;
 
@@ -56,7 +56,7 @@ export function attentionOf(facts: AttentionFacts): AttentionItem[] {
     ...items('danger', deadJobs(facts)),
     ...items('danger', silentWorkers(facts)),
     ...items('danger', idleQueues(facts)),
-    ...items('danger', oldBacklogs(facts)),
+    ...items('danger', stalls(facts)),
     ...items('danger', recentCrashes(facts)),
     ...items('danger', slowSyncs(facts)),
     ...items('danger', failingSchedules(facts)),
@@ -81,13 +81,13 @@ function storeTroubles({ health: { status, detail } }: AttentionFacts): Attentio
   return [{ kind: 'storeNotOpen', status, ...(detail === undefined ? {} : { detail }) }];
 }
 
-/** A new error usually points to a deployment or to a failing external service. Dependants add nothing. */
+/** The deaths of dependants add nothing to that of their cause. */
 function newErrors({ groups }: AttentionFacts): AttentionFact[] {
   return groups
     .filter(({ errorClass }) => errorClass !== 'DependencyDead')
-    .map(({ fingerprint, errorClass, message, count, firstDeadAtMs }) => ({
+    .map(({ fingerprint, errorClass, message, count, firstDeadAtMs, lastDeadAtMs, queues, names }) => ({
       kind: 'newError',
-      error: { fingerprint, errorClass, message, count, firstDeadAtMs },
+      error: { fingerprint, errorClass, message, count, firstDeadAtMs, lastDeadAtMs, queues, names },
     }));
 }
 
@@ -117,6 +117,13 @@ function idleQueues(facts: AttentionFacts): AttentionFact[] {
       ready: counts.ready,
       oldestReadyAtMs,
     }));
+}
+
+/** A backlog is left out if another item already explains it. */
+function stalls(facts: AttentionFacts): AttentionFact[] {
+  const { progress = [], heldGroups = [] } = facts;
+  const explained = new Set([...idleQueues(facts), ...heldGroups].map((fact) => 'queue' in fact && fact.queue));
+  return progress.filter((fact) => fact.kind !== 'oldBacklog' || !explained.has(fact.queue));
 }
 
 /** Listed until the latest dropped id would have expired, because repeating its request stores a job until then. */

@@ -20,21 +20,13 @@ import {
 import { handlesName, presentWorkers } from '../../worker/present-workers.js';
 import { hasLimits } from '../checks/store-support.js';
 import type { RedactedJobs } from '../redaction/redacted-jobs.js';
-import { storedSteps } from '../views/job-steps.js';
 import type { LimitReader } from '../views/limit-reader.js';
 import type { QueueSnapshots } from '../views/queue-snapshots.js';
 import { SharedQueries } from '../views/shared-queries.js';
 import { holdsAllGroups, holdsWholeQueue } from './held-queue.js';
-import { type RuleContext, threshold } from './thresholds.js';
 
 /** A queue must be idle for a minute before it is reported, so a slightly older verdict is good enough. */
 const VERDICT_SHARED_MS = 10_000;
-
-/** Beyond this many paused groups in a queue, one of them is assumed to have jobs. */
-const PAUSES_CHECKED_MAX = 20;
-
-/** If this many groups wait for steps, the others are assumed to do so too. */
-const HEADS_CHECKED_MAX = 20;
 
 type GroupPauses = Map<string, (QueuePause & { readonly group: string })[]>;
 
@@ -69,53 +61,6 @@ export class LimitWarnings {
     const store = this.#store;
     if (!hasLimits(store)) return new Map();
     return this.#pauses.get(String(this.#snapshots.generation), () => readGroupPauses(store));
-  }
-
-  /** Those of the queues in which jobs wait in a paused group. */
-  async withPausedJobs(queues: readonly QueueSummary[], pauses: GroupPauses): Promise<Set<string>> {
-    const found = new Set<string>();
-    for (const { name: queue } of queues) {
-      for (const [index, { group }] of (pauses.get(queue) ?? []).entries()) {
-        const [row] = (await this.#limits.unredactedGroups({ queue, prefix: group, limit: 1 })).groups;
-        if (index < PAUSES_CHECKED_MAX && !(row?.group === group && row.waiting > 0)) continue;
-        found.add(queue);
-        break;
-      }
-    }
-    return found;
-  }
-
-  /** Those of the queues whose old jobs are in ordered groups, behind jobs that wait in a step or have resumed. */
-  async behindSteps(queues: readonly QueueSummary[], context: RuleContext): Promise<Set<string>> {
-    const found = new Set<string>();
-    if (!hasLimits(this.#store)) return found;
-    for (const { name: queue } of queues) {
-      const key = JSON.stringify([this.#snapshots.generation, queue, 'steps']);
-      const oldAtMs = context.nowMs - threshold(context, 'backlogMs', queue);
-      if (await this.#verdicts.get(key, () => this.#isBehindSteps(queue, oldAtMs))) found.add(queue);
-    }
-    return found;
-  }
-
-  /** Judges by the newest of the old jobs, which a lack of workers would delay too. */
-  async #isBehindSteps(queue: string, oldAtMs: number): Promise<boolean> {
-    if (!(await this.#limits.ofQueue(queue)).groups.limits.ordered) return false;
-    const filter = { queue, state: 'ready', enqueuedBeforeMs: Math.floor(oldAtMs) + 1 } as const;
-    const { rows } = await this.#store.browse(filter, { limit: STORE_LIMITS.pageRowsMax });
-    const groups = new Set(rows.filter(({ runAtMs }) => runAtMs <= oldAtMs).map(({ group }) => group));
-    for (const group of [...groups].slice(0, HEADS_CHECKED_MAX)) {
-      if (group === undefined || !(await this.#headHasWaited(queue, group, oldAtMs))) return false;
-    }
-    return groups.size > 0;
-  }
-
-  async #headHasWaited(queue: string, group: string, oldAtMs: number): Promise<boolean> {
-    const { groups } = await this.#limits.unredactedGroups({ queue, prefix: group, limit: STORE_LIMITS.pageRowsMax });
-    const head = groups.find((row) => row.group === group)?.head;
-    const job = head && (await this.#store.job(head.id));
-    if (job === undefined || job.state === 'dead' || job.runAtMs <= oldAtMs) return false;
-    const steps = await storedSteps(this.#store, job).catch(() => []);
-    return steps.some(({ kind }) => kind === 'sleep' || kind === 'receive' || kind === 'spawn');
   }
 
   /** One item for each queue in which dead jobs hold ordered groups. */

@@ -8,3 +8,7 @@ export function duration(ms: number): string {
   const hours = Math.round(minutes / 60);
   return hours < 48 ? counted(hours, 'hour') : counted(Math.round(hours / 24), 'day');
 }
+
+export function firstFew(names: readonly string[]): string {
+  return names.length > 3 ? `${names.slice(0, 3).join(', ')} and others` : names.join(', ');
+}

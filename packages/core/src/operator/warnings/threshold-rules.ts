@@ -15,10 +15,6 @@ export interface ThresholdFacts extends RuleContext {
   readonly queues: readonly QueueSummary[];
   /** By queue. No warning names a group, because its key may be redacted. */
   readonly groupPauses?: ReadonlyMap<string, readonly QueuePause[]>;
-  /** The queues whose backlog a paused group may explain. */
-  readonly withPausedJobs?: ReadonlySet<string>;
-  /** The queues whose old jobs are all behind jobs that wait in a step. */
-  readonly behindSteps?: ReadonlySet<string>;
   readonly failingSchedules?: readonly FailingSchedule[];
   /** Those within `RECENT_CRASH_MS`, newest first. */
   readonly crashes?: readonly { readonly process: ProcessIdentity }[];
@@ -37,23 +33,6 @@ export function failureRates(facts: ThresholdFacts): AttentionFact[] {
     }
     return [];
   });
-}
-
-/** Only for queues that are running jobs. Other rules cover pauses and missing workers. */
-export function oldBacklogs(facts: ThresholdFacts): AttentionFact[] {
-  const { nowMs, queues, withPausedJobs, behindSteps } = facts;
-  return queues
-    .filter((queue) => hasOldBacklog(facts, queue) && !withPausedJobs?.has(queue.name) && !behindSteps?.has(queue.name))
-    .map(({ name: queue, counts, oldestReadyAtMs = nowMs }) => {
-      const waited = duration(nowMs - oldestReadyAtMs);
-      const text = `The oldest of ${counted(counts.ready, 'ready job')} in ${queue} has waited ${waited}.`;
-      return { kind: 'oldBacklog', queue, text };
-    });
-}
-
-export function hasOldBacklog(context: RuleContext, queue: QueueSummary): boolean {
-  if (queue.oldestReadyAtMs === undefined || queue.paused || isStalled(queue, context.nowMs)) return false;
-  return context.nowMs - queue.oldestReadyAtMs >= threshold(context, 'backlogMs', queue.name);
 }
 
 export function pausedGroups(facts: ThresholdFacts): AttentionFact[] {
@@ -108,7 +87,10 @@ export function isStalled(queue: QueueSummary, nowMs: number): boolean {
   return isIdle(queue, nowMs) && attemptsSince(nowMs - STALLED_MS, queue.throughput).attempts === 0;
 }
 
-function attemptsSince(fromMs: number, throughput: QueueSummary['throughput']): { attempts: number; failed: number } {
+export function attemptsSince(
+  fromMs: number,
+  throughput: QueueSummary['throughput'],
+): { attempts: number; failed: number } {
   const first = Math.max(0, Math.ceil((fromMs - throughput.fromMs) / throughput.stepMs));
   const failed = sum(throughput.failed.slice(first));
   return { attempts: failed + sum(throughput.completed.slice(first)), failed };

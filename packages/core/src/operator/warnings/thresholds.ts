@@ -7,6 +7,7 @@ const DEFAULTS: Thresholds = {
   minFailures: 10,
   backlogMs: 900_000,
   idleMs: 60_000,
+  runningMs: 3_600_000,
   pausedMs: 3_600_000,
   scheduleFailures: 1,
   leaseExpiries: 1,
@@ -28,3 +29,6 @@ export function threshold({ thresholds }: RuleContext, name: keyof Thresholds, q
 export function isForgotten(context: RuleContext, queue: string, { sinceMs, untilMs }: QueuePause): boolean {
   return untilMs === undefined && context.nowMs - sinceMs >= threshold(context, 'pausedMs', queue);
 }
+
+/** Keeps one kind of item from crowding out the others. `total` still counts the omitted items. */
+export const ITEMS_PER_KIND_MAX = 50;

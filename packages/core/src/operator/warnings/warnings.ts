@@ -1,26 +1,39 @@
-import type { AlertThresholds, AttentionItem, AttentionResponse, Clock, JobStore } from '@holdfast/contract';
+import type {
+  AlertThresholds,
+  AttentionFact,
+  AttentionItem,
+  AttentionResponse,
+  Clock,
+  JobStore,
+} from '@holdfast/contract';
 import { readIncidents, readLeaseExpiries } from '../../history/incidents/incident-table.js';
 import { isIdle } from '../../worker/present-workers.js';
 import type { ErrorGroups } from '../redaction/error-groups.js';
+import type { Redaction } from '../redaction/redaction.js';
+import type { HistoryReader } from '../views/history-reader.js';
+import type { LimitReader } from '../views/limit-reader.js';
 import type { QueueSnapshots } from '../views/queue-snapshots.js';
 import type { ScheduleReader } from '../views/schedule-reader.js';
+import { SharedQueries } from '../views/shared-queries.js';
 import { visibleWorkers } from '../views/visible-queues.js';
 import { attentionOf, NEW_ERROR_MS, RECENT_EXPIRY_MS } from './attention.js';
 import { failingTasksOf } from './failing-tasks.js';
 import type { LimitWarnings } from './limit-warnings.js';
-import { hasOldBacklog, RECENT_CRASH_MS } from './threshold-rules.js';
+import { progressWarnings } from './progress-warnings.js';
+import { RECENT_CRASH_MS } from './threshold-rules.js';
+import { ITEMS_PER_KIND_MAX } from './thresholds.js';
 
 /**
  * Longer than the interval between server-sent events, so their snapshots are reused while a dashboard is open. The
  * reported conditions develop over minutes.
  */
 const SNAPSHOT_MAX_AGE_MS = 1500;
-/** Keeps one kind of item from crowding out the others. `total` still counts the omitted items. */
-export const ITEMS_PER_KIND_MAX = 50;
-
 interface Sources {
   readonly queues: QueueSnapshots;
   readonly errors: ErrorGroups;
+  readonly history: HistoryReader;
+  readonly limits: LimitReader;
+  readonly redaction: Redaction;
   readonly schedules: ScheduleReader;
   /** The name under which this process publishes its failing tasks. */
   readonly processName: string;
@@ -33,8 +46,10 @@ export class Warnings {
   readonly #sources: Sources;
   readonly #limits: LimitWarnings;
   readonly #clock: Pick<Clock, 'now'>;
+  readonly #progress: SharedQueries<AttentionFact[]>;
 
-  constructor(store: JobStore, sources: Sources, limits: LimitWarnings, clock: Pick<Clock, 'now'>) {
+  constructor(store: JobStore, sources: Sources, limits: LimitWarnings, clock: Pick<Clock, 'now' | 'monotonicMs'>) {
+    this.#progress = new SharedQueries(clock, 0);
     this.#store = store;
     this.#sources = sources;
     this.#limits = limits;
@@ -50,7 +65,7 @@ export class Warnings {
       readLeaseExpiries(store, { fromMs: nowMs - RECENT_EXPIRY_MS }),
       store.metrics(),
       store.workers?.(),
-      this.#sources.errors.list({ firstDeadFromMs: Math.max(0, nowMs - NEW_ERROR_MS) }, { limit: ITEMS_PER_KIND_MAX }),
+      this.#sources.errors.recent(nowMs - NEW_ERROR_MS, ITEMS_PER_KIND_MAX),
       this.#sources.schedules.warnings(),
     ]);
     const idle = shown.queues.filter((queue) => isIdle(queue, nowMs));
@@ -65,9 +80,9 @@ export class Warnings {
       store.capabilities.kind === 'log' ? store.storage() : undefined,
     ]);
     const { thresholds } = this.#sources;
-    const backlogged = shown.queues.filter((queue) => hasOldBacklog({ nowMs, thresholds }, queue));
-    const groups = errors?.groups ?? [];
-    const notShown = (errors?.total.value ?? 0) - groups.length;
+    const sources = { ...this.#sources, store, nowMs, queues: shown.queues, scheduleWarnings };
+    const { groups } = errors;
+    const notShown = errors.total - groups.length;
     const facts = {
       nowMs,
       health: store.health(),
@@ -80,8 +95,7 @@ export class Warnings {
       syncLatency: metrics.syncLatency,
       diskFreeBytes: storage?.diskFreeBytes,
       groupPauses,
-      withPausedJobs: await this.#limits.withPausedJobs(backlogged, groupPauses),
-      behindSteps: await this.#limits.behindSteps(backlogged, { nowMs, thresholds }),
+      progress: await this.#progress.get(String(this.#sources.queues.generation), () => progressWarnings(sources)),
       failingSchedules,
       crashes,
       scheduleWarnings,

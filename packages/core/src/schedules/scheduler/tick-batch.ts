@@ -28,6 +28,7 @@ export function planBatch(schedules: readonly DueSchedule[], options: BatchOptio
   const startedAtMs = clock.monotonicMs();
   const changes: PendingChange[] = [];
   let jobs = 0;
+  let cancels = 0;
   let jobBytes = 0;
   let recordBytes = 0;
   for (const [index, before] of schedules.entries()) {
@@ -37,8 +38,9 @@ export function planBatch(schedules: readonly DueSchedule[], options: BatchOptio
       jobBytes += sizeBound(job);
     }
     recordBytes += before.bytes;
+    cancels += change.cancel?.length ?? 0;
     const jobsFit = jobs <= STORE_LIMITS.enqueueJobsMax && jobBytes <= STORE_LIMITS.enqueueBytesMax;
-    if (index > 0 && (!jobsFit || recordBytes > RECORD_BYTES_MAX)) break;
+    if (index > 0 && (!jobsFit || cancels > STORE_LIMITS.entriesMax || recordBytes > RECORD_BYTES_MAX)) break;
     changes.push({ ...change, before });
     if (clock.monotonicMs() - startedAtMs > PLANNING_MS_MAX) break;
   }

@@ -16,6 +16,8 @@ export interface ScheduleRecord
   readonly lastTickAtMs?: number | undefined;
   /** The previous job, whose state the overlap policy checks. */
   readonly lastJobId?: JobId | undefined;
+  /** The jobs that had not ended at the last manual run, newest first. The overlap policy checks them too. */
+  readonly earlierJobIds?: readonly JobId[] | undefined;
   /** The job that was the previous one when the schedule's job name last changed, and its tick. */
   readonly renamedAfter?: { readonly jobId: JobId; readonly tickAtMs: number } | undefined;
   readonly skippedInRow: number;

@@ -1,13 +1,15 @@
-import type { Entry, EntryPage, EntryStore, EntryWrite, JobId } from '@holdfast/contract';
+import type { Entry, EntryPage, EntryStore, EntryWrite, JobId, JobState } from '@holdfast/contract';
 import { hasRecordedSteps, readKeys, readPrefix } from '@holdfast/contract/internal';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { chunksOf } from '../../runtime/chunks.js';
 import { created, type Definition, hasDefinition, type Origin, redefined } from '../changes.js';
 import { mayNeedAttention } from '../schedule-view.js';
-import { type LiveJob, previousJobOf, type ScheduleChange } from '../ticks.js';
+import { type LiveJob, previousJobsOf, type ScheduleChange } from '../ticks.js';
 import { HOUR_MS, hourNote, removalNotes, ScheduleNotes, watchNote } from './schedule-notes.js';
 import { decodeRecord, dueAtMsOf, encodeRecord, type ScheduleRecord, scheduleId } from './schedule-record.js';
 
 export const SCHEDULES_NAMESPACE = 'holdfast.schedules';
-const CANCELLED_BY = { actor: 'holdfast', reason: 'The next tick of its schedule replaced it.' } as const;
+export const CANCELLED_BY = { actor: 'holdfast', reason: 'The next tick of its schedule replaced it.' } as const;
 
 /** A schedule as it was read. */
 export interface StoredSchedule {
@@ -72,16 +74,23 @@ export class ScheduleTable {
 
   /** Returns, for each schedule, its previous job if that has not ended and the overlap policy needs to know. */
   async liveJobsOf(records: readonly ScheduleRecord[]): Promise<(LiveJob | undefined)[]> {
-    const previous = records.map(previousJobOf);
-    const ids = previous.filter((id) => id !== undefined);
-    const states = ids.length === 0 ? [] : await this.#store.jobStates(ids);
-    const stateOf = new Map(ids.map((id, index) => [id, states[index]!]));
-    const live = previous.map(async (id, index) => {
-      if (id === undefined || !['scheduled', 'ready', 'leased'].includes(stateOf.get(id)!)) return undefined;
+    const previous = records.map(previousJobsOf);
+    const stateOf = new Map<JobId, JobState | 'missing'>();
+    for (const ids of chunksOf(previous.flat(), STORE_LIMITS.entriesMax)) {
+      for (const [index, state] of (await this.#store.jobStates(ids)).entries()) stateOf.set(ids[index]!, state);
+    }
+    const live = previous.map(async (ids, index) => {
+      const [id, ...others] = ids.filter((one) => ['scheduled', 'ready', 'leased'].includes(stateOf.get(one)!));
+      if (id === undefined) return undefined;
       const hasOldName = records[index]?.renamedAfter?.jobId === id;
       return {
         id,
-        isStranded: hasOldName && stateOf.get(id) !== 'leased' && !(await hasRecordedSteps(this.#store, id)),
+        others,
+        isStranded:
+          hasOldName &&
+          others.length === 0 &&
+          stateOf.get(id) !== 'leased' &&
+          !(await hasRecordedSteps(this.#store, id)),
       };
     });
     return Promise.all(live);

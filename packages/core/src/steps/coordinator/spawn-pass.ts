@@ -1,27 +1,61 @@
-import type { Entry, FlowId } from '@holdfast/contract';
+import type { Entry, FlowId, JobId } from '@holdfast/contract';
 import { readKeys, readPrefix, SPAWNS_NAMESPACE, STEPS_ACTOR } from '@holdfast/contract/internal';
 import { isUnfinished, storedJobs } from '../../flows/storage/flow-jobs.js';
 import { FLOWS_NAMESPACE, flowIdOfKey, flowKeys } from '../../flows/storage/flow-keys.js';
 import { readableHead } from '../../flows/storage/flow-records.js';
-import type { PassResult } from '../../runtime/pass-loop.js';
+import { idleFor, type Pass } from '../../runtime/pass-loop.js';
 import type { StepStore } from '../storage/step-store.js';
-import type { DeadlockChecks } from './deadlock-checks.js';
+import { DeadlockChecks } from './deadlock-checks.js';
 import { readWaitingJobs, type WaitingJob, WakeUps } from './waiting-jobs.js';
 
-/** Checks every job that waits for spawned jobs, because no notice reports that it was cancelled or replaced. */
-export async function runSpawnPass(store: StepStore, deadlocks: DeadlockChecks): Promise<PassResult> {
+/** While nothing changes, a pass reads this many waiting jobs on average. */
+const IDLE_CHECKS_PER_PASS = 100;
+
+/**
+ * Checks the jobs that wait for spawned jobs, because no notice reports that one was cancelled or replaced. Many jobs
+ * are checked less often, unless the counts of the queues suggest that one of them has changed.
+ */
+export function spawnPass(store: StepStore, pauseMs: number): Pass {
+  const deadlocks = new DeadlockChecks(store);
+  let counts: string | undefined;
+  let passesToSkip = 0;
+  let checked = 0;
+  return {
+    task: 'spawned jobs',
+    namespaces: [SPAWNS_NAMESPACE],
+    pauseMs,
+    onChange() {
+      counts = undefined;
+    },
+    async run(inBackground) {
+      const queues = inBackground && checked > IDLE_CHECKS_PER_PASS ? await store.queues?.() : undefined;
+      const before = counts;
+      counts = queues?.map(({ counts: { scheduled, cancelled } }) => [scheduled, cancelled]).join();
+      const isQuiet = counts !== undefined && counts === before;
+      if (isQuiet && passesToSkip-- > 0) return idleFor(0);
+      passesToSkip = 0;
+      const wakeUps = new WakeUps(store);
+      checked = await checkAllSpawns(store, deadlocks, wakeUps);
+      // A change is followed by two checks, because a new wait is too young for the first to search it for deadlocks.
+      if (isQuiet) passesToSkip = checked / IDLE_CHECKS_PER_PASS;
+      return { outcome: 'idle', nextDueInMs: checked > 0 ? 0 : Number.POSITIVE_INFINITY, hadWork: wakeUps.hadWork };
+    },
+  };
+}
+
+/** @returns the number of spawns */
+async function checkAllSpawns(store: StepStore, deadlocks: DeadlockChecks, wakeUps: WakeUps): Promise<number> {
   const parents: WaitingJob[] = [];
-  const wakeUps = new WakeUps(store);
-  let nextDueInMs = Number.POSITIVE_INFINITY;
+  let count = 0;
   for await (const { entries } of readPrefix(store, SPAWNS_NAMESPACE, '')) {
-    if (entries.length > 0) nextDueInMs = 0;
+    count += entries.length;
     const { waiting } = await checkSpawns(store, entries, wakeUps);
     parents.push(...waiting.filter(({ waiter }) => waiter.queues !== undefined));
     await wakeUps.flush();
   }
   await deadlocks.run(parents, wakeUps);
   await wakeUps.flush();
-  return { outcome: 'idle', nextDueInMs, hadWork: wakeUps.hadWork };
+  return count;
 }
 
 /**
@@ -48,7 +82,7 @@ export async function checkSpawns(
       if (running.has(id)) waiting.push(job);
       else if (!wakeUps.wake(job)) postponed.push(id);
     } else if (job.state !== 'dead') {
-      await endSpawned(store, job);
+      await endSpawned(store, id, job.waiter.jobId);
       wakeUps.delete(SPAWNS_NAMESPACE, job.entry);
     }
   }
@@ -56,10 +90,10 @@ export async function checkSpawns(
 }
 
 /** Dead jobs are removed, because retrying all dead jobs would run them. A job can die or be retried meanwhile. */
-async function endSpawned(store: StepStore, { entry, waiter }: WaitingJob): Promise<void> {
-  const by = { actor: STEPS_ACTOR, reason: `Job ${waiter.jobId} spawned this job, and no longer waits for it.` };
+export async function endSpawned(store: StepStore, flowId: FlowId, parentId: JobId): Promise<void> {
+  const by = { actor: STEPS_ACTOR, reason: `Job ${parentId} spawned this job, and no longer waits for it.` };
   for (let round = 0; round < 2; round++) {
-    for await (const jobs of storedJobs(store, entry.key)) {
+    for await (const jobs of storedJobs(store, flowId)) {
       const dead = jobs.filter(({ state }) => state === 'dead').map(({ id }) => id);
       if (dead.length > 0) await store.remove?.({ ids: dead }, by);
       const ids = jobs.filter(isUnfinished).map(({ id }) => id);

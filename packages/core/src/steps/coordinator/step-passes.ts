@@ -1,9 +1,8 @@
-import { SPAWNS_NAMESPACE, STEPS_NAMESPACE, WAKES_NAMESPACE } from '@holdfast/contract/internal';
+import { STEPS_NAMESPACE, WAKES_NAMESPACE } from '@holdfast/contract/internal';
 import type { Pass } from '../../runtime/pass-loop.js';
 import type { StepStore } from '../storage/step-store.js';
 import { runCleanupPass } from './cleanup-pass.js';
-import { DeadlockChecks } from './deadlock-checks.js';
-import { runSpawnPass } from './spawn-pass.js';
+import { spawnPass } from './spawn-pass.js';
 import { runWakePass } from './wake-pass.js';
 
 /** Every 5 seconds by default. Tests that advance by weeks poll less often. */
@@ -12,16 +11,10 @@ const POLLS_PER_MAINTENANCE = 12;
 /** What a coordinator does for steps. */
 export function stepPasses(store: StepStore, maintenanceMs: number): Pass[] {
   const pauseMs = Math.ceil(maintenanceMs / POLLS_PER_MAINTENANCE);
-  const deadlocks = new DeadlockChecks(store);
+
   return [
     { task: 'step wake-ups', critical: true, namespaces: [WAKES_NAMESPACE], run: () => runWakePass(store, pauseMs) },
-    {
-      task: 'spawned jobs',
-      critical: false,
-      namespaces: [SPAWNS_NAMESPACE],
-      pauseMs,
-      run: () => runSpawnPass(store, deadlocks),
-    },
+    spawnPass(store, pauseMs),
     {
       task: 'step retention',
       critical: false,

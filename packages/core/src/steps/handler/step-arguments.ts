@@ -13,7 +13,7 @@ import {
 import { encodeDrafts, type JobDraft } from '../../flows/producer/draft.js';
 import { checkJobOptions, jobWith } from '../../options/job-options.js';
 import type { PlainDraft, ReceiveOptions, StepOptions } from '../step.js';
-import { fromStored, STEP_LIMITS } from '../storage/step-records.js';
+import { STEP_LIMITS } from '../storage/step-records.js';
 import type { StepBackend } from './step-backend.js';
 
 const NO_KEYS: ReadonlySet<string> = new Set();
@@ -110,9 +110,8 @@ function toDraft(
   { queue, name, payload, ...options }: PlainDraft,
   backend: StepBackend,
 ): Pick<JobDraft, 'options' | 'toJob'> {
-  const toJob = async (_index: number, path: string): Promise<NewJob> => {
-    const stored = await backend.encode(payload, path, STORE_LIMITS.payloadBytesMax);
-    return jobWith({ queue, name, payload: fromStored(stored) }, options);
+  return {
+    options,
+    toJob: (_index, path) => backend.encodeJob(jobWith({ queue, name, payload: '' }, options), payload, path),
   };
-  return { options, toJob };
 }

@@ -41,7 +41,7 @@ export type AroundStep = <Result>(step: Pick<JobStep, 'name' | 'kind'>, work: ()
  */
 export interface StepBackend {
   /** Precedes the other calls for a step. */
-  open(name: string, kind: JobStep['kind'], isNested: boolean): Promise<OpenedStep>;
+  open(name: string, kind: JobStep['kind'], parent: string | undefined): Promise<OpenedStep>;
   /**
    * Makes later runs replay the errors of these steps.
    * @param next The step that follows from them, if that is known.
@@ -60,7 +60,10 @@ export interface StepBackend {
   /** @param stores Those of the drafts. They cannot be forwarded. */
   spawn(name: string, jobs: readonly NewJob[], stores?: readonly object[]): Promise<StepStatus>;
   encode(value: unknown, path: string, bytesMax?: number): StoredValue | Promise<StoredValue>;
-  decode(value: StoredValue): unknown;
+  /** Adds its payload to a job, by the rules of its queue. */
+  encodeJob(job: NewJob, payload: unknown, path: string): Promise<NewJob>;
+  /** @param queue That of the spawned job whose result this is. */
+  decode(value: StoredValue, queue?: string): unknown;
   readonly around: AroundStep;
   /** Absent in an isolate, and on the log store. */
   readonly transactions?: StepTransactions | undefined;

@@ -91,7 +91,7 @@ class StepRunner {
   #step(name: string, kind: JobStep['kind'], work: Work, drafts?: Drafts): Promise<unknown> {
     return this.#tracker.track(name, kind, async (called) => {
       this.#validated(name, () => checkText('name', name, STEP_LIMITS.nameBytesMax));
-      const opening = this.#backend.open(name, kind, called.scope.owner !== undefined);
+      const opening = this.#backend.open(name, kind, called.scope.owner?.name);
       const opened = await this.#order.whileReading(opening).catch(this.#tracker.interrupt);
       this.#tracker.throwIfInterrupted();
       const mustRun = !isReplayed(opened.step);
@@ -186,7 +186,7 @@ class StepRunner {
   #decode(name: string, value: StoredValue | undefined, draft?: Drafts[number]): Promise<unknown> | undefined {
     if (value === undefined) return undefined;
     const codec = draft !== undefined && 'codec' in draft ? draft.codec : undefined;
-    const decode = (): unknown => (codec ? codec.decode(fromStored(value)) : this.#backend.decode(value));
+    const decode = (): unknown => (codec ? codec.decode(fromStored(value)) : this.#backend.decode(value, draft?.queue));
     return this.#tracker.checked(name, 'has a value that cannot be decoded', decode);
   }
 

@@ -140,6 +140,8 @@ export class StepTracker {
       const result = check();
       return result instanceof Promise ? await result : result;
     } catch (error) {
+      // The check may have been waiting for the store.
+      this.throwIfAborted();
       return this.misused(name, `${problem}: ${toJobError(error).message}`);
     }
   }

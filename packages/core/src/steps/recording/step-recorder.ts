@@ -1,20 +1,10 @@
-import {
-  type Clock,
-  type JobStep,
-  type JobStore,
-  type JobTimeoutError,
-  type LeasedJob,
-  type NewJob,
-  Snooze,
-  StepUsageError,
-} from '@holdfast/contract';
+import { type JobStep, type JobTimeoutError, type NewJob, Snooze, StepUsageError } from '@holdfast/contract';
 import { hashOf, STEPS_NAMESPACE, stepKeys, storeTime } from '@holdfast/contract/internal';
 import { describedValue } from '@holdfast/contract/rules';
-import type { PayloadCodec } from '../../codecs/payload-codec.js';
 import { toJobError } from '../../errors/job-error.js';
+import { readRules } from '../../queue-rules/rule-table.js';
 import { warnOnce } from '../../runtime/warn-once.js';
 import { errorProperties } from '../handler/error-copies.js';
-import type { HandlerCall } from '../handler/handler-call.js';
 import type {
   AroundStep,
   LiftedPin,
@@ -24,13 +14,11 @@ import type {
   StepStatus,
   StepTransactions,
 } from '../handler/step-backend.js';
-import { resumedJobs } from '../resumed-jobs.js';
-import type { ReceiveOptions, StepOptions } from '../step.js';
+import type { ReceiveOptions } from '../step.js';
+import { stepRuns } from '../step-runs.js';
 import { Journal, type StepChange } from '../storage/journal.js';
 import {
   DAY_MS,
-  encodeValue,
-  fromStored,
   hasCallback,
   hasEnded,
   isReplayed,
@@ -44,6 +32,8 @@ import {
 import { checkedStepStore, type StepStore } from '../storage/step-store.js';
 import { failureFields, planFinal, planUnpin } from './failures.js';
 import { planRetry, planSpawn } from './spawn.js';
+import type { StepAttempt, StepParts } from './step-parts.js';
+import { StepValues } from './step-values.js';
 import { asMisuse, codeOf, StoreCalls } from './store-calls.js';
 import { planReceive, planSleep, type WaitContext } from './waits.js';
 
@@ -51,35 +41,14 @@ const FULL_STORE_WAIT_MS = 30_000;
 /** On a full disk, a loop gives up its worker after this much, so that it does not use up the reserve. */
 const FULL_STORE_BYTES_MAX = 64 * 1024;
 
-/** The parts of the worker that steps use. */
-export interface StepParts {
-  readonly store: Partial<JobStore>;
-  readonly clock: Clock;
-  readonly codec: PayloadCodec;
-  readonly steps: StepOptions | undefined;
-  readonly reportError: (error: unknown, during: 'step', job: Attempt['eventJob']) => void;
-}
-
-/** Implemented by RunningJob. */
-interface Attempt {
-  readonly leased: LeasedJob;
-  readonly eventJob: Omit<LeasedJob, 'payload'> & { readonly payload: unknown };
-  readonly call: HandlerCall;
-  readonly signal: AbortSignal;
-  readonly aborted: Error | undefined;
-  readonly handover: Error | undefined;
-  readonly leaseEndsAtMs: number;
-  extend(): Promise<void>;
-}
-
 type Plan<Args extends unknown[] = []> = (
   step: StepRecord,
   ...args: Args
 ) => Promise<StepChange | undefined> | StepChange | undefined;
 
 /** Reads and records the steps of one attempt, on the worker's thread. */
-export class StepRecorder implements StepBackend {
-  readonly #attempt: Attempt;
+export class StepRecorder extends StepValues implements StepBackend {
+  readonly #attempt: StepAttempt;
   readonly #parts: StepParts;
   readonly #store: StepStore;
   readonly #journal: Journal;
@@ -94,12 +63,13 @@ export class StepRecorder implements StepBackend {
   #order = 0;
   #position = 0;
 
-  constructor(attempt: Attempt, parts: StepParts) {
+  constructor(attempt: StepAttempt, parts: StepParts) {
+    super(parts.codec, (queue) => this.#calls.retrying(queue, () => readRules(this.#store, queue)));
     this.#attempt = attempt;
     this.#parts = parts;
     // Checked by the first step, so that merely reading `step` works on any store.
     this.#store = parts.store as StepStore;
-    this.#journal = new Journal(this.#store, parts.clock, attempt.leased);
+    this.#journal = new Journal(this.#store, parts.clock, attempt.leased, attempt.startedAtMs);
     this.#calls = new StoreCalls(parts.clock, attempt, (error) => parts.reportError(error, 'step', attempt.eventJob));
   }
 
@@ -117,18 +87,15 @@ export class StepRecorder implements StepBackend {
     return { record: this.#recordIn.bind(this), check: this.#checkTransaction.bind(this) };
   }
 
-  encode(value: unknown, path: string, bytesMax?: number): StoredValue {
-    return encodeValue(this.#parts.codec, value, path, bytesMax);
-  }
-
-  decode(value: StoredValue): unknown {
-    return this.#parts.codec.decode(fromStored(value));
-  }
-
-  async open(name: string, kind: JobStep['kind'], isNested: boolean): Promise<OpenedStep> {
+  async open(name: string, kind: JobStep['kind'], parent: string | undefined): Promise<OpenedStep> {
     this.#loaded ??= this.#calls.retrying(name, () => this.#load());
     await this.#loaded;
-    const { kind: recordedKind, state, isFinal, jobTimedOut } = this.#journal.get(name) ?? this.#start(name, kind);
+    const {
+      kind: recordedKind,
+      state,
+      isFinal,
+      jobTimedOut,
+    } = this.#journal.get(name) ?? this.#start(name, kind, parent);
     if (recordedKind !== kind) {
       throw new StepUsageError(name, `was recorded as step.${recordedKind}, but is now step.${kind}. Rename it.`);
     }
@@ -137,7 +104,7 @@ export class StepRecorder implements StepBackend {
     if (kind === 'spawn') await this.#calls.retrying(name, () => this.#reopenIfRedriven(name));
     if (!isReplayed(this.#current(name))) {
       if (this.#mayHaveLostLease) await this.#calls.retrying(name, () => this.#confirmLease());
-      if (hasCallback({ kind }) && !isNested) this.#checkHandover();
+      if (hasCallback({ kind }) && parent === undefined) this.#checkHandover();
     }
     return { key: this.#keyOf(name), defaults: this.#parts.steps, ...this.#status(name) };
   }
@@ -182,6 +149,10 @@ export class StepRecorder implements StepBackend {
 
   fail(name: string, { next, ...failure }: StepFailure): Promise<StepStatus> {
     this.#running.delete(name);
+    if (failure.failures > (this.#current(name).failures ?? 0)) {
+      stepRuns.get(this.#attempt.eventJob)![typeof next === 'object' ? 'retriedFailures' : 'thrownFailures']++;
+      this.#parts.onStepFailed(this.#attempt.eventJob, name, { ...failure, next });
+    }
     const fields = failureFields(failure, this.#parts.codec);
     if (next === 'rethrow') return this.#record(name, { ...fields, state: 'started' });
     if (next === 'fail') return this.#record(name, { ...fields, state: 'failed', endedAtMs: this.#journal.nowMs });
@@ -227,19 +198,27 @@ export class StepRecorder implements StepBackend {
   async #load(): Promise<void> {
     checkedStepStore(this.#store);
     await this.#journal.load();
-    const { steps } = this.#journal;
-    if (steps.length > 0) resumedJobs.add(this.#attempt.eventJob);
+    const { steps, earlierRunMs } = this.#journal;
+    const facts = { isResumed: steps.length > 0, earlierRunMs, retriedFailures: 0, thrownFailures: 0 };
+    stepRuns.set(this.#attempt.eventJob, facts);
     this.#count = steps.length;
     this.#order = Math.max(0, ...steps.map(({ order }) => order));
     this.#position = Math.max(0, ...steps.map(positionOf));
   }
 
-  #start(name: string, kind: JobStep['kind']): StepRecord {
+  #start(name: string, kind: JobStep['kind'], parent: string | undefined): StepRecord {
     if (++this.#count > STEP_LIMITS.stepsMax) {
       const problem = `exceeds the limit of ${STEP_LIMITS.stepsMax} steps per job.`;
       throw new StepUsageError(name, `${problem} Use checkpoints in a long loop, or continue in a new job.`);
     }
-    const step: StepRecord = { name, kind, state: 'started', order: ++this.#order, startedAtMs: this.#journal.nowMs };
+    const step: StepRecord = {
+      name,
+      kind,
+      parent,
+      state: 'started',
+      order: ++this.#order,
+      startedAtMs: this.#journal.nowMs,
+    };
     this.#started.set(name, step);
     return step;
   }
@@ -350,8 +329,8 @@ export class StepRecorder implements StepBackend {
         redrive === step.redrive
       )
         return undefined;
-      const { kind, order, startedAtMs, cursor } = step;
-      return { step: { name, kind, state: 'started', order, startedAtMs, cursor } };
+      const { kind, parent, order, startedAtMs, cursor } = step;
+      return { step: { name, kind, parent, state: 'started', order, startedAtMs, cursor } };
     });
   }
 

@@ -7,11 +7,21 @@ import {
   type LeasedJob,
   StepUsageError,
 } from '@holdfast/contract';
-import { identityOf, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
+import { hashOf, identityOf, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
 import { cutText } from '@holdfast/contract/rules';
 import { stateOf } from '../../flows/storage/current-states.js';
-import { pageDeletions, readStored } from './read-steps.js';
-import { CHECK_MS_MIN, type Head, hasCallback, recordWrite, STEP_LIMITS, type StepRecord } from './step-records.js';
+import { pageDeletions, readStored, type StoredSteps } from './read-steps.js';
+import {
+  CHECK_MS_MIN,
+  DAY_MS,
+  type FailingStep,
+  type Head,
+  hasCallback,
+  hasEnded,
+  recordWrite,
+  STEP_LIMITS,
+  type StepRecord,
+} from './step-records.js';
 import type { StepStore } from './step-store.js';
 
 /**
@@ -21,6 +31,8 @@ import type { StepStore } from './step-store.js';
 const PAGE_BYTES_MIN = 4608;
 /** Leaves space in an entry for a head's other fields and completed steps. */
 const ENTRY_BYTES_MAX = 1_000_000;
+/** Keeps a commit within its limit of writes. Readers check each of these entries against its head. */
+const FAILURE_WRITES_MAX = 100;
 
 export interface StepChange {
   readonly step: StepRecord;
@@ -46,9 +58,12 @@ export class Journal {
   /** About how many bytes this attempt has written. */
   writtenBytes = 0;
   firstQueue: string;
+  /** How long this attempt ran under earlier leases. */
+  earlierRunMs = 0;
   readonly #store: StepStore;
   readonly #clock: Clock;
   readonly #job: LeasedJob;
+  readonly #startedAtMs: number;
   readonly #pending: Update[] = [];
   #inHead = new Map<string, StepRecord>();
   #paged = new Map<string, StepRecord>();
@@ -63,7 +78,8 @@ export class Journal {
   /** Set from the start of a commit until its effect is known. */
   #isStale = false;
 
-  constructor(store: StepStore, clock: Clock, job: LeasedJob) {
+  constructor(store: StepStore, clock: Clock, job: LeasedJob, startedAtMs: number) {
+    this.#startedAtMs = startedAtMs;
     this.identity = identityOf(job);
     this.firstQueue = job.queue;
     this.#store = store;
@@ -99,6 +115,7 @@ export class Journal {
       return this.load();
     }
     this.firstQueue = head.queue ?? this.firstQueue;
+    if (head.token !== token && head.run?.[0] === this.#job.attempt) this.earlierRunMs = head.run[1];
     this.#inHead = byName(head.steps);
     this.#paged = byName(paged);
     this.#pagedBytes = totalBytes(paged);
@@ -168,6 +185,7 @@ export class Journal {
       this.#headWrite(this.#pages + pages.length, [...steps.values()], latest.step.name),
       ...pages.map((page, index) => this.#pageWrite(this.#pages + index, page)),
       ...changes.flatMap((change) => change.writes ?? []),
+      ...this.#failureWrites(changes),
     ];
     const mark = this.#markAfter(changes);
     this.#isStale = true;
@@ -194,6 +212,19 @@ export class Journal {
     return [...changed, ...this.steps].some(isWork) ? { id: this.#job.id, token: this.#job.token, state } : undefined;
   }
 
+  #failureWrites(changes: readonly StepChange[]): EntryWrite[] {
+    const { id: jobId, queue } = this.#job;
+    const failed = byName(changes.map(({ step }) => step).filter(({ failures }) => failures));
+    return [...failed.values()].slice(0, FAILURE_WRITES_MAX).flatMap((step) => {
+      const { name, state, failures = 0, error, startedAtMs, untilMs = 0 } = step;
+      const key = stepKeys.failure(hashOf(jobId, this.identity, name));
+      if (hasEnded(step)) return [{ namespace: STEPS_NAMESPACE, key, value: null }];
+      if (state !== 'waiting' || error === undefined) return [];
+      const lifetime = { jobId, atMs: this.nowMs, expiresAtMs: untilMs + DAY_MS };
+      return [recordWrite<FailingStep>(key, { ...lifetime, queue, step: name, failures, error, startedAtMs })];
+    });
+  }
+
   #checkSize(step: StepRecord, inHead: ReadonlyMap<string, StepRecord>): void {
     const others = [...inHead.values()].filter(({ name }) => name !== step.name);
     const check = (what: string, bytes: number, bytesMax: number): void => {
@@ -216,6 +247,7 @@ export class Journal {
       pages,
       steps,
       latest,
+      run: [this.#job.attempt, Math.round(this.earlierRunMs + this.#clock.monotonicMs() - this.#startedAtMs)],
     };
     return { ifVersion: this.#version, ...recordWrite(stepKeys.head(jobId), head) };
   }
@@ -224,6 +256,31 @@ export class Journal {
     const key = stepKeys.page(this.#job.id, this.identity, page);
     return { namespace: STEPS_NAMESPACE, key, value };
   }
+}
+
+/**
+ * Replaces the steps of a job that is not running.
+ * @returns false if they have changed since they were read
+ */
+export async function replaceSteps(
+  store: EntryStore,
+  { head, version }: StoredSteps,
+  records: readonly StepRecord[],
+): Promise<boolean> {
+  const { run: _run, ...before } = head!;
+  const steps = byName(records);
+  const pages = toPages(takeCompleted(steps));
+  const after = { ...before, pages: pages.length, steps: [...steps.values()], latest: records.at(-1)?.name };
+  const writes = [
+    { ...recordWrite(stepKeys.head(before.jobId), after), ifVersion: version },
+    ...pages.map((value, page) => ({
+      namespace: STEPS_NAMESPACE,
+      key: stepKeys.page(before.jobId, before.identity, page),
+      value,
+    })),
+    ...pageDeletions(before).slice(pages.length),
+  ];
+  return (await store.commit({ writes, essential: true })).outcome === 'committed';
 }
 
 /** Removes the completed steps if they fill a page. */

@@ -60,12 +60,10 @@ export async function readSteps<Value>(
   if (head?.identity !== identity) return [];
   const converted = (field: string, value: StoredValue | undefined): object =>
     value === undefined ? {} : { [field]: convert(fromStored(value)) };
-  // A spawn whose outcomes were read again has a later record.
-  const byName = new Map([...paged, ...head.steps].map((step) => [step.name, step]));
-  const records = [...byName.values()].sort((one, other) => one.order - other.order);
-  return records.map(
+  return inOrder(head, paged).map(
     ({
       order: _order,
+      parent: _parent,
       redrive: _redrive,
       position: _position,
       errorProperties: _properties,
@@ -89,6 +87,12 @@ export async function readSteps<Value>(
       } as JobStep<Value>;
     },
   );
+}
+
+export function inOrder(head: Head, paged: readonly StepRecord[]): StepRecord[] {
+  // A spawn whose outcomes were read again has a later record.
+  const byName = new Map([...paged, ...head.steps].map((step) => [step.name, step]));
+  return [...byName.values()].sort((one, other) => one.order - other.order);
 }
 
 export function pageDeletions(head: Head): EntryWrite[] {

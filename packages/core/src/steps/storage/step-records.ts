@@ -27,6 +27,8 @@ export type StoredValue = string;
 export interface StepRecord extends JobStep<StoredValue> {
   /** Sorts a job's steps by their first start. */
   readonly order: number;
+  /** The step whose callback started this one. */
+  readonly parent?: string | undefined;
   /** Identifies the job's last redrive before the step failed. */
   readonly redrive?: string | undefined;
   /**
@@ -61,6 +63,18 @@ export interface Head extends Lifetime {
   readonly steps: readonly StepRecord[];
   /** The name of the step that changed last. */
   readonly latest?: string | undefined;
+  /** The attempt of the last writer, and how long it had run in all, without its waits. */
+  readonly run?: readonly [attempt: number, ms: number];
+}
+
+/** Exists while a step waits for its next attempt, so that such steps can be found without reading every head. */
+export interface FailingStep extends Lifetime {
+  readonly jobId: JobId;
+  readonly queue: string;
+  readonly step: string;
+  readonly failures: number;
+  readonly error: NonNullable<JobStep['error']>;
+  readonly startedAtMs: number;
 }
 
 export interface Message extends Lifetime {

@@ -4,7 +4,9 @@ import { supportsFlows } from '@holdfast/contract/rules';
 /** The store members that steps use. */
 export type StepStore = EntryStore<unknown> &
   Pick<JobStore, 'capabilities' | 'job' | 'runNow' | 'cancel'> &
-  Partial<Pick<JobStore<unknown>, 'jobInTransaction' | 'health' | 'plan' | 'browse' | 'remove'> & LimitStore>;
+  Partial<
+    Pick<JobStore<unknown>, 'jobInTransaction' | 'health' | 'plan' | 'browse' | 'remove' | 'queues'> & LimitStore
+  >;
 
 export function supportsSteps(store: Partial<JobStore>): store is StepStore {
   return supportsFlows(store) && [store.job, store.runNow, store.cancel].every((call) => typeof call === 'function');

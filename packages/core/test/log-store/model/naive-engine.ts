@@ -156,8 +156,12 @@ export class NaiveEngine {
   }
 
   redrive(jobs: readonly NaiveJob[], { wallMs }: NaiveTime): number {
-    const dead = jobs.filter(({ state }) => state === 'dead');
+    const debounced = this.jobs.filter(({ debounces, state }) => debounces && state !== 'cancelled');
+    const isSuperseded = (job: NaiveJob) =>
+      job.debounces && debounced.some(({ id, queue, key }) => id > job.id && queue === job.queue && key === job.key);
+    const dead = jobs.filter((job) => job.state === 'dead' && !isSuperseded(job));
     for (const job of dead) {
+      job.takesKey = job.debounces;
       job.state = 'ready';
       job.attempts = 0;
       job.runAtMs = wallMs;

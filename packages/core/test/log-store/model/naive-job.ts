@@ -15,6 +15,7 @@ export interface NaiveJob {
   /** When the dedupe window ends; 0 if there is none. */
   keyUntilMs: number;
   takesKey: boolean;
+  debounces: boolean;
   debouncedSinceMs: number | undefined;
   suspended: boolean;
   /** 0 if the job never expires or has been leased. */
@@ -79,6 +80,7 @@ export function newNaiveJob(
     key: dedupe?.key,
     keyUntilMs: dedupe === undefined || dedupe.forMs === 0 ? 0 : wallMs + dedupe.forMs,
     takesKey: dedupe !== undefined,
+    debounces,
     debouncedSinceMs: debounces ? sinceMs : undefined,
     suspended,
   };

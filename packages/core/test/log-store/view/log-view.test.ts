@@ -5,7 +5,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { type EntryStore, type JobStore, StoreOpenError, StoreReadOnlyError } from '@holdfast/contract';
 import { openLogStore } from '@holdfast/core';
 import { openLogView } from '@holdfast/core/view';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { scratchDirectory } from '../thread/scratch-directory.js';
 
 const BECAUSE = 'Opened by a test.';
@@ -89,8 +89,12 @@ it('shows the same as the owner while the owner has the log open', async () => {
   expect(rows).toHaveLength(6);
   expect(rows.map(({ keptUntilMs }) => keptUntilMs)).toEqual(rows.map(() => undefined));
   expect(shown.capabilities).toEqual({ ...owner.capabilities, readOnly: { because: BECAUSE } });
-  const [report, own_] = [await shown.storage(), await owner.storage()];
-  expect(report).toMatchObject({ kind: 'log', storeId: own_.storeId, bytes: own_.bytes, segments: own_.segments });
+  // An idle owner confirms its last sync with one more frame.
+  const [report, own_] = await vi.waitFor(async () => {
+    const [viewed, owned] = [await (await view(directory)).storage(), await owner.storage()];
+    expect(viewed).toMatchObject({ kind: 'log', storeId: owned.storeId, bytes: owned.bytes, segments: owned.segments });
+    return [viewed, owned];
+  });
   expect(own_.recovery.kind).toBe('new');
   // A reader of an open log cannot tell how the owner's run ends.
   expect(report.recovery).toMatchObject({ kind: 'read', epoch: own_.recovery.epoch });

@@ -25,7 +25,11 @@ export class Access {
   #signing: { readonly scope: string; readonly key: Buffer } | undefined;
 
   constructor(credentials: Credentials | undefined, clock: Clock) {
-    this.#credentials = credentials;
+    // A secret that was read from a file usually ends in a newline.
+    this.#credentials = credentials && {
+      accessKeyId: credentials.accessKeyId.trim(),
+      secretAccessKey: credentials.secretAccessKey.trim(),
+    };
     this.#clock = clock;
   }
 

@@ -1,6 +1,6 @@
 import type { ClaimRequest, LeasedJob } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { listenForAbort } from '@holdfast/core/internal';
+import { ClaimSizes } from '../../claim-sizes.js';
 import type { GatewayParts } from '../../protocol-server.js';
 
 const CLAIMS_MAX = 8;
@@ -9,8 +9,6 @@ type Claim = ClaimRequest & { readonly waitMs: number; readonly signal: AbortSig
 
 interface Semaphore {
   running: number;
-  /** How many jobs like the latest ones fit in the size of one maximal payload. */
-  jobsMax: number;
   readonly waiters: Set<(isAcquired: boolean) => void>;
 }
 
@@ -20,6 +18,7 @@ interface Semaphore {
  */
 export class ClaimLimiter {
   readonly #parts: GatewayParts;
+  readonly #sizes = new ClaimSizes();
   readonly #semaphores = new Map<string, Semaphore>();
 
   constructor(parts: GatewayParts) {
@@ -30,16 +29,19 @@ export class ClaimLimiter {
     if (request.signal.aborted) return [];
     const { clock, workers } = this.#parts;
     const key = `${request.waitMs > 0} ${request.queues[0]}`;
-    const semaphore = this.#semaphores.get(key) ?? { running: 0, jobsMax: Infinity, waiters: new Set() };
+    const semaphore = this.#semaphores.get(key) ?? { running: 0, waiters: new Set() };
     this.#semaphores.set(key, semaphore);
     const startMs = clock.monotonicMs();
     if (semaphore.running < CLAIMS_MAX) semaphore.running++;
     else if (!(await this.#acquire(semaphore, request))) return [];
     try {
       const waitMs = Math.max(0, request.waitMs - Math.floor(clock.monotonicMs() - startMs));
-      const jobs = await workers.claim({ ...request, waitMs, limit: Math.min(request.limit, semaphore.jobsMax) });
-      const largest = Math.max(1, ...jobs.map(({ payload }) => payload.length));
-      semaphore.jobsMax = Math.ceil(STORE_LIMITS.payloadBytesMax / largest);
+      const jobs = await workers.claim({
+        ...request,
+        waitMs,
+        limit: this.#sizes.limit(key, request.limit, semaphore.running > 1 ? 1 : request.limit),
+      });
+      this.#sizes.record(key, jobs);
       return jobs;
     } finally {
       const [next] = semaphore.waiters;

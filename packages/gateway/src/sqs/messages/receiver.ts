@@ -56,12 +56,14 @@ export class Receiver {
     return { Messages: jobs.map((job) => toMessage(job, this.#issue(job, delivery.atMs), delivery)) };
   }
 
-  async delete(queue: SqsQueue, input: Input, client: Client): Promise<object> {
+  async delete(queue: SqsQueue, input: Input): Promise<object> {
     const handle = requiredText(input, 'ReceiptHandle');
     const receipt = parseHandle(handle);
     if (this.#issued.get(handle) !== queue.name && !(await this.#find(queue, receipt))) return {};
     this.#issued.delete(handle);
-    if ((await this.#parts.workers.ack(receipt)) === 'stale') await this.#removeLate(queue, receipt, client);
+    if ((await this.#parts.workers.ack(receipt)) === 'stale') {
+      await this.#parts.workers.ackLate(receipt.id, (job) => job.queue === queue.name && isLatestReceipt(receipt, job));
+    }
     return {};
   }
 
@@ -82,27 +84,17 @@ export class Receiver {
   }
 
   /** Zero fails the attempt, because a release would not count the receive. */
-  #setVisibility(lease: LeaseRef, seconds: number): Promise<SettleResult> {
+  async #setVisibility(lease: LeaseRef, seconds: number): Promise<SettleResult> {
     const { workers } = this.#parts;
-    return seconds === 0 ? workers.fail(lease, RETURNED, { retryInMs: 0 }) : workers.extend(lease, 1000 * seconds);
+    if (seconds > 0) return workers.extend(lease, 1000 * seconds);
+    await workers.expectLateAck(lease);
+    return workers.fail(lease, RETURNED, { retryInMs: 0 });
   }
 
   /** A job that the client may not see is indistinguishable from a deleted one. */
   async #find(queue: SqsQueue, { id }: Receipt): Promise<JobDetail | undefined> {
     const job = await this.#parts.store.job(id);
     return job?.queue === queue.name && queue.jobs.delivers(job.name) ? job : undefined;
-  }
-
-  async #removeLate(queue: SqsQueue, receipt: Receipt, client: Client): Promise<void> {
-    const { store } = this.#parts;
-    const ids = [receipt.id];
-    // The plan makes the removal skip a job that changes after it was read.
-    const plan = await store.plan?.({ ids });
-    const job = await this.#find(queue, receipt);
-    // Removing a member of a flow would cancel its dependants, so it runs again instead.
-    if (job === undefined || job.noticeTag !== undefined || !isLatestReceipt(receipt, job)) return;
-    const by = { actor: client.name, reason: 'DeleteMessage after the visibility timeout' };
-    await store.remove({ ids, ...(plan && { asOf: plan.asOf }) }, by);
   }
 }
 
@@ -113,9 +105,7 @@ function parseHandle(handle: string): Receipt {
   throw new SqsError('ReceiptHandleIsInvalid', `${rule}, but received ${describedValue(handle)}.`);
 }
 
-function isLatestReceipt(receipt: Receipt, { state, attempts, acts, attemptLog }: JobDetail): boolean {
-  // A later attempt that was released is not counted, but may have left the job between its steps.
-  if (attemptLog.at(-1)?.outcome === 'released') return false;
+function isLatestReceipt(receipt: Receipt, { attempts, acts }: JobDetail): boolean {
   const wasRetried = acts.some(({ act, atMs }) => act === 'redrive' && atMs >= receipt.atMs);
-  return ['scheduled', 'ready', 'dead'].includes(state) && attempts === receipt.attempt && !wasRetried;
+  return attempts === receipt.attempt && !wasRetried;
 }

@@ -6,7 +6,7 @@ import type { GatewayParts } from '../../protocol-server.js';
 import type { Client } from '../http/connections.js';
 import { BOUNDS, type Input, integerOf, requiredText, textOf, textsOf } from '../input.js';
 import { SqsError } from '../sqs-error.js';
-import { isSettable, readQueueAttributes, unknownAttribute, withDefaults } from './queue-attributes.js';
+import { isSettable, readQueueAttributes, unknownAttribute } from './queue-attributes.js';
 import { ACCOUNT, type QueueRegistry, type SqsQueue } from './queue-registry.js';
 
 /** The states in which a job is a message, in the order in which it passes through them. */
@@ -40,7 +40,7 @@ export class QueueActions {
     }
     const given = readQueueAttributes(name, input);
     await this.#registry.update(name, (stored = given) => {
-      const current = withDefaults(name, stored);
+      const current = this.#registry.attributesOf(name, stored);
       const different = Object.keys(given).find((attribute) => given[attribute] !== current[attribute]);
       if (different === undefined) return stored;
       const problem = `The queue ${describedValue(name)} exists with a different ${different}.`;

@@ -1,7 +1,7 @@
 import type { GroupDefaults, LimitSettings, QueueSummary } from '@holdfast/contract';
 import { readPrefix } from '@holdfast/contract/internal';
 import { describedValue, LIMITS_NAMESPACE } from '@holdfast/contract/rules';
-import { LimitTable } from '@holdfast/core/internal';
+import { LimitTable, warnOnce } from '@holdfast/core/internal';
 import type { GatewayParts } from '../../protocol-server.js';
 import type { GatewayQueue } from '../../queues/gateway-queues.js';
 import { SqsError } from '../sqs-error.js';
@@ -98,6 +98,29 @@ export class QueueRegistry {
     this.#cache.delete(name);
   }
 
+  /** Completes the attributes that clients have set with the gateway's options and the defaults. */
+  attributesOf(name: string, stored: QueueAttributes | undefined): QueueAttributes {
+    const timeoutMs = this.#parts.queues.get(name)?.options.visibilityTimeoutMs;
+    return withDefaults(name, {
+      ...(timeoutMs && { VisibilityTimeout: String(Math.ceil(timeoutMs / 1000)) }),
+      ...stored,
+    });
+  }
+
+  /** Celery sets its timeout only on the queues that it creates, and a listed queue already exists. */
+  async warnOfDefaultVisibility(): Promise<void> {
+    const { store, queues } = this.#parts;
+    for (const name of queues.configured) {
+      if (
+        queues.get(name)?.options.visibilityTimeoutMs ??
+        (await this.#read(name)).record?.attributes?.VisibilityTimeout
+      )
+        continue;
+      const problem = `The SQS queue ${describedValue(name)} has a visibility timeout of 30 seconds, so a task that is held longer runs twice.`;
+      warnOnce(store, `visibility of ${name}`, `${problem} Set visibilityTimeoutMs for it in the gateway's queues.`);
+    }
+  }
+
   close(): void {
     for (const unsubscribe of this.#subscriptions) unsubscribe();
   }
@@ -108,7 +131,7 @@ export class QueueRegistry {
     const isDeclared = record?.attributes !== undefined || queues.configured.includes(name);
     if (!isDeclared && !exists(record, (await store.queues([name]))[0])) throw noSuchQueue(name);
     await this.#orderGroups(name);
-    const attributes = withDefaults(name, record?.attributes);
+    const attributes = this.attributesOf(name, record?.attributes);
     const maxReceiveCount = maxReceiveCountOf(attributes.RedrivePolicy);
     return { name, isFifo: isFifoName(name), attributes, maxReceiveCount, record };
   }

@@ -69,6 +69,7 @@ const FILTER_TEXTS = {
   name: text(NAME_LENGTH_MAX).exactOptional(),
   group: groupKey.exactOptional(),
   flow: text(STORE_LIMITS.noticeTagBytesMax).exactOptional(),
+  step: text(NAME_LENGTH_MAX).exactOptional(),
   schedule: text(STORE_LIMITS.scheduleKeyBytesMax).exactOptional(),
   worker: text(STORE_LIMITS.workerNameBytesMax).exactOptional(),
   key: text(STORE_LIMITS.dedupeKeyBytesMax).exactOptional(),
@@ -187,6 +188,10 @@ export const CLONE_BODY = z.strictObject(
 export const SEND_MESSAGE_BODY = CLONE_BODY.extend({
   name: text(NAME_LENGTH_MAX),
   step: text(NAME_LENGTH_MAX).exactOptional(),
+});
+export const RETRY_FROM_BODY = JOB_ACTION_BODY.extend({
+  step: text(NAME_LENGTH_MAX),
+  preview: z.boolean('must be a boolean').exactOptional(),
 });
 export const ENQUEUE_BODY = z.strictObject(
   {

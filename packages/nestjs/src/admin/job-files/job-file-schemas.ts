@@ -11,5 +11,6 @@ export const EXPORT_QUERY = FILTER_QUERY.safeExtend({
 export const IMPORT_QUERY = z.strictObject({
   preview: FLAG,
   newQueue: FLAG,
+  keepKeys: FLAG,
   reason: z.string().max(REASON_LENGTH_MAX, `must be at most ${REASON_LENGTH_MAX} characters`).exactOptional(),
 });

@@ -1,11 +1,18 @@
-import type { JobResponse, JobsResponse, Payload, SendMessageResponse, StepsResponse } from '@holdfast/contract';
+import {
+  type JobResponse,
+  type JobsResponse,
+  type Payload,
+  type RetryFromResponse,
+  type SendMessageResponse,
+  type StepsResponse,
+} from '@holdfast/contract';
 import { Get, Post, Req, Res } from '@nestjs/common';
 import { NeedsRole } from '../auth/admin-access.guard.js';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiController } from '../http/api-controller.decorator.js';
 import { ApiError } from '../http/api-error.js';
 import { OperatorController } from '../http/operator-controller.js';
-import { JOBS_QUERY, SEND_MESSAGE_BODY, STEPS_QUERY, validate } from '../http/request-schema.js';
+import { JOBS_QUERY, RETRY_FROM_BODY, SEND_MESSAGE_BODY, STEPS_QUERY, validate } from '../http/request-schema.js';
 
 @ApiController('jobs')
 export class JobsController extends OperatorController {
@@ -47,6 +54,18 @@ export class JobsController extends OperatorController {
     const by = this.sender(request, reason);
     const sent = await this.operator.actions.message.send(String(request.params.id), message, by);
     this.reply.json<SendMessageResponse>(response, sent);
+  }
+
+  @Post(':id/retry-from')
+  @NeedsRole('admin')
+  async retryFrom(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
+    const { reason, ...retry } = validate(RETRY_FROM_BODY, request.body, 'body');
+    const steps = await this.operator.actions.job.retryFrom(
+      String(request.params.id),
+      retry,
+      this.sender(request, reason),
+    );
+    this.reply.json<RetryFromResponse>(response, steps);
   }
 
   #download(response: unknown, name: string, payload: Payload): void {

@@ -16,6 +16,7 @@ import {
   QUEUE_STATISTICS_QUERY,
   REDRIVES_BODY,
   REPRIORITISE_BODY,
+  RETRY_FROM_BODY,
   SCHEDULE_ACTION_BODY,
   SCHEDULE_QUERY,
   SCHEDULES_QUERY,
@@ -167,6 +168,11 @@ export const API_ROUTES: readonly ApiRoute[] = [
     ...operatorAction('jobs/:id/messages', 'Send a message to a job', 'SendMessageResponse', SEND_MESSAGE_BODY),
     role: 'admin',
   },
+  {
+    ...operatorAction('jobs/:id/retry-from', 'Retry a dead job from a step', 'RetryFromResponse', RETRY_FROM_BODY),
+    role: 'admin',
+  },
+  get('queues/steps', "Count a queue's jobs by their current step", 'QueueStepsResponse', QUEUE_STATISTICS_QUERY),
   get('enqueue/queues', 'List the queues and job names that can be enqueued', 'EnqueueQueuesResponse'),
   {
     method: 'post',

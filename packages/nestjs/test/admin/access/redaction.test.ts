@@ -64,8 +64,8 @@ async function plant(store: JobStore, { field, value = SECRET, text, key }: Poli
   return { ids, json, flow, errorFingerprint: errorKind(error).fingerprint };
 }
 
-/** Creates a job that waits in a step, with the secret in every recorded value. */
-async function plantSteps(store: JobStore, { field, value = SECRET, text }: Policy): Promise<string> {
+/** Creates a job that waits in a step and one that died in a step, with the secret in every recorded value. */
+async function plantSteps(store: JobStore, { field, value = SECRET, text }: Policy): Promise<string[]> {
   const data = { [field]: value };
   const orders = new Queue('orders', { store });
   const order = async (_: unknown, { step }: StepContext) => {
@@ -78,10 +78,12 @@ async function plantSteps(store: JobStore, { field, value = SECRET, text }: Poli
   };
   await orders.send({ key: SECRET }, 'yes', data);
   const { id } = await orders.enqueue('order', data);
-  const worker = startWorker({ store, queue: 'orders', handlers: { order, pack: () => data } });
+  const dead = await orders.enqueue('refund', data);
+  const refund = (_: unknown, { step }: StepContext) => step.run('charge', () => expect.fail(text), { maxAttempts: 1 });
+  const worker = startWorker({ store, queue: 'orders', handlers: { order, refund, pack: () => data } });
   await expect.poll(() => orders.steps(id), { timeout: 20_000 }).toHaveLength(5);
   await worker.close();
-  return id;
+  return [id, dead.id];
 }
 
 async function start(policy: Policy) {
@@ -109,6 +111,7 @@ async function call(app: App, { method, path, query, body }: ApiRoute): Promise<
     ...{ target: { kind: 'queue', queue }, scope: { kind: 'queue', queue }, limits: { concurrency: 9 } },
     ...(path.startsWith('schedules') && { key: 'nightly' }),
     ...(path === 'alerts/silence' && { key: 'storeNotOpen', durationMs: 1000 }),
+    ...(path.endsWith('retry-from') && { step: 'charge', preview: true }),
     ...(path.startsWith('groups/') && { group: 'other' }),
     planId: (await app.post('bulk/plans', target)).body.planId,
   };
@@ -166,7 +169,7 @@ function routeWalk(): ApiRoute[] {
 }
 
 async function leakingRoutes(app: App): Promise<string[]> {
-  app.ids.push(await plantSteps(app.store, app.policy));
+  app.ids.push(...(await plantSteps(app.store, app.policy)));
   const leaks = new Set<string>();
   for (const route of routeWalk()) {
     const responses = await call(app, route);

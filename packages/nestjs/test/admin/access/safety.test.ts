@@ -76,7 +76,8 @@ describe.each(PLATFORMS)('the admin API on %s', (platform) => {
       ...{ state: 'dead', id: 'ab', errorClass: 'E', errorText: 't', errorFingerprint: '1-0' },
       ...{ attemptsMin: 2, enqueuedFromMs: 1, updatedBeforeMs: 9, payload: { path: 'a.b', value: '' } },
     };
-    expect(faults.callsTo('browse')).toEqual([[filter, { limit: 3, scanMax: 7 }]]);
+    // Redaction needs the payload, because the error may quote one of its secrets.
+    expect(faults.callsTo('browse')).toEqual([[filter, { limit: 3, scanMax: 7, withPayload: true }]]);
   });
 
   it('rate-limits actions and sends Retry-After', async () => {

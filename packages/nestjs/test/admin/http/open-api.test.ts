@@ -60,21 +60,23 @@ async function seed(store: JobStore) {
   return { completed: completed.id, dead, retried, running, scheduled, started, removed };
 }
 
-async function addWaitingJob(store: JobStore): Promise<string> {
+async function addJobsWithSteps(store: JobStore) {
   const orders = new Queue('orders', { store });
   const order = async (_: unknown, { step }: StepContext) => {
     await step.spawn('pack', [orders.draft('pack', {})]);
     await step.receive('review', { key: 'o-7', messages: ['yes'], timeoutMs: 3_600_000 });
   };
   const { id } = await orders.enqueue('order', {});
-  const worker = startWorker({ store, queue: 'orders', handlers: { order, pack: () => 'packed' } });
+  const dead = await orders.enqueue('refund', {});
+  const refund = (_: unknown, { step }: StepContext) => step.run('pay', () => expect.fail(), { maxAttempts: 1 });
+  const worker = startWorker({ store, queue: 'orders', handlers: { order, refund, pack: () => 'packed' } });
   await expect.poll(() => orders.steps(id), { timeout: 20_000 }).toHaveLength(2);
   await worker.close();
-  return id;
+  return { waiting: id, failedStep: dead.id };
 }
 
 async function samplesFor({ store, post }: App): Promise<Record<string, Sample[]>> {
-  const jobs = { ...(await seed(store)), waiting: await addWaitingJob(store) };
+  const jobs = { ...(await seed(store)), ...(await addJobsWithSteps(store)) };
   const plan = { act: { kind: 'remove' }, selection: { filter: { state: 'dead' } } };
   const operation = { planId: (await post('bulk/plans', plan)).body.planId, reason: 'cleanup' };
   const { id } = (await post('bulk/operations', operation)).body.operation;
@@ -105,6 +107,8 @@ async function samplesFor({ store, post }: App): Promise<Record<string, Sample[]
     'get jobs/:id/result': [{ id: jobs.completed }],
     'get jobs/:id/steps': [{ id: jobs.waiting }],
     'post jobs/:id/messages': [{ id: jobs.waiting, body: { name: 'yes', step: 'review' } }],
+    'post jobs/:id/retry-from': [{ id: jobs.failedStep, body: { step: 'pay' } }],
+    'get queues/steps': [{ query: 'queue=orders' }],
     'get latency': [{ query: 'measure=sync&stepMs=1000' }],
     'get queues/statistics': [{ query: 'queue=mail' }],
     'get export': [{}, { query: 'format=csv' }],

@@ -1,12 +1,16 @@
 import assert from 'node:assert/strict';
 import type { AlertMessage } from '@holdfast/contract';
-import { Operator } from '@holdfast/core/internal/operator';
+import { findStalledJob, Operator } from '@holdfast/core/internal/operator';
 import type { Cluster } from '../cluster.js';
 import type { Feature } from '../feature.js';
+import { isUnfinished } from '../model.js';
 import type { Process } from '../process.js';
+import { QUEUES } from '../scenario.js';
 
 /** Enough checks to notice that a condition has ended, to clear it and to send the waiting messages. */
 const FINAL_CHECKS = 5;
+const BACKLOG_MS = 60_000;
+const STALLS = ['oldBacklog', 'nobodyWorks', 'failingJobs', 'longRunning'];
 /** Outlasts the time for which a past event is a warning. */
 const FINAL_PAUSE_MS = 2 * 3_600_000;
 
@@ -26,7 +30,8 @@ export function alerts(cluster: Cluster): Feature {
     // Each process reports an unresponsive store on its own.
     for (const { id, key, clearedAtMs } of message.alerts.filter(({ kind }) => kind !== 'storeNotOpen')) {
       const isFiring = clearedAtMs === undefined;
-      assert.equal(firingIds.get(key), isFiring ? undefined : id, `The alert ${key} is repeated or out of order.`);
+      // An alert that gets worse is sent again under its id.
+      assert.equal(firingIds.get(key) ?? (isFiring && id), id, `The alert ${key} is repeated or out of order.`);
       if (isFiring) firingIds.set(key, id);
       else firingIds.delete(key);
     }
@@ -46,7 +51,10 @@ export function alerts(cluster: Cluster): Feature {
   }
 
   return {
-    operations: [{ weight: 1, run: monitor }],
+    operations: [
+      { weight: 1, run: monitor },
+      { weight: 4, run: () => checkStalls(cluster) },
+    ],
     onWorker: () => monitor(cluster.processes[0]!),
     async checkDrained() {
       isReliable = true;
@@ -59,4 +67,32 @@ export function alerts(cluster: Cluster): Feature {
       assert.deepEqual([...firingIds.values()].sort(), expected.sort(), 'The receiver has missed a change.');
     },
   };
+}
+
+/** A ready job that nothing holds on purpose is a warning once it is old. Without old jobs, restarts cause no stall. */
+async function checkStalls({ store, clock, model }: Cluster): Promise<void> {
+  const oldAtMs = clock.now() - BACKLOG_MS;
+  const { items } = await new Operator({
+    store,
+    clock,
+    warn: assert.fail,
+    thresholds: { backlogMs: BACKLOG_MS },
+  }).warnings.list();
+  for (const summary of await store.queues(QUEUES)) {
+    const { name: queue, paused } = summary;
+    const kinds: string[] = items.filter((item) => 'queue' in item && item.queue === queue).map(({ kind }) => kind);
+    const isWarned = ['oldBacklog', 'nobodyWorks', 'groupsHeldByDeadJobs'].some((kind) => kinds.includes(kind));
+    const isUnhealthy = (await findStalledJob(store, summary, oldAtMs)) !== undefined;
+    const { rows } = await store.browse({ queue, state: 'ready' }, { limit: 200 });
+    const starving = rows.find(
+      ({ group, runAtMs, enqueuedAtMs }) => group === undefined && Math.max(runAtMs, enqueuedAtMs) <= oldAtMs,
+    );
+    assert(paused || !starving || isUnhealthy, `The job ${starving?.id} starves unnoticed.`);
+    assert(isWarned || !isUnhealthy, `The health of ${queue} is down, but it has no warning.`);
+    const hasOldJobs = model.jobs.some((job) => job.queue === queue && isUnfinished(job) && job.storedAtMs <= oldAtMs);
+    assert(
+      hasOldJobs || !STALLS.some((kind) => kinds.includes(kind)),
+      `${queue} has no old job, but the warnings ${kinds}.`,
+    );
+  }
 }

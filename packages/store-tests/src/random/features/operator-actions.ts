@@ -46,6 +46,8 @@ export function operatorActions(cluster: Cluster): Feature {
     },
     async recover({ store }) {
       for (const queue of paused) await store.resume(queue, BY);
+      const outdated = model.jobs.filter((job) => isDead(job) && model.isSuperseded(job)).map(({ id }) => id);
+      if (outdated.length > 0) await store.remove({ ids: outdated }, BY);
       const ids = model.jobs.filter(isDead).map(({ id }) => id);
       if (ids.length > 0) await store.redrive({ ids }, BY);
     },

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Cluster } from '../cluster.js';
 import type { Feature } from '../feature.js';
-import { describe, isDead, isUnfinished, type ModelJob } from '../model.js';
+import { describe, holdsGroup, isDead, isUnfinished, type ModelJob } from '../model.js';
 import { ORDERED_QUEUES, QUEUES } from '../scenario.js';
 import type { Call } from '../store-calls.js';
 
@@ -56,8 +56,4 @@ export function orderedGroups(cluster: Cluster): Feature {
       }
     },
   };
-}
-
-function holdsGroup(job: ModelJob): boolean {
-  return isDead(job) && job.queue === 'hold' && job.stored.group !== undefined;
 }

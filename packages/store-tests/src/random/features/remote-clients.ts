@@ -16,7 +16,13 @@ export function remoteClients({ random, model }: Cluster): Feature {
   function gatewayOf(process: Process): RemoteWorkers {
     const { store, clock } = process;
     const gateway =
-      gateways.get(process) ?? new RemoteWorkers({ store, clock, scheduler: true, onError: assert.ifError });
+      gateways.get(process) ??
+      new RemoteWorkers({
+        store,
+        clock,
+        scheduler: true,
+        onError: (error) => assert.match(String(error), / died of Returned/),
+      });
     gateways.set(process, gateway);
     return gateway;
   }

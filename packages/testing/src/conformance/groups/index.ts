@@ -27,6 +27,7 @@ import { suspendedJobRules } from './flows/suspended-jobs.js';
 import { concurrencyLimitRules } from './limits/concurrency.js';
 import { debounceRules, followerRules } from './limits/debounce.js';
 import { holdRules } from './limits/holds.js';
+import { debouncedRetryRules, endJobsRules, sqsLeaseRules } from './limits/late-ends.js';
 import { limiterRules } from './limits/limiters.js';
 import { markedGroupRules, markedKeyRules, markRules } from './limits/marks.js';
 import { orderedGroupRules } from './limits/ordered-groups.js';
@@ -125,6 +126,9 @@ export const groups: Readonly<Record<string, TestGroup>> = {
   'flows: a notice': noticeRules,
   'flows after close': flowReopeningRules,
   'a death notice': deathNoticeRules,
+  endJobs: endJobsRules,
+  'the lease of an SQS client': sqsLeaseRules,
+  'a retried debounced job': debouncedRetryRules,
   'marks: a mark': markRules,
   'marks: an ordered group': markedGroupRules,
   'marks: a dedupe key': markedKeyRules,

@@ -100,6 +100,13 @@ export function followersToResume(jobs: readonly MemoryJob[]): MemoryJob[] {
   return jobs.filter((job) => job.suspended && job.dedupe !== undefined && followedJob(jobs, job) === undefined);
 }
 
+/** See `JobStore.redrive`. */
+export function isSuperseded(jobs: readonly MemoryJob[], { isDebounced, number, shape, dedupe }: MemoryJob): boolean {
+  if (!isDebounced) return false;
+  const newer = jobs.filter((job) => job.isDebounced && job.number > number && job.state !== 'cancelled');
+  return newer.some((job) => job.shape.queue === shape.queue && job.dedupe?.key === dedupe?.key);
+}
+
 function holdersOf(jobs: readonly MemoryJob[], queue: string, key: string): MemoryJob[] {
   return jobs.filter((job) => job.holdsKey && job.shape.queue === queue && job.dedupe?.key === key);
 }

@@ -52,7 +52,7 @@ function add(table: JobTable, job: MemoryJob, wallMs: number): Enqueued {
   return { id: job.id, state: job.state, outcome: 'created' };
 }
 
-/** Overwrites the job, keeping its id, number and suspension. It moves to the back of its group. */
+/** Overwrites the job, keeping its id, number and suspension. Unless it is overdue, it moves to the back of its group. */
 function replace(table: JobTable, old: MemoryJob, newJob: NewJob, wallMs: number): Enqueued {
   const job = { ...createJob(table, newJob, wallMs, old), ...(old.suspended && SUSPENDED) };
   table.jobs = table.jobs.map((other) => (other === old ? job : other));
@@ -75,13 +75,13 @@ function createJob(table: JobTable, newJob: NewJob, wallMs: number, replaced?: M
     payload: copyOf(newJob.payload),
     extras: checkedExtras(newJob, 0) ?? {},
     ...(group === undefined ? {} : { group }),
-    position: replaced === undefined || group === undefined ? number : table.nextNumber(),
+    position: replaced === undefined || group === undefined || runAtMs < wallMs ? number : table.nextNumber(),
     cost,
     ...(dedupe && {
       dedupe: { key: dedupe.key, until: dedupe.until, untilMs: dedupe.forMs === 0 ? 0 : wallMs + dedupe.forMs },
     }),
     holdsKey: false,
-    ...(dedupe?.onConflict === 'debounce' ? { debouncedSinceMs: sinceMs } : {}),
+    ...(dedupe?.onConflict === 'debounce' ? { debouncedSinceMs: sinceMs, isDebounced: true } : {}),
     enqueuedAtMs: wallMs,
     state: waits ? 'scheduled' : 'ready',
     attempts: 0,

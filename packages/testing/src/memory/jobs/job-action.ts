@@ -1,17 +1,25 @@
-import type { ActionOrigin, OperatorAction } from '@holdfast/contract';
+import type { ActionOrigin, JobEnding, OperatorAction } from '@holdfast/contract';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { eventFields } from './job-fields.js';
 import type { JobTable } from './job-table.js';
-import type { Instant, MemoryJob } from './memory-job.js';
+import { ack, endAttempt, lease } from './leasing.js';
+import type { Instant, LiveJob, MemoryJob } from './memory-job.js';
 
 /** An operator action on a job. */
 export type JobAction =
   | { readonly kind: 'redrive' | 'cancel' | 'remove' | 'runNow' }
   | { readonly kind: 'reprioritise'; readonly priority: number }
-  | { readonly kind: 'transfer'; readonly queue: string };
+  | { readonly kind: 'transfer'; readonly queue: string }
+  | { readonly kind: 'end'; readonly ending: JobEnding };
 
 /** Applies an operator action. The caller has checked that the job's state allows it. */
-export function act(table: JobTable, job: MemoryJob, action: JobAction, by: ActionOrigin, { wallMs }: Instant): void {
+export function act(table: JobTable, job: MemoryJob, action: JobAction, by: ActionOrigin, instant: Instant): void {
   const { kind } = action;
+  const { wallMs } = instant;
+  if (kind === 'end') {
+    end(table, job, action.ending, by, instant);
+    return;
+  }
   if (kind === 'remove') {
     table.keys.free(job);
     table.emit({ kind: 'removed', ...eventFields(job) });
@@ -27,6 +35,17 @@ export function act(table: JobTable, job: MemoryJob, action: JobAction, by: Acti
   else if (kind === 'reprioritise') job.shape = { ...job.shape, priority: action.priority };
   else if (kind === 'transfer') transfer(table, job, action.queue);
   else table.cancel(job, 'operator', wallMs);
+}
+
+function end(table: JobTable, job: MemoryJob, ending: JobEnding, by: ActionOrigin, instant: Instant): void {
+  if (job.state !== 'ready') act(table, job, { kind: job.state === 'dead' ? 'redrive' : 'runNow' }, by, instant);
+  if (ending.state === 'cancelled') {
+    act(table, job, { kind: 'cancel' }, by, instant);
+    return;
+  }
+  const { id, token } = lease(table, job, { worker: by.actor, leaseMs: STORE_LIMITS.leaseMsMin }, instant);
+  if (ending.state === 'dead') endAttempt(table, job as LiveJob, 'failed', ending.errors[id]!, 'dead', instant);
+  else ack(table, [{ id, token }], instant);
 }
 
 /** The action-specific fields to record in the job's history. */
@@ -46,6 +65,7 @@ function redrive(table: JobTable, job: MemoryJob, wallMs: number): void {
   if (ordered && onDead === 'continue' && job.noticeTag === undefined) moveToBack(table, job);
   job.state = 'ready';
   delete job.endedNumber;
+  if (job.isDebounced) job.holdsKey = true;
   job.attempts = 0;
   job.runAtMs = wallMs;
   job.rankAtMs = table.undelayedRank(wallMs);

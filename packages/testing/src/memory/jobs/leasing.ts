@@ -1,4 +1,5 @@
 /** The transitions that begin, extend and end leases. Arguments must already be validated. */
+
 import type {
   AckItem,
   AttemptOutcome,
@@ -10,6 +11,7 @@ import type {
   ReleaseItem,
   SettleResult,
 } from '@holdfast/contract';
+import { isGatewayClient } from '@holdfast/contract/internal';
 import { backoffMs, type CheckedClaim, type CheckedNote } from '@holdfast/contract/rules';
 import { copyOf } from '../queries/job-rows.js';
 import { withNote } from './attempt-notes.js';
@@ -23,7 +25,12 @@ type Ending = Extract<AttemptOutcome, 'failed' | 'leaseExpired' | 'processEnded'
 /** What follows a failed attempt, other than cancellation. */
 type Retried = Exclude<FailItem['then'], 'cancel'>;
 
-export function lease(table: JobTable, job: MemoryJob, { worker, leaseMs }: CheckedClaim, instant: Instant): LeasedJob {
+export function lease(
+  table: JobTable,
+  job: MemoryJob,
+  { worker, leaseMs }: Pick<CheckedClaim, 'worker' | 'leaseMs'>,
+  instant: Instant,
+): LeasedJob {
   const { wallMs, monotonicMs } = instant;
   const { id, payload, enqueuedAtMs, extras, group, noticeTag } = job;
   const { queue, name, priority, maxAttempts, backoff } = job.shape;
@@ -111,6 +118,7 @@ export function endAttempt(
   { wallMs }: Instant,
 ): void {
   const { maxAttempts, backoff, queue } = job.shape;
+  if (ending !== 'failed' && job.holdsKey && isGatewayClient(job.lease.worker)) job.mark = 'waiting';
   table.totals.failed++;
   table.throughputOf(queue).count('failed', wallMs);
   const isDead = then === 'dead' || (maxAttempts !== null && job.attempts >= maxAttempts);

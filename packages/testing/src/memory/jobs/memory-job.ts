@@ -42,6 +42,7 @@ export interface MemoryJob {
   readonly cost: number;
   /** `untilMs` is the end of the key's window, or 0 if it has none. */
   dedupe?: { readonly key: string; readonly untilMs: number; readonly until?: CheckedDedupe['until'] };
+  readonly isDebounced?: true;
   /** Whether the job currently holds its dedupe key. */
   holdsKey: boolean;
   /** The time of the first debounced call that the job stands for. Cleared when it is leased or releases its key. */

@@ -41,6 +41,7 @@ export function toDetail(table: JobTable, job: MemoryJob, monotonicMs: number): 
     payload: copyOf(job.payload),
     ...structuredClone(job.extras),
     ...(job.dedupe === undefined ? {} : { dedupeKey: job.dedupe.key }),
+    ...(hasBusinessKey(job) && { hasBusinessKey: true }),
     ...(job.noticeTag === undefined ? {} : { noticeTag: job.noticeTag }),
     ...(followed === undefined ? {} : { follows: followed.id }),
     ...(job.cost === DEFAULT_COST ? {} : { cost: job.cost }),
@@ -91,4 +92,8 @@ function progressOf({ attemptLog }: MemoryJob): { readonly progress?: string } {
 function firstLineOf(job: MemoryJob): JobRow['lastError'] {
   const error = lastErrorOf(job);
   return error === undefined ? undefined : { class: error.class, message: error.message.split('\n', 1)[0] ?? '' };
+}
+
+function hasBusinessKey({ dedupe, state, acts }: MemoryJob): boolean {
+  return dedupe?.until === 'deleted' && state !== 'cancelled' && acts.every(({ act }) => act !== 'transfer');
 }

@@ -19,9 +19,9 @@ export const flowActionText = {
     label: (kind: Kind) => `Cancel ${kind}`,
     title: (kind: Kind, name: string) => `Cancel the ${kind} ${name}?`,
     description: {
-      flow: 'All of its unfinished jobs are cancelled, and running handlers are signalled to stop. This cannot be undone.',
+      flow: 'All of its unfinished and dead jobs are cancelled, and running handlers are signalled to stop. This cannot be undone.',
       batch:
-        'Its callback and all of its unfinished jobs are cancelled, and running handlers are signalled to stop. This cannot be undone.',
+        'Its callback and all of its unfinished and dead jobs are cancelled, and running handlers are signalled to stop. This cannot be undone.',
     },
     done: (jobs: number) => (jobs === 0 ? 'No job was cancelled' : `${formatNoun(jobs, 'job')} cancelled`),
     unavailable: 'All of its jobs have ended.',

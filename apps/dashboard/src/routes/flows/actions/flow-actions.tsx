@@ -17,7 +17,7 @@ export function FlowActions({ flow }: { readonly flow: FlowDetail }) {
   const [open, setOpen] = useState<FlowActionKind>();
   // The counts of a batch leave out its callback.
   const hasDead = flow.counts.dead > 0 || flow.members.some(({ state }) => state === 'dead');
-  const available = { retry: hasDead, cancel: flow.state === 'running', remove: flow.state !== 'running' };
+  const available = { retry: hasDead, cancel: flow.state === 'running' || hasDead, remove: flow.state !== 'running' };
   return (
     <>
       {(['retry', 'cancel', 'remove'] as const).map((kind) => (

@@ -8,6 +8,7 @@ import { QueryBoundary } from '../../../errors/query-boundary.js';
 import { FAST_REFRESH_MS, useRefresh } from '../../../live/refresh.js';
 import panel from '../job-panel.module.css';
 import { MessageDialog } from './message-dialog.js';
+import { RetryFromDialog } from './retry-from-dialog.js';
 import { StepEntry } from './step-entry.js';
 import styles from './steps.module.css';
 import { stepsText } from './steps-text.js';
@@ -16,6 +17,7 @@ import { stepsText } from './steps-text.js';
 export default function JobSteps({ job, total }: { readonly job: JobResponse['job']; readonly total: number }) {
   const [chosen, setChosen] = useState(Number.POSITIVE_INFINITY);
   const [receiver, setReceiver] = useState<ShownStep>();
+  const [retried, setRetried] = useState<string>();
   const last = Math.max(0, total - PAGE_STEPS);
   const offset = Math.min(chosen, last);
   const turnTo = (next: number) => setChosen(next >= last ? Number.POSITIVE_INFINITY : Math.max(0, next));
@@ -40,11 +42,18 @@ export default function JobSteps({ job, total }: { readonly job: JobResponse['jo
         {({ steps }) => (
           <ol>
             {steps.map((step) => (
-              <StepEntry key={step.name} step={step} jobState={job.state} onSend={() => setReceiver(step)} />
+              <StepEntry
+                key={step.name}
+                step={step}
+                jobState={job.state}
+                onSend={() => setReceiver(step)}
+                onRetry={() => setRetried(step.name)}
+              />
             ))}
           </ol>
         )}
       </QueryBoundary>
+      {retried && <RetryFromDialog jobId={job.id} step={retried} onClose={() => setRetried(undefined)} />}
       {receiver && <MessageDialog jobId={job.id} step={receiver} onClose={() => setReceiver(undefined)} />}
     </section>
   );

@@ -25,9 +25,10 @@ interface StepEntryProps {
   readonly step: ShownStep;
   readonly jobState: JobState;
   readonly onSend: () => void;
+  readonly onRetry: () => void;
 }
 
-export function StepEntry({ step, jobState, onSend }: StepEntryProps) {
+export function StepEntry({ step, jobState, onSend, onRetry }: StepEntryProps) {
   const { state, startedAtMs, endedAtMs } = step;
   return (
     <li className={styles.step}>
@@ -62,11 +63,18 @@ export function StepEntry({ step, jobState, onSend }: StepEntryProps) {
           {stepsText.viewFlow}
         </Link>
       )}
+      {jobState === 'dead' && (
+        <p>
+          <ActionButton requiredRole="admin" size="small" onAction={onRetry}>
+            {stepsText.retryFrom.button}
+          </ActionButton>
+        </p>
+      )}
     </li>
   );
 }
 
-function Wait({ step: { kind, messages, mailbox, untilMs }, onSend }: Omit<StepEntryProps, 'jobState'>) {
+function Wait({ step: { kind, messages, mailbox, untilMs }, onSend }: Pick<StepEntryProps, 'step' | 'onSend'>) {
   if (untilMs === undefined) return null;
   return (
     <div className={styles.wait}>

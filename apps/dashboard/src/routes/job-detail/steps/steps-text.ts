@@ -12,6 +12,20 @@ export const stepsText = {
   accepts: 'Waits for',
   key: 'Key',
   cursor: 'Checkpoint',
+  retryFrom: {
+    button: 'Retry from here',
+    title: (step: string) => `Retry from the step ${step}?`,
+    description: (kept: number) =>
+      `${kept === 0 ? '' : `The job skips ${formatNoun(kept, 'earlier step')}. `}The results of these steps are discarded, but their effects are not undone:`,
+    repeated: 'Steps that run again',
+    effect(kind: ShownStep['kind'], state: ShownStep['state']): string {
+      if (kind === 'receive') return 'waits for another message';
+      if (kind === 'spawn') return 'enqueues all of its jobs again';
+      return state === 'completed' ? 'had completed, and runs again' : 'runs again';
+    },
+    confirm: 'Retry',
+    done: 'The job was retried',
+  },
   final: 'A later step has started, so a retry does not run this one again.',
   viewFlow: 'View flow',
   spawned: ({ completed, total }: NonNullable<ShownStep['spawned']>) =>

@@ -13,6 +13,7 @@ const PHRASES: Phrases = {
   schedule: (key) => `schedule is “${key}”`,
   worker: (name) => `latest worker is “${name}”`,
   key: (key) => `dedupe key is “${key}”`,
+  step: (name) => `current step is “${name}”`,
   id: (id) => `id matches ${id}`,
   text: (text) => `payload, error or name contains “${text}”`,
   errorText: (text) => `last error contains “${text}”`,

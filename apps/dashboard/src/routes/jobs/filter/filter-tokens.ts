@@ -8,6 +8,7 @@ export const FILTER_KEYS: readonly (readonly [key: string, example: string, mean
   ['group:', 'group:tenant-42', 'In this group'],
   ['flow:', 'flow:<id>', 'In this flow or batch'],
   ['schedule:', 'schedule:nightly', 'Enqueued by this schedule'],
+  ['step:', 'step:review', 'Currently at this step'],
   ['worker:', 'worker:web-1', 'Running or last run on this worker'],
   ['key:', 'key:order-7', 'Enqueued with this dedupe key'],
   ['id:', 'id:k7vqm-12', 'With this id'],

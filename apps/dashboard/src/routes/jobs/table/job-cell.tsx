@@ -66,7 +66,16 @@ function contentOf(column: OptionalColumn, row: JobsResponse['rows'][number]): R
     case 'preview':
       return <PayloadPreview text={row.payloadPreview} bytes={row.payloadBytes} />;
     default:
-      return row.lastError === undefined ? null : <ErrorLine error={row.lastError} />;
+      return (
+        <>
+          {row.step && (
+            <span className={table.muted} title={visibleText(jobsText.atStep(row.step, row.state))}>
+              <VisibleText text={jobsText.atStep(row.step, row.state)} />{' '}
+            </span>
+          )}
+          {row.lastError && <ErrorLine error={row.lastError} />}
+        </>
+      );
   }
 }
 

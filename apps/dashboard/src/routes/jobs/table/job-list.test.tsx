@@ -82,13 +82,13 @@ it('moves focus to the row that replaces a removed one', async () => {
 it('shows the selected columns and always the job column', () => {
   const heads = () => screen.getAllByRole('columnheader').map((head) => head.textContent);
   renderInPage(<List />, '/jobs');
-  expect(heads().slice(1)).toEqual(['State', 'Job', 'Queue', 'Attempt', 'When', 'Payload', 'Last error']);
+  expect(heads().slice(1)).toEqual(['State', 'Job', 'Queue', 'Attempt', 'When', 'Payload', 'Step or last error']);
   act(() => {
     for (const column of ['queue', 'error', 'priority', 'size', 'worker'] as const) toggleJobColumn(column);
   });
   expect(heads().slice(1)).toEqual(['State', 'Job', 'Attempt', 'Priority', 'When', 'Size', 'Worker', 'Payload']);
   act(resetJobColumns);
-  expect(heads().slice(1)).toEqual(['State', 'Job', 'Queue', 'Attempt', 'When', 'Payload', 'Last error']);
+  expect(heads().slice(1)).toEqual(['State', 'Job', 'Queue', 'Attempt', 'When', 'Payload', 'Step or last error']);
 });
 
 it('renders markup in job names as text', () => {

@@ -15,7 +15,7 @@ import { RECORD } from '../../state/records/record-kinds.js';
 import { encodeRedrive, redriveBodyBytes } from '../../state/records/settle-records.js';
 import type { Commits } from '../commit/commits.js';
 import { NOTICE_BYTES } from '../disk-space/store-full.js';
-import type { EngineLeaseRef, JobAction } from '../engine-calls.js';
+import type { EngineLeaseRef, RecordedAction } from '../engine-calls.js';
 import type { Notices } from '../entries/notices.js';
 import type { EndWaits } from '../events/end-waits.js';
 import type { Events } from '../events/events.js';
@@ -45,26 +45,26 @@ export class ActionWriter {
   }
 
   /** The lifecycle must allow the action for all of the jobs. */
-  apply(action: JobAction, by: ActionBytes, slots: Uint32Array): void {
+  apply(action: RecordedAction, by: ActionBytes, slots: Uint32Array): void {
     if (action.kind === 'transfer') this.#transfer(action.queue, by, slots);
     else if (action.kind !== 'redrive') this.#applyTogether(action, by, slots);
     else for (const slot of slots) this.#redrive(slot, by);
   }
 
   /** Estimates the bytes that the action writes for `jobs` jobs, extrapolating from the jobs in `slots`. */
-  bytesOf(action: JobAction, by: ActionBytes, slots: Uint32Array, jobs = slots.length): number {
+  bytesOf(action: RecordedAction, by: ActionBytes, slots: Uint32Array, jobs = slots.length): number {
     const noticeBytes = Math.ceil((this.#noticed(action, slots).length * jobs) / slots.length) * NOTICE_BYTES;
     return this.#recordBytes(action, by, slots, jobs) + noticeBytes;
   }
 
   /** The slots of the jobs for which the action writes a notice. */
-  #noticed({ kind }: JobAction, slots: Uint32Array): Uint32Array {
+  #noticed({ kind }: RecordedAction, slots: Uint32Array): Uint32Array {
     const { tagged, state } = this.#parts.table.columns;
     if (tagged.count === 0 || (kind !== 'redrive' && kind !== 'cancel' && kind !== 'remove')) return NO_SLOTS;
     return slots.filter((slot) => tagged.has(slot) && (kind !== 'remove' || state[slot]! < STATE.completed));
   }
 
-  #recordBytes(action: JobAction, by: ActionBytes, slots: Uint32Array, jobs: number): number {
+  #recordBytes(action: RecordedAction, by: ActionBytes, slots: Uint32Array, jobs: number): number {
     if (action.kind === 'redrive') return jobs * (RECORD_HEADER_BYTES + redriveBodyBytes(by));
     const parts = ACTION_PARTS[action.kind];
     const records = Math.ceil(jobs / ACTION_SLICE_JOBS) * (action.kind === 'transfer' ? this.#byQueue(slots).size : 1);
@@ -135,7 +135,7 @@ export class ActionWriter {
 
   /** Writes one record for all of the jobs. */
   #applyTogether(
-    action: Exclude<JobAction, { kind: 'redrive' | 'transfer' }>,
+    action: Exclude<RecordedAction, { kind: 'redrive' | 'transfer' }>,
     by: ActionBytes,
     slots: Uint32Array,
   ): void {

@@ -9,10 +9,11 @@ import {
   type Selection,
 } from '@holdfast/contract';
 import { parseId } from '../../identity.js';
+import { NO_GROUP } from '../../state/groups/group-table.js';
 import { unchangedSince } from '../../state/jobs/as-of.js';
 import { NONE } from '../../state/jobs/job-columns.js';
 import { countJobs } from '../../state/jobs/job-scan.js';
-import { EVENT, rejectsEvent, stateName, stateNumber } from '../../state/jobs/job-state.js';
+import { EVENT, rejectsEvent, STATE, stateName, stateNumber } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import { type ActionBytes, actionBytes } from '../../state/records/action-records.js';
 import type { Call, Commits, DurableCall } from '../commit/commits.js';
@@ -20,6 +21,7 @@ import { type DiskBudget, truncateForSpace } from '../disk-space/disk-budget.js'
 import type { Applied, Done, JobAction } from '../engine-calls.js';
 import type { JobSearch } from '../queries/job-search.js';
 import { ACTION_SLICE_JOBS, type ActionWriter } from './action-writer.js';
+import type { EndWriter } from './end-writer.js';
 import { JobSelection } from './job-selection.js';
 
 export interface ActionParts {
@@ -27,6 +29,7 @@ export interface ActionParts {
   readonly commits: Commits;
   readonly diskBudget: DiskBudget;
   readonly actionWriter: ActionWriter;
+  readonly endWriter: EndWriter;
   readonly search: JobSearch;
   readonly clock: Clock;
   readonly storeTag: string;
@@ -182,7 +185,7 @@ export class Actions {
     const state = stateNumber(all.state);
     const filter = { state, queue: all.queue, name: all.name };
     const call = new ActionCall(action, by, [], state, done);
-    if (!rejectsEvent(state, EVENT[action.kind])) {
+    if (isAllowed(action, state)) {
       call.selector = new JobSelection(table, filter);
       return call;
     }
@@ -216,7 +219,7 @@ export class Actions {
 
   #slice(call: ActionCall): void {
     const { table } = this.#parts;
-    const event = EVENT[call.action.kind];
+    const isSuperseded = table.debounces.supersededTest((slot) => table.shapeOf(slot).queue);
     const end = Math.min(call.ids.length, call.next + this.#left);
     this.#left -= end - call.next;
     let count = 0;
@@ -224,9 +227,9 @@ export class Actions {
       const slot = table.ids.find(call.ids[call.next]!);
       const state = slot === NONE ? undefined : table.columns.state[slot]!;
       if (state === undefined) call.skip('missing', 1);
-      else if (rejectsEvent(state, event) || state !== (call.state ?? state)) call.skip(stateName(state), 1);
+      else if (!isAllowed(call.action, state) || state !== (call.state ?? state)) call.skip(stateName(state), 1);
       else if (call.isUnchanged?.(slot) === false) call.skip(stateName(state), 1);
-      else if (this.#isExempt(slot, call.action)) call.skip(stateName(state), 1);
+      else if (this.#isExempt(slot, call.action, isSuperseded)) call.skip(stateName(state), 1);
       else this.#slots[count++] = slot;
     }
     if (count === 0) return;
@@ -237,12 +240,16 @@ export class Actions {
       return;
     }
     call.done += count;
-    this.#parts.actionWriter.apply(call.action, by, slots);
+    if (call.action.kind === 'end') this.#parts.endWriter.apply(call.action.ending, by, slots);
+    else this.#parts.actionWriter.apply(call.action, by, slots);
   }
 
   /** Returns the actor and reason to record for this slice, shortened if necessary; `undefined` if nothing fits. */
   #fittingBy({ action, by, truncatedBy, ids, next, done }: ActionCall, slots: Uint32Array): ActionBytes | undefined {
-    const { diskBudget, actionWriter } = this.#parts;
+    const { diskBudget, actionWriter, endWriter } = this.#parts;
+    if (action.kind === 'end') {
+      return endWriter.bytesOf(action.ending, by, slots) <= diskBudget.bytesFor('upkeep') ? by : undefined;
+    }
     if (action.kind !== 'cancel' && action.kind !== 'remove') {
       // These actions free no space, so they start only if all of their records fit.
       const jobs = slots.length + (done === 0 ? ids.length - next : 0);
@@ -268,10 +275,17 @@ export class Actions {
   }
 
   /** Whether the action skips this job although its state allows it. */
-  #isExempt(slot: number, action: JobAction): boolean {
+  #isExempt(slot: number, action: JobAction, isSuperseded: (slot: number) => boolean): boolean {
     const { table } = this.#parts;
     if (action.kind === 'transfer') return table.shapeOf(slot).queue === action.queue;
-    if (action.kind === 'redrive') return table.hasFailed(slot);
-    return action.kind === 'runNow' && table.columns.suspensions.has(slot);
+    if (action.kind !== 'redrive' && action.kind !== 'runNow' && action.kind !== 'end') return false;
+    if (table.columns.state[slot] !== STATE.dead) return table.columns.suspensions.has(slot);
+    const holdsGroup = table.shapeOf(slot).lane.queue.sparesGroups && table.groups.of(slot) !== NO_GROUP;
+    return table.hasFailed(slot) || (action.kind === 'redrive' && !holdsGroup && isSuperseded(slot));
   }
+}
+
+function isAllowed({ kind }: JobAction, state: number): boolean {
+  if (kind !== 'end') return !rejectsEvent(state, EVENT[kind]);
+  return state === STATE.scheduled || state === STATE.ready || state === STATE.dead;
 }

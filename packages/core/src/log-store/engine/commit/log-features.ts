@@ -1,4 +1,4 @@
-import { DEATHS_NAMESPACE, HISTORY_NAMESPACE } from '@holdfast/contract/internal';
+import { DEATHS_NAMESPACE, HISTORY_NAMESPACE, QUEUE_RULES_NAMESPACE } from '@holdfast/contract/internal';
 import { LOG_FEATURE, SKIPPABLE } from '../../log/log-record.js';
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import type { TableOptions } from '../../state/records/enqueue-options.js';
@@ -21,11 +21,12 @@ export function featuresOfJob({ group, cost, dedupe, suspended, debounce, hasNot
 }
 
 /**
- * Death notices need no feature bit, because a death cannot wait for the new segment that would set it. Nor does the
- * history, which is recorded by default and must not prevent a downgrade.
+ * Death notices need no feature bit, because a death cannot wait for the new segment that would set it. Nor do the
+ * history and the rules of queues, which are recorded by default and must not prevent a downgrade.
  */
 export function entryFlags(namespace: string): number {
-  return namespace === DEATHS_NAMESPACE || namespace.startsWith(HISTORY_NAMESPACE) ? SKIPPABLE : 0;
+  const isDefault = namespace === QUEUE_RULES_NAMESPACE || namespace.startsWith(HISTORY_NAMESPACE);
+  return isDefault || namespace === DEATHS_NAMESPACE ? SKIPPABLE : 0;
 }
 
 /** Whether `enableFeatures` must wait for the running sync to end. */

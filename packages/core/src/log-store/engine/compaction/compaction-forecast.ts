@@ -45,11 +45,26 @@ export class CompactionForecast {
   #computedAtSegment = 0;
   #computedAtMs = 0;
   #startUrgency = START_URGENCY_MIN;
+  #isInStep = false;
+  #recordsAfterStep = -1;
+  /** Up to the latest step, only compaction has written to the segments after this one. */
+  #lastSharedSegment = 0;
 
   /** @param emptied Returns how many of the oldest segments have nothing left to move. */
   constructor(parts: ForecastParts, emptied: () => number) {
     this.#parts = parts;
     this.#emptied = emptied;
+  }
+
+  beginStep(): void {
+    const { log } = this.#parts;
+    if (log.appendedRecords !== this.#recordsAfterStep) this.#lastSharedSegment = log.activeSegment;
+    this.#isInStep = true;
+  }
+
+  endStep(): void {
+    this.#isInStep = false;
+    this.#recordsAfterStep = this.#parts.log.appendedRecords;
   }
 
   /**
@@ -93,8 +108,9 @@ export class CompactionForecast {
     // Tolerate less garbage when disk space is short.
     const shortBytes = kept.total / 4 + count * SEGMENT_OVERHEAD_BYTES;
     const toleratedBytes = log.space.isShort ? Math.min(shortBytes, kept.total) : kept.total;
-    if (deadBytes > toleratedBytes + segmentBytes / 2) return true;
-    if (deadBytes > Math.max(toleratedBytes, segmentBytes) / 2 && this.#mustStart()) return true;
+    const gainBytes = this.#hasOnlyCopies() ? deadBytes - count * SEGMENT_OVERHEAD_BYTES : deadBytes;
+    if (gainBytes > toleratedBytes + segmentBytes / 2) return true;
+    if (gainBytes > Math.max(toleratedBytes, segmentBytes) / 2 && this.#mustStart()) return true;
     return count > SMALL_SEGMENTS + 2 * Math.ceil(bytes / segmentBytes);
   }
 
@@ -102,6 +118,14 @@ export class CompactionForecast {
   get isWorthSealing(): boolean {
     const { log, table, postponed } = this.#parts;
     return postponed.isStalled && this.#mayEndStall(log.bytes - log.sealed.bytes - table.kept.of(log.activeSegment));
+  }
+
+  /** Whether compaction has written all that is left, so that another pass would produce as many segments again. */
+  #hasOnlyCopies(): boolean {
+    const { log } = this.#parts;
+    const oldest = log.sealed.needed(this.#emptied())?.segmentNumber ?? 0;
+    const haveOthersWritten = !this.#isInStep && log.appendedRecords !== this.#recordsAfterStep;
+    return !haveOthersWritten && oldest > this.#lastSharedSegment;
   }
 
   /** Postponed jobs produce no garbage, so the usual amount would never accumulate. */

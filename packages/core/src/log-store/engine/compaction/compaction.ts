@@ -110,10 +110,12 @@ export class Compaction {
     if (lateMs < 0) return;
     this.#notBeforeMs = 0;
     if (this.#stop !== undefined && startMs >= this.#stop.untilMs) this.#stop = undefined;
+    this.#forecast.beginStep();
     const budget = this.#pace.begin(startMs, log.appendedBytes, this.#forecast.urgency(), lateMs);
     for (let task = this.#task(); task !== undefined && this.#do(task, budget); ) {
       task = budget.isOver ? undefined : this.#task();
     }
+    this.#forecast.endStep();
     const hasMore = this.#task() !== undefined;
     if (!hasMore) this.#mover.clearCache();
     this.#notBeforeMs = Math.max(this.#notBeforeMs, this.#pace.end(log.appendedBytes, budget, hasMore));

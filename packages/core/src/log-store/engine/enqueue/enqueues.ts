@@ -301,7 +301,8 @@ export class Enqueues {
     const shape = shapes.intern(shapeOf(jobs, index));
     const { location, recordBytes } = this.#write(RECORD.replace, fields, shape, jobs, index, terms);
     table.replace(slot, fields, shape, location, recordBytes);
-    moveToBack(table, this.#parts.commits, slot);
+    // A job that is past its `delayMsMax` has the position of its first call, so that further calls cannot starve it.
+    if (terms.runAtMs >= nowMs) moveToBack(table, this.#parts.commits, slot);
     payloads.forget(id);
   }
 

@@ -1,9 +1,22 @@
-import type { Clock, Hold, HoldfastError, JobError, Random, RecoveryReport, SettleResult } from '@holdfast/contract';
-import { backoffMs, processEndedError } from '@holdfast/contract/rules';
+import type {
+  Clock,
+  Hold,
+  HoldfastError,
+  JobError,
+  LeaseExpiry,
+  Random,
+  RecoveryReport,
+  SettleResult,
+} from '@holdfast/contract';
+import { isGatewayClient } from '@holdfast/contract/internal';
+import { backoffMs, formatId, processEndedError } from '@holdfast/contract/rules';
 import { LIMITS } from '../../limits.js';
+import { SKIPPABLE } from '../../log/log-record.js';
 import { NONE } from '../../state/jobs/job-columns.js';
 import { STATE } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
+import { DETACHED } from '../../state/jobs/lease-table.js';
+import { EXTEND_BODY_BYTES, encodeExtend } from '../../state/records/extend-record.js';
 import {
   ACK_HEAD_BYTES,
   ACK_ITEM_BYTES,
@@ -12,6 +25,7 @@ import {
   encodeAckHead,
   encodeAckItem,
 } from '../../state/records/lease-records.js';
+import { encodeMark, MARK_BODY_BYTES } from '../../state/records/mark-record.js';
 import { CAUSE, type Cause, RECORD } from '../../state/records/record-kinds.js';
 import {
   deadBodyBytes,
@@ -47,6 +61,7 @@ export interface SettlingParts {
   readonly workers: WorkerRegistry;
   readonly clock: Clock;
   readonly random: Random;
+  readonly storeTag: string;
 }
 
 /** An ack, fail, release, extend or note call. It completes when its records are written. */
@@ -66,9 +81,12 @@ export class SettleCall implements Call {
 
 /** Acks with large results are split into records of about this size. */
 const ACK_RECORD_BYTES = 1024 * 1024;
+const INTERRUPTED_KEPT = 1000;
 
 /** Acks, fails, releases and extends leases. An item whose token is not the current lease's changes nothing. */
 export class Settling {
+  /** The latest leases that ended with their process, oldest first. */
+  readonly interrupted: LeaseExpiry[] = [];
   readonly #parts: SettlingParts;
   readonly #acked = new Uint32Array(LIMITS.settleItemsMax);
 
@@ -122,9 +140,19 @@ export class Settling {
   }
 
   #extend(slot: number, leaseMs: number, deadlineMs: number): void {
-    const { table, workers } = this.#parts;
-    table.extend(slot, leaseMs, deadlineMs);
-    workers.extended(table.leases.worker[table.columns.position[slot]!]!);
+    const { table, workers, commits, diskBudget, clock } = this.#parts;
+    const { leases, columns } = table;
+    const lease = columns.position[slot]!;
+    leases.extend(lease, leaseMs, deadlineMs);
+    workers.extended(leases.worker[lease]!);
+    // Other leases end with their process, so their extensions need no record.
+    if (leases.holder[lease] !== DETACHED) return;
+    const totalMs = Math.min(Math.max(0, clock.now() - leases.leasedAtMs[lease]!) + leaseMs, 2 ** 32 - 1);
+    const fields = { id: columns.id[slot]!, token: leases.token[lease]!, leaseMs: totalMs };
+    table.extend(fields);
+    if (diskBudget.bytesFor('change') < EXTEND_BODY_BYTES) return;
+    commits.ensureFits(EXTEND_BODY_BYTES);
+    encodeExtend(commits.reserve(RECORD.extend, EXTEND_BODY_BYTES, SKIPPABLE), fields);
   }
 
   /** Releases a job whose claim was cancelled before it completed. */
@@ -140,11 +168,22 @@ export class Settling {
 
   /** Fails all leases of a process that has ended without closing its store. */
   interruptAll(holder: string): RecoveryReport['leasesEnded'] {
-    const { leases } = this.#parts.table;
+    const { table, clock, storeTag } = this.#parts;
+    const { leases, columns } = table;
     const ended = { retried: 0, dead: 0 };
     for (const lease of leases.heldBy(holder)) {
-      const error = processEndedError(leases.worker[lease]!);
-      const then = this.endAttempt(leases.job[lease]!, leases.token[lease]!, CAUSE.processEnded, error, 'backoff');
+      const [slot, worker] = [leases.job[lease]!, leases.worker[lease]!];
+      const { queue, name } = table.shapeOf(slot);
+      const job = { id: formatId(storeTag, columns.id[slot]!), queue, name, worker, attempt: columns.attemptsOf(slot) };
+      const then = this.endAttempt(
+        slot,
+        leases.token[lease]!,
+        CAUSE.processEnded,
+        processEndedError(worker),
+        'backoff',
+      );
+      const kept = this.interrupted.push({ ...job, atMs: clock.now(), lateMs: 0, then, cause: 'processEnded' });
+      if (kept > INTERRUPTED_KEPT) this.interrupted.shift();
       if (then === 'dead') ended.dead++;
       else ended.retried++;
     }
@@ -187,6 +226,7 @@ export class Settling {
       metrics.totals.dead++;
       return 'dead';
     }
+    if (cause !== CAUSE.failed) this.#markIfClientContinues(slot);
     const delayMs = typeof then === 'object' ? Math.ceil(then.retryInMs) : backoffMs(backoff, attempt, random);
     const runAtMs = atMs + delayMs;
     const bodyBytes = retryBodyBytes(texts);
@@ -196,6 +236,21 @@ export class Settling {
     table.kept.addError(slot, record.recordBytes, columns);
     table.retry(slot, token, runAtMs, atMs, record.location);
     return 'scheduled';
+  }
+
+  /** See `isGatewayClient`. */
+  #markIfClientContinues(slot: number): void {
+    const { table, commits } = this.#parts;
+    if (!table.keys.takes(slot) || !isGatewayClient(table.leases.worker[table.columns.position[slot]!]!)) return;
+    const fields = { id: table.columns.id[slot]!, mark: 'waiting' } as const;
+    commits.ensureFits(MARK_BODY_BYTES);
+    encodeMark(commits.reserve(RECORD.mark, MARK_BODY_BYTES, SKIPPABLE), fields);
+    table.mark(fields);
+  }
+
+  /** Completes a leased job without a result. */
+  complete(id: number, token: number): void {
+    this.#ackSome([{ id, token, result: undefined }], []);
   }
 
   /** Cancels a job at its handler's request. */

@@ -97,6 +97,7 @@ export class JobReader {
       payload: payloadIn(kept),
       ...extrasIn(kept),
       ...(dedupeKey === undefined ? {} : { dedupeKey }),
+      ...(table.keys.lastsUntilDeleted(slot) && table.keys.takes(slot) && { hasBusinessKey: true }),
       ...(followed === NONE ? {} : { follows: formatId(storeTag, columns.id[followed]!) }),
       ...(cost === DEFAULT_COST ? {} : { cost }),
       ...(result === undefined ? {} : { result }),

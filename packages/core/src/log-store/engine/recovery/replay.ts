@@ -14,6 +14,7 @@ import {
 import { decodeDecide } from '../../state/records/decide-record.js';
 import { decodeEnqueue, emptyEnqueueFields, namesEnd, SHAPE_AT } from '../../state/records/enqueue-record.js';
 import { DELETED, decodeEntry, decodeEntryHead } from '../../state/records/entry-record.js';
+import { decodeExtend } from '../../state/records/extend-record.js';
 import { decodeForgotten, decodeForgottenDead } from '../../state/records/forgotten-record.js';
 import {
   type AckItem,
@@ -189,6 +190,7 @@ export class Replay implements LogReplay {
       this.#table.position(this.#table.ids.find(id), groupPosition);
     },
     [RECORD.mark]: (record) => this.#table.mark(decodeMark(record)),
+    [RECORD.extend]: (record) => this.#table.extend(decodeExtend(record)),
     [RECORD.decide]: (record) => {
       const decided = decodeDecide(record);
       const slot = decided.outcome === 'dead' ? this.#failedSlot(decided.id, record) : this.#slot(decided.id);

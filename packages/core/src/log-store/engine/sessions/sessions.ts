@@ -1,6 +1,6 @@
 import type { Clock } from '@holdfast/contract';
 import type { JobTable } from '../../state/jobs/job-table.js';
-import { OWNER } from '../../state/jobs/lease-table.js';
+import { DETACHED, OWNER } from '../../state/jobs/lease-table.js';
 import type { Session, SessionTable } from '../../state/sessions/session-table.js';
 import type { Commits } from '../commit/commits.js';
 import type { EngineLeaseRef } from '../engine-calls.js';
@@ -41,6 +41,7 @@ export class Sessions {
       session.sort();
       this.#renewLeases(session.name, session.name);
     }
+    this.#resumeDetachedLeases();
   }
 
   /** Includes the sessions that were alive when the log was opened and have not reconnected yet. */
@@ -110,6 +111,18 @@ export class Sessions {
       const isLost = unanswered.has(call);
       if (isLost) for (const { id, token } of leases) this.#parts.settling.releaseUndelivered(id, token);
       if (!isLost || leases.length > 0) session.forget(call);
+    }
+  }
+
+  /** Their extensions are logged, so each keeps its deadline by the wall clock. */
+  #resumeDetachedLeases(): void {
+    const {
+      table: { leases },
+      clock,
+    } = this.#parts;
+    for (const lease of leases.heldBy(DETACHED)) {
+      const elapsedMs = Math.max(0, clock.now() - leases.leasedAtMs[lease]!);
+      leases.endAt(lease, clock.monotonicMs() + leases.leaseMs[lease]! - elapsedMs);
     }
   }
 

@@ -222,7 +222,7 @@ export class DiskSpace {
   admits(bytes: number, frameBytes: number): boolean {
     if (this.#options.reserveBytes === 0) return true;
     if (this.isFull) return false;
-    if (!this.#fits(bytes, frameBytes) || this.#options.monotonicMs() - this.#refreshedMs >= RECHECK_MS) {
+    if (!this.#fits(bytes, frameBytes) || this.#needsRefresh(bytes)) {
       this.#refresh();
       if (!this.#fits(bytes, frameBytes)) {
         // Admission keeps the space from reaching zero, so a remainder that may be too small for any record counts as
@@ -271,6 +271,15 @@ export class DiskSpace {
 
   close(): void {
     this.#reserve.close();
+  }
+
+  /**
+   * Another program may have filled the disk since the last reading. The reserve then has to absorb what was admitted,
+   * so the free space is also read whenever the unwritten bytes pass a multiple of the headroom.
+   */
+  #needsRefresh(bytes: number): boolean {
+    const isLarge = (this.#admittedBytes % this.#headroomBytes) + bytes >= this.#headroomBytes;
+    return isLarge || this.#options.monotonicMs() - this.#refreshedMs >= RECHECK_MS;
   }
 
   #fits(bytes: number, frameBytes: number): boolean {

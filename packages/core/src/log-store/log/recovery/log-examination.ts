@@ -1,16 +1,21 @@
 import { join } from 'node:path';
-import { LogCorruptError, StoreOpenError } from '@holdfast/contract';
+import { LogCorruptError } from '@holdfast/contract';
 import type { FileSystem, LogFile } from '../disk/file-system.js';
-import { readUpTo } from '../disk/read-up-to.js';
 import { FRAME_HEADER_BYTES, FRAME_TYPE, type FrameHeader } from '../format/frame-codec.js';
 import { RecordCursor } from '../format/record-codec.js';
-import { decodeSegmentHeader, SEGMENT_HEADER_BYTES, type SegmentHeader } from '../format/segment-header.js';
-import { COPY_SUFFIX, makeLocation, parseSegmentName, segmentName, TEMPORARY_SUFFIX } from '../format/segment-name.js';
+import { SEGMENT_HEADER_BYTES, type SegmentHeader } from '../format/segment-header.js';
+import { COPY_SUFFIX, makeLocation, segmentName, TEMPORARY_SUFFIX } from '../format/segment-name.js';
 import type { FrameRecords, LogRecord, LogReplay } from '../log-record.js';
 import type { Prefetch, StartPrefetch } from '../prefetch/prefetch.js';
 import { FrameReader, findEvidence } from '../reading/frame-reader.js';
 import { ReadWindow } from '../reading/read-window.js';
-import { checkPrevious, checkSegmentSequence, type FoundSegment, type ReadSegment } from './segment-chain.js';
+import {
+  checkPrevious,
+  checkSegmentSequence,
+  type FoundSegment,
+  findSegments,
+  type ReadSegment,
+} from './segment-chain.js';
 
 /** Callbacks invoked in log order. Their arguments are valid only during the call. */
 export interface LogVisitor {
@@ -90,7 +95,7 @@ class Examiner {
 
   run(startPrefetch: StartPrefetch | undefined): LogExamination {
     const entries = this.#fileSystem.list(this.#directory);
-    const { live, retired } = this.#findSegments(entries.filter(({ name }) => parseSegmentName(name) !== undefined));
+    const { live, retired } = findSegments(this.#fileSystem, this.#directory, entries);
     if (live.length === 0) rejectPartialBackup(entries, this.#directory);
     checkSegmentSequence(live, this.#directory);
     const last = live.at(-1);
@@ -126,41 +131,6 @@ class Examiner {
     } finally {
       prefetch?.stop();
     }
-  }
-
-  /** Reads the headers newest first, because newer headers determine which older segments are retired. */
-  #findSegments(entries: readonly { readonly name: string; readonly isFile: boolean }[]) {
-    const live: FoundSegment[] = [];
-    const retired: FoundSegment[] = [];
-    let minSegment = 0;
-    for (const entry of entries.toSorted((a, b) => (a.name < b.name ? 1 : -1))) {
-      const found = this.#readHeader(entry);
-      const isLive = found.header.segmentNumber >= minSegment;
-      (isLive ? live : retired).unshift(found);
-      minSegment = Math.max(minSegment, found.header.minSegment);
-    }
-    return { live, retired };
-  }
-
-  #readHeader(entry: { readonly name: string; readonly isFile: boolean }): FoundSegment {
-    const file = join(this.#directory, entry.name);
-    if (!entry.isFile)
-      throw new StoreOpenError(
-        file,
-        'a segment must be a regular file. If this entry is not part of the log, move it out of the directory.',
-      );
-    return this.#withFile(file, (opened) => {
-      const size = opened.size();
-      const header = decodeSegmentHeader(readUpTo(opened, 0, SEGMENT_HEADER_BYTES), file);
-      if (segmentName(header.segmentNumber) !== entry.name) {
-        throw new LogCorruptError(
-          file,
-          40,
-          `its header is that of segment ${header.segmentNumber}, which does not match the file name`,
-        );
-      }
-      return { name: entry.name, file, header, size };
-    });
   }
 
   #read(found: FoundSegment, isTail: boolean, hasUnusedSuccessor: boolean): ReadSegment {

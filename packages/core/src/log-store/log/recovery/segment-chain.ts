@@ -1,8 +1,10 @@
 import { join } from 'node:path';
-import { LogCorruptError } from '@holdfast/contract';
+import { LogCorruptError, StoreOpenError } from '@holdfast/contract';
+import type { DirectoryEntry, FileSystem } from '../disk/file-system.js';
+import { readUpTo } from '../disk/read-up-to.js';
 import type { FrameHeader } from '../format/frame-codec.js';
-import type { SegmentHeader } from '../format/segment-header.js';
-import { segmentName } from '../format/segment-name.js';
+import { decodeSegmentHeader, SEGMENT_HEADER_BYTES, type SegmentHeader } from '../format/segment-header.js';
+import { parseSegmentName, segmentName } from '../format/segment-name.js';
 
 export interface FoundSegment {
   readonly name: string;
@@ -21,6 +23,46 @@ export interface ReadSegment extends FoundSegment {
   readonly last: FrameHeader | undefined;
   readonly lastSeq: number;
   readonly lastCrc: number;
+}
+
+/** Reads the headers newest first, because newer headers determine which older segments are retired. */
+export function findSegments(
+  fileSystem: FileSystem,
+  directory: string,
+  entries = fileSystem.list(directory),
+): { live: FoundSegment[]; retired: FoundSegment[] } {
+  const live: FoundSegment[] = [];
+  const retired: FoundSegment[] = [];
+  let minSegment = 0;
+  for (const entry of entries.toSorted((a, b) => (a.name < b.name ? 1 : -1))) {
+    if (parseSegmentName(entry.name) === undefined) continue;
+    const found = readHeader(fileSystem, join(directory, entry.name), entry);
+    const isLive = found.header.segmentNumber >= minSegment;
+    (isLive ? live : retired).unshift(found);
+    minSegment = Math.max(minSegment, found.header.minSegment);
+  }
+  return { live, retired };
+}
+
+function readHeader(fileSystem: FileSystem, file: string, { name, isFile }: DirectoryEntry): FoundSegment {
+  if (!isFile)
+    throw new StoreOpenError(
+      file,
+      'a segment must be a regular file. If this entry is not part of the log, move it out of the directory.',
+    );
+  const opened = fileSystem.open(file, 'read');
+  try {
+    const size = opened.size();
+    const header = decodeSegmentHeader(readUpTo(opened, 0, SEGMENT_HEADER_BYTES), file);
+    if (segmentName(header.segmentNumber) === name) return { name, file, header, size };
+    throw new LogCorruptError(
+      file,
+      40,
+      `its header is that of segment ${header.segmentNumber}, which does not match the file name`,
+    );
+  } finally {
+    opened.close();
+  }
 }
 
 /** Checks that the live segments belong to one store and are numbered contiguously from `minSegment`. */

@@ -361,6 +361,7 @@ export abstract class JobIndexes {
     const state = columns.state[slot]!;
     const shape = this.shapeOf(slot);
     this.expiries.drop(slot);
+    this.debounces.forget(slot);
     this.keys.forgotten(slot, columns.enqueueLocation[slot]!);
     this.#count(slot, shape.lane, state, STATE.free);
     this.shapes.removeJob(shape);

@@ -2,6 +2,7 @@ import type { JobError } from '@holdfast/contract';
 import { NO_GROUP } from '../groups/group-table.js';
 import { type DecideFields, stateAfter } from '../records/decide-record.js';
 import type { EnqueueFields } from '../records/enqueue-record.js';
+import type { ExtendFields } from '../records/extend-record.js';
 import type { MarkFields } from '../records/mark-record.js';
 import type { MovedHistoryFacts, MoveFields } from '../records/move-record.js';
 import type { NoteFields } from '../records/note-record.js';
@@ -70,6 +71,7 @@ export class JobTable extends JobIndexes {
     const ranksByStart = runAtMs > enqueuedAtMs || debounce?.isCapped === true;
     this.columns.rankAtMs[slot] = ranksByStart ? runAtMs : this.ranks.next(enqueuedAtMs);
     if (fields.dedupe === undefined) return;
+    this.debounces.add(slot, fields);
     const { until } = fields.dedupe;
     if (until === 'windowEnd') this.keys.restoreFrom(fields, shape.queue, this.columns.enqueueLocation[slot]!, NONE);
     else if (until === 'deleted') this.keys.restoreFrom(fields, shape.queue, 0, slot);
@@ -127,6 +129,7 @@ export class JobTable extends JobIndexes {
       if (moved.state === STATE.completed || isUntilDeleted) this.keys.restoreFrom(enqueued, shape.queue, 0, slot);
       else this.keys.hold(slot, enqueued, shape.queue);
     }
+    this.debounces.add(slot, enqueued);
     if (moved.isDebouncing) this.debounces.setSince(slot, enqueued.debounce?.sinceMs);
     this.ranks.noteLead(moved.rankAtMs - moved.runAtMs);
     this.show(slot, moved.state, shape);
@@ -258,6 +261,7 @@ export class JobTable extends JobIndexes {
       columns.groupPosition.set(slot, groupPosition);
       this.nextId = Math.max(this.nextId, groupPosition + 1);
     }
+    this.debounces.retakeKey(slot, this.shapeOf(slot).queue);
     this.change(slot, EVENT.redrive, false);
     this.#note(slot, atMs, location);
   }
@@ -338,9 +342,11 @@ export class JobTable extends JobIndexes {
     this.forget(slot);
   }
 
-  /** Extends a lease. No record is written, because leases do not outlive the process. */
-  extend(slot: number, leaseMs: number, deadlineMs: number): void {
-    this.leases.extend(this.columns.position[slot]!, leaseMs, deadlineMs);
+  /** Applies EXTEND. It is skipped unless the lease is current, which compaction or a repair can cause. */
+  extend({ id, token, leaseMs }: ExtendFields): void {
+    const slot = this.ids.find(id);
+    if (slot === NONE || this.columns.state[slot] !== STATE.leased || this.tokenOf(slot) !== token) return;
+    this.leases.leaseMs[this.columns.position[slot]!] = leaseMs;
   }
 
   #leaseEnds(slot: number, token: number, event: number, delayed: boolean, runAtMs?: number): void {

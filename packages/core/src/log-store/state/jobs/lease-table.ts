@@ -1,3 +1,4 @@
+import { outlivesProcess } from '@holdfast/contract/internal';
 import { invariant } from '../../../runtime/invariant.js';
 import { grownBytes, grownDoubles, grownWords } from '../collections/column-growth.js';
 import type { NoteFields } from '../records/note-record.js';
@@ -8,6 +9,8 @@ const FIRST_CAPACITY = 256;
 
 /** The `holder` of a lease of the process that owns the log. After a replay, also of a process that has ended. */
 export const OWNER = '';
+/** The `holder` of a lease that continues when its process ends. */
+export const DETACHED = ' ';
 
 /** The initial values of a lease. `deadlineMs` is monotonic time, or Infinity during replay. */
 export interface LeaseStart {
@@ -45,7 +48,7 @@ export class LeaseTable {
   /** 1 while an ack for the lease is being written. See `mark`. */
   #marked: Uint8Array = new Uint8Array(FIRST_CAPACITY);
   readonly worker: string[] = [];
-  /** The session of the process that holds the lease, or `OWNER`. */
+  /** The session of the process that holds the lease, `OWNER` or `DETACHED`. */
   readonly holder: string[] = [];
   /** A map, because few leases have notes. */
   readonly #notes = new Map<number, LeaseNotes>();
@@ -85,7 +88,7 @@ export class LeaseTable {
     this.job[lease] = job;
     this.token[lease] = token;
     this.worker[lease] = worker;
-    this.holder[lease] = OWNER;
+    this.holder[lease] = outlivesProcess(worker) ? DETACHED : OWNER;
     this.leasedAtMs[lease] = leasedAtMs;
     this.leaseMs[lease] = leaseMs;
     this.deadlineMs[lease] = deadlineMs;

@@ -13,6 +13,7 @@ import {
 import { type DecidedOutcome, decideBodyBytes, decidedJob, decodeDecide, encodeDecide } from './decide-record.js';
 import { readEnqueue } from './enqueue-record.js';
 import { decodeEntry } from './entry-record.js';
+import { decodeExtend } from './extend-record.js';
 import { decodeForgotten, decodeForgottenDead } from './forgotten-record.js';
 import {
   ACK_HEAD_BYTES,
@@ -137,6 +138,7 @@ const TABLE = {
   usage: metadataRecord(decodeUsage),
   position: metadataRecord(decodePosition),
   mark: metadataRecord(decodeMark),
+  extend: metadataRecord(decodeExtend),
   remembered: {
     // A request that compaction has not rewritten decodes with order 0, which stands for the record's location.
     ...metadataRecord((body) => decodeRemembered(body, 0)),

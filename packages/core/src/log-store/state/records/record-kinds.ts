@@ -28,6 +28,7 @@ export const RECORD = {
   decide: 26,
   position: 27,
   mark: 28,
+  extend: 29,
 } as const;
 
 export type RecordName = keyof typeof RECORD;

@@ -1,6 +1,7 @@
 import { NONE } from '../jobs/job-columns.js';
 import { STATE } from '../jobs/job-state.js';
 import type { JobTable } from '../jobs/job-table.js';
+import { DETACHED } from '../jobs/lease-table.js';
 import { type HeldLease, NO_CALL, type ReceiptFields, receiptBodyBytes } from '../records/receipt-record.js';
 
 /** A receipt whose response the process has not confirmed yet. */
@@ -126,7 +127,7 @@ export class SessionTable {
     const slot = ids.find(id);
     if (slot === NONE || columns.state[slot] !== STATE.leased) return;
     const lease = columns.position[slot]!;
-    if (leases.token[lease] === token) leases.holder[lease] = holder;
+    if (leases.token[lease] === token && leases.holder[lease] !== DETACHED) leases.holder[lease] = holder;
   }
 }
 

@@ -69,6 +69,7 @@ const DESCRIBERS: Describers = {
   redrive: (view, { id, ...rest }) => ({ id, job: formatId(view.tag, id), ...rest }),
   position: (view, { id, groupPosition }) => ({ id, job: formatId(view.tag, id), groupPosition }),
   mark: (view, { id, mark }) => ({ id, job: formatId(view.tag, id), mark }),
+  extend: (view, { id, ...rest }) => ({ id, job: formatId(view.tag, id), ...rest }),
   decide: (view, { id, ...rest }) => ({ id, job: formatId(view.tag, id), ...rest }),
   cancel: describeAction,
   runNow: describeAction,

@@ -73,10 +73,11 @@ function keyOf(
 ): { dedupe?: ExportedKey } {
   if (dedupe === undefined) return {};
   const { key, forMs } = dedupe;
-  if (!takesKey) return { dedupe: { key } };
+  const flag = debounce && ({ isDebounced: true } as const);
+  if (!takesKey) return { dedupe: { key, ...flag } };
   if (dedupe.until === 'deleted') return { dedupe: { key, takenUntilMs: UNTIL_DELETED_MS } };
   const since = isDebouncing && debounce !== undefined ? { debouncedSinceMs: debounce.sinceMs } : {};
-  return { dedupe: { key, takenUntilMs: forMs === 0 ? 0 : enqueuedAtMs + forMs, ...since } };
+  return { dedupe: { key, takenUntilMs: forMs === 0 ? 0 : enqueuedAtMs + forMs, ...since, ...flag } };
 }
 
 function leaseOf({ token, worker, leasedAtMs, leaseMs }: MoveFields): NonNullable<ExportedJob['lease']> {

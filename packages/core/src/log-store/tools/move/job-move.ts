@@ -66,7 +66,7 @@ function optionsOf(job: ExportedJob): RecordOptions {
   };
   const clone = job.acts.find(({ act: action }) => action === 'clone');
   const clonedBy = actionBytes(clone?.actor ?? '', clone?.reason);
-  const sinceMs = dedupe?.debouncedSinceMs;
+  const sinceMs = dedupe?.debouncedSinceMs ?? (dedupe?.isDebounced && enqueuedAtMs);
   return {
     expiresAtMs,
     extras,

@@ -161,6 +161,11 @@ export class AppliedRecords {
     copyRecord(this.#sink, record);
   }
 
+  extend(record: LogRecord): void {
+    this.#table.extend(RECORD_DESCRIPTORS.extend.decode(record));
+    copyRecord(this.#sink, record);
+  }
+
   /** For ENTRY and USAGE. No other record depends on them, so they are not applied to the table. */
   unchanged(record: LogRecord): void {
     copyRecord(this.#sink, record);

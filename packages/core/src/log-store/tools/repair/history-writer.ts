@@ -149,6 +149,7 @@ export class HistoryWriter {
     },
     redrive: (record) => this.#redrive(record),
     position: (record) => this.#write.position(record),
+    extend: (record) => this.#write.extend(record),
     mark: (record) => this.#write.mark(record),
     decide: (record) => this.#decide(record),
     cancel: (record) => this.#advanceTo(this.#actions.action(record, 'cancel')),

@@ -86,6 +86,21 @@ it.each([
   expect(fill(harness, '1').length).toBeGreaterThan(stored / 2);
 });
 
+it.each([1, 200])(
+  'rejects jobs larger than the reserve just after another program fills the disk (%i calls)',
+  (calls) => {
+    const harness = harnessOn(8192 * KIB);
+    harness.enqueue({ payload: PAYLOAD });
+    leave(harness, 0);
+    const payload = JSON.stringify('p'.repeat((400 * KIB) / calls));
+    const results = Array.from({ length: calls }, () => harness.startEnqueue({ payload }));
+    harness.settle();
+    expect(harness.fatal).toEqual([]);
+    expect(results.at(-1)?.error).toBeInstanceOf(StoreFullError);
+    expect(harness.ack(...harness.claim({ limit: 1 }))).toEqual(['ok']);
+  },
+);
+
 it('stops starting jobs near the end of its reserve, can still be opened, and resumes when space is freed', () => {
   const harness = harnessOn(1024 * KIB, { segmentBytes: 4096 * KIB, compactionStepJobs: 0 });
   const [id] = harness.enqueue({ shape: { ...SHAPE, maxAttempts: null } });

@@ -8,7 +8,7 @@ import { defaultCodec } from '../codecs/default-codec.js';
 import { JobDependencies } from '../flows/job-dependencies.js';
 import { systemClock } from '../runtime/system-clock.js';
 import { systemRandom } from '../runtime/system-random.js';
-import { type ExportOptions, exportJobs, type ImportOptions, importJobs } from './index.js';
+import { type ExportOptions, exportJobs, type ImportOptions, importJobs } from './job-files.js';
 
 const BY = { actor: 'test' };
 const DAY_MS = 86_400_000;

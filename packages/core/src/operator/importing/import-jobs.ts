@@ -8,10 +8,13 @@ import {
 } from '@holdfast/contract';
 import { nearMiss } from '@holdfast/contract/filter';
 import { readOptions } from '@holdfast/contract/internal';
-import { checkLimitSupport } from '@holdfast/contract/rules';
-import { contentHash } from './content-hash.js';
-import { type ImportSource, importLines, type ValidLine } from './import-lines.js';
-import { ImportWriter } from './import-writer.js';
+import { checkLimitSupport, checkNewJobs } from '@holdfast/contract/rules';
+import { contentHash } from '../../job-files/content-hash.js';
+import { type ImportSource, importLines, type ValidLine } from '../../job-files/import-lines.js';
+import { ImportWriter } from '../../job-files/import-writer.js';
+import type { QueueRules } from '../../queue-rules/queue-rules.js';
+import { ruleReader } from '../../queue-rules/rule-table.js';
+import { ImportWarnings } from './import-warnings.js';
 
 const ERRORS_MAX = 100;
 
@@ -22,6 +25,8 @@ export interface ImportOptions {
   readonly preview: boolean;
   /** Accepts a new queue whose name is a near miss of an existing one. */
   readonly allowSimilarQueues?: boolean;
+  /** Gives each job its `businessKey`, and skips it if another job holds that key. */
+  readonly keepKeys?: boolean;
   /** An additional check, such as the queue's schema. A `HoldfastError` that it throws is reported for that line. */
   readonly validate?: (job: NewJob) => Promise<void>;
 }
@@ -36,6 +41,7 @@ export async function importJobs(store: JobStore, source: ImportSource, given: I
     nowMs: 'number',
     preview: 'flag',
     allowSimilarQueues: 'flag',
+    keepKeys: 'flag',
     validate: 'other',
   });
   const { report, write } = await prepareImport(store, source, options);
@@ -62,11 +68,13 @@ async function writeJobs(
   payloadSizes: Set<number>,
 ): Promise<ImportReport> {
   const queues = checked.queues.filter(({ isNew }) => !isNew).map(({ queue }) => queue);
-  const writer = await ImportWriter.open(store, { queues, payloadSizes }, options.nowMs);
+  const writer = await ImportWriter.open(store, { queues, payloadSizes }, options);
+  const rulesOf = ruleReader(store);
   for await (const line of importLines(source)) {
     if ('problem' in line)
       throw new InvalidArgumentError('line', `Line ${line.line} changed while the file was being imported.`);
-    if ((await skipReason(store, line, options.nowMs)) === undefined) await writer.add(line);
+    if ((await skipReason(store, line, options.nowMs)) !== undefined) continue;
+    await writer.add({ ...line, job: await (await rulesOf(line.job.queue)).apply(line.job, line.id !== undefined) });
   }
   const { created, duplicates } = await writer.finish();
   return { ...checked, status: 'imported', created, duplicates: checked.duplicates + duplicates };
@@ -92,40 +100,58 @@ async function checkFile(
   };
   const errors: { line: number; message: string }[] = [];
   const queues = new Map<string, number>();
+  const warnings = new ImportWarnings();
+  const rulesOf = ruleReader(store);
   for await (const line of importLines(source)) {
-    const message =
+    const checked =
       'problem' in line
         ? line.problem
-        : await jobProblem(store, line.job, queues.has(line.job.queue) ? [] : known, options);
-    if (message !== undefined && counts.errorCount++ < ERRORS_MAX) errors.push({ line: line.line, message });
-    if (message !== undefined || 'problem' in line) continue;
+        : await storedJobOrProblem(
+            store,
+            line,
+            await rulesOf(line.job.queue),
+            queues.has(line.job.queue) ? [] : known,
+            options,
+          );
+    if (typeof checked === 'string' && counts.errorCount++ < ERRORS_MAX)
+      errors.push({ line: line.line, message: checked });
+    if (typeof checked === 'string' || 'problem' in line) continue;
     const skipped = await skipReason(store, line, options.nowMs);
-    payloadSizes.add(Buffer.byteLength(line.job.payload));
+    payloadSizes.add(Buffer.byteLength(checked.payload));
+    warnings.checkNames(line);
+    if (skipped === undefined) warnings.imported(line, options.keepKeys === true);
+    else if (skipped === 'dependants' || skipped === 'withSteps') warnings.leftOut(line);
     counts.jobs++;
     counts[skipped ?? 'created']++;
     if (skipped === undefined && (line.state === 'completed' || line.state === 'cancelled')) counts.finished++;
     queues.set(line.job.queue, (queues.get(line.job.queue) ?? 0) + 1);
   }
+  const warned = await warnings.list(store);
   return {
     ...(errors.length === 0 ? { status: 'preview', ...counts } : { status: 'invalid', ...counts, created: 0 }),
     queues: [...queues].map(([queue, jobs]) => ({ queue, jobs, isNew: !known.includes(queue) })),
     errors,
+    ...(warned.length > 0 && { warnings: warned }),
   };
 }
 
-async function jobProblem(
+async function storedJobOrProblem(
   store: JobStore,
-  job: NewJob,
+  { job, id }: ValidLine,
+  rules: QueueRules,
   queues: readonly string[],
   options: ImportOptions,
-): Promise<string | undefined> {
+): Promise<NewJob | string> {
   const similar = options.allowSimilarQueues ? undefined : nearMiss(job.queue, queues);
   if (similar !== undefined)
     return `Unknown queue ${JSON.stringify(job.queue)}. Did you mean ${JSON.stringify(similar)}?`;
   try {
     checkLimitSupport(store, job, 0);
+    const stored = await rules.apply(job, id !== undefined);
+    checkNewJobs([stored]);
+    rules.checkReadable(stored.payload);
     await options.validate?.(job);
-    return undefined;
+    return stored;
   } catch (error) {
     if (error instanceof InvalidJobError) return `${error.field} ${error.problem}.`;
     if (error instanceof HoldfastError) return error.message;

@@ -1,0 +1,56 @@
+import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import { retryPreviewQuery, useRetryFrom } from '../../../api/steps.js';
+import { showToast } from '../../../components/feedback/toasts.js';
+import { Dialog } from '../../../components/overlays/dialog.js';
+import { VisibleText } from '../../../components/text/visible-text.js';
+import { visibleText } from '../../../format/untrusted-text.js';
+import { ActionForm, ReasonField } from '../../actions/action-form.js';
+import styles from '../../actions/action-form.module.css';
+import { actionText } from '../../actions/action-text.js';
+import { useSubmitAction } from '../../actions/use-submit-action.js';
+import { stepsText } from './steps-text.js';
+
+interface RetryFromDialogProps {
+  readonly jobId: string;
+  readonly step: string;
+  readonly onClose: () => void;
+}
+
+const text = stepsText.retryFrom;
+
+export function RetryFromDialog({ jobId, step, onClose }: RetryFromDialogProps) {
+  const [reason, setReason] = useState('');
+  const preview = useQuery(retryPreviewQuery(jobId, step));
+  const retry = useRetryFrom(jobId);
+  const send = useSubmitAction({
+    send: retry.mutateAsync,
+    onSuccess: () => showToast({ tone: 'done', text: text.done }),
+    onSuccessIfMounted: onClose,
+  });
+  return (
+    <Dialog open title={text.title(visibleText(step))} closeLabel={actionText.close} onClose={onClose}>
+      <ActionForm
+        error={retry.error ?? preview.error}
+        busy={retry.isPending}
+        confirm={text.confirm}
+        disabledReason={preview.data === undefined ? stepsText.loading : undefined}
+        onSubmit={() => send({ step, ...(reason.trim() !== '' && { reason: reason.trim() }) })}
+        onClose={onClose}
+      >
+        {preview.data && <p className={styles.description}>{text.description(preview.data.kept)}</p>}
+        <ul aria-label={text.repeated} className={styles.description}>
+          {preview.data?.repeated.map(({ name, kind, state }) => (
+            <li key={name}>
+              <strong>
+                <VisibleText text={name} />
+              </strong>{' '}
+              {text.effect(kind, state)}
+            </li>
+          ))}
+        </ul>
+        <ReasonField reason={reason} autoFocus={false} onReason={setReason} />
+      </ActionForm>
+    </Dialog>
+  );
+}

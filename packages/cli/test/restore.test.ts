@@ -1,0 +1,33 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { openLogStore } from '@holdfast/core';
+import { expect, it } from 'vitest';
+import { EXIT } from '../src/exit-code.js';
+import { holdfast, scratchDirectory } from './harness/cli.js';
+import { jobsOf, makeJobLog } from './harness/job-log.js';
+
+it('restores a backup, and tells its failures apart by exit code', async () => {
+  const [{ directory }, to, restored] = [await makeJobLog('closed'), scratchDirectory(), scratchDirectory()];
+  await (await openLogStore({ directory, backup: { to } })).close();
+  const restore = async (from, ...flags) => (await holdfast(['restore', from, restored, ...flags])).code;
+  expect(await restore(scratchDirectory())).toBe(EXIT.unreadable);
+  expect(await restore(to, '--at', 'noon')).toBe(EXIT.usage);
+  expect(await restore(to, '--at', '2020-01-01')).toBe(EXIT.rejected);
+  writeFileSync(join(to, 'head'), 'noise');
+  expect(await restore(to)).toBe(EXIT.damaged);
+  expect(await restore(to, '--at', new Date().toISOString())).toBe(EXIT.ok);
+  expect(await jobsOf(restored)).toEqual(await jobsOf(directory));
+  expect((await holdfast(['verify', restored])).code).toBe(EXIT.ok);
+  expect(await restore(to)).toBe(EXIT.rejected);
+});
+
+it('does not serve an empty directory in place of a backup', async () => {
+  const backup = { to: scratchDirectory() };
+  await (await openLogStore({ directory: scratchDirectory(), backup })).close();
+  const config = join(scratchDirectory(), 'serve.json');
+  writeFileSync(config, JSON.stringify({ backup }));
+  expect(await holdfast(['serve', scratchDirectory(), '--sqs', '0', '--config', config])).toMatchObject({
+    code: EXIT.rejected,
+    err: expect.stringContaining('holdfast restore'),
+  });
+});

@@ -1,0 +1,2 @@
+/** Has an entry for each queue whose codec and defaults a process has published. */
+export const QUEUE_RULES_NAMESPACE = 'holdfast.queue-rules';

@@ -1,0 +1,156 @@
+import { join } from 'node:path';
+import { realTime } from '@holdfast/contract/internal';
+import { pause } from '../../runtime/delays.js';
+import { systemClock } from '../../runtime/system-clock.js';
+import { codeOf } from '../log/disk/system-error.js';
+import { inheritOwner } from '../log/file-ownership.js';
+import { NodeFileSystem } from '../log/node-file-system.js';
+import { ProcessDirectory } from '../processes/process-directory.js';
+import { checkAtBoot, mustReachBackup } from './boot.js';
+import { Copier, hasElapsed } from './copier.js';
+import type { BackupParts } from './head-writer.js';
+import { BACKUP_FOLDER, type BackupStatus } from './local-state.js';
+import { prune } from './pruning.js';
+import { hasLog } from './restore.js';
+import { UnreachableError } from './targets/target.js';
+
+/** How long an unreachable backup delays the opening of an existing log. */
+const BOOT_MS_MAX = 5000;
+const LOCK_POLL_MS = 20;
+const PRUNINGS_PER_PERIOD = 12;
+/** Pruning also replaces missing pieces, without which nothing can be restored. */
+const BEATS_PER_PRUNING_MAX = 20;
+const PRUNING_FAILURES_MIN = 3;
+const PROBLEM_LENGTH_MAX = 1000;
+
+/** The work of one process's backup thread. The processes of a log take turns, whichever of them owns it. */
+export class BackupRunner {
+  readonly #parts: BackupParts;
+  readonly #copier: Copier;
+  readonly #stop = new AbortController();
+  #isNewStore = false;
+  #isReplaced = false;
+  #isPruning = false;
+  #pruningFailures = 0;
+
+  constructor(parts: BackupParts) {
+    this.#parts = parts;
+    this.#copier = new Copier(parts);
+  }
+
+  /** Called before the log is opened. */
+  async boot(): Promise<void> {
+    const { settings, archive, local, warn } = this.#parts;
+    new NodeFileSystem().createDirectory(join(settings.directory, BACKUP_FOLDER));
+    const isChecked =
+      local.status.beatAtMs !== undefined && new ProcessDirectory(settings.directory, inheritOwner).isShared();
+    if (isChecked) return;
+    const mustReach = mustReachBackup(this.#parts);
+    try {
+      await new Promise<void>((resolve, reject) => {
+        const late = new UnreachableError(archive.name, `it did not respond within ${BOOT_MS_MAX} ms.`, false);
+        const timer = mustReach ? undefined : realTime.setTimeout(reject, BOOT_MS_MAX, late);
+        this.#locked(() => checkAtBoot(this.#parts, () => realTime.clearTimeout(timer))).then(resolve, reject);
+      });
+      this.#isNewStore = !hasLog(settings.directory);
+    } catch (error) {
+      const isMisconfigured =
+        error instanceof UnreachableError && error.isRefusal && local.status.beatAtMs === undefined;
+      if (mustReach || isMisconfigured || codeOf(error) === 'BACKUP_CONFLICT') throw error;
+      warn('BACKUP_UNREACHABLE', `${problemOf(error)} The store opens anyway, and the backup is retried.`);
+    }
+  }
+
+  /** Called once the log is open. A new store has nothing to lose by failing, so its first round must succeed. */
+  async start(): Promise<void> {
+    if (this.#isNewStore) await this.#locked(() => this.#runRound(false));
+    void this.#repeatRounds();
+  }
+
+  /** Called once the log is closed. */
+  async close(): Promise<void> {
+    this.#stop.abort();
+    await this.#locked(() => this.#runRound(true));
+  }
+
+  async #repeatRounds(): Promise<void> {
+    const {
+      settings: { intervalMs },
+      local,
+    } = this.#parts;
+    const { signal } = this.#stop;
+    while (!signal.aborted) {
+      const isDue = (): boolean => !signal.aborted && hasElapsed(intervalMs, local.status.checkedAtMs);
+      try {
+        await this.#locked(async () => {
+          if (!isDue()) return;
+          this.#pruneIfDue();
+          await this.#runRound(false);
+        });
+        await pause(
+          systemClock,
+          Math.max(0, intervalMs - Math.abs(systemClock.now() - (local.status.checkedAtMs ?? 0))),
+        );
+      } catch {
+        // Every process reports the problem from the status.
+        await pause(systemClock, intervalMs);
+      }
+    }
+  }
+
+  async #runRound(isLast: boolean): Promise<void> {
+    const { local } = this.#parts;
+    local.update({ checkedAtMs: systemClock.now() });
+    try {
+      await this.#copier.runRound(isLast);
+      local.update({ problem: undefined });
+    } catch (error) {
+      local.update({ problem: problemOf(error) });
+      // An outage may already be reported, but now two machines may be running the same jobs.
+      if (codeOf(error) === 'BACKUP_CONFLICT' && !this.#isReplaced) {
+        this.#isReplaced = true;
+        this.#parts.warn('BACKUP_CONFLICT', problemOf(error));
+      }
+      throw error;
+    }
+  }
+
+  /** Runs beside the rounds, which must not wait for thousands of deletions. It can free a full target for them. */
+  #pruneIfDue(): void {
+    const { settings, local } = this.#parts;
+    const { prunedAtMs, pruningProblem } = local.status;
+    const periodMs = Math.min(settings.keepMs / PRUNINGS_PER_PERIOD, settings.beatMs * BEATS_PER_PRUNING_MAX);
+    const isRetry = this.#pruningFailures > 0 || pruningProblem !== undefined;
+    if (this.#isPruning || !hasElapsed(isRetry ? Math.min(periodMs, settings.beatMs) : periodMs, prunedAtMs)) return;
+    local.update({ prunedAtMs: systemClock.now() });
+    this.#isPruning = true;
+    void this.#prune()
+      .then((status) => this.#locked(async () => local.update(status)))
+      .catch(() => {})
+      .finally(() => {
+        this.#isPruning = false;
+      });
+  }
+
+  async #prune(): Promise<BackupStatus> {
+    try {
+      const oldestAtMs = await prune(this.#parts);
+      this.#pruningFailures = 0;
+      return { ...(oldestAtMs && { oldestAtMs }), pruningProblem: undefined };
+    } catch (error) {
+      return ++this.#pruningFailures < PRUNING_FAILURES_MIN ? {} : { pruningProblem: problemOf(error) };
+    }
+  }
+
+  async #locked(work: () => Promise<void>): Promise<void> {
+    for (;;) {
+      const unlock = this.#parts.local.tryLock();
+      if (unlock !== undefined) return work().finally(unlock);
+      await pause(systemClock, LOCK_POLL_MS);
+    }
+  }
+}
+
+function problemOf(error: unknown): string {
+  return (error as Error).message.slice(0, PROBLEM_LENGTH_MAX);
+}

@@ -1,0 +1,37 @@
+/** The entry point of the backup's thread, which keeps beating while a handler blocks the main thread. */
+
+import { parentPort, workerData } from 'node:worker_threads';
+import { HoldfastError, StoreOpenError } from '@holdfast/contract';
+import { type ErrorData, toErrorData } from '../protocol/error-data.js';
+import { Archive } from './archive.js';
+import type { BackupSettings } from './backup-options.js';
+import { BackupRunner } from './backup-runner.js';
+import { LocalState } from './local-state.js';
+
+export type BackupCall = 'boot' | 'start' | 'close';
+
+/** A warning, or the end of the current call. */
+export type BackupMessage =
+  | { readonly warning: readonly [code: string, message: string] }
+  | { readonly error?: ErrorData };
+
+const settings: BackupSettings = workerData;
+const post = (message: BackupMessage): void => parentPort!.postMessage(message);
+const runner = new BackupRunner({
+  settings,
+  archive: new Archive(settings.address),
+  local: new LocalState(settings.directory, settings.address),
+  warn: (...warning) => post({ warning }),
+});
+
+parentPort!.on('message', (call: BackupCall) => {
+  runner[call]().then(
+    () => post({}),
+    (error: Error) =>
+      post({
+        error: toErrorData(
+          error instanceof HoldfastError ? error : new StoreOpenError(settings.directory, error.message),
+        ),
+      }),
+  );
+});

@@ -1,0 +1,93 @@
+/** Decides, before the log is opened, whether this directory may continue the backup. */
+
+import { pause } from '../../runtime/delays.js';
+import { systemClock } from '../../runtime/system-clock.js';
+import type { Latest, LogFacts } from './archive.js';
+import { SILENT_BEATS } from './backup-options.js';
+import { type BackupParts, HeadWriter } from './head-writer.js';
+import { scanLog, takeSnapshot } from './log-scan.js';
+import { hasLog, restoreLog } from './restore.js';
+
+/** S3 rejects requests from a machine whose clock is off by more than 15 minutes, and there are two machines. */
+const CLOCK_SKEW_MS_MAX = 1_800_000;
+
+/** Whether opening unchecked could run the jobs of another machine, or hide that the log is lost. */
+export function mustReachBackup({ settings, local }: BackupParts): boolean {
+  return !hasLog(settings.directory) || local.restoredFrom !== '';
+}
+
+/**
+ * Needs the local lock.
+ * @param onReached called when the backup has responded, and the check is about to wait for another machine
+ * @throws BackupError
+ */
+export async function checkAtBoot(parts: BackupParts, onReached: () => void): Promise<void> {
+  const { settings, archive, local, warn } = parts;
+  const latest = await archive.latest();
+  const { head } = latest;
+  const wasEmpty = !hasLog(settings.directory);
+  if (wasEmpty) {
+    if (head === undefined) {
+      if (settings.restoreIfEmpty)
+        warn(
+          'BACKUP_EMPTY',
+          `There is no backup at ${archive.name}, so a new store is created. If you expected one, check backup.to.`,
+        );
+      return;
+    }
+    if (!settings.restoreIfEmpty) {
+      const remedy =
+        'Run holdfast restore, or set backup.restoreIfEmpty. To start a new store, set backup.to to a new location.';
+      throw archive.conflict(head, `but ${settings.directory} has no log. ${remedy}`);
+    }
+    await awaitSilence(parts, latest);
+    await restoreLog(settings);
+  }
+  const facts = await factsOf(parts, latest);
+  const writer = new HeadWriter(parts, latest, facts);
+  const isRestored = head?.id === local.restoredFrom;
+  const isCopy = (local.status.identity ?? local.identity) !== local.identity;
+  if (!wasEmpty && (isRestored || isCopy)) {
+    onReached();
+    await awaitSilence(parts, latest);
+  }
+  // The state that an earlier one replaces must remain restorable.
+  if (isRestored && head.segments.length > 0) await archive.savePoint(head);
+  await writer.write(isRestored ? facts : {});
+  local.clearRestored();
+  local.update({ prunedAtMs: 0 });
+  if (!isRestored) return;
+  const time = wasEmpty ? ` as of ${new Date(head.atMs).toISOString()}` : '';
+  warn(
+    'BACKUP_RESTORED',
+    `${settings.directory} was restored from ${archive.name}${time}. Jobs that finished after that backup was made run again.`,
+  );
+}
+
+async function factsOf({ settings }: BackupParts, { head }: Latest): Promise<LogFacts> {
+  const snapshot = takeSnapshot(settings.directory);
+  return (await scanLog(snapshot, head, true).finally(() => snapshot.close())).facts;
+}
+
+/** @throws BackupError if the machine that wrote the head is still running */
+async function awaitSilence({ archive, local, warn }: BackupParts, { head, version }: Latest): Promise<void> {
+  if (head === undefined || head.closed || systemClock.now() - head.writtenAtMs > CLOCK_SKEW_MS_MAX) return;
+  const { seen } = local.status;
+  const atMs = Math.min(systemClock.now(), seen?.id === head.id ? seen.atMs : Infinity);
+  local.update({ seen: { id: head.id, atMs } });
+  const waitMs = atMs + SILENT_BEATS * head.beatMs - systemClock.now();
+  if (waitMs <= 0) return;
+  warn(
+    'BACKUP_WAITING',
+    `${head.host} did not close the backup at ${archive.name}. Waiting ${Math.ceil(waitMs / 1000)} s to be sure that it has stopped.`,
+  );
+  for (const untilMs = systemClock.monotonicMs() + waitMs; systemClock.monotonicMs() < untilMs; ) {
+    await pause(systemClock, head.beatMs / 10);
+    const current = await archive.latest();
+    if (current.version === version) continue;
+    throw archive.conflict(
+      current.head ?? head,
+      'which is still running. Stop it first. To run on several machines, use PostgreSQL or MySQL.',
+    );
+  }
+}

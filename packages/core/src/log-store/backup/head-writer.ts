@@ -1,0 +1,85 @@
+import { hostname } from 'node:os';
+import { isDeepStrictEqual } from 'node:util';
+import { endsWithin } from '../../runtime/delays.js';
+import { systemClock } from '../../runtime/system-clock.js';
+import { type Archive, BACKUP_FORMAT, type BackupHead, type Latest, type LogFacts } from './archive.js';
+import type { BackupSettings } from './backup-options.js';
+import type { LocalState } from './local-state.js';
+import { UnreachableError } from './targets/target.js';
+
+export interface BackupParts {
+  readonly settings: BackupSettings;
+  readonly archive: Archive;
+  readonly local: LocalState;
+  warn(code: string, message: string): void;
+}
+
+const REMEDY =
+  'To continue from the backup, move this directory away and run holdfast restore, with --at for an earlier time. ' +
+  'To keep this directory, set backup.to to a new location.';
+
+/** Replaces a head that this directory has written or was restored from, and no other. Needs the local lock. */
+export class HeadWriter {
+  head: BackupHead;
+  readonly #parts: BackupParts;
+  #version: string | null;
+
+  /** @throws BackupError if the log with these facts must not replace the head */
+  constructor(parts: BackupParts, { head, version }: Latest, facts: LogFacts) {
+    const { settings, archive, local } = parts;
+    const problem = head && conflictOf(local, head, version !== null, facts);
+    if (problem) throw archive.conflict(head, `${problem} ${settings.directory}. ${REMEDY}`);
+    this.#parts = parts;
+    this.#version = version;
+    // Retention protects only the pieces of the head, so those of a point are not reused.
+    const blank = { ...facts, format: BACKUP_FORMAT, id: 'none', atMs: head?.atMs ?? 0, segments: [], tail: '' };
+    this.head = version === null ? { ...blank, ...this.#stamp() } : head!;
+  }
+
+  get exists(): boolean {
+    return this.#version !== null;
+  }
+
+  /** Without changes, this is a beat. */
+  async write(changes: Partial<BackupHead> = {}): Promise<void> {
+    const { archive, local, warn } = this.#parts;
+    const head = { ...this.head, ...this.#stamp(), ...changes, id: local.nextId(this.head.id) };
+    const stored = await archive.replaceHead(head, this.#version);
+    if (stored.head !== undefined && !local.knows(stored.head.id))
+      throw archive.conflict(stored.head, `which has just taken it over. ${REMEDY}`);
+    if (!isDeepStrictEqual(stored.head, head))
+      throw new UnreachableError(archive.name, 'a conditional write of its head was rejected. Try again.', false);
+    if (!this.exists && local.status.copiedAtMs) {
+      warn(
+        'BACKUP_RESTARTED',
+        `The backup at ${archive.name} had disappeared, so the whole log is copied again. Check what removed it.`,
+      );
+      local.update({ copiedAtMs: 0, oldestAtMs: undefined, prunedAtMs: 0 });
+    }
+    this.head = head;
+    this.#version = stored.version;
+    local.update({ beatAtMs: head.writtenAtMs, identity: local.identity, fingerprint: undefined });
+  }
+
+  /** Keeps beating, so that no other machine takes this one for lost during a long upload. */
+  async whileBeating<Result>(work: () => Promise<Result>): Promise<Result> {
+    const working = work();
+    while (!(await endsWithin(systemClock, this.#parts.settings.beatMs, working))) {
+      // The write that follows the work reports a lasting problem.
+      await this.write().catch(() => {});
+    }
+    return working;
+  }
+
+  #stamp(): Pick<BackupHead, 'host' | 'writtenAtMs' | 'beatMs' | 'closed'> {
+    return { host: hostname(), writtenAtMs: systemClock.now(), beatMs: this.#parts.settings.beatMs, closed: false };
+  }
+}
+
+/** @param isHead false for a point, whose id may be too old to be remembered */
+function conflictOf(local: LocalState, head: BackupHead, isHead: boolean, log: LogFacts): string | undefined {
+  if (head.storeId !== log.storeId) return 'and belongs to another store than';
+  if (head.id === local.restoredFrom) return undefined;
+  if (isHead && !local.knows(head.id)) return 'from another copy of the log than';
+  return head.epoch > log.epoch || head.durableSeq > log.lastSeq ? 'and is newer than' : undefined;
+}

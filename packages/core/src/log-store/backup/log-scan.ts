@@ -1,0 +1,151 @@
+/** Validates what a log has gained since a head, and divides it into pieces. */
+
+import { join } from 'node:path';
+import { LogCorruptError } from '@holdfast/contract';
+import { ANNOUNCEMENTS_NAMESPACE, realTime } from '@holdfast/contract/internal';
+import { readUpTo } from '../log/disk/read-up-to.js';
+import { FRAME_HEADER_BYTES, FRAME_TYPE } from '../log/format/frame-codec.js';
+import { RecordCursor } from '../log/format/record-codec.js';
+import { SEGMENT_HEADER_BYTES } from '../log/format/segment-header.js';
+import { segmentName } from '../log/format/segment-name.js';
+import { NodeFileSystem } from '../log/node-file-system.js';
+import { type Frame, FrameReader, findEvidence } from '../log/reading/frame-reader.js';
+import { LogSnapshot } from '../log/reading/log-snapshot.js';
+import { ReadWindow } from '../log/reading/read-window.js';
+import { checkSegmentSequence, type FoundSegment, findSegments } from '../log/recovery/segment-chain.js';
+import { decodeEntryHead } from '../state/records/entry-record.js';
+import { RECORD } from '../state/records/record-kinds.js';
+import type { BackupHead, Boundary, LogFacts, Piece, SegmentCopy } from './archive.js';
+
+/** Small pieces are replaced by one when they reach this size together, or when their segment is sealed. */
+const PIECE_BYTES = 4 * 1024 * 1024;
+/** Up to this much travels in the head, which saves a request. */
+const TAIL_BYTES_MAX = 32 * 1024;
+
+export interface ScannedSegment extends SegmentCopy {
+  /** The ends of the pieces to upload, which follow `pieces`. */
+  readonly additions: readonly Boundary[];
+}
+
+export interface LogScan {
+  readonly facts: LogFacts;
+  readonly segments: readonly ScannedSegment[];
+  readonly tail: string;
+  readonly isClosed: boolean;
+  /** Whether the new frames contain more than the heartbeats of processes. */
+  readonly hasNews: boolean;
+}
+
+export function takeSnapshot(directory: string): LogSnapshot {
+  const fileSystem = new NodeFileSystem();
+  const snapshot = LogSnapshot.take(fileSystem, directory);
+  if (fileSystem.pinsOpenFiles) snapshot.detachTail();
+  return snapshot;
+}
+
+export function readSegment(snapshot: LogSnapshot, number: number, from: number, end: number): Uint8Array {
+  return readUpTo(snapshot.open(join(snapshot.directory, segmentName(number)), 'read'), from, end - from);
+}
+
+/**
+ * @param onlyEnd skips all but the last segments, which is enough for `facts`
+ * @throws LogCorruptError
+ */
+export async function scanLog(snapshot: LogSnapshot, head: BackupHead | undefined, onlyEnd = false): Promise<LogScan> {
+  const { live } = findSegments(snapshot, snapshot.directory);
+  const newest = live.at(-1);
+  if (newest === undefined) throw new Error(`${snapshot.directory} no longer contains a log.`);
+  checkSegmentSequence(live, snapshot.directory);
+  const copies = new Map(head?.segments.map((copy) => [copy.salt, copy]));
+  const scanner = new SegmentScanner(snapshot, head?.lastSeq ?? 0);
+  const segments: ScannedSegment[] = [];
+  // An unused segment is created before its predecessor is sealed.
+  const unsealed = live.slice(newest.size === SEGMENT_HEADER_BYTES ? -2 : -1);
+  for (const found of onlyEnd ? unsealed : live) {
+    const copy = copies.get(String(found.header.salt));
+    const isTail = unsealed.includes(found);
+    segments.push(
+      copy?.isSealed && !isTail ? { ...copy, additions: [] } : scanner.scan(found, copy, isTail, found === newest),
+    );
+    // Lets the thread beat while it reads a large log.
+    await new Promise((resolve) => realTime.setImmediate(resolve));
+  }
+  const { storeId, epoch, idFloor } = newest.header;
+  const { tail, isClosed, hasNews, lastSeq, durableSeq } = scanner;
+  const facts = { storeId: Buffer.from(storeId).toString('hex'), epoch, idFloor, lastSeq, durableSeq };
+  return { facts, segments, tail, isClosed, hasNews: hasNews || epoch !== head?.epoch };
+}
+
+class SegmentScanner {
+  tail = '';
+  isClosed = false;
+  hasNews = false;
+  lastSeq = 0;
+  durableSeq = 0;
+  readonly #snapshot: LogSnapshot;
+  readonly #copiedSeq: number;
+  readonly #window = new ReadWindow();
+  readonly #cursor = new RecordCursor();
+
+  constructor(snapshot: LogSnapshot, copiedSeq: number) {
+    this.#snapshot = snapshot;
+    this.#copiedSeq = copiedSeq;
+  }
+
+  /** Files with the same salt have the same bytes, but after a restore or a power failure the local one is shorter. */
+  scan(found: FoundSegment, copy: SegmentCopy | undefined, isTail: boolean, isNewest: boolean): ScannedSegment {
+    const { salt, segmentNumber: number } = found.header;
+    const file = this.#snapshot.open(found.file, 'read');
+    const reader = new FrameReader(file, this.#window, {
+      ...found.header,
+      dataEnd: isTail ? file.dataEnd() : undefined,
+    });
+    const stored = copy?.pieces ?? [];
+    const isFull = ({ end }: Piece, index: number): boolean => end - (stored[index - 1]?.end ?? 0) >= PIECE_BYTES;
+    const full = stored.filter((piece, index) => isFull(piece, index) && piece.end < reader.dataEnd);
+    const ends = this.#readFrames(found, reader, full.at(-1), isTail);
+    const isSealed = reader.last?.type === FRAME_TYPE.seal;
+    const last = { end: reader.position, nextSeq: reader.nextSeq };
+    // Small pieces stay until a large one replaces them.
+    const kept = isSealed || ends.length > 0 ? full : stored.filter(({ end }) => end <= last.end);
+    const restFrom = (ends.at(-1) ?? kept.at(-1))?.end ?? 0;
+    if (isNewest && last.end - restFrom <= TAIL_BYTES_MAX) {
+      this.tail = Buffer.from(readSegment(this.#snapshot, number, restFrom, last.end)).toString('base64');
+    } else if (restFrom < last.end) ends.push(last);
+    const isStored = stored.length === kept.length + 1 && ends.length === 1 && stored.at(-1)!.end === ends[0]!.end;
+    return { number, salt: String(salt), isSealed, pieces: isStored ? stored : kept, additions: isStored ? [] : ends };
+  }
+
+  /** Returns the ends of the full pieces after `start`. */
+  #readFrames(found: FoundSegment, reader: FrameReader, start: Boundary | undefined, isTail: boolean): Boundary[] {
+    const ends: Boundary[] = [];
+    if (start !== undefined) [reader.position, reader.nextSeq] = [start.end, start.nextSeq];
+    for (let frame = reader.next(); frame !== undefined; frame = reader.next()) {
+      this.hasNews ||= frame.header.seq > this.#copiedSeq && !this.#isHeartbeat(frame);
+      this.durableSeq = frame.header.durableUpTo;
+      if (reader.position - ((ends.at(-1) ?? start)?.end ?? 0) >= PIECE_BYTES)
+        ends.push({ end: reader.position, nextSeq: reader.nextSeq });
+    }
+    const { position, dataEnd, nextSeq: seq, last, problem } = reader;
+    // An invalid frame at the end is still being written, unless a later frame shows that it was synced.
+    const isCorrupt = isTail
+      ? findEvidence(this.#window, { salt: found.header.salt, position, dataEnd, seq }) !== undefined
+      : last?.type !== FRAME_TYPE.seal;
+    if (isCorrupt) throw new LogCorruptError(found.file, position, problem ?? 'its last frame is missing');
+    this.lastSeq = seq - 1;
+    this.isClosed = last?.type === FRAME_TYPE.close;
+    return ends;
+  }
+
+  #isHeartbeat({ header, at }: Frame): boolean {
+    const cursor = Object.assign(this.#cursor, { buffer: this.#window.buffer, view: this.#window.view });
+    const start = at + FRAME_HEADER_BYTES;
+    cursor.enter({ start, end: start + header.recordsBytes, count: header.recordCount, location: 0 });
+    while (cursor.next()) {
+      const isAnnouncement =
+        cursor.kind === RECORD.entry && decodeEntryHead(cursor).namespace === ANNOUNCEMENTS_NAMESPACE;
+      if (!isAnnouncement && cursor.kind !== RECORD.receipt) return false;
+    }
+    return true;
+  }
+}

@@ -1,0 +1,94 @@
+import type { CurrentStep, JobId, JobRow, JobStore } from '@holdfast/contract';
+import { readKeys, readPrefix, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
+import { supportsEntries } from '@holdfast/contract/rules';
+import { readOr } from '../../errors/error-cause.js';
+import { statesOf } from '../../flows/storage/current-states.js';
+import { type FailingStep, type Head, hasCallback, type StepRecord } from '../../steps/storage/step-records.js';
+
+/** Reads how far many jobs have come, from the heads of their steps alone. */
+
+const FAILING_STEPS_MAX = 5000;
+
+export type ListedJob = Pick<JobRow, 'id' | 'state'> & { readonly enqueuedAtMs?: number };
+
+export interface StepProgress {
+  /** Absent if the job is between two steps. */
+  readonly current: StepRecord | undefined;
+  readonly unfinished: readonly StepRecord[];
+  /** Whether a step has had an effect, unlike a mere wait. */
+  readonly hasWorked: boolean;
+}
+
+/** Leaves out the jobs that are completed or cancelled, or have no readable steps. */
+export async function readProgress(store: JobStore, jobs: readonly ListedJob[]): Promise<Map<JobId, StepProgress>> {
+  const found = new Map<JobId, StepProgress>();
+  const open = jobs.filter(({ state }) => state !== 'completed' && state !== 'cancelled');
+  if (open.length === 0 || !supportsEntries(store)) return found;
+  const byKey = new Map(open.map((job) => [stepKeys.head(job.id), job]));
+  for (const { key, value } of (await readKeys(store, STEPS_NAMESPACE, [...byKey.keys()])).entries) {
+    const { id, enqueuedAtMs = 0 } = byKey.get(key)!;
+    const head = readOr<Head | undefined>(undefined, () => JSON.parse(value));
+    // An older head belongs to a job that this one has replaced.
+    if (head?.steps === undefined || head.atMs < enqueuedAtMs) continue;
+    const unfinished = head.steps.filter(({ state, isFinal, pin }) => state !== 'completed' && !isFinal && !pin);
+    const current = unfinished.find(({ name }) => name === head.latest) ?? unfinished.findLast(hasCallback);
+    found.set(id, { current, unfinished, hasWorked: head.pages > 0 || head.steps.some(hasHadEffect) });
+  }
+  return found;
+}
+
+/** Whether the job sleeps, or waits for a message or spawned jobs. */
+export function isInWait({ state }: ListedJob, progress: StepProgress | undefined): boolean {
+  return state === 'scheduled' && progress?.current?.state === 'waiting' && !hasCallback(progress.current);
+}
+
+/** A job is at each of its parallel steps that wait for a retry. */
+export function isAtStep(progress: StepProgress | undefined, name: string): boolean {
+  const isRetrying = (step: StepRecord): boolean => step.name === name && step.state === 'waiting' && hasCallback(step);
+  return progress !== undefined && (progress.current?.name === name || progress.unfinished.some(isRetrying));
+}
+
+export function shownStep({ name, kind, state, startedAtMs, messages, failures }: StepRecord): CurrentStep {
+  return { name, kind, state, startedAtMs, ...(messages && { messages }), ...(failures && { failures }) };
+}
+
+export async function hasAnySteps(store: JobStore): Promise<boolean> {
+  const page = await store.entries?.({ namespace: STEPS_NAMESPACE, prefix: stepKeys.head(''), limit: 1 });
+  return page?.entries.length === 1;
+}
+
+/** The steps of unfinished jobs that are being retried, up to `max`. */
+export async function readFailingSteps(store: JobStore, max = FAILING_STEPS_MAX): Promise<FailingStep[]> {
+  const found: FailingStep[] = [];
+  if (!supportsEntries(store)) return found;
+  for await (const { entries } of readPrefix(store, STEPS_NAMESPACE, stepKeys.failure(''))) {
+    const listed = entries.map(({ value }): FailingStep => JSON.parse(value));
+    const jobs = await withStates(
+      store,
+      listed.map(({ jobId }) => jobId),
+    );
+    const progress = await readProgress(
+      store,
+      jobs.filter(({ state }) => state !== 'dead'),
+    );
+    found.push(
+      ...listed.filter(({ jobId, step }) =>
+        progress.get(jobId)?.unfinished.some(({ name, failures }) => name === step && failures),
+      ),
+    );
+    if (found.length >= max) break;
+  }
+  return found;
+}
+
+/** Leaves out the jobs that do not exist. */
+export async function withStates(store: JobStore, ids: readonly JobId[]): Promise<ListedJob[]> {
+  const states = supportsEntries(store) ? await statesOf(store, ids) : [];
+  return states.flatMap((state, index) => (state === 'missing' ? [] : { id: ids[index]!, state }));
+}
+
+function hasHadEffect(step: StepRecord): boolean {
+  return (
+    (hasCallback(step) && step.state === 'completed') || (step.cursor ?? step.flowId ?? step.message) !== undefined
+  );
+}

@@ -1,0 +1,100 @@
+import type { JobFilter, JobRow, JobStore, Page, PageRequest } from '@holdfast/contract';
+import { storeView } from '@holdfast/contract/internal';
+import { STORE_LIMITS, TextSearch } from '@holdfast/contract/rules';
+import { isUnfinished } from '../../flows/storage/flow-jobs.js';
+import { countListed } from '../redaction/redacted-search.js';
+import type { Redaction } from '../redaction/redaction.js';
+import { isAtStep, readFailingSteps, readProgress } from './step-progress.js';
+
+const { pageRowsMax, pageScanDefault } = STORE_LIMITS;
+/** Followed by the id of the last job that was listed for the error of its step. */
+const STEP_CURSOR = 'steps:';
+
+/** The store, except that `browse` and `plan` apply `JobFilter.step`, and match `errorText` against failing steps too. */
+export function withStepSearch(store: JobStore, redaction?: Redaction): JobStore {
+  const withErrors: JobStore['browse'] = (filter, page) => browseWithStepErrors(store, redaction, filter, page);
+  const browse: JobStore['browse'] = ({ step, ...filter }, page) =>
+    step === undefined
+      ? withErrors(filter, page)
+      : browseAtStep(store, (request) => withErrors(filter, request), step, page);
+  return storeView(store, {
+    browse,
+    async plan(jobs, options) {
+      if ('ids' in jobs) return store.plan!(jobs, options);
+      const { step, ...all } = jobs.all;
+      const needsSteps =
+        step !== undefined || (mayMatchStepErrors(all) && (await readFailingSteps(store, 1)).length > 0);
+      if (!needsSteps) return store.plan!(jobs, options);
+      const { asOf } = await store.plan!({ all }, { scanMax: 1 });
+      return { asOf, ...(await countListed(browse, jobs.all, options?.scanMax)) };
+    },
+  });
+}
+
+async function browseAtStep(
+  store: JobStore,
+  browse: (page: PageRequest) => Promise<Page<JobRow>>,
+  step: string,
+  page: PageRequest,
+): Promise<Page<JobRow>> {
+  const rows: JobRow[] = [];
+  let { cursor: next, limit } = page;
+  let scanned = 0;
+  for (;;) {
+    const batch = await browse({ ...page, limit, ...(next && { cursor: next }) });
+    const progress = await readProgress(store, batch.rows);
+    const matches = batch.rows.filter(({ id }) => isAtStep(progress.get(id), step));
+    const surplus = matches[page.limit - rows.length];
+    // A batch that goes past the end of the page is read again, to get the cursor of that place.
+    limit = surplus === undefined ? pageRowsMax : batch.rows.indexOf(surplus);
+    if (surplus !== undefined) continue;
+    rows.push(...matches);
+    scanned += batch.scan?.scanned ?? batch.rows.length;
+    next = batch.next;
+    if (next === undefined || rows.length === page.limit || scanned >= (page.scanMax ?? pageScanDefault)) {
+      return searchPage(rows, page, next, scanned);
+    }
+  }
+}
+
+/** Lists the jobs that match only by the error of a step, and then those that the store finds. */
+async function browseWithStepErrors(
+  store: JobStore,
+  redaction: Redaction | undefined,
+  filter: JobFilter,
+  page: PageRequest,
+): Promise<Page<JobRow>> {
+  const { cursor = STEP_CURSOR, ...first } = page;
+  if (!mayMatchStepErrors(filter) || !cursor.startsWith(STEP_CURSOR)) return store.browse(filter, page);
+  const { errorText = '', ...others } = filter;
+  const search = new TextSearch(errorText);
+  const failing = await readFailingSteps(store, Number.POSITIVE_INFINITY);
+  const errors = new Map(
+    failing.filter(({ error }) => search.inError(error)).map(({ jobId, error }) => [jobId, error]),
+  );
+  const ids = [...errors.keys()].filter((id) => id > cursor.slice(STEP_CURSOR.length) && id === (filter.id ?? id));
+  const rows: JobRow[] = [];
+  for (const id of ids.sort()) {
+    const [row] = (await store.browse({ ...others, id }, first)).rows;
+    if (row?.id !== id || search.inError(row.lastError)) continue;
+    if (redaction && !search.inError(redaction.stepError(await store.job(id), errors.get(id)!))) continue;
+    if (rows.push(row) === page.limit) return searchPage(rows, page, STEP_CURSOR + id, rows.length);
+  }
+  const rest = await store.browse(filter, { ...first, limit: page.limit - rows.length });
+  if (rows.length === 0 && page.cursor === undefined) return rest;
+  return searchPage([...rows, ...rest.rows], page, rest.next, rest.scan?.scanned ?? 0);
+}
+
+function mayMatchStepErrors({ errorText, state = 'scheduled' }: JobFilter): boolean {
+  return errorText !== undefined && isUnfinished({ state });
+}
+
+function searchPage(
+  rows: readonly JobRow[],
+  { cursor }: PageRequest,
+  next: string | undefined,
+  scanned: number,
+): Page<JobRow> {
+  const total = { value: rows.length, relation: (cursor ?? next) === undefined ? 'exact' : 'atLeast' } as const;
+  return { rows, ...(next && { next }), total, scan: { scanned, exhausted: next === undefined } };
+}

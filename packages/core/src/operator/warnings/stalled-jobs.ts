@@ -1,0 +1,91 @@
+import type { AttemptOutcome, JobDetail, JobId, JobRow, JobStore, QueueSummary } from '@holdfast/contract';
+import { limitsInForce, STORE_LIMITS, supportsEntries, supportsLimits } from '@holdfast/contract/rules';
+import { isUnfinished } from '../../flows/storage/flow-jobs.js';
+import { LimitTable } from '../../limits/limit-table.js';
+import { hasCallback } from '../../steps/storage/step-records.js';
+import { isInWait, readProgress } from '../steps/step-progress.js';
+import { storedSteps } from '../views/job-steps.js';
+
+/** Tells the waits that a person or a step intends from all others. The Overview and the health check share it. */
+
+/** If this many pages of old jobs all wait as intended, the rest are assumed to do so too. */
+const PAGES_MAX = 100;
+
+/**
+ * Looks for a job that has been ready since `oldAtMs`, although nothing intends that.
+ * @returns `undefined` if there is none, and no `job` if it is behind too many newer ones to be found
+ */
+export async function findStalledJob(
+  store: JobStore,
+  summary: QueueSummary,
+  oldAtMs: number,
+): Promise<{ job?: JobRow } | undefined> {
+  const { name: queue, paused, oldestReadyAtMs = Number.POSITIVE_INFINITY } = summary;
+  if (paused !== undefined || oldestReadyAtMs > oldAtMs) return undefined;
+  const filter = { queue, state: 'ready', enqueuedBeforeMs: Math.floor(oldAtMs) + 1 } as const;
+  const intended = new Set<string | undefined>();
+  let cursor: string | undefined;
+  for (let pages = 0; pages < PAGES_MAX; pages++) {
+    const page = await store.browse(filter, { limit: STORE_LIMITS.pageRowsMax, ...(cursor && { cursor }) });
+    const old = page.rows.filter(({ runAtMs, group }) => runAtMs <= oldAtMs && !intended.has(group)).reverse();
+    const groups = [...new Set(old.flatMap(({ group }) => group ?? []))];
+    for await (const group of waitingAsIntended(store, queue, groups, oldAtMs)) intended.add(group);
+    const job = old.find(({ group }) => !intended.has(group));
+    if (job !== undefined) return { job };
+    cursor = page.next;
+    if (cursor === undefined) return undefined;
+  }
+  return intended.size > 0 ? undefined : {};
+}
+
+/** Yields the groups in order, up to the first that is neither paused nor behind an intended wait. */
+async function* waitingAsIntended(
+  store: JobStore,
+  queue: string,
+  groups: readonly string[],
+  oldAtMs: number,
+): AsyncGenerator<string> {
+  if (groups.length === 0 || !supportsLimits(store) || !supportsEntries(store)) return;
+  const scopes = groups.map((group) => ({ kind: 'group', queue, group }) as const);
+  const defaults = { kind: 'groups', queue } as const;
+  const settings = await new LimitTable(store).read([defaults, ...scopes]);
+  const heads = limitsInForce(settings.of(defaults)).ordered
+    ? (await store.limitUsage(scopes)).usage.map(({ head }) => head)
+    : [];
+  const progress = await readProgress(
+    store,
+    heads.filter((head) => head !== undefined),
+  );
+  for (const [index, scope] of scopes.entries()) {
+    const head = heads[index];
+    const isIntended =
+      settings.of(scope).paused ||
+      (head && (isInWait(head, progress.get(head.id)) || (await hasWaited(store, head.id, oldAtMs))));
+    if (!isIntended) return;
+    yield scope.group;
+  }
+}
+
+/** Whether a job is delayed or waits for other jobs, or has only just resumed from a wait. */
+export async function hasWaited(store: JobStore, id: JobId, oldAtMs: number): Promise<boolean> {
+  const job = await store.job(id);
+  if (job === undefined || job.suspended) return true;
+  if (job.state === 'dead' || job.runAtMs <= oldAtMs) return false;
+  if (job.attemptLog.every(({ outcome }) => outcome === 'running')) return true;
+  return (await storedSteps(store, job).catch(() => [])).some((step) => !hasCallback(step));
+}
+
+/** Since when the job has been failing or rate limited without making progress, if it has. */
+export function repeatingSinceMs(
+  { state, attemptLog, acts, enqueuedAtMs }: JobDetail,
+  outcomes: readonly AttemptOutcome[],
+): number | undefined {
+  const startMs = acts.findLast(({ act }) => act === 'redrive')?.atMs ?? enqueuedAtMs;
+  const ended = attemptLog.filter(({ outcome, startedAtMs }) => outcome !== 'running' && startedAtMs >= startMs);
+  const repeats = ended.slice(ended.findLastIndex(({ outcome }) => !outcomes.includes(outcome)) + 1);
+  if (!isUnfinished({ state }) || repeats.length < 2) return undefined;
+  // Stores drop the oldest of many attempts.
+  return repeats.length === ended.length && repeats.length >= 40 ? startMs : repeats[0]!.startedAtMs;
+}
+
+export const FAILED: readonly AttemptOutcome[] = ['failed', 'leaseExpired', 'processEnded'];

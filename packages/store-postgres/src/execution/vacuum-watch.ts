@@ -1,0 +1,33 @@
+/** The oldest transaction whose view of the tables vacuum must preserve. */
+export interface Horizon {
+  readonly holder: string;
+  readonly xid: string;
+  /** Null if the role may not see it. */
+  readonly age_ms: number | null;
+  /** In the tables that claims read. */
+  readonly dead_rows: number;
+}
+
+/** Ten thousand jobs leave this many. */
+const HELD_ROWS_MAX = 20_000;
+/** By then, autovacuum has removed the dead rows that are older than the transaction. */
+const VACUUMED_MS = 300_000;
+
+/** Reports a long transaction once it does harm, which depends on how many jobs run meanwhile. */
+export class VacuumWatch {
+  #firstSeen: (Horizon & { readonly atMs: number }) | undefined;
+
+  /** @throws Error that names the transaction */
+  check(horizon: Horizon | null, nowMs: number): void {
+    if (horizon === null) return;
+    if (this.#firstSeen?.xid !== horizon.xid) this.#firstSeen = { ...horizon, atMs: nowMs };
+    const ageMs = horizon.age_ms ?? nowMs - this.#firstSeen.atMs;
+    const heldRows = horizon.dead_rows - (ageMs < VACUUMED_MS ? this.#firstSeen.dead_rows : 0);
+    if (heldRows < HELD_ROWS_MAX) return;
+    const age = ageMs < 120_000 ? `${Math.floor(ageMs / 1000)} s` : `${Math.floor(ageMs / 60_000)} min`;
+    throw new Error(
+      `Claims are slowing down, because ${horizon.holder} has been open for at least ${age} and keeps PostgreSQL ` +
+        `from removing ${heldRows} dead rows. End that transaction, or run it on a replica without hot_standby_feedback.`,
+    );
+  }
+}

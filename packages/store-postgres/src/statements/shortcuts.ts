@@ -1,0 +1,29 @@
+import { LOST_QUEUE } from '@holdfast/sql-store/internal';
+import { STILL_OPEN } from '../sql/fragments.js';
+import { UNIFORM } from './enqueue.js';
+import { markText, NEEDS_MARK } from './group-positions.js';
+
+/** Calls of the functions of migration 11, which a schema may lack. */
+
+export const HAS_SHORTCUTS = "select 1 where to_regproc('hf.enqueue_one') is not null";
+
+/** The parameters are text, because not every library of an application passes numbers and booleans correctly. */
+const JOB = ['text', ...UNIFORM.map(([, type]) => type), 'int4'].map((type, index) => `$${index + 1}::text::${type}`);
+
+function enqueueOne(...more: string[]): string {
+  return `select hf.enqueue_one(${[...JOB, `'${LOST_QUEUE}'`, ...more].join(', ')}) as number, ${JOB[1]} as queue_id, 0 as waits_ms`;
+}
+
+/** $1 the payload, then the `UNIFORM_COLUMNS` and the payload's size. */
+export const ENQUEUE_ONE = `${enqueueOne()} where ${STILL_OPEN}`;
+
+/** Also takes the request's id, lock name and fingerprint, and the prefix of job ids. */
+export const ENQUEUE_ONE_IF_NEW = enqueueOne(...[1, 2, 3, 4].map((index) => `$${JOB.length + index}`));
+
+/** $1 to $7 the `ENTRY_COLUMNS`, $8 the expected version, $9 the stripe, $10 the lock timeout, $11 to $13 a mark. */
+export const SWAP_ENTRY = `
+with swap as materialized (select hf.swap_entry($1, $2, $3, $4, $5, $6, $7, $8, $9, $10) as is_written),
+marked as (
+  update hf.lease l set ${markText('$13::int4')}
+  where (select is_written from swap) and number = $11::int8 and token = $12::int8 and ${NEEDS_MARK})
+select is_written from swap`;

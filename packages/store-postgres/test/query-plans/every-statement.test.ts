@@ -1,0 +1,112 @@
+import { addUnrelatedRows, makeEveryCall, UNRELATED_ROWS, WORKLOAD_RETENTION } from '@holdfast/store-tests/suites';
+import pg from 'pg';
+import { expect, onTestFinished } from 'vitest';
+import { pgTransaction } from '../../src/index.js';
+import { PLANNER } from '../../src/options.js';
+import { STILL_OPEN } from '../../src/sql/fragments.js';
+import { storeStatements } from '../../src/statements/index.js';
+import { databaseTests } from '../harness/test-database.js';
+import { mostRows } from './plan-rows.js';
+
+const it = databaseTests({ retention: WORKLOAD_RETENTION });
+
+/** Sends the plan of each statement to the client, including those inside functions. */
+const EXPLAIN = `load 'auto_explain'; ${[
+  'min_duration = 0',
+  'analyze = on',
+  'timing = off',
+  'nested_statements = on',
+  'format = json',
+  'level = notice',
+]
+  .map((setting) => `set auto_explain.log_${setting};`)
+  .join(' ')}`;
+
+/** The tables of which a statement may read more than its own rows. */
+const READS_MORE = {
+  // Deadlines have no index, so that an extension touches none. There are only as many leases as running handlers.
+  look: ['lease'],
+  overdueLeases: ['lease'],
+  leases: ['lease'],
+  busyWorkers: ['lease'],
+  // These summarize up to 10,000 jobs.
+  queues: ['ready'],
+  countOfAllQueues: ['ready', 'scheduled', 'lease', 'ended'],
+};
+
+/** Scanning a table of a few pages is cheap and right, so this makes the test's tables count as large ones. */
+const LARGE_TABLES = 'set seq_page_cost = 50; set jit = off';
+
+function* nodesOf(plan) {
+  yield plan;
+  for (const child of plan.Plans ?? []) yield* nodesOf(child);
+}
+
+async function prepareTables(harness, analyzed) {
+  const store = await harness.open();
+  const tables = await harness.query('select tablename from pg_tables where schemaname = $1', [harness.schema]);
+  const names = tables.map(({ tablename }) => `${harness.schema}.${tablename}`);
+  await harness.query(names.map((name) => `alter table ${name} set (autovacuum_enabled = off)`).join(';'));
+  await addUnrelatedRows(store);
+  if (analyzed === 'drained') await harness.empty();
+  await harness.query(`vacuum (analyze, truncate false) ${names}`);
+  const filler = analyzed === 'drained' ? await harness.open() : store;
+  if (analyzed === 'drained') await addUnrelatedRows(filler);
+  await filler.close();
+}
+
+/** Runs the workload, and returns the plans of its statements with their names. */
+async function plansOf(harness, settings) {
+  const texts = Object.entries(storeStatements(harness.schema)).map(([name, { text }]) => [
+    name,
+    text.split(STILL_OPEN),
+  ]);
+  const nameOf = (text) =>
+    texts.find(([, parts]) =>
+      parts.length === 1 ? parts[0] === text : parts.every((part) => text.includes(part)),
+    )?.[0];
+  const plans = [];
+  const pool = new pg.Pool({ connectionString: harness.url });
+  onTestFinished(() => pool.end());
+  pool.on('connect', (client) => {
+    client.on('notice', ({ message }) => {
+      const { 'Query Text': text, Plan: plan } = JSON.parse(message.slice(message.indexOf('{')));
+      plans.push({
+        name: nameOf(text) ?? (/^select count.*queue_id not in/s.test(text) ? 'countOfAllQueues' : text),
+        plan,
+      });
+    });
+    void client.query(EXPLAIN + settings);
+  });
+  const begin = async () => {
+    const client = await pool.connect();
+    await client.query('begin');
+    return { transaction: pgTransaction(client), commit: () => client.query('commit').finally(() => client.release()) };
+  };
+  const store = await harness.open({ connectionString: undefined, connectionsMax: undefined, pool });
+  await makeEveryCall(store, { begin });
+  await store.close();
+  return plans;
+}
+
+for (const analyzed of ['full', 'drained']) {
+  it(`no statement reads unrelated rows, with the statistics of ${analyzed} tables`, async (harness) => {
+    await prepareTables(harness, analyzed);
+    const unused = new Set(Object.keys(storeStatements(harness.schema)));
+    const excessive = new Set();
+    // A provided pool, a connection pooler and an application's transaction have the server's planner settings.
+    for (const [planner, settings] of Object.entries({ own: PLANNER, default: LARGE_TABLES })) {
+      for (const { name, plan } of await plansOf(harness, settings)) {
+        unused.delete(name);
+        for (const node of nodesOf(plan)) {
+          const table = node['Relation Name'];
+          if (!table || table.startsWith('pg_') || READS_MORE[name]?.includes(table)) continue;
+          if (mostRows({ ...node, Plans: [] }) < UNRELATED_ROWS / 2) continue;
+          excessive.add(`${name} reads ${node['Index Name'] ?? table} with the ${planner} settings`);
+        }
+      }
+    }
+    expect.soft([...excessive]).toEqual([]);
+    expect([...unused], 'statements that makeEveryCall must be extended to run').toEqual([]);
+  }, 120_000);
+}
