@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { defineConfig } from 'vitepress';
+import { diagrams } from './diagrams.js';
+import { ENTRY_POINTS, linksToNames } from './links-to-names.js';
 import { linksToPages } from './links-to-pages.js';
 
 const root = join(import.meta.dirname, '../..');
@@ -20,7 +22,7 @@ export default defineConfig({
   srcExclude: ['**/CHANGELOG.md', '.changeset/**', 'site/reference/_media/**', '**/.test-results/**', '**/dist/**'],
   rewrites: (page) => page.replace(/^site\/reference\//, 'reference/').replace(/README\.md$/, 'index.md'),
   markdown: {
-    config: (markdown) => markdown.use(linksToPages, root),
+    config: (markdown) => markdown.use(linksToPages, root).use(linksToNames, root).use(diagrams),
   },
   // The pages are outside this package, where Vue cannot be resolved.
   vite: {
@@ -41,16 +43,17 @@ export default defineConfig({
       { text: 'Guide', link: '/docs/tutorial' },
       { text: 'Operations', link: '/docs/operations/deployment' },
       { text: 'Reference', link: '/docs/reference/options' },
-      { text: 'API', link: '/reference/' },
-      { text: version, link: '/packages/nestjs/' },
+      { text: 'API', link: '/docs/reference/api' },
+      { text: version, link: '/docs/operations/upgrading' },
     ],
     sidebar: {
       '/reference/': [
+        { text: 'Names by task', link: '/docs/reference/api' },
         {
-          text: 'API',
-          items: ['core', 'nestjs', 'gateway', 'testing', 'store-postgres', 'store-mysql', 'contract'].map((name) => ({
+          text: 'All exports',
+          items: Object.entries(ENTRY_POINTS).map(([name, folder]) => ({
             text: `@holdfast/${name}`,
-            link: posix.join('/reference/@holdfast', name, '/'),
+            link: posix.join('/reference/@holdfast', folder, '/'),
           })),
         },
       ],
@@ -115,6 +118,7 @@ export default defineConfig({
             { text: 'Moving to another store', link: '/docs/operations/moving-stores' },
             { text: 'Importing from BullMQ', link: '/docs/operations/importing-from-bullmq' },
             { text: 'Export and import', link: '/docs/operations/export-import' },
+            { text: 'Upgrading', link: '/docs/operations/upgrading' },
             { text: 'Troubleshooting', link: '/docs/operations/troubleshooting' },
           ],
         },
@@ -126,6 +130,8 @@ export default defineConfig({
             { text: 'Errors', link: '/docs/reference/errors' },
             { text: 'CLI', link: '/docs/reference/cli' },
             { text: 'REST API', link: '/docs/reference/rest-api' },
+            { text: 'Gateway protocols', link: '/docs/reference/gateways' },
+            { text: 'Special cases', link: '/docs/reference/special-cases' },
             { text: 'Glossary', link: '/docs/reference/glossary' },
           ],
         },
@@ -136,6 +142,7 @@ export default defineConfig({
             { text: 'Job lifecycle', link: '/docs/internals/job-lifecycle' },
             { text: 'Log format', link: '/docs/internals/log-format' },
             { text: 'Durability and recovery', link: '/docs/internals/recovery' },
+            { text: 'Backup', link: '/docs/internals/backup' },
             { text: 'Sharing', link: '/docs/internals/sharing' },
             { text: 'Limits', link: '/docs/internals/limits' },
             { text: 'Flows', link: '/docs/internals/flows' },
