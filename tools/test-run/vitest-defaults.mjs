@@ -11,6 +11,8 @@ export const TEST_DEFAULTS = {
   server: { deps: { external: [/\/packages\/[^/]+\/dist\//] } },
   setupFiles: ['reset-last-stat.mjs', 'wait-for-timeout.mjs'].map((file) => join(import.meta.dirname, 'setup', file)),
   expect: { poll: { timeout: WAIT_TIMEOUT_MS } },
+  // The summary of a run shows only the first line of each failure, which must therefore include the values.
+  chaiConfig: { truncateThreshold: 400 },
   testTimeout: 60_000,
   hookTimeout: 60_000,
 };
