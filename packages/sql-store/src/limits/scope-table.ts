@@ -12,6 +12,8 @@ type Counting = 'all' | 'limited' | 'none';
 export class ScopeTable {
   /** The database's time at the first read. All decisions of the call are made for this instant. */
   nowMs = Number.NaN;
+  /** The database's time at the latest read. Jobs start then, because their slots may have been freed after `nowMs`. */
+  startsAtMs = 0;
   readonly #queries: Queries;
   readonly #rules: LimitRules;
   readonly #counting: Counting;
@@ -47,6 +49,7 @@ export class ScopeTable {
     const [facts] = await this.#queries.run('limitFacts', [{ leases: leases.flat(), groups, scopeKeys, entryKeys }]);
     if (facts === undefined) throw new Error('The database returned no row for the usage of limits.');
     if (Number.isNaN(this.nowMs)) this.nowMs = facts.at_ms;
+    this.startsAtMs = Math.max(this.startsAtMs, facts.at_ms);
     const rows = new Map(facts.scopes.map((row) => [row.scope_key, row]));
     const entries = new Map(facts.entries.map(({ entry_key: key, value }) => [key, parseLimitEntry(key, value)]));
     let counted = 0;
@@ -61,7 +64,7 @@ export class ScopeTable {
   }
 
   changedRows(): ScopeRow[] {
-    return this.all.flatMap((use) => use.changedRow() ?? []);
+    return this.all.flatMap((use) => use.changedRow(this.startsAtMs) ?? []);
   }
 
   #leasesOf(scope: LimitScope): LeasesRequest[] {

@@ -124,19 +124,20 @@ export class ScopeUse {
     return holdsPlace(this.#line, queue, namesKey) && this.leave(queue);
   }
 
-  /** The row to write, or `undefined` if the stored one will do. */
-  changedRow(): ScopeRow | undefined {
+  /** The row to write, or `undefined` if the stored one will do. New starts count from `startsAtMs`. */
+  changedRow(startsAtMs: number): ScopeRow | undefined {
     if (!this.#isChanged) return undefined;
     const { rate } = this.limits;
+    const starts = this.#starts.at(-2) === this.#facts.nowMs ? this.#starts.with(-2, startsAtMs) : this.#starts;
     // Without a rate, starts are kept for as long as they would have been.
-    const keptUntilMs = this.#starts.length === 0 ? 0 : (this.#facts.row?.expires_at_ms ?? 0);
+    const keptUntilMs = starts.length === 0 ? 0 : (this.#facts.row?.expires_at_ms ?? 0);
     const placesEndMs = this.#line.reduce((last, { seenAtMs }) => Math.max(last, seenAtMs + LINE_PATIENCE_MS), 0);
     return {
       scope_key: limitKey(this.scope),
-      starts: JSON.stringify(this.#starts),
+      starts: JSON.stringify(starts),
       line: JSON.stringify(this.#line),
       held_until_ms: this.#heldUntilMs,
-      expires_at_ms: Math.max(rate ? startsEndMs(this.#starts, rate) : keptUntilMs, this.#heldUntilMs, placesEndMs),
+      expires_at_ms: Math.max(rate ? startsEndMs(starts, rate) : keptUntilMs, this.#heldUntilMs, placesEndMs),
     };
   }
 }

@@ -30,6 +30,7 @@ export class TcpProxy {
   #packetsLeft = 0;
   #roundTrips = 0;
   #trigger: { readonly text: string; readonly reached: () => void } | undefined;
+  #delay: { readonly text: string; readonly work: () => Promise<unknown> } | undefined;
   #serverLeft: Promise<unknown> | undefined;
 
   private constructor(target: { readonly host: string; readonly port: number }) {
@@ -85,6 +86,11 @@ export class TcpProxy {
     return new Promise((reached) => {
       this.#trigger = { text, reached };
     });
+  }
+
+  /** Delays the next request that contains this text until `work` has run. */
+  delayAt(text: string, work: () => Promise<unknown>): void {
+    this.#delay = { text, work };
   }
 
   /** Forwards all connections again. The text that `swallowFrom` dropped stays lost. */
@@ -161,6 +167,11 @@ export class TcpProxy {
       this.swallow();
       this.#trigger.reached();
       return;
+    }
+    if (direction === 'toServer' && this.#delay !== undefined && bytes.includes(this.#delay.text)) {
+      ends.server.cork();
+      void this.#delay.work().finally(() => ends.server.uncork());
+      this.#delay = undefined;
     }
     const to = direction === 'toServer' ? ends.server : ends.client;
     const cut = this.#cut?.direction === direction ? this.#cut : undefined;

@@ -1,3 +1,4 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import type { ClaimRequest, GroupDefaults, LeasedJob, LimitSettings, LimitTarget, NewJob } from '@holdfast/contract';
 import { LIMITS_NAMESPACE, limitKey } from '@holdfast/contract/rules';
 import type { SqlStore } from '@holdfast/sql-store';
@@ -66,7 +67,7 @@ const allowsOneAtOnce: Test = async (harness) => {
       for (const job of jobs) running.add(job);
       expect(new Set([...running].map(({ group }) => group)).size).toBe(running.size);
       expect([...running].filter((job) => job.queue === 'mail').length).toBeLessThanOrEqual(2);
-      await new Promise((resolve) => setTimeout(resolve, 5));
+      await pause(5);
       for (const job of jobs) running.delete(job);
       await store.ack(jobs);
       left -= jobs.length;
@@ -216,6 +217,22 @@ const outlastsFrozenProcess: Test = async (harness, { port }) => {
   expect(labelsOf(await claim(store, { queues: ['other'] }))).toBe('once');
 };
 
+const startsAfterFreedSlot: Test = async (harness, { port }) => {
+  const store = await harness.open(MANUAL);
+  await limitGroups(store, { ordered: true });
+  await store.enqueue([...jobsOf('A1 A2'), ...jobsOf('B1 B2', { group: 'read later' })]);
+  const [, first] = await claim(store, { limit: 2 });
+  const { proxy, url } = await TcpProxy.before(harness.url, port);
+  const slow = await harness.open({ ...MANUAL, connectionString: url, session: false });
+  onTestFinished(() => proxy.close());
+  // The claim finds group A blocked, and only then reads the other group.
+  proxy.delayAt('read later', () => pause(20).then(() => store.ack([first!])));
+  const [second] = await claim(slow, { limit: 1 });
+  expect(second?.payload).toBe('B2');
+  const attemptOf = async ({ id }: LeasedJob) => (await store.job(id))!.attemptLog[0]!;
+  expect((await attemptOf(second!)).startedAtMs).toBeGreaterThanOrEqual((await attemptOf(first!)).endedAtMs!);
+};
+
 /** Tests limits against concurrent processes and transactions. The conformance suite covers their rules. */
 export function exerciseLimitedClaims<Transaction>(
   databaseTest: (
@@ -235,6 +252,7 @@ export function exerciseLimitedClaims<Transaction>(
     'idle groups leave no rows, although nobody claims': leavesNoRows,
     'a claim finds the best priority behind a backlog of wake-ups': catchesUpFirst,
     'a claim on many queues keeps its order if one of them is limited': narrowsManyQueues,
+    'a job that gets a slot freed during its claim starts after the job that held it': startsAfterFreedSlot,
     'a process that freezes during a claim or a commit loses its locks, and repeats the call': outlastsFrozenProcess,
   };
   for (const [name, test] of Object.entries(tests)) databaseTest(name, (harness) => test(harness, suite), 25_000);

@@ -69,13 +69,13 @@ export class ClaimRound {
     const { leaseMs, worker } = this.#claim;
     const readAtMs = realTime.monotonicMs();
     await this.#reader.begin(this.#queues, expectedLanes(this.#claim, this.#rules), expectsJobs);
-    const { nowMs } = this.#scopes;
     const numbers = await this.#choose();
+    const { nowMs, startsAtMs } = this.#scopes;
     for (const queue of this.#queues) queue.places.endClaim(nowMs);
     const moved = this.#scopes.all.filter(hasMovedLine);
     await this.#lanes.save(this.#queries, { scopes: this.#scopes.changedRows(), wakeups: moved.flatMap(groupsInLine) });
     const rows =
-      numbers.length === 0 ? [] : await runLast(this.#queries, 'leaseJobs', [numbers, nowMs, leaseMs, worker]);
+      numbers.length === 0 ? [] : await runLast(this.#queries, 'leaseJobs', [numbers, startsAtMs, leaseMs, worker]);
     const queues = this.#queues.map(({ lanes, isInLine, retryAtMs }) => {
       return { id: lanes.queue.id, isInLine, retryAtMs: readAtMs + retryAtMs - nowMs };
     });
