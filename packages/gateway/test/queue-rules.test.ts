@@ -121,8 +121,8 @@ test('another process knows the codec of a queue before its first worker starts'
   await new Queue('q', { store, codec: sealed }).enqueue('x', VALUE);
   const write = () => actionsOn(other).enqueue.encoded({ queue: 'q', name: 'x', payload: TEXT }, ADMIN);
   await vi.waitFor(() => expect(write()).rejects.toThrow('custom codec'));
-  // A script that reads the queue with another codec does not replace it.
-  await new Queue('q', { store: await open(), codec: richCodec }).pause();
+  // A script that uses the queue with another codec does not replace it.
+  await new Queue('q', { store: await open(), codec: richCodec }).enqueue('x', VALUE);
   await expect(write()).rejects.toThrow('custom codec');
 });
 

@@ -37,7 +37,7 @@ import {
   type JobToEnqueue,
   jobWith,
 } from '../options/job-options.js';
-import { declareProducerCodec } from '../queue-rules/rule-table.js';
+import { declareRules, offerCodec } from '../queue-rules/rule-table.js';
 import { checkedStore } from '../runtime/checked-store.js';
 import { warnOnce } from '../runtime/warn-once.js';
 import { timingWarnings } from '../schedules/calendar/timing-warnings.js';
@@ -75,6 +75,8 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
   readonly #defaults: JobDefaults | undefined;
   readonly #payloads: PayloadEncoder;
   readonly #ends: JobEndWaiter;
+  /** Waits for the first job, because a codec may not be usable earlier, for example while it loads a key. */
+  #mustOfferCodec: boolean;
   #watcher: JobWatcher | undefined;
   #mailboxes: Mailboxes | undefined;
   #allSchedules: Schedules | undefined;
@@ -93,8 +95,8 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
     this.#payloads = new PayloadEncoder(this.codec, options.schemas);
     this.#ends = new JobEndWaiter(options.store, name);
     this.#defaults = options.defaults;
-    // Enqueues report an unavailable store, and the first worker publishes the codec again.
-    if (options.codec !== undefined) declareProducerCodec(this.store, name, options.codec).catch(() => {});
+    this.#mustOfferCodec = options.codec !== undefined;
+    if (options.codec !== undefined) declareRules(this.store, name, { codec: options.codec });
   }
 
   /**
@@ -328,6 +330,9 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
   #newJob(name: string, payload: Payload, options: JobOptions | undefined, index = 0): NewJob {
     const job = jobWith({ queue: this.name, name, payload }, options, this.#defaults);
     checkLimitSupport(this.store, job, index);
+    // The enqueue reports an unavailable store, and the first worker publishes the codec again.
+    if (this.#mustOfferCodec) offerCodec(this.store, this.name, this.codec).catch(() => {});
+    this.#mustOfferCodec = false;
     return job;
   }
 }

@@ -21,6 +21,7 @@ interface PublishedRules {
 const QUEUES_MAX = 10_000;
 
 const declaredOn = perStore(() => new LruMap<string, DeclaredRules>(QUEUES_MAX));
+const offeredOn = perStore(() => new LruMap<string, true>(QUEUES_MAX));
 
 /** Adds to the rules of a queue in this process. */
 export function declareRules(store: object, queue: string, rules: DeclaredRules): void {
@@ -28,11 +29,10 @@ export function declareRules(store: object, queue: string, rules: DeclaredRules)
   declared.set(queue, { ...declared.get(queue), ...rules }, 1);
 }
 
-/** Declares the codec of a `Queue`, and publishes it unless the queue has published rules, such as a worker's. */
-export async function declareProducerCodec(store: Store, queue: string, codec: PayloadCodec): Promise<void> {
-  const isDeclared = declaredOn(store).get(queue)?.codec !== undefined;
-  declareRules(store, queue, { codec });
-  if (isDeclared || !supportsEntries(store) || store.capabilities?.readOnly) return;
+/** Publishes the codec of a producer, unless the queue has published rules, such as a worker's. */
+export async function offerCodec(store: Store, queue: string, codec: PayloadCodec): Promise<void> {
+  if (!supportsEntries(store) || store.capabilities?.readOnly || offeredOn(store).get(queue)) return;
+  offeredOn(store).set(queue, true, 1);
   const format = formatOf(codec);
   // Only these formats require other writers to encode their payloads.
   if (format !== 'rich' && !format.startsWith('custom:')) return;
