@@ -29,7 +29,7 @@ export class DirectoryTarget implements Target {
   }
 
   async get(name: string): Promise<StoredObject | undefined> {
-    const bytes = await this.#unlessMissing(readFile(join(this.#root, name)));
+    const bytes = await this.#unlessMissing(() => readFile(join(this.#root, name)));
     return bytes && { bytes, version: hash('sha256', bytes) };
   }
 
@@ -40,7 +40,7 @@ export class DirectoryTarget implements Target {
   }
 
   async list(folder: string): Promise<string[]> {
-    const names = await this.#unlessMissing(readdir(join(this.#root, folder)));
+    const names = await this.#unlessMissing(() => readdir(join(this.#root, folder)));
     return names?.map((name) => `${folder}/${name}`) ?? [];
   }
 
@@ -81,10 +81,13 @@ export class DirectoryTarget implements Target {
     }
   }
 
-  #unlessMissing<Result>(read: Promise<Result>): Promise<Result | undefined> {
-    return read.catch((error) =>
-      codeOf(error) === 'ENOENT' ? access(this.#root).then(() => undefined, this.#fail) : this.#fail(error),
-    );
+  #unlessMissing<Result>(read: () => Promise<Result>, isRepeat = false): Promise<Result | undefined> {
+    return read().catch(async (error) => {
+      if (codeOf(error) !== 'ENOENT') this.#fail(error);
+      await access(this.#root).catch(this.#fail);
+      // The disk may have been mounted just after the first read.
+      return isRepeat ? undefined : this.#unlessMissing(read, true);
+    });
   }
 
   readonly #fail = (error: Error): never => {
