@@ -5,7 +5,9 @@ import { openLogStore } from '@holdfast/core';
 
 const [directory = '', mode] = process.argv.slice(2);
 const store = await openLogStore({ directory, diskReserveBytes: 0, shared: mode === 'shared' });
-const job = { queue: 'mail', name: 'send', payload: '{"to":"ada"}' };
+// A job that a kill interrupts must not become ready in the middle of a command.
+const backoff = { kind: 'fixed', baseMs: 3_600_000, maxMs: 3_600_000, jitter: 'none' };
+const job = { queue: 'mail', name: 'send', payload: '{"to":"ada"}', backoff };
 await store.enqueue([job, job, job]);
 await store.claim({ queues: ['mail'], limit: 1, leaseMs: 3_600_000, worker: 'owner' });
 console.log('ready');
