@@ -28,7 +28,8 @@ export default class ResultsFileReporter {
  */
 function timeOf(module) {
   const { collectDuration, duration } = module.diagnostic();
-  return { name: relative(process.cwd(), module.moduleId), seconds: (collectDuration + duration) / 1000 };
+  const { cpuSeconds = 0 } = /** @type {{ cpuSeconds?: number }} */ (module.meta());
+  return { name: relative(process.cwd(), module.moduleId), seconds: (collectDuration + duration) / 1000, cpuSeconds };
 }
 
 /**
