@@ -4,7 +4,7 @@ import type { CommandContext } from './command-context.js';
 import { createProgram } from './commands/program.js';
 import { Runner } from './commands/runner.js';
 import { EXIT } from './exit-code.js';
-import { VERDICT_CODES } from './verify/verdict.js';
+import { VERDICT_CODES } from './verify/verify.js';
 
 const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
 const flagsIn = (text: string) => new Set(text.match(/--[a-z][a-z-]*/g));

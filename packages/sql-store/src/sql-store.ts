@@ -91,11 +91,25 @@ import {
 } from '@holdfast/contract/rules';
 import type { Action } from './actions/action-runner.js';
 import type { JobIdentity } from './caller-calls.js';
-import { SQL_CAPABILITIES } from './capabilities.js';
 import { checkedCommitJobs, checkedJobs } from './enqueue/new-jobs.js';
 import type { SettleCall } from './leases/settlement.js';
 import type { SqlStoreParts } from './store-parts.js';
 import { StoreRuntime } from './store-runtime.js';
+
+/** The same in every dialect. */
+const SQL_CAPABILITIES: Omit<StoreCapabilities, 'kind'> = {
+  payloadBytesMax: STORE_LIMITS.payloadBytesMax,
+  enqueueJobsMax: STORE_LIMITS.enqueueJobsMax,
+  claimJobsMax: STORE_LIMITS.claimJobsMax,
+  endNotices: true,
+  deathNotices: true,
+  jobMarks: true,
+  storedRetention: true,
+  fillsPages: true,
+  searchesText: true,
+  filtersRelations: true,
+  listsPayloads: true,
+};
 
 /** A `JobStore` in an SQL database. It validates calls and delegates them to `StoreRuntime`. */
 export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<Transaction>, LimitStore {

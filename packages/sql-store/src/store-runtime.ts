@@ -43,7 +43,6 @@ import { EventFeed } from './events/event-feed.js';
 import { resumeFollowers } from './followers/followers.js';
 import { ClaimWaker } from './leases/claim-waker.js';
 import { Claimer } from './leases/claimer.js';
-import { leasedJobOf } from './leases/leased-job.js';
 import { checkedNotes, keepNotes, type NoteCall } from './leases/notes.js';
 import { type SettleCall, SettleChecks } from './leases/settlement.js';
 import { WaitingClaims } from './leases/waiting-claims.js';
@@ -57,11 +56,11 @@ import { deadGroupList } from './queries/dead-groups.js';
 import { pauseOf, StoreReader } from './queries/store-reader.js';
 import { StoreReports } from './queries/store-reports.js';
 import { QueueRegistry } from './queue-registry.js';
-import { payloadColumns } from './rows/columns.js';
+import { payloadColumns, payloadOf } from './rows/columns.js';
 import { JobIds, MISSING_STORE_ID, NO_MATCH, tokenText } from './rows/job-ids.js';
-import { RowReader } from './rows/job-rows.js';
+import { headersOf, RowReader } from './rows/job-rows.js';
 import type { LeaseKey } from './rows/lease-rows.js';
-import type { MetaRow } from './statements.js';
+import type { ClaimRow, MetaRow } from './statements.js';
 import type { SqlStoreParts } from './store-parts.js';
 
 /** How long `close()` waits for calls in flight. */
@@ -386,4 +385,24 @@ export class StoreRuntime<Transaction> {
     const refs = leases.map(({ number, token }) => ({ id: this.#jobIds.id(number), token: tokenText(token) }));
     if (refs.length > 0) this.#cancelled.emit(refs);
   }
+}
+
+function leasedJobOf(row: ClaimRow, queue: string, leaseMs: number, jobIds: JobIds): LeasedJob {
+  return {
+    id: jobIds.id(row.number),
+    token: tokenText(row.token),
+    queue,
+    name: row.name,
+    payload: payloadOf(row.payload_text, row.payload_bytes),
+    priority: row.priority,
+    attempt: row.attempts,
+    maxAttempts: row.max_attempts,
+    enqueuedAtMs: row.enqueued_at_ms,
+    leaseMs,
+    ...(row.timeout_ms === null ? {} : { timeoutMs: row.timeout_ms }),
+    ...(row.headers === null ? {} : { headers: headersOf(row.headers) }),
+    ...(row.backoff_name === null ? {} : { backoffName: row.backoff_name }),
+    ...(typeof row.group_key === 'string' ? { group: row.group_key } : {}),
+    ...(typeof row.notice_tag === 'string' ? { noticeTag: row.notice_tag } : {}),
+  };
 }

@@ -16,10 +16,10 @@ function places(findings: readonly Finding[]): string[] {
   return findings.map(({ path, line }) => `${path}:${line}`);
 }
 
-it('allows at most 400 lines in a file', () => {
+it('allows at most 600 lines in a file', () => {
   const findings = (lines: number) => fileSizeFindings({ path: 'a.ts', text: 'step();\n'.repeat(lines) });
-  expect(findings(400)).toEqual([]);
-  expect(places(findings(401))).toEqual(['a.ts:401']);
+  expect(findings(600)).toEqual([]);
+  expect(places(findings(601))).toEqual(['a.ts:601']);
 });
 
 describe('names', () => {

@@ -1,6 +1,6 @@
-import { type ReactNode, type RefObject, useEffect } from 'react';
+import { type ReactNode, type RefObject, useEffect, useRef } from 'react';
 import table from '../components/data/table.module.css';
-import { useFocusRecovery } from '../keyboard/focus-recovery.js';
+import { focusedRow, rowsOf, targetOf } from '../keyboard/row-focus.js';
 
 interface LiveTableContainerProps {
   readonly ref: RefObject<HTMLDivElement | null>;
@@ -25,4 +25,25 @@ export function LiveTableContainer({ ref, onHover, note, children }: LiveTableCo
       </div>
     </div>
   );
+}
+
+/**
+ * When the focused row leaves the list after an action or refresh, moves focus to the row that took its place.
+ * Otherwise keyboard users would have to start again from the top of the page.
+ */
+function useFocusRecovery(container: RefObject<HTMLElement | null>) {
+  const last = useRef<{ readonly row: HTMLElement; readonly index: number }>(undefined);
+  const rememberFocus = () => {
+    const row = focusedRow();
+    last.current = row && container.current?.contains(row) ? { row, index: rowsOf(container).indexOf(row) } : undefined;
+  };
+  useEffect(() => {
+    if (last.current?.row.isConnected === false && document.activeElement === document.body) {
+      const rows = rowsOf(container);
+      // The user did not request this focus change and may have scrolled elsewhere.
+      targetOf(rows[last.current.index] ?? rows.at(-1))?.focus({ preventScroll: true });
+    }
+    rememberFocus();
+  });
+  return { onFocus: rememberFocus };
 }

@@ -1,6 +1,5 @@
 import { RateLimited, UnrecoverableError } from '@holdfast/nestjs';
 import { type Order, totalCents } from '../orders/order.js';
-import { withTimeout } from './with-timeout.js';
 
 /** Well below the lease duration, so that a hanging request fails the attempt before the lease can expire. */
 const TIMEOUT_MS = 2_000;
@@ -35,4 +34,32 @@ async function post(url: string, order: Order, signal: AbortSignal) {
   // Read the whole body, so that the connection can be reused.
   const body = (await response.text()).trim().slice(0, 200);
   return { status: response.status, body, retryAfter: response.headers.get('Retry-After') ?? '' };
+}
+
+/**
+ * Runs `work` with a signal that aborts when `signal` does, or with a TimeoutError after `timeoutMs`.
+ *
+ * `AbortSignal.any([signal, AbortSignal.timeout(…)])` is unreliable in Node 20: the timeout signal can be garbage
+ * collected, and the call then hangs forever (https://github.com/nodejs/node/pull/57867).
+ */
+async function withTimeout<Result>(
+  timeoutMs: number,
+  signal: AbortSignal,
+  work: (signal: AbortSignal) => Promise<Result>,
+): Promise<Result> {
+  const controller = new AbortController();
+  const forwardAbort = () => controller.abort(signal.reason);
+  const timer = setTimeout(() => controller.abort(timeoutError(timeoutMs)), timeoutMs);
+  signal.addEventListener('abort', forwardAbort, { once: true });
+  if (signal.aborted) forwardAbort();
+  try {
+    return await work(controller.signal);
+  } finally {
+    clearTimeout(timer);
+    signal.removeEventListener('abort', forwardAbort);
+  }
+}
+
+function timeoutError(timeoutMs: number): DOMException {
+  return new DOMException(`No response within ${timeoutMs} ms`, 'TimeoutError');
 }

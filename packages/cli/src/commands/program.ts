@@ -1,5 +1,5 @@
+import { readFileSync } from 'node:fs';
 import { Command, type CommandUnknownOpts, type HelpConfiguration } from '@commander-js/extra-typings';
-import { PACKAGE_VERSION } from '../package-version.js';
 import { FLOW_COMMANDS } from './flow-commands.js';
 import { JOB_COMMANDS } from './job-commands.js';
 import type { Runner } from './runner.js';
@@ -35,13 +35,17 @@ const HELP_FORMAT: HelpConfiguration = {
     required && defaultValue !== undefined ? `${description} (default: ${defaultValue})` : description,
 };
 
+const { version } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')) as {
+  version: string;
+};
+
 /** Defines all commands. The program prints only help and its version, and throws instead of exiting. */
 export function createProgram(runner: Runner): CommandUnknownOpts {
   const program = new Command('holdfast')
     .summary('Manages the jobs, schedules, flows and log of a Holdfast store')
     .description('A <store> is a directory or a database URL.')
     .usage('<command> [options]')
-    .version(PACKAGE_VERSION, '-v, --version', 'prints the version')
+    .version(version, '-v, --version', 'prints the version')
     .helpOption('-h, --help', 'shows this help')
     .addHelpText('after', EXAMPLES)
     .addHelpText('afterAll', EXIT_CODES)

@@ -1,14 +1,15 @@
+import { readFileSync } from 'node:fs';
 import { InvalidArgumentError, InvalidDefaultsError } from '@holdfast/contract';
 import { checkBoolean } from '@holdfast/contract/internal';
 import { checkedRetention, checkKeys } from '@holdfast/contract/rules';
-import type { BackupOptions } from '@holdfast/core';
+import { type BackupOptions, toJobError } from '@holdfast/core';
 import { checkHistoryAge } from '@holdfast/core/internal';
 import { checkGatewayOptions, type GatewayOptions } from '@holdfast/gateway/internal';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
 import { EXIT } from '../exit-code.js';
 import type { DatabaseSettings } from '../source/guest-store.js';
-import { readConfigFile } from './config-file.js';
+import { expandHome } from '../source/store-place.js';
 
 export interface ServeFlags {
   readonly sqs: number | undefined;
@@ -113,4 +114,30 @@ function credentialsIn(env: Environment): Pick<NonNullable<GatewayOptions['sqs']
   if (accessKeyId === undefined && secretAccessKey === undefined) return {};
   const message = `${VARIABLES.find((name) => !env[name])} is missing or empty.`;
   throw new CommandError(EXIT.usage, message, `Set both ${VARIABLES.join(' and ')}, or neither.`);
+}
+
+/** @throws CommandError, which never quotes the file, because it may contain credentials */
+function readConfigFile(path: string): unknown {
+  const text = readText(path);
+  try {
+    return JSON.parse(text);
+  } catch (error) {
+    const position = / at position (\d+)/.exec(toJobError(error).message)?.[1];
+    const where = position === undefined ? '' : ` at line ${text.slice(0, Number(position)).split('\n').length}`;
+    const problem = text.trim() === '' ? 'is empty' : `is not valid JSON${where}`;
+    const nextStep = 'Write an object such as {"queues":{"images":{}}}, without comments or trailing commas.';
+    throw new CommandError(EXIT.usage, `--config ${path} ${problem}.`, nextStep);
+  }
+}
+
+function readText(path: string): string {
+  try {
+    const bytes = readFileSync(expandHome(path));
+    // Windows PowerShell writes UTF-16. The decoder removes the byte order mark.
+    const encoding = bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8';
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+  } catch (cause) {
+    const message = `Cannot read --config ${path} (${toJobError(cause).message}).`;
+    throw new CommandError(EXIT.unreadable, message, 'Give the path of a JSON file in UTF-8.', { cause });
+  }
 }

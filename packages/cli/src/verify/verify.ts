@@ -1,7 +1,6 @@
-import { verifyLog } from '@holdfast/core/internal/log-tools';
+import { type VerifyReport, verifyLog } from '@holdfast/core/internal/log-tools';
 import type { CommandContext } from '../command-context.js';
-import type { ExitCode } from '../exit-code.js';
-import { VERDICT_CODES } from './verdict.js';
+import { EXIT, type ExitCode } from '../exit-code.js';
 import { printVerification } from './verification-text.js';
 
 interface VerifyCommand {
@@ -9,6 +8,14 @@ interface VerifyCommand {
   readonly directory: string;
   readonly json: boolean;
 }
+
+export const VERDICT_CODES: Readonly<Record<VerifyReport['verdict']['kind'], ExitCode>> = {
+  clean: EXIT.ok,
+  unclosed: EXIT.ok,
+  torn: EXIT.ok,
+  damaged: EXIT.damaged,
+  unknownFormat: EXIT.unknownFormat,
+};
 
 export async function verify({ directory, json }: VerifyCommand, { out, progress }: CommandContext): Promise<ExitCode> {
   const result = verifyLog({ directory, progress });

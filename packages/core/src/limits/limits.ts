@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import {
   type ActionOrigin,
+  type EntryStore,
   type GroupLimits,
   type GroupPage,
   type GroupStatus,
@@ -9,6 +10,7 @@ import {
   type JobDetail,
   type LimitReason,
   type LimitScope,
+  type LimitStore,
   type LimitTarget,
   type PauseOptions,
   type QueueLimitStatus,
@@ -25,12 +27,17 @@ import {
   checkKeys,
   checkText,
   STORE_LIMITS as LIMITS,
+  supportsEntries,
+  supportsLimits,
 } from '@holdfast/contract/rules';
+import { checkedStore } from '../runtime/checked-store.js';
 import { type DeclaredQueue, declaredTargets, type LimitDeclaration } from './limit-declaration.js';
 import { readReasons } from './limit-reasons.js';
 import { readGroups, readQueueStatus } from './limit-status.js';
-import { checkedLimitStore, type LimitedStore } from './limit-support.js';
 import { type LimitChange, LimitTable } from './limit-table.js';
+
+/** The store methods that limits use. */
+type LimitedStore = EntryStore & LimitStore;
 
 /**
  * Declares, changes and reads the limits of all queues of a store. A change is durable once it resolves, holds from the
@@ -173,4 +180,15 @@ function groupTarget(queue: string, group: string): LimitTarget {
 
 function unlessEmpty<Fields extends object>(fields: Fields): Fields | undefined {
   return Object.keys(fields).length === 0 ? undefined : fields;
+}
+
+/** @throws InvalidArgumentError */
+function checkedLimitStore(store: Partial<LimitedStore>): LimitedStore {
+  if (store instanceof Promise || store === undefined || store === null) checkedStore(store, 'limitUsage');
+  if (supportsEntries(store) && supportsLimits(store)) return store;
+  throw new InvalidArgumentError(
+    'store',
+    'This store cannot enforce limits, because it does not implement LimitStore and EntryStore. ' +
+      'Use the log, PostgreSQL, MySQL or memory store.',
+  );
 }

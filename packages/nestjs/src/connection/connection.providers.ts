@@ -1,15 +1,14 @@
-import { type JobStore } from '@holdfast/contract';
-import { checkLimitDeclaration } from '@holdfast/core';
-import { type FactoryProvider, type InjectionToken, type Provider } from '@nestjs/common';
+import type { JobStore } from '@holdfast/contract';
+import { supportsFlows } from '@holdfast/contract/rules';
+import { checkLimitDeclaration, Flows, type FlowsOptions } from '@holdfast/core';
+import type { FactoryProvider, InjectionToken, Provider } from '@nestjs/common';
 import { DiscoveryService, ModulesContainer } from '@nestjs/core';
 import { ASYNC_OPTION_RULES, providersOf } from '../async-options.js';
-import { flowsProvider } from '../flow/flows.provider.js';
 import { SeveralRootsError } from '../holdfast.errors.js';
 import { connectionToken, DEFAULT_CONNECTION, getFlowsToken, getStoreToken, optionsToken } from '../holdfast.tokens.js';
-import { type HoldfastAsyncOptions, type HoldfastOptions } from '../holdfast-options.js';
+import type { HoldfastAsyncOptions, HoldfastOptions } from '../holdfast-options.js';
 import { checkOptions, TEXT } from '../option-rules.js';
 import { checkProcessorClass } from '../processor/processor-settings.js';
-import { importingModules } from '../queue/importing-modules.js';
 import { QueueRegistration } from '../queue/queue-registration.js';
 import { checkRootDefaults, checkSettings } from '../queue/queue-settings.js';
 import { startTracing } from '../telemetry/tracing.js';
@@ -158,4 +157,40 @@ function allRegistrations(discovery: DiscoveryService): QueueRegistration[] {
     .getProviders()
     .map(({ instance }): unknown => instance)
     .filter((instance) => instance instanceof QueueRegistration);
+}
+
+function flowsProvider(connection: string | undefined): FactoryProvider {
+  return { provide: getFlowsToken(connection), useFactory: flowsOf, inject: [connectionToken(connection)] };
+}
+
+function flowsOf({ applicationStore: store, overrides, queues }: Connection): Flows {
+  if (!supportsFlows(store)) return throwingOnUse({ store });
+  const flows = overrides?.createFlows(store) ?? new Flows({ store });
+  const watch = flows.watch.bind(flows);
+  flows.watch = (id, options) => queues.waits.watch(options?.signal, (signal) => watch(id, { ...options, signal }));
+  return flows;
+}
+
+/**
+ * Nest creates every provider at boot, but a store without flows must fail only an application that uses them. Each
+ * method therefore throws the constructor's error.
+ */
+function throwingOnUse(options: FlowsOptions): Flows {
+  const isMethod = (key: PropertyKey) => key in Flows.prototype && !(key in Object.prototype);
+  return new Proxy({} as Flows, {
+    get: (target, key) => (isMethod(key) ? () => new Flows(options) : Reflect.get(target, key)),
+  });
+}
+
+/** Names the modules that import the module of a provider, for messages: `OrdersModule and MailModule`. */
+function importingModules(modules: ModulesContainer, provided: unknown): string {
+  const all = [...modules.values()];
+  const homes = new Set(all.filter(({ providers }) => [...providers.values()].some(is(provided))));
+  const importers = all.filter(({ imports }) => [...imports].some((imported) => homes.has(imported)));
+  const names = importers.map(({ metatype }) => metatype.name);
+  return names.join(' and ') || 'an unknown module';
+}
+
+function is(provided: unknown): (wrapper: { readonly instance: unknown }) => boolean {
+  return ({ instance }) => instance === provided;
 }

@@ -1,19 +1,19 @@
-import { type Clock, type JobStore } from '@holdfast/contract';
+import type { Clock, JobStore } from '@holdfast/contract';
 import { backgroundTasksOf, realTime, storeView } from '@holdfast/contract/internal';
 import { type Flows, type HistoryRecording, type SchedulerOptions, startHistory } from '@holdfast/core';
 import { Logger } from '@nestjs/common';
 import { commitThrough } from '../flow/flow-commits.js';
 import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
-import { type HoldfastOptions } from '../holdfast-options.js';
+import type { HoldfastOptions } from '../holdfast-options.js';
 import { ConnectionSettings } from '../queue/connection-settings.js';
 import { QueueRegistry } from '../queue/queue-registry.js';
-import { type DescribeRegistration } from '../queue/registered-queue.js';
+import type { DescribeRegistration } from '../queue/registered-queue.js';
 import { QueueChecks } from '../worker/queue-checks.js';
-import { type BootStores } from './boot-stores.js';
+import type { BootStores } from './boot-stores.js';
 import { ConnectionGateways } from './connection-gateways.js';
-import { type EnqueueInterceptor } from './enqueue-interceptor.js';
+import type { EnqueueInterceptor } from './enqueue-interceptor.js';
 import { GRACE_MS } from './open-store.js';
-import { isSharedNow } from './shared-store.js';
+import { unlessFailed } from './unless-failed.js';
 
 type Around = NonNullable<HoldfastOptions['around']>;
 
@@ -205,4 +205,20 @@ function intercepted(store: JobStore, intercept: EnqueueInterceptor): JobStore {
     enqueue: (jobs, ...rest) => intercept(jobs, (changed) => store.enqueue(changed, ...rest)),
     commit: (change, ...rest) => commitThrough(intercept, change, (changed) => store.commit!(changed, ...rest)),
   });
+}
+
+/**
+ * Whether other applications may be using the store's jobs right now. That is always assumed of a database. A log
+ * directory lists its processes, so an application that is alone in one is known to be alone.
+ * @returns `undefined` if the log store is unavailable
+ */
+async function isSharedNow(store: JobStore): Promise<boolean | undefined> {
+  const { kind } = store.capabilities;
+  if (kind !== 'log') return kind !== 'memory';
+  try {
+    const { sharing } = await unlessFailed(store, () => store.storage());
+    return (sharing?.processes.filter(({ role }) => role !== 'tool').length ?? 0) > 1;
+  } catch {
+    return undefined;
+  }
 }

@@ -9,16 +9,16 @@ import {
 import { backgroundTasksOf, realTime } from '@holdfast/contract/internal';
 import { isInternalQueue, supportsEntries } from '@holdfast/contract/rules';
 import { Schedules } from '@holdfast/core';
-import { type Connection } from '../connection/connection.js';
+import type { Connection } from '../connection/connection.js';
 import { unlessFailed } from '../connection/unless-failed.js';
-import { type QueueWorkerReport } from '../worker/queue-worker.js';
-import { type WorkerRegistry } from '../worker/worker-registry.js';
+import type { ConnectionScheduler } from '../schedule/connection-scheduler.js';
+import type { QueueWorkerReport } from '../worker/queue-worker.js';
+import type { WorkerRegistry } from '../worker/worker-registry.js';
 import { EventLoopDelay, type Percentiles } from './event-loop-delay.js';
 import { JobMeter } from './job-meter.js';
-import { type Labels, type Sample } from './metric.js';
-import { Counters } from './series.js';
+import type { Labels, Sample } from './metric.js';
+import { Counters, Histograms } from './series.js';
 import { SyncDurations } from './sync-durations.js';
-import { TickMeter } from './tick-meter.js';
 
 const SCHEDULE_WARNINGS: readonly ScheduleWarning['kind'][] = ['overdue', 'skipping', 'undeclared'];
 
@@ -43,6 +43,26 @@ export interface Measurement {
   readonly meter: JobMeter;
   readonly tickMeter: TickMeter;
   readonly loopDelay: Percentiles;
+}
+
+/** Bucket bounds in seconds, from a punctual tick to one that waited out a day of downtime. */
+const LATENESS_BOUNDS = [0.01, 0.05, 0.25, 1, 5, 15, 60, 300, 3600, 86_400];
+const TICK_OUTCOMES = ['enqueued', 'skipped', 'missed'] as const;
+
+/** Counts the ticks of each scheduler passed to `listen`. The key is never a label, because keys can be unbounded. */
+class TickMeter {
+  readonly ticks = new Counters();
+  readonly lateness = new Histograms(LATENESS_BOUNDS);
+
+  listen(scheduler: ConnectionScheduler): void {
+    scheduler.onTick(({ queue, outcome }) => {
+      const labels = { connection: scheduler.connection.name, queue };
+      const count = outcome.kind === 'missed' ? outcome.count : 1;
+      // The other outcomes start at 0, so that `increase` sees their first occurrence.
+      for (const kind of TICK_OUTCOMES) this.ticks.add({ ...labels, outcome: kind }, kind === outcome.kind ? count : 0);
+      if (outcome.kind === 'enqueued') this.lateness.observe(labels, (outcome.atMs - outcome.tickAtMs) / 1000);
+    });
+  }
 }
 
 /** Starts counting when it is constructed, and takes a measurement for each scrape. */

@@ -7,10 +7,9 @@ import type { JobIds } from '../rows/job-ids.js';
 import type { Queries, SqlDatabase } from '../statements.js';
 import { type CallOutcome, type EnqueueCall, type EnqueueRequest, enqueueCall, sizeOf } from './enqueue-call.js';
 import { GroupCommit } from './group-commit.js';
-import { GroupWriter, type OnLocked } from './group-writer.js';
+import { GroupWriter, type OnLocked, type WrittenGroup } from './group-writer.js';
 import type { HeldKeys } from './held-keys.js';
-import { JobWriter, type Stored } from './job-writer.js';
-import { writeIfNew } from './new-group.js';
+import { createdJob, JobWriter, type Stored } from './job-writer.js';
 import type { CheckedJob } from './new-jobs.js';
 
 export interface EnqueuerOptions {
@@ -28,6 +27,9 @@ export interface EnqueuerOptions {
 
 /** Calls that wait for a lock may occupy this many connections, and at most half of the pool. */
 const LOCK_WAITS_MAX = 2;
+
+/** A larger group gains little from saving round trips, and would be costly to send twice. */
+const NEW_GROUP_JOBS_MAX = 200;
 
 /** Stores jobs, either by group commit or inside the application's transaction. */
 export class Enqueuer {
@@ -115,4 +117,29 @@ export class Enqueuer {
     const jobs = new JobWriter(queries, owner, this.#options.jobIds, this.#options.heldKeys);
     return new GroupWriter({ queries, jobs, onLocked, requestKeptMs: this.#requestKeptMs });
   }
+}
+
+/**
+ * Stores a group in one round trip, on the assumption that all of its request ids and dedupe keys are new.
+ * @returns `undefined` if it stored nothing, and `GroupWriter` has to decide
+ */
+async function writeIfNew(
+  { database, jobIds }: { readonly database: SqlDatabase; readonly jobIds: JobIds },
+  calls: readonly EnqueueCall[],
+  requestKeptMs: number,
+): Promise<WrittenGroup | undefined> {
+  const jobs = calls.flatMap((call) => call.jobs.map(({ row }) => row));
+  if (database.enqueueIfNew === undefined || jobs.length > NEW_GROUP_JOBS_MAX) return undefined;
+  let end = 0;
+  const requests = calls.flatMap(({ request, jobs: { length } }) => {
+    end += length;
+    return request === undefined ? [] : { ...request, jobs: length, first: end - length };
+  });
+  const keyNames = [...new Set(calls.flatMap(({ keys }) => [...keys.keys()]))];
+  const repeatsKey = keyNames.length < jobs.filter(({ dedupe_key }) => dedupe_key !== null).length;
+  if (repeatsKey || new Set(requests.map(({ id }) => id)).size < requests.length) return undefined;
+  const starts = await database.enqueueIfNew({ jobs, keyNames, requests, requestKeptMs, idPrefix: jobIds.prefix });
+  if (starts.length === 0) return undefined;
+  const results = starts.map((row) => createdJob(row, jobIds));
+  return { outcomes: calls.map((call) => results.splice(0, call.jobs.length)), starts };
 }

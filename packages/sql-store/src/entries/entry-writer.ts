@@ -1,6 +1,7 @@
 import {
   type Commit,
   type CommitResult,
+  type Decision,
   type EntryWrite,
   StoreFailedError,
   type WrittenEntry,
@@ -11,22 +12,23 @@ import type { ActionRunner } from '../actions/action-runner.js';
 import { type DriverErrors, failBeforeWrite, isStatementError, LockTimeoutError } from '../connection/call-failure.js';
 import { LockQueue } from '../connection/lock-queue.js';
 import { runDeferred, together } from '../connection/pipeline.js';
-import { decide } from '../decisions/decisions.js';
+import type { DecidedRow, DecisionRow } from '../decisions/decision-statements.js';
 import { GroupCommit } from '../enqueue/group-commit.js';
 import type { CheckedJob } from '../enqueue/new-jobs.js';
 import type { Start } from '../leases/claim-waker.js';
+import { errorColumns, locate } from '../leases/settlement.js';
 import { isLimitWrite, noteSettingsChange } from '../limits/settings-changes.js';
 import type { QueueRegistry } from '../queue-registry.js';
 import type { EnqueuedRow } from '../rows/enqueue-rows.js';
 import { newVersion, type StripeRow } from '../rows/entry-rows.js';
-import { type JobIds, tokenNumber } from '../rows/job-ids.js';
+import { type JobIds, NO_MATCH, tokenNumber } from '../rows/job-ids.js';
 import { hasNotices, type LeaseKey } from '../rows/lease-rows.js';
 import type { MarkedLease } from '../rows/marks.js';
-import type { Queries, SqlDatabase } from '../statements.js';
+import { hasFailed, isSuspended } from '../rows/suspension.js';
+import type { LocatedRow, Queries, SqlDatabase } from '../statements.js';
 import { type CommitCall, groupRows, runsAlone, sizeOf, withoutConflicts } from './commit-group.js';
 import { commitRows, keyOf } from './commit-rows.js';
 import { type DeathNoticeParts, writeDeathNotices } from './death-notices.js';
-import { moveToBack } from './move-to-back.js';
 import { stripesOf } from './stripes.js';
 
 /** What other components must learn of once a commit is durable. */
@@ -256,4 +258,50 @@ function queueNamesOf(jobs: readonly CheckedJob[]): string[] {
 
 function namespacesOf(writes: readonly EntryWrite[]): Set<string> {
   return new Set(writes.map(({ namespace }) => namespace));
+}
+
+/**
+ * Applies decisions inside a transaction, and returns the jobs that changed. A decision that missed its job, because a
+ * concurrent commit failed or revived it, is repeated. Skipping it would leave the job waiting for ever.
+ */
+async function decide(queries: Queries, jobIds: JobIds, decisions: readonly Decision[]): Promise<DecidedRow[]> {
+  const decided: DecidedRow[] = [];
+  let left = decisions.map((decision) => rowOf(decision, jobIds)).filter(({ number }) => number !== NO_MATCH);
+  while (left.length > 0) {
+    const rows = await queries.run('decide', [left]);
+    decided.push(...rows);
+    const changed = new Set(rows.map(({ number }) => number));
+    const missed = left.filter(({ number }) => !changed.has(number));
+    const located = await locate(queries, missed);
+    left = missed.filter(({ number, change }) => appliesTo(change, located.get(number)));
+  }
+  return decided;
+}
+
+function rowOf(decision: Decision, jobIds: JobIds): DecisionRow {
+  const row = { number: jobIds.number(decision.id), change: decision.to };
+  return decision.to === 'fail' ? { ...row, ...errorColumns(decision.error) } : row;
+}
+
+function appliesTo(change: Decision['to'], job: LocatedRow | undefined): boolean {
+  if (job === undefined) return false;
+  if (hasFailed(job)) return change === 'resume' || change === 'suspend';
+  return isSuspended(job) && !job.keyed && change !== 'suspend';
+}
+
+/**
+ * Applies `Commit.moveToBack` inside a transaction, and returns the queues in which another job may now be first. If a
+ * job was missed because it changed its state, all are moved again, which keeps their order.
+ */
+async function moveToBack(queries: Queries, numbers: readonly number[]): Promise<Start[]> {
+  if (numbers.length === 0) return [];
+  for (;;) {
+    const rows = await queries.run('moveToBack', [numbers]);
+    const found = new Set(rows.map(({ number }) => number));
+    const missed = numbers.filter((number) => !found.has(number)).map((number) => ({ number }));
+    const located = [...(await locate(queries, missed)).values()];
+    if (located.every(({ state }) => state === 'completed' || state === 'cancelled')) {
+      return rows.map(({ queue_id }) => ({ queue_id, waits_ms: 0 }));
+    }
+  }
 }

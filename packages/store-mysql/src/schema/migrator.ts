@@ -7,7 +7,7 @@ import {
   withProgress,
 } from '@holdfast/sql-store/internal';
 import { type Database, SERVER_NOW } from '../connection/database.js';
-import { isDuplicateName } from '../connection/database-errors.js';
+import { isDenied, isDuplicateName, mysqlErrors } from '../connection/database-errors.js';
 import type { Server } from '../connection/server-checks.js';
 import { NAMES } from '../migrations/0007-names.js';
 import { MIGRATIONS, type Migration, OBJECT_NAMES } from '../migrations/index.js';
@@ -15,13 +15,23 @@ import type { Schema } from '../sql/schema.js';
 import { SqlText, sql } from '../sql/sql-text.js';
 import type { StatementContext } from '../sql/statement-context.js';
 import { withNamedLock } from './named-lock.js';
-import { checkPrivileges } from './privilege-check.js';
 
 export interface MigrationPlan {
   readonly database: Database;
   readonly server: Server;
   readonly schema: Schema;
 }
+
+/**
+ * For each kind of statement in a migration, an invalid one that needs the same privilege on the same table. The server
+ * checks privileges first, so its error shows whether the real statement is allowed, and nothing changes either way.
+ * `information_schema` cannot tell, because it omits the privileges of roles.
+ */
+const PRIVILEGE_PROBES: readonly (readonly [statement: RegExp, probe: string])[] = [
+  [/^create table if not exists (hf\.\w+).*/s, 'create table $1 (privilege_check int, privilege_check int)'],
+  [/^alter table (hf\.\w+).*/s, 'alter table $1 alter column privilege_check set default 0'],
+  [/^insert ignore into (hf\.\w+).*/s, 'insert into $1 (privilege_check) values (0)'],
+];
 
 /** Returns the SQL of these migrations as one script. */
 export function migrationText(migrations: readonly Migration[], plan: MigrationPlan): string {
@@ -167,4 +177,19 @@ export async function hasMigrationTable(
     select 1 from information_schema.columns where table_schema = ${database} and table_name = ${`${prefix}migration`}
       and column_name in ('version', 'what', 'ran_at_ms')`);
   return columns.length === 3;
+}
+
+/** @throws the server's error if the user may not run one of the statements */
+async function checkPrivileges(runSql: StatementContext['rows'], statements: readonly string[]): Promise<void> {
+  for (const probe of new Set(statements.map(probeFor))) {
+    await runSql(new SqlText(probe)).catch((error: unknown) => {
+      if (isDenied(error) || !mysqlErrors.isRefusal(error)) throw error;
+    });
+  }
+}
+
+function probeFor(statement: string): string {
+  const found = PRIVILEGE_PROBES.find(([pattern]) => pattern.test(statement));
+  if (found === undefined) throw new Error(`Add a privilege probe for this statement of a migration: ${statement}`);
+  return statement.replace(...found);
 }

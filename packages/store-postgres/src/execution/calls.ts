@@ -1,13 +1,11 @@
-import type { NameKind, StatementName, Statements } from '@holdfast/sql-store';
+import type { EntryPageRow, EntryRow, NameKind, StatementName, Statements } from '@holdfast/sql-store';
 import type { NewGroup } from '@holdfast/sql-store/internal';
-import type { Statement } from '../sql/schema.js';
-import { inSchema } from '../sql/schema.js';
+import { inSchema, type Statement } from '../sql/schema.js';
 import { ENQUEUE_COLUMNS } from '../statements/enqueue.js';
 import { ENTRY_COLUMNS } from '../statements/entries.js';
 import { type StoreStatements, storeStatements } from '../statements/index.js';
 import { countByQueueText, countText, numbersText, pageText } from '../statements/job-queries.js';
 import { LANE_COLUMNS, SCOPE_COLUMNS, TURNS_COLUMNS } from '../statements/limits.js';
-import { entryPageOf } from './entry-pages.js';
 import { numbersOf, singleValues, uniformRows, uniformValues } from './uniform-jobs.js';
 
 /** A statement with its parameter values. */
@@ -99,6 +97,11 @@ const DYNAMIC = {
 } as const satisfies { readonly [Name in StatementName]?: (values: Values<Name>) => unknown };
 
 type DynamicName = keyof typeof DYNAMIC;
+
+/** A row of a statement that reads a page. See `page` in statements/entries.ts. */
+type MatchRow = Omit<EntryPageRow, 'entries' | 'matched'> & {
+  readonly [Column in keyof EntryRow]: EntryRow[Column] | null;
+};
 
 /** Translates the store's operations into SQL calls for one schema. */
 export class Calls {
@@ -267,4 +270,12 @@ function jobColumns(jobs: Values<'enqueue'>[0]): unknown[][] {
     const isCommon = column !== 'payload_size' && given.every((value) => value === given[0]);
     return isCommon ? given.slice(0, 1) : given;
   });
+}
+
+/** Collects the rows of a page, of which there is at least one. */
+function entryPageOf(rows: readonly object[]): EntryPageRow[] {
+  const matches = rows as readonly MatchRow[];
+  const { at_ms, total = null, next_due_at_ms = null, entry_key } = matches[0]!;
+  const entries = matches.filter((row): row is MatchRow & EntryRow => row.value !== null);
+  return [{ entries, matched: entry_key === null ? 0 : matches.length, at_ms, total, next_due_at_ms }];
 }

@@ -10,6 +10,7 @@ import {
   type CommitResult,
   type DeadGroupFilter,
   type DeadGroupPage,
+  type DroppedRequestIds,
   type Enqueued,
   type EnqueueOptions,
   type EntryPage,
@@ -42,6 +43,7 @@ import {
   type PlanRequest,
   type QueuePause,
   type QueueSummary,
+  type RecoveryReport,
   type ReleaseItem,
   type Retention,
   type RetentionOptions,
@@ -78,12 +80,11 @@ import { enqueue } from './jobs/enqueueing.js';
 import { JobTable } from './jobs/job-table.js';
 import { release } from './jobs/leasing.js';
 import { RequestTable } from './jobs/request-table.js';
+import type { Totals } from './jobs/totals.js';
 import { MemoryLimits } from './limits/memory-limits.js';
-import type { MemoryStoreOptions } from './memory-store-options.js';
-import { readMemoryOptions } from './memory-store-options.js';
+import { type MemoryStoreOptions, readMemoryOptions } from './memory-store-options.js';
 import { OperatorActions } from './operator-actions.js';
 import { JobQueries } from './queries/job-queries.js';
-import { metricsOf, storageOf } from './queries/reports.js';
 import { Settlements } from './settlements.js';
 import { StoreRun } from './store-run.js';
 
@@ -378,4 +379,21 @@ export class MemoryStore implements JobStore {
   #rejectIfClosed(): void {
     if (this.#closed) throw new StoreClosedError();
   }
+}
+
+/** The memory store counts jobs but has no commits to measure. */
+function metricsOf(totals: Totals, droppedRequestIds: DroppedRequestIds | undefined): StoreMetrics {
+  const all = { ...totals, commits: 0, bytesWritten: 0 };
+  return {
+    stepMs: 10_000,
+    syncLatency: [],
+    commits: [],
+    totals: all,
+    engineStallMsMax: 0,
+    ...(droppedRequestIds && { droppedRequestIds }),
+  };
+}
+
+function storageOf(storeId: string, recovery: RecoveryReport): StorageReport {
+  return { kind: 'memory', location: 'memory', storeId, segments: [], bytes: 0, durableSeq: '0', recovery };
 }

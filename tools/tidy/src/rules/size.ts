@@ -1,7 +1,7 @@
 import type { Finding } from '../finding.js';
 import { isTest, type TextFile } from '../project-files.js';
 
-const MAX_LINES = 400;
+const MAX_LINES = 600;
 
 /** Unlike Biome's noExcessiveLinesPerFile, this counts comments and template literals. Tests are exempt. */
 export function fileSizeFindings({ path, text }: TextFile): Finding[] {

@@ -11,10 +11,11 @@ import { ActionForm, ReasonField } from '../actions/action-form.js';
 import form from '../actions/action-form.module.css';
 import { actionLabels, actionText } from '../actions/action-text.js';
 import { roleFor } from '../actions/job-actions.js';
+import { isPriority, PriorityField } from '../actions/priority-field.js';
+import { QueueField } from '../actions/queue-field.js';
 import { useSubmitAction } from '../actions/use-submit-action.js';
 import { bulkText } from './bulk-text.js';
 import { type IncompleteAction, isComplete } from './incomplete-action.js';
-import { ParameterForm } from './parameter-form.js';
 import { PlanView, Scope } from './plan-view.js';
 import { watchOperation } from './watched-operations.js';
 
@@ -39,6 +40,11 @@ interface BulkDialogProps {
 }
 
 let lastDialogId = 0;
+
+interface ParameterFormProps extends IncompleteAction {
+  readonly onChoose: (action: BulkAction) => void;
+  readonly onClose: () => void;
+}
 
 /** Confirms a bulk action: counts the jobs, shows which will be skipped, and starts the operation on the server. */
 export function BulkDialog({ request, onClose }: BulkDialogProps) {
@@ -180,4 +186,28 @@ function RateField({ rate, eligible, onRate }: RateFieldProps) {
 
 function isRate(text: string): boolean {
   return /^\d{1,5}$/.test(text) && Number(text) >= 1 && Number(text) <= RATE_MAX;
+}
+
+/** Asks for the destination queue or new priority, which the server needs before it can plan the action. */
+function ParameterForm({ kind, onChoose, onClose }: ParameterFormProps) {
+  const [queue, setQueue] = useState('');
+  const [priority, setPriority] = useState('');
+  const isTransfer = kind === 'transfer';
+  const missing = isTransfer ? queue === '' && actionText.queueRequired : !isPriority(priority) && actionText.priority;
+  return (
+    <ActionForm
+      error={null}
+      busy={false}
+      confirm={bulkText.count}
+      disabledReason={missing === false ? undefined : missing}
+      onSubmit={() => onChoose(isTransfer ? { kind, queue } : { kind, priority: Number(priority) })}
+      onClose={onClose}
+    >
+      {isTransfer ? (
+        <QueueField queue={queue} onQueue={setQueue} />
+      ) : (
+        <PriorityField priority={priority} onPriority={setPriority} />
+      )}
+    </ActionForm>
+  );
 }

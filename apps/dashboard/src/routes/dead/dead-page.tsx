@@ -10,14 +10,19 @@ import { RedriveButton, useRedriveIfAllowed } from '../redrive/redrive-button.js
 import { redriveText } from '../redrive/redrive-text.js';
 import { SearchField } from '../search-field.js';
 import { paramOf, withParams } from '../search-params.js';
+import { ViewTabs } from '../view-tabs.js';
 import { type DeadFilter, DeadGroups } from './dead-groups.js';
 import styles from './dead-groups.module.css';
 import { DeadJobs } from './dead-jobs.js';
-import { DeadTabs } from './dead-tabs.js';
 import { deadText } from './dead-text.js';
 import { NoDeadJobs, NoMatchingErrors } from './empty-states.js';
 
 const REDRIVE_ALL_KEY = 'R';
+
+const VIEWS = [
+  { view: undefined, label: deadText.byError },
+  { view: 'jobs', label: deadText.byJob },
+];
 
 /** Lists dead jobs, either grouped by error or individually. */
 export default function DeadPage() {
@@ -72,4 +77,9 @@ function ByJob({ queue, text }: DeadFilter) {
       empty={text === undefined ? <NoDeadJobs queue={queue} /> : <NoMatchingErrors queue={queue} text={text} />}
     />
   );
+}
+
+function DeadTabs({ grouped }: { readonly grouped: boolean }) {
+  if (!useFeature('deadGroups')) return null;
+  return <ViewTabs label={deadText.views} views={VIEWS} current={grouped ? undefined : 'jobs'} />;
 }

@@ -21,11 +21,10 @@ import { FailureCause } from './failure-cause.js';
 import { JobActionBar } from './job-action-bar.js';
 import { JobHeaders } from './job-headers.js';
 import styles from './job-panel.module.css';
-import { JobProperties } from './job-properties.js';
+import { JobProperties, Timestamp } from './job-properties.js';
 import { jobText } from './job-text.js';
 import { JobTimeline } from './job-timeline.js';
 import { StatusExplanation } from './status-explanation.js';
-import { UnreadMessages } from './unread-messages.js';
 
 const JobSteps = lazy(() => import('./steps/job-steps.js').catch(chunkLoadFailed));
 
@@ -137,5 +136,25 @@ function JobDetails({ response }: { readonly response: JobResponse }) {
         </div>
       )}
     </>
+  );
+}
+
+function UnreadMessages({ messages }: { readonly messages: NonNullable<JobResponse['unreadMessages']> }) {
+  return (
+    <section className={styles.section} aria-label={jobText.unread}>
+      <h3>{jobText.unread}</h3>
+      <p>{jobText.unreadNote}</p>
+      <ul>
+        {messages.map(({ name, atMs }, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: messages have no id, and the items have no state.
+          <li key={index}>
+            <code>
+              <VisibleText text={name} />
+            </code>{' '}
+            · <Timestamp atMs={atMs} />
+          </li>
+        ))}
+      </ul>
+    </section>
   );
 }

@@ -1,8 +1,10 @@
 import type { QueueSummary } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
 import { Link, useSearch } from 'wouter';
+import { useFeature, useIsMetaLoading } from '../../api/meta.js';
 import { overviewQuery } from '../../api/overview.js';
 import { queueStatisticsQuery } from '../../api/queue-statistics.js';
+import { workersQuery } from '../../api/workers.js';
 import { Banner } from '../../components/feedback/banner.js';
 import { Skeleton } from '../../components/feedback/skeleton.js';
 import { PageHeader } from '../../components/page-header.js';
@@ -11,18 +13,19 @@ import { QueryBoundary } from '../../errors/query-boundary.js';
 import { visibleText } from '../../format/untrusted-text.js';
 import { RangeNotice, RangePicker } from '../../history/range-picker.js';
 import { ThroughputChart } from '../../history/throughput-chart.js';
-import { FAST_REFRESH_MS, SEARCH_REFRESH_MS, useRefresh } from '../../live/refresh.js';
+import { FAST_REFRESH_MS, SEARCH_REFRESH_MS, SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
+import { WorkerTable } from '../leases/worker-table.js';
 import { overviewText } from '../overview/overview-text.js';
 import { DrainButton, PauseButton } from '../overview/queue-actions.js';
 import { paramOf } from '../search-params.js';
 import { JobNames } from './job-names.js';
 import { useQueueLimits } from './limits/use-queue-limits.js';
+import { Panel } from './panel.js';
 import styles from './queue.module.css';
 import { QueueCharts } from './queue-charts.js';
 import { QueueStats } from './queue-stats.js';
 import { QueueSteps } from './queue-steps.js';
 import { queueText } from './queue-text.js';
-import { QueueWorkers } from './queue-workers.js';
 import { RecentErrors } from './recent-errors.js';
 import { Timings } from './timings.js';
 
@@ -103,5 +106,25 @@ function NotFound({ name }: { readonly name: string }) {
         <Link href="/">{queueText.allQueues}</Link>
       </p>
     </>
+  );
+}
+
+function QueueWorkers({ queue }: { readonly queue: string }) {
+  const text = queueText.workers;
+  const isSupported = useFeature('workers');
+  const isMetaLoading = useIsMetaLoading();
+  const query = useQuery({ ...workersQuery(useRefresh(SLOW_REFRESH_MS)), enabled: isSupported });
+  if (!isSupported && !isMetaLoading) return <Panel title={text.title} note={text.disabledReason} />;
+  return (
+    <QueryBoundary query={query} loading={<Skeleton rows={2} label={text.loading} />}>
+      {(response) => {
+        const workers = response.workers.filter(({ queues }) => queues.includes(queue));
+        return (
+          <Panel title={text.title} note={workers.length === 0 ? text.empty : text.basis}>
+            {workers.length > 0 && <WorkerTable workers={workers} />}
+          </Panel>
+        );
+      }}
+    </QueryBoundary>
   );
 }

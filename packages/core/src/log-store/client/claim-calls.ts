@@ -8,14 +8,21 @@ import {
   type SettleResult,
   StoreClosedError,
 } from '@holdfast/contract';
-import { checkedClaim } from '@holdfast/contract/rules';
+import { type CheckedClaim, checkedClaim } from '@holdfast/contract/rules';
 import { listenForAbort } from '../../runtime/abort-listener.js';
-import { type ClaimMessage, receiveWithinMs } from '../protocol/claim-message.js';
+import { LruMap } from '../../runtime/lru-map.js';
+import {
+  type ClaimMessage,
+  digestOf,
+  isLongList,
+  KNOWN_ENTRIES_MAX,
+  type ListOrDigest,
+  receiveWithinMs,
+} from '../protocol/claim-message.js';
 import { readClaimed } from '../protocol/claimed-batch.js';
 import type { ClaimedBatch } from '../protocol/store-messages.js';
 import type { MergedCalls } from './batching/merged-calls.js';
 import { type EngineConnection, pendingCall } from './engine-connection.js';
-import { ListDigests } from './list-digests.js';
 
 /** Estimated bytes of a small claimed job, including its lease. */
 const CLAIMED_JOB_WEIGHT = 512;
@@ -25,6 +32,26 @@ const LATE_DIVISOR = 6;
 
 /** `recalled` if the engine took all jobs back before this thread received them. */
 type ClaimResult = LeasedJob[] | 'recalled';
+
+/** Replaces the long lists of a claim with their digests, once they have been sent. See claim-message.ts. */
+class ListDigests {
+  /** By identity, because `checkedClaim` returns the same frozen copy for as long as a list is unchanged. */
+  readonly #digests = new WeakMap<readonly string[], string>();
+  readonly #sent = new LruMap<string, true>(KNOWN_ENTRIES_MAX);
+
+  shorten(claim: CheckedClaim): Pick<ClaimMessage, 'queues' | 'names'> {
+    return { queues: this.#shorten(claim.queues), names: claim.names && this.#shorten(claim.names) };
+  }
+
+  #shorten(list: readonly string[]): ListOrDigest {
+    if (!isLongList(list)) return list;
+    const digest = this.#digests.get(list) ?? digestOf(list);
+    this.#digests.set(list, digest);
+    if (this.#sent.get(digest)) return digest;
+    this.#sent.set(digest, true, list.length);
+    return list;
+  }
+}
 
 /** Sends claims to the engine, and checks, extends or releases the leases of a result that arrives late. */
 export class ClaimCalls {

@@ -74,7 +74,9 @@ import {
 } from '@holdfast/contract/rules';
 import { listenForAbort } from '../../runtime/abort-listener.js';
 import { formatId } from '../identity.js';
-import type { CallName } from '../protocol/store-calls.js';
+import { LIMITS } from '../limits.js';
+import { unpackQueues } from '../protocol/queue-columns.js';
+import { type CallName, QUEUES_PER_CALL } from '../protocol/store-calls.js';
 import { EnqueueBacklog } from './batching/enqueue-backlog.js';
 import { EnqueueBatching } from './batching/enqueue-batching.js';
 import { MergedCalls } from './batching/merged-calls.js';
@@ -85,24 +87,36 @@ import {
   NoteBatching,
   ReleaseBatching,
 } from './batching/settle-batching.js';
-import { LOG_CAPABILITIES } from './capabilities.js';
 import { ClaimCalls } from './claim-calls.js';
 import { CommitCalls } from './commit-calls.js';
 import { directoryPath } from './directory-path.js';
 import { EngineConnection, type EngineConnectionOptions, pendingCall } from './engine-connection.js';
 import type { LogStore } from './log-store.js';
-import { allQueues, namedQueues } from './queries/list-queues.js';
 import { Searches } from './queries/searches.js';
 import { StoreEvents } from './store-events.js';
+import type { HealthListener } from './supervisor/health-report.js';
 
 interface LogStoreClientOptions extends EngineConnectionOptions {
   readonly beforeSnapshot?: (target: string) => void;
 }
 
-import type { HealthListener } from './supervisor/health-report.js';
-
 /** Every call needs a public method of the same name, except these, which other methods send. */
 type PublicCalls = Record<Exclude<CallName, 'act' | 'namedQueues'>, unknown>;
+
+const LOG_CAPABILITIES: StoreCapabilities = {
+  kind: 'log',
+  payloadBytesMax: LIMITS.payloadBytesMax,
+  enqueueJobsMax: LIMITS.enqueueJobsMax,
+  claimJobsMax: LIMITS.claimJobsMax,
+  fillsPages: true,
+  searchesText: true,
+  filtersRelations: true,
+  listsPayloads: true,
+  endNotices: true,
+  deathNotices: true,
+  jobMarks: true,
+  storedRetention: true,
+};
 
 /** The application's side of a log store. Each method sends one or more of the calls in `STORE_CALLS` to the engine. */
 export class LogStoreClient implements LogStore, PublicCalls {
@@ -394,4 +408,27 @@ export class LogStoreClient implements LogStore, PublicCalls {
     rejectTransaction('ack', options);
     return this.#merge(this.#acks, items);
   }
+}
+
+/** Lists all queues, sorted by name. */
+async function allQueues(engine: EngineConnection): Promise<QueueSummary[]> {
+  const queues: QueueSummary[] = [];
+  for (;;) {
+    const part = await engine.call('queues', queues.at(-1)?.name ?? '', QUEUES_PER_CALL);
+    for (const queue of unpackQueues(part)) queues.push(queue);
+    if (part.queues.length < QUEUES_PER_CALL) return queues;
+  }
+}
+
+/** Lists the named queues that exist, in the given order. */
+async function namedQueues(engine: EngineConnection, names: readonly string[]): Promise<QueueSummary[]> {
+  const queues: QueueSummary[] = [];
+  let from = 0;
+  do {
+    // Make the call even with no names, so that a closed store rejects it.
+    const part = await engine.call('namedQueues', names.slice(from, from + QUEUES_PER_CALL));
+    for (const queue of unpackQueues(part)) queues.push(queue);
+    from += QUEUES_PER_CALL;
+  } while (from < names.length);
+  return queues;
 }

@@ -17,13 +17,13 @@ import {
 } from '@holdfast/contract';
 import type { EventsPage } from '@holdfast/contract/rules';
 import { storeTag } from '../identity.js';
-import type { SegmentedLog } from '../log/segmented-log.js';
+import { SegmentedLog } from '../log/segmented-log.js';
 import type { JobTable } from '../state/jobs/job-table.js';
 import { OWNER } from '../state/jobs/lease-table.js';
 import type { SessionTable } from '../state/sessions/session-table.js';
 import { cloneJob } from './actions/clones.js';
 import type { Call } from './commit/commits.js';
-import { fullDetail } from './disk-space/store-full.js';
+import { bytesToDrain, fullDetail } from './disk-space/store-full.js';
 import type {
   Applied,
   Cancellable,
@@ -55,12 +55,18 @@ import { EngineTimer } from './engine-timer.js';
 import { EngineQueries, type QuerySources } from './queries/engine-queries.js';
 import { finishReplay } from './recovery/finish-replay.js';
 import { failInterruptedLeases, recoveryReport, storageReport } from './recovery/recovery-report.js';
-import { replayLog } from './recovery/replay-log.js';
+import { ReplayedTables } from './recovery/replayed-tables.js';
 import { Sessions } from './sessions/sessions.js';
 
 export type { EngineOptions };
 
 const IGNORED: Cancellable = { cancel: () => {} };
+
+interface ReplayedLog {
+  readonly table: JobTable;
+  readonly sessions: SessionTable;
+  readonly log: SegmentedLog;
+}
 
 /**
  * The core of the log store: single-threaded and callback-based. A call is applied to memory and appended to the log
@@ -396,4 +402,27 @@ export class LogEngine extends EngineQueries {
     if (this.#phase === 'closed') throw new StoreClosedError();
     if (this.#failure !== undefined) throw notApplied(this.#failure);
   }
+}
+
+/**
+ * Opens the log for writing and rebuilds the tables from it.
+ * @throws StoreLockedError, LogCorruptError, LogVersionError, StoreOpenError
+ */
+function replayLog(options: EngineOptions): ReplayedLog {
+  const { clock, fileSystem, random } = options;
+  const tables = new ReplayedTables(options);
+  const log = SegmentedLog.open(
+    {
+      ...options.log,
+      neededBytes: () => bytesToDrain(tables.table, options.log.segmentBytes),
+      onFullChange: () => options.onFullChange?.(),
+      fileSystem,
+      random,
+      now: () => clock.now(),
+      monotonicMs: () => clock.monotonicMs(),
+      isFormer: options.previousStoreTag === undefined ? undefined : (id) => storeTag(id) === options.previousStoreTag,
+    },
+    tables.begin(),
+  );
+  return { table: tables.table, sessions: tables.sessions, log };
 }

@@ -10,12 +10,11 @@ import {
 } from '@holdfast/contract';
 import { type BackgroundTask, backgroundTasksOf } from '@holdfast/contract/internal';
 import { supportsEntries } from '@holdfast/contract/rules';
-import { EntryRecords } from '../records/entry-records.js';
-import { JobRecords } from '../records/job-records.js';
-import { newestOf, type Records } from '../records/records.js';
+import { END_POSITION, EntryRecords } from '../records/entry-records.js';
+import { JobRecords, positionOfCursor } from '../records/job-records.js';
+import { newestOf, type Positions, type Records } from '../records/records.js';
 import type { Redaction } from '../redaction/redaction.js';
 import type { ActingPerson } from './acting-person.js';
-import { cursorOf, positionsOf } from './activity-cursor.js';
 
 const ACTIVITY_RETENTION = { ageMs: 90 * 86_400_000, count: 10_000 } as const;
 
@@ -52,6 +51,8 @@ interface ActivityLogOptions {
   /** Called when an action ends, even with an error, because part of it may have been applied. */
   readonly onChange: () => void;
 }
+
+const CURSOR_PREFIX = 'a.';
 
 /**
  * The audit trail of operator actions. An entry is written before its action starts. New entries go to the store's
@@ -223,4 +224,21 @@ function failedWith(error: unknown): Ended {
   const known = error instanceof HoldfastError ? error : undefined;
   const failed = { status: 'failed', error: known?.code ?? 'INTERNAL' } as const;
   return known?.outcome === 'rejected' ? failed : { ...failed, uncertain: true };
+}
+
+/** Encodes the positions in the collections of the audit trail. */
+function cursorOf(positions: Positions): string {
+  return CURSOR_PREFIX + positions.map((position = '') => Buffer.from(position).toString('base64url')).join('.');
+}
+
+/**
+ * Decodes a cursor for `collections` collections, of which the last holds jobs. Any other text is taken as a cursor of
+ * `browse`, which the first release returned, and the store checks it.
+ */
+function positionsOf(cursor: string, collections: number): Positions {
+  const parts = cursor.slice(CURSOR_PREFIX.length).split('.');
+  if (!cursor.startsWith(CURSOR_PREFIX) || parts.length !== collections) {
+    return [END_POSITION, positionOfCursor(cursor)].slice(-collections);
+  }
+  return parts.map((part) => (part === '' ? undefined : Buffer.from(part, 'base64url').toString()));
 }

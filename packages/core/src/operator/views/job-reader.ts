@@ -1,18 +1,27 @@
 import type {
+  Attempt,
+  CancelledRun,
   Clock,
   JobDetail,
   JobId,
   JobResponse,
+  JobRow,
   JobStore,
   JobsQuery,
   JobsResponse,
   LeasesResponse,
   StepsResponse,
 } from '@holdfast/contract';
-import { isInternalQueue, STORE_LIMITS, scheduleOfHeaders } from '@holdfast/contract/rules';
+import { isInternalQueue, retentionOf, STORE_LIMITS, scheduleOfHeaders, supportsFlows } from '@holdfast/contract/rules';
 import { JobDependencies } from '../../flows/job-dependencies.js';
+import { holdingQueues, membersKeptUntilMs } from '../../flows/retention/dead-members.js';
+import { EntryLoader } from '../../flows/storage/entry-loader.js';
+import { parseTag } from '../../flows/storage/flow-keys.js';
+import { afterAge, NEVER_MS } from '../../flows/storage/flow-records.js';
+import { StoredFlow } from '../../flows/storage/stored-flow.js';
 import { type IncidentQuery, readLeaseExpiries } from '../../history/incidents/incident-table.js';
 import { exportJobs } from '../../job-files/export-jobs.js';
+import { cancelledRunsOf } from '../../worker/cancelled-runs.js';
 import type { FilterQuery, JobFilters } from '../checks/job-filters.js';
 import type { SimilarNames } from '../checks/similar-names.js';
 import { flowsOf } from '../checks/store-support.js';
@@ -23,10 +32,8 @@ import { RedactedSteps } from '../redaction/redacted-steps.js';
 import type { RedactedJob, Redaction } from '../redaction/redaction.js';
 import { countByStep, type StepCounts } from '../steps/step-counts.js';
 import { readProgress, shownStep } from '../steps/step-progress.js';
-import { cancelledRunOf } from './cancelled-run.js';
 import { storedSteps, summariseSteps, unreadMessagesOf } from './job-steps.js';
 import type { LimitReader } from './limit-reader.js';
-import { withMemberRetention } from './member-retention.js';
 import { payloadText } from './payload-text.js';
 import { SharedQueries } from './shared-queries.js';
 import { whyFacts, whyNotRunning } from './why-not-running.js';
@@ -171,4 +178,59 @@ function scheduleOf({ headers, acts, queue }: JobDetail): Pick<JobResponse['job'
   const schedule = scheduleOfHeaders(headers);
   const firstQueue = acts.find(({ act }) => act === 'transfer')?.fromQueue ?? queue;
   return schedule === undefined ? {} : { schedule: { queue: firstQueue, ...schedule } };
+}
+
+/** The timeline of a job that was cancelled while its handler was running. `undefined` for any other job. */
+function cancelledRunOf(store: JobStore, job: JobDetail, redaction: Redaction): CancelledRun | undefined {
+  const { id, cancelCause, attemptLog, acts } = job;
+  const last = attemptLog.at(-1);
+  if (cancelCause !== 'operator' || last?.outcome !== 'cancelled') return undefined;
+  const { attempt, worker, startedAtMs, endedAtMs = startedAtMs } = last;
+  const runs = cancelledRunsOf(store);
+  const reported = runs.of(id);
+  const { error, ...after } = reported?.attempt === attempt ? reported : { attempt };
+  const shownError = error === undefined ? undefined : redacted({ ...last, error }, job, redaction);
+  return {
+    ...after,
+    ...(shownError === undefined ? {} : { error: shownError }),
+    worker,
+    requestedAtMs: acts.findLast(({ act }) => act === 'cancel')?.atMs ?? endedAtMs,
+    known: reported !== undefined || runs.knows(last),
+  };
+}
+
+/** Passes the error as part of an attempt, so that the application's `redact` function sees it too. */
+function redacted(attempt: Attempt, job: JobDetail, redaction: Redaction): Attempt['error'] {
+  return redaction.job({ ...job, attemptLog: [attempt] }).job.attemptLog.at(-1)?.error;
+}
+
+/**
+ * Adds `keptUntilMs` to the dead members of flows. A store cannot report it, because the coordinator deletes them
+ * together, counting from the end of the flow. Until that end, a member has the earliest time that its queue allows.
+ */
+async function withMemberRetention<Row extends JobRow>(
+  store: JobStore,
+  rows: readonly Row[],
+  nowMs: number,
+): Promise<readonly Row[]> {
+  const spared = rows.filter((row) => row.state === 'dead' && row.keptUntilMs === undefined);
+  if (spared.length === 0 || !supportsFlows(store)) return rows;
+  const retention = await store.retentionInForce?.();
+  if (retention === undefined) return rows;
+  const holding = await holdingQueues(store, [...new Set(spared.map(({ queue }) => queue))]);
+  const loader = new EntryLoader(store);
+  return mapInBatches(rows, async (row) => {
+    if (!spared.includes(row) || (row.group !== undefined && holding.has(row.queue))) return row;
+    const earliestMs = afterAge(row.updatedAtMs, retentionOf(retention, row.queue).dead);
+    if (earliestMs === NEVER_MS) return row;
+    const end = (await loader.unlessDamaged(flowOf(store, loader, row.id)))?.head.end;
+    if (end === undefined) return earliestMs > nowMs ? { ...row, keptUntilMs: earliestMs } : row;
+    const keptUntilMs = Math.max(earliestMs, membersKeptUntilMs(end, retention));
+    return keptUntilMs === NEVER_MS ? row : { ...row, keptUntilMs };
+  });
+}
+
+async function flowOf(store: JobStore, loader: EntryLoader, id: JobId): Promise<StoredFlow | undefined> {
+  const tag = parseTag((await store.job(id))?.noticeTag);
+  return tag && StoredFlow.find(loader, tag.id);
 }

@@ -3,7 +3,11 @@ import type {
   Clock,
   EntryStore,
   GroupDefaults,
+  GroupStatus,
   JobStore,
+  LimitBounds,
+  LimitUse,
+  QueueLimitStatus,
   QueuePause,
   QueueSummary,
   WorkerSummary,
@@ -23,7 +27,6 @@ import type { RedactedJobs } from '../redaction/redacted-jobs.js';
 import type { LimitReader } from '../views/limit-reader.js';
 import type { QueueSnapshots } from '../views/queue-snapshots.js';
 import { SharedQueries } from '../views/shared-queries.js';
-import { holdsAllGroups, holdsWholeQueue } from './held-queue.js';
 
 /** A queue must be idle for a minute before it is reported, so a slightly older verdict is good enough. */
 const VERDICT_SHARED_MS = 10_000;
@@ -140,4 +143,24 @@ async function whereDeadJobsHold(store: EntryStore, queues: readonly string[]): 
     }
   }
   return found;
+}
+
+/** Whether the queue's own limits or a shared limiter stop all of its jobs. */
+function holdsWholeQueue({ queue, limiters }: QueueLimitStatus): boolean {
+  return [queue, ...limiters].some(({ limits, use }) => use !== undefined && isExhausted(limits, use));
+}
+
+/** Whether the groups that cannot run account for all ready jobs, as far as the listing shows. */
+function holdsAllGroups(groups: readonly GroupStatus[], ready: number, isOrdered: boolean): boolean {
+  const isHeld = ({ paused, limits, use, head }: GroupStatus) =>
+    paused !== undefined || isExhausted(limits, use) || (isOrdered && head?.state !== 'ready');
+  const held = groups.filter(isHeld).reduce((sum, { waiting }) => sum + waiting, 0);
+  // `waiting` includes scheduled jobs, so the sum alone could hide a group that can run.
+  return held >= ready && groups.every((group) => isHeld(group) || group.head?.state !== 'ready');
+}
+
+function isExhausted({ concurrency }: LimitBounds, { leased, nextStartAtMs, heldUntilMs }: LimitUse): boolean {
+  return (
+    heldUntilMs !== undefined || nextStartAtMs !== undefined || leased >= (concurrency ?? Number.POSITIVE_INFINITY)
+  );
 }

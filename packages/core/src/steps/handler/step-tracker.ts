@@ -8,7 +8,6 @@ import { hasCallback } from '../storage/step-records.js';
 import { CallbackCall } from './callback-call.js';
 import type { HandlerCall } from './handler-call.js';
 import type { StepBackend } from './step-backend.js';
-import { StepPromise } from './step-promise.js';
 import { type CalledStep, StepScope, scopesAround } from './step-scope.js';
 
 export interface TrackerParts {
@@ -26,6 +25,29 @@ interface Pause {
   readonly endsAtMs: number;
   cancel(): void;
   end(): void;
+}
+
+/** The promise of a step. It can be awaited long after it has rejected, and it knows whether it has been awaited. */
+class StepPromise<Result> extends Promise<Result> {
+  isAwaited = false;
+
+  static override get [Symbol.species](): PromiseConstructor {
+    return Promise;
+  }
+
+  constructor(executor: ConstructorParameters<typeof Promise<Result>>[0]) {
+    super(executor);
+    void super.then(undefined, () => {});
+  }
+
+  // biome-ignore lint/suspicious/noThenProperty: `await` calls this method of a subclass.
+  override then<Value = Result, Recovered = never>(
+    onResult?: ((result: Result) => Value | PromiseLike<Value>) | null,
+    onError?: ((error: unknown) => Recovered | PromiseLike<Recovered>) | null,
+  ): Promise<Value | Recovered> {
+    this.isAwaited = true;
+    return super.then(onResult, onError);
+  }
 }
 
 /** Tracks the unfinished steps of one attempt, and suspends the job when all of them are waiting. */

@@ -1,8 +1,9 @@
 import { type JobStep, type JobTimeoutError, type NewJob, Snooze, StepUsageError } from '@holdfast/contract';
 import { hashOf, STEPS_NAMESPACE, stepKeys, storeTime } from '@holdfast/contract/internal';
-import { describedValue } from '@holdfast/contract/rules';
+import { describedValue, STORE_LIMITS } from '@holdfast/contract/rules';
+import type { PayloadCodec } from '../../codecs/payload-codec.js';
 import { toJobError } from '../../errors/job-error.js';
-import { readRules } from '../../queue-rules/rule-table.js';
+import { type RuleReader, readRules } from '../../queue-rules/rule-table.js';
 import { warnOnce } from '../../runtime/warn-once.js';
 import { errorProperties } from '../handler/error-copies.js';
 import type {
@@ -19,6 +20,8 @@ import { stepRuns } from '../step-runs.js';
 import { Journal, type StepChange } from '../storage/journal.js';
 import {
   DAY_MS,
+  encodeValue,
+  fromStored,
   hasCallback,
   hasEnded,
   isReplayed,
@@ -33,7 +36,6 @@ import { checkedStepStore, type StepStore } from '../storage/step-store.js';
 import { failureFields, planFinal, planUnpin } from './failures.js';
 import { planRetry, planSpawn } from './spawn.js';
 import type { StepAttempt, StepParts } from './step-parts.js';
-import { StepValues } from './step-values.js';
 import { asMisuse, codeOf, StoreCalls } from './store-calls.js';
 import { planReceive, planSleep, type WaitContext } from './waits.js';
 
@@ -45,6 +47,40 @@ type Plan<Args extends unknown[] = []> = (
   step: StepRecord,
   ...args: Args
 ) => Promise<StepChange | undefined> | StepChange | undefined;
+
+/** The part of `StepBackend` that converts values. Those of spawned jobs follow the rules of their own queues. */
+class StepValues {
+  readonly #codec: PayloadCodec;
+  readonly #read: RuleReader;
+  #latest: { readonly queue: string; readonly rules: ReturnType<RuleReader> } | undefined;
+
+  constructor(codec: PayloadCodec, read: RuleReader) {
+    this.#codec = codec;
+    this.#read = read;
+  }
+
+  encode(value: unknown, path: string, bytesMax?: number): StoredValue {
+    return encodeValue(this.#codec, value, path, bytesMax);
+  }
+
+  async encodeJob(job: NewJob, value: unknown, path: string): Promise<NewJob> {
+    const rules = await this.#rulesOf(job.queue);
+    const payload = fromStored(encodeValue(rules.codec(this.#codec), value, path, STORE_LIMITS.payloadBytesMax));
+    await rules.checkSchema(job.name, value, path);
+    return rules.withDefaults({ ...job, payload });
+  }
+
+  decode(value: StoredValue, queue?: string): unknown {
+    if (queue === undefined) return this.#codec.decode(fromStored(value));
+    return this.#rulesOf(queue).then((rules) => rules.codec(this.#codec).decode(fromStored(value)));
+  }
+
+  /** The jobs of a spawn usually share a queue. */
+  #rulesOf(queue: string): ReturnType<RuleReader> {
+    if (this.#latest?.queue !== queue) this.#latest = { queue, rules: this.#read(queue) };
+    return this.#latest.rules;
+  }
+}
 
 /** Reads and records the steps of one attempt, on the worker's thread. */
 export class StepRecorder extends StepValues implements StepBackend {

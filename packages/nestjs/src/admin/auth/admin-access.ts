@@ -7,11 +7,21 @@ import type { AdminRequest } from '../http/admin-request.js';
 import { ApiError } from '../http/api-error.js';
 import { ROLES } from './admin-users.js';
 import { ApplicationGuards } from './application-guards.js';
-import { isLocalRequest } from './loopback.js';
 import { PasswordLogin } from './password-login.js';
 
 const ACTOR_BYTES_MAX = 255;
 const LOCAL_DEVELOPER: AdminIdentity = { role: 'admin', actor: 'local developer' };
+
+const LOOPBACK_PEER = /^(::1|(::ffff:)?127\.\d{1,3}\.\d{1,3}\.\d{1,3})$/;
+const LOOPBACK_NAMES = new Set(['localhost', '127.0.0.1', '[::1]']);
+const FORWARDING_HEADERS = [
+  'forwarded',
+  'via',
+  'x-forwarded-for',
+  'x-forwarded-host',
+  'x-forwarded-proto',
+  'x-real-ip',
+];
 
 /** Identifies the sender of a request and checks their role. Denies by default. */
 @Injectable()
@@ -129,4 +139,15 @@ function closedBecause(options: HoldfastAdminOptions): string {
   return inProduction()
     ? 'HoldfastAdminModule has no users and no authorize function, and allowLoopbackInDevelopment is ignored with NODE_ENV=production.'
     : 'HoldfastAdminModule has no users and no authorize function, and this request did not come directly from the same machine.';
+}
+
+/**
+ * Whether the request came directly from this machine. A loopback peer address is not enough: a local proxy forwards
+ * remote requests from it, and DNS rebinding can point any host name at 127.0.0.1.
+ */
+function isLocalRequest(request: AdminRequest): boolean {
+  if (!LOOPBACK_PEER.test(request.socket.remoteAddress ?? '')) return false;
+  if (FORWARDING_HEADERS.some((name) => request.headers[name] !== undefined)) return false;
+  const url = `http://${request.headers.host ?? ''}`;
+  return URL.canParse(url) && LOOPBACK_NAMES.has(new URL(url).hostname);
 }

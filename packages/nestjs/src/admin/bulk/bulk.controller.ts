@@ -5,7 +5,7 @@ import type {
   BulkPlanResponse,
   BulkTarget,
 } from '@holdfast/contract';
-import type { RequestedState } from '@holdfast/core/internal/operator';
+import type { Plan, RequestedState } from '@holdfast/core/internal/operator';
 import { Get, Post, Req, Res } from '@nestjs/common';
 import { undoWindowMs } from '../admin-options.js';
 import { NeedsRole } from '../auth/admin-access.guard.js';
@@ -13,8 +13,7 @@ import type { AdminRequest } from '../http/admin-request.js';
 import { ApiController } from '../http/api-controller.decorator.js';
 import { ApiError } from '../http/api-error.js';
 import { OperatorController } from '../http/operator-controller.js';
-import { BULK_OPERATION_BODY, BULK_PLAN_BODY, validate } from '../http/request-schema.js';
-import { planId, planOf } from './plan-id.js';
+import { BULK_OPERATION_BODY, BULK_PLAN_BODY, PLAN, validate } from '../http/request-schema.js';
 
 /** Bulk actions take two steps: a plan counts the jobs, then an operation processes them in the background. */
 @ApiController('bulk')
@@ -83,4 +82,24 @@ export class BulkController extends OperatorController {
 function requireRoleFor({ act }: BulkTarget, role: AdminRole): void {
   if (act.kind !== 'remove' || role === 'admin') return;
   throw new ApiError(403, 'ROLE_TOO_LOW', `This request requires the admin role, but you have the ${role} role.`);
+}
+
+/** The id contains the whole plan, so the server stores nothing. */
+function planId(plan: Plan): string {
+  return Buffer.from(JSON.stringify(PLAN.parse(plan))).toString('base64url');
+}
+
+/** @throws ApiError if the id is invalid */
+function planOf(id: string): Plan {
+  const result = PLAN.safeParse(jsonIn(id));
+  if (result.success) return result.data;
+  throw new ApiError(400, 'PLAN_INVALID', 'planId is not valid. Get one from POST bulk/plans.', 'planId');
+}
+
+function jsonIn(id: string): unknown {
+  try {
+    return JSON.parse(Buffer.from(id, 'base64url').toString('utf8'));
+  } catch {
+    return undefined;
+  }
 }

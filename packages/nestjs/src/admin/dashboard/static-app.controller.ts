@@ -1,5 +1,5 @@
 import { Controller, Get, Inject, Req, Res, UseFilters, UseGuards } from '@nestjs/common';
-import { ADMIN_OPTIONS, type HoldfastAdminOptions } from '../admin-options.js';
+import { ADMIN_OPTIONS, type AdminEnvironment, type HoldfastAdminOptions } from '../admin-options.js';
 import { AdminAccessGuard } from '../auth/admin-access.guard.js';
 import { AdminReply } from '../http/admin-reply.js';
 import type { AdminRequest } from '../http/admin-request.js';
@@ -7,11 +7,19 @@ import { ApiError } from '../http/api-error.js';
 import { PageFilter } from '../http/problem.filter.js';
 import { PACKAGE_VERSION } from '../package-version.js';
 import { DashboardFiles, HASHED_FILES } from './dashboard-files.js';
-import { dashboardPage } from './dashboard-page.js';
+import { escapeHtml, scriptSafeJson } from './html-escape.js';
 import { baseHref, mountedPath } from './mount-base.js';
 
 const NOT_BUILT =
   'The files of @holdfast/dashboard were missing when the application started. Build that package and restart. The API works without it.';
+
+/** What the dashboard reads from the element `holdfast-config` before its first request. */
+interface DashboardConfig {
+  readonly version: string;
+  readonly environment?: AdminEnvironment;
+}
+
+const HEAD = /<head[^>]*>/i;
 
 /**
  * Serves the dashboard's files by exact name, and its HTML page for every other path, because routing happens in the
@@ -49,4 +57,14 @@ export class StaticAppController {
     const config = { version: PACKAGE_VERSION, ...(environment === undefined ? {} : { environment }) };
     this.#reply.dashboard(response, dashboardPage(index, baseHref(request), config));
   }
+}
+
+/** Inserts the base URL and the config at the start of `<head>`, before any element with a relative URL. */
+function dashboardPage(index: string, baseHref: string, config: DashboardConfig): string {
+  const head = HEAD.exec(index);
+  const at = head === null ? 0 : head.index + head[0].length;
+  const added = `
+    <base href="${escapeHtml(baseHref)}">
+    <script type="application/json" id="holdfast-config">${scriptSafeJson(config)}</script>`;
+  return index.slice(0, at) + added + index.slice(at);
 }

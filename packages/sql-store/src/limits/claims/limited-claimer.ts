@@ -1,11 +1,11 @@
 import type { LimitScope } from '@holdfast/contract';
+import { realTime } from '@holdfast/contract/internal';
 import type { ClaimRow, SqlDatabase, Statements } from '../../statements.js';
 import type { LimitRules } from '../limit-rules.js';
 import type { RulesCache } from '../rules-cache.js';
 import { lockOf, ScopeTransactions } from '../scope-locks.js';
 import { ClaimRound, expectedLanes, type LimitedClaim, type RoundOutcome } from './claim-round.js';
 import { LaneTable } from './lane-table.js';
-import { RetryTimers } from './retry-timers.js';
 
 /** A claim first handles this many full batches of wake-ups, any of which may announce a job of better priority. */
 const CATCH_UP_ROUNDS = 20;
@@ -17,6 +17,37 @@ export interface LimitedClaimerParts {
   readonly retry: (queueId: number) => void;
   /** Called when the waiting claims of all processes should try these queues and their peers again. */
   readonly ready: (queueIds: readonly number[]) => void;
+}
+
+/** Later times are left to polling, which reports them again. */
+const RETRY_WAIT_MS_MAX = 3_600_000;
+
+/** One timer per queue, for the earliest time at which a rate, hold or pause may let a waiting claim through. */
+class RetryTimers {
+  readonly #retry: (queueId: number) => void;
+  readonly #timers = new Map<number, { readonly atMs: number; readonly timer: NodeJS.Timeout }>();
+
+  constructor(retry: (queueId: number) => void) {
+    this.#retry = retry;
+  }
+
+  /** @param atMs on the clock of `realTime.monotonicMs()` */
+  request(queueId: number, atMs: number): void {
+    const inMs = atMs - realTime.monotonicMs();
+    const earlier = this.#timers.get(queueId);
+    if (inMs > RETRY_WAIT_MS_MAX || (earlier !== undefined && earlier.atMs <= atMs)) return;
+    realTime.clearTimeout(earlier?.timer);
+    const fire = () => {
+      this.#timers.delete(queueId);
+      this.#retry(queueId);
+    };
+    this.#timers.set(queueId, { atMs, timer: realTime.setTimeout(fire, Math.max(0, inMs)).unref() });
+  }
+
+  stop(): void {
+    for (const { timer } of this.#timers.values()) realTime.clearTimeout(timer);
+    this.#timers.clear();
+  }
 }
 
 /**

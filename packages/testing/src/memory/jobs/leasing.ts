@@ -2,6 +2,7 @@
 
 import type {
   AckItem,
+  Attempt,
   AttemptOutcome,
   FailItem,
   JobError,
@@ -12,9 +13,8 @@ import type {
   SettleResult,
 } from '@holdfast/contract';
 import { isGatewayClient } from '@holdfast/contract/internal';
-import { backoffMs, type CheckedClaim, type CheckedNote } from '@holdfast/contract/rules';
+import { backoffMs, type CheckedClaim, type CheckedNote, LineAllowance } from '@holdfast/contract/rules';
 import { copyOf } from '../queries/job-rows.js';
-import { withNote } from './attempt-notes.js';
 import { eventFields } from './job-fields.js';
 import type { JobTable } from './job-table.js';
 import { type Instant, isLeased, type LiveJob, type MemoryJob } from './memory-job.js';
@@ -169,4 +169,31 @@ function settle(table: JobTable, { id, token }: LeaseRef, apply: (job: LiveJob) 
   if (!isLeased(job) || job.lease.token !== token) return 'stale';
   apply(job);
   return 'ok';
+}
+
+/** Adds a note to the last attempt, then trims the log lines of all attempts to the job's shared limit. */
+function withNote(attempts: readonly Attempt[], { progress, lines, droppedLines }: CheckedNote): Attempt[] {
+  const allowance = new LineAllowance();
+  const last = attempts.length - 1;
+  return attempts
+    .map((attempt, index) => {
+      if (index !== last) return attempt;
+      const allLines = [...(attempt.lines ?? []), ...lines];
+      const dropped = (attempt.droppedLines ?? 0) + droppedLines;
+      const shown = progress === undefined ? {} : { progress };
+      return { ...attempt, ...shown, lines: allLines, droppedLines: dropped };
+    })
+    .toReversed()
+    .map((attempt) => trimLines(attempt, allowance))
+    .toReversed();
+}
+
+function trimLines({ lines = [], droppedLines = 0, ...attempt }: Attempt, allowance: LineAllowance): Attempt {
+  const kept = allowance.take(lines);
+  const dropped = droppedLines + lines.length - kept.length;
+  return {
+    ...attempt,
+    ...(kept.length === 0 ? {} : { lines: kept }),
+    ...(dropped === 0 ? {} : { droppedLines: dropped }),
+  };
 }

@@ -2,9 +2,11 @@ import {
   type DeadGroupFilter,
   type DeadGroupPage,
   InvalidArgumentError,
+  JOB_STATES,
   type JobDetail,
   type JobFilter,
   type JobRow,
+  type JobState,
   type LeaseRow,
   type Page,
   type PageRequest,
@@ -22,11 +24,11 @@ import {
   STORE_LIMITS,
 } from '@holdfast/contract/rules';
 import type { JobTable } from '../jobs/job-table.js';
+import type { MemoryJob } from '../jobs/memory-job.js';
 import type { StoreRun } from '../store-run.js';
 import { browsePage } from './browse-page.js';
 import { deadGroupList } from './dead-groups.js';
 import { toDetail, toLeaseRow } from './job-rows.js';
-import { queueSummaries } from './queue-summaries.js';
 import { planOf } from './selected-jobs.js';
 
 /** Validates and runs the queries on jobs and queues. */
@@ -87,4 +89,31 @@ export class JobQueries {
         .map((job) => toLeaseRow(job, monotonicMs)),
     );
   }
+}
+
+/** Summarizes every queue that has held a job or was paused, sorted by name. */
+function queueSummaries(table: JobTable, wallMs: number): QueueSummary[] {
+  const names = [...new Set([...table.throughput.keys(), ...table.pauses.names])].sort((one, other) =>
+    one < other ? -1 : 1,
+  );
+  return names.map((name) => {
+    const jobs = table.jobs.filter(({ shape }) => shape.queue === name);
+    const ready = jobs.filter(({ state }) => state === 'ready').map(({ runAtMs }) => runAtMs);
+    const suspended = jobs.filter((job) => job.suspended).length;
+    const paused = table.pauses.of(name);
+    return {
+      name,
+      counts: countsOf(jobs),
+      retrying: jobs.filter(({ state, attempts }) => state === 'scheduled' && attempts > 0).length,
+      ...(suspended === 0 ? {} : { suspended }),
+      ...(ready.length === 0 ? {} : { oldestReadyAtMs: Math.min(...ready) }),
+      throughput: table.throughputOf(name).read(wallMs),
+      ...(paused === undefined ? {} : { paused }),
+    };
+  });
+}
+
+function countsOf(jobs: readonly MemoryJob[]): Record<JobState, number> {
+  const count = (state: JobState) => jobs.filter((job) => job.state === state).length;
+  return Object.fromEntries(JOB_STATES.map((state) => [state, count(state)])) as Record<JobState, number>;
 }

@@ -1,3 +1,4 @@
+import { termsOf } from '@holdfast/contract/filter';
 import { type KeyboardEvent, type Ref, useEffect, useRef, useState } from 'react';
 import { classNames } from '../../../components/class-names.js';
 import { Button } from '../../../components/controls/button.js';
@@ -7,7 +8,7 @@ import { visibleText } from '../../../format/untrusted-text.js';
 import { jobsText } from '../jobs-text.js';
 import { filterText, withFilterText } from '../jobs-view.js';
 import styles from './filter-bar.module.css';
-import { type Completion, completionsOf } from './filter-completions.js';
+import { FILTER_KEYS, token } from './filter-tokens.js';
 
 const TYPING_MS = 450;
 
@@ -21,6 +22,16 @@ interface FilterBarProps {
   readonly onText: (text: string) => void;
   readonly ref: Ref<HTMLInputElement>;
 }
+
+interface Completion {
+  /** The suggested token or token prefix. */
+  readonly insert: string;
+  readonly meaning: string;
+  /** The full filter text after accepting the suggestion. Ends in a space if the token is complete. */
+  readonly fullText: string;
+}
+
+const COMPLETIONS_MAX = 10;
 
 export function FilterBar({ text, queues, problem, summary, onText, ref }: FilterBarProps) {
   const { typed, setTyped, apply } = useDebouncedText(text, onText);
@@ -144,5 +155,23 @@ function Completions({ list, completions, onAccept }: CompletionsProps) {
         </div>
       ))}
     </div>
+  );
+}
+
+/** Suggests completions for the last word: filter keys, or queue names after `queue:`. */
+function completionsOf(text: string, queues: readonly string[]): readonly Completion[] {
+  const inWord = text !== '' && !/\s$/.test(text);
+  const word = inWord ? (termsOf(text).at(-1)?.source ?? '') : '';
+  const before = text.slice(0, text.length - word.length);
+  if (word.toLowerCase().startsWith('queue:')) {
+    const prefix = word.slice('queue:'.length).replaceAll('"', '').toLowerCase();
+    return queues
+      .filter((queue) => queue.toLowerCase().includes(prefix) && token('queue', queue) !== word)
+      .slice(0, COMPLETIONS_MAX)
+      .map((queue) => ({ insert: token('queue', queue), meaning: '', fullText: `${before}${token('queue', queue)} ` }));
+  }
+  if (word.includes(':')) return [];
+  return FILTER_KEYS.filter(([key]) => key.startsWith(word.toLowerCase()) && key !== word).map(
+    ([key, example, meaning]) => ({ insert: key, meaning: `${meaning} · ${example}`, fullText: `${before}${key}` }),
   );
 }

@@ -17,7 +17,6 @@ import { actionText } from '../../actions/action-text.js';
 import { useResume } from '../../actions/use-resume.js';
 import { groupJobsHref } from '../../jobs/filter-hrefs.js';
 import { overviewText } from '../../overview/overview-text.js';
-import { conditionOf, type GroupCondition } from './group-condition.js';
 import styles from './groups.module.css';
 import { LimitNotes, type SubjectProps } from './limit-notes.js';
 import { groupSubject, holdOf } from './limit-subject.js';
@@ -43,6 +42,8 @@ export interface GroupContext extends Pick<SubjectProps, 'onRequest'> {
 }
 
 type RowProps = GroupContext & { readonly status: GroupStatus };
+
+type GroupCondition = 'held by dead job' | 'paused' | 'rate limited' | 'at limit' | 'running' | 'waiting' | 'idle';
 
 export function GroupTable({ groups, ...context }: GroupContext & { readonly groups: readonly GroupStatus[] }) {
   return (
@@ -136,4 +137,15 @@ function NotesRow({ queue, defaults, status, onRequest }: RowProps) {
       </td>
     </tr>
   );
+}
+
+/** The most important fact about a group. Limits of the queue and its limiters are not considered. */
+function conditionOf(group: GroupStatus, { ordered }: GroupDefaults, nowMs: number): GroupCondition {
+  const { head, paused, limits, use, leased, waiting } = group;
+  if (head?.state === 'dead') return 'held by dead job';
+  if (paused !== undefined) return 'paused';
+  if ((use.heldUntilMs ?? 0) > nowMs || (waiting > 0 && (use.nextStartAtMs ?? 0) > nowMs)) return 'rate limited';
+  if (!ordered && waiting > 0 && leased >= (limits.concurrency ?? Number.POSITIVE_INFINITY)) return 'at limit';
+  if (leased > 0) return 'running';
+  return waiting > 0 ? 'waiting' : 'idle';
 }

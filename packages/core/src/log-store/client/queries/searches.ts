@@ -12,7 +12,6 @@ import { isSearch } from '@holdfast/contract/rules';
 import type { EnginePlan } from '../../engine/engine-calls.js';
 import type { EngineConnection } from '../engine-connection.js';
 import { collectPlan, SAMPLES_MAX } from './collect-plan.js';
-import { listPage } from './list-page.js';
 import { searchPage } from './search-page.js';
 
 /**
@@ -75,4 +74,19 @@ function olderOwnerError(error: unknown, filter: JobFilter): Error | undefined {
     return undefined;
   const problem = `The process that owns this log runs an older version of Holdfast, which cannot filter by ${field}.`;
   return new InvalidArgumentError(error.argument, `${problem} Upgrade that process, or use another filter.`);
+}
+
+/**
+ * Fills a page of a plain (non-search) filter from as many slices as it takes. The engine serves other calls between
+ * two slices. One extra row is requested, so that `next` never leads to an empty page.
+ */
+async function listPage(slice: (page: PageRequest) => Promise<Page<JobRow>>, page: PageRequest): Promise<Page<JobRow>> {
+  const rows: JobRow[] = [];
+  for (let request = page; ; ) {
+    const { rows: found, next, total } = await slice({ ...request, limit: page.limit + 1 - rows.length });
+    rows.push(...found);
+    if (rows.length > page.limit) return { rows: rows.slice(0, -1), next: rows[page.limit - 1]!.id, total };
+    if (next === undefined) return { rows, total };
+    request = { ...page, cursor: next };
+  }
 }

@@ -17,6 +17,7 @@ import { DELETED, decodeEntry, decodeEntryHead } from '../../state/records/entry
 import { decodeExtend } from '../../state/records/extend-record.js';
 import { decodeForgotten, decodeForgottenDead } from '../../state/records/forgotten-record.js';
 import {
+  ACK_HEAD_BYTES,
   type AckItem,
   ATTEMPT_ITEM_BYTES,
   type AttemptItem,
@@ -25,19 +26,24 @@ import {
   decodeAttemptItem,
 } from '../../state/records/lease-records.js';
 import { decodeMark } from '../../state/records/mark-record.js';
-import { type DecodedMove, decodeMove, lastActionAtMs } from '../../state/records/move-record.js';
+import {
+  type DecodedMove,
+  decodeMove,
+  lastActionAtMs,
+  type MovedHistoryFacts,
+  moveHistory,
+} from '../../state/records/move-record.js';
 import { decodeNote } from '../../state/records/note-record.js';
 import { decodePause, decodeResume } from '../../state/records/pause-records.js';
 import { decodePosition } from '../../state/records/position-record.js';
-import { BodyReader, RecordError } from '../../state/records/record-body.js';
+import { decodeReceipt, receiptSession } from '../../state/records/receipt-record.js';
+import { BodyReader, type RecordBody, RecordError } from '../../state/records/record-body.js';
 import { RECORD, type RecordKind, type RecordName } from '../../state/records/record-kinds.js';
+import { decodeRemembered, holdsRequests, visitRequests } from '../../state/records/remembered-record.js';
 import { decodeDead, decodeRedrive, decodeRelease, decodeRetry } from '../../state/records/settle-records.js';
 import { decodeUsage } from '../../state/records/usage-record.js';
 import type { SessionTable } from '../../state/sessions/session-table.js';
 import { errorAt, requireSkippable } from './corrupt-record.js';
-import { movedFacts } from './moved-facts.js';
-import { restoreReceipt } from './restore-receipt.js';
-import { restoreRemembered } from './restore-remembered.js';
 
 /** The kinds that are dispatched through a table. The frequent ones are in a switch, which V8 can inline. */
 type InfrequentKind = (typeof RECORD)[Exclude<RecordName, FrequentName>];
@@ -383,4 +389,47 @@ export class Replay implements LogReplay {
  */
 function unknownJob(id: number): RecordError {
   return new RecordError(`refers to job ${id}, which no earlier record enqueued`);
+}
+
+/**
+ * Reads the newest history entry of a MOVE, which is the ACK of a completed job, or the DEAD or DECIDE of a dead one.
+ * @throws RecordError
+ */
+function movedFacts(record: RecordBody, move: DecodedMove): MovedHistoryFacts {
+  if (move.state !== STATE.completed && move.state !== STATE.dead) return { actedAtMs: lastActionAtMs(record, move) };
+  const [last] = moveHistory(record, move);
+  if (last?.kind === RECORD.dead) return { error: decodeDead(last, true).error };
+  if (last?.kind === RECORD.decide) {
+    const decided = decodeDecide(last);
+    return decided.outcome === 'dead' ? { error: decided.error } : {};
+  }
+  if (last?.kind !== RECORD.ack) return {};
+  const reader = new BodyReader(last);
+  reader.skip(ACK_HEAD_BYTES);
+  const item: AckItem = { id: 0, token: 0, previous: 0, result: undefined, resultBytes: 0 };
+  decodeAckItem(reader, item, false);
+  return { resultBytes: item.resultBytes };
+}
+
+/**
+ * Applies a RECEIPT record during replay, if its process is still running.
+ * @throws RecordError
+ */
+function restoreReceipt(sessions: SessionTable | undefined, record: LogRecord): void {
+  if (sessions === undefined || sessions.size === 0) return;
+  const session = sessions.get(receiptSession(record));
+  if (session === undefined) return;
+  const receipt = { ...decodeReceipt(record), location: record.location };
+  session.forgetBelow(receipt.keepFrom);
+  sessions.apply(session, receipt);
+}
+
+/**
+ * Applies a REMEMBERED record (request ids and dedupe windows) during replay.
+ * @throws RecordError
+ */
+function restoreRemembered(table: JobTable, record: LogRecord): void {
+  const { location } = record;
+  if (holdsRequests(record)) visitRequests(record, (at, bytes) => table.requests.restore(record, at, bytes));
+  else for (const window of decodeRemembered(record, location).windows) table.keys.restore(window, location);
 }

@@ -13,6 +13,7 @@ import {
   readEnqueue,
   templateOf,
 } from '../../state/records/enqueue-record.js';
+import { type EnqueueResult, OUTCOMES } from '../../state/records/enqueue-result.js';
 import { DELETED } from '../../state/records/entry-record.js';
 import { decodeAck, isResultLost } from '../../state/records/lease-records.js';
 import { type DecodedMove, moveHistory } from '../../state/records/move-record.js';
@@ -20,8 +21,8 @@ import type { NoteFields } from '../../state/records/note-record.js';
 import { bytesOf, type RecordBody, RecordError } from '../../state/records/record-body.js';
 import { RECORD_DESCRIPTORS, type RecordFields, recordName } from '../../state/records/record-descriptors.js';
 import { RECORD, type RecordName } from '../../state/records/record-kinds.js';
+import type { Remembered } from '../../state/records/remembered-record.js';
 import { hex } from './describe-header.js';
-import { describeRemembered } from './describe-remembered.js';
 
 export interface RecordView {
   /** The store's tag, which prefixes public job ids. */
@@ -274,4 +275,38 @@ function textOf(value: Payload | undefined): string | undefined {
 
 function base64Of(value: Payload | undefined): string | undefined {
   return value === undefined || typeof value === 'string' ? undefined : Buffer.from(value).toString('base64');
+}
+
+/** Describes the request ids and dedupe windows of a REMEMBERED record. */
+function describeRemembered(tag: string, { requests, windows }: Remembered, location: number) {
+  return {
+    requests: absentIfEmpty(
+      requests.map(({ id, fingerprint, atMs, order, answer: result }) => ({
+        ...{ requestId: id, fingerprint, atMs, order: order || location },
+        jobs: results(tag, result),
+      })),
+    ),
+    keys: absentIfEmpty(windows.map(({ id, ...window }) => ({ ...window, id, job: formatId(tag, id) }))),
+  };
+}
+
+function results(tag: string, { firstId, scheduled, each }: EnqueueResult) {
+  if (each === undefined) {
+    return Array.from(scheduled, (waits, index) => ({
+      id: firstId + index,
+      job: formatId(tag, firstId + index),
+      state: waits === 1 ? 'scheduled' : 'ready',
+      outcome: 'created',
+    }));
+  }
+  return Array.from(each.ids, (id, index) => ({
+    id,
+    job: formatId(tag, id),
+    state: stateName(each.states[index] ?? 0),
+    outcome: OUTCOMES[each.outcomes[index] ?? 0],
+  }));
+}
+
+function absentIfEmpty<Item>(items: readonly Item[]): readonly Item[] | undefined {
+  return items.length === 0 ? undefined : items;
 }

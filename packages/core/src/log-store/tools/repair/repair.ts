@@ -1,7 +1,9 @@
 import { systemRandom } from '../../../runtime/system-random.js';
 import { storeTag } from '../../identity.js';
 import { areSegmentNumbersScarce } from '../../log/format/segment-numbers.js';
+import type { LogRecord } from '../../log/log-record.js';
 import type { LogSnapshot } from '../../log/reading/log-snapshot.js';
+import { descriptorOf } from '../../state/records/record-descriptors.js';
 import { countJobs, KEEP_ALL_JOBS, newJobTable } from '../job-tables.js';
 import { type LogSurvey, surveyLog } from '../salvage/log-survey.js';
 import { readSalvaged } from '../salvage/salvaged-log.js';
@@ -11,13 +13,13 @@ import { LogTarget, type Origin } from '../target/log-target.js';
 import { EmptySink, LogSink, type RecordSink } from '../target/record-sink.js';
 import type { CopyOptions, Progress } from '../tool-options.js';
 import { verifyLog } from '../verify/verify.js';
+import { decoding } from './damaged-record.js';
 import { EntrySurvey } from './entry-survey.js';
 import { FlowSurvey } from './flow-survey.js';
 import { ENQUEUE_BYTES_MIN, GapAnalyzer } from './gap-analyzer.js';
 import { type FirstPassResult, HistoryWriter } from './history-writer.js';
 import { LeaseSurvey } from './lease-survey.js';
 import { Loss } from './loss.js';
-import { OrderSurvey } from './order-survey.js';
 import { type Repair, type RepairReport, type RepairResult, repairReport, repairResult } from './repair-report.js';
 
 /** Missing final segments may have used any number of ids and epochs, so the new log skips this many. */
@@ -29,6 +31,27 @@ interface RepairOptions extends CopyOptions {
   readonly dryRun: boolean;
   /** Serializes the report for the target's repair-report.json. */
   formatReport(report: RepairReport): string;
+}
+
+/** Part of the first pass of a repair: collects the end orders and request orders that compaction stored. */
+class OrderSurvey {
+  readonly #orders: number[] = [];
+
+  record(record: LogRecord): void {
+    decoding(
+      () => this.#read(record),
+      () => {},
+    );
+  }
+
+  /** Ascending. */
+  get orders(): Float64Array {
+    return Float64Array.from(this.#orders).sort();
+  }
+
+  #read(record: LogRecord): void {
+    for (const order of descriptorOf(record.kind)?.orders(record) ?? []) if (order > 0) this.#orders.push(order);
+  }
 }
 
 /** Copies every provably intact record of a log into a new log. The source is locked meanwhile and never modified. */

@@ -1,6 +1,6 @@
 import type { CancelledRun } from '@holdfast/contract';
 import { expect, it } from 'vitest';
-import { cancelStepsOf } from './cancel-steps-text.js';
+import { cancelStepsOf } from './cancel-steps.js';
 
 const REQUESTED_AT_MS = 1_700_000_000_000;
 const NOW = REQUESTED_AT_MS + 12_000;
