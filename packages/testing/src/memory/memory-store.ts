@@ -91,8 +91,8 @@ import { StoreRun } from './store-run.js';
 const TAG_BYTES = 4;
 
 /**
- * Creates an in-memory `JobStore`, for tests and as the reference implementation of the contract. Every call scans
- * lists, so it suits thousands of jobs, not millions.
+ * Creates an in-memory `JobStore`, for tests and as the reference implementation of the contract. Every change to a
+ * job scans all jobs, so it suits thousands of jobs, not millions.
  * @example
  * const store = memoryStore({ clock: new VirtualClock(), random: new SeededRandom(1) });
  */
@@ -349,6 +349,7 @@ export class MemoryStore implements JobStore {
    */
   restart(how: 'closed' | 'killed', retention?: RetentionOptions): void {
     if (retention !== undefined) this.#table.retention.preferOwn(checkedRetention(retention));
+    this.#run.invalidate();
     if (!this.#closed && how === 'closed') this.#run.close();
     this.#run.abandon();
     this.#run.events.end();
@@ -364,11 +365,13 @@ export class MemoryStore implements JobStore {
     this.#table.keys.forgetWindows();
     this.#table.usage.clear();
     this.#requests.clear();
+    this.#run.invalidate();
   }
 
   /** Deletes all entries, including schedules, limits and the audit trail. Use it between tests that share a store. */
   forgetEntries(): void {
     this.#entries.clear();
+    this.#run.invalidate();
   }
 
   #openRun(): StoreRun {

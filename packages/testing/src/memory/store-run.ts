@@ -24,6 +24,7 @@ import { WorkerRegistry } from './worker-registry.js';
 
 /** A change of the wall clock is noticed within this time. */
 const WALL_WAIT_MS_MAX = 60_000;
+const OVERDUE: Instant = { wallMs: Number.NEGATIVE_INFINITY, monotonicMs: Number.NEGATIVE_INFINITY };
 
 /** The state of the store between one open and close: waiting claims, lease expiry and the timer that drives both. */
 export class StoreRun {
@@ -38,8 +39,10 @@ export class StoreRun {
   readonly #waiting = new WaitingClaims();
   readonly #workers = new WorkerRegistry();
   #timer: TimerHandle | undefined;
-  /** The wall-clock time of the next retention check. */
-  #forgetAtMs = Number.POSITIVE_INFINITY;
+  /** The next deadline on each clock, as of the last update. Until one of them passes, time alone changes no job. */
+  #deadline = OVERDUE;
+  /** The latest reading of the wall clock. If the clock is set back, the deadlines must be computed again. */
+  #wallMs = 0;
 
   /** @param previous How the previous run ended. */
   constructor(table: JobTable, clock: Clock, previous: 'new' | 'closed' | 'killed') {
@@ -64,17 +67,18 @@ export class StoreRun {
       leasesEnded: this.#failInterruptedLeases(instant),
       epoch: table.epoch,
     };
-    this.#catchUp();
+    this.#update();
   }
 
   /** Applies a change, processing everything that is due before and after it. */
   change<Result>(change: (instant: Instant) => Result): Result {
     this.#catchUp();
     const result = change(this.#instant());
-    this.#catchUp();
+    this.#update();
     return result;
   }
 
+  /** For calls that change no job, limit or retention setting. */
   read<Result>(read: (instant: Instant) => Result): Result {
     this.#catchUp();
     return read(this.#instant());
@@ -101,7 +105,7 @@ export class StoreRun {
       };
       signal?.addEventListener('abort', cancel, { once: true });
       this.#waiting.add(claim);
-      this.#catchUp();
+      this.#update();
     });
   }
 
@@ -135,13 +139,36 @@ export class StoreRun {
     this.#timer = undefined;
   }
 
-  /** Processes everything that is due at the current time. */
+  /** Makes the next call scan the jobs. Call it after changing the table outside `change`. */
+  invalidate(): void {
+    this.#deadline = OVERDUE;
+  }
+
+  /** Brings the store to the current time. It scans the jobs only if a deadline has passed. */
   #catchUp(): void {
+    const { wallMs, monotonicMs } = this.#instant();
+    const isDue =
+      wallMs >= Math.min(this.#deadline.wallMs, this.#dispatcher.turnsChangeAtMs) ||
+      monotonicMs >= Math.min(this.#deadline.monotonicMs, this.#waiting.nextDeadlineMs);
+    if (isDue || wallMs < this.#wallMs) {
+      this.#update();
+      return;
+    }
+    this.#wallMs = wallMs;
+    this.#table.usage.prune(wallMs);
+    this.#dispatcher.keepPlaces(this.#waiting, wallMs);
+    this.#setTimer();
+  }
+
+  /** Processes everything that is due, and finds the next deadlines. */
+  #update(): void {
     this.#serve();
     this.#waiting.endOverdue(this.#clock.monotonicMs());
     if (this.#expire() > 0) this.#serve();
     this.ends.resolve();
-    this.#forgetAtMs = this.#table.forget(this.#instant());
+    const instant = this.#instant();
+    this.#wallMs = instant.wallMs;
+    this.#deadline = this.#nextDeadline(this.#table.forget(instant));
     this.#setTimer();
   }
 
@@ -187,32 +214,25 @@ export class StoreRun {
 
   #setTimer(): void {
     this.abandon();
-    const atMs = Math.min(this.#nextDueMs(), this.#waiting.nextDeadlineMs, this.#nextExpiryMs());
-    if (atMs === Number.POSITIVE_INFINITY) return;
-    const [clock, catchUp] = [this.#clock, () => this.#catchUp()];
-    const waitMs = Math.max(0, atMs - clock.monotonicMs());
+    const [clock, update] = [this.#clock, () => this.#update()];
+    const monotonicMs = Math.min(this.#deadline.monotonicMs, this.#waiting.nextDeadlineMs);
+    const waitMs = Math.max(0, Math.min(this.#deadline.wallMs - clock.now(), monotonicMs - clock.monotonicMs()));
+    if (waitMs === Number.POSITIVE_INFINITY) return;
     // Without polling, a virtual clock crosses idle days in one step.
-    if (clock instanceof VirtualClock) this.#timer = clock.setWallTimer(waitMs, catchUp, WALL_WAIT_MS_MAX);
-    else this.#timer = clock.setTimer(Math.min(waitMs, WALL_WAIT_MS_MAX), catchUp, this.#waiting.size === 0);
+    if (clock instanceof VirtualClock) this.#timer = clock.setWallTimer(waitMs, update, WALL_WAIT_MS_MAX);
+    else this.#timer = clock.setTimer(Math.min(waitMs, WALL_WAIT_MS_MAX), update, this.#waiting.size === 0);
   }
 
-  /**
-   * The monotonic time of the next wall-clock deadline: a job's start or expiry, the end of a pause, the time at
-   * which a limit allows a start, or a retention check.
-   */
-  #nextDueMs(): number {
-    const { jobs, pauses } = this.#table;
-    const times = [
-      ...jobs.filter(({ state, suspended }) => state === 'scheduled' && !suspended).map(({ runAtMs }) => runAtMs),
-      ...jobs.map(({ expiresAtMs }) => expiresAtMs),
-      pauses.nextEndMs(),
-      this.#dispatcher.retryAtMs,
-    ].filter((atMs) => atMs !== undefined);
-    return this.#clock.monotonicMs() + Math.max(0, Math.min(this.#forgetAtMs, ...times) - this.#clock.now());
-  }
-
-  #nextExpiryMs(): number {
-    return Math.min(Number.POSITIVE_INFINITY, ...this.#table.leased().map(({ lease }) => lease.deadlineMs));
+  /** Leases end by the monotonic clock. Delays, expiries, pauses, limits and retention follow the wall clock. */
+  #nextDeadline(retentionAtMs: number): Instant {
+    let wallMs = Math.min(retentionAtMs, this.#table.pauses.nextEndMs(), this.#dispatcher.retryAtMs);
+    let monotonicMs = Number.POSITIVE_INFINITY;
+    for (const { state, suspended, runAtMs, expiresAtMs, lease } of this.#table.jobs) {
+      if (state === 'scheduled' && !suspended) wallMs = Math.min(wallMs, runAtMs);
+      if (expiresAtMs !== undefined) wallMs = Math.min(wallMs, expiresAtMs);
+      if (lease !== undefined) monotonicMs = Math.min(monotonicMs, lease.deadlineMs);
+    }
+    return { wallMs, monotonicMs };
   }
 
   #instant(): Instant {

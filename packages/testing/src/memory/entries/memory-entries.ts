@@ -53,7 +53,8 @@ export class MemoryEntries {
     if (isInTransaction) checkCommitInTransaction(checked);
     if (!checked.writes.every((write) => this.#entries.allows(write))) return { outcome: 'conflict' };
     const cancelled: LeaseRef[] = [];
-    const result = run.change((instant) => this.#apply(checked, instant, cancelled));
+    const apply = (instant: Instant) => this.#apply(checked, instant, cancelled);
+    const result = affectsJobs(checked) ? run.change(apply) : run.read(apply);
     if (cancelled.length > 0) this.#actions.leasesCancelled.emit(cancelled);
     this.#notify(checked.writes.map(({ namespace }) => namespace));
     return result;
@@ -96,4 +97,11 @@ export class MemoryEntries {
   #notify(namespaces: readonly string[]): void {
     for (const namespace of new Set(namespaces)) this.#changed.emit(namespace);
   }
+}
+
+function affectsJobs({ writes, cancel, decide, moveToBack, mark }: Commit): boolean {
+  if (cancel || decide?.length || moveToBack?.length || mark) return true;
+  return writes.some(
+    ({ namespace, jobs }) => jobs?.length || [LIMITS_NAMESPACE, RETENTION_NAMESPACE].includes(namespace),
+  );
 }

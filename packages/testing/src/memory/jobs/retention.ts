@@ -1,5 +1,6 @@
 import type { Retention, RetentionBounds } from '@holdfast/contract';
 import { boundsOf, keptUntilMs, payloadBytes, retentionOf } from '@holdfast/contract/rules';
+import { groupBy } from './job-fields.js';
 import type { MemoryJob } from './memory-job.js';
 
 /** The result of applying the retention limits. */
@@ -14,7 +15,7 @@ export function applyRetention(jobs: readonly MemoryJob[], retention: Retention,
   const forgotten = new Set<MemoryJob>();
   let nextMs = Number.POSITIVE_INFINITY;
   for (const ended of endedJobs(jobs)) {
-    const [{ shape, state }] = ended;
+    const { shape, state } = ended[0]!;
     const bounds = boundsOf(retentionOf(retention, shape.queue), state);
     if (bounds === undefined) continue;
     nextMs = Math.min(nextMs, collectExpired(ended, bounds, wallMs, forgotten));
@@ -46,19 +47,13 @@ function collectExpired(ended: Ended, bounds: RetentionBounds, wallMs: number, f
   return ended.every((job) => forgotten.has(job)) ? Number.POSITIVE_INFINITY : until(wallMs);
 }
 
-type Ended = readonly [MemoryJob, ...MemoryJob[]];
+type Ended = readonly MemoryJob[];
 
 /** Groups finished jobs by queue and state, in the order in which they ended. */
 function endedJobs(jobs: readonly MemoryJob[]): Ended[] {
-  const groups = new Map<string, [MemoryJob, ...MemoryJob[]]>();
-  for (const job of jobs) {
-    const key = `${job.state} ${job.shape.queue}`;
-    const group = groups.get(key);
-    if (job.endedNumber === undefined) continue;
-    if (group === undefined) groups.set(key, [job]);
-    else group.push(job);
-  }
-  return [...groups.values()].map((group) => group.sort((one, other) => endOf(one) - endOf(other)));
+  const ended = jobs.filter((job) => job.endedNumber !== undefined).sort((one, other) => endOf(one) - endOf(other));
+  const byState = [...groupBy(ended, ({ state }) => state).values()];
+  return byState.flatMap((ofState) => [...groupBy(ofState, ({ shape }) => shape.queue).values()]);
 }
 
 function endOf({ endedNumber = 0 }: MemoryJob): number {

@@ -30,10 +30,10 @@ export class Admission {
     return Math.max(rateAtMs, usage.heldUntilMs(scope) ?? 0, settings.pauseEndMs(scope));
   }
 
-  /** Whether the scopes of the job's group allow it to start now. */
-  groupAllows(job: MemoryJob): boolean {
+  /** The earliest time at which the scopes of the job's group allow it to start. */
+  groupAllowsAtMs(job: MemoryJob): number {
     const scopes = this.#table.settings.scopesOf(job).filter(isOfGroup);
-    return scopes.every((scope) => this.allowsAtMs(scope, job.cost) <= this.#wallMs);
+    return Math.max(this.#wallMs, ...scopes.map((scope) => this.allowsAtMs(scope, job.cost)));
   }
 
   /** Counts a new lease and its start in all scopes of the job. */

@@ -20,6 +20,11 @@ export class Dispatcher {
     this.#turns = new GroupTurns(table);
   }
 
+  /** The wall-clock time from which `serve` must be called before the next claim, even if nothing has changed. */
+  get turnsChangeAtMs(): number {
+    return this.#turns.changeAtMs;
+  }
+
   claim(request: CheckedClaim, instant: Instant): LeasedJob[] {
     const claim = new Claim(this.#table, this.#turns, this.#lines, request, instant);
     const jobs = claim.run();

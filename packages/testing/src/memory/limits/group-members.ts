@@ -1,4 +1,4 @@
-import { inOrder } from '../jobs/job-fields.js';
+import { groupBy, inOrder } from '../jobs/job-fields.js';
 import type { JobTable } from '../jobs/job-table.js';
 import type { MemoryJob } from '../jobs/memory-job.js';
 
@@ -26,15 +26,4 @@ export function startableJobs(table: JobTable, queue: string, names?: readonly s
     .filter((job) => ordered === undefined || job.group === undefined || ordered.get(job.group)?.[0] === job)
     .sort(inOrder);
   return groupBy(jobs, ({ group }) => group);
-}
-
-/** Keeps the order of the jobs within each list. */
-export function groupBy<Key>(jobs: readonly MemoryJob[], keyOf: (job: MemoryJob) => Key): Map<Key, MemoryJob[]> {
-  const lists = new Map<Key, MemoryJob[]>();
-  for (const job of jobs) {
-    const list = lists.get(keyOf(job)) ?? [];
-    list.push(job);
-    lists.set(keyOf(job), list);
-  }
-  return lists;
 }

@@ -1,14 +1,17 @@
 import { DEFAULT_WEIGHT } from '@holdfast/contract/rules';
+import { groupBy } from '../jobs/job-fields.js';
 import type { JobTable } from '../jobs/job-table.js';
 import type { MemoryJob } from '../jobs/memory-job.js';
 import { Admission } from './admission.js';
-import { groupBy, startableJobs } from './group-members.js';
+import { startableJobs } from './group-members.js';
 
 /** The groups that can run, in the order of their turns, with the number of jobs that each has started in its turn. */
 type Turns = Map<string | undefined, number>;
 
 /** The order in which the groups of each queue are served. Jobs without a group take turns as one more group. */
 export class GroupTurns {
+  /** The wall-clock time at which another group becomes able to run, or Infinity. */
+  changeAtMs = Number.POSITIVE_INFINITY;
   readonly #table: JobTable;
   /** Only queues that have ready jobs with a group. */
   #queues = new Map<string, Turns>();
@@ -19,6 +22,7 @@ export class GroupTurns {
 
   /** Drops the groups that cannot run, and appends those that newly can, by their oldest job. */
   update(wallMs: number): void {
+    this.changeAtMs = Number.POSITIVE_INFINITY;
     const grouped = this.#table.jobs.filter(({ state, group }) => state === 'ready' && group !== undefined);
     const queues = [...new Set(grouped.map(({ shape }) => shape.queue))];
     this.#queues = new Map(queues.map((queue) => [queue, this.#updated(queue, wallMs)]));
@@ -47,9 +51,12 @@ export class GroupTurns {
     const admission = new Admission(this.#table, wallMs);
     const startable = [...startableJobs(this.#table, queue).values()];
     // A claim may see only the jobs of some names, so a group can run if its first job of any name can.
-    const runnable = startable.filter((jobs) =>
-      [...groupBy(jobs, ({ shape }) => shape.name).values()].some(([first]) => admission.groupAllows(first!)),
-    );
+    const runnable = startable.filter((jobs) => {
+      const byName = [...groupBy(jobs, ({ shape }) => shape.name).values()];
+      const atMs = Math.min(...byName.map(([first]) => admission.groupAllowsAtMs(first!)));
+      if (atMs > wallMs) this.changeAtMs = Math.min(this.changeAtMs, atMs);
+      return atMs <= wallMs;
+    });
     const oldestFirst = runnable.flat().sort((one, other) => one.number - other.number);
     const groups = new Set(oldestFirst.map(({ group }) => group));
     const turns = new Map([...(this.#queues.get(queue) ?? [])].filter(([group]) => groups.has(group)));
