@@ -4,7 +4,7 @@ import { join, relative, sep } from 'node:path';
 import { fromPlaywright, skipped } from '../tools/test-run/test-results.mjs';
 import { localCommand, pnpmCommand, readCommand, root, runCommand, runStepCommand } from './command.mjs';
 import { findChromium } from './find-chromium.mjs';
-import { SUITES, suiteOf } from './test-suites.mjs';
+import { MYSQL8_TESTS, SUITES, suitesOf } from './test-suites.mjs';
 import { build, install, installOptional } from './workspace.mjs';
 
 /** @typedef {import('../tools/test-run/plan.mjs').StepOutcome} StepOutcome */
@@ -21,7 +21,6 @@ import { build, install, installOptional } from './workspace.mjs';
 /** CPU-bound steps run at low priority, so that they use only the time that other tests spend waiting. */
 const LOW_PRIORITY = 10;
 const SIMULATION = 'packages/core/test/sim/simulation.test.ts';
-const INSTALL_MATRIX = 'packages/quick-start.test.ts';
 const MYSQL8_URL = 'HOLDFAST_TEST_MYSQL8_URL';
 /** These tests start MariaDB servers of their own. */
 const NOT_ON_MYSQL8 = '**/{failover,galera,tls}.test.ts';
@@ -120,7 +119,6 @@ async function installPrisma() {
  */
 async function vitestArguments({ suite, testArguments }, name, options) {
   if (suite === undefined) return [...options, ...testArguments];
-  if (suite === 'release') return [...options, INSTALL_MATRIX, ...testArguments];
   const listing = emptyResultsFile(`${name}-files`);
   const { code, output } = await readCommand(
     localCommand('vitest', ['list', ...options, '--filesOnly', `--json=${listing}`]),
@@ -130,7 +128,7 @@ async function vitestArguments({ suite, testArguments }, name, options) {
   const all = JSON.parse(readFileSync(listing, 'utf8'));
   const chosen = all.filter(({ file }) => {
     const path = relative(root, file).replaceAll(sep, '/');
-    return path !== SIMULATION && suiteOf(path) === suite;
+    return path !== SIMULATION && suitesOf(path).includes(suite);
   });
   return [...options, ...chosen.map(({ file }) => file), ...testArguments];
 }
@@ -142,10 +140,11 @@ async function vitestArguments({ suite, testArguments }, name, options) {
  * @param {StepContext} context
  * @returns {Promise<StepOutcome>}
  */
-async function runOnMysql8({ testArguments }, context) {
+async function runOnMysql8({ suite, testArguments }, context) {
   const url = process.env[MYSQL8_URL];
   if (!url) return { passed: true, note: `skipped, because ${MYSQL8_URL} is not set` };
-  const options = ['--project=store-mysql', `--exclude=${NOT_ON_MYSQL8}`, ...testArguments];
+  const files = suite === 'long' ? MYSQL8_TESTS : [];
+  const options = ['--project=store-mysql', `--exclude=${NOT_ON_MYSQL8}`, ...files, ...testArguments];
   return runVitest('mysql8', options, { servers: { environment: { HOLDFAST_TEST_MYSQL_URL: url } } }, context);
 }
 

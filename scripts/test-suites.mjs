@@ -7,6 +7,7 @@
  * @property {readonly string[]} steps
  * @property {readonly string[]} [browserFilter] Options for Playwright.
  * @property {Readonly<Record<string, string>>} [env] Environment variables for Vitest.
+ * @property {number} [fileCpuSeconds] The summary warns about test files that use more CPU time than this.
  */
 
 /** Playwright matches these against the project, file, titles and tags of a test. */
@@ -20,6 +21,7 @@ export const SUITES = {
   quick: {
     steps: [...SETUP, 'crash', 'unit', 'browser'],
     browserFilter: ['--grep', QUICK_BROWSER_TESTS],
+    fileCpuSeconds: 10,
   },
   long: {
     steps: [...SETUP, 'prisma', 'lint', 'typecheck', 'simulation', 'site', 'crash', 'unit', 'mysql8', 'browser'],
@@ -27,9 +29,9 @@ export const SUITES = {
     env: { HOLDFAST_STATES: '5000' },
   },
   release: {
-    steps: [...SETUP, 'simulation', 'crash', 'mutants', 'browser'],
+    steps: [...SETUP, 'prisma', 'simulation', 'crash', 'unit', 'mysql8', 'mutants', 'browser'],
     browserFilter: ['--grep', RELEASE_BROWSER_TESTS],
-    env: { HOLDFAST_STATES: '50000', HOLDFAST_TEST_ALL_INSTALLS: '1' },
+    env: { HOLDFAST_STATES: '50000', HOLDFAST_TEST_FULL: '1' },
   },
 };
 
@@ -55,11 +57,22 @@ export const QUICK_INTEGRATION_TESTS = [
   'packages/testing/test/',
 ];
 
+/** These tests have more cases when HOLDFAST_TEST_FULL is set, so the release suite runs them again. */
+export const EXTENDED_TESTS = ['e2e/packages/quick-start.test.ts', 'e2e/sharing/previous-release.test.ts', 'e2e/upgrades/'];
+
+/** The long suite repeats these tests on MySQL 8. The release suite repeats all tests of the store. */
+export const MYSQL8_TESTS = [
+  'packages/store-mysql/test/conformance.test.ts',
+  'packages/store-mysql/test/schema/reserved-words.test.ts',
+];
+
 /**
  * @param {string} path Relative to the repository root, with forward slashes.
- * @returns {Suite}
+ * @returns {Suite[]}
  */
-export function suiteOf(path) {
+export function suitesOf(path) {
+  const isIn = (/** @type {readonly string[]} */ starts) => starts.some((start) => path.startsWith(start));
   const isUnitTest = /^packages\/[^/]+\/src\//.test(path);
-  return isUnitTest || QUICK_INTEGRATION_TESTS.some((start) => path.startsWith(start)) ? 'quick' : 'long';
+  const suite = isUnitTest || isIn(QUICK_INTEGRATION_TESTS) ? 'quick' : 'long';
+  return isIn(EXTENDED_TESTS) ? [suite, 'release'] : [suite];
 }

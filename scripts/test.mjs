@@ -26,4 +26,4 @@ if (names.length === 0) {
 const steps = testSteps({ servers, testArguments, ...(suite && { suite }) }).filter(({ name }) => names.includes(name));
 const results = await runSteps(steps, Date.now).finally(() => servers.close());
 process.exitCode = failures(results).length === 0 ? 0 : 1;
-console.log(formatSummary(results));
+console.log(formatSummary(results, suite && SUITES[suite].fileCpuSeconds));

@@ -19,7 +19,7 @@ permissions:
 jobs:
   publish:
     runs-on: ubuntu-latest
-    timeout-minutes: 100
+    timeout-minutes: 150
     # The environment can require approval.
     environment: npm
     permissions:
@@ -38,10 +38,9 @@ jobs:
       - run: node scripts/release-check.mjs "$TAG" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
         env:
           TAG: ${{ github.ref_name }}
-      - run: .ci/run
+      - run: .ci/run && .ci/run release
         env:
           # Uses the runner's PostgreSQL programs, and fails instead of skipping tests if they are missing.
           HOLDFAST_TEST_POSTGRES: throwaway
-      - run: npm run test:release
       # pnpm publishes in dependency order and skips versions that are already on npm, so a failed run can be repeated.
       - run: node scripts/pnpm.mjs publish --recursive --access public --provenance --no-git-checks

@@ -26,14 +26,14 @@ interface Setup {
 const NPM = process.versions.node.localeCompare('24.15', 'en', { numeric: true }) >= 0 ? 'npm@12.2.3' : 'npm';
 /** Every setup installs a whole application, so only the release suite runs these. */
 const MORE_SETUPS: readonly Setup[] = [
+  { nest: 12, source: 'tarballs', tool: NPM },
   { nest: 11, source: 'git', tool: NPM },
   { nest: 12, source: 'git', tool: 'npm' },
   { nest: 11, source: 'tarballs', tool: 'yarn@1.22.22' },
 ];
 const SETUPS: readonly Setup[] = [
-  { nest: 12, source: 'tarballs', tool: NPM },
   { nest: 11, source: 'tarballs', tool: 'pnpm', older: true },
-  ...(process.env.HOLDFAST_TEST_ALL_INSTALLS === '1' ? MORE_SETUPS : []),
+  ...(process.env.HOLDFAST_TEST_FULL === '1' ? MORE_SETUPS : []),
 ];
 const PRODUCTION_INSTALL: Readonly<Record<string, string>> = {
   npm: 'npm ci --omit=dev',

@@ -31,9 +31,10 @@ export function failures(results) {
  * The last line has the test counts. A successful run without tests omits it.
  *
  * @param {readonly StepResult[]} results
+ * @param {number} [fileCpuSeconds] A file over this budget gets only a warning, because the machine may be slow.
  * @returns {string}
  */
-export function formatSummary(results) {
+export function formatSummary(results, fileCpuSeconds = Number.POSITIVE_INFINITY) {
   const tests = results.flatMap((result) => result.tests ?? []);
   const passed = tests.filter(({ outcome }) => outcome === 'passed').length;
   const skippedTests = tests.filter((test) => test.outcome === 'skipped' && !isUnexplainedSkip(test));
@@ -43,6 +44,7 @@ export function formatSummary(results) {
     '',
     ...table(results),
     ...section('Slowest files:', slowest(results.flatMap(filesOf), SLOWEST_FILES)),
+    ...budgetWarning(results.flatMap(filesOf), fileCpuSeconds),
     ...section('Skipped:', groupByReason(skippedTests)),
     ...section('Failed:', failed),
     ...(ranTests || failed.length > 0
@@ -70,7 +72,19 @@ function groupByReason(tests) {
 
 /** @param {StepResult} result */
 function filesOf({ name: step, files = [] }) {
-  return files.map(({ name, seconds }) => ({ name: `${step} › ${name}`, seconds }));
+  return files.map((file) => ({ ...file, name: `${step} › ${file.name}` }));
+}
+
+/**
+ * @param {readonly import('./test-results.mjs').FileTime[]} files
+ * @param {number} budgetSeconds
+ */
+function budgetWarning(files, budgetSeconds) {
+  const over = files
+    .map(({ name, cpuSeconds = 0 }) => ({ name, seconds: cpuSeconds }))
+    .filter(({ seconds }) => seconds > budgetSeconds);
+  const advice = 'Make them cheaper, or move their slow tests to the long suite';
+  return section(`Warning: these files used over ${budgetSeconds} s of CPU time. ${advice}:`, slowest(over, over.length));
 }
 
 /** @param {TestResult} test */

@@ -40,6 +40,16 @@ unit  passed      1.0  1 passed, 0 failed, 0 skipped
 1 passed, 0 failed, 0 skipped`);
   });
 
+  it('warns about each file over the CPU budget, without failing the run', () => {
+    const files = [
+      { name: 'waiting.test.ts', seconds: 30, cpuSeconds: 5 },
+      { name: 'busy.test.ts', seconds: 4, cpuSeconds: 7 },
+    ];
+    const results: StepResult[] = [{ name: 'unit', status: 'passed', seconds: 30, tests: [passed], files }];
+    expect(formatSummary(results, 5)).toMatch(/Warning: .* 5 s .*\n +7\.0 s +unit › busy\.test\.ts\n\n1 passed, 0 failed/);
+    expect(formatSummary(results)).not.toContain('Warning');
+  });
+
   it('groups the skips of all steps by reason', () => {
     const summary = formatSummary([
       { name: 'unit', status: 'passed', seconds: 1, tests: [skipped('claim', 'no MySQL'), skipped('lock', 'no musl')] },

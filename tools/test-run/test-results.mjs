@@ -12,6 +12,7 @@
  * @typedef {object} FileTime
  * @property {string} name
  * @property {number} seconds Includes hooks and fixtures.
+ * @property {number} [cpuSeconds] Includes threads and child processes, but not database servers.
  *
  * @typedef {object} TestReport
  * @property {TestResult[]} tests

@@ -1,9 +1,10 @@
+import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { root } from '../../scripts/command.mjs';
 import { testSteps } from '../../scripts/test-steps.mjs';
-import { QUICK_INTEGRATION_TESTS, SUITES, suiteOf } from '../../scripts/test-suites.mjs';
+import { EXTENDED_TESTS, MYSQL8_TESTS, QUICK_INTEGRATION_TESTS, SUITES, suitesOf } from '../../scripts/test-suites.mjs';
 import { TestServers } from './test-servers.mjs';
 
 vi.mock('../../scripts/find-chromium.mjs', () => ({ findChromium: () => undefined }));
@@ -28,13 +29,20 @@ it('runs every step in at least one suite', () => {
 });
 
 it('puts unit tests and the listed integration tests in the quick suite, and all others in the long suite', () => {
-  expect(suiteOf('packages/core/src/log-store/log/segmented-log.test.ts')).toBe('quick');
-  expect(suiteOf('packages/store-postgres/test/differential.test.ts')).toBe('quick');
-  expect(suiteOf('packages/core/test/torture/kill.test.ts')).toBe('long');
+  expect(suitesOf('packages/core/src/log-store/log/segmented-log.test.ts')).toEqual(['quick']);
+  expect(suitesOf('packages/store-postgres/test/differential.test.ts')).toEqual(['quick']);
+  expect(suitesOf('packages/core/test/torture/kill.test.ts')).toEqual(['long']);
+});
+
+it('repeats in the release suite every test that has more cases there', () => {
+  const search = ['grep', '--files-with-matches', 'env\\.HOLDFAST_TEST_FULL', '*.test.ts'];
+  const files = execFileSync('git', search, { cwd: root, encoding: 'utf8' }).trim().split('\n');
+  expect(files.filter((file) => !suitesOf(file).includes('release'))).toEqual([]);
 });
 
 it('lists only integration tests that exist', () => {
-  expect(QUICK_INTEGRATION_TESTS.filter((path) => !existsSync(join(root, path)))).toEqual([]);
+  const listed = [...QUICK_INTEGRATION_TESTS, ...EXTENDED_TESTS, ...MYSQL8_TESTS];
+  expect(listed.filter((path) => !existsSync(join(root, path)))).toEqual([]);
 });
 
 it.each([

@@ -9,7 +9,8 @@ const ignored = join(root, '.test-results');
 mkdirSync(ignored, { recursive: true });
 const folder = mkdtempSync(join(ignored, 'reporter-'));
 // Stops Vitest from using the repository's configuration.
-writeFileSync(join(folder, 'vitest.config.js'), 'export default {};\n');
+const config = { test: { setupFiles: [join(import.meta.dirname, 'setup', 'cpu-time.mjs')] } };
+writeFileSync(join(folder, 'vitest.config.js'), `export default ${JSON.stringify(config)};\n`);
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** Runs the source as a test file. */
@@ -52,8 +53,15 @@ it('distinguishes passed, failed and skipped tests, and keeps their reasons', ()
 
 it("includes hooks in a file's time", () => {
   const { files } = run(`beforeAll(() => new Promise((resolve) => setTimeout(resolve, 200))); it('pops', () => {});`);
-  expect(files).toEqual([{ name: expect.stringMatching(/sample\.test\.ts$/), seconds: expect.any(Number) }]);
+  expect(files).toEqual([{ name: expect.stringMatching(/sample\.test\.ts$/), seconds: expect.any(Number), cpuSeconds: expect.any(Number) }]);
   expect(files[0]?.seconds).toBeGreaterThan(0.15);
+});
+
+it("includes child processes in a file's CPU time", () => {
+  const { files } = run(`
+    import { execFileSync } from 'node:child_process';
+    it('spins', () => void execFileSync(process.execPath, ['--eval', 'while (process.cpuUsage().user < 300_000);']));`);
+  expect(files[0]?.cpuSeconds).toBeGreaterThan(0.25);
 });
 
 it('omits tests that a name filter excluded', () => {

@@ -1,0 +1,38 @@
+# Runs the release suite every night with a new seed. To repeat a run, start the workflow with the seed that it printed.
+name: Release suite
+on:
+  schedule:
+    - cron: "17 3 * * *"
+  workflow_dispatch:
+    inputs:
+      seed:
+        description: The seed of the random tests. Leave it empty for a new one.
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    steps:
+      # Pinned to commits, because tags can be moved.
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+        with:
+          # The upgrade tests build earlier releases from their commits.
+          fetch-depth: 0
+      - uses: actions/setup-node@49933ea5288caeca8642d1e84afbd3f7d6820020 # v4.4.0
+        with:
+          node-version: 24
+      - run: .ci/run release
+        env:
+          HOLDFAST_SEED: ${{ inputs.seed }}
+          # Uses the runner's PostgreSQL programs, and fails instead of skipping tests if they are missing.
+          HOLDFAST_TEST_POSTGRES: throwaway
+      - if: failure()
+        uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
+        with:
+          name: test-results
+          path: .test-results
+          if-no-files-found: ignore
+          include-hidden-files: true
