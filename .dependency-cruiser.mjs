@@ -15,12 +15,17 @@ const compositionRoots = [
   `${core}(start-|[^/]+/start-)`,
   `${core}isolation/(isolate-entry|handler-server)\\.ts`,
   `${store}(open-[^/]+|connect-to-log-store|engine-thread|view-thread)\\.ts`,
+  `${store}backup/(open-backup|backup-thread)\\.ts`,
 ];
 /** The offline tools work on real directories, and may use all of the log store. */
 const tools = `${store}tools/`;
-/** The continuous backup reads a real directory too, beside the engine. */
 const backup = `${store}backup/`;
-const adapters = [`${core}runtime/(system-|async-context|awaited-listeners)`, `${store}log/node-file-system\\.ts`];
+const backupTargets = `${backup}targets/[^/]+-target\\.ts`;
+const adapters = [
+  `${core}runtime/(system-|async-context|awaited-listeners)`,
+  `${store}log/node-file-system\\.ts`,
+  backupTargets,
+];
 const runtime = `${core}runtime/`;
 const foundation = [runtime, `${store}(limits|identity)\\.ts`];
 const base = [contract, ...foundation];
@@ -90,13 +95,14 @@ const coreRules = [
     `${core}(runtime|flows/storage)/`,
   ]),
   forbid('log-tools-only-from-entry-points', store, { path: tools }, [tools, ...entryPoints]),
-  forbid('adapters-only-in-composition-roots', core, { path: adapters }, [
-    ...compositionRoots,
-    ...entryPoints,
-    tools,
-    backup,
-  ]),
+  forbid('adapters-only-in-composition-roots', core, { path: adapters }, [...compositionRoots, ...entryPoints, tools]),
   forbid('backup-uses-no-engine', backup, { path: `${store}(engine|host)/` }),
+  forbid(
+    'backup-does-no-io-of-its-own',
+    backup,
+    { path: [within('(fs|os)'), `${store}(processes/|log/(file-ownership|locking/file-lock))`, `${backup}open-`] },
+    [...compositionRoots, backupTargets],
+  ),
   forbid('entry-points-only-export-adapters', entryPoints, { path: adapters, dependencyTypesNot: ['export'] }),
   forbid('log-store-limits-import-no-layer', `${store}(limits|identity)\\.ts`, {
     pathNot: [...foundation, entry('@holdfast/contract/(rules|internal)')],

@@ -136,23 +136,29 @@ export async function openLogStore(options: LogStoreOptions): Promise<LogStore> 
     retention,
     prefersOwnRetention: options.retention !== undefined,
   };
+  const [fileSystem, clock] = [new NodeFileSystem(), systemClock];
   const open = (): Promise<LogStoreClient> =>
     LogStoreClient.open({
       startEngine: (previousStoreTag) =>
         shared
           ? startSharedEngine({ directory, previousStoreTag, openTimeoutMs, engine })
           : startEngineThread({ ...engine, directory, previousStoreTag }),
-      clock: systemClock,
+      clock,
       afterOverdueWork,
       location: directory,
-      beforeSnapshot: (target) => prepareCopyDirectory(new NodeFileSystem(), target, directory),
+      beforeSnapshot: (target) => prepareCopyDirectory(fileSystem, target, directory),
       openTimeoutMs,
     });
   const store = await (options.backup === undefined
     ? open()
-    : (await import('./backup/continuous-backup.js')).openWithBackup(directory, options.backup, warn, open));
+    : (await import('./backup/continuous-backup.js')).openWithBackup(
+        directory,
+        options.backup,
+        { fileSystem, clock, warn },
+        open,
+      ));
   if (options.backup === undefined) warnOfOmittedBackup(directory, warn);
-  watchCompaction(store, systemClock);
+  watchCompaction(store, clock);
   if (shared) publishFailures(store, `${hostname()}:${process.pid}`);
   return withSavedRetention(store, options, (message) => warn('RETENTION', message));
 }

@@ -3,9 +3,6 @@
 import { hash } from 'node:crypto';
 import { constants, gunzipSync, gzipSync } from 'node:zlib';
 import { BackupError, LogVersionError } from '@holdfast/contract';
-import type { BackupAddress } from './backup-options.js';
-import { DirectoryTarget } from './targets/directory-target.js';
-import { S3Target } from './targets/s3-target.js';
 import type { Target } from './targets/target.js';
 
 export const BACKUP_FORMAT = 1;
@@ -70,9 +67,9 @@ export class Archive {
   readonly name: string;
   readonly target: Target;
 
-  constructor({ name, bucket }: BackupAddress) {
+  constructor(name: string, target: Target) {
     this.name = name;
-    this.target = bucket === undefined ? new DirectoryTarget(name) : new S3Target(name, bucket);
+    this.target = target;
   }
 
   async latest(): Promise<Latest> {

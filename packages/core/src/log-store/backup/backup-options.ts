@@ -2,8 +2,8 @@ import { InvalidArgumentError } from '@holdfast/contract';
 import { checkBoolean } from '@holdfast/contract/internal';
 import { checkInteger, checkKeys } from '@holdfast/contract/rules';
 import { directoryPath } from '../client/directory-path.js';
+import type { FileSystem } from '../log/disk/file-system.js';
 import { isWithin } from '../log/disk/is-within.js';
-import { NodeFileSystem } from '../log/node-file-system.js';
 
 /**
  * Copies a log continuously to a bucket or another disk.
@@ -52,7 +52,7 @@ const INTERVALS_PER_BEAT = 30;
 const FORMS = 'Give a URL such as s3://bucket/prefix?region=eu-west-1, or the path of an existing directory.';
 
 /** @throws InvalidArgumentError */
-export function backupSettings(directory: string, options: BackupOptions): BackupSettings {
+export function backupSettings(fileSystem: FileSystem, directory: string, options: BackupOptions): BackupSettings {
   if (typeof options !== 'object' || options === null)
     throw new InvalidArgumentError('backup', "backup must be an object, such as { to: 's3://bucket/prefix' }.");
   checkKeys('backup', options, ['to', 'intervalMs', 'keepMs', 'restoreIfEmpty']);
@@ -61,7 +61,7 @@ export function backupSettings(directory: string, options: BackupOptions): Backu
   checkInteger('backup.keepMs', keepMs, 1000, Number.MAX_SAFE_INTEGER);
   checkBoolean('backup.restoreIfEmpty', restoreIfEmpty);
   const address = backupAddress('backup.to', to);
-  if (address.bucket === undefined && isWithin(new NodeFileSystem(), directory, address.name))
+  if (address.bucket === undefined && isWithin(fileSystem, directory, address.name))
     throw new InvalidArgumentError(
       'backup.to',
       "backup.to is inside the log's directory. Choose a directory on another disk.",

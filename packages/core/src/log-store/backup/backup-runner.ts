@@ -1,15 +1,9 @@
-import { join } from 'node:path';
-import { realTime } from '@holdfast/contract/internal';
 import { pause } from '../../runtime/delays.js';
-import { systemClock } from '../../runtime/system-clock.js';
 import { codeOf } from '../log/disk/system-error.js';
-import { inheritOwner } from '../log/file-ownership.js';
-import { NodeFileSystem } from '../log/node-file-system.js';
-import { ProcessDirectory } from '../processes/process-directory.js';
+import type { BackupParts } from './backup-parts.js';
 import { checkAtBoot, mustReachBackup } from './boot.js';
 import { Copier, hasElapsed } from './copier.js';
-import type { BackupParts } from './head-writer.js';
-import { BACKUP_FOLDER, type BackupStatus } from './local-state.js';
+import type { BackupStatus } from './local-state.js';
 import { prune } from './pruning.js';
 import { hasLog } from './restore.js';
 import { UnreachableError } from './targets/target.js';
@@ -40,19 +34,18 @@ export class BackupRunner {
 
   /** Called before the log is opened. */
   async boot(): Promise<void> {
-    const { settings, archive, local, warn } = this.#parts;
-    new NodeFileSystem().createDirectory(join(settings.directory, BACKUP_FOLDER));
-    const isChecked =
-      local.status.beatAtMs !== undefined && new ProcessDirectory(settings.directory, inheritOwner).isShared();
+    const { settings, archive, local, machine, fileSystem, clock, warn } = this.#parts;
+    fileSystem.createDirectory(local.folder);
+    const isChecked = local.status.beatAtMs !== undefined && machine.isShared(settings.directory);
     if (isChecked) return;
     const mustReach = mustReachBackup(this.#parts);
     try {
       await new Promise<void>((resolve, reject) => {
         const late = new UnreachableError(archive.name, `it did not respond within ${BOOT_MS_MAX} ms.`, false);
-        const timer = mustReach ? undefined : realTime.setTimeout(reject, BOOT_MS_MAX, late);
-        this.#locked(() => checkAtBoot(this.#parts, () => realTime.clearTimeout(timer))).then(resolve, reject);
+        const timer = mustReach ? undefined : clock.setTimer(BOOT_MS_MAX, () => reject(late));
+        this.#locked(() => checkAtBoot(this.#parts, () => timer && clock.clearTimer(timer))).then(resolve, reject);
       });
-      this.#isNewStore = !hasLog(settings.directory);
+      this.#isNewStore = !hasLog(fileSystem, settings.directory);
     } catch (error) {
       const isMisconfigured =
         error instanceof UnreachableError && error.isRefusal && local.status.beatAtMs === undefined;
@@ -77,30 +70,28 @@ export class BackupRunner {
     const {
       settings: { intervalMs },
       local,
+      clock,
     } = this.#parts;
     const { signal } = this.#stop;
     while (!signal.aborted) {
-      const isDue = (): boolean => !signal.aborted && hasElapsed(intervalMs, local.status.checkedAtMs);
+      const isDue = (): boolean => !signal.aborted && hasElapsed(clock, intervalMs, local.status.checkedAtMs);
       try {
         await this.#locked(async () => {
           if (!isDue()) return;
           this.#pruneIfDue();
           await this.#runRound(false);
         });
-        await pause(
-          systemClock,
-          Math.max(0, intervalMs - Math.abs(systemClock.now() - (local.status.checkedAtMs ?? 0))),
-        );
+        await pause(clock, Math.max(0, intervalMs - Math.abs(clock.now() - (local.status.checkedAtMs ?? 0))));
       } catch {
         // Every process reports the problem from the status.
-        await pause(systemClock, intervalMs);
+        await pause(clock, intervalMs);
       }
     }
   }
 
   async #runRound(isLast: boolean): Promise<void> {
-    const { local } = this.#parts;
-    local.update({ checkedAtMs: systemClock.now() });
+    const { local, clock } = this.#parts;
+    local.update({ checkedAtMs: clock.now() });
     try {
       await this.#copier.runRound(isLast);
       local.update({ problem: undefined });
@@ -117,12 +108,13 @@ export class BackupRunner {
 
   /** Runs beside the rounds, which must not wait for thousands of deletions. It can free a full target for them. */
   #pruneIfDue(): void {
-    const { settings, local } = this.#parts;
+    const { settings, local, clock } = this.#parts;
     const { prunedAtMs, pruningProblem } = local.status;
     const periodMs = Math.min(settings.keepMs / PRUNINGS_PER_PERIOD, settings.beatMs * BEATS_PER_PRUNING_MAX);
     const isRetry = this.#pruningFailures > 0 || pruningProblem !== undefined;
-    if (this.#isPruning || !hasElapsed(isRetry ? Math.min(periodMs, settings.beatMs) : periodMs, prunedAtMs)) return;
-    local.update({ prunedAtMs: systemClock.now() });
+    if (this.#isPruning || !hasElapsed(clock, isRetry ? Math.min(periodMs, settings.beatMs) : periodMs, prunedAtMs))
+      return;
+    local.update({ prunedAtMs: clock.now() });
     this.#isPruning = true;
     void this.#prune()
       .then((status) => this.#locked(async () => local.update(status)))
@@ -143,10 +135,11 @@ export class BackupRunner {
   }
 
   async #locked(work: () => Promise<void>): Promise<void> {
+    const { local, machine, clock } = this.#parts;
     for (;;) {
-      const unlock = this.#parts.local.tryLock();
+      const unlock = machine.tryLock(local.lockPath);
       if (unlock !== undefined) return work().finally(unlock);
-      await pause(systemClock, LOCK_POLL_MS);
+      await pause(clock, LOCK_POLL_MS);
     }
   }
 }

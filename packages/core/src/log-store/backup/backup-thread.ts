@@ -3,10 +3,9 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import { HoldfastError, StoreOpenError } from '@holdfast/contract';
 import { type ErrorData, toErrorData } from '../protocol/error-data.js';
-import { Archive } from './archive.js';
 import type { BackupSettings } from './backup-options.js';
 import { BackupRunner } from './backup-runner.js';
-import { LocalState } from './local-state.js';
+import { openBackup } from './open-backup.js';
 
 export type BackupCall = 'boot' | 'start' | 'close';
 
@@ -18,9 +17,8 @@ export type BackupMessage =
 const settings: BackupSettings = workerData;
 const post = (message: BackupMessage): void => parentPort!.postMessage(message);
 const runner = new BackupRunner({
+  ...openBackup(settings.directory, settings.address),
   settings,
-  archive: new Archive(settings.address),
-  local: new LocalState(settings.directory, settings.address),
   warn: (...warning) => post({ warning }),
 });
 

@@ -1,19 +1,19 @@
 /** Decides, before the log is opened, whether this directory may continue the backup. */
 
 import { pause } from '../../runtime/delays.js';
-import { systemClock } from '../../runtime/system-clock.js';
 import type { Latest, LogFacts } from './archive.js';
 import { SILENT_BEATS } from './backup-options.js';
-import { type BackupParts, HeadWriter } from './head-writer.js';
+import type { BackupParts } from './backup-parts.js';
+import { HeadWriter } from './head-writer.js';
 import { scanLog, takeSnapshot } from './log-scan.js';
-import { hasLog, restoreLog } from './restore.js';
+import { hasLog, restore } from './restore.js';
 
 /** S3 rejects requests from a machine whose clock is off by more than 15 minutes, and there are two machines. */
 const CLOCK_SKEW_MS_MAX = 1_800_000;
 
 /** Whether opening unchecked could run the jobs of another machine, or hide that the log is lost. */
-export function mustReachBackup({ settings, local }: BackupParts): boolean {
-  return !hasLog(settings.directory) || local.restoredFrom !== '';
+export function mustReachBackup({ settings, local, fileSystem }: BackupParts): boolean {
+  return !hasLog(fileSystem, settings.directory) || local.restoredFrom !== '';
 }
 
 /**
@@ -22,10 +22,10 @@ export function mustReachBackup({ settings, local }: BackupParts): boolean {
  * @throws BackupError
  */
 export async function checkAtBoot(parts: BackupParts, onReached: () => void): Promise<void> {
-  const { settings, archive, local, warn } = parts;
+  const { settings, archive, local, machine, fileSystem, warn } = parts;
   const latest = await archive.latest();
   const { head } = latest;
-  const wasEmpty = !hasLog(settings.directory);
+  const wasEmpty = !hasLog(fileSystem, settings.directory);
   if (wasEmpty) {
     if (head === undefined) {
       if (settings.restoreIfEmpty)
@@ -41,12 +41,13 @@ export async function checkAtBoot(parts: BackupParts, onReached: () => void): Pr
       throw archive.conflict(head, `but ${settings.directory} has no log. ${remedy}`);
     }
     await awaitSilence(parts, latest);
-    await restoreLog(settings);
+    await restore(parts, settings);
   }
   const facts = await factsOf(parts, latest);
   const writer = new HeadWriter(parts, latest, facts);
   const isRestored = head?.id === local.restoredFrom;
-  const isCopy = (local.status.identity ?? local.identity) !== local.identity;
+  const identity = machine.identityOf(local.folder);
+  const isCopy = (local.status.identity ?? identity) !== identity;
   if (!wasEmpty && (isRestored || isCopy)) {
     onReached();
     await awaitSilence(parts, latest);
@@ -64,25 +65,25 @@ export async function checkAtBoot(parts: BackupParts, onReached: () => void): Pr
   );
 }
 
-async function factsOf({ settings }: BackupParts, { head }: Latest): Promise<LogFacts> {
-  const snapshot = takeSnapshot(settings.directory);
-  return (await scanLog(snapshot, head, true).finally(() => snapshot.close())).facts;
+async function factsOf({ settings, fileSystem, clock }: BackupParts, { head }: Latest): Promise<LogFacts> {
+  const snapshot = takeSnapshot(fileSystem, settings.directory);
+  return (await scanLog(clock, snapshot, head, true).finally(() => snapshot.close())).facts;
 }
 
 /** @throws BackupError if the machine that wrote the head is still running */
-async function awaitSilence({ archive, local, warn }: BackupParts, { head, version }: Latest): Promise<void> {
-  if (head === undefined || head.closed || systemClock.now() - head.writtenAtMs > CLOCK_SKEW_MS_MAX) return;
+async function awaitSilence({ archive, local, clock, warn }: BackupParts, { head, version }: Latest): Promise<void> {
+  if (head === undefined || head.closed || clock.now() - head.writtenAtMs > CLOCK_SKEW_MS_MAX) return;
   const { seen } = local.status;
-  const atMs = Math.min(systemClock.now(), seen?.id === head.id ? seen.atMs : Infinity);
+  const atMs = Math.min(clock.now(), seen?.id === head.id ? seen.atMs : Infinity);
   local.update({ seen: { id: head.id, atMs } });
-  const waitMs = atMs + SILENT_BEATS * head.beatMs - systemClock.now();
+  const waitMs = atMs + SILENT_BEATS * head.beatMs - clock.now();
   if (waitMs <= 0) return;
   warn(
     'BACKUP_WAITING',
     `${head.host} did not close the backup at ${archive.name}. Waiting ${Math.ceil(waitMs / 1000)} s to be sure that it has stopped.`,
   );
-  for (const untilMs = systemClock.monotonicMs() + waitMs; systemClock.monotonicMs() < untilMs; ) {
-    await pause(systemClock, head.beatMs / 10);
+  for (const untilMs = clock.monotonicMs() + waitMs; clock.monotonicMs() < untilMs; ) {
+    await pause(clock, head.beatMs / 10);
     const current = await archive.latest();
     if (current.version === version) continue;
     throw archive.conflict(

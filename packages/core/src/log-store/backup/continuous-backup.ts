@@ -1,28 +1,28 @@
 import { Worker } from 'node:worker_threads';
-import type { BackupHealth } from '@holdfast/contract';
+import type { BackupHealth, Clock } from '@holdfast/contract';
 import { endsWithin } from '../../runtime/delays.js';
 import { PassLoop, periodicPass } from '../../runtime/pass-loop.js';
-import { systemClock } from '../../runtime/system-clock.js';
 import { threadEntry } from '../../runtime/thread-entry.js';
 import type { LogStoreClient } from '../client/log-store-client.js';
 import { fromErrorData } from '../protocol/error-data.js';
 import { type BackupOptions, type BackupSettings, backupSettings, SILENT_BEATS } from './backup-options.js';
+import type { BackupParts } from './backup-parts.js';
 import type { BackupCall, BackupMessage } from './backup-thread.js';
 import { type BackupStatus, LocalState } from './local-state.js';
 
 const CLOSE_MS_MAX = 5000;
 const CHECK_MS_MAX = 1000;
 
-type Warn = (code: string, message: string) => void;
+type MainThreadParts = Pick<BackupParts, 'fileSystem' | 'clock' | 'warn'>;
 
 /** Opens a store between the checks of its backup and the first round. */
 export async function openWithBackup(
   directory: string,
   options: BackupOptions,
-  warn: Warn,
+  parts: MainThreadParts,
   open: () => Promise<LogStoreClient>,
 ): Promise<LogStoreClient> {
-  const backup = new ContinuousBackup(backupSettings(directory, options), warn);
+  const backup = new ContinuousBackup(backupSettings(parts.fileSystem, directory, options), parts);
   let store: LogStoreClient | undefined;
   try {
     await backup.call('boot');
@@ -39,7 +39,8 @@ export async function openWithBackup(
 /** The main thread's side of a backup. It judges progress by the status file, and so also notices a hung thread. */
 class ContinuousBackup {
   readonly #settings: BackupSettings;
-  readonly #warn: Warn;
+  readonly #clock: Clock;
+  readonly #warn: BackupParts['warn'];
   readonly #local: LocalState;
   readonly #thread: Worker;
   #status: BackupStatus = {};
@@ -48,10 +49,11 @@ class ContinuousBackup {
   #monitor: PassLoop | undefined;
   #closed: Promise<void> | undefined;
 
-  constructor(settings: BackupSettings, warn: Warn) {
+  constructor(settings: BackupSettings, { fileSystem, clock, warn }: MainThreadParts) {
     this.#settings = settings;
+    this.#clock = clock;
     this.#warn = warn;
-    this.#local = new LocalState(settings.directory, settings.address);
+    this.#local = new LocalState(fileSystem, settings.directory, settings.address);
     const options = { workerData: settings, name: 'holdfast-backup', execArgv: [], env: process.env };
     this.#thread = new Worker(threadEntry('log-store/backup/backup-thread.js'), options)
       .on('message', (message: BackupMessage) => {
@@ -73,12 +75,12 @@ class ContinuousBackup {
   }
 
   attachTo(store: LogStoreClient): void {
-    const startedAtMs = systemClock.now();
+    const startedAtMs = this.#clock.now();
     const pass = periodicPass('backup', Math.min(this.#settings.intervalMs, CHECK_MS_MAX), async () =>
       this.#check(startedAtMs),
     );
     this.#status = this.#local.status;
-    this.#monitor = new PassLoop(pass, { store, clock: systemClock });
+    this.#monitor = new PassLoop(pass, { store, clock: this.#clock });
     void this.#monitor.start();
     this.#thread.unref();
     store.backup = this;
@@ -97,20 +99,20 @@ class ContinuousBackup {
 
   /** A thread cannot be ended during a system call, which may hang on a network file system. */
   async terminate(): Promise<void> {
-    await endsWithin(systemClock, CHECK_MS_MAX, this.#thread.terminate());
+    await endsWithin(this.#clock, CHECK_MS_MAX, this.#thread.terminate());
   }
 
   async #close(): Promise<void> {
     this.#monitor?.stop();
     const late = new Error(`It did not finish within ${CLOSE_MS_MAX} ms.`);
-    const timer = systemClock.setTimer(CLOSE_MS_MAX, () => this.#endCall(late));
+    const timer = this.#clock.setTimer(CLOSE_MS_MAX, () => this.#endCall(late));
     await this.call('close').catch(({ message }: Error) =>
       this.#warn(
         'BACKUP_BEHIND',
         `The backup may lack the latest changes, so keep ${this.#settings.directory}. ${message}`,
       ),
     );
-    systemClock.clearTimer(timer);
+    this.#clock.clearTimer(timer);
     await this.terminate();
   }
 
@@ -121,7 +123,7 @@ class ContinuousBackup {
     const { address, beatMs } = this.#settings;
     // A process that has just started gets time for its first round, unless a round has failed.
     const sinceMs = problem === undefined ? Math.max(copiedAtMs, startedAtMs) : copiedAtMs;
-    if (systemClock.now() - sinceMs > SILENT_BEATS * beatMs) {
+    if (this.#clock.now() - sinceMs > SILENT_BEATS * beatMs) {
       const age = copiedAtMs ? `since ${new Date(copiedAtMs).toISOString()}` : 'yet';
       const cause = this.#threadError?.message ?? problem ?? `The upload to ${address.name} is slow or hangs.`;
       throw new Error(`The log has not been backed up ${age}. ${cause}`);

@@ -1,16 +1,15 @@
-import { systemClock } from '../../runtime/system-clock.js';
-import { inheritOwner } from '../log/file-ownership.js';
+import type { Clock } from '@holdfast/contract';
 import type { LogSnapshot } from '../log/reading/log-snapshot.js';
-import { ProcessDirectory } from '../processes/process-directory.js';
 import { type BackupHead, inParallel, type Piece, pieceName, type SegmentCopy, timeOfObject } from './archive.js';
-import { type BackupParts, HeadWriter } from './head-writer.js';
+import type { BackupParts } from './backup-parts.js';
+import { HeadWriter } from './head-writer.js';
 import { readSegment, type ScannedSegment, scanLog, takeSnapshot } from './log-scan.js';
 
 const BEATS_PER_POINT = 2;
 
 /** Whether this much time has passed, or the clock was set back. */
-export function hasElapsed(ms: number, sinceMs = 0): boolean {
-  return Math.abs(systemClock.now() - sinceMs) >= ms;
+export function hasElapsed(clock: Clock, ms: number, sinceMs = 0): boolean {
+  return Math.abs(clock.now() - sinceMs) >= ms;
 }
 
 /** Brings the backup up to date. Its methods need the local lock. */
@@ -25,13 +24,13 @@ export class Copier {
 
   /** @param isLast whether this process has closed the store */
   async runRound(isLast: boolean): Promise<void> {
-    const { settings, local } = this.#parts;
+    const { settings, local, fileSystem, clock } = this.#parts;
     const { fingerprint, beatAtMs, problem } = local.status;
-    const nowMs = systemClock.now();
-    const snapshot = takeSnapshot(settings.directory);
+    const nowMs = clock.now();
+    const snapshot = takeSnapshot(fileSystem, settings.directory);
     try {
       const mustWrite =
-        isLast || problem !== undefined || hasElapsed(settings.beatMs - settings.intervalMs / 2, beatAtMs);
+        isLast || problem !== undefined || hasElapsed(clock, settings.beatMs - settings.intervalMs / 2, beatAtMs);
       if (!mustWrite && snapshot.fingerprint === fingerprint) return local.update({ copiedAtMs: nowMs });
       const head = await this.#copy(snapshot, nowMs, mustWrite, isLast);
       if (head === undefined) return;
@@ -49,20 +48,20 @@ export class Copier {
     mustWrite: boolean,
     isLast: boolean,
   ): Promise<BackupHead | undefined> {
-    const { settings, archive, local } = this.#parts;
+    const { settings, archive, local, machine, clock } = this.#parts;
     const latest = await archive.latest();
-    const writer = new HeadWriter(this.#parts, latest, (await scanLog(snapshot, latest.head, true)).facts);
+    const writer = new HeadWriter(this.#parts, latest, (await scanLog(clock, snapshot, latest.head, true)).facts);
     // The target is claimed before anything else is written to it.
     if (!writer.exists) await writer.write();
     const before = writer.head;
-    const { facts, tail, isClosed, ...scan } = await writer.whileBeating(() => scanLog(snapshot, before));
+    const { facts, tail, isClosed, ...scan } = await writer.whileBeating(() => scanLog(clock, snapshot, before));
     const hasNews =
       scan.hasNews || before.segments.length === 0 || scan.segments.some(({ additions }) => additions.length > 0);
     if (!hasNews && !mustWrite && local.status.fingerprint !== undefined) return undefined;
     const atMs = Math.max(nowMs, before.atMs + 1);
     for (const [range, name] of this.#uploaded) if (timeOfObject(name) <= before.atMs) this.#uploaded.delete(range);
     const segments = await writer.whileBeating(() => this.#upload(snapshot, scan.segments, atMs));
-    const closed = isLast && isClosed && !new ProcessDirectory(settings.directory, inheritOwner).isShared();
+    const closed = isLast && isClosed && !machine.isShared(settings.directory);
     if (hasNews) local.update({ needsPoint: true });
     await writer.write({ ...facts, atMs, segments, tail, closed });
     return writer.head;
@@ -105,10 +104,10 @@ export class Copier {
   }
 
   async #savePointIfDue(head: BackupHead, isLast: boolean): Promise<void> {
-    const { settings, archive, local } = this.#parts;
+    const { settings, archive, local, clock } = this.#parts;
     const { needsPoint, pointAtMs, oldestAtMs = head.atMs } = local.status;
-    if (!isLast && !(needsPoint && hasElapsed(BEATS_PER_POINT * settings.beatMs, pointAtMs))) return;
+    if (!isLast && !(needsPoint && hasElapsed(clock, BEATS_PER_POINT * settings.beatMs, pointAtMs))) return;
     await archive.savePoint(head);
-    local.update({ needsPoint: false, pointAtMs: systemClock.now(), oldestAtMs });
+    local.update({ needsPoint: false, pointAtMs: clock.now(), oldestAtMs });
   }
 }

@@ -1,18 +1,9 @@
-import { hostname } from 'node:os';
 import { isDeepStrictEqual } from 'node:util';
 import { endsWithin } from '../../runtime/delays.js';
-import { systemClock } from '../../runtime/system-clock.js';
-import { type Archive, BACKUP_FORMAT, type BackupHead, type Latest, type LogFacts } from './archive.js';
-import type { BackupSettings } from './backup-options.js';
+import { BACKUP_FORMAT, type BackupHead, type Latest, type LogFacts } from './archive.js';
+import type { BackupParts } from './backup-parts.js';
 import type { LocalState } from './local-state.js';
 import { UnreachableError } from './targets/target.js';
-
-export interface BackupParts {
-  readonly settings: BackupSettings;
-  readonly archive: Archive;
-  readonly local: LocalState;
-  warn(code: string, message: string): void;
-}
 
 const REMEDY =
   'To continue from the backup, move this directory away and run holdfast restore, with --at for an earlier time. ' +
@@ -42,8 +33,8 @@ export class HeadWriter {
 
   /** Without changes, this is a beat. */
   async write(changes: Partial<BackupHead> = {}): Promise<void> {
-    const { archive, local, warn } = this.#parts;
-    const head = { ...this.head, ...this.#stamp(), ...changes, id: local.nextId(this.head.id) };
+    const { archive, local, machine, random, warn } = this.#parts;
+    const head = { ...this.head, ...this.#stamp(), ...changes, id: local.nextId(this.head.id, random) };
     const stored = await archive.replaceHead(head, this.#version);
     if (stored.head !== undefined && !local.knows(stored.head.id))
       throw archive.conflict(stored.head, `which has just taken it over. ${REMEDY}`);
@@ -58,13 +49,13 @@ export class HeadWriter {
     }
     this.head = head;
     this.#version = stored.version;
-    local.update({ beatAtMs: head.writtenAtMs, identity: local.identity, fingerprint: undefined });
+    local.update({ beatAtMs: head.writtenAtMs, identity: machine.identityOf(local.folder), fingerprint: undefined });
   }
 
   /** Keeps beating, so that no other machine takes this one for lost during a long upload. */
   async whileBeating<Result>(work: () => Promise<Result>): Promise<Result> {
     const working = work();
-    while (!(await endsWithin(systemClock, this.#parts.settings.beatMs, working))) {
+    while (!(await endsWithin(this.#parts.clock, this.#parts.settings.beatMs, working))) {
       // The write that follows the work reports a lasting problem.
       await this.write().catch(() => {});
     }
@@ -72,7 +63,8 @@ export class HeadWriter {
   }
 
   #stamp(): Pick<BackupHead, 'host' | 'writtenAtMs' | 'beatMs' | 'closed'> {
-    return { host: hostname(), writtenAtMs: systemClock.now(), beatMs: this.#parts.settings.beatMs, closed: false };
+    const { settings, machine, clock } = this.#parts;
+    return { host: machine.host, writtenAtMs: clock.now(), beatMs: settings.beatMs, closed: false };
   }
 }
 

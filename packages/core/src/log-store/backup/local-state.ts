@@ -1,20 +1,10 @@
-import { hash, randomUUID } from 'node:crypto';
-import {
-  closeSync,
-  constants,
-  existsSync,
-  fdatasyncSync,
-  openSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { hash } from 'node:crypto';
 import { join } from 'node:path';
-import { inheritOwner } from '../log/file-ownership.js';
-import { tryLockFile } from '../log/locking/file-lock.js';
-import { NodeFileSystem } from '../log/node-file-system.js';
+import type { Random } from '@holdfast/contract';
+import type { FileSystem } from '../log/disk/file-system.js';
+import { readUpTo } from '../log/disk/read-up-to.js';
+import { unlessMissing } from '../log/disk/system-error.js';
+import { writeFully } from '../log/writing/segment-writer.js';
 import type { BackupAddress } from './backup-options.js';
 
 /** What the processes of one log tell each other about its backup. Losing it is harmless. */
@@ -32,14 +22,15 @@ export interface BackupStatus {
   readonly needsPoint?: boolean;
   readonly prunedAtMs?: number;
   readonly pruningProblem?: string | undefined;
-  /** See `LocalState.identity`. */
+  /** Identifies the folder that wrote the head, because a copy of the directory knows the same heads. */
   readonly identity?: string;
   /** When another machine's head was first seen, so that a boot which is interrupted does not wait from the start. */
   readonly seen?: { readonly id: string; readonly atMs: number };
 }
 
-export const BACKUP_FOLDER = 'backup';
 const STATUS_BYTES = 8192;
+/** In hexadecimal, an id is as long as the UUIDs in older backups, so either overwrites the other completely. */
+const ID_BYTES = 18;
 const LINE_BYTES = 80;
 const LINES = 8;
 
@@ -48,25 +39,25 @@ const LINES = 8;
  * disk does not stop the backup.
  */
 export class LocalState {
-  readonly #folder: string;
+  readonly folder: string;
+  /** Every write needs the lock on this file. */
+  readonly lockPath: string;
+  readonly #fileSystem: FileSystem;
   readonly #stem: string;
   readonly #restored: string;
 
-  constructor(directory: string, { name, bucket }: BackupAddress) {
-    this.#folder = join(directory, BACKUP_FOLDER);
-    this.#stem = join(this.#folder, hash('sha256', bucket ? bucket.url + bucket.prefix : name).slice(0, 16));
-    this.#restored = join(this.#folder, 'restored');
-  }
-
-  /** Differs in a copy of the directory, although that knows the same heads. */
-  get identity(): string {
-    return String(statSync(this.#folder, { bigint: true }).ino);
+  constructor(fileSystem: FileSystem, directory: string, { name, bucket }: BackupAddress) {
+    this.#fileSystem = fileSystem;
+    this.folder = join(directory, 'backup');
+    this.#stem = join(this.folder, hash('sha256', bucket ? bucket.url + bucket.prefix : name).slice(0, 16));
+    this.lockPath = `${this.#stem}.lock`;
+    this.#restored = join(this.folder, 'restored');
   }
 
   /** Empty if it is missing, or another process is writing it. */
   get status(): BackupStatus {
     try {
-      return JSON.parse(readText(`${this.#stem}.status`));
+      return JSON.parse(this.#read(`${this.#stem}.status`));
     } catch {
       return {};
     }
@@ -74,14 +65,7 @@ export class LocalState {
 
   /** The id of the head at the time of a restore, until this directory has replaced it. Otherwise empty. */
   get restoredFrom(): string {
-    return readText(this.#restored);
-  }
-
-  /** Returns the function that unlocks, or `undefined` if another process has the lock. All writes need it. */
-  tryLock(): (() => void) | undefined {
-    const descriptor = this.#open(`${this.#stem}.lock`);
-    const unlock = (): void => closeSync(descriptor);
-    return tryLockFile(descriptor, 'exclusive') ? unlock : void unlock();
+    return this.#read(this.#restored);
   }
 
   update(changes: BackupStatus): void {
@@ -95,51 +79,52 @@ export class LocalState {
   }
 
   clearRestored(): void {
-    rmSync(this.#restored, { force: true });
+    unlessMissing(() => this.#fileSystem.remove(this.#restored));
   }
 
   /** Searches the ids of all targets, because one backup can be moved, or be reached under several addresses. */
   knows(headId: string): boolean {
-    const files = readdirSync(this.#folder).filter((name) => name.endsWith('.ids'));
-    return headId === this.restoredFrom || files.some((name) => readText(join(this.#folder, name)).includes(headId));
+    const files = this.#fileSystem.list(this.folder).filter(({ name }) => name.endsWith('.ids'));
+    return (
+      headId === this.restoredFrom || files.some(({ name }) => this.#read(join(this.folder, name)).includes(headId))
+    );
   }
 
   /**
    * Returns the id for the head that follows the given one, once that id is durable. It is the same for every attempt,
    * because an attempt that seemed to fail can still take effect.
    */
-  nextId(headId = 'none'): string {
+  nextId(headId: string, random: Random): string {
     const path = `${this.#stem}.ids`;
     // A ring of lines, each with an id and its successor. Only one line changes, so a torn write spares the others.
-    const text = readText(path).padEnd(LINES * LINE_BYTES);
+    const text = this.#read(path).padEnd(LINES * LINE_BYTES);
     const lines = Array.from({ length: LINES }, (_, index) => text.slice(index * LINE_BYTES, (index + 1) * LINE_BYTES));
     const index = (lines.findIndex((line) => line.includes(` ${headId}`)) + 1) % LINES;
     const [before, recorded] = lines[index]!.split(' ');
-    const id = (before === headId && recorded) || randomUUID();
+    const id = (before === headId && recorded) || Buffer.from(random.bytes(ID_BYTES)).toString('hex');
     lines[index] = `${`${headId} ${id}`.padEnd(LINE_BYTES - 1)}\n`;
     this.#write(path, Buffer.from(lines.join('')), true);
     return id;
   }
 
   #write(path: string, bytes: Uint8Array, isDurable: boolean): void {
-    const isNew = !existsSync(path);
-    const descriptor = this.#open(path);
+    const existing = unlessMissing(() => this.#fileSystem.open(path, 'write'));
+    const file = existing ?? this.#fileSystem.open(path, 'create');
     try {
-      writeFileSync(descriptor, bytes);
-      if (isDurable) fdatasyncSync(descriptor);
-      if (isDurable && isNew) new NodeFileSystem().syncDirectory(this.#folder);
+      writeFully(file, bytes, 0);
+      if (isDurable) file.syncData();
+      if (isDurable && existing === undefined) this.#fileSystem.syncDirectory(this.folder);
     } finally {
-      closeSync(descriptor);
+      file.close();
     }
   }
 
-  #open(path: string): number {
-    const descriptor = openSync(path, constants.O_RDWR | constants.O_CREAT | constants.O_NOFOLLOW, 0o600);
-    inheritOwner(path);
-    return descriptor;
+  #read(path: string): string {
+    const file = unlessMissing(() => this.#fileSystem.open(path, 'read'));
+    try {
+      return file === undefined ? '' : Buffer.from(readUpTo(file, 0, file.size())).toString();
+    } finally {
+      file?.close();
+    }
   }
-}
-
-function readText(path: string): string {
-  return existsSync(path) ? readFileSync(path, 'utf8') : '';
 }

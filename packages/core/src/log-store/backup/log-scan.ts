@@ -1,14 +1,15 @@
 /** Validates what a log has gained since a head, and divides it into pieces. */
 
 import { join } from 'node:path';
-import { LogCorruptError } from '@holdfast/contract';
-import { ANNOUNCEMENTS_NAMESPACE, realTime } from '@holdfast/contract/internal';
+import { type Clock, LogCorruptError } from '@holdfast/contract';
+import { ANNOUNCEMENTS_NAMESPACE } from '@holdfast/contract/internal';
+import { pause } from '../../runtime/delays.js';
+import type { FileSystem } from '../log/disk/file-system.js';
 import { readUpTo } from '../log/disk/read-up-to.js';
 import { FRAME_HEADER_BYTES, FRAME_TYPE } from '../log/format/frame-codec.js';
 import { RecordCursor } from '../log/format/record-codec.js';
 import { SEGMENT_HEADER_BYTES } from '../log/format/segment-header.js';
 import { segmentName } from '../log/format/segment-name.js';
-import { NodeFileSystem } from '../log/node-file-system.js';
 import { type Frame, FrameReader, findEvidence } from '../log/reading/frame-reader.js';
 import { LogSnapshot } from '../log/reading/log-snapshot.js';
 import { ReadWindow } from '../log/reading/read-window.js';
@@ -36,8 +37,7 @@ export interface LogScan {
   readonly hasNews: boolean;
 }
 
-export function takeSnapshot(directory: string): LogSnapshot {
-  const fileSystem = new NodeFileSystem();
+export function takeSnapshot(fileSystem: FileSystem, directory: string): LogSnapshot {
   const snapshot = LogSnapshot.take(fileSystem, directory);
   if (fileSystem.pinsOpenFiles) snapshot.detachTail();
   return snapshot;
@@ -51,7 +51,12 @@ export function readSegment(snapshot: LogSnapshot, number: number, from: number,
  * @param onlyEnd skips all but the last segments, which is enough for `facts`
  * @throws LogCorruptError
  */
-export async function scanLog(snapshot: LogSnapshot, head: BackupHead | undefined, onlyEnd = false): Promise<LogScan> {
+export async function scanLog(
+  clock: Clock,
+  snapshot: LogSnapshot,
+  head: BackupHead | undefined,
+  onlyEnd = false,
+): Promise<LogScan> {
   const { live } = findSegments(snapshot, snapshot.directory);
   const newest = live.at(-1);
   if (newest === undefined) throw new Error(`${snapshot.directory} no longer contains a log.`);
@@ -64,11 +69,10 @@ export async function scanLog(snapshot: LogSnapshot, head: BackupHead | undefine
   for (const found of onlyEnd ? unsealed : live) {
     const copy = copies.get(String(found.header.salt));
     const isTail = unsealed.includes(found);
-    segments.push(
-      copy?.isSealed && !isTail ? { ...copy, additions: [] } : scanner.scan(found, copy, isTail, found === newest),
-    );
+    const isCopied = copy?.isSealed && !isTail;
+    segments.push(isCopied ? { ...copy, additions: [] } : scanner.scan(found, copy, isTail, found === newest));
     // Lets the thread beat while it reads a large log.
-    await new Promise((resolve) => realTime.setImmediate(resolve));
+    if (!isCopied) await pause(clock, 0);
   }
   const { storeId, epoch, idFloor } = newest.header;
   const { tail, isClosed, hasNews, lastSeq, durableSeq } = scanner;

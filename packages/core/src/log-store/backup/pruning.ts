@@ -1,7 +1,6 @@
-import { systemClock } from '../../runtime/system-clock.js';
 import { segmentName } from '../log/format/segment-name.js';
 import { type BackupHead, inParallel, pieceName, timeOfObject } from './archive.js';
-import type { BackupParts } from './head-writer.js';
+import type { BackupParts } from './backup-parts.js';
 import { readSegment, takeSnapshot } from './log-scan.js';
 
 /**
@@ -10,14 +9,14 @@ import { readSegment, takeSnapshot } from './log-scan.js';
  * @returns the time of the oldest point that remains
  */
 export async function prune(parts: BackupParts): Promise<number | undefined> {
-  const { settings, archive, local } = parts;
+  const { settings, archive, local, clock } = parts;
   const points = await archive.list('points');
   const { head } = await archive.latest();
   if (head === undefined || !local.knows(head.id)) return local.status.oldestAtMs;
   const pieces = await archive.list('data');
   await replaceMissing(parts, head, new Set(pieces));
   // This point stays, because it is the state at the start of the period.
-  const expired = points.findLast((name) => timeOfObject(name) <= systemClock.now() - settings.keepMs);
+  const expired = points.findLast((name) => timeOfObject(name) <= clock.now() - settings.keepMs);
   if (expired === undefined) return points[0] === undefined ? undefined : timeOfObject(points[0]);
   const oldest = await archive.point(expired);
   const used = new Set([...oldest.segments, ...head.segments].flatMap(({ pieces }) => pieces.map(({ name }) => name)));
@@ -35,11 +34,11 @@ export async function prune(parts: BackupParts): Promise<number | undefined> {
 
 /** A piece keeps its name, so that the points which use it are repaired too. */
 async function replaceMissing(
-  { settings, archive }: BackupParts,
+  { settings, archive, fileSystem }: BackupParts,
   head: BackupHead,
   stored: ReadonlySet<string>,
 ): Promise<void> {
-  const snapshot = takeSnapshot(settings.directory);
+  const snapshot = takeSnapshot(fileSystem, settings.directory);
   try {
     for (const { number, pieces } of head.segments) {
       for (const [index, { name, end }] of pieces.entries()) {

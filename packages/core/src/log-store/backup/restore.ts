@@ -1,23 +1,18 @@
-import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { BackupError, LogCorruptError } from '@holdfast/contract';
-import { systemClock } from '../../runtime/system-clock.js';
-import { systemRandom } from '../../runtime/system-random.js';
-import { codeOf } from '../log/disk/system-error.js';
+import type { FileSystem, LogFile } from '../log/disk/file-system.js';
+import { codeOf, unlessMissing } from '../log/disk/system-error.js';
 import { COPY_SUFFIX, parseSegmentName, segmentName } from '../log/format/segment-name.js';
 import { lockDirectory } from '../log/locking/directory-lock.js';
 import { IDS_SKIPPED, successorHeader } from '../log/log-backup.js';
-import { NodeFileSystem } from '../log/node-file-system.js';
 import { examineLog } from '../log/recovery/log-examination.js';
 import { randomSalt } from '../log/recovery/recovery.js';
 import { createSegment, writeFully } from '../log/writing/segment-writer.js';
-import { Archive, type BackupHead, inParallel, timeOfObject } from './archive.js';
-import type { BackupAddress } from './backup-options.js';
-import { BACKUP_FOLDER, LocalState } from './local-state.js';
+import { type Archive, type BackupHead, inParallel, timeOfObject } from './archive.js';
+import type { RestoreParts } from './backup-parts.js';
 import { UnreachableError } from './targets/target.js';
 
 export interface RestoreOptions {
-  readonly address: BackupAddress;
   readonly directory: string;
   /** Default: the latest state. */
   readonly atMs?: number | undefined;
@@ -34,52 +29,56 @@ export interface RestoreReport {
 /** Each open uses an epoch, and the lost log may have been opened without reaching the backup. */
 const EPOCHS_AHEAD = 100;
 
-export function hasLog(directory: string): boolean {
-  return existsSync(directory) && readdirSync(directory).some((name) => parseSegmentName(name) !== undefined);
+export function hasLog(fileSystem: FileSystem, directory: string): boolean {
+  const entries = unlessMissing(() => fileSystem.list(directory)) ?? [];
+  return entries.some(({ name }) => parseSegmentName(name) !== undefined);
 }
 
 /** Creates a log from a backup, which it only reads. An interrupted restore leaves nothing that can be opened. */
-export async function restoreLog(options: RestoreOptions): Promise<RestoreReport> {
-  const { address, directory } = options;
-  rejectExistingLog(directory);
-  const archive = new Archive(address);
+export async function restore(parts: RestoreParts, options: RestoreOptions): Promise<RestoreReport> {
+  const { archive, local, machine, fileSystem, clock } = parts;
+  const { directory } = options;
+  rejectExistingLog(fileSystem, directory);
   const { latest, chosen } = await choose(archive, options.atMs);
-  const seen = { id: latest.id, atMs: systemClock.now() };
-  const fileSystem = new NodeFileSystem();
-  const staging = join(directory, BACKUP_FOLDER, 'restoring');
+  const seen = { id: latest.id, atMs: clock.now() };
+  const staging = join(local.folder, 'restoring');
   // A store does not start empty beside a file with this suffix.
   const guard = join(directory, `restore${COPY_SUFFIX}`);
   fileSystem.createDirectory(directory);
   const lock = lockDirectory(fileSystem, directory);
   try {
-    rejectExistingLog(directory);
-    if (!existsSync(guard)) fileSystem.open(guard, 'create').close();
-    rmSync(staging, { recursive: true, force: true });
+    rejectExistingLog(fileSystem, directory);
+    openOrCreate(fileSystem, guard).close();
+    machine.removeDirectory(staging);
     fileSystem.createDirectory(staging);
-    const bytes = await download(archive, chosen, staging, options.onProgress);
-    skipUsedIds(archive, latest, staging);
-    const local = new LocalState(directory, address);
+    const bytes = await download(parts, chosen, staging, options.onProgress);
+    skipUsedIds(parts, latest, staging);
     local.markRestored(latest.id);
     local.update({ seen });
+    const names = fileSystem.list(staging).map(({ name }) => name);
     // Newest first, because a log that lacks its first segments is rejected.
-    for (const name of readdirSync(staging).sort().reverse()) {
+    for (const name of names.sort().reverse()) {
       fileSystem.rename(join(staging, name), join(directory, name));
       fileSystem.syncDirectory(directory);
     }
     fileSystem.remove(guard);
     return { atMs: chosen.atMs, segments: chosen.segments.length, bytes };
   } finally {
-    rmSync(staging, { recursive: true, force: true });
+    machine.removeDirectory(staging);
     lock.unlock();
   }
 }
 
-function rejectExistingLog(directory: string): void {
-  if (hasLog(directory))
+function rejectExistingLog(fileSystem: FileSystem, directory: string): void {
+  if (hasLog(fileSystem, directory))
     throw new BackupError(
       'BACKUP_CONFLICT',
       `${directory} already contains a log. Move it away, or choose another directory.`,
     );
+}
+
+function openOrCreate(fileSystem: FileSystem, path: string): LogFile {
+  return unlessMissing(() => fileSystem.open(path, 'write')) ?? fileSystem.open(path, 'create');
 }
 
 async function choose(archive: Archive, atMs: number | undefined): Promise<{ latest: BackupHead; chosen: BackupHead }> {
@@ -106,15 +105,13 @@ async function choose(archive: Archive, atMs: number | undefined): Promise<{ lat
 
 /** @returns the size of the log */
 async function download(
-  archive: Archive,
+  { archive, fileSystem }: RestoreParts,
   { segments, tail }: BackupHead,
   directory: string,
   onProgress: RestoreOptions['onProgress'],
 ): Promise<number> {
-  const fileSystem = new NodeFileSystem();
   const write = (number: number, bytes: Uint8Array, position: number): void => {
-    const path = join(directory, segmentName(number));
-    const file = fileSystem.open(path, existsSync(path) ? 'write' : 'create');
+    const file = openOrCreate(fileSystem, join(directory, segmentName(number)));
     try {
       writeFully(file, bytes, position);
       file.sync();
@@ -140,12 +137,15 @@ async function download(
 }
 
 /** Validates the log, and ends it with a segment whose ids and tokens are beyond those of any later state. */
-function skipUsedIds(archive: Archive, latest: BackupHead, directory: string): void {
-  const fileSystem = new NodeFileSystem();
+function skipUsedIds(
+  { archive, fileSystem, clock, random }: RestoreParts,
+  latest: BackupHead,
+  directory: string,
+): void {
   try {
     const next = successorHeader(examineLog(fileSystem, directory, {}));
     const epoch = latest.epoch + EPOCHS_AHEAD;
-    const createdAtMs = systemClock.now();
+    const createdAtMs = clock.now();
     const idFloor = Math.max(latest.idFloor + IDS_SKIPPED, createdAtMs * 1000);
     const header = {
       ...next,
@@ -153,7 +153,7 @@ function skipUsedIds(archive: Archive, latest: BackupHead, directory: string): v
       idFloor,
       tokenFloor: epoch * 2 ** 32,
       createdAtMs,
-      salt: randomSalt(systemRandom),
+      salt: randomSalt(random),
     };
     createSegment(fileSystem, directory, header).file.close();
   } catch (error) {

@@ -4,7 +4,7 @@
  */
 
 export { backupAddress } from '../backup/backup-options.js';
-export { restoreLog } from '../backup/restore.js';
+export { restoreLog } from '../backup/open-backup.js';
 export { isDiskFull } from '../log/disk/system-error.js';
 export { SegmentNumbersError } from '../log/format/segment-numbers.js';
 export { type DumpNotice, dumpLog } from './dump/dump.js';

@@ -4,8 +4,9 @@ import { inspect } from 'node:util';
 import { ANNOUNCEMENTS_NAMESPACE } from '@holdfast/contract/internal';
 import { SeededRandom } from '@holdfast/testing';
 import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
-import { Archive, inParallel } from '../../../src/log-store/backup/archive.js';
+import { inParallel } from '../../../src/log-store/backup/archive.js';
 import { backupAddress } from '../../../src/log-store/backup/backup-options.js';
+import { openBackup } from '../../../src/log-store/backup/open-backup.js';
 import { add, backupFixture, copied, problemOf, WITHIN } from './backup-fixture.js';
 import { checkKills } from './kills.js';
 import { faultyProxy, KEYS, startSeaweedfs } from './seaweedfs.js';
@@ -42,7 +43,8 @@ it(`restores a prefix of the log after kills and lost responses (HOLDFAST_SEED=$
 }, 180_000);
 
 it('writes conditionally, and lists more than a page', async () => {
-  const { target } = new Archive(backupAddress('to', (await onBucket()).to));
+  const { path, to } = await onBucket();
+  const { target } = openBackup(path('log'), backupAddress('to', to)).archive;
   const put = (text, ifVersion) => target.put('head', Buffer.from(text), ifVersion);
   const version = await put('one', null);
   expect([await put('two', null), await put('two', version), await put('three', version)]).toEqual([

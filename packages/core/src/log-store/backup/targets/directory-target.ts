@@ -1,11 +1,11 @@
 import { hash } from 'node:crypto';
 import { access, mkdir, open, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import type { FileSystem } from '../../log/disk/file-system.js';
 import { codeOf } from '../../log/disk/system-error.js';
 import { DIRECTORY_MODE } from '../../log/file-ownership.js';
 import { TEMPORARY_SUFFIX } from '../../log/format/segment-name.js';
 import { tryLockFile } from '../../log/locking/file-lock.js';
-import { NodeFileSystem } from '../../log/node-file-system.js';
 import { type StoredObject, type Target, UnreachableError } from './target.js';
 
 const FILE_MODE = 0o600;
@@ -22,10 +22,11 @@ const REMEDIES: Readonly<Record<string, string>> = {
 /** Never creates its directory, whose absence may mean that a disk is not mounted. */
 export class DirectoryTarget implements Target {
   readonly #root: string;
-  readonly #fileSystem = new NodeFileSystem();
+  readonly #fileSystem: FileSystem;
 
-  constructor(root: string) {
+  constructor(root: string, fileSystem: FileSystem) {
     this.#root = root;
+    this.#fileSystem = fileSystem;
   }
 
   async get(name: string): Promise<StoredObject | undefined> {

@@ -1,8 +1,7 @@
 import { hash } from 'node:crypto';
-import { realTime } from '@holdfast/contract/internal';
+import type { Clock, TimerHandle } from '@holdfast/contract';
 import { AwsV4Signer } from 'aws4fetch';
 import { pause } from '../../../runtime/delays.js';
-import { systemClock } from '../../../runtime/system-clock.js';
 import { codeOf } from '../../log/disk/system-error.js';
 import type { Bucket } from '../backup-options.js';
 import { type StoredObject, type Target, UnreachableError } from './target.js';
@@ -38,13 +37,15 @@ const ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>',
 export class S3Target implements Target {
   readonly #name: string;
   readonly #bucket: Bucket;
+  readonly #clock: Clock;
   #provider: (() => Promise<Credentials>) | undefined;
   /** Some providers, such as Backblaze B2, reject conditional writes. */
   #hasConditions = true;
 
-  constructor(name: string, bucket: Bucket) {
+  constructor(name: string, bucket: Bucket, clock: Clock) {
     this.#name = name;
     this.#bucket = bucket;
+    this.#clock = clock;
   }
 
   async get(name: string): Promise<StoredObject | undefined> {
@@ -98,7 +99,7 @@ export class S3Target implements Target {
     for (const pauseMs of RETRY_PAUSES_MS) {
       const response = await this.#sendOnce(request, credentials).catch(() => undefined);
       if (response !== undefined && !isTransient(response)) return response;
-      await pause(systemClock, pauseMs);
+      await pause(this.#clock, pauseMs);
     }
     return this.#sendOnce(request, credentials).catch((error: Error) => {
       // An error's message can quote a header.
@@ -123,8 +124,8 @@ export class S3Target implements Target {
     // A compressed response has a weak ETag, which no condition matches.
     signed.headers.set('accept-encoding', 'identity');
     const abort = new AbortController();
-    const limitFor = (bytes: number): NodeJS.Timeout =>
-      realTime.setTimeout(() => abort.abort(), TIMEOUT_MS + bytes / BYTES_PER_MS_MIN);
+    const limitFor = (bytes: number): TimerHandle =>
+      this.#clock.setTimer(TIMEOUT_MS + bytes / BYTES_PER_MS_MIN, () => abort.abort());
     let timer = limitFor(body?.length ?? 0);
     try {
       const response = await fetch(signed.url, {
@@ -134,13 +135,13 @@ export class S3Target implements Target {
         redirect: 'manual',
         signal: abort.signal,
       });
-      realTime.clearTimeout(timer);
+      this.#clock.clearTimer(timer);
       timer = limitFor(Number(response.headers.get('content-length')));
       const bytes = new Uint8Array(await response.arrayBuffer());
       const [code = ''] = response.ok ? [] : elements(bytes, 'Code');
       return { status: response.status, code, bytes, version: response.headers.get('etag') ?? '' };
     } finally {
-      realTime.clearTimeout(timer);
+      this.#clock.clearTimer(timer);
     }
   }
 

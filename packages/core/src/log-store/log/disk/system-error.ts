@@ -11,3 +11,13 @@ export function isDiskFull(error: unknown): boolean {
   // libuv has no name for EDQUOT, so Node reports it as UNKNOWN, with the negated errno.
   return typeof error === 'object' && error !== null && 'errno' in error && error.errno === -constants.errno.EDQUOT;
 }
+
+/** Returns `undefined` if the call fails because its path does not exist. */
+export function unlessMissing<Result>(call: () => Result): Result | undefined {
+  try {
+    return call();
+  } catch (error) {
+    if (['ENOENT', 'ENOTDIR'].includes(codeOf(error))) return undefined;
+    throw error;
+  }
+}
