@@ -1,4 +1,5 @@
 import { pause } from '../../runtime/delays.js';
+import { idleFor, PassLoop, type PassResult } from '../../runtime/pass-loop.js';
 import { codeOf } from '../log/disk/system-error.js';
 import type { BackupParts } from './backup-parts.js';
 import { checkAtBoot, mustReachBackup } from './boot.js';
@@ -21,7 +22,7 @@ const PROBLEM_LENGTH_MAX = 1000;
 export class BackupRunner {
   readonly #parts: BackupParts;
   readonly #copier: Copier;
-  readonly #stop = new AbortController();
+  readonly #rounds: PassLoop;
   #isNewStore = false;
   #isReplaced = false;
   #isPruning = false;
@@ -30,6 +31,7 @@ export class BackupRunner {
   constructor(parts: BackupParts) {
     this.#parts = parts;
     this.#copier = new Copier(parts);
+    this.#rounds = new PassLoop({ task: 'backup', run: () => this.#runPass() }, { store: this, clock: parts.clock });
   }
 
   /** Called before the log is opened. */
@@ -57,35 +59,27 @@ export class BackupRunner {
   /** Called once the log is open. A new store has nothing to lose by failing, so its first round must succeed. */
   async start(): Promise<void> {
     if (this.#isNewStore) await this.#locked(() => this.#runRound(false));
-    void this.#repeatRounds();
+    void this.#rounds.start();
   }
 
   /** Called once the log is closed. */
-  async close(): Promise<void> {
-    this.#stop.abort();
-    await this.#locked(() => this.#runRound(true));
+  close(): Promise<void> {
+    return this.#rounds.close(() => this.#locked(() => this.#runRound(true)));
   }
 
-  async #repeatRounds(): Promise<void> {
-    const {
-      settings: { intervalMs },
-      local,
-      clock,
-    } = this.#parts;
-    const { signal } = this.#stop;
-    while (!signal.aborted) {
-      const isDue = (): boolean => !signal.aborted && hasElapsed(clock, intervalMs, local.status.checkedAtMs);
-      try {
-        await this.#locked(async () => {
-          if (!isDue()) return;
-          this.#pruneIfDue();
-          await this.#runRound(false);
-        });
-        await pause(clock, Math.max(0, intervalMs - Math.abs(clock.now() - (local.status.checkedAtMs ?? 0))));
-      } catch {
-        // Every process reports the problem from the status.
-        await pause(clock, intervalMs);
-      }
+  /** Never rejects: this thread has no store to report to, and every process reports the problem from the status. */
+  async #runPass(): Promise<PassResult> {
+    const { settings, local, clock } = this.#parts;
+    try {
+      await this.#locked(async () => {
+        if (this.#rounds.isStopped || !hasElapsed(clock, settings.intervalMs, local.status.checkedAtMs)) return;
+        this.#pruneIfDue();
+        await this.#runRound(false);
+      });
+      // Even an overdue round waits for a timer, so that the thread can receive the call to close.
+      return idleFor(Math.max(1, settings.intervalMs - Math.abs(clock.now() - (local.status.checkedAtMs ?? 0))));
+    } catch {
+      return idleFor(settings.intervalMs);
     }
   }
 
