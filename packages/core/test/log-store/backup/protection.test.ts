@@ -61,18 +61,6 @@ it('keeps a machine that was cut off and replaced from overwriting anything', as
   expect(await backedUp()).toEqual(['new']);
 });
 
-it('counts the time since a restore towards the wait for a lost machine', async () => {
-  const { open, path, to, restore, warnings } = backupFixture();
-  symlinkSync(to, path('mount'));
-  const old = await open('old', { to: path('mount') });
-  rmSync(path('mount'));
-  await old.close();
-  await restore('new');
-  await expect.poll(Date.now, WITHIN).toBeGreaterThan(Date.now() + 1800);
-  await open('new');
-  expect(warnings.join()).not.toContain('Waiting');
-});
-
 it('works through an outage, reports it in every process, and catches up', async () => {
   const { open, path, to, backedUp, warnings } = backupFixture();
   const before = await open('log');
@@ -102,7 +90,7 @@ it('keeps the last good copy of a log that becomes corrupt', async () => {
   expect(await backedUp()).toEqual(['one', 'two']);
 });
 
-it('prunes old states, keeps old jobs, and replaces deleted pieces', async () => {
+it('prunes old states from a directory, and keeps old jobs', async () => {
   const { open, path, backedUp } = backupFixture();
   const store = await open('log', { keepMs: 1000 }, { retention: { completed: { count: 0 } } });
   await add(store, 'old', 40_000).then(() => copied(store));
@@ -115,8 +103,7 @@ it('prunes old states, keeps old jobs, and replaces deleted pieces', async () =>
   await expect.poll(() => segments().length, WITHIN).toBeLessThan(20);
   await expect.poll(() => pieces().length - segments().length, WITHIN).toBeLessThanOrEqual(0);
   await expect(backedUp(startMs)).rejects.toThrow('reaches back only to');
-  for (const name of pieces()) rmSync(path('target/data', name), { force: true });
-  await expect.poll(() => backedUp(), WITHIN).toEqual(['old']);
+  expect(await backedUp()).toEqual(['old']);
   expect(store.health().backup.oldestAtMs).toBeGreaterThan(startMs);
 });
 

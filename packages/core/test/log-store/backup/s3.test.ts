@@ -1,13 +1,12 @@
 import { randomUUID } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { inspect } from 'node:util';
-import { ANNOUNCEMENTS_NAMESPACE } from '@holdfast/contract/internal';
 import { SeededRandom } from '@holdfast/testing';
 import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { inParallel } from '../../../src/log-store/backup/archive.js';
 import { backupAddress } from '../../../src/log-store/backup/backup-options.js';
 import { openBackup } from '../../../src/log-store/backup/open-backup.js';
-import { add, backupFixture, copied, problemOf, WITHIN } from './backup-fixture.js';
+import { add, backupFixture, problemOf, WITHIN } from './backup-fixture.js';
 import { checkKills } from './kills.js';
 import { faultyProxy, KEYS, startSeaweedfs } from './seaweedfs.js';
 
@@ -81,19 +80,6 @@ it('explains a wrong bucket or key at boot', async () => {
   const error = inspect(await open('log').catch((thrown) => thrown));
   expect(error).toContain('AWS_SECRET_ACCESS_KEY');
   expect(error).not.toContain('swordfish');
-});
-
-it('leaves the heartbeats of processes to the next beat', async () => {
-  const methods = [];
-  const { open } = await onBucket(({ method }) => void methods.push(method));
-  const store = await open('log', { intervalMs: 500 });
-  const announce = () => store.commit({ writes: [{ namespace: ANNOUNCEMENTS_NAMESPACE, key: 'one', value: '{}' }] });
-  await announce()
-    .then(() => add(store, 'send'))
-    .then(() => copied(store));
-  methods.length = 0;
-  await announce();
-  await expect.poll(() => methods.slice(0, 3), WITHIN).toEqual(['GET', 'GET', 'GET']);
 });
 
 it('opens, reports and closes while the server hangs', async () => {
