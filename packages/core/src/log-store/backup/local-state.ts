@@ -78,8 +78,11 @@ export class LocalState {
     this.#write(this.#restored, Buffer.from(headId), true);
   }
 
+  /** Durable, because a directory that counts as restored does not open while the backup is unreachable. */
   clearRestored(): void {
-    unlessMissing(() => this.#fileSystem.remove(this.#restored));
+    if (this.restoredFrom === '') return;
+    this.#fileSystem.remove(this.#restored);
+    this.#fileSystem.syncDirectory(this.folder);
   }
 
   /** Searches the ids of all targets, because one backup can be moved, or be reached under several addresses. */

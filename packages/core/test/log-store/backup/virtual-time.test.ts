@@ -73,3 +73,16 @@ it('continues its backup after a power failure', async () => {
     expect(await backedUp(backup)).toEqual(['send']);
   }
 });
+
+it('does not take a directory for newly restored after a power failure', async () => {
+  for (let seed = 0; seed < 8; seed++) {
+    const backup = new SimulatedBackup(seed);
+    await (await backup.start(new SimDisk())).close();
+    const { disk } = await backup.restore();
+    (await backup.start(disk)).kill();
+    disk.crash(backup.random);
+    backup.faultFor = () => 'rejected';
+    await backup.start(disk);
+    expect(backup.warnings).toEqual(['BACKUP_RESTORED', 'BACKUP_UNREACHABLE']);
+  }
+});
