@@ -4,6 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { storeView } from '@holdfast/contract/internal';
 import { Flows, Limits, openLogStore, Queue, richCodec, startWorker } from '@holdfast/core';
 import { publishRules } from '@holdfast/core/internal';
 import { Operator } from '@holdfast/core/internal/operator';
@@ -22,6 +23,7 @@ const sealed = {
 };
 
 const actionsOn = (store) => new Operator({ store, warn() {} }).actions;
+const writePlain = (store) => actionsOn(store).enqueue.encoded({ queue: 'q', name: 'x', payload: TEXT }, ADMIN);
 const fileOf =
   (...lines) =>
   () => [Buffer.from(lines.map((line) => JSON.stringify(line)).join('\n'))];
@@ -52,8 +54,7 @@ async function beanstalk(context, store) {
 
 describe.for(
   Object.entries({
-    'holdfast enqueue': ({ store }) =>
-      actionsOn(store).enqueue.encoded({ queue: 'q', name: 'x', payload: TEXT }, ADMIN),
+    'holdfast enqueue': ({ store }) => writePlain(store),
     'an edited clone': ({ store, id, codec }) =>
       actionsOn(store).job.clone({ id, payload: codec === sealed ? TEXT : codec.encode(VALUE) }, ADMIN),
     'holdfast send': ({ store, id }) =>
@@ -119,11 +120,50 @@ test('another process knows the codec of a queue before its first worker starts'
   const open = await sharedLog(context);
   const [store, other] = [await open(), await open()];
   await new Queue('q', { store, codec: sealed }).enqueue('x', VALUE);
-  const write = () => actionsOn(other).enqueue.encoded({ queue: 'q', name: 'x', payload: TEXT }, ADMIN);
-  await vi.waitFor(() => expect(write()).rejects.toThrow('custom codec'));
+  await expect(writePlain(other)).rejects.toThrow('custom codec');
   // A script that uses the queue with another codec does not replace it.
   await new Queue('q', { store: await open(), codec: richCodec }).enqueue('x', VALUE);
-  await expect(write()).rejects.toThrow('custom codec');
+  await expect(writePlain(other)).rejects.toThrow('custom codec');
+  expect(await other.queues(['q'])).toMatchObject([{ counts: { ready: 2 } }]);
+});
+
+describe("a producer's codec", () => {
+  // A database commits the codec and the job on different connections, so either can finish first.
+  test.for(
+    Object.entries({
+      enqueue: (queue) => queue.enqueue('x', VALUE),
+      enqueueMany: (queue) => queue.enqueueMany([{ name: 'x', payload: VALUE }]),
+    }),
+  )('is published when the first %s resolves, even if the job is stored earlier', async ([, enqueue], context) => {
+    const open = await sharedLog(context);
+    const [own, other] = [await open(), await open()];
+    const commit = vi.fn(async (change) => {
+      await expect.poll(() => own.queues(['q'])).toMatchObject([{ counts: { ready: 2 } }]);
+      return own.commit(change);
+    });
+    const store = storeView(own, { commit });
+    await Promise.race([1, 2].map(() => enqueue(new Queue('q', { store, codec: sealed }))));
+    await expect(writePlain(other)).rejects.toThrow('custom codec');
+    expect(commit).toHaveBeenCalledOnce();
+  });
+
+  test('is published with the next job after a failure', async (context) => {
+    const open = await sharedLog(context);
+    const own = await open();
+    const commit = vi.fn((change) => own.commit(change)).mockRejectedValueOnce(new Error('Unavailable.'));
+    const queue = new Queue('q', { store: storeView(own, { commit }), codec: sealed });
+    for (const name of ['first', 'second']) await queue.enqueue(name, VALUE);
+    await expect(writePlain(await open())).rejects.toThrow('custom codec');
+  });
+
+  test('does not block a transaction that holds the last connection', async (context) => {
+    const store = storeView(await openStore(context), {
+      commit: () => new Promise(() => {}),
+      enqueue: async () => [{ outcome: 'created' }],
+    });
+    const queue = new Queue('q', { store, codec: sealed });
+    expect(await queue.enqueue('x', VALUE, { transaction: {} })).toEqual({ outcome: 'created' });
+  });
 });
 
 test('results cross codecs in a flow, but jobs cannot move between them', async (context) => {

@@ -133,7 +133,7 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
     if (jobs.length === 0) return [];
     const encoded = this.#payloads.many(jobs);
     const payloads = encoded instanceof Promise ? await encoded : encoded;
-    return this.store.enqueue(
+    return this.#storeJobs(
       jobs.map((job, index) => {
         checkJobOptions(job, index, ENTRY_KEYS);
         return this.#newJob(job.name, payloads[index]!, job, index);
@@ -324,16 +324,29 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
   ): Promise<Enqueued> {
     if (options !== undefined) checkJobOptions(options, 0, CALL_KEYS);
     const job = this.#newJob(name, payload, options);
-    return this.store.enqueue([job], callOptionsOf(options)).then(first);
+    return this.#storeJobs([job], callOptionsOf(options)).then(first);
   }
 
   #newJob(name: string, payload: Payload, options: JobOptions | undefined, index = 0): NewJob {
     const job = jobWith({ queue: this.name, name, payload }, options, this.#defaults);
     checkLimitSupport(this.store, job, index);
-    // The enqueue reports an unavailable store, and the first worker publishes the codec again.
-    if (this.#mustOfferCodec) offerCodec(this.store, this.name, this.codec).catch(() => {});
-    this.#mustOfferCodec = false;
+    if (this.#mustOfferCodec) void this.#offerCodec();
     return job;
+  }
+
+  /**
+   * Also waits until the codec is published, because other processes can store plain JSON in the queue until then. A
+   * call in a transaction cannot wait for that, because open transactions may be holding all connections.
+   */
+  #storeJobs(jobs: readonly NewJob[], options: EnqueueOptions<Transaction> | undefined): Promise<Enqueued[]> {
+    const stored = this.store.enqueue(jobs, options);
+    if (!this.#mustOfferCodec || options?.transaction !== undefined) return stored;
+    return Promise.all([stored, this.#offerCodec()]).then(([enqueued]) => enqueued);
+  }
+
+  /** Never rejects, because the job may have been stored regardless. After a failure, the next job tries again. */
+  async #offerCodec(): Promise<void> {
+    if (await offerCodec(this.store, this.name, this.codec)) this.#mustOfferCodec = false;
   }
 }
 

@@ -21,7 +21,7 @@ interface PublishedRules {
 const QUEUES_MAX = 10_000;
 
 const declaredOn = perStore(() => new LruMap<string, DeclaredRules>(QUEUES_MAX));
-const offeredOn = perStore(() => new LruMap<string, true>(QUEUES_MAX));
+const offeredOn = perStore(() => new LruMap<string, Promise<boolean>>(QUEUES_MAX));
 
 /** Adds to the rules of a queue in this process. */
 export function declareRules(store: object, queue: string, rules: DeclaredRules): void {
@@ -29,10 +29,28 @@ export function declareRules(store: object, queue: string, rules: DeclaredRules)
   declared.set(queue, { ...declared.get(queue), ...rules }, 1);
 }
 
-/** Publishes the codec of a producer, unless the queue has published rules, such as a worker's. */
-export async function offerCodec(store: Store, queue: string, codec: PayloadCodec): Promise<void> {
-  if (!supportsEntries(store) || store.capabilities?.readOnly || offeredOn(store).get(queue)) return;
-  offeredOn(store).set(queue, true, 1);
+/**
+ * Publishes the codec of a producer, unless the queue has published rules, such as a worker's. The producers of a queue
+ * share one write.
+ * @returns false if the write failed, in which case the next call repeats it
+ */
+export function offerCodec(store: Store, queue: string, codec: PayloadCodec): Promise<boolean> {
+  const offers = offeredOn(store);
+  const offer =
+    offers.get(queue) ??
+    publishFormatIfAbsent(store, queue, codec).then(
+      () => true,
+      () => {
+        offers.delete(queue);
+        return false;
+      },
+    );
+  offers.set(queue, offer, 1);
+  return offer;
+}
+
+async function publishFormatIfAbsent(store: Store, queue: string, codec: PayloadCodec): Promise<void> {
+  if (!supportsEntries(store) || store.capabilities?.readOnly) return;
   const format = formatOf(codec);
   // Only these formats require other writers to encode their payloads.
   if (format !== 'rich' && !format.startsWith('custom:')) return;
