@@ -1,4 +1,7 @@
 import 'reflect-metadata';
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Job, StepContext } from '@holdfast/core';
 import {
   getQueueToken,
   HoldfastAdminModule,
@@ -26,8 +29,9 @@ interface Operation {
 }
 
 class Mailer extends WorkerHost {
-  /** The result is too large to store, so one scheduled job gives every metric a sample, even worker errors. */
-  async process(): Promise<string> {
+  /** A step fails and the result is too large to store, so one scheduled job gives every metric a sample. */
+  async process(_: Job, { step }: StepContext): Promise<string> {
+    await step.run('send', () => Promise.reject(new Error('Declined.'))).catch(() => {});
     return 'x'.repeat(20_000_000);
   }
 }
@@ -38,8 +42,10 @@ let api: string;
 
 beforeAll(async () => {
   const { path, remove } = await temporaryDirectory();
+  const backup = { to: join(path, 'backup') };
+  mkdirSync(backup.to);
   const imports = [
-    HoldfastModule.forRoot({ store: logStore({ directory: path }) }),
+    HoldfastModule.forRoot({ store: logStore({ directory: join(path, 'log'), backup }) }),
     HoldfastModule.registerQueue({ name: 'mail' }),
     HoldfastAdminModule.forRoot({ path: '/admin', authorize: () => ({ role: 'admin', actor: 'test' }) }),
   ];

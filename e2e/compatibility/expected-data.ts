@@ -1,4 +1,13 @@
-import type { Enqueued, JobDetail, LeaseRef, NewJob, QueueSummary, RetentionOptions } from '@holdfast/contract';
+import type {
+  Alert,
+  AlertNotification,
+  Enqueued,
+  JobDetail,
+  LeaseRef,
+  NewJob,
+  QueueSummary,
+  RetentionOptions,
+} from '@holdfast/contract';
 
 /** Each feature was stored twice: before the log was compacted, and after. The age is the prefix of its queue. */
 export const AGES = ['old', 'new'] as const;
@@ -15,10 +24,11 @@ export const TYPED = {
 /** The contents of `<store>.expected.json`. Jobs and queues list only the fields that are compared. */
 export interface ExpectedData {
   readonly writtenAtMs: number;
-  readonly holdsUntilMs: number;
   readonly retention: RetentionOptions;
   /** Present if the release saved its retention in the store. */
   readonly storedRetention?: object;
+  /** Present if a backup was recorded: a time just before the job `new.leased` was enqueued. */
+  readonly backupPointMs?: number;
   readonly queues: readonly QueueSummary[];
   /** By label, which is also what `claimOrder` lists. */
   readonly jobs: Readonly<Record<string, JobDetail>>;
@@ -56,6 +66,9 @@ export interface ExpectedSteps extends ExpectedData {
   /** What `steps()` and `jobByKey()` return before any worker starts. */
   readonly oldSteps: Readonly<Record<string, unknown>>;
   readonly newSteps: Readonly<Record<string, unknown>>;
+  /** What the admin API and the gateway return. */
+  readonly oldOperations: Readonly<Record<string, unknown>>;
+  readonly newOperations: Readonly<Record<string, unknown>>;
 }
 
 interface RecordedSteps {
@@ -67,6 +80,30 @@ interface RecordedSteps {
   readonly kept: readonly [string, string];
   /** By job name and step name. */
   readonly idempotencyKeys: Readonly<Record<string, string>>;
+  /** SQS messages by the name of their queue, without its prefix. */
+  readonly messages: Readonly<Record<string, readonly object[]>>;
+  /** A death that no worker has reported. */
+  readonly death: { readonly id: string; readonly name: string; readonly class: string };
+  readonly alertKey: string;
+  /** The period of the recorded history. */
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+/** The expected data of a release that has job marks, queue rules and lasting SQS holds. */
+export interface ExpectedRules extends ExpectedSteps {
+  readonly rules: Readonly<Record<Age, RecordedRules>>;
+  readonly alerts: {
+    readonly undelivered: AlertNotification;
+    readonly firing: Pick<Alert, 'id' | 'key' | 'firedAtMs'>;
+    readonly silence: object;
+  };
+}
+
+interface RecordedRules {
+  /** Job ids and SQS receipt handles by label. */
+  readonly jobs: Readonly<Record<string, string>>;
+  readonly handles: Readonly<Record<'held' | 'returned', string>>;
 }
 
 /** The options with which to open a copy. A saved retention must apply without being passed again. */

@@ -11,6 +11,10 @@ export class Release {
     this.name = name;
   }
 
+  get writtenAtMs(): number {
+    return this.json<{ writtenAtMs: number }>('log.expected.json').writtenAtMs;
+  }
+
   /** The contents of a file, decompressed. */
   bytes(file: string): Buffer {
     const bytes = readFileSync(new URL(`${this.name}/${file}`, FOLDER));
@@ -25,6 +29,11 @@ export class Release {
     return JSON.parse(this.text(file));
   }
 
+  /** Whether the expected data has this section. */
+  has(section: string): boolean {
+    return section in this.json<object>('log.expected.json');
+  }
+
   /** The lists in api.json whose keys start with `kind`, each with the rest of its key. */
   names(kind: 'package' | 'exports' | 'types' | 'members' | 'admin routes' | 'cli'): [string, string[]][] {
     return Object.entries(this.json<Record<string, string[]>>('api.json'))
@@ -33,6 +42,8 @@ export class Release {
   }
 }
 
+/** Oldest first. */
 export const RELEASES: readonly Release[] = readdirSync(FOLDER, { withFileTypes: true })
   .filter((entry) => entry.isDirectory())
-  .map(({ name }) => new Release(name));
+  .map(({ name }) => new Release(name))
+  .sort((one, other) => one.writtenAtMs - other.writtenAtMs);

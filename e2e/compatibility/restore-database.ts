@@ -4,15 +4,19 @@ import { openMysqlStore } from '@holdfast/store-mysql';
 import { openPostgresStore } from '@holdfast/store-postgres';
 import mysql from 'mysql2/promise';
 import pg from 'pg';
+import { openMysqlStoreIn, REAL_ENVIRONMENT } from '../../packages/store-mysql/src/open-mysql-store.js';
+import { SqlText } from '../../packages/store-mysql/src/sql/sql-text.js';
 import { type ExpectedData, retentionOf } from './expected-data.js';
 import type { Release } from './release.js';
-import { AGE_MS, type RestoredStore } from './restored-store.js';
+import { clockFor, type RestoredStore } from './restored-store.js';
 
 const CONNECT_TIMEOUT_MS = 5000;
-/** The latest recorded time is the deletion of a dead flow, 14 days after `holdsUntilMs`. */
-const MARGIN_MS = 15 * 86_400_000;
-/** Throughput rows store their time as a number of these intervals. */
-const STEP_MS = 10_000;
+
+interface OpenOptions {
+  readonly connectionString: string;
+  readonly schema: string;
+  readonly retention?: RetentionOptions;
+}
 
 export interface Database {
   /** The prefix of its files in a release. */
@@ -21,7 +25,9 @@ export interface Database {
   readonly localUrl: string;
   run(url: string, script: string): Promise<void>;
   drop(schema: string): string;
-  open(options: { connectionString: string; schema: string; retention?: RetentionOptions }): Promise<JobStore>;
+  open(options: OpenOptions): Promise<JobStore>;
+  /** Opens an existing schema, whose statements then add this offset to the server's time. */
+  openWithOffset(options: OpenOptions, offsetMs: number): Promise<JobStore>;
 }
 
 export const POSTGRES: Database = {
@@ -35,6 +41,14 @@ export const POSTGRES: Database = {
   },
   drop: (schema) => `drop schema if exists ${schema} cascade`,
   open: openPostgresStore,
+  async openWithOffset(options, offsetMs) {
+    await this.run(
+      options.connectionString,
+      `create or replace function ${options.schema}.now_ms() returns int8 language sql volatile
+        as 'select floor(extract(epoch from clock_timestamp()) * 1000)::int8 + ${offsetMs}'`,
+    );
+    return openPostgresStore(options);
+  },
 };
 
 export const MARIADB: Database = {
@@ -58,6 +72,10 @@ export const MARIADB: Database = {
   },
   drop: (schema) => `drop database if exists ${schema}`,
   open: openMysqlStore,
+  openWithOffset(options, offsetMs) {
+    const now = new SqlText(`(${REAL_ENVIRONMENT.now.text} + ${offsetMs})`);
+    return openMysqlStoreIn(options, { ...REAL_ENVIRONMENT, now });
+  },
 };
 
 /** Why the database's tests must be skipped, if they must. A server that the environment names is never skipped. */
@@ -73,36 +91,15 @@ export async function skipReason({ urlVariable, localUrl, run }: Database): Prom
 export async function restoreDatabase(database: Database, release: Release): Promise<RestoredStore> {
   const url = process.env[database.urlVariable] ?? database.localUrl;
   const schema = `holdfast_released_${randomUUID().slice(0, 8)}`;
-  const expectedFile = `${database.name}.expected.json`;
-  const shift = timeShift(release.json(expectedFile));
-  const expected: ExpectedData = JSON.parse(shift(release.text(expectedFile)));
+  const expected = release.json<ExpectedData>(`${database.name}.expected.json`);
   const remove = () => database.run(url, database.drop(schema));
   try {
-    await database.run(url, shift(release.text(`${database.name}.sql.gz`)).replaceAll('holdfast_released', schema));
+    await database.run(url, release.text(`${database.name}.sql.gz`).replaceAll('holdfast_released', schema));
   } catch (error) {
     await remove();
     throw error;
   }
-  return {
-    expected,
-    remove,
-    open: () => database.open({ connectionString: url, schema, ...retentionOf(expected) }),
-  };
-}
-
-/**
- * Returns a function that moves the timestamps in a text so that the data was written `AGE_MS` ago. Numbers outside the
- * recorded period, such as durations and the fixed dates that the caller chose, stay as they are.
- */
-function timeShift(expected: ExpectedData): (text: string) => string {
-  // Steps belong to a job by a hash of its enqueue time. Such data was recorded to stay valid for ten years instead.
-  if ('durable' in expected) return (text) => text;
-  const { writtenAtMs, holdsUntilMs } = expected;
-  const shiftMs = Math.round((Date.now() - AGE_MS - writtenAtMs) / STEP_MS) * STEP_MS;
-  const isRecorded = (ms: number) => ms >= writtenAtMs - STEP_MS && ms <= holdsUntilMs + MARGIN_MS;
-  return (text) =>
-    text.replace(/\b\d{9,13}\b/g, (digits) => {
-      const unitMs = [1, STEP_MS].find((unit) => isRecorded(Number(digits) * unit));
-      return unitMs === undefined ? digits : String(Number(digits) + shiftMs / unitMs);
-    });
+  const clock = clockFor(expected);
+  const options = { connectionString: url, schema, ...retentionOf(expected) };
+  return { expected, clock, remove, open: () => database.openWithOffset(options, clock.now() - Date.now()) };
 }

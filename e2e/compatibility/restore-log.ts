@@ -1,49 +1,64 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Clock } from '@holdfast/contract';
 import { openInThreadStore } from '@holdfast/core/in-thread';
 import { NodeFileSystem } from '@holdfast/core/log';
 import { SeededRandom } from '@holdfast/testing';
 import { parseTar } from 'nanotar';
 import { temporaryDirectory } from '../demo/temporary-directory.js';
+import { outputOf, run } from '../packages/command.js';
 import { type ExpectedData, retentionOf } from './expected-data.js';
 import type { Release } from './release.js';
-import { AGE_MS, type RestoredStore } from './restored-store.js';
+import { clockFor, type RestoredStore } from './restored-store.js';
 
-/** Unpacks the log. It opens in this thread, because only that entry point accepts a clock. */
-export async function restoreLog(release: Release): Promise<RestoredStore & { readonly directory: string }> {
-  const expected = release.json<ExpectedData>('log.expected.json');
-  const { path, remove } = await temporaryDirectory();
-  for (const { name, type, data = '' } of parseTar(release.bytes('log.tar.gz'))) {
-    if (type === 'directory') mkdirSync(join(path, name));
-    else writeFileSync(join(path, name), data);
-  }
-  const directory = join(path, 'log');
-  const options = {
-    directory,
-    ...retentionOf(expected),
-    clock: clockStartingAt(expected.writtenAtMs + AGE_MS),
-    random: new SeededRandom(1),
-  };
-  return {
-    expected,
-    directory,
-    remove,
-    clock: options.clock,
-    open: () => openInThreadStore({ ...options, fileSystem: new NodeFileSystem() }),
-  };
+const CLI = join(import.meta.dirname, '..', 'node_modules', 'holdfast', 'dist/bin.js');
+
+type RestoredLog = RestoredStore & { readonly directory: string };
+
+/** A copy of the recorded log directory. */
+export function restoreLog(release: Release): Promise<RestoredLog> {
+  return createCopy(release, (parent) => unpack(release, 'log', parent));
 }
 
-function clockStartingAt(startMs: number): Clock {
-  const offsetMs = startMs - performance.now();
-  return {
-    now: () => Math.floor(offsetMs + performance.now()),
-    monotonicMs: () => performance.now(),
-    setTimer(ms, call) {
-      // setTimeout fires at once for longer delays than this.
-      const timeout = setTimeout(call, Math.min(Math.ceil(ms), 2 ** 31 - 1));
-      return Object.assign(timeout, { brand: 'timer' as const });
-    },
-    clearTimer: (timer) => clearTimeout(timer as NodeJS.Timeout),
-  };
+/**
+ * The log that `holdfast restore` creates from a backup.
+ * @param options.from Default: a copy of the recorded backup.
+ */
+export function restoreBackup(
+  release: Release,
+  { from, atMs }: { from?: string; atMs?: number } = {},
+): Promise<RestoredLog> {
+  return createCopy(release, async (parent) => {
+    const directory = join(parent, 'log');
+    const at = atMs === undefined ? [] : ['--at', new Date(atMs).toISOString()];
+    outputOf(await run(CLI, ['restore', from ?? unpack(release, 'backup', parent), directory, ...at], { cwd: parent }));
+    return directory;
+  });
+}
+
+/** @returns the unpacked folder */
+export function unpack(release: Release, folder: 'log' | 'backup', parent: string): string {
+  for (const { name, type, data = '' } of parseTar(release.bytes(`${folder}.tar.gz`))) {
+    if (type === 'directory') mkdirSync(join(parent, name));
+    else writeFileSync(join(parent, name), data);
+  }
+  return join(parent, folder);
+}
+
+/** The copy opens in this thread, because only that entry point accepts a clock. */
+async function createCopy(
+  release: Release,
+  createLog: (parent: string) => string | Promise<string>,
+): Promise<RestoredLog> {
+  const expected = release.json<ExpectedData>('log.expected.json');
+  const { path, remove } = await temporaryDirectory();
+  try {
+    const directory = await createLog(path);
+    const clock = clockFor(expected);
+    const options = { directory, ...retentionOf(expected), clock, random: new SeededRandom(1) };
+    const open = () => openInThreadStore({ ...options, fileSystem: new NodeFileSystem() });
+    return { expected, directory, clock, open, remove };
+  } catch (error) {
+    await remove();
+    throw error;
+  }
 }

@@ -1,39 +1,69 @@
+import { dirname } from 'node:path';
 import type { JobDetail, JobStore } from '@holdfast/contract';
 import { openLogStore, Queue } from '@holdfast/core';
-import { beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { eventually } from '../demo/eventually.js';
 import { type ExpectedData, recorded, retentionOf } from './expected-data.js';
 import { RELEASES } from './release.js';
-import { MARIADB, POSTGRES, restoreDatabase, skipReason } from './restore-database.js';
-import { restoreLog } from './restore-log.js';
+import { restoreBackup, restoreLog, unpack } from './restore-log.js';
 import type { RestoredStore } from './restored-store.js';
+import { sourcesWith } from './sources.js';
 
-const SKIP_REASONS = new Map([
-  [POSTGRES, await skipReason(POSTGRES)],
-  [MARIADB, await skipReason(MARIADB)],
-]);
+describe.each(await sourcesWith('jobs'))('the $name', ({ unavailable, restore }) => {
+  if (unavailable === undefined) testStoredData(restore);
+  else it('opens', ({ skip }) => skip(unavailable));
+});
 
-for (const release of RELEASES) {
-  describe(`log data of ${release.name}`, () => {
-    testStoredData(() => restoreLog(release));
+it.each(RELEASES)(
+  'the log of $name keeps its finished jobs on the engine thread, with the real clock',
+  async (release) => {
+    const { directory, expected, remove } = await restoreLog(release);
+    onTestFinished(remove);
+    const store = await openLogStore({ directory, ...retentionOf(expected) });
+    onTestFinished(() => store.close());
+    await expectJobs(store, finishedJobs(expected));
+  },
+);
 
-    it('opens on the engine thread with the real clock, and keeps the finished jobs', async () => {
-      const { directory, expected, remove } = await restoreLog(release);
-      onTestFinished(remove);
-      const store = await openLogStore({ directory, ...retentionOf(expected) });
-      onTestFinished(() => store.close());
-      const finished = Object.values(expected.jobs).filter(({ state }) => state !== 'ready' && state !== 'scheduled');
-      await expectJobs(store, finished);
-    });
-  });
+describe.each(RELEASES.filter((release) => release.has('backupPointMs')))('the backup of $name', (release) => {
+  const expected = release.json<ExpectedData>('log.expected.json');
 
-  for (const [database, reason] of SKIP_REASONS) {
-    describe(`${database.name} data of ${release.name}`, () => {
-      if (reason === undefined) testStoredData(() => restoreDatabase(database, release));
-      else it('opens', ({ skip }) => skip(reason));
-    });
+  async function openRestored(options: Parameters<typeof restoreBackup>[1]): Promise<JobStore> {
+    const copy = await restoreBackup(release, options);
+    onTestFinished(copy.remove);
+    const store = await copy.open();
+    onTestFinished(() => store.close());
+    return store;
   }
-}
+
+  async function expectEarlierPoint(from?: string): Promise<void> {
+    const store = await openRestored({ from, atMs: expected.backupPointMs });
+    const laterIds = expected.then.staleLeases.map(({ id }) => id);
+    expect(await store.job(expected.jobs['new.leased']!.id)).toBeUndefined();
+    await expectJobs(
+      store,
+      Object.values(expected.jobs).filter(({ id }) => !laterIds.includes(id)),
+    );
+  }
+
+  it('restores an earlier time with --at', () => expectEarlierPoint());
+
+  it('is continued by the recorded log, and keeps its earlier points', async () => {
+    const { directory, remove } = await restoreLog(release);
+    onTestFinished(remove);
+    // The backup's thread uses the real clock, by which the recorded points can have any age.
+    const backup = { to: unpack(release, 'backup', dirname(directory)), keepMs: Number.MAX_SAFE_INTEGER };
+    const logger = { warn: vi.fn() };
+    const store = await openLogStore({ directory, backup, logger });
+    const { id } = await new Queue('upgraded', { store }).enqueue('send', null).finally(() => store.close());
+    expect(logger.warn).not.toHaveBeenCalledWith(expect.stringContaining(backup.to));
+
+    const restored = await openRestored({ from: backup.to });
+    expect(await restored.job(id)).toMatchObject({ queue: 'upgraded', name: 'send' });
+    await expectJobs(restored, finishedJobs(expected));
+    await expectEarlierPoint(backup.to);
+  });
+});
 
 /** The tests share one copy, and each opens it again. Only the last two tests change jobs. */
 function testStoredData(restore: () => Promise<RestoredStore>): void {
@@ -53,8 +83,11 @@ function testStoredData(restore: () => Promise<RestoredStore>): void {
   });
 
   beforeEach(async () => {
-    await eventually('the recorded leases end', 60_000, async () =>
-      (await store.queues()).every(({ counts }) => counts.leased === 0) ? true : undefined,
+    // Only SQS holds outlast the killed process.
+    await eventually("the workers' leases end", 60_000, async () =>
+      (await store.queues()).every(({ name, counts }) => counts.leased === 0 || name.endsWith('-held'))
+        ? true
+        : undefined,
     );
   });
 
@@ -108,6 +141,10 @@ function testStoredData(restore: () => Promise<RestoredStore>): void {
     const page = await store.entries?.({ namespace, keys: ['key'] });
     expect(await store.jobStates?.(page?.entries[0]?.jobIds ?? [])).toEqual(['ready']);
   });
+}
+
+function finishedJobs({ jobs }: ExpectedData): JobDetail[] {
+  return Object.values(jobs).filter(({ state }) => state !== 'ready' && state !== 'scheduled');
 }
 
 async function expectJobs(store: JobStore, jobs: readonly JobDetail[]): Promise<void> {
