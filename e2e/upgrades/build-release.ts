@@ -13,7 +13,7 @@ import {
 import { createRequire } from 'node:module';
 import { dirname, join, relative } from 'node:path';
 import { parseTar } from 'nanotar';
-import type { Release } from '../compatibility/release.js';
+import { RELEASES, type Release } from '../compatibility/release.js';
 
 const ROOT = join(import.meta.dirname, '..', '..');
 const COMPILER = join(ROOT, 'e2e', 'node_modules', 'typescript', 'bin', 'tsc');
@@ -27,10 +27,14 @@ const BUILD_ID = createHash('sha256')
   .slice(0, 8);
 
 /**
- * Why the release cannot be built, or `undefined` if it can. A release is named after its commit.
+ * Why this run does not build the release, or `undefined` if it does. Builds are slow, so only the release suite makes
+ * those before the latest. A release is named after its commit.
  * @throws Error on GitHub Actions, whose default shallow checkout would otherwise skip these tests unnoticed
  */
 export function whyNotBuildable({ name }: Release): string | undefined {
+  if (name !== RELEASES.at(-1)?.name && process.env.HOLDFAST_TEST_FULL !== '1') {
+    return `${name} is not the latest release. Set HOLDFAST_TEST_FULL=1 to build it.`;
+  }
   const { status } = spawnSync('git', ['cat-file', '-e', `${name}^{commit}`], { cwd: ROOT });
   if (status === 0) return undefined;
   const problem = `The commit ${name} is not in this checkout.`;

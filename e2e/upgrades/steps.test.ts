@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import * as current from '@holdfast/core';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { startWaitingJob } from '../../packages/store-tests/src/steps/waiting-job.js';
-import { Release } from '../compatibility/release.js';
+import { RELEASES, Release } from '../compatibility/release.js';
 import { temporaryDirectory } from '../demo/temporary-directory.js';
 import { loadRelease, whyNotBuildable } from './build-release.js';
 
@@ -28,36 +28,37 @@ it(`steps work while ${release.name} owns the log, runs the spawned jobs and end
   await finish(connected);
 }, 120_000);
 
-const withSteps = new Release('96bd4ef8');
+const WITH_STEPS = RELEASES.filter((one) => one.has('durable'));
 
-it(`workers of ${withSteps.name} and of this version take turns on a job while the release owns the log`, async ({
-  skip,
-}) => {
-  const unbuildable = whyNotBuildable(withSteps);
-  if (unbuildable !== undefined) skip(unbuildable);
-  const { path, remove } = await temporaryDirectory();
-  onTestFinished(remove);
-  const versions = [];
-  for (const core of [loadRelease<typeof current>(withSteps, 'core'), current]) {
-    const store = await core.openLogStore({ directory: join(path, 'log'), shared: true });
-    onTestFinished(() => store.close());
-    versions.push({ core, store });
-  }
-  const queue = new current.Queue('orders', { store: versions[1].store });
-  const { id } = await queue.enqueue('order', null, { dedupe: { key: 'order' } });
-  const [turns, primary, fallback] = [[0, 1, 2, 3], vi.fn().mockRejectedValue(new Error('Declined.')), vi.fn()];
-  const handler = async (_, { step }) => {
-    for (const turn of turns) {
-      await step.receive(`turn ${turn}`, { messages: ['go'], timeoutMs: 600_000 });
-      await step.run(`primary ${turn}`, primary).catch(() => step.run(`fallback ${turn}`, fallback));
+it.for(WITH_STEPS)(
+  'workers of $name, which owns the log, take turns with current ones',
+  async (withSteps, { skip }) => {
+    const unbuildable = whyNotBuildable(withSteps);
+    if (unbuildable !== undefined) skip(unbuildable);
+    const { path, remove } = await temporaryDirectory();
+    onTestFinished(remove);
+    const versions = [];
+    for (const core of [loadRelease<typeof current>(withSteps, 'core'), current]) {
+      const store = await core.openLogStore({ directory: join(path, 'log'), shared: true });
+      onTestFinished(() => store.close());
+      versions.push({ core, store });
     }
-  };
-  for (const turn of turns) {
-    const { core, store } = versions[turn % 2];
-    const worker = core.startWorker({ store, queue: 'orders', handler });
-    await queue.send(id, 'go');
-    await vi.waitFor(() => expect(fallback).toHaveBeenCalledTimes(turn + 1)).finally(() => worker.close());
-  }
-  expect(await queue.job(id)).toMatchObject({ state: 'completed', attempts: 1 });
-  expect(primary).toHaveBeenCalledTimes(turns.length);
-}, 120_000);
+    const queue = new current.Queue('orders', { store: versions[1].store });
+    const { id } = await queue.enqueue('order', null, { dedupe: { key: 'order' } });
+    const [turns, primary, fallback] = [[0, 1, 2, 3], vi.fn().mockRejectedValue(new Error('Declined.')), vi.fn()];
+    const handler = async (_, { step }) => {
+      for (const turn of turns) {
+        await step.receive(`turn ${turn}`, { messages: ['go'], timeoutMs: 600_000 });
+        await step.run(`primary ${turn}`, primary).catch(() => step.run(`fallback ${turn}`, fallback));
+      }
+    };
+    for (const turn of turns) {
+      const { core, store } = versions[turn % 2];
+      const worker = core.startWorker({ store, queue: 'orders', handler });
+      await queue.send(id, 'go');
+      await vi.waitFor(() => expect(fallback).toHaveBeenCalledTimes(turn + 1)).finally(() => worker.close());
+    }
+    expect(await queue.job(id)).toMatchObject({ state: 'completed', attempts: 1 });
+    expect(primary).toHaveBeenCalledTimes(turns.length);
+  },
+);
