@@ -2,6 +2,7 @@ import { type Commit, RetryAfter, StepFailedError, StoreFailedError, Unrecoverab
 import { STEPS_NAMESPACE } from '@holdfast/contract/internal';
 import { describe, expect, it, vi } from 'vitest';
 import { fail, type Script, stepFixture } from '../../test/steps/step-fixture.js';
+import { startWorker } from '../start-worker.js';
 
 const TWICE = { maxAttempts: 2, backoff: { kind: 'fixed', baseMs: 1000, jitter: 'none' } } as const;
 
@@ -79,6 +80,25 @@ describe('step.run', () => {
     expect(await f.queue.waitFor(id)).toBe(7);
     expect(work).toHaveBeenCalledOnce();
     expect(f.errors).toEqual(['step']);
+  });
+
+  it('records nothing once a later lease has recorded a step', async () => {
+    const f = stepFixture(
+      ({ run }, _, context) => {
+        // The worker is not notified that its lease has ended.
+        Object.assign(context, { loseLease: () => false });
+        return run('charge', f.slowly(1000, 'stale'));
+      },
+      { concurrency: 1, leaseMs: 600_000 },
+    );
+    const id = await f.start();
+    await f.store.release((await f.store.leases(1)).map(({ token }) => ({ id, token })));
+    const handler = (_, { step }) =>
+      step.run('reserve', () => {}).then(() => step.run('charge', f.slowly(2000, 'current')));
+    startWorker({ store: f.store, clock: f.clock, queue: 'work', handler, scheduler: false });
+    await f.advance(1000);
+    await f.advance(2000);
+    expect(await f.queue.job(id)).toMatchObject({ state: 'completed', result: 'current' });
   });
 
   it('does not start over if its job and steps are deleted before it notices', async () => {

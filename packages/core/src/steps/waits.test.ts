@@ -69,6 +69,8 @@ describe('step.sleep', () => {
 describe('messages', () => {
   it.each(['commit', 'release'] as const)("arrive when they are sent just before the receiver's %s", async (method) => {
     const f = stepFixture(receiveByKey);
+    // The worker commits when it starts, and that must not be the call that is held.
+    await f.advance();
     const held = f.faults.hold(method, { times: 1 });
     const id = await f.start();
     await f.queue.send(KEY, 'yes', 1);

@@ -2,6 +2,7 @@ import { type AlertMessage, type AttentionItem, StoreFailedError } from '@holdfa
 import { backgroundTasksOf } from '@holdfast/contract/internal';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { expect, it, vi } from 'vitest';
+import { Flows, Queue, startWorker } from '../../index.js';
 import { Redaction } from '../redaction/redaction.js';
 import { Operator } from '../start-operator.js';
 import type { Deliver } from './alert-sender.js';
@@ -188,6 +189,36 @@ it('sends only the ends of alerts during a silence, and afterwards what is still
   expect(changes()).toEqual(['+mail', '-mail', '+sms']);
   await idle(['mail', 'sms'], 2 * MINUTE_MS);
   expect(changes().slice(3)).toEqual(['+mail']);
+});
+
+it('silences only the named queue, until the silence ends', async () => {
+  const { idle, changes, alerts, store } = setUp(1);
+  await new Queue('mail', { store }).enqueue('send', null);
+  await alerts.silence('queue:mail', 2 * MINUTE_MS, BY);
+  await idle(['mail', 'mail-bulk', 'sms']);
+  expect(changes()).toEqual(['+mail-bulk +sms']);
+  await idle(['mail', 'mail-bulk', 'sms'], 2 * MINUTE_MS);
+  expect(changes().slice(1)).toEqual(['+mail']);
+});
+
+it('fires when no process has advanced a flow for 15 minutes, and clears when one does', async () => {
+  const { clock, store, start, changes, messages } = setUp(0);
+  const queue = new Queue('mail', { store });
+  const drafts = { render: queue.draft('render', null), send: queue.draft('send', null, { after: ['render'] }) };
+  await new Flows({ store, clock }).enqueue(drafts);
+  // A worker would advance the flow itself.
+  await store.ack(await store.claim({ queues: ['mail'], limit: 1, leaseMs: MINUTE_MS, worker: 'gone' }));
+  start({ warnings: new Operator({ store, clock, warn: expect.unreachable }).warnings });
+  await clock.advance(14 * MINUTE_MS);
+  expect(changes()).toEqual([]);
+  await clock.advance(2 * MINUTE_MS);
+  expect(changes()).toEqual(['+stalledCoordinator']);
+  expect(messages()[0].text).toContain('have not advanced for 15 minutes');
+
+  const worker = startWorker({ store, clock, queue: 'mail', handler() {} });
+  await clock.advance(MINUTE_MS);
+  await worker.close();
+  expect(changes().slice(1)).toEqual(['-stalledCoordinator']);
 });
 
 it('bounds the state, but admits the first alert of each kind', () => {
