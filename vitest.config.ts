@@ -5,13 +5,16 @@ import process from 'node:process';
 import { defineConfig, mergeConfig, type ViteUserConfig } from 'vitest/config';
 import { constantImports } from './packages/core/test/constant-imports.js';
 import { MUTANTS } from './packages/core/test/mutants/all-mutants.js';
-import { mutantPlugin } from './packages/core/test/mutants/mutant-plugin.js';
+import { mutantPlugin, sqlStoreSource } from './packages/core/test/mutants/mutant-plugin.js';
 import { TEST_DEFAULTS } from './tools/test-run/vitest-defaults.mjs';
 
 const root = import.meta.dirname;
 
 /** HOLDFAST_MUTANT=name runs the tests against that mutant, to show which of them catch it. */
 const mutant = MUTANTS.find(({ name }) => name === process.env.HOLDFAST_MUTANT);
+
+/** Only a run with a mutant loads the logic that the SQL stores share from its source. */
+const SQL_PROJECT = { plugins: mutant === undefined ? [] : [mutantPlugin(() => mutant), sqlStoreSource()] };
 
 const OVERRIDES: Readonly<Record<string, ViteUserConfig>> = {
   'apps/dashboard': { test: { environment: 'happy-dom', setupFiles: ['src/testing/block-fetch.ts'] } },
@@ -20,6 +23,9 @@ const OVERRIDES: Readonly<Record<string, ViteUserConfig>> = {
     test: { setupFiles: ['test/seed-properties.ts'] },
   },
   'packages/gateway': { test: { env: { AWS_EC2_METADATA_DISABLED: 'true' } } },
+  'packages/sql-store': SQL_PROJECT,
+  'packages/store-mysql': SQL_PROJECT,
+  'packages/store-postgres': SQL_PROJECT,
   // These tests mock a module.
   'tools/test-run': { test: { include: ['*.test.ts'], isolate: true } },
 };

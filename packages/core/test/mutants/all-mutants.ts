@@ -1,3 +1,4 @@
+import { ALERT_MUTANTS } from './alert-mutants.js';
 import { CLIENT_MUTANTS } from './client-mutants.js';
 import { COMPACTION_MUTANTS } from './compaction-mutants.js';
 import { DEBOUNCE_MUTANTS } from './debounce-mutants.js';
@@ -9,6 +10,8 @@ import { LOG_MUTANTS } from './log-mutants.js';
 import type { Mutant } from './mutant.js';
 import { NOTICE_MUTANTS } from './notice-mutants.js';
 import { QUEUE_MUTANTS } from './queue-mutants.js';
+import { SQL_MUTANTS } from './sql-mutants.js';
+import { STEP_MUTANTS } from './step-mutants.js';
 
 export const MUTANTS: readonly Mutant[] = [
   ...LOG_MUTANTS,
@@ -21,4 +24,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...COMPACTION_MUTANTS,
   ...CLIENT_MUTANTS,
   ...QUEUE_MUTANTS,
+  ...STEP_MUTANTS,
+  ...ALERT_MUTANTS,
+  ...SQL_MUTANTS,
 ];

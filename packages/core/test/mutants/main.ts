@@ -69,7 +69,7 @@ async function runFile(
 ): Promise<Outcome[]> {
   const tests = [...new Map(mutants.map(({ caughtBy }) => [JSON.stringify(caughtBy), caughtBy])).values()];
   const clean = await runner.runClean(tests);
-  const broken = new Map([...clean].map(([test, result]) => [JSON.stringify(test), cleanProblem(result)]));
+  const broken = new Map([...clean].map(([test, result]) => [JSON.stringify(test), cleanProblem(result, test)]));
   const outcomes: Outcome[] = [];
   for (const mutant of mutants) {
     const outcome = await runOne(runner, mutant, broken.get(JSON.stringify(mutant.caughtBy)));
@@ -81,7 +81,7 @@ async function runFile(
 
 async function runOne(runner: MutantRunner, mutant: Mutant, brokenTest: string | undefined): Promise<Outcome> {
   const startMs = performance.now();
-  const problem = brokenTest ?? survival(await runner.run(mutant.caughtBy, mutant));
+  const problem = brokenTest ?? survival(await runner.run(mutant.caughtBy, mutant), mutant.caughtBy);
   return { mutant, seconds: secondsSince(startMs), problem };
 }
 

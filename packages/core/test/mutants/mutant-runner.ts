@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { createVitest, escapeTestName, type TestCase, type TestModule, type Vitest } from 'vitest/node';
 import { constantImports } from '../constant-imports.js';
 import type { CatchingTest, Mutant } from './mutant.js';
-import { mutantPlugin } from './mutant-plugin.js';
+import { mutantPlugin, sqlStoreSource } from './mutant-plugin.js';
 import { NOT_LOADED, type Problem, type RunResult } from './verdict.js';
 
 /** Stops a mutant that loops forever from exhausting the machine's memory. */
@@ -34,13 +34,14 @@ export class MutantRunner {
         setupFiles: join(import.meta.dirname, 'runner-setup.ts'),
         server: { deps: { external: [/\/packages\/[^/]+\/dist\//] } },
         testTimeout: TEST_MS_MAX,
+        hookTimeout: TEST_MS_MAX,
         execArgv: [`--max-old-space-size=${HEAP_MIB_MAX}`, '--no-warnings'],
         // Failures are expected here, so Vitest's own output is suppressed.
         reporters: [{}],
         silent: true,
         maxWorkers: 1,
       },
-      { plugins: [mutantPlugin(() => mutated), constantImports()] },
+      { plugins: [mutantPlugin(() => mutated), sqlStoreSource(), constantImports()] },
     );
     await vitest.standalone();
     return new MutantRunner(root, vitest, (mutant) => {

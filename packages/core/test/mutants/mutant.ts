@@ -16,6 +16,10 @@ export interface CatchingTest {
   readonly title: string;
   /** The suite's name, if several suites have a test with this title. */
   readonly within?: string;
+  /** The file that has the title, if the test belongs to a shared suite. */
+  readonly definedIn?: string;
+  /** The server that the test needs. */
+  readonly database?: 'PostgreSQL' | 'MySQL';
 }
 
 /** @throws Error unless the mutant's text occurs exactly once in the source */

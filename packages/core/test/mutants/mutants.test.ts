@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { transformWithOxc } from 'vite';
 import { expect, it } from 'vitest';
@@ -21,8 +21,9 @@ it.each(MUTANTS)('$name matches the source once, and the result parses', async (
   await expect(transformWithOxc(mutated, mutant.file)).resolves.toBeDefined();
 });
 
-it.each(MUTANTS)('$name refers to an existing test', ({ caughtBy: { file, title, within } }) => {
-  const titles = literalsOf(read(file));
+it.each(MUTANTS)('$name refers to an existing test', ({ caughtBy: { file, title, within, definedIn = file } }) => {
+  expect(existsSync(resolve(ROOT, file))).toBe(true);
+  const titles = literalsOf(read(definedIn));
   expect(titles.some((literal) => isTitle(literal, title))).toBe(true);
   if (within !== undefined) expect(titles.some((literal) => within.endsWith(literal))).toBe(true);
 });
@@ -44,6 +45,16 @@ it('requires the test to exist and to pass without the mutant', () => {
   expect(cleanProblem({ passed: 1, problems: [{ kind: 'AssertionError', message: 'no' }] })).toMatch(
     /without a mutant/,
   );
+});
+
+it('never counts a missing or failing database as catching a mutant', () => {
+  const needs = { database: 'MySQL' } as const;
+  for (const verdict of [cleanProblem, survival]) {
+    expect(verdict({ passed: 0, problems: [] }, needs)).toContain('needs a MySQL server');
+  }
+  const failedWith = (kind: string) => survival({ passed: 0, problems: [{ kind, message: 'no' }] }, needs);
+  expect(failedWith('StoreFailedError')).toMatch(/crashed/);
+  expect(failedWith('AssertionError')).toBeUndefined();
 });
 
 /** Returns the contents of all string literals. */

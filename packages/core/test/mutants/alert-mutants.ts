@@ -1,0 +1,55 @@
+import type { Mutant } from './mutant.js';
+
+const OPERATOR = 'packages/core/src/operator';
+const TESTS = `${OPERATOR}/alerts/alerts.test.ts`;
+
+export const ALERT_MUTANTS: readonly Mutant[] = [
+  {
+    name: 'silence-covers-all-queues',
+    mistake: 'Silencing one queue silences all.',
+    file: `${OPERATOR}/alerts/alert-state.ts`,
+    text: 'keys.includes(key)',
+    replacement: "keys.includes(key) || key.startsWith('queue:')",
+    caughtBy: { file: TESTS, title: 'silences only the named queue' },
+  },
+  {
+    name: 'silence-never-ends',
+    mistake: 'A silence outlasts its duration.',
+    file: `${OPERATOR}/alerts/alert-state.ts`,
+    text: 'state.silences = state.silences.filter(({ untilMs }) => untilMs > nowMs);',
+    replacement: '',
+    caughtBy: { file: TESTS, title: 'silences only the named queue' },
+  },
+  {
+    name: 'stalled-coordinator-never-fires',
+    mistake: 'No alert reports that flows have stopped advancing.',
+    file: `${OPERATOR}/warnings/progress-warnings.ts`,
+    text: 'await stalledCoordinator(sources),',
+    replacement: '',
+    caughtBy: { file: TESTS, title: 'fires when no process has advanced a flow' },
+  },
+  {
+    name: 'alert-dropped-after-failure',
+    mistake: 'A message is dropped when its delivery fails.',
+    file: `${OPERATOR}/alerts/alert-sender.ts`,
+    text: 'outgoing.error = error;',
+    replacement: 'delete state.outgoing;',
+    caughtBy: { file: TESTS, title: 'retries a message unchanged and in order' },
+  },
+  {
+    name: 'alert-cleared-by-flood',
+    mistake: 'An alert clears because others push it off the list.',
+    file: `${OPERATOR}/alerts/alert-state.ts`,
+    text: ' || truncatedKinds?.includes(kind)',
+    replacement: '',
+    caughtBy: { file: TESTS, title: 'groups a flood' },
+  },
+  {
+    name: 'frozen-store-not-reported',
+    mistake: 'No alert reports a store that has stopped responding.',
+    file: `${OPERATOR}/alerts/alert-monitor.ts`,
+    text: 'this.#uncheckedProbes++;',
+    replacement: '',
+    caughtBy: { file: TESTS, title: 'reports a frozen store' },
+  },
+];
