@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { TEST_DEFAULTS } from '../tools/test-run/vitest-defaults.mjs';
 
@@ -6,6 +7,7 @@ export default defineConfig({
   test: {
     ...TEST_DEFAULTS,
     name: 'crash',
+    globalSetup: join(import.meta.dirname, '../tools/test-run/setup/test-seed.mjs'),
     include: ['{compatibility,crash,examples,packages,sharing,upgrades}/**/*.test.ts'],
     fileParallelism: false,
     testTimeout: 120_000,

@@ -1,6 +1,7 @@
 import process from 'node:process';
 import type { JobStore } from '@holdfast/contract';
 import type { OpenTransaction, SqlStoreHarness } from '@holdfast/store-tests/suites';
+import { chooseSeed } from '@holdfast/testing';
 import pg from 'pg';
 import { afterAll, it } from 'vitest';
 import {
@@ -88,6 +89,7 @@ export class PostgresHarness implements SqlStoreHarness<PostgresTransaction> {
   /** The connections of transactions, which a failed test may have left open. */
   #begun: pg.Client[] = [];
   readonly #control: pg.Pool;
+  #jitterSeeded: Promise<unknown> | undefined;
 
   constructor(url: string, options: Partial<PostgresStoreOptions> = {}) {
     this.url = url;
@@ -105,11 +107,18 @@ export class PostgresHarness implements SqlStoreHarness<PostgresTransaction> {
       ...options,
     });
     this.#stores.push(store);
+    await this.#seedJitter();
     return store;
   }
 
   source(connectionString = this.url) {
-    return postgresStore({ connectionString, schema: this.schema, connectionsMax: 4, ...this.#options });
+    const source = postgresStore({ connectionString, schema: this.schema, connectionsMax: 4, ...this.#options });
+    const open: typeof source.open = async (host) => {
+      const store = await source.open(host);
+      await this.#seedJitter();
+      return store;
+    };
+    return { ...source, open };
   }
 
   async leaders(): Promise<number> {
@@ -148,6 +157,7 @@ export class PostgresHarness implements SqlStoreHarness<PostgresTransaction> {
     const texts = tables
       .filter(({ name }) => !kept.includes(name))
       .map(({ name }) => `delete from ${this.schema}.${name};`);
+    texts.push(`select setval(to_regclass('${this.schema}.jitter_draws'), 1, false);`);
     await this.control(`${texts.join(' ')} update ${this.schema}.meta set opened = false;`);
   }
 
@@ -180,6 +190,23 @@ export class PostgresHarness implements SqlStoreHarness<PostgresTransaction> {
     } finally {
       await client.end();
     }
+  }
+
+  /**
+   * The server draws the jitter, so this gives it the sequence of tools/test-run/setup/seeded-jitter.cjs, for every
+   * process and role that uses the schema. A function that a test has already replaced is left as it is.
+   */
+  #seedJitter(): Promise<unknown> {
+    const { schema } = this;
+    const hash = `sha256(('${chooseSeed()} ' || nextval('${schema}.jitter_draws'))::bytea)`;
+    this.#jitterSeeded ??= this.query(`do $$ begin
+      if (select prosrc from pg_proc where oid = to_regproc('${schema}.fraction')) = 'select random()' then
+        create sequence ${schema}.jitter_draws;
+        create or replace function ${schema}.fraction() returns float8 language sql volatile security definer
+          as $body$ select ('x' || encode(${hash}, 'hex'))::bit(32)::int8 / 2 ^ 32 $body$;
+      end if;
+    end $$`);
+    return this.#jitterSeeded;
   }
 
   async #endAll(): Promise<void> {

@@ -28,6 +28,7 @@ export { exercisePools } from './pools.js';
 export { NO_PRISMA, type PrismaApplication, prismaLibrary } from './prisma.js';
 export { exerciseReplacing } from './replace-races.js';
 export { countRoundTrips, exerciseOtherNames } from './round-trips.js';
+export { checkSeededJitter } from './seeded-jitter.js';
 export { exerciseServerClock } from './server-clock.js';
 export { exerciseStoredSettings } from './stored-settings.js';
 export { exerciseTransactions, type InTransaction, type Library, type TransactionSuite } from './transactions.js';
