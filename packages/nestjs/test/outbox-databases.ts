@@ -77,6 +77,11 @@ export async function mysqlOutboxDatabase(): Promise<MysqlOutboxDatabase | strin
   const url = new URL(MYSQL);
   url.pathname = `/${schema}`;
   const pool = mysql.createPool(url.href);
+  // A relay holds a connection for the length of a transaction. `innodb_trx` would also list them, but it is a
+  // server-wide cache, which another client's query can leave stale.
+  const borrowed = new Set<number>();
+  pool.on('acquire', ({ threadId }) => borrowed.add(threadId));
+  pool.on('release', ({ threadId }) => borrowed.delete(threadId));
   const unchosenPool = mysql.createPool(MYSQL);
   onTestFinished(async () => {
     await pool.end();
@@ -100,11 +105,7 @@ export async function mysqlOutboxDatabase(): Promise<MysqlOutboxDatabase | strin
     },
     query: async (text) => (await pool.query<RowDataPacket[]>(text))[0],
     async terminateTransactions() {
-      const [sessions] = await admin.query<RowDataPacket[]>(
-        'SELECT id FROM information_schema.processlist WHERE db = ? AND id IN (SELECT trx_mysql_thread_id FROM information_schema.innodb_trx)',
-        [schema],
-      );
-      for (const { id } of sessions) await admin.query(`KILL ${Number(id)}`);
+      for (const id of [...borrowed]) await admin.query(`KILL ${id}`);
     },
   };
 }

@@ -8,8 +8,6 @@ import type { SqlStoreHarness } from './harness.js';
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'one' };
 const WITHIN = { timeout: 15_000, interval: 20 };
-/** InnoDB keeps returning cached lock waits if they are queried more often than every 100 ms. */
-const SELDOM = { timeout: 15_000, interval: 250 };
 
 export interface ConnectionSuite<Harness> {
   /** The default port, for URLs without one. */
@@ -100,7 +98,7 @@ async function expectNothingLeft(
     // A lone call would send its commit in its first message. A repeated request id needs a longer transaction.
     const call = Promise.all([1, 2].map(() => store.enqueue([JOB], { requestId: 'one' })));
     const failed = expect(call).rejects.toMatchObject({ name: 'StoreFailedError', outcome: 'rejected' });
-    await vi.waitFor(async () => expect(await waiting()).toBe(1), SELDOM);
+    await vi.waitFor(async () => expect(await waiting()).toBe(1), WITHIN);
     proxy.down();
     await failed;
   } finally {
@@ -176,7 +174,7 @@ async function expectNotHeldUp(
   const { waiting, release } = await hold();
   try {
     const failed = expect(store.enqueue([JOB], { requestId: 'one' })).rejects.toThrow(StoreFailedError);
-    await vi.waitFor(async () => expect(await waiting()).toBe(1), SELDOM);
+    await vi.waitFor(async () => expect(await waiting()).toBe(1), WITHIN);
     proxy.swallow();
     await failed;
     await expect(store.enqueue([JOB])).rejects.toThrow(StoreFailedError);
