@@ -1,12 +1,11 @@
-import { expect, onTestFinished } from 'vitest';
-import { databaseTests } from './harness/test-database.js';
+import { expect } from 'vitest';
+import { privateServerTests } from './harness/test-database.js';
 
-databaseTests({ sweepMs: 100 })(
+privateServerTests({ sweepMs: 100 })(
   'a role without privileges learns which backend holds back vacuum',
   async (harness) => {
     const { schema } = harness;
     await harness.query(`create role ${schema}; create schema ${schema} authorization ${schema}`);
-    onTestFinished(() => harness.query(`drop role ${schema}`));
     const url = new URL(harness.url);
     url.searchParams.set('options', `-c role=${schema}`);
     const store = await harness.open({ connectionString: url.href });

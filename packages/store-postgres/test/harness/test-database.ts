@@ -12,6 +12,7 @@ import {
   pgTransaction,
   postgresStore,
 } from '../../src/index.js';
+import { NO_CLUSTER, PrivateCluster } from './private-cluster.js';
 
 const CONNECT_TIMEOUT_MS = 2000;
 const URL_NAME = 'HOLDFAST_TEST_POSTGRES_URL';
@@ -53,10 +54,22 @@ type Test = (harness: PostgresHarness) => Promise<void>;
 
 /** Returns a function that registers tests, each with its own schema. */
 export function databaseTests(options: Partial<PostgresStoreOptions> = {}) {
-  return testsThrough((test, url) => {
-    const harness = new PostgresHarness(url, options);
-    return test(harness).finally(() => harness.close());
-  });
+  return testsThrough(inNewSchema(options));
+}
+
+/**
+ * Like `databaseTests`, but on a server of their own, which starts with the first test. Use it for tests that depend on
+ * the oldest open transaction, as vacuum does. A database is not enough, because a write holds back all databases.
+ */
+export function privateServerTests(options: Partial<PostgresStoreOptions> = {}) {
+  let cluster: Promise<PrivateCluster | undefined> | undefined;
+  afterAll(async () => (await cluster)?.close());
+  const findServer = () => {
+    // Autovacuum takes snapshots, and changes the statistics, at times that no test controls.
+    cluster ??= PrivateCluster.start(['autovacuum=off']);
+    return cluster;
+  };
+  return testsThrough(inNewSchema(options), findServer, NO_CLUSTER);
 }
 
 /** Like `databaseTests`, but with one schema that is emptied after each test. The tests must not alter its tables. */
@@ -69,12 +82,23 @@ export function reusedSchemaTests(options: Partial<PostgresStoreOptions> = {}) {
   });
 }
 
-function testsThrough(run: (test: Test, url: string) => Promise<void>) {
+function inNewSchema(options: Partial<PostgresStoreOptions>) {
+  return (test: Test, url: string) => {
+    const harness = new PostgresHarness(url, options);
+    return test(harness).finally(() => harness.close());
+  };
+}
+
+function testsThrough(
+  run: (test: Test, url: string) => Promise<void>,
+  findServer: () => Promise<{ readonly url: string } | undefined> = findTestDatabase,
+  skipReason = NO_DATABASE,
+) {
   return (name: string, test: Test, timeoutMs?: number): void =>
     it(name, { ...(timeoutMs === undefined ? {} : { timeout: timeoutMs }) }, async (context) => {
-      const database = await findTestDatabase();
-      if (database === undefined) return context.skip(NO_DATABASE);
-      await run(test, database.url);
+      const server = await findServer();
+      if (server === undefined) return context.skip(skipReason);
+      await run(test, server.url);
     });
 }
 

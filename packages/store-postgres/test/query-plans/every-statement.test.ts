@@ -5,10 +5,10 @@ import { pgTransaction } from '../../src/index.js';
 import { PLANNER } from '../../src/options.js';
 import { STILL_OPEN } from '../../src/sql/fragments.js';
 import { storeStatements } from '../../src/statements/index.js';
-import { databaseTests } from '../harness/test-database.js';
+import { privateServerTests } from '../harness/test-database.js';
 import { mostRows } from './plan-rows.js';
 
-const it = databaseTests({ retention: WORKLOAD_RETENTION });
+const it = privateServerTests({ retention: WORKLOAD_RETENTION });
 
 /** Sends the plan of each statement to the client, including those inside functions. */
 const EXPLAIN = `load 'auto_explain'; ${[
@@ -46,7 +46,6 @@ async function prepareTables(harness, analyzed) {
   const store = await harness.open();
   const tables = await harness.query('select tablename from pg_tables where schemaname = $1', [harness.schema]);
   const names = tables.map(({ tablename }) => `${harness.schema}.${tablename}`);
-  await harness.query(names.map((name) => `alter table ${name} set (autovacuum_enabled = off)`).join(';'));
   await addUnrelatedRows(store);
   if (analyzed === 'drained') await harness.empty();
   await harness.query(`vacuum (analyze, truncate false) ${names}`);

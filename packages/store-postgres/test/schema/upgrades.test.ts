@@ -1,7 +1,7 @@
 import { expect, onTestFinished, vi } from 'vitest';
 import { migratePostgresStore } from '../../src/index.js';
 import { movablePostgresStore, skipPostgresIds } from '../../src/moving.js';
-import { databaseTests, type PostgresHarness } from '../harness/test-database.js';
+import { databaseTests, type PostgresHarness, privateServerTests } from '../harness/test-database.js';
 
 const databaseTest = databaseTests();
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
@@ -128,7 +128,8 @@ databaseTest('draws ids and tokens without the migration that protects them, and
   await runJobs('after');
 });
 
-databaseTest(
+// A concurrent index build waits for every older snapshot, including those of other tests.
+privateServerTests()(
   'a large store works without the indexes of names, and builds them on request without blocking',
   async (harness) => {
     const { schema } = harness;
