@@ -170,17 +170,22 @@ export class PostgresHarness implements SqlStoreHarness<PostgresTransaction> {
     return this.open();
   }
 
-  /** Closes all stores and empties the tables, which is faster than recreating them. */
-  async empty(): Promise<void> {
+  /**
+   * Closes all stores and empties the tables, which is faster than recreating them.
+   * @param maxDeadRows A table with more is truncated. Any old transaction on the server keeps vacuum from removing
+   * them, and they would add up until the store of a later test reported that transaction.
+   */
+  async empty(maxDeadRows = 2000): Promise<void> {
     await this.#endAll();
-    const tables = await this.control<{ name: string }>(
-      "select relname as name from pg_class where relkind = 'r' and relnamespace = $1::regnamespace",
+    const tables = await this.control<{ name: string; dead: number }>(
+      `select relname as name, pg_stat_get_dead_tuples(oid)::int4 as dead
+      from pg_class where relkind = 'r' and relnamespace = $1::regnamespace`,
       [this.schema],
     );
     const kept = ['migration', 'meta', 'listening', 'virtual_clock'];
     const texts = tables
       .filter(({ name }) => !kept.includes(name))
-      .map(({ name }) => `delete from ${this.schema}.${name};`);
+      .map(({ name, dead }) => `${dead > maxDeadRows ? 'truncate' : 'delete from'} ${this.schema}.${name};`);
     texts.push(`select setval(to_regclass('${this.schema}.jitter_draws'), 1, false);`);
     await this.control(`${texts.join(' ')} update ${this.schema}.meta set opened = false;`);
   }

@@ -47,7 +47,8 @@ async function prepareTables(harness, analyzed) {
   const tables = await harness.query('select tablename from pg_tables where schemaname = $1', [harness.schema]);
   const names = tables.map(({ tablename }) => `${harness.schema}.${tablename}`);
   await addUnrelatedRows(store);
-  if (analyzed === 'drained') await harness.empty();
+  // Drained tables must keep their pages, so none is truncated.
+  if (analyzed === 'drained') await harness.empty(Number.POSITIVE_INFINITY);
   await harness.query(`vacuum (analyze, truncate false) ${names}`);
   const filler = analyzed === 'drained' ? await harness.open() : store;
   if (analyzed === 'drained') await addUnrelatedRows(filler);
