@@ -3,8 +3,6 @@ import mysql from 'mysql2/promise';
 import { expect, onTestFinished } from 'vitest';
 import { databaseTests } from '../harness/test-database.js';
 
-const it = databaseTests({ retention: WORKLOAD_RETENTION });
-
 /** The statements that may read more than their own rows. */
 const READS_MORE = [
   // Deadlines have no index, so that an extension touches none. There are only as many leases as running handlers.
@@ -36,6 +34,8 @@ function countingPool(uri, report) {
 }
 
 for (const analyzed of ['full', 'empty']) {
+  // Each test needs new tables, because emptied ones keep the statistics of the previous test.
+  const it = databaseTests({ retention: WORKLOAD_RETENTION });
   it(`no statement reads unrelated rows, with the statistics of ${analyzed} tables`, async (harness) => {
     const filler = await harness.open();
     const tables = (await harness.query(`show tables from ${harness.schema}`)).map(
