@@ -44,8 +44,13 @@ databaseTest(
   async (harness) => {
     const { schema, url: connectionString } = harness;
     const store = await harness.open();
-    for (let batch = 0; batch < 6; batch++)
-      await store.enqueue(Array(8400).fill({ queue: 'mail', name: 'x', payload: '' }));
+    await store.enqueue(Array(225).fill({ queue: 'mail', name: 'x', payload: '' }));
+    // A store is large from 50,001 rows in this table. The server creates them much faster than enqueues would.
+    const columns =
+      'queue_id, name, backoff_base_ms, backoff_max_ms, backoff_doubles, backoff_jitter, payload_size, enqueued_at_ms';
+    await harness.control(
+      `insert into hf.job (${columns}) select ${columns} from hf.job cross join (select number from hf.job) copies`,
+    );
     await harness.query(`delete from ${schema}.migration where version = -7`);
     const logger = { log: vi.fn(), warn: vi.fn(), error: vi.fn() };
     await harness.open({ logger });

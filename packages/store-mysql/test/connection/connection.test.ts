@@ -118,7 +118,7 @@ databaseTest('replaces a connection that has become read-only', async (harness) 
   }
 });
 
-databaseTests()('times out on an exhausted pool, and releases a connection that arrives late', async (harness) => {
+databaseTest('times out on an exhausted pool, and releases a connection that arrives late', async (harness) => {
   await (await harness.open()).close();
   const pool = mysql.createPool({ uri: harness.url, connectionLimit: 1 });
   const store = await harness.open({ pool, session: false, callTimeoutMs: 1000 });

@@ -338,7 +338,7 @@ it("without a session, rejects a queue that is newer than the transaction's snap
   }
 });
 
-databaseTests()('rejects a connection without an open transaction', async (harness) => {
+databaseTest('rejects a connection without an open transaction', async (harness) => {
   const store = await harness.open();
   await store.enqueue([{ ...JOB, queue: 'other' }]);
   const [other] = await store.claim({ ...CLAIM, queues: ['other'] });

@@ -26,7 +26,13 @@ import {
   pgTransaction,
   typeormTransaction,
 } from '../../src/index.js';
-import { databaseTests, findTestDatabase, NO_DATABASE, PostgresHarness } from '../harness/test-database.js';
+import {
+  databaseTests,
+  findTestDatabase,
+  NO_DATABASE,
+  PostgresHarness,
+  reusedSchemaTests,
+} from '../harness/test-database.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'one' };
@@ -123,8 +129,10 @@ if (NO_PRISMA === undefined) {
 
 const suite = { libraries, adapter: 'pgTransaction', notified: 'everybody' } as const;
 
-exerciseTransactions(databaseTests({ pollMs: 60_000 }), suite);
-exerciseLibraryCommits(databaseTests({ pollMs: 60_000 }), suite);
+const libraryTest = reusedSchemaTests({ pollMs: 60_000 });
+
+exerciseTransactions(libraryTest, suite);
+exerciseLibraryCommits(libraryTest, suite);
 
 it.for([true, false])(
   'does not deadlock when transactions exhaust the pool (session: %s)',

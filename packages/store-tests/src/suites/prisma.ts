@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path';
 import process from 'node:process';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
+import { afterAll } from 'vitest';
 import type { Library } from './transactions.js';
 
 const INSTALLED = fileURLToPath(new URL('../../prisma/node_modules/', import.meta.url));
@@ -25,24 +26,25 @@ export interface PrismaApplication {
 
 /**
  * Builds a temporary application with a generated Prisma client, and type-checks it against that client. It needs only
- * npm packages: the client compiles queries with WebAssembly and connects through a driver.
+ * npm packages: the client compiles queries with WebAssembly and connects through a driver. The tests of a file
+ * share one build.
  */
 export function prismaLibrary<Transaction>(application: PrismaApplication): Library<Transaction> {
+  let root: string | undefined;
+  let built: Promise<{ open: Library<Transaction> }> | undefined;
+  const build = async () => {
+    root = await mkdtemp(join(INSTALLED, '.application-'));
+    await writeApplication(root, application);
+    await generate(root);
+    await compile(root);
+    return import(pathToFileURL(join(root, 'dist', 'app.js')).href);
+  };
+  afterAll(async () => {
+    if (root !== undefined) await rm(root, { recursive: true, force: true });
+  });
   return async (url) => {
-    const root = await mkdtemp(join(INSTALLED, '.application-'));
-    try {
-      await writeApplication(root, application);
-      await generate(root);
-      await compile(root);
-      const { open } = (await import(pathToFileURL(join(root, 'dist', 'app.js')).href)) as {
-        open: Library<Transaction>;
-      };
-      const { run, end } = await open(url);
-      return { run, end: () => end().finally(() => remove(root)) };
-    } catch (error) {
-      await remove(root);
-      throw error;
-    }
+    built ??= build();
+    return (await built).open(url);
   };
 }
 
@@ -102,8 +104,4 @@ async function runNode(cwd: string, script: string, scriptArguments: readonly st
       throw new Error(`${script} failed:\n${error.stdout ?? ''}${error.stderr ?? error.message}`, { cause: error });
     },
   );
-}
-
-function remove(root: string): Promise<void> {
-  return rm(root, { recursive: true, force: true });
 }
