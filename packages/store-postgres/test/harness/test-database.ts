@@ -223,13 +223,14 @@ export class PostgresHarness implements SqlStoreHarness<PostgresTransaction> {
 
   /**
    * The server draws the jitter, so this gives it the sequence of tools/test-run/setup/seeded-jitter.cjs, for every
-   * process and role that uses the schema. A function that a test has already replaced is left as it is.
+   * process and role that uses the schema. It skips a function that a test has replaced, or that another role owns.
    */
   #seedJitter(): Promise<unknown> {
     const { schema } = this;
     const hash = `sha256(('${chooseSeed()} ' || nextval('${schema}.jitter_draws'))::bytea)`;
     this.#jitterSeeded ??= this.query(`do $$ begin
-      if (select prosrc from pg_proc where oid = to_regproc('${schema}.fraction')) = 'select random()' then
+      if exists (select from pg_proc where oid = to_regproc('${schema}.fraction')
+        and prosrc = 'select random()' and pg_has_role(proowner, 'usage')) then
         create sequence ${schema}.jitter_draws;
         create or replace function ${schema}.fraction() returns float8 language sql volatile security definer
           as $body$ select ('x' || encode(${hash}, 'hex'))::bit(32)::int8 / 2 ^ 32 $body$;
