@@ -45,6 +45,8 @@ function foldersIn(parent: string): string[] {
 export default defineConfig({
   test: {
     globalSetup: join(root, 'tools/test-run/setup/test-seed.mjs'),
+    // Node parses this file at every start, which can triple the cost of a child process. These tests stay on loopback.
+    env: { NODE_EXTRA_CA_CERTS: '' },
     // By default Vitest leaves one core unused, which is half of a two-core machine.
     maxWorkers: availableParallelism(),
     // Concurrent tests mostly wait for a database.

@@ -27,8 +27,8 @@ const NOT_ON_MYSQL8 = '**/{failover,galera,tls}.test.ts';
 const NO_BROWSER = 'no browser found; install Chromium or Google Chrome, or set CHROMIUM to its executable';
 
 /**
- * At most three steps run at once after the build: one that has a worker per core, the crash tests, which run one file
- * at a time, and one low-priority step. With more, tests that measure time become unreliable.
+ * At most three steps run at once after the build: the unit tests and then the mutants, the crash tests and then those
+ * on MySQL 8, and one low-priority step. With more, tests that measure time become unreliable.
  *
  * @param {TestRun} run
  * @returns {import('../tools/test-run/plan.mjs').Step[]}
@@ -58,15 +58,21 @@ export function testSteps(run) {
       run: async (context) => runVitest('crash', await vitestArguments(run, 'crash', ['--root', 'e2e']), run, context),
     },
     {
+      name: 'mysql8',
+      needs,
+      after: ['prisma', 'crash'],
+      inBackground: true,
+      run: (context) => runOnMysql8(run, context),
+    },
+    {
       name: 'unit',
       needs,
       after: ['servers', 'prisma'],
-      run: async (context) => runVitest('unit', await vitestArguments(run, 'unit', []), run, context),
+      run: async (context) => runVitest('unit', await vitestArguments(run, 'unit', workerOptions(run)), run, context),
     },
-    { name: 'mysql8', needs, after: ['prisma'], run: (context) => runOnMysql8(run, context) },
-    { name: 'mutants', needs, run: runMutants },
+    { name: 'mutants', needs, after: ['servers'], run: () => runMutants(run) },
     // Browser tests time out when they have to compete for the CPU.
-    { name: 'browser', needs, after: ['servers', 'crash', 'unit'], run: () => runPlaywright(run) },
+    { name: 'browser', needs, after: ['servers', 'crash', 'mysql8', 'unit'], run: () => runPlaywright(run) },
   ];
 }
 
@@ -108,6 +114,16 @@ async function lint(context) {
 async function installPrisma() {
   const failure = await installOptional('packages/store-tests/prisma');
   return failure === undefined ? { passed: true } : { passed: true, note: `no Prisma: ${failure}` };
+}
+
+/**
+ * Integration tests often wait for timers, processes and databases, so it takes more workers than cores to keep the
+ * machine busy. Many more would exhaust the connections of a default PostgreSQL server.
+ *
+ * @param {TestRun} run
+ */
+function workerOptions({ suite }) {
+  return suite === 'long' || suite === 'release' ? ['--maxWorkers=4'] : [];
 }
 
 /**
@@ -162,10 +178,13 @@ async function runVitest(name, options, { suite, servers }, context, niceness = 
   return testOutcome(file, await runStepCommand({ ...command, env, niceness }, context));
 }
 
-async function runMutants() {
+/** @param {TestRun} run */
+async function runMutants({ servers }) {
   const file = emptyResultsFile('mutants');
   const args = ['--enable-source-maps', join(root, 'packages', 'core', 'test', 'mutants', 'run.mjs')];
-  return testOutcome(file, await runCommand({ file: process.execPath, args, env: { TEST_RESULTS_FILE: file } }));
+  // The mutants keep their own seed, because a random test does not catch its mutant with every seed.
+  const env = { ...servers.environment, HOLDFAST_SEED: '', TEST_RESULTS_FILE: file };
+  return testOutcome(file, await runCommand({ file: process.execPath, args, env }));
 }
 
 /** @param {TestRun} run */

@@ -37,7 +37,7 @@ export const SUITES = {
 
 /**
  * `npm test` runs the packages' unit tests, plus these integration tests. Each entry is the start of a path.
- * Every other test is in the long suite.
+ * A test that no list names is in the long suite.
  */
 export const QUICK_INTEGRATION_TESTS = [
   'e2e/compatibility/stored-steps.test.ts',
@@ -45,6 +45,7 @@ export const QUICK_INTEGRATION_TESTS = [
   'packages/cli/test/golden.test.ts',
   'packages/core/test/conformance/log-store.test.ts',
   'packages/core/test/log-store/backup/restoring.test.ts',
+  'packages/core/test/log-store/backup/virtual-time.test.ts',
   'packages/core/test/mutants/',
   'packages/gateway/test/beanstalk/clients.test.ts',
   'packages/gateway/test/sqs/clients.test.ts',
@@ -57,8 +58,23 @@ export const QUICK_INTEGRATION_TESTS = [
   'packages/testing/test/',
 ];
 
+/** Exhaustive sweeps and fuzzers that only the release suite runs. Each has a cheaper counterpart in the other suites. */
+export const RELEASE_TESTS = [
+  'packages/cli/test/move/move-random.test.ts',
+  'packages/core/test/log-store/log/compacted-log.test.ts',
+  'packages/core/test/log-store/log/damage.test.ts',
+  'packages/core/test/log-store/model/compaction/documented-bound.test.ts',
+  'packages/core/test/log-store/sharing/call-fuzz.test.ts',
+  'packages/store-mysql/test/admin-fuzz.test.ts',
+  'packages/store-postgres/test/admin-fuzz.test.ts',
+];
+
 /** These tests have more cases when HOLDFAST_TEST_FULL is set, so the release suite runs them again. */
-export const EXTENDED_TESTS = ['e2e/packages/quick-start.test.ts', 'e2e/sharing/previous-release.test.ts', 'e2e/upgrades/'];
+export const EXTENDED_TESTS = [
+  'e2e/packages/quick-start.test.ts',
+  'e2e/sharing/previous-release.test.ts',
+  'e2e/upgrades/',
+];
 
 /** The long suite repeats these tests on MySQL 8. The release suite repeats all tests of the store. */
 export const MYSQL8_TESTS = [
@@ -72,6 +88,7 @@ export const MYSQL8_TESTS = [
  */
 export function suitesOf(path) {
   const isIn = (/** @type {readonly string[]} */ starts) => starts.some((start) => path.startsWith(start));
+  if (isIn(RELEASE_TESTS)) return ['release'];
   const isUnitTest = /^packages\/[^/]+\/src\//.test(path);
   const suite = isUnitTest || isIn(QUICK_INTEGRATION_TESTS) ? 'quick' : 'long';
   return isIn(EXTENDED_TESTS) ? [suite, 'release'] : [suite];

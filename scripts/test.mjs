@@ -5,6 +5,7 @@
 //   node scripts/test.mjs install build servers unit          these steps
 //   node scripts/test.mjs unit packages/core -t 'torn tail'   one step, with arguments for its runner
 import { chooseSteps, runSteps } from '../tools/test-run/plan.mjs';
+import { setup as chooseSeed } from '../tools/test-run/setup/test-seed.mjs';
 import { failures, formatSummary } from '../tools/test-run/summary.mjs';
 import { TestServers } from '../tools/test-run/test-servers.mjs';
 import { testSteps } from './test-steps.mjs';
@@ -23,6 +24,8 @@ if (names.length === 0) {
   process.exit(2);
 }
 
+// All steps of a suite share one seed, so that it repeats the whole run.
+if (suite !== undefined) chooseSeed();
 const steps = testSteps({ servers, testArguments, ...(suite && { suite }) }).filter(({ name }) => names.includes(name));
 const results = await runSteps(steps, Date.now).finally(() => servers.close());
 process.exitCode = failures(results).length === 0 ? 0 : 1;

@@ -84,7 +84,10 @@ function budgetWarning(files, budgetSeconds) {
     .map(({ name, cpuSeconds = 0 }) => ({ name, seconds: cpuSeconds }))
     .filter(({ seconds }) => seconds > budgetSeconds);
   const advice = 'Make them cheaper, or move their slow tests to the long suite';
-  return section(`Warning: these files used over ${budgetSeconds} s of CPU time. ${advice}:`, slowest(over, over.length));
+  return section(
+    `Warning: these files used over ${budgetSeconds} s of CPU time. ${advice}:`,
+    slowest(over, over.length),
+  );
 }
 
 /** @param {TestResult} test */

@@ -46,7 +46,9 @@ unit  passed      1.0  1 passed, 0 failed, 0 skipped
       { name: 'busy.test.ts', seconds: 4, cpuSeconds: 7 },
     ];
     const results: StepResult[] = [{ name: 'unit', status: 'passed', seconds: 30, tests: [passed], files }];
-    expect(formatSummary(results, 5)).toMatch(/Warning: .* 5 s .*\n +7\.0 s +unit › busy\.test\.ts\n\n1 passed, 0 failed/);
+    expect(formatSummary(results, 5)).toMatch(
+      /Warning: .* 5 s .*\n +7\.0 s +unit › busy\.test\.ts\n\n1 passed, 0 failed/,
+    );
     expect(formatSummary(results)).not.toContain('Warning');
   });
 

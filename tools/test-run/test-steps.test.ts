@@ -4,7 +4,14 @@ import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { root } from '../../scripts/command.mjs';
 import { testSteps } from '../../scripts/test-steps.mjs';
-import { EXTENDED_TESTS, MYSQL8_TESTS, QUICK_INTEGRATION_TESTS, SUITES, suitesOf } from '../../scripts/test-suites.mjs';
+import {
+  EXTENDED_TESTS,
+  MYSQL8_TESTS,
+  QUICK_INTEGRATION_TESTS,
+  RELEASE_TESTS,
+  SUITES,
+  suitesOf,
+} from '../../scripts/test-suites.mjs';
 import { TestServers } from './test-servers.mjs';
 
 vi.mock('../../scripts/find-chromium.mjs', () => ({ findChromium: () => undefined }));
@@ -16,7 +23,7 @@ it.each(steps)('$name waits only for earlier steps', ({ name, needs, after = [] 
   expect(names.slice(0, names.indexOf(name))).toEqual(expect.arrayContaining([...needs, ...after]));
 });
 
-it.each(['unit', 'crash', 'browser'])('%s waits for the database servers', (name) => {
+it.each(['unit', 'crash', 'mutants', 'browser'])('%s waits for the database servers', (name) => {
   expect(steps.find((step) => step.name === name)?.after).toContain('servers');
 });
 
@@ -28,10 +35,11 @@ it('runs every step in at least one suite', () => {
   expect(new Set(Object.values(SUITES).flatMap((suite) => suite.steps))).toEqual(new Set(names));
 });
 
-it('puts unit tests and the listed integration tests in the quick suite, and all others in the long suite', () => {
+it('puts unit tests in the quick suite, and integration tests in the long suite unless they are listed', () => {
   expect(suitesOf('packages/core/src/log-store/log/segmented-log.test.ts')).toEqual(['quick']);
   expect(suitesOf('packages/store-postgres/test/differential.test.ts')).toEqual(['quick']);
   expect(suitesOf('packages/core/test/torture/kill.test.ts')).toEqual(['long']);
+  expect(suitesOf('packages/store-mysql/test/admin-fuzz.test.ts')).toEqual(['release']);
 });
 
 it('repeats in the release suite every test that has more cases there', () => {
@@ -41,7 +49,7 @@ it('repeats in the release suite every test that has more cases there', () => {
 });
 
 it('lists only integration tests that exist', () => {
-  const listed = [...QUICK_INTEGRATION_TESTS, ...EXTENDED_TESTS, ...MYSQL8_TESTS];
+  const listed = [...QUICK_INTEGRATION_TESTS, ...RELEASE_TESTS, ...EXTENDED_TESTS, ...MYSQL8_TESTS];
   expect(listed.filter((path) => !existsSync(join(root, path)))).toEqual([]);
 });
 

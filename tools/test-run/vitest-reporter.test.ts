@@ -53,7 +53,9 @@ it('distinguishes passed, failed and skipped tests, and keeps their reasons', ()
 
 it("includes hooks in a file's time", () => {
   const { files } = run(`beforeAll(() => new Promise((resolve) => setTimeout(resolve, 200))); it('pops', () => {});`);
-  expect(files).toEqual([{ name: expect.stringMatching(/sample\.test\.ts$/), seconds: expect.any(Number), cpuSeconds: expect.any(Number) }]);
+  expect(files).toEqual([
+    { name: expect.stringMatching(/sample\.test\.ts$/), seconds: expect.any(Number), cpuSeconds: expect.any(Number) },
+  ]);
   expect(files[0]?.seconds).toBeGreaterThan(0.15);
 });
 

@@ -3,6 +3,6 @@ import process from 'node:process';
 
 /** Vitest's global setup. Prints the seed first, so that even a run that hangs can be repeated. */
 export function setup() {
-  process.env.HOLDFAST_SEED ??= String(randomInt(2 ** 31));
+  process.env.HOLDFAST_SEED ||= String(randomInt(2 ** 31));
   console.log(`Set HOLDFAST_SEED=${process.env.HOLDFAST_SEED} to repeat the random tests of this run.`);
 }

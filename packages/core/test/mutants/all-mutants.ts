@@ -1,4 +1,5 @@
 import { ALERT_MUTANTS } from './alert-mutants.js';
+import { BACKUP_MUTANTS } from './backup-mutants.js';
 import { CLIENT_MUTANTS } from './client-mutants.js';
 import { COMPACTION_MUTANTS } from './compaction-mutants.js';
 import { DEBOUNCE_MUTANTS } from './debounce-mutants.js';
@@ -26,5 +27,6 @@ export const MUTANTS: readonly Mutant[] = [
   ...QUEUE_MUTANTS,
   ...STEP_MUTANTS,
   ...ALERT_MUTANTS,
+  ...BACKUP_MUTANTS,
   ...SQL_MUTANTS,
 ];

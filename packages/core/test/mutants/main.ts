@@ -25,7 +25,7 @@ export async function main(names: readonly string[]): Promise<number> {
     console.error(`Unknown mutant ${unknown.join(', ')}. Choose from: ${MUTANTS.map(({ name }) => name).join(', ')}.`);
     return 2;
   }
-  process.env.HOLDFAST_SEED ??= SEED;
+  process.env.HOLDFAST_SEED ||= SEED;
   const chosen = MUTANTS.filter(({ name }) => names.length === 0 || names.includes(name));
   const outcomes = await runAll(chosen);
   report(outcomes);
