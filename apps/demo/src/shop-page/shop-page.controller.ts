@@ -1,12 +1,12 @@
-import { readFileSync } from 'node:fs';
-import type { ServerResponse } from 'node:http';
-import { join } from 'node:path';
+import { type ServerResponse } from 'node:http';
 import { Controller, Get, NotFoundException, Param, Res } from '@nestjs/common';
 import { Customer } from '../customer/customer.js';
-import { MailStore, type StoredMail } from '../mail-server/mail-store.js';
+import { MailStore } from '../mail-server/mail-store.js';
 import { mailFileName, receiptMessageId } from '../mail-server/message-id.js';
-import { OrdersService, type RecentOrder } from '../orders/orders.service.js';
-import { Receiver, type ReceiverReport } from '../receiver/receiver.js';
+import { OrdersService } from '../orders/orders.service.js';
+import { Receiver } from '../receiver/receiver.js';
+import { SHOP_FILES } from './shop-files.js';
+import { type ShopState } from './shop-state.js';
 
 /** The page may load and fetch from its own origin only. */
 const CONTENT_SECURITY_POLICY =
@@ -14,42 +14,6 @@ const CONTENT_SECURITY_POLICY =
   "base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
 const MAILS_SHOWN = 12;
-
-/** This path works from both `src` and `dist`. */
-const PUBLIC_DIRECTORY = join(import.meta.dirname, '..', '..', 'public');
-
-interface ShopFile {
-  readonly contentType: string;
-  readonly bytes: Buffer;
-}
-
-/** Loaded once at startup, so that request paths never reach the file system. */
-const SHOP_FILES: ReadonlyMap<string, ShopFile> = new Map(
-  (
-    [
-      ['index.html', 'text/html; charset=utf-8'],
-      ['shop.css', 'text/css; charset=utf-8'],
-      ['shop.js', 'text/javascript; charset=utf-8'],
-      ['icon.svg', 'image/svg+xml'],
-    ] as const
-  ).map(([name, contentType]) => [name, { contentType, bytes: readFileSync(join(PUBLIC_DIRECTORY, name)) }]),
-);
-
-/** The response of `GET /shop/state`. */
-interface ShopState {
-  readonly pid: number;
-  readonly customer: { readonly running: boolean };
-  readonly receiver: ReceiverReport;
-  readonly orders: readonly (RecentOrder & {
-    /** Absent until the receipt is in the mailbox. */
-    readonly receiptFile?: string;
-  })[];
-  readonly mailbox: {
-    readonly total: number;
-    readonly duplicatesDropped: number;
-    readonly mails: readonly StoredMail[];
-  };
-}
 
 @Controller()
 export class ShopPageController {
