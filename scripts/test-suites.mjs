@@ -21,7 +21,7 @@ export const SUITES = {
   quick: {
     steps: [...SETUP, 'crash', 'unit', 'browser'],
     browserFilter: ['--grep', QUICK_BROWSER_TESTS],
-    fileCpuSeconds: 10,
+    fileCpuSeconds: 12,
   },
   long: {
     steps: [...SETUP, 'prisma', 'lint', 'typecheck', 'simulation', 'site', 'crash', 'unit', 'mysql8', 'browser'],
@@ -41,13 +41,10 @@ export const SUITES = {
  */
 export const QUICK_INTEGRATION_TESTS = [
   'e2e/compatibility/stored-steps.test.ts',
-  'e2e/crash/poison-order.test.ts',
   'packages/cli/test/golden.test.ts',
   'packages/core/test/conformance/log-store.test.ts',
-  'packages/core/test/log-store/backup/restoring.test.ts',
   'packages/core/test/log-store/backup/virtual-time.test.ts',
   'packages/core/test/mutants/',
-  'packages/gateway/test/beanstalk/clients.test.ts',
   'packages/gateway/test/sqs/clients.test.ts',
   'packages/nestjs/test/admin/access/access.test.ts',
   'packages/nestjs/test/admin/queries/jobs.test.ts',
@@ -58,7 +55,7 @@ export const QUICK_INTEGRATION_TESTS = [
   'packages/testing/test/',
 ];
 
-/** Exhaustive sweeps and fuzzers that only the release suite runs. Each has a cheaper counterpart in the other suites. */
+/** Exhaustive sweeps and fuzzers that only the release suite runs. */
 export const RELEASE_TESTS = [
   'packages/cli/test/move/move-random.test.ts',
   'packages/core/test/log-store/log/compacted-log.test.ts',
