@@ -47,8 +47,10 @@ const KINDS_MAX = 500;
 export const forgetDeaths: Statement<'forgetDeaths'> = {
   scope: 'transaction',
   async run(db) {
+    // With `not exists`, the server may materialize the subquery, which reads every dead job.
     const held = await db.rows<{ kind: string }>(sql`
-      select k.kind from hf.death_kind k where not exists (select 1 from hf.death d where d.kind = k.kind)
+      select k.kind from hf.death_kind k
+      where (select 1 from hf.death d force index (death_of_kind) where d.kind = k.kind limit 1) is null
       limit ${new SqlText(String(KINDS_MAX))} for update skip locked`);
     const kinds = held.map(({ kind }) => kind);
     if (kinds.length === 0) return [];

@@ -50,8 +50,12 @@ for (const analyzed of ['full', 'empty']) {
     const pool = countingPool(harness.url, (text, rows) => {
       if (rows >= UNRELATED_ROWS && !READS_MORE.some((pattern) => pattern.test(text))) excessive.add(text);
     });
-    const store = await harness.open({ connectionString: undefined, connectionsMax: undefined, pool });
+    const open = () => harness.open({ connectionString: undefined, connectionsMax: undefined, pool });
+    const store = await open();
     await makeEveryCall(store, harness);
+    await store.close();
+    // Cleanup runs in a store's first sweep, and after that only if the workload happens to be slow.
+    await (await open()).sweepNow();
     expect([...excessive]).toEqual([]);
   }, 120_000);
 }

@@ -117,15 +117,24 @@ select ${ROW}${payload}${relations} from p ${EACH_OF} ${LAST_ERROR} cross join m
   return { text, values };
 }
 
+/**
+ * A condition that is always true, but that no index can decide. With the statistics of a drained table, the planner
+ * would otherwise read and sort all of an index that has the selected columns.
+ */
+function needsTable(alias: string): string {
+  return `${alias}.ctid <> '(0,0)'`;
+}
+
 function numbersBelow(scope: JobScope, where: string, { below, limit }: PageBounds): string {
   const { alias, from } = source(scope);
   const isBelow = below === null ? '' : ` and ${alias}.number < ${below}`;
+  const condition = scope.isRareName ? where : `${where} and ${needsTable(alias)}`;
   // With the statistics of drained tables, the planner would sort the whole union.
   const parts =
     from === FROM_ALL ? ['ready', 'scheduled', 'lease', 'ended'].map((table) => `from hf.${table} p`) : [from];
   const newest = parts.map(
     (part) =>
-      `(select ${alias}.number, ${alias}.queue_id ${part} where ${where}${isBelow} order by ${alias}.number desc limit ${limit})`,
+      `(select ${alias}.number, ${alias}.queue_id ${part} where ${condition}${isBelow} order by ${alias}.number desc limit ${limit})`,
   );
   return `p as materialized (select * from (${newest.join(' union all ')}) x order by number desc limit ${limit})`;
 }
@@ -147,7 +156,7 @@ p as materialized (
   select * from (
     (select * from few where (select yes from are_few) and ${isBelow} ${ordered})
     union all
-    (select ${columns} ${from} where not (select yes from are_few) and ${wanted(scope, true).where}
+    (select ${columns} ${from} where not (select yes from are_few) and ${wanted(scope, true).where} and ${needsTable(alias)}
       and ${alias}.${isBelow === 'true' ? 'number is not null' : isBelow} order by ${alias}.number desc limit ${limit})) x ${ordered})`;
 }
 

@@ -83,9 +83,14 @@ async function plansOf(harness, settings) {
     await client.query('begin');
     return { transaction: pgTransaction(client), commit: () => client.query('commit').finally(() => client.release()) };
   };
-  const store = await harness.open({ connectionString: undefined, connectionsMax: undefined, pool });
+  const open = () => harness.open({ connectionString: undefined, connectionsMax: undefined, pool });
+  const store = await open();
   await makeEveryCall(store, { begin });
   await store.close();
+  // Cleanup runs in a store's first sweep, and after that only if the workload happens to be slow.
+  const next = await open();
+  await next.sweepNow();
+  await next.close();
   return plans;
 }
 
