@@ -1,6 +1,4 @@
 import { randomInt } from 'node:crypto';
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import type {
   BulkAction,
   BulkOperation,
@@ -13,9 +11,9 @@ import type {
   JobStore,
 } from '@holdfast/contract';
 import { openLogStore } from '@holdfast/core';
-import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { ChildProgram } from './child-program.js';
-import { compileProgram } from './compile-program.js';
+import { compileScript } from './compile-program.js';
 import { temporaryDirectory } from './temporary-directory.js';
 
 const KILLS = 2;
@@ -25,17 +23,7 @@ const LATER = 20;
 const WAIT = { timeout: 120_000, interval: 50 };
 const OWN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
 
-let script: string;
-const removals: (() => void)[] = [];
-
-beforeAll(async () => {
-  const source = readFileSync(new URL('programs/bulk-app.ts', import.meta.url), 'utf8');
-  const removeLater = (remove: () => void) => removals.push(remove);
-  script = join(await compileProgram(new Map([['src/main.ts', source]]), { removeLater }), 'main.js');
-  return () => {
-    for (const remove of removals) remove();
-  };
-}, 300_000);
+const script = await compileScript('bulk-app.ts');
 
 /** A child process that serves the admin API on the store in a directory. */
 class Server {

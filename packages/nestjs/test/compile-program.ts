@@ -1,9 +1,9 @@
 import { execFile } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { onTestFinished } from 'vitest';
+import { afterAll, onTestFinished } from 'vitest';
 
 const PACKAGE = fileURLToPath(new URL('..', import.meta.url));
 const COMPILER = fileURLToPath(new URL('../node_modules/typescript/bin/tsc', import.meta.url));
@@ -55,4 +55,10 @@ export async function compileProgram(
     throw new Error(`The program does not compile:\n${error.stdout ?? error.message}`);
   });
   return join(root, 'dist');
+}
+
+/** Compiles a file of `programs` once for all tests of the calling file, and returns the path of the script. */
+export async function compileScript(name: string): Promise<string> {
+  const source = readFileSync(new URL(`programs/${name}`, import.meta.url), 'utf8');
+  return join(await compileProgram(new Map([['src/main.ts', source]]), { removeLater: afterAll }), 'main.js');
 }

@@ -1,9 +1,7 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { openLogStore } from '@holdfast/core';
 import { describe, expect, it } from 'vitest';
 import { ChildProgram } from './child-program.js';
-import { compileProgram } from './compile-program.js';
+import { compileScript } from './compile-program.js';
 import { temporaryDirectory } from './temporary-directory.js';
 
 interface Started {
@@ -12,10 +10,10 @@ interface Started {
   readonly again: (environment: Record<string, string>) => ChildProgram;
 }
 
+const script = await compileScript('draining-app.ts');
+
 /** Starts `programs/draining-app.ts` and waits until the named jobs are running. */
 async function start(environment: { JOBS: string; GRACE_MS?: string; PLATFORM?: string }): Promise<Started> {
-  const source = readFileSync(new URL('programs/draining-app.ts', import.meta.url), 'utf8');
-  const script = join(await compileProgram(new Map([['src/main.ts', source]])), 'main.js');
   const directory = temporaryDirectory();
   const again = (more: Record<string, string>) => new ChildProgram(script, { QUEUE_DIRECTORY: directory, ...more });
   const program = again(environment);

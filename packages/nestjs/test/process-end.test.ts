@@ -1,23 +1,21 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { openLogStore } from '@holdfast/core';
 import { expect, it } from 'vitest';
 import { ChildProgram } from './child-program.js';
-import { compileProgram } from './compile-program.js';
+import { compileScript } from './compile-program.js';
 import { temporaryDirectory } from './temporary-directory.js';
 
+const script = await compileScript('stubborn-app.ts');
+
 /** Starts `programs/stubborn-app.ts` and waits until its endless job is running. */
-async function startStubbornApp(QUEUE_DIRECTORY: string): Promise<{ program: ChildProgram; script: string }> {
-  const source = readFileSync(new URL('programs/stubborn-app.ts', import.meta.url), 'utf8');
-  const script = join(await compileProgram(new Map([['src/main.ts', source]])), 'main.js');
+async function startStubbornApp(QUEUE_DIRECTORY: string): Promise<ChildProgram> {
   const program = new ChildProgram(script, { QUEUE_DIRECTORY, ENQUEUE: 'yes' });
   await Promise.all([program.waitForOutput(/^up$/), program.waitForOutput(/endless job began/)]);
-  return { program, script };
+  return program;
 }
 
 it('SIGTERM releases an endless job without counting the attempt, and the process exits', async () => {
   const directory = temporaryDirectory();
-  const { program } = await startStubbornApp(directory);
+  const program = await startStubbornApp(directory);
   program.signal('SIGTERM');
   expect(await program.ended).toBe('SIGTERM');
   expect(await program.waitForOutput(/was returned to the queue/)).toMatch(
@@ -31,14 +29,14 @@ it('SIGTERM releases an endless job without counting the attempt, and the proces
 }, 60_000);
 
 it('app.close() alone lets the process exit', async () => {
-  const { program } = await startStubbornApp(temporaryDirectory());
+  const program = await startStubbornApp(temporaryDirectory());
   program.signal('SIGUSR2');
   expect(await program.ended).toBe(0);
 }, 60_000);
 
 it('SIGKILL counts the attempt despite a six-hour timeout, frees the directory, and the job runs again', async () => {
   const directory = temporaryDirectory();
-  const { program, script } = await startStubbornApp(directory);
+  const program = await startStubbornApp(directory);
   program.signal('SIGKILL');
   expect(await program.ended).toBe('SIGKILL');
   const again = new ChildProgram(script, { QUEUE_DIRECTORY: directory });
@@ -50,7 +48,7 @@ it('SIGKILL counts the attempt despite a six-hour timeout, frees the directory, 
 
 it('the boot fails if a running process holds the directory, naming the directory and the pid', async () => {
   const directory = temporaryDirectory();
-  const { program, script } = await startStubbornApp(directory);
+  const program = await startStubbornApp(directory);
   const second = new ChildProgram(script, { QUEUE_DIRECTORY: directory });
   expect(await second.ended).not.toBe(0);
   await second.waitForOutput(new RegExp(`${directory} is in use by process ${program.pid}, and is not shared`));
@@ -58,7 +56,7 @@ it('the boot fails if a running process holds the directory, naming the director
 
 it('a new application waits for the old one to shut down, then continues its job', async () => {
   const directory = temporaryDirectory();
-  const { program, script } = await startStubbornApp(directory);
+  const program = await startStubbornApp(directory);
   const next = new ChildProgram(script, { QUEUE_DIRECTORY: directory, LOCK_WAIT_MS: '45000' });
   await next.waitForOutput(
     new RegExp(`in use by process ${program.pid}\\. Waiting up to 45000 ms for it to be released\\.`),
