@@ -6,7 +6,7 @@ import { defineConfig, mergeConfig, type ViteUserConfig } from 'vitest/config';
 import { constantImports } from './packages/core/test/constant-imports.js';
 import { MUTANTS } from './packages/core/test/mutants/all-mutants.js';
 import { mutantPlugin, sqlStoreSource } from './packages/core/test/mutants/mutant-plugin.js';
-import { TEST_DEFAULTS } from './tools/test-run/vitest-defaults.mjs';
+import { LOOPBACK_ENV, TEST_DEFAULTS } from './tools/test-run/vitest-defaults.mjs';
 
 const root = import.meta.dirname;
 
@@ -45,8 +45,7 @@ function foldersIn(parent: string): string[] {
 export default defineConfig({
   test: {
     globalSetup: join(root, 'tools/test-run/setup/test-seed.mjs'),
-    // Node parses this file at every start, which can triple the cost of a child process. These tests stay on loopback.
-    env: { NODE_EXTRA_CA_CERTS: '' },
+    env: LOOPBACK_ENV,
     // By default Vitest leaves one core unused, which is half of a two-core machine.
     maxWorkers: availableParallelism(),
     // Concurrent tests mostly wait for a database.

@@ -2,6 +2,7 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { fromPlaywright, skipped } from '../tools/test-run/test-results.mjs';
+import { LOOPBACK_ENV } from '../tools/test-run/vitest-defaults.mjs';
 import { localCommand, pnpmCommand, readCommand, root, runCommand, runStepCommand } from './command.mjs';
 import { findChromium } from './find-chromium.mjs';
 import { MYSQL8_TESTS, SUITES, suitesOf } from './test-suites.mjs';
@@ -198,7 +199,7 @@ async function runPlaywright({ suite, servers, testArguments }) {
   const file = emptyResultsFile('browser');
   const filter = (suite && SUITES[suite].browserFilter) ?? [];
   const args = ['test', '--config', join('e2e', 'playwright.config.ts'), ...filter, ...testArguments];
-  const env = { ...servers.environment, CHROMIUM: chromium, PLAYWRIGHT_JSON_OUTPUT_FILE: file };
+  const env = { ...servers.environment, ...LOOPBACK_ENV, CHROMIUM: chromium, PLAYWRIGHT_JSON_OUTPUT_FILE: file };
   return testOutcome(file, await runCommand({ ...localCommand('playwright', args, 'e2e'), env }), fromPlaywright);
 }
 

@@ -55,12 +55,17 @@ export const QUICK_INTEGRATION_TESTS = [
   'packages/testing/test/',
 ];
 
-/** Exhaustive sweeps and fuzzers that only the release suite runs. */
+/** Only the release suite runs these. */
 export const RELEASE_TESTS = [
+  // The matrix of Nest versions, HTTP platforms and module systems, on the packed packages.
+  'e2e/packages/published.test.ts',
+  // Exhaustive sweeps and fuzzers, for code that the long suite tests with chosen cases and the simulation.
   'packages/cli/test/move/move-random.test.ts',
   'packages/core/test/log-store/log/compacted-log.test.ts',
   'packages/core/test/log-store/log/damage.test.ts',
+  'packages/core/test/log-store/model/compaction/ack-move-races.test.ts',
   'packages/core/test/log-store/model/compaction/documented-bound.test.ts',
+  'packages/core/test/log-store/model/compaction/fault-sweep.test.ts',
   'packages/core/test/log-store/sharing/call-fuzz.test.ts',
   'packages/store-mysql/test/admin-fuzz.test.ts',
   'packages/store-postgres/test/admin-fuzz.test.ts',

@@ -3,6 +3,9 @@ import { join } from 'node:path';
 /** The default timeout of `expect.poll` and `vi.waitFor`. Vitest's one second is too short on a busy machine. */
 export const WAIT_TIMEOUT_MS = 10_000;
 
+/** For tests that need no registry. Node parses extra certificates at every start, which slows each child process. */
+export const LOOPBACK_ENV = { NODE_EXTRA_CA_CERTS: '' };
+
 /** The settings that all Vitest projects share. */
 export const TEST_DEFAULTS = {
   // Modules load once per worker, so a test must restore any timers, environment variables and globals that it changes.
