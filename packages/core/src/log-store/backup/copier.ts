@@ -64,6 +64,8 @@ export class Copier {
     const closed = isLast && isClosed && !machine.isShared(settings.directory);
     if (hasNews) local.update({ needsPoint: true });
     await writer.write({ ...facts, atMs, segments, tail, closed });
+    // From now on only the head proves that these pieces exist, because the target can be rolled back.
+    this.#uploaded.clear();
     return writer.head;
   }
 

@@ -35,6 +35,19 @@ it('replaces deleted pieces within ten minutes', async () => {
   expect(await backedUp(backup)).toEqual(['old']);
 });
 
+it('uploads a piece again after the target was rolled back to an earlier state', async () => {
+  const backup = new SimulatedBackup();
+  const { store } = await backup.start(new SimDisk());
+  await backup.clock.advance(MINUTE_MS);
+  const earlier = new Map(backup.objects);
+  await add(store, 'send', 40_000);
+  await backup.clock.advance(6000);
+  backup.objects.clear();
+  for (const [name, object] of earlier) backup.objects.set(name, object);
+  await backup.clock.advance(MINUTE_MS);
+  expect(await backedUp(backup)).toEqual(['send']);
+});
+
 it('uploads a piece again after its upload failed', async () => {
   const backup = new SimulatedBackup();
   const { store } = await backup.start(new SimDisk());
