@@ -17,12 +17,16 @@ const KEYS = {
 } as const;
 type Table = keyof typeof KEYS;
 
+/** The indexes that find the old rows of large tables. */
+const AGE_INDEXES: Partial<Record<Table, string>> = { key_window: 'window_end', request: 'request_age' };
+
 /**
  * Deletes a batch of matching rows, skipping locked ones. A plain `delete` would wait for every locked row it scans.
  */
 export async function deleteBatch(db: StatementContext, table: Table, condition: SqlText) {
+  const columns = new SqlText(Object.keys(KEYS[table]).join(', '));
   const keys = await db.rows<object>(
-    sql`${keysOf(table, condition)} limit ${new SqlText(String(DELETE_BATCH_ROWS))} for update skip locked`,
+    sql`select ${columns} ${fromWhere(table, condition)} limit ${new SqlText(String(DELETE_BATCH_ROWS))} for update skip locked`,
   );
   await deleteKeys(db, table, keys);
   return [{ more: keys.length === DELETE_BATCH_ROWS }];
@@ -33,13 +37,14 @@ export function forgetWhere<Values>(table: Table, isOld: (db: StatementContext, 
   return {
     scope: 'transaction',
     hasWork: async (db: StatementContext, values: Values) =>
-      (await db.rows(sql`${keysOf(table, isOld(db, values))} limit 1`)).length > 0,
+      (await db.rows(sql`select * ${fromWhere(table, isOld(db, values))} limit 1`)).length > 0,
     run: (db: StatementContext, values: Values) => deleteBatch(db, table, isOld(db, values)),
   } as const;
 }
 
-function keysOf(table: Table, condition: SqlText): SqlText {
-  return sql`${new SqlText(`select ${Object.keys(KEYS[table]).join(', ')} from hf.${table}`)} where ${condition}`;
+function fromWhere(table: Table, condition: SqlText): SqlText {
+  const hint = table in AGE_INDEXES ? ` force index (${AGE_INDEXES[table]})` : '';
+  return sql`${new SqlText(`from hf.${table}${hint}`)} where ${condition}`;
 }
 
 /** The keys are joined, as in `deleteRows`, so that no other row is read. */

@@ -229,9 +229,10 @@ export async function recordAttempts(
 }
 
 async function trimAttempts(db: StatementContext, numbers: readonly number[]): Promise<void> {
+  // Selecting `attempt` prevents a scan of the index. See "Query plans" in docs/internals/sql-stores.md.
   const outdated = await db.rows<LeaseKey>(sql`
-    select number, token from (
-      select number, token, row_number() over (partition by number order by token desc) as age
+    select number, token, attempt from (
+      select number, token, attempt, row_number() over (partition by number order by token desc) as age
       from hf.attempt force index (primary) where number in (${numbers})) a
     where age = ${ATTEMPTS_KEPT + 1}`);
   for (const { number, token } of outdated) {
@@ -298,7 +299,7 @@ export interface WindowKey {
  */
 export async function deleteWindows(db: StatementContext, matches: readonly SqlText[]): Promise<void> {
   for (const slice of slices(matches, ANY_OF_MAX)) {
-    const lookup = sql`select queue_id, dedupe_key from hf.key_window force index (primary) where ${anyOf(slice)}`;
+    const lookup = sql`select * from hf.key_window force index (primary) where ${anyOf(slice)}`;
     const seen = await db.rows<WindowKey>(db.latest === undefined ? sql`${lookup} for update skip locked` : lookup);
     const latest = (await db.latest?.rows<WindowKey>(lookup)) ?? [];
     const found = new Map([...seen, ...latest].map((key) => [`${key.queue_id} ${key.dedupe_key}`, key]));

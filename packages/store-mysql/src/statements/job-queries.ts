@@ -118,7 +118,7 @@ function errorText(column: string, aliases: readonly Alias[]): string {
     ...(aliases.includes('s') ? ['s.attempts > 0'] : []),
   ];
   if (reasons.length === 0) return `null as ${column}`;
-  return `(select a.${column} from hf.attempt a
+  return `(select a.${column} from hf.attempt a force index (primary)
     where a.number = j.number and a.error_class is not null and (${reasons.join(' or ')})
     order by a.token desc limit 1) as ${column}`;
 }
@@ -126,7 +126,7 @@ function errorText(column: string, aliases: readonly Alias[]): string {
 /** A running or completed attempt is recorded in the table of its state, and any other in `attempt`. */
 function lastWorker(state: JobState | undefined): SqlText {
   const current = aliasesOf(state).filter((alias) => alias === 'l' || alias === 'e');
-  const earlier = `(select a.worker from hf.attempt a
+  const earlier = `(select a.worker from hf.attempt a force index (primary)
     where a.number = j.number and a.attempt > 0 order by a.token desc limit 1)`;
   return new SqlText(`coalesce(${[...current.map((alias) => `${alias}.worker`), earlier].join(', ')})`);
 }

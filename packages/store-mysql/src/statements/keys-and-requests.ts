@@ -97,7 +97,7 @@ export async function holdersOf(db: StatementContext, keys: readonly KeyRow[]): 
       ...(await db.rows<KeyHolderRow>(sql`
         select k.queue_id, k.dedupe_key as ${KEY}, k.number, s.suspended_run_at_ms, ${isExpired(db)} as is_expired,
           coalesce(r.debounced_since_ms, s.debounced_since_ms) as debounced_since_ms,
-          coalesce(r.group_position, s.group_position) as group_position,
+          coalesce(r.group_position, s.group_position) as group_position, k.until_ms,
           case when r.number is not null then 'ready' when s.number is not null then 'scheduled' else 'leased' end as state
         from hf.key_holder k force index (holder_of_key) left join hf.ready r force index (ready_number) on r.number = k.number
           left join hf.scheduled s force index (primary) on s.number = k.number
