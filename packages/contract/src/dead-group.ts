@@ -26,7 +26,7 @@ export interface ShownDeadGroup extends DeadGroup {
   /** The error of one of its latest jobs. Absent if that job changed while the groups were read. */
   readonly example?: {
     readonly id: JobId;
-    /** The first line of the message, redacted, followed by the codes that the error had only as properties. */
+    /** The summary of the message, redacted, followed by the codes that the error had only as properties. */
     readonly message: string;
     /** False if the group may mix errors: it is `Other`, or a database stored it without regard to error codes. */
     readonly representative: boolean;

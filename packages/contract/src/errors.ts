@@ -1,4 +1,5 @@
 import { describedValue } from './described-value.js';
+import { errorSummary } from './error-summary.js';
 import type { JobState } from './job.js';
 import { mustBe } from './messages.js';
 
@@ -328,7 +329,7 @@ export class JobNotCompletedError extends HoldfastError {
     state: JobState | 'missing',
     lastError?: { readonly class: string; readonly message: string },
   ) {
-    const why = lastError === undefined ? '' : ` Last error: ${lastError.class}: ${lastError.message}`;
+    const why = lastError === undefined ? '' : ` Last error: ${lastError.class}: ${errorSummary(lastError.message)}`;
     const remedy = state === 'cancelled' ? '. Clone it to run it again.' : ' unless it is redriven.';
     const what =
       state === 'missing'

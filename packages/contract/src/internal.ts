@@ -1,6 +1,7 @@
 // Internal: only for Holdfast's own packages. Any release can change these names.
 
 export { inWords, receivedValue, typeOnly } from './described-value.js';
+export { errorSummary } from './error-summary.js';
 export { mustBe, oneOf, unknownOption } from './messages.js';
 export { type BackgroundTask, BackgroundTasks, backgroundTasksOf } from './rules/background/background-tasks.js';
 export { ANNOUNCEMENTS_NAMESPACE, HEARTBEATS, isAlive, isRenewed } from './rules/background/heartbeats.js';

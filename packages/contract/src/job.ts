@@ -252,7 +252,7 @@ export interface JobRow {
   readonly keptUntilMs?: number;
   /** Present while leased. */
   readonly lease?: LeaseFacts;
-  /** The last error, with the first line of its message. Present on retrying and dead jobs. */
+  /** The last error, with its message summarized in one line. Present on retrying and dead jobs. */
   readonly lastError?: { readonly class: string; readonly message: string };
   /** Present with `PageRequest.withPayload`. */
   readonly payload?: Payload;

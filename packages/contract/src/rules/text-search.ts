@@ -5,7 +5,7 @@ export interface SearchedJob {
   readonly name: string;
   /** Bytes are not searched. */
   readonly payload: Payload;
-  /** Includes the full message, not only its first line. */
+  /** Includes the full message, not only its summary. */
   readonly lastError?: SearchedError | undefined;
 }
 

@@ -1,4 +1,5 @@
 import { inspect } from 'node:util';
+import { errorSummary } from '@holdfast/contract/internal';
 import { cutText, STORE_LIMITS } from '@holdfast/contract/rules';
 
 /** Enough for a system error message. The stack has the rest. */
@@ -113,13 +114,13 @@ function causeText(cause: unknown): string {
 /** The message of an error, after its code unless the message contains it. */
 function withCode(error: Error): string {
   const code = 'code' in error && typeof error.code === 'string' ? error.code : '';
-  const message = String(error.message);
+  const message = errorSummary(String(error.message));
   const parts = message.includes(code) ? [message] : [code, message];
   return parts.filter((part) => part !== '').join(': ') || String(error.name);
 }
 
 function oneLine(text: string): string {
-  return cutText(text.split('\n', 1)[0]!, CAUSE_BYTES_MAX);
+  return cutText(errorSummary(text), CAUSE_BYTES_MAX);
 }
 
 /** Wraps a thrown value that is not an error. */

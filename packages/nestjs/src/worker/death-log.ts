@@ -1,4 +1,4 @@
-import { realTime } from '@holdfast/contract/internal';
+import { errorSummary, realTime } from '@holdfast/contract/internal';
 import { toJobError, type WorkerEvents } from '@holdfast/core';
 import { type LoggerService } from '@nestjs/common';
 
@@ -23,7 +23,7 @@ export class DeathLog {
     if (++this.#deaths > LINES_MAX) this.#omitted.set(cause, (this.#omitted.get(cause) ?? 0) + 1);
     else {
       const when = attempt === 0 ? 'without having run' : `after attempt ${attempt}`;
-      this.#logger.error(`Job ${id} (${queue}/${name}) is dead ${when}: ${cause}: ${message.split('\n', 1)[0]}`);
+      this.#logger.error(`Job ${id} (${queue}/${name}) is dead ${when}: ${cause}: ${errorSummary(message)}`);
     }
   }
 

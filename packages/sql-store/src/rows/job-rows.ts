@@ -9,7 +9,7 @@ import type {
   OperatorAction,
   Retention,
 } from '@holdfast/contract';
-import { isFlowMemberTag } from '@holdfast/contract/internal';
+import { errorSummary, isFlowMemberTag } from '@holdfast/contract/internal';
 import { boundsOf, keptUntilMs, retentionOf } from '@holdfast/contract/rules';
 import { payloadOf, type ResultColumns, resultIn } from './columns.js';
 import { clonedFromOf } from './debounced.js';
@@ -166,7 +166,7 @@ export class RowReader {
       ...(row.state === 'leased' ? { lease: leaseFacts(row) } : {}),
       ...given('lastError', row.error_class, (name) => ({
         class: name,
-        message: firstLine(row.error_message),
+        message: errorSummary(row.error_message ?? ''),
       })),
     };
   }
@@ -288,8 +288,4 @@ export function actionOf({
     ...given('fromQueue', from_queue, same),
     ...given('toQueue', to_queue, same),
   };
-}
-
-function firstLine(message: string | null): string {
-  return (message ?? '').split('\n', 1)[0] ?? '';
 }

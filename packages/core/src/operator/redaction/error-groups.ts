@@ -10,6 +10,7 @@ import {
   type PageRequest,
   type ShownDeadGroup,
 } from '@holdfast/contract';
+import { errorSummary } from '@holdfast/contract/internal';
 import {
   codesOfStack,
   codesSuffix,
@@ -118,10 +119,12 @@ export class ErrorGroups {
     const shown = this.#redaction.tryJob(job);
     if (shown === undefined) return undefined;
     const error = lastErrorOf(shown);
-    const kind = errorKind(error);
+    const summary = errorSummary(error.message).trim();
     // The stored texts of a mixed group are safe: they are constant, or redaction did not change their hash.
-    const { errorClass, message, frame } = isMixed(group, kind) ? group : kind;
-    const line = cutText(error.message.trim().split('\n', 1)[0]!, EXAMPLE_BYTES_MAX);
+    const { errorClass, message, frame } = isMixed(group, errorKind(error))
+      ? group
+      : errorKind({ ...error, message: summary });
+    const line = cutText(summary, EXAMPLE_BYTES_MAX);
     const example = {
       id: job.id,
       message: line + codesSuffix(line, codesOfStack(error.stack ?? '')),

@@ -12,6 +12,7 @@ import type {
   LimitReason,
   RecentError,
 } from '@holdfast/contract';
+import { errorSummary } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { exampleJob } from './example-job.js';
 import { mapInBatches } from './map-in-batches.js';
@@ -152,8 +153,14 @@ export class RedactedJobs {
     return { class: error.class, message };
   }
 
+  /** Like `error`, in the one line that a list shows. */
+  async errorLine(id: JobId, error: ListedError): Promise<ListedError> {
+    const shown = await this.error(id, error);
+    return { ...shown, message: errorSummary(shown.message) };
+  }
+
   async #lastError(id: JobId, error: ListedError, listed?: Partial<JobDetail>): Promise<ListedError> {
-    if (!this.#redaction.needsWholeJob) return this.error(id, error);
+    if (!this.#redaction.needsWholeJob) return this.errorLine(id, error);
     return (await this.#read(id, listed))?.lastError ?? HIDDEN_ERROR;
   }
 

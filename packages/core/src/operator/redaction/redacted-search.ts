@@ -94,7 +94,7 @@ class RedactedSearch {
     const canRedactError = row.payload !== undefined || row.lastError === undefined;
     if (canRedactError && !this.#redaction.needsWholeJob && relationIn(filter) === undefined) {
       if (this.#jobMatches({ payload: '', ...row, attemptLog: [], acts: [] }, filter)) return true;
-      // A row has only the first line of its error.
+      // A row has only the summary of its error.
       if (row.payload !== undefined && row.lastError === undefined) return false;
     }
     const job = await this.#store.job(row.id);

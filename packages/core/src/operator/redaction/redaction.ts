@@ -179,14 +179,16 @@ export class Redaction {
     return quotable.reduce((rest, secret) => rest.replaceAll(secret, REDACTED), shown);
   }
 
-  /** The string values of a payload that were hidden because of their keys. */
+  /** The strings of a payload that were hidden because of their keys, and their lines, which a summary separates. */
   #hiddenStrings(payload: Payload, shown: Payload): string[] {
     if (payload === shown) return [];
     const visible = stringValues(String(shown));
     return [...stringValues(String(payload))]
       .filter((value) => value.length >= QUOTABLE_LENGTH_MIN && !visible.has(value) && this.content(value) === value)
       .sort((one, other) => other.length - one.length)
-      .slice(0, QUOTABLE_MAX);
+      .slice(0, QUOTABLE_MAX)
+      .flatMap((value) => [...new Set([value, ...value.split('\n', QUOTABLE_MAX).map((line) => line.trim())])])
+      .filter((text) => text.length >= QUOTABLE_LENGTH_MIN);
   }
 
   /** Redacts a string inside a payload, a result or a header. */

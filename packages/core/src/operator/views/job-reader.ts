@@ -151,7 +151,7 @@ export class JobReader {
       const step = progress.get(row.id)?.current;
       if (step === undefined) return row;
       const error = step.state === 'waiting' && row.state !== 'dead' && step.error;
-      return { ...row, step: shownStep(step), ...(error && { lastError: await redacted.error(row.id, error) }) };
+      return { ...row, step: shownStep(step), ...(error && { lastError: await redacted.errorLine(row.id, error) }) };
     });
   }
 

@@ -9,6 +9,7 @@ import type {
   QueueSummary,
   WhyReason,
 } from '@holdfast/contract';
+import { errorSummary } from '@holdfast/contract/internal';
 import { DEFAULT_RETENTION, NOTICES_NAMESPACE, parseNotice, STORE_LIMITS } from '@holdfast/contract/rules';
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
 import { CANCELLED_BY } from '../../schedules/storage/schedule-table.js';
@@ -266,5 +267,5 @@ function nameOf({ id, name }: Pick<JobRow, 'id' | 'name'>): string {
 }
 
 function withError(problem: string, error: JobRow['lastError']): string {
-  return error === undefined ? `${problem}.` : `${problem} with ${error.class}: ${error.message.split('\n', 1)[0]}`;
+  return error === undefined ? `${problem}.` : `${problem} with ${error.class}: ${errorSummary(error.message)}`;
 }

@@ -1,4 +1,6 @@
 /** Plans the changes to a step whose callback has thrown. See "Replay" in docs/internals/steps.md. */
+import type { JobError } from '@holdfast/contract';
+import { errorSummary } from '@holdfast/contract/internal';
 import { cutText, describedValue } from '@holdfast/contract/rules';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
 import { readOr } from '../../errors/error-cause.js';
@@ -12,10 +14,17 @@ export function failureFields(
 ): Partial<StepRecord> {
   return {
     failures: failures || undefined,
-    error: { class: error.class, message: cutText(error.message, STEP_LIMITS.errorBytesMax) },
+    error: recordedError(error),
     // A codec need not accept text.
     ...(properties && { errorProperties: readOr(undefined, () => encodeValue(codec, properties, 'error')) }),
   };
+}
+
+/** A long message is truncated, or replaced by its summary if truncation would remove the problem that it reports. */
+export function recordedError({ class: name, message }: JobError): JobError {
+  const start = cutText(message, STEP_LIMITS.errorBytesMax);
+  const summary = cutText(errorSummary(message), STEP_LIMITS.errorBytesMax);
+  return { class: name, message: errorSummary(start) === summary ? start : summary };
 }
 
 export function planFinal(step: StepRecord | undefined, nowMs: number): StepChange | undefined {

@@ -8,7 +8,7 @@ import {
   StepUsageError,
 } from '@holdfast/contract';
 import { SPAWNS_NAMESPACE } from '@holdfast/contract/internal';
-import { cutText, describedValue, type Notice } from '@holdfast/contract/rules';
+import { describedValue, type Notice } from '@holdfast/contract/rules';
 import { spawnedFlowWrites } from '../../flows/producer/new-flow.js';
 import { orderedQueues } from '../../flows/producer/ordered-queues.js';
 import { EntryLoader } from '../../flows/storage/entry-loader.js';
@@ -20,6 +20,7 @@ import { SpawnCycles } from '../spawn-cycles.js';
 import type { StepChange } from '../storage/journal.js';
 import { STEP_LIMITS, type StepRecord, type StoredValue, toStored, type Waiter } from '../storage/step-records.js';
 import { type StepStore, supportsSteps } from '../storage/step-store.js';
+import { recordedError } from './failures.js';
 import type { WaitContext } from './waits.js';
 
 const RESULTS_PER_READ = 50;
@@ -141,13 +142,7 @@ async function outcomeOf(
   store: StepStore,
 ): Promise<Outcome> {
   const { outcome: state = 'cancelled' } = flow.progress(index);
-  if (state === 'dead' && ending?.event === 'dead') {
-    return {
-      jobId,
-      state,
-      error: { ...ending.error, message: cutText(ending.error.message, STEP_LIMITS.errorBytesMax) },
-    };
-  }
+  if (state === 'dead' && ending?.event === 'dead') return { jobId, state, error: recordedError(ending.error) };
   if (state !== 'completed') return { jobId, state };
   // The coordinators of earlier releases do not keep these results in the flow.
   const source = ending?.event === 'completed' && !ending.resultLost ? ending : await store.job(jobId);

@@ -1,4 +1,5 @@
 import type { JobDetail, JobRow, LeaseFacts, LeaseRow, Payload } from '@holdfast/contract';
+import { errorSummary } from '@holdfast/contract/internal';
 import { DEFAULT_COST, payloadBytes } from '@holdfast/contract/rules';
 import { followedJob } from '../jobs/dedupe-keys.js';
 import { jobsAhead } from '../jobs/job-fields.js';
@@ -9,7 +10,7 @@ import { lastErrorOf } from './job-matches.js';
 export function toRow(table: JobTable, job: MemoryJob, monotonicMs: number): JobRow {
   const { id, state, attempts, enqueuedAtMs, runAtMs, updatedAtMs } = job;
   const { queue, name, priority, maxAttempts } = job.shape;
-  const lastError = firstLineOf(job);
+  const lastError = listedError(job);
   const until = table.keptUntilMs(job);
   return {
     id,
@@ -89,9 +90,9 @@ function progressOf({ attemptLog }: MemoryJob): { readonly progress?: string } {
   return progress === undefined ? {} : { progress };
 }
 
-function firstLineOf(job: MemoryJob): JobRow['lastError'] {
+function listedError(job: MemoryJob): JobRow['lastError'] {
   const error = lastErrorOf(job);
-  return error === undefined ? undefined : { class: error.class, message: error.message.split('\n', 1)[0] ?? '' };
+  return error === undefined ? undefined : { class: error.class, message: errorSummary(error.message) };
 }
 
 function hasBusinessKey({ dedupe, state, acts }: MemoryJob): boolean {

@@ -11,6 +11,7 @@ import type {
   QueueSummary,
   Total,
 } from '@holdfast/contract';
+import { errorSummary } from '@holdfast/contract/internal';
 import { DEFAULT_COST, type JobExtras, type JobOutcome } from '@holdfast/contract/rules';
 import { formatId, formatToken, parseId } from '../../identity.js';
 import { LIMITS } from '../../limits.js';
@@ -208,7 +209,7 @@ export class JobReader {
       ...(table.expiries.has(slot) ? { expiresAtMs: columns.expiresAtMs(slot) } : {}),
       ...(until === undefined ? {} : { keptUntilMs: until }),
       ...(state === STATE.leased ? { lease: this.#leaseFacts(columns.position[slot]!) } : {}),
-      ...(lastError === undefined ? {} : { lastError: firstLineOf(lastError) }),
+      ...(lastError === undefined ? {} : { lastError: summarized(lastError) }),
     };
   }
 
@@ -265,8 +266,8 @@ function segmentFile(log: ReadableLog, location: number): string {
   return log.segments().find((segment) => segment.number === number)?.file ?? String(number);
 }
 
-function firstLineOf({ class: name, message }: JobError): NonNullable<JobRow['lastError']> {
-  return { class: name, message: message.split('\n', 1)[0]! };
+function summarized({ class: name, message }: JobError): NonNullable<JobRow['lastError']> {
+  return { class: name, message: errorSummary(message) };
 }
 
 function cloneAction({ actor, reason }: CloneOrigin, atMs: number): OperatorAction {
