@@ -63,6 +63,7 @@ const OPTIONS: Record<keyof (StartWorkerOptions & WorkerOptions), true> = {
   concurrency: true,
   leaseMs: true,
   timeoutMs: true,
+  retryOnError: true,
   backoffs: true,
   steps: true,
   graceMs: true,

@@ -1,4 +1,4 @@
-import { CancelJob, type JobAbortedError, UnrecoverableError } from '@holdfast/contract';
+import { CancelJob, type JobAbortedError, RateLimited, Snooze, UnrecoverableError } from '@holdfast/contract';
 import { causesOf, isError, readOr } from './error-cause.js';
 
 const CAUSES_MAX = 3;
@@ -21,12 +21,16 @@ function isAbortError(thrown: unknown, aborted: JobAbortedError): boolean {
   return isError(thrown) && (thrown.name === 'AbortError' || ('code' in thrown && thrown.code === 'ERR_CANCELED'));
 }
 
-/** Whether a handler threw because its signal was aborted. */
+/**
+ * Whether a handler threw because its signal was aborted. At shutdown, that is assumed of every error, because handlers
+ * and libraries report an abort in their own words, and a deployment must not cost an attempt.
+ */
 export function isCausedByAbort(thrown: unknown, aborted: JobAbortedError | undefined): boolean {
   if (aborted === undefined) return false;
   return readOr(false, () => {
     // An explicit request not to run the job again wins, even if the abort caused it.
     if (isUnrecoverable(thrown) || thrown instanceof CancelJob) return false;
+    if (aborted.reason === 'shutdown') return !(thrown instanceof Snooze || thrown instanceof RateLimited);
     return [thrown, ...causesOf(thrown, CAUSES_MAX)].some((error) => isAbortError(error, aborted));
   });
 }

@@ -23,6 +23,12 @@ const STATUS_PATHS = [
   ['responseCode'],
 ] as const;
 
+/** The properties by which applications tell errors apart. */
+export type Codes = Partial<Record<'code' | 'status' | 'statusCode', string | number>>;
+
+/** The results of `fromJobError`, whose stacks already end with their codes. */
+const copies = new WeakSet<Error>();
+
 /**
  * Describes anything that can be thrown, within the limits of a store. The message names the innermost cause, because
  * job lists do not show the stack. The stack includes the stacks of causes and aggregated errors, and ends with
@@ -38,9 +44,28 @@ export function toJobError(thrown: unknown): JobError {
     STORE_LIMITS.errorClassBytesMax,
   );
   const message = messageWithCause(thrown);
-  const codes = codesLine(propertyCodes([thrown, ...causesOf(thrown, CAUSES_MAX)]));
+  const codes = copies.has(thrown) ? '' : codesLine(propertyCodes([thrown, ...causesOf(thrown, CAUSES_MAX)]));
   const stack = cutText(stackWithCauses(thrown), STORE_LIMITS.errorStackBytesMax - codes.length) + codes;
   return stack === '' ? { class: name, message } : { class: name, message, stack };
+}
+
+/**
+ * Makes a copy of an error that was thrown elsewhere. Its stack already includes the causes.
+ * @param copy An instance of the class that the copy should have.
+ */
+export function fromJobError(
+  { class: name, message, stack }: JobError,
+  codes?: Codes,
+  copy = new Error(message),
+): Error {
+  copies.add(copy);
+  return Object.assign(copy, codes, { name, message, stack: stack ?? `${name}: ${message}` });
+}
+
+/** Never throws. */
+export function codesOf(thrown: unknown): Codes {
+  const entries = ['code', 'status', 'statusCode'].map((name) => [name, valueAt(thrown, [name])]);
+  return Object.fromEntries(entries.filter(([, value]) => typeof value === 'string' || typeof value === 'number'));
 }
 
 /** Most classes that extend Error do not set `name`. */

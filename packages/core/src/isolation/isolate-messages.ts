@@ -1,4 +1,5 @@
 import type { AbortReason, Hold, JobError } from '@holdfast/contract';
+import type { Codes } from '../errors/job-error.js';
 import type { FlowReads } from '../flows/flow-context.js';
 import type { StepBackend } from '../steps/handler/step-backend.js';
 import type { Job, JobContext } from '../worker/handler.js';
@@ -72,8 +73,11 @@ export function isFromIsolate(message: unknown): message is FromIsolate {
 
 /** A thrown value as plain data, reduced to what the worker needs. */
 export type Thrown =
-  | { readonly kind: 'error' | 'unrecoverable' | 'cancelJob'; readonly error: JobError }
-  | { readonly kind: 'retryAfter' | 'snooze'; readonly error: JobError; readonly delayMs: number }
-  | { readonly kind: 'rateLimited'; readonly error: JobError; readonly hold: Hold }
+  | (ThrownClass & { readonly error: JobError; readonly codes?: Codes })
   /** The abort reason of the signal, or an error that it caused. */
   | { readonly kind: 'aborted' };
+
+export type ThrownClass =
+  | { readonly kind: 'error' | 'unrecoverable' | 'cancelJob' }
+  | { readonly kind: 'retryAfter' | 'snooze'; readonly delayMs: number }
+  | { readonly kind: 'rateLimited'; readonly hold: Hold };

@@ -1,6 +1,7 @@
 import { JobAbortedError, Snooze } from '@holdfast/contract';
 import { expect, it } from 'vitest';
-import { toThrown } from './thrown-errors.js';
+import { toJobError } from '../errors/job-error.js';
+import { fromThrown, toThrown } from './thrown-errors.js';
 
 const throwOnRead = () => {
   throw new Error('unreadable');
@@ -20,4 +21,11 @@ it('converts any thrown value to cloneable data, even one that cannot be read', 
       expect(structuredClone(reported)).toEqual(reported);
     }
   }
+});
+
+it('keeps the code and status of an error, and is stored as the original would be', () => {
+  const thrown = Object.assign(new Error('Declined'), { code: 'card_declined', status: 402 });
+  const copy = fromThrown(structuredClone(toThrown(thrown)), undefined);
+  expect(copy).toMatchObject({ code: 'card_declined', status: 402 });
+  expect(toJobError(copy)).toEqual(toJobError(thrown));
 });

@@ -10,10 +10,11 @@ import { supportsEntries } from '@holdfast/contract/rules';
 import { readPayload } from '../codecs/read-payload.js';
 import { CLAIM_MS, claimDeaths, deleteDeaths, type StoredDeath } from '../deaths/death-table.js';
 import { type DeathRecipient, DeathWatch } from '../deaths/death-watch.js';
+import { fromJobError } from '../errors/job-error.js';
 import { endsWithin, pause, retryPauseMs } from '../runtime/delays.js';
 import { type Membership, SharedServices } from '../runtime/shared-services.js';
 import type { EndParts } from './run-end.js';
-import type { WorkerEvent } from './worker-events.js';
+import { toEventJob, type WorkerEvent } from './worker-events.js';
 import type { WorkerPlan } from './worker-options.js';
 
 /** A death whose listeners take longer counts as reported. The rest of the claim is left for the store calls. */
@@ -170,11 +171,12 @@ async function eventOf(
 ): Promise<WorkerEvent<'dead'>> {
   const { headers, timeoutMs } = stored ?? {};
   const payload = stored && (await readPayload({ name: job.name, payload: stored.payload }, plan));
-  // The frames of this function would say nothing about the job.
-  const stack = `${error.class}: ${error.message}`;
-  const failure = Object.assign(new Error(error.message), { name: error.class, stack });
+  const failure = fromJobError(error);
   return {
-    job: { ...job, payload, token: '', leaseMs: 0, ...(headers && { headers }), ...(timeoutMs && { timeoutMs }) },
+    job: toEventJob(
+      { ...job, token: '', leaseMs: 0, ...(headers && { headers }), ...(timeoutMs && { timeoutMs }) },
+      payload,
+    ),
     durationMs: 0,
     error: failure,
     failure,

@@ -94,8 +94,9 @@ describe('outcomeOfThrow', () => {
     expect(endOf(new Error('x'), timeout)).not.toMatchObject({ thrown: expect.any(JobTimeoutError) });
   });
 
-  it('fails on an unrelated error during shutdown, and on an AbortError without an abort', () => {
-    expect(endOf(new Error('disk full'), shutdown).kind).toBe('failed');
+  it('fails on an unrelated error after a timeout, and on an AbortError without an abort', () => {
+    const thrown = new Error('disk full');
+    expect(endOf(thrown, new JobAbortedError('job-1', 'timeout'))).toMatchObject({ kind: 'failed', thrown });
     expect(endOf(abortError).kind).toBe('failed');
   });
 });
@@ -193,7 +194,7 @@ describe('toJobError', () => {
   it.each(UNREADABLE)('still fails the attempt when the error cannot be read: %s', (_, thrown) => {
     const error = toJobError(thrown);
     expect(error).toMatchObject({ class: expect.stringMatching(/./), message: expect.any(String) });
-    expect(endOf(thrown, new JobAbortedError('job-1', 'shutdown')).kind).toBe('failed');
+    expect(endOf(thrown, new JobAbortedError('job-1', 'timeout')).kind).toBe('failed');
   });
 
   it("truncates to the store's limits without splitting a character", () => {

@@ -1,4 +1,5 @@
 import {
+  HoldfastError,
   type InvalidArgumentError,
   InvalidPayloadError,
   JobTimeoutError,
@@ -11,6 +12,7 @@ import { SCHEDULE_HEADER, STORE_LIMITS, scheduleOfHeaders } from '@holdfast/cont
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { type AnySchemas, checkPayload, schemaOf } from '../codecs/schemas.js';
 import { encodeWithin, OVERSIZE_FACTOR, OVERSIZED } from '../codecs/size-limit.js';
+import { readOr } from '../errors/error-cause.js';
 import type { ContextRunner } from '../runtime/context-runner.js';
 import type { Writable } from '../runtime/writable.js';
 import type { StepParts } from '../steps/recording/step-parts.js';
@@ -39,6 +41,7 @@ export interface RunParts extends EndParts, Pick<StepParts, 'store' | 'steps' | 
   readonly timeoutMs: number;
   readonly runaways: Runaways;
   readonly backoffs: Backoffs;
+  readonly retryOnError: boolean;
   readonly throttle: RerunThrottle;
   /** Called when the handler has finished. The outcome may not be stored yet. */
   readonly onHandled: (run: RunningJob, outcome: Outcome) => void;
@@ -55,7 +58,7 @@ export async function runJob(run: RunningJob, parts: RunParts): Promise<void> {
     const ending = await (isBounded ? parts.runaways.enforceTimeout(run, timeout, working) : working);
     if (run.aborted?.reason === 'timeout')
       await run.stepRecorder.recordTimeout(new JobTimeoutError(run.leased.id, timeout.timeoutMs));
-    const requested = run.leased.backoffName === undefined ? ending : withNamedDelay(run.eventJob, ending, parts);
+    const requested = withRetryPolicy(run.eventJob, ending, parts);
     const outcome = parts.throttle.apply(run.eventJob, requested, run.startedAtMs);
     const ours = run.beginEnding();
     parts.onHandled(run, outcome);
@@ -69,15 +72,22 @@ export async function runJob(run: RunningJob, parts: RunParts): Promise<void> {
   }
 }
 
-/** Applies the job's named backoff function. If that fails, the error is reported and the store computes the delay. */
-function withNamedDelay(job: EventJob, outcome: Outcome, parts: RunParts): Outcome {
+/** Applies `retryOnError` and the job's named backoff function. If that fails, the store computes the delay. */
+function withRetryPolicy(job: EventJob, outcome: Outcome, parts: RunParts): Outcome {
   if (outcome.kind !== 'failed' || outcome.next !== 'backoff') return outcome;
+  if (!parts.retryOnError && !isCrash(outcome.thrown)) return { ...outcome, next: 'dead' };
+  if (job.backoffName === undefined) return outcome;
   try {
     return { ...outcome, next: namedDelay(job, outcome.thrown, parts.backoffs) };
   } catch (error) {
     parts.reportError(error, 'backoff', job);
     return outcome;
   }
+}
+
+/** Whether the thread or process of an isolated handler has exited. */
+function isCrash(thrown: unknown): boolean {
+  return readOr(false, () => thrown instanceof HoldfastError && thrown.code === 'HANDLER_ENDED');
 }
 
 /** Not async, because two more promises per attempt measurably slow down short jobs. */
@@ -103,13 +113,10 @@ async function prepareAndCall(decoded: Job, run: RunningJob, timeout: Timeout, p
     if (schema !== undefined)
       job = { ...job, payload: await checkPayload(schema, leased.name, job.payload, 'payload') };
     run.eventJob.payload = job.payload;
-  } catch (thrown) {
-    // An invalid payload stays invalid. An error in the schema itself may be temporary.
-    return { kind: 'failed', thrown, next: thrown instanceof InvalidPayloadError ? 'dead' : 'backoff' };
-  }
-  try {
     if (run.flowReads?.needsPreparation) await run.flowReads.prepare(run.log);
   } catch (thrown) {
+    // An invalid payload stays invalid. An error in the schema itself may be temporary.
+    if (thrown instanceof InvalidPayloadError) return { kind: 'failed', thrown, next: 'dead' };
     return outcomeOfThrow(thrown, run.aborted, timeout);
   }
   return await callHandler(job, run, timeout, parts);
@@ -126,6 +133,7 @@ function callHandler(job: Job, run: RunningJob, timeout: Timeout, parts: RunPart
     (hasThrown, value): Outcome => {
       if (hasThrown && value !== undefined && value === run.handover) return { kind: 'released' };
       if (hasThrown) return outcomeOfThrow(value, run.aborted, timeout);
+      run.warnIfAborted();
       return value === undefined ? { kind: 'completed' } : complete(run.eventJob, value, parts);
     },
   );
@@ -138,8 +146,8 @@ function complete(job: EventJob, returned: unknown, parts: RunParts): Outcome {
     const bytesMax = STORE_LIMITS.resultBytesMax;
     // An isolated handler's result may already have been found too large.
     const result = returned === OVERSIZED ? OVERSIZED : encodeWithin(parts.codec, returned, 'result', bytesMax);
-    if (result === OVERSIZED) throw resultTooLarge(`more than ${OVERSIZE_FACTOR * bytesMax}`);
-    checkResult(result);
+    if (result === OVERSIZED) throw resultTooLarge(job, `more than ${OVERSIZE_FACTOR * bytesMax}`);
+    checkResult(job, result);
     // Copy the bytes: the ack is batched, and the codec may reuse or detach its buffer in the meantime.
     return { kind: 'completed', result: typeof result === 'string' ? result : new Uint8Array(result) };
   } catch (error) {
@@ -149,17 +157,17 @@ function complete(job: EventJob, returned: unknown, parts: RunParts): Outcome {
 }
 
 /** Checked here because one invalid result would make the store reject the acks of the whole batch. */
-function checkResult(result: Payload): void {
+function checkResult(job: EventJob, result: Payload): void {
   const problem = payloadProblem(result, Number.POSITIVE_INFINITY);
   if (problem !== undefined) throw invalidArgument({ argument: 'result', path: 'The encoded result' }, problem);
   if (result.length * 3 > STORE_LIMITS.resultBytesMax && Buffer.byteLength(result) > STORE_LIMITS.resultBytesMax) {
-    throw resultTooLarge(Buffer.byteLength(result));
+    throw resultTooLarge(job, Buffer.byteLength(result));
   }
 }
 
-function resultTooLarge(bytes: number | string): InvalidArgumentError {
+function resultTooLarge({ id, queue, name }: EventJob, bytes: number | string): InvalidArgumentError {
   return invalidArgument(
-    'result',
+    { argument: 'result', owner: `Job ${id} (${queue}/${name})`, path: 'result' },
     tooLarge(STORE_LIMITS.resultBytesMax, bytes),
     'Store it elsewhere and return a reference.',
   );

@@ -1,6 +1,8 @@
 import { type AbortReason, JobAbortedError, type LeasedJob } from '@holdfast/contract';
+import { describedValue } from '@holdfast/contract/rules';
 import { flowMethods, type MemberReads, NO_FLOW } from '../flows/flow-context.js';
 import { type ContextRunner, runInCurrentContext } from '../runtime/context-runner.js';
+import { warnOnce } from '../runtime/warn-once.js';
 import type { Writable } from '../runtime/writable.js';
 import { HandlerCall } from '../steps/handler/handler-call.js';
 import { createStep } from '../steps/handler/step-runner.js';
@@ -8,7 +10,7 @@ import type { StepParts } from '../steps/recording/step-parts.js';
 import { StepRecorder } from '../steps/recording/step-recorder.js';
 import type { StepContext } from './handler.js';
 import type { Outcome } from './outcome.js';
-import type { EventJob } from './worker-events.js';
+import { type EventJob, toEventJob } from './worker-events.js';
 
 /** Implemented by LeaseRenewer. */
 interface Leases {
@@ -42,6 +44,7 @@ export class RunningJob implements StepContext {
   index = -1;
   #state: 'working' | 'ending' | 'gone' = 'working';
   #aborted: JobAbortedError | undefined;
+  #hasWarned = false;
   /** Created lazily, because most handlers never read `signal`. */
   #controller: AbortController | undefined;
   /** Whether the handler has reported progress or logged a line. */
@@ -69,7 +72,7 @@ export class RunningJob implements StepContext {
     runInContext = runInCurrentContext,
   ) {
     this.leased = leased;
-    this.eventJob = { ...leased, payload: undefined };
+    this.eventJob = toEventJob(leased, undefined);
     this.worker = worker;
     this.startedAtMs = nowMs;
     this.leaseEndsAtMs = nowMs + leased.leaseMs;
@@ -179,6 +182,19 @@ export class RunningJob implements StepContext {
     this.#aborted = new JobAbortedError(this.leased.id, reason);
     // Abort listeners run synchronously, and the caller may be another job.
     this.#runInContext(() => this.#controller?.abort(this.#aborted));
+  }
+
+  /** Call when the handler or a step has returned. That counts as success, even if it only gave up after an abort. */
+  warnIfAborted(step?: string): void {
+    if (this.#aborted === undefined || !this.working || this.#hasWarned) return;
+    this.#hasWarned = true;
+    const { id, queue, name } = this.leased;
+    const { reason } = this.#aborted;
+    const warning =
+      `The ${step === undefined ? 'handler' : `step ${describedValue(step)}`} returned after its signal was aborted ` +
+      `(${reason}), and counts as completed. To leave work unfinished, call signal.throwIfAborted() instead.`;
+    this.log(warning);
+    warnOnce(this.#stepParts.store, reason, `Job ${id} (${queue}/${name}): ${warning}`);
   }
 
   /** Marks the handler as finished. Returns false if this worker may no longer settle the attempt. */

@@ -1,5 +1,6 @@
+import { inspect } from 'node:util';
 import { memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
 import { Queue } from '../producer/queue.js';
 import { Worker } from './worker.js';
@@ -14,6 +15,8 @@ function setUp(handler, retention = { completed: { count: 0 }, dead: { count: 0 
   const worker = new Worker({ store, clock, queue: 'mail', name: 'tester', schemas, handler });
   const events = [];
   for (const name of EVENTS) worker.on(name, (event) => events.push({ name, ...event }));
+  // Listeners log whole events, which must not reveal a payload.
+  onTestFinished(() => expect(JSON.stringify(events) + inspect(events, { depth: 3 })).not.toMatch(/\bada\b/));
   return { clock, store, worker, events, queue: new Queue('mail', { store }) };
 }
 
@@ -69,3 +72,13 @@ it.each([new RangeError('busy'), 'busy', { message: 'busy' }])(
     expect(thrown instanceof Error ? failure : failure.cause).toBe(thrown);
   },
 );
+
+it("has the code and status of a step's error", async () => {
+  const thrown = Object.assign(new Error('Declined'), { code: 11_000, statusCode: 402 });
+  const { worker, queue, events } = setUp((_, { step }) => step.run('pay', () => Promise.reject(thrown)));
+  worker.on('stepFailed', (event) => events.push(event));
+  await queue.enqueue('send', { to: 'ada' });
+  worker.start();
+  await settled();
+  expect(events[1]).toMatchObject({ step: 'pay', failure: { message: 'Declined', code: 11_000, statusCode: 402 } });
+});

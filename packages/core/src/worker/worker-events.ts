@@ -9,6 +9,26 @@ export type JobFacts = Omit<LeasedJob, 'payload'>;
 /** The job of an event. Its payload is `undefined` until it has been decoded and validated, or if that fails. */
 export type EventJob = JobFacts & { readonly payload: unknown };
 
+/** Loggers and `JSON.stringify` skip an inherited accessor. It is also cheaper than a non-enumerable property. */
+class Job {
+  #payload: unknown;
+
+  get payload(): unknown {
+    return this.#payload;
+  }
+
+  set payload(payload: unknown) {
+    this.#payload = payload;
+  }
+}
+
+/** The result can be logged without revealing its payload. */
+export function toEventJob(facts: JobFacts, payload: unknown): EventJob {
+  const job = Object.assign(new Job(), facts);
+  job.payload = payload;
+  return job;
+}
+
 /**
  * What a listener receives: the fields in `WorkerEvents`, the job's payload as its handler gets it, and `failure` if
  * there is an `error`. `Jobs` maps job names to payload types, and `job.name` narrows the payload.
@@ -44,7 +64,10 @@ export interface WorkerEvents {
   progress: { readonly job: JobFacts; readonly progress: unknown };
   /** An attempt failed and the job will be retried. `error` is what the handler threw. */
   failed: { readonly job: JobFacts; readonly durationMs: number; readonly error: unknown };
-  /** A step's callback threw. `error` is a copy. Without `retryInMs`, the step passes the failure to the handler. */
+  /**
+   * A step's callback threw. `error` is a copy, with the original's `code`, `status` and `statusCode`. Without
+   * `retryInMs`, the step passes the failure to the handler.
+   */
   stepFailed: {
     readonly job: JobFacts;
     readonly step: string;

@@ -47,6 +47,11 @@ export interface WorkerOptions<Jobs extends object = JobMap> {
    * and its slot is freed. Default: no limit.
    */
   readonly timeoutMs?: number;
+  /**
+   * Set to `false` to make a job dead when its handler throws or times out. Unlike with `maxAttempts: 1`, the job still
+   * runs again after a crash or `RetryAfter`. Default: true.
+   */
+  readonly retryOnError?: boolean;
   /** Custom backoff functions, for jobs with `backoff: { kind: 'named', name }`. */
   readonly backoffs?: Backoffs;
   /**
@@ -101,6 +106,7 @@ export interface WorkerPlan {
   /** Infinity means no limit. */
   readonly timeoutMs: number;
   readonly backoffs: Backoffs;
+  readonly retryOnError: boolean;
   readonly steps: StepOptions | undefined;
   readonly graceMs: number;
   readonly name: WorkerName;
@@ -125,7 +131,8 @@ export function planWorker<Jobs extends object>(options: WorkerOptions<Jobs>): W
   checkText('name', options.name, STORE_LIMITS.workerNameBytesMax);
   const store = checkedStore(options.store, 'claim');
   const { codec = defaultCodec, graceMs = 10_000, scheduler = true, coordinator = true, reportDeaths = true } = options;
-  for (const [option, value] of Object.entries({ scheduler, coordinator, reportDeaths })) {
+  const { retryOnError = true, steps } = options;
+  for (const [option, value] of Object.entries({ scheduler, coordinator, reportDeaths, retryOnError })) {
     checkBoolean(option, value);
   }
   checkCodec(codec);
@@ -145,7 +152,8 @@ export function planWorker<Jobs extends object>(options: WorkerOptions<Jobs>): W
     reportsDeaths: reportDeaths && store.capabilities.readOnly === undefined,
     onClose: options.onClose ?? (async () => {}),
     ...run,
-    steps: options.steps,
+    retryOnError,
+    steps: steps && !retryOnError && steps.maxAttempts === undefined ? { ...steps, maxAttempts: 1 } : steps,
     parallelClaims: usesParallelClaims(store, run.concurrency),
     graceMs: checkedGrace(graceMs),
   };

@@ -9,6 +9,7 @@ import { type BackgroundTask, backgroundTasksOf, warnUnknownOptions } from '@hol
 import { supportsEntries } from '@holdfast/contract/rules';
 import { readPayload } from '../codecs/read-payload.js';
 import { asError } from '../errors/error-cause.js';
+import { codesOf, fromJobError } from '../errors/job-error.js';
 import type { JobMap } from '../options/job-options.js';
 import { type ContextRunner, runInCurrentContext } from '../runtime/context-runner.js';
 import { endsWithin } from '../runtime/delays.js';
@@ -27,7 +28,14 @@ import { ABORT_MS, type Runaway, Runaways } from './runaways.js';
 import { RunningJob } from './running-job.js';
 import { Settlement } from './settlement.js';
 import { Slots } from './slots.js';
-import type { EventJob, WorkerActivity, WorkerEmitter, WorkerEvent, WorkerEvents } from './worker-events.js';
+import {
+  type EventJob,
+  toEventJob,
+  type WorkerActivity,
+  type WorkerEmitter,
+  type WorkerEvent,
+  type WorkerEvents,
+} from './worker-events.js';
 import { WorkerFlows } from './worker-flows.js';
 import { checkedGrace, planWorker, type WorkerOptions, type WorkerPlan } from './worker-options.js';
 
@@ -255,7 +263,7 @@ export class Worker<Jobs extends object = JobMap> {
   }
 
   #createRunParts(): RunParts {
-    const { store, codec, schemas, clock, handlerOf, timeoutMs, backoffs, steps } = this.#plan;
+    const { store, codec, schemas, clock, handlerOf, timeoutMs, backoffs, retryOnError, steps } = this.#plan;
     const endedAttempts = endedAttemptsOf(store);
     return {
       store,
@@ -265,6 +273,7 @@ export class Worker<Jobs extends object = JobMap> {
       handlerOf,
       timeoutMs,
       backoffs,
+      retryOnError,
       steps,
       throttle: new RerunThrottle(store, clock),
       runInContext: this.#runInContext,
@@ -278,8 +287,8 @@ export class Worker<Jobs extends object = JobMap> {
       reportError: (error, during, job) => this.#reportError(error, during, job),
       onHandled: (run, outcome) => this.#slots.handled(run, outcome),
       onAccepted: (job, outcome, runMs) => endedAttempts.emit({ job, outcome, runMs }),
-      onStepFailed: (job, step, { error: stored, failures, next }) => {
-        const error = Object.assign(new Error(stored.message), { name: stored.class, stack: stored.stack });
+      onStepFailed: (job, step, { error: stored, properties = '{}', failures, next }) => {
+        const error = fromJobError(stored, codesOf(JSON.parse(properties)));
         this.#events.emit('stepFailed', {
           job,
           step,
@@ -295,7 +304,7 @@ export class Worker<Jobs extends object = JobMap> {
   }
 
   async #releaseUnstarted(jobs: readonly LeasedJob[]): Promise<void> {
-    await Promise.all(jobs.map(async (job) => this.#release({ ...job, payload: await readPayload(job, this.#plan) })));
+    await Promise.all(jobs.map(async (job) => this.#release(toEventJob(job, await readPayload(job, this.#plan)))));
   }
 
   async #release(job: EventJob): Promise<void> {

@@ -16,7 +16,7 @@ export const ANY_JOB: unique symbol = Symbol.for('holdfast:any-job');
 
 /** Options for the queue's worker in this process. See `WorkerOptions` for the inherited ones. */
 export interface ProcessorOptions
-  extends Pick<WorkerOptions, 'concurrency' | 'leaseMs' | 'timeoutMs' | 'backoffs' | 'steps'>,
+  extends Pick<WorkerOptions, 'concurrency' | 'leaseMs' | 'timeoutMs' | 'retryOnError' | 'backoffs' | 'steps'>,
     IsolationOptions {
   /** Set to `false` to keep the worker idle until `HoldfastWorkers.start` is called. Default: true. */
   readonly autoStart?: boolean;
@@ -27,6 +27,7 @@ const OPTION_NAMES: Record<keyof ProcessorOptions, true> = {
   concurrency: true,
   leaseMs: true,
   timeoutMs: true,
+  retryOnError: true,
   backoffs: true,
   steps: true,
   isolation: true,

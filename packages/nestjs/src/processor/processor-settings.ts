@@ -21,6 +21,7 @@ const SETTINGS: Record<keyof ProcessorSettings, OptionRule> = {
   concurrency: CHECKED_ELSEWHERE,
   leaseMs: CHECKED_ELSEWHERE,
   timeoutMs: CHECKED_ELSEWHERE,
+  retryOnError: FLAG,
   backoffs: CHECKED_ELSEWHERE,
   steps: CHECKED_ELSEWHERE,
   isolation: CHECKED_ELSEWHERE,

@@ -25,4 +25,5 @@ export interface StepAttempt {
   readonly handover: Error | undefined;
   readonly leaseEndsAtMs: number;
   extend(): Promise<void>;
+  warnIfAborted(step: string): void;
 }

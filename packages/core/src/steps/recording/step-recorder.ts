@@ -178,7 +178,7 @@ export class StepRecorder extends StepValues implements StepBackend {
   }
 
   complete(name: string, result: StoredValue | undefined): Promise<StepStatus> {
-    this.#running.delete(name);
+    if (this.#running.delete(name)) this.#attempt.warnIfAborted(name);
     const endedAtMs = this.#journal.nowMs;
     return this.#record(name, { state: 'completed', endedAtMs, result, cursor: undefined, errorProperties: undefined });
   }
