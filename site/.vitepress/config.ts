@@ -99,6 +99,7 @@ export default defineConfig({
             { text: 'One mail per order', link: '/docs/recipes/one-mail-per-order' },
             { text: 'Long jobs', link: '/docs/recipes/long-jobs' },
             { text: 'Live progress', link: '/docs/recipes/live-progress' },
+            { text: 'Sentry and pino', link: '/docs/recipes/sentry-and-pino' },
             { text: 'Examples', link: '/examples/' },
             { text: 'Demo', link: '/apps/demo/' },
           ],

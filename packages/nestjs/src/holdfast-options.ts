@@ -7,7 +7,14 @@ import {
   type QueueLimits,
   type QueueRetentionOptions,
 } from '@holdfast/contract';
-import { type AnySchemas, type Job, type JobContext, type JobDefaults, type PayloadCodec } from '@holdfast/core';
+import {
+  type AnySchemas,
+  type Job,
+  type JobContext,
+  type JobDefaults,
+  type PayloadCodec,
+  type WorkerEvent,
+} from '@holdfast/core';
 import { type FactoryProvider, type ModuleMetadata, type Provider, type Type } from '@nestjs/common';
 import { type StoreSource } from './connection/store-source.js';
 
@@ -48,10 +55,15 @@ export interface HoldfastOptions {
   readonly globalEnhancers?: boolean;
   /**
    * Wraps every attempt, and must call `work` to run the handler. Context entered before that call, such as an
-   * `AsyncLocalStorage` store or a span, is visible in the handler and in the job's event hooks. The return value
-   * becomes the job's result.
+   * `AsyncLocalStorage` store or a span, is visible in the handler, in the job's event hooks and in Holdfast's log
+   * lines about it. The return value becomes the job's result.
    */
   readonly around?: (job: Job, context: JobContext, work: () => Promise<unknown>) => Promise<unknown>;
+  /**
+   * Receives the failures of all queues that this process runs on this connection, in the context of `around`. A sleep,
+   * a snooze, a cancellation and a shutdown are not failures. Jobs do not wait for it, and its errors become warnings.
+   */
+  readonly onFailure?: (event: FailureEvent) => unknown;
   /**
    * Creates OpenTelemetry spans for each enqueue and each attempt, linked through the job's headers. Requires
    * `@opentelemetry/api`. Default: false.
@@ -64,6 +76,12 @@ export interface HoldfastOptions {
   /** How long the history is kept, from an hour to a year. Default: 30 days. */
   readonly historyMaxAgeMs?: number;
 }
+
+/** The argument of `onFailure`: a worker event, with its name as `kind`. */
+export type FailureEvent =
+  | (WorkerEvent<'failed'> & { readonly kind: 'failed'; readonly step?: undefined })
+  | (WorkerEvent<'dead'> & { readonly kind: 'dead'; readonly step?: undefined })
+  | (WorkerEvent<'stepFailed'> & { readonly kind: 'stepFailed' });
 
 /** Set either `webhook` or `notify`. See docs/operations/alerts.md. */
 export interface AlertOptions {

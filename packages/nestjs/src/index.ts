@@ -174,6 +174,7 @@ export {
 } from './holdfast.tokens.js';
 export type {
   AlertOptions,
+  FailureEvent,
   HoldfastAsyncOptions,
   HoldfastOptions,
   HoldfastOptionsFactory,

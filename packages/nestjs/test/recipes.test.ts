@@ -9,8 +9,8 @@ import { compileProgram } from './compile-program.js';
 import { sourcesOf } from './page-sources.js';
 import { temporaryDirectory } from './temporary-directory.js';
 
-const PAGES = ['outbox', 'idempotent-handlers', 'long-jobs', 'webhooks', 'one-mail-per-order'];
-const PROGRAMS = ['outbox', 'outbox-mysql', 'accounts', 'exports', 'webhooks'];
+const PAGES = ['outbox', 'idempotent-handlers', 'long-jobs', 'webhooks', 'one-mail-per-order', 'sentry-and-pino'];
+const PROGRAMS = ['outbox', 'outbox-mysql', 'accounts', 'exports', 'webhooks', 'reporting'];
 const SERVER = process.env.HOLDFAST_TEST_POSTGRES_URL ?? 'postgres://postgres@127.0.0.1:5432/test';
 const MYSQL = process.env.HOLDFAST_TEST_MYSQL_URL ?? 'mysql://root@127.0.0.1:3306/';
 
@@ -140,6 +140,22 @@ describe('recipes', () => {
       requested: [0, 100, 200, 200, 250],
       exported: 250,
     });
+  }, 60_000);
+
+  it('Sentry and pino: reports each failure with the user and id of its own job, and no sleep', async () => {
+    const child = new ChildProgram(join(built, 'run-reporting.js'), { DIRECTORY: temporaryDirectory() });
+    expect(await child.ended, child.lines.join('\n')).toBe(0);
+    const lines = child.lines.filter((line) => line.startsWith('{')).map((line) => JSON.parse(line));
+    const { ids, reports } = lines.find((line) => 'reports' in line);
+    expect(reports).toEqual([
+      'error, Cannot serve ada, ada, no step',
+      'error, Cannot serve bob, bob, no step',
+      'error, No page, no user, no step',
+      'warning, Cannot charge ada, ada, charge',
+      'warning, Cannot charge bob, bob, charge',
+    ]);
+    const jobIdsOf = (pattern) => lines.filter(({ msg }) => pattern.test(msg)).map(({ jobId }) => jobId);
+    expect([/ ada\b/, / bob\b/, /No page/].map(jobIdsOf)).toEqual([...ids.map((id) => [id, id, id]), [undefined]]);
   }, 60_000);
 
   it('webhooks: retries with the same key after a 503, gives up after a 410, and waits after a 429', async () => {

@@ -26,6 +26,7 @@ export const HOLDFAST_OPTION_RULES: Record<keyof HoldfastOptions, OptionRule> = 
   scheduler: FLAG,
   globalEnhancers: FLAG,
   around: FUNCTION,
+  onFailure: FUNCTION,
   tracing: FLAG,
 };
 

@@ -8,13 +8,13 @@ import { creatorInModule, creatorOfOwnEnhancers, enhancedCall } from './enhanced
 import { JobScope } from './job-scope.js';
 import { lastValueOf } from './last-value.js';
 import { type Method, type Methods, type ProcessorClass } from './processor-class.js';
-import { type ProcessorMethod } from './processor-metadata.js';
+import { type ProcessorMethod, placeOf } from './processor-metadata.js';
 import { RunningHooks } from './running-hooks.js';
 
 /** Calls a handler method for one attempt. */
 type ScopedHandler = (job: Job, context: JobContext, scope: JobScope) => unknown;
 
-type ScopedHook = (event: unknown, scope: JobScope) => unknown;
+export type ScopedHook<Event = unknown> = (event: Event, scope: JobScope) => unknown;
 
 /** Turns processor methods into handlers and hooks, with only as much wrapping as each method needs. */
 @Injectable()
@@ -48,18 +48,19 @@ export class ProcessorCalls {
 
   /** Returns a function that calls the hook in the scope of the event's attempt. */
   hook(method: ProcessorMethod): ScopedHook {
-    const call = this.#scopedHook(method);
-    const overrides = this.#overrides;
-    if (overrides === undefined) return (event, scope) => scope.run(() => call(event, scope));
-    const name = `${method.processor.name}.${method.name}`;
-    return (event, scope) => scope.run(() => overrides.runHook(name, () => call(event, scope)));
+    const { processor, name } = method;
+    const { instance } = processor;
+    return this.watchedHook(placeOf(method), (event, scope) =>
+      instance ? instance[name]!(event) : processor.instanceFor(scope).then((created) => created[name]!(event)),
+    );
   }
 
-  #scopedHook({ processor, name }: ProcessorMethod): ScopedHook {
-    const { instance } = processor;
-    if (instance !== undefined) return (event) => this.runningHooks.watch(instance[name]!(event));
-    return (event, scope) =>
-      this.runningHooks.watch(processor.instanceFor(scope).then((created) => created[name]!(event)));
+  /** Like `hook`, for any function. A shutdown and the testing module wait for its calls. */
+  watchedHook<Event>(name: string, hook: ScopedHook<Event>): ScopedHook<Event> {
+    return (event, scope) => {
+      const call = (): unknown => this.runningHooks.watch(hook(event, scope));
+      return scope.run(() => (this.#overrides === undefined ? call() : this.#overrides.runHook(name, call)));
+    };
   }
 
   #scopedHandler({ processor, name, standIn }: ProcessorMethod, withGlobals: boolean): ScopedHandler {

@@ -1,14 +1,17 @@
 import { HoldfastError } from '@holdfast/contract';
-import { type JobFacts, toJobError, type Worker, type WorkerEvents } from '@holdfast/core';
+import { errorSummary } from '@holdfast/contract/internal';
+import { type JobFacts, toJobError, type WorkerEvents } from '@holdfast/core';
 import { Logger } from '@nestjs/common';
 import { limited } from '../limited-log.js';
 import { type UnhandledName } from '../processor/processor-metadata.js';
 
+type AddListener = <Name extends keyof WorkerEvents>(name: Name, listener: (event: WorkerEvents[Name]) => void) => void;
+
 /** Logs a worker's failures and warnings. Each line about a job names the queue, the job and the attempt. */
-export function logWorker(worker: Worker, logger: Logger): void {
-  worker.on('failed', (event) => logger.warn(retryLine(event)));
-  worker.on('stepFailed', (event) => logger.warn(stepLine(event)));
-  worker.on('dead', ({ job, error, durationMs, outsideHandler }) => {
+export function logWorker(worker: string, logger: Logger, on: AddListener): void {
+  on('failed', (event) => logger.warn(retryLine(event)));
+  on('stepFailed', (event) => logger.warn(stepLine(event)));
+  on('dead', ({ job, error, durationMs, outsideHandler }) => {
     // Those go to the `DeathLog`.
     if (outsideHandler) return;
     logger.error(
@@ -16,43 +19,43 @@ export function logWorker(worker: Worker, logger: Logger): void {
       stackOf(error),
     );
   });
-  worker.on('cancelled', ({ job, by }) => {
+  on('cancelled', ({ job, by }) => {
     logger.log(
       by === 'handler'
         ? `${nameOf(job)} was cancelled by its handler.`
         : `${nameOf(job)} was cancelled while running. Its signal was aborted.`,
     );
   });
-  worker.on('runaway', ({ job, timeoutMs }) => {
+  on('runaway', ({ job, timeoutMs }) => {
     logger.warn(
       `${nameOf(job)} timed out after ${timeoutMs} ms, but its handler ignores the abort signal and is still running.`,
     );
   });
-  worker.on('runawayEnded', ({ job, durationMs }) => {
+  on('runawayEnded', ({ job, durationMs }) => {
     logger.log(`${nameOf(job)} had timed out, and its handler finally ended after ${Math.round(durationMs)} ms.`);
   });
-  worker.on('released', ({ job, delayMs, hold }) => {
+  on('released', ({ job, delayMs, hold }) => {
     if (hold !== undefined)
       logger.log(`${nameOf(job)} was rate limited for ${delayMs} ms. The attempt does not count.`);
     else if (delayMs !== undefined)
       logger.debug(`${nameOf(job)} was snoozed for ${delayMs} ms. The attempt does not count.`);
     else logger.log(`${nameOf(job)} was returned to the queue unfinished at shutdown. The attempt does not count.`);
   });
-  worker.on('leaseLost', ({ job }) => {
+  on('leaseLost', ({ job }) => {
     logger.warn(`${nameOf(job)} lost its lease while running and may run twice. Its signal was aborted.`);
   });
-  worker.on('blocked', ({ blockedMs, job }) => {
+  on('blocked', ({ blockedMs, job }) => {
     const during = job === undefined ? '' : ` ${nameOf(job)} is running.`;
     logger.warn(`The event loop was blocked for at least ${Math.round(blockedMs)} ms.${during}`);
   });
-  worker.on('stale', ({ job, outcome }) => {
+  on('stale', ({ job, outcome }) => {
     logger.warn(
       `${nameOf(job)} ended (${outcome}) after its lease had expired. The outcome was discarded, and the job may run again.`,
     );
   });
   const logLimited = limited((line, ...stack) => logger.error(line, ...stack));
-  worker.on('error', (event) => {
-    const [line, ...stack] = errorEntry(worker.name, event);
+  on('error', (event) => {
+    const [line, ...stack] = errorEntry(worker, event);
     // An error without a job repeats with every retry.
     if (event.job === undefined) logLimited(line, line, ...stack.filter((text) => text !== undefined));
     else logger.error(line, ...stack);
@@ -83,10 +86,9 @@ function nameOf({ id, queue, name, attempt, maxAttempts }: JobFacts): string {
   return `Job ${id} (${queue}/${name}), attempt ${attempt}${maxAttempts === null ? '' : ` of ${maxAttempts}`},`;
 }
 
-/** The class and the first line of the message, as the job stores them, with the innermost cause. */
 function summaryOf(error: unknown): string {
   const { class: name, message, stack } = toJobError(error);
-  const summary = message.replace(/\n[\s\S]*?(?= \(caused by [^\n]*\)$|$)/, '');
+  const summary = errorSummary(message);
   if (stack === undefined) return summary;
   return summary === '' ? name : `${name}: ${summary}`;
 }

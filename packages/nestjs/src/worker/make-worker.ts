@@ -1,11 +1,20 @@
 import { HoldfastError } from '@holdfast/contract';
-import { createWorker, type Handler, type JobFacts, type StartWorkerOptions, type Worker } from '@holdfast/core';
+import {
+  createWorker,
+  type Handler,
+  type JobFacts,
+  type StartWorkerOptions,
+  type Worker,
+  type WorkerEvent,
+  type WorkerEvents,
+} from '@holdfast/core';
 import { Logger } from '@nestjs/common';
 import { type Connection } from '../connection/connection.js';
 import { ProcessorOptionError } from '../holdfast.errors.js';
+import { type FailureEvent } from '../holdfast-options.js';
 import { interruptible } from '../processor/enhanced-call.js';
 import { JobScope } from '../processor/job-scope.js';
-import { type JobScopeMaker, type ProcessorCalls } from '../processor/processor-calls.js';
+import { type JobScopeMaker, type ProcessorCalls, type ScopedHook } from '../processor/processor-calls.js';
 import { type Method } from '../processor/processor-class.js';
 import { ANY_JOB, type ListenerMethod } from '../processor/processor-metadata.js';
 import { callHook } from '../processor/running-hooks.js';
@@ -13,11 +22,13 @@ import { logWorker } from './job-log.js';
 import { JobScopes } from './job-scopes.js';
 import { type QueueWorkerPlan } from './worker-plans.js';
 
+const FAILURES = ['failed', 'dead', 'stepFailed'] as const;
+
 /** Creates the worker for a plan and attaches its processors' hooks. Does not start it. @throws ProcessorOptionError */
 export function makeWorker(plan: QueueWorkerPlan, calls: ProcessorCalls, role: 'main' | 'temporary'): Worker {
   const { queue, queueName, connection, listeners, options } = plan;
   const { autoStart: _, ...workerOptions } = options;
-  const { graceMs } = connection.options;
+  const { graceMs, onFailure } = connection.options;
   const { codec, schemas } = connection.queues.settings(queue) ?? {};
   const scopes = needsScopes(listeners, connection) ? new JobScopes() : undefined;
   const worker = created(plan, {
@@ -33,8 +44,15 @@ export function makeWorker(plan: QueueWorkerPlan, calls: ProcessorCalls, role: '
     ...(schemas === undefined ? {} : { schemas }),
     ...(graceMs === undefined ? {} : { graceMs }),
   });
-  logWorker(worker, new Logger(`Holdfast ${queueName}`));
-  for (const listener of listeners) listen(worker, listener, calls, scopes);
+  const on = scopedEvents(worker, scopes);
+  logWorker(worker.name, new Logger(`Holdfast ${queueName}`), (name, log) =>
+    on(name, (event, scope) => scope.run(() => log(event))),
+  );
+  for (const listener of listeners) if (listener.event !== 'unhandled') on(listener.event, calls.hook(listener));
+  if (onFailure !== undefined) {
+    const hook = calls.watchedHook('onFailure', (event: FailureEvent) => onFailure(event));
+    for (const kind of FAILURES) on(kind, (event, scope) => hook({ ...event, kind } as FailureEvent, scope));
+  }
   scopes?.forgetEnded(worker);
   return worker;
 }
@@ -53,9 +71,9 @@ function timeAndStore({ store, overrides }: Connection): Pick<StartWorkerOptions
   return { store: overrides.storeForWorkers(store), clock: overrides.clock, coordinator: false };
 }
 
-/** Scopes are needed only if a hook is request-scoped or must run inside `around`. */
+/** Scopes are needed only to run hooks and log lines inside `around`, and for request-scoped hooks. */
 function needsScopes(listeners: readonly ListenerMethod[], { around }: Connection): boolean {
-  return listeners.some(({ processor }) => around !== undefined || processor.instance === undefined);
+  return around !== undefined || listeners.some(({ processor }) => processor.instance === undefined);
 }
 
 function handlersOf(plan: QueueWorkerPlan, calls: ProcessorCalls, scopes: JobScopes | undefined) {
@@ -75,31 +93,29 @@ function handlersOf(plan: QueueWorkerPlan, calls: ProcessorCalls, scopes: JobSco
 
 /** Returns the function that runs a handler in its scope and inside `around`, or `undefined` if neither is needed. */
 function scopeMaker({ around }: Connection, scopes: JobScopes | undefined): JobScopeMaker | undefined {
-  if (around === undefined && scopes === undefined) return undefined;
+  if (scopes === undefined) return undefined;
   return (job, context, work) => {
-    const scope = scopes?.begin(job, context) ?? new JobScope(job, context);
+    const scope = scopes.begin(job, context);
     const run = (): unknown => {
-      scopes?.entered(context);
+      scopes.entered(context);
       return work(scope);
     };
     if (around === undefined) return run();
     return around(job, context, async () => {
-      if (scopes !== undefined) scope.enter();
+      scope.enter();
       return interruptible(context, run);
     });
   };
 }
 
-function listen(worker: Worker, listener: ListenerMethod, calls: ProcessorCalls, scopes: JobScopes | undefined): void {
-  const { event: name } = listener;
-  if (name === 'unhandled') return;
-  const hook = calls.hook(listener);
-  if (name === 'started' && scopes !== undefined) {
-    worker.on(name, (event) => scopes.onEnter(event.job, () => callHook(() => hook(event, scopes.of(event.job)))));
-    return;
-  }
-  worker.on(name, (event: { readonly job?: JobFacts }) => {
-    const scope = scopes === undefined || event.job === undefined ? new JobScope() : scopes.of(event.job);
-    return hook(event, scope);
-  });
+/** Returns a function that adds a listener, which receives the scope of each event's attempt. */
+function scopedEvents(worker: Worker, scopes: JobScopes | undefined) {
+  return <Name extends keyof WorkerEvents>(name: Name, hook: ScopedHook<WorkerEvent<Name>>): void => {
+    worker.on(name, (event) => {
+      const { job } = event as { readonly job?: JobFacts };
+      if (scopes === undefined || job === undefined) return hook(event, new JobScope());
+      const call = (): unknown => hook(event, scopes.of(job));
+      return name === 'started' ? scopes.onEnter(job, () => callHook(call)) : call();
+    });
+  };
 }

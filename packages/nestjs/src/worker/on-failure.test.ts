@@ -1,0 +1,75 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { CancelJob, Snooze } from '@holdfast/contract';
+import { Logger } from '@nestjs/common';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { startApp } from '../../test/start-app.js';
+import { Process } from '../decorators/process.decorator.js';
+import { Processor } from '../decorators/processor.decorator.js';
+import { HoldfastModule } from '../holdfast.module.js';
+import { getQueueToken } from '../holdfast.tokens.js';
+import { HoldfastTesting, HoldfastTestingModule } from '../testing/index.js';
+
+const storage = new AsyncLocalStorage();
+const around = ({ name }, _, work) => storage.run(name, work);
+const decline = () => Promise.reject(Object.assign(new Error('Declined'), { code: 'card_declined' }));
+
+@Processor('mail', { retryOnError: false })
+class Mail {
+  @Process()
+  handle({ name }) {
+    throw { snooze: new Snooze(1e9), cancel: new CancelJob() }[name] ?? new Error('No route');
+  }
+}
+
+@Processor('orders')
+class Orders {
+  @Process()
+  async handle(_, { step }) {
+    await step.sleep('wait', 1000);
+    await step.run('pay', decline);
+  }
+}
+
+async function setUp(options, imports = [HoldfastTestingModule]) {
+  const queues = HoldfastModule.registerQueue({ name: 'mail' }, { name: 'orders', defaults: { maxAttempts: 2 } });
+  const { app } = await startApp({ imports: [queues, ...imports], providers: [Mail, Orders] }, { around, ...options });
+  return { app, mail: app.get(getQueueToken('mail')), orders: app.get(getQueueToken('orders')) };
+}
+
+it('passes the failures of all queues and steps to onFailure, in the context of around', async () => {
+  const seen = [];
+  const onFailure = ({ kind, step, failure }) => seen.push([storage.getStore(), kind, step, failure.code]);
+  const { app, mail, orders } = await setUp({ onFailure });
+  for (const name of ['snooze', 'cancel', 'send']) await mail.enqueue(name, null);
+  await orders.enqueue('order', null);
+  await app.get(HoldfastTesting).advance(60_000);
+  expect(seen).toEqual([
+    ['send', 'dead', undefined, undefined],
+    ['order', 'stepFailed', 'pay', 'card_declined'],
+    ['order', 'failed', undefined, 'card_declined'],
+    ['order', 'stepFailed', 'pay', 'card_declined'],
+    ['order', 'dead', undefined, 'card_declined'],
+  ]);
+});
+
+it('logs failures in the context of around', async () => {
+  const { app, orders } = await setUp({});
+  const contexts = [];
+  for (const level of ['warn', 'error'])
+    vi.spyOn(Logger.prototype, level).mockImplementation(() => contexts.push(storage.getStore()));
+  onTestFinished(() => vi.restoreAllMocks());
+  await orders.enqueue('order', null);
+  await app.get(HoldfastTesting).advance(60_000);
+  expect(contexts).toEqual(Array(4).fill('order'));
+});
+
+it('waits for onFailure at shutdown', async () => {
+  const reported = vi.fn();
+  const onFailure = vi.fn(() => sleep(200).then(reported));
+  const { app, orders } = await setUp({ onFailure }, []);
+  await orders.enqueue('order', null, { backoff: { kind: 'fixed', baseMs: 1e6, jitter: 'none' } });
+  await vi.waitFor(() => expect(onFailure).toHaveBeenCalled());
+  await app.close();
+  expect(reported).toHaveBeenCalledTimes(2);
+});
