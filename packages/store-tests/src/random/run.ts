@@ -4,6 +4,7 @@ import { chooseSeed, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { Cluster } from './cluster.js';
 import { alerts } from './features/alerts.js';
 import { deaths } from './features/deaths.js';
+import { deployments } from './features/deployments.js';
 import { errorGroups } from './features/error-groups.js';
 import { faults } from './features/faults.js';
 import { flows } from './features/flows.js';
@@ -40,6 +41,7 @@ const FEATURES = [
   jobFiles,
   operatorActions,
   faults,
+  deployments,
   alerts,
 ];
 const STEPS = 100;

@@ -24,7 +24,7 @@ type BoundsOf<State extends string> = Readonly<Record<State, { readonly count: n
 /** What stays the same during a run. Some runs crowd their jobs into a few groups, where features meet most often. */
 export class Scenario {
   readonly retention: BoundsOf<'completed' | 'cancelled' | 'dead'> & { readonly flows: BoundsOf<'completed' | 'dead'> };
-  readonly worker: Pick<WorkerOptions, 'steps' | 'codec' | 'timeoutMs'>;
+  readonly worker: Pick<WorkerOptions, 'steps' | 'codec' | 'timeoutMs' | 'retryOnError'>;
   readonly #random: SeededRandom;
   readonly #queues: readonly string[];
   readonly #groups: readonly string[];
@@ -43,6 +43,7 @@ export class Scenario {
       ...(random.chance(0.4) && { steps: { ...STEP_RETRIES, timeoutMs: 5000 } }),
       ...(random.chance(0.5) && { codec: BINARY_CODEC }),
       ...(random.chance(0.3) && { timeoutMs: 3000 }),
+      ...(random.chance(0.2) && { retryOnError: false }),
     };
     this.#random = random;
     this.#queues = random.pick([QUEUES, QUEUES, ORDERED_QUEUES, ['continue', 'sync'], ['sync', 'export']]);
