@@ -9,6 +9,7 @@ export { type DeclaredRules, QueueRules } from './queue-rules/queue-rules.js';
 export { declareRules, publishRules, type RuleReader, readRules, ruleReader } from './queue-rules/rule-table.js';
 export { listenForAbort } from './runtime/abort-listener.js';
 export { runInFreshContext } from './runtime/async-context.js';
+export { asCallingListener } from './runtime/awaited-listeners.js';
 export { afterMicrotasks, endsWithin, pause } from './runtime/delays.js';
 export { logHealth } from './runtime/health-log.js';
 export { LruMap } from './runtime/lru-map.js';

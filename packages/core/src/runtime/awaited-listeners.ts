@@ -16,3 +16,9 @@ export function stopWaitingForCaller(owner: object): void {
   const call = currentCall.getStore();
   if (call?.owner === owner) call.stopWaiting();
 }
+
+/** Lets `work` count as part of the calling listener, although it runs in another async context. */
+export function asCallingListener<Result>(work: () => Result): () => Result {
+  const call = currentCall.getStore();
+  return call === undefined ? work : () => currentCall.run(call, work);
+}

@@ -53,7 +53,7 @@ export class HookWaits {
   /** The jobs of the flows that hooks have enqueued, once for each queue and name. */
   readonly #flowJobs = new Map<string, Awaited>();
   #connection: HookConnection | undefined;
-  #workerOf: (queue: string) => HookWorker | undefined = () => undefined;
+  #workersOf: (queue: string) => HookWorker[] = () => [];
 
   /** @param shutdownHooks absent for the boot, when every caller counts as a hook: no request is served yet. */
   constructor(shutdownHooks?: ShutdownHookContext) {
@@ -64,16 +64,16 @@ export class HookWaits {
     return this.#shutdownHooks?.isCurrent ?? true;
   }
 
-  begin(connection: HookConnection, workerOf: (queue: string) => HookWorker | undefined): void {
+  begin(connection: HookConnection, workersOf: (queue: string) => HookWorker[]): void {
     this.#connection = connection;
-    this.#workerOf = workerOf;
+    this.#workersOf = workersOf;
     for (const serve of this.#early) void serve();
     this.#early.clear();
   }
 
   /** Stops starting temporary workers. Running ones stop when their `QueueWorker` is started or closed. */
   end(): void {
-    this.#workerOf = () => undefined;
+    this.#workersOf = () => [];
     for (const timer of this.#stallTimers.values()) realTime.clearTimeout(timer);
   }
 
@@ -81,7 +81,7 @@ export class HookWaits {
   outlastsWorkers(queue: string): boolean {
     if (this.#shutdownHooks === undefined) return false;
     const { isShared, gateways } = this.#connection ?? {};
-    return isShared || (gateways?.isListening && gateways.delivers(queue)) || this.#workerOf(queue) !== undefined;
+    return isShared || (gateways?.isListening && gateways.delivers(queue)) || this.#workersOf(queue).length > 0;
   }
 
   /** Runs the job that a hook is waiting for with `waitFor`. Settles as `waiting` does. */
@@ -94,7 +94,7 @@ export class HookWaits {
       if (!isWaiting || !isUnfinished(job?.state)) return;
       // A job of a flow can start only after other jobs have run.
       const others = job !== undefined && 'noticeTag' in job ? this.#flowJobs.values() : [];
-      releases = [{ queue, name: job?.name }, ...others].flatMap((awaited) => this.#run(awaited) ?? []);
+      releases = [{ queue, name: job?.name }, ...others].map((awaited) => this.#run(awaited));
     };
     if (this.#connection === undefined) this.#early.add(serve);
     else void serve();
@@ -128,7 +128,7 @@ export class HookWaits {
     const { queue, name } = job;
     const key = JSON.stringify([queue, name]);
     if (isFlowJob(job)) this.#flowJobs.set(key, { queue, name });
-    if (this.#stallTimers.has(key) || !this.#workerOf(queue)?.handles(name)) return;
+    if (this.#stallTimers.has(key) || !this.#workersOf(queue).some((worker) => worker.handles(name))) return;
     const onStalled = () => {
       this.#connection?.logger.warn(
         `Lifecycle hooks are still running ${STALLED_HOOK_MS} ms after one of them enqueued a "${name}" job on the ` +
@@ -140,12 +140,12 @@ export class HookWaits {
     this.#stallTimers.set(key, realTime.setTimeout(onStalled, STALLED_HOOK_MS).unref());
   }
 
-  #run({ queue, name }: Awaited): Release | undefined {
-    const release = this.#workerOf(queue)?.runTemporarily(name);
+  #run({ queue, name }: Awaited): Release {
+    const releases = this.#workersOf(queue).flatMap((worker) => worker.runTemporarily(name) ?? []);
     const { overrides, logger } = this.#connection!;
-    const started = release === undefined ? this.#startGateways({ queue, name }) : overrides?.afterWorkersStart();
+    const started = releases.length === 0 ? this.#startGateways({ queue, name }) : overrides?.afterWorkersStart();
     started?.catch((error: unknown) => logger.error(String(error)));
-    return release;
+    return async () => void (await Promise.all(releases.map((release) => release())));
   }
 
   /** Lets a remote worker run the job. If that is impossible, closing the store rejects the wait. */

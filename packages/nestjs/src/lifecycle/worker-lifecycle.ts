@@ -1,4 +1,5 @@
 import { AsyncResource } from 'node:async_hooks';
+import { WorkerClosedError } from '@holdfast/contract';
 import { invalidValue, realTime } from '@holdfast/contract/internal';
 import { Injectable } from '@nestjs/common';
 import { LazyModuleLoader, ModulesContainer } from '@nestjs/core';
@@ -38,6 +39,8 @@ export class WorkerLifecycle {
   readonly #bootModules: Set<NestModule>;
   /** Kept, because they also apply to workers that are created later. */
   readonly #startRequests: StartRequest[] = [];
+  /** Dynamic workers that were requested before the connections and queues were known. */
+  readonly #earlyWorkers: (() => unknown)[] = [];
   readonly #services: BackgroundService[] = [];
   readonly #shutdownHooks = new ShutdownHookContext();
   #phase: 'constructed' | 'booting' | 'running' | 'stopping' = 'constructed';
@@ -65,11 +68,20 @@ export class WorkerLifecycle {
     this.#phase = 'booting';
     try {
       await this.#factory.add(this.#bootModules);
+      for (const register of this.#earlyWorkers.splice(0)) register();
     } catch (error) {
       await Promise.allSettled(this.#registry.connections.map((connection) => connection.fail(error)));
       throw error;
     }
     for (const connection of this.#registry.connections) connection.markBooted();
+  }
+
+  /** Calls `register` as soon as the queues are known. Its worker then starts and stops with the others. */
+  addWorker(queue: string, register: () => QueueWorker | undefined): void {
+    if (this.#phase === 'stopping') throw new WorkerClosedError(queue);
+    if (this.#phase === 'constructed') this.#earlyWorkers.push(register);
+    else if (this.#phase === 'booting') register();
+    else register()?.start();
   }
 
   addService(service: BackgroundService): void {
@@ -181,9 +193,7 @@ export class WorkerLifecycle {
 
   #serveHooks(connection: Connection): void {
     connection.queues.waits.ofHooks?.begin(connection, (queueName) =>
-      this.#registry.workers.find(
-        (worker) => worker.connection === connection && worker.queueName === queueName && this.#shouldRun(worker),
-      ),
+      this.#registry.workersOf(connection, queueName).filter((worker) => this.#shouldRun(worker)),
     );
   }
 

@@ -1,7 +1,7 @@
 import { AsyncResource } from 'node:async_hooks';
 import { type JobHeaders } from '@holdfast/contract';
 import { type Job, type JobContext, type JobFacts } from '@holdfast/core';
-import { runInFreshContext } from '@holdfast/core/internal';
+import { asCallingListener, runInFreshContext } from '@holdfast/core/internal';
 import { type ContextId, ContextIdFactory, type ModuleRef } from '@nestjs/core';
 
 /** The value of `@Inject(REQUEST)` during a job, and the request that a `ContextIdStrategy` receives. */
@@ -50,7 +50,7 @@ export class JobScope {
   }
 
   run<Result>(hook: () => Result): Result {
-    return runInFreshContext(hook, this.#entered);
+    return runInFreshContext(asCallingListener(hook), this.#entered);
   }
 
   /** As in Nest's HTTP requests, durable providers see only the strategy's payload, because jobs share them. */

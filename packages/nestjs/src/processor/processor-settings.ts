@@ -15,7 +15,7 @@ import {
 } from './processor-metadata.js';
 
 /** The remaining values are validated by `checkedRun` and when the worker is created. */
-const SETTINGS: Record<keyof ProcessorSettings, OptionRule> = {
+export const PROCESSOR_OPTION_RULES: Record<keyof ProcessorSettings, OptionRule> = {
   queue: CHECKED_ELSEWHERE,
   connection: TEXT,
   concurrency: CHECKED_ELSEWHERE,
@@ -49,7 +49,7 @@ function processorOptions(className: string): NamedValue {
 }
 
 function checkSettings(queue: string | undefined, settings: Partial<ProcessorSettings>, place: string): void {
-  checkOptions(processorOptions(place), settings, SETTINGS);
+  checkOptions(processorOptions(place), settings, PROCESSOR_OPTION_RULES);
   try {
     checkedRun(settings);
   } catch (error) {

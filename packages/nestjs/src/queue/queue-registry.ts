@@ -71,6 +71,11 @@ export class QueueRegistry {
     );
   }
 
+  /** The registered name of a queue in the store, if it has one. */
+  registeredName(queueName: string): string | undefined {
+    return this.names.find((name) => (this.settings(name)?.queueName ?? name) === queueName);
+  }
+
   /** Every registered queue, keyed by its name in the store. */
   byStoreName(): ReadonlyMap<string, Pick<RegisteredQueue, 'settings' | 'queue'>> {
     return new Map([...this.#queues].map(([name, registered]) => [registered.settings.queueName ?? name, registered]));

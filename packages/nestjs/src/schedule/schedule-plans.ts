@@ -1,8 +1,14 @@
 import { InvalidArgumentError } from '@holdfast/contract';
 import { checkKeys, supportsEntries } from '@holdfast/contract/rules';
-import { type Queue, type ScheduleOptions } from '@holdfast/core';
+import { type Handler, type Queue, type ScheduleOptions } from '@holdfast/core';
 import { ScheduledOptionError } from '../holdfast.errors.js';
-import { ANY_JOB, type FoundProcessor, placeOf, type ScheduledMethod } from '../processor/processor-metadata.js';
+import {
+  ANY_JOB,
+  type FoundProcessor,
+  type ProcessorMethod,
+  placeOf,
+  type ScheduledMethod,
+} from '../processor/processor-metadata.js';
 import { isPlanOf, planOfName, type QueueWorkerPlan } from '../worker/worker-plans.js';
 
 /** One `@Scheduled` decorator, with its key and job name resolved. */
@@ -66,13 +72,13 @@ function planSchedule(
 }
 
 function jobNameOf(method: ScheduledMethod, worker: QueueWorkerPlan): string {
-  const isMethod = ({ processor, name }: Omit<ScheduledMethod, 'options'>) =>
-    processor === method.processor && name === method.name;
-  const jobs = [...worker.handlers.values()].filter(isMethod).map(({ job }) => job);
+  const isMethod = (handler: ProcessorMethod | Handler | undefined) =>
+    typeof handler === 'object' && handler.processor === method.processor && handler.name === method.name;
+  const jobs = [...worker.handlers].filter(([, handler]) => isMethod(handler)).map(([job]) => job);
   const [only] = jobs.length === 1 && jobs[0] !== ANY_JOB ? jobs : [];
   const name = method.options.name ?? only ?? method.options.key;
   const handler = typeof name === 'string' ? planOfName(worker, name)?.handlers.get(name) : undefined;
-  if (typeof name === 'string' && handler !== undefined && isMethod(handler)) return name;
+  if (typeof name === 'string' && isMethod(handler)) return name;
   const handled = jobs.map((job) => (job === ANY_JOB ? 'any without a handler of its own' : `"${job}"`)).join(' or ');
   throw new InvalidArgumentError('name', name, `a job name that the method handles: ${handled}`);
 }

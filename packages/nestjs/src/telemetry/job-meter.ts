@@ -18,7 +18,7 @@ export class JobMeter {
   readonly errors = new Counters();
   readonly runs = new Histograms(RUN_BOUNDS);
   readonly starts = new Histograms(START_BOUNDS);
-  readonly #names = new Map<QueueWorker, Set<string>>();
+  readonly #names = new WeakMap<QueueWorker, Set<string>>();
 
   listen(worker: QueueWorker): void {
     for (const outcome of WORKER_EVENTS) {

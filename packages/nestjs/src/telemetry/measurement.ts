@@ -166,10 +166,10 @@ export function ofScheduleWarnings({ stores }: Measurement): Sample[] {
 }
 
 export function ofWorkers({ registry }: Measurement, read: (report: QueueWorkerReport) => number): Sample[] {
-  return registry.workers.map((worker) => ({
-    labels: { connection: worker.connection.name, queue: worker.queueName },
-    value: read(worker.report()),
-  }));
+  const sums = new Counters();
+  for (const worker of registry.workers)
+    sums.add({ connection: worker.connection.name, queue: worker.queueName }, read(worker.report()));
+  return sums.samples;
 }
 
 export function ofSyncQuantiles({ stores }: Measurement): Sample[] {

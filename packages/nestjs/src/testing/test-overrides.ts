@@ -164,7 +164,7 @@ export class TestOverrides implements RuntimeOverrides {
   }
 
   #record({ payload, ...job }: NewJob, id: JobId, { queues }: Connection): void {
-    const known = queues.names.find((name) => (queues.settings(name)?.queueName ?? name) === job.queue);
+    const known = queues.registeredName(job.queue);
     const codec = (known === undefined ? undefined : queues.settings(known)?.codec) ?? defaultCodec;
     this.enqueued.add({ ...job, id, queue: known ?? job.queue, payload: codec.decode(payload) });
   }

@@ -1,3 +1,6 @@
+import { checkOneOf } from '@holdfast/contract/internal';
+import { type JobMap } from '@holdfast/core';
+import { runInFreshContext } from '@holdfast/core/internal';
 import {
   type BeforeApplicationShutdown,
   Injectable,
@@ -5,7 +8,11 @@ import {
   type OnModuleInit,
 } from '@nestjs/common';
 import { WorkerLifecycle } from '../lifecycle/worker-lifecycle.js';
-import { type QueueWorkerReport } from './queue-worker.js';
+import { ProcessorCalls } from '../processor/processor-calls.js';
+import { type DynamicWorker, type DynamicWorkerOptions, planDynamicWorker } from './dynamic-worker.js';
+import { WORKER_EVENTS } from './job-scopes.js';
+import { QueueWorker, type QueueWorkerReport } from './queue-worker.js';
+import { type DynamicListener } from './worker-plans.js';
 import { WorkerRegistry } from './worker-registry.js';
 
 /**
@@ -18,10 +25,49 @@ import { WorkerRegistry } from './worker-registry.js';
 export class HoldfastWorkers implements OnModuleInit, OnApplicationBootstrap, BeforeApplicationShutdown {
   readonly #lifecycle: WorkerLifecycle;
   readonly #registry: WorkerRegistry;
+  readonly #calls: ProcessorCalls;
 
-  constructor(lifecycle: WorkerLifecycle, registry: WorkerRegistry) {
+  constructor(lifecycle: WorkerLifecycle, registry: WorkerRegistry, calls: ProcessorCalls) {
     this.#lifecycle = lifecycle;
     this.#registry = registry;
+    this.#calls = calls;
+  }
+
+  /**
+   * Adds a worker without a processor class, for example for a queue per tenant. It has the connection's logging,
+   * metrics, `around`, `onFailure` and shutdown. It starts once the application has booted, unless the connection has
+   * `workers: false`.
+   * @throws InvalidArgumentError, ProcessorOptionError, ConnectionNotFoundError; WorkerClosedError during shutdown.
+   * @example
+   * const worker = workers.create({ queue: `sync-${tenant}`, handler: (job) => sync(job.payload) });
+   */
+  create<Jobs extends object = JobMap>(options: DynamicWorkerOptions<Jobs>): DynamicWorker<Jobs> {
+    const listeners = new Set<DynamicListener>();
+    let worker: QueueWorker | undefined;
+    let isClosed = false;
+    const register = (): QueueWorker | undefined => {
+      const plan = planDynamicWorker(options as DynamicWorkerOptions, this.#registry.connections, { listeners });
+      if (isClosed || plan.connection.options.workers === false) return undefined;
+      worker = new QueueWorker(plan, this.#calls);
+      this.#registry.add(worker);
+      return worker;
+    };
+    // The worker outlives the request that creates it.
+    runInFreshContext(() => this.#lifecycle.addWorker(options?.queue, register));
+    return {
+      on(event, call) {
+        checkOneOf('event', event, WORKER_EVENTS);
+        const listener = { event, call };
+        listeners.add(listener);
+        return () => void listeners.delete(listener);
+      },
+      close: async () => {
+        isClosed = true;
+        if (worker === undefined) return;
+        await worker.close();
+        this.#registry.remove(worker);
+      },
+    };
   }
 
   /**

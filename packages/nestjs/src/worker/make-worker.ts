@@ -16,20 +16,21 @@ import { interruptible } from '../processor/enhanced-call.js';
 import { JobScope } from '../processor/job-scope.js';
 import { type JobScopeMaker, type ProcessorCalls, type ScopedHook } from '../processor/processor-calls.js';
 import { type Method } from '../processor/processor-class.js';
-import { ANY_JOB, type ListenerMethod } from '../processor/processor-metadata.js';
+import { ANY_JOB, type ListenerMethod, type ProcessorMethod } from '../processor/processor-metadata.js';
 import { callHook } from '../processor/running-hooks.js';
 import { logWorker } from './job-log.js';
-import { JobScopes } from './job-scopes.js';
-import { type QueueWorkerPlan } from './worker-plans.js';
+import { JobScopes, WORKER_EVENTS } from './job-scopes.js';
+import { type DynamicListener, type QueueWorkerPlan } from './worker-plans.js';
 
 const FAILURES = ['failed', 'dead', 'stepFailed'] as const;
 
 /** Creates the worker for a plan and attaches its processors' hooks. Does not start it. @throws ProcessorOptionError */
 export function makeWorker(plan: QueueWorkerPlan, calls: ProcessorCalls, role: 'main' | 'temporary'): Worker {
-  const { queue, queueName, connection, listeners, options } = plan;
+  const { queue, queueName, connection, listeners, options, dynamic } = plan;
   const { autoStart: _, ...workerOptions } = options;
   const { graceMs, onFailure } = connection.options;
-  const { codec, schemas } = connection.queues.settings(queue) ?? {};
+  const registered = connection.queues.settings(queue);
+  const { codec = registered?.codec, schemas = registered?.schemas } = options;
   const scopes = needsScopes(listeners, connection) ? new JobScopes() : undefined;
   const worker = created(plan, {
     ...workerOptions,
@@ -49,6 +50,7 @@ export function makeWorker(plan: QueueWorkerPlan, calls: ProcessorCalls, role: '
     on(name, (event, scope) => scope.run(() => log(event))),
   );
   for (const listener of listeners) if (listener.event !== 'unhandled') on(listener.event, calls.hook(listener));
+  if (dynamic !== undefined) for (const name of WORKER_EVENTS) on(name, dynamicHook(name, dynamic.listeners, calls));
   if (onFailure !== undefined) {
     const hook = calls.watchedHook('onFailure', (event: FailureEvent) => onFailure(event));
     for (const kind of FAILURES) on(kind, (event, scope) => hook({ ...event, kind } as FailureEvent, scope));
@@ -79,11 +81,15 @@ function needsScopes(listeners: readonly ListenerMethod[], { around }: Connectio
 function handlersOf(plan: QueueWorkerPlan, calls: ProcessorCalls, scopes: JobScopes | undefined) {
   const { globalEnhancers = false } = plan.connection.options;
   const begin = scopeMaker(plan.connection, scopes);
-  const all = [...plan.handlers].map(([job, method]) => [job, calls.handler(method, globalEnhancers, begin)] as const);
+  const wrap = (handler: ProcessorMethod | Handler): Handler => {
+    if (typeof handler !== 'function') return calls.handler(handler, globalEnhancers, begin);
+    return begin === undefined ? handler : (job, context) => begin(job, context, () => handler(job, context));
+  };
+  const all = [...plan.handlers].map(([job, handler]) => [job, wrap(handler)] as const);
   const forTheRest = all.find(([job]) => job === ANY_JOB)?.[1];
   const byName = all.filter(([job]) => job !== ANY_JOB).map(([job, call]): [string, Handler] => [String(job), call]);
   const wrapIsolated = (handler: Handler) =>
-    calls.handler({ processor: plan.fileOwner!, name: '(file)', standIn: handler as Method }, globalEnhancers, begin);
+    wrap(plan.fileOwner ? { processor: plan.fileOwner, name: '(file)', standIn: handler as Method } : handler);
   return {
     handlers: Object.fromEntries(byName),
     wrapIsolated,
@@ -117,5 +123,21 @@ function scopedEvents(worker: Worker, scopes: JobScopes | undefined) {
       const call = (): unknown => hook(event, scopes.of(job));
       return name === 'started' ? scopes.onEnter(job, () => callHook(call)) : call();
     });
+  };
+}
+
+function dynamicHook(
+  name: keyof WorkerEvents,
+  listeners: Iterable<DynamicListener>,
+  calls: ProcessorCalls,
+): ScopedHook {
+  return (event, scope) => {
+    const pending: Promise<void>[] = [];
+    for (const listener of [...listeners]) {
+      if (listener.event !== name) continue;
+      const hook = calls.watchedHook(`on('${name}')`, () => listener.call(event as never));
+      pending.push(callHook(() => hook(event, scope)));
+    }
+    return pending.length === 0 ? undefined : Promise.all(pending);
   };
 }

@@ -50,15 +50,20 @@ export class QueueWorker {
   readonly #calls: ProcessorCalls;
   readonly #instances: WorkerInstances;
   readonly #deathLog: DeathLog;
+  readonly #siblings: () => readonly QueueWorker[];
   #unhandled: UnhandledNames | undefined;
   #claimFailedAtMs: number | undefined;
   #state: QueueWorkerReport['state'] = 'idle';
 
-  /** @throws ProcessorOptionError */
-  constructor(plan: QueueWorkerPlan, calls: ProcessorCalls) {
+  /**
+   * @param siblings Lists the queue's workers. The job names that they handle are not reported as unhandled.
+   * @throws ProcessorOptionError
+   */
+  constructor(plan: QueueWorkerPlan, calls: ProcessorCalls, siblings: () => readonly QueueWorker[] = () => []) {
+    this.#siblings = siblings;
     this.#calls = calls;
     this.#instances = new WorkerInstances(plan, calls);
-    this.#unhandled = watchFor(plan, calls);
+    this.#unhandled = watchFor(plan, calls, siblings);
     if (this.#unhandled !== undefined) this.#noteEnqueuedNames();
     this.#deathLog = new DeathLog(new Logger(`Holdfast ${plan.queueName}`));
     this.on('dead', (event) => {
@@ -112,6 +117,8 @@ export class QueueWorker {
 
   /** @throws WorkerClosedError after `close`. */
   start(): void {
+    // A dynamic worker stays registered while it closes, so that a shutdown waits for it.
+    if (this.#state === 'closed' && this.plan.dynamic) return;
     if (this.#state === 'closed') throw new WorkerClosedError(this.#instances.name);
     this.#instances.start();
     this.#unhandled?.start();
@@ -122,7 +129,7 @@ export class QueueWorker {
   replace(plan: QueueWorkerPlan): void {
     this.#instances.replace(plan);
     this.#unhandled?.stop();
-    this.#unhandled = watchFor(plan, this.#calls);
+    this.#unhandled = watchFor(plan, this.#calls, this.#siblings);
   }
 
   /** For a lifecycle hook that waits for a job, before `start` or after `close`. */
@@ -170,16 +177,22 @@ function namesOf({ handlers, options: { isolation, names = [] } }: QueueWorkerPl
   return [...[...handlers.keys()].filter((job) => job !== ANY_JOB), ...names];
 }
 
-/** Returns `undefined` if the plan handles all job names. */
-function watchFor(plan: QueueWorkerPlan, calls: ProcessorCalls): UnhandledNames | undefined {
+/** Returns `undefined` if the plan handles all job names, or is for one of possibly many workers of its queue. */
+function watchFor(
+  plan: QueueWorkerPlan,
+  calls: ProcessorCalls,
+  siblings: () => readonly QueueWorker[],
+): UnhandledNames | undefined {
   const { queueName: queue, connection, listeners } = plan;
   const handled = namesOf(plan);
-  if (handled === 'all') return undefined;
+  if (handled === 'all' || plan.dynamic) return undefined;
   const hooks = listeners.filter(({ event }) => event === 'unhandled').map((listener) => calls.hook(listener));
   const logger = new Logger(`Holdfast ${queue}`);
   const report = (found: UnhandledName): void => {
     logUnhandled(found, logger);
     for (const hook of hooks) void callHook(() => hook(found, new JobScope()));
   };
-  return new UnhandledNames(queue, handled, connection.store, report, (name) => connection.gateways.lists(queue, name));
+  const isHandledElsewhere = (name: string): boolean =>
+    connection.gateways.lists(queue, name) || siblings().some((worker) => worker.handles(name));
+  return new UnhandledNames(queue, handled, connection.store, report, isHandledElsewhere);
 }

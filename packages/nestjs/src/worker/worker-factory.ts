@@ -68,9 +68,10 @@ export class WorkerFactory {
 
   #apply(plan: QueueWorkerPlan): void {
     if (plan.connection.options.workers === false) return;
-    const existing = this.#registry.workers.find((worker) => isPlanOf(worker.plan, plan.queue, plan.connection.name));
+    const siblings = () => this.#registry.workersOf(plan.connection, plan.queueName);
+    const existing = siblings().find((worker) => !worker.plan.dynamic);
     if (existing === undefined) {
-      this.#registry.add(new QueueWorker(plan, this.#calls));
+      this.#registry.add(new QueueWorker(plan, this.#calls, siblings));
       plan.connection.checks.addProcessed(plan.queueName);
     } else existing.replace(plan);
   }

@@ -1,5 +1,6 @@
 import { inspect, isDeepStrictEqual } from 'node:util';
 import { invalidValue, inWords, optionOf } from '@holdfast/contract/internal';
+import { type Handler, type WorkerEvents, type WorkerOptions } from '@holdfast/core';
 import { type Connection } from '../connection/connection.js';
 import {
   ConnectionNotFoundError,
@@ -29,11 +30,18 @@ export interface QueueWorkerPlan {
   readonly connection: Connection;
   /** Class names, for messages. */
   readonly places: readonly string[];
-  readonly handlers: ReadonlyMap<HandlerMethod['job'], HandlerMethod>;
+  readonly handlers: ReadonlyMap<HandlerMethod['job'], HandlerMethod | Handler>;
   /** The processor that sets the `file` option, if any. */
   readonly fileOwner: ProcessorClass | undefined;
   readonly listeners: readonly ListenerMethod[];
-  readonly options: ProcessorOptions;
+  readonly options: ProcessorOptions & Pick<WorkerOptions, 'codec' | 'schemas'>;
+  /** Set for a worker from `HoldfastWorkers.create`, whose listeners can change while it runs. */
+  readonly dynamic?: { readonly listeners: ReadonlySet<DynamicListener> };
+}
+
+export interface DynamicListener {
+  readonly event: keyof WorkerEvents;
+  readonly call: (event: never) => unknown;
 }
 
 /**
@@ -70,15 +78,16 @@ export function planOfName(plan: QueueWorkerPlan, name: string | undefined): Que
   return method === undefined ? undefined : { ...plan, handlers: new Map([[name, method]]), options: inProcess };
 }
 
-function connectionOf({ connection: name, queue, place }: FoundProcessor, all: readonly Connection[]): Connection {
+/** @throws ConnectionNotFoundError */
+export function findConnection(name: string, place: string, all: readonly Connection[]): Connection {
   const connection = all.find((other) => other.name === name);
-  if (connection === undefined) {
-    throw new ConnectionNotFoundError(
-      name,
-      place,
-      all.map((other) => other.name),
-    );
-  }
+  if (connection !== undefined) return connection;
+  const names = all.map((other) => other.name);
+  throw new ConnectionNotFoundError(name, place, names);
+}
+
+function connectionOf({ connection: name, queue, place }: FoundProcessor, all: readonly Connection[]): Connection {
+  const connection = findConnection(name, place, all);
   if (connection.queues.names.includes(queue)) return connection;
   const named = name === DEFAULT_CONNECTION ? undefined : name;
   throw new QueueNotRegisteredError(queue, place, connection.queues.names, named);
@@ -123,7 +132,7 @@ function checkFileNames(
   queue: string,
   { names = [] }: ProcessorOptions,
   place: string,
-  handlers: QueueWorkerPlan['handlers'],
+  handlers: ReadonlyMap<HandlerMethod['job'], HandlerMethod>,
 ) {
   for (const name of names) {
     const method = handlers.get(name);

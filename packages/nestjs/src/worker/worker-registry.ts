@@ -38,9 +38,18 @@ export class WorkerRegistry {
     return this.#schedulers.find((scheduler) => scheduler.connection === connection);
   }
 
+  /** The worker of the queue's processors, and its dynamic workers. */
+  workersOf(connection: Connection, queueName: string): QueueWorker[] {
+    return this.#workers.filter((worker) => worker.connection === connection && worker.queueName === queueName);
+  }
+
   add(worker: QueueWorker): void {
     this.#workers = [...this.#workers, worker];
     for (const observer of this.#observers) observer(worker);
+  }
+
+  remove(worker: QueueWorker): void {
+    this.#workers = this.#workers.filter((other) => other !== worker);
   }
 
   /** Calls `observer` for each present and future worker, because constructors may subscribe before any exists. */

@@ -1,0 +1,66 @@
+import { type Handler, type JobMap, type WorkerEvent, type WorkerEvents, type WorkerOptions } from '@holdfast/core';
+import { type Connection } from '../connection/connection.js';
+import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
+import { type OnConnection } from '../holdfast-options.js';
+import { CHECKED_ELSEWHERE, checkOptions, FUNCTION, TEXT } from '../option-rules.js';
+import { ANY_JOB, type HandlerMethod, type ProcessorOptions } from '../processor/processor-metadata.js';
+import { PROCESSOR_OPTION_RULES } from '../processor/processor-settings.js';
+import { findConnection, type QueueWorkerPlan } from './worker-plans.js';
+
+/** The options of `HoldfastWorkers.create`. `codec` and `schemas` default to those in `registerQueue`. */
+export interface DynamicWorkerOptions<Jobs extends object = JobMap>
+  extends Omit<ProcessorOptions, 'autoStart'>,
+    Pick<WorkerOptions<Jobs>, 'handler' | 'handlers' | 'codec' | 'schemas'>,
+    OnConnection {
+  /** The `name` given to `registerQueue`, or the name of any queue in the store. */
+  readonly queue: string;
+}
+
+/** A worker from `HoldfastWorkers.create`. */
+export interface DynamicWorker<Jobs extends object = JobMap> {
+  /** Adds an event listener, which runs like an `@OnJobEvent` method. Returns a function that removes it. */
+  on<Name extends keyof WorkerEvents>(name: Name, listener: (event: WorkerEvent<Name, Jobs>) => unknown): () => void;
+  /** Stops the worker as a shutdown would, and removes it from the application. */
+  close(): Promise<void>;
+}
+
+const PLACE = 'HoldfastWorkers.create';
+const { autoStart: _, ...SHARED_RULES } = PROCESSOR_OPTION_RULES;
+const RULES = {
+  ...SHARED_RULES,
+  queue: TEXT,
+  handler: FUNCTION,
+  handlers: {
+    allowed: 'an object of functions',
+    accepts: (value: unknown) => typeof value === 'object' && Object.values(value ?? [null]).every(FUNCTION.accepts),
+  },
+  codec: CHECKED_ELSEWHERE,
+  schemas: CHECKED_ELSEWHERE,
+};
+
+/** @throws InvalidArgumentError, ConnectionNotFoundError */
+export function planDynamicWorker(
+  given: DynamicWorkerOptions,
+  connections: readonly Connection[],
+  dynamic: NonNullable<QueueWorkerPlan['dynamic']>,
+): QueueWorkerPlan {
+  checkOptions(PLACE, given, RULES);
+  const { queue: named, connection: name = DEFAULT_CONNECTION, handler, handlers: byName = {}, ...options } = given;
+  const connection = findConnection(name, PLACE, connections);
+  const { queues } = connection;
+  const queue = queues.settings(named) ? named : (queues.registeredName(named) ?? named);
+  const handlers = new Map<HandlerMethod['job'], Handler>(Object.entries(byName as Record<string, Handler>));
+  if (handler !== undefined) handlers.set(ANY_JOB, handler as Handler);
+  const queueName = queues.queueName(queue);
+  return {
+    queue,
+    queueName,
+    connection,
+    places: [PLACE],
+    handlers,
+    fileOwner: undefined,
+    listeners: [],
+    options,
+    dynamic,
+  };
+}
