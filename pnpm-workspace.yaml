@@ -50,6 +50,8 @@ allowBuilds:
   msgpackr-extract: false
   # The binary ships in a platform package; the script only speeds up its start.
   esbuild: false
+  # Reports installations of Swagger UI.
+  "@scarf/scarf": false
 
 # The scripts install explicitly, so pnpm must not install implicitly while a command runs.
 verifyDepsBeforeRun: false
