@@ -11,20 +11,21 @@ import {
 } from '@nestjs/common';
 import { HttpAdapterHost, ModuleRef, RouterModule } from '@nestjs/core';
 import { API_CONTROLLERS, PROVIDERS, SHARED_PROVIDERS } from './admin.providers.js';
+import type { MountOptions } from './admin-options.js';
 import { StaticAppController } from './dashboard/static-app.controller.js';
 import { AdminReply } from './http/admin-reply.js';
 import { BodyParserErrors } from './http/body-parser-errors.js';
 import { ProblemFilter } from './http/problem.filter.js';
 import { UnknownRouteController } from './http/unknown-route.controller.js';
+import { mountedController } from './mounted-controller.js';
 import { MountedStore } from './mounted-store.js';
 import { operatorProvider } from './operator.provider.js';
+import { prefixExclusionProvider } from './prefix-exclusion.js';
 import { mapRoutesQuietly } from './quiet-routes.js';
 
 /** Mounts the page and the API once for each store. The mounts share their options, files and login. */
 export function dashboardModule(
-  path: string,
-  connections: readonly string[],
-  imports: NonNullable<DynamicModule['imports']>,
+  { path, connections, imports, decorators }: Required<MountOptions>,
   options: ValueProvider | FactoryProvider,
 ): DynamicModule {
   const providers = [options, ...SHARED_PROVIDERS];
@@ -33,14 +34,22 @@ export function dashboardModule(
   const stores = connections.map((connection) => new MountedStore(connection, connections)).reverse();
   return {
     module: class HoldfastDashboard {},
-    imports: stores.map((store) => mountModule(path + store.path, store, [...imports, shared])),
+    imports: stores.map((store) => mountModule(path + store.path, store, [...imports, shared], decorators)),
+    providers: [prefixExclusionProvider(path)],
   };
 }
 
 /** Nest stores the path of a module or controller on its class, so each mount declares its own classes. */
-function mountModule(path: string, store: MountedStore, imports: NonNullable<DynamicModule['imports']>): DynamicModule {
-  class UnknownRoutes extends UnknownRouteController {}
-  class StaticApp extends StaticAppController {}
+function mountModule(
+  path: string,
+  store: MountedStore,
+  imports: NonNullable<DynamicModule['imports']>,
+  decorators: Required<MountOptions>['decorators'],
+): DynamicModule {
+  const api = API_CONTROLLERS.map((controller) => mountedController(controller, decorators));
+  // An application's global guard may recognize the dashboard by these class names.
+  const unknownRoutes = mountedController(class UnknownRoutes extends UnknownRouteController {}, decorators);
+  const staticApp = mountedController(class StaticApp extends StaticAppController {}, decorators);
 
   @Module({})
   class HoldfastAdminMount implements NestModule, OnModuleInit {
@@ -59,9 +68,9 @@ function mountModule(path: string, store: MountedStore, imports: NonNullable<Dyn
     configure(): void {
       const { httpAdapter } = this.#adapterHost;
       const framework = httpAdapter.getType();
-      placeCatchAll(UnknownRoutes, 'api', framework);
-      placeCatchAll(StaticApp, '', framework);
-      mapRoutesQuietly(this.#moduleRef, { controllers: API_CONTROLLERS, modulePath: path, before: 'api' });
+      placeCatchAll(unknownRoutes, 'api', framework);
+      placeCatchAll(staticApp, '', framework);
+      mapRoutesQuietly(this.#moduleRef, { controllers: api, modulePath: path, before: 'api' });
       this.#bodyParserErrors = new BodyParserErrors(httpAdapter, path, new ProblemFilter(this.#reply));
       this.#bodyParserErrors.watchRoutes();
     }
@@ -76,7 +85,7 @@ function mountModule(path: string, store: MountedStore, imports: NonNullable<Dyn
     module: HoldfastAdminMount,
     imports: [...imports, RouterModule.register([{ path, module: HoldfastAdminMount }])],
     // Express matches routes in this order, so the catch-all controllers come last.
-    controllers: [...API_CONTROLLERS, UnknownRoutes, StaticApp],
+    controllers: [...api, unknownRoutes, staticApp],
     providers: [{ provide: MountedStore, useValue: store }, operatorProvider(store.connection), ...PROVIDERS],
   };
 }

@@ -34,7 +34,7 @@ export interface AdminIdentity {
 
 export type AdminEnvironment = NonNullable<MetaResponse['environment']>;
 
-/** All options except `path`, `connections` and `imports`. The factory of `forRootAsync` returns these. */
+/** All options except `path`, `connections`, `imports` and `decorators`. The `forRootAsync` factory returns these. */
 export interface HoldfastAdminSettings {
   /**
    * The application's guards, as classes or instances. They run in order for every request, before `authorize` or the
@@ -90,13 +90,22 @@ export interface HoldfastAdminOptions extends HoldfastAdminSettings {
   readonly connections?: readonly string[];
   /** The modules that export the dependencies of `guards`. */
   readonly imports?: NonNullable<ModuleMetadata['imports']>;
+  /**
+   * The application's decorators, such as `[Public()]` to pass a global guard. They are applied in order to every
+   * controller and handler of this dashboard. `guards` see their metadata too.
+   */
+  readonly decorators?: readonly (ClassDecorator | MethodDecorator)[];
 }
+
+/** The options that Nest needs before factories run. */
+export type MountOptions = Omit<HoldfastAdminOptions, keyof HoldfastAdminSettings>;
 
 export interface HoldfastAdminAsyncOptions<Injected extends unknown[] = unknown[]> {
   /** Where the dashboard is mounted. It cannot come from the factory, because Nest needs it before factories run. */
   readonly path: string;
   readonly connections?: readonly string[];
   readonly imports?: NonNullable<ModuleMetadata['imports']>;
+  readonly decorators?: NonNullable<HoldfastAdminOptions['decorators']>;
   /** These run before any guards that the factory returns. */
   readonly guards?: NonNullable<HoldfastAdminSettings['guards']>;
   readonly inject?: (InjectionToken | OptionalFactoryDependency)[];
@@ -121,10 +130,16 @@ const GUARDS: OptionRule = {
     guards.every((guard) => guard?.prototype !== undefined || typeof guard?.canActivate === 'function'),
 };
 
+const DECORATORS: OptionRule = {
+  allowed: 'an array of decorators, such as [Public()]',
+  accepts: (decorators) => Array.isArray(decorators) && decorators.every(FUNCTION.accepts),
+};
+
 const RULES: Record<keyof HoldfastAdminOptions, OptionRule> = {
   path: CHECKED_ELSEWHERE,
   connections: CONNECTIONS,
   imports: LIST,
+  decorators: DECORATORS,
   guards: GUARDS,
   authorize: CHECKED_ELSEWHERE,
   users: CHECKED_ELSEWHERE,
@@ -142,6 +157,7 @@ const ASYNC_RULES: Record<keyof HoldfastAdminAsyncOptions, OptionRule> = {
   path: CHECKED_ELSEWHERE,
   connections: CONNECTIONS,
   imports: LIST,
+  decorators: DECORATORS,
   guards: GUARDS,
   inject: LIST,
   useFactory: FUNCTION,

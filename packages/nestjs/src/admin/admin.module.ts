@@ -9,6 +9,7 @@ import {
   type HoldfastAdminAsyncOptions,
   type HoldfastAdminOptions,
   type HoldfastAdminSettings,
+  type MountOptions,
   mountPath,
 } from './admin-options.js';
 
@@ -27,7 +28,7 @@ export class HoldfastAdminModule {
   }
 
   /**
-   * Like `forRoot`, but a factory provides all options except `path`, `connections` and `imports`.
+   * Like `forRoot`, but a factory provides all options except `path`, `connections`, `imports` and `decorators`.
    * @throws InvalidArgumentError if an option is unknown or invalid
    */
   static forRootAsync<Injected extends unknown[]>(options: HoldfastAdminAsyncOptions<Injected>): DynamicModule {
@@ -38,7 +39,7 @@ export class HoldfastAdminModule {
       inject: options.inject ?? [],
       useFactory: async (...injected: Injected): Promise<HoldfastAdminOptions> => {
         const settings: HoldfastAdminSettings = await options.useFactory(...injected);
-        const misplaced = ['connections', 'imports'].find((option) => option in settings);
+        const misplaced = ['connections', 'imports', 'decorators'].find((option) => option in settings);
         if (misplaced !== undefined) {
           throw invalidArgument(
             optionOf(ADMIN_MODULE, misplaced),
@@ -57,13 +58,15 @@ export class HoldfastAdminModule {
 /** Loads the admin API on demand, so that an application without a dashboard does not. Nest awaits the import. */
 function mount(
   path: string,
-  { imports = [], connections = [DEFAULT_CONNECTION] }: Pick<HoldfastAdminAsyncOptions, 'imports' | 'connections'>,
+  { imports = [], connections = [DEFAULT_CONNECTION], decorators = [] }: MountOptions,
   options: ValueProvider | FactoryProvider,
 ): DynamicModule {
   return {
     module: HoldfastAdminModule,
     imports: [
-      import('./admin-mount.js').then(({ dashboardModule }) => dashboardModule(path, connections, imports, options)),
+      import('./admin-mount.js').then(({ dashboardModule }) =>
+        dashboardModule({ path, connections, imports, decorators }, options),
+      ),
     ],
     // Keeps two mounts distinct when Nest identifies modules by a hash of their metadata, in which promises are equal.
     providers: [{ provide: 'HOLDFAST_ADMIN_PATH', useValue: path }],

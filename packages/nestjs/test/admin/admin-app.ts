@@ -110,6 +110,7 @@ export async function startAdminApp(platform: Platform, setup: AdminAppSetup = {
   await app.listen(0, '127.0.0.1');
   const { port } = app.getHttpServer().address() as AddressInfo;
   return {
+    nest: app,
     log,
     server: app.getHttpServer() as Server,
     origin: `http://127.0.0.1:${port}`,

@@ -93,7 +93,7 @@ const SECTIONS = {
     'completed cancelled dead queues flows requestIds count ageMs bytes',
   ),
   'Admin module': exactly<keyof nestjs.HoldfastAdminOptions>()(
-    'path connections guards imports users authorize allowLoopbackInDevelopment environment allowClone allowEnqueue undoWindowMs redactByDefault redactPaths redact',
+    'path connections guards imports decorators users authorize allowLoopbackInDevelopment environment allowClone allowEnqueue undoWindowMs redactByDefault redactPaths redact',
   ),
   Outbox: exactly<keyof core.TableOutboxOptions | RelayKeys>()(
     'table codec queue outbox onError pollIntervalMs rowsMax retryRejectedEveryMs clock',

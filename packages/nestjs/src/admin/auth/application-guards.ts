@@ -21,10 +21,7 @@ import { ADMIN_OPTIONS, type HoldfastAdminOptions } from '../admin-options.js';
 
 type GuardResolver = (contextId: ContextId) => CanActivate | Promise<CanActivate>;
 
-/**
- * Runs the `guards` option. `@UseGuards` cannot, because all dashboards share their controller classes, and a factory
- * returns its guards after Nest has scanned those.
- */
+/** Runs the `guards` option. `@UseGuards` cannot, because a factory returns guards after Nest has scanned for them. */
 @Injectable()
 export class ApplicationGuards implements OnModuleInit {
   readonly #guards: NonNullable<HoldfastAdminOptions['guards']>;
