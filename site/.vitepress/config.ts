@@ -129,6 +129,7 @@ export default defineConfig({
             { text: 'Public API', link: '/docs/reference/api' },
             { text: 'Options', link: '/docs/reference/options' },
             { text: 'Errors', link: '/docs/reference/errors' },
+            { text: 'Events', link: '/docs/reference/events' },
             { text: 'CLI', link: '/docs/reference/cli' },
             { text: 'REST API', link: '/docs/reference/rest-api' },
             { text: 'Gateway protocols', link: '/docs/reference/gateways' },

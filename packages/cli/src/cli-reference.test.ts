@@ -43,6 +43,12 @@ describe('docs/reference/cli.md', () => {
     expect(flagsIn(explained.join())).toEqual(flagsIn(usages.join()));
   });
 
+  it('describes the JSON output of every command that has --json', () => {
+    const commands = COMMANDS.filter(({ options }) => options.some(({ long }) => long === '--json'));
+    const described = tableOf('JSON output').flatMap(([names]) => names!.split(', '));
+    expect(described).toEqual(commands.map((command) => command.name()));
+  });
+
   it('lists exactly the exit codes', () => {
     expect(tableOf('Exit codes').map(([code]) => Number(code))).toEqual(Object.values(EXIT));
   });

@@ -17,21 +17,11 @@ import { undoWindowMs } from '../../src/admin/admin-options.js';
 import { GRACE_MS } from '../../src/connection/open-store.js';
 import type * as nestjs from '../../src/index.js';
 import type { HoldfastTestingOptions } from '../../src/testing/holdfast-testing-options.js';
-import { numbersIn, rowsOf } from './reference-page.js';
+import { exactly, numbersIn, rowsOf } from './reference-page.js';
 
 // The options of the SQL stores are checked in packages/cli and packages/sql-store, which can import them.
 
 type KeysOf<Options> = Options extends unknown ? keyof Options : never;
-type Words<Text> = Text extends `${infer First} ${infer Rest}` ? First | Words<Rest> : Text;
-type Difference<A, B> = Exclude<A, B> | Exclude<B, A>;
-
-/** Splits a list of names. It compiles only if they are exactly `Keys`; otherwise the error shows the difference. */
-function exactly<Keys>() {
-  return <Text extends string>(
-    names: Text &
-      ([Difference<Keys, Words<Text>>] extends [never] ? unknown : { differs: Difference<Keys, Words<Text>> }),
-  ) => names.split(' ');
-}
 
 type AsyncKeys = KeysOf<nestjs.HoldfastAsyncOptions | nestjs.RegisterQueueAsyncOptions>;
 /** The deprecated aliases are listed in the glossary. */

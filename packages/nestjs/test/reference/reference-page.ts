@@ -40,3 +40,14 @@ export function numbersIn(cell = ''): number[] {
     ([, digits, unit = '']) => Number(digits!.replaceAll(',', '')) * (UNITS[unit] ?? 1),
   );
 }
+
+type Words<Text> = Text extends `${infer First} ${infer Rest}` ? First | Words<Rest> : Text;
+type Difference<A, B> = Exclude<A, B> | Exclude<B, A>;
+
+/** Splits a list of names. It compiles only if they are exactly `Keys`; otherwise the error shows the difference. */
+export function exactly<Keys>() {
+  return <Text extends string>(
+    names: Text &
+      ([Difference<Keys, Words<Text>>] extends [never] ? unknown : { differs: Difference<Keys, Words<Text>> }),
+  ) => names.split(' ');
+}
