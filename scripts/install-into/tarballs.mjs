@@ -31,7 +31,8 @@ export function copyInstruction(context, folder) {
 
 /**
  * Each file name includes a hash of the contents. Two builds can have the same version, and under the same name a
- * package manager would reuse the cached one.
+ * package manager would reuse the cached one. The name must also include the version: otherwise Nx takes the package
+ * for a workspace module, and generates a package.json that npm cannot install.
  *
  * @param {Application} application
  * @param {readonly Package[]} packages
