@@ -92,7 +92,7 @@ export interface HoldfastAdminOptions extends HoldfastAdminSettings {
   readonly imports?: NonNullable<ModuleMetadata['imports']>;
   /**
    * The application's decorators, such as `[Public()]` to pass a global guard. They are applied in order to every
-   * controller and handler of this dashboard. `guards` see their metadata too.
+   * controller and handler of this dashboard. `guards` must admit a request both with and without their metadata.
    */
   readonly decorators?: readonly (ClassDecorator | MethodDecorator)[];
 }

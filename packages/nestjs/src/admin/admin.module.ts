@@ -47,9 +47,9 @@ export class HoldfastAdminModule {
             'Pass it beside path.',
           );
         }
-        const { connections, guards = [] } = options;
+        const { connections, decorators = [], guards = [] } = options;
         const checked = checkedAdminOptions({ ...settings, path: options.path, ...(connections && { connections }) });
-        return { ...checked, guards: [...guards, ...(checked.guards ?? [])] };
+        return { ...checked, decorators, guards: [...guards, ...(checked.guards ?? [])] };
       },
     });
   }

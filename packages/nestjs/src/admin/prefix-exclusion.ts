@@ -1,5 +1,11 @@
-import { type FactoryProvider, Logger, RequestMethod, type Type } from '@nestjs/common';
-import { ApplicationConfig, ModuleRef, type NestContainer } from '@nestjs/core';
+import { type FactoryProvider, HttpStatus, Logger, RequestMethod, type Type } from '@nestjs/common';
+import {
+  type AbstractHttpAdapter,
+  ApplicationConfig,
+  HttpAdapterHost,
+  ModuleRef,
+  type NestContainer,
+} from '@nestjs/core';
 import { RoutesMapper } from '@nestjs/core/middleware/routes-mapper.js';
 import { mapToExcludeRoute } from '@nestjs/core/middleware/utils.js';
 import { isRouteExcluded } from '@nestjs/core/router/utils/exclude-route.util.js';
@@ -15,17 +21,36 @@ type Exclusion = ReturnType<typeof mapToExcludeRoute>[number];
 export function prefixExclusionProvider(path: string): FactoryProvider<void> {
   return {
     provide: 'HOLDFAST_ADMIN_PREFIX_EXCLUSION',
-    inject: [ApplicationConfig, ModuleRef],
-    useFactory(config: ApplicationConfig, moduleRef: ModuleRef) {
+    inject: [ApplicationConfig, ModuleRef, HttpAdapterHost],
+    useFactory(config: ApplicationConfig, moduleRef: ModuleRef, host: HttpAdapterHost) {
+      let hasRedirect = false;
       const setOptions = config.setGlobalPrefixOptions.bind(config);
       config.setGlobalPrefixOptions = (options) => {
         const { exclude = [] } = options;
         if (!config.getGlobalPrefix() || !splitsDashboard(exclude, path)) return setOptions(options);
         const routes = applicationRoutes(Reflect.get(moduleRef, 'container'), config);
-        setOptions({ ...options, exclude: extended(exclude, path, routes) });
+        const all = extended(exclude, path, routes);
+        setOptions({ ...options, exclude: all });
+        if (all === exclude || hasRedirect) return;
+        hasRedirect = true;
+        redirectPrefixed(host.httpAdapter, config.getGlobalPrefix(), path);
       };
     },
   };
+}
+
+/** Keeps the URLs that Nest would have given the routes. A second copy of them would bypass the middleware. */
+function redirectPrefixed(adapter: AbstractHttpAdapter, prefix: string, path: string): void {
+  const segments = prefix.split('/').filter((segment) => segment !== '');
+  const prefixed = `${['', ...segments].join('/')}${path}/`;
+  if (prefixed.startsWith(`${path}/`)) return;
+  adapter.all(prefixed + (adapter.getType() === 'fastify' ? '*' : '*path'), (request: unknown, response: unknown) => {
+    const url: string = adapter.getRequestUrl(request);
+    // The location is relative, in case a proxy has removed a prefix of its own.
+    const root = '../'.repeat(url.split('?', 1)[0]!.split('/').length - 2);
+    const unprefixed = url.split('/').slice(segments.length + 1);
+    adapter.redirect(response, HttpStatus.TEMPORARY_REDIRECT, root + unprefixed.join('/'));
+  });
 }
 
 /** Whether the exclusions match the page, its files and the API's actions, respectively. */

@@ -25,16 +25,18 @@ type GuardResolver = (contextId: ContextId) => CanActivate | Promise<CanActivate
 @Injectable()
 export class ApplicationGuards implements OnModuleInit {
   readonly #guards: NonNullable<HoldfastAdminOptions['guards']>;
+  readonly #hasDecorators: boolean;
   readonly #moduleRef: ModuleRef;
   readonly #modules: ModulesContainer;
   #resolvers: Promise<GuardResolver[]> | undefined;
 
   constructor(
-    @Inject(ADMIN_OPTIONS) { guards = [] }: HoldfastAdminOptions,
+    @Inject(ADMIN_OPTIONS) { guards = [], decorators = [] }: HoldfastAdminOptions,
     moduleRef: ModuleRef,
     modules: ModulesContainer,
   ) {
     this.#guards = guards;
+    this.#hasDecorators = decorators.length > 0;
     this.#moduleRef = moduleRef;
     this.#modules = modules;
   }
@@ -54,9 +56,14 @@ export class ApplicationGuards implements OnModuleInit {
     const request = context.switchToHttp().getRequest<object>();
     const contextId = ContextIdFactory.getByRequest(request);
     this.#moduleRef.registerRequestByContextId(request, contextId);
+    // A decorator may make these guards stricter, as `Roles()` does, but `Public()` must not turn them off.
+    const contexts = this.#hasDecorators ? [undecorated(context), context] : [context];
     for (const resolve of await this.#prepare()) {
-      const result = await (await resolve(contextId)).canActivate(context);
-      if (!(isObservable(result) ? await lastValueFrom(result) : result)) return false;
+      const guard = await resolve(contextId);
+      for (const each of contexts) {
+        const result = await guard.canActivate(each);
+        if (!(isObservable(result) ? await lastValueFrom(result) : result)) return false;
+      }
     }
     return true;
   }
@@ -105,4 +112,13 @@ export class ApplicationGuards implements OnModuleInit {
       dependencies.some((token) => providers.get(token)?.isDependencyTreeStatic() === false),
     );
   }
+}
+
+/** The context with the controller that `mountedController` has extended, and a handler without metadata. */
+function undecorated(context: ExecutionContext): ExecutionContext {
+  const handler = (): void => {};
+  return Object.assign(Object.create(context), {
+    getClass: () => Object.getPrototypeOf(context.getClass()),
+    getHandler: () => handler,
+  });
 }

@@ -66,6 +66,23 @@ describe('decorators', () => {
     await plain.http.get(META).expect(403);
   });
 
+  it.each(['forRoot', 'forRootAsync'])('can tighten the guards of %s, but not turn them off', async (method) => {
+    const canActivate = (context) => {
+      const read = (key) =>
+        Reflect.getMetadata(key, context.getHandler()) ?? Reflect.getMetadata(key, context.getClass());
+      const { role } = context.switchToHttp().getRequest().headers;
+      return (read('public') || role !== undefined) && (role === undefined || role === (read('role') ?? role));
+    };
+    const options = { path, decorators: [Public(), SetMetadata('role', 'staff')], guards: [{ canActivate }] };
+    const factory = method === 'forRootAsync' && { useFactory: () => ({}) };
+    const { http } = await start({ module: HoldfastAdminModule[method]({ ...options, ...factory }) });
+    for (const route of [path, META]) {
+      await http.get(route).expect(403);
+      await http.get(route).set('role', 'customer').expect(403);
+      await http.get(route).set('role', 'staff').expect(200);
+    }
+  });
+
   it('run their guards before authorize, and each guard and interceptor once', async () => {
     const calls: string[] = [];
     const record = <Result>(call: string, result: Result) => {

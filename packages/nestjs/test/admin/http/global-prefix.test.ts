@@ -36,12 +36,20 @@ describe.each(PLATFORMS)('exclusion from the global prefix on %s', (platform) =>
     await http.get(path).expect(/<base href="\/admin\/queues\/">/);
     for (const route of ROUTES) {
       await http.get(path + route).expect(200);
-      await http.get(`/api${path}${route}`).expect(404);
+      expect([307, 404]).toContain((await http.get(`/api${path}${route}`)).status);
     }
     const pause = (body: string) => http.post(`${path}/api/v1/queues/pause`).set(POST).send(body);
     await pause('{"queue":"mail"}').expect(200);
     await pause('{').expect(400, /INVALID_REQUEST/);
     expect(warnings).toEqual([]);
+  });
+
+  it('redirects the prefixed URLs of the routes that it has moved', async () => {
+    const { http } = await start(['admin/queues']);
+    await http
+      .get(`/api${path}/api/v1/jobs?queue=a/b`)
+      .expect('location', `../../../../..${path}/api/v1/jobs?queue=a/b`);
+    await http.post(`/api${path}/api/v1/queues/pause`).set(POST).send('{"queue":"mail"}').redirects(1).expect(200);
   });
 
   it("keeps the application's routes, and applies its middleware as declared", async () => {
