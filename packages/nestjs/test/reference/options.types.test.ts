@@ -38,7 +38,7 @@ type TestingKeys = KeysOf<
 /** The options under each heading. A section leaves out those for which it refers to another section. */
 const SECTIONS = {
   forRoot: exactly<KeysOf<nestjs.HoldfastOptions | nestjs.OnConnection>>()(
-    'store connection defaults limiters workers scheduler graceMs openTimeoutMs lockWaitMs globalEnhancers around tracing alerts history historyMaxAgeMs',
+    'store connection defaults limiters workers scheduler graceMs openTimeoutMs lockWaitMs globalEnhancers around onFailure tracing alerts history historyMaxAgeMs',
   ),
   Alerts: exactly<keyof nestjs.AlertOptions>()('webhook notify label dashboardUrl heartbeatUrl thresholds redact'),
   registerQueue: exactly<Exclude<keyof nestjs.RegisterQueueOptions, keyof core.QueueOptions>>()(
@@ -69,7 +69,7 @@ const SECTIONS = {
   Batch: exactly<KeysOf<core.BatchOptions | core.BatchAddOptions>>()('callback name sealWithinMs requestId from'),
   Actions: exactly<KeysOf<contract.ActionOrigin | contract.PauseOptions>>()('actor reason forMs'),
   Processor: exactly<keyof nestjs.ProcessorSettings>()(
-    'queue connection autoStart concurrency leaseMs timeoutMs backoffs steps isolation file names',
+    'queue connection autoStart concurrency leaseMs timeoutMs retryOnError backoffs steps isolation file names',
   ),
   Worker: exactly<Exclude<keyof core.StartWorkerOptions, keyof nestjs.ProcessorOptions>>()(
     'store queue handlers handler graceMs name codec schemas wrapIsolated scheduler coordinator reportDeaths clock',
