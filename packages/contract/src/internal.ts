@@ -28,12 +28,14 @@ export { expireEntries, guardedDeletion } from './rules/expire-entries.js';
 export { isGatewayClient, outlivesProcess } from './rules/gateway-workers.js';
 export { HISTORY_NAMESPACE } from './rules/history.js';
 export { matchesRelations, relationIn } from './rules/job-relations.js';
+export { memoizeRecent } from './rules/memoize.js';
 export { FLOW_ID_LENGTH, isFlowMemberTag } from './rules/notices.js';
 export { QUEUE_RULES_NAMESPACE } from './rules/queue-rules.js';
 export { readKeys, readPrefix, storeTime } from './rules/read-entries.js';
 export { followFakeTimers, realTime } from './rules/real-time.js';
 export { checkQueueRetention, flowBoundsOf } from './rules/retention.js';
 export { SerialQueue } from './rules/serial-queue.js';
+export { bytesAsText, readSqlRows } from './rules/sql-rows.js';
 export {
   hashOf,
   hasRecordedSteps,
