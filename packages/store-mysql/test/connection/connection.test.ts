@@ -50,8 +50,8 @@ exerciseConnection<MysqlTransaction, MysqlHarness>(databaseTest, {
     const holder = await mysql.createConnection({ uri: harness.url });
     await holder.beginTransaction();
     await holder.query(`select * from ${harness.schema}.name_lock for update`);
-    // Every row is locked, so a locking read that has started must wait. `innodb_trx` cannot show this reliably: it is a
-    // server-wide cache, which stays stale while any client keeps reading it.
+    // Every row is locked, so a locking read that has started must wait. `innodb_trx` cannot show this reliably: it is
+    // a server-wide cache, which stays stale while any client keeps reading it.
     const text = 'select 1 from information_schema.processlist where info like ?';
     const lockingRead = `select slot from %${harness.schema}\`.name_lock % for update`;
     const release = async () => {
