@@ -69,7 +69,8 @@ export interface MysqlOutboxDatabase extends OutboxDatabase {
   readonly unchosen: Outbox;
 }
 
-export async function mysqlOutboxDatabase(): Promise<MysqlOutboxDatabase | string> {
+/** @param settings options for the pool of `unchosen` */
+export async function mysqlOutboxDatabase(settings: mysql.PoolOptions = {}): Promise<MysqlOutboxDatabase | string> {
   const schema = schemaName();
   const admin = await mysql.createConnection({ uri: MYSQL, connectTimeout: 3000 }).catch(String);
   if (typeof admin === 'string') return `MySQL or MariaDB is not reachable at ${MYSQL}: ${admin}`;
@@ -82,7 +83,7 @@ export async function mysqlOutboxDatabase(): Promise<MysqlOutboxDatabase | strin
   const borrowed = new Set<number>();
   pool.on('acquire', ({ threadId }) => borrowed.add(threadId));
   pool.on('release', ({ threadId }) => borrowed.delete(threadId));
-  const unchosenPool = mysql.createPool(MYSQL);
+  const unchosenPool = mysql.createPool({ uri: MYSQL, ...settings });
   onTestFinished(async () => {
     await pool.end();
     await unchosenPool.end();

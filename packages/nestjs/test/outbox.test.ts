@@ -67,7 +67,7 @@ const send = (count: number) => Array.from({ length: count }, (_, number) => ({ 
 describe.each([
   ['PostgreSQL', () => postgresOutbox()],
   ['PostgreSQL with another isolation level', () => postgresOutbox('serializable')],
-  ['MySQL or MariaDB', mysqlOutboxDatabase],
+  ['MySQL or MariaDB', () => mysqlOutboxDatabase()],
 ])('an outbox in %s', (kind, open) => {
   async function opened(context: TestContext): Promise<OutboxDatabase> {
     const database = await open();
@@ -212,3 +212,16 @@ it('a MySQL or MariaDB outbox works on connections without a default database', 
   await vi.waitUntil(async () => reported.length > 0 || (await rowsOf(database)) === 0, PATIENCE_MS);
   expect([reported, (await jobs()).length]).toEqual([[], 2]);
 });
+
+it.for([{ rowsAsArray: true }, { nestTables: true, typeCast: false }])(
+  'relays from a MySQL pool with %o',
+  async (settings, context) => {
+    const database = await mysqlOutboxDatabase(settings);
+    if (typeof database === 'string') return context.skip(database);
+    const { queue, jobs } = await openQueue();
+    await database.place(send(1), 'COMMIT');
+    relayOf(database, queue, { outbox: database.unchosen });
+    await emptied(database);
+    expect(await jobs()).toMatchObject(send(1));
+  },
+);

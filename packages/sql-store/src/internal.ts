@@ -2,6 +2,7 @@
 
 export { isRetried, LockTimeoutError } from './connection/call-failure.js';
 export { CallProgress, idleTimeoutMs } from './connection/call-progress.js';
+export { knexResponse, withoutPlugins } from './connection/driver-results.js';
 export { Pipeline, type PipelineDriver, together } from './connection/pipeline.js';
 export type { EntrySwap } from './entries/entry-statements.js';
 export { MIGRATION_TIMEOUT_MS, upgradeOnOpen, withProgress } from './opening/schema-upgrade.js';
@@ -11,6 +12,7 @@ export { type SqlStoreSource, sqlStoreSource } from './opening/store-source.js';
 export { waitForDatabase } from './opening/wait-for-database.js';
 export { RARE_NAME_JOBS_MAX } from './queries/query-statements.js';
 export { LOST_QUEUE } from './queue-registry.js';
+export { callerRows } from './rows/caller-rows.js';
 export { ATTEMPTS_KEPT } from './rows/counts.js';
 export { DEBOUNCED } from './rows/debounced.js';
 export type { EndedHolderColumns, NewGroup } from './rows/enqueue-rows.js';

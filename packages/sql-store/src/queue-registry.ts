@@ -108,7 +108,8 @@ export class QueueRegistry {
     const ids = new Map(this.#ids);
     const lookUp = async (names: readonly string[]) => {
       if (names.length === 0) return [];
-      for (const { id, name } of await queries.run('queueIds', [names])) ids.set(name, id);
+      // `callerRows` reads ids as text.
+      for (const { id, name } of await queries.run('queueIds', [names])) ids.set(name, Number(id));
       return names.filter((name) => !ids.has(name));
     };
     const missing = await lookUp(unknown);

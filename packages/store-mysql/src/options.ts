@@ -111,8 +111,8 @@ const SETTINGS = [
   `set session sql_mode = 'ONLY_FULL_GROUP_BY,STRICT_TRANS_TABLES,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION', innodb_lock_wait_timeout = ${LOCK_WAIT_S}`,
 ];
 
-/** Overrides the application's settings in a shared URL, because the store needs integers as numbers. */
-const RESULT_OPTIONS = { supportBigNumbers: false, bigNumberStrings: false, typeCast: true };
+/** Overrides the application's settings in a shared URL or options: the store needs numbers and `?` placeholders. */
+const DRIVER_OPTIONS = { supportBigNumbers: false, bigNumberStrings: false, typeCast: true, queryFormat: undefined };
 
 type TimeLimits = Pick<CheckedConnection, 'connectTimeoutMs' | 'callTimeoutMs'>;
 
@@ -147,7 +147,7 @@ function driverPool(
     connection.on('error', () => {});
     if ('stream' in connection) sockets.add(connection.stream as Duplex);
     // Set per connection, because in the pool options the URL would override a `false`.
-    Object.assign(connection.config, RESULT_OPTIONS);
+    Object.assign(connection.config, DRIVER_OPTIONS);
     // These are queued ahead of the connection's first query, which reports any connection error.
     for (const setting of [...SETTINGS, sessionTimeouts(callTimeoutMs)]) connection.query(setting, () => {});
   });

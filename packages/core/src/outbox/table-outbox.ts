@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from '@holdfast/contract';
-import { warnUnknownOptions } from '@holdfast/contract/internal';
+import { bytesAsText, readSqlRows, warnUnknownOptions } from '@holdfast/contract/internal';
 import { cutText } from '@holdfast/contract/rules';
 import { defaultCodec } from '../codecs/default-codec.js';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
@@ -52,7 +52,7 @@ export interface OutboxSession {
 
 interface TableRow {
   readonly id_text: string;
-  readonly request_id: unknown;
+  readonly request_id: string;
   readonly name: string;
   readonly payload: string;
   readonly options: string | null;
@@ -60,6 +60,7 @@ interface TableRow {
 
 /** Selects the id as text. A JavaScript number would round ids above 2^53, and the wrong row would be deleted. */
 const ID = 'concat(id) AS id_text';
+const COLUMNS: readonly (keyof TableRow)[] = ['id_text', 'request_id', 'name', 'payload', 'options'];
 const REFUSED_BYTES_MAX = 2000;
 /** Maximum number of rows that are unmarked in one transaction. */
 const UNMARKED_MAX = 1000;
@@ -104,7 +105,7 @@ export class TableOutbox<Client, Jobs extends object = JobMap> implements Outbox
 
   carry(rowsMax: number, store: (rows: readonly OutboxRow[]) => Promise<OutboxRejections>): Promise<number> {
     return this.#inTransaction(async (session) => {
-      const found = (await session.rows(this.#select, [rowsMax])) as TableRow[];
+      const found = readSqlRows<TableRow>(await session.rows(this.#select, [rowsMax]), COLUMNS, bytesAsText);
       if (found.length === 0) return 0;
       const ids = new Map(found.map((row) => [toOutboxRow(row), row.id_text]));
       const rejections = await store([...ids.keys()]);
@@ -133,7 +134,8 @@ export class TableOutbox<Client, Jobs extends object = JobMap> implements Outbox
 
   get #select(): string {
     const { byId } = this.#database;
-    const columns = `${ID}, request_id, name, payload, options`;
+    // The request id is selected as text too, because the application may have its own parser for UUIDs.
+    const columns = `${ID}, concat(request_id) AS request_id, name, payload, options`;
     return `SELECT ${columns} FROM ${byId} WHERE refused IS NULL ORDER BY id LIMIT ${this.#placeholders(1)} FOR UPDATE SKIP LOCKED`;
   }
 
@@ -151,7 +153,8 @@ export class TableOutbox<Client, Jobs extends object = JobMap> implements Outbox
   async #unmark(session: OutboxSession, afterId: string): Promise<string[]> {
     const { table, byId, placeholder } = this.#database;
     const marked = `SELECT ${ID} FROM ${table} WHERE refused IS NOT NULL AND id > ${placeholder(1)} ORDER BY id LIMIT ${placeholder(2)}`;
-    const found = (await session.rows(marked, [afterId, UNMARKED_MAX])) as Pick<TableRow, 'id_text'>[];
+    const result = await session.rows(marked, [afterId, UNMARKED_MAX]);
+    const found = readSqlRows<Pick<TableRow, 'id_text'>>(result, ['id_text'], bytesAsText);
     if (found.length === 0) return [];
     const ids = found.map(({ id_text }) => id_text);
     await session.rows(`UPDATE ${byId} SET refused = NULL WHERE id IN (${this.#placeholders(ids.length)})`, ids);
@@ -183,5 +186,5 @@ export class TableOutbox<Client, Jobs extends object = JobMap> implements Outbox
 }
 
 function toOutboxRow({ request_id, name, payload, options }: TableRow): OutboxRow {
-  return { requestId: String(request_id), name, payload, options: options ?? undefined };
+  return { requestId: request_id, name, payload, options: options ?? undefined };
 }

@@ -68,6 +68,18 @@ const BY_NUMBER = {
 } as const;
 type Table = keyof typeof BY_NUMBER;
 
+const COMMON = 'number, queue_id, name, priority, attempts, run_at_ms, group_key, group_position, cost, notice_tag';
+const LIVE = `${COMMON}, rank_ms, keyed, changed_in`;
+const WAITING = `${LIVE}, updated_at_ms, expires_at_ms, debounced_since_ms`;
+
+/** The columns of each table's row type. A query in an application's transaction cannot select `*`: see `callerRows`. */
+export const ROW_COLUMNS: Readonly<Record<Table, SqlText>> = {
+  ready: new SqlText(WAITING),
+  scheduled: new SqlText(`${WAITING}, suspended_run_at_ms`),
+  lease: new SqlText(`${LIVE}, token, worker, leased_at_ms, lease_ms, deadline_ms`),
+  ended: new SqlText(`${COMMON}, end_number, state`),
+};
+
 const NUMBERS_MAX = 1000;
 
 /** Locks and returns the rows of these jobs, in job order. */
@@ -83,7 +95,8 @@ export async function lockJobs<Row>(
     const from = new SqlText(`hf.${table} x force index (${BY_NUMBER[table]})`);
     rows.push(
       ...(await db.rows<Row>(
-        sql`select x.* from ${from} where x.number in (${slice}) and ${where} order by x.number ${lock}`,
+        sql`select ${ROW_COLUMNS[table]} from ${from}
+          where x.number in (${slice}) and ${where} order by x.number ${lock}`,
       )),
     );
   }
@@ -180,14 +193,14 @@ export async function freeKeys(
   db: StatementContext,
   rows: readonly Pick<LiveRow, 'number' | 'keyed'>[],
 ): Promise<readonly FreedRow[]> {
-  // A library may return the column as a boolean.
-  const numbers = rows.filter(({ keyed }) => Number(keyed) === 1).map(({ number }) => number);
+  const numbers = rows.filter(({ keyed }) => keyed === 1).map(({ number }) => number);
   if (numbers.length === 0) return [];
   const freed: FreedRow[] = [];
   for (const slice of slices(numbers)) {
     freed.push(
       ...(await db.rows<FreedRow>(
-        sql`select * from hf.key_holder force index (primary) where number in (${slice}) order by number for update`,
+        sql`select number, queue_id, dedupe_key, until_ms from hf.key_holder force index (primary)
+          where number in (${slice}) order by number for update`,
       )),
     );
   }
@@ -299,7 +312,7 @@ export interface WindowKey {
  */
 export async function deleteWindows(db: StatementContext, matches: readonly SqlText[]): Promise<void> {
   for (const slice of slices(matches, ANY_OF_MAX)) {
-    const lookup = sql`select * from hf.key_window force index (primary) where ${anyOf(slice)}`;
+    const lookup = sql`select queue_id, dedupe_key from hf.key_window force index (primary) where ${anyOf(slice)}`;
     const seen = await db.rows<WindowKey>(db.latest === undefined ? sql`${lookup} for update skip locked` : lookup);
     const latest = (await db.latest?.rows<WindowKey>(lookup)) ?? [];
     const found = new Map([...seen, ...latest].map((key) => [`${key.queue_id} ${key.dedupe_key}`, key]));

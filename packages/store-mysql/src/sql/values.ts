@@ -1,5 +1,5 @@
 import type { MysqlField } from '../connection/pool.js';
-import type { SqlText, SqlValue } from './sql-text.js';
+import { SqlText, type SqlValue } from './sql-text.js';
 
 /** Converts values for the driver. Booleans become 0 or 1. */
 export function boundValues({ values }: SqlText): (string | number | Buffer | null)[] {
@@ -28,35 +28,11 @@ export function castNumbers(field: MysqlField, next: () => unknown): unknown {
   return text === null ? null : Number(text);
 }
 
-/** The integer columns that are read in an application's transaction, besides those ending in `_ms`. */
-const NUMBERS: ReadonlySet<string> = new Set([
-  'attempts',
-  'changed_in',
-  'cost',
-  'extensions',
-  'group_position',
-  'increment',
-  'is_new_incarnation',
-  'keyed',
-  'number',
-  'ord',
-  'priority',
-  'queue_id',
-  'queues_found',
-  'size',
-  'slot',
-  'token',
-  'value_size',
-]);
-
-/** Like `castNumbers`, for rows that the application's library has already converted. */
-export function plainRow(row: object): object {
-  return Object.fromEntries(
-    Object.entries(row).map(([column, value]) => {
-      // Prisma returns binary columns as plain byte arrays.
-      if (value instanceof Uint8Array) return [column, Buffer.from(value)];
-      const isNumber = (NUMBERS.has(column) || column.endsWith('_ms')) && value !== null;
-      return [column, isNumber ? Number(value) : value];
-    }),
+/** Binds strings as bytes, which the driver writes as hexadecimal literals. Those mean the same in every `sql_mode`. */
+export function withHexStrings({ text, values }: SqlText): SqlText {
+  let index = 0;
+  return new SqlText(
+    text.replaceAll('?', () => (typeof values[index++] === 'string' ? '_utf8mb4 ?' : '?')),
+    values.map((value) => (typeof value === 'string' ? Buffer.from(value) : value)),
   );
 }

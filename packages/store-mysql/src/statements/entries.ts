@@ -17,7 +17,7 @@ import { execute, notRolledBack, type StatementContext, unlessRolledBack } from 
 
 /** The driver returns binary columns as buffers. */
 interface MatchRow extends Omit<EntryRow, 'entry_key' | 'value'> {
-  readonly entry_key: Buffer;
+  readonly key_bytes: Buffer;
   readonly value: string | null;
   readonly value_size: number;
   readonly ord: number;
@@ -55,21 +55,21 @@ async function readPage(db: StatementContext, query: PageQuery) {
   const { limit, ord, descending, total = sql`null`, nextDue = sql`null` } = query;
   const share = Math.floor(STORE_LIMITS.entryPageBytesMax / Math.max(1, limit));
   const rows = await db.rows<MatchRow & Required<Omit<EntryPageRow, 'entries' | 'matched'>>>(sql`
-    (select entry_key, if(value_size <= ${share}, value, null) as value, value_size, version, due_at_ms, job_numbers,
-      ${ord} as ord, null as at_ms, null as total, null as next_due_at_ms ${query.matches})
+    (select entry_key as key_bytes, if(value_size <= ${share}, value, null) as value, value_size, version, due_at_ms,
+      job_numbers, ${ord} as ord, null as at_ms, null as total, null as next_due_at_ms ${query.matches})
     union all select null, null, null, null, null, null, null, ${db.now}, ${total}, ${nextDue}`);
   // The rows are put in order here, because the server would copy the values to sort them.
   const matches = rows
-    .filter(({ entry_key }) => entry_key !== null)
-    .sort((one, other) => one.ord - other.ord || one.entry_key.compare(other.entry_key));
+    .filter(({ key_bytes }) => key_bytes !== null)
+    .sort((one, other) => one.ord - other.ord || one.key_bytes.compare(other.key_bytes));
   const entries = [];
   let bytes = 0;
   for (const match of descending ? matches.reverse() : matches) {
     bytes += match.value_size;
     if (bytes > STORE_LIMITS.entryPageBytesMax) break;
-    entries.push({ ...match, entry_key: match.entry_key.toString() });
+    entries.push({ ...match, entry_key: match.key_bytes.toString() });
   }
-  return { ...rows.find(({ entry_key }) => entry_key === null)!, entries, matched: matches.length };
+  return { ...rows.find(({ key_bytes }) => key_bytes === null)!, entries, matched: matches.length };
 }
 
 /** A page with large values needs a second statement, so it is read again in a snapshot. */

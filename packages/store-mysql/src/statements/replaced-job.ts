@@ -4,7 +4,7 @@
  * functions in this file therefore find rows without locks first.
  */
 
-import { deleteRows, lockJobs, type WaitingRow } from '../sql/job-tables.js';
+import { deleteRows, lockJobs, ROW_COLUMNS, type WaitingRow } from '../sql/job-tables.js';
 import { SqlText, sql } from '../sql/sql-text.js';
 import { notRolledBack, type StatementContext } from '../sql/statement-context.js';
 
@@ -37,9 +37,10 @@ export async function lockWaiting(db: StatementContext, number: number): Promise
 
 async function lockAsSeen(db: StatementContext, view: StatementContext, number: number): Promise<Waiting | undefined> {
   for (const table of WAITING_TABLES) {
-    const [seen] = await view.rows<WaitingRow>(sql`select * from ${tableOf(table)} where number = ${number}`);
+    const select = sql`select ${ROW_COLUMNS[table]}`;
+    const [seen] = await view.rows<WaitingRow>(sql`${select} from ${tableOf(table)} where number = ${number}`);
     if (seen === undefined) continue;
-    const [row] = await db.rows<WaitingRow>(sql`select * ${byKey({ table, row: seen })} for update`);
+    const [row] = await db.rows<WaitingRow>(sql`${select} ${byKey({ table, row: seen })} for update`);
     if (row !== undefined) return { table, row };
   }
   return undefined;

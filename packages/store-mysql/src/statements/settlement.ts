@@ -12,6 +12,7 @@ import {
   freeKeys,
   insertWaiting,
   type LeaseRow,
+  ROW_COLUMNS,
   recordAttempts,
   STATE_ROWS,
   slices,
@@ -37,7 +38,8 @@ async function liveLeases<Item extends LeaseKey>(
   const tokens = items.map(({ token }) => token).sort((one, other) => one - other);
   for (const slice of slices(tokens)) {
     const found = await db.rows<LeaseRow>(
-      sql`select * from hf.lease force index (primary) where token in (${slice}) order by token for update`,
+      sql`select ${ROW_COLUMNS.lease} from hf.lease force index (primary)
+        where token in (${slice}) order by token for update`,
     );
     for (const row of found) rows.set(row.token, row);
   }

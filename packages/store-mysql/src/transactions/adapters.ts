@@ -1,5 +1,6 @@
 import { InvalidArgumentError } from '@holdfast/contract';
 import { type CallerTransactions, type CommitCheck, serializeInTransaction } from '@holdfast/sql-store';
+import { knexResponse, withoutPlugins } from '@holdfast/sql-store/internal';
 import type { Database } from '../connection/database.js';
 import type { MysqlLink } from '../connection/session-link.js';
 import type { Schema } from '../sql/schema.js';
@@ -37,7 +38,7 @@ export interface KnexTransaction {
 }
 
 export function knexTransaction(transaction: KnexTransaction): MysqlTransaction {
-  return { source: transaction, run: async (text, values) => (await transaction.raw(text, values))[0] };
+  return { source: transaction, run: async (text, values) => (await knexResponse(transaction.raw(text, values)))[0] };
 }
 
 /** The transaction object of Kysely's `db.transaction().execute()`. */
@@ -53,7 +54,7 @@ export function kyselyTransaction<Query>(
   return {
     source: transaction,
     async run(text, values) {
-      const { rows, insertId } = await transaction.executeQuery(compiled.raw(text, [...values]));
+      const { rows, insertId } = await withoutPlugins(transaction).executeQuery(compiled.raw(text, [...values]));
       return insertId ? { insertId } : rows;
     },
   };
@@ -106,8 +107,6 @@ export function prismaTransaction(transaction: PrismaTransaction): MysqlTransact
   return { source: transaction, run: (text, values) => Promise.resolve(transaction.$queryRawUnsafe(text, ...values)) };
 }
 
-const ABOUT_CONNECTION = "select connection_id() as id, @@character_set_connection <> 'utf8mb4' as garbles";
-
 /** Runs store calls inside an application's transaction. */
 export class MysqlTransactions implements CallerTransactions<MysqlTransaction> {
   readonly #database: Database;
@@ -125,17 +124,10 @@ export class MysqlTransactions implements CallerTransactions<MysqlTransaction> {
   /** All calls are serialized, because each consists of several statements that depend on one another. */
   async inTurn<Result>(
     transaction: MysqlTransaction,
-    _queries: CallerQueries,
+    queries: CallerQueries,
     call: () => Promise<Result>,
   ): Promise<Result> {
-    const [connection] = (await transaction.run(ABOUT_CONNECTION, [])) as { id: unknown; garbles: unknown }[];
-    if (Number(connection?.garbles) === 1) {
-      throw new InvalidArgumentError(
-        'transaction',
-        'The connection of the transaction has a character set that corrupts payloads. Set its charset to utf8mb4.',
-      );
-    }
-    return serializeInTransaction(transaction, String(connection?.id), call);
+    return serializeInTransaction(transaction, await queries.checkConnection(), call);
   }
 
   queriesIn(call: 'enqueue' | 'ack' | 'commit', transaction: MysqlTransaction): CallerQueries {

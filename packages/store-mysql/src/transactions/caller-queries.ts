@@ -1,10 +1,11 @@
 import { InvalidArgumentError, StoreFailedError } from '@holdfast/contract';
 import type { Queries, StatementName, Statements } from '@holdfast/sql-store';
+import { callerRows } from '@holdfast/sql-store/internal';
 import { IN_TRANSACTION } from '../connection/pool.js';
 import type { Schema } from '../sql/schema.js';
 import { type SqlText, sql } from '../sql/sql-text.js';
 import { insertionIn, NEW_CHANGE, type StatementContext } from '../sql/statement-context.js';
-import { boundValues, plainRow } from '../sql/values.js';
+import { boundValues, withHexStrings } from '../sql/values.js';
 import { STATEMENTS } from '../statements/index.js';
 
 /** A value for a `?` placeholder. */
@@ -31,6 +32,10 @@ type Inserted = { readonly serverStatus?: number } | null | undefined;
 const SUBQUERY_OF_TWO_ROWS = 1242;
 const ROLLED_BACK = 'The transaction was rolled back while this call was running. Nothing was stored.';
 
+const ABOUT_CONNECTION = sql`
+  select connection_id() as id, @@character_set_connection = 'utf8mb4' as is_utf8,
+    char_length(${'\\'}) = 1 as is_escaped`;
+
 /**
  * Sources that report no `insertId`. A mark is useless there, and inserting one could change `last_insert_id()` under
  * another call.
@@ -46,6 +51,8 @@ export class CallerQueries implements Queries {
   readonly #transaction: MysqlTransaction;
   readonly #schema: Schema;
   readonly #context: StatementContext;
+  /** Whether the server understands the driver's escapes. With `NO_BACKSLASH_ESCAPES`, it may not. */
+  #isEscaped = true;
 
   /** @param session the store's session connection, if it has one */
   constructor(
@@ -69,6 +76,26 @@ export class CallerQueries implements Queries {
     return STATEMENTS[name].run({ ...this.#context, mark: await this.mark }, values);
   }
 
+  /**
+   * Must precede `run`.
+   * @returns the server's id for the connection
+   */
+  async checkConnection(): Promise<string> {
+    const [connection] = await this.#rows<{ id: string; is_utf8: boolean; is_escaped: boolean }>(ABOUT_CONNECTION);
+    if (connection === undefined) {
+      const problem = "The transaction's run() function returned no rows. It must return the rows of the query.";
+      throw new StoreFailedError('rejected', problem);
+    }
+    if (!connection.is_utf8) {
+      throw new InvalidArgumentError(
+        'transaction',
+        'The connection of the transaction has a character set that corrupts payloads. Set its charset to utf8mb4.',
+      );
+    }
+    this.#isEscaped = connection.is_escaped;
+    return connection.id;
+  }
+
   async #setMark(session: StatementContext | undefined): Promise<number | undefined> {
     const source = this.#transaction.source ?? this.#transaction;
     if (unnumbered.has(source)) return undefined;
@@ -85,8 +112,10 @@ export class CallerQueries implements Queries {
   }
 
   async #rows<Row>(query: SqlText): Promise<Row[]> {
-    const result = await this.#send(query);
-    return (Array.isArray(result) ? result.map(plainRow) : insertionIn(result)) as Row[];
+    const result = await this.#send(this.#isEscaped ? query : withHexStrings(query));
+    return /^\s*(insert|update|delete)\b/.test(query.text)
+      ? (insertionIn(result) as Row[])
+      : callerRows(query.text, result);
   }
 
   async #send(query: SqlText): Promise<unknown> {

@@ -1,5 +1,5 @@
 import mysql from 'mysql2/promise';
-import { expect } from 'vitest';
+import { expect, onTestFinished } from 'vitest';
 import { mysqlTransaction } from '../../src/index.js';
 import { databaseTests } from '../harness/test-database.js';
 
@@ -18,6 +18,31 @@ for (const options of ['supportBigNumbers=true&bigNumberStrings=true', 'charsetN
     expect((await store.queues())[0]?.counts).toMatchObject({ ready: 0, leased: 1 });
   });
 }
+
+const SETTINGS = { rowsAsArray: true, nestTables: '_', namedPlaceholders: true, typeCast: () => 'cast' };
+
+databaseTest('is not affected by the result settings of a provided pool or of shared options', async (harness) => {
+  const pool = mysql.createPool({ uri: harness.url, ...SETTINGS });
+  onTestFinished(() => pool.end());
+  const connection = { uri: harness.url, ...SETTINGS, queryFormat: (text: string) => text };
+  for (const options of [{ pool }, { connection, connectionString: undefined }]) {
+    const store = await harness.open(options);
+    await store.enqueue([JOB]);
+    expect(await store.claim(CLAIM)).toMatchObject([{ payload: JOB.payload, attempt: 1 }]);
+  }
+});
+
+databaseTest('rejects a transaction whose rows lack a column', async (harness) => {
+  const store = await harness.open();
+  const connection = await mysql.createConnection({ uri: harness.url, nestTables: '.of.' });
+  try {
+    await connection.beginTransaction();
+    const enqueued = store.enqueue([JOB], { transaction: mysqlTransaction(connection) });
+    await expect(enqueued).rejects.toThrow('without the column id');
+  } finally {
+    await connection.end();
+  }
+});
 
 for (const charset of ['utf8', 'latin1']) {
   databaseTest(`rejects a pool and a transaction that use the charset ${charset}`, async (harness) => {

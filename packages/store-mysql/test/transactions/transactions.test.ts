@@ -11,7 +11,7 @@ import { EntitySchema, MikroORM } from '@mikro-orm/mysql';
 import { drizzle } from 'drizzle-orm/mysql2';
 import { sql as drizzleSql } from 'drizzle-orm/sql';
 import knex from 'knex';
-import { CompiledQuery, Kysely, MysqlDialect, type Transaction } from 'kysely';
+import { CamelCasePlugin, CompiledQuery, Kysely, MysqlDialect, ParseJSONResultsPlugin, type Transaction } from 'kysely';
 import { createPool } from 'mysql2';
 import mysql from 'mysql2/promise';
 import { DataSource } from 'typeorm';
@@ -37,9 +37,10 @@ const database = await findTestDatabase();
 // Polling is so slow that only a commit can wake a claim.
 const databaseTest = databaseTests({ pollMs: 60_000, pollMsMin: 60_000 });
 
-function plain(level: string): Library<MysqlTransaction> {
+function plain(level: string, options: mysql.ConnectionOptions, sqlMode = '@@sql_mode'): Library<MysqlTransaction> {
   return async (uri) => {
-    const connection = await mysql.createConnection({ uri });
+    const connection = await mysql.createConnection({ uri, ...options });
+    await connection.query(`set sql_mode = ${sqlMode}`);
     await connection.query(`set session transaction isolation level ${level}`);
     const run: InTransaction<MysqlTransaction> = async (work) => {
       await connection.beginTransaction();
@@ -53,18 +54,31 @@ function plain(level: string): Library<MysqlTransaction> {
   };
 }
 
+/** Most libraries have settings that change the names, types or shape of their results. */
 const libraries: Record<string, Library<MysqlTransaction>> = {
-  'mysql2 (repeatable read)': plain('repeatable read'),
-  'mysql2 (read committed)': plain('read committed'),
+  'mysql2 (repeatable read)': plain('repeatable read', { rowsAsArray: true, typeCast: false }),
+  'mysql2 (read committed)': plain(
+    'read committed',
+    { nestTables: true, namedPlaceholders: true },
+    "'ANSI,NO_BACKSLASH_ESCAPES'",
+  ),
   async knex(connection) {
-    const db = knex({ client: 'mysql2', connection, pool: { min: 0, max: 1 } });
+    const db = knex({
+      client: 'mysql2',
+      connection,
+      pool: { min: 0, max: 1 },
+      postProcessResponse: (result) => ({ result }),
+    });
     return {
       run: (work) => db.transaction((transaction) => work(knexTransaction(transaction))),
       end: () => db.destroy(),
     };
   },
   async kysely(uri) {
-    const db = new Kysely({ dialect: new MysqlDialect({ pool: createPool({ uri, connectionLimit: 1 }) }) });
+    const db = new Kysely({
+      dialect: new MysqlDialect({ pool: createPool({ uri, connectionLimit: 1 }) }),
+      plugins: [new CamelCasePlugin(), new ParseJSONResultsPlugin()],
+    });
     const run: InTransaction<MysqlTransaction> = (work) =>
       db.transaction().execute((transaction) => work(kyselyTransaction(transaction, CompiledQuery)));
     return { run, end: () => db.destroy() };
@@ -83,6 +97,9 @@ const libraries: Record<string, Library<MysqlTransaction>> = {
       url,
       supportBigNumbers: true,
       bigNumberStrings: true,
+      extra: {
+        typeCast: (field, next) => (field.type === 'TINY' ? field.string() === '1' : next()),
+      } satisfies mysql.PoolOptions,
     }).initialize();
     return {
       run: (work) => source.transaction((manager) => work(typeormTransaction(manager))),

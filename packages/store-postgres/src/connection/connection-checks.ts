@@ -1,6 +1,7 @@
 import { InvalidArgumentError, StoreOpenError } from '@holdfast/contract';
 import type { CheckedOptions } from '../options.js';
 import type { PostgresPool, PostgresPoolClient } from './pool.js';
+import { sendQuery } from './send-query.js';
 
 /** How many times to test for a shared connection. */
 const PROBES = 10;
@@ -52,8 +53,8 @@ function checkPoolSize({ options }: PostgresPool): void {
  */
 async function areShared(kept: PostgresPoolClient, other: PostgresPoolClient, timeoutMs: number): Promise<boolean> {
   const pidOf = async (client: PostgresPoolClient) => {
-    const { rows } = await client.query({ text: 'select pg_backend_pid() as pid', query_timeout: timeoutMs });
-    return (rows as { readonly pid: number }[])[0]?.pid;
+    const [row] = await sendQuery<{ pid: number }>(client, { text: 'select pg_backend_pid() as pid' }, timeoutMs);
+    return row?.pid;
   };
   const pid = await pidOf(kept);
   for (let probe = 0; probe < PROBES; probe++) {

@@ -1,11 +1,12 @@
 import { HoldfastError } from '@holdfast/contract';
 import { callFailure, IdleConnections, type Phase, type TransactionOptions, withRetries } from '@holdfast/sql-store';
 import { CallProgress, idleTimeoutMs, isRetried, Pipeline, type PipelineDriver } from '@holdfast/sql-store/internal';
-import { boundValues, types } from '../sql/bound-values.js';
+import { boundValues } from '../sql/bound-values.js';
 import type { Statement } from '../sql/schema.js';
 import { isReadOnly, postgresErrors } from './database-errors.js';
 import type { PostgresPool, PostgresPoolClient, PostgresQuery } from './pool.js';
 import { canBatch, sendBatch } from './query-batch.js';
+import { sendQuery } from './send-query.js';
 
 /** Runs SQL, either in autocommit mode or inside one transaction. */
 export interface Queries {
@@ -49,7 +50,7 @@ export class Database implements Queries {
     this.#connections = new IdleConnections({
       take: () => taken(options.pool),
       sameOf: (client) => client,
-      ask: (client) => client.query({ text: 'select 1' }),
+      ask: (client) => this.#send(client, { text: 'select 1' }),
       close: (client) => client.release(true),
     });
   }
@@ -113,10 +114,8 @@ export class Database implements Queries {
     return this.#options.prepare ? { ...query, name: statement.name } : query;
   }
 
-  async #send<Row>(client: PostgresPoolClient, query: PostgresQuery): Promise<Row[]> {
-    // A provided pool may have no query timeout.
-    const { rows } = await client.query({ ...query, types, query_timeout: this.#options.callTimeoutMs });
-    return rows as Row[];
+  #send<Row>(client: PostgresPoolClient, query: PostgresQuery): Promise<Row[]> {
+    return sendQuery(client, query, this.#options.callTimeoutMs);
   }
 
   async #connected<Result>(

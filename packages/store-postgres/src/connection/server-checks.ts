@@ -5,6 +5,8 @@ import type { Queries } from './database.js';
 const VERSION_MIN = 130_000;
 
 interface Settings {
+  /** The query's parameter. The driver's `binary` option affects only queries that have one. */
+  readonly echoed_value: unknown;
   readonly version: number;
   readonly server_version: string;
   readonly server_encoding: string;
@@ -21,7 +23,7 @@ select current_setting('server_version_num')::int4 as version, current_setting('
   current_setting('server_encoding') as server_encoding, current_setting('synchronous_commit') as synchronous_commit,
   current_setting('default_transaction_isolation') as default_transaction_isolation, current_setting('array_nulls') as array_nulls,
   current_setting('fsync') as fsync, current_setting('full_page_writes') as full_page_writes,
-  current_setting('transaction_read_only') = 'on' as is_read_only`;
+  current_setting('transaction_read_only') = 'on' as is_read_only, $1::int4 as echoed_value`;
 
 /** @throws StoreOpenError if the server's version or settings would break the store's guarantees */
 export async function checkServer(
@@ -30,7 +32,7 @@ export async function checkServer(
   acceptDataLoss: boolean,
   logger: StoreLogger,
 ): Promise<void> {
-  const [settings] = await queries.run<Settings>({ text: SETTINGS });
+  const [settings] = await queries.run<Settings>({ text: SETTINGS }, [1]);
   if (settings === undefined) return;
   const problem = problemOf(settings, acceptDataLoss);
   if (problem !== undefined) throw new StoreOpenError(location, problem);
@@ -42,6 +44,9 @@ export async function checkServer(
 }
 
 function problemOf(settings: Settings, acceptDataLoss: boolean): string | undefined {
+  if (settings.echoed_value !== 1) {
+    return 'the pg driver changes the results of queries. Turn off its binary option, and anything that renames columns.';
+  }
   if (settings.version < VERSION_MIN) {
     return `the server runs PostgreSQL ${settings.server_version}, but the store requires version 13 or newer.`;
   }

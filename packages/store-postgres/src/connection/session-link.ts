@@ -9,9 +9,10 @@ import {
   sessionTimeoutMs,
 } from '@holdfast/sql-store';
 import type { Calls } from '../execution/calls.js';
-import { boundValues, types } from '../sql/bound-values.js';
+import { boundValues } from '../sql/bound-values.js';
 import { postgresErrors } from './database-errors.js';
 import type { PostgresPool, PostgresPoolClient } from './pool.js';
+import { sendQuery } from './send-query.js';
 
 export interface PostgresLinkOptions {
   readonly pool: PostgresPool;
@@ -54,13 +55,13 @@ export class PostgresLink implements SessionLink {
     // `pg` warns about concurrent queries on one client, and rejects them from version 9.
     const queue = new SerialQueue();
     const runSql = <Row>({ text }: { readonly text: string }, values: unknown[] = []) =>
-      queue.take(async () => (await client.query({ text, values, query_timeout: callTimeoutMs })).rows as Row[]);
+      queue.take(() => sendQuery<Row>(client, { text, values }, callTimeoutMs));
     await runSql(endWhenSilent, [this.silenceMs]);
     await runSql(holdProcess, [processId]);
-    const [row] = await runSql<{ lost: string }>(opened, [processId, hostname(), process.pid]);
+    const [row] = await runSql<{ lost: number }>(opened, [processId, hostname(), process.pid]);
     await runSql({ text: `listen ${channel}` });
     return {
-      lostProcesses: Number(row?.lost ?? 0),
+      lostProcesses: row?.lost ?? 0,
       queries: { run: (name, values) => queue.take(() => this.#run(client, this.#options.calls.of(name, values))) },
       leads: async () => (await runSql<{ leads: boolean }>(lead))[0]?.leads === true,
       ping: async () => {
@@ -76,13 +77,7 @@ export class PostgresLink implements SessionLink {
   async #run<Row>(client: PostgresPoolClient, { statement, values }: ReturnType<Calls['of']>): Promise<Row[]> {
     const { callTimeoutMs, location } = this.#options;
     try {
-      const { rows } = await client.query({
-        text: statement.text,
-        values: boundValues(values),
-        types,
-        query_timeout: callTimeoutMs,
-      });
-      return rows as Row[];
+      return await sendQuery(client, { text: statement.text, values: boundValues(values) }, callTimeoutMs);
     } catch (error) {
       throw callFailure(error, 'sent', location, postgresErrors);
     }

@@ -12,22 +12,28 @@ export function boundValues(values: readonly unknown[]): unknown[] {
 
 type Parser = (value: string) => unknown;
 
-/** Every int8 that the store uses is a safe JavaScript integer. */
-const INT8 = 20;
-const TEXT = 25;
-const JSON_OF = 114;
+const { BOOL, BYTEA, INT2, INT4, INT8, OID, FLOAT4, FLOAT8, TEXT, JSON: JSON_OF } = pg.types.builtins;
 
 /** Visiting every value makes parsing several times slower. */
 const unescapePart = (_: string, part: unknown) => (typeof part === 'string' ? unescapeText(part) : part);
 
+/** Reads both formats of the setting `bytea_output`. */
+function parseBytes(value: string): Buffer {
+  if (value.startsWith('\\x')) return Buffer.from(value.slice(2), 'hex');
+  const byteOf = (_: string, code: string) => (code === '\\' ? code : String.fromCharCode(Number.parseInt(code, 8)));
+  return Buffer.from(value.replace(/\\(\\|\d{3})/g, byteOf), 'latin1');
+}
+
 const parsers = new Map<number, Parser>([
-  [INT8, Number],
+  // Every int8 that the store uses is a safe JavaScript integer.
+  ...[INT2, INT4, INT8, OID, FLOAT4, FLOAT8].map((oid) => [oid, Number] as const),
+  [BOOL, (value) => value === 't'],
+  [BYTEA, parseBytes],
   [TEXT, unescapeText],
   [JSON_OF, (value) => JSON.parse(value, value.includes('\\u0001') ? unescapePart : undefined)],
 ]);
 
-/** Type parsers that return int8 as numbers and unescape strings. */
+/** The store's type parsers. Other types stay text, because the application can replace any of the driver's parsers. */
 export const types = {
-  getTypeParser: (oid: number, format?: 'text' | 'binary'): Parser =>
-    parsers.get(oid) ?? pg.types.getTypeParser(oid, format),
+  getTypeParser: (oid: number): Parser => parsers.get(oid) ?? String,
 };

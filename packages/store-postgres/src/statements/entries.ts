@@ -11,12 +11,14 @@ function entryOf(namespace: string): string {
 /**
  * Returns a row for each match, or one row with a null key if there is none. Values beyond the page's size limit are
  * null, and are never read from TOAST storage.
- * @param summary a select list that every row repeats
+ * @param summary expressions that every row repeats, by column name
  */
-function page(matches: string, order: string, summary = 'at_ms'): string {
+function page(matches: string, order: string, summary: Readonly<Record<string, string>> = {}): string {
+  const columns = Object.entries({ at_ms: 'at_ms', ...summary });
   return `
-with ${MOMENT}, summary as materialized (select ${summary} from moment)
-select s.*, x.entry_key, x.version, x.due_at_ms, x.job_numbers,
+with ${MOMENT}, summary as materialized (
+  select ${columns.map(([name, value]) => `${value} as ${name}`).join(', ')} from moment)
+select ${columns.map(([name]) => `s.${name}`).join(', ')}, x.entry_key, x.version, x.due_at_ms, x.job_numbers,
   case when sum(x.value_size) over (order by ${order} rows unbounded preceding) <= ${STORE_LIMITS.entryPageBytesMax}
     then x.value end as value
 from summary s left join (${matches}) x on true order by ${order}`;
@@ -32,11 +34,9 @@ export const ENTRIES_BY_KEY = page(
 function entriesInRange(order: string): string {
   const between = (from: string, before: string) =>
     `from hf.entry where namespace = $1 and entry_key >= ${from} and entry_key < ${before}`;
-  return page(
-    `select * ${between('$2', '$3')} order by ${order} limit $4`,
-    order,
-    `at_ms, case when $5::text is not null then (select count(*) ${between('$5', '$6')}) end as total`,
-  );
+  return page(`select * ${between('$2', '$3')} order by ${order} limit $4`, order, {
+    total: `case when $5::text is not null then (select count(*) ${between('$5', '$6')}) end`,
+  });
 }
 
 export const ENTRIES_ASCENDING = entriesInRange('entry_key');
@@ -48,7 +48,7 @@ const BY_DUE_TIME = `from hf.entry where ${NAMESPACE_BY_DUE_TIME} = $1`;
 export const DUE_ENTRIES = page(
   `select * ${BY_DUE_TIME} and due_at_ms <= ${NOW} order by due_at_ms, entry_key limit $2`,
   'due_at_ms, entry_key',
-  `at_ms, (select due_at_ms ${BY_DUE_TIME} and due_at_ms > ${NOW} order by due_at_ms limit 1) as next_due_at_ms`,
+  { next_due_at_ms: `(select due_at_ms ${BY_DUE_TIME} and due_at_ms > ${NOW} order by due_at_ms limit 1)` },
 );
 
 /** $1 namespaces, $2 stripes. `where false` locks an existing row without writing a new version of it. */

@@ -13,7 +13,7 @@ const LARGE_CALL_LOCK = "'-9223372036854775808'::int8";
  */
 function lockNames(many: string): string {
   return `
-select pg_advisory_xact_lock(h)::text from (
+select pg_advisory_xact_lock(h)::text as locked from (
   select hashtextextended(n, $1::int8) as h from unnest($2::text[]) n
   union select ${LARGE_CALL_LOCK} where cardinality($2::text[]) > ${many} order by h) x
 where ${STILL_OPEN}`;

@@ -1,5 +1,6 @@
 import { InvalidArgumentError } from '@holdfast/contract';
 import { type CallerTransactions, type CommitCheck, serializeInTransaction } from '@holdfast/sql-store';
+import { knexResponse, withoutPlugins } from '@holdfast/sql-store/internal';
 import type { Database } from '../connection/database.js';
 import type { Calls } from '../execution/calls.js';
 import { TRANSACTION } from '../statements/session.js';
@@ -62,7 +63,7 @@ export function knexTransaction(transaction: KnexTransaction): PostgresTransacti
     async run(text, values) {
       // Knex uses positional `?` bindings, so a parameter that appears twice is bound twice.
       const bindings = [...text.matchAll(PARAMETER)].map(([, number]) => values[Number(number) - 1] ?? null);
-      return (await transaction.raw(text.replace(PARAMETER, '?'), bindings)).rows as object[];
+      return (await knexResponse(transaction.raw(text.replace(PARAMETER, '?'), bindings))).rows as object[];
     },
   };
 }
@@ -80,7 +81,8 @@ export function kyselyTransaction<Query>(
   return {
     source: transaction,
     async run(text, values) {
-      return (await transaction.executeQuery(compiled.raw(text, [...values]))).rows as readonly object[];
+      return (await withoutPlugins(transaction).executeQuery(compiled.raw(text, [...values])))
+        .rows as readonly object[];
     },
   };
 }

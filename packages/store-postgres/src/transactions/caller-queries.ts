@@ -1,5 +1,6 @@
 import { StoreFailedError } from '@holdfast/contract';
 import type { Queries, StatementName, Statements } from '@holdfast/sql-store';
+import { callerRows } from '@holdfast/sql-store/internal';
 import type { Calls } from '../execution/calls.js';
 import { boundValues } from '../sql/bound-values.js';
 import { STILL_OPEN } from '../sql/fragments.js';
@@ -38,19 +39,6 @@ const HALF_COMMITTED =
 const SAVEPOINT_ROLLED_BACK =
   'A rollback to a savepoint undid all or part of this call. Roll back the transaction, and do not run nested transactions while a call is pending.';
 
-/** Integer columns, which drivers return as strings because int8 can exceed the safe range. */
-const NUMBERS: ReadonlySet<string> = new Set([
-  'number',
-  'token',
-  'attempts',
-  'queue_id',
-  'waits_ms',
-  'at_ms',
-  'ended_at_ms',
-  'suspended_run_at_ms',
-  'debounced_since_ms',
-  'group_position',
-]);
 const STORING: ReadonlySet<StatementName> = new Set(['enqueue', 'enqueueKeyed', 'replace']);
 const STORED_COLUMNS = ['queue_id', 'number', 'at_ms'] as const;
 
@@ -75,14 +63,17 @@ export class CallerQueries implements Queries {
     const call = this.#calls.of(name, values);
     const text = name === 'lockNames' ? LOCK_NAMES_OF_CALLER : call.statement.text;
     const rows = await this.#whileOpen(name, text, boundValues(call.values));
-    const given: object[] = rows.map((row) => Object.fromEntries(Object.entries(row).map(decodeColumn)));
-    if (STORING.has(name) && given.length > 0) this.#stored.push(given[0] as StoredJob);
-    if (name === 'reserveEntry') this.#hasReservedEntry = given.length > 0;
-    return (call.read === undefined ? given : call.read(given)) as Statements[Name]['row'][];
+    if (STORING.has(name) && rows.length > 0) this.#stored.push(rows[0] as StoredJob);
+    if (name === 'reserveEntry') this.#hasReservedEntry = rows.length > 0;
+    return (call.read === undefined ? rows : call.read(rows)) as Statements[Name]['row'][];
+  }
+
+  async #rows<Row = object>(text: string, values: readonly unknown[]): Promise<Row[]> {
+    return callerRows(text, await this.#transaction.run(text, values), unescapeText);
   }
 
   async #begin(): Promise<Begun> {
-    const [row] = (await this.#transaction.run(TRANSACTION, [])) as Begun[];
+    const [row] = await this.#rows<Begun>(TRANSACTION, []);
     if (row === undefined)
       throw new StoreFailedError(
         'rejected',
@@ -92,12 +83,12 @@ export class CallerQueries implements Queries {
   }
 
   async #whileOpen(name: StatementName, text: string, values: readonly unknown[]): Promise<readonly object[]> {
-    if (!text.includes(STILL_OPEN)) return this.#transaction.run(text, values);
+    if (!text.includes(STILL_OPEN)) return this.#rows(text, values);
     const begun = await this.begun;
     const all = [...values, begun.mark];
     const keepsJobs = name === 'keepRequests' && this.#stored.length > 0;
     const guard = keepsJobs ? this.#requestGuard(all, begun) : isMarked(all.length);
-    const rows = await this.#transaction.run(text.split(STILL_OPEN).join(guard), all);
+    const rows = await this.#rows(text.split(STILL_OPEN).join(guard), all);
     if (rows.length > 0) return rows;
     await this.#checkOpen(begun);
     if (keepsJobs) throw new StoreFailedError(this.#stored.length > 1 ? 'unknown' : 'rejected', SAVEPOINT_ROLLED_BACK);
@@ -118,7 +109,7 @@ export class CallerQueries implements Queries {
   }
 
   async #checkOpen({ id, mark }: Begun): Promise<void> {
-    const [row] = (await this.#transaction.run(CALL_STATUS, [id, mark])) as { status: string; is_open: boolean }[];
+    const [row] = await this.#rows<{ status: string; is_open: boolean }>(CALL_STATUS, [id, mark]);
     if (row?.is_open) return;
     const hasWritten = this.#stored.length > 0 || this.#hasReservedEntry;
     if (hasWritten && row?.status === 'committed') throw new StoreFailedError('unknown', HALF_COMMITTED);
@@ -127,14 +118,9 @@ export class CallerQueries implements Queries {
 
   /** Above READ COMMITTED the transaction would miss keys taken since it began, and could store a duplicate. */
   async #checkIsolation(): Promise<void> {
-    const [row] = (await this.#transaction.run(ISOLATION, [])) as { readonly level?: string }[];
-    if (row?.level === undefined || row.level.startsWith('read ')) return;
+    const [row] = await this.#rows<{ level: string }>(ISOLATION, []);
+    if (row === undefined || row.level.startsWith('read ')) return;
     const problem = `The transaction's isolation level is ${row.level}, so it cannot see dedupe keys that were taken after it began.`;
     throw new StoreFailedError('rejected', `${problem} Use READ COMMITTED.`);
   }
-}
-
-function decodeColumn([column, value]: [string, unknown]): [string, unknown] {
-  if (NUMBERS.has(column) && value !== null) return [column, Number(value)];
-  return [column, typeof value === 'string' ? unescapeText(value) : value];
 }

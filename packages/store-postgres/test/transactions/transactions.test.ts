@@ -12,7 +12,14 @@ import { drizzle } from 'drizzle-orm/node-postgres';
 import { drizzle as drizzleOnPostgresJs } from 'drizzle-orm/postgres-js';
 import { sql as drizzleSql } from 'drizzle-orm/sql';
 import knex from 'knex';
-import { CompiledQuery, Kysely, PostgresDialect, type Transaction } from 'kysely';
+import {
+  CamelCasePlugin,
+  CompiledQuery,
+  Kysely,
+  ParseJSONResultsPlugin,
+  PostgresDialect,
+  type Transaction,
+} from 'kysely';
 import pg from 'pg';
 import postgres from 'postgres';
 import { DataSource } from 'typeorm';
@@ -39,9 +46,10 @@ const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'one' };
 
 const database = await findTestDatabase();
 
+/** Most libraries have settings that change the names, types or shape of their results. */
 const libraries: Record<string, Library<PostgresTransaction>> = {
   async pg(connectionString) {
-    const client = new pg.Client({ connectionString });
+    const client = new pg.Client({ connectionString, types: { getTypeParser: () => String } });
     await client.connect();
     const run: InTransaction<PostgresTransaction> = async (work) => {
       await client.query('begin');
@@ -54,7 +62,12 @@ const libraries: Record<string, Library<PostgresTransaction>> = {
     return { run, end: () => client.end() };
   },
   async knex(connection) {
-    const db = knex({ client: 'pg', connection, pool: { min: 0, max: 1 } });
+    const db = knex({
+      client: 'pg',
+      connection,
+      pool: { min: 0, max: 1 },
+      postProcessResponse: (result) => ({ result }),
+    });
     return {
       run: (work) => db.transaction((transaction) => work(knexTransaction(transaction))),
       end: () => db.destroy(),
@@ -62,7 +75,10 @@ const libraries: Record<string, Library<PostgresTransaction>> = {
   },
   async kysely(connectionString) {
     const pool = new pg.Pool({ connectionString, max: 1 });
-    const db = new Kysely({ dialect: new PostgresDialect({ pool }) });
+    const db = new Kysely({
+      dialect: new PostgresDialect({ pool }),
+      plugins: [new CamelCasePlugin(), new ParseJSONResultsPlugin()],
+    });
     const run: InTransaction<PostgresTransaction> = (work) =>
       db.transaction().execute((transaction) => work(kyselyTransaction(transaction, CompiledQuery)));
     return { run, end: () => db.destroy() };
@@ -76,7 +92,7 @@ const libraries: Record<string, Library<PostgresTransaction>> = {
     };
   },
   async 'drizzle with postgres.js'(url) {
-    const client = postgres(url, { max: 1 });
+    const client = postgres(url, { max: 1, transform: postgres.camel, types: { bigint: postgres.BigInt } });
     const db = drizzleOnPostgresJs(client);
     return {
       run: (work) => db.transaction((transaction) => work(drizzleTransaction(transaction, drizzleSql))),
@@ -84,7 +100,15 @@ const libraries: Record<string, Library<PostgresTransaction>> = {
     };
   },
   async typeorm(url) {
-    const source = await new DataSource({ type: 'postgres', url }).initialize();
+    const source = await new DataSource({
+      type: 'postgres',
+      url,
+      extra: {
+        types: {
+          getTypeParser: (oid: number) => (oid === pg.types.builtins.INT4 ? BigInt : pg.types.getTypeParser(oid)),
+        },
+      },
+    }).initialize();
     return {
       run: (work) => source.transaction((manager) => work(typeormTransaction(manager))),
       end: () => source.destroy(),

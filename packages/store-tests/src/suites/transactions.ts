@@ -58,6 +58,7 @@ export function exerciseTransactions<Transaction>(
         await expectCallsAtOnce(processes, run);
         await expectRunAfterCommit(processes, run);
         await expectRetentionOfKeys(processes, run);
+        await expectExactValues(await harness.open({ session: false }), run);
       } finally {
         await end();
       }
@@ -131,6 +132,35 @@ async function expectRetentionOfKeys<Transaction>(
     const results = await producer.enqueue(jobs, { transaction });
     expect(results.map(({ outcome }) => outcome)).toEqual(['created', 'created', 'duplicate']);
   });
+  // For a dead job with a group, the transaction also reads the queue's limits.
+  const grouped = { ...JOB, queue: 'grouped', group: 'one', dedupe: UNTIL_DELETED };
+  const value = JSON.stringify({ dead: { count: 0 } });
+  await producer.enqueue([grouped]);
+  const [leased] = await worker.claim({ ...CLAIM, queues: [grouped.queue] });
+  // biome-ignore lint/suspicious/noThenProperty: `then` is a field of FailItem.
+  await worker.fail([{ ...leased!, error: { class: 'Error', message: 'no' }, then: 'dead' }]);
+  await worker.commit({ writes: [{ namespace: RETENTION_NAMESPACE, key: retentionKey(grouped.queue), value }] });
+  await run(async (transaction) => {
+    expect(await producer.enqueue([grouped], { transaction })).toMatchObject([{ outcome: 'created' }]);
+  });
+}
+
+/** A store without a session also reads the id of a new queue through the library. */
+async function expectExactValues<Transaction>(
+  store: SqlStore<Transaction>,
+  run: InTransaction<Transaction>,
+): Promise<void> {
+  const job = { ...JOB, queue: 'exact', dedupe: { key: '["é\\\\"]', onConflict: 'replace' } } as const;
+  const payload = Uint8Array.of(0, 39, 92, 255);
+  await run(async (transaction) => {
+    const [first] = await store.enqueue([job], { transaction });
+    const replaced = await store.enqueue([{ ...job, payload, group: 'other' }], { transaction });
+    expect(replaced).toMatchObject([{ id: first!.id, outcome: 'replaced' }]);
+    expect(await store.jobInTransaction(first!.id, transaction)).toMatchObject({ payload });
+  });
+  const claimed = await store.claim({ ...CLAIM, queues: [job.queue] });
+  await run(async (transaction) => expect(await store.ack(claimed, { transaction })).toEqual(['ok']));
+  expect(await store.keyHolder(job.queue, job.dedupe.key)).toBeUndefined();
 }
 
 async function expectRollback<Transaction>(
