@@ -1,5 +1,5 @@
 import { realTime } from '@holdfast/contract/internal';
-import { withTimeout } from './timeouts.js';
+import { retryIfBlocked, withTimeout } from './timeouts.js';
 
 const PING_AFTER_MS = 10_000;
 const PING_TIMEOUT_MS = 5000;
@@ -32,7 +32,7 @@ export class IdleConnections<Connection> {
   async take(): Promise<Connection> {
     const { take, close } = this.#options;
     for (;;) {
-      const connection = await take();
+      const connection = await retryIfBlocked(take);
       if (await this.#responds(connection)) return connection;
       close(connection);
     }

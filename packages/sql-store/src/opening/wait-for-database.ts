@@ -1,7 +1,7 @@
 import { StoreOpenError } from '@holdfast/contract';
 import { realTime } from '@holdfast/contract/internal';
 import { IdleTimeoutError, reasonOf } from '../connection/call-failure.js';
-import { TimeoutError } from '../connection/timeouts.js';
+import { retryIfBlocked, TimeoutError } from '../connection/timeouts.js';
 import type { StoreLogger } from './store-logger.js';
 
 const RETRY_INTERVAL_MS = 500;
@@ -46,7 +46,7 @@ export async function waitForDatabase<Result>(
   let warnAtMs = 0;
   for (;;) {
     try {
-      return await open();
+      return await retryIfBlocked(open);
     } catch (error) {
       const nowMs = realTime.monotonicMs();
       const leftMs = deadlineMs - nowMs;

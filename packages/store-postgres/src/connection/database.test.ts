@@ -15,14 +15,16 @@ const SILENT = 'select from a table that is locked';
 
 /** A connection on which the given statement times out. */
 function silentAfter(text: string) {
+  vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
   const sent: string[] = [];
   const released: unknown[] = [];
   const client: PostgresPoolClient = {
     async query(query) {
       sent.push(query.text);
-      if (query.text === text && query.query_timeout === undefined) throw new Error('The query has no timeout');
-      if (query.text === text) throw new Error('Query read timeout');
-      return { rows: [] };
+      if (query.text !== text) return { rows: [] };
+      void vi.advanceTimersByTimeAsync(30_000);
+      return new Promise(() => {});
     },
     release: (error) => released.push(error),
     on: () => {},
@@ -51,7 +53,10 @@ it.each([
   const call = database.transaction(async () => {
     if (text === 'rollback') throw new RequestMismatchError('one');
   });
-  await expect(call).rejects.toMatchObject({ outcome, cause: { message: 'Query read timeout' } });
+  await expect(call).rejects.toMatchObject({
+    outcome,
+    cause: { message: 'timed out after 30000 ms waiting for a response' },
+  });
   expect(released).toEqual([true]);
 });
 

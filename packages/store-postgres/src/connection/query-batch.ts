@@ -1,6 +1,8 @@
+import { withTimeout } from '@holdfast/sql-store';
 import type pg from 'pg';
 import { types } from '../sql/bound-values.js';
 import type { PostgresPoolClient, PostgresQuery } from './pool.js';
+import { driverTimeoutMs } from './send-query.js';
 
 /** The driver records the prepared statements of each connection by name. */
 type Connection = pg.Connection & { readonly parsedStatements: Record<string, string> };
@@ -27,11 +29,11 @@ export async function sendBatch(
   queries: readonly PostgresQuery[],
   timeoutMs: number,
 ): Promise<unknown[][]> {
-  const results = await new Promise<readonly RawResult[]>((resolve, reject) => {
+  const results = new Promise<readonly RawResult[]>((resolve, reject) => {
     const batch = submittable(queries, (error, received = []) => (error ? reject(error) : resolve(received)));
-    Promise.resolve(client.query({ ...batch, query_timeout: timeoutMs })).catch(reject);
+    Promise.resolve(client.query({ ...batch, query_timeout: driverTimeoutMs(timeoutMs) })).catch(reject);
   });
-  return results.map(parseRows);
+  return (await withTimeout(timeoutMs, results)).map(parseRows);
 }
 
 /**

@@ -20,5 +20,5 @@ databaseTest("batches work when queries are copied, as by OpenTelemetry's SQL co
   expect(await divideBy(null)).toEqual([{ quotient: null }]);
   await expect(
     database.withCallTimeout(50).transaction((queries) => queries.run({ text: 'select pg_sleep($1)' }, [3])),
-  ).rejects.toThrow('Query read timeout');
+  ).rejects.toThrow('timed out after 50 ms');
 });

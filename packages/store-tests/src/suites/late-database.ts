@@ -1,4 +1,5 @@
 import 'reflect-metadata';
+import { setImmediate } from 'node:timers/promises';
 import { StoreOpenError } from '@holdfast/contract';
 import { HoldfastModule } from '@holdfast/nestjs';
 import { Test } from '@nestjs/testing';
@@ -29,6 +30,13 @@ export function exerciseLateDatabase<Transaction>(databaseTest: DatabaseTest<Tra
     const startedAtMs = performance.now();
     await expect(harness.open({ connectionString: url, waitForDatabaseMs: 200 })).rejects.toThrow('ECONNREFUSED');
     expect(performance.now() - startedAtMs).toBeGreaterThanOrEqual(200);
+  });
+
+  databaseTest('opens although the event loop is blocked for longer than connectTimeoutMs', async (harness) => {
+    const opening = harness.open({ connectTimeoutMs: 500, waitForDatabaseMs: 0 });
+    await setImmediate();
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 600);
+    await expect(opening).resolves.toBeDefined();
   });
 
   databaseTest('does not wait when the database rejects the user', async (harness) => {
