@@ -312,7 +312,8 @@ export interface WindowKey {
  */
 export async function deleteWindows(db: StatementContext, matches: readonly SqlText[]): Promise<void> {
   for (const slice of slices(matches, ANY_OF_MAX)) {
-    const lookup = sql`select queue_id, dedupe_key from hf.key_window force index (primary) where ${anyOf(slice)}`;
+    // With only the columns of the key, MySQL scans the whole index if its statistics show an empty table.
+    const lookup = sql`select queue_id, dedupe_key, number from hf.key_window force index (primary) where ${anyOf(slice)}`;
     const seen = await db.rows<WindowKey>(db.latest === undefined ? sql`${lookup} for update skip locked` : lookup);
     const latest = (await db.latest?.rows<WindowKey>(lookup)) ?? [];
     const found = new Map([...seen, ...latest].map((key) => [`${key.queue_id} ${key.dedupe_key}`, key]));
