@@ -46,9 +46,17 @@ function slotsOf(kind: NameKind, names: readonly string[]): number[] {
 
 /** They must be started together, so that no query of a concurrent statement comes between them. */
 function lockingReads(slots: readonly number[], lock: SqlText): SqlText[] {
-  return [...slices([...new Set(slots)].sort((one, other) => one - other))].map(
-    (slice) => sql`select slot from hf.name_lock force index (primary) where slot in (${slice}) order by slot ${lock}`,
-  );
+  return [
+    ...slices(
+      [...new Set(slots)].sort((one, other) => one - other),
+      ANY_OF_MAX,
+    ),
+  ].map((slice) => {
+    // With `in`, MySQL scans and locks the whole table if its statistics show it empty.
+    const rows = slice.map((slot) => sql`select ${slot} as wanted`);
+    return sql`select slot from (${joined(rows, ' union all ')}) w
+      straight_join hf.name_lock force index (primary) on slot = w.wanted ${lock}`;
+  });
 }
 
 /**

@@ -42,6 +42,11 @@ for (const analyzed of ['full', 'empty']) {
       (row) => `${harness.schema}.${Object.values(row)[0]}`,
     );
     for (const table of tables) await harness.query(`alter table ${table} stats_auto_recalc = 0`);
+    // The migrations fill this table, so the server may already have analyzed it.
+    const locks = `${harness.schema}.name_lock`;
+    const slots = await harness.query(`select slot from ${locks}`);
+    await harness.query(`truncate table ${locks}`);
+    await harness.query(`insert into ${locks} values ${slots.map(({ slot }) => `(${slot})`)}`);
     await addUnrelatedRows(filler);
     await filler.close();
     // Reopening a table loads the statistics that were stored when it was empty.
