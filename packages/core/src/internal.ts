@@ -22,3 +22,4 @@ export { GATEWAY_BACKOFF } from './worker/named-backoff.js';
 export { isIdle, presentWorkers } from './worker/present-workers.js';
 export { RemoteWorkers } from './worker/remote-workers.js';
 export { handlerCallOf } from './worker/running-job.js';
+export { RETIRE } from './worker/worker.js';

@@ -9,6 +9,9 @@ export class Slots {
   readonly #concurrency: number;
   /** The runs that threw `RateLimited`, until the store has their holds. */
   readonly #holding = new Set<RunningJob>();
+  /** The slots of retired workers, whose handlers count toward this worker's concurrency. */
+  readonly #predecessors = new Set<Slots>();
+  #successor: Slots | undefined;
   #handling = 0;
   #waiting: (() => void)[] = [];
 
@@ -27,8 +30,21 @@ export class Slots {
    * the next claim could start a job that the hold is meant for.
    */
   get free(): number {
-    const taken = this.#handling + this.#holding.size;
+    let taken = this.#taken;
+    for (const predecessor of this.#predecessors) taken += predecessor.#taken;
     return Math.min(this.#concurrency - taken, 2 * this.#concurrency - this.runs.size);
+  }
+
+  get #taken(): number {
+    return this.#handling + this.#holding.size;
+  }
+
+  /** Makes these runs also take up the slots of `successor`, and no longer those of an earlier one. */
+  countToward(successor: Slots | undefined): void {
+    if (this.#successor !== undefined) this.#successor.#predecessors.delete(this);
+    if (successor !== undefined) successor.#predecessors.add(this);
+    this.#successor?.wake();
+    this.#successor = successor;
   }
 
   begin(run: RunningJob): void {
@@ -66,6 +82,7 @@ export class Slots {
 
   /** Resolves all pending `changed` promises. */
   wake(): void {
+    this.#successor?.wake();
     const waiting = this.#waiting;
     if (waiting.length === 0) return;
     this.#waiting = [];

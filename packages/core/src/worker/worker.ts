@@ -42,6 +42,9 @@ import { checkedGrace, planWorker, type WorkerOptions, type WorkerPlan } from '.
 /** How long `close` waits for the final store calls, in case the store is unavailable. */
 const LAST_CALLS_MS = 2000;
 
+/** The key of a `Worker` method that is not part of the public API. */
+export const RETIRE = Symbol('retire');
+
 /**
  * Claims jobs and runs their handlers, up to `concurrency` at a time. It renews leases while handlers run and records
  * each outcome in the store. Store failures are emitted as `error` events and retried until the store recovers or is
@@ -192,9 +195,22 @@ export class Worker<Jobs extends object = JobMap> {
     return this.#closed;
   }
 
+  /**
+   * Stops claiming and lets running handlers finish, however long they take. Meanwhile they count toward the
+   * concurrency of `successor`. Resolves when they have finished. The worker must still be closed, before or after.
+   * @internal
+   */
+  async [RETIRE](successor: Worker): Promise<void> {
+    this.#noMoreClaims.abort();
+    this.#slots.countToward(successor.#slots);
+    await Promise.all([this.#slots.emptied(), this.#deaths?.close()]);
+  }
+
   async #shutDown(graceMs: number): Promise<void> {
     const { clock } = this.#plan;
     this.#noMoreClaims.abort();
+    // The claim loop may be waiting for a slot that a retired worker holds.
+    this.#slots.wake();
     this.#leaveScheduler?.();
     const reported = this.#slots.emptied().then(() => Promise.all(this.#deadListeners));
     const allDone = Promise.all([this.#claiming, reported, this.#deaths?.close()]);
@@ -223,6 +239,7 @@ export class Worker<Jobs extends object = JobMap> {
     this.#runaways.stop();
     this.#noMoreRetries.abort();
     this.#unregister?.();
+    this.#slots.countToward(undefined);
   }
 
   #lost(run: RunningJob, why: 'leaseLost' | 'cancelled'): void {

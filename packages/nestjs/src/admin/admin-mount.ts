@@ -10,7 +10,7 @@ import {
   VERSION_NEUTRAL,
 } from '@nestjs/common';
 import { HttpAdapterHost, ModuleRef, RouterModule } from '@nestjs/core';
-import { API_CONTROLLERS, PROVIDERS, SHARED_PROVIDERS } from './admin.providers.js';
+import { API_CONTROLLERS, mountProviders, SHARED_PROVIDERS } from './admin.providers.js';
 import type { MountOptions } from './admin-options.js';
 import { StaticAppController } from './dashboard/static-app.controller.js';
 import { AdminReply } from './http/admin-reply.js';
@@ -19,7 +19,6 @@ import { ProblemFilter } from './http/problem.filter.js';
 import { UnknownRouteController } from './http/unknown-route.controller.js';
 import { mountedController } from './mounted-controller.js';
 import { MountedStore } from './mounted-store.js';
-import { operatorProvider } from './operator.provider.js';
 import { prefixExclusionProvider } from './prefix-exclusion.js';
 import { mapRoutesQuietly } from './quiet-routes.js';
 
@@ -86,7 +85,7 @@ function mountModule(
     imports: [...imports, RouterModule.register([{ path, module: HoldfastAdminMount }])],
     // Express matches routes in this order, so the catch-all controllers come last.
     controllers: [...api, unknownRoutes, staticApp],
-    providers: [{ provide: MountedStore, useValue: store }, operatorProvider(store.connection), ...PROVIDERS],
+    providers: [{ provide: MountedStore, useValue: store }, ...mountProviders(store.connection)],
   };
 }
 

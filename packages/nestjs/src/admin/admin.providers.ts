@@ -1,5 +1,10 @@
 import type { Provider } from '@nestjs/common';
+import { connectionToken } from '../holdfast.tokens.js';
 import { KeepAliveConnections } from '../lifecycle/keep-alive-connections.js';
+import { WorkerLifecycle } from '../lifecycle/worker-lifecycle.js';
+import { optionalProvider } from '../optional-dependency.js';
+import { HoldfastWorkers } from '../worker/holdfast-workers.js';
+import { WorkerRegistry } from '../worker/worker-registry.js';
 import { ActivityController } from './activity/activity.controller.js';
 import { ADMIN_CLOCK, adminClock } from './admin-clock.js';
 import { AdminAccess } from './auth/admin-access.js';
@@ -33,6 +38,7 @@ import { LeasesController } from './monitoring/leases.controller.js';
 import { StorageController } from './monitoring/storage.controller.js';
 import { WorkersController } from './monitoring/workers.controller.js';
 import { OpenApiController } from './open-api/open-api.controller.js';
+import { operatorProvider } from './operator.provider.js';
 import { OverviewController } from './queues/overview.controller.js';
 import { QueueStatisticsController } from './queues/queue-statistics.controller.js';
 import { QueuesController } from './queues/queues.controller.js';
@@ -80,4 +86,14 @@ export const SHARED_PROVIDERS: Provider[] = [
   StalledClients,
 ];
 
-export const PROVIDERS: Provider[] = [AdminReply, BulkLifecycle, EventStreams, UploadParser, RateLimitGuard];
+export function mountProviders(connection: string): Provider[] {
+  return [
+    ...[connectionToken(connection), HoldfastWorkers, WorkerLifecycle, WorkerRegistry].map(optionalProvider),
+    operatorProvider(connection),
+    AdminReply,
+    BulkLifecycle,
+    EventStreams,
+    UploadParser,
+    RateLimitGuard,
+  ];
+}

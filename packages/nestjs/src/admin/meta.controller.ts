@@ -1,7 +1,8 @@
 import type { MetaResponse } from '@holdfast/contract';
 import { supportsEntries, supportsFlows } from '@holdfast/contract/rules';
 import { hasLimits } from '@holdfast/core/internal/operator';
-import { Get, Inject, Optional, Req, Res } from '@nestjs/common';
+import { Get, Inject, Req, Res } from '@nestjs/common';
+import { optionalToken } from '../optional-dependency.js';
 import { WorkerRegistry } from '../worker/worker-registry.js';
 import { undoWindowMs } from './admin-options.js';
 import type { AdminRequest } from './http/admin-request.js';
@@ -16,7 +17,7 @@ import { PACKAGE_VERSION } from './package-version.js';
 export class MetaController extends OperatorController {
   @Inject(MountedStore) private readonly mounted!: MountedStore;
   /** Absent if the application provides a store without `HoldfastModule`. */
-  @Optional() @Inject(WorkerRegistry) private readonly registry?: WorkerRegistry;
+  @Inject(optionalToken(WorkerRegistry)) private readonly registry?: WorkerRegistry;
 
   @Get()
   @WorksWithoutStore()

@@ -4,6 +4,7 @@ import { type FactoryProvider, Logger } from '@nestjs/common';
 import { Connection } from '../connection/connection.js';
 import { connectionToken, getStoreToken } from '../holdfast.tokens.js';
 import { limited } from '../limited-log.js';
+import { optionalToken } from '../optional-dependency.js';
 import { HoldfastWorkers } from '../worker/holdfast-workers.js';
 import { ADMIN_CLOCK } from './admin-clock.js';
 import { ADMIN_OPTIONS, type HoldfastAdminOptions } from './admin-options.js';
@@ -15,8 +16,8 @@ export const operatorProvider = (name: string): FactoryProvider<Operator> => ({
     getStoreToken(name),
     ADMIN_OPTIONS,
     ADMIN_CLOCK,
-    { token: connectionToken(name), optional: true },
-    { token: HoldfastWorkers, optional: true },
+    optionalToken(connectionToken(name)),
+    optionalToken(HoldfastWorkers),
   ],
   useFactory(
     store: JobStore,

@@ -1,6 +1,6 @@
 import { InvalidArgumentError } from '@holdfast/contract';
 import { type Handler, type Job, type JobContext } from '@holdfast/core';
-import { Inject, Injectable, Optional } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
 import { ExternalContextCreator, ModulesContainer } from '@nestjs/core';
 import { RUNTIME_OVERRIDES, type RuntimeOverrides } from '../connection/connection.js';
 import { type Enhancers, enhancerClassesOf, enhancersOf } from '../nest-metadata.js';
@@ -27,7 +27,7 @@ export class ProcessorCalls {
   constructor(
     modules: ModulesContainer,
     withGlobals: ExternalContextCreator,
-    @Optional() @Inject(RUNTIME_OVERRIDES) overrides?: RuntimeOverrides,
+    @Inject(RUNTIME_OVERRIDES) overrides?: RuntimeOverrides,
   ) {
     this.#modules = modules;
     this.#withGlobals = withGlobals;
