@@ -125,7 +125,7 @@ export class QueueWorker {
     this.#state = 'working';
   }
 
-  /** Switches to a plan with more processors. Running handlers get their grace period; `start` resumes claiming. */
+  /** Switches to a plan with more processors. Running handlers are not interrupted; `start` resumes claiming. */
   replace(plan: QueueWorkerPlan): void {
     this.#instances.replace(plan);
     this.#unhandled?.stop();

@@ -1,4 +1,5 @@
 import { type Worker } from '@holdfast/core';
+import { RETIRE } from '@holdfast/core/internal';
 import type { Release } from '../lifecycle/hook-waits.js';
 import { type ProcessorCalls } from '../processor/processor-calls.js';
 import { makeWorker } from './make-worker.js';
@@ -47,14 +48,11 @@ export class WorkerInstances {
     for (const worker of this.#open) observer(worker);
   }
 
-  /** Starts the main worker once all others have closed, so that `concurrency` holds. */
+  /** Starts the main worker, which takes over from all others. */
   start(): void {
-    const main = this.#main;
     this.#temporary.clear();
-    const others = [...this.#open].filter((worker) => worker !== main).map((worker) => this.#close(worker));
-    const start = () => this.#open.has(main) && !this.#closing.has(main) && main.start();
-    if (others.length === 0) start();
-    else void Promise.all(others).then(start);
+    for (const worker of this.#open) if (worker !== this.#main) this.#retire(worker);
+    this.#main.start();
   }
 
   /** Does not start the new main worker. @throws ProcessorOptionError, in which case nothing has changed */
@@ -62,7 +60,7 @@ export class WorkerInstances {
     const previous = this.#main;
     this.#main = this.#create(plan);
     this.#plan = plan;
-    void this.#close(previous);
+    this.#retire(previous);
   }
 
   /** Processes the jobs of one name, or of all, until released. `undefined` if the name has no handler. */
@@ -89,6 +87,11 @@ export class WorkerInstances {
     this.#open.add(worker);
     for (const observe of this.#observers) observe(worker);
     return worker;
+  }
+
+  /** The worker stays open while its handlers run, so that `close` still limits them to the grace period. */
+  #retire(worker: Worker): void {
+    void worker[RETIRE](this.#main).then(() => (this.#open.has(worker) ? this.#close(worker) : undefined));
   }
 
   #close(worker: Worker): Promise<void> {
