@@ -31,7 +31,7 @@ export function connectionProviders(name: string | undefined): Provider[] {
       provide: 'HoldfastRootCreated',
       useFactory: (overrides: RuntimeOverrides | undefined, ...instances: unknown[]) =>
         overrides?.afterRootCreated(name ?? DEFAULT_CONNECTION, instances),
-      inject: [{ token: RUNTIME_OVERRIDES, optional: true }, ...connectionTokens(name)],
+      inject: [RUNTIME_OVERRIDES, ...connectionTokens(name)],
     },
   ];
 }
@@ -66,7 +66,7 @@ export function storeProviders(name: string | undefined): FactoryProvider[] {
         const location = new StoreLocation(options?.store?.location, stores);
         return stores.add(openStore(options, location, connectionLogger(name)), location);
       },
-      inject: [optionsToken(name), DiscoveryService, ModulesContainer, { token: RUNTIME_OVERRIDES, optional: true }],
+      inject: [optionsToken(name), DiscoveryService, ModulesContainer, RUNTIME_OVERRIDES],
     },
     {
       provide: connectionToken(name),
@@ -81,13 +81,7 @@ export function storeProviders(name: string | undefined): FactoryProvider[] {
         const connection = new Connection(name, store, options, BootStores.of(modules), placeOf, overrides);
         return fill(connection, registrations(discovery, name), discovery);
       },
-      inject: [
-        getStoreToken(name),
-        optionsToken(name),
-        DiscoveryService,
-        ModulesContainer,
-        { token: RUNTIME_OVERRIDES, optional: true },
-      ],
+      inject: [getStoreToken(name), optionsToken(name), DiscoveryService, ModulesContainer, RUNTIME_OVERRIDES],
     },
     flowsProvider(name),
     { provide: StoreAnnouncer, useFactory: StoreAnnouncer.of, inject: [connectionToken(name)] },

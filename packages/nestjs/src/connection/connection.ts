@@ -5,6 +5,7 @@ import { Logger } from '@nestjs/common';
 import { commitThrough } from '../flow/flow-commits.js';
 import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
 import type { HoldfastOptions } from '../holdfast-options.js';
+import { optionalToken } from '../optional-dependency.js';
 import { ConnectionSettings } from '../queue/connection-settings.js';
 import { QueueRegistry } from '../queue/queue-registry.js';
 import type { DescribeRegistration } from '../queue/registered-queue.js';
@@ -18,7 +19,9 @@ import { unlessFailed } from './unless-failed.js';
 type Around = NonNullable<HoldfastOptions['around']>;
 
 /** Injection token of the `RuntimeOverrides`. Only `HoldfastTestingModule` provides it. */
-export const RUNTIME_OVERRIDES = 'HoldfastTestingModule';
+export const TESTING_OVERRIDES = 'HoldfastTestingModule';
+/** Resolves to the `RuntimeOverrides` under `HoldfastTestingModule`, and to `undefined` otherwise. */
+export const RUNTIME_OVERRIDES = optionalToken(TESTING_OVERRIDES);
 
 /** The points at which `HoldfastTestingModule` replaces the clock and the stores, and takes control of the workers. */
 export interface RuntimeOverrides {

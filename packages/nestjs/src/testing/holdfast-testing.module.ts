@@ -2,7 +2,7 @@ import { type OptionKinds, optionOf, optionsOf, readOptions } from '@holdfast/co
 import { checkKeys } from '@holdfast/contract/rules';
 import { type DynamicModule, Global, Module } from '@nestjs/common';
 import { DiscoveryModule } from '@nestjs/core';
-import { RUNTIME_OVERRIDES } from '../connection/connection.js';
+import { TESTING_OVERRIDES } from '../connection/connection.js';
 import { connectionTokens } from '../connection/connection.providers.js';
 import { HOLDFAST_OPTION_RULES } from '../connection/open-store.js';
 import { HoldfastModule } from '../holdfast.module.js';
@@ -33,12 +33,14 @@ const OPTIONS: OptionKinds<Omit<HoldfastTestingOptions, 'connections'>> = {
 @Module({
   imports: [DiscoveryModule, HoldfastWorkersModule],
   providers: [
+    // `forRoot` replaces this provider.
+    { provide: HOLDFAST_TESTING_OPTIONS, useValue: {} },
     TestOverrides,
     HoldfastTesting,
-    { provide: RUNTIME_OVERRIDES, useExisting: TestOverrides },
+    { provide: TESTING_OVERRIDES, useExisting: TestOverrides },
     ...fallbackRootProviders(),
   ],
-  exports: [HoldfastTesting, RUNTIME_OVERRIDES, ...connectionTokens()],
+  exports: [HoldfastTesting, TESTING_OVERRIDES, ...connectionTokens()],
 })
 export class HoldfastTestingModule {
   static forRoot(given: HoldfastTestingOptions): DynamicModule {

@@ -12,7 +12,7 @@ import {
   SeededRandom,
   VirtualClock,
 } from '@holdfast/testing';
-import { Inject, Injectable, Optional } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
 import { type Connection, type RuntimeOverrides } from '../connection/connection.js';
 import { isFlowJob } from '../flow/flow-commits.js';
 import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
@@ -46,7 +46,7 @@ export class TestOverrides implements RuntimeOverrides {
   readonly #coordinators: Coordinator[] = [];
   readonly #inline: boolean;
 
-  constructor(@Optional() @Inject(HOLDFAST_TESTING_OPTIONS) options: HoldfastTestingOptions = {}) {
+  constructor(@Inject(HOLDFAST_TESTING_OPTIONS) options: HoldfastTestingOptions) {
     const { inline = false, now, ...inlineDrain } = options;
     this.#inline = inline;
     this.inlineDrain = inlineDrain;

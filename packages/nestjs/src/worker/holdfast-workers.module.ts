@@ -1,9 +1,11 @@
 import { Global, Module, Scope } from '@nestjs/common';
 import { DiscoveryModule, REQUEST } from '@nestjs/core';
+import { RUNTIME_OVERRIDES, TESTING_OVERRIDES } from '../connection/connection.js';
 import { HoldfastHealth } from '../health/holdfast-health.js';
 import { HOLDFAST_JOB } from '../holdfast.tokens.js';
 import { OutermostHooksModule } from '../lifecycle/outermost-hooks.module.js';
 import { WorkerLifecycle } from '../lifecycle/worker-lifecycle.js';
+import { optionalProvider } from '../optional-dependency.js';
 import { JobRequest } from '../processor/job-scope.js';
 import { ProcessorCalls } from '../processor/processor-calls.js';
 import { ProcessorExplorer } from '../processor/processor-explorer.js';
@@ -17,6 +19,7 @@ import { WorkerRegistry } from './worker-registry.js';
 @Module({
   imports: [DiscoveryModule, OutermostHooksModule],
   providers: [
+    optionalProvider(TESTING_OVERRIDES),
     ProcessorExplorer,
     ProcessorCalls,
     WorkerRegistry,
@@ -32,6 +35,14 @@ import { WorkerRegistry } from './worker-registry.js';
       useFactory: (request: unknown) => (request instanceof JobRequest ? request.job : undefined),
     },
   ],
-  exports: [HoldfastWorkers, HoldfastHealth, HoldfastMetrics, HOLDFAST_JOB, WorkerLifecycle, WorkerRegistry],
+  exports: [
+    HoldfastWorkers,
+    HoldfastHealth,
+    HoldfastMetrics,
+    HOLDFAST_JOB,
+    WorkerLifecycle,
+    WorkerRegistry,
+    RUNTIME_OVERRIDES,
+  ],
 })
 export class HoldfastWorkersModule {}
