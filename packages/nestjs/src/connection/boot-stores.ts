@@ -29,6 +29,10 @@ export class BootStores {
     return stores;
   }
 
+  get hasFailed(): boolean {
+    return this.#failure !== undefined;
+  }
+
   /** @throws the error of `opening`, or the error that failed the boot in the meantime, after closing the store */
   async add(opening: Promise<JobStore>, location?: HeldLocation): Promise<JobStore> {
     let store: JobStore;

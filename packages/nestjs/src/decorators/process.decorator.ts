@@ -1,5 +1,10 @@
 import { addMethodMetadata } from '../processor/decorated-methods.js';
-import { ANY_JOB, DEFINITION_METADATA, PROCESS_METADATA } from '../processor/processor-metadata.js';
+import {
+  ANY_JOB,
+  DEFINITION_METADATA,
+  PROCESS_METADATA,
+  PROCESS_OPTIONS_METADATA,
+} from '../processor/processor-metadata.js';
 import { isQueueDefinition, type QueueDefinition } from '../queue/define-queue.js';
 import { type JobOf, type NameOf, type ProgressContext, type TypeOf } from '../queue/defined-types.js';
 
@@ -46,10 +51,13 @@ export function Process(
   key: string | symbol,
   descriptor: TypedPropertyDescriptor<Method>,
 ) => void;
-export function Process(first?: string | QueueDefinition, second?: string) {
+export function Process(first?: string | QueueDefinition, ...rest: unknown[]) {
   return (target: object, key: string | symbol, { value }: PropertyDescriptor): void => {
     const isDefined = isQueueDefinition(first);
+    const [name, options] = isDefined ? rest : [first, ...rest];
     if (isDefined) addMethodMetadata(DEFINITION_METADATA, first, target, key, value);
-    addMethodMetadata(PROCESS_METADATA, (isDefined ? second : first) ?? ANY_JOB, target, key, value);
+    addMethodMetadata(PROCESS_METADATA, name ?? ANY_JOB, target, key, value);
+    // Recorded only so that the boot can warn about them.
+    if (options !== undefined) addMethodMetadata(PROCESS_OPTIONS_METADATA, options, target, key, value);
   };
 }

@@ -41,12 +41,14 @@ export function Processor(
     typeof first === 'string' || isQueueDefinition(first) ? second : first;
   checkKeys(optionsOf('@Processor'), given);
   const { scope, durable, ...settings } = given;
-  const metadata: ProcessorMetadata = {
-    queue: typeof first === 'string' ? first : definition?.name,
-    settings,
-    definition,
-  };
   return (target) => {
+    const metadata: ProcessorMetadata = {
+      queue: typeof first === 'string' ? first : definition?.name,
+      settings,
+      definition,
+      isRepeated: Reflect.hasOwnMetadata(PROCESSOR_METADATA, target),
+      ignoredOptions: given === first && Object.keys({ ...second }).length > 0 ? second : undefined,
+    };
     makeInjectable(target, {
       ...(scope === undefined ? {} : { scope }),
       ...(durable === undefined ? {} : { durable }),

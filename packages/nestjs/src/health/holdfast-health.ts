@@ -6,6 +6,7 @@ import { type Connection } from '../connection/connection.js';
 import { unlessFailed } from '../connection/unless-failed.js';
 import { type QueueWorker } from '../worker/queue-worker.js';
 import { WorkerRegistry } from '../worker/worker-registry.js';
+import { SetupWarnings } from './setup-warnings.js';
 
 export interface HealthLimits {
   /** Reports `down` if a ready job has waited longer, unless a pause or a step's wait intends that. Default: no limit. */
@@ -16,6 +17,8 @@ export interface HealthReport {
   readonly status: 'up' | 'down';
   /** Human-readable descriptions. Empty when the status is `up`. */
   readonly problems: readonly string[];
+  /** Mistakes in the application's setup, such as a misused decorator, if any. They do not affect the status. */
+  readonly warnings?: readonly string[];
   /** Keyed by connection name. */
   readonly stores: Readonly<Record<string, StoreHealth>>;
   /** The workers in this process, keyed by queue name, or by `connection/queue` on a named connection. */
@@ -34,9 +37,11 @@ export type HealthIndicator<Key extends string> = Readonly<Record<Key, HealthRep
 @Injectable()
 export class HoldfastHealth {
   readonly #registry: WorkerRegistry;
+  readonly #warnings: SetupWarnings;
 
-  constructor(registry: WorkerRegistry) {
+  constructor(registry: WorkerRegistry, warnings: SetupWarnings) {
     this.#registry = registry;
+    this.#warnings = warnings;
   }
 
   /**
@@ -57,9 +62,11 @@ export class HoldfastHealth {
     );
     const claims = workers.map(({ problem }) => problem).filter((problem) => problem !== undefined);
     const problems = [...waits.flat(), ...claims, ...stores.flatMap(([name, health]) => criticalTasks(name, health))];
+    const warnings = this.#warnings.list();
     return {
       status: problems.length === 0 ? 'up' : 'down',
       problems,
+      ...(warnings.length > 0 && { warnings }),
       stores: Object.fromEntries(stores),
       workers: Object.fromEntries(workers.map((worker) => [worker.label, stateOf(worker)])),
     };

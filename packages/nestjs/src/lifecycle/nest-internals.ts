@@ -3,8 +3,8 @@ import { type LazyModuleLoader, ModuleRef, type ModulesContainer } from '@nestjs
 
 /*
  * Nest has no public way to run first or last among lifecycle hooks, to tell who is calling from a hook, or to observe
- * lazy loading. This file holds the three workarounds, which apply to Nest 11 and 12. Each says what happens if a later
- * Nest behaves differently.
+ * lazy loading and the creation of providers. This file holds the workarounds, which apply to Nest 11 and 12. Each says
+ * what happens if a later Nest behaves differently.
  */
 
 export type NestModule = NonNullable<ReturnType<ModulesContainer['get']>>;
@@ -68,6 +68,16 @@ export function observeLazyLoads(
     await onLoaded(loaded);
     return moduleRef;
   };
+}
+
+/**
+ * Waits for the providers that Nest has begun to create, and returns whether all succeeded. A provider's signal
+ * resolves with its error, if any. If Nest has no such signals, the result is `true` at once.
+ */
+export async function providersCreated(modules: ModulesContainer): Promise<boolean> {
+  const providers = [...modules.values()].flatMap((module) => [...module.providers.values()]);
+  const errors = await Promise.all(providers.map(({ settlementSignal }) => settlementSignal?.asPromise()));
+  return !errors.some(Boolean);
 }
 
 /** The module that a `ModuleRef` belongs to, or none. */

@@ -8,6 +8,7 @@ import { type NestModule } from '../lifecycle/nest-internals.js';
 import { hasPipes } from '../nest-metadata.js';
 import { type QueueDefinition } from '../queue/define-queue.js';
 import { restoreMethodMetadata, unreachableMethodOf } from './decorated-methods.js';
+import { misusesOf } from './decorator-misuse.js';
 import { type Methods, ProcessorClass, type Provider } from './processor-class.js';
 import {
   ANY_JOB,
@@ -34,10 +35,16 @@ export class ProcessorExplorer {
   readonly #scanner: MetadataScanner;
   /** Classes that have been checked and are not processors. */
   readonly #plain = new Set<unknown>();
+  readonly #warnings = new Set<string>();
 
   constructor(reflector: Reflector, scanner: MetadataScanner) {
     this.#reflector = reflector;
     this.#scanner = scanner;
+  }
+
+  /** Describes the misused decorators that have been found so far. */
+  get warnings(): ReadonlySet<string> {
+    return this.#warnings;
   }
 
   /**
@@ -85,6 +92,12 @@ export class ProcessorExplorer {
     const scheduled = methodWith(SCHEDULED_METADATA);
     if (scheduled !== undefined) throw new NoProcessorError(type.name, `its method ${scheduled} has @Scheduled`);
     if (prototype instanceof WorkerHost) throw new NoProcessorError(type.name, 'it extends WorkerHost');
+    const unreachable = unreachableMethodOf(type);
+    if (unreachable !== undefined) {
+      this.#warnings.add(
+        `${type.name}.${unreachable} is never called for a job. Make it an instance method of a class with @Processor.`,
+      );
+    }
     this.#plain.add(type);
   }
 
@@ -96,6 +109,7 @@ export class ProcessorExplorer {
     // Repeated here, because a decorator above @Processor or another module may have wrapped methods since.
     restoreMethodMetadata(processor.type);
     const methods = this.#scanner.getAllMethodNames(processor.type.prototype);
+    for (const misuse of misusesOf(processor.type, methods)) this.#warnings.add(misuse);
     const handlers = methods.flatMap((name) => this.#handlersOf(processor, name));
     const listeners = methods.flatMap((name) => this.#listenersOf(processor, name));
     const schedules = (await Promise.all(methods.map((name) => this.#schedulesOf(processor, name, handlers)))).flat();

@@ -7,6 +7,7 @@ import { type Method, type ProcessorClass } from './processor-class.js';
 /** Strings rather than symbols, so that two copies of this package recognize each other's decorators. */
 export const PROCESSOR_METADATA = 'holdfast:processor';
 export const PROCESS_METADATA = 'holdfast:process';
+export const PROCESS_OPTIONS_METADATA = 'holdfast:process-options';
 export const DEFINITION_METADATA = 'holdfast:definition';
 export const JOB_EVENT_METADATA = 'holdfast:job-event';
 export const SCHEDULED_METADATA = 'holdfast:scheduled';
@@ -87,6 +88,10 @@ export interface ProcessorMetadata {
   readonly queue: string | undefined;
   readonly definition?: QueueDefinition | undefined;
   readonly settings: Partial<ProcessorSettings> | ProcessorFactory<Partial<ProcessorSettings>>;
+  /** Whether this decorator has replaced another one on the same class. */
+  readonly isRepeated: boolean;
+  /** A second argument that followed the settings. */
+  readonly ignoredOptions: unknown;
 }
 
 /** A discovered method of a processor. */

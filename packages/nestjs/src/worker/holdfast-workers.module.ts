@@ -2,6 +2,7 @@ import { Global, Module, Scope } from '@nestjs/common';
 import { DiscoveryModule, REQUEST } from '@nestjs/core';
 import { RUNTIME_OVERRIDES, TESTING_OVERRIDES } from '../connection/connection.js';
 import { HoldfastHealth } from '../health/holdfast-health.js';
+import { SetupWarnings } from '../health/setup-warnings.js';
 import { HOLDFAST_JOB } from '../holdfast.tokens.js';
 import { OutermostHooksModule } from '../lifecycle/outermost-hooks.module.js';
 import { WorkerLifecycle } from '../lifecycle/worker-lifecycle.js';
@@ -23,6 +24,7 @@ import { WorkerRegistry } from './worker-registry.js';
     ProcessorExplorer,
     ProcessorCalls,
     WorkerRegistry,
+    SetupWarnings,
     WorkerFactory,
     WorkerLifecycle,
     HoldfastWorkers,

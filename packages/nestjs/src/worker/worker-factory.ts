@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { Connection } from '../connection/connection.js';
+import { SetupWarnings } from '../health/setup-warnings.js';
 import { type NestModule } from '../lifecycle/nest-internals.js';
 import { ProcessorCalls } from '../processor/processor-calls.js';
 import { ProcessorExplorer } from '../processor/processor-explorer.js';
@@ -15,14 +16,16 @@ export class WorkerFactory {
   readonly #explorer: ProcessorExplorer;
   readonly #calls: ProcessorCalls;
   readonly #registry: WorkerRegistry;
+  readonly #warnings: SetupWarnings;
   readonly #searched = new WeakSet<NestModule>();
   #processors: readonly FoundProcessor[] = [];
   #plans: readonly QueueWorkerPlan[] = [];
 
-  constructor(explorer: ProcessorExplorer, calls: ProcessorCalls, registry: WorkerRegistry) {
+  constructor(explorer: ProcessorExplorer, calls: ProcessorCalls, registry: WorkerRegistry, warnings: SetupWarnings) {
     this.#explorer = explorer;
     this.#calls = calls;
     this.#registry = registry;
+    this.#warnings = warnings;
   }
 
   /** One for each queue that has processors, also on connections with `workers: false`. */
@@ -50,6 +53,7 @@ export class WorkerFactory {
     this.#processors = processors;
     this.#plans = plans;
     for (const module of added) this.#searched.add(module);
+    this.#warnings.logNew();
     await Promise.all(schedules.map((plan) => this.#registry.schedulerOf(plan.worker.connection)?.declare(plan)));
   }
 
