@@ -33,6 +33,7 @@ export { FLOW_ID_LENGTH, isFlowMemberTag } from './rules/notices.js';
 export { QUEUE_RULES_NAMESPACE } from './rules/queue-rules.js';
 export { readKeys, readPrefix, storeTime } from './rules/read-entries.js';
 export { followFakeTimers, realTime } from './rules/real-time.js';
+export { RecentEnds } from './rules/recent-ends.js';
 export { checkQueueRetention, flowBoundsOf } from './rules/retention.js';
 export { SerialQueue } from './rules/serial-queue.js';
 export { bytesAsText, readSqlRows } from './rules/sql-rows.js';

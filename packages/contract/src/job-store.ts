@@ -120,7 +120,8 @@ export interface JobStore<Transaction = never> extends Partial<EntryStore<Transa
 
   /**
    * Resolves when the job has ended, immediately if it already has. An end during the wait is reported even if the job
-   * is not retained. Keeps the process alive. Without this method, `Queue.waitFor` uses `events` and `job`.
+   * is not retained, and one in the second before should be too, for a wait that follows an enqueue. Keeps the process
+   * alive. Without this method, `Queue.waitFor` uses `events` and `job`.
    * @throws StoreClosedError, StoreFailedError (safe to retry), or the signal's reason
    */
   waitForEnd?(queue: string, id: JobId, signal?: AbortSignal): Promise<JobEnd>;

@@ -52,7 +52,7 @@ export class StoreRun {
     const instant = this.#instant();
     if (previous !== 'new') table.beginRun(instant);
     this.events = new EventFeed(table.epoch, () => clock.now());
-    this.ends = new EndWaits(table);
+    this.ends = new EndWaits(table, clock);
     table.emit = (event) => {
       this.events.record(event);
       this.ends.notice(event);

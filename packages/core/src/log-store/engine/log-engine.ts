@@ -327,6 +327,7 @@ export class LogEngine extends EngineQueries {
     this.#parts.claims.serveWaiting();
     this.#parts.claims.endOverdueWaits();
     this.#parts.retained.forgetDue();
+    this.#parts.ends.recent.expire();
     commits.write();
     if (this.#parts.events.isOn) this.#parts.events.endTurn();
     commits.syncIfDue();

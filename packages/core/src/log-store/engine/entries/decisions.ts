@@ -75,8 +75,7 @@ export class Decisions {
       notices.prepare(slot, { event: 'dead', error: decided.error });
       notices.prepareDeath(slot, decided.error);
       if (events.isOn) events.attemptEnded('dead', slot, decided.error);
-      ends.attemptFailed(slot, decided.error);
-      ends.failed(slot, 'dead');
+      ends.failed(slot, 'dead', decided.error);
       metrics.totals.dead++;
     } else if (decided.outcome === 'cancelled') {
       notices.prepare(slot, { event: 'cancelled' });

@@ -1,4 +1,5 @@
-import type { HoldfastError, JobEnd, JobError } from '@holdfast/contract';
+import type { Clock, HoldfastError, JobEnd, JobError } from '@holdfast/contract';
+import { RecentEnds } from '@holdfast/contract/internal';
 import { completedEnd, endOfJob, type JobOutcome, MISSING } from '@holdfast/contract/rules';
 import { parseId } from '../../identity.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
@@ -8,6 +9,7 @@ import type { Cancellable, Done, EngineAck, EngineEndWait } from '../engine-call
 export interface EndWaitParts {
   readonly table: JobTable;
   readonly commits: Commits;
+  readonly clock: Clock;
   readonly storeTag: string;
 }
 
@@ -34,24 +36,26 @@ class EndWaitCall implements Call {
  * reports that here first, while the job is still in the table. The response is sent after the record is written.
  */
 export class EndWaits {
+  readonly recent: RecentEnds<number>;
   readonly #parts: EndWaitParts;
   readonly #calls = new Map<number, Set<EndWaitCall>>();
 
   constructor(parts: EndWaitParts) {
     this.#parts = parts;
+    this.recent = new RecentEnds(parts.clock);
   }
 
   /** @param job The job's current state; `undefined` if it does not exist. */
   wait({ queue, id }: EngineEndWait, job: JobOutcome | undefined, done: Done<JobEnd>): Cancellable | undefined {
     const { commits, storeTag } = this.#parts;
     const call = new EndWaitCall(queue, done);
-    call.end = endOfJob(queue, job);
+    const number = parseId(storeTag, id) ?? Number.NaN;
+    call.end = job === undefined ? (this.recent.find(number, queue) ?? MISSING) : endOfJob(queue, job);
     if (call.end !== undefined) {
       commits.completeWhenWritten(call);
       return undefined;
     }
     call.lastError = job?.attemptLog.at(-1)?.error;
-    const number = parseId(storeTag, id)!;
     const calls = this.#calls.get(number) ?? new Set();
     this.#calls.set(number, calls.add(call));
     return {
@@ -64,20 +68,20 @@ export class EndWaits {
   }
 
   completed(slot: number, { result, resultLost }: EngineAck): void {
-    if (this.#calls.size > 0) this.#end(slot, () => completedEnd(result, resultLost));
+    // Bytes are copied, because a view would keep the whole message in memory.
+    this.#end(slot, completedEnd(typeof result === 'object' ? new Uint8Array(result) : result, resultLost));
   }
 
-  /** Call before `failed` when the error ends the job. */
   attemptFailed(slot: number, error: JobError): void {
     for (const call of this.#calls.get(this.#parts.table.columns.id[slot]!) ?? []) call.lastError = error;
   }
 
-  failed(slot: number, state: 'dead' | 'cancelled'): void {
-    this.#end(slot, ({ lastError }) => (lastError === undefined ? { state } : { state, lastError }));
+  failed(slot: number, state: 'dead' | 'cancelled', lastError?: JobError): void {
+    this.#end(slot, lastError === undefined ? { state } : { state, lastError });
   }
 
   removed(slot: number): void {
-    this.#end(slot, () => MISSING);
+    this.#end(slot, MISSING);
   }
 
   takeAll(): Call[] {
@@ -86,14 +90,18 @@ export class EndWaits {
     return calls;
   }
 
-  #end(slot: number, endOf: (call: EndWaitCall) => JobEnd): void {
+  #end(slot: number, end: JobEnd): void {
     const { table, commits } = this.#parts;
     const id = table.columns.id[slot]!;
+    const { queue } = table.shapeOf(slot);
+    this.recent.record(id, queue, end);
     const calls = this.#calls.get(id);
     if (calls === undefined) return;
     this.#calls.delete(id);
     for (const call of calls) {
-      call.end = call.queue === table.shapeOf(slot).queue ? endOf(call) : MISSING;
+      const { lastError } = call;
+      if (call.queue !== queue) call.end = MISSING;
+      else call.end = end.state === 'cancelled' && lastError !== undefined ? { lastError, ...end } : end;
       commits.completeWhenWritten(call);
     }
   }

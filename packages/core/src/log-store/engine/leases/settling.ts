@@ -212,7 +212,7 @@ export class Settling {
     if (events.isOn) events.attemptEnded(isDead ? 'dead' : 'retried', slot, error);
     ends.attemptFailed(slot, error);
     if (isDead) {
-      ends.failed(slot, 'dead');
+      ends.failed(slot, 'dead', error);
       notices.prepare(slot, { event: 'dead', error });
       if (endedBy === 'store') notices.prepareDeath(slot, error);
       const bodyBytes = deadBodyBytes(texts);
@@ -258,8 +258,7 @@ export class Settling {
     const { table, commits, events, ends, notices, clock } = this.#parts;
     const { columns } = table;
     if (events.isOn) events.job('cancelled', slot);
-    ends.attemptFailed(slot, error);
-    ends.failed(slot, 'cancelled');
+    ends.failed(slot, 'cancelled', error);
     notices.prepare(slot, { event: 'cancelled' });
     const texts = errorBytes(error);
     const atMs = clock.now();
