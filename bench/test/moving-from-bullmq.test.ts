@@ -53,7 +53,7 @@ const retry = (q) =>
 const clean = (q) =>
   q.call(
     (b) => b.clean(0, 0),
-    (h) => h.store.remove({ all: { state: 'completed', queue: h.name } }, { actor: 'app' }),
+    (h) => h.clean({ state: 'completed', olderThanMs: 0 }),
   );
 const pass50Ms = (_q, _id, from = Date.now()) => until(() => Date.now() > from + 50);
 const state = (q, id) => q.state(id);

@@ -1,7 +1,7 @@
 import { describedValue } from './described-value.js';
 import { errorSummary } from './error-summary.js';
 import type { JobState } from './job.js';
-import { mustBe } from './messages.js';
+import { type JobLabel, jobLabel, mustBe } from './messages.js';
 
 /** Identifies the kind of a `HoldfastError`. Codes are stable across releases; messages are not. */
 export type HoldfastErrorCode =
@@ -106,9 +106,10 @@ export class InvalidJobError extends HoldfastError {
   /** What is wrong, worded to follow the field name: `must be a string, but received 5`. */
   readonly problem: string;
 
-  /** @param key The job's key, if it is part of a flow. */
-  constructor(index: number, field: string, problem: string, key?: string) {
-    const job = key === undefined ? `Job ${index} of the call` : `The job ${describedValue(key)}`;
+  /** @param which The job's key if it is part of a flow, or else its queue and name. */
+  constructor(index: number, field: string, problem: string, which?: string | JobLabel) {
+    const job =
+      typeof which === 'string' ? `The job ${describedValue(which)}` : `Job ${index} of the call${jobLabel(which)}`;
     super('INVALID_JOB', 'rejected', `${job} is invalid: ${field} ${problem}. Nothing was stored.`);
     this.index = index;
     this.field = field;
@@ -347,12 +348,12 @@ export class ResultLostError extends HoldfastError {
   readonly jobId: string;
 
   /** @param why Known only to the worker: the store records that a result was lost, but not why. */
-  constructor(jobId: string, why: 'diskFull' | 'unknown' = 'unknown') {
+  constructor(jobId: string, why: 'diskFull' | 'unknown' = 'unknown', job?: JobLabel) {
     const full = 'the disk was too full for its result. Free some space so that later results are stored.';
     const unknown =
-      'its result was not stored: the codec rejected it, it was too large, or the disk was full. The worker reported the cause.';
+      'its result was not stored: the codec rejected it, it was larger than 256 KiB, or the disk was full. The worker reported the cause.';
     const what = why === 'diskFull' ? full : unknown;
-    super('RESULT_LOST', 'rejected', `Job ${jobId} is completed and will not run again, but ${what}`);
+    super('RESULT_LOST', 'rejected', `Job ${jobId}${jobLabel(job)} is completed and will not run again, but ${what}`);
     this.jobId = jobId;
   }
 }

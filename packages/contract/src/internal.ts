@@ -60,7 +60,7 @@ export {
 } from './rules/stored-retention.js';
 export { checkBoolean, checkOneOf } from './rules/validation/calls.js';
 export { checkedEnding } from './rules/validation/endings.js';
-export { UNTIL_DELETED_MS } from './rules/validation/jobs.js';
+export { callTooLarge, UNTIL_DELETED_MS, withJobLabel } from './rules/validation/jobs.js';
 export { type OptionKinds, readFlag, readOptions, warnUnknownOptions } from './rules/validation/options.js';
 export { checkedKeyLookup } from './rules/validation/selections.js';
 export { invalidArgument, invalidValue, type NamedValue, optionOf, optionsOf } from './rules/validation/subject.js';

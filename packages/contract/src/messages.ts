@@ -1,10 +1,11 @@
 // The wording of validation messages: the option's path, what is expected, and what was received.
 
-import { receivedValue } from './described-value.js';
+import { bullOptionAdvice } from './bull-options.js';
+import { describedValue, receivedValue } from './described-value.js';
 import { nearMiss } from './filter/near-miss.js';
 
 /** Sharing only one of these words does not make two names similar. */
-const COMMON_WORDS = new Set(['ms', 'max', 'min', 'on', 'for']);
+const COMMON_WORDS = new Set(['ms', 'max', 'min', 'on', 'for', 'id']);
 
 /** Follows the path of an invalid value: "must be a boolean, but received 'no'". */
 export function mustBe(expected: string, received: unknown): string {
@@ -14,8 +15,20 @@ export function mustBe(expected: string, received: unknown): string {
 /** Follows the path of an unknown option. It omits the option's value, which may be a secret. */
 export function unknownOption(name: string, known: readonly string[]): string {
   const nearest = nearestOption(name, known);
-  const suggestion = nearest === undefined ? '' : ` (did you mean ${nearest}?)`;
-  return `is unknown${suggestion}. The valid options are: ${known.join(', ')}`;
+  const hint = bullOptionAdvice(name, known) ?? (nearest && `did you mean ${nearest}?`);
+  return `is unknown${hint === undefined ? '' : ` (${hint})`}. The valid options are: ${known.join(', ')}`;
+}
+
+export interface JobLabel {
+  readonly queue: string;
+  readonly name?: string | undefined;
+}
+
+/** Follows the mention of a job, with a leading space: `("send" in the queue "mail")`. Empty for an unknown job. */
+export function jobLabel(job: JobLabel | undefined): string {
+  if (typeof job?.queue !== 'string') return '';
+  const name = typeof job.name === 'string' ? `${describedValue(job.name)} ` : '';
+  return ` (${name}in the queue ${describedValue(job.queue)})`;
 }
 
 /** Lists the expected values: "'keep', 'replace' or 'debounce'". */

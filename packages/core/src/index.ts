@@ -46,7 +46,9 @@ export type { OutboxQueue, OutboxRelay, OutboxRelayOptions } from './outbox/outb
 export { type PgOutboxClient, type PgOutboxPool, pgOutbox, pgOutboxTable } from './outbox/pg-outbox.js';
 export { type StartOutboxRelayOptions, startOutboxRelay } from './outbox/start-outbox-relay.js';
 export type { OutboxStatement, TableOutbox, TableOutboxOptions } from './outbox/table-outbox.js';
+export type { CleanOptions } from './producer/clean-jobs.js';
 export type { JobUpdate } from './producer/job-watcher.js';
+export type { ListJobsOptions } from './producer/list-jobs.js';
 export { Queue } from './producer/queue.js';
 export type { GroupsOptions } from './producer/queue-controls.js';
 export { checkQueue, type QueueOptions } from './producer/queue-options.js';

@@ -17,6 +17,8 @@ import { HoldfastWorkersModule } from './worker/holdfast-workers.module.js';
 
 type Imports = NonNullable<DynamicModule['imports']>;
 
+const CONNECTION_NAME = { ...TEXT, allowed: `${TEXT.allowed} (use store instead of a Redis connection)` };
+
 /**
  * Provides durable job queues. Import `forRoot` or `forRootAsync` in the root module, once per store, and
  * `registerQueue` or `registerQueueAsync` in each module that uses a queue.
@@ -70,7 +72,7 @@ export class HoldfastModule {
 }
 
 function root(connection: string | undefined, options: readonly Provider[], imports: Imports): DynamicModule {
-  checkOptions('HoldfastModule.forRoot', { connection }, { connection: TEXT });
+  checkOptions('HoldfastModule.forRoot', { connection }, { connection: CONNECTION_NAME });
   return {
     module: HoldfastModule,
     global: true,

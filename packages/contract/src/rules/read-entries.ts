@@ -32,6 +32,6 @@ export async function* readPrefix(
   }
 }
 
-export async function storeTime(store: EntryStore): Promise<number> {
+export async function storeTime(store: Pick<EntryStore, 'entries'>): Promise<number> {
   return (await store.entries({ namespace: 'holdfast', keys: [] })).nowMs;
 }

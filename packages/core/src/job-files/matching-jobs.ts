@@ -4,8 +4,17 @@ import { STORE_LIMITS } from '@holdfast/contract/rules';
 /** Bounds the payloads in memory, and leaves database connections for the application. */
 const CONCURRENT_READS = 8;
 
-/** All jobs that match, newest first. Continues past empty pages, which a search may return at any point. */
+/** All jobs that match, newest first. */
 export async function* matchingJobs(store: JobStore, filter: JobFilter, signal?: AbortSignal): AsyncGenerator<JobRow> {
+  for await (const rows of matchingPages(store, filter, signal)) yield* rows;
+}
+
+/** Like `matchingJobs`, a page at a time. Skips empty pages, which a search may return at any point. */
+export async function* matchingPages(
+  store: Pick<JobStore, 'browse'>,
+  filter: JobFilter,
+  signal?: AbortSignal,
+): AsyncGenerator<readonly JobRow[]> {
   let cursor: string | undefined;
   do {
     signal?.throwIfAborted();
@@ -13,13 +22,13 @@ export async function* matchingJobs(store: JobStore, filter: JobFilter, signal?:
       limit: STORE_LIMITS.pageRowsMax,
       ...(cursor === undefined ? {} : { cursor }),
     });
-    yield* page.rows;
+    if (page.rows.length > 0) yield page.rows;
     cursor = page.next;
   } while (cursor !== undefined);
 }
 
 /** The jobs with these ids, in order, without those that the store has deleted. */
-export async function* jobDetails(store: JobStore, ids: readonly JobId[]): AsyncGenerator<JobDetail> {
+export async function* jobDetails(store: Pick<JobStore, 'job'>, ids: readonly JobId[]): AsyncGenerator<JobDetail> {
   for (let start = 0; start < ids.length; start += CONCURRENT_READS) {
     const jobs = await Promise.all(ids.slice(start, start + CONCURRENT_READS).map((id) => store.job(id)));
     yield* jobs.filter((job) => job !== undefined);

@@ -1,20 +1,24 @@
-import { InvalidArgumentError, InvalidJobError, type Payload } from '@holdfast/contract';
-import { inWords, tooLarge } from '@holdfast/contract/internal';
+import { InvalidJobError, type Payload } from '@holdfast/contract';
+import { callTooLarge, inWords, tooLarge } from '@holdfast/contract/internal';
 import { checkPayload as checkStorable, STORE_LIMITS } from '@holdfast/contract/rules';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { type AnySchemas, checkPayload, schemaOf } from '../codecs/schemas.js';
 import { encodeWithin, OVERSIZE_FACTOR, OVERSIZED } from '../codecs/size-limit.js';
 import type { AnyJobToEnqueue } from '../options/job-options.js';
 
+const OVERSIZED_CALL_BYTES = OVERSIZE_FACTOR * STORE_LIMITS.enqueueBytesMax;
+
 /**
  * Turns the payloads of an enqueue call into their stored form. A payload is encoded before its schema runs, because
  * encoding stops at the size limit and a schema does not. Methods return a promise only if a schema is async.
  */
 export class PayloadEncoder {
+  readonly #queue: string;
   readonly #codec: PayloadCodec;
   readonly #schemas: AnySchemas | undefined;
 
-  constructor(codec: PayloadCodec, schemas?: AnySchemas) {
+  constructor(queue: string, codec: PayloadCodec, schemas?: AnySchemas) {
+    this.#queue = queue;
     this.#codec = codec;
     this.#schemas = schemas;
   }
@@ -41,7 +45,7 @@ export class PayloadEncoder {
   /** @throws InvalidArgumentError if the call is too large, or the errors of `one` */
   many(jobs: readonly AnyJobToEnqueue[]): Payload[] | Promise<Payload[]> {
     if (jobs.length > STORE_LIMITS.enqueueJobsMax) {
-      throw new InvalidArgumentError('enqueue.jobs.length', jobs.length, `at most ${STORE_LIMITS.enqueueJobsMax}`);
+      throw callTooLarge('enqueueJobsMax', jobs.length, { queue: this.#queue, name: jobs[0]?.name });
     }
     return this.#rest(jobs, [], 0);
   }
@@ -50,7 +54,10 @@ export class PayloadEncoder {
   #rest(jobs: readonly AnyJobToEnqueue[], payloads: Payload[], length: number): Payload[] | Promise<Payload[]> {
     let total = length;
     for (let index = payloads.length; index < jobs.length; index++) {
-      if (total > OVERSIZE_FACTOR * STORE_LIMITS.enqueueBytesMax) throw callTooLarge(index);
+      if (total > OVERSIZED_CALL_BYTES) {
+        const received = inWords(`more than ${OVERSIZED_CALL_BYTES} in the first ${index} jobs`);
+        throw callTooLarge('enqueueBytesMax', received, { queue: this.#queue, name: jobs[0]?.name });
+      }
       const { name, payload: value } = jobs[index]!;
       const payload = this.one(name, value, index, pathOf(index));
       if (payload instanceof Promise) {
@@ -85,13 +92,6 @@ export function encodePayload(codec: PayloadCodec, value: unknown, index: number
 /** A lower bound for the size in bytes. If a custom codec returned no payload, the store reports that. */
 function lengthOf(payload: Payload): number {
   return payload?.length ?? 0;
-}
-
-function callTooLarge(jobs: number): InvalidArgumentError {
-  const argument = 'The total size in bytes of payloads and headers';
-  const bytesMax = STORE_LIMITS.enqueueBytesMax;
-  const received = inWords(`more than ${OVERSIZE_FACTOR * bytesMax} in the first ${jobs} jobs`);
-  return new InvalidArgumentError(argument, received, `at most ${bytesMax}`, 'Split the jobs into several calls.');
 }
 
 const PATHS_KEPT = 1000;

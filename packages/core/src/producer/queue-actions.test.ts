@@ -108,3 +108,16 @@ it('accepts the pause duration in either argument', async () => {
     expect(pause.untilMs).toBe(pause.sinceMs + 500);
   }
 });
+
+it.each([
+  [5000, 'clean(): options must be an object'],
+  [{}, 'clean(): state must be'],
+  [{ state: 'leased' }, "received 'leased'."],
+  [{ state: 'failed' }, "Use 'dead'."],
+  [{ state: 'ready', olderThan: 5 }, 'did you mean olderThanMs?'],
+  [{ state: 'ready', olderThanMs: undefined }, 'olderThanMs must be'],
+  [{ state: 'ready', olderThanMs: Number.NaN }, 'olderThanMs must be'],
+])('cleans nothing with the options %o', async (options, message) => {
+  await expect(queue.clean(options as never)).rejects.toThrow(message);
+  expect(await stateOf(ready)).toBe('ready');
+});

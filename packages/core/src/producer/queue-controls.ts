@@ -21,6 +21,7 @@ import { Limits } from '../limits/limits.js';
 import { withDefaultActor } from '../options/default-actor.js';
 import { checkTransfer } from '../queue-rules/rule-table.js';
 import { transferJobs } from '../steps/transfer-jobs.js';
+import { type CleanOptions, cleanJobs } from './clean-jobs.js';
 import type { QueueStore } from './queue-options.js';
 
 /** The options of `Queue.groups`. `limit` defaults to 50. */
@@ -59,6 +60,16 @@ export abstract class QueueControls<Transaction> {
   /** Permanently deletes jobs. Running jobs are skipped, so cancel them first. */
   remove(jobs: readonly JobId[] | 'allDead', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
     return new JobDependencies(this.store).remove(this.#dead(jobs), withDefaultActor(by));
+  }
+
+  /**
+   * Permanently deletes the jobs that have been in a state for at least `olderThanMs`, by the store's clock, with the
+   * same effects as `remove`. It works in batches, and spares jobs that change state meanwhile.
+   * @example
+   * const { done } = await mail.clean({ state: 'dead', olderThanMs: 86_400_000 });
+   */
+  clean(options: CleanOptions, by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
+    return cleanJobs(this.store, this.name, options, withDefaultActor(by));
   }
 
   /** Makes scheduled jobs ready immediately, including those that are waiting for a retry. */
@@ -103,6 +114,12 @@ export abstract class QueueControls<Transaction> {
   /** Ends a pause. Returns whether the queue was paused. */
   resume(by?: Partial<ActionOrigin>): Promise<boolean> {
     return this.store.resume(this.name, withDefaultActor(by));
+  }
+
+  /** Whether any process has paused the queue. The pause of a group does not count. */
+  async isPaused(): Promise<boolean> {
+    const [summary] = await this.store.queues([this.name]);
+    return summary?.paused !== undefined;
   }
 
   /** Like `pause`, for the jobs of one group. The group need not have jobs yet. */

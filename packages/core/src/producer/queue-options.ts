@@ -1,4 +1,12 @@
-import { type EntryStore, InvalidArgumentError, type JobStore, type LimitStore } from '@holdfast/contract';
+import {
+  type EntryStore,
+  InvalidArgumentError,
+  type JobState,
+  type JobStore,
+  type LimitStore,
+} from '@holdfast/contract';
+import { stateOf } from '@holdfast/contract/filter';
+import { invalidValue, type NamedValue, oneOf } from '@holdfast/contract/internal';
 import { checkText, STORE_LIMITS } from '@holdfast/contract/rules';
 import { checkCodec, type PayloadCodec } from '../codecs/payload-codec.js';
 import { type AnySchemas, checkSchemas, type InputSchemas } from '../codecs/schemas.js';
@@ -24,7 +32,29 @@ export type QueueStore<Transaction = never> = Pick<
   | keyof EntryStore
   | keyof LimitStore
 > &
-  Partial<Pick<JobStore, 'leases'>>;
+  Partial<Pick<JobStore, 'leases' | 'browse' | 'plan'>>;
+
+/**
+ * Requires methods that a store may lack.
+ * @param purpose Completes "Cannot …".
+ * @throws InvalidArgumentError
+ */
+export function storeWith<Store, Method extends keyof Store & string>(
+  store: Store,
+  methods: readonly Method[],
+  purpose: string,
+): Store & Required<Pick<Store, Method>> {
+  const missing = methods.find((method) => store[method] === undefined);
+  if (missing === undefined) return store as Store & Required<Pick<Store, Method>>;
+  throw new InvalidArgumentError('store', `Cannot ${purpose}. Use a store that implements ${missing}.`);
+}
+
+/** @throws InvalidArgumentError, which translates BullMQ's name of a state */
+export function checkState(option: NamedValue, state: JobState, allowed: readonly JobState[]): void {
+  if (allowed.includes(state)) return;
+  const meant = allowed.find((other) => typeof state === 'string' && other === stateOf(state));
+  throw invalidValue(option, state, oneOf(allowed), meant && `Use '${meant}'.`);
+}
 
 export interface QueueOptions<Jobs extends object = JobMap, Transaction = never> {
   /** An open store, such as the result of `await openLogStore(...)`. */

@@ -2,7 +2,7 @@ import {
   type ActionOrigin,
   type Enqueued,
   type EnqueueOptions,
-  InvalidArgumentError,
+  InvalidJobError,
   JOB_STATES,
   type JobId,
   JobNotCompletedError,
@@ -17,7 +17,7 @@ import {
   type SchedulesRequest,
   type SendResult,
 } from '@holdfast/contract';
-import { optionsOf, warnUnknownOptions } from '@holdfast/contract/internal';
+import { optionsOf, warnUnknownOptions, withJobLabel } from '@holdfast/contract/internal';
 import { checkKeys, checkLimitSupport } from '@holdfast/contract/rules';
 import { defaultCodec } from '../codecs/default-codec.js';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
@@ -38,6 +38,7 @@ import {
   jobWith,
 } from '../options/job-options.js';
 import { declareRules, offerCodec } from '../queue-rules/rule-table.js';
+import { orAborted } from '../runtime/abort-listener.js';
 import { checkedStore } from '../runtime/checked-store.js';
 import { warnOnce } from '../runtime/warn-once.js';
 import { timingWarnings } from '../schedules/calendar/timing-warnings.js';
@@ -55,10 +56,11 @@ import { createMailboxes } from '../steps/start-mailboxes.js';
 import { readSteps } from '../steps/storage/read-steps.js';
 import { JobEndWaiter } from './job-end-waiter.js';
 import { type JobUpdate, JobWatcher } from './job-watcher.js';
+import { type ListJobsOptions, listJobs } from './list-jobs.js';
 import { PayloadEncoder } from './payload-encoder.js';
 import { QueueControls } from './queue-controls.js';
-import { checkQueue, type QueueOptions, rejectLimitOptions } from './queue-options.js';
-import { type StoredJob, toStoredJob, withDecodedPayload } from './stored-job.js';
+import { checkQueue, type QueueOptions, rejectLimitOptions, storeWith } from './queue-options.js';
+import { type NamedStoredJob, type StoredJob, toStoredJob, withDecodedPayload } from './stored-job.js';
 
 /**
  * Adds jobs to a named queue and manages them. A `Queue` holds no resources, so you can create any number of them and
@@ -92,7 +94,7 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
     warnUnknownOptions('new Queue()', options, ['store', 'defaults', 'codec', 'schemas']);
     super(name, checkedStore(options.store, 'enqueue'));
     this.codec = options.codec ?? defaultCodec;
-    this.#payloads = new PayloadEncoder(this.codec, options.schemas);
+    this.#payloads = new PayloadEncoder(name, this.codec, options.schemas);
     this.#ends = new JobEndWaiter(options.store, name);
     this.#defaults = options.defaults;
     this.#mustOfferCodec = options.codec !== undefined;
@@ -120,7 +122,7 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
       if (encoded instanceof Promise) return encoded.then((late) => this.#enqueueOne(name, late, options));
       return this.#enqueueOne(name, encoded, options);
     } catch (error) {
-      return Promise.reject(error);
+      return Promise.reject(withJobLabel(error, { queue: this.name, name }));
     }
   }
 
@@ -131,15 +133,17 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
   async enqueueMany(jobs: readonly JobToEnqueue<Jobs>[], options?: EnqueueOptions<Transaction>): Promise<Enqueued[]> {
     if (options !== undefined) checkKeys(optionsOf('enqueueMany'), options, [...CALL_KEYS]);
     if (jobs.length === 0) return [];
-    const encoded = this.#payloads.many(jobs);
-    const payloads = encoded instanceof Promise ? await encoded : encoded;
-    return this.#storeJobs(
-      jobs.map((job, index) => {
-        checkJobOptions(job, index, ENTRY_KEYS);
-        return this.#newJob(job.name, payloads[index]!, job, index);
-      }),
-      options,
-    );
+    try {
+      // First, so that an item with `data` is reported as such, and not as one without a payload.
+      for (let index = 0; index < jobs.length; index++) checkJobOptions(jobs[index]!, index, ENTRY_KEYS);
+      const encoded = this.#payloads.many(jobs);
+      const payloads = encoded instanceof Promise ? await encoded : encoded;
+      const newJobs = jobs.map((job, index) => this.#newJob(job.name, payloads[index]!, job, index));
+      return await this.#storeJobs(newJobs, options);
+    } catch (error) {
+      if (!(error instanceof InvalidJobError)) throw error;
+      throw withJobLabel(error, { queue: this.name, name: jobs[error.index]?.name });
+    }
   }
 
   /**
@@ -180,11 +184,21 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
    * @throws InvalidArgumentError if the key is invalid, or the store cannot look up keys
    */
   async jobByKey(key: string): Promise<StoredJob<Jobs[JobName<Jobs>]> | undefined> {
-    if (this.store.keyHolder === undefined) {
-      throw new InvalidArgumentError('store', 'Cannot find a job by key. Use a store that implements keyHolder.');
-    }
-    const id = await this.store.keyHolder(this.name, key);
+    const id = await storeWith(this.store, ['keyHolder'], 'find a job by key').keyHolder(this.name, key);
     return id === undefined ? undefined : this.job(id);
+  }
+
+  /**
+   * Yields this queue's jobs as `job` returns them, newest first, reading a few at a time. The queue may change
+   * meanwhile: a job that matches throughout is yielded exactly once, and no job twice. Jobs that the codec cannot
+   * decode are passed to `onUndecodable` instead.
+   * @example
+   * for await (const job of mail.jobs({ states: ['dead'], name: 'send' })) console.log(job.payload.to);
+   */
+  jobs<Name extends JobName<Jobs> = JobName<Jobs>>(
+    options: ListJobsOptions<Name> = {},
+  ): AsyncIterable<NamedStoredJob<Jobs, Name>> {
+    return listJobs(this.store, this.name, this.codec, options) as AsyncIterable<NamedStoredJob<Jobs, Name>>;
   }
 
   /** Lists a job's recorded steps in the order in which they started, or returns `undefined` as `job` does. */
@@ -226,9 +240,9 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
 
   /**
    * Waits for a job to complete and returns its result. The wait continues through retries and store restarts, so pass
-   * a `signal` such as `AbortSignal.timeout(5000)` to limit it. A job that completes during the wait returns its result
-   * regardless of retention; one that completed earlier must still be in the store. A job is not followed into another
-   * queue.
+   * a `signal` such as `AbortSignal.timeout(5000)` to limit it. A wait that begins directly after `enqueue`, or before
+   * the job ends, gets the result regardless of retention. A later one needs the job to be in the store. A job is not
+   * followed into another queue.
    * @throws JobNotCompletedError if the job is dead, cancelled or unknown
    * @throws ResultLostError if the job completed but its result could not be stored
    * @throws StoreClosedError, StoreFailedError, the signal's reason, or the codec's error for the result
@@ -239,7 +253,10 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
     const end = await this.#ends.wait(id, options.signal);
     if (end.state === 'missing') throw new JobNotCompletedError(id, 'missing');
     if (end.state !== 'completed') throw new JobNotCompletedError(id, end.state, end.lastError);
-    if (end.resultLost) throw new ResultLostError(id);
+    if (end.resultLost) {
+      const job = await orAborted(this.store.job(id), options.signal).catch(() => undefined);
+      throw new ResultLostError(id, 'unknown', { queue: this.name, name: job?.name });
+    }
     return end.result === undefined ? undefined : this.codec.decode(end.result);
   }
 

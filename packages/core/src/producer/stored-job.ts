@@ -14,6 +14,11 @@ export interface StoredJob<T = unknown> extends Omit<JobDetail, 'payload' | 'res
   readonly progress?: unknown;
 }
 
+/** A stored job with one of these names, as a union that narrows by `name`. */
+export type NamedStoredJob<Jobs, Name extends keyof Jobs> = {
+  [Each in Name]: StoredJob<Jobs[Each]> & { readonly name: Each };
+}[Name];
+
 /** @throws the codec's error if it cannot decode the payload or result */
 export function toStoredJob<T>(detail: JobDetail, codec: PayloadCodec): StoredJob<T> {
   const { payload, result, progress, ...rest } = detail;

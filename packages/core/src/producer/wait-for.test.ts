@@ -206,3 +206,10 @@ describe.each(['waitForEnd', 'events'])('waitFor on a store with %s', (method) =
     expect(wait.error).toMatchObject({ state: 'cancelled' });
   });
 });
+
+it('names the queue and the job whose result was lost', async () => {
+  const { id } = await queue.enqueue('send', 1);
+  const [job] = await store.claim({ queues: ['mail'], limit: 1, leaseMs: 1000, worker: 'tester' });
+  await store.ack([{ ...job!, resultLost: true }]);
+  await expect(queue.waitFor(id)).rejects.toThrow(`Job ${id} ("send" in the queue "mail") is completed`);
+});

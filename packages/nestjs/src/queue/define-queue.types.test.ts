@@ -16,6 +16,7 @@ import {
   OnJobEvent,
   Process,
   Processor,
+  type Queue,
   type QueueOf,
   typed,
   type WorkerEvents,
@@ -116,6 +117,28 @@ it('types the producer, the processor and the test helpers', async () => {
   const job = await app.get(getQueueToken(Mail)).jobByKey('ada');
   expect(job?.name === 'send' && [job.payload.to, job.result?.toFixed(), job.maxAttempts]).toEqual(['ada', '1', 2]);
   expect(await mail.jobByKey('grace')).toBeUndefined();
+});
+
+it('lists jobs with the types of their names, and cleans them by the virtual clock', async () => {
+  const { app } = await startApp({ imports, providers: [Mailer, MailProcessor] });
+  const [{ mail }, testing] = [app.get(Mailer), app.get(HoldfastTesting)];
+  const plain = app.get<Queue<{ send: { to: string }; purge: { id: string } }>>(getQueueToken('mail'));
+  await mail.enqueue('send', { to: 'ada' });
+  await mail.enqueue('purge', { id: 'p' });
+  await testing.drain();
+
+  const seen: (string | undefined)[] = [];
+  for await (const job of mail.jobs({ name: 'send' })) seen.push(job.payload.to, job.result?.toFixed());
+  for await (const job of mail.jobs()) if (job.name === 'purge') seen.push(job.result);
+  for await (const job of plain.jobs({ name: 'purge' })) seen.push(job.payload.id);
+  for await (const job of plain.jobs({ states: ['completed'] })) if (job.name === 'send') seen.push(job.payload.to);
+  expect(seen).toEqual(['ada', '1', 'p', 'p', 'ada']);
+  // @ts-expect-error: the name is misspelt.
+  mail.jobs({ name: 'sned' });
+
+  expect(await mail.clean({ state: 'completed', olderThanMs: 60_000 })).toMatchObject({ done: 0 });
+  await testing.advance(60_000);
+  expect(await mail.clean({ state: 'completed', olderThanMs: 60_000 })).toMatchObject({ done: 2 });
 });
 
 it('builds the arguments of a handler', async () => {

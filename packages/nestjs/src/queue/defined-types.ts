@@ -4,6 +4,7 @@ import {
   type Job,
   type JobOptions,
   type JobUpdate,
+  type ListJobsOptions,
   type Queue,
   type StepContext,
   type StoredJob,
@@ -58,14 +59,14 @@ export interface ProgressContext<Progress> extends StepContext {
 type Inputs<Definition extends QueueDefinition> = { [Name in NameOf<Definition>]: TypeOf<Definition, Name, 'input'> };
 
 /** A stored job, as a union that narrows by `name`. */
-export type StoredJobOf<Definition extends QueueDefinition> = {
-  [Name in NameOf<Definition>]: StoredJob<TypeOf<Definition, Name, 'input'>> & {
+export type StoredJobOf<Definition extends QueueDefinition, Names extends NameOf<Definition> = NameOf<Definition>> = {
+  [Name in Names]: StoredJob<TypeOf<Definition, Name, 'input'>> & {
     readonly id: JobId & { readonly '~name'?: Name };
     readonly name: Name;
     readonly result?: TypeOf<Definition, Name, 'result'>;
     readonly progress?: TypeOf<Definition, Name, 'progress'>;
   };
-}[NameOf<Definition>];
+}[Names];
 
 /**
  * The injected `Queue` of a definition, with typed results and progress. An id that it returns remembers the job's name
@@ -84,6 +85,9 @@ export interface QueueOf<Definition extends QueueDefinition, Transaction = never
   ): Promise<Enqueued & { readonly id: JobId & { readonly '~name'?: Name } }>;
   job(id: JobId): Promise<StoredJobOf<Definition> | undefined>;
   jobByKey(key: string): Promise<StoredJobOf<Definition> | undefined>;
+  jobs<Name extends NameOf<Definition> = NameOf<Definition>>(
+    options?: ListJobsOptions<Name>,
+  ): AsyncIterable<StoredJobOf<Definition, Name>>;
   waitFor<Name extends NameOf<Definition>>(
     id: JobId & { readonly '~name'?: Name },
     options?: { readonly signal?: AbortSignal },

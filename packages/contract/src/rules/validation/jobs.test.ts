@@ -27,7 +27,7 @@ describe('checkedShape', () => {
 
   it('lists the valid backoff options when given an unknown one', () => {
     const check = () => checkedShape({ ...SHAPE, backoff: { ...DEFAULT_BACKOFF, delay: 1000 } as Backoff }, 3);
-    const problem = 'is unknown. The valid options are: kind, baseMs, maxMs, jitter, name';
+    const problem = 'is unknown (use baseMs). The valid options are: kind, baseMs, maxMs, jitter, name';
     expect(check).toThrow(expect.objectContaining({ index: 3, field: 'backoff.delay', problem }));
   });
 

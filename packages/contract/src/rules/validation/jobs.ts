@@ -1,7 +1,7 @@
 import { typeOnly } from '../../described-value.js';
 import { InvalidArgumentError, InvalidJobError } from '../../errors.js';
 import type { Backoff, BackoffOptions, Dedupe, JobHeaders, NewJob, Payload } from '../../job.js';
-import { integerRange, mustBe, oneOf, unknownOption } from '../../messages.js';
+import { integerRange, type JobLabel, jobLabel, mustBe, oneOf, unknownOption } from '../../messages.js';
 import { STORE_LIMITS as LIMITS } from '../limits.js';
 import { bytesBeyond, nameProblem, payloadProblem, textProblem, tooLarge } from './text.js';
 
@@ -51,19 +51,28 @@ export type JobShapeOptions = Omit<JobShape, 'backoff'> & { readonly backoff: Ba
  */
 export function checkEnqueue(jobs: readonly NewJob[]): void {
   if (!Array.isArray(jobs)) throw new InvalidArgumentError('enqueue.jobs', jobs, 'an array of jobs');
-  if (jobs.length > LIMITS.enqueueJobsMax) {
-    throw new InvalidArgumentError('enqueue.jobs.length', jobs.length, `at most ${LIMITS.enqueueJobsMax}`);
-  }
+  if (jobs.length > LIMITS.enqueueJobsMax) throw callTooLarge('enqueueJobsMax', jobs.length, jobs[0]);
   if (jobs.length === 1) return;
   const ofHeaders = headerBytes(jobs);
   const bytes = bytesBeyond(jobs, (job) => job?.payload, LIMITS.enqueueBytesMax - ofHeaders);
-  if (bytes !== undefined) {
-    throw new InvalidArgumentError(
-      'The total size in bytes of payloads and headers',
-      bytes + ofHeaders,
-      `at most ${LIMITS.enqueueBytesMax}`,
-    );
-  }
+  if (bytes !== undefined) throw callTooLarge('enqueueBytesMax', bytes + ofHeaders, jobs[0]);
+}
+
+/** @param first The call's first job, by which the reader can find the call. */
+export function callTooLarge(
+  limit: 'enqueueJobsMax' | 'enqueueBytesMax',
+  received: unknown,
+  first: JobLabel,
+): InvalidArgumentError {
+  const argument =
+    limit === 'enqueueJobsMax' ? 'enqueue.jobs.length' : 'The total size in bytes of payloads and headers';
+  const hint = `Split the jobs${jobLabel(first)} into several calls.`;
+  return new InvalidArgumentError(argument, received, `at most ${LIMITS[limit]}`, hint);
+}
+
+/** Adds the job's queue and name to an InvalidJobError. Returns any other error unchanged. */
+export function withJobLabel(error: unknown, job: JobLabel): unknown {
+  return error instanceof InvalidJobError ? new InvalidJobError(error.index, error.field, error.problem, job) : error;
 }
 
 /** Returns an upper bound: three bytes per UTF-16 unit. Invalid headers are rejected later. */
@@ -84,9 +93,13 @@ function headerBytes(jobs: readonly NewJob[]): number {
 export function checkedShape(shape: JobShapeOptions, index: number): JobShape {
   checkName(index, 'queue', shape.queue, LIMITS.queueNameBytesMax);
   checkName(index, 'name', shape.name, LIMITS.jobNameBytesMax);
-  checkInteger(index, 'priority', shape.priority, 0, LIMITS.priorityMax);
-  if (shape.maxAttempts !== null) checkInteger(index, 'maxAttempts', shape.maxAttempts, 1, LIMITS.maxAttemptsMax);
-  return { ...shape, backoff: checkedBackoff(index, shape.backoff) };
+  try {
+    checkInteger(index, 'priority', shape.priority, 0, LIMITS.priorityMax);
+    if (shape.maxAttempts !== null) checkInteger(index, 'maxAttempts', shape.maxAttempts, 1, LIMITS.maxAttemptsMax);
+    return { ...shape, backoff: checkedBackoff(index, shape.backoff) };
+  } catch (error) {
+    throw withJobLabel(error, shape);
+  }
 }
 
 /** @throws InvalidJobError */

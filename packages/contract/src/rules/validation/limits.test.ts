@@ -20,7 +20,11 @@ describe('limits', () => {
       'concurency is unknown (did you mean concurrency?). The valid options are: concurrency, rate, limiters',
     ],
     ['queue', { rate: { max: 1, perMs: 0 } }, /limits\.rate\.perMs must be .* received 0/],
-    ['queue', { rate: { max: 1, duration: 5 } }, 'duration is unknown. The valid options are: max, perMs, spread'],
+    [
+      'queue',
+      { rate: { max: 1, duration: 5 } },
+      'duration is unknown (use perMs). The valid options are: max, perMs, spread',
+    ],
     ['queue', { limiters: 'crm' }, /limits\.limiters must be .* received 'crm'/],
     ['groups', { weight: 101 }, /limits\.weight must be .* received 101/],
     ['groups', { ordered: true, concurrency: 2 }, /limits\.concurrency must be .* received 2/],

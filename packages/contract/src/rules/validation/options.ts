@@ -1,4 +1,5 @@
 /** For calls whose released versions accepted any options, and so can only warn. New calls use `checkKeys`. */
+import { bullOptionAdvice } from '../../bull-options.js';
 import { mustBe, nearestOption } from '../../messages.js';
 
 /** How each option is read. The type keeps the list complete. */
@@ -65,7 +66,10 @@ export function warnUnknownOptions(
   for (const name of Object.keys(given)) {
     if (known.includes(name)) continue;
     const nearest = nearestOption(name, known);
-    const advice = nearest === undefined ? `The options are ${known.join(', ')}.` : `Did you mean "${nearest}"?`;
-    logger.warn(`Unknown option "${name}" of ${place} is ignored. ${advice}`);
+    const guess = nearest === undefined ? `The options are ${known.join(', ')}.` : `Did you mean "${nearest}"?`;
+    const advice = bullOptionAdvice(name, known);
+    logger.warn(
+      `Unknown option "${name}" of ${place} is ignored${advice === undefined ? `. ${guess}` : `: ${advice}.`}`,
+    );
   }
 }

@@ -1,0 +1,42 @@
+import { type ActionOrigin, type ActionOutcome, JOB_STATES, type JobState } from '@holdfast/contract';
+import { optionOf, optionsOf, storeTime } from '@holdfast/contract/internal';
+import { checkedMs, checkKeys, STORE_LIMITS } from '@holdfast/contract/rules';
+import { NO_OUTCOME, sumOfOutcomes } from '../flows/flow-actions.js';
+import { JobDependencies } from '../flows/job-dependencies.js';
+import { matchingPages } from '../job-files/matching-jobs.js';
+import { checkState, type QueueStore, storeWith } from './queue-options.js';
+
+/** The options of `Queue.clean`. */
+export interface CleanOptions {
+  readonly state: Exclude<JobState, 'leased'>;
+  /** The minimum time since a job entered that state, which for a finished job is its end. Default: 0, for all jobs. */
+  readonly olderThanMs?: number;
+}
+
+const OPTIONS = optionsOf('clean');
+const REMOVABLE_STATES = JOB_STATES.filter((state) => state !== 'leased');
+
+export async function cleanJobs(
+  given: QueueStore<unknown>,
+  queue: string,
+  options: CleanOptions,
+  by: ActionOrigin,
+): Promise<ActionOutcome> {
+  checkKeys(OPTIONS, options, ['state', 'olderThanMs']);
+  const { state } = options;
+  checkState(optionOf(OPTIONS, 'state'), state, REMOVABLE_STATES);
+  // An age that is given but undefined is probably a missing setting, which must not delete everything.
+  const ageMs =
+    'olderThanMs' in options ? checkedMs('olderThanMs', options.olderThanMs, 0, STORE_LIMITS.runAtMsMax) : 0;
+  const store = storeWith(given, ['browse', 'plan', 'entries'], 'clean the queue');
+
+  // With `asOf`, the store spares a job that is retried or replaced after it was listed.
+  const { asOf } = await store.plan({ all: { queue, state } });
+  const age = ageMs > 0 && { updatedBeforeMs: Math.max(0, (await storeTime(store)) - ageMs + 1) };
+  let outcome = NO_OUTCOME;
+  for await (const rows of matchingPages(store, { queue, state, ...age })) {
+    outcome = sumOfOutcomes(outcome, await store.remove({ ids: rows.map(({ id }) => id), asOf }, by));
+  }
+  if (state === 'dead' && outcome.done > 0) await new JobDependencies(store).afterRemoval();
+  return outcome;
+}
