@@ -61,7 +61,7 @@ export async function headOfGroup(store: Store, job: JobDetail | undefined): Pro
   return (await store.limitUsage([{ kind: 'group', queue, group }])).usage[0]?.head?.id;
 }
 
-async function dependenciesOf(store: Store, loader: EntryLoader, { noticeTag }: JobDetail): Promise<JobId[]> {
+async function dependenciesOf(store: Store, loader: EntryLoader, { noticeTag, queue }: JobDetail): Promise<JobId[]> {
   const { id = '', index = 0 } = parseTag(noticeTag) ?? {};
   const flow = await StoredFlow.find(loader, id);
   if (flow === undefined) return [];
@@ -69,8 +69,8 @@ async function dependenciesOf(store: Store, loader: EntryLoader, { noticeTag }: 
   const { after, jobId } = flow.member(index);
   await flow.load(after);
   const ids = after.map((dependency) => flow.member(dependency).jobId);
-  // The jobs of a batch can be many, and only an ordered group makes them wait for another job.
-  if (flow.head.kind === 'flow' || (await orderedQueues(store, flow.intake.queues)).size === 0) return ids;
+  // The jobs of a batch can be many, and a cycle through them needs an ordered group: theirs or the callback's.
+  if (flow.head.kind === 'flow' || (await orderedQueues(store, [queue, ...flow.intake.queues])).size === 0) return ids;
   for await (const jobs of storedJobs(store, id)) {
     ids.push(...jobs.filter((job) => isUnfinished(job) && job.id !== jobId).map((job) => job.id));
   }
