@@ -1,6 +1,8 @@
 import { describe, expect, it, vi } from 'vitest';
 import { fail, stepFixture } from '../../test/steps/step-fixture.js';
+import { Flows } from '../flows/start-flows.js';
 import { Limits } from '../limits/limits.js';
+import { Queue } from '../producer/queue.js';
 
 const CHILD = { queue: 'work', name: 'child', payload: null, maxAttempts: 1 };
 
@@ -40,6 +42,18 @@ it.each([
   await f.advance(100_000);
   const { rows } = await f.store.browse({ state: 'dead' }, { limit: 9 });
   expect(rows).toMatchObject(Array(dead).fill({ lastError: { message: expect.stringContaining('deadlock') } }));
+});
+
+it("reports a job of a batch that spawns behind the batch's callback", async () => {
+  const f = stepFixture(({ spawn }) => spawn('tell', [{ ...CHILD, queue: 'ordered', group: 'a' }]));
+  await new Limits(f.store).declare({ queues: { ordered: { groups: { ordered: true } } } });
+  const callback = new Queue('ordered', { store: f.store }).draft('report', null, { group: 'a' });
+  const batch = await new Flows({ store: f.store }).openBatch({ callback });
+  await batch.add([f.queue.draft('main', null)]);
+  await batch.seal();
+  await f.advance(100_000);
+  const { rows } = await f.store.browse({ queue: 'work' }, { limit: 9 });
+  expect(rows).toMatchObject([{ state: 'dead', lastError: { message: expect.stringContaining('deadlock') } }]);
 });
 
 describe('a retried parent', () => {

@@ -43,7 +43,7 @@ export class RunEnd implements SettleListener {
     if (result === 'cancelled' && outcome.kind !== 'cancelled') cancelledRuns.recordEarlyEnd(run, outcome, clock);
     if (result === 'postponed') reportError(postponedError(run.eventJob), 'settle', run.eventJob);
     const isResultLost = result === 'okWithoutResult';
-    if (isResultLost) reportError(new ResultLostError(run.leased.id, 'diskFull'), 'result', run.eventJob);
+    if (isResultLost) reportError(new ResultLostError(run.leased.id, 'diskFull', run.leased), 'result', run.eventJob);
     if (result === 'ok' || isResultLost) onAccepted(run.eventJob, outcome, this.#runMs);
     report(run.eventJob, outcome, isResultLost ? 'ok' : result, clock.monotonicMs() - run.startedAtMs, this.#parts);
     onEnded(run);

@@ -68,6 +68,9 @@ const SECTIONS = {
   Flow: exactly<KeysOf<core.FlowOptions | core.FlowsOptions>>()('name requestId transaction store clock'),
   Batch: exactly<KeysOf<core.BatchOptions | core.BatchAddOptions>>()('callback name sealWithinMs requestId from'),
   Actions: exactly<KeysOf<contract.ActionOrigin | contract.PauseOptions>>()('actor reason forMs'),
+  'Listing and cleaning': exactly<KeysOf<core.ListJobsOptions | core.CleanOptions>>()(
+    'states name onUndecodable state olderThanMs',
+  ),
   Processor: exactly<keyof nestjs.ProcessorSettings>()(
     'queue connection autoStart concurrency leaseMs timeoutMs retryOnError backoffs steps isolation file names',
   ),

@@ -15,6 +15,7 @@ import { lastingKeys } from './features/lasting-keys.js';
 import { limits } from './features/limits.js';
 import { operatorActions } from './features/operator-actions.js';
 import { orderedGroups } from './features/ordered-groups.js';
+import { queueMethods } from './features/queue-methods.js';
 import { remoteClients } from './features/remote-clients.js';
 import { retention } from './features/retention.js';
 import { runOnceMore } from './features/run-once-more.js';
@@ -40,6 +41,7 @@ const FEATURES = [
   runOnceMore,
   jobFiles,
   operatorActions,
+  queueMethods,
   faults,
   deployments,
   alerts,
