@@ -170,7 +170,7 @@ async function stall(q, id) {
     () => q.work(null, { lockDuration: 100 }).getNextJob('token'),
     (h) => h.store.claim({ queues: [h.name], limit: 1, leaseMs: 100, worker: 'lost' }),
   );
-  await q.finish(id, undefined, { stalledInterval: 50 });
+  await q.finish(id, undefined, { stalledInterval: 50 }, NO_RETRIES);
 }
 
 async function snooze(q, id) {
@@ -268,6 +268,8 @@ async function limitRuns(q) {
   );
 }
 
+const DEFAULT_ATTEMPTS = [{}, { maxAttempts: 5 }];
+const NO_RETRIES = { retryOnError: false };
 const ATTEMPTS = [{ attempts: 2 }, { maxAttempts: 2, backoff: { kind: 'fixed', baseMs: 0 } }];
 const CUSTOM = [
   { attempts: 2, backoff: { type: 'stop' } },
@@ -332,6 +334,8 @@ const SCENARIOS = [
   ['backoffStrategy', backoff({ type: 'custom' }, { kind: 'named', name: 'custom' }), [3, 6]],
   ['backoffStrategy returns -1', job(CUSTOM, dieWithStop, attempts), 1, 2],
   ['a stall in the only attempt', job([], stall, state), 'completed', 'dead'],
+  ['a stall without retryOnError', job(DEFAULT_ATTEMPTS, stall, state), 'completed'],
+  ['an error without retryOnError', job(DEFAULT_ATTEMPTS, (q, id) => q.finish(id, fail, {}, NO_RETRIES), attempts), 1],
   ['drain', job([], drain, state), 'unknown', 'cancelled'],
   ['drain, delayed', job(delayed(), drain, state), 'scheduled'],
   ['clean', job([], complete, pass50Ms, clean, state), 'unknown'],

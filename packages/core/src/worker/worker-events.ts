@@ -1,6 +1,7 @@
 import type { Hold, LeasedJob, SettleResult } from '@holdfast/contract';
 import type { JobMap, JobName } from '../options/job-options.js';
 import type { Emitter } from '../runtime/emitter.js';
+import type { Writable } from '../runtime/writable.js';
 import type { Outcome } from './outcome.js';
 
 /** A leased job without its payload. */
@@ -24,8 +25,23 @@ class Job {
 
 /** The result can be logged without revealing its payload. */
 export function toEventJob(facts: JobFacts, payload: unknown): EventJob {
-  const job = Object.assign(new Job(), facts);
+  const job = new Job() as unknown as Writable<EventJob>;
   job.payload = payload;
+  // `Object.assign` would measurably slow down short jobs.
+  job.id = facts.id;
+  job.token = facts.token;
+  job.queue = facts.queue;
+  job.name = facts.name;
+  job.priority = facts.priority;
+  job.attempt = facts.attempt;
+  job.maxAttempts = facts.maxAttempts;
+  job.enqueuedAtMs = facts.enqueuedAtMs;
+  job.leaseMs = facts.leaseMs;
+  if (facts.timeoutMs !== undefined) job.timeoutMs = facts.timeoutMs;
+  if (facts.headers !== undefined) job.headers = facts.headers;
+  if (facts.backoffName !== undefined) job.backoffName = facts.backoffName;
+  if (facts.noticeTag !== undefined) job.noticeTag = facts.noticeTag;
+  if (facts.group !== undefined) job.group = facts.group;
   return job;
 }
 
