@@ -150,9 +150,11 @@ describe('recipes', () => {
     expect(reports).toEqual([
       'error, Cannot serve ada, ada, no step',
       'error, Cannot serve bob, bob, no step',
+      'error, Cannot ship, no user, no step',
       'error, No page, no user, no step',
       'warning, Cannot charge ada, ada, charge',
       'warning, Cannot charge bob, bob, charge',
+      'warning, Cannot ship, no user, ship',
     ]);
     const jobIdsOf = (pattern) => lines.filter(({ msg }) => pattern.test(msg)).map(({ jobId }) => jobId);
     expect([/ ada\b/, / bob\b/, /No page/].map(jobIdsOf)).toEqual([...ids.map((id) => [id, id, id]), [undefined]]);

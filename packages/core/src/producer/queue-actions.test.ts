@@ -1,5 +1,5 @@
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
-import { beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { Queue } from './queue.js';
 
 const BY = { actor: 'ada', reason: 'a bad night' };
@@ -120,4 +120,12 @@ it.each([
 ])('cleans nothing with the options %o', async (options, message) => {
   await expect(queue.clean(options as never)).rejects.toThrow(message);
   expect(await stateOf(ready)).toBe('ready');
+});
+
+it('warns that an action ignores a transaction', async () => {
+  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  await queue.pause({ ...BY, forMs: 1000 });
+  expect(await queue.cancel([ready], { transaction: {} })).toEqual(ONE);
+  expect(warn.mock.calls.map(([message]) => message)).toEqual([expect.stringMatching(/"transaction" .* is ignored/)]);
 });

@@ -108,7 +108,7 @@ export abstract class QueueControls<Transaction> {
    */
   pause(by?: Partial<ActionOrigin> & PauseOptions, options?: PauseOptions): Promise<QueuePause> {
     if (typeof by !== 'string') warnUnknownOptions('pause()', { ...by, ...options }, ['actor', 'reason', 'forMs']);
-    return this.store.pause(this.name, withDefaultActor(by), options ?? by);
+    return this.store.pause(this.name, withDefaultActor(by, Object.keys({ ...by })), options ?? by);
   }
 
   /** Ends a pause. Returns whether the queue was paused. */
@@ -130,7 +130,7 @@ export abstract class QueueControls<Transaction> {
   ): Promise<QueuePause> {
     checkKeys(optionsOf('pauseGroup'), by, ['actor', 'reason', 'forMs']);
     const { actor: _actor, reason: _reason, ...duration } = by;
-    return this.#limits.pauseGroup(this.name, group, withDefaultActor(by), options ?? duration);
+    return this.#limits.pauseGroup(this.name, group, withDefaultActor(by, ['forMs']), options ?? duration);
   }
 
   /** Ends the pause of a group. Returns whether it was paused. */

@@ -325,7 +325,7 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
 
   /** Atomically enqueues a job for each past tick from `fromMs` up to but not including `toMs`, at most 10,000. */
   async backfill(key: string, fromMs: number, toMs: number, options?: Partial<BackfillOptions>): Promise<Enqueued[]> {
-    return this.#schedules.backfill(this.name, key, fromMs, toMs, withDefaultActor(options));
+    return this.#schedules.backfill(this.name, key, fromMs, toMs, withDefaultActor(options, ['requestId']));
   }
 
   /** Created on first use, because a store need not support schedules. */

@@ -25,9 +25,9 @@ it('reports a result that was lost to a full disk to the worker and to waitFor, 
   await settled();
   await harness.clock.advance(100);
 
-  const lost = new ResultLostError(long.id);
+  const lost = new ResultLostError(long.id, 'unknown', { queue: 'mail', name: 'long' });
   expect(reported).toEqual([
-    ['result', long.id, new ResultLostError(long.id, 'diskFull')],
+    ['result', long.id, new ResultLostError(long.id, 'diskFull', { queue: 'mail', name: 'long' })],
     ['completed', long.id],
     ['completed', none.id],
   ]);
@@ -60,7 +60,7 @@ it.each([
   await harness.clock.advance(100);
 
   expect(reported).toEqual(['result', 'completed']);
-  expect(await waited).toEqual(new ResultLostError(id));
+  expect(await waited).toEqual(new ResultLostError(id, 'unknown', { queue: 'mail', name: 'send' }));
   await worker.close();
   await harness.close();
 });

@@ -107,6 +107,14 @@ it('can be closed by its own dead listener', async () => {
   await expect.poll(() => workers.list(), { timeout: 2000 }).toEqual([]);
 });
 
+it('can be closed by its own handler, whose job then completes', async () => {
+  const { workers, queue } = await setUp({ graceMs: 60_000 });
+  const worker = workers.create({ queue: 'sync', handler: () => sleep(1).then(worker.close) });
+  const { id } = await queue.enqueue('leave', null);
+  await queue.waitFor(id, { signal: AbortSignal.timeout(3000) });
+  await expect.poll(() => workers.list()).toEqual([]);
+});
+
 it('runs nothing with workers: false', async () => {
   const { workers } = await setUp({ workers: false });
   const worker = workers.create({ queue: 'sync', handler() {} });

@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { type Handler, type JobMap, type WorkerEvent, type WorkerEvents, type WorkerOptions } from '@holdfast/core';
 import { type Connection } from '../connection/connection.js';
 import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
@@ -20,7 +21,10 @@ export interface DynamicWorkerOptions<Jobs extends object = JobMap>
 export interface DynamicWorker<Jobs extends object = JobMap> {
   /** Adds an event listener, which runs like an `@OnJobEvent` method. Returns a function that removes it. */
   on<Name extends keyof WorkerEvents>(name: Name, listener: (event: WorkerEvent<Name, Jobs>) => unknown): () => void;
-  /** Stops the worker as a shutdown would, and removes it from the application. */
+  /**
+   * Stops the worker as a shutdown would, and removes it from the application. In one of the worker's own handlers, it
+   * resolves immediately, because closing waits for that handler.
+   */
   close(): Promise<void>;
 }
 
@@ -38,6 +42,12 @@ const RULES = {
   schemas: CHECKED_ELSEWHERE,
 };
 
+const handlingFor = new AsyncLocalStorage<QueueWorkerPlan['dynamic']>();
+
+export function isCalledByHandlerOf({ dynamic }: QueueWorkerPlan): boolean {
+  return handlingFor.getStore() === dynamic;
+}
+
 /** @throws InvalidArgumentError, ConnectionNotFoundError */
 export function planDynamicWorker(
   given: DynamicWorkerOptions,
@@ -51,6 +61,7 @@ export function planDynamicWorker(
   const queue = queues.settings(named) ? named : (queues.registeredName(named) ?? named);
   const handlers = new Map<HandlerMethod['job'], Handler>(Object.entries(byName as Record<string, Handler>));
   if (handler !== undefined) handlers.set(ANY_JOB, handler as Handler);
+  for (const [job, call] of handlers) handlers.set(job, (...args) => handlingFor.run(dynamic, call, ...args));
   const queueName = queues.queueName(queue);
   return {
     queue,

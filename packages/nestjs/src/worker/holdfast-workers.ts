@@ -9,7 +9,12 @@ import {
 } from '@nestjs/common';
 import { WorkerLifecycle } from '../lifecycle/worker-lifecycle.js';
 import { ProcessorCalls } from '../processor/processor-calls.js';
-import { type DynamicWorker, type DynamicWorkerOptions, planDynamicWorker } from './dynamic-worker.js';
+import {
+  type DynamicWorker,
+  type DynamicWorkerOptions,
+  isCalledByHandlerOf,
+  planDynamicWorker,
+} from './dynamic-worker.js';
 import { WORKER_EVENTS } from './job-scopes.js';
 import { QueueWorker, type QueueWorkerReport } from './queue-worker.js';
 import { type DynamicListener } from './worker-plans.js';
@@ -63,11 +68,14 @@ export class HoldfastWorkers implements OnModuleInit, OnApplicationBootstrap, Be
       },
       close: async () => {
         isClosed = true;
-        if (worker === undefined) return;
-        await worker.close();
-        this.#registry.remove(worker);
+        if (worker !== undefined) await this.#close(worker);
       },
     };
+  }
+
+  async #close(worker: QueueWorker): Promise<void> {
+    const closed = worker.close().then(() => this.#registry.remove(worker));
+    if (!isCalledByHandlerOf(worker.plan)) await closed;
   }
 
   /**

@@ -73,3 +73,15 @@ it('waits for onFailure at shutdown', async () => {
   await app.close();
   expect(reported).toHaveBeenCalledTimes(2);
 });
+
+it("does not let one processor's retryOnError end the retries of another", async () => {
+  @Processor('mail')
+  class Newsletter {
+    @Process('news')
+    send() {}
+  }
+  const imports = [HoldfastModule.registerQueue({ name: 'mail' })];
+  await expect(startApp({ imports, providers: [Mail, Newsletter] })).rejects.toThrow(
+    /retryOnError.*false in Mail and true in Newsletter/,
+  );
+});

@@ -115,7 +115,10 @@ function planWorker(queue: string, connection: Connection, processors: readonly 
     handlers,
     fileOwner: fileOwnerOf(queue, processors),
     listeners: processors.flatMap((processor) => processor.listeners),
-    options: Object.assign({}, ...PROCESSOR_OPTION_NAMES.map((option) => oneValueOf(option, processors))),
+    options: Object.assign(
+      {},
+      ...PROCESSOR_OPTION_NAMES.map((option) => oneValueOf(option, processors.map(withRetries))),
+    ),
   };
 }
 
@@ -138,6 +141,13 @@ function checkFileNames(
     const method = handlers.get(name);
     if (method !== undefined) throw new DuplicateHandlerError(queue, name, [placeOf(method), `the file of ${place}`]);
   }
+}
+
+/** Other omitted options follow the queue's other processors, but handlers must not lose their retries unnoticed. */
+function withRetries(processor: FoundProcessor): FoundProcessor {
+  const { handlers, options } = processor;
+  if (handlers.length === 0 && options.file === undefined) return processor;
+  return { ...processor, options: { ...options, retryOnError: options.retryOnError ?? true } };
 }
 
 function oneValueOf(option: keyof ProcessorOptions, processors: readonly FoundProcessor[]): ProcessorOptions {

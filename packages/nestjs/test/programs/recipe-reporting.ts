@@ -1,4 +1,4 @@
-// Runs docs/recipes/sentry-and-pino.md with two overlapping jobs that fail, and then a request that fails.
+// Runs docs/recipes/sentry-and-pino.md with failures in two overlapping jobs, in an uncaught step and in a request.
 import 'reflect-metadata';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { getQueueToken, HoldfastModule, type Job, Process, Processor, type StepContext } from '@holdfast/nestjs';
@@ -22,6 +22,11 @@ const { ReportingModule } = await import('./reporting/reporting.module.js');
 
 @Processor('orders', { retryOnError: false })
 class Orders {
+  @Process('ship')
+  ship(_: Job, { step }: StepContext) {
+    return step.run('ship', () => Promise.reject(new Error('Cannot ship')));
+  }
+
   @Process()
   async handle({ name }: Job, { step }: StepContext) {
     Sentry.setUser({ id: name });
@@ -54,6 +59,7 @@ await app.listen(0, '127.0.0.1');
 const orders = app.get(getQueueToken('orders'));
 const ids = await Promise.all(['ada', 'bob'].map(async (name) => (await orders.enqueue(name, null)).id));
 await Promise.allSettled(ids.map((id) => orders.waitFor(id)));
+await orders.waitFor((await orders.enqueue('ship', null)).id).catch(() => {});
 await fetch(await app.getUrl());
 await app.close();
 console.log(JSON.stringify({ ids, reports: reports.sort() }));

@@ -72,7 +72,7 @@ const COMMON = 'number, queue_id, name, priority, attempts, run_at_ms, group_key
 const LIVE = `${COMMON}, rank_ms, keyed, changed_in`;
 const WAITING = `${LIVE}, updated_at_ms, expires_at_ms, debounced_since_ms`;
 
-/** The columns of each table's row type. A query in an application's transaction cannot select `*`: see `callerRows`. */
+/** The columns of each row type. A query in an application's transaction cannot select `*`: see `callerRows`. */
 export const ROW_COLUMNS: Readonly<Record<Table, SqlText>> = {
   ready: new SqlText(WAITING),
   scheduled: new SqlText(`${WAITING}, suspended_run_at_ms`),
