@@ -55,9 +55,7 @@ describe('SIGTERM', () => {
       leases: [],
       rows: [{ state: 'ready', attempts: 0 }],
     });
-    expect((await jobsIn(directory, 'failing')).rows).toMatchObject([
-      { state: expect.stringMatching(/^scheduled|ready$/), attempts: 1 },
-    ]);
+    expect((await jobsIn(directory, 'failing')).rows).toMatchObject([{ state: 'ready', attempts: 0 }]);
     const next = again({ JOBS: '' });
     await next.waitForOutput(/^unresponsive began/);
   }, 60_000);

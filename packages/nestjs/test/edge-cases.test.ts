@@ -128,14 +128,14 @@ describe('a handler that blocks the event loop', () => {
   });
 });
 
-describe('a job that throws during shutdown', () => {
-  it('is scheduled for a retry instead of staying leased', async () => {
+describe('a job that throws after the shutdown signal', () => {
+  it('is released instead of staying leased', async () => {
     const { module, mail, jobs, store } = await start(work);
     const { id } = await mail.enqueue('failing', null);
     await jobs.advance(0, SHORT_WAIT);
     await module.close();
     (store as ReturnType<typeof memoryStore>).restart('closed');
-    expect(await store.job(id)).toMatchObject({ state: 'scheduled', attempts: 1, attemptLog: [{ outcome: 'failed' }] });
+    expect(await store.job(id)).toMatchObject({ state: 'ready', attempts: 0, attemptLog: [{ outcome: 'released' }] });
     expect(await store.leases(10)).toEqual([]);
   });
 });
