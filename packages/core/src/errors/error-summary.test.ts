@@ -56,5 +56,7 @@ it.each([
   const { groups } = await errors.list({}, { limit: 1 });
   const shown = [rows[0].lastError, rows[1].lastError, members[0].error, groups[0].example];
   expect(shown.map((error) => error.message)).toEqual(Array(4).fill(summary));
-  expect(groups[0].message.slice(0, 8)).toBe(groups[0].example.message.slice(0, 8));
+  const search = async (text) => (await errors.list({ text }, { limit: 1 })).groups;
+  expect(await search(groups[0].example.message.slice(0, 8))).toEqual(groups);
+  expect(await search('half')).toEqual([]);
 });

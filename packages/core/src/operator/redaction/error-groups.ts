@@ -29,6 +29,8 @@ import type { Redaction } from './redaction.js';
 import { searchableText } from './searchable-text.js';
 
 const EXAMPLE_BYTES_MAX = 500;
+/** A stored message is a first line. If that only introduces the problem, the store cannot search the shown summary. */
+const INTRODUCTION = /([:[{]| invocation in)( \([^()]*\))?$/;
 const SEARCH_CURSOR = /^(\d{1,10})\.(.+)$/;
 
 type Texts = Omit<ErrorKind, 'fingerprint'> &
@@ -58,7 +60,7 @@ export class ErrorGroups {
   /** `undefined` if the store does not group dead jobs. @throws CursorInvalidError */
   async list(filter: DeadGroupFilter, request: PageRequest): Promise<ShownPage | undefined> {
     if (this.#store.deadGroups === undefined) return undefined;
-    if (this.#mayMatchHidden(filter)) return pageOf(await this.#search(filter), request);
+    if (this.#searchesShownText(filter)) return pageOf(await this.#search(filter), request);
     const page = await this.#store.deadGroups(filter, request);
     return { ...page, groups: await mapInBatches(page.groups, (group) => this.#shown(group, filter)) };
   }
@@ -83,19 +85,22 @@ export class ErrorGroups {
     return undefined;
   }
 
-  #mayMatchHidden({ text, errorClass }: DeadGroupFilter): boolean {
-    if (text !== undefined) return this.#redaction.hidesAnything;
-    return errorClass !== undefined && this.#redaction.needsWholeJob;
+  #searchesShownText({ text, errorClass }: DeadGroupFilter): boolean {
+    return text !== undefined || (errorClass !== undefined && this.#redaction.needsWholeJob);
   }
 
   /** Checks all hits, because the store's total and cursor would reveal those in hidden text. */
   async #search(filter: DeadGroupFilter): Promise<ShownDeadGroup[]> {
-    const hits = await mapInBatches(await allGroups(this.#store, filter), async (stored) => {
+    const { text = '', ...others } = filter;
+    const largest = await this.#store.deadGroups?.(others, { limit: STORE_LIMITS.pageRowsMax });
+    const summarized = largest?.groups.filter(({ message }) => INTRODUCTION.test(message)) ?? [];
+    const candidates = [...(await allGroups(this.#store, filter)), ...summarized];
+    const distinct = new Map(candidates.map((group) => [group.fingerprint, group]));
+    const hits = await mapInBatches([...distinct.values()], async (stored) => {
       const shown = await this.#shown(stored, filter);
-      const { errorClass = shown.errorClass, text = '' } = filter;
-      const isHit =
-        errorClass === shown.errorClass && containsText(searchableText(textOf(shown), textOf(stored)), text);
-      return isHit ? [shown] : [];
+      const { errorClass = shown.errorClass } = filter;
+      const searched = searchableText(textOf(shown), textOf(INTRODUCTION.test(stored.message) ? shown : stored));
+      return errorClass === shown.errorClass && containsText(searched, text) ? [shown] : [];
     });
     return hits.flat();
   }
