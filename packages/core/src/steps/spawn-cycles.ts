@@ -1,4 +1,4 @@
-import type { JobDetail, JobId } from '@holdfast/contract';
+import type { FlowId, JobDetail, JobId } from '@holdfast/contract';
 import { supportsLimits } from '@holdfast/contract/rules';
 import { orderedQueues } from '../flows/producer/ordered-queues.js';
 import { isUnfinished, storedJobs } from '../flows/storage/flow-jobs.js';
@@ -11,8 +11,11 @@ import type { StepStore } from './storage/step-store.js';
 export class SpawnCycles {
   readonly #store: StepStore;
   readonly #graph: WaitGraph | undefined;
+  readonly #starting: ReadonlyMap<JobId, FlowId>;
 
-  constructor(store: StepStore) {
+  /** @param starting The waits that are about to begin, which the recorded steps may not show yet. */
+  constructor(store: StepStore, starting: ReadonlyMap<JobId, FlowId> = new Map()) {
+    this.#starting = starting;
     this.#store = store;
     this.#graph = supportsLimits(store) ? new WaitGraph(store, (job) => this.#childrenOf(job)) : undefined;
   }
@@ -25,7 +28,8 @@ export class SpawnCycles {
 
   async #childrenOf(job: JobDetail): Promise<JobId[]> {
     const steps = job.attemptLog.length === 0 ? [] : await readSteps(this.#store, job, () => undefined);
-    const flowId = steps.find(({ kind, state }) => kind === 'spawn' && state === 'waiting')?.flowId;
+    const flowId =
+      this.#starting.get(job.id) ?? steps.find(({ kind, state }) => kind === 'spawn' && state === 'waiting')?.flowId;
     const ids: JobId[] = [];
     if (flowId === undefined) return ids;
     for await (const jobs of storedJobs(this.#store, flowId))

@@ -56,6 +56,20 @@ it("reports a job of a batch that spawns behind the batch's callback", async () 
   expect(rows).toMatchObject([{ state: 'dead', lastError: { message: expect.stringContaining('deadlock') } }]);
 });
 
+it('confirms a deadlock although another step has run since the spawn', async () => {
+  let runs = 0;
+  const f = stepFixture(async ({ run, spawn }) => {
+    await run(`added in deployment ${runs++}`, () => {});
+    await spawn('tell', [{ ...CHILD, queue: 'ordered', group: 'a' }]);
+  });
+  await new Limits(f.store).declare({ queues: { ordered: { groups: { ordered: true } } } });
+  const report = new Queue('ordered', { store: f.store }).draft('report', null, { group: 'a', after: ['main'] });
+  const { jobs } = await new Flows({ store: f.store }).enqueue({ main: f.queue.draft('main', null), report });
+  await f.advance(100_000);
+  expect((await f.queue.job(jobs.main)).lastError?.message).toContain('deadlock');
+  expect(runs).toBe(2);
+});
+
 describe('a retried parent', () => {
   async function deadParent(afterFailure = (_step) => {}, retention = {}) {
     const [child, seen] = [vi.fn(() => f.slowly(1000, 'x'.repeat(5000))()).mockImplementationOnce(fail), []];
