@@ -6,6 +6,7 @@ export { mustBe, oneOf, unknownOption } from './messages.js';
 export { type BackgroundTask, BackgroundTasks, backgroundTasksOf } from './rules/background/background-tasks.js';
 export { ANNOUNCEMENTS_NAMESPACE, HEARTBEATS, isAlive, isRenewed } from './rules/background/heartbeats.js';
 export { publishedFailures, publishFailures } from './rules/background/published-failures.js';
+export { backoffDetail } from './rules/backoff.js';
 export {
   AFTER_DEATH_COPIES,
   DEATH_COPIES_BYTES_MAX,

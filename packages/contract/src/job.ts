@@ -283,6 +283,8 @@ export interface JobDetail extends JobRow {
   readonly noticeTag?: string;
   /** For a suspended follower: the earlier job with the same dedupe key, whose end it waits for. */
   readonly follows?: JobId;
+  /** Absent if it is the default. Steps inherit it. */
+  readonly backoff?: Backoff;
   /** Absent if it is 1. */
   readonly cost?: number;
   readonly result?: Payload;

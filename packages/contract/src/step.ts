@@ -24,6 +24,8 @@ export interface JobStep<Value = unknown> {
   /** How often its callback has thrown, and the latest error. */
   readonly failures?: number | undefined;
   readonly error?: Pick<JobError, 'class' | 'message'> | undefined;
+  /** An attempt timed out or its isolate was killed, and none has succeeded. The step may have had its effect. */
+  readonly outcomeUnknown?: true | undefined;
   /** Another step started after this one had failed, so a redrive does not retry it. */
   readonly isFinal?: true | undefined;
   /** The end of a `sleep`, the deadline of a `receive`, or the time of the next attempt. */
@@ -51,20 +53,23 @@ export type SendResult = 'stored' | 'duplicate' | 'ended' | 'missing';
  * A step has failed permanently. `cause` has the name, message and primitive properties of its last error.
  * @example
  * try {
- *   await step.run('ship', () => shop.ship(order));
+ *   await step.run('ship', ({ key, signal }) => shop.ship(order, { key, signal }));
  * } catch (error) {
- *   if (error instanceof StepFailedError) await step.run('refund', () => shop.refund(order));
- *   throw error;
+ *   if (!(error instanceof StepFailedError) || error.outcomeUnknown) throw error;
+ *   await step.run('refund', ({ key, signal }) => shop.refund(order, { key, signal }));
  * }
  */
 export class StepFailedError extends UnrecoverableError {
   override readonly code = 'STEP_FAILED';
   declare readonly cause: Error;
   readonly step: string;
+  /** Whether any attempt of the step, or of one inside it, timed out. The step may then have had its effect. */
+  readonly outcomeUnknown: boolean;
 
-  constructor(step: string, cause: Error) {
+  constructor(step: string, cause: Error, outcomeUnknown = false) {
     super(`The step ${describedValue(step)} failed.`, { cause });
     this.step = step;
+    this.outcomeUnknown = outcomeUnknown;
   }
 }
 

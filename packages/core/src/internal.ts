@@ -23,3 +23,4 @@ export { isIdle, presentWorkers } from './worker/present-workers.js';
 export { RemoteWorkers } from './worker/remote-workers.js';
 export { handlerCallOf } from './worker/running-job.js';
 export { RETIRE } from './worker/worker.js';
+export { ROOT_DEFAULTS } from './worker/worker-options.js';

@@ -13,6 +13,7 @@ import {
   type JobContext,
   type JobDefaults,
   type PayloadCodec,
+  type StepOptions,
   type WorkerEvent,
 } from '@holdfast/core';
 import { type FactoryProvider, type ModuleMetadata, type Provider, type Type } from '@nestjs/common';
@@ -31,8 +32,13 @@ export interface HoldfastOptions {
    * in scripts. `workers: false` alone does not stop them. Default: true.
    */
   readonly scheduler?: boolean;
-  /** Default job options for every queue of this connection. A queue's `defaults` override them one by one. */
+  /**
+   * Default job options for every queue of this connection. A queue's `defaults` and a processor's `timeoutMs` override
+   * them one by one.
+   */
   readonly defaults?: JobDefaults;
+  /** The `steps` option of every processor. The options of a processor, a queue or a job override it one by one. */
+  readonly steps?: boolean | StepOptions;
   /** Limits that several queues share, by name. A queue counts against those that it lists in `limits.limiters`. */
   readonly limiters?: Readonly<Record<string, LimiterLimits>>;
   /** How long shutdown waits for running handlers before it aborts their signals, in milliseconds. Default: 10,000. */

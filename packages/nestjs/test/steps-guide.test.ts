@@ -26,7 +26,7 @@ async function start(name: string) {
   const processors = Object.values(await import(join(built, `${name}.processor.js`)));
   const shop = { mail: vi.fn(), charge: vi.fn(() => ({ id: 'c-1' })), refund: vi.fn(), ship: vi.fn() };
   const app = await Test.createTestingModule({
-    imports: [HoldfastTestingModule, HoldfastModule.registerQueue({ name })],
+    imports: [HoldfastTestingModule.forRoot({ replayAfterEachStep: true }), HoldfastModule.registerQueue({ name })],
     providers: [...processors, { provide: Shop, useValue: shop }],
   }).compile();
   app.useLogger(false);
@@ -54,6 +54,20 @@ it.each([
   await jobs.advance(60_000);
   expect(await queue.job(id)).toMatchObject({ result });
   expect([shop.charge.mock.calls.length, shop.refund.mock.calls.length]).toEqual([1, refunds]);
+});
+
+it('does not refund an order that may have shipped, and ships it with the same key after a retry', async () => {
+  const { shop, queue, jobs } = await start('orders');
+  shop.ship.mockRejectedValue(new Error('Unavailable.')).mockReturnValueOnce(new Promise(() => {}));
+  const { id } = await queue.enqueue('order', { customer: 'ada', item: 'book' });
+  await jobs.advance(60_000);
+  expect(await queue.job(id)).toMatchObject({ state: 'dead' });
+  shop.ship.mockResolvedValue(undefined);
+  await queue.redrive([id]);
+  await jobs.drain();
+  expect(await queue.job(id)).toMatchObject({ result: 'shipped' });
+  expect(new Set(shop.ship.mock.calls.map(([, { key }]) => key)).size).toBe(1);
+  expect(shop.refund).not.toHaveBeenCalled();
 });
 
 it('refunds only the approved return', async () => {

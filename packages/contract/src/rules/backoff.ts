@@ -1,11 +1,19 @@
 import type { Random } from '../clock.js';
-import type { Backoff } from '../job.js';
+import type { Backoff, JobDetail } from '../job.js';
+import { DEFAULT_BACKOFF } from './validation/jobs.js';
 
 /** At this exponent, any non-zero base exceeds any allowed maximum. */
 const EXPONENT_MAX = 53;
 
 /** Bounds the random walk, whose distribution has converged long before this many steps. */
 const STEPS_MAX = 1000;
+
+export function backoffDetail(backoff: Backoff): Pick<JobDetail, 'backoff'> {
+  const isDefault = Object.entries(DEFAULT_BACKOFF).every(
+    ([field, value]) => backoff[field as keyof Backoff] === value,
+  );
+  return isDefault ? {} : { backoff: { ...backoff } };
+}
 
 /** Returns the delay, in whole milliseconds, before the retry that follows failed attempt number `attempt`. */
 export function backoffMs(backoff: Backoff, attempt: number, random: Pick<Random, 'fraction'>): number {

@@ -83,6 +83,7 @@ export class HandlerIsolate {
       this.#run?.steps?.fail(error);
       throw error;
     } finally {
+      if (this.#run?.steps?.endAll()) this.kill();
       this.#run = undefined;
       signal.removeEventListener('abort', abort);
       if (killTimer !== undefined) clock.clearTimer(killTimer);
@@ -135,6 +136,9 @@ export class HandlerIsolate {
         break;
       case 'notes':
         note(run.context, message);
+        break;
+      case 'cleanupFailed':
+        if (run.context instanceof RunningJob) run.context.reportCleanupError(fromThrown(message.thrown, undefined));
         break;
       case 'interrupted': {
         const error = fromThrown(message.thrown, run.context.signal.reason);

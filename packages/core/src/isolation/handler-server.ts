@@ -8,11 +8,15 @@ import { flowMethods } from '../flows/flow-context.js';
 import { runInFreshContext } from '../runtime/async-context.js';
 import { HandlerCall } from '../steps/handler/handler-call.js';
 import { createStep } from '../steps/handler/step-runner.js';
+import { Cleanups } from '../worker/cleanups.js';
 import type { StepContext, StepHandler } from '../worker/handler.js';
 import type { FromIsolate, IsolatedRun, ToIsolate } from './isolate-messages.js';
 import { IsolateNotes } from './isolate-notes.js';
 import { remoteBackend } from './isolated-steps.js';
 import { fromThrown, toThrown } from './thrown-errors.js';
+
+/** Leaves the cleanups of a handler that ignores its signal 100 ms before the isolate is killed. */
+const CLEAN_UP_AFTER_MS = 300;
 
 /** The exports of a handler file. */
 interface HandlerModule {
@@ -78,6 +82,7 @@ class Attempt {
   readonly #send: (message: FromIsolate) => void;
   readonly #clock: Clock;
   readonly #call = new HandlerCall();
+  readonly #cleanups: Cleanups;
   readonly #controller = new AbortController();
   readonly #pendingCalls = new Map<number, (reply: Reply) => void>();
   #aborted: JobAbortedError | undefined;
@@ -87,6 +92,9 @@ class Attempt {
     this.#given = given;
     this.#send = send;
     this.#clock = clock;
+    this.#cleanups = new Cleanups(clock, (error) =>
+      send({ kind: 'cleanupFailed', run: given.run, thrown: toThrown(error) }),
+    );
     this.notes = new IsolateNotes(clock, (notes) => send({ kind: 'notes', run: given.run, ...notes }));
   }
 
@@ -114,6 +122,7 @@ class Attempt {
   abort(reason: JobAbortedError['reason']): void {
     this.#aborted = new JobAbortedError(this.#given.job.id, reason);
     runInFreshContext(() => this.#controller.abort(this.#aborted));
+    this.#clock.setTimer(CLEAN_UP_AFTER_MS, () => void this.#cleanups.run(), true);
   }
 
   replied(reply: Reply): void {
@@ -125,6 +134,7 @@ class Attempt {
     try {
       return await this.#call.run(() => runInFreshContext(() => handler(this.#given.job, this.#context())));
     } finally {
+      await this.#cleanups.run();
       // An unhandled rejection ends the isolate in this event loop turn. Wait for it, so that it fails this attempt and
       // not the next one.
       await setImmediate();
@@ -161,6 +171,7 @@ class Attempt {
       ...context,
       signal,
       step: createStep({ backend, call: this.#call, clock: this.#clock, context: { signal } }),
+      defer: this.#cleanups.defer,
       progress: (value) => this.notes.progress(value),
       log: (line) => this.notes.log(line),
       extend: (leaseMs) => this.#callWorker((call) => ({ kind: 'extend', run, call, leaseMs })),

@@ -41,9 +41,9 @@ export interface Notes {
   readonly droppedLines: number;
 }
 
-/** A call of the worker's `StepBackend`. `enter` and `leave` stand for its `around`. */
+/** A call of the worker's `StepBackend`. `enter` and `leave` stand for its `around`, and `end` follows `start`. */
 export interface StepCall {
-  readonly method: Exclude<keyof StepBackend, 'around' | 'transactions'> | 'enter' | 'leave';
+  readonly method: Exclude<keyof StepBackend, 'around' | 'transactions'> | 'enter' | 'leave' | 'end';
   readonly args: readonly unknown[];
 }
 
@@ -56,6 +56,7 @@ export type FromIsolate = { readonly run: number } & (
   | { readonly kind: 'threw'; readonly thrown: Thrown; readonly broken?: boolean }
   /** A step has decided the attempt. */
   | { readonly kind: 'interrupted'; readonly thrown: Thrown }
+  | { readonly kind: 'cleanupFailed'; readonly thrown: Thrown }
   | ({ readonly kind: 'step'; readonly call: number } & StepCall)
   | ({ readonly kind: 'notes' } & Notes)
   | { readonly kind: 'extend'; readonly call: number; readonly leaseMs: number | undefined }

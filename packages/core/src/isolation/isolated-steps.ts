@@ -3,7 +3,7 @@
 import type { JobStep } from '@holdfast/contract';
 import { defaultCodec } from '../codecs/default-codec.js';
 import { readOr } from '../errors/error-cause.js';
-import type { StepBackend } from '../steps/handler/step-backend.js';
+import type { CallbackStart, CallbackTimeout, StepBackend } from '../steps/handler/step-backend.js';
 import { encodeValue, fromStored } from '../steps/storage/step-records.js';
 import type { StepCall, Thrown } from './isolate-messages.js';
 import { fromThrown, toThrown } from './thrown-errors.js';
@@ -16,15 +16,22 @@ export function remoteBackend(callWorker: CallWorker, signal: AbortSignal, hasDe
     (method: StepCall['method']) =>
     <Result>(...args: unknown[]): Promise<Result> =>
       callWorker({ method, args });
+  let starts = 0;
   return {
     open: forward('open'),
     pin: forward('pin'),
     unpin: forward('unpin'),
     warn: forward('warn'),
     finalize: forward('finalize'),
+    start(callback, onTimeout) {
+      const id = ++starts;
+      void forward('start')<CallbackTimeout | undefined>(id, callback).then((timeout) => timeout && onTimeout(timeout));
+      return () => void forward('end')(id);
+    },
+    countBackoffs: forward('countBackoffs'),
     checkpoint: forward('checkpoint'),
     complete: forward('complete'),
-    fail: forward('fail'),
+    fail: (name, failure) => forward('fail')(name, failure),
     sleep: forward('sleep'),
     receive: forward('receive'),
     spawn: (name, jobs) => forward('spawn')(name, jobs),
@@ -59,6 +66,8 @@ export class StepServer {
   readonly #signal: AbortSignal;
   /** Ends the stand-in for each callback that is running in the isolate. */
   readonly #entered = new Map<string, (thrown?: Thrown) => void>();
+  /** Ends the time limit of each of those callbacks. One that has timed out stays here until it returns. */
+  readonly #started = new Map<number, () => void>();
 
   constructor(backend: StepBackend, signal: AbortSignal) {
     this.#backend = backend;
@@ -66,7 +75,8 @@ export class StepServer {
   }
 
   serve({ method, args }: StepCall): unknown {
-    if (method === 'enter' || method === 'leave') return Reflect.apply(this[method], this, args);
+    if (method === 'enter' || method === 'leave' || method === 'start' || method === 'end')
+      return Reflect.apply(this[method], this, args);
     return Reflect.apply(this.#backend[method], this.#backend, args);
   }
 
@@ -81,6 +91,29 @@ export class StepServer {
   leave(name: string, thrown?: Thrown): void {
     this.#entered.get(name)?.(thrown);
     this.#entered.delete(name);
+  }
+
+  /** Resolves when the callback has timed out or ended. */
+  start(id: number, callback: CallbackStart): Promise<CallbackTimeout | undefined> {
+    return new Promise((resolve) => {
+      const end = this.#backend.start({ ...callback, isIsolated: true }, resolve);
+      this.#started.set(id, () => {
+        end();
+        resolve(undefined);
+      });
+    });
+  }
+
+  end(id: number): void {
+    this.#started.get(id)?.();
+    this.#started.delete(id);
+  }
+
+  /** Call when the run has ended. @returns whether a callback was still running */
+  endAll(): boolean {
+    const ids = [...this.#started.keys()];
+    for (const id of ids) this.end(id);
+    return ids.length > 0;
   }
 
   /** Ends the stand-ins of an isolate that has exited. */

@@ -1,6 +1,8 @@
 import type { Clock } from '@holdfast/contract';
 import { realTime } from '@holdfast/contract/internal';
 
+/** How long a handler or a step's callback has to react to an abort before the worker continues without it. */
+export const ABORT_MS = 500;
 const FIRST_MS = 100;
 const LONGEST_MS = 5000;
 

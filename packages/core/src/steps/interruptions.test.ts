@@ -91,18 +91,28 @@ it('does not time out while a result waits for the store', async () => {
 });
 
 it('releases a job between top-level steps after half of the grace period', async () => {
-  const f = stepFixture(async ({ run }) => {
-    for (const page of [1, 2, 3])
-      await run(`page ${page}`, () =>
-        f
-          .slowly(1000)()
-          .then(() => run(`mail ${page}`, () => {})),
-      );
-  });
+  const f = stepFixture(
+    async ({ run }) => {
+      for (const page of [1, 2, 3])
+        await run(`page ${page}`, () =>
+          f
+            .slowly(1000)()
+            .then(() => run(`mail ${page}`, () => {})),
+        );
+    },
+    { steps: true },
+  );
   const id = await f.start();
   await Promise.all([f.worker.close({ graceMs: 2500 }), f.advance(2000)]);
   expect(await f.queue.job(id)).toMatchObject({ state: 'ready', attempts: 0 });
   expect(await f.queue.steps(id)).toMatchObject(Array(4).fill({ state: 'completed' }));
+});
+
+it('gives a handler without the steps option the whole grace period', async () => {
+  const f = stepFixture(({ run }) => run('charge', f.slowly(2000)).then(() => run('ship', () => 'shipped')));
+  const id = await f.start();
+  await Promise.all([f.worker.close({ graceMs: 2500 }), f.advance(2000)]);
+  expect(await f.queue.job(id)).toMatchObject({ result: 'shipped' });
 });
 
 it('lists a step whose result cannot be stored', async () => {

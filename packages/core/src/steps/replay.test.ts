@@ -4,6 +4,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { fail, stepFixture } from '../../test/steps/step-fixture.js';
 
 const RETRIES = { maxAttempts: 3, backoff: { kind: 'fixed', baseMs: 1000, jitter: 'none' } } as const;
+const DEPRECATED = expect.stringContaining('"work" uses steps without the steps option');
 
 class Declined extends Error {
   code = 'declined';
@@ -87,7 +88,7 @@ describe('a step whose error led to a fallback', () => {
     });
     expect(await finish(f)).toMatchObject({
       state: 'dead',
-      warnings: [expect.stringContaining('instead of its class')],
+      warnings: [DEPRECATED, expect.stringContaining('instead of its class')],
     });
     expect(primary).toHaveBeenCalledOnce();
   });
@@ -129,7 +130,7 @@ describe('a handler that throws', () => {
     expect(await finish(f)).toMatchObject({
       result: 'done',
       attempts: 2,
-      warnings: [expect.stringMatching(/"charge".*"report"/)],
+      warnings: [DEPRECATED, expect.stringMatching(/"charge".*"report"/)],
     });
   });
 
@@ -193,12 +194,12 @@ describe('parallel steps', () => {
       await flight;
       await sleep('nap', 100);
     });
-    expect(await finish(f)).toMatchObject({ state: 'completed', attempts: 2, warnings: [] });
+    expect(await finish(f)).toMatchObject({ state: 'completed', attempts: 2, warnings: [DEPRECATED] });
   });
 
   it('log a failure that is never awaited', async () => {
     const f = stepFixture(({ run }) => void run('mail', fail));
-    expect((await finish(f)).warnings).toEqual([expect.stringContaining('"mail" of work/main failed')]);
+    expect((await finish(f)).warnings).toEqual([DEPRECATED, expect.stringContaining('"mail" of work/main failed')]);
   });
 });
 
@@ -208,7 +209,7 @@ describe('the steps option', () => {
     async (thrown) => {
       const [ship, refund] = [failsOnce(thrown), vi.fn()];
       const f = stepFixture(({ run }) => run('ship', ship).catch(() => run('refund', refund)), { steps: RETRIES });
-      expect(await finish(f)).toMatchObject({ result: 'done', attempts: 1 });
+      expect(await finish(f)).toMatchObject({ result: 'done', attempts: 1, warnings: [] });
       expect(refund).not.toHaveBeenCalled();
     },
   );
@@ -227,7 +228,7 @@ describe('the steps option', () => {
     [{ maxAttempts: 0 }, 'steps.maxAttempts'],
     [{ timeoutMs: '5s' }, 'steps.timeoutMs'],
     [{ attempts: 3 }, 'attempts'],
-    [true, 'steps'],
+    ['yes', 'steps'],
   ])('rejects %j', (steps, message) => {
     expect(() => stepFixture(fail, { steps })).toThrow(message);
   });

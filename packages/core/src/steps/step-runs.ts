@@ -7,6 +7,8 @@ export interface StepRunFacts {
   /** The failures of callbacks that will be retried by their step, and those that reached the handler. */
   retriedFailures: number;
   thrownFailures: number;
+  /** Whether a `run` or a `transaction` has completed or finally failed in this run. */
+  hasAdvanced?: true;
 }
 
 /** By the job of the run's events. */

@@ -6,12 +6,13 @@ import type { JobOptions } from '../options/job-options.js';
  * Divides a job into durable steps. The handler runs from the top after every retry, crash or wait, and finished steps
  * return their recorded results. Steps match by name, of 1 to 200 bytes, and values pass through the queue's codec.
  *
- * While `sleep`, `receive` or `spawn` waits, the job uses no worker and no attempt. The promise never settles, so
- * neither `catch` nor `finally` runs. These three cannot overlap with any other step.
+ * Set `steps: true` on the processor or worker. Any step can then suspend the handler, to wait without a worker. Its
+ * promise never settles, so `finally` does not run: use `context.defer`. `sleep`, `receive` and `spawn` cannot overlap
+ * with any other step.
  * @example
- * await step.run('welcome', () => mailer.welcome(user));
- * await step.sleep('trial', 14 * 86_400_000);
- * await step.run('charge', ({ key }) => billing.charge(user, key));
+ * await step.run('welcome', ({ key, signal }) => mailer.welcome(user, { key, signal }));
+ * await step.sleep('trial', '14d');
+ * await step.run('charge', ({ key, signal }) => billing.charge(user, { key, signal }));
  */
 export interface Step {
   /** Subscribes to the Observable that `callback` returns, and records its last value. */
@@ -22,7 +23,7 @@ export interface Step {
   ): Promise<Result>;
   /**
    * Calls `callback` unless the step is recorded, and makes the result durable before returning it.
-   * @throws what `callback` throws or, if the step has its own attempts, StepFailedError after the last
+   * @throws StepFailedError after the step's last attempt
    */
   run<Result, Cursor = unknown>(
     name: string,
@@ -45,8 +46,8 @@ export interface Step {
     options?: StepOptions,
   ): Promise<Result>;
 
-  /** Waits for a number of milliseconds, counted from the first call, or until a date. */
-  sleep(name: string, msOrDate: number | Date): Promise<void>;
+  /** Waits until a date, or for a duration from the first call: milliseconds, or text such as `'14d'` or `'1h 30m'`. */
+  sleep(name: string, durationOrDate: number | string | Date): Promise<void>;
 
   /**
    * Consumes the oldest message with one of the listed names, or returns `undefined` if none is sent in time.
@@ -74,15 +75,15 @@ export interface StepRun<Cursor = unknown> {
   readonly signal: AbortSignal;
   /** The value of the last checkpoint before this call. */
   readonly cursor: Cursor | undefined;
-  /** Durably replaces the cursor, and then throws if the job's signal is aborted. */
+  /** Durably replaces the cursor, restarts the step's `timeoutMs`, and then throws if the job's signal is aborted. */
   checkpoint(cursor: Cursor): Promise<void>;
 }
 
-/** With `maxAttempts` or `backoff`, the step counts its own attempts instead of failing the job's. */
+/** Each step counts its own attempts. What a step's options omit comes from the `steps` option, then from the job. */
 export interface StepOptions {
-  /** `null` means no limit. Default 5. */
+  /** `null` means no limit. Default: that of the job. */
   readonly maxAttempts?: number | null;
-  /** Fixed or exponential. Default: exponential from 1 s to 1 h with full jitter. */
+  /** Default: that of the job. */
   readonly backoff?: BackoffOptions;
   /** The time limit of each call of the callback, which then fails with `StepTimeoutError`. `null` means no limit. */
   readonly timeoutMs?: number | null;

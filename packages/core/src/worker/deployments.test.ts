@@ -62,7 +62,9 @@ describe.each([
     const { runAndClose, warnings, id } = await setUp(returning, options);
     const job = await runAndClose();
     expect(job).toMatchObject({ state: 'completed', result: 'sent' });
-    expect(warnings).toEqual([expect.stringMatching(`${id} .mail/send.* returned after .*shutdown.*throwIfAborted`)]);
+    expect(warnings.filter((line) => line.includes(id))).toEqual([
+      expect.stringMatching(`${id} .mail/send.* returned after .*shutdown.*throwIfAborted`),
+    ]);
     expect(job.attemptLog[0].lines).toMatchObject([{ text: expect.stringContaining('returned after') }]);
   });
 });

@@ -89,11 +89,17 @@ export interface FlowContext extends JobContext, FlowMethods {}
  * Every handler receives this context. Declare it to use durable steps.
  * @example
  * async fulfil({ payload }: Job<Order>, { step }: StepContext) {
- *   await step.run('charge', ({ key }) => this.shop.charge(payload, key));
+ *   await step.run('charge', ({ key, signal }) => this.shop.charge(payload, { key, signal }));
  * }
  */
 export interface StepContext extends FlowContext {
   readonly step: Step;
+  /**
+   * Calls `cleanup` when this run of the handler ends, for any reason. Use it instead of `finally`, which a step skips
+   * when it suspends the handler. Cleanups run in reverse order, and each is awaited for up to 5 seconds. Their errors
+   * are reported as `error` events of the worker, and do not change the job's outcome.
+   */
+  defer(cleanup: () => unknown): void;
 }
 
 /**

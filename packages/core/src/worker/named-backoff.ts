@@ -1,4 +1,3 @@
-import type { FailItem } from '@holdfast/contract';
 import { invalidValue, oneOf } from '@holdfast/contract/internal';
 import { DEFAULT_BACKOFF, STORE_LIMITS } from '@holdfast/contract/rules';
 import type { JobFacts } from './worker-events.js';
@@ -17,13 +16,12 @@ export type Backoffs = Readonly<Record<string, BackoffFunction>>;
 export const GATEWAY_BACKOFF = { kind: 'named', name: 'holdfast.gateway', baseMs: 0, jitter: 'none' } as const;
 
 /**
- * Computes the retry delay of a job with a named backoff.
+ * Computes the retry delay of a job or step with a named backoff.
  * @throws InvalidArgumentError, or whatever the function throws
  */
-export function namedDelay(job: JobFacts, error: unknown, backoffs: Backoffs): FailItem['then'] & object {
-  const name = String(job.backoffName);
+export function namedDelayMs(backoffs: Backoffs, name: string, attempt: number, error: unknown, job: JobFacts): number {
   if (name === GATEWAY_BACKOFF.name)
-    return { retryInMs: Math.min(DEFAULT_BACKOFF.baseMs * 2 ** (job.attempt - 1), DEFAULT_BACKOFF.maxMs) };
+    return Math.min(DEFAULT_BACKOFF.baseMs * 2 ** (attempt - 1), DEFAULT_BACKOFF.maxMs);
   const wait = Object.hasOwn(backoffs, name) ? backoffs[name] : undefined;
   if (wait === undefined) {
     const known = Object.keys(backoffs);
@@ -34,8 +32,8 @@ export function namedDelay(job: JobFacts, error: unknown, backoffs: Backoffs): F
       allowed,
     );
   }
-  const retryInMs = wait(job.attempt, error, job);
-  if (Number.isFinite(retryInMs) && retryInMs <= STORE_LIMITS.delayMsMax) return { retryInMs: Math.max(0, retryInMs) };
+  const retryInMs = wait(attempt, error, job);
+  if (Number.isFinite(retryInMs) && retryInMs <= STORE_LIMITS.delayMsMax) return Math.max(0, retryInMs);
   throw invalidValue(
     { argument: `backoffs.${name}`, path: `The result of backoffs.${name}` },
     retryInMs,

@@ -1,6 +1,7 @@
 import type { Clock, Hold, JobId } from '@holdfast/contract';
 import { LruMap } from '../runtime/lru-map.js';
 import { warnOnce } from '../runtime/warn-once.js';
+import { stepRuns } from '../steps/step-runs.js';
 import type { Outcome } from './outcome.js';
 import type { JobFacts } from './worker-events.js';
 
@@ -73,7 +74,7 @@ export class RerunThrottle {
   }
 
   #delayMs(job: JobFacts, requestedMs: number): number {
-    if (requestedMs >= DELAY_MS_MIN) return requestedMs;
+    if (requestedMs >= DELAY_MS_MIN || stepRuns.get(job)?.hasAdvanced) return requestedMs;
     const nowMs = this.#clock.monotonicMs();
     const known = this.#windows.get(job.id);
     const window = known !== undefined && nowMs < known.endsAtMs ? known : { endsAtMs: nowMs + WINDOW_MS, runs: 0 };

@@ -19,7 +19,6 @@ import type { StepParts } from '../steps/recording/step-parts.js';
 import type { Job, StepHandler } from './handler.js';
 import type { JobNotes } from './job-notes.js';
 import type { LeaseRenewer } from './lease-renewer.js';
-import { type Backoffs, namedDelay } from './named-backoff.js';
 import { LostResult, type Outcome, outcomeOfThrow, type Timeout } from './outcome.js';
 import type { RerunThrottle } from './rerun-throttle.js';
 import { type EndParts, RunEnd } from './run-end.js';
@@ -27,9 +26,10 @@ import type { Runaways } from './runaways.js';
 import type { RunningJob } from './running-job.js';
 import type { Settlement } from './settlement.js';
 import type { EventJob } from './worker-events.js';
+import type { WorkerPlan } from './worker-options.js';
 
 /** The parts of the worker that an attempt uses. */
-export interface RunParts extends EndParts, Pick<StepParts, 'store' | 'steps' | 'onStepFailed'> {
+export interface RunParts extends EndParts, Pick<StepParts, 'store' | 'steps' | 'namedDelayMs' | 'onStepFailed'> {
   readonly codec: PayloadCodec;
   readonly schemas: AnySchemas | undefined;
   readonly leases: LeaseRenewer;
@@ -37,10 +37,8 @@ export interface RunParts extends EndParts, Pick<StepParts, 'store' | 'steps' | 
   readonly settlement: Settlement;
   readonly handlerOf: (name: string) => StepHandler;
   readonly runInContext: ContextRunner;
-  /** Applies to jobs without their own `timeoutMs`. Infinity means no limit. */
-  readonly timeoutMs: number;
+  readonly timeoutMsOf: WorkerPlan['timeoutMsOf'];
   readonly runaways: Runaways;
-  readonly backoffs: Backoffs;
   readonly retryOnError: boolean;
   readonly throttle: RerunThrottle;
   /** Called when the handler has finished. The outcome may not be stored yet. */
@@ -51,13 +49,15 @@ export interface RunParts extends EndParts, Pick<StepParts, 'store' | 'steps' | 
 export async function runJob(run: RunningJob, parts: RunParts): Promise<void> {
   try {
     parts.leases.watch();
-    const timeout = { job: run.eventJob, timeoutMs: run.leased.timeoutMs ?? parts.timeoutMs };
+    const timeout = { job: run.eventJob, timeoutMs: parts.timeoutMsOf(run.leased) };
     const working = work(run, timeout, parts);
     run.work = working;
     const isBounded = Number.isFinite(timeout.timeoutMs);
     const ending = await (isBounded ? parts.runaways.enforceTimeout(run, timeout, working) : working);
     if (run.aborted?.reason === 'timeout')
       await run.stepRecorder.recordTimeout(new JobTimeoutError(run.leased.id, timeout.timeoutMs));
+    const cleanups = run.cleanUp();
+    if (cleanups !== undefined) await cleanups;
     const requested = withRetryPolicy(run.eventJob, ending, parts);
     const outcome = parts.throttle.apply(run.eventJob, requested, run.startedAtMs);
     const ours = run.beginEnding();
@@ -77,12 +77,8 @@ function withRetryPolicy(job: EventJob, outcome: Outcome, parts: RunParts): Outc
   if (outcome.kind !== 'failed' || outcome.next !== 'backoff') return outcome;
   if (!parts.retryOnError && !isCrash(outcome.thrown)) return { ...outcome, next: 'dead' };
   if (job.backoffName === undefined) return outcome;
-  try {
-    return { ...outcome, next: namedDelay(job, outcome.thrown, parts.backoffs) };
-  } catch (error) {
-    parts.reportError(error, 'backoff', job);
-    return outcome;
-  }
+  const retryInMs = parts.namedDelayMs(job.backoffName, job.attempt, outcome.thrown, job);
+  return retryInMs === undefined ? outcome : { ...outcome, next: { retryInMs } };
 }
 
 /** Whether the thread or process of an isolated handler has exited. */

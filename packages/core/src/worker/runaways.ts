@@ -1,14 +1,14 @@
-import type { Clock, TimerHandle } from '@holdfast/contract';
+import type { Clock } from '@holdfast/contract';
+import { ABORT_MS } from '../runtime/delays.js';
+import { TimeLimit } from '../runtime/time-limit.js';
 import { type Outcome, timedOut } from './outcome.js';
 import type { RunningJob } from './running-job.js';
 import type { JobFacts, WorkerEmitter, WorkerEvent } from './worker-events.js';
 
-/** How long a handler has to react to an abort before its attempt ends without it. */
-export const ABORT_MS = 500;
-
-/** A handler that is still running although its attempt has timed out. */
+/** A handler, or the callback of a step, that is still running although it has timed out. */
 export interface Runaway {
   readonly job: JobFacts;
+  readonly step?: string;
   readonly timeoutMs: number;
   readonly runningMs: number;
 }
@@ -19,7 +19,7 @@ export class Runaways {
   readonly #events: WorkerEmitter;
   readonly #startedAtMs = new Map<WorkerEvent<'runaway'>, number>();
   /** The timers of attempts that have not timed out yet. */
-  readonly #limits = new Set<TimerHandle>();
+  readonly #limits = new Set<TimeLimit>();
 
   constructor(clock: Clock, events: WorkerEmitter) {
     this.#clock = clock;
@@ -28,52 +28,48 @@ export class Runaways {
 
   list(): Runaway[] {
     const nowMs = this.#clock.monotonicMs();
-    return [...this.#startedAtMs].map(([{ job, timeoutMs }, startedAtMs]) => {
-      return { job, timeoutMs, runningMs: nowMs - startedAtMs };
-    });
+    return [...this.#startedAtMs].map(([runaway, startedAtMs]) => ({ ...runaway, runningMs: nowMs - startedAtMs }));
   }
 
   /** Returns the outcome of `work`, or a timeout failure if it takes too long. `work` must never reject. */
   async enforceTimeout(run: RunningJob, timeout: WorkerEvent<'runaway'>, work: Promise<Outcome>): Promise<Outcome> {
     const startedAtMs = this.#clock.monotonicMs();
-    if (await this.#endsWithin(timeout.timeoutMs, work)) return work;
-    // Time spent waiting for the store does not count, or a step whose result is still unwritten would be repeated.
-    for (let addedMs = 0; run.stepRecorder.blockedMs > addedMs; ) {
-      const ms = Math.max(ABORT_MS, run.stepRecorder.blockedMs - addedMs);
-      addedMs = run.stepRecorder.blockedMs;
-      if (await this.#endsWithin(ms, work)) return work;
-    }
+    if (await this.#endsWithin(timeout.timeoutMs, work, run)) return work;
     run.abort('timeout');
     if (await this.#endsWithin(ABORT_MS, work)) return work;
-    this.#startedAtMs.set(timeout, startedAtMs);
-    void work.then(() => this.#ended(timeout, startedAtMs));
-    this.#events.emit('runaway', timeout);
+    this.add(timeout, startedAtMs, work);
     return timedOut(timeout);
+  }
+
+  /** Reports a runaway, and lists it until `ended` resolves. */
+  add(runaway: WorkerEvent<'runaway'>, startedAtMs: number, ended: Promise<unknown>): void {
+    const { timeoutMs: _, ...subject } = runaway;
+    this.#startedAtMs.set(runaway, startedAtMs);
+    void ended.then(() => {
+      this.#startedAtMs.delete(runaway);
+      this.#events.emit('runawayEnded', { ...subject, durationMs: this.#clock.monotonicMs() - startedAtMs });
+    });
+    this.#events.emit('runaway', runaway);
   }
 
   /** Clears all timers when the worker has closed, so that they do not keep the process alive. */
   stop(): void {
-    for (const timer of this.#limits) this.#clock.clearTimer(timer);
+    for (const limit of this.#limits) limit.clear();
     this.#limits.clear();
   }
 
-  #endsWithin(ms: number, work: Promise<Outcome>): Promise<boolean> {
+  /** @param run Receives the limit, which its steps may pause. */
+  #endsWithin(ms: number, work: Promise<Outcome>, run?: RunningJob): Promise<boolean> {
     return new Promise((resolve) => {
-      const limit = this.#clock.setTimer(ms, () => {
+      const end = (hasEnded: boolean): void => {
+        limit.clear();
         this.#limits.delete(limit);
-        resolve(false);
-      });
+        resolve(hasEnded);
+      };
+      const limit = new TimeLimit(this.#clock, ms, () => end(false));
       this.#limits.add(limit);
-      void work.then(() => {
-        this.#clock.clearTimer(limit);
-        this.#limits.delete(limit);
-        resolve(true);
-      });
+      if (run !== undefined) run.timeLimit = limit;
+      void work.then(() => end(true));
     });
-  }
-
-  #ended(timeout: WorkerEvent<'runaway'>, startedAtMs: number): void {
-    this.#startedAtMs.delete(timeout);
-    this.#events.emit('runawayEnded', { job: timeout.job, durationMs: this.#clock.monotonicMs() - startedAtMs });
   }
 }

@@ -2,12 +2,14 @@ import { type AbortReason, JobAbortedError, type LeasedJob } from '@holdfast/con
 import { describedValue } from '@holdfast/contract/rules';
 import { flowMethods, type MemberReads, NO_FLOW } from '../flows/flow-context.js';
 import { type ContextRunner, runInCurrentContext } from '../runtime/context-runner.js';
+import type { TimeLimit } from '../runtime/time-limit.js';
 import { warnOnce } from '../runtime/warn-once.js';
 import type { Writable } from '../runtime/writable.js';
 import { HandlerCall } from '../steps/handler/handler-call.js';
 import { createStep } from '../steps/handler/step-runner.js';
 import type { StepParts } from '../steps/recording/step-parts.js';
 import { StepRecorder } from '../steps/recording/step-recorder.js';
+import { Cleanups } from './cleanups.js';
 import type { StepContext } from './handler.js';
 import type { Outcome } from './outcome.js';
 import { type EventJob, toEventJob } from './worker-events.js';
@@ -55,10 +57,14 @@ export class RunningJob implements StepContext {
   flowReads: MemberReads | undefined;
   /** Set while the worker is closing. The next step throws it, because that step might not end in time. */
   handover: JobAbortedError | undefined;
+  /** Present if the attempt has a `timeoutMs`. */
+  timeLimit: TimeLimit | undefined;
   readonly call = new HandlerCall();
   #stepParts!: StepParts;
   #stepRecorder: StepRecorder | undefined;
   #step: StepContext['step'] | undefined;
+  #cleanups: Cleanups | undefined;
+  #isOver = false;
   readonly #leases: Leases;
   readonly #notes: Notes;
   readonly #runInContext: ContextRunner;
@@ -160,6 +166,22 @@ export class RunningJob implements StepContext {
       context: this,
     });
     return this.#step;
+  }
+
+  get defer(): StepContext['defer'] {
+    this.#cleanups ??= new Cleanups(this.#stepParts.clock, (error) => this.reportCleanupError(error));
+    if (this.#isOver) void this.#cleanups.run();
+    return this.#cleanups.defer;
+  }
+
+  /** Runs what the handler has deferred. Returns `undefined` if there is nothing to wait for. */
+  cleanUp(): Promise<void> | undefined {
+    this.#isOver = true;
+    return this.#cleanups?.run();
+  }
+
+  reportCleanupError(error: unknown): void {
+    this.#stepParts.reportError(error, 'cleanup', this.eventJob);
   }
 
   /** Counts log lines that an isolated handler dropped before sending, because of the log limit. */

@@ -110,10 +110,10 @@ export interface WorkerEvents {
   released: { readonly job: JobFacts; readonly delayMs?: number; readonly hold?: Hold };
   /** The job was cancelled. If an operator cancelled it, the signal is aborted but the handler may still be running. */
   cancelled: { readonly job: JobFacts; readonly by: 'handler' | 'operator' };
-  /** The attempt timed out but its handler is still running. Its slot has been freed. */
-  runaway: { readonly job: JobFacts; readonly timeoutMs: number };
-  /** A runaway handler has finished. */
-  runawayEnded: { readonly job: JobFacts; readonly durationMs: number };
+  /** A handler, or the callback of `step`, has timed out but is still running. The worker continues without it. */
+  runaway: { readonly job: JobFacts; readonly step?: string; readonly timeoutMs: number };
+  /** A runaway has finished. */
+  runawayEnded: { readonly job: JobFacts; readonly step?: string; readonly durationMs: number };
   /** The lease ended while the handler was running. The signal is aborted and the result will be discarded. */
   leaseLost: { readonly job: JobFacts };
   /**
@@ -136,7 +136,7 @@ export interface WorkerEvents {
  * job completed without it. With `note`, progress or log lines were lost. With `backoff`, the job's named backoff
  * function is missing or failed, and exponential backoff is used. With `schedule`, due ticks could not be handled.
  * With `flow`, flows could not be advanced. With `step`, a step could not be read or recorded, and is waiting for the
- * store.
+ * store. With `cleanup`, a function passed to `context.defer` threw or took too long.
  */
 export type WorkerActivity =
   | 'claim'
@@ -147,4 +147,5 @@ export type WorkerActivity =
   | 'backoff'
   | 'schedule'
   | 'flow'
-  | 'step';
+  | 'step'
+  | 'cleanup';

@@ -3,6 +3,7 @@ import {
   type EntryStore,
   InvalidArgumentError,
   type JobStore,
+  type LeasedJob,
   type LimitStore,
   type WorkerName,
 } from '@holdfast/contract';
@@ -11,10 +12,10 @@ import { checkInteger, checkKeys, checkText, STORE_LIMITS } from '@holdfast/cont
 import { defaultCodec } from '../codecs/default-codec.js';
 import { checkCodec, type PayloadCodec } from '../codecs/payload-codec.js';
 import { type AnySchemas, checkSchemas, type OutputSchemas } from '../codecs/schemas.js';
-import type { JobMap } from '../options/job-options.js';
+import type { JobDefaults, JobMap } from '../options/job-options.js';
 import { checkedStore } from '../runtime/checked-store.js';
-import { checkStepDefaults } from '../steps/handler/step-arguments.js';
 import type { StepOptions } from '../steps/step.js';
+import { checkedRetries, checkedStepDefaults, type StepSettings } from '../steps/step-policy.js';
 import type { StepHandler, StepHandlers } from './handler.js';
 import type { Backoffs } from './named-backoff.js';
 
@@ -55,10 +56,10 @@ export interface WorkerOptions<Jobs extends object = JobMap> {
   /** Custom backoff functions, for jobs with `backoff: { kind: 'named', name }`. */
   readonly backoffs?: Backoffs;
   /**
-   * Gives every `step.run` and `step.transaction` its own attempts, with these defaults, so that a `catch` sees only
-   * final failures. Default: the error of a step fails the job's attempt.
+   * Set it if handlers use steps. Each step is then retried as its job would be, and a `catch` sees only its final
+   * failure. An object sets defaults for the options of steps. Using steps without this option is deprecated.
    */
-  readonly steps?: StepOptions;
+  readonly steps?: boolean | StepOptions;
   /** How long `close` waits for running handlers before it aborts their signals, in milliseconds. Default: 10,000. */
   readonly graceMs?: number;
   /**
@@ -91,6 +92,16 @@ export interface WorkerOptions<Jobs extends object = JobMap> {
   readonly onClose?: () => Promise<void>;
 }
 
+/** The key of a worker option that is not part of the public API. Its value is a `RootDefaults`. */
+export const ROOT_DEFAULTS = Symbol('root defaults');
+
+/** The settings of a whole application, which any nearer setting overrides. */
+export interface RootDefaults {
+  readonly defaults?: JobDefaults | undefined;
+  readonly steps?: boolean | StepOptions | undefined;
+  readonly replayAfterEachStep?: boolean | undefined;
+}
+
 /** Validated worker options, with defaults applied. */
 export interface WorkerPlan {
   readonly store: WorkerStore;
@@ -105,9 +116,11 @@ export interface WorkerPlan {
   readonly leaseMs: number;
   /** Infinity means no limit. */
   readonly timeoutMs: number;
+  /** The limit that applies to a job. */
+  readonly timeoutMsOf: (job: LeasedJob) => number;
   readonly backoffs: Backoffs;
   readonly retryOnError: boolean;
-  readonly steps: StepOptions | undefined;
+  readonly steps: StepSettings;
   readonly graceMs: number;
   readonly name: WorkerName;
   readonly codec: PayloadCodec;
@@ -126,12 +139,14 @@ export interface WorkerPlan {
 const PARALLEL_CLAIMS_FROM = 64;
 
 /** @throws InvalidArgumentError if an option is invalid */
-export function planWorker<Jobs extends object>(options: WorkerOptions<Jobs>): WorkerPlan {
+export function planWorker<Jobs extends object>(
+  options: WorkerOptions<Jobs> & { readonly [ROOT_DEFAULTS]?: RootDefaults },
+): WorkerPlan {
   const queues = checkedQueues(options.queue);
   checkText('name', options.name, STORE_LIMITS.workerNameBytesMax);
   const store = checkedStore(options.store, 'claim');
   const { codec = defaultCodec, graceMs = 10_000, scheduler = true, coordinator = true, reportDeaths = true } = options;
-  const { retryOnError = true, steps } = options;
+  const { retryOnError = true, [ROOT_DEFAULTS]: root = {} } = options;
   for (const [option, value] of Object.entries({ scheduler, coordinator, reportDeaths, retryOnError })) {
     checkBoolean(option, value);
   }
@@ -139,6 +154,8 @@ export function planWorker<Jobs extends object>(options: WorkerOptions<Jobs>): W
   const schemas = options.schemas as AnySchemas | undefined;
   checkSchemas(schemas);
   const run = checkedRun(options);
+  // Producers copy the root default into each job, where it must not override the worker's own limit.
+  const overriddenMs = options.timeoutMs === undefined ? undefined : root.defaults?.timeoutMs;
   return {
     ...planHandlers(options),
     queues,
@@ -153,9 +170,24 @@ export function planWorker<Jobs extends object>(options: WorkerOptions<Jobs>): W
     onClose: options.onClose ?? (async () => {}),
     ...run,
     retryOnError,
-    steps: steps && !retryOnError && steps.maxAttempts === undefined ? { ...steps, maxAttempts: 1 } : steps,
+    timeoutMsOf: ({ timeoutMs }) => (timeoutMs === undefined || timeoutMs === overriddenMs ? run.timeoutMs : timeoutMs),
+    steps: planSteps(options.steps, retryOnError, root),
     parallelClaims: usesParallelClaims(store, run.concurrency),
     graceMs: checkedGrace(graceMs),
+  };
+}
+
+function planSteps(steps: WorkerOptions['steps'], retryOnError: boolean, root: RootDefaults): StepSettings {
+  const { timeoutMs: rootMs = null, backoff, ...attempts } = checkedStepDefaults(root.steps) ?? {};
+  const own = checkedStepDefaults(steps ?? Boolean(root.steps));
+  return {
+    defaults: own && own.timeoutMs === undefined ? { ...own, timeoutMs: rootMs } : own,
+    retryOnError,
+    replayAfterEachStep: root.replayAfterEachStep ?? false,
+    root: {
+      jobs: checkedRetries(root.defaults ?? {}),
+      steps: { ...attempts, ...(backoff && { backoff: checkedRetries({ backoff }).backoff }) },
+    },
   };
 }
 
@@ -168,7 +200,7 @@ export function checkedRun(
   options: Pick<WorkerOptions, 'concurrency' | 'leaseMs' | 'timeoutMs' | 'backoffs' | 'steps'>,
 ): Pick<WorkerPlan, 'concurrency' | 'leaseMs' | 'timeoutMs' | 'backoffs'> {
   const { concurrency = 10, leaseMs = 30_000, timeoutMs, backoffs = {}, steps } = options;
-  if (steps !== undefined) checkStepDefaults(steps);
+  checkedStepDefaults(steps);
   return {
     concurrency: checkedInteger('concurrency', concurrency, 1, STORE_LIMITS.claimJobsMax),
     leaseMs: checkedInteger('leaseMs', leaseMs, STORE_LIMITS.leaseMsMin, STORE_LIMITS.leaseMsMax),

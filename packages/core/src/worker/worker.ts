@@ -9,10 +9,9 @@ import { type BackgroundTask, backgroundTasksOf, warnUnknownOptions } from '@hol
 import { supportsEntries } from '@holdfast/contract/rules';
 import { readPayload } from '../codecs/read-payload.js';
 import { asError } from '../errors/error-cause.js';
-import { codesOf, fromJobError } from '../errors/job-error.js';
 import type { JobMap } from '../options/job-options.js';
 import { type ContextRunner, runInCurrentContext } from '../runtime/context-runner.js';
-import { endsWithin } from '../runtime/delays.js';
+import { ABORT_MS, endsWithin } from '../runtime/delays.js';
 import { Emitter, warn } from '../runtime/emitter.js';
 import { ResultRecorder } from '../schedules/result-recorder.js';
 import { joinSharedScheduler } from '../schedules/scheduler/shared-scheduler.js';
@@ -22,9 +21,10 @@ import { DeathReporter } from './death-reporter.js';
 import { endedAttemptsOf } from './ended-attempts.js';
 import { JobNotes } from './job-notes.js';
 import { LeaseRenewer } from './lease-renewer.js';
+import { namedDelayMs } from './named-backoff.js';
 import { RerunThrottle } from './rerun-throttle.js';
 import { type RunParts, runJob } from './run-job.js';
-import { ABORT_MS, type Runaway, Runaways } from './runaways.js';
+import { type Runaway, Runaways } from './runaways.js';
 import { RunningJob } from './running-job.js';
 import { Settlement } from './settlement.js';
 import { Slots } from './slots.js';
@@ -131,9 +131,7 @@ export class Worker<Jobs extends object = JobMap> {
     return this.#slots.handling;
   }
 
-  /**
-   * Lists the handlers that are still running although their attempts timed out. They hold neither a slot nor a lease.
-   */
+  /** Lists the handlers and step callbacks that are still running after their timeouts. They hold no slot or lease. */
   runaways(): Runaway[] {
     return this.#runaways.list();
   }
@@ -178,7 +176,7 @@ export class Worker<Jobs extends object = JobMap> {
   /**
    * Shuts the worker down gracefully. It stops claiming and gives running handlers `graceMs` milliseconds to finish
    * (default: the worker's `graceMs`). Then it aborts their signals and releases the unfinished jobs without counting
-   * the attempt. After half of that time, a job with steps is released before its next step.
+   * the attempt. After half of that time, the `steps` option releases a job before its next step.
    *
    * Resolves within `graceMs` plus 3 seconds even if handlers or the store hang, and leaves no timers. It does not wait
    * for runaway handlers. Repeated calls return the same promise.
@@ -260,6 +258,8 @@ export class Worker<Jobs extends object = JobMap> {
   }
 
   async #releaseRuns(runs: readonly RunningJob[]): Promise<void> {
+    const cleanups = [...this.#slots.runs].flatMap((run) => run.cleanUp() ?? []);
+    if (cleanups.length > 0) await endsWithin(this.#plan.clock, LAST_CALLS_MS / 2, Promise.all(cleanups));
     await this.#notes.flush(runs);
     await Promise.all(runs.map((run) => this.#release(run.eventJob)));
   }
@@ -280,7 +280,7 @@ export class Worker<Jobs extends object = JobMap> {
   }
 
   #createRunParts(): RunParts {
-    const { store, codec, schemas, clock, handlerOf, timeoutMs, backoffs, retryOnError, steps } = this.#plan;
+    const { store, codec, schemas, clock, handlerOf, timeoutMsOf, backoffs, retryOnError, steps } = this.#plan;
     const endedAttempts = endedAttemptsOf(store);
     return {
       store,
@@ -288,8 +288,7 @@ export class Worker<Jobs extends object = JobMap> {
       schemas,
       clock,
       handlerOf,
-      timeoutMs,
-      backoffs,
+      timeoutMsOf,
       retryOnError,
       steps,
       throttle: new RerunThrottle(store, clock),
@@ -304,17 +303,15 @@ export class Worker<Jobs extends object = JobMap> {
       reportError: (error, during, job) => this.#reportError(error, during, job),
       onHandled: (run, outcome) => this.#slots.handled(run, outcome),
       onAccepted: (job, outcome, runMs) => endedAttempts.emit({ job, outcome, runMs }),
-      onStepFailed: (job, step, { error: stored, properties = '{}', failures, next }) => {
-        const error = fromJobError(stored, codesOf(JSON.parse(properties)));
-        this.#events.emit('stepFailed', {
-          job,
-          step,
-          failures,
-          error,
-          failure: error,
-          ...(typeof next === 'object' && next),
-        });
+      namedDelayMs: (name, attempt, thrown, job) => {
+        try {
+          return namedDelayMs(backoffs, name, attempt, thrown, job);
+        } catch (error) {
+          this.#reportError(error, 'backoff', job);
+          return undefined;
+        }
       },
+      onStepFailed: (event) => this.#events.emit('stepFailed', { ...event, failure: event.error }),
       onEnded: (run) => this.#slots.end(run),
       deadListeners: this.#deadListeners,
     };

@@ -1,6 +1,6 @@
 import type { JobStore } from '@holdfast/contract';
 import { supportsFlows } from '@holdfast/contract/rules';
-import { checkLimitDeclaration, Flows, type FlowsOptions } from '@holdfast/core';
+import { checkedRun, checkLimitDeclaration, Flows, type FlowsOptions } from '@holdfast/core';
 import type { FactoryProvider, InjectionToken, Provider } from '@nestjs/common';
 import { DiscoveryService, ModulesContainer } from '@nestjs/core';
 import { ASYNC_OPTION_RULES, providersOf } from '../async-options.js';
@@ -61,6 +61,7 @@ export function storeProviders(name: string | undefined): FactoryProvider[] {
         checkBeforeOpening(discovery);
         checkLimitDeclaration({ limiters: options?.limiters });
         checkRootDefaults(options?.defaults);
+        checkedRun({ steps: options?.steps ?? false });
         const stores = BootStores.of(modules);
         if (overrides !== undefined) return stores.add(overrides.openStore(name ?? DEFAULT_CONNECTION));
         const location = new StoreLocation(options?.store?.location, stores);

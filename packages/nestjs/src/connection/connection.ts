@@ -28,6 +28,7 @@ export interface RuntimeOverrides {
   /** The clock of workers and stores. */
   readonly clock: Clock;
   readonly schedulerOptions: Pick<SchedulerOptions, 'clock' | 'maintenanceMs'>;
+  readonly replayAfterEachStep?: boolean;
   /** Opens a replacement for the connection's configured store, which is never opened. */
   openStore(connection: string): Promise<JobStore>;
   /** Called once for each connection, before any of its queues is created. */

@@ -15,6 +15,7 @@ export const HOLDFAST_OPTION_RULES: Record<keyof HoldfastOptions, OptionRule> = 
   openTimeoutMs: CHECKED_ELSEWHERE,
   lockWaitMs: CHECKED_ELSEWHERE,
   defaults: CHECKED_ELSEWHERE,
+  steps: CHECKED_ELSEWHERE,
   limiters: CHECKED_ELSEWHERE,
   alerts: CHECKED_ELSEWHERE,
   history: FLAG,

@@ -55,7 +55,10 @@ export function createJobContext({
   ...fields
 }: ContextFields = {}): StepContext & {
   readonly reported: { readonly progress: readonly unknown[]; readonly lines: readonly string[] };
+  /** Calls the functions that the handler has passed to `defer`, the latest first. */
+  runDeferred(): Promise<void>;
 } {
+  const cleanups: (() => unknown)[] = [];
   const reported = { progress: [] as unknown[], lines: [] as string[] };
   return {
     reported,
@@ -66,6 +69,10 @@ export function createJobContext({
     extend: async () => {},
     progress: (value) => void reported.progress.push(value),
     log: (line) => void reported.lines.push(line),
+    defer: (cleanup) => void cleanups.push(cleanup),
+    async runDeferred() {
+      while (cleanups.length > 0) await cleanups.pop()?.();
+    },
     step: directSteps(steps, signal),
     ...flowMethods({
       dependencyPage: async () => ({ outcomes: Object.entries(dependencies), more: false }),

@@ -12,6 +12,11 @@ export interface HoldfastTestingOptions {
   readonly attemptsMax?: number;
   /** With `inline`: how long an `enqueue` waits for handlers, in real milliseconds, as for `drain`. Default: 4,000. */
   readonly timeoutMs?: number;
+  /**
+   * Suspends a handler after each of its steps and runs it again from the top, as production may. This reveals side
+   * effects outside steps, and resources that `context.defer` does not release. Default: false.
+   */
+  readonly replayAfterEachStep?: boolean;
   /** The initial time of the virtual clock. Default: the current time. */
   readonly now?: Date | number;
   /**

@@ -19,6 +19,7 @@ const OPTIONS: OptionKinds<Omit<HoldfastTestingOptions, 'connections'>> = {
   inline: 'flag',
   attemptsMax: 'number',
   timeoutMs: 'number',
+  replayAfterEachStep: 'flag',
   now: 'number',
 };
 

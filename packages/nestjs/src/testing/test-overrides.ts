@@ -29,6 +29,7 @@ const MAINTENANCE_MS = 6 * 3_600_000;
 export class TestOverrides implements RuntimeOverrides {
   readonly clock: VirtualClock;
   readonly schedulerOptions: RuntimeOverrides['schedulerOptions'];
+  readonly replayAfterEachStep: boolean;
   readonly workers: HeldWorkers;
   readonly enqueued = new EnqueuedJobs();
   readonly stores: MemoryStore[] = [];
@@ -47,8 +48,9 @@ export class TestOverrides implements RuntimeOverrides {
   readonly #inline: boolean;
 
   constructor(@Inject(HOLDFAST_TESTING_OPTIONS) options: HoldfastTestingOptions) {
-    const { inline = false, now, ...inlineDrain } = options;
+    const { inline = false, replayAfterEachStep = false, now, ...inlineDrain } = options;
     this.#inline = inline;
+    this.replayAfterEachStep = replayAfterEachStep;
     this.inlineDrain = inlineDrain;
     this.clock = new VirtualClock({ wallMs: Number(now ?? Date.now()) });
     this.schedulerOptions = { clock: this.clock, maintenanceMs: MAINTENANCE_MS };

@@ -26,13 +26,15 @@ export function logWorker(worker: string, logger: Logger, on: AddListener): void
         : `${nameOf(job)} was cancelled while running. Its signal was aborted.`,
     );
   });
-  on('runaway', ({ job, timeoutMs }) => {
+  on('runaway', ({ job, step, timeoutMs }) => {
     logger.warn(
-      `${nameOf(job)} timed out after ${timeoutMs} ms, but its handler ignores the abort signal and is still running.`,
+      `${nameOf(job)} timed out after ${timeoutMs} ms, but its ${runawayName(step)} ignores the abort signal and is still running.`,
     );
   });
-  on('runawayEnded', ({ job, durationMs }) => {
-    logger.log(`${nameOf(job)} had timed out, and its handler finally ended after ${Math.round(durationMs)} ms.`);
+  on('runawayEnded', ({ job, step, durationMs }) => {
+    logger.log(
+      `${nameOf(job)} had timed out, and its ${runawayName(step)} finally ended after ${Math.round(durationMs)} ms.`,
+    );
   });
   on('released', ({ job, delayMs, hold }) => {
     if (hold !== undefined)
@@ -84,6 +86,10 @@ export function logUnhandled({ queue, name, handled }: UnhandledName, logger: Lo
 
 function nameOf({ id, queue, name, attempt, maxAttempts }: JobFacts): string {
   return `Job ${id} (${queue}/${name}), attempt ${attempt}${maxAttempts === null ? '' : ` of ${maxAttempts}`},`;
+}
+
+function runawayName(step: string | undefined): string {
+  return step === undefined ? 'handler' : `step ${JSON.stringify(step)}`;
 }
 
 function summaryOf(error: unknown): string {

@@ -27,14 +27,14 @@ export const WORKER_EVENTS = Object.keys(ENDS_ATTEMPT) as (keyof WorkerEvents)[]
 /** The scopes of one worker's running attempts, kept so that hooks can share them. */
 export class JobScopes {
   readonly #open = new Map<string, JobScope>();
-  /** Attempts that timed out while their handlers keep running. Their scopes are needed for `runawayEnded`. */
-  readonly #runaways = new Set<string>();
+  /** The attempts whose handler or step callbacks keep running. Their scopes are needed for `runawayEnded`. */
+  readonly #runaways = new Map<string, { readonly scope: JobScope; count: number }>();
 
   /** The `started` hooks of attempts that have not entered their scope yet. */
   readonly #starting = new Map<string, (() => void)[]>();
 
   get size(): number {
-    return this.#open.size;
+    return new Set([...this.#open.keys(), ...this.#runaways.keys()]).size;
   }
 
   begin(job: Job, context: JobContext): JobScope {
@@ -55,7 +55,7 @@ export class JobScopes {
 
   /** Creates a scope if there is none: a job with an unreadable payload skips its handler but still triggers hooks. */
   of(job: JobFacts): JobScope {
-    return this.#open.get(job.token) ?? new JobScope(job);
+    return this.#open.get(job.token) ?? this.#runaways.get(job.token)?.scope ?? new JobScope(job);
   }
 
   /** Drops each scope after its attempt's last event. Call it after all other listeners have been added. */
@@ -65,13 +65,14 @@ export class JobScopes {
         const token = event.job?.token;
         if (token === undefined || !ENDS_ATTEMPT[name](event as never)) return;
         this.#starting.delete(token);
-        if (!this.#runaways.has(token)) this.#open.delete(token);
+        this.#open.delete(token);
       });
     }
-    worker.on('runaway', ({ job }) => void this.#runaways.add(job.token));
+    worker.on('runaway', ({ job }) => {
+      this.#runaways.set(job.token, { scope: this.of(job), count: (this.#runaways.get(job.token)?.count ?? 0) + 1 });
+    });
     worker.on('runawayEnded', ({ job }) => {
-      this.#runaways.delete(job.token);
-      this.#open.delete(job.token);
+      if (--this.#runaways.get(job.token)!.count === 0) this.#runaways.delete(job.token);
     });
   }
 }

@@ -8,6 +8,7 @@ import {
   type WorkerEvent,
   type WorkerEvents,
 } from '@holdfast/core';
+import { ROOT_DEFAULTS } from '@holdfast/core/internal';
 import { Logger } from '@nestjs/common';
 import { type Connection } from '../connection/connection.js';
 import { ProcessorOptionError } from '../holdfast.errors.js';
@@ -28,11 +29,13 @@ const FAILURES = ['failed', 'dead', 'stepFailed'] as const;
 export function makeWorker(plan: QueueWorkerPlan, calls: ProcessorCalls, role: 'main' | 'temporary'): Worker {
   const { queue, queueName, connection, listeners, options, dynamic } = plan;
   const { autoStart: _, ...workerOptions } = options;
-  const { graceMs, onFailure } = connection.options;
+  const { graceMs, onFailure, defaults, steps } = connection.options;
+  const root = { [ROOT_DEFAULTS]: { defaults, steps, replayAfterEachStep: connection.overrides?.replayAfterEachStep } };
   const registered = connection.queues.settings(queue);
   const { codec = registered?.codec, schemas = registered?.schemas } = options;
   const scopes = needsScopes(listeners, connection) ? new JobScopes() : undefined;
   const worker = created(plan, {
+    ...root,
     ...workerOptions,
     ...handlersOf(plan, calls, scopes),
     ...timeAndStore(connection),

@@ -15,11 +15,12 @@ import { UnhandledNames } from './unhandled-names.js';
 import { WorkerInstances } from './worker-instances.js';
 import { planOfName, type QueueWorkerPlan } from './worker-plans.js';
 
-/** A handler that is still running after its attempt timed out. */
+/** A handler, or the callback of a step, that is still running after it timed out. */
 export interface RunawayHandler {
   readonly id: JobId;
   readonly name: string;
   readonly attempt: number;
+  readonly step?: string;
   readonly timeoutMs: number;
   readonly runningMs: number;
 }
@@ -156,9 +157,7 @@ export class QueueWorker {
       unhandled: this.#unhandled?.seen ?? [],
       state: this.#state,
       running: all.reduce((sum, { running }) => sum + running, 0),
-      runaways: runaways.map(({ job: { id, name, attempt }, timeoutMs, runningMs }) => {
-        return { id, name, attempt, timeoutMs, runningMs };
-      }),
+      runaways: runaways.map(({ job: { id, name, attempt }, ...rest }) => ({ id, name, attempt, ...rest })),
     };
   }
 

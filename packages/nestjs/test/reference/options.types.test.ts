@@ -38,7 +38,7 @@ type TestingKeys = KeysOf<
 /** The options under each heading. A section leaves out those for which it refers to another section. */
 const SECTIONS = {
   forRoot: exactly<KeysOf<nestjs.HoldfastOptions | nestjs.OnConnection>>()(
-    'store connection defaults limiters workers scheduler graceMs openTimeoutMs lockWaitMs globalEnhancers around onFailure tracing alerts history historyMaxAgeMs',
+    'store connection defaults steps limiters workers scheduler graceMs openTimeoutMs lockWaitMs globalEnhancers around onFailure tracing alerts history historyMaxAgeMs',
   ),
   Alerts: exactly<keyof nestjs.AlertOptions>()('webhook notify label dashboardUrl heartbeatUrl thresholds redact'),
   registerQueue: exactly<Exclude<keyof nestjs.RegisterQueueOptions, keyof core.QueueOptions>>()(
@@ -96,7 +96,7 @@ const SECTIONS = {
   ),
   classSchema: exactly<keyof nestjs.ClassSchemaOptions>()('whitelist forbidNonWhitelisted groups'),
   Testing: exactly<TestingKeys>()(
-    'inline now connections attemptsMax timeoutMs patienceMs clock random retention ignoresTransactions wallMs times when',
+    'inline replayAfterEachStep now connections attemptsMax timeoutMs patienceMs clock random retention ignoresTransactions wallMs times when',
   ),
 };
 

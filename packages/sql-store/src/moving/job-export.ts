@@ -1,6 +1,5 @@
-import type { Backoff } from '@holdfast/contract';
 import type { ExportedAttempt, ExportedEnd, ExportedJob, ExportedKey } from '@holdfast/contract/moving';
-import { payloadOf, resultIn } from '../rows/columns.js';
+import { backoffOf, payloadOf, resultIn } from '../rows/columns.js';
 import { DEBOUNCED } from '../rows/debounced.js';
 import { type ActionRow, type AttemptRow, actionOf, attemptOf, headersOf, isRealAttempt } from '../rows/job-rows.js';
 import { markOf, withoutMark } from '../rows/marks.js';
@@ -62,16 +61,6 @@ function groupOf({ number, state, group_key = null, group_position = null, cost 
 /** Key checks are not exported, so a follower that only waits for its check is exported as resumed. */
 function staysSuspended(row: ExportRow): boolean {
   return isSuspended(row) && (row.held_until_ms === null || typeof row.follows === 'number');
-}
-
-function backoffOf(row: ExportRow): Backoff {
-  return {
-    kind: row.backoff_name !== null ? 'named' : row.backoff_doubles ? 'exponential' : 'fixed',
-    jitter: row.backoff_jitter as Backoff['jitter'],
-    baseMs: row.backoff_base_ms,
-    maxMs: row.backoff_max_ms,
-    ...(row.backoff_name === null ? {} : { name: row.backoff_name }),
-  };
 }
 
 function keyOf(row: ExportRow): { dedupe?: ExportedKey } {

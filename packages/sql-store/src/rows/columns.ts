@@ -1,7 +1,25 @@
 import type { AckItem, Backoff, Payload } from '@holdfast/contract';
 import { payloadBytes } from '@holdfast/contract/rules';
 
-export function backoffColumns({ kind, baseMs, maxMs, jitter, name }: Backoff) {
+export interface BackoffColumns {
+  readonly backoff_base_ms: number;
+  readonly backoff_max_ms: number;
+  readonly backoff_doubles: boolean;
+  readonly backoff_jitter: string;
+  readonly backoff_name: string | null;
+}
+
+export function backoffOf(row: BackoffColumns): Backoff {
+  return {
+    kind: row.backoff_name !== null ? 'named' : row.backoff_doubles ? 'exponential' : 'fixed',
+    jitter: row.backoff_jitter as Backoff['jitter'],
+    baseMs: row.backoff_base_ms,
+    maxMs: row.backoff_max_ms,
+    ...(row.backoff_name === null ? {} : { name: row.backoff_name }),
+  };
+}
+
+export function backoffColumns({ kind, baseMs, maxMs, jitter, name }: Backoff): BackoffColumns {
   return {
     backoff_base_ms: baseMs,
     backoff_max_ms: maxMs,

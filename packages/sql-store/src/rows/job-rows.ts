@@ -9,9 +9,9 @@ import type {
   OperatorAction,
   Retention,
 } from '@holdfast/contract';
-import { errorSummary, isFlowMemberTag } from '@holdfast/contract/internal';
+import { backoffDetail, errorSummary, isFlowMemberTag } from '@holdfast/contract/internal';
 import { boundsOf, keptUntilMs, retentionOf } from '@holdfast/contract/rules';
-import { payloadOf, type ResultColumns, resultIn } from './columns.js';
+import { type BackoffColumns, backoffOf, payloadOf, type ResultColumns, resultIn } from './columns.js';
 import { clonedFromOf } from './debounced.js';
 import { type JobIds, NO_MATCH, tokenText } from './job-ids.js';
 import type { AttemptNoteRow } from './note-rows.js';
@@ -72,7 +72,7 @@ export interface ContentRow extends Pick<StoredJobRow, 'number' | 'updated_at_ms
   readonly timeout_ms: number | null;
 }
 
-export interface JobDetailRow extends StoredJobRow, ContentRow {
+export interface JobDetailRow extends StoredJobRow, ContentRow, Partial<BackoffColumns> {
   readonly dedupe_key: string | null;
   readonly cost?: number | null;
   /** For a follower: the latest earlier holder of its key. */
@@ -188,6 +188,7 @@ export class RowReader {
       payload: payloadOf(row.payload_text, row.payload_bytes),
       ...given('timeoutMs', row.timeout_ms, same),
       ...given('headers', row.headers, headersOf),
+      ...(row.backoff_jitter !== undefined && backoffDetail(backoffOf(row as BackoffColumns))),
       ...given('dedupeKey', row.dedupe_key, same),
       ...given('follows', row.follows ?? null, (number) => this.#jobIds.id(number)),
       ...given('cost', row.cost ?? null, same),

@@ -230,11 +230,12 @@ export const detail: Statement<'detail'> = {
   async run(db, [number]) {
     const [row] = await db.rows<DetailRow>(sql`
       select ${rowColumns(db, undefined)}, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedupe_key, j.cloned_from,
+        j.backoff_base_ms, j.backoff_max_ms, j.backoff_doubles, j.backoff_jitter, j.backoff_name,
         e.result_text, e.result_bytes, e.result_size, e.cancel_cause, e.token as acked_token, e.worker as acked_worker,
         e.leased_at_ms as acked_leased_at_ms, ${FOLLOWS} as follows
       from ${joins({})} where j.number = ${number}`);
     if (row === undefined) return [];
-    return [{ ...row, ...(await historyOf(db, number)) }];
+    return [{ ...row, backoff_doubles: Number(row.backoff_doubles) === 1, ...(await historyOf(db, number)) }];
   },
 };
 

@@ -59,6 +59,7 @@ const ROW = `
 export const DETAIL = `
 with ${MOMENT}
 select ${ROW}, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedupe_key, j.cloned_from,
+  j.backoff_base_ms, j.backoff_max_ms, j.backoff_doubles, j.backoff_jitter, j.backoff_name,
   ${fromAnyState('cost')}, ${FOLLOWS} as follows,
   e.result_text, e.result_bytes, e.result_size, e.cancel_cause, e.token as acked_token, e.worker as acked_worker,
   e.leased_at_ms as acked_leased_at_ms,

@@ -40,7 +40,9 @@ export class Scenario {
       flows: { completed: bounds(), dead: bounds() },
     };
     this.worker = {
-      ...(random.chance(0.4) && { steps: { ...STEP_RETRIES, timeoutMs: 5000 } }),
+      ...(random.chance(0.7) && {
+        steps: random.pick([true, { timeoutMs: 5000 }, { ...STEP_RETRIES, timeoutMs: 5000 }]),
+      }),
       ...(random.chance(0.5) && { codec: BINARY_CODEC }),
       ...(random.chance(0.3) && { timeoutMs: 3000 }),
       ...(random.chance(0.2) && { retryOnError: false }),

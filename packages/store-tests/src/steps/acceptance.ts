@@ -25,6 +25,7 @@ export function exerciseSteps(test: FlowTest): void {
   const add = (title: string, run: (deployment: Deployment) => Promise<void>, retention = {}) =>
     test(title, (createStorage) => Deployment.run(createStorage, run, retention));
   add('a retry repeats only the step that threw', retryJob);
+  add('a step waits for the backoff of its job, until an operator runs that now', inheritBackoff);
   add('a sleep uses no lease or attempt, and survives a restart', (it) => sleep(it, { handler: sleeper }));
   add('an isolated handler sleeps likewise', (it) => sleep(it, { isolation: 'thread', file: SLEEPER }));
   add('early messages are received in order, and then a receive times out', receiveEarly);
@@ -70,6 +71,18 @@ async function retryJob(deployment: Deployment): Promise<void> {
   });
   await untilJob(deployment, await enqueue(deployment, RETRY_AT_ONCE), { result: 'abc', attempts: 2 });
   expect(callbacks.map(({ mock }) => mock.calls.length)).toEqual([1, 2, 1]);
+}
+
+async function inheritBackoff(deployment: Deployment): Promise<void> {
+  const backoff = { kind: 'fixed', baseMs: 3_000_000, jitter: 'none' } as const;
+  const pay = vi.fn(() => 'paid').mockImplementationOnce(decline);
+  deployment.startWorkers({ queue: QUEUE, steps: true, handler: (_, { step }) => step.run('pay', pay) });
+  const id = await enqueue(deployment, { maxAttempts: 2, backoff });
+  await untilJob(deployment, id, { state: 'scheduled', backoff });
+  const { runAtMs, enqueuedAtMs } = (await deployment.store.job(id))!;
+  expect(runAtMs - enqueuedAtMs).toBeGreaterThan(backoff.baseMs / 2);
+  await deployment.queue(QUEUE).runNow([id]);
+  await untilJob(deployment, id, { result: 'paid', attempts: 1 });
 }
 
 async function sleep(deployment: Deployment, handling: object): Promise<void> {

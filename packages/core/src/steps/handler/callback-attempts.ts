@@ -1,14 +1,13 @@
-import { CancelJob, RateLimited, RetryAfter, Snooze, StepUsageError } from '@holdfast/contract';
-import { hashOf } from '@holdfast/contract/internal';
-import { backoffMs, describedValue } from '@holdfast/contract/rules';
-import { isCausedByAbort, isUnrecoverable } from '../../errors/handler-errors.js';
+import { CancelJob, RateLimited, Snooze, StepUsageError } from '@holdfast/contract';
+import { describedValue } from '@holdfast/contract/rules';
+import { isCausedByAbort } from '../../errors/handler-errors.js';
 import { toJobError } from '../../errors/job-error.js';
 import type { StepRun, StepTransaction } from '../step.js';
+import { afterFailure, type StepPolicy } from '../step-policy.js';
 import { hasEnded, type StepRecord, type StoredValue } from '../storage/step-records.js';
 import { CallbackCall } from './callback-call.js';
 import { errorProperties } from './error-copies.js';
-import type { RetryPolicy, StepPolicy } from './step-arguments.js';
-import type { StepBackend, StepFailure, StepStatus } from './step-backend.js';
+import type { StepBackend, StepStatus } from './step-backend.js';
 import type { CalledStep } from './step-scope.js';
 import type { StepTracker, TrackerParts } from './step-tracker.js';
 
@@ -104,7 +103,7 @@ export class CallbackAttempts {
     const record: StepTransaction['record'] = async (value, options) => {
       call.throwIfTimedOut();
       const transaction = options?.transaction ?? tracker.misused(name, 'must call record(value, { transaction }).');
-      call.isCommitting = true;
+      call.beginCommit();
       await transactions.record(name, await this.#encode(name, value, 'result'), transaction).catch((error) => {
         if (error instanceof StepUsageError) tracker.interrupt(error);
         throw error;
@@ -128,30 +127,33 @@ export class CallbackAttempts {
   }
 
   #call({ policy }: CallbackStep, step: StepRecord, call: CallbackCall, callback: () => unknown): Promise<unknown> {
-    return this.#backend.around(step, () => call.run(callback, this.#parts.clock, policy));
+    return this.#backend.around(step, () => call.run(callback, this.#backend, policy));
   }
 
   async #fail(
-    { called, key, policy: { retries } }: CallbackStep,
+    { called, policy }: CallbackStep,
     step: StepRecord,
     call: CallbackCall,
     thrown: unknown,
   ): Promise<StepStatus> {
     const tracker = this.#tracker;
     await tracker.failScope(call, thrown, call.timeout !== undefined);
-    tracker.throwIfInterrupted();
-    if (isCausedByAbort(thrown, this.#parts.context.signal.reason)) tracker.interrupt(thrown);
+    // A timeout is recorded even if the run is ending, because later runs must know that the outcome is unknown.
+    if (call.timeout === undefined) {
+      tracker.throwIfInterrupted();
+      if (isCausedByAbort(thrown, this.#parts.context.signal.reason)) tracker.interrupt(thrown);
+    }
     const isPostponement = thrown instanceof Snooze || thrown instanceof RateLimited;
     // The `catch` around such a step expects a final failure.
-    if (isPostponement && retries !== undefined) tracker.interrupt(thrown);
+    if (isPostponement && policy.retries !== undefined) tracker.interrupt(thrown);
     const isFailure = !isPostponement && !(thrown instanceof CancelJob);
     const failures = (step.failures ?? 0) + Number(isFailure);
-    const next = isFailure && retries !== undefined ? nextAfter(thrown, failures, retries, key) : 'rethrow';
+    const next = isFailure ? afterFailure(thrown, failures, policy) : 'rethrow';
     const isDetailed = called.scope.failures.length + called.scope.running <= DETAILED_ERRORS_MAX;
     const properties = errorProperties(thrown, isDetailed ? undefined : SHORT_ERROR_LENGTH);
     called.thrown = { error: thrown };
     return this.#backend
-      .fail(step.name, { error: toJobError(thrown), properties, failures, next })
+      .fail(step.name, { error: toJobError(thrown), properties, failures, next }, thrown)
       .catch(tracker.interrupt);
   }
 
@@ -168,13 +170,4 @@ export class CallbackAttempts {
       ? undefined
       : this.#tracker.checked(name, UNSTORABLE, () => this.#backend.encode(value, path));
   }
-}
-
-function nextAfter(thrown: unknown, failures: number, policy: RetryPolicy, key: string): StepFailure['next'] {
-  if (isUnrecoverable(thrown) || failures >= (policy.maxAttempts ?? Number.POSITIVE_INFINITY)) return 'fail';
-  if (thrown instanceof RetryAfter) return { retryInMs: thrown.delayMs };
-  // Jitter that derives from the key differs between jobs, but is repeatable in tests.
-  let draws = 0;
-  const fraction = (): number => Number.parseInt(hashOf(key, failures, draws++).slice(0, 8), 16) / 2 ** 32;
-  return { retryInMs: backoffMs(policy.backoff, failures, { fraction }) };
 }

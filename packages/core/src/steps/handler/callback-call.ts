@@ -1,6 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { type Clock, StepTimeoutError, type TimerHandle } from '@holdfast/contract';
-import type { StepPolicy } from './step-arguments.js';
+import { StepTimeoutError } from '@holdfast/contract';
+import type { StepPolicy } from '../step-policy.js';
+import type { CallbackTimeout, StepBackend } from './step-backend.js';
 import { type CalledStep, StepScope } from './step-scope.js';
 
 interface JobContext {
@@ -17,7 +18,6 @@ const currentCall = new AsyncLocalStorage<CallbackCall>();
 
 /** One call of a step's callback, with its time limit and the steps that are nested in it. */
 export class CallbackCall extends StepScope {
-  /** Set once a transaction may commit at any moment, after which it must not be reported as timed out. */
   isCommitting = false;
   timeout: StepTimeoutError | undefined;
   readonly #name: string;
@@ -25,7 +25,7 @@ export class CallbackCall extends StepScope {
   readonly #outer: CallbackCall | undefined;
   readonly #onTimeout: ((error: StepTimeoutError) => void)[] = [];
   #signal: AbortSignal | undefined;
-  #timer: TimerHandle | undefined;
+  #endLimit: (() => void) | undefined;
   #hasReturned = false;
 
   /** The call of the given job that the running code belongs to, if any. */
@@ -42,7 +42,6 @@ export class CallbackCall extends StepScope {
     if (!(step.scope instanceof CallbackCall)) return;
     this.#outer = step.scope;
     step.scope.throwIfTimedOut();
-    step.scope.#onTimeout.push((error) => this.#timeOut(error));
   }
 
   /** Created on demand, because most callbacks never read it. */
@@ -56,10 +55,11 @@ export class CallbackCall extends StepScope {
   }
 
   /** Rejects at the time limit, even if the callback ignores its signal. */
-  run(callback: () => unknown, clock: Clock, policy: StepPolicy): Promise<unknown> {
+  run(callback: () => unknown, backend: StepBackend, policy: StepPolicy): Promise<unknown> {
     return new Promise((resolve, reject) => {
       this.#onTimeout.push(reject);
-      this.#setTimer(clock, policy);
+      const start = { name: this.#name, parent: this.#outer?.owner?.name, policy };
+      this.#endLimit = backend.start(start, (timeout) => this.#timeOut(timeout));
       void currentCall.run(this, async () => {
         try {
           const result = await callback();
@@ -68,7 +68,7 @@ export class CallbackCall extends StepScope {
         } catch (error) {
           reject(error);
         }
-        if (this.#timer) clock.clearTimer(this.#timer);
+        this.#endLimit?.();
       });
     });
   }
@@ -78,22 +78,16 @@ export class CallbackCall extends StepScope {
     if (this.timeout !== undefined) throw this.timeout;
   }
 
-  /** The worker's default is meant for one call, so it starts again if there were inner steps, which have it too. */
-  #setTimer(clock: Clock, policy: StepPolicy): void {
-    const { timeoutMs, isDefaultTimeout } = policy;
-    if (timeoutMs === undefined) return;
-    const endedSteps = this.steps.length - this.running;
-    const onDue = (): void => {
-      if (isDefaultTimeout && this.steps.length > endedSteps) this.#setTimer(clock, policy);
-      else this.#timeOut(new StepTimeoutError(this.#name, timeoutMs));
-    };
-    this.#timer = clock.setTimer(timeoutMs, onDue, true);
+  /** A transaction that may commit at any moment must not be reported as timed out. */
+  beginCommit(): void {
+    this.isCommitting = true;
+    this.#endLimit?.();
   }
 
-  #timeOut(error: StepTimeoutError): void {
+  #timeOut({ step, timeoutMs }: CallbackTimeout): void {
     if (this.isCommitting || this.#hasReturned) return;
-    this.timeout ??= error;
-    for (const listener of this.#onTimeout.splice(0)) listener(error);
+    this.timeout = new StepTimeoutError(step, timeoutMs);
+    for (const listener of this.#onTimeout.splice(0)) listener(this.timeout);
   }
 
   #lastValueOf(observable: Observable): Promise<unknown> {

@@ -1,6 +1,7 @@
 /** Keeps the parts of an error that a `catch` decides by, so that it decides the same way in a replay. */
 import {
   CancelJob,
+  HoldfastError,
   RateLimited,
   RetryAfter,
   Snooze,
@@ -9,13 +10,13 @@ import {
   UnrecoverableError,
 } from '@holdfast/contract';
 import { readOr } from '../../errors/error-cause.js';
-import type { StepRecord } from '../storage/step-records.js';
+import { isOutcomeUnknown, type StepRecord } from '../storage/step-records.js';
 
 type Properties = Record<string, unknown>;
 
 const LENGTH_MAX = 1000;
 /** These come first, so that they always fit. They may also be inherited. */
-const MAIN_PROPERTIES = ['code', 'name', 'status', 'statusCode'];
+const MAIN_PROPERTIES = ['code', 'name', 'outcome', 'status', 'statusCode'];
 /** Where `fetch`, Axios, Nest and the AWS SDK keep their codes. */
 const NESTED_OBJECTS = ['cause', 'response', 'data', '$metadata'];
 const DEPTH_MAX = 2;
@@ -29,6 +30,9 @@ const CLASSES_BY_CODE = new Map<unknown, { readonly prototype: Error }>([
   ['STEP_FAILED', StepFailedError],
   ['STEP_TIMEOUT', StepTimeoutError],
 ]);
+
+/** Marks an error that only shares its code with one of those classes. */
+const IS_FOREIGN = '$foreign';
 
 /** Returns the primitive properties that fit into about `lengthMax` characters, as JSON. Never throws. */
 export function errorProperties(thrown: unknown, lengthMax = LENGTH_MAX): string {
@@ -44,6 +48,7 @@ export function errorProperties(thrown: unknown, lengthMax = LENGTH_MAX): string
   const copy = (from: Properties, to: Properties, namesOf: (from: Properties) => string[], depth = 0): void => {
     for (const name of namesOf(from))
       if (!(name in to) && name !== 'stack' && fits(name, from[name])) to[name] = from[name];
+    if (CLASSES_BY_CODE.has(to.code) && !(from instanceof HoldfastError)) to[IS_FOREIGN] = true;
     for (const name of depth < DEPTH_MAX ? NESTED_OBJECTS : []) {
       const nested = from[name];
       if (!isObject(nested)) continue;
@@ -61,21 +66,24 @@ export function errorProperties(thrown: unknown, lengthMax = LENGTH_MAX): string
  * @param properties The parsed result of `errorProperties`.
  * @param stack Stacks are not recorded, so only the run in which the step failed has one.
  */
-export function replayedError({ name, state, error, pin }: StepRecord, properties: unknown, stack?: string): unknown {
+export function replayedError(step: StepRecord, properties: unknown, stack?: string): unknown {
+  const { name, state, error, pin } = step;
   const listed = { name: error?.class, message: error?.message };
   if (state !== 'failed') return isObject(properties) ? toError({ ...listed, ...properties }) : properties;
   const kept = isObject(properties) ? properties : {};
   const cause = toError({ ...kept, ...listed }, stack);
-  const failure = new StepFailedError(name, cause);
+  const failure = new StepFailedError(name, cause, isOutcomeUnknown(step));
   // The first run caught the original error, so this one must pass the same tests.
   return pin === undefined ? failure : Object.assign(failure, kept, { cause, step: name });
 }
 
-function toError({ cause, message = '', ...properties }: Properties, stack?: string): Error {
+function toError({ cause, message = '', [IS_FOREIGN]: isForeign, ...properties }: Properties, stack?: string): Error {
   const error = Object.assign(new Error(String(message)), properties);
   if (cause !== undefined) error.cause = isObject(cause) ? toError(cause) : cause;
   error.stack = stack ?? `${error.name}: ${error.message}`;
-  return Object.setPrototypeOf(error, (CLASSES_BY_CODE.get(properties.code) ?? Error).prototype);
+  // Records of release 0.1.0 lack the mark, but every HoldfastError has an `outcome`.
+  const type = isForeign || !('outcome' in properties) ? undefined : CLASSES_BY_CODE.get(properties.code);
+  return Object.setPrototypeOf(error, (type ?? Error).prototype);
 }
 
 function isObject(value: unknown): value is Properties {

@@ -1,75 +1,32 @@
 /** Validates the arguments of steps. The caller turns the errors into a `StepUsageError`. */
 import { types } from 'node:util';
-import { InvalidArgumentError, InvalidJobError, type NewJob } from '@holdfast/contract';
-import {
-  checkInteger,
-  checkKeys,
-  checkNewJobs,
-  checkText,
-  type JobShape,
-  STORE_LIMITS,
-  shapeOfJob,
-} from '@holdfast/contract/rules';
+import { InvalidArgumentError, type NewJob } from '@holdfast/contract';
+import { durationMs } from '@holdfast/contract/filter';
+import { checkInteger, checkKeys, checkNewJobs, checkText, STORE_LIMITS } from '@holdfast/contract/rules';
 import { encodeDrafts, type JobDraft } from '../../flows/producer/draft.js';
 import { checkJobOptions, jobWith } from '../../options/job-options.js';
-import type { PlainDraft, ReceiveOptions, StepOptions } from '../step.js';
+import type { PlainDraft, ReceiveOptions } from '../step.js';
 import { STEP_LIMITS } from '../storage/step-records.js';
 import type { StepBackend } from './step-backend.js';
 
 const NO_KEYS: ReadonlySet<string> = new Set();
-const STEP_OPTIONS = ['maxAttempts', 'backoff', 'timeoutMs'];
-
-export type RetryPolicy = Pick<JobShape, 'maxAttempts' | 'backoff'>;
-
-type RetryOptions = Omit<StepOptions, 'timeoutMs'>;
-
-export interface StepPolicy {
-  readonly retries: RetryPolicy | undefined;
-  readonly timeoutMs: number | undefined;
-  readonly isDefaultTimeout: boolean;
-}
 
 export function checkCallback(callback: unknown): void {
   if (typeof callback !== 'function') throw new InvalidArgumentError('callback', callback, 'a function');
 }
 
-/** Applies the worker's defaults. `retries` is `undefined` if the step leaves retries to its job. */
-export function checkedPolicy(options: StepOptions = {}, defaults?: StepOptions): StepPolicy {
-  checkKeys('options', options, STEP_OPTIONS);
-  const { maxAttempts = defaults?.maxAttempts, backoff = defaults?.backoff, timeoutMs = defaults?.timeoutMs } = options;
-  if (timeoutMs !== undefined && timeoutMs !== null) checkInteger('timeoutMs', timeoutMs, 1, STORE_LIMITS.timeoutMsMax);
-  const hasOwnAttempts = defaults !== undefined || maxAttempts !== undefined || backoff !== undefined;
-  const retries = hasOwnAttempts ? checkedRetries({ maxAttempts, backoff } as RetryOptions) : undefined;
-  return { retries, timeoutMs: timeoutMs ?? undefined, isDefaultTimeout: options.timeoutMs === undefined };
-}
-
-/** @throws InvalidArgumentError if the `steps` option of a worker is invalid */
-export function checkStepDefaults(steps: StepOptions): void {
-  checkKeys('steps', steps, STEP_OPTIONS);
-  try {
-    checkedPolicy(steps);
-  } catch (error) {
-    throw error instanceof InvalidArgumentError
-      ? new InvalidArgumentError(`steps.${error.argument}`, `steps.${error.message}`)
-      : error;
+/** Returns a duration in milliseconds, or the end. */
+export function checkedSleep(given: number | string | Date): number | Date {
+  if (types.isDate(given)) {
+    if (Number.isNaN(given.getTime())) throw new InvalidArgumentError('The end', given, 'a valid Date');
+    return given;
   }
-}
-
-function checkedRetries(options: RetryOptions): RetryPolicy {
-  if (options.backoff?.kind === 'named')
-    throw new InvalidArgumentError('backoff.kind', 'named', "'fixed' or 'exponential'");
-  try {
-    return shapeOfJob({ queue: 'any', name: 'any', payload: '', ...options });
-  } catch (error) {
-    throw error instanceof InvalidJobError
-      ? new InvalidArgumentError(error.field, `${error.field} ${error.problem}.`)
-      : error;
-  }
-}
-
-export function checkSleep(msOrDate: number | Date): void {
-  if (!types.isDate(msOrDate)) checkDuration('The duration', msOrDate);
-  else if (Number.isNaN(msOrDate.getTime())) throw new InvalidArgumentError('The end', msOrDate, 'a valid Date');
+  // The filter language ignores case, and would take a month ('1M') for a minute.
+  const ms = typeof given === 'string' ? durationMs(given.replaceAll(/M\b/g, 'month')) : given;
+  if (ms === undefined)
+    throw new InvalidArgumentError('The duration', given, "milliseconds, or text with s, m, h, d or w, such as '14d'");
+  checkDuration('The duration', ms);
+  return ms;
 }
 
 export function checkReceive(options: ReceiveOptions): void {

@@ -1,5 +1,6 @@
 import type { JobError, JobStep, NewJob } from '@holdfast/contract';
-import type { ReceiveOptions, StepOptions } from '../step.js';
+import type { ReceiveOptions } from '../step.js';
+import type { AfterFailure, StepPolicy, StepSettings } from '../step-policy.js';
 import type { StepRecord, StoredValue } from '../storage/step-records.js';
 
 /** A step after a call. The record is authoritative: an earlier attempt may have written it first. */
@@ -12,8 +13,22 @@ export interface StepStatus {
 export interface OpenedStep extends StepStatus {
   /** The idempotency key. */
   readonly key: string;
-  /** The worker's `steps` option. */
-  readonly defaults: StepOptions | undefined;
+  readonly settings: StepSettings;
+  /** The job's `maxAttempts`. */
+  readonly jobAttempts: number | null;
+}
+
+export interface CallbackStart {
+  readonly name: string;
+  readonly parent: string | undefined;
+  readonly policy: StepPolicy;
+  readonly isIsolated?: true;
+}
+
+/** Names the step whose limit has passed, which may be one around the callback. */
+export interface CallbackTimeout {
+  readonly step: string;
+  readonly timeoutMs: number;
 }
 
 export interface LiftedPin {
@@ -28,8 +43,7 @@ export interface StepFailure {
   readonly error: JobError;
   /** See `errorProperties`. Default: those of the recorded error. */
   readonly properties?: string;
-  /** `rethrow` leaves the retry to the job, and `fail` ends the step. */
-  readonly next: 'rethrow' | 'fail' | { readonly retryInMs: number };
+  readonly next: AfterFailure;
 }
 
 /** Wraps the work of a step that is not replayed, for tracing. */
@@ -52,9 +66,14 @@ export interface StepBackend {
   warn(name: string, problem: string): void;
   /** Makes the failures of these steps permanent, because the handler is about to act on them. */
   finalize(names: readonly string[]): Promise<void>;
+  /** Starts the time limit of one call of a callback. @returns the function to call when the callback has ended */
+  start(callback: CallbackStart, onTimeout: (timeout: CallbackTimeout) => void): () => void;
+  /** Reports that a step inside `parent` begins (1) or ends (-1) the wait for its next attempt. */
+  countBackoffs(parent: string, change: 1 | -1): void;
   checkpoint(name: string, cursor: StoredValue | undefined): Promise<void>;
   complete(name: string, result: StoredValue | undefined): Promise<StepStatus>;
-  fail(name: string, failure: StepFailure): Promise<StepStatus>;
+  /** @param thrown For a named backoff. It cannot be forwarded. */
+  fail(name: string, failure: StepFailure, thrown?: unknown): Promise<StepStatus>;
   sleep(name: string, msOrDate: number | Date): Promise<StepStatus>;
   receive(name: string, options: ReceiveOptions): Promise<StepStatus>;
   /** @param stores Those of the drafts. They cannot be forwarded. */

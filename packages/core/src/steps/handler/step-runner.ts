@@ -3,6 +3,7 @@ import { checkText } from '@holdfast/contract/rules';
 import { toJobError } from '../../errors/job-error.js';
 import type { JobDraft } from '../../flows/producer/draft.js';
 import type { PlainDraft, ReceiveOptions, Step, StepOptions, StepRun, StepTransaction } from '../step.js';
+import { afterFailure, checkStepOptions, policyOf } from '../step-policy.js';
 import {
   fromStored,
   hasEnded,
@@ -14,7 +15,8 @@ import {
 } from '../storage/step-records.js';
 import { CallbackAttempts, type CallbackStep } from './callback-attempts.js';
 import { replayedError } from './error-copies.js';
-import { checkCallback, checkedPolicy, checkReceive, checkSleep, encodeSpawned } from './step-arguments.js';
+import { pinCaught } from './pins.js';
+import { checkCallback, checkedSleep, checkReceive, encodeSpawned } from './step-arguments.js';
 import type { OpenedStep, StepBackend, StepStatus } from './step-backend.js';
 import { StepOrder } from './step-order.js';
 import type { CalledStep, SeenFailure } from './step-scope.js';
@@ -63,9 +65,9 @@ class StepRunner {
     return this.#step(name, 'transaction', work);
   }
 
-  sleep(name: string, msOrDate: number | Date): Promise<unknown> {
+  sleep(name: string, durationOrDate: number | string | Date): Promise<unknown> {
     return this.#step(name, 'sleep', (called, { step }) => {
-      this.#validated(name, () => checkSleep(msOrDate));
+      const msOrDate = this.#validated(name, () => checkedSleep(durationOrDate));
       return this.#wait(called, step, () => this.#backend.sleep(name, msOrDate));
     });
   }
@@ -112,10 +114,11 @@ class StepRunner {
     return async (called, opened) => {
       const policy = this.#validated(called.name, () => {
         checkCallback(callback);
-        return checkedPolicy(options, opened.defaults);
+        if (options !== undefined) checkStepOptions(options);
+        return policyOf(options ?? {}, opened.settings, opened.jobAttempts);
       });
       const { name, jobTimedOut, failures = 0, error } = opened.step;
-      if (jobTimedOut && error && failures >= (policy.retries?.maxAttempts ?? Number.POSITIVE_INFINITY)) {
+      if (jobTimedOut && error && afterFailure(error, failures, policy) === 'fail') {
         return this.#backend.fail(name, { error, failures, next: 'fail' }).catch(this.#tracker.interrupt);
       }
       let status: StepStatus = opened;
@@ -126,7 +129,9 @@ class StepRunner {
         }
         status = await attempt({ called, key: opened.key, policy }, status.step);
       } while (status.step.state === 'waiting');
-      return status;
+      const replays = opened.settings.replayAfterEachStep && hasEnded(status.step) && called.scope.thrown === undefined;
+      // Another running step may be awaiting this one.
+      return replays && !this.#tracker.hasParallelSteps ? this.#tracker.suspend(name, 0) : status;
     };
   }
 
@@ -138,17 +143,14 @@ class StepRunner {
   }
 
   /** Makes later runs see the failures that led to a step, before that step has any effect. */
-  async #keepCaught({ name, caught, isConcurrent }: CalledStep, mustRun: boolean): Promise<void> {
-    if (mustRun) await this.#finalize(caught.filter(({ state }) => state === 'failed'));
-    const unpinned = caught.filter(({ state }) => state === 'retry');
-    if (unpinned.length === 0) return;
-    await this.#backend.pin(namesOf(unpinned), isConcurrent ? undefined : name).catch(this.#tracker.interrupt);
-    for (const failure of unpinned) failure.state = 'pinned';
+  async #keepCaught(called: CalledStep, mustRun: boolean): Promise<void> {
+    if (mustRun) await this.#finalize(called.caught.filter(({ state }) => state === 'failed'));
+    await pinCaught(called, this.#backend).catch(this.#tracker.interrupt);
   }
 
   async #finalize(failures: readonly SeenFailure[]): Promise<void> {
     const open = failures.filter(({ state }) => state !== 'final');
-    if (open.length > 0) await this.#backend.finalize(namesOf(open)).catch(this.#tracker.interrupt);
+    if (open.length > 0) await this.#backend.finalize(open.map(({ step }) => step.name)).catch(this.#tracker.interrupt);
     for (const failure of open) failure.state = 'final';
   }
 
@@ -202,8 +204,4 @@ class StepRunner {
 function failureStateOf(step: StepRecord): SeenFailure['state'] {
   if (hasEnded(step)) return step.isFinal ? 'final' : 'failed';
   return step.pin === undefined ? 'retry' : 'pinned';
-}
-
-function namesOf(failures: readonly SeenFailure[]): string[] {
-  return failures.map(({ step }) => step.name);
 }

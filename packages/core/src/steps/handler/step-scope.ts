@@ -1,5 +1,4 @@
 import { aggregatedErrors, causesOf } from '../../errors/error-cause.js';
-import type { LiftedPin } from './step-backend.js';
 
 const CAUSES_MAX = 10;
 
@@ -46,9 +45,9 @@ export class StepScope {
   thrown: { readonly error: unknown } | undefined;
   /** What a step threw although it has attempts left. No further step starts, because it could be a fallback. */
   interruption: StepScope['thrown'];
-  #lastEnded: CalledStep | undefined;
   /** The failures that caused `thrown`. */
-  #sources: SeenFailure[] = [];
+  sources: SeenFailure[] = [];
+  #lastEnded: CalledStep | undefined;
   #earlierNames: ReadonlySet<string> | undefined;
 
   constructor(owner?: CalledStep) {
@@ -79,25 +78,9 @@ export class StepScope {
     this.thrown = { error };
     const chain = [error, ...causesOf(error, CAUSES_MAX)].flatMap((link) => [link, ...aggregatedErrors(link)]);
     // Steps can throw the same object, and then the last counts.
-    this.#sources = chain.flatMap((link) => this.failures.findLast((failure) => failure.error === link) ?? []);
+    this.sources = chain.flatMap((link) => this.failures.findLast((failure) => failure.error === link) ?? []);
     const { thrown, failure } = this.#lastEnded ?? {};
-    if (this.#sources.length === 0 && thrown && failure) this.#sources = [failure];
-  }
-
-  /**
-   * Decides which pins the scope's error lifts, so that "catch, report, throw" retries the step. A pin stays if the
-   * code recovered from its error: a later step completed, and a still later step caused this error.
-   */
-  liftPins(): LiftedPin[] {
-    const lifted: LiftedPin[] = [];
-    for (const failure of this.failures.filter(({ state }) => state === 'pinned')) {
-      const later = this.steps.filter(({ caught }) => caught.includes(failure));
-      const completed = later.filter(({ hasEffects }) => hasEffects);
-      if (this.#hasRecovered(failure, completed)) continue;
-      failure.state = 'retry';
-      lifted.push({ name: failure.step.name, hasLaterSteps: later.length > 0, completedStep: completed[0]?.name });
-    }
-    return lifted;
+    if (this.sources.length === 0 && thrown && failure) this.sources = [failure];
   }
 
   /** Continues with the interceptors and filters around a handler that has thrown, which may call steps too. */
@@ -113,17 +96,7 @@ export class StepScope {
   #caught(): SeenFailure[] {
     if (this.thrown === undefined) return this.failures.filter(({ step }) => step.isAwaited());
     const failure = this.#lastEnded?.failure;
-    return failure === undefined || this.#sources.includes(failure) ? [] : [failure];
-  }
-
-  /**
-   * @param completed The completed steps that were called after the failure. In `Promise.any`, one is called before.
-   */
-  #hasRecovered({ recoveredAt = Number.POSITIVE_INFINITY }: SeenFailure, completed: readonly CalledStep[]): boolean {
-    const sources = this.#sources;
-    if (sources.length === 0) return false;
-    if (sources.every(({ step }) => this.steps.indexOf(step) >= recoveredAt)) return true;
-    return completed.some(({ caught }) => !sources.some((source) => caught.includes(source)));
+    return failure === undefined || this.sources.includes(failure) ? [] : [failure];
   }
 }
 

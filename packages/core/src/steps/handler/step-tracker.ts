@@ -7,6 +7,7 @@ import { afterMicrotasks } from '../../runtime/delays.js';
 import { hasCallback } from '../storage/step-records.js';
 import { CallbackCall } from './callback-call.js';
 import type { HandlerCall } from './handler-call.js';
+import { liftPins } from './pins.js';
 import type { StepBackend } from './step-backend.js';
 import { type CalledStep, StepScope, scopesAround } from './step-scope.js';
 
@@ -123,7 +124,7 @@ export class StepTracker {
     for (const pause of [...this.#pauses]) if (failureAround(pause.step) !== undefined) pause.end();
     await this.#untilIdle(scope);
     const isInterrupted = this.#call.interruption !== undefined || this.#context.signal.aborted;
-    const lifted = keepsPins || isInterrupted ? [] : scope.liftPins();
+    const lifted = keepsPins || isInterrupted ? [] : liftPins(scope);
     if (lifted.length > 0) {
       await this.#backend.unpin(lifted).catch(this.interrupt);
       await this.#untilIdle(scope);
@@ -182,6 +183,8 @@ export class StepTracker {
    */
   async pause(step: CalledStep, ms: number): Promise<void> {
     this.#checkPause(step);
+    const { owner } = step.scope;
+    if (owner !== undefined) this.#backend.countBackoffs(owner.name, 1);
     await new Promise<void>((resolve) => {
       const end = (): void => {
         cancel();
@@ -198,6 +201,7 @@ export class StepTracker {
       this.#pauses.add(pause);
       void this.#checkIdle();
     });
+    if (owner !== undefined) this.#backend.countBackoffs(owner.name, -1);
     this.#checkPause(step);
   }
 

@@ -1,13 +1,25 @@
-import { type JobStep, type JobTimeoutError, type NewJob, Snooze, StepUsageError } from '@holdfast/contract';
-import { hashOf, STEPS_NAMESPACE, stepKeys, storeTime } from '@holdfast/contract/internal';
-import { describedValue, STORE_LIMITS } from '@holdfast/contract/rules';
+import {
+  type JobDetail,
+  type JobStep,
+  type JobTimeoutError,
+  type NewJob,
+  type OperatorAction,
+  Snooze,
+  StepTimeoutError,
+  StepUsageError,
+} from '@holdfast/contract';
+import { hashOf, STEPS_ACTOR, STEPS_NAMESPACE, stepKeys, storeTime } from '@holdfast/contract/internal';
+import { DEFAULT_BACKOFF, describedValue, STORE_LIMITS } from '@holdfast/contract/rules';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
-import { toJobError } from '../../errors/job-error.js';
+import { codesOf, fromJobError, toJobError } from '../../errors/job-error.js';
 import { type RuleReader, readRules } from '../../queue-rules/rule-table.js';
 import { warnOnce } from '../../runtime/warn-once.js';
 import { errorProperties } from '../handler/error-copies.js';
+import { planPin, planUnpin, warnOfDeprecatedForm } from '../handler/pins.js';
 import type {
   AroundStep,
+  CallbackStart,
+  CallbackTimeout,
   LiftedPin,
   OpenedStep,
   StepBackend,
@@ -16,6 +28,7 @@ import type {
   StepTransactions,
 } from '../handler/step-backend.js';
 import type { ReceiveOptions } from '../step.js';
+import { afterFailure, checkedRetries, inherited, stepBackoffMs } from '../step-policy.js';
 import { stepRuns } from '../step-runs.js';
 import { Journal, type StepChange } from '../storage/journal.js';
 import {
@@ -24,6 +37,7 @@ import {
   fromStored,
   hasCallback,
   hasEnded,
+  isOutcomeUnknown,
   isReplayed,
   positionOf,
   recordWrite,
@@ -33,7 +47,8 @@ import {
   type Waiter,
 } from '../storage/step-records.js';
 import { checkedStepStore, type StepStore } from '../storage/step-store.js';
-import { failureFields, planFinal, planUnpin } from './failures.js';
+import { failureFields, planFinal } from './failures.js';
+import { RunningCallbacks } from './running-callbacks.js';
 import { planRetry, planSpawn } from './spawn.js';
 import type { StepAttempt, StepParts } from './step-parts.js';
 import { asMisuse, codeOf, StoreCalls } from './store-calls.js';
@@ -89,12 +104,11 @@ export class StepRecorder extends StepValues implements StepBackend {
   readonly #store: StepStore;
   readonly #journal: Journal;
   readonly #calls: StoreCalls;
-  /** The steps whose callbacks have started, and have no outcome yet. */
-  readonly #running = new Set<string>();
+  readonly #callbacks: RunningCallbacks;
   /** The initial records of the steps that this attempt has started. */
   readonly #started = new Map<string, StepRecord>();
   #loaded: Promise<void> | undefined;
-  #isReplaceable: boolean | undefined;
+  #detail: Promise<JobDetail | undefined> | undefined;
   #count = 0;
   #order = 0;
   #position = 0;
@@ -106,17 +120,14 @@ export class StepRecorder extends StepValues implements StepBackend {
     // Checked by the first step, so that merely reading `step` works on any store.
     this.#store = parts.store as StepStore;
     this.#journal = new Journal(this.#store, parts.clock, attempt.leased, attempt.startedAtMs);
-    this.#calls = new StoreCalls(parts.clock, attempt, (error) => parts.reportError(error, 'step', attempt.eventJob));
+    this.#callbacks = new RunningCallbacks(attempt, parts);
+    this.#calls = new StoreCalls(parts.clock, attempt, {
+      onError: (error) => parts.reportError(error, 'step', attempt.eventJob),
+      setBlocked: (isBlocked) => this.#callbacks.setStoreBlocked(isBlocked),
+    });
   }
 
-  readonly around: AroundStep = (step, work) => {
-    if (hasCallback(step)) this.#running.add(step.name);
-    return this.#attempt.call.aroundStep?.(step, work) ?? work();
-  };
-
-  get blockedMs(): number {
-    return this.#calls.blockedMs;
-  }
+  readonly around: AroundStep = (step, work) => this.#attempt.call.aroundStep?.(step, work) ?? work();
 
   get transactions(): StepTransactions | undefined {
     if (this.#store.capabilities.kind === 'log') return undefined;
@@ -142,19 +153,32 @@ export class StepRecorder extends StepValues implements StepBackend {
       if (this.#mayHaveLostLease) await this.#calls.retrying(name, () => this.#confirmLease());
       if (hasCallback({ kind }) && parent === undefined) this.#checkHandover();
     }
-    return { key: this.#keyOf(name), defaults: this.#parts.steps, ...this.#status(name) };
+    let status = this.#status(name);
+    if (status.waitMs !== undefined && hasCallback({ kind })) {
+      const runNow = await this.#calls.retrying(name, () => this.#lastAction('runNow', 'redrive'));
+      if (runNow !== undefined && runNow !== status.step.runNow) status = { step: status.step };
+    }
+    const { maxAttempts: jobAttempts } = this.#attempt.leased;
+    return { key: this.#keyOf(name), settings: this.#parts.steps, jobAttempts, ...status };
+  }
+
+  start(callback: CallbackStart, onTimeout: (timeout: CallbackTimeout) => void): () => void {
+    return this.#callbacks.start(callback, onTimeout);
+  }
+
+  countBackoffs(parent: string, change: number): void {
+    this.#callbacks.countBackoffs(parent, change);
   }
 
   async checkpoint(name: string, cursor: StoredValue | undefined): Promise<void> {
+    this.#callbacks.get(name)?.limit?.restart();
     await this.#record(name, { state: 'started', cursor });
     if (this.#journal.writtenBytes >= FULL_STORE_BYTES_MAX && this.#store.health?.().status === 'full')
       throw new Snooze(FULL_STORE_WAIT_MS, 'The disk is full.');
   }
 
   async pin(names: readonly string[], next: string | undefined): Promise<void> {
-    await Promise.all(
-      names.map((name) => this.#change(name, (step) => (step.pin ? undefined : { step: { ...step, pin: { next } } }))),
-    );
+    await Promise.all(names.map((name) => this.#change(name, (step) => planPin(step, next))));
   }
 
   async unpin(pins: readonly LiftedPin[]): Promise<void> {
@@ -178,37 +202,38 @@ export class StepRecorder extends StepValues implements StepBackend {
   }
 
   complete(name: string, result: StoredValue | undefined): Promise<StepStatus> {
-    if (this.#running.delete(name)) this.#attempt.warnIfAborted(name);
-    const endedAtMs = this.#journal.nowMs;
-    return this.#record(name, { state: 'completed', endedAtMs, result, cursor: undefined, errorProperties: undefined });
+    if (this.#callbacks.take(name) !== undefined) this.#attempt.warnIfAborted(name);
+    return this.#record(name, {
+      state: 'completed',
+      endedAtMs: this.#journal.nowMs,
+      result,
+      cursor: undefined,
+      errorProperties: undefined,
+      outcomeUnknown: undefined,
+    });
   }
 
-  fail(name: string, { next, ...failure }: StepFailure): Promise<StepStatus> {
-    this.#running.delete(name);
-    if (failure.failures > (this.#current(name).failures ?? 0)) {
-      stepRuns.get(this.#attempt.eventJob)![typeof next === 'object' ? 'retriedFailures' : 'thrownFailures']++;
-      this.#parts.onStepFailed(this.#attempt.eventJob, name, { ...failure, next });
-    }
-    const fields = failureFields(failure, this.#parts.codec);
-    if (next === 'rethrow') return this.#record(name, { ...fields, state: 'started' });
-    if (next === 'fail') return this.#record(name, { ...fields, state: 'failed', endedAtMs: this.#journal.nowMs });
-    return this.#calls
-      .retrying(name, () => storeTime(this.#store))
-      .then(async (nowMs) => {
-        const untilMs = Math.ceil(nowMs + next.retryInMs);
-        return { ...(await this.#record(name, { ...fields, state: 'waiting', untilMs })), waitMs: next.retryInMs };
-      });
+  async fail(name: string, failure: StepFailure, thrown?: unknown): Promise<StepStatus> {
+    const call = this.#callbacks.get(name);
+    if (call?.stopped !== undefined) await call.stopped;
+    this.#callbacks.take(name);
+    return this.#recordFailure(name, failure, thrown, call?.timeout !== undefined);
   }
 
-  /** Counts the job's timeout as a failure of each callback that it interrupted. Never rejects. */
-  async recordTimeout(timeout: JobTimeoutError): Promise<void> {
-    const failure = { error: toJobError(timeout), properties: errorProperties(timeout) };
-    const writes = [...this.#running].map((name) => {
-      const fields = failureFields(
-        { ...failure, failures: (this.#current(name).failures ?? 0) + 1 },
-        this.#parts.codec,
-      );
-      return this.#record(name, { ...fields, state: 'started', jobTimedOut: true });
+  /**
+   * Records the callbacks that were running when the run was aborted for a timeout. The job's timeout is a failure of
+   * each. A callback that was only killed with the isolate of another keeps its attempts. Never rejects.
+   */
+  async recordTimeout(jobTimeout: JobTimeoutError): Promise<void> {
+    const writes = this.#callbacks.takeAll().map(({ start: { name, policy }, timeout }) => {
+      const interrupted = { state: 'started', outcomeUnknown: true } as const;
+      if (timeout === undefined && this.#callbacks.hasAbortedRun) return this.#record(name, interrupted);
+      const thrown = timeout ? new StepTimeoutError(timeout.step, timeout.timeoutMs) : jobTimeout;
+      const failures = (this.#current(name).failures ?? 0) + 1;
+      const failure = { error: toJobError(thrown), properties: errorProperties(thrown), failures };
+      return this.#callbacks.hasAbortedRun
+        ? this.#recordFailure(name, { ...failure, next: afterFailure(thrown, failures, policy) }, thrown, true)
+        : this.#record(name, { ...failureFields(failure, this.#parts.codec), ...interrupted, jobTimedOut: true });
     });
     await Promise.allSettled(writes);
   }
@@ -231,8 +256,42 @@ export class StepRecorder extends StepValues implements StepBackend {
     return this.#wait(name, (step, context) => planSpawn(step, jobs, stores, context));
   }
 
+  async #recordFailure(name: string, failure: StepFailure, thrown: unknown, hasTimedOut: boolean): Promise<StepStatus> {
+    const { failures, properties = '{}', next } = failure;
+    const job = this.#attempt.eventJob;
+    const error = fromJobError(failure.error, codesOf(JSON.parse(properties)));
+    const retryInMs = await this.#retryInMs(name, failure, thrown ?? error);
+    if (failures > (this.#current(name).failures ?? 0)) {
+      stepRuns.get(job)![retryInMs === undefined ? 'thrownFailures' : 'retriedFailures']++;
+      this.#parts.onStepFailed({ job, step: name, failures, error, ...(retryInMs !== undefined && { retryInMs }) });
+    }
+    const related = this.#journal.steps.filter((step) => step.name === name || step.parent === name);
+    const outcomeUnknown = hasTimedOut || related.some(isOutcomeUnknown) || undefined;
+    const fields = { ...failureFields(failure, this.#parts.codec), outcomeUnknown } as const;
+    if (next === 'fail') return this.#record(name, { ...fields, state: 'failed', endedAtMs: this.#journal.nowMs });
+    if (retryInMs === undefined) return this.#record(name, { ...fields, state: 'started' });
+    const [nowMs, runNow] = await this.#calls.retrying(name, () =>
+      Promise.all([storeTime(this.#store), this.#lastAction('runNow', 'redrive')]),
+    );
+    const untilMs = Math.ceil(nowMs + retryInMs);
+    return { ...(await this.#record(name, { ...fields, state: 'waiting', untilMs, runNow })), waitMs: retryInMs };
+  }
+
+  async #retryInMs(name: string, { next, failures }: StepFailure, error: unknown): Promise<number | undefined> {
+    if (typeof next === 'string') return undefined;
+    if ('retryInMs' in next) return next.retryInMs;
+    const { steps, namedDelayMs } = this.#parts;
+    const { backoff: ofJob = DEFAULT_BACKOFF } = (await this.#calls.retrying(name, () => this.#job())) ?? {};
+    const backoff = next.backoff
+      ? checkedRetries({ backoff: next.backoff }).backoff
+      : inherited('backoff', ofJob, steps);
+    const namedMs = backoff.name ? namedDelayMs(backoff.name, failures, error, this.#attempt.eventJob) : undefined;
+    return namedMs ?? stepBackoffMs(backoff, failures, this.#keyOf(name));
+  }
+
   async #load(): Promise<void> {
     checkedStepStore(this.#store);
+    if (this.#parts.steps.defaults === undefined) warnOfDeprecatedForm(this.#store, this.#attempt.leased.queue);
     await this.#journal.load();
     const { steps, earlierRunMs } = this.#journal;
     const facts = { isResumed: steps.length > 0, earlierRunMs, retriedFailures: 0, thrownFailures: 0 };
@@ -288,7 +347,7 @@ export class StepRecorder extends StepValues implements StepBackend {
   /** The interruption is set here, because an isolate would return a copy of the error. */
   #checkHandover(): void {
     const { handover, call } = this.#attempt;
-    if (handover === undefined) return;
+    if (handover === undefined || this.#parts.steps.defaults === undefined) return;
     call.interruption ??= { error: handover };
     throw handover;
   }
@@ -305,7 +364,7 @@ export class StepRecorder extends StepValues implements StepBackend {
   async #withRedrive(planned: ReturnType<Plan>): Promise<StepChange | undefined> {
     const change = await planned;
     if (change?.step.state !== 'failed' && !change?.step.jobTimedOut) return change;
-    return { ...change, step: { ...change.step, redrive: await this.#lastRedrive() } };
+    return { ...change, step: { ...change.step, redrive: await this.#lastAction('redrive') } };
   }
 
   #change(name: string, plan: Plan): Promise<StepStatus> {
@@ -313,6 +372,7 @@ export class StepRecorder extends StepValues implements StepBackend {
   }
 
   #record(name: string, fields: Partial<StepRecord>): Promise<StepStatus> {
+    if (fields.endedAtMs !== undefined) stepRuns.get(this.#attempt.eventJob)!.hasAdvanced = true;
     return this.#change(name, (step) => {
       this.#position = Math.max(this.#position + 1, fields.endedAtMs ?? this.#journal.nowMs);
       const position = this.#position === fields.endedAtMs ? undefined : this.#position;
@@ -343,20 +403,30 @@ export class StepRecorder extends StepValues implements StepBackend {
 
   async #waiter(atMs: number): Promise<Waiter> {
     const { id: jobId } = this.#attempt.leased;
-    this.#isReplaceable ??= (await this.#store.job(jobId))?.dedupeKey !== undefined;
-    return { jobId, atMs, identity: this.#isReplaceable ? this.#journal.identity : undefined };
+    const isReplaceable = (await this.#job())?.dedupeKey !== undefined;
+    return { jobId, atMs, identity: isReplaceable ? this.#journal.identity : undefined };
   }
 
-  /** Identifies a redrive by its time and its rank within that millisecond, because older history can be dropped. */
-  async #lastRedrive(): Promise<string | undefined> {
-    const { acts = [] } = (await this.#store.job(this.#attempt.leased.id)) ?? {};
-    const times = acts.filter(({ act }) => act === 'redrive').map(({ atMs }) => atMs);
+  /** Read at most once, because the fields that steps use do not change during a lease. */
+  #job(): Promise<JobDetail | undefined> {
+    this.#detail ??= this.#store.job(this.#attempt.leased.id).catch((error) => {
+      this.#detail = undefined;
+      throw error;
+    });
+    return this.#detail;
+  }
+
+  /** Identifies an action by its time and its rank within that millisecond, because older history can be dropped. */
+  async #lastAction(...kinds: OperatorAction['act'][]): Promise<string | undefined> {
+    const { acts = [] } = (await this.#job()) ?? {};
+    const isWakeUp = ({ act, actor }: OperatorAction): boolean => act === 'runNow' && actor === STEPS_ACTOR;
+    const times = acts.filter((one) => kinds.includes(one.act) && !isWakeUp(one)).map(({ atMs }) => atMs);
     const last = times.at(-1);
     return last === undefined ? undefined : `${last}.${times.length - times.indexOf(last)}`;
   }
 
   async #resetIfRedriven(name: string): Promise<void> {
-    const redrive = await this.#lastRedrive();
+    const redrive = await this.#lastAction('redrive');
     await this.#journal.update(name, (step) => {
       if (
         (step?.state !== 'failed' && !step?.jobTimedOut) ||
@@ -366,7 +436,8 @@ export class StepRecorder extends StepValues implements StepBackend {
       )
         return undefined;
       const { kind, parent, order, startedAtMs, cursor } = step;
-      return { step: { name, kind, parent, state: 'started', order, startedAtMs, cursor } };
+      const outcomeUnknown = isOutcomeUnknown(step) || undefined;
+      return { step: { name, kind, parent, state: 'started', order, startedAtMs, cursor, outcomeUnknown } };
     });
   }
 
@@ -375,7 +446,7 @@ export class StepRecorder extends StepValues implements StepBackend {
     const { order, outcomes = [] } = this.#current(name);
     if (!outcomes.some(({ state }) => state === 'dead') || this.#journal.steps.some((step) => step.order > order))
       return;
-    if ((await this.#lastRedrive()) !== undefined)
+    if ((await this.#lastAction('redrive')) !== undefined)
       await this.#journal.update(name, (step) => planRetry(step, this.#store));
   }
 
@@ -383,7 +454,7 @@ export class StepRecorder extends StepValues implements StepBackend {
   async #recordIn(name: string, result: StoredValue | undefined, transaction: unknown): Promise<void> {
     await this.#confirmLease();
     // The transaction may commit even after the job has timed out.
-    this.#running.delete(name);
+    this.#callbacks.take(name);
     const record = { jobId: this.#attempt.leased.id, atMs: this.#journal.nowMs, result };
     const write = { ...recordWrite(stepKeys.transaction(this.#keyOf(name)), record), ifVersion: null };
     const { outcome } = await this.#store.commit({ writes: [write] }, { transaction }).catch((error) => {

@@ -1,26 +1,25 @@
 import { type Clock, HoldfastError, StepUsageError } from '@holdfast/contract';
 import { pause, retryPauseMs } from '../../runtime/delays.js';
 
+interface OutageListener {
+  onError(error: unknown): void;
+  /** Reports whether any call waits for a store that is full or unavailable. */
+  setBlocked(isBlocked: boolean): void;
+}
+
 /**
  * The store calls of one attempt's steps. They wait through outages, because giving up would repeat a step's effects.
  */
 export class StoreCalls {
   readonly #clock: Clock;
   readonly #attempt: { readonly signal: AbortSignal };
-  readonly #onOutage: (error: unknown) => void;
+  readonly #listener: OutageListener;
   #blockedCalls = 0;
-  #blockedSinceMs = 0;
-  #earlierBlockedMs = 0;
 
-  constructor(clock: Clock, attempt: { readonly signal: AbortSignal }, onOutage: (error: unknown) => void) {
+  constructor(clock: Clock, attempt: { readonly signal: AbortSignal }, listener: OutageListener) {
     this.#clock = clock;
     this.#attempt = attempt;
-    this.#onOutage = onOutage;
-  }
-
-  /** How long calls have waited for a store that was full or unavailable. */
-  get blockedMs(): number {
-    return this.#earlierBlockedMs + (this.#blockedCalls > 0 ? this.#clock.monotonicMs() - this.#blockedSinceMs : 0);
+    this.#listener = listener;
   }
 
   /** Repeats a call for the named step until the store accepts it or the attempt is aborted. */
@@ -38,17 +37,13 @@ export class StoreCalls {
         await pause(this.#clock, retryPauseMs(failures), this.#attempt.signal);
       }
     } finally {
-      if (failures > 0) this.#unblock();
+      if (failures > 0 && --this.#blockedCalls === 0) this.#listener.setBlocked(false);
     }
   }
 
   #block(error: unknown): void {
-    if (this.#blockedCalls++ === 0) this.#blockedSinceMs = this.#clock.monotonicMs();
-    this.#onOutage(error);
-  }
-
-  #unblock(): void {
-    if (--this.#blockedCalls === 0) this.#earlierBlockedMs += this.#clock.monotonicMs() - this.#blockedSinceMs;
+    if (this.#blockedCalls++ === 0) this.#listener.setBlocked(true);
+    this.#listener.onError(error);
   }
 }
 

@@ -65,6 +65,7 @@ export async function readSteps<Value>(
       order: _order,
       parent: _parent,
       redrive: _redrive,
+      runNow: _runNow,
       position: _position,
       errorProperties: _properties,
       pin: _pin,

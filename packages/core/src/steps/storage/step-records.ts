@@ -31,6 +31,8 @@ export interface StepRecord extends JobStep<StoredValue> {
   readonly parent?: string | undefined;
   /** Identifies the job's last redrive before the step failed. */
   readonly redrive?: string | undefined;
+  /** Identifies the job's last "Run now" or redrive before the step's backoff began. */
+  readonly runNow?: string | undefined;
   /**
    * Sorts steps by the end of their last attempt. It is a time, raised where that would not follow the previous one.
    */
@@ -129,6 +131,11 @@ export function fromStored(value: StoredValue): Payload {
 
 export function hasEnded(step: Pick<JobStep, 'state'>): boolean {
   return step.state === 'completed' || step.state === 'failed';
+}
+
+/** Records of release 0.1.0 have only their last error to go by. */
+export function isOutcomeUnknown({ state, outcomeUnknown, error }: JobStep): boolean {
+  return outcomeUnknown ?? (state !== 'completed' && /^(Step|Job)TimeoutError$/.test(error?.class ?? ''));
 }
 
 export function isReplayed(step: StepRecord): boolean {

@@ -6,6 +6,7 @@ import { HOUR_MS, JOB_NAMES, ORDERED_QUEUES } from '../scenario.js';
 import { type Action, StepBranches } from './step-branches.js';
 import { MESSAGE_NAMES, type StepMessages } from './step-messages.js';
 import { type Attempt, StepResults } from './step-results.js';
+import { RetriedStep } from './step-retries.js';
 
 export const SHARED_KEY = 'shared';
 const WAITS = ['sleep', 'receive', 'receive', 'spawn'] as const;
@@ -16,6 +17,7 @@ export class StepScript {
   /** By label. A child is `undefined` until it is stored. */
   readonly children = new Map<string, ModelJob | undefined>();
   readonly results: StepResults;
+  readonly retried: RetriedStep[] = [];
   readsSharedKey = false;
   /** The job has reported a deadlock, which an operator resolves by cancelling its children. */
   isDeadlocked = false;
@@ -32,6 +34,7 @@ export class StepScript {
     this.#messages = messages;
     this.#branches = new StepBranches(cluster, this.results);
     this.#actions = Array.from({ length: 1 + random.below(4) }, (_, index) => {
+      if (random.chance(0.15)) return this.#retried(`retried ${index}`);
       if (random.chance(0.5)) return this.#branches.generate(String(index));
       const kind = random.pick(WAITS.filter((one) => maySpawn || one !== 'spawn'));
       return { sleep: this.#sleep, receive: this.#receive, spawn: this.#spawn }[kind].call(this, `${kind} ${index}`);
@@ -46,6 +49,12 @@ export class StepScript {
   run(attempt: Attempt): Promise<void> {
     if (this.#cluster.random.chance(0.2)) this.#actions.reverse();
     return this.#branches.runScope(attempt, [...this.#actions], () => attempt.process.work());
+  }
+
+  #retried(name: string): Action {
+    const step = new RetriedStep(this.#cluster, this.results, name);
+    this.retried.push(step);
+    return (attempt) => step.run(attempt);
   }
 
   #sleep(name: string): Action {

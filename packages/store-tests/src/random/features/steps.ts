@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { type JobStep, type LeaseToken, StepUsageError } from '@holdfast/contract';
-import { Queue, type StepContext } from '@holdfast/core';
+import { Queue, type StepContext, type Worker } from '@holdfast/core';
 import type { Cluster } from '../cluster.js';
 import type { Feature, Operation } from '../feature.js';
 import { describe, isUnfinished, type ModelJob } from '../model.js';
@@ -24,6 +24,7 @@ class Steps implements Feature {
   readonly operations: Operation[] = [
     { weight: 8, run: (process) => this.#send(process) },
     { weight: 1, run: (process) => this.#replace(process) },
+    { weight: 2, run: (process) => this.#runNow(process) },
     { weight: 2, run: () => this.#checkOrphans() },
   ];
   readonly #cluster: Cluster;
@@ -33,6 +34,8 @@ class Steps implements Feature {
   readonly #claims = new Map<LeaseToken, { script: StepScript; recorded: Set<string> }>();
   /** The jobs that were released for a long wait, and have not been woken. */
   readonly #suspended = new Set<ModelJob>();
+  /** The runs whose cleanups have not been called. */
+  readonly #deferred = new Set<LeaseToken>();
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
@@ -42,6 +45,13 @@ class Steps implements Feature {
 
   get #unfinished(): StepScript[] {
     return this.#scripts.filter(({ job, isDiscarded }) => !isDiscarded && isUnfinished(job));
+  }
+
+  onWorker(worker: Worker): void {
+    worker.on('stepFailed', (event) => {
+      const { retried = [] } = this.#claims.get(event.job.token)?.script ?? {};
+      retried.find(({ name }) => name === event.step)?.onFailed(event);
+    });
   }
 
   onStored(job: ModelJob): void {
@@ -67,7 +77,13 @@ class Steps implements Feature {
       for (const job of args[0].ids.map((id) => model.job(id))) {
         this.#cluster.log(`  ${job.label} is woken`);
         this.#suspended.delete(job);
+        if (args[1].actor !== BY.actor || result.done < args[0].ids.length) continue;
+        for (const step of this.#unfinished.find((one) => one.job === job)?.retried ?? []) step.isOverdue = true;
       }
+    }
+    if (method === 'ack' || method === 'fail' || method === 'release') {
+      for (const { id, token } of args[0])
+        assert(!this.#deferred.has(token), `${model.job(id).label} skipped a cleanup.`);
     }
     if (method !== 'release') return;
     for (const [index, { id, delayMs = 0 }] of args[0].entries()) {
@@ -77,6 +93,8 @@ class Steps implements Feature {
 
   handle(context: StepContext, process: Process): Promise<void> | undefined {
     const claim = this.#claims.get(context.token);
+    this.#deferred.add(context.token);
+    context.defer(() => assert(this.#deferred.delete(context.token), 'A cleanup ran twice.'));
     return claim?.script.run({ context, process, recorded: claim.recorded }).catch((error) => {
       assert(!(error instanceof StepUsageError || error instanceof TypeError), error.stack);
       throw error;
@@ -114,6 +132,11 @@ class Steps implements Feature {
     if (job === undefined) return;
     const to = random.chance(0.5) ? job : { queue: job.queue, key: SHARED_KEY };
     this.#messages.send(random.chance(0.2) ? running : [process], to, random.pick(MESSAGE_NAMES));
+  }
+
+  #runNow(process: Process): void {
+    const script = this.#unfinished.find(({ job, retried }) => retried.length > 0 && job.status === 'waiting');
+    if (script !== undefined) process.spawn(() => process.store.runNow({ ids: [script.job.id] }, BY));
   }
 
   #replace(process: Process): void {

@@ -1,5 +1,5 @@
 import type { JobDetail, JobRow, LeaseFacts, LeaseRow, Payload } from '@holdfast/contract';
-import { errorSummary } from '@holdfast/contract/internal';
+import { backoffDetail, errorSummary } from '@holdfast/contract/internal';
 import { DEFAULT_COST, payloadBytes } from '@holdfast/contract/rules';
 import { followedJob } from '../jobs/dedupe-keys.js';
 import { jobsAhead } from '../jobs/job-fields.js';
@@ -41,6 +41,7 @@ export function toDetail(table: JobTable, job: MemoryJob, monotonicMs: number): 
     ...toRow(table, job, monotonicMs),
     payload: copyOf(job.payload),
     ...structuredClone(job.extras),
+    ...backoffDetail(job.shape.backoff),
     ...(job.dedupe === undefined ? {} : { dedupeKey: job.dedupe.key }),
     ...(hasBusinessKey(job) && { hasBusinessKey: true }),
     ...(job.noticeTag === undefined ? {} : { noticeTag: job.noticeTag }),

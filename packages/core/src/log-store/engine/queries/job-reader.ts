@@ -11,7 +11,7 @@ import type {
   QueueSummary,
   Total,
 } from '@holdfast/contract';
-import { errorSummary } from '@holdfast/contract/internal';
+import { backoffDetail, errorSummary } from '@holdfast/contract/internal';
 import { DEFAULT_COST, type JobExtras, type JobOutcome } from '@holdfast/contract/rules';
 import { formatId, formatToken, parseId } from '../../identity.js';
 import { LIMITS } from '../../limits.js';
@@ -97,6 +97,7 @@ export class JobReader {
       ...this.row(slot),
       payload: payloadIn(kept),
       ...extrasIn(kept),
+      ...backoffDetail(table.shapeOf(slot).backoff),
       ...(dedupeKey === undefined ? {} : { dedupeKey }),
       ...(table.keys.lastsUntilDeleted(slot) && table.keys.takes(slot) && { hasBusinessKey: true }),
       ...(followed === NONE ? {} : { follows: formatId(storeTag, columns.id[followed]!) }),

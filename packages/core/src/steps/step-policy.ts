@@ -1,0 +1,116 @@
+/** Decides how a step is retried. Its own options come first, then the worker's, and then those of its job. */
+import { isDeepStrictEqual } from 'node:util';
+import {
+  type Backoff,
+  type BackoffOptions,
+  InvalidArgumentError,
+  InvalidJobError,
+  RetryAfter,
+} from '@holdfast/contract';
+import { hashOf } from '@holdfast/contract/internal';
+import { backoffMs, checkInteger, checkKeys, type JobShape, STORE_LIMITS, shapeOfJob } from '@holdfast/contract/rules';
+import { isUnrecoverable } from '../errors/handler-errors.js';
+import type { StepOptions } from './step.js';
+
+const STEP_OPTIONS = ['maxAttempts', 'backoff', 'timeoutMs'];
+
+type Retries = Pick<JobShape, 'maxAttempts' | 'backoff'>;
+
+/** What applies to all steps of a worker. */
+export interface StepSettings {
+  /** The worker's `steps` option, which the deprecated form lacks. */
+  readonly defaults: StepOptions | undefined;
+  readonly retryOnError: boolean;
+  /** For tests: ends the run after each step, so that the handler is replayed. */
+  readonly replayAfterEachStep: boolean;
+  /** The application's defaults for all queues. Those for steps replace only those for jobs. */
+  readonly root: { readonly jobs: Retries; readonly steps: Partial<Retries> };
+}
+
+export interface StepPolicy {
+  /** `undefined` if the step leaves retries to its job. */
+  readonly retries: RetryPolicy | undefined;
+  readonly timeoutMs: number | undefined;
+  readonly isDefaultTimeout: boolean;
+}
+
+interface RetryPolicy {
+  readonly maxAttempts: number;
+  readonly retryOnError: boolean;
+  /** Default: that of the job, which takes a read of the store. */
+  readonly backoff: BackoffOptions | undefined;
+}
+
+/** `rethrow` leaves the retry to the job, and `fail` ends the step. */
+export type AfterFailure = 'rethrow' | 'fail' | { readonly retryInMs: number } | Pick<RetryPolicy, 'backoff'>;
+
+export function policyOf(options: StepOptions, settings: StepSettings, jobAttempts: number | null): StepPolicy {
+  const { defaults } = settings;
+  const { maxAttempts = defaults?.maxAttempts, backoff = defaults?.backoff, timeoutMs = defaults?.timeoutMs } = options;
+  const hasOwnAttempts = defaults !== undefined || maxAttempts !== undefined || backoff !== undefined;
+  const attempts = maxAttempts === undefined ? inherited('maxAttempts', jobAttempts, settings) : maxAttempts;
+  const retryOnError = settings.retryOnError || maxAttempts !== undefined;
+  return {
+    retries: hasOwnAttempts ? { maxAttempts: attempts ?? Number.MAX_SAFE_INTEGER, retryOnError, backoff } : undefined,
+    timeoutMs: timeoutMs ?? undefined,
+    isDefaultTimeout: options.timeoutMs === undefined,
+  };
+}
+
+/** A job does not store where its options came from, so one that equals the root default counts as that default. */
+export function inherited<Option extends keyof Retries>(
+  option: Option,
+  ofJob: Retries[Option],
+  { root }: StepSettings,
+): Retries[Option] {
+  const ofSteps = root.steps[option] as Retries[Option] | undefined;
+  return ofSteps !== undefined && isDeepStrictEqual(ofJob, root.jobs[option]) ? ofSteps : ofJob;
+}
+
+export function afterFailure(thrown: unknown, failures: number, { retries }: StepPolicy): AfterFailure {
+  if (retries === undefined) return 'rethrow';
+  if (isUnrecoverable(thrown) || failures >= retries.maxAttempts) return 'fail';
+  if (thrown instanceof RetryAfter) return { retryInMs: thrown.delayMs };
+  return retries.retryOnError ? { backoff: retries.backoff } : 'fail';
+}
+
+/** Jitter that derives from the step's key differs between jobs, but is repeatable in tests. */
+export function stepBackoffMs(backoff: Backoff, failures: number, key: string): number {
+  let draws = 0;
+  const fraction = (): number => Number.parseInt(hashOf(key, failures, draws++).slice(0, 8), 16) / 2 ** 32;
+  return backoffMs(backoff, failures, { fraction });
+}
+
+/** @throws InvalidArgumentError */
+export function checkStepOptions(options: StepOptions): void {
+  checkKeys('options', options, STEP_OPTIONS);
+  const { timeoutMs } = options;
+  if (timeoutMs !== undefined && timeoutMs !== null) checkInteger('timeoutMs', timeoutMs, 1, STORE_LIMITS.timeoutMsMax);
+  checkedRetries(options);
+}
+
+/** Returns the `steps` option as an object, or `undefined` if it is off. @throws InvalidArgumentError */
+export function checkedStepDefaults(steps: boolean | StepOptions = false): StepOptions | undefined {
+  if (typeof steps === 'boolean') return steps ? {} : undefined;
+  if (typeof steps !== 'object') throw new InvalidArgumentError('steps', steps, 'a boolean or an object');
+  checkKeys('steps', steps, STEP_OPTIONS);
+  try {
+    checkStepOptions(steps);
+  } catch (error) {
+    throw error instanceof InvalidArgumentError
+      ? new InvalidArgumentError(`steps.${error.argument}`, `steps.${error.message}`)
+      : error;
+  }
+  return steps;
+}
+
+/** Fills in the defaults of a job. @throws InvalidArgumentError */
+export function checkedRetries({ timeoutMs: _, ...options }: StepOptions): Retries {
+  try {
+    return shapeOfJob({ queue: 'any', name: 'any', payload: '', ...options });
+  } catch (error) {
+    throw error instanceof InvalidJobError
+      ? new InvalidArgumentError(error.field, `${error.field} ${error.problem}.`)
+      : error;
+  }
+}
