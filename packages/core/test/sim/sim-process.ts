@@ -25,6 +25,7 @@ export class SimProcess {
   rejectedAsFull = 0;
   #pendingCalls = 0;
   #writtenSeq = 0;
+  #turnEndSeq: number;
   #closing = false;
 
   /** @throws any error from opening the store, or ProcessEnded */
@@ -41,6 +42,7 @@ export class SimProcess {
         this.#pingedMs ??= world.clock.monotonicMs();
       },
     });
+    this.#turnEndSeq = this.writtenSeq;
   }
 
   get epoch(): number {
@@ -87,7 +89,7 @@ export class SimProcess {
         return;
       }
       checks.that('poison', !this.diskFailed, () => 'a call succeeded after the disk had failed');
-      this.#noteDurable();
+      this.#noteTurnEnd();
       onResult(result as Result);
     };
   }
@@ -105,19 +107,19 @@ export class SimProcess {
 
   endTurn(): void {
     this.engine.endTurn();
-    this.#noteDurable();
+    this.#noteTurnEnd();
   }
 
   finishSyncs(): void {
     this.files.finishSyncs();
-    this.#noteDurable();
+    this.#noteTurnEnd();
   }
 
   /** Advances the clock and runs the engine's timers. */
   advance(ms: number): void {
     this.world.clock.advanceNow(ms);
     this.world.noteWall();
-    this.#noteDurable();
+    this.#noteTurnEnd();
     if (this.fatal === undefined && !this.diskFailed) this.#checkPinged();
   }
 
@@ -169,8 +171,12 @@ export class SimProcess {
     this.transcript = mixed >>> 0;
   }
 
-  #noteDurable(): void {
+  #noteTurnEnd(): void {
     if (this.fatal !== undefined || this.#closing || this.diskFailed) return;
-    this.ledger.becameDurable(Number(this.engine.storage().durableSeq));
+    const { durableSeq, segments } = this.engine.storage();
+    const lastSeq = Number(segments.at(-1)!.lastSeq);
+    for (let seq = this.#turnEndSeq + 1; seq < lastSeq; seq++) this.ledger.turnEnds.set(seq, lastSeq);
+    this.#turnEndSeq = lastSeq;
+    this.ledger.becameDurable(Number(durableSeq));
   }
 }

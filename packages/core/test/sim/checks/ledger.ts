@@ -47,6 +47,11 @@ export class Ledger {
   highestId = 0;
   /** The last commit that the store reported as durable. */
   durableSeq = 0;
+  /**
+   * Calls complete at the end of a turn, so versions carry the turn's last commit. This maps each earlier commit of a
+   * turn, such as the one before a feature bit is set, to that last one.
+   */
+  turnEnds = new Map<number, number>();
 
   constructor(checks: Checks, keys = new KeyLedger(checks), entries = new EntryLedger(checks)) {
     this.checks = checks;
@@ -61,6 +66,7 @@ export class Ledger {
     copy.requests = this.requests.map((request) => ({ ...request }));
     for (const payload of this.never) copy.never.add(payload);
     for (const [queue, pause] of this.paused) copy.paused.set(queue, pause);
+    copy.turnEnds = new Map(this.turnEnds);
     const { openClaims, lastToken, lastEpoch, highestId, durableSeq } = this;
     return Object.assign(copy, { openClaims, lastToken, lastEpoch, highestId, durableSeq });
   }

@@ -61,7 +61,7 @@ function checkJob(ledger: Ledger, job: KnownJob, found: Reopened): void {
   const { checks } = ledger;
   const { id, spec } = job;
   const row = view.jobs.get(id);
-  const left = job.at(Math.max(view.foundSeq, ledger.durableSeq));
+  const left = survivingVersion(ledger, job, view);
   const version = asOpened(job, left);
   const describeFailure = () =>
     `job ${id} was ${version.state} after ${version.attempts} attempts, and is ${row?.state} after ${row?.attempts} (commit ${view.foundSeq}; open: ${job.openCalls.join()}; ${JSON.stringify(job.versions)} durable ${ledger.durableSeq} ${found.loss})`;
@@ -104,6 +104,17 @@ function checkJob(ledger: Ledger, job: KnownJob, found: Reopened): void {
   checks.that('dead only at max', version.state !== 'dead' || row.state === 'dead' || isMoved, describeFailure);
   checkDeath(ledger, job, version, row, describeFailure);
   checkAttempts(ledger, job, version, row, describeFailure);
+}
+
+/** If only a part of a turn has survived, any version from that turn may be in it. */
+function survivingVersion({ durableSeq, turnEnds }: Ledger, job: KnownJob, { foundSeq, jobs }: StoreView): JobVersion {
+  const seq = Math.max(foundSeq, durableSeq);
+  const row = jobs.get(job.id);
+  const isFound = (version: JobVersion): boolean =>
+    row === undefined
+      ? mayVanish(job, version)
+      : asOpened(job, version).state === row.state && version.attempts === row.attempts;
+  return job.versions.find((version) => version.seq === turnEnds.get(seq) && isFound(version)) ?? job.at(seq);
 }
 
 function checkDeath(
@@ -202,6 +213,7 @@ export function adoptReopened(ledger: Ledger, found: Reopened): void {
   ledger.keys.adoptReopened(liveKeyed(found));
   ledger.entries.adoptReopened(view.commits);
   ledger.closeOpenEnqueues();
+  ledger.turnEnds.clear();
   ledger.paused.clear();
   for (const [queue, { untilMs }] of view.pauses) ledger.paused.set(queue, { untilMs });
   ledger.openClaims = 0;
