@@ -6,10 +6,12 @@ import { attemptBodyBytes, encodeAttemptHead, encodeAttemptItem } from '../../st
 import { CAUSE, RECORD } from '../../state/records/record-kinds.js';
 import type { Settling, SettlingParts } from '../leases/settling.js';
 import type { Tokens } from '../leases/tokens.js';
+import type { Admission } from '../limits/admission.js';
 import type { ActionWriter } from './action-writer.js';
 
 interface EndWriterParts extends Pick<SettlingParts, 'table' | 'commits' | 'metrics' | 'clock'> {
   readonly actionWriter: ActionWriter;
+  readonly admission: Admission;
   readonly settling: Settling;
   readonly tokens: Tokens;
   readonly storeTag: string;
@@ -47,7 +49,7 @@ export class EndWriter {
   }
 
   #attempt(slot: number, worker: Uint8Array, error: JobError | undefined): void {
-    const { table, commits, settling, tokens, metrics, clock } = this.#parts;
+    const { table, commits, admission, settling, tokens, metrics, clock } = this.#parts;
     const { columns } = table;
     const [id, token, attempt] = [columns.id[slot]!, tokens.next(), columns.attemptsOf(slot) + 1];
     const lease = {
@@ -59,6 +61,7 @@ export class EndWriter {
     const record = commits.reserve(RECORD.attempt, attemptBodyBytes(worker, 1));
     const at = encodeAttemptHead(record, lease.atMs, lease.leaseMs, worker, 1);
     encodeAttemptItem(record.view, at, id, token, attempt, columns.history[slot]!);
+    admission.countLease(slot);
     table.attempt(slot, token, attempt, record.location, lease);
     metrics.totals.claimed++;
     if (error === undefined) settling.complete(id, token);

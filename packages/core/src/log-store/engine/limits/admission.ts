@@ -104,6 +104,11 @@ export class Admission {
     else turns.offer(group);
   }
 
+  /** Counts a lease that bypasses the limits, because the end of every lease is subtracted. */
+  countLease(slot: number): void {
+    this.#leases.add(slot);
+  }
+
   /** Call after the last `start` of a claim, and before its ATTEMPT. */
   endClaim(): void {
     for (const group of this.#skipped.splice(0)) this.#parts.table.waiting.turns.offer(group);
