@@ -33,6 +33,8 @@ const LEASES_MAX = 10_000;
 const QUEUES_MAX = 1000;
 const DEATHS_AT_ONCE = 100;
 const CLOSE_MS = 2000;
+/** Other clients can claim or return a job between its read and its late ack. */
+const LATE_ACK_TRIES = 3;
 /** A commit needs a write, and this entry never exists. */
 const EMPTY_WRITE = { namespace: 'holdfast.gateway', key: 'mark', value: null };
 
@@ -42,6 +44,13 @@ export interface RemoteWorkersOptions {
   /** See `WorkerOptions`. */
   readonly scheduler: boolean;
   readonly onError: (error: unknown) => void;
+}
+
+/** Identifies one delivery of a job, even after its lease has ended. */
+export interface Receipt extends LeaseRef {
+  readonly attempt: number;
+  /** The time of the delivery, which is not before the job's `enqueuedAtMs`. */
+  readonly atMs: number;
 }
 
 /**
@@ -71,22 +80,26 @@ export class RemoteWorkers {
     this.#flows.start();
   }
 
-  /** Like `JobStore.claim`, but `leaseMs` is clamped to the store's limits. */
-  async claim(request: ClaimRequest): Promise<LeasedJob[]> {
-    const { store, clock } = this.#options;
-    const startMs = clock.monotonicMs();
+  /**
+   * Like `JobStore.claim`, but `leaseMs` is clamped to the store's limits.
+   * @param maxReceiveCount A job that has already had this many attempts dies instead of being returned.
+   */
+  async claim(request: ClaimRequest, maxReceiveCount: number = Number.POSITIVE_INFINITY): Promise<LeasedJob[]> {
+    const { store, clock, onError } = this.#options;
+    const endMs = clock.monotonicMs() + (request.waitMs ?? 0);
     const claimed = await store.claim({ ...request, leaseMs: validLeaseMs(request.leaseMs) });
     const jobs = claimed.some(({ noticeTag }) => noticeTag) ? await this.#startable(claimed) : claimed;
     const startedAtMs = clock.monotonicMs();
     if (claimed.length > 0 && request.signal?.aborted) return this.release(jobs).then(() => []);
-    if (claimed.length > 0 && jobs.length === 0) {
-      return this.claim({ ...request, waitMs: Math.max(0, Math.floor(startMs + (request.waitMs ?? 0) - startedAtMs)) });
-    }
     for (const job of jobs) {
       this.#leases.set(job.token, { job: { ...job, payload: '' }, startedAtMs }, 1);
       if (this.#queues.get(job.queue) === undefined && !this.#isClosed) this.#reportDeaths(job.queue, request.names);
     }
-    return jobs;
+    const exhausted = jobs.filter(({ attempt }) => attempt > maxReceiveCount);
+    await Promise.all(exhausted.map((job) => this.fail(job, receivedTooOften(maxReceiveCount), 'dead').catch(onError)));
+    const delivered = jobs.filter((job) => !exhausted.includes(job));
+    if (delivered.length > 0 || claimed.length === 0) return delivered;
+    return this.claim({ ...request, waitMs: Math.max(0, Math.floor(endMs - clock.monotonicMs())) }, maxReceiveCount);
   }
 
   async ack({ id, token }: LeaseRef): Promise<SettleResult> {
@@ -127,23 +140,32 @@ export class RemoteWorkers {
   }
 
   /**
-   * Completes a job for a client that reports success after its lease has ended.
-   * @param isOwn Whether that client made the job's latest attempt.
+   * Completes a job with the receipt of any of its deliveries, unless it has been retried or replaced since.
+   * @param accepts A further condition for a receipt whose lease has ended.
+   */
+  async ackReceipt(receipt: Receipt, accepts: (job: JobDetail) => boolean): Promise<void> {
+    if ((await this.ack(receipt)) !== 'stale') return;
+    await this.ackLate(receipt.id, (job) => !hasRestartedSince(receipt, job) && accepts(job));
+  }
+
+  /**
+   * Completes a job for a client that reports success after its lease has ended, even if another client has it.
+   * @param accepts Whether that success counts for the job in its current state.
    * @returns the job, if it was completed
    */
-  async ackLate(id: JobId, isOwn: (job: JobDetail) => boolean): Promise<JobDetail | undefined> {
+  async ackLate(id: JobId, accepts: (job: JobDetail) => boolean): Promise<JobDetail | undefined> {
     const { store } = this.#options;
-    // The plan makes the store skip a job that changes after it was read.
-    const plan = await store.plan?.({ ids: [id] });
-    const job = await store.job(id);
-    const last = job?.attemptLog.at(-1);
-    // A worker's attempt that was released is not counted, but may have left the job between its steps.
-    if (job === undefined || last === undefined || !isGatewayClient(last.worker) || !isOwn(job)) return undefined;
-    const by = { actor: last.worker, reason: 'The client finished after its lease had ended' };
-    const outcome = await store.endJobs?.({ ids: [id], ...(plan && { asOf: plan.asOf }) }, { state: 'completed' }, by);
-    if (!outcome?.done) return undefined;
-    this.#scheduleResults?.add(job, 'completed');
-    return job;
+    for (let tries = 0; tries < LATE_ACK_TRIES; tries++) {
+      // The plan makes the store skip a job that changes after it was read.
+      const plan = await store.plan?.({ ids: [id] });
+      const job = await store.job(id);
+      if (job === undefined || job.state === 'completed' || job.state === 'cancelled') break;
+      const { worker = '' } = job.lease ?? job.attemptLog.at(-1) ?? {};
+      // A job that a handler has taken over may be between its steps, so it is left to that handler.
+      if (!isGatewayClient(worker) || !accepts(job)) break;
+      if (await this.#complete(job, worker, plan?.asOf)) return job;
+    }
+    return undefined;
   }
 
   extend({ id, token }: LeaseRef, leaseMs: number): Promise<SettleResult> {
@@ -163,6 +185,20 @@ export class RemoteWorkers {
     const closing = [this.#flows.finish(), this.#scheduleResults?.close(), this.#deaths?.close()];
     await endsWithin(this.#options.clock, CLOSE_MS, Promise.allSettled(closing));
     for (const service of [this.#flows, this.#deaths]) service?.stop();
+  }
+
+  async #complete(job: JobDetail, actor: string, asOf: string | undefined): Promise<boolean> {
+    const { id, lease } = job;
+    if (lease !== undefined) return (await this.ack({ id, token: lease.token })) === 'ok';
+    const by = { actor, reason: 'The client finished after its lease had ended' };
+    const outcome = await this.#options.store.endJobs?.(
+      { ids: [id], ...(asOf && { asOf }) },
+      { state: 'completed' },
+      by,
+    );
+    if (!outcome?.done) return false;
+    this.#scheduleResults?.add(job, 'completed');
+    return true;
   }
 
   async #startable(jobs: readonly LeasedJob[]): Promise<LeasedJob[]> {
@@ -215,6 +251,17 @@ export class RemoteWorkers {
     this.#deaths ??= DeathReporter.start({ ...plan, codec: defaultCodec, fallbackFor }, recipients);
     this.#deaths?.rescan();
   }
+}
+
+/** A retry and a replacement keep the job's id, but ask for work that an earlier delivery has not done. */
+function hasRestartedSince(receipt: Receipt, { attempts, enqueuedAtMs, acts }: JobDetail): boolean {
+  const wasRetried = acts.some(({ act, atMs }) => act === 'redrive' && atMs >= receipt.atMs);
+  return wasRetried || enqueuedAtMs > receipt.atMs || attempts < receipt.attempt;
+}
+
+function receivedTooOften(maxReceiveCount: number): FailItem['error'] {
+  const problem = `No client deleted the message within the queue's maxReceiveCount of ${maxReceiveCount}.`;
+  return { class: 'MaxReceiveCountExceeded', message: `${problem} Check the clients' logs, and then retry the job.` };
 }
 
 function validLeaseMs(leaseMs: number): number {

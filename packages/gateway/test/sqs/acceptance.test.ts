@@ -9,24 +9,73 @@ const ONE_ID = { MessageGroupId: 'a', MessageDeduplicationId: 'same' };
 
 /** Each case has its own queue, so that they can share a store. */
 const CASES: Record<string, (fixture: Fixture) => Promise<void>> = {
-  async 'a stale delete leaves a message that was received again'({ create }) {
-    const queue = await create('stale');
+  async 'an older receipt completes a message that another client has'({ create }) {
+    const queue = await create('slow');
     await queue.send('a');
     const [first] = await queue.receive({ VisibilityTimeout: 1 });
     const [second] = await queue.receive({ WaitTimeSeconds: 20 });
     expect(second?.Attributes?.ApproximateReceiveCount).toBe('2');
+    for (const message of [first, second]) {
+      await queue.delete(message);
+      expect(await queue.counts()).toMatchObject({ leased: 0, completed: 1 });
+    }
+  },
+
+  async 'an older receipt completes a message that waits'({ create }) {
+    const queue = await create('late', { VisibilityTimeout: '0' });
+    await queue.send('a');
+    const [first] = [...(await queue.receive()), ...(await queue.receive())];
+    await queue.delete(first);
+    expect(await queue.counts()).toMatchObject({ ready: 0, completed: 1 });
+  },
+
+  async 'a FIFO message needs its latest receipt, and then frees its group'({ create }) {
+    const queue = await create('late.fifo', { VisibilityTimeout: '0' });
+    await queue.send('a', ONE_ID);
+    const [first, second] = [...(await queue.receive()), ...(await queue.receive())];
+    await queue.send('b', { ...ONE_ID, MessageDeduplicationId: 'next' });
+    await queue.delete(first);
+    expect(await queue.counts()).toMatchObject({ completed: 0 });
+    await queue.delete(second);
+    expect(await queue.receive()).toMatchObject([{ Body: 'b' }]);
+  },
+
+  async "a receipt does not undo an operator's retry"({ create, faults }) {
+    const queue = await create('retried', { RedrivePolicy: '{"maxReceiveCount":1}' });
+    const { MessageId } = await queue.send('a');
+    const [first] = await queue.receive({ VisibilityTimeout: 0 });
+    await faults.inner.redrive({ ids: [MessageId!] }, { actor: 'ada' });
+    await queue.receive({ WaitTimeSeconds: 20 });
     await queue.delete(first);
     expect(await queue.counts()).toMatchObject({ leased: 1 });
   },
 
-  async 'a stale delete removes a message only with its latest handle'({ create }) {
-    const queue = await create('late', { VisibilityTimeout: '0' });
-    await queue.send('a');
-    const [first, second] = [...(await queue.receive()), ...(await queue.receive())];
+  async 'a receipt does not complete the replacement of its job'({ create, faults }) {
+    const queue = await create('replaced');
+    const job = { queue: 'replaced', name: 'n', dedupe: { key: 'k', onConflict: 'debounce' } } as const;
+    await faults.inner.enqueue([{ ...job, payload: 'old' }]);
+    const [first] = await queue.receive({ VisibilityTimeout: 1 });
+    await eventually(async () => expect(await queue.counts()).toMatchObject({ leased: 0 }));
+    await faults.inner.enqueue([{ ...job, payload: 'new' }]);
+    expect(await queue.receive({ WaitTimeSeconds: 20 })).toMatchObject([{ MessageId: first?.MessageId, Body: 'new' }]);
     await queue.delete(first);
-    expect(await queue.counts()).toMatchObject({ ready: 1 });
-    await queue.delete(second);
-    expect(await queue.receive()).toEqual([]);
+    expect(await queue.counts()).toMatchObject({ leased: 1 });
+  },
+
+  async "maxReceiveCount applies to stored messages and to the application's jobs"({ create, sqs, faults }) {
+    const queue = await create('policy', { VisibilityTimeout: '0' });
+    await queue.send('stored');
+    await sqs.setQueueAttributes({ ...queue, Attributes: { RedrivePolicy: '{"maxReceiveCount":2}' } });
+    await faults.inner.enqueue([{ queue: 'policy', name: 'n', payload: 'enqueued' }]);
+    const received = [];
+    for (let count = 0; count < 4; count++) received.push(...(await queue.receive({ MaxNumberOfMessages: 1 })));
+    expect(received.map(({ Body }) => Body).sort()).toEqual(['enqueued', 'enqueued', 'stored', 'stored']);
+    await queue.send('behind them');
+    expect(await queue.receive({ MaxNumberOfMessages: 1 })).toMatchObject([{ Body: 'behind them' }]);
+    expect(await queue.counts()).toMatchObject({ dead: 2 });
+    expect((await faults.inner.job(received[0]!.MessageId!))?.lastError?.class).toBe('MaxReceiveCountExceeded');
+    await queue.delete(received[0]);
+    expect(await queue.counts()).toMatchObject({ dead: 1, completed: 1 });
   },
 
   async 'a message is dead after maxReceiveCount'({ create, sqs }) {

@@ -204,13 +204,24 @@ it('returns 503 for a full store, and names its path only in the log', async (co
   expect(errors).toEqual([expect.stringContaining('/private')]);
 });
 
-it('ignores a late delete once a worker has postponed the job', async (context) => {
+it('ignores a late delete once a worker has started the job', async (context) => {
   const store = await openStore(context);
   const queue = await (await serveSqs(context, { store })).create('shared');
   await queue.send('x');
   const [message] = await queue.receive({ VisibilityTimeout: 0 });
   const [job] = await store.claim({ queues: ['shared'], limit: 1, leaseMs: 60_000, waitMs: 20_000, worker: 'nest' });
+  await queue.delete(message);
+  expect(await queue.counts()).toMatchObject({ leased: 1 });
   await store.release([{ id: job!.id, token: job!.token, delayMs: 60_000 }]);
   await queue.delete(message);
   expect(await queue.counts()).toMatchObject({ scheduled: 1 });
+});
+
+it('completes a message that is received again during its late delete', async (context) => {
+  const { q, faults } = await setUp(context);
+  await q.send('a');
+  const [message] = await q.receive({ VisibilityTimeout: 0 });
+  faults.override('endJobs', (endJobs, ...args) => q.receive().then(() => endJobs(...args)));
+  await q.delete(message);
+  expect(await q.counts()).toMatchObject({ completed: 1 });
 });

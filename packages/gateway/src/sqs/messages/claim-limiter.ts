@@ -2,6 +2,7 @@ import type { ClaimRequest, LeasedJob } from '@holdfast/contract';
 import { listenForAbort } from '@holdfast/core/internal';
 import { ClaimSizes } from '../../claim-sizes.js';
 import type { GatewayParts } from '../../protocol-server.js';
+import type { SqsQueue } from '../queues/queue-registry.js';
 
 const CLAIMS_MAX = 8;
 
@@ -25,7 +26,7 @@ export class ClaimLimiter {
     this.#parts = parts;
   }
 
-  async claim(request: Claim): Promise<LeasedJob[]> {
+  async claim({ maxReceiveCount, ...request }: Claim & Pick<SqsQueue, 'maxReceiveCount'>): Promise<LeasedJob[]> {
     if (request.signal.aborted) return [];
     const { clock, workers } = this.#parts;
     const key = `${request.waitMs > 0} ${request.queues[0]}`;
@@ -36,11 +37,8 @@ export class ClaimLimiter {
     else if (!(await this.#acquire(semaphore, request))) return [];
     try {
       const waitMs = Math.max(0, request.waitMs - Math.floor(clock.monotonicMs() - startMs));
-      const jobs = await workers.claim({
-        ...request,
-        waitMs,
-        limit: this.#sizes.limit(key, request.limit, semaphore.running > 1 ? 1 : request.limit),
-      });
+      const limit = this.#sizes.limit(key, request.limit, semaphore.running > 1 ? 1 : request.limit);
+      const jobs = await workers.claim({ ...request, waitMs, limit }, maxReceiveCount);
       this.#sizes.record(key, jobs);
       return jobs;
     } finally {

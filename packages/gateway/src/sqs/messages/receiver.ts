@@ -1,5 +1,6 @@
 import type { JobDetail, LeasedJob, LeaseRef, SettleResult } from '@holdfast/contract';
 import { describedValue } from '@holdfast/contract/rules';
+import type { Receipt } from '@holdfast/core/internal';
 import type { GatewayParts } from '../../protocol-server.js';
 import type { Client } from '../http/connections.js';
 import { type Input, integerOf, missing, requiredText, textsOf } from '../input.js';
@@ -13,12 +14,6 @@ const ISSUED_MAX = 50_000;
 /** For a visibility timeout of 0. If the lease expired before the job was returned, its backoff would apply. */
 const RETURN_LEASE_MS = 10_000;
 const RETURNED = { class: 'MessageReturned', message: 'The SQS client set the visibility timeout to 0.' };
-
-/** The contents of a receipt handle. */
-interface Receipt extends LeaseRef {
-  readonly attempt: number;
-  readonly atMs: number;
-}
 
 /**
  * Receives, deletes and changes the visibility of messages. Receipt handles are not trusted: unless this process issued
@@ -46,13 +41,14 @@ export class Receiver {
       limit: integerOf(input, 'MaxNumberOfMessages') ?? 1,
       leaseMs: leaseMs || RETURN_LEASE_MS,
       waitMs: 1000 * (integerOf(input, 'WaitTimeSeconds') ?? Number(ReceiveMessageWaitTimeSeconds)),
+      maxReceiveCount: queue.maxReceiveCount,
       worker: client.name,
       signal: client.signal,
       ...(names && { names }),
     });
     if (jobs.length === 0) return {};
-    if (leaseMs === 0) await Promise.all(jobs.map((job) => this.#setVisibility(job, 0)));
     const delivery = { queue, atMs: this.#parts.clock.now(), patterns, systemNames };
+    if (leaseMs === 0) await Promise.all(jobs.map((job) => this.#setVisibility(job, 0)));
     return { Messages: jobs.map((job) => toMessage(job, this.#issue(job, delivery.atMs), delivery)) };
   }
 
@@ -61,9 +57,9 @@ export class Receiver {
     const receipt = parseHandle(handle);
     if (this.#issued.get(handle) !== queue.name && !(await this.#find(queue, receipt))) return {};
     this.#issued.delete(handle);
-    if ((await this.#parts.workers.ack(receipt)) === 'stale') {
-      await this.#parts.workers.ackLate(receipt.id, (job) => job.queue === queue.name && isLatestReceipt(receipt, job));
-    }
+    // On a FIFO queue, an older receipt would start the group's next message while a client works on this one.
+    const keepsOrder = (job: JobDetail) => !queue.isFifo || job.attempts === receipt.attempt || job.state === 'dead';
+    await this.#parts.workers.ackReceipt(receipt, (job) => job.queue === queue.name && keepsOrder(job));
     return {};
   }
 
@@ -76,8 +72,9 @@ export class Receiver {
     throw new SqsError('MessageNotInflight', `The message ${receipt.id} is not in flight with this receipt handle.`);
   }
 
-  #issue({ id, token, attempt, queue }: LeasedJob, atMs: number): string {
-    const handle = `${attempt}:${atMs}:${token}:${id}`;
+  #issue({ id, token, attempt, queue, enqueuedAtMs }: LeasedJob, atMs: number): string {
+    // The store's clock may be ahead of this one.
+    const handle = `${attempt}:${Math.ceil(Math.max(atMs, enqueuedAtMs))}:${token}:${id}`;
     if (this.#issued.size === ISSUED_MAX) this.#issued.clear();
     this.#issued.set(handle, queue);
     return handle;
@@ -103,9 +100,4 @@ function parseHandle(handle: string): Receipt {
   if (id && token) return { id, token, attempt: Number(attempt), atMs: Number(atMs) };
   const rule = 'ReceiptHandle must come from ReceiveMessage';
   throw new SqsError('ReceiptHandleIsInvalid', `${rule}, but received ${describedValue(handle)}.`);
-}
-
-function isLatestReceipt(receipt: Receipt, { attempts, acts }: JobDetail): boolean {
-  const wasRetried = acts.some(({ act, atMs }) => act === 'redrive' && atMs >= receipt.atMs);
-  return attempts === receipt.attempt && !wasRetried;
 }

@@ -83,6 +83,7 @@ async function readMessage(queue: SqsQueue, input: Input): Promise<ValidMessage>
   if (group !== undefined) options.group = group;
   if (delayMs > 0) options.delayMs = delayMs;
   if (headers.length > 0) options.headers = Object.fromEntries(headers);
+  // The application's handlers do not receive through the gateway, so only this limits their attempts.
   if (queue.maxReceiveCount !== undefined) options.maxAttempts = queue.maxReceiveCount;
   const attribute = (wanted: string): string | undefined => attributes.find(({ name }) => name === wanted)?.value;
   const job = await queue.jobs.toJob(decoded(body, attribute(ENCODING_ATTRIBUTE)), options, attribute(NAME_ATTRIBUTE));
