@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { Queue, type StepContext, startWorker } from '@holdfast/core';
 import { expectAccessible } from '../fixtures/accessibility.js';
 import { expect, test } from '../fixtures/app.js';
@@ -49,5 +50,37 @@ test('an admin approves a waiting job, and sees where its retry resumes', async 
     await expect(panel).toContainText('The step “review” is waiting for a message');
   } finally {
     await worker.close();
+  }
+});
+
+test('a retry warns of a final failure, and an admin retries only that step', async ({ page, app: { store, url } }) => {
+  let calls = 0;
+  const ship = ({ signal }: { signal: AbortSignal }) =>
+    calls++ > 0 || once(signal, 'abort').then(() => signal.throwIfAborted());
+  const handler = (_: unknown, { step }: StepContext) =>
+    step.run('ship', ship).finally(() => step.run('report', () => {}));
+  const worker = startWorker({ store, queue: 'orders', handler, steps: { maxAttempts: 1, timeoutMs: 100 } });
+  const panel = page.getByRole('complementary', { name: 'Job' });
+  const dialog = page.getByRole('dialog');
+  try {
+    const { id } = await new Queue('orders', { store }).enqueue('order', null);
+    await expect.poll(() => store.job(id)).toMatchObject({ state: 'dead' });
+    await page.goto(`${url}dead?queue=orders`);
+    await page.getByRole('button', { name: /^Retry all: / }).click();
+    await expect(dialog).toContainText(/1\sjob will probably die again/);
+
+    await page.goto(`${url}jobs?job=${id}`);
+    await expect(panel).toContainText(/ship failed, 1\sfailure, outcome unknown/);
+    await panel.getByRole('button', { name: 'Retry', exact: true }).click();
+    await expect(dialog).toContainText(/the step “ship” is final.*Retry anyway/);
+    await page.keyboard.press('Escape');
+
+    await panel.getByRole('button', { name: 'Retry only this step' }).click();
+    await expect(dialog).toContainText(/Later steps stay in effect.*report/);
+    await expectAccessible(page, 'the retry of one step');
+    await dialog.getByRole('button', { name: /^Retry/ }).click();
+    await expect(panel).toContainText('ship completed');
+  } finally {
+    await worker.close({ graceMs: 0 });
   }
 });

@@ -31,10 +31,10 @@ export function queueStepsQuery(queue: string, refresh: RefreshOptions) {
 }
 
 /** Read once for each dialog, because the job is no longer dead after the retry. */
-export function retryPreviewQuery(id: string, step: string) {
+export function retryPreviewQuery(id: string, body: RetryFromBody) {
   return queryOptions({
-    queryKey: ['retry-preview', id, step],
-    queryFn: () => postJson<RetryFromResponse>(['jobs', id, 'retry-from'], { step, preview: true }),
+    queryKey: ['retry-preview', id, body],
+    queryFn: () => postJson<RetryFromResponse>(['jobs', id, 'retry-from'], { ...body, preview: true }),
     staleTime: 'static',
     gcTime: 0,
   });

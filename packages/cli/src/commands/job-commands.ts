@@ -186,6 +186,7 @@ function defineRetryFrom(program: Command, runner: Runner): void {
     .description(`That step and all later ones run again, even if they had completed. ${WRITES}`)
     .argument('<id>', JOB)
     .argument('<step>', 'the name of a recorded step')
+    .option('--only', 'runs only that failed step again, and keeps the later ones', false)
     .option('--dry-run', 'only lists the steps that would run again', false)
     .addOption(REASON)
     .action(async (store, id, step, options) => {

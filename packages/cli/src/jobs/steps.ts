@@ -1,4 +1,4 @@
-import type { JobId, JobStore, SendMessageBody, ShownStep } from '@holdfast/contract';
+import type { FinalFailures, JobId, JobStore, SendMessageBody, ShownStep } from '@holdfast/contract';
 import { cutText } from '@holdfast/contract/rules';
 import type { CommandContext } from '../command-context.js';
 import { actionsOn, commandUser, operatorOn } from '../operator-actions.js';
@@ -20,6 +20,7 @@ interface SendCommand extends StoreCommand<'send'> {
 interface RetryFromCommand extends StoreCommand<'retry-from'> {
   readonly id: JobId;
   readonly step: string;
+  readonly only: boolean;
   readonly dryRun: boolean;
   readonly reason?: string;
 }
@@ -57,11 +58,21 @@ export async function sendMessage(command: SendCommand, store: JobStore, context
 }
 
 export async function retryFrom(command: RetryFromCommand, store: JobStore, context: CommandContext): Promise<void> {
-  const { id, step, dryRun: preview, reason } = command;
-  const result = await actionsOn(store, context).job.retryFrom(id, { step, preview }, commandUser(context, reason));
+  const { id, step, only, dryRun: preview, reason } = command;
+  const by = commandUser(context, reason);
+  const result = await actionsOn(store, context).job.retryFrom(id, { step, only, preview }, by);
   if (command.json) return context.out.jsonLines(result);
   context.out.line(preview ? 'These steps would run again:' : 'Retried the job. These steps run again:');
   for (const { name, state } of result.repeated) context.out.line(`  ${name} (${state})`);
+  const later = result.completedLater?.join(', ');
+  if (later) context.out.line(`These later steps stay in effect, even if they compensated for the failure: ${later}`);
+}
+
+export function printFinalFailures({ total, sample }: FinalFailures, { out }: CommandContext): void {
+  out.line(`${counted(total, 'job')} will die again unless the handler catches the final failure of a step:`);
+  for (const { jobId, step } of sample) out.line(`  ${jobId}  ${step}`);
+  if (total > sample.length) out.line(`  and ${countText(total - sample.length)} more`);
+  out.line('A retry does not run such a step again. To do that, use: holdfast retry-from <store> <id> <step> --only');
 }
 
 function detailsOf(step: ShownStep): (string | false | undefined)[] {
@@ -75,6 +86,7 @@ function detailsOf(step: ShownStep): (string | false | undefined)[] {
     untilMs !== undefined && `until ${timeText(untilMs)}`,
     flow,
     cursor && `at ${shortened(cursor.text)}`,
+    step.outcomeUnknown && '(outcome unknown)',
     errorText(step.error),
   ];
 }

@@ -1,4 +1,5 @@
 import type { JobId } from '../job.js';
+import type { ActionOutcome } from '../job-selection.js';
 import type { JobStep } from '../step.js';
 import type { PayloadText, ServerTime } from './shared.js';
 
@@ -57,17 +58,36 @@ export interface QueueStepsResponse extends ServerTime {
   readonly isComplete: boolean;
 }
 
+/**
+ * Dead jobs that ended at a step whose failure is final. A retry throws that failure again, so such a job continues
+ * only if its handler catches it, or if an admin retries the step itself.
+ */
+export interface FinalFailures {
+  readonly total: number;
+  /** Up to 10 of the jobs. */
+  readonly sample: readonly { readonly jobId: JobId; readonly step: string }[];
+}
+
+export interface RedriveOutcome extends ActionOutcome {
+  /** Present if any of the selected jobs is likely to die again. These jobs are not skipped. */
+  readonly finalFailures?: FinalFailures;
+}
+
 /** POST jobs/:id/retry-from (admin): retries a dead job, and runs a recorded step and all later ones again */
 export interface RetryFromBody {
   readonly step: string;
+  /** Runs only this step again, which must have failed. All results and checkpoints are kept. */
+  readonly only?: boolean;
   /** Changes nothing. */
   readonly preview?: boolean;
   readonly reason?: string;
 }
 
 export interface RetryFromResponse extends ServerTime {
-  /** The steps whose records are discarded, in order. A step that contains the chosen one is among them. */
+  /** The steps that run again, in order. A step that contains the chosen one is among them. */
   readonly repeated: readonly Pick<JobStep, 'name' | 'kind' | 'state'>[];
   /** The number of steps that keep their results. */
   readonly kept: number;
+  /** With `only`: the later steps that have completed, any of which may have compensated for the failure. */
+  readonly completedLater?: readonly string[];
 }

@@ -112,6 +112,12 @@ export const actionText = {
   resumes: ({ resumes, finalFailure }: JobResponse['steps'] = { total: 0 }) =>
     (resumes ? `It resumes ${resumes.position} the step “${resumes.step}”. Completed steps do not run again.` : '') +
     (finalFailure ? ` Nor does the failed step “${finalFailure}”.` : ''),
+  diesAgain: (jobs: number) => `${formatNoun(jobs, 'job')} will probably die again`,
+  finalFailure: (step: string, isExample: boolean) =>
+    `The failure of ${isExample ? 'a step such as' : 'the step'} “${step}” is final, because another step started after it. ` +
+    'A retry helps only if the handler catches that failure. To run the step again, an admin can select ' +
+    '“Retry only this step” on the job’s page.',
+  retryAnyway: 'Retry anyway',
   cloneRepeatsSteps: 'The copy runs all steps again.',
   jobDone: (action: JobActionKind) => `1 job ${actionLabels[action].done}`,
   busy: 'Working…',

@@ -8,6 +8,7 @@ import { VisibleText } from '../../components/text/visible-text.js';
 import { ActionForm, ReasonField } from './action-form.js';
 import styles from './action-form.module.css';
 import { actionText } from './action-text.js';
+import { FinalFailuresBanner } from './final-failures-banner.js';
 import { isPriority, PriorityField } from './priority-field.js';
 import { QueueField } from './queue-field.js';
 import { useSubmitAction } from './use-submit-action.js';
@@ -31,6 +32,7 @@ export function JobActionDialog({ request, onClose }: JobActionDialogProps) {
   const [reason, setReason] = useState('');
   const [priority, setPriority] = useState(String(job.priority));
   const [queue, setQueue] = useState('');
+  const blockedAt = action === 'redrive' ? request.steps?.blockedAt : undefined;
   const apply = useJobAction();
   const send = useSubmitAction({
     send: apply.mutateAsync,
@@ -53,7 +55,7 @@ export function JobActionDialog({ request, onClose }: JobActionDialogProps) {
       <ActionForm
         error={apply.error}
         busy={apply.isPending}
-        confirm={actionText.jobVerb(action)}
+        confirm={blockedAt ? actionText.retryAnyway : actionText.jobVerb(action)}
         dismiss={action === 'cancel' ? actionText.keepJob : undefined}
         danger={action === 'remove' || action === 'cancel'}
         disabledReason={validationError(request, priority, queue)}
@@ -62,8 +64,9 @@ export function JobActionDialog({ request, onClose }: JobActionDialogProps) {
       >
         <p className={styles.description}>
           {actionText.jobDescription[action]}{' '}
-          {action === 'redrive' && <VisibleText text={actionText.resumes(request.steps)} />}
+          {action === 'redrive' && !blockedAt && <VisibleText text={actionText.resumes(request.steps)} />}
         </p>
+        {blockedAt && <FinalFailuresBanner total={1} sample={[{ jobId: job.id, step: blockedAt }]} />}
         <p className={styles.scope}>
           <StateBadge state={displayState(job)} /> <strong>{<VisibleText text={job.name} />}</strong>{' '}
           <code>

@@ -9,6 +9,7 @@ import {
   StoreFullError,
 } from '@holdfast/contract';
 import { checkTransfer } from '../../queue-rules/rule-table.js';
+import { findFinalFailures } from '../../steps/final-failures.js';
 import type { ActingPerson } from '../audit/acting-person.js';
 import type { BulkOperations } from '../bulk/bulk-operations.js';
 import { filterOf, makePlan, missingIds, type Plan, planRequest } from '../bulk/bulk-plan.js';
@@ -56,8 +57,9 @@ export class BulkActions {
     }
     const nowMs = this.#clock.now();
     const { plan, selection, ...eligibility } = await makePlan(this.#store, target, nowMs);
+    const failures = target.act.kind === 'redrive' ? await findFinalFailures(this.#store, planRequest(target)) : {};
     const { asOf: _asOf, ...counts } = selection;
-    return { plan, summary: { ...counts, ...eligibility, asOfMs: nowMs, expiresAtMs: plan.expiresAtMs } };
+    return { plan, summary: { ...counts, ...eligibility, ...failures, asOfMs: nowMs, expiresAtMs: plan.expiresAtMs } };
   }
 
   /** @throws OperatorError */

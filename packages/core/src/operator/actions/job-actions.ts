@@ -1,6 +1,7 @@
 import {
   type ActionOrigin,
   type ActionOutcome,
+  type JobActionResponse,
   type JobDetail,
   type JobId,
   type JobRow,
@@ -11,6 +12,7 @@ import {
 } from '@holdfast/contract';
 import { JobDependencies } from '../../flows/job-dependencies.js';
 import { checkTransfer, readRules } from '../../queue-rules/rule-table.js';
+import { findFinalFailures } from '../../steps/final-failures.js';
 import { transferJobs } from '../../steps/transfer-jobs.js';
 import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
@@ -44,7 +46,7 @@ export class JobActions {
    * @returns the redacted job after the change, unless it is gone
    * @throws OperatorError if the job does not exist, or its state does not allow the change
    */
-  async change(id: JobId, change: JobChange, by: ActingPerson): Promise<JobRow | undefined> {
+  async change(id: JobId, change: JobChange, by: ActingPerson): Promise<Omit<JobActionResponse, 'serverTimeMs'>> {
     const { kind } = change;
     if (change.kind === 'transfer') {
       await checkQueueName(this.#store, change);
@@ -57,13 +59,14 @@ export class JobActions {
     if (kind === 'redrive' && job.attempts === 0) throw neverStarted();
 
     const ids = [job.id];
+    const found = kind === 'redrive' ? await findFinalFailures(this.#store, { ids }) : {};
     const target = change.kind === 'transfer' ? { ids, toQueue: change.queue } : { ids };
     const run = () => this.#apply(ids, change, actionOrigin(by));
     const { done } = await this.#activity.record(by, kind, target, run, (outcome) => ({ outcome }));
     const after = await this.#store.job(job.id);
     if (done === 0 && kind === 'redrive' && after?.state === 'dead') throw superseded();
     if (done === 0) throw after === undefined ? noSuchJob() : stateConflict(kind, after.state);
-    return after && this.#redacted.row(rowOf(after));
+    return { ...found, ...(after && { job: await this.#redacted.row(rowOf(after)) }) };
   }
 
   /** @throws OperatorError */

@@ -2,14 +2,17 @@ import type {
   ActionOrigin,
   ActionOutcome,
   BulkTarget,
+  FinalFailures,
   JobId,
   JobState,
   JobStore,
+  RedriveOutcome,
   SelectionPlan,
   Total,
 } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { JobDependencies } from '../../flows/job-dependencies.js';
+import { findFinalFailures, withFinalFailures } from '../../steps/final-failures.js';
 import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
 import { selectionTarget } from '../audit/entry-parts.js';
@@ -29,6 +32,7 @@ export interface PlannedSelection extends SelectionPlan {
   readonly eligibleStates: readonly JobState[];
   readonly eligible: number;
   readonly halfDone?: Total;
+  readonly finalFailures?: FinalFailures;
 }
 
 /** Retries or cancels many jobs while the caller waits. Unlike a bulk operation, this cannot be paused or resumed. */
@@ -45,13 +49,14 @@ export class SelectionActions {
   async redrive(
     jobs: { readonly ids: readonly JobId[] } | { readonly allDead: { readonly queue?: string } },
     by: ActingPerson,
-  ): Promise<ActionOutcome> {
+  ): Promise<RedriveOutcome> {
     if ('ids' in jobs) await rejectInternalJobs(this.#store, jobs.ids);
     else rejectInternalQueue(jobs.allDead.queue ?? '', 'allDead.queue');
     const selected = 'ids' in jobs ? jobs : { all: { state: 'dead' as const, ...jobs.allDead } };
     const target = selectionTarget('ids' in selected ? selected : { filter: selected.all });
     const run = () => new JobDependencies(this.#store).redrive(selected, actionOrigin(by));
-    return this.#activity.record(by, 'redrive', target, run, (outcome) => ({ outcome }));
+    const record = () => this.#activity.record(by, 'redrive', target, run, (outcome) => ({ outcome }));
+    return withFinalFailures(this.#store, selected, record);
   }
 
   /** Only counts. A filter also matches redacted values, so the caller must be allowed to read those. */
@@ -63,7 +68,8 @@ export class SelectionActions {
     const states = eligibleStates(target).filter((state) => plan.states[state]);
     const eligible = states.reduce((count, state) => count + (plan.states[state] ?? 0), 0);
     const halfDone = kind === 'cancel' ? await countHalfDone(this.#store, planRequest(target), states) : {};
-    return { ...plan, kind, ...halfDone, selection, eligibleStates: states, eligible };
+    const failures = kind === 'redrive' ? await findFinalFailures(this.#store, planRequest(target)) : {};
+    return { ...plan, kind, ...halfDone, ...failures, selection, eligibleStates: states, eligible };
   }
 
   /** Jobs that began to match after the plan are left alone. @returns the number of jobs changed */

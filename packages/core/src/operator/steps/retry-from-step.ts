@@ -2,6 +2,7 @@ import type { ActionOutcome, JobDetail, JobStore, RetryFromBody, RetryFromRespon
 import { hashOf, identityOf, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
 import { describedValue } from '@holdfast/contract/rules';
 import { endSpawned } from '../../steps/coordinator/spawn-pass.js';
+import { failureChain } from '../../steps/final-failures.js';
 import { replaceSteps } from '../../steps/storage/journal.js';
 import { inOrder, readStored } from '../../steps/storage/read-steps.js';
 import type { StepRecord } from '../../steps/storage/step-records.js';
@@ -13,16 +14,22 @@ import { storedSteps } from '../views/job-steps.js';
 
 type Preview = Omit<RetryFromResponse, 'serverTimeMs'>;
 
+interface Reset extends Pick<Preview, 'completedLater'> {
+  readonly repeated: readonly StepRecord[];
+  /** All of the job's steps after the reset. */
+  readonly records: readonly StepRecord[];
+}
+
 /**
- * Discards a dead job's records from a step on, and retries it. After a crash in between, the job is still dead, and
- * an ordinary retry starts from that step.
+ * Resets one step of a dead job, or all from that step on, and retries the job. After a crash in between, the job is
+ * still dead, and an ordinary retry starts from that step.
  * @throws OperatorError
  */
 export async function retryFromStep(
   store: JobStore,
   activity: ActivityLog,
   job: JobDetail,
-  { step, preview }: RetryFromBody,
+  { step, only, preview }: RetryFromBody,
   by: ActingPerson,
 ): Promise<Preview> {
   if (!supportsSteps(store)) throw unsupported('steps');
@@ -33,22 +40,25 @@ export async function retryFromStep(
   const identity = identityOf(job);
   const stored = await readStored(store, job.id, identity);
   const all = inOrder(stored.head!, stored.paged);
-  const repeated = stepsFrom(all, step);
+  const chosen = all.find(({ name }) => name === step);
+  if (chosen === undefined) throw rejection('The job has been retried meanwhile.');
+  const { repeated, records, ...notes } = only ? resetOnly(all, chosen) : resetFrom(all, chosen);
   const spawn = repeated.find(({ flowId, state }) => flowId !== undefined && state === 'waiting');
   if (spawn) throw rejection(`The step ${describedValue(spawn.name)} still waits for its jobs. Use an ordinary retry.`);
-  const kept = all.filter((one) => !repeated.includes(one));
-  const result = { repeated: repeated.map(({ name, kind, state }) => ({ name, kind, state })), kept: kept.length };
+  const kept = all.length - repeated.length;
+  const result = { repeated: repeated.map(({ name, kind, state }) => ({ name, kind, state })), kept, ...notes };
   if (preview) return result;
 
   const ids = [job.id];
   const run = async (): Promise<ActionOutcome> => {
     const isDead = async (): Promise<boolean> => (await store.jobStates(ids))[0] === 'dead';
-    if (!(await isDead()) || !(await replaceSteps(store, stored, kept)))
+    if (!(await isDead()) || !(await replaceSteps(store, stored, records)))
       throw rejection('The job has been retried meanwhile.');
     const keys = repeated
       .filter(({ kind }) => kind === 'transaction')
       .map(({ name }) => stepKeys.transaction(hashOf(job.id, identity, name)));
-    if (keys.length > 0)
+    // A failed transaction can still have committed, and `only` repeats nothing that has succeeded.
+    if (keys.length > 0 && !only)
       await store.commit({
         writes: keys.map((key) => ({ namespace: STEPS_NAMESPACE, key, value: null })),
         essential: true,
@@ -63,9 +73,40 @@ export async function retryFromStep(
   return result;
 }
 
-/** The steps that started no earlier than this one, and those around them, whose callbacks must run to reach them. */
-function stepsFrom(all: readonly StepRecord[], first: string): StepRecord[] {
-  const repeated = new Set(all.slice(all.findIndex(({ name }) => name === first)));
+/** Discards the steps that started no earlier than this one. Only its own unknown outcome is remembered. */
+function resetFrom(all: readonly StepRecord[], first: StepRecord): Reset {
+  const repeated = withOuterSteps(all, all.slice(all.indexOf(first)));
+  const remembered = first.outcomeUnknown ? withOuterSteps(all, [first]) : [];
+  const remaining = all.filter((step) => remembered.includes(step) || !repeated.includes(step));
+  return { repeated, records: remaining.map((step) => (remembered.includes(step) ? restarted(step) : step)) };
+}
+
+/** Gives new attempts to a failed step, and to the steps inside it that made it fail. */
+function resetOnly(all: readonly StepRecord[], failed: StepRecord): Reset {
+  const repeated = withOuterSteps(all, [failed, ...failureChain(all, failed.error, failed.name)]);
+  const completed = all.filter(({ state }) => state === 'completed');
+  const obstacle = failed.state === 'failed' ? repeated.find((step) => completed.includes(step)) : failed;
+  if (obstacle !== undefined) {
+    const problem =
+      obstacle === failed ? 'has not failed' : `is inside the completed step ${describedValue(obstacle.name)}`;
+    throw rejection(
+      `The step ${describedValue(failed.name)} ${problem}, so it cannot be retried alone. Retry from it instead.`,
+    );
+  }
+  return {
+    repeated,
+    records: all.map((step) => (repeated.includes(step) ? { ...restarted(step), cursor: step.cursor } : step)),
+    completedLater: completed.filter(({ order }) => order > failed.order).map(({ name }) => name),
+  };
+}
+
+function restarted({ name, kind, parent, order, startedAtMs, outcomeUnknown }: StepRecord): StepRecord {
+  return { name, kind, parent, state: 'started', order, startedAtMs, ...(outcomeUnknown && { outcomeUnknown }) };
+}
+
+/** Adds the steps around these, whose callbacks must run to reach them. */
+function withOuterSteps(all: readonly StepRecord[], steps: readonly StepRecord[]): StepRecord[] {
+  const repeated = new Set(steps);
   for (const { parent } of repeated) {
     const outer = all.find(({ name }) => name === parent);
     if (outer !== undefined) repeated.add(outer);

@@ -12,7 +12,8 @@ import type {
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { getOrAdd } from '../../history/slots.js';
 import type { Writable } from '../../runtime/writable.js';
-import { hasAnySteps, readProgress, type StepProgress, withStates } from './step-progress.js';
+import { hasAnySteps } from '../../steps/read-heads.js';
+import { readProgress, type StepProgress, withStates } from './step-progress.js';
 
 /** Counts jobs by their steps. Stores do not index steps, so this reads a row and a head for each job. */
 

@@ -1,9 +1,9 @@
 import type { CurrentStep, JobId, JobRow, JobStore } from '@holdfast/contract';
-import { readKeys, readPrefix, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
+import { readPrefix, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
 import { supportsEntries } from '@holdfast/contract/rules';
-import { readOr } from '../../errors/error-cause.js';
 import { statesOf } from '../../flows/storage/current-states.js';
-import { type FailingStep, type Head, hasCallback, type StepRecord } from '../../steps/storage/step-records.js';
+import { readHeads } from '../../steps/read-heads.js';
+import { type FailingStep, hasCallback, type StepRecord } from '../../steps/storage/step-records.js';
 
 /** Reads how far many jobs have come, from the heads of their steps alone. */
 
@@ -23,13 +23,7 @@ export interface StepProgress {
 export async function readProgress(store: JobStore, jobs: readonly ListedJob[]): Promise<Map<JobId, StepProgress>> {
   const found = new Map<JobId, StepProgress>();
   const open = jobs.filter(({ state }) => state !== 'completed' && state !== 'cancelled');
-  if (open.length === 0 || !supportsEntries(store)) return found;
-  const byKey = new Map(open.map((job) => [stepKeys.head(job.id), job]));
-  for (const { key, value } of (await readKeys(store, STEPS_NAMESPACE, [...byKey.keys()])).entries) {
-    const { id, enqueuedAtMs = 0 } = byKey.get(key)!;
-    const head = readOr<Head | undefined>(undefined, () => JSON.parse(value));
-    // An older head belongs to a job that this one has replaced.
-    if (head?.steps === undefined || head.atMs < enqueuedAtMs) continue;
+  for (const [{ id }, head] of await readHeads(store, open)) {
     const unfinished = head.steps.filter(({ state, isFinal, pin }) => state !== 'completed' && !isFinal && !pin);
     const current = unfinished.find(({ name }) => name === head.latest) ?? unfinished.findLast(hasCallback);
     found.set(id, { current, unfinished, hasWorked: head.pages > 0 || head.steps.some(hasHadEffect) });
@@ -50,11 +44,6 @@ export function isAtStep(progress: StepProgress | undefined, name: string): bool
 
 export function shownStep({ name, kind, state, startedAtMs, messages, failures }: StepRecord): CurrentStep {
   return { name, kind, state, startedAtMs, ...(messages && { messages }), ...(failures && { failures }) };
-}
-
-export async function hasAnySteps(store: JobStore): Promise<boolean> {
-  const page = await store.entries?.({ namespace: STEPS_NAMESPACE, prefix: stepKeys.head(''), limit: 1 });
-  return page?.entries.length === 1;
 }
 
 /** The steps of unfinished jobs that are being retried, up to `max`. */

@@ -21,6 +21,7 @@ import { afterAge, NEVER_MS } from '../../flows/storage/flow-records.js';
 import { StoredFlow } from '../../flows/storage/stored-flow.js';
 import { type IncidentQuery, readLeaseExpiries } from '../../history/incidents/incident-table.js';
 import { exportJobs } from '../../job-files/export-jobs.js';
+import { findFinalFailures } from '../../steps/final-failures.js';
 import { cancelledRunsOf } from '../../worker/cancelled-runs.js';
 import type { FilterQuery, JobFilters } from '../checks/job-filters.js';
 import type { SimilarNames } from '../checks/similar-names.js';
@@ -98,13 +99,16 @@ export class JobReader {
     const limitReasons = redacted.limitReasons(facts.limits, safe.job);
     const why = whyNotRunning(safe.job, { ...facts, limits: limitReasons, steps, ...(flow && { flow }) });
     const unreadMessages = await unreadMessagesOf(store, job, steps ?? []);
+    const { finalFailures } = steps?.some(({ isFinal }) => isFinal)
+      ? await findFinalFailures(store, { ids: [id] })
+      : {};
     const cancelledRun = cancelledRunOf(store, job, redaction);
     return {
       job: shown(safe),
       why,
       ...(flow && { flow }),
       ...(cancelledRun && { cancelledRun }),
-      ...summariseSteps(steps),
+      ...summariseSteps(steps, finalFailures?.sample[0]?.step),
       ...(unreadMessages.length > 0 && { unreadMessages }),
     };
   }

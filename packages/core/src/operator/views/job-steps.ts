@@ -25,7 +25,7 @@ export async function storedSteps(store: JobStore, job: JobDetail): Promise<JobS
 }
 
 /** @param steps `undefined` if they could not be read */
-export function summariseSteps(steps: readonly JobStep[] | undefined): Pick<JobResponse, 'steps'> {
+export function summariseSteps(steps: readonly JobStep[] | undefined, blockedAt?: string): Pick<JobResponse, 'steps'> {
   if (steps === undefined) return { steps: { total: 0, isUnreadable: true } };
   const last = steps.at(-1);
   if (last === undefined) return {};
@@ -36,6 +36,7 @@ export function summariseSteps(steps: readonly JobStep[] | undefined): Pick<JobR
       total: steps.length,
       resumes: next ? { position: 'at', step: next.name } : { position: 'after', step: last.name },
       ...(final && { finalFailure: final.name }),
+      ...(blockedAt !== undefined && { blockedAt }),
     },
   };
 }

@@ -74,7 +74,8 @@ export class JobActionsController extends OperatorController {
   }
 
   async #perform(change: JobChange, request: AdminRequest, response: unknown, reason?: string): Promise<void> {
-    const job = await this.operator.actions.job.change(String(request.params.id), change, this.sender(request, reason));
-    this.reply.json<JobActionResponse>(response, job === undefined ? {} : { job });
+    const by = this.sender(request, reason);
+    const result = await this.operator.actions.job.change(String(request.params.id), change, by);
+    this.reply.json<JobActionResponse>(response, result);
   }
 }

@@ -1,4 +1,4 @@
-import type { JobResponse, ShownStep } from '@holdfast/contract';
+import type { JobResponse, RetryFromBody, ShownStep } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { PAGE_STEPS, stepsQuery } from '../../../api/steps.js';
@@ -17,7 +17,7 @@ import { stepsText } from './steps-text.js';
 export default function JobSteps({ job, total }: { readonly job: JobResponse['job']; readonly total: number }) {
   const [chosen, setChosen] = useState(Number.POSITIVE_INFINITY);
   const [receiver, setReceiver] = useState<ShownStep>();
-  const [retried, setRetried] = useState<string>();
+  const [retried, setRetried] = useState<RetryFromBody>();
   const last = Math.max(0, total - PAGE_STEPS);
   const offset = Math.min(chosen, last);
   const turnTo = (next: number) => setChosen(next >= last ? Number.POSITIVE_INFINITY : Math.max(0, next));
@@ -47,13 +47,13 @@ export default function JobSteps({ job, total }: { readonly job: JobResponse['jo
                 step={step}
                 jobState={job.state}
                 onSend={() => setReceiver(step)}
-                onRetry={() => setRetried(step.name)}
+                onRetry={setRetried}
               />
             ))}
           </ol>
         )}
       </QueryBoundary>
-      {retried && <RetryFromDialog jobId={job.id} step={retried} onClose={() => setRetried(undefined)} />}
+      {retried && <RetryFromDialog jobId={job.id} request={retried} onClose={() => setRetried(undefined)} />}
       {receiver && <MessageDialog jobId={job.id} step={receiver} onClose={() => setReceiver(undefined)} />}
     </section>
   );

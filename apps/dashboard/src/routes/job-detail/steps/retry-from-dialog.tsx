@@ -1,6 +1,8 @@
+import type { RetryFromBody } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { retryPreviewQuery, useRetryFrom } from '../../../api/steps.js';
+import { Banner } from '../../../components/feedback/banner.js';
 import { showToast } from '../../../components/feedback/toasts.js';
 import { Dialog } from '../../../components/overlays/dialog.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
@@ -13,15 +15,17 @@ import { stepsText } from './steps-text.js';
 
 interface RetryFromDialogProps {
   readonly jobId: string;
-  readonly step: string;
+  readonly request: RetryFromBody;
   readonly onClose: () => void;
 }
 
 const text = stepsText.retryFrom;
 
-export function RetryFromDialog({ jobId, step, onClose }: RetryFromDialogProps) {
+export function RetryFromDialog({ jobId, request, onClose }: RetryFromDialogProps) {
   const [reason, setReason] = useState('');
-  const preview = useQuery(retryPreviewQuery(jobId, step));
+  const preview = useQuery(retryPreviewQuery(jobId, request));
+  const { title, description } = request.only ? stepsText.retryOnly : text;
+  const later = preview.data?.completedLater ?? [];
   const retry = useRetryFrom(jobId);
   const send = useSubmitAction({
     send: retry.mutateAsync,
@@ -29,16 +33,16 @@ export function RetryFromDialog({ jobId, step, onClose }: RetryFromDialogProps) 
     onSuccessIfMounted: onClose,
   });
   return (
-    <Dialog open title={text.title(visibleText(step))} closeLabel={actionText.close} onClose={onClose}>
+    <Dialog open title={title(visibleText(request.step))} closeLabel={actionText.close} onClose={onClose}>
       <ActionForm
         error={retry.error ?? preview.error}
         busy={retry.isPending}
         confirm={text.confirm}
         disabledReason={preview.data === undefined ? stepsText.loading : undefined}
-        onSubmit={() => send({ step, ...(reason.trim() !== '' && { reason: reason.trim() }) })}
+        onSubmit={() => send({ ...request, ...(reason.trim() !== '' && { reason: reason.trim() }) })}
         onClose={onClose}
       >
-        {preview.data && <p className={styles.description}>{text.description(preview.data.kept)}</p>}
+        {preview.data && <p className={styles.description}>{description(preview.data.kept)}</p>}
         <ul aria-label={text.repeated} className={styles.description}>
           {preview.data?.repeated.map(({ name, kind, state }) => (
             <li key={name}>
@@ -49,6 +53,11 @@ export function RetryFromDialog({ jobId, step, onClose }: RetryFromDialogProps) 
             </li>
           ))}
         </ul>
+        {later.length > 0 && (
+          <Banner tone="caution" title={stepsText.retryOnly.later}>
+            <VisibleText text={stepsText.retryOnly.laterNote(later)} />
+          </Banner>
+        )}
         <ReasonField reason={reason} autoFocus={false} onReason={setReason} />
       </ActionForm>
     </Dialog>

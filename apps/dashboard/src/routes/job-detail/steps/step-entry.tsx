@@ -1,4 +1,4 @@
-import type { JobState, PayloadText, ShownStep } from '@holdfast/contract';
+import type { JobState, PayloadText, RetryFromBody, ShownStep } from '@holdfast/contract';
 import { useState } from 'react';
 import { Link } from 'wouter';
 import { classNames } from '../../../components/class-names.js';
@@ -25,7 +25,7 @@ interface StepEntryProps {
   readonly step: ShownStep;
   readonly jobState: JobState;
   readonly onSend: () => void;
-  readonly onRetry: () => void;
+  readonly onRetry: (request: RetryFromBody) => void;
 }
 
 export function StepEntry({ step, jobState, onSend, onRetry }: StepEntryProps) {
@@ -53,6 +53,7 @@ export function StepEntry({ step, jobState, onSend, onRetry }: StepEntryProps) {
         <code>{step.kind}</code> · <Timestamp atMs={startedAtMs} />
       </p>
       {step.error && state !== 'completed' && <ErrorMessage error={step.error} />}
+      {step.outcomeUnknown && <p className={styles.meta}>{stepsText.outcomeUnknown}</p>}
       {step.isFinal && <p className={styles.meta}>{stepsText.final}</p>}
       {state === 'waiting' && <Wait step={step} onSend={onSend} />}
       {step.result && <Value title={step.kind === 'receive' ? jobText.payload : jobText.result} value={step.result} />}
@@ -64,8 +65,13 @@ export function StepEntry({ step, jobState, onSend, onRetry }: StepEntryProps) {
         </Link>
       )}
       {jobState === 'dead' && (
-        <p>
-          <ActionButton requiredRole="admin" size="small" onAction={onRetry}>
+        <p className={styles.actions}>
+          {step.isFinal && (
+            <ActionButton requiredRole="admin" size="small" onAction={() => onRetry({ step: step.name, only: true })}>
+              {stepsText.retryOnly.button}
+            </ActionButton>
+          )}
+          <ActionButton requiredRole="admin" size="small" onAction={() => onRetry({ step: step.name })}>
             {stepsText.retryFrom.button}
           </ActionButton>
         </p>

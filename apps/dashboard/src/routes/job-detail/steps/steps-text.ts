@@ -1,6 +1,8 @@
 import type { JobState, ShownStep } from '@holdfast/contract';
 import { formatCount, formatNoun } from '../../../format/number.js';
 
+const NAMES_SHOWN = 10;
+
 export const stepsText = {
   title: 'Steps',
   loading: 'Loading the steps',
@@ -26,7 +28,17 @@ export const stepsText = {
     confirm: 'Retry',
     done: 'The job was retried',
   },
-  final: 'A later step has started, so a retry does not run this one again.',
+  retryOnly: {
+    button: 'Retry only this step',
+    title: (step: string) => `Retry only the step ${step}?`,
+    description: () => 'The job is retried, and its completed steps keep their results.',
+    later: 'Later steps stay in effect',
+    laterNote: (names: readonly string[]) =>
+      `Check that none of them has compensated for the failure, as a refund would: ${names.slice(0, NAMES_SHOWN).join(', ')}` +
+      (names.length > NAMES_SHOWN ? ` and ${formatCount(names.length - NAMES_SHOWN)} more.` : '.'),
+  },
+  outcomeUnknown: 'An attempt timed out or was killed, so its effect may have happened.',
+  final: 'A later step has started, so retrying the job does not run this one again.',
   viewFlow: 'View flow',
   spawned: ({ completed, total }: NonNullable<ShownStep['spawned']>) =>
     `${formatCount(completed)} of ${formatNoun(total, 'job')} completed`,
@@ -41,8 +53,9 @@ export const stepsText = {
 } as const;
 
 export function stepStatus(step: ShownStep, jobState: JobState): string {
-  const status = stateText(step, jobState);
-  return step.failures ? `${status}, ${formatNoun(step.failures, 'failure')}` : status;
+  const failures = step.failures && formatNoun(step.failures, 'failure');
+  const unknown = step.outcomeUnknown && 'outcome unknown';
+  return [stateText(step, jobState), failures, unknown].filter(Boolean).join(', ');
 }
 
 function stateText({ kind, state, message }: ShownStep, jobState: JobState): string {
