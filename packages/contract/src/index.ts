@@ -267,7 +267,9 @@ export type {
 export type { AdminRole, PayloadText, Problem, ServerTime } from './rest/shared.js';
 export type {
   CurrentStep,
+  FinalFailures,
   QueueStepsResponse,
+  RedriveOutcome,
   RetryFromBody,
   RetryFromResponse,
   SendMessageBody,

@@ -20,7 +20,7 @@ export type { AroundStep } from './steps/handler/step-backend.js';
 export { stepRuns } from './steps/step-runs.js';
 export { GATEWAY_BACKOFF } from './worker/named-backoff.js';
 export { isIdle, presentWorkers } from './worker/present-workers.js';
-export { RemoteWorkers } from './worker/remote-workers.js';
+export { type Receipt, RemoteWorkers } from './worker/remote-workers.js';
 export { handlerCallOf } from './worker/running-job.js';
 export { RETIRE } from './worker/worker.js';
 export { ROOT_DEFAULTS } from './worker/worker-options.js';

@@ -10,6 +10,7 @@ import type { StoreCommand } from '../source/run-on-store.js';
 import { counted, countText } from '../terminal/format.js';
 import { type FilterWords, jobFilter } from './job-filter.js';
 import { stateText } from './job-text.js';
+import { printFinalFailures } from './steps.js';
 
 interface ChangeCommand extends StoreCommand<'retry' | 'cancel'>, FilterWords {
   readonly all: boolean;
@@ -48,6 +49,7 @@ export async function changeJobs(command: ChangeCommand, store: JobStore, contex
       done,
       states: plan.states,
       ...(halfDone && { halfDone }),
+      ...(plan.finalFailures && { finalFailures: plan.finalFailures }),
     });
   else {
     out.line(
@@ -58,6 +60,7 @@ export async function changeJobs(command: ChangeCommand, store: JobStore, contex
     const skipped = others.map((state) => `${countText(plan.states[state] ?? 0)} ${stateText(state)}`).join(', ');
     if (skipped !== '') out.line(`Skipped ${skipped}: ${command.name} applies to ${stateNames} jobs.`);
     if (!command.dryRun && done < eligible) out.line(`${counted(eligible - done, 'job')} ${missed}.`);
+    if (plan.finalFailures) printFinalFailures(plan.finalFailures, context);
   }
   return 'ids' in selection && eligible === 0 ? EXIT.rejected : EXIT.ok;
 }

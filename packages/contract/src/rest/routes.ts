@@ -17,7 +17,7 @@ import type { AttentionItem } from './attention.js';
 import type { BulkOperation, BulkTarget } from './bulk.js';
 import type { CancelledRun } from './cancelled-run.js';
 import type { AdminRole, PayloadText, ServerTime } from './shared.js';
-import type { CurrentStep } from './steps.js';
+import type { CurrentStep, FinalFailures, RedriveOutcome } from './steps.js';
 import type { WhyReason } from './why.js';
 
 /** GET meta */
@@ -132,6 +132,8 @@ export interface JobResponse extends ServerTime {
     readonly resumes?: { readonly position: 'at' | 'after'; readonly step: string };
     /** The last failed step that a retry does not run again. */
     readonly finalFailure?: string;
+    /** The final failure at which a dead job ended. See `FinalFailures`. */
+    readonly blockedAt?: string;
   };
 }
 
@@ -197,7 +199,7 @@ export type RedrivesBody =
   | { readonly allDead: { readonly queue?: string }; readonly reason?: string };
 
 export interface RedrivesResponse extends ServerTime {
-  readonly outcome: ActionOutcome;
+  readonly outcome: RedriveOutcome;
 }
 
 /** POST jobs/:id/actions/redrive, runNow, cancel (operator), remove (admin) */
@@ -223,6 +225,7 @@ export interface ReprioritiseBody extends JobActionBody {
  */
 export interface JobActionResponse extends ServerTime {
   readonly job?: JobRow;
+  readonly finalFailures?: FinalFailures;
 }
 
 /** POST jobs/:id/actions/clone (admin, and only if the application allows it) */
@@ -281,6 +284,7 @@ export interface BulkPlanResponse extends ServerTime {
     readonly suspendedMax?: number;
     /** The jobs to cancel or delete that have done part of their steps. Absent if there are none. */
     readonly halfDone?: Total;
+    readonly finalFailures?: FinalFailures;
     readonly ineligible: Readonly<Partial<Record<JobState | 'missing', number>>>;
     readonly asOfMs: number;
     /** The plan is rejected after this time. */

@@ -12,6 +12,7 @@ import {
   type PauseOptions,
   type QueueLimitStatus,
   type QueuePause,
+  type RedriveOutcome,
   type Selection,
 } from '@holdfast/contract';
 import { optionsOf, warnUnknownOptions } from '@holdfast/contract/internal';
@@ -20,6 +21,7 @@ import { JobDependencies } from '../flows/job-dependencies.js';
 import { Limits } from '../limits/limits.js';
 import { withDefaultActor } from '../options/default-actor.js';
 import { checkTransfer } from '../queue-rules/rule-table.js';
+import { withFinalFailures } from '../steps/final-failures.js';
 import { transferJobs } from '../steps/transfer-jobs.js';
 import { type CleanOptions, cleanJobs } from './clean-jobs.js';
 import type { QueueStore } from './queue-options.js';
@@ -43,10 +45,11 @@ export abstract class QueueControls<Transaction> {
 
   /**
    * Retries dead jobs: they become ready, and their attempts restart at 0. Takes job ids, or `'allDead'` for all dead
-   * jobs of this queue.
+   * jobs of this queue. `finalFailures` reports the jobs that ended at a step which a retry does not run again.
    */
-  redrive(jobs: readonly JobId[] | 'allDead', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
-    return new JobDependencies(this.store).redrive(this.#dead(jobs), withDefaultActor(by));
+  redrive(jobs: readonly JobId[] | 'allDead', by?: Partial<ActionOrigin>): Promise<RedriveOutcome> {
+    const [dead, origin] = [this.#dead(jobs), withDefaultActor(by)];
+    return withFinalFailures(this.store, dead, () => new JobDependencies(this.store).redrive(dead, origin));
   }
 
   /**

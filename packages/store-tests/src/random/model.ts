@@ -10,7 +10,7 @@ import type {
   LeasedJob,
   LeaseToken,
 } from '@holdfast/contract';
-import { STEPS_ACTOR } from '@holdfast/contract/internal';
+import { isGatewayClient, STEPS_ACTOR } from '@holdfast/contract/internal';
 import { BY } from './scenario.js';
 import type { Shutdown } from './storage.js';
 import type { Call } from './store-calls.js';
@@ -33,7 +33,8 @@ export interface ModelJob {
   /** How often the job has ended. */
   ends: number;
   firstClaimAtMs?: number | undefined;
-  lease?: { readonly token: LeaseToken; untilMs: number };
+  lease?: { readonly token: LeaseToken; readonly worker: string; untilMs: number };
+  ackedToken?: LeaseToken;
   /** The job, or one that it replaced, may have steps or messages. */
   usesSteps?: true;
   /** What the store knows of the job's steps. */
@@ -130,7 +131,7 @@ export class Model {
         if (!this.#plans.has(call.result.asOf)) this.#plans.set(call.result.asOf, new Set());
         break;
       case 'claim':
-        for (const lease of call.result) this.#claim(lease);
+        for (const lease of call.result) this.#claim(lease, call.args[0].worker);
         break;
       case 'ack':
       case 'fail':
@@ -170,6 +171,7 @@ export class Model {
     const nowMs = this.#clock.now();
     if (job.status === 'leased') {
       if (row?.state === 'leased') return;
+      if (job.stored.dedupe && isGatewayClient(job.lease!.worker)) job.mark = 'waiting';
       if (shutdown === 'closed') this.#set(job, 'waiting', job.attempts - 1);
       else if (shutdown === 'killed' || job.lease!.untilMs <= nowMs) this.#fail(job, 'backoff');
     } else if (isUnfinished(job) && job.firstClaimAtMs === undefined && job.expiresAtMs <= nowMs) {
@@ -215,12 +217,12 @@ export class Model {
     }
   }
 
-  #claim({ id, token, leaseMs, attempt, payload }: LeasedJob): void {
+  #claim({ id, token, leaseMs, attempt, payload }: LeasedJob, worker: string): void {
     const job = this.job(id);
     assert(job.status === 'waiting', `${describe(job)} was claimed.`);
     assert(payload === job.stored.payload, `${job.label} was claimed with the payload ${payload}.`);
     assert(attempt === ++job.attempts, `Attempt ${job.attempts} of ${job.label} has the number ${attempt}.`);
-    job.lease = { token, untilMs: this.#clock.now() + leaseMs };
+    job.lease = { token, worker, untilMs: this.#clock.now() + leaseMs };
     job.firstClaimAtMs ??= this.#clock.now();
     this.#set(job, 'leased');
   }
@@ -229,9 +231,13 @@ export class Model {
     for (const [index, { id, token }] of args[0].entries()) {
       const job = this.job(id);
       const isCurrent = job.status === 'leased' && job.lease?.token === token;
-      assert(isCurrent === (result[index] === 'ok'), `${method} of ${describe(job)} returned ${result[index]}.`);
+      const isRepeated = method === 'ack' && job.ackedToken === token && !job.deletedBy;
+      assert(
+        (isCurrent || isRepeated) === (result[index] === 'ok'),
+        `${method} of ${describe(job)} returned ${result[index]}.`,
+      );
       if (!isCurrent) continue;
-      if (method === 'ack') this.#set(job, 'completed');
+      if (method === 'ack') this.#set(Object.assign(job, { ackedToken: token }), 'completed');
       else if (method === 'fail') this.#fail(job, args[0][index]!.then);
       else if (method === 'extend') job.lease!.untilMs = this.#clock.now() + args[0][index]!.leaseMs;
       else this.#set(job, 'waiting', job.attempts - 1);
@@ -267,15 +273,15 @@ export class Model {
     }
   }
 
-  /** Only the cancellation of a flow calls it. */
-  #end({ args: [{ ids }], result }: CallOf<'endJobs'>): void {
+  #end({ args: [{ ids, asOf = '' }, { state }], result }: CallOf<'endJobs'>): void {
     const jobs = ids
       .map((id) => this.job(id))
+      .filter((job) => !this.#plans.get(asOf)?.has(job))
       .filter(({ status, deletedBy }) => !deletedBy && (status === 'dead' || status === 'waiting'));
     assert(result.done === jobs.length, `endJobs changed ${result.done} of ${describe(...jobs)}.`);
     for (const job of jobs) {
       if (job.status === 'dead') this.#set(job, 'waiting', 0);
-      this.#set(job, 'cancelled');
+      this.#set(job, state, job.attempts + Number(state !== 'cancelled'));
     }
   }
 

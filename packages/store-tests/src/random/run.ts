@@ -7,6 +7,7 @@ import { deaths } from './features/deaths.js';
 import { deployments } from './features/deployments.js';
 import { errorGroups } from './features/error-groups.js';
 import { faults } from './features/faults.js';
+import { finalFailures } from './features/final-failures.js';
 import { flows } from './features/flows.js';
 import { history } from './features/history.js';
 import { jobFiles } from './features/job-files.js';
@@ -29,6 +30,7 @@ const FEATURES = [
   jobs,
   flows,
   steps,
+  finalFailures,
   remoteClients,
   orderedGroups,
   limits,

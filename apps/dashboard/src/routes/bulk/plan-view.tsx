@@ -2,6 +2,7 @@ import type { BulkAction, BulkPlanResponse, BulkTarget, JobFilter } from '@holdf
 import { Banner } from '../../components/feedback/banner.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { formatCount } from '../../format/number.js';
+import { FinalFailuresBanner } from '../actions/final-failures-banner.js';
 import { bulkText, filterConditions } from './bulk-text.js';
 import styles from './plan-view.module.css';
 
@@ -45,6 +46,7 @@ export function PlanView({ plan, action }: { readonly plan: BulkPlanResponse['pl
         <strong>{bulkText.eligible(plan, action)}</strong>
         {ineligible !== undefined && <span>{ineligible}</span>}
       </p>
+      {plan.finalFailures && <FinalFailuresBanner {...plan.finalFailures} />}
       {plan.halfDone && (
         <Banner tone="caution" title={bulkText.halfDone(plan.halfDone)}>
           {bulkText.halfDoneNote}

@@ -191,6 +191,7 @@ export const SEND_MESSAGE_BODY = CLONE_BODY.extend({
 });
 export const RETRY_FROM_BODY = JOB_ACTION_BODY.extend({
   step: text(NAME_LENGTH_MAX),
+  only: z.boolean('must be a boolean').exactOptional(),
   preview: z.boolean('must be a boolean').exactOptional(),
 });
 export const ENQUEUE_BODY = z.strictObject(
